@@ -9,9 +9,11 @@ import (
 // MaxActivityText is the largest size in bytes of a progress message, and of the last line in an [Activity].
 const MaxActivityText = 200
 
-// Progress is the latest progress that a running attempt has reported. It is not part of the replicated state.
+// Progress is the latest progress that a running attempt has reported.
+//
+// It is not part of the replicated state.
 type Progress struct {
-	// Percent is between 0 and 100.
+	// Percent is the completed percentage, from 0 to 100.
 	Percent float64 `codec:"p" json:"percent"`
 	// Message is one line of text from the task, with secrets masked.
 	Message string `codec:"m,omitempty" json:"message,omitempty"`

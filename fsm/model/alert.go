@@ -101,10 +101,12 @@ func (a *Alert) LastNotified() Time { return cmp.Or(a.NotifiedAt, a.Since) }
 // ReceiverKey returns the name of the alert's receiver.
 func (a *Alert) ReceiverKey() JobKey { return JobKey{a.Namespace, a.Receiver} }
 
-// Resolved is an alert that is over.
+// Resolved is an alert that has ended.
 type Resolved struct {
+	// Event is the name of the event that opened the alert.
 	Event string `codec:"e" json:"event"`
-	Since Time   `codec:"s" json:"since"`
+	// Since is the time at which the alert was opened.
+	Since Time `codec:"s" json:"since"`
 	// Incident is set if that ends with this alert.
 	Incident string `codec:"i,omitempty" json:"-"`
 }

@@ -2,30 +2,35 @@ package model
 
 import "cmp"
 
-// AuditRow is a change that somebody has made.
+// AuditRow is an entry of the audit log: a change that a user or a program made.
 type AuditRow struct {
-	// Seq counts the rows.
+	// Seq is the sequence number of the entry.
 	Seq uint64 `codec:"s" json:"seq"`
-	// Index is that of the change in the log.
+	// Index is the log index of the change.
 	Index uint64 `codec:"i" json:"index"`
 	Actor
-	// Command is its name in the log, Subject what it was about.
+	// Command is the name of the command that made the change.
 	Command string `codec:"co" json:"command"`
+	// Subject describes the object that was changed, such as the name of a job.
 	Subject string `codec:"su,omitempty" json:"subject,omitempty"`
 	// Namespaces lists the namespaces that the change affected, separated by commas. "*" means all. It is absent for a change to the cluster itself.
 	Namespaces string `codec:"ns,omitempty" json:"namespaces,omitempty"`
 }
 
-// Actor is who asked for a change: it stands in the change's entry of the log, between
-// the envelope and the body. What the scheduler does itself has none.
+// Actor identifies who requested a change. Changes that the scheduler makes by itself have no actor.
+//
+// It is encoded in the change's log entry, between the envelope and the body.
 type Actor struct {
-	// Kind is "token", "oidc", "key_file" or "anonymous".
+	// Kind is the way in which the caller was authenticated: token, oidc, key_file or anonymous.
 	Kind string `codec:"k" json:"kind"`
-	// Name is that of the token. Claimed: it is only what the caller says of itself.
-	Name    string `codec:"n,omitempty" json:"principal,omitempty"`
-	Claimed bool   `codec:"c,omitempty" json:"claimed,omitempty"`
+	// Name is the name of the token or the person.
+	Name string `codec:"n,omitempty" json:"principal,omitempty"`
+	// Claimed is true if the caller supplied the name itself, so that it is not verified.
+	Claimed bool `codec:"c,omitempty" json:"claimed,omitempty"`
+	// Address is the network address from which the request came.
 	Address string `codec:"a,omitempty" json:"address,omitempty"`
-	At      Time   `codec:"t" json:"time"`
+	// At is the time of the request.
+	At Time `codec:"t" json:"time"`
 }
 
 // Kinds of actors, by what they have shown.

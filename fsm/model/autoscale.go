@@ -7,48 +7,57 @@ import (
 	"strings"
 )
 
-// Autoscale says when the cluster grows and shrinks, and how a node is had or
-// given up. It is off while Provider is empty.
+// Autoscale configures when the cluster grows and shrinks, and how nodes are added and removed.
 type Autoscale struct {
-	// Provider is "standby", "exec" or "webhook".
+	// Provider is the way in which nodes are added and removed: standby, exec or webhook. Without a provider, the
+	// autoscaler is off.
 	Provider string `codec:"p,omitempty" json:"provider,omitempty"`
-	// Min and Max bound the number of nodes in use. Nothing is bought while Max machines exist, in use or not.
+	// Min is the minimum number of nodes in use. It must be at least 1 if a provider is set.
 	Min int `codec:"mi,omitempty" json:"min"`
+	// Max is the maximum number of nodes in use. No machine is requested while this many exist, whether or not they are
+	// in use.
 	Max int `codec:"ma,omitempty" json:"max"`
-	// UpAt and DownAt are loads: the weight that runs or waits, as a share of the
-	// capacity. Zero fields mean the defaults, here and below.
-	UpAt   float64 `codec:"ua,omitempty" json:"scale_up_at,omitempty"`
+	// UpAt is the load at which nodes are added. The load is the running and waiting weight as a fraction of the
+	// capacity. Defaults to 0.8.
+	UpAt float64 `codec:"ua,omitempty" json:"scale_up_at,omitempty"`
+	// DownAt is the load at which nodes are removed. Defaults to 0.3.
 	DownAt float64 `codec:"da,omitempty" json:"scale_down_at,omitempty"`
-	// Step is the share of the nodes that is added or removed at a time.
+	// Step is the fraction of the nodes that is added or removed at a time. Defaults to 0.25.
 	Step float64 `codec:"st,omitempty" json:"step,omitempty"`
-	// Window is the span over which the load is averaged.
+	// Window is the period over which the load is averaged. Defaults to 2m.
 	Window Duration `codec:"w,omitempty" json:"window,omitempty"`
-	// UpCooldown and DownCooldown are the least time from the last change, of
-	// either kind, to the next of theirs.
-	UpCooldown   Duration `codec:"uc,omitempty" json:"up_cooldown,omitempty"`
+	// UpCooldown is the minimum time from any change of size to the next addition of nodes. Defaults to 3m.
+	UpCooldown Duration `codec:"uc,omitempty" json:"up_cooldown,omitempty"`
+	// DownCooldown is the minimum time from any change of size to the next removal of nodes. Defaults to 10m.
 	DownCooldown Duration `codec:"dc,omitempty" json:"down_cooldown,omitempty"`
-	// DrainFor is how long work may run on on a node that is given up.
+	// DrainFor is the time for which attempts may continue on a node that is being removed. Defaults to 10m.
 	DrainFor Duration `codec:"df,omitempty" json:"drain_for,omitempty"`
-	// Command of the exec provider: a program and its arguments.
+	// Command holds the program and its arguments. It is required for the exec provider, and not allowed for other
+	// providers.
 	Command []string `codec:"c,omitempty" json:"command,omitempty"`
-	// URL of the webhook provider.
+	// URL is the URL that the webhook provider calls. It is required for that provider, and not allowed for other
+	// providers.
 	URL string `codec:"u,omitempty" json:"url,omitempty"`
-	// Timeout bounds one call of a provider.
+	// Timeout is the time limit for one call of the provider. Defaults to 1m.
 	Timeout Duration `codec:"to,omitempty" json:"timeout,omitempty"`
-	// Hours are other bounds for parts of the day. The first that holds counts.
+	// Hours overrides min and max for parts of the day. The first matching entry applies.
 	Hours []ScaleHours `codec:"h,omitempty" json:"hours,omitempty"`
-	// MaxPerHour bounds the machines that are asked for within any hour. If it is 0, Max does for those that are bought.
+	// MaxPerHour is the maximum number of machines that are requested in any hour. For the exec and webhook providers it
+	// defaults to max.
 	MaxPerHour int `codec:"ph,omitempty" json:"max_per_hour,omitempty"`
-	// JoinWithin is how long a machine that was asked for may take to join.
+	// JoinWithin is the time that a requested machine may take to join the cluster. Defaults to 15m.
 	JoinWithin Duration `codec:"jw,omitempty" json:"join_within,omitempty"`
-	// WorkerTokens are the names of the join tokens whose workers the autoscaler manages. It ignores all other workers.
+	// WorkerTokens lists the names of the join tokens whose workers the autoscaler manages. It ignores all other
+	// workers.
 	WorkerTokens []string `codec:"wt,omitempty" json:"worker_tokens,omitempty"`
 }
 
-// ScaleHours has the bounds of the cluster for a part of the day.
+// ScaleHours sets the minimum and maximum size of the cluster for a part of the day.
 type ScaleHours struct {
 	Hours
+	// Min is the minimum number of nodes in use during these hours, at least 1.
 	Min int `codec:"mi" json:"min"`
+	// Max is the maximum number of nodes in use during these hours.
 	Max int `codec:"ma" json:"max"`
 }
 
@@ -221,39 +230,51 @@ const (
 	ScaleFailed   = "failed"
 )
 
-// ScaleEvent is one decision of the autoscaler, with the figures that made it, and
-// how far it has been carried out.
+// ScaleEvent is one decision of the autoscaler, with the measurements behind it and its progress.
 type ScaleEvent struct {
-	// Index is the log index that made it, which is its name.
+	// Index is the log index of the decision, which identifies it.
 	Index uint64 `codec:"i" json:"index"`
-	Kind  string `codec:"k" json:"kind"`
-	At    Time   `codec:"at" json:"at"`
-	// Nodes were in use, Want are meant to be.
+	// Kind is the direction of the change: up or down.
+	Kind string `codec:"k" json:"kind"`
+	// At is the time of the decision.
+	At Time `codec:"at" json:"at"`
+	// Nodes is the number of nodes that were in use at the time of the decision.
 	Nodes int `codec:"n" json:"nodes"`
-	Want  int `codec:"w" json:"want"`
-	// Load is the average over the window; Running, Waiting and Capacity are the
-	// weights at the moment of the decision.
-	Load     float64     `codec:"l" json:"load"`
-	Running  int         `codec:"r" json:"running"`
-	Waiting  int         `codec:"wa" json:"waiting"`
-	Capacity int         `codec:"c" json:"capacity"`
-	Reason   string      `codec:"y" json:"reason"`
-	Steps    []ScaleStep `codec:"s" json:"steps"`
-	EndedAt  Time        `codec:"e,omitempty" json:"ended_at,omitempty"`
+	// Want is the intended number of nodes.
+	Want int `codec:"w" json:"want"`
+	// Load is the average load over the window, as a fraction of the capacity.
+	Load float64 `codec:"l" json:"load"`
+	// Running is the total weight of the running attempts at the time of the decision.
+	Running int `codec:"r" json:"running"`
+	// Waiting is the total weight of the waiting shards at the time of the decision.
+	Waiting int `codec:"wa" json:"waiting"`
+	// Capacity is the total capacity at the time of the decision.
+	Capacity int `codec:"c" json:"capacity"`
+	// Reason explains the decision.
+	Reason string `codec:"y" json:"reason"`
+	// Steps lists one step for each node that is added or removed.
+	Steps []ScaleStep `codec:"s" json:"steps"`
+	// EndedAt is the time at which the last step ended. It is omitted while the change is in progress.
+	EndedAt Time `codec:"e,omitempty" json:"ended_at,omitempty"`
 }
 
-// ScaleStep is one node of an event.
+// ScaleStep is the addition or removal of one node by the autoscaler.
 type ScaleStep struct {
-	// Request names the step to the provider; a repeat has the same.
+	// Request identifies the step to the provider. A repeated call has the same value.
 	Request string `codec:"r" json:"request"`
-	// Node is the node's ID, Name its name; empty for one that is not there yet.
-	Node  string `codec:"n,omitempty" json:"node,omitempty"`
-	Name  string `codec:"na,omitempty" json:"name,omitempty"`
+	// Node is the ID of the node. It is omitted for a node that has not joined yet.
+	Node string `codec:"n,omitempty" json:"node,omitempty"`
+	// Name is the name of the node. It is omitted for a node that has not joined yet.
+	Name string `codec:"na,omitempty" json:"name,omitempty"`
+	// State is the progress of the step. An addition goes through pending, joining and done, or becomes missing and
+	// possibly written_off. A removal goes through pending, draining, removing, leaving and done. Either can become
+	// failed.
 	State string `codec:"s" json:"state"`
-	// Since is when it came into its state.
+	// Since is the time at which the step entered its state.
 	Since Time `codec:"si,omitempty" json:"since,omitempty"`
-	// Tries counts the calls of the provider that failed; Error is of the last.
-	Tries int    `codec:"t,omitempty" json:"tries,omitempty"`
+	// Tries is the number of calls of the provider that failed.
+	Tries int `codec:"t,omitempty" json:"tries,omitempty"`
+	// Error is the error of the latest failed call.
 	Error string `codec:"e,omitempty" json:"error,omitempty"`
 }
 

@@ -7,27 +7,36 @@ const (
 	MaxParallel  = 100
 )
 
-// Backfill is a past time that a person has asked a job to run for. As long as it is kept, to ask again
-// starts nothing.
+// Backfill is a past scheduled time for which a user has requested a run. While it is stored, repeating the request
+// starts no further run.
 type Backfill struct {
+	// Namespace is the namespace of the job.
 	Namespace string `codec:"ns" json:"namespace"`
-	Job       string `codec:"j" json:"job"`
-	Time      Time   `codec:"t" json:"time"`
+	// Job is the name of the job.
+	Job string `codec:"j" json:"job"`
+	// Time is the past scheduled time.
+	Time Time `codec:"t" json:"time"`
 	// Row is the key of the row of the ledger by which the time was skipped; unset if it was not.
 	Row Time `codec:"ro,omitempty" json:"-"`
 	// Healed: a run has succeeded, and was counted for that row.
 	Healed bool `codec:"h,omitempty" json:"-"`
-	// Trigger is heal or backfill.
+	// Trigger is the kind of request: heal or backfill.
 	Trigger string `codec:"tr" json:"trigger"`
-	// Queued: its run is made once fewer than Parallel such runs of the job are active.
-	Queued   bool `codec:"q,omitempty" json:"queued"`
-	Parallel int  `codec:"p,omitempty" json:"parallel"`
-	// RunID is its latest run, Result how that ended.
-	RunID       string   `codec:"r,omitempty" json:"run_id,omitempty"`
-	Result      RunState `codec:"re,omitempty" json:"result,omitempty"`
-	By          string   `codec:"b,omitempty" json:"by,omitempty"`
-	RequestedAt Time     `codec:"a" json:"requested_at"`
-	EndedAt     Time     `codec:"e,omitempty" json:"ended_at,omitzero"`
+	// Queued is true while the time is waiting for its run. The run is created once fewer than parallel such runs of the
+	// job are active.
+	Queued bool `codec:"q,omitempty" json:"queued"`
+	// Parallel is the maximum number of heal and backfill runs of the job that may be active at once.
+	Parallel int `codec:"p,omitempty" json:"parallel"`
+	// RunID is the ID of the latest run for this time.
+	RunID string `codec:"r,omitempty" json:"run_id,omitempty"`
+	// Result is the final state of the latest run. It is omitted until that run has ended.
+	Result RunState `codec:"re,omitempty" json:"result,omitempty"`
+	// By identifies who made the request.
+	By string `codec:"b,omitempty" json:"by,omitempty"`
+	// RequestedAt is the time of the request.
+	RequestedAt Time `codec:"a" json:"requested_at"`
+	// EndedAt is the time at which the latest run ended.
+	EndedAt Time `codec:"e,omitempty" json:"ended_at,omitzero"`
 	// Jitter is the amount by which the schedule's jitter has delayed Time.
 	Jitter Duration `codec:"ji,omitempty" json:"-"`
 	// Given is set if the request gave parameters.

@@ -1,18 +1,20 @@
 package model
 
-// BackupHeader is what a backup says of itself.
+// BackupHeader holds the metadata of a backup.
 type BackupHeader struct {
-	// Version is that of the file's layout.
+	// Version is the version of the backup's file format.
 	Version int `json:"version"`
-	// CreatedAt is cluster time once the state was read: what is due later had not
-	// started in it.
+	// CreatedAt is the cluster time at which the backup's state was read. Runs that were due later had not started in
+	// that state.
 	CreatedAt Time `json:"created_at"`
-	// Node is the name of the node that wrote it, RotaVersion its program's.
-	Node        string `json:"node"`
+	// Node is the name of the node that wrote the backup.
+	Node string `json:"node"`
+	// RotaVersion is the version of rota that wrote the backup.
 	RotaVersion string `json:"rota_version"`
-	// Index is the log index of the state, Format the log format of its cluster.
-	Index  uint64 `json:"index"`
-	Format int    `json:"format"`
+	// Index is the log index of the state in the backup.
+	Index uint64 `json:"index"`
+	// Format is the log format of the cluster that was backed up.
+	Format int `json:"format"`
 }
 
 // RestoreOptions say what a restore is to do.
@@ -26,20 +28,23 @@ type RestoreOptions struct {
 	Force bool `codec:"f,omitempty" json:"force,omitempty"`
 }
 
-// RestoreResult says what a restore has done.
+// RestoreResult describes a restored backup and the effects of restoring it.
 type RestoreResult struct {
 	BackupHeader
+	// Jobs is the number of jobs that were restored.
 	Jobs int `json:"jobs"`
+	// Runs is the number of runs that were restored.
 	Runs int `json:"runs"`
-	// Ended are runs that were active in the backup; Dropped the notifications that waited.
-	Ended   int `json:"ended_runs"`
+	// Ended is the number of runs that were active in the backup, and that the restore ended.
+	Ended int `json:"ended_runs"`
+	// Dropped is the number of notifications that were pending in the backup, and that the restore dropped.
 	Dropped int `json:"dropped_notifications"`
-	// Replaced is how many jobs the cluster had before.
+	// Replaced is the number of jobs that the cluster had before the restore.
 	Replaced int `json:"replaced_jobs"`
-	// Tokens are those of the backup that no longer worked here and were left out.
+	// Tokens is the number of tokens in the backup that were left out because they are no longer valid in this cluster.
 	Tokens int `json:"dropped_tokens,omitempty"`
-	// RestoredTokens are those of the backup that work here. One that was revoked after the backup
-	// was made is among them: that is not known here.
+	// RestoredTokens is the number of tokens in the backup that are valid in this cluster. This can include tokens that
+	// were revoked after the backup was made.
 	RestoredTokens int `json:"restored_tokens,omitempty"`
 	// Backup is how the connections of the backup's cluster were secured.
 	Backup Security `json:"-"`

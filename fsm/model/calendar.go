@@ -8,56 +8,61 @@ const (
 	MaxCalendarYear = 2198
 )
 
-// Calendar is a year of a job's schedules. It takes no account of pauses, or of what happened.
+// Calendar shows one year of a job's schedules. It ignores pauses and the job's actual history.
 type Calendar struct {
+	// Year is the year that is shown.
 	Year int `json:"year"`
-	// Timezone is the zone whose days are counted.
+	// Timezone is the time zone in which the days are counted.
 	Timezone string `json:"timezone"`
-	// Days has every day of the year, in order.
+	// Days lists every day of the year, in order.
 	Days []CalendarDay `json:"days"`
-	// Changes are those of the offset in the zones of the job's cron schedules, in order.
+	// Changes lists the changes of UTC offset in the time zones of the job's cron schedules, in order.
 	Changes []ClockShift `json:"changes"`
-	// Notes say where a bound of the work has made the answer less exact.
+	// Notes lists the places where a limit on computation has made the response less exact.
 	Notes []string `json:"notes,omitempty"`
 }
 
-// CalendarDay is the times at which a job is due on one day.
+// CalendarDay holds the scheduled times of a job on one day.
 type CalendarDay struct {
-	// Date is written as 2026-03-29.
+	// Date is the date, such as 2026-03-29.
 	Date string `json:"date"`
-	// Count is how many times are due, Blackout how many of those lie in a blackout, or on a day that only_on excludes.
-	Count    int `json:"count"`
+	// Count is the number of scheduled times on this day.
+	Count int `json:"count"`
+	// Blackout is the number of these times that are skipped because of a blackout, or because only_on excludes the day.
 	Blackout int `json:"blackout"`
-	// Excluded is how many of Blackout lie on such a day.
+	// Excluded is the number of the times counted in blackout that are skipped because only_on excludes the day.
 	Excluded int `json:"excluded,omitempty"`
-	// Times are the first twelve.
+	// Times lists the first twelve scheduled times.
 	Times []CalendarTime `json:"times,omitempty"`
 }
 
-// CalendarTime is a time at which a job is due.
+// CalendarTime is one scheduled time of a job.
 type CalendarTime struct {
+	// Time is the scheduled time.
 	Time time.Time `json:"time"`
-	// Blackout: it lies in one, or on a day that only_on excludes, and is skipped.
+	// Blackout is true if the time is skipped because of a blackout, or because only_on excludes its day.
 	Blackout bool `json:"blackout,omitempty"`
-	// Excluded: it lies on such a day.
+	// Excluded is true if only_on excludes the day of this time.
 	Excluded bool `json:"excluded,omitempty"`
 }
 
-// ClockShift is a change of a zone's offset, and what it does to a job.
+// ClockShift is a change of a time zone's UTC offset, and its effect on a job.
 type ClockShift struct {
+	// At is the time of the change.
 	At time.Time `json:"at"`
-	// Date is its day among those of the calendar.
+	// Date is the day of the calendar on which the change happens, such as 2026-03-29.
 	Date string `json:"date"`
-	// Timezone is the zone that changes.
+	// Timezone is the time zone whose offset changes.
 	Timezone string `json:"timezone"`
-	// Kind is gap where the clock skips times, and fold where it repeats them.
+	// Kind is the kind of change: gap if the clock skips times, or fold if it repeats them.
 	Kind string `json:"kind"`
-	// From and To are the wall clock just before and just after, such as 02:00 and 03:00.
+	// From is the local time immediately before the change, such as 02:00.
 	From string `json:"from"`
-	To   string `json:"to"`
-	// Affected: a cron expression of the job matches a wall time that is skipped or repeated.
+	// To is the local time immediately after the change, such as 03:00.
+	To string `json:"to"`
+	// Affected is true if a cron expression of the job matches a local time that is skipped or repeated.
 	Affected bool `json:"affected"`
-	// Times are the first twelve that are due for those wall times, jitter included: the one that stands in
-	// for a gap, or those in both passes of a fold.
+	// Times lists the first twelve scheduled times, including jitter, that result from the affected local times: the
+	// replacement time for a gap, or the times in both passes of a fold.
 	Times []time.Time `json:"times"`
 }

@@ -65,37 +65,47 @@ const LateAfter = Duration(1e9)
 // MaxCauseItems bounds each list of a cause.
 const MaxCauseItems = 5
 
-// Cause is why something happened, as it was known then. It never changes, so rows share it.
-// Which fields are set depends on the kind.
+// Cause explains why something happened, as far as that was known at the time. Its kind determines which other fields
+// are set.
+//
+// A Cause never changes, so rows share it.
 type Cause struct {
-	// Kind is for programs, such as pool, no_leader, delayed, condition, poll, other_job or approval.
-	// Text has the whole cause in words.
+	// Kind identifies the cause for programs, such as pool, no_leader, delayed, condition, poll, other_job or approval.
+	// Later versions add kinds.
 	Kind string `codec:"k" json:"kind"`
+	// Text describes the whole cause in words.
 	Text string `codec:"t" json:"text"`
-	// Runs are the first of those that were in the way.
+	// Runs lists the IDs of the first runs that were blocking the work, or the run that was called or awaited.
 	Runs []string `codec:"r,omitempty" json:"runs,omitempty"`
-	Pool string   `codec:"p,omitempty" json:"pool,omitempty"`
-	// Nodes has the nodes that could not take the work, by what kept them from it.
+	// Pool is the name of the pool that was full.
+	Pool string `codec:"p,omitempty" json:"pool,omitempty"`
+	// Nodes lists the nodes that could not take the work, grouped by reason.
 	Nodes []NodeGroup `codec:"ns,omitempty" json:"nodes,omitempty"`
-	// Node is the name of the one node that it is about.
-	Node     string `codec:"n,omitempty" json:"node,omitempty"`
-	Task     string `codec:"ta,omitempty" json:"task,omitempty"`
-	ExitCode int    `codec:"x,omitempty" json:"exit_code,omitempty"`
-	// By is who brought it about.
+	// Node is the name of the node concerned, if the cause concerns a single node.
+	Node string `codec:"n,omitempty" json:"node,omitempty"`
+	// Task is the name of the task concerned.
+	Task string `codec:"ta,omitempty" json:"task,omitempty"`
+	// ExitCode is the exit code of the failed attempt.
+	ExitCode int `codec:"x,omitempty" json:"exit_code,omitempty"`
+	// By identifies the user whose action was the cause.
 	By string `codec:"b,omitempty" json:"by,omitempty"`
-	// From and Until are when it began and ended, as far as that was known.
-	From  Time `codec:"f,omitempty" json:"from,omitzero"`
+	// From is the time at which the condition began, if it is known.
+	From Time `codec:"f,omitempty" json:"from,omitzero"`
+	// Until is the time at which the condition ended or is due to end, if it is known.
 	Until Time `codec:"u,omitempty" json:"until,omitzero"`
-	// Offset is how far a clock was ahead.
+	// Offset is the amount by which a clock was ahead.
 	Offset Duration `codec:"o,omitempty" json:"offset,omitempty"`
 }
 
-// NodeGroup is some nodes that could not take work for one reason.
+// NodeGroup is a group of nodes that could not take work for the same reason.
 type NodeGroup struct {
-	Kind   string `codec:"k" json:"kind"`
+	// Kind identifies the reason for programs, with the same values as the kind of a cause.
+	Kind string `codec:"k" json:"kind"`
+	// Reason describes the reason in words.
 	Reason string `codec:"r" json:"reason"`
-	Count  int    `codec:"c" json:"count"`
-	// Names are those of the first few.
+	// Count is the number of nodes in the group.
+	Count int `codec:"c" json:"count"`
+	// Names lists the names of the first few nodes.
 	Names []string `codec:"n,omitempty" json:"names,omitempty"`
 }
 
@@ -125,12 +135,14 @@ func (c *Cause) Bounded() *Cause {
 // Is reports whether there is a cause, and of that kind.
 func (c *Cause) Is(kind string) bool { return c != nil && c.Kind == kind }
 
-// Outage is a time for which the cluster had no leader.
+// Outage is a period during which the cluster had no leader.
 type Outage struct {
-	From  Time `codec:"f" json:"from"`
+	// From is the time at which the outage began.
+	From Time `codec:"f" json:"from"`
+	// Until is the time at which the cluster had a leader again.
 	Until Time `codec:"u" json:"until"`
-	// Restarted: the new leader had been down itself. From is the last sign of a leader that it found, and
-	// up to five minutes too early.
+	// Restarted is true if the new leader had itself been down. The start of the outage is then the last sign of a
+	// leader that it found, and can be up to five minutes too early.
 	Restarted bool `codec:"r,omitempty" json:"restarted,omitempty"`
 }
 

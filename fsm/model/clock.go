@@ -2,20 +2,25 @@ package model
 
 import "slices"
 
-// Clock is what an operator has made of cluster time. Each node adds the correction to
-// the time that it has of the leader, so that cluster time changes for all of them with one
-// entry of the log.
+// Clock records the changes that operators have made to cluster time.
+//
+// Each node adds the correction to the time that it gets from the leader, so that one log entry changes cluster time
+// for all nodes.
 type Clock struct {
+	// Correction is the total amount that is added to the leader's time to give cluster time.
 	Correction Duration `codec:"c,omitempty" json:"correction"`
-	// Changes counts the changes, Index is that of the last one in the log.
+	// Changes is the number of times that cluster time has been changed.
 	Changes uint64 `codec:"n" json:"changes"`
-	Index   uint64 `codec:"i" json:"-"`
-	// From and To are cluster time right before and right after the last change.
+	// Index is the log index of the latest change.
+	Index uint64 `codec:"i" json:"-"`
+	// From is the cluster time immediately before the latest change.
 	From Time `codec:"f" json:"from"`
-	To   Time `codec:"t" json:"to"`
-	// SetBy is empty after a restore, which counts as a change that moved no time.
+	// To is the cluster time immediately after the latest change.
+	To Time `codec:"t" json:"to"`
+	// SetBy identifies who made the latest change. It is omitted after a restore, which counts as a change that does not
+	// move the time.
 	SetBy string `codec:"by,omitempty" json:"set_by,omitempty"`
-	// Skip: none of the due times that the last change has passed over runs.
+	// Skip is true if the scheduled times that the latest change jumped over get no runs.
 	Skip bool `codec:"s,omitempty" json:"skip,omitempty"`
 	// Eras are the stretches of cluster time before the changes, the oldest first.
 	Eras []Era `codec:"e,omitempty" json:"-"`

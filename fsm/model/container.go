@@ -9,17 +9,21 @@ import (
 	"strings"
 )
 
-// Container is what the podman driver runs. Of its task, Command replaces the image's entrypoint, Args the image's
-// arguments, and Dir is a folder in the container. The task's User is who runs podman on the node.
+// Container configures the container of a task with the podman driver. The task's command replaces the image's
+// entrypoint, its args replace the image's arguments, and its dir is a directory in the container. The task's user runs
+// podman on the node.
 type Container struct {
+	// Image is the name of the image, including its registry.
 	Image string `codec:"i" json:"image"`
-	// User is as whom the program runs in the container: "name", "uid" or "uid:gid"; empty means the image's.
+	// User is the user in the container, as "name", "uid" or "uid:gid". Defaults to the image's user.
 	User string `codec:"u,omitempty" json:"user,omitempty"`
-	// Volumes are "SOURCE:PATH" or "SOURCE:PATH:OPTIONS". A source is a path on the node, or a volume of podman.
+	// Volumes lists the mounts, each as "SOURCE:PATH" or "SOURCE:PATH:OPTIONS". A source is a path on the node or the
+	// name of a podman volume.
 	Volumes []string `codec:"v,omitempty" json:"volumes,omitempty"`
-	// Network is "none", "host" or the name of a network of podman; empty means podman's default.
+	// Network is the network of the container: "none", "host" or the name of a podman network. Defaults to podman's
+	// default network.
 	Network string `codec:"n,omitempty" json:"network,omitempty"`
-	// Pull is when the image is fetched; empty means PullMissing.
+	// Pull determines when the image is pulled: missing (the default), always or never.
 	Pull string `codec:"p,omitempty" json:"pull,omitempty"`
 }
 

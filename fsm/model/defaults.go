@@ -6,17 +6,24 @@ import (
 	"strings"
 )
 
-// Defaults is a defaults block: values for the jobs that give none. They are filled in when a job is applied.
+// Defaults holds values for the jobs that do not set their own. They are filled in when a job is applied.
 type Defaults struct {
-	Timezone string   `codec:"z,omitempty" json:"timezone,omitempty"`
-	User     string   `codec:"u,omitempty" json:"user,omitempty"`
-	Overlap  string   `codec:"o,omitempty" json:"overlap,omitempty"`
-	Retry    Retry    `codec:"r" json:"retry,omitzero"`
-	Notify   []Notify `codec:"n,omitempty" json:"notify,omitempty"`
+	// Timezone is the default IANA time zone of jobs and their schedules.
+	Timezone string `codec:"z,omitempty" json:"timezone,omitempty"`
+	// User is the default user of the tasks that start a process, and of notify blocks of the kind exec.
+	User string `codec:"u,omitempty" json:"user,omitempty"`
+	// Overlap is the default overlap policy of jobs.
+	Overlap string `codec:"o,omitempty" json:"overlap,omitempty"`
+	// Retry is the default retry policy of the tasks that can be retried.
+	Retry Retry `codec:"r" json:"retry,omitzero"`
+	// Notify lists the default notify blocks for jobs that have none outside their tasks.
+	Notify []Notify `codec:"n,omitempty" json:"notify,omitempty"`
 }
 
-// NamespaceDefaults are those of one namespace.
+// NamespaceDefaults holds the values that are filled in when a job of one namespace is applied and does not set its
+// own.
 type NamespaceDefaults struct {
+	// Namespace is the namespace to which the defaults apply.
 	Namespace string `codec:"ns" json:"namespace"`
 	Defaults
 }
@@ -121,15 +128,18 @@ const (
 	DeclaredDefaults = "defaults"
 )
 
-// DeclaredResult is the outcome of one calendar, or of the defaults of one namespace.
+// DeclaredResult is the result of applying one calendar, or the defaults of one namespace.
 type DeclaredResult struct {
-	// Kind is calendar or defaults.
-	Kind      string `json:"kind"`
+	// Kind is the kind of object: calendar or defaults.
+	Kind string `json:"kind"`
+	// Namespace is the namespace of the calendar or the defaults.
 	Namespace string `json:"namespace"`
-	// Name is that of a calendar.
-	Name    string `json:"name,omitempty"`
-	Created bool   `json:"created"`
-	Changed bool   `json:"changed"`
+	// Name is the name of the calendar. It is omitted for defaults.
+	Name string `json:"name,omitempty"`
+	// Created is true if the object did not exist before.
+	Created bool `json:"created"`
+	// Changed is true if the request created or modified the object.
+	Changed bool `json:"changed"`
 }
 
 // String names what it is about.

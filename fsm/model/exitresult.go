@@ -60,26 +60,30 @@ func (a *Attempt) WhyEnded() string {
 	return a.Error
 }
 
-// ExitResult is how an attempt ended, from the process to the reader: reports, attempts
-// and events embed it, and the node converts its own type of the same fields. So a new
-// field is written here and there, and is carried everywhere. Its codec name must be free
-// in all three, which is why Error, of two names in the log, stands beside it.
+// ExitResult describes how an attempt ended.
+//
+// Reports, attempts and events embed it, and the node converts its own type with the same fields, so a new field must
+// be added to both types. Its codec name must be unused in all three embedding types. For that reason Error, which has
+// two different names in the log, is declared beside it.
 type ExitResult struct {
-	// Outcome is succeeded, failed, timeout, cancelled, start_failed, killed, lost, not_started, not_yet or skipped.
+	// Outcome is the way in which the attempt ended: succeeded, failed, timeout, cancelled, start_failed, killed, lost,
+	// not_started, not_yet or skipped. It is omitted until the attempt has ended.
 	Outcome string `codec:"o,omitempty" json:"outcome,omitempty"`
-	// ExitCode is -1 where the program did not exit by itself.
+	// ExitCode is the exit code of the program, or -1 if the program did not exit by itself. It has no meaning until the
+	// attempt has ended.
 	ExitCode int `codec:"x,omitempty" json:"exit_code"`
 	// Signal is the signal that ended the main process, such as "SIGKILL".
 	Signal string `codec:"g,omitempty" json:"signal,omitempty"`
-	// OOM: the kernel killed a process of the attempt for want of memory.
+	// OOM is true if the kernel killed a process of the attempt because it ran out of memory.
 	OOM bool `codec:"om,omitempty" json:"oom,omitempty"`
-	// OutputError says why output could not be stored on the node.
+	// OutputError explains why the output could not be stored on the node.
 	OutputError string `codec:"oe,omitempty" json:"output_error,omitempty"`
-	// Note is what else people should know, such as what the attempt left behind.
+	// Note holds further information about the attempt, such as processes or files that it left behind.
 	Note string `codec:"nt,omitempty" json:"note,omitempty"`
 	// HTTPStatus is the status of an unexpected response. It is recorded only for tasks with poll or exit_codes.
 	HTTPStatus int `codec:"hs,omitempty" json:"http_status,omitempty"`
-	// IdleTimeout is set if the outcome is timeout because the attempt had printed nothing for that long.
+	// IdleTimeout is the period without output after which the attempt was stopped. It is set only if that caused the
+	// outcome timeout.
 	IdleTimeout Duration `codec:"idt,omitempty" json:"idle_timeout,omitempty"`
 }
 

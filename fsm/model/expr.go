@@ -5,15 +5,16 @@ import (
 	"strings"
 )
 
-// Expr is an expression that is evaluated when its task runs. Apply never parses Source; it relies on Reads and Copies,
-// which are verified when the job enters the cluster.
+// Expr is an expression that is evaluated when its task runs.
+//
+// Apply never parses Source; it relies on Reads and Copies, which are verified when the job enters the cluster.
 type Expr struct {
 	// Source is an HCL expression in which variables and local values have been replaced by their values.
 	Source string `codec:"s" json:"source"`
-	// Reads lists the references in Source, sorted.
+	// Reads lists the references in the source, sorted. The server verifies the list.
 	Reads []string `codec:"r,omitempty" json:"reads,omitempty"`
-	// Copies lists those of Reads whose text may become a part of the result. The others only choose between texts of
-	// the job's author, or yield numbers and times.
+	// Copies lists the references in reads whose text can become part of the result. The other references only choose
+	// between strings that the job's author wrote, or yield numbers and times.
 	Copies []string `codec:"c,omitempty" json:"copies,omitempty"`
 }
 

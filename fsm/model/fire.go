@@ -26,35 +26,48 @@ const (
 	ReasonShadow = "shadow"
 )
 
-// Fire is one due instant of a job. Its key is (job, ScheduledAt).
+// Fire records the outcome of one scheduled time of a job. The job and the scheduled time identify it.
 type Fire struct {
-	Namespace   string `codec:"ns" json:"namespace"`
-	Job         string `codec:"j" json:"job"`
-	ScheduledAt Time   `codec:"t" json:"scheduled_at"`
-	// Version is that of the job, Schedule the place of the schedule block that made it due, from 0.
-	Version  uint64 `codec:"v" json:"version"`
-	Schedule int    `codec:"s,omitempty" json:"schedule"`
-	// Outcome is ran or skipped; empty while it is undecided.
+	// Namespace is the namespace of the job.
+	Namespace string `codec:"ns" json:"namespace"`
+	// Job is the name of the job.
+	Job string `codec:"j" json:"job"`
+	// ScheduledAt is the scheduled time.
+	ScheduledAt Time `codec:"t" json:"scheduled_at"`
+	// Version is the version of the job that was due.
+	Version uint64 `codec:"v" json:"version"`
+	// Schedule is the index of the schedule that made the job due, counted from 0.
+	Schedule int `codec:"s,omitempty" json:"schedule"`
+	// Outcome is the outcome of the fire: ran or skipped. It is an empty string while the fire is undecided.
 	Outcome string `codec:"o,omitempty" json:"outcome"`
-	Reason  string `codec:"r,omitempty" json:"reason,omitempty"`
-	RunID   string `codec:"id,omitempty" json:"run_id,omitempty"`
-	// Until and Count are set where one row stands for many missed fire times:
-	// Count of them, from ScheduledAt to Until.
+	// Reason is the reason why the fire was skipped, such as overlap, missed or paused.
+	Reason string `codec:"r,omitempty" json:"reason,omitempty"`
+	// RunID is the ID of the fire's run, if it has one.
+	RunID string `codec:"id,omitempty" json:"run_id,omitempty"`
+	// Until is the last scheduled time that the record covers. It is set only if one record represents several times
+	// that were skipped.
 	Until Time `codec:"u,omitempty" json:"until,omitempty"`
-	Count int  `codec:"c,omitempty" json:"count,omitempty"`
+	// Count is the number of scheduled times from scheduled_at to until. It is set only if one record represents several
+	// times that were skipped.
+	Count int `codec:"c,omitempty" json:"count,omitempty"`
 	// Own is how many of those no other row stands for, where the leader had to count them.
 	Own *int `codec:"ow,omitempty" json:"-"`
-	// Cause is why it was skipped, or started late.
+	// Cause explains why the fire was skipped, or why its run started late.
 	Cause *Cause `codec:"ca,omitempty" json:"cause,omitempty"`
-	// StartedAt, EndedAt, Result and Failure are those of its run, and stay when that is forgotten.
-	StartedAt Time     `codec:"st,omitempty" json:"started_at,omitzero"`
-	EndedAt   Time     `codec:"e,omitempty" json:"ended_at,omitzero"`
-	Result    RunState `codec:"re,omitempty" json:"result,omitempty"`
-	Failure   *Cause   `codec:"fa,omitempty" json:"failure,omitempty"`
-	// Healed counts the times of a skipped row for which a run has succeeded since. HealedBy is the latest
-	// run for one of them, HealResult how it ended.
-	Healed     int      `codec:"h,omitempty" json:"healed,omitempty"`
-	HealedBy   string   `codec:"hb,omitempty" json:"healed_by,omitempty"`
+	// StartedAt is the time at which the fire's run started. Like the run's other results, it is kept after the run has
+	// left the history.
+	StartedAt Time `codec:"st,omitempty" json:"started_at,omitzero"`
+	// EndedAt is the time at which the fire's run ended.
+	EndedAt Time `codec:"e,omitempty" json:"ended_at,omitzero"`
+	// Result is the final state of the fire's run. It is omitted until the run has ended.
+	Result RunState `codec:"re,omitempty" json:"result,omitempty"`
+	// Failure explains why the fire's run did not succeed.
+	Failure *Cause `codec:"fa,omitempty" json:"failure,omitempty"`
+	// Healed is the number of the record's skipped times for which a run has since succeeded.
+	Healed int `codec:"h,omitempty" json:"healed,omitempty"`
+	// HealedBy is the ID of the latest run for one of the record's skipped times.
+	HealedBy string `codec:"hb,omitempty" json:"healed_by,omitempty"`
+	// HealResult is the final state of the run in healed_by.
 	HealResult RunState `codec:"hr,omitempty" json:"heal_result,omitempty"`
 }
 

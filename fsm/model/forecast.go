@@ -15,30 +15,37 @@ type ForecastQuery struct {
 	Group string
 }
 
-// Forecast is what is due in a range, split at the present.
+// Forecast lists the jobs that are due in a time range, divided into past and future.
 type Forecast struct {
+	// Now is the current cluster time, which divides the past from the future.
 	Now Time `json:"now"`
-	// Without names the nodes that were taken to be down.
+	// Without lists the names of the nodes that were assumed to be down.
 	Without []string `json:"without,omitempty"`
-	// NoQuorum is set if too few voters would be left to decide anything.
+	// NoQuorum is a cause that is set if too few voting servers would remain for the cluster to work.
 	NoQuorum *Cause `json:"no_quorum,omitempty"`
-	// Past is what happened, Future what would if nothing changes. Each is there if the range reaches into it.
-	Past   *DueList `json:"past,omitempty"`
+	// Past describes the outcomes of past times. It is omitted if the range does not include the past.
+	Past *DueList `json:"past,omitempty"`
+	// Future predicts the outcomes of future times if nothing changes. It is omitted if the range does not include the
+	// future.
 	Future *DueList `json:"future,omitempty"`
-	Bins   *DueBins `json:"bins,omitempty"`
-	// Notes say where a bound of the work has made the answer less exact.
+	// Bins counts the future times by interval. It is set only if the request has step.
+	Bins *DueBins `json:"bins,omitempty"`
+	// Notes lists the places where a limit on computation has made the response less exact.
 	Notes []string `json:"notes,omitempty"`
 }
 
-// DueList has a row for each job that is due: problems first, frequent jobs last, otherwise by time.
+// DueList lists the jobs that are due in a time range. Jobs with problems come first, frequent jobs come last, and the
+// others are sorted by time.
 type DueList struct {
 	Range
-	// Jobs and Times count all that are due, listed or not.
-	Jobs  int `json:"jobs"`
+	// Jobs is the number of jobs that are due, including those that are not listed.
+	Jobs int `json:"jobs"`
+	// Times is the number of scheduled times of all these jobs.
 	Times int `json:"times"`
-	// Verdicts counts those jobs by their verdict.
+	// Verdicts counts these jobs by their verdict.
 	Verdicts map[string]int `json:"verdicts"`
-	Items    []DueJob       `json:"items"`
+	// Items lists the jobs of this page.
+	Items []DueJob `json:"items"`
 }
 
 // Verdicts on times to come. VerdictSkipped is one on past times, too.
@@ -62,38 +69,47 @@ const (
 	VerdictUnrecorded = "unrecorded"
 )
 
-// DueJob is the times of one job within a range.
+// DueJob summarizes the scheduled times of one job in a time range.
 type DueJob struct {
+	// Job identifies the job.
 	Job JobKey `json:"job"`
-	// Count is how often it is due. Times are the first ten of those to come.
-	Count int    `json:"count"`
+	// Count is the number of the job's scheduled times in the range.
+	Count int `json:"count"`
+	// Times lists the first ten future times.
 	Times []Time `json:"times,omitempty"`
-	// Skipped are those of Times that a blackout or a calendar skips.
+	// Skipped lists the entries of times that a blackout or a calendar skips.
 	Skipped []Time `json:"skipped,omitempty"`
-	// Verdict is the gravest on any of its times. To come: runs, waits, replaces or skipped. Past: succeeded,
-	// ran, late, undecided, unrecorded, cancelled, failed or skipped.
+	// Verdict is the most serious outcome of any of the job's times. For the future it is runs, waits, replaces or
+	// skipped. For the past it is succeeded, ran, late, undecided, unrecorded, cancelled, failed or skipped.
 	Verdict string `json:"verdict"`
-	// Affected is for how many times the verdict holds, At the first of them, and Cause the cause then.
-	Affected int    `json:"affected"`
-	At       Time   `json:"at"`
-	Cause    *Cause `json:"cause,omitempty"`
-	// Estimated: the verdict rests on how long runs will take.
+	// Affected is the number of scheduled times to which the verdict applies.
+	Affected int `json:"affected"`
+	// At is the first scheduled time to which the verdict applies.
+	At Time `json:"at"`
+	// Cause explains the verdict for the first time to which it applies.
+	Cause *Cause `json:"cause,omitempty"`
+	// Estimated is true if the verdict depends on an estimate of how long runs will take.
 	Estimated bool `json:"estimated,omitempty"`
-	// Fire is the row of the ledger for that time, if it is past.
+	// Fire is the record of the first time to which the verdict applies, if that time is in the past.
 	Fire *Fire `json:"fire,omitempty"`
 }
 
-// DueBins counts the times to come, whatever their verdict.
+// DueBins counts future scheduled times in intervals of equal length, regardless of their verdict.
 type DueBins struct {
-	// From is where the first bin begins, Step the width of each.
-	From   Time       `json:"from"`
-	Step   Duration   `json:"step"`
-	Counts []int      `json:"counts"`
+	// From is the start of the first interval.
+	From Time `json:"from"`
+	// Step is the length of each interval.
+	Step Duration `json:"step"`
+	// Counts holds the number of scheduled times in each interval.
+	Counts []int `json:"counts"`
+	// Groups holds separate counts for each group. It is set only if the request has group.
 	Groups []DueGroup `json:"groups,omitempty"`
 }
 
-// DueGroup is the bins of a job, a namespace, or a value of a label.
+// DueGroup counts the future scheduled times of one job, namespace or label value.
 type DueGroup struct {
-	Name   string `json:"name"`
-	Counts []int  `json:"counts"`
+	// Name identifies the job, the namespace or the label value.
+	Name string `json:"name"`
+	// Counts holds the number of scheduled times in each interval.
+	Counts []int `json:"counts"`
 }

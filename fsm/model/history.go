@@ -2,11 +2,13 @@ package model
 
 import "cmp"
 
-// History bounds what is kept of a job's past. Zero fields mean the defaults.
+// History limits how much of a job's history is kept.
 type History struct {
-	Runs int      `codec:"r,omitempty" json:"runs,omitempty"`
-	Age  Duration `codec:"a,omitempty" json:"age,omitempty"`
-	// Outcomes is for how long rows of the ledger are kept, if they are to outlive the runs.
+	// Runs is the number of ended runs to keep, at most 10,000. Defaults to 100.
+	Runs int `codec:"r,omitempty" json:"runs,omitempty"`
+	// Age is the maximum time for which ended runs are kept. Defaults to 7 days.
+	Age Duration `codec:"a,omitempty" json:"age,omitempty"`
+	// Outcomes is the time for which the outcomes of scheduled times are kept, if they should outlive the runs.
 	Outcomes Duration `codec:"o,omitempty" json:"outcomes,omitempty"`
 }
 
@@ -54,27 +56,31 @@ func (h History) KeepFor() Duration {
 	return h.Age
 }
 
-// JobStats counts what has become of a job's fires, and how much of its past is
-// kept.
+// JobStats counts the outcomes of a job's fires, and the amount of history that is stored.
 type JobStats struct {
+	// Namespace is the namespace of the job.
 	Namespace string `codec:"ns" json:"namespace"`
-	Job       string `codec:"j" json:"job"`
-	// Ran and Skipped count the fires, Skipped by reason.
-	Ran     uint64            `codec:"r" json:"ran"`
+	// Job is the name of the job.
+	Job string `codec:"j" json:"job"`
+	// Ran is the number of fires that ran.
+	Ran uint64 `codec:"r" json:"ran"`
+	// Skipped counts the skipped fires by reason.
 	Skipped map[string]uint64 `codec:"s,omitempty" json:"skipped,omitempty"`
-	// Runs and Fires are how many ended runs and decided fires are kept now.
-	Runs  int `codec:"kr" json:"kept_runs"`
+	// Runs is the number of ended runs that are stored.
+	Runs int `codec:"kr" json:"kept_runs"`
+	// Fires is the number of decided fires that are stored.
 	Fires int `codec:"kf" json:"kept_fires"`
-	// Bytes is what those runs take, see Run.
+	// Bytes is the approximate memory that the stored runs take on each server, in bytes.
 	Bytes int `codec:"kb,omitempty" json:"kept_bytes,omitempty"`
-	// FailedInRow is how many runs have failed since the last one that succeeded.
+	// FailedInRow is the number of runs that have failed since the last success.
 	FailedInRow int `codec:"fr,omitempty" json:"failed_in_row,omitempty"`
-	// FailingSince is when the first of those ended, LastEndedAt when the latest run did, and LastSuccessAt
-	// when the latest one succeeded.
-	FailingSince  Time `codec:"fs,omitempty" json:"failing_since,omitzero"`
-	LastEndedAt   Time `codec:"le,omitempty" json:"last_ended_at,omitzero"`
+	// FailingSince is the time at which the first of these failed runs ended.
+	FailingSince Time `codec:"fs,omitempty" json:"failing_since,omitzero"`
+	// LastEndedAt is the time at which the latest run ended.
+	LastEndedAt Time `codec:"le,omitempty" json:"last_ended_at,omitzero"`
+	// LastSuccessAt is the time at which the latest successful run ended.
 	LastSuccessAt Time `codec:"ls,omitempty" json:"last_success_at,omitzero"`
-	// FailedFor is the Recency of the newest of those runs. An older success does not end the failures.
+	// FailedFor is the Recency of the newest run counted in FailedInRow. An older success does not end the failures.
 	FailedFor Time `codec:"ff,omitempty" json:"-"`
 	// TimesDue counts how often the job has been due since its last success, and DueSince is the first of those
 	// times. LastTook is the duration of that success.
@@ -85,16 +91,17 @@ type JobStats struct {
 	// the runs in it, up to a limit.
 	UsualTook Duration `codec:"ut,omitempty" json:"-"`
 	Averaged  int      `codec:"av,omitempty" json:"-"`
-	// Stall is set while the job does no work although its runs do not fail, and says why.
+	// Stall explains why the job does no work although its runs do not fail. It is omitted if the job is not stalled.
 	Stall *Cause `codec:"sl,omitempty" json:"stall,omitempty"`
-	// MissedAt is the latest fire time that was missed, if no run for that time or a later one has started since.
+	// MissedAt is the latest scheduled time that was missed. It is omitted once a run for that time or a later time has
+	// started.
 	MissedAt Time `codec:"ma,omitempty" json:"missed_at,omitzero"`
-	// Late: the latest fire that ran started late.
+	// Late is true if the latest fire that ran started late.
 	Late bool `codec:"la,omitempty" json:"late,omitempty"`
 	// Backfills is how many requests for past times are kept.
 	Backfills int   `codec:"bf,omitempty" json:"-"`
 	Sums      *Sums `codec:"su,omitempty" json:"-"`
-	// Use has the tasks that are placed by load.
+	// Use lists the recent resource usage of the tasks that are placed by load.
 	Use []TaskUse `codec:"us,omitempty" json:"use,omitempty"`
 }
 

@@ -10,12 +10,13 @@ type QuietHours = Hours
 
 // Hours is a part of the day, on some days of the week.
 type Hours struct {
-	// From and To are times such as "22:00". A To that is not after From is on the next day.
+	// From is the time of day at which the period begins, such as "22:00".
 	From string `codec:"f" json:"from"`
-	To   string `codec:"t" json:"to"`
-	// Days are those on which it begins, such as "sat"; empty means all.
+	// To is the time of day at which the period ends. If it is not after from, it is on the next day.
+	To string `codec:"t" json:"to"`
+	// Days lists the days on which the period begins, from "mon" to "sun". Defaults to every day.
 	Days []string `codec:"d,omitempty" json:"days,omitempty"`
-	// Timezone is a name of the IANA database; empty means UTC.
+	// Timezone is the IANA time zone of the period. Defaults to UTC.
 	Timezone string `codec:"z,omitempty" json:"timezone,omitempty"`
 }
 

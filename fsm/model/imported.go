@@ -5,25 +5,29 @@ import (
 	"strings"
 )
 
-// Imported is the job file for the entries of another scheduler, and what it lacks. It is never stored.
+// Imported is a job file that was converted from the files of another scheduler, with notes on the conversion. It is
+// not stored.
 type Imported struct {
-	// Parts are the job file, cut between jobs into pieces that each are within the limit of a file.
+	// Parts holds the job file, split between jobs into pieces that each fit the size limit of a file.
 	Parts []string `json:"parts"`
-	// Jobs counts the jobs, paused ones included.
+	// Jobs is the number of jobs, including paused jobs.
 	Jobs int `json:"jobs"`
-	// Complete: no note is more than a warning.
+	// Complete is true if no note is more serious than a warning.
 	Complete bool `json:"complete"`
-	// Notes are also comments in the job file. One about several jobs stands here once.
+	// Notes lists remarks on the conversion, which also appear as comments in the job file. A note about several jobs is
+	// listed once.
 	Notes []ImportNote `json:"notes"`
 }
 
-// ImportNote is something to know about an entry.
+// ImportNote is a remark on the conversion of an entry from another scheduler.
 type ImportNote struct {
+	// File is the name of the file that contains the entry.
 	File string `json:"file"`
-	// Line counts from 1, and is 0 for a whole file.
+	// Line is the line number of the entry, counted from 1. It is omitted for a note about a whole file.
 	Line int `json:"line,omitempty"`
-	// Level is warning, partial, paused or left_out.
-	Level   string `json:"level"`
+	// Level is the severity of the note: warning, partial, paused or left_out.
+	Level string `json:"level"`
+	// Message is the text of the note.
 	Message string `json:"message"`
 }
 

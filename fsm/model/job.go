@@ -5,35 +5,50 @@ import (
 	"strings"
 )
 
-// Job is what a person applied, less its content: that is in [JobVersion].
+// Job holds the identity and the state of a job, without its definition.
+//
+// The definition is in [JobVersion].
 type Job struct {
+	// Namespace is the namespace of the job.
 	Namespace string `codec:"ns" json:"namespace"`
-	Name      string `codec:"n" json:"name"`
-	Version   uint64 `codec:"v" json:"version"`
-	// Paused: no fire starts; each due instant is recorded as skipped.
+	// Name is the name of the job, which is unique in its namespace.
+	Name string `codec:"n" json:"name"`
+	// Version is the version of the job. Each apply that changes the job increases it.
+	Version uint64 `codec:"v" json:"version"`
+	// Paused is true if the job is paused. Each scheduled time is then recorded as skipped.
 	Paused bool `codec:"p,omitempty" json:"paused"`
-	// PausedAt and ResumedAt bound the last pause: instants within it are skipped
-	// even if they are decided later.
-	PausedAt  Time `codec:"pa,omitempty" json:"paused_at"`
+	// PausedAt is the time at which the latest pause began, or null if the job was never paused.
+	//
+	// Scheduled times between PausedAt and ResumedAt are skipped even if they are decided later.
+	PausedAt Time `codec:"pa,omitempty" json:"paused_at"`
+	// ResumedAt is the time at which the job was resumed from its latest pause, or null.
 	ResumedAt Time `codec:"ra,omitempty" json:"resumed_at"`
-	// Deleting: nothing starts any more, and the job goes away with its last
-	// active run.
-	Deleting    bool   `codec:"d,omitempty" json:"deleting,omitempty"`
-	CreatedAt   Time   `codec:"ca" json:"created_at"`
-	UpdatedAt   Time   `codec:"ua" json:"updated_at"`
+	// Deleting is true while the job is being deleted. No further runs start, and the job is removed when its last
+	// active run ends.
+	Deleting bool `codec:"d,omitempty" json:"deleting,omitempty"`
+	// CreatedAt is the time at which the job was created.
+	CreatedAt Time `codec:"ca" json:"created_at"`
+	// UpdatedAt is the time at which the job was last updated.
+	UpdatedAt Time `codec:"ua" json:"updated_at"`
+	// CreateIndex is the log index at which this object was created.
 	CreateIndex uint64 `codec:"ci" json:"create_index"`
+	// ModifyIndex is the log index of the latest change to this object.
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
-	// RestoredAt is when the job came back from a backup. What was due until then, and is not
-	// decided in the backup, is skipped; unset if the job is to catch up.
+	// RestoredAt is the time at which the job was restored from a backup. Earlier scheduled times that the backup had
+	// not decided are skipped. It is omitted if the restore let the job catch up.
 	RestoredAt Time `codec:"rs,omitempty" json:"restored_at,omitzero"`
-	// PausedBy is who began the last pause.
+	// PausedBy identifies who began the latest pause.
 	PausedBy string `codec:"pb,omitempty" json:"paused_by,omitempty"`
-	// PauseID names the pause of many jobs that it is resumed with; 0 if it was paused by its name.
-	PauseID   int    `codec:"pi,omitempty" json:"pause_id,omitempty"`
-	DeletedAt Time   `codec:"da,omitempty" json:"deleted_at,omitzero"`
+	// PauseID is the ID of the bulk pause whose end resumes the job. It is omitted if the job was paused individually.
+	PauseID int `codec:"pi,omitempty" json:"pause_id,omitempty"`
+	// DeletedAt is the time at which the job's deletion was requested.
+	DeletedAt Time `codec:"da,omitempty" json:"deleted_at,omitzero"`
+	// DeletedBy identifies who deleted the job.
 	DeletedBy string `codec:"db,omitempty" json:"deleted_by,omitempty"`
-	// Shadow: nothing but a person starts the job; each due time is recorded as skipped. ReleasedAt is when that ended.
-	Shadow     bool `codec:"sh,omitempty" json:"shadow,omitempty"`
+	// Shadow is true if the job is in shadow mode. Only a user can then start it, and each scheduled time is recorded as
+	// skipped.
+	Shadow bool `codec:"sh,omitempty" json:"shadow,omitempty"`
+	// ReleasedAt is the time at which the job left shadow mode.
 	ReleasedAt Time `codec:"re,omitempty" json:"released_at,omitzero"`
 	// NamedPauseBy and NamedPauseAt record who paused the job by name while a bulk pause had already paused it, and when.
 	// PausedAt cannot record that, because it bounds the skipped times.
@@ -54,10 +69,12 @@ func (j *Job) Idle() bool { return j.Paused || j.Shadow }
 // Key returns the job's name within the cluster.
 func (j *Job) Key() JobKey { return JobKey{j.Namespace, j.Name} }
 
-// JobKey names a job.
+// JobKey identifies a job.
 type JobKey struct {
+	// Namespace is the namespace of the job.
 	Namespace string `codec:"ns" json:"namespace"`
-	Name      string `codec:"n" json:"name"`
+	// Name is the name of the job.
+	Name string `codec:"n" json:"name"`
 }
 
 // String returns "name", or "namespace/name" outside the default namespace.
@@ -71,58 +88,66 @@ func (k JobKey) String() string {
 // DefaultNamespace is where jobs live that name no other.
 const DefaultNamespace = "default"
 
-// JobSpec is a job as its file describes it.
+// JobSpec is the definition of a job. It is the JSON form of a job block in a job file.
 type JobSpec struct {
-	Namespace   string            `codec:"ns" json:"namespace"`
-	Name        string            `codec:"n" json:"name"`
-	Description string            `codec:"d,omitempty" json:"description,omitempty"`
-	Labels      map[string]string `codec:"l,omitempty" json:"labels,omitempty"`
-	Schedules   []Schedule        `codec:"sc,omitempty" json:"schedules,omitempty"`
-	Tasks       []Task            `codec:"t" json:"tasks"`
-	History     History           `codec:"h" json:"history,omitzero"`
-	// Timeout bounds a whole run, from its start; 0 means that nothing does.
+	// Namespace is the namespace of the job.
+	Namespace string `codec:"ns" json:"namespace"`
+	// Name is the name of the job, which is unique in its namespace.
+	Name string `codec:"n" json:"name"`
+	// Description is a description of the job for people.
+	Description string `codec:"d,omitempty" json:"description,omitempty"`
+	// Labels holds key-value pairs by which jobs can be selected.
+	Labels map[string]string `codec:"l,omitempty" json:"labels,omitempty"`
+	// Schedules lists the schedules on which the job runs, at most 64.
+	Schedules []Schedule `codec:"sc,omitempty" json:"schedules,omitempty"`
+	// Tasks lists the tasks of the job, from 1 to 10,000.
+	Tasks []Task `codec:"t" json:"tasks"`
+	// History limits how much of the job's history is kept.
+	History History `codec:"h" json:"history,omitzero"`
+	// Timeout is the time limit for a whole run, counted from its start. By default there is no limit.
 	Timeout Duration `codec:"to,omitempty" json:"timeout,omitempty"`
-	// Params are the values that a run may be given.
+	// Params declares the parameters that a run accepts, at most 64.
 	Params []Param `codec:"p,omitempty" json:"params,omitempty"`
-	// After names jobs of the same namespace: once each of them has had a run
-	// that succeeded since this job's last run of that kind, a run starts.
+	// After lists jobs of the same namespace whose successes start a run of this job, as after_when specifies.
 	After []string `codec:"af,omitempty" json:"after,omitempty"`
-	// AfterWhen is another condition on those successes; empty means AfterAll. AfterTimezone is the zone of the days of
-	// AfterSameDay; empty means UTC.
-	AfterWhen     string `codec:"aw,omitempty" json:"after_when,omitempty"`
+	// AfterWhen determines when the jobs in after start a run: all (the default) when each has succeeded since the last
+	// such run, any after every success, or same_day when each has succeeded for the same day.
+	AfterWhen string `codec:"aw,omitempty" json:"after_when,omitempty"`
+	// AfterTimezone is the IANA time zone of the days for same_day. Defaults to UTC.
 	AfterTimezone string `codec:"az,omitempty" json:"after_timezone,omitempty"`
-	// ExpectedDuration is how long a run takes when nothing is wrong; 0 means that
-	// nobody has said.
+	// ExpectedDuration is the normal duration of a run. A run that takes longer causes the event slow.
 	ExpectedDuration Duration `codec:"ed,omitempty" json:"expected_duration,omitempty"`
-	// Notify says whom to tell of what becomes of the runs.
+	// Notify lists the webhooks, programs and jobs to notify of the events of the job's runs.
 	Notify []Notify `codec:"no,omitempty" json:"notify,omitempty"`
-	// Priority is 0 to 100; nil means DefaultPriority.
+	// Priority is the job's priority in the queue, from 0 to 100. Higher priorities start first. Defaults to 50.
 	Priority *int `codec:"pr,omitempty" json:"priority,omitempty"`
-	// Region is where the job runs; empty means anywhere.
+	// Region is the region in which the job runs. By default it runs in any region.
 	Region string `codec:"re,omitempty" json:"region,omitempty"`
-	// RegionPolicy says what becomes of work that the region has no room for;
-	// empty means RegionPrefer.
+	// RegionPolicy determines how work is handled if the region has no room: prefer (the default) uses the nearest other
+	// region, and require waits.
 	RegionPolicy string `codec:"rp,omitempty" json:"region_policy,omitempty"`
-	// RunOverlap is what becomes of a run while another one of the job is active,
-	// whatever started the two; a schedule may have a policy of its own. Empty means
-	// forbid for runs of a schedule. Other runs then have the strictest
-	// policy of the schedules, or allow without one.
+	// RunOverlap is the policy for a run that begins while another run of the job is active. A schedule can have its own
+	// policy. By default, scheduled runs use forbid, and other runs use the strictest policy of the schedules, or allow
+	// if there are no schedules.
 	RunOverlap string `codec:"ov,omitempty" json:"overlap,omitempty"`
-	// Receivers says where the job differs from the defaults of the receivers of its namespace.
+	// Receivers changes which of the job's events the receivers of its namespace get.
 	Receivers []Subscription `codec:"rv,omitempty" json:"receivers,omitempty"`
-	// LateAfter is how long after its time a run that has not started is the event late; 0 means a minute.
+	// LateAfter is the delay after which a run that has not started causes the event late. Defaults to 1m.
 	LateAfter Duration `codec:"la,omitempty" json:"late_after,omitempty"`
-	// Triggers are the events that start a run.
+	// Triggers lists the events that start a run, at most 16.
 	Triggers []Trigger `codec:"tg,omitempty" json:"triggers,omitempty"`
-	// Paused: the version that brings this pauses the job, and the one that drops it resumes the job.
+	// Paused pauses the job when a version that adds this field is applied. Applying a version that removes the field
+	// resumes the job.
 	Paused bool `codec:"pau,omitempty" json:"paused,omitempty"`
-	// Timezone is the zone of run.time and of the date functions, and the default of the schedules; see [JobSpec.Zone].
+	// Timezone is the IANA time zone of run.time and of the date functions, and the default zone of the schedules.
+	//
+	// See [JobSpec.Zone].
 	Timezone string `codec:"tz,omitempty" json:"timezone,omitempty"`
-	// Workspace gives each run a directory that its tasks share. Those tasks all run on one node.
+	// Workspace gives each run a directory that its tasks share. These tasks all run on one node.
 	Workspace bool `codec:"ws,omitempty" json:"workspace,omitempty"`
-	// OutputFrom names the task whose output a task of the job driver gets when it calls this job.
+	// OutputFrom names the task whose output is returned to a task that calls this job with the job driver.
 	OutputFrom string `codec:"of,omitempty" json:"output_from,omitempty"`
-	// Files are given to every task that starts a process.
+	// Files lists the files that are provided to every task that starts a process.
 	Files []File `codec:"fi,omitempty" json:"files,omitempty"`
 	// Placing holds for every task.
 	Placing
@@ -161,46 +186,69 @@ const (
 	MisfireAll  = "all"
 )
 
-// Schedule is one schedule block. Exactly one of Cron, Every and At is set.
-// The strings are checked by the job-file decoder with the code that evaluates
-// them; here they are only bounded.
+// Schedule determines when a job is due. Exactly one of cron, every and at must be set.
+//
+// The job-file decoder checks the strings with the code that evaluates them; this package only limits their size.
 type Schedule struct {
-	Cron          string     `codec:"c,omitempty" json:"cron,omitempty"`
-	Every         Duration   `codec:"e,omitempty" json:"every,omitempty"`
-	At            []Time     `codec:"a,omitempty" json:"at,omitempty"`
-	Timezone      string     `codec:"z,omitempty" json:"timezone,omitempty"`
-	Jitter        Duration   `codec:"j,omitempty" json:"jitter,omitempty"`
-	NotBefore     Time       `codec:"nb,omitempty" json:"not_before,omitempty"`
-	NotAfter      Time       `codec:"na,omitempty" json:"not_after,omitempty"`
-	Blackout      []Blackout `codec:"b,omitempty" json:"blackout,omitempty"`
-	DSTGap        string     `codec:"dg,omitempty" json:"dst_gap,omitempty"`
-	DSTRepeat     string     `codec:"dr,omitempty" json:"dst_repeat,omitempty"`
-	Overlap       string     `codec:"o,omitempty" json:"overlap,omitempty"`
-	Misfire       string     `codec:"m,omitempty" json:"misfire,omitempty"`
-	MisfireLimit  int        `codec:"ml,omitempty" json:"misfire_limit,omitempty"`
-	StartDeadline Duration   `codec:"sd,omitempty" json:"start_deadline,omitempty"`
-	// From is the first time of Every, on the wall clock of Timezone: 2026-12-21T09:00.
+	// Cron is a cron expression.
+	Cron string `codec:"c,omitempty" json:"cron,omitempty"`
+	// Every is the interval between scheduled times, from 1s to 366 days. It is counted from the field from, or from
+	// 1970-01-01 UTC.
+	Every Duration `codec:"e,omitempty" json:"every,omitempty"`
+	// At lists individual scheduled times, at most 1,000.
+	At []Time `codec:"a,omitempty" json:"at,omitempty"`
+	// Timezone is the IANA time zone of cron, from, only_on and the blackouts. Defaults to the job's time zone, or UTC.
+	Timezone string `codec:"z,omitempty" json:"timezone,omitempty"`
+	// Jitter delays the schedule by a fixed amount below this value, which is derived from the job's name. The maximum
+	// is 24h.
+	Jitter Duration `codec:"j,omitempty" json:"jitter,omitempty"`
+	// NotBefore is the time before which the schedule is never due.
+	NotBefore Time `codec:"nb,omitempty" json:"not_before,omitempty"`
+	// NotAfter is the time after which the schedule is never due.
+	NotAfter Time `codec:"na,omitempty" json:"not_after,omitempty"`
+	// Blackout lists the windows in which scheduled times are skipped.
+	Blackout []Blackout `codec:"b,omitempty" json:"blackout,omitempty"`
+	// DSTGap determines how a time of day that the clock skips is handled: run (the default) runs the job right after
+	// the gap, and skip does not run it.
+	DSTGap string `codec:"dg,omitempty" json:"dst_gap,omitempty"`
+	// DSTRepeat determines how often the job runs if the clock shows a time of day twice: once (the default) or both.
+	DSTRepeat string `codec:"dr,omitempty" json:"dst_repeat,omitempty"`
+	// Overlap is the overlap policy for the runs of this schedule. Defaults to the job's policy, or forbid.
+	Overlap string `codec:"o,omitempty" json:"overlap,omitempty"`
+	// Misfire determines which of the times that passed while the cluster was unavailable get a run: skip for none, last
+	// (the default) for the latest, or all.
+	Misfire string `codec:"m,omitempty" json:"misfire,omitempty"`
+	// MisfireLimit is the maximum number of runs that the misfire policy all starts, up to 1,000. Defaults to 10.
+	MisfireLimit int `codec:"ml,omitempty" json:"misfire_limit,omitempty"`
+	// StartDeadline is the time after which a run that has not started is skipped as missed. By default there is no
+	// deadline.
+	StartDeadline Duration `codec:"sd,omitempty" json:"start_deadline,omitempty"`
+	// From is the first time of every, as a local time in the schedule's time zone, such as 2026-12-21T09:00.
 	From string `codec:"f,omitempty" json:"from,omitempty"`
-	// DayMatch is "both" if a day must match both day fields of Cron; empty or "either" means cron's own rule.
+	// DayMatch determines whether a day must match either (the default) or both of the two day fields of cron.
 	DayMatch string `codec:"dm,omitempty" json:"day_match,omitempty"`
-	// OnlyOn is NAME.workdays or NAME.holidays, of a calendar in the job's namespace. Otherwise is what becomes
-	// of the times of other days; empty means OtherwiseSkip.
-	OnlyOn    string `codec:"oo,omitempty" json:"only_on,omitempty"`
+	// OnlyOn restricts the schedule to the days of a calendar in the job's namespace, as NAME.workdays or NAME.holidays.
+	OnlyOn string `codec:"oo,omitempty" json:"only_on,omitempty"`
+	// Otherwise determines how times on the days that only_on excludes are handled: skip (the default), or move to the
+	// next or previous allowed day.
 	Otherwise string `codec:"ot,omitempty" json:"otherwise,omitempty"`
-	// Calendar is a copy of that calendar, which the leader keeps up to date. It is nil only in a job that is
-	// yet to be applied.
+	// Calendar is a copy of the calendar that only_on names. The cluster adds it when the job is applied, and keeps it
+	// up to date.
 	Calendar *WorkCalendar `codec:"ca,omitempty" json:"calendar,omitempty"`
 	// Pins are the times that do not follow the calendar because it changed too late for them. The leader computes
 	// them whenever the schedule is applied; clients neither send nor receive them.
 	Pins []Pin `codec:"pi,omitempty" json:"-"`
 }
 
-// Blackout is a window in which due instants are skipped: either From and To,
-// or the instants of Cron, each for Duration.
+// Blackout is a window in which scheduled times are skipped. Set either from and to, or cron and duration.
 type Blackout struct {
-	From     Time     `codec:"f,omitempty" json:"from,omitempty"`
-	To       Time     `codec:"t,omitempty" json:"to,omitempty"`
-	Cron     string   `codec:"c,omitempty" json:"cron,omitempty"`
+	// From is the start of a single window.
+	From Time `codec:"f,omitempty" json:"from,omitempty"`
+	// To is the end of a single window, which is not part of it.
+	To Time `codec:"t,omitempty" json:"to,omitempty"`
+	// Cron is a cron expression. A window begins at each of its times.
+	Cron string `codec:"c,omitempty" json:"cron,omitempty"`
+	// Duration is the length of each window that cron begins, from 1s to 31 days.
 	Duration Duration `codec:"d,omitempty" json:"duration,omitempty"`
 }
 
@@ -215,78 +263,96 @@ const (
 // IsolationPidns of a task: its attempts have a namespace of pids of their own.
 const IsolationPidns = "pidns"
 
-// Task is a node of a job's graph.
+// Task is the definition of one task of a job.
 type Task struct {
+	// Name is the name of the task, which is unique in its job.
 	Name string `codec:"n" json:"name"`
-	// Driver is exec, shell, podman, http or noop, or one of job, wait and approval, which need no node.
-	Driver    string            `codec:"d,omitempty" json:"driver"`
-	Command   string            `codec:"c,omitempty" json:"command,omitempty"`
-	Args      []string          `codec:"a,omitempty" json:"args,omitempty"`
-	Env       map[string]string `codec:"e,omitempty" json:"env,omitempty"`
-	Dir       string            `codec:"di,omitempty" json:"dir,omitempty"`
-	Timeout   Duration          `codec:"t,omitempty" json:"timeout,omitempty"`
-	Grace     Duration          `codec:"g,omitempty" json:"kill_grace,omitempty"`
-	Weight    int               `codec:"w,omitempty" json:"weight,omitempty"`
-	DependsOn []string          `codec:"do,omitempty" json:"depends_on,omitempty"`
-	// IdleTimeout is how long an attempt may print nothing; 0 means no limit.
+	// Driver determines how the task runs: exec, shell, podman, http or noop, or one of job, wait and approval, which
+	// need no node.
+	Driver string `codec:"d,omitempty" json:"driver"`
+	// Command is the program for the exec driver, the script for the shell driver, or the entrypoint for the podman
+	// driver.
+	Command string `codec:"c,omitempty" json:"command,omitempty"`
+	// Args lists the arguments of the program, at most 1,000.
+	Args []string `codec:"a,omitempty" json:"args,omitempty"`
+	// Env holds the environment variables of the process.
+	Env map[string]string `codec:"e,omitempty" json:"env,omitempty"`
+	// Dir is the working directory. Defaults to the run's workspace, or /. A leading ~ is the home directory of the
+	// task's user.
+	Dir string `codec:"di,omitempty" json:"dir,omitempty"`
+	// Timeout is the time limit for one attempt. By default there is no limit.
+	Timeout Duration `codec:"t,omitempty" json:"timeout,omitempty"`
+	// Grace is the time between SIGTERM and SIGKILL when an attempt is stopped. Defaults to 10s.
+	Grace Duration `codec:"g,omitempty" json:"kill_grace,omitempty"`
+	// Weight is the amount of a node's capacity that an attempt takes. Defaults to 1.
+	Weight int `codec:"w,omitempty" json:"weight,omitempty"`
+	// DependsOn lists the tasks that must end before this task starts.
+	DependsOn []string `codec:"do,omitempty" json:"depends_on,omitempty"`
+	// IdleTimeout is the longest time for which an attempt may print nothing. By default there is no limit.
 	IdleTimeout Duration `codec:"idt,omitempty" json:"idle_timeout,omitempty"`
-	// OnIdle is what happens after IdleTimeout: stop (also if it is empty) or alert.
+	// OnIdle is the action after idle_timeout: stop (the default) or alert.
 	OnIdle string `codec:"oni,omitempty" json:"on_idle,omitempty"`
-	// OutputLimit bounds what is kept of an attempt's output, in bytes.
+	// OutputLimit is the amount of an attempt's output that is kept, in bytes. Defaults to 10 MiB.
 	OutputLimit int64 `codec:"ol,omitempty" json:"output_limit,omitempty"`
-	Retry       Retry `codec:"r" json:"retry,omitzero"`
-	// Idempotent: a second attempt may run beside one that may still be alive.
+	// Retry determines how a failed shard is retried. By default it is not retried.
+	Retry Retry `codec:"r" json:"retry,omitzero"`
+	// Idempotent declares that the task can safely run twice at once, so that a new attempt may start while an attempt
+	// on an unreachable node may still be running.
 	Idempotent bool `codec:"ip,omitempty" json:"idempotent,omitempty"`
-	// OnNodeLoss says what becomes of a shard whose node is lost.
+	// OnNodeLoss determines how a shard is handled if its node is lost: restart (the default), fail, skip (only for
+	// per_node tasks) or wait.
 	OnNodeLoss string `codec:"nl,omitempty" json:"on_node_loss,omitempty"`
-	// StopAfter is how long a process outlives its node's contact with the
-	// leader; 0 means what the cluster is set to.
+	// StopAfter is the time for which a process may continue after its node loses contact with the leader, from 5s to
+	// 24h. Defaults to 30s.
 	StopAfter Duration `codec:"sa,omitempty" json:"stop_after,omitempty"`
-	// User is "name", "uid" or "uid:gid"; empty means the agent's own.
+	// User is the user that runs the process, as "name", "uid" or "uid:gid". Defaults to the node's job_user, or the
+	// agent's user.
 	User string `codec:"u,omitempty" json:"user,omitempty"`
-	// Umask is octal, such as "0027"; empty means 022.
+	// Umask is the file mode creation mask in octal, such as "0027". Defaults to 022.
 	Umask string `codec:"um,omitempty" json:"umask,omitempty"`
-	// Isolation is IsolationPidns, or empty for none.
+	// Isolation gives each attempt its own PID namespace if it is pidns. By default there is no isolation.
 	Isolation string `codec:"is,omitempty" json:"isolation,omitempty"`
 	// NoOutputCopy keeps the task's output files on the node that runs it. The last 4 KiB are still replicated.
 	NoOutputCopy bool `codec:"noc,omitempty" json:"no_output_copy,omitempty"`
-	// NoNewPrivs: neither the process nor what it starts gains rights by an exec, as sudo does.
+	// NoNewPrivs prevents the process and its children from gaining privileges, for example through sudo.
 	NoNewPrivs bool `codec:"nn,omitempty" json:"no_new_privs,omitempty"`
-	// PrivateTmp: each attempt has a /tmp and a /var/tmp of its own.
+	// PrivateTmp gives each attempt its own empty /tmp and /var/tmp.
 	PrivateTmp bool `codec:"pt,omitempty" json:"private_tmp,omitempty"`
-	// CPU is a number of cores, Memory bytes, Pids processes; 0 means no limit.
-	CPU    float64 `codec:"cp,omitempty" json:"cpu,omitempty"`
-	Memory int64   `codec:"me,omitempty" json:"memory,omitempty"`
-	Pids   int     `codec:"pi,omitempty" json:"pids,omitempty"`
-	// HTTP is the call of the http driver.
+	// CPU is the maximum number of processor cores that an attempt can use, such as 0.5. By default there is no limit.
+	CPU float64 `codec:"cp,omitempty" json:"cpu,omitempty"`
+	// Memory is the memory limit of an attempt, in bytes. By default there is no limit.
+	Memory int64 `codec:"me,omitempty" json:"memory,omitempty"`
+	// Pids is the maximum number of processes and threads of an attempt. By default there is no limit.
+	Pids int `codec:"pi,omitempty" json:"pids,omitempty"`
+	// HTTP is the request that the http driver sends.
 	HTTP *HTTPCall `codec:"h,omitempty" json:"http,omitempty"`
-	// Container is what the podman driver runs.
+	// Container is the container that the podman driver runs.
 	Container *Container `codec:"ct,omitempty" json:"container,omitempty"`
-	// RunIf says how the tasks of DependsOn must have ended: all_success (also if it is empty), all_done, any_failed
+	// RunIf is the condition on the results of the tasks in depends_on: all_success (the default), all_done, any_failed
 	// or none_failed.
 	RunIf string `codec:"ri,omitempty" json:"run_if,omitempty"`
-	// RunIfStopped lets the task run although its run has been cancelled, replaced or timed out.
+	// RunIfStopped lets the task run even if its run has been cancelled, replaced or timed out.
 	RunIfStopped bool `codec:"rs,omitempty" json:"run_if_stopped,omitempty"`
-	// Shards cuts the task into slices; nil means that it has one.
+	// Shards divides the task into parts that run in parallel. By default the task has one shard.
 	Shards *Shards `codec:"s,omitempty" json:"shards,omitempty"`
 	// Placing adds to that of the job.
 	Placing
-	// MaxPerNode bounds the attempts of the task that one node holds at once, of
-	// all runs of the job; 0 means that only its room does.
+	// MaxPerNode is the maximum number of attempts of the task on one node at once, across all runs of the job. By
+	// default only the node's capacity limits it.
 	MaxPerNode int `codec:"mn,omitempty" json:"max_per_node,omitempty"`
-	// Pools are what an attempt takes of the cluster's pools, by name.
+	// Pools lists the pools from which an attempt takes units.
 	Pools []PoolUse `codec:"po,omitempty" json:"pools,omitempty"`
-	// Exprs are the expressions that the task's texts refer to as ${expr.N}, where N is an index into this list.
+	// Exprs lists the expressions that the task's strings refer to as ${expr.N}, where N is an index into this list.
 	Exprs []Expr `codec:"x,omitempty" json:"exprs,omitempty"`
-	// When is a text that expands to "true" or "false". If it is false, the task is skipped. Empty means true.
+	// When is a string that expands to "true" or "false". If it is false, the task is skipped. By default the task runs.
 	When string `codec:"wh,omitempty" json:"when,omitempty"`
 	// Poll repeats the task until its result is something other than "not yet".
 	Poll *Poll `codec:"pol,omitempty" json:"poll,omitempty"`
 	// ExitCodes gives some exit codes or HTTP statuses a meaning other than an ordinary failure.
 	ExitCodes *ExitCodes `codec:"ec,omitempty" json:"exit_codes,omitempty"`
-	// Shell is the program that runs the command of the shell driver; empty means /bin/sh.
+	// Shell is the program that runs the script of the shell driver. Defaults to /bin/sh.
 	Shell string `codec:"sh,omitempty" json:"shell,omitempty"`
-	// Files are added to those of the job, and replace those with the same name.
+	// Files lists files that are added to the job's files, and replace job files of the same name.
 	Files []File `codec:"fi,omitempty" json:"files,omitempty"`
 	// NoWorkspace keeps the task out of its job's workspace, so that it may run on any node.
 	NoWorkspace bool `codec:"nw,omitempty" json:"no_workspace,omitempty"`
@@ -296,23 +362,28 @@ type Task struct {
 	Message string `codec:"ms,omitempty" json:"message,omitempty"`
 }
 
-// Retry says how often a failed shard is tried, and how long between the tries.
-// Zero fields mean the defaults.
+// Retry determines how often a failed shard is tried, and how long to wait between attempts.
 type Retry struct {
-	// Attempts counts every try; 1 or 0 means that there is no second one.
-	Attempts   int      `codec:"a,omitempty" json:"attempts,omitempty"`
-	Backoff    Duration `codec:"b,omitempty" json:"backoff,omitempty"`
+	// Attempts is the maximum number of attempts, including the first, up to 1,000. Defaults to 1.
+	Attempts int `codec:"a,omitempty" json:"attempts,omitempty"`
+	// Backoff is the delay before the second attempt. It doubles for each further attempt. Defaults to 10s.
+	Backoff Duration `codec:"b,omitempty" json:"backoff,omitempty"`
+	// MaxBackoff is the longest delay between attempts. Defaults to 10m, or to backoff if that is longer.
 	MaxBackoff Duration `codec:"m,omitempty" json:"max_backoff,omitempty"`
 }
 
-// HTTPCall is a request and the answer that counts as success.
+// HTTPCall is the request of a task with the http driver, and the responses that count as a success.
 type HTTPCall struct {
-	Method  string            `codec:"m,omitempty" json:"method,omitempty"`
-	URL     string            `codec:"u" json:"url"`
+	// Method is the HTTP method, in capitals. Defaults to GET.
+	Method string `codec:"m,omitempty" json:"method,omitempty"`
+	// URL is the http or https URL to request.
+	URL string `codec:"u" json:"url"`
+	// Headers holds the headers of the request.
 	Headers map[string]string `codec:"h,omitempty" json:"headers,omitempty"`
-	Body    string            `codec:"b,omitempty" json:"body,omitempty"`
-	// ExpectedStatus holds codes ("204"), classes ("2xx") and ranges
-	// ("200-204"); none means "2xx".
+	// Body is the body of the request.
+	Body string `codec:"b,omitempty" json:"body,omitempty"`
+	// ExpectedStatus lists the statuses that count as a success, as codes ("204"), classes ("2xx") or ranges
+	// ("200-204"). Defaults to "2xx".
 	ExpectedStatus []string `codec:"e,omitempty" json:"expected_status,omitempty"`
 }
 

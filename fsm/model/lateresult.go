@@ -6,12 +6,14 @@ import "slices"
 type LateResult struct {
 	ExitResult
 	// Error explains a failure.
-	Error     string `codec:"r,omitempty" json:"error,omitempty"`
-	StartedAt Time   `codec:"s,omitempty" json:"started_at"`
-	EndedAt   Time   `codec:"e,omitempty" json:"ended_at"`
+	Error string `codec:"r,omitempty" json:"error,omitempty"`
+	// StartedAt is the time at which the attempt started, according to its node.
+	StartedAt Time `codec:"s,omitempty" json:"started_at"`
+	// EndedAt is the time at which the attempt ended, according to its node.
+	EndedAt Time `codec:"e,omitempty" json:"ended_at"`
 	// Counted is true if the result became the attempt's outcome. Otherwise the attempt stays lost.
 	Counted bool `codec:"c,omitempty" json:"counted"`
-	// Reason says why the result was not counted. It is empty while the replacement is being retracted.
+	// Reason explains why the result was not counted. It is omitted while the replacement attempt is being withdrawn.
 	Reason string `codec:"y,omitempty" json:"reason,omitempty"`
 }
 
@@ -29,11 +31,11 @@ type OfferedResult struct {
 	Masked *MaskedOutput `codec:"ms,omitempty"`
 }
 
-// LateNote tells the reader of a run that a node reported a result after its attempt was marked as lost.
+// LateNote records that a node reported a result for a run after the attempt had been marked as lost.
 type LateNote struct {
-	// Counted is false if any such result of the run was not counted. The work may then have been done twice.
+	// Counted is false if any late result of the run was not counted. The work may then have been done twice.
 	Counted bool `codec:"c,omitempty" json:"counted"`
-	// Text describes the latest such result, or the latest that was not counted.
+	// Text describes the latest late result, or the latest late result that was not counted.
 	Text string `codec:"t" json:"text"`
 }
 

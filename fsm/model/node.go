@@ -1,65 +1,79 @@
 package model
 
-// Node is a machine's agent as the cluster knows it.
+// Node is the replicated record of a machine in the cluster.
 type Node struct {
-	// ID is the UUID in the node's data dir; a node that lost its disk comes
-	// back with another.
-	ID   string `codec:"id" json:"id"`
+	// ID is the unique ID of the node. A node that loses its data directory returns with a new ID.
+	ID string `codec:"id" json:"id"`
+	// Name is the name of the node, for display.
 	Name string `codec:"n" json:"name"`
-	// Incarnation numbers the lives of the agent process.
-	Incarnation uint64            `codec:"in" json:"incarnation"`
-	HTTPAddr    string            `codec:"h" json:"http"`
-	RaftAddr    string            `codec:"r" json:"raft"`
-	Region      string            `codec:"re,omitempty" json:"region,omitempty"`
-	Zone        string            `codec:"z,omitempty" json:"zone,omitempty"`
-	Labels      map[string]string `codec:"l,omitempty" json:"labels,omitempty"`
-	Capacity    int               `codec:"c" json:"capacity"`
+	// Incarnation is a number that increases each time the node's agent starts.
+	Incarnation uint64 `codec:"in" json:"incarnation"`
+	// HTTPAddr is the address of the node's HTTP API, as HOST:PORT. It is empty for a worker.
+	HTTPAddr string `codec:"h" json:"http"`
+	// RaftAddr is the node's Raft address, as HOST:PORT. It is empty for a worker.
+	RaftAddr string `codec:"r" json:"raft"`
+	// Region is the region of the node.
+	Region string `codec:"re,omitempty" json:"region,omitempty"`
+	// Zone is the zone of the node within its region.
+	Zone string `codec:"z,omitempty" json:"zone,omitempty"`
+	// Labels holds the node's labels, which placement rules can refer to.
+	Labels map[string]string `codec:"l,omitempty" json:"labels,omitempty"`
+	// Capacity is the total weight of the attempts that the node can run at once.
+	Capacity int `codec:"c" json:"capacity"`
 	// Worker is true for a machine that only runs jobs. It has no replica and no address, and takes no part in Raft or
 	// gossip. Every other node is a server.
 	Worker bool `codec:"wk,omitempty" json:"worker,omitempty"`
-	// Enrollment is set for a worker.
+	// Enrollment records how a worker joined the cluster. It is omitted for a server.
 	Enrollment *Enrollment `codec:"en,omitempty" json:"enrollment,omitempty"`
 	// NoJobs is true for a server that runs no jobs and watches no triggers.
 	NoJobs bool `codec:"nj,omitempty" json:"no_jobs,omitempty"`
-	// OS and Arch are the machine's, as Go calls them: linux, amd64.
-	OS   string `codec:"os,omitempty" json:"os,omitempty"`
+	// OS is the operating system of the machine, such as linux.
+	OS string `codec:"os,omitempty" json:"os,omitempty"`
+	// Arch is the processor architecture of the machine, such as amd64.
 	Arch string `codec:"ar,omitempty" json:"arch,omitempty"`
-	// Version is the program's, Format the newest log format that it knows, or the format that it holds.
+	// Version is the version of rota that the node runs.
 	Version string `codec:"v,omitempty" json:"version,omitempty"`
-	Format  int    `codec:"f" json:"format"`
-	// Limits says which limits the node can keep: "v1 (cpu, memory, pids)".
+	// Format is the newest log format that the node supports, or the format at which an operator holds it.
+	Format int `codec:"f" json:"format"`
+	// Limits describes the resource limits that the node can enforce, such as "v1 (cpu, memory, pids)".
 	Limits string `codec:"li,omitempty" json:"limits,omitempty"`
-	// Isolation says in what the node can isolate tasks: IsolationPidns, or
-	// nothing.
+	// Isolation is the kind of isolation that the node can give tasks: pidns. It is omitted if the node supports none.
 	Isolation string `codec:"is,omitempty" json:"isolation,omitempty"`
-	// Podman: the node can run the tasks of that driver.
+	// Podman is true if the node can run tasks with the podman driver.
 	Podman bool `codec:"pm,omitempty" json:"podman,omitempty"`
-	// Key names the keys of the node's key file, that which it uses first, with a plus between them;
-	// empty: it has none.
-	Key         string     `codec:"ky,omitempty" json:"key,omitempty"`
-	Status      NodeStatus `codec:"s" json:"status"`
-	StatusSetBy string     `codec:"sb,omitempty" json:"status_set_by,omitempty"`
-	StatusSetAt Time       `codec:"sa,omitempty" json:"status_set_at,omitempty"`
-	// EvictAt is when what still runs on a node that is not ready is ended there
-	// and started elsewhere; 0 means that it may run to its end.
+	// Key identifies the keys in the node's key file. Several keys are joined by plus signs, with the key in use first.
+	// It is omitted if the node has no key file.
+	Key string `codec:"ky,omitempty" json:"key,omitempty"`
+	// Status is the status of the node. Work is placed only on nodes that are ready.
+	Status NodeStatus `codec:"s" json:"status"`
+	// StatusSetBy identifies who last set the status.
+	StatusSetBy string `codec:"sb,omitempty" json:"status_set_by,omitempty"`
+	// StatusSetAt is the time at which the status was last set.
+	StatusSetAt Time `codec:"sa,omitempty" json:"status_set_at,omitempty"`
+	// EvictAt is the time at which the attempts on a node that is not ready are stopped and started elsewhere. It is
+	// omitted if they may run until they end.
 	EvictAt Time `codec:"ea,omitempty" json:"evict_at,omitempty"`
-	// StatusLife, if set, is the incarnation that the status ends with.
+	// StatusLife is the incarnation to which the status is limited. If it is set, the status ends with that incarnation.
 	StatusLife uint64 `codec:"sl,omitempty" json:"status_life,omitempty"`
-	// DeadLife is the latest incarnation whose machine is known to have been ended since, with all
-	// that it had started. DeadAt is when DeadBy confirmed it.
+	// DeadLife is the latest incarnation whose machine is confirmed to have stopped, with all processes that it had
+	// started.
 	DeadLife uint64 `codec:"dl,omitempty" json:"dead_life,omitempty"`
-	DeadAt   Time   `codec:"da,omitempty" json:"dead_at,omitempty"`
-	DeadBy   string `codec:"db,omitempty" json:"dead_by,omitempty"`
+	// DeadAt is the time at which the machine was confirmed to have stopped.
+	DeadAt Time `codec:"da,omitempty" json:"dead_at,omitempty"`
+	// DeadBy identifies who confirmed that the machine had stopped.
+	DeadBy string `codec:"db,omitempty" json:"dead_by,omitempty"`
 	// Revoked is set from when the leader found the node silent until the node registers again. No leader grants
 	// it a lease in between.
 	Revoked *Revocation `codec:"rv,omitempty" json:"-"`
-	// Fault is set while starts fail on the node, whatever its status.
+	// Fault describes why processes fail to start on the node. It is set while they do, regardless of the node's status.
 	Fault *NodeFault `codec:"fa,omitempty" json:"fault,omitempty"`
-	// RecoveredAt is when it last ceased to be faulty. Relapses is how often in a row it was faulty again within
-	// RelapseWithin.
-	RecoveredAt Time   `codec:"ra,omitempty" json:"recovered_at,omitzero"`
-	Relapses    int    `codec:"rl,omitempty" json:"relapses,omitempty"`
-	JoinedAt    Time   `codec:"j" json:"joined_at"`
+	// RecoveredAt is the time at which the node last stopped being faulty.
+	RecoveredAt Time `codec:"ra,omitempty" json:"recovered_at,omitzero"`
+	// Relapses is the number of consecutive times that the node became faulty again within an hour of recovering.
+	Relapses int `codec:"rl,omitempty" json:"relapses,omitempty"`
+	// JoinedAt is the time at which the node joined the cluster.
+	JoinedAt Time `codec:"j" json:"joined_at"`
+	// ModifyIndex is the log index of the latest change to this object.
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
 }
 
@@ -87,47 +101,53 @@ const MaxStatusBy = 128
 // of again.
 func (n *Node) Gone() bool { return n.Status.Gone() }
 
-// NodeLoad is what a node reports of its machine in each heartbeat. It is not replicated. Fields are 0 where the
-// system does not tell.
+// NodeLoad holds the measurements that a node reports in each heartbeat. A value is 0 if the operating system does not
+// provide it.
+//
+// It is not replicated.
 type NodeLoad struct {
-	// Average is how many processes wanted a core over the last minute.
+	// Average is the load average of the machine over the last minute.
 	Average float64 `json:"average"`
-	Cores   int     `json:"cores"`
-	// MemoryTotal and MemoryAvailable are bytes: what there is, and what programs
-	// could get of it.
-	MemoryTotal     int64 `json:"memory_total"`
+	// Cores is the number of processor cores.
+	Cores int `json:"cores"`
+	// MemoryTotal is the total memory of the machine, in bytes.
+	MemoryTotal int64 `json:"memory_total"`
+	// MemoryAvailable is the memory that is available to programs, in bytes.
 	MemoryAvailable int64 `json:"memory_available"`
-	// Weight is that of the attempts that run.
+	// Weight is the total weight of the running attempts.
 	Weight int `json:"weight"`
-	// The file system of the data dir, in bytes and in inodes, of which there are 0 where it
-	// makes them as it needs them.
-	DiskTotal       int64 `json:"disk_total"`
-	DiskAvailable   int64 `json:"disk_available"`
-	InodesTotal     int64 `json:"inodes_total"`
+	// DiskTotal is the size of the file system that holds the data directory, in bytes.
+	DiskTotal int64 `json:"disk_total"`
+	// DiskAvailable is the available space on that file system, in bytes.
+	DiskAvailable int64 `json:"disk_available"`
+	// InodesTotal is the number of inodes of that file system. It is 0 if the file system allocates inodes on demand.
+	InodesTotal int64 `json:"inodes_total"`
+	// InodesAvailable is the number of available inodes of that file system.
 	InodesAvailable int64 `json:"inodes_available"`
-	// DiskNearlyFull: 85% of the bytes or of the inodes are in use. OutputCut: output of jobs is not stored, since
-	// what is free is reserved for the log.
+	// DiskNearlyFull is true if at least 85% of the space or of the inodes is in use.
 	DiskNearlyFull bool `json:"disk_nearly_full"`
-	OutputCut      bool `json:"output_cut"`
+	// OutputCut is true if job output is not being stored, because the remaining space is reserved for the Raft log.
+	OutputCut bool `json:"output_cut"`
 	// LogWrite is the median duration of the node's latest writes to its log. It is absent until there have been a few.
 	LogWrite Duration `json:"log_write,omitempty"`
 	// VoterRoundTrip is the round trip from the node to the farthest voter. It is absent until that is measured.
 	VoterRoundTrip Duration `json:"voter_round_trip,omitempty"`
-	// ClockOffset is how far the wall clock is ahead of cluster time; within the leader's
-	// table, of cluster time without its correction.
+	// ClockOffset is the amount by which the node's wall clock is ahead of cluster time.
+	//
+	// In the leader's own table, it is relative to cluster time without its correction.
 	ClockOffset Duration `json:"clock_offset"`
-	// BackupError says why the node could not write its latest backup; empty if it did, or
-	// is to write none.
+	// BackupError explains why the node could not write its latest backup. It is omitted if the backup succeeded, or if
+	// the node writes no backups.
 	BackupError string `json:"backup_error,omitempty"`
-	// FormatHold is the log format at which an operator holds the node; 0 if there is no hold.
+	// FormatHold is the log format at which an operator holds the node. It is omitted if there is no hold.
 	FormatHold int `json:"format_hold,omitempty"`
-	// UpgradeError says why the node, as the leader, could not write the backup that precedes a new log format.
+	// UpgradeError explains why the node, as the leader, could not write the backup that precedes a new log format.
 	UpgradeError string `json:"upgrade_error,omitempty"`
-	// StateDiffers: the replicas are not equal, and nobody knows which is right.
+	// StateDiffers is true if the replicas of the state differ, and it is not known which is correct.
 	StateDiffers bool `json:"state_differs,omitempty"`
 	// Copies is the state of the node's copies of output. It is absent if nothing is waiting or failing, unless the node is being drained.
 	Copies *OutputCopies `json:"output_copies,omitempty"`
-	// Probe is the latest trial start of a node that has a fault.
+	// Probe is the result of the latest trial start on a node that has a fault.
 	Probe *Probe `json:"probe,omitempty"`
 }
 

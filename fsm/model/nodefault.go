@@ -19,30 +19,36 @@ const (
 // MaxProof bounds each list of starts in a NodeFault.
 const MaxProof = 3
 
-// NodeFault is the record of a node whose starts fail. It begins with the first such start, and ends when a probe
-// passes. Meanwhile the node gets only work that no other node may take, and none once it is faulty.
+// NodeFault records that processes fail to start on a node. It begins with the first failed start, and ends when a
+// probe succeeds. Meanwhile the node gets only work that no other node can take, and no work once its status is faulty.
 type NodeFault struct {
-	// Index is that of the log entry that began it. Probes name it.
+	// Index is the log index at which the fault began. Probes refer to the fault by this index.
 	Index uint64 `codec:"i" json:"index"`
-	Since Time   `codec:"s" json:"since"`
+	// Since is the time at which the fault began.
+	Since Time `codec:"s" json:"since"`
 	// Reason is the error of the first start that failed.
 	Reason string `codec:"r" json:"reason"`
-	// Kind is the kind of that start, which probes repeat.
+	// Kind describes the requirements of the first failed start, which probes repeat.
 	Kind StartKind `codec:"k" json:"kind"`
-	// Failed are the first starts that failed there, Worked some that worked on other nodes.
+	// Failed lists the first starts that failed on the node.
 	Failed []StartRecord `codec:"f" json:"failed"`
+	// Worked lists some starts that succeeded on other nodes.
 	Worked []StartRecord `codec:"w,omitempty" json:"worked,omitempty"`
-	// ProbeError is why the probe failed that made the node faulty; empty until then.
+	// ProbeError is the error of the probe that made the node faulty. It is omitted until then.
 	ProbeError string `codec:"p,omitempty" json:"probe_error,omitempty"`
-	// NotBefore is the earliest time at which a probe brings the faulty node back.
+	// NotBefore is the earliest time at which a successful probe returns the faulty node to use.
 	NotBefore Time `codec:"nb,omitempty" json:"not_before,omitzero"`
 }
 
-// StartKind is what a start asks of a node besides a process: which limits, and isolation.
+// StartKind describes the resource limits and the isolation that starting a process requires of a node.
 type StartKind struct {
-	CPU       bool   `codec:"c,omitempty" json:"cpu,omitempty"`
-	Memory    bool   `codec:"m,omitempty" json:"memory,omitempty"`
-	Pids      bool   `codec:"p,omitempty" json:"pids,omitempty"`
+	// CPU is true if the process has a CPU limit.
+	CPU bool `codec:"c,omitempty" json:"cpu,omitempty"`
+	// Memory is true if the process has a memory limit.
+	Memory bool `codec:"m,omitempty" json:"memory,omitempty"`
+	// Pids is true if the process has a limit on the number of processes.
+	Pids bool `codec:"p,omitempty" json:"pids,omitempty"`
+	// Isolation is the isolation that the process requires, if any.
 	Isolation string `codec:"i,omitempty" json:"isolation,omitempty"`
 }
 
@@ -51,26 +57,33 @@ func (t *Task) StartKind() StartKind {
 	return StartKind{CPU: t.CPU > 0, Memory: t.Memory > 0, Pids: t.Pids > 0, Isolation: t.Isolation}
 }
 
-// StartRecord names a start that failed or worked. It outlives the run.
+// StartRecord identifies an attempt whose start failed or succeeded. It is kept after the run has left the history.
 type StartRecord struct {
 	AttemptRef `codec:"r"`
-	Namespace  string `codec:"ns" json:"namespace"`
-	Job        string `codec:"j" json:"job"`
+	// Namespace is the namespace of the job.
+	Namespace string `codec:"ns" json:"namespace"`
+	// Job is the name of the job.
+	Job string `codec:"j" json:"job"`
 	// Node is the name of the node.
-	Node  string `codec:"n" json:"node"`
-	At    Time   `codec:"at" json:"at"`
+	Node string `codec:"n" json:"node"`
+	// At is the time of the start.
+	At Time `codec:"at" json:"at"`
+	// Error is the error of a failed start.
 	Error string `codec:"e,omitempty" json:"error,omitempty"`
 }
 
 // JobKey returns the name of the job.
 func (r *StartRecord) JobKey() JobKey { return JobKey{r.Namespace, r.Job} }
 
-// Probe is the result of a node's latest trial start. It travels in heartbeats, and is not replicated.
+// Probe is the result of a node's latest trial start.
+//
+// It is sent in heartbeats, and is not replicated.
 type Probe struct {
-	// Fault is the Index of the NodeFault that it was made for.
+	// Fault is the index of the fault for which the probe was made.
 	Fault uint64 `json:"fault"`
-	At    Time   `json:"at"`
-	// Error is empty if it passed.
+	// At is the time of the probe.
+	At Time `json:"at"`
+	// Error explains why the probe failed. It is omitted if the probe succeeded.
 	Error string `json:"error,omitempty"`
 }
 

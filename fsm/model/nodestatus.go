@@ -1,7 +1,8 @@
 package model
 
-// NodeStatus is what an operator, or the cluster, says of a node. Whether a node
-// is in touch right now is not replicated: the leader holds that in its leases.
+// NodeStatus is the status of a node, as set by an operator or by the cluster.
+//
+// Whether a node is reachable at the moment is not replicated; the leader tracks that in its leases.
 type NodeStatus string
 
 // Statuses of a node. Each is a row of the table below as well.

@@ -2,7 +2,7 @@ package model
 
 import "slices"
 
-// NotificationStatus is where a notification stands.
+// NotificationStatus is the delivery status of a notification.
 type NotificationStatus string
 
 // Statuses of a notification. One that was delivered is forgotten.
@@ -14,40 +14,46 @@ const (
 	NotificationDropped NotificationStatus = "dropped"
 )
 
-// Notification is an event on its way to one receiver.
+// Notification is an event that is to be delivered to one receiver or notify block.
 type Notification struct {
 	Event `codec:"ev"`
-	// Seq numbers the notifications of the cluster in the order of the log.
+	// Seq is the sequence number of the notification in the cluster.
 	Seq uint64 `codec:"q" json:"seq"`
-	// Block is the place of the notify block in its job, from 0.
+	// Block is the index of the notify block in its job, counted from 0. It has no meaning if receiver is set.
 	Block int `codec:"b,omitempty" json:"block"`
-	// Kind and To name the receiver.
+	// Kind is the kind of the receiver or of the notify block.
 	Kind string `codec:"k" json:"kind"`
-	To   string `codec:"to,omitempty" json:"to"`
+	// To describes the destination of the notification.
+	To string `codec:"to,omitempty" json:"to"`
 	// Target is the block as it was when the event happened; nil once nothing is
 	// to be delivered any more.
-	Target *Notify            `codec:"ta,omitempty" json:"-"`
+	Target *Notify `codec:"ta,omitempty" json:"-"`
+	// Status is the delivery status.
 	Status NotificationStatus `codec:"st" json:"status"`
-	// Tries counts the deliveries that failed; NextAt is when the next is due.
+	// Tries is the number of failed delivery attempts.
 	Tries int `codec:"n,omitempty" json:"tries"`
-	// FirstTryAt is when the first try had failed; unset before that.
+	// FirstTryAt is the time at which the first delivery attempt failed. It is omitted until then.
 	FirstTryAt Time `codec:"ft,omitempty" json:"first_try_at,omitzero"`
-	NextAt     Time `codec:"na,omitempty" json:"next_at"`
-	// LastError says why the last one failed, or why there will be none.
-	LastError   string `codec:"le,omitempty" json:"last_error,omitempty"`
+	// NextAt is the time at which the next delivery attempt is due.
+	NextAt Time `codec:"na,omitempty" json:"next_at"`
+	// LastError explains why the latest delivery attempt failed, or why no further attempt will be made.
+	LastError string `codec:"le,omitempty" json:"last_error,omitempty"`
+	// ModifyIndex is the log index of the latest change to this object.
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
-	// Receiver names the receiver of its namespace that it is for; empty if it is for a notify block. It then has
-	// no Target and no Block.
+	// Receiver is the name of the receiver in the notification's namespace. It is omitted if the notification is for a
+	// notify block.
+	//
+	// A notification for a receiver has no Target and no Block.
 	Receiver string `codec:"rc,omitempty" json:"receiver,omitempty"`
-	// Repeats counts the earlier events of the same job and name that it stands for too.
+	// Repeats is the number of earlier events of the same job and name that this notification also represents.
 	Repeats int `codec:"rp,omitempty" json:"repeats,omitempty"`
 	// Incident and Since are those of the alert that it opens or repeats, if it does.
 	Incident string `codec:"in,omitempty" json:"-"`
 	Since    Time   `codec:"si,omitempty" json:"-"`
 	// Start is what a block of the kind job hands to that job.
 	Start *JobStart `codec:"js,omitempty" json:"-"`
-	// Refusals says how much of the content is left out because the service has rejected it: with 1 the output, and from
-	// 2 on all details.
+	// Refusals is the number of times that the service has rejected the content. After one rejection the output is left
+	// out, and after two all details are left out.
 	Refusals int `codec:"rf,omitempty" json:"refusals,omitempty"`
 	// Part is shared by the refused or repeatedly failing notifications that are tried again as one message. It is 0 for all others.
 	Part uint64 `codec:"pt,omitempty" json:"-"`
@@ -67,56 +73,72 @@ const GiveUpAfter = Day
 // ReceiverKey returns the name of the notification's receiver.
 func (n *Notification) ReceiverKey() JobKey { return JobKey{n.Namespace, n.Receiver} }
 
-// Event is something that a job tells of. It is made by the same entry of the log
-// that makes what it tells of, and is complete: what it speaks of may be forgotten
-// before it is delivered.
+// Event describes something that happened to a job or to the cluster, for use in notifications.
 type Event struct {
-	// ID is a function of what happened to what: a receiver that gets it twice, over
-	// a change of leaders too, sees the same.
-	ID         string `codec:"id" json:"id"`
-	Name       string `codec:"e" json:"event"`
-	OccurredAt Time   `codec:"at" json:"occurred_at"`
-	Namespace  string `codec:"ns" json:"namespace"`
-	Job        string `codec:"j" json:"job"`
-	Version    uint64 `codec:"v" json:"version"`
-	// RunID, Trigger and State are unset for a missed instant, which has no run.
-	RunID       string   `codec:"r,omitempty" json:"run_id,omitempty"`
-	Trigger     string   `codec:"tr,omitempty" json:"trigger,omitempty"`
-	ScheduledAt Time     `codec:"sa,omitempty" json:"scheduled_at"`
-	StartedAt   Time     `codec:"st,omitempty" json:"started_at"`
-	EndedAt     Time     `codec:"en,omitempty" json:"ended_at"`
-	State       RunState `codec:"s,omitempty" json:"state,omitempty"`
-	Reason      string   `codec:"re,omitempty" json:"reason,omitempty"`
-	// Until and Count are set where many missed instants are told of at once:
-	// Count instants from ScheduledAt to Until. For the event approval, Until is when the task times out.
+	// ID identifies the event. It is the same in every delivery, even after a change of leader, so it can be used to
+	// drop duplicates.
+	ID string `codec:"id" json:"id"`
+	// Name is the name of the event, such as failure, missed or node_lost.
+	Name string `codec:"e" json:"event"`
+	// OccurredAt is the time at which the event occurred.
+	OccurredAt Time `codec:"at" json:"occurred_at"`
+	// Namespace is the namespace of the job.
+	Namespace string `codec:"ns" json:"namespace"`
+	// Job is the name of the job. It is empty for an event of the cluster.
+	Job string `codec:"j" json:"job"`
+	// Version is the version of the job.
+	Version uint64 `codec:"v" json:"version"`
+	// RunID is the ID of the run. It is omitted if the event has no run, as for a missed time.
+	RunID string `codec:"r,omitempty" json:"run_id,omitempty"`
+	// Trigger is the way in which the run was started. It is omitted if the event has no run.
+	Trigger string `codec:"tr,omitempty" json:"trigger,omitempty"`
+	// ScheduledAt is the scheduled time that the event concerns, or null.
+	ScheduledAt Time `codec:"sa,omitempty" json:"scheduled_at"`
+	// StartedAt is the time at which the run started, or null.
+	StartedAt Time `codec:"st,omitempty" json:"started_at"`
+	// EndedAt is the time at which the run ended, or null.
+	EndedAt Time `codec:"en,omitempty" json:"ended_at"`
+	// State is the state of the run. It is omitted if the event has no run.
+	State RunState `codec:"s,omitempty" json:"state,omitempty"`
+	// Reason explains the event.
+	Reason string `codec:"re,omitempty" json:"reason,omitempty"`
+	// Until is the last missed time, if the event reports several missed times. For the event approval, it is the time
+	// at which the task times out.
 	Until Time `codec:"u,omitempty" json:"until,omitzero"`
-	Count int  `codec:"c,omitempty" json:"count,omitempty"`
-	// BlockedBy is the run because of which a fire was skipped.
+	// Count is the number of missed times from scheduled_at to until, if the event reports several.
+	Count int `codec:"c,omitempty" json:"count,omitempty"`
+	// BlockedBy is the ID of the active run that caused a fire to be skipped.
 	BlockedBy string `codec:"bb,omitempty" json:"blocked_by,omitempty"`
 	// EventAttempt is the attempt that the event is about; nil if there is none.
 	*EventAttempt `codec:"a,omitempty"`
 	// Tail is the end of that attempt's output.
 	Tail []byte `codec:"t,omitempty" json:"-"`
-	// Subject is the node or the receiver that an event of the cluster is about. Such an event has no job, and a
-	// whole sentence as its reason.
+	// Subject is the node or the receiver that an event of the cluster concerns. Such an event has no job, and its
+	// reason is a complete sentence.
 	Subject string `codec:"su,omitempty" json:"subject,omitempty"`
-	// Cause is why a time was missed, or a run is late. Only receivers get it, and FailedInRow.
+	// Cause explains why a time was missed or a run is late. It is set only for receivers.
 	Cause string `codec:"ca,omitempty" json:"cause,omitempty"`
-	// FailedInRow is how many runs of the job have failed in a row: with this one, or before it has recovered.
+	// FailedInRow is the number of consecutive failed runs of the job, including this run or preceding its recovery. It
+	// is set only for receivers.
 	FailedInRow int `codec:"fr,omitempty" json:"failed_in_row,omitempty"`
-	// Resolves are the alerts that are over, if the event is recovered.
+	// Resolves lists the alerts that have ended, if the event is recovered.
 	Resolves []Resolved `codec:"rs,omitempty" json:"resolves,omitempty"`
 	// Reminder is true if an earlier event is reported because its problem has outlasted a silence or a repeat interval.
 	Reminder bool `codec:"rm,omitempty" json:"reminder,omitempty"`
 }
 
-// EventAttempt is an attempt as an event tells of it.
+// EventAttempt describes the attempt that an event concerns.
 type EventAttempt struct {
-	Task    string `codec:"t" json:"task"`
-	Shard   int    `codec:"s,omitempty" json:"shard"`
-	Attempt int    `codec:"a" json:"attempt"`
-	Node    string `codec:"n,omitempty" json:"node,omitempty"`
+	// Task is the name of the task, if the event concerns an attempt.
+	Task string `codec:"t" json:"task"`
+	// Shard is the number of the attempt's shard, counted from 0.
+	Shard int `codec:"s,omitempty" json:"shard"`
+	// Attempt is the number of the attempt, counted from 1.
+	Attempt int `codec:"a" json:"attempt"`
+	// Node is the node of the attempt.
+	Node string `codec:"n,omitempty" json:"node,omitempty"`
 	ExitResult
+	// Error explains why the attempt failed.
 	Error string `codec:"e,omitempty" json:"error,omitempty"`
 }
 

@@ -37,33 +37,38 @@ const (
 	NotifyJob = "job"
 )
 
-// Notify is one notify block of a job: whom to tell of what.
+// Notify is a notify block of a job: a webhook, a program or another job that is notified of events.
 type Notify struct {
-	// Kind is webhook, exec or job.
+	// Kind is the kind of destination: webhook, exec or job.
 	Kind string `codec:"k" json:"kind"`
-	// On names the events.
+	// On lists the events to report: success, failure, retry, missed, lost or slow.
 	On []string `codec:"o" json:"on"`
-	// URL is where a webhook posts to.
+	// URL is the URL to which a webhook posts. It is required for the kind webhook.
 	URL string `codec:"u,omitempty" json:"url,omitempty"`
-	// Secret signs a webhook's requests. SecretFile is a file with the secret on
-	// the node that sends them, read for each. At most one is set.
-	Secret     Secret `codec:"s,omitempty" json:"secret,omitempty"`
+	// Secret is the key that signs a webhook's requests. Responses show it as "(redacted)". It cannot be combined with
+	// secret_file.
+	Secret Secret `codec:"s,omitempty" json:"secret,omitempty"`
+	// SecretFile is the absolute path of a file that contains the signing key. The sending node reads the file for each
+	// request.
 	SecretFile string `codec:"sf,omitempty" json:"secret_file,omitempty"`
-	// Command with Args is what an exec runs, without a shell.
-	Command string            `codec:"c,omitempty" json:"command,omitempty"`
-	Args    []string          `codec:"a,omitempty" json:"args,omitempty"`
-	Env     map[string]string `codec:"e,omitempty" json:"env,omitempty"`
-	// User is as whom the command runs; empty means the node's job_user, else the agent's user.
+	// Command is the program to run, without a shell. It is required for the kind exec.
+	Command string `codec:"c,omitempty" json:"command,omitempty"`
+	// Args lists the arguments of the program.
+	Args []string `codec:"a,omitempty" json:"args,omitempty"`
+	// Env holds the environment variables of the program.
+	Env map[string]string `codec:"e,omitempty" json:"env,omitempty"`
+	// User is the user that runs the program. Defaults to the node's job_user, or the agent's user.
 	User string `codec:"us,omitempty" json:"user,omitempty"`
-	// Timeout bounds one try; 0 means DefaultNotifyTimeout.
+	// Timeout is the time limit for one delivery attempt, at most 60s. Defaults to 10s.
 	Timeout Duration `codec:"t,omitempty" json:"timeout,omitempty"`
-	// Task names the task that the block stands in, and whose events it gets; empty for a block of the job.
+	// Task names the task whose events the block reports. It is omitted for a block that belongs to the whole job.
 	Task string `codec:"ta,omitempty" json:"task,omitempty"`
-	// Job is the one that a block of that kind starts. The values of Params may refer to the run. ParamsFrom names a task
-	// whose last line is a JSON object with further ones.
-	Job        string            `codec:"j,omitempty" json:"job,omitempty"`
-	Params     map[string]string `codec:"p,omitempty" json:"params,omitempty"`
-	ParamsFrom string            `codec:"pf,omitempty" json:"params_from,omitempty"`
+	// Job is the name of the job to start. It is required for the kind job.
+	Job string `codec:"j,omitempty" json:"job,omitempty"`
+	// Params holds the parameter values for the started job. The values can refer to the run that caused the event.
+	Params map[string]string `codec:"p,omitempty" json:"params,omitempty"`
+	// ParamsFrom names a task whose last line of output is a JSON object with further parameter values.
+	ParamsFrom string `codec:"pf,omitempty" json:"params_from,omitempty"`
 }
 
 // Bounds of notify blocks. A block is copied to every notification that waits.

@@ -15,17 +15,20 @@ const (
 	ParamBool   = "bool"
 )
 
-// Param is a value that a run may be given. One that has no default must be
-// given, so that a job with such a one can have no schedule and follow no other.
+// Param declares a parameter of a job. A parameter without a default must be given for each run, so a job with such a
+// parameter cannot have a schedule or follow another job.
 type Param struct {
+	// Name is the name of the parameter.
 	Name string `codec:"n" json:"name"`
-	// Type is string, number or bool; empty means string.
-	Type        string  `codec:"t,omitempty" json:"type,omitempty"`
-	Description string  `codec:"de,omitempty" json:"description,omitempty"`
-	Default     *string `codec:"d,omitempty" json:"default,omitempty"`
-	// Required forbids a default.
+	// Type is the type of the value: string (the default), number or bool.
+	Type string `codec:"t,omitempty" json:"type,omitempty"`
+	// Description is a description of the parameter for people.
+	Description string `codec:"de,omitempty" json:"description,omitempty"`
+	// Default is the value to use if a run is given none, written as a string.
+	Default *string `codec:"d,omitempty" json:"default,omitempty"`
+	// Required declares that every run must be given a value. It cannot be combined with default.
 	Required bool `codec:"r,omitempty" json:"required,omitempty"`
-	// OneOf lists the accepted values; empty means any.
+	// OneOf lists the accepted values. By default any value is accepted.
 	OneOf []string `codec:"o,omitempty" json:"one_of,omitempty"`
 	// Pattern is a regular expression (RE2) that the whole value must match.
 	Pattern string `codec:"p,omitempty" json:"pattern,omitempty"`

@@ -5,11 +5,11 @@ import "strings"
 // MaxPauses bounds the pauses of many jobs that stand at a time.
 const MaxPauses = 256
 
-// PauseScope is the jobs of a pause: those of a namespace that have some labels.
+// PauseScope selects the jobs of a bulk pause by namespace and labels.
 type PauseScope struct {
-	// Namespace is empty for all.
+	// Namespace is the namespace of the paused jobs. It is omitted if the pause applies to all namespaces.
 	Namespace string `codec:"ns,omitempty" json:"namespace,omitempty"`
-	// Labels are "key=value" or "key", sorted.
+	// Labels lists the labels that the paused jobs have, each as "key=value" or "key", sorted.
 	Labels []string `codec:"l,omitempty" json:"labels,omitempty"`
 }
 
@@ -33,15 +33,17 @@ func (s PauseScope) String() string {
 	return flags
 }
 
-// Pause is one of many jobs. While it stands, a job that enters its scope is paused too.
+// Pause is a bulk pause. While it is active, any job that comes to match its namespace and labels is also paused.
 type Pause struct {
 	PauseScope
-	// ID is what the jobs that it has paused know it by.
-	ID int    `codec:"id" json:"id"`
+	// ID identifies the pause. The jobs that it has paused have this value as their pause_id.
+	ID int `codec:"id" json:"id"`
+	// By identifies who started the pause.
 	By string `codec:"b,omitempty" json:"by,omitempty"`
-	At Time   `codec:"a" json:"paused_at"`
-	// Ending: its jobs are being resumed.
+	// At is the time at which the pause began.
+	At Time `codec:"a" json:"paused_at"`
+	// Ending is true while the jobs of the pause are being resumed.
 	Ending bool `codec:"e,omitempty" json:"ending,omitempty"`
-	// Binding means that its jobs cannot be resumed, run or retried until an admin ends the pause.
+	// Binding is true if the jobs cannot be resumed, run or retried until an admin ends the pause.
 	Binding bool `codec:"bi,omitempty" json:"binding,omitempty"`
 }

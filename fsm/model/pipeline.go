@@ -6,24 +6,26 @@ import (
 	"strings"
 )
 
-// OtherJob names a job of the same namespace for the drivers job and wait.
+// OtherJob identifies the job that a task with the job or wait driver refers to.
 type OtherJob struct {
+	// Job is the name of a job in the same namespace.
 	Job string `codec:"j" json:"job"`
-	// Params are the values that the job driver gives to the run that it starts.
+	// Params holds the parameter values for the run that the job driver starts.
 	Params map[string]string `codec:"p,omitempty" json:"params,omitempty"`
 	// Task makes the wait driver wait for one task instead of the whole run.
 	Task string `codec:"t,omitempty" json:"task,omitempty"`
-	// Time is the run.time of the run that the wait driver waits for; empty means that of the waiting run.
+	// Time is the run.time of the run that the wait driver waits for. Defaults to the run.time of the waiting run.
 	Time string `codec:"ti,omitempty" json:"time,omitempty"`
 }
 
 // Poll repeats a task for as long as its result means "not yet".
 type Poll struct {
-	// Every is the time from the end of one poll to the next.
+	// Every is the time from the end of one poll to the start of the next, at least 10s.
 	Every Duration `codec:"e" json:"every"`
-	// Timeout counts from the first result "not yet".
+	// Timeout is the time limit for polling, counted from the first result "not yet".
 	Timeout Duration `codec:"t" json:"timeout"`
-	// NotYet lists exit codes, or statuses for the http driver. None means 1, or 404.
+	// NotYet lists the exit codes, or the statuses for the http driver, that mean "not yet". Defaults to exit code 1, or
+	// status 404.
 	NotYet []int `codec:"n,omitempty" json:"not_yet,omitempty"`
 }
 
@@ -84,8 +86,9 @@ func (t *Task) MeaningOf(r *ExitResult) CodeMeaning {
 
 // File is a small text file that is stored with a job, and written to the working directory of its tasks.
 type File struct {
-	// Name is a relative path with slashes.
-	Name    string `codec:"n" json:"name"`
+	// Name is the relative path of the file, with slashes as separators.
+	Name string `codec:"n" json:"name"`
+	// Content is the text of the file.
 	Content string `codec:"c,omitempty" json:"content"`
 }
 

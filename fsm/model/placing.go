@@ -6,15 +6,17 @@ import (
 	"strings"
 )
 
-// Constraint is a rule that a node must meet to take work of a job or task.
+// Constraint is a rule that a node must satisfy to run a job or a task.
 type Constraint struct {
-	// Attribute names what is looked at: region, zone, name, os, arch, version, or
-	// label.X. One that a node does not have reads as the empty text.
+	// Attribute is the attribute of the node to compare: region, zone, name, os, arch, version or label.KEY. An
+	// attribute that a node does not have is an empty string.
 	Attribute string `codec:"a" json:"attribute"`
-	Operator  string `codec:"o,omitempty" json:"operator,omitempty"`
-	// Value is what = and != compare with, the regular expression, or the
-	// condition on a version; Values is the list of "in".
-	Value  string   `codec:"v,omitempty" json:"value,omitempty"`
+	// Operator is the comparison: = (the default), !=, in, regexp or version.
+	Operator string `codec:"o,omitempty" json:"operator,omitempty"`
+	// Value is the string to compare with, the regular expression, or the version condition. It is not used with the
+	// operator in.
+	Value string `codec:"v,omitempty" json:"value,omitempty"`
+	// Values lists the accepted values for the operator in.
 	Values []string `codec:"vs,omitempty" json:"values,omitempty"`
 }
 
@@ -57,35 +59,37 @@ func (s *JobSpec) PinnedNode(t *Task) string {
 	return ""
 }
 
-// Affinity is a wish: nodes that meet it are preferred or, with a negative
-// weight, avoided.
+// Affinity is a placement preference. Nodes that match are preferred, or avoided if the weight is negative.
 type Affinity struct {
 	Constraint
-	// Weight is in points of the score; 0 means DefaultPreference.
+	// Weight is the number of points that a matching node adds to its placement score, from -100 to 100. Defaults to 50.
 	Weight int `codec:"w,omitempty" json:"weight,omitempty"`
 }
 
 // Points returns the weight.
 func (a *Affinity) Points() int { return cmp.Or(a.Weight, DefaultPreference) }
 
-// Spread is the wish that the attempts of a task be as many on each value of an
-// attribute.
+// Spread is a preference for distributing the attempts of a task evenly over the values of a node attribute.
 type Spread struct {
+	// Attribute is the attribute of the nodes, such as zone or label.rack.
 	Attribute string `codec:"a" json:"attribute"`
-	// Weight is in points of the score; 0 means DefaultPreference.
+	// Weight is the importance of the preference in points of the placement score, from 1 to 100. Defaults to 50.
 	Weight int `codec:"w,omitempty" json:"weight,omitempty"`
 }
 
 // Points returns the weight.
 func (s *Spread) Points() int { return cmp.Or(s.Weight, DefaultPreference) }
 
-// Placing is what a job or a task asks of the nodes that take its work. What a
-// job asks holds for each of its tasks as well.
+// Placing holds the placement rules of a job or a task. The rules of a job also apply to each of its tasks.
 type Placing struct {
+	// Constraints lists the rules that a node must satisfy. The rules of a job also apply to each of its tasks.
 	Constraints []Constraint `codec:"co,omitempty" json:"constraints,omitempty"`
-	Affinities  []Affinity   `codec:"ay,omitempty" json:"affinities,omitempty"`
-	Spreads     []Spread     `codec:"sp,omitempty" json:"spreads,omitempty"`
-	// Strategy is PlaceByWeight or PlaceLeastLoaded. That of a task replaces its job's.
+	// Affinities lists preferences for or against certain nodes.
+	Affinities []Affinity `codec:"ay,omitempty" json:"affinities,omitempty"`
+	// Spreads lists the node attributes over which attempts are distributed evenly.
+	Spreads []Spread `codec:"sp,omitempty" json:"spreads,omitempty"`
+	// Strategy is the placement strategy: weight (the default), or least_loaded, which also considers the measured load.
+	// A task's strategy overrides its job's.
 	Strategy string `codec:"pm,omitempty" json:"placement,omitempty"`
 }
 

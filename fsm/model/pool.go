@@ -2,24 +2,27 @@ package model
 
 import "fmt"
 
-// Pool bounds what the cluster does at once of the tasks that name it, whatever
-// their jobs and nodes.
+// Pool limits how many attempts of the tasks that use it run at once, across all jobs and nodes.
 type Pool struct {
-	Name  string `codec:"n" json:"name"`
-	Limit int    `codec:"l" json:"limit"`
-	// Used is the weight of the attempts that nodes hold: armed, being taken back,
-	// running, or lost and not known to have ended. It may be above Limit where
-	// that has been lowered.
+	// Name is the name of the pool.
+	Name string `codec:"n" json:"name"`
+	// Limit is the number of units that can be in use at once.
+	Limit int `codec:"l" json:"limit"`
+	// Used is the number of units held by attempts that are assigned, running, being withdrawn, or lost and not known to
+	// have ended. It can exceed the limit after the limit has been lowered.
 	Used int `codec:"u,omitempty" json:"used"`
-	// Jobs counts the jobs whose current version names the pool.
-	Jobs        int    `codec:"j,omitempty" json:"jobs"`
+	// Jobs is the number of jobs whose current version uses the pool.
+	Jobs int `codec:"j,omitempty" json:"jobs"`
+	// ModifyIndex is the log index of the latest change to this object.
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
 }
 
-// PoolUse is how much of a pool an attempt takes.
+// PoolUse is the amount of a pool that an attempt takes.
 type PoolUse struct {
-	Name   string `codec:"n" json:"name"`
-	Weight int    `codec:"w" json:"weight"`
+	// Name is the name of the pool.
+	Name string `codec:"n" json:"name"`
+	// Weight is the number of units that an attempt takes.
+	Weight int `codec:"w" json:"weight"`
 }
 
 // Bounds of pools.
@@ -35,10 +38,12 @@ type ApplyFile struct {
 	PutJobs
 }
 
-// PutPool is a pool as a file describes it.
+// PutPool is the definition of a pool.
 type PutPool struct {
-	Name  string `codec:"n" json:"name"`
-	Limit int    `codec:"l" json:"limit"`
+	// Name is the name of the pool.
+	Name string `codec:"n" json:"name"`
+	// Limit is the number of units that can be in use at once, from 1 to 1,000,000.
+	Limit int `codec:"l" json:"limit"`
 }
 
 // ApplyResult is the outcome of an ApplyFile.
@@ -51,12 +56,16 @@ type ApplyResult struct {
 	Declared []DeclaredResult
 }
 
-// PoolResult is the outcome of one pool of an ApplyFile.
+// PoolResult is the result of applying one pool.
 type PoolResult struct {
-	Name    string `json:"name"`
-	Limit   int    `json:"limit"`
-	Created bool   `json:"created"`
-	Changed bool   `json:"changed"`
+	// Name is the name of the pool.
+	Name string `json:"name"`
+	// Limit is the limit of the pool after the request.
+	Limit int `json:"limit"`
+	// Created is true if the pool did not exist before.
+	Created bool `json:"created"`
+	// Changed is true if the request created or modified the pool.
+	Changed bool `json:"changed"`
 }
 
 // Validate returns the rule that the pool breaks, if any. It is for a pool that is about to

@@ -32,14 +32,19 @@ func JobExists(key JobKey) error {
 	return fmt.Errorf("%w: a job named %s already exists: choose another name, or edit that job", ErrConflict, key)
 }
 
-// PutResult is the outcome of one job of a PutJobs.
+// PutResult is the result of applying one job.
 type PutResult struct {
-	Job     JobKey `json:"job"`
+	// Job identifies the job.
+	Job JobKey `json:"job"`
+	// Version is the version of the job after the request.
 	Version uint64 `json:"version"`
-	Created bool   `json:"created"`
-	Changed bool   `json:"changed"`
-	// Paused: the job is paused. Shadow: it is in shadow mode.
+	// Created is true if the job did not exist before.
+	Created bool `json:"created"`
+	// Changed is true if the request created the job or a new version of it.
+	Changed bool `json:"changed"`
+	// Paused is true if the job is paused.
 	Paused bool `json:"paused,omitempty"`
+	// Shadow is true if the job is in shadow mode.
 	Shadow bool `json:"shadow,omitempty"`
 }
 

@@ -2,16 +2,20 @@ package model
 
 import "fmt"
 
-// Quota limits what the jobs of one namespace may take from the cluster. An absent limit does not apply.
+// Quota limits the resources that the jobs of one namespace may use. A limit that is omitted does not apply.
 type Quota struct {
+	// Namespace is the namespace to which the quota applies.
 	Namespace string `codec:"ns" json:"namespace"`
 	QuotaLimits
-	SetBy       string `codec:"sb,omitempty" json:"set_by,omitempty"`
-	SetAt       Time   `codec:"sa,omitempty" json:"set_at,omitzero"`
+	// SetBy identifies who last set the quota.
+	SetBy string `codec:"sb,omitempty" json:"set_by,omitempty"`
+	// SetAt is the time at which the quota was last set.
+	SetAt Time `codec:"sa,omitempty" json:"set_at,omitzero"`
+	// ModifyIndex is the log index of the latest change to this object.
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
 }
 
-// QuotaLimits are the limits of a [Quota].
+// QuotaLimits holds the limits of a namespace. A limit that is omitted does not apply.
 type QuotaLimits struct {
 	// MaxWeight limits the total weight of the attempts that are assigned to nodes or running. Further work waits.
 	MaxWeight *int `codec:"w,omitempty" json:"max_weight,omitempty"`
@@ -19,14 +23,17 @@ type QuotaLimits struct {
 	MaxJobs *int `codec:"j,omitempty" json:"max_jobs,omitempty"`
 	// MaxWaiting limits the runs that are waiting to start. A request for another run is refused.
 	MaxWaiting *int `codec:"q,omitempty" json:"max_waiting,omitempty"`
-	// MaxPriority is the highest priority that has an effect. A job with a higher priority is queued with this one.
+	// MaxPriority is the highest priority that has an effect. A job with a higher priority is queued with this priority.
 	MaxPriority *int `codec:"p,omitempty" json:"max_priority,omitempty"`
 }
 
 // QuotaUsage holds a namespace's current usage of each limit.
 type QuotaUsage struct {
-	Weight  int `json:"weight"`
-	Jobs    int `json:"jobs"`
+	// Weight is the total weight of the attempts that are assigned to nodes or running.
+	Weight int `json:"weight"`
+	// Jobs is the number of jobs.
+	Jobs int `json:"jobs"`
+	// Waiting is the number of runs that are waiting to start.
 	Waiting int `json:"waiting"`
 }
 

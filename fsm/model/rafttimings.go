@@ -10,7 +10,7 @@ type RaftTimings struct {
 	Election Duration `codec:"e" json:"election_timeout"`
 }
 
-// MeasuredTimings are the Raft timings that a leader has derived from the measurements of the voters.
+// MeasuredTimings holds the Raft timings that a leader has derived from the measurements of the voting servers.
 type MeasuredTimings struct {
 	RaftTimings
 	// RoundTrip is the longest round trip between two voters when the timings were chosen.

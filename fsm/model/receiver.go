@@ -6,72 +6,86 @@ import (
 	"slices"
 )
 
-// ReceiverSpec is a receiver as its file describes it: where the jobs of a namespace, and the cluster, send
-// their events. Which attributes a kind takes is in its [ReceiverKind].
+// ReceiverSpec is the definition of a receiver: a destination for the events of a namespace's jobs and of the cluster.
+// Its kind determines which other fields apply.
+//
+// The attributes of each kind are listed in its [ReceiverKind].
 type ReceiverSpec struct {
+	// Namespace is the namespace of the receiver.
 	Namespace string `codec:"ns" json:"namespace"`
-	Name      string `codec:"n" json:"name"`
+	// Name is the name of the receiver, which is unique in its namespace.
+	Name string `codec:"n" json:"name"`
 	// Kind is the service: slack, dingtalk, feishu, wecom, email, pagerduty, alertmanager, healthchecks, webhook
 	// or command.
 	Kind string `codec:"k" json:"kind"`
-	// On names the events that it gets unless a job says otherwise. A request without it means the default of
-	// the kind, and an empty list none.
+	// On lists the events that the receiver gets unless a job changes them. If a request omits it, the default events of
+	// the kind apply. An empty list means no events.
 	On []string `codec:"o,omitempty" json:"on,omitzero"`
-	// AfterFailures is how many runs of a job have to fail in a row before it gets a failure; 0 means 1.
+	// AfterFailures is the number of consecutive failed runs of a job after which the event failure is sent. Defaults to
+	// 1.
 	AfterFailures int `codec:"af,omitempty" json:"after_failures,omitempty"`
-	// GroupFor is the least time between two messages; 0 means the default of the kind.
+	// GroupFor is the minimum time between two messages. The default depends on the kind.
 	GroupFor Duration `codec:"g,omitempty" json:"group_for,omitempty"`
-	// Quiet are the hours during which messages wait.
+	// Quiet lists the hours during which messages are held back.
 	Quiet []QuietHours `codec:"q,omitempty" json:"quiet,omitempty"`
-	// Every is set for the cluster's heartbeat alone, which gets no events.
+	// Every is the interval of the cluster's heartbeat. It is set only for the heartbeat, which gets no events.
 	Every Duration `codec:"ev,omitempty" json:"every,omitempty"`
-	// Timeout bounds one try; 0 means DefaultNotifyTimeout.
+	// Timeout is the time limit for one delivery attempt, at most 60s. Defaults to 10s.
 	Timeout Duration `codec:"t,omitempty" json:"timeout,omitempty"`
-	// Link is the address at which people open the web page; empty means that of the sending node.
+	// Link is the address of the web UI to use in messages. Defaults to the address of the sending node.
 	Link string `codec:"li,omitempty" json:"link,omitempty"`
-	// NoOutput: its messages do not have the last lines of an attempt.
+	// NoOutput omits the last lines of an attempt's output from messages.
 	NoOutput bool `codec:"no,omitempty" json:"no_output,omitempty"`
-	// RepeatInterval is how often a problem is reported while it lasts. With 0, each failed run is reported and there are
-	// no reminders.
+	// RepeatInterval is the interval at which a lasting problem is reported again. By default, each failed run is
+	// reported and there are no reminders.
 	RepeatInterval Duration `codec:"ri,omitempty" json:"repeat_interval,omitempty"`
-	// Language is the language of messages: en or zh. Empty means en.
+	// Language is the language of messages: en (the default) or zh.
 	Language string `codec:"la,omitempty" json:"language,omitempty"`
-	// Timezone is the IANA name of the time zone of the times in messages. Empty means UTC.
+	// Timezone is the IANA time zone of the times in messages. Defaults to UTC.
 	Timezone string `codec:"tz,omitempty" json:"timezone,omitempty"`
 
-	// URL is where requests go. That of a chat is its credential.
+	// URL is the URL to which requests are sent. It is treated as a secret, because the URL of a chat service is its
+	// credential.
 	URL Secret `codec:"u,omitempty" json:"url,omitempty"`
-	// Secret signs the requests.
+	// Secret is the key that signs the requests.
 	Secret Secret `codec:"s,omitempty" json:"secret,omitempty"`
 	// RoutingKey is the integration key of PagerDuty.
 	RoutingKey Secret `codec:"rk,omitempty" json:"routing_key,omitempty"`
-	// Headers are added to each request. Their values count as secrets.
+	// Headers holds headers that are added to each request. Their values are treated as secrets.
 	Headers map[string]string `codec:"h,omitempty" json:"headers,omitempty"`
-	// Template makes the body of a webhook, in the language of Go's text/template.
+	// Template is a template for the body of a webhook, in the syntax of Go's text/template package.
 	Template string `codec:"te,omitempty" json:"template,omitempty"`
-	// Mention names whom a chat calls on, by the service's own IDs, or is MentionAll.
+	// Mention lists the users to mention in a chat message, by the service's own IDs. "all" mentions everyone.
 	Mention []string `codec:"m,omitempty" json:"mention,omitempty"`
-	// Plain: Feishu gets a text, and no card.
+	// Plain sends Feishu messages as plain text instead of cards.
 	Plain bool `codec:"pl,omitempty" json:"plain,omitempty"`
-	// Labels are added to each alert of an Alertmanager.
+	// Labels holds labels that are added to each alert for Alertmanager.
 	Labels map[string]string `codec:"l,omitempty" json:"labels,omitempty"`
-	// PerJob: the URL of Healthchecks ends with a ping key, and each job has a check of its own below it.
+	// PerJob gives each job its own check in Healthchecks. The URL must then end with a ping key.
 	PerJob bool `codec:"pj,omitempty" json:"per_job,omitempty"`
 
-	// Server is the host and port of a mail server, From and To are addresses.
-	Server string   `codec:"sv,omitempty" json:"server,omitempty"`
-	From   string   `codec:"fr,omitempty" json:"from,omitempty"`
-	To     []string `codec:"to,omitempty" json:"to,omitempty"`
-	// TLS is starttls, implicit or none; empty means implicit on port 465, and starttls on others.
-	TLS      string `codec:"tl,omitempty" json:"tls,omitempty"`
+	// Server is the HOST:PORT of the mail server.
+	Server string `codec:"sv,omitempty" json:"server,omitempty"`
+	// From is the sender's email address.
+	From string `codec:"fr,omitempty" json:"from,omitempty"`
+	// To lists the recipients' email addresses.
+	To []string `codec:"to,omitempty" json:"to,omitempty"`
+	// TLS is the encryption of the connection to the mail server: starttls, implicit or none. Defaults to implicit on
+	// port 465, and to starttls on other ports.
+	TLS string `codec:"tl,omitempty" json:"tls,omitempty"`
+	// Username is the user name for the mail server.
 	Username string `codec:"un,omitempty" json:"username,omitempty"`
+	// Password is the password for the mail server.
 	Password Secret `codec:"pw,omitempty" json:"password,omitempty"`
 
-	// Command, Args, Env and User are those of a [Notify]. The values of Env count as secrets.
-	Command string            `codec:"c,omitempty" json:"command,omitempty"`
-	Args    []string          `codec:"a,omitempty" json:"args,omitempty"`
-	Env     map[string]string `codec:"e,omitempty" json:"env,omitempty"`
-	User    string            `codec:"us,omitempty" json:"user,omitempty"`
+	// Command is the program that a receiver of the kind command runs, without a shell.
+	Command string `codec:"c,omitempty" json:"command,omitempty"`
+	// Args lists the arguments of the program.
+	Args []string `codec:"a,omitempty" json:"args,omitempty"`
+	// Env holds the environment variables of the program. Their values are treated as secrets.
+	Env map[string]string `codec:"e,omitempty" json:"env,omitempty"`
+	// User is the user that runs the program. Defaults to the node's job_user, or the agent's user.
+	User string `codec:"us,omitempty" json:"user,omitempty"`
 }
 
 // Values of a receiver's attributes.
@@ -113,28 +127,34 @@ type Receiver struct {
 	Burst Burst `codec:"b"`
 }
 
-// ReceiverStatus is how the deliveries to a receiver stand.
+// ReceiverStatus is the status of the deliveries to a receiver.
 type ReceiverStatus struct {
-	// Jobs counts the jobs whose current version names it.
+	// Jobs is the number of jobs whose current version names the receiver.
 	Jobs int `codec:"j,omitempty" json:"jobs"`
-	// Pending counts its notifications that wait, Open its alerts.
+	// Pending is the number of notifications that are waiting for delivery.
 	Pending int `codec:"p,omitempty" json:"pending"`
-	Open    int `codec:"op,omitempty" json:"open"`
-	// Omitted counts the notifications that were dropped since its last message.
+	// Open is the number of open alerts.
+	Open int `codec:"op,omitempty" json:"open"`
+	// Omitted is the number of notifications that were dropped since the last message.
 	Omitted int `codec:"om,omitempty" json:"omitted,omitempty"`
-	// Messages counts those that it has taken, the latest at SentAt. One may stand for many notifications.
+	// Messages is the number of messages that the receiver has accepted. One message can contain many notifications.
 	Messages uint64 `codec:"me,omitempty" json:"messages"`
-	SentAt   Time   `codec:"sa,omitempty" json:"sent_at,omitzero"`
+	// SentAt is the time at which the receiver last accepted a message.
+	SentAt Time `codec:"sa,omitempty" json:"sent_at,omitzero"`
 	// WindowFrom is when it took the latest message with notifications. The next follows after its group_for.
 	WindowFrom Time `codec:"wf,omitempty" json:"-"`
-	// Failures counts the tries that have failed since, the first at FailingSince, the latest with LastError.
-	Failures     int    `codec:"f,omitempty" json:"failures,omitempty"`
-	FailingSince Time   `codec:"fs,omitempty" json:"failing_since,omitzero"`
-	LastError    string `codec:"le,omitempty" json:"last_error,omitempty"`
-	// RestsUntil is the end of the pause after a failure, which the service may have asked for.
+	// Failures is the number of delivery attempts that have failed since the last accepted message.
+	Failures int `codec:"f,omitempty" json:"failures,omitempty"`
+	// FailingSince is the time of the first of these failed attempts.
+	FailingSince Time `codec:"fs,omitempty" json:"failing_since,omitzero"`
+	// LastError is the error of the latest failed attempt.
+	LastError string `codec:"le,omitempty" json:"last_error,omitempty"`
+	// RestsUntil is the time until which deliveries are suspended after a failure. The service may have requested this
+	// delay.
 	RestsUntil Time `codec:"ru,omitempty" json:"rests_until,omitzero"`
-	// Withheld is why the heartbeat is not being sent.
-	Withheld    string `codec:"w,omitempty" json:"withheld,omitempty"`
+	// Withheld explains why the heartbeat is not being sent.
+	Withheld string `codec:"w,omitempty" json:"withheld,omitempty"`
+	// ModifyIndex is the log index of the latest change to this object.
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
 }
 
@@ -144,14 +164,20 @@ type ApplyReceivers struct {
 	File      ApplyFile      `codec:"f"`
 }
 
-// ReceiverResult is the outcome of one receiver of an ApplyReceivers.
+// ReceiverResult is the result of applying one receiver.
 type ReceiverResult struct {
+	// Namespace is the namespace of the receiver.
 	Namespace string `json:"namespace"`
-	Name      string `json:"name"`
-	Kind      string `json:"kind"`
-	Created   bool   `json:"created"`
-	Changed   bool   `json:"changed"`
-	// Attributes names those that have changed. Their values may be secrets.
+	// Name is the name of the receiver.
+	Name string `json:"name"`
+	// Kind is the kind of the receiver, such as slack or email.
+	Kind string `json:"kind"`
+	// Created is true if the receiver did not exist before.
+	Created bool `json:"created"`
+	// Changed is true if the request created or modified the receiver.
+	Changed bool `json:"changed"`
+	// Attributes lists the names of the attributes that changed. Their values are not shown, because they can be
+	// secrets.
 	Attributes []string `json:"attributes,omitempty"`
 }
 

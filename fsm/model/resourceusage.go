@@ -22,9 +22,9 @@ func (s *JobSpec) hasStrategy() bool {
 
 // Use is what an attempt takes of its machine.
 type Use struct {
-	// MilliCores is its processor time for each second that it ran, in milliseconds.
+	// MilliCores is the processor time used for each second of running time, in milliseconds. 1,000 is one full core.
 	MilliCores int64 `codec:"c,omitempty" json:"millicores"`
-	// Memory is the most bytes that one of its processes had resident.
+	// Memory is the peak resident memory of any one process, in bytes.
 	Memory int64 `codec:"m,omitempty" json:"memory"`
 }
 
@@ -45,8 +45,9 @@ func (u Use) Blend(latest Use) Use {
 	return Use{(3*u.MilliCores + latest.MilliCores) / 4, max(latest.Memory, (3*u.Memory+latest.Memory)/4)}
 }
 
-// TaskUse is what the attempts of a task have used lately.
+// TaskUse is the recent resource usage of the attempts of a task.
 type TaskUse struct {
+	// Task is the name of the task.
 	Task string `codec:"t" json:"task"`
 	Use  `codec:"u"`
 }

@@ -18,23 +18,27 @@ const (
 
 // RetryPlan describes the effect that a retry of a run would have.
 type RetryPlan struct {
+	// RunID is the ID of the run.
 	RunID string `json:"run_id"`
-	// FromVersion is the run's version, and ToVersion the version with which it would continue.
+	// FromVersion is the version of the job that the run uses now.
 	FromVersion uint64 `json:"from_version"`
-	ToVersion   uint64 `json:"to_version"`
-	// Tasks are in an order in which they could run, followed by the tasks that are removed.
+	// ToVersion is the version of the job with which the run would continue.
+	ToVersion uint64 `json:"to_version"`
+	// Tasks lists the tasks in an order in which they could run, followed by the tasks that would be removed.
 	Tasks []TaskRetry `json:"tasks"`
-	// NewWorkspace says why the run would continue with an empty workspace. It is empty if the run keeps its files.
+	// NewWorkspace explains why the run would continue with an empty workspace. It is omitted if the run keeps its
+	// files.
 	NewWorkspace string `json:"new_workspace,omitempty"`
 }
 
 // TaskRetry describes the effect that a retry would have on one task.
 type TaskRetry struct {
+	// Name is the name of the task.
 	Name string `json:"name"`
-	// Action is keep, skip, continue, repeat, add or remove.
+	// Action is the effect on the task: keep, skip, continue, repeat, add or remove.
 	Action string `json:"action"`
 	// Reason explains the action.
 	Reason string `json:"reason,omitempty"`
-	// Changed is set if the two versions define the task differently.
+	// Changed is true if the two versions define the task differently.
 	Changed bool `json:"changed,omitempty"`
 }

@@ -2,7 +2,7 @@ package model
 
 import "cmp"
 
-// RunState is where a run stands.
+// RunState is the state of a run.
 type RunState string
 
 // States of a run. The last three are final.
@@ -43,89 +43,111 @@ func RunStates() []RunState {
 	return []RunState{RunPending, RunRunning, RunSucceeded, RunFailed, RunCancelled}
 }
 
-// Run is one execution of a job's graph.
+// Run is one execution of a job's tasks.
 type Run struct {
-	ID        string   `codec:"id" json:"id"`
-	Namespace string   `codec:"ns" json:"namespace"`
-	Job       string   `codec:"j" json:"job"`
-	Version   uint64   `codec:"v" json:"version"`
-	State     RunState `codec:"s" json:"state"`
-	Reason    string   `codec:"r,omitempty" json:"reason,omitempty"`
-	// Trigger is schedule, manual, after, notify, heal, backfill, boot, path, call, job or delayed.
+	// ID is the unique ID of the run.
+	ID string `codec:"id" json:"id"`
+	// Namespace is the namespace of the job.
+	Namespace string `codec:"ns" json:"namespace"`
+	// Job is the name of the job.
+	Job string `codec:"j" json:"job"`
+	// Version is the version of the job that the run uses.
+	Version uint64 `codec:"v" json:"version"`
+	// State is the state of the run.
+	State RunState `codec:"s" json:"state"`
+	// Reason explains the state, such as why the run failed or was cancelled.
+	Reason string `codec:"r,omitempty" json:"reason,omitempty"`
+	// Trigger is the way in which the run was started: schedule, manual, after, notify, heal, backfill, boot, path,
+	// call, job or delayed.
 	Trigger string `codec:"t" json:"trigger"`
-	// ScheduledAt is the fire time; unset for a manual run.
+	// ScheduledAt is the scheduled time of the run's fire, or null if the run has no fire.
 	ScheduledAt Time `codec:"sa,omitempty" json:"scheduled_at"`
-	// NotBefore and StartDeadline bound the start of the gate.
-	NotBefore     Time `codec:"nb,omitempty" json:"not_before"`
+	// NotBefore is the earliest time at which the run may start, or null.
+	NotBefore Time `codec:"nb,omitempty" json:"not_before"`
+	// StartDeadline is the latest time at which the run may start, or null if there is no deadline.
 	StartDeadline Time `codec:"sd,omitempty" json:"start_deadline"`
-	CreatedAt     Time `codec:"c" json:"created_at"`
-	StartedAt     Time `codec:"st,omitempty" json:"started_at"`
-	EndedAt       Time `codec:"e,omitempty" json:"ended_at"`
-	// Overlap is the policy that Condition is judged by.
+	// CreatedAt is the time at which the run was created.
+	CreatedAt Time `codec:"c" json:"created_at"`
+	// StartedAt is the time at which the run started, or null if it has not started.
+	StartedAt Time `codec:"st,omitempty" json:"started_at"`
+	// EndedAt is the time at which the run ended, or null if it has not ended.
+	EndedAt Time `codec:"e,omitempty" json:"ended_at"`
+	// Overlap is the overlap policy that applies to the runs listed in condition.
 	Overlap string `codec:"o,omitempty" json:"overlap,omitempty"`
-	// Condition names the runs that must have ended before the gate may start.
-	// It is fixed when the run enters the log, and only shrinks or, for a fire
-	// taken back in favour of a manual run, gains that run.
+	// Condition lists the IDs of the runs that must end before this run may start.
+	//
+	// It is fixed when the run enters the log. Afterwards it only shrinks, except that a fire that is retracted in favor
+	// of a manual run gains that run.
 	Condition []string `codec:"cd,omitempty" json:"condition,omitempty"`
-	// WaitsFor names the fires that a manual run has retracted. Nothing of it
-	// is placed before each of them is known not to start.
+	// WaitsFor lists the scheduled runs that were withdrawn in favor of this manual run. This run is not placed until it
+	// is certain that none of them will start.
 	WaitsFor []string `codec:"w,omitempty" json:"waits_for,omitempty"`
-	// Gate is the task whose first shard opens the run.
+	// Gate is the name of the task whose first shard starts the run.
 	Gate string `codec:"g" json:"gate"`
-	// Opened: the gate is known to have started, or none was needed. From here
-	// on the run's shards are placed without condition.
+	// Opened is true once the gate is known to have started, or if the run needs no gate. From then on, the run's shards
+	// are placed regardless of other runs.
 	Opened bool `codec:"op,omitempty" json:"opened"`
-	// Cancelling: a person, or the job's deletion, asked for the end.
-	Cancelling  bool `codec:"ca,omitempty" json:"cancelling,omitempty"`
-	TasksTotal  int  `codec:"tt" json:"tasks_total"`
-	TasksDone   int  `codec:"td,omitempty" json:"tasks_done"`
-	TasksFailed int  `codec:"tf,omitempty" json:"tasks_failed"`
-	// Deadline is when the whole run has timed out; unset if nothing bounds it, or
-	// it has not started.
+	// Cancelling is true if a user, or the deletion of the job, has requested that the run stop.
+	Cancelling bool `codec:"ca,omitempty" json:"cancelling,omitempty"`
+	// TasksTotal is the number of tasks in the run.
+	TasksTotal int `codec:"tt" json:"tasks_total"`
+	// TasksDone is the number of tasks that have ended, with any result.
+	TasksDone int `codec:"td,omitempty" json:"tasks_done"`
+	// TasksFailed is the number of tasks that have failed, or could not run because a dependency failed.
+	TasksFailed int `codec:"tf,omitempty" json:"tasks_failed"`
+	// Deadline is the time at which the whole run times out. It is null if the job has no timeout or the run has not
+	// started.
 	Deadline Time `codec:"dl,omitempty" json:"deadline"`
-	// TimedOut: the run is ending, or has ended, because of its Deadline.
+	// TimedOut is true if the run is ending, or has ended, because it reached its deadline.
 	TimedOut bool `codec:"to,omitempty" json:"timed_out,omitempty"`
-	// SlowAt is when the run has taken longer than its job's expected_duration; unset
-	// without one. Slow: it did, and that was noted.
+	// SlowAt is the time at which the run exceeds its job's expected_duration. It is omitted if the job has none.
 	SlowAt Time `codec:"sl,omitempty" json:"slow_at,omitzero"`
-	Slow   bool `codec:"sw,omitempty" json:"slow,omitempty"`
-	// Retries counts how often the run was retried after its end.
+	// Slow is true if the run has exceeded its job's expected_duration.
+	Slow bool `codec:"sw,omitempty" json:"slow,omitempty"`
+	// Retries is the number of times that the run was retried after it had ended.
 	Retries int `codec:"rt,omitempty" json:"retries,omitempty"`
 	// FailedBefore: it had failed before one of its retries.
 	FailedBefore bool `codec:"fb,omitempty" json:"-"`
-	// Params are the values of the job's parameters, defaults included.
+	// Params holds the values of the job's parameters, including defaults. Secrets are masked.
 	Params map[string]string `codec:"p,omitempty" json:"params,omitempty"`
-	// Defaulted names the parameters of a manual run that were not given at its start. Runs
-	// from before log format 3 have none.
+	// Defaulted lists the parameters of a manual run that were not given, and so have their defaults.
+	//
+	// Runs from before log format 3 have none.
 	Defaulted []string `codec:"pd,omitempty" json:"defaulted,omitempty"`
-	// UpstreamRunID is the run whose success, notify block or task made this one start.
+	// UpstreamRunID is the ID of the run whose success, notify block or task started this run.
 	UpstreamRunID string `codec:"u,omitempty" json:"upstream_run_id,omitempty"`
 	// Blocked: a fire was skipped because of this run, and its owner notified.
 	Blocked bool `codec:"bl,omitempty" json:"-"`
 	// Bytes is about how much memory the run takes in each replica, once it has ended.
-	Bytes       int    `codec:"b,omitempty" json:"-"`
+	Bytes int `codec:"b,omitempty" json:"-"`
+	// CreateIndex is the log index at which this object was created.
 	CreateIndex uint64 `codec:"ci" json:"create_index"`
+	// ModifyIndex is the log index of the latest change to this object.
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
-	// For is the past time whose work the run does, if heal, backfill or retry --latest started it.
+	// For is the past scheduled time that the run does its work for. It is set if a heal, a backfill or a retry with
+	// latest started the run.
 	For Time `codec:"fo,omitempty" json:"for,omitzero"`
 	// Jitter is the amount by which the schedule's jitter delayed FireTime. A run that takes over the fire time of
 	// another run must copy it.
 	Jitter Duration `codec:"ji,omitempty" json:"-"`
-	// Cause is why it has not started, or started late. Failure is why it did not succeed.
-	Cause       *Cause `codec:"cs,omitempty" json:"cause,omitempty"`
-	Failure     *Cause `codec:"fa,omitempty" json:"failure,omitempty"`
+	// Cause explains why the run has not started, or started late.
+	Cause *Cause `codec:"cs,omitempty" json:"cause,omitempty"`
+	// Failure explains why the run did not succeed.
+	Failure *Cause `codec:"fa,omitempty" json:"failure,omitempty"`
+	// CancelledBy identifies who cancelled the run.
 	CancelledBy string `codec:"cb,omitempty" json:"cancelled_by,omitempty"`
-	// Nodes names those on which something of it has started.
+	// Nodes lists the nodes on which attempts of the run have started.
 	Nodes []string `codec:"no,omitempty" json:"nodes,omitempty"`
 	// LateAt is when receivers are notified if it has not started; unset if none would be, or they were.
 	LateAt Time `codec:"lt,omitempty" json:"-"`
-	// UpstreamAt is the WorkTime of the run that this one follows, UpstreamDay the day (2026-03-01) that all of
-	// them share under AfterSameDay.
-	UpstreamAt  Time   `codec:"ua,omitempty" json:"-"`
+	// UpstreamAt is the WorkTime of the run that this run follows.
+	UpstreamAt Time `codec:"ua,omitempty" json:"-"`
+	// UpstreamDay is the day, such as 2026-03-01, for which the preceding jobs succeeded. It is set if the job's
+	// after_when is same_day.
 	UpstreamDay string `codec:"ud,omitempty" json:"upstream_day,omitempty"`
-	// Origin is the ID of the node whose boot or path has started the run.
+	// Origin is the ID of the node whose boot or path trigger started the run.
 	Origin string `codec:"or,omitempty" json:"origin,omitempty"`
-	// LateResult is set if a node reported a result after its attempt had been marked as lost.
+	// LateResult is a note that is set if a node reported a result after its attempt had been marked as lost.
 	LateResult *LateNote `codec:"lr,omitempty" json:"late_result,omitempty"`
 	// StoppedAt is when the run was last cancelled on request or replaced.
 	StoppedAt Time `codec:"sp,omitempty" json:"-"`
@@ -133,16 +155,16 @@ type Run struct {
 	EndedBefore Time `codec:"eb,omitempty" json:"-"`
 	// Resumed counts how often such a result made the run continue after its end.
 	Resumed int `codec:"rs,omitempty" json:"-"`
-	// RetryOf is the run that this run repeats with the job's current version (retry --latest).
+	// RetryOf is the ID of the run that this run repeats with the job's current version (a retry with latest).
 	RetryOf string `codec:"ro,omitempty" json:"retry_of,omitempty"`
 	// Series is set together with RetryOf; see [Run.SeriesKey].
 	Series string `codec:"se,omitempty" json:"-"`
 	// RepeatedBy is a run of the same series that has succeeded. It is set when that run leaves the history.
 	RepeatedBy string `codec:"rb,omitempty" json:"-"`
-	// Held is set while the run waits for its paused job to be resumed.
+	// Held is true while the run waits for its paused job to be resumed.
 	Held bool `codec:"hd,omitempty" json:"held,omitempty"`
-	// Cleanup is running once a stopped run executes its tasks with run_if_stopped, off if those must not run, and
-	// failed if one of them has failed or found no node.
+	// Cleanup is the state of the tasks with run_if_stopped in a stopped run: running once they are being executed, off
+	// if they must not run, or failed if one of them has failed or found no node.
 	Cleanup string `codec:"cl,omitempty" json:"cleanup,omitempty"`
 	// CleanupCheck is when the leader next checks that a running cleanup makes progress. CleanupIdle is set if the
 	// last check found none.
@@ -157,11 +179,13 @@ type Run struct {
 	ParamsGiven bool `codec:"pg,omitempty" json:"-"`
 	// TimeOffset is the difference between run.time and WorkTime; see [Run.RunTime].
 	TimeOffset Duration `codec:"tof,omitempty" json:"-"`
-	// WakeAt is set while a delayed run is not due. Until then the run does not count as active.
+	// WakeAt is the time until which the run is delayed. It is set only until then, and meanwhile the run does not count
+	// as active.
 	WakeAt Time `codec:"wa,omitempty" json:"delayed_until,omitzero"`
-	// Caller is set if a task of the run UpstreamRunID has started this run.
+	// Caller identifies the task that started this run. It is set if a task of the run in upstream_run_id called this
+	// job.
 	Caller *Caller `codec:"cr,omitempty" json:"caller,omitempty"`
-	// Workspace is set once a task that uses the workspace has been placed.
+	// Workspace is the run's shared directory. It is set once a task that uses the workspace has been placed.
 	Workspace *Workspace `codec:"ws,omitempty" json:"workspace,omitempty"`
 	// RemovedAttempts is the highest attempt number of the tasks that a retry has removed. Tasks that are added later
 	// count on from it, so that no attempt has the name of an earlier one.

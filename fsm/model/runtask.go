@@ -1,6 +1,6 @@
 package model
 
-// TaskState is where a task of a run stands.
+// TaskState is the state of a task in a run.
 type TaskState string
 
 // States of a task. The last five are final.
@@ -24,22 +24,31 @@ func (s TaskState) Failed() bool {
 	return s == TaskFailed || s == TaskCancelled || s == TaskUpstreamFailed
 }
 
-// RunTask is one task of one run: its shards' states added up.
+// RunTask is one task of a run. It summarizes the states of the task's shards.
 type RunTask struct {
-	RunID string    `codec:"id" json:"run_id"`
-	Name  string    `codec:"n" json:"name"`
+	// RunID is the ID of the run.
+	RunID string `codec:"id" json:"run_id"`
+	// Name is the name of the task.
+	Name string `codec:"n" json:"name"`
+	// State is the state of the task.
 	State TaskState `codec:"s" json:"state"`
-	// Unmet counts the dependencies that are still waited for.
+	// Unmet is the number of dependencies that the task is still waiting for.
 	Unmet int `codec:"u,omitempty" json:"unmet,omitempty"`
-	// Shards is how many the task has; before it is released, 1.
-	Shards    int    `codec:"sh" json:"shards"`
-	Done      int    `codec:"d,omitempty" json:"done"`
-	Failed    int    `codec:"f,omitempty" json:"failed"`
-	Cancelled int    `codec:"c,omitempty" json:"cancelled,omitempty"`
-	Reason    string `codec:"r,omitempty" json:"reason,omitempty"`
-	StartedAt Time   `codec:"sa,omitempty" json:"started_at"`
-	EndedAt   Time   `codec:"ea,omitempty" json:"ended_at"`
-	// Upstream is the task whose failure this one failed by, or runs for.
+	// Shards is the number of shards of the task. It is 1 until the task is ready to run.
+	Shards int `codec:"sh" json:"shards"`
+	// Done is the number of shards that have succeeded.
+	Done int `codec:"d,omitempty" json:"done"`
+	// Failed is the number of shards that have failed.
+	Failed int `codec:"f,omitempty" json:"failed"`
+	// Cancelled is the number of shards that were cancelled.
+	Cancelled int `codec:"c,omitempty" json:"cancelled,omitempty"`
+	// Reason explains the state, such as why the task failed or was skipped.
+	Reason string `codec:"r,omitempty" json:"reason,omitempty"`
+	// StartedAt is the time at which the task started, or null if it has not started.
+	StartedAt Time `codec:"sa,omitempty" json:"started_at"`
+	// EndedAt is the time at which the task ended, or null if it has not ended.
+	EndedAt Time `codec:"ea,omitempty" json:"ended_at"`
+	// Upstream is the name of the task whose failure caused this task to fail, or to run.
 	Upstream string `codec:"up,omitempty" json:"upstream,omitempty"`
 	// Made is how many shards have been put up so far, in the order of their
 	// indexes; Live how many of those have not ended.
@@ -47,10 +56,10 @@ type RunTask struct {
 	Live int `codec:"l,omitempty" json:"-"`
 	// Nodes are those of a per_node task, one for each shard.
 	Nodes []string `codec:"no,omitempty" json:"-"`
-	// Output is the last line of the standard output of the task's last attempt,
-	// kept where another task reads it.
+	// Output is the last line of the standard output of the task's last attempt. It is kept only if another task reads
+	// it.
 	Output string `codec:"o,omitempty" json:"output,omitempty"`
-	// Unread says why that cannot be had. A task that reads it cannot start.
+	// Unread explains why the output is unavailable. A task that reads the output then cannot start.
 	Unread string `codec:"ur,omitempty" json:"unread,omitempty"`
 	// Items is the list that the task wrote, kept until its run has succeeded
 	// where another task is cut by it. Listed tells an empty one from none.
@@ -62,11 +71,11 @@ type RunTask struct {
 	Base  int    `codec:"b,omitempty" json:"-"`
 	// Bytes is about how much memory the shards that have ended take.
 	Bytes int `codec:"by,omitempty" json:"-"`
-	// Skipped counts the shards that the task went on without.
+	// Skipped is the number of shards that were skipped.
 	Skipped int `codec:"sk,omitempty" json:"skipped,omitempty"`
-	// LeftOut names the nodes that a per_node task has no shard for, since they could not work.
+	// LeftOut lists the nodes for which a per_node task has no shard, because they were unavailable.
 	LeftOut []string `codec:"lo,omitempty" json:"left_out,omitempty"`
-	// MaxParallel, if set, takes the place of the job's for this run.
+	// MaxParallel overrides the task's max_parallel for this run, if it is set.
 	MaxParallel int `codec:"mp,omitempty" json:"max_parallel,omitempty"`
 	// Deferred are the indexes of the live shards that are deferred, in their order.
 	Deferred []int `codec:"df,omitempty" json:"-"`
@@ -80,9 +89,9 @@ type RunTask struct {
 	UpdateChild bool `codec:"uc,omitempty" json:"-"`
 	// LessTrusted is set if Output comes from a job whose author may have fewer rights than the author of this job.
 	LessTrusted bool `codec:"lt,omitempty" json:"-"`
-	// Child is the run that a task of the job driver has started.
+	// Child is the ID of the run that a task with the job driver has started.
 	Child string `codec:"ch,omitempty" json:"child_run_id,omitempty"`
-	// Approval is the decision on a task of the approval driver.
+	// Approval is the decision on a task with the approval driver.
 	Approval *Approval `codec:"ap,omitempty" json:"approval,omitempty"`
 	// IdleAlerted is set once an attempt has caused the task's only alert for its idle_timeout.
 	IdleAlerted bool `codec:"ia,omitempty" json:"-"`

@@ -6,15 +6,20 @@ import (
 	"strings"
 )
 
-// StoredSecret is a value that the jobs of its namespace may use. The cluster knows it sealed: only
-// who holds the key file can open it.
+// StoredSecret is a value that the jobs of its namespace may use. The cluster stores it encrypted, and decrypting it
+// requires the key file.
 type StoredSecret struct {
+	// Namespace is the namespace of the secret.
 	Namespace string `codec:"ns" json:"namespace"`
-	Name      string `codec:"n" json:"name"`
+	// Name is the name of the secret.
+	Name string `codec:"n" json:"name"`
 	// Sealed is the value, sealed for SecretPurpose.
-	Sealed      []byte `codec:"s" json:"-"`
-	SetAt       Time   `codec:"sa" json:"set_at"`
-	SetBy       string `codec:"sb,omitempty" json:"set_by,omitempty"`
+	Sealed []byte `codec:"s" json:"-"`
+	// SetAt is the time at which the value was last set.
+	SetAt Time `codec:"sa" json:"set_at"`
+	// SetBy identifies who last set the value.
+	SetBy string `codec:"sb,omitempty" json:"set_by,omitempty"`
+	// ModifyIndex is the log index of the latest change to this object.
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
 }
 

@@ -7,20 +7,23 @@ import (
 	"strings"
 )
 
-// Settings is the cluster's own row.
+// Settings holds the settings and the identity of the cluster.
 type Settings struct {
-	// Format is the newest log format that may be written.
+	// Format is the newest log format that the cluster may write.
 	Format int `codec:"f" json:"format"`
-	// Cluster is the UUID that tells this cluster from every other; empty until it has one. It
-	// never changes.
+	// Cluster is the UUID of the cluster, which never changes. It is omitted until the cluster has been given one.
 	Cluster string `codec:"c,omitempty" json:"cluster,omitempty"`
 	ClusterSettings
-	SetBy       string `codec:"sb,omitempty" json:"set_by,omitempty"`
-	SetAt       Time   `codec:"sa,omitempty" json:"set_at,omitempty"`
+	// SetBy identifies who last changed the settings.
+	SetBy string `codec:"sb,omitempty" json:"set_by,omitempty"`
+	// SetAt is the time at which the settings were last changed.
+	SetAt Time `codec:"sa,omitempty" json:"set_at,omitempty"`
+	// ModifyIndex is the log index of the latest change to this object.
 	ModifyIndex uint64 `codec:"mi,omitempty" json:"modify_index"`
-	// Clock is nil until cluster time is set for the first time.
+	// Clock records the changes of cluster time. It is omitted until cluster time is set for the first time.
 	Clock *Clock `codec:"ck,omitempty" json:"clock,omitempty"`
-	// RecoveredFrom is the cluster that this one was made of after most of its nodes were lost.
+	// RecoveredFrom is the UUID of the cluster from which this cluster was recovered after most of its servers were
+	// lost.
 	RecoveredFrom string `codec:"rf,omitempty" json:"recovered_from,omitempty"`
 	Security
 	// Pauses are those of many jobs that stand.
@@ -29,7 +32,8 @@ type Settings struct {
 	Outages []Outage `codec:"ou,omitempty" json:"-"`
 	// HandoverPause is the latest pause of handovers to the leader's preferred region. It may have ended.
 	HandoverPause *HandoverPause `codec:"hp,omitempty" json:"handover_pause,omitempty"`
-	// MeasuredTimings are the automatic Raft timings. They are absent while the default timings have always sufficed.
+	// MeasuredTimings holds the automatic Raft timings. It is omitted as long as the default timings have been
+	// sufficient.
 	MeasuredTimings *MeasuredTimings `codec:"mt,omitempty" json:"measured_timings,omitempty"`
 	// Elections are the latest elections that followed the loss of a leader, the oldest first.
 	Elections []Election `codec:"el,omitempty" json:"-"`
@@ -37,27 +41,30 @@ type Settings struct {
 	SlowDisks []SlowDisk `codec:"sd,omitempty" json:"-"`
 }
 
-// ClusterSettings is what an operator may set for the whole cluster.
+// ClusterSettings holds the settings that an operator can change for the whole cluster.
 type ClusterSettings struct {
-	// RegionLatency is declared: it counts instead of what is measured.
+	// RegionLatency declares round-trip times between regions, which are used instead of the measured times.
 	RegionLatency []RegionLatency `codec:"rl,omitempty" json:"region_latency,omitempty"`
-	// LeaderRegion is the region in which the leader should run. Empty means any region.
+	// LeaderRegion is the region in which the leader should run. By default the leader can be in any region.
 	LeaderRegion string `codec:"lr,omitempty" json:"leader_region,omitempty"`
-	// RemoveDeadAfter is how long a server may be dead before it is taken out of
-	// Raft, where enough others vote; 0 means ten minutes.
-	RemoveDeadAfter Duration  `codec:"rd,omitempty" json:"remove_dead_after,omitempty"`
-	Autoscale       Autoscale `codec:"as" json:"autoscale,omitzero"`
-	// RaftTimeout replaces the automatic heartbeat and election timeouts of Raft; 0 means automatic.
+	// RemoveDeadAfter is the time for which a server may be dead before it is removed from Raft, provided that enough
+	// other servers vote. Defaults to 10m.
+	RemoveDeadAfter Duration `codec:"rd,omitempty" json:"remove_dead_after,omitempty"`
+	// Autoscale holds the settings of the autoscaler.
+	Autoscale Autoscale `codec:"as" json:"autoscale,omitzero"`
+	// RaftTimeout overrides the heartbeat and election timeouts of Raft. By default they are chosen automatically.
 	RaftTimeout Duration `codec:"rt,omitempty" json:"raft_timeout,omitempty"`
-	// TokenRate is the number of requests per second that each node accepts from a token that is not an admin's and has no rate of its own. 0 means no limit.
+	// TokenRate is the number of requests per second that each node accepts from a token that is not an admin's and has
+	// no rate of its own. 0 means no limit.
 	TokenRate int `codec:"tr,omitempty" json:"token_rate,omitempty"`
 }
 
-// RegionLatency is the round trip between two regions, in either direction. The
-// names stand in their order.
+// RegionLatency is the declared round-trip time between two regions, in either direction.
 type RegionLatency struct {
+	// Regions holds the names of the two regions, in sorted order.
 	Regions [2]string `codec:"r" json:"regions"`
-	RTT     Duration  `codec:"t" json:"rtt"`
+	// RTT is the round-trip time, at most 10s.
+	RTT Duration `codec:"t" json:"rtt"`
 }
 
 // Bounds of the cluster's settings.
@@ -134,12 +141,13 @@ func (s *ClusterSettings) ValidateLogged(checkName func(string) error) error {
 	return cmp.Or(s.Autoscale.validateWorkerTokens(), s.Autoscale.validate())
 }
 
-// Security is how the cluster's connections are secured. All of it is the cluster's own, whatever
-// a backup says, but for the key that people see.
+// Security describes how the cluster's connections are secured.
+//
+// A restore does not take these fields from the backup, except for the key that clients see.
 type Security struct {
-	// Secured: the nodes use TLS, and nobody gets in without a credential.
+	// Secured is true if the nodes use TLS and requests require a credential.
 	Secured bool `codec:"sec,omitempty" json:"secured,omitempty"`
-	// Pin is the hash by which people's tokens know the cluster; empty until a node has a key file.
+	// Pin is the hash by which tokens identify the cluster. It is omitted until a node has a key file.
 	Pin string `codec:"pin,omitempty" json:"pin,omitempty"`
 	// PublicKey is the key behind the pin, sealed by the key file.
 	PublicKey []byte `codec:"pk,omitempty" json:"-"`

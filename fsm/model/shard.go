@@ -5,7 +5,10 @@ import (
 	"slices"
 )
 
-// ShardState is where a shard stands; see the package documentation.
+// ShardState is the state of a shard. An armed shard is assigned to a node but has not started, and a retracting shard
+// is being withdrawn from its node.
+//
+// See the package documentation.
 type ShardState string
 
 // States of a shard. The last four are final.
@@ -62,23 +65,29 @@ const (
 
 // Attempt is one try of one shard on one node.
 type Attempt struct {
-	// Number counts the shard's attempts from 1; 0 means that none was made.
+	// Number is the number of the attempt, counted from 1. It is 0 if no attempt has been made.
 	Number int `codec:"n" json:"number"`
-	// Node is the ID of the node, Incarnation which of its starts.
-	Node        string `codec:"no,omitempty" json:"node,omitempty"`
+	// Node is the ID of the attempt's node.
+	Node string `codec:"no,omitempty" json:"node,omitempty"`
+	// Incarnation is the incarnation of the node's agent to which the attempt was assigned.
 	Incarnation uint64 `codec:"i,omitempty" json:"incarnation,omitempty"`
-	// Fence grows with every attempt of a shard. The process has it as ROTA_FENCE.
-	Fence     uint64 `codec:"f,omitempty" json:"fence,omitempty"`
-	ArmedAt   Time   `codec:"a,omitempty" json:"armed_at"`
-	StartedAt Time   `codec:"s,omitempty" json:"started_at"`
-	EndedAt   Time   `codec:"e,omitempty" json:"ended_at"`
+	// Fence is a fencing token that increases with every attempt of a shard. The process receives it as ROTA_FENCE.
+	Fence uint64 `codec:"f,omitempty" json:"fence,omitempty"`
+	// ArmedAt is the time at which the attempt was assigned to its node, or null.
+	ArmedAt Time `codec:"a,omitempty" json:"armed_at"`
+	// StartedAt is the time at which the attempt started, or null if it has not started.
+	StartedAt Time `codec:"s,omitempty" json:"started_at"`
+	// EndedAt is the time at which the attempt ended, or null if it has not ended.
+	EndedAt Time `codec:"e,omitempty" json:"ended_at"`
 	ExitResult
+	// Error explains why the attempt failed.
 	Error string `codec:"r,omitempty" json:"error,omitempty"`
-	// Placed says why it was given to this node, as of the decision.
+	// Placed explains why this node was chosen, as of the time of that decision.
 	Placed string `codec:"pl,omitempty" json:"placed,omitempty"`
-	// Tail is the end of the attempt's output. Truncated: there was more.
-	Tail      []byte `codec:"t,omitempty" json:"tail,omitempty"`
-	Truncated bool   `codec:"tr,omitempty" json:"truncated,omitempty"`
+	// Tail is the last 4 KiB of the attempt's output.
+	Tail []byte `codec:"t,omitempty" json:"tail,omitempty"`
+	// Truncated is true if the attempt printed more output than tail contains.
+	Truncated bool `codec:"tr,omitempty" json:"truncated,omitempty"`
 	// Awaited is set while the attempt counts as lost and its node may still report a result. Void, if set, says why
 	// that result can no longer count.
 	Awaited bool   `codec:"aw,omitempty" json:"-"`
@@ -87,65 +96,81 @@ type Attempt struct {
 	Late *LateResult `codec:"lr,omitempty" json:"late_result,omitempty"`
 	// ReplacedUpTo is the number of the last replacement that was dropped because the late result counted.
 	ReplacedUpTo int `codec:"ru,omitempty" json:"-"`
-	// WasIdle is set once the attempt has reached the idle_timeout of a task with on_idle = "alert".
+	// WasIdle is true once the attempt has reached the idle_timeout of a task whose on_idle is alert.
 	WasIdle bool `codec:"wi,omitempty" json:"was_idle,omitempty"`
 }
 
-// Shard is one slice of a task of a run.
+// Shard is one part of a task in a run, and the unit of placement.
 type Shard struct {
-	RunID     string     `codec:"id" json:"run_id"`
-	Task      string     `codec:"t" json:"task"`
-	Index     int        `codec:"i" json:"shard"`
-	Namespace string     `codec:"ns" json:"namespace"`
-	Job       string     `codec:"j" json:"job"`
-	Version   uint64     `codec:"v" json:"version"`
-	State     ShardState `codec:"s" json:"state"`
-	Reason    string     `codec:"r,omitempty" json:"reason,omitempty"`
-	Weight    int        `codec:"w" json:"weight"`
-	// Current is the latest attempt, Past has those before it.
-	Current Attempt   `codec:"c" json:"attempt"`
-	Past    []Attempt `codec:"p,omitempty" json:"past,omitempty"`
-	// Why is set while retracting, and while running, to WhyCancel or WhyDrain, if
-	// the process is to be killed.
+	// RunID is the ID of the run.
+	RunID string `codec:"id" json:"run_id"`
+	// Task is the name of the task.
+	Task string `codec:"t" json:"task"`
+	// Index is the number of the shard, counted from 0.
+	Index int `codec:"i" json:"shard"`
+	// Namespace is the namespace of the job.
+	Namespace string `codec:"ns" json:"namespace"`
+	// Job is the name of the job.
+	Job string `codec:"j" json:"job"`
+	// Version is the version of the job that the shard uses.
+	Version uint64 `codec:"v" json:"version"`
+	// State is the state of the shard.
+	State ShardState `codec:"s" json:"state"`
+	// Reason explains the state, such as why the shard failed.
+	Reason string `codec:"r,omitempty" json:"reason,omitempty"`
+	// Weight is the amount of a node's capacity that an attempt takes.
+	Weight int `codec:"w" json:"weight"`
+	// Current is the latest attempt.
+	Current Attempt `codec:"c" json:"attempt"`
+	// Past lists earlier attempts.
+	Past []Attempt `codec:"p,omitempty" json:"past,omitempty"`
+	// Why is the reason why the attempt is being withdrawn, such as pause or version. For a running attempt, it is set
+	// if the process is to be stopped, for example to cancel or drain.
 	Why string `codec:"y,omitempty" json:"why,omitempty"`
-	// Known: an attempt is known to have started. Maybe: one may have, and
-	// there is no proof either way.
-	Known  bool `codec:"k,omitempty" json:"known,omitempty"`
-	Maybe  bool `codec:"m,omitempty" json:"maybe,omitempty"`
-	Losses int  `codec:"l,omitempty" json:"losses,omitempty"`
+	// Known is true if an attempt is known to have started.
+	Known bool `codec:"k,omitempty" json:"known,omitempty"`
+	// Maybe is true if an attempt may have started, and there is no proof either way.
+	Maybe bool `codec:"m,omitempty" json:"maybe,omitempty"`
+	// Losses is the number of attempts that were lost with their node.
+	Losses int `codec:"l,omitempty" json:"losses,omitempty"`
 	// Uncut: the task has one shard for each node that may take it, and the leader has
 	// yet to say which those are. Until then this is the only one, and stays pending.
 	Uncut bool `codec:"uc,omitempty" json:"-"`
 	// Among are the nodes that may take the gate of a task with a shard for each node. It
 	// becomes that of the node on which it starts.
 	Among []string `codec:"am,omitempty" json:"-"`
-	// Tries counts the attempts that failed; NotBefore is when the next may start.
-	Tries     int  `codec:"tr,omitempty" json:"tries,omitempty"`
+	// Tries is the number of attempts that have failed.
+	Tries int `codec:"tr,omitempty" json:"tries,omitempty"`
+	// NotBefore is the earliest time at which the next attempt may start, or null.
 	NotBefore Time `codec:"nb,omitempty" json:"not_before"`
-	// FailedStarts counts the starts of this try that failed by their node.
+	// FailedStarts is the number of times that the current try failed to start because of its node.
 	FailedStarts int `codec:"fs,omitempty" json:"failed_starts,omitempty"`
-	// Count is how many shards the task has; 0 means 1.
+	// Count is the number of shards of the task. If it is omitted, the task has one shard.
 	Count int `codec:"n,omitempty" json:"count,omitempty"`
-	// NodeID is the only node that may take the shard, if it is set.
+	// NodeID is the ID of the only node that may run the shard, if it is bound to a node.
 	NodeID string `codec:"ni,omitempty" json:"node_id,omitempty"`
 	// Line is the shard's place in the line of those that wait: the instant from
 	// which it waits, less what its job's priority puts it ahead.
 	Line Time `codec:"q,omitempty" json:"-"`
-	// Pools are what an attempt of the shard takes of the cluster's pools.
-	Pools       []PoolUse `codec:"po,omitempty" json:"pools,omitempty"`
-	ModifyIndex uint64    `codec:"mi" json:"modify_index"`
-	// Label is the shard's name for people: a given one, its item, its part of the range, or its node.
+	// Pools lists the pools from which an attempt takes units.
+	Pools []PoolUse `codec:"po,omitempty" json:"pools,omitempty"`
+	// ModifyIndex is the log index of the latest change to this object.
+	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
+	// Label is the display name of the shard: its configured name, its item, its part of the range, or its node.
 	Label string `codec:"la,omitempty" json:"name,omitempty"`
-	// Deferred: it is pending, and not placed before its task's max_parallel lets it.
+	// Deferred is true if the shard is pending and is held back by its task's max_parallel.
 	Deferred bool `codec:"df,omitempty" json:"deferred,omitempty"`
 	// Offered is set while the current attempt is being retracted in favor of the late result of an earlier one.
 	Offered *OfferedResult `codec:"of,omitempty" json:"-"`
-	// Wait is set while the shard is pending and waits for something other than a node. It is not placed until then.
+	// Wait describes the event that a pending shard waits for, if that is not a node. The shard is not placed until the
+	// event occurs.
 	Wait *Wait `codec:"wt,omitempty" json:"wait,omitempty"`
-	// PollUntil is when a polling shard gives up. It is set by the first result "not yet".
+	// PollUntil is the time at which a polling shard times out. It is set by the first result "not yet".
 	PollUntil Time `codec:"pu,omitempty" json:"poll_until,omitzero"`
-	// Opener is set if the next attempt starts no process. It only lets a node decide whether the run happens (rule 25),
-	// or chooses the node of the workspace. Afterwards the shard begins to wait.
+	// Opener is true if the next attempt starts no process. It only lets a node decide whether the run starts, or
+	// chooses the node of the workspace. Afterwards the shard begins to wait.
+	//
+	// See rule 25 of the protocol.
 	Opener bool `codec:"op,omitempty" json:"opener,omitempty"`
 	// InWorkspace is set if the shard must run on the node of its run's workspace.
 	InWorkspace bool `codec:"ws,omitempty" json:"-"`
@@ -154,12 +179,16 @@ type Shard struct {
 // Ref names the shard's current attempt.
 func (s *Shard) Ref() AttemptRef { return AttemptRef{s.RunID, s.Task, s.Index, s.Current.Number} }
 
-// AttemptRef names one attempt.
+// AttemptRef identifies one attempt.
 type AttemptRef struct {
-	RunID   string `codec:"r" json:"run_id"`
-	Task    string `codec:"t" json:"task"`
-	Shard   int    `codec:"s,omitempty" json:"shard"`
-	Attempt int    `codec:"a" json:"attempt"`
+	// RunID is the ID of the run.
+	RunID string `codec:"r" json:"run_id"`
+	// Task is the name of the task.
+	Task string `codec:"t" json:"task"`
+	// Shard is the number of the shard, counted from 0.
+	Shard int `codec:"s,omitempty" json:"shard"`
+	// Attempt is the number of the attempt, counted from 1.
+	Attempt int `codec:"a" json:"attempt"`
 }
 
 // String returns "run/task/shard/attempt", which is also the attempt's identity

@@ -5,31 +5,32 @@ import (
 	"strconv"
 )
 
-// Shards says how a task is cut. Count or PerNode say into how many pieces,
-// Range, Items or ItemsFrom of what. Count alone cuts 0..Count into single
-// numbers; Items or ItemsFrom alone make one shard of each item. PerNode is
-// exclusive with Count.
+// Shards determines how a task is divided. The fields count and per_node set the number of shards, and range, items and
+// items_from provide the work to divide among them.
 type Shards struct {
+	// Count is the number of shards, up to 10,000. Without it, a list has one shard for each item. It cannot be combined
+	// with per_node.
+	//
+	// Count alone divides 0..Count into single numbers.
 	Count int `codec:"c,omitempty" json:"count,omitempty"`
-	// PerNode makes one shard for each node that can work when the task is
-	// released, and binds it there.
+	// PerNode creates one shard on each node that is available when the task becomes ready to run.
 	PerNode bool `codec:"n,omitempty" json:"per_node,omitempty"`
-	// Range is [start, end): the end is not part of it.
+	// Range holds the start and the end of a range of integers to divide among the shards. The end is not included.
 	Range *[2]int64 `codec:"r,omitempty" json:"range,omitempty"`
-	Items []string  `codec:"i,omitempty" json:"items,omitempty"`
-	// ItemsFrom names a task, one that this one depends on: its standard output
-	// is the list of items.
+	// Items lists the items to divide among the shards, at most 10,000.
+	Items []string `codec:"i,omitempty" json:"items,omitempty"`
+	// ItemsFrom names a task that this task depends on. Its standard output is the list of items.
 	ItemsFrom string `codec:"f,omitempty" json:"items_from,omitempty"`
-	// MaxParallel bounds how many shards of the task are at work at once; 0
-	// means that only the nodes' room does.
+	// MaxParallel is the maximum number of the task's shards that run at once. By default the task has no limit of its
+	// own.
 	MaxParallel int `codec:"m,omitempty" json:"max_parallel,omitempty"`
-	// NoItems stands for items = [], which Items cannot hold: an empty list is not encoded.
+	// NoItems declares that the list of items is empty. Use it instead of an empty items array, which counts as not set.
 	NoItems bool `codec:"ni,omitempty" json:"no_items,omitempty"`
-	// ItemsFormat is how the output of ItemsFrom is read; empty means ItemsJSON.
+	// ItemsFormat is the format of the output that items_from provides: json (the default), lines or auto.
 	ItemsFormat string `codec:"if,omitempty" json:"items_format,omitempty"`
-	// Names has one for each shard. Without Count they are as many.
+	// Names lists a name for each shard. Without count, it also determines the number of shards.
 	Names []string `codec:"na,omitempty" json:"names,omitempty"`
-	// AbsentNodes is the rule of PerNode for nodes that cannot work; empty means AbsentSkip.
+	// AbsentNodes determines how per_node treats unavailable nodes: skip (the default), fail or wait.
 	AbsentNodes string `codec:"an,omitempty" json:"absent_nodes,omitempty"`
 }
 

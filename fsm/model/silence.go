@@ -25,7 +25,8 @@ const (
 
 // SilenceScope selects the alerts that a silence holds back. Exactly one of Job, Labels and Node is set.
 type SilenceScope struct {
-	// Namespace is the namespace of the jobs. With labels it may be "*" for all namespaces. It is empty for a node.
+	// Namespace is the namespace of the silenced jobs. With labels it may be "*" for all namespaces. It is omitted for a
+	// node.
 	Namespace string `codec:"ns,omitempty" json:"namespace,omitempty"`
 	// Job is the name of one job.
 	Job string `codec:"j,omitempty" json:"job,omitempty"`
@@ -35,16 +36,17 @@ type SilenceScope struct {
 	Node string `codec:"n,omitempty" json:"node,omitempty"`
 }
 
-// Silence holds back the alerts of some jobs or of a node for a limited time.
+// Silence suppresses the alerts of some jobs or of a node for a limited time.
 type Silence struct {
 	// ID identifies the silence.
 	ID string `codec:"id" json:"id"`
 	SilenceScope
-	// Reason is the explanation that its creator gave.
+	// Reason is the explanation that the creator of the silence gave.
 	Reason string `codec:"r,omitempty" json:"reason,omitempty"`
-	// By names its creator.
-	By        string `codec:"b,omitempty" json:"by,omitempty"`
-	CreatedAt Time   `codec:"c" json:"created_at"`
+	// By identifies who created the silence.
+	By string `codec:"b,omitempty" json:"by,omitempty"`
+	// CreatedAt is the time at which the silence was created.
+	CreatedAt Time `codec:"c" json:"created_at"`
 	// EndsAt is when the silence ends, or when it ended.
 	EndsAt Time `codec:"e" json:"ends_at"`
 	// Ended is true once the silence has run out, been expired by a user, or been replaced.
@@ -52,7 +54,8 @@ type Silence struct {
 	// Suppressed counts the notifications that the silence has held back.
 	Suppressed int `codec:"s,omitempty" json:"suppressed"`
 	// Withdrawing is true while notifications that were queued before the silence may remain to be withdrawn.
-	Withdrawing bool   `codec:"w,omitempty" json:"-"`
+	Withdrawing bool `codec:"w,omitempty" json:"-"`
+	// ModifyIndex is the log index of the latest change to this object.
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
 }
 

@@ -7,15 +7,16 @@ import (
 	"strings"
 )
 
-// Subscription is a receiver block of a job: how the job differs from the defaults of that receiver.
+// Subscription changes which events of a job a receiver gets. It is the JSON form of a receiver block in a job.
 type Subscription struct {
-	// Name is that of a receiver of the job's namespace.
+	// Name is the name of a receiver in the job's namespace.
 	Name string `codec:"n" json:"name"`
-	// Add names events that the receiver gets of this job too.
+	// Add lists additional events of this job that the receiver gets.
 	Add []string `codec:"a,omitempty" json:"add,omitempty"`
-	// Mute names those that it does not get. "all" stands for every one that Add does not name.
+	// Mute lists the events of this job that the receiver does not get. "all" means every event that is not listed in
+	// add.
 	Mute []string `codec:"m,omitempty" json:"mute,omitempty"`
-	// AfterFailures replaces the receiver's, unless it is 0.
+	// AfterFailures overrides the receiver's after_failures for this job, unless it is 0.
 	AfterFailures int `codec:"af,omitempty" json:"after_failures,omitempty"`
 }
 

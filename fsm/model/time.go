@@ -131,10 +131,12 @@ func Earliest(a, b Time) Time {
 // Seconds formats t as RFC 3339 without parts of a second, for sentences.
 func (t Time) Seconds() string { return t.Time().Format(time.RFC3339) }
 
-// Range is the times from From on and before To. What is unset does not bound it.
+// Range is a time range that includes its start and excludes its end. A bound that is not set does not limit the range.
 type Range struct {
+	// From is the start of the time range, inclusive. It is null if the range has no start.
 	From Time `json:"from"`
-	To   Time `json:"to"`
+	// To is the end of the time range, exclusive. It is null if the range has no end.
+	To Time `json:"to"`
 }
 
 // End returns To, or the end of all times.

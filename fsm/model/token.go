@@ -10,34 +10,41 @@ import (
 	"strings"
 )
 
-// Token lets a person, or a program of theirs, use the API. The cluster knows the digest
-// of its secret alone.
+// Token is a credential for the API. The cluster stores only a hash of its secret.
 type Token struct {
-	// ID is a part of the token's text.
-	ID   string `codec:"id" json:"id"`
+	// ID is the ID of the token, which is part of the token's text.
+	ID string `codec:"id" json:"id"`
+	// Name is the name of the token, which appears in the audit log.
 	Name string `codec:"n" json:"name"`
+	// Role is the role of the token. A join token has the role worker.
 	Role string `codec:"r" json:"role"`
-	// Namespaces are those in which an operator may make changes, those that an isolated token may read, and those whose
-	// jobs the workers of a join token may run. "*" means all.
+	// Namespaces lists the namespaces in which an operator may make changes, that an isolated token may read, or whose
+	// jobs the workers of a join token may run. "*" means all namespaces.
 	Namespaces []string `codec:"ns,omitempty" json:"namespaces,omitempty"`
 	// Isolated limits the reads of a viewer or an operator to its namespaces.
 	Isolated bool `codec:"is,omitempty" json:"isolated,omitempty"`
 	// Rate is the number of requests per second that each node accepts with this token. 0 means the cluster's token_rate.
 	Rate int `codec:"rt,omitempty" json:"rate,omitempty"`
-	// Users are as whom the jobs run that an operator applies; none: it applies no jobs.
+	// Users lists the users as which the jobs that an operator applies may run. An operator without any users cannot
+	// apply jobs.
 	Users []string `codec:"u,omitempty" json:"as,omitempty"`
-	// Job is the one that a caller may start.
+	// Job is the only job that a token of the role caller may start.
 	Job *JobKey `codec:"j,omitempty" json:"job,omitempty"`
 	// Place is the region, zone and labels of the workers that enroll with a join token.
 	Place *WorkerPlace `codec:"pl,omitempty" json:"place,omitempty"`
 	// Digest is TokenDigest of the secret.
-	Digest    []byte `codec:"d" json:"-"`
-	CreatedAt Time   `codec:"ca" json:"created_at"`
+	Digest []byte `codec:"d" json:"-"`
+	// CreatedAt is the time at which the token was created.
+	CreatedAt Time `codec:"ca" json:"created_at"`
+	// CreatedBy identifies who created the token.
 	CreatedBy string `codec:"cb,omitempty" json:"created_by,omitempty"`
-	// ExpiresAt is 0 for a token that holds until it is revoked.
-	ExpiresAt   Time   `codec:"e,omitempty" json:"expires_at,omitzero"`
-	RevokedAt   Time   `codec:"ra,omitempty" json:"revoked_at,omitzero"`
-	RevokedBy   string `codec:"rb,omitempty" json:"revoked_by,omitempty"`
+	// ExpiresAt is the time at which the token expires. It is omitted if the token is valid until it is revoked.
+	ExpiresAt Time `codec:"e,omitempty" json:"expires_at,omitzero"`
+	// RevokedAt is the time at which the token was revoked, if it was.
+	RevokedAt Time `codec:"ra,omitempty" json:"revoked_at,omitzero"`
+	// RevokedBy identifies who revoked the token.
+	RevokedBy string `codec:"rb,omitempty" json:"revoked_by,omitempty"`
+	// ModifyIndex is the log index of the latest change to this object.
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
 	// LastUsedAt is when the token was last used. It can be up to five minutes behind.
 	LastUsedAt Time `codec:"lu,omitempty" json:"last_used_at,omitzero"`

@@ -17,15 +17,16 @@ const (
 	MaxWatchedJobs = 10_000
 )
 
-// Trigger is a trigger block: an event that starts a run.
+// Trigger is an event that starts a run of a job.
 type Trigger struct {
-	// Kind is TriggerBoot, TriggerPath or TriggerCall.
+	// Kind is the kind of event: boot (a node has booted), path (a file has changed) or call (an HTTP request).
 	Kind string `codec:"k" json:"kind"`
-	// Path is a file, a folder, or a pattern of names in a folder.
+	// Path is the file, the directory, or the pattern of names in a directory to watch. It is required for the kind
+	// path.
 	Path string `codec:"p,omitempty" json:"path,omitempty"`
-	// Delay is how long after the boot, or after the last change of the path, the run starts.
+	// Delay is the time from the boot, or from the last change of the path, to the start of the run. The maximum is 24h.
 	Delay Duration `codec:"d,omitempty" json:"delay,omitempty"`
-	// Params names those that a call may give.
+	// Params lists the parameters that a call may set.
 	Params []string `codec:"pa,omitempty" json:"params,omitempty"`
 }
 

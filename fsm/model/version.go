@@ -35,7 +35,7 @@ const (
 	MaxSourceTotal = 4 << 20
 )
 
-// JobSource is what a version was made of. It never changes, and nothing is decided by it.
+// JobSource is the source text from which a version of a job was made. It is only informational, and never changes.
 type JobSource struct {
 	// File is the name of the job file, as the client gave it.
 	File string `codec:"f,omitempty" json:"file,omitempty"`

@@ -16,20 +16,24 @@ const (
 	WaitApproval = "approval"
 )
 
-// Wait describes the event that a pending shard waits for instead of a node. It never changes, so copies of a shard share it.
+// Wait describes the event that a pending shard waits for instead of a node.
+//
+// It never changes, so copies of a shard share it.
 type Wait struct {
-	// Kind is condition, poll, retry, job, run or approval.
+	// Kind is the kind of wait: condition, poll, retry, job (a run that the task has called), run (a run that it waits
+	// for) or approval.
 	Kind string `codec:"k" json:"kind"`
 	// Until is when the next poll or try is due. For the other kinds it is when the task times out, if it has a timeout.
 	Until Time `codec:"u,omitempty" json:"until,omitzero"`
 	// Evaluated is set once the leader has computed the task's params, time or message.
 	Evaluated bool `codec:"e,omitempty" json:"-"`
-	// Job is the job that the task calls or waits for, and Task the task of that job that it waits for.
-	Job  string `codec:"j,omitempty" json:"job,omitempty"`
+	// Job is the name of the job that the task calls or waits for.
+	Job string `codec:"j,omitempty" json:"job,omitempty"`
+	// Task is the name of the task of that job that this task waits for.
 	Task string `codec:"ta,omitempty" json:"task,omitempty"`
 	// Time is the run.time of the run that the task waits for.
 	Time Time `codec:"t,omitempty" json:"time,omitzero"`
-	// RunID is the run that the task has called.
+	// RunID is the ID of the run that the task has called.
 	RunID string `codec:"r,omitempty" json:"run_id,omitempty"`
 	// Message is the question of an approval, with its secrets masked.
 	Message string `codec:"m,omitempty" json:"message,omitempty"`
@@ -51,16 +55,21 @@ func (w *Wait) HasChild() bool { return w != nil && w.RunID != "" }
 
 // Approval is a person's decision on a task of the approval driver.
 type Approval struct {
-	Approved bool   `codec:"a,omitempty" json:"approved"`
-	By       string `codec:"b,omitempty" json:"by,omitempty"`
-	At       Time   `codec:"t" json:"at"`
-	Comment  string `codec:"c,omitempty" json:"comment,omitempty"`
+	// Approved is true if the task was approved, and false if it was rejected.
+	Approved bool `codec:"a,omitempty" json:"approved"`
+	// By identifies who made the decision.
+	By string `codec:"b,omitempty" json:"by,omitempty"`
+	// At is the time of the decision.
+	At Time `codec:"t" json:"at"`
+	// Comment is the comment that was given with the decision.
+	Comment string `codec:"c,omitempty" json:"comment,omitempty"`
 }
 
 // Caller identifies the task that has started a run with the job driver.
 type Caller struct {
+	// Task is the name of the calling task.
 	Task string `codec:"t" json:"task"`
-	// Depth is 1 for a run whose caller has no caller itself.
+	// Depth is the nesting depth of the call. It is 1 if the calling run was not itself called.
 	Depth int `codec:"d" json:"depth"`
 }
 

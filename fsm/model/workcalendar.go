@@ -24,27 +24,35 @@ const NoWeekend = "none"
 
 var weekdayNames = [...]string{"sun", "mon", "tue", "wed", "thu", "fri", "sat"}
 
-// WorkCalendar divides days into working days and days off: it is a calendar block. A day of Workdays is a
-// working day. Any other is one unless it is of Weekend, of Holidays, or a public holiday of Country.
+// WorkCalendar divides days into working days and days off. A day listed in workdays is always a working day. Any other
+// day is a working day unless it is a weekend day, a listed holiday, or a public holiday of the country.
 type WorkCalendar struct {
+	// Namespace is the namespace of the calendar.
 	Namespace string `codec:"ns" json:"namespace"`
-	Name      string `codec:"n" json:"name"`
-	// Country is a code of ISO 3166, such as "DE" or "DE-BY"; empty means none.
+	// Name is the name of the calendar, which is unique in its namespace.
+	Name string `codec:"n" json:"name"`
+	// Country is the ISO 3166 code, such as "DE" or "DE-BY", of the country whose public holidays are days off.
 	Country string `codec:"c,omitempty" json:"country,omitempty"`
-	// Weekend holds "mon" to "sun", or "none" alone; empty means Saturday and Sunday.
-	Weekend  []string  `codec:"we,omitempty" json:"weekend,omitempty"`
+	// Weekend lists the days off in every week, from "mon" to "sun", or only "none". Defaults to Saturday and Sunday.
+	Weekend []string `codec:"we,omitempty" json:"weekend,omitempty"`
+	// Holidays lists additional days off.
 	Holidays []DaySpan `codec:"h,omitempty" json:"holidays,omitempty"`
+	// Workdays lists working days, which override all days off.
 	Workdays []DaySpan `codec:"w,omitempty" json:"workdays,omitempty"`
 }
 
-// DaySpan is the days From to To, both included, written as 2026-10-01. An empty To means From alone.
+// DaySpan is a day, or a range of consecutive days, in a calendar.
 type DaySpan struct {
+	// From is the first day, such as 2026-10-01.
 	From string `codec:"f" json:"from"`
-	To   string `codec:"t,omitempty" json:"to,omitempty"`
+	// To is the last day, inclusive. By default the span is a single day.
+	To string `codec:"t,omitempty" json:"to,omitempty"`
+	// Name is the name of the holiday or the working days.
 	Name string `codec:"n,omitempty" json:"name,omitempty"`
-	// Yearly: the days come again in every later year, at the same dates unless Nth is set.
+	// Yearly repeats the days in every later year, on the same dates unless nth is set.
 	Yearly bool `codec:"y,omitempty" json:"yearly,omitempty"`
-	// Nth makes them begin on the n-th such weekday of the month as From is: 1 to 5, or -1 to -5 from the end.
+	// Nth makes a yearly span begin on the nth occurrence in the month of its first day's weekday: 1 to 5, or -1 to -5
+	// to count from the end of the month.
 	Nth int `codec:"i,omitempty" json:"nth,omitempty"`
 }
 

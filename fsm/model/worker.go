@@ -25,14 +25,14 @@ const (
 var ErrTooManyWorkers = fmt.Errorf(`%w: the cluster knows %d workers, which is the maximum; to make room, remove workers that are gone with "rota node remove": `+
 	"they are forgotten within a minute, unless a kept run names them", ErrConflict, MaxWorkers)
 
-// WorkerPlace is the location that a join token gives its workers. A worker cannot choose it: it could otherwise
-// attract jobs, and with them their secrets.
+// WorkerPlace is the location and the labels that a join token gives its workers. A worker cannot choose them, because
+// it could otherwise attract jobs and their secrets.
 type WorkerPlace struct {
 	// Region is the region of the workers.
 	Region string `codec:"r,omitempty" json:"region,omitempty"`
-	// Zone is their zone within the region.
+	// Zone is the zone of the workers within the region.
 	Zone string `codec:"z,omitempty" json:"zone,omitempty"`
-	// Labels are their labels.
+	// Labels holds the labels of the workers.
 	Labels map[string]string `codec:"l,omitempty" json:"labels,omitempty"`
 }
 
@@ -61,7 +61,7 @@ func (p *WorkerPlace) String() string {
 type Enrollment struct {
 	// Token is the name of the join token.
 	Token string `codec:"t" json:"token"`
-	// Namespaces are those whose jobs the worker may run. "*" means all.
+	// Namespaces lists the namespaces whose jobs the worker may run. "*" means all namespaces.
 	Namespaces []string `codec:"ns" json:"namespaces"`
 	// Host is that of the registered incarnation; see WorkerHost.
 	Host string `codec:"h" json:"-"`

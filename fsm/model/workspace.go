@@ -1,10 +1,12 @@
 package model
 
-// Workspace is the directory that the tasks of a run share. It never changes, so copies of a run share it.
+// Workspace is the directory that the tasks of a run share.
+//
+// It never changes, so copies of a run share it.
 type Workspace struct {
 	// ID names the directory on its node.
 	ID string `codec:"id" json:"id"`
-	// Node is the ID of the node that has the directory. It is empty after a restore.
+	// Node is the ID of the node that has the directory. It is omitted after a restore.
 	Node string `codec:"n,omitempty" json:"node,omitempty"`
 	// User is the user of the tasks that share it; empty means the node's default.
 	User string `codec:"u,omitempty" json:"-"`
@@ -12,7 +14,7 @@ type Workspace struct {
 	Index uint64 `codec:"i" json:"-"`
 	// Used is set once an attempt has ended in the directory. Before that, the run may still move to another node.
 	Used bool `codec:"us,omitempty" json:"-"`
-	// Shared is set if the directory belongs to the run's caller.
+	// Shared is true if the directory belongs to the run that called this run.
 	Shared bool `codec:"s,omitempty" json:"shared,omitempty"`
 }
 

@@ -24,32 +24,38 @@ func (o BackfillOptions) post(path string, s Selection, pairs ...string) request
 	return request{method: http.MethodPost, path: path, query: q}
 }
 
-// Backfilled is the answer of a heal or a backfill.
+// Backfilled is the result of a heal or a backfill.
 type Backfilled struct {
 	model.Range
+	// DryRun is true if the request was a dry run, so nothing was queued.
 	DryRun bool `json:"dry_run"`
-	// Queued counts the times that get a run, LeftOut those that have had one, or may have.
-	Queued  int             `json:"queued"`
-	LeftOut int             `json:"left_out"`
-	Jobs    []BackfilledJob `json:"jobs"`
+	// Queued is the number of scheduled times that get a run.
+	Queued int `json:"queued"`
+	// LeftOut is the number of scheduled times that get no run because they have already had one, or may have.
+	LeftOut int `json:"left_out"`
+	// Jobs lists the result for each job.
+	Jobs []BackfilledJob `json:"jobs"`
 }
 
-// BackfilledJob is the part of one job.
+// BackfilledJob is the result of a heal or a backfill for one job.
 type BackfilledJob struct {
 	model.JobKey
-	Queued  int `json:"queued"`
+	// Queued is the number of the job's scheduled times that get a run.
+	Queued int `json:"queued"`
+	// LeftOut is the number of the job's scheduled times that get no run because they have already had one, or may have.
 	LeftOut int `json:"left_out"`
-	// First and Last are of all its times in the range.
+	// First is the job's earliest scheduled time in the range, whether or not it was queued.
 	First model.Time `json:"first"`
-	Last  model.Time `json:"last"`
-	// Note is what keeps some from running, now or for good.
+	// Last is the job's latest scheduled time in the range, whether or not it was queued.
+	Last model.Time `json:"last"`
+	// Note explains why some of the times cannot run, either now or at all.
 	Note string `json:"note,omitempty"`
 	// Excluded counts the times that a backfill does not run because the job's schedules exclude them. They are not
-	// part of LeftOut.
+	// included in left_out.
 	Excluded ExcludedTimes `json:"excluded,omitzero"`
 }
 
-// ExcludedTimes counts the times that a job's schedules exclude, by the reason.
+// ExcludedTimes counts the times that a job's schedules exclude, by reason.
 type ExcludedTimes struct {
 	// Bounds counts the times before not_before or after not_after.
 	Bounds int `json:"bounds,omitempty"`
@@ -59,9 +65,9 @@ type ExcludedTimes struct {
 	Calendar int `json:"calendar,omitempty"`
 }
 
-// Unqueued is the answer of DELETE /v1/jobs/{name}/backfill.
+// Unqueued is the result of cancelling a job's backfills.
 type Unqueued struct {
-	// Times counts those that were taken out of the queue.
+	// Times is the number of scheduled times that were removed from the queue.
 	Times int `json:"times"`
 }
 
@@ -84,7 +90,7 @@ func (c *Client) BackfillFailed(ctx context.Context, key model.JobKey, o Backfil
 
 // BackfillParams is the optional body of a backfill request.
 type BackfillParams struct {
-	// Params are given to each run. A value is a JSON string, number or boolean.
+	// Params holds the parameter values for each run, by name. A value is a JSON string, number or boolean.
 	Params map[string]json.RawMessage `json:"params,omitempty"`
 }
 
@@ -116,10 +122,11 @@ func (c *Client) Backfills(ctx context.Context, key model.JobKey, page Page) (Li
 	return readList[model.Backfill](ctx, c, backfillPath(key), jobQuery(key), page, Read{})
 }
 
-// BackfillState is a past time that a job was asked to run for, with what keeps it from starting.
+// BackfillState is a past scheduled time for which a run was requested, with the reason why it cannot start, if any.
 type BackfillState struct {
 	model.Backfill
-	// Blocked explains why a queued time cannot start, and how to continue. It is empty if the time only waits for its turn.
+	// Blocked explains why a queued time cannot start, and how to continue. It is omitted if the time is only waiting
+	// for its turn.
 	Blocked string `json:"blocked,omitempty"`
 }
 

@@ -8,10 +8,10 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// ListedCalendar is a row of GET /v1/calendars.
+// ListedCalendar is a calendar of working days, as GET /v1/calendars lists it.
 type ListedCalendar struct {
 	model.WorkCalendar
-	// Warning is set if its lists lack a year that is about to be needed.
+	// Warning is a message that is set if the calendar has no data for a year that will soon be needed.
 	Warning string `json:"warning,omitempty"`
 }
 

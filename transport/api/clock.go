@@ -8,67 +8,83 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Clock is the answer of GET /v1/clock: cluster time, by which jobs start, beside the wall
-// clocks of the nodes.
+// Clock compares cluster time, which schedules follow, with the wall clocks of the nodes.
 type Clock struct {
+	// Time is the current cluster time.
 	Time model.Time `json:"time"`
-	// Offset is how far the wall clocks of most nodes are ahead of it; nil if they disagree,
-	// or the leader is out of reach. Wrong: that is more than 5 s, and an operator has to set
-	// cluster time.
+	// Offset is the amount by which the wall clocks of most nodes are ahead of cluster time. It is omitted if the clocks
+	// disagree or the leader is unreachable.
 	Offset *model.Duration `json:"offset,omitempty"`
-	Wrong  bool            `json:"wrong"`
-	Nodes  []NodeClock     `json:"nodes"`
-	// MoreWorkers counts the workers that Nodes omits. It lists only the 20 whose clocks are furthest from cluster time.
+	// Wrong is true if the offset exceeds 5 seconds in either direction. An operator must then set cluster time.
+	Wrong bool `json:"wrong"`
+	// Nodes lists the wall clocks of the servers, and of the 20 workers whose clocks are furthest from cluster time.
+	Nodes []NodeClock `json:"nodes"`
+	// MoreWorkers is the number of workers that are not listed.
 	MoreWorkers int `json:"more_workers,omitempty"`
-	// LastSet is the last change by an operator; nil if there was none, or a restore since.
+	// LastSet is the latest change of cluster time by an operator. It is omitted if there was none, or if a backup was
+	// restored since.
 	LastSet *model.Clock `json:"last_set,omitempty"`
 }
 
-// NodeClock is the wall clock of a node that the leader has heard of lately.
+// NodeClock is the wall clock of a node that has recently contacted the leader.
 type NodeClock struct {
-	Node   string         `json:"node"`
-	Time   model.Time     `json:"time"`
+	// Node is the name of the node.
+	Node string `json:"node"`
+	// Time is the time on the node's wall clock.
+	Time model.Time `json:"time"`
+	// Offset is the amount by which the node's wall clock is ahead of cluster time. It is negative if the clock is
+	// behind.
 	Offset model.Duration `json:"offset"`
 }
 
-// SetClock is the body of PUT /v1/clock.
+// SetClock is a request to set cluster time.
 type SetClock struct {
-	// Time is what cluster time is to be; unset: that of most nodes' wall clocks.
+	// Time is the new cluster time. Defaults to the time on the wall clocks of most nodes.
 	Time model.Time `json:"time,omitzero"`
-	// Skip: no due time that is passed over runs, whatever the jobs' misfire policies say.
+	// Skip prevents runs for the scheduled times that a forward change jumps over, regardless of the jobs' misfire
+	// policies.
 	Skip bool `json:"skip,omitempty"`
-	// Repeat: what ran already and is due a second time runs a second time.
+	// Repeat makes jobs run again for the scheduled times that occur a second time after a backward change.
 	Repeat bool `json:"repeat,omitempty"`
-	// DryRun: only say what would follow.
-	DryRun bool   `json:"dry_run,omitempty"`
-	By     string `json:"by,omitempty"`
+	// DryRun reports the effects of the change without making it.
+	DryRun bool `json:"dry_run,omitempty"`
+	// By is the name to record as the author of the change.
+	By string `json:"by,omitempty"`
 }
 
-// ClockChange is the answer of PUT /v1/clock: what the change does to the schedules.
+// ClockChange describes a change of cluster time and its effect on the schedules.
 type ClockChange struct {
-	// From and To are cluster time right before and right after it.
-	From   model.Time `json:"from"`
-	To     model.Time `json:"to"`
-	DryRun bool       `json:"dry_run"`
-	// DueTimes are passed over by a change forward, and come a second time after one back.
-	// Runs is how many runs they make.
+	// From is the cluster time immediately before the change.
+	From model.Time `json:"from"`
+	// To is the cluster time immediately after the change.
+	To model.Time `json:"to"`
+	// DryRun is true if the request was a dry run, so cluster time was not changed.
+	DryRun bool `json:"dry_run"`
+	// DueTimes is the number of scheduled times that a forward change jumps over, or that occur again after a backward
+	// change.
 	DueTimes int `json:"due_times"`
-	Runs     int `json:"runs"`
-	// Jobs are the first that are affected, MoreJobs how many others are. Unchecked jobs were
-	// too many to look at.
-	Jobs      []ClockJob `json:"jobs"`
-	MoreJobs  int        `json:"more_jobs"`
-	Unchecked int        `json:"unchecked_jobs,omitempty"`
+	// Runs is the number of runs that the affected scheduled times cause.
+	Runs int `json:"runs"`
+	// Jobs lists the first of the affected jobs.
+	Jobs []ClockJob `json:"jobs"`
+	// MoreJobs is the number of affected jobs that are not listed.
+	MoreJobs int `json:"more_jobs"`
+	// Unchecked is the number of jobs that were not examined because the cluster has too many.
+	Unchecked int `json:"unchecked_jobs,omitempty"`
 }
 
-// ClockJob is a job whose due times a change of cluster time affects.
+// ClockJob is a job whose scheduled times are affected by a change of cluster time.
 type ClockJob struct {
+	// Namespace is the namespace of the job.
 	Namespace string `json:"namespace"`
-	Job       string `json:"job"`
-	// First are the first of its due times.
-	First    []model.Time `json:"first"`
-	DueTimes int          `json:"due_times"`
-	Runs     int          `json:"runs"`
+	// Job is the name of the job.
+	Job string `json:"job"`
+	// First lists the earliest of the affected scheduled times.
+	First []model.Time `json:"first"`
+	// DueTimes is the number of the job's scheduled times that are affected.
+	DueTimes int `json:"due_times"`
+	// Runs is the number of runs that these scheduled times cause.
+	Runs int `json:"runs"`
 }
 
 // Clock returns cluster time and the nodes' wall clocks.

@@ -57,53 +57,68 @@ func OptionalChecks() []string {
 // DefaultOverdue is how long a run may wait before that is a problem.
 const DefaultOverdue = 5 * time.Minute
 
-// ClusterHealth is the answer of GET /v1/health. Its HTTP status is 200 however the cluster is.
+// ClusterHealth is the result of the health checks of the cluster. The HTTP status is 200 even if the cluster is
+// unhealthy.
 type ClusterHealth struct {
-	// Status is ok, degraded or down: the worst of the findings.
+	// Status is the overall result, which follows the worst finding: ok, degraded or down.
 	Status string `json:"status"`
-	// Summary is one line, with the first problem if there is one.
+	// Summary is a one-line summary that includes the first problem, if there is one.
 	Summary string `json:"summary"`
-	// Node is the name of the node that answers, Leader that of the one that leads.
-	Node   string `json:"node,omitempty"`
+	// Node is the name of the responding node.
+	Node string `json:"node,omitempty"`
+	// Leader is the name of the leader. It is omitted if no leader is known.
 	Leader string `json:"leader,omitempty"`
+	// Quorum counts the voting servers.
 	Quorum Quorum `json:"quorum"`
-	// Findings has one for each check that could be made: the worst first, and causes before their effects.
+	// Findings lists the result of each check that could be made. The worst come first, and causes precede their
+	// effects.
 	Findings []Finding `json:"findings"`
 }
 
-// Quorum counts the nodes that vote.
+// Quorum counts the servers that vote in Raft.
 type Quorum struct {
-	Voters    int `json:"voters"`
+	// Voters is the number of voting servers.
+	Voters int `json:"voters"`
+	// Reachable is the number of voting servers that are reachable.
 	Reachable int `json:"reachable"`
-	Needed    int `json:"needed"`
-	// MayFail is how many more of them the cluster can lose.
+	// Needed is the number of voting servers that form a majority.
+	Needed int `json:"needed"`
+	// MayFail is the number of further voting servers that the cluster can lose without losing its majority.
 	MayFail int `json:"may_fail"`
 }
 
-// Finding is the result of a check.
+// Finding is the result of one health check.
 type Finding struct {
 	// Check is the name of the check, such as leader, nodes, quorum, regions, upgrade or failing.
 	Check string `json:"check"`
-	// Status is ok, info, degraded or down.
+	// Status is the result of the check: ok, info, degraded or down.
 	Status string `json:"status"`
-	// Text is one line, with the first of the problems.
+	// Text is a one-line description of the result that includes the first problem.
 	Text string `json:"text"`
-	// Advice is what to do next.
+	// Advice suggests the next step for an operator.
 	Advice string `json:"advice,omitempty"`
-	// Count is how many problems there are. Problems has the first five.
-	Count    int       `json:"count"`
+	// Count is the total number of problems that the check found.
+	Count int `json:"count"`
+	// Problems lists the first five problems.
 	Problems []Problem `json:"problems,omitempty"`
 }
 
-// Problem is what is wrong with one node, job, run or receiver.
+// Problem describes a problem with one node, job, run or receiver.
 type Problem struct {
-	Text      string       `json:"text"`
-	Node      string       `json:"node,omitempty"`
-	Namespace string       `json:"namespace,omitempty"`
-	Job       string       `json:"job,omitempty"`
-	RunID     string       `json:"run_id,omitempty"`
-	Since     model.Time   `json:"since,omitzero"`
-	Cause     *model.Cause `json:"cause,omitempty"`
+	// Text is a description of the problem.
+	Text string `json:"text"`
+	// Node is the name of the affected node, if any.
+	Node string `json:"node,omitempty"`
+	// Namespace is the namespace of the affected job or receiver, if any.
+	Namespace string `json:"namespace,omitempty"`
+	// Job is the name of the affected job, if any.
+	Job string `json:"job,omitempty"`
+	// RunID is the ID of the affected run, if any.
+	RunID string `json:"run_id,omitempty"`
+	// Since is the time at which the problem began, if it is known.
+	Since model.Time `json:"since,omitzero"`
+	// Cause is the cause of the problem, if it is known.
+	Cause *model.Cause `json:"cause,omitempty"`
 }
 
 // HealthQuery chooses what is checked.

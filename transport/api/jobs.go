@@ -14,20 +14,23 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// PutJobs is the JSON body of PUT /v1/jobs.
+// PutJobs is a set of jobs and related objects that are applied together, either all or none.
 type PutJobs struct {
+	// Jobs lists the jobs to create or update.
 	Jobs []model.JobSpec `json:"jobs"`
-	// Pools are put with the jobs.
+	// Pools lists the pools to create or update.
 	Pools []model.PutPool `json:"pools,omitempty"`
-	// Receivers too, the heartbeat among them.
+	// Receivers lists the receivers to create or update, including the heartbeat.
 	Receivers []model.ReceiverSpec `json:"receivers,omitempty"`
-	// Calendars too. Each job that names one which changes gets a new version.
+	// Calendars lists the calendars to create or update. Each job that uses a changed calendar gets a new version.
 	Calendars []model.WorkCalendar `json:"calendars,omitempty"`
-	// Defaults replace those of their namespaces, for the jobs that are applied from now on.
+	// Defaults replaces the defaults of the given namespaces. The new defaults affect the jobs that are applied from now
+	// on.
 	Defaults []model.NamespaceDefaults `json:"defaults,omitempty"`
-	// Shadow: the jobs that are new begin in shadow mode.
+	// Shadow makes new jobs start in shadow mode.
 	Shadow bool `json:"shadow,omitempty"`
-	// Sources are for the history of the jobs: one for each, in their order, or none.
+	// Sources lists the source text of the jobs, for their version history. Give one entry for each job, in the same
+	// order, or none.
 	Sources []model.JobSource `json:"sources,omitempty"`
 	// Expect makes the request fail with a conflict unless these jobs still have the given versions.
 	Expect []ExpectedVersion `json:"expect,omitempty"`
@@ -35,7 +38,7 @@ type PutJobs struct {
 
 // ExpectedVersion is the version of a job that a change is based on.
 type ExpectedVersion struct {
-	// Job is one of the jobs in the request.
+	// Job identifies one of the jobs in the request.
 	Job model.JobKey `json:"job"`
 	// Version is the version that the job must have. 0 means that the job must not exist.
 	Version uint64 `json:"version"`

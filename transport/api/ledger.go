@@ -30,43 +30,51 @@ func (c *Client) FindFires(ctx context.Context, f FireFilter, page Page, opt Rea
 	return readList[model.Fire](ctx, c, "/v1/fires", q, page, opt)
 }
 
-// Tally counts due times by their outcomes.
+// Tally counts scheduled times by their outcomes.
 type Tally struct {
-	// Due is the sum of Ran, Skipped, Waiting and Unaccounted.
+	// Due is the total number of scheduled times: the sum of ran, skipped, waiting and unaccounted.
 	Due int `json:"due"`
-	// Ran has Succeeded, Failed and Cancelled, and runs that have not ended or whose result was not kept.
-	Ran       int `json:"ran"`
+	// Ran is the number of scheduled times whose run has started. It includes succeeded, failed and cancelled, and also
+	// runs that have not ended or whose result was not kept.
+	Ran int `json:"ran"`
+	// Succeeded is the number of scheduled times whose run succeeded.
 	Succeeded int `json:"succeeded"`
-	Failed    int `json:"failed"`
+	// Failed is the number of scheduled times whose run failed.
+	Failed int `json:"failed"`
+	// Cancelled is the number of scheduled times whose run was cancelled.
 	Cancelled int `json:"cancelled"`
-	// Skipped counts by reason. Healed is for how many of them a run has succeeded since.
+	// Skipped counts the skipped times by reason.
 	Skipped map[string]int `json:"skipped"`
-	Healed  int            `json:"healed"`
-	// Waiting have a run that waits for its start.
+	// Healed is the number of skipped times for which a run has since succeeded.
+	Healed int `json:"healed"`
+	// Waiting is the number of scheduled times whose run is waiting to start.
 	Waiting int `json:"waiting"`
-	// Unaccounted are times of the schedules that neither a row of the ledger nor a daily sum stands for.
+	// Unaccounted is the number of scheduled times for which neither a fire nor a daily total is recorded.
 	Unaccounted int `json:"unaccounted"`
 }
 
-// Account is the answer of GET /v1/account.
+// Account counts the scheduled times of the selected jobs in a time range by their outcomes.
 type Account struct {
 	model.Range
-	// WidenedBy is set if the range was widened to whole days of UTC: a job that has only daily sums at its ends.
+	// WidenedBy identifies a job that has only daily totals at an end of the range. It is set if the range was therefore
+	// widened to whole UTC days.
 	WidenedBy *model.JobKey `json:"widened_by,omitempty"`
 	Tally
-	// Jobs counts those that were chosen, deleted ones too. Checked is of how many the ledger was compared with
-	// the schedules, which GET /v1/account/jobs does for all.
-	Jobs    int `json:"jobs"`
+	// Jobs is the number of selected jobs, including deleted jobs.
+	Jobs int `json:"jobs"`
+	// Checked is the number of jobs whose recorded fires were compared with their schedules. GET /v1/account/jobs makes
+	// this comparison for every job.
 	Checked int `json:"checked"`
 }
 
-// JobAccount is the account of one job.
+// JobAccount counts the scheduled times of one job in a time range by their outcomes.
 type JobAccount struct {
 	model.JobKey
+	// Deleted is true if the job has been deleted.
 	Deleted bool `json:"deleted"`
 	model.Range
 	Tally
-	// FirstUnaccounted is the first time that nothing stands for.
+	// FirstUnaccounted is the earliest scheduled time for which no outcome is recorded, if there is one.
 	FirstUnaccounted model.Time `json:"first_unaccounted,omitzero"`
 }
 

@@ -13,33 +13,42 @@ const (
 // HeaderLogSelected confirms that lines, since and grep were applied. An older agent ignores these parameters.
 const HeaderLogSelected = "X-Rota-Log-Selected"
 
-// LogLines is a part of an attempt's output, as format=lines answers it.
+// LogLines is a part of an attempt's output, in the form that format=lines returns.
 type LogLines struct {
-	// Lines are in the order of their times.
-	Lines   []LogLine  `json:"lines"`
+	// Lines lists the lines in time order.
+	Lines []LogLine `json:"lines"`
+	// Streams describes the part of each stream that the response covers.
 	Streams []LogRange `json:"streams"`
 }
 
-// LogLine is a line, or as much of it as the part has.
+// LogLine is one line of output, or the portion of the line that lies in the requested part.
 type LogLine struct {
-	// Stream is stdout or stderr; both, where only the replicated end of the output is left.
+	// Stream is the stream of the line: stdout or stderr. The value is both if only the replicated end of the output
+	// remains.
 	Stream string `json:"stream"`
-	Offset int64  `json:"offset"`
-	// Time is when it had been printed at the latest, by its node's clock: as a rule within 100 ms.
+	// Offset is the position of the line in its stream, in bytes.
+	Offset int64 `json:"offset"`
+	// Time is the time by which the line had been printed, according to its node's clock. It is usually accurate to 100
+	// ms.
 	Time model.Time `json:"time"`
-	// Text ends with the line break. Without one, the line goes on in the next part of its stream.
+	// Text is the content of the line, including its line break. Without a line break, the line continues in the next
+	// part of its stream.
 	Text string `json:"text"`
 	// Excerpt is true if a search has returned only the part of a long line around its first match.
 	Excerpt bool `json:"excerpt,omitempty"`
 }
 
-// LogRange says which bytes of a stream an answer has.
+// LogRange describes which bytes of an output stream a response covers.
 type LogRange struct {
+	// Stream is the name of the stream: stdout or stderr. The value is both if only the replicated end of the output
+	// remains.
 	Stream string `json:"stream"`
-	// Offset is where they begin, Next where the next part does.
+	// Offset is the byte offset at which this part begins.
 	Offset int64 `json:"offset"`
-	Next   int64 `json:"next"`
-	// First is the first byte that is still kept, Size the end so far.
+	// Next is the byte offset at which the next part begins.
+	Next int64 `json:"next"`
+	// First is the offset of the first byte that is still stored.
 	First int64 `json:"first"`
-	Size  int64 `json:"size"`
+	// Size is the number of bytes that have been written to the stream so far.
+	Size int64 `json:"size"`
 }

@@ -52,14 +52,17 @@ const (
 // not be taken up again, only its end is left, or some was removed before it was read.
 var ErrLogCut = errors.New("some of the output is missing")
 
-// LogChunk is a piece of a stream of output. Offset counts the bytes from the first
-// that the program wrote there, so that a jump shows what is no longer kept. The first
-// chunk of a stream is empty and says where the stream begins.
+// LogChunk is a piece of an output stream. The first chunk of each stream is empty, and shows where the stream begins.
 type LogChunk struct {
+	// Stream is the name of the stream: stdout or stderr. The value is both if only the replicated end of the output
+	// remains.
 	Stream string `json:"stream"`
-	Offset int64  `json:"offset"`
-	Data   []byte `json:"data"`
-	// Missing says, in a chunk without data at the end, why some of the output is not there.
+	// Offset is the position of the data in its stream, in bytes from the first byte that the program wrote. A gap
+	// between chunks is output that is no longer stored.
+	Offset int64 `json:"offset"`
+	// Data is the output itself.
+	Data []byte `json:"data"`
+	// Missing explains why some of the output is unavailable. It is set only in a final chunk without data.
 	Missing string `json:"missing,omitempty"`
 }
 

@@ -16,23 +16,30 @@ func (n *Node) StartsFail() bool {
 	return n.Fault != nil && n.SetStatus == model.NodeFaulty || n.SetStatus == model.NodeReady && probe != nil && probe.Error != ""
 }
 
-// NodeDetails is the answer of GET /v1/nodes/{name}/details.
+// NodeDetails is a node with its running attempts and its quarantined tasks.
 type NodeDetails struct {
+	// Node is the node and its health.
 	Node Node `json:"node"`
-	// Time is cluster time.
+	// Time is the current cluster time.
 	Time model.Time `json:"time"`
-	// Attempts are those that have run longest there, at most DefaultTopRows.
-	Attempts    []TopShard        `json:"attempts"`
+	// Attempts lists the attempts that have been running longest on the node, at most 100.
+	Attempts []TopShard `json:"attempts"`
+	// Quarantined lists the tasks that are kept off the node because they could not start there.
 	Quarantined []QuarantinedTask `json:"quarantined"`
 }
 
-// QuarantinedTask is a task that could not start on a node, and goes to others until a time.
+// QuarantinedTask is a task that could not start on a node, and is placed on other nodes for a while.
 type QuarantinedTask struct {
-	Namespace string     `json:"namespace"`
-	Job       string     `json:"job"`
-	Task      string     `json:"task"`
-	Reason    string     `json:"reason"`
-	Until     model.Time `json:"until"`
+	// Namespace is the namespace of the job.
+	Namespace string `json:"namespace"`
+	// Job is the name of the job.
+	Job string `json:"job"`
+	// Task is the name of the task.
+	Task string `json:"task"`
+	// Reason explains why the task could not start.
+	Reason string `json:"reason"`
+	// Until is the time at which the quarantine ends.
+	Until model.Time `json:"until"`
 }
 
 // NodeDetails returns one node, by its name or ID, with what runs there and what may not.

@@ -70,10 +70,11 @@ func (n *Node) NeedsAttention() bool {
 		m != nil && (m.DiskNearlyFull || m.OutputCut || max(m.ClockOffset, -m.ClockOffset) > model.ClocksAgree)
 }
 
-// NodeSummary is the response of GET /v1/nodes/summary.
+// NodeSummary counts the nodes by role, and the workers by region, label and version.
 type NodeSummary struct {
-	// Servers and Workers are the totals of each role.
+	// Servers holds the totals of the servers.
 	Servers NodeTotals `json:"servers"`
+	// Workers holds the totals of the workers.
 	Workers NodeTotals `json:"workers"`
 	// Regions groups the workers by region. Like the other lists, it has the 100 largest groups, largest first.
 	Regions []NodeTotals `json:"regions"`
@@ -85,11 +86,11 @@ type NodeSummary struct {
 	Truncated bool `json:"truncated,omitempty"`
 }
 
-// NodeTotals has the totals of a group of nodes. Nodes that have left are counted only in Left.
+// NodeTotals holds the totals of a group of nodes. Nodes that have left the cluster are counted only in the field left.
 type NodeTotals struct {
 	// Name is the region, label or version. It is empty for totals, and for workers without a region.
 	Name string `json:"name"`
-	// Nodes is the sum of Ready, Unreachable, Faulty and OutOfUse.
+	// Nodes is the sum of ready, unreachable, faulty and out_of_use.
 	Nodes int `json:"nodes"`
 	// Ready counts the nodes with the status ready.
 	Ready int `json:"ready"`

@@ -21,10 +21,10 @@ type JobFilter struct {
 	Sort   string
 }
 
-// JobList is the answer of GET /v1/jobs.
+// JobList is one page of a list of jobs.
 type JobList struct {
 	List[Job]
-	// Total is how many jobs fit the filter. It is missing where a page_token was given.
+	// Total is the number of jobs that match the filters. It is omitted if the request has a page_token.
 	Total *int `json:"total,omitempty"`
 }
 
@@ -35,100 +35,124 @@ func (c *Client) FindJobs(ctx context.Context, f JobFilter, page Page, opt Read)
 	return readOne[JobList](ctx, c, "/v1/jobs", q, opt)
 }
 
-// Summary is the answer of GET /v1/summary.
+// Summary is an overview of the selected jobs during a window that ends now.
 type Summary struct {
 	// Range is the window, up to now.
 	model.Range
-	// Jobs counts them by state: active, paused, shadow, failing, late, missed. A job may have several.
+	// Jobs counts the jobs by state: active, paused, shadow, failing, late and missed. A job can be in several states.
 	Jobs map[string]int `json:"jobs"`
-	// Running and Waiting count runs: those that have started, and those that are late and have not.
+	// Running is the number of runs that have started and not ended.
 	Running int `json:"running"`
+	// Waiting is the number of runs that are late and have not started.
 	Waiting int `json:"waiting"`
-	// Nodes counts those that have not left, NodesReady those that take work.
-	Nodes      int `json:"nodes"`
+	// Nodes is the number of nodes, excluding those that have left the cluster.
+	Nodes int `json:"nodes"`
+	// NodesReady is the number of nodes that accept work.
 	NodesReady int `json:"nodes_ready"`
-	// Bins has the window in 60 parts.
+	// Bins counts the fires and runs of the window in 60 equal intervals.
 	Bins Bins `json:"bins"`
-	// Attention explains the ten jobs that have failed or missed a time most lately.
-	Attention []Why         `json:"attention"`
-	Pauses    []model.Pause `json:"pauses"`
+	// Attention holds explanations for the ten jobs that have most recently failed or missed a scheduled time.
+	Attention []Why `json:"attention"`
+	// Pauses lists the active bulk pauses.
+	Pauses []model.Pause `json:"pauses"`
 }
 
-// Bins counts fires, and runs without one, by when they were due. Each list has the range in equal parts.
+// Bins counts fires, and runs without a fire, by the time at which they were due. Each list divides the time range into
+// equal intervals.
 type Bins struct {
-	All     []int `json:"all"`
-	Failed  []int `json:"failed"`
+	// All holds the total count for each interval.
+	All []int `json:"all"`
+	// Failed holds the number of failed runs for each interval.
+	Failed []int `json:"failed"`
+	// Skipped holds the number of skipped times for each interval.
 	Skipped []int `json:"skipped"`
-	// AsPlanned counts those of Skipped whose reason is shadow or calendar. It is missing if there are none.
+	// AsPlanned holds, for each interval, the number of skipped times whose reason is shadow or calendar. It is omitted
+	// if there are none.
 	AsPlanned []int `json:"as_planned,omitempty"`
 }
 
-// Timeline is the answer of GET /v1/timeline. What is to come is in GET /v1/upcoming.
+// Timeline shows past fires and runs on a time axis. For future times, use GET /v1/upcoming.
 type Timeline struct {
 	model.Range
-	// Total is how many rows there are, on all pages.
-	Total int           `json:"total"`
-	Rows  []TimelineRow `json:"rows"`
-	// Items is missing if there are more than 10,000, or bins were asked for. Then the rows have bins.
+	// Total is the number of rows on all pages.
+	Total int `json:"total"`
+	// Rows lists the rows of this page.
+	Rows []TimelineRow `json:"rows"`
+	// Items holds the individual fires and runs. It is omitted if there are more than 10,000 or if bins were requested;
+	// each row then has bins instead.
 	Items *TimelineItems `json:"items,omitempty"`
 }
 
-// TimelineRow is a job, or a group.
+// TimelineRow is one row of a timeline: a job or a group of jobs.
 type TimelineRow struct {
-	// Key is "namespace/name", a namespace, the value of a label, or the name of a node.
+	// Key identifies the row. Depending on the grouping, it is "namespace/name", a namespace, the value of a label, or
+	// the name of a node.
 	Key string `json:"key"`
-	// KeptFrom is from when on nothing of the row has been dropped; unset if nothing has.
+	// KeptFrom is the time from which the row's history is complete. It is null if no history has been removed.
 	KeptFrom model.Time `json:"kept_from"`
-	Bins     *Bins      `json:"bins,omitempty"`
+	// Bins counts the row's fires and runs by interval. It is set only if the timeline has no items.
+	Bins *Bins `json:"bins,omitempty"`
 }
 
-// TimelineItems has fires, and runs without one, as columns of one length, by row and time.
+// TimelineItems holds fires, and runs without a fire, as parallel arrays of equal length, sorted by row and time.
 type TimelineItems struct {
-	// Row is a place in the rows of the answer.
+	// Row holds the index of each item's row in the rows of the timeline.
 	Row []int `json:"row"`
-	// Job is "namespace/name".
+	// Job holds each item's job, as "namespace/name".
 	Job []string `json:"job"`
-	// Due, Start and End are milliseconds since 1970, or 0. Of several skipped times End is the last.
-	Due   []int64 `json:"due"`
+	// Due holds the time at which each item was due, in Unix milliseconds.
+	Due []int64 `json:"due"`
+	// Start holds the start time of each item in Unix milliseconds, or 0 if it has not started.
 	Start []int64 `json:"start"`
-	End   []int64 `json:"end"`
-	// State is that of the run, skipped, or ran if its result was not kept.
-	State  []string `json:"state"`
+	// End holds the end time of each item in Unix milliseconds, or 0 if it has not ended. For an item that represents
+	// several skipped times, it is the last of these times.
+	End []int64 `json:"end"`
+	// State holds the state of each item: the state of its run, skipped, or ran if the run's result was not kept.
+	State []string `json:"state"`
+	// Reason holds the reason for each item's state, or an empty string.
 	Reason []string `json:"reason"`
-	Run    []string `json:"run"`
-	// Count is for how many times the item stands.
+	// Run holds the ID of each item's run, or an empty string.
+	Run []string `json:"run"`
+	// Count holds the number of scheduled times that each item represents.
 	Count []int `json:"count"`
 }
 
-// Timezones is the answer of GET /v1/timezones.
+// Timezones reports the time zones of the requested jobs.
 type Timezones struct {
-	// Zones has, by "namespace/name", the first zone that a job's schedules name; UTC if they name none, or
-	// the job is not known.
+	// Zones maps "namespace/name" to the first time zone that the job's schedules specify. The zone is UTC if they
+	// specify none, or if the job is unknown.
 	Zones map[string]string `json:"zones"`
 	// Deleted lists the requested jobs that are being deleted, or that have been deleted and still have a history.
 	Deleted []string `json:"deleted,omitempty"`
 }
 
-// Grid is the answer of GET /v1/jobs/{name}/grid.
+// Grid shows the state of each task of a job in its latest runs.
 type Grid struct {
-	// Tasks are those of the newest version, and then others that the runs had.
+	// Tasks lists the names of the tasks of the newest version, followed by other tasks that the runs had.
 	Tasks []string `json:"tasks"`
-	// Columns are due times and runs without one, the newest first.
+	// Columns lists the fires, and the runs without a fire, newest first.
 	Columns []GridColumn `json:"columns"`
 }
 
-// GridColumn is a due time, or a run without one.
+// GridColumn is one column of a grid: a fire, or a run without a fire.
 type GridColumn struct {
-	Due       model.Time `json:"due"`
+	// Due is the time at which the fire or the run was due.
+	Due model.Time `json:"due"`
+	// StartedAt is the time at which the run started, or null if it has not started.
 	StartedAt model.Time `json:"started_at"`
-	EndedAt   model.Time `json:"ended_at"`
-	// State is that of the run, skipped, or ran if its result was not kept.
-	State  string       `json:"state"`
-	Reason string       `json:"reason,omitempty"`
-	Cause  *model.Cause `json:"cause,omitempty"`
-	// Count is for how many times the column stands.
-	Count int    `json:"count"`
+	// EndedAt is the time at which the run ended, or null if it has not ended.
+	EndedAt model.Time `json:"ended_at"`
+	// State is the state of the run, skipped, or ran if the run's result was not kept.
+	State string `json:"state"`
+	// Reason is the reason for the state, if there is one.
+	Reason string `json:"reason,omitempty"`
+	// Cause explains why the time was skipped, or why the run was late or failed.
+	Cause *model.Cause `json:"cause,omitempty"`
+	// Count is the number of scheduled times that the column represents.
+	Count int `json:"count"`
+	// RunID is the ID of the run, if there is one.
 	RunID string `json:"run_id,omitempty"`
-	// Cells has the state of each task, "" where the run had no such. It may be shorter than the tasks.
+	// Cells holds the state of each task, in the order of the grid's tasks. An empty string means that the run had no
+	// such task. The list can be shorter than the list of tasks.
 	Cells []string `json:"cells,omitempty"`
 }

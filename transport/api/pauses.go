@@ -13,21 +13,24 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// PauseChange is the answer of POST /v1/pause and POST /v1/resume.
+// PauseChange is the result of starting or ending a bulk pause.
 type PauseChange struct {
-	// Changed counts the jobs that were paused or resumed, Held those in the scope that something else has paused.
+	// Changed is the number of jobs that were paused or resumed.
 	Changed int `json:"changed"`
-	Held    int `json:"held"`
-	// Unchanged counts the jobs that the same pause had already paused, if a pause is repeated.
+	// Held is the number of selected jobs that are paused individually or by another bulk pause.
+	Held int `json:"held"`
+	// Unchanged is the number of jobs that the same bulk pause had already paused, if the request is repeated.
 	Unchanged int `json:"unchanged,omitempty"`
-	// Active counts the runs in the scope that go on: those that have started, or that a person has asked for.
+	// Active is the number of runs of the selected jobs that continue, because they have started or a user requested
+	// them.
 	Active int `json:"active"`
-	// Waiting counts the runs in the scope that wait until their job is resumed.
+	// Waiting is the number of runs of the selected jobs that wait until their job is resumed.
 	Waiting int `json:"waiting,omitempty"`
-	// Skipped counts the fires that were due and had not started when the pause came, the first at SkippedFrom.
-	Skipped     int        `json:"skipped"`
+	// Skipped is the number of fires that were skipped because they were due but had not started when the pause began.
+	Skipped int `json:"skipped"`
+	// SkippedFrom is the scheduled time of the earliest skipped fire.
 	SkippedFrom model.Time `json:"skipped_from,omitzero"`
-	// Pauses are those of many jobs that stand now.
+	// Pauses lists the bulk pauses that are now active.
 	Pauses []model.Pause `json:"pauses"`
 }
 

@@ -8,37 +8,46 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// PlanRequest is the body of POST /v1/plan.
+// PlanRequest is a request to compare job files with the cluster.
 type PlanRequest struct {
-	// Files share their variables and local values.
+	// Files lists the job files. They share their variables and local values.
 	Files []JobFile `json:"files"`
-	// Variables are values by name: a string as it is, anything else as written in a job file.
+	// Variables holds the values of variables by name. Give a string as it is, and any other value as it would be
+	// written in a job file.
 	Variables map[string]string `json:"variables,omitempty"`
-	// Shadow: the jobs that are new would begin in shadow mode.
+	// Shadow plans for new jobs to start in shadow mode.
 	Shadow bool `json:"shadow,omitempty"`
 }
 
-// JobFile is the text of a job file.
+// JobFile is the name and content of a file.
 type JobFile struct {
-	// Name stands in diagnostics and in the history. No file of the server is read.
+	// Name is the file name to use in diagnostics and in the version history. The server does not read any file of this
+	// name.
 	Name string `json:"name"`
+	// Text is the content of the file.
 	Text string `json:"text"`
 }
 
-// PrintJob is the body of POST /v1/print.
+// PrintJob is a request to format a job as a job file.
 type PrintJob struct {
-	// Job is the job to write as HCL. It may be incomplete.
+	// Job is the job to format as HCL. It may be incomplete: even the required fields of a job can be left out here.
 	Job model.JobSpec `json:"job"`
 }
 
-// Plan is what applying job files would do.
+// Plan describes the changes that applying job files would make.
 type Plan struct {
-	Jobs      []PlannedJob           `json:"jobs"`
-	Pools     []model.PoolResult     `json:"pools,omitempty"`
+	// Jobs lists the planned change for each job.
+	Jobs []PlannedJob `json:"jobs"`
+	// Pools lists the planned result for each pool.
+	Pools []model.PoolResult `json:"pools,omitempty"`
+	// Receivers lists the planned result for each receiver.
 	Receivers []model.ReceiverResult `json:"receivers,omitempty"`
-	Declared  []model.DeclaredResult `json:"declared,omitempty"`
-	Warnings  []string               `json:"warnings,omitempty"`
-	// Apply is the body with which to apply just that, variables filled in; only if it was asked for.
+	// Declared lists the planned result for each calendar and for the defaults of each namespace.
+	Declared []model.DeclaredResult `json:"declared,omitempty"`
+	// Warnings lists messages about likely mistakes that do not prevent applying the files.
+	Warnings []string `json:"warnings,omitempty"`
+	// Apply is the request body with which PUT /v1/jobs applies exactly this plan. It is set only if the request has
+	// with_body.
 	Apply *PutJobs `json:"apply,omitempty"`
 }
 
@@ -55,29 +64,35 @@ const PlanTimes = 5
 
 // JobTimes lists the next times at which a job will run.
 type JobTimes struct {
-	Job  model.JobKey `json:"job"`
-	Next []time.Time  `json:"next"`
+	// Job identifies the job.
+	Job model.JobKey `json:"job"`
+	// Next lists the job's next scheduled times.
+	Next []time.Time `json:"next"`
 }
 
-// PlannedJob is what an apply would do with one job.
+// PlannedJob describes the change that applying job files would make to one job.
 type PlannedJob struct {
+	// Job identifies the job.
 	Job model.JobKey `json:"job"`
-	// Action is create, update, delete or none.
-	Action  string       `json:"action"`
+	// Action is the planned action: create, update, delete or none.
+	Action string `json:"action"`
+	// Changes lists the attributes that would change.
 	Changes []SpecChange `json:"changes,omitempty"`
-	// Next are the first fire times of the job as the files have it.
+	// Next lists the job's next scheduled times according to the files.
 	Next []time.Time `json:"next,omitempty"`
-	// Paused: those times are skipped until the job is resumed.
+	// Paused is true if the job would be paused, so that its scheduled times are skipped until it is resumed.
 	Paused bool `json:"paused,omitempty"`
-	// Shadow: they are skipped until it is released.
+	// Shadow is true if the job would be in shadow mode, so that its scheduled times are skipped until it is released.
 	Shadow bool `json:"shadow,omitempty"`
 }
 
-// SpecChange is a difference in one attribute.
+// SpecChange is a difference in one attribute of a job.
 type SpecChange struct {
+	// Path is the path of the attribute within the job.
 	Path string `json:"path"`
-	// Old and New are missing where the attribute is not set.
+	// Old is the previous value. It is omitted if the attribute was not set.
 	Old any `json:"old,omitempty"`
+	// New is the new value. It is omitted if the attribute is no longer set.
 	New any `json:"new,omitempty"`
 }
 
@@ -105,19 +120,24 @@ type CronQuery struct {
 	Job model.JobKey
 }
 
-// CronTimes is a cron expression in words, and its next times.
+// CronTimes describes a cron expression in words, and lists its next times.
 type CronTimes struct {
-	Words    string     `json:"words"`
-	Timezone string     `json:"timezone"`
-	Times    []CronTime `json:"times"`
+	// Words is a description of the expression in the requested language.
+	Words string `json:"words"`
+	// Timezone is the time zone in which the expression was evaluated.
+	Timezone string `json:"timezone"`
+	// Times lists the next times that match the expression.
+	Times []CronTime `json:"times"`
 }
 
-// CronTime is a time at which an expression is due.
+// CronTime is a time at which a cron expression is due.
 type CronTime struct {
+	// Time is the time at which the expression is due.
 	Time time.Time `json:"time"`
-	// Offset is that of the zone then, such as +02:00.
+	// Offset is the UTC offset of the time zone at that time, such as +02:00.
 	Offset string `json:"offset"`
-	// DST is gap if it stands in for a time that the clock skips, fold if the clock shows it twice.
+	// DST marks a time that a daylight saving change affects: gap if it replaces a time that the clock skips, or fold if
+	// the clock shows it twice.
 	DST string `json:"dst,omitempty"`
 }
 

@@ -8,9 +8,10 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Quota is the quota of a namespace, with its current use.
+// Quota is the quota of a namespace, with its current usage.
 type Quota struct {
 	model.Quota
+	// Used is the namespace's current usage.
 	Used model.QuotaUsage `json:"used"`
 }
 

@@ -22,31 +22,38 @@ const (
 	WaitsApproval  = model.CauseApproval
 )
 
-// Ready lists what has not started of all active runs.
+// Ready lists the tasks of active runs that have not started, and the reasons why they wait.
 type Ready struct {
+	// Time is the current cluster time.
 	Time model.Time `json:"time"`
-	// Items begins with what could start now, and goes on in the order of the kinds of waits_for.
+	// Items lists the tasks that could start now, followed by the waiting tasks, grouped by waits_for.
 	Items []ReadyTask `json:"items"`
-	// Ready counts the items that could start now, Waiting all others, also those beyond the limit.
-	Ready   int `json:"ready"`
+	// Ready is the number of items that could start now, including those beyond the limit.
+	Ready int `json:"ready"`
+	// Waiting is the number of all other items, including those beyond the limit.
 	Waiting int `json:"waiting"`
-	// Truncated: there are too many to look at, and the counts are too low.
+	// Truncated is true if there were too many tasks to examine. The counts are then too low.
 	Truncated bool `json:"truncated,omitempty"`
 }
 
-// ReadyTask is a task of which something has not started, or a job that waits for others.
+// ReadyTask is a task with shards that have not started, or a job that waits for other jobs.
 type ReadyTask struct {
+	// Namespace is the namespace of the job.
 	Namespace string `json:"namespace"`
-	Job       string `json:"job"`
-	// RunID and Task are empty for a job that waits for others, and Task is empty for a delayed run.
+	// Job is the name of the job.
+	Job string `json:"job"`
+	// RunID is the ID of the run. It is omitted for a job that waits for other jobs.
 	RunID string `json:"run_id,omitempty"`
-	Task  string `json:"task,omitempty"`
-	// Shards is how many of it have not started; 0 before the task is cut.
+	// Task is the name of the task. It is omitted for a job that waits for other jobs, and for a delayed run.
+	Task string `json:"task,omitempty"`
+	// Shards is the number of the task's shards that have not started. It is omitted until the task has been divided
+	// into shards.
 	Shards int `json:"shards,omitempty"`
-	// WaitsFor is nothing (it could start now), place (a node or a pool), turn (max_parallel), time, run (of its own job),
-	// task, job (by after), condition (when), poll, other_job (the drivers job and wait), or approval.
+	// WaitsFor is the kind of wait: nothing (the task could start now), place (a node or a pool), turn (max_parallel),
+	// time, run (another run of the same job), task, job (a job listed in after), condition (when), poll, other_job (the
+	// job and wait drivers), or approval.
 	WaitsFor string `json:"waits_for"`
-	// Reason is the same in words, with names.
+	// Reason describes the wait in words, including the names involved.
 	Reason string `json:"reason"`
 }
 

@@ -9,24 +9,30 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Receiver is a receiver without its secrets, and how the deliveries to it stand.
+// Receiver is a receiver of alerts, without its secrets, and the status of the deliveries to it.
 type Receiver struct {
+	// Spec is the definition of the receiver. Secrets are replaced by "(redacted)".
 	Spec model.ReceiverSpec `json:"spec"`
-	// To is where its messages go: scheme and host, the mail server, or the command.
+	// To is the destination of the messages: the scheme and host of the URL, the mail server, or the command.
 	To string `json:"to"`
 	model.ReceiverStatus
 }
 
-// ReceiverTest is the answer of POST /v1/receivers/{name}/test.
+// ReceiverTest is the result of sending a test message to a receiver.
 type ReceiverTest struct {
+	// Namespace is the namespace of the receiver.
 	Namespace string `json:"namespace"`
-	Name      string `json:"name"`
-	Kind      string `json:"kind"`
-	To        string `json:"to"`
-	// Node is the one that has sent the message: the leader.
-	Node      string `json:"node"`
-	Delivered bool   `json:"delivered"`
-	// Error is why it was not delivered.
+	// Name is the name of the receiver.
+	Name string `json:"name"`
+	// Kind is the kind of the receiver, such as slack or email.
+	Kind string `json:"kind"`
+	// To is the destination of the message: the scheme and host of the URL, the mail server, or the command.
+	To string `json:"to"`
+	// Node is the name of the node that sent the message, which is the leader.
+	Node string `json:"node"`
+	// Delivered is true if the destination accepted the message.
+	Delivered bool `json:"delivered"`
+	// Error explains why the message was not delivered.
 	Error string `json:"error,omitempty"`
 }
 

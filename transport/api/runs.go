@@ -69,7 +69,7 @@ func (c *Client) CancelRun(ctx context.Context, id string) (Run, error) {
 
 // CancelRun is the optional body of a request to cancel a run.
 type CancelRun struct {
-	// Force also stops the tasks with run_if_stopped, and keeps them from starting.
+	// Force also stops the tasks that have run_if_stopped, and prevents them from starting.
 	Force bool `json:"force,omitempty"`
 }
 
@@ -106,7 +106,7 @@ func (c *Client) PlanRetry(ctx context.Context, id string, o RetryRun) (model.Re
 
 // Decision is the optional body of a request to approve or reject a task.
 type Decision struct {
-	// Comment is stored with the decision. It is one line of at most 1,024 bytes.
+	// Comment is a comment that is stored with the decision. It is one line of at most 1,024 bytes.
 	Comment string `json:"comment,omitempty"`
 	// Attempt is the number of the attempt that the caller has seen. If it is set, the request is refused once a retry
 	// has made the task ask again.
@@ -140,9 +140,9 @@ func (c *Client) UpdateRun(ctx context.Context, id string) (Run, error) {
 	return write[Run](ctx, c, request{method: http.MethodPost, path: runPath(id) + "/update"})
 }
 
-// RetryShards is the body of a retry of one task.
+// RetryShards is a request to retry failed shards of one task.
 type RetryShards struct {
-	// Shards are the numbers of failed shards; none means all that have failed.
+	// Shards lists the numbers of the failed shards to retry, counted from 0. By default, all failed shards are retried.
 	Shards []int `json:"shards,omitempty"`
 }
 
@@ -152,9 +152,9 @@ func (c *Client) RetryShards(ctx context.Context, id, task string, shards []int)
 	return writeJSON[Run](ctx, c, request{method: http.MethodPost, path: taskPath(id, task) + "/retry"}, RetryShards{shards})
 }
 
-// SetParallel is the body of a change of max_parallel.
+// SetParallel is a request to change how many shards of a task run at once.
 type SetParallel struct {
-	// MaxParallel is 1 to 10,000, or 0 for what the job has.
+	// MaxParallel is the new limit, from 1 to 10,000. 0 restores the limit in the job's definition.
 	MaxParallel int `json:"max_parallel"`
 }
 

@@ -11,15 +11,16 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Secret is what there is to know of a secret: not its value.
+// Secret describes a stored secret. It never includes the value.
 type Secret struct {
 	model.StoredSecret
-	// Key names the key that it is sealed with, as GET /v1/nodes does.
+	// Key identifies the key with which the secret is encrypted, in the notation of GET /v1/nodes.
 	Key string `json:"key"`
 }
 
-// PutSecret is the body of PUT /v1/secrets/{name}.
+// PutSecret is a request to set the value of a secret.
 type PutSecret struct {
+	// Value is the value of the secret, from 1 byte to 64 KiB.
 	Value string `json:"value"`
 }
 

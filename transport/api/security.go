@@ -9,49 +9,56 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Security is how far a cluster has come from open to secured.
+// Security reports whether the cluster is secured, and how ready an open cluster is to be secured.
 type Security struct {
-	// Secured: the nodes use TLS, and nobody gets in without a credential.
+	// Secured is true if the nodes use TLS and requests require a credential.
 	Secured bool `json:"secured"`
-	// Pin is the hash by which tokens know the cluster; empty until a node has a key file.
+	// Pin is the hash by which tokens identify the cluster. It is omitted until a node has a key file.
 	Pin string `json:"pin,omitempty"`
-	// Certificate is what programs such as curl --cacert are to trust, as PEM; empty until there is one.
+	// Certificate is the PEM certificate that clients such as curl --cacert must trust. It is omitted until the cluster
+	// has one.
 	Certificate string `json:"certificate,omitempty"`
-	// Nodes are those that have not left, with the key that each uses.
+	// Nodes lists the nodes that have not left the cluster, with their keys.
 	Nodes []NodeKey `json:"nodes"`
-	// Callers are those that have called without a credential since their node has a key file, the
-	// latest first.
+	// Callers lists the clients that have made requests without a credential since the node that they called got a key
+	// file, most recent first.
 	Callers []Caller `json:"callers"`
-	// Tokens is how many tokens are good: anyone could make one until the cluster is secured.
+	// Tokens is the number of valid tokens. Until the cluster is secured, anyone can create a token.
 	Tokens int `json:"tokens"`
-	// Unheard names the nodes that did not report their callers.
+	// Unheard lists the names of the nodes that did not report their callers.
 	Unheard []string `json:"unheard,omitempty"`
 	// Dev is true for a cluster that "rota dev" has started. It listens only on loopback, and accepts secrets without TLS.
 	Dev bool `json:"dev,omitempty"`
 }
 
-// NodeKey names the keys in a node's key file by four digits each, that which it uses first, with a plus
-// between them; empty: it has none.
+// NodeKey identifies the keys in a node's key file.
 type NodeKey struct {
-	Name   string           `json:"name"`
-	Key    string           `json:"key"`
+	// Name is the name of the node.
+	Name string `json:"name"`
+	// Key identifies each key by four digits. Several keys are joined by plus signs, with the key in use first. It is
+	// empty if the node has no key file.
+	Key string `json:"key"`
+	// Status is the status of the node.
 	Status model.NodeStatus `json:"status"`
 }
 
-// Caller is a program that calls a node without a credential.
+// Caller is a client that makes requests to a node without a credential.
 type Caller struct {
-	// Node is the name of the node that is called.
-	Node    string `json:"node"`
+	// Node is the name of the node that received the requests.
+	Node string `json:"node"`
+	// Address is the network address of the client.
 	Address string `json:"address"`
-	// Program is its User-Agent.
-	Program string    `json:"program"`
-	Last    time.Time `json:"last"`
-	Count   uint64    `json:"count"`
+	// Program is the client's User-Agent header.
+	Program string `json:"program"`
+	// Last is the time of the client's latest request.
+	Last time.Time `json:"last"`
+	// Count is the number of requests that the client has made.
+	Count uint64 `json:"count"`
 }
 
-// SecureCluster asks for a cluster to be secured.
+// SecureCluster is a request to secure the cluster.
 type SecureCluster struct {
-	// By says who asks.
+	// By is the name to record as the author of the change.
 	By string `json:"by,omitempty"`
 }
 

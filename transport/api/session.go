@@ -45,16 +45,17 @@ func ParseSession(text string) (SessionText, bool) {
 	return SessionText{Pin: pin, Sealed: sealed}, err == nil && len(sealed) > 0
 }
 
-// Identity is the response of GET /v1/whoami.
+// Identity describes the caller and its rights.
 type Identity struct {
-	// Kind is "token", "oidc", "key_file" or "anonymous".
+	// Kind is the way in which the caller was authenticated: token, oidc, key_file or anonymous.
 	Kind string `json:"kind"`
 	// Name is the name of the token or person, as in the audit log.
 	Name string `json:"name,omitempty"`
+	// Role is the caller's role, such as viewer, operator or admin.
 	Role string `json:"role"`
-	// Namespaces are the namespaces of an operator or of an isolated viewer; "*" means all.
+	// Namespaces lists the namespaces of an operator or of an isolated viewer. "*" means all namespaces.
 	Namespaces []string `json:"namespaces,omitempty"`
-	// Users are the users as which an operator's jobs may run. An operator without any cannot apply jobs.
+	// Users lists the users as which an operator's jobs may run. An operator without any users cannot apply jobs.
 	Users []string `json:"as,omitempty"`
 	// Isolated is true if the caller can read only its namespaces.
 	Isolated bool `json:"isolated,omitempty"`
@@ -114,7 +115,7 @@ func (c *Client) Logout(ctx context.Context) error {
 	return err
 }
 
-// EndSessions is the body of POST /v1/sessions/end. Exactly one of its fields must be set.
+// EndSessions is a request to end sessions. Exactly one of its fields must be set.
 type EndSessions struct {
 	// Name is the token or person whose sessions end, as in the audit log.
 	Name string `json:"name,omitempty"`

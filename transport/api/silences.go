@@ -8,10 +8,10 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// CreateSilence is the body of POST /v1/silences.
+// CreateSilence is a request to silence alerts. Exactly one of job, labels and node must be set.
 type CreateSilence struct {
 	model.SilenceScope
-	// For is how long the silence lasts, at most 30 days.
+	// For is the duration of the silence, at most 30 days.
 	For model.Duration `json:"for"`
 	// Reason tells others why the alerts are silenced. It is one line of at most 256 bytes.
 	Reason string `json:"reason,omitempty"`

@@ -9,34 +9,40 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// CreateToken is the body of POST /v1/tokens.
+// CreateToken is a request to create a token.
 type CreateToken struct {
+	// Name is the name of the token, which appears in the audit log.
 	Name string `json:"name"`
+	// Role is the role of the token. The role worker creates a join token.
 	Role string `json:"role"`
-	// Namespaces are those of an operator, an isolated viewer or the workers of a join token; "*" is all of them.
+	// Namespaces lists the namespaces of an operator, of an isolated viewer, or of the workers that enroll with a join
+	// token. "*" means all namespaces.
 	Namespaces []string `json:"namespaces,omitempty"`
 	// Isolated limits the reads of a viewer or an operator to its namespaces.
 	Isolated bool `json:"isolated,omitempty"`
 	// Rate is the number of requests per second that each node accepts with the token. 0 means the cluster's token_rate.
 	Rate int `json:"rate,omitempty"`
-	// Users are as whom the jobs run that an operator applies; without any it applies none.
+	// Users lists the users as which the jobs that an operator applies may run. An operator without any users cannot
+	// apply jobs.
 	Users []string `json:"as,omitempty"`
-	// Job is the one that a token of the role caller may start.
+	// Job is the only job that a token of the role caller may start.
 	Job *model.JobKey `json:"job,omitempty"`
 	// Place is the region, zone and labels of the workers that enroll with a token of the role worker.
 	Place *model.WorkerPlace `json:"place,omitempty"`
-	// ExpiresIn is for how long the token is good; 0: until it is revoked.
+	// ExpiresIn is the lifetime of the token. By default, the token is valid until it is revoked.
 	ExpiresIn model.Duration `json:"expires_in,omitempty"`
-	// Digest is the SHA-256 of a secret that the client makes, 52 characters of a to z and
-	// 2 to 7. With pin and id of the answer the token is rota_PIN_ID_SECRET.
+	// Digest is the SHA-256 hash of a secret that the client generates: 52 characters from a to z and 2 to 7. The
+	// complete token is rota_PIN_ID_SECRET, with the pin and the id from the response.
 	Digest []byte `json:"digest"`
 }
 
-// NewToken is the answer of POST /v1/tokens.
+// NewToken is a token that has just been created.
 type NewToken struct {
 	model.Token
+	// Pin is the hash that identifies the cluster. It is the PIN in rota_PIN_ID_SECRET.
 	Pin string `json:"pin"`
-	// Text is the token itself, which the client puts together: the cluster does not know it.
+	// Text is the complete token. The server never sets it, because only the client knows the secret and can assemble
+	// the token.
 	Text string `json:"token,omitempty"`
 }
 
@@ -61,7 +67,7 @@ func (c *Client) Tokens(ctx context.Context, page Page, opt Read) (List[model.To
 	return readList[model.Token](ctx, c, "/v1/tokens", url.Values{}, page, opt)
 }
 
-// RevokedToken is the response of DELETE /v1/tokens/{name}.
+// RevokedToken is a token that has just been revoked.
 type RevokedToken struct {
 	model.Token
 	// Workers is the number of workers that enrolled with a join token of this name. They remain in the cluster.

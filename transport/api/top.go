@@ -12,39 +12,45 @@ const (
 	MaxTopRows     = 1000
 )
 
-// Top is the answer of GET /v1/top: what runs where now, and what waits.
+// Top shows the shards that are running or waiting now, and the load of the nodes.
 type Top struct {
-	// Time is cluster time.
+	// Time is the current cluster time.
 	Time model.Time `json:"time"`
-	// Nodes have their whole load, whichever jobs are chosen. Only the 20 busiest workers are listed, after the servers.
+	// Nodes lists the servers, followed by the 20 busiest workers. Their load includes all jobs, not only the selected
+	// jobs.
 	Nodes []Node `json:"nodes"`
-	// Workers has the totals of all workers. It is absent if there are none, or if one node was requested.
+	// Workers holds the totals of all workers. It is omitted if there are none, or if one node was requested.
 	Workers *NodeTotals `json:"workers,omitempty"`
-	// Running has those that have run longest, of RunningTotal.
-	Running      []TopShard `json:"running"`
-	RunningTotal int        `json:"running_total"`
-	// Waiting has the first of WaitingTotal that are due and have not started: those without a node in the
-	// order of the queue, then those that a node holds, then those that wait for a poll, a condition, another run or
-	// an approval. The last group has the weight 0.
-	Waiting      []TopShard `json:"waiting"`
-	WaitingTotal int        `json:"waiting_total"`
-	// Truncated: there were too many to look at, and more than WaitingTotal may wait.
+	// Running lists the shards that have been running longest.
+	Running []TopShard `json:"running"`
+	// RunningTotal is the number of running shards, including those that are not listed.
+	RunningTotal int `json:"running_total"`
+	// Waiting lists the first shards that are due and have not started: shards without a node in queue order, then
+	// shards that are assigned to a node, then shards that wait for a poll, a condition, another run or an approval. The
+	// last group has the weight 0.
+	Waiting []TopShard `json:"waiting"`
+	// WaitingTotal is the number of waiting shards, including those that are not listed.
+	WaitingTotal int `json:"waiting_total"`
+	// Truncated is true if there were too many shards to examine. More than waiting_total may then be waiting.
 	Truncated bool `json:"truncated,omitempty"`
 }
 
-// TopShard is a shard that runs or waits.
+// TopShard is a shard that is running or waiting.
 type TopShard struct {
 	model.AttemptRef
+	// Namespace is the namespace of the job.
 	Namespace string `json:"namespace"`
-	Job       string `json:"job"`
-	// Shards is how many its task has.
+	// Job is the name of the job.
+	Job string `json:"job"`
+	// Shards is the number of shards of the task.
 	Shards int `json:"shards"`
+	// Weight is the amount of a node's capacity that the shard takes.
 	Weight int `json:"weight"`
-	// Node is the name of the node that holds it.
+	// Node is the name of the node to which the shard is assigned, if any.
 	Node string `json:"node,omitempty"`
-	// Since is when it started, or began to wait.
+	// Since is the time at which the shard started, or began to wait.
 	Since model.Time `json:"since"`
-	// Waiting is what it waits for.
+	// Waiting explains why the shard is waiting. It is omitted for a running shard.
 	Waiting string `json:"waiting,omitempty"`
 	// Progress is the latest progress that the running attempt has reported. A change does not end a blocking query.
 	Progress *model.Progress `json:"progress,omitempty"`

@@ -6,36 +6,41 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// List is the answer of every listing.
+// List is one page of a list.
 type List[T any] struct {
-	Items         []T    `json:"items"`
+	// Items holds the items of this page.
+	Items []T `json:"items"`
+	// NextPageToken is the value to pass as page_token to get the next page. It is omitted on the last page.
 	NextPageToken string `json:"next_page_token,omitempty"`
-	// Index is the log index that the answer is as new as.
+	// Index is a log index. The response includes all changes up to this index.
 	Index uint64 `json:"index"`
 }
 
-// Job is a job with what a person wants to see of it at a glance.
+// Job is a job with a summary of its definition and of its recent runs.
 type Job struct {
 	model.Job
-	Description string            `json:"description,omitempty"`
-	Labels      map[string]string `json:"labels,omitempty"`
-	// Schedules describes each schedule block: its expression and its zone.
+	// Description is the description from the job's definition.
+	Description string `json:"description,omitempty"`
+	// Labels holds the labels from the job's definition.
+	Labels map[string]string `json:"labels,omitempty"`
+	// Schedules describes each schedule by its expression and its time zone.
 	Schedules []string `json:"schedules"`
-	// After names the jobs whose successes start a run.
+	// After lists the jobs whose successes start a run of this job.
 	After []string `json:"after,omitempty"`
-	// AfterWhen is any or same_day if it is not all of them.
+	// AfterWhen is the condition on the jobs in after: any or same_day. It is omitted if all of them must succeed.
 	AfterWhen string `json:"after_when,omitempty"`
-	// Triggers describes each trigger block: its kind, and its path.
+	// Triggers describes each trigger by its kind and its path.
 	Triggers []string `json:"triggers,omitempty"`
-	// FollowedBy names the jobs that run after this one. It is only in the answer for a
-	// single job.
+	// FollowedBy lists the jobs that run after this job. It is set only in the response for a single job.
 	FollowedBy []string `json:"followed_by,omitempty"`
-	// UsedBy names the other jobs with a task that calls this job or waits for it. It is only set if used_by is requested.
+	// UsedBy lists the other jobs that have a task that calls this job or waits for it. It is set only if the request
+	// has used_by.
 	UsedBy []string `json:"used_by,omitempty"`
-	// Delayed counts the runs that were requested for a later time, and NextDelayed is the earliest of them.
-	Delayed     int        `json:"delayed,omitempty"`
+	// Delayed is the number of runs that were requested for a later time.
+	Delayed int `json:"delayed,omitempty"`
+	// NextDelayed is the earliest of the runs that were requested for a later time.
 	NextDelayed *model.Run `json:"next_delayed,omitempty"`
-	// Next is when a schedule starts the job next; unset if none does.
+	// Next is the next time at which a schedule starts the job, or null if there is none.
 	Next model.Time `json:"next"`
 	// LastRun is the newest run that is not delayed. It may be a scheduled run whose time has not come yet.
 	LastRun *model.Run `json:"last_run,omitempty"`
@@ -47,143 +52,159 @@ type Job struct {
 	LastEnded *model.Run `json:"last_ended,omitempty"`
 	// Stats counts the outcomes of the job's fires.
 	Stats *model.JobStats `json:"stats,omitempty"`
-	// Silence is the active silence that holds back the job's alerts. Of several, it is the last to end.
+	// Silence is the active silence that suppresses the job's alerts. If there are several, it is the silence that ends
+	// last.
 	Silence *model.Silence `json:"silence,omitempty"`
-	// Spec is only in the answer for a single job.
+	// Spec is the complete definition of the job. It is set only in the response for a single job.
 	Spec *model.JobSpec `json:"spec,omitempty"`
-	// CurrentVersion is set where the answer shows an older version: that one is
-	// never due.
+	// CurrentVersion is the job's current version. It is set only if the response shows an older version, which is never
+	// scheduled.
 	CurrentVersion uint64 `json:"current_version,omitempty"`
 }
 
 // Run is a run with its tasks.
 type Run struct {
 	model.Run
+	// Tasks lists the tasks of the run.
 	Tasks []Task `json:"tasks,omitempty"`
 	// BindingPause is the binding pause that keeps a pending run from starting.
 	BindingPause *model.Pause `json:"binding_pause,omitempty"`
 	// ConditionEnded lists the runs in the condition of a pending run that have already ended.
 	ConditionEnded []string `json:"condition_ended,omitempty"`
-	// Time is the value of run.time, and Timezone the zone in which the run's tasks see it; empty means UTC.
-	Time     model.Time `json:"run_time,omitzero"`
-	Timezone string     `json:"timezone,omitempty"`
+	// Time is the value of run.time, which is the time that the run does its work for.
+	Time model.Time `json:"run_time,omitzero"`
+	// Timezone is the time zone in which the run's tasks see run.time. It is omitted for UTC.
+	Timezone string `json:"timezone,omitempty"`
 	// WorkspaceNode is the name of the node that has the run's workspace.
 	WorkspaceNode string `json:"workspace_node,omitempty"`
-	// CurrentVersion is the job's current version, if the run has another one.
+	// CurrentVersion is the job's current version. It is set only if the run uses a different version.
 	CurrentVersion uint64 `json:"current_version,omitempty"`
 }
 
-// Task is a task of a run with its shards.
+// Task is a task of a run, with its shards.
 type Task struct {
 	model.RunTask
+	// DependsOn lists the tasks that must end before this task starts.
 	DependsOn []string `json:"depends_on,omitempty"`
-	// WaitDriver is job, wait or approval if the task has one of these drivers. Such a task needs no node and has no log.
+	// WaitDriver is the task's driver if that is job, wait or approval. Such a task needs no node and has no log.
 	WaitDriver string `json:"wait_driver,omitempty"`
-	// Running counts the shards that run right now.
-	Running int     `json:"running"`
-	Items   []Shard `json:"items,omitempty"`
+	// Running is the number of shards that are running now.
+	Running int `json:"running"`
+	// Items lists the shards of the task. It is omitted if the request has brief.
+	Items []Shard `json:"items,omitempty"`
 }
 
-// Shard is a shard with the name of the node that holds or held it.
+// Shard is a shard of a task, with the name of its node.
 type Shard struct {
 	model.Shard
+	// NodeName is the name of the node to which the shard is or was assigned.
 	NodeName string `json:"node_name,omitempty"`
-	// Waiting says, as far as the answering node can tell, what a shard that does
-	// not get on waits for.
+	// Waiting explains why the shard is blocked, as far as the responding node knows.
 	Waiting string `json:"waiting,omitempty"`
 	// Progress is the latest progress that the running attempt has reported. A change does not end a blocking query.
 	Progress *model.Progress `json:"progress,omitempty"`
 }
 
-// Node is a node with what the answering node and the leader know of its health.
+// Node is a node, with the information that the responding node and the leader have about its health.
 type Node struct {
 	model.Node
-	// Leader, Voter: its part in the Raft group.
+	// Leader is true if the node is the Raft leader.
 	Leader bool `json:"leader"`
-	Voter  bool `json:"voter"`
-	// SetStatus is the status that was set last. The field status is what the node
-	// is right now: suspect or down where a node in use is out of reach.
+	// Voter is true if the node votes in Raft.
+	Voter bool `json:"voter"`
+	// SetStatus is the status that was last set for the node. It differs from status while a node that is in use is
+	// suspect or down.
 	SetStatus model.NodeStatus `json:"set_status"`
-	// Health is ok, suspect or down, by the leader's own contact with the node.
+	// Health is the node's health according to the leader's own contact with it: ok, suspect or down.
 	Health string `json:"health"`
-	// Gossip is what the answering node's gossip says: alive, suspect, failed
-	// or left; empty if it does not know the node.
+	// Gossip is the node's state in the gossip of the responding node: alive, suspect, failed or left. It is omitted if
+	// gossip does not know the node.
 	Gossip string `json:"gossip,omitempty"`
-	// Namesakes are the HTTP addresses of other live nodes with the same name: they
-	// are refused until they get another, as far as the answering node knows.
+	// Namesakes lists the HTTP addresses of other live nodes with the same name, as far as the responding node knows.
+	// These nodes are refused until they are renamed.
 	Namesakes []string `json:"namesakes,omitempty"`
-	// Running and Armed count the attempts that the node holds.
+	// Running is the number of attempts that are running on the node.
 	Running int `json:"running"`
-	Armed   int `json:"armed"`
+	// Armed is the number of attempts that are assigned to the node and have not started.
+	Armed int `json:"armed"`
 	// WorkspaceRuns counts, while the node is being drained, the active runs whose workspace it has. The drain waits for them.
 	WorkspaceRuns int `json:"workspace_runs,omitempty"`
 	// CopyingOutput is true while the drain of the node waits for copies of job output.
 	CopyingOutput bool `json:"copying_output,omitempty"`
-	// Load is the weight of what runs, by the log.
+	// Load is the total weight of the attempts that are running on the node, according to the replicated state.
 	Load int `json:"load"`
-	// Jobs are the first few of which something runs there, as NAME or NAMESPACE/NAME.
+	// Jobs lists up to five of the jobs that are running on the node, as NAME or NAMESPACE/NAME.
 	Jobs []string `json:"jobs,omitempty"`
-	// Quarantined counts the tasks that could not start there, and go to other nodes for now.
+	// Quarantined is the number of tasks that could not start on the node, and are placed on other nodes for now.
 	Quarantined int `json:"quarantined,omitempty"`
-	// Silence is the active silence that holds back the alerts about the node.
+	// Silence is the active silence that suppresses the alerts about the node.
 	Silence *model.Silence `json:"silence,omitempty"`
-	// Measured is what the node last reported of its machine to the leader; nil if that
-	// is long ago, or the leader is out of reach.
+	// Measured holds the latest measurements that the node reported to the leader. It is omitted if they are out of date
+	// or the leader is unreachable.
 	Measured *NodeLoad `json:"measured,omitempty"`
-	// ClockOffset is how far its wall clock is ahead of cluster time. It is missing where measured is.
+	// ClockOffset is the amount by which the node's wall clock is ahead of cluster time. It is omitted whenever measured
+	// is omitted.
 	ClockOffset *model.Duration `json:"clock_offset,omitempty"`
 	NodeContact
 }
 
-// NodeContact is the leader's record of a node's heartbeats. It is empty if this leader has had none,
-// or is out of reach.
+// NodeContact is the leader's record of a node's heartbeats. It is empty if the current leader has received none, or is
+// unreachable.
 type NodeContact struct {
-	// LastContact is when the leader had the node's latest heartbeat.
+	// LastContact is the time at which the leader received the node's latest heartbeat. It is omitted if the current
+	// leader has received none, or is unreachable.
 	LastContact model.Time `json:"last_contact,omitzero"`
-	// LeaseUntil is when the node's right to start work ends at the latest, unless it is renewed.
+	// LeaseUntil is the latest time at which the node's permission to start work expires, unless it is renewed.
 	LeaseUntil model.Time `json:"lease_until,omitzero"`
-	// AppliedIndex is how far the node had applied the log at its latest heartbeat.
+	// AppliedIndex is the log index that the node had applied at its latest heartbeat.
 	AppliedIndex uint64 `json:"applied_index,omitempty"`
 }
 
 // NodeLoad is what a node says of its machine.
 type NodeLoad = model.NodeLoad
 
-// Leader is the answer of GET /v1/leader.
+// Leader identifies the leader of the cluster.
 type Leader struct {
-	ID   string `json:"id"`
+	// ID is the ID of the leader.
+	ID string `json:"id"`
+	// Name is the name of the leader.
 	Name string `json:"name"`
+	// HTTP is the address of the leader's HTTP API, as HOST:PORT.
 	HTTP string `json:"http"`
 }
 
-// PutAnswer is the answer of PUT /v1/jobs: the outcome for each job, pool and receiver.
+// PutAnswer is the result of applying jobs and related objects. Its items are the results for the jobs.
 type PutAnswer struct {
 	List[model.PutResult]
-	Pools     []model.PoolResult     `json:"pools,omitempty"`
+	// Pools lists the result for each pool.
+	Pools []model.PoolResult `json:"pools,omitempty"`
+	// Receivers lists the result for each receiver.
 	Receivers []model.ReceiverResult `json:"receivers,omitempty"`
-	// Declared has the calendars, and the defaults of namespaces.
+	// Declared lists the result for each calendar and for the defaults of each namespace.
 	Declared []model.DeclaredResult `json:"declared,omitempty"`
-	// Completed is set by a dry run. It has the jobs that the cluster adds to, with defaults or a calendar, and those
-	// that change with their calendar; without their secrets.
+	// Completed lists, in a dry run, the jobs to which the cluster adds defaults or a calendar, and the jobs that change
+	// with their calendar. Secrets are redacted.
 	Completed []model.JobSpec `json:"completed,omitempty"`
-	// Upcoming is set by a dry run. It has the next times of the jobs whose times do not follow from their schedules
-	// alone, because a calendar changed too late for some of them.
+	// Upcoming lists, in a dry run, the next times of the jobs whose times do not follow from their schedules alone,
+	// because a calendar changed too late for some of them.
 	Upcoming []JobTimes `json:"upcoming,omitempty"`
-	// Warnings are for people: what was applied and cannot run as things are.
+	// Warnings lists messages about likely mistakes, such as a task that no node can run.
 	Warnings []string `json:"warnings,omitempty"`
 }
 
-// Called is the answer of POST /v1/jobs/{name}/call.
+// Called is the result of starting a run through a job's call trigger.
 type Called struct {
-	Job   model.JobKey `json:"job"`
-	RunID string       `json:"run_id"`
-	// Params are the values that were taken from the call. A repeated one has none.
+	// Job identifies the job.
+	Job model.JobKey `json:"job"`
+	// RunID is the ID of the run.
+	RunID string `json:"run_id"`
+	// Params holds the parameter values that were taken from the request. It is omitted for a repeated request.
 	Params map[string]string `json:"params,omitempty"`
 }
 
-// StartRun is the body of POST /v1/jobs/{name}/run. A value is a JSON string,
-// number or boolean.
+// StartRun is the optional body of a request to start a run.
 type StartRun struct {
+	// Params holds the values of the job's parameters, by name. A value is a JSON string, number or boolean.
 	Params map[string]json.RawMessage `json:"params,omitempty"`
 	// Time is the run's run.time: RFC 3339, a date or a time in the job's time zone, or a duration before now. By
 	// default it is the time at which the run is to start.
@@ -192,144 +213,177 @@ type StartRun struct {
 	At string `json:"at,omitempty"`
 }
 
-// Health is the answer of GET /healthz and GET /readyz, if all is well.
+// Health is the response of a successful liveness or readiness check.
 type Health struct {
-	// Status is "ok" or "ready".
+	// Status is the result of the check: "ok" for /healthz, or "ready" for /readyz.
 	Status string `json:"status"`
 }
 
-// Empty is an answer that says nothing beyond its status.
+// Empty is a response without any data.
 type Empty struct{}
 
-// Version is the answer of GET /v1/version.
+// Version describes the build of rota that a node runs.
 type Version struct {
+	// Version is the version of rota.
 	Version string `json:"version"`
-	Commit  string `json:"commit,omitempty"`
-	Go      string `json:"go"`
-	// LogFormat is the newest format of the log that the program knows; it reads all from 1 on.
+	// Commit is the Git commit from which the program was built, if it is known.
+	Commit string `json:"commit,omitempty"`
+	// Go is the version of Go with which the program was built.
+	Go string `json:"go"`
+	// LogFormat is the newest log format that the program supports. It also reads all older formats.
 	LogFormat int `json:"log_format,omitempty"`
-	// SupervisorProtocol is how the program's agent and supervisor talk to each other; of an agent, how
-	// the supervisor does that it runs under, which an upgrade without a restart leaves as it is.
+	// SupervisorProtocol is the version of the protocol between the agent and its supervisor. An agent reports the
+	// version of its running supervisor, which an upgrade without a restart does not change.
 	SupervisorProtocol int `json:"supervisor_protocol,omitempty"`
 }
 
-// NodeStatus is the body of PUT /v1/nodes/{name}/status.
+// NodeStatus is a request to change the status of a node.
 type NodeStatus struct {
+	// Status is the new status. Statuses that only the cluster assigns, such as suspect and down, are refused.
 	Status model.NodeStatus `json:"status"`
-	// By says who asks, for people; "operator" if it is empty.
+	// By is the name to record as the author of the change. Defaults to "operator".
 	By string `json:"by,omitempty"`
-	// Deadline is how long what runs on the node may go on; then it is ended
-	// there and started elsewhere. 0 means to its end.
+	// Deadline is the time for which attempts may continue on the node before they are stopped and started elsewhere. By
+	// default, they run until they end.
 	Deadline model.Duration `json:"deadline,omitempty"`
-	// Force ends what runs at once.
+	// Force stops the attempts on the node immediately.
 	Force bool `json:"force,omitempty"`
 }
 
-// RemoveNode is the body of POST /v1/nodes/{name}/remove. It may be left out.
+// RemoveNode is the optional body of a request to remove a node.
 type RemoveNode struct {
-	// By says who asks, for people; "operator" if it is empty.
+	// By is the name to record as the author of the change. Defaults to "operator".
 	By string `json:"by,omitempty"`
 }
 
-// ConfirmDead is the body of POST /v1/nodes/{name}/confirm-dead. It may be left out.
+// ConfirmDead is the optional body of a request to confirm that a node's machine is off.
 type ConfirmDead struct {
-	// By says who has looked, for people; "operator" if it is empty.
+	// By is the name of the person who checked the machine. Defaults to "operator".
 	By string `json:"by,omitempty"`
 }
 
-// PutSettings is the body of PUT /v1/settings. It replaces everything: read the
-// settings, change them, and send them with the ModifyIndex that they had.
+// PutSettings is a request to replace all settings of the cluster. Read the settings, change them, and send them back
+// with their modify_index as if_index.
 type PutSettings struct {
 	model.ClusterSettings
-	// By says who asks, for people.
+	// By is the name to record as the author of the change.
 	By string `json:"by,omitempty"`
-	// IfIndex, if not 0, is the modify_index of the settings as they were read.
+	// IfIndex makes the request fail with a conflict unless the settings still have this modify_index. 0 disables the
+	// check.
 	IfIndex uint64 `json:"if_index,omitempty"`
 }
 
-// Autoscale is the answer of GET /v1/autoscale.
+// Autoscale holds the settings and the recent decisions of the autoscaler.
 type Autoscale struct {
-	// Settings have their defaults filled in; without a provider it is off.
+	// Settings holds the settings, with defaults filled in. The autoscaler is off if they have no provider.
 	Settings model.Autoscale `json:"settings"`
-	// Events are the kept decisions, the newest first.
+	// Events lists the recent decisions, newest first.
 	Events []model.ScaleEvent `json:"events"`
-	Index  uint64             `json:"index"`
+	// Index is a log index. The response includes all changes up to this index.
+	Index uint64 `json:"index"`
 }
 
-// ScalePlan is the answer of POST /v1/autoscale/plan: what the autoscaler would do
-// if the load of now were that of a whole window.
+// ScalePlan describes the decision that the autoscaler would make if the current load lasted for a whole window.
 type ScalePlan struct {
-	Nodes    int     `json:"nodes"`
-	Delta    int     `json:"delta"`
-	Load     float64 `json:"load"`
-	Running  int     `json:"running"`
-	Waiting  int     `json:"waiting"`
-	Capacity int     `json:"capacity"`
-	Reason   string  `json:"reason"`
-	// Names are the nodes that would be used or given up.
+	// Nodes is the number of nodes in use.
+	Nodes int `json:"nodes"`
+	// Delta is the number of nodes that would be added. It is negative if nodes would be removed.
+	Delta int `json:"delta"`
+	// Load is the running and waiting weight as a fraction of the capacity.
+	Load float64 `json:"load"`
+	// Running is the total weight of the running attempts.
+	Running int `json:"running"`
+	// Waiting is the total weight of the waiting shards.
+	Waiting int `json:"waiting"`
+	// Capacity is the total capacity of the nodes in use.
+	Capacity int `json:"capacity"`
+	// Reason explains the decision.
+	Reason string `json:"reason"`
+	// Names lists the nodes that would be put into use or removed.
 	Names []string `json:"names,omitempty"`
-	// Steps explain the way from the load to the change, a sentence for each.
+	// Steps explains how the decision follows from the load, in one sentence for each step.
 	Steps []string `json:"steps,omitempty"`
 }
 
-// RTT is the answer of GET /v1/nodes/rtt: round trips as the answering node
-// estimates them.
+// RTT holds the round-trip times between nodes, as the responding node estimates them.
 type RTT struct {
-	// Nodes are names; Milliseconds has a row and a column for each, null where
-	// nothing is known yet.
-	Nodes        []string     `json:"nodes"`
+	// Nodes lists the names of the nodes, in the order of the rows and columns of rtt_ms.
+	Nodes []string `json:"nodes"`
+	// Milliseconds is a matrix of round-trip times in milliseconds, with a row and a column for each node. An entry is
+	// null if it is not known yet.
 	Milliseconds [][]*float64 `json:"rtt_ms"`
-	Regions      []RegionRTT  `json:"regions"`
+	// Regions lists the round-trip times between regions.
+	Regions []RegionRTT `json:"regions"`
 }
 
-// RegionRTT is the round trip between two regions.
+// RegionRTT is the round-trip time between two regions.
 type RegionRTT struct {
-	Regions      [2]string `json:"regions"`
-	Milliseconds float64   `json:"rtt_ms"`
-	// Source is "measured" or "declared".
+	// Regions holds the names of the two regions.
+	Regions [2]string `json:"regions"`
+	// Milliseconds is the round-trip time in milliseconds.
+	Milliseconds float64 `json:"rtt_ms"`
+	// Source is the origin of the value: measured, or declared in the cluster's settings.
 	Source string `json:"source"`
 }
 
-// Event is one server-sent event of GET /v1/events.
+// Event is one server-sent event of GET /v1/events. The field with the same name as its kind holds the changed object.
 type Event struct {
+	// Index is the log index of the change.
 	Index uint64 `json:"index"`
-	// Kind is run, fire, job or node; if asked for, leader, pool, notification or audit. A stream with a filter
-	// may have reset: events were lost, and what the client shows must be read again.
+	// Kind is the kind of object that changed: run, fire, job or node, or on request leader, pool, notification or
+	// audit. A filtered stream can also send reset, which means that events were lost and the client must read its data
+	// again.
 	Kind string `json:"kind"`
-	// Deleted: it is gone, and this is what it was. A run goes if its fire is skipped, a notification once it is
-	// delivered. A stream without a filter has this of jobs alone.
+	// Deleted is true if the object was removed; the event then holds its last state. A run is removed if its fire is
+	// skipped, and a notification once it is delivered. An unfiltered stream reports only the removal of jobs.
 	Deleted bool `json:"deleted,omitempty"`
 
-	Run  *model.Run  `json:"run,omitempty"`
+	// Run is the run that changed, for the kind run.
+	Run *model.Run `json:"run,omitempty"`
+	// Fire is the fire that changed, for the kind fire.
 	Fire *model.Fire `json:"fire,omitempty"`
-	Job  *model.Job  `json:"job,omitempty"`
+	// Job is the job that changed, for the kind job.
+	Job *model.Job `json:"job,omitempty"`
+	// Node is the node that changed, for the kind node.
 	Node *model.Node `json:"node,omitempty"`
-	// Leader is missing from an event of its kind while the answering node knows none.
-	Leader       *Leader             `json:"leader,omitempty"`
-	Pool         *model.Pool         `json:"pool,omitempty"`
+	// Leader is the current leader, for the kind leader. It is omitted while the responding node knows no leader.
+	Leader *Leader `json:"leader,omitempty"`
+	// Pool is the pool that changed, for the kind pool.
+	Pool *model.Pool `json:"pool,omitempty"`
+	// Notification is the notification that changed, for the kind notification.
 	Notification *model.Notification `json:"notification,omitempty"`
-	Audit        *model.AuditRow     `json:"audit,omitempty"`
+	// Audit is the new entry of the audit log, for the kind audit.
+	Audit *model.AuditRow `json:"audit,omitempty"`
 }
 
-// Error is the body of every answer that is not 2xx.
+// Error is the body of every error response.
 type Error struct {
+	// Error describes the error.
 	Error ErrorBody `json:"error"`
 }
 
-// ErrorBody says what went wrong: Code for programs, Message for people.
+// ErrorBody describes why a request failed.
 type ErrorBody struct {
-	Code        string       `json:"code"`
-	Message     string       `json:"message"`
+	// Code identifies the kind of error, for use by programs.
+	Code string `json:"code"`
+	// Message describes the error for people. Its wording can change between versions.
+	Message string `json:"message"`
+	// Diagnostics lists the problems in a job file that was rejected.
 	Diagnostics []Diagnostic `json:"diagnostics,omitempty"`
 }
 
-// Diagnostic points at a place in a job file.
+// Diagnostic describes a problem at a position in a job file.
 type Diagnostic struct {
+	// Summary is a short description of the problem.
 	Summary string `json:"summary"`
-	Detail  string `json:"detail,omitempty"`
-	File    string `json:"file"`
-	Line    int    `json:"line"`
-	Column  int    `json:"column"`
+	// Detail is a longer explanation of the problem.
+	Detail string `json:"detail,omitempty"`
+	// File is the name of the file.
+	File string `json:"file"`
+	// Line is the line number, counted from 1. It is 0 if the problem has no position.
+	Line int `json:"line"`
+	// Column is the column number, counted from 1. It is 0 if the problem has no position.
+	Column int `json:"column"`
 }
 
 // Codes of errors. The HTTP status of each stands in transport/httpapi.

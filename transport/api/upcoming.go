@@ -33,10 +33,11 @@ func (c *Client) Upcoming(ctx context.Context, of UpcomingQuery) (model.Forecast
 	return readOne[model.Forecast](ctx, c, "/v1/upcoming", q, Read{})
 }
 
-// DueTimes is the answer of GET /v1/jobs/{name}/times.
+// DueTimes lists the scheduled times of a job in a time range.
 type DueTimes struct {
-	// Times are the first ones, those in blackouts too.
+	// Times lists the earliest scheduled times, including times in blackouts.
 	Times []model.Time `json:"times"`
-	// Count is how many there are. Beyond those that are listed, one that several schedules share counts for each.
+	// Count is the total number of scheduled times in the range. Beyond the listed times, a time that several schedules
+	// share is counted once for each schedule.
 	Count int `json:"count"`
 }

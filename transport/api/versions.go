@@ -7,24 +7,27 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// JobVersion says how a version of a job came about.
+// JobVersion describes how a version of a job was created.
 type JobVersion struct {
-	Version   uint64     `json:"version"`
+	// Version is the version number.
+	Version uint64 `json:"version"`
+	// CreatedAt is the time at which the version was applied.
 	CreatedAt model.Time `json:"created_at"`
-	// By is who applied it, and from which address; missing if that is not known.
+	// By identifies who applied the version, and from which address. It is omitted if that is not known.
 	By *model.Actor `json:"by,omitempty"`
 	// File is the name of the job file, as the client gave it.
 	File string `json:"file,omitempty"`
 	// Commit is the Git commit that the file was applied from, as the client reported it. It ends in "-dirty" if the
 	// working tree had uncommitted changes.
 	Commit string `json:"commit,omitempty"`
-	// RollbackOf is the version that a rollback has copied.
+	// RollbackOf is the version that was copied, if a rollback created this version.
 	RollbackOf uint64 `json:"rollback_of,omitempty"`
-	// Summary says in a few words what differs from the version before.
+	// Summary describes briefly how the version differs from the previous version.
 	Summary string `json:"summary,omitempty"`
-	// DeletedAt and DeletedBy are set if the job was deleted at this version.
+	// DeletedAt is the time at which the job was deleted, if it was deleted at this version.
 	DeletedAt model.Time `json:"deleted_at,omitzero"`
-	DeletedBy string     `json:"deleted_by,omitempty"`
+	// DeletedBy identifies who deleted the job, if it was deleted at this version.
+	DeletedBy string `json:"deleted_by,omitempty"`
 }
 
 // Forms of the text of a version.
@@ -35,43 +38,49 @@ const (
 	FormSpec = "json"
 )
 
-// VersionSource is a version of a job as text, with its secrets masked.
+// VersionSource is the source text of a version of a job, with its secrets masked.
 type VersionSource struct {
 	JobVersion
-	// Form is hcl for the job's own block as applied. It is json, printed from the spec, where no block is
-	// kept or the block does not match the spec.
+	// Form is the form of the text: hcl for the job's block as it was applied, or json for its spec. The form json is
+	// also used if no block is stored or the block does not match the spec.
 	Form string `json:"form"`
+	// Text is the source text.
 	Text string `json:"text"`
-	// Verified is false for a block that cannot be evaluated by itself, as one with variables: it is what
-	// the client sent with the spec.
+	// Verified is false if the block cannot be evaluated on its own, for example because it uses variables. The text is
+	// then only what the client sent with the spec.
 	Verified bool `json:"verified"`
 }
 
-// JobDiff is what differs between two versions of a job.
+// JobDiff describes the differences between two versions of a job.
 type JobDiff struct {
+	// From is the older version.
 	From JobVersion `json:"from"`
-	To   JobVersion `json:"to"`
-	// Changes are those of the specs: of what runs.
+	// To is the newer version.
+	To JobVersion `json:"to"`
+	// Changes lists the attributes that differ between the two specs.
 	Changes []SpecChange `json:"changes"`
-	// Unified compares the sources line by line. Verified is whether both are.
-	Unified  string `json:"unified"`
-	Verified bool   `json:"verified"`
+	// Unified is a unified diff of the two source texts.
+	Unified string `json:"unified"`
+	// Verified is true if both source texts are known to match their specs.
+	Verified bool `json:"verified"`
 }
 
-// Rollback is the body of POST /v1/jobs/{name}/rollback.
+// Rollback is the optional body of a request to roll back a job.
 type Rollback struct {
-	// Version is the one to apply again. If it is missing, that is the one before the current, or the last
-	// one of a deleted job.
+	// Version is the version to apply again. Defaults to the version before the current version, or to the last version
+	// of a deleted job.
 	Version uint64 `json:"version,omitempty"`
 }
 
-// RolledBack is the outcome of a rollback.
+// RolledBack is the result of a rollback.
 type RolledBack struct {
 	model.PutResult
 	// RollbackOf is the version that was applied again.
-	RollbackOf uint64       `json:"rollback_of"`
-	Changes    []SpecChange `json:"changes"`
-	Warnings   []string     `json:"warnings,omitempty"`
+	RollbackOf uint64 `json:"rollback_of"`
+	// Changes lists the attributes that the rollback changed.
+	Changes []SpecChange `json:"changes"`
+	// Warnings lists messages about likely mistakes, such as a task that no node can run.
+	Warnings []string `json:"warnings,omitempty"`
 }
 
 // JobVersions lists the versions that are kept of a job, deleted or not, newest first.

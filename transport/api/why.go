@@ -6,17 +6,19 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Why explains a job, one of its times, or a run.
+// Why explains the state of a job, of one of its scheduled times, or of a run.
 type Why struct {
+	// Job identifies the job.
 	Job model.JobKey `json:"job"`
-	// ScheduledAt and RunID are what is explained, if there are such.
+	// ScheduledAt is the scheduled time that is explained, if any.
 	ScheduledAt model.Time `json:"scheduled_at,omitzero"`
-	RunID       string     `json:"run_id,omitempty"`
-	// State is that of the run, or one of skipped, ran, paused, deleted, waiting, due, not_due and unknown.
+	// RunID is the ID of the run that is explained, if any.
+	RunID string `json:"run_id,omitempty"`
+	// State is the state of the run, or one of skipped, ran, paused, deleted, waiting, due, not_due and unknown.
 	State string `json:"state"`
-	// Cause is the first of the chain; nil if nothing is amiss.
+	// Cause is the first cause in the chain of causes. It is omitted if nothing is wrong.
 	Cause *model.Cause `json:"cause,omitempty"`
-	// Lines are at most ten sentences: what happened, its causes, and what to do.
+	// Lines holds at most ten sentences that describe the event, its causes, and the suggested action.
 	Lines []string `json:"lines"`
 }
 

@@ -9,8 +9,8 @@ import (
 	"sync"
 )
 
-// fieldTextsFile has the comments of the fields that this API answers and takes, by package, type and
-// name in JSON. "make golden" writes it from the sources.
+// fieldTextsFile holds the descriptions of the API's types and fields, keyed by package, type and JSON name.
+// "make golden" generates it from their comments.
 //
 //go:embed fieldtexts.json
 var fieldTextsFile []byte
@@ -20,24 +20,43 @@ var fieldTexts = sync.OnceValues(func() (texts map[string]string, err error) {
 	return texts, err
 })
 
-// describe adds the comment of a field of t to the field's schema.
-func (s *schemas) describe(schema object, t reflect.Type, name string) {
+// durationText describes the format of every duration.
+const durationText = "A duration with a unit, such as 1m30s."
+
+// embeddedText returns the description with the given key in fieldTextsFile.
+func (s *schemas) embeddedText(key string) string {
 	texts, err := fieldTexts()
 	if err != nil {
-		s.fail("the comments of the fields: %w", err)
+		s.fail("reading the descriptions of fields: %w", err)
 	}
-	text := texts[fieldKey(path.Base(t.PkgPath()), t.Name(), name)]
+	return texts[key]
+}
+
+// describeType adds the description of t to its schema.
+func (s *schemas) describeType(schema object, t reflect.Type) {
+	addDescription(schema, s.text(keyOf(t)))
+}
+
+// describeField adds the description of the field of t with the given JSON name to the field's schema.
+func (s *schemas) describeField(schema object, t reflect.Type, name string) {
+	addDescription(schema, s.text(keyOf(t)+"."+name))
+}
+
+// addDescription puts text before any description that the schema already has, such as the format of a duration.
+func addDescription(schema object, text string) {
 	if text == "" {
 		return
 	}
 	if general, _ := schema["description"].(string); general != "" {
-		text = strings.TrimSuffix(text, ".") + "; " + general
+		text += " " + general
 	}
 	schema["description"] = text
 }
 
-// fieldKey names a field of a type, which may have type parameters.
-func fieldKey(pkg, typ, name string) string {
+func keyOf(t reflect.Type) string { return typeKey(path.Base(t.PkgPath()), t.Name()) }
+
+// typeKey returns the key of a type, without its type parameters.
+func typeKey(pkg, typ string) string {
 	typ, _, _ = strings.Cut(typ, "[")
-	return pkg + "." + typ + "." + name
+	return pkg + "." + typ
 }

@@ -7,6 +7,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"maps"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -14,9 +15,11 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// TestFieldTexts: the descriptions of fields are the comments in the sources.
+// TestFieldTexts checks that fieldtexts.json matches the comments of the types and fields in the sources.
 func TestFieldTexts(t *testing.T) {
 	texts := map[string]string{}
 	for _, dir := range []string{"../api", "../../fsm/model"} {
@@ -32,16 +35,15 @@ func TestFieldTexts(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			ast.Inspect(file, func(n ast.Node) bool {
-				if spec, ok := n.(*ast.TypeSpec); ok {
-					if fields, ok := spec.Type.(*ast.StructType); ok {
-						addTexts(texts, file.Name.Name, spec.Name.Name, fields.Fields.List)
-					}
+			for _, decl := range file.Decls {
+				if decl, ok := decl.(*ast.GenDecl); ok && decl.Tok == token.TYPE {
+					addTexts(texts, file.Name.Name, decl)
 				}
-				return true
-			})
+			}
 		}
 	}
+	published := publishedTextKeys()
+	maps.DeleteFunc(texts, func(key, _ string) bool { return !published[key] })
 	var want bytes.Buffer
 	encoder := json.NewEncoder(&want)
 	encoder.SetEscapeHTML(false)
@@ -60,42 +62,118 @@ func TestFieldTexts(t *testing.T) {
 	}
 }
 
-// addTexts adds the comments of a struct's fields, with the names that the fields have in JSON. A comment
-// that names the fields after it is theirs, too. One that names other identifiers is for readers of the
-// source alone.
-func addTexts(texts map[string]string, pkg, typ string, fields []*ast.Field) {
-	inJSON := func(f *ast.Field) string {
-		if f.Tag == nil || len(f.Names) != 1 {
-			return ""
-		}
-		tag, _ := strconv.Unquote(f.Tag.Value)
-		name, _, _ := strings.Cut(reflect.StructTag(tag).Get("json"), ",")
-		return strings.Trim(name, "-")
+// publishedTextKeys returns the keys of the types and fields that the OpenAPI document contains.
+func publishedTextKeys() map[string]bool {
+	keys := map[string]bool{}
+	s := newSchemas()
+	s.text = func(key string) string {
+		keys[key] = true
+		return ""
 	}
-	names := map[string]string{}
-	for _, f := range fields {
-		if name := inJSON(f); name != "" {
-			names[f.Names[0].Name] = name
-		}
+	s.contents(jsonBody[api.Error]())
+	for _, r := range New(Config{}).table() {
+		s.contents(r.about.takes)
+		s.contents(r.about.answers)
 	}
-	names["nil"] = "missing"
-	word, identifier := regexp.MustCompile(`\w+`), regexp.MustCompile(`\b[A-Z][a-z]+[A-Z]\w*|\bsee [A-Z]`)
-	last := ""
-	for _, f := range fields {
-		name := inJSON(f)
-		if f.Doc != nil {
-			last = strings.Join(strings.Fields(f.Doc.Text()), " ")
-		} else if name == "" || !regexp.MustCompile(`\b`+f.Names[0].Name+`\b`).MatchString(last) {
-			last = ""
-		}
-		if name == "" || last == "" {
+	return keys
+}
+
+// addTexts adds the descriptions of the declared types and of their fields, which are keyed by their JSON names.
+func addTexts(texts map[string]string, pkg string, decl *ast.GenDecl) {
+	for _, spec := range decl.Specs {
+		spec := spec.(*ast.TypeSpec)
+		key := typeKey(pkg, spec.Name.Name)
+		texts[key] = description(spec.Name.Name, cmp.Or(spec.Doc, decl.Doc).Text())
+		structType, ok := spec.Type.(*ast.StructType)
+		if !ok {
 			continue
 		}
-		text := word.ReplaceAllStringFunc(last, func(w string) string {
-			return cmp.Or(names[w], w)
-		})
-		if !identifier.MatchString(text) {
-			texts[fieldKey(pkg, typ, name)] = text
+		for _, f := range structType.Fields.List {
+			if f.Tag == nil || len(f.Names) != 1 {
+				continue
+			}
+			tag, _ := strconv.Unquote(f.Tag.Value)
+			name, _, _ := strings.Cut(reflect.StructTag(tag).Get("json"), ",")
+			texts[key+"."+name] = description(f.Names[0].Name, f.Doc.Text())
+		}
+	}
+}
+
+// description turns the comment of a Go name into a description for API users: "Limit is the maximum." becomes "The
+// maximum.", and "Jobs lists the jobs." becomes "Lists the jobs." Only the first paragraph is published, so later
+// paragraphs can address readers of the source. The result is empty if the comment does not begin with the name.
+func description(name, comment string) string {
+	paragraph, _, _ := strings.Cut(comment, "\n\n")
+	words := strings.Fields(paragraph)
+	if len(words) < 3 || words[0] != name {
+		return ""
+	}
+	words = words[1:]
+	if words[0] == "is" || words[0] == "are" {
+		words = words[1:]
+	}
+	text := strings.Join(words, " ")
+	return strings.ToUpper(text[:1]) + text[1:]
+}
+
+func TestDescriptionFromComment(t *testing.T) {
+	for comment, want := range map[string]string{
+		"Limit is the maximum\nnumber.\n":             "The maximum number.",
+		"Limit caps the number.\n\nSee [Other].\n":    "Caps the number.",
+		"Offset and Limit select a part of a list.\n": "",
+		"": "",
+	} {
+		if got := description("Limit", comment); got != want {
+			t.Errorf("description of %q = %q, want %q", comment, got, want)
+		}
+	}
+}
+
+// TestSchemasAreDescribed checks that every schema and property has a description that an API user can read.
+func TestSchemasAreDescribed(t *testing.T) {
+	var document struct {
+		Components struct {
+			Schemas map[string]struct {
+				Description string
+				Properties  map[string]struct{ Description string }
+			}
+		}
+	}
+	decodeDocument(t, &document)
+	for name, schema := range document.Components.Schemas {
+		checkDescription(t, name, schema.Description)
+		for field, property := range schema.Properties {
+			checkDescription(t, name+"."+field, strings.TrimSpace(strings.TrimSuffix(property.Description, durationText)))
+		}
+	}
+}
+
+func decodeDocument(t *testing.T, into any) {
+	t.Helper()
+	document, err := OpenAPI("test")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := json.Unmarshal(document, into); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// goIdentifier matches mixed-case names, documentation links and nil, which mean nothing to an API user.
+var goIdentifier = regexp.MustCompile(`\b[A-Z][a-z]+[A-Z]\w+|\[[A-Z][\w.]+\]|\bnil\b`)
+
+func checkDescription(t *testing.T, subject, text string) {
+	t.Helper()
+	if text == "" {
+		t.Errorf("%s has no description; for a type or a field, write a comment that begins with its Go name and run \"make golden\"", subject)
+		return
+	}
+	if !strings.HasSuffix(text, ".") {
+		t.Errorf("the description of %s does not end with a period: %s", subject, text)
+	}
+	for _, word := range goIdentifier.FindAllString(text, -1) {
+		if word != "PagerDuty" && word != "OpenAPI" {
+			t.Errorf("the description of %s contains the Go identifier %s: %s", subject, word, text)
 		}
 	}
 }

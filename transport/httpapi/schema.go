@@ -24,11 +24,15 @@ type schemas struct {
 	types      map[string]reflect.Type // of the components
 	// sent: what is made now is for requests, in which every field may be missing.
 	sent bool
+	// text returns the description of a type or a field by its key.
+	text func(key string) string
 	err  error
 }
 
 func newSchemas() *schemas {
-	return &schemas{components: object{}, types: map[string]reflect.Type{}}
+	s := &schemas{components: object{}, types: map[string]reflect.Type{}}
+	s.text = s.embeddedText
+	return s
 }
 
 // of returns the schema of a type, null included where it may be that.
@@ -85,7 +89,7 @@ func marshaller(t reflect.Type) object {
 	case reflect.TypeFor[model.Time](), reflect.TypeFor[time.Time]():
 		return object{"type": "string", "format": "date-time"}
 	case reflect.TypeFor[model.Duration]():
-		return object{"type": "string", "description": "a duration with a unit, such as 1m30s"}
+		return object{"type": "string", "description": durationText}
 	case reflect.TypeFor[[]byte]():
 		return object{"type": "string", "contentEncoding": "base64"}
 	case reflect.TypeFor[json.RawMessage](): // the value of a job's parameter
@@ -103,6 +107,7 @@ func (s *schemas) component(t reflect.Type, fill func(schema object)) object {
 		schema := object{}
 		s.types[name], s.components[name] = t, schema
 		fill(schema)
+		s.describeType(schema, t)
 	case t:
 	default:
 		s.fail("%s and %s have the same name: give one another in componentName", t, s.types[name])
@@ -164,7 +169,7 @@ func (s *schemas) fields(schema object, t reflect.Type, always bool) {
 			schemaOf = s.value
 		}
 		property := schemaOf(f.Type)
-		s.describe(property, t, name)
+		s.describeField(property, t, name)
 		properties[name] = property
 		if always && !omitted {
 			required, _ := schema["required"].([]string)
@@ -179,7 +184,7 @@ func (s *schemas) fields(schema object, t reflect.Type, always bool) {
 		}
 	}
 	if t == reflect.TypeFor[api.ErrorBody]() {
-		properties["code"] = object{"type": "string", "enum": respond.Codes()}
+		properties["code"].(object)["enum"] = respond.Codes()
 	}
 }
 

@@ -54,7 +54,7 @@ func TestSchemas(t *testing.T) {
 			"left": ` + same + `,
 			"at": {"type": ["string", "null"], "format": "date-time"},
 			"until": {"type": "string", "format": "date-time"},
-			"took": {"type": "string", "description": "a duration with a unit, such as 1m30s"},
+			"took": {"type": "string", "description": "A duration with a unit, such as 1m30s."},
 			"data": {"type": "string", "contentEncoding": "base64"},
 			"sums": {"type": "object", "additionalProperties": {"type": ["number", "null"], "format": "double"}},
 			"pair": {"type": "array", "items": {"type": "boolean"}, "minItems": 2, "maxItems": 2},
