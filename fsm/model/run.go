@@ -93,7 +93,7 @@ type Run struct {
 	TasksTotal int `codec:"tt" json:"tasks_total"`
 	// TasksDone is the number of tasks that have ended, with any result.
 	TasksDone int `codec:"td,omitempty" json:"tasks_done"`
-	// TasksFailed is the number of tasks that have failed, or could not run because a dependency failed.
+	// TasksFailed is the number of tasks that have failed, were cancelled, or could not run because a dependency failed.
 	TasksFailed int `codec:"tf,omitempty" json:"tasks_failed"`
 	// Deadline is the time at which the whole run times out. It is null if the job has no timeout or the run has not
 	// started.

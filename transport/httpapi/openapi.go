@@ -27,17 +27,17 @@ func (a *API) getOpenAPI(w http.ResponseWriter, _ *http.Request) error {
 	return err
 }
 
-// answerHeaders are those that answers have, apart from the usual ones.
+// answerHeaders describes the response headers that are specific to this API.
 var answerHeaders = map[string]parameter{
-	transport.NodeHeader:  {"", "the node that answered, escaped as in a URL"},
-	IndexHeader:           {uint64(0), "a log index that the answer is at least as new as"},
-	api.HeaderLogAttempt:  {0, "the number of the attempt"},
-	api.HeaderLogSize:     {int64(0), "how many bytes have been printed to the streams that were asked for"},
-	api.HeaderLogSelected: {"", "true if lines, since or grep was applied"},
-	api.HeaderLogOffset:   {int64(0), "where a part of one stream begins"},
-	api.HeaderLogMissing:  {"", "why the answer is not all of the output"},
-	LogSourceHeader:       {"", "node, or tail where only the replicated last 4 KiB are left"},
-	"Retry-After":         {0, "in how many seconds to try again"},
+	transport.NodeHeader:  {"", "The name of the responding node, percent-encoded."},
+	IndexHeader:           {uint64(0), "A log index. The response includes all changes up to this index."},
+	api.HeaderLogAttempt:  {0, "The number of the attempt whose output is returned."},
+	api.HeaderLogSize:     {int64(0), "The number of bytes that have been written to the requested streams so far."},
+	api.HeaderLogSelected: {"", "Set to true if the node applied the parameter lines, since or grep."},
+	api.HeaderLogOffset:   {int64(0), "The byte offset at which the returned part of a single stream begins."},
+	api.HeaderLogMissing:  {"", "The reason why some of the output is missing from the response."},
+	LogSourceHeader:       {"", "The source of the output: node, copy, or tail if only the replicated last 4 KiB remain."},
+	"Retry-After":         {0, "The number of seconds to wait before repeating the request."},
 }
 
 // newDocument makes the OpenAPI document of the routes that are not between nodes alone.
@@ -63,21 +63,23 @@ func newDocument(version string, routes []route) ([]byte, error) {
 		"openapi": "3.1.0",
 		"info": object{
 			"title": "rota", "version": cmp.Or(version, "unknown"), "license": object{"name": "Apache 2.0", "identifier": "Apache-2.0"},
-			"description": "Any node answers any call. Later versions add fields and values: ignore what you do not know.",
+			"description": "The HTTP API of rota, a distributed job scheduler. Every server accepts every request. " +
+				"Later versions add fields and enum values, so clients should accept fields and values that they do not know.",
 		},
 		"security": securityFor(auth.Viewers),
+		"tags":     describeTags(),
 		"paths":    paths,
 		"components": object{
 			"schemas": s.components,
 			"headers": s.headers(),
 			"responses": object{"Error": object{
-				"description": "Why it was not done: code is for programs, message for people.",
+				"description": "The request failed. The error has a code for programs and a message for people.",
 				"headers":     headerRefs(transport.NodeHeader, "Retry-After"),
 				"content":     s.contents(jsonBody[api.Error]()),
 			}},
 			"securitySchemes": object{
-				"bearer": object{"type": "http", "scheme": "bearer", "description": "A token of \"rota token create\". An open cluster asks for none."},
-				"basic":  object{"type": "http", "scheme": "basic", "description": "The token as the password, with any name."},
+				"bearer": object{"type": "http", "scheme": "bearer", "description": "A token from \"rota token create\". An open cluster does not require one."},
+				"basic":  object{"type": "http", "scheme": "basic", "description": "A token as the password, with any user name."},
 			},
 		},
 	}
@@ -93,9 +95,11 @@ func (s *schemas) operation(r *route) object {
 	if about.summary == "" || !about.takes.said() || !about.answers.said() {
 		s.fail("%s %s: its row in the table of routes must have a summary, and say what it takes and answers", r.method, r.path)
 	}
+	sentences := strings.Split(about.summary, ". ")
+	summary, details := sentences[0], sentences[1:]
 	operation := object{
 		"operationId": operationID(r.method, r.path),
-		"summary":     about.summary,
+		"summary":     summary,
 		"responses": object{
 			strconv.Itoa(cmp.Or(about.answers.status, http.StatusOK)): s.answer(about.answers),
 			"default": object{"$ref": "#/components/responses/Error"},
@@ -111,8 +115,12 @@ func (s *schemas) operation(r *route) object {
 		operation["security"] = securityFor(r.needs)
 	}
 	if r.needs == auth.Appliers {
-		operation["description"] = "An operator's token needs users for it."
+		details = append(details, "An operator's token must list the users that its jobs may run as")
 	}
+	if len(details) > 0 {
+		operation["description"] = strings.Join(details, ". ") + "."
+	}
+	operation["tags"] = []string{s.tagOf(r)}
 	return operation
 }
 
@@ -146,10 +154,8 @@ func (s *schemas) parametersOf(r *route) []object {
 	var all []object
 	for before, rest, found := strings.Cut(r.path, "s/{"); found; before, rest, found = strings.Cut(rest, "s/{") {
 		name, _, _ := strings.Cut(rest, "}")
-		all = append(all, object{
-			"name": name, "in": "path", "required": true, "schema": object{"type": "string"},
-			"description": "the " + name + " of the " + path.Base(before),
-		})
+		text := pathParameters[path.Base(before)+"s/{"+name+"}"]
+		all = append(all, object{"name": name, "in": "path", "required": true, "schema": object{"type": "string"}, "description": text})
 	}
 	for _, name := range strings.Fields(r.about.parameters) {
 		p, known := parameters[name]
@@ -163,7 +169,7 @@ func (s *schemas) parametersOf(r *route) []object {
 		case len(queryOf(name)) == 0:
 			described["in"] = "header"
 		case p.like == false:
-			described["allowEmptyValue"] = true // it is true when it stands there alone
+			described["allowEmptyValue"] = true // a flag without a value is true
 		}
 		all = append(all, described)
 	}

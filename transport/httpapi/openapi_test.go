@@ -190,6 +190,7 @@ func TestRoutesWithoutDescription(t *testing.T) {
 		"and answers":                {summary: "x", takes: none()},
 		`does not describe "colour"`: {summary: "x", parameters: "namespace colour", takes: none(), answers: none()},
 		"has no JSON Schema":         {summary: "x", takes: none(), answers: jsonBody[chan int]()},
+		"has no tag":                 {summary: "x", takes: none(), answers: none()},
 		"the same name":              {summary: "x", takes: jsonBody[model.PutJobs](), answers: jsonBody[api.PutJobs]()},
 	} {
 		_, err := newDocument("", []route{{method: "GET", path: "/v1/x", needs: auth.Viewers, about: r}})
@@ -204,5 +205,43 @@ func TestOpenAPINeedsNoNode(t *testing.T) {
 	document, err := OpenAPI(w.api.cfg.Version.Version)
 	if err != nil || !bytes.Equal(document, w.call("GET", "/v1/openapi.json", nil).Body.Bytes()) {
 		t.Errorf("it is not the document that a node serves: %v", err)
+	}
+}
+
+// TestOperationsAreDescribed checks that every operation has a summary and a declared tag, and that every tag,
+// parameter and header has a description.
+func TestOperationsAreDescribed(t *testing.T) {
+	type named struct{ Name, Description string }
+	var document struct {
+		Tags  []named
+		Paths map[string]map[string]struct {
+			Summary    string
+			Tags       []string
+			Parameters []named
+		}
+		Components struct{ Headers map[string]named }
+	}
+	decodeDocument(t, &document)
+	used := map[string]bool{}
+	for path, operations := range document.Paths {
+		for method, operation := range operations {
+			name := method + " " + path
+			if operation.Summary == "" || len(operation.Tags) != 1 {
+				t.Fatalf("%s has the summary %q and the tags %q; want a summary and one tag", name, operation.Summary, operation.Tags)
+			}
+			used[operation.Tags[0]] = true
+			for _, p := range operation.Parameters {
+				checkDescription(t, "the parameter "+p.Name+" of "+name, p.Description)
+			}
+		}
+	}
+	for _, tag := range document.Tags {
+		checkDescription(t, "the tag "+tag.Name, tag.Description)
+		if !used[tag.Name] {
+			t.Errorf("no operation has the tag %s", tag.Name)
+		}
+	}
+	for name, header := range document.Components.Headers {
+		checkDescription(t, "the header "+name, header.Description)
 	}
 }
