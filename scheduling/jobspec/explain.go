@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
+
+	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 // What the HCL library reports as unknown is often known elsewhere: to a shell, to
@@ -120,5 +122,5 @@ func explainName(d *hcl.Diagnostic, src []byte, kind string, schema *hcl.BodySch
 		known = append(known, b.Type)
 	}
 	better.Detail = detail + suggest(name, known)
-	return better, nearest(name, known)
+	return better, input.Nearest(name, known)
 }
