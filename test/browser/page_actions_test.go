@@ -18,8 +18,8 @@ import (
 
 // confirm presses a button, and the same in its dialog.
 func confirm(tab *Tab, button string) {
-	tab.ClickText("main button", button)
-	tab.Click("dialog button[type=submit]")
+	tab.ClickText("main button:not([aria-disabled=true])", button) // buttons are off while the node does not respond
+	tab.Click("dialog button[type=submit]:not([aria-disabled=true])")
 	tab.WaitText(".toast", button+": done")
 }
 
@@ -249,7 +249,8 @@ func testApply(t *testing.T, s *site) {
 	s.apply(fmt.Sprintf(nightly, "edited", 2))
 	tab := s.tab(t, "/ui/jobs/default/edited")
 	tab.ClickText("a", "Edit")
-	tab.WaitText(".plan", "Nothing would change")
+	tab.ClickText("a", "Edit as HCL")
+	tab.WaitText(".workbench .plan", "Nothing would change")
 	write := func(text string) {
 		tab.Click(".cm-content")
 		tab.Press("Ctrl+a")
@@ -259,7 +260,7 @@ func testApply(t *testing.T, s *site) {
 	// The editor follows the job until something is typed, and then warns of a later version. No key is lost.
 	tab.Back()
 	s.apply(fmt.Sprintf(nightly, "edited", 3))
-	tab.ClickText("a", "Edit")
+	tab.ClickText("a", "Edit as HCL")
 	tab.WaitText(".cm-content", "30 3")
 	write("#")
 	tab.Press(strings.Split("abcdefghijklmnopqrstuvwxyz", "")...)
@@ -275,7 +276,7 @@ func testApply(t *testing.T, s *site) {
 	if r := s.CLI(s.node, "validate", s.file(wrong)); !strings.HasPrefix(place, "edited.hcl:2:") || !strings.Contains(r.Stderr, strings.TrimPrefix(place, "edited")) {
 		t.Errorf("the page has the error at %s, rota validate says %s", place, r.Stderr)
 	}
-	tab.WaitText(".cm-lintRange-error", "comand")
+	tab.WaitText(".cm-problem", "comand")
 	tab.WaitFor("Save is off", `document.querySelector(".save").ariaDisabled == "true"`)
 
 	// A range that a float cannot hold goes through the page unharmed.
@@ -367,7 +368,7 @@ func testTextStaysText(t *testing.T, s *site) {
 	tab.SetViewport(1920, 1080, false)
 	for _, path := range []string{
 		"/", "/jobs?q=markup", "/jobs?job=" + url.QueryEscape(markup), "/jobs/default/markup/history", "/jobs/default/markup/versions", "/runs?q=markup", "/runs/" + run + "?task=prints",
-		"/ledger?q=markup", "/timeline?group=label:note", "/audit", "/nodes/" + url.PathEscape(markup), "/apply?job=markup", "/tables",
+		"/ledger?q=markup", "/timeline?group=label:note", "/audit", "/nodes/" + url.PathEscape(markup), "/apply?job=markup", "/edit?job=markup", "/tables",
 	} {
 		tab.Open(s.base + "/ui" + path)
 		tab.WaitText("main :is(.cm-line, td, p, div, a)", "<script>alert(1)</script>")

@@ -203,6 +203,7 @@ func (s *scene) views() []view {
 		{"silences", "/ui/silences?ended=1", "moving to a new provider"},
 		{"secrets", "/ui/secrets", "rota secret put"},
 		{"tokens", "/ui/tokens", "rota secure"},
+		{"form", "/ui/edit?job=data/daily-report", `job "daily-report"`},
 		{"apply", "/ui/apply", "hello"},
 		{"cron", "/ui/cron?expr=30+2+*+*+*&tz=Europe/Berlin&after=2027-03-25T00:00:00Z", "2027-03-28T03:00:00+02:00"},
 	}

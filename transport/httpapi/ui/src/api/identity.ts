@@ -26,3 +26,9 @@ export function denial(right: Right): string {
 
 /** The namespace that a dialog proposes: the caller's first one, or `fallback` if the caller is not limited to some. */
 export const ownNamespace = (fallback = "default") => identity.value?.namespaces?.find((own) => own !== "*") ?? fallback;
+
+/** The namespace for a new job: the default one, unless the caller may only use others. */
+export function homeNamespace(): string {
+  const own = identity.value?.namespaces ?? [];
+  return own.includes("*") || own.includes("default") ? "default" : (own[0] ?? "default");
+}

@@ -57,7 +57,7 @@ export function NoJobs() {
   return (
     <>
       <p>{t("There are no jobs yet.")}</p>
-      <a href="/ui/apply">{t("Create the first job")}</a>
+      <a href="/ui/edit">{t("Create the first job")}</a>
     </>
   );
 }
@@ -131,7 +131,7 @@ export function Jobs() {
             selection={selection}
             actions={[start, pause, resume, release, deleteJobs].map((action) => action(selection.rows))}
           />
-          <a class="button" href="/ui/apply">
+          <a class="button" href="/ui/edit">
             <Icon name="plus" />
             {t("New job")}
           </a>

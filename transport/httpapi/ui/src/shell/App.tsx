@@ -34,6 +34,7 @@ const pages = new Map<string, () => JSX.Element>([
   ["secrets", () => whenLoaded(({ Secrets }) => <Secrets />)],
   ["tokens", () => whenLoaded(({ Tokens }) => <Tokens />)],
   ["apply", () => whenLoaded(({ Apply }) => <Apply />)],
+  ["edit", () => whenLoaded(({ Form }) => <Form />)],
   ["cron", () => whenLoaded(({ Cron }) => <Cron />)],
 ]);
 

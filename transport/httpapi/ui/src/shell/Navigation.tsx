@@ -10,7 +10,9 @@ import { sections } from "./sections";
 import { overlay } from "./shortcuts";
 
 export function Navigation() {
-  const current = sections.findLast((section) => path.value.startsWith(section.path));
+  // The form for a job has no entry of its own.
+  const shown = path.value === "/ui/edit" ? "/ui/jobs" : path.value;
+  const current = sections.findLast((section) => shown.startsWith(section.path));
   const nav = useRef<HTMLElement>(null);
   useEffect(() => {
     // On a telephone the links are one row that scrolls.

@@ -1,4 +1,4 @@
-import type { Action } from "../../actions/ActionDialog";
+import { ActionButton, type Action } from "../../actions/ActionDialog";
 import { ApiError, send } from "../../api/client";
 import type { Notification, Receiver, ReceiverTest } from "../../api/schema";
 import { Badge } from "../../components/Badge";
@@ -11,6 +11,7 @@ import { Words } from "../../components/Words";
 import { count, t, word } from "../../i18n/i18n";
 import { jobId, jobLabel, url } from "../../urls";
 import { actionColumn, Name, namespaceFilter, NamespaceFilter } from "../lists";
+import { newReceiver } from "./newReceiver";
 
 const idOf = ({ spec: { namespace = "default", name = "" } }: Receiver) => jobId({ namespace, name });
 
@@ -75,7 +76,7 @@ export function Receivers() {
   const receivers = usePagedList<Receiver>("/v1/receivers", namespaceFilter(), fresh);
   const notifications = usePagedList<Notification>("/v1/notifications", namespaceFilter(), fresh, "notifications");
   return (
-    <Page title={t("Receivers")}>
+    <Page title={t("Receivers")} actions={<ActionButton primary action={newReceiver()} />}>
       <p class="description">
         {t("Receivers get alerts about jobs and the cluster. A receiver block in a job file defines one.")}
       </p>

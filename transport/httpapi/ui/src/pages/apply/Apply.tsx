@@ -3,21 +3,22 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { WriteButton } from "../../actions/ActionDialog";
 import { asApiError, send } from "../../api/client";
-import { denial, identity } from "../../api/identity";
+import { denial, homeNamespace } from "../../api/identity";
 import { owner } from "../../api/owner";
 import { useQuery } from "../../api/query";
 import type { ImportNote, PutAnswer, VersionSource } from "../../api/schema";
 import { Await, Card, Loading, Notice, Page } from "../../components/Page";
 import { t } from "../../i18n/i18n";
 import { refresh, writesBlocked } from "../../live/live";
-import { param, replaceParams } from "../../router";
+import { param, replaceParams, withParams } from "../../router";
 import { load, store } from "../../stored";
-import { jobApi, jobId, jobPage, splitJob, url } from "../../urls";
+import { jobApi, jobId, splitJob, url } from "../../urls";
 import { Editor } from "./Editor";
 import { ImportDialog } from "./ImportDialog";
 import { usePlan, type Draft } from "./plan";
 import { Diagnostics, hasChanges, Notes, PlanView, Saved } from "./PlanView";
 import { readFile } from "./readFile";
+import { OriginNotice, useGenerated, useVersions } from "./source";
 
 const example = `job "hello" {
   schedule {
@@ -162,10 +163,33 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
   );
 }
 
-/** The namespace for a new job: the default one, unless the caller may only use others. */
-function homeNamespace(): string {
-  const own = identity.value?.namespaces ?? [];
-  return own.includes("*") || own.includes("default") ? "default" : (own[0] ?? "default");
+/** Whether a stored block cannot be applied by itself, because it needs the variables, local values or files of its source. */
+const needsMore = ({ form, text, verified }: VersionSource) =>
+  form === "json" || (!verified && /\b(var|local)[.[]|\bfile\(/.test(text));
+
+function EditJob({ job, source, namespace }: { job: string; source: VersionSource; namespace: string }) {
+  const generate = needsMore(source) && param("form") !== "hcl";
+  const generated = useGenerated(job, generate ? source.version : 0);
+  const { name } = splitJob(job);
+  return (
+    <>
+      {generate && source.form === "hcl" && (
+        <Notice tone="info">
+          {t("The job's file uses variables or other files, so the editor shows their values.")}{" "}
+          <a href={withParams({ form: "hcl" })}>{t("Edit the block as it was applied")}</a>
+        </Notice>
+      )}
+      <Await of={generate ? generated : { data: source.text }}>
+        {(text) => (
+          <Workbench
+            version={source.version}
+            original={{ name: `${name}.${generate ? "hcl" : source.form}`, text, variables: "" }}
+            namespace={namespace}
+          />
+        )}
+      </Await>
+    </>
+  );
 }
 
 /** Edits a job file: a new one, or the job that `job` in the address names. */
@@ -173,28 +197,21 @@ export function Apply() {
   const job = param("job");
   const address = job ? jobApi(job, "/source") : null;
   const source = useQuery<VersionSource>(address, { on: ["job"], job });
-  const { namespace, name } = splitJob(job);
-  const chosen = param("ns").trim() || (job ? namespace : homeNamespace());
+  const versions = useVersions(job);
+  const chosen = param("ns").trim() || (job ? splitJob(job).namespace : homeNamespace());
+  const form = (
+    <a class="button" href={url("/ui/edit", { job })}>
+      {t("Use the form")}
+    </a>
+  );
   return (
-    <Page title={t("Apply")} fill>
-      {source.data?.verified === false && (
-        <Notice tone="info">
-          {t("This block uses variables or locals, which are not kept with it. Add them again.")}{" "}
-          <a href={jobPage(job, "source", { form: "json" })}>{t("What runs")}</a>
-        </Notice>
-      )}
+    <Page title={t("Apply")} actions={form} fill>
+      <OriginNotice versions={versions} />
       {!owner.value ? (
         <Loading />
       ) : job ? (
         <Await of={source.error || source.of === address ? source : {}}>
-          {({ text, form, version }) => (
-            <Workbench
-              key={[owner.value, job].join()}
-              version={version}
-              original={{ name: `${name}.${form}`, text, variables: "" }}
-              namespace={chosen}
-            />
-          )}
+          {(data) => <EditJob key={[owner.value, job].join()} job={job} source={data} namespace={chosen} />}
         </Await>
       ) : (
         <Workbench key={owner.value} original={{ name: "jobs.hcl", text: example, variables: "" }} namespace={chosen} />

@@ -100,7 +100,7 @@ export function Job({ id, tab: tabName }: { id: JobId; tab: string }) {
       <ActionButton primary action={start(jobs)} shortcut="r" />
       <ActionButton action={job.paused ? resume(jobs) : pause(jobs)} />
       <ActionButton action={release(jobs)} />
-      <a class="button" href={url("/ui/apply", { job: id })}>
+      <a class="button" href={url("/ui/edit", { job: id })}>
         <Icon name="edit" />
         {t("Edit")}
       </a>

@@ -11,6 +11,7 @@ import { Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
 import { navigate, numberParam, withParams } from "../../router";
 import { jobApi, jobPage, type JobId } from "../../urls";
+import { shortCommit } from "../apply/source";
 import { Actor } from "../Audit";
 import { sideBySide, type Side } from "./diff";
 import type { TabProps } from "./Job";
@@ -143,6 +144,7 @@ const columns = (id: JobId): Column<JobVersion>[] => [
       </a>
     ),
   },
+  { title: t("Commit"), show: "minor", width: 160, cell: ({ commit }) => commit && <Words text={shortCommit(commit)} /> },
 ];
 
 export function Versions({ id, job }: TabProps) {

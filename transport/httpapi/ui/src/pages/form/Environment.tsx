@@ -1,0 +1,65 @@
+import { useState } from "preact/hooks";
+import { t } from "../../i18n/i18n";
+import { Check, Input, TaskText } from "./fields";
+import { removeAt, replaceAt } from "./spec";
+import type { TaskProps } from "./Tasks";
+
+/** A variable. If `secret` is set, `value` is the name of a secret. */
+interface Row {
+  name: string;
+  value: string;
+  secret: boolean;
+  /** Identifies the row's inputs when rows are removed. */
+  key: number;
+}
+
+function rowOf([name, value]: [string, string], key: number): Row {
+  const secret = /^\$\{secrets\.([^}]+)\}$/.exec(value)?.[1];
+  return { name, value: secret ?? value, secret: secret !== undefined, key };
+}
+
+/** Edits the environment variables of a task. A row without a name is not saved. */
+export function Environment({ task, change }: TaskProps) {
+  const [rows, setRows] = useState(() => Object.entries(task.env ?? {}).map(rowOf));
+  const update = (next: Row[]) => {
+    setRows(next);
+    const named = next.filter(({ name, value, secret }) => name && (value || !secret));
+    change({ env: Object.fromEntries(named.map(({ name, value, secret }) => [name, secret ? `\${secrets.${value}}` : value])) });
+  };
+  const add = () => setRows([...rows, { name: "", value: "", secret: false, key: (rows.at(-1)?.key ?? 0) + 1 }]);
+  return (
+    <>
+      {rows.map(({ name, value, secret, key }, i) => {
+        const edit = (edit: Partial<Row>) => update(replaceAt(rows, i, edit));
+        const Value = secret ? Input : TaskText;
+        const replaced = name !== "" && rows.slice(i + 1).some((later) => later.name === name);
+        return (
+          <div key={key} class="wide row">
+            <Input
+              label={t("Variable")}
+              name="env"
+              value={name}
+              hint={replaced ? t("A later row replaces this variable.") : undefined}
+              onChange={(name) => edit({ name })}
+            />
+            <Value
+              label={secret ? t("Name of the secret") : t("Value")}
+              name="env-value"
+              value={value}
+              onChange={(value) => edit({ value })}
+            />
+            <Check label={t("From a secret")} checked={secret} onChange={(secret) => edit({ secret, value: "" })} />
+            <button class="link" onClick={() => update(removeAt(rows, i))}>
+              {t("Remove")}
+            </button>
+          </div>
+        );
+      })}
+      <p class="wide">
+        <button class="link" onClick={add}>
+          {t("Add an environment variable")}
+        </button>
+      </p>
+    </>
+  );
+}

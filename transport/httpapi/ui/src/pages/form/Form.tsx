@@ -1,0 +1,184 @@
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { asApiError } from "../../api/client";
+import { homeNamespace } from "../../api/identity";
+import { owner } from "../../api/owner";
+import type { Answer } from "../../api/query";
+import type { JobSpec } from "../../api/schema";
+import { Await, Card, Loading, Notice, Page } from "../../components/Page";
+import { toast } from "../../components/Toasts";
+import { t } from "../../i18n/i18n";
+import { navigate, param } from "../../router";
+import { load, store } from "../../stored";
+import { jobId, jobLabel, jobPage, url } from "../../urls";
+import { OriginNotice, readJob, useVersions } from "../apply/source";
+import { Alerts } from "./Alerts";
+import { Duration, Input, Item, Select, type SectionProps } from "./fields";
+import { Params } from "./Params";
+import { Review, useReview } from "./Review";
+import { newSchedule, Schedules } from "./Schedules";
+import { blockAt, isBlank, withWholeLines } from "./spec";
+import { newTask, Tasks } from "./Tasks";
+
+/** A spec, and the version of the job that it is based on; 0 for a new job. */
+interface Draft {
+  spec: JobSpec;
+  base: number;
+}
+
+/** Each task lists all others as possible dependencies, so larger jobs are edited as HCL. */
+const maxTasks = 50;
+
+/** A draft is stored as JSON, which would round a range of shards beyond 2^53. */
+const fitsForm = ({ tasks = [] }: JobSpec) =>
+  tasks.length <= maxTasks && tasks.every(({ shards }) => shards?.range?.every(Number.isSafeInteger) ?? true);
+
+function General({ spec, change, problemsOf, isNew }: SectionProps & { isNew: boolean }) {
+  const overlaps = {
+    "": t("Default: skip a scheduled run"),
+    forbid: t("Skip the new run"),
+    queue: t("Start the new run afterwards"),
+    replace: t("Stop the earlier run"),
+    allow: t("Run both"),
+  };
+  const description = { rows: spec.description?.includes("\n") ? 1 : undefined, value: spec.description };
+  return (
+    <Card title={t("Job")}>
+      <Item title={t("Job")} problems={problemsOf("job")}>
+        <Input label={t("Name")} name="name" readOnly={!isNew} value={spec.name} onChange={(name) => change({ name })} />
+        <Input
+          label={t("Namespace")}
+          name="namespace"
+          readOnly={!isNew}
+          value={spec.namespace}
+          onChange={(namespace) => change({ namespace })}
+        />
+        <Input
+          {...description}
+          label={t("Description")}
+          name="description"
+          wide
+          onChange={(description) => change({ description })}
+        />
+        <Select
+          label={t("If a run is still active")}
+          name="overlap"
+          value={spec.overlap ?? ""}
+          options={overlaps}
+          onChange={(overlap) => change({ overlap })}
+        />
+        <Duration
+          label={t("Timeout of a whole run")}
+          name="run-timeout"
+          value={spec.timeout}
+          onChange={(timeout) => change({ timeout })}
+        />
+      </Item>
+    </Card>
+  );
+}
+
+function Fields({ job, original, reload }: { job: string; original: Draft; reload: () => void }) {
+  // The draft survives a reload of this tab and the end of a session, until it is saved or discarded.
+  const draftName = `form ${job}`;
+  const [edited, setEdited] = useState(() => load("sessionStorage", draftName) as Draft | undefined);
+  const [removals, setRemovals] = useState(0);
+  useLayoutEffect(() => store("sessionStorage", draftName, edited), [draftName, edited]);
+  const { spec, base } = edited ?? original;
+  const reviewed = useReview(withWholeLines(spec, original.spec));
+  const versions = useVersions(job);
+  const [newest] = versions;
+  const outdated = newest !== undefined && (newest.version > base || !!newest.deleted_at);
+  const blank = !spec.name || (spec.tasks?.some(isBlank) ?? true);
+  const problems = reviewed.current && !blank ? (reviewed.error?.diagnostics ?? []) : [];
+  const section: SectionProps = {
+    spec,
+    change: (change, removed) => {
+      setEdited((old = original) => ({ ...old, spec: { ...old.spec, ...change } }));
+      if (removed) setRemovals(removals + 1);
+    },
+    problemsOf: (block) => problems.filter(({ line }) => line > 0 && blockAt(reviewed.text, line) === block),
+  };
+  const discard = () => {
+    store("sessionStorage", draftName, undefined);
+    reload();
+  };
+  const saved = () => {
+    store("sessionStorage", draftName, undefined);
+    toast(t("Saved."));
+    navigate(jobPage(jobId(reviewed.plan?.jobs[0]?.job ?? { namespace: "", name: "" })));
+  };
+  const conflict = outdated ? t("The job was changed or deleted after you opened it, so this form cannot be saved.") : "";
+  return (
+    <>
+      <OriginNotice versions={versions} form />
+      {outdated && (
+        <Notice tone="bad">
+          {conflict}{" "}
+          <button class="link" onClick={discard}>
+            {t("Discard my changes and reload")}
+          </button>
+        </Notice>
+      )}
+      <div class="columns uneven job-form">
+        <div class="stack" key={removals}>
+          <General {...section} isNew={base === 0} />
+          <Schedules {...section} />
+          <Tasks {...section} />
+          <Params {...section} />
+          <Alerts {...section} />
+        </div>
+        <Review
+          spec={spec}
+          reviewed={reviewed}
+          base={base}
+          blocked={conflict || (blank ? t("Enter a name for the job, and the work of each task.") : "")}
+          onSaved={saved}
+          onDiscard={edited && discard}
+        />
+      </div>
+    </>
+  );
+}
+
+function Loaded({ job, reload }: { job: string; reload: () => void }) {
+  const [answer, setAnswer] = useState<Answer<Draft>>({});
+  useEffect(() => {
+    if (!job) {
+      setAnswer({
+        data: { base: 0, spec: { namespace: homeNamespace(), schedules: [newSchedule()], tasks: [newTask("main")] } },
+      });
+      return;
+    }
+    readJob(job).then(
+      ({ spec = {}, version }) => setAnswer({ data: { spec, base: version } }),
+      (failure: unknown) => setAnswer({ error: asApiError(failure) }),
+    );
+  }, [job]);
+  return (
+    <Await of={answer}>
+      {(original) =>
+        fitsForm(original.spec) ? (
+          <Fields job={job} original={original} reload={reload} />
+        ) : (
+          <Notice tone="info">{t("This job is too large for the form. Edit it as HCL.")}</Notice>
+        )
+      }
+    </Await>
+  );
+}
+
+/** Creates a job, or edits the job that `job` in the address names. */
+export function Form() {
+  const job = param("job");
+  const [loads, setLoads] = useState(0);
+  const hcl = (
+    <a class="button" href={url("/ui/apply", { job })}>
+      {t("Edit as HCL")}
+    </a>
+  );
+  return (
+    <Page title={job ? t("Edit {job}", { job: jobLabel(job) }) : t("New job")} actions={hcl}>
+      {owner.value ? <Loaded key={[owner.value, job, loads].join()} job={job} reload={() => setLoads(loads + 1)} /> : <Loading />}
+    </Page>
+  );
+}

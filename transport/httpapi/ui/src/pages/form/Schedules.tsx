@@ -1,0 +1,115 @@
+import { useState } from "preact/hooks";
+import { useQuery } from "../../api/query";
+import type { CronTimes, JobSpec, Schedule } from "../../api/schema";
+import { Card, Empty } from "../../components/Page";
+import { Time } from "../../components/Time";
+import { language, t } from "../../i18n/i18n";
+import { dateText } from "../../time/format";
+import { url } from "../../urls";
+import { Check, Checks, Duration, Input, Item, Select, type SectionProps } from "./fields";
+import { cronOf, parseSchedule, weekdays, type Parts, type Repeat } from "./repeat";
+import { removeAt, replaceAt, toggled } from "./spec";
+
+const zones = ["UTC", ...Intl.supportedValuesOf("timeZone")];
+
+export const newSchedule = (): Schedule => ({ cron: "0 9 * * *", timezone: Intl.DateTimeFormat().resolvedOptions().timeZone });
+
+/** The cron expression in words, and its next times. The plan lists the times of the whole job. */
+function Preview({ spec, schedule: { cron, timezone = spec.timezone } }: { spec: JobSpec; schedule: Schedule }) {
+  const query = { expr: cron, tz: timezone, n: 3, lang: language.value, job: spec.name, namespace: spec.namespace };
+  const { data } = useQuery<CronTimes>(cron ? url("/v1/cron", query) : null);
+  return (
+    <p class="wide upcoming" role="status">
+      {data && <strong>{`${data.words} (${data.timezone})`}</strong>}
+      {data?.times.map(({ time }) => (
+        <Time key={time} at={time} zone={data.timezone} />
+      ))}
+    </p>
+  );
+}
+
+function Fields({ schedule, change }: { schedule: Schedule; change: (change: Schedule) => void }) {
+  const [{ repeat, ...parts }, setChoice] = useState(() => parseSchedule(schedule));
+  const choose = (next: Partial<Parts>, how = repeat) => {
+    setChoice({ ...parts, ...next, repeat: how });
+    const cron = how === "cron" ? (schedule.cron ?? "") : cronOf(how, { ...parts, ...next });
+    const cleared = { at: undefined, every: undefined, from: undefined, cron: undefined };
+    change(how === "interval" ? { ...cleared, every: "1h", day_match: undefined } : { ...cleared, cron });
+  };
+  const repeats = {
+    daily: t("Every day"),
+    weekly: t("Every week"),
+    monthly: t("Every month"),
+    interval: t("At an interval"),
+    cron: t("Cron expression"),
+    ...(repeat === "at" && { at: t("At fixed times") }),
+  };
+  return (
+    <>
+      <Select label={t("Repeat")} name="repeat" value={repeat} options={repeats} onChange={(how) => choose({}, how as Repeat)} />
+      {repeat === "monthly" && (
+        <Input label={t("Day of the month")} name="day" type="number" value={parts.day} onChange={(day) => choose({ day })} />
+      )}
+      {["daily", "weekly", "monthly"].includes(repeat) && (
+        <Input label={t("Time of day")} name="time" type="time" value={parts.time} onChange={(time) => choose({ time })} />
+      )}
+      {repeat === "interval" && (
+        <Duration label={t("Interval")} name="every" value={schedule.every} onChange={(every) => change({ every })} />
+      )}
+      {repeat === "cron" && (
+        <Input
+          label={t("Expression")}
+          name="cron"
+          placeholder="*/15 9-17 * * MON-FRI"
+          value={schedule.cron}
+          onChange={(cron) => change({ cron })}
+        />
+      )}
+      <Input
+        label={t("Time zone")}
+        name="timezone"
+        list="zones"
+        value={schedule.timezone}
+        onChange={(timezone) => change({ timezone })}
+      />
+      {repeat === "weekly" && (
+        <Checks label={t("Days of the week")}>
+          {weekdays.map((day, i) => (
+            <Check
+              key={day}
+              label={dateText(`2024-01-0${i + 1}`, { weekday: "short" })} // that week began on a Monday
+              checked={parts.days.includes(day)}
+              onChange={(on) => choose({ days: toggled(parts.days, day, on) })}
+            />
+          ))}
+        </Checks>
+      )}
+    </>
+  );
+}
+
+export function Schedules({ spec, change, problemsOf }: SectionProps) {
+  const { schedules = [] } = spec;
+  const add = <button onClick={() => change({ schedules: [...schedules, newSchedule()] })}>{t("Add a schedule")}</button>;
+  return (
+    <Card title={t("Schedule")} actions={add}>
+      {schedules.length === 0 && <Empty>{t("The job has no schedule.")}</Empty>}
+      {schedules.map((schedule, i) => (
+        <Item
+          key={i}
+          title={`${t("Schedule")} ${i + 1}`}
+          problems={problemsOf(`schedule ${i}`)}
+          onRemove={() => change({ schedules: removeAt(schedules, i) }, true)}
+        >
+          <Fields schedule={schedule} change={(edit) => change({ schedules: replaceAt(schedules, i, edit) })} />
+          {schedule.cron && <Preview spec={spec} schedule={schedule} />}
+        </Item>
+      ))}
+      <datalist id="zones">
+        {zones.map((zone) => (
+          <option key={zone} value={zone} />
+        ))}
+      </datalist>
+    </Card>
+  );
+}

@@ -1,0 +1,179 @@
+import { useState } from "preact/hooks";
+import { identity } from "../../api/identity";
+import type { TaskSpec } from "../../api/schema";
+import { Card } from "../../components/Page";
+import { t } from "../../i18n/i18n";
+import { Environment } from "./Environment";
+import { Check, Checks, Duration, Input, Item, Select, TaskText, type SectionProps } from "./fields";
+import { driverChange, freeName, removeAt, renameTask, replaceAt, toggled } from "./spec";
+
+/** An operator may only apply tasks that run as one of its users. */
+const ownUser = () => identity.value?.as?.[0];
+
+export const newTask = (name: string): TaskSpec => ({ name, driver: "shell", user: ownUser() });
+
+export interface TaskProps {
+  task: TaskSpec;
+  change: (change: TaskSpec, removed?: boolean) => void;
+}
+
+const runsProcess = ({ driver = "" }: TaskSpec) => ["", "shell", "exec", "podman"].includes(driver);
+
+function Arguments({ task: { args = [] }, change }: TaskProps) {
+  return (
+    <>
+      {args.map((value, i) => (
+        <div key={i} class="wide row">
+          <TaskText
+            label={t("Argument {n}", { n: i + 1 })}
+            name="arg"
+            value={value}
+            onChange={(arg) => change({ args: args.with(i, arg) })}
+          />
+          <button class="link" onClick={() => change({ args: removeAt(args, i) }, true)}>
+            {t("Remove")}
+          </button>
+        </div>
+      ))}
+      <p class="wide">
+        <button class="link" onClick={() => change({ args: [...args, ""] })}>
+          {t("Add an argument")}
+        </button>
+      </p>
+    </>
+  );
+}
+
+function Work({ task, change }: TaskProps) {
+  const { http, container } = task;
+  const command = { name: "command", value: task.command, onChange: (command: string) => change({ command }) };
+  if (http) {
+    const methods = Object.fromEntries(["POST", "PUT", "PATCH", "DELETE", "GET"].map((method) => [method, method]));
+    return (
+      <>
+        <Select
+          label={t("Method")}
+          name="method"
+          value={http.method ?? ""}
+          options={{ "": t("Default"), ...methods }}
+          onChange={(method) => change({ http: { ...http, method } })}
+        />
+        <TaskText label="URL" name="url" wide value={http.url} onChange={(url) => change({ http: { ...http, url } })} />
+        <TaskText
+          label={t("Request body")}
+          name="body"
+          rows={2}
+          value={http.body}
+          onChange={(body) => change({ http: { ...http, body } })}
+        />
+      </>
+    );
+  }
+  if (task.driver === "shell") return <TaskText {...command} label={t("Script")} rows={3} />;
+  if (!runsProcess(task)) return <p class="wide muted">{t("The settings of this type of task can only be edited as HCL.")}</p>;
+  return (
+    <>
+      {container && (
+        <TaskText
+          label={t("Image")}
+          name="image"
+          wide
+          value={container.image}
+          onChange={(image) => change({ container: { ...container, image } })}
+        />
+      )}
+      <TaskText {...command} label={t("Program")} wide />
+      <Arguments task={task} change={change} />
+    </>
+  );
+}
+
+function Retries({ task, change }: TaskProps) {
+  const { retry } = task;
+  const setAttempts = (typed: string) => change({ retry: typed ? { ...retry, attempts: Math.trunc(Number(typed)) } : undefined });
+  return (
+    <>
+      <Duration label={t("Timeout")} name="timeout" value={task.timeout} onChange={(timeout) => change({ timeout })} />
+      <Input
+        label={t("Attempts, including the first")}
+        name="attempts"
+        type="number"
+        value={retry?.attempts?.toString()}
+        onChange={setAttempts}
+      />
+      {(retry?.attempts ?? 0) > 1 && (
+        <Duration
+          label={t("Wait before the first retry")}
+          name="backoff"
+          value={retry?.backoff}
+          onChange={(backoff) => change({ retry: { ...retry, backoff } })}
+        />
+      )}
+    </>
+  );
+}
+
+/** While the typed name is empty or belongs to another task, the dependencies keep the last name that was unique. */
+function Name({ spec, change, at }: Omit<SectionProps, "problemsOf"> & { at: number }) {
+  const [typed, setTyped] = useState(spec.tasks?.[at]?.name ?? "");
+  const usable = (name: string) => name !== "" && !spec.tasks?.some((other, i) => i !== at && other.name === name);
+  const rename = (name: string) => {
+    setTyped(name);
+    if (usable(name)) change(renameTask(spec, at, name));
+  };
+  const hint = usable(typed)
+    ? undefined
+    : t("Each task needs its own name. This task is still named {name}.", { name: spec.tasks?.[at]?.name ?? "" });
+  return <Input label={t("Task name")} name="task" value={typed} hint={hint} onChange={rename} />;
+}
+
+export function Tasks({ spec, change, problemsOf }: SectionProps) {
+  const { tasks = [] } = spec;
+  const add = () => {
+    const last = tasks.slice(-1).map(({ name = "" }) => name);
+    change({ tasks: [...tasks, { ...newTask(freeName("task", tasks)), depends_on: last }] });
+  };
+  const drivers = { shell: t("Shell script"), exec: t("Program"), http: t("HTTP request"), podman: t("Container") };
+  return (
+    <Card title={t("Tasks")} actions={<button onClick={add}>{t("Add a task")}</button>}>
+      {tasks.map((task, i) => {
+        const edit = (edit: TaskSpec, removed?: boolean) => change({ tasks: replaceAt(tasks, i, edit) }, removed);
+        const remove = tasks.length > 1 ? () => change(renameTask(spec, i), true) : undefined;
+        const driver = task.driver || "exec";
+        return (
+          <Item key={i} title={`${t("Task")} ${i + 1}`} problems={problemsOf(`task ${i}`)} onRemove={remove}>
+            <Name spec={spec} change={change} at={i} />
+            <Select
+              label={t("Type")}
+              name="driver"
+              value={driver}
+              options={driver in drivers ? drivers : {}}
+              onChange={(chosen) => edit(driverChange(task, chosen, ownUser()))}
+            />
+            {runsProcess(task) && (
+              <Input label={t("Run as user")} name="user" value={task.user} onChange={(user) => edit({ user })} />
+            )}
+            <Work key={driver} task={task} change={edit} />
+            {runsProcess(task) && <Environment task={task} change={edit} />}
+            {tasks.length > 1 && (
+              <Checks label={t("Starts after")}>
+                {tasks.map(
+                  ({ name = "" }, n) =>
+                    n !== i && (
+                      <Check
+                        key={n}
+                        label={name}
+                        checked={task.depends_on?.includes(name)}
+                        onChange={(on) => edit({ depends_on: toggled(task.depends_on, name, on) })}
+                      />
+                    ),
+                )}
+              </Checks>
+            )}
+            {(runsProcess(task) || task.http) && <Retries task={task} change={edit} />}
+          </Item>
+        );
+      })}
+    </Card>
+  );
+}

@@ -1,0 +1,210 @@
+// The inputs that the sections of the form are made of.
+
+import type { ComponentChildren } from "preact";
+import { useId, useState } from "preact/hooks";
+import type { Diagnostic, JobSpec } from "../../api/schema";
+import { Notice } from "../../components/Page";
+import { t } from "../../i18n/i18n";
+import { parseDuration } from "../../time/wallclock";
+import { escapeText, hasExpressions, hasReferences, unescapeText } from "./spec";
+
+export interface SectionProps {
+  spec: JobSpec;
+  /** `removed` must be set if an item of a list was removed, because inputs keep state by their position. */
+  change: (change: JobSpec, removed?: boolean) => void;
+  /** The problems of a block of the job file, such as "task 0". */
+  problemsOf: (block: string) => Diagnostic[];
+}
+
+interface InputProps {
+  label: string;
+  name: string;
+  value?: string | null;
+  onChange: (value: string) => void;
+  hint?: string;
+  placeholder?: string;
+  type?: "text" | "time" | "number";
+  list?: string;
+  /** A text area for code, with at least this many lines. */
+  rows?: number;
+  wide?: boolean;
+  readOnly?: boolean;
+}
+
+export function Input({ label, value, onChange, hint, rows, wide, type = "text", ...rest }: InputProps) {
+  const id = useId();
+  const shared = {
+    ...rest,
+    id,
+    value: value ?? "",
+    spellcheck: false,
+    autocomplete: "off",
+    autocapitalize: "off" as const,
+    "aria-describedby": hint && `${id}-hint`,
+    onInput: (event: { currentTarget: { value: string } }) => onChange(event.currentTarget.value),
+  };
+  return (
+    <div class={(wide ?? rows) ? "field wide" : "field"}>
+      <label for={id}>{label}</label>
+      {rows ? (
+        <textarea {...shared} class="mono" rows={Math.min(20, Math.max(rows, shared.value.split("\n").length))} />
+      ) : (
+        <input {...shared} type={type} />
+      )}
+      {hint && <small id={`${id}-hint`}>{hint}</small>}
+    </div>
+  );
+}
+
+/** Edits a string of a task. Typed text is never a reference, unless the string already had references. */
+export function TaskText({ value, onChange, hint, ...rest }: InputProps) {
+  const stored = value ?? "";
+  const [template] = useState(hasReferences(stored));
+  const [computed] = useState(hasExpressions(stored));
+  // An input element would drop line breaks.
+  const rows = rest.rows ?? (stored.includes("\n") ? 1 : undefined);
+  if (!template) {
+    return (
+      <Input {...rest} rows={rows} hint={hint} value={unescapeText(stored)} onChange={(typed) => onChange(escapeText(typed))} />
+    );
+  }
+  const explanation = computed
+    ? t("This value contains an expression. Edit it as HCL.")
+    : t("In this value, ${…} is replaced when the task starts. Write $${ for the characters themselves.");
+  return <Input {...rest} rows={rows} hint={explanation} readOnly={computed} value={stored} onChange={onChange} />;
+}
+
+interface SelectProps {
+  label: string;
+  name: string;
+  value: string;
+  options: Record<string, string>;
+  onChange: (value: string) => void;
+}
+
+/** A value that is not among the options is offered too, so that it is not lost. */
+export function Select({ label, name, value, options, onChange }: SelectProps) {
+  return (
+    <label class="field">
+      {label}
+      <select name={name} value={value} onChange={(event) => onChange(event.currentTarget.value)}>
+        {Object.entries(value in options ? options : { ...options, [value]: value }).map(([option, text]) => (
+          <option key={option} value={option}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+interface CheckProps {
+  label: string;
+  checked?: boolean;
+  onChange: (checked: boolean) => void;
+}
+
+export function Check({ label, checked = false, onChange }: CheckProps) {
+  return (
+    <label class="check">
+      <input type="checkbox" checked={checked} onChange={(event) => onChange(event.currentTarget.checked)} />
+      {label}
+    </label>
+  );
+}
+
+export function Checks({ label, children }: { label: string; children: ComponentChildren }) {
+  return (
+    <div class="field wide" role="group" aria-label={label}>
+      {label}
+      <div class="checks">{children}</div>
+    </div>
+  );
+}
+
+const secondsIn = [86_400, 3600, 60, 1];
+
+interface DurationProps {
+  label: string;
+  name: string;
+  value?: string;
+  placeholder?: string;
+  onChange: (value?: string) => void;
+}
+
+/** Edits a duration as a number and a unit. An empty number means that the duration is not set. */
+export function Duration({ label, name, value, placeholder, onChange }: DurationProps) {
+  const [{ amount, unit }, setTyped] = useState(() => {
+    const seconds = parseDuration(value ?? "") / 1000;
+    const unit = seconds ? (secondsIn.find((size) => seconds % size === 0) ?? 1) : 60;
+    return { amount: seconds ? String(seconds / unit) : "", unit };
+  });
+  const type = (amount: string, unit: number) => {
+    setTyped({ amount, unit });
+    onChange(Number(amount) ? `${(Number(amount) * unit).toFixed(3)}s` : undefined);
+  };
+  const units = [t("days"), t("hours"), t("minutes"), t("seconds")];
+  return (
+    <div class="field">
+      {label}
+      <div class="amount">
+        <input
+          type="number"
+          name={name}
+          min={0}
+          step="any"
+          aria-label={label}
+          placeholder={placeholder}
+          value={amount}
+          onInput={(event) => type(event.currentTarget.value, unit)}
+        />
+        <select
+          name={`${name}-unit`}
+          aria-label={t("Unit of: {field}", { field: label })}
+          value={unit}
+          onChange={(event) => type(amount, Number(event.currentTarget.value))}
+        >
+          {secondsIn.map((size, i) => (
+            <option key={size} value={size}>
+              {units[i]}
+            </option>
+          ))}
+        </select>
+      </div>
+    </div>
+  );
+}
+
+export function Problems({ of }: { of: Diagnostic[] }) {
+  return (
+    <>
+      {of.map(({ summary, detail }, i) => (
+        <Notice key={i} tone="bad">
+          <span lang="en">{detail || summary}</span>
+        </Notice>
+      ))}
+    </>
+  );
+}
+
+interface ItemProps {
+  title: string;
+  problems?: Diagnostic[];
+  onRemove?: () => void;
+  children: ComponentChildren;
+}
+
+/** The fields of one block of the job file. */
+export function Item({ title, problems = [], onRemove, children }: ItemProps) {
+  return (
+    <div class="item" role="group" aria-label={title}>
+      {children}
+      <Problems of={problems} />
+      {onRemove && (
+        <button type="button" class="link remove" aria-label={`${t("Remove")} ${title}`} onClick={onRemove}>
+          {t("Remove")}
+        </button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,62 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { cronOf, parseSchedule } from "./repeat";
+import { blockAt, escapeText, hasReferences, receives, renameTask, subscribe, unescapeText, withWholeLines } from "./spec";
+
+void test("typed text stays text", () => {
+  for (const typed of ["${HOME}", "$${x}", "$$${run.id} ${expr.0}", "$& $' $1", "${", "$"]) {
+    assert.equal(hasReferences(escapeText(typed)), false);
+    assert.equal(unescapeText(escapeText(typed)), typed);
+  }
+  assert.equal(hasReferences("a ${run.id}"), true);
+});
+
+void test("a simple choice shows only the schedules that it can reproduce", () => {
+  for (const [cron, repeat] of Object.entries({
+    "30 2 * * *": "daily",
+    "0 9 * * MON,FRI": "weekly",
+    "5 23 31 * *": "monthly",
+    "0 9 1 * MON": "cron",
+    "*/5 * * * *": "cron",
+    "0 0 9 * * *": "cron",
+    "0 9 * JAN *": "cron",
+  })) {
+    const parsed = parseSchedule({ cron });
+    assert.equal(parsed.repeat, repeat);
+    if (repeat !== "cron") assert.equal(cronOf(parsed.repeat, parsed), cron);
+  }
+  assert.equal(cronOf("weekly", { time: "09:00", days: [], day: "1" }), "");
+});
+
+void test("renaming and removing a task updates the references to it", () => {
+  const spec = { tasks: [{ name: "a" }, { name: "b", depends_on: ["a"], cpu: 2 }], notify: [{ task: "a" }, { kind: "exec" }] };
+  const plain = (value: unknown) => JSON.parse(JSON.stringify(value)) as unknown;
+  assert.deepEqual(plain(renameTask(spec, 0, "c")), {
+    tasks: [{ name: "c" }, { name: "b", depends_on: ["c"], cpu: 2 }],
+    notify: [{ task: "c" }, { kind: "exec" }],
+  });
+  assert.deepEqual(plain(renameTask(spec, 0)), { tasks: [{ name: "b", depends_on: [], cpu: 2 }], notify: [{ kind: "exec" }] });
+});
+
+void test("a script that was not edited is not changed", () => {
+  const spec = { tasks: [{ driver: "shell", command: "a\nb" }] };
+  assert.equal(withWholeLines(spec, spec).tasks?.[0]?.command, "a\nb");
+  assert.equal(withWholeLines(spec).tasks?.[0]?.command, "a\nb\n");
+});
+
+void test("a receiver block exists only while the job differs from the receiver", () => {
+  const on = ["failure"];
+  const muted = subscribe([], "ops", on, "failure", false);
+  assert.deepEqual(muted, [{ name: "ops", add: [], mute: ["failure"] }]);
+  assert.deepEqual(subscribe(muted, "ops", on, "failure", true), []);
+  const [block = {}] = subscribe([{ name: "ops", mute: ["all"] }], "ops", on, "failure", true);
+  assert.equal(receives(block, on, "failure"), true);
+});
+
+void test("a line belongs to the block above it", () => {
+  const text = 'job "a" {\n  labels = {\n  }\n  task "x" {\n    command = <<-EOT\n      task "y" {\n    EOT\n  }\n  task "z" {\n';
+  assert.deepEqual(
+    [0, 2, 7, 9].map((line) => blockAt(text, line)),
+    ["job", "job", "task 0", "task 1"],
+  );
+});

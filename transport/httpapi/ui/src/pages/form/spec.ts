@@ -1,0 +1,108 @@
+// The form edits a job's spec, and the node turns the spec into HCL. Every change here keeps the attributes that the
+// form does not show.
+
+import type { JobSpec, Subscription, TaskSpec } from "../../api/schema";
+
+/** Whether a string of a task refers to its run, a secret or an expression. In such strings "$${" is a plain "${". */
+export const hasReferences = (stored: string) => /(?<!\$)\$\{/.test(stored);
+
+export const hasExpressions = (stored: string) => /(?<!\$)\$\{expr\./.test(stored);
+
+/** Converts typed text to a string of a task that stands for exactly that text. */
+export const escapeText = (typed: string) => typed.split("${").join("$${");
+
+export const unescapeText = (stored: string) => stored.split("$${").join("${");
+
+export const replaceAt = <T>(list: T[] = [], at: number, change: Partial<T>) =>
+  list.map((item, i) => (i === at ? { ...item, ...change } : item));
+
+export const removeAt = <T>(list: T[] = [], at: number) => list.filter((_, i) => i !== at);
+
+export const toggled = (list: string[] = [], item: string, on: boolean) => [
+  ...list.filter((other) => other !== item),
+  ...(on ? [item] : []),
+];
+
+/** A name with the given prefix that no item has. */
+export function freeName(prefix: string, items: { name?: string }[] = []): string {
+  let n = items.length + 1;
+  while (items.some(({ name }) => name === `${prefix}${n}`)) n++;
+  return `${prefix}${n}`;
+}
+
+/** Renames a task, or removes it if `name` is undefined, together with the dependencies on it and its notify blocks. */
+export function renameTask(spec: JobSpec, at: number, name?: string): JobSpec {
+  const old = spec.tasks?.[at]?.name;
+  const renamed = (other?: string) => (other === old ? name : other);
+  const tasks = spec.tasks?.map((task) => ({
+    ...task,
+    depends_on: task.depends_on?.flatMap((other) => renamed(other) ?? []),
+    shards: task.shards && { ...task.shards, items_from: renamed(task.shards.items_from) },
+  }));
+  return {
+    ...spec,
+    tasks: name === undefined ? removeAt(tasks, at) : replaceAt(tasks, at, { name }),
+    output_from: renamed(spec.output_from),
+    notify: spec.notify
+      ?.filter(({ task }) => name !== undefined || task !== old)
+      .map((block) => ({ ...block, task: renamed(block.task), params_from: renamed(block.params_from) })),
+  };
+}
+
+/** The change that gives a task another driver, and removes the attributes that this driver does not accept. */
+export function driverChange(task: TaskSpec, driver: string, user?: string): Partial<TaskSpec> {
+  const request = driver === "http";
+  return {
+    driver,
+    command: request ? undefined : task.command,
+    args: request || driver === "shell" ? undefined : task.args,
+    env: request ? undefined : task.env,
+    user: request ? undefined : (task.user ?? user),
+    shell: undefined,
+    http: request ? { url: "" } : undefined,
+    container: driver === "podman" ? { image: "" } : undefined,
+  };
+}
+
+/** Whether the task still lacks the command, URL or image that its driver needs. */
+export function isBlank({ name, driver, command, http, container }: TaskSpec): boolean {
+  return !name || !(driver === "shell" || driver === "exec" ? command : (http?.url ?? container?.image ?? true));
+}
+
+/** Ends each script of several lines with a line break, so that the job file shows it line by line. */
+export function withWholeLines(spec: JobSpec, original?: JobSpec): JobSpec {
+  const unchanged = new Set(original?.tasks?.map(({ command }) => command));
+  const whole = ({ driver, command }: TaskSpec) =>
+    driver === "shell" && command?.includes("\n") && !unchanged.has(command) ? command.replace(/\n?$/, "\n") : command;
+  return { ...spec, tasks: spec.tasks?.map((task) => ({ ...task, command: whole(task) })) };
+}
+
+/** Whether a receiver with the events `on` gets an event of a job. */
+export function receives({ add = [], mute = [] }: Subscription, on: string[], event: string): boolean {
+  return add.includes(event) || (on.includes(event) && !mute.includes(event) && !mute.includes("all"));
+}
+
+/** The job's receiver blocks after one receiver has been set to get an event or not. */
+export function subscribe(blocks: Subscription[] = [], name: string, on: string[], event: string, wanted: boolean) {
+  const old = blocks.find((block) => block.name === name) ?? { name };
+  const neutral = { ...old, add: toggled(old.add, event, false), mute: toggled(old.mute, event, false) };
+  if (receives(neutral, on, event) !== wanted) neutral[wanted ? "add" : "mute"].push(event);
+  const all = blocks.includes(old) ? blocks.map((block) => (block === old ? neutral : block)) : [...blocks, neutral];
+  return all.filter(({ add, mute, after_failures: failures }) => !!add?.length || !!mute?.length || !!failures);
+}
+
+/**
+ * The part of the form that a line of the generated job file belongs to: "job", or a block such as "task 0". The node
+ * indents the blocks of a job by two spaces, and their contents by more.
+ */
+export function blockAt(text: string, line: number): string {
+  const counts = new Map<string, number>();
+  let block = "job";
+  for (const content of text.split("\n").slice(0, Math.max(0, line))) {
+    const kind = /^ {2}(\w+) (".*" )?\{$/.exec(content)?.[1];
+    if (!kind) continue;
+    block = `${kind} ${counts.get(kind) ?? 0}`;
+    counts.set(kind, (counts.get(kind) ?? 0) + 1);
+  }
+  return block;
+}
