@@ -19,6 +19,7 @@ func TestSettings(t *testing.T) {
 	s.base = strings.Replace(s.base, "http:", "https:", 1)
 	tab := s.browser.NewTab(t)
 	signIn := func(token string) {
+		tab.Open(s.base + "/healthz") // an open web UI would go to the login page by itself, and abort the next navigation
 		tab.ClearCookies()
 		tab.Open(s.base + "/ui/tokens")
 		enterToken(tab, token)
