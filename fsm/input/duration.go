@@ -32,7 +32,7 @@ func Duration(s string) (time.Duration, error) {
 	if meant := likely(s); meant != "" {
 		return 0, fmt.Errorf("%q is not a duration: write %q", quoted, meant)
 	}
-	return 0, fmt.Errorf("%q is not a duration: want %s", quoted, DurationForm)
+	return 0, fmt.Errorf("%q is not a duration: use %s", quoted, DurationForm)
 }
 
 // likely returns the duration that a text was probably meant to be, or "".

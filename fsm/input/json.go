@@ -28,7 +28,7 @@ func JSON(text []byte, into any) error {
 	}
 	end := int(d.InputOffset())
 	if rest := bytes.TrimLeft(text[end:], " \t\r\n"); len(rest) > 0 {
-		return errorAt(text, len(text)-len(rest), "something stands behind the JSON value: send one value")
+		return errorAt(text, len(text)-len(rest), "unexpected data after the JSON value: send exactly one value")
 	}
 	w := &walker{text: text}
 	if found := w.value(reflect.TypeOf(into)); found != nil {
@@ -40,13 +40,13 @@ func JSON(text []byte, into any) error {
 // explain finds the place that err, of the decoder, is about.
 func explain(text []byte, target reflect.Type, err error) *Error {
 	if len(bytes.TrimSpace(text)) == 0 {
-		return errorAt(text, 0, "the text is empty: send one JSON value")
+		return errorAt(text, 0, "the input is empty: send one JSON value")
 	}
 	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
 		return explainSyntax(text, syntax)
 	}
 	if errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF) {
-		return errorAt(text, len(text), "this is no JSON: it ends in the middle of a value")
+		return errorAt(text, len(text), "invalid JSON: the input ends in the middle of a value")
 	}
 	w := &walker{text: text, fit: true}
 	if found := w.value(target); found != nil {
@@ -59,10 +59,10 @@ func explain(text []byte, target reflect.Type, err error) *Error {
 func explainSyntax(text []byte, err *json.SyntaxError) *Error {
 	at := max(0, min(int(err.Offset)-1, len(text)))
 	if like, ok := FindLookAlike(string(text[at:min(at+utf8.UTFMax, len(text))])); ok && like.Offset == 0 {
-		return errorAt(text, at, "this is no JSON: %s", like)
+		return errorAt(text, at, "invalid JSON: %s", like)
 	}
 	if r, size := utf8.DecodeRune(text[at:]); size > 1 {
-		return errorAt(text, at, "this is no JSON: %q stands where none of its signs is: write texts in quotes", r)
+		return errorAt(text, at, "invalid JSON: unexpected %q; strings must be in quotes", r)
 	}
-	return errorAt(text, at, "this is no JSON: %s", err)
+	return errorAt(text, at, "invalid JSON: %s", err)
 }

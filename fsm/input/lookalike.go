@@ -44,7 +44,7 @@ func FindLookAlike(text string) (found LookAlike, ok bool) {
 		found = LookAlike{Offset: i, Text: string(r)}
 		if IsBlank(r) {
 			found.Blank = true
-			found.Problem = fmt.Sprintf("is U+%04X %s, which only looks like a space or like nothing: write a plain space or nothing", r, blanks[r])
+			found.Problem = fmt.Sprintf("is U+%04X %s, which looks like a space or is invisible: replace it with a plain space, or remove it", r, blanks[r])
 			return found, true
 		}
 		if plain := plainSign(r); plain != 0 {
@@ -59,7 +59,7 @@ func FindLookAlike(text string) (found LookAlike, ok bool) {
 // what to write.
 func Plain(text string) error {
 	if found, ok := FindLookAlike(text); ok {
-		return fmt.Errorf("%.64q has a wrong character: %s", text, found)
+		return fmt.Errorf("%.64q contains an invalid character: %s", text, found)
 	}
 	return nil
 }

@@ -22,11 +22,11 @@ func CheckName(s string, limit int) error {
 	wrong := wrongIn(s)
 	switch {
 	case len(s) > limit:
-		return fmt.Errorf("it takes %d bytes in UTF-8, at most %d are possible", len(s), limit)
+		return fmt.Errorf("it is %d bytes long in UTF-8, and the limit is %d", len(s), limit)
 	case s == "" || wrong >= 0:
-		return fmt.Errorf("want 1 to %d bytes: letters and digits of any script, '.', '_' or '-', beginning with a letter or digit%s", limit, unseen(wrong))
+		return fmt.Errorf("use 1 to %d bytes: letters and digits of any script, '.', '_' or '-', beginning with a letter or digit%s", limit, unseen(wrong))
 	case !norm.NFC.IsNormalString(s):
-		return errors.New("want it in Unicode's form NFC")
+		return errors.New("it must be in Unicode normalization form NFC")
 	}
 	return nil
 }
@@ -47,7 +47,7 @@ func unseen(r rune) string {
 		return ""
 	}
 	name := strings.TrimSpace(fmt.Sprintf("U+%04X %s", r, blanks[r]))
-	return "; remove " + name + ", which cannot be seen there"
+	return "; remove " + name + ", which is invisible"
 }
 
 // Characters without a width that keep letters apart or bind them.

@@ -18,15 +18,15 @@ func TestCheckName(t *testing.T) {
 		}
 	}
 	for name, want := range map[string]string{
-		"":                         "want 1 to 128 bytes",
+		"":                         "use 1 to 128 bytes",
 		"-a":                       "beginning with a letter or digit",
 		".":                        "beginning with a letter or digit",
 		"\u0301a":                  "beginning with a letter or digit",
-		"a/b":                      "want 1 to 128 bytes",
-		"数 据":                      "want 1 to 128 bytes",
-		"数\u3000据":                 "want 1 to 128 bytes", // a wide space
-		"数／据":                      "want 1 to 128 bytes", // a wide slash
-		"a\x00":                    "want 1 to 128 bytes",
+		"a/b":                      "use 1 to 128 bytes",
+		"数 据":                      "use 1 to 128 bytes",
+		"数\u3000据":                 "use 1 to 128 bytes", // a wide space
+		"数／据":                      "use 1 to 128 bytes", // a wide slash
+		"a\x00":                    "use 1 to 128 bytes",
 		"a\u202eb":                 "remove U+202E", // turns the direction
 		"a\u200bb":                 "remove U+200B zero-width space",
 		"us\u200der":               "remove U+200D zero-width joiner",
@@ -37,14 +37,14 @@ func TestCheckName(t *testing.T) {
 		"می\u200cرود\u200cمی":      "remove U+200C", // they are apart without
 		"\u200cمی":                 "remove U+200C",
 		"می\u200cرود x":            "a letter or digit",
-		"a\u3164":                  "want 1 to 128 bytes", // a letter that shows nothing
-		"a\ufe0f":                  "want 1 to 128 bytes", // a mark that shows nothing
-		"a\xff":                    "want 1 to 128 bytes",
+		"a\u3164":                  "use 1 to 128 bytes", // a letter that shows nothing
+		"a\ufe0f":                  "use 1 to 128 bytes", // a mark that shows nothing
+		"a\xff":                    "use 1 to 128 bytes",
 		"Mu\u0308ller":             "NFC",
-		strings.Repeat("数", 43):    "129 bytes in UTF-8, at most 128",
-		strings.Repeat("x", 129):   "129 bytes in UTF-8, at most 128",
-		"a\U0001F600":              "want 1 to 128 bytes",
-		"a" + string(rune(0xFFFD)): "want 1 to 128 bytes",
+		strings.Repeat("数", 43):    "129 bytes long in UTF-8, and the limit is 128",
+		strings.Repeat("x", 129):   "129 bytes long in UTF-8, and the limit is 128",
+		"a\U0001F600":              "use 1 to 128 bytes",
+		"a" + string(rune(0xFFFD)): "use 1 to 128 bytes",
 	} {
 		if err := CheckName(name, 128); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want %q", name, err, want)

@@ -24,9 +24,9 @@ func Time(s string, now time.Time, dir Direction) (time.Time, error) {
 	t, ok := parseTime(strings.TrimSpace(s), now, dir)
 	switch {
 	case !ok:
-		return time.Time{}, fmt.Errorf("%.64q is not a time: want %s", s, TimeForm)
+		return time.Time{}, fmt.Errorf("%.64q is not a time: use %s", s, TimeForm)
 	case t.Unix() < 0 || t.UTC().Year() > 2199:
-		return time.Time{}, fmt.Errorf("%.64q: want a time from 1970 to 2199", s)
+		return time.Time{}, fmt.Errorf("%.64q is out of range: use a time from 1970 to 2199", s)
 	}
 	return t, nil
 }

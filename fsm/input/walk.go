@@ -114,7 +114,7 @@ func (w *walker) object(fields []field, element reflect.Type) *Error {
 		at := w.at
 		raw := w.string()
 		if half := LoneHalf(raw); half != "" {
-			return errorAt(w.text, at, "a key of it: %s", half+isHalf)
+			return errorAt(w.text, at, "one of its keys: %s", half+isHalf)
 		}
 		key := unquote(raw)
 		name, t := key, element
@@ -126,7 +126,7 @@ func (w *walker) object(fields []field, element reflect.Type) *Error {
 			name, t = f.name, f.kind
 		}
 		if seen[name] {
-			return errorAt(w.text, at, "the key %q stands twice in one object: give it once", name)
+			return errorAt(w.text, at, "the key %q appears twice in one object: remove one of them", name)
 		}
 		seen[name] = true
 		if err := w.value(t); err != nil {
@@ -164,7 +164,7 @@ func unquote(raw []byte) string {
 	return s
 }
 
-const isHalf = ` is one half of a character: write both, as in \ud83d\ude00, or the character itself`
+const isHalf = ` is half of a surrogate pair: write both halves, as in \ud83d\ude00, or the character itself`
 
 // LoneHalf returns the first escape in a JSON text, such as \ud800, that is one half of a
 // character in UTF-16 without the other: encoding/json puts a replacement character there. It
@@ -244,7 +244,7 @@ func misfit(text []byte, t reflect.Type) string {
 		return ""
 	}
 	if wrong, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-		return "want " + wanted(t) + ", and this is " + article(wrong.Value) + numberOf(text, t)
+		return "expected " + wanted(t) + ", but this is " + article(wrong.Value) + numberOf(text, t)
 	}
 	return strings.TrimPrefix(err.Error(), "json: ")
 }
@@ -257,7 +257,7 @@ func numberOf(text []byte, t reflect.Type) string {
 	quoted := (&walker{text: text}).string()
 	s := unquote(quoted)
 	if n, ok := Size(s); ok && n >= 0 {
-		return fmt.Sprintf(": a size is a number of bytes here: write %d", n)
+		return fmt.Sprintf(": in JSON, a size is a number of bytes: write %d", n)
 	}
 	if n, err := strconv.ParseInt(s, 10, 64); err == nil {
 		return fmt.Sprintf(": write %d, without quotes", n)
@@ -265,7 +265,7 @@ func numberOf(text []byte, t reflect.Type) string {
 	return ""
 }
 
-const wholeNumber = "a whole number that fits"
+const wholeNumber = "a whole number within the allowed range"
 
 // wanted names a type as JSON does.
 func wanted(t reflect.Type) string {

@@ -85,9 +85,9 @@ func TestParseErrors(t *testing.T) {
 		{"0 0 * JANUARY *", SyntaxError{"", "month", 6, "JANUARY", "is not a value: use 1-12 or JAN-DEC, a range a-b, a step */n, or a list of them"}},
 		{"0 0 * * JAN", SyntaxError{"", "day of week", 8, "JAN", "is not a value: use 0-7 (0 and 7 are Sunday) or SUN-SAT, a range a-b, a step */n, or a list of them"}},
 		{"0 2\n* * * *", SyntaxError{"", "hour", 2, "2\n*", "is not a value: use 0-23, a range a-b, a step */n, or a list of them"}},
-		{"0\u00A02 * * *", SyntaxError{"", "", 1, "\u00A0", "is U+00A0 no-break space, which only looks like a space or like nothing: write a plain space or nothing"}},
-		{"0 2 * * *\u200B", SyntaxError{"", "", 9, "\u200B", "is U+200B zero-width space, which only looks like a space or like nothing: write a plain space or nothing"}},
-		{"@daily\u3000", SyntaxError{"", "", 6, "\u3000", "is U+3000 ideographic space, which only looks like a space or like nothing: write a plain space or nothing"}},
+		{"0\u00A02 * * *", SyntaxError{"", "", 1, "\u00A0", "is U+00A0 no-break space, which looks like a space or is invisible: replace it with a plain space, or remove it"}},
+		{"0 2 * * *\u200B", SyntaxError{"", "", 9, "\u200B", "is U+200B zero-width space, which looks like a space or is invisible: replace it with a plain space, or remove it"}},
+		{"@daily\u3000", SyntaxError{"", "", 6, "\u3000", "is U+3000 ideographic space, which looks like a space or is invisible: replace it with a plain space, or remove it"}},
 		{"+5 * * * *", SyntaxError{"", "minute", 0, "+5", "is not a value: use 0-59, a range a-b, a step */n, or a list of them"}},
 		{"٣ * * * *", SyntaxError{"", "minute", 0, "٣", "is not a value: use 0-59, a range a-b, a step */n, or a list of them"}},
 

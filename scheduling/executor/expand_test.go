@@ -155,7 +155,7 @@ func TestParseItems(t *testing.T) {
 		"":                   "want one JSON array",
 		"null":               "found null",
 		"[\"K\xf6ln\"]":      "not UTF-8, byte 4 is 0xf6",
-		`["a", "K\ud800ln"]`: `item 1 of its output has \ud800, which is one half of a character`,
+		`["a", "K\ud800ln"]`: `item 1 of its output has \ud800, which is half of a surrogate pair`,
 		`["\uDE00\ud83d"]`:   `item 0 of its output has \uDE00`,
 		`{"a":1}`:            "want one JSON array",
 		`["a"] ["b"]`:        "want one JSON array",

@@ -125,9 +125,9 @@ func (c *Checker) checkReference(e *Evaluator, field, name string, alone bool) s
 	switch t := v.Type(); {
 	case t == cty.DynamicPseudoType, field == "args" && alone && IsList(v):
 	case field == "when" && t != cty.Bool && t != cty.String:
-		return "A condition is true or false, and this is " + TypeName(v) + "."
+		return "A condition must be true or false, but this is " + TypeName(v) + "."
 	case field == "time" && alone && t != cty.String:
-		return "A time is a string such as run.time, and this is " + TypeName(v) + "."
+		return "A time must be a string such as run.time, but this is " + TypeName(v) + "."
 	case !t.IsPrimitiveType():
 		return notText(v)
 	}

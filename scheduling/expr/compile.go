@@ -272,13 +272,13 @@ func (c *compiler) secret(n *hclsyntax.FunctionCallExpr, at position) hclsyntax.
 }
 
 // SecretOperand explains why nothing can be computed from a secret.
-const SecretOperand = `Nothing can be computed from a secret. Use it as it is, put it into a text such as "Bearer ${secret("NAME")}", or choose between secrets with a condition.`
+const SecretOperand = `A secret cannot be used in a computation. Use it unchanged, insert it into a string such as "Bearer ${secret("NAME")}", or choose between secrets with a condition.`
 
 func (c *compiler) call(n *hclsyntax.FunctionCallExpr, at position) (_ hclsyntax.Expression, copies []string) {
 	f, known := utcFunctions()[n.Name]
 	switch {
 	case NeverAtRunTime(n.Name):
-		c.refuse(`%s cannot take values that are known only when the job runs. Use a template such as "${a}-${b}", or let the command compute.`, n.Name)
+		c.refuse(`%s cannot take values that are known only when the job runs. Use a template such as "${a}-${b}", or compute the value in the command.`, n.Name)
 	case !known:
 		c.refuse("There is no function named %.64q.", n.Name)
 	case n.ExpandFinal:

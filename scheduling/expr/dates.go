@@ -39,7 +39,7 @@ func ParseTime(text string, zone *time.Location) (time.Time, error) {
 			return input.LocalTime(wall, zone), nil
 		}
 	}
-	return time.Time{}, errors.New(`it is not a time: want a form such as "2026-03-01" or "2026-03-01T07:30:00+09:00"`)
+	return time.Time{}, errors.New(`it is not a time: use a form such as "2026-03-01" or "2026-03-01T07:30:00+09:00"`)
 }
 
 // formatTime writes a time in RFC 3339. That form has no room for the seconds of a historic offset, so UTC is used then.
@@ -158,7 +158,7 @@ func (d dates) add(args []cty.Value) (cty.Value, error) {
 	}
 	count, accuracy := args[1].AsBigFloat().Int64()
 	if accuracy != big.Exact || count < -maxCount || count > maxCount {
-		return cty.NilVal, function.NewArgErrorf(1, "want a whole number from %d to %d", -maxCount, maxCount)
+		return cty.NilVal, function.NewArgErrorf(1, "use a whole number from %d to %d", -maxCount, maxCount)
 	}
 	wall, unit := input.SameClock(t.In(d.zone), time.UTC), strings.TrimSuffix(args[2].AsString(), "s")
 	if days, ok := map[string]int{"day": 1, "week": 7}[unit]; ok {
@@ -206,5 +206,5 @@ func (d dates) floor(args []cty.Value) (cty.Value, error) {
 }
 
 func unknownUnit(unit cty.Value, known string) error {
-	return fmt.Errorf("%.20q is not a unit: want %s", unit.AsString(), known)
+	return fmt.Errorf("%.20q is not a unit: use %s", unit.AsString(), known)
 }

@@ -133,7 +133,7 @@ func (e *Evaluator) Text(field, text string) (string, error) {
 	return out, nil
 }
 
-var errTooLong = fmt.Errorf("with its references replaced it takes more than %d bytes, together with what stands before it", MaxExpanded)
+var errTooLong = fmt.Errorf("after its references are replaced, this value and the values before it exceed %d bytes", MaxExpanded)
 
 // Condition evaluates the task's when.
 func (e *Evaluator) Condition() (bool, error) {

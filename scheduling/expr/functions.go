@@ -121,7 +121,7 @@ func (b builtin) check(name string, args []cty.Value, limits Limits) error {
 			return function.NewArgErrorf(i, "the number is out of range")
 		}
 		if a.Type() == cty.String && len(a.AsString()) > MaxNumberText && (name == "tonumber" || name == "tobool") {
-			return function.NewArgErrorf(i, "a text of %d bytes is neither a number nor a bool", len(a.AsString()))
+			return function.NewArgErrorf(i, "a string of %d bytes is neither a number nor a bool", len(a.AsString()))
 		}
 	}
 	if name == "contains" && slowSearch(args[0], args[1], limits) {

@@ -26,7 +26,7 @@ type bounded struct {
 
 const maxCheckedNodes = 32
 
-const tooMuchWork = "The expressions of this task take too much work: let a task compute the value."
+const tooMuchWork = "The expressions of this task are too expensive to evaluate: compute the value in a task instead."
 
 func (n *bounded) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	if n.evaluator.work > maxWork {
@@ -129,11 +129,11 @@ func (n *converted) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 // asNumber converts a known value that is not null.
 func asNumber(v cty.Value) (cty.Value, hcl.Diagnostics) {
 	if v.Type() == cty.String && len(v.AsString()) > MaxNumberText {
-		return failure("A number is needed, and this is a text of %d bytes.", len(v.AsString()))
+		return failure("A number is needed, but this is a string of %d bytes.", len(v.AsString()))
 	}
 	number, err := convert.Convert(v, cty.Number)
 	if err != nil {
-		return failure("A number is needed, and this is %s that is not one. To compare times, use unixtime.", TypeName(v))
+		return failure("A number is needed, but this is %s that cannot be converted to a number. To compare times, use unixtime.", TypeName(v))
 	}
 	if problem := CheckMagnitude(number); problem != "" {
 		return failure("%s", problem)
@@ -186,7 +186,7 @@ func asCondition(v cty.Value, diags hcl.Diagnostics) (cty.Value, hcl.Diagnostics
 	}
 	condition, err := convert.Convert(v, cty.Bool)
 	if err != nil || condition.IsNull() {
-		return failure("A condition is true or false, and this is %s.", TypeName(v))
+		return failure("A condition must be true or false, but this is %s.", TypeName(v))
 	}
 	return condition, nil
 }

@@ -53,7 +53,7 @@ func (l Limits) add(size *Size, v cty.Value, depth int) string {
 		return CheckMagnitude(v)
 	case t.IsPrimitiveType():
 	case depth == MaxDepth:
-		return fmt.Sprintf("This value has lists within lists more than %d deep.", MaxDepth)
+		return fmt.Sprintf("This value has lists nested more than %d deep.", MaxDepth)
 	case size.Nodes+v.LengthInt() > l.Nodes:
 		return fmt.Sprintf("This value has more than %d elements.", l.Nodes)
 	default:

@@ -88,9 +88,9 @@ func (f *fields) days(name string) (spans []model.DaySpan) {
 func (d *decoder) readDays(source, path string) (*workdays.File, error) {
 	switch {
 	case strings.Contains(path, "://"):
-		return nil, errors.New("rota fetches nothing: download the file, and name it relative to the job file")
+		return nil, errors.New("rota does not download calendars: download the file, and give its path relative to the job file")
 	case d.readFile == nil:
-		return nil, errors.New(`a server reads no files: use "rota apply" where the file is, or write the days into holidays and workdays`)
+		return nil, errors.New(`a server cannot read local files: run "rota apply" on the machine that has the file, or list the days in holidays and workdays`)
 	}
 	content, err := d.readFile(source, path)
 	if err != nil {

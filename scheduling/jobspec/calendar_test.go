@@ -42,7 +42,7 @@ func TestCalendarOfFilesAndLists(t *testing.T) {
 	if _, verified := CheckSource(content.Sources[0].Text, &content.Jobs[0]); !verified {
 		t.Error("the copy of the calendar makes the job differ from its block")
 	}
-	if _, diags := Decode([]Source{days}, Options{}); !strings.Contains(diags.Error(), "a server reads no files") {
+	if _, diags := Decode([]Source{days}, Options{}); !strings.Contains(diags.Error(), "a server cannot read local files") {
 		t.Errorf("without ReadFile: %v", diags)
 	}
 }
@@ -54,7 +54,7 @@ func TestCalendarsAreRefused(t *testing.T) {
 		`calendar "c" { weekend = ["Caturday"] }`:              `f.hcl:1,26-38: Invalid calendar`,
 		`calendar "c" { files = "none.ics" }`:                  "no such file",
 		`calendar "c" { files = "." }`:                         "not a regular file",
-		`calendar "c" { files = "webcal://host/c.ics" }`:       "rota fetches nothing",
+		`calendar "c" { files = "webcal://host/c.ics" }`:       "rota does not download",
 		"calendar \"c\" {}\ncalendar \"c\" {}":                 "Duplicate calendar",
 		`{"calendars": [{"name": "c", "country": "xx"}]}`:      `"XX" is not known`,
 		scheduled("a", "every = \"1h\"\nonly_on = \"cn\""):     `f.hcl:4,11-15: Invalid value; Want the name of a calendar with .workdays`,

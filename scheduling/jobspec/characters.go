@@ -25,8 +25,8 @@ func checkCharacters(src Source, tokens hclsyntax.Tokens) *hcl.Diagnostic {
 	}
 	if bytes.IndexByte(src.Bytes, '\r') >= 0 && bytes.IndexByte(src.Bytes, '\n') < 0 {
 		return &hcl.Diagnostic{
-			Severity: hcl.DiagError, Summary: "Invalid line ends", Subject: fileStart(src).Ptr(),
-			Detail: "The lines end with CR alone, which makes one line of them. Save the file with LF or CRLF.",
+			Severity: hcl.DiagError, Summary: "Invalid line endings", Subject: fileStart(src).Ptr(),
+			Detail: "The lines end with CR only, so they are read as one line. Save the file with LF or CRLF line endings.",
 		}
 	}
 	var first *hcl.Diagnostic
@@ -58,13 +58,13 @@ func fault(tokens hclsyntax.Tokens) (summary, detail string) {
 	case first.Type != hclsyntax.TokenLessThan, tokens[1].Type != hclsyntax.TokenLessThan: // the last one is the end of the file
 		return "", ""
 	}
-	return "Invalid heredoc", "A text of several lines begins with <<WORD at the end of a line. Remove what stands behind the word, spaces too."
+	return "Invalid heredoc", "A multi-line string begins with <<WORD at the end of a line. Remove everything after the word, including spaces."
 }
 
 // lookAlike explains a character that only looks like one of the language.
 func lookAlike(text string) (summary, detail string) {
 	if text[0] < ' ' {
-		return invisible, fmt.Sprintf("Here stands the control character U+%04X, as terminals show colours with. Remove it.", text[0])
+		return invisible, fmt.Sprintf("The file contains the control character U+%04X, which terminals use for colors. Remove it.", text[0])
 	}
 	like, ok := input.FindLookAlike(text)
 	switch {
@@ -90,7 +90,7 @@ func checkEscapes(text []byte) (summary, detail string) {
 	if half == nil {
 		return "", ""
 	}
-	return "Invalid character", fmt.Sprintf(`%s is one half of a character. Write the character itself, or its whole number as in \U0001F600.`, half[1])
+	return "Invalid character", fmt.Sprintf(`%s is half of a surrogate pair. Write the character itself, or its full code point as in \U0001F600.`, half[1])
 }
 
 // checkEncoding leaves comments alone, of which nothing is kept.

@@ -208,7 +208,7 @@ func (d *decoder) read(f file) {
 	}
 	defaults := defaultsIn(top)
 	if unused := top.blocks.OfType(defaultsBlock); len(unused) > 0 && len(top.blocks.OfType("job")) == 0 && top.ok() {
-		d.report.errorf(unused[0].DefRange, "Defaults without jobs", "Defaults hold for the jobs of their own file, and this one has none. "+
+		d.report.errorf(unused[0].DefRange, "Defaults without jobs", "A defaults block applies to the jobs of its own file, and this file has no jobs. "+
 			`For all jobs of a namespace, put them into a block: namespace %q { defaults { … } }.`, d.namespace)
 	}
 	d.generatedAtTop = d.env.memory.generated
@@ -282,7 +282,7 @@ func (d *decoder) job(file *fields, block *hcl.Block, defaults *fileDefaults) {
 func (d *decoder) claim(key model.JobKey, at hcl.Range) bool {
 	if first, twice := d.seen[key]; twice {
 		d.report.errorf(at, "Duplicate job",
-			"There is already a job %q, at %s. A name may stand once in all the files that are applied together.",
+			"There is already a job %q, at %s. Job names must be unique across all files that are applied together.",
 			key.String(), place(first))
 		return false
 	}

@@ -123,7 +123,7 @@ func TestDuplicateJobAcrossSources(t *testing.T) {
 		Severity: "error",
 		Summary:  "Duplicate job",
 		Detail: `There is already a job "same", at testdata/several/a.hcl:1,1. ` +
-			`A name may stand once in all the files that are applied together.`,
+			`Job names must be unique across all files that are applied together.`,
 		File: "testdata/several/b.hcl", Line: 1, Column: 1,
 	}}
 	if diff := cmp.Diff(want, got); diff != "" {

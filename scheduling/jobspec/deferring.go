@@ -131,7 +131,7 @@ func (e *env) postponeCall(n *hclsyntax.FunctionCallExpr) func([]cty.Value) (cty
 			return cty.NilVal, false
 		}
 		if e.anyDeferred(args, n.Range()); expr.NeverAtRunTime(n.Name) {
-			e.refuseDeferred(cty.TupleVal(args), n.Range(), n.Name+` cannot take such a value. Use a template such as "${a}-${b}", or let the command compute.`)
+			e.refuseDeferred(cty.TupleVal(args), n.Range(), n.Name+` cannot take such a value. Use a template such as "${a}-${b}", or compute the value in the command.`)
 		}
 		w := e.newSource(n.Range())
 		w.write(n.Name, "(")

@@ -53,7 +53,7 @@ func (f *fields) expandOne(schema *hcl.BodySchema, block *hclsyntax.Block) (bloc
 		return nil, false
 	}
 	if len(d.blocks) != 1 {
-		d.errorAt("", d.header, "Missing content", "A dynamic block has one content block, with what each of its blocks holds.")
+		d.errorAt("", d.header, "Missing content", "A dynamic block must have exactly one content block, which defines the body of each generated block.")
 		return nil, false
 	}
 	content, native := d.blocks[0].Body.(*hclsyntax.Body)
@@ -67,7 +67,7 @@ func (f *fields) expandOne(schema *hcl.BodySchema, block *hclsyntax.Block) (bloc
 		return nil, false
 	}
 	if !given || !each.CanIterateElements() {
-		d.errorf("for_each", wrongType, "for_each is a list or a map, and this is %s.", typeName(each))
+		d.errorf("for_each", wrongType, "for_each must be a list or a map, but this is %s.", typeName(each))
 		return nil, false
 	}
 	blocksPerTurn := 1
@@ -153,7 +153,7 @@ func (f *fields) iterator(kind string) (string, bool) {
 	}
 	name := hcl.ExprAsKeyword(attr.Expr)
 	if name == "" || slices.Contains(reservedNames, name) {
-		f.errorf("iterator", invalidValue, "iterator is a name without quotes, and none of the names that have a meaning of their own.")
+		f.errorf("iterator", invalidValue, "iterator must be a name without quotes, and cannot be a reserved name.")
 		return "", false
 	}
 	return name, true

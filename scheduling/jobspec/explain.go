@@ -18,23 +18,23 @@ func explain(d *hcl.Diagnostic) *hcl.Diagnostic {
 		return d
 	}
 	better := *d
-	better.Detail += " %{ begins a template control in a text. Where the text itself has %{, as in the format of curl -w, write %%{."
+	better.Detail += " %{ begins a template directive in a string. For a literal %{, as in the format of curl -w, write %%{."
 	return &better
 }
 
 // outsideFunction says why there is no function that reads what may change, and what
 // serves instead. There are none, so that a file means the same everywhere.
 func outsideFunction(name string) string {
-	const none = " A job file means the same everywhere: no function "
+	const none = " A job file must evaluate the same way everywhere, so no function "
 	switch name {
 	case "templatefile", "filebase64", "fileexists", "fileset":
 		return ` Only file("PATH") reads a file. It returns the text of a file below the job file's directory.`
 	case "env", "getenv":
-		return none + `reads the environment. Declare a variable and set ROTA_VAR_NAME or --var NAME=VALUE; in a command of the shell driver, $NAME is that of the run.`
+		return none + "reads the environment. Declare a variable and set ROTA_VAR_NAME or --var NAME=VALUE. In a command of the shell driver, $NAME reads the environment of the run."
 	case "timestamp", "now", "date", "plantimestamp":
 		return none + `reads the clock. run.time is the time of each run.`
 	case "uuid", "random", "uuidv4":
-		return none + `draws random values. "${run.id}" is unique to each run.`
+		return none + `returns random values. "${run.id}" is unique to each run.`
 	}
 	return ""
 }
@@ -43,7 +43,7 @@ func outsideFunction(name string) string {
 const (
 	asRetry = "a retry block in the task: retry { attempts = 3 }"
 	noFiles = `a file block for a small text file; the command fetches other files`
-	noNet   = "nothing: tasks use the network of their node"
+	noNet   = "not needed: tasks use the network of their node"
 )
 
 // ofOthers are names that people know from other places, by the block in which they stand, and how rota
@@ -65,9 +65,9 @@ var ofOthers = map[string]map[string]string{
 var ofNomad = map[string]map[string]string{
 	"job": {
 		"periodic":      `a schedule block: schedule { cron = "…" }`,
-		"group":         "nothing: its task blocks stand in the job",
+		"group":         "not needed: put the task blocks directly in the job",
 		"datacenters":   "region, or a constraint block",
-		"type":          "nothing: every job has runs that end",
+		"type":          "not needed: every job is a batch job",
 		"parameterized": `a param block for each value: param "day" {}`,
 		"meta":          "labels, or env in a task",
 		"restart":       asRetry,
@@ -76,8 +76,8 @@ var ofNomad = map[string]map[string]string{
 		"network":       noNet,
 	},
 	"task": {
-		"config":       "nothing: command and args stand in the task",
-		"resources":    `cpu and memory in the task: cpu = 0.5 for half a core, where Nomad counts MHz, and memory = "256MiB", where it has 256`,
+		"config":       "not needed: put command and args directly in the task",
+		"resources":    `cpu and memory in the task: cpu = 0.5 for half a core (Nomad counts MHz), and memory = "256MiB" (Nomad writes 256)`,
 		"template":     noFiles,
 		"artifact":     noFiles,
 		"meta":         "env, or labels in the job",
@@ -101,7 +101,7 @@ func explainName(d *hcl.Diagnostic, src []byte, kind string, schema *hcl.BodySch
 	better = &copied
 	detail, _, _ := strings.Cut(d.Detail, ` Did you mean "`)
 	if nomad := ofNomad[kind][name]; nomad != "" {
-		better.Detail = fmt.Sprintf("%s Jobs of Nomad have it; in rota it is %s.", detail, nomad)
+		better.Detail = fmt.Sprintf("%s It belongs to Nomad's job files; in rota it is %s.", detail, nomad)
 		if name == "periodic" || name == "group" {
 			better.Detail += importHint("nomad")
 		}

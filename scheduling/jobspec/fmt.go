@@ -18,7 +18,7 @@ func Format(src Source) (formatted []byte, diags hcl.Diagnostics) {
 		}
 	}()
 	if isJSON(src) {
-		return nil, unformattable(src, "This file is JSON, which is left as it is: leave it out.")
+		return nil, unformattable(src, "This file is JSON, which cannot be formatted: do not pass it to this command.")
 	}
 	if _, diags = Parse(src); diags.HasErrors() {
 		return nil, diags
@@ -26,7 +26,7 @@ func Format(src Source) (formatted []byte, diags hcl.Diagnostics) {
 	formatted = hclwrite.Format(src.Bytes)
 	// The file will be overwritten: make sure that it still reads.
 	if _, after := hclsyntax.ParseConfig(formatted, src.Name, hcl.InitialPos); after.HasErrors() {
-		return nil, unformattable(src, "Formatting this file would break it. Leave it as it is.")
+		return nil, unformattable(src, "Formatting would make this file invalid, so it was not changed.")
 	}
 	return formatted, diags
 }

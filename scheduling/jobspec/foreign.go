@@ -12,13 +12,13 @@ var foreignFiles = []struct {
 	what, format string
 	sign         *regexp.Regexp
 }{
-	{"a job of Nomad", "nomad", regexp.MustCompile(`"TaskGroups"\s*:|"Job"\s*:\s*\{`)},
-	{"a job of Dkron", "dkron", regexp.MustCompile(`"executor(_config)?"\s*:`)},
-	{"a CronJob of Kubernetes", "kubernetes", regexp.MustCompile(`kind"?\s*:\s*"?CronJob`)},
-	{"a job of XXL-JOB", "xxl-job", regexp.MustCompile(`xxl_job_info|"(jobDesc|job_desc)"\s*:`)},
-	{"an event of Cronicle", "cronicle", regexp.MustCompile(`(?m)^global/schedule\S* - |"max_children"\s*:`)},
-	{"a job of Dkron", "dkron", regexp.MustCompile(`"schedule"\s*:\s*"`)},
-	{"a unit of systemd", "systemd", regexp.MustCompile(`(?m)^\[(Timer|Path|Service)\]`)},
+	{"a Nomad job", "nomad", regexp.MustCompile(`"TaskGroups"\s*:|"Job"\s*:\s*\{`)},
+	{"a Dkron job", "dkron", regexp.MustCompile(`"executor(_config)?"\s*:`)},
+	{"a Kubernetes CronJob", "kubernetes", regexp.MustCompile(`kind"?\s*:\s*"?CronJob`)},
+	{"an XXL-JOB job", "xxl-job", regexp.MustCompile(`xxl_job_info|"(jobDesc|job_desc)"\s*:`)},
+	{"a Cronicle event", "cronicle", regexp.MustCompile(`(?m)^global/schedule\S* - |"max_children"\s*:`)},
+	{"a Dkron job", "dkron", regexp.MustCompile(`"schedule"\s*:\s*"`)},
+	{"a systemd unit", "systemd", regexp.MustCompile(`(?m)^\[(Timer|Path|Service)\]`)},
 	{"a crontab", "crontab", regexp.MustCompile(`(?m)^([\d*][\d*,/-]*[ \t]+){3}(\S+[ \t]+){2}\S|^@(reboot|hourly|daily|weekly|monthly|yearly)[ \t]`)},
 }
 
@@ -47,5 +47,5 @@ func hintAtImport(diags hcl.Diagnostics, text []byte) {
 }
 
 func importHint(format string) string {
-	return fmt.Sprintf(` "rota import %s FILE" makes a job file of it.`, format)
+	return fmt.Sprintf(` "rota import %s FILE" converts it to a job file.`, format)
 }

@@ -36,7 +36,7 @@ func checkShape(src Source) *hcl.Diagnostic {
 		return &hcl.Diagnostic{
 			Severity: hcl.DiagError,
 			Summary:  "File too large",
-			Detail:   fmt.Sprintf("%s may have more than %d words and signs. Use several files.", src.Name, maxTokens),
+			Detail:   fmt.Sprintf("%s may have more than %d words and symbols. Split it into several files.", src.Name, maxTokens),
 			Subject:  fileStart(src).Ptr(),
 		}
 	}
@@ -180,7 +180,7 @@ func (g *guard) count(t hclsyntax.TokenType) {
 
 func checkNumber(literal []byte) string {
 	if len(literal) > maxNumberBytes {
-		return fmt.Sprintf("This number has %d digits and signs: use at most %d.", len(literal), maxNumberBytes)
+		return fmt.Sprintf("This number has %d characters: use at most %d.", len(literal), maxNumberBytes)
 	}
 	at := bytes.IndexAny(literal, "eE")
 	if at < 0 {

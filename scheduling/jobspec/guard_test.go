@@ -156,7 +156,7 @@ func TestProblemsAreBounded(t *testing.T) {
 		t.Fatalf("%d problems", len(diags))
 	}
 	// Each job lacks a task, and each but the first has a name that is taken.
-	if got, want := diags[maxDiagnostics].Detail, "There are 9899 problems more. Correct those above first."; got != want {
+	if got, want := diags[maxDiagnostics].Detail, "There are 9899 more problems. Fix the ones above first."; got != want {
 		t.Errorf("ends with %q, want %q", got, want)
 	}
 }

@@ -59,10 +59,10 @@ func (l lexed) unclosed() *hcl.Diagnostic {
 		return openSequence(open[1])
 	case l.inComment:
 		return errorAt(part(l.tokens[len(l.tokens)-2].Range, 0, 2), "Unclosed comment",
-			"A comment begins here and has no end. Close it with */, or put the text in quotation marks if it is a path.")
+			"This comment is not closed. Close it with */, or put the text in quotes if it is a path.")
 	case len(open) == 1:
 		return errorAt(part(open[0].Range, 0, 2), "Unclosed heredoc", fmt.Sprintf(
-			"The text that begins here has no end. End it with a line that has only %s, followed by a line break.", markerOf(open[0])))
+			"This multi-line string is not closed. End it with a line that has only %s, followed by a line break.", markerOf(open[0])))
 	}
 	return nil
 }

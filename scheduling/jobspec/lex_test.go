@@ -44,7 +44,7 @@ func TestServerRefusesVeryLongStrings(t *testing.T) {
 	server := Options{Limits: Limits{HeldTokens: 600_000}}
 	for _, text := range []string{"a = <<EOT\n" + strings.Repeat("x\n", maxLiterals+1) + "EOT\n", `a = "` + strings.Repeat("$x", maxLiterals) + `"`} {
 		src := Source{Name: "f", Bytes: []byte(text)}
-		if _, diags := Decode([]Source{src}, server); len(diags) != 1 || diags[0].Summary != "Text too long" {
+		if _, diags := Decode([]Source{src}, server); len(diags) != 1 || diags[0].Summary != "String too long" {
 			t.Errorf("%.20q: got %v", text, diags)
 		}
 		if problem := checkShape(src); problem != nil {
@@ -68,7 +68,7 @@ func TestOnlyParsedValuesHaveALimitOnStrings(t *testing.T) {
 	for kind, refused := range map[string]bool{"string": false, "list(string)": true} {
 		src := Source{Name: "f", Bytes: []byte("variable \"v\" { type = " + kind + " }\n" + manyJobs(1))}
 		_, diags := Decode([]Source{src}, Options{Inputs: []Input{value}, Limits: Limits{HeldTokens: 600_000}})
-		if diags.HasErrors() != refused || refused && diags[0].Summary != "Text too long" {
+		if diags.HasErrors() != refused || refused && diags[0].Summary != "String too long" {
 			t.Errorf("%s: got %v", kind, diags)
 		}
 	}

@@ -124,7 +124,7 @@ func (s section) checkStrings() *hcl.Diagnostic {
 		if literals++; t.Type != hclsyntax.TokenStringLit && t.Type != hclsyntax.TokenQuotedLit {
 			literals = 0
 		} else if literals > maxLiterals {
-			return errorAt(t.Range, "Text too long", fmt.Sprintf("A node parses at most %d lines of one string, where each $ and %% counts as "+
+			return errorAt(t.Range, "String too long", fmt.Sprintf("A node parses at most %d lines of one string, where each $ and %% counts as "+
 				"two more. Use the command line, which parses the file on your machine.", maxLiterals))
 		}
 	}

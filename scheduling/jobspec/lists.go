@@ -23,7 +23,7 @@ func (f *fields) texts(name string, lenient bool) []string {
 		return []string{v.AsString()}
 	}
 	if !isList(v) {
-		f.errorf(name, wrongType, `%s is a list of strings, such as ["a", "b"], and this is %s.`, name, typeName(v))
+		f.errorf(name, wrongType, `%s must be a list of strings, such as ["a", "b"], but this is %s.`, name, typeName(v))
 		return nil
 	}
 	if v.LengthInt() == 0 || !f.hasTimeFor(name) {
@@ -35,14 +35,14 @@ func (f *fields) texts(name string, lenient bool) []string {
 		if name == "args" && f.kind == "task" {
 			var problem string
 			if texts, problem = f.env.written.appendArgs(texts, element); problem != "" {
-				f.errorAt(name, f.element(name, i), wrongType, "An element of args is a string: %s", problem)
+				f.errorAt(name, f.element(name, i), wrongType, "Each element of args must be a string: %s", problem)
 				return nil
 			}
 			continue
 		}
 		s, problem := f.env.written.elementText(element, lenient)
 		if problem != "" {
-			f.errorAt(name, f.element(name, i), wrongType, "An element of %s is a string: %s", name, problem)
+			f.errorAt(name, f.element(name, i), wrongType, "Each element of %s must be a string: %s", name, problem)
 			return nil
 		}
 		texts = append(texts, s)
@@ -93,7 +93,7 @@ func (f *fields) textOrTexts(name string) []string {
 	}
 	s, problem := f.env.written.elementText(v, true)
 	if problem != "" {
-		f.errorf(name, wrongType, "%s is a string or a list of strings: %s", name, problem)
+		f.errorf(name, wrongType, "%s must be a string or a list of strings: %s", name, problem)
 		return nil
 	}
 	return []string{s}
@@ -110,12 +110,12 @@ func (f *fields) table(name string) map[string]string {
 		return nil
 	}
 	if !v.Type().IsObjectType() && !v.Type().IsMapType() {
-		f.errorf(name, wrongType, `%s is a map of strings, such as { key = "value" }, and this is %s.`, name, typeName(v))
+		f.errorf(name, wrongType, `%s must be a map of strings, such as { key = "value" }, but this is %s.`, name, typeName(v))
 		return nil
 	}
 	// HCL lets the last of equal keys win, in silence.
 	if object, ok := f.attrs[name].Expr.(*hclsyntax.ObjectConsExpr); ok && len(object.Items) != v.LengthInt() {
-		f.errorf(name, invalidValue, "A key of %s stands twice. Give each key once.", name)
+		f.errorf(name, invalidValue, "A key of %s appears twice. Give each key once.", name)
 		return nil
 	}
 	if v.LengthInt() == 0 || !f.hasTimeFor(name) {
@@ -127,7 +127,7 @@ func (f *fields) table(name string) map[string]string {
 		key, element := it.Element()
 		s, problem := f.env.written.elementText(element, true)
 		if problem != "" {
-			f.errorAt(name, f.item(name, key.AsString()), wrongType, "A value of %s is a string: %s", name, problem)
+			f.errorAt(name, f.item(name, key.AsString()), wrongType, "Each value of %s must be a string: %s", name, problem)
 			return nil
 		}
 		table[key.AsString()] = s
@@ -175,18 +175,18 @@ func (f *fields) interval(name string) *[2]int64 {
 		return nil
 	}
 	if !isList(v) || v.LengthInt() != 2 {
-		f.errorf(name, wrongType, "%s is a list of two whole numbers, such as [0, 1000], of which the second is not part of it.", name)
+		f.errorf(name, wrongType, "%s must be a list of two whole numbers, such as [0, 1000]. The second number is not included in the range.", name)
 		return nil
 	}
 	var ends [2]int64
 	for i, element := range v.AsValueSlice() {
 		if element.IsNull() || element.Type() != cty.Number {
-			f.errorAt(name, f.element(name, i), wrongType, "An end of %s is a whole number, and this is %s.", name, typeName(element))
+			f.errorAt(name, f.element(name, i), wrongType, "Each end of %s must be a whole number, but this is %s.", name, typeName(element))
 			return nil
 		}
 		n, accuracy := element.AsBigFloat().Int64()
 		if accuracy != big.Exact {
-			f.errorAt(name, f.element(name, i), invalidValue, "An end of %s is a whole number that fits in 63 bits.", name)
+			f.errorAt(name, f.element(name, i), invalidValue, "Each end of %s must be a whole number that fits in 63 bits.", name)
 			return nil
 		}
 		ends[i] = n

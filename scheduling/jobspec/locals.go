@@ -82,7 +82,7 @@ func (d *decoder) failLocal(name string) {
 
 func (d *decoder) reportCycle(names []string) {
 	attr := d.env.localBlocks[names[0]]
-	d.report.errorf(attr.SrcRange, "Cycle of local values", "These need each other: %s.", "local."+strings.Join(names, " -> local."))
+	d.report.errorf(attr.SrcRange, "Cycle of local values", "These local values depend on each other: %s.", "local."+strings.Join(names, " -> local."))
 	for _, name := range names {
 		d.failLocal(name)
 	}

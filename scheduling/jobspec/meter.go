@@ -97,8 +97,8 @@ func (m *meter) spend(units int, at hcl.Range) {
 			"Look for loops that compare many numbers or convert them to strings, or apply fewer files at once.", maxTime/time.Second)
 	default:
 		m.exhausted = true
-		stop(at, tooMuch, "The expressions of these files take too much work: this is where the limit was reached. "+
-			"Look for loops within loops and for values that grow with each step.")
+		stop(at, tooMuch, "The expressions of these files are too expensive to evaluate; the limit was reached here. "+
+			"Look for nested loops and for values that grow with each step.")
 	}
 }
 
@@ -159,7 +159,7 @@ func (e *metered) asNumber(v cty.Value) cty.Value {
 	}
 	if v.Type() == cty.String {
 		if len(v.AsString()) > expr.MaxNumberText {
-			stop(e.Range(), wrongType, "This is a text of %d bytes, and a number is needed.", len(v.AsString()))
+			stop(e.Range(), wrongType, "A number is needed, but this is a string of %d bytes.", len(v.AsString()))
 		}
 		number, err := convert.Convert(v, cty.Number)
 		if err != nil {
@@ -198,7 +198,7 @@ func (e *conditional) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	if err != nil || yes.IsNull() {
 		return cty.DynamicVal, hcl.Diagnostics{{
 			Severity: hcl.DiagError, Summary: wrongType, Subject: e.Condition.Range().Ptr(),
-			Detail: "A condition is true or false, and this is " + typeName(condition) + ".",
+			Detail: "A condition must be true or false, but this is " + typeName(condition) + ".",
 		}}
 	}
 	if yes.True() {

@@ -99,14 +99,14 @@ func (f *fields) checkKind(kind string, block *hcl.Block) {
 		if model.ReceiverKindOf(kind).Name != "" {
 			hint = fmt.Sprintf(` Or declare a receiver beside the jobs: receiver %q "NAME" { … }.`, kind)
 		}
-		f.errorAt("", at, "Unknown kind of notification", "There is no notify %q: want notify %q, %q or %q.%s", kind, model.NotifyWebhook, model.NotifyExec, model.NotifyJob, hint)
+		f.errorAt("", at, "Unknown kind of notification", "There is no notify %q: use notify %q, %q or %q.%s", kind, model.NotifyWebhook, model.NotifyExec, model.NotifyJob, hint)
 		return
 	}
 	for other, names := range notifyAttributes {
 		for _, name := range names {
 			if other != kind && f.has(name) {
 				f.fail("")
-				f.errorf(name, "Wrong attribute", "%q is for notify %q. A notify %q has %s.", name, other, kind, strings.Join(append([]string{"on", "timeout"}, notifyAttributes[kind]...), ", "))
+				f.errorf(name, "Wrong attribute", "%q belongs to notify %q. A notify %q block accepts %s.", name, other, kind, strings.Join(append([]string{"on", "timeout"}, notifyAttributes[kind]...), ", "))
 			}
 		}
 	}
@@ -119,7 +119,7 @@ func (f *fields) checkSecret(secret model.Secret) {
 		return
 	}
 	if _, given := f.value("secret"); given {
-		f.errorf("secret", invalidValue, "secret is empty. Give one, or leave it out: then the requests are not signed.")
+		f.errorf("secret", invalidValue, "secret is empty. Set a secret, or omit the attribute to send unsigned requests.")
 	}
 }
 
@@ -133,14 +133,14 @@ func (f *fields) checkEvents(on []string) {
 		case !slices.Contains(model.EventNames, event) && slices.Contains(slices.Concat(model.JobEvents(), model.ClusterEvents()), event):
 			f.errorAt("on", at, "Unknown event", `Only receivers get %q. Declare one beside the jobs: receiver "webhook" "NAME" { url = … }.`, event)
 		case !slices.Contains(model.EventNames, event):
-			f.errorAt("on", at, "Unknown event", "There is no event %q.%s There are: %s.", event, suggest(event, model.EventNames), strings.Join(model.EventNames, ", "))
+			f.errorAt("on", at, "Unknown event", "There is no event %q.%s The events are: %s.", event, suggest(event, model.EventNames), strings.Join(model.EventNames, ", "))
 		case seen[event]:
 			f.errorAt("on", at, "Duplicate event", "The list already names %q.", event)
 		}
 		seen[event] = true
 	}
 	if f.ok() && !f.has("on") {
-		f.errorAt("on", f.header, "Missing events", "A notify block says of what it tells: on = [%q], for example. There are: %s.", model.EventFailure, strings.Join(model.EventNames, ", "))
+		f.errorAt("on", f.header, "Missing events", "A notify block must list its events, as in on = [%q]. The events are: %s.", model.EventFailure, strings.Join(model.EventNames, ", "))
 	}
 }
 

@@ -25,7 +25,7 @@ var notYetNames = map[string][]string{
 	},
 }
 
-const notYetText = "known, but this version of rota does not have it yet"
+const notYetText = "recognized, but this version of rota does not support it yet"
 
 // notYet refuses a thing, which what names as the file spells it.
 func notYet(what string, at hcl.Range) *hcl.Diagnostic {

@@ -66,8 +66,8 @@ func (w *written) readNumber(n *hclsyntax.LiteralValueExpr, src []byte) hcl.Diag
 	}
 	w.isCrowded = true
 	return hcl.Diagnostics{{
-		Severity: hcl.DiagWarning, Summary: "Number in many forms", Subject: n.SrcRange.Ptr(),
-		Detail: fmt.Sprintf("The number %s is written in more than %d ways, so that where it is a text it becomes %s here. Put it in quotes to keep its form.",
+		Severity: hcl.DiagWarning, Summary: "Ambiguous number", Subject: n.SrcRange.Ptr(),
+		Detail: fmt.Sprintf("The number %s is written in more than %d different ways, so it becomes %s when it is converted to a string here. Put it in quotes to keep its form.",
 			text, maxForms, usualText(n.Val)),
 	}}
 }

@@ -91,7 +91,7 @@ func TestNumbersInManyForms(t *testing.T) {
 	src := wrap(`"x"`)
 	src.Bytes = []byte(strings.Replace(string(src.Bytes), `"x"`, `join(" ", [1.0, 1.00, 01, 001, 0001, 01.0, 1.0, 01.00])`, 1))
 	content, diags := Decode([]Source{src}, Options{})
-	if len(diags) != 1 || diags.HasErrors() || !strings.Contains(diags[0].Detail, "The number 01.0 is written in more than 5 ways, so that where it is a text it becomes 1 here") {
+	if len(diags) != 1 || diags.HasErrors() || !strings.Contains(diags[0].Detail, "The number 01.0 is written in more than 5 different ways, so it becomes 1 when") {
 		t.Fatalf("got %v", diags)
 	}
 	if got, want := content.Jobs[0].Tasks[0].Args[0], "1.0 1.00 01 001 0001 1 1.0 1"; got != want {

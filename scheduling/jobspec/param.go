@@ -59,7 +59,7 @@ func (f *fields) literal(name string) *string {
 		return nil
 	}
 	if !v.Type().IsPrimitiveType() {
-		f.errorf(name, wrongType, "%s is a string, a number or a bool, and this is %s.", name, typeName(v))
+		f.errorf(name, wrongType, "%s must be a string, a number or a bool, but this is %s.", name, typeName(v))
 		return nil
 	}
 	text, err := convert.Convert(f.env.written.fit(v, cty.String), cty.String)

@@ -47,7 +47,7 @@ func (f *taskBlock) condition() string {
 			return v.AsString()
 		}
 	}
-	f.errorf("when", wrongType, `when is true or false, and this is %s. Write the condition without quotes, as in when = params.mode == "full".`, typeName(v))
+	f.errorf("when", wrongType, `when must be true or false, but this is %s. Write the condition without quotes, as in when = params.mode == "full".`, typeName(v))
 	return ""
 }
 
@@ -71,7 +71,7 @@ func (f *fields) codes(name string) (codes []int) {
 		return nil
 	}
 	if !isList(v) {
-		f.errorf(name, wrongType, "%s is a list of numbers, such as [3, 4], and this is %s.", name, typeName(v))
+		f.errorf(name, wrongType, "%s must be a list of numbers, such as [3, 4], but this is %s.", name, typeName(v))
 		return nil
 	}
 	for i, element := range v.AsValueSlice() {
@@ -80,7 +80,7 @@ func (f *fields) codes(name string) (codes []int) {
 			code, accuracy = element.AsBigFloat().Int64()
 		}
 		if accuracy != big.Exact || code < 0 || code > maxCode {
-			f.errorAt(name, f.element(name, i), wrongType, "An element of %s is an exit code or an HTTP status, without quotes.", name)
+			f.errorAt(name, f.element(name, i), wrongType, "Each element of %s must be an exit code or an HTTP status, without quotes.", name)
 			return nil
 		}
 		codes = append(codes, int(code))

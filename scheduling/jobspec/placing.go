@@ -75,7 +75,7 @@ func (f *fields) constraint() model.Constraint {
 		}
 	}
 	if !f.has("value") && !f.has("values") && f.ok() {
-		f.errorAt("", f.header, "Missing value", `A constraint compares its attribute with something: write value = "...", or values = [...] with the operator "in".`)
+		f.errorAt("", f.header, "Missing value", `A constraint needs a value to compare its attribute with: write value = "...", or values = [...] with the operator "in".`)
 		f.fail("value")
 		f.fail("values")
 	}
@@ -86,7 +86,7 @@ func (f *fields) constraint() model.Constraint {
 func (f *fields) points(low int) int {
 	n, given := f.between("weight", int64(low), model.MaxPreference)
 	if given && n == 0 {
-		f.errorf("weight", invalidValue, "weight 0 would prefer nothing. Leave the block out.")
+		f.errorf("weight", invalidValue, "A weight of 0 has no effect. Remove the block.")
 	}
 	return int(n)
 }
@@ -98,12 +98,12 @@ func (f *fields) between(name string, low, high int64) (n int64, given bool) {
 		return 0, false
 	}
 	if v.Type() != cty.Number {
-		f.errorf(name, wrongType, "%s is a number, and this is %s.", name, typeName(v))
+		f.errorf(name, wrongType, "%s must be a number, but this is %s.", name, typeName(v))
 		return 0, false
 	}
 	n, accuracy := v.AsBigFloat().Int64()
 	if accuracy != big.Exact || n < low || n > high {
-		f.errorf(name, invalidValue, "%s is a whole number from %d to %d.", name, low, high)
+		f.errorf(name, invalidValue, "%s must be a whole number from %d to %d.", name, low, high)
 		return 0, false
 	}
 	return n, true
@@ -121,7 +121,7 @@ func (f *fields) priority() *int {
 // poolUses reads pool = "db", or pools = { db = 2 }.
 func (f *taskBlock) poolUses() []model.PoolUse {
 	if f.has("pool") && f.has("pools") {
-		f.errorf("pools", invalidValue, "A task has pool or pools: several pools stand in pools.")
+		f.errorf("pools", invalidValue, "A task cannot have both pool and pools. List all of its pools in pools.")
 		return nil
 	}
 	if name, given := f.givenText("pool"); given {
@@ -132,7 +132,7 @@ func (f *taskBlock) poolUses() []model.PoolUse {
 		return nil
 	}
 	if !v.Type().IsObjectType() && !v.Type().IsMapType() {
-		f.errorf("pools", wrongType, `pools is a map of numbers, such as { db = 2 }, and this is %s.`, typeName(v))
+		f.errorf("pools", wrongType, "pools must be a map of numbers, such as { db = 2 }, but this is %s.", typeName(v))
 		return nil
 	}
 	weights := v.AsValueMap()
@@ -140,12 +140,12 @@ func (f *taskBlock) poolUses() []model.PoolUse {
 	for _, name := range slices.Sorted(maps.Keys(weights)) {
 		w := weights[name]
 		if w.IsNull() || w.Type() != cty.Number {
-			f.errorAt("pools", f.item("pools", name), wrongType, "What a task takes of a pool is a number, and this is %s.", typeName(w))
+			f.errorAt("pools", f.item("pools", name), wrongType, "A task's share of a pool must be a number, but this is %s.", typeName(w))
 			return nil
 		}
 		n, accuracy := w.AsBigFloat().Int64()
 		if accuracy != big.Exact || n < 1 || n > model.MaxPoolLimit {
-			f.errorAt("pools", f.item("pools", name), invalidValue, "What a task takes of a pool is a whole number from 1 to %d.", model.MaxPoolLimit)
+			f.errorAt("pools", f.item("pools", name), invalidValue, "A task's share of a pool must be a whole number from 1 to %d.", model.MaxPoolLimit)
 			return nil
 		}
 		uses = append(uses, model.PoolUse{Name: name, Weight: int(n)})

@@ -59,7 +59,7 @@ func (u *poolUse) check(report *reporter, limit int, known bool) {
 	case !known:
 		report.errorf(u.at, "Unknown pool", "There is no pool %q, in these files or in the cluster. Declare it beside the jobs: pool %q { limit = 3 }.", u.Name, u.Name)
 	case u.Weight > limit:
-		report.errorf(u.at, invalidValue, "The task takes %d of the pool %q, which has %d: it could never run.", u.Weight, u.Name, limit)
+		report.errorf(u.at, invalidValue, "The task needs %d of the pool %q, whose limit is %d, so it could never run.", u.Weight, u.Name, limit)
 	}
 }
 

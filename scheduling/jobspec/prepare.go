@@ -139,7 +139,7 @@ func (p *preparer) loop(n *hclsyntax.ForExpr) hclsyntax.Expression {
 	p.bound = append(slices.Clip(p.bound), n.KeyVar, n.ValVar)
 	for _, name := range []string{n.KeyVar, n.ValVar} {
 		if slices.Contains(reservedNames, name) {
-			stop(n.OpenRange, "Reserved name", "A for expression cannot name its variable %q, which has a meaning of its own. Use another name.", name)
+			stop(n.OpenRange, "Reserved name", "A for expression cannot name its variable %q, which is reserved. Use another name.", name)
 		}
 	}
 	if n.KeyExpr != nil {
@@ -246,7 +246,7 @@ func (p *preparer) access(n hclsyntax.Expression) hclsyntax.Expression {
 		c.Each = p.expr(n.Each)
 		return p.times(splatFactor, &c)
 	}
-	stop(n.Range(), "Unsupported syntax", "Job files do not have this form of expression.")
+	stop(n.Range(), "Unsupported syntax", "Job files do not support this form of expression.")
 	return nil
 }
 
@@ -277,7 +277,7 @@ func (p *preparer) reference(n *hclsyntax.ScopeTraversalExpr) hclsyntax.Expressi
 	case slices.Contains(runRoots, root):
 		return p.runReference(n)
 	case root == "each":
-		stop(n.SrcRange, "Unknown variable", `There is no "each" here. In the content of a dynamic block, the name of the block has the key and the value: dynamic "task" has task.key and task.value.`)
+		stop(n.SrcRange, "Unknown variable", `"each" is not available here. In the content of a dynamic block, use the block's name instead: dynamic "task" provides task.key and task.value.`)
 	}
 	if name, ok := secondName(n.Traversal); ok && root == "secrets" {
 		stop(n.SrcRange, "Unknown variable", "There is no \"secrets\" here. The secret %[1]s is secret(%[1]q).", name)
@@ -301,14 +301,14 @@ func (p *preparer) variable(n *hclsyntax.ScopeTraversalExpr, deferred bool) hcls
 func (p *preparer) checkNamed(n *hclsyntax.ScopeTraversalExpr, names []string, failed map[string]bool, kind, form string) {
 	root := n.Traversal.RootName()
 	if p.scope.constant {
-		stop(n.SrcRange, "Reference not allowed", "A value given here cannot refer to others. Use a locals block for what follows from variables.")
+		stop(n.SrcRange, "Reference not allowed", "This value cannot refer to other values. Use a locals block for values that are derived from variables.")
 	}
 	name, ok := secondName(n.Traversal)
 	if !ok {
-		stop(n.SrcRange, "Incomplete reference", "A name follows %s, as in %s.name.", root, root)
+		stop(n.SrcRange, "Incomplete reference", "%s must be followed by a name, as in %s.name.", root, root)
 	}
 	if p.scope.only != "" && name != p.scope.only {
-		stop(n.SrcRange, "Reference not allowed", "The condition of a validation block is about its own variable, var.%s.", p.scope.only)
+		stop(n.SrcRange, "Reference not allowed", "The condition of a validation block can refer only to its own variable, var.%s.", p.scope.only)
 	}
 	if failed[name] {
 		panic(&abort{}) // what is wrong with it was reported

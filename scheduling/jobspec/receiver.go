@@ -172,8 +172,8 @@ func (j *jobBlock) decodeSubscription(block *hcl.Block) {
 		Name: block.Labels[0], Add: f.textOrTexts("add"), Mute: f.textOrTexts("mute"), AfterFailures: int(f.count("after_failures", model.MaxAfterFailures)),
 	})
 	if f.ok() && len(f.attrs) == 0 {
-		f.errorAt("", f.header, "Empty receiver block", "A receiver gets the events of its on from all jobs of its namespace. "+
-			`In a job its block says what differs: add = ["failure"], mute = ["all"] or after_failures = 3.`)
+		f.errorAt("", f.header, "Empty receiver block", `A receiver gets the events in its "on" list from all jobs of its namespace. `+
+			`A receiver block in a job must change something: add = ["failure"], mute = ["all"] or after_failures = 3.`)
 	}
 	j.receivers = append(j.receivers, f)
 }

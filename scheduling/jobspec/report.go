@@ -68,7 +68,7 @@ func (r *reporter) result(sources []Source) hcl.Diagnostics {
 		return append(r.diags, &hcl.Diagnostic{
 			Severity: hcl.DiagError,
 			Summary:  "Too many problems",
-			Detail:   fmt.Sprintf("There are %d problems more. Correct those above first.", r.dropped),
+			Detail:   fmt.Sprintf("There are %d more problems. Fix the ones above first.", r.dropped),
 		})
 	}
 	return r.diags

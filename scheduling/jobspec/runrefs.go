@@ -24,7 +24,7 @@ var runTexts = []string{
 const (
 	referenceNotAllowed  = "Reference not allowed"
 	invalidReference     = "Invalid reference"
-	whereReferencesStand = "Such a value may stand in a task's command, args, dir, url, body, image, volumes, when, time and message, " +
+	whereReferencesStand = "Such a value can be used in a task's command, args, dir, url, body, image, volumes, when, time and message, " +
 		"and in the values of env, headers and params."
 )
 
@@ -70,7 +70,7 @@ func (p *preparer) runReference(n *hclsyntax.ScopeTraversalExpr) hclsyntax.Expre
 	case p.refs == nil || p.refs.onlySecrets:
 		stop(n.SrcRange, referenceNotAllowed, "%s", onlyAtRunTime(name, whereReferencesStand))
 	case !ok:
-		stop(n.SrcRange, "Unknown reference", "This is no reference to a run: write words with dots between them, such as run.id or params.day. "+
+		stop(n.SrcRange, "Unknown reference", "This is not a valid reference to a run: write names separated by dots, such as run.id or params.day. "+
 			"To read JSON, use jsondecode first.")
 	case !isIncomplete(name): // it is checked even in a branch that is not chosen
 		p.refs.refs = append(p.refs.refs, runRef{name, p.refs.attribute, n.SrcRange})
@@ -103,7 +103,7 @@ func (s *speller) text(text string) string {
 			break
 		}
 		if strings.HasSuffix(p.text, "$") {
-			s.refuse(invalidReference, fmt.Sprintf("A $ cannot stand right before ${%s}: it would make the reference plain text.%s", p.value.describe(), dollarHint(p.value)))
+			s.refuse(invalidReference, fmt.Sprintf("A $ cannot come directly before ${%s}, because it would turn the reference into plain text.%s", p.value.describe(), dollarHint(p.value)))
 		}
 		b.WriteString("${" + s.reference(p) + "}")
 	}
@@ -126,7 +126,7 @@ func (s *speller) reference(p piece) string {
 	case s.onlySecrets && !isSecret(d.name):
 		s.refuse(referenceNotAllowed, onlyAtRunTime(d.describe(), whereReferencesStand))
 	case s.onlyPlain && d.name == "":
-		s.refuse(referenceNotAllowed, `notify "job" passes references on as they are, and computes nothing. Compute the value in the job that it starts, `+
+		s.refuse(referenceNotAllowed, `notify "job" accepts only plain references, not expressions. Compute the value in the job that it starts, `+
 			`or call that job from a task with driver = "job".`)
 	}
 	for _, ref := range p.value.refs {
@@ -250,7 +250,7 @@ func (j *jobBlock) checkReference(task *model.Task, name string) string {
 	case "params":
 		return "A reference to a param is params.NAME."
 	case "tasks":
-		return "Of another task only the output can be referred to, as tasks.NAME.output, or for the http driver as tasks.NAME.body. " +
+		return "You can refer only to the output of another task, as tasks.NAME.output, or for the http driver as tasks.NAME.body. " +
 			"To read a field of JSON, write jsondecode(tasks.NAME.output).FIELD."
 	default:
 		var same []string
@@ -262,7 +262,7 @@ func (j *jobBlock) checkReference(task *model.Task, name string) string {
 		if root == "node" {
 			same = append(same, "node.labels.KEY")
 		}
-		return fmt.Sprintf("There is no %s.%s There are: %s.", name, suggest(name, same), strings.Join(same, ", "))
+		return fmt.Sprintf("There is no %s.%s The available values are: %s.", name, suggest(name, same), strings.Join(same, ", "))
 	}
 }
 
@@ -278,7 +278,7 @@ func (j *jobBlock) checkOutput(task *model.Task, other string) string {
 	case j.endings.Before(task, other):
 		return ""
 	case task.Condition() != model.RunIfAllSuccess:
-		return fmt.Sprintf("The output of the task %q is there only after it has ended. With run_if = %q only those that depends_on names have surely ended. Add it to depends_on.", other, task.RunIf)
+		return fmt.Sprintf("The output of the task %q is available only after it has ended. With run_if = %q, that is guaranteed only for the tasks in depends_on. Add it to depends_on.", other, task.RunIf)
 	}
-	return fmt.Sprintf("The output of the task %q is there only after it has ended, and this task does not surely wait for it. Add it to depends_on.", other)
+	return fmt.Sprintf("The output of the task %q is available only after it has ended, and this task may start earlier. Add it to depends_on.", other)
 }

@@ -82,7 +82,7 @@ func (f *fields) expression() string {
 	case !ok:
 		return ""
 	case isList(v):
-		f.errorf("cron", wrongType, "cron is one expression, and this is a list. Write a %s block for each.", f.kind)
+		f.errorf("cron", wrongType, "cron must be one expression, but this is a list. Write a %s block for each expression.", f.kind)
 		return ""
 	}
 	return f.text("cron")

@@ -24,9 +24,9 @@ var (
 
 const (
 	secretNotAllowed  = "Secret not allowed"
-	whereSecretsStand = "A secret may stand in the env, url, headers and body of a task, in the url, secret and env of a notify block, " +
+	whereSecretsStand = "A secret can be used in the env, url, headers and body of a task, in the url, secret and env of a notify block, " +
 		"and in the url, secret, routing_key, password, headers and env of a receiver. " +
-		"Others can read what stands elsewhere, a command line in the list of processes for one: put the secret into env, and have the program read the variable."
+		"Other users could read it anywhere else, such as in the process list. Put the secret into env, and have the program read the variable."
 )
 
 // newSecretRefs is for a block whose attributes of those names may hold secrets, and no references to a run.
@@ -61,11 +61,11 @@ func (n *secret) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	}
 	text, err := convert.Convert(v, cty.String)
 	if err != nil || text.IsNull() {
-		stop(n.name.Range(), wrongType, "The name of a secret is a string, and this is %s.", typeName(v))
+		stop(n.name.Range(), wrongType, "The name of a secret must be a string, but this is %s.", typeName(v))
 	}
 	name := input.Name(text.AsString())
 	if err := model.CheckName(name); err != nil {
-		stop(n.Range(), invalidReference, "%s", sentence("this cannot be the name of a secret: "+strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": ")))
+		stop(n.Range(), invalidReference, "%s", sentence("invalid name of a secret: "+strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": ")))
 	}
 	return n.env.markReference("secrets."+name, n.Range()), nil
 }

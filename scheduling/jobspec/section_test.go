@@ -96,7 +96,7 @@ func TestLimitsOfAServer(t *testing.T) {
 		"many small blocks":        {files: []string{manyJobs(100)}, limits: parsed},
 		"a long comment":           {files: []string{"/*\n" + manyJobs(100) + "*/\n" + manyJobs(1)}, limits: parsed},
 		"unclosed comments":        {files: []string{strings.Repeat("/* ", 100_000)}, limits: Limits{HeldTokens: 600_000}, want: "Unclosed comment"},
-		"carriage returns":         {files: []string{strings.Repeat("\r", 2000)}, limits: parsed, want: "Invalid line ends"},
+		"carriage returns":         {files: []string{strings.Repeat("\r", 2000)}, limits: parsed, want: "Invalid line endings"},
 		"blank lines at the limit": {files: []string{list("a", 490) + strings.Repeat("\n", 2000)}, limits: parsed, want: filesTooLarge},
 		"many words in a string":   {files: []string{"job \"a\" {\n task \"t\" {\n driver = \"shell\"\n command = \"" + strings.Repeat("a ", 3000) + "\"\n }\n}\n"}, limits: parsed},
 		"a large block":            {files: []string{long(500) + manyJobs(2)}, limits: parsed, want: filesTooLarge},

@@ -54,11 +54,11 @@ func (f *fields) listProgram(task *model.Task, hasOwnDir bool) (list *model.Task
 		case strings.TrimSpace(text) == "":
 			f.errorf(name, invalidValue, "%s is empty.", name)
 		case list != nil || cut.Range != nil || len(cut.Items) > 0 || cut.NoItems || cut.ItemsFrom != "":
-			f.errorf(name, invalidValue, "Give one of range, items, items_from, items_file and items_command.")
+			f.errorf(name, invalidValue, "Set only one of range, items, items_from, items_file and items_command.")
 		case f.env.refersToShard(text):
-			f.errorf(name, "Reference not allowed", "The shards are made of this list, so that it cannot refer to one.")
+			f.errorf(name, "Reference not allowed", "This list defines the shards, so it cannot refer to a shard.")
 		case name == "items_file" && f.dirOfList(task) == "" && !hasOwnDir && !strings.HasPrefix(text, "/") && !strings.HasPrefix(text, "${"):
-			f.errorf(name, invalidValue, "The file is read on a node when the job runs. Give its absolute path there, or the task a dir.")
+			f.errorf(name, invalidValue, "The file is read on a node when the job runs. Use an absolute path, or set the task's dir.")
 		case name == "items_file":
 			list = &model.Task{Driver: model.DriverExec, Command: "cat", Args: []string{"--", text}}
 		default:

@@ -47,7 +47,7 @@ func ReadFiles(paths []string, stdin io.Reader) ([]Source, error) {
 	total, stdinRead := 0, false
 	for _, file := range files {
 		if file == "-" && stdinRead {
-			return nil, errors.New("- stands twice, and standard input can be read once: name it once")
+			return nil, errors.New("- is given twice, but standard input can be read only once")
 		}
 		stdinRead = stdinRead || file == "-"
 		src, err := readFile(file, stdin)
@@ -76,7 +76,7 @@ func expand(paths []string) ([]string, error) {
 		}
 	}
 	if len(files) == 0 {
-		return nil, fmt.Errorf("%w are given: name files, a folder, or - for standard input", ErrNoFiles)
+		return nil, fmt.Errorf("%w are given: name files, a directory, or - for standard input", ErrNoFiles)
 	}
 	return files, nil
 }
@@ -94,7 +94,7 @@ func expandOne(path string) ([]string, error) {
 	}
 	entries, err := os.ReadDir(path) // sorted by name
 	if err != nil {
-		return nil, fmt.Errorf("folder of job files: %w", err)
+		return nil, fmt.Errorf("directory of job files: %w", err)
 	}
 	var files []string
 	for _, e := range entries {
@@ -105,7 +105,7 @@ func expandOne(path string) ([]string, error) {
 		files = append(files, filepath.Join(path, name))
 	}
 	if len(files) == 0 {
-		return nil, fmt.Errorf("%w in the folder %s: it has no file named *%s", ErrNoFiles, path, fileSuffix)
+		return nil, fmt.Errorf("%w in the directory %s: it has no file named *%s", ErrNoFiles, path, fileSuffix)
 	}
 	return files, nil
 }

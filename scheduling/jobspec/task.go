@@ -143,7 +143,7 @@ func (f *taskBlock) memory() int64 {
 		return n
 	}
 	if v, ok := f.value("memory"); ok && v.Type() == cty.Number {
-		f.errorf("memory", invalidValue, "A number without a unit is one of bytes, and %d are too few. Write the unit: %q.", n, fmt.Sprintf("%dMiB", n))
+		f.errorf("memory", invalidValue, "A number without a unit means bytes, and %d bytes are too few. Add a unit: %q.", n, fmt.Sprintf("%dMiB", n))
 	}
 	return n
 }
@@ -217,7 +217,7 @@ func (f *fields) retryPolicy() model.Retry {
 		MaxBackoff: f.duration("max_backoff"),
 	}
 	if f.ok() && retry.Attempts == 0 {
-		f.errorAt("", f.header, "Missing attempts", "A retry block says how many attempts there are in all, the first included: attempts = 3.")
+		f.errorAt("", f.header, "Missing attempts", "A retry block must set the total number of attempts, including the first: attempts = 3.")
 	}
 	return retry
 }

@@ -52,7 +52,7 @@ func ReadBelow(source, path string) ([]byte, error) {
 func (p *preparer) fileCall(n *hclsyntax.FunctionCallExpr) hclsyntax.Expression {
 	switch {
 	case p.env.include == nil:
-		stop(n.NameRange, "File not available", `A server reads no files for a job. Use "rota apply", which reads them on your machine, or write the text into the job file.`)
+		stop(n.NameRange, "File not available", `A server cannot read files for a job. Use "rota apply", which reads them on your machine, or write the text into the job file.`)
 	case len(n.Args) != 1 || n.ExpandFinal:
 		stop(n.NameRange, "Wrong arguments", `file takes the path of one file, as in file("scripts/load.py").`)
 	}
@@ -75,7 +75,7 @@ func (n *included) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 		return cty.DynamicVal, diags
 	}
 	if path.IsNull() || path.Type() != cty.String {
-		stop(n.path.Range(), wrongType, "The path of a file is a string, and this is %s.", typeName(path))
+		stop(n.path.Range(), wrongType, "The path of a file must be a string, but this is %s.", typeName(path))
 	}
 	n.env.meter.spend(readCost, n.Range())
 	text, err := n.env.readText(n.Range().Filename, path.AsString())
@@ -96,10 +96,10 @@ func (e *env) readText(source, path string) (string, error) {
 		return "", fmt.Errorf("it has more than %d bytes: install large files on the nodes instead", MaxIncludedBytes)
 	}
 	if content, err = input.Text(content); err != nil {
-		return "", fmt.Errorf("a job can carry only text files: %w", err)
+		return "", fmt.Errorf("a job can include only text files: %w", err)
 	}
 	if strings.ContainsRune(string(content), 0) {
-		return "", errors.New("a job can carry only text files, and this one has a zero byte")
+		return "", errors.New("a job can include only text files, and this file contains a zero byte")
 	}
 	return strings.ReplaceAll(string(content), "\r\n", "\n"), nil
 }

@@ -28,11 +28,11 @@ func (f *fields) span(name string, zero bool) model.Duration {
 	}
 	if v.Type() == cty.Number {
 		n := usualText(v)
-		f.errorf(name, wrongType, "%s is a duration, and %s has no unit. Write it in quotes with one, such as %q for seconds.", name, n, n+"s")
+		f.errorf(name, wrongType, "%s must be a duration, but %s has no unit. Write it in quotes with a unit, such as %q for seconds.", name, n, n+"s")
 		return 0
 	}
 	if v.Type() != cty.String {
-		f.errorf(name, wrongType, "%s is a duration in quotes, and this is %s. Write %s.", name, typeName(v), input.DurationForm)
+		f.errorf(name, wrongType, "%s must be a duration in quotes, but this is %s. Write %s.", name, typeName(v), input.DurationForm)
 		return 0
 	}
 	d, err := input.Duration(v.AsString())
@@ -44,7 +44,7 @@ func (f *fields) span(name string, zero bool) model.Duration {
 		f.errorf(name, "Invalid duration", "%s cannot be negative.", name)
 		return 0
 	case d == 0 && !zero:
-		f.errorf(name, "Invalid duration", "%s must be longer than zero. Leave it out for the default.", name)
+		f.errorf(name, "Invalid duration", "%s must be longer than zero. Omit it to use the default.", name)
 		return 0
 	}
 	return model.Duration(d)
@@ -94,7 +94,7 @@ var (
 
 func (f *fields) parseInstant(name string, at hcl.Range, v cty.Value) model.Time {
 	if v.IsNull() || v.Type() != cty.String {
-		f.errorAt(name, at, wrongType, "%s is a time in quotes, and this is %s. Write it as %s.", name, typeName(v), instantForm)
+		f.errorAt(name, at, wrongType, "%s must be a time in quotes, but this is %s. Write it as %s.", name, typeName(v), instantForm)
 		return 0
 	}
 	t, err := time.Parse(time.RFC3339Nano, v.AsString())
@@ -104,7 +104,7 @@ func (f *fields) parseInstant(name string, at hcl.Range, v cty.Value) model.Time
 		f.errorAt(name, at, "Invalid time", "The time %s.", unlike)
 		return 0
 	case err != nil && strings.HasSuffix(err.Error(), "out of range"):
-		f.errorAt(name, at, "Impossible date", "There is no time %q. Write one that exists, as %s.", v.AsString(), instantForm)
+		f.errorAt(name, at, "Impossible date", "The time %q does not exist. Write a valid time as %s.", v.AsString(), instantForm)
 		return 0
 	case err != nil:
 		f.errorAt(name, at, "Invalid time", "%q is not a time. Write it as %s.", v.AsString(), instantForm)

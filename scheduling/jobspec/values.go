@@ -31,7 +31,7 @@ func (f *fields) givenText(name string) (string, bool) {
 		return "", false
 	}
 	if v.Type() != cty.String {
-		f.errorf(name, wrongType, "%s is a string, and this is %s. Write a text in quotes.", name, typeName(v))
+		f.errorf(name, wrongType, "%s must be a string, but this is %s. Put the value in quotes.", name, typeName(v))
 		return "", false
 	}
 	s := v.AsString()
@@ -45,7 +45,7 @@ func (f *fields) givenText(name string) (string, bool) {
 // checkText refuses the zero byte, which no program's arguments can hold.
 func checkText(s string) string {
 	if strings.IndexByte(s, 0) >= 0 {
-		return "The text has a zero byte, which cannot be passed to a program."
+		return "The string contains a zero byte, which cannot be passed to a program."
 	}
 	return ""
 }
@@ -57,7 +57,7 @@ func (f *fields) word(name string, accepted ...string) string {
 	case !ok:
 		return ""
 	case !slices.Contains(accepted, s):
-		f.errorf(name, invalidValue, "%q is no value of %s. Use one of: %s.", s, name, strings.Join(accepted, ", "))
+		f.errorf(name, invalidValue, "%q is not a valid value for %s. Use one of: %s.", s, name, strings.Join(accepted, ", "))
 		return ""
 	}
 	return s
@@ -70,7 +70,7 @@ func (f *fields) flag(name string) bool {
 		return false
 	}
 	if v.Type() != cty.Bool {
-		f.errorf(name, wrongType, "%s is true or false, and this is %s.", name, typeName(v))
+		f.errorf(name, wrongType, "%s must be true or false, but this is %s.", name, typeName(v))
 		return false
 	}
 	return v.True()
@@ -80,7 +80,7 @@ func (f *fields) flag(name string) bool {
 func (f *fields) number(name string) (cty.Value, bool) {
 	v, ok := f.value(name)
 	if ok && v.Type() != cty.Number {
-		f.errorf(name, wrongType, "%s is a number, and this is %s.", name, typeName(v))
+		f.errorf(name, wrongType, "%s must be a number, but this is %s.", name, typeName(v))
 		return v, false
 	}
 	return v, ok
@@ -100,7 +100,7 @@ func (f *fields) whole(name string, v cty.Value, limit int64) int64 {
 	number := v.AsBigFloat()
 	n, _ := number.Int64() // clamped where it does not fit, and so out of range
 	if !number.IsInt() || n < 1 || n > limit {
-		f.errorf(name, invalidValue, "%s is a whole number from 1 to %d. Leave it out for the default.", name, limit)
+		f.errorf(name, invalidValue, "%s must be a whole number from 1 to %d. Omit it to use the default.", name, limit)
 		return 0
 	}
 	return n
@@ -114,7 +114,7 @@ func (f *fields) amount(name string, limit float64) float64 {
 	}
 	n, _ := v.AsBigFloat().Float64() // infinite where it does not fit, and so out of range
 	if n <= 0 || n > limit {
-		f.errorf(name, invalidValue, "%s is a number above 0, at most %g. Leave it out for no limit.", name, limit)
+		f.errorf(name, invalidValue, "%s must be a number above 0 and at most %g. Omit it for no limit.", name, limit)
 		return 0
 	}
 	return n
@@ -131,7 +131,7 @@ func (f *fields) size(name string, limit int64) int64 {
 	case v.Type() == cty.Number:
 		return f.whole(name, v, limit)
 	case v.Type() != cty.String:
-		f.errorf(name, wrongType, "%s is a size, and this is %s. Write %s.", name, typeName(v), sizeForm)
+		f.errorf(name, wrongType, "%s must be a size, but this is %s. Write %s.", name, typeName(v), sizeForm)
 		return 0
 	}
 	n, ok := input.Size(v.AsString())
@@ -144,7 +144,7 @@ func (f *fields) size(name string, limit int64) int64 {
 		f.errorf(name, "Invalid size", "%q is not a size. Write %s.", v.AsString(), sizeForm)
 		return 0
 	case n < 1 || n > limit:
-		f.errorf(name, "Invalid size", "%s is from 1 to %d bytes. Leave it out for the default.", name, limit)
+		f.errorf(name, "Invalid size", "%s must be from 1 to %d bytes. Omit it to use the default.", name, limit)
 		return 0
 	}
 	return n
@@ -155,7 +155,7 @@ func (f *fields) size(name string, limit int64) int64 {
 func ParseSize(s string) (int64, error) {
 	n, ok := input.Size(s)
 	if !ok || n < 0 {
-		return 0, fmt.Errorf("%q is not a size: want a whole number with a unit, such as \"64KiB\", \"10MiB\" or \"1GiB\"; also B, KB, MB and GB", s)
+		return 0, fmt.Errorf(`%q is not a size: use a whole number with a unit, such as "64KiB", "10MiB" or "1GiB"; also B, KB, MB and GB`, s)
 	}
 	return n, nil
 }

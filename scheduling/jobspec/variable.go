@@ -103,7 +103,7 @@ func (d *decoder) declare(declared map[string]*variable, src Source, block *hcls
 			name, place(first.header))
 		return
 	case !hclsyntax.ValidIdentifier(name):
-		d.report.errorf(block.LabelRanges[0], "Invalid name", "The name of a variable is a word of letters, digits, '_' and '-' that begins with a letter.")
+		d.report.errorf(block.LabelRanges[0], "Invalid name", "The name of a variable must begin with a letter, and contain only letters, digits, '_' and '-'.")
 		return
 	case len(declared) >= maxDeclared:
 		d.report.errorf(block.DefRange(), "Too many variables", "Use at most %d variables in one call.", maxDeclared)
@@ -118,7 +118,7 @@ func (d *decoder) declare(declared map[string]*variable, src Source, block *hcls
 	if attr := v.attrs["type"]; attr != nil {
 		kind, diags := typeexpr.Type(attr.Expr)
 		if diags.HasErrors() {
-			v.errorf("type", "Unknown type", "The types are string, number, bool, list(string), map(string) and the like, set(…) and object({ … }).")
+			v.errorf("type", "Unknown type", "The supported types are string, number, bool, list(…), map(…), set(…) and object({ … }).")
 			return
 		}
 		v.kind = kind
@@ -223,7 +223,7 @@ func (v *variable) read(g given, kind cty.Type) (cty.Value, bool) {
 	expr := g.expr
 	if g.text != nil {
 		if !utf8.Valid(g.text.Bytes) {
-			v.report.errorf(g.at, invalidValue, "The value for the variable %q is no text in UTF-8.", v.name)
+			v.report.errorf(g.at, invalidValue, "The value for the variable %q is not valid UTF-8.", v.name)
 			return cty.NilVal, false
 		}
 		if kind == cty.String {
@@ -252,7 +252,7 @@ func parseExpression(src Source) (hclsyntax.Expression, *hcl.Diagnostic) {
 	if diags.HasErrors() {
 		return nil, &hcl.Diagnostic{
 			Severity: hcl.DiagError, Summary: invalidValue, Subject: diags[0].Subject,
-			Detail: `This cannot be read. A value that is no string is written as in a job file, such as 5, true, ["a", "b"] or { key = "value" }.`,
+			Detail: `This value cannot be parsed. Write a value that is not a string as in a job file, such as 5, true, ["a", "b"] or { key = "value" }.`,
 		}
 	}
 	return expr, nil
@@ -275,7 +275,7 @@ func (v *variable) convert(value cty.Value, kind cty.Type, at hcl.Range) (conver
 	defer v.env.meter.stopwatch()()
 	converted, err := convert.Convert(collect(v.env.written.fit(value, kind), kind), kind)
 	if err != nil {
-		v.report.errorf(at, wrongType, "The variable %q is %s, and this is %s: %s.", v.name, article(kind), typeName(value), err)
+		v.report.errorf(at, wrongType, "The variable %q must be %s, but this is %s: %s.", v.name, article(kind), typeName(value), err)
 		return cty.NilVal, false
 	}
 	v.env.meter.weigh(converted, 1, at)
@@ -297,7 +297,7 @@ func (v *variable) validate() {
 		switch {
 		case !f.ok():
 		case !given || good.Type() != cty.Bool:
-			f.errorf("condition", wrongType, "A condition is true or false, and this is %s.", typeName(good))
+			f.errorf("condition", wrongType, "A condition must be true or false, but this is %s.", typeName(good))
 		case good.False():
 			v.env.failedVars[v.name] = true
 			f.errorf("condition", "Invalid value for a variable", "%s: %s", fmt.Sprintf("var.%s", v.name), message)

@@ -40,7 +40,7 @@ func Compile(c *model.Constraint) (*Rule, error) {
 	case model.OpRegexp:
 		re, err := regexp.Compile(c.Value)
 		if err != nil {
-			return nil, fmt.Errorf("%w: %q is no regular expression (RE2): %w", ErrBad, c.Value, err)
+			return nil, fmt.Errorf("%w: %q is not a valid regular expression (RE2): %w", ErrBad, c.Value, err)
 		}
 		r.test = re.MatchString
 	case model.OpVersion:

@@ -50,7 +50,7 @@ type bounds []bound
 // operators in the order in which they are looked for: < begins <=.
 var operators = []string{"~>", ">=", "<=", "!=", "=", ">", "<"}
 
-const versionForm = `want comparisons with =, !=, >, >=, <, <= or ~>, such as ">= 1.2, < 2"`
+const versionForm = `use comparisons with =, !=, >, >=, <, <= or ~>, such as ">= 1.2, < 2"`
 
 // parseBounds reads ">= 1.2, < 2": all of them must hold.
 func parseBounds(s string) (bounds, error) {

@@ -76,7 +76,7 @@ func (f *File) add(s model.DaySpan, working bool) error {
 }
 
 func (f *File) readHolidayCN(text []byte) error {
-	const form = `want the form of holiday-cn, {"days": [{"name": "元旦", "date": "2027-01-01", "isOffDay": true}]}`
+	const form = `use the format of holiday-cn, {"days": [{"name": "元旦", "date": "2027-01-01", "isOffDay": true}]}`
 	var list struct {
 		Days []struct {
 			Name, Date string

@@ -37,7 +37,7 @@ var files = map[string]struct{ text, want string }{
 		"-2027-01-01..2027-01-03 a, b; -2027-02-01; -2027-03-01; -2027-04-01..2027-04-07; -2027-05-01..2027-05-02; -2027-06-01..2027-06-02"},
 	"left out": {ical("DTSTART:20270101|STATUS:CANCELLED", "DTSTART:20270214|DESCRIPTION:Observance", "DTSTART:20270301T090000Z|SUMMARY:Meeting",
 		`DTSTART:20270509|DESCRIPTION:Gedenktag\nAusblenden: Google Kalender > Feiertage`, "DTSTART:20271225|SUMMARY:Non-working day|BEGIN:VALARM|DESCRIPTION:Observance|END:VALARM"),
-		`-2027-12-25 Non-working day; events that are not whole days are left out: 1, such as "Meeting"`},
+		`-2027-12-25 Non-working day; events that are not whole days are ignored: 1, such as "Meeting"`},
 	"regional": {ical("DTSTART:20270106|SUMMARY:Epiphany|DESCRIPTION:Public holiday in Bavaria"),
 		`-2027-01-06 Epiphany; holidays of single regions count as days off, unless workdays lists them: 1, such as "Epiphany"`},
 	"marked": {ical("DTSTART:20271001|DTEND:20271008|SUMMARY;LANGUAGE=zh_CN:国庆节（休）|X-APPLE-SPECIAL-DAY:WORK-HOLIDAY", "DTSTART:20270923|SUMMARY:秋分",
@@ -82,7 +82,7 @@ func TestReadRefuses(t *testing.T) {
 		"a web page":                "<!DOCTYPE html>",
 		"neither iCalendar":         "",
 		"line 2: ":                  "{\n,}",
-		"want the form":             `{"2027-01-01": true}`,
+		"use the format":             `{"2027-01-01": true}`,
 		"days[0] has no isOffDay":   `{"days": [{"date": "2027-01-01"}]}`,
 		"too large":                 strings.Repeat(" ", MaxFileBytes+1),
 	} {

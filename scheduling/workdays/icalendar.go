@@ -125,7 +125,7 @@ func (f *File) readICalendar(text []byte) error {
 			regional = append(regional, e.name())
 		}
 	}
-	f.note(timed, "events that are not whole days are left out")
+	f.note(timed, "events that are not whole days are ignored")
 	f.note(regional, "holidays of single regions count as days off, unless workdays lists them")
 	return nil
 }

@@ -86,8 +86,8 @@ func TestPutJobsRefuses(t *testing.T) {
 		{"no jobs", `{"jobs":[]}`, json, 400, api.CodeBadRequest, "no job"},
 		{"unknown field", `{"jobs":[{"name":"a","taskz":[]}]}`, json, 400, api.CodeBadRequest, `"taskz"`},
 		{"syntax", "{\n\"jobs\": }", json, 400, api.CodeBadRequest, "line 2"},
-		{"cut", `{"jobs":[`, json, 400, api.CodeBadRequest, "no JSON"},
-		{"two values", `{"jobs":[]}{}`, json, 400, api.CodeBadRequest, "behind"},
+		{"cut", `{"jobs":[`, json, 400, api.CodeBadRequest, "invalid JSON"},
+		{"two values", `{"jobs":[]}{}`, json, 400, api.CodeBadRequest, "after the JSON value"},
 		{"type", `{"jobs":[{"name":7}]}`, json, 400, api.CodeBadRequest, "name"},
 		{"time", `{"jobs":[{"name":"a","schedules":[{"at":["noon"]}]}]}`, json, 400, api.CodeBadRequest, "RFC 3339"},
 		{"no task", `{"jobs":[{"name":"a"}]}`, json, 422, api.CodeInvalid, "at least one task"},
@@ -156,7 +156,7 @@ func TestListJobs(t *testing.T) {
 		t.Errorf("an empty list is no list: %s", rec.Body)
 	}
 	for _, q := range []string{"per_page=0", "per_page=10001", "per_page=x", "page_token=!", "page_token=YQ", "consistent=2", "index=x", "index=1&wait=x"} {
-		wantError(t, w.call("GET", "/v1/jobs?"+q, nil), 400, api.CodeBadRequest, "want")
+		wantError(t, w.call("GET", "/v1/jobs?"+q, nil), 400, api.CodeBadRequest)
 	}
 }
 

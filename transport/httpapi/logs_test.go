@@ -254,7 +254,7 @@ func TestHeldLogPathIsChecked(t *testing.T) {
 	w := newWorld(t)
 	w.logs.text = "x"
 	for _, path := range []string{"..%2F..%2Fetc/t/0/1", "R/..%2Fx/0/1", "R/t/-1/1", "R/t/0/99999999999"} {
-		wantError(t, w.call("GET", "/v1/internal/logs/"+path, nil), 400, api.CodeBadRequest, "want")
+		wantError(t, w.call("GET", "/v1/internal/logs/"+path, nil), 400, api.CodeBadRequest)
 	}
 	if w.logs.opened.Load() != nil {
 		t.Error("a log was opened")

@@ -212,7 +212,7 @@ job "a" {
 		"unknown":      {[]string{"--var-file", unknown}, "", `3.vars line 1`, 2},
 		"syntax":       {[]string{"--var-file", broken}, "", `4.vars line 1`, 2},
 		"no file":      {[]string{"--var-file", dir + "/none"}, "", `no such file`, 2},
-		"no value":     {[]string{"--var", "x"}, "", "want NAME=VALUE", 2},
+		"no value":     {[]string{"--var", "x"}, "", "use NAME=VALUE", 2},
 		"wrong type":   {[]string{"--var", "list=5"}, "", "--var list line 1", 2},
 		"no value yet": {[]string{"--var", "list=[1"}, "", "--var list line 1", 2},
 	} {

@@ -49,7 +49,7 @@ func (v *Variables) inputs(environment []string) ([]jobspec.Input, error) {
 	for _, entry := range v.values {
 		name, value, found := strings.Cut(entry, "=")
 		if !found || name == "" {
-			return nil, fmt.Errorf("--var %q: want NAME=VALUE, such as --var bucket=reports", entry)
+			return nil, fmt.Errorf("invalid --var %q: use NAME=VALUE, such as --var bucket=reports", entry)
 		}
 		inputs = append(inputs, jobspec.Input{Source: jobspec.Source{Name: "--var " + name, Bytes: []byte(value)}, Variable: name})
 	}
@@ -59,15 +59,15 @@ func (v *Variables) inputs(environment []string) ([]jobspec.Input, error) {
 func readFile(path string) ([]byte, error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return nil, fmt.Errorf("file of variables: %w", err)
+		return nil, fmt.Errorf("read variable file: %w", err)
 	}
 	defer f.Close() //nolint:errcheck // only read from
 	text, err := io.ReadAll(io.LimitReader(f, jobspec.MaxFileBytes+1))
 	if err != nil {
-		return nil, fmt.Errorf("file of variables %s: %w", path, err)
+		return nil, fmt.Errorf("read variable file %s: %w", path, err)
 	}
 	if len(text) > jobspec.MaxFileBytes {
-		return nil, fmt.Errorf("file of variables %s is too large: use at most %d bytes", path, jobspec.MaxFileBytes)
+		return nil, fmt.Errorf("the variable file %s is too large: the limit is %d bytes", path, jobspec.MaxFileBytes)
 	}
 	return text, nil
 }
