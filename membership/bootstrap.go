@@ -92,13 +92,13 @@ func joinOnly(in BootstrapInput) BootstrapDecision {
 	case slices.ContainsFunc(in.Members, func(m Member) bool { return m.ID != in.Self.ID && m.Bootstrapped }):
 		d.Reason = "the leader has yet to add it"
 	case len(in.Members) > 1:
-		d.Reason = "the nodes that it knows are in none either, and --bootstrap-expect is not set here, so that it waits for them"
+		d.Reason = "the nodes that it knows are not in a cluster either, and it waits for them because --bootstrap-expect is not set here"
 	case in.Refused != "":
 		d.Reason = in.Refused
 	case in.Seeds && !in.SeedsTried:
 		d.Reason = "it is trying the addresses of --join"
 	case in.Seeds:
-		d.Reason = "no address of --join has answered; check them, and that the gossip port is open there for tcp and udp"
+		d.Reason = "no address in --join has responded; check the addresses, and that the gossip port is open there for TCP and UDP"
 	default:
 		d.Reason = "neither --bootstrap-expect nor --join is set; run \"rota init\", or restart it with --bootstrap-expect 1 to make a cluster of this node, or with --join ADDRESS to join one"
 		d.Stuck = true
@@ -155,7 +155,7 @@ func bootstrapCandidates(in BootstrapInput) ([]Member, error) {
 			continue
 		}
 		if m.BootstrapExpect != in.Self.BootstrapExpect {
-			return nil, fmt.Errorf("%w: %s says %d, %s says %d: restart one of them with the other's number",
+			return nil, fmt.Errorf("%w: %s expects %d, but %s expects %d: restart one of them with the other's number",
 				ErrBootstrapExpectMismatch, in.Self.Name, in.Self.BootstrapExpect, m.Name, m.BootstrapExpect)
 		}
 		candidates = append(candidates, m)

@@ -204,11 +204,11 @@ func (n *names) trouble() string {
 		switch {
 		case l.err == nil:
 		case errors.Is(l.err, errManyAddresses):
-			return fmt.Sprintf("no member that %s leads to has answered; %v; to make a new cluster, leave the name out of --join", l.host, l.err)
+			return fmt.Sprintf("no member at the addresses of %s has responded; %v; to create a new cluster, remove the name from --join", l.host, l.err)
 		case notFound(l.err):
 			return l.err.Error() + "; correct --join or what DNS says"
 		default:
-			return l.err.Error() + "; see to the DNS server, or give IP addresses in --join"
+			return l.err.Error() + "; check the DNS server, or use IP addresses in --join"
 		}
 	}
 	return ""

@@ -275,8 +275,8 @@ func TestParseJoin(t *testing.T) {
 		t.Errorf("names %v", names)
 	}
 	for bad, want := range map[string]string{
-		"": "empty", "a.test,": "empty", "192.0.2.300": "IP address", "10.0.0": "IP address", "192.0.2.300:7702": "IP address", "10.0.0.1:0": `"0" is no port`,
-		"a.test:70000": "1 to 65535", "a.test:": "no port", "a.test b.test": "commas", "http://a.test:7702": "URL", "a/b": "path", "fe80::zz": "IPv6",
+		"": "empty", "a.test,": "empty", "192.0.2.300": "IP address", "10.0.0": "IP address", "192.0.2.300:7702": "IP address", "10.0.0.1:0": `"0" is not a valid port`,
+		"a.test:70000": "1 to 65535", "a.test:": "not a valid port", "a.test b.test": "commas", "http://a.test:7702": "URL", "a/b": "path", "fe80::zz": "IPv6",
 		"::1:2:3:4:5:6:7:8:9": "IPv6", "[10.0.0.1]": "letters", "[::1": "IPv6", "_rota._udp.test:7702": "SRV", "10.0.0.0/24": "path",
 	} {
 		if err := CheckJoin([]string{"10.0.0.1", bad}); err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "such as 192.0.2.11") {

@@ -82,8 +82,8 @@ func (d *delegate) refuseStranger(n *memberlist.Node) error {
 
 // otherCluster names both clusters, and what to do.
 func otherCluster(own string, m Member) error {
-	return fmt.Errorf("%w: this node belongs to cluster %s, node %s at %s to cluster %s: take its address out of --join; "+
-		"to move this node into the other cluster, stop it, empty its data dir and start it again", ErrOtherCluster, own, m.Name, m.Addr, m.Cluster)
+	return fmt.Errorf("%w: this node belongs to cluster %s, but node %s at %s belongs to cluster %s: remove its address from --join; "+
+		"to move this node into the other cluster, stop it, empty its data directory and start it again", ErrOtherCluster, own, m.Name, m.Addr, m.Cluster)
 }
 
 // NotifyMerge is part of memberlist.MergeDelegate: it comes before the members of another node

@@ -37,7 +37,7 @@ func parseJoin(join []string, defaultPort int) (seeds []string, names []joinName
 			seed, name, err := parseSeed(text, defaultPort)
 			switch {
 			case err != nil:
-				return nil, nil, fmt.Errorf("%q: %w; want the IP address or the DNS name of a member, such as 192.0.2.11 or rota.example.com, with or without :PORT of its gossip", text, err)
+				return nil, nil, fmt.Errorf("%q: %w; use the IP address or the DNS name of a member, such as 192.0.2.11 or rota.example.com, optionally with the :PORT of its gossip", text, err)
 			case seed != "" && !slices.Contains(seeds, seed):
 				seeds = append(seeds, seed)
 			case seed == "" && !slices.Contains(names, name):
@@ -46,7 +46,7 @@ func parseJoin(join []string, defaultPort int) (seeds []string, names []joinName
 		}
 	}
 	if len(names) > maxJoinNames {
-		return nil, nil, fmt.Errorf("%q and %d more are names, at most %d are looked up: give one name that has all addresses", names[0].host, len(names)-1, maxJoinNames)
+		return nil, nil, fmt.Errorf("%q and %d more are DNS names, and at most %d are resolved: use one name that has all addresses", names[0].host, len(names)-1, maxJoinNames)
 	}
 	return seeds, names, nil
 }
@@ -64,23 +64,23 @@ func parseSeed(text string, defaultPort int) (seed string, name joinName, err er
 		return net.JoinHostPort(ip.String(), strconv.Itoa(defaultPort)), joinName{}, nil
 	}
 	if strings.Contains(text, "://") {
-		return "", joinName{}, errors.New("it is a URL, and gossip is no HTTP")
+		return "", joinName{}, errors.New("it is a URL, but gossip does not use HTTP")
 	}
 	host, portText, hasPort := strings.Cut(text, ":")
 	if strings.Contains(portText, ":") {
-		return "", joinName{}, errors.New("it has several colons, as an IPv6 address does, and is none: correct it, and put the address into brackets before a port")
+		return "", joinName{}, errors.New("it has several colons, but is not a valid IPv6 address: correct it, and put the address in brackets if a port follows")
 	}
 	port := uint64(defaultPort)
 	if hasPort {
 		if port, err = strconv.ParseUint(portText, 10, 16); err != nil || port == 0 {
-			return "", joinName{}, fmt.Errorf("%q is no port: want 1 to 65535", portText)
+			return "", joinName{}, fmt.Errorf("%q is not a valid port: use 1 to 65535", portText)
 		}
 	}
 	if err := dnsname.Check(host); err != nil {
 		return "", joinName{}, err
 	}
 	if dnsname.IsService(host) && hasPort {
-		return "", joinName{}, errors.New("the port of a service is in its SRV record: leave it out here")
+		return "", joinName{}, errors.New("the port of a service comes from its SRV record: omit it here")
 	}
 	return "", joinName{host: strings.ToLower(host), port: uint16(port)}, nil
 }

@@ -29,7 +29,7 @@ func ParseServerList(join []string, defaultPort int) (ServerList, error) {
 				err = errors.New("it is a URL")
 			}
 			if err != nil {
-				return ServerList{}, fmt.Errorf("%q: %w; want the IP address or the DNS name of a server, such as 192.0.2.11 or rota.example.com, with or without :PORT of its API", text, err)
+				return ServerList{}, fmt.Errorf("%q: %w; use the IP address or the DNS name of a server, such as 192.0.2.11 or rota.example.com, optionally with the :PORT of its API", text, err)
 			}
 		}
 	}

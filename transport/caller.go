@@ -81,7 +81,7 @@ func (c *Caller) call(ctx context.Context, addr, method, path string, in, out an
 		return nil
 	}
 	if err := json.Unmarshal(body, out); err != nil {
-		return fmt.Errorf("answer is no such JSON: %w", err)
+		return fmt.Errorf("the response is not the expected JSON: %w", err)
 	}
 	return nil
 }

@@ -152,10 +152,10 @@ func (l *Link) dialTLS(next DialFunc) DialFunc {
 // explain says what a failed handshake with a node means.
 func (l *Link) explain(addr string, err error) error {
 	if _, plain := errors.AsType[tls.RecordHeaderError](err); plain {
-		return fmt.Errorf("%s speaks no TLS: copy the key file there and reload its agent: %w", addr, err)
+		return fmt.Errorf("%s does not use TLS: copy the key file there and reload its agent: %w", addr, err)
 	}
 	if hungUp(err) {
-		return fmt.Errorf("%s has hung up: it has too many connections, or no key file: copy it there and reload its agent: %w", addr, err)
+		return fmt.Errorf("%s closed the connection: it has too many connections, or no key file: copy the key file there and reload its agent: %w", addr, err)
 	}
 	return fmt.Errorf("securing the connection to %s: %w", addr, err)
 }

@@ -111,7 +111,7 @@ func TestStreamOfASecuredCluster(t *testing.T) {
 	} else if other, ok := errors.AsType[*clusterkey.OtherKeyError](err); !ok || other.Theirs != ring.ID() {
 		t.Errorf("another key: %v", err)
 	}
-	if _, err := secured.Dial(raft.ServerAddress(layer(nil).Addr().String()), testTimeout); err == nil || !strings.Contains(err.Error(), "or no key file: copy it there") {
+	if _, err := secured.Dial(raft.ServerAddress(layer(nil).Addr().String()), testTimeout); err == nil || !strings.Contains(err.Error(), "or no key file: copy the key file there") {
 		t.Errorf("a node without a key: %v", err)
 	}
 	ended(t, dialLayer(t, layer(nil), secured))

@@ -67,7 +67,7 @@ func (p Prober) Ask(ctx context.Context, addr string) error {
 	case otherKey:
 		return fmt.Errorf("%s: %w", addr, other)
 	case p.Link == nil && err == nil && says != saysKeyed:
-		return fmt.Errorf("%s wants the cluster key: copy %s from there to this machine, and start this agent again", addr, clusterkey.DefaultPath)
+		return fmt.Errorf("%s requires the cluster key: copy %s from there to this machine, and start this agent again", addr, clusterkey.DefaultPath)
 	case p.Link.Secured() && (err == nil && says == saysKeyed || plain || hungUp(err)):
 		return fmt.Errorf("the cluster of %s is still open: run \"rota secure\" there before a new node joins with a key", addr)
 	case p.Link.Keyed() && !p.Link.Secured() && err == nil && says == saysSecured:

@@ -15,14 +15,14 @@ func TestProbeSaysWhyANodeCannotJoin(t *testing.T) {
 		joins, there *Link
 		want         []string // in the explanation; nil: there is none
 	}{
-		"no key":                   {nil, securedLink(ring), []string{"wants the cluster key: copy /etc/rota/cluster.key"}},
+		"no key":                   {nil, securedLink(ring), []string{"requires the cluster key: copy /etc/rota/cluster.key"}},
 		"another key":              {securedLink(other), securedLink(ring), []string{other.ID(), ring.ID(), "has another key"}},
 		"a keyed cluster":          {securedLink(ring), NewLink(ring, nil), []string{`still open: run "rota secure" there`}},
 		"an open cluster":          {securedLink(ring), nil, []string{`still open: run "rota secure" there`}},
 		"both open":                {nil, nil, nil},
 		"not yet secured here":     {keyed, member, nil},
 		"meets a new node":         {met, securedLink(ring), nil},
-		"no key for a member":      {nil, member, []string{"wants the cluster key"}},
+		"no key for a member":      {nil, member, []string{"requires the cluster key"}},
 		"both secured by one key":  {securedLink(ring), securedLink(ring), nil},
 		"no key for a keyed one":   {nil, NewLink(ring, nil), nil},
 		"keyed, and an open other": {NewLink(ring, nil), nil, nil},

@@ -203,7 +203,7 @@ func (s *StreamLayer) secure(conn net.Conn) (net.Conn, error) {
 	case secure:
 		s.set.secured(conn)
 	case link.RefusesPlain():
-		return served, errors.New("the caller speaks no TLS, and this cluster is secured: copy the key file there and reload its agent")
+		return served, errors.New("the caller does not use TLS, and this cluster is secured: copy the key file there and reload its agent")
 	}
 	return served, nil
 }
@@ -215,7 +215,7 @@ func (s *StreamLayer) checkPreface(conn net.Conn, sent string) error {
 	case sent != plainPreface:
 		return fmt.Errorf("this is the raft port, and it does not begin with %q but with %q", greetedPreface, sent)
 	case s.cfg.Greet != nil && !s.cfg.Plain():
-		return errors.New("the caller does not say who it is: its program is older than the cluster's log; install the version of the other nodes there")
+		return errors.New("the caller does not identify itself, because its version is too old for the cluster's log format; install the version of the other nodes there")
 	}
 	return nil
 }

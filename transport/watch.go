@@ -256,7 +256,7 @@ func (w *watch) hold(ctx context.Context) (connected bool, err error) {
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode == http.StatusConflict && w.cfg.Refused != nil {
-		w.cfg.Refused(fmt.Errorf("%w: node %s runs already, in another place than this one: empty the copy before it starts", ErrCopied, w.cfg.Hello.Node))
+		w.cfg.Refused(fmt.Errorf("%w: node %s is already running elsewhere: empty this copy of its data directory before you start it", ErrCopied, w.cfg.Hello.Node))
 	}
 	if resp.StatusCode != http.StatusOK {
 		return false, fmt.Errorf("watch answered with HTTP status %d", resp.StatusCode)

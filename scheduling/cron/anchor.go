@@ -31,7 +31,7 @@ func parseFrom(text string) (int64, error) {
 			return t.Unix(), nil
 		}
 	}
-	return 0, fmt.Errorf("%.64q is not a time: write one that exists, as %s", text, fromForm)
+	return 0, fmt.Errorf("%.64q is not a valid time: write it as %s", text, fromForm)
 }
 
 // stride is every n-th day from a first one on. The zero value is every day.
@@ -79,7 +79,7 @@ func (s *Schedule) anchor(spec *Spec, zone *time.Location) error {
 		return nil
 	}
 	if spec.Every == 0 {
-		return attributeError("from", errors.New("applies to every only: to let cron or at begin later, use not_before"))
+		return attributeError("from", errors.New("applies only to every: to make cron or at begin later, use not_before"))
 	}
 	wall, err := parseFrom(spec.From)
 	if err != nil {

@@ -36,7 +36,7 @@ func (w Window) check() (attribute string, err error) {
 	absolute := !w.From.IsZero() || !w.To.IsZero()
 	switch {
 	case w.Cron != "" && absolute:
-		return "cron", errors.New("cannot stand beside from and to: give cron and duration, or from and to")
+		return "cron", errors.New("cannot be combined with from and to: give cron and duration, or from and to")
 	case w.Cron != "":
 		if w.Duration < time.Second || w.Duration > MaxWindow {
 			return "duration", fmt.Errorf("%v is out of range: use 1s to %v", w.Duration, MaxWindow)
@@ -45,9 +45,9 @@ func (w Window) check() (attribute string, err error) {
 	case !absolute:
 		return "cron", errors.New("the window is empty: give cron and duration, or from and to")
 	case w.Duration != 0:
-		return "duration", errors.New("belongs to cron: a window with from and to has none")
+		return "duration", errors.New("requires cron: a window with from and to has no duration")
 	case w.From.IsZero():
-		return "from", errors.New("from is missing beside to")
+		return "from", errors.New("to requires from")
 	case !w.From.Before(w.To):
 		return "to", errors.New("to must be after from")
 	}

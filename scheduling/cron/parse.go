@@ -96,7 +96,7 @@ func commandError(source string, fields []token) error {
 	if len(fields) < 6 || !slices.ContainsFunc(fields[5:], isCommand) {
 		return nil
 	}
-	return wholeError(source, fields[5], "begins a command, and an expression has times alone: write the command into a task block")
+	return wholeError(source, fields[5], "looks like the start of a command, but an expression contains only times: put the command in a task block")
 }
 
 // checkShape refuses what is wrong before any field is read.
@@ -105,7 +105,7 @@ func checkShape(source string, fields []token) error {
 		return wholeError(source, token{}, "the expression is empty: "+fieldsForm)
 	}
 	if strings.Contains(fields[0].text, "=") {
-		return wholeError(source, fields[0], "does not belong in an expression: a time zone goes into the attribute timezone")
+		return wholeError(source, fields[0], "does not belong in an expression: set the time zone with the attribute timezone")
 	}
 	if len(fields) < 5 {
 		end := token{offset: len(source)}

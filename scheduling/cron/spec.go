@@ -155,9 +155,9 @@ func (s *Schedule) checkBounds() error {
 	case ok:
 		return nil
 	case !s.notAfter.IsZero():
-		return attributeError("not_after", errors.New("the schedule has no instant within its bounds"))
+		return attributeError("not_after", errors.New("the schedule is never due within its bounds"))
 	case !s.notBefore.IsZero():
-		return attributeError("not_before", errors.New("the schedule has no instant from there on"))
+		return attributeError("not_before", errors.New("the schedule is never due from that time on"))
 	case s.jitter == 0:
 		return attributeError("cron", errors.New("the schedule is never due: its zone skips all of its times"))
 	}

@@ -47,8 +47,8 @@ func TestCompileErrors(t *testing.T) {
 		},
 
 		{"bounds, crossed", Spec{Cron: nightly, NotBefore: day, NotAfter: day.Add(-1)}, "not_after", ScheduleWide, "schedule: not_after: 2026-12-31T23:59:59.999999999Z is before not_before, 2027-01-01T00:00:00Z"},
-		{"bounds, narrow", Spec{Cron: nightly, NotBefore: day, NotAfter: day.Add(time.Hour)}, "not_after", ScheduleWide, "schedule: not_after: the schedule has no instant within its bounds"},
-		{"bounds, late", Spec{At: []time.Time{day}, NotBefore: day.Add(1)}, "not_before", ScheduleWide, "schedule: not_before: the schedule has no instant from there on"},
+		{"bounds, narrow", Spec{Cron: nightly, NotBefore: day, NotAfter: day.Add(time.Hour)}, "not_after", ScheduleWide, "schedule: not_after: the schedule is never due within its bounds"},
+		{"bounds, late", Spec{At: []time.Time{day}, NotBefore: day.Add(1)}, "not_before", ScheduleWide, "schedule: not_before: the schedule is never due from that time on"},
 
 		{"gap rule", Spec{Cron: nightly, DSTGap: "never"}, "dst_gap", ScheduleWide, `schedule: dst_gap: "never" is not a rule: use "run" or "skip"`},
 		{"repeat rule", Spec{Cron: nightly, DSTRepeat: "twice"}, "dst_repeat", ScheduleWide, `schedule: dst_repeat: "twice" is not a rule: use "once" or "both"`},
@@ -57,12 +57,12 @@ func TestCompileErrors(t *testing.T) {
 
 		{"windows, many", Spec{Cron: nightly, Blackout: make([]Window, MaxWindows+1)}, "blackout", ScheduleWide, "schedule: blackout: 65 windows are too many: use at most 64"},
 		badWindow("empty", Window{}, "cron", "the window is empty: give cron and duration, or from and to"),
-		badWindow("both", Window{Cron: nightly, Duration: time.Hour, From: day}, "cron", "cannot stand beside from and to: give cron and duration, or from and to"),
+		badWindow("both", Window{Cron: nightly, Duration: time.Hour, From: day}, "cron", "cannot be combined with from and to: give cron and duration, or from and to"),
 		badWindow("no duration", Window{Cron: nightly}, "duration", "0s is out of range: use 1s to 744h0m0s"),
 		badWindow("long", Window{Cron: nightly, Duration: MaxWindow + 1}, "duration", "744h0m0.000000001s is out of range: use 1s to 744h0m0s"),
 		badWindow("cron", Window{Cron: "x * * * *", Duration: time.Hour}, "cron", `cron expression "x * * * *": minute, column 1: "x" is not a value: use 0-59, a range a-b, a step */n, or a list of them`),
-		badWindow("absolute with duration", Window{From: day, To: day.Add(1), Duration: 1}, "duration", "belongs to cron: a window with from and to has none"),
-		badWindow("no from", Window{To: day}, "from", "from is missing beside to"),
+		badWindow("absolute with duration", Window{From: day, To: day.Add(1), Duration: 1}, "duration", "requires cron: a window with from and to has no duration"),
+		badWindow("no from", Window{To: day}, "from", "to requires from"),
 		badWindow("no to", Window{From: day}, "to", "to must be after from"),
 		badWindow("backwards", Window{From: day, To: day}, "to", "to must be after from"),
 	}

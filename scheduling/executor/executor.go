@@ -357,7 +357,7 @@ func whyKilled(reason string) string {
 	case proc.ReasonLost:
 		return "the cluster had given it up"
 	case proc.ReasonFenced:
-		return "the node had heard nothing of a leader for so long that the cluster may start the work elsewhere"
+		return "the node had no contact with a leader for so long that the cluster may start the work elsewhere"
 	case proc.ReasonExpired:
 		return "it started after its time"
 	case proc.ReasonClosed:

@@ -192,11 +192,11 @@ func checkExecStrings(what string, list []string) error {
 			if what == "variable" {
 				shown, _, _ = strings.Cut(s, "=")
 			}
-			return fmt.Errorf("%s %.64q holds a zero byte, which ends a text for the kernel: hand it over in a file", what, shown)
+			return fmt.Errorf("%s %.64q contains a zero byte, which cannot be passed to a program: pass the value in a file", what, shown)
 		}
 		if len(s) > maxExecString {
 			name, _, _ := strings.Cut(s[:64], "=")
-			return fmt.Errorf("%s %q... takes %d bytes, at most %d are possible: cut the task into more shards, or hand it over in a file", what, name, len(s), maxExecString)
+			return fmt.Errorf("%s %q... has %d bytes, and the limit is %d: split the task into more shards, or pass the value in a file", what, name, len(s), maxExecString)
 		}
 	}
 	return nil

@@ -90,7 +90,7 @@ func TestExpandIsBounded(t *testing.T) {
 	if err := checkExecStrings("argument", []string{"ok", strings.Repeat("x", maxExecString+1)}); err == nil {
 		t.Error("an argument that the kernel refuses was taken")
 	}
-	if err := checkExecStrings("variable", []string{"A=b\x00c"}); err == nil || !strings.Contains(err.Error(), `"A" holds a zero byte`) {
+	if err := checkExecStrings("variable", []string{"A=b\x00c"}); err == nil || !strings.Contains(err.Error(), `"A" contains a zero byte`) {
 		t.Errorf("a zero byte: %v", err)
 	}
 }
@@ -152,14 +152,14 @@ func TestParseItems(t *testing.T) {
 		}
 	}
 	for in, want := range map[string]string{
-		"":                   "want one JSON array",
+		"":                   "expected one JSON array",
 		"null":               "found null",
 		"[\"K\xf6ln\"]":      "not UTF-8, byte 4 is 0xf6",
 		`["a", "K\ud800ln"]`: `item 1 of its output has \ud800, which is half of a surrogate pair`,
 		`["\uDE00\ud83d"]`:   `item 0 of its output has \uDE00`,
-		`{"a":1}`:            "want one JSON array",
-		`["a"] ["b"]`:        "want one JSON array",
-		`loading` + "\n[]":   "want one JSON array",
+		`{"a":1}`:            "expected one JSON array",
+		`["a"] ["b"]`:        "expected one JSON array",
+		`loading` + "\n[]":   "expected one JSON array",
 		"[" + strings.Repeat("1,", model.MaxItems) + "1]": "10001 items",
 	} {
 		if _, err := parseItems([]byte(in)); err == nil || !strings.Contains(err.Error(), want) {
@@ -179,7 +179,7 @@ func TestParseList(t *testing.T) {
 		{model.ItemsLines, "\xff\xfea\x00", "UTF-16"},
 		{model.ItemsLines, "caf\xe9", "not UTF-8"},
 		{model.ItemsLines, strings.Repeat("x\n", model.MaxItems+1), "10001 items, at most 10000"},
-		{model.ItemsJSON, "a\nb", "want one JSON array"},
+		{model.ItemsJSON, "a\nb", "expected one JSON array"},
 	} {
 		if got, err := parseList([]byte(c.in), c.format); !strings.Contains(fmt.Sprintf("%q %v", got, err), c.want) || (err == nil) != (c.want[0] == '[') {
 			t.Errorf("%s of %.20q: %.5q, %v; want %s", c.format, c.in, got, err, c.want)

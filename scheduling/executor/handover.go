@@ -30,7 +30,7 @@ const blanks = 4 << 10
 func answerOf(answer *httpcall.Result) func(proc.Stream, int) (proc.Chunk, error) {
 	return func(proc.Stream, int) (proc.Chunk, error) {
 		if answer.Cut {
-			return proc.Chunk{}, fmt.Errorf("the answer, which a later task reads, has more than %d bytes, which is all that is read: ask for less", httpcall.MaxBody)
+			return proc.Chunk{}, fmt.Errorf("the response, which a later task reads, exceeds the limit of %d bytes: request less data", httpcall.MaxBody)
 		}
 		return proc.Chunk{Data: answer.Body}, nil
 	}
@@ -50,9 +50,9 @@ func (o output) lastLine(task string) (string, error) {
 	case begin == 0 && end.Offset > 0 && len(end.Data) < o.limit:
 		return "", fmt.Errorf("%s has more than the %d bytes that its node keeps of the output: raise output_limit", what, len(end.Data))
 	case begin == 0 && end.Offset > 0:
-		return "", fmt.Errorf("%s has more than the %d bytes that are handed over at most: %s", what, o.limit, writeFile)
+		return "", fmt.Errorf("%s exceeds the %d bytes that can be passed to another task: %s", what, o.limit, writeFile)
 	case len(line) > o.limit:
-		return "", fmt.Errorf("%s has %d bytes (%.20q...), at most %d are handed over: %s", what, len(line), line, o.limit, writeFile)
+		return "", fmt.Errorf("%s has %d bytes (%.20q...), but at most %d can be passed to another task: %s", what, len(line), line, o.limit, writeFile)
 	}
 	if at := invalidAt(line); at >= 0 {
 		return "", fmt.Errorf("%s is not UTF-8: byte %d is 0x%02x. Print UTF-8, or %s", what, at+1, line[at], writeFile)
@@ -77,7 +77,7 @@ func (o output) body(task string) (string, error) {
 }
 
 // writeFile is what to do with an output that cannot be handed over.
-const writeFile = "write it to a file that both tasks reach, and print the name of that"
+const writeFile = "write it to a file that both tasks can reach, and print the name of that file"
 
 // invalidAt returns where a text is not UTF-8; -1: nowhere.
 func invalidAt(text []byte) int {
@@ -98,10 +98,10 @@ func (o output) items(format string) ([]string, error) {
 	case err != nil:
 		return nil, fmt.Errorf("reading its output: %w", err)
 	case all.Offset > 0 && all.Offset+int64(len(all.Data)) <= model.MaxItemBytes:
-		return nil, fmt.Errorf("its output is no whole list of items: its node keeps only the last %d of %d bytes: raise output_limit",
+		return nil, fmt.Errorf("its list of items is incomplete: its node keeps only the last %d of %d bytes: raise output_limit",
 			len(all.Data), all.Offset+int64(len(all.Data)))
 	case all.Offset > 0:
-		return nil, fmt.Errorf("its output is no list of items: it wrote %d bytes, at most %d are allowed",
+		return nil, fmt.Errorf("its output is not a valid list of items: it wrote %d bytes, at most %d are allowed",
 			all.Offset+int64(len(all.Data)), model.MaxItemBytes)
 	}
 	return parseList(all.Data, format)
@@ -114,14 +114,14 @@ func parseList(b []byte, format string) ([]string, error) {
 	}
 	b, err := input.Text(b)
 	if err != nil {
-		return nil, fmt.Errorf("its output is no list of items: %w", err)
+		return nil, fmt.Errorf("its output is not a valid list of items: %w", err)
 	}
 	if format == model.ItemsLines || !bytes.HasPrefix(bytes.TrimSpace(b), []byte("[")) {
 		return parseLines(string(b))
 	}
 	items, err := parseItems(b)
 	if err != nil && !json.Valid(b) {
-		err = fmt.Errorf(`%w. It begins with [, as JSON does: for an item on each line set items_format = "lines"`, err)
+		err = fmt.Errorf(`%w. It begins with [, so it was read as JSON: for one item on each line, set items_format = "lines"`, err)
 	}
 	return items, err
 }
@@ -147,17 +147,17 @@ func tooManyItems(n int) error {
 // parseItems takes strings as they are and everything else as its JSON.
 func parseItems(b []byte) ([]string, error) {
 	if at := invalidAt(b); at >= 0 { // the parser would replace it
-		return nil, fmt.Errorf("its output is no list of items: it is not UTF-8, byte %d is 0x%02x", at+1, b[at])
+		return nil, fmt.Errorf("its output is not a valid list of items: it is not UTF-8, byte %d is 0x%02x", at+1, b[at])
 	}
 	var list []json.RawMessage
 	if err := json.Unmarshal(b, &list); err != nil {
 		if syntax, ok := errors.AsType[*json.SyntaxError](err); ok { // its message quotes a character, which may be of a secret
 			err = fmt.Errorf("it is not valid JSON at byte %d", syntax.Offset)
 		}
-		return nil, fmt.Errorf("its output is no list of items: want one JSON array on the standard output and nothing else: %w", err)
+		return nil, fmt.Errorf("its output is not a valid list of items: expected one JSON array on standard output and nothing else: %w", err)
 	}
 	if list == nil {
-		return nil, errors.New("its output is no list of items: want one JSON array on the standard output, found null")
+		return nil, errors.New("its output is not a valid list of items: expected one JSON array on standard output, found null")
 	}
 	if len(list) > model.MaxItems {
 		return nil, tooManyItems(len(list))
@@ -166,7 +166,7 @@ func parseItems(b []byte) ([]string, error) {
 	for i, raw := range list {
 		if raw[0] == '"' {
 			if half := input.LoneHalf(raw); half != "" {
-				return nil, fmt.Errorf(`item %d of its output has %s, which is one half of a character: print both, as in \ud83d\ude00, or the character itself`, i, half)
+				return nil, fmt.Errorf(`item %d of its output has %s, which is half of a surrogate pair: print both halves, as in \ud83d\ude00, or the character itself`, i, half)
 			}
 			if err := json.Unmarshal(raw, &items[i]); err != nil {
 				return nil, fmt.Errorf("item %d of its output: %w", i, err)

@@ -36,12 +36,12 @@ func TestOutputIsHandedOverWhole(t *testing.T) {
 		"more than two tails":     {output: sequence(3000), want: strings.TrimSpace(sequence(3000))},
 		"behind much else":        {output: strings.Repeat("log\n", 1<<18) + "last\n\n", want: "last"},
 		"up to the limit":         {output: full + "\n", want: full},
-		"past the limit":          {output: full + "x\n", error: `has 131072 bytes ("xxxxxxxxxxxxxxxxxxxx"...), at most 131071 are handed over: write it to a file`},
-		"far past the limit":      {output: strings.Repeat(full, 3), error: "has more than the 131071 bytes that are handed over at most: write it to a file"},
+		"past the limit":          {output: full + "x\n", error: `has 131072 bytes ("xxxxxxxxxxxxxxxxxxxx"...), but at most 131071 can be passed to another task: write it to a file`},
+		"far past the limit":      {output: strings.Repeat(full, 3), error: "exceeds the 131071 bytes that can be passed to another task: write it to a file"},
 		"not UTF-8":               {output: "K\xf6ln\n", error: "is not UTF-8: byte 2 is 0xf6"},
 		"another script":          {output: "Köln 科隆\n", want: "Köln 科隆"},
 		"on a full disk":          {output: "1,2,", stored: "no space left", error: "not all of it could be stored: no space left"},
-		"before older nodes went": {output: sequence(1200), format: 2, error: "at most 4096 are handed over"},
+		"before older nodes went": {output: sequence(1200), format: 2, error: "at most 4096 can be passed"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubbleOf(t, cmp.Or(c.format, model.Format), func(r *rig) {

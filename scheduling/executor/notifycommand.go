@@ -52,7 +52,7 @@ func (e *Executor) runToEnd(ctx context.Context, req proc.StartRequest) (proc.Re
 	e.mu.Lock()
 	if e.commands[id] != nil {
 		e.mu.Unlock()
-		return proc.Result{}, fmt.Errorf("command %s is waited for already", strings.TrimPrefix(id, commandPrefix))
+		return proc.Result{}, fmt.Errorf("command %s is already being waited for", strings.TrimPrefix(id, commandPrefix))
 	}
 	e.commands[id] = ended
 	e.mu.Unlock()

@@ -135,7 +135,7 @@ func (e *Executor) Output(ctx context.Context, ref model.AttemptRef, stream stri
 		streams = streams[1:]
 	case "", "both":
 	default:
-		return nil, fmt.Errorf("%w: stream %q: want stdout, stderr or both", model.ErrInvalid, stream)
+		return nil, fmt.Errorf("%w: invalid stream %q: use stdout, stderr or both", model.ErrInvalid, stream)
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	r, w := io.Pipe()

@@ -93,8 +93,8 @@ func TestHarvest(t *testing.T) {
 	}{
 		"a list":     {"[1,\n2]\n", "succeeded", "", "2]", 2, 0},
 		"an empty":   {"[]\n\n", "succeeded", "", "[]", 0, 0},
-		"no list":    {"hello\n", "failed", "want one JSON array", "", 0, 0},
-		"no output":  {"", "failed", "want one JSON array", "", 0, 0},
+		"no list":    {"hello\n", "failed", "expected one JSON array", "", 0, 0},
+		"no output":  {"", "failed", "expected one JSON array", "", 0, 0},
 		"a long one": {"[\"" + strings.Repeat("x", model.MaxItemBytes) + "\"]", "failed", "at most 1048576 are allowed", "", 0, 0},
 		"an end":     {",2]", "failed", "only the last 3 of 103 bytes: raise output_limit", "", 0, 100},
 	} {
@@ -165,7 +165,7 @@ func TestOutputOfACall(t *testing.T) {
 			{httpcall.Result{Body: []byte("ok\nticket-7\r\n")}, "ticket-7", ""},
 			{httpcall.Result{Body: []byte(long)}, long, ""},
 			{httpcall.Result{Body: []byte(long + "x")}, "", "has 131072 bytes"},
-			{httpcall.Result{Body: []byte("x"), Cut: true}, "", "has more than 262144 bytes"},
+			{httpcall.Result{Body: []byte("x"), Cut: true}, "", "exceeds the limit of 262144 bytes"},
 		} {
 			report := fsm.Report{
 				AttemptRef: model.AttemptRef{RunID: "run", Task: "ask", Attempt: 1}, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},

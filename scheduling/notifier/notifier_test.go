@@ -239,12 +239,12 @@ func TestAnswers(t *testing.T) {
 		{"hangs", hang, "no answer within 2s"},
 		{"DingTalk took it", answers(200, `{"errcode":0,"errmsg":"ok"}`), ""},
 		{"DingTalk did not", answers(200, `{"errcode":310000,"errmsg":"no keyword"}`),
-			`answered 200 with the error code 310000: "{\"errcode\":310000,\"errmsg\":\"no keyword\"}"`},
+			`responded 200 with the error code 310000: "{\"errcode\":310000,\"errmsg\":\"no keyword\"}"`},
 		{"a code of its own", answers(200, `{"code":200,"msg":"success"}`), ""},
 		{"a text as code", answers(200, `{"code":"OK","errcode":null}`), ""},
 		{larkHost + " took it", answers(200, `{"code":0,"msg":"success"}`), ""},
 		{larkHost + " did not", answers(200, `{"code":19001,"msg":"x"}`),
-			`answered 200 with the error code 19001: "{\"code\":19001,\"msg\":\"x\"}"`},
+			`responded 200 with the error code 19001: "{\"code\":19001,\"msg\":\"x\"}"`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			bubble(t, func(r *rig) { // its network is one of memory

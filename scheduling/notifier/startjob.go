@@ -82,7 +82,7 @@ func giveParams(v *fsm.View, cmd *fsm.StartRun, to *model.Notification) (err err
 		return err
 	}
 	if err := spec.CheckCode(cmd.Params); err != nil {
-		return fmt.Errorf("a notify block may give what an operator may: %w", err)
+		return fmt.Errorf("a notify block may pass only the values that an operator may pass: %w", err)
 	}
 	return nil
 }
@@ -91,7 +91,7 @@ func giveParams(v *fsm.View, cmd *fsm.StartRun, to *model.Notification) (err err
 func paramsIn(line string, spec *model.JobSpec) (map[string]string, error) {
 	var fields map[string]json.RawMessage
 	if err := json.Unmarshal([]byte(line), &fields); err != nil || fields == nil {
-		return nil, errors.New(`is no JSON object such as {"day": "2026-03-01"}`)
+		return nil, errors.New(`is not a JSON object such as {"day": "2026-03-01"}`)
 	}
 	params := map[string]string{}
 	for i := range spec.Params {

@@ -44,10 +44,10 @@ func TestStartsAJob(t *testing.T) {
 		{output, "a.sql", "notify one map[n:0 p:one-a.sql]"},
 		{object, `{"p": "a.sql", "n": 7, "other": []}`, "notify one map[n:7 p:a.sql]"},
 		{both, `{"p": "a.sql", "n": null}`, "notify one map[n:0 p:given]"},
-		{object, "a.sql", `failed: the job is not started: the last line of task t, "a.sql", is no JSON object`},
+		{object, "a.sql", `failed: the job is not started: the last line of task t, "a.sql", is not a JSON object`},
 		{output, strings.Repeat("x", model.MaxStartBytes), "failed: the job is not started: its params take more than"},
 		{object, `{"n": "many"}`, `pending: invalid: param "n"`},
-		{object, `{"p": "--exec=reboot"}`, `pending: a notify block may give what an operator may: param "p" of job started becomes a part of args`},
+		{object, `{"p": "--exec=reboot"}`, `pending: a notify block may pass only the values that an operator may pass: param "p" of job started becomes a part of args`},
 	} {
 		bubble(t, func(r *rig) {
 			r.handOver(c.block, c.line)

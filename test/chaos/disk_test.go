@@ -124,7 +124,7 @@ func fullDiskOutput(t *testing.T, r *rand.Rand) {
 		t.Fatalf("the run is %s %s: %v", run.State, run.Reason, err)
 	}
 	for _, shard := range run.Tasks[0].Items {
-		if why := shard.Current.OutputError; !strings.Contains(why, "reserved for the log") {
+		if why := shard.Current.OutputError; !strings.Contains(why, "reserved for the cluster's log") {
 			t.Errorf("output on %s is missing because of %q", shard.NodeName, why)
 		}
 	}

@@ -34,7 +34,7 @@ func TestOutputSparesTheDisk(t *testing.T) {
 	id := runJob(t, n.Client(), "chatty")
 	cluster.Eventually(t, settleWithin, "the node to say that output is missing", func() error {
 		logs, nodes := c.CLI(n, "logs", id, "--tail", "1"), c.CLI(n, "nodes")
-		if !strings.Contains(logs.Stderr, "reserved for the log of the cluster") || !strings.Contains(nodes.Stdout, "OUTPUT NOT STORED") {
+		if !strings.Contains(logs.Stderr, "reserved for the cluster's log") || !strings.Contains(nodes.Stdout, "OUTPUT NOT STORED") {
 			return fmt.Errorf("logs says %q, nodes %q", logs.Stderr, nodes.Stdout)
 		}
 		m, err := n.Metrics(t.Context())

@@ -50,7 +50,7 @@ func TestProofOfDeath(t *testing.T) {
 
 	leader, first := c.Leader(), c.Followers()[0]
 	run := startOn(t, c, leader, first)
-	if r := c.CLI(leader, "node", "confirm-dead", first.Name); r.Code != 1 || !strings.Contains(r.Stderr, "it is in touch with") {
+	if r := c.CLI(leader, "node", "confirm-dead", first.Name); r.Code != 1 || !strings.Contains(r.Stderr, "can reach it") {
 		t.Errorf("a node that runs is confirmed as dead: %d %s%s", r.Code, r.Stdout, r.Stderr)
 	}
 	first.FreezeTree()
@@ -63,7 +63,7 @@ func TestProofOfDeath(t *testing.T) {
 	})
 	runsElsewhere(t, c, leader, run, first)
 	first.ThawTree() // it was not dead
-	logged(t, first, "confirmed as dead while it ran", "starting it again")
+	logged(t, first, "while it was running: its work was started elsewhere", "starting it again")
 	c.WaitReady()
 	run = startOn(t, c, leader, first)
 	if r := c.CLI(leader, "cancel", run); r.Code != 0 {

@@ -104,7 +104,7 @@ func TestClustersKeepApart(t *testing.T) {
 		}
 		ids[n] = strings.TrimSpace(string(id))
 	}
-	logged(t, tried, ids[tried], ids[node], "take its address out of --join", "empty its data dir")
+	logged(t, tried, ids[tried], ids[node], "remove its address from --join", "empty its data dir")
 	logged(t, node, ids[tried], ids[node])
 	hasJob(t, node, "kept")
 
@@ -162,7 +162,7 @@ func TestCopiedDataDir(t *testing.T) {
 	if err := copied.Wait(settleWithin); err != nil {
 		t.Fatal(err)
 	}
-	if code := copied.ExitCode(); code != exitRefused || !strings.Contains(copied.Log(), "empty the copy before it starts") {
+	if code := copied.ExitCode(); code != exitRefused || !strings.Contains(copied.Log(), "before you start it") {
 		t.Errorf("the copy ended with status %d, want %d", code, exitRefused)
 	}
 	c.WaitReady()

@@ -109,7 +109,7 @@ func TestNameWaitsForUpgrade(t *testing.T) {
 	wide.Name = name
 	wide.Start()
 	cluster.Eventually(t, settleWithin, "the reason", func() error {
-		if log := wide.Log(); !strings.Contains(log, "older or unheard of: "+old.Name) {
+		if log := wide.Log(); !strings.Contains(log, "older or have not reported: "+old.Name) {
 			return errors.New(log)
 		}
 		return nil

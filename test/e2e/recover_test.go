@@ -71,7 +71,7 @@ job "tick" {
 		t.Errorf("the new cluster lists an old node: %+v", nodes)
 	}
 	back.Kill()
-	refused(recoverOn(back, "--lost", "n1", "--lost", "n3", "--yes"), "n1 is a member of cluster")
+	refused(recoverOn(back, "--lost", "n1", "--lost", "n3", "--yes"), "n1 is now a member of cluster")
 	if got := recoverOn(back, "--start-over", "--yes"); got.Code != 0 {
 		t.Fatalf("%+v", got)
 	}

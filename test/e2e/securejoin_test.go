@@ -110,7 +110,7 @@ func TestJoinWithoutTheRightKey(t *testing.T) {
 			}
 			return nil
 		})
-		if text := stranger.Log(); strings.Contains(text, "no address of --join has answered") || strings.Contains(text, "no peer of the join list answers") {
+		if text := stranger.Log(); strings.Contains(text, "no address in --join has responded") || strings.Contains(text, "no peer of the join list answers") {
 			t.Errorf("an address has answered, and the log denies it: %s", text)
 		}
 		if listed := nodesNamed(t, c.Nodes[0], "stranger"); len(listed) > 0 {
@@ -118,7 +118,7 @@ func TestJoinWithoutTheRightKey(t *testing.T) {
 		}
 	}
 	secured := cluster.Start(t, cluster.Options{Nodes: 1, KeyFile: file})
-	join(secured, "", "wants the cluster key: copy /etc/rota/cluster.key")
+	join(secured, "", "requires the cluster key: copy /etc/rota/cluster.key")
 	ids := make([]string, 2)
 	for i, path := range []string{file, other} {
 		keys, err := clusterkey.Load(path)

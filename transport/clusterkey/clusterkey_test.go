@@ -41,8 +41,8 @@ func TestFileAsPeopleSaveIt(t *testing.T) {
 		"":                                   "rota keygen",
 		"\n# nothing\n":                      "rota keygen",
 		"# one\n\nsecret\n":                  "line 3",
-		line[:len(line)-1]:                   "not whole",
-		line + "a":                           "not whole",
+		line[:len(line)-1]:                   "is incomplete",
+		line + "a":                           "is incomplete",
 		"\xFF\xFE" + line:                    "UTF-16",
 		strings.Repeat(NewLine(), maxKeys+1): "delete",
 	} {

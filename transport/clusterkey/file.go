@@ -89,7 +89,7 @@ func read(path string) (*Ring, error) {
 		return nil, cause(err)
 	}
 	if !info.Mode().IsRegular() {
-		return nil, errors.New("it is no file: want one that each reload can read again")
+		return nil, errors.New("it is not a regular file, which each reload must be able to read again")
 	}
 	if info.Mode().Perm()&0o007 != 0 {
 		return nil, fmt.Errorf("every user of this machine may use it (mode %04o), and would be an admin of the cluster: run chmod o= %s", info.Mode().Perm(), path)
@@ -140,7 +140,7 @@ func Parse(text []byte) (*Ring, error) {
 		r.keys = append(r.keys, k)
 	}
 	if len(r.keys) == 0 {
-		return nil, errors.New("it holds no key: copy it from another node, or make one with \"rota keygen\"")
+		return nil, errors.New(`it contains no key: copy it from another node, or create one with "rota keygen"`)
 	}
 	return r, nil
 }
@@ -148,11 +148,11 @@ func Parse(text []byte) (*Ring, error) {
 // parseLine never repeats the line: it may hold most of a key.
 func parseLine(line string) ([]byte, error) {
 	if len(line) < len(linePrefix) || !strings.EqualFold(line[:len(linePrefix)], linePrefix) {
-		return nil, fmt.Errorf("a key begins with %s: copy the file whole, or make one with \"rota keygen\"", linePrefix)
+		return nil, fmt.Errorf(`a key must begin with %s: copy the complete file, or create one with "rota keygen"`, linePrefix)
 	}
 	secret, err := decode(line[len(linePrefix):])
 	if err != nil || len(secret) != secretSize {
-		return nil, errors.New("the key is not whole: copy the file again")
+		return nil, errors.New("the key is incomplete: copy the file again")
 	}
 	return secret, nil
 }

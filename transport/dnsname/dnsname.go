@@ -68,13 +68,13 @@ func Check(name string) error {
 	case name == "":
 		return errors.New("it is empty")
 	case strings.Contains(name, "/"):
-		return errors.New("it is a URL or a path, and not the name of a host")
+		return errors.New("it is a URL or a path, not a host name")
 	case strings.ContainsAny(name, " \t\r\n"):
-		return errors.New("it has a space in it; several are separated by commas")
+		return errors.New("it contains a space; separate several names with commas")
 	case last != "" && strings.Trim(last, "0123456789") == "":
-		return errors.New("it ends in a number, as an IP address does, and is none: correct it")
+		return errors.New("it ends in a number, but is not a valid IP address: correct it")
 	case len(name) > maxName:
-		return fmt.Errorf("it has %d characters, a name has at most %d", len(name), maxName)
+		return fmt.Errorf("it has %d characters, and a name can have at most %d", len(name), maxName)
 	}
 	for _, label := range labels {
 		if err := checkLabel(label); err != nil {
@@ -90,13 +90,13 @@ func checkLabel(label string) error {
 	})
 	switch {
 	case label == "":
-		return errors.New("two of its dots have nothing between them, or it begins with one")
+		return errors.New("it begins with a dot, or has two dots in a row")
 	case len(label) > maxLabel:
-		return fmt.Errorf("between two of its dots are %d characters, at most %d are allowed", len(label), maxLabel)
+		return fmt.Errorf("one of its labels has %d characters, at most %d are allowed", len(label), maxLabel)
 	case other >= 0:
-		return errors.New("a name has only the letters a to z, digits, hyphens and dots; others are written in their xn-- form")
+		return errors.New("a name can contain only the letters a to z, digits, hyphens and dots; write other names in their xn-- form")
 	case strings.HasPrefix(label, "-"), strings.HasSuffix(label, "-"):
-		return errors.New("a hyphen is at the end of a part of it")
+		return errors.New("one of its labels begins or ends with a hyphen")
 	}
 	return nil
 }

@@ -120,7 +120,7 @@ func TestCheck(t *testing.T) {
 		}
 	}
 	for bad, want := range map[string]string{
-		"": "empty", ".": "between them", "a..b": "between them", "192.0.2.300": "IP address", "10.0.0": "IP address", "7": "IP address", "10.0.0.1.": "IP address",
+		"": "empty", ".": "two dots in a row", "a..b": "two dots in a row", "192.0.2.300": "IP address", "10.0.0": "IP address", "7": "IP address", "10.0.0.1.": "IP address",
 		"a b": "commas", "http://a": "URL", "münchen.example": "xn--", "-a": "hyphen", "a-.b": "hyphen", "*.a": "letters",
 		strings.Repeat("a", 64): "63", strings.Repeat("a.", 127): "253",
 	} {

@@ -220,7 +220,7 @@ func (c *cluster) TransferLeadership(ctx context.Context) (api.Leader, error) {
 		}
 		select {
 		case <-ctx.Done():
-			return api.Leader{}, fmt.Errorf("%w: the leadership was handed on, its new holder is not known yet", transport.ErrNoLeader)
+			return api.Leader{}, fmt.Errorf("%w: leadership was transferred, and the new leader is not known yet", transport.ErrNoLeader)
 		case <-time.After(10 * time.Millisecond):
 		}
 	}

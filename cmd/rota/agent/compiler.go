@@ -124,7 +124,7 @@ func (compiler) Cron(q api.CronQuery) (api.CronTimes, error) {
 
 func (compiler) Import(of *api.ImportRequest) (*model.Imported, error) {
 	if importer.OfMachine(of.Format) && of.Anywhere == (of.Node != "") {
-		return nil, fmt.Errorf(`for the format %s give either "node", the machine of the files, or "anywhere": true`, of.Format)
+		return nil, fmt.Errorf(`for the format %s, set either "node", the machine that the files come from, or "anywhere": true`, of.Format)
 	}
 	in := importer.Input{Format: of.Format}
 	tokens := 0

@@ -56,7 +56,7 @@ func Runs(dataDir string) (bool, error) {
 		return false, nil
 	}
 	if err != nil {
-		return false, fmt.Errorf("looking whether an agent runs: %w", err)
+		return false, fmt.Errorf("check whether an agent is running: %w", err)
 	}
 	defer f.Close()
 	// An agent that starts at this very moment asks for its lock again.

@@ -57,14 +57,14 @@ func (c *cluster) heardBy(ctx context.Context, node string) []string {
 // ConfirmDead takes a person's word that a machine is off, unless some node is in touch with it.
 func (c *cluster) ConfirmDead(ctx context.Context, n *model.Node, by string) (index uint64, err error) {
 	if n.ID == c.self.ID {
-		return 0, fmt.Errorf("%w: node %s is not dead, it answers this request", model.ErrConflict, n.Name)
+		return 0, fmt.Errorf("%w: node %s is not dead, because it is serving this request", model.ErrConflict, n.Name)
 	}
 	life := c.store.Read().LatestLife(n)
 	if heard, _ := c.leases.Said(n.ID); n.Worker && heard != 0 && timeSince(c.clock, heard) < c.timing.Lease {
-		return 0, fmt.Errorf("%w: worker %s is not dead, it sends heartbeats: stop the machine, then repeat this after 10 s", model.ErrConflict, n.Name)
+		return 0, fmt.Errorf("%w: worker %s is not dead, because it sends heartbeats: stop the machine, then try again after 10 s", model.ErrConflict, n.Name)
 	}
 	if names := c.heardBy(ctx, n.ID); len(names) > 0 {
-		return 0, fmt.Errorf("%w: node %s is not dead, it is in touch with %s: stop the machine, then repeat this after 10 s", model.ErrConflict, n.Name, strings.Join(names, ", "))
+		return 0, fmt.Errorf("%w: node %s is not dead, because %s can reach it: stop the machine, then try again after 10 s", model.ErrConflict, n.Name, strings.Join(names, ", "))
 	}
 	_, index, err = c.proposer.Propose(ctx, model.OpConfirmDead, fsm.ConfirmDead{At: c.clock.Latest(), ID: n.ID, Life: life, By: by})
 	return index, err

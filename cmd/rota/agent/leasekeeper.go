@@ -90,7 +90,7 @@ func (k *leaseKeeper) warnOfClock() {
 // shut down. All work is then taken from the incarnation at once, so the supervisor has to start the agent again.
 func confirmedDead(row *model.Node, incarnation uint64) error {
 	if row != nil && row.DeadLife >= incarnation {
-		return fmt.Errorf("this node was confirmed as dead while it ran, by %s: what it held was started elsewhere; it goes on with its next start", row.DeadBy)
+		return fmt.Errorf("this node was confirmed as dead by %s while it was running: its work was started elsewhere, and the agent restarts", row.DeadBy)
 	}
 	return nil
 }

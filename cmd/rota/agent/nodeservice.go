@@ -185,7 +185,7 @@ func (s *nodeService) nameIsFree(n model.Node) error {
 // notCopied refuses the heartbeats of a copied data dir, whose original runs.
 func (s *nodeService) notCopied(n model.Node, process string) error {
 	if s.incarnations.Elsewhere(n.ID, process) {
-		return fmt.Errorf("%w: %w: node %s runs already, in another place: empty this one's data dir before it starts", model.ErrConflict, transport.ErrCopied, n.Name)
+		return fmt.Errorf("%w: %w: node %s is already running elsewhere: empty the data directory of this copy before you start it", model.ErrConflict, transport.ErrCopied, n.Name)
 	}
 	return nil
 }
@@ -197,7 +197,7 @@ func (s *nodeService) checkFormat(n model.Node, hold int) error {
 		return fmt.Errorf(`%w: node %s holds log format %d, but the cluster already writes %d: run "rota upgrade release" there`, model.ErrConflict, n.Name, hold, written)
 	}
 	if n.Format < written {
-		return fmt.Errorf("%w: node %s (version %s) knows log format %d, the cluster writes %d: install the version of the other nodes there",
+		return fmt.Errorf("%w: node %s (version %s) supports log format %d, but the cluster writes %d: install the version of the other nodes there",
 			model.ErrConflict, n.Name, n.Version, n.Format, written)
 	}
 	return nil
@@ -241,7 +241,7 @@ func (s *nodeService) answerDrain(ctx context.Context, r drainRequest) error {
 		return fmt.Errorf("node %s: %w", r.Node, model.ErrNotFound)
 	}
 	if n.Incarnation > r.Incarnation {
-		return fmt.Errorf("%w: node %s is in a later life than the one that asks to be drained", model.ErrStale, n.Name)
+		return fmt.Errorf("%w: node %s has restarted since it asked to be drained", model.ErrStale, n.Name)
 	}
 	if n.Status != model.NodeReady {
 		return nil

@@ -48,7 +48,7 @@ func within(limit time.Duration, stop func() error) error {
 	case err := <-stopped:
 		return err
 	case <-timer.C:
-		return fmt.Errorf("%w for more than %s: ending at once", ErrStopHangs, limit)
+		return fmt.Errorf("%w for more than %s: exiting immediately", ErrStopHangs, limit)
 	}
 }
 

@@ -45,7 +45,7 @@ func (s *nodeService) registerWorker(ctx context.Context, r relay.Registration) 
 		s.logger.Info("worker registered", "peer", r.Worker.Name, "id", r.ID, "incarnation", r.Worker.Incarnation)
 		return relay.Registered{Index: index}, nil
 	case errors.Is(err, scheduling.ErrHostInUse):
-		refusal = &wire.Refusal{Final: true, Reason: "the data directory of this worker is a copy of that of worker " + name +
+		refusal = &wire.Refusal{Final: true, Reason: "the data directory of this worker is a copy of the directory of worker " + name +
 			", which is running: empty the directory, so that this worker joins with an identity of its own"}
 	case errors.Is(err, scheduling.ErrHostMayRun):
 		refusal = &wire.Refusal{Reason: "worker " + name + " was rebooted or its data directory was copied: waiting until its earlier work has certainly stopped. " +

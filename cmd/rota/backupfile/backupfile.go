@@ -18,7 +18,7 @@ import (
 // back and found whole. Otherwise nothing is left of it.
 func Write(path string, write func(io.Writer) error) (*fsm.BackupInfo, error) {
 	if old, err := os.Stat(path); err == nil && !old.Mode().IsRegular() {
-		return nil, fmt.Errorf("%s is no regular file, and is left alone: name a file, or - for standard output", path)
+		return nil, fmt.Errorf("%s is not a regular file, and was not changed: name a file, or - for standard output", path)
 	}
 	var info *fsm.BackupInfo
 	err := atomicfile.WriteFunc(path, atomicfile.Options{Perm: 0o600}, func(f *os.File) (err error) {
@@ -41,7 +41,7 @@ func fill(f *os.File, write func(io.Writer) error) (*fsm.BackupInfo, error) {
 	}
 	info, err := fsm.InspectBackup(f)
 	if err != nil {
-		return nil, fmt.Errorf("what came is no whole backup: %w", err)
+		return nil, fmt.Errorf("the received backup is incomplete: %w", err)
 	}
 	return info, nil
 }

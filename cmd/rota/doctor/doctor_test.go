@@ -299,7 +299,7 @@ func TestKeys(t *testing.T) {
 		"another":          {other, Fail, []string{"a different key", keys.ID(), "scp -p root@127.0.0.78:"}},
 		"none":             {"none", Fail, []string{"this machine has none", "scp"}},
 		"for everybody":    {readable, Fail, []string{"0644", "chmod o= "}},
-		"not whole":        {half, Fail, []string{"not whole", "scp"}},
+		"not whole":        {half, Fail, []string{"is incomplete", "scp"}},
 		"a file that went": {"/nowhere/cluster.key", Fail, []string{"no such file", "scp"}},
 	} {
 		t.Run(name, func(t *testing.T) {

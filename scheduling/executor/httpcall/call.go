@@ -88,7 +88,7 @@ func (c Call) request() (*http.Request, error) {
 	}
 	for name, value := range c.Headers {
 		if strings.ContainsAny(name, " \t\r\n:") || name == "" || strings.ContainsAny(value, "\r\n\x00") {
-			return nil, fmt.Errorf("%w: header %q holds a character that headers cannot", ErrInvalid, name)
+			return nil, fmt.Errorf("%w: header %q contains a character that is not allowed in headers", ErrInvalid, name)
 		}
 		r.Header.Set(name, value)
 	}

@@ -61,7 +61,7 @@ func enterPrivateTmp() (leave func(), err error) {
 // noPrivateTmp says what a private /tmp would have needed.
 func noPrivateTmp(err error) error {
 	if errors.Is(err, unix.EPERM) || errors.Is(err, unix.EACCES) {
-		return fmt.Errorf("private_tmp takes an agent of root with CAP_SYS_ADMIN and CAP_SYS_CHROOT, or a task with isolation = %q: %w", IsolationPidns, err)
+		return fmt.Errorf("private_tmp requires an agent that runs as root with CAP_SYS_ADMIN and CAP_SYS_CHROOT, or a task with isolation = %q: %w", IsolationPidns, err)
 	}
 	return fmt.Errorf("private_tmp: %w", err)
 }
@@ -79,7 +79,7 @@ func openHostMounts() (h hostMounts, err error) {
 	}
 	if h.root, err = unix.Open("/", unix.O_PATH|unix.O_DIRECTORY|unix.O_CLOEXEC, 0); err != nil {
 		unix.Close(h.mounts)
-		return h, fmt.Errorf("opening the root folder: %w", err)
+		return h, fmt.Errorf("opening the root directory: %w", err)
 	}
 	return h, nil
 }

@@ -154,7 +154,7 @@ func TestNoPrivateTmp(t *testing.T) {
 			t.Errorf("result %+v", r)
 		}
 	}
-	if !strings.Contains(err, "an agent of root") || !strings.Contains(err, `isolation = "pidns"`) {
+	if !strings.Contains(err, "an agent that runs as root") || !strings.Contains(err, `isolation = "pidns"`) {
 		t.Error(err)
 	}
 }

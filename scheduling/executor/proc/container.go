@@ -19,7 +19,7 @@ type Container = podman.Container
 const Podman = "podman"
 
 // errNoGroup is why a host without control groups runs no container: it is no descendant of podman.
-var errNoGroup = errors.New("without a control group a container could outlive its attempt")
+var errNoGroup = errors.New("without a cgroup, a container could outlive its attempt")
 
 // Containers returns nil if attempts can be containers here, else why not. It looks for podman at each call.
 func (m *Manager) Containers() error {

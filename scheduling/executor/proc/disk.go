@@ -40,7 +40,7 @@ func ReadDisk(path string) (Disk, error) {
 			continue
 		}
 		if err != nil {
-			return Disk{}, fmt.Errorf("asking for the free room of %s: %w", path, err)
+			return Disk{}, fmt.Errorf("read the free disk space of %s: %w", path, err)
 		}
 		used := st.Blocks - st.Bfree // blocks reserved for root are left out, as df does
 		return Disk{
@@ -200,7 +200,7 @@ func (d Disk) noRoom(path string, bytes bool) error {
 	if bytes {
 		free, reserved = mebibytes(d.FreeBytes), mebibytes(reservedBytes)
 	}
-	return &noRoomError{fmt.Sprintf("the disk of %s has %s free, and the last %s are reserved for the log of the cluster: make room there", path, free, reserved)}
+	return &noRoomError{fmt.Sprintf("the disk of %s has %s free, and the last %s are reserved for the cluster's log: free some space there", path, free, reserved)}
 }
 
 func mebibytes(n int64) string { return fmt.Sprintf("%.1f MiB", float64(n)/(1<<20)) }

@@ -89,7 +89,7 @@ func TestOutputLeavesTheReserve(t *testing.T) {
 			group.Wait()
 			short := 0
 			for _, r := range results {
-				if strings.Contains(r.OutputError, "reserved for the log of the cluster") && r.Truncated {
+				if strings.Contains(r.OutputError, "reserved for the cluster's log") && r.Truncated {
 					short++
 				}
 			}
@@ -108,7 +108,7 @@ func TestOutputGoesOnOnceThereIsRoom(t *testing.T) {
 			disk := smallDisk(t, "size=4m")
 			shared, want := &room{}, "no space left on device"
 			if reserve {
-				shared.path, want = disk, "reserved for the log"
+				shared.path, want = disk, "reserved for the cluster's log"
 			}
 			o := newOutput(filepath.Join(disk, "a"), 1<<20, shared)
 			o.write(&o.out, []byte("first\n"))

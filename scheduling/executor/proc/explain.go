@@ -101,9 +101,9 @@ func diagnose(file, dir string, err error) string {
 	case n == 0:
 		return "the file is empty"
 	case bytes.HasPrefix(head, []byte(byteOrderMark+"#!")):
-		return `an invisible byte-order mark stands before its #! line: save it without one, or remove it with sed -i '1s/^\xEF\xBB\xBF//'`
+		return `an invisible byte-order mark precedes its #! line: save it without one, or remove it with sed -i '1s/^\xEF\xBB\xBF//'`
 	case bytes.HasPrefix(bytes.TrimSpace(head), []byte("#!")):
-		return "white space stands before its #!, which must be the first two characters of the file"
+		return "white space precedes its #!, which must be the first two characters of the file"
 	case bytes.IndexByte(head, 0) >= 0:
 		return "it is neither a script nor a program of Linux"
 	}
@@ -125,7 +125,7 @@ func diagnoseScript(line, dir string, err error) string {
 	st, serr := os.Stat(at)
 	switch {
 	case serr != nil && strings.HasSuffix(line, "\r"):
-		return begins + `: its lines end as on Windows. Convert it with dos2unix, or sed -i 's/\r$//'`
+		return begins + `: it has Windows line endings. Convert it with dos2unix, or sed -i 's/\r$//'`
 	case errors.Is(serr, os.ErrNotExist):
 		return begins + ", which this node lacks"
 	case serr == nil && errors.Is(err, unix.EACCES) && (st.IsDir() || st.Mode()&0o111 == 0 || isNoexec(at)):

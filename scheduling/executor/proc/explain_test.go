@@ -25,7 +25,7 @@ func testWhyAProgramCannotStart(t *testing.T, h *harness) {
 		want    string
 	}{
 		"missing interpreter": {"#!/usr/bin/python9 -u\n", 0o755, `the script begins with "#!/usr/bin/python9 -u", which this node lacks`},
-		"lines of Windows":    {"#!/bin/sh\r\necho\r\n", 0o755, `the script begins with "#!/bin/sh\r": its lines end as on Windows`},
+		"lines of Windows":    {"#!/bin/sh\r\necho\r\n", 0o755, `the script begins with "#!/bin/sh\r": it has Windows line endings`},
 		"no interpreter":      {"#!\n", 0o755, "names no interpreter"},
 		"folder for one":      {"#!/bin\n", 0o755, `the script begins with "#!/bin", which cannot be run`},
 		"text":                {"echo hello\n", 0o755, `the file has no #! line: add one such as #!/bin/sh, or have a shell run it`},
@@ -36,8 +36,8 @@ func testWhyAProgramCannotStart(t *testing.T, h *harness) {
 		"not executable":      {"#!/bin/sh\n", 0o644, "not executable: chmod +x"},
 		"white space behind":  {"#!/bin/sh\n", 0o755, `behind " in "/": no such file or directory: there is one whose name has no white space`},
 		"folder":              {"", 0, "it is a folder"},
-		"byte-order mark":     {"\uFEFF#!/bin/sh\n", 0o755, "byte-order mark stands before its #! line: save it without one"},
-		"empty first line":    {"\n#!/bin/sh\n", 0o755, "white space stands before its #!"},
+		"byte-order mark":     {"\uFEFF#!/bin/sh\n", 0o755, "byte-order mark precedes its #! line: save it without one"},
+		"empty first line":    {"\n#!/bin/sh\n", 0o755, "white space precedes its #!"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()

@@ -156,7 +156,7 @@ func (j *forkJob) fork() (r forkReply) {
 	}
 	if j.noNewPrivs {
 		if err := unix.Prctl(unix.PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0); err != nil {
-			r.err = fmt.Errorf("cannot keep it from new privileges (no_new_privs) on this host: %w", err)
+			r.err = fmt.Errorf("cannot enforce no_new_privs on this host: %w", err)
 			return r
 		}
 	}

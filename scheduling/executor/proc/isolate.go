@@ -21,7 +21,7 @@ const IsolationPidns = "pidns"
 const trialTimeout = 10 * time.Second
 
 // errNoInit is of a program whose main function knows nothing of inits.
-var errNoInit = errors.New("this program brings no init")
+var errNoInit = errors.New("this program has no init process")
 
 // Isolation returns nil if attempts can be isolated here, else why not.
 func (m *Manager) Isolation() error { return m.isolation }
@@ -56,7 +56,7 @@ func (m *Manager) tryIsolation(ctx context.Context) error {
 	msg, err := control.Read()
 	switch {
 	case err != nil:
-		return fmt.Errorf("the init of a namespace says nothing: %w", err)
+		return fmt.Errorf("the init process of a namespace does not respond: %w", err)
 	case msg.Kind != pidns.Ready:
 		return msg.Err()
 	}
@@ -66,9 +66,9 @@ func (m *Manager) tryIsolation(ctx context.Context) error {
 // noNamespace says what a fork that made none would have needed.
 func noNamespace(err error) error {
 	if errors.Is(err, unix.EPERM) || errors.Is(err, unix.EINVAL) || errors.Is(err, unix.EACCES) {
-		return fmt.Errorf("making a namespace of pids, which takes root with CAP_SYS_ADMIN or a kernel that lets users make namespaces: %w", err)
+		return fmt.Errorf("create a PID namespace, which requires root with CAP_SYS_ADMIN or a kernel that allows user namespaces: %w", err)
 	}
-	return fmt.Errorf("making a namespace of pids: %w", err)
+	return fmt.Errorf("create a PID namespace: %w", err)
 }
 
 // endInit kills and reaps an init, and with it whatever it has started.

@@ -242,7 +242,7 @@ func TestCannotIsolate(t *testing.T) {
 	h := newHarness(t, Options{})
 	req := shell("a", "exit 0")
 	req.Isolation = IsolationPidns
-	const want = `isolation "pidns" is not available on this node: this program brings no init`
+	const want = `isolation "pidns" is not available on this node: this program has no init process`
 	if r := h.run(req); r.Outcome != model.AttemptStartFailed || r.Error != want {
 		t.Errorf("result %+v", r)
 	}

@@ -43,7 +43,7 @@ func lookPath(program, dir, path string) (string, error) {
 	}
 	hint := ""
 	if strings.ContainsAny(program, " \t\n") {
-		hint = ": arguments go into args; a whole line is for a shell to run"
+		hint = ": put arguments in args, or use the shell driver for a whole command line"
 	}
 	return "", fmt.Errorf("program %q is not in PATH %q%s", program, path, hint)
 }

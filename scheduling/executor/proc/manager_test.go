@@ -44,7 +44,7 @@ func testOutcomes(t *testing.T, h *harness) {
 		{"own SIGKILL", shell("", "kill -KILL $$"), Result{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: -1, Signal: "SIGKILL"}}, ""},
 		{"own SIGSEGV", shell("", "kill -SEGV $$"), Result{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: -1, Signal: "SIGSEGV"}}, ""},
 		{"missing program", StartRequest{Argv: []string{"/does/not/exist"}}, Result{ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1}}, "no such file"},
-		{"a command line for a program", StartRequest{Argv: []string{"echo hello"}, Env: []string{"PATH=/usr/bin"}}, Result{ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1}}, "arguments go into args; a whole line is for a shell"},
+		{"a command line for a program", StartRequest{Argv: []string{"echo hello"}, Env: []string{"PATH=/usr/bin"}}, Result{ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1}}, "put arguments in args, or use the shell driver"},
 		{"a command line with a path", StartRequest{Argv: []string{"/bin/echo hello"}}, Result{ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1}}, `the program is "/bin/echo", and its arguments go into args`},
 		{"not in PATH", StartRequest{Argv: []string{"no-such-program"}, Env: []string{"PATH=/usr/bin"}}, Result{ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1}}, `not in PATH "/usr/bin"`},
 		{"not executable", StartRequest{Argv: []string{notExecutable}}, Result{ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1}}, "permission denied"},

@@ -72,7 +72,7 @@ func (n *nss) user(who string) (*account, error) {
 	case <-a.done:
 		return a.id, a.err
 	case <-timer.C:
-		return nil, fmt.Errorf("look up user %q: getent hangs and cannot be killed: see to the directory service of this node (SSSD, LDAP)", who)
+		return nil, fmt.Errorf("look up user %q: getent hangs and cannot be killed: check the directory service of this node (SSSD, LDAP)", who)
 	}
 }
 
@@ -81,7 +81,7 @@ func (n *nss) ask(who string) (*nssAnswer, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.waiting >= maxNSSWaiting {
-		return nil, fmt.Errorf("%w: %d starts wait to learn who their user is: the directory service of this node is slow", ErrExhausted, n.waiting)
+		return nil, fmt.Errorf("%w: %d starts are waiting for a user lookup: the directory service of this node is slow", ErrExhausted, n.waiting)
 	}
 	a := n.answers[who]
 	if a == nil || a.isStale() {
@@ -140,7 +140,7 @@ func parsePasswd(line string) (*account, error) {
 	line, _, _ = strings.Cut(line, "\n")
 	f := strings.Split(line, ":")
 	if len(f) != 7 || f[0] == "" {
-		return nil, fmt.Errorf("%.100q is no entry of a user", line)
+		return nil, fmt.Errorf("%.100q is not a valid passwd entry", line)
 	}
 	id := &account{name: f[0], home: f[5], shell: f[6]}
 	var errs [2]error
@@ -167,10 +167,10 @@ func askTool(ctx context.Context, name string, args ...string) (string, error) {
 	cmd.Dir, cmd.Stdout, cmd.WaitDelay = "/", &out, 100*time.Millisecond
 	err = cmd.Run()
 	if out.isFull {
-		return "", fmt.Errorf("%s: its answer is longer than %d bytes", name, maxNSSBytes)
+		return "", fmt.Errorf("%s: its output is longer than %d bytes", name, maxNSSBytes)
 	}
 	if ctx.Err() != nil {
-		return "", fmt.Errorf("no answer from %s in time: see to the directory service of this node (SSSD, LDAP)", name)
+		return "", fmt.Errorf("%s did not respond in time: check the directory service of this node (SSSD, LDAP)", name)
 	}
 	if err != nil {
 		return "", fmt.Errorf("%s: %w", name, err)

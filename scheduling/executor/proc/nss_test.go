@@ -106,10 +106,10 @@ func TestAnswersOfADirectory(t *testing.T) {
 	for name, c := range map[string]struct{ getent, id, want string }{
 		"unknown":        {"exit 2", "", "<nil>"},
 		"broken":         {"exit 1", "", "getent: exit status 1"},
-		"nothing":        {"exit 0", "", "is no entry of a user"},
+		"nothing":        {"exit 0", "", "is not a valid passwd entry"},
 		"no uid":         {"echo ada:x::7::/:/bin/sh", "", "invalid syntax"},
 		"minus one":      {"echo ada:x:4294967295:7::/:/bin/sh", "", "out of range"},
-		"hangs":          {"exec sleep 300", "", "no answer from getent in time"},
+		"hangs":          {"exec sleep 300", "", "getent did not respond in time"},
 		"endless":        {"exec yes", "", "longer than 1048576 bytes"},
 		"no groups":      {"echo ada:x:7:7::/:/bin/sh", "exit 1", "look up the groups"},
 		"groups by name": {"echo ada:x:7:7::/:/bin/sh", "echo staff", "id -G"},

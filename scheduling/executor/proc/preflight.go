@@ -93,7 +93,7 @@ func (l *launch) awaitPreflight(done <-chan struct{}) {
 	case <-l.ctx.Done():
 		err = l.ctx.Err()
 	case <-expiry:
-		err = fmt.Errorf("%w: no answer from the file system of %s or %s", ErrExpired, l.req.Argv[0], l.req.Dir)
+		err = fmt.Errorf("%w: the file system of %s or %s does not respond", ErrExpired, l.req.Argv[0], l.req.Dir)
 	}
 	if l.decided.CompareAndSwap(false, true) {
 		l.answer(err)
@@ -106,7 +106,7 @@ func (m *Manager) find(of lookup) (f found, err error) {
 	case m.preflights.running <- struct{}{}:
 		defer func() { <-m.preflights.running }()
 	default:
-		return f, fmt.Errorf("%w: %d programs cannot be looked at: a file system hangs", ErrExhausted, maxPreflights)
+		return f, fmt.Errorf("%w: %d programs cannot be checked, because a file system hangs", ErrExhausted, maxPreflights)
 	}
 	if of.user != "" {
 		if f.who, err = findUser(of.user, m.nss.user); errors.Is(err, ErrExhausted) {

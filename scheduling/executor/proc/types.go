@@ -224,7 +224,7 @@ func (r StartRequest) withDefaults() (StartRequest, error) {
 	case r.Isolation != "" && r.Isolation != IsolationPidns:
 		return r, fmt.Errorf("%w: attempt %s: isolation %q is not known", ErrInvalid, r.ID, r.Isolation)
 	case r.Container != nil && (r.Isolation != "" || r.PrivateTmp):
-		return r, fmt.Errorf("%w: attempt %s: a container takes neither isolation nor a private /tmp", ErrInvalid, r.ID)
+		return r, fmt.Errorf("%w: attempt %s: a container cannot have isolation or a private /tmp", ErrInvalid, r.ID)
 	case r.OutputDir != "" && !filepath.IsAbs(r.OutputDir):
 		return r, fmt.Errorf("%w: attempt %s: output directory %q must be absolute", ErrInvalid, r.ID, r.OutputDir)
 	}

@@ -183,7 +183,7 @@ func (c *Client) call(ctx context.Context, req request) (reply, error) {
 		c.mu.Lock()
 		delete(c.calls, id)
 		c.mu.Unlock()
-		return reply{}, fmt.Errorf("supervisor: %s: no answer: %w", req.Op, ctx.Err())
+		return reply{}, fmt.Errorf("supervisor: %s: no response: %w", req.Op, ctx.Err())
 	}
 }
 

@@ -74,7 +74,7 @@ func Supervised() bool { return os.Getenv(fdVariable) != "" }
 func Connect(ctx context.Context, o Options) (*Client, error) {
 	fd, err := strconv.Atoi(os.Getenv(fdVariable))
 	if err != nil {
-		return nil, fmt.Errorf("%s=%q: want the number of a file descriptor", fdVariable, os.Getenv(fdVariable))
+		return nil, fmt.Errorf("%s=%q is not the number of a file descriptor", fdVariable, os.Getenv(fdVariable))
 	}
 	if err := os.Unsetenv(fdVariable); err != nil { // children must not see it
 		return nil, err
@@ -84,7 +84,7 @@ func Connect(ctx context.Context, o Options) (*Client, error) {
 	defer f.Close()
 	conn, err := net.FileConn(f)
 	if err != nil {
-		return nil, fmt.Errorf("%s=%d is no socket of a supervisor; unset it: %w", fdVariable, fd, err)
+		return nil, fmt.Errorf("%s=%d is not a socket of a supervisor; unset it: %w", fdVariable, fd, err)
 	}
 	return NewClient(ctx, conn, o)
 }

@@ -164,7 +164,7 @@ func (s *supervisor) runAgents() error {
 		switch {
 		case s.stopping.Load():
 			if end.status != 0 { // -1: it was killed
-				return fmt.Errorf("the agent did not stop cleanly: %s; what it said is above", end.how)
+				return fmt.Errorf("the agent did not stop cleanly: %s; its log is above", end.how)
 			}
 			return nil
 		case err != nil:

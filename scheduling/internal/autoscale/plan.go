@@ -67,7 +67,7 @@ func (l *Scaler) PlanScaling(v *fsm.View, s model.Autoscale, samples []LoadSampl
 	}}
 	p.explain("%d nodes are in use: by weight, %d of their %d run, and %d waits", now.Nodes, now.Running, now.Capacity, now.Waiting)
 	if now.Uncounted > 0 {
-		p.explain("a weight of %d more waits and does not count, since one more node would not start it: rota ready shows what for", now.Uncounted)
+		p.explain(`a further weight of %d is waiting but does not count, because another node would not start it: "rota ready" shows why`, now.Uncounted)
 	}
 	s = s.WithDefaults()
 	if h := hoursAt(&s, now.At); h != nil {
@@ -117,7 +117,7 @@ func hoursAt(s *model.Autoscale, at model.Time) *model.ScaleHours {
 func (l *Scaler) planAdditions(p *ScalePlan, v *fsm.View, s *model.Autoscale, n int, wanted map[string]bool) {
 	if asked, most := askedInHour(v, p.At), perHour(s); n > most-asked {
 		n = max(most-asked, 0)
-		p.hinder("%d were asked for within the last hour, and max_per_hour is %d", asked, most)
+		p.hinder("%d were requested within the last hour, and max_per_hour is %d", asked, most)
 	}
 	if s.Buys() {
 		if p.Steps = make([]model.ScaleStep, affordable(p, v, s, n)); len(p.Steps) > 0 {
@@ -157,7 +157,7 @@ func askedInHour(v *fsm.View, now model.Time) (n int) {
 // affordable returns how many of n machines may be bought beside those that exist.
 func affordable(p *ScalePlan, v *fsm.View, s *model.Autoscale, n int) int {
 	if missing := v.MissingMachines(); len(missing) > 0 {
-		p.hinder("nothing is bought while machines that were asked for have not joined (%d): see rota autoscale resume", len(missing))
+		p.hinder("no machines are requested while earlier ones have not joined (%d): see rota autoscale resume", len(missing))
 		return 0
 	}
 	machines := 0
@@ -167,7 +167,7 @@ func affordable(p *ScalePlan, v *fsm.View, s *model.Autoscale, n int) int {
 		}
 	}
 	if n > s.Max-machines {
-		p.hinder("%d machines exist, %d of them out of use, and max is %d: rota node remove takes out one that is gone", machines, machines-p.Nodes, s.Max)
+		p.hinder(`%d machines exist, %d of them out of use, and max is %d: "rota node remove" removes a machine that is gone`, machines, machines-p.Nodes, s.Max)
 	}
 	return max(min(n, s.Max-machines), 0)
 }
@@ -178,7 +178,7 @@ func (l *Scaler) PlanRemovals(p *ScalePlan, v *fsm.View, s *model.Autoscale, n i
 	// Above max no cooldown holds: the same node would be drained again at once.
 	if last := lastScaling(v); last != nil && last.Kind == model.ScaleDown && last.EndedAt.Add(s.DownCooldown) > p.At &&
 		slices.ContainsFunc(last.Steps, func(s model.ScaleStep) bool { return s.State == model.ScaleFailed }) {
-		p.hinder("a node of the last change was not given up, and the next try is at %s", last.EndedAt.Add(s.DownCooldown).Seconds())
+		p.hinder("a node of the last change was not removed, and the next try is at %s", last.EndedAt.Add(s.DownCooldown).Seconds())
 		return
 	}
 	needs, nodes, held := l.needs(v, s, map[string]bool{}), slices.Collect(l.eachInUse(v)), map[string]int{}
@@ -263,7 +263,7 @@ func (needs *nodeNeeds) whyKeep(n *model.Node) string {
 	case needs.voters[n.ID] && leaving:
 		return "it votes, and another voter is given up"
 	case needs.voters[n.ID] && others <= len(needs.voters)/2:
-		return fmt.Sprintf("the quorum needs its vote: %d others of %d voters are in touch", others, len(needs.voters))
+		return fmt.Sprintf("the quorum needs its vote: %d others of %d voters are reachable", others, len(needs.voters))
 	}
 	return needs.whyKeepForNamespaces(n)
 }

@@ -60,7 +60,7 @@ func checkLink(r *model.ReceiverSpec) error {
 		return nil
 	}
 	if _, err := parseURL(r.Link); err != nil || len(r.Link) > maxLink || strings.ContainsAny(r.Link, "?# \t\r\n") {
-		return fmt.Errorf("want the address of the web page in at most %d bytes, such as https://rota.example.com", maxLink)
+		return fmt.Errorf("use the address of the web UI, in at most %d bytes, such as https://rota.example.com", maxLink)
 	}
 	return nil
 }
@@ -71,7 +71,7 @@ func checkHeaders(r *model.ReceiverSpec) error {
 		key := http.CanonicalHeaderKey(name)
 		switch {
 		case !headerForm.MatchString(name):
-			return fmt.Errorf("%q is no name of a header: want letters, digits and '-'", name)
+			return fmt.Errorf("%q is not a valid header name: use letters, digits and '-'", name)
 		case strings.HasPrefix(key, "Rota-"), slices.Contains([]string{"Host", "Content-Length", "Transfer-Encoding", "Connection"}, key):
 			return fmt.Errorf("rota sets the header %s itself: remove it", name)
 		case seen[key]:
@@ -110,14 +110,14 @@ func checkTemplate(r *model.ReceiverSpec) error {
 
 func checkMentions(r *model.ReceiverSpec) error {
 	if len(r.Mention) > maxMentions {
-		return fmt.Errorf("%d are too many: at most %d are possible", len(r.Mention), maxMentions)
+		return fmt.Errorf("there are %d, and the limit is %d", len(r.Mention), maxMentions)
 	}
 	for _, id := range r.Mention {
 		if r.Kind == model.ReceiverSlack && !slackMentionForm.MatchString(id) {
-			return fmt.Errorf(`%q: want "all", "here", or the ID of a member or a user group, such as "U024BE7LH"`, id)
+			return fmt.Errorf(`invalid value %q: use "all", "here", or the ID of a member or a user group, such as "U024BE7LH"`, id)
 		}
 		if !mentionForm.MatchString(id) {
-			return fmt.Errorf(`%q: want "all", or an ID that the service has given, without "@" before it`, id)
+			return fmt.Errorf(`invalid value %q: use "all", or an ID from the service, without a leading "@"`, id)
 		}
 	}
 	return nil
@@ -127,7 +127,7 @@ func checkLabels(r *model.ReceiverSpec) error {
 	for _, name := range slices.Sorted(maps.Keys(r.Labels)) {
 		switch {
 		case !labelForm.MatchString(name), strings.HasPrefix(name, "__"):
-			return fmt.Errorf("%q is no name of a label: want letters, digits and '_', and neither a digit nor '__' first", name)
+			return fmt.Errorf("%q is not a valid label name: use letters, digits and '_', and do not begin with a digit or '__'", name)
 		case slices.Contains(identityLabels, name):
 			return fmt.Errorf("rota sets the label %s itself: choose another name", name)
 		case !utf8.ValidString(r.Labels[name]):
@@ -143,7 +143,7 @@ func checkServer(r *model.ReceiverSpec) error {
 	}
 	host, port, err := net.SplitHostPort(r.Server)
 	if number, wrong := strconv.ParseUint(port, 10, 16); err != nil || wrong != nil || number == 0 || host == "" || strings.ContainsAny(host, "/@ \t\r\n") {
-		return errors.New("want a host and a port, such as smtp.example.com:587")
+		return errors.New("use a host and a port, such as smtp.example.com:587")
 	}
 	return nil
 }
@@ -166,7 +166,7 @@ func checkTo(r *model.ReceiverSpec) error {
 
 func checkAddress(text string) error {
 	if _, err := mail.ParseAddress(text); err != nil || strings.ContainsFunc(text, unicode.IsControl) {
-		return fmt.Errorf(`%q: want one address, such as "ops@example.com" or "Ops <ops@example.com>"`, text)
+		return fmt.Errorf(`invalid value %q: use one address, such as "ops@example.com" or "Ops <ops@example.com>"`, text)
 	}
 	return nil
 }

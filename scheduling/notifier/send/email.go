@@ -46,7 +46,7 @@ func (t *try) email(ctx context.Context) error {
 	case err == nil:
 		return nil
 	case errors.Is(ctx.Err(), context.DeadlineExceeded):
-		return fmt.Errorf("no answer within %s: check server, and that tls suits its port", t.spec.Limit())
+		return fmt.Errorf("no response within %s: check server, and that tls matches its port", t.spec.Limit())
 	}
 	return cmp.Or(ctx.Err(), err)
 }
@@ -62,7 +62,7 @@ func (t *try) compose() ([]byte, error) {
 	n := t.note()
 	m := gomail.NewMsg()
 	if err := errors.Join(m.From(t.spec.From), m.To(t.spec.To...)); err != nil {
-		return nil, fmt.Errorf("from and to want addresses such as ops@example.com: %w", err)
+		return nil, fmt.Errorf("from and to must be addresses such as ops@example.com: %w", err)
 	}
 	from := bareAddress(t.spec.From)
 	m.Subject(n.title)

@@ -143,7 +143,7 @@ func TestAMailServerThatStalls(t *testing.T) {
 		}
 		switch err := r.sender.Send(ctx, r.batch(failure("a"))); {
 		case count == 0:
-			fails(t, err, "no answer within 50ms")
+			fails(t, err, "no response within 50ms")
 		case count < len(answers):
 			fails(t, err, "canceled")
 		case err != nil:

@@ -35,7 +35,7 @@ func (t *try) healthchecks(ctx context.Context) error {
 	case a.status == http.StatusOK && a.text() == "OK", a.status == http.StatusCreated && a.text() == "Created":
 		return nil
 	case a.status == http.StatusTooManyRequests, a.text() == "OK (rate limited)":
-		return a.refusal("a check takes five pings a minute: leave start out of on, or set per_job", pingPause)
+		return a.refusal("a check accepts five pings a minute: remove start from on, or set per_job", pingPause)
 	case a.status == http.StatusNotFound, a.status == http.StatusBadRequest, a.text() == "OK (not found)":
 		return a.refusal("set url to the ping URL of a check, or with per_job to one that ends with the project's ping key", 0)
 	case a.status == http.StatusConflict:

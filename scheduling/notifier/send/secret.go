@@ -82,7 +82,7 @@ func readSecret(path string) (string, error) {
 	}
 	secret := strings.TrimRight(string(text), "\r\n")
 	if secret == "" || len(text) > maxSecret {
-		return "", fmt.Errorf("%s has %d bytes, want 1 to %d", path, len(text), maxSecret)
+		return "", fmt.Errorf("%s has %d bytes, but must have 1 to %d", path, len(text), maxSecret)
 	}
 	return secret, nil
 }

@@ -99,7 +99,7 @@ func (s *Sender) Send(ctx context.Context, b *Batch) (err error) {
 	t := &try{Batch: b.shortened(), sender: s, now: s.cfg.Wall()}
 	defer func() {
 		if p := recover(); p != nil { // the next leader would make the same try, and end too
-			err = fmt.Errorf("a defect of rota, please report it: %v", p)
+			err = fmt.Errorf("internal error in rota, please report it: %v", p)
 		}
 		err = t.withoutSecrets(err)
 	}()

@@ -78,7 +78,7 @@ func (b *Batch) fromTemplate() ([]byte, error) {
 		return nil, err
 	}
 	if wantsJSON(b.Receiver) && !json.Valid(out.body.Bytes()) {
-		return nil, errors.New(`the template makes no valid JSON: write each text as {{json .Text}}, without quotes around it, or set Content-Type in headers`)
+		return nil, errors.New("the template does not produce valid JSON: write each string as {{json .Text}}, without quotes around it, or set Content-Type in headers")
 	}
 	return out.body.Bytes(), nil
 }
@@ -152,7 +152,7 @@ type boundedBuffer struct{ body bytes.Buffer }
 
 func (b *boundedBuffer) Write(p []byte) (int, error) {
 	if b.body.Len()+len(p) > maxTemplateOutput {
-		return 0, fmt.Errorf("the template makes more than %d bytes: shorten it", maxTemplateOutput)
+		return 0, fmt.Errorf("the template produces more than %d bytes: shorten it", maxTemplateOutput)
 	}
 	return b.body.Write(p)
 }
@@ -197,13 +197,13 @@ var modestVerb = regexp.MustCompile(`%[-+# 0]*\d{0,2}(\.\d{0,3})?[a-zA-Z%]`)
 
 func (b *budget) printf(format string, args ...any) (string, error) {
 	if strings.Contains(modestVerb.ReplaceAllString(format, ""), "%") {
-		return "", errors.New("want widths up to 99, precisions up to 999, and neither * nor [n]")
+		return "", errors.New("use widths up to 99, precisions up to 999, and neither * nor [n]")
 	}
 	for _, arg := range args {
 		switch arg.(type) {
 		case string, int, float64, bool:
 		default: // a width would hold for each of its fields
-			return "", errors.New("want texts and numbers: use json for others")
+			return "", errors.New("only strings and numbers are accepted: use json for other values")
 		}
 	}
 	return b.call(func(...any) string { return fmt.Sprintf(format, args...) }, append([]any{format}, args...))

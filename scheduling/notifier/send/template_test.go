@@ -58,7 +58,7 @@ func TestTemplatesAreBounded(t *testing.T) {
 		`{{printf "%999999d" 1}}`:                                            "widths up to",
 		`{{printf "%*d" 999999 1}}`:                                          "widths up to",
 		`{{printf "%[1]s%[1]s" .Text}}`:                                      "widths up to",
-		`{{printf "%99v" .}}`:                                                "texts and numbers",
+		`{{printf "%99v" .}}`:                                                "strings and numbers",
 		doubled(`print $a $a`):                                               "simplify",
 		doubled(`println $a $a`):                                             "simplify",
 		doubled(`printf "%s%s" $a $a`):                                       "simplify",
@@ -66,7 +66,7 @@ func TestTemplatesAreBounded(t *testing.T) {
 		doubled(`js $a`):                                                     "simplify",
 		doubled(`html $a $a`):                                                "simplify",
 		doubled(`urlquery $a $a`):                                            "simplify",
-		`{{range .Events}}{{$}}{{end}}`:                                      "makes more than",
+		`{{range .Events}}{{$}}{{end}}`:                                      "produces more than",
 		`{{eq ` + strings.Repeat("1 ", 5000) + `}}`:                          "parts",
 	} {
 		_, err := (&Batch{Receiver: &model.ReceiverSpec{Template: template}, Items: failures(100)}).fromTemplate()

@@ -104,7 +104,7 @@ func webhookError(to *url.URL, a *answer) error {
 		return a.refusal("", 0)
 	}
 	if code := robotError(to.Hostname(), a.body); code != "" {
-		return fmt.Errorf("answered %d with the error code %s: %s", a.status, code, a.shown)
+		return fmt.Errorf("responded %d with the error code %s: %s", a.status, code, a.shown)
 	}
 	return nil
 }

@@ -47,7 +47,7 @@ func MeasureFsync(ctx context.Context, dir string, times int) (time.Duration, er
 
 func probeError(dir string, err error) error {
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
-		return fmt.Errorf("%w: %s: %w: free some space; the agent starts by itself then", ErrNoSpace, dir, err)
+		return fmt.Errorf("%w: %s: %w: free some disk space, and the agent starts automatically", ErrNoSpace, dir, err)
 	}
 	return fmt.Errorf("raft data directory %s cannot be written: %w", dir, err)
 }

@@ -77,7 +77,7 @@ func (g *guard) watch() {
 	defer tick.Stop()
 	for {
 		if w := g.oldest(); w != nil {
-			g.fail(fmt.Errorf("%w: one has taken %s, more than %s: check the disk",
+			g.fail(fmt.Errorf("%w: a write took %s, and the limit is %s: check the disk",
 				ErrStalled, time.Since(w.start).Round(time.Millisecond), g.stall))
 		}
 		select {
@@ -168,9 +168,9 @@ func (g *guard) end(w *write, failed bool) {
 
 func writeError(what string, err error) error {
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
-		return fmt.Errorf("%w: %s: %w: free some space; the agent starts by itself then", ErrNoSpace, what, err)
+		return fmt.Errorf("%w: %s: %w: free some disk space, and the agent starts automatically", ErrNoSpace, what, err)
 	}
-	return fmt.Errorf("%w: %s: %w: the agent must restart, since nobody knows what the disk holds", ErrWriteFailed, what, err)
+	return fmt.Errorf("%w: %s: %w: the agent must restart, because the contents of the disk are unknown", ErrWriteFailed, what, err)
 }
 
 // fail latches the first failure and reports it. The report has a goroutine of

@@ -305,7 +305,7 @@ func TestEnable(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := enableIn(t, shared, there[0])
-	if !strings.Contains(got, "also holds other processes (pid "+strconv.Itoa(other.Process.Pid)) || strings.Contains(got, leafName) {
+	if !strings.Contains(got, "also contains other processes (pid "+strconv.Itoa(other.Process.Pid)) || strings.Contains(got, leafName) {
 		t.Errorf("with company: %s", got)
 	}
 	_ = other.Process.Kill()

@@ -65,7 +65,7 @@ func (e Entry) Release(pid int) error {
 	if e.V2 != "" {
 		mount, inside := strings.CutSuffix(e.V2, unifiedPath(strconv.Itoa(pid)))
 		if !inside || mount == e.V2 {
-			return fmt.Errorf("process %d is not in the control group %s", pid, e.V2)
+			return fmt.Errorf("process %d is not in the cgroup %s", pid, e.V2)
 		}
 		homes = append(homes, filepath.Join(mount, unifiedPath("self")))
 	}

@@ -29,7 +29,7 @@ type mounts struct {
 func findMounts() (mounts, error) {
 	own, unified, err := cgroups.ParseCgroupFileUnified("/proc/self/cgroup")
 	if err != nil {
-		return mounts{}, fmt.Errorf("read own control groups: %w", err)
+		return mounts{}, fmt.Errorf("read the cgroups of this process: %w", err)
 	}
 	f, err := os.Open("/proc/self/mountinfo")
 	if err != nil {

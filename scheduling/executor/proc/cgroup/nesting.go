@@ -31,7 +31,7 @@ func (g *Group) watchOOM() error {
 	defer unix.Close(control)
 	events, err := unix.Eventfd(0, unix.EFD_CLOEXEC|unix.EFD_NONBLOCK)
 	if err != nil {
-		return fmt.Errorf("watching for want of memory: %w", err)
+		return fmt.Errorf("watch for out-of-memory events: %w", err)
 	}
 	g.oomEvents = &events
 	return write(filepath.Join(g.memory, "cgroup.event_control"), fmt.Sprintf("%d %d", events, control))

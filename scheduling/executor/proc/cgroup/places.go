@@ -37,7 +37,7 @@ type places struct {
 func openPlaces(path string) (*places, error) {
 	b, err := os.ReadFile(path)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("read places of control groups: %w", err)
+		return nil, fmt.Errorf("read the locations of cgroups: %w", err)
 	}
 	p := &places{path: path}
 	lines := strings.Split(strings.TrimSpace(string(b)), "\n")
@@ -78,7 +78,7 @@ func (p *places) make(base string) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("make control group: %s could not be locked in %d tries", base, holdTries)
+	return fmt.Errorf("create cgroup: %s could not be locked in %d tries", base, holdTries)
 }
 
 // hold locks a directory so that other nodes do not take it for abandoned. It returns false if one of them has removed
@@ -147,7 +147,7 @@ func (p *places) save() error {
 	content := p.id + "\n" + strings.Join(p.dirs, "\n") + "\n"
 	// No fsync: this can run while a job starts, and cgroups do not survive a reboot.
 	if err := atomicfile.Write(p.path, []byte(content), atomicfile.Options{Perm: 0o640, NoSync: true, SingleWriter: true}); err != nil {
-		return fmt.Errorf("record place of control groups: %w", err)
+		return fmt.Errorf("record the location of cgroups: %w", err)
 	}
 	return nil
 }
@@ -166,7 +166,7 @@ func (p *places) sweep(ctx context.Context) error {
 			select {
 			case <-t.C:
 			case <-ctx.Done():
-				return fmt.Errorf("control group %s of an earlier life still has %d processes: %w", dir, len(members(dir)), ctx.Err())
+				return fmt.Errorf("cgroup %s from an earlier start still has %d processes: %w", dir, len(members(dir)), ctx.Err())
 			}
 		}
 	}

@@ -319,7 +319,7 @@ func (t *Tree) Close() error {
 	}
 	for _, base := range bases {
 		if !remove(base) {
-			left = errors.Join(left, fmt.Errorf("control group %s is not empty", base))
+			left = errors.Join(left, fmt.Errorf("cgroup %s is not empty", base))
 		}
 	}
 	return left

@@ -129,7 +129,7 @@ func enable(dir, name string) error {
 		return err
 	}
 	if others := otherProcesses(dir); len(others) > 0 {
-		return fmt.Errorf("control group %s also holds other processes (pid %d): start this one as a service with Delegate=yes, or in a group of its own", dir, others[0])
+		return fmt.Errorf("cgroup %s also contains other processes (pid %d): start rota as a service with Delegate=yes, or in its own cgroup", dir, others[0])
 	}
 	leaf := filepath.Join(dir, leafName)
 	if err := os.Mkdir(leaf, 0o755); err != nil && !errors.Is(err, fs.ErrExist) {
@@ -163,10 +163,10 @@ func probe(dir string) error {
 		&syscall.ProcAttr{Sys: &syscall.SysProcAttr{UseCgroupFD: true, CgroupFD: fd}})
 	if err == nil { // no exec, and no error: it was killed
 		_, err = syscall.Wait4(pid, nil, 0, nil)
-		return errors.Join(fmt.Errorf("start a process in control group %s: it dies at once", dir), err)
+		return errors.Join(fmt.Errorf("start a process in cgroup %s: it exits immediately", dir), err)
 	}
 	if !errors.Is(err, syscall.ENOENT) {
-		return fmt.Errorf("start a process in control group %s: %w", dir, err)
+		return fmt.Errorf("start a process in cgroup %s: %w", dir, err)
 	}
 	return nil
 }

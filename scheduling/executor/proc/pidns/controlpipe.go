@@ -27,7 +27,7 @@ func Prepare(o any) (*ControlPipe, error) {
 	p := &ControlPipe{init: -1, order: -1}
 	fds, err := unix.Socketpair(unix.AF_UNIX, unix.SOCK_SEQPACKET|unix.SOCK_CLOEXEC, 0)
 	if err != nil {
-		return nil, fmt.Errorf("socket of an init: %w", err)
+		return nil, fmt.Errorf("create the socket of an init process: %w", err)
 	}
 	_ = unix.SetNonblock(fds[0], true) // fails never on a descriptor just made
 	p.messages, p.init = os.NewFile(uintptr(fds[0]), "init"), fds[1]
@@ -42,22 +42,22 @@ func Prepare(o any) (*ControlPipe, error) {
 func seal(o any) (fd int, err error) {
 	var buf bytes.Buffer
 	if err := gob.NewEncoder(&buf).Encode(o); err != nil {
-		return -1, fmt.Errorf("order of an init: %w", err)
+		return -1, fmt.Errorf("request to an init process: %w", err)
 	}
 	if fd, err = unix.MemfdCreate("order", unix.MFD_CLOEXEC); err != nil {
-		return -1, fmt.Errorf("order of an init: %w", err)
+		return -1, fmt.Errorf("request to an init process: %w", err)
 	}
 	for b := buf.Bytes(); len(b) > 0; {
 		n, err := unix.Write(fd, b)
 		if err != nil && err != unix.EINTR {
 			unix.Close(fd)
-			return -1, fmt.Errorf("order of an init: %w", err)
+			return -1, fmt.Errorf("request to an init process: %w", err)
 		}
 		b = b[max(n, 0):]
 	}
 	if _, err := unix.Seek(fd, 0, io.SeekStart); err != nil {
 		unix.Close(fd)
-		return -1, fmt.Errorf("order of an init: %w", err)
+		return -1, fmt.Errorf("request to an init process: %w", err)
 	}
 	return fd, nil
 }

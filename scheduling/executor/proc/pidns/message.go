@@ -75,7 +75,7 @@ func (msg Message) encode() []byte {
 
 func decodeMessage(b []byte) (msg Message, err error) {
 	if err := json.Unmarshal(b, &msg); err != nil {
-		return msg, fmt.Errorf("word of an init: %w", err)
+		return msg, fmt.Errorf("message from an init process: %w", err)
 	}
 	return msg, nil
 }

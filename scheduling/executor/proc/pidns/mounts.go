@@ -15,7 +15,7 @@ import (
 // namespace must not be the host's.
 func DetachMounts() error {
 	if err := unix.Mount("", "/", "", unix.MS_REC|unix.MS_SLAVE, ""); err != nil {
-		return fmt.Errorf("taking the mounts apart from the host's: %w", err)
+		return fmt.Errorf("separate the mounts from those of the host: %w", err)
 	}
 	return nil
 }
@@ -28,7 +28,7 @@ const tmpMode = 0o1777
 func CoverTmp() error {
 	tmp, err := filepath.EvalSymlinks("/tmp")
 	if err != nil {
-		return fmt.Errorf("a private /tmp needs one that it can cover: %w", err)
+		return fmt.Errorf("a private /tmp requires an existing /tmp to mount over: %w", err)
 	}
 	targets := []string{tmp}
 	if other, err := filepath.EvalSymlinks("/var/tmp"); err == nil && other != tmp {

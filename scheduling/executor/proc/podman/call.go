@@ -67,7 +67,7 @@ func complaint(stderr string, status syscall.WaitStatus) error {
 	case text != "":
 		return errors.New(text)
 	case status.Signaled():
-		return fmt.Errorf("podman was ended by %s", unix.SignalName(status.Signal()))
+		return fmt.Errorf("podman was killed by %s", unix.SignalName(status.Signal()))
 	}
 	return fmt.Errorf("podman ended with exit code %d", status.ExitStatus())
 }

@@ -130,7 +130,7 @@ func (m *monitor) create() error {
 	err = create("--cgroups=disabled")
 	if err != nil && !m.stopped && strings.Contains(err.Error(), "NoCgroups") {
 		if m.Group.V2 != "" {
-			return fmt.Errorf("podman's runtime would take the container out of the attempt's control group: install crun, and make it podman's runtime (%w)", err)
+			return fmt.Errorf("podman's runtime would move the container out of the attempt's cgroup: install crun, and make it podman's runtime (%w)", err)
 		}
 		nested := []string{"--runtime=runc", "--cgroups=no-conmon"}
 		if os.Geteuid() == 0 && (m.User == nil || m.User.Uid == 0) { // others make no groups
@@ -145,7 +145,7 @@ func (m *monitor) create() error {
 	if cause := host.Explain(m.account(), err.Error()); cause != "" { // first, because podman's error may be long
 		err = fmt.Errorf("%s; podman reports: %w", cause, err)
 	}
-	return fmt.Errorf("podman could not make a container of %.100s: %w", m.Container.Image, err)
+	return fmt.Errorf("podman could not create a container from %.100s: %w", m.Container.Image, err)
 }
 
 // account returns the user who runs podman.

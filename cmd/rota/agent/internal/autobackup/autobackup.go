@@ -131,7 +131,7 @@ func (b *Writer) once(ctx context.Context) error {
 	at := b.now()
 	err := os.MkdirAll(b.cfg.Dir, 0o700)
 	if err != nil {
-		err = fmt.Errorf("making the directory for backups: %w", err)
+		err = fmt.Errorf("create the directory for backups: %w", err)
 	} else {
 		_, err = backupfile.Write(b.series.Path(at), func(w io.Writer) error { return b.write(ctx, w) })
 	}

@@ -45,11 +45,11 @@ func (b *backupBlock) read() (BackupConfig, error) {
 	}
 	switch {
 	case c.Every < MinBackupEvery || c.Every > maxBackupEvery:
-		return c, fmt.Errorf("backup: every = %s: want %s to %s", c.Every, MinBackupEvery, maxBackupEvery)
+		return c, fmt.Errorf("backup: every = %s is out of range: use %s to %s", c.Every, MinBackupEvery, maxBackupEvery)
 	case c.Keep < 1 || c.Keep > maxBackupKeep:
-		return c, fmt.Errorf("backup: keep = %d: want 1 to %d", c.Keep, maxBackupKeep)
+		return c, fmt.Errorf("backup: keep = %d is out of range: use 1 to %d", c.Keep, maxBackupKeep)
 	case !filepath.IsAbs(c.Dir):
-		return c, fmt.Errorf("backup: dir = %q: want the whole path of a directory, such as /var/backups/rota", c.Dir)
+		return c, fmt.Errorf("backup: dir = %q: use the absolute path of a directory, such as /var/backups/rota", c.Dir)
 	}
 	return c, nil
 }

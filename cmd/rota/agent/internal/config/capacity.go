@@ -46,7 +46,7 @@ func (f capacityFlag) Set(s string) error {
 	}
 	n, err := strconv.Atoi(s)
 	if err != nil || n < 1 || n > model.MaxWeight {
-		return fmt.Errorf("%q: want 1 to %d, or auto", s, model.MaxWeight)
+		return fmt.Errorf("invalid value %q: use 1 to %d, or auto", s, model.MaxWeight)
 	}
 	*f.n = n
 	return nil

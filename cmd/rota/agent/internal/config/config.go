@@ -118,7 +118,7 @@ func (c *Config) complete() error {
 	if c.Name == "" {
 		host, err := os.Hostname()
 		if err != nil {
-			return fmt.Errorf("%w: no host name to take as --name: %w", ErrBadConfig, err)
+			return fmt.Errorf("%w: --name is not set, and the host name cannot be read: %w", ErrBadConfig, err)
 		}
 		c.Name = host
 	}
@@ -129,7 +129,7 @@ func (c *Config) complete() error {
 		return fmt.Errorf("%w: --name: %w", ErrBadConfig, err)
 	}
 	if c.DataDir == "" {
-		return fmt.Errorf("%w: --data-dir is missing: give the directory for this node's state, or --dev for a throw-away node", ErrBadConfig)
+		return fmt.Errorf("%w: --data-dir is missing: give the directory for this node's state, or --dev for a temporary node", ErrBadConfig)
 	}
 	dir, err := filepath.Abs(c.DataDir)
 	if err != nil {
@@ -137,7 +137,7 @@ func (c *Config) complete() error {
 	}
 	c.DataDir = dir
 	if info, err := os.Stat(dir); err == nil && !info.IsDir() {
-		return fmt.Errorf("%w: --data-dir %s is a file: want a directory", ErrBadConfig, dir)
+		return fmt.Errorf("%w: --data-dir %s is a file, but must be a directory", ErrBadConfig, dir)
 	}
 	if err := c.checkWorkspaceDir(); err != nil {
 		return err
@@ -146,10 +146,10 @@ func (c *Config) complete() error {
 		return err
 	}
 	if c.BootstrapExpect < 0 || c.BootstrapExpect > 5 {
-		return fmt.Errorf("%w: --bootstrap-expect %d: want the number of nodes that found the cluster, 1 to 5, or 0 to join one", ErrBadConfig, c.BootstrapExpect)
+		return fmt.Errorf("%w: --bootstrap-expect %d is invalid: use the number of nodes that form the new cluster, 1 to 5, or 0 to join an existing cluster", ErrBadConfig, c.BootstrapExpect)
 	}
 	if c.Drain < 0 || c.Drain > maxDrain {
-		return fmt.Errorf("%w: --drain %s: want a span from 0 to %s", ErrBadConfig, c.Drain, maxDrain)
+		return fmt.Errorf("%w: --drain %s is out of range: use a duration from 0 to %s", ErrBadConfig, c.Drain, maxDrain)
 	}
 	if err := c.completeOutput(); err != nil {
 		return err
@@ -165,7 +165,7 @@ func (c *Config) complete() error {
 		c.Capacity = autoCapacity(runtime.NumCPU(), total)
 	}
 	if c.Capacity < 1 || c.Capacity > model.MaxWeight {
-		return fmt.Errorf("%w: --capacity %d: want 1 to %d", ErrBadConfig, c.Capacity, model.MaxWeight)
+		return fmt.Errorf("%w: --capacity %d is out of range: use 1 to %d", ErrBadConfig, c.Capacity, model.MaxWeight)
 	}
 	return c.checkWords()
 }
@@ -173,7 +173,7 @@ func (c *Config) complete() error {
 func (c *Config) completeMetrics() error {
 	m := &c.Metrics
 	if m.MaxJobs < 0 || m.MaxJobs > metrics.MostJobs {
-		return fmt.Errorf("%w: --metrics-max-jobs %d: want 0 to %d", ErrBadConfig, m.MaxJobs, metrics.MostJobs)
+		return fmt.Errorf("%w: --metrics-max-jobs %d is out of range: use 0 to %d", ErrBadConfig, m.MaxJobs, metrics.MostJobs)
 	}
 	return normalise("--metrics-group-label", &m.GroupLabel)
 }
@@ -202,7 +202,7 @@ func (c *Config) normaliseNames() error {
 
 func normalise(flag string, text *string) error {
 	if !utf8.ValidString(*text) {
-		return fmt.Errorf("%w: %s: %q is not UTF-8, in which names are kept: give it in UTF-8, or in ASCII letters", ErrBadConfig, flag, *text)
+		return fmt.Errorf("%w: %s: %q is not UTF-8: write the name in UTF-8, or in ASCII letters", ErrBadConfig, flag, *text)
 	}
 	*text = input.Name(*text)
 	return nil
@@ -257,19 +257,19 @@ func ofMany(ip net.IP) bool { return ip.IsMulticast() || ip.Equal(net.IPv4bcast)
 func (c *Config) completeAddresses() error {
 	ip := net.ParseIP(c.Bind)
 	if ip == nil {
-		return fmt.Errorf("%w: --bind %q: want an IP address of this machine", ErrBadConfig, c.Bind)
+		return fmt.Errorf("%w: --bind %q is invalid: use an IP address of this machine", ErrBadConfig, c.Bind)
 	}
 	if ofMany(ip) {
-		return fmt.Errorf("%w: --bind %s is an address of many machines: want one of this machine", ErrBadConfig, c.Bind)
+		return fmt.Errorf("%w: --bind %s is a multicast or broadcast address: use an address of this machine", ErrBadConfig, c.Bind)
 	}
 	if c.Advertise == "" {
 		if ip.IsUnspecified() {
-			return fmt.Errorf("%w: --bind %s listens everywhere: --advertise must name the IP address that the others reach", ErrBadConfig, c.Bind)
+			return fmt.Errorf("%w: --bind %s listens on all interfaces: set --advertise to the IP address at which other nodes reach this machine", ErrBadConfig, c.Bind)
 		}
 		c.Advertise = c.Bind
 	}
 	if adv := net.ParseIP(c.Advertise); adv == nil || adv.IsUnspecified() || ofMany(adv) {
-		return fmt.Errorf("%w: --advertise %q: want an IP address that the others reach", ErrBadConfig, c.Advertise)
+		return fmt.Errorf("%w: --advertise %q is invalid: use an IP address at which other nodes reach this machine", ErrBadConfig, c.Advertise)
 	}
 	if err := membership.CheckJoin(c.Join); err != nil {
 		return fmt.Errorf("%w: --join %w", ErrBadConfig, err)
@@ -280,7 +280,7 @@ func (c *Config) completeAddresses() error {
 		port int
 	}{{"--http-port", c.HTTPPort}, {"--rpc-port", c.RPCPort}, {"--gossip-port", c.GossipPort}} {
 		if p.port < 1 || p.port > 65535 {
-			return fmt.Errorf("%w: %s %d: want 1 to 65535", ErrBadConfig, p.flag, p.port)
+			return fmt.Errorf("%w: %s %d is out of range: use 1 to 65535", ErrBadConfig, p.flag, p.port)
 		}
 		if other := users[p.port]; other != "" {
 			return fmt.Errorf("%w: %s and %s are both %d: give each its own port", ErrBadConfig, other, p.flag, p.port)
@@ -323,7 +323,7 @@ func (c *Config) OutputDir() string { return filepath.Join(c.DataDir, "output") 
 func (c *Config) level() (slog.Level, error) {
 	var level slog.Level
 	if err := level.UnmarshalText([]byte(c.LogLevel)); err != nil {
-		return 0, c.blameFile(fmt.Errorf("%w: --log-level %q: want debug, info, warn or error", ErrBadConfig, c.LogLevel))
+		return 0, c.blameFile(fmt.Errorf("%w: --log-level %q is invalid: use debug, info, warn or error", ErrBadConfig, c.LogLevel))
 	}
 	return level, nil
 }

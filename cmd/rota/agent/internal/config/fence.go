@@ -37,10 +37,10 @@ func (b *fenceBlock) read() (FenceConfig, error) {
 		return c, fmt.Errorf("fence: %w", err)
 	}
 	if c.Timeout < time.Second || c.Timeout > maxFenceTimeout {
-		return c, fmt.Errorf("fence: timeout = %s: want 1s to %s", c.Timeout, maxFenceTimeout)
+		return c, fmt.Errorf("fence: timeout = %s is out of range: use 1s to %s", c.Timeout, maxFenceTimeout)
 	}
 	if len(c.Command) == 0 || !filepath.IsAbs(c.Command[0]) {
-		return c, fmt.Errorf("fence: command = %q: want a program with its whole path, then its arguments, each as an item of its own", c.Command)
+		return c, fmt.Errorf("fence: command = %q: use a list of the program's absolute path and then each of its arguments", c.Command)
 	}
 	return c, nil
 }

@@ -200,7 +200,7 @@ func readConfigFile(path string) (*configFile, error) {
 		return nil, fmt.Errorf("%w: --config: %w", ErrBadConfig, err)
 	}
 	if info.Mode()&(os.ModeNamedPipe|os.ModeSocket) != 0 {
-		return nil, fmt.Errorf("%w: --config %s is a pipe: want a file, which each reload reads again", ErrBadConfig, path)
+		return nil, fmt.Errorf("%w: --config %s is a pipe: use a file, because each reload reads it again", ErrBadConfig, path)
 	}
 	if info.Size() > maxConfigFile {
 		return nil, fmt.Errorf("%w: --config %s has %d bytes, at most %d are read", ErrBadConfig, path, info.Size(), maxConfigFile)

@@ -20,7 +20,7 @@ func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {
 	}
 	keys, err := clusterkey.Load(given)
 	if errors.Is(err, fs.ErrPermission) {
-		err = fmt.Errorf("%w; run the agent as a user who may read it, or without a key by --key-file none", err)
+		err = fmt.Errorf("%w; run the agent as a user who can read it, or without a key by using --key-file none", err)
 	}
 	if err != nil {
 		return nil, nil, fmt.Errorf("%w: %w", ErrBadConfig, err)
@@ -29,9 +29,9 @@ func (c *Config) Keys() (*clusterkey.Ring, *tls.Certificate, error) {
 	case c.HTTPCert == "" && c.HTTPKey == "":
 		return keys, nil, nil
 	case c.HTTPCert == "" || c.HTTPKey == "":
-		return nil, nil, fmt.Errorf("%w: --http-cert and --http-key belong together: give both", ErrBadConfig)
+		return nil, nil, fmt.Errorf("%w: --http-cert and --http-key must be set together", ErrBadConfig)
 	case keys == nil:
-		return nil, nil, c.blameFile(fmt.Errorf("%w: --http-cert needs a key file: make one with \"rota keygen\"", ErrBadConfig))
+		return nil, nil, c.blameFile(fmt.Errorf(`%w: --http-cert requires a key file: create one with "rota keygen"`, ErrBadConfig))
 	}
 	certificate, err := tls.LoadX509KeyPair(c.HTTPCert, c.HTTPKey)
 	if err != nil {

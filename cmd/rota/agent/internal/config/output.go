@@ -34,10 +34,10 @@ func (c *Config) completeOutput() error {
 // them was asked for.
 func (c *Config) CheckOutputBounds() error {
 	if c.OutputMaxAge < minOutputAge {
-		return c.blameFile(fmt.Errorf("%w: --output-max-age %s: want %s or more", ErrBadConfig, c.OutputMaxAge, minOutputAge))
+		return c.blameFile(fmt.Errorf("%w: --output-max-age %s is too short: use %s or more", ErrBadConfig, c.OutputMaxAge, minOutputAge))
 	}
 	if c.OutputMaxSize < minOutputSize {
-		return c.blameFile(fmt.Errorf("%w: --output-max-size %d bytes: want %d or more, such as 10GiB", ErrBadConfig, c.OutputMaxSize, minOutputSize))
+		return c.blameFile(fmt.Errorf("%w: --output-max-size %d bytes is too small: use %d or more, such as 10GiB", ErrBadConfig, c.OutputMaxSize, minOutputSize))
 	}
 	return c.blameFile(c.checkCopiesBounds())
 }

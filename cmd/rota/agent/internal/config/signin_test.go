@@ -31,8 +31,8 @@ oidc {
 }`, dir, write("private", "s3cret\n", 0o600))
 	for _, c := range []struct{ from, to, says string }{
 		{"", "", ""},
-		{"8h", "31d", "agent.hcl: session_lifetime 744h0m0s: want 1m to 30d"},
-		{"192.0.2.1", "proxy", `agent.hcl: trusted_proxies "proxy": want an IP address`},
+		{"8h", "31d", "agent.hcl: session_lifetime 744h0m0s is out of range: use 1m to 30d"},
+		{"192.0.2.1", "proxy", `agent.hcl: trusted_proxies "proxy" is invalid: use an IP address`},
 		{`session_lifetime = "8h"`, `log_level = "loud"`, "agent.hcl: log_level"},
 		{`session_lifetime = "8h"`, `output_max_age = "1s"`, "agent.hcl: output_max_age"},
 		{"https://id", "http://id", "want the https URL"},

@@ -28,10 +28,10 @@ func (c *Config) checkWorkspaceDir() (err error) {
 		return fmt.Errorf("%w: --workspace-dir: %w", ErrBadConfig, err)
 	}
 	if info, err := os.Stat(c.WorkspaceDir); err == nil && !info.IsDir() {
-		return fmt.Errorf("%w: --workspace-dir %s is a file: want a directory", ErrBadConfig, c.WorkspaceDir)
+		return fmt.Errorf("%w: --workspace-dir %s is a file, but must be a directory", ErrBadConfig, c.WorkspaceDir)
 	}
 	if strings.HasPrefix(c.DataDir+"/", strings.TrimSuffix(c.WorkspaceDir, "/")+"/") {
-		return fmt.Errorf("%w: --workspace-dir %s contains the data directory: want a directory of its own", ErrBadConfig, c.WorkspaceDir)
+		return fmt.Errorf("%w: --workspace-dir %s contains the data directory: use a separate directory", ErrBadConfig, c.WorkspaceDir)
 	}
 	return nil
 }

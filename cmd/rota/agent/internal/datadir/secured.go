@@ -29,7 +29,7 @@ func WasSecured(dir string, keys *clusterkey.Ring) (bool, error) {
 	case errors.Is(err, fs.ErrNotExist):
 		return false, nil
 	case err != nil:
-		return false, fmt.Errorf("looking whether this node's cluster is secured: %w", err)
+		return false, fmt.Errorf("check whether this node's cluster is secured: %w", err)
 	case keys == nil:
 		return true, NoKey()
 	}

@@ -224,10 +224,10 @@ func (i *Identity) Admit(g transport.Greeting) error {
 func (i *Identity) checkSelf(known transport.Life) error {
 	switch own := i.life(); {
 	case own.Applied < known.Applied:
-		return fmt.Errorf("%w: others have seen this node at log index %d, here it is at %d: "+
-			"empty the data dir and start the node again, it then joins as a new one", ErrOldCopy, known.Applied, own.Applied)
+		return fmt.Errorf("%w: other nodes have seen this node at log index %d, but its log ends at %d: "+
+			"empty the data directory and restart the node, so that it joins as a new node", ErrOldCopy, known.Applied, own.Applied)
 	case own.Incarnation < known.Incarnation:
-		return fmt.Errorf("%w: it was started elsewhere since this agent was, so a copy of its data dir runs or ran there: stop and empty that copy", errLaterStart)
+		return fmt.Errorf("%w: the same node was started elsewhere after this agent, from a copy of its data directory: stop that agent and empty the copy", errLaterStart)
 	}
 	return nil
 }
@@ -236,17 +236,17 @@ func (i *Identity) checkSelf(known transport.Life) error {
 // original.
 func (i *Identity) checkCaller(from transport.Life) error {
 	if from.Node == i.node {
-		return fmt.Errorf("%w: the caller says that it is this very node, %s: empty the copy before it starts", transport.ErrCopied, i.node)
+		return fmt.Errorf("%w: the caller claims to be this node, %s: empty its copy of the data directory before you start it", transport.ErrCopied, i.node)
 	}
 	if i.incarnations.Elsewhere(from.Node, from.Process) {
-		return fmt.Errorf("%w: node %s runs already, in another place than the caller: empty the copy before it starts", transport.ErrCopied, from.Node)
+		return fmt.Errorf("%w: node %s is already running at another address than the caller: empty the caller's copy of the data directory before you start it", transport.ErrCopied, from.Node)
 	}
 	known, _ := i.incarnations.Of(from.Node)
 	if i.incarnations.Superseded(from) {
 		return transport.ErrStaleGreeting
 	}
 	if from.Behind(known) {
-		return fmt.Errorf("%w: node %s was at start %d and log index %d before, the caller is at %d and %d: empty the data dir, and it joins as a new node", ErrOldCopy,
+		return fmt.Errorf("%w: node %s had reached incarnation %d and log index %d, but the caller is at %d and %d: empty its data directory, so that it joins as a new node", ErrOldCopy,
 			from.Node, known.Incarnation, known.Applied, from.Incarnation, from.Applied)
 	}
 	return nil
@@ -291,8 +291,8 @@ func (i *Identity) checkCluster(g transport.Greeting) error {
 	case len(servers) == 0, known, len(servers) > 1 && g.Cluster == "":
 		return nil // as long as a cluster has no name, a node that was away may not know who leads now
 	}
-	return fmt.Errorf("%w: node %s knows no name of its cluster or calls one that knows none, and was not in it before: "+
-		"if both belong together, empty the data dir of the one that was away and start it again, it then joins as a new one", membership.ErrOtherCluster, g.From.Node)
+	return fmt.Errorf("%w: node %s was not a member before, and one side does not know the ID of its cluster: "+
+		"if both belong to the same cluster, empty the data directory of the node that was away and restart it, so that it joins as a new node", membership.ErrOtherCluster, g.From.Node)
 }
 
 // ClusterOf returns the name of a cluster that these servers bootstrap: each of them finds

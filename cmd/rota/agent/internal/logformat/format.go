@@ -145,7 +145,7 @@ func (f *Tracker) MayWrite(op model.Opcode) error {
 		return nil
 	}
 	if _, older := f.common(model.FormatOf(op)); len(older) > 0 {
-		return fmt.Errorf("%w; older, held or unheard of: %s", err, strings.Join(older, ", "))
+		return fmt.Errorf("%w; these nodes are older, hold the format or have not reported: %s", err, strings.Join(older, ", "))
 	}
 	return err
 }
@@ -158,7 +158,7 @@ func (f *Tracker) CheckOwnName() error {
 		return nil
 	}
 	if _, older := f.common(f.cfg.Self.Format); len(older) > 0 {
-		return fmt.Errorf("%w; older or unheard of: %s: upgrade them, or start this node with a --name in ASCII", err, strings.Join(older, ", "))
+		return fmt.Errorf("%w; these nodes are older or have not reported: %s: upgrade them, or start this node with a --name in ASCII", err, strings.Join(older, ", "))
 	}
 	return nil
 }

@@ -29,7 +29,7 @@ func Check(cfg config.Config, dataDir string, stderr *logging.Writer) error {
 		err = cfg.Complete()
 	}
 	if err == nil && cfg.DataDir != dataDir {
-		err = fmt.Errorf("%w: its data dir is %s, that of the settings %s", supervision.ErrOtherSupervisor, dataDir, cfg.DataDir)
+		err = fmt.Errorf("%w: it uses the data directory %s, but the settings name %s", supervision.ErrOtherSupervisor, dataDir, cfg.DataDir)
 	}
 	if err == nil {
 		err = datadir.CheckRole(dataDir, cfg.Worker)
@@ -72,7 +72,7 @@ func checkReloadedKeys(c *config.Config, dataDir string) error {
 	}
 	if id := strings.TrimSpace(string(used)); id != "" && !keys.Has(id) {
 		path, _ := clusterkey.Path(c.KeyFile)
-		return fmt.Errorf("%w: the key that this node uses, %s, is not in %s any more, so the others would refuse it: "+
+		return fmt.Errorf("%w: the key that this node uses, %s, is no longer in %s, so the other nodes would reject it: "+
 			"copy the file from another node. To replace a key see \"rota keygen --help\"", config.ErrBadConfig, id, path)
 	}
 	return nil

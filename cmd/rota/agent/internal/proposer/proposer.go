@@ -69,7 +69,7 @@ func New(
 func (p *Proposer) Propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
 	value, index, err := p.propose(ctx, op, command)
 	if errors.Is(err, context.DeadlineExceeded) {
-		err = fmt.Errorf("no answer from the cluster in time: %w", err)
+		err = fmt.Errorf("the cluster did not respond in time: %w", err)
 	}
 	return value, index, err
 }
@@ -128,7 +128,7 @@ func (p *Proposer) encode(actor *model.Actor, op model.Opcode, command any) ([]b
 	entry := fsm.EncodeBy(actor, op, command)
 	fsm.Stamp(entry, p.store.Clock())
 	if len(entry) > model.MaxCommandBytes {
-		return nil, fmt.Errorf("%w for one entry of the log: %d bytes, at most %d; split it", model.ErrTooLarge, len(entry), model.MaxCommandBytes)
+		return nil, fmt.Errorf("%w for one log entry: it has %d bytes and the limit is %d; split the request", model.ErrTooLarge, len(entry), model.MaxCommandBytes)
 	}
 	return entry, nil
 }

@@ -69,7 +69,7 @@ no UUID because some of its nodes ran an old version.`,
 				}
 			}
 			if r.cfg.DataDir == "" {
-				return fmt.Errorf("%w: --data-dir is missing: give the one of this machine's agent, or its --config", config.ErrBadConfig)
+				return fmt.Errorf("%w: --data-dir is missing: give the data directory of this machine's agent, or its --config", config.ErrBadConfig)
 			}
 			form, _ := cmd.Flags().GetString("output") // the root command has it
 			r.out, r.progress, r.json = cmd.OutOrStdout(), cmd.ErrOrStderr(), form == "json"
@@ -163,7 +163,7 @@ func (r *recovery) awaitFence(ctx context.Context, n *stoppedNode, began time.Ti
 	if job != "" {
 		because = " (job " + job + " has a stop_after or kill_grace of its own)"
 	}
-	fmt.Fprintf(r.progress, "Waiting %s: a node that is only cut off may run jobs for so long%s. If every other machine is off, interrupt this and add --others-are-off.\n",
+	fmt.Fprintf(r.progress, "Waiting %s: a node that is only cut off may run jobs for that long%s. If every other machine is off, interrupt this and add --others-are-off.\n",
 		wait.Round(time.Second), because)
 	timer := time.NewTimer(wait)
 	defer timer.Stop()
@@ -183,8 +183,8 @@ func (r *recovery) putAside(n *stoppedNode, who *roster) error {
 	}
 	found := slices.ContainsFunc(who.Servers, func(e rosterEntry) bool { return e.NewCluster != "" })
 	if !found && !r.force {
-		return fmt.Errorf("%w: no machine of the old cluster answers as a member of a new one. If one was made, start its agents and repeat this; if none was, recover first. "+
-			"--force puts the state aside all the same", ErrNotRecovered)
+		return fmt.Errorf("%w: no machine of the old cluster responds as a member of a new cluster. If you have created one, start its agents and try again; otherwise recover first. "+
+			"--force moves the state aside anyway", ErrNotRecovered)
 	}
 	if !r.yes {
 		return r.say(map[string]any{"changed": false}, "The state of this node can be put aside: add --yes.")
@@ -222,6 +222,6 @@ func (r *recovery) done(who *roster, cluster string, workers int) error {
 		text += fmt.Sprintf("The workers (%d) stay enrolled and reconnect. The latest changes may be missing, so check \"rota nodes\" and \"rota token list\", "+
 			"and repeat any recent removal of a worker or revocation of a token.\n", workers)
 	}
-	text += "Never start a lost machine again with its old disk: a majority of them would go on as the old cluster, and run all jobs too."
+	text += "Never start a lost machine again with its old disk: a majority of such machines would continue as the old cluster and run all jobs a second time."
 	return r.say(map[string]any{"changed": true, "cluster": cluster, "start_over": rest}, text)
 }

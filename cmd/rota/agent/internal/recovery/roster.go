@@ -66,11 +66,11 @@ func (r *roster) addStopped(s Survivor) error {
 	e := r.find(s.Node)
 	switch {
 	case e != nil && s.Cluster != "" && r.Cluster != "" && s.Cluster != ShortID(r.Cluster):
-		return fmt.Errorf("%w: the line %s says that %s is a member of cluster %s now, which was made of this one: %s", config.ErrBadConfig, s.line(), e.Name, s.Cluster, startOverHere)
+		return fmt.Errorf("%w: the line %s says that %s is now a member of cluster %s, which was recovered from this one: %s", config.ErrBadConfig, s.line(), e.Name, s.Cluster, startOverHere)
 	case s.Cluster != ShortID(r.Cluster):
-		return fmt.Errorf("%w: the line %s is of a node of another cluster", config.ErrBadConfig, s.line())
+		return fmt.Errorf("%w: the line %s comes from a node of another cluster", config.ErrBadConfig, s.line())
 	case e == nil:
-		return fmt.Errorf("%w: the line %s is of a node that this one does not know as a member", config.ErrBadConfig, s.line())
+		return fmt.Errorf("%w: the line %s comes from a node that this node does not know as a member", config.ErrBadConfig, s.line())
 	case e.Here != hereSelf && e.Here != hereAnswers:
 		e.Here, e.Log = hereStopped, &s
 	}
@@ -82,9 +82,9 @@ func (r *roster) addLost(name string) error {
 	e := r.find(name)
 	switch {
 	case e == nil:
-		return fmt.Errorf("%w: --lost %s: the cluster has no such member: want one of %s", config.ErrBadConfig, name, strings.Join(r.names(nil), ", "))
+		return fmt.Errorf("%w: --lost %s: the cluster has no such member; use one of %s", config.ErrBadConfig, name, strings.Join(r.names(nil), ", "))
 	case e.Here != hereSilent && e.Here != hereOther:
-		return fmt.Errorf("%w: --lost %s: that node is there: %s", config.ErrBadConfig, name, e.Here)
+		return fmt.Errorf("%w: --lost %s: that node is not lost: %s", config.ErrBadConfig, name, e.Here)
 	}
 	e.Here = hereLost
 	return nil
@@ -116,14 +116,14 @@ func (e *rosterEntry) there() bool {
 }
 
 // startOverHere is all there is to do with an old disk once a new cluster was made of its own.
-const startOverHere = "never start an agent on an old disk, for a majority of them would go on as the old cluster and run all jobs too. " +
-	"Instead put the state aside, here and on each other old disk, and it joins the new cluster as a new node: \"rota recover --data-dir DIR --start-over --yes\""
+const startOverHere = "never start an agent on an old disk, because a majority of such agents would continue as the old cluster and run all jobs a second time. " +
+	`Instead, move the state aside here and on every other old disk, so that each machine joins the new cluster as a new node: "rota recover --data-dir DIR --start-over --yes"`
 
 // recovered returns why only the new cluster that was made of this one may go on, or empty text.
 func (r *roster) recovered() string {
 	for _, e := range r.Servers {
 		if e.Recovered {
-			return fmt.Sprintf("%s is a member of cluster %s now, which was made of this one: %s", e.Name, e.NewCluster, startOverHere)
+			return fmt.Sprintf("%s is now a member of cluster %s, which was recovered from this one: %s", e.Name, e.NewCluster, startOverHere)
 		}
 	}
 	return ""
@@ -137,7 +137,7 @@ func (r *roster) led() string {
 			if l := r.find(leader); l != nil {
 				leader = l.Name
 			}
-			return fmt.Sprintf("the cluster has a leader, %s, as %s says: start the agent of this node, and it takes part again", leader, e.Name)
+			return fmt.Sprintf("the cluster has a leader, %s, according to %s: start the agent of this node, and it rejoins", leader, e.Name)
 		}
 	}
 	return ""
@@ -153,22 +153,22 @@ func (r *roster) refusal(force bool) error {
 		return refuse("%s", why)
 	}
 	if i := slices.IndexFunc(r.Servers, func(e rosterEntry) bool { return e.NewCluster != "" }); i >= 0 && !force {
-		return refuse("%s is a member of cluster %s now. If that was made of this one, %s. Only if it has nothing to do with this one, add --force",
+		return refuse("%s is now a member of cluster %s. If that cluster was recovered from this one, %s. Add --force only if the two clusters are unrelated",
 			r.Servers[i].Name, r.Servers[i].NewCluster, startOverHere)
 	}
 	votes := func(e *rosterEntry) bool { return e.Voter }
 	voters := r.names(votes)
 	there := r.names(func(e *rosterEntry) bool { return e.Voter && e.there() })
 	if len(there) > len(voters)/2 {
-		return refuse("%d of %d voters are there (%s), and that is a majority: start their agents, and the cluster goes on with nothing lost%s",
+		return refuse("%d of %d voters have survived (%s), which is a majority: start their agents, and the cluster continues without any loss%s",
 			len(there), len(voters), strings.Join(there, ", "), r.unlessRecovered())
 	}
 	if !slices.ContainsFunc(r.Servers, func(e rosterEntry) bool { return e.Here == hereSelf }) {
-		return refuse("this node was no member of its cluster any more: recover from another one")
+		return refuse("this node was no longer a member of its cluster: recover from another node")
 	}
 	if open := r.names(func(e *rosterEntry) bool { return e.Voter && !e.there() && e.Here != hereLost }); len(open) > 0 {
-		return refuse("it is not known whether %s survived: where the disk is left, run \"rota recover\" on that machine and add here the --survivor that it prints; "+
-			"where it is gone for good, add --lost %s", strings.Join(open, ", "), strings.Join(open, " --lost "))
+		return refuse(`it is not known whether %s survived: if its disk still exists, run "rota recover" on that machine and add the --survivor that it prints to this command; `+
+			"if it is permanently lost, add --lost %s", strings.Join(open, ", "), strings.Join(open, " --lost "))
 	}
 	if force {
 		return nil
@@ -178,12 +178,12 @@ func (r *roster) refusal(force bool) error {
 		if e := r.find(best.Node); e != nil {
 			name = e.Name
 		}
-		return refuse("the log of %s goes further (term %d, index %d) than the one here (term %d, index %d): recover there; --force does it here, and loses the difference",
+		return refuse("the log of %s is newer (term %d, index %d) than the log of this node (term %d, index %d): recover there; --force recovers here and loses the difference",
 			name, best.Term, best.Index, r.Self.Term, r.Self.Index)
 	}
 	if r.Cluster == "" {
-		return refuse("the cluster has no UUID yet, since some of its nodes ran an older version: nodes of before could not be told from new ones. " +
-			"Make sure that none of them ever starts with its old data dir, then add --force")
+		return refuse("the cluster has no UUID yet, because some of its nodes ran an older version, so old nodes could not be distinguished from new ones. " +
+			"Make sure that no old node ever starts with its old data directory, then add --force")
 	}
 	return nil
 }
@@ -195,5 +195,5 @@ func (r *roster) unlessRecovered() string {
 	if len(absent) == 0 {
 		return ""
 	}
-	return fmt.Sprintf(". But if a new cluster was made of another member (%s), %s", strings.Join(absent, ", "), startOverHere)
+	return fmt.Sprintf(". But if a new cluster was recovered from another member (%s), %s", strings.Join(absent, ", "), startOverHere)
 }

@@ -47,17 +47,17 @@ func TestWhoMayRecover(t *testing.T) {
 		want   string // part of the refusal; empty: none
 	}{
 		"all others are lost":                    {func(*roster) {}, false, ""},
-		"there is a leader":                      {func(r *roster) { r.answer(2, led) }, true, "has a leader, n4, as n2 says: start the agent"},
-		"there is a majority":                    {func(r *roster) { r.answer(2, logOf(2, 3, 9)); r.answer(3, logOf(3, 3, 9)) }, true, "3 of 5 voters are there (n1, n2, n3)"},
+		"there is a leader":                      {func(r *roster) { r.answer(2, led) }, true, "has a leader, n4, according to n2: start the agent"},
+		"there is a majority":                    {func(r *roster) { r.answer(2, logOf(2, 3, 9)); r.answer(3, logOf(3, 3, 9)) }, true, "3 of 5 voters have survived (n1, n2, n3)"},
 		"one is not accounted":                   {func(r *roster) { r.Servers[3].Here = hereSilent }, true, "whether n4 survived"},
-		"one has more":                           {func(r *roster) { r.answer(2, logOf(2, 3, 101)) }, false, "the log of n2 goes further"},
-		"one has a later term":                   {func(r *roster) { r.answer(2, logOf(2, 4, 9)) }, false, "the log of n2 goes further"},
-		"one without a vote has more":            {func(r *roster) { r.answer(6, logOf(6, 3, 101)) }, false, "the log of n6 goes further"},
+		"one has more":                           {func(r *roster) { r.answer(2, logOf(2, 3, 101)) }, false, "the log of n2 is newer"},
+		"one has a later term":                   {func(r *roster) { r.answer(2, logOf(2, 4, 9)) }, false, "the log of n2 is newer"},
+		"one without a vote has more":            {func(r *roster) { r.answer(6, logOf(6, 3, 101)) }, false, "the log of n6 is newer"},
 		"one has more, which is to be given up":  {func(r *roster) { r.answer(2, logOf(2, 3, 101)) }, true, ""},
 		"one has as much":                        {func(r *roster) { r.answer(2, logOf(2, 3, 100)) }, false, ""},
-		"one is in a new cluster":                {func(r *roster) { r.Servers[3].NewCluster = "new" }, false, "n4 is a member of cluster new now"},
+		"one is in a new cluster":                {func(r *roster) { r.Servers[3].NewCluster = "new" }, false, "n4 is now a member of cluster new"},
 		"the cluster has no name":                {func(r *roster) { r.Cluster = "" }, false, "no UUID yet"},
-		"this node is no member of its own list": {func(r *roster) { r.Servers[0].Here = hereLost }, true, "was no member"},
+		"this node is no member of its own list": {func(r *roster) { r.Servers[0].Here = hereLost }, true, "was no longer a member"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := fiveVoters()
@@ -171,7 +171,7 @@ func TestOldDisksStartOver(t *testing.T) {
 	r := fiveVoters()
 	r.answer(2, logOf(2, 3, 9))
 	r.answer(3, logOf(3, 3, 9))
-	if err := r.refusal(false); !strings.Contains(err.Error(), "if a new cluster was made of another member (n4, n5, n6)") {
+	if err := r.refusal(false); !strings.Contains(err.Error(), "if a new cluster was recovered from another member (n4, n5, n6)") {
 		t.Errorf("a member that does not answer may have been recovered: %v", err)
 	}
 	if err := r.addStopped(Survivor{Node: ShortID(nodeUUID(4)), Cluster: "deadbeef"}); err == nil || !strings.Contains(err.Error(), "--start-over") {

@@ -24,7 +24,7 @@ func (r *recovery) say(v any, text string) error {
 
 // show prints what is known, and what to do next.
 func (r *recovery) show(n *stoppedNode, who *roster, refusal error, zone *time.Location) error {
-	next := `This node has the most of what is left. "--yes" makes a new cluster of it.`
+	next := `This node has the newest log of all survivors. "--yes" creates a new cluster from it.`
 	if refusal != nil {
 		next = strings.TrimPrefix(refusal.Error(), ErrNotRecovered.Error()+": ")
 	}

@@ -56,7 +56,7 @@ func (n *stoppedNode) raftDir() string { return filepath.Join(n.dir, "raft") }
 func (n *stoppedNode) lock(ctx context.Context) error {
 	info, err := os.Stat(n.raftDir())
 	if errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("%w: %s holds no state of a node: want the --data-dir that its agent has", config.ErrBadConfig, n.dir)
+		return fmt.Errorf("%w: %s contains no node state: use the --data-dir of the node's agent", config.ErrBadConfig, n.dir)
 	}
 	if err != nil {
 		return fmt.Errorf("looking for the state of the node: %w", err)
@@ -155,10 +155,10 @@ func (n *stoppedNode) startOver(now time.Time) (kept string, err error) {
 	kept = n.raftDir() + ".before-" + now.UTC().Format("20060102T150405Z")
 	// Who ever wants to look into it, or back, needs to know whose state it is.
 	if err := os.WriteFile(filepath.Join(n.raftDir(), "node-id"), []byte(n.id+"\n"), 0o600); err != nil {
-		return "", fmt.Errorf("noting whose state this is: %w", err)
+		return "", fmt.Errorf("record which cluster this state belongs to: %w", err)
 	}
 	if err := os.Rename(n.raftDir(), kept); err != nil {
-		return "", fmt.Errorf("putting the state aside: %w", err)
+		return "", fmt.Errorf("move the state aside: %w", err)
 	}
 	return kept, nil
 }

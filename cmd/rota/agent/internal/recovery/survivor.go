@@ -59,14 +59,14 @@ func parseSurvivor(line string) (Survivor, error) {
 	end := strings.LastIndexByte(line, '-')
 	parts := strings.Split(line, "-")
 	if len(parts) != 5 || lineSum(line[:end]) != parts[4] {
-		return Survivor{}, fmt.Errorf("%w: --survivor %.80q: this is no such line, or a character of it is wrong: copy the one that \"rota recover\" prints on that node", config.ErrBadConfig, line)
+		return Survivor{}, fmt.Errorf(`%w: --survivor %.80q is incomplete or has a wrong character: copy the line that "rota recover" prints on that node`, config.ErrBadConfig, line)
 	}
 	s := Survivor{Node: parts[0], Cluster: parts[3]}
 	var errTerm, errIndex error
 	s.Term, errTerm = strconv.ParseUint(parts[1], 10, 64)
 	s.Index, errIndex = strconv.ParseUint(parts[2], 10, 64)
 	if errTerm != nil || errIndex != nil {
-		return Survivor{}, fmt.Errorf("%w: --survivor %.80q has no numbers where term and index belong", config.ErrBadConfig, line)
+		return Survivor{}, fmt.Errorf("%w: --survivor %.80q does not contain a valid term and index", config.ErrBadConfig, line)
 	}
 	return s, nil
 }

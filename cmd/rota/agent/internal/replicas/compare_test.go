@@ -57,7 +57,7 @@ func TestQuarantine(t *testing.T) {
 	}
 	c.TakeVerdict(judgeDigests(7, map[string]string{"a": "2", "b": "1", "c": "1"}, 3))
 	for when, err := range map[string]error{"at once": <-failed, "at the next start": CheckQuarantine(dir)} {
-		if !errors.Is(err, ErrStateDiffers) || !strings.Contains(err.Error(), "move "+dir+" away") {
+		if !errors.Is(err, ErrStateDiffers) || !strings.Contains(err.Error(), "move "+dir+" aside") {
 			t.Errorf("%s: %v", when, err)
 		}
 	}

@@ -107,7 +107,7 @@ func (c *Comparer) quarantine(groups string) error {
 }
 
 func differs(dir, groups string) error {
-	return fmt.Errorf("%w, %s: move %s away and keep it, to find out why; then start the agent: it joins as a new node", ErrStateDiffers, groups, dir)
+	return fmt.Errorf("%w, %s: move %s aside and keep it for analysis; then start the agent, which joins as a new node", ErrStateDiffers, groups, dir)
 }
 
 // CheckQuarantine refuses to start on a state that was found to be wrong.
@@ -117,7 +117,7 @@ func CheckQuarantine(raftDir string) error {
 		return nil
 	}
 	if err != nil {
-		return fmt.Errorf("looking whether the state of this node is right: %w", err)
+		return fmt.Errorf("check whether the state of this node matches the cluster: %w", err)
 	}
 	return differs(raftDir, string(groups))
 }

@@ -28,7 +28,7 @@ const (
 // dropTimeout bounds the command that removes staged pieces.
 const dropTimeout = 5 * time.Second
 
-var errRestoring = fmt.Errorf("%w: another restore is under way: wait for its end", model.ErrConflict)
+var errRestoring = fmt.Errorf("%w: another restore is in progress: wait until it has finished", model.ErrConflict)
 
 // Config holds the dependencies of a Restorer.
 type Config struct {

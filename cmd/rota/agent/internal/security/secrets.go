@@ -29,12 +29,12 @@ func (s *Manager) OpenSecret(v *fsm.View, namespace, name string) (string, error
 	case secret == nil:
 		return "", model.NoSecret(namespace, name)
 	case s.secretKeys() == nil:
-		return "", fmt.Errorf("secret %s: %s has no key file to open it with: copy %s from another node there, and reload the agent", name, s.cfg.NodeName, clusterkey.DefaultPath)
+		return "", fmt.Errorf("secret %s: %s has no key file to decrypt it: copy %s there from another node, and reload the agent", name, s.cfg.NodeName, clusterkey.DefaultPath)
 	}
 	value, err := s.secretKeys().Open(model.SecretPurpose(namespace, name), secret.Sealed)
 	if err != nil {
-		return "", fmt.Errorf("secret %s: on %s it %w: add the line of that key to the key file (after a restore it is in that of the backup's day) and reload the agent, "+
-			"or put the secret again with \"rota secret put\"", name, s.cfg.NodeName, err)
+		return "", fmt.Errorf("secret %s: on %s it %w: add that key to the key file (after a restore, it is the key that was in use when the backup was made) and reload the agent, "+
+			`or set the secret again with "rota secret put"`, name, s.cfg.NodeName, err)
 	}
 	return string(value), nil
 }

@@ -182,7 +182,7 @@ func (s *Manager) showPeople(logged *model.Security) error {
 func openPublicKey(keys *clusterkey.Ring, s *model.Security) (*clusterkey.PublicKey, error) {
 	raw, err := keys.Open(publicKeyPurpose, s.PublicKey)
 	if err != nil {
-		return nil, fmt.Errorf("the key that people's connections see %w: put the missing line back into the key file, and reload this agent", err)
+		return nil, fmt.Errorf("the key that secures connections from clients %w: put the missing line back into the key file, and reload this agent", err)
 	}
 	return clusterkey.ParsePublicKey(raw)
 }

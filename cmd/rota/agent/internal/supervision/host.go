@@ -16,10 +16,10 @@ var ErrOtherSupervisor = errors.New("the supervisor was started with other setti
 // CheckHost refuses a supervisor that this agent's promises do not hold under.
 func CheckHost(h supervisor.Host, cfg *config.Config) error {
 	if h.DataDir != cfg.DataDir {
-		return fmt.Errorf("%w: its data dir is %s, this agent's %s", ErrOtherSupervisor, h.DataDir, cfg.DataDir)
+		return fmt.Errorf("%w: its data directory is %s, but this agent's is %s", ErrOtherSupervisor, h.DataDir, cfg.DataDir)
 	}
 	if want := scheduling.DefaultTiming().StopAfter; h.StopAfter > want {
-		return fmt.Errorf("%w: it ends processes %s after the last contact, the cluster counts on %s", ErrOtherSupervisor, h.StopAfter, want)
+		return fmt.Errorf("%w: it stops processes %s after the last contact, but the cluster expects %s", ErrOtherSupervisor, h.StopAfter, want)
 	}
 	return nil
 }
