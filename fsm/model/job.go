@@ -90,7 +90,7 @@ const DefaultNamespace = "default"
 
 // JobSpec is the definition of a job. It is the JSON form of a job block in a job file.
 type JobSpec struct {
-	// Namespace is the namespace of the job.
+	// Namespace is the namespace of the job. In a request, it defaults to the namespace parameter.
 	Namespace string `codec:"ns" json:"namespace"`
 	// Name is the name of the job, which is unique in its namespace.
 	Name string `codec:"n" json:"name"`
@@ -267,8 +267,8 @@ const IsolationPidns = "pidns"
 type Task struct {
 	// Name is the name of the task, which is unique in its job.
 	Name string `codec:"n" json:"name"`
-	// Driver determines how the task runs: exec, shell, podman, http or noop, or one of job, wait and approval, which
-	// need no node.
+	// Driver determines how the task runs: exec (the default), shell, podman, http or noop, or one of job, wait and
+	// approval, which need no node.
 	Driver string `codec:"d,omitempty" json:"driver"`
 	// Command is the program for the exec driver, the script for the shell driver, or the entrypoint for the podman
 	// driver.
@@ -340,7 +340,7 @@ type Task struct {
 	// MaxPerNode is the maximum number of attempts of the task on one node at once, across all runs of the job. By
 	// default only the node's capacity limits it.
 	MaxPerNode int `codec:"mn,omitempty" json:"max_per_node,omitempty"`
-	// Pools lists the pools from which an attempt takes units.
+	// Pools lists the pools from which an attempt takes units, sorted by name.
 	Pools []PoolUse `codec:"po,omitempty" json:"pools,omitempty"`
 	// Exprs lists the expressions that the task's strings refer to as ${expr.N}, where N is an index into this list.
 	Exprs []Expr `codec:"x,omitempty" json:"exprs,omitempty"`

@@ -107,7 +107,8 @@ type TimelineItems struct {
 	// End holds the end time of each item in Unix milliseconds, or 0 if it has not ended. For an item that represents
 	// several skipped times, it is the last of these times.
 	End []int64 `json:"end"`
-	// State holds the state of each item: the state of its run, skipped, or ran if the run's result was not kept.
+	// State holds the state of each item: the state of its run, skipped, ran if the run's result was not kept, or an
+	// empty string for an undecided fire without a run.
 	State []string `json:"state"`
 	// Reason holds the reason for each item's state, or an empty string.
 	Reason []string `json:"reason"`
@@ -142,7 +143,8 @@ type GridColumn struct {
 	StartedAt model.Time `json:"started_at"`
 	// EndedAt is the time at which the run ended, or null if it has not ended.
 	EndedAt model.Time `json:"ended_at"`
-	// State is the state of the run, skipped, or ran if the run's result was not kept.
+	// State is the state of the run, skipped, or ran if the run's result was not kept. It is empty for an undecided fire
+	// without a run.
 	State string `json:"state"`
 	// Reason is the reason for the state, if there is one.
 	Reason string `json:"reason,omitempty"`

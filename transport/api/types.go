@@ -117,7 +117,7 @@ type Node struct {
 	SetStatus model.NodeStatus `json:"set_status"`
 	// Health is the node's health according to the leader's own contact with it: ok, suspect or down.
 	Health string `json:"health"`
-	// Gossip is the node's state in the gossip of the responding node: alive, suspect, failed or left. It is omitted if
+	// Gossip is the node's state in the gossip of the responding node: alive, failed or left. It is omitted if
 	// gossip does not know the node.
 	Gossip string `json:"gossip,omitempty"`
 	// Namesakes lists the HTTP addresses of other live nodes with the same name, as far as the responding node knows.

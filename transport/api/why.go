@@ -14,7 +14,7 @@ type Why struct {
 	ScheduledAt model.Time `json:"scheduled_at,omitzero"`
 	// RunID is the ID of the run that is explained, if any.
 	RunID string `json:"run_id,omitempty"`
-	// State is the state of the run, or one of skipped, ran, paused, deleted, waiting, due, not_due and unknown.
+	// State is the state of the run, or one of skipped, ran, paused, shadow, deleted, waiting, due, not_due and unknown.
 	State string `json:"state"`
 	// Cause is the first cause in the chain of causes. It is omitted if nothing is wrong.
 	Cause *model.Cause `json:"cause,omitempty"`

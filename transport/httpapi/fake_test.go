@@ -77,7 +77,7 @@ func (c fakeCluster) ConfirmDead(ctx context.Context, n *model.Node, by string) 
 }
 
 func (c fakeCluster) Gossip() map[string]model.Gossip {
-	return map[string]model.Gossip{"id-2": "suspect", "id-5": "alive"}
+	return map[string]model.Gossip{"id-2": "failed", "id-5": "alive"}
 }
 
 func (c fakeCluster) Namesakes() map[string][]string {

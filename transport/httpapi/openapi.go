@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"path"
 	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -141,8 +142,12 @@ func (s *schemas) contents(p payload) object {
 	all := object{}
 	for _, c := range p.contents {
 		media := object{}
-		if c.of != nil {
+		switch {
+		case c.of != nil:
 			media["schema"] = s.of(c.of)
+		case strings.HasPrefix(c.media, "text/"), c.media == "application/hcl":
+			// Without a schema, generators accept any value as the body, even if the JSON form has a schema.
+			media["schema"] = object{"type": "string"}
 		}
 		all[c.media] = media
 	}
@@ -157,23 +162,42 @@ func (s *schemas) parametersOf(r *route) []object {
 		text := pathParameters[path.Base(before)+"s/{"+name+"}"]
 		all = append(all, object{"name": name, "in": "path", "required": true, "schema": object{"type": "string"}, "description": text})
 	}
-	for _, name := range strings.Fields(r.about.parameters) {
-		p, known := parameters[name]
-		name, _, _ = strings.Cut(name, ":")
-		if !known || p.text == "" {
-			s.fail("%s %s: the table of parameters does not describe %q", r.method, r.path, name)
+	for key := range strings.FieldsSeq(r.about.parameters) {
+		if parameters[key].text == "" {
+			s.fail("%s %s: the table of parameters does not describe %q", r.method, r.path, key)
 			continue
 		}
-		described := object{"name": name, "in": "query", "description": p.text, "schema": s.of(reflect.TypeOf(p.like))}
-		switch {
-		case len(queryOf(name)) == 0:
-			described["in"] = "header"
-		case p.like == false:
-			described["allowEmptyValue"] = true // a flag without a value is true
-		}
-		all = append(all, described)
+		all = append(all, s.parameter(key))
 	}
 	return all
+}
+
+// parameter describes the query parameter or request header with the given key in the table of parameters.
+func (s *schemas) parameter(key string) object {
+	p := parameters[key]
+	name, _, _ := strings.Cut(key, ":")
+	schema := s.of(reflect.TypeOf(p.like))
+	described := object{"name": name, "in": "query", "description": p.text}
+	switch like := p.like.(type) {
+	case bool:
+		described["allowEmptyValue"] = true // a flag without a value is true
+	case oneOf:
+		schema = object{"type": "string"}
+		addEnum(schema, like)
+	case commaList:
+		described["style"], described["explode"] = "form", false
+		addEnum(schema, like)
+	case []string:
+		described["style"], described["explode"] = "form", true
+	}
+	described["schema"] = schema
+	if len(queryOf(name)) == 0 {
+		described["in"] = "header"
+	}
+	if slices.Contains(requiredParameters, key) {
+		described["required"] = true
+	}
+	return described
 }
 
 func (s *schemas) headers() object {

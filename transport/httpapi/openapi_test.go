@@ -147,7 +147,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 	w.decideAndPlan(succeed)
 	for _, r := range w.api.table() {
 		if r.method == "GET" && r.needs != auth.Nodes && r.path != api.BackupPath {
-			path := strings.NewReplacer("nodes/{name}", "nodes/n2", "{name}", "told", "{id}", run, "{$}", "", "events", "events?index=0").Replace(r.path)
+			path := strings.NewReplacer("nodes/{name}", "nodes/n2", "{name}", "told", "{id}", run, "{$}", "", "events", "events?index=0", "cron", "cron?expr=@daily").Replace(r.path)
 			succeed("GET", path, nil)
 		}
 	}

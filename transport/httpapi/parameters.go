@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/events"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
@@ -14,10 +15,17 @@ import (
 
 // parameter describes a query parameter or a header, independently of the routes that use it.
 type parameter struct {
-	// like is a value of its type.
+	// like is a value of the parameter's type. A []string is a parameter that is repeated for each value.
 	like any
 	text string
 }
+
+// oneOf is the type of a parameter that has one of the listed values.
+type oneOf []string
+
+// commaList is the type of a parameter with several values, which are separated by commas or given by repeating the
+// parameter. It lists the accepted values, or is nil if any string is accepted.
+type commaList []string
 
 // nodeFilters are the parameters that select nodes.
 const nodeFilters = " role region label:node state:node health q:node id attention"
@@ -34,7 +42,7 @@ var parameters = map[string]parameter{
 	"bins":            {false, "Return counts by interval instead of individual items, even if there are few items."},
 	"brief":           {false, "Omit the shards of the tasks."},
 	"brief:job":       {false, "Omit last_run and last_ended."},
-	"by":              {"", "The time of a run to which from and to apply. Defaults to scheduled."},
+	"by":              {oneOf{"scheduled", "started", "ended"}, "The time of a run to which from and to apply. Defaults to scheduled."},
 	"catch_up":        {false, "Apply the jobs' misfire policies to the times that have been due since the backup, instead of skipping these times."},
 	"consistent":      {false, "Read from the leader, after a quorum has confirmed its leadership."},
 	decode.DryRun:     {false, "Return the result that the request would have, without changing anything."},
@@ -45,32 +53,32 @@ var parameters = map[string]parameter{
 	"follow":          {false, "Keep streaming the output until the attempt has ended."},
 	"force":           {false, "Restore the backup even if the cluster already has jobs, which are replaced. Drain all nodes first."},
 	"force:secret":    {false, "Delete the secret even if it is still in use."},
-	"form":            {"", "The form of the text: hcl (the default) for the job's block if it is stored, or json for its spec."},
-	"format:log":      {"", "The format of the response: text (the default), or lines for a part of the output as JSON, with the stream and the time of each line."},
+	"form":            {oneOf(sourceForms), "The form of the text: hcl (the default) for the job's block if it is stored, or json for its spec."},
+	"format:log":      {oneOf{"text", "lines"}, "The format of the response: text (the default), or lines for a part of the output as JSON, with the stream and the time of each line."},
 	"from":            {"", "The start of the time range, inclusive: RFC 3339, now, or a duration from now such as -2h."},
 	"from:heal":       {"", "The start of the time range, inclusive: RFC 3339, or a duration from now such as -2h."},
 	"from:version":    {uint64(0), "The older version. Defaults to the version before to."},
 	"grep":            {"", "Return only the lines that match this regular expression (RE2). While a stream's next is below its size, repeat the request from that offset."},
 	"group:due":       {"", "Also count the intervals of step by group: job, ns (namespace) or label:KEY. This requires step."},
 	"group:row":       {"", "The grouping of the rows: job (the default), ns (namespace), label:KEY, node or all."},
-	"health":          {"", "Select only nodes whose health is one of these values."},
-	"id":              {"", "Select only the nodes with these IDs, at most 100."},
+	"health":          {commaList(nodeHealths), "Select only nodes whose health is one of these values."},
+	"id":              {commaList(nil), "Select only the nodes with these IDs, at most 100."},
 	"ignore_case":     {false, "Ignore the case of letters in grep."},
 	"index":           {uint64(0), "A log index. A read waits until there is a newer change, and an event stream begins at this index."},
 	"job":             {"", "Select only the job with this name."},
 	"job:cron":        {"", "The name of the job from which the values of H and ~ are derived."},
-	"jobs":            {"", "The jobs, each as namespace/name, at most 200."},
-	"kinds":           {"", "The kinds of events to send. Defaults to run, fire and job, and also node if the request has no namespace, job or run."},
-	"label":           {"", "Select only jobs that have all of these labels, each as key=value, or as key for any value."},
-	"label:node":      {"", "Select only nodes that have all of these labels, each as key=value, or as key for any value."},
-	"lang":            {"", "The language of the description. Defaults to en."},
+	"jobs":            {commaList(nil), "The jobs, each as namespace/name, at most 200."},
+	"kinds":           {commaList(api.EventKinds()), "The kinds of events to send. Defaults to run, fire and job, and also node if the request has no namespace, job or run."},
+	"label":           {[]string{}, "Select only jobs that have all of these labels, each as key=value, or as key for any value."},
+	"label:node":      {[]string{}, "Select only nodes that have all of these labels, each as key=value, or as key for any value."},
+	"lang":            {oneOf(languages), "The language of the description. Defaults to en."},
 	"last":            {"", "Select only this job, given as namespace/name, and the jobs before it."},
 	"limit:due":       {0, "The maximum number of jobs and groups to return, up to 10,000. Defaults to 100."},
 	"limit:log":       {int64(0), "Return a part of the output with at most this many bytes of each stream, up to 1,048,576. The default size of a part is 65,536."},
 	"limit:row":       {0, "The maximum number of rows to return, up to 1,000. Defaults to 100."},
 	"limit:top":       {0, "The maximum number of running shards, and of waiting shards, to return, up to 1,000. Defaults to 100."},
 	"lines":           {int64(0), "Begin this many lines before the end of each stream."},
-	"log_level":       {"", "The lowest level of the messages to send. Defaults to info."},
+	"log_level":       {oneOf(api.LogLevels()), "The lowest level of the messages to send. Defaults to info."},
 	"n":               {0, "The number of times to return, up to 10,000. Defaults to 10."},
 	"namespace":       {"", "The namespace. Defaults to the namespace named default. Operations that select several objects accept * for all namespaces."},
 	"namespace:all":   {"", "The namespace. Defaults to all namespaces, or to the namespace named default if the request has job."},
@@ -83,7 +91,7 @@ var parameters = map[string]parameter{
 	"offset:due":      {0, "The number of jobs to skip, at most 100,000."},
 	"offset:log":      {int64(0), "Return a part of the output that begins at this byte offset. This requires a single stream."},
 	"offset:row":      {0, "The number of rows to skip."},
-	"outcome":         {"", "Select only fires that have one of these outcomes, or whose run has one of these results."},
+	"outcome":         {commaList(api.FireOutcomes()), "Select only fires that have one of these outcomes, or whose run has one of these results."},
 	"overdue":         {"", "The duration for which a run may wait before that counts as a problem. Defaults to 5m."},
 	"page_token":      {"", "The next_page_token of the previous page."},
 	"parallel":        {0, "The maximum number of these runs of a job that may be active at once, if the job allows overlap, up to 100. Defaults to 1."},
@@ -92,12 +100,12 @@ var parameters = map[string]parameter{
 	"px":              {0, "The maximum number of intervals in a row, up to 4,000. Defaults to 500."},
 	"q":               {"", "Select only jobs whose name contains this string, ignoring case."},
 	"q:node":          {"", "Select only nodes whose name contains this string, ignoring case."},
-	"reason":          {"", "Select only fires that have one of these reasons."},
-	"reason:heal":     {"", "Run only for the times that were skipped for one of these reasons."},
+	"reason":          {commaList(model.Reasons()), "Select only fires that have one of these reasons."},
+	"reason:heal":     {commaList(model.SkipReasons()), "Run only for the times that were skipped for one of these reasons."},
 	"reason:run":      {"", "Select only runs whose cause or failure has this kind, or contains this string in its text."},
 	"refresh":         {false, "Make the browser reload the page every 10 seconds."},
 	"region":          {"", "Select only nodes in this region."},
-	"role":            {"", "Select only nodes with this role."},
+	"role":            {oneOf{api.NodeRoleServer, api.NodeRoleWorker}, "Select only nodes with this role."},
 	"run:events":      {"", "Send only the events of the run with this ID, or with this unique prefix of an ID."},
 	"runs":            {0, "The number of columns to return, up to 1,000. Defaults to 50."},
 	"schedule":        {0, "The index of one schedule of the job, counted from 0. Defaults to all schedules."},
@@ -105,23 +113,23 @@ var parameters = map[string]parameter{
 	"shard":           {0, "The number of the shard, counted from 0. Defaults to 0."},
 	"since":           {"", "Select only changes since this time: RFC 3339, or a duration before now."},
 	"since:log":       {"", "Begin with the lines that were printed at this time: RFC 3339, or a duration before now."},
-	"skip":            {"", "The checks to skip. The check leader cannot be skipped."},
-	"sort":            {"", "The sort order: name (the default), next for the next scheduled time, or -last_end for the most recently ended run first."},
+	"skip":            {commaList(api.OptionalChecks()), "The checks to skip. The check leader cannot be skipped."},
+	"sort":            {oneOf(api.JobOrders()), "The sort order: name (the default), next for the next scheduled time, or -last_end for the most recently ended run first."},
 	"stale":           {false, "Back up the responding node's own replica, which may be out of date. This also works without a leader."},
-	"state":           {"", "Select only runs in one of these states."},
-	"state:job":       {"", "Select only jobs in one of these states."},
-	"state:node":      {"", "Select only nodes with one of these statuses."},
+	"state":           {commaList(stringsOf(model.RunStates())), "Select only runs in one of these states."},
+	"state:job":       {commaList(api.JobStates()), "Select only jobs in one of these states."},
+	"state:node":      {commaList(stringsOf(model.NodeStatuses())), "Select only nodes with one of these statuses."},
 	"status":          {model.NotificationStatus(""), "Select only notifications with this status."},
 	"stderr_offset":   {int64(0), "The byte offset at which to continue reading stderr."},
 	"stdout_offset":   {int64(0), "The byte offset at which to continue reading stdout."},
 	"step":            {model.Duration(0), "Also count the future times in intervals of this length. The range may have at most 10,000 intervals."},
-	"stream":          {"", "The output stream to return. Defaults to both."},
+	"stream":          {oneOf(logStreams), "The output stream to return. Defaults to both."},
 	"subject":         {"", "Select only changes whose subject, such as the name of a job, contains this string."},
 	"tail":            {int64(0), "Begin this many bytes before the end of the output."},
 	"task":            {"", "The name of the task. It is required if the run has several tasks."},
 	"to":              {"", "The end of the time range, exclusive, in the same formats as from."},
 	"to:version":      {uint64(0), "The newer version. Defaults to the latest version."},
-	"trigger":         {"", "Select only runs that were started in one of these ways."},
+	"trigger":         {commaList(model.Triggers()), "Select only runs that were started in one of these ways."},
 	"tz":              {"", "The IANA time zone of the expression, such as Asia/Shanghai. Defaults to UTC."},
 	"tz:asker":        {"", "The caller's IANA time zone, or a UTC offset such as -05:00. Defaults to UTC."},
 	"tz:days":         {"", "The IANA time zone in which days are counted, or a UTC offset such as -05:00. Defaults to the job's time zone, or UTC."},
@@ -131,7 +139,7 @@ var parameters = map[string]parameter{
 	"window":          {model.Duration(0), "The length of the period to summarize, which ends now. Defaults to 1h."},
 	"with_body":       {false, "Also return the request body with which PUT /v1/jobs applies the plan."},
 	"within":          {model.Duration(0), "The length of the time range, up to 400d. It cannot be combined with to. Without either, the range is 1h long."},
-	"without":         {"", "The names or IDs of nodes that the forecast assumes to be down."},
+	"without":         {[]string{}, "The names or IDs of nodes that the forecast assumes to be down."},
 	"year":            {0, "The year, from 1971 to 2198. Defaults to the current year."},
 
 	FilenameHeader:         {"", "The name of the job file to use in diagnostics, percent-encoded."},

@@ -56,6 +56,7 @@ func TestOtherParameters(t *testing.T) {
 			}
 		}
 	}
+	w.lenient = true // the requests below omit required parameters
 	for _, r := range w.api.table() {
 		for _, name := range queryOf(r.about.parameters) {
 			if rec := w.call("GET", strings.NewReplacer("{name}", "a", "{id}", "x").Replace(r.path)+"?"+name+"=!", nil); strings.Contains(rec.Body.String(), "did you mean") {

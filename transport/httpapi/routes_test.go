@@ -299,7 +299,7 @@ func TestNodes(t *testing.T) {
 		t.Fatalf("%d nodes", len(list.Items))
 	}
 	n1, n2 := list.Items[0], list.Items[1]
-	if !n1.Leader || !n1.Voter || n1.Gossip != "" || n2.Leader || n2.Voter || n2.Gossip != "suspect" {
+	if !n1.Leader || !n1.Voter || n1.Gossip != "" || n2.Leader || n2.Voter || n2.Gossip != "failed" {
 		t.Errorf("nodes %+v, %+v", n1, n2)
 	}
 	if n2.Running != 1 || n2.Armed != 1 || n2.Load != 1 || n1.Running != 0 {

@@ -5,12 +5,12 @@ import (
 	"encoding/json"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // object is a JSON object; encoding/json sorts its names.
@@ -22,7 +22,7 @@ type object = map[string]any
 type schemas struct {
 	components object
 	types      map[string]reflect.Type // of the components
-	// sent: what is made now is for requests, in which every field may be missing.
+	// sent is true while schemas are made for requests, which require only the fields in requiredInRequests.
 	sent bool
 	// text returns the description of a type or a field by its key.
 	text func(key string) string
@@ -74,8 +74,7 @@ func (s *schemas) value(t reflect.Type) object {
 	case reflect.Map:
 		return object{"type": "object", "additionalProperties": s.of(t.Elem())}
 	case reflect.Struct:
-		whole := !s.sent || t == reflect.TypeFor[model.JobKey]() // many answers have it, and promise both fields
-		return s.component(t, func(schema object) { s.fields(schema, t, whole) })
+		return s.component(t, func(schema object) { s.fields(schema, t, !s.sent) })
 	case reflect.Interface:
 		return object{}
 	}
@@ -170,8 +169,9 @@ func (s *schemas) fields(schema object, t reflect.Type, always bool) {
 		}
 		property := schemaOf(f.Type)
 		s.describeField(property, t, name)
+		addEnum(property, fieldEnums[keyOf(t)+"."+name])
 		properties[name] = property
-		if always && !omitted {
+		if always && !omitted || slices.Contains(requiredInRequests[keyOf(t)], name) {
 			required, _ := schema["required"].([]string)
 			schema["required"] = append(required, name)
 		}
@@ -183,9 +183,6 @@ func (s *schemas) fields(schema object, t reflect.Type, always bool) {
 			s.fields(schema, inner, always)
 		}
 	}
-	if t == reflect.TypeFor[api.ErrorBody]() {
-		properties["code"].(object)["enum"] = respond.Codes()
-	}
 }
 
 // knownValues lists the values of a text that has few; nil: it may be any.
@@ -194,9 +191,7 @@ func knownValues(t reflect.Type) any {
 	case reflect.TypeFor[model.RunState]():
 		return model.RunStates()
 	case reflect.TypeFor[model.TaskState]():
-		return []model.TaskState{
-			model.TaskWaiting, model.TaskPending, model.TaskRunning, model.TaskSucceeded, model.TaskFailed, model.TaskCancelled, model.TaskUpstreamFailed, model.TaskSkipped,
-		}
+		return taskStates
 	case reflect.TypeFor[model.ShardState]():
 		return model.ShardStates()
 	case reflect.TypeFor[model.NodeStatus]():

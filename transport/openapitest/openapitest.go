@@ -165,7 +165,7 @@ func (c *Checker) checkBody(content openapi3.Content, kind string, body []byte) 
 	if media == nil {
 		return fmt.Errorf("the content type %q is not described", kind)
 	}
-	if media.Schema == nil {
+	if media.Schema == nil || media.Schema.Value.Type.Is(openapi3.TypeString) { // bytes or text, not JSON
 		return nil
 	}
 	for _, text := range values(kind, body) {

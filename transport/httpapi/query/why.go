@@ -36,6 +36,11 @@ const (
 	stateDeleted = "deleted"
 )
 
+// WhyStates returns the states of an explanation that are neither the state of a run nor the outcome of a fire.
+func WhyStates() []string {
+	return []string{stateDue, stateNotDue, stateUnknown, stateWaiting, stateShadow, statePaused, stateDeleted}
+}
+
 const (
 	maxLines = 10
 	// maxChain bounds how far causes are followed to other jobs and runs.

@@ -68,7 +68,7 @@ export const deleteJobs = (jobs: Job[]): Action => ({
 });
 
 function ParamField({ param }: { param: Param }) {
-  const name = `param ${param.name ?? ""}`;
+  const name = `param ${param.name}`;
   const choices = param.one_of ?? (param.type === "bool" ? ["true", "false"] : undefined);
   return (
     <label class="field">
@@ -100,7 +100,7 @@ export const ParamFields = ({ params }: { params: Param[] }) => (
 
 /** The values that were entered into ParamFields. */
 export const givenParams = (form: FormData, params: Param[]) =>
-  Object.fromEntries(params.map(({ name = "" }) => [name, field(form, `param ${name}`)] as const).filter(([, value]) => value));
+  Object.fromEntries(params.map(({ name }) => [name, field(form, `param ${name}`)] as const).filter(([, value]) => value));
 
 /** `crypto.randomUUID` is missing where the page is served without TLS. */
 const randomKey = () => crypto.getRandomValues(new Uint32Array(4)).join("-");

@@ -8,7 +8,7 @@ import { Check, Field, optionalField, Select } from "./fields";
 
 const outOfUse = ["draining", "maintenance", "standby"] as const;
 
-const each = (nodes: Node[], bodyOf: (form: FormData) => SetNodeStatus): Target[] =>
+const each = (nodes: Node[], bodyOf: (form: FormData) => Partial<SetNodeStatus>): Target[] =>
   nodes.map(({ name }) => ({
     name,
     requires: { to: "administer" },

@@ -58,7 +58,7 @@ function withoutCutLines(rows: Row[], { offset, first, next, size }: LogRange, c
 }
 
 export class LogBuffer {
-  private readonly streams = new Map<string, Chunk[]>();
+  private readonly streams = new Map<LogRange["stream"], Chunk[]>();
   /** The end of each stream, as last heard. */
   private readonly sizes = new Map<string, number>();
   /** Both streams, in the order of their times. */
@@ -88,7 +88,7 @@ export class LogBuffer {
   }
 
   /** Adds the answers, each of one stream, that together lead up to what is held. */
-  prepend(stream: string, answers: LogLines[]): void {
+  prepend(stream: LogRange["stream"], answers: LogLines[]): void {
     const held = this.streams.get(stream) ?? [];
     const chunks = answers.flatMap(chunksOf);
     const [first] = held;

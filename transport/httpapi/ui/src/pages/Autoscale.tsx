@@ -12,7 +12,7 @@ import { settingText } from "../time/format";
 const percent = (share = 0) => `${Math.round(share * 100)}%`;
 
 const hoursText = (h: ScaleHours) =>
-  `${h.days?.join(",") ?? ""} ${[h.from, h.to].join("–")} ${h.timezone ?? "UTC"}: ${t("{min} to {max} nodes", { min: h.min ?? 0, max: h.max ?? 0 })}`;
+  `${h.days?.join(",") ?? ""} ${[h.from, h.to].join("–")} ${h.timezone ?? "UTC"}: ${t("{min} to {max} nodes", { min: h.min, max: h.max })}`;
 
 function Steps({ steps }: ScaleEvent) {
   return (

@@ -14,9 +14,9 @@ const secretLength = 52;
 async function create(form: FormData): Promise<NewToken> {
   const secret = Array.from(crypto.getRandomValues(new Uint8Array(secretLength)), (n) => alphabet[n % alphabet.length]).join("");
   const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(secret)));
-  const request: CreateToken = {
+  const request: Partial<CreateToken> = {
     name: optionalField(form, "name"),
-    role: field(form, "role"),
+    role: field(form, "role") as CreateToken["role"],
     isolated: form.has("isolated"),
     namespaces: listField(form, "namespaces"),
     as: listField(form, "as"),

@@ -13,10 +13,10 @@ import { jobId, jobLabel, url } from "../../urls";
 import { actionColumn, Name, namespaceFilter, NamespaceFilter } from "../lists";
 import { newReceiver } from "./newReceiver";
 
-const idOf = ({ spec: { namespace = "default", name = "" } }: Receiver) => jobId({ namespace, name });
+const idOf = ({ spec: { namespace = "default", name } }: Receiver) => jobId({ namespace, name });
 
 function actionsOf(receiver: Receiver): Action[] {
-  const { namespace, name = "" } = receiver.spec;
+  const { namespace, name } = receiver.spec;
   const path = (below = "") => url(`/v1/receivers/${encodeURIComponent(name)}${below}`, { namespace });
   const label = jobLabel(idOf(receiver));
   const test = async () => {
@@ -47,7 +47,7 @@ const receiverColumns = (): Column<Receiver>[] => [
   {
     title: t("Destination or error"),
     cell: ({ spec, to, failures, last_error: error, withheld }) => (
-      <Words text={failures ? error : (withheld ?? `${spec.kind ?? ""} · ${to}`)} />
+      <Words text={failures ? error : (withheld ?? `${spec.kind} · ${to}`)} />
     ),
   },
   { title: t("Waiting"), width: 80, show: "minor", cell: ({ pending }) => count(pending) },

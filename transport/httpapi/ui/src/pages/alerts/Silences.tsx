@@ -41,7 +41,7 @@ function ScopeFields() {
   );
 }
 
-const scopeOf = (form: FormData): CreateSilence => ({
+const scopeOf = (form: FormData): Omit<CreateSilence, "for"> => ({
   namespace: field(form, "namespace").trim(),
   job: field(form, "job").trim(),
   labels: listField(form, "labels"),

@@ -3,10 +3,11 @@
 import { useEffect, useState } from "preact/hooks";
 import { asApiError, send } from "../../api/client";
 import { useQuery, type Answer } from "../../api/query";
-import type { Job, JobFile, JobSpec, JobVersion, JobVersionList } from "../../api/schema";
+import type { Job, JobFile, JobVersion, JobVersionList } from "../../api/schema";
 import { Notice } from "../../components/Page";
 import { t } from "../../i18n/i18n";
 import { jobApi, type JobId } from "../../urls";
+import type { JobSpec } from "../form/draft";
 
 /** The name that the history shows as the file of a version that the form has saved. */
 export const formFile = "(form)";

@@ -23,7 +23,7 @@ export function Alerts({ spec, change, problemsOf }: SectionProps) {
     if (receivers.length === 0) {
       return <Empty>{t("This namespace has no receivers.")}</Empty>;
     }
-    return receivers.map(({ spec: { name = "", kind = "", on = [] } }) => {
+    return receivers.map(({ spec: { name, kind, on = [] } }) => {
       const at = spec.receivers?.findIndex((block) => block.name === name) ?? -1;
       return (
         <Item key={name} title={name} problems={problemsOf(`receiver ${at}`)}>

@@ -1,6 +1,6 @@
-import type { Param } from "../../api/schema";
 import { Card, Empty } from "../../components/Page";
 import { t } from "../../i18n/i18n";
+import type { Param } from "./draft";
 import { Check, Input, Item, Select, type SectionProps } from "./fields";
 import { freeName, removeAt, replaceAt } from "./spec";
 

@@ -5,13 +5,14 @@ import { WriteButton } from "../../actions/ActionDialog";
 import { asApiError, send, type ApiError } from "../../api/client";
 import { denial } from "../../api/identity";
 import { isPassing, retryAfter } from "../../api/query";
-import type { JobSpec, Plan, PutAnswer } from "../../api/schema";
+import type { Plan, PutAnswer } from "../../api/schema";
 import { Card, Empty, Notice } from "../../components/Page";
 import { t } from "../../i18n/i18n";
 import { refresh } from "../../live/live";
 import { usePlan } from "../apply/plan";
 import { hasChanges, PlanView } from "../apply/PlanView";
 import { formFile, printJob } from "../apply/source";
+import type { JobSpec } from "./draft";
 import { Problems } from "./fields";
 
 export interface Reviewed {

@@ -1,11 +1,12 @@
 import { useState } from "preact/hooks";
 import { useQuery } from "../../api/query";
-import type { CronTimes, JobSpec, Schedule } from "../../api/schema";
+import type { CronTimes } from "../../api/schema";
 import { Card, Empty } from "../../components/Page";
 import { Time } from "../../components/Time";
 import { language, t } from "../../i18n/i18n";
 import { dateText } from "../../time/format";
 import { url } from "../../urls";
+import type { JobSpec, Schedule } from "./draft";
 import { Check, Checks, Duration, Input, Item, Select, type SectionProps } from "./fields";
 import { cronOf, parseSchedule, weekdays, type Parts, type Repeat } from "./repeat";
 import { removeAt, replaceAt, toggled } from "./spec";

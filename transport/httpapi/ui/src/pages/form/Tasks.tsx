@@ -1,8 +1,8 @@
 import { useState } from "preact/hooks";
 import { identity } from "../../api/identity";
-import type { TaskSpec } from "../../api/schema";
 import { Card } from "../../components/Page";
 import { t } from "../../i18n/i18n";
+import type { TaskSpec } from "./draft";
 import { Environment } from "./Environment";
 import { Check, Checks, Duration, Input, Item, Select, TaskText, type SectionProps } from "./fields";
 import { driverChange, freeName, removeAt, renameTask, replaceAt, toggled } from "./spec";

@@ -2,10 +2,11 @@
 
 import type { ComponentChildren } from "preact";
 import { useId, useState } from "preact/hooks";
-import type { Diagnostic, JobSpec } from "../../api/schema";
+import type { Diagnostic } from "../../api/schema";
 import { Notice } from "../../components/Page";
 import { t } from "../../i18n/i18n";
 import { parseDuration } from "../../time/wallclock";
+import type { JobSpec } from "./draft";
 import { escapeText, hasExpressions, hasReferences, unescapeText } from "./spec";
 
 export interface SectionProps {

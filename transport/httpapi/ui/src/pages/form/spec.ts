@@ -1,7 +1,7 @@
 // The form edits a job's spec, and the node turns the spec into HCL. Every change here keeps the attributes that the
 // form does not show.
 
-import type { JobSpec, Subscription, TaskSpec } from "../../api/schema";
+import type { JobSpec, Subscription, TaskSpec } from "./draft";
 
 /** Whether a string of a task refers to its run, a secret or an expression. In such strings "$${" is a plain "${". */
 export const hasReferences = (stored: string) => /(?<!\$)\$\{/.test(stored);

@@ -47,7 +47,7 @@ export function JobGraph({ id, job }: TabProps) {
   const tasks =
     version === run?.version
       ? ofRun
-      : job?.spec?.tasks?.map(({ name = "", depends_on, driver }) => ({
+      : job?.spec?.tasks.map(({ name, depends_on, driver }) => ({
           ...(byName.get(name) ?? { name, detail: driver }),
           depends_on,
         }));

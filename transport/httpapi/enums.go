@@ -1,0 +1,167 @@
+package httpapi
+
+import (
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
+)
+
+// Sets of values that several fields or parameters share.
+var (
+	actorKinds   = []string{model.ActorToken, model.ActorOIDC, model.ActorKeyFile, model.ActorAnonymous}
+	clockShifts  = []string{"gap", "fold"}
+	healthChecks = append(api.OptionalChecks(), api.CheckLeader)
+	languages    = []string{model.LanguageEnglish, model.LanguageChinese}
+	logStreams   = []string{logs.StreamStdout, logs.StreamStderr, logs.StreamBoth}
+	nodeHealths  = stringsOf([]model.Health{model.HealthOK, model.HealthSuspect, model.HealthDown})
+	notifyKinds  = []string{model.NotifyWebhook, model.NotifyExec, model.NotifyJob}
+	sourceForms  = []string{api.FormBlock, api.FormSpec}
+	tokenRoles   = []string{model.RoleViewer, model.RoleOperator, model.RoleAdmin, model.RoleCaller, model.RoleWorker}
+	fireOutcomes = []string{model.OutcomeRan, model.OutcomeSkipped}
+	fireStates   = orEmpty(slices.Concat(stringsOf(model.RunStates()), fireOutcomes))
+	taskStates   = []model.TaskState{
+		model.TaskWaiting, model.TaskPending, model.TaskRunning, model.TaskSucceeded, model.TaskFailed, model.TaskCancelled, model.TaskUpstreamFailed, model.TaskSkipped,
+	}
+	alertEvents = slices.Concat(model.JobEvents(), model.ClusterEvents())
+)
+
+// fieldEnums lists the values of the string fields that have a closed set, with the same keys as fieldtexts.json. For
+// a list, the values apply to its items. A field that can be empty and is not omitted then must list the empty string.
+//
+// Tests compare the lists of constants with their declarations, and the literal strings with the packages that
+// define them, which this package may not import. The kind of a cause is deliberately an open set.
+var fieldEnums = map[string][]string{
+	"api.ClusterHealth.status": {api.HealthOK, api.HealthDegraded, api.HealthDown},
+	"api.CreateToken.role":     tokenRoles,
+	"api.CronTime.dst":         clockShifts,
+	"api.ErrorBody.code":       respond.Codes(),
+	"api.Event.kind":           append(api.EventKinds(), api.EventReset),
+	"api.Finding.check":        healthChecks,
+	"api.Finding.status":       {api.HealthOK, api.HealthInfo, api.HealthDegraded, api.HealthDown},
+	"api.GridColumn.cells":     orEmpty(stringsOf(taskStates)),
+	"api.GridColumn.state":     fireStates,
+	"api.Health.status":        {"ok", "ready"},
+	"api.Identity.kind":        actorKinds,
+	"api.Identity.role":        tokenRoles,
+	"api.ImportRequest.cron":   {"debian", "cronie"},
+	"api.ImportRequest.format": {"cronicle", "crontab", "dkron", "kubernetes", "nomad", "systemd", "xxl-job"},
+	"api.ImportRequest.kind":   {"user", "system", "anacron"},
+	"api.Job.after_when":       {model.AfterAll, model.AfterAny, model.AfterSameDay},
+	"api.LogChunk.stream":      logStreams,
+	"api.LogLine.stream":       logStreams,
+	"api.LogRange.stream":      logStreams,
+	"api.Node.gossip":          stringsOf([]model.Gossip{model.GossipAlive, model.GossipFailed, model.GossipLeft}),
+	"api.Node.health":          nodeHealths,
+	"api.PlannedJob.action":    {api.PlanCreate, api.PlanUpdate, api.PlanDelete, api.PlanNone},
+	"api.ReadyTask.waits_for": {
+		api.WaitsNothing, api.WaitsPlace, api.WaitsTurn, api.WaitsTime, api.WaitsRun, api.WaitsTask, api.WaitsJob,
+		api.WaitsCondition, api.WaitsPoll, api.WaitsOtherJob, api.WaitsApproval,
+	},
+	"api.ReceiverTest.kind":   model.ReceiverKinds(),
+	"api.RegionRTT.source":    {"measured", "declared"},
+	"api.Task.wait_driver":    {model.DriverJob, model.DriverWait, model.DriverApproval},
+	"api.TimelineItems.state": fireStates,
+	"api.VersionSource.form":  sourceForms,
+	"api.Why.state":           slices.Concat(fireStates, query.WhyStates()),
+
+	"model.Actor.kind":          actorKinds,
+	"model.Autoscale.provider":  {model.ProviderStandby, model.ProviderExec, model.ProviderWebhook},
+	"model.Backfill.trigger":    {model.TriggerHeal, model.TriggerBackfill},
+	"model.ClockShift.kind":     clockShifts,
+	"model.Constraint.operator": {model.OpEqual, model.OpNotEqual, model.OpIn, model.OpRegexp, model.OpVersion},
+	"model.Container.pull":      {model.PullMissing, model.PullAlways, model.PullNever},
+	"model.DeclaredResult.kind": {model.DeclaredCalendar, model.DeclaredDefaults},
+	"model.Defaults.overlap":    model.OverlapPolicies(),
+	"model.DueJob.verdict": {
+		model.VerdictRuns, model.VerdictWaits, model.VerdictReplaces, model.VerdictSkipped, model.VerdictSucceeded, model.VerdictFailed,
+		model.VerdictCancelled, model.VerdictLate, model.VerdictRan, model.VerdictUndecided, model.VerdictUnrecorded,
+	},
+	"model.Event.event":   slices.Concat(alertEvents, []string{model.EventTest, model.EventHeartbeat}),
+	"model.Event.trigger": model.Triggers(),
+	"model.ExitResult.outcome": {
+		model.AttemptSucceeded, model.AttemptFailed, model.AttemptTimeout, model.AttemptCancelled, model.AttemptStartFailed,
+		model.AttemptKilled, model.AttemptLost, model.AttemptNever, model.AttemptNotYet, model.AttemptSkipped,
+	},
+	"model.Fire.outcome":          orEmpty(fireOutcomes),
+	"model.Fire.reason":           model.Reasons(),
+	"model.Hours.days":            model.Weekdays(),
+	"model.ImportNote.level":      {"warning", "partial", "paused", "left_out"},
+	"model.JobSpec.after_when":    {model.AfterAll, model.AfterAny, model.AfterSameDay},
+	"model.JobSpec.overlap":       model.OverlapPolicies(),
+	"model.JobSpec.region_policy": {model.RegionPrefer, model.RegionRequire},
+	"model.Node.isolation":        {model.IsolationPidns},
+	"model.Notification.kind":     slices.Concat(model.ReceiverKinds(), notifyKinds),
+	"model.Notify.kind":           notifyKinds,
+	"model.Notify.on":             model.EventNames,
+	"model.Param.type":            {model.ParamString, model.ParamNumber, model.ParamBool},
+	"model.Placing.placement":     {model.PlaceByWeight, model.PlaceLeastLoaded},
+	"model.ReceiverResult.kind":   model.ReceiverKinds(),
+	"model.ReceiverSpec.kind":     model.ReceiverKinds(),
+	"model.ReceiverSpec.language": languages,
+	"model.ReceiverSpec.on":       alertEvents,
+	"model.ReceiverSpec.tls":      {model.MailStartTLS, model.MailImplicit, model.MailNoTLS},
+	"model.Resolved.event":        alertEvents,
+	"model.Run.cleanup":           {model.CleanupRunning, model.CleanupOff, model.CleanupFailed},
+	"model.Run.overlap":           model.OverlapPolicies(),
+	"model.Run.trigger":           model.Triggers(),
+	"model.ScaleEvent.kind":       {model.ScaleUp, model.ScaleDown},
+	"model.ScaleStep.state": {
+		model.ScalePending, model.ScaleJoining, model.ScaleMissing, model.ScaleWrittenOff, model.ScaleDraining, model.ScaleRemoving,
+		model.ScaleLeaving, model.ScaleDone, model.ScaleFailed,
+	},
+	"model.Schedule.day_match":  {"either", "both"},
+	"model.Schedule.dst_gap":    {"run", "skip"},
+	"model.Schedule.dst_repeat": {"once", "both"},
+	"model.Schedule.misfire":    {model.MisfireSkip, model.MisfireLast, model.MisfireAll},
+	"model.Schedule.otherwise":  {model.OtherwiseSkip, model.OtherwiseNext, model.OtherwisePrevious},
+	"model.Schedule.overlap":    model.OverlapPolicies(),
+	"model.Shard.why": {
+		model.WhyPause, model.WhyManual, model.WhyVersion, model.WhyCancel, model.WhyReplace, model.WhyDrain, model.WhyResult, model.WhyTimeout,
+	},
+	"model.Shards.absent_nodes":  {model.AbsentSkip, model.AbsentFail, model.AbsentWait},
+	"model.Shards.items_format":  {model.ItemsJSON, model.ItemsLines, model.ItemsAuto},
+	"model.StartKind.isolation":  {model.IsolationPidns},
+	"model.Subscription.add":     model.JobEvents(),
+	"model.Subscription.mute":    append(model.JobEvents(), model.MuteAll),
+	"model.Task.driver":          orEmpty(model.Drivers()),
+	"model.Task.isolation":       {model.IsolationPidns},
+	"model.Task.on_idle":         {model.OnIdleStop, model.OnIdleAlert},
+	"model.Task.on_node_loss":    {model.OnLossRestart, model.OnLossFail, model.OnLossSkip, model.OnLossWait},
+	"model.Task.run_if":          {model.RunIfAllSuccess, model.RunIfAllDone, model.RunIfAnyFailed, model.RunIfNoneFailed},
+	"model.TaskRetry.action":     {model.RetryKeeps, model.RetrySkips, model.RetryContinues, model.RetryRepeats, model.RetryAdds, model.RetryRemoves},
+	"model.Token.role":           tokenRoles,
+	"model.Trigger.kind":         {model.TriggerBoot, model.TriggerPath, model.TriggerCall},
+	"model.Wait.kind":            {model.WaitCondition, model.WaitPoll, model.WaitRetry, model.WaitChild, model.WaitRun, model.WaitApproval},
+	"model.WorkCalendar.weekend": append(model.Weekdays(), model.NoWeekend),
+}
+
+// addEnum restricts the schema of a string, or the items of a list, to the given values, if there are any.
+func addEnum(schema object, values []string) {
+	if values == nil {
+		return
+	}
+	if items, ok := schema["items"].(object); ok {
+		schema = items
+	}
+	var unique []string
+	for _, value := range values {
+		if !slices.Contains(unique, value) {
+			unique = append(unique, value)
+		}
+	}
+	schema["enum"] = unique
+}
+
+func orEmpty(values []string) []string { return slices.Concat(values, []string{""}) }
+
+func stringsOf[T ~string](values []T) []string {
+	all := make([]string, len(values))
+	for i, value := range values {
+		all[i] = string(value)
+	}
+	return all
+}
