@@ -114,7 +114,7 @@ func TestJobsAddAndMute(t *testing.T) {
 func TestApplyingReceiversIsAllOrNothing(t *testing.T) {
 	l := alertLab(t)
 	for want, sub := range map[string]model.Subscription{
-		`no receiver "typo"`: {Name: "typo", AfterFailures: 2}, `does not take "success"`: {Name: "pager", Add: []string{model.EventSuccess}},
+		`no receiver "typo"`: {Name: "typo", AfterFailures: 2}, `does not accept "success"`: {Name: "pager", Add: []string{model.EventSuccess}},
 	} {
 		s := spec("a", 0)
 		s.Receivers = []model.Subscription{sub}

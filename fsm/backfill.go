@@ -134,7 +134,7 @@ func obstacleFor(b *model.Backfill, version *model.JobVersion) string {
 
 func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
 	if cmd.Trigger != model.TriggerHeal && cmd.Trigger != model.TriggerBackfill || cmd.Parallel < 0 || cmd.Parallel > model.MaxParallel {
-		return nil, fmt.Errorf("%w: %.20s with parallel %d: want 1 to %d", model.ErrInvalid, cmd.Trigger, cmd.Parallel, model.MaxParallel)
+		return nil, fmt.Errorf("%w: %.20s with parallel %d: use 1 to %d", model.ErrInvalid, cmd.Trigger, cmd.Parallel, model.MaxParallel)
 	}
 	if err := c.Settings().CheckFormat(model.OpQueueBackfills); err != nil {
 		return nil, err
@@ -154,7 +154,7 @@ func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
 			}
 		}
 		if stats.Backfills > model.MaxBackfills {
-			return nil, fmt.Errorf("%w: job %s remembers at most %d times that were asked for, as long as it keeps outcomes", model.ErrConflict, j.Job, model.MaxBackfills)
+			return nil, fmt.Errorf("%w: job %s can remember at most %d requested times for as long as it keeps their outcomes", model.ErrConflict, j.Job, model.MaxBackfills)
 		}
 		if queued[i] > 0 {
 			c.putStats(stats)

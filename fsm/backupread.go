@@ -18,13 +18,13 @@ import (
 // What is wrong with a file that is no backup to be used. All are ErrInvalid too.
 var (
 	// ErrNoBackup: the file is of another kind.
-	ErrNoBackup = fmt.Errorf("%w: this is no backup of rota", model.ErrInvalid)
+	ErrNoBackup = fmt.Errorf("%w: this is not a rota backup", model.ErrInvalid)
 	// ErrBackupCut: the end of the file is missing.
-	ErrBackupCut = fmt.Errorf("%w: the backup is cut short", model.ErrInvalid)
+	ErrBackupCut = fmt.Errorf("%w: the backup is truncated", model.ErrInvalid)
 	// ErrBackupDamaged: the file is not what was written.
 	ErrBackupDamaged = fmt.Errorf("%w: the backup is damaged", model.ErrInvalid)
 	// ErrBackupNewer: a newer version of rota has written it.
-	ErrBackupNewer = fmt.Errorf("%w: the backup is of a newer version of rota", model.ErrInvalid)
+	ErrBackupNewer = fmt.Errorf("%w: the backup was made by a newer version of rota", model.ErrInvalid)
 )
 
 // BackupInfo is what there is in a backup.
@@ -238,7 +238,7 @@ func (b *blockReader) finish() error {
 	b.size += int64(len(want))
 	switch n, err := io.ReadFull(b.r, want[:1]); {
 	case n > 0:
-		return fmt.Errorf("%w: something follows its end at byte %d", ErrBackupDamaged, b.size)
+		return fmt.Errorf("%w: unexpected data follows its end at byte %d", ErrBackupDamaged, b.size)
 	case !errors.Is(err, io.EOF):
 		return fmt.Errorf("reading the backup: %w", err)
 	}

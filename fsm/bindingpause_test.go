@@ -67,7 +67,7 @@ func TestOperatorsCannotCrowdOutABindingPause(t *testing.T) {
 	for i := range model.MaxPauses {
 		l.must(model.OpPauseMany, PauseMany{At: l.now, Scope: model.PauseScope{Namespace: "web", Labels: []string{fmt.Sprint(i)}}, Paused: true})
 	}
-	l.wantRefused("another pause", l.apply(model.OpPauseMany, PauseMany{At: l.now, Paused: true}).Err, model.ErrConflict, "at most 256 pauses")
+	l.wantRefused("another pause", l.apply(model.OpPauseMany, PauseMany{At: l.now, Paused: true}).Err, model.ErrConflict, "at most 256 bulk pauses")
 	l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true, Binding: true})
 }
 

@@ -20,7 +20,7 @@ const (
 
 // ErrClockSet: cluster time was set between the making of a command and its place in the
 // log, so that the times in it are those of another clock.
-var ErrClockSet = fmt.Errorf("%w: cluster time was set in this moment: repeat the request", model.ErrConflict)
+var ErrClockSet = fmt.Errorf("%w: cluster time was set at the same moment: repeat the request", model.ErrConflict)
 
 // SetClock changes the correction of cluster time. What is under way keeps the time that is
 // left to it; what the change passes over is decided as missed, and what comes a second time
@@ -41,7 +41,7 @@ type SetClock struct {
 // CheckClock refuses a cluster time at which no schedule could be due.
 func CheckClock(t model.Time) error {
 	if t <= 0 || t >= endOfTime {
-		return fmt.Errorf("%w: cluster time %s: want one from 1970 to 2199, where schedules lie", model.ErrInvalid, t)
+		return fmt.Errorf("%w: cluster time %s is out of range: use the years 1970 to 2199", model.ErrInvalid, t)
 	}
 	return nil
 }
@@ -70,7 +70,7 @@ func applySetClock(c *change, cmd *SetClock) (any, error) {
 	s := *c.Settings()
 	old := s.ClockOrZero()
 	if cmd.Was != old.Correction {
-		return nil, fmt.Errorf("%w: cluster time was set meanwhile, by %s: look again and repeat the change", model.ErrConflict, old.SetBy)
+		return nil, fmt.Errorf("%w: cluster time was set in the meantime, by %s: check it and repeat the change", model.ErrConflict, old.SetBy)
 	}
 	by := cmd.Correction - old.Correction
 	to := cmd.At.Add(by)

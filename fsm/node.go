@@ -129,7 +129,7 @@ func setStatus(c *change, cmd *DrainNode) error {
 	case old.Removed() && cmd.Status != model.NodeLeft:
 		return fmt.Errorf("%w: worker %s was removed: to join again, it needs an empty data directory and a valid token", model.ErrConflict, old.Name)
 	case cmd.Life != 0 && cmd.Life < old.Incarnation:
-		return fmt.Errorf("%w: node %s is in its life %d, this is meant for %d", model.ErrStale, old.Name, old.Incarnation, cmd.Life)
+		return fmt.Errorf("%w: node %s is at incarnation %d, but this command is for %d", model.ErrStale, old.Name, old.Incarnation, cmd.Life)
 	}
 	n := *old
 	n.Status, n.StatusSetBy, n.StatusSetAt = cmd.Status, model.Clip(cmd.By, model.MaxStatusBy), cmd.At

@@ -72,7 +72,7 @@ func applyMarkFaulty(c *change, cmd *MarkFaulty) (any, error) {
 	case old.Status != model.NodeReady:
 		return nil, fmt.Errorf("%w: node %s is %s", model.ErrStale, old.Name, old.Status)
 	case cmd.ProbeError == "" || len(cmd.Worked) == 0 || len(cmd.Worked) > model.MaxProof:
-		return nil, fmt.Errorf("%w: node %s: want a probe that failed, and 1 to %d starts that worked elsewhere", model.ErrInvalid, old.Name, model.MaxProof)
+		return nil, fmt.Errorf("%w: node %s: use a probe that failed, and 1 to %d starts that worked elsewhere", model.ErrInvalid, old.Name, model.MaxProof)
 	case !c.MayBeFaulty(1):
 		return nil, fmt.Errorf("%w: with node %s most nodes in use would be faulty", model.ErrConflict, old.Name)
 	}

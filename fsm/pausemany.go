@@ -78,13 +78,13 @@ func notePause(c *change, cmd *PauseMany) (*model.Pause, error) {
 	case i >= 0 && s.Pauses[i].Ending != cmd.Paused:
 		return &s.Pauses[i], nil
 	case cmd.After != model.JobKey{}:
-		return nil, fmt.Errorf("%w: somebody else has changed the pause %s meanwhile: look again, and repeat the request", model.ErrConflict, cmd.Scope)
+		return nil, fmt.Errorf("%w: somebody else has changed the pause %s in the meantime: check it, and repeat the request", model.ErrConflict, cmd.Scope)
 	case i >= 0:
 		s.Pauses[i].Ending = !cmd.Paused
 	case !cmd.Paused:
 		return nil, fmt.Errorf("%w: there is no pause %s; %s", model.ErrConflict, cmd.Scope, listPauses(s.Pauses, cmd.Scope))
 	case len(s.Pauses) >= model.MaxPauses && (!binds || len(s.Pauses) >= 2*model.MaxPauses): // operators cannot use up the room of admins
-		return nil, fmt.Errorf("%w: at most %d pauses may stand; %s", model.ErrConflict, model.MaxPauses, listPauses(s.Pauses, cmd.Scope))
+		return nil, fmt.Errorf("%w: at most %d bulk pauses can be active; %s", model.ErrConflict, model.MaxPauses, listPauses(s.Pauses, cmd.Scope))
 	default:
 		pause := model.Pause{PauseScope: cmd.Scope, ID: 1, By: c.actor.String(), At: cmd.At, Binding: binds}
 		if i = len(s.Pauses); i > 0 {
@@ -108,7 +108,7 @@ func listPauses(pauses []model.Pause, request model.PauseScope) string {
 	for i := range pauses {
 		scopes[i] = pauses[i].String()
 	}
-	return "these stand: " + strings.Join(scopes, "; ")
+	return "the active pauses are: " + strings.Join(scopes, "; ")
 }
 
 func pauseOneOfMany(c *change, job *model.Job, pause *model.Pause, at model.Time, progress *PauseProgress) {

@@ -24,7 +24,7 @@ func applyApplyFile(c *change, cmd *model.ApplyFile) (any, error) {
 			return nil, err
 		}
 		if seen[p.Name] {
-			return nil, fmt.Errorf("%w: pool %s stands twice in one request", model.ErrInvalid, p.Name)
+			return nil, fmt.Errorf("%w: pool %s appears twice in one request", model.ErrInvalid, p.Name)
 		}
 		seen[p.Name] = true
 		result.Pools = append(result.Pools, putPool(c, p, held))
@@ -76,7 +76,7 @@ func applyDeletePool(c *change, cmd *DeletePool) (any, error) {
 	case pool.Jobs > 0:
 		return nil, fmt.Errorf("%w: pool %s is named by %d jobs: change or delete them first", model.ErrConflict, cmd.Name, pool.Jobs)
 	case pool.Used > 0:
-		return nil, fmt.Errorf("%w: pool %s is in use: wait until what runs in it has ended", model.ErrConflict, cmd.Name)
+		return nil, fmt.Errorf("%w: pool %s is in use: wait until the attempts that use it have ended", model.ErrConflict, cmd.Name)
 	}
 	c.remove(tablePools, pool)
 	return nil, nil

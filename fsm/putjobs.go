@@ -24,7 +24,7 @@ func applyPutJobs(c *change, cmd *model.PutJobs) (any, error) {
 			return nil, fmt.Errorf("job %s: %w", key, model.ErrPinsStale)
 		}
 		if seen[key] != nil {
-			return nil, fmt.Errorf("%w: job %s stands twice in one request", model.ErrInvalid, key)
+			return nil, fmt.Errorf("%w: job %s appears twice in one request", model.ErrInvalid, key)
 		}
 		seen[key] = &cmd.Jobs[i].Spec
 	}

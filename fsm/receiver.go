@@ -30,12 +30,12 @@ func applyApplyReceivers(c *change, cmd *model.ApplyReceivers) (any, error) {
 			return nil, fmt.Errorf("receiver %s: %w", spec.Key(), errs[0])
 		}
 		if seen[spec.Key()] {
-			return nil, fmt.Errorf("%w: receiver %s stands twice in one request", model.ErrInvalid, spec.Key())
+			return nil, fmt.Errorf("%w: receiver %s appears twice in one request", model.ErrInvalid, spec.Key())
 		}
 		seen[spec.Key()] = true
 		results[i] = putReceiver(c, spec, cmd.File.At)
 		if n := count(c.receiversOf(spec.Namespace)); n > model.MaxNamespaceReceivers || c.notifyStats().Receivers > model.MaxReceivers {
-			return nil, fmt.Errorf("%w: receiver %s is one too many: a namespace has at most %d, a cluster %d",
+			return nil, fmt.Errorf("%w: receiver %s exceeds the limit: a namespace can have at most %d, and a cluster %d",
 				model.ErrInvalid, spec.Key(), model.MaxNamespaceReceivers, model.MaxReceivers)
 		}
 	}
@@ -98,7 +98,7 @@ func applyDeleteReceiver(c *change, cmd *DeleteReceiver) (any, error) {
 	case r == nil:
 		return nil, fmt.Errorf("receiver %s: %w", cmd.Receiver, model.ErrNotFound)
 	case r.Jobs > 0:
-		return nil, fmt.Errorf("%w: receiver %s is named by %d jobs: take its block out of them first", model.ErrConflict, cmd.Receiver, r.Jobs)
+		return nil, fmt.Errorf("%w: receiver %s is named by %d jobs: remove its block from them first", model.ErrConflict, cmd.Receiver, r.Jobs)
 	}
 	clearReceiver(c, cmd.Receiver, "its receiver was deleted")
 	c.remove(tableReceivers, r)

@@ -67,7 +67,7 @@ func (s *Store) restoreBackup(st *state, entry uint64, e opened) Result {
 func (s *Store) TryRestore(at model.Time, opt model.RestoreOptions, r io.Reader) (result *model.RestoreResult, err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			result, err = nil, fmt.Errorf("%w: what is in it does not fit together: %v", ErrBackupDamaged, p)
+			result, err = nil, fmt.Errorf("%w: the contents of the backup are inconsistent: %v", ErrBackupDamaged, p)
 		}
 	}()
 	v := s.Read()
@@ -114,15 +114,15 @@ func (v *View) mayRestore(force bool) (jobs int, err error) {
 		names = append(names, "…")
 	}
 	if jobs > 0 && !force {
-		return jobs, fmt.Errorf("%w: the cluster has %d jobs, which a restore would replace with all their runs and their history (%s): if that is meant, "+
-			"take every node out of use first (rota node drain NAME --force --wait), then restore with --force",
+		return jobs, fmt.Errorf("%w: the cluster has %d jobs, which a restore would replace together with all their runs and their history (%s): if you intend that, "+
+			"drain every node first (rota node drain NAME --force --wait), then restore with --force",
 			model.ErrConflict, jobs, strings.Join(names, ", "))
 	}
 	// What runs would be killed, but only once its node has applied the restore: until then a
 	// restored job could start elsewhere beside it.
 	for s := range v.Held() {
-		return jobs, fmt.Errorf("%w: nodes hold work of this cluster, such as run %s of job %s: "+
-			"take every node out of use first (rota node drain NAME --force --wait), and make them ready again after the restore",
+		return jobs, fmt.Errorf("%w: nodes still have work of this cluster, such as run %s of job %s: "+
+			"drain every node first (rota node drain NAME --force --wait), and make them ready again after the restore",
 			model.ErrConflict, s.RunID, s.JobKey())
 	}
 	return jobs, nil

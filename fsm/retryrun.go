@@ -102,7 +102,7 @@ func (v *View) mayRetry(run *model.Run, at model.Time) error {
 	case !run.Opened && run.NotBefore > at: // it would start early, or hold up what is due before it
 		return errNotDue(run)
 	case v.Version(run.JobKey(), run.Version) == nil:
-		return fmt.Errorf("%w: job %s no longer keeps version %d, which run %s was made of: start a new run", model.ErrConflict, run.JobKey(), run.Version, run.ID)
+		return fmt.Errorf("%w: job %s no longer keeps version %d, which run %s uses: start a new run", model.ErrConflict, run.JobKey(), run.Version, run.ID)
 	}
 	return v.checkNotRepeated(run)
 }

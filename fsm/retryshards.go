@@ -98,7 +98,7 @@ func retryEnded(c *change, run *model.Run, old *model.RunTask, chosen []int, at 
 	c.putTask(&rt)
 	r.TasksDone, r.TasksFailed = r.TasksDone-1, r.TasksFailed-1
 	refuse := func(_ *model.RunTask, t *model.Task) error {
-		return fmt.Errorf("%w: task %s, which comes after task %s, is under way: retry once it has ended", model.ErrConflict, t.Name, rt.Name)
+		return fmt.Errorf("%w: task %s, which comes after task %s, is still active: retry once it has ended", model.ErrConflict, t.Name, rt.Name)
 	}
 	if err := redoDependents(c, &r, rt.Name, refuse); err != nil {
 		return err

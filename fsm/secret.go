@@ -56,7 +56,7 @@ func (c *change) validateSecret(s *model.StoredSecret) error {
 		}
 	}
 	if n := len(s.Sealed); n == 0 || n > model.MaxSecretBytes+sealBytes {
-		return fmt.Errorf("%w: secret %s: %d bytes, want 1 to %d", model.ErrInvalid, s.Name, n, model.MaxSecretBytes)
+		return fmt.Errorf("%w: secret %s has %d bytes, but must have 1 to %d", model.ErrInvalid, s.Name, n, model.MaxSecretBytes)
 	}
 	return nil
 }

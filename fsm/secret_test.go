@@ -147,7 +147,7 @@ func TestSecretsOnlyWhereNobodyReadsThem(t *testing.T) {
 		`task "run" args: ${secrets.x}`:    func(s *model.JobSpec) { s.Tasks[0].Args = []string{"--password=${secrets.x}"} },
 		`task "run" dir: ${secrets.x}`:     func(s *model.JobSpec) { s.Tasks[0].Dir = "/${secrets.x}" },
 		`notify[1]: "-p=${secrets.x}"`:     func(s *model.JobSpec) { s.Notify[1].Args = []string{"-p=${secrets.x}"} },
-		`notify[1]: "${secrets.x": want`:   func(s *model.JobSpec) { s.Notify[1].Env = map[string]string{"A": "${secrets.x"} },
+		`notify[1]: "${secrets.x": use`:    func(s *model.JobSpec) { s.Notify[1].Env = map[string]string{"A": "${secrets.x"} },
 		`notify[1]: name "x/y"`:            func(s *model.JobSpec) { s.Notify[1].Env = map[string]string{"A": "${secrets.x/y}"} },
 	} {
 		s := secretive()

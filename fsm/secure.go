@@ -50,7 +50,7 @@ type KeepPublicKey struct {
 func applyKeepPublicKey(c *change, cmd *KeepPublicKey) (any, error) {
 	s := *c.Settings()
 	if s.Pin != cmd.Was {
-		return nil, fmt.Errorf("%w: the cluster has the key %s by now, not %q", model.ErrStale, s.Pin, cmd.Was)
+		return nil, fmt.Errorf("%w: the cluster now has the key %s, not %q", model.ErrStale, s.Pin, cmd.Was)
 	}
 	s.Pin, s.PublicKey = cmd.Pin, cmd.Sealed
 	c.putSettings(&s)

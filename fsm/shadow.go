@@ -28,5 +28,5 @@ var shadowCause = &model.Cause{Kind: model.CauseShadow, Text: "the job was in sh
 
 // inShadow is the refusal of what would start a job that is in shadow mode.
 func inShadow(job model.JobKey) error {
-	return fmt.Errorf("%w: job %s is in shadow mode: \"rota shadow release\" makes it real", model.ErrConflict, job)
+	return fmt.Errorf(`%w: job %s is in shadow mode: "rota shadow release" activates it`, model.ErrConflict, job)
 }

@@ -20,7 +20,7 @@ const (
 func ParseAttemptRef(s string) (model.AttemptRef, error) {
 	parts := strings.Split(s, "/")
 	if len(parts) != 4 {
-		return model.AttemptRef{}, fmt.Errorf("%w: attempt %q: want run/task/shard/attempt", model.ErrInvalid, s)
+		return model.AttemptRef{}, fmt.Errorf("%w: attempt %q: use run/task/shard/attempt", model.ErrInvalid, s)
 	}
 	shard, err := strconv.Atoi(parts[2])
 	if err != nil {

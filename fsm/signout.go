@@ -61,7 +61,7 @@ func (v *View) SessionEnded(name string, session model.SessionRef) bool {
 
 func applyEndSessions(c *change, cmd *EndSessions) (any, error) {
 	if len(cmd.Name) > MaxActorText || cmd.Session != nil && (cmd.Name == "" || model.CheckID(cmd.Session.ID) != nil) {
-		return nil, fmt.Errorf("%w: want the name of a token or person, of at most %d bytes, and a valid session ID", model.ErrInvalid, MaxActorText)
+		return nil, fmt.Errorf("%w: use the name of a token or person, of at most %d bytes, and a valid session ID", model.ErrInvalid, MaxActorText)
 	}
 	if cmd.Session != nil && c.SessionEnded(cmd.Name, *cmd.Session) {
 		return nil, nil

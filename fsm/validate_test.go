@@ -38,14 +38,14 @@ func TestValidate(t *testing.T) {
 		{"env with a zero byte", func(s *model.JobSpec) { s.Tasks[0].Env = map[string]string{"A\x00": "x"} }, `task "a" env: `},
 		{"history of millions", func(s *model.JobSpec) { s.History.Runs = model.MaxHistoryRuns + 1 }, "history runs: "},
 		{"negative history", func(s *model.JobSpec) { s.History.Age = -1 }, "history age: "},
-		{"empty schedule", func(s *model.JobSpec) { s.Schedules[0].Every = 0 }, "schedule[0]: want exactly one of"},
-		{"two forms", func(s *model.JobSpec) { s.Schedules[0].Cron = "* * * * *" }, "schedule[0]: want exactly one of"},
+		{"empty schedule", func(s *model.JobSpec) { s.Schedules[0].Every = 0 }, "schedule[0]: set exactly one of"},
+		{"two forms", func(s *model.JobSpec) { s.Schedules[0].Cron = "* * * * *" }, "schedule[0]: set exactly one of"},
 		{"negative interval", func(s *model.JobSpec) { s.Schedules[0].Every = -1 }, "schedule[0] every: "},
 		{"unknown overlap", func(s *model.JobSpec) { s.Schedules[0].Overlap = "maybe" }, `schedule[0] overlap: "maybe"`},
 		{"too many schedules", func(s *model.JobSpec) { s.Schedules = many(s.Schedules[0], model.MaxSchedules+1) }, "schedule: at most"},
 		{"unknown run_if", func(s *model.JobSpec) { s.Tasks[1].RunIf = "never" }, `task "b" run_if: "never"`},
 		{"any_failed of nothing", func(s *model.JobSpec) { s.Tasks[0].RunIf = model.RunIfAnyFailed }, `task "a" run_if: "any_failed" needs depends_on`},
-		{"shards of nothing", func(s *model.JobSpec) { s.Tasks[0].Shards = &model.Shards{} }, `task "a" shards: want count`},
+		{"shards of nothing", func(s *model.JobSpec) { s.Tasks[0].Shards = &model.Shards{} }, `task "a" shards: set count`},
 		{"count and nodes", func(s *model.JobSpec) { s.Tasks[0].Shards = &model.Shards{Count: 2, PerNode: true} }, `task "a" shards: count and per_node`},
 		{"a range alone", func(s *model.JobSpec) { s.Tasks[0].Shards = &model.Shards{Range: &[2]int64{0, 9}} }, `task "a" shards range: a range needs`},
 		{"a range that goes back", func(s *model.JobSpec) { s.Tasks[0].Shards = &model.Shards{Count: 2, Range: &[2]int64{9, 8}} }, `task "a" shards range: [9, 8]`},
@@ -54,7 +54,7 @@ func TestValidate(t *testing.T) {
 		}, `task "a" shards range: [-46`},
 		{"two sources", func(s *model.JobSpec) {
 			s.Tasks[0].Shards = &model.Shards{Count: 2, Range: &[2]int64{0, 9}, Items: []string{"x"}}
-		}, `task "a" shards: want at most one of`},
+		}, `task "a" shards: set at most one of`},
 		{"too many shards", func(s *model.JobSpec) { s.Tasks[0].Shards = &model.Shards{Count: model.MaxShards + 1} }, `task "a" shards count: 10001 is outside`},
 		{"items of a stranger", func(s *model.JobSpec) { s.Tasks[2].Shards = &model.Shards{ItemsFrom: "a"} }, `task "c" shards items_from: depends_on does not name task "a"`},
 		{"items of a noop", func(s *model.JobSpec) { s.Tasks[2].Shards = &model.Shards{ItemsFrom: "b"} }, `task "c" shards items_from: task "b" has the noop driver`},
@@ -68,21 +68,21 @@ func TestValidate(t *testing.T) {
 			s.Tasks[2].Dir, s.Tasks[2].RunIf = "/${tasks.a.output}", model.RunIfAllDone
 		}, `task "c" dir: ${tasks.a.output}: task "a" may not have ended`},
 		{"a slow nobody can know", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{On: []string{model.EventSlow}}) }, `notify[0] on: "slow" needs the job's expected_duration`},
-		{"no event", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{On: []string{}}) }, `notify[0] on: want at least one of success,`},
-		{"an unknown event", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{On: []string{"end"}}) }, `notify[0] on: "end": want one of success,`},
+		{"no event", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{On: []string{}}) }, `notify[0] on: use at least one of success,`},
+		{"an unknown event", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{On: []string{"end"}}) }, `notify[0] on: "end": use one of success,`},
 		{"an event twice", func(s *model.JobSpec) {
 			s.Notify = hooks(model.Notify{On: []string{model.EventRetry, model.EventRetry}})
 		}, `notify[0] on: names "retry" twice`},
-		{"an unknown kind", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Kind: "mail"}) }, `notify[0]: "mail": want notify "webhook"`},
+		{"an unknown kind", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Kind: "mail"}) }, `notify[0]: "mail": use notify "webhook"`},
 		{"a webhook to nowhere", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Kind: model.NotifyWebhook}) }, `notify[0] url: a webhook needs a url`},
-		{"a webhook to a file", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{URL: "file:///etc"}) }, `notify[0] url: want a form`},
+		{"a webhook to a file", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{URL: "file:///etc"}) }, `notify[0] url: use a form`},
 		{"two secrets", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Secret: "a", SecretFile: "/b"}) }, `notify[0] secret_file: secret and`},
-		{"a secret somewhere", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{SecretFile: "b"}) }, `notify[0] secret_file: "b": want an absolute`},
-		{"a webhook that runs", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Command: "a"}) }, `notify[0]: a webhook takes no command`},
-		{"an exec of nothing", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Kind: model.NotifyExec}) }, `notify[0] command: an exec needs`},
+		{"a secret somewhere", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{SecretFile: "b"}) }, `notify[0] secret_file: "b": use an absolute`},
+		{"a webhook that runs", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Command: "a"}) }, `notify[0]: a webhook does not accept command`},
+		{"an exec of nothing", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Kind: model.NotifyExec}) }, `notify[0] command: notify`},
 		{"an exec that posts", func(s *model.JobSpec) {
 			s.Notify = hooks(model.Notify{Kind: model.NotifyExec, Command: "a", Secret: "b"})
-		}, `notify[0]: an exec takes no url`},
+		}, `notify[0]: notify`},
 		{"a zero byte in a command", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Kind: model.NotifyExec, Command: "a\x00"}) }, `notify[0] args: a command line`},
 		{"an exec's env", func(s *model.JobSpec) {
 			s.Notify = hooks(model.Notify{Kind: model.NotifyExec, Command: "a", Env: map[string]string{"=": ""}})
@@ -99,8 +99,8 @@ func TestValidate(t *testing.T) {
 		{"a hundredth of a core", func(s *model.JobSpec) { s.Tasks[0].CPU = 0.01 }, ""},
 		{"less than the kernel deals out", func(s *model.JobSpec) { s.Tasks[0].CPU = 0.005 }, `task "a" cpu: 0.005 is outside 0.01 to 4096 cores`},
 		{"a user with a group", func(s *model.JobSpec) { s.Tasks[0].User = "www-data:33" }, ""},
-		{"a user with two groups", func(s *model.JobSpec) { s.Tasks[0].User = "0:0:0" }, `task "a" user: "0:0:0": want a name`},
-		{"a user with the name of a group", func(s *model.JobSpec) { s.Tasks[0].User = "www:www" }, `task "a" user: "www:www": want a name`},
+		{"a user with two groups", func(s *model.JobSpec) { s.Tasks[0].User = "0:0:0" }, `task "a" user: "0:0:0": use a name`},
+		{"a user with the name of a group", func(s *model.JobSpec) { s.Tasks[0].User = "www:www" }, `task "a" user: "www:www": use a name`},
 		{"statuses upside down", func(s *model.JobSpec) { call(&s.Tasks[0], "299-200") }, `task "a" expected_status: "299-200": the range is empty`},
 		{"a range of one status", func(s *model.JobSpec) { call(&s.Tasks[0], "200-200") }, ""},
 		{"output of shards", func(s *model.JobSpec) {

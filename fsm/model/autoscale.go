@@ -157,7 +157,7 @@ func (a *Autoscale) validateWorkerTokens() error {
 	}
 	// The message does not repeat the value, which may be the token itself.
 	if len(a.WorkerTokens) > maxWorkerTokens || slices.ContainsFunc(a.WorkerTokens, isNoName) {
-		return fmt.Errorf(`%w: autoscale: worker_tokens: want the names of at most %d join tokens, as "rota token list" shows them`, ErrInvalid, maxWorkerTokens)
+		return fmt.Errorf(`%w: autoscale: worker_tokens: use the names of at most %d join tokens, as "rota token list" shows them`, ErrInvalid, maxWorkerTokens)
 	}
 	return nil
 }
@@ -171,22 +171,22 @@ func (a *Autoscale) validate() error {
 		ok   bool
 		text string
 	}{
-		{slices.Contains([]string{ProviderStandby, ProviderExec, ProviderWebhook}, a.Provider), fmt.Sprintf("provider %.40q: want standby, exec or webhook", a.Provider)},
-		{a.Min >= 1 && a.Min <= a.Max && a.Max <= MaxScaledNodes, fmt.Sprintf("min %d, max %d: want 1 <= min <= max <= %d", a.Min, a.Max, MaxScaledNodes)},
-		{d.DownAt > 0 && d.DownAt < d.UpAt && d.UpAt <= 10, fmt.Sprintf("scale_down_at %g, scale_up_at %g: want 0 < scale_down_at < scale_up_at <= 10", d.DownAt, d.UpAt)},
-		{d.Step > 0 && d.Step <= 1, fmt.Sprintf("step %g: want more than 0, at most 1", d.Step)},
-		{d.Window >= minScaleWindow && d.Window <= maxScaleWindow, fmt.Sprintf("window %s: want %s to %s", d.Window, minScaleWindow, maxScaleWindow)},
-		{d.UpCooldown > 0 && d.UpCooldown <= maxScaleWindow, fmt.Sprintf("up_cooldown %s: want more than 0, at most %s", d.UpCooldown, maxScaleWindow)},
-		{d.DownCooldown > 0 && d.DownCooldown <= maxScaleWindow, fmt.Sprintf("down_cooldown %s: want more than 0, at most %s", d.DownCooldown, maxScaleWindow)},
-		{d.DrainFor > 0 && d.DrainFor <= maxScaleWindow, fmt.Sprintf("drain_for %s: want more than 0, at most %s", d.DrainFor, maxScaleWindow)},
-		{d.Timeout >= minProviderCall && d.Timeout <= maxProviderCall, fmt.Sprintf("timeout %s: want %s to %s", d.Timeout, minProviderCall, maxProviderCall)},
-		{d.JoinWithin >= minScaleWindow && d.JoinWithin <= maxScaleWindow, fmt.Sprintf("join_within %s: want %s to %s", d.JoinWithin, minScaleWindow, maxScaleWindow)},
-		{a.MaxPerHour >= 0 && a.MaxPerHour <= MaxScaledNodes, fmt.Sprintf("max_per_hour %d: want 1 to %d", a.MaxPerHour, MaxScaledNodes)},
+		{slices.Contains([]string{ProviderStandby, ProviderExec, ProviderWebhook}, a.Provider), fmt.Sprintf("provider %.40q: use standby, exec or webhook", a.Provider)},
+		{a.Min >= 1 && a.Min <= a.Max && a.Max <= MaxScaledNodes, fmt.Sprintf("min %d, max %d: the values must satisfy 1 <= min <= max <= %d", a.Min, a.Max, MaxScaledNodes)},
+		{d.DownAt > 0 && d.DownAt < d.UpAt && d.UpAt <= 10, fmt.Sprintf("scale_down_at %g, scale_up_at %g: the values must satisfy 0 < scale_down_at < scale_up_at <= 10", d.DownAt, d.UpAt)},
+		{d.Step > 0 && d.Step <= 1, fmt.Sprintf("step %g: use more than 0, at most 1", d.Step)},
+		{d.Window >= minScaleWindow && d.Window <= maxScaleWindow, fmt.Sprintf("window %s: use %s to %s", d.Window, minScaleWindow, maxScaleWindow)},
+		{d.UpCooldown > 0 && d.UpCooldown <= maxScaleWindow, fmt.Sprintf("up_cooldown %s: use more than 0, at most %s", d.UpCooldown, maxScaleWindow)},
+		{d.DownCooldown > 0 && d.DownCooldown <= maxScaleWindow, fmt.Sprintf("down_cooldown %s: use more than 0, at most %s", d.DownCooldown, maxScaleWindow)},
+		{d.DrainFor > 0 && d.DrainFor <= maxScaleWindow, fmt.Sprintf("drain_for %s: use more than 0, at most %s", d.DrainFor, maxScaleWindow)},
+		{d.Timeout >= minProviderCall && d.Timeout <= maxProviderCall, fmt.Sprintf("timeout %s: use %s to %s", d.Timeout, minProviderCall, maxProviderCall)},
+		{d.JoinWithin >= minScaleWindow && d.JoinWithin <= maxScaleWindow, fmt.Sprintf("join_within %s: use %s to %s", d.JoinWithin, minScaleWindow, maxScaleWindow)},
+		{a.MaxPerHour >= 0 && a.MaxPerHour <= MaxScaledNodes, fmt.Sprintf("max_per_hour %d: use 1 to %d", a.MaxPerHour, MaxScaledNodes)},
 		{len(a.Hours) <= maxScaleHours, fmt.Sprintf("hours: %d of them, at most %d are taken", len(a.Hours), maxScaleHours)},
-		{(a.Provider == ProviderExec) == (len(a.Command) > 0), "command: want a program for the provider exec, and none for others"},
+		{(a.Provider == ProviderExec) == (len(a.Command) > 0), "command: the provider exec requires a program, and other providers accept none"},
 		{len(a.Command) <= maxProviderArgs && TotalBytes(a.Command) <= maxProviderBytes, fmt.Sprintf("command: at most %d words of %d bytes together", maxProviderArgs, maxProviderBytes)},
-		{(a.Provider == ProviderWebhook) == (a.URL != ""), "url: want one for the provider webhook, and none for others"},
-		{a.URL == "" || webURL(a.URL), fmt.Sprintf("url %.80q: want http or https, a host, and at most %d bytes", a.URL, maxProviderBytes)},
+		{(a.Provider == ProviderWebhook) == (a.URL != ""), "url: the provider webhook requires one, and other providers accept none"},
+		{a.URL == "" || webURL(a.URL), fmt.Sprintf("url %.80q: use http or https, a host, and at most %d bytes", a.URL, maxProviderBytes)},
 	} {
 		if !rule.ok {
 			return fmt.Errorf("%w: autoscale: %s", ErrInvalid, rule.text)
@@ -195,7 +195,7 @@ func (a *Autoscale) validate() error {
 	v := &validator{}
 	for i, h := range a.Hours {
 		if v.hours(indexed("hours", i), &h.Hours); h.Min < 1 || h.Min > h.Max || h.Max > MaxScaledNodes {
-			v.add(indexed("hours", i), "min %d, max %d: want 1 <= min <= max <= %d", h.Min, h.Max, MaxScaledNodes)
+			v.add(indexed("hours", i), "min %d, max %d: the values must satisfy 1 <= min <= max <= %d", h.Min, h.Max, MaxScaledNodes)
 		}
 	}
 	if len(v.errs) > 0 {

@@ -80,7 +80,7 @@ func (v *validator) callbacks(s *JobSpec) {
 		case blocks[n.Task] == MaxNotifyBlocks+1:
 			v.add(path, "a task has at most %d notify blocks", MaxNotifyBlocks)
 		case slices.Contains(n.On, EventMissed) || slices.Contains(n.On, EventSlow):
-			v.add(path+" on", "a task has the events success, failure, retry and lost: the others are for a block of the job")
+			v.add(path+" on", "a task's notify block accepts the events success, failure, retry and lost: put the others in a notify block of the job")
 		}
 		if n.Kind == NotifyJob {
 			v.notifyJob(path, s, n)
@@ -114,11 +114,11 @@ func (v *validator) notifyJob(path string, s *JobSpec, n *Notify) {
 		_, isOutput := OutputReference(name)
 		switch _, ofRun := (&Run{}).Value(name); {
 		case slices.Contains(n.On, EventMissed):
-			v.add(path+" params", "${%s}: a time that was missed has no run", name)
+			v.add(path+" params", "${%s}: a missed time has no run", name)
 		case isParam && s.Param(param) == nil:
 			v.add(path+" params", "${%s}: the job has no param %q", name, param)
 		case !isParam && !isOutput && !ofRun:
-			v.add(path+" params", "${%s}: want params.NAME, tasks.NAME.output, or a value of the whole run such as run.id", name)
+			v.add(path+" params", "${%s}: use params.NAME, tasks.NAME.output, or a value of the whole run such as run.id", name)
 		}
 	}
 }
@@ -136,9 +136,9 @@ func (v *validator) notifyOutputs(path string, n *Notify, tasks map[string]*Task
 		case t.hasNoOutput():
 			v.add(at, "task %q has the %s driver, which has no output", name, t.Driver)
 		case t.Shards != nil:
-			v.add(at, "task %q has shards, and each has an output of its own", name)
+			v.add(at, "task %q has shards, and each shard has its own output", name)
 		case slices.ContainsFunc(n.On, func(event string) bool { return event != EventSuccess && event != EventFailure }):
-			v.add(at, "the output of task %q is there for the events success and failure alone", name)
+			v.add(at, "the output of task %q is available only for the events success and failure", name)
 		case n.Task != "" && name != n.Task && !endings.Before(tasks[n.Task], name):
 			v.add(at, "task %q may not have ended when task %q does: name it in depends_on", name, n.Task)
 		}

@@ -93,11 +93,11 @@ func (t *Task) containerTexts(wrong func(field, text, want string)) {
 	}
 	for _, volume := range c.Volumes {
 		if !volumeForm.MatchString(volume) {
-			wrong("volumes", volume, `want "/path/on/node:/path" or "name:/path", and behind that perhaps ":" with some of ro, rw, z, Z, U`)
+			wrong("volumes", volume, `use "/path/on/node:/path" or "name:/path", optionally followed by ":" and some of ro, rw, z, Z, U`)
 		}
 	}
 	if t.Dir != "" && !isAbsolute(t.Dir) {
-		wrong("dir", t.Dir, "want an absolute path in the container")
+		wrong("dir", t.Dir, "use an absolute path in the container")
 	}
 }
 
@@ -125,7 +125,7 @@ func (v *validator) container(path string, t *Task) {
 		v.add(path+" container_user", "%q: %s", c.User, wantUser)
 	}
 	if c.Network != "" && !networkForm.MatchString(c.Network) {
-		v.add(path+" network", `%q: want "none", "host", or the name of a network of podman`, c.Network)
+		v.add(path+" network", `%q: use "none", "host", or the name of a network of podman`, c.Network)
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.Env)) {
 		if !containerVariable.MatchString(name) {
@@ -138,10 +138,10 @@ func (v *validator) container(path string, t *Task) {
 // containerLimits refuses what a container has anyway, and limits under which podman cannot start one.
 func (v *validator) containerLimits(path string, t *Task) {
 	if t.Isolation != "" {
-		v.add(path+" isolation", "a container has namespaces of its own: leave isolation out")
+		v.add(path+" isolation", "a container has its own namespaces: remove isolation")
 	}
 	if t.PrivateTmp {
-		v.add(path+" private_tmp", "a container has a /tmp of its own: leave private_tmp out")
+		v.add(path+" private_tmp", "a container has its own /tmp: remove private_tmp")
 	}
 	if t.Memory >= MinMemory && t.Memory < MinContainerMemory {
 		v.add(path+" memory", "podman's own processes count too: give at least %dMiB", MinContainerMemory>>20)

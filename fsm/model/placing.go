@@ -165,7 +165,7 @@ func (v *validator) attribute(path, name string) {
 	if isLabel && label != "" && len(label) <= MaxNameLength || slices.Contains(NodeAttributes, name) {
 		return
 	}
-	v.add(path+" attribute", "%q: want one of %s, or label.X", name, strings.Join(NodeAttributes, ", "))
+	v.add(path+" attribute", "%q: use one of %s, or label.X", name, strings.Join(NodeAttributes, ", "))
 }
 
 func (v *validator) constraint(path string, c *Constraint) {

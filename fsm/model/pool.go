@@ -125,7 +125,7 @@ func (v *validator) pools(path string, uses []PoolUse) {
 		v.name(path, use.Name)
 		v.between(path, int64(use.Weight), 1, MaxPoolLimit)
 		if i > 0 && uses[i-1].Name >= use.Name {
-			v.add(path, "the pools stand in the order of their names, each once; %q is out of place", use.Name)
+			v.add(path, "the pools must be sorted by name, without duplicates; %q is out of order", use.Name)
 		}
 	}
 }

@@ -59,7 +59,7 @@ func (l *QuotaLimits) Validate() error {
 		{"max_priority", l.MaxPriority, 0, MaxPriority},
 	} {
 		if limit.value != nil && (*limit.value < limit.min || *limit.value > limit.max) {
-			return fmt.Errorf("%w: %s is %d, want %d to %d", ErrInvalid, limit.name, *limit.value, limit.min, limit.max)
+			return fmt.Errorf("%w: %s is %d, but must be from %d to %d", ErrInvalid, limit.name, *limit.value, limit.min, limit.max)
 		}
 	}
 	return nil

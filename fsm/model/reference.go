@@ -172,7 +172,7 @@ func CheckReference(name string) error {
 	if _, ok := SecretReference(name); ok {
 		return nil
 	}
-	return fmt.Errorf("%w: ${%s}: there is no such value; want run.id, run.job, run.namespace, run.version, run.time, run.scheduled_at, run.trigger, "+
+	return fmt.Errorf("%w: ${%s}: there is no such value; use run.id, run.job, run.namespace, run.version, run.time, run.scheduled_at, run.trigger, "+
 		"run.upstream_id, run.upstream_day, run.attempt, run.workspace, shard.index, shard.count, shard.start, shard.end, shard.items, shard.item, shard.name, "+
 		"node.name, node.id, node.region, node.zone, node.labels.KEY, params.NAME, tasks.NAME.output, tasks.NAME.body or secrets.NAME", ErrInvalid, name)
 }

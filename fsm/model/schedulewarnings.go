@@ -18,7 +18,7 @@ func (s *Schedule) warnings() []string {
 		found = append(found, s.dayWarnings(fields[3], fields[5])...)
 	}
 	if s.Every > Day && s.Every%Day == 0 && s.From == "" && s.Timezone != "" && s.Timezone != "UTC" {
-		found = append(found, `every without from counts from Thursday, 1970-01-01 00:00 UTC, whatever the timezone: give its first time, such as from = "2027-01-04T09:00"`)
+		found = append(found, `every without from counts from Thursday, 1970-01-01 00:00 UTC, regardless of the timezone: set its first time, such as from = "2027-01-04T09:00"`)
 	}
 	return slices.DeleteFunc(found, func(text string) bool { return text == "" })
 }
@@ -59,8 +59,8 @@ func secondsWarning(cron string) string {
 		return ""
 	}
 	if len(fields) > 6 {
-		return fmt.Sprintf("cron %q begins with the seconds: it is due 60 times in each of those minutes; for once begin with 0", cron)
+		return fmt.Sprintf("cron %q begins with the seconds, so it is due 60 times in each of those minutes; to run once, begin with 0", cron)
 	}
-	return fmt.Sprintf("cron %q has six fields, the first of which are the seconds: it is due 60 times in each of those minutes; for once write %q",
+	return fmt.Sprintf("cron %q has six fields, and the first is the seconds, so it is due 60 times in each of those minutes; to run once, write %q",
 		cron, strings.Join(fields[1:], " "))
 }

@@ -42,7 +42,7 @@ func (s *JobSpec) scriptWarnings(t *Task) []string {
 	var found []string
 	// A text behind << is no code.
 	if sign := foreignSign(unquoted(script)); sign != "" && !strings.Contains(script, "<<") {
-		found = append(found, "the shell takes a character of the command for a part of a word: "+sign)
+		found = append(found, "the shell reads a character of the command as part of a word: "+sign)
 	}
 	names := t.copiedInto(script)
 	slices.Sort(names)

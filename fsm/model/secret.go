@@ -42,7 +42,7 @@ func NoSecret(namespace, name string) error {
 	if namespace != DefaultNamespace {
 		flag = "--namespace " + namespace + " "
 	}
-	return fmt.Errorf("secret %s: %w in the namespace %s: make it with \"rota secret put %s%s\"", name, ErrNotFound, namespace, flag, name)
+	return fmt.Errorf(`secret %s: %w in the namespace %s: create it with "rota secret put %s%s"`, name, ErrNotFound, namespace, flag, name)
 }
 
 // A text may refer to a secret of its job's namespace: "${secrets.NAME}" stands where a job file says
@@ -58,7 +58,7 @@ const secretRoot = "secrets."
 var secretFields = []string{"env", "url", "headers", "body"}
 
 // noSecretHere says why a secret cannot stand in a text of a task.
-const noSecretHere = "a secret cannot stand here, where everybody on the machine reads it in the list of processes: " +
+const noSecretHere = "a secret cannot be used here, because every user of the machine could read it in the process list: " +
 	"put it into env, and have the program read the variable"
 
 // SecretReference returns the secret that a reference names.
@@ -86,7 +86,7 @@ func expandSecrets(s string, value func(name string) (string, error)) (string, e
 		}
 		name, after, closed := strings.Cut(rest, "}")
 		if !closed || !referenceForm(name) {
-			return "", fmt.Errorf("%w: %q: want ${secrets.NAME}, or $${secrets. for the text itself", ErrInvalid, Clip(SecretOpen+rest, 64))
+			return "", fmt.Errorf("%w: %q: use ${secrets.NAME}, or $${secrets. for the text itself", ErrInvalid, Clip(SecretOpen+rest, 64))
 		}
 		secret, err := value(name)
 		if err != nil {

@@ -106,7 +106,7 @@ func (s *ClusterSettings) ValidateLogged(checkName func(string) error) error {
 		return fmt.Errorf("%w: %s", ErrInvalid, fmt.Sprintf(format, args...))
 	}
 	if len(s.RegionLatency) > MaxRegionLatencies {
-		return invalid("region_latency: %d pairs, at most %d are taken", len(s.RegionLatency), MaxRegionLatencies)
+		return invalid("region_latency: %d pairs, at most %d are allowed", len(s.RegionLatency), MaxRegionLatencies)
 	}
 	for i, l := range s.RegionLatency {
 		pair := strings.Join(l.Regions[:], " and ")
@@ -117,15 +117,15 @@ func (s *ClusterSettings) ValidateLogged(checkName func(string) error) error {
 		}
 		switch {
 		case l.Regions[0] == l.Regions[1]:
-			return invalid("region_latency: %s: want two different regions", pair)
+			return invalid("region_latency: %s: use two different regions", pair)
 		case l.RTT <= 0 || l.RTT > MaxRTT:
-			return invalid("region_latency of %s: %s: want more than 0, at most %s", pair, l.RTT, MaxRTT)
+			return invalid("region_latency of %s: %s: use a duration above 0 and at most %s", pair, l.RTT, MaxRTT)
 		case i > 0 && s.RegionLatency[i-1].Regions == l.Regions:
-			return invalid("region_latency: %s stand there twice", pair)
+			return invalid("region_latency: the pair %s is given twice", pair)
 		}
 	}
 	if s.TokenRate < 0 || s.TokenRate > MaxTokenRate {
-		return invalid("token_rate: %d: want 1 to %d requests per second, or 0 for no limit", s.TokenRate, MaxTokenRate)
+		return invalid("token_rate: %d: use 1 to %d requests per second, or 0 for no limit", s.TokenRate, MaxTokenRate)
 	}
 	if s.LeaderRegion != "" {
 		if err := checkName(s.LeaderRegion); err != nil {
@@ -133,10 +133,10 @@ func (s *ClusterSettings) ValidateLogged(checkName func(string) error) error {
 		}
 	}
 	if d := s.RemoveDeadAfter; d != 0 && (d < minRemoveDeadAfter || d > maxRemoveDeadAfter) {
-		return invalid("remove_dead_after: %s: want %s to %s, or 0 for %s", d, minRemoveDeadAfter, maxRemoveDeadAfter, DefaultRemoveDeadAfter)
+		return invalid("remove_dead_after: %s: use %s to %s, or 0 for %s", d, minRemoveDeadAfter, maxRemoveDeadAfter, DefaultRemoveDeadAfter)
 	}
 	if d := s.RaftTimeout; d != 0 && (d < MinRaftTimeout || d > MaxRaftTimeoutSetting) {
-		return invalid("raft_timeout: %s: want %s to %s, or 0 for automatic timings", d, MinRaftTimeout, MaxRaftTimeoutSetting)
+		return invalid("raft_timeout: %s: use %s to %s, or 0 for automatic timings", d, MinRaftTimeout, MaxRaftTimeoutSetting)
 	}
 	return cmp.Or(s.Autoscale.validateWorkerTokens(), s.Autoscale.validate())
 }

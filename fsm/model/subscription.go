@@ -90,7 +90,7 @@ func (s *JobSpec) CheckReceivers(find func(name string) *ReceiverSpec) error {
 		}
 		kind := ReceiverKindOf(r.Kind)
 		if i := slices.IndexFunc(sub.Add, func(event string) bool { return !kind.Takes(event) }); i >= 0 {
-			return fmt.Errorf("%w: receiver %q is of the kind %s, which does not take %q: it takes %s", ErrInvalid, sub.Name, r.Kind, sub.Add[i], strings.Join(kind.Events, ", "))
+			return fmt.Errorf("%w: receiver %q is of the kind %s, which does not accept %q: it accepts %s", ErrInvalid, sub.Name, r.Kind, sub.Add[i], strings.Join(kind.Events, ", "))
 		}
 	}
 	return nil
@@ -107,7 +107,7 @@ func (v *validator) subscriptions(s *JobSpec) {
 		path := indexed("receiver", i)
 		v.name(path, sub.Name)
 		if slices.ContainsFunc(s.Receivers[:i], func(other Subscription) bool { return other.Name == sub.Name }) {
-			v.add(path, "the job has a block for the receiver %q already", sub.Name)
+			v.add(path, "the job already has a block for the receiver %q", sub.Name)
 		}
 		v.choices(path+" add", sub.Add, JobEvents())
 		v.choices(path+" mute", sub.Mute, append(JobEvents(), MuteAll))
@@ -126,7 +126,7 @@ func (v *validator) choices(path string, list, accepted []string) {
 	for i, word := range list {
 		switch {
 		case !slices.Contains(accepted, word):
-			v.add(path, "%.64q: want some of %s", word, strings.Join(accepted, ", "))
+			v.add(path, "%.64q: use some of %s", word, strings.Join(accepted, ", "))
 			return
 		case slices.Contains(list[:i], word):
 			v.add(path, "names %q twice", word)

@@ -62,7 +62,7 @@ func (t Time) MarshalJSON() ([]byte, error) {
 func (t *Time) UnmarshalJSON(b []byte) error {
 	var s *string
 	if err := json.Unmarshal(b, &s); err != nil {
-		return fmt.Errorf("time %s: want an RFC 3339 string: %w", b, err)
+		return fmt.Errorf("time %s must be an RFC 3339 string: %w", b, err)
 	}
 	if s == nil || *s == "" {
 		*t = 0
@@ -73,10 +73,10 @@ func (t *Time) UnmarshalJSON(b []byte) error {
 	}
 	v, err := time.Parse(time.RFC3339Nano, *s)
 	if err != nil {
-		return fmt.Errorf("time %q: want RFC 3339, such as 2026-03-01T02:00:00Z: %w", *s, err)
+		return fmt.Errorf("time %q: use RFC 3339, such as 2026-03-01T02:00:00Z: %w", *s, err)
 	}
 	if *t = At(v); *t != 0 && !t.Time().Equal(v) {
-		return fmt.Errorf("time %q: want one from 1970 to 2199, where schedules lie", *s)
+		return fmt.Errorf("time %q is out of range: use the years 1970 to 2199", *s)
 	}
 	return nil
 }
@@ -113,9 +113,9 @@ func noUnit(b []byte) error {
 	_, notSeconds := input.Duration(seconds)
 	switch {
 	case notNumber != nil:
-		return errors.New("want a duration in quotes, such as \"60s\"")
+		return errors.New(`use a duration in quotes, such as "60s"`)
 	case notSeconds != nil, n >= 1e6: // so many were probably meant as nanoseconds
-		return fmt.Errorf("%.40s has no unit: write a text with one, such as \"60s\" or \"1h30m\"", b)
+		return fmt.Errorf(`%.40s has no unit: write a string with a unit, such as "60s" or "1h30m"`, b)
 	}
 	return fmt.Errorf("%s has no unit: write %q", b, seconds)
 }

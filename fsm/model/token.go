@@ -98,13 +98,13 @@ func (t *Token) ValidateLogged(checkName func(string) error) error {
 	case t.Job != nil && t.Role != RoleCaller:
 		return invalid("a token for one job has the role %s, not %s", RoleCaller, Clip(t.Role, 40))
 	case t.Job != nil && cmp.Or(checkName(t.Job.Namespace), checkName(t.Job.Name)) != nil:
-		return invalid("job %q is no name of a job", Clip(t.Job.String(), MaxNameLength))
+		return invalid("%q is not a valid job name", Clip(t.Job.String(), MaxNameLength))
 	case t.Job == nil && t.Role != RoleWorker && !slices.Contains(Roles, t.Role):
-		return invalid("role %q: want one of viewer, operator, admin, worker", Clip(t.Role, 40))
+		return invalid("role %q: use one of viewer, operator, admin, worker", Clip(t.Role, 40))
 	case len(t.Digest) != tokenDigestLength:
-		return invalid("the digest of its secret has %d bytes, want the %d of SHA-256", len(t.Digest), tokenDigestLength)
+		return invalid("the digest of its secret has %d bytes, but SHA-256 has %d", len(t.Digest), tokenDigestLength)
 	case t.Rate < 0 || t.Rate > MaxTokenRate:
-		return invalid("rate %d: want 1 to %d requests per second, or 0 for the cluster's default", t.Rate, MaxTokenRate)
+		return invalid("rate %d: use 1 to %d requests per second, or 0 for the cluster's default", t.Rate, MaxTokenRate)
 	}
 	if problem := t.workerProblem(checkName); problem != "" {
 		return invalid("%s", problem)
@@ -137,7 +137,7 @@ func (t *Token) validateRights(checkName func(string) error, invalid func(format
 	case t.Role != RoleOperator && t.Role != RoleWorker && !t.Isolated && len(t.Namespaces) > 0:
 		return invalid("namespaces are for operators and isolated viewers: other viewers read all namespaces, and admins may change all")
 	case t.Role != RoleOperator && len(t.Users) > 0:
-		return invalid("users to run jobs as are for operators: a viewer applies none, an admin's may run as anybody")
+		return invalid("only operators have users to run jobs as: a viewer cannot apply jobs, and an admin's jobs may run as any user")
 	case t.Role == RoleOperator && len(t.Namespaces) == 0:
 		return invalid("an operator needs the namespaces in which it may act: name each, or %q for all", AllNamespaces)
 	case len(t.Namespaces) > MaxTokenScopes || len(t.Users) > MaxTokenScopes:
@@ -210,11 +210,11 @@ func ParseToken(text string) (TokenText, error) {
 	rest, ok := strings.CutPrefix(text, tokenPrefix)
 	parts := strings.Split(rest, "_")
 	if !ok || len(parts) != 3 {
-		return TokenText{}, fmt.Errorf("%w: want a token such as \"rota token create\" prints: %sPIN_ID_SECRET", ErrInvalid, tokenPrefix)
+		return TokenText{}, fmt.Errorf(`%w: use a token such as "rota token create" prints: %sPIN_ID_SECRET`, ErrInvalid, tokenPrefix)
 	}
 	for i, want := range []int{tokenPinLength, tokenIDLength, tokenSecretLength} {
 		if len(parts[i]) != want || strings.Trim(parts[i], tokenLetters) != "" {
-			return TokenText{}, fmt.Errorf("%w: the token is not whole: part %d of 3 has %d characters, want %d, all of them a to z and 2 to 7",
+			return TokenText{}, fmt.Errorf("%w: the token is incomplete: part %d of 3 has %d characters, but must have %d, all from a to z and 2 to 7",
 				ErrInvalid, i+1, len(parts[i]), want)
 		}
 	}

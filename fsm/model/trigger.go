@@ -55,7 +55,7 @@ func (s *JobSpec) CallTrigger() *Trigger {
 // CheckCallable refuses a job without a trigger for calls. The error wraps ErrConflict.
 func (s *JobSpec) CheckCallable() error {
 	if s.CallTrigger() == nil {
-		return fmt.Errorf("%w: job %s takes no calls: give it a block trigger \"call\" {}", ErrConflict, s.Key())
+		return fmt.Errorf(`%w: job %s cannot be called: add a block trigger "call" {}`, ErrConflict, s.Key())
 	}
 	return nil
 }
@@ -189,7 +189,7 @@ func (v *validator) triggers(s *JobSpec) {
 	for i, t := range s.Triggers {
 		at := indexed("trigger", i)
 		if slices.ContainsFunc(s.Triggers[:i], func(other Trigger) bool { return other.String() == t.String() }) {
-			v.add(at, "the job has this trigger already")
+			v.add(at, "the job already has this trigger")
 		}
 		v.oneOf(at, cmp.Or(t.Kind, " "), TriggerBoot, TriggerPath, TriggerCall)
 		if t.Delay < 0 || t.Delay > MaxTriggerDelay {
@@ -217,14 +217,14 @@ func (v *validator) watchedPath(at, p string) {
 	folder, name := path.Split(p)
 	switch {
 	case !path.IsAbs(p) || len(p) > MaxTriggerPath || strings.Contains(p, "\x00"):
-		v.add(at, "%.64q: want an absolute path, such as \"/srv/inbox\" or \"/srv/inbox/*.csv\"", p)
+		v.add(at, `%.64q: use an absolute path, such as "/srv/inbox" or "/srv/inbox/*.csv"`, p)
 	case strings.ContainsAny(folder, "*?[") || strings.Contains(name, "**"):
-		v.add(at, "%.64q: only the last part of the path may be a pattern, with *, ? and […]; write a trigger for each folder", p)
+		v.add(at, "%.64q: only the last part of the path may be a pattern, with *, ? and […]; write a trigger for each directory", p)
 	case v.enters && strings.Contains(name, "{") && strings.Contains(name, ","):
 		v.add(at, "%.64q: a pattern has no {a,b}; write a trigger for each, or ? for the character", name)
 	case v.enters:
 		if _, err := path.Match(name, ""); err != nil {
-			v.add(at, "%.64q is no pattern: close each [, or write \\\\[ for the character", name)
+			v.add(at, `%.64q is not a valid pattern: close each [, or write \\[ for the character`, name)
 		}
 	}
 }

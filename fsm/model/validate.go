@@ -108,7 +108,7 @@ func (v *validator) region(s *JobSpec) {
 	}
 	v.oneOf("region_policy", s.RegionPolicy, RegionPrefer, RegionRequire)
 	if s.RegionPolicy != "" && s.Region == "" {
-		v.add("region_policy", "is of no use without a region")
+		v.add("region_policy", "has no effect without a region")
 	}
 }
 
@@ -158,7 +158,7 @@ func (v *validator) oneOf(path, s string, accepted ...string) {
 			return
 		}
 	}
-	v.add(path, "%q: want one of %s", s, strings.Join(accepted, ", "))
+	v.add(path, "%q: use one of %s", s, strings.Join(accepted, ", "))
 }
 
 func (v *validator) schedule(path string, s *Schedule) {
@@ -169,7 +169,7 @@ func (v *validator) schedule(path string, s *Schedule) {
 		}
 	}
 	if forms != 1 {
-		v.add(path, "want exactly one of cron, every and at, found %d", forms)
+		v.add(path, "set exactly one of cron, every and at; found %d", forms)
 	}
 	v.oneOf(path+" overlap", s.Overlap, OverlapPolicies()...)
 	v.oneOf(path+" misfire", s.Misfire, MisfireSkip, MisfireLast, MisfireAll)

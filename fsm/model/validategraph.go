@@ -96,7 +96,7 @@ func (v *validator) references(path, text string, s *JobSpec, t *Task, endings *
 			v.add(path, "${%s}: task %q may not have ended when this one starts: name it in depends_on", name, other)
 		case !v.enters || s.Task(other) == nil:
 		case s.Task(other).Shards != nil:
-			v.add(path, "${%s}: task %q has shards, and each has an output of its own: have them write to a place that this task reads", name, other)
+			v.add(path, "${%s}: task %q has shards, and each shard has its own output: have them write to a place that this task reads", name, other)
 		case whole && s.Task(other).HTTP == nil:
 			v.add(path, "${%s}: only a task of the http driver has a body: write tasks.%s.output", name, other)
 		case s.Task(other).hasNoOutput():
@@ -132,7 +132,7 @@ func isOfAttempt(name string) bool {
 func (v *validator) checkReference(name string) error {
 	_, secret := SecretReference(name)
 	if v.parses && !v.enters && (secret || !isASCII(name)) {
-		return fmt.Errorf("%w: ${%s}: want a reference such as ${run.id}", ErrInvalid, name)
+		return fmt.Errorf("%w: ${%s}: use a reference such as ${run.id}", ErrInvalid, name)
 	}
 	return CheckReference(name)
 }
@@ -142,7 +142,7 @@ var paramForm = regexp.MustCompile(`^[A-Za-z\x{80}-\x{10FFFF}][A-Za-z0-9_\x{80}-
 
 func (v *validator) paramName(path, name string) {
 	if v.checkName(name) != nil || !paramForm.MatchString(name) {
-		v.add(path, "want a name of letters, digits and '_', beginning with a letter")
+		v.add(path, "use a name of letters, digits and '_', beginning with a letter")
 	}
 }
 
@@ -155,7 +155,7 @@ func (v *validator) params(s *JobSpec) {
 		v.paramName(path, p.Name)
 		variable := ParamVariable(p.Name)
 		if seen[variable] {
-			v.add(path, "there is already a param of this name; upper and lower case are the same in %s", variable)
+			v.add(path, "there is already a param with this name; %s does not distinguish upper and lower case", variable)
 		}
 		seen[variable] = true
 		v.param(path, p)
@@ -169,7 +169,7 @@ func (v *validator) param(path string, p *Param) {
 	v.oneOf(path+" type", p.Type, ParamString, ParamNumber, ParamBool)
 	v.between(path+" one_of", int64(len(p.OneOf)), 0, MaxParamChoices)
 	if p.Required && p.Default != nil {
-		v.add(path+" default", "a required param has no default")
+		v.add(path+" default", "a required param cannot have a default")
 	}
 	if p.Pattern != "" {
 		if len(p.Pattern) > MaxNameLength {
@@ -251,10 +251,10 @@ func (v *validator) after(s *JobSpec) {
 	v.between("after", int64(len(s.After)), 0, MaxAfter)
 	v.oneOf("after_when", s.AfterWhen, AfterAll, AfterAny, AfterSameDay)
 	if s.AfterWhen != "" && len(s.After) == 0 {
-		v.add("after_when", "it is of no use without after")
+		v.add("after_when", "it has no effect without after")
 	}
 	if s.AfterTimezone != "" && s.AfterWhen != AfterSameDay {
-		v.add("after_timezone", "it is of no use without after_when = %q", AfterSameDay)
+		v.add("after_timezone", "it has no effect without after_when = %q", AfterSameDay)
 	}
 	seen := map[string]bool{}
 	for _, name := range s.After {

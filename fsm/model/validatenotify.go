@@ -27,7 +27,7 @@ func (v *validator) notify(s *JobSpec) {
 
 func (v *validator) notifyBlock(path string, s *JobSpec, n *Notify) {
 	if n.Kind != NotifyWebhook && n.Kind != NotifyExec && n.Kind != NotifyJob {
-		v.add(path, `%q: want notify "webhook", "exec" or "job"`, n.Kind)
+		v.add(path, `%q: use notify "webhook", "exec" or "job"`, n.Kind)
 		return
 	}
 	v.events(path+" on", s, n.On)
@@ -62,13 +62,13 @@ func (v *validator) notifySecrets(path string, n *Notify) {
 
 func (v *validator) events(path string, s *JobSpec, on []string) {
 	if len(on) == 0 {
-		v.add(path, "want at least one of %s", strings.Join(EventNames, ", "))
+		v.add(path, "use at least one of %s", strings.Join(EventNames, ", "))
 	}
 	seen := map[string]bool{}
 	for _, e := range on {
 		switch {
 		case !slices.Contains(EventNames, e):
-			v.add(path, "%q: want one of %s", e, strings.Join(EventNames, ", "))
+			v.add(path, "%q: use one of %s", e, strings.Join(EventNames, ", "))
 		case seen[e]:
 			v.add(path, "names %q twice", e)
 		case e == EventSlow && !s.CanBeSlow():
@@ -80,23 +80,23 @@ func (v *validator) events(path string, s *JobSpec, on []string) {
 
 func (v *validator) webhook(path string, n *Notify) {
 	if n.Command != "" || len(n.Args) > 0 || len(n.Env) > 0 || n.User != "" {
-		v.add(path, "a webhook takes no command, args, env and user: those are for notify \"exec\"")
+		v.add(path, `a webhook does not accept command, args, env or user: those belong to notify "exec"`)
 	}
 	switch {
 	case n.URL == "":
 		v.add(path+" url", "a webhook needs a url")
 	case v.enters && strings.Contains(n.URL, SecretOpen): // what it comes to is not known here
 	case !v.webURL(n.URL):
-		v.add(path+" url", "want a form such as https://host/path")
+		v.add(path+" url", "use a form such as https://host/path")
 	}
 	switch {
 	case n.Secret != "" && n.SecretFile != "":
-		v.add(path+" secret_file", "secret and secret_file exclude each other")
+		v.add(path+" secret_file", "secret and secret_file cannot be combined")
 	case n.Secret == RedactedSecret:
 		v.add(path+" secret", "%s", maskedSecretProblem)
 	}
 	if n.SecretFile != "" && (!isAbsolute(n.SecretFile)) {
-		v.add(path+" secret_file", "%q: want an absolute path", n.SecretFile)
+		v.add(path+" secret_file", "%q: use an absolute path", n.SecretFile)
 	}
 }
 
@@ -104,18 +104,18 @@ func isAbsolute(p string) bool { return path.IsAbs(p) && !strings.ContainsRune(p
 
 func (v *validator) notifyExec(path string, n *Notify) {
 	if n.URL != "" || n.Secret != "" || n.SecretFile != "" {
-		v.add(path, "an exec takes no url, secret and secret_file: those are for notify \"webhook\"")
+		v.add(path, `notify "exec" does not accept url, secret or secret_file: those belong to notify "webhook"`)
 	}
 	if n.Command == "" {
-		v.add(path+" command", "an exec needs a command")
+		v.add(path+" command", `notify "exec" needs a command`)
 	}
 	if slices.ContainsFunc(append([]string{n.Command}, n.Args...), func(s string) bool { return strings.ContainsRune(s, 0) }) {
-		v.add(path+" args", "a command line cannot hold a zero byte")
+		v.add(path+" args", "a command line cannot contain a zero byte")
 	}
 	v.user(path+" user", n.User)
 	for _, name := range slices.Sorted(maps.Keys(n.Env)) {
 		if name == "" || strings.ContainsAny(name, "=\x00") || strings.ContainsRune(n.Env[name], 0) {
-			v.add(path+" env", "%q is no name of an environment variable, or has a value with a zero byte", name)
+			v.add(path+" env", "%q is not a valid name of an environment variable, or its value contains a zero byte", name)
 		}
 	}
 }

@@ -57,7 +57,7 @@ func (v *validator) pipelineTask(path string, t *Task) {
 	}
 	if t.When != "" && t.When != "true" && t.When != "false" {
 		if _, single := OnlyReference(t.When); !single {
-			v.add(path+" when", `%.64q: want true, false or one expression, such as tasks.check.output == "changed"`, t.Show(t.When))
+			v.add(path+" when", `%.64q: use true, false or one expression, such as tasks.check.output == "changed"`, t.Show(t.When))
 		}
 	}
 	switch {
@@ -65,7 +65,7 @@ func (v *validator) pipelineTask(path string, t *Task) {
 	case !t.DriverKind().Script:
 		v.add(path+" shell", "it needs driver = %q", DriverShell)
 	case strings.ContainsAny(t.Shell, " \t\n\x00$") || len(t.Shell) > MaxNameLength:
-		v.add(path+" shell", `%.64q: want a program without arguments, such as "/bin/bash"; set options in the script`, t.Shell)
+		v.add(path+" shell", `%.64q: use a program without arguments, such as "/bin/bash"; set options in the script`, t.Shell)
 	}
 	if len(t.Files) > 0 {
 		v.ofProcesses(path+" file", t, true)
@@ -106,7 +106,7 @@ func (v *validator) codes(path string, t *Task) {
 	}
 	if p := t.Poll; p != nil {
 		if p.Every < MinPollEvery || p.Every > MaxDuration {
-			v.add(path+" poll every", `want at least %s between two polls, as in every = "5m"`, MinPollEvery)
+			v.add(path+" poll every", `wait at least %s between two polls, as in every = "5m"`, MinPollEvery)
 		}
 		if p.Timeout <= 0 || p.Timeout > MaxDuration {
 			v.add(path+" poll timeout", `say how long to keep polling, as in timeout = "6h"`)
@@ -201,11 +201,11 @@ func (v *validator) files(path string, files []File) {
 	for i, f := range files {
 		switch {
 		case !fs.ValidPath(f.Name) || f.Name == "." || len(f.Name) > maxFileName || strings.ContainsFunc(f.Name, isUnfitForFileName):
-			v.add(path, `%.64q: want a relative path of at most %d bytes without "..", ":" and "\", such as "scripts/load.py"`, f.Name, maxFileName)
+			v.add(path, `%.64q: use a relative path of at most %d bytes without "..", ":" and "\", such as "scripts/load.py"`, f.Name, maxFileName)
 		case slices.ContainsFunc(files[:i], func(other File) bool { return other.Name == f.Name }):
 			v.add(path, "there is already a file %q", f.Name)
 		case !utf8.ValidString(f.Content):
-			v.add(path, "the content of %q is not UTF-8: a job can carry only text files", f.Name)
+			v.add(path, "the content of %q is not UTF-8: a job can include only text files", f.Name)
 		}
 	}
 	v.noFileInFile(path, files)

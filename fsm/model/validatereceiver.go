@@ -89,10 +89,10 @@ func (v *validator) receiver(r *ReceiverSpec) bool {
 	kind := ReceiverKindOf(r.Kind)
 	switch own := r.Key() == (JobKey{DefaultNamespace, HeartbeatName}); {
 	case kind.Name == "":
-		v.add("kind", "%.64q: want one of %s", r.Kind, strings.Join(ReceiverKinds(), ", "))
+		v.add("kind", "%.64q: use one of %s", r.Kind, strings.Join(ReceiverKinds(), ", "))
 		return false
 	case r.IsHeartbeat() && !kind.Heartbeat:
-		v.add("kind", "%q is no kind of heartbeat: want healthchecks, webhook or command", r.Kind)
+		v.add("kind", "%q is not a kind of heartbeat: use healthchecks, webhook or command", r.Kind)
 		return false
 	case r.IsHeartbeat() && !own:
 		v.add("every", "is for the cluster's heartbeat, which has the name %q and the namespace %q", HeartbeatName, DefaultNamespace)
@@ -108,12 +108,12 @@ func (v *validator) receiverAttributes(r *ReceiverSpec) {
 	set, taken := r.ChangesFrom(&ReceiverSpec{Namespace: r.Namespace, Name: r.Name, Kind: r.Kind}), kind.Attributes(r.IsHeartbeat())
 	for _, name := range set {
 		if !slices.Contains(taken, name) {
-			v.add(name, "the kind %s does not take it; it has %s", r.Kind, strings.Join(taken, ", "))
+			v.add(name, "the kind %s does not accept this attribute; it accepts %s", r.Kind, strings.Join(taken, ", "))
 		}
 	}
 	for _, name := range kind.Required {
 		if !slices.Contains(set, name) {
-			v.add(name, "the kind %s needs it", r.Kind)
+			v.add(name, "the kind %s requires this attribute", r.Kind)
 		}
 	}
 	events := kind.Events
@@ -132,29 +132,29 @@ func (v *validator) receiverTarget(r *ReceiverSpec) {
 		if text == RedactedSecret {
 			v.add(field, "%s", maskedSecretProblem)
 		} else if _, err := expandSecrets(text, func(name string) (string, error) { return "", CheckName(name) }); err != nil {
-			v.add(field, "it refers to a secret by a name that none can have: want ${secrets.NAME}")
+			v.add(field, "it refers to a secret by an invalid name: use ${secrets.NAME}")
 		}
 		return text, nil
 	})
 	if url := r.URL.Reveal(); url != "" && url != RedactedSecret && !strings.Contains(url, SecretOpen) && !v.webURL(url) {
-		v.add("url", "want a form such as https://host/path")
+		v.add("url", "use a form such as https://host/path")
 	}
 	if r.Link != "" && (!v.webURL(r.Link) || strings.ContainsAny(r.Link, "@?# ")) {
-		v.add("link", "want the address of the web page, such as https://rota.example.com:7700")
+		v.add("link", "use the address of the web UI, such as https://rota.example.com:7700")
 	}
 	v.oneOf("tls", r.TLS, MailStartTLS, MailImplicit, MailNoTLS)
 	if (r.Username == "") != (r.Password == "") {
-		v.add("password", "username and password go together")
+		v.add("password", "username and password must be set together")
 	}
 	v.user("user", r.User)
 	for _, text := range append([]string{r.Command}, r.Args...) {
 		if strings.Contains(text, SecretOpen) || strings.ContainsRune(text, 0) {
-			v.add("args", "a command line holds neither a zero byte nor a secret: put that into env")
+			v.add("args", "a command line cannot contain a zero byte or a secret: put the secret into env")
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.Env)) {
 		if name == "" || strings.ContainsAny(name, "=\x00") || strings.ContainsRune(r.Env[name], 0) {
-			v.add("env", "%q is no name of an environment variable, or has a value with a zero byte", name)
+			v.add("env", "%q is not a valid name of an environment variable, or its value contains a zero byte", name)
 		}
 	}
 }
@@ -162,7 +162,7 @@ func (v *validator) receiverTarget(r *ReceiverSpec) {
 // receiverTiming checks when it sends.
 func (v *validator) receiverTiming(r *ReceiverSpec) {
 	if least := ReceiverKindOf(r.Kind).MinGroupFor; r.GroupFor > 0 && (r.GroupFor < least || r.GroupFor > MaxGroupFor) {
-		v.add("group_for", "%s is outside %s to %s: the least keeps within the limit of its service", r.GroupFor, least, MaxGroupFor)
+		v.add("group_for", "%s is outside %s to %s: the minimum keeps within the rate limit of the service", r.GroupFor, least, MaxGroupFor)
 	}
 	if r.Every > 0 && (r.Every < MinHeartbeatEvery || r.Every > Day) {
 		v.add("every", "%s is outside %s to %s", r.Every, MinHeartbeatEvery, Day)
@@ -185,9 +185,9 @@ func (v *validator) hours(path string, q *Hours) {
 	to, isTo := MinuteOfDay(q.To)
 	switch {
 	case !isFrom || from == minutesOfDay:
-		v.add(path+" from", "%.16q: want a time of day such as \"22:00\"", q.From)
+		v.add(path+" from", `%.16q: use a time of day such as "22:00"`, q.From)
 	case !isTo:
-		v.add(path+" to", "%.16q: want a time of day such as \"07:00\"", q.To)
+		v.add(path+" to", `%.16q: use a time of day such as "07:00"`, q.To)
 	case from == to:
 		v.add(path+" to", "it equals from: for a whole day write from = \"00:00\" and to = \"24:00\"")
 	}

@@ -19,12 +19,12 @@ func (v *validator) shards(path string, t *Task) {
 	v.between(path+" max_parallel", int64(s.MaxParallel), 0, MaxShards)
 	v.shardPieces(path, s)
 	if r := s.Range; r != nil && (r[0] > r[1] || r[0] < -maxRangeEnd || r[1] > maxRangeEnd) {
-		v.add(path+" range", "[%d, %d]: want a start that is not above the end; the end is not part of the range", r[0], r[1])
+		v.add(path+" range", "[%d, %d]: the start must not be above the end; the end is not part of the range", r[0], r[1])
 	}
 	v.shardItems(path, s)
 	v.oneOf(path+" absent_nodes", s.AbsentNodes, AbsentSkip, AbsentFail, AbsentWait)
 	if s.AbsentNodes != "" && !s.PerNode {
-		v.add(path+" absent_nodes", "it is of no use without per_node = true")
+		v.add(path+" absent_nodes", "it has no effect without per_node = true")
 	}
 	if len(s.Names) > 0 {
 		v.shardNames(path+" names", s)
@@ -41,11 +41,11 @@ func (v *validator) shardPieces(path string, s *Shards) {
 	}
 	switch {
 	case s.Count != 0 && s.PerNode:
-		v.add(path, "count and per_node exclude each other")
+		v.add(path, "count and per_node cannot be combined")
 	case sources > 1:
-		v.add(path, "want at most one of range, items and items_from, found %d", sources)
+		v.add(path, "set at most one of range, items and items_from; found %d", sources)
 	case s.Pieces() == 0 && !s.PerNode && sources == 0:
-		v.add(path, "want count, per_node = true, names, items, items_from, items_file or items_command")
+		v.add(path, "set count, per_node = true, names, items, items_from, items_file or items_command")
 	case s.Pieces() == 0 && !s.PerNode && s.Range != nil && !s.Empty():
 		v.add(path+" range", "a range needs count or per_node")
 	}
@@ -58,7 +58,7 @@ func (v *validator) shardItems(path string, s *Shards) {
 	}
 	v.oneOf(path+" items_format", s.ItemsFormat, ItemsJSON, ItemsLines, ItemsAuto)
 	if s.ItemsFormat != "" && s.ItemsFrom == "" {
-		v.add(path+" items_format", "it is of no use without items_from, items_file or items_command")
+		v.add(path+" items_format", "it has no effect without items_from, items_file or items_command")
 	}
 }
 
@@ -77,9 +77,9 @@ func (v *validator) shardNames(path string, s *Shards) {
 		_, err := strconv.Atoi(name)
 		switch {
 		case name == "" || len(name) > MaxNameLength || strings.ContainsRune(name, 0):
-			v.add(path, "%q: want 1 to %d bytes, none of them zero", abridged(name, MaxNameLength), MaxNameLength)
+			v.add(path, "%q: use 1 to %d bytes, none of them zero", abridged(name, MaxNameLength), MaxNameLength)
 		case err == nil:
-			v.add(path, "%q would be taken for the number of a shard: add a letter", name)
+			v.add(path, "%q would be mistaken for the number of a shard: add a letter", name)
 		case seen[name]:
 			v.add(path, "%q stands twice", name)
 		default:
@@ -116,7 +116,7 @@ func (v *validator) itemsFrom(path string, t *Task, byName map[string]*Task, for
 	case formats[from] != t.Shards.itemsFormat():
 		v.add(path, "another task reads the output of task %q with items_format = %q: give both the same", from, formats[from])
 	case !slices.Contains(t.DependsOn, from):
-		v.add(path, "depends_on does not name task %q: its output must be there first", from)
+		v.add(path, "depends_on does not name task %q, whose output must be available first", from)
 	case byName[from] != nil && byName[from].Shards != nil:
 		v.add(path, "task %q has shards itself: only one output can be the list", from)
 	case byName[from] != nil && !byName[from].DriverKind().Process:

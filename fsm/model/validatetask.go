@@ -70,7 +70,7 @@ func (v *validator) task(path string, t *Task) {
 	v.container(path, t)
 	v.oneOf(path+" run_if", t.RunIf, RunIfAllSuccess, RunIfAllDone, RunIfAnyFailed, RunIfNoneFailed)
 	if (t.RunIf == RunIfAnyFailed || t.RunIf == RunIfNoneFailed) && len(t.DependsOn) == 0 {
-		v.add(path+" run_if", "%q needs depends_on: without it nothing can fail before", t.RunIf)
+		v.add(path+" run_if", "%q needs depends_on: without it, no earlier task can fail", t.RunIf)
 	}
 	v.pipelineTask(path, t)
 	v.shards(path+" shards", t)
@@ -79,7 +79,7 @@ func (v *validator) task(path string, t *Task) {
 	v.between(path+" max_per_node", int64(t.MaxPerNode), 0, MaxPerNodeLimit)
 	for _, name := range slices.Sorted(maps.Keys(t.Env)) {
 		if name == "" || strings.ContainsAny(name, "=\x00") {
-			v.add(path+" env", "%q is no name of an environment variable", name)
+			v.add(path+" env", "%q is not a valid name of an environment variable", name)
 		}
 	}
 }
@@ -97,7 +97,7 @@ func (v *validator) recovery(path string, t *Task) {
 		v.add(path+" on_node_loss", "%q cannot be combined with stop_after, which kills the task after lost contact: remove one of them", OnLossWait)
 	}
 	if s := t.Shards; t.OnNodeLoss == OnLossSkip && (s == nil || !s.PerNode || s.Divides()) {
-		v.add(path+" on_node_loss", "%q is for per_node shards without a range or items: the work of any other would stay undone", OnLossSkip)
+		v.add(path+" on_node_loss", "%q is only for per_node shards without a range or items: the work of any other shard would be lost", OnLossSkip)
 	}
 	if t.StopAfter != 0 && (t.StopAfter < MinStopAfter || t.StopAfter > MaxStopAfter) {
 		v.add(path+" stop_after", "%s is outside %s to %s", t.StopAfter, MinStopAfter, MaxStopAfter)
@@ -109,7 +109,7 @@ var umaskForm = regexp.MustCompile(`^0?[0-7]{1,3}$`)
 // limits checks as whom an attempt runs, and what it may use.
 func (v *validator) limits(path string, t *Task) {
 	if t.Umask != "" && !umaskForm.MatchString(t.Umask) {
-		v.add(path+" umask", "%q: want three octal digits, such as \"027\"", t.Umask)
+		v.add(path+" umask", `%q: use three octal digits, such as "027"`, t.Umask)
 	}
 	v.user(path+" user", t.User)
 	v.oneOf(path+" isolation", t.Isolation, IsolationPidns)
@@ -142,7 +142,7 @@ func (v *validator) user(path, s string) {
 	}
 }
 
-const wantUser = "want a name, a uid, or uid:gid"
+const wantUser = "use a name, a uid, or uid:gid"
 
 // badUser reports whether s can be no user, with or without a group.
 func badUser(s string) bool {
@@ -171,16 +171,16 @@ func (v *validator) call(path string, t *Task) {
 		v.add(path+" command", "the http driver runs no command")
 	}
 	if !strings.Contains(t.HTTP.URL, "${") && !v.webURL(t.HTTP.URL) {
-		v.add(path+" url", "%q: want a form such as https://host/path", t.HTTP.URL)
+		v.add(path+" url", "%q: use a form such as https://host/path", t.HTTP.URL)
 	}
 	if !methodForm.MatchString(t.HTTP.Method) {
-		v.add(path+" method", "%q: want a method such as GET or POST", t.HTTP.Method)
+		v.add(path+" method", "%q: use a method such as GET or POST", t.HTTP.Method)
 	}
 	for _, e := range t.HTTP.ExpectedStatus {
 		low, high, isRange := strings.Cut(e, "-")
 		switch {
 		case !statusForm.MatchString(e):
-			v.add(path+" expected_status", "%q: want a code (\"204\"), a class (\"2xx\") or a range (\"200-204\")", e)
+			v.add(path+" expected_status", `%q: use a code ("204"), a class ("2xx") or a range ("200-204")`, e)
 		case v.enters && isRange && low > high:
 			v.add(path+" expected_status", "%q: the range is empty: write %q", e, high+"-"+low)
 		}

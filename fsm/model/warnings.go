@@ -48,11 +48,11 @@ func (t *Task) programWarnings() []string {
 		}
 	}
 	if driver.Process && !t.DirInHome() && needsShell(t.Dir) {
-		found = append(found, fmt.Sprintf("no shell reads dir, and %q is no folder without one: write the whole path", t.Dir))
+		found = append(found, fmt.Sprintf("dir is not read by a shell, so %q is not expanded: write the full path", t.Dir))
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.Env)) {
 		if value := t.Env[name]; homeOrPath.MatchString(value) && !strings.ContainsAny(value, " \t\n") {
-			found = append(found, fmt.Sprintf("no shell reads env, and in %s = %q the variable stays as it is: write the whole value, or set it in a script", name, t.Env[name]))
+			found = append(found, fmt.Sprintf("env is not read by a shell, so the variable in %s = %q is not expanded: write the full value, or set it in a script", name, t.Env[name]))
 		}
 	}
 	return found
@@ -68,7 +68,7 @@ func programWarning(command, cure string) string {
 	case hasArguments(command):
 		return fmt.Sprintf("command is the path of one program, and %q looks like a command line: put its arguments into args, or %s", command, cure)
 	case needsShell(command):
-		return fmt.Sprintf("no shell reads command, and %q is no program without one: write the whole path, or %s", command, cure)
+		return fmt.Sprintf("command is not read by a shell, so %q is not expanded: write the full path, or %s", command, cure)
 	}
 	return ""
 }

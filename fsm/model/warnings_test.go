@@ -21,9 +21,9 @@ func TestSpecWarnings(t *testing.T) {
 		{command: "/opt/My App/run --fast", want: "args"},
 		{command: "backup"},
 		{driver: DriverShell, command: "pg_dump --all"},
-		{command: "~/bin/backup", want: `"~/bin/backup" is no program without one: write the whole path, or use driver = "shell"`},
-		{command: "$HOME/backup", want: "write the whole path"},
-		{command: "$${HOME}/backup", want: "write the whole path"},
+		{command: "~/bin/backup", want: `"~/bin/backup" is not expanded: write the full path, or use driver = "shell"`},
+		{command: "$HOME/backup", want: "write the full path"},
+		{command: "$${HOME}/backup", want: "write the full path"},
 		{command: "/opt/${run.job}/backup"},
 		{driver: DriverShell, command: "~/backup $HOME"},
 		{driver: DriverShell, command: "echo\u00A0hi", want: `"\u00a0" is U+00A0 no-break space`},
@@ -55,11 +55,11 @@ func TestFolderAndNotifyWarnings(t *testing.T) {
 		Notify: []Notify{{Kind: NotifyExec, Command: "page --x"}, {Kind: NotifyExec, Command: "~/page"}, {Kind: NotifyExec, Command: "/bin/page"}, {Kind: NotifyWebhook}},
 	}
 	want := []string{
-		`job j, task "a": no shell reads dir, and "~bob/x" is no folder without one: write the whole path`,
-		`job j, task "b": no shell reads dir, and "$HOME" is no folder without one: write the whole path`,
-		`job j, task "d": no shell reads env, and in PATH = "/opt/bin:$PATH" the variable stays as it is: write the whole value, or set it in a script`,
+		`job j, task "a": dir is not read by a shell, so "~bob/x" is not expanded: write the full path`,
+		`job j, task "b": dir is not read by a shell, so "$HOME" is not expanded: write the full path`,
+		`job j, task "d": env is not read by a shell, so the variable in PATH = "/opt/bin:$PATH" is not expanded: write the full value, or set it in a script`,
 		`job j, notify "exec": command is the path of one program, and "page --x" looks like a command line: put its arguments into args, or give command = "/bin/sh" and args = ["-c", "…"]`,
-		`job j, notify "exec": no shell reads command, and "~/page" is no program without one: write the whole path, or give command = "/bin/sh" and args = ["-c", "…"]`,
+		`job j, notify "exec": command is not read by a shell, so "~/page" is not expanded: write the full path, or give command = "/bin/sh" and args = ["-c", "…"]`,
 	}
 	if diff := cmp.Diff(want, s.Warnings()); diff != "" {
 		t.Error(diff)

@@ -61,7 +61,7 @@ func (s DaySpan) Days() (from, to time.Time, err error) {
 	var days [2]time.Time
 	for i, text := range [...]string{s.From, cmp.Or(s.To, s.From)} {
 		if days[i], err = time.Parse(time.DateOnly, text); err != nil || days[i].Year() < 1970 || days[i].Year() > 2199 {
-			return from, to, fmt.Errorf("%.32q is not a day: want one of the years 1970 to 2199, such as 2026-10-01", text)
+			return from, to, fmt.Errorf("%.32q is not a valid day: use a date from 1970 to 2199, such as 2026-10-01", text)
 		}
 	}
 	switch from, to = days[0], days[1]; {
@@ -70,7 +70,7 @@ func (s DaySpan) Days() (from, to time.Time, err error) {
 	case to.Sub(from) >= MaxSpanDays*24*time.Hour:
 		err = fmt.Errorf("the days from %s to %s are more than %d: split them", s.From, s.To, MaxSpanDays)
 	case s.Nth < -5 || s.Nth > 5 || s.Nth != 0 && !s.Yearly:
-		err = fmt.Errorf("nth of %s is %d: want -5 to 5, and only with yearly", s.From, s.Nth)
+		err = fmt.Errorf("nth of %s is %d: use -5 to 5, and only with yearly", s.From, s.Nth)
 	case len(s.Name) > MaxDayNameBytes || !utf8.ValidString(s.Name) || strings.ContainsFunc(s.Name, isControl):
 		err = fmt.Errorf("the name of %s is not one line of at most %d bytes", s.From, MaxDayNameBytes)
 	}
@@ -99,11 +99,11 @@ func (c *WorkCalendar) ValidateLogged(checkName func(string) error) error {
 // problem begins with the attribute that breaks a rule; it is empty if none does.
 func (c *WorkCalendar) problem() string {
 	if len(c.Country) > len("AU-NSW") {
-		return fmt.Sprintf(`country: %.32q is not a code: want one such as "DE" or "DE-BY"`, c.Country)
+		return fmt.Sprintf(`country: %.32q is not a valid code: use a code such as "DE" or "DE-BY"`, c.Country)
 	}
 	for i, day := range c.Weekend {
 		if !slices.Contains(weekdayNames[:], day) && (day != NoWeekend || len(c.Weekend) > 1) || slices.Contains(c.Weekend[:i], day) {
-			return fmt.Sprintf(`weekend: %.32q does not belong: want days from "mon" to "sun", each once, or "none" alone`, day)
+			return fmt.Sprintf(`weekend: %.32q is invalid: use days from "mon" to "sun", each once, or only "none"`, day)
 		}
 	}
 	for i, list := range [...][]DaySpan{c.Holidays, c.Workdays} {
@@ -152,10 +152,10 @@ func (v *validator) scheduleDays(path string, s *Schedule) {
 		v.add(path+" otherwise", `otherwise needs only_on, such as only_on = "cn.workdays"`)
 	case s.OnlyOn == "" && s.Calendar == nil:
 	case !s.OnlyOnDaysOff() && s.OnlyOn != name+".workdays" || v.checkName(name) != nil:
-		v.add(path+" only_on", `want the name of a calendar with .workdays or .holidays, such as "cn.workdays"; found %.64q`, s.OnlyOn)
+		v.add(path+" only_on", `use the name of a calendar with .workdays or .holidays, such as "cn.workdays"; found %.64q`, s.OnlyOn)
 	case s.Calendar == nil:
 	case s.Calendar.Name != name:
-		v.add(path+" calendar", "want the calendar %q that only_on names; leave it out, and the cluster fills it in", name)
+		v.add(path+" calendar", "the calendar must be %q, which only_on names; omit it, and the cluster fills it in", name)
 	default:
 		if problem := s.Calendar.problem(); problem != "" {
 			v.add(path+" calendar", "%s", problem)

@@ -122,14 +122,14 @@ func (d *WorkerDescription) Validate() error {
 	notASCII := func(r rune) bool { return r < ' ' || r > '~' }
 	for _, text := range []string{d.Host, d.OS, d.Arch, d.Version, d.Limits, d.Isolation} {
 		if len(text) > maxWorkerText || strings.ContainsFunc(text, notASCII) {
-			return fmt.Errorf("%w: the worker describes itself as %q: want at most %d printable ASCII characters", ErrInvalid, Clip(text, 40), maxWorkerText)
+			return fmt.Errorf("%w: the worker describes itself as %q: use at most %d printable ASCII characters", ErrInvalid, Clip(text, 40), maxWorkerText)
 		}
 	}
 	switch {
 	case d.Host == "" || d.Incarnation == 0:
 		return fmt.Errorf("%w: the worker names no host or no incarnation", ErrInvalid)
 	case d.Capacity < 1 || d.Capacity > MaxWeight:
-		return fmt.Errorf("%w: capacity %d: want 1 to %d", ErrInvalid, d.Capacity, MaxWeight)
+		return fmt.Errorf("%w: capacity %d: use 1 to %d", ErrInvalid, d.Capacity, MaxWeight)
 	}
 	return nil
 }
@@ -143,12 +143,12 @@ func (p *WorkerPlace) validate(checkName func(string) error) string {
 		return "region: " + checkName(p.Region).Error()
 	}
 	if badLabelText(p.Zone) || len(p.Zone) > maxWorkerText {
-		return fmt.Sprintf("zone %q: want at most %d bytes of UTF-8 without control characters", Clip(p.Zone, 40), maxWorkerText)
+		return fmt.Sprintf("zone %q: use at most %d bytes of UTF-8 without control characters", Clip(p.Zone, 40), maxWorkerText)
 	}
 	size := 0
 	for _, key := range slices.Sorted(maps.Keys(p.Labels)) {
 		if value := p.Labels[key]; key == "" || badLabelText(key) || badLabelText(value) {
-			return fmt.Sprintf("label %q: want KEY=VALUE in UTF-8, without control characters", Clip(key+"="+value, 80))
+			return fmt.Sprintf("label %q: use KEY=VALUE in UTF-8, without control characters", Clip(key+"="+value, 80))
 		}
 		size += len(key) + len(p.Labels[key])
 	}

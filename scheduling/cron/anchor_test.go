@@ -52,7 +52,7 @@ func TestDaysAreRefused(t *testing.T) {
 	for want, spec := range map[string]Spec{
 		"from: the time is read in the schedule's zone": {Every: day, From: "2027-01-01T09:00:00+08:00"},
 		"leave out its offset":                          {Every: day, From: "2027-01-01T09:00Z"},
-		`from: "2027-02-30" is not a valid time`:              {Every: day, From: "2027-02-30"},
+		`from: "2027-02-30" is not a valid time`:        {Every: day, From: "2027-02-30"},
 		"from: the time has a fraction":                 {Every: day, From: "2027-01-01T09:00:00.5"},
 		`from: "1969-12-31" is out of range`:            {Every: day, From: "1969-12-31"},
 		"from: applies only to every":                   {Cron: "@daily", From: "2027-01-01"},

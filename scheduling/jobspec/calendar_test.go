@@ -57,7 +57,7 @@ func TestCalendarsAreRefused(t *testing.T) {
 		`calendar "c" { files = "webcal://host/c.ics" }`:       "rota does not download",
 		"calendar \"c\" {}\ncalendar \"c\" {}":                 "Duplicate calendar",
 		`{"calendars": [{"name": "c", "country": "xx"}]}`:      `"XX" is not known`,
-		scheduled("a", "every = \"1h\"\nonly_on = \"cn\""):     `f.hcl:4,11-15: Invalid value; Want the name of a calendar with .workdays`,
+		scheduled("a", "every = \"1h\"\nonly_on = \"cn\""):     `f.hcl:4,11-15: Invalid value; Use the name of a calendar with .workdays`,
 		scheduled("a", "every = \"1h\"\notherwise = \"skip\""): "needs only_on",
 	} {
 		if _, diags := Decode([]Source{{Name: "f.hcl", Bytes: []byte(text)}}, Options{ReadFile: ReadBeside}); !strings.Contains(diags.Error(), want) {

@@ -10,7 +10,7 @@ func TestBadReceiverOptions(t *testing.T) {
 		{"slack", `language = "cn"`, "zh"},
 		{"slack", `timezone = "Asia/Beijing"`, "not a known time zone"},
 		{"slack", `repeat_interval = "10s"`, "is outside"},
-		{"alertmanager", `repeat_interval = "1h"`, "does not take it"},
+		{"alertmanager", `repeat_interval = "1h"`, "does not accept this attribute"},
 	} {
 		src := Source{Name: "a.hcl", Bytes: []byte("receiver \"" + c.kind + "\" \"ops\" {\n  url = \"https://hooks.example\"\n  " + c.attribute + "\n}\n")}
 		_, diags := Decode([]Source{src}, Options{})

@@ -82,7 +82,7 @@ func TestReadRefuses(t *testing.T) {
 		"a web page":                "<!DOCTYPE html>",
 		"neither iCalendar":         "",
 		"line 2: ":                  "{\n,}",
-		"use the format":             `{"2027-01-01": true}`,
+		"use the format":            `{"2027-01-01": true}`,
 		"days[0] has no isOffDay":   `{"days": [{"date": "2027-01-01"}]}`,
 		"too large":                 strings.Repeat(" ", MaxFileBytes+1),
 	} {

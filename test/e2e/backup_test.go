@@ -126,14 +126,14 @@ func refuseHalf(t *testing.T, c *cluster.Cluster, n *cluster.Node, file string) 
 		t.Fatal(err)
 	}
 	half := string(whole[:len(whole)/2])
-	if r := c.StartCLI(n, half, "backup", "restore", "-").Wait(); r.Code != 2 || !strings.Contains(r.Stderr, "cut short") {
+	if r := c.StartCLI(n, half, "backup", "restore", "-").Wait(); r.Code != 2 || !strings.Contains(r.Stderr, "truncated") {
 		t.Errorf("half a backup ended with %d: %s", r.Code, r.Stderr)
 	}
 	large := strings.Repeat("no backup ", 2<<20) // more than other requests may have
-	if r := c.StartCLI(n, large, "backup", "restore", "-").Wait(); r.Code != 2 || !strings.Contains(r.Stderr, "no backup of rota") {
+	if r := c.StartCLI(n, large, "backup", "restore", "-").Wait(); r.Code != 2 || !strings.Contains(r.Stderr, "not a rota backup") {
 		t.Errorf("a large file of another kind ended with %d: %s", r.Code, r.Stderr)
 	}
-	if r := c.StartCLI(n, half, "backup", "inspect", "-").Wait(); r.Code != 2 || !strings.Contains(r.Stderr, "cut short") {
+	if r := c.StartCLI(n, half, "backup", "inspect", "-").Wait(); r.Code != 2 || !strings.Contains(r.Stderr, "truncated") {
 		t.Errorf("half a backup ended with %d: %s", r.Code, r.Stderr)
 	}
 }

@@ -83,7 +83,9 @@ func TestJobsFromGit(t *testing.T) {
 		}
 	}
 	token := want(c.CLI(node, "token", "create", "ci", "--role", "viewer"), 0)
-	viewer := func(args ...string) cluster.Result { return c.StartCLIWith(node, []string{"ROTA_TOKEN=" + token}, "", args...).Wait() }
+	viewer := func(args ...string) cluster.Result {
+		return c.StartCLIWith(node, []string{"ROTA_TOKEN=" + token}, "", args...).Wait()
+	}
 	everything := func(command string, more ...string) []string {
 		return append([]string{command, dir, "--recursive", "--prune", "--all-namespaces", "--prune-kinds", "all"}, more...)
 	}

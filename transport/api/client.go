@@ -99,7 +99,7 @@ func NewClientOver(addr string, dial func(ctx context.Context, network, addr str
 
 func parseAddr(addr string) (*url.URL, error) {
 	bad := func(why string) error {
-		return fmt.Errorf("address %q: %s; want a form such as http://127.0.0.1:%s", addr, why, DefaultPort)
+		return fmt.Errorf("address %q: %s; use a form such as http://127.0.0.1:%s", addr, why, DefaultPort)
 	}
 	full := addr
 	if !strings.Contains(addr, "://") && dnsname.IsService(addr) {
@@ -119,7 +119,7 @@ func parseAddr(addr string) (*url.URL, error) {
 	case u.Hostname() == "":
 		return nil, bad("it names no host")
 	case dnsname.IsService(u.Hostname()) && u.Port() != "":
-		return nil, bad("the port of a service is in its SRV record, so leave it out here")
+		return nil, bad("the port of a service comes from its SRV record, so omit it here")
 	case u.RawQuery != "" || u.Fragment != "" || u.User != nil:
 		return nil, bad("it holds more than scheme, host, port and path")
 	}
@@ -309,12 +309,12 @@ func (c *Client) broken(r request, err error) error {
 	case r.method != http.MethodGet:
 		return &StatusError{
 			Code: CodeUnknownFate,
-			Message: fmt.Sprintf("the connection to %s broke before the answer to %s %s came: it may or may not have happened; look before you repeat it",
+			Message: fmt.Sprintf("the connection to %s broke before the response to %s %s arrived: the request may or may not have succeeded; check before you repeat it",
 				c.Addr(), r.method, r.path),
 			Err: err,
 		}
 	case errors.Is(err, context.DeadlineExceeded):
-		return fmt.Errorf("%s did not answer %s %s in time: %w", c.Addr(), r.method, r.path, err)
+		return fmt.Errorf("%s did not respond to %s %s in time: %w", c.Addr(), r.method, r.path, err)
 	default:
 		return fmt.Errorf("%s %s%s: %w", r.method, c.Addr(), r.path, rootOf(err))
 	}

@@ -66,7 +66,7 @@ func pinOf(credential string) (string, error) {
 }
 
 // ErrUnproven: a request was not sent, since its answer matters and any program could have made it up.
-var ErrUnproven = errors.New("the agent speaks no TLS, so it cannot prove that it belongs to the cluster of this key file: " +
+var ErrUnproven = errors.New("the agent does not use TLS, so it cannot prove that it belongs to the cluster of this key file: " +
 	"copy the key file there and reload the agent")
 
 // secrets is the credential of a client.
@@ -115,7 +115,7 @@ func (c *Client) do(req *http.Request, agent *url.URL) (*http.Response, error) {
 		return resp, explainTLS(agent, err)
 	}
 	if !s.mayBePlain || agent.Scheme != "http" {
-		return nil, &noAnswer{agent.Host, fmt.Errorf("the agent speaks no TLS, so the credential was not sent; reload it once it has the key file: %w", rootOf(err))}
+		return nil, &noAnswer{agent.Host, fmt.Errorf("the agent does not use TLS, so the credential was not sent; reload the agent once it has the key file: %w", rootOf(err))}
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -154,7 +154,7 @@ func explainTLS(agent *url.URL, err error) error {
 		return &noAnswer{agent.Host, fmt.Errorf("%w: the key file cannot be used through a proxy that terminates TLS; use a token or \"rota login\"", clusterkey.ErrNotNode)}
 	}
 	if invalid, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
-		return &noAnswer{agent.Host, fmt.Errorf("%w: name the certificate authority in $ROTA_CA_FILE; \"rota key cert\" prints that of a cluster", invalid)}
+		return &noAnswer{agent.Host, fmt.Errorf(`%w: name the certificate authority in $ROTA_CA_FILE; "rota key cert" prints the authority of a cluster`, invalid)}
 	}
 	if errors.Is(err, clusterkey.ErrOtherCluster) {
 		return &noAnswer{agent.Host, fmt.Errorf("%w: see $ROTA_TOKEN and $ROTA_ADDR; the address of a proxy must begin with https://", clusterkey.ErrOtherCluster)}

@@ -82,7 +82,7 @@ func TestTokenGoesToItsClusterAlone(t *testing.T) {
 		t.Errorf("another cluster: %v; it saw %q", err, *seen)
 	}
 	addr, seen = securedAgent(t, nil)
-	if _, err := clientWith(t, addr, Credential{Token: token}).Version(t.Context()); err == nil || !strings.Contains(err.Error(), "speaks no TLS") || len(*seen) > 0 {
+	if _, err := clientWith(t, addr, Credential{Token: token}).Version(t.Context()); err == nil || !strings.Contains(err.Error(), "does not use TLS") || len(*seen) > 0 {
 		t.Errorf("an agent in plain: %v; it saw %q", err, *seen)
 	}
 	if err := (&Client{http: &http.Client{Transport: &http.Transport{}}}).SetCredential(Credential{Token: "rota_x"}); !errors.Is(err, model.ErrInvalid) {

@@ -247,7 +247,7 @@ func (l *logReader) end() error {
 		g := l.gaps[stream]
 		all = append(all, fmt.Sprintf("%d bytes of %s between byte %d and byte %d", g.bytes, stream, g.from, g.to))
 	}
-	return fmt.Errorf("%w: %s had made room for newer output before they were read", ErrLogCut, strings.Join(all, " and "))
+	return fmt.Errorf("%w: %s were deleted to make room for newer output before they were read", ErrLogCut, strings.Join(all, " and "))
 }
 
 // resume opens the log again. It gives up when nothing has come for Client.resumeFor

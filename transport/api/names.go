@@ -148,7 +148,7 @@ func (c *Client) lookUpService(ctx context.Context, u *url.URL) ([]*url.URL, err
 		// Without a credential, which knows the cluster, a certificate is all that tells who answers: DNS
 		// must not be able to choose whose.
 		if c.secrets.secured(u).Scheme == "https" && c.secrets.authorization == "" && !within(domain, target.Host) {
-			return nil, fmt.Errorf("the SRV record of %s leads to %s, whose certificate would prove nothing, since it is not within %s: "+
+			return nil, fmt.Errorf("the SRV record of %s points to %s, whose certificate cannot be trusted because it is not within %s: "+
 				"give the address of an agent, or a token or key file", service, target.Host, domain)
 		}
 		if dnsname.IsService(target.Host) {
@@ -159,7 +159,7 @@ func (c *Client) lookUpService(ctx context.Context, u *url.URL) ([]*url.URL, err
 		agents = append(agents, &agent)
 	}
 	if len(agents) == 0 {
-		return nil, fmt.Errorf("the SRV record of %s leads to no host", service)
+		return nil, fmt.Errorf("the SRV record of %s points to no host", service)
 	}
 	return agents, nil
 }

@@ -33,7 +33,7 @@ func LoadRoots(path string) (*x509.CertPool, error) {
 	}
 	roots := x509.NewCertPool()
 	if !roots.AppendCertsFromPEM(content) {
-		return nil, fmt.Errorf("%s contains no certificate: want a PEM file that begins with -----BEGIN CERTIFICATE-----", path)
+		return nil, fmt.Errorf("%s contains no certificate: use a PEM file that begins with -----BEGIN CERTIFICATE-----", path)
 	}
 	return roots, nil
 }

@@ -72,5 +72,5 @@ func (s *secrets) explainPlain(agent *url.URL) error {
 	if s.authorization == "" {
 		return fmt.Errorf("%w: run this as a user who can read the key file, or set ROTA_TOKEN; a cluster without a key file gets one with \"rota keygen\"", ErrPlain)
 	}
-	return fmt.Errorf("%w: the agent at %s has no key file: copy that of another node there, or make the cluster's first with \"rota keygen\", and reload the agents", ErrPlain, agent.Host)
+	return fmt.Errorf(`%w: the agent at %s has no key file: copy it there from another node, or create the cluster's first with "rota keygen", and reload the agents`, ErrPlain, agent.Host)
 }

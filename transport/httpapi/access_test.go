@@ -44,7 +44,7 @@ func (w *world) lock(required bool) *fakeAccess {
 	return access
 }
 
-// secured is a world that wants a credential, with tokens of each kind.
+// secured is a world that requires a credential, with tokens of each kind.
 func secured(t testing.TB) (*world, *fakeAccess) {
 	w := newWorld(t)
 	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
@@ -175,12 +175,12 @@ func TestCredentials(t *testing.T) {
 		secured, open  int
 		securedMessage string
 	}{
-		{"none", "", 401, 200, "wants a credential: set ROTA_TOKEN"},
+		{"none", "", 401, 200, "requires a credential: set ROTA_TOKEN"},
 		{"bearer", "Bearer " + viewer, 200, 200, ""},
 		{"a browser", basic(viewer), 200, 200, ""},
 		{"the key file", "bearer key", 200, 200, ""},
 		{"a proxy's own", basic("x"), 401, 200, "does not know the credential"},
-		{"another scheme", "Digest " + viewer, 401, 200, "wants a credential"},
+		{"another scheme", "Digest " + viewer, 401, 200, "requires a credential"},
 		{"a wrong secret", "Bearer " + viewer[:len(viewer)-3] + "aaa", 401, 200, "does not know the credential"},
 		{"expired", "Bearer " + tokenText("old"), 401, 401, "this token has expired (old, on 2026-03-01)"},
 		{"revoked", "Bearer " + tokenText("gone"), 401, 401, "this token was revoked (gone, on 2026-03-01)"},

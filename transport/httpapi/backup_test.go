@@ -60,13 +60,13 @@ func TestBackupRoutes(t *testing.T) {
 	}
 	backup := rec.Body.String()
 	w.replaying.Store(true)
-	wantError(t, w.call("GET", api.BackupPath+"?stale", nil), 503, api.CodeNoLeader, "since it was started", "rota recover")
+	wantError(t, w.call("GET", api.BackupPath+"?stale", nil), 503, api.CodeNoLeader, "since it started", "rota recover")
 	rec = w.call("POST", api.RestorePath, backup)
 	wantError(t, rec, 409, api.CodeConflict, "1 jobs")
 	if strings.Contains(rec.Body.String(), "restoring") { // clients say that
 		t.Errorf("answered %s", rec.Body)
 	}
-	wantError(t, w.call("POST", api.RestorePath+"?force", backup[1:]), 422, api.CodeInvalid, "no backup of rota")
+	wantError(t, w.call("POST", api.RestorePath+"?force", backup[1:]), 422, api.CodeInvalid, "not a rota backup")
 	wantError(t, w.call("POST", api.RestorePath+"?forse", backup), 400, api.CodeBadRequest, "force")
 	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	rec = w.call("POST", api.RestorePath+"?force&no_history=true&catch_up", backup)

@@ -131,7 +131,7 @@ func TestShadowIsForNewJobs(t *testing.T) {
 	w, _ := secured(t)
 	w.put("admin", "", api.PutJobs{Jobs: []model.JobSpec{spec("real")}})
 	got := w.put("admin", "?shadow", api.PutJobs{Jobs: []model.JobSpec{spec("real"), spec("new")}})
-	if got.Items[0].Shadow || !got.Items[1].Shadow || len(got.Warnings) != 1 || !strings.HasSuffix(got.Warnings[0], "go on starting: real") {
+	if got.Items[0].Shadow || !got.Items[1].Shadow || len(got.Warnings) != 1 || !strings.HasSuffix(got.Warnings[0], "keep running: real") {
 		t.Errorf("%+v", got)
 	}
 	w.must(model.OpDeleteJob, &fsm.DeleteJob{At: start, Job: key("new")})

@@ -56,12 +56,12 @@ func TestBodiesOfCalls(t *testing.T) {
 			t.Errorf("%s: %s with %v", body, run.Trigger, run.Params)
 		}
 	}
-	wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call?ref=v1", nil), 400, api.CodeBadRequest, "send it in the body")
+	wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call?ref=v1", nil), 400, api.CodeBadRequest, "takes its params from the body")
 	if called := answer[api.Called](t, w.as("hook", "POST", "/v1/jobs/deploy/call", `{"ref": "v1", "reff": "v2"}`), 201); !maps.Equal(called.Params, map[string]string{"ref": "v1"}) {
 		t.Errorf("the answer has the params %v", called.Params)
 	}
 	for body, says := range map[string]string{
-		`{"params": {"force": "yes"}}`: "allows: ref, code", `{"ref": `: "neither", `[1]`: "neither", `{"ref": {}}`: "want a string",
+		`{"params": {"force": "yes"}}`: "allows: ref, code", `{"ref": `: "neither", `[1]`: "neither", `{"ref": {}}`: "use a string",
 	} {
 		wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call", body), 400, api.CodeBadRequest, says)
 	}
@@ -79,5 +79,5 @@ func TestARepeatedCallIsOneRun(t *testing.T) {
 	w.must(model.OpSetPaused, &fsm.SetPaused{At: start, Job: key("deploy"), Paused: true})
 	wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call", nil), 409, api.CodeConflict, "is paused")
 	w.putJob(spec("deploy"), 0)
-	wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call", nil), 409, api.CodeConflict, "takes no calls")
+	wantError(t, w.as("hook", "POST", "/v1/jobs/deploy/call", nil), 409, api.CodeConflict, "cannot be called")
 }

@@ -75,18 +75,18 @@ func TestQuestionsAreRefused(t *testing.T) {
 	w := ledgerWorld(t)
 	before := w.store.Index()
 	for call, want := range map[string]string{
-		"GET fires?reason=mist": "want one of overlap", "GET fires?from=1h&to=2h": "is not before", "GET fires?job=x": "not found",
-		"GET runs?node=n9": "node n9", "GET jobs?sort=size": "want one of name", "GET jobs?label==x": "KEY=VALUE",
-		"GET jobs/a/why?at=noon": "is not a time", "GET jobs/a/why?tz=Mars": "want a zone", "GET account?from=2199-01-01": "has not come yet",
-		"GET timeline?group=label:": "want job, ns", "GET summary?window=-1h": "want a duration",
-		"GET timeline?bins=7": "want true or false", "GET upcoming?first=a": "want namespace/name", "GET upcoming?last=a/": "want namespace/name",
-		"GET upcoming?first=b/a&last=a/b": "comes after", "GET timezones?jobs=default/a,b": "want namespace/name",
+		"GET fires?reason=mist": "use one of overlap", "GET fires?from=1h&to=2h": "is not before", "GET fires?job=x": "not found",
+		"GET runs?node=n9": "node n9", "GET jobs?sort=size": "use one of name", "GET jobs?label==x": "KEY=VALUE",
+		"GET jobs/a/why?at=noon": "is not a time", "GET jobs/a/why?tz=Mars": "use a zone", "GET account?from=2199-01-01": "is in the future",
+		"GET timeline?group=label:": "want job, ns", "GET summary?window=-1h": "use a duration",
+		"GET timeline?bins=7": "use true or false", "GET upcoming?first=a": "use namespace/name", "GET upcoming?last=a/": "use namespace/name",
+		"GET upcoming?first=b/a&last=a/b": "comes after", "GET timezones?jobs=default/a,b": "use namespace/name",
 		"GET timezones?jobs=" + strings.Repeat("a/b,", 201): "at most 200", "GET jobs/x/calendar": "not found",
 		"GET jobs/a/calendar?year=1970": "from 1971 to 2198", "GET jobs/a/calendar?year=2199": "from 1971", "GET jobs/a/calendar?year=x": "from 1971",
-		"GET jobs/a/calendar?tz=Mars": "want a zone",
+		"GET jobs/a/calendar?tz=Mars": "use a zone",
 		"POST heal":                   "from is missing", "POST heal?from=1h&job=x": "not found", "POST heal?from=1h&dryrun": "did you mean",
 		"POST jobs/a/backfill?failed&again": "give one of them",
-		"POST pause":                        "which is needed", "POST pause?namespace=*&job=a": "one by POST", "DELETE jobs/a/backfill?dry_run": "nothing was done",
+		"POST pause":                        "which is required", "POST pause?namespace=*&job=a": "to pause one job", "DELETE jobs/a/backfill?dry_run": "nothing was done",
 	} {
 		method, path, _ := strings.Cut(call, " ")
 		if rec := w.call(method, "/v1/"+path, nil); rec.Code/100 != 4 || !strings.Contains(rec.Body.String(), want) {

@@ -71,7 +71,7 @@ func TestSecrets(t *testing.T) {
 		}
 	}
 	for body, says := range map[string]string{
-		`{"value":""}`: "0 bytes", `{}`: "0 bytes", `{"value":"` + strings.Repeat("s3cret", 20_000) + `"}`: "want 1 to 65536", `{"value":["s3cret"]}`: "value",
+		`{"value":""}`: "0 bytes", `{}`: "0 bytes", `{"value":"` + strings.Repeat("s3cret", 20_000) + `"}`: "must have 1 to 65536", `{"value":["s3cret"]}`: "value",
 	} {
 		if rec := w.putSecret("/v1/secrets/db", body, true); rec.Code/100 != 4 || !strings.Contains(rec.Body.String(), says) || strings.Contains(rec.Body.String(), "s3cret") {
 			t.Errorf("%.30s: %d %s", body, rec.Code, rec.Body)
@@ -103,7 +103,7 @@ func TestSecretsAreSentOnlyWhereNobodyReadsThem(t *testing.T) {
 	}
 	w.leader.Store(true)
 	if put(true); w.store.Read().Secret("default", "db") == nil {
-		t.Error("the leader does not take it")
+		t.Error("the leader does not accept this attribute")
 	}
 }
 

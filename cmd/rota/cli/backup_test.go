@@ -61,17 +61,17 @@ func TestBackupCommands(t *testing.T) {
 	}{
 		{args: "backup save " + file, says: "Saved 0 jobs and 0 runs to " + file},
 		{args: "backup save --stale -o json " + file, says: `"rota_version": "1.2.3"`, asked: "stale=true"},
-		{args: "backup save " + file, broken: true, code: 1, says: "cut short"},
-		{args: "backup save -", broken: true, code: 1, says: "cut short"},
+		{args: "backup save " + file, broken: true, code: 1, says: "truncated"},
+		{args: "backup save -", broken: true, code: 1, says: "truncated"},
 		{args: "backup save /dev/null", code: 1, says: "no regular file"},
 		{args: "backup inspect " + file, says: "n1, rota 1.2.3"},
 		{args: "backup inspect -", stdin: backup, says: "2h ago"},
-		{args: "backup inspect " + file + ".half", code: 2, says: "cut short"},
-		{args: "backup inspect testdata/help.golden", code: 2, says: "no backup of rota"},
+		{args: "backup inspect " + file + ".half", code: 2, says: "truncated"},
+		{args: "backup inspect testdata/help.golden", code: 2, says: "not a rota backup"},
 		{args: "backup inspect " + file + ".none", code: 1, says: "no such file"},
 		{args: "backup restore --force --catch-up --no-history " + file, says: "Restored 4 jobs and 9 runs", asked: "catch_up=true&force=true&no_history=true"},
 		{args: "backup restore -", stdin: backup, says: "1 runs were active"},
-		{args: "backup restore " + file + ".half", code: 2, says: "cut short"},
+		{args: "backup restore " + file + ".half", code: 2, says: "truncated"},
 	} {
 		asked, broken = "", tt.broken
 		r := execute(t.Context(), tt.stdin, strings.Fields(tt.args)...)

@@ -34,7 +34,7 @@ func TestFindRun(t *testing.T) {
 				return
 			}
 		}
-		refuse(400, api.CodeBadRequest, "no ID of a run")(w, r)
+		refuse(400, api.CodeBadRequest, "not a run ID")(w, r)
 	})
 	mux.HandleFunc("GET /v1/jobs/new", answer(200, api.Job{}))
 	mux.HandleFunc("GET /v1/jobs/", refuse(404, api.CodeNotFound, "no such job"))
@@ -72,7 +72,7 @@ func TestFindRun(t *testing.T) {
 // TestExplainNoRun: commands that change a run take no job for one, and say so.
 func TestExplainNoRun(t *testing.T) {
 	serve(t, map[string]http.HandlerFunc{
-		"/v1/runs/":         refuse(400, api.CodeBadRequest, "no ID of a run"),
+		"/v1/runs/":         refuse(400, api.CodeBadRequest, "not a run ID"),
 		"GET /v1/jobs/hung": answer(200, api.Job{}),
 		"GET /v1/jobs/":     refuse(404, api.CodeNotFound, "no such job"),
 	})

@@ -253,7 +253,7 @@ func TestGolden(t *testing.T) {
 func TestRefusals(t *testing.T) {
 	handlers := cluster()
 	handlers["PUT /v1/jobs"] = refuse(422, api.CodeInvalid, "a.hcl:3,5: no such zone", api.Diagnostic{
-		Summary: "no such zone", Detail: "want an IANA name", File: "a.hcl", Line: 3, Column: 5,
+		Summary: "no such zone", Detail: "use an IANA name", File: "a.hcl", Line: 3, Column: 5,
 	})
 	serve(t, handlers)
 	golden(t, "apply refused", execute(t.Context(), goodFile, "apply", "-").String())

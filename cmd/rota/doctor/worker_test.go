@@ -61,7 +61,7 @@ func TestWorker(t *testing.T) {
 	plain.Close()
 	file, _ = workerSettings(t, plain.Listener.Addr().String(), "no token", 0o600)
 	found = look(t, file, healthy())
-	want(t, found, "token", Fail, "want a token")
+	want(t, found, "token", Fail, "use a token")
 	want(t, found, "servers", Fail, "is unreachable")
 }
 

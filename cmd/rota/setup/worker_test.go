@@ -70,7 +70,7 @@ func TestInitWorkerRefusals(t *testing.T) {
 		worker + "--open":                       "--open is only for servers",
 		worker + "--no-jobs":                    "--no-jobs is only for servers",
 		worker + "--region eu":                  "comes from its join token",
-		worker + "--token-file -":               "want a token",
+		worker + "--token-file -":               "use a token",
 		worker + "--token-file " + tokenOf("a"): "not the token itself",
 	} {
 		dir := t.TempDir()

@@ -34,7 +34,7 @@ func (a *API) ListNotifications(r *http.Request) (pipeline.Reader, error) {
 	switch status {
 	case "", model.NotificationPending, model.NotificationFailed, model.NotificationDropped:
 	default:
-		return nil, respond.BadRequest("status=%s: want one of pending, failed, dropped", status)
+		return nil, respond.BadRequest("status=%s: use one of pending, failed, dropped", status)
 	}
 	job := q.Get("job")
 	matches := func(n *model.Notification) bool {

@@ -28,7 +28,7 @@ func withCalendars(v *fsm.View, jobs []model.JobSpec, brought []model.WorkCalend
 				s.Calendar = &brought[at]
 			} else if s.Calendar = v.Calendar(key); s.Calendar == nil {
 				wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf(
-					"job %s: schedule[%d] only_on: there is no calendar %q in these files, or in the namespace %s: declare it beside the jobs; \"rota calendars\" lists those there are",
+					`job %s: schedule[%d] only_on: there is no calendar %q in these files, or in the namespace %s: declare it beside the jobs; "rota calendars" lists the existing calendars`,
 					job.Key(), n, key.Name, key.Namespace)})
 			}
 			if sizes[s.Calendar] == 0 {
@@ -83,7 +83,7 @@ func (a *API) declaredWarnings(v *fsm.View, put *api.PutJobs, jobs *model.PutJob
 		}
 	}
 	if len(real) > 0 {
-		found = append(found, "shadow mode is for new jobs; these are real already, and go on starting: "+respond.Few(real))
+		found = append(found, "shadow mode applies only to new jobs; these jobs are already active, and keep running: "+respond.Few(real))
 	}
 	for _, r := range results.Declared {
 		if r.Kind == model.DeclaredDefaults && r.Changed && hasOthers(v, r.Namespace, put) {

@@ -17,7 +17,7 @@ func (a *API) ImportJobs(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if of.Format == "" || len(of.Files) == 0 {
-		return respond.BadRequest(`want a body such as {"format": "crontab", "files": [{"name": "/etc/crontab", "text": "…"}], "node": "web1"}`)
+		return respond.BadRequest(`send a body such as {"format": "crontab", "files": [{"name": "/etc/crontab", "text": "…"}], "node": "web1"}`)
 	}
 	for i := range of.Files {
 		of.Files[i].Name = cmp.Or(of.Files[i].Name, of.Format)

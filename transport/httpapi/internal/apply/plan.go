@@ -60,7 +60,7 @@ func (a *API) filesOf(r *http.Request) (api.PutJobs, error) {
 		return api.PutJobs{}, err
 	}
 	if _, nameless := files.Variables[""]; nameless || len(files.Files) == 0 {
-		return api.PutJobs{}, respond.BadRequest(`want a body such as {"files": [{"name": "a.hcl", "text": "…"}], "variables": {"NAME": "VALUE"}}`)
+		return api.PutJobs{}, respond.BadRequest(`send a body such as {"files": [{"name": "a.hcl", "text": "…"}], "variables": {"NAME": "VALUE"}}`)
 	}
 	for i := range files.Files {
 		files.Files[i].Name = cmp.Or(files.Files[i].Name, defaultFilename)

@@ -258,9 +258,9 @@ func (a *Guard) awaitToken(ctx context.Context, id string) *model.Token {
 func checkLive(t *model.Token, now model.Time) error {
 	switch {
 	case t.RevokedAt != 0:
-		return respond.Unauthorized("this token was revoked (%s, on %s): an admin makes another with \"rota token create\"", t.Name, day(t.RevokedAt))
+		return respond.Unauthorized(`this token was revoked (%s, on %s): ask an admin to create another with "rota token create"`, t.Name, day(t.RevokedAt))
 	case !t.Live(now):
-		return respond.Unauthorized("this token has expired (%s, on %s): an admin makes another with \"rota token create\"", t.Name, day(t.ExpiresAt))
+		return respond.Unauthorized(`this token has expired (%s, on %s): ask an admin to create another with "rota token create"`, t.Name, day(t.ExpiresAt))
 	}
 	return nil
 }
@@ -269,10 +269,10 @@ func day(t model.Time) string { return t.Time().UTC().Format(time.DateOnly) }
 
 func noCredential(credential string) error {
 	if credential != "" {
-		return respond.Unauthorized("this cluster does not know the credential: see that all of the token was copied, that it is of this cluster, " +
-			"and that it was not revoked long ago; an admin makes another with \"rota token create\"")
+		return respond.Unauthorized("this cluster does not know the credential: check that the whole token was copied, that it belongs to this cluster, " +
+			`and that it was not revoked long ago; an admin can create another with "rota token create"`)
 	}
-	return respond.Unauthorized("this cluster wants a credential: set ROTA_TOKEN to what \"rota token create\" has printed, send it as \"Authorization: Bearer TOKEN\", " +
+	return respond.Unauthorized(`this cluster requires a credential: set ROTA_TOKEN to a token from "rota token create", send it as "Authorization: Bearer TOKEN", ` +
 		"give it as the password of HTTP Basic with any name, or sign in at /login or with \"rota login\"")
 }
 

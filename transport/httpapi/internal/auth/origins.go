@@ -23,7 +23,7 @@ type sites struct {
 func CheckOrigin(origin string) error {
 	for _, whole := range originsOf(origin) {
 		if err := http.NewCrossOriginProtection().AddTrustedOrigin(whole); err != nil {
-			return fmt.Errorf("origin %q: want a name such as rota.example.com, or https://rota.example.com:8443", origin)
+			return fmt.Errorf("origin %q: use a name such as rota.example.com, or https://rota.example.com:8443", origin)
 		}
 	}
 	return nil
@@ -78,12 +78,12 @@ func (a *Guard) CheckSite(r *http.Request) error {
 	}
 	origin := r.Header.Get("Origin")
 	if a.sites.protection.Check(r) != nil {
-		return respond.Forbidden("a page of another site (%.100q) has asked for this change: "+
-			"if it is one of yours, name it in origins in the configuration of the agents", origin)
+		return respond.Forbidden("a page of another site (%.100q) requested this change: "+
+			"if the site is yours, add it to origins in the configuration of the agents", origin)
 	}
 	if origin != "" && !a.Access.Required() && !a.sites.has(r.Host) {
-		return respond.Forbidden("a page asks for this change by the name %.100q, which may be anybody's: "+
-			"name it in origins in the configuration of the agents, or use the node's address", hostOf(r.Host))
+		return respond.Forbidden("a page requested this change through the host name %.100q, which is not trusted: "+
+			"add it to origins in the configuration of the agents, or use the node's address", hostOf(r.Host))
 	}
 	return nil
 }

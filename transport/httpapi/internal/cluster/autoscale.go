@@ -61,7 +61,7 @@ func (a *API) ResumeAutoscale(w http.ResponseWriter, r *http.Request) error {
 func checkZones(s *model.Autoscale) error {
 	for i, h := range s.Hours {
 		if _, err := time.LoadLocation(h.Timezone); err != nil || h.Timezone == "Local" {
-			return fmt.Errorf("%w: autoscale: hours[%d] timezone %.64q: want an IANA name such as Europe/Berlin", model.ErrInvalid, i, h.Timezone)
+			return fmt.Errorf("%w: autoscale: hours[%d] timezone %.64q: use an IANA name such as Europe/Berlin", model.ErrInvalid, i, h.Timezone)
 		}
 	}
 	return nil

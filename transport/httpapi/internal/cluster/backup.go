@@ -34,7 +34,7 @@ type Backups interface {
 
 // errOldState: what the node shows may lie far back, and nobody would see it in the backup.
 var errOldState = &respond.Error{Status: http.StatusServiceUnavailable, Body: api.ErrorBody{
-	Code: api.CodeNoLeader, Message: "this node has heard from no leader since it was started, and without one it cannot tell which of its log counts: " +
+	Code: api.CodeNoLeader, Message: "this node has had no contact with a leader since it started, so it cannot tell which entries of its log are committed: " +
 		"ask a node that has been up for longer; " + respond.AdviceNoMajority + ": that works with what is on its disk",
 }}
 

@@ -23,11 +23,11 @@ func SelectorOf(q url.Values) (model.Selector, error) {
 	}
 	s := model.Selector{Namespace: namespace, Name: q.Get("job"), Text: q.Get("q"), Labels: q["label"]}
 	if len(s.Labels) > maxLabels {
-		return s, respond.BadRequest("label: %d of them, at most %d are taken", len(s.Labels), maxLabels)
+		return s, respond.BadRequest("label: %d were given, at most %d are allowed", len(s.Labels), maxLabels)
 	}
 	for _, label := range s.Labels {
 		if label == "" || label[0] == '=' {
-			return s, respond.BadRequest("label %.64q: want KEY=VALUE, or KEY for any value", label)
+			return s, respond.BadRequest("label %.64q: use KEY=VALUE, or KEY for any value", label)
 		}
 	}
 	return s, err
@@ -37,7 +37,7 @@ func SelectorOf(q url.Values) (model.Selector, error) {
 func FullKeyOf(parameter, text string) (model.JobKey, error) {
 	namespace, name, _ := strings.Cut(text, "/")
 	if namespace == "" || name == "" {
-		return model.JobKey{}, respond.BadRequest("%s=%.64s: want namespace/name, such as default/backup", parameter, text)
+		return model.JobKey{}, respond.BadRequest("%s=%.64s: use namespace/name, such as default/backup", parameter, text)
 	}
 	return model.JobKey{Namespace: namespace, Name: name}, nil
 }
@@ -68,7 +68,7 @@ func TimeOf(q url.Values, name string, now model.Time, dir input.Direction) (mod
 	}
 	t, err := input.Time(text, now.Time(), dir)
 	if err != nil {
-		return 0, respond.BadRequest("%s: %s; in a URL a plus is %%2B", name, err)
+		return 0, respond.BadRequest("%s: %s; in a URL, write a plus sign as %%2B", name, err)
 	}
 	return max(model.At(t), 1), nil
 }
@@ -117,7 +117,7 @@ func badChoice[T ~string](name, value string, known []T) error {
 	for i := range known {
 		names[i] = string(known[i])
 	}
-	return respond.BadRequest("%s=%.64s: want one of %s", name, value, strings.Join(names, ", "))
+	return respond.BadRequest("%s=%.64s: use one of %s", name, value, strings.Join(names, ", "))
 }
 
 // AskerZone reads the name of a zone, or an offset; "" is UTC.
@@ -128,7 +128,7 @@ func AskerZone(text string) (*time.Location, error) {
 	}
 	zone, err := time.LoadLocation(text)
 	if err != nil || text == "Local" {
-		return nil, respond.BadRequest("tz=%.64s: want a zone such as Europe/Berlin, or an offset such as -05:00", text)
+		return nil, respond.BadRequest("tz=%.64s: use a zone such as Europe/Berlin, or an offset such as -05:00", text)
 	}
 	return zone, nil
 }

@@ -32,7 +32,7 @@ func PageOf(q url.Values, n int) (Page, error) {
 		return Page{}, err
 	}
 	if size == 0 {
-		return Page{}, respond.BadRequest("per_page=0: want a number from 1 to %d", maxPerPage)
+		return Page{}, respond.BadRequest("per_page=0: use a number from 1 to %d", maxPerPage)
 	}
 	p := Page{Size: int(size)}
 	token := q.Get("page_token")
@@ -65,7 +65,7 @@ func Values[T any](rows []*T) []T {
 
 // BadToken returns the error for a page token that does not belong to the listing.
 func BadToken(token string) error {
-	return respond.BadRequest("page_token=%.60s: want the next_page_token of the page before, from the same listing", token)
+	return respond.BadRequest("page_token=%.60s is invalid: use the next_page_token of the previous page of the same listing", token)
 }
 
 // PageToken is the token of the page that follows the row of that key.

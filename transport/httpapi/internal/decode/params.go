@@ -18,7 +18,7 @@ func Params(values map[string]json.RawMessage) (map[string]string, error) {
 	for name, raw := range values {
 		name = input.Name(name)
 		if _, twice := params[name]; twice {
-			return nil, respond.BadRequest("params: %q stands there twice", name)
+			return nil, respond.BadRequest("params: %q is given twice", name)
 		}
 		var value any
 		d := json.NewDecoder(bytes.NewReader(raw))
@@ -36,7 +36,7 @@ func Params(values map[string]json.RawMessage) (map[string]string, error) {
 		case bool:
 			params[name] = strconv.FormatBool(v)
 		default:
-			return nil, respond.BadRequest("params: %q: want a string, a number or a boolean", name)
+			return nil, respond.BadRequest("params: %q: use a string, a number or a boolean", name)
 		}
 	}
 	return params, nil

@@ -70,7 +70,7 @@ func FlagOf(q url.Values, name string) (bool, error) {
 		return false, nil
 	}
 	if v := q.Get(name); v != "" && v != "true" {
-		return false, respond.BadRequest("%s=%s: want true or false", name, v)
+		return false, respond.BadRequest("%s=%s: use true or false", name, v)
 	}
 	return true, nil
 }
@@ -83,7 +83,7 @@ func NumberOf(q url.Values, name string, fallback, limit int64) (int64, error) {
 	}
 	n, err := strconv.ParseInt(v, 10, 64)
 	if err != nil || n < 0 || n > limit {
-		return 0, respond.BadRequest("%s=%s: want a number from 0 to %d", name, v, limit)
+		return 0, respond.BadRequest("%s=%s: use a number from 0 to %d", name, v, limit)
 	}
 	return n, nil
 }
@@ -99,7 +99,7 @@ func WaitOf(q url.Values) (time.Duration, error) {
 		return 0, respond.BadRequest("wait: %s", err)
 	}
 	if d < 0 {
-		return 0, respond.BadRequest("wait=%s: want a duration of 0 or more", v)
+		return 0, respond.BadRequest("wait=%s: use a duration of 0 or more", v)
 	}
 	return min(d, MaxWait), nil
 }
@@ -122,7 +122,7 @@ func BodyError(err error) error {
 	if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
 		return err
 	}
-	return respond.BadRequest("the body ended before its time; send it again")
+	return respond.BadRequest("the request body was incomplete; send it again")
 }
 
 // JSON decodes body into v, rejects unknown fields, and normalizes the names in it.
@@ -130,7 +130,7 @@ func JSON(body []byte, v any) error {
 	if err := input.JSON(body, v); errors.Is(err, input.ErrTooManyValues) {
 		return fmt.Errorf("%w: %w", model.ErrTooLarge, err)
 	} else if err != nil {
-		return respond.BadRequest("the body is refused: %s", err)
+		return respond.BadRequest("invalid request body: %s", err)
 	}
 	normaliseBody(v)
 	return nil
@@ -139,7 +139,7 @@ func JSON(body []byte, v any) error {
 // NoBody refuses what a caller may take for parameters: without them, more would be changed than is meant.
 func NoBody(r *http.Request) error {
 	if Body(r, new(api.Empty)) != nil {
-		return respond.BadRequest("this request takes no body: its parameters stand in the URL")
+		return respond.BadRequest("this request takes no body: put its parameters in the URL")
 	}
 	return nil
 }
@@ -153,7 +153,7 @@ const DryRun = "dry_run"
 // CheckBy bounds the name of who asks.
 func CheckBy(by string) error {
 	if len(by) > model.MaxStatusBy || strings.ContainsFunc(by, unicode.IsControl) {
-		return respond.BadRequest("by: want at most %d bytes without control characters", model.MaxStatusBy)
+		return respond.BadRequest("by: use at most %d bytes without control characters", model.MaxStatusBy)
 	}
 	return nil
 }

@@ -74,7 +74,7 @@ func resumeAt(r *http.Request) (since uint64, resumed bool, err error) {
 		return 0, false, nil
 	}
 	if since, err = strconv.ParseUint(v, 10, 64); err != nil {
-		return 0, false, respond.BadRequest("index %.40q: want the id of an event", v)
+		return 0, false, respond.BadRequest("index %.40q: use the id of an event", v)
 	}
 	return since, true, nil
 }

@@ -29,7 +29,7 @@ func (a *API) GetSummary(r *http.Request, s *query.State) (any, error) {
 	}
 	window, err := input.Duration(cmp.Or(q.Get("window"), "1h"))
 	if err != nil || window <= 0 || model.Duration(window) > model.MaxDuration {
-		return nil, respond.BadRequest("window=%.64s: want a duration of up to ten years, such as 1h", q.Get("window"))
+		return nil, respond.BadRequest("window=%.64s: use a duration of up to ten years, such as 1h", q.Get("window"))
 	}
 	sum, unhealthy := s.Summary(jobs, model.Duration(window)), a.Cluster.Health()
 	for n := range s.Nodes() {

@@ -162,7 +162,7 @@ func unsettled(v *fsm.View, what string, key model.JobKey, open func(*fsm.View, 
 	if more := len(left) - len(names); more > 0 {
 		names = append(names, fmt.Sprintf("and %d more", more))
 	}
-	err := fmt.Errorf("job %s is %s, but %d starts that nodes hold were %w: %s",
+	err := fmt.Errorf("job %s is %s, but %d starts that were already assigned to nodes were %w: %s",
 		key, what, len(left), respond.ErrTimeout, strings.Join(names, ", "))
 	i := slices.IndexFunc(left, v.WaitsForNode)
 	if i < 0 {

@@ -28,9 +28,9 @@ func scopeOf(r *http.Request) (model.PauseScope, error) {
 	case err != nil:
 		return scope, err
 	case jobs.Name != "" || jobs.Text != "" || r.URL.Query().Get("namespace") == "":
-		return scope, respond.BadRequest("many jobs are chosen by namespace, which is needed and may be *, and by label; one by POST /v1/jobs/{name}/pause")
+		return scope, respond.BadRequest("select jobs by namespace, which is required and may be *, and by label; to pause one job, use POST /v1/jobs/{name}/pause")
 	case model.TotalBytes(scope.Labels) > maxScopeBytes:
-		return scope, respond.BadRequest("label: at most %d bytes are taken", maxScopeBytes)
+		return scope, respond.BadRequest("label: at most %d bytes are allowed", maxScopeBytes)
 	}
 	return scope, cmp.Or(auth.CallerOf(r).MayChange(cmp.Or(scope.Namespace, decode.EveryNamespace)), decode.NoBody(r))
 }

@@ -35,7 +35,7 @@ func (a *API) forwardLog(w http.ResponseWriter, r *http.Request, ref model.Attem
 	}
 	if l.part && !model.FeatureLogRanges.InFormat(node.Format) {
 		return &respond.Error{Status: http.StatusConflict, Body: api.ErrorBody{
-			Code: api.CodeUpgrading, Message: "node " + node.Name + " holds the log, and its version knows no offset, limit or format: leave them out, or upgrade it",
+			Code: api.CodeUpgrading, Message: "node " + node.Name + " holds the log, and its version does not support offset, limit or format: omit them, or upgrade it",
 		}}
 	}
 	return a.PassTo(w, r, a.Limits.Logs, node, &url.URL{
@@ -66,7 +66,7 @@ func (a *API) HeldLogs(w http.ResponseWriter, r *http.Request) error {
 	for name, n := range map[string]*int{"shard": &ref.Shard, "attempt": &ref.Attempt} {
 		v, err := strconv.ParseUint(r.PathValue(name), 10, 31)
 		if err != nil || v > math.MaxInt32 {
-			return respond.BadRequest("%s %q: want a number", name, r.PathValue(name))
+			return respond.BadRequest("%s %q: use a number", name, r.PathValue(name))
 		}
 		*n = int(v)
 	}

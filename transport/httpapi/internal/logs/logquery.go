@@ -53,7 +53,7 @@ func logQueryOf(r *http.Request, now model.Time) (l logQuery, err error) {
 		l.stream = StreamBoth
 	case StreamStdout, StreamStderr, StreamBoth:
 	default:
-		return l, respond.BadRequest("stream=%s: want stdout, stderr or both", l.stream)
+		return l, respond.BadRequest("stream=%s: use stdout, stderr or both", l.stream)
 	}
 	if l.follow, err = decode.FlagOf(q, "follow"); err != nil {
 		return l, err
@@ -131,7 +131,7 @@ func (l *logQuery) readPart(q url.Values) error {
 	case err != nil:
 		return err
 	case l.follow:
-		return respond.BadRequest("follow goes with none of offset, limit and format=lines: ask again for the next part")
+		return respond.BadRequest("follow cannot be combined with offset, limit or format=lines: request the next part instead")
 	case offset > 0 && l.stream == StreamBoth:
 		return respond.BadRequest("offset counts within one stream: add stream=stdout or stream=stderr, or use stdout_offset and stderr_offset")
 	case offset >= 0:
@@ -155,7 +155,7 @@ func (l *logQuery) readScan(q url.Values, now model.Time) (err error) {
 	l.pattern.Text = q.Get("grep")
 	switch {
 	case q.Has("lines") && l.selection.Lines == 0:
-		return respond.BadRequest("lines=%.20s: want 1 or more", q.Get("lines"))
+		return respond.BadRequest("lines=%.20s: use 1 or more", q.Get("lines"))
 	case !q.Has("grep"):
 		return nil
 	case l.pattern.Text == "":

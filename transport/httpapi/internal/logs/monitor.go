@@ -65,7 +65,7 @@ func unreachable(format string, args ...any) error {
 func logLevelOf(r *http.Request) (name string, level slog.Level, err error) {
 	name = strings.ToLower(cmp.Or(r.URL.Query().Get("log_level"), "info"))
 	if !slices.Contains(api.LogLevels(), name) {
-		return "", 0, respond.BadRequest("log_level %.40q: want one of %s", name, strings.Join(api.LogLevels(), ", "))
+		return "", 0, respond.BadRequest("log_level %.40q: use one of %s", name, strings.Join(api.LogLevels(), ", "))
 	}
 	return name, level, level.UnmarshalText([]byte(name))
 }

@@ -124,8 +124,8 @@ func statusNow(set model.NodeStatus, health model.Health) model.NodeStatus {
 // voters would be left.
 func (c *NodeStates) MayRemove(node *model.Node) error {
 	if c.gossip[node.ID] == model.GossipAlive || c.health[node.ID] == "" {
-		return fmt.Errorf("%w: node %s is in contact with the cluster, and only one that is gone is removed: "+
-			"empty it (rota node drain %s --wait), stop its agent for good, and repeat this a few seconds later", model.ErrConflict, node.Name, node.Name)
+		return fmt.Errorf("%w: node %s is still reachable, and only a node that is gone can be removed: "+
+			"drain it (rota node drain %s --wait), stop its agent permanently, and try again a few seconds later", model.ErrConflict, node.Name, node.Name)
 	}
 	if !c.voters[node.ID] {
 		return nil
@@ -137,7 +137,7 @@ func (c *NodeStates) MayRemove(node *model.Node) error {
 		}
 	}
 	if alive <= left/2 {
-		return fmt.Errorf("%w: without node %s the cluster would have %d voters, of which %d are in contact, and that is no majority: "+
+		return fmt.Errorf("%w: without node %s the cluster would have %d voters, of which %d are reachable, which is not a majority: "+
 			"bring another voter back first", model.ErrConflict, node.Name, left, alive)
 	}
 	return nil

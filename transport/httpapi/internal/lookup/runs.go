@@ -34,7 +34,7 @@ func FindRun(v *fsm.View, text string) (string, error) {
 		return prefix, nil
 	}
 	if !api.IsRunID(text) {
-		return "", respond.BadRequest("%.40q is no ID of a run: those have digits and letters except I, L, O and U, at least the first %d of which are needed", text, api.MinRunID)
+		return "", respond.BadRequest("%.40q is not a run ID: IDs consist of digits and letters except I, L, O and U, and at least the first %d characters are needed", text, api.MinRunID)
 	}
 	// The place right before every ID with the prefix: IDs are letters and digits.
 	last := len(prefix) - 1
@@ -45,7 +45,7 @@ func FindRun(v *fsm.View, text string) (string, error) {
 			break
 		}
 		if found != "" {
-			return "", respond.BadRequest("run %s: %s and %s both begin so; give more of the ID", prefix, found, run.ID)
+			return "", respond.BadRequest("run %s is ambiguous: it matches both %s and %s; give more of the ID", prefix, found, run.ID)
 		}
 		found = run.ID
 	}

@@ -59,7 +59,7 @@ func (a *Reader) PastOf(r *http.Request, s *query.State) (jobs model.Selector, p
 		return jobs, past, err
 	}
 	if past, err = decode.RangeOf(r.URL.Query(), s.Now, input.Past); err == nil && past.From > s.Now {
-		err = respond.BadRequest("from %s has not come yet: cluster time is %s", past.From.Seconds(), s.Now.Seconds())
+		err = respond.BadRequest("from %s is in the future: cluster time is %s", past.From.Seconds(), s.Now.Seconds())
 	}
 	past.To = min(past.End(), s.Now)
 	return jobs, past, cmp.Or(err, a.CheckNamed(s.View, jobs))

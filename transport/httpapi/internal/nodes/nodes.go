@@ -69,8 +69,8 @@ func (a *API) SetNodeStatus(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if node.Status == model.NodeLeft && !node.Removed() && a.Cluster.Gossip()[node.ID] != model.GossipAlive { // Apply refuses a removed worker
-		return fmt.Errorf("%w: node %s has left the cluster and is not in contact, so it stays as it is: "+
-			"start the agent on its machine, and it joins again by itself", model.ErrConflict, node.Name)
+		return fmt.Errorf("%w: node %s has left the cluster and is unreachable, so its status cannot be changed: "+
+			"start the agent on its machine, and it rejoins automatically", model.ErrConflict, node.Name)
 	}
 	op, command := a.statusCommand(node.ID, &body)
 	_, index, err := a.Propose(r, op, command)
@@ -144,18 +144,18 @@ func checkNodeStatus(body *api.NodeStatus) error {
 				want += ", " + string(status)
 			}
 		}
-		return respond.BadRequest("status %.40q: want one of %s", string(body.Status), want)
+		return respond.BadRequest("status %.40q: use one of %s", string(body.Status), want)
 	}
 	if err := decode.CheckBy(body.By); err != nil {
 		return err
 	}
 	switch {
 	case body.Deadline < 0 || body.Deadline > maxDrain:
-		return respond.BadRequest("deadline %s: want a span from 0 to %s", body.Deadline, maxDrain)
+		return respond.BadRequest("deadline %s is out of range: use a duration from 0 to %s", body.Deadline, maxDrain)
 	case body.Force && body.Deadline != 0:
-		return respond.BadRequest("force and deadline: want one of them; force ends what runs at once")
+		return respond.BadRequest("force and deadline cannot be combined: force stops running work immediately")
 	case body.Status == model.NodeReady && (body.Force || body.Deadline != 0):
-		return respond.BadRequest("status ready takes neither deadline nor force: nothing is to end")
+		return respond.BadRequest("status ready accepts neither deadline nor force, because it stops no work")
 	}
 	return nil
 }

@@ -72,10 +72,10 @@ func (a *API) notTransferred(err error) error {
 	a.Logger.Warn("the leadership was not transferred", "error", err)
 	if len(a.Cluster.Voters()) == 1 {
 		return &respond.Error{Status: http.StatusConflict, Body: api.ErrorBody{
-			Code: api.CodeConflict, Message: "no other node has a vote, so none can lead; GET /v1/nodes shows who has, and a node that joins gets one after some ten seconds",
+			Code: api.CodeConflict, Message: "no other node has a vote, so none can become the leader; GET /v1/nodes shows the voters, and a new node gets a vote after about ten seconds",
 		}}
 	}
 	return &respond.Error{Status: http.StatusGatewayTimeout, Body: api.ErrorBody{
-		Code: api.CodeTimeout, Message: "the leadership was not transferred; see GET /v1/leader, and try again in some seconds",
+		Code: api.CodeTimeout, Message: "the leadership was not transferred; see GET /v1/leader, and try again in a few seconds",
 	}}
 }

@@ -42,7 +42,7 @@ type Config struct {
 // Validate returns an error that names the setting which cannot work.
 func (c *Config) Validate() error {
 	if !isSecureURL(c.Issuer) {
-		return fmt.Errorf("issuer = %q: want the https URL that the provider names as its issuer", c.Issuer)
+		return fmt.Errorf("issuer = %q: use the https URL that the provider names as its issuer", c.Issuer)
 	}
 	if c.ClientID == "" {
 		return errors.New("client_id is empty: register the cluster as a client of the provider, and copy its ID")
@@ -50,7 +50,7 @@ func (c *Config) Validate() error {
 	u, err := url.Parse(c.RedirectURL)
 	if err != nil || u.Scheme != "https" || u.Host == "" || u.User != nil || u.RawQuery != "" || u.Fragment != "" ||
 		!strings.HasSuffix(c.RedirectURL, api.LoginCallbackPath) {
-		return fmt.Errorf("redirect_url = %q: want the https address at which browsers reach the cluster, followed by %s", c.RedirectURL, api.LoginCallbackPath)
+		return fmt.Errorf("redirect_url = %q: use the https address at which browsers reach the cluster, followed by %s", c.RedirectURL, api.LoginCallbackPath)
 	}
 	if len(c.Groups) == 0 {
 		return errors.New("there is no group block, so nobody could sign in: add one for each group that gets a role")

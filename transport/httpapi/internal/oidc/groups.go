@@ -20,7 +20,7 @@ type Group struct {
 // validate applies the rules for tokens.
 func (g *Group) validate() error {
 	if !slices.Contains(roles, g.Role) {
-		return fmt.Errorf("group %q: role %q: want one of %s", g.Name, model.Clip(g.Role, 40), strings.Join(model.Roles, ", "))
+		return fmt.Errorf("group %q: role %q: use one of %s", g.Name, model.Clip(g.Role, 40), strings.Join(model.Roles, ", "))
 	}
 	const name = "group"
 	token := model.Token{

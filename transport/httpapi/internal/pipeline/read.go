@@ -132,7 +132,7 @@ func blockOf(q url.Values) (block, error) {
 	}
 	index, err := strconv.ParseUint(v, 10, 64)
 	if err != nil {
-		return block{}, respond.BadRequest("index=%s: want the number of an %s header", v, api.HeaderIndex)
+		return block{}, respond.BadRequest("index=%s: use the number of an %s header", v, api.HeaderIndex)
 	}
 	wait, err := decode.WaitOf(q)
 	return block{index, wait}, err

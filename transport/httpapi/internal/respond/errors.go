@@ -49,24 +49,24 @@ type row struct {
 }
 
 // AdviceNoMajority is the way out if no leader will ever come.
-const AdviceNoMajority = "if most voting nodes are gone for good, make a new cluster of one that is left, with \"rota recover\" on its machine"
+const AdviceNoMajority = `if most voting nodes are permanently lost, create a new cluster from a survivor with "rota recover" on its machine`
 
 // table is the one mapping from failures to answers. The first match counts.
 var table = []row{
 	{model.ErrUnknownFate, http.StatusGatewayTimeout, api.CodeUnknownFate,
-		"the answer of the leader was lost: the change may or may not have happened; look, or repeat the request (POST run with the same Idempotency-Key)", true},
+		"the leader's response was lost: the change may or may not have happened; check, or repeat the request (POST run with the same Idempotency-Key)", true},
 	{ErrNoSave, http.StatusServiceUnavailable, api.CodeNoLeader,
-		"the cluster has no leader at the moment, and only a leader knows all that was acknowledged; try again in a second; " +
+		"the cluster has no leader at the moment, and only a leader knows all acknowledged changes; try again in a second; " +
 			"\"rota backup save --stale\" saves what this node has; " + AdviceNoMajority, true},
 	{transport.ErrNoLeader, http.StatusServiceUnavailable, api.CodeNoLeader,
-		"the cluster has no leader at the moment, nothing was changed; try again in a second; if it stays so, most voting nodes are out of reach: see the logs of the agents; " + AdviceNoMajority, true},
+		"the cluster has no leader at the moment, nothing was changed; try again in a second; if this continues, most voting nodes are unreachable: see the logs of the agents; " + AdviceNoMajority, true},
 	{transport.ErrLoop, http.StatusServiceUnavailable, api.CodeNoLeader,
-		"the nodes disagree about who leads, nothing was changed; try again in a second", true},
+		"the nodes disagree about which node is the leader, nothing was changed; try again in a second", true},
 	{transport.ErrUnreachable, http.StatusServiceUnavailable, api.CodeUnreachable,
-		"the node that must answer this cannot be reached, nothing was changed; try again, and see GET /v1/nodes", true},
+		"the node that must serve this request cannot be reached, nothing was changed; try again, and see GET /v1/nodes", true},
 	{transport.ErrMisdirected, http.StatusMisdirectedRequest, api.CodeUnreachable, "the caller looks for that node elsewhere", false},
 	{transport.ErrPlain, http.StatusForbidden, api.CodeTLSRequired,
-		"use https with a token, which an admin makes with \"rota token create\": the rota program takes it from $ROTA_TOKEN, and uses TLS by itself", false},
+		`use https with a token, which an admin creates with "rota token create": the rota command reads it from $ROTA_TOKEN, and uses TLS automatically`, false},
 	{model.ErrTooLarge, http.StatusRequestEntityTooLarge, api.CodeTooLarge, "send less at once", false},
 	{model.ErrDeleting, http.StatusConflict, api.CodeDeleting, "wait until its last run has ended, then apply it again", false},
 	{ErrRate, http.StatusTooManyRequests, api.CodeRateLimited, "nothing was changed; try again in a second, or ask an admin for a higher rate", false},

@@ -33,7 +33,7 @@ func (a *API) CallJob(w http.ResponseWriter, r *http.Request) error {
 	}
 	for name := range r.URL.Query() {
 		if name != "namespace" { // the run would have the default in place of what was meant
-			return respond.BadRequest("%.64q stands in the URL, where a call takes no params: send it in the body, as with curl -d NAME=VALUE", name)
+			return respond.BadRequest("%.64q is in the URL, but a call takes its params from the body, as with curl -d NAME=VALUE", name)
 		}
 	}
 	var given map[string]string
@@ -86,7 +86,7 @@ func fieldsOfCall(body []byte, expected bool) (fields map[string]json.RawMessage
 		fields, err = fieldsOfForm(body)
 	}
 	if err != nil && expected {
-		return nil, respond.BadRequest(`the body is neither an object of JSON, such as {"NAME": "VALUE"}, nor a form as curl -d sends it: %s`, err)
+		return nil, respond.BadRequest(`the body is neither a JSON object, such as {"NAME": "VALUE"}, nor a form as curl -d sends it: %s`, err)
 	}
 	return fields, nil
 }

@@ -95,7 +95,7 @@ func (a *API) SetParallel(w http.ResponseWriter, r *http.Request) error {
 	body := api.SetParallel{MaxParallel: -1}
 	return a.serveChange(w, r, &body, func(_ *fsm.View, run *model.Run) (model.Opcode, any, error) {
 		if body.MaxParallel < 0 {
-			return 0, nil, respond.BadRequest(`want {"max_parallel": N} with 1 to %d, or 0 for what the job has`, model.MaxShards)
+			return 0, nil, respond.BadRequest(`send {"max_parallel": N} with 1 to %d, or 0 for the job's own setting`, model.MaxShards)
 		}
 		return model.OpSetParallel, &fsm.SetParallel{At: a.Clock(), ID: run.ID, Task: taskOf(r), Max: body.MaxParallel}, nil
 	})

@@ -52,7 +52,7 @@ func timeInJob(spec *model.JobSpec, text string, now model.Time, dir input.Direc
 		t = input.LocalTime(wall, zone)
 	}
 	if t.Unix() <= 0 { // 0 means that no time was given
-		return 0, fmt.Errorf("%.64q: want a time after 1970-01-01T00:00:00Z", text)
+		return 0, fmt.Errorf("%.64q: use a time after 1970-01-01T00:00:00Z", text)
 	}
 	return model.At(t), nil
 }

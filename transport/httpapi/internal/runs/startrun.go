@@ -126,7 +126,7 @@ func (a *API) proposeRun(r *http.Request, request runRequest, params paramSource
 			return id, index, err
 		}
 	}
-	return "", 0, fmt.Errorf("%w: job %s was changed again and again while its run was to begin: repeat the request", model.ErrConflict, key)
+	return "", 0, fmt.Errorf("%w: job %s kept changing while its run was being started: repeat the request", model.ErrConflict, key)
 }
 
 // checkRun gives a command its params, having checked them, and the version of its job that they were checked against.

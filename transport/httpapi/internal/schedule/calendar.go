@@ -25,7 +25,7 @@ const maxZoneJobs = 200
 func GetTimezones(r *http.Request, s *query.State) (any, error) {
 	names := strings.FieldsFunc(strings.Join(r.URL.Query()["jobs"], ","), func(c rune) bool { return c == ',' })
 	if len(names) > maxZoneJobs {
-		return nil, respond.BadRequest("jobs: %d of them, at most %d are taken", len(names), maxZoneJobs)
+		return nil, respond.BadRequest("jobs: %d were given, at most %d are allowed", len(names), maxZoneJobs)
 	}
 	answer := api.Timezones{Zones: make(map[string]string, len(names))}
 	for _, name := range names {
@@ -89,7 +89,7 @@ func (a *API) GetCalendar(r *http.Request, s *query.State) (any, error) {
 	}
 	year, err := strconv.Atoi(cmp.Or(q.Get("year"), s.Now.Time().In(zone).Format("2006")))
 	if err != nil || year < model.MinCalendarYear || year > model.MaxCalendarYear {
-		return nil, respond.BadRequest("year=%.64s: want one from %d to %d", q.Get("year"), model.MinCalendarYear, model.MaxCalendarYear)
+		return nil, respond.BadRequest("year=%.64s: use one from %d to %d", q.Get("year"), model.MinCalendarYear, model.MaxCalendarYear)
 	}
 	return a.Compiler.Calendar(job.Key, job.Version.Outline().Schedules.Decode(), year, zone)
 }

@@ -67,7 +67,7 @@ func forecastQueryOf(q url.Values, now model.Time) (model.ForecastQuery, error) 
 	case within != 0 && r.To != 0:
 		err = respond.BadRequest("within and to both end the range: give one of them")
 	case group != "" && group != "job" && group != "ns" && (!byLabel || label == ""):
-		err = respond.BadRequest("group=%.64s: want job, ns or label:KEY; nodes are chosen only seconds ahead", group)
+		err = respond.BadRequest("group=%.64s: use job, ns or label:KEY; nodes are chosen only seconds ahead", group)
 	case group != "" && step == 0:
 		err = respond.BadRequest("group splits the bins: give their width too, such as step=60s")
 	}
@@ -84,7 +84,7 @@ func lengthOf(q url.Values, name string) (model.Duration, error) {
 	}
 	d, err := input.Duration(q.Get(name))
 	if err != nil || d <= 0 {
-		return 0, respond.BadRequest("%s=%.64s: want a duration above 0, such as 90s or 2h", name, q.Get(name))
+		return 0, respond.BadRequest("%s=%.64s: use a duration above 0, such as 90s or 2h", name, q.Get(name))
 	}
 	return model.Duration(d), nil
 }

@@ -57,17 +57,17 @@ func (a *API) WriteUnread(h respond.Handler) respond.Handler {
 		case a.dev(): // no connection leaves this machine
 			return a.Write(h)(w, r)
 		case a.Security == nil || a.Security.Key() == "":
-			return fmt.Errorf("%w: %s has no key file to seal a secret with: %s", model.ErrConflict, a.NodeName, needsKey)
+			return fmt.Errorf("%w: %s has no key file to encrypt a secret with: %s", model.ErrConflict, a.NodeName, needsKey)
 		case r.TLS == nil:
 			return &respond.Error{Status: http.StatusForbidden, Body: api.ErrorBody{
-				Code: api.CodeTLSRequired, Message: "a secret is not taken over a connection that others can read: use https; " +
-					"the rota program does so by itself where it can read the key file, or has a token in $ROTA_TOKEN",
+				Code: api.CodeTLSRequired, Message: "a secret is not accepted over an unencrypted connection: use https; " +
+					"the rota command does so automatically if it can read the key file, or has a token in $ROTA_TOKEN",
 			}}
 		case a.Guard.Access.Required():
 			return a.Write(h)(w, r)
 		case !a.Cluster.IsLeader():
 			leader, _ := a.Cluster.Leader()
-			return fmt.Errorf("%w: the connections between the nodes are plain until the cluster is secured, and %s would send the secret over one: "+
+			return fmt.Errorf("%w: the connections between the nodes are unencrypted until the cluster is secured, and %s would send the secret over one: "+
 				"ask the leader itself (--addr https://%s), or run \"rota secure --yes\" first", model.ErrConflict, a.NodeName, leader.HTTP)
 		}
 		return h(w, r)
@@ -89,7 +89,7 @@ func (a *API) PutSecret(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if n := len(body.Value); n == 0 || n > model.MaxSecretBytes {
-		return fmt.Errorf("%w: the value of secret %s has %d bytes, want 1 to %d", model.ErrInvalid, key.Name, n, model.MaxSecretBytes)
+		return fmt.Errorf("%w: the value of secret %s has %d bytes, but must have 1 to %d", model.ErrInvalid, key.Name, n, model.MaxSecretBytes)
 	}
 	if err := checkTeamShare(a.Store.Read(), key, len(body.Value)); err != nil && !caller.IsAdmin() {
 		return err
@@ -142,11 +142,11 @@ func (a *API) DeleteSecret(w http.ResponseWriter, r *http.Request) error {
 	}
 	if v := a.Store.Read(); !force && v.Secret(key.Namespace, key.Name) != nil {
 		if receivers := v.ReceiversWithSecret(key.Namespace, key.Name); len(receivers) > 0 {
-			return fmt.Errorf("%w: secret %s is used by the receiver %s: change that first, or force it (\"rota secret delete --force\"): its messages fail then",
+			return fmt.Errorf(`%w: secret %s is used by the receiver %s: change that first, or use "rota secret delete --force", after which its messages fail`,
 				model.ErrConflict, key.Name, respond.Few(receivers))
 		}
 		if jobs := v.JobsWithSecret(key.Namespace, key.Name); len(jobs) > 0 {
-			return fmt.Errorf("%w: secret %s is used by %s: change them first, or force it (\"rota secret delete --force\"): their next runs fail then",
+			return fmt.Errorf(`%w: secret %s is used by %s: change them first, or use "rota secret delete --force", after which their next runs fail`,
 				model.ErrConflict, key.Name, respond.Few(jobs))
 		}
 	}

@@ -15,7 +15,7 @@ import (
 )
 
 // needsKey is what to do about a node without a key file.
-const needsKey = "copy " + clusterkey.DefaultPath + " from a node that has it, or make the cluster's first with \"rota keygen\", and reload the agents"
+const needsKey = "copy " + clusterkey.DefaultPath + ` from a node that has it, or create the cluster's first with "rota keygen", and reload the agents`
 
 // Security is what the node knows of its key file, and of the others' callers. Its methods may be
 // called concurrently.

@@ -17,7 +17,7 @@ import (
 
 // errNoPin: a token could go only over connections that anybody reads.
 var errNoPin = &respond.Error{Status: http.StatusConflict, Body: api.ErrorBody{
-	Code: api.CodeConflict, Message: "the leader has no key file yet, and without one a token would go over the network in plain: " + needsKey + ", then repeat this",
+	Code: api.CodeConflict, Message: "the leader has no key file yet, and without one a token would cross the network unencrypted: " + needsKey + ", then repeat this",
 }}
 
 // CreateToken serves POST /v1/tokens. The client has made the secret, and sends its digest.
@@ -35,7 +35,7 @@ func (a *API) CreateToken(w http.ResponseWriter, r *http.Request) error {
 		Digest: body.Digest, CreatedBy: auth.CallerOf(r).DisplayName(),
 	}
 	if body.ExpiresIn < 0 {
-		return respond.BadRequest("expires_in %s: want a duration of more than 0, or none", body.ExpiresIn)
+		return respond.BadRequest("expires_in %s: use a duration above 0, or omit it", body.ExpiresIn)
 	}
 	if body.ExpiresIn > 0 {
 		token.ExpiresAt = now.Add(body.ExpiresIn)

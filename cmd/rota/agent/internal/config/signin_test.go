@@ -35,7 +35,7 @@ oidc {
 		{"192.0.2.1", "proxy", `agent.hcl: trusted_proxies "proxy" is invalid: use an IP address`},
 		{`session_lifetime = "8h"`, `log_level = "loud"`, "agent.hcl: log_level"},
 		{`session_lifetime = "8h"`, `output_max_age = "1s"`, "agent.hcl: output_max_age"},
-		{"https://id", "http://id", "want the https URL"},
+		{"https://id", "http://id", "use the https URL"},
 		{"/login-callback", "/", "followed by /login-callback"},
 		{"viewer", "operator", `group "staff": an operator needs the namespaces`},
 		{"viewer", "caller", `group "staff": role "caller"`},
