@@ -61,7 +61,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", "/v1/version", auth.Viewers, a.nodes.GetVersion,
 			about{"Get the version of rota that the node runs", "", none(), jsonBody[api.Version]()}},
 		{"GET", "/v1/health", auth.Viewers, a.health.ClusterHealth,
-			about{"Check the health of the cluster and its jobs. This also works without a leader", "namespace:all job label q skip overdue", none(), jsonBody[api.ClusterHealth]()}},
+			about{"Check the health of the cluster and its jobs. This also works without a leader", "namespace:all job label q skip overdue lang:health", none(), jsonBody[api.ClusterHealth]()}},
 		{"GET", "/v1/top", auth.Viewers, p.Read(a.health.Top),
 			about{"List the running and waiting shards, and the load of the nodes", readParameters + "namespace:all job label q node:top limit:top", none(), jsonBody[api.Top]()}},
 		{"GET", "/v1/tasks/ready", auth.Viewers, p.Read(a.health.ReadyTasks),

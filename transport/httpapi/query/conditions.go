@@ -21,7 +21,7 @@ func (h *Health) Conditions() (found []model.Condition, reporting map[string]boo
 		if n.LastContact != 0 { // not a relative time, because reminders repeat this text
 			contact = ", last heartbeat at " + n.LastContact.Seconds()
 		}
-		return describeNodeProblem(n, contact)
+		return h.describeNodeProblem(n, contact)
 	}))
 	reporting = map[string]bool{}
 	for _, n := range h.measured() {

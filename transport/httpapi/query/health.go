@@ -36,6 +36,8 @@ type Health struct {
 	Jobs    model.Selector
 	Skip    []string
 	Overdue time.Duration
+	// Language is "zh" for results in Simplified Chinese. Any other value means English.
+	Language string
 }
 
 // Peer is a member of Raft's configuration, which a node knows before it has any state.
@@ -97,35 +99,36 @@ func (h *Health) Check() api.ClusterHealth {
 			answer.Findings = append(answer.Findings, f)
 		}
 	}
-	summariseHealth(&answer)
+	h.summarise(&answer)
 	return answer
 }
 
-// summariseHealth puts the worst finding first, and makes the verdict of it.
-func summariseHealth(h *api.ClusterHealth) {
+// summarise sorts the worst finding first, and derives the status and the summary from that finding.
+func (h *Health) summarise(result *api.ClusterHealth) {
 	order := []string{api.HealthDown, api.HealthDegraded, api.HealthInfo, api.HealthOK}
-	slices.SortStableFunc(h.Findings, func(a, b api.Finding) int {
+	slices.SortStableFunc(result.Findings, func(a, b api.Finding) int {
 		return cmp.Compare(slices.Index(order, a.Status), slices.Index(order, b.Status))
 	})
-	worst := h.Findings[0]
+	worst := result.Findings[0]
 	if worst.Count == 0 {
-		h.Summary = h.Leader + " is the leader; " + describeQuorum(h.Quorum)
+		result.Summary = h.text("%s is the leader", result.Leader) + h.text("; ") + h.describeQuorum(result.Quorum)
 		return
 	}
-	if h.Summary = worst.Text; worst.Status != api.HealthInfo { // information does not make the cluster unhealthy
-		h.Status = worst.Status
+	if result.Summary = worst.Text; worst.Status != api.HealthInfo { // information does not make the cluster unhealthy
+		result.Status = worst.Status
 	}
-	joint := "; also: "
-	for _, f := range h.Findings[1:] {
+	joint := h.text("; also: ")
+	for _, f := range result.Findings[1:] {
 		if f.Count > 0 && (f.Status != api.HealthInfo || worst.Status == api.HealthInfo) {
-			h.Summary, joint = h.Summary+joint+f.Check, ", "
+			result.Summary, joint = result.Summary+joint+f.Check, h.text(", ")
 		}
 	}
 }
 
-// wording is how a check puts its result.
+// wording holds the messages of a check, already translated.
 type wording struct {
-	// ok is the text without problems. many follows their number if there are several.
+	// ok is the message if there are no problems. If there are several, many is the format for their number and the
+	// message of the first problem.
 	ok, many, advice string
 }
 
@@ -136,7 +139,7 @@ func (w wording) finding(problems []api.Problem, count int) api.Finding {
 	}
 	f := api.Finding{Status: api.HealthDegraded, Text: problems[0].Text, Advice: w.advice, Count: count, Problems: problems}
 	if count > 1 {
-		f.Text = fmt.Sprintf("%d %s; %s", count, w.many, f.Text)
+		f.Text = fmt.Sprintf(cmp.Or(w.many, "%d; %s"), count, f.Text)
 	}
 	return f
 }

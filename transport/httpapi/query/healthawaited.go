@@ -1,7 +1,6 @@
 package query
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/rota-scheduler/rota/transport/api"
@@ -21,9 +20,9 @@ func (h *Health) awaitedNodes() (found []api.Problem) {
 		if jobs = slices.Compact(jobs); len(jobs) == 0 {
 			continue
 		}
-		text := fmt.Sprintf("node %s is unreachable, and job %s is waiting for it with no time limit", n.Name, jobs[0])
+		text := h.text("node %s is unreachable, and job %s is waiting for it with no time limit", n.Name, jobs[0])
 		if len(jobs) > 1 {
-			text += fmt.Sprintf(" (%d jobs in total; see rota nodes %s)", len(jobs), n.Name)
+			text += h.text(" (%d jobs in total; see rota nodes %s)", len(jobs), n.Name)
 		}
 		found = append(found, api.Problem{Node: n.Name, Text: text})
 	}
@@ -38,6 +37,6 @@ func (h *Health) withAwaited(found []api.Problem) api.Finding {
 	}
 	others, count := h.nodeProblems(awaited)
 	return wording{
-		many: "nodes are unhealthy", advice: "bring the node back; if its machine is off, run: rota node confirm-dead " + found[0].Node,
+		many: h.format("%d nodes are unhealthy; %s"), advice: h.text("bring the node back; if its machine is off, run: rota node confirm-dead %s", found[0].Node),
 	}.finding(append(found, others...), len(found)+count)
 }

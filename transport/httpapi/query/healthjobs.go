@@ -2,7 +2,6 @@ package query
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -23,16 +22,16 @@ func (h *Health) checkPauses() api.Finding {
 		if p.Namespace != "" && p.Namespace != cmp.Or(h.Jobs.Namespace, p.Namespace) {
 			continue
 		}
-		text := fmt.Sprintf("jobs are paused: %s ran rota pause %s, %s ago", cmp.Or(p.By, "an operator"), p.PauseScope, h.age(p.At))
+		text := h.text("jobs are paused: %s ran rota pause %s, %s ago", cmp.Or(p.By, h.text("an operator")), p.PauseScope, h.age(p.At))
 		if p.Binding {
-			text += "; the pause is binding"
+			text += h.text("; the pause is binding")
 		}
 		if p.Ending {
-			text += ", and its resume has not finished"
+			text += h.text(", and its resume has not finished")
 		}
 		found = append(found, api.Problem{Text: text, Namespace: p.Namespace, Since: p.At})
 	}
-	return wording{ok: "no bulk pause is active", many: "bulk pauses are active", advice: "to end a bulk pause, run rota resume with the same flags"}.finding(found, len(found))
+	return wording{ok: h.text("no bulk pause is active"), many: h.format("%d bulk pauses are active; %s"), advice: h.text("to end a bulk pause, run rota resume with the same flags")}.finding(found, len(found))
 }
 
 // checkQuotas reports the namespaces that have reached a limit. A quota that is full is working as intended, so this is
@@ -43,11 +42,11 @@ func (h *Health) checkQuotas() api.Finding {
 		if q.Namespace != cmp.Or(h.Jobs.Namespace, q.Namespace) {
 			continue
 		}
-		if full := fullLimits(q, h.View.QuotaUsage(q.Namespace)); len(full) > 0 {
-			found = append(found, api.Problem{Namespace: q.Namespace, Text: "namespace " + q.Namespace + " has reached its quota: " + strings.Join(full, ", ")})
+		if full := h.fullLimits(q, h.View.QuotaUsage(q.Namespace)); len(full) > 0 {
+			found = append(found, api.Problem{Namespace: q.Namespace, Text: h.text("namespace %s has reached its quota: %s", q.Namespace, strings.Join(full, h.text(", ")))})
 		}
 	}
-	f := wording{ok: "no quota is full", many: "quotas are full", advice: "see rota quotas; an admin raises a limit with rota quotas set"}.finding(found, len(found))
+	f := wording{ok: h.text("no quota is full"), many: h.format("%d quotas are full; %s"), advice: h.text("see rota quotas; an admin raises a limit with rota quotas set")}.finding(found, len(found))
 	if f.Count > 0 {
 		f.Status = api.HealthInfo
 	}
@@ -55,15 +54,15 @@ func (h *Health) checkQuotas() api.Finding {
 }
 
 // fullLimits describes the limits of a quota that have been reached.
-func fullLimits(q *model.Quota, usage model.QuotaUsage) (full []string) {
+func (h *Health) fullLimits(q *model.Quota, usage model.QuotaUsage) (full []string) {
 	check := func(name string, used int, limit *int) {
 		if limit != nil && used >= *limit {
-			full = append(full, fmt.Sprintf("%s %d of %d", name, used, *limit))
+			full = append(full, h.text("%s %d of %d", name, used, *limit))
 		}
 	}
-	check("weight", usage.Weight, q.MaxWeight)
-	check("jobs", usage.Jobs, q.MaxJobs)
-	check("waiting runs", usage.Waiting, q.MaxWaiting)
+	check(h.text("weight"), usage.Weight, q.MaxWeight)
+	check(h.text("jobs"), usage.Jobs, q.MaxJobs)
+	check(h.text("waiting runs"), usage.Waiting, q.MaxWaiting)
 	return full
 }
 
@@ -72,10 +71,10 @@ func (h *Health) checkCalendars() api.Finding {
 	var found []api.Problem
 	for c := range h.View.Calendars() {
 		if text := h.CalendarWarning(c, h.Now.Time()); text != "" && c.Namespace == cmp.Or(h.Jobs.Namespace, c.Namespace) {
-			found = append(found, api.Problem{Text: text, Namespace: c.Namespace})
+			found = append(found, api.Problem{Text: h.introduce(h.text("calendar %s lacks upcoming dates", c.Name), text), Namespace: c.Namespace})
 		}
 	}
-	f := wording{ok: "no calendar ends soon", many: "calendars end soon", advice: "add the missing days to the calendar's file and apply it"}.finding(found, len(found))
+	f := wording{ok: h.text("no calendar ends soon"), many: h.format("%d calendars end soon; %s"), advice: h.text("add the missing days to the calendar's file and apply it")}.finding(found, len(found))
 	if f.Count > 0 {
 		f.Status = api.HealthInfo
 	}
@@ -97,11 +96,9 @@ func (h *Health) troubledJobs(trouble func(*model.JobStats) (model.Time, bool), 
 	for since, j := range newest.all() {
 		p := describe(j)
 		p.Namespace, p.Job, p.Since = j.Key.Namespace, j.Key.Name, -since
-		if p.Cause != nil {
-			p.Text += ": " + p.Cause.Text
-		}
+		p.Text = h.withCause(p.Text, p.Cause)
 		if s := h.View.SilenceOfJob(j.Key, h.Now); s != nil {
-			p.Text += " (silenced until " + s.EndsAt.Seconds() + ")"
+			p.Text += h.text(" (silenced until %s)", s.EndsAt.Seconds())
 		}
 		found = append(found, p)
 	}
@@ -115,27 +112,27 @@ func (h *Health) checkFailing() api.Finding {
 		}
 		return s.FailingSince, s.FailedInRow > 0
 	}
-	return wording{ok: "no job is failing", many: "jobs are failing", advice: "see rota why JOB and rota logs JOB"}.
+	return wording{ok: h.text("no job is failing"), many: h.format("%d jobs are failing; %s"), advice: h.text("see rota why JOB and rota logs JOB")}.
 		finding(h.troubledJobs(failing, h.describeFailing))
 }
 
 func (h *Health) describeFailing(j *catalog.Job) api.Problem {
 	if j.Stats.FailedInRow == 0 {
-		p := api.Problem{Text: "job " + j.Key.String() + " is stalled", Cause: j.Stats.Stall}
+		p := api.Problem{Text: h.text("job %s is stalled", j.Key), Cause: j.Stats.Stall}
 		if r := first(h.View.ActiveRuns(j.Key)); r != nil {
 			p.RunID = r.ID
 		}
 		return p
 	}
-	p := api.Problem{Text: "job " + j.Key.String() + " failed"}
+	p := api.Problem{Text: h.text("job %s failed", j.Key)}
 	if n := j.Stats.FailedInRow; n > 1 {
-		p.Text += fmt.Sprintf(" %d times in a row", n)
+		p.Text += h.text(" %d times in a row", n)
 	}
 	for r := range h.View.RunsBack(j.Key) {
 		if r.State == model.RunFailed {
-			p.Text += fmt.Sprintf(", %s ago", h.age(r.EndedAt))
+			p.Text += h.text(", %s ago", h.age(r.EndedAt))
 			if r.For != 0 {
-				p.Text += ", in a run for " + r.For.Seconds()
+				p.Text += h.text(", in a run for %s", r.For.Seconds())
 			}
 			p.RunID, p.Cause = r.ID, r.Failure
 			break
@@ -146,12 +143,12 @@ func (h *Health) describeFailing(j *catalog.Job) api.Problem {
 
 func (h *Health) checkMissed() api.Finding {
 	missed := func(s *model.JobStats) (model.Time, bool) { return s.MissedAt, s.MissedAt != 0 }
-	return wording{ok: "no job has missed its latest scheduled time", many: "jobs have missed a scheduled time", advice: "see rota why JOB; to run the missed times, use rota heal"}.
+	return wording{ok: h.text("no job has missed its latest scheduled time"), many: h.format("%d jobs have missed a scheduled time; %s"), advice: h.text("see rota why JOB; to run the missed times, use rota heal")}.
 		finding(h.troubledJobs(missed, h.describeMissed))
 }
 
 func (h *Health) describeMissed(j *catalog.Job) api.Problem {
-	p := api.Problem{Text: fmt.Sprintf("job %s missed %s", j.Key, j.Stats.MissedAt.Seconds())}
+	p := api.Problem{Text: h.text("job %s missed %s", j.Key, j.Stats.MissedAt.Seconds())}
 	for f := range h.View.FiresBack(j.Key, j.Stats.MissedAt) {
 		if f.Covers(j.Stats.MissedAt) {
 			p.Cause = f.Cause
@@ -179,16 +176,15 @@ func (h *Health) checkWaiting() api.Finding {
 	stalled := h.addStalled(&longest, before)
 	var found []api.Problem
 	for since, r := range longest.all() {
-		p := api.Problem{Namespace: r.Namespace, Job: r.Job, RunID: r.ID, Since: since, Text: fmt.Sprintf("a run of job %s has been waiting for %s", r.JobKey(), h.age(since))}
-		if why := shardWaitsFor(h.View, r, cmp.Or(stalled[r.ID], h.View.Shard(r.ID, r.Gate, 0)), h.Waiting); why != "" {
-			p.Text += ": " + why
-		}
+		p := api.Problem{Namespace: r.Namespace, Job: r.Job, RunID: r.ID, Since: since, Text: h.text("a run of job %s has been waiting for %s", r.JobKey(), h.age(since))}
+		p.Cause = shardWaitsFor(h.View, r, cmp.Or(stalled[r.ID], h.View.Shard(r.ID, r.Gate, 0)), h.Waiting)
+		p.Text = h.withCause(p.Text, p.Cause)
 		found = append(found, p)
 	}
-	w := wording{ok: "no run has been waiting longer than " + h.Overdue.String(), many: "runs are overdue", advice: "see rota top and rota why JOB"}
+	w := wording{ok: h.text("no run has been waiting longer than %s", h.Overdue), many: h.format("%d runs are overdue; %s"), advice: h.text("see rota top and rota why JOB")}
 	blocked, queues := h.blockedQueues()
 	if queues > 0 {
-		w.many = "runs or backfill queues are blocked"
+		w.many = h.format("%d runs or backfill queues are blocked; %s")
 	}
 	return w.finding(append(found, blocked...), longest.total+queues)
 }
@@ -207,7 +203,7 @@ func (h *Health) blockedQueues() (found []api.Problem, count int) {
 		}
 		if count++; count <= maxProblems {
 			found = append(found, api.Problem{Namespace: key.Namespace, Job: key.Name,
-				Text: fmt.Sprintf("the backfill queue of job %s is blocked, because %s", key, why)})
+				Text: h.text("the backfill queue of job %s is blocked, because %s", key, why)})
 		}
 	}
 	return found, count

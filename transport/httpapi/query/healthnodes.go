@@ -1,7 +1,7 @@
 package query
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -47,66 +47,89 @@ func (h *Health) checkNodes() api.Finding {
 		if n.Worker {
 			countNode(&workers, n)
 		} else if n.Status.Drains() || n.Status == model.NodeFaulty {
-			unused += fmt.Sprintf("; %s: %s", n.Name, n.Status)
+			unused += h.text("; %s: %s", n.Name, h.statusName(n.Status))
 		}
 	}
 	if workers.Nodes > 0 {
-		unused += "; workers: " + workers.Statuses()
+		unused += h.text("; workers: %s", h.describeTotals(&workers))
 	}
 	if awaited := h.awaitedNodes(); len(awaited) > 0 {
 		return h.withAwaited(awaited)
 	}
 	w := wording{
-		ok: fmt.Sprintf("%d ready%s", all.Ready, unused), many: "nodes are unhealthy",
-		advice: "run rota doctor on the node's machine; if the machine is permanently gone, run rota node remove NAME",
+		ok: h.text("%d ready%s", all.Ready, unused), many: h.format("%d nodes are unhealthy; %s"),
+		advice: h.text("run rota doctor on the node's machine; if the machine is permanently gone, run rota node remove NAME"),
 	}
 	if workers.Unreachable > 0 {
-		w.advice = "list them with rota nodes --attention; " + w.advice
+		w.advice = h.text("list them with rota nodes --attention; ") + w.advice
 	}
 	f := w.finding(h.nodeProblems(nil))
 	if f.Count == 0 && !runsJobs {
-		return wording{advice: "run rota nodes to see the status of each node and who set it"}.finding([]api.Problem{{Text: "no node is ready for work" + unused}}, 1)
+		return wording{advice: h.text("run rota nodes to see the status of each node and who set it")}.finding([]api.Problem{{Text: h.text("no node is ready for work") + unused}}, 1)
 	}
 	return f
+}
+
+// statusName translates the status of a node that is out of use.
+func (h *Health) statusName(status model.NodeStatus) string {
+	return cmp.Or(map[model.NodeStatus]string{
+		model.NodeDraining: h.text("draining"), model.NodeMaintenance: h.text("maintenance"),
+		model.NodeStandby: h.text("standby"), model.NodeFaulty: h.text("faulty"),
+	}[status], string(status))
+}
+
+// describeTotals counts nodes by status, as NodeTotals.Statuses does in English.
+func (h *Health) describeTotals(t *api.NodeTotals) string {
+	text := h.text("%d ready", t.Ready)
+	add := func(count int, part string) {
+		if count > 0 {
+			text += h.text(", ") + part
+		}
+	}
+	add(t.Unreachable, h.text("%d unreachable", t.Unreachable))
+	add(t.Faulty, h.text("%d faulty", t.Faulty))
+	add(t.OutOfUse, h.text("%d out of use", t.OutOfUse))
+	add(t.Left, h.text("%d left", t.Left))
+	return text
 }
 
 func (h *Health) nodeProblem(n *api.Node) string {
 	contact := ""
 	if n.LastContact != 0 {
-		contact = fmt.Sprintf(", last heartbeat %s ago", h.age(n.LastContact))
+		contact = h.text(", last heartbeat %s ago", h.age(n.LastContact))
 	}
-	return describeNodeProblem(n, contact)
+	return h.describeNodeProblem(n, contact)
 }
 
 // describeNodeProblem returns the problem of a node, or "". contact describes its last heartbeat.
-func describeNodeProblem(n *api.Node, contact string) string {
+func (h *Health) describeNodeProblem(n *api.Node, contact string) string {
 	switch {
 	case n.Status == model.NodeDown:
-		return "node " + n.Name + " is down" + contact
+		return h.text("node %s is down", n.Name) + contact
 	case n.Status == model.NodeSuspect:
-		return "node " + n.Name + " is unreachable" + contact
+		return h.text("node %s is unreachable", n.Name) + contact
 	case len(n.Namesakes) > 0:
-		return "the name of node " + n.Name + " is also used at " + strings.Join(n.Namesakes, ", ")
+		return h.text("the name of node %s is also used at %s", n.Name, strings.Join(n.Namesakes, ", "))
 	}
 	return ""
 }
 
 // checkStarts finds the nodes in use whose probes fail, also those that may not be marked as faulty.
 func (h *Health) checkStarts() api.Finding {
-	ok := "no node is known to have trouble starting processes"
+	ok := h.text("no node is known to have trouble starting processes")
 	if tasks := sumOf(h.Nodes, func(n *api.Node) int { return n.Quarantined }); tasks > 0 {
-		ok += fmt.Sprintf("; quarantined tasks: %d (see rota nodes)", tasks)
+		ok += h.text("; quarantined tasks: %d (see rota nodes)", tasks)
 	}
 	return wording{
-		ok: ok, many: "nodes cannot start work", advice: "see rota nodes NAME for the error and fix the machine; the node returns to service after a successful probe",
+		ok: ok, many: h.format("%d nodes cannot start work; %s"), advice: h.text("see rota nodes NAME for the error and fix the machine; the node returns to service after a successful probe"),
 	}.ofNodes(h.Nodes, func(n *api.Node) string {
 		switch {
 		case !n.StartsFail():
 			return ""
 		case n.SetStatus == model.NodeFaulty:
-			return "node " + n.Name + " is faulty: " + n.Fault.Reason
+			return h.text("node %s is faulty: %s", n.Name, n.Fault.Reason)
 		}
-		return "processes fail to start on node " + n.Name + ", which now gets only work that no other node can run: " + n.Fault.Reason
+		return h.text("processes fail to start on node %s, which now gets only work that no other node can run: %s", n.Name, n.Fault.Reason)
 	})
 }
 
@@ -119,12 +142,12 @@ func sumOf(nodes []api.Node, count func(*api.Node) int) (sum int) {
 
 func (h *Health) checkState() api.Finding {
 	return wording{
-		ok: "no replica is known to differ", many: "nodes report a difference", advice: "see that node's log for instructions",
+		ok: h.text("no replica is known to differ"), many: h.format("%d nodes report a difference; %s"), advice: h.text("see that node's log for instructions"),
 	}.ofNodes(h.measuredServers(), func(n *api.Node) string {
 		if !n.Measured.StateDiffers {
 			return ""
 		}
-		return "the state of node " + n.Name + " differs from that of other nodes"
+		return h.text("the state of node %s differs from that of other nodes", n.Name)
 	})
 }
 
@@ -139,74 +162,74 @@ func (h *Health) checkClocks() api.Finding {
 		}
 	}
 	reference, agreed := model.MostClocks(ofServers, len(ofServers))
-	name := "the other clocks"
+	name := h.text("the other clocks")
 	if !agreed {
-		reference, name = 0, "cluster time"
+		reference, name = 0, h.text("cluster time")
 	}
 	if max(reference, -reference) > model.ClockWrong {
-		text := "cluster time, which schedules follow, is " + aheadOrBehind(-reference) + " the clocks of most nodes"
-		return wording{advice: "see rota clock, and correct the time with rota clock set"}.finding([]api.Problem{{Text: text}}, 1)
+		text := h.text("cluster time, which schedules follow, is %s the clocks of most nodes", h.aheadOrBehind(-reference))
+		return wording{advice: h.text("see rota clock, and correct the time with rota clock set")}.finding([]api.Problem{{Text: text}}, 1)
 	}
 	spread := time.Duration(slices.Max(offsets) - slices.Min(offsets))
 	return wording{
-		ok: fmt.Sprintf("within %dms of each other", spread.Milliseconds()+1), many: "clocks are out of sync", advice: "check time synchronization (NTP) on the node's machine",
+		ok: h.text("within %dms of each other", spread.Milliseconds()+1), many: h.format("%d clocks are out of sync; %s"), advice: h.text("check time synchronization (NTP) on the node's machine"),
 	}.ofNodes(nodes, func(n *api.Node) string {
 		off := n.Measured.ClockOffset - reference
 		if max(off, -off) <= model.ClocksAgree {
 			return ""
 		}
-		return fmt.Sprintf("the clock of node %s is %s %s", n.Name, aheadOrBehind(off), name)
+		return h.text("the clock of node %s is %s %s", n.Name, h.aheadOrBehind(off), name)
 	})
 }
 
-func aheadOrBehind(ahead model.Duration) string {
-	text := time.Duration(ahead).Abs().Round(100 * time.Millisecond).String()
+func (h *Health) aheadOrBehind(ahead model.Duration) string {
+	amount := time.Duration(ahead).Abs().Round(100 * time.Millisecond)
 	if ahead > 0 {
-		return text + " ahead of"
+		return h.text("%s ahead of", amount)
 	}
-	return text + " behind"
+	return h.text("%s behind", amount)
 }
 
 func (h *Health) checkDisks() api.Finding {
 	return wording{
-		ok: "no disk is nearly full", many: "disks are nearly full", advice: "free up space on the file system of the node's data directory; the node stops when it is full",
+		ok: h.text("no disk is nearly full"), many: h.format("%d disks are nearly full; %s"), advice: h.text("free up space on the file system of the node's data directory; the node stops when it is full"),
 	}.ofNodes(h.measured(), func(n *api.Node) string {
 		m := n.Measured
 		if !m.DiskNearlyFull && !m.OutputCut {
 			return ""
 		}
-		free := fmt.Sprintf("%d of %d MiB", m.DiskAvailable>>20, m.DiskTotal>>20)
+		free := h.text("%d of %d MiB", m.DiskAvailable>>20, m.DiskTotal>>20)
 		if m.InodesTotal > 0 && float64(m.InodesAvailable)/float64(m.InodesTotal) < float64(m.DiskAvailable)/float64(m.DiskTotal) {
-			free = fmt.Sprintf("%d of %d inodes", m.InodesAvailable, m.InodesTotal)
+			free = h.text("%d of %d inodes", m.InodesAvailable, m.InodesTotal)
 		}
-		text := fmt.Sprintf("the disk of node %s is nearly full: %s free", n.Name, free)
+		text := h.text("the disk of node %s is nearly full: %s free", n.Name, free)
 		if m.OutputCut {
-			text += "; job output is not being stored"
+			text += h.text("; job output is not being stored")
 		}
 		return text
 	})
 }
 
 func (h *Health) checkBackups() api.Finding {
-	f := wording{many: "nodes cannot write backups", advice: "check the directory in the node's backup block; the node retries automatically"}.
+	f := wording{many: h.format("%d nodes cannot write backups; %s"), advice: h.text("check the directory in the node's backup block; the node retries automatically")}.
 		ofNodes(h.measuredServers(), func(n *api.Node) string {
 			if n.Measured.BackupError == "" {
 				return ""
 			}
-			return "the latest backup on node " + n.Name + " failed: " + n.Measured.BackupError
+			return h.text("the latest backup on node %s failed: %s", n.Name, n.Measured.BackupError)
 		})
 	if f.Count > 0 {
 		return f
 	}
-	f.Status, f.Text = api.HealthInfo, "no node reports that automatic backups are configured"
+	f.Status, f.Text = api.HealthInfo, h.text("no node reports that automatic backups are configured")
 	var newest model.Time
 	for _, p := range h.Peers {
 		switch b := p.Backups; {
 		case b == nil || !b.Configured:
 		case b.Last > newest:
-			newest, f.Status, f.Text = b.Last, api.HealthOK, fmt.Sprintf("the newest backup is %s old, on node %s", h.age(b.Last), p.Name)
+			newest, f.Status, f.Text = b.Last, api.HealthOK, h.text("the newest backup is %s old, on node %s", h.age(b.Last), p.Name)
 		case newest == 0:
-			f.Text = "node " + p.Name + " is writing its first backup"
+			f.Text = h.text("node %s is writing its first backup", p.Name)
 		}
 	}
 	return f

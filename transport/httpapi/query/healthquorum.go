@@ -1,7 +1,6 @@
 package query
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -41,22 +40,22 @@ func (h *Health) quorum() (q api.Quorum) {
 	return q
 }
 
-func describeQuorum(q api.Quorum) string {
-	return fmt.Sprintf("%d of %d voters reachable, %d needed, %d more can fail", q.Reachable, q.Voters, q.Needed, q.MayFail)
+func (h *Health) describeQuorum(q api.Quorum) string {
+	return h.text("%d of %d voters reachable, %d needed, %d more can fail", q.Reachable, q.Voters, q.Needed, q.MayFail)
 }
 
 func (h *Health) checkLeader() api.Finding {
-	f := api.Finding{Status: api.HealthDegraded, Count: 1, Advice: "try again in a moment, or query another node with --addr"}
+	f := api.Finding{Status: api.HealthDegraded, Count: 1, Advice: h.text("try again in a moment, or query another node with --addr")}
 	switch {
 	case h.Leader == "":
 		f.Status = api.HealthDown
 		f.Text, f.Advice = h.whyNoLeader()
 	case h.Behind:
-		f.Text = fmt.Sprintf("node %s has not caught up with leader %s since it started, so the other checks were skipped", h.Self, h.Leader)
+		f.Text = h.text("node %s has not caught up with leader %s since it started, so the other checks were skipped", h.Self, h.Leader)
 	case len(h.measuredServers()) == 0:
-		f.Text = fmt.Sprintf("node %s is not receiving node status from leader %s", h.Self, h.Leader)
+		f.Text = h.text("node %s is not receiving node status from leader %s", h.Self, h.Leader)
 	default:
-		return api.Finding{Status: api.HealthOK, Text: h.Leader + " is the leader"}
+		return api.Finding{Status: api.HealthOK, Text: h.text("%s is the leader", h.Leader)}
 	}
 	return f
 }
@@ -65,21 +64,21 @@ func (h *Health) whyNoLeader() (text, advice string) {
 	q, lasted := h.quorum(), h.Leaderless.Round(time.Second)
 	switch {
 	case q.Voters == 0 || h.Outside != "":
-		return strings.TrimSuffix("node "+h.Self+" has not joined a cluster yet: "+h.Outside, ": "), "run rota doctor on the node's machine"
+		return strings.TrimSuffix(h.text("node %s has not joined a cluster yet: %s", h.Self, h.Outside), h.text(": ")), h.text("run rota doctor on the node's machine")
 	case q.Reachable < q.Needed:
-		return fmt.Sprintf("quorum lost, no leader for at least %s: node %s reaches %d of %d voters, %d needed; unreachable: %s",
+		return h.text("quorum lost, no leader for at least %s: node %s reaches %d of %d voters, %d needed; unreachable: %s",
 				lasted, h.Self, q.Reachable, q.Voters, q.Needed, strings.Join(h.lostVoters(), ", ")),
-			"start the unreachable nodes or fix the network; if they are permanently gone, see rota recover --help"
+			h.text("start the unreachable nodes or fix the network; if they are permanently gone, see rota recover --help")
 	}
-	return fmt.Sprintf("no leader for %s, although node %s reaches %d of %d voters", lasted, h.Self, q.Reachable, q.Voters),
-		"an election takes a few seconds; if this persists, run rota doctor on the nodes"
+	return h.text("no leader for %s, although node %s reaches %d of %d voters", lasted, h.Self, q.Reachable, q.Voters),
+		h.text("an election takes a few seconds; if this persists, run rota doctor on the nodes")
 }
 
 func (h *Health) checkQuorum() api.Finding {
 	q := h.quorum()
-	f := api.Finding{Status: api.HealthOK, Text: describeQuorum(q)}
+	f := api.Finding{Status: api.HealthOK, Text: h.describeQuorum(q)}
 	if lost := h.lostVoters(); len(lost) > 0 {
-		f.Status, f.Count, f.Text = api.HealthDegraded, len(lost), f.Text+"; unreachable: "+strings.Join(lost, ", ")
+		f.Status, f.Count, f.Text = api.HealthDegraded, len(lost), f.Text+h.text("; unreachable: %s", strings.Join(lost, ", "))
 	} else if q.MayFail == 0 {
 		f.Status = api.HealthInfo
 	}
@@ -89,8 +88,13 @@ func (h *Health) checkQuorum() api.Finding {
 func (h *Health) checkOutage() api.Finding {
 	outages := h.View.Settings().Outages
 	if len(outages) == 0 {
-		return api.Finding{Status: api.HealthOK, Text: "no outage is recorded"}
+		return api.Finding{Status: api.HealthOK, Text: h.text("no outage is recorded")}
 	}
 	last := outages[len(outages)-1]
-	return api.Finding{Status: api.HealthInfo, Text: fmt.Sprintf("%s ago: %s", h.age(last.Until), last.Cause())}
+	lasted := h.text("%s", last.Until.Sub(last.From).Round(time.Second))
+	if last.Restarted {
+		lasted = h.text("at most %s; nodes were down", lasted)
+	}
+	text := h.text("%s ago: the cluster had no leader from %s to %s (%s)", h.age(last.Until), last.From.Seconds(), last.Until.Seconds(), lasted)
+	return api.Finding{Status: api.HealthInfo, Text: text}
 }

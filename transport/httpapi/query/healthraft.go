@@ -1,7 +1,6 @@
 package query
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -9,22 +8,18 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-const (
-	slowDiskAdvice  = "move the node's data_dir to a local SSD, or stop other programs that write to that disk"
-	electionsAdvice = "look for restarts, overloaded machines and packet loss between the voters; to tolerate longer pauses: rota settings raft-timeout 2s"
-)
-
 // checkLogWrite finds the nodes whose writes to the log are slow enough to delay jobs.
 func (h *Health) checkLogWrite() api.Finding {
-	nodes, ok := h.measuredServers(), "no disk is known to be slow"
+	nodes, ok := h.measuredServers(), h.text("no disk is known to be slow")
 	if slowest := slowestWrite(nodes); slowest > 0 {
-		ok = "writes to the log take at most " + brief(slowest)
+		ok = h.text("writes to the log take at most %s", brief(slowest))
 	}
-	return wording{ok: ok, many: "disks are slow", advice: slowDiskAdvice}.ofNodes(nodes, func(n *api.Node) string {
+	advice := h.text("move the node's data_dir to a local SSD, or stop other programs that write to that disk")
+	return wording{ok: ok, many: h.format("%d disks are slow; %s"), advice: advice}.ofNodes(nodes, func(n *api.Node) string {
 		if n.Measured.LogWrite < model.SlowLogWrite {
 			return ""
 		}
-		return fmt.Sprintf("the disk of node %s is slow: a write to the log takes %s, so jobs may start late", n.Name, brief(n.Measured.LogWrite))
+		return h.text("the disk of node %s is slow: a write to the log takes %s, so jobs may start late", n.Name, brief(n.Measured.LogWrite))
 	})
 }
 
@@ -39,14 +34,15 @@ func slowestWrite(nodes []api.Node) (slowest model.Duration) {
 func (h *Health) checkElections() api.Finding {
 	recent := h.View.Settings().ElectionsBetween(h.Now.Add(-model.ElectionWindow), h.Now.Add(model.ElectionWindow))
 	if len(recent) == 0 {
-		return api.Finding{Status: api.HealthOK, Text: "no leader was lost in the last 10 minutes"}
+		return api.Finding{Status: api.HealthOK, Text: h.text("no leader was lost in the last 10 minutes")}
 	}
 	latest := h.age(recent[len(recent)-1].At)
 	if len(recent) < model.RepeatedElections {
-		return api.Finding{Status: api.HealthOK, Text: fmt.Sprintf("leaders lost in the last 10 minutes: %d, most recently %s ago", len(recent), latest)}
+		return api.Finding{Status: api.HealthOK, Text: h.text("leaders lost in the last 10 minutes: %d, most recently %s ago", len(recent), latest)}
 	}
-	text := fmt.Sprintf("repeated elections: the leader was lost %d times in the last 10 minutes, most recently %s ago", len(recent), latest)
-	return wording{advice: electionsAdvice}.finding([]api.Problem{{Text: text, Since: recent[0].At}}, 1)
+	text := h.text("repeated elections: the leader was lost %d times in the last 10 minutes, most recently %s ago", len(recent), latest)
+	advice := h.text("look for restarts, overloaded machines and packet loss between the voters; to tolerate longer pauses: rota settings raft-timeout 2s")
+	return wording{advice: advice}.finding([]api.Problem{{Text: text, Since: recent[0].At}}, 1)
 }
 
 // checkTimings reports Raft's timings, and the current measurements of the voters.
@@ -57,27 +53,27 @@ func (h *Health) checkTimings() api.Finding {
 	for i := range voters {
 		roundTrip = max(roundTrip, voters[i].Measured.VoterRoundTrip)
 	}
-	f := api.Finding{Status: api.HealthOK, Text: describeTimings(s)}
+	f := api.Finding{Status: api.HealthOK, Text: describeTimings(h.locale(), s)}
 	if roundTrip > 0 {
-		f.Text += "; round trips between voters take up to " + brief(roundTrip)
+		f.Text += h.text("; round trips between voters take up to %s", brief(roundTrip))
 	}
 	if write := slowestWrite(voters); write > model.FastLogWrite {
-		f.Text += "; their writes to the log take up to " + brief(write)
+		f.Text += h.text("; their writes to the log take up to %s", brief(write))
 	}
 	if need := s.AutomaticRaftTimings(); !s.RaftTimings().Covers(need) {
-		f.Status, f.Advice = api.HealthInfo, "to follow the measurements again: rota settings raft-timeout auto"
-		f.Text += "; the measurements call for " + need.Election.String()
+		f.Status, f.Advice = api.HealthInfo, h.text("to follow the measurements again: rota settings raft-timeout auto")
+		f.Text += h.text("; the measurements call for %s", need.Election)
 	}
 	return f
 }
 
 // describeTimings describes the timings that the cluster has agreed on, and where they come from.
-func describeTimings(s *model.Settings) string {
-	t, origin := s.RaftTimings(), "automatic"
+func describeTimings(l locale, s *model.Settings) string {
+	t, origin := s.RaftTimings(), l.text("automatic")
 	if s.RaftTimeout != 0 {
-		origin = "set by an operator"
+		origin = l.text("set by an operator")
 	}
-	return fmt.Sprintf("heartbeat timeout %s, election timeout %s (%s)", t.Heartbeat, t.Election, origin)
+	return l.text("heartbeat timeout %s, election timeout %s (%s)", t.Heartbeat, t.Election, origin)
 }
 
 // brief formats a measured duration with two or three significant digits.

@@ -2,7 +2,6 @@ package query
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -27,12 +26,12 @@ func (h *Health) checkReceivers() api.Finding {
 		case n.Receiver == "" && !named[block]:
 			named[block] = true
 			found = append(found, api.Problem{Namespace: n.Namespace, Job: n.Job, RunID: n.RunID, Since: n.FirstTryAt,
-				Text: fmt.Sprintf("notifications of job %s to %s %s are failing: %s", n.JobKey(), n.Kind, n.To, n.LastError)})
+				Text: h.text("notifications of job %s to %s %s are failing: %s", n.JobKey(), n.Kind, n.To, n.LastError)})
 		}
 	}
-	f := wording{ok: "no receiver is failing", many: "receivers are failing", advice: "see rota notifications and rota receivers"}.finding(found, len(found))
+	f := wording{ok: h.text("no receiver is failing"), many: h.format("%d receivers are failing; %s"), advice: h.text("see rota notifications and rota receivers")}.finding(found, len(found))
 	if f.Count == 0 && lost != nil && h.age(lost.OccurredAt) < undeliveredFor {
-		f.Status, f.Text = api.HealthInfo, fmt.Sprintf("a notification of job %s to %s %s could not be delivered and was dropped: %s", lost.JobKey(), lost.Kind, lost.To, lost.LastError)
+		f.Status, f.Text = api.HealthInfo, h.text("a notification of job %s to %s %s could not be delivered and was dropped: %s", lost.JobKey(), lost.Kind, lost.To, lost.LastError)
 	}
 	return f
 }
@@ -42,10 +41,10 @@ func (h *Health) failingReceivers() (found []api.Problem) {
 		switch namespace := r.Spec.Namespace; {
 		case namespace != cmp.Or(h.Jobs.Namespace, namespace):
 		case r.Withheld != "":
-			found = append(found, api.Problem{Namespace: namespace, Since: r.SentAt, Text: "the heartbeat is withheld: " + r.Withheld})
+			found = append(found, api.Problem{Namespace: namespace, Since: r.SentAt, Text: h.text("the heartbeat is withheld: %s", r.Withheld)})
 		case r.Failures > 0:
 			found = append(found, api.Problem{Namespace: namespace, Since: r.FailingSince,
-				Text: fmt.Sprintf("receiver %s (%s, %s) is failing: %s", r.Spec.Key(), r.Spec.Kind, r.Spec.Destination(), r.LastError)})
+				Text: h.text("receiver %s (%s, %s) is failing: %s", r.Spec.Key(), r.Spec.Kind, r.Spec.Destination(), r.LastError)})
 		}
 	}
 	return found

@@ -2,7 +2,6 @@ package query
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -75,39 +74,39 @@ func (h *Health) checkRegions() api.Finding {
 			f.Status, advices = api.HealthInfo, append(advices, advice)
 		}
 	}
-	add(l.describeVoters(h.quorum()))
+	add(h.describeVoters(l, h.quorum()))
 	add(h.describeLeaderRegion(l))
-	f.Text, f.Advice = strings.Join(texts, "; "), strings.Join(advices, "; ")
+	f.Text, f.Advice = strings.Join(texts, h.text("; ")), strings.Join(advices, h.text("; "))
 	return f
 }
 
 // describeVoters returns advice only if some region is critical.
-func (l regionLayout) describeVoters(q api.Quorum) (text, advice string) {
+func (h *Health) describeVoters(l regionLayout, q api.Quorum) (text, advice string) {
 	if l.named < 2 {
 		return "", ""
 	}
 	var counts, critical []string
 	for _, region := range slices.Sorted(maps.Keys(l.voters)) {
-		counts = append(counts, fmt.Sprintf("%s %d", cmp.Or(region, "no region"), l.voters[region]))
+		counts = append(counts, h.text("%s %d", cmp.Or(region, h.text("no region")), l.voters[region]))
 		if !l.isCritical(region, q) {
 			continue
 		}
 		if region == "" {
-			critical = append(critical, "the nodes without a region")
+			critical = append(critical, h.text("the nodes without a region"))
 		} else {
-			critical = append(critical, "region "+region)
+			critical = append(critical, h.text("region %s", region))
 		}
 	}
-	voters := " (voters: " + strings.Join(counts, ", ") + ")"
+	voters := h.text(" (voters: %s)", strings.Join(counts, h.text(", ")))
 	switch {
 	case len(critical) == 0:
-		return "the quorum survives the loss of any one region" + voters, ""
+		return h.text("the quorum survives the loss of any one region") + voters, ""
 	case len(l.servers) < 3:
-		advice = "add a node in a third region; with two regions, one of them is always needed for the quorum"
+		advice = h.text("add a node in a third region; with two regions, one of them is always needed for the quorum")
 	default:
-		advice = "the leader reassigns votes automatically once all voters, and a node in each of three regions, have been healthy for 30s"
+		advice = h.text("the leader reassigns votes automatically once all voters, and a node in each of three regions, have been healthy for 30s")
 	}
-	return "warning: losing " + strings.Join(critical, " or ") + " would lose the quorum" + voters, advice
+	return h.text("warning: losing %s would lose the quorum", strings.Join(critical, h.text(" or "))) + voters, advice
 }
 
 // describeLeaderRegion returns advice only if the leader is outside its preferred region.
@@ -118,22 +117,22 @@ func (h *Health) describeLeaderRegion(l regionLayout) (text, advice string) {
 		return "", ""
 	}
 	if region == l.leaderRegion {
-		return "the leader is in the preferred region " + region, ""
+		return h.text("the leader is in the preferred region %s", region), ""
 	}
-	text = "the leader is outside the preferred region " + region
+	text = h.text("the leader is outside the preferred region %s", region)
 	ready := slices.ContainsFunc(h.Nodes, func(n api.Node) bool { return !n.Worker && n.Region == region && n.Status == model.NodeReady })
 	switch {
 	case l.servers[region] == 0:
-		return text + ", which has no nodes", "add a node there, or choose another region with rota settings leader-region"
+		return text + h.text(", which has no nodes"), h.text("add a node there, or choose another region with rota settings leader-region")
 	case !ready:
-		return text + ", where no node is ready", "rota nodes shows the status of the nodes in " + region
+		return text + h.text(", where no node is ready"), h.text("rota nodes shows the status of the nodes in %s", region)
 	case pause != nil && h.Now < pause.Until:
-		cause := "the previous handover"
+		cause := h.text("the previous handover")
 		if pause.Manual {
-			cause = "rota leader transfer"
+			cause = h.text("rota leader transfer")
 		}
-		return fmt.Sprintf("%s; handovers are paused for another %s because of %s", text, pause.Until.Sub(h.Now).Round(time.Second), cause),
-			"to move the leadership now, run rota leader transfer"
+		return h.text("%s; handovers are paused for another %s because of %s", text, pause.Until.Sub(h.Now).Round(time.Second), cause),
+			h.text("to move the leadership now, run rota leader transfer")
 	}
-	return text, "the leader hands over once a voter in " + region + " has been healthy and ready for 30s"
+	return text, h.text("the leader hands over once a voter in %s has been healthy and ready for 30s", region)
 }

@@ -1,7 +1,6 @@
 package query
 
 import (
-	"fmt"
 	"strings"
 	"time"
 
@@ -14,16 +13,16 @@ const failedScalingFor = model.Duration(time.Hour)
 
 // checkScaling finds machines that have not joined, and a provider that has failed.
 func (h *Health) checkScaling() api.Finding {
-	w := wording{ok: "no machine is missing and no request has failed", advice: "run rota autoscale to list the requests"}
+	w := wording{ok: h.text("no machine is missing and no request has failed"), advice: h.text("run rota autoscale to list the requests")}
 	text := ""
 	switch missing := h.View.MissingMachines(); {
 	case !h.View.Settings().Autoscale.On():
 	case len(missing) > 0:
-		text = fmt.Sprintf("scaling out is suspended: %d of the requested machines did not join (first request: %s)", len(missing), missing[0])
-		w.advice = "terminate those machines at the provider, fix the reason they could not join, then run rota autoscale resume"
+		text = h.text("scaling out is suspended: %d of the requested machines did not join (first request: %s)", len(missing), missing[0])
+		w.advice = h.text("terminate those machines at the provider, fix the reason they could not join, then run rota autoscale resume")
 		if name := h.ignoredNewcomer(); name != "" {
-			text += "; worker " + name + " has joined since then, but the autoscaler ignores its join token"
-			w.advice = "if that worker is a requested machine, name its join token, together with the current ones, in rota autoscale set --worker-tokens; otherwise " + w.advice
+			text += h.text("; worker %s has joined since then, but the autoscaler ignores its join token", name)
+			w.advice = h.text("if that worker is a requested machine, name its join token, together with the current ones, in rota autoscale set --worker-tokens; otherwise ") + w.advice
 		}
 	default:
 		text = h.failedScaling()
@@ -59,10 +58,10 @@ func (h *Health) failedScaling() (text string) {
 		}
 		for _, s := range e.Steps {
 			if s.Error != "" && (s.State == model.ScalePending || s.State == model.ScaleRemoving) {
-				text = fmt.Sprintf("the provider is failing for request %s: %s", s.Request, s.Error)
+				text = h.text("the provider is failing for request %s: %s", s.Request, s.Error)
 			}
 			if s.State == model.ScaleFailed && !strings.HasPrefix(s.Error, model.ScaleCalledOff) && e.EndedAt.Add(failedScalingFor) > h.Now {
-				text = fmt.Sprintf("scaling %s failed for request %s: %s", e.Kind, s.Request, s.Error)
+				text = h.text("scaling %s failed for request %s: %s", e.Kind, s.Request, s.Error)
 			}
 		}
 	}

@@ -1,7 +1,6 @@
 package query
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -18,12 +17,12 @@ func (h *Health) upgradePending() bool {
 
 // checkUpgrade reports what keeps the log format from rising. A hold is deliberate, so its status is info.
 func (h *Health) checkUpgrade() api.Finding {
-	failed := wording{many: "nodes cannot write a backup", advice: "fix that directory, or run rota leader transfer; the leader tries again every 30s"}.
+	failed := wording{many: h.format("%d nodes cannot write a backup; %s"), advice: h.text("fix that directory, or run rota leader transfer; the leader tries again every 30s")}.
 		ofNodes(h.measuredServers(), func(n *api.Node) string {
 			if n.Measured.UpgradeError == "" {
 				return ""
 			}
-			return "the log format is not raised, because node " + n.Name + " cannot write a backup: " + n.Measured.UpgradeError
+			return h.text("the log format is not raised, because node %s cannot write a backup: %s", n.Name, n.Measured.UpgradeError)
 		})
 	if failed.Count > 0 {
 		return failed
@@ -45,13 +44,13 @@ func (h *Health) checkUpgrade() api.Finding {
 	slices.Sort(idle)
 	var texts []string
 	if len(holding) > 0 {
-		texts = append(texts, fmt.Sprintf("the log format is %d and is held by %s, so newer features are unavailable", format, strings.Join(holding, ", ")))
+		texts = append(texts, h.text("the log format is %d and is held by %s, so newer features are unavailable", format, strings.Join(holding, ", ")))
 	}
 	if len(outdated) > 0 {
-		texts = append(texts, fmt.Sprintf("the hold on %s is below the cluster's log format %d, so the older version cannot return", strings.Join(outdated, ", "), format))
+		texts = append(texts, h.text("the hold on %s is below the cluster's log format %d, so the older version cannot return", strings.Join(outdated, ", "), format))
 	}
 	if len(idle) > 0 {
-		texts = append(texts, fmt.Sprintf("the hold on %s has no effect on this version, whose newest log format is %d", strings.Join(idle, ", "), model.Format))
+		texts = append(texts, h.text("the hold on %s has no effect on this version, whose newest log format is %d", strings.Join(idle, ", "), model.Format))
 	}
-	return api.Finding{Status: api.HealthInfo, Text: strings.Join(texts, "; "), Advice: "to finish the upgrade, run rota upgrade release on each of these nodes"}
+	return api.Finding{Status: api.HealthInfo, Text: strings.Join(texts, h.text("; ")), Advice: h.text("to finish the upgrade, run rota upgrade release on each of these nodes")}
 }

@@ -3,6 +3,7 @@ package query
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -33,6 +34,19 @@ func (h *Health) lostWorkers() (groups []*model.WorkerGroup) {
 	return groups
 }
 
+// describeLostWorkers describes the unreachable workers of one region. The English message is shared with notifications.
+func (h *Health) describeLostWorkers(g *model.WorkerGroup) string {
+	if h.locale() == nil {
+		return g.String()
+	}
+	names := slices.Sorted(slices.Values(g.Names))[:min(len(g.Names), maxProblems)]
+	text := h.text("%d of %d workers are unreachable (%s): %s", len(g.Names), g.Total, cmp.Or(g.Regions[0], h.text("no region")), strings.Join(names, ", "))
+	if more := len(g.Names) - len(names); more > 0 {
+		text += h.text(" and %d more", more)
+	}
+	return text
+}
+
 // nodeProblems returns a problem for each unhealthy server, and then for each region with unreachable workers. count is
 // the number of nodes. The nodes named in reported have a problem already, and are not counted again.
 func (h *Health) nodeProblems(reported map[string]bool) (found []api.Problem, count int) {
@@ -52,7 +66,7 @@ func (h *Health) nodeProblems(reported map[string]bool) (found []api.Problem, co
 			}
 		}
 		if count > before {
-			problem := api.Problem{Text: region.String()}
+			problem := api.Problem{Text: h.describeLostWorkers(region)}
 			if len(region.Names) == 1 {
 				problem.Node = region.Names[0]
 			}

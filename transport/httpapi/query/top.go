@@ -3,6 +3,7 @@ package query
 import (
 	"cmp"
 	"iter"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -76,7 +77,7 @@ func (t *Top) addWaiting(top *api.Top, s *model.Shard) {
 	if s.NotBefore > t.Now { // the backoff of a retry
 		since = cmp.Or(s.LastAttempt().EndedAt, t.Now)
 	}
-	top.Waiting = append(top.Waiting, t.row(s, since, shardWaitsFor(t.View, r, s, t.Waiting)))
+	top.Waiting = append(top.Waiting, t.row(s, since, shardWaitsFor(t.View, r, s, t.Waiting).String()))
 }
 
 func (t *Top) row(s *model.Shard, since model.Time, waiting string) api.TopShard {
@@ -92,21 +93,39 @@ func queuedSince(v *fsm.View, r *model.Run, s *model.Shard) model.Time {
 	return max(s.Line.Add(model.HeadStart*model.Duration(v.Priority(v.Spec(r)))), s.LastAttempt().EndedAt) // a loss keeps its place in the queue
 }
 
-// shardWaitsFor returns what keeps a shard of a run from starting; "" if that is not known. The shard may be nil.
-func shardWaitsFor(v *fsm.View, r *model.Run, s *model.Shard, waiting func(*model.Shard) string) string {
-	why := ""
+// shardWaitsFor returns the cause that keeps a shard of a run from starting, or nil if none is known. The shard may be nil.
+func shardWaitsFor(v *fsm.View, r *model.Run, s *model.Shard, waiting func(*model.Shard) string) *model.Cause {
+	var cause *model.Cause
 	if s != nil {
-		why = waiting(s)
+		cause = CauseOfWaiting(r, waiting(s))
 	}
 	if r.Opened {
-		return why
+		return cause
 	}
 	for _, id := range r.Condition {
 		if v.RunActive(id) {
-			return "waiting for run " + id + " of the same job to end"
+			return &model.Cause{Kind: model.CauseOverlap, Runs: []string{id}, Text: "waiting for run " + id + " of the same job to end"}
 		}
 	}
-	return cmp.Or(why, cmp.Or(fsm.DelayCause(r), r.Cause).String())
+	return cmp.Or(cause, fsm.DelayCause(r), r.Cause)
+}
+
+// CauseOfWaiting converts the message that explains why a shard of a run is waiting into a cause. It returns nil for an
+// empty message. The result has the kind and data of the cause that the leader recorded for the run if both describe
+// the same obstacle, and otherwise the kind "waiting".
+func CauseOfWaiting(r *model.Run, message string) *model.Cause {
+	if message == "" {
+		return nil
+	}
+	obstacle, _, _ := strings.Cut(message, model.HeldBy)
+	if recorded, _, _ := strings.Cut(r.Cause.String(), model.HeldBy); r.Cause == nil || recorded != obstacle {
+		return &model.Cause{Kind: causeWaiting, Text: message}
+	}
+	cause := *r.Cause
+	if cause.Text != message { // other runs now hold the pool or the node
+		cause.Text, cause.Runs = message, nil
+	}
+	return &cause
 }
 
 // jobChooser returns the test of whether a selector chooses a job.

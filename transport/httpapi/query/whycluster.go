@@ -50,7 +50,7 @@ func (e *explanation) addTroubles(causes []*model.Cause, shown *model.Cause) {
 			e.causeLine("At that time", cause)
 		}
 	}
-	e.detail("Current Raft timings: %s.", describeTimings(e.Settings()))
+	e.detail("Current Raft timings: %s.", describeTimings(nil, e.Settings()))
 	e.suggest("To check whether the problem persists: rota health")
 }
 

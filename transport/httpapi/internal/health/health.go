@@ -83,6 +83,10 @@ func healthQueryOf(q url.Values) (h query.Health, err error) {
 	if h.Skip, err = decode.ChoicesOf(q, "skip", api.OptionalChecks()...); err != nil {
 		return h, err
 	}
+	if _, err = decode.ChoiceOf(q, "lang", "en", "zh"); err != nil {
+		return h, err
+	}
+	h.Language = q.Get("lang")
 	h.Jobs, err = decode.ClusterSelectorOf(q)
 	return h, err
 }
