@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -26,6 +27,7 @@ func TestViews(t *testing.T) {
 		{"accessible", testAccessible}, {"reload", testReload}, {"zones", testZones}, {"chinese", testChinese}, {"telephone", testTelephone},
 		{"table and canvas", testTwin}, {"daylight saving", testDaylightSaving}, {"keyboard", testKeyboard},
 		{"without scripts", testWithoutScripts}, {"bad addresses", testBadAddresses}, {"pictures", takePictures},
+		{"chinese causes", testChineseCauses},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			test.run(t, s, views)
@@ -170,6 +172,9 @@ func testChinese(t *testing.T, s *scene, views []view) {
 		tab := s.tab(t, "/ui/")
 		tab.Click(`header button[value=` + language + `]`)
 		for _, v := range views {
+			if language == "zh" {
+				v.shows = cmp.Or(chineseShows[v.name], v.shows)
+			}
 			s.showView(tab, v)
 			for _, label := range Eval[[]string](tab, fmt.Sprintf("%s(%t)", badLabels, language == "zh")) {
 				t.Errorf("%s, %s: cut off or not translated: %s", v.name, language, label)

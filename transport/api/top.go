@@ -52,6 +52,8 @@ type TopShard struct {
 	Since model.Time `json:"since"`
 	// Waiting explains why the shard is waiting. It is omitted for a running shard.
 	Waiting string `json:"waiting,omitempty"`
+	// WaitingCause gives the same explanation as waiting, as a cause. Its kind is "waiting" if only the text is known.
+	WaitingCause *model.Cause `json:"waiting_cause,omitempty"`
 	// Progress is the latest progress that the running attempt has reported. A change does not end a blocking query.
 	Progress *model.Progress `json:"progress,omitempty"`
 }

@@ -101,6 +101,8 @@ type Shard struct {
 	NodeName string `json:"node_name,omitempty"`
 	// Waiting explains why the shard is blocked, as far as the responding node knows.
 	Waiting string `json:"waiting,omitempty"`
+	// WaitingCause gives the same explanation as waiting, as a cause. Its kind is "waiting" if only the text is known.
+	WaitingCause *model.Cause `json:"waiting_cause,omitempty"`
 	// Progress is the latest progress that the running attempt has reported. A change does not end a blocking query.
 	Progress *model.Progress `json:"progress,omitempty"`
 }

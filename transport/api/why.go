@@ -20,6 +20,19 @@ type Why struct {
 	Cause *model.Cause `json:"cause,omitempty"`
 	// Lines holds at most ten sentences that describe the event, its causes, and the suggested action.
 	Lines []string `json:"lines"`
+	// Untranslated lists the lines that end with the English text of a cause although another language was requested. A
+	// client can describe these causes from their fields. It is omitted if the language is English.
+	Untranslated []LineCause `json:"untranslated,omitempty"`
+}
+
+// LineCause is the cause that one line of an explanation describes.
+type LineCause struct {
+	// Line is the index of the line, starting at 0.
+	Line int `json:"line"`
+	// Label is the translated part of the line that precedes the cause.
+	Label string `json:"label"`
+	// Cause is the cause whose text ends the line.
+	Cause model.Cause `json:"cause"`
 }
 
 // WhyJob explains the latest time of a job, or that at a time. zone is the caller's: a name, or an offset such

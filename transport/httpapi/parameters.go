@@ -73,6 +73,7 @@ var parameters = map[string]parameter{
 	"label:node":      {[]string{}, "Select only nodes that have all of these labels, each as key=value, or as key for any value."},
 	"lang":            {oneOf(languages), "The language of the description. Defaults to en."},
 	"lang:health":     {oneOf(languages), "The language of the results and the advice. Defaults to en. With zh, the text of a problem omits its cause, which is in the cause field."},
+	"lang:why":        {oneOf(languages), "The language of the explanation. Defaults to en. Recorded causes stay in English, and are listed in the untranslated field."},
 	"last":            {"", "Select only this job, given as namespace/name, and the jobs before it."},
 	"limit:due":       {0, "The maximum number of jobs and groups to return, up to 10,000. Defaults to 100."},
 	"limit:log":       {int64(0), "Return a part of the output with at most this many bytes of each stream, up to 1,048,576. The default size of a part is 65,536."},

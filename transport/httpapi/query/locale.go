@@ -3,6 +3,7 @@ package query
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"strings"
 	"time"
 
@@ -11,6 +12,16 @@ import (
 
 // locale maps English format strings to their translations. The nil locale is English.
 type locale map[string]string
+
+// chinese holds all Simplified Chinese messages. They use the same terms as the web UI.
+var chinese = func() locale {
+	all := maps.Clone(chineseHealth)
+	maps.Copy(all, chineseWhy)
+	return all
+}()
+
+// durationText is a duration that has already been formatted. A locale translates its units.
+type durationText string
 
 // localeOf returns the locale for the value of a lang parameter.
 func localeOf(language string) locale {
@@ -32,13 +43,21 @@ func (l locale) text(format string, args ...any) string {
 	values := make([]any, len(args))
 	for i, arg := range args {
 		switch arg.(type) {
-		case time.Duration, model.Duration:
+		case time.Duration, model.Duration, durationText:
 			values[i] = chineseUnits.Replace(fmt.Sprint(arg))
 		default:
 			values[i] = arg
 		}
 	}
 	return fmt.Sprintf(l.format(format), values...)
+}
+
+// word translates a state, a reason or a trigger. It returns an unknown word unchanged.
+func (l locale) word(english string) string {
+	if l == nil {
+		return english
+	}
+	return chineseWords.format(english)
 }
 
 var chineseUnits = strings.NewReplacer("ms", "毫秒", "µs", "微秒", "ns", "纳秒", "d", "天", "h", "小时", "m", "分", "s", "秒")

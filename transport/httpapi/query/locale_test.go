@@ -7,19 +7,29 @@ import (
 	"go/token"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
 )
 
-// healthLiterals returns the string literals of the health checks. The value is true if every occurrence of the literal
+// formatArgument gives the position of the format string for each method that translates it.
+var formatArgument = map[string]int{
+	"text": 0, "format": 0, "line": 0, "detail": 0, "suggest": 0, "verdict": 1, "causef": 1, "describeCause": 1,
+}
+
+// notMessages are the literals that look like messages but are flags, attributes, units or errors.
+var notMessages = []string{" --namespace ", ", not_before ", ", not_after ", "%d bytes", "%w: at: %w"}
+
+// messageLiterals returns the string literals of the health checks and the explanations. The value is true if every occurrence of the literal
 // is passed to a locale.
-func healthLiterals(t *testing.T) map[string]bool {
+func messageLiterals(t *testing.T) map[string]bool {
 	t.Helper()
-	files, _ := filepath.Glob("health*.go")
+	health, _ := filepath.Glob("health*.go")
+	why, _ := filepath.Glob("why*.go")
 	literals := map[string]bool{}
-	for _, name := range files {
+	for _, name := range slices.Concat(health, why, []string{"waits.go"}) {
 		if strings.HasSuffix(name, "_test.go") {
 			continue
 		}
@@ -31,8 +41,10 @@ func healthLiterals(t *testing.T) map[string]bool {
 		for node := range ast.Preorder(file) {
 			switch n := node.(type) {
 			case *ast.CallExpr:
-				if f, ok := n.Fun.(*ast.SelectorExpr); ok && (f.Sel.Name == "text" || f.Sel.Name == "format") {
-					formats[n.Args[0]] = true
+				if f, ok := n.Fun.(*ast.SelectorExpr); ok {
+					if i, translates := formatArgument[f.Sel.Name]; translates {
+						formats[n.Args[i]] = true
+					}
 				}
 			case *ast.BasicLit:
 				if text, err := strconv.Unquote(n.Value); err == nil {
@@ -45,17 +57,17 @@ func healthLiterals(t *testing.T) map[string]bool {
 	return literals
 }
 
-var formatVerb = regexp.MustCompile(`%[sd]`)
+var formatVerb = regexp.MustCompile(`%[sdqv]`)
 
-func TestEveryHealthMessageIsTranslated(t *testing.T) {
-	literals := healthLiterals(t)
+func TestEveryMessageIsTranslated(t *testing.T) {
+	literals := messageLiterals(t)
 	for text, localized := range literals {
 		hasWords := regexp.MustCompile(`[a-z]{2}`).MatchString(text)
 		switch {
 		case hasWords && localized && chinese[text] == "":
-			t.Errorf("chinese.go has no translation of %q", text)
-		case hasWords && !localized && strings.Contains(text, " "):
-			t.Errorf("%q is always in English: pass it to Health.text", text)
+			t.Errorf("%q has no translation in chinesehealth.go or chinesewhy.go", text)
+		case hasWords && !localized && strings.Contains(text, " ") && !slices.Contains(notMessages, text):
+			t.Errorf("%q is always in English: pass it to the text method", text)
 		}
 	}
 	for english := range chinese {
@@ -69,7 +81,11 @@ func TestTranslationsKeepTheirValues(t *testing.T) {
 	for english := range chinese {
 		var values []any
 		for i, verb := range formatVerb.FindAllString(english, -1) {
-			values = append(values, map[string]any{"%d": 7000 + i, "%s": fmt.Sprint("value", i)}[verb])
+			if verb == "%d" {
+				values = append(values, 7000+i)
+			} else {
+				values = append(values, fmt.Sprint("value", i))
+			}
 		}
 		got := chinese.text(english, values...)
 		if strings.Contains(got, "%!") {

@@ -21,6 +21,8 @@ type State struct {
 	Observe func([]*model.Shard) []Observation
 	// NoLeaderSince is unset while the answering node knows a leader.
 	NoLeaderSince model.Time
+	// Language is "zh" for explanations in Simplified Chinese. Any other value means English.
+	Language string
 }
 
 // Known returns a job, which may be deleted. The error wraps model.ErrNotFound.

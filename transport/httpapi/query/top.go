@@ -52,7 +52,7 @@ func (t *Top) Shards() api.Top {
 		}
 	}
 	for since, s := range running.all() {
-		top.Running = append(top.Running, t.row(s, since, t.Waiting(s)))
+		top.Running = append(top.Running, t.row(s, since, CauseOfWaiting(t.View.Run(s.RunID), t.Waiting(s))))
 	}
 	top.RunningTotal = running.total
 	return top
@@ -68,7 +68,7 @@ func (t *Top) addWaiting(top *api.Top, s *model.Shard) {
 		return
 	}
 	if s.Wait != nil {
-		row := t.row(s, cmp.Or(s.Current.StartedAt, s.LastAttempt().EndedAt, t.Now), t.View.WaitCause(s).String())
+		row := t.row(s, cmp.Or(s.Current.StartedAt, s.LastAttempt().EndedAt, t.Now), t.View.WaitCause(s))
 		row.Weight = 0
 		top.Waiting = append(top.Waiting, row)
 		return
@@ -77,11 +77,12 @@ func (t *Top) addWaiting(top *api.Top, s *model.Shard) {
 	if s.NotBefore > t.Now { // the backoff of a retry
 		since = cmp.Or(s.LastAttempt().EndedAt, t.Now)
 	}
-	top.Waiting = append(top.Waiting, t.row(s, since, shardWaitsFor(t.View, r, s, t.Waiting).String()))
+	top.Waiting = append(top.Waiting, t.row(s, since, shardWaitsFor(t.View, r, s, t.Waiting)))
 }
 
-func (t *Top) row(s *model.Shard, since model.Time, waiting string) api.TopShard {
-	row := api.TopShard{AttemptRef: s.Ref(), Namespace: s.Namespace, Job: s.Job, Shards: max(s.Count, 1), Weight: s.Weight, Since: since, Waiting: waiting}
+func (t *Top) row(s *model.Shard, since model.Time, cause *model.Cause) api.TopShard {
+	row := api.TopShard{AttemptRef: s.Ref(), Namespace: s.Namespace, Job: s.Job, Shards: max(s.Count, 1), Weight: s.Weight, Since: since}
+	row.Waiting, row.WaitingCause = cause.String(), cause
 	if s.State.Held() {
 		row.Node = t.View.NodeName(s.Current.Node)
 	}

@@ -60,10 +60,17 @@ type explanation struct {
 	details     []string
 	cure        string
 	depth       int
+	// locale translates the messages. localized holds the causes whose texts are in that language; every link of a chain
+	// shares it.
+	locale
+	localized map[*model.Cause]bool
 }
 
 func (s *State) explanationOf(j *catalog.Job, asker *time.Location) *explanation {
-	return &explanation{State: s, answer: api.Why{Job: j.Key}, job: j, zone: ZoneOf(j), asker: asker}
+	return &explanation{
+		State: s, answer: api.Why{Job: j.Key}, job: j, zone: ZoneOf(j), asker: asker,
+		locale: localeOf(s.Language), localized: map[*model.Cause]bool{},
+	}
 }
 
 // ZoneOf returns the zone that a job names: the first zone of its schedules that this machine knows, or else its own
@@ -87,41 +94,77 @@ func ZoneOf(j *catalog.Job) *time.Location {
 // about returns an explanation of another link of the chain.
 func (e *explanation) about(j *catalog.Job) *explanation {
 	next := e.explanationOf(j, e.asker)
-	next.depth = e.depth + 1
+	next.depth, next.localized = e.depth+1, e.localized
 	return next
 }
 
 func (e *explanation) line(format string, args ...any) {
-	e.answer.Lines = append(e.answer.Lines, fmt.Sprintf(format, args...)+".")
+	e.answer.Lines = append(e.answer.Lines, e.text(format, args...)+e.text("."))
 }
 
 func (e *explanation) detail(format string, args ...any) {
-	e.details = append(e.details, fmt.Sprintf(format, args...))
+	e.details = append(e.details, e.text(format, args...))
 }
 
 // verdict adds what happened. The first gives the answer its state.
 func (e *explanation) verdict(state, format string, args ...any) {
 	e.answer.State = cmp.Or(e.answer.State, state)
-	e.line("%s %s", e.job.Key, fmt.Sprintf(format, args...))
+	e.line("%s %s", e.job.Key, e.text(format, args...))
 }
 
 // because adds a cause, if there is one. The first is that of the answer.
-func (e *explanation) because(cause *model.Cause) { e.causeLine("Cause", cause) }
+func (e *explanation) because(cause *model.Cause) { e.causeLine(e.text("Cause"), cause) }
 
 func (e *explanation) causeLine(label string, cause *model.Cause) {
 	if cause != nil {
 		e.answer.Cause = cmp.Or(e.answer.Cause, cause)
-		e.line("%s: %s", label, cause.Text)
+		e.lineWithCause(label, cause)
 	}
 }
 
-func causef(kind, format string, args ...any) *model.Cause {
-	return &model.Cause{Kind: kind, Text: fmt.Sprintf(format, args...)}
+// lineWithCause adds a line that consists of a translated label and the text of a cause. A cause that exists only in
+// English is also listed separately, so that the client can describe it from its fields.
+func (e *explanation) lineWithCause(label string, cause *model.Cause) {
+	if e.locale != nil && !e.localized[cause] {
+		e.answer.Untranslated = append(e.answer.Untranslated, api.LineCause{Line: len(e.answer.Lines), Label: label, Cause: *cause})
+	}
+	e.line("%s: %s", label, cause.Text)
+}
+
+// include appends the lines of another link of the chain, each with the given prefix.
+func (e *explanation) include(chain *explanation, prefix string) {
+	for _, c := range chain.answer.Untranslated {
+		c.Line += len(e.answer.Lines)
+		e.answer.Untranslated = append(e.answer.Untranslated, c)
+	}
+	for _, line := range chain.answer.Lines {
+		e.answer.Lines = append(e.answer.Lines, prefix+line)
+	}
+}
+
+// causef returns a cause whose text is in the language of the explanation.
+func (e *explanation) causef(kind, format string, args ...any) *model.Cause {
+	return e.describeCause(model.Cause{Kind: kind}, format, args...)
+}
+
+// describeCause is like causef for a cause that has more fields than its kind.
+func (e *explanation) describeCause(cause model.Cause, format string, args ...any) *model.Cause {
+	cause.Text = e.text(format, args...)
+	e.localized[&cause] = true
+	return &cause
+}
+
+// by names the user who made a change. It returns "" if the user is unknown.
+func (e *explanation) by(user string) string {
+	if user == "" {
+		return ""
+	}
+	return e.text(" by %s", user)
 }
 
 // suggest sets what to do, unless an earlier cause has.
 func (e *explanation) suggest(format string, args ...any) {
-	e.cure = cmp.Or(e.cure, fmt.Sprintf(format, args...))
+	e.cure = cmp.Or(e.cure, e.text(format, args...))
 }
 
 // argument returns how commands name the job.
@@ -142,7 +185,7 @@ func (e *explanation) when(t model.Time) string {
 		others = append(others, shown+" "+e.zone.String())
 	}
 	if own := t.Time().In(e.asker).Format(form); own != shown && own != t.Time().Format(form) {
-		others = append(others, own+" your time")
+		others = append(others, e.text("%s your time", own))
 	}
 	if len(others) == 0 {
 		return t.Seconds()
@@ -150,35 +193,39 @@ func (e *explanation) when(t model.Time) string {
 	return t.Seconds() + " (" + strings.Join(others, ", ") + ")"
 }
 
-// lasted returns the time from one to the other, as exact as people care for.
-func lasted(from, until model.Time) string {
+// lasted returns the duration between two times, rounded for display.
+func lasted(from, until model.Time) durationText {
 	d := max(until.Sub(from), 0)
 	switch {
 	case d < time.Second:
-		return d.Round(time.Millisecond).String()
+		return durationText(d.Round(time.Millisecond).String())
 	case d < 10*time.Second:
-		return d.Round(100 * time.Millisecond).String()
+		return durationText(d.Round(100 * time.Millisecond).String())
 	case d > 48*time.Hour:
-		return fmt.Sprintf("%dd%dh", d/(24*time.Hour), d/time.Hour%24)
+		return durationText(fmt.Sprintf("%dd%dh", d/(24*time.Hour), d/time.Hour%24))
 	}
-	return d.Round(time.Second).String()
+	return durationText(d.Round(time.Second).String())
 }
 
 // finish puts the lines together.
 func (e *explanation) finish() api.Why {
 	lines := slices.Concat(e.answer.Lines, e.details)
+	kept := min(len(lines), maxLines)
 	if e.cure != "" {
-		lines = append(lines[:min(len(lines), maxLines-1)], e.cure)
+		kept = min(kept, maxLines-1)
 	}
-	e.answer.Lines = lines[:min(len(lines), maxLines)]
+	if e.answer.Lines = lines[:kept]; e.cure != "" {
+		e.answer.Lines = append(e.answer.Lines, e.cure)
+	}
+	e.answer.Untranslated = slices.DeleteFunc(e.answer.Untranslated, func(c api.LineCause) bool { return c.Line >= kept })
 	return e.answer
 }
 
 // leaderless begins with that there is no leader, if so.
 func (e *explanation) leaderless() {
 	if since := e.NoLeaderSince; since != 0 {
-		e.causeLine(`No runs can start, and running tasks are killed after their stop_after unless they have on_node_loss = "wait"`, &model.Cause{Kind: model.CauseNoLeader, From: since,
-			Text: fmt.Sprintf("this node has had no leader since %s (%s)", since.Seconds(), lasted(since, e.Now))})
+		e.causeLine(e.text(`No runs can start, and running tasks are killed after their stop_after unless they have on_node_loss = "wait"`),
+			e.describeCause(model.Cause{Kind: model.CauseNoLeader, From: since}, "this node has had no leader since %s (%s)", since.Seconds(), lasted(since, e.Now)))
 		e.suggest("To see which nodes are unreachable: rota health")
 	}
 }
@@ -192,13 +239,13 @@ func (e *explanation) receivers(since model.Time) {
 		}
 	}
 	if last != nil {
-		e.causeLine("Notification failed", causef(causeReceiver, "%s %s did not receive the event %q (%s): %s", last.Kind, last.To, last.Name, last.Status, last.LastError))
+		e.causeLine(e.text("Notification failed"), e.causef(causeReceiver, "%s %s did not receive the event %q (%s): %s", last.Kind, last.To, last.Name, e.word(string(last.Status)), last.LastError))
 		e.suggest("To list all notifications: rota notifications %s", e.argument())
 	}
 }
 
 // applied returns a version as the cause of what is different since.
-func applied(v *model.JobVersion, rest string) *model.Cause {
-	return &model.Cause{Kind: model.CauseChanged, By: v.By.String(), From: v.CreatedAt,
-		Text: fmt.Sprintf("version %d was applied%s at %s%s", v.Version, model.By(v.By.String()), v.CreatedAt.Seconds(), rest)}
+func (e *explanation) applied(v *model.JobVersion, rest string) *model.Cause {
+	return e.describeCause(model.Cause{Kind: model.CauseChanged, By: v.By.String(), From: v.CreatedAt},
+		"version %d was applied%s at %s%s", v.Version, e.by(v.By.String()), v.CreatedAt.Seconds(), rest)
 }

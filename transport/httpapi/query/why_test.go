@@ -25,6 +25,31 @@ func (w *world) why(job, at, want string) {
 	}
 }
 
+func TestWhyInChinese(t *testing.T) {
+	w := newWorld(t, hourly("a"))
+	w.now += hour
+	w.run("a", model.AttemptFailed, 1)
+	s := w.state()
+	job := s.Catalog().Job(fsmtest.Key("a"))
+	if english := s.WhyJob(job, time.UTC); len(english.Untranslated) > 0 {
+		t.Errorf("an English explanation lists untranslated causes: %+v", english.Untranslated)
+	}
+	s.Language = "zh"
+	why := s.WhyJob(job, time.UTC)
+	if !strings.HasPrefix(why.Lines[0], "a 失败，耗时 1秒：运行 ") {
+		t.Errorf("the first line is %s", why.Lines[0])
+	}
+	if u := why.Untranslated; len(u) != 1 || u[0].Cause.ExitCode != 7 || why.Lines[u[0].Line] != u[0].Label+"："+u[0].Cause.Text+"。" {
+		t.Errorf("the untranslated causes are %+v, in the lines %q", u, why.Lines)
+	}
+
+	// The server translates a cause that it finds for the question.
+	why, err := s.WhyAt(job, "00:30", time.UTC)
+	if err != nil || len(why.Untranslated) > 0 || !strings.Contains(why.Cause.Text, "不包含该时间") {
+		t.Errorf("got %+v, %v", why, err)
+	}
+}
+
 // TestWhyOverTime asks about the same time while less and less is kept of it.
 func TestWhyOverTime(t *testing.T) {
 	spec := hourly("a")

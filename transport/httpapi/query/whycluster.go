@@ -1,7 +1,6 @@
 package query
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -24,8 +23,8 @@ func (e *explanation) troubles(from, until model.Time, nodes []string) (causes [
 	for _, d := range slices.Backward(s.SlowDisks) {
 		name := e.NodeName(d.Node)
 		if d.From.Add(-slowDiskLag) <= until && (d.Until == 0 || d.Until >= from) && (d.Voter || slices.Contains(nodes, name)) {
-			causes = append(causes, &model.Cause{Kind: causeSlowDisk, Node: name, From: d.From, Until: d.Until,
-				Text: fmt.Sprintf("the disk of node %s was slow: a write to the log took %s", name, brief(d.LogWrite))})
+			causes = append(causes, e.describeCause(model.Cause{Kind: causeSlowDisk, Node: name, From: d.From, Until: d.Until},
+				"the disk of node %s was slow: a write to the log took %s", name, brief(d.LogWrite)))
 			break
 		}
 	}
@@ -34,8 +33,8 @@ func (e *explanation) troubles(from, until model.Time, nodes []string) (causes [
 	around := s.ElectionsBetween(from.Add(-model.ElectionWindow/2), until.Add(model.ElectionWindow/2))
 	if len(around) >= model.RepeatedElections && len(s.ElectionsBetween(from.Add(-nearby), until.Add(nearby))) > 0 {
 		first, last := around[0].At, around[len(around)-1].At
-		causes = append(causes, &model.Cause{Kind: causeElections, From: first, Until: last,
-			Text: fmt.Sprintf("the leader was lost %d times from %s to %s", len(around), first.Seconds(), last.Seconds())})
+		causes = append(causes, e.describeCause(model.Cause{Kind: causeElections, From: first, Until: last},
+			"the leader was lost %d times from %s to %s", len(around), first.Seconds(), last.Seconds()))
 	}
 	return causes
 }
@@ -47,10 +46,10 @@ func (e *explanation) addTroubles(causes []*model.Cause, shown *model.Cause) {
 	}
 	for _, cause := range causes {
 		if cause != shown {
-			e.causeLine("At that time", cause)
+			e.causeLine(e.text("At that time"), cause)
 		}
 	}
-	e.detail("Current Raft timings: %s.", describeTimings(nil, e.Settings()))
+	e.detail("Current Raft timings: %s.", describeTimings(e.locale, e.Settings()))
 	e.suggest("To check whether the problem persists: rota health")
 }
 

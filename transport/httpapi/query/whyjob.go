@@ -2,7 +2,6 @@ package query
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -22,7 +21,7 @@ func (s *State) WhyJob(j *catalog.Job, asker *time.Location) api.Why {
 	e.receivers(s.Now.Add(-model.Day))
 	if j.Row != nil && !j.Row.Paused && !j.Row.Deleting {
 		if j.Stats != nil {
-			e.causeLine("Stalled", j.Stats.Stall)
+			e.causeLine(e.text("Stalled"), j.Stats.Stall)
 			e.stillFailing(j.Stats)
 		}
 		e.troubleBefore()
@@ -49,7 +48,7 @@ func (e *explanation) explainJob() {
 		e.paused(job)
 	case job.Shadow:
 		e.verdict(stateShadow, "is in shadow mode: its scheduled times are recorded, but no runs start")
-		e.because(causef(model.CauseShadow, "it was applied with --shadow at %s", job.CreatedAt.Seconds()))
+		e.because(e.causef(model.CauseShadow, "it was applied with --shadow at %s", job.CreatedAt.Seconds()))
 		e.suggest("To start running it: rota shadow release %s", e.argument())
 	default:
 		e.explainLive()
@@ -58,9 +57,10 @@ func (e *explanation) explainJob() {
 
 func (e *explanation) deleted(job *model.Job) {
 	e.verdict(stateDeleted, "no longer runs")
-	e.because(&model.Cause{Kind: causeDeleted, By: job.DeletedBy, From: job.DeletedAt, Text: "it was deleted" + model.By(job.DeletedBy) + " at " + job.DeletedAt.Seconds()})
+	e.because(e.describeCause(model.Cause{Kind: causeDeleted, By: job.DeletedBy, From: job.DeletedAt},
+		"it was deleted%s at %s", e.by(job.DeletedBy), job.DeletedAt.Seconds()))
 	if r := first(e.ActiveRuns(job.Key())); r != nil {
-		e.causeLine("The deletion is waiting for run "+r.ID, e.heldUp(r))
+		e.causeLine(e.text("The deletion is waiting for run %s", r.ID), e.heldUp(r))
 	} else if e.job.Version != nil {
 		e.suggest("To restore the job: rota rollback %s", e.argument())
 	}
@@ -82,7 +82,7 @@ func (e *explanation) paused(job *model.Job) {
 		if p.ID == job.PauseID {
 			e.line("The pause is binding: the job cannot be resumed, run or retried")
 		} else {
-			e.line("A binding pause was also set%s at %s, with %s: the job cannot be resumed, run or retried", model.By(p.By), p.At.Seconds(), p.PauseScope)
+			e.line("A binding pause was also set%s at %s, with %s: the job cannot be resumed, run or retried", e.by(p.By), p.At.Seconds(), p.PauseScope)
 		}
 		e.suggestUnbinding(true)
 		return
@@ -152,15 +152,15 @@ func (e *explanation) causeOfRest() *model.Cause {
 	if len(spec.Schedules) == 0 {
 		e.suggest("To start it: rota run %s", e.argument())
 		if names := spec.TriggerNames(); len(names) > 0 {
-			return causef(causeSchedule, "it has no schedule, and no trigger (%s) has started it", strings.Join(names, "; "))
+			return e.causef(causeSchedule, "it has no schedule, and no trigger (%s) has started it", strings.Join(names, "; "))
 		}
-		return causef(causeSchedule, "it has no schedule")
+		return e.causef(causeSchedule, "it has no schedule")
 	}
 	since := e.job.Row.UpdatedAt
 	if sums := e.job.Sums(); sums != nil {
 		since = max(since, sums.Until)
 	}
-	return causef(causeSchedule, "its schedule (%s) has not been due since %s", schedulesOf(spec), since.Seconds())
+	return e.causef(causeSchedule, "its schedule (%s) has not been due since %s", schedulesOf(spec), since.Seconds())
 }
 
 // upstream explains which jobs of the after list have not succeeded since the job's latest run. It is a detail
@@ -182,10 +182,11 @@ func (e *explanation) upstream(since model.Time) {
 	case since != 0 && chain != nil && !chain.troubled():
 		e.detail("It runs again after the next successful run of %s.", names)
 	default:
-		e.answer.Cause = cmp.Or(e.answer.Cause, causef(causeUpstream, "it starts after a successful run of %s", names))
+		e.answer.Cause = cmp.Or(e.answer.Cause, e.causef(causeUpstream, "it starts after a successful run of %s", names))
 		e.verdict(stateWaiting, "is waiting for a successful run of %s", names)
 		if chain != nil {
-			e.answer.Lines, e.cure = append(e.answer.Lines, chain.answer.Lines...), cmp.Or(e.cure, chain.cure)
+			e.include(chain, "")
+			e.cure = cmp.Or(e.cure, chain.cure)
 		} else if e.depth < maxChain {
 			e.line("There is no job %s", unmet[0])
 		}
@@ -211,7 +212,7 @@ func (e *explanation) troubleBefore() {
 			if it.run != nil {
 				c.Due = it.run.Recency()
 			}
-			e.line("Most recent problem: %s for %s: %s", c.State, c.Due.Seconds(), c.Cause)
+			e.lineWithCause(e.text("Most recent problem: %s for %s", e.word(c.State), c.Due.Seconds()), c.Cause)
 			return
 		}
 	}
@@ -244,9 +245,9 @@ func (e *explanation) next() {
 const maxNamedNodes = 50
 
 // someNodes joins the names of nodes, and counts those beyond maxNamedNodes.
-func someNodes(names []string) string {
+func (e *explanation) someNodes(names []string) string {
 	if more := len(names) - maxNamedNodes; more > 0 {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:maxNamedNodes], ", "), more)
+		return e.text("%s and %d more", strings.Join(names[:maxNamedNodes], ", "), more)
 	}
 	return strings.Join(names, ", ")
 }
@@ -264,7 +265,7 @@ func (e *explanation) watched() {
 				continue
 			}
 			if m.Trigger == t.String() && m.Seen == model.SeenNothing {
-				nodes = append(nodes, e.NodeName(m.Node)+" (no matching file)")
+				nodes = append(nodes, e.NodeName(m.Node)+e.text(" (no matching file)"))
 			} else if m.Trigger == t.String() && m.Seen != "" {
 				nodes = append(nodes, e.NodeName(m.Node))
 			}
@@ -274,12 +275,12 @@ func (e *explanation) watched() {
 		}
 		slices.Sort(nodes)
 		if len(nodes) > 0 {
-			e.detail("Trigger %s is watched on %s.", t, someNodes(nodes))
+			e.detail("Trigger %s is watched on %s.", t, e.someNodes(nodes))
 		} else {
 			e.line("No node has reported on trigger %s: either its delay has not passed, no node matches the job's region and constraints, or watching failed (see the logs of the nodes)", t)
 		}
 		if len(due) > 0 {
-			e.line("An event of this trigger on %s is waiting until the job can start another run", someNodes(due))
+			e.line("An event of this trigger on %s is waiting until the job can start another run", e.someNodes(due))
 		}
 	}
 }

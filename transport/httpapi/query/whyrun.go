@@ -3,7 +3,6 @@ package query
 import (
 	"bytes"
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -58,52 +57,52 @@ func (e *explanation) explainRun(r *model.Run) {
 	case r.State == model.RunRunning:
 		e.verdict(state, "has been running for %s: %s", lasted(r.StartedAt, e.Now), name)
 		if r.Cleanup == model.CleanupRunning && !r.Cancelling {
-			e.line("It was stopped (%s%s), and is running its cleanup tasks", r.Reason, model.By(r.CancelledBy))
+			e.line("It was stopped (%s%s), and is running its cleanup tasks", r.Reason, e.by(r.CancelledBy))
 			e.suggest("To stop the cleanup: rota cancel --force %s", r.ID)
 		}
-		e.causeLine("Blocked", e.heldUp(r))
+		e.causeLine(e.text("Blocked"), e.heldUp(r))
 		e.waits(r)
 		e.running(r)
 	case r.StartedAt == 0:
-		e.verdict(state, "%s before any start was reported: %s", pastOf(state), name)
+		e.verdict(state, "%s before any start was reported: %s", e.pastOf(state), name)
 		e.failure(r)
-		e.causeLine("Before that, it was waiting", r.Cause)
+		e.causeLine(e.text("Before that, it was waiting"), r.Cause)
 	default:
-		e.verdict(state, "%s after %s: %s", pastOf(state), lasted(r.StartedAt, r.EndedAt), name)
+		e.verdict(state, "%s after %s: %s", e.pastOf(state), lasted(r.StartedAt, r.EndedAt), name)
 		e.failure(r)
 	}
 	if r.LateResult != nil {
 		e.line("Late result: %s", r.LateResult.Text)
 	}
 	e.skippedTasks(r)
-	e.causeLine("Slow", e.slow(r))
+	e.causeLine(e.text("Slow"), e.slow(r))
 	e.lateStart(r.DueAt(), r.StartedAt, r.Cause, r.Nodes)
 	e.places(r)
 }
 
-func pastOf(state string) string {
+func (e *explanation) pastOf(state string) string {
 	if state == string(model.RunCancelled) {
-		return "was " + state
+		return e.text("was cancelled")
 	}
-	return state
+	return e.word(state)
 }
 
 func (e *explanation) nameRun(r *model.Run) string {
 	switch {
 	case r.RetryOf != "":
-		return fmt.Sprintf("run %s, a retry of run %s for %s", r.ID, r.RetryOf, e.when(r.Recency()))
+		return e.text("run %s, a retry of run %s for %s", r.ID, r.RetryOf, e.when(r.Recency()))
 	case r.ScheduledAt != 0:
-		return fmt.Sprintf("run %s, due at %s", r.ID, e.when(r.ScheduledAt))
+		return e.text("run %s, due at %s", r.ID, e.when(r.ScheduledAt))
 	case r.For != 0:
-		return fmt.Sprintf("run %s, a %s for %s", r.ID, r.Trigger, e.when(r.For))
+		return e.text("run %s, a %s for %s", r.ID, e.word(string(r.Trigger)), e.when(r.For))
 	case r.Origin != "":
-		return fmt.Sprintf("run %s, for the %s trigger on %s at %s", r.ID, r.Trigger, e.NodeName(r.Origin), e.when(r.CreatedAt))
+		return e.text("run %s, for the %s trigger on %s at %s", r.ID, e.word(string(r.Trigger)), e.NodeName(r.Origin), e.when(r.CreatedAt))
 	case r.Caller != nil:
-		return fmt.Sprintf("run %s, called by task %s of run %s at %s", r.ID, r.Caller.Task, r.UpstreamRunID, e.when(r.CreatedAt))
+		return e.text("run %s, called by task %s of run %s at %s", r.ID, r.Caller.Task, r.UpstreamRunID, e.when(r.CreatedAt))
 	case r.UpstreamRunID != "":
-		return fmt.Sprintf("run %s, after run %s at %s", r.ID, r.UpstreamRunID, e.when(r.CreatedAt))
+		return e.text("run %s, after run %s at %s", r.ID, r.UpstreamRunID, e.when(r.CreatedAt))
 	}
-	return fmt.Sprintf("run %s, requested at %s", r.ID, e.when(r.CreatedAt))
+	return e.text("run %s, requested at %s", r.ID, e.when(r.CreatedAt))
 }
 
 // causeOfWait returns why a run that is due has not started. The leader's note has the kind; who is in the way may
@@ -121,7 +120,7 @@ func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
 		return e.PauseCause(e.Job(r.JobKey())) // the pause that is stored in the run may have ended
 	}
 	if r.NotBefore > e.Now {
-		return causef(causeWaiting, "it is catching up on a missed time and will not start before %s; %s", r.NotBefore.Seconds(), r.Cause)
+		return e.causef(causeWaiting, "it is catching up on a missed time and will not start before %s; %s", r.NotBefore.Seconds(), r.Cause)
 	}
 	if other := first(e.Blockers(r)); other != nil {
 		return fsm.InTheWay(other)
@@ -135,7 +134,7 @@ func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
 // heldUp returns what the first shard of a run that does not get on waits for, or nil.
 func (e *explanation) heldUp(r *model.Run) *model.Cause {
 	if r.Cancelling {
-		cause := causef(model.CauseCancelled, "it is being stopped: %s%s", r.Reason, model.By(r.CancelledBy))
+		cause := e.causef(model.CauseCancelled, "it is being stopped: %s%s", r.Reason, e.by(r.CancelledBy))
 		if blocked := e.blockedShard(r); blocked != nil {
 			cause.Text += "; " + blocked.Text
 		}
@@ -152,13 +151,13 @@ func (e *explanation) blockedShard(r *model.Run) *model.Cause {
 			continue
 		}
 		if s.NotBefore > e.Now && len(s.Past) > 0 {
-			return causef(causeRetry, "%s failed (%s) and will be retried at %s", s.Name(), s.Past[len(s.Past)-1].WhyEnded(), s.NotBefore.Seconds())
+			return e.causef(causeRetry, "%s failed (%s) and will be retried at %s", e.shardName(s), e.whyEnded(&s.Past[len(s.Past)-1]), s.NotBefore.Seconds())
 		}
 		if asked++; asked > maxShards || e.Waiting == nil {
 			break
 		}
 		if why := e.Waiting(s); why != "" {
-			return causef(causeWaiting, "%s: %s", s.Name(), why)
+			return &model.Cause{Kind: causeWaiting, Text: s.Name() + ": " + why}
 		}
 	}
 	return nil
@@ -180,9 +179,7 @@ func (e *explanation) followCause(cause *model.Cause) (*model.Run, *explanation)
 	r := e.Run(cause.Runs[0])
 	chain := e.about(e.Catalog().Job(r.JobKey()))
 	chain.explainRun(r)
-	for _, line := range chain.answer.Lines {
-		e.answer.Lines = append(e.answer.Lines, "  "+line)
-	}
+	e.include(chain, "  ")
 	return r, chain
 }
 
@@ -195,13 +192,13 @@ func (e *explanation) failure(r *model.Run) {
 		e.because(r.Failure)
 		e.otherRun(r.Failure)
 	case s != nil: // from before causes were kept
-		e.line("Cause: %s: %s", s.Name(), s.Reason)
+		e.line("Cause: %s: %s", e.shardName(s), s.Reason)
 	case r.Reason != "":
 		e.line("Cause: %s", r.Reason)
 	}
 	successor, did := e.SuccessorOf(r)
 	if successor != "" && r.State != model.RunSucceeded {
-		e.line("It has been repeated by run %s, which %s", successor, did)
+		e.line("It has been repeated by run %s, which %s", successor, e.word(did))
 		if e.Run(successor) != nil {
 			e.suggest("To see that run: rota status %s", successor)
 		}
@@ -211,7 +208,7 @@ func (e *explanation) failure(r *model.Run) {
 	}
 	stats, v := e.job.Stats, e.Version(r.JobKey(), r.Version)
 	if stats != nil && v != nil && stats.LastSuccessAt != 0 && stats.LastSuccessAt < v.CreatedAt {
-		e.causeLine("Changed", applied(v, ", after the last success"))
+		e.causeLine(e.text("Changed"), e.applied(v, e.text(", after the last success")))
 		e.suggest("To see the changes: rota diff %s", e.argument())
 	}
 	if s != nil {
@@ -232,10 +229,10 @@ func (e *explanation) failure(r *model.Run) {
 
 // suggestRetry names the commands that show the output of a failed run and retry it.
 func (e *explanation) suggestRetry(r *model.Run) {
-	output := "To see its output: rota logs " + r.ID + ". "
+	output := e.text("To see its output: rota logs %s. ", r.ID)
 	switch cause := r.Failure; {
 	case cause.Is(model.CauseOtherJob) && len(cause.Runs) > 0 && e.Run(cause.Runs[0]) != nil:
-		output = "To see the output of the called run: rota logs " + cause.Runs[0] + ". "
+		output = e.text("To see the output of the called run: rota logs %s. ", cause.Runs[0])
 	case cause.Is(model.CauseOtherJob), cause.Is(model.CauseCondition), cause.Is(model.CauseApproval):
 		output = "" // the failed task has started no process
 	}
@@ -269,11 +266,11 @@ func (e *explanation) slow(r *model.Run) *model.Cause {
 	stats := e.job.Stats
 	switch end := cmp.Or(r.EndedAt, e.Now); {
 	case r.SlowAt != 0 && end > r.SlowAt:
-		return causef(causeSlow, "its expected_duration is %s%s", lasted(r.StartedAt, r.SlowAt), e.longestTask(r))
+		return e.causef(causeSlow, "its expected_duration is %s%s", lasted(r.StartedAt, r.SlowAt), e.longestTask(r))
 	case len(usual) >= usualRuns && end-r.StartedAt > (slowFactor*usual[len(usual)/2]).Add(model.LateAfter):
-		return causef(causeSlow, "it usually takes %s%s", lasted(0, usual[len(usual)/2]), e.longestTask(r))
+		return e.causef(causeSlow, "it usually takes %s%s", lasted(0, usual[len(usual)/2]), e.longestTask(r))
 	case stats != nil && stats.Averaged > usualRuns && end-r.StartedAt > model.Time(slowFactor*stats.UsualTook+model.LateAfter):
-		return causef(causeSlow, "its long-term average is %s%s", lasted(0, model.Time(stats.UsualTook)), e.longestTask(r))
+		return e.causef(causeSlow, "its long-term average is %s%s", lasted(0, model.Time(stats.UsualTook)), e.longestTask(r))
 	}
 	return nil
 }
@@ -282,7 +279,7 @@ func (e *explanation) longestTask(r *model.Run) (text string) {
 	var longest model.Time
 	for t := range e.Tasks(r.ID) {
 		if took := cmp.Or(t.EndedAt, e.Now) - t.StartedAt; t.StartedAt != 0 && took > longest {
-			longest, text = took, fmt.Sprintf("; task %s has taken %s", t.Name, lasted(0, took))
+			longest, text = took, e.text("; task %s has taken %s", t.Name, lasted(0, took))
 		}
 	}
 	return text
@@ -300,11 +297,11 @@ func (e *explanation) lateStart(due, started model.Time, cause *model.Cause, nod
 	if len(troubles) > 0 && (cause == nil || cause.Is(model.CauseNodeLate)) {
 		cause = troubles[0] // it says more
 	}
-	unknown := causef(model.CauseNodeLate, "no cause was recorded; its node may have been busy")
-	label := fmt.Sprintf("Started %s late", lasted(due, started))
+	unknown := e.causef(model.CauseNodeLate, "no cause was recorded; its node may have been busy")
+	label := e.text("Started %s late", lasted(due, started))
 	// Such a cause describes the nodes as they were during the wait, so mark it as past.
 	if lackedANode(cause) {
-		label += ", when a node became available. Until then"
+		label += e.text(", when a node became available. Until then")
 	}
 	e.causeLine(label, cmp.Or(cause, unknown))
 	e.addTroubles(troubles, cause)
@@ -333,11 +330,11 @@ func (e *explanation) places(r *model.Run) {
 		a := s.LastAttempt()
 		if n := len(s.Past); n > 0 && model.IsFailure(s.Past[n-1].Outcome) && s.NotBefore <= e.Now {
 			before := &s.Past[n-1]
-			e.line("Attempt %d of %s ended on %s at %s (%s): %s", before.Number, s.Name(), e.NodeName(before.Node), before.EndedAt.Seconds(), before.Outcome, before.WhyEnded())
+			e.line("Attempt %d of %s ended on %s at %s (%s): %s", before.Number, e.shardName(s), e.NodeName(before.Node), before.EndedAt.Seconds(), e.word(string(before.Outcome)), e.whyEnded(before))
 		}
 		if a.OutputError != "" {
-			e.detail("The output of %s was not stored on %s: %s.", s.Name(), e.NodeName(a.Node), a.OutputError)
+			e.detail("The output of %s was not stored on %s: %s.", e.shardName(s), e.NodeName(a.Node), a.OutputError)
 		}
-		e.detail("The node for %s is %s, %s.", s.Name(), e.NodeName(a.Node), a.Placed)
+		e.detail("The node for %s is %s, %s.", e.shardName(s), e.NodeName(a.Node), a.Placed)
 	}
 }

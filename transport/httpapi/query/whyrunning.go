@@ -65,20 +65,20 @@ func (e *explanation) observedShards(r *model.Run, spec *model.JobSpec) (shards 
 }
 
 func (e *explanation) observation(s *model.Shard, task *model.Task, o *Observation) {
-	where := fmt.Sprintf("%s is running on %s", s.Name(), e.NodeName(s.Current.Node))
+	where := e.text("%s is running on %s", e.shardName(s), e.NodeName(s.Current.Node))
 	if o.Err != nil {
 		e.line("%s; its output is unknown: %v", where, o.Err)
 		return
 	}
 	if o.Progress != nil {
-		where += fmt.Sprintf(" (%s)", o.Progress)
+		where += e.text(" (%s)", o.Progress)
 	}
 	silent := lasted(0, model.Time(o.Silent))
 	switch {
 	case task.AlertsWhenIdle() && o.Silent >= task.IdleTimeout:
-		cause := causef(causeSlow, "%s and has been silent for %s, which exceeds its idle_timeout of %s", where, silent, task.IdleTimeout)
+		cause := e.causef(causeSlow, "%s and has been silent for %s, which exceeds its idle_timeout of %s", where, silent, task.IdleTimeout)
 		cause.Task, cause.Node = s.Task, e.NodeName(s.Current.Node)
-		e.causeLine("Idle", cause)
+		e.causeLine(e.text("Idle"), cause)
 		e.suggest("To stop it: rota cancel %s", s.RunID)
 	case o.Printed == 0:
 		e.line("%s and has printed nothing in %s", where, silent)
@@ -89,8 +89,31 @@ func (e *explanation) observation(s *model.Shard, task *model.Task, o *Observati
 		e.line("%s and has been silent for %s", where, silent)
 	}
 	if o.LastLine != "" {
-		e.detail("Last output of %s: %s", s.Name(), o.LastLine)
+		e.detail("Last output of %s: %s", e.shardName(s), o.LastLine)
 	}
+}
+
+// shardName is the translation of Shard.Name.
+func (e *explanation) shardName(s *model.Shard) string {
+	if e.locale == nil {
+		return s.Name()
+	}
+	name := e.text("task %s", s.Task)
+	if s.Count > 1 {
+		name += e.text(", shard %d", s.Index)
+	}
+	if s.Count > 1 && s.Label != "" {
+		name += e.text(" (%s)", s.Label)
+	}
+	return name
+}
+
+// whyEnded is Attempt.WhyEnded with a translation of a plain exit code. Error messages stay as they are.
+func (e *explanation) whyEnded(a *model.Attempt) string {
+	if e.locale != nil && a.Outcome == model.AttemptFailed && a.ExitCode > 0 && a.Signal == "" && !a.OOM {
+		return e.text("exit code %d", a.ExitCode)
+	}
+	return a.WhyEnded()
 }
 
 func isFlood(a *model.Activity) bool {

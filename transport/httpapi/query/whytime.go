@@ -69,7 +69,7 @@ func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 	}
 	for _, f := range []*model.Fire{first(e.FiresBack(e.job.Key, r.From)), first(e.FiresFrom(e.job.Key, r.From))} {
 		if f != nil {
-			e.detail("Due at %s: %s.", e.when(f.ScheduledAt), e.stateOf(f))
+			e.detail("Due at %s: %s.", e.when(f.ScheduledAt), e.word(e.stateOf(f)))
 		}
 	}
 }
@@ -83,7 +83,7 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 	e.answer.ScheduledAt = cmp.Or(e.answer.ScheduledAt, at)
 	if f.Outcome == model.OutcomeRan {
 		e.answer.RunID = f.RunID
-		e.verdict(e.stateOf(f), "%s for %s: run %s, which is no longer kept", pastOf(e.stateOf(f)), e.when(at), f.RunID)
+		e.verdict(e.stateOf(f), "%s for %s: run %s, which is no longer kept", e.pastOf(e.stateOf(f)), e.when(at), f.RunID)
 		e.because(f.Failure)
 		e.lateStart(f.ScheduledAt, f.StartedAt, f.Cause, nil)
 		if b := e.Backfill(e.job.Key, at); b != nil {
@@ -93,7 +93,7 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 		}
 		return
 	}
-	e.verdict(f.Outcome, "did not run for %s: skipped (%s)", e.when(at), f.Reason)
+	e.verdict(f.Outcome, "did not run for %s: skipped (%s)", e.when(at), e.word(f.Reason))
 	e.because(f.Cause)
 	e.blocker(f.Cause)
 	if f.Cause != nil && blamesCluster(f.Cause) {
@@ -119,21 +119,21 @@ func (e *explanation) ruleOfSkip(f *model.Fire) {
 	case f.Reason == model.ReasonOverlap:
 		e.detail("The schedule has overlap = %q.", e.Version(e.job.Key, f.Version).Spec().OverlapOf(s))
 	case f.Reason == model.ReasonMissed && s.StartDeadline > 0:
-		e.detail("The schedule has start_deadline = %q.", s.StartDeadline)
+		e.detail("The schedule has start_deadline = %q.", s.StartDeadline.String())
 	case f.Cause.Is(model.CauseNoLeader) || f.Cause.Is(model.CauseBehind) || f.Cause.Is(model.CauseClockSet):
 		e.detail("The schedule has misfire = %q.", cmp.Or(s.Misfire, model.MisfireLast))
 	}
 }
 
 func (e *explanation) madeUp(b *model.Backfill) {
-	how := "run " + b.RunID + ", " + cmp.Or(string(b.Result), "which has not ended")
+	how := e.text("run %s, %s", b.RunID, cmp.Or(e.word(string(b.Result)), e.text("which has not ended")))
 	switch {
 	case b.Queued:
-		how = "it is queued"
+		how = e.text("it is queued")
 	case b.RunID == "":
-		how = "it was still queued in the backup from which the cluster was restored"
+		how = e.text("it was still queued in the backup from which the cluster was restored")
 	}
-	e.line("A %s was requested%s at %s: %s", b.Trigger, model.By(b.By), b.RequestedAt.Seconds(), how)
+	e.line("A %s was requested%s at %s: %s", e.word(string(b.Trigger)), e.by(b.By), b.RequestedAt.Seconds(), how)
 	if b.Queued {
 		e.blockedBackfills()
 	}
@@ -170,7 +170,7 @@ func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
 		e.because(e.causeNotDue(tenures[:i+1], r, zone))
 	case due > e.Now && e.timetable(tenures[i].version).excludes(due):
 		e.verdict(stateDue, "is due at %s, and will be skipped", e.when(due))
-		e.because(causef(model.CauseCalendar, "its schedule (%s) excludes that day", schedulesOf(tenures[i].version.Spec())))
+		e.because(e.causef(model.CauseCalendar, "its schedule (%s) excludes that day", schedulesOf(tenures[i].version.Spec())))
 	case due > e.Now:
 		e.verdict(stateDue, "is due at %s, in %s", e.when(due), lasted(e.Now, due))
 		e.suggest("To check whether it will run: rota next %s --from %s", e.argument(), due.Seconds())
@@ -197,7 +197,7 @@ func (e *explanation) explainNoVersion(at model.Time, tenures []tenure) {
 		e.deleted(&e.job.Deleted.Job)
 	case next > 0 && tenures[next-1].version.DeletedAt != 0, next == 0 && tenures[0].version.Version == 1:
 		e.verdict(stateNotDue, "did not exist at %s", e.when(at))
-		e.because(applied(tenures[next].version, ""))
+		e.because(e.applied(tenures[next].version, ""))
 		e.suggest("To run it for earlier times: rota backfill %s --from %s (it leaves out times that the schedule excludes)", e.argument(), at.Seconds())
 	default:
 		e.notKept(at)
@@ -209,15 +209,15 @@ func (e *explanation) causeNotDue(tenures []tenure, r model.Range, zone *time.Lo
 	v := tenures[len(tenures)-1].version
 	schedules := schedulesOf(v.Spec())
 	if e.timetable(v, runInGap).first(r) != 0 {
-		return causef(causeDSTGap, `daylight saving time skipped the time of its schedule (%s), which has dst_gap = "skip"`, schedules)
+		return e.causef(causeDSTGap, `daylight saving time skipped the time of its schedule (%s), which has dst_gap = "skip"`, schedules)
 	}
 	if e.timetable(v, unmoved).first(r) != 0 {
-		return causef(model.CauseCalendar, "its schedule (%s) moves that day's runs to another day", schedules)
+		return e.causef(model.CauseCalendar, "its schedule (%s) moves that day's runs to another day", schedules)
 	}
 	for i := len(tenures) - 2; i >= 0; i-- {
 		if old := tenures[i].version; e.timetable(old).first(r) != 0 {
 			e.suggest("To see the changes: rota diff %s %d %d", e.argument(), old.Version, tenures[i+1].version.Version)
-			return applied(tenures[i+1].version, fmt.Sprintf("; the schedule changed from %s to %s", schedulesOf(old.Spec()), schedules))
+			return e.applied(tenures[i+1].version, e.text("; the schedule changed from %s to %s", schedulesOf(old.Spec()), schedules))
 		}
 	}
 	own := cmp.Or(e.zone, time.UTC)
@@ -225,8 +225,8 @@ func (e *explanation) causeNotDue(tenures []tenure, r model.Range, zone *time.Lo
 		there := input.SameClock(r.From.Time().In(meant), own)
 		if e.timetable(v).first(model.Range{From: model.At(there), To: model.At(there) + r.To - r.From}) != 0 {
 			e.suggest("To use another time zone, set timezone in the schedule.")
-			return causef(causeZone, "its schedule (%s) uses the time zone %s, where %s corresponds to %s", schedules, own, there.Format("15:04"), there.In(meant).Format("15:04 at -07:00"))
+			return e.causef(causeZone, "its schedule (%s) uses the time zone %s, where %s corresponds to %s", schedules, own, there.Format("15:04"), there.In(meant).Format(e.format("15:04 at -07:00")))
 		}
 	}
-	return causef(causeSchedule, "its schedule (%s) does not include that time", schedules)
+	return e.causef(causeSchedule, "its schedule (%s) does not include that time", schedules)
 }

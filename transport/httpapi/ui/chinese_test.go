@@ -75,6 +75,19 @@ func TestTextsAreUsedAndKeepTheirValues(t *testing.T) {
 	}
 }
 
+func TestEveryCauseHasASentence(t *testing.T) {
+	sentences := sources(t, "src/i18n/zh-causes.ts", "")
+	kinds := regexp.MustCompile(`(?m)^\s*(?:const )?Cause[A-Z]\w*\s+= "(\w+)"`).FindAllStringSubmatch(sources(t, "../../../fsm/model", `\.go$`), -1)
+	if len(kinds) < 30 {
+		t.Fatalf("found only %d kinds of causes", len(kinds))
+	}
+	for _, kind := range kinds {
+		if !strings.Contains(sentences, "\n  "+kind[1]+": (") {
+			t.Errorf("src/i18n/zh-causes.ts has no sentence for the cause %s", kind[1])
+		}
+	}
+}
+
 func TestWordsOfTheAPIAreTranslated(t *testing.T) {
 	words := chineseWords(t)
 	code := sources(t, "../../../fsm/model", `\.go$`) + sources(t, "../../api", `health\.go$`)

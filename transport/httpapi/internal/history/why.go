@@ -13,9 +13,11 @@ import (
 func WhyJob(r *http.Request, s *query.State) (any, error) {
 	job, notFound := lookup.KnownJob(r, s)
 	zone, err := decode.AskerZone(r.URL.Query().Get("tz"))
-	if err := cmp.Or(notFound, err); err != nil {
+	_, badLanguage := decode.ChoiceOf(r.URL.Query(), "lang", "en", "zh")
+	if err := cmp.Or(notFound, err, badLanguage); err != nil {
 		return nil, err
 	}
+	s.Language = r.URL.Query().Get("lang")
 	if at := r.URL.Query().Get("at"); at != "" {
 		return s.WhyAt(job, at, zone)
 	}
@@ -26,8 +28,10 @@ func WhyJob(r *http.Request, s *query.State) (any, error) {
 func WhyRun(r *http.Request, s *query.State) (any, error) {
 	id, notFound := lookup.FindRun(s.View, r.PathValue("id"))
 	zone, err := decode.AskerZone(r.URL.Query().Get("tz"))
-	if err := cmp.Or(notFound, err); err != nil {
+	_, badLanguage := decode.ChoiceOf(r.URL.Query(), "lang", "en", "zh")
+	if err := cmp.Or(notFound, err, badLanguage); err != nil {
 		return nil, err
 	}
+	s.Language = r.URL.Query().Get("lang")
 	return s.WhyRun(s.Run(id), zone), nil
 }

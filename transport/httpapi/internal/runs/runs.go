@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // GetRun serves GET /v1/runs/{id}. Everything in a run is dated. With brief its
@@ -95,10 +96,11 @@ func (a *API) explain(v *fsm.View, run *api.Run) {
 				return
 			}
 			if s := &items[i].Shard; s.Wait != nil {
-				items[i].Waiting = v.WaitCause(s).String()
+				items[i].WaitingCause = v.WaitCause(s)
 			} else {
-				items[i].Waiting = waiting(s)
+				items[i].WaitingCause = query.CauseOfWaiting(&run.Run, waiting(s))
 			}
+			items[i].Waiting = items[i].WaitingCause.String()
 		}
 	}
 }

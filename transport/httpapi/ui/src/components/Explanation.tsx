@@ -1,29 +1,40 @@
 import type { Why } from "../api/schema";
-import { language, word } from "../i18n/i18n";
 import { Ansi } from "../log/Ansi";
 import type { JobId } from "../urls";
 import { RunLink } from "./Links";
-import { localised, runIds } from "./Words";
+import { causeSentence, localised, runIds } from "./Words";
 
 const withRunLinks = (text: string) => text.split(runIds).map((part, i) => (i % 2 ? <RunLink key={i} id={part} /> : part));
 
 /** A command that a sentence proposes, up to the next sentence. */
-const commands = /(?<=: )(rota .*?)(?=\. [A-Z]|\.?$)/s;
+const commands = /(?<=: |：)(rota .*?)(?=\. [A-Z]|。|\.?$)/s;
 
-/** The answer to "why". Commands are set as code, and quoted output keeps its colours. */
+function Line({ text, job }: { text: string; job: JobId }) {
+  if (/^(Last output: |最后输出：)/.test(text)) return <Ansi text={text} />;
+  return <>{text.split(commands).map((part, n) => (n % 2 ? <code key={n}>{part}</code> : withRunLinks(localised(part, job))))}</>;
+}
+
+/**
+ * The response to "why", which must be requested in the chosen language. Commands are set as code, and quoted output keeps
+ * its colours. A cause that the server cannot translate is described from its fields, above its English text.
+ */
 export function Explanation({ why, job }: { why: Why; job: JobId }) {
   return (
     <div class="explanation">
-      {language.value === "zh" && why.cause && <p>{word(why.cause.kind)}</p>}
-      {why.lines.map((line, i) => (
-        <p key={i} lang="en">
-          {line.startsWith("Last output: ") ? (
-            <Ansi text={line} />
-          ) : (
-            line.split(commands).map((part, n) => (n % 2 ? <code key={n}>{part}</code> : withRunLinks(localised(part, job))))
-          )}
-        </p>
-      ))}
+      {why.lines.map((line, i) => {
+        const { label = "", cause } = why.untranslated?.find((entry) => entry.line === i) ?? {};
+        const text = cause ? `${label}：${causeSentence(cause)}` : line;
+        return (
+          <p key={i}>
+            <Line text={text} job={job} />
+            {cause && !text.includes(cause.text) && (
+              <small class="muted" lang="en">
+                <Line text={cause.text} job={job} />
+              </small>
+            )}
+          </p>
+        );
+      })}
     </div>
   );
 }

@@ -1,7 +1,7 @@
-// Sentences of the API. They are English, and have their times in UTC.
+// Sentences and causes from the API. Their times are in UTC, and are shown in the chosen zone.
 
 import type { Cause } from "../api/schema";
-import { language, t, word } from "../i18n/i18n";
+import { chineseData, t, word } from "../i18n/i18n";
 import { timeText } from "../time/format";
 import { zoneFor } from "../time/zone";
 import type { JobId } from "../urls";
@@ -18,16 +18,36 @@ export function localised(text: string, job?: JobId): string {
   return text.replace(times, (whole, time: string) => (Date.parse(time) > 0 ? timeText(Date.parse(time), zoneFor(job)) : whole));
 }
 
-/** The text of a cause. In Chinese its kind stands before it. */
-export function causeText(cause: Cause, job?: JobId): string {
-  return (language.value === "zh" ? `${word(cause.kind)}：` : "") + localised(cause.text, job).replace(runIds, shortRun);
+/** The sentence for a cause in the chosen language, with its times and run IDs as the API writes them. */
+export const causeSentence = (cause: Cause) => chineseData()?.describeCause(cause, word) ?? cause.text;
+
+const shortened = (text: string, job?: JobId) => localised(text, job).replace(runIds, shortRun);
+
+/** The sentence for a cause, with times in the chosen zone and short run IDs. */
+export const causeText = (cause: Cause, job?: JobId) => shortened(causeSentence(cause), job);
+
+/**
+ * A sentence that may be cut off in its cell, so its tooltip repeats it in full. If the sentence is the translation of a
+ * cause, the tooltip adds the English text, which can have more details. `frame` puts the sentence into a longer one.
+ */
+export function Words({
+  text,
+  cause,
+  job,
+  frame,
+}: {
+  text?: string;
+  cause?: Cause;
+  job?: JobId;
+  frame?: (text: string) => string;
+}) {
+  const sentence = cause ? causeText(cause, job) : localised(text ?? "", job);
+  const shown = frame?.(sentence) ?? sentence;
+  const english = cause ? shortened(cause.text, job) : "";
+  return shown ? <span title={shown.includes(english) ? shown : `${shown}\n${english}`}>{shown}</span> : <None />;
 }
 
-/** A sentence that may be cut off in its cell, and so is whole in its tooltip. */
-export function Words({ text, cause, job }: { text?: string; cause?: Cause; job?: JobId }) {
-  const shown = cause ? causeText(cause, job) : localised(text ?? "", job);
-  return shown ? <span title={shown}>{shown}</span> : <None />;
-}
+export const startedLate = (why: string) => t("started late: {why}", { why });
 
 interface Outcome {
   failure?: Cause;
@@ -38,6 +58,6 @@ interface Outcome {
 
 /** Why a run failed, was skipped or waits. The cause of one that has started is why it was late, and says so. */
 export function OutcomeCause({ of: { failure, cause, started_at: started, reason }, job }: { of: Outcome; job: JobId }) {
-  if (!failure && cause && started) return <Words text={t("started late: {why}", { why: causeText(cause, job) })} job={job} />;
+  if (!failure && cause && started) return <Words cause={cause} job={job} frame={startedLate} />;
   return <Words cause={failure ?? cause} text={reason} job={job} />;
 }

@@ -16,7 +16,10 @@ export function addChinese(...pairs: [string, string][]): void {
 
 export const language = preference("language", ["en", "zh"], navigator.language.startsWith("zh") ? "zh" : "en");
 
-const chineseWords = signal<Record<string, string>>({});
+const loadedChinese = signal<typeof import("./zh-words") | undefined>(undefined);
+
+/** The Chinese words and sentences for the API's data, if Chinese is chosen and they have been loaded. */
+export const chineseData = () => (language.value === "zh" ? loadedChinese.value : undefined);
 
 /** Follows the chosen language from now on. Resolves when its words have been loaded, or have failed to load. */
 export function loadLanguage(): Promise<void> {
@@ -24,7 +27,7 @@ export function loadLanguage(): Promise<void> {
     language.subscribe((chosen) => {
       document.documentElement.lang = chosen === "zh" ? "zh-Hans" : "en";
       const loaded =
-        chosen === "zh" ? import("./zh-words").then(({ words }) => void (chineseWords.value = words)) : Promise.resolve();
+        chosen === "zh" ? import("./zh-words").then((module) => void (loadedChinese.value = module)) : Promise.resolve();
       loaded.then(resolve, () => resolve());
     });
   });
@@ -47,6 +50,6 @@ export function t(text: Text, values: Record<string, string | number> = {}): str
 
 /** Translates a word of the API: a state, a reason, a kind. An unknown word is shown in English. */
 export function word(name: string): string {
-  const words = language.value === "zh" ? chineseWords.value : {};
+  const words = chineseData()?.words ?? {};
   return Object.hasOwn(words, name) ? (words[name] ?? name) : name.replaceAll("_", " ");
 }

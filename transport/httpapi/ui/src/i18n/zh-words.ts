@@ -1,3 +1,5 @@
+export { describeCause } from "./zh-causes";
+
 /** The Chinese names of the API's states, reasons and kinds. They are loaded only when Chinese is chosen. */
 export const words: Record<string, string> = {
   // States

@@ -13,7 +13,7 @@ import { Table, timeWidth, type Column } from "../../components/Table";
 import { Elapsed, millis, None, Time } from "../../components/Time";
 import { causeText, OutcomeCause } from "../../components/Words";
 import { useRows } from "../../components/viewport";
-import { count, t, word } from "../../i18n/i18n";
+import { count, language, t, word } from "../../i18n/i18n";
 import { navigate, numberParam, withParams } from "../../router";
 import { clusterTime } from "../../time/clock";
 import { durationText, timeText } from "../../time/format";
@@ -187,7 +187,7 @@ export function History({ id }: TabProps) {
   const runs = Math.min(numberParam("runs") || 50, 1000);
   const fresh = { on: ["run", "fire", "job"], job: id };
   const answer = useQuery<Grid>(jobApi(id, "/grid", { runs }), fresh);
-  const why = useQuery<Why>(jobApi(id, "/why"), { ...fresh, every: 5000 }).data;
+  const why = useQuery<Why>(jobApi(id, "/why", { lang: language.value }), { ...fresh, every: 5000 }).data;
   const usual = usualOf(answer.data?.columns ?? []);
   const actions = (
     <>

@@ -4,6 +4,7 @@ import { RunLink } from "../../components/Links";
 import { Card, Empty, Failure } from "../../components/Page";
 import { millis } from "../../components/Time";
 import { Graph, type GraphTask } from "../../graph/Graph";
+import { causeSentence } from "../../components/Words";
 import { count, t, word } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
 import { durationText, timeText } from "../../time/format";
@@ -21,8 +22,8 @@ function waitOf({ items, state, running, wait_driver: driver }: Task): string | 
 export function graphTaskOf(task: Task): GraphTask {
   const { name, depends_on, state, reason, shards, done, started_at: start, ended_at: end } = task;
   const wait = waitOf(task);
-  if (wait)
-    return { name, depends_on, state: "waiting", detail: word(wait), note: task.items?.find((shard) => shard.wait)?.waiting };
+  const cause = task.items?.find((shard) => shard.wait)?.waiting_cause;
+  if (wait) return { name, depends_on, state: "waiting", detail: word(wait), note: cause && causeSentence(cause) };
   if (state === "skipped") return { name, depends_on, state, detail: reason, note: reason };
   const took = start && end ? durationText(millis(end) - millis(start)) : undefined;
   return { name, depends_on, state, detail: shards > 1 ? `${count(done)} / ${count(shards)}` : took };

@@ -8,7 +8,7 @@ import { PastJobLink, RunLink } from "../../components/Links";
 import { Await, Facts } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { millis, Time } from "../../components/Time";
-import { t } from "../../i18n/i18n";
+import { language, t } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
 import { parseTime, utcText } from "../../time/wallclock";
 import { jobApi, jobId, jobLabel, type JobId } from "../../urls";
@@ -47,7 +47,7 @@ function Times({ fire }: { fire: Fire }) {
 
 function Details({ job, at }: { job: JobId; at: string }) {
   const fresh = { on: ["fire", "run"], job };
-  const why = useQuery<Why>(jobApi(job, "/why", { at }), fresh);
+  const why = useQuery<Why>(jobApi(job, "/why", { at, lang: language.value }), fresh);
   const rows = useQuery<FireList>(jobApi(job, "/fires", { from: at, to: utcText(millis(at) + 1), per_page: 10 }), fresh);
   const fire = rows.data?.items.find((row) => millis(row.scheduled_at) === millis(at));
   return (

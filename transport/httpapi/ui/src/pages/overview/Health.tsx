@@ -1,10 +1,10 @@
 import { computed } from "@preact/signals";
 import { useQuery } from "../../api/query";
-import type { ClusterHealth } from "../../api/schema";
+import type { ClusterHealth, Finding } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Await, Card } from "../../components/Page";
-import { localised } from "../../components/Words";
-import { t, word, type Text } from "../../i18n/i18n";
+import { localised, Words } from "../../components/Words";
+import { language, t, word, type Text } from "../../i18n/i18n";
 import { status } from "../../live/live";
 
 const advice = computed(() => status.value.advice);
@@ -25,9 +25,15 @@ const checkLabels: Partial<Record<string, Text>> = {
 
 const checkName = (check: string) => (checkLabels[check] ? t(checkLabels[check]) : word(check));
 
-/** What `rota health` says of the cluster. Jobs that fail have their own card. */
+/** The text of a finding. A Chinese text omits the cause of its first problem, so the cause is described here. */
+function Result({ finding: { text, problems } }: { finding: Finding }) {
+  const cause = language.value === "zh" ? problems?.[0]?.cause : undefined;
+  return cause ? <Words cause={cause} frame={(why) => `${localised(text)}：${why}`} /> : <>{localised(text)}</>;
+}
+
+/** The results of `rota health`. Failing jobs have their own card. */
 export function Health() {
-  const answer = useQuery<ClusterHealth>("/v1/health?skip=failing,missed", {
+  const answer = useQuery<ClusterHealth>(`/v1/health?skip=failing,missed&lang=${language.value}`, {
     on: ["node", "leader", "notification"],
     every: 5000,
   });
@@ -41,8 +47,8 @@ export function Health() {
               .map((finding) => (
                 <li key={finding.check}>
                   <Badge state={finding.status}>{checkName(finding.check)}</Badge>
-                  <div lang="en">
-                    {localised(finding.text)}
+                  <div>
+                    <Result finding={finding} />
                     {finding.advice && <p class="muted">{localised(finding.advice)}</p>}
                   </div>
                 </li>

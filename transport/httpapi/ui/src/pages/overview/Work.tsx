@@ -25,7 +25,8 @@ const columns = (): Column<Row>[] => [
   { title: t("Duration"), width: 90, cell: (row) => <Elapsed from={row.since} /> },
   {
     title: t("Node, or reason for waiting"),
-    cell: (row) => (row.waiting ? <Words text={row.waiting} job={jobId(row)} /> : <NodeLinks names={[row.node]} />),
+    cell: (row) =>
+      row.waiting ? <Words cause={row.waiting_cause} text={row.waiting} job={jobId(row)} /> : <NodeLinks names={[row.node]} />,
   },
 ];
 

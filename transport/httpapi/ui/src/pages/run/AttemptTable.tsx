@@ -98,7 +98,7 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
         const why = whyOf(one);
         return (
           <>
-            {child && <RunLink id={child} />} {(why || !child) && <Words text={why} job={jobId(run)} />}
+            {child && <RunLink id={child} />} {(why || !child) && <Words cause={one.cause} text={why} job={jobId(run)} />}
           </>
         );
       },

@@ -60,7 +60,7 @@ function Pane({ run, one, others }: { run: Run; one: Try; others: Try[] }) {
               {t("Called run")} <RunLink id={task.child_run_id} />
             </p>
           )}
-          {one.why && <Words text={one.why} job={jobId(run)} />}
+          {one.why && <Words cause={one.cause} text={one.why} job={jobId(run)} />}
         </Empty>
       </Card>
     );

@@ -9,9 +9,9 @@ import { PastJobLink, NodeLinks, RunLink } from "../../components/Links";
 import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page";
 import { lookOf } from "../../components/states";
 import { Elapsed, Time } from "../../components/Time";
-import { OutcomeCause } from "../../components/Words";
+import { startedLate, Words } from "../../components/Words";
 import { Graph } from "../../graph/Graph";
-import { count, t, word } from "../../i18n/i18n";
+import { count, language, t, word } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
 import { zoneFor } from "../../time/zone";
 import { jobId, jobLabel, jobPage, runApi } from "../../urls";
@@ -47,15 +47,22 @@ function RunFacts({ run }: { run: ApiRun }) {
 
 /** Why it waits, is slow or failed. Nothing where all is well. */
 function Trouble({ run }: { run: ApiRun }) {
-  const why = useQuery<Why>(runApi(run.id, "/why"), { on: ["run"], run: run.id, every: isActive(run) ? 2000 : undefined }).data;
+  const address = runApi(run.id, "/why", { lang: language.value });
+  const why = useQuery<Why>(address, { on: ["run"], run: run.id, every: isActive(run) ? 2000 : undefined }).data;
   if (!why?.cause) return null;
   if (isActive(run) && run.tasks?.some((task) => task.name === why.cause?.task && waitingShard(task))) return null; // Waits shows it
   const wasLate = run.state === "succeeded" && why.cause.kind !== "slow";
+  const translated = language.value === "zh" && !why.untranslated?.some(({ cause }) => cause.text === why.cause?.text);
   return (
     <Notice tone={lookOf(run.state).tone === "good" || run.delayed_until ? "info" : "warn"}>
       <details>
         <summary>
-          <OutcomeCause of={wasLate ? { ...run, cause: why.cause } : { failure: why.cause }} job={jobId(run)} />
+          <Words
+            cause={translated ? undefined : why.cause}
+            text={why.cause.text}
+            job={jobId(run)}
+            frame={wasLate ? startedLate : undefined}
+          />
         </summary>
         <Explanation why={why} job={jobId(run)} />
       </details>

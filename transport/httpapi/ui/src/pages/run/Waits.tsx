@@ -6,7 +6,7 @@ import type { Run, Shard, Task } from "../../api/schema";
 import { RunLink } from "../../components/Links";
 import { Notice } from "../../components/Page";
 import { Words } from "../../components/Words";
-import { t } from "../../i18n/i18n";
+import { language, t } from "../../i18n/i18n";
 import { jobId, runApi } from "../../urls";
 
 /** The table of attempts has the waits beyond this number. */
@@ -49,7 +49,12 @@ export function Waits({ run }: { run: Run }) {
       {shards.slice(0, maxWaits).map((shard) => (
         <p key={shard.task} class="spaced wait">
           <strong>{shard.task}</strong>
-          <Words text={shard.waiting} job={jobId(run)} />
+          <Words
+            cause={shard.waiting_cause && { ...shard.waiting_cause, task: undefined }}
+            text={shard.waiting}
+            job={jobId(run)}
+          />
+          {language.value === "zh" && shard.wait?.message && <q>{shard.wait.message}</q>}
           {shard.wait?.run_id && <RunLink id={shard.wait.run_id} />}
           {asks(shard) && (
             <>

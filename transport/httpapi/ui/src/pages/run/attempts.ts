@@ -1,5 +1,5 @@
-import type { Attempt, Run, Shard, Task } from "../../api/schema";
-import { t } from "../../i18n/i18n";
+import type { Attempt, Cause, Run, Shard, Task } from "../../api/schema";
+import { t, word } from "../../i18n/i18n";
 
 /** A row of a run: an attempt, a shard that waits for its next one, or a task that has no shards yet. */
 export interface Try {
@@ -11,6 +11,8 @@ export interface Try {
   state: string;
   /** Why it is there, waits or ended. */
   why: string;
+  /** The cause that `why` describes, if the shard is waiting. */
+  cause?: Cause;
 }
 
 /** The same words as in `rota status`. */
@@ -25,8 +27,9 @@ function whyEnded({
 }: Attempt): string {
   const silent = idle && t("stopped because it printed nothing for {duration} (idle_timeout)", { duration: idle });
   const exited = outcome === "failed" || outcome === "not_yet" || outcome === "skipped";
-  const how = exited && !error ? (signal ? `killed by ${signal}` : `exit code ${code}`) : error;
-  const later = late && !late.counted ? `its node reported later: ${late.outcome ?? ""}` : "";
+  const how =
+    exited && !error ? (signal ? t("killed by {signal}", { signal }) : t("exit code {code}", { code: String(code) })) : error;
+  const later = late && !late.counted ? t("its node reported later: {outcome}", { outcome: word(late.outcome ?? "") }) : "";
   return [silent, how, later, note].filter(Boolean).join("; ");
 }
 
@@ -49,11 +52,13 @@ function triesOfShard(task: Task, shard: Shard): Try[] {
       attempt,
       state: attempt.outcome ?? state,
       why: why?.length ? why : (attempt.placed ?? ""),
+      cause: attempt.outcome ? undefined : shard.waiting_cause,
     };
   });
   const lastRowSaysIt = tries.at(-1)?.state === state;
   if (lastRowSaysIt || (shard.state !== "pending" && shard.state !== "skipped" && tries.length > 0)) return tries;
-  return [...tries, { key: `${task.name} ${shard.shard}`, name, task, shard, state, why: shard.waiting ?? shard.reason ?? "" }];
+  const why = shard.waiting ?? shard.reason ?? "";
+  return [...tries, { key: `${task.name} ${shard.shard}`, name, task, shard, state, why, cause: shard.waiting_cause }];
 }
 
 export function triesOf({ tasks = [] }: Run): Try[] {
@@ -65,7 +70,7 @@ export function triesOf({ tasks = [] }: Run): Try[] {
         name,
         task,
         state: "skipped",
-        why: "no shard: the node was unreachable or faulty when the task started",
+        why: t("no shard: the node was unreachable or faulty when the task started"),
       };
     });
     const whole: Try = { key: task.name, name: task.name, task, state: task.state, why: task.reason ?? "" };

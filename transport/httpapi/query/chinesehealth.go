@@ -1,8 +1,7 @@
 package query
 
-// chinese has the Simplified Chinese translation of every message that is passed to a locale. It uses the same terms as
-// the web UI.
-var chinese = locale{
+// chineseHealth has the Simplified Chinese translation of every message of the health checks.
+var chineseHealth = locale{
 	// Summary.
 	"%s is the leader": "主节点是 %s",
 	"; ":               "；",

@@ -1,0 +1,27 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Cause } from "../api/schema";
+import { describeCause } from "./zh-causes";
+import { words } from "./zh-words";
+
+const describe = (cause: Omit<Cause, "text">) => describeCause({ text: "English", ...cause }, (name) => words[name] ?? name);
+
+test("a cause is described from its fields", () => {
+  assert.equal(describe({ kind: "exit", task: "a", node: "n1", exit_code: 3 }), "任务 a 在节点 n1 上失败，退出码 3");
+  assert.equal(describe({ kind: "pool", pool: "db", runs: ["A", "B"] }), "资源池 db 容量不足，被运行 A、B 占用");
+  const nodes = [
+    { kind: "node_lost", reason: "unreachable", count: 7, names: ["n1", "n2"] },
+    { kind: "constraint", reason: "no podman", count: 1, names: ["n3"] },
+  ];
+  assert.equal(
+    describe({ kind: "node_lost", nodes }),
+    "没有节点能接受任务。n1、n2 等 7 个节点：节点失联；n3：不满足约束（no podman）",
+  );
+});
+
+test("missing fields and unknown kinds keep the English text", () => {
+  assert.equal(describe({ kind: "exit", task: "a", exit_code: -1 }), "任务 a 失败（English）");
+  assert.equal(describe({ kind: "waiting" }), "等待中（English）");
+  assert.equal(describe({ kind: "future" }), "future（English）");
+  for (const kind of Object.keys(words)) assert.doesNotMatch(describe({ kind }), /undefined|null|（）/);
+});
