@@ -266,7 +266,7 @@ func testApply(t *testing.T, s *site) {
 	tab.Press(strings.Split("abcdefghijklmnopqrstuvwxyz", "")...)
 	tab.WaitText(".cm-content", "#abcdefghijklmnopqrstuvwxyz")
 	s.apply(fmt.Sprintf(nightly, "edited", 4))
-	tab.WaitText(".plan", "You began with version 2. Save would replace version 3")
+	tab.WaitText(".plan", "You started editing version 2. Saving will replace version 3")
 
 	// The column counts characters as people see them, where the editor counts halves of them.
 	wrong := `job "edited" {` + "\n" + `  task "main" { /* 👨‍👩‍👧 */ comand = "x" }` + "\n}\n"

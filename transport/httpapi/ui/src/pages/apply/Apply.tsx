@@ -96,7 +96,7 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
   );
   const saveTools = (
     <>
-      <label class="shadow-mode" title={t("Jobs that are new record their times and start nothing, until they are released.")}>
+      <label class="shadow-mode" title={t("New jobs record their scheduled times, but start no runs until you release them.")}>
         <input
           type="checkbox"
           checked={draft.shadow ?? false}
@@ -139,11 +139,11 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
           </label>
         </div>
       </Card>
-      <Card title={t("What Save would do")} actions={saveTools}>
-        <div class="plan" tabIndex={0} role="group" aria-label={t("What Save would do")} aria-busy={!current}>
+      <Card title={t("Planned changes")} actions={saveTools}>
+        <div class="plan" tabIndex={0} role="group" aria-label={t("Planned changes")} aria-busy={!current}>
           {edits.base !== undefined && version !== undefined && version > edits.base && (
             <Notice tone="warn">
-              {t("You began with version {base}. Save would replace version {version}, which was applied since.", {
+              {t("You started editing version {base}. Saving will replace version {version}, which was applied after that.", {
                 base: String(edits.base),
                 version: String(version),
               })}
@@ -176,7 +176,7 @@ function EditJob({ job, source, namespace }: { job: string; source: VersionSourc
       {generate && source.form === "hcl" && (
         <Notice tone="info">
           {t("The job's file uses variables or other files, so the editor shows their values.")}{" "}
-          <a href={withParams({ form: "hcl" })}>{t("Edit the block as it was applied")}</a>
+          <a href={withParams({ form: "hcl" })}>{t("Edit the original source")}</a>
         </Notice>
       )}
       <Await of={generate ? generated : { data: source.text }}>

@@ -89,7 +89,7 @@ function Options({ format }: { format: string }) {
         <input name="timezone" placeholder="UTC" autocomplete="off" />
       </label>
       <label class="field">
-        {t("User, if the entry names none")}
+        {t("Default user")}
         <input name="user" autocomplete="off" />
       </label>
       <label class="field">
@@ -100,19 +100,19 @@ function Options({ format }: { format: string }) {
         <>
           <Select
             name="kind"
-            label={t("Kind of crontab")}
+            label={t("Crontab type")}
             options={[
-              ["", t("By its lines")],
-              ["user", t("Of a user")],
-              ["system", t("Of the system")],
+              ["", t("Detect automatically")],
+              ["user", t("User crontab")],
+              ["system", t("System crontab")],
               ["anacron", "anacron"],
             ]}
           />
           <Select
             name="cron"
-            label={t("Its cron")}
+            label={t("Cron implementation")}
             options={[
-              ["", t("Not known")],
+              ["", t("Unknown")],
               ["debian", "Debian"],
               ["cronie", "cronie"],
             ]}
@@ -202,7 +202,7 @@ export function ImportDialog({ onImported, onClose }: { onImported: (result: Res
             }}
           />
           <button type="submit" class="primary" disabled={state.busy === true || (!pasted && files.length === 0)}>
-            {t("Put into the editor")}
+            {t("Open in the editor")}
           </button>
         </div>
       </form>

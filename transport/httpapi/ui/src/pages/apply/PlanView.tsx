@@ -107,7 +107,7 @@ function Declared({ of = [] }: { of?: DeclaredResult[] }) {
             <Badge state={actionOf(result)} />{" "}
             {kind === "calendar"
               ? t("Calendar {name}", { name: jobId({ namespace, name }) })
-              : t("Defaults of namespace {namespace}", { namespace })}
+              : t("Defaults for namespace {namespace}", { namespace })}
           </h3>
         </section>
       ))}
@@ -119,8 +119,8 @@ function Declared({ of = [] }: { of?: DeclaredResult[] }) {
 export function Notes({ of }: { of: ImportNote[] }) {
   return (
     <section class="planned notes">
-      <h3>{t("Notes of the import")}</h3>
-      {of.length === 0 && <p class="muted">{t("Everything was carried over.")}</p>}
+      <h3>{t("Import notes")}</h3>
+      {of.length === 0 && <p class="muted">{t("Everything was converted.")}</p>}
       {of.slice(0, maxShown).map(({ file, line, level, message }, i) => (
         <p key={i}>
           <Badge state={level} /> <span class="mono">{line ? `${file}:${line}` : file}</span> <span lang="en">{message}</span>

@@ -27,7 +27,7 @@ const gatherFor = 1000;
 
 async function planOf({ name, text, variables, shadow }: Draft, namespace: string): Promise<Plan> {
   const { values, bad } = parseVariables(variables);
-  if (bad) throw new ApiError(t("Line {n} of the variables is not NAME=VALUE.", { n: bad }), 400);
+  if (bad) throw new ApiError(t("Line {n} of the variables must have the form NAME=VALUE.", { n: bad }), 400);
   return send("POST", url("/v1/plan", { namespace, with_body: true }), { files: [{ name, text }], variables: values, shadow });
 }
 

@@ -7,6 +7,6 @@ export async function readFile(file: File): Promise<string> {
   if (file.size > maxFileBytes) throw new ApiError(t("{name} is larger than 16 MiB.", { name: file.name }));
   const text = decodeFile(new Uint8Array(await file.arrayBuffer()));
   if (text === undefined)
-    throw new ApiError(t("{name} is not text in UTF-8. Save it as UTF-8, and open it again.", { name: file.name }));
+    throw new ApiError(t("{name} is not a UTF-8 text file. Save it as UTF-8 and open it again.", { name: file.name }));
   return text;
 }

@@ -17,8 +17,8 @@ export function Source({ id }: TabProps) {
   });
   const source = answer.data;
   const forms = [
-    ["hcl", t("As applied")],
-    ["json", t("What runs")],
+    ["hcl", t("Original source")],
+    ["json", t("Effective settings")],
   ] as const;
   return (
     <Card
@@ -36,7 +36,9 @@ export function Source({ id }: TabProps) {
         {({ text, verified }) => (
           <>
             {!verified && (
-              <Notice tone="info">{t("This block uses variables, so it cannot be checked against what runs.")}</Notice>
+              <Notice tone="info">
+                {t("This source uses variables, so it cannot be compared with the job's effective settings.")}
+              </Notice>
             )}
             <Editor label={t("Source")} text={text} />
           </>

@@ -29,7 +29,7 @@ function SideCells({ side, change }: { side?: Side; change: string }) {
 
 function Diff({ diff }: { diff: JobDiff }) {
   const rows = sideBySide(diff.unified);
-  if (rows.length + diff.changes.length === 0) return <Empty>{t("These versions are equal.")}</Empty>;
+  if (rows.length + diff.changes.length === 0) return <Empty>{t("These versions are identical.")}</Empty>;
   const title = ({ version }: JobVersion) => (
     <>
       <td class="number" />
@@ -57,7 +57,9 @@ function Diff({ diff }: { diff: JobDiff }) {
       {rows.length > maxDiffRows && <Empty>{t("and {n} more", { n: rows.length - maxDiffRows })}</Empty>}
       {!diff.verified && (
         <Notice tone="info">
-          {t("A block uses variables, so it cannot be checked against what runs. The attributes below are what runs.")}
+          {t(
+            "The source of a version uses variables, so it cannot be compared with the job's effective settings. The attributes below are the effective settings.",
+          )}
         </Notice>
       )}
       <Changes changes={diff.changes} />
@@ -104,7 +106,7 @@ function Comparison({ id, versions, deleted }: { id: JobId; versions: number[]; 
   return (
     <Card title={t("Changes")} actions={actions}>
       {versions.length === 1 ? (
-        <Empty>{t("There is one version so far.")}</Empty>
+        <Empty>{t("This job has only one version.")}</Empty>
       ) : (
         <Await of={diff}>{(data) => <Diff diff={data} />}</Await>
       )}
