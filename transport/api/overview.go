@@ -69,6 +69,8 @@ type Bins struct {
 	// AsPlanned holds, for each interval, the number of skipped times whose reason is shadow or calendar. It is omitted
 	// if there are none.
 	AsPlanned []int `json:"as_planned,omitempty"`
+	// Active holds the number of pending and running runs for each interval. It is omitted if there are none.
+	Active []int `json:"active,omitempty"`
 }
 
 // Timeline shows past fires and runs on a time axis. For future times, use GET /v1/upcoming.

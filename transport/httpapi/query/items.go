@@ -15,7 +15,8 @@ type item struct {
 	job                   catalog.ID
 	due                   model.Time
 	failed, skipped, many bool
-	asPlanned             bool
+	// active is set for a run that is pending or running.
+	asPlanned, active bool
 	// fire is set unless run is.
 	fire ledger.Entry
 	run  *model.Run
@@ -40,7 +41,9 @@ func (s *State) itemsAmong(rows iter.Seq[catalog.Fire], runs iter.Seq[catalog.Ru
 	return func(yield func(item) bool) {
 		for f := range rows {
 			asPlanned := f.Class.Reason() == model.ReasonShadow || f.Class.Reason() == model.ReasonCalendar
-			if !yield(item{f.Job, f.At, f.Class.Result() == model.RunFailed, f.Class.Outcome() == model.OutcomeSkipped, f.Many, asPlanned, f.Entry, nil}) {
+			// A row of an old log format has no result even after its run has ended, so the run itself decides.
+			active := f.Class.Outcome() != model.OutcomeSkipped && f.Class.Result() == "" && s.RunActive(f.Entry.Row().RunID)
+			if !yield(item{f.Job, f.At, f.Class.Result() == model.RunFailed, f.Class.Outcome() == model.OutcomeSkipped, f.Many, asPlanned, active, f.Entry, nil}) {
 				return
 			}
 		}
@@ -49,7 +52,7 @@ func (s *State) itemsAmong(rows iter.Seq[catalog.Fire], runs iter.Seq[catalog.Ru
 			if due >= r.To || max(due, cmp.Or(e.Times[catalog.Ended], s.Now)) < r.From || fires && due >= r.From && e.Trigger() == model.TriggerSchedule {
 				continue
 			}
-			if !yield(item{job: e.Job, due: due, failed: e.State() == model.RunFailed, run: e.Row}) {
+			if !yield(item{job: e.Job, due: due, failed: e.State() == model.RunFailed, active: !e.State().Ended(), run: e.Row}) {
 				return
 			}
 		}
@@ -123,5 +126,11 @@ func (it item) add(bins *api.Bins, i, n int) {
 			bins.AsPlanned = make([]int, len(bins.All))
 		}
 		bins.AsPlanned[i] += n
+	}
+	if it.active {
+		if bins.Active == nil {
+			bins.Active = make([]int, len(bins.All))
+		}
+		bins.Active[i] += n
 	}
 }

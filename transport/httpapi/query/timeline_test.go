@@ -46,6 +46,20 @@ func TestTimeline(t *testing.T) {
 	}
 }
 
+func TestBinsCountActiveRuns(t *testing.T) {
+	w := newWorld(t, hourly("a"))
+	w.run("a", model.AttemptSucceeded, 1)
+	w.skip("a", "", 1) // without a reason, the time gets a run
+	s := w.state()
+	for _, group := range []string{"job", "all"} {
+		line, err := s.Timeline(TimelineQuery{Range: model.Range{From: midnight + hour, To: midnight + 3*hour}, Group: group, Limit: 1, Bins: 2, OnlyBins: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		same(t, group, *line.Rows[0].Bins, api.Bins{All: []int{1, 1}, Failed: []int{0, 0}, Skipped: []int{0, 0}, Active: []int{0, 1}})
+	}
+}
+
 func TestTimelineOfManyItems(t *testing.T) {
 	s := &State{View: fsmtest.Large(t, fsmtest.Size{Jobs: 50, Days: 202, Runs: 1}, midnight).Read(), Now: midnight}
 	line, err := s.Timeline(TimelineQuery{Range: model.Range{From: midnight - 202*day, To: midnight}, Group: "all", Limit: 1, Bins: 2})

@@ -16,7 +16,7 @@ const looks: [Tone, IconName, string][] = [
   ["warn", "clock", "late waits slow replaces"],
   ["warn", "pause", "paused draining maintenance withheld"],
   ["warn", "edit", "update"],
-  ["busy", "play", "running"],
+  ["busy", "play", "running in_progress"],
   ["busy", "ring", "committed armed started"],
   ["busy", "info", "info warning"],
   ["idle", "play", "ran"],

@@ -20,6 +20,7 @@ export const words: Record<string, string> = {
   lost: "已丢失",
   not_yet: "尚未就绪",
   not_started: "未启动",
+  in_progress: "进行中",
   ran: "已运行",
   undecided: "未确定",
   committed: "已提交",

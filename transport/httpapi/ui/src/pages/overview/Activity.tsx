@@ -81,7 +81,7 @@ export function Activity({ summary, window }: { summary?: Summary; window: strin
         <a href={url("/ui/timeline", { from: `-${window}`, to: window })}>
           {t("{n} upcoming", { n: future.data?.future?.times ?? 0 })}
         </a>
-        <Legend bars states={["ran", "failed", "skipped", "skipped_as_planned", "due"]} />
+        <Legend bars states={["ran", "in_progress", "failed", "skipped", "skipped_as_planned", "due"]} />
       </div>
       {param("table") && <MarkTable lanes={lanes} span={span} zoomTo={zoomTo} />}
       <Foreseen forecast={future.data} />

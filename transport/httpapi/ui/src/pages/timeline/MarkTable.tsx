@@ -21,6 +21,7 @@ export function markDetail(mark: Mark): string {
   const { bin, count, at, start, end } = mark;
   if (!bin) return count > 1 ? `×${count}` : start ? durationText(endOf(mark, now.value) - start) : "";
   const parts = [t("{n} within {duration}", { n: count, duration: durationText(end - at) })];
+  if (bin.active) parts.push(t("{n} in progress", { n: bin.active }));
   if (bin.failed) parts.push(t("{n} failed", { n: bin.failed }));
   if (bin.skipped) parts.push(t("{n} skipped", { n: bin.skipped }));
   if (bin.planned) parts.push(t("{n} skipped as planned", { n: bin.planned }));

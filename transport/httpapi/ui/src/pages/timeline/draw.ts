@@ -57,7 +57,9 @@ export const looks: Record<string, [Shape, keyof Colours]> = {
   failed: ["cross", "bad"],
 };
 
-const lookName = (state: string) => (state in looks ? state : state === "ran" ? "succeeded" : "pending");
+const looksOfBins: Record<string, string> = { ran: "succeeded", in_progress: "running" };
+
+const lookName = (state: string) => (state in looks ? state : (looksOfBins[state] ?? "pending"));
 
 type Canvas = CanvasRenderingContext2D;
 
@@ -160,6 +162,8 @@ class Painter {
       this.box(state === "due" ? "accent" : "heat", x, foot - height, width, height, state === "due" ? 0.28 : 1);
       const planned = part(bin?.planned);
       if (planned) this.box("idle", x, foot - height, width, planned);
+      const active = Math.min(part(bin?.active), height - planned);
+      if (active) this.box("busy", x, foot - height + planned, width, active);
       if (skipped) this.box("warn", x, foot - failed - skipped, width, skipped);
       if (failed) this.box("bad", x, foot - failed, width, failed);
     }

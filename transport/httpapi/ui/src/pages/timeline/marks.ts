@@ -19,8 +19,8 @@ export interface Mark {
   run?: string;
   /** For how many times it stands. */
   count: number;
-  /** Set for a bin: how many of its times failed, were skipped as planned, and were skipped otherwise. */
-  bin?: { failed: number; skipped: number; planned?: number };
+  /** Set for a bin: how many of its times failed, were skipped as planned, were skipped otherwise, and have an active run. */
+  bin?: { failed: number; skipped: number; planned?: number; active?: number };
 }
 
 export interface Lane {
@@ -41,8 +41,14 @@ export function pastBins(bins: Bins, { from, to }: Span, job?: JobId): Mark[] {
   const width = (to - from) / bins.all.length;
   return bins.all.flatMap((count, i) => {
     const planned = bins.as_planned?.[i] ?? 0;
-    const bin = { failed: bins.failed[i] ?? 0, skipped: (bins.skipped[i] ?? 0) - planned, planned };
-    const state = bin.failed ? "failed" : bin.skipped ? "skipped" : planned === count ? "skipped_as_planned" : "ran";
+    const bin = {
+      failed: bins.failed[i] ?? 0,
+      skipped: (bins.skipped[i] ?? 0) - planned,
+      planned,
+      active: bins.active?.[i] ?? 0,
+    };
+    const untroubled = bin.active ? "in_progress" : planned === count ? "skipped_as_planned" : "ran";
+    const state = bin.failed ? "failed" : bin.skipped ? "skipped" : untroubled;
     return count ? [{ at: from + i * width, start: 0, end: from + (i + 1) * width, state, job, count, bin }] : [];
   });
 }
