@@ -35,7 +35,8 @@ job "release" {
 	}
 }`
 
-// testPipeline approves a task, retries the run with a fixed job, and follows the links to the called run and back.
+// testPipeline approves a task, retries the run with a fixed job, and follows the links to the called run and back. It
+// then rejects the task in a second run.
 func testPipeline(t *testing.T, s *site) {
 	s.await(`"format": (8|9|\d\d)`, "settings", "-o", "json")
 	s.apply(fmt.Sprintf(pipelineFile, "false"))
@@ -61,4 +62,11 @@ func testPipeline(t *testing.T, s *site) {
 	tab.WaitText(".facts", "Called by")
 	tab.Click(".facts a.mono")
 	tab.WaitText("main h1", "release")
+
+	s.show(tab, "/ui/runs/"+s.start("release"))
+	tab.WaitText(".wait", "Ship it?")
+	keepPictures(tab, "pipeline-wait")
+	confirm(tab, "Reject")
+	tab.WaitText(".heading .badge", "failed")
+	tab.WaitText("main summary", "rejected")
 }
