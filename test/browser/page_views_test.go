@@ -159,7 +159,7 @@ const badLabels = `(chinese => {
 	const labels = [...document.querySelectorAll(own)].filter(e => e.checkVisibility() && !e.closest(".round-trips, .grid") && !e.querySelector(".unseen"));
 	const ruler = document.createElement("canvas").getContext("2d");
 	const cut = e => e.scrollWidth > e.clientWidth + 1 || e.getBoundingClientRect().right > e.closest("td")?.getBoundingClientRect().right;
-	const english = e => chinese && /[a-z]{3}/.test(e.textContent.replace(/Cron|Europe.Berlin/, "")) && !/\p{Script=Han}/u.test(e.textContent);
+	const english = e => chinese && /[a-z]{3}/.test(e.textContent.replace(/Cron|Europe.Berlin|^(orders|customers|crunch|publish|alarm)$/, "")) && !/\p{Script=Han}/u.test(e.textContent);
 	const fields = [...document.querySelectorAll("input[placeholder]")].filter(e => {
 		ruler.font = getComputedStyle(e).font;
 		return ruler.measureText(e.placeholder).width > e.clientWidth - 20;
