@@ -17,12 +17,14 @@ var chineseHealth = locale{
 	// Copies of output.
 	"job output is being copied":                       "作业输出正在正常复制",
 	"%d nodes have problems with copies of output; %s": "%d 个节点的输出副本有问题；%s",
-	"jobs are not affected, and copying is retried; check the servers' disks and their copies_max_size, copies_rate and output_store settings": "作业不受影响，复制会自动重试；请检查服务器的磁盘及其 copies_max_size、copies_rate 和 output_store 设置",
-	"server %s cannot use the output store, and keeps its copies on its own disk: %s":                                                          "服务器 %s 无法使用输出存储，副本保留在本机磁盘上：%s",
-	"the output store is slow: server %s has been uploading for %s":                                                                            "输出存储缓慢：服务器 %s 已持续上传 %s",
-	"node %s has been unable to copy output for %s (attempts waiting: %d): %s":                                                                 "节点 %s 已有 %s无法复制输出（%d 次尝试在等待）：%s",
-	"the copies of node %s are %s behind (attempts waiting: %d): its jobs print faster than the servers accept":                                "节点 %s 的副本落后 %s（%d 次尝试在等待）：作业的输出速度超过了服务器的接收速度",
-	"some output of node %s was not copied in the last hour, because it is larger than half of a server's copies_max_size":                     "过去一小时内，节点 %s 的部分输出未被复制，因为其大小超过了服务器 copies_max_size 的一半",
+	"jobs are not affected, and copying is retried; check the servers' disks and their copies_max_size, copies_rate and output_store settings": "" +
+		"作业不受影响，复制会自动重试；请检查服务器的磁盘及其 copies_max_size、copies_rate 和 output_store 设置",
+	"server %s cannot use the output store, and keeps its copies on its own disk: %s":                           "服务器 %s 无法使用输出存储，副本保留在本机磁盘上：%s",
+	"the output store is slow: server %s has been uploading for %s":                                             "输出存储缓慢：服务器 %s 已持续上传 %s",
+	"node %s has been unable to copy output for %s (attempts waiting: %d): %s":                                  "节点 %s 已有 %s无法复制输出（%d 次尝试在等待）：%s",
+	"the copies of node %s are %s behind (attempts waiting: %d): its jobs print faster than the servers accept": "节点 %s 的副本落后 %s（%d 次尝试在等待）：作业的输出速度超过了服务器的接收速度",
+	"some output of node %s was not copied in the last hour, because it is larger than half of a server's copies_max_size": "" +
+		"过去一小时内，节点 %s 的部分输出未被复制，因为其大小超过了服务器 copies_max_size 的一半",
 
 	// Pauses, quotas and calendars.
 	"jobs are paused: %s ran rota pause %s, %s ago": "作业已暂停：%[1]s 在 %[3]s前执行了 rota pause %[2]s",
@@ -149,18 +151,19 @@ var chineseHealth = locale{
 	"writes to the log take at most %s": "写入日志最多耗时 %s",
 	"move the node's data_dir to a local SSD, or stop other programs that write to that disk": "请将该节点的 data_dir 移到本地 SSD，或停止其他写入该磁盘的程序",
 	"%d disks are slow; %s": "%d 个磁盘缓慢；%s",
-	"the disk of node %s is slow: a write to the log takes %s, so jobs may start late":                                                    "节点 %s 的磁盘缓慢：写入一次日志耗时 %s，作业可能延迟启动",
-	"no leader was lost in the last 10 minutes":                                                                                           "过去 10 分钟内未失去主节点",
-	"leaders lost in the last 10 minutes: %d, most recently %s ago":                                                                       "过去 10 分钟内失去主节点 %d 次，最近一次在 %s前",
-	"repeated elections: the leader was lost %d times in the last 10 minutes, most recently %s ago":                                       "反复选举：过去 10 分钟内失去主节点 %d 次，最近一次在 %s前",
-	"look for restarts, overloaded machines and packet loss between the voters; to tolerate longer pauses: rota settings raft-timeout 2s": "请排查节点重启、机器过载以及投票者之间的丢包；要容忍更长的停顿，请执行 rota settings raft-timeout 2s",
-	"; round trips between voters take up to %s":                                                                                          "；投票者之间的往返时间最长为 %s",
-	"; their writes to the log take up to %s":                                                                                             "；投票者写入日志最长耗时 %s",
-	"to follow the measurements again: rota settings raft-timeout auto":                                                                   "要恢复按测量值自动调整，请执行 rota settings raft-timeout auto",
-	"; the measurements call for %s":                                                                                                      "；按测量值应为 %s",
-	"automatic":                                                                                                                           "自动",
-	"set by an operator":                                                                                                                  "由操作员设置",
-	"heartbeat timeout %s, election timeout %s (%s)":                                                                                      "心跳超时 %s，选举超时 %s（%s）",
+	"the disk of node %s is slow: a write to the log takes %s, so jobs may start late":              "节点 %s 的磁盘缓慢：写入一次日志耗时 %s，作业可能延迟启动",
+	"no leader was lost in the last 10 minutes":                                                     "过去 10 分钟内未失去主节点",
+	"leaders lost in the last 10 minutes: %d, most recently %s ago":                                 "过去 10 分钟内失去主节点 %d 次，最近一次在 %s前",
+	"repeated elections: the leader was lost %d times in the last 10 minutes, most recently %s ago": "反复选举：过去 10 分钟内失去主节点 %d 次，最近一次在 %s前",
+	"look for restarts, overloaded machines and packet loss between the voters; to tolerate longer pauses: rota settings raft-timeout 2s": "" +
+		"请排查节点重启、机器过载以及投票者之间的丢包；要容忍更长的停顿，请执行 rota settings raft-timeout 2s",
+	"; round trips between voters take up to %s":                        "；投票者之间的往返时间最长为 %s",
+	"; their writes to the log take up to %s":                           "；投票者写入日志最长耗时 %s",
+	"to follow the measurements again: rota settings raft-timeout auto": "要恢复按测量值自动调整，请执行 rota settings raft-timeout auto",
+	"; the measurements call for %s":                                    "；按测量值应为 %s",
+	"automatic":                                                         "自动",
+	"set by an operator":                                                "由操作员设置",
+	"heartbeat timeout %s, election timeout %s (%s)":                    "心跳超时 %s，选举超时 %s（%s）",
 
 	// Receivers.
 	"notifications of job %s to %s %s are failing: %s":                             "作业 %s 发往 %s %s 的通知持续失败：%s",
@@ -176,10 +179,11 @@ var chineseHealth = locale{
 	"the nodes without a region": "未设置区域的节点",
 	"region %s":                  "区域 %s",
 	" (voters: %s)":              "（投票者：%s）",
-	"the quorum survives the loss of any one region":                                                                           "失去任意一个区域后仍能保持法定人数",
-	"add a node in a third region; with two regions, one of them is always needed for the quorum":                              "请在第三个区域添加节点；只有两个区域时，法定人数总会依赖其中一个区域",
-	"the leader reassigns votes automatically once all voters, and a node in each of three regions, have been healthy for 30s": "当所有投票者以及三个区域中各一个节点持续正常 30秒后，主节点会自动重新分配投票权",
-	"warning: losing %s would lose the quorum":                                                                                 "警告：一旦失去%s，将无法达到法定人数",
+	"the quorum survives the loss of any one region":                                              "失去任意一个区域后仍能保持法定人数",
+	"add a node in a third region; with two regions, one of them is always needed for the quorum": "请在第三个区域添加节点；只有两个区域时，法定人数总会依赖其中一个区域",
+	"the leader reassigns votes automatically once all voters, and a node in each of three regions, have been healthy for 30s": "" +
+		"当所有投票者以及三个区域中各一个节点持续正常 30秒后，主节点会自动重新分配投票权",
+	"warning: losing %s would lose the quorum": "警告：一旦失去%s，将无法达到法定人数",
 	" or ": " 或",
 	"the leader is in the preferred region %s":                                    "主节点位于首选区域 %s",
 	"the leader is outside the preferred region %s":                               "主节点不在首选区域 %s",
@@ -194,14 +198,15 @@ var chineseHealth = locale{
 	"the leader hands over once a voter in %s has been healthy and ready for 30s": "当 %s 中的某个投票者持续正常且就绪 30秒后，主节点会自动移交",
 
 	// Autoscaling.
-	"no machine is missing and no request has failed":                                                                                               "没有未加入的机器，也没有失败的请求",
-	"run rota autoscale to list the requests":                                                                                                       "执行 rota autoscale 可列出各个请求",
-	"scaling out is suspended: %d of the requested machines did not join (first request: %s)":                                                       "扩容已暂停：已请求的机器中有 %d 台未加入（首个请求：%s）",
-	"terminate those machines at the provider, fix the reason they could not join, then run rota autoscale resume":                                  "请在提供方释放这些机器，排除无法加入的原因，然后执行 rota autoscale resume",
-	"; worker %s has joined since then, but the autoscaler ignores its join token":                                                                  "；工作节点 %s 此后已加入，但自动伸缩不识别其加入令牌",
-	"if that worker is a requested machine, name its join token, together with the current ones, in rota autoscale set --worker-tokens; otherwise ": "如果该工作节点是所请求的机器，请在 rota autoscale set --worker-tokens 中同时列出其加入令牌和现有令牌；否则",
-	"the provider is failing for request %s: %s":                                                                                                    "提供方处理请求 %s 时持续出错：%s",
-	"scaling %s failed for request %s: %s":                                                                                                          "请求 %[2]s 的伸缩操作（%[1]s）失败：%[3]s",
+	"no machine is missing and no request has failed":                                                              "没有未加入的机器，也没有失败的请求",
+	"run rota autoscale to list the requests":                                                                      "执行 rota autoscale 可列出各个请求",
+	"scaling out is suspended: %d of the requested machines did not join (first request: %s)":                      "扩容已暂停：已请求的机器中有 %d 台未加入（首个请求：%s）",
+	"terminate those machines at the provider, fix the reason they could not join, then run rota autoscale resume": "请在提供方释放这些机器，排除无法加入的原因，然后执行 rota autoscale resume",
+	"; worker %s has joined since then, but the autoscaler ignores its join token":                                 "；工作节点 %s 此后已加入，但自动伸缩不识别其加入令牌",
+	"if that worker is a requested machine, name its join token, together with the current ones, in rota autoscale set --worker-tokens; otherwise ": "" +
+		"如果该工作节点是所请求的机器，请在 rota autoscale set --worker-tokens 中同时列出其加入令牌和现有令牌；否则",
+	"the provider is failing for request %s: %s": "提供方处理请求 %s 时持续出错：%s",
+	"scaling %s failed for request %s: %s":       "请求 %[2]s 的伸缩操作（%[1]s）失败：%[3]s",
 
 	// Upgrades.
 	"%d nodes cannot write a backup; %s":                                                      "%d 个节点无法写入备份；%s",

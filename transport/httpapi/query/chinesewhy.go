@@ -63,8 +63,9 @@ var chineseWhy = locale{
 	"%s and %d more":                                         "%s，另有 %d 个",
 	" (no matching file)":                                    "（没有匹配的文件）",
 	"Trigger %s is watched on %s.":                           "触发器 %s 正在 %s 上监视。",
-	"No node has reported on trigger %s: either its delay has not passed, no node matches the job's region and constraints, or watching failed (see the logs of the nodes)": "没有节点报告触发器 %s 的状态：可能是其延迟时间未到、没有节点满足作业的区域和约束，或监视失败（请查看节点日志）",
-	"An event of this trigger on %s is waiting until the job can start another run":                                                                                         "此触发器在 %s 上的事件正在等待，直到作业可以启动新的运行",
+	"No node has reported on trigger %s: either its delay has not passed, no node matches the job's region and constraints, or watching failed (see the logs of the nodes)": "" +
+		"没有节点报告触发器 %s 的状态：可能是其延迟时间未到、没有节点满足作业的区域和约束，或监视失败（请查看节点日志）",
+	"An event of this trigger on %s is waiting until the job can start another run": "此触发器在 %s 上的事件正在等待，直到作业可以启动新的运行",
 
 	// Runs.
 	"starts in %s: %s":                                        "将在 %s后启动：%s",

@@ -31,7 +31,10 @@ func (h *Health) checkPauses() api.Finding {
 		}
 		found = append(found, api.Problem{Text: text, Namespace: p.Namespace, Since: p.At})
 	}
-	return wording{ok: h.text("no bulk pause is active"), many: h.format("%d bulk pauses are active; %s"), advice: h.text("to end a bulk pause, run rota resume with the same flags")}.finding(found, len(found))
+	return wording{
+		ok: h.text("no bulk pause is active"), many: h.format("%d bulk pauses are active; %s"),
+		advice: h.text("to end a bulk pause, run rota resume with the same flags"),
+	}.finding(found, len(found))
 }
 
 // checkQuotas reports the namespaces that have reached a limit. A quota that is full is working as intended, so this is
@@ -46,7 +49,10 @@ func (h *Health) checkQuotas() api.Finding {
 			found = append(found, api.Problem{Namespace: q.Namespace, Text: h.text("namespace %s has reached its quota: %s", q.Namespace, strings.Join(full, h.text(", ")))})
 		}
 	}
-	f := wording{ok: h.text("no quota is full"), many: h.format("%d quotas are full; %s"), advice: h.text("see rota quotas; an admin raises a limit with rota quotas set")}.finding(found, len(found))
+	f := wording{
+		ok: h.text("no quota is full"), many: h.format("%d quotas are full; %s"),
+		advice: h.text("see rota quotas; an admin raises a limit with rota quotas set"),
+	}.finding(found, len(found))
 	if f.Count > 0 {
 		f.Status = api.HealthInfo
 	}
@@ -74,7 +80,10 @@ func (h *Health) checkCalendars() api.Finding {
 			found = append(found, api.Problem{Text: h.introduce(h.text("calendar %s lacks upcoming dates", c.Name), text), Namespace: c.Namespace})
 		}
 	}
-	f := wording{ok: h.text("no calendar ends soon"), many: h.format("%d calendars end soon; %s"), advice: h.text("add the missing days to the calendar's file and apply it")}.finding(found, len(found))
+	f := wording{
+		ok: h.text("no calendar ends soon"), many: h.format("%d calendars end soon; %s"),
+		advice: h.text("add the missing days to the calendar's file and apply it"),
+	}.finding(found, len(found))
 	if f.Count > 0 {
 		f.Status = api.HealthInfo
 	}
@@ -143,7 +152,10 @@ func (h *Health) describeFailing(j *catalog.Job) api.Problem {
 
 func (h *Health) checkMissed() api.Finding {
 	missed := func(s *model.JobStats) (model.Time, bool) { return s.MissedAt, s.MissedAt != 0 }
-	return wording{ok: h.text("no job has missed its latest scheduled time"), many: h.format("%d jobs have missed a scheduled time; %s"), advice: h.text("see rota why JOB; to run the missed times, use rota heal")}.
+	return wording{
+		ok: h.text("no job has missed its latest scheduled time"), many: h.format("%d jobs have missed a scheduled time; %s"),
+		advice: h.text("see rota why JOB; to run the missed times, use rota heal"),
+	}.
 		finding(h.troubledJobs(missed, h.describeMissed))
 }
 

@@ -94,9 +94,9 @@ func (e *explanation) nameRun(r *model.Run) string {
 	case r.ScheduledAt != 0:
 		return e.text("run %s, due at %s", r.ID, e.when(r.ScheduledAt))
 	case r.For != 0:
-		return e.text("run %s, a %s for %s", r.ID, e.word(string(r.Trigger)), e.when(r.For))
+		return e.text("run %s, a %s for %s", r.ID, e.word(r.Trigger), e.when(r.For))
 	case r.Origin != "":
-		return e.text("run %s, for the %s trigger on %s at %s", r.ID, e.word(string(r.Trigger)), e.NodeName(r.Origin), e.when(r.CreatedAt))
+		return e.text("run %s, for the %s trigger on %s at %s", r.ID, e.word(r.Trigger), e.NodeName(r.Origin), e.when(r.CreatedAt))
 	case r.Caller != nil:
 		return e.text("run %s, called by task %s of run %s at %s", r.ID, r.Caller.Task, r.UpstreamRunID, e.when(r.CreatedAt))
 	case r.UpstreamRunID != "":
@@ -330,7 +330,7 @@ func (e *explanation) places(r *model.Run) {
 		a := s.LastAttempt()
 		if n := len(s.Past); n > 0 && model.IsFailure(s.Past[n-1].Outcome) && s.NotBefore <= e.Now {
 			before := &s.Past[n-1]
-			e.line("Attempt %d of %s ended on %s at %s (%s): %s", before.Number, e.shardName(s), e.NodeName(before.Node), before.EndedAt.Seconds(), e.word(string(before.Outcome)), e.whyEnded(before))
+			e.line("Attempt %d of %s ended on %s at %s (%s): %s", before.Number, e.shardName(s), e.NodeName(before.Node), before.EndedAt.Seconds(), e.word(before.Outcome), e.whyEnded(before))
 		}
 		if a.OutputError != "" {
 			e.detail("The output of %s was not stored on %s: %s.", e.shardName(s), e.NodeName(a.Node), a.OutputError)

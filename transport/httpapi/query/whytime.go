@@ -133,7 +133,7 @@ func (e *explanation) madeUp(b *model.Backfill) {
 	case b.RunID == "":
 		how = e.text("it was still queued in the backup from which the cluster was restored")
 	}
-	e.line("A %s was requested%s at %s: %s", e.word(string(b.Trigger)), e.by(b.By), b.RequestedAt.Seconds(), how)
+	e.line("A %s was requested%s at %s: %s", e.word(b.Trigger), e.by(b.By), b.RequestedAt.Seconds(), how)
 	if b.Queued {
 		e.blockedBackfills()
 	}
