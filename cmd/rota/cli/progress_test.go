@@ -13,7 +13,8 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// serveQueue serves a backfill of two times. The second has the given result once finished reports true.
+// serveQueue serves a backfill of two times. The second has the given result once finished reports true; without
+// a result, it is dropped from the queue.
 func serveQueue(t *testing.T, result model.RunState, finished func() bool) {
 	key := model.JobKey{Namespace: "default", Name: "report"}
 	serve(t, map[string]http.HandlerFunc{
@@ -22,6 +23,9 @@ func serveQueue(t *testing.T, result model.RunState, finished func() bool) {
 			second := model.Backfill{Time: 20, Queued: true}
 			if finished() {
 				second = model.Backfill{Time: 20, Result: result}
+			}
+			if !second.Queued && result == "" {
+				second.Time = 30 // outside the range
 			}
 			answer(200, api.List[api.BackfillState]{Items: []api.BackfillState{
 				{Backfill: model.Backfill{Time: 5, Result: model.RunFailed}}, // outside the range
@@ -62,5 +66,15 @@ func TestNoProgressInAPipe(t *testing.T) {
 	r := execute(t.Context(), "", "backfill", "report", "--since", "1h", "--wait")
 	if r.code != exitFailed || !strings.HasPrefix(r.stderr, "Error: 1 run failed") {
 		t.Error(r)
+	}
+}
+
+func TestWaitFailsIfTheQueueIsCancelled(t *testing.T) {
+	for after := range int64(2) {
+		var reads atomic.Int64
+		serveQueue(t, "", func() bool { return reads.Add(1) > after })
+		if r := execute(t.Context(), "", "backfill", "report", "--since", "1h", "--wait"); r.code != exitFailed || !strings.Contains(r.stderr, "1 time did not run") {
+			t.Error(r)
+		}
 	}
 }
