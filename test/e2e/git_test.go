@@ -112,14 +112,16 @@ func TestJobsFromGit(t *testing.T) {
 
 	// Objects that jobs of the files or of other namespaces still use are not deleted.
 	want(c.StartCLI(node, "job \"x\" {\n task \"t\" {\n command = \"true\"\n pool = \"shared\"\n }\n}", "apply", "-", "--namespace", "other").Wait(), 0)
+	want(c.StartCLI(node, `receiver "slack" "pager" { url = "http://127.0.0.1:1/" }`, "apply", "-", "--namespace", "other").Wait(), 0)
+	edit("default/keep.hcl", "job", "calendar \"c\" { namespace = \"other\" }\njob")
 	git("rm", "-qf", "web/old.hcl", "web/_defaults.hcl", "_pools/spare.hcl", "_pools/shared.hcl", "_pools/db.hcl", "default/_calendars/office.hcl", "default/_receivers/ops.hcl")
 	want(viewer(everything("plan")...), 2, "pool db (job report uses it)", "calendar office", "receiver ops")
 	git("rm", "-qf", "default/report.hcl")
 	want(viewer(everything("plan")...), 3, "- report\n", "- web/old\n", "- receiver ops\n", "- calendar office\n", "- defaults of namespace web\n", "- pool spare\n",
-		"pool shared is in no file, but is kept because job other/x uses it", "0 to change, 7 to delete")
+		"pool shared is in no file, but is kept because job other/x uses it", "receiver other/pager is in no file, but is kept", "0 to change, 7 to delete")
 	want(c.CLI(node, everything("apply")...), 0)
 	want(viewer(everything("plan")...), 0)
-	if left := want(viewer("export"), 0, `job "keep"`, `job "deploy"`, `job "x"`, `pool "shared"`); strings.Count("\n"+left, "\n}") != 4 {
-		t.Errorf("want three jobs and a pool:\n%s", left)
+	if left := want(viewer("export"), 0, `job "keep"`, `job "deploy"`, `job "x"`, `pool "shared"`); strings.Count("\n"+left, "\n}") != 6 {
+		t.Errorf("want three jobs, a pool, a calendar and a receiver:\n%s", left)
 	}
 }

@@ -49,7 +49,7 @@ func checkSubdirectories(ctx context.Context, file *jobfile.File, unwanted []mod
 	return jobfile.Bad(fmt.Errorf("--prune would delete jobs that a subdirectory defines: %s; %s", listProblems(problems), subdirectoryFix))
 }
 
-// checkStillNeeded refuses to delete a job that one of the remaining jobs follows or starts.
+// checkStillNeeded refuses to delete a job that one of the remaining jobs follows, starts or waits for.
 func checkStillNeeded(jobs []model.JobSpec, unwanted []model.JobKey) error {
 	deleted := make(map[model.JobKey]bool, len(unwanted))
 	for _, key := range unwanted {
@@ -65,6 +65,11 @@ func checkStillNeeded(jobs []model.JobSpec, unwanted []model.JobKey) error {
 		}
 		for _, name := range job.After {
 			needs(name, "follows it with after")
+		}
+		for n := range job.Tasks {
+			if other := job.Tasks[n].Other; other != nil {
+				needs(other.Job, "calls it or waits for it")
+			}
 		}
 		for n := range job.Notify {
 			if job.Notify[n].Kind == model.NotifyJob {
@@ -113,14 +118,18 @@ func (s *surplus) keepUsed(ctx context.Context, client *api.Client, applied []mo
 		namespaces[d.Namespace] = true // a pool has none, and any job may use it
 	}
 	jobs, err := readJobs(ctx, client, slices.DeleteFunc(keys, func(key model.JobKey) bool { return known[key] || !namespaces[""] && !namespaces[key.Namespace] }))
-	users := map[declaration]model.JobKey{}
+	users, inNamespace := map[declaration]model.JobKey{}, map[string]model.JobKey{}
 	for i := range slices.Backward(jobs) {
+		inNamespace[jobs[i].Namespace] = jobs[i].Key()
 		for _, d := range referencesOf(jobs[i].Spec) {
 			users[d] = jobs[i].Key()
 		}
 	}
 	s.others = slices.DeleteFunc(s.others, func(d declaration) bool {
 		job, used := users[d]
+		if d.Kind == declaredReceiver || d.Kind == model.DeclaredDefaults { // they apply to every job of their namespace
+			job, used = inNamespace[d.Namespace]
+		}
 		if used {
 			s.warnings = append(s.warnings, fmt.Sprintf("%s is in no file, but is kept because job %s uses it", d, job))
 		}
