@@ -145,7 +145,7 @@ func (w *warnings) ofPools(v *fsm.View, jobs []model.PutJob, pools []model.PoolR
 			limits[pool.Name] = result.Limit
 		}
 		if pool.Used > result.Limit {
-			w.addf("pool %s: %d of it are in use, and its limit is %d now; what runs goes on, and nothing more of it starts until less is in use",
+			w.addf("pool %s: %d of it are in use, and its limit is %d now; running attempts continue, and no more start until less is in use",
 				pool.Name, pool.Used, result.Limit)
 		}
 	}
@@ -180,7 +180,7 @@ func (w *warnings) ofSecrets(v *fsm.View, jobs []model.PutJob) {
 		spec := &jobs[i].Spec
 		for _, name := range spec.Secrets() {
 			if v.Secret(spec.Namespace, name) == nil {
-				w.addf("job %s: what uses it fails: %s", spec.Key(), model.NoSecret(spec.Namespace, name))
+				w.addf("job %s: it needs a secret that is missing: %s", spec.Key(), model.NoSecret(spec.Namespace, name))
 			}
 		}
 	}

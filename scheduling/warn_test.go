@@ -41,7 +41,7 @@ func TestWarningsOfPools(t *testing.T) {
 			t.Errorf("of a limit that is as it was: %q", got)
 		}
 		want := []string{
-			"pool db: 5 of it are in use, and its limit is 1 now; what runs goes on, and nothing more of it starts until less is in use",
+			"pool db: 5 of it are in use, and its limit is 1 now; running attempts continue, and no more start until less is in use",
 			`job b, task "main": it takes 2 of pool db, whose limit is 1 now; it would wait until that is raised, or the job changed`,
 		}
 		if diff := cmp.Diff(want, warn(1, true)); diff != "" {
@@ -94,9 +94,9 @@ func TestWarningsOfSecrets(t *testing.T) {
 		theirs := ours
 		theirs.Namespace = "ops"
 		want := []string{
-			`job a: what uses it fails: secret api: not found in the namespace default: make it with "rota secret put api"`,
-			`job ops/a: what uses it fails: secret api: not found in the namespace ops: make it with "rota secret put --namespace ops api"`,
-			`job ops/a: what uses it fails: secret db: not found in the namespace ops: make it with "rota secret put --namespace ops db"`,
+			`job a: it needs a secret that is missing: secret api: not found in the namespace default: create it with "rota secret put api"`,
+			`job ops/a: it needs a secret that is missing: secret api: not found in the namespace ops: create it with "rota secret put --namespace ops api"`,
+			`job ops/a: it needs a secret that is missing: secret db: not found in the namespace ops: create it with "rota secret put --namespace ops db"`,
 		}
 		if diff := cmp.Diff(want, Warnings(w.store.Read(), []model.PutJob{{Spec: ours}, {Spec: theirs}}, nil)); diff != "" {
 			t.Errorf("(-want +got):\n%s", diff)
