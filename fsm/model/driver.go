@@ -1,6 +1,9 @@
 package model
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
 // Names of the drivers.
 const (
@@ -70,3 +73,13 @@ func (t *Task) DriverKind() *Driver {
 
 // OnlyWaits reports whether the task's driver waits for another run or for a person instead of running on a node.
 func (t *Task) OnlyWaits() bool { return t.DriverKind().WaitsFor != "" }
+
+// WithDrivers returns a copy of the spec in which every task names its driver. Only a spec in JSON can omit it.
+func (s *JobSpec) WithDrivers() *JobSpec {
+	out := *s
+	out.Tasks = slices.Clone(s.Tasks)
+	for i := range out.Tasks {
+		out.Tasks[i].Driver = out.Tasks[i].DriverName()
+	}
+	return &out
+}

@@ -19,19 +19,22 @@ const standInSecret = SecretOpen + "stored}"
 // KeepSecrets returns the blocks with the secrets of the stored blocks that they otherwise equal. It replaces only
 // masked secrets, or all secrets if all is set. It does not modify its arguments.
 func KeepSecrets(blocks, stored []Notify, all bool) []Notify {
-	blocks, stored = slices.Clone(blocks), slices.Clone(stored)
-	masked := func(n Notify) []byte {
+	masked := func(n Notify) string {
 		n.Secret = Secret(n.Secret.String())
-		return Marshal(&n)
+		return string(Marshal(&n))
 	}
+	secrets := map[string][]Secret{} // equal blocks get their secrets in order
+	for _, n := range stored {
+		key := masked(n)
+		secrets[key] = append(secrets[key], n.Secret)
+	}
+	blocks = slices.Clone(blocks)
 	for i := range blocks {
 		if secret := blocks[i].Secret; secret != RedactedSecret && (!all || secret.String() != RedactedSecret) {
 			continue
 		}
-		wanted := masked(blocks[i])
-		if at := slices.IndexFunc(stored, func(n Notify) bool { return bytes.Equal(masked(n), wanted) }); at >= 0 {
-			blocks[i].Secret = stored[at].Secret
-			stored = slices.Delete(stored, at, at+1)
+		if key := masked(blocks[i]); len(secrets[key]) > 0 {
+			blocks[i].Secret, secrets[key] = secrets[key][0], secrets[key][1:]
 		}
 	}
 	return blocks

@@ -81,7 +81,7 @@ func (f File) asWritten() File {
 		f.Receivers[i] = *f.Receivers[i].Redacted()
 	}
 	for i := range f.Jobs {
-		job := f.Jobs[i].Redacted()
+		job := f.Jobs[i].Redacted().WithDrivers()
 		job.Schedules = slices.Clone(job.Schedules)
 		for n := range job.Schedules {
 			job.Schedules[n].Calendar, job.Schedules[n].Pins = nil, nil

@@ -36,6 +36,9 @@ type Job struct {
 	// UsedBy lists the other jobs that have a task that calls this job or waits for it. It is set only if the request
 	// has used_by.
 	UsedBy []string `json:"used_by,omitempty"`
+	// InheritsNotify is true if the job-level notify blocks in the spec equal those of the namespace's defaults, including
+	// their secrets. A client that edits the spec should remove them, so that the job keeps following the defaults.
+	InheritsNotify bool `json:"inherits_notify,omitempty"`
 	// Delayed is the number of runs that were requested for a later time.
 	Delayed int `json:"delayed,omitempty"`
 	// NextDelayed is the earliest of the runs that were requested for a later time.

@@ -136,15 +136,46 @@ func TestCommitOfAVersion(t *testing.T) {
 	}
 }
 
+func TestInheritedNotify(t *testing.T) {
+	w, _ := secured(t)
+	inherits := func() bool { return answer[api.Job](t, w.as("viewer", "GET", "/v1/jobs/a", nil), 200).InheritsNotify }
+	put := withSecrets("hunter2")
+	put.Jobs[0].Notify[0].Secret = "its own"
+	if answer[api.PutAnswer](t, w.as("admin", "PUT", "/v1/jobs", put), 200); inherits() {
+		t.Error("a block with its own secret is not inherited")
+	}
+	put.Jobs[0].Notify = nil
+	if answer[api.PutAnswer](t, w.as("admin", "PUT", "/v1/jobs", put), 200); !inherits() {
+		t.Error("the block is inherited")
+	}
+	answer[api.PutAnswer](t, w.as("admin", "PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{}, Defaults: withSecrets("rotated").Defaults}), 200)
+	if got := answer[api.PutAnswer](t, w.as("viewer", "POST", "/v1/dry-run", api.PutJobs{Jobs: put.Jobs}), 200); !got.Items[0].Changed {
+		t.Error("a viewer's plan must show that the job would get the new secret of its defaults")
+	}
+}
+
+func TestNamingTheDefaultDriverChangesNothing(t *testing.T) {
+	w := newWorld(t)
+	for version, driver := range []string{"", model.DriverExec} {
+		job := model.JobSpec{Name: "a", Tasks: []model.Task{{Name: "t", Driver: driver, Command: "true"}}}
+		if got := answer[api.PutAnswer](t, w.call("PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{job}}), 200); got.Items[0].Changed != (version == 0) {
+			t.Errorf("driver %q: %+v", driver, got.Items)
+		}
+	}
+}
+
+func TestDeclarationsAreCountedFirst(t *testing.T) {
+	w, _ := secured(t)
+	put := api.PutJobs{Defaults: make([]model.NamespaceDefaults, model.MaxNamespaceDefaults+1)}
+	wantError(t, w.as("viewer", "POST", "/v1/dry-run", put), 422, api.CodeInvalid, "1001 defaults in one request")
+}
+
 func TestPrint(t *testing.T) {
 	w, _ := secured(t)
-	inherited := withSecrets("hunter2")
-	inherited.Jobs[0].Notify = nil
-	answer[api.PutAnswer](t, w.as("admin", "PUT", "/v1/jobs", inherited), 200)
-	job := answer[api.Job](t, w.as("viewer", "GET", "/v1/jobs/a", nil), 200).Spec
-	if file := answer[api.JobFile](t, w.as("viewer", "POST", "/v1/print", api.PrintJob{Job: *job}), 200); !strings.HasPrefix(file.Text, `job "a" {`) || strings.Contains(file.Text, "notify") {
-		t.Errorf("want the job without the block of its namespace:\n%s", file.Text)
+	job := withSecrets("hunter2").Jobs[0]
+	if file := answer[api.JobFile](t, w.as("viewer", "POST", "/v1/print", api.PrintJob{Job: job}), 200); !strings.Contains(file.Text, `secret = "(redacted)"`) {
+		t.Errorf("want the job with a mask:\n%s", file.Text)
 	}
 	job.Tasks[0].Command, job.Tasks[0].Exprs = strings.Repeat("${expr.0}", 10_000), []model.Expr{{Source: strings.Repeat("x", 10_000)}}
-	wantError(t, w.as("viewer", "POST", "/v1/print", api.PrintJob{Job: *job}), 413, api.CodeTooLarge)
+	wantError(t, w.as("viewer", "POST", "/v1/print", api.PrintJob{Job: job}), 413, api.CodeTooLarge)
 }

@@ -140,7 +140,7 @@ func TestParameterEnums(t *testing.T) {
 				}
 			}
 			refusal := w.call("GET", prefix+"other", nil)
-			if want := "want one of " + strings.Join(values, ", ") + `"`; name != "stream" && !strings.Contains(refusal.Body.String(), want) {
+			if want := "use one of " + strings.Join(values, ", ") + `"`; name != "stream" && !strings.Contains(refusal.Body.String(), want) {
 				t.Errorf("%sother: %d %s, but the document declares %q", prefix, refusal.Code, refusal.Body, values)
 			}
 		}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -32,10 +31,9 @@ func attributesOf(spec *model.JobSpec) (map[string]json.RawMessage, error) {
 // withSources returns a copy of a spec whose strings contain the source of each expression instead of its number.
 // Otherwise one new expression would appear to change all that follow it.
 func withSources(spec *model.JobSpec) *model.JobSpec {
-	shown := *spec
-	shown.Tasks = slices.Clone(spec.Tasks)
+	shown := *spec.WithDrivers()
 	for i := range shown.Tasks {
-		if t := &spec.Tasks[i]; len(t.Exprs) > 0 {
+		if t := &shown.Tasks[i]; len(t.Exprs) > 0 {
 			mapped, _ := t.MapTexts(func(_, text string) (string, error) { return t.Show(text), nil }) // the function cannot fail
 			mapped.Exprs = nil
 			shown.Tasks[i] = *mapped

@@ -2,8 +2,10 @@ package apply
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -15,6 +17,10 @@ import (
 func withCalendars(v *fsm.View, jobs []model.JobSpec, brought []model.WorkCalendar) error {
 	var wrong []api.Diagnostic
 	sizes, total := map[*model.WorkCalendar]int{}, 0
+	sent := make(map[model.JobKey]*model.WorkCalendar, len(brought))
+	for i := range brought {
+		sent[brought[i].Key()] = &brought[i]
+	}
 	for i := range jobs {
 		job := &jobs[i]
 		job.Schedules = slices.Clone(job.Schedules)
@@ -24,9 +30,7 @@ func withCalendars(v *fsm.View, jobs []model.JobSpec, brought []model.WorkCalend
 				continue
 			}
 			key := model.JobKey{Namespace: job.Namespace, Name: s.CalendarName()}
-			if at := slices.IndexFunc(brought, func(c model.WorkCalendar) bool { return c.Key() == key }); at >= 0 {
-				s.Calendar = &brought[at]
-			} else if s.Calendar = v.Calendar(key); s.Calendar == nil {
+			if s.Calendar = cmp.Or(sent[key], v.Calendar(key)); s.Calendar == nil && len(wrong) < maxDiagnostics {
 				wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf(
 					`job %s: schedule[%d] only_on: there is no calendar %q in these files, or in the namespace %s: declare it beside the jobs; "rota calendars" lists the existing calendars`,
 					job.Key(), n, key.Name, key.Namespace)})
@@ -51,10 +55,7 @@ func dependents(v *fsm.View, put *api.PutJobs) (found []*model.JobVersion) {
 	if len(put.Calendars) == 0 {
 		return nil
 	}
-	have := make(map[model.JobKey]bool, len(put.Jobs))
-	for i := range put.Jobs {
-		have[put.Jobs[i].Key()] = true
-	}
+	have := keysOf(put.Jobs)
 	for i := range put.Calendars {
 		c := &put.Calendars[i]
 		if old := v.Calendar(c.Key()); old == nil || bytes.Equal(model.Marshal(old), model.Marshal(c)) {
@@ -85,8 +86,9 @@ func (a *API) declaredWarnings(v *fsm.View, put *api.PutJobs, jobs *model.PutJob
 	if len(real) > 0 {
 		found = append(found, "shadow mode applies only to new jobs; these jobs are already active, and keep running: "+respond.Few(real))
 	}
+	have := sync.OnceValue(func() map[model.JobKey]bool { return keysOf(put.Jobs) })
 	for _, r := range results.Declared {
-		if r.Kind == model.DeclaredDefaults && r.Changed && hasOthers(v, r.Namespace, put) {
+		if r.Kind == model.DeclaredDefaults && r.Changed && hasOthers(v, r.Namespace, have()) {
 			found = append(found, fmt.Sprintf("%s: its jobs that are not in these files keep their values until they are applied again", r))
 		}
 	}
@@ -109,15 +111,19 @@ func calendarsOf(put *api.PutJobs, jobs *model.PutJobs) (all []*model.WorkCalend
 }
 
 // hasOthers reports whether a namespace has a job that is not in the request.
-func hasOthers(v *fsm.View, namespace string, put *api.PutJobs) bool {
-	have := make(map[model.JobKey]bool, len(put.Jobs))
-	for i := range put.Jobs {
-		have[put.Jobs[i].Key()] = true
-	}
+func hasOthers(v *fsm.View, namespace string, have map[model.JobKey]bool) bool {
 	for j := range v.Catalog().Jobs(model.Selector{Namespace: namespace}, model.JobKey{}) {
 		if j.Row != nil && !have[j.Key] {
 			return true
 		}
 	}
 	return false
+}
+
+func keysOf(jobs []model.JobSpec) map[model.JobKey]bool {
+	keys := make(map[model.JobKey]bool, len(jobs))
+	for i := range jobs {
+		keys[jobs[i].Key()] = true
+	}
+	return keys
 }

@@ -1,6 +1,8 @@
 package apply
 
 import (
+	"bytes"
+	"cmp"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -12,12 +14,9 @@ import (
 // withDefaults returns the jobs of a request with the defaults of their namespaces, of which the request may bring new
 // ones. The notify blocks among them are an admin's, so the caller's rights are checked before those are added.
 func withDefaults(c *auth.Caller, v *fsm.View, put *api.PutJobs) ([]model.JobSpec, error) {
-	jobs := slices.Clone(put.Jobs)
+	jobs, sent := slices.Clone(put.Jobs), defaultsByNamespace(put)
 	for i := range jobs {
-		d := v.Defaults(jobs[i].Namespace)
-		if n := slices.IndexFunc(put.Defaults, func(d model.NamespaceDefaults) bool { return d.Namespace == jobs[i].Namespace }); n >= 0 {
-			d = &put.Defaults[n]
-		}
+		d := cmp.Or(sent[jobs[i].Namespace], v.Defaults(jobs[i].Namespace))
 		if d != nil {
 			own := d.Defaults
 			own.Notify = nil
@@ -41,4 +40,28 @@ func withoutInherited(v *fsm.View, stored *model.JobSpec) *model.JobSpec {
 		return d.WithoutInherited(stored)
 	}
 	return stored
+}
+
+func defaultsByNamespace(put *api.PutJobs) map[string]*model.NamespaceDefaults {
+	all := make(map[string]*model.NamespaceDefaults, len(put.Defaults))
+	for i := range put.Defaults {
+		all[put.Defaults[i].Namespace] = &put.Defaults[i]
+	}
+	return all
+}
+
+// keepOmittedDrivers makes a job equal to its stored version if it differs only by naming the default driver. A spec in
+// JSON may omit the driver, while a job file in HCL always gets one, so an exported job would otherwise change.
+func keepOmittedDrivers(v *fsm.View, jobs []model.JobSpec) {
+	omitted := func(t model.Task) bool { return t.Driver == "" }
+	for i := range jobs {
+		job := v.Job(jobs[i].Key())
+		if job == nil || !slices.ContainsFunc(jobs[i].Tasks, func(t model.Task) bool { return t.Driver == model.DriverExec }) {
+			continue
+		}
+		stored := v.Version(job.Key(), job.Version).Spec()
+		if slices.ContainsFunc(stored.Tasks, omitted) && bytes.Equal(model.Marshal(stored.WithDrivers().Tasks), model.Marshal(jobs[i].WithDrivers().Tasks)) {
+			jobs[i].Tasks = stored.Tasks
+		}
+	}
 }

@@ -27,10 +27,6 @@ func (a *API) PrintJob(w http.ResponseWriter, r *http.Request) error {
 	if err := checkPrintable(job); err != nil {
 		return err
 	}
-	if d := a.View(r).Defaults(job.Namespace); d != nil {
-		visible := d.Redacted() // the result must not depend on a secret
-		job = visible.WithoutInherited(job.Redacted())
-	}
 	var file api.JobFile
 	err := a.Parsing(r, func() {
 		file = api.JobFile{Name: job.Name + ".hcl", Text: jobprint.File{Jobs: []model.JobSpec{*job}}.HCL()}

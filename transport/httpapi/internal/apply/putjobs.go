@@ -65,7 +65,7 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	if readOnly {
 		authorize = caller.MayPlan
 	}
-	if err := authorize(sent); err != nil {
+	if err := cmp.Or(checkCounts(sent), authorize(sent)); err != nil {
 		return nil, err
 	}
 	put := new(withStoredSecrets(v, *sent, readOnly))
@@ -76,7 +76,8 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	if err != nil {
 		return nil, err
 	}
-	keepJobSecrets(v, jobs, readOnly)
+	keepJobSecrets(v, put, jobs, readOnly)
+	keepOmittedDrivers(v, jobs)
 	whole := *put
 	whole.Jobs, whole.Sources = jobs, append(make([]model.JobSource, 0, len(jobs)), put.Sources...)[:len(jobs)]
 	others := dependents(v, put)
@@ -94,6 +95,22 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	}
 	command.request, command.readOnly = *put, readOnly
 	return command, expectVersions(v, command.Jobs[:len(jobs)], put.Expect)
+}
+
+// checkCounts refuses a request with more declarations than a cluster can have, before any work depends on their number.
+func checkCounts(put *api.PutJobs) error {
+	for _, c := range []struct {
+		noun         string
+		count, limit int
+	}{
+		{"receivers", len(put.Receivers), model.MaxReceivers}, {"calendars", len(put.Calendars), model.MaxCalendars},
+		{"defaults", len(put.Defaults), model.MaxNamespaceDefaults}, {"pools", len(put.Pools), model.MaxPools},
+	} {
+		if c.count > c.limit {
+			return fmt.Errorf("%w: %d %s in one request, at most %d", model.ErrInvalid, c.count, c.noun, c.limit)
+		}
+	}
+	return nil
 }
 
 // commandFor gives jobs that are whole but for their calendars those, checks them, and returns their command.

@@ -11,9 +11,6 @@ import (
 
 // checkReceivers refuses receivers that are about to enter the cluster and break a rule.
 func (a *API) checkReceivers(specs []model.ReceiverSpec) error {
-	if len(specs) > model.MaxReceivers {
-		return fmt.Errorf("%w: %d receivers in one request, at most %d", model.ErrInvalid, len(specs), model.MaxReceivers)
-	}
 	var wrong []api.Diagnostic
 	for i := range specs {
 		for _, e := range a.Validator.CheckReceiver(&specs[i]) {

@@ -1,6 +1,8 @@
 package apply
 
 import (
+	"bytes"
+	"cmp"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -29,14 +31,24 @@ func withStoredSecrets(v *fsm.View, put api.PutJobs, readOnly bool) api.PutJobs 
 	return put
 }
 
-// keepJobSecrets does the same for jobs, which it modifies.
-func keepJobSecrets(v *fsm.View, jobs []model.JobSpec, readOnly bool) {
+// keepJobSecrets does the same for the jobs of a request after their defaults were filled in. It modifies jobs. Blocks
+// that a job has inherited from the stored defaults are left alone: their secrets are not the caller's guesses, and a
+// plan must show that they have changed.
+func keepJobSecrets(v *fsm.View, put *api.PutJobs, jobs []model.JobSpec, readOnly bool) {
+	newDefaults := map[string]bool{}
+	for i := range put.Defaults {
+		sent := &put.Defaults[i]
+		stored := cmp.Or(v.Defaults(sent.Namespace), &model.NamespaceDefaults{})
+		newDefaults[sent.Namespace] = newDefaults[sent.Namespace] || !bytes.Equal(model.Marshal(sent.Redacted().Notify), model.Marshal(stored.Redacted().Notify))
+	}
 	for i := range jobs {
-		if !slices.ContainsFunc(jobs[i].Notify, hasInlineSecret) {
-			continue
+		job, blocks := v.Job(jobs[i].Key()), jobs[i].Notify
+		if !newDefaults[jobs[i].Namespace] {
+			blocks = blocks[:len(put.Jobs[i].Notify)] // inherited blocks follow the job's own
 		}
-		if job := v.Job(jobs[i].Key()); job != nil {
-			jobs[i].Notify = model.KeepSecrets(jobs[i].Notify, v.Version(job.Key(), job.Version).Spec().Notify, readOnly)
+		if job != nil && slices.ContainsFunc(blocks, hasInlineSecret) {
+			kept := model.KeepSecrets(blocks, v.Version(job.Key(), job.Version).Spec().Notify, readOnly)
+			jobs[i].Notify = append(kept, jobs[i].Notify[len(blocks):]...)
 		}
 	}
 }

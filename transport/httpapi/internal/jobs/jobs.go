@@ -55,6 +55,9 @@ func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
 			showOlder(&row, kept)
 		}
 		row.Spec = kept.Spec().Redacted()
+		if d := v.Now.Defaults(key.Namespace); d != nil {
+			row.InheritsNotify = len(d.WithoutInherited(kept.Spec()).Notify) < len(row.Spec.Notify)
+		}
 		return pipeline.Reply{Body: row, Newest: jobNewest(&row)}, nil
 	}, nil
 }

@@ -37,16 +37,15 @@ func New(declarations jobprint.File, jobs []api.Job, defaults []model.NamespaceD
 			if d.Fill(&filled); !bytes.Equal(model.Marshal(&filled), model.Marshal(spec)) {
 				c.outdated = append(c.outdated, job.Key().String())
 			}
-			if !slices.ContainsFunc(spec.Notify, isMasked) { // otherwise the job's secret may differ from that of the defaults
-				spec = d.WithoutInherited(spec)
-			}
 		}
-		c.All.Jobs = append(c.All.Jobs, *spec)
+		written := *spec
+		if job.InheritsNotify {
+			written.Notify = spec.NotifyOf(true)
+		}
+		c.All.Jobs = append(c.All.Jobs, written)
 	}
 	return c
 }
-
-func isMasked(n model.Notify) bool { return n.Secret == model.RedactedSecret }
 
 // Warnings describes how the files differ from the cluster.
 func (c *Content) Warnings() (warnings []string) {

@@ -45,7 +45,7 @@ func TestWarnings(t *testing.T) {
 	hook := model.Notify{Kind: model.NotifyWebhook, On: []string{model.EventFailure}, URL: "https://host/"}
 	older, inheriting, paused := job("older", "true"), job("inheriting", "true"), job("paused", "true")
 	inheriting.Spec.Notify, paused.Paused, paused.Spec.Notify = []model.Notify{hook}, true, []model.Notify{hook}
-	paused.Spec.Notify[0].Secret = model.RedactedSecret
+	inheriting.InheritsNotify, paused.Spec.Notify[0].Secret = true, model.RedactedSecret
 	content := New(jobprint.File{}, []api.Job{older, inheriting, paused}, []model.NamespaceDefaults{{Namespace: "default", Defaults: model.Defaults{Notify: []model.Notify{hook}}}})
 	warnings := content.Warnings()
 	if len(warnings) != 3 || !strings.HasSuffix(warnings[0], ": older") || !strings.HasSuffix(warnings[1], ": paused") || !strings.Contains(warnings[2], "masked in job paused:") {

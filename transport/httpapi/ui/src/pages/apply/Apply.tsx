@@ -69,7 +69,9 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
   const canSave = current && plan !== undefined && hasChanges(plan) && !outcome.busy && !saved;
   const save = async () => {
     setOutcome({ busy: true });
-    const answer = await send<PutAnswer>("PUT", url("/v1/jobs", { namespace }), plan?.apply);
+    // The editor warns about each newer version that it has seen. The node refuses a version that it has not seen.
+    const expect = plan?.jobs.flatMap(({ job }) => (version && jobId(job) === param("job") ? [{ job, version }] : []));
+    const answer = await send<PutAnswer>("PUT", url("/v1/jobs", { namespace }), { ...plan?.apply, expect });
     setOutcome({ saved: { request, answer } });
     setEdits((old) => ({ ...old, base: answer.items.find(({ job }) => jobId(job) === param("job"))?.version ?? old.base }));
     refresh();

@@ -12,8 +12,15 @@ import type { JobSpec } from "../form/draft";
 /** The name that the history shows as the file of a version that the form has saved. */
 export const formFile = "(form)";
 
-/** Reads a job once. Unlike a query, it keeps large numbers exact, so that the spec can be sent back. */
-export const readJob = (id: JobId, version?: number) => send<Job>("GET", jobApi(id, "", { version }));
+/**
+ * Reads a job once, without the notify blocks that it gets from its namespace. Unlike a query, it keeps large numbers
+ * exact, so that the spec can be sent back.
+ */
+export async function readJob(id: JobId, version?: number): Promise<Job> {
+  const job = await send<Job>("GET", jobApi(id, "", { version }));
+  if (job.inherits_notify && job.spec) job.spec.notify = job.spec.notify?.filter(({ task }) => task);
+  return job;
+}
 
 export const printJob = async (job: JobSpec) => (await send<JobFile>("POST", "/v1/print", { job })).text ?? "";
 

@@ -98,8 +98,8 @@ export function Review({
   );
   return (
     <div class="stack review">
-      <Card title={t("What Save would do")} actions={button}>
-        <div class="plan" tabIndex={0} role="group" aria-label={t("What Save would do")} aria-busy={!current}>
+      <Card title={t("Planned changes")} actions={button}>
+        <div class="plan" tabIndex={0} role="group" aria-label={t("Planned changes")} aria-busy={!current}>
           {saving.error && <Notice tone="bad">{saving.error}</Notice>}
           {hint && <Empty>{hint}</Empty>}
           {!hint &&

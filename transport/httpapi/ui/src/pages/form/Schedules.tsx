@@ -2,9 +2,9 @@ import { useState } from "preact/hooks";
 import { useQuery } from "../../api/query";
 import type { CronTimes } from "../../api/schema";
 import { Card, Empty } from "../../components/Page";
-import { Time } from "../../components/Time";
 import { language, t } from "../../i18n/i18n";
-import { dateText } from "../../time/format";
+import { dateText, dayTimeText } from "../../time/format";
+import { knownZone } from "../../time/wallclock";
 import { url } from "../../urls";
 import type { JobSpec, Schedule } from "./draft";
 import { Check, Checks, Duration, Input, Item, Select, type SectionProps } from "./fields";
@@ -15,7 +15,7 @@ const zones = ["UTC", ...Intl.supportedValuesOf("timeZone")];
 
 export const newSchedule = (): Schedule => ({ cron: "0 9 * * *", timezone: Intl.DateTimeFormat().resolvedOptions().timeZone });
 
-/** The cron expression in words, and its next times. The plan lists the times of the whole job. */
+/** The cron expression in words, and its next times in its own zone. The plan lists the times of the whole job. */
 function Preview({ spec, schedule: { cron, timezone = spec.timezone } }: { spec: JobSpec; schedule: Schedule }) {
   const query = { expr: cron, tz: timezone, n: 3, lang: language.value, job: spec.name, namespace: spec.namespace };
   const { data } = useQuery<CronTimes>(cron ? url("/v1/cron", query) : null);
@@ -23,7 +23,9 @@ function Preview({ spec, schedule: { cron, timezone = spec.timezone } }: { spec:
     <p class="wide upcoming" role="status">
       {data && <strong>{`${data.words} (${data.timezone})`}</strong>}
       {data?.times.map(({ time }) => (
-        <Time key={time} at={time} zone={data.timezone} />
+        <time key={time} dateTime={time}>
+          {dayTimeText(Date.parse(time), knownZone(data.timezone))}
+        </time>
       ))}
     </p>
   );
