@@ -1,14 +1,18 @@
 package input
 
-import "strings"
+import (
+	"strings"
+	"unicode/utf8"
+)
 
 // Nearest returns the known name that is most similar to an unknown one, or "" if none is within two edits. Letter case
 // only breaks ties.
 func Nearest(unknown string, known []string) string {
 	const far, maxName = 3, 64
-	best, distance, exact := "", min(far, len(unknown)), 0
+	length := utf8.RuneCountInString(unknown)
+	best, distance, exact := "", min(far, length), 0
 	for _, name := range known {
-		if len(name) > maxName || len(unknown) > maxName {
+		if length > maxName || utf8.RuneCountInString(name) > maxName {
 			continue
 		}
 		d, e := editDistance(strings.ToLower(unknown), strings.ToLower(name)), editDistance(unknown, name)
@@ -19,16 +23,17 @@ func Nearest(unknown string, known []string) string {
 	return best
 }
 
-// editDistance counts the bytes to insert, delete or replace to turn a into b.
-func editDistance(a, b string) int {
+// editDistance counts the characters to insert, delete or replace to turn one string into another.
+func editDistance(from, to string) int {
+	a, b := []rune(from), []rune(to)
 	row := make([]int, len(b)+1)
 	for j := range row {
 		row[j] = j
 	}
-	for i := range len(a) {
+	for i := range a {
 		diagonal := row[0]
 		row[0] = i + 1
-		for j := range len(b) {
+		for j := range b {
 			cost := diagonal
 			if a[i] != b[j] {
 				cost++
