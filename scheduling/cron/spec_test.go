@@ -34,8 +34,8 @@ func TestCompileErrors(t *testing.T) {
 		{"zone, local", Spec{Cron: nightly, Timezone: "Local"}, "timezone", ScheduleWide, `schedule: timezone: "Local" is a different time zone on each machine: use an IANA name such as "Europe/Berlin"`},
 		{"zone, file", Spec{Cron: nightly, Timezone: "localtime"}, "timezone", ScheduleWide, `schedule: timezone: "localtime" is a different time zone on each machine: use an IANA name such as "Europe/Berlin"`},
 		{"zone, leap seconds", Spec{Cron: nightly, Timezone: "right/Europe/Berlin"}, "timezone", ScheduleWide, `schedule: timezone: "right/Europe/Berlin" is a variant of a time zone: leave out "right/"`},
-		{"zone, path", Spec{Cron: nightly, Timezone: "Europe/./Berlin"}, "timezone", ScheduleWide, `schedule: timezone: a time zone is an IANA name such as "Europe/Berlin" or "Etc/GMT+8"`},
-		{"zone, slashes", Spec{Cron: nightly, Timezone: "Europe//Berlin"}, "timezone", ScheduleWide, `schedule: timezone: a time zone is an IANA name such as "Europe/Berlin" or "Etc/GMT+8"`},
+		{"zone, path", Spec{Cron: nightly, Timezone: "Europe/./Berlin"}, "timezone", ScheduleWide, `schedule: timezone: a time zone is an IANA name such as "Europe/Berlin" or "Asia/Shanghai"`},
+		{"zone, slashes", Spec{Cron: nightly, Timezone: "Europe//Berlin"}, "timezone", ScheduleWide, `schedule: timezone: a time zone is an IANA name such as "Europe/Berlin" or "Asia/Shanghai"`},
 		{"zone, long", Spec{Cron: nightly, Timezone: strings.Repeat("x", 65)}, "timezone", ScheduleWide, `schedule: timezone: the time zone name has 65 bytes: use an IANA name such as "Europe/Berlin"`},
 
 		{"jitter, negative", Spec{Cron: nightly, Jitter: -1, JitterSeed: "x"}, "jitter", ScheduleWide, "schedule: jitter: -1ns is out of range: use 1ms to 24h0m0s"},

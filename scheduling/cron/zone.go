@@ -56,7 +56,7 @@ func checkZoneName(name string) error {
 	}
 	for part := range strings.SplitSeq(name, "/") {
 		if part == "" || strings.Trim(part, zoneNameChars) != "" {
-			return errors.New(`a time zone is an IANA name such as "Europe/Berlin" or "Etc/GMT+8"`)
+			return errors.New(`a time zone is an IANA name such as "Europe/Berlin" or "Asia/Shanghai"`)
 		}
 	}
 	return nil
