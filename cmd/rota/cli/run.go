@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 	"time"
 
@@ -55,7 +56,7 @@ it.`,
 			}
 			run, err := client.StartRun(cmd.Context(), a.key(args[0]), request)
 			if err != nil {
-				return err
+				return withParamAdvice(err)
 			}
 			return a.sayStarted(cmd, client, &run, o, "started")
 		}),
@@ -122,6 +123,17 @@ func paramsOf(pairs []string) (map[string]string, error) {
 		params[name] = value
 	}
 	return params, nil
+}
+
+// missingParam matches the cluster's error for a required parameter that has no value.
+var missingParam = regexp.MustCompile(`param "([^"]+)" of job \S+ has no default and must be given$`)
+
+// withParamAdvice adds the flag that sets a parameter to the error for a missing parameter.
+func withParamAdvice(err error) error {
+	if match := missingParam.FindStringSubmatch(err.Error()); match != nil {
+		return fmt.Errorf("%w: use --param %s=VALUE", err, match[1])
+	}
+	return err
 }
 
 // watchFlags are the flags of every command that starts something.
