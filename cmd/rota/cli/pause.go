@@ -16,7 +16,7 @@ func (a *app) pauseCommand() *cobra.Command {
 	var scope func() model.PauseScope
 	cmd := &cobra.Command{
 		Use:   "pause JOB|--all|--namespace NAME|--label KEY=VALUE",
-		Short: "Pause one or more jobs",
+		Short: "Pause a job, or the jobs of a namespace or label",
 		Long: `Pause a job, so that it starts no runs automatically. Runs that have started continue, and "rota
 run" and "rota retry" still work. Other runs that are already waiting, such as accepted calls,
 start after the job is resumed.
@@ -67,7 +67,7 @@ func (a *app) resumeCommand() *cobra.Command {
 	var scope func() model.PauseScope
 	cmd := &cobra.Command{
 		Use:   "resume JOB|--all|--namespace NAME|--label KEY=VALUE",
-		Short: "Resume one or more paused jobs",
+		Short: "Resume a paused job, or end a bulk pause",
 		Long: `Resume a paused job, and print its next scheduled time.
 
 To end a bulk pause, use the same flags as for "rota pause". This resumes only the jobs that the
