@@ -20,7 +20,7 @@ func (a *app) jobsCommand() *cobra.Command {
 		Use:   "jobs",
 		Short: "List jobs with their next run and last result",
 		Long: `List the jobs of the namespace, with the next scheduled time and the last result of each. Use
---namespace '*' for all namespaces.`,
+--namespace '*' for all namespaces. A narrow terminal shows fewer columns; a pipe gets them all.`,
 		Example: `  rota jobs
   rota jobs --namespace '*' --state failing
   rota jobs --label team=data --sort next`,
@@ -50,14 +50,17 @@ func (a *app) jobsCommand() *cobra.Command {
 
 func jobsTable(jobs []api.Job, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "JOB"}, {Title: "VERSION", Right: true}, {Title: "SCHEDULE", Flexible: true},
-		{Title: "NEXT"}, {Title: "NOW"}, {Title: "LAST END"}, {Title: "WHEN"}, {Title: "DESCRIPTION", Flexible: true},
+		{Title: "JOB"}, {Title: "VERSION", Right: true, Optional: 2}, {Title: "SCHEDULE", Flexible: true},
+		{Title: "NEXT", Fixed: true}, {Title: "NOW"}, {Title: "LAST END"}, {Title: "WHEN", Optional: 3}, {Title: "DESCRIPTION", Flexible: true, Optional: 1},
 	}}
 	for i := range jobs {
 		job := &jobs[i]
 		end := endCell(job)
 		if job.Silence != nil {
 			end.Text = strings.TrimPrefix(end.Text+", silenced", ", ")
+			if end.Short != "" {
+				end.Short += ", silenced"
+			}
 		}
 		t.Add(render.Text(job.Key().String()), render.Text(fmt.Sprint(job.Version)),
 			render.Text(startsBy(job)), nextCell(job, now), activeCell(job, now), end,
@@ -102,7 +105,7 @@ func endCell(job *api.Job) render.Cell {
 	}
 	cell := render.State(run.State)
 	if n := failedInRow(job); n > 1 && run.State == model.RunFailed {
-		cell.Text = fmt.Sprintf("%s (%d in a row)", cell.Text, n)
+		cell.Text, cell.Short = fmt.Sprintf("%s (%d in a row)", cell.Text, n), cell.Text
 	}
 	return cell
 }
@@ -139,7 +142,7 @@ func nextCell(job *api.Job, now time.Time) render.Cell {
 	case job.Paused:
 		return render.Cell{Text: "paused", Style: render.Warn}
 	case job.Shadow:
-		return render.Cell{Text: strings.TrimSuffix("shadow, "+render.Time(job.Next, now.Location()), ", "), Style: render.Warn}
+		return render.Cell{Text: strings.TrimSuffix("shadow, "+render.Time(job.Next, now.Location()), ", "), Short: "shadow", Style: render.Warn}
 	default:
 		return timeCell(job.Next, now)
 	}

@@ -65,8 +65,8 @@ func (a *app) runsCommand() *cobra.Command {
 
 func runsTable(runs []model.Run, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "RUN"}, {Title: "JOB", Flexible: true}, {Title: "STATE"}, {Title: "TRIGGER"}, {Title: "WHEN"},
-		{Title: "LATE", Right: true}, {Title: "TOOK", Right: true}, {Title: "TASKS", Right: true},
+		{Title: "RUN"}, {Title: "JOB", Flexible: true}, {Title: "STATE"}, {Title: "TRIGGER", Optional: 4}, {Title: "WHEN"},
+		{Title: "LATE", Right: true, Optional: 2}, {Title: "TOOK", Right: true, Optional: 3}, {Title: "TASKS", Right: true, Optional: 1},
 		{Title: "REASON", Whole: true},
 	}}
 	for i := range runs {
@@ -74,7 +74,17 @@ func runsTable(runs []model.Run, now time.Time) *render.Table {
 		t.Add(render.Text(r.ID), render.Text(r.JobKey().String()), render.State(r.State), render.Text(r.Trigger),
 			timeCell(r.DueAt(), now), render.Text(render.Late(r.ScheduledAt, r.StartedAt)),
 			render.Text(render.Took(r.StartedAt, r.EndedAt, now)),
-			render.Text(fmt.Sprintf("%d/%d", r.TasksDone, r.TasksTotal)), render.Text(cmp.Or(causeText(r.Failure, r.Cause, r.StartedAt), r.Reason)))
+			render.Text(fmt.Sprintf("%d/%d", r.TasksDone, r.TasksTotal)), render.Text(runReason(r, now.Location())))
 	}
 	return t
+}
+
+// runReason explains why a run failed, is waiting or was late. If the run does the work of a past scheduled time, as
+// the runs of a backfill do, the explanation begins with that time.
+func runReason(r *model.Run, zone *time.Location) string {
+	reason := cmp.Or(causeText(r.Failure, r.Cause, r.StartedAt), r.Reason)
+	if r.For == 0 {
+		return reason
+	}
+	return strings.TrimSuffix("for "+render.Time(r.For, zone)+"; "+reason, "; ")
 }

@@ -194,8 +194,9 @@ func (a *app) listTokensCommand() *cobra.Command {
 
 func tokensTable(tokens []model.Token, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "TOKEN"}, {Title: "ROLE"}, {Title: "NAMESPACES", Flexible: true}, {Title: "AS", Flexible: true},
-		{Title: "CREATED"}, {Title: "BY", Flexible: true}, {Title: "EXPIRES"}, {Title: "STATUS"}, {Title: "LAST USED"},
+		{Title: "TOKEN"}, {Title: "ROLE"}, {Title: "NAMESPACES", Flexible: true}, {Title: "AS", Flexible: true, Optional: 4},
+		{Title: "CREATED", Optional: 2}, {Title: "BY", Flexible: true, Optional: 1}, {Title: "EXPIRES", Optional: 5},
+		{Title: "STATUS"}, {Title: "LAST USED", Optional: 3},
 	}}
 	for i := range tokens {
 		tok := &tokens[i]

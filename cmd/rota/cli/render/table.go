@@ -20,12 +20,19 @@ type Column struct {
 	// Min keeps a column from being narrower than this, so that a table which is
 	// drawn again and again stands still.
 	Min int
+	// Optional, if positive, allows the column to be hidden on a terminal that is too narrow. Columns with lower
+	// values are hidden first.
+	Optional int
+	// Fixed keeps the column from being narrowed to make room for other columns.
+	Fixed bool
 }
 
 // Cell is one field of a row.
 type Cell struct {
 	Text  string
 	Style Style
+	// Short, if set, replaces Text on a terminal that is too narrow even without the optional columns.
+	Short string
 }
 
 // Table collects rows and writes them aligned.
@@ -49,7 +56,7 @@ func (t *Table) Add(cells ...Cell) {
 	copy(row, cells)
 	for i := range row {
 		if row[i].Text = Clean(row[i].Text); strings.TrimSpace(row[i].Text) == "" {
-			row[i] = Cell{"-", Dim}
+			row[i] = Cell{Text: "-", Style: Dim}
 		}
 	}
 	t.rows = append(t.rows, row)
@@ -59,7 +66,7 @@ func (t *Table) Add(cells ...Cell) {
 func Text(s string) Cell { return Cell{Text: s} }
 
 // State is a cell in the style of its state.
-func State[S ~string](s S) Cell { return Cell{string(s), StateStyle(s)} }
+func State[S ~string](s S) Cell { return Cell{Text: string(s), Style: StateStyle(s)} }
 
 // Write writes the header and the rows, in the width of the screen if that is a
 // terminal.
@@ -76,12 +83,15 @@ func (t *Table) Write(w io.Writer, screen Screen) error {
 func (t *Table) Lines(screen Screen) []string {
 	header := make([]Cell, len(t.Columns))
 	for i, c := range t.Columns {
-		header[i] = Cell{c.Title, Bold}
+		header[i] = Cell{Text: c.Title, Style: Bold}
 	}
 	widths := t.widths(header)
 	if screen.Terminal() {
 		if t.Columns[len(widths)-1].Whole && excess(widths, screen.Width) > 0 {
 			return t.linesWithLastBelow(screen)
+		}
+		if smaller := t.reduced(widths, screen.Width); smaller != nil {
+			return smaller.Lines(screen)
 		}
 		t.shrink(widths, screen.Width)
 	}
@@ -145,7 +155,7 @@ func (t *Table) narrow(widths []int, over int, flexible bool, least int) int {
 	for ; over > 0; over-- {
 		widest := -1
 		for i, c := range t.Columns {
-			if c.Flexible == flexible && widths[i] > least && (widest < 0 || widths[i] > widths[widest]) {
+			if c.Flexible == flexible && !c.Fixed && widths[i] > least && (widest < 0 || widths[i] > widths[widest]) {
 				widest = i
 			}
 		}
@@ -172,7 +182,7 @@ func (t *Table) line(row []Cell, widths []int, screen Screen) string {
 		}
 		text := cell.Text
 		if screen.Terminal() {
-			text = Cut(text, width)
+			text = cutOutsideTimes(text, width)
 		}
 		pad := strings.Repeat(" ", max(0, width-Width(text)))
 		text = Paint(text, cell.Style, screen.Color)
