@@ -72,7 +72,7 @@ type Unqueued struct {
 }
 
 // Heal runs the jobs once for each time that was skipped for one of the reasons; without any, for each reason
-// but restored. It is safe to repeat.
+// except calendar, shadow and restored. It is safe to repeat.
 func (c *Client) Heal(ctx context.Context, s Selection, reasons []string, o BackfillOptions) (Backfilled, error) {
 	return write[Backfilled](ctx, c, o.post("/v1/heal", s, "reason", strings.Join(reasons, ",")))
 }

@@ -103,7 +103,7 @@ var parameters = map[string]parameter{
 	"q":               {"", "Select only jobs whose name contains this string, ignoring case."},
 	"q:node":          {"", "Select only nodes whose name contains this string, ignoring case."},
 	"reason":          {commaList(model.Reasons()), "Select only fires that have one of these reasons."},
-	"reason:heal":     {commaList(model.SkipReasons()), "Run only for the times that were skipped for one of these reasons."},
+	"reason:heal":     {commaList(model.SkipReasons()), "Run only for the times that were skipped for one of these reasons. The default is every reason except calendar, shadow and restored."},
 	"reason:run":      {"", "Select only runs whose cause or failure has this kind, or contains this string in its text."},
 	"refresh":         {false, "Make the browser reload the page every 10 seconds."},
 	"region":          {"", "Select only nodes in this region."},

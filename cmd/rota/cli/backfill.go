@@ -32,16 +32,22 @@ func (a *app) healCommand() *cobra.Command {
 		Short: "Run each skipped scheduled time exactly once",
 		Long: `Run the jobs of the namespace once for each scheduled time that was skipped. Use --namespace '*'
 for all namespaces. Without --reason, this includes pauses, blackouts and every other reason
-except "calendar" and "restored"; times with the reason "restored" may already have run. The
-ledger links each time to its run, so repeating the command starts nothing twice.` + queueHelp,
+except "calendar", "shadow" and "restored". A time with the reason "shadow" or "restored" may
+already have run. The ledger links each time to its run, so repeating the command starts
+nothing twice.` + queueHelp,
 		Example: `  rota heal --since 6h --dry-run
   rota heal backup --from 2026-03-01 --reason missed`,
 		Args: cobra.MaximumNArgs(1),
 	}
 	selection := a.selectFlags(cmd)
 	cmd.RunE = a.withClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-		if options.From == "" || slices.Contains(args, "") || cmd.Flags().Changed("reason") && strings.Join(reasons, "") == "" {
-			return usagef(cmd, "--from is required, and JOB and --reason must not be empty")
+		switch {
+		case options.From == "":
+			return usagef(cmd, "specify the start of the period with --from or --since")
+		case slices.Contains(args, ""):
+			return usagef(cmd, "JOB must not be empty")
+		case cmd.Flags().Changed("reason") && strings.Join(reasons, "") == "":
+			return usagef(cmd, "--reason must not be empty")
 		}
 		_, stop := startProgress(cmd, "Queueing the skipped times")
 		done, err := client.Heal(cmd.Context(), selection(args), reasons, options)
@@ -49,7 +55,11 @@ ledger links each time to its run, so repeating the command starts nothing twice
 		if err != nil {
 			return err
 		}
-		return a.finishBackfill(cmd, client, &done, "they were already requested, or the NOTE column gives the reason")
+		err = a.finishBackfill(cmd, client, &done, "they were already requested, or the NOTE column gives the reason")
+		if err == nil && done.Queued+done.LeftOut == 0 && len(reasons) == 0 && a.output != outputJSON {
+			fmt.Fprintln(cmd.ErrOrStderr(), `Times that were skipped as "calendar", "shadow" or "restored" are included only with --reason. "rota fires" shows the reasons.`)
+		}
+		return err
 	})
 	a.backfillFlags(cmd, &options)
 	cmd.Flags().StringSliceVar(&reasons, "reason", nil, "only times that were skipped for these reasons: "+strings.Join(model.SkipReasons(), ", "))
@@ -131,7 +141,7 @@ func (a *app) backfill(cmd *cobra.Command, client *api.Client, key model.JobKey,
 	done, err := client.BackfillWith(cmd.Context(), key, request)
 	stop()
 	if err != nil {
-		return err
+		return withParamAdvice(err)
 	}
 	if request.Failed {
 		return a.finishBackfill(cmd, client, &done, "another request has just queued them")
@@ -153,7 +163,13 @@ func (a *app) finishBackfill(cmd *cobra.Command, client *api.Client, done *api.B
 	if wait, _ := cmd.Flags().GetBool("wait"); err != nil || !wait || done.DryRun {
 		return err
 	}
-	return waitForQueue(cmd, client, done)
+	if err := waitForQueue(cmd, client, done); err != nil {
+		return err
+	}
+	if done.Queued > 0 {
+		fmt.Fprintf(cmd.ErrOrStderr(), "Finished: %s succeeded.\n", jobfile.Count(done.Queued, "run"))
+	}
+	return nil
 }
 
 func (a *app) showBackfilled(cmd *cobra.Command, done *api.Backfilled, leftOut string) error {

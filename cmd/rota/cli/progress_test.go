@@ -52,8 +52,8 @@ func TestProgressOnATerminal(t *testing.T) {
 	var stdout bytes.Buffer
 	code := Main(t.Context(), newRoot(), strings.Fields("backfill report --since 1h --wait"), nil, &stdout, commands)
 	commands.Close()
-	if text := <-shown; code != exitDone || !strings.Contains(text, line) || !strings.HasSuffix(text, "\r\x1b[K") || strings.Contains(text, "\n") {
-		t.Errorf("exit code %d; want one line that is updated and then erased, got %q", code, text)
+	if text := <-shown; code != exitDone || !strings.Contains(text, line) || !strings.HasSuffix(text, "\r\x1b[KFinished: 2 runs succeeded.\r\n") || strings.Count(text, "\n") != 1 {
+		t.Errorf("exit code %d; want one line that is updated and then replaced by the result, got %q", code, text)
 	}
 	if want := execute(t.Context(), "", "backfill", "report", "--since", "1h").stdout; stdout.String() != want {
 		t.Errorf("--wait changed standard output to %q, want %q", stdout.String(), want)

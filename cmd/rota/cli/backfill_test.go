@@ -1,0 +1,32 @@
+package cli
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func TestHealNamesTheProblem(t *testing.T) {
+	serve(t, map[string]http.HandlerFunc{"POST /v1/heal": answer(200, api.Backfilled{})})
+	for want, args := range map[string][]string{
+		"Error: specify the start of the period with --from or --since.": {"heal", "tick"},
+		"Error: JOB must not be empty.":                                  {"heal", "", "--since", "5s"},
+		"Error: --reason must not be empty.":                             {"heal", "--since", "5s", "--reason", ""},
+		`"shadow" or "restored" are included only with --reason`:         {"heal", "--since", "5s"},
+	} {
+		if r := execute(t.Context(), "", args...); !strings.Contains(r.stderr, want) {
+			t.Errorf("%q: want %q, got %s", args, want, r)
+		}
+	}
+}
+
+func TestRunsShowTheTimeOfABackfill(t *testing.T) {
+	runs := []model.Run{{ID: "r", Trigger: model.TriggerBackfill, For: at(0)}}
+	if got := runsTable(runs, present).Lines(render.Screen{})[1]; !strings.HasSuffix(got, "for 2026-03-01T12:00:00Z") {
+		t.Error(got)
+	}
+}
