@@ -114,7 +114,14 @@ func testLedger(t *testing.T, s *site) {
 	tab.Click("tbody a.name")
 	tab.WaitFor("the history runs from left to right", `(cells => cells.length > 1 && cells[0].dataset.state == "succeeded" &&
 		cells.at(-1).ariaLabel > cells[0].ariaLabel)([...document.querySelectorAll(".outcomes .cell")])`)
-	confirm(tab, "Delete")
+	s.apply(`job "follower" {
+		after = ["busy"]
+		task "main" { command = "true" }
+	}`)
+	openAction(tab, "Delete")
+	tab.WaitText("dialog .notice", "no longer trigger them: follower")
+	submit(tab)
+	s.rota("delete", "follower")
 	tab.WaitText("main .notice", "This job has been deleted")
 	keepPictures(tab, "deleted-job")
 	tab.ClickText(".tabs a", "Ledger")

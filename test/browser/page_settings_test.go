@@ -159,7 +159,9 @@ func (s *site) useTokens(tab *Tab) string {
 	confirm(tab, "Revoke")
 	tab.WaitText("tbody [data-state=revoked]", "revoked")
 
-	openAction(tab, "Create a token", "name", "web-team", "role", "operator", "namespaces", "web", "as", "www-data", "expires", "90d")
+	openAction(tab, "Create a token", "name", "web-team", "role", "operator", "namespaces", "web", "as", "www-data", "expires", "90")
+	expectRefusal(tab, "such as 90d")
+	setFields(tab, "expires", "90d")
 	tab.Click("dialog [name=isolated]")
 	keepPictures(tab, "create-token")
 	submit(tab)

@@ -139,7 +139,7 @@ export function healPeriod(filter: Params & { namespace: string; job: string }, 
           name="reason"
           label={t("Reason")}
           options={[
-            ["", t("Any reason except calendar and restored")],
+            ["", t("Any reason except calendar, shadow and restored")],
             ...skipReasons.map((reason) => [reason, word(reason)] as const),
           ]}
         />

@@ -10,7 +10,7 @@ import { Field, optionalField, timeField, TimeField } from "./fields";
 
 export const inNamespaceOf = (id: JobId, to: "operate" | "apply" = "operate") => ({ to, namespace: splitJob(id).namespace });
 
-const each = (jobs: Job[], perform: (id: JobId) => Promise<unknown>, to?: "apply"): Target[] =>
+export const each = (jobs: Job[], perform: (id: JobId) => Promise<unknown>, to?: "apply"): Target[] =>
   jobs.map(jobId).map((id) => ({ name: jobLabel(id), requires: inNamespaceOf(id, to), perform: () => perform(id) }));
 
 export const pause = (jobs: Job[]): Action => ({
@@ -46,24 +46,6 @@ export const release = (jobs: Job[]): Action => ({
   targets: each(
     jobs.filter((job) => job.shadow),
     (id) => send("POST", jobApi(id, "/release")),
-  ),
-});
-
-export const deleteJobs = (jobs: Job[]): Action => ({
-  verb: t("Delete"),
-  icon: "cross",
-  dangerous: true,
-  body: (
-    <p>
-      {t(
-        "Active runs are cancelled, and all runs are removed. The ledger and the versions are kept, so you can restore the job.",
-      )}
-    </p>
-  ),
-  targets: each(
-    jobs.filter((job) => !job.deleting),
-    (id) => send("DELETE", jobApi(id)),
-    "apply",
   ),
 });
 

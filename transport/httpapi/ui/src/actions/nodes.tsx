@@ -4,7 +4,8 @@ import { Notice } from "../components/Page";
 import { t, word } from "../i18n/i18n";
 import { nodeApi } from "../urls";
 import { field, type Action, type Target } from "./ActionDialog";
-import { Check, Field, optionalField, Select } from "./fields";
+import { durationField } from "./durationField";
+import { Check, Field, Select } from "./fields";
 
 const outOfUse = ["draining", "maintenance", "standby"] as const;
 
@@ -12,7 +13,7 @@ const each = (nodes: Node[], bodyOf: (form: FormData) => Partial<SetNodeStatus>)
   nodes.map(({ name }) => ({
     name,
     requires: { to: "administer" },
-    perform: (form) => send("PUT", nodeApi(name, "/status"), bodyOf(form)),
+    perform: async (form) => send("PUT", nodeApi(name, "/status"), bodyOf(form)),
   }));
 
 /** `ready` is the number of ready nodes in the cluster, if it is known. */
@@ -42,7 +43,7 @@ export const drain = (nodes: Node[], ready = Infinity): Action => ({
     nodes.filter((node) => node.status !== "left"),
     (form) => ({
       status: outOfUse.find((status) => status === field(form, "status")),
-      deadline: optionalField(form, "deadline"),
+      deadline: durationField(form, "deadline", "30m"),
       force: form.has("force"),
     }),
   ),

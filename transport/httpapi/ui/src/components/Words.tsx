@@ -18,6 +18,9 @@ export function localised(text: string, job?: JobId): string {
   return text.replace(times, (whole, time: string) => (Date.parse(time) > 0 ? timeText(Date.parse(time), zoneFor(job)) : whole));
 }
 
+/** The name of the author of a change, with the API's mark for an unverified name in the chosen language. */
+export const actorText = (name = "") => name.replace(/\(unverified\)$/, t("(unverified)"));
+
 /** The sentence for a cause in the chosen language, with its times and run IDs as the API writes them. */
 export const causeSentence = (cause: Cause) => chineseData()?.describeCause(cause, word) ?? cause.text;
 

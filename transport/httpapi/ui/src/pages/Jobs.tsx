@@ -1,6 +1,7 @@
 import { useCallback, useState } from "preact/hooks";
 import { BulkActions } from "../actions/ActionDialog";
-import { deleteJobs, pause, release, resume, start } from "../actions/jobs";
+import { deleteJobs } from "../actions/deleteJobs";
+import { pause, release, resume, start } from "../actions/jobs";
 import { listOf, paramOf, useQuery, windowOf } from "../api/query";
 import type { Job, JobList, Silence } from "../api/schema";
 import { Badge } from "../components/Badge";

@@ -10,7 +10,7 @@ import { Notice, Page } from "../../components/Page";
 import { PagedTable, usePagedList } from "../../components/paging";
 import { timeWidth } from "../../components/Table";
 import { Time } from "../../components/Time";
-import { Words } from "../../components/Words";
+import { actorText, Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
 import { jobId, jobLabel, url } from "../../urls";
 import { actionColumn, Name, namespaceFilter, NamespaceFilter, NamespaceField } from "../lists";
@@ -87,7 +87,7 @@ export function Secrets() {
         columns={[
           { title: t("Name"), cell: (secret) => <Name id={jobId(secret)} /> },
           { title: t("Last set"), width: timeWidth, cell: (secret) => <Time at={secret.set_at} /> },
-          { title: t("By"), cell: (secret) => <Words text={secret.set_by} /> },
+          { title: t("By"), cell: (secret) => <Words text={actorText(secret.set_by)} /> },
           actionColumn<Secret>((secret) => [...(canSend ? [setSecret(secret)] : []), deleteSecret(secret)]),
         ]}
         keyOf={jobId}

@@ -10,7 +10,7 @@ import { PagedTable, usePagedList } from "../../components/paging";
 import type { Column } from "../../components/Table";
 import { millis, Time } from "../../components/Time";
 import { toast } from "../../components/Toasts";
-import { Words } from "../../components/Words";
+import { actorText, Words } from "../../components/Words";
 import { t, word } from "../../i18n/i18n";
 import { clusterTime } from "../../time/clock";
 import { jobId, jobLabel } from "../../urls";
@@ -55,7 +55,7 @@ const columns = (): Column<Token>[] => [
   { title: t("Rights"), cell: (token) => <Words text={rightsOf(token)} /> },
   { title: t("Valid until"), width: 180, show: "minor", cell: (token) => <Time at={token.revoked_at ?? token.expires_at} /> },
   { title: t("Last used"), width: 180, show: "minor", cell: (token) => <Time at={token.last_used_at} /> },
-  { title: t("Created by"), width: 180, show: "wide", cell: (token) => <Words text={token.created_by} /> },
+  { title: t("Created by"), width: 180, show: "wide", cell: (token) => <Words text={actorText(token.created_by)} /> },
   { ...actionColumn((token) => (token.revoked_at ? [] : [revoke(token)])), width: 100 },
 ];
 

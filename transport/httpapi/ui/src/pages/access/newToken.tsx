@@ -2,6 +2,7 @@
 
 import { useState } from "preact/hooks";
 import { field, type Action } from "../../actions/ActionDialog";
+import { durationField } from "../../actions/durationField";
 import { Check, Field, listField, optionalField, Select } from "../../actions/fields";
 import { send } from "../../api/client";
 import type { CreateToken, NewToken } from "../../api/schema";
@@ -20,7 +21,7 @@ async function create(form: FormData): Promise<NewToken> {
     isolated: form.has("isolated"),
     namespaces: listField(form, "namespaces"),
     as: listField(form, "as"),
-    expires_in: optionalField(form, "expires"),
+    expires_in: durationField(form, "expires", "90d"),
     digest: btoa(String.fromCharCode(...digest)),
   };
   const created = await send<NewToken>("POST", "/v1/tokens", request);
@@ -67,7 +68,7 @@ function TokenFields() {
         name="expires"
         label={t("Expires after")}
         placeholder="90d"
-        hint={t("Leave empty for a token that never expires.")}
+        hint={`${t("For example, 90d for 90 days or 12h for 12 hours.")} ${t("Leave empty for a token that never expires.")}`}
       />
     </>
   );

@@ -7,7 +7,7 @@ import { Card } from "../../components/Page";
 import { PagedTable, usePagedList } from "../../components/paging";
 import { timeWidth } from "../../components/Table";
 import { Time } from "../../components/Time";
-import { Words } from "../../components/Words";
+import { actorText, Words } from "../../components/Words";
 import { t, word } from "../../i18n/i18n";
 import { zoneFor } from "../../time/zone";
 import { jobLabel, splitJob } from "../../urls";
@@ -37,7 +37,7 @@ export function Backfills({ id, job }: TabProps) {
           { title: t("State"), width: 124, cell: (row) => <Badge state={row.queued ? "queued" : (row.result ?? "started")} /> },
           { title: t("Run"), width: 134, cell: (row) => <RunLink id={row.run_id} /> },
           { title: t("Trigger"), width: 100, show: "minor", cell: (row) => word(row.trigger) },
-          { title: t("Details"), cell: (row) => <Words text={row.blocked ?? row.by} job={id} /> },
+          { title: t("Details"), cell: (row) => <Words text={row.blocked ?? actorText(row.by)} job={id} /> },
         ]}
         keyOf={(row) => row.time ?? ""}
         empty={t("No runs have been requested for past times.")}

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { ActionButton } from "../../actions/ActionDialog";
-import { deleteJobs, pause, release, resume, start } from "../../actions/jobs";
+import { deleteJobs } from "../../actions/deleteJobs";
+import { pause, release, resume, start } from "../../actions/jobs";
 import { useQuery } from "../../api/query";
 import type { Job as ApiJob, JobVersionList } from "../../api/schema";
 import { Badge } from "../../components/Badge";
@@ -9,6 +10,7 @@ import { JobLink, JobName } from "../../components/Links";
 import { Facts, Failure, Labels, Loading, NotFound, Notice, Page } from "../../components/Page";
 import { ScheduleWords, triggerText } from "../../components/ScheduleWords";
 import { Relative, Time } from "../../components/Time";
+import { actorText } from "../../components/Words";
 import { t, type Text } from "../../i18n/i18n";
 import { zoneFor } from "../../time/zone";
 import { jobApi, jobLabel, jobPage, ledgerPage, runPage, splitJob, url, type JobId } from "../../urls";
@@ -57,7 +59,7 @@ function JobFacts({ id, job }: Required<TabProps>) {
   );
   const paused = job.paused && (
     <>
-      <Time at={job.paused_at} job={id} /> {job.paused_by}
+      <Time at={job.paused_at} job={id} /> {actorText(job.paused_by)}
     </>
   );
   return (

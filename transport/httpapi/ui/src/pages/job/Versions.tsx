@@ -7,7 +7,7 @@ import { Changes } from "../../components/Changes";
 import { Await, Card, Empty, Notice } from "../../components/Page";
 import { Table, timeWidth, type Column } from "../../components/Table";
 import { Time } from "../../components/Time";
-import { Words } from "../../components/Words";
+import { actorText, Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
 import { navigate, numberParam, withParams } from "../../router";
 import { jobApi, jobPage, type JobId } from "../../urls";
@@ -126,7 +126,7 @@ const columns = (id: JobId): Column<JobVersion>[] => [
       <span class="spaced">
         <a href={withParams({ to: version, from: null })}>{t("Version {version}", { version: String(version) })}</a>
         {deleted && (
-          <span title={by}>
+          <span title={actorText(by)}>
             <Badge state="deleted" />
           </span>
         )}

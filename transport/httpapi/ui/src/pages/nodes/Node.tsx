@@ -7,6 +7,7 @@ import { bytesText, Meter } from "../../components/Meter";
 import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { Relative, Time } from "../../components/Time";
+import { actorText } from "../../components/Words";
 import { count, t, word } from "../../i18n/i18n";
 import { nodeApi, url } from "../../urls";
 import { Work } from "../overview/Work";
@@ -46,7 +47,7 @@ function NodeFacts({ node }: { node: ApiNode }) {
   const m = node.measured;
   const set = node.status_set_at && (
     <>
-      {word(node.set_status)} · <Time at={node.status_set_at} /> {node.status_set_by}
+      {word(node.set_status)} · <Time at={node.status_set_at} /> {actorText(node.status_set_by)}
     </>
   );
   return (

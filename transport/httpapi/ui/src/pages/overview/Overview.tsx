@@ -4,6 +4,7 @@ import { Choice } from "../../components/Choice";
 import { Failure, Notice, Page } from "../../components/Page";
 import type { Tone } from "../../components/states";
 import { Time } from "../../components/Time";
+import { actorText } from "../../components/Words";
 import { count, t } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
 import { durationText } from "../../time/format";
@@ -72,7 +73,8 @@ export function Overview() {
       {summary.data?.pauses.map((pause) => (
         <Notice key={pause.id} tone="warn">
           <a href="/ui/jobs?state=paused">{t("A bulk pause is active.")}</a>{" "}
-          {[pause.namespace, ...(pause.labels ?? []), pause.by].filter(Boolean).join(" · ")} <Time at={pause.paused_at} />
+          {[pause.namespace, ...(pause.labels ?? []), actorText(pause.by)].filter(Boolean).join(" · ")}{" "}
+          <Time at={pause.paused_at} />
         </Notice>
       ))}
       <Tiles summary={summary.data} />
