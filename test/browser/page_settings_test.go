@@ -37,7 +37,7 @@ func TestSettings(t *testing.T) {
 	}{
 		{s.token("vera", "--role", "viewer"), nil, nil, nil},
 		{s.token("otto", "--role", "operator", "--namespace", "default"), nil, []string{"Test"}, []string{"Create a silence", "Expire"}},
-		{isolated, []string{"Set a secret"}, nil, []string{"Create a silence"}},
+		{isolated, []string{"Set a secret"}, []string{"Add a receiver"}, []string{"Create a silence"}},
 	} {
 		signIn(role.token)
 		tab.WaitText(".notice", "Only an admin can see")
