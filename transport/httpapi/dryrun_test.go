@@ -168,6 +168,8 @@ func TestDeclarationsAreCountedFirst(t *testing.T) {
 	w, _ := secured(t)
 	put := api.PutJobs{Defaults: make([]model.NamespaceDefaults, model.MaxNamespaceDefaults+1)}
 	wantError(t, w.as("viewer", "POST", "/v1/dry-run", put), 422, api.CodeInvalid, "1001 defaults in one request")
+	twice := api.PutJobs{Jobs: []model.JobSpec{{Name: "a"}, {Name: "a"}}} // refused before they are validated
+	wantError(t, w.as("viewer", "POST", "/v1/dry-run", twice), 422, api.CodeInvalid, "appears twice")
 }
 
 func TestPrint(t *testing.T) {
@@ -178,4 +180,19 @@ func TestPrint(t *testing.T) {
 	}
 	job.Tasks[0].Command, job.Tasks[0].Exprs = strings.Repeat("${expr.0}", 10_000), []model.Expr{{Source: strings.Repeat("x", 10_000)}}
 	wantError(t, w.as("viewer", "POST", "/v1/print", api.PrintJob{Job: job}), 413, api.CodeTooLarge)
+}
+
+func TestUnchangedDeclarationsNeedNoAdmin(t *testing.T) {
+	w := newTwoTeams(t)
+	declared := func(limit int, secret model.Secret) api.PutJobs {
+		return api.PutJobs{
+			Jobs: []model.JobSpec{}, Pools: []model.PutPool{{Name: "db", Limit: limit}}, Defaults: withSecrets(secret).Defaults,
+			Receivers: []model.ReceiverSpec{{Name: model.HeartbeatName, Kind: "webhook", URL: "${secrets.url}", Every: 60e9}},
+		}
+	}
+	answer[api.PutAnswer](t, w.as("admin", "PUT", "/v1/jobs", declared(2, "hunter2")), 200)
+	answer[api.PutAnswer](t, w.as("team", "PUT", "/v1/jobs", declared(2, model.RedactedSecret)), 200)
+	answer[api.PutAnswer](t, w.as("reader", "POST", "/v1/dry-run", declared(2, model.RedactedSecret)), 200)
+	wantError(t, w.as("team", "PUT", "/v1/jobs", declared(3, model.RedactedSecret)), 403, api.CodeForbidden)
+	wantError(t, w.as("team", "PUT", "/v1/jobs", declared(2, "hunter2")), 403, api.CodeForbidden) // even the right guess
 }

@@ -21,6 +21,7 @@ func (a *API) PlanJobs(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	a.dropUnchanged(r, &put)
 	return withFreshPins(func() error { return a.plan(w, r, put, withBody) })
 }
 

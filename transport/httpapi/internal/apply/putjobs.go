@@ -44,6 +44,7 @@ func (a *API) put(w http.ResponseWriter, r *http.Request, dry bool) error {
 		return err
 	}
 	put.Shadow = put.Shadow || shadow
+	a.dropUnchanged(r, &put)
 	return withFreshPins(func() error {
 		command, err := a.preparePut(r, &put)
 		if err != nil {
@@ -97,7 +98,8 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	return command, expectVersions(v, command.Jobs[:len(jobs)], put.Expect)
 }
 
-// checkCounts refuses a request with more declarations than a cluster can have, before any work depends on their number.
+// checkCounts refuses a request with more declarations than a cluster can have, or with a job that appears twice,
+// before any work depends on their number.
 func checkCounts(put *api.PutJobs) error {
 	for _, c := range []struct {
 		noun         string
@@ -109,6 +111,14 @@ func checkCounts(put *api.PutJobs) error {
 		if c.count > c.limit {
 			return fmt.Errorf("%w: %d %s in one request, at most %d", model.ErrInvalid, c.count, c.noun, c.limit)
 		}
+	}
+	seen := make(map[model.JobKey]bool, len(put.Jobs))
+	for i := range put.Jobs {
+		key := put.Jobs[i].Key()
+		if seen[key] {
+			return fmt.Errorf("%w: job %.300s appears twice in one request", model.ErrInvalid, key)
+		}
+		seen[key] = true
 	}
 	return nil
 }
