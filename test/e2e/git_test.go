@@ -118,7 +118,7 @@ func TestJobsFromGit(t *testing.T) {
 	want(viewer(everything("plan")...), 2, "pool db (job report uses it)", "calendar office", "receiver ops")
 	git("rm", "-qf", "default/report.hcl")
 	want(viewer(everything("plan")...), 3, "- report\n", "- web/old\n", "- receiver ops\n", "- calendar office\n", "- defaults of namespace web\n", "- pool spare\n",
-		"pool shared is in no file, but is kept because job other/x uses it", "receiver other/pager is in no file, but is kept", "0 to change, 7 to delete")
+		"pool shared is in no file, but is kept because job other/x uses it", "have no job in them: other", "receiver other/pager is in no file, but is kept", "0 to change, 7 to delete")
 	want(c.CLI(node, everything("apply")...), 0)
 	want(viewer(everything("plan")...), 0)
 	if left := want(viewer("export"), 0, `job "keep"`, `job "deploy"`, `job "x"`, `pool "shared"`); strings.Count("\n"+left, "\n}") != 6 {

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -94,12 +95,12 @@ func (a *app) findSurplus(ctx context.Context, client *api.Client, file *jobfile
 	if !flags.on {
 		return s, nil
 	}
-	body, namespaces := file.Body(), []string{a.namespace}
+	body, namespaces, listed := file.Body(), []string{a.namespace}, a.namespace
 	if flags.allNamespaces {
-		namespaces = body.Namespaces()
+		namespaces, listed = body.Namespaces(), api.AllNamespaces
 	}
 	if flags.covers(pruneJobs) {
-		if err := s.findJobs(ctx, client, body.Jobs, namespaces); err != nil {
+		if err := s.findJobs(ctx, client, body.Jobs, listed); err != nil {
 			return s, err
 		}
 		if err := checkPrunedJobs(ctx, client, file, s.jobs); err != nil {
@@ -115,23 +116,22 @@ func (a *app) findSurplus(ctx context.Context, client *api.Client, file *jobfile
 	return s, checkPrunedDeclarations(ctx, file, s.others)
 }
 
-// findJobs adds the jobs of the namespaces that are in no file. It leaves alone a namespace in which the files have no
-// job, because its jobs probably come from other files.
-func (s *surplus) findJobs(ctx context.Context, client *api.Client, wanted []model.JobSpec, namespaces []string) error {
-	keep, withJobs := keysOf(wanted), namespacesOfJobs(wanted)
-	for _, namespace := range namespaces {
-		keys, err := jobKeys(ctx, client, namespace)
-		if err != nil {
-			return err
-		}
-		keys = slices.DeleteFunc(keys, func(key model.JobKey) bool { return keep[key] })
-		if slices.Contains(withJobs, namespace) {
-			s.jobs = append(s.jobs, keys...)
-		} else if len(keys) > 0 {
-			s.warnings = append(s.warnings, fmt.Sprintf("the namespace %s keeps its %s, because the files have no job in it", namespace, jobfile.Count(len(keys), "job")))
+// findJobs adds the jobs of a namespace, or of api.AllNamespaces, that are in no file. It only warns about a namespace
+// in which the files have no job, because its jobs probably come from other files.
+func (s *surplus) findJobs(ctx context.Context, client *api.Client, wanted []model.JobSpec, namespace string) error {
+	keys, err := jobKeys(ctx, client, namespace)
+	keep, covered, others := keysOf(wanted), namespacesOfJobs(wanted), map[string]bool{}
+	for _, key := range keys {
+		if _, ok := slices.BinarySearch(covered, key.Namespace); !ok {
+			others[key.Namespace] = true
+		} else if !keep[key] {
+			s.jobs = append(s.jobs, key)
 		}
 	}
-	return nil
+	if len(others) > 0 {
+		s.warnings = append(s.warnings, "these namespaces keep all their jobs, because the files have no job in them: "+listProblems(slices.Sorted(maps.Keys(others))))
+	}
+	return err
 }
 
 func keysOf(jobs []model.JobSpec) map[model.JobKey]bool {

@@ -37,6 +37,9 @@ func New(declarations jobprint.File, jobs []api.Job, defaults []model.NamespaceD
 			if d.Fill(&filled); !bytes.Equal(model.Marshal(&filled), model.Marshal(spec)) {
 				c.outdated = append(c.outdated, job.Key().String())
 			}
+			if !slices.ContainsFunc(spec.Notify, func(n model.Notify) bool { return n.Secret == model.RedactedSecret }) {
+				spec = d.WithoutInherited(spec) // an older node does not set InheritsNotify
+			}
 		}
 		written := *spec
 		if job.InheritsNotify {

@@ -55,3 +55,10 @@ func TestWarnings(t *testing.T) {
 		t.Errorf("only the inherited block must be left out: %+v", jobs)
 	}
 }
+
+func TestNamesThatDifferOnlyInCase(t *testing.T) {
+	files, _, err := Write(t.TempDir(), New(jobprint.File{}, []api.Job{job("Hourly", "true"), job("hourly", "true")}, nil).Items())
+	if got := fmt.Sprint(files, err); got != "[default/Hourly.hcl default/hourly+2.hcl] <nil>" {
+		t.Error(got)
+	}
+}

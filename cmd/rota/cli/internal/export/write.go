@@ -36,9 +36,9 @@ func Write(dir string, items []Item) (files, warnings []string, err error) {
 	if len(items) > jobspec.MaxFiles {
 		items = pack(items)
 	}
-	files = []string{}
+	files, taken := []string{}, map[string]bool{}
 	for _, item := range items {
-		name := path.Join(item.dir, item.name+".hcl")
+		name := freePath(path.Join(item.dir, item.name), taken)
 		if err := create(root, name, item.Text); err != nil {
 			return nil, nil, fmt.Errorf("the export in %s is incomplete: write %s: %w", dir, item.Title, err)
 		}
@@ -50,6 +50,17 @@ func Write(dir string, items []Item) (files, warnings []string, err error) {
 		}
 	}
 	return files, warnings, nil
+}
+
+// freePath returns the path of a job file that differs from all earlier ones in more than letter case, which the file
+// systems of macOS and Windows ignore.
+func freePath(base string, taken map[string]bool) string {
+	name := base + ".hcl"
+	for n := 2; taken[strings.ToLower(name)]; n++ {
+		name = fmt.Sprintf("%s+%d.hcl", base, n)
+	}
+	taken[strings.ToLower(name)] = true
+	return name
 }
 
 func create(root *os.Root, name, text string) error {
