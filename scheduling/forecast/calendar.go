@@ -30,7 +30,7 @@ type calendar struct {
 // model.ErrInvalid.
 func Calendar(job model.JobKey, schedules []model.Schedule, year int, zone *time.Location) (*model.Calendar, error) {
 	if year < model.MinCalendarYear || year > model.MaxCalendarYear {
-		return nil, fmt.Errorf("%w: year %d: want one from %d to %d", model.ErrInvalid, year, model.MinCalendarYear, model.MaxCalendarYear)
+		return nil, fmt.Errorf("%w: year %d: use one from %d to %d", model.ErrInvalid, year, model.MinCalendarYear, model.MaxCalendarYear)
 	}
 	c := &calendar{answer: &model.Calendar{Year: year, Timezone: zone.String()}, zone: zone, left: spareSteps}
 	for i := range schedules {

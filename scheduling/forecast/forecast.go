@@ -89,7 +89,7 @@ func (f *forecaster) completeRange() error {
 	}
 	switch length := model.Duration(q.To - q.From); {
 	case length <= 0 || length > maxRange:
-		return fmt.Errorf("%w: from %s to %s: want a range that ends after it begins, and within 400 days", model.ErrInvalid, q.From.Seconds(), q.To.Seconds())
+		return fmt.Errorf("%w: from %s to %s: use a range that ends after it begins, and within 400 days", model.ErrInvalid, q.From.Seconds(), q.To.Seconds())
 	case q.Step > 0 && (length-1)/q.Step >= maxBins:
 		return fmt.Errorf("%w: the step makes more than %d bins: use a wider one, or a shorter range", model.ErrInvalid, maxBins)
 	}

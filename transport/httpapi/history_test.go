@@ -78,7 +78,7 @@ func TestQuestionsAreRefused(t *testing.T) {
 		"GET fires?reason=mist": "use one of overlap", "GET fires?from=1h&to=2h": "is not before", "GET fires?job=x": "not found",
 		"GET runs?node=n9": "node n9", "GET jobs?sort=size": "use one of name", "GET jobs?label==x": "KEY=VALUE",
 		"GET jobs/a/why?at=noon": "is not a time", "GET jobs/a/why?tz=Mars": "use a zone", "GET account?from=2199-01-01": "is in the future",
-		"GET timeline?group=label:": "want job, ns", "GET summary?window=-1h": "use a duration",
+		"GET timeline?group=label:": "use job, ns", "GET summary?window=-1h": "use a duration",
 		"GET timeline?bins=7": "use true or false", "GET upcoming?first=a": "use namespace/name", "GET upcoming?last=a/": "use namespace/name",
 		"GET upcoming?first=b/a&last=a/b": "comes after", "GET timezones?jobs=default/a,b": "use namespace/name",
 		"GET timezones?jobs=" + strings.Repeat("a/b,", 201): "at most 200", "GET jobs/x/calendar": "not found",

@@ -41,7 +41,7 @@ func fill(f *os.File, write func(io.Writer) error) (*fsm.BackupInfo, error) {
 	}
 	info, err := fsm.InspectBackup(f)
 	if err != nil {
-		return nil, fmt.Errorf("the received backup is incomplete: %w", err)
+		return nil, fmt.Errorf("the received backup cannot be used: %w", err)
 	}
 	return info, nil
 }

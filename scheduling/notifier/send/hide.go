@@ -52,7 +52,7 @@ func (t *try) open() error {
 func parseURL(address string) (*url.URL, error) {
 	u, err := url.Parse(strings.TrimSpace(address))
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
-		return nil, errors.New("want a form such as https://host/path")
+		return nil, errors.New("use a form such as https://host/path")
 	}
 	return u, nil
 }

@@ -125,7 +125,7 @@ func TestRefusalsSayWhatToDo(t *testing.T) {
 		{"pagerduty", "", func(r *rig) { r.spec.RoutingKey = "wrong" }, "routing_key"},
 		{"pagerduty", "", func(r *rig) { r.spec.URL = "" }, "no route to events.pagerduty.com:443"},
 		{"slack", "", func(r *rig) { r.spec.URL = "${secrets.hook}" }, "rota secret put hook"},
-		{"slack", "", func(r *rig) { r.spec.URL, r.secrets["hook"] = "${secrets.hook}", "hooks/abc" }, "want a form"},
+		{"slack", "", func(r *rig) { r.spec.URL, r.secrets["hook"] = "${secrets.hook}", "hooks/abc" }, "use a form"},
 		{"slack", "", func(r *rig) { r.spec.Kind = "pigeon" }, "upgrade"},
 	} {
 		r := serviceRig(t, c.kind, sendtest.Options{Secret: "SECs3cret", Keyword: c.keyword})

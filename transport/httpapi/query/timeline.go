@@ -85,7 +85,7 @@ func (t *timeline) makeRows() error {
 			return value
 		})
 	default:
-		return fmt.Errorf("%w: group=%.64s: want job, ns, label:KEY, node or all", model.ErrInvalid, t.Group)
+		return fmt.Errorf("%w: group=%.64s: use job, ns, label:KEY, node or all", model.ErrInvalid, t.Group)
 	}
 	return nil
 }

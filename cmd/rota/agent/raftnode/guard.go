@@ -77,7 +77,7 @@ func (g *guard) watch() {
 	defer tick.Stop()
 	for {
 		if w := g.oldest(); w != nil {
-			g.fail(fmt.Errorf("%w: a write took %s, and the limit is %s: check the disk",
+			g.fail(fmt.Errorf("%w: a write has been running for %s, and the limit is %s: check the disk",
 				ErrStalled, time.Since(w.start).Round(time.Millisecond), g.stall))
 		}
 		select {

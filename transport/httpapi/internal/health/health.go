@@ -77,7 +77,7 @@ func healthQueryOf(q url.Values) (h query.Health, err error) {
 	h.Overdue = api.DefaultOverdue
 	if text := q.Get("overdue"); text != "" {
 		if h.Overdue, err = input.Duration(text); err != nil || h.Overdue <= 0 {
-			return h, respond.BadRequest("overdue=%.64s: want a positive duration such as 5m", text)
+			return h, respond.BadRequest("overdue=%.64s: use a positive duration such as 5m", text)
 		}
 	}
 	if h.Skip, err = decode.ChoicesOf(q, "skip", api.OptionalChecks()...); err != nil {
