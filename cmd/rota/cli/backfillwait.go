@@ -20,19 +20,16 @@ const queuePoll = time.Second
 type queueState struct {
 	// left counts the times that are queued or running, and failed those whose latest run did not succeed.
 	left, failed int
-	// queued has an entry for every time in the range, which is true while the time has no run.
-	queued  map[model.Time]bool
+	// times holds every time in the range.
+	times   map[model.Time]*model.Backfill
 	blocked string
 }
 
-// droppedSince counts the times that have left the queue without a run. Before the first read, only the number of
-// requested times is known.
-func (s *queueState) droppedSince(before *queueState, requested int) (dropped int) {
-	if before.queued == nil {
-		return max(requested-len(s.queued), 0)
-	}
-	for t, queued := range before.queued {
-		if _, known := s.queued[t]; queued && !known {
+// droppedSince counts the times that have left the queue without a new run. A time that had run before keeps its row,
+// with the earlier run.
+func (s *queueState) droppedSince(before *queueState) (dropped int) {
+	for t, was := range before.times {
+		if now := s.times[t]; was.Queued && (now == nil || !now.Queued && now.RunID == was.RunID) {
 			dropped++
 		}
 	}
@@ -45,16 +42,22 @@ func waitForQueue(cmd *cobra.Command, client *api.Client, request *api.Backfille
 	progress, stop := startProgress(cmd, "Waiting for the queued times")
 	defer stop()
 	ctx, finished, failed, dropped := cmd.Context(), 0, 0, 0
+	first := make([]queueState, len(request.Jobs)) // all queues are read at once, so that no later change is missed
 	for i := range request.Jobs {
-		job := &request.Jobs[i]
-		var before queueState
+		var err error
+		if first[i], err = readQueue(ctx, client, &request.Jobs[i]); err != nil {
+			return waitFailed(cmd, request.Jobs[i].JobKey, err)
+		}
+		dropped += max(request.Jobs[i].Queued-len(first[i].times), 0)
+	}
+	for i := range request.Jobs {
+		job, before := &request.Jobs[i], first[i]
 		for {
 			state, err := readQueue(ctx, client, job)
 			if err != nil {
-				fmt.Fprintf(cmd.ErrOrStderr(), "The times stay queued. \"rota backfill %s\" lists them.\n", job.JobKey)
-				return fmt.Errorf("waiting for job %s: %w", job.JobKey, err)
+				return waitFailed(cmd, job.JobKey, err)
 			}
-			dropped, before = dropped+state.droppedSince(&before, job.Queued), state
+			dropped, before = dropped+state.droppedSince(&before), state
 			done := finished + max(job.Queued-state.left, 0)
 			progress.Set("%s", joined(fmt.Sprintf("%d of %d times finished, %d failed; waiting for job %s", done, request.Queued, failed+state.failed, job.JobKey), state.blocked))
 			if state.left == 0 {
@@ -73,6 +76,11 @@ func waitForQueue(cmd *cobra.Command, client *api.Client, request *api.Backfille
 	return nil
 }
 
+func waitFailed(cmd *cobra.Command, job model.JobKey, err error) error {
+	fmt.Fprintf(cmd.ErrOrStderr(), "The times stay queued. \"rota backfill %s\" lists them.\n", job)
+	return fmt.Errorf("waiting for job %s: %w", job, err)
+}
+
 // readQueue reads the state of a job's times. While no agent can respond, it tries again for up to retryTimeout.
 func readQueue(ctx context.Context, client *api.Client, job *api.BackfilledJob) (state queueState, _ error) {
 	fetch := func(page api.Page) (api.List[api.BackfillState], error) {
@@ -85,13 +93,13 @@ func readQueue(ctx context.Context, client *api.Client, job *api.BackfilledJob) 
 		}
 		list, err = collect(0, fetch)
 	}
-	state.queued = map[model.Time]bool{}
+	state.times = map[model.Time]*model.Backfill{}
 	for i := range list.Items {
 		t := &list.Items[i]
 		if t.Time < job.First || t.Time > job.Last {
 			continue
 		}
-		switch state.queued[t.Time] = t.Queued; {
+		switch state.times[t.Time] = &t.Backfill; {
 		case t.Queued || t.Result == "":
 			if state.left++; t.Blocked != "" {
 				state.blocked = t.Blocked

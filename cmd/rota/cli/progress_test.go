@@ -22,7 +22,7 @@ func serveQueue(t *testing.T, result model.RunState, finished func() bool) {
 		"GET /v1/jobs/report/backfill": func(w http.ResponseWriter, r *http.Request) {
 			second := model.Backfill{Time: 20, Queued: true}
 			if finished() {
-				second = model.Backfill{Time: 20, Result: result}
+				second = model.Backfill{Time: 20, Result: result, RunID: "new"}
 			}
 			if !second.Queued && result == "" {
 				second.Time = 30 // outside the range
@@ -76,5 +76,13 @@ func TestWaitFailsIfTheQueueIsCancelled(t *testing.T) {
 		if r := execute(t.Context(), "", "backfill", "report", "--since", "1h", "--wait"); r.code != exitFailed || !strings.Contains(r.stderr, "1 time did not run") {
 			t.Error(r)
 		}
+	}
+}
+
+func TestCancelledRepeatCountsAsDropped(t *testing.T) {
+	before := queueState{times: map[model.Time]*model.Backfill{1: {Queued: true, RunID: "old"}, 2: {Queued: true, RunID: "old"}}}
+	now := queueState{times: map[model.Time]*model.Backfill{1: {RunID: "new"}, 2: {RunID: "old", Result: model.RunSucceeded}}}
+	if dropped := now.droppedSince(&before); dropped != 1 {
+		t.Errorf("%d times were dropped, want 1", dropped)
 	}
 }
