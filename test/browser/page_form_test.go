@@ -49,7 +49,9 @@ func TestForm(t *testing.T) {
 const awkward = "${run.id} %{ if } \"} <b>\\n"
 
 func (s *site) createByForm(tab *Tab) {
+	s.apply("namespace \"web\" {\n defaults { timezone = \"Europe/Berlin\" }\n}")
 	tab.ClickText("a", "New job")
+	tab.WaitText(".upcoming", "Europe/Berlin")
 	fillIn(tab, "[name=name]", "report")
 	fillIn(tab, "[name=description]", awkward)
 	pickOption(tab, "[name=repeat]", "weekly")
@@ -58,6 +60,13 @@ func (s *site) createByForm(tab *Tab) {
 	tab.WaitText(".upcoming", "Asia/Shanghai")
 	tab.WaitText(".review pre", `"0 9 * * MON,TUE,WED,THU"`)
 	fillIn(tab, "[name=command]", "echo '"+awkward+"'\necho \"for ${ROTA_PARAM_WHO}\"")
+	tab.ClickText("button", "Add an environment variable")
+	fillIn(tab, "[name=env]", "TOKEN")
+	tab.ClickText("label", "From a secret")
+	tab.WaitText(".plan", "Correct the marked fields")
+	fillIn(tab, "[name=env-value]", "api")
+	tab.WaitText(".review pre", `TOKEN = secret("api")`)
+	tab.ClickText(".row button", "Remove")
 	tab.ClickText("button", "Add a task")
 	fillIn(tab, `[aria-label="Task 2"] [name=task]`, "publish")
 	fillIn(tab, `[aria-label="Task 2"] [name=command]`, "echo no luck; exit 7")

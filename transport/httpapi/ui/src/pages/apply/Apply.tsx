@@ -2,7 +2,7 @@
 
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { WriteButton } from "../../actions/ActionDialog";
-import { asApiError, send } from "../../api/client";
+import { asApiError } from "../../api/client";
 import { denial, homeNamespace } from "../../api/identity";
 import { owner } from "../../api/owner";
 import { useQuery } from "../../api/query";
@@ -18,7 +18,7 @@ import { ImportDialog } from "./ImportDialog";
 import { usePlan, type Draft } from "./plan";
 import { Diagnostics, hasChanges, Notes, PlanView, Saved } from "./PlanView";
 import { readFile } from "./readFile";
-import { OriginNotice, useGenerated, useVersions } from "./source";
+import { applyPlan, OriginNotice, useGenerated, useVersions } from "./source";
 
 const example = `job "hello" {
   schedule {
@@ -68,10 +68,14 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
   const denied = denial({ to: "apply" });
   const canSave = current && plan !== undefined && hasChanges(plan) && !outcome.busy && !saved;
   const save = async () => {
+    if (!plan) return;
     setOutcome({ busy: true });
     // The editor warns about each newer version that it has seen. The node refuses a version that it has not seen.
-    const expect = plan?.jobs.flatMap(({ job }) => (version && jobId(job) === param("job") ? [{ job, version }] : []));
-    const answer = await send<PutAnswer>("PUT", url("/v1/jobs", { namespace }), { ...plan?.apply, expect });
+    const edited = version === undefined ? [] : plan.jobs.filter(({ job }) => jobId(job) === param("job"));
+    const answer = await applyPlan(
+      plan,
+      edited.map(({ job, action }) => ({ job, version: action === "create" ? 0 : (version ?? 0) })),
+    );
     setOutcome({ saved: { request, answer } });
     setEdits((old) => ({ ...old, base: answer.items.find(({ job }) => jobId(job) === param("job"))?.version ?? old.base }));
     refresh();

@@ -3,7 +3,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { asApiError, send } from "../../api/client";
 import { useQuery, type Answer } from "../../api/query";
-import type { Job, JobFile, JobVersion, JobVersionList } from "../../api/schema";
+import type { ExpectedVersion, Job, JobFile, JobVersion, JobVersionList, Plan, PutAnswer } from "../../api/schema";
 import { Notice } from "../../components/Page";
 import { t } from "../../i18n/i18n";
 import { jobApi, type JobId } from "../../urls";
@@ -20,6 +20,19 @@ export async function readJob(id: JobId, version?: number): Promise<Job> {
   const job = await send<Job>("GET", jobApi(id, "", { version }));
   if (job.inherits_notify && job.spec) job.spec.notify = job.spec.notify?.filter(({ task }) => task);
   return job;
+}
+
+/**
+ * Applies the body of a plan, unless one of the jobs no longer has the expected version. During an upgrade the leader
+ * may be too old to check that; the versions that the page has seen are then the only protection.
+ */
+export async function applyPlan({ apply }: Plan, expect: ExpectedVersion[]): Promise<PutAnswer> {
+  try {
+    return await send("PUT", "/v1/jobs", { ...apply, expect: expect.length > 0 ? expect : undefined });
+  } catch (failure) {
+    if (!asApiError(failure).message.includes('unknown field "expect"')) throw failure;
+    return send("PUT", "/v1/jobs", apply);
+  }
 }
 
 export const printJob = async (job: JobSpec) => (await send<JobFile>("POST", "/v1/print", { job })).text ?? "";

@@ -13,17 +13,19 @@ interface Row {
   key: number;
 }
 
+const secretName = /^[\p{L}\p{N}][\p{L}\p{M}\p{N}._-]*$/u;
+
 function rowOf([name, value]: [string, string], key: number): Row {
   const secret = /^\$\{secrets\.([^}]+)\}$/.exec(value)?.[1];
   return { name, value: secret ?? value, secret: secret !== undefined, key };
 }
 
-/** Edits the environment variables of a task. A row without a name is not saved. */
+/** Edits the environment variables of a task. An empty row is ignored. */
 export function Environment({ task, change }: TaskProps) {
   const [rows, setRows] = useState(() => Object.entries(task.env ?? {}).map(rowOf));
   const update = (next: Row[]) => {
     setRows(next);
-    const named = next.filter(({ name, value, secret }) => name && (value || !secret));
+    const named = next.filter(({ name, value, secret }) => name && (!secret || secretName.test(value)));
     change({ env: Object.fromEntries(named.map(({ name, value, secret }) => [name, secret ? `\${secrets.${value}}` : value])) });
   };
   const add = () => setRows([...rows, { name: "", value: "", secret: false, key: (rows.at(-1)?.key ?? 0) + 1 }]);
@@ -32,23 +34,25 @@ export function Environment({ task, change }: TaskProps) {
       {rows.map(({ name, value, secret, key }, i) => {
         const edit = (edit: Partial<Row>) => update(replaceAt(rows, i, edit));
         const Value = secret ? Input : TaskText;
-        const replaced = name !== "" && rows.slice(i + 1).some((later) => later.name === name);
+        const badName = name ? rows.slice(0, i).some((earlier) => earlier.name === name) : value !== "";
+        const badSecret = secret && name !== "" && !secretName.test(value);
         return (
           <div key={key} class="wide row">
             <Input
               label={t("Variable")}
               name="env"
               value={name}
-              hint={replaced ? t("A later row replaces this variable.") : undefined}
+              error={badName ? t("Each variable needs its own name.") : undefined}
               onChange={(name) => edit({ name })}
             />
             <Value
               label={secret ? t("Name of the secret") : t("Value")}
               name="env-value"
               value={value}
+              error={badSecret ? t("Enter the name of a secret.") : undefined}
               onChange={(value) => edit({ value })}
             />
-            <Check label={t("From a secret")} checked={secret} onChange={(secret) => edit({ secret, value: "" })} />
+            <Check label={t("From a secret")} checked={secret} onChange={(secret) => edit({ secret })} />
             <button class="link" onClick={() => update(removeAt(rows, i))}>
               {t("Remove")}
             </button>

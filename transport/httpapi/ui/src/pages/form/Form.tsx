@@ -12,11 +12,11 @@ import { jobId, jobLabel, jobPage, url } from "../../urls";
 import { OriginNotice, readJob, useVersions } from "../apply/source";
 import type { JobSpec } from "./draft";
 import { Alerts } from "./Alerts";
-import { Duration, Input, Item, Select, type SectionProps } from "./fields";
+import { Duration, Input, invalidInputs, Item, Select, type SectionProps } from "./fields";
 import { Params } from "./Params";
 import { Review, useReview } from "./Review";
-import { newSchedule, Schedules } from "./Schedules";
-import { blockAt, isBlank, withWholeLines } from "./spec";
+import { browserZone, newSchedule, Schedules, useInheritedZone } from "./Schedules";
+import { blockAt, isBlank, withWholeLines, withZones } from "./spec";
 import { newTask, Tasks } from "./Tasks";
 
 /** A spec, and the version of the job that it is based on; 0 for a new job. */
@@ -84,7 +84,8 @@ function Fields({ job, original, reload }: { job: string; original: Draft; reloa
   const [removals, setRemovals] = useState(0);
   useLayoutEffect(() => store("sessionStorage", draftName, edited), [draftName, edited]);
   const { spec, base } = edited ?? original;
-  const reviewed = useReview(withWholeLines(spec, original.spec));
+  const inherited = useInheritedZone(spec);
+  const reviewed = useReview(withZones(withWholeLines(spec, original.spec), inherited, browserZone));
   const versions = useVersions(job);
   const [newest] = versions;
   const outdated = newest !== undefined && (newest.version > base || !!newest.deleted_at);
@@ -108,6 +109,7 @@ function Fields({ job, original, reload }: { job: string; original: Draft; reloa
     navigate(jobPage(jobId(reviewed.plan?.jobs[0]?.job ?? { namespace: "", name: "" })));
   };
   const conflict = outdated ? t("The job was changed or deleted after you opened it, so this form cannot be saved.") : "";
+  const invalid = invalidInputs.value > 0 ? t("Correct the marked fields.") : "";
   return (
     <>
       <OriginNotice versions={versions} form />
@@ -122,7 +124,7 @@ function Fields({ job, original, reload }: { job: string; original: Draft; reloa
       <div class="columns uneven job-form">
         <div class="stack" key={removals}>
           <General {...section} isNew={base === 0} />
-          <Schedules {...section} />
+          <Schedules {...section} inherited={inherited} />
           <Tasks {...section} />
           <Params {...section} />
           <Alerts {...section} />
@@ -131,7 +133,7 @@ function Fields({ job, original, reload }: { job: string; original: Draft; reloa
           spec={spec}
           reviewed={reviewed}
           base={base}
-          blocked={conflict || (blank ? t("Enter a name for the job, and the work of each task.") : "")}
+          blocked={conflict || invalid || (blank ? t("Enter a name for the job, and the work of each task.") : "")}
           onSaved={saved}
           onDiscard={edited && discard}
         />

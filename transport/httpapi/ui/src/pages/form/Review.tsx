@@ -2,16 +2,16 @@
 
 import { useEffect, useState } from "preact/hooks";
 import { WriteButton } from "../../actions/ActionDialog";
-import { asApiError, send, type ApiError } from "../../api/client";
+import { asApiError, type ApiError } from "../../api/client";
 import { denial } from "../../api/identity";
 import { isPassing, retryAfter } from "../../api/query";
-import type { Plan, PutAnswer } from "../../api/schema";
+import type { Plan } from "../../api/schema";
 import { Card, Empty, Notice } from "../../components/Page";
 import { t } from "../../i18n/i18n";
 import { refresh } from "../../live/live";
 import { usePlan } from "../apply/plan";
 import { hasChanges, PlanView } from "../apply/PlanView";
-import { formFile, printJob } from "../apply/source";
+import { applyPlan, formFile, printJob } from "../apply/source";
 import type { JobSpec } from "./draft";
 import { Problems } from "./fields";
 
@@ -66,7 +66,7 @@ interface Props {
 }
 
 export function Review({
-  spec: { namespace = "", name },
+  spec: { namespace = "" },
   reviewed: { text, plan, error, current },
   base,
   blocked,
@@ -78,11 +78,9 @@ export function Review({
   const taken = base === 0 && planned !== undefined && planned.action !== "create";
   const hint = blocked || (taken ? t("A job with this name already exists. Choose another name.") : "");
   const save = async () => {
+    if (!plan || !planned) return;
     setSaving({ busy: true });
-    await send<PutAnswer>("PUT", "/v1/jobs", {
-      ...plan?.apply,
-      expect: [{ job: planned?.job ?? { namespace, name }, version: base }],
-    });
+    await applyPlan(plan, [{ job: planned.job, version: base }]);
     refresh();
     onSaved();
   };

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { useQuery } from "../../api/query";
-import type { CronTimes } from "../../api/schema";
+import type { CronTimes, NamespaceDefaultsList } from "../../api/schema";
 import { Card, Empty } from "../../components/Page";
 import { language, t } from "../../i18n/i18n";
 import { dateText, dayTimeText } from "../../time/format";
@@ -13,25 +13,40 @@ import { removeAt, replaceAt, toggled } from "./spec";
 
 const zones = ["UTC", ...Intl.supportedValuesOf("timeZone")];
 
-export const newSchedule = (): Schedule => ({ cron: "0 9 * * *", timezone: Intl.DateTimeFormat().resolvedOptions().timeZone });
+/** Its empty zone means the zone of the job, else of the namespace's defaults, else of the browser. */
+export const newSchedule = (): Schedule => ({ cron: "0 9 * * *", timezone: "" });
+
+export const browserZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+/** The zone that a schedule without one gets from its job or from the defaults of its namespace. */
+export function useInheritedZone({ timezone, namespace }: JobSpec): string | undefined {
+  const { data } = useQuery<NamespaceDefaultsList>(url("/v1/defaults", { per_page: 1000 }));
+  return timezone ?? data?.items.find((defaults) => defaults.namespace === namespace)?.timezone;
+}
+
+/** Whether a schedule has settings that the form does not show and that change its times. */
+const hasHiddenRules = (s: Schedule) => [s.only_on, s.blackout, s.jitter, s.not_before, s.not_after, s.day_match].some(Boolean);
 
 /** The cron expression in words, and its next times in its own zone. The plan lists the times of the whole job. */
-function Preview({ spec, schedule: { cron, timezone = spec.timezone } }: { spec: JobSpec; schedule: Schedule }) {
-  const query = { expr: cron, tz: timezone, n: 3, lang: language.value, job: spec.name, namespace: spec.namespace };
+function Preview({ spec, schedule, zone }: { spec: JobSpec; schedule: Schedule; zone: string }) {
+  const { cron } = schedule;
+  const query = { expr: cron, tz: zone, n: 3, lang: language.value, job: spec.name, namespace: spec.namespace };
   const { data } = useQuery<CronTimes>(cron ? url("/v1/cron", query) : null);
   return (
     <p class="wide upcoming" role="status">
       {data && <strong>{`${data.words} (${data.timezone})`}</strong>}
-      {data?.times.map(({ time }) => (
-        <time key={time} dateTime={time}>
-          {dayTimeText(Date.parse(time), knownZone(data.timezone))}
-        </time>
-      ))}
+      {hasHiddenRules(schedule) && t("A calendar or other settings of this schedule change its times. The plan lists them.")}
+      {!hasHiddenRules(schedule) &&
+        data?.times.map(({ time }) => (
+          <time key={time} dateTime={time}>
+            {dayTimeText(Date.parse(time), knownZone(data.timezone))}
+          </time>
+        ))}
     </p>
   );
 }
 
-function Fields({ schedule, change }: { schedule: Schedule; change: (change: Schedule) => void }) {
+function Fields({ schedule, zone, change }: { schedule: Schedule; zone: string; change: (change: Schedule) => void }) {
   const [{ repeat, ...parts }, setChoice] = useState(() => parseSchedule(schedule));
   const choose = (next: Partial<Parts>, how = repeat) => {
     setChoice({ ...parts, ...next, repeat: how });
@@ -72,6 +87,7 @@ function Fields({ schedule, change }: { schedule: Schedule; change: (change: Sch
         label={t("Time zone")}
         name="timezone"
         list="zones"
+        placeholder={zone}
         value={schedule.timezone}
         onChange={(timezone) => change({ timezone })}
       />
@@ -91,7 +107,9 @@ function Fields({ schedule, change }: { schedule: Schedule; change: (change: Sch
   );
 }
 
-export function Schedules({ spec, change, problemsOf }: SectionProps) {
+export function Schedules({ spec, change, problemsOf, inherited }: SectionProps & { inherited?: string }) {
+  const zoneOf = ({ timezone }: Schedule) =>
+    timezone?.length ? timezone : (inherited ?? (timezone === "" ? browserZone : "UTC"));
   const { schedules = [] } = spec;
   const add = <button onClick={() => change({ schedules: [...schedules, newSchedule()] })}>{t("Add a schedule")}</button>;
   return (
@@ -104,8 +122,12 @@ export function Schedules({ spec, change, problemsOf }: SectionProps) {
           problems={problemsOf(`schedule ${i}`)}
           onRemove={() => change({ schedules: removeAt(schedules, i) }, true)}
         >
-          <Fields schedule={schedule} change={(edit) => change({ schedules: replaceAt(schedules, i, edit) })} />
-          {schedule.cron && <Preview spec={spec} schedule={schedule} />}
+          <Fields
+            schedule={schedule}
+            zone={zoneOf(schedule)}
+            change={(edit) => change({ schedules: replaceAt(schedules, i, edit) })}
+          />
+          {schedule.cron && <Preview spec={spec} schedule={schedule} zone={zoneOf(schedule)} />}
         </Item>
       ))}
       <datalist id="zones">

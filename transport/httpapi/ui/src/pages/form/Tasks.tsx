@@ -4,8 +4,8 @@ import { Card } from "../../components/Page";
 import { t } from "../../i18n/i18n";
 import type { TaskSpec } from "./draft";
 import { Environment } from "./Environment";
-import { Check, Checks, Duration, Input, Item, Select, TaskText, type SectionProps } from "./fields";
-import { driverChange, freeName, removeAt, renameTask, replaceAt, toggled } from "./spec";
+import { Check, Checks, Duration, Expressions, Input, Item, Select, TaskText, type SectionProps } from "./fields";
+import { driverChange, freeName, isRead, removeAt, renameTask, replaceAt, toggled } from "./spec";
 
 /** An operator may only apply tasks that run as one of its users. */
 const ownUser = () => identity.value?.as?.[0];
@@ -121,10 +121,10 @@ function Name({ spec, change, at }: Omit<SectionProps, "problemsOf"> & { at: num
     setTyped(name);
     if (usable(name)) change(renameTask(spec, at, name));
   };
-  const hint = usable(typed)
-    ? undefined
-    : t("Each task needs its own name. This task is still named {name}.", { name: spec.tasks?.[at]?.name ?? "" });
-  return <Input label={t("Task name")} name="task" value={typed} hint={hint} onChange={rename} />;
+  const [read] = useState(isRead(spec, typed));
+  const error = usable(typed) ? undefined : t("Each task needs its own name.");
+  const hint = read ? t("Its output is used, so it can only be renamed as HCL.") : error;
+  return <Input label={t("Task name")} name="task" value={typed} readOnly={read} hint={hint} error={error} onChange={rename} />;
 }
 
 export function Tasks({ spec, change, problemsOf }: SectionProps) {
@@ -153,8 +153,10 @@ export function Tasks({ spec, change, problemsOf }: SectionProps) {
             {runsProcess(task) && (
               <Input label={t("Run as user")} name="user" value={task.user} onChange={(user) => edit({ user })} />
             )}
-            <Work key={driver} task={task} change={edit} />
-            {runsProcess(task) && <Environment task={task} change={edit} />}
+            <Expressions.Provider value={task.exprs ?? []}>
+              <Work key={driver} task={task} change={edit} />
+              {runsProcess(task) && <Environment task={task} change={edit} />}
+            </Expressions.Provider>
             {tasks.length > 1 && (
               <Checks label={t("Starts after")}>
                 {tasks.map(

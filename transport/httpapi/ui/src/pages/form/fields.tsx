@@ -1,7 +1,8 @@
 // The inputs that the sections of the form are made of.
 
-import type { ComponentChildren } from "preact";
-import { useId, useState } from "preact/hooks";
+import { signal } from "@preact/signals";
+import { createContext, type ComponentChildren } from "preact";
+import { useContext, useId, useLayoutEffect, useState } from "preact/hooks";
 import type { Diagnostic } from "../../api/schema";
 import { Notice } from "../../components/Page";
 import { t } from "../../i18n/i18n";
@@ -23,6 +24,8 @@ interface InputProps {
   value?: string | null;
   onChange: (value: string) => void;
   hint?: string;
+  /** Why the value cannot become part of the job. The form cannot be saved meanwhile. */
+  error?: string;
   placeholder?: string;
   type?: "text" | "time" | "number";
   list?: string;
@@ -32,8 +35,22 @@ interface InputProps {
   readOnly?: boolean;
 }
 
-export function Input({ label, value, onChange, hint, rows, wide, type = "text", ...rest }: InputProps) {
+/** The number of inputs that show an error. */
+export const invalidInputs = signal(0);
+
+/** The sources of the expressions of the task whose fields are being shown. */
+export const Expressions = createContext<{ source?: string }[]>([]);
+
+export function Input({ label, value, onChange, error, hint = error, rows, wide, type = "text", ...rest }: InputProps) {
   const id = useId();
+  const invalid = error !== undefined;
+  useLayoutEffect(() => {
+    if (!invalid) return;
+    invalidInputs.value++;
+    return () => {
+      invalidInputs.value--;
+    };
+  }, [invalid]);
   const shared = {
     ...rest,
     id,
@@ -41,6 +58,7 @@ export function Input({ label, value, onChange, hint, rows, wide, type = "text",
     spellcheck: false,
     autocomplete: "off",
     autocapitalize: "off" as const,
+    "aria-invalid": invalid,
     "aria-describedby": hint && `${id}-hint`,
     onInput: (event: { currentTarget: { value: string } }) => onChange(event.currentTarget.value),
   };
@@ -62,6 +80,7 @@ export function TaskText({ value, onChange, hint, ...rest }: InputProps) {
   const stored = value ?? "";
   const [template] = useState(hasReferences(stored));
   const [computed] = useState(hasExpressions(stored));
+  const expressions = useContext(Expressions);
   // An input element would drop line breaks.
   const rows = rest.rows ?? (stored.includes("\n") ? 1 : undefined);
   if (!template) {
@@ -72,7 +91,10 @@ export function TaskText({ value, onChange, hint, ...rest }: InputProps) {
   const explanation = computed
     ? t("This value contains an expression. Edit it as HCL.")
     : t("In this value, ${…} is replaced when the task starts. Write $${ for the characters themselves.");
-  return <Input {...rest} rows={rows} hint={explanation} readOnly={computed} value={stored} onChange={onChange} />;
+  const shown = computed
+    ? stored.replace(/(?<!\$)\$\{expr\.(\d+)\}/g, (_, n: string) => `\${${expressions[Number(n)]?.source ?? ""}}`)
+    : stored;
+  return <Input {...rest} rows={rows} hint={explanation} readOnly={computed} value={shown} onChange={onChange} />;
 }
 
 interface SelectProps {
@@ -179,9 +201,9 @@ export function Duration({ label, name, value, placeholder, onChange }: Duration
 export function Problems({ of }: { of: Diagnostic[] }) {
   return (
     <>
-      {of.map(({ summary, detail }, i) => (
-        <Notice key={i} tone="bad">
-          <span lang="en">{detail || summary}</span>
+      {[...new Set(of.map(({ summary, detail }) => detail || summary))].map((message) => (
+        <Notice key={message} tone="bad">
+          <span lang="en">{message}</span>
         </Notice>
       ))}
     </>

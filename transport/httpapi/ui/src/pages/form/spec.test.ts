@@ -1,7 +1,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cronOf, parseSchedule } from "./repeat";
-import { blockAt, escapeText, hasReferences, receives, renameTask, subscribe, unescapeText, withWholeLines } from "./spec";
+import {
+  blockAt,
+  escapeText,
+  hasReferences,
+  isRead,
+  receives,
+  renameTask,
+  subscribe,
+  unescapeText,
+  withWholeLines,
+  withZones,
+} from "./spec";
 
 void test("typed text stays text", () => {
   for (const typed of ["${HOME}", "$${x}", "$$${run.id} ${expr.0}", "$& $' $1", "${", "$"]) {
@@ -59,4 +70,27 @@ void test("a line belongs to the block above it", () => {
     [0, 2, 7, 9].map((line) => blockAt(text, line)),
     ["job", "job", "task 0", "task 1"],
   );
+});
+
+void test("removing a task keeps the order of the others", () => {
+  const tasks = [{ name: "a" }, { name: "b", depends_on: ["a"] }, { name: "c", depends_on: ["b", "a"] }];
+  assert.deepEqual(renameTask({ tasks }, 1).tasks?.[1]?.depends_on, ["a"]);
+  assert.deepEqual(renameTask({ tasks: tasks.with(2, { name: "c", depends_on: ["b"] }) }, 1).tasks?.[1]?.depends_on, ["a"]);
+});
+
+void test("a task whose output is read is found", () => {
+  const spec = { tasks: [{ command: "${tasks.a.output}", exprs: [{ reads: ["tasks.b.body"] }] }] };
+  assert.deepEqual(
+    ["a", "b", "c"].map((name) => isRead(spec, name)),
+    [true, true, false],
+  );
+});
+
+void test("only a schedule with an empty zone and nothing to inherit gets the browser's zone", () => {
+  const zones = (inherited?: string) =>
+    withZones({ schedules: [{ timezone: "" }, {}, { timezone: "UTC" }] }, inherited, "Asia/Tokyo").schedules?.map(
+      (s) => s.timezone,
+    );
+  assert.deepEqual(zones(), ["Asia/Tokyo", undefined, "UTC"]);
+  assert.deepEqual(zones("Europe/Berlin"), ["", undefined, "UTC"]);
 });

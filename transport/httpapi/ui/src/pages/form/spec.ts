@@ -30,13 +30,30 @@ export function freeName(prefix: string, items: { name?: string }[] = []): strin
   return `${prefix}${n}`;
 }
 
-/** Renames a task, or removes it if `name` is undefined, together with the dependencies on it and its notify blocks. */
+/** Whether the strings or expressions of a job read the output of a task. The form cannot rename such references. */
+export function isRead({ tasks = [], notify = [] }: JobSpec, name = ""): boolean {
+  const text = JSON.stringify([tasks, notify]);
+  return text.includes(`{tasks.${name}.`) || text.includes(`"tasks.${name}.`);
+}
+
+/** Gives the browser's zone to each schedule whose zone is empty, unless it gets a zone from its job or its namespace. */
+export function withZones(spec: JobSpec, inherited: string | undefined, browser: string): JobSpec {
+  const zoneOf = (own?: string) => (own === "" && !inherited ? browser : own);
+  return { ...spec, schedules: spec.schedules?.map((schedule) => ({ ...schedule, timezone: zoneOf(schedule.timezone) })) };
+}
+
+/**
+ * Renames a task, or removes it with its notify blocks if `name` is undefined. The tasks that depended on a removed task
+ * depend on its dependencies instead, so that they keep their place in the order.
+ */
 export function renameTask(spec: JobSpec, at: number, name?: string): JobSpec {
   const old = spec.tasks?.[at]?.name;
   const renamed = (other?: string) => (other === old ? name : other);
   const tasks = spec.tasks?.map((task) => ({
     ...task,
-    depends_on: task.depends_on?.flatMap((other) => renamed(other) ?? []),
+    depends_on: task.depends_on && [
+      ...new Set(task.depends_on.flatMap((other) => renamed(other) ?? spec.tasks?.[at]?.depends_on ?? [])),
+    ],
     shards: task.shards && { ...task.shards, items_from: renamed(task.shards.items_from) },
   }));
   return {
