@@ -63,7 +63,7 @@ func TestBackupCommands(t *testing.T) {
 		{args: "backup save --stale -o json " + file, says: `"rota_version": "1.2.3"`, asked: "stale=true"},
 		{args: "backup save " + file, broken: true, code: 1, says: "truncated"},
 		{args: "backup save -", broken: true, code: 1, says: "truncated"},
-		{args: "backup save /dev/null", code: 1, says: "no regular file"},
+		{args: "backup save /dev/null", code: 1, says: "not a regular file"},
 		{args: "backup inspect " + file, says: "n1, rota 1.2.3"},
 		{args: "backup inspect -", stdin: backup, says: "2h ago"},
 		{args: "backup inspect " + file + ".half", code: 2, says: "truncated"},

@@ -141,7 +141,7 @@ func TestRunOfUnknownFate(t *testing.T) {
 		conn.Close()
 	}})
 	got := execute(t.Context(), "", "run", "nightly", "--wait")
-	if got.code != 1 || writes.Load() != 1 || !strings.Contains(got.stderr, "may or may not have happened") {
+	if got.code != 1 || writes.Load() != 1 || !strings.Contains(got.stderr, "may or may not have succeeded") {
 		t.Errorf("%d writes: %v", writes.Load(), got)
 	}
 }
