@@ -1,9 +1,10 @@
 import { useEffect, useState } from "preact/hooks";
 import { get, send } from "../api/client";
+import { denial } from "../api/identity";
 import type { Job } from "../api/schema";
 import { Notice } from "../components/Page";
 import { t } from "../i18n/i18n";
-import { jobApi, jobId, jobLabel, type JobId } from "../urls";
+import { jobApi, jobId, jobLabel, splitJob, type JobId } from "../urls";
 import type { Action } from "./ActionDialog";
 import { each } from "./jobs";
 
@@ -11,7 +12,7 @@ import { each } from "./jobs";
 const maxChecked = 20;
 
 /** Warns about the jobs that follow a job, call it or wait for it. */
-function Dependents({ id }: { id: JobId }) {
+function Dependents({ id, deleted }: { id: JobId; deleted: JobId[] }) {
   const [found, setFound] = useState<Job>();
   useEffect(() => {
     const request = new AbortController();
@@ -20,8 +21,9 @@ function Dependents({ id }: { id: JobId }) {
     return () => request.abort();
   }, [id]);
   const job = jobLabel(id);
-  const followers = found?.followed_by?.join(", ");
-  const users = found?.used_by?.join(", ");
+  const remaining = (names?: string[]) => names?.filter((name) => !deleted.includes(jobId({ ...splitJob(id), name }))).join(", ");
+  const followers = remaining(found?.followed_by);
+  const users = remaining(found?.used_by);
   return (
     <>
       {followers && (
@@ -38,6 +40,20 @@ function Dependents({ id }: { id: JobId }) {
   );
 }
 
+function Warnings({ jobs }: { jobs: Job[] }) {
+  const deleted = jobs.filter(({ namespace }) => !denial({ to: "apply", namespace })).map(jobId);
+  return (
+    <>
+      {deleted.slice(0, maxChecked).map((id) => (
+        <Dependents key={id} id={id} deleted={deleted} />
+      ))}
+      {deleted.length > maxChecked && (
+        <p>{t("Only the first {n} jobs were checked for other jobs that depend on them.", { n: maxChecked })}</p>
+      )}
+    </>
+  );
+}
+
 export const deleteJobs = (jobs: Job[]): Action => ({
   verb: t("Delete"),
   icon: "cross",
@@ -49,15 +65,7 @@ export const deleteJobs = (jobs: Job[]): Action => ({
           "Active runs are cancelled, and all runs are removed. The ledger and the versions are kept, so you can restore the job.",
         )}
       </p>
-      {jobs
-        .slice(0, maxChecked)
-        .map(jobId)
-        .map((id) => (
-          <Dependents key={id} id={id} />
-        ))}
-      {jobs.length > maxChecked && (
-        <p>{t("Only the first {n} jobs were checked for other jobs that depend on them.", { n: maxChecked })}</p>
-      )}
+      <Warnings jobs={jobs} />
     </>
   ),
   targets: each(

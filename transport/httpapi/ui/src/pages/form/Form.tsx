@@ -84,7 +84,7 @@ function Fields({ job, original, reload }: { job: string; original: Draft; reloa
   const [removals, setRemovals] = useState(0);
   useLayoutEffect(() => store("sessionStorage", draftName, edited), [draftName, edited]);
   const { spec, base } = edited ?? original;
-  const inherited = useInheritedZone(spec);
+  const { zone: inherited, unknown } = useInheritedZone(spec);
   const reviewed = useReview(withZones(withWholeLines(spec, original.spec), inherited, browserZone));
   const versions = useVersions(job);
   const [newest] = versions;
@@ -94,6 +94,11 @@ function Fields({ job, original, reload }: { job: string; original: Draft; reloa
   const section: SectionProps = {
     spec,
     change: (change, removed) => {
+      // A removal resets the inputs, which would lose a value that is not part of the spec yet.
+      if (removed && invalidInputs.value > 0) {
+        toast(t("Correct the marked fields."));
+        return;
+      }
       setEdited((old = original) => ({ ...old, spec: { ...old.spec, ...change } }));
       if (removed) setRemovals(removals + 1);
     },
@@ -133,7 +138,7 @@ function Fields({ job, original, reload }: { job: string; original: Draft; reloa
           spec={spec}
           reviewed={reviewed}
           base={base}
-          blocked={conflict || invalid || (blank ? t("Enter a name for the job, and the work of each task.") : "")}
+          blocked={conflict || invalid || unknown || (blank ? t("Enter a name for the job, and the work of each task.") : "")}
           onSaved={saved}
           onDiscard={edited && discard}
         />

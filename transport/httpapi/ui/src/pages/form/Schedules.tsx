@@ -18,10 +18,11 @@ export const newSchedule = (): Schedule => ({ cron: "0 9 * * *", timezone: "" })
 
 export const browserZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 
-/** The zone that a schedule without one gets from its job or from the defaults of its namespace. */
-export function useInheritedZone({ timezone, namespace }: JobSpec): string | undefined {
-  const { data } = useQuery<NamespaceDefaultsList>(url("/v1/defaults", { per_page: 1000 }));
-  return timezone ?? data?.items.find((defaults) => defaults.namespace === namespace)?.timezone;
+/** The zone that a schedule without one gets from its job or from the defaults of its namespace. `unknown` says why the defaults are missing. */
+export function useInheritedZone({ timezone, namespace = "" }: JobSpec): { zone?: string; unknown: string } {
+  const { data, error } = useQuery<NamespaceDefaultsList>(url("/v1/defaults", { per_page: 1000 }));
+  const own = data?.items.find((defaults) => defaults.namespace === (namespace || "default"));
+  return { zone: timezone ?? own?.timezone, unknown: data ? "" : (error?.message ?? t("Loading…")) };
 }
 
 /** Whether a schedule has settings that the form does not show and that change its times. */

@@ -122,7 +122,7 @@ function Name({ spec, change, at }: Omit<SectionProps, "problemsOf"> & { at: num
     if (usable(name)) change(renameTask(spec, at, name));
   };
   const [read] = useState(isRead(spec, typed));
-  const error = usable(typed) ? undefined : t("Each task needs its own name.");
+  const error = typed === spec.tasks?.[at]?.name ? undefined : t("Each task needs its own name.");
   const hint = read ? t("Its output is used, so it can only be renamed as HCL.") : error;
   return <Input label={t("Task name")} name="task" value={typed} readOnly={read} hint={hint} error={error} onChange={rename} />;
 }
