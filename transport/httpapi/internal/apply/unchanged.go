@@ -17,6 +17,9 @@ func (a *API) dropUnchanged(r *http.Request, put *api.PutJobs) {
 	if c := auth.CallerOf(r); c.IsAdmin() || !c.IsApplier() && c.Scope() == nil {
 		return
 	}
+	if checkCounts(put) != nil { // the request is refused next
+		return
+	}
 	v := a.View(r)
 	put.Pools = slices.DeleteFunc(put.Pools, func(p model.PutPool) bool {
 		stored := v.Pool(p.Name)
