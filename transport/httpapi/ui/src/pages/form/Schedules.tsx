@@ -39,9 +39,9 @@ function Preview({ spec, schedule, zone }: { spec: JobSpec; schedule: Schedule; 
       {hasHiddenRules(schedule) && t("A calendar or other settings of this schedule change its times. The plan lists them.")}
       {!hasHiddenRules(schedule) &&
         data?.times.map(({ time }) => (
-          <time key={time} dateTime={time}>
+          <span key={time} class="ticking">
             {dayTimeText(Date.parse(time), knownZone(data.timezone))}
-          </time>
+          </span>
         ))}
     </p>
   );
