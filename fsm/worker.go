@@ -86,7 +86,7 @@ func CheckReturningWorker(row *model.Node, d *model.WorkerDescription) error {
 		return fmt.Errorf("%w: worker %s was removed from the cluster, or replaced by a worker of the same name: "+
 			"to join again, empty its data directory and start it with a valid token", model.ErrConflict, d.Name)
 	case d.Incarnation < row.Incarnation || d.Incarnation == row.Incarnation && d.Host != row.Enrollment.Host:
-		return fmt.Errorf("%w: the data directory of this worker is a copy of that of worker %s, which has been started since: "+
+		return fmt.Errorf("%w: the data directory of this worker is a copy of the directory of worker %s, which has been started since: "+
 			"empty the directory, so that this worker joins with an identity of its own", model.ErrConflict, row.Name)
 	}
 	return nil

@@ -90,10 +90,10 @@ func TestRegisterWorkerRefusals(t *testing.T) {
 			l.must(model.OpRegisterWorker, RegisterWorker{At: l.now, ID: "w", Worker: workerNamed("w", 2)})
 			c.ID, c.Worker = "w", workerNamed("w", 1)
 		},
-		"copy of that of worker w": func(_ *lab, c *RegisterWorker) { c.ID, c.Worker.Host = "w", "clone" },
-		"is not a worker":          func(_ *lab, c *RegisterWorker) { c.ID = "server" },
-		"the name server belongs":  func(_ *lab, c *RegisterWorker) { c.Worker.Name = "server" },
-		"the name w belongs":       func(_ *lab, c *RegisterWorker) { c.Worker.Name = "w" },
+		"copy of the directory of worker w": func(_ *lab, c *RegisterWorker) { c.ID, c.Worker.Host = "w", "clone" },
+		"is not a worker":                   func(_ *lab, c *RegisterWorker) { c.ID = "server" },
+		"the name server belongs":           func(_ *lab, c *RegisterWorker) { c.Worker.Name = "server" },
+		"the name w belongs":                func(_ *lab, c *RegisterWorker) { c.Worker.Name = "w" },
 		"which is the maximum": func(l *lab, _ *RegisterWorker) {
 			for i := range model.MaxWorkers - 1 {
 				l.must(model.OpRegisterWorker, enrollment(l.now, numberedName("w", i), "farm"))

@@ -141,9 +141,9 @@ func TestPlainHTTP(t *testing.T) {
 	tab := s.tab(t, "/ui/")
 	tab.WaitFor("it is no secure context", "!isSecureContext")
 	tab.ClickText("a", "Create the first job")
-	tab.WaitText(".plan", "create")
-	tab.Click(".save")
-	tab.ClickText(".saved a", "hello")
+	fillIn(tab, "[name=name]", "hello")
+	fillIn(tab, "[name=command]", "echo hello from $ROTA_NODE")
+	saveForm(tab)
 	confirm(tab, "Run now")
 	tab.WaitText(".lines", "hello from n1")
 }

@@ -33,7 +33,7 @@ func TestOddNodeStaysDown(t *testing.T) {
 		t.Errorf("the exit statuses are %d and %d, want 3, after which nobody starts it again", first, second)
 	}
 	raft := filepath.Join(odd.Dir, "raft")
-	if !strings.Contains(odd.Log(), "move "+raft+" away") {
+	if !strings.Contains(odd.Log(), "move "+raft+" aside") {
 		t.Error("the log does not say what to do")
 	}
 	if err := os.Rename(raft, filepath.Join(odd.Dir, "kept")); err != nil {

@@ -34,9 +34,10 @@ func testCommands(t *testing.T, r release) {
 	var walk func(path ...string)
 	walk = func(path ...string) {
 		old, text := helpOf(t, released, path), helpOf(t, now, path)
-		for line := range strings.Lines(flagsIn(old)) {
-			if flag := strings.TrimSpace(flagForm.FindString(line)); flag != "" && !strings.Contains(text, flag) {
-				t.Errorf("rota %s no longer has the flag %q", strings.Join(path, " "), flag)
+		flags := flagsIn(text)
+		for name, was := range flagsIn(old) {
+			if is, ok := flags[name]; !ok || !is.replaces(was) {
+				t.Errorf("rota %s no longer has the flag %s as %+v", strings.Join(path, " "), name, was)
 			}
 		}
 		for _, sub := range commandsIn(old) {
@@ -54,8 +55,19 @@ func testCommands(t *testing.T, r release) {
 	}
 }
 
-// flagForm is how cobra lists a flag: its short form, name and type.
-var flagForm = regexp.MustCompile(`^ +(-\w, )?--[\w-]+( \w+)?`)
+// flagForm is how cobra lists a flag: its short form, its name, and its type or a placeholder for its value.
+var flagForm = regexp.MustCompile(`(?m)^ +(-\w, )?(--[\w-]+)(?: (\S+))?`)
+
+// typeName matches the names of types, as opposed to placeholders such as FILE or k=v.
+var typeName = regexp.MustCompile(`^[a-z]\w+$`)
+
+type listedFlag struct{ short, value string }
+
+// replaces reports whether f accepts the arguments that an earlier flag accepted, as far as the help shows that.
+func (f listedFlag) replaces(was listedFlag) bool {
+	bothTyped := typeName.MatchString(f.value) && typeName.MatchString(was.value)
+	return (was.short == "" || f.short == was.short) && (f.value == "") == (was.value == "") && (!bothTyped || f.value == was.value)
+}
 
 func helpOf(t *testing.T, program string, path []string) string {
 	t.Helper()
@@ -66,17 +78,25 @@ func helpOf(t *testing.T, program string, path []string) string {
 	return string(out)
 }
 
-func flagsIn(help string) string {
-	_, flags, _ := strings.Cut(help, "Flags:\n")
+func flagsIn(help string) map[string]listedFlag {
+	_, list, _ := strings.Cut(help, "Flags:\n")
+	flags := map[string]listedFlag{}
+	for _, match := range flagForm.FindAllStringSubmatch(list, -1) {
+		flags[match[2]] = listedFlag{short: match[1], value: match[3]}
+	}
 	return flags
 }
 
+// commandsIn returns the commands that a help text lists, in one section or in a section for each task.
 func commandsIn(help string) (names []string) {
-	_, list, found := strings.Cut(help, "Available Commands:\n")
-	list, _, _ = strings.Cut(list, "\n\n")
-	for line := range strings.Lines(list) {
-		if fields := strings.Fields(line); found && len(fields) > 0 {
-			names = append(names, fields[0])
+	_, sections, _ := strings.Cut(help, "Usage:\n")
+	for section := range strings.SplitSeq(sections, "\n\n") {
+		title, list, _ := strings.Cut(section, "\n")
+		if strings.HasPrefix(title, " ") || strings.HasSuffix(title, "Flags:") || title == "Examples:" || title == "Aliases:" || !strings.HasSuffix(title, ":") {
+			continue
+		}
+		for line := range strings.Lines(list) {
+			names = append(names, strings.Fields(line)[0])
 		}
 	}
 	return names

@@ -230,7 +230,7 @@ func TestWorkersAreRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	clone.Start()
-	refused(clone, "is a copy of that of worker original")
+	refused(clone, "is a copy of the directory of worker original")
 	c.WaitWorkers(original)
 
 	leaving := c.StartWorker("leaving", token, "--leave-on-stop")
