@@ -8,7 +8,7 @@ const describe = (cause: Omit<Cause, "text">) => describeCause({ text: "English"
 
 test("a cause is described from its fields", () => {
   assert.equal(describe({ kind: "exit", task: "a", node: "n1", exit_code: 3 }), "任务 a 在节点 n1 上失败，退出码 3");
-  assert.equal(describe({ kind: "pool", pool: "db", runs: ["A", "B"] }), "资源池 db 容量不足，被运行 A、B 占用");
+  assert.equal(describe({ kind: "pool", pool: "db", runs: ["A", "B"] }), "资源池 db 容量不足，被运行 A、B 占用（English）");
   const nodes = [
     { kind: "node_lost", reason: "unreachable", count: 7, names: ["n1", "n2"] },
     { kind: "constraint", reason: "no podman", count: 1, names: ["n3"] },
