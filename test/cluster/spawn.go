@@ -30,6 +30,15 @@ type spawnRequest struct {
 	answer chan error
 }
 
+// StartProcess starts a program that is killed if the test process dies. The caller ends it before the test ends.
+// Setting Pdeathsig directly is not safe: the signal also arrives when an unrelated goroutine ends the thread that forked.
+func StartProcess(t testing.TB, cmd *exec.Cmd) {
+	t.Helper()
+	if err := newSpawner(t).start(cmd); err != nil {
+		t.Fatal(err)
+	}
+}
+
 // newSpawner returns a spawner that ends after the test. What it started must
 // have ended by then.
 func newSpawner(t testing.TB) *spawner { return newSpawnerIn(t, nil) }

@@ -86,16 +86,14 @@ func startApplication(t *testing.T, admin string) *application {
 		t.Skipf(`the npm package xxl-job is not installed (run "make deps"): %v`, err)
 	}
 	cmd := exec.CommandContext(t.Context(), "node", script, admin, executorToken)
-	cmd.Dir, cmd.Env, cmd.SysProcAttr = t.TempDir(), []string{"PATH=" + os.Getenv("PATH")}, &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	cmd.Dir, cmd.Env = t.TempDir(), []string{"PATH=" + os.Getenv("PATH")}
 	output, err := os.Create(filepath.Join(cmd.Dir, "output"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer output.Close()
 	cmd.Stdout, cmd.Stderr = output, output
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
+	cluster.StartProcess(t, cmd)
 	app := &application{cmd.Process, output.Name()}
 	t.Cleanup(func() {
 		if _ = cmd.Wait(); t.Failed() { // the end of the test has killed it
@@ -149,7 +147,7 @@ func TestHandlersOfARealExecutor(t *testing.T) {
 	rota("", "logs --shard 1 "+pipeline+" all", "shard 1 of 2 got rows=42")
 	rota("", "status "+start("overdue"), "timed out")
 	cancelled := start("cancelled")
-	rota("", "why cancelled", "is running on executor")
+	rota("", "logs "+cancelled, "waiting")
 	rota("", "job cancelled", `wait in app billing \(round_robin\)`)
 	rota("", "cancel "+cancelled, "")
 	rota("", "status -o json "+cancelled, `"outcome": "cancelled"`)
