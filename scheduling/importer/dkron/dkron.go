@@ -89,9 +89,6 @@ func readTags(job *draft.Job, task *draft.Task, entry *tree.Node) {
 
 func readShell(job *draft.Job, task *draft.Task, config *tree.Node, opt draft.Options) {
 	command, inShell := config.String("command"), config.Bool(false, "shell")
-	if inShell {
-		job.RefuseBackground(command) // waiting for such a process would change timeouts, overlap and dependent jobs
-	}
 	argv := []string{"/bin/sh", "-c", command}
 	if !inShell {
 		var err error
@@ -102,8 +99,10 @@ func readShell(job *draft.Job, task *draft.Task, config *tree.Node, opt draft.Op
 		} else if parser.Position >= 0 {
 			job.Notef(draft.Warning, "the command ends at its first ; & | < or >, as it did in Dkron without shell = true: use driver = \"shell\" to run all of it")
 			job.Notef(draft.Remark, "the full command was: %s", command) // not for the terminal: it may hold a password
+			command = string([]rune(command)[:parser.Position])
 		}
 	}
+	job.RefuseBackground(command) // waiting for such a process would change timeouts, overlap and dependent jobs
 	switch payload := tree.Parse(config, base64.StdEncoding.DecodeString, nil, "payload"); {
 	case len(payload) > 0:
 		task.RunWithInput(string(payload), argv...)

@@ -45,13 +45,15 @@ var (
 		regexp.MustCompile(`(?m)` + commandStart + `(?:cat|cp|mv|rm|touch|head|tail|gzip|gunzip|unzip|ls|mkdir)(?:[ \t]+[-+]\S+)*[ \t]+([A-Za-z_*][\w*./-]*)(?:\s|;|$)`),
 		regexp.MustCompile(`(?:\s|\s\d|&)>>?[ \t]*([A-Za-z_][\w./-]*)`),
 	}
-	// background matches the operator &, also in a URL without quotes.
-	background = regexp.MustCompile(`(?m)(?:^|[^&|<>])&(?:[ \t)]|$)|://[^\s&]*&\w`)
+	// background matches the operator & in a script, which may have other ampersands in a here-document. It also
+	// matches in a URL without quotes.
+	background = regexp.MustCompile(`(?m)&(?:[ \t)]|$)|://[^\s&]*&\w`)
 	// detaches matches commands that start a process for which the shell cannot wait.
 	detaches = regexp.MustCompile(`\bdisown\b|\bscreen\b[^;&|\n]* -(?:\w*(?:dm|md)|d -m)|\btmux new(?:-session)?\b[^;&|\n]* -d`)
 	// nestedShell matches the shell and the quoted code of "sh -c".
 	nestedShell = regexp.MustCompile(`\b((?:ba|da)?sh)[ \t]+-\w*c[ \t]+(?:'([^']*)'|"((?:[^"\\]|\\.)*)")`)
-	waits       = regexp.MustCompile(`(?m)` + commandStart + `wait(?:[\s;)]|$)`)
+	waits       = regexp.MustCompile(`(?m)(` + commandStart + `)wait([\s;)]|$)`)
+	arithmetic  = regexp.MustCompile(`\(\([^()]*\)\)`)
 	// dropsTrap matches commands after which the trap of WaitPrefix no longer runs.
 	dropsTrap = regexp.MustCompile(`(?m)` + commandStart + `(?:trap\b|exec[ \t]+[^\s\d<>&])`)
 )
@@ -94,35 +96,42 @@ func (j *Job) CheckDirectory(dir, script string, isShell bool, former string) {
 	}
 }
 
-// CheckBackground pauses the job if its shell code starts a process that is meant to outlive the command. shell is
-// the path or the name of the shell that runs the code.
-func (j *Job) CheckBackground(shell, code string) {
-	if leavesProcess(shell, code) || nestedLeavesProcess(code) {
+// CheckBackground pauses the job if its script starts a process that is meant to outlive it. shell is the path or the
+// name of the shell that runs the script.
+func (j *Job) CheckBackground(shell, script string) {
+	code := shellCode(shell, script)
+	if found, _ := findBackground(code); found && background.MatchString(code) || escapesShell(script) {
 		j.pauseForBackground()
 	}
 }
 
 // RefuseBackground is CheckBackground for one command line of /bin/sh, in which every lone & is an operator.
 func (j *Job) RefuseBackground(command string) {
-	code := bareShell(command)
-	if found, _ := findBackground(code); found && !waits.MatchString(code) {
+	if leavesProcess("sh", command) {
 		j.pauseForBackground()
-	} else {
-		j.CheckBackground("sh", command)
 	}
 }
 
-func leavesProcess(shell, code string) bool {
-	bare := bareShell(code)
-	if name := path.Base(shell); name == "sh" || name == "dash" { // dash reads "a &>b" as "a & >b"
-		bare = strings.ReplaceAll(bare, "&>", "& >")
+// shellCode is bareShell without the ampersands that do not start a background process in the shell.
+func shellCode(shell, code string) string {
+	both := ">"
+	if name := path.Base(shell); name == "sh" || name == "dash" {
+		both = "& >" // dash reads "a &>b" as "a & >b"
 	}
-	return detaches.MatchString(bare) || background.MatchString(bare) && !waits.MatchString(bare)
+	return strings.NewReplacer("&&", ";", ">&", ">", "<&", "<", "|&", "|", "&>", both).Replace(arithmetic.ReplaceAllString(bareShell(code), "0"))
 }
 
-// nestedLeavesProcess is leavesProcess for the code of "sh -c", whose processes the outer shell cannot wait for.
-func nestedLeavesProcess(code string) bool {
-	return slices.ContainsFunc(nestedShell.FindAllStringSubmatch(commentLine.ReplaceAllString(code, ""), -1), func(m []string) bool { return leavesProcess(m[1], m[2]+m[3]) })
+// leavesProcess reports whether a command line starts a process that it does not wait for.
+func leavesProcess(shell, command string) bool {
+	found, _ := findBackground(shellCode(shell, command))
+	return found || escapesShell(command)
+}
+
+// escapesShell reports whether code starts a process for which its shell cannot wait: one that detaches, or one that
+// the code of "sh -c" leaves behind.
+func escapesShell(code string) bool {
+	nested := nestedShell.FindAllStringSubmatch(commentLine.ReplaceAllString(code, ""), -1)
+	return detaches.MatchString(bareShell(code)) || slices.ContainsFunc(nested, func(m []string) bool { return leavesProcess(m[1], m[2]+m[3]) })
 }
 
 func (j *Job) pauseForBackground() {
@@ -136,18 +145,13 @@ const WaitPrefix = "trap wait EXIT; "
 // AwaitBackground returns a command line for a shell, with WaitPrefix if it starts background processes, which rota
 // would otherwise kill. It pauses the job if the shell cannot wait for them.
 func (j *Job) AwaitBackground(shell, command string) string {
-	code := bareShell(command)
-	switch path.Base(shell) {
-	case "sh", "dash": // dash reads "a &>b" as "a & >b"
-	case "bash":
-		code = strings.ReplaceAll(code, "&>", ">")
-	default:
+	if !slices.Contains([]string{"sh", "dash", "bash"}, path.Base(shell)) {
 		j.CheckBackground(shell, command)
 		return command
 	}
-	found, inSubshell := findBackground(code)
-	switch found = found && !waits.MatchString(code); {
-	case detaches.MatchString(code), nestedLeavesProcess(command), found && (inSubshell || dropsTrap.MatchString(code)):
+	code := shellCode(shell, command)
+	switch found, inSubshell := findBackground(code); {
+	case escapesShell(command), inSubshell, found && dropsTrap.MatchString(code):
 		j.pauseForBackground()
 	case found:
 		j.Notef(Remark, "the command waits for the processes that & may start in the background, because rota would kill them when it ends")
@@ -156,23 +160,22 @@ func (j *Job) AwaitBackground(shell, command string) string {
 	return command
 }
 
-// notBackground removes the other operators that contain an ampersand.
-var notBackground = strings.NewReplacer("&&", "", ">&", "", "<&", "", "|&", "")
-
-// findBackground reports whether the result of bareShell has the operator &, and whether it has one in parentheses.
+// findBackground reports whether the result of shellCode has an operator & that no "wait" of the same shell follows,
+// and whether it has such an operator in parentheses.
 func findBackground(code string) (found, inSubshell bool) {
-	depth := 0
-	for _, c := range notBackground.Replace(code) {
-		switch c {
-		case '(':
-			depth++
-		case ')':
-			depth = max(depth-1, 0)
-		case '&':
-			found, inSubshell = true, inSubshell || depth > 0
+	const waitMark = '\x00'
+	pending := []bool{false} // for the shell and each open subshell
+	for _, c := range waits.ReplaceAllString(code, "${1}"+string(waitMark)+"${2}") {
+		switch last := len(pending) - 1; {
+		case c == '(':
+			pending = append(pending, false)
+		case c == ')' && last > 0:
+			inSubshell, pending = inSubshell || pending[last], pending[:last]
+		case c == '&' || c == waitMark:
+			pending[last] = c == '&'
 		}
 	}
-	return found, inSubshell
+	return inSubshell || slices.Contains(pending, true), inSubshell
 }
 
 // CheckUserVariables pauses the job if the task sets a variable that rota replaces for a task with a user.

@@ -37,6 +37,13 @@ func TestCheckBackground(t *testing.T) {
 		"sh -c 'a &>/log'":                 true,
 		`bash -c "a && b 2>&1"`:            false,
 		"a & b & wait":                     false,
+		"a & wait; b &":                    true,
+		"(a &); wait":                      true,
+		"(a & wait); b && wait":            false,
+		"a & b && wait":                    false,
+		"sh -c 'a&b'":                      true,
+		"sh -c 'echo $((1 & 2))'":          false,
+		"cat <<E\n&nbsp;\nE":               false,
 		"a && b &> /log 2>&1 |& cat":       false,
 		`curl "http://a/?b& c" \& # d & e`: false,
 	} {
@@ -48,7 +55,7 @@ func TestCheckBackground(t *testing.T) {
 }
 
 func TestShellThatCannotWaitIsPaused(t *testing.T) {
-	for code, want := range map[string]bool{"a & exec b": true, "exec >/log; a &": false, "a & b": false} {
+	for code, want := range map[string]bool{"a & exec b": true, "exec >/log; a &": false, "a & b": false, "(a &); wait": true} {
 		var job Job
 		if job.AwaitBackground("/bin/sh", code); job.has(Paused) != want {
 			t.Errorf("%q: paused is %t, want %t", code, !want, want)
