@@ -208,12 +208,17 @@ func (a *API) sendLog(w http.ResponseWriter, r *http.Request, ref model.AttemptR
 		setLogSize(w, parts...)
 	}
 	hadEnded := a.hasEnded(ref)
+	var sent []StreamStart
 	if source, ok := a.Logs.(ChunkSource); ok && l.chunks {
-		err = a.sendChunks(ctx, w, source, ref, l, func() string { return a.missing(r, ref, l.follow) })
+		sent = l.starts()
+		err = a.sendChunks(ctx, w, source, ref, sent, l.follow, func() string { return a.missing(r, ref, l.follow) })
 	} else {
 		err = a.sendText(ctx, w, ref, l, a.missing(r, ref, false))
 	}
-	if err == nil && l.follow && a.goesOnElsewhere(r, ref, l.chunks && !hadEnded) {
+	if hadEnded {
+		sent = nil // asking again would give the same output
+	}
+	if err == nil && l.follow && a.callHasMore(r, ref, sent) {
 		err = errHandedOver
 	}
 	return pipeline.Ended(ctx, r, err)
@@ -262,15 +267,14 @@ func chunkReader(ctx context.Context, copyTo ChunkCopier) io.ReadCloser {
 // where the stream begins, so that a client whose connection breaks before there is any
 // output does not begin by tail again, behind what was written meanwhile.
 // The last one says why some of the output is missing, if so: of an attempt that runs it
-// is not known before.
-func (a *API) sendChunks(ctx context.Context, w http.ResponseWriter, source ChunkSource, ref model.AttemptRef, l logQuery, missing func() string) error {
-	starts := l.starts()
+// is not known before. It advances starts to the end of what it has sent.
+func (a *API) sendChunks(ctx context.Context, w http.ResponseWriter, source ChunkSource, ref model.AttemptRef, starts []StreamStart, follow bool, missing func() string) error {
 	for i := range starts {
 		if err := fixStart(ctx, source, ref, &starts[i]); err != nil {
 			return err
 		}
 	}
-	copyTo, err := source.Chunks(ref, starts, l.follow)
+	copyTo, err := source.Chunks(ref, slices.Clone(starts), follow)
 	if err != nil {
 		return err
 	}
@@ -289,6 +293,11 @@ func (a *API) sendChunks(ctx context.Context, w http.ResponseWriter, source Chun
 		if err := lines.Encode(c); err != nil {
 			return err
 		}
+		for i := range starts {
+			if starts[i].Stream == c.Stream && len(c.Data) > 0 {
+				starts[i].Offset = c.Offset + int64(len(c.Data))
+			}
+		}
 		return pipeline.Flush(ctl)
 	}
 	if err := copyTo(ctx, send); err != nil {
@@ -303,10 +312,9 @@ func (a *API) sendChunks(ctx context.Context, w http.ResponseWriter, source Chun
 // errHandedOver cuts a response off, so that the client asks again from its offsets.
 var errHandedOver = fmt.Errorf("%w: another agent follows the handler now", model.ErrConflict)
 
-// goesOnElsewhere reports whether an attempt that has ended on this node is a call that another agent follows, or will
-// follow (rule 38). With askAgain it is true for every call, because an agent that was adopting the call may have
-// copied more of the log after the response had reached its end.
-func (a *API) goesOnElsewhere(r *http.Request, ref model.AttemptRef, askAgain bool) bool {
+// callHasMore reports whether an attempt whose output has ended on this node is a call with more of a log (rule 38).
+// Either another agent follows it, or an agent that was still adopting it has copied lines beyond the offsets in sent.
+func (a *API) callHasMore(r *http.Request, ref model.AttemptRef, sent []StreamStart) bool {
 	l := logQuery{task: ref.Task, shard: ref.Shard, attempt: ref.Attempt}
 	attempt, err := findAttempt(a.Store.Read(), ref.RunID, &l)
 	if err != nil || a.copy != nil || attempt.Call == nil {
@@ -315,7 +323,10 @@ func (a *API) goesOnElsewhere(r *http.Request, ref model.AttemptRef, askAgain bo
 	if attempt.Node == a.NodeID {
 		attempt = a.endOf(r, ref.RunID, l, attempt) // the report of its end may be on the way
 	}
-	return askAgain || attempt.EndedAt == 0 || attempt.Node != a.NodeID
+	return attempt.EndedAt == 0 || attempt.Node != a.NodeID || slices.ContainsFunc(sent, func(end StreamStart) bool {
+		parts, err := a.readParts(ref, &logQuery{stream: end.Stream}, 0)
+		return err == nil && parts[0].Size > end.Offset
+	})
 }
 
 func (a *API) hasEnded(ref model.AttemptRef) bool {

@@ -1,0 +1,54 @@
+package httpapi
+
+import (
+	"context"
+	"io"
+	"net/http/httptest"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// endingLogs sends three bytes of stdout, and then ends the attempt with an output of the given size.
+type endingLogs struct {
+	fakeLogs
+	size int64
+	end  func()
+}
+
+func (l *endingLogs) Chunks(model.AttemptRef, []StreamStart, bool) (ChunkCopier, error) {
+	return func(_ context.Context, send func(api.LogChunk) error) error {
+		defer l.end()
+		return send(api.LogChunk{Stream: StreamStdout, Data: []byte("one")})
+	}, nil
+}
+
+func (l *endingLogs) Part(model.AttemptRef, StreamStart, int64) (LogPart, error) {
+	return LogPart{LogRange: api.LogRange{Size: l.size}}, nil
+}
+
+func TestFollowedHandlerLogIsCutOffOnlyIfThereIsMore(t *testing.T) {
+	for size, wantCut := range map[int64]bool{3: false, 6: true} {
+		w := newWorld(t)
+		w.node(1)
+		w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+		w.must(model.OpApplyDeclared, &model.ApplyDeclared{Apps: billingApp(model.DefaultNamespace)})
+		w.registerExecutor(model.DefaultNamespace, "billing")
+		job := callingJob("settle")
+		job.Params, job.Tasks[0].Handler.Params = nil, ""
+		w.putJob(job, 0)
+		run := w.manual("a", 1)
+		w.arm(run, 1)
+		w.started(run)
+		w.api.cfg.Logs = &endingLogs{size: size, end: func() { w.ended(run) }}
+		w.api.wire()
+		server := httptest.NewServer(w.api)
+		resp := open(t, server, "/v1/runs/"+run+"/logs?follow=true&stream=stdout&stdout_offset=0", "Accept", api.ChunkType)
+		if body, err := io.ReadAll(resp.Body); (err != nil) != wantCut {
+			t.Errorf("%d bytes are stored, and the response is %s with the error %v", size, body, err)
+		}
+		server.Close()
+	}
+}
