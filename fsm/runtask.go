@@ -192,7 +192,7 @@ func cutTask(c *change, run *model.Run, t *model.Task, rt *model.RunTask) (why s
 	}
 	var items []string
 	switch {
-	case s.PerExecutor: // without an executor, the first one that registers does all the work
+	case s.PerExecutor: // if no executor is registered, a single shard waits for the first one
 		rt.Executors = c.ExecutorAddresses(model.JobKey{Namespace: run.Namespace, Name: t.App()})
 		rt.Shards = max(len(rt.Executors), 1)
 		c.chargeReads(rt.Shards)

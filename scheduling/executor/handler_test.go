@@ -1,7 +1,10 @@
 package executor
 
 import (
+	"errors"
 	"io"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -430,6 +433,50 @@ func TestAdoptedCallIsNotTakenForOlderThanItsRival(t *testing.T) {
 		r.listen(false, false)
 		r.pass(2 * lostAfter)
 		r.want(ref, model.ShardRunning, "", 1)
+		r.callBack(ref, 200, "")
+	})
+}
+
+func TestAdoptedCallDoesNotKillALaterRun(t *testing.T) {
+	withExecutor(t, func(r *handlerRig) {
+		ref := r.fire(handlerJob(model.Task{}))
+		r.listen(true, false)
+		r.pass(3 * time.Second)
+		r.restartAgent() // the start was never reported
+		r.listen(false, false)
+		r.pass(3 * time.Second)
+		rival := r.arm(handlerJob(model.Task{}), elsewhere, 1)
+		r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: r.clock.Now(), Node: elsewhere, Incarnation: 1, Reports: []fsm.Report{
+			{AttemptRef: rival, Kind: fsm.ReportStarted, StartedAt: r.clock.Now(), Executor: standInAddress},
+		}})
+		r.cancel(ref)
+		r.pass(time.Minute)
+		r.wantKills(0)
+		r.want(ref, model.ShardCancelled, model.AttemptCancelled, 1)
+	})
+}
+
+func TestMissingLogOfARunningHandlerIsExplained(t *testing.T) {
+	withExecutor(t, func(r *handlerRig) {
+		ref := r.call(model.Task{})
+		wantReason := func(want string) {
+			t.Helper()
+			r.pass(2 * maxLogPoll)
+			if got := r.Unstored(t.Context(), ref); !strings.Contains(got, want) || want == "" && got != "" {
+				t.Errorf("the reason is %q, want %q", got, want)
+			}
+		}
+		r.executor.Behave(xxljobtest.Behavior{Down: true})
+		wantReason("fetching the log from executor " + standInAddress)
+		r.executor.Behave(xxljobtest.Behavior{})
+		wantReason("")
+
+		dir := r.outputDir(ref)
+		if err := errors.Join(os.MkdirAll(filepath.Dir(dir), 0o700), os.WriteFile(dir, nil, 0o600)); err != nil {
+			t.Fatal(err)
+		}
+		r.executor.Print("one")
+		wantReason("not a directory")
 		r.callBack(ref, 200, "")
 	})
 }

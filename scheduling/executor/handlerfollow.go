@@ -3,6 +3,7 @@ package executor
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"strings"
@@ -34,8 +35,8 @@ const (
 	lostAfter = 90 * time.Second
 )
 
-// handlerCall is what a node knows of an attempt of the xxl-job driver. The executor's lock guards followed and result,
-// and log.Executor until followed is set. The other fields belong to the goroutine that follows the call.
+// handlerCall is what a node knows of an attempt of the xxl-job driver. The executor's lock guards followed, result
+// and missing, and log.Executor until followed is set. The other fields belong to the goroutine that follows the call.
 type handlerCall struct {
 	app   model.JobKey
 	jobID int32
@@ -45,13 +46,15 @@ type handlerCall struct {
 	// mayBeKilled if that agent had a reason to kill the handler.
 	began                int64
 	adopted, mayBeKilled bool
-	// startUnknown is true if the log has only a lower bound for the start, which cannot be compared with other runs.
-	startUnknown bool
+	// startedBy is an upper bound for the start if the log has only a lower bound, and otherwise 0.
+	startedBy model.Time
 	// unconfirmed is true while the executor may have yet to read the call, so that being idle means nothing.
 	unconfirmed bool
 
 	followed bool
 	result   *model.HandlerResult
+	// missing explains why the copy of the log is incomplete at the moment, or is empty.
+	missing string
 	// changed, of one, signals the result. cancelled is closed to stop the handler, and dropped to stop following it.
 	changed            chan struct{}
 	cancelled, dropped chan struct{}
@@ -76,7 +79,9 @@ func (e *Executor) adoptCall(ctx context.Context, v nodestate.View, s *model.Sha
 	call := newHandlerCall(s, definition.Task)
 	earliest := max(s.Current.ArmedAt, run.StartFrom(s))
 	startedAt := min(rc.now, cmp.Or(s.Current.StartedAt, earliest))
-	call.startUnknown = startedAt <= earliest
+	if startedAt <= earliest {
+		call.startedBy = rc.now
+	}
 	call.began, call.adopted, call.followed = e.cfg.Clock.Mono()-int64(rc.now-startedAt), true, true
 	call.mayBeKilled = s.Why == model.WhyCancel || call.task.Timeout > 0 && rc.now >= startedAt.Add(call.task.Timeout)
 	a := &attempt{state: live, call: call, weight: s.Weight, dir: e.runOutputDir(run, s.Ref()), heldRound: e.round}
@@ -251,9 +256,9 @@ func (f *follower) probe(ctx context.Context) (state xxljob.State, reachable boo
 		reachable = err == nil
 	}
 	v := f.e.cfg.Handlers.Store.Read()
-	if s := v.Shard(f.ref.RunID, f.ref.Task, f.ref.Shard); s != nil && s.Current.StartedAt != 0 && !f.startUnknown && state != xxljob.Idle {
+	if s := v.Shard(f.ref.RunID, f.ref.Task, f.ref.Shard); s != nil && s.Current.StartedAt != 0 && state != xxljob.Idle {
 		for other := range v.RivalCalls(s) {
-			f.superseded = f.superseded || other.Current.StartedAt > s.Current.StartedAt && other.Current.Call.Executor == f.log.Executor
+			f.superseded = f.superseded || other.Current.StartedAt > max(s.Current.StartedAt, f.startedBy) && other.Current.Call.Executor == f.log.Executor
 		}
 	}
 	if f.superseded {
@@ -270,8 +275,17 @@ func (f *follower) copyLog(ctx context.Context) bool {
 	if client == nil {
 		return false
 	}
-	text, _ := client.ReadLog(ctx, &f.log) // many executors keep no log
+	text, err := client.ReadLog(ctx, &f.log)
 	f.record(text)
+	missing := ""
+	if _, refused := errors.AsType[*xxljob.RefusedError](err); err != nil && !refused { // many executors keep no log
+		missing = fmt.Sprintf("fetching the log from executor %s: %v", f.log.Executor, err)
+	} else if f.output != nil {
+		missing = f.output.Unstored()
+	}
+	f.e.mu.Lock()
+	f.missing = missing
+	f.e.mu.Unlock()
 	return text != ""
 }
 

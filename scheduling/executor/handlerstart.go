@@ -143,7 +143,8 @@ func runsRival(v *fsm.View, s *model.Shard, executor string) bool {
 	return false
 }
 
-// mayStart reports whether a shard need not wait for another run. That run could be the one that is asking.
+// mayStart reports whether a shard's run has no earlier run to wait for. A rival that is still waiting must not block
+// the caller, because it may be waiting for the caller's run.
 func mayStart(v *fsm.View, s *model.Shard) bool {
 	run := v.Run(s.RunID)
 	return run != nil && v.ConditionMet(run)

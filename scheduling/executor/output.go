@@ -210,6 +210,12 @@ func (e *Executor) Unstored(ctx context.Context, ref model.AttemptRef) string {
 	if !e.Running(ref) {
 		return ""
 	}
+	e.mu.Lock()
+	if a := e.attempts[ref]; a != nil && a.call != nil {
+		defer e.mu.Unlock()
+		return a.call.missing
+	}
+	e.mu.Unlock()
 	ctx, cancel := context.WithTimeout(ctx, unstoredTimeout)
 	defer cancel()
 	list, err := e.cfg.Processes.List(ctx)

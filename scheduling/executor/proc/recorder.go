@@ -20,8 +20,16 @@ func (r *Recorders) New(dir string, limit int64, secrets []string) *Recorder {
 	return &Recorder{out}
 }
 
-// Write appends text to standard output. A failure to store it is reported by Finish.
+// Write appends text to standard output. A failure to store it is reported by Unstored and Finish.
 func (r *Recorder) Write(text string) { r.out.write(&r.out.out, []byte(text)) }
+
+// Unstored returns why some of the text could not be stored, or "" if all of it was.
+func (r *Recorder) Unstored() string {
+	if why := r.out.unstored.Load(); why != nil {
+		return *why
+	}
+	return ""
+}
 
 // Finish closes the files, and sets the fields of a result that describe the output.
 func (r *Recorder) Finish(result *Result) { r.out.finish(result) }
