@@ -6,7 +6,9 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"math"
+	"path"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -87,6 +89,9 @@ func readTags(job *draft.Job, task *draft.Task, entry *tree.Node) {
 	}
 }
 
+// launchers are the programs whose arguments can start a background process on the same machine.
+var launchers = []string{"sh", "dash", "bash", "screen", "tmux", "sudo", "nohup", "env"}
+
 func readShell(job *draft.Job, task *draft.Task, config *tree.Node, opt draft.Options) {
 	command, inShell := config.String("command"), config.Bool(false, "shell")
 	argv := []string{"/bin/sh", "-c", command}
@@ -102,7 +107,9 @@ func readShell(job *draft.Job, task *draft.Task, config *tree.Node, opt draft.Op
 			command = string([]rune(command)[:parser.Position])
 		}
 	}
-	job.RefuseBackground(command) // waiting for such a process would change timeouts, overlap and dependent jobs
+	if slices.Contains(launchers, path.Base(argv[0])) {
+		job.RefuseBackground(command) // waiting for such a process would change timeouts, overlap and dependent jobs
+	}
 	switch payload := tree.Parse(config, base64.StdEncoding.DecodeString, nil, "payload"); {
 	case len(payload) > 0:
 		task.RunWithInput(string(payload), argv...)

@@ -51,9 +51,12 @@ var (
 	// detaches matches commands that start a process for which the shell cannot wait.
 	detaches = regexp.MustCompile(`\bdisown\b|\bscreen\b[^;&|\n]* -(?:\w*(?:dm|md)|d -m)|\btmux new(?:-session)?\b[^;&|\n]* -d`)
 	// nestedShell matches the shell and the quoted code of "sh -c".
-	nestedShell = regexp.MustCompile(`\b((?:ba|da)?sh)[ \t]+-\w*c[ \t]+(?:'([^']*)'|"((?:[^"\\]|\\.)*)")`)
+	nestedShell = regexp.MustCompile(`\b((?:ba|da)?sh)(?:[ \t]+--?\w+)*[ \t]+-\w*c[ \t]+(?:'([^']*)'|"((?:[^"\\]|\\.)*)")`)
 	waits       = regexp.MustCompile(`(?m)(` + commandStart + `)wait([\s;)]|$)`)
 	arithmetic  = regexp.MustCompile(`\(\([^()]*\)\)`)
+	// runsOutOfOrder matches a function, a here-document or a case command, with which the order of the text does not
+	// show whether a "wait" follows an &.
+	runsOutOfOrder = regexp.MustCompile(`\w[ \t]*\(\)|\bfunction\b|<<|\besac\b`)
 	// dropsTrap matches commands after which the trap of WaitPrefix no longer runs.
 	dropsTrap = regexp.MustCompile(`(?m)` + commandStart + `(?:trap\b|exec[ \t]+[^\s\d<>&])`)
 )
@@ -100,7 +103,11 @@ func (j *Job) CheckDirectory(dir, script string, isShell bool, former string) {
 // name of the shell that runs the script.
 func (j *Job) CheckBackground(shell, script string) {
 	code := shellCode(shell, script)
-	if found, _ := findBackground(code); found && background.MatchString(code) || escapesShell(script) {
+	found, _ := findBackground(code)
+	if runsOutOfOrder.MatchString(code) {
+		found = !waits.MatchString(code)
+	}
+	if found && background.MatchString(code) || escapesShell(script) {
 		j.pauseForBackground()
 	}
 }
@@ -131,8 +138,13 @@ func leavesProcess(shell, command string) bool {
 // the code of "sh -c" leaves behind.
 func escapesShell(code string) bool {
 	nested := nestedShell.FindAllStringSubmatch(commentLine.ReplaceAllString(code, ""), -1)
-	return detaches.MatchString(bareShell(code)) || slices.ContainsFunc(nested, func(m []string) bool { return leavesProcess(m[1], m[2]+m[3]) })
+	return detaches.MatchString(bareShell(code)) || slices.ContainsFunc(nested, func(m []string) bool {
+		return leavesProcess(m[1], m[2]+unescapeQuoted.Replace(m[3]))
+	})
 }
+
+// unescapeQuoted returns the content of a double-quoted string as a nested shell receives it.
+var unescapeQuoted = strings.NewReplacer(`\"`, `"`, `\\`, `\`)
 
 func (j *Job) pauseForBackground() {
 	j.Notef(Paused, "the command leaves a process in the background, and rota kills such processes when the command ends: "+
