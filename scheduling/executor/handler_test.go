@@ -467,7 +467,7 @@ func TestMissingLogOfARunningHandlerIsExplained(t *testing.T) {
 			}
 		}
 		r.executor.Behave(xxljobtest.Behavior{Down: true})
-		wantReason("fetching the log from executor " + standInAddress)
+		wantReason("the log cannot be fetched from executor " + standInAddress)
 		r.executor.Behave(xxljobtest.Behavior{})
 		wantReason("")
 
@@ -478,5 +478,17 @@ func TestMissingLogOfARunningHandlerIsExplained(t *testing.T) {
 		r.executor.Print("one")
 		wantReason("not a directory")
 		r.callBack(ref, 200, "")
+	})
+}
+
+func TestLogOfAnEndedHandlerSaysThatItsEndIsMissing(t *testing.T) {
+	withExecutor(t, func(r *handlerRig) {
+		ref := r.call(model.Task{})
+		r.executor.Behave(xxljobtest.Behavior{Down: true})
+		r.callBack(ref, 200, "done")
+		tail := string(r.want(ref, model.ShardSucceeded, model.AttemptSucceeded, 1).Tail)
+		if !strings.HasPrefix(tail, "[rota could not fetch the rest of the log: cannot connect") || !strings.HasSuffix(tail, "]\ndone\n") {
+			t.Errorf("the output is %q", tail)
+		}
 	})
 }

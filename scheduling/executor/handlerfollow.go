@@ -141,6 +141,8 @@ type follower struct {
 	dir     string
 	secrets []string
 	output  *proc.Recorder // nil until there is something to store
+	// fetchErr is the error of the last request for the log, unless the executor refused it.
+	fetchErr error
 
 	// stopping is the outcome for which the handler is being stopped, or empty. killed is true once the executor has
 	// accepted the request, and giveUpAt is the monotonic time until which its callback is awaited.
@@ -277,11 +279,14 @@ func (f *follower) copyLog(ctx context.Context) bool {
 	}
 	text, err := client.ReadLog(ctx, &f.log)
 	f.record(text)
+	if _, refused := errors.AsType[*xxljob.RefusedError](err); refused { // many executors keep no log
+		err = nil
+	}
 	missing := ""
-	if _, refused := errors.AsType[*xxljob.RefusedError](err); err != nil && !refused { // many executors keep no log
-		missing = fmt.Sprintf("fetching the log from executor %s: %v", f.log.Executor, err)
-	} else if f.output != nil {
-		missing = f.output.Unstored()
+	if f.fetchErr = err; err != nil {
+		missing = fmt.Sprintf("the log cannot be fetched from executor %s: %v", f.log.Executor, err)
+	} else if f.output != nil && f.output.Unstored() != "" {
+		missing = "the copy of the log could not be stored: " + f.output.Unstored()
 	}
 	f.e.mu.Lock()
 	f.missing = missing
@@ -348,6 +353,9 @@ func (f *follower) finish(ctx context.Context, a *attempt, result *model.Handler
 	endedAt := f.e.cfg.Clock.Mono()
 	if f.copyRest(ctx); !f.log.Ended && result != nil && tick.Sleep(ctx, lastLogDelay) {
 		f.copyRest(ctx)
+	}
+	if f.fetchErr != nil && !f.log.Ended {
+		f.record(fmt.Sprintf("[rota could not fetch the rest of the log: %v]\n", f.fetchErr))
 	}
 	outcome, reason, note := f.stopping, "", ""
 	answer := &httpcall.Result{}

@@ -29,19 +29,35 @@ func (l *endingLogs) Part(model.AttemptRef, StreamStart, int64) (LogPart, error)
 	return LogPart{LogRange: api.LogRange{Size: l.size}}, nil
 }
 
+func (*endingLogs) Unstored(context.Context, model.AttemptRef) string { return "the executor is down" }
+
+func withRunningHandler(t *testing.T) (*world, string) {
+	w := newWorld(t)
+	w.node(1)
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+	w.must(model.OpApplyDeclared, &model.ApplyDeclared{Apps: billingApp(model.DefaultNamespace)})
+	w.registerExecutor(model.DefaultNamespace, "billing")
+	job := callingJob("settle")
+	job.Params, job.Tasks[0].Handler.Params = nil, ""
+	w.putJob(job, 0)
+	run := w.manual("a", 1)
+	w.arm(run, 1)
+	w.started(run)
+	return w, run
+}
+
+func TestMissingHandlerLogDoesNotBlameTheDisk(t *testing.T) {
+	w, run := withRunningHandler(t)
+	w.api.cfg.Logs = &endingLogs{}
+	w.api.wire()
+	if got := w.call("GET", "/v1/runs/"+run+"/logs?offset=0", nil).Header().Get(api.HeaderLogMissing); got != "the executor is down" {
+		t.Errorf("the reason is %q", got)
+	}
+}
+
 func TestFollowedHandlerLogIsCutOffOnlyIfThereIsMore(t *testing.T) {
 	for size, wantCut := range map[int64]bool{3: false, 6: true} {
-		w := newWorld(t)
-		w.node(1)
-		w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
-		w.must(model.OpApplyDeclared, &model.ApplyDeclared{Apps: billingApp(model.DefaultNamespace)})
-		w.registerExecutor(model.DefaultNamespace, "billing")
-		job := callingJob("settle")
-		job.Params, job.Tasks[0].Handler.Params = nil, ""
-		w.putJob(job, 0)
-		run := w.manual("a", 1)
-		w.arm(run, 1)
-		w.started(run)
+		w, run := withRunningHandler(t)
 		w.api.cfg.Logs = &endingLogs{size: size, end: func() { w.ended(run) }}
 		w.api.wire()
 		server := httptest.NewServer(w.api)

@@ -31,7 +31,11 @@ func (a *API) missing(r *http.Request, ref model.AttemptRef, follow bool) string
 		attempt = a.endOf(r, ref.RunID, l, attempt)
 	}
 	if source, ok := a.Logs.(UnstoredSource); ok && attempt.EndedAt == 0 {
-		return notStored(source.Unstored(r.Context(), ref))
+		why := source.Unstored(r.Context(), ref)
+		if attempt.Call != nil { // the reason says whether fetching or storing has failed
+			return why
+		}
+		return notStored(why)
 	}
 	return unstored(attempt)
 }
