@@ -38,6 +38,9 @@ func readRun(ctx context.Context, client *api.Client, id string, after uint64, b
 		if err == nil && index <= after && !run.State.Ended() && !tick.Sleep(ctx, pollInterval) {
 			err = ctx.Err()
 		}
+		if after > 0 && api.ErrorCode(err) == api.CodeNotFound {
+			return run, index, &api.StatusError{Code: api.CodeNotFound, Message: fmt.Sprintf("run %s no longer exists: its job was deleted, or it was removed from the history", id)}
+		}
 		if err == nil || !api.Temporary(err) || ctx.Err() != nil || time.Now().After(deadline) {
 			return run, index, err
 		}

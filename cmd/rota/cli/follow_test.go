@@ -49,3 +49,18 @@ func TestTruncatedLogs(t *testing.T) {
 		}
 	}
 }
+
+func TestFollowedRunIsDeleted(t *testing.T) {
+	serve(t, map[string]http.HandlerFunc{
+		"GET /v1/runs/" + waitingID: func(w http.ResponseWriter, r *http.Request) {
+			if r.URL.Query().Has("index") {
+				refuse(404, api.CodeNotFound, "check the name")(w, r)
+				return
+			}
+			answer(200, stateOf(model.RunRunning, false))(w, r)
+		},
+	})
+	if got := execute(t.Context(), "", "logs", "-f", waitingID); got.code != 1 || !strings.Contains(got.stderr, "no longer exists: its job was deleted") {
+		t.Errorf("got %v", got)
+	}
+}

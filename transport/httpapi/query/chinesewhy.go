@@ -116,6 +116,7 @@ var chineseWhy = locale{
 	"no cause was recorded; its node may have been busy":                               "没有记录原因；所在节点当时可能繁忙",
 	"Started %s late":                                                                  "启动延迟了 %s",
 	", when a node became available. Until then":                                       "，直到有节点可用。此前的情况",
+	"no result was reported":                                                           "未报告结果",
 	"Attempt %d of %s ended on %s at %s (%s): %s":                                      "%[2]s 的第 %[1]d 次尝试于 %[4]s 在节点 %[3]s 上结束（%[5]s）：%[6]s",
 	"The output of %s was not stored on %s: %s.":                                       "%s 的输出未能保存在节点 %s 上：%s。",
 	"The node for %s is %s, %s.":                                                       "%s 被分配到节点 %s（%s）。",

@@ -148,3 +148,10 @@ func TestWhyDoesNotSuggestARetryOfARepeatedRun(t *testing.T) {
 		t.Errorf("want the run that repeats it, and no retry: %s", got)
 	}
 }
+
+func TestAttemptThatARestoreEndedHasAReason(t *testing.T) {
+	lost := &model.Attempt{ExitResult: model.ExitResult{Outcome: model.AttemptLost}}
+	if got := new(explanation).whyEnded(lost); got != "no result was reported" {
+		t.Errorf("the reason is %q", got)
+	}
+}

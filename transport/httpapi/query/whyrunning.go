@@ -116,6 +116,9 @@ func (e *explanation) whyEnded(a *model.Attempt) string {
 	if e.locale != nil && a.Outcome == model.AttemptFailed && a.ExitCode > 0 && a.Signal == "" && !a.OOM {
 		return e.text("exit code %d", a.ExitCode)
 	}
+	if a.Outcome == model.AttemptLost && a.Error == "" { // a restore has ended it
+		return e.text("no result was reported")
+	}
 	return a.WhyEnded()
 }
 
