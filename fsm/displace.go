@@ -142,6 +142,7 @@ func loseAttemptFor(c *change, old *model.Shard, outcome, reason, gone string, a
 	s.Current.Outcome, s.Current.EndedAt, s.Current.Error = outcome, at, c.clip(reason, model.MaxErrorText)
 	s.Current.Awaited = outcome == model.AttemptLost && c.supports(model.FeatureLateResults) && !s.Opener
 	s.Maybe = true
+	retireJobID(c, &s)
 	rejectOffer(c, &s, "may have started", at)
 	drained := s.State == model.ShardRunning && why == model.WhyDrain
 	if drained {

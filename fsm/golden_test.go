@@ -242,7 +242,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.History]():      {"Outcomes"},
 	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks"},
 	reflect.TypeFor[FireDecision]():       {"Cause", "Jitter"},
-	reflect.TypeFor[Report]():             {"NoRoom", "Fault", "Elsewhere", "Used", "Masked", "Final", "Executor"},
+	reflect.TypeFor[Report]():             {"NoRoom", "Fault", "Elsewhere", "Used", "Masked", "Final", "Executor", "Generation"},
 	reflect.TypeFor[model.Placing]():      {"Strategy"},
 	reflect.TypeFor[PruneHistory]():       {"Forget", "Counts"},
 	reflect.TypeFor[model.JobVersion]():   {"By", "DeletedAt", "DeletedBy", "Source", "Precursor"},

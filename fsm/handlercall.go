@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"iter"
 	"maps"
+	"slices"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/internal/storage"
@@ -95,7 +97,7 @@ func (v *View) RunningCalls(app model.JobKey) map[string]int {
 	return running
 }
 
-// RivalCalls yields the held shards of other runs that have the same jobId as s. An executor refuses s while it is
+// RivalCalls yields the held shards of other runs that have the same first jobId as s. An executor refuses s while it is
 // running one of them.
 func (v *View) RivalCalls(s *model.Shard) iter.Seq[*model.Shard] {
 	return func(yield func(*model.Shard) bool) {
@@ -147,14 +149,62 @@ func newCall(c *change, s *model.Shard) *model.HandlerCall {
 }
 
 // noteExecutor records which executor a node has called, and returns the shard as it is then.
-func noteExecutor(c *change, old *model.Shard, address string) *model.Shard {
-	if address == "" || heldCall(old) == nil || old.Current.Call.Executor != "" {
+func noteExecutor(c *change, old *model.Shard, r *Report) *model.Shard {
+	if r.Executor == "" || heldCall(old) == nil || old.Current.Call.Executor != "" {
 		return old
 	}
 	s, call := *old, *old.Current.Call
-	call.Executor, s.Current.Call = model.Clip(address, model.MaxExecutorAddress), &call
+	call.Executor, call.Generation, s.Current.Call = model.Clip(r.Executor, model.MaxExecutorAddress), r.Generation, &call
 	c.putShard(&s)
 	return &s
+}
+
+// retireJobID gives the later calls of a shard a new jobId on the executor of its current attempt, which has ended
+// although its handler may still be running.
+func retireJobID(c *change, s *model.Shard) {
+	call := s.Current.Call
+	if call == nil {
+		return
+	}
+	old, firstID := c.Executor(model.JobKey{Namespace: s.Namespace, Name: call.App}, call.Executor), model.HandlerJobID(s)
+	if old == nil || old.Generation(firstID) > call.Generation {
+		return
+	}
+	e := *old
+	others := slices.DeleteFunc(slices.Clone(old.Generations), func(g model.JobGeneration) bool { return g.FirstID == firstID })
+	e.Generations = others[max(len(others)+1-model.MaxJobGenerations, 0):]
+	e.Generations = append(e.Generations, model.JobGeneration{FirstID: firstID, Generation: call.Generation + 1})
+	c.put(tableExecutors, &e)
+}
+
+// timeoutMargin covers a node that kills a handler slightly before the log shows it as overdue.
+const timeoutMargin = model.Duration(time.Second)
+
+// NextGeneration returns the generation of the jobId with which a shard calls an executor at the given time. It avoids
+// the jobId of another run's attempt that is being stopped there.
+func (v *View) NextGeneration(s *model.Shard, address string, now model.Time) int {
+	generation := v.Executor(model.JobKey{Namespace: s.Namespace, Name: s.App}, address).Generation(model.HandlerJobID(s))
+	for other := range v.RivalCalls(s) {
+		call := other.Current.Call
+		if call.Executor != address {
+			continue
+		}
+		generation = max(generation, call.Generation)
+		if isStopping(other) || isOverdue(other, v.Spec(v.Run(other.RunID)).Task(other.Task), now.Add(timeoutMargin)) {
+			generation = max(generation, call.Generation+1)
+		}
+	}
+	return generation
+}
+
+// isStopping reports whether the node of a call has been told to kill its handler.
+func isStopping(s *model.Shard) bool {
+	return s.Why == model.WhyCancel || s.State == model.ShardRunning && s.Why == model.WhyDrain
+}
+
+// isOverdue reports whether the current attempt of a shard has reached its timeout.
+func isOverdue(s *model.Shard, task *model.Task, now model.Time) bool {
+	return task.Timeout > 0 && s.Current.StartedAt != 0 && now >= s.Current.StartedAt.Add(task.Timeout)
 }
 
 // dropResult removes the callback from an attempt that has ended. Its message is not masked, and the attempt has its own
@@ -188,9 +238,7 @@ func recordCallback(c *change, callback *Callback, at model.Time) error {
 		applyLateResult(c, old, c.reportOfResult(old, a, result, at), at)
 		return nil
 	}
-	timeout := c.taskOf(c.Run(old.RunID), old.Task).Timeout
-	result.Cancelled = old.Why == model.WhyCancel
-	result.Overdue = timeout > 0 && a.StartedAt != 0 && at >= a.StartedAt.Add(timeout)
+	result.Cancelled, result.Overdue = isStopping(old), isOverdue(old, c.taskOf(c.Run(old.RunID), old.Task), at)
 	s, call := *old, *a.Call
 	call.Result, s.Current.Call = result, &call
 	c.putShard(&s)
@@ -253,9 +301,6 @@ func handOverCall(c *change, from string, p *Placement, at model.Time) error {
 	}
 	s := *old
 	s.Current.Node, s.Current.Incarnation, s.Current.Placed = p.Node, p.Incarnation, c.clip(p.Reason, model.MaxErrorText)
-	if s.Why == model.WhyDrain {
-		s.Why = ""
-	}
 	c.putShard(&s)
 	addNode(c, c.Run(s.RunID), p.Node)
 	return nil

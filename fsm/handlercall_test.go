@@ -187,6 +187,44 @@ func TestCallbackOfKilledHandlerIsNoSuccess(t *testing.T) {
 	}
 }
 
+func TestJobIDChangesOnlyIfTheHandlerMayStillRun(t *testing.T) {
+	for name, c := range map[string]struct {
+		kind    ReportKind
+		outcome string
+		want    int
+	}{
+		"succeeded": {ReportEnded, model.AttemptSucceeded, 0},
+		"failed":    {ReportEnded, model.AttemptFailed, 0},
+		"cancelled": {ReportEnded, model.AttemptCancelled, 1},
+		"timeout":   {ReportEnded, model.AttemptTimeout, 1},
+		"evicted":   {ReportKilled, model.AttemptKilled, 1},
+		"lost":      {ReportLost, model.AttemptLost, 1},
+	} {
+		l, shard := armedCall(t, nil)
+		s := shard()
+		l.sent(s, executorAddress(0))
+		l.took(l.report(shard(), c.kind, c.outcome))
+		if here, other := l.view().NextGeneration(s, executorAddress(0), l.now), l.view().NextGeneration(s, executorAddress(1), l.now); here != c.want || other != 0 {
+			t.Errorf("%s: the generation is %d on its executor and %d on another, want %d and 0", name, here, other, c.want)
+		}
+	}
+}
+
+func TestGenerationsOfAnExecutorAreBounded(t *testing.T) {
+	l, shard := armedCall(t, nil)
+	s, executor := shard(), *l.view().Executor(key("app"), executorAddress(0))
+	for id := range int32(model.MaxJobGenerations) {
+		executor.Generations = append(executor.Generations, model.JobGeneration{FirstID: id, Generation: 7})
+	}
+	l.putRow(tableExecutors, &executor)
+	l.sent(s, executorAddress(0))
+	l.took(l.report(shard(), ReportEnded, model.AttemptTimeout))
+	e := l.view().Executor(key("app"), executorAddress(0))
+	if got := []int{e.Generation(0), e.Generation(1), e.Generation(model.HandlerJobID(s))}; !slices.Equal(got, []int{0, 7, 1}) {
+		t.Errorf("the generations of the oldest, the next and the newest shard are %v", got)
+	}
+}
+
 func TestOnlySentCallsAreHandedOver(t *testing.T) {
 	l, shard := armedCall(t, nil)
 	if err := l.handOver(shard(), "n2"); !errors.Is(err, model.ErrStale) {

@@ -65,6 +65,8 @@ type Report struct {
 	Final bool `codec:"fi,omitempty" json:"final,omitempty"`
 	// Executor is the address of the executor that an attempt of the xxl-job driver has called.
 	Executor string `codec:"ex,omitempty" json:"executor,omitempty"`
+	// Generation selects the jobId of that call.
+	Generation int `codec:"ge,omitempty" json:"generation,omitempty"`
 }
 
 // ReportAttempts carries the reports of one incarnation of one node.
@@ -105,7 +107,7 @@ func applyReport(c *change, cmd *ReportAttempts, r *Report) error {
 		applyLateResult(c, s, r, cmd.At)
 		return nil
 	}
-	return applyCurrentReport(c, noteExecutor(c, s, r.Executor), r, cmd.At)
+	return applyCurrentReport(c, noteExecutor(c, s, r), r, cmd.At)
 }
 
 // applyCurrentReport applies a report about the current attempt of a shard.
@@ -116,12 +118,13 @@ func applyCurrentReport(c *change, s *model.Shard, r *Report, at model.Time) err
 	case ReportEnded:
 		return reportEnded(c, s, r, at)
 	case ReportKilled:
-		if c.supports(model.FeatureFullAttemptReports) && !s.Current.Call.HasResult() {
+		evicted := s.Current.Call != nil && r.Outcome == model.AttemptKilled // its node has asked the handler to stop
+		if c.supports(model.FeatureFullAttemptReports) && (evicted || !s.Current.Call.HasResult()) {
 			killed := *s
 			keepEnd(c, &killed.Current, r)
 			s = &killed
 		}
-		if s.Current.Call != nil { // no node can kill a handler, so its callback is still awaited
+		if s.Current.Call != nil && !evicted { // a handler outlives its node, so its callback is still awaited
 			return loseAttempt(c, s, model.AttemptLost, r.Error, r.EndedAt)
 		}
 		return loseAttempt(c, s, model.AttemptKilled, r.Error, r.EndedAt)
@@ -207,6 +210,9 @@ func reportEnded(c *change, old *model.Shard, r *Report, at model.Time) error {
 	a.EndedAt = r.EndedAt
 	keepEnd(c, a, r)
 	c.putShard(&s)
+	if r.Outcome == model.AttemptCancelled || r.Outcome == model.AttemptTimeout {
+		retireJobID(c, &s)
+	}
 	run := c.Run(s.RunID)
 	noteUse(c, run, s.Task, r.Used)
 	if s.InWorkspace && r.Outcome != model.AttemptStartFailed {

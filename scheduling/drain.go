@@ -10,13 +10,18 @@ import (
 // maxEvictions bounds one entry of the log; what is left follows at the next look.
 const maxEvictions = 1000
 
-// evictions returns the attempts that still run on a node whose drain has reached its deadline.
+// evictions returns the attempts that still run on a node whose drain has reached its deadline. It leaves out the
+// calls of handlers while another server can take them over.
 func (l *Leader) evictions(v *fsm.View, n *model.Node) []model.AttemptRef {
 	if n.EvictAt == 0 || n.Status == model.NodeReady || l.Clock.NowIn(v) < n.EvictAt {
 		return nil
 	}
 	var items []model.AttemptRef
+	handsOver := len(l.successors(v, n, "")) > 0
 	for s := range v.HeldBy(n.ID) {
+		if handsOver && s.Current.Call != nil {
+			continue
+		}
 		if s.State == model.ShardRunning && s.Why == "" && len(items) < maxEvictions {
 			items = append(items, s.Ref())
 		}

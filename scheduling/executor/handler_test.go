@@ -76,7 +76,7 @@ func (r *handlerRig) call(task model.Task) model.AttemptRef {
 // callBack ends the handler of an attempt, as its executor would.
 func (r *handlerRig) callBack(ref model.AttemptRef, code int, message string) {
 	s := r.shard(ref.RunID)
-	r.executor.SetBusy(model.HandlerJobID(s), false)
+	r.executor.SetBusy(model.JobIDOf(model.HandlerJobID(s), s.LastAttempt().Call.Generation), false)
 	r.apply(model.OpRecordCallbacks, fsm.RecordCallbacks{At: r.clock.Now(), Callbacks: []fsm.Callback{{App: testApp, LogID: s.LastAttempt().Call.LogID, Code: code, Message: message}}})
 	r.pass(time.Second)
 }
@@ -490,5 +490,69 @@ func TestLogOfAnEndedHandlerSaysThatItsEndIsMissing(t *testing.T) {
 		if !strings.HasPrefix(tail, "[rota could not fetch the rest of the log: cannot connect") || !strings.HasSuffix(tail, "]\ndone\n") {
 			t.Errorf("the output is %q", tail)
 		}
+	})
+}
+
+// wantJobIDs checks the generations of all calls so far.
+func (r *handlerRig) wantJobIDs(generations ...int) {
+	r.t.Helper()
+	runs, _ := r.executor.Runs()
+	if !slices.EqualFunc(runs, generations, func(run xxljobtest.Request, g int) bool { return run.JobID == model.JobIDOf(runs[0].JobID, g) }) {
+		r.t.Errorf("the calls are %+v, want the generations %v", runs, generations)
+	}
+}
+
+func TestCallAfterAKillHasANewJobID(t *testing.T) {
+	withExecutor(t, func(r *handlerRig) {
+		next := func() model.AttemptRef {
+			ref := r.arm(handlerJob(model.Task{}), self, incarnation)
+			r.pass(4 * time.Second)
+			return ref
+		}
+		first := r.call(model.Task{})
+		r.cancel(first)
+		second := next() // while the callback of the first is awaited
+		r.callBack(first, 200, "killed")
+		r.callBack(second, 200, "")
+
+		r.listen(true, false)
+		third := next()
+		r.restartAgent() // only the note has the jobId
+		r.listen(false, false)
+		r.pass(2 * lostAfter)
+		r.restartAgent()
+		r.cancel(third)
+		r.pass(2 * time.Second)
+		r.wantKills(2)
+		r.pass(time.Minute)
+		r.callBack(next(), 200, "")
+		r.wantJobIDs(0, 1, 1, 2)
+	})
+}
+
+func TestEvictedHandlerIsKilled(t *testing.T) {
+	for idempotent, want := range map[bool]model.ShardState{false: model.ShardFailed, true: model.ShardPending} {
+		withExecutor(t, func(r *handlerRig) {
+			ref := r.call(model.Task{Idempotent: idempotent})
+			r.apply(model.OpEvictShards, fsm.EvictShards{At: r.clock.Now(), Items: []model.AttemptRef{ref}})
+			r.pass(time.Second)
+			r.wantKills(1)
+			r.callBack(ref, 200, "killed")
+			if a := r.want(ref, want, model.AttemptKilled, 1); !strings.Contains(a.Error, "no other server could take over") {
+				t.Errorf("the error is %q", a.Error)
+			}
+		})
+	}
+}
+
+func TestCopiedLogSurvivesItsAgentAndItsExecutor(t *testing.T) {
+	withExecutor(t, func(r *handlerRig) {
+		ref := r.call(model.Task{})
+		r.executor.Print("one")
+		r.pass(2 * maxLogPoll)
+		r.executor.Behave(xxljobtest.Behavior{Down: true})
+		r.restartAgent()
+		r.callBack(ref, 200, "done")
+		r.wantOutput(ref, "one\n[rota could not fetch the rest of the log: cannot connect: connection refused]\ndone\n")
 	})
 }

@@ -35,13 +35,16 @@ const (
 	lostAfter = 90 * time.Second
 )
 
-// handlerCall is what a node knows of an attempt of the xxl-job driver. The executor's lock guards followed, result
-// and missing, and log.Executor until followed is set. The other fields belong to the goroutine that follows the call.
+// handlerCall is what a node knows of an attempt of the xxl-job driver. The executor's lock guards followed, result,
+// missing and stopAs, and also log.Executor and generation until followed is set.
+// The other fields belong to the goroutine that follows the call.
 type handlerCall struct {
-	app   model.JobKey
-	jobID int32
-	log   xxljob.Log
-	task  *model.Task
+	app model.JobKey
+	// firstID and generation determine the jobId.
+	firstID    int32
+	generation int
+	log        xxljob.Log
+	task       *model.Task
 	// began is the monotonic time at which the call was sent. adopted is true if another agent sent it, and
 	// mayBeKilled if that agent had a reason to kill the handler.
 	began                int64
@@ -55,6 +58,8 @@ type handlerCall struct {
 	result   *model.HandlerResult
 	// missing explains why the copy of the log is incomplete at the moment, or is empty.
 	missing string
+	// stopAs is the outcome of an attempt that is stopped by closing cancelled.
+	stopAs string
 	// changed, of one, signals the result. cancelled is closed to stop the handler, and dropped to stop following it.
 	changed            chan struct{}
 	cancelled, dropped chan struct{}
@@ -63,10 +68,17 @@ type handlerCall struct {
 func newHandlerCall(s *model.Shard, task *model.Task) *handlerCall {
 	c := s.Current.Call
 	return &handlerCall{
-		app: model.JobKey{Namespace: s.Namespace, Name: c.App}, jobID: model.HandlerJobID(s), task: task,
+		app: model.JobKey{Namespace: s.Namespace, Name: c.App}, firstID: model.HandlerJobID(s), generation: c.Generation, task: task,
 		log:     xxljob.Log{Executor: c.Executor, ID: c.LogID, Time: c.LogTime.Time().UnixMilli()},
 		changed: make(chan struct{}, 1), cancelled: make(chan struct{}), dropped: make(chan struct{}),
 	}
+}
+
+func (c *handlerCall) jobID() int32 { return model.JobIDOf(c.firstID, c.generation) }
+
+// identifyIn adds to a report what another server needs to follow the call.
+func (c *handlerCall) identifyIn(r *fsm.Report) {
+	r.Executor, r.Generation = c.log.Executor, c.generation
 }
 
 // adoptCall follows a call that an earlier agent or another server has sent. known is the attempt that adoptedCall
@@ -83,14 +95,15 @@ func (e *Executor) adoptCall(ctx context.Context, v nodestate.View, s *model.Sha
 		call.startedBy = rc.now
 	}
 	call.began, call.adopted, call.followed = e.cfg.Clock.Mono()-int64(rc.now-startedAt), true, true
-	call.mayBeKilled = s.Why == model.WhyCancel || call.task.Timeout > 0 && rc.now >= startedAt.Add(call.task.Timeout)
+	call.mayBeKilled = s.Why == model.WhyCancel || s.Why == model.WhyDrain || call.task.Timeout > 0 && rc.now >= startedAt.Add(call.task.Timeout)
 	a := &attempt{state: live, call: call, weight: s.Weight, dir: e.runOutputDir(run, s.Ref()), heldRound: e.round}
 	e.mu.Lock()
-	if known != nil {
-		call.log.Executor = cmp.Or(call.log.Executor, known.call.log.Executor)
+	if known != nil && call.log.Executor == "" {
+		call.log.Executor, call.generation = known.call.log.Executor, known.call.generation
 	}
 	if s.State != model.ShardRunning {
-		a.report = &fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportStarted, StartedAt: startedAt.Add(-rc.correction), Executor: call.log.Executor}
+		a.report = &fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportStarted, StartedAt: startedAt.Add(-rc.correction)}
+		call.identifyIn(a.report)
 		wake(e.send)
 	}
 	e.attempts[s.Ref()] = a
@@ -113,7 +126,11 @@ func (e *Executor) stopCallLocked(a *attempt, reason string) {
 		e.wakeReconcilerLocked()
 	case reason == proc.ReasonLost:
 		closeOnce(a.call.dropped)
+	case reason == reasonDrained:
+		a.call.stopAs = model.AttemptKilled
+		closeOnce(a.call.cancelled)
 	default:
+		a.call.stopAs = model.AttemptCancelled
 		closeOnce(a.call.cancelled)
 	}
 }
@@ -226,7 +243,9 @@ func (f *follower) client() *xxljob.Client {
 func (f *follower) checkStop(ctx context.Context, result *model.HandlerResult) {
 	outcome := model.AttemptTimeout
 	if isClosed(f.cancelled) {
-		outcome = model.AttemptCancelled
+		f.e.mu.Lock()
+		outcome = f.stopAs
+		f.e.mu.Unlock()
 	} else if !f.isOverdue() {
 		return
 	}
@@ -243,7 +262,7 @@ func (f *follower) checkStop(ctx context.Context, result *model.HandlerResult) {
 		f.stopping, f.giveUpAt = outcome, f.e.cfg.Clock.Mono()+int64(f.task.KillGrace())
 	}
 	if client := f.client(); client != nil && !f.hasEnded() {
-		f.killed = client.Kill(ctx, f.log.Executor, f.jobID) == nil
+		f.killed = client.Kill(ctx, f.log.Executor, f.jobID()) == nil
 	}
 }
 
@@ -254,7 +273,7 @@ func (f *follower) hasEnded() bool { return f.wasIdle || f.superseded }
 func (f *follower) probe(ctx context.Context) (state xxljob.State, reachable bool) {
 	if client := f.client(); client != nil {
 		var err error
-		state, err = client.Probe(ctx, f.log.Executor, f.jobID)
+		state, err = client.Probe(ctx, f.log.Executor, f.jobID())
 		reachable = err == nil
 	}
 	v := f.e.cfg.Handlers.Store.Read()
@@ -318,6 +337,22 @@ func (f *follower) record(text string) {
 	f.output.Write(text)
 }
 
+// keepEarlierCopy continues the copy that an earlier agent has left on this node, if the log could not be fetched again.
+func (f *follower) keepEarlierCopy() {
+	if f.adopted && f.output == nil {
+		var earlier strings.Builder
+		_ = copyStream(proc.OpenLogs(f.dir), proc.Stdout, -1, &earlier) // the readable part is better than nothing
+		f.record(earlier.String())
+	}
+}
+
+// noteMissingEnd ends the copy of a log whose last lines could not be fetched.
+func (f *follower) noteMissingEnd() {
+	if f.keepEarlierCopy(); f.fetchErr != nil && !f.log.Ended {
+		f.record(fmt.Sprintf("[rota could not fetch the rest of the log: %v]\n", f.fetchErr))
+	}
+}
+
 // isLost reports whether the executor has been idle, or unreachable and unregistered, for so long that no callback is
 // expected any more. Time without a lease does not count, because no callback can be committed then.
 func (f *follower) isLost(ctx context.Context) bool {
@@ -354,9 +389,7 @@ func (f *follower) finish(ctx context.Context, a *attempt, result *model.Handler
 	if f.copyRest(ctx); !f.log.Ended && result != nil && tick.Sleep(ctx, lastLogDelay) {
 		f.copyRest(ctx)
 	}
-	if f.fetchErr != nil && !f.log.Ended {
-		f.record(fmt.Sprintf("[rota could not fetch the rest of the log: %v]\n", f.fetchErr))
-	}
+	f.noteMissingEnd()
 	outcome, reason, note := f.stopping, "", ""
 	answer := &httpcall.Result{}
 	if result == nil && (f.killed || !f.hasEnded()) {
@@ -371,9 +404,13 @@ func (f *follower) finish(ctx context.Context, a *attempt, result *model.Handler
 	if r.Outcome, r.Error, r.Note, r.EndedMono = outcome, reason, note, endedAt; outcome != model.AttemptSucceeded {
 		r.ExitCode = -1
 	}
+	if outcome == model.AttemptKilled {
+		r.Reason = "it was drained, and no other server could take over the call"
+	}
 	f.e.warnUnstored(f.ref, r.OutputError)
 	report := f.e.endReport(f.ref, &r)
-	report.Executor, report.Fault = f.log.Executor, ""
+	f.identifyIn(report)
+	report.Fault = ""
 	f.e.mu.Lock()
 	a.answer = answer
 	f.e.mu.Unlock()
@@ -394,11 +431,13 @@ func (f *follower) outcomeOf(result *model.HandlerResult) (outcome, reason strin
 }
 
 func (f *follower) reportLost() {
+	f.keepEarlierCopy()
 	r := f.closeOutput()
 	r.Outcome, r.ExitCode = model.AttemptLost, -1
 	r.Error = fmt.Sprintf("executor %s %s, and has reported no result", f.log.Executor, f.silence)
 	report := f.e.endReport(f.ref, &r)
-	report.Kind, report.Executor = fsm.ReportLost, f.log.Executor
+	f.identifyIn(report)
+	report.Kind = fsm.ReportLost
 	f.e.end(f.ref, report)
 }
 

@@ -40,8 +40,12 @@ func (h *Handlers) client(v *fsm.View, key model.JobKey) (*xxljob.Client, error)
 	return xxljob.NewClient(cmp.Or(h.transport, xxljob.Transport(app)), token), nil
 }
 
-// calledNote, followed by an executor's address, is the note that the process manager keeps before a call is sent.
+// calledNote begins the note that the process manager keeps before a call is sent.
 const calledNote = "called "
+
+func noteOf(to xxljob.Choice) []byte {
+	return fmt.Appendf(nil, "%s%s %d", calledNote, to.Executor, to.Generation)
+}
 
 const (
 	// busyPoll is the pause before a busy executor is asked again.
@@ -93,8 +97,8 @@ func (e *Executor) isArmed(ref model.AttemptRef) bool {
 
 // target is the executor that an attempt has chosen.
 type target struct {
-	client   *xxljob.Client
-	executor string
+	xxljob.Choice
+	client *xxljob.Client
 	// saidBusy is true if the executor claims to be busy with an attempt that the log does not show as running. Some
 	// libraries never report that a job is idle again, so it is called anyway. It refuses the call if it is really busy.
 	saidBusy bool
@@ -109,16 +113,21 @@ func (e *Executor) chooseExecutor(ctx context.Context, s *model.Shard, routing s
 		if len(route.Executors) == 0 {
 			return to, errNoExecutor
 		}
+		route.Generation = func(executor string) int { return e.nextGeneration(v, s, executor) }
 		if routing == model.RoutingLeastBusy {
 			route.Running = v.RunningCalls(app)
 		}
 		if to.client, err = e.cfg.Handlers.client(v, app); err != nil {
 			return to, err
 		}
-		if to.executor, err = e.router.Choose(ctx, to.client, route); !errors.Is(err, xxljob.ErrBusy) {
+		to.Choice, err = e.router.Choose(ctx, to.client, route)
+		if err == nil && e.nextGeneration(e.cfg.Handlers.Store.Read(), s, to.Executor) > to.Generation {
+			return to, errDecideAgain // the executor may be idle because of a kill that has happened meanwhile
+		}
+		if !errors.Is(err, xxljob.ErrBusy) {
 			return to, err
 		}
-		if runsRival(e.cfg.Handlers.Store.Read(), s, to.executor) {
+		if runsRival(e.cfg.Handlers.Store.Read(), s, to.Executor) {
 			e.awaitCalls(ctx, s)
 			return to, errDecideAgain
 		}
@@ -129,6 +138,10 @@ func (e *Executor) chooseExecutor(ctx context.Context, s *model.Shard, routing s
 			return to, errDecideAgain
 		}
 	}
+}
+
+func (e *Executor) nextGeneration(v *fsm.View, s *model.Shard, executor string) int {
+	return v.NextGeneration(s, executor, e.cfg.Clock.Now().Add(v.Correction()))
 }
 
 // runsRival reports whether the log shows that an executor is running the same shard of another run, or may be because
@@ -170,8 +183,8 @@ func (e *Executor) hasLease() bool {
 // sendCall notes a call and sends it once. It reports whether the handler may be running; if not, it has dealt with
 // the attempt.
 func (e *Executor) sendCall(ctx context.Context, s *model.Shard, a *attempt, to target, h *model.Handler, expiry int64) bool {
-	ref, call, client, executor := s.Ref(), a.call, to.client, to.executor
-	if err := e.cfg.Processes.Tombstone(ctx, ref.String(), []byte(calledNote+executor)); err != nil {
+	ref, call, client, executor := s.Ref(), a.call, to.client, to.Executor
+	if err := e.cfg.Processes.Tombstone(ctx, ref.String(), noteOf(to.Choice)); err != nil {
 		e.started(ctx, ref, a, err)
 		return false
 	}
@@ -179,13 +192,14 @@ func (e *Executor) sendCall(ctx context.Context, s *model.Shard, a *attempt, to 
 		e.queueReport(ref, tombstoned, fsm.Report{AttemptRef: ref, Kind: fsm.ReportNever})
 		return false
 	}
+	jobID := model.JobIDOf(call.firstID, to.Generation)
 	err := client.Run(ctx, executor, xxljob.Trigger{
-		JobID: call.jobID, Handler: h.Name, Params: h.Params, LogID: call.log.ID, LogTime: call.log.Time, Index: s.Index, Total: max(s.Count, 1),
+		JobID: jobID, Handler: h.Name, Params: h.Params, LogID: call.log.ID, LogTime: call.log.Time, Index: s.Index, Total: max(s.Count, 1),
 	})
 	if _, refused := errors.AsType[*xxljob.RefusedError](err); refused || errors.Is(err, xxljob.ErrNotSent) {
 		if to.saidBusy && !e.mayHaveLostRace(s, executor) {
 			e.failStart(ref, fmt.Errorf("executor %s: %w; an earlier attempt of this task may still be running there", executor, err))
-		} else if state, _ := client.Probe(ctx, executor, call.jobID); state == xxljob.Busy { // another attempt got there first
+		} else if state, _ := client.Probe(ctx, executor, jobID); state == xxljob.Busy { // another attempt got there first
 			e.queueReport(ref, tombstoned, fsm.Report{AttemptRef: ref, Kind: fsm.ReportNever})
 		} else {
 			e.failStart(ref, fmt.Errorf("executor %s: %w", executor, err))
@@ -196,7 +210,7 @@ func (e *Executor) sendCall(ctx context.Context, s *model.Shard, a *attempt, to 
 		e.cfg.Logger.Warn("an executor did not confirm a call, which is not sent again; waiting for its result", "attempt", ref, "executor", executor, "error", err)
 	}
 	e.mu.Lock()
-	call.log.Executor, call.followed = executor, true
+	call.log.Executor, call.generation, call.followed = executor, to.Generation, true
 	e.mu.Unlock()
 	e.started(ctx, ref, a, nil)
 	return true
@@ -242,5 +256,7 @@ func (e *Executor) decideAgain(ref model.AttemptRef, a *attempt) {
 // adoptedCall returns the attempt for a note that an earlier agent has left before it sent a call. The reconciler
 // follows it once the log shows that this node still holds it.
 func adoptedCall(st *proc.Status) *attempt {
-	return &attempt{state: live, call: &handlerCall{log: xxljob.Log{Executor: string(st.Note[len(calledNote):])}}}
+	call := &handlerCall{}
+	_, _ = fmt.Sscan(string(st.Note[len(calledNote):]), &call.log.Executor, &call.generation) // noteOf has written it
+	return &attempt{state: live, call: call}
 }

@@ -286,12 +286,12 @@ const reasonDrained = "drained"
 
 // toKill reports whether the log wants an attempt ended, and why. A call of the http
 // driver is not cut off for a drain: it may have had its effect, and is over soon. The
-// call of a handler is handed over instead.
+// leader evicts the call of a handler only if it cannot hand it over.
 func toKill(s *model.Shard, a *attempt) (kill bool, reason string) {
 	switch {
 	case s.Why == model.WhyCancel:
 		return true, proc.ReasonCancelled
-	case s.State == model.ShardRunning && s.Why == model.WhyDrain && a.cancel == nil && a.call == nil:
+	case s.State == model.ShardRunning && s.Why == model.WhyDrain && a.cancel == nil:
 		return true, reasonDrained
 	}
 	return false, ""

@@ -148,7 +148,7 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 			a.startedAt = e.cfg.Clock.Now()
 			a.report = &fsm.Report{AttemptRef: ref, Kind: fsm.ReportStarted, StartedAt: a.startedAt}
 			if a.call != nil { // only a call that is in the log can be taken over
-				a.report.Executor = a.call.log.Executor
+				a.call.identifyIn(a.report)
 			} else if a.alone {
 				a.holdUntil = e.cfg.Clock.Mono() + int64(startedHold)
 			}

@@ -57,6 +57,14 @@ job "pipeline" {
     routing    = "broadcast"
   }
 }
+job "stubborn" {
+  task "main" {
+    driver  = "xxl-job"
+    app     = "billing"
+    handler = "stubborn"
+    routing = "consistent_hash"
+  }
+}
 job "thief" {
   task "main" {
     command = "/bin/true"
@@ -151,6 +159,11 @@ func TestHandlersOfARealExecutor(t *testing.T) {
 	rota("", "job cancelled", `wait in app billing \(round_robin\)`)
 	rota("", "cancel "+cancelled, "")
 	rota("", "status -o json "+cancelled, `"outcome": "cancelled"`)
+	stubborn := start("stubborn")
+	rota("", "why stubborn", "is running on executor")
+	rota("", "cancel "+stubborn, "")
+	rota("", "status -o json "+stubborn, `"outcome": "cancelled"`)
+	rota("", "logs "+start("stubborn"), `\n"second"\n`)
 	rota(xxlJobs, "import xxl-job --timezone UTC --apply -", "imported +created")
 	imported := start("imported")
 
@@ -184,7 +197,8 @@ func TestHandlersOfARealExecutor(t *testing.T) {
 	rota("", "export", `executor_app "billing".*routing += "broadcast"`)
 }
 
-// TestFollowedHandlerLogSurvivesADrain drains the server that follows a call, and then reloads its successor.
+// TestFollowedHandlerLogSurvivesADrain drains the server that follows a call, and then reloads its successor. A forced
+// drain kills a handler only on the last server.
 func TestFollowedHandlerLogSurvivesADrain(t *testing.T) {
 	t.Parallel()
 	c := cluster.New(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)})
@@ -202,7 +216,9 @@ func TestFollowedHandlerLogSurvivesADrain(t *testing.T) {
 	rota("", "node drain n1", "")
 	follow := c.StartCLI(node, "", "run", "--follow", "late")
 	awaitFollowed(t, follow, "waiting")
-	rota("", "node drain n2", "")
+	cancelled := rota("", "run -o json cancelled", `"id": "(\w+)"`)[1]
+	rota("", "logs "+cancelled, "waiting")
+	rota("", "node drain n2 --force", "")
 	rota("", "status -o json late", "taken over from node n2")
 	rota("", "logs late", "waiting")
 	successor := c.Node("n3")
@@ -218,6 +234,9 @@ func TestFollowedHandlerLogSurvivesADrain(t *testing.T) {
 		t.Fatal(err)
 	}
 	awaitFollowed(t, follow, `^.*waiting\n.*released\n.*\n42\n`)
+	rota("", "why cancelled", "is running on executor")
+	rota("", "node drain n3 --force --wait", "")
+	rota("", "status "+cancelled, "failed.*its node was drained")
 }
 
 // matchingCLI returns a function that repeats a command until its output matches a pattern, and returns the match.

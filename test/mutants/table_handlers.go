@@ -4,7 +4,7 @@ package main
 var handlerMutants = []mutant{
 	{
 		name: "handler-sent-again", promise: "P3", breaks: "an agent that restarts forgets a call that it may have sent",
-		edits: []edit{{"scheduling/executor/handlerstart.go", "e.cfg.Processes.Tombstone(ctx, ref.String(), []byte(calledNote+executor))", "ctx.Err()"}},
+		edits: []edit{{"scheduling/executor/handlerstart.go", "e.cfg.Processes.Tombstone(ctx, ref.String(), noteOf(to.Choice))", "ctx.Err()"}},
 		test:  "TestHandlerCallIsNeverSentTwice", in: "./scheduling/executor",
 	},
 	{
@@ -21,6 +21,11 @@ var handlerMutants = []mutant{
 		name: "kill-without-lease", promise: "P11", breaks: "a node that is cut off kills the handler of a later run",
 		edits: []edit{{"scheduling/executor/handlerfollow.go", " || !f.e.hasLease() || ", " || "}},
 		test:  "TestNodeWithoutALeaseKillsNoHandler", in: "./scheduling/executor",
+	},
+	{
+		name: "job-id-reused", promise: "P1", breaks: "an attempt gets the result of a handler that was killed before it",
+		edits: []edit{{"fsm/handlercall.go", "Generation: call.Generation + 1})", "Generation: call.Generation})"}},
+		test:  "TestCallAfterAKillHasANewJobID", in: "./scheduling/executor",
 	},
 	{
 		name: "executor-anywhere", promise: "P9", breaks: "rota calls an address outside the networks of the app",

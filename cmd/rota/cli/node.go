@@ -62,7 +62,8 @@ Work that has not started on the node is withdrawn immediately and placed elsewh
 work continues until it finishes. With --deadline, work that is still running after that
 duration is stopped and restarted elsewhere, as after the loss of a node; a task with
 on_node_loss = "fail" fails. --force stops the work immediately. Requests of the http driver are
-not interrupted.
+not interrupted. A handler of the xxl-job driver is stopped only if no other server can take
+over its call.
 
 drain, maintenance and standby have the same effect on jobs. With each of them, --wait also
 waits until the jobs' output has been copied to another server. Only drain prepares a server for

@@ -21,8 +21,10 @@ type Route struct {
 	Executors []string
 	// Assigned is the executor that a broadcast has given the shard, or empty.
 	Assigned string
-	JobID    int32
-	Turn     uint64
+	// JobID is the shard's first jobId. Generation returns its current generation on an executor; nil means 0.
+	JobID      int32
+	Generation func(executor string) int
+	Turn       uint64
 	// Running counts the running attempts of each executor. Only least_busy uses it.
 	Running map[string]int
 }
@@ -66,55 +68,77 @@ type Router struct {
 	silentAt map[string]time.Time
 }
 
-// Choose returns the most suitable executor that responds and is not busy with the jobId. It starts nothing. If the
-// attempt has to wait, it returns the busy executor and ErrBusy.
-func (rt *Router) Choose(ctx context.Context, c *Client, r *Route) (string, error) {
+// Choice is an executor, and the generation of the jobId with which to call it.
+type Choice struct {
+	Executor   string
+	Generation int
+}
+
+// Choose returns the most suitable executor that responds and is not busy with the shard. It starts nothing. If the
+// attempt has to wait, it returns ErrBusy, and the executor with the generation that is busy.
+func (rt *Router) Choose(ctx context.Context, c *Client, r *Route) (Choice, error) {
 	candidates, tried := rt.silentLast(r.order()), 0
-	var busy string
+	var busy Choice
 	var firstErr error
 	// The first executor usually responds. If it does not, larger groups keep the delay to three timeouts.
 	for _, size := range []int{1, 8, 64} {
 		group := candidates[tried:min(tried+size, len(candidates))]
-		for i, p := range rt.probe(ctx, c, group, r.JobID) {
+		for i, p := range rt.probe(ctx, c, group, r) {
 			switch address := group[i]; {
 			case p.err != nil:
 				firstErr = cmp.Or(firstErr, fmt.Errorf("executor %s: %w", address, p.err))
 			case p.state != Busy:
-				return address, nil
+				return p.Choice, nil
 			case r.waitsFor(address):
-				return address, ErrBusy
+				return p.Choice, ErrBusy
 			default:
-				busy = cmp.Or(busy, address)
+				busy = cmp.Or(busy, p.Choice)
 			}
 		}
 		tried += len(group)
 	}
 	switch {
-	case busy != "":
+	case busy.Executor != "":
 		return busy, ErrBusy
 	case tried > 1:
-		return "", fmt.Errorf("none of %d executors can be called; %w", tried, firstErr)
+		return Choice{}, fmt.Errorf("none of %d executors can be called; %w", tried, firstErr)
 	}
-	return "", firstErr
+	return Choice{}, firstErr
 }
 
 type probed struct {
+	Choice
 	state State
 	err   error
 }
 
-func (rt *Router) probe(ctx context.Context, c *Client, group []string, jobID int32) []probed {
+func (rt *Router) probe(ctx context.Context, c *Client, group []string, r *Route) []probed {
 	results := make([]probed, len(group))
 	var probes sync.WaitGroup
 	for i, address := range group {
+		p := &results[i]
+		if p.Executor = address; r.Generation != nil {
+			p.Generation = r.Generation(address)
+		}
 		probes.Go(func() {
 			began := time.Now()
-			results[i].state, results[i].err = c.Probe(ctx, address, jobID)
-			rt.note(address, results[i].err != nil && time.Since(began) >= probeTimeout/2)
+			p.ask(ctx, c, r.JobID)
+			rt.note(address, p.err != nil && time.Since(began) >= probeTimeout/2)
 		})
 	}
 	probes.Wait()
 	return results
+}
+
+// ask probes the current jobId, and then the previous one, whose handler may have ignored a kill.
+func (p *probed) ask(ctx context.Context, c *Client, firstID int32) {
+	p.state, p.err = c.Probe(ctx, p.Executor, model.JobIDOf(firstID, p.Generation))
+	if p.state != Idle || p.Generation == 0 {
+		return
+	}
+	if p.state, p.err = c.Probe(ctx, p.Executor, model.JobIDOf(firstID, p.Generation-1)); p.state == Busy {
+		p.Generation--
+	}
 }
 
 // note records whether an executor has kept a request waiting. One that refuses connections costs no time, and keeps

@@ -137,8 +137,8 @@ func TestRouting(t *testing.T) {
 		}
 		c.route.Executors = addresses
 		got, err := new(xxljob.Router).Choose(t.Context(), xxljob.NewClient(network, xxljobtest.Token), &c.route)
-		if c.want != busy && slices.Index(addresses, got) != c.want || (c.want == busy) != errors.Is(err, xxljob.ErrBusy) {
-			t.Errorf("%s: %q, %v; want executor %d", name, got, err, c.want)
+		if c.want != busy && slices.Index(addresses, got.Executor) != c.want || (c.want == busy) != errors.Is(err, xxljob.ErrBusy) {
+			t.Errorf("%s: %v, %v; want executor %d", name, got, err, c.want)
 		}
 	}
 }
@@ -149,7 +149,7 @@ func TestConsistentHashMovesOnlyTheJobsOfALostExecutor(t *testing.T) {
 	for job := range int32(200) {
 		choose := func(executors []string, turn uint64) string {
 			got, _ := new(xxljob.Router).Choose(t.Context(), client, &xxljob.Route{Routing: model.RoutingConsistentHash, Executors: executors, JobID: job, Turn: turn})
-			return got
+			return got.Executor
 		}
 		before, after := choose(addresses, 0), choose(addresses[1:], 1)
 		if used[before]++; before != addresses[0] && after != before {
@@ -179,8 +179,8 @@ func TestSilentExecutorsDelayOnlyTheFirstChoice(t *testing.T) {
 		for _, limit := range []time.Duration{6 * time.Second, 0} {
 			began := time.Now()
 			got, err := router.Choose(t.Context(), client, &xxljob.Route{Routing: model.RoutingFailover, Executors: addresses})
-			if got != addresses[29] || time.Since(began) > limit {
-				t.Errorf("%q after %s: %v", got, time.Since(began), err)
+			if got.Executor != addresses[29] || time.Since(began) > limit {
+				t.Errorf("%v after %s: %v", got, time.Since(began), err)
 			}
 		}
 	})

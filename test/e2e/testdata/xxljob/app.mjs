@@ -7,6 +7,8 @@ import { createXxlJobExecutor } from "xxl-job";
 
 const [scheduleCenterUrl, accessToken] = process.argv.slice(2);
 
+let endFirst;
+
 const handlers = {
   // Runs until the file that its parameter names exists, or until it is killed.
   async wait(log, request, file) {
@@ -14,6 +16,16 @@ const handlers = {
     while (!existsSync(file) && !request.isKill()) await sleep(20);
     log.info("released");
     return 42;
+  },
+  // Ignores a kill. The first call returns as soon as the second has begun, and before the second returns.
+  async stubborn() {
+    if (!endFirst) {
+      await new Promise((resolve) => (endFirst = resolve));
+      return "first";
+    }
+    endFirst();
+    await sleep(0);
+    return "second";
   },
   async echo(log, request, params) {
     log.info(`shard ${request.broadcastIndex} of ${request.broadcastTotal} got ${params}`);

@@ -22,6 +22,9 @@ func (a *API) missing(r *http.Request, ref model.AttemptRef, follow bool) string
 	}
 	if a.copy != nil && a.copy.Partial {
 		why := "its node is unreachable and the copy is incomplete, so the last lines may be missing"
+		if attempt.Call != nil { // the node may be a server that has taken the call over
+			why = "the copy is incomplete, so the last lines may be missing"
+		}
 		if hasResult(attempt) {
 			why += `; "rota logs --tail 4096" prints the replicated end`
 		}
