@@ -126,6 +126,10 @@ func loseAttempt(c *change, old *model.Shard, outcome, reason string, at model.T
 	switch {
 	case !old.State.Held():
 		return model.ErrStale
+	case old.Current.Call.HasResult() && old.Current.Call.Result.Evicted:
+		s := *old
+		dropResult(&s.Current)
+		old, outcome = &s, model.AttemptKilled
 	case old.Current.Call.HasResult(): // work that is known to have ended is not lost
 		return reportEnded(c, old, c.reportOfResult(old, &old.Current, old.Current.Call.Result, at), at)
 	}
@@ -140,7 +144,8 @@ func loseAttemptFor(c *change, old *model.Shard, outcome, reason, gone string, a
 		refuseManual(c, s.JobKey(), s.RunID, at)
 	}
 	s.Current.Outcome, s.Current.EndedAt, s.Current.Error = outcome, at, c.clip(reason, model.MaxErrorText)
-	s.Current.Awaited = outcome == model.AttemptLost && c.supports(model.FeatureLateResults) && !s.Opener
+	// A killed handler may report a success, so the result of an evicted call is not awaited.
+	s.Current.Awaited = outcome == model.AttemptLost && c.supports(model.FeatureLateResults) && !s.Opener && !isEvictedCall(old)
 	s.Maybe = true
 	retireJobID(c, &s)
 	rejectOffer(c, &s, "may have started", at)

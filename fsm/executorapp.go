@@ -78,6 +78,9 @@ func applyDeleteExecutorApp(c *change, cmd *DeleteExecutorApp) (any, error) {
 	for _, e := range slices.Collect(c.ExecutorsOf(cmd.App)) {
 		c.remove(tableExecutors, e)
 	}
+	if generations := c.jobGenerations(cmd.App); generations != nil {
+		c.remove(tableJobGenerations, generations)
+	}
 	c.remove(tableExecutorApps, app)
 	return nil, nil
 }

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"iter"
 	"maps"
-	"slices"
-	"time"
 
 	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/internal/storage"
@@ -159,47 +157,9 @@ func noteExecutor(c *change, old *model.Shard, r *Report) *model.Shard {
 	return &s
 }
 
-// retireJobID gives the later calls of a shard a new jobId on the executor of its current attempt, which has ended
-// although its handler may still be running.
-func retireJobID(c *change, s *model.Shard) {
-	call := s.Current.Call
-	if call == nil {
-		return
-	}
-	old, firstID := c.Executor(model.JobKey{Namespace: s.Namespace, Name: call.App}, call.Executor), model.HandlerJobID(s)
-	if old == nil || old.Generation(firstID) > call.Generation {
-		return
-	}
-	e := *old
-	others := slices.DeleteFunc(slices.Clone(old.Generations), func(g model.JobGeneration) bool { return g.FirstID == firstID })
-	e.Generations = others[max(len(others)+1-model.MaxJobGenerations, 0):]
-	e.Generations = append(e.Generations, model.JobGeneration{FirstID: firstID, Generation: call.Generation + 1})
-	c.put(tableExecutors, &e)
-}
-
-// timeoutMargin covers a node that kills a handler slightly before the log shows it as overdue.
-const timeoutMargin = model.Duration(time.Second)
-
-// NextGeneration returns the generation of the jobId with which a shard calls an executor at the given time. It avoids
-// the jobId of another run's attempt that is being stopped there.
-func (v *View) NextGeneration(s *model.Shard, address string, now model.Time) int {
-	generation := v.Executor(model.JobKey{Namespace: s.Namespace, Name: s.App}, address).Generation(model.HandlerJobID(s))
-	for other := range v.RivalCalls(s) {
-		call := other.Current.Call
-		if call.Executor != address {
-			continue
-		}
-		generation = max(generation, call.Generation)
-		if isStopping(other) || isOverdue(other, v.Spec(v.Run(other.RunID)).Task(other.Task), now.Add(timeoutMargin)) {
-			generation = max(generation, call.Generation+1)
-		}
-	}
-	return generation
-}
-
-// isStopping reports whether the node of a call has been told to kill its handler.
-func isStopping(s *model.Shard) bool {
-	return s.Why == model.WhyCancel || s.State == model.ShardRunning && s.Why == model.WhyDrain
+// isEvictedCall reports whether a drain has told the node of a call to kill its handler.
+func isEvictedCall(s *model.Shard) bool {
+	return s.Current.Call != nil && s.State == model.ShardRunning && s.Why == model.WhyDrain
 }
 
 // isOverdue reports whether the current attempt of a shard has reached its timeout.
@@ -238,7 +198,8 @@ func recordCallback(c *change, callback *Callback, at model.Time) error {
 		applyLateResult(c, old, c.reportOfResult(old, a, result, at), at)
 		return nil
 	}
-	result.Cancelled, result.Overdue = isStopping(old), isOverdue(old, c.taskOf(c.Run(old.RunID), old.Task), at)
+	result.Cancelled, result.Evicted = old.Why == model.WhyCancel, isEvictedCall(old)
+	result.Overdue = isOverdue(old, c.taskOf(c.Run(old.RunID), old.Task), at)
 	s, call := *old, *a.Call
 	call.Result, s.Current.Call = result, &call
 	c.putShard(&s)

@@ -203,6 +203,7 @@ func TestJobIDChangesOnlyIfTheHandlerMayStillRun(t *testing.T) {
 		l, shard := armedCall(t, nil)
 		s := shard()
 		l.sent(s, executorAddress(0))
+		l.took(l.one(model.OpChangeExecutors, ChangeExecutors{At: l.now, Changes: []ExecutorChange{{App: key("app"), Address: executorAddress(0), Remove: true}}}))
 		l.took(l.report(shard(), c.kind, c.outcome))
 		if here, other := l.view().NextGeneration(s, executorAddress(0), l.now), l.view().NextGeneration(s, executorAddress(1), l.now); here != c.want || other != 0 {
 			t.Errorf("%s: the generation is %d on its executor and %d on another, want %d and 0", name, here, other, c.want)
@@ -210,18 +211,34 @@ func TestJobIDChangesOnlyIfTheHandlerMayStillRun(t *testing.T) {
 	}
 }
 
-func TestGenerationsOfAnExecutorAreBounded(t *testing.T) {
+func TestGenerationsOfAnAppAreBounded(t *testing.T) {
 	l, shard := armedCall(t, nil)
-	s, executor := shard(), *l.view().Executor(key("app"), executorAddress(0))
-	for id := range int32(model.MaxJobGenerations) {
-		executor.Generations = append(executor.Generations, model.JobGeneration{FirstID: id, Generation: 7})
+	s, full := shard(), &model.JobGenerations{App: key("app")}
+	for key := range uint64(model.MaxJobGenerations) {
+		full.Changed = append(full.Changed, model.JobGeneration{Key: key, Generation: 7})
 	}
-	l.putRow(tableExecutors, &executor)
+	l.putRow(tableJobGenerations, full)
 	l.sent(s, executorAddress(0))
 	l.took(l.report(shard(), ReportEnded, model.AttemptTimeout))
-	e := l.view().Executor(key("app"), executorAddress(0))
-	if got := []int{e.Generation(0), e.Generation(1), e.Generation(model.HandlerJobID(s))}; !slices.Equal(got, []int{0, 7, 1}) {
+	g := l.view().jobGenerations(key("app"))
+	if got := []int{g.Of(0), g.Of(1), g.Of(model.GenerationKey(s, executorAddress(0)))}; !slices.Equal(got, []int{0, 7, 1}) {
 		t.Errorf("the generations of the oldest, the next and the newest shard are %v", got)
+	}
+}
+
+func TestEvictedCallIsRepeatedWhateverItReports(t *testing.T) {
+	for _, callbackFirst := range []bool{true, false} {
+		l, shard := armedCall(t, func(task *model.Task) { task.Idempotent = true })
+		id := shard().Current.Call.LogID
+		l.sent(shard(), executorAddress(0))
+		l.took(l.one(model.OpEvictShards, EvictShards{At: l.now, Items: []model.AttemptRef{shard().Ref()}}))
+		if callbackFirst {
+			l.took(l.callBack("app", id, 200, "killed"))
+		}
+		l.took(l.displace(shard(), DisplaceLose))
+		if err := l.callBack("app", id, 200, "killed"); !errors.Is(err, model.ErrStale) || shard().State != model.ShardPending || shard().LastAttempt().Call.HasResult() {
+			t.Errorf("callback first %t: the error is %v, and the shard %+v", callbackFirst, err, shard())
+		}
 	}
 }
 

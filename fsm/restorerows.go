@@ -285,8 +285,13 @@ func (s *restoration) restoreSecrets() {
 	}
 }
 
-// restoreExecutors keeps the executors that have registered with this cluster, if the backup has their app.
+// restoreExecutors keeps the executors that have registered with this cluster, and their jobIds, if the backup has their app.
 func (s *restoration) restoreExecutors() {
+	for app := range s.own.ExecutorApps() {
+		if generations := s.own.jobGenerations(app.Key()); generations != nil && s.ExecutorApp(app.Key()) != nil {
+			s.put(tableJobGenerations, new(*generations))
+		}
+	}
 	for e := range s.own.Executors() {
 		if s.ExecutorApp(e.Key()) != nil {
 			s.put(tableExecutors, new(*e))

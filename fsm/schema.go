@@ -28,29 +28,30 @@ const (
 	tableSettings              // one row: the log format that may be written, and the operators' settings
 	tableFollows               // job, its follower: a name of an after list, seen from the job that it names
 
-	tableNotifications // number: an event on its way to one receiver, or undeliverable
-	tableNotifyStats   // one row: counts, and the number of the latest
-	tablePools         // name: limit, what is in use, and by how many jobs it is named
-	tableScaling       // index: the last decisions of the autoscaler, with their steps
-	tableStaged        // number: pieces of a backup that is being restored
-	tableTokens        // ID: who may use the API for what, with the SHA-256 of the secret
-	tableAudit         // number: the last changes that people have made
-	tableSecrets       // namespace, name: values for jobs, sealed with the key file
-	tableDeleted       // namespace, name: a job that is gone, and whose history is kept
-	tableBackfills     // job, time: a past time that the job was asked to run for
-	tableReceivers     // namespace, name: where events go, and how the deliveries stand
-	tableAlerts        // job, receiver, event, subject: a problem that is not over
-	tableCalendars     // namespace, name: working days and days off
-	tableDefaults      // namespace: what its jobs get when they are applied
-	tableWatches       // job: its boot and path triggers
-	tableMarks         // job, node, trigger: what the node has seen of the trigger
-	tableQuarantines   // job, version, task: the nodes on which it could not start
-	tableBacklog       // job, kind, run or node: work that is left to later entries
-	tableSignOuts      // name: the sessions of a token or person that were ended before they expired
-	tableQuotas        // namespace: limits on its jobs, runs and weight
-	tableSilences      // ID: alerts that are held back for a time
-	tableExecutorApps  // namespace, name: an application whose executors may register
-	tableExecutors     // app, address: a registered executor
+	tableNotifications  // number: an event on its way to one receiver, or undeliverable
+	tableNotifyStats    // one row: counts, and the number of the latest
+	tablePools          // name: limit, what is in use, and by how many jobs it is named
+	tableScaling        // index: the last decisions of the autoscaler, with their steps
+	tableStaged         // number: pieces of a backup that is being restored
+	tableTokens         // ID: who may use the API for what, with the SHA-256 of the secret
+	tableAudit          // number: the last changes that people have made
+	tableSecrets        // namespace, name: values for jobs, sealed with the key file
+	tableDeleted        // namespace, name: a job that is gone, and whose history is kept
+	tableBackfills      // job, time: a past time that the job was asked to run for
+	tableReceivers      // namespace, name: where events go, and how the deliveries stand
+	tableAlerts         // job, receiver, event, subject: a problem that is not over
+	tableCalendars      // namespace, name: working days and days off
+	tableDefaults       // namespace: what its jobs get when they are applied
+	tableWatches        // job: its boot and path triggers
+	tableMarks          // job, node, trigger: what the node has seen of the trigger
+	tableQuarantines    // job, version, task: the nodes on which it could not start
+	tableBacklog        // job, kind, run or node: work that is left to later entries
+	tableSignOuts       // name: the sessions of a token or person that were ended before they expired
+	tableQuotas         // namespace: limits on its jobs, runs and weight
+	tableSilences       // ID: alerts that are held back for a time
+	tableExecutorApps   // namespace, name: an application whose executors may register
+	tableExecutors      // app, address: a registered executor
+	tableJobGenerations // app: the jobIds that have changed
 
 	tableCount
 )
@@ -208,6 +209,7 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 		storage.IndexOf(indexID, func(e *model.Executor) []byte { return executorKey(e.Key(), e.Address) }),
 		storage.CountOf(executorCount, func(*model.Executor) []byte { return executorCountKey }),
 		storage.CountOf(appCount, func(e *model.Executor) []byte { return rowkey.Job(e.Key()) })),
+	tableOf(tableJobGenerations, "job_generations", storage.IndexOf(indexID, func(g *model.JobGenerations) []byte { return rowkey.Job(g.App) })),
 })
 
 func tableOf(t table, name string, indexes ...*storage.Index) *storage.Layout {

@@ -76,6 +76,7 @@ var rowTypes = []rowType{
 	{120, tableMarks, func() any { return new(model.JobMark) }},
 	{130, tableExecutorApps, func() any { return new(model.ExecutorApp) }},
 	{131, tableExecutors, func() any { return new(model.Executor) }},
+	{132, tableJobGenerations, func() any { return new(model.JobGenerations) }},
 }
 
 type snapshot struct {

@@ -17,7 +17,7 @@ func (l *Leader) evictions(v *fsm.View, n *model.Node) []model.AttemptRef {
 		return nil
 	}
 	var items []model.AttemptRef
-	handsOver := len(l.successors(v, n, "")) > 0
+	handsOver := l.mayHandOver(v, n)
 	for s := range v.HeldBy(n.ID) {
 		if handsOver && s.Current.Call != nil {
 			continue

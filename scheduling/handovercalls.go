@@ -54,3 +54,16 @@ func (l *Leader) successors(v *fsm.View, n *model.Node, reason string) (items []
 	}
 	return items
 }
+
+// mayHandOver reports whether another server can take over the calls of a node whose drain has reached its deadline. A
+// ready server that has missed its latest heartbeats gets the length of a lease to return.
+func (l *Leader) mayHandOver(v *fsm.View, n *model.Node) bool {
+	if l.Clock.NowIn(v) < n.EvictAt.Add(model.Duration(l.Timing.leaseExpiry())) {
+		for other := range v.Servers() {
+			if other.Status == model.NodeReady {
+				return true
+			}
+		}
+	}
+	return len(l.successors(v, n, "")) > 0
+}

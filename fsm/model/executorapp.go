@@ -115,27 +115,6 @@ type Executor struct {
 	Address string `codec:"u" json:"address"`
 	// RegisteredAt is the time at which the executor registered. Renewals do not change it.
 	RegisteredAt Time `codec:"t,omitempty" json:"registered_at"`
-	// Generations lists the shards whose jobId has changed on this executor, the latest change last.
-	Generations []JobGeneration `codec:"g,omitempty" json:"-"`
-}
-
-// JobGeneration is the generation that the next call of a shard uses. See [JobIDOf].
-type JobGeneration struct {
-	FirstID    int32 `codec:"i"`
-	Generation int   `codec:"g"`
-}
-
-// MaxJobGenerations is the number of shards for which an executor's generations are kept.
-const MaxJobGenerations = 1000
-
-// Generation returns the generation for the next call of the shard with the given first jobId. e may be nil.
-func (e *Executor) Generation(firstID int32) int {
-	if e != nil {
-		if i := slices.IndexFunc(e.Generations, func(g JobGeneration) bool { return g.FirstID == firstID }); i >= 0 {
-			return e.Generations[i].Generation
-		}
-	}
-	return 0
 }
 
 // Key returns the name of the executor's app within the cluster.

@@ -167,9 +167,10 @@ type HandlerResult struct {
 	Message string `codec:"m,omitempty"`
 	// Clipped is true if Message is only the beginning of the message.
 	Clipped bool `codec:"cl,omitempty"`
-	// Cancelled and Overdue are set if the callback arrived after the attempt was told to stop, or after its timeout.
-	// The handler may then have been killed, and some executors report that as a success.
+	// Cancelled, Evicted and Overdue are set if the callback arrived after the run was stopped, after a drain evicted the
+	// attempt, or after its timeout. The handler may then have been killed, and some executors report that as a success.
 	Cancelled bool `codec:"ca,omitempty"`
+	Evicted   bool `codec:"ev,omitempty"`
 	Overdue   bool `codec:"od,omitempty"`
 }
 
@@ -207,22 +208,6 @@ func NewLogID(ref AttemptRef, fence uint64, at Time) int64 {
 	const bits = 52
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%d/%d", ref, fence, int64(at)))
 	return int64(binary.BigEndian.Uint64(sum[:])>>(64-bits)) | 1<<bits
-}
-
-// HandlerJobID returns a shard's first jobId, which is the same in every run. An executor kills by this
-// ID, and runs one attempt at a time for each. It is at least 2^30, so that it differs from the IDs of XXL-JOB's jobs.
-func HandlerJobID(s *Shard) int32 {
-	const bits = 30
-	sum := sha256.Sum256(fmt.Appendf(nil, "%s/%s/%s/%d", s.Namespace, s.Job, s.Task, s.Index))
-	return int32(binary.BigEndian.Uint32(sum[:])>>(32-bits)) | 1<<bits
-}
-
-// JobIDOf returns the jobId of a generation, given the first one. A shard's generation on an executor increases when
-// rota gives up a handler there. The handler may still be running, and the Node.js executor would report its result
-// for the next attempt with the same jobId.
-func JobIDOf(first int32, generation int) int32 {
-	const low = 1<<30 - 1
-	return first&^low | int32((int(first)+generation)&low)
 }
 
 // ReasonResultLost is the reason of a shard whose executor has stopped running the handler without reporting a result.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/xxljob/xxljobtest"
 )
 
@@ -275,6 +276,8 @@ func TestResultOfAHandlerIsLost(t *testing.T) {
 			r.pass(3 * maxLogPoll)
 			if a := r.want(ref, model.ShardFailed, model.AttemptLost, 1); !strings.Contains(a.Error, want) {
 				t.Errorf("the error is %q, want %q", a.Error, want)
+			} else if strings.Contains(string(a.Tail), "could not fetch the rest") != strings.Contains(want, "unreachable") {
+				t.Errorf("the executor %s, and the log is %q", want, a.Tail)
 			}
 			r.callBack(ref, 200, "")
 			r.want(ref, model.ShardSucceeded, model.AttemptSucceeded, 1)
@@ -537,7 +540,13 @@ func TestEvictedHandlerIsKilled(t *testing.T) {
 			r.apply(model.OpEvictShards, fsm.EvictShards{At: r.clock.Now(), Items: []model.AttemptRef{ref}})
 			r.pass(time.Second)
 			r.wantKills(1)
+			r.listen(true, false)
 			r.callBack(ref, 200, "killed")
+			if idempotent {
+				r.restartAgent()
+			}
+			r.listen(false, false)
+			r.pass(2 * time.Second)
 			if a := r.want(ref, want, model.AttemptKilled, 1); !strings.Contains(a.Error, "no other server could take over") {
 				t.Errorf("the error is %q", a.Error)
 			}
@@ -552,7 +561,62 @@ func TestCopiedLogSurvivesItsAgentAndItsExecutor(t *testing.T) {
 		r.pass(2 * maxLogPoll)
 		r.executor.Behave(xxljobtest.Behavior{Down: true})
 		r.restartAgent()
+		r.listen(true, false)
 		r.callBack(ref, 200, "done")
+		r.restartAgent() // the first agent has finished the copy, but not reported it
+		r.listen(false, false)
+		r.pass(2 * time.Second)
 		r.wantOutput(ref, "one\n[rota could not fetch the rest of the log: cannot connect: connection refused]\ndone\n")
+	})
+}
+
+func TestEarlierCopyStaysTruncated(t *testing.T) {
+	withExecutor(t, func(r *handlerRig) {
+		ref := r.call(model.Task{OutputLimit: proc.MinOutputLimit})
+		r.executor.Print(strings.Repeat("x", proc.MinOutputLimit*3/2))
+		r.pass(2 * maxLogPoll)
+		r.executor.Behave(xxljobtest.Behavior{Down: true})
+		r.restartAgent()
+		r.callBack(ref, 200, "")
+		if !r.want(ref, model.ShardSucceeded, model.AttemptSucceeded, 1).Truncated {
+			t.Error("the output counts as complete")
+		}
+	})
+}
+
+func TestHandlerThatEndedBeforeItsEvictionSucceeds(t *testing.T) {
+	withExecutor(t, func(r *handlerRig) {
+		ref := r.call(model.Task{})
+		r.executor.SetBusy(model.HandlerJobID(r.shard(ref.RunID)), false)
+		r.apply(model.OpEvictShards, fsm.EvictShards{At: r.clock.Now(), Items: []model.AttemptRef{ref}})
+		r.pass(2 * time.Second)
+		r.callBack(ref, 200, "")
+		r.want(ref, model.ShardSucceeded, model.AttemptSucceeded, 1)
+	})
+}
+
+func TestRivalWithAnotherJobIDDoesNotPreventAKill(t *testing.T) {
+	withExecutor(t, func(r *handlerRig) {
+		ref := r.call(model.Task{})
+		rival := r.arm(handlerJob(model.Task{}), elsewhere, 1)
+		r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: r.clock.Now(), Node: elsewhere, Incarnation: 1, Reports: []fsm.Report{
+			{AttemptRef: rival, Kind: fsm.ReportStarted, StartedAt: r.clock.Now(), Executor: standInAddress, Generation: 1},
+		}})
+		r.cancel(ref)
+		r.pass(time.Minute)
+		r.wantKills(1)
+	})
+}
+
+func TestCallStartsBeforeItsResponse(t *testing.T) {
+	withExecutor(t, func(r *handlerRig) {
+		r.executor.Behave(xxljobtest.Behavior{LosesResponse: true})
+		ref := r.fire(handlerJob(model.Task{}))
+		sent := r.clock.Now().Add(model.Duration(time.Second))
+		r.pass(15 * time.Second)
+		if late := r.want(ref, model.ShardRunning, "", 1).StartedAt.Sub(sent); late > time.Second {
+			t.Errorf("the start is recorded %s after the call", late)
+		}
+		r.callBack(ref, 200, "")
 	})
 }

@@ -3,10 +3,7 @@ package executor
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"os"
-	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -16,7 +13,6 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/xxljob"
-	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // This file implements a node's part of rule 38. It never sends a call, so any server can run it for any call that has
@@ -26,10 +22,6 @@ const (
 	// A handler's log is fetched every minLogPoll while it grows, and at least every maxLogPoll.
 	minLogPoll = time.Second
 	maxLogPoll = 5 * time.Second
-	// lastLogDelay gives an executor that writes its log asynchronously time for the last lines.
-	lastLogDelay = 100 * time.Millisecond
-	// lastLogTimeout bounds the copying of the log after the handler has ended.
-	lastLogTimeout = 10 * time.Second
 	// lostAfter is how long an executor may be idle or gone before the result of its handler counts as lost. A Java
 	// executor repeats a failed callback at least twice in that time.
 	lostAfter = 90 * time.Second
@@ -160,6 +152,8 @@ type follower struct {
 	output  *proc.Recorder // nil until there is something to store
 	// fetchErr is the error of the last request for the log, unless the executor refused it.
 	fetchErr error
+	// truncated is true if the output continues an earlier copy whose beginning is missing.
+	truncated bool
 
 	// stopping is the outcome for which the handler is being stopped, or empty. killed is true once the executor has
 	// accepted the request, and giveUpAt is the monotonic time until which its callback is awaited.
@@ -196,7 +190,7 @@ func (e *Executor) followCall(ctx context.Context, ref model.AttemptRef, a *atte
 		if pause = min(2*pause, maxLogPoll); f.copyLog(ctx) {
 			pause, f.silentSince = minLogPoll, 0
 		} else if f.stopping == "" && f.isLost(ctx) {
-			f.reportLost()
+			f.reportLost(ctx)
 			return
 		}
 	}
@@ -279,7 +273,8 @@ func (f *follower) probe(ctx context.Context) (state xxljob.State, reachable boo
 	v := f.e.cfg.Handlers.Store.Read()
 	if s := v.Shard(f.ref.RunID, f.ref.Task, f.ref.Shard); s != nil && s.Current.StartedAt != 0 && state != xxljob.Idle {
 		for other := range v.RivalCalls(s) {
-			f.superseded = f.superseded || other.Current.StartedAt > max(s.Current.StartedAt, f.startedBy) && other.Current.Call.Executor == f.log.Executor
+			sameJobID := other.Current.Call.Executor == f.log.Executor && other.Current.Call.Generation == f.generation
+			f.superseded = f.superseded || sameJobID && other.Current.StartedAt > max(s.Current.StartedAt, f.startedBy)
 		}
 	}
 	if f.superseded {
@@ -288,69 +283,6 @@ func (f *follower) probe(ctx context.Context) (state xxljob.State, reachable boo
 	f.unconfirmed = f.unconfirmed && state != xxljob.Busy
 	f.wasIdle = f.wasIdle || state == xxljob.Idle && !f.unconfirmed
 	return state, reachable
-}
-
-// copyLog stores the new lines of the handler's log, and reports whether there were any.
-func (f *follower) copyLog(ctx context.Context) bool {
-	client := f.client()
-	if client == nil {
-		return false
-	}
-	text, err := client.ReadLog(ctx, &f.log)
-	f.record(text)
-	if _, refused := errors.AsType[*xxljob.RefusedError](err); refused { // many executors keep no log
-		err = nil
-	}
-	missing := ""
-	if f.fetchErr = err; err != nil {
-		missing = fmt.Sprintf("the log cannot be fetched from executor %s: %v", f.log.Executor, err)
-	} else if f.output != nil && f.output.Unstored() != "" {
-		missing = "the copy of the log could not be stored: " + f.output.Unstored()
-	}
-	f.e.mu.Lock()
-	f.missing = missing
-	f.e.mu.Unlock()
-	return text != ""
-}
-
-// copyRest copies the log up to its end. Some executors send it in pages.
-func (f *follower) copyRest(ctx context.Context) {
-	for began := f.e.cfg.Clock.Mono(); f.copyLog(ctx); {
-		if time.Duration(f.e.cfg.Clock.Mono()-began) >= lastLogTimeout {
-			f.record("[rota stopped copying the log, which is still growing or very long]\n")
-			f.log.Ended = true
-			return
-		}
-	}
-}
-
-func (f *follower) record(text string) {
-	if text == "" {
-		return
-	}
-	if f.output == nil {
-		if f.adopted { // the log is copied from its first line again
-			_ = os.RemoveAll(f.dir) // what remains makes the recorder report an error
-		}
-		f.output = f.e.recorders.New(f.dir, f.task.OutputLimit, f.secrets)
-	}
-	f.output.Write(text)
-}
-
-// keepEarlierCopy continues the copy that an earlier agent has left on this node, if the log could not be fetched again.
-func (f *follower) keepEarlierCopy() {
-	if f.adopted && f.output == nil {
-		var earlier strings.Builder
-		_ = copyStream(proc.OpenLogs(f.dir), proc.Stdout, -1, &earlier) // the readable part is better than nothing
-		f.record(earlier.String())
-	}
-}
-
-// noteMissingEnd ends the copy of a log whose last lines could not be fetched.
-func (f *follower) noteMissingEnd() {
-	if f.keepEarlierCopy(); f.fetchErr != nil && !f.log.Ended {
-		f.record(fmt.Sprintf("[rota could not fetch the rest of the log: %v]\n", f.fetchErr))
-	}
 }
 
 // isLost reports whether the executor has been idle, or unreachable and unregistered, for so long that no callback is
@@ -374,30 +306,16 @@ func (f *follower) isLost(ctx context.Context) bool {
 	return time.Duration(now-f.silentSince) >= lostAfter
 }
 
-// closeOutput returns a result with the times and the output of the attempt.
-func (f *follower) closeOutput() proc.Result {
-	r := proc.Result{ID: f.ref.String(), StartedMono: f.began, EndedMono: f.e.cfg.Clock.Mono()}
-	if f.output != nil {
-		f.output.Finish(&r)
-	}
-	return r
-}
-
 // finish ends the attempt. result is nil if the handler was told to stop, and has not called back.
 func (f *follower) finish(ctx context.Context, a *attempt, result *model.HandlerResult) {
 	endedAt := f.e.cfg.Clock.Mono()
-	if f.copyRest(ctx); !f.log.Ended && result != nil && tick.Sleep(ctx, lastLogDelay) {
-		f.copyRest(ctx)
-	}
-	f.noteMissingEnd()
+	f.finishLog(ctx, result)
 	outcome, reason, note := f.stopping, "", ""
 	answer := &httpcall.Result{}
 	if result == nil && (f.killed || !f.hasEnded()) {
 		note = "the executor has not confirmed that the handler has stopped, so it may still be running"
 	} else if result != nil {
-		if answer.Body, answer.Cut = []byte(result.Message), result.Clipped; result.Message != "" {
-			f.record(strings.TrimSuffix(result.Message, "\n") + "\n")
-		}
+		answer.Body, answer.Cut = []byte(result.Message), result.Clipped
 		outcome, reason = f.outcomeOf(result)
 	}
 	r := f.closeOutput()
@@ -420,8 +338,11 @@ func (f *follower) finish(ctx context.Context, a *attempt, result *model.Handler
 // outcomeOf interprets a callback. Its code means nothing once the handler may have been killed.
 func (f *follower) outcomeOf(result *model.HandlerResult) (outcome, reason string) {
 	switch {
+	case f.stopping == model.AttemptKilled && f.hasEnded() && !f.killed && !f.mayBeKilled: // it had ended before the drain
 	case f.stopping != "":
 		return f.stopping, ""
+	case f.mayBeKilled && result.Evicted:
+		return model.AttemptKilled, ""
 	case f.mayBeKilled && result.Cancelled:
 		return model.AttemptCancelled, ""
 	case f.mayBeKilled && result.Overdue:
@@ -430,8 +351,8 @@ func (f *follower) outcomeOf(result *model.HandlerResult) (outcome, reason strin
 	return result.Outcome(mask.New(f.secrets).Message(result.Message))
 }
 
-func (f *follower) reportLost() {
-	f.keepEarlierCopy()
+func (f *follower) reportLost(ctx context.Context) {
+	f.finishLog(ctx, nil)
 	r := f.closeOutput()
 	r.Outcome, r.ExitCode = model.AttemptLost, -1
 	r.Error = fmt.Sprintf("executor %s %s, and has reported no result", f.log.Executor, f.silence)

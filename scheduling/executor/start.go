@@ -149,6 +149,7 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 			a.report = &fsm.Report{AttemptRef: ref, Kind: fsm.ReportStarted, StartedAt: a.startedAt}
 			if a.call != nil { // only a call that is in the log can be taken over
 				a.call.identifyIn(a.report)
+				a.report.StartedAt = e.clusterTime(a.call.began) // its timeout counts from before the response
 			} else if a.alone {
 				a.holdUntil = e.cfg.Clock.Mono() + int64(startedHold)
 			}

@@ -24,7 +24,7 @@ var handlerMutants = []mutant{
 	},
 	{
 		name: "job-id-reused", promise: "P1", breaks: "an attempt gets the result of a handler that was killed before it",
-		edits: []edit{{"fsm/handlercall.go", "Generation: call.Generation + 1})", "Generation: call.Generation})"}},
+		edits: []edit{{"fsm/handlerjobid.go", "Generation: call.Generation + 1})", "Generation: call.Generation})"}},
 		test:  "TestCallAfterAKillHasANewJobID", in: "./scheduling/executor",
 	},
 	{
