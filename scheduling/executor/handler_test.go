@@ -557,7 +557,7 @@ func TestEvictedHandlerIsKilled(t *testing.T) {
 func TestCopiedLogSurvivesItsAgentAndItsExecutor(t *testing.T) {
 	withExecutor(t, func(r *handlerRig) {
 		ref := r.call(model.Task{})
-		r.executor.Print("one")
+		r.executor.Print("half done")
 		r.pass(2 * maxLogPoll)
 		r.executor.Behave(xxljobtest.Behavior{Down: true})
 		r.restartAgent()
@@ -566,7 +566,7 @@ func TestCopiedLogSurvivesItsAgentAndItsExecutor(t *testing.T) {
 		r.restartAgent() // the first agent has finished the copy, but not reported it
 		r.listen(false, false)
 		r.pass(2 * time.Second)
-		r.wantOutput(ref, "one\n[rota could not fetch the rest of the log: cannot connect: connection refused]\ndone\n")
+		r.wantOutput(ref, "half done\n[rota could not fetch the rest of the log: cannot connect: connection refused]\ndone\n")
 	})
 }
 
@@ -618,5 +618,16 @@ func TestCallStartsBeforeItsResponse(t *testing.T) {
 			t.Errorf("the start is recorded %s after the call", late)
 		}
 		r.callBack(ref, 200, "")
+	})
+}
+
+func TestUnconfirmedKillOfAnEvictedHandlerCounts(t *testing.T) {
+	withExecutor(t, func(r *handlerRig) {
+		r.executor.Behave(xxljobtest.Behavior{LosesKillResponse: true})
+		ref := r.call(model.Task{})
+		r.apply(model.OpEvictShards, fsm.EvictShards{At: r.clock.Now(), Items: []model.AttemptRef{ref}})
+		r.pass(5 * time.Second)
+		r.callBack(ref, 200, "killed")
+		r.want(ref, model.ShardFailed, model.AttemptKilled, 1)
 	})
 }

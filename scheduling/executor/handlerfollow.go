@@ -38,7 +38,7 @@ type handlerCall struct {
 	log        xxljob.Log
 	task       *model.Task
 	// began is the monotonic time at which the call was sent. adopted is true if another agent sent it, and
-	// mayBeKilled if that agent had a reason to kill the handler.
+	// mayBeKilled if that agent had a reason to kill the handler, or this one has sent a kill.
 	began                int64
 	adopted, mayBeKilled bool
 	// startedBy is an upper bound for the start if the log has only a lower bound, and otherwise 0.
@@ -256,6 +256,7 @@ func (f *follower) checkStop(ctx context.Context, result *model.HandlerResult) {
 		f.stopping, f.giveUpAt = outcome, f.e.cfg.Clock.Mono()+int64(f.task.KillGrace())
 	}
 	if client := f.client(); client != nil && !f.hasEnded() {
+		f.mayBeKilled = true // even if the response is lost
 		f.killed = client.Kill(ctx, f.log.Executor, f.jobID()) == nil
 	}
 }
@@ -338,7 +339,7 @@ func (f *follower) finish(ctx context.Context, a *attempt, result *model.Handler
 // outcomeOf interprets a callback. Its code means nothing once the handler may have been killed.
 func (f *follower) outcomeOf(result *model.HandlerResult) (outcome, reason string) {
 	switch {
-	case f.stopping == model.AttemptKilled && f.hasEnded() && !f.killed && !f.mayBeKilled: // it had ended before the drain
+	case f.stopping == model.AttemptKilled && f.hasEnded() && !f.mayBeKilled: // it had ended before the drain
 	case f.stopping != "":
 		return f.stopping, ""
 	case f.mayBeKilled && result.Evicted:

@@ -96,7 +96,15 @@ func (f *follower) keepEarlierCopy(note, message string) {
 	logs := proc.OpenLogs(f.dir)
 	f.truncated = startOffset(logs, proc.Stdout, -1) > 0
 	_ = copyStream(logs, proc.Stdout, -1, &earlier) // the readable part is better than nothing
-	f.record(strings.TrimSuffix(strings.TrimSuffix(earlier.String(), message), note))
+	f.record(withoutLastLines(withoutLastLines(earlier.String(), message), note))
+}
+
+// withoutLastLines removes lines from the end of a text, but never a part of a line.
+func withoutLastLines(text, lines string) string {
+	if rest := strings.TrimSuffix(text, lines); rest == "" || strings.HasSuffix(rest, "\n") {
+		return rest
+	}
+	return text
 }
 
 // closeOutput returns a result with the times and the output of the attempt.

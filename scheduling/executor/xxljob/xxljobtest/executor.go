@@ -26,6 +26,8 @@ type Behavior struct {
 	Down, Hangs bool
 	// LosesResponse starts a handler without responding to the request.
 	LosesResponse bool
+	// LosesKillResponse stops a handler without responding to the request.
+	LosesKillResponse bool
 	// IgnoresKill keeps a handler running after a kill.
 	IgnoresKill bool
 	// NeverIdle always responds to idleBeat that it is busy, as DotXxlJob does once it has run a job.
@@ -124,7 +126,9 @@ func (e *Executor) respond(route, token string, req *Request) map[string]any {
 		}
 	case route == "kill":
 		e.kills++
-		e.setBusy(req.JobID, e.running[req.JobID] && e.behavior.IgnoresKill)
+		if e.setBusy(req.JobID, e.running[req.JobID] && e.behavior.IgnoresKill); e.behavior.LosesKillResponse {
+			return nil
+		}
 	case route == "log" && e.behavior.UsesData:
 		ok["data"] = e.page(req.FromLine)
 	case route == "log":
