@@ -65,7 +65,7 @@ type Report struct {
 	Final bool `codec:"fi,omitempty" json:"final,omitempty"`
 	// Executor is the address of the executor that an attempt of the xxl-job driver has called.
 	Executor string `codec:"ex,omitempty" json:"executor,omitempty"`
-	// Generation selects the jobId of that call.
+	// Generation selects the jobId with which the attempt has called Executor.
 	Generation int `codec:"ge,omitempty" json:"generation,omitempty"`
 }
 

@@ -285,7 +285,7 @@ func (s *restoration) restoreSecrets() {
 	}
 }
 
-// restoreExecutors keeps the executors that have registered with this cluster, and their jobIds, if the backup has their app.
+// restoreExecutors keeps this cluster's registered executors and jobId generations for the apps that the backup has.
 func (s *restoration) restoreExecutors() {
 	for app := range s.own.ExecutorApps() {
 		if generations := s.own.jobGenerations(app.Key()); generations != nil && s.ExecutorApp(app.Key()) != nil {

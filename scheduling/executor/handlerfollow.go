@@ -27,9 +27,10 @@ const (
 	lostAfter = 90 * time.Second
 )
 
-// handlerCall is what a node knows of an attempt of the xxl-job driver. The executor's lock guards followed, result,
-// missing and stopAs, and also log.Executor and generation until followed is set.
-// The other fields belong to the goroutine that follows the call.
+// handlerCall holds a node's state for one attempt of the xxl-job driver.
+//
+// Executor.mu guards followed, result, missing and stopAs. Until followed is set, it also guards log.Executor and
+// generation. Only the goroutine that follows the call uses the other fields.
 type handlerCall struct {
 	app model.JobKey
 	// firstID and generation determine the jobId.
@@ -52,7 +53,7 @@ type handlerCall struct {
 	missing string
 	// stopAs is the outcome of an attempt that is stopped by closing cancelled.
 	stopAs string
-	// changed, of one, signals the result. cancelled is closed to stop the handler, and dropped to stop following it.
+	// changed signals that result is set. Closing cancelled stops the handler, and closing dropped stops following it.
 	changed            chan struct{}
 	cancelled, dropped chan struct{}
 }
@@ -232,7 +233,7 @@ func (f *follower) client() *xxljob.Client {
 	return client
 }
 
-// checkStop asks the executor to kill a handler that is cancelled or overdue. The request names only the jobId, so it
+// checkStop asks the executor to kill a handler that is cancelled, evicted or overdue. The request names only the jobId, so it
 // needs a lease: a node that is cut off would otherwise kill a later run.
 func (f *follower) checkStop(ctx context.Context, result *model.HandlerResult) {
 	outcome := model.AttemptTimeout

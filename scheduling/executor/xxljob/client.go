@@ -128,7 +128,7 @@ func (c *Client) Probe(ctx context.Context, executor string, jobID int32) (State
 	case refusal.NoRoute:
 		return Unknown, nil
 	}
-	// A busy executor and one that rejects the token respond with the same code. Only the first accepts a beat.
+	// The same code means either busy or a wrong token. A beat distinguishes them, because it fails for a wrong token.
 	if err := c.post(ctx, probeTimeout, executor, "beat", struct{}{}, nil); err != nil {
 		return Unknown, err
 	}

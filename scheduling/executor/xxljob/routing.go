@@ -141,8 +141,8 @@ func (p *probed) ask(ctx context.Context, c *Client, firstID int32) {
 	}
 }
 
-// note records whether an executor has kept a request waiting. One that refuses connections costs no time, and keeps
-// its place.
+// note records whether a request to an executor has failed after a long wait. An executor that refuses connections
+// causes no delay, so it is not moved to the end of the order.
 func (rt *Router) note(address string, silent bool) {
 	rt.mu.Lock()
 	defer rt.mu.Unlock()

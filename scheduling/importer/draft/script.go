@@ -134,8 +134,8 @@ func leavesProcess(shell, command string) bool {
 	return found || escapesShell(command)
 }
 
-// escapesShell reports whether code starts a process for which its shell cannot wait: one that detaches, or one that
-// the code of "sh -c" leaves behind.
+// escapesShell reports whether code starts a process for which its shell cannot wait. That happens if the
+// process detaches, or if a nested "sh -c" starts it in the background.
 func escapesShell(code string) bool {
 	nested := nestedShell.FindAllStringSubmatch(commentLine.ReplaceAllString(code, ""), -1)
 	return detaches.MatchString(bareShell(code)) || slices.ContainsFunc(nested, func(m []string) bool {

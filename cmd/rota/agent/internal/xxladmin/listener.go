@@ -48,7 +48,7 @@ const (
 	stopTimeout = time.Second
 )
 
-// ListenerConfig is what a listener needs. All fields are required.
+// ListenerConfig holds the dependencies of a listener. All fields are required.
 type ListenerConfig struct {
 	Store *fsm.Store
 	// Token returns the access token of an app.
