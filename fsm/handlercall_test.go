@@ -226,6 +226,23 @@ func TestGenerationsOfAnAppAreBounded(t *testing.T) {
 	}
 }
 
+func TestRestoreKeepsOnlyTheClustersOwnExecutors(t *testing.T) {
+	l, shard := armedCall(t, nil)
+	s, backup := shard(), l.backedUp()
+	l.sent(s, executorAddress(0))
+	l.took(l.report(shard(), ReportEnded, model.AttemptTimeout))
+
+	other := founded(t)
+	other.mustRestore(backup, model.RestoreOptions{})
+	if v := other.view(); v.ExecutorApp(key("app")) == nil || v.CountExecutors(key("app")) != 0 {
+		t.Errorf("another cluster has the app %v with %d executors", v.ExecutorApp(key("app")), v.CountExecutors(key("app")))
+	}
+	l.mustRestore(backup, model.RestoreOptions{Force: true})
+	if v := l.view(); v.CountExecutors(key("app")) != 1 || v.NextGeneration(s, executorAddress(0), l.now) != 1 {
+		t.Errorf("the same cluster has %d executors and the generations %+v", v.CountExecutors(key("app")), v.jobGenerations(key("app")))
+	}
+}
+
 func TestEvictedCallIsRepeatedWhateverItReports(t *testing.T) {
 	for _, callbackFirst := range []bool{true, false} {
 		l, shard := armedCall(t, func(task *model.Task) { task.Idempotent = true })
