@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"net/http/httptest"
+	"strings"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -66,5 +67,15 @@ func TestFollowedHandlerLogIsCutOffOnlyIfThereIsMore(t *testing.T) {
 			t.Errorf("%d bytes are stored, and the response is %s with the error %v", size, body, err)
 		}
 		server.Close()
+	}
+}
+
+func TestLogOfALostCallMayBeIncomplete(t *testing.T) {
+	w, run := withRunningHandler(t)
+	w.report(run, fsm.Report{Kind: fsm.ReportKilled})
+	w.api.cfg.Logs = &endingLogs{}
+	w.api.wire()
+	if got := w.call("GET", "/v1/runs/"+run+"/logs?offset=0", nil).Header().Get(api.HeaderLogMissing); !strings.Contains(got, "may have logged more") {
+		t.Errorf("the reason is %q", got)
 	}
 }

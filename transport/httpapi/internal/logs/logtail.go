@@ -40,6 +40,9 @@ func (a *API) missing(r *http.Request, ref model.AttemptRef, follow bool) string
 		}
 		return notStored(why)
 	}
+	if attempt.Call != nil && attempt.Outcome == model.AttemptLost && attempt.OutputError == "" {
+		return "the attempt was lost, so its handler may have logged more"
+	}
 	return unstored(attempt)
 }
 
