@@ -168,6 +168,8 @@ func (l *logReader) readText(p []byte) (int, error) {
 	case errors.Is(err, io.EOF) && (l.tail > model.MaxTail-utf8.UTFMax || l.tail >= 0 && l.missing != "" && selectsLines(l.req.query)):
 		why := cmp.Or(l.missing, "its node is unreachable")
 		err = l.broken(fmt.Errorf("only the last 4 KiB remain: %s", why))
+	case errors.Is(err, io.EOF) && l.tail >= 0: // the replicated end has all that was stored, which may not be everything
+		err = l.end()
 	case errors.Is(err, io.EOF) && n > 0:
 		err = nil // what has come need not wait for the check of the end
 	case errors.Is(err, io.EOF):

@@ -71,11 +71,19 @@ func TestFollowedHandlerLogIsCutOffOnlyIfThereIsMore(t *testing.T) {
 }
 
 func TestLogOfALostCallMayBeIncomplete(t *testing.T) {
-	w, run := withRunningHandler(t)
-	w.report(run, fsm.Report{Kind: fsm.ReportKilled})
-	w.api.cfg.Logs = &endingLogs{}
-	w.api.wire()
-	if got := w.call("GET", "/v1/runs/"+run+"/logs?offset=0", nil).Header().Get(api.HeaderLogMissing); !strings.Contains(got, "may have logged more") {
-		t.Errorf("the reason is %q", got)
+	for name, source := range map[string]LogSource{"the node": &endingLogs{}, "the replicated end": &fakeLogs{}} {
+		w, run := withRunningHandler(t)
+		w.report(run, fsm.Report{Kind: fsm.ReportLost, Tail: []byte("one\n")})
+		w.api.cfg.Logs = source
+		w.api.wire()
+		check := func(when string) {
+			if got := w.call("GET", "/v1/runs/"+run+"/logs?offset=0", nil).Header().Get(api.HeaderLogMissing); !strings.Contains(got, "may have logged more") {
+				t.Errorf("from %s, %s a late callback: the reason is %q", name, when, got)
+			}
+		}
+		check("before")
+		id := w.store.Read().Shard(run, "main", 0).LastAttempt().Call.LogID
+		w.must(model.OpRecordCallbacks, &fsm.RecordCallbacks{At: start, Callbacks: []fsm.Callback{{App: key("billing"), LogID: id, Code: 200, Message: "done"}}})
+		check("after")
 	}
 }

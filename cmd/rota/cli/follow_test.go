@@ -64,3 +64,20 @@ func TestFollowedRunIsDeleted(t *testing.T) {
 		t.Errorf("got %v", got)
 	}
 }
+
+func TestShortReplicatedEndCanBeIncomplete(t *testing.T) {
+	for missing, code := range map[string]int{"": 0, "the attempt was marked as lost": 1} {
+		serve(t, map[string]http.HandlerFunc{
+			"GET /v1/runs/" + failedID: answer(200, failedRun()),
+			"GET /v1/runs/" + failedID + "/logs": func(w http.ResponseWriter, _ *http.Request) {
+				w.Header().Set("X-Rota-Log-Source", "tail")
+				w.Header().Set(api.HeaderLogMissing, missing)
+				_, _ = w.Write([]byte("one\n"))
+			},
+		})
+		got := execute(t.Context(), "", "logs", failedID, "--attempt", "2")
+		if got.code != code || !strings.HasSuffix(got.stdout, "one\n") || !strings.Contains(got.stderr, missing) {
+			t.Errorf("missing %q: got %v", missing, got)
+		}
+	}
+}

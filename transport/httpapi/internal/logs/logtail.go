@@ -40,10 +40,16 @@ func (a *API) missing(r *http.Request, ref model.AttemptRef, follow bool) string
 		}
 		return notStored(why)
 	}
-	if attempt.Call != nil && attempt.Outcome == model.AttemptLost && attempt.OutputError == "" {
-		return "the attempt was lost, so its handler may have logged more"
+	return cmp.Or(unstored(attempt), unfollowed(attempt))
+}
+
+// unfollowed explains why the log of a call that was marked as lost may be incomplete, even if its result has arrived
+// since. It returns "" for other attempts.
+func unfollowed(attempt *model.Attempt) string {
+	if attempt.Call != nil && (attempt.Outcome == model.AttemptLost || attempt.Late != nil) {
+		return "the attempt was marked as lost, and its handler may have logged more afterward"
 	}
-	return unstored(attempt)
+	return ""
 }
 
 // unstored says why the output of an attempt is not whole on its node; "" if it is.
@@ -70,6 +76,8 @@ func (a *API) serveTail(w http.ResponseWriter, r *http.Request, attempt *model.A
 	}
 	if !tailIsWhole(attempt) {
 		w.Header().Set(api.HeaderLogMissing, cmp.Or(unstored(attempt), whyOnlyTail(cause)))
+	} else if why := unfollowed(attempt); why != "" {
+		w.Header().Set(api.HeaderLogMissing, why)
 	}
 	if l.pattern.Text != "" {
 		start.Tail = l.tail
