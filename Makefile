@@ -173,9 +173,8 @@ fuzz: ## run every fuzz target for FUZZTIME each (default 30s)
 	done
 
 .PHONY: bench
-bench: ## run the benchmarks, BENCH chooses by name; then whole clusters at full size
-	$(GO) test -run '^$$' -bench '$(BENCH)' -benchmem ./...
-	ROTA_BENCH=full $(GO) test -count=1 -v -timeout 60m $(TESTFLAGS) ./test/bench
+bench: ## measure every figure of docs/performance.md beside the previous release; BENCH selects tests
+	ROTA_BENCH=full $(GO) test -count=1 -v -timeout 4h -run '$(BENCH)' $(TESTFLAGS) ./test/bench
 
 .PHONY: microbench
 microbench: ## growth with size, COUNT times for benchstat; ROTA_BENCH=million adds the largest

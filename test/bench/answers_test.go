@@ -5,7 +5,8 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"runtime/debug"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -13,7 +14,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
-	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -29,45 +29,50 @@ var questions = []string{
 
 // TestAnswers: how long each question takes, as a whole command, with ten outcomes for each job.
 func TestAnswers(t *testing.T) {
-	jobs, rounds := size(100_000, 200), size(7, 1)
+	jobs := size(100_000, 200)
 	backup := largeBackup(t, fsmtest.Size{Jobs: jobs, Days: 10, Runs: 1})
-	c := cluster.Start(t, cluster.Options{Nodes: 1})
+	inTurns(t, 3, func(t *testing.T, b build) { answers(t, b, jobs, backup) })
+}
+
+func answers(t *testing.T, b build, jobs int, backup []byte) {
+	c := b.start(t, cluster.Options{Nodes: 1})
 	cluster.Eventually(t, time.Minute, "the restore", func() error {
 		_, err := c.Client(0).Restore(t.Context(), bytes.NewReader(backup), fsm.RestoreOptions{})
 		return err
 	})
 	c.WaitReady()
 	for _, question := range questions {
-		before, took := cpuOf(t, c.Nodes[0]), make([]time.Duration, rounds)
+		took := make([]time.Duration, size(7, 1))
 		for i := range took {
 			begin := time.Now()
-			askOnce(t, c, question)
-			took[i] = time.Since(begin).Round(time.Millisecond)
+			askOnce(t, b, c, question)
+			took[i] = time.Since(begin)
 		}
-		slices.Sort(took)
-		cpu := (cpuOf(t, c.Nodes[0]) - before) / time.Duration(rounds)
-		result(t, row{
-			what: fmt.Sprintf("%s, %d jobs", question, jobs), bar: "300 ms",
-			measured: fmt.Sprintf("%s, at most %s; %s of one processor in the agent", took[rounds/2], took[rounds-1], cpu.Round(time.Millisecond)),
-		})
+		b.recordTime(t, fmt.Sprintf("%d jobs: %s", jobs, question), median(took))
 	}
 }
 
+// largeBackup returns the backup of a large state, in a format that every measured build can restore.
 func largeBackup(t *testing.T, size fsmtest.Size) []byte {
 	t.Helper()
-	var data bytes.Buffer
-	now := model.At(time.Now())
-	if err := fsmtest.Large(t, size, now).Read().WriteBackup(&data, fsm.BackupHeader{CreatedAt: now}); err != nil {
+	source, err := filepath.Abs("testdata/largebackup/main.go")
+	if err != nil {
 		t.Fatal(err)
 	}
-	debug.FreeOSMemory()
-	return data.Bytes()
+	file, oldest := filepath.Join(t.TempDir(), "backup"), slices.Max(schedule(1)[0])
+	output(t, oldest.sources(t), "go", "run", source,
+		fmt.Sprint("-jobs=", size.Jobs), fmt.Sprint("-days=", size.Days), fmt.Sprint("-runs=", size.Runs), file)
+	backup, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return backup
 }
 
-func askOnce(t *testing.T, c *cluster.Cluster, question string) {
+func askOnce(t *testing.T, b build, c *cluster.Cluster, question string) {
 	t.Helper()
 	if question[0] != '/' {
-		if r := c.CLI(c.Nodes[0], strings.Fields(question)...); r.Stdout == "" || r.Code != 0 && question != "health" {
+		if r := b.cli(t, c, c.Nodes[0], strings.Fields(question)...); r.Stdout == "" || r.Code != 0 && question != "health" {
 			t.Errorf("rota %s: exit code %d: %s", question, r.Code, r.Stderr)
 		}
 		return

@@ -3,8 +3,6 @@ package bench
 import (
 	"context"
 	"fmt"
-	"net/http"
-	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"slices"
@@ -20,11 +18,12 @@ import (
 
 // TestApplyFiles: what a person waits for who applies a folder of job files, until
 // every job of it is committed.
-func TestApplyFiles(t *testing.T) {
+func TestApplyFiles(t *testing.T) { inTurns(t, 5, applyFiles) }
+
+func applyFiles(t *testing.T, b build) {
 	jobs := size(10_000, 200)
 	files := writeJobs(t, jobs)
-	c := cluster.Start(t, cluster.Options{})
-	floor := perSecond(syncRate(t), 1) + roundTrip(t)
+	c := b.start(t, cluster.Options{})
 	var agents usage
 	var command, took time.Duration
 	// On a machine that does other things the leader may change, and nothing is
@@ -32,26 +31,25 @@ func TestApplyFiles(t *testing.T) {
 	cluster.Eventually(t, time.Minute, "the jobs are applied", func() error {
 		agents, command = used(t, c), withChildren(t)
 		start := time.Now()
-		if r := c.CLI(c.Nodes[0], append([]string{"apply"}, files...)...); r.Code != 0 {
+		if r := b.cli(t, c, c.Nodes[0], append([]string{"apply"}, files...)...); r.Code != 0 {
 			return fmt.Errorf("rota apply: status %d: %s", r.Code, r.Stderr)
 		}
 		took = time.Since(start)
 		return nil
 	})
-	result(t, row{
-		what: fmt.Sprintf("%d jobs applied from %d files", jobs, len(files)), bar: "10,000 in 5 s", measured: took.Round(time.Millisecond).String(),
-		floor: "a sync and a round trip: " + floor.Round(10*time.Microsecond).String(), ratio: times(took, floor),
-	})
+	b.recordTime(t, fmt.Sprintf("%d jobs applied from %d files", jobs, len(files)), took)
 	t.Logf("processor time: rota apply %s, agents %s", (withChildren(t) - command).Round(time.Millisecond), used(t, c).sub(agents).agents().Round(time.Millisecond))
 }
 
 // TestApplyOneByOne: sixteen clients apply new jobs at the leader, one in each request.
-func TestApplyOneByOne(t *testing.T) {
+func TestApplyOneByOne(t *testing.T) { inTurns(t, 3, applyOneByOne) }
+
+func applyOneByOne(t *testing.T, b build) {
 	const clients = 16
 	jobs := size(24_000, 160)
-	c := cluster.Start(t, cluster.Options{})
+	c := b.start(t, cluster.Options{})
 	list := specs(jobs, "one", fsm.Schedule{Cron: "0 3 * * *"}, fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"})
-	floor, leader, before := requestRate(t, clients), c.Leader().Client(), used(t, c)
+	leader, before := c.Leader().Client(), used(t, c)
 	var wg sync.WaitGroup
 	start := time.Now()
 	for own := range slices.Chunk(list, jobs/clients) {
@@ -65,37 +63,8 @@ func TestApplyOneByOne(t *testing.T) {
 		})
 	}
 	wg.Wait()
-	rate := float64(jobs) / time.Since(start).Seconds()
-	spent := used(t, c).sub(before)
-	reached(t, goalApply, rate, fmt.Sprintf("%.0f%% of %.0f empty requests a second from %d clients; %s of the agents' processor time each",
-		100*rate/floor, floor, clients, (spent.agents()/time.Duration(jobs)).Round(time.Microsecond)))
-	logEach(t, spent, jobs)
-}
-
-// requestRate is how many times a second so many clients are answered by an HTTP server that does nothing.
-func requestRate(t *testing.T, clients int) float64 {
-	t.Helper()
-	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
-	defer server.Close()
-	transport := &http.Transport{MaxIdleConnsPerHost: clients}
-	defer transport.CloseIdleConnections()
-	var wg sync.WaitGroup
-	each, start := size(1000, 5), time.Now()
-	for range clients {
-		wg.Go(func() {
-			for range each {
-				request, _ := http.NewRequestWithContext(t.Context(), http.MethodGet, server.URL, nil)
-				answer, err := transport.RoundTrip(request)
-				if err != nil {
-					t.Error(err)
-					return
-				}
-				answer.Body.Close()
-			}
-		})
-	}
-	wg.Wait()
-	return float64(clients*each) / time.Since(start).Seconds()
+	b.record(t, "jobs applied one in each request", float64(jobs)/time.Since(start).Seconds(), eachSecond)
+	logEach(t, used(t, c).sub(before), jobs)
 }
 
 // applyOne applies a job. If the leader changes it asks again, which changes nothing.

@@ -13,9 +13,11 @@ import (
 
 // TestBackup: how long a backup of many jobs takes, how much of the processor, and how late
 // the fires are that come in between; then how long a new cluster takes to restore it.
-func TestBackup(t *testing.T) {
+func TestBackup(t *testing.T) { inTurns(t, 2, backUp) }
+
+func backUp(t *testing.T, b build) {
 	jobs, ticks, saves := size(100_000, 500), 20, size(5, 1)
-	c := cluster.Start(t, cluster.Options{})
+	c := b.start(t, cluster.Options{})
 	put(t, c.Client(0), specs(jobs, "idle", fsm.Schedule{Cron: "0 3 * * *"}, fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"}))
 	records := cluster.NewRecords(t).Unsynced()
 	sched := fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Jitter: fsm.Duration(time.Second)}
@@ -28,25 +30,22 @@ func TestBackup(t *testing.T) {
 		before := cpuOf(t, n)
 		begin := time.Now()
 		for range saves {
-			if r := c.CLI(n, "backup", "save", file); r.Code != 0 {
+			if r := b.cli(t, c, n, "backup", "save", file); r.Code != 0 {
 				t.Fatal(r.Stderr)
 			}
 		}
 		took, cpu := time.Since(begin), cpuOf(t, n)-before
 		role := map[bool]string{true: "the leader", false: "a follower"}[n == c.Leader()]
-		result(t, row{
-			what: fmt.Sprintf("backup of %d jobs by %s", jobs, role), bar: "seconds, no late fire",
-			measured: fmt.Sprintf("%s, %s of one processor in its agent; fires meanwhile %s late", (took / time.Duration(saves)).Round(10*time.Millisecond),
-				(cpu / time.Duration(saves)).Round(10*time.Millisecond), cluster.Percentiles(lateBetween(records, begin, begin.Add(took)))),
-			floor: "without one " + alone,
-		})
+		b.recordTime(t, fmt.Sprintf("backup of %d jobs by %s", jobs, role), took/time.Duration(saves))
+		t.Logf("processor time of a backup: %s; delay of fires meanwhile: %s; without a backup: %s",
+			cpu/time.Duration(saves), cluster.Percentiles(lateBetween(records, begin, begin.Add(took))), alone)
 	}
-	next := cluster.Start(t, cluster.Options{})
+	next := b.start(t, cluster.Options{})
 	begin := time.Now()
-	if r := next.CLI(next.Leader(), "backup", "restore", file); r.Code != 0 {
+	if r := b.cli(t, next, next.Leader(), "backup", "restore", file); r.Code != 0 {
 		t.Fatal(r.Stderr)
 	}
-	result(t, row{what: fmt.Sprintf("restore of %d jobs", jobs), measured: time.Since(begin).Round(10 * time.Millisecond).String()})
+	b.recordTime(t, fmt.Sprintf("restore of %d jobs", jobs), time.Since(begin))
 }
 
 func cpuOf(t *testing.T, n *cluster.Node) time.Duration {

@@ -21,6 +21,14 @@ import (
 // full reports whether the benchmarks run at full size.
 func full() bool { return os.Getenv("ROTA_BENCH") == "full" }
 
+// onlyAtFullSize skips a test that has no small form.
+func onlyAtFullSize(t *testing.T) {
+	t.Helper()
+	if !full() {
+		t.Skip("only measured at full size; make bench runs it")
+	}
+}
+
 // size picks the full figure, or the small one of an ordinary test run.
 func size(large, small int) int {
 	if full() {
@@ -80,36 +88,34 @@ func lateBy(records *cluster.Records) (late []time.Duration) {
 	return late
 }
 
-// TestEverySecond: a hundred jobs every second, spread over the second, as jobs of many owners are; and all at its
-// beginning, beside how late the same programs start on this machine without a scheduler, before and after.
+// TestEverySecond measures how late a hundred jobs start that are due every second. They are either spread over the
+// second, or all due at its beginning. The second case is compared with starting the same programs without a scheduler.
 func TestEverySecond(t *testing.T) {
 	jobs := size(100, 10)
+	name := fmt.Sprintf("%d jobs every second", jobs)
 	t.Run("spread", func(t *testing.T) {
-		late := everySecond(t, jobs, fsm.Duration(time.Second))
-		result(t, row{what: fmt.Sprintf("%d jobs every second, spread", jobs), bar: "p50 5 ms, p99 50 ms late", measured: cluster.Percentiles(late)})
+		inTurns(t, 3, func(t *testing.T, b build) {
+			b.recordSpread(t, name+", spread: delay", everySecond(t, b, jobs, fsm.Duration(time.Second)))
+		})
 	})
 	t.Run("at once", func(t *testing.T) {
-		own := startedAtOnce(t, jobs)
-		var late []time.Duration
-		if !t.Run("cluster", func(t *testing.T) { late = everySecond(t, jobs, 0) }) {
-			return
-		}
-		own = append(own, startedAtOnce(t, jobs)...)
-		r := row{
-			what: fmt.Sprintf("%d jobs every second, at once", jobs), bar: "1.3 × the floor at p50",
-			measured: cluster.Percentiles(late), floor: cluster.Percentiles(own), // which sorts them
-		}
-		p50, ownP50 := late[len(late)/2], own[len(own)/2]
-		r.ratio = times(p50, ownP50)
-		result(t, r)
-		reached(t, goalBurst, float64(p50)/float64(ownP50), fmt.Sprintf("%s against %s", p50.Round(100*time.Microsecond), ownP50.Round(100*time.Microsecond)))
+		inTurns(t, 3, func(t *testing.T, b build) {
+			floor := startedAtOnce(t, jobs)
+			var late []time.Duration
+			if !t.Run("cluster", func(t *testing.T) { late = everySecond(t, b, jobs, 0) }) {
+				return
+			}
+			floor = append(floor, startedAtOnce(t, jobs)...)
+			b.recordSpread(t, name+", at once: delay", late)
+			b.record(t, name+", at once: median delay against the floor", median(late).Seconds()/median(floor).Seconds(), factor)
+		})
 	})
 }
 
 // everySecond returns how late so many jobs start that are due every second.
-func everySecond(t *testing.T, jobs int, jitter fsm.Duration) []time.Duration {
+func everySecond(t *testing.T, b build, jobs int, jitter fsm.Duration) []time.Duration {
 	seconds := size(15, 2)
-	c := cluster.Start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
+	c := b.start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
 	records := cluster.NewRecords(t).Unsynced() // what is measured is the program's own
 	sched := fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Jitter: jitter}
 	put(t, c.Client(0), specs(jobs, "tick", sched, records.Task("t", 0, 0)))
@@ -127,32 +133,30 @@ func perSecond(rate float64, n int) time.Duration {
 // the instants are those that the nodes have seen, not the programs themselves.
 func TestBurst(t *testing.T) {
 	for _, p := range programs(t) {
-		t.Run(filepath.Base(p.path), func(t *testing.T) { burst(t, p) })
+		t.Run(filepath.Base(p.path), func(t *testing.T) {
+			inTurns(t, 3, func(t *testing.T, b build) { burst(t, b, p) })
+		})
 	}
 }
 
-func burst(t *testing.T, p program) {
+func burst(t *testing.T, b build, p program) {
 	jobs := size(1000, 50)
-	c := cluster.Start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
+	c := b.start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
 	floor := floorOf(t, p)
 	at := time.Now().Add(time.Duration(size(8, 4)) * time.Second).Truncate(time.Second)
 	task := fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: p.path}
 	put(t, c.Client(0), specs(jobs, "burst", fsm.Schedule{At: []fsm.Time{model.At(at)}}, task))
 	before := used(t, c)
-	cluster.Until(t, at.Add(2*perSecond(floor.rate, jobs))) // a long list would take the processors from the starts
+	cluster.Until(t, at.Add(2*perSecond(floor, jobs))) // a long list would take the processors from the starts
 	var late []time.Duration
 	gently(t, "every job has run", func() (err error) {
 		late, err = startedLate(t.Context(), c.Client(0), jobs)
 		return err
 	})
-	last, ideal, spent := slices.Max(late), perSecond(floor.rate, jobs), used(t, c).sub(before)
-	r := row{
-		what: fmt.Sprintf("%d jobs due at once (%s), last start", jobs, p.name), bar: "1.5 × the floor",
-		measured: last.Round(time.Millisecond).String(), floor: fmt.Sprintf("%d/%.0f a second", jobs, floor.rate),
-		ratio: times(last, ideal) + "; " + byProcessor(spent, jobs, floor),
-	}
-	result(t, r)
-	t.Log(cluster.Percentiles(late))
+	last, ideal, spent := slices.Max(late), perSecond(floor, jobs), used(t, c).sub(before)
+	name := fmt.Sprintf("%d jobs due at once (%s): last start", jobs, p.name)
+	b.recordTime(t, name, last)
+	b.record(t, name+" against the floor", last.Seconds()/ideal.Seconds(), factor)
 	logEach(t, spent, jobs)
 }
 
@@ -175,17 +179,27 @@ func startedLate(ctx context.Context, client *api.Client, want int) (late []time
 func TestTriggers(t *testing.T) {
 	for _, p := range programs(t) {
 		t.Run(filepath.Base(p.path), func(t *testing.T) {
-			c := cluster.Start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
-			t.Run("leader", func(t *testing.T) { triggers(t, c, c.Leader(), p, p.atLeader) })
-			t.Run("follower", func(t *testing.T) { triggers(t, c, c.Followers()[0], p, p.atFollower) })
+			inTurns(t, 5, func(t *testing.T, b build) {
+				c := b.start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
+				triggers(t, b, c, c.Leader(), "the leader", p)
+				triggers(t, b, c, c.Followers()[0], "a follower", p)
+			})
 		})
 	}
 }
 
-func triggers(t *testing.T, c *cluster.Cluster, at *cluster.Node, p program, g *goal) {
-	runs, clients, where := size(3000, 60), 16, filepath.Base(t.Name())
+// TestSecuredTriggers measures triggered runs in a cluster with a key file.
+func TestSecuredTriggers(t *testing.T) {
+	inTurns(t, 3, func(t *testing.T, b build) {
+		c := b.start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t), Args: []string{"--capacity", "10000"}})
+		triggers(t, b, c, c.Leader(), "the leader of a secured cluster", program{"/bin/true", "/bin/true"})
+	})
+}
+
+func triggers(t *testing.T, b build, c *cluster.Cluster, at *cluster.Node, where string, p program) {
+	runs, clients := size(3000, 60), 16
 	job := fsm.JobSpec{
-		Namespace: fsm.DefaultNamespace, Name: "at-" + where,
+		Namespace: fsm.DefaultNamespace, Name: "at-" + at.Name,
 		Tasks:   []fsm.Task{{Name: "t", Driver: fsm.DriverExec, Command: p.path}},
 		History: fsm.History{Runs: 10_000},
 	}
@@ -198,17 +212,13 @@ func triggers(t *testing.T, c *cluster.Cluster, at *cluster.Node, p program, g *
 	triggered := time.Since(start)
 	gently(t, "every run ends", func() error { return idle(t.Context(), leader, job.Name) })
 	spent := used(t, c).sub(before)
-	floor = floor.and(floorOf(t, p))
+	floor = (floor + floorOf(t, p)) / 2 // the speed of the machine drifts
 	rate := float64(runs) / lastEnd(t, leader, job.Name, runs).Sub(start).Seconds()
-	r := row{
-		what: fmt.Sprintf("immediate runs (%s) at the %s, %d clients, to their end", p.name, where, clients), bar: fmt.Sprintf("%.0f%% of the floor", g.bar),
-		measured: fmt.Sprintf("%.0f/s", rate), floor: fmt.Sprintf("%.0f/s", floor.rate),
-		ratio: fmt.Sprintf("%.0f%%; %s", 100*rate/floor.rate, byProcessor(spent, runs, floor)),
-	}
-	result(t, r)
-	reached(t, g, 100*rate/floor.rate, r.measured+" of "+r.floor)
+	name := fmt.Sprintf("triggered runs (%s) at %s", p.name, where)
+	b.record(t, name, rate, eachSecond)
+	b.record(t, name+": share of the floor", 100*rate/floor, ofFloor)
+	b.recordCost(t, name, spent, runs)
 	t.Logf("%d runs triggered in %s", runs, triggered.Round(time.Millisecond))
-	logEach(t, spent, runs)
 }
 
 // trigger starts runs of a job, one by one from each of the clients.

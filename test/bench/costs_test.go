@@ -107,20 +107,19 @@ func childrensTime(t *testing.T, pid int) (total time.Duration) {
 	return total
 }
 
-// TestCosts: what a run costs beside the program that it runs, at ten and at a
-// hundred runs a second, which other work on the machine changes little.
-// TestTriggers says it at full speed.
+// TestCosts measures the resources that three servers use for a run, apart from the program that it runs, at ten and
+// at a hundred runs a second. The figures include what the servers use when they are idle.
 func TestCosts(t *testing.T) {
 	seconds := time.Duration(size(20, 2)) * time.Second
 	for _, jobs := range []int{10, size(100, 20)} {
-		t.Run(fmt.Sprintf("rate=%d", jobs), func(t *testing.T) { costsAt(t, jobs, seconds) })
+		t.Run(fmt.Sprintf("rate=%d", jobs), func(t *testing.T) {
+			together(t, 3, func(t *testing.T, b build) { costsAt(t, b, jobs, seconds) })
+		})
 	}
 }
 
-func costsAt(t *testing.T, jobs int, seconds time.Duration) {
-	c := cluster.Start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
-	cluster.Until(t, time.Now().Add(seconds/2)) // it has settled
-	idle := idleFor(t, c, seconds)
+func costsAt(t *testing.T, b build, jobs int, seconds time.Duration) {
+	c := b.start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
 	records := cluster.NewRecords(t).Unsynced() // what is measured is the program's own
 	list := specs(jobs, "tick", fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow}, records.Task("t", 0, 0))
 	put(t, c.Client(0), list)
@@ -128,20 +127,10 @@ func costsAt(t *testing.T, jobs int, seconds time.Duration) {
 	before, ran := used(t, c), len(records.Read())
 	cluster.Until(t, time.Now().Add(seconds))
 	busy, runs := used(t, c).sub(before), (len(records.Read())-ran)/2 // each writes its begin and its end
-	t.Log("what three idle nodes use is taken off")
-	logEach(t, busy.sub(idle), runs)
-}
-
-// idleFor reports what an idle cluster uses in that time, and returns it.
-func idleFor(t *testing.T, c *cluster.Cluster, d time.Duration) usage {
-	t.Helper()
-	before := used(t, c)
-	share := shareOfCore(t, c.Nodes, d) // between the pages of metrics, which an idle node does not make
-	idle := used(t, c).sub(before)
-	measured := fmt.Sprintf("agents %.2f%%, supervisors %.2f%%", share.agents, share.supervisors)
-	result(t, row{what: "three idle nodes", bar: "3% of one core, 60 MiB each", measured: measured + "; " + memory(t, c)})
-	reached(t, goalIdle, share.agents+share.supervisors, measured)
-	return idle
+	name := fmt.Sprintf("%d scheduled runs a second", jobs)
+	b.recordCost(t, name, busy, runs)
+	b.record(t, name+": synced writes for a run", busy.metrics["rota_log_syncs_total"]/float64(runs), count)
+	b.record(t, name+": written to disk for a run", float64(busy.written)/1024/float64(runs), kibibytes)
 }
 
 // share is processor time in percent of one core.
@@ -197,9 +186,9 @@ func logEach(t *testing.T, u usage, runs int) {
 		m("go_gc_cycles_total")+m("rota_supervisor_go_gc_cycles_total"))
 }
 
-// byProcessor says what part of the processor time of so many runs their floor
-// uses. Other work on the machine changes that little.
-func byProcessor(u usage, runs int, f floor) string {
-	each := (u.agents() + u.supervisors() + u.jobs) / time.Duration(max(runs, 1))
-	return fmt.Sprintf("processor time %d of %d µs, %.0f%%", f.cpu.Microseconds(), each.Microseconds(), 100*float64(f.cpu)/float64(each))
+// recordCost records the processor time that agents and supervisors used for each of a number of runs, and logs the details.
+func (b build) recordCost(t *testing.T, name string, u usage, runs int) {
+	t.Helper()
+	b.recordTime(t, name+": processor time for a run", (u.agents()+u.supervisors())/time.Duration(max(runs, 1)))
+	logEach(t, u, runs)
 }

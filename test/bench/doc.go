@@ -1,10 +1,10 @@
-// Package bench measures whole clusters of real agents against a floor taken in
-// the same run, since machines are noisy: how often this machine can fork and
-// exec a trivial static program (and /bin/true, which is dynamic as a rule) from one
-// Go program, how often it can sync a page, how long a round trip takes on loopback.
-// Jobs run the program that their floor was taken with.
+// Package bench measures clusters of real agents.
 //
-// `make bench` runs it at full size (ROTA_BENCH=full) and closes with a table of
-// every figure beside its bar and its floor. In the ordinary tests it runs at a size
-// that only shows that it works. Nothing here passes or fails by a time.
+// The speed of a machine varies, so every figure has a reference that is measured in the same run. One reference is
+// the previous release, which is built from the git history and measured with the same code. The other is the floor:
+// how fast this machine starts a program without a scheduler.
+//
+// `make bench` runs the tests at full size (ROTA_BENCH=full), and ends with a table of every figure beside that of the
+// previous release. An ordinary test run measures only this tree, at a size that shows that the tests work. No test
+// fails because of a time.
 package bench

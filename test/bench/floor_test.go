@@ -22,10 +22,7 @@ import (
 
 // program is what jobs run that do nothing, and what the floor beside them is
 // taken with.
-type program struct {
-	name, path           string
-	atLeader, atFollower *goal // of its triggers
-}
+type program struct{ name, path string }
 
 // staticSource ends at once. It has no library to load or to set up: what is left
 // is the kernel's work of starting a program.
@@ -49,28 +46,16 @@ func programs(t *testing.T) []program {
 	if out, err := cc.CombinedOutput(); err != nil {
 		t.Fatalf("building a static program with gcc: %v\n%s", err, out)
 	}
-	list := []program{{"static program", path, goalStaticLeader, goalStaticFollow}, {"/bin/true", "/bin/true", goalTrueLeader, goalTrueFollower}}
+	list := []program{{"static program", path}, {"/bin/true", "/bin/true"}}
 	return list[:size(2, 1)]
 }
 
-// floor is what starting a program and waiting for it comes to.
-type floor struct {
-	rate float64       // a second
-	cpu  time.Duration // processor time of each, the program's own included
-}
-
-// floorOf starts a program from this one many times.
-func floorOf(t *testing.T, p program) floor {
+// floorOf returns how many times a second this process can start a program and wait for it.
+func floorOf(t *testing.T, p program) float64 {
 	t.Helper()
-	n, before, start := size(2000, 100), withChildren(t), time.Now()
+	n, start := size(2000, 100), time.Now()
 	inParallel(t, n, func() error { return exec.Command(p.path).Run() })
-	took := time.Since(start)
-	return floor{float64(n) / took.Seconds(), (withChildren(t) - before) / time.Duration(n)}
-}
-
-// and returns the mean of two floors: the machine's speed drifts, so one is taken before a measurement and one after.
-func (f floor) and(other floor) floor {
-	return floor{(f.rate + other.rate) / 2, (f.cpu + other.cpu) / 2}
+	return float64(n) / time.Since(start).Seconds()
 }
 
 // startedAtOnce returns how late so many recorders start when this program starts them all at one time, in several
@@ -199,14 +184,12 @@ func roundTrip(t *testing.T) time.Duration {
 // TestMachine says what this machine is, and what it can do at all. Tests that
 // start programs measure that anew, since it varies from minute to minute.
 func TestMachine(t *testing.T) {
-	lines := []string{describe(t), "it can:"}
+	t.Log(describe(t))
 	for _, p := range programs(t) {
-		f := floorOf(t, p)
-		lines = append(lines, fmt.Sprintf("  start a program and wait for it, %s: %.0f/s, %s of processor time each", p.name, f.rate, f.cpu.Round(time.Microsecond)))
+		current.record(t, fmt.Sprintf("floor: starts (%s)", p.name), floorOf(t, p), eachSecond)
 	}
-	lines = append(lines, fmt.Sprintf("  write 4 KiB and have them synced: %.0f/s", syncRate(t)))
-	lines = append(lines, fmt.Sprintf("  go to and fro on loopback: in %s", roundTrip(t).Round(100*time.Nanosecond)))
-	setMachine(strings.Join(lines, "\n"))
+	current.record(t, "floor: synced writes of 4 KiB", syncRate(t), eachSecond)
+	current.record(t, "floor: round trip on loopback", 1e6*roundTrip(t).Seconds(), microseconds)
 }
 
 // describe names the machine.

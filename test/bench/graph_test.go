@@ -18,15 +18,17 @@ import (
 // programs. The program that a task runs is the same.
 func TestGraphRun(t *testing.T) {
 	for _, p := range programs(t) {
-		t.Run(filepath.Base(p.path), func(t *testing.T) { graphRun(t, p) })
+		t.Run(filepath.Base(p.path), func(t *testing.T) {
+			inTurns(t, 3, func(t *testing.T, b build) { graphRun(t, b, p) })
+		})
 	}
 }
 
-func graphRun(t *testing.T, p program) {
+func graphRun(t *testing.T, b build, p program) {
 	n := size(2000, 60)
-	c := cluster.Start(t, cluster.Options{})
+	c := b.start(t, cluster.Options{})
 	latest := floorOf(t, p)
-	for at, shape := range []struct {
+	for _, shape := range []struct {
 		name string
 		spec fsm.JobSpec
 	}{
@@ -43,17 +45,11 @@ func graphRun(t *testing.T, p program) {
 		spent := used(t, c).sub(before)
 		floor := latest
 		latest = floorOf(t, p)
-		floor = floor.and(latest)
-		ideal := perSecond(floor.rate, n)
-		r := row{
-			what: fmt.Sprintf("a run of %d tasks (%s), %s", n, p.name, shape.name), bar: "2 × the floor",
-			measured: took.Round(time.Millisecond).String(), floor: fmt.Sprintf("%d/%.0f a second", n, floor.rate),
-			ratio: times(took, ideal) + "; " + byProcessor(spent, n, floor),
-		}
-		result(t, r)
-		if at == 0 && p.path == "/bin/true" {
-			reached(t, goalGraph, float64(took)/float64(ideal), r.measured+" against "+ideal.Round(time.Millisecond).String())
-		}
+		floor = (floor + latest) / 2 // the speed of the machine drifts
+		ideal := perSecond(floor, n)
+		name := fmt.Sprintf("a run of %d tasks (%s), %s", n, p.name, shape.name)
+		b.recordTime(t, name, took)
+		b.record(t, name+": against the floor", took.Seconds()/ideal.Seconds(), factor)
 		logEach(t, spent, n)
 	}
 }
@@ -117,19 +113,21 @@ func sharded(n int) (s fsm.JobSpec) {
 
 // TestManyShards: shards without a process are placed, started and ended, and then listed. A cluster of the default
 // capacity holds 300 at a time.
-func TestManyShards(t *testing.T) {
+func TestManyShards(t *testing.T) { inTurns(t, 5, manyShards) }
+
+func manyShards(t *testing.T, b build) {
 	n := size(fsm.MaxShards, 400)
-	c := cluster.Start(t, cluster.Options{})
+	c := b.start(t, cluster.Options{})
 	spec := sharded(n)
 	spec.Namespace, spec.Name, spec.Tasks[0].Driver, spec.Tasks[0].Command = fsm.DefaultNamespace, "many", fsm.DriverNoop, ""
 	put(t, c.Client(0), []fsm.JobSpec{spec})
 	before := used(t, c)
 	took := timeOfRun(t, c.Leader().Client(), spec.Key())
-	result(t, row{what: fmt.Sprintf("%d shards without a process, placed and ended", n), bar: "1s", measured: took.Round(time.Millisecond).String()})
+	b.recordTime(t, fmt.Sprintf("%d shards without a process: whole run", n), took)
 	logEach(t, used(t, c).sub(before), n)
 	start := time.Now()
-	if lines := strings.Count(c.CLI(c.Nodes[0], "shards", spec.Name, "--limit", "0").Stdout, "\n"); lines != n+1 {
+	if lines := strings.Count(b.cli(t, c, c.Nodes[0], "shards", spec.Name, "--limit", "0").Stdout, "\n"); lines != n+1 {
 		t.Errorf("rota shards has printed %d lines", lines)
 	}
-	result(t, row{what: "the same listed by rota shards", bar: "1s", measured: time.Since(start).Round(time.Millisecond).String()})
+	b.recordTime(t, fmt.Sprintf("%d shards without a process: rota shards", n), time.Since(start))
 }

@@ -13,10 +13,12 @@ import (
 // TestGrowth: the leader's processor time in a small cluster and in a large one. It grows no more than
 // linearly if a follower costs no more in the large one. Jobs run at the same rate in both, so that the
 // leader makes plans.
-func TestGrowth(t *testing.T) {
+func TestGrowth(t *testing.T) { inTurns(t, 2, growth) }
+
+func growth(t *testing.T, b build) {
 	const few = 3
 	many, d := size(50, 4), time.Duration(size(15, 1))*time.Second
-	c := cluster.Start(t, cluster.Options{Nodes: many, Found: few})
+	c := b.start(t, cluster.Options{Nodes: many, Found: few})
 	task := fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"}
 	put(t, c.Client(0), specs(10, "tick", fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Jitter: fsm.Duration(time.Second)}, task))
 	small := leadersShare(t, c, few, d)
@@ -24,10 +26,9 @@ func TestGrowth(t *testing.T) {
 		n.Start()
 	}
 	large := leadersShare(t, c, many, d)
-	added := (large - small) / float64(many-few)
-	measured := fmt.Sprintf("%.2f%% of a core with %d nodes, %.2f%% with %d: %.2f%% for each that was added", small, few, large, many, added)
-	result(t, row{what: "the leader under 10 jobs a second", bar: "linear", measured: measured})
-	reached(t, goalGrowth, large/float64(many-1)/(small/(few-1)), measured)
+	const name = "the leader of %d servers, 10 runs a second"
+	b.record(t, fmt.Sprintf(name, few), small, ofCore)
+	b.record(t, fmt.Sprintf(name, many), large, ofCore)
 }
 
 // leadersShare waits for a cluster of so many nodes, and returns what its leader's agent then uses within

@@ -21,41 +21,29 @@ const settle = 15 * time.Minute
 // TestIdle: what jobs that are not due cost, how soon a new leader takes writes
 // with all of them, and how soon a node that starts has them all: from its log, or,
 // with a million jobs, from a snapshot too.
-func TestIdle(t *testing.T) {
+func TestIdle(t *testing.T) { inTurns(t, 2, idleJobs) }
+
+func idleJobs(t *testing.T, b build) {
 	million := os.Getenv("ROTA_BENCH") == "million"
 	jobs := size(100_000, 500)
 	if million {
 		jobs = 1_000_000
 	}
-	c := cluster.Start(t, cluster.Options{})
-	empty := memory(t, c)
+	name := fmt.Sprintf("%d idle jobs: ", jobs)
+	c := b.start(t, cluster.Options{})
 	list := specs(jobs, "idle", fsm.Schedule{Cron: "0 3 * * *"}, fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"})
-	tenth := max(1, jobs/10)
-	calls := (tenth + perCall - 1) / perCall // each an entry, and a sync
-	floor := perSecond(syncRate(t), calls) + time.Duration(calls)*roundTrip(t)
-	first := put(t, c.Client(0), list[:tenth])
-	all := first + put(t, c.Client(0), list[tenth:])
-	result(t, row{
-		what: fmt.Sprintf("%d jobs applied in %d calls", tenth, calls), bar: "10,000 in 5 s", measured: first.Round(time.Millisecond).String(),
-		floor: fmt.Sprintf("%d syncs and round trips: %s", calls, floor.Round(10*time.Microsecond)), ratio: times(first, floor),
-	})
-	result(t, row{what: fmt.Sprintf("%d jobs applied", jobs), measured: all.Round(time.Millisecond).String()})
-	result(t, row{what: "memory with no job", bar: "60 MiB a node", measured: empty})
-	result(t, row{what: fmt.Sprintf("memory right after %d jobs were applied", jobs), measured: memory(t, c)})
-	reached(t, goalIdleJobs, mostMemory(t, c), fmt.Sprintf("resident, %s after they were applied", rest()))
-	old := killLeader(t, c, list[:1])
-	result(t, row{what: fmt.Sprintf("restart with %d jobs", jobs), bar: "100,000 in 10 s", measured: restart(t, c, old).Round(time.Millisecond).String()})
+	b.recordTime(t, name+fmt.Sprintf("applied in requests of %d", perCall), put(t, c.Client(0), list))
+	b.record(t, name+"private memory of a server", privateAtRest(t, c.Nodes), mebibytes)
+	b.recordTime(t, name+"restart", restart(t, c, killLeader(t, c, list[:1])))
 	if !million {
 		return
 	}
 	makeSnapshots(t, c, list[0])
-	result(t, row{what: "memory after the snapshots", measured: memory(t, c)})
-	old = killLeader(t, c, list[:1])
-	result(t, row{what: "restart from a snapshot", measured: restart(t, c, old).Round(time.Millisecond).String()})
-	result(t, row{what: "memory after a restart", measured: memory(t, c)})
+	b.recordTime(t, name+"restart from a snapshot", restart(t, c, killLeader(t, c, list[:1])))
+	b.record(t, name+"private memory after that restart", privateAtRest(t, c.Nodes), mebibytes)
 }
 
-// killLeader says how long it takes until another node takes a write.
+// killLeader kills the leader, and returns it when another node accepts a write.
 func killLeader(t *testing.T, c *cluster.Cluster, list []fsm.JobSpec) (old *cluster.Node) {
 	t.Helper()
 	old = c.Leader()
@@ -68,7 +56,7 @@ func killLeader(t *testing.T, c *cluster.Cluster, list []fsm.JobSpec) (old *clus
 		_, err := other.Client().PutJobs(ctx, list, false)
 		return err
 	})
-	result(t, row{what: "new leader takes writes after", bar: "1 s", measured: time.Since(killed).Round(time.Millisecond).String()})
+	t.Logf("a new leader accepted a write after %s", time.Since(killed).Round(time.Millisecond))
 	return old
 }
 
@@ -117,7 +105,7 @@ func awaitSnapshot(t *testing.T, n *cluster.Node) {
 	gently(t, "a snapshot of "+n.Name, func() error {
 		took, bytes, err := snapshotOf(n)
 		if err == nil {
-			result(t, row{what: "snapshot of " + n.Name, measured: fmt.Sprintf("%.1f MiB in %s", mib(bytes), took.Round(time.Millisecond))})
+			t.Logf("snapshot of %s: %.1f MiB in %s", n.Name, mib(bytes), took.Round(time.Millisecond))
 		}
 		return err
 	})
@@ -157,31 +145,4 @@ func stamp(line string) time.Time {
 		return time.Time{}
 	}
 	return at
-}
-
-// memory is the resident memory of each node's processes.
-func memory(t *testing.T, c *cluster.Cluster) string {
-	t.Helper()
-	var parts []string
-	for _, n := range c.Nodes {
-		parts = append(parts, fmt.Sprintf("%s %.0f MiB", n.Name, mib(resident(n))))
-	}
-	return strings.Join(parts, ", ")
-}
-
-// resident is the resident memory of a node's agent and supervisor, in bytes.
-func resident(n *cluster.Node) (total int) {
-	for _, pid := range []int{n.PID(), n.AgentPID()} {
-		status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
-		if err != nil {
-			continue
-		}
-		for line := range strings.Lines(string(status)) {
-			var kib int
-			if _, err := fmt.Sscanf(line, "VmRSS: %d kB", &kib); err == nil {
-				total += kib << 10
-			}
-		}
-	}
-	return total
 }

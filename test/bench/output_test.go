@@ -39,10 +39,7 @@ func TestCopyCosts(t *testing.T) {
 				u := used(t, c).sub(before[i])
 				each[i] = (u.agents() + u.supervisors()) / time.Duration(jobs*int(period.Seconds()))
 			}
-			result(t, row{
-				what: fmt.Sprintf("processor time of agents and supervisors for a run of %q", script), bar: "1.1 × without copies",
-				measured: each[0].String(), floor: each[1].String(), ratio: fmt.Sprintf("%.2f ×", float64(each[0])/float64(each[1])),
-			})
+			current.record(t, fmt.Sprintf("a run of %q: processor time against no copies", script), each[0].Seconds()/each[1].Seconds(), factor)
 		})
 	}
 }
@@ -95,12 +92,7 @@ func TestSearchSpeed(t *testing.T) {
 				t.Fatalf("%q: %d lines, exit code %d: %s; grep: %v", search, lines, got.Code, got.Stderr, err)
 			}
 		}
-		slices.Sort(ours)
-		slices.Sort(theirs)
-		a, b := ours[len(ours)/2].Round(time.Millisecond), theirs[len(theirs)/2].Round(time.Millisecond)
-		result(t, row{
-			what: fmt.Sprintf("searching %d MiB for %q", 10*repeats, search), bar: "2 × grep",
-			measured: a.String(), floor: b.String(), ratio: fmt.Sprintf("%.2f ×", float64(a)/float64(b)),
-		})
+		name := fmt.Sprintf("searching %d MiB for %q: time against grep", 10*repeats, search)
+		current.record(t, name, median(ours).Seconds()/median(theirs).Seconds(), factor)
 	}
 }

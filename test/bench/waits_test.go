@@ -49,11 +49,9 @@ func TestIdleWaits(t *testing.T) {
 	wg.Go(func() { without = shareOfCore(t, empty.Nodes, span) })
 	with := shareOfCore(t, loaded.Nodes, span)
 	wg.Wait()
-	result(t, row{
-		what: fmt.Sprintf("three agents with %d polling tasks and %[1]d delayed runs, none due", waits), bar: "as without them",
-		measured: fmt.Sprintf("%.2f%% of a core; %s", with.agents, memory(t, loaded)), floor: fmt.Sprintf("without them: %.2f%%", without.agents),
-		ratio: fmt.Sprintf("%.2f ×", with.agents/without.agents),
-	})
+	name := fmt.Sprintf("%d polling tasks and %[1]d delayed runs, none due: ", waits)
+	current.record(t, name+"processor time against no runs", with.agents/without.agents, factor)
+	current.record(t, name+"private memory of a server", mostPrivate(t, loaded.Nodes), mebibytes)
 }
 
 // startRuns requests runs of a job from 16 clients. If at is not empty, the runs are delayed until then.

@@ -6,7 +6,6 @@ import (
 	"os"
 	"slices"
 	"strconv"
-	"strings"
 	"testing"
 	"time"
 
@@ -21,11 +20,11 @@ import (
 // ROTA_WORKERS says. Every fourth worker is in the site that is cut off later.
 func TestSimulatedWorkers(t *testing.T) {
 	given, _ := strconv.Atoi(os.Getenv("ROTA_WORKERS"))
-	count := cmp.Or(given, size(2000, 20))
+	workers := cmp.Or(given, size(2000, 20))
 	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t), Args: []string{"--no-jobs"}})
 	near, far := c.JoinToken("near", "--namespace", "*", "--label", "site=near"), c.JoinToken("far", "--namespace", "*", "--label", "site=far")
 	f := newFleet(t, c)
-	for _, n := range []int{count / 4, count / 2, count}[size(0, 2):] {
+	for _, n := range []int{workers / 4, workers / 2, workers}[size(0, 2):] {
 		began := time.Now()
 		f.grow(n, func(i int) string { return []string{far, near, near, near}[i%4] })
 		f.awaitContact(f.workers, 0)
@@ -68,11 +67,8 @@ func (f *fleet) awaitSessions() {
 func (f *fleet) measureIdle() {
 	f.awaitSessions()
 	used := shareOfCore(f.t, f.cluster.Nodes, time.Duration(size(10_000, 200))*time.Millisecond)
-	total := used.agents + used.supervisors
-	result(f.t, row{
-		what: f.label("three idle servers"), bar: "linear",
-		measured: fmt.Sprintf("%.1f%% of one core, %.1f%% per 1,000 workers; %s", total, 1000*total/float64(len(f.workers)), memory(f.t, f.cluster)),
-	})
+	current.record(f.t, f.label("three idle servers"), used.agents+used.supervisors, ofCore)
+	current.record(f.t, f.label("private memory of a server"), mostPrivate(f.t, f.cluster.Nodes), mebibytes)
 }
 
 func simTask(runsFor time.Duration) fsm.Task {
@@ -87,7 +83,7 @@ func (f *fleet) measurePerNode() string {
 		times = append(times, took)
 	}
 	run, took := f.runPerNode("long", time.Hour)
-	result(f.t, row{what: f.label("last start of a per_node task"), bar: "5 s", measured: cluster.Percentiles(append(times, took))})
+	current.recordSpread(f.t, f.label("last start of a per_node task"), append(times, took))
 	return run
 }
 
@@ -140,7 +136,7 @@ func (f *fleet) measureLoss(role string, server *cluster.Node) {
 	server.Kill()
 	f.awaitContact(f.workers, proc.Mono())
 	f.awaitSessions()
-	result(f.t, row{what: f.label(role + " killed"), bar: "no running job lost", measured: fmt.Sprint("none lost; longest time without contact ", f.checkNoLoss())})
+	current.recordTime(f.t, f.label(role+" killed, longest time without contact"), f.checkNoLoss())
 	server.Start()
 	f.cluster.WaitReady()
 }
@@ -156,7 +152,8 @@ func (f *fleet) measureRestart() {
 			late++
 		}
 	}
-	result(f.t, row{what: f.label("all agents restarted at once"), bar: "all back in 60 s", measured: fmt.Sprintf("%s; %d too late to keep their job", took, late)})
+	current.recordTime(f.t, f.label("all restarted at once, last one back"), took)
+	current.record(f.t, f.label("all restarted at once, too late to keep their job"), float64(late), count)
 	f.awaitSessions()
 }
 
@@ -200,9 +197,10 @@ func (f *fleet) measureCut() {
 	if want := jobs * (int(span.Seconds()) - 1); len(during) < want {
 		t.Errorf("%d fires have started in the other site, want at least %d", len(during), want)
 	}
-	result(t, row{what: f.label("a quarter cut off, lateness of the others' fires"), bar: "as before", measured: cluster.Percentiles(during), floor: cluster.Percentiles(before)})
-	result(t, row{what: f.label("three servers during the cut"), measured: fmt.Sprintf("%.0f%% of one core", used.agents+used.supervisors)})
-	result(t, row{what: f.label("that quarter is back after"), bar: "60 s", measured: back.Round(time.Millisecond).String()})
+	current.recordSpread(t, f.label("delay of fires"), before)
+	current.recordSpread(t, f.label("a quarter cut off, delay of the other fires"), during)
+	current.record(t, f.label("a quarter cut off, three servers"), used.agents+used.supervisors, ofCore)
+	current.recordTime(t, f.label("a quarter reconnected, last one back"), back)
 }
 
 // TestIdleWorker compares a real worker with an idle server, first without jobs and then with many that are not due.
@@ -222,28 +220,9 @@ func TestIdleWorker(t *testing.T) {
 		servers := shareOfCore(t, c.Nodes, span)
 		<-measured
 		own, server := worker.agents+worker.supervisors, (servers.agents+servers.supervisors)/float64(len(c.Nodes))
-		result(t, row{
-			what: fmt.Sprintf("a real idle worker, %d jobs", jobs), bar: "15 MiB private; half a server's processor time",
-			measured: fmt.Sprintf("%.1f MiB; %.3f%% of one core", mib(privateMemory(t, w)), own),
-			floor:    fmt.Sprintf("a server: %.3f%%", server), ratio: fmt.Sprintf("%.2f", own/server),
-		})
+		name := fmt.Sprintf("an idle worker, %d jobs in the cluster: ", jobs)
+		current.record(t, name+"private memory", memoryOf(t, w).private, mebibytes)
+		current.record(t, name+"processor time", own, ofCore)
+		current.record(t, name+"processor time against a server", own/server, factor)
 	}
-}
-
-// privateMemory returns the memory that a node's agent and supervisor have written to. The pages of the executable are
-// left out: they belong to the page cache, which the kernel can drop.
-func privateMemory(t *testing.T, n *cluster.Node) (total int) {
-	for _, pid := range []int{n.PID(), n.AgentPID()} {
-		status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
-		if err != nil {
-			t.Fatal(err)
-		}
-		for line := range strings.Lines(string(status)) {
-			var kib int
-			if _, err := fmt.Sscanf(line, "RssAnon: %d kB", &kib); err == nil {
-				total += kib << 10
-			}
-		}
-	}
-	return total
 }
