@@ -1,5 +1,5 @@
-# A nightly backup: at 02:30 Berlin time whatever the clocks do, one at a time,
-# and never started in the middle of the morning because the cluster was down.
+# A nightly backup: it runs at 02:30 Berlin time, one run at a time. If the
+# cluster is down then, it starts late, but no later than three hours.
 job "backup" {
   description = "copy the database to the backup host"
   labels = {

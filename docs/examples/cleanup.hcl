@@ -1,7 +1,7 @@
-# Many machines' worth of small chores: jitter spreads jobs that share a
-# schedule, each by an amount of its own that stays the same.
+# Two maintenance jobs. jitter delays each job by its own fixed amount, so that
+# jobs with the same schedule do not start together.
 job "clean-tmp" {
-  description = "remove what nobody has touched for a week"
+  description = "remove files that have not been read for a week"
 
   schedule {
     cron           = "@daily"

@@ -2,7 +2,7 @@
 #
 #   rota dev docs/examples/hello.hcl
 
-# Due every second. Every instant runs, even if the run before is still busy.
+# Due every second. A new run starts even if the previous run is still active.
 job "tick" {
   description = "say hello every second"
 
@@ -17,8 +17,8 @@ job "tick" {
   }
 }
 
-# Due every three seconds, and busy for four: a run that is due while the one
-# before is still active is skipped, and "rota fires slow" says so.
+# Due every three seconds, but each run takes four. A time that is due while a run
+# is active is skipped, as "rota fires slow" shows.
 job "slow" {
   description = "take longer than the time between two runs"
 
@@ -35,7 +35,7 @@ job "slow" {
 }
 
 # A graph of two tasks: "load" starts when "extract" has succeeded, on whichever
-# node has room.
+# node has free capacity.
 job "pipeline" {
   description = "two tasks, one after the other"
 

@@ -1,10 +1,10 @@
-# Who is told when a backup fails, is missed or takes too long: a webhook whose
-# requests are signed, and a program on the machine that leads.
+# notify blocks that report a failed, missed or slow backup to a webhook with
+# signed requests, and to a program on the leader. For new alerts, prefer receivers.
 #
 #   rota apply --var hook_secret="$(cat hook.secret)" notify.hcl
 variable "hook_secret" {
   default     = "change me"
-  description = "what the receiver checks the signatures with"
+  description = "the key that signs the webhook's requests"
 }
 
 job "backup-with-alerts" {

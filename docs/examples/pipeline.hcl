@@ -1,6 +1,6 @@
-# A graph: two extracts side by side, then a report that needs both, then two
-# tasks that need the report. A task starts when all it depends on succeeded; if
-# one of them fails, what depends on it does not start.
+# A graph: two extracts in parallel, then a report that needs both, then two
+# tasks that need the report. A task starts when all its dependencies have
+# succeeded. If one of them fails, the task does not start.
 job "daily-report" {
   description = "extract, build the report, publish it"
   labels      = { team = "data" }

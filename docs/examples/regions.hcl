@@ -19,7 +19,7 @@ dynamic "job" {
       timezone = job.value.zone
     }
 
-    # One task for each host, side by side, and one that needs them all.
+    # One task for each host, in parallel, followed by a report.
     dynamic "task" {
       for_each = job.value.hosts
       labels   = ["collect-${task.value}"]

@@ -31,7 +31,7 @@ job "business-hours" {
 }
 
 job "on-these-days" {
-  description = "at the instants of a list"
+  description = "at the listed times"
 
   schedule {
     at = ["2030-01-01T00:00:00Z", "2030-07-01T00:00:00+02:00"]
@@ -43,7 +43,7 @@ job "on-these-days" {
 }
 
 job "for-a-season" {
-  description = "hourly, from June to August 2030; missed instants are not made up for"
+  description = "hourly, from June to August 2030; missed times are skipped"
 
   schedule {
     cron       = "@hourly"
@@ -57,7 +57,7 @@ job "for-a-season" {
   }
 }
 
-# A job without a schedule runs when someone says so: rota run by-hand --follow
+# A job without a schedule runs only on request: rota run by-hand --follow
 job "by-hand" {
   task "greet" {
     driver  = "shell"

@@ -1,11 +1,11 @@
-# One job for many machines' worth of work. It takes values from outside:
+# A job that divides its work among many nodes. It has variables and a parameter:
 #
 #   rota plan docs/examples/shards.hcl --var shards=20
 #   ROTA_VAR_root=/data rota apply docs/examples/shards.hcl
 #   rota run crunch --param day=2026-03-01
 variable "root" {
   default     = "/srv"
-  description = "the folder with the input and the results"
+  description = "the directory with the input and the results"
 }
 
 variable "shards" {
@@ -37,7 +37,7 @@ job "crunch" {
     timezone = "Europe/Berlin"
   }
 
-  # Each shard gets a part of the range, and runs wherever there is room.
+  # Each shard gets a part of the range, and runs on any node with free capacity.
   task "crunch" {
     command = "/usr/local/bin/crunch"
     args = [

@@ -1,4 +1,4 @@
-# Alerts for rota, for Prometheus 2.42 or later. The label "job" is Prometheus' own, and names the cluster.
+# Alerts for rota, for Prometheus 2.42 or later. Prometheus sets the label "job", which names the cluster.
 # keep_firing_for bridges a change of leader, during which no node exports the state of the cluster.
 groups:
   - name: rota-cluster
@@ -9,8 +9,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "No node that Prometheus reaches leads {{ $labels.job }}. Without a leader no job starts."
-          runbook: "Run rota health, and start the nodes that it names. If it shows a leader, mend the scrape of that node."
+          summary: "Prometheus finds no leader in {{ $labels.job }}. No job starts without a leader."
+          runbook: "Run rota health, and start the nodes that it names. If it shows a leader, fix the scrape of that server."
 
       - alert: RotaNodeLost
         expr: max by (job, node) (rota_node_status{status=~"suspect|down"}) > 0
@@ -20,7 +20,7 @@ groups:
           severity: warning
         annotations:
           summary: "The leader has no contact with node {{ $labels.node }}."
-          runbook: "Run rota doctor on its machine. If that is gone for good: rota node remove NAME."
+          runbook: "Run rota doctor on its machine. If the machine is permanently gone, run rota node remove NAME."
 
       - alert: RotaNodeFaulty
         expr: max by (job, node) (rota_node_starts_failing) > 0
@@ -30,7 +30,7 @@ groups:
           severity: warning
         annotations:
           summary: "Node {{ $labels.node }} cannot start work."
-          runbook: "rota nodes NAME shows the reason. Mend its machine, and a probe brings it back."
+          runbook: "rota nodes NAME shows the reason. Fix the machine, and the node returns to service by itself."
 
       - alert: RotaClockOff
         expr: abs(rota_clock_offset_seconds) > 0.5
@@ -39,7 +39,7 @@ groups:
           severity: warning
         annotations:
           summary: "The clock of {{ $labels.instance }} is {{ $value | humanizeDuration }} from cluster time."
-          runbook: "Run rota clock. If one node is off, mend its time synchronisation. If all are: rota clock set."
+          runbook: "Run rota clock. If one clock is wrong, fix its time synchronization. If all differ, run rota clock set."
 
       - alert: RotaDiskNearlyFull
         expr: rota_disk_used_ratio > 0.85 or rota_disk_inodes_used_ratio > 0.85 or rota_output_cut == 1
@@ -48,7 +48,7 @@ groups:
           severity: warning
         annotations:
           summary: "The disk of {{ $labels.instance }} is nearly full. The node stops when it is full."
-          runbook: "Look at df and df -i of its data dir, and of the folder output in it. Make room, or lower output_max_size."
+          runbook: "Run df and df -i on its data directory and on the subdirectory output. Free some space, or lower output_max_size."
 
       - alert: RotaBackupTooOld
         expr: time() - rota_backup_last_success_timestamp_seconds > 2 * rota_backup_interval_seconds
@@ -56,10 +56,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has no backup of the last two intervals."
-          runbook: "Run rota health for the error, and mend the folder of the backup block. The node tries again by itself."
+          summary: "{{ $labels.instance }} has written no backup in the last two intervals."
+          runbook: "Run rota health for the error, and fix the directory of the backup block. The node tries again by itself."
 
-      # Notify blocks have no name, so the second part has no label of a receiver.
+      # Notify blocks have no name, so the second part has no receiver label.
       - alert: RotaReceiverFailing
         expr: |
           max by (job, namespace, receiver) (rota_receiver_failing) > 0
@@ -71,9 +71,9 @@ groups:
           severity: warning
         annotations:
           summary: "Notifications do not reach {{ or $labels.receiver \"the target of a notify block\" }}."
-          runbook: "Run rota health for the error, and mend the service or its address. What waits is then sent."
+          runbook: "Run rota health for the error, and fix the service or its address. Pending notifications are then sent."
 
-  # With many jobs a series stands for a group, and has no label rota_job.
+  # With many jobs, a series covers a group of jobs and has no label rota_job.
   - name: rota-jobs
     rules:
       - alert: RotaJobNoSuccess
@@ -85,7 +85,7 @@ groups:
           summary: "{{ or $labels.rota_job \"A job\" }} in {{ $labels.namespace }} has had no success for two periods."
           runbook: "Run rota why JOB and rota logs JOB. For a group, rota health and rota top name the jobs."
 
-      # The counter has the misses that a later start has cleared between two scrapes.
+      # The counter also catches a miss that a later start cleared between two scrapes.
       - alert: RotaJobMissed
         expr: |
           max by (job, namespace, group, rota_job) (rota_job_missed) > 0
@@ -95,8 +95,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ or $labels.rota_job \"A job\" }} in {{ $labels.namespace }} has missed a fire time."
-          runbook: "Run rota why JOB for the cause, and rota heal to run what was missed. For a group, rota account names the jobs."
+          summary: "{{ or $labels.rota_job \"A job\" }} in {{ $labels.namespace }} has missed a scheduled time."
+          runbook: "Run rota why JOB for the cause, and rota heal to run the missed times. For a group, rota account names the jobs."
 
       - alert: RotaJobSlow
         expr: max by (job, namespace, group, rota_job) (rota_job_runs_slow) > 0
@@ -105,4 +105,4 @@ groups:
           severity: warning
         annotations:
           summary: "{{ or $labels.rota_job \"A job\" }} in {{ $labels.namespace }} runs for longer than its expected_duration."
-          runbook: "Run rota top and rota logs JOB. If it hangs: rota cancel. If it needs the time, raise expected_duration."
+          runbook: "Run rota top and rota logs JOB. If the run hangs, use rota cancel. If it needs the time, raise expected_duration."

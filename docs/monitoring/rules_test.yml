@@ -1,5 +1,5 @@
 # promtool test rules rules_test.yml
-# Each alert is silent just before its time, fires at it, and resolves. A sample is a minute.
+# Each alert is silent just before its delay ends, then fires, and then resolves. Samples are a minute apart.
 rule_files:
   - rules.yml
 evaluation_interval: 15s
@@ -23,8 +23,8 @@ tests:
         exp_alerts:
           - exp_labels: { job: rota, severity: critical }
             exp_annotations:
-              summary: No node that Prometheus reaches leads rota. Without a leader no job starts.
-              runbook: Run rota health, and start the nodes that it names. If it shows a leader, mend the scrape of that node.
+              summary: Prometheus finds no leader in rota. No job starts without a leader.
+              runbook: Run rota health, and start the nodes that it names. If it shows a leader, fix the scrape of that server.
 
   - name: no leader, since all nodes are down
     interval: 1m
@@ -54,7 +54,7 @@ tests:
           - exp_labels: { job: rota, node: n3, severity: warning }
             exp_annotations:
               summary: The leader has no contact with node n3.
-              runbook: "Run rota doctor on its machine. If that is gone for good: rota node remove NAME."
+              runbook: "Run rota doctor on its machine. If the machine is permanently gone, run rota node remove NAME."
 
   - name: node faulty, through a change of the leader
     interval: 1m
@@ -72,7 +72,7 @@ tests:
           - exp_labels: { job: rota, node: n3, severity: warning }
             exp_annotations:
               summary: Node n3 cannot start work.
-              runbook: "rota nodes NAME shows the reason. Mend its machine, and a probe brings it back."
+              runbook: "rota nodes NAME shows the reason. Fix the machine, and the node returns to service by itself."
 
   - name: clock
     interval: 1m
@@ -89,7 +89,7 @@ tests:
           - exp_labels: { job: rota, instance: a, severity: warning }
             exp_annotations:
               summary: The clock of a is 2s from cluster time.
-              runbook: "Run rota clock. If one node is off, mend its time synchronisation. If all are: rota clock set."
+              runbook: "Run rota clock. If one clock is wrong, fix its time synchronization. If all differ, run rota clock set."
 
   - name: disk, by bytes, by inodes, and of the output
     interval: 1m
@@ -127,7 +127,7 @@ tests:
           - exp_labels: { job: rota, namespace: web, receiver: ops, severity: warning }
             exp_annotations:
               summary: Notifications do not reach ops.
-              runbook: &receiver Run rota health for the error, and mend the service or its address. What waits is then sent.
+              runbook: &receiver Run rota health for the error, and fix the service or its address. Pending notifications are then sent.
 
   - name: notify block
     interval: 1m

@@ -1,9 +1,9 @@
 ---
-# Required: the version to install, as in the names of the packages. A newer one is an upgrade; jobs go on.
+# Required: the version to install, as in the names of the packages. Raise it to upgrade; jobs keep running.
 # rota_version: 1.1.0
 
-# The folder on the controller that has the packages: rota_VERSION_amd64.deb, rota-VERSION-1.x86_64.rpm,
-# or those of arm64 and aarch64. "make dist" makes them.
+# The directory on the controller that has the packages: rota_VERSION_amd64.deb, rota-VERSION-1.x86_64.rpm,
+# or those of arm64 and aarch64. "make dist" builds them.
 rota_packages: "{{ playbook_dir }}/packages"
 
 # The group of the inventory whose machines are the cluster.
@@ -21,18 +21,18 @@ rota_worker_token: ""
 rota_address: "{{ ansible_host | default(inventory_hostname) }}"
 
 # Settings of the agent, by their names in /etc/rota/agent.hcl; /usr/share/rota/agent.hcl explains each.
-# They win over those that the role makes: bind, advertise, join, bootstrap_expect, data_dir, job_user,
+# They override the settings that the role generates: bind, advertise, join, bootstrap_expect, data_dir, job_user,
 # and on workers also worker and token_file.
-# null leaves one out.
+# null omits a setting.
 rota_settings: {}
 #  capacity: auto
 #  drain: 10m
 #  backup: {every: 1h, keep: 48, dir: /var/backups/rota}
 
-# The same for one machine or a group of them. They win over rota_settings.
+# Settings for one machine or group. They override rota_settings.
 rota_host_settings: {}
 #  region: eu-west
 #  labels: {rack: a4, disk: ssd}
 
-# How many seconds a node may take until it is part of the cluster.
+# How many seconds a node may take to join the cluster.
 rota_timeout: 120
