@@ -5,7 +5,7 @@ package placement
 const point = 1000
 
 // scorer rates a node that passed the filters. Its scores are added to those of
-// the others; docs/placement.md has the formula. Scorers are pure functions of
+// the others; docs/design/placement.md has the formula. Scorers are pure functions of
 // the snapshot.
 type scorer struct {
 	// name stands in the reason of a decision.
