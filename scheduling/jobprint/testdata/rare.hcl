@@ -162,3 +162,11 @@ job "handlers" {
     shards { max_parallel = 2 }
   }
 }
+
+job "measured" {
+  placement = "least_loaded"
+  history {
+    outcomes = "400d"
+  }
+  task "main" { command = "/bin/true" }
+}
