@@ -4,9 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // Container configures the container of a task with the podman driver. The task's command replaces the image's
@@ -48,13 +49,13 @@ const NoDocker = "docker's containers belong to its daemon: they outlive the att
 
 var (
 	// transportForm is how the names begin by which podman reads an archive, a folder or a daemon of the node.
-	transportForm = regexp.MustCompile(`^(dir|oci|oci-archive|docker-archive|docker-daemon|containers-storage|sif|tarball|ostree):`)
+	transportForm = lazyregexp.New(`^(dir|oci|oci-archive|docker-archive|docker-daemon|containers-storage|sif|tarball|ostree):`)
 	// imageForm is [HOST[:PORT]/]NAME[:TAG][@DIGEST]. It leaves out options.
-	imageForm   = regexp.MustCompile(`^([A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?/)?[a-z0-9][a-z0-9._-]*(/[a-z0-9][a-z0-9._-]*)*(:\w[\w.-]*)?(@[a-z0-9]+:[0-9a-f]+)?$`)
-	volumeForm  = regexp.MustCompile(`^(/[^:\x00]*|[A-Za-z0-9][\w.-]*):/[^:\x00]*(:(ro|rw|z|Z|U)(,(ro|rw|z|Z|U))*)?$`)
-	networkForm = regexp.MustCompile(`^[A-Za-z0-9][\w.-]*$`)
+	imageForm   = lazyregexp.New(`^([A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?/)?[a-z0-9][a-z0-9._-]*(/[a-z0-9][a-z0-9._-]*)*(:\w[\w.-]*)?(@[a-z0-9]+:[0-9a-f]+)?$`)
+	volumeForm  = lazyregexp.New(`^(/[^:\x00]*|[A-Za-z0-9][\w.-]*):/[^:\x00]*(:(ro|rw|z|Z|U)(,(ro|rw|z|Z|U))*)?$`)
+	networkForm = lazyregexp.New(`^[A-Za-z0-9][\w.-]*$`)
 	// containerVariable matches the names of variables that podman hands on as they are.
-	containerVariable = regexp.MustCompile(`^\w[\w.-]*$`)
+	containerVariable = lazyregexp.New(`^\w[\w.-]*$`)
 )
 
 func (t Task) isContainer() bool { return t.Container != nil || t.DriverKind().Image }
@@ -88,11 +89,11 @@ func (t *Task) CheckContainer() error {
 // containerTexts reports the texts that have a wrong form.
 func (t *Task) containerTexts(wrong func(field, text, want string)) {
 	c := t.Container
-	if len(c.Image) > maxImageBytes || !imageForm.MatchString(c.Image) || transportForm.MatchString(c.Image) {
+	if len(c.Image) > maxImageBytes || !imageForm().MatchString(c.Image) || transportForm().MatchString(c.Image) {
 		wrong("image", c.Image, `want a name such as "docker.io/library/alpine:3.20"`)
 	}
 	for _, volume := range c.Volumes {
-		if !volumeForm.MatchString(volume) {
+		if !volumeForm().MatchString(volume) {
 			wrong("volumes", volume, `use "/path/on/node:/path" or "name:/path", optionally followed by ":" and some of ro, rw, z, Z, U`)
 		}
 	}
@@ -124,11 +125,11 @@ func (v *validator) container(path string, t *Task) {
 	if badUser(c.User) {
 		v.add(path+" container_user", "%q: %s", c.User, wantUser)
 	}
-	if c.Network != "" && !networkForm.MatchString(c.Network) {
+	if c.Network != "" && !networkForm().MatchString(c.Network) {
 		v.add(path+" network", `%q: use "none", "host", or the name of a network of podman`, c.Network)
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.Env)) {
-		if !containerVariable.MatchString(name) {
+		if !containerVariable().MatchString(name) {
 			v.add(path+" env", "%q: the name of a container's variable has only letters, digits, dots, hyphens and underscores", name)
 		}
 	}

@@ -3,9 +3,10 @@ package model
 import (
 	"fmt"
 	"net/netip"
-	"regexp"
 	"slices"
 	"time"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // Limits of executor apps.
@@ -62,10 +63,10 @@ func parseNetwork(text string) (netip.Prefix, bool) {
 	return netip.PrefixFrom(ip, ip.BitLen()), err == nil && ip.Zone() == ""
 }
 
-var appNameForm = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
+var appNameForm = lazyregexp.New(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
 
 func (v *validator) appName(path, name string) {
-	if !appNameForm.MatchString(name) {
+	if !appNameForm().MatchString(name) {
 		v.add(path, "%.80q is not an app name: use up to 64 letters, digits, dashes, underscores and dots, beginning with a letter or a digit", name)
 	}
 }

@@ -2,10 +2,10 @@ package model
 
 import (
 	"fmt"
-	"regexp"
 	"unicode/utf8"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // Names are letters and digits of every script since log format 3, and were ASCII before.
@@ -19,8 +19,8 @@ const MaxNameLength = 128
 const NameFormat = 3
 
 var (
-	idForm     = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]*$`)
-	loggedForm = regexp.MustCompile(`^[A-Za-z0-9\x{80}-\x{10FFFF}][A-Za-z0-9._\x{80}-\x{10FFFF}-]*$`)
+	idForm     = lazyregexp.New(`^[A-Za-z0-9][A-Za-z0-9._-]*$`)
+	loggedForm = lazyregexp.New(`^[A-Za-z0-9\x{80}-\x{10FFFF}][A-Za-z0-9._\x{80}-\x{10FFFF}-]*$`)
 )
 
 // CheckName reports whether a job, task, pool, node or namespace that enters the cluster may
@@ -35,7 +35,7 @@ func CheckName(s string) error {
 // CheckID reports whether s may be the identity of a run or of a node. Names of the first
 // log formats have the same rule.
 func CheckID(s string) error {
-	if len(s) > MaxNameLength || !idForm.MatchString(s) {
+	if len(s) > MaxNameLength || !idForm().MatchString(s) {
 		return fmt.Errorf("%w: name %q: want 1 to %d letters, digits, '.', '_' or '-', beginning with a letter or digit",
 			ErrInvalid, s, MaxNameLength)
 	}
@@ -44,7 +44,7 @@ func CheckID(s string) error {
 
 // CheckLoggedName checks a name in the log. Of what is not ASCII it asks only that it is UTF-8.
 func CheckLoggedName(s string) error {
-	if len(s) > MaxNameLength || !utf8.ValidString(s) || !loggedForm.MatchString(s) {
+	if len(s) > MaxNameLength || !utf8.ValidString(s) || !loggedForm().MatchString(s) {
 		return fmt.Errorf("%w: name %q: want 1 to %d bytes: letters and digits of any script, '.', '_' or '-', beginning with a letter or digit",
 			ErrInvalid, s, MaxNameLength)
 	}

@@ -4,9 +4,10 @@ import (
 	"iter"
 	"maps"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // hold is the rule that a place in a task applies to the values that an operator gives. The forms of a command line
@@ -68,7 +69,7 @@ func (t *Task) placesFor(expanded *Task) (places []place) {
 		places = append(places, place{"args", arg, args})
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.Env)) {
-		if steers(name) && pathVariable.MatchString(name) {
+		if steers(name) && pathVariable().MatchString(name) {
 			places = append(places, pathPlaces("env "+name, t.Env[name], t.Dir)...)
 		} else if steers(name) {
 			places = append(places, place{"env " + name, t.Env[name], holdPath})
@@ -78,7 +79,7 @@ func (t *Task) placesFor(expanded *Task) (places []place) {
 }
 
 // pathVariable matches those of the steering variables that hold paths.
-var pathVariable = regexp.MustCompile(`^(BASH_)?ENV$|^LD_|^TE?MP$|^SHELL$|PATH|HOME|ROOT|DIR|FILE|CONF|LIB|STARTUP|RC$`)
+var pathVariable = lazyregexp.New(`^(BASH_)?ENV$|^LD_|^TE?MP$|^SHELL$|PATH|HOME|ROOT|DIR|FILE|CONF|LIB|STARTUP|RC$`)
 
 // ListSuffix ends the name of the task that items_file or items_command adds to a job.
 const ListSuffix = ".items"

@@ -2,9 +2,10 @@ package model
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // warnings returns what of a schedule is legal, and likely to run on other days than its author thinks.
@@ -25,27 +26,27 @@ func (s *Schedule) warnings() []string {
 
 var (
 	// numberedWeekday finds a number that is a weekday, not a step or the n of #n.
-	numberedWeekday = regexp.MustCompile(`(^|[,-])\d`)
-	steppedWeekday  = regexp.MustCompile(`^[A-Za-z]{3}/\d+$`)
-	mondayToFriday  = regexp.MustCompile(`^(?i:MON-FRI|1-5)$`)
-	oneDayOfMonth   = regexp.MustCompile(`^(?i:\d+W?|L|LW)$`)
+	numberedWeekday = lazyregexp.New(`(^|[,-])\d`)
+	steppedWeekday  = lazyregexp.New(`^[A-Za-z]{3}/\d+$`)
+	mondayToFriday  = lazyregexp.New(`^(?i:MON-FRI|1-5)$`)
+	oneDayOfMonth   = lazyregexp.New(`^(?i:\d+W?|L|LW)$`)
 )
 
 // dayWarnings is about the two day fields of the schedule's expression.
 func (s *Schedule) dayWarnings(day, weekday string) (found []string) {
-	if day == "?" && numberedWeekday.MatchString(weekday) {
+	if day == "?" && numberedWeekday().MatchString(weekday) {
 		found = append(found, fmt.Sprintf("in cron %q, 1 is Monday and 6 Saturday; in Quartz and XXL-JOB, 1 is Sunday and 6 Friday: write weekdays as names, such as FRI", s.Cron))
 	}
-	if steppedWeekday.MatchString(weekday) {
+	if steppedWeekday().MatchString(weekday) {
 		found = append(found, fmt.Sprintf(`in cron %q, %s steps through the days of each week: for every second week write every = "2w" with from`, s.Cron, weekday))
 	}
 	if !strings.HasSuffix(s.OnlyOn, ".workdays") {
 		return found
 	}
-	if mondayToFriday.MatchString(weekday) && s.Calendar != nil && len(s.Calendar.Workdays) > 0 {
+	if mondayToFriday().MatchString(weekday) && s.Calendar != nil && len(s.Calendar.Workdays) > 0 {
 		found = append(found, fmt.Sprintf("cron %q leaves out the working days that calendar %s has on weekends: write * as the day of week", s.Cron, s.Calendar.Name))
 	}
-	if s.Otherwise == "" && oneDayOfMonth.MatchString(day) {
+	if s.Otherwise == "" && oneDayOfMonth().MatchString(day) {
 		found = append(found, fmt.Sprintf(`cron %q has no run in a month in which that day is off: set otherwise to "previous" or "next", or to "skip" if that is meant`, s.Cron))
 	}
 	return found

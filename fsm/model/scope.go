@@ -1,9 +1,10 @@
 package model
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // Scope is the set of namespaces that a caller may read. The nil Scope contains all namespaces.
@@ -49,14 +50,14 @@ func (f *NodeFault) ReasonFor(scope Scope) string {
 
 // holderList matches such a list, also if its end was cut off. It stops at a quote, so it can be applied to JSON. It
 // requires the form of the first item, so that it leaves other text alone.
-var holderList = regexp.MustCompile(HeldBy + `(?:` + hiddenHolder + `|[^\s";\\]+) \(run [^";\\]*`)
+var holderList = lazyregexp.New(HeldBy + `(?:` + hiddenHolder + `|[^\s";\\]+) \(run [^";\\]*`)
 
 // HideHolders removes the names of jobs outside the scope from the causes in a string.
 func (s Scope) HideHolders(text string) string {
 	if s == nil || !strings.Contains(text, HeldBy) {
 		return text
 	}
-	return holderList.ReplaceAllStringFunc(text, func(list string) string {
+	return holderList().ReplaceAllStringFunc(text, func(list string) string {
 		items := strings.Split(strings.TrimPrefix(list, HeldBy), ", ")
 		for i, item := range items {
 			job, run, whole := strings.Cut(item, " (")

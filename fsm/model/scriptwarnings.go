@@ -3,13 +3,13 @@ package model
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"regexp/syntax"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // shells are the programs whose argument behind -c is a script.
@@ -113,12 +113,12 @@ func isWordPart(r rune) bool {
 // pasted finds characters that came with a text from a web page or a word processor: what
 // only looks like a space, in the name of a command or before an option or a sign, and what
 // became of quotes and of the - of an option. Other texts may well have them.
-var pasted = regexp.MustCompile(`(?:^|[\n;|&(])[ \t]*[^\s;|&()]*?([` + input.Blanks() + `])|([` + input.Blanks() + `])[-|&;<>]|([“”„])|(?:^|\s)([‐‑‒–—−])[‐‑‒–—−]?[A-Za-z]`)
+var pasted = lazyregexp.New(`(?:^|[\n;|&(])[ \t]*[^\s;|&()]*?([` + input.Blanks() + `])|([` + input.Blanks() + `])[-|&;<>]|([“”„])|(?:^|\s)([‐‑‒–—−])[‐‑‒–—−]?[A-Za-z]`)
 
 // foreignSign names a character that a shell takes for a letter and people for a sign; ""
 // if there is none.
 func foreignSign(script string) string {
-	for _, found := range pasted.FindStringSubmatch(script) {
+	for _, found := range pasted().FindStringSubmatch(script) {
 		if sign, ok := input.FindLookAlike(found); ok && found == sign.Text {
 			return sign.String()
 		}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // MaxAfter bounds the jobs that a job may follow.
@@ -138,10 +140,10 @@ func (v *validator) checkReference(name string) error {
 }
 
 // paramForm is the rule for those characters of a param's name that are ASCII.
-var paramForm = regexp.MustCompile(`^[A-Za-z\x{80}-\x{10FFFF}][A-Za-z0-9_\x{80}-\x{10FFFF}]*$`)
+var paramForm = lazyregexp.New(`^[A-Za-z\x{80}-\x{10FFFF}][A-Za-z0-9_\x{80}-\x{10FFFF}]*$`)
 
 func (v *validator) paramName(path, name string) {
-	if v.checkName(name) != nil || !paramForm.MatchString(name) {
+	if v.checkName(name) != nil || !paramForm().MatchString(name) {
 		v.add(path, "use a name of letters, digits and '_', beginning with a letter")
 	}
 }

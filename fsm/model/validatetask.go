@@ -4,9 +4,10 @@ import (
 	"fmt"
 	"maps"
 	"net/url"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 func (v *validator) tasks(tasks []Task) {
@@ -105,11 +106,11 @@ func (v *validator) recovery(path string, t *Task) {
 	}
 }
 
-var umaskForm = regexp.MustCompile(`^0?[0-7]{1,3}$`)
+var umaskForm = lazyregexp.New(`^0?[0-7]{1,3}$`)
 
 // limits checks as whom an attempt runs, and what it may use.
 func (v *validator) limits(path string, t *Task) {
-	if t.Umask != "" && !umaskForm.MatchString(t.Umask) {
+	if t.Umask != "" && !umaskForm().MatchString(t.Umask) {
 		v.add(path+" umask", `%q: use three octal digits, such as "027"`, t.Umask)
 	}
 	v.user(path+" user", t.User)
@@ -148,14 +149,14 @@ const wantUser = "use a name, a uid, or uid:gid"
 // badUser reports whether s can be no user, with or without a group.
 func badUser(s string) bool {
 	name, gid, hasGroup := strings.Cut(s, ":")
-	return badUserName(s) || hasGroup && (name == "" || !gidForm.MatchString(gid))
+	return badUserName(s) || hasGroup && (name == "" || !gidForm().MatchString(gid))
 }
 
 func badUserName(s string) bool {
 	return strings.ContainsAny(s, " \t\n\x00/") || len(s) > MaxNameLength
 }
 
-var gidForm = regexp.MustCompile(`^[0-9]{1,10}$`)
+var gidForm = lazyregexp.New(`^[0-9]{1,10}$`)
 
 // call checks the request of the http driver.
 func (v *validator) call(path string, t *Task) {
@@ -174,13 +175,13 @@ func (v *validator) call(path string, t *Task) {
 	if !strings.Contains(t.HTTP.URL, "${") && !v.webURL(t.HTTP.URL) {
 		v.add(path+" url", "%q: use a form such as https://host/path", t.HTTP.URL)
 	}
-	if !methodForm.MatchString(t.HTTP.Method) {
+	if !methodForm().MatchString(t.HTTP.Method) {
 		v.add(path+" method", "%q: use a method such as GET or POST", t.HTTP.Method)
 	}
 	for _, e := range t.HTTP.ExpectedStatus {
 		low, high, isRange := strings.Cut(e, "-")
 		switch {
-		case !statusForm.MatchString(e):
+		case !statusForm().MatchString(e):
 			v.add(path+" expected_status", `%q: use a code ("204"), a class ("2xx") or a range ("200-204")`, e)
 		case v.enters && isRange && low > high:
 			v.add(path+" expected_status", "%q: the range is empty: write %q", e, high+"-"+low)
@@ -198,8 +199,8 @@ func (v *validator) webURL(text string) bool {
 }
 
 var (
-	methodForm = regexp.MustCompile(`^[A-Z]{0,16}$`)
-	statusForm = regexp.MustCompile(`^([1-5]\d\d|[1-5]xx|[1-5]\d\d-[1-5]\d\d)$`)
+	methodForm = lazyregexp.New(`^[A-Z]{0,16}$`)
+	statusForm = lazyregexp.New(`^([1-5]\d\d|[1-5]xx|[1-5]\d\d-[1-5]\d\d)$`)
 )
 
 // findCycle returns the names along one cycle, its first repeated at the end,

@@ -3,9 +3,10 @@ package model
 import (
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // Warnings returns what of a valid job is legal and hardly ever meant, in the order of the
@@ -51,7 +52,7 @@ func (t *Task) programWarnings() []string {
 		found = append(found, fmt.Sprintf("dir is not read by a shell, so %q is not expanded: write the full path", t.Dir))
 	}
 	for _, name := range slices.Sorted(maps.Keys(t.Env)) {
-		if value := t.Env[name]; homeOrPath.MatchString(value) && !strings.ContainsAny(value, " \t\n") {
+		if value := t.Env[name]; homeOrPath().MatchString(value) && !strings.ContainsAny(value, " \t\n") {
 			found = append(found, fmt.Sprintf("env is not read by a shell, so the variable in %s = %q is not expanded: write the full value, or set it in a script", name, t.Env[name]))
 		}
 	}
@@ -60,7 +61,7 @@ func (t *Task) programWarnings() []string {
 
 // homeOrPath finds paths that people build from variables. Passwords have a $, too, and
 // command lines reach a shell later.
-var homeOrPath = regexp.MustCompile(`(^|:)\$(\$\{)?(HOME|PATH)\b`)
+var homeOrPath = lazyregexp.New(`(^|:)\$(\$\{)?(HOME|PATH)\b`)
 
 // programWarning is about a command that no shell reads; cure is how to have one.
 func programWarning(command, cure string) string {
@@ -74,11 +75,11 @@ func programWarning(command, cure string) string {
 }
 
 // shellVariable also finds $${NAME}, which stands for ${NAME}.
-var shellVariable = regexp.MustCompile(`\$(\$\{)?[A-Za-z_]`)
+var shellVariable = lazyregexp.New(`\$(\$\{)?[A-Za-z_]`)
 
 // needsShell reports whether a path has what a shell would replace.
 func needsShell(path string) bool {
-	return strings.HasPrefix(path, "~") || shellVariable.MatchString(path)
+	return strings.HasPrefix(path, "~") || shellVariable().MatchString(path)
 }
 
 // hasArguments reports whether a command looks like a program with its arguments.

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"math/big"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -14,6 +13,7 @@ import (
 	"github.com/zclconf/go-cty/cty/function/stdlib"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
 )
@@ -118,7 +118,7 @@ func (d dates) format(args []cty.Value) (cty.Value, error) {
 	if err != nil {
 		return cty.NilVal, err
 	}
-	switch codes := quotedText.ReplaceAllString(args[0].AsString(), ""); {
+	switch codes := quotedText().ReplaceAllString(args[0].AsString(), ""); {
 	case strings.Contains(codes, "%Y") || strings.Contains(codes, "%d") || strings.Contains(codes, "%H"):
 		return cty.NilVal, function.NewArgErrorf(0, "formatdate does not take the codes of strftime: write a format such as YYYY-MM-DD hh:mm")
 	case strings.Contains(codes, "H") && !strings.ContainsAny(codes, "Aa"):
@@ -128,7 +128,7 @@ func (d dates) format(args []cty.Value) (cty.Value, error) {
 }
 
 // quotedText matches the literal parts of a format.
-var quotedText = regexp.MustCompile(`'[^']*'`)
+var quotedText = lazyregexp.New(`'[^']*'`)
 
 func (d dates) unix(args []cty.Value) (cty.Value, error) {
 	t, err := d.timeIn(args, 0)

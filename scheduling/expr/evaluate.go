@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -16,6 +15,7 @@ import (
 	"github.com/zclconf/go-cty/cty/convert"
 	"github.com/zclconf/go-cty/cty/function"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -380,12 +380,12 @@ func (e *Evaluator) errorIn(name, detail string) error {
 	return err
 }
 
-var quotation = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
+var quotation = lazyregexp.New(`"(?:[^"\\]|\\.)*"`)
 
 // withoutComputedText removes the quotations of a message that are not in the source. They may be computed from a secret
 // in a way that masking does not recognize.
 func withoutComputedText(message, source string) string {
-	return quotation.ReplaceAllStringFunc(message, func(quoted string) string {
+	return quotation().ReplaceAllStringFunc(message, func(quoted string) string {
 		if strings.Contains(source, quoted[1:len(quoted)-1]) {
 			return quoted
 		}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -14,6 +13,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // checkCharacters refuses a text that is not UTF-8, and characters that only look like
@@ -80,13 +80,13 @@ const invisible = "Invisible character"
 
 // halfCharacter finds the half of a character in UTF-16, for which the HCL library puts a
 // replacement character. It takes two of them for no whole one.
-var halfCharacter = regexp.MustCompile(`(?:^|[^\\])(?:\\\\)*(\\u[dD][89a-fA-F][0-9a-fA-F]{2})`)
+var halfCharacter = lazyregexp.New(`(?:^|[^\\])(?:\\\\)*(\\u[dD][89a-fA-F][0-9a-fA-F]{2})`)
 
 func checkEscapes(text []byte) (summary, detail string) {
 	if !bytes.Contains(text, []byte(`\u`)) {
 		return "", ""
 	}
-	half := halfCharacter.FindSubmatch(text)
+	half := halfCharacter().FindSubmatch(text)
 	if half == nil {
 		return "", ""
 	}

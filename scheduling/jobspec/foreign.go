@@ -2,33 +2,34 @@ package jobspec
 
 import (
 	"fmt"
-	"regexp"
 
 	"github.com/hashicorp/hcl/v2"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // foreignFiles are how the files of other schedulers show. The first that matches counts.
 var foreignFiles = []struct {
 	what, format string
-	sign         *regexp.Regexp
+	sign         lazyregexp.Regexp
 }{
-	{"a Nomad job", "nomad", regexp.MustCompile(`"TaskGroups"\s*:|"Job"\s*:\s*\{`)},
-	{"a Dkron job", "dkron", regexp.MustCompile(`"executor(_config)?"\s*:`)},
-	{"a Kubernetes CronJob", "kubernetes", regexp.MustCompile(`kind"?\s*:\s*"?CronJob`)},
-	{"an XXL-JOB job", "xxl-job", regexp.MustCompile(`xxl_job_info|"(jobDesc|job_desc)"\s*:`)},
-	{"a Cronicle event", "cronicle", regexp.MustCompile(`(?m)^global/schedule\S* - |"max_children"\s*:`)},
-	{"a Dkron job", "dkron", regexp.MustCompile(`"schedule"\s*:\s*"`)},
-	{"a systemd unit", "systemd", regexp.MustCompile(`(?m)^\[(Timer|Path|Service)\]`)},
-	{"a crontab", "crontab", regexp.MustCompile(`(?m)^([\d*][\d*,/-]*[ \t]+){3}(\S+[ \t]+){2}\S|^@(reboot|hourly|daily|weekly|monthly|yearly)[ \t]`)},
+	{"a Nomad job", "nomad", lazyregexp.New(`"TaskGroups"\s*:|"Job"\s*:\s*\{`)},
+	{"a Dkron job", "dkron", lazyregexp.New(`"executor(_config)?"\s*:`)},
+	{"a Kubernetes CronJob", "kubernetes", lazyregexp.New(`kind"?\s*:\s*"?CronJob`)},
+	{"an XXL-JOB job", "xxl-job", lazyregexp.New(`xxl_job_info|"(jobDesc|job_desc)"\s*:`)},
+	{"a Cronicle event", "cronicle", lazyregexp.New(`(?m)^global/schedule\S* - |"max_children"\s*:`)},
+	{"a Dkron job", "dkron", lazyregexp.New(`"schedule"\s*:\s*"`)},
+	{"a systemd unit", "systemd", lazyregexp.New(`(?m)^\[(Timer|Path|Service)\]`)},
+	{"a crontab", "crontab", lazyregexp.New(`(?m)^([\d*][\d*,/-]*[ \t]+){3}(\S+[ \t]+){2}\S|^@(reboot|hourly|daily|weekly|monthly|yearly)[ \t]`)},
 }
 
-var jobHeader = regexp.MustCompile(`(?m)^\s*job\s+"`)
+var jobHeader = lazyregexp.New(`(?m)^\s*job\s+"`)
 
 // foreign returns a sentence on whose file a text is that cannot be read, if it is one of another scheduler.
 func foreign(text []byte) string {
 	text = text[:min(len(text), 64<<10)]
 	for _, f := range foreignFiles {
-		if f.sign.Match(text) && !jobHeader.Match(text) {
+		if f.sign().Match(text) && !jobHeader().Match(text) {
 			return " This is " + f.what + "." + importHint(f.format)
 		}
 	}

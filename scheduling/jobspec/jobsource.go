@@ -2,13 +2,13 @@ package jobspec
 
 import (
 	"bytes"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -110,7 +110,7 @@ func secretRanges(body *hclsyntax.Body) (values, lists []hcl.Range) {
 }
 
 // secretAssignment finds a secret that is commented out: it may be that of an older version.
-var secretAssignment = regexp.MustCompile(`secret"?\s*=\s*(<<)?`)
+var secretAssignment = lazyregexp.New(`secret"?\s*=\s*(<<)?`)
 
 func maskComments(text string, secrets []string) string {
 	tokens, _ := hclsyntax.LexConfig([]byte(text), "", hcl.InitialPos) // it has been parsed
@@ -122,7 +122,7 @@ func maskComments(text string, secrets []string) string {
 			continue
 		}
 		comment := strings.TrimSuffix(string(token.Bytes), "\n")
-		assigned := secretAssignment.FindString(comment)
+		assigned := secretAssignment().FindString(comment)
 		heredoc = heredoc || strings.HasSuffix(assigned, "<<")
 		if heredoc || assigned != "" || slices.ContainsFunc(secrets, func(s string) bool { return strings.Contains(comment, s) }) {
 			token.Range.End.Byte = token.Range.Start.Byte + len(comment)

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"math/big"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -13,6 +12,8 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
 	"github.com/zclconf/go-cty/cty/function"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // A version 3.10 and a postcode 01234 are numbers to HCL, which writes them out as 3.1
@@ -38,11 +39,11 @@ const maxForms = int(big.ToPositiveInf)
 
 // unusual finds what may be a number in another form than HCL writes it: a walk through
 // the syntax costs far more.
-var unusual = regexp.MustCompile(`\b0[0-9]|\.[0-9]*0\b`)
+var unusual = lazyregexp.New(`\b0[0-9]|\.[0-9]*0\b`)
 
 // read notes the numbers of a syntax tree. It returns warnings alone.
 func (w *written) read(root hclsyntax.Node, s section) hcl.Diagnostics {
-	if !unusual.Match(s.text()) {
+	if !unusual().Match(s.text()) {
 		return nil
 	}
 	return hclsyntax.VisitAll(root, func(node hclsyntax.Node) hcl.Diagnostics {

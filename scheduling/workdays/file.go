@@ -5,9 +5,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"regexp"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -25,7 +25,7 @@ type File struct {
 }
 
 // foldForm is where iCalendar breaks a long line, which may be within a character.
-var foldForm = regexp.MustCompile(`\r?\n[ \t]`)
+var foldForm = lazyregexp.New(`\r?\n[ \t]`)
 
 // Read takes iCalendar, or the JSON of holiday-cn. The lists are valid and sorted.
 func Read(content []byte) (*File, error) {
@@ -35,7 +35,7 @@ func Read(content []byte) (*File, error) {
 	text, err := input.Text(content)
 	if err != nil {
 		var unfolded error
-		if text, unfolded = input.Text(foldForm.ReplaceAll(content, nil)); unfolded != nil {
+		if text, unfolded = input.Text(foldForm().ReplaceAll(content, nil)); unfolded != nil {
 			return nil, err
 		}
 	}

@@ -4,13 +4,14 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	ics "github.com/arran4/golang-ical"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // event has the values of a VEVENT's properties, by their names in upper case.
@@ -24,7 +25,7 @@ func (e event) get(name string) string {
 }
 
 // neededForm finds the lines that matter. Others are not parsed, so that a fault in them does no harm.
-var neededForm = regexp.MustCompile(`(?i)^(BEGIN|END|UID|SUMMARY|DESCRIPTION|CATEGORIES|STATUS|DTSTART|DTEND|DURATION|RRULE|RDATE|EXDATE|RECURRENCE-ID|X-APPLE-SPECIAL-DAY)[:;]`)
+var neededForm = lazyregexp.New(`(?i)^(BEGIN|END|UID|SUMMARY|DESCRIPTION|CATEGORIES|STATUS|DTSTART|DTEND|DURATION|RRULE|RDATE|EXDATE|RECURRENCE-ID|X-APPLE-SPECIAL-DAY)[:;]`)
 
 // eventsOf reads the events of one calendar, or of several in a row.
 func eventsOf(text []byte) ([]event, error) {
@@ -33,7 +34,7 @@ func eventsOf(text []byte) ([]event, error) {
 	stream := ics.NewCalendarStream(bytes.NewReader(text))
 	for more := true; more; {
 		line, _, err := stream.ReadLine()
-		if more = err == nil; line == nil || !neededForm.MatchString(string(*line)) { // from memory, the only error is the end
+		if more = err == nil; line == nil || !neededForm().MatchString(string(*line)) { // from memory, the only error is the end
 			continue
 		}
 		property, err := ics.ParseProperty(*line)
@@ -128,7 +129,7 @@ func parseDay(value string) (day time.Time, clock string, err error) {
 	return day, clock, nil
 }
 
-var durationForm = regexp.MustCompile(`^\+?P(?:(\d{1,4})W|(\d{1,4})D|T(\d{1,4})H)(?:T?(?:0+[HMS])*)$`)
+var durationForm = lazyregexp.New(`^\+?P(?:(\d{1,4})W|(\d{1,4})D|T(\d{1,4})H)(?:T?(?:0+[HMS])*)$`)
 
 // first returns the days of the event before any repetition.
 func (e event) first() (p period, wholeDays bool, err error) {
@@ -137,7 +138,7 @@ func (e event) first() (p period, wholeDays bool, err error) {
 		return p, false, fmt.Errorf("DTSTART: %w", err)
 	}
 	end, ends := from, ""
-	switch duration := durationForm.FindStringSubmatch(strings.ToUpper(e.get("DURATION"))); {
+	switch duration := durationForm().FindStringSubmatch(strings.ToUpper(e.get("DURATION"))); {
 	case e["DTEND"] != nil:
 		if end, ends, err = parseDay(e.get("DTEND")); err != nil {
 			return p, false, fmt.Errorf("DTEND: %w", err)

@@ -2,27 +2,28 @@ package workdays
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // These expressions recognize how published lists mark their days, in titles and in categories.
 var (
-	workingForm    = regexp.MustCompile(`(?i)[补補调調上]班|工作日|[（(【\[]班[）)】\]]|^班$|\bwork(ing)?[ -]?days?\b`)
-	notWorkingForm = regexp.MustCompile(`(?i)不用?上班|停止上班|非工作日|\b(non?|not a)[ -]?(work|business)`)
-	businessForm   = regexp.MustCompile(`(?i)\bbusiness[ -]?days?\b`)
-	offForm        = regexp.MustCompile(`[（(]休[）)]`)
-	restForm       = regexp.MustCompile(`放假|休假|休息`)
-	holidayForm    = regexp.MustCompile(`(?i)holiday|day off|feiertag|férié|假|法定|^休$|祝日`)
+	workingForm    = lazyregexp.New(`(?i)[补補调調上]班|工作日|[（(【\[]班[）)】\]]|^班$|\bwork(ing)?[ -]?days?\b`)
+	notWorkingForm = lazyregexp.New(`(?i)不用?上班|停止上班|非工作日|\b(non?|not a)[ -]?(work|business)`)
+	businessForm   = lazyregexp.New(`(?i)\bbusiness[ -]?days?\b`)
+	offForm        = lazyregexp.New(`[（(]休[）)]`)
+	restForm       = lazyregexp.New(`放假|休假|休息`)
+	holidayForm    = lazyregexp.New(`(?i)holiday|day off|feiertag|férié|假|法定|^休$|祝日`)
 	// noteworthyForm matches the categories of days that a list names although people work on them.
-	noteworthyForm = regexp.MustCompile(`(?i)^(observances?|birthdays?|anniversar(y|ies)|solar terms?|seasons?)$|节气|節氣|纪念日`)
+	noteworthyForm = lazyregexp.New(`(?i)^(observances?|birthdays?|anniversar(y|ies)|solar terms?|seasons?)$|节气|節氣|纪念日`)
 	// swappedForm matches a word that is used both for a day off and for the working day that makes up for it.
-	swappedForm = regexp.MustCompile(`[调調]休`)
+	swappedForm = lazyregexp.New(`[调調]休`)
 	// Google explains, in the language of the list, how observances are hidden.
-	observanceForm = regexp.MustCompile(`(?i)^observances?\s*($|\n)|^.*\n.*Google.*>`)
+	observanceForm = lazyregexp.New(`(?i)^observances?\s*($|\n)|^.*\n.*Google.*>`)
 	// countForm is the end of "春节 假期 第1天/共9天". Without it the days of one holiday have one name.
-	countForm = regexp.MustCompile(`\s*第\d+天/共\d+天$`)
+	countForm = lazyregexp.New(`\s*第\d+天/共\d+天$`)
 )
 
 // categories returns the items of all CATEGORIES properties of the event.
@@ -39,11 +40,11 @@ func (e event) categories() (list []string) {
 
 // isWorkingCategory rejects a category such as 放假补班, which covers both kinds of days.
 func isWorkingCategory(category string) bool {
-	return (workingForm.MatchString(category) || businessForm.MatchString(category)) && !isHolidayCategory(category)
+	return (workingForm().MatchString(category) || businessForm().MatchString(category)) && !isHolidayCategory(category)
 }
 
 func isHolidayCategory(category string) bool {
-	return holidayForm.MatchString(category) || notWorkingForm.MatchString(category)
+	return holidayForm().MatchString(category) || notWorkingForm().MatchString(category)
 }
 
 // isWorkday reports whether the event marks a working day. The title takes precedence over the categories.
@@ -51,36 +52,36 @@ func (e event) isWorkday() bool {
 	switch summary := e.get("SUMMARY"); {
 	case strings.EqualFold(e.get("X-APPLE-SPECIAL-DAY"), "ALTERNATE-WORKDAY"):
 		return true
-	case e.isMarkedOff() || notWorkingForm.MatchString(summary):
+	case e.isMarkedOff() || notWorkingForm().MatchString(summary):
 		return false
-	case workingForm.MatchString(summary):
+	case workingForm().MatchString(summary):
 		return true
 	default:
-		return !restForm.MatchString(summary) && slices.ContainsFunc(e.categories(), isWorkingCategory)
+		return !restForm().MatchString(summary) && slices.ContainsFunc(e.categories(), isWorkingCategory)
 	}
 }
 
 func (e event) isMarkedOff() bool {
-	return strings.EqualFold(e.get("X-APPLE-SPECIAL-DAY"), "WORK-HOLIDAY") || offForm.MatchString(e.get("SUMMARY"))
+	return strings.EqualFold(e.get("X-APPLE-SPECIAL-DAY"), "WORK-HOLIDAY") || offForm().MatchString(e.get("SUMMARY"))
 }
 
 // isObservance reports whether the event names a day that is not a day off, such as a solar term.
 func (e event) isObservance() bool {
 	categories := e.categories()
-	return observanceForm.MatchString(e.get("DESCRIPTION")) || slices.ContainsFunc(categories, observanceForm.MatchString) ||
-		slices.ContainsFunc(categories, noteworthyForm.MatchString) && !slices.ContainsFunc(categories, isHolidayCategory) && !e.isMarkedOff()
+	return observanceForm().MatchString(e.get("DESCRIPTION")) || slices.ContainsFunc(categories, observanceForm().MatchString) ||
+		slices.ContainsFunc(categories, noteworthyForm().MatchString) && !slices.ContainsFunc(categories, isHolidayCategory) && !e.isMarkedOff()
 }
 
 // isSwapped reports whether the event is marked as 调休 without a word that makes it a day off.
 func (e event) isSwapped() bool {
 	summary := e.get("SUMMARY")
-	return (swappedForm.MatchString(summary) || slices.ContainsFunc(e.categories(), swappedForm.MatchString)) &&
-		!restForm.MatchString(summary) && !e.isMarkedOff()
+	return (swappedForm().MatchString(summary) || slices.ContainsFunc(e.categories(), swappedForm().MatchString)) &&
+		!restForm().MatchString(summary) && !e.isMarkedOff()
 }
 
 // name returns the title of the event, or its categories if it has no title.
 func (e event) name() string {
-	return cleanName(cmp.Or(countForm.ReplaceAllString(e.get("SUMMARY"), ""), strings.Join(e.categories(), ", ")))
+	return cleanName(cmp.Or(countForm().ReplaceAllString(e.get("SUMMARY"), ""), strings.Join(e.categories(), ", ")))
 }
 
 // doubtfulCategories returns the categories of the days off that are not in a category of holidays. It returns none

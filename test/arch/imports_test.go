@@ -172,10 +172,14 @@ var allowed = map[string][]string{
 	"fsm/fsmtest":       {"fsm", "fsm/model"}, // for tests of several packages
 	"fsm/input":         {},
 	"fsm/mask":          {},
+	anywhere:            {},
 
 	"fsm/internal/rowkey":  {"fsm/model"},
 	"fsm/internal/storage": {"fsm/internal/rowkey", "fsm/ledger", "fsm/memstore", "fsm/model"},
 }
+
+// anywhere is a package that all others may import.
+const anywhere = "fsm/lazyregexp"
 
 // cli is what the command line may use. It talks HTTP to the cluster; of the rest
 // it needs what checks job files before they are sent.
@@ -268,7 +272,7 @@ func wrongImports(p *goPackage) []string {
 		wrong = append(wrong, "package "+p.path()+" has no place in the list of this test")
 	}
 	for _, i := range p.Imports {
-		if to := within(i); to != "" && (isTest(to) || !matches(targets, to)) {
+		if to := within(i); to != "" && to != anywhere && (isTest(to) || !matches(targets, to)) {
 			wrong = append(wrong, p.path()+" imports "+to)
 		}
 		for library, owners := range kept {

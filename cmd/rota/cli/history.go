@@ -3,7 +3,6 @@ package cli
 import (
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -89,10 +89,10 @@ func (a *app) historyTable(versions []api.JobVersion) *render.Table {
 	return t
 }
 
-var fullCommitHash = regexp.MustCompile(`^([0-9a-f]{12})[0-9a-f]{28,52}(-dirty)?$`)
+var fullCommitHash = lazyregexp.New(`^([0-9a-f]{12})[0-9a-f]{28,52}(-dirty)?$`)
 
 // shortCommit abbreviates a commit's hash. Any other value of --commit is returned unchanged.
-func shortCommit(commit string) string { return fullCommitHash.ReplaceAllString(commit, "$1$2") }
+func shortCommit(commit string) string { return fullCommitHash().ReplaceAllString(commit, "$1$2") }
 
 // appliedFrom returns the address and the file that a version came from, as far as they are known.
 func appliedFrom(v api.JobVersion) string {

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -18,6 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/browserlogin"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -110,10 +110,10 @@ func (a *app) loginTarget(cmd *cobra.Command, args []string) (string, contexts.C
 }
 
 // browserAddress matches the address of the login page or of a view of the web UI. Its group is the cluster's address.
-var browserAddress = regexp.MustCompile(`^(https?://[^/?#]+[^?#]*?)/(?:ui(?:[/?#].*)?|login(?:[?#].*)?)$`)
+var browserAddress = lazyregexp.New(`^(https?://[^/?#]+[^?#]*?)/(?:ui(?:[/?#].*)?|login(?:[?#].*)?)$`)
 
 // trimBrowserPath returns the cluster's address if addr was copied from a browser, and otherwise addr.
-func trimBrowserPath(addr string) string { return browserAddress.ReplaceAllString(addr, "$1") }
+func trimBrowserPath(addr string) string { return browserAddress().ReplaceAllString(addr, "$1") }
 
 // loginAddress returns a list of addresses in the form in which login uses and stores them. Each begins with https://,
 // because a session works through a proxy only at such an address. An invalid address is left for the client to report.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 	"time"
 
@@ -12,6 +11,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -126,11 +126,11 @@ func paramsOf(pairs []string) (map[string]string, error) {
 }
 
 // missingParam matches the cluster's error for a required parameter that has no value.
-var missingParam = regexp.MustCompile(`param "([^"]+)" of job \S+ has no default and must be given$`)
+var missingParam = lazyregexp.New(`param "([^"]+)" of job \S+ has no default and must be given$`)
 
 // withParamAdvice adds the flag that sets a parameter to the error for a missing parameter.
 func withParamAdvice(err error) error {
-	if match := missingParam.FindStringSubmatch(err.Error()); match != nil {
+	if match := missingParam().FindStringSubmatch(err.Error()); match != nil {
 		return fmt.Errorf("%w: use --param %s=VALUE", err, match[1])
 	}
 	return err

@@ -5,10 +5,10 @@ package cronicle
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/dialect"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
@@ -22,7 +22,7 @@ type export struct {
 	named  map[string]*tree.Node
 }
 
-var pageLine = regexp.MustCompile(`^global/(schedule|plugins|categories|server_groups)/-?\d+ - `)
+var pageLine = lazyregexp.New(`^global/(schedule|plugins|categories|server_groups)/-?\d+ - `)
 
 func parse(text string) (*export, error) {
 	e := &export{named: map[string]*tree.Node{}}
@@ -37,7 +37,7 @@ func parse(text string) (*export, error) {
 		return e, err
 	}
 	for i, line := range strings.Split(text, "\n") {
-		m := pageLine.FindStringSubmatch(line)
+		m := pageLine().FindStringSubmatch(line)
 		if m == nil {
 			continue
 		}
@@ -78,7 +78,7 @@ func Read(file draft.File, opt draft.Options) (jobs []*draft.Job, err error) {
 	parents := map[string][]string{}
 	for _, event := range e.events {
 		job := event.NewJob(file.Name, "cronicle")
-		job.Source = creator.ReplaceAllString(job.Source, "${1}…")
+		job.Source = creator().ReplaceAllString(job.Source, "${1}…")
 		if chain := event.String("chain"); chain != "" {
 			parents[chain] = append(parents[chain], event.String("id"))
 		}
@@ -98,7 +98,7 @@ func Read(file draft.File, opt draft.Options) (jobs []*draft.Job, err error) {
 }
 
 // creator matches the credentials with which an event was made: some versions keep them in it.
-var creator = regexp.MustCompile(`("(?:api_key|session_id)"\s*:\s*")[^"]*`)
+var creator = lazyregexp.New(`("(?:api_key|session_id)"\s*:\s*")[^"]*`)
 
 func (e *export) readEvent(job *draft.Job, event *tree.Node, opt draft.Options) {
 	job.ID, job.Name = event.String("id"), event.String("title")

@@ -3,10 +3,10 @@ package cronicle
 import (
 	"cmp"
 	"net/http"
-	"regexp"
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 	"github.com/rota-scheduler/rota/scheduling/importer/tree"
@@ -35,9 +35,9 @@ func readProcess(job *draft.Job, task *draft.Task, event, plugin *tree.Node, opt
 }
 
 var (
-	ownVariable = regexp.MustCompile(`(?:\$\{?|(?i:env(?:iron)?)(?:\.get)?[.(\[{]["']?)(JOB_[A-Z_]+|CRONICLE)\b`)
-	readsInput  = regexp.MustCompile(`\b(?:sys|process)\.stdin\b|\bSTDIN\b|(?:/dev/|php://)stdin\b|\$\(cat\)|(?m:^read\b[^<\n]*$)`)
-	shellScript = regexp.MustCompile(`^#!.*\b((?:ba|da|k|z)?sh)\b`)
+	ownVariable = lazyregexp.New(`(?:\$\{?|(?i:env(?:iron)?)(?:\.get)?[.(\[{]["']?)(JOB_[A-Z_]+|CRONICLE)\b`)
+	readsInput  = lazyregexp.New(`\b(?:sys|process)\.stdin\b|\bSTDIN\b|(?:/dev/|php://)stdin\b|\$\(cat\)|(?m:^read\b[^<\n]*$)`)
+	shellScript = lazyregexp.New(`^#!.*\b((?:ba|da|k|z)?sh)\b`)
 )
 
 func readScript(job *draft.Job, task *draft.Task, params *tree.Node) {
@@ -50,7 +50,7 @@ func readScript(job *draft.Job, task *draft.Task, params *tree.Node) {
 	}
 	task.RunScript(interpreter, source, "")
 	shell := interpreter
-	if m := shellScript.FindStringSubmatch(source); m != nil {
+	if m := shellScript().FindStringSubmatch(source); m != nil {
 		shell = m[1]
 	}
 	isShell := shell != ""
@@ -58,10 +58,10 @@ func readScript(job *draft.Job, task *draft.Task, params *tree.Node) {
 	if job.CheckUserVariables(task); isShell {
 		job.CheckBackground(shell, source)
 	}
-	if m := ownVariable.FindStringSubmatch(source); m != nil {
+	if m := ownVariable().FindStringSubmatch(source); m != nil {
 		job.Notef(draft.Paused, "the script reads %s, which only Cronicle sets: use rota's variables, such as ROTA_RUN_ID and ROTA_RUN_TIME", m[1])
 	}
-	if readsInput.MatchString(source) {
+	if readsInput().MatchString(source) {
 		job.Notef(draft.Paused, "the script reads its standard input, where Cronicle described the job in JSON and rota provides nothing: pass the values in env")
 	}
 	if params.Bool(false, "json") {
@@ -70,7 +70,7 @@ func readScript(job *draft.Job, task *draft.Task, params *tree.Node) {
 	params.Skip("annotate")
 }
 
-var placeholder = regexp.MustCompile(`\[[a-z_/]+\]`)
+var placeholder = lazyregexp.New(`\[[a-z_/]+\]`)
 
 // unlimitedRequest is the timeout of a request that had none. Without a timeout, rota would allow five minutes.
 const unlimitedRequest = 24 * time.Hour
@@ -88,7 +88,7 @@ func readRequest(job *draft.Job, task *draft.Task, params *tree.Node) {
 			task.Headers[strings.TrimSpace(name)] = draft.Plain(strings.TrimSpace(value))
 		}
 	}
-	if found := placeholder.FindString(task.URL + task.Body + params.String("headers")); found != "" {
+	if found := placeholder().FindString(task.URL + task.Body + params.String("headers")); found != "" {
 		job.Notef(draft.Paused, "Cronicle replaced the placeholder %s in the request: replace it with a reference, such as ${run.id}", found)
 	}
 	if params.Bool(false, "ssl_cert_bypass") && strings.HasPrefix(strings.ToLower(task.URL), "https:") {

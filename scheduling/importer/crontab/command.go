@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"maps"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 )
@@ -56,7 +56,7 @@ func CommandOf(task *model.Task) string {
 }
 
 // readsShell finds the programs that start $SHELL, which in rota is the user's login shell: often nologin.
-var readsShell = regexp.MustCompile(`\b(SHELL|flock|screen|tmux|parallel)\b`)
+var readsShell = lazyregexp.New(`\b(SHELL|flock|screen|tmux|parallel)\b`)
 
 // ownVariables are those that rota sets for a user, or that are settings of cron.
 var ownVariables = []string{"SHELL", "HOME", "LOGNAME", "MAILTO", "MAILFROM", "CRON_TZ", "RANDOM_DELAY", "START_HOURS_RANGE"}
@@ -74,7 +74,7 @@ func newTask(job *draft.Job, command, stdin, user string, vars map[string]string
 			task.SetEnv(name, vars[name])
 		}
 	}
-	if readsShell.MatchString(command) {
+	if readsShell().MatchString(command) {
 		overrides = append(overrides, "SHELL="+shell)
 	}
 	command = job.AwaitBackground(shell, command)
@@ -98,13 +98,13 @@ var (
 	preludes = strings.Fields("cd test [ [[ command sleep . source export umask set which type ! exit")
 	wrappers = strings.Fields("if then else exec env nice ionice nohup time timeout flock sudo chronic cronic " +
 		"sh bash dash zsh python python2 python3 php perl ruby node")
-	separators = regexp.MustCompile(`&&|\|\||[;|(){}]`)
+	separators = lazyregexp.New(`&&|\|\||[;|(){}]`)
 )
 
 // program returns the name of the program that a command is about, as far as a look at its words shows.
 func program(command string) string {
 	first := ""
-	for _, part := range separators.Split(command, 20) {
+	for _, part := range separators().Split(command, 20) {
 		for word := range strings.FieldsSeq(part) {
 			name := path.Base(strings.Trim(word, `"'`))
 			if slices.Contains(preludes, name) || word[0] == '>' || word[0] == '#' || word == "-e" {

@@ -2,11 +2,11 @@ package crontab
 
 import (
 	"path"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/dialect"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
@@ -102,22 +102,22 @@ func (r *reader) line(number int, source string) *draft.Job {
 }
 
 // noDescription matches the legends of crontabs, and entries that are commented out.
-var noDescription = regexp.MustCompile(`^$|^(?i:m(in(ute)?)?\s+h(our)?\s)|^[|.*@-]|^[\d*,/-]+\s+[\d*,/-]+\s`)
+var noDescription = lazyregexp.New(`^$|^(?i:m(in(ute)?)?\s+h(our)?\s)|^[|.*@-]|^[\d*,/-]+\s+[\d*,/-]+\s`)
 
 func (r *reader) comment(text string) {
-	if r.comments = append(r.comments, text); noDescription.MatchString(text) {
+	if r.comments = append(r.comments, text); noDescription().MatchString(text) {
 		r.comments = nil
 	}
 }
 
-var assignment = regexp.MustCompile(`^(?:"([^"=]+)"|'([^'=]+)'|([^\s="']+))\s*=\s*(.*?)\s*$`)
+var assignment = lazyregexp.New(`^(?:"([^"=]+)"|'([^'=]+)'|([^\s="']+))\s*=\s*(.*?)\s*$`)
 
 // variable reads NAME=value. Quotes around either are removed, and nothing is expanded.
 func variable(line string) (name, value string, ok bool) {
 	if before, _, found := strings.Cut(line, "="); !found || strings.ContainsAny(before[:min(1, len(before))], "*@") {
 		return "", "", false
 	}
-	m := assignment.FindStringSubmatch(line)
+	m := assignment().FindStringSubmatch(line)
 	if m == nil {
 		return "", "", false
 	}
@@ -164,7 +164,7 @@ func (r *reader) entry(job *draft.Job, line string) {
 		field = rest
 	}
 	command, stdin := Split(field, r.opt.Cron)
-	if strings.TrimSpace(command) == "" || r.kind == System && !userName.MatchString(user) || command[0] == '*' || command[0] == '-' {
+	if strings.TrimSpace(command) == "" || r.kind == System && !userName().MatchString(user) || command[0] == '*' || command[0] == '-' {
 		job.Notef(draft.LeftOut, "this line is not valid in a %s crontab: expected five time fields%s and a command", r.kind, map[string]string{System: ", a user"}[r.kind])
 		return
 	}
@@ -188,7 +188,7 @@ func (r *reader) noteDoubts(job *draft.Job, field, user, stdin string) {
 	if user == "" {
 		job.NoteAt(job.File, 0, draft.Paused, "the user of this crontab is unknown: specify it with --user")
 	}
-	if formatOfDate.MatchString(field) {
+	if formatOfDate().MatchString(field) {
 		job.Notef(draft.Warning, `the %% in the format of date ends the command, as it does in cron: write \%% in the crontab if you did not intend that`)
 	} else if stdin != "" {
 		job.Notef(draft.Remark, "as in cron, the first %% ends the command, and the rest is its standard input")
@@ -199,7 +199,7 @@ func (r *reader) noteDoubts(job *draft.Job, field, user, stdin string) {
 }
 
 // formatOfDate finds the best-known mistake of crontabs.
-var formatOfDate = regexp.MustCompile(`^[^%]*\bdate\b[^%|;]*\+["']?%`)
+var formatOfDate = lazyregexp.New(`^[^%]*\bdate\b[^%|;]*\+["']?%`)
 
 func (r *reader) zone(job *draft.Job) string {
 	own := r.vars["CRON_TZ"]

@@ -2,10 +2,10 @@ package crontab
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 )
 
@@ -17,9 +17,9 @@ const (
 )
 
 var (
-	userName     = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_.-]*\$?$`)
-	anacronLine  = regexp.MustCompile(`^(\d+|@[a-z]+)\s+\d+\s+[^\s\d*~/?][^\s/]*\s+[^\s\d*?]`)
-	noCommand    = regexp.MustCompile(`^(-[^n]|-n\S|[&|;]|\d?[<>])`)
+	userName     = lazyregexp.New(`^[A-Za-z_][A-Za-z0-9_.-]*\$?$`)
+	anacronLine  = lazyregexp.New(`^(\d+|@[a-z]+)\s+\d+\s+[^\s\d*~/?][^\s/]*\s+[^\s\d*?]`)
+	noCommand    = lazyregexp.New(`^(-[^n]|-n\S|[&|;]|\d?[<>])`)
 	systemUsers  = strings.Fields("root www-data nobody daemon apache nginx postgres")
 	alsoPrograms = strings.Fields("daemon nginx postgres")
 	usualProgram = strings.Fields("curl wget echo find rm cp mv tar rsync cat touch date docker git make java npm run-parts systemctl logrotate")
@@ -51,7 +51,7 @@ func kindOfLines(text string) (kind string, sure bool) {
 	entries, possible := 0, 0
 	for line := range strings.Lines(text) {
 		line = strings.TrimSpace(line)
-		if anacronLine.MatchString(line) {
+		if anacronLine().MatchString(line) {
 			return Anacron, true
 		}
 		_, rest := cutSchedule(line)
@@ -59,12 +59,12 @@ func kindOfLines(text string) (kind string, sure bool) {
 		if _, _, isVariable := variable(line); len(words) == 0 || line[0] == '#' || isVariable {
 			continue
 		}
-		if entries++; len(words) < 2 || slices.Contains(alsoPrograms, words[0]) && noCommand.MatchString(words[1]) {
+		if entries++; len(words) < 2 || slices.Contains(alsoPrograms, words[0]) && noCommand().MatchString(words[1]) {
 			continue
 		} else if slices.Contains(systemUsers, words[0]) {
 			return System, true
 		}
-		if userName.MatchString(words[0]) && !isProgram(words[0]) && (words[1][0] == '/' || isProgram(words[1])) {
+		if userName().MatchString(words[0]) && !isProgram(words[0]) && (words[1][0] == '/' || isProgram(words[1])) {
 			possible++
 		}
 	}
@@ -76,8 +76,8 @@ func isProgram(word string) bool {
 }
 
 var (
-	debianName    = regexp.MustCompile(`^[A-Za-z0-9_-]+$`)
-	cronieIgnores = regexp.MustCompile(`^[.#]|(~|,|\.rpmsave|\.rpmorig|\.rpmnew|\.swp|\.cfsaved)$`)
+	debianName    = lazyregexp.New(`^[A-Za-z0-9_-]+$`)
+	cronieIgnores = lazyregexp.New(`^[.#]|(~|,|\.rpmsave|\.rpmorig|\.rpmnew|\.swp|\.cfsaved)$`)
 )
 
 // inactive says why the file did not run, if so.
@@ -86,9 +86,9 @@ func inactive(file draft.File, opt draft.Options) string {
 	switch {
 	case file.Inactive != "" || folder(file.Name) != "cron.d" && !IsScript(file.Name):
 		return file.Inactive
-	case opt.Cron == Cronie && cronieIgnores.MatchString(name):
+	case opt.Cron == Cronie && cronieIgnores().MatchString(name):
 		return "cronie ignores files with such a name, so this entry did not run: remove paused if the job should run"
-	case opt.Cron != Cronie && !debianName.MatchString(name):
+	case opt.Cron != Cronie && !debianName().MatchString(name):
 		return "Debian's cron ignores files whose names contain a dot or other special characters, so this entry did not run; for cronie, import with --cron cronie"
 	}
 	return ""

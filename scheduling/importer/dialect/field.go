@@ -2,10 +2,11 @@ package dialect
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // unit is what a field counts, in rota's numbering.
@@ -106,14 +107,14 @@ type reader struct {
 }
 
 var (
-	specialDay     = regexp.MustCompile(`^(L(-\d+)?W?|\d+W)$`)
-	specialWeekday = regexp.MustCompile(`^(\d+|[A-Z]{3,})(L|#\d)$`)
-	longName       = regexp.MustCompile(`[A-Za-z]{4}`)
+	specialDay     = lazyregexp.New(`^(L(-\d+)?W?|\d+W)$`)
+	specialWeekday = lazyregexp.New(`^(\d+|[A-Z]{3,})(L|#\d)$`)
+	longName       = lazyregexp.New(`[A-Za-z]{4}`)
 )
 
 func (r *reader) field(u unit, text string) (*field, error) {
 	f := &field{unit: u, text: text}
-	if u.name == years.name || u.name == weekdays.name && r.sunday != 0 || strings.Contains(text, "?") || len(u.names) > 0 && longName.MatchString(text) {
+	if u.name == years.name || u.name == weekdays.name && r.sunday != 0 || strings.Contains(text, "?") || len(u.names) > 0 && longName().MatchString(text) {
 		f.text = ""
 	}
 	for item := range strings.SplitSeq(strings.ToUpper(text), ",") {
@@ -127,14 +128,14 @@ func (r *reader) field(u unit, text string) (*field, error) {
 func (r *reader) item(f *field, item string) error {
 	isWeekday := f.unit.name == weekdays.name
 	switch {
-	case r.tilde && strings.Contains(item, "~"), r.extended && f.unit.name == days.name && specialDay.MatchString(item):
+	case r.tilde && strings.Contains(item, "~"), r.extended && f.unit.name == days.name && specialDay().MatchString(item):
 		if f.special = append(f.special, item); r.Dialect == Quartz && slices.Contains([]string{"29W", "30W", "31W"}, item) {
 			r.doubt = fmt.Sprintf("with %s, Quartz also fired in some months that lack this day, and this schedule does not: use LW for the last weekday of each month", item)
 		}
 	case r.sunday == 1 && isWeekday && item == "L":
 		f.values = append(f.values, weekdays.max)
-	case r.extended && isWeekday && specialWeekday.MatchString(item):
-		parts := specialWeekday.FindStringSubmatch(item)
+	case r.extended && isWeekday && specialWeekday().MatchString(item):
+		parts := specialWeekday().FindStringSubmatch(item)
 		day, err := r.value(f.unit, parts[1])
 		if err != nil {
 			return err

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"math"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +14,7 @@ import (
 
 	"github.com/mattn/go-shellwords"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 	"github.com/rota-scheduler/rota/scheduling/importer/tree"
@@ -146,11 +146,11 @@ func checkSurroundings(job *draft.Job, task *draft.Task, command string) {
 		"in rota they get the default user, a minimal environment and the directory /: set user, env and dir where a command needs more")
 }
 
-var memoryForm = regexp.MustCompile(`^(\d{1,15}(?:\.\d+)?)\s*([KMGT]?)(?:I?B)?$`)
+var memoryForm = lazyregexp.New(`^(\d{1,15}(?:\.\d+)?)\s*([KMGT]?)(?:I?B)?$`)
 
 // parseMemory reads a size such as 512M or 1.5GB. Its units are powers of 1024.
 func parseMemory(text string) (int64, error) {
-	m := memoryForm.FindStringSubmatch(strings.ToUpper(strings.TrimSpace(text)))
+	m := memoryForm().FindStringSubmatch(strings.ToUpper(strings.TrimSpace(text)))
 	if m == nil {
 		return 0, strconv.ErrSyntax
 	}

@@ -4,13 +4,13 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
@@ -87,14 +87,14 @@ func (j *Job) checkTexts() {
 	}
 }
 
-var credentialName = regexp.MustCompile(`(?i)passw(or)?d|secret|token|credential|authorization|(api|access|private)[_-]?key|_pwd$|_pass$`)
+var credentialName = lazyregexp.New(`(?i)passw(or)?d|secret|token|credential|authorization|(api|access|private)[_-]?key|_pwd$|_pass$`)
 
 // warnOfCredentials notes variables and headers that look like credentials, without their values.
 func (j *Job) warnOfCredentials() {
 	for i := range j.Tasks {
 		for _, m := range []map[string]Text{j.Tasks[i].Env, j.Tasks[i].Headers} {
 			for _, name := range slices.Sorted(maps.Keys(m)) {
-				if value := m[name]; !strings.HasSuffix(name, "_DIR") && len(value) == 1 && value[0] != "" && credentialName.MatchString(name) {
+				if value := m[name]; !strings.HasSuffix(name, "_DIR") && len(value) == 1 && value[0] != "" && credentialName().MatchString(name) {
 					j.NoteAt(j.File, 0, Warning, "%s looks like a credential and is written in plain text: store it with \"rota secret put NAME\" and write %s", name, `secret("NAME")`)
 				}
 			}

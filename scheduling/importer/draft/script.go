@@ -2,10 +2,10 @@ package draft
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -27,50 +27,50 @@ func (t *Task) RunScriptFile(name, interpreter, source, arguments string) {
 const commandStart = `(?:^|[;&|(]|\b(?:then|do|exec|nohup|sudo)[ \t])[ \t]*`
 
 var (
-	commentLine    = regexp.MustCompile(`(?m)^[ \t]*(#|//).*$`)
-	quotedText     = regexp.MustCompile(`\\.|'[^']*'|"(?:[^"\\]|\\.)*"`)
-	trailingRemark = regexp.MustCompile(`(?m)[ \t]#.*$`)
+	commentLine    = lazyregexp.New(`(?m)^[ \t]*(#|//).*$`)
+	quotedText     = lazyregexp.New(`\\.|'[^']*'|"(?:[^"\\]|\\.)*"`)
+	trailingRemark = lazyregexp.New(`(?m)[ \t]#.*$`)
 	// changesDirectory matches a change to a directory that does not depend on the previous one.
-	changesDirectory = regexp.MustCompile(`\b(?:cd|pushd)[ \t]+["']?[/~$]|\bchdir\(`)
+	changesDirectory = lazyregexp.New(`\b(?:cd|pushd)[ \t]+["']?[/~$]|\bchdir\(`)
 	// relativeInCode matches relative paths in any language.
-	relativeInCode = []*regexp.Regexp{
-		regexp.MustCompile(`(?m)(?:^|[\s"'=(;&|<>])(\.\.?/[\w./-]+)`),
-		regexp.MustCompile(`\b(?:f?open|file_(?:get|put)_contents|(?:read|write|append)File(?:Sync)?)\(\s*["'](\w[\w./-]*)["']`),
+	relativeInCode = []lazyregexp.Regexp{
+		lazyregexp.New(`(?m)(?:^|[\s"'=(;&|<>])(\.\.?/[\w./-]+)`),
+		lazyregexp.New(`\b(?:f?open|file_(?:get|put)_contents|(?:read|write|append)File(?:Sync)?)\(\s*["'](\w[\w./-]*)["']`),
 	}
 	// relativeInShell matches a program, a script, a directory, the first file of a common command, and a redirection
 	// with a relative path.
-	relativeInShell = []*regexp.Regexp{
-		regexp.MustCompile(`(?m)` + commandStart + `([A-Za-z_][\w.-]*/[\w./-]+)(?:\s|;|$)`),
-		regexp.MustCompile(`(?m)` + commandStart + `(?:/[\w/]*/)?(?:(?:ba)?sh|python[\d.]*|php|node|perl|ruby|source|\.|cd|java -jar)[ \t]+(\w[\w./-]*)`),
-		regexp.MustCompile(`(?m)` + commandStart + `(?:cat|cp|mv|rm|touch|head|tail|gzip|gunzip|unzip|ls|mkdir)(?:[ \t]+[-+]\S+)*[ \t]+([A-Za-z_*][\w*./-]*)(?:\s|;|$)`),
-		regexp.MustCompile(`(?:\s|\s\d|&)>>?[ \t]*([A-Za-z_][\w./-]*)`),
+	relativeInShell = []lazyregexp.Regexp{
+		lazyregexp.New(`(?m)` + commandStart + `([A-Za-z_][\w.-]*/[\w./-]+)(?:\s|;|$)`),
+		lazyregexp.New(`(?m)` + commandStart + `(?:/[\w/]*/)?(?:(?:ba)?sh|python[\d.]*|php|node|perl|ruby|source|\.|cd|java -jar)[ \t]+(\w[\w./-]*)`),
+		lazyregexp.New(`(?m)` + commandStart + `(?:cat|cp|mv|rm|touch|head|tail|gzip|gunzip|unzip|ls|mkdir)(?:[ \t]+[-+]\S+)*[ \t]+([A-Za-z_*][\w*./-]*)(?:\s|;|$)`),
+		lazyregexp.New(`(?:\s|\s\d|&)>>?[ \t]*([A-Za-z_][\w./-]*)`),
 	}
 	// background matches the operator & in a script, which may have other ampersands in a here-document. It also
 	// matches in a URL without quotes.
-	background = regexp.MustCompile(`(?m)&(?:[ \t)]|$)|://[^\s&]*&\w`)
+	background = lazyregexp.New(`(?m)&(?:[ \t)]|$)|://[^\s&]*&\w`)
 	// detaches matches commands that start a process for which the shell cannot wait.
-	detaches = regexp.MustCompile(`\bdisown\b|\bscreen\b[^;&|\n]* -(?:\w*(?:dm|md)|d -m)|\btmux new(?:-session)?\b[^;&|\n]* -d`)
+	detaches = lazyregexp.New(`\bdisown\b|\bscreen\b[^;&|\n]* -(?:\w*(?:dm|md)|d -m)|\btmux new(?:-session)?\b[^;&|\n]* -d`)
 	// nestedShell matches the shell and the quoted code of "sh -c".
-	nestedShell = regexp.MustCompile(`\b((?:ba|da)?sh)(?:[ \t]+--?\w+)*[ \t]+-\w*c[ \t]+(?:'([^']*)'|"((?:[^"\\]|\\.)*)")`)
-	waits       = regexp.MustCompile(`(?m)(` + commandStart + `)wait([\s;)]|$)`)
-	arithmetic  = regexp.MustCompile(`\(\([^()]*\)\)`)
+	nestedShell = lazyregexp.New(`\b((?:ba|da)?sh)(?:[ \t]+--?\w+)*[ \t]+-\w*c[ \t]+(?:'([^']*)'|"((?:[^"\\]|\\.)*)")`)
+	waits       = lazyregexp.New(`(?m)(` + commandStart + `)wait([\s;)]|$)`)
+	arithmetic  = lazyregexp.New(`\(\([^()]*\)\)`)
 	// runsOutOfOrder matches a function, a here-document or a case command, with which the order of the text does not
 	// show whether a "wait" follows an &.
-	runsOutOfOrder = regexp.MustCompile(`\w[ \t]*\(\)|\bfunction\b|<<|\besac\b`)
+	runsOutOfOrder = lazyregexp.New(`\w[ \t]*\(\)|\bfunction\b|<<|\besac\b`)
 	// dropsTrap matches commands after which the trap of WaitPrefix no longer runs.
-	dropsTrap = regexp.MustCompile(`(?m)` + commandStart + `(?:trap\b|exec[ \t]+[^\s\d<>&])`)
+	dropsTrap = lazyregexp.New(`(?m)` + commandStart + `(?:trap\b|exec[ \t]+[^\s\d<>&])`)
 )
 
 // bareShell returns shell code without its comments, and with an empty pair of quotes for each quoted string.
 func bareShell(code string) string {
-	return trailingRemark.ReplaceAllString(quotedText.ReplaceAllString(commentLine.ReplaceAllString(code, ""), `""`), "")
+	return trailingRemark().ReplaceAllString(quotedText().ReplaceAllString(commentLine().ReplaceAllString(code, ""), `""`), "")
 }
 
 // RelativePath returns a path in a script that depends on the initial working directory, or "" if it finds none. It
 // recognizes the common forms only. isShell reports whether the script is shell code.
 func RelativePath(script string, isShell bool) string {
-	script = commentLine.ReplaceAllString(script, "")
-	if at := changesDirectory.FindStringIndex(script); at != nil {
+	script = commentLine().ReplaceAllString(script, "")
+	if at := changesDirectory().FindStringIndex(script); at != nil {
 		script = script[:at[0]]
 	}
 	found := firstGroup(relativeInCode, script)
@@ -80,9 +80,9 @@ func RelativePath(script string, isShell bool) string {
 	return found
 }
 
-func firstGroup(patterns []*regexp.Regexp, text string) string {
+func firstGroup(patterns []lazyregexp.Regexp, text string) string {
 	for _, pattern := range patterns {
-		if m := pattern.FindStringSubmatch(text); m != nil {
+		if m := pattern().FindStringSubmatch(text); m != nil {
 			return m[1]
 		}
 	}
@@ -104,10 +104,10 @@ func (j *Job) CheckDirectory(dir, script string, isShell bool, former string) {
 func (j *Job) CheckBackground(shell, script string) {
 	code := shellCode(shell, script)
 	found, _ := findBackground(code)
-	if runsOutOfOrder.MatchString(code) {
-		found = !waits.MatchString(code)
+	if runsOutOfOrder().MatchString(code) {
+		found = !waits().MatchString(code)
 	}
-	if found && background.MatchString(code) || escapesShell(script) {
+	if found && background().MatchString(code) || escapesShell(script) {
 		j.pauseForBackground()
 	}
 }
@@ -125,7 +125,7 @@ func shellCode(shell, code string) string {
 	if name := path.Base(shell); name == "sh" || name == "dash" {
 		both = "& >" // dash reads "a &>b" as "a & >b"
 	}
-	return strings.NewReplacer("&&", ";", ">&", ">", "<&", "<", "|&", "|", "&>", both).Replace(arithmetic.ReplaceAllString(bareShell(code), "0"))
+	return strings.NewReplacer("&&", ";", ">&", ">", "<&", "<", "|&", "|", "&>", both).Replace(arithmetic().ReplaceAllString(bareShell(code), "0"))
 }
 
 // leavesProcess reports whether a command line starts a process that it does not wait for.
@@ -137,8 +137,8 @@ func leavesProcess(shell, command string) bool {
 // escapesShell reports whether code starts a process for which its shell cannot wait. That happens if the
 // process detaches, or if a nested "sh -c" starts it in the background.
 func escapesShell(code string) bool {
-	nested := nestedShell.FindAllStringSubmatch(commentLine.ReplaceAllString(code, ""), -1)
-	return detaches.MatchString(bareShell(code)) || slices.ContainsFunc(nested, func(m []string) bool {
+	nested := nestedShell().FindAllStringSubmatch(commentLine().ReplaceAllString(code, ""), -1)
+	return detaches().MatchString(bareShell(code)) || slices.ContainsFunc(nested, func(m []string) bool {
 		return leavesProcess(m[1], m[2]+unescapeQuoted.Replace(m[3]))
 	})
 }
@@ -163,7 +163,7 @@ func (j *Job) AwaitBackground(shell, command string) string {
 	}
 	code := shellCode(shell, command)
 	switch found, inSubshell := findBackground(code); {
-	case escapesShell(command), inSubshell, found && dropsTrap.MatchString(code):
+	case escapesShell(command), inSubshell, found && dropsTrap().MatchString(code):
 		j.pauseForBackground()
 	case found:
 		j.Notef(Remark, "the command waits for the processes that & may start in the background, because rota would kill them when it ends")
@@ -177,7 +177,7 @@ func (j *Job) AwaitBackground(shell, command string) string {
 func findBackground(code string) (found, inSubshell bool) {
 	const waitMark = '\x00'
 	pending := []bool{false} // for the shell and each open subshell
-	for _, c := range waits.ReplaceAllString(code, "${1}"+string(waitMark)+"${2}") {
+	for _, c := range waits().ReplaceAllString(code, "${1}"+string(waitMark)+"${2}") {
 		switch last := len(pending) - 1; {
 		case c == '(':
 			pending = append(pending, false)

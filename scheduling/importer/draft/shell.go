@@ -2,9 +2,10 @@ package draft
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // Variable returns a text that stands for an environment variable on the node. A job file cannot express that, so such
@@ -57,13 +58,13 @@ func (s *Shell) Line(format string, words ...Text) {
 	s.code.WriteString(fmt.Sprintf(format, quoted...) + "\n")
 }
 
-var safeWord = regexp.MustCompile(`^[\w./:=,@+-]+$`)
+var safeWord = lazyregexp.New(`^[\w./:=,@+-]+$`)
 
 func (s *Shell) word(t Text) string {
 	var b strings.Builder
 	for i, part := range t {
 		switch {
-		case i%2 == 0 && (part == "" || safeWord.MatchString(part)):
+		case i%2 == 0 && (part == "" || safeWord().MatchString(part)):
 			b.WriteString(part)
 		case i%2 == 0:
 			b.WriteString(ShellQuote(part))

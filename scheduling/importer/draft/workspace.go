@@ -1,8 +1,9 @@
 package draft
 
 import (
-	"regexp"
 	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // Setup is a task that fills the workspace before the containers of a job start. It prints the path of the workspace
@@ -38,7 +39,7 @@ func (s *Setup) Finish(tasks []Task) []Task {
 }
 
 // startsAtRoot matches official images that set no working directory.
-var startsAtRoot = regexp.MustCompile(`^docker\.io/library/(alpine|amazonlinux|almalinux|bash|busybox|centos|debian|fedora|mariadb|mongo|mysql|` +
+var startsAtRoot = lazyregexp.New(`^docker\.io/library/(alpine|amazonlinux|almalinux|bash|busybox|centos|debian|fedora|mariadb|mongo|mysql|` +
 	`nginx|node|postgres|python|rockylinux|ruby|ubuntu)([:@]|$)`)
 
 // KeepImageDir sets the working directory of a container that uses the workspace, because the workspace would
@@ -47,7 +48,7 @@ func (j *Job) KeepImageDir(t *Task, line int) {
 	if t.Dir != "" {
 		return
 	}
-	if t.Dir = "/"; !startsAtRoot.MatchString(t.Container.Image[0]) {
+	if t.Dir = "/"; !startsAtRoot().MatchString(t.Container.Image[0]) {
 		j.NoteAt(j.File, line, Paused, `task %s uses the workspace, so it needs an explicit working directory: `+
 			`set dir to the WorkingDir that "podman image inspect" shows for its image, or keep "/" if that is empty`, t.Name)
 	}

@@ -2,10 +2,10 @@ package kubernetes
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 	"github.com/rota-scheduler/rota/scheduling/importer/tree"
 )
@@ -14,19 +14,19 @@ import (
 const maxMatches = 200
 
 var (
-	serviceName     = regexp.MustCompile(`[\w.-]*\.(svc|cluster\.local)\b(\.cluster\.local)?([^\w.-]|\.?$)`)
-	serviceVariable = regexp.MustCompile(`\b[A-Z0-9_]+_SERVICE_(HOST|PORT)\b`)
-	apiClient       = regexp.MustCompile(`(^|[\s/;&|(])(kubectl|oc|helm)(\s|:|$)|/secrets/kubernetes\.io/`)
+	serviceName     = lazyregexp.New(`[\w.-]*\.(svc|cluster\.local)\b(\.cluster\.local)?([^\w.-]|\.?$)`)
+	serviceVariable = lazyregexp.New(`\b[A-Z0-9_]+_SERVICE_(HOST|PORT)\b`)
+	apiClient       = lazyregexp.New(`(^|[\s/;&|(])(kubectl|oc|helm)(\s|:|$)|/secrets/kubernetes\.io/`)
 	// hostPatterns match places that hold a host name, which is their last group.
-	hostPatterns = []*regexp.Regexp{
-		regexp.MustCompile(`\b(?:https?|wss?|grpc|tcp|ftp|postgres(?:ql)?|mysql|mariadb|mongodb|rediss?|amqps?|nats|smtp|ldap)(?:\+\w+)?://(?:[^\s/@]*@)?([a-z][a-z0-9.-]*)(?:[\s:/?"']|$)`),
-		regexp.MustCompile(`(?:--host[= ]|\b(?:psql|pg_\w+|mysql\w*|mariadb\S*|mongo\w*|redis-cli)\b[^\n;|&]* -h ?)([a-z][a-z0-9.-]*)(?:[\s:"']|$)`),
-		regexp.MustCompile(`\b(?:curl|wget|nc|ping|nslookup)(?: -\w+)* ([a-z][a-z0-9.-]*)(?::\d| \d|$)`),
-		regexp.MustCompile(`^\w*(?:HOST|HOSTNAME|SERVERS?|ADDR|ADDRESS|ENDPOINT|BROKERS?)=([a-z][a-z0-9.-]*)(?:[:,]|$)`),
+	hostPatterns = []lazyregexp.Regexp{
+		lazyregexp.New(`\b(?:https?|wss?|grpc|tcp|ftp|postgres(?:ql)?|mysql|mariadb|mongodb|rediss?|amqps?|nats|smtp|ldap)(?:\+\w+)?://(?:[^\s/@]*@)?([a-z][a-z0-9.-]*)(?:[\s:/?"']|$)`),
+		lazyregexp.New(`(?:--host[= ]|\b(?:psql|pg_\w+|mysql\w*|mariadb\S*|mongo\w*|redis-cli)\b[^\n;|&]* -h ?)([a-z][a-z0-9.-]*)(?:[\s:"']|$)`),
+		lazyregexp.New(`\b(?:curl|wget|nc|ping|nslookup)(?: -\w+)* ([a-z][a-z0-9.-]*)(?::\d| \d|$)`),
+		lazyregexp.New(`^\w*(?:HOST|HOSTNAME|SERVERS?|ADDR|ADDRESS|ENDPOINT|BROKERS?)=([a-z][a-z0-9.-]*)(?:[:,]|$)`),
 	}
-	hostAndPort = regexp.MustCompile(`\b([a-z][a-z0-9-]*):\d`)
+	hostAndPort = lazyregexp.New(`\b([a-z][a-z0-9-]*):\d`)
 	// publicSuffix matches the last label of a name that is more likely a domain than a namespace.
-	publicSuffix = regexp.MustCompile(`^([a-z]{2}|com|net|org|edu|gov|info|biz|xyz|app|dev|cloud|online|site|top|example|test|local|lan|internal)$`)
+	publicSuffix = lazyregexp.New(`^([a-z]{2}|com|net|org|edu|gov|info|biz|xyz|app|dev|cloud|online|site|top|example|test|local|lan|internal)$`)
 	// notHosts are words that are not services, although a variable such as START_SERVER may hold them.
 	notHosts = []string{"localhost", "true", "false", "yes", "no", "on", "off", "none"}
 )
@@ -45,10 +45,10 @@ func (r *reader) clusterUse(container *tree.Node, task *draft.Task) {
 
 // clusterCode examines the command line of a task, or a file that is mounted into its container.
 func (r *reader) clusterCode(container *tree.Node, task *draft.Task, code string) {
-	if apiClient.MatchString(code) || apiClient.MatchString(task.Container.Image[0]) {
+	if apiClient().MatchString(code) || apiClient().MatchString(task.Container.Image[0]) {
 		r.note(container, draft.Paused, "the container uses the Kubernetes API, for which rota provides no credentials: mount a kubeconfig in volumes")
 	}
-	for _, name := range serviceVariable.FindAllString(code, maxMatches) {
+	for _, name := range serviceVariable().FindAllString(code, maxMatches) {
 		if task.Env[name] == nil {
 			r.note(container, draft.Paused, "Kubernetes set the variable %s: add it to env", name)
 		}
@@ -58,7 +58,7 @@ func (r *reader) clusterCode(container *tree.Node, task *draft.Task, code string
 
 // clusterNames pauses the job if a string has a host name that resolves only in the cluster, or an action of Helm.
 func (r *reader) clusterNames(at *tree.Node, text string) {
-	if helmAction.MatchString(text) {
+	if helmAction().MatchString(text) {
 		r.note(at, draft.Paused, `the container has a {{ … }} template that has not been rendered: import the output of "helm template" instead`)
 	}
 	if host := r.clusterHost(text); host != "" {
@@ -67,17 +67,17 @@ func (r *reader) clusterNames(at *tree.Node, text string) {
 }
 
 func (r *reader) clusterHost(text string) string {
-	if match := serviceName.FindStringSubmatch(text); match != nil {
+	if match := serviceName().FindStringSubmatch(text); match != nil {
 		return strings.TrimSuffix(match[0], match[3])
 	}
 	for _, pattern := range hostPatterns {
-		for _, match := range pattern.FindAllStringSubmatch(text, maxMatches) {
+		for _, match := range pattern().FindAllStringSubmatch(text, maxMatches) {
 			if r.isService(match[1]) {
 				return match[1]
 			}
 		}
 	}
-	for _, match := range hostAndPort.FindAllStringSubmatch(text, maxMatches) {
+	for _, match := range hostAndPort().FindAllStringSubmatch(text, maxMatches) {
 		if r.objects[objectKey{"Service", r.namespace, match[1]}] != nil {
 			return match[1]
 		}
@@ -92,5 +92,5 @@ func (r *reader) isService(host string) bool {
 		return !slices.Contains(notHosts, name)
 	}
 	known := rest == r.namespace || r.objects[objectKey{"Service", rest, name}] != nil
-	return known || !strings.Contains(rest, ".") && !publicSuffix.MatchString(rest)
+	return known || !strings.Contains(rest, ".") && !publicSuffix().MatchString(rest)
 }

@@ -2,10 +2,10 @@ package kubernetes
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 	"github.com/rota-scheduler/rota/scheduling/importer/tree"
@@ -88,7 +88,7 @@ func (r *reader) secret(task *draft.Task, at *tree.Node, variable, name, key str
 	r.note(at, draft.Paused, `%s is a secret: store its value with "rota secret put %s"`, variable, secret)
 }
 
-var metadataField = regexp.MustCompile(`^metadata\.(labels|annotations)\['(.+)'\]$`)
+var metadataField = lazyregexp.New(`^metadata\.(labels|annotations)\['(.+)'\]$`)
 
 // field returns the value of a field of the pod, or nil if rota has no equivalent.
 func (r *reader) field(task *draft.Task, path string) draft.Text {
@@ -106,7 +106,7 @@ func (r *reader) field(task *draft.Task, path string) draft.Text {
 	case "spec.nodeName":
 		return draft.Reference("node.name")
 	}
-	match := metadataField.FindStringSubmatch(path)
+	match := metadataField().FindStringSubmatch(path)
 	if match == nil {
 		return nil
 	} else if strings.HasSuffix(match[2], "/job-completion-index") {
@@ -120,11 +120,11 @@ func (r *reader) field(task *draft.Task, path string) draft.Text {
 	return nil
 }
 
-var reference = regexp.MustCompile(`\$\$|\$\([^)]*\)`)
+var reference = lazyregexp.New(`\$\$|\$\([^)]*\)`)
 
 // expand replaces $(NAME) with the variable's value, and $$ with $. Unknown names remain, as in Kubernetes.
 func (r *reader) expand(text string, env map[string]draft.Text) draft.Text {
-	return r.job.Expand(text, reference, func(match string) (draft.Text, bool) {
+	return r.job.Expand(text, reference(), func(match string) (draft.Text, bool) {
 		if match == "$$" {
 			return draft.Plain("$"), true
 		}

@@ -108,7 +108,7 @@ func (m *Manifests) remember(kind string, node *tree.Node, unfilled bool) {
 		if kind == "Secret" {
 			value = ""
 		}
-		o.data[key], unfilled = value, unfilled || helmAction.MatchString(value)
+		o.data[key], unfilled = value, unfilled || helmAction().MatchString(value)
 	}
 	key := objectKey{kind, namespaceOf(node), node.Get("metadata").String("name")}
 	switch {

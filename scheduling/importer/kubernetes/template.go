@@ -1,9 +1,9 @@
 package kubernetes
 
 import (
-	"regexp"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 	"github.com/rota-scheduler/rota/scheduling/importer/tree"
 )
@@ -16,9 +16,9 @@ type template struct {
 }
 
 var (
-	parameter = regexp.MustCompile(`\$\{\{\w+\}\}|\$\{\w+\}`)
+	parameter = lazyregexp.New(`\$\{\{\w+\}\}|\$\{\w+\}`)
 	// helmAction matches an action of Helm, which is valid YAML if it is inside a string.
-	helmAction = regexp.MustCompile(`\{\{-?\s*(\$?\.(Values|Release|Chart)\b|include\s|tpl\s)`)
+	helmAction = lazyregexp.New(`\{\{-?\s*(\$?\.(Values|Release|Chart)\b|include\s|tpl\s)`)
 )
 
 func readTemplate(node *tree.Node) *template {
@@ -35,7 +35,7 @@ func readTemplate(node *tree.Node) *template {
 
 // text returns the value of a string that is a single parameter, and any other string unchanged.
 func (t *template) text(s string) string {
-	if t != nil && parameter.FindString(s) == s {
+	if t != nil && parameter().FindString(s) == s {
 		if value, known := t.values[strings.Trim(s, "${}")]; known {
 			return value
 		}
@@ -60,7 +60,7 @@ func (t *template) fill(job *draft.Job, object *tree.Node) (size int) {
 		return draft.Plain(text), known
 	}
 	object.Walk(func(n *tree.Node) {
-		n.Key, n.Text = job.Expand(n.Key, parameter, value)[0], job.Expand(n.Text, parameter, value)[0]
+		n.Key, n.Text = job.Expand(n.Key, parameter(), value)[0], job.Expand(n.Text, parameter(), value)[0]
 		size += (len(n.Key) + len(n.Text)) / 16
 	})
 	if len(t.values) > 0 {

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"io/fs"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 	"github.com/rota-scheduler/rota/scheduling/importer/tree"
@@ -107,7 +107,7 @@ func (t *taskReader) bind(source, target string) {
 	}
 }
 
-var relativeDir = regexp.MustCompile(`(^|[\s"'=])(\./)?(local|secrets|alloc)/`)
+var relativeDir = lazyregexp.New(`(^|[\s"'=])(\./)?(local|secrets|alloc)/`)
 
 // mountDirectories mounts /alloc, /local and /secrets if the container appears to need them. Otherwise the container
 // needs no workspace, and keeps the working directory of its image.
@@ -124,7 +124,7 @@ func (t *taskReader) mountDirectories() {
 	t.alloc.setup.Mount(task, "alloc", "/alloc")
 	t.alloc.setup.Mount(task, task.Name+"/local", "/local")
 	t.alloc.setup.Mount(task, task.Name+"/secrets", "/secrets")
-	if task.Dir == "" && len(t.rendered) > 0 && relativeDir.MatchString(task.Command+" "+strings.Join(slices.Concat(task.Args...), " ")) {
+	if task.Dir == "" && len(t.rendered) > 0 && relativeDir().MatchString(task.Command+" "+strings.Join(slices.Concat(task.Args...), " ")) {
 		task.Dir = "/" // a relative path to a template works only from there
 	}
 	t.job.KeepImageDir(task, t.node.Line)

@@ -7,12 +7,12 @@ package nomad
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/dialect"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
@@ -106,7 +106,7 @@ func (r *reader) periodic(p *tree.Node) {
 	p.Skip("SpecType", "time_zone")
 }
 
-var notInParam = regexp.MustCompile(`[^A-Za-z0-9_]`)
+var notInParam = lazyregexp.New(`[^A-Za-z0-9_]`)
 
 func (r *reader) parameterized(p *tree.Node) {
 	r.params = map[string]string{}
@@ -115,7 +115,7 @@ func (r *reader) parameterized(p *tree.Node) {
 	}
 	for _, list := range []string{"meta_required", "meta_optional"} {
 		for _, key := range p.Strings(list) {
-			r.params[key] = notInParam.ReplaceAllString(key, "_")
+			r.params[key] = notInParam().ReplaceAllString(key, "_")
 			r.job.Params = append(r.job.Params, draft.Param{Name: r.params[key], Default: r.job.Labels[key], Required: list == "meta_required"})
 		}
 	}

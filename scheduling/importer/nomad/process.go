@@ -4,15 +4,15 @@ import (
 	"cmp"
 	"maps"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 )
 
 var (
-	shellName = regexp.MustCompile(`^[A-Za-z_]\w*$`)
+	shellName = lazyregexp.New(`^[A-Za-z_]\w*$`)
 	// lateVariables are set by the start script. It needs the node's PATH itself, and rota sets the others for the
 	// task's user, whatever env says.
 	lateVariables = []string{"PATH", "HOME", "LOGNAME", "SHELL", "USER"}
@@ -43,7 +43,7 @@ func (t *taskReader) process() {
 	var assignments []draft.Text
 	for _, name := range slices.Sorted(maps.Keys(t.task.Env)) {
 		// A shell may drop variables whose names it cannot use.
-		if value := t.task.Env[name]; value.Refers("$") || slices.Contains(lateVariables, name) || !shellName.MatchString(name) {
+		if value := t.task.Env[name]; value.Refers("$") || slices.Contains(lateVariables, name) || !shellName().MatchString(name) {
 			assignments = append(assignments, draft.Join(draft.Plain(name+"="), value))
 			delete(t.task.Env, name)
 		}

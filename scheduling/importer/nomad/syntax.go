@@ -2,25 +2,25 @@ package nomad
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
 )
 
 // hcl1Forms are the lines that HCL1 accepted and HCL2 does not, with the way to rewrite each.
 var hcl1Forms = []struct {
-	line *regexp.Regexp
+	line lazyregexp.Regexp
 	fix  string
 }{
-	{regexp.MustCompile(`(^|\{)\s*"[A-Za-z_][\w-]*"\s*[={]`), "remove the quotes around the name"},
-	{regexp.MustCompile(`(^|\{)\s*("[^"]*"|\w[\w-]*[./][\w./-]+)\s*=`), `write the enclosing block as a map with quoted keys, as in env = { "a.b" = "c" }`},
-	{regexp.MustCompile(`\$\{[^}]*[:#%/][^}]*\}`), "write $${ instead of ${ for a variable of the shell"},
-	{regexp.MustCompile(`=.*,\s*$`), "remove the comma at the end of the line"},
-	{regexp.MustCompile(`^[^"=]*("[^"]*"\s*)?\{.*[={].*\}|^\s*\}\s*\w`), "put each attribute and each nested block on its own line"},
+	{lazyregexp.New(`(^|\{)\s*"[A-Za-z_][\w-]*"\s*[={]`), "remove the quotes around the name"},
+	{lazyregexp.New(`(^|\{)\s*("[^"]*"|\w[\w-]*[./][\w./-]+)\s*=`), `write the enclosing block as a map with quoted keys, as in env = { "a.b" = "c" }`},
+	{lazyregexp.New(`\$\{[^}]*[:#%/][^}]*\}`), "write $${ instead of ${ for a variable of the shell"},
+	{lazyregexp.New(`=.*,\s*$`), "remove the comma at the end of the line"},
+	{lazyregexp.New(`^[^"=]*("[^"]*"\s*)?\{.*[={].*\}|^\s*\}\s*\w`), "put each attribute and each nested block on its own line"},
 }
 
-var templateAction = regexp.MustCompile(`\[\[-?\s*[.$\w]|\{\{|\{%`)
+var templateAction = lazyregexp.New(`\[\[-?\s*[.$\w]|\{\{|\{%`)
 
 // syntaxError explains why a line of a job cannot be parsed. summary and detail are those of the HCL parser.
 func syntaxError(text string, number int, summary, detail string) error {
@@ -36,11 +36,11 @@ func syntaxError(text string, number int, summary, detail string) error {
 		return fmt.Errorf("line %d: this is HCL1 syntax, which allowed an attribute to be set twice: keep only one of the two, %s", number, otherwise)
 	}
 	for _, form := range hcl1Forms {
-		if form.line.MatchString(line) && !templateAction.MatchString(line) {
+		if form.line().MatchString(line) && !templateAction().MatchString(line) {
 			return fmt.Errorf("line %d: this is HCL1 syntax, and rota reads HCL2: %s, %s", number, form.fix, otherwise)
 		}
 	}
-	if templateAction.MatchString(line) {
+	if templateAction().MatchString(line) {
 		return fmt.Errorf("line %d: %s: if this is a template of Levant, Nomad Pack or Ansible, render it first, %s", number, summary, otherwise)
 	}
 	return fmt.Errorf("line %d: %s: %s Fix the line, %s", number, summary, detail, otherwise)

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"io/fs"
 	"path"
-	"regexp"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 	"github.com/rota-scheduler/rota/scheduling/importer/tree"
@@ -14,12 +14,12 @@ import (
 
 var (
 	// simpleAction matches the inside of an action that is a comment or reads a variable.
-	simpleAction = regexp.MustCompile(`(?s)^(-\s)?\s*(?:env\s+["` + "`" + `]([\w.-]+)["` + "`" + `]|/\*.*\*/)\s*?(\s-)?$`)
+	simpleAction = lazyregexp.New(`(?s)^(-\s)?\s*(?:env\s+["` + "`" + `]([\w.-]+)["` + "`" + `]|/\*.*\*/)\s*?(\s-)?$`)
 	// marker stands for an env action in a parsed template.
-	marker = regexp.MustCompile("\x00[^\x00]*\x00")
+	marker = lazyregexp.New("\x00[^\x00]*\x00")
 	// envLine matches a line of an env template, unless it has escapes or quotes inside its value.
-	envLine     = regexp.MustCompile(`^(?:export\s+)?([A-Za-z_][\w.]*)\s*=\s*(?:"([^"\\]*)"|'([^']*)'|([^"'\\#]*?))(?:\s+#.*)?$`)
-	permissions = regexp.MustCompile(`^0?([0-7]{3})$`)
+	envLine     = lazyregexp.New(`^(?:export\s+)?([A-Za-z_][\w.]*)\s*=\s*(?:"([^"\\]*)"|'([^']*)'|([^"'\\#]*?))(?:\s+#.*)?$`)
+	permissions = lazyregexp.New(`^0?([0-7]{3})$`)
 )
 
 // templates converts the templates that need neither Consul, Vault nor Nomad's own data.
@@ -65,7 +65,7 @@ func parseTemplate(template *tree.Node) (text, problem string) {
 			return b.String() + rest, ""
 		}
 		action, after, closed := strings.Cut(after, right)
-		match := simpleAction.FindStringSubmatch(action)
+		match := simpleAction().FindStringSubmatch(action)
 		if match == nil || !closed {
 			// Only the first word is shown, because the rest may be a credential.
 			return "", "uses " + left + " " + append(strings.Fields(strings.TrimPrefix(action, "-")), "")[0] + " … " + right + ", which rota cannot evaluate"
@@ -84,7 +84,7 @@ func parseTemplate(template *tree.Node) (text, problem string) {
 
 // render replaces the markers of a parsed template.
 func (t *taskReader) render(template *tree.Node, text string) draft.Text {
-	out := t.job.Expand(text, marker, func(match string) (draft.Text, bool) {
+	out := t.job.Expand(text, marker(), func(match string) (draft.Text, bool) {
 		name := strings.Trim(match, "\x00")
 		value, known := t.lookUp(name)
 		if !known && !strings.HasPrefix(name, "NOMAD_META_") { // a key that meta lacks is empty in Nomad too
@@ -102,7 +102,7 @@ func (t *taskReader) destination(text string) (name string, inside bool) {
 	if rest, found := strings.CutPrefix(path.Clean("/"+name), "/alloc/"); found && t.node.String("driver") != "raw_exec" {
 		name = "../alloc/" + rest // the shared directory is mounted there
 	}
-	name, isLiteral := t.job.Expand(name, interpolation, t.interpolate).Literal()
+	name, isLiteral := t.job.Expand(name, interpolation(), t.interpolate).Literal()
 	name = path.Join(t.task.Name, name)
 	return name, isLiteral && fs.ValidPath(name) && (strings.HasPrefix(name, t.task.Name+"/") || strings.HasPrefix(name, "alloc/"))
 }
@@ -122,7 +122,7 @@ func (t *taskReader) writeTemplate(template *tree.Node, name string, content dra
 			mode = wanted
 		}
 	}
-	if match := permissions.FindStringSubmatch(template.String("perms")); match != nil && match[1] != "644" {
+	if match := permissions().FindStringSubmatch(template.String("perms")); match != nil && match[1] != "644" {
 		wanted = match[1]
 	}
 	if wanted != mode {
@@ -140,7 +140,7 @@ func (t *taskReader) envTemplate(template *tree.Node, text string) {
 		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
 			continue
 		}
-		match := envLine.FindStringSubmatch(line)
+		match := envLine().FindStringSubmatch(line)
 		if match == nil || len(env) == maxVariables {
 			t.note(template, draft.Paused, "a line of an env template is not a plain NAME=VALUE: add the remaining variables to env")
 			break

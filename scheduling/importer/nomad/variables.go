@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 )
 
@@ -23,13 +24,13 @@ var (
 	// hostVariables are the variables that a process gets from the Nomad client, and also from rota's agent.
 	hostVariables = []string{"PATH", "HOME", "USER", "LOGNAME", "SHELL", "LANG", "LC_ALL", "TZ", "TMPDIR"}
 
-	interpolation  = regexp.MustCompile(`\$\{[\w.-]+\}`)
-	escapeOrName   = regexp.MustCompile(`\$\$\{|` + interpolation.String())
-	notInMetaName  = regexp.MustCompile(`[^\w.]`)
-	onlyInNomad    = regexp.MustCompile(`\bNOMAD_((PORT|IP|ADDR|HOST|UPSTREAM|ALLOC_(PORT|IP|ADDR|INTERFACE))_\w+|(DC|CPU_CORES|PARENT_CGROUP|UNIX_ADDR)\b)|\$\{(attr|node|meta|env)[.\[][^}]*\}`)
-	absoluteDir    = regexp.MustCompile(`(^|[\s"'=:<>])/(local|secrets|alloc)(/|[\s"';]|$)`)
-	dirName        = regexp.MustCompile(`\bNOMAD_(ALLOC|TASK|SECRETS)_DIR\b`)
-	consulHostName = regexp.MustCompile(`\.(service|node|query)\.([\w-]+\.)?consul\b`)
+	interpolation  = lazyregexp.New(`\$\{[\w.-]+\}`)
+	escapeOrName   = lazyregexp.New(`\$\$\{|` + interpolation().String())
+	notInMetaName  = lazyregexp.New(`[^\w.]`)
+	onlyInNomad    = lazyregexp.New(`\bNOMAD_((PORT|IP|ADDR|HOST|UPSTREAM|ALLOC_(PORT|IP|ADDR|INTERFACE))_\w+|(DC|CPU_CORES|PARENT_CGROUP|UNIX_ADDR)\b)|\$\{(attr|node|meta|env)[.\[][^}]*\}`)
+	absoluteDir    = lazyregexp.New(`(^|[\s"'=:<>])/(local|secrets|alloc)(/|[\s"';]|$)`)
+	dirName        = lazyregexp.New(`\bNOMAD_(ALLOC|TASK|SECRETS)_DIR\b`)
+	consulHostName = lazyregexp.New(`\.(service|node|query)\.([\w-]+\.)?consul\b`)
 )
 
 // variables sets the environment of the task. It sets all of Nomad's variables, because a program on the node or in
@@ -53,7 +54,7 @@ func (t *taskReader) variables(dirs ...draft.Text) {
 		return
 	}
 	for _, key := range slices.Sorted(maps.Keys(meta)) {
-		t.setMeta(key, t.job.Expand(meta[key], interpolation, t.interpolate))
+		t.setMeta(key, t.job.Expand(meta[key], interpolation(), t.interpolate))
 	}
 	for _, key := range slices.Sorted(maps.Keys(t.params)) {
 		t.setMeta(key, draft.Reference("params."+t.params[key]))
@@ -70,7 +71,7 @@ func (t *taskReader) set(name string, value draft.Text) {
 
 // setMeta sets the variable for a key of meta, which Nomad provides as written and in upper case.
 func (t *taskReader) setMeta(key string, value draft.Text) {
-	name := "NOMAD_META_" + notInMetaName.ReplaceAllString(key, "_")
+	name := "NOMAD_META_" + notInMetaName().ReplaceAllString(key, "_")
 	t.set(name, value)
 	t.set(strings.ToUpper(name), value)
 	t.values["NOMAD_META_"+key] = value
@@ -83,10 +84,10 @@ func (t *taskReader) setEnv(name string, pending map[string]string) {
 		return
 	}
 	delete(pending, name)
-	for _, match := range interpolation.FindAllString(text, maxMatches) {
+	for _, match := range interpolation().FindAllString(text, maxMatches) {
 		t.setEnv(match[2:len(match)-1], pending)
 	}
-	t.set(name, t.expand(text, interpolation))
+	t.set(name, t.expand(text, interpolation()))
 }
 
 // identity sets the variables that describe the job, the allocation and the task.
@@ -135,7 +136,7 @@ func (t *taskReader) lookUp(name string) (draft.Text, bool) {
 	if value, known := t.values[name]; known {
 		return value, true
 	}
-	if key, isMeta := strings.CutPrefix(name, "meta."); isMeta && shellName.MatchString(key) {
+	if key, isMeta := strings.CutPrefix(name, "meta."); isMeta && shellName().MatchString(key) {
 		t.note(nil, draft.Warning, "the job uses the node's meta.%s: give rota's nodes the label %[1]s", key)
 		return draft.Reference("node.labels." + key), true
 	}
@@ -154,7 +155,7 @@ func (t *taskReader) interpolate(match string) (draft.Text, bool) {
 }
 
 // expandConfig expands a string of the driver's config, in which $${ stands for ${.
-func (t *taskReader) expandConfig(text string) draft.Text { return t.expand(text, escapeOrName) }
+func (t *taskReader) expandConfig(text string) draft.Text { return t.expand(text, escapeOrName()) }
 
 // expand fills in ${NAME}. An unknown name remains, as in Nomad.
 func (t *taskReader) expand(text string, pattern *regexp.Regexp) draft.Text {
@@ -181,7 +182,7 @@ func (t *taskReader) expand(text string, pattern *regexp.Regexp) draft.Text {
 // checkUnknown pauses the job if a name may have come from the environment of the Nomad client. That is unlikely if
 // the same string also has the name without a dollar sign, as a script does that assigns the variable.
 func (t *taskReader) checkUnknown(name, text string) {
-	if isContainer(t.node) || !shellName.MatchString(name) || strings.HasPrefix(name, "NOMAD_") {
+	if isContainer(t.node) || !shellName().MatchString(name) || strings.HasPrefix(name, "NOMAD_") {
 		return
 	}
 	if !regexp.MustCompile(`(^|[\s;(&|])` + name + `(=|\s|;)`).MatchString(text) {
@@ -192,17 +193,17 @@ func (t *taskReader) checkUnknown(name, text string) {
 // checkUses examines a command, a value or a template for things that only Nomad provides.
 func (t *taskReader) checkUses(text draft.Text) {
 	plain := strings.Join(text, "_") // the separator keeps a path after a reference from looking absolute
-	for _, name := range onlyInNomad.FindAllString(plain, maxMatches) {
+	for _, name := range onlyInNomad().FindAllString(plain, maxMatches) {
 		if t.values[name] == nil {
 			t.note(t.node, draft.Paused, "the task uses %s, which only Nomad provides: replace it with a value", name)
 		}
 	}
-	absolute := absoluteDir.MatchString(plain)
-	t.usesDirs = t.usesDirs || absolute || relativeDir.MatchString(plain) || dirName.MatchString(plain)
+	absolute := absoluteDir().MatchString(plain)
+	t.usesDirs = t.usesDirs || absolute || relativeDir().MatchString(plain) || dirName().MatchString(plain)
 	if absolute && t.node.String("driver") == "exec" {
 		t.note(t.node, draft.Paused, "the task uses /local, /alloc or /secrets, which existed only in the chroot: use NOMAD_TASK_DIR, NOMAD_ALLOC_DIR or NOMAD_SECRETS_DIR")
 	}
-	if consulHostName.MatchString(plain) {
+	if consulHostName().MatchString(plain) {
 		t.note(t.node, draft.Warning, "the task uses a host name of Consul, which resolves only if the node's DNS forwards to Consul")
 	}
 }

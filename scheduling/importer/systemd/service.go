@@ -3,10 +3,10 @@ package systemd
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 )
@@ -78,15 +78,15 @@ func (r *reader) settings() draft.Task {
 }
 
 // usualValues are those of settings that lose nothing.
-var usualValues = map[string]*regexp.Regexp{
-	"StandardOutput": regexp.MustCompile(`^(journal|syslog|null|inherit)`), "StandardError": regexp.MustCompile(`^(journal|syslog|null|inherit)`),
-	"StandardInput": regexp.MustCompile(`^null$`), "Restart": regexp.MustCompile(`^no$`),
-	"Wants": regexp.MustCompile(`^(\S+\.(target|timer)\s*)+$`), "Requires": regexp.MustCompile(`^(\S+\.(target|timer)\s*)+$`),
+var usualValues = map[string]lazyregexp.Regexp{
+	"StandardOutput": lazyregexp.New(`^(journal|syslog|null|inherit)`), "StandardError": lazyregexp.New(`^(journal|syslog|null|inherit)`),
+	"StandardInput": lazyregexp.New(`^null$`), "Restart": lazyregexp.New(`^no$`),
+	"Wants": lazyregexp.New(`^(\S+\.(target|timer)\s*)+$`), "Requires": lazyregexp.New(`^(\S+\.(target|timer)\s*)+$`),
 }
 
 func (r *reader) skipDefaults() {
 	for key, usual := range usualValues {
-		r.service.read[key] = !slices.ContainsFunc(r.service.list(key), func(s setting) bool { return !usual.MatchString(s.value) })
+		r.service.read[key] = !slices.ContainsFunc(r.service.list(key), func(s setting) bool { return !usual().MatchString(s.value) })
 	}
 }
 
@@ -159,8 +159,8 @@ func (r *reader) command(s setting, words []word, task draft.Task) draft.Task {
 }
 
 var (
-	wholeVariable = regexp.MustCompile(`^\$[A-Za-z_]\w*$`)
-	innerVariable = regexp.MustCompile(`\$\$|\$\{\w+\}`)
+	wholeVariable = lazyregexp.New(`^\$[A-Za-z_]\w*$`)
+	innerVariable = lazyregexp.New(`\$\$|\$\{\w+\}`)
 )
 
 // substitute fills in variables as systemd does: $NAME as a word becomes the words of its value, ${NAME} its value, $$ a dollar sign.
@@ -175,10 +175,10 @@ func (r *reader) substitute(s setting, text string, env map[string]draft.Text) (
 		}
 		return known, ok
 	}
-	if !wholeVariable.MatchString(text) {
-		return r.job.Expand(text, innerVariable, value)
+	if !wholeVariable().MatchString(text) {
+		return r.job.Expand(text, innerVariable(), value)
 	}
-	words, err := split(r.job.Expand(text, wholeVariable, value)[0])
+	words, err := split(r.job.Expand(text, wholeVariable(), value)[0])
 	if err != nil {
 		s.note(r.job, draft.Paused, "the value of %s cannot be split into words (%v): add the arguments by hand", text, err)
 	}

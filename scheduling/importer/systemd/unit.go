@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"maps"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 )
 
@@ -35,7 +35,7 @@ type library struct {
 	hidden []fragment
 }
 
-var catHeader = regexp.MustCompile(`(?m)^# (/\S+\.(?:timer|path|service|conf))$`)
+var catHeader = lazyregexp.New(`(?m)^# (/\S+\.(?:timer|path|service|conf))$`)
 
 func newLibrary(files []draft.File) *library {
 	l := &library{units: map[string]fragment{}, dropIns: map[string]map[string]fragment{}}
@@ -51,7 +51,7 @@ func newLibrary(files []draft.File) *library {
 
 // addJoined adds the units of a file that has several: with the headers of "systemctl cat", or a timer and its service without any.
 func (l *library) addJoined(file draft.File) {
-	headers, offset, counted := catHeader.FindAllStringSubmatchIndex(file.Text, -1), 0, 0
+	headers, offset, counted := catHeader().FindAllStringSubmatchIndex(file.Text, -1), 0, 0
 	for i, at := range headers {
 		end := len(file.Text)
 		if i+1 < len(headers) {
@@ -193,9 +193,9 @@ func (s setting) note(job *draft.Job, level, format string, args ...any) {
 
 var (
 	// harmless settings say nothing about the work, or only what holds on a running machine anyway.
-	harmless = regexp.MustCompile(`^(Description|Documentation|After|Before|DefaultDependencies|AccuracySec|FixedRandomDelay|RemainAfterElapse|Syslog\w+|X-.*)$`)
+	harmless = lazyregexp.New(`^(Description|Documentation|After|Before|DefaultDependencies|AccuracySec|FixedRandomDelay|RemainAfterElapse|Syslog\w+|X-.*)$`)
 	// decisive settings are conditions for the start of the service, or give it something that it needs.
-	decisive = regexp.MustCompile(`^(Condition|Assert|ExecCondition|EnvironmentFile|DynamicUser|Root(Directory|Image)|Bind(ReadOnly)?Paths|StandardInput|` +
+	decisive = lazyregexp.New(`^(Condition|Assert|ExecCondition|EnvironmentFile|DynamicUser|Root(Directory|Image)|Bind(ReadOnly)?Paths|StandardInput|` +
 		`(Runtime|State|Cache|Logs|Configuration)Directory$|(Load|Set|Import)Credential|Requisite|AmbientCapabilities|SupplementaryGroups)`)
 )
 
@@ -209,8 +209,8 @@ func (u *unit) noteRest(job *draft.Job) {
 	}
 	for _, s := range u.settings {
 		switch {
-		case u.read[s.key] || harmless.MatchString(s.key) || final[s.key] == "":
-		case decisive.MatchString(s.key) && s.key != "ConditionACPower":
+		case u.read[s.key] || harmless().MatchString(s.key) || final[s.key] == "":
+		case decisive().MatchString(s.key) && s.key != "ConditionACPower":
 			if s.key == "SetCredential" {
 				s.value = "…"
 			}

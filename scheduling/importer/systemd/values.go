@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 
 	unitname "github.com/coreos/go-systemd/v22/unit"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 )
@@ -66,7 +66,7 @@ func unescape(b *strings.Builder, text string) string {
 	return rest
 }
 
-var specifier = regexp.MustCompile(`%[A-Za-z%]`)
+var specifier = lazyregexp.New(`%[A-Za-z%]`)
 
 // systemSpecifiers have one value for all units of the system.
 var systemSpecifiers = map[byte]string{'t': "/run", 'S': "/var/lib", 'C': "/var/cache", 'L': "/var/log", 'E': "/etc", 'T': "/tmp", 'V': "/var/tmp"}
@@ -75,7 +75,7 @@ var systemSpecifiers = map[byte]string{'t': "/run", 'S': "/var/lib", 'C': "/var/
 func (r *reader) specify(u *unit, s setting, text string) string {
 	stem := strings.TrimSuffix(u.name, path.Ext(u.name))
 	prefix, instance, _ := strings.Cut(stem, "@")
-	return r.job.Expand(text, specifier, func(match string) (draft.Text, bool) {
+	return r.job.Expand(text, specifier(), func(match string) (draft.Text, bool) {
 		value, known := map[byte]string{
 			'%': "%", 'n': u.name, 'N': stem, 'p': prefix, 'P': unitname.UnitNameUnescape(prefix), 'i': instance, 'I': unitname.UnitNameUnescape(instance),
 			'f': "/" + strings.TrimPrefix(unitname.UnitNameUnescape(cmp.Or(instance, prefix)), "/"),
@@ -91,7 +91,7 @@ func (r *reader) specify(u *unit, s setting, text string) string {
 }
 
 var (
-	durationPart  = regexp.MustCompile(`^\s*(\d+(?:\.\d+)?)\s*([a-zA-Zµ]*)`)
+	durationPart  = lazyregexp.New(`^\s*(\d+(?:\.\d+)?)\s*([a-zA-Zµ]*)`)
 	durationUnits = map[string]time.Duration{
 		"us usec µs": time.Microsecond, "ms msec": time.Millisecond, " s sec second seconds": time.Second, "m min minute minutes": time.Minute,
 		"h hr hour hours": time.Hour, "d day days": 24 * time.Hour, "w week weeks": 7 * 24 * time.Hour,
@@ -103,7 +103,7 @@ var (
 func (r *reader) duration(s setting) time.Duration {
 	total := 0.0
 	for rest := strings.TrimPrefix(s.value, "infinity"); rest != ""; {
-		m, unit := durationPart.FindStringSubmatch(rest), time.Duration(0)
+		m, unit := durationPart().FindStringSubmatch(rest), time.Duration(0)
 		for names, length := range durationUnits {
 			if m != nil && slices.Contains(strings.Split(names, " "), m[2]) {
 				unit = length

@@ -5,12 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // maxYAMLBytes bounds the texts of a file with its aliases resolved.
@@ -30,7 +31,7 @@ func YAML(text string) (documents []*Node, err error) {
 		if err := decoder.Decode(&document); errors.Is(err, io.EOF) {
 			return documents, nil
 		} else if err != nil {
-			if at := templateAction.FindStringIndex(text); at != nil {
+			if at := templateAction().FindStringIndex(text); at != nil {
 				return nil, fmt.Errorf("%w (%w)", templateError(1+strings.Count(text[:at[0]], "\n")), err)
 			}
 			return nil, err
@@ -69,7 +70,7 @@ func estimateValues(text string) int {
 	return max(values, strings.Count(text, "\n"))
 }
 
-var templateAction = regexp.MustCompile(`\{\{-?\s*(\.Values|\.Release|if|range|with|include|toYaml)\b`)
+var templateAction = lazyregexp.New(`\{\{-?\s*(\.Values|\.Release|if|range|with|include|toYaml)\b`)
 
 func templateError(line int) error {
 	return fmt.Errorf(`line %d: {{ … }} is a template that has not been rendered: import the output of "helm template" instead`, line)

@@ -5,19 +5,20 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // csvHeader matches a line of column names, which Excel's line that names the separator may precede.
-var csvHeader = regexp.MustCompile(`\A(\s*(?:sep=.\r?\n)?)("?\w+"?([,;\t|])(?:"?\w*"?[,;\t|]?)+)\r?(?:\n|\z)`)
+var csvHeader = lazyregexp.New(`\A(\s*(?:sep=.\r?\n)?)("?\w+"?([,;\t|])(?:"?\w*"?[,;\t|]?)+)\r?(?:\n|\z)`)
 
 // errNotCSV means that a file does not begin with the column names of a known table.
 var errNotCSV = errors.New("the file is not CSV")
 
 // readCSV visits the rows of one table that a database client has exported with its column names.
 func readCSV(text string, visit func(*row)) error {
-	m := csvHeader.FindStringSubmatch(text)
+	m := csvHeader().FindStringSubmatch(text)
 	if m == nil {
 		return errNotCSV
 	}

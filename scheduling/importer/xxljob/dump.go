@@ -1,16 +1,16 @@
 package xxljob
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/scheduling/importer/tree"
 )
 
 // syntaxSign matches text that only one kind of database writes. Its first group matches for MySQL. The first sign in
 // a file decides, because it comes before any script that could imitate one.
-var syntaxSign = regexp.MustCompile("(?i)(-- (?:MySQL|MariaDB) dump|/\\*!\\d{5}|`xxl[_-]job|\\bENGINE ?= ?InnoDB|standard_conforming_strings = '?off)|" +
+var syntaxSign = lazyregexp.New("(?i)(-- (?:MySQL|MariaDB) dump|/\\*!\\d{5}|`xxl[_-]job|\\bENGINE ?= ?InnoDB|standard_conforming_strings = '?off)|" +
 	`-- PostgreSQL database dump|standard_conforming_strings = '?on|PRAGMA foreign_keys|\bVARCHAR2\b|\bCOMMENT ON (?:TABLE|COLUMN)\b|\[xxl_job_|` +
 	`\b(?:public|dbo)\.xxl_job_|\bCOPY \S*xxl_job_|(?:INSERT INTO|CREATE TABLE|IF NOT EXISTS) +(?:\S{1,64}\.)?"xxl_job_`)
 
@@ -19,7 +19,7 @@ const signsWithin = 1 << 20
 
 // syntaxOf returns the syntax of a dump, and whether it is certain.
 func syntaxOf(text string) (_ syntax, certain bool) {
-	if m := syntaxSign.FindStringSubmatch(text[:min(len(text), signsWithin)]); m != nil && m[1] != "" {
+	if m := syntaxSign().FindStringSubmatch(text[:min(len(text), signsWithin)]); m != nil && m[1] != "" {
 		return mysqlSyntax, true
 	} else if m != nil {
 		return standardSyntax, true

@@ -2,7 +2,6 @@ package xxljob
 
 import (
 	"errors"
-	"regexp"
 	"strings"
 	"unicode/utf8"
 
@@ -11,10 +10,12 @@ import (
 	"golang.org/x/text/encoding/htmlindex"
 	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/traditionalchinese"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // declaredEncoding matches the statement with which a dump names its encoding.
-var declaredEncoding = regexp.MustCompile(`(?i)\bSET (?:NAMES|client_encoding =) '?(\w+)`)
+var declaredEncoding = lazyregexp.New(`(?i)\bSET (?:NAMES|client_encoding =) '?(\w+)`)
 
 var errEncoding = errors.New("the file is not in UTF-8, GBK or Big5, and does not name its encoding: convert it to UTF-8, for example with iconv")
 
@@ -24,7 +25,7 @@ func toUTF8(text string) (converted, guessed string, err error) {
 	if utf8.ValidString(text) {
 		return text, "", nil
 	}
-	if m := declaredEncoding.FindStringSubmatch(text); m != nil {
+	if m := declaredEncoding().FindStringSubmatch(text); m != nil {
 		name := strings.ToLower(m[1])
 		if strings.HasPrefix(name, "utf8") && isMostlyUTF8(text) {
 			return text, "", nil // other tables have binary columns

@@ -2,8 +2,9 @@ package xxljob
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // syntax is the way in which a database writes strings and names.
@@ -79,7 +80,7 @@ func (s *scanner) skipComments() {
 func (s *scanner) atLineStart() bool { return s.at == 0 || s.text[s.at-1] == '\n' }
 
 // dollarQuote matches the delimiter of a PostgreSQL string such as $body$…$body$.
-var dollarQuote = regexp.MustCompile(`^\$(?:[A-Za-z_]\w{0,62})?\$`)
+var dollarQuote = lazyregexp.New(`^\$(?:[A-Za-z_]\w{0,62})?\$`)
 
 func (s *scanner) next() {
 	s.skipComments()
@@ -102,8 +103,8 @@ func (s *scanner) next() {
 	case standard && (strings.HasPrefix(rest, "E'") || strings.HasPrefix(rest, "e'")):
 		s.at++
 		s.quoted('\'', unescapePostgres)
-	case standard && c == '$' && dollarQuote.MatchString(rest):
-		delimiter := dollarQuote.FindString(rest)
+	case standard && c == '$' && dollarQuote().MatchString(rest):
+		delimiter := dollarQuote().FindString(rest)
 		body, _, closed := strings.Cut(rest[len(delimiter):], delimiter)
 		if s.at, s.token = s.at+2*len(delimiter)+len(body), (token{body, true}); !closed {
 			s.fail("%s", unclosedQuote)

@@ -1,9 +1,9 @@
 package xxljob
 
 import (
-	"regexp"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 )
@@ -77,11 +77,11 @@ func readScript(job *draft.Job, task *draft.Task, glue, source, param string) {
 }
 
 // appName matches the names that an executor app can have in rota.
-var appName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
+var appName = lazyregexp.New(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
 
 // appOf returns the row and the name of a job's executor app. The name is empty if it is unknown or invalid.
 func (db *database) appOf(r *row) (group *row, name string) {
-	if group = db.groupsByID.find(r.String("job_group"), r.file); group != nil && appName.MatchString(group.String("app_name")) {
+	if group = db.groupsByID.find(r.String("job_group"), r.file); group != nil && appName().MatchString(group.String("app_name")) {
 		name = group.String("app_name")
 	}
 	return group, name

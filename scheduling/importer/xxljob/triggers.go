@@ -1,10 +1,11 @@
 package xxljob
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // Trigger is a row of xxl_job_log.
@@ -21,7 +22,7 @@ type Trigger struct {
 }
 
 // unscheduled matches the beginning of trigger_msg for the other types of triggers, in the admin's three languages.
-var unscheduled = regexp.MustCompile(`(?i)^[^<]{0,60}(手[动動]|父任|重[试試]|补偿|補償|manual|parent|api|retry|misfire)`)
+var unscheduled = lazyregexp.New(`(?i)^[^<]{0,60}(手[动動]|父任|重[试試]|补偿|補償|manual|parent|api|retry|misfire)`)
 
 // ReadTriggers visits the rows of xxl_job_log in an SQL dump, a CSV file or JSON. It reads times without a zone in zone.
 func ReadTriggers(text string, zone *time.Location, visit func(Trigger)) error {
@@ -33,7 +34,7 @@ func ReadTriggers(text string, zone *time.Location, visit func(Trigger)) error {
 			return
 		}
 		shard := r.String("executor_sharding_param")
-		t := Trigger{JobID: r.String("job_id"), Scheduled: (shard == "" || strings.HasPrefix(shard, "0/")) && !unscheduled.MatchString(r.String("trigger_msg"))}
+		t := Trigger{JobID: r.String("job_id"), Scheduled: (shard == "" || strings.HasPrefix(shard, "0/")) && !unscheduled().MatchString(r.String("trigger_msg"))}
 		t.Time, t.Zoneless = parseTriggerTime(r.String("trigger_time"), zone)
 		visit(t)
 	})

@@ -2,9 +2,10 @@ package xxljob
 
 import (
 	"encoding/hex"
-	"regexp"
 	"strconv"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 var mysqlEscapes = map[byte]string{'0': "\x00", 'b': "\b", 'n': "\n", 'r': "\r", 't': "\t", 'Z': "\x1a", '%': `\%`, '_': `\_`}
@@ -27,14 +28,14 @@ func unescapeMySQL(text string) string {
 }
 
 var (
-	postgresEscape  = regexp.MustCompile(`(?s)\\(?:[0-7]{1,3}|x[[:xdigit:]]{1,2}|u[[:xdigit:]]{4}|U[[:xdigit:]]{8}|.)`)
+	postgresEscape  = lazyregexp.New(`(?s)\\(?:[0-7]{1,3}|x[[:xdigit:]]{1,2}|u[[:xdigit:]]{4}|U[[:xdigit:]]{8}|.)`)
 	postgresLetters = map[string]string{"b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v"}
-	unicodeEscape   = regexp.MustCompile(`\\(?:\\|u?[[:xdigit:]]{4})`)
+	unicodeEscape   = lazyregexp.New(`\\(?:\\|u?[[:xdigit:]]{4})`)
 )
 
 // unescapePostgres translates the escapes of an E'…' string and of the rows of COPY.
 func unescapePostgres(text string) string {
-	return postgresEscape.ReplaceAllStringFunc(text, func(escape string) string {
+	return postgresEscape().ReplaceAllStringFunc(text, func(escape string) string {
 		code := escape[1:]
 		if n, err := strconv.ParseUint(code, 8, 8); err == nil {
 			return string([]byte{byte(n)})
@@ -54,7 +55,7 @@ func unescapePostgres(text string) string {
 
 // unescapeUnicode translates the escapes of UNISTR and of a U&'…' string.
 func unescapeUnicode(text string) string {
-	return unicodeEscape.ReplaceAllStringFunc(text, func(escape string) string {
+	return unicodeEscape().ReplaceAllStringFunc(text, func(escape string) string {
 		if n, err := strconv.ParseUint(strings.TrimPrefix(escape[1:], "u"), 16, 16); err == nil {
 			return string(rune(n))
 		}
@@ -135,18 +136,18 @@ func (e *evaluator) skipType() {
 }
 
 var (
-	integerForm = regexp.MustCompile(`^-?\d+$`)
+	integerForm = lazyregexp.New(`^-?\d+$`)
 	// prefixForm matches a character set or a type before a string.
-	prefixForm = regexp.MustCompile(`(?i)^(_\w+|N|B|TIMESTAMP|DATE)$`)
+	prefixForm = lazyregexp.New(`(?i)^(_\w+|N|B|TIMESTAMP|DATE)$`)
 )
 
 func (e *evaluator) operand() string {
 	t := e.take()
-	if !t.quoted && len(e.tokens) > 0 && prefixForm.MatchString(t.text) {
+	if !t.quoted && len(e.tokens) > 0 && prefixForm().MatchString(t.text) {
 		t = e.take()
 	}
 	switch {
-	case t.quoted || integerForm.MatchString(t.text):
+	case t.quoted || integerForm().MatchString(t.text):
 		return t.text
 	case t.is("NULL") || t.is("DEFAULT"):
 		return ""

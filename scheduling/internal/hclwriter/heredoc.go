@@ -1,14 +1,15 @@
 package hclwriter
 
 import (
-	"regexp"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // notInIndentedHeredoc matches text that loses or keeps the wrong white space when HCL removes the indentation: text
 // whose first line is indented or empty, a line of only white space, and a line whose first character would combine
 // with the indentation.
-var notInIndentedHeredoc = regexp.MustCompile(`\A[\s\pZ]|(?m)^[\t\pZ]+$|(?m)^[^\x00-\x7f\p{Han}\p{Latin}]`)
+var notInIndentedHeredoc = lazyregexp.New(`\A[\s\pZ]|(?m)^[\t\pZ]+$|(?m)^[^\x00-\x7f\p{Han}\p{Latin}]`)
 
 // Template writes a string attribute. Several whole lines become an indented heredoc if that preserves them.
 func (w *Writer) Template(name string, t Template) {
@@ -35,12 +36,12 @@ func (t Template) heredocBody() (string, bool) {
 		switch {
 		case i%2 == 1 && !strings.Contains(part, "\n"):
 			b.WriteString("${" + part + "}")
-		case i%2 == 1, notInHeredoc.MatchString(part), i+1 < len(t) && part != "" && isSign(part[len(part)-1]):
+		case i%2 == 1, notInHeredoc().MatchString(part), i+1 < len(t) && part != "" && isSign(part[len(part)-1]):
 			return "", false
 		default:
 			b.WriteString(heredocReplacer.Replace(part))
 		}
 	}
 	body := b.String()
-	return body, strings.Count(body, "\n") >= 2 && strings.HasSuffix(body, "\n") && !notInIndentedHeredoc.MatchString(body)
+	return body, strings.Count(body, "\n") >= 2 && strings.HasSuffix(body, "\n") && !notInIndentedHeredoc().MatchString(body)
 }

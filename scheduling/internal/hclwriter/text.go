@@ -2,10 +2,11 @@ package hclwriter
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // Quote returns a quoted HCL string that stands for s.
@@ -61,13 +62,13 @@ func (t Template) Quoted() string {
 }
 
 var (
-	notInHeredoc    = regexp.MustCompile(`[$%][$%]\{|(?m)^[\s\pZ]*EOT[\s\pZ]*$|[^\PC\n\t]`)
+	notInHeredoc    = lazyregexp.New(`[$%][$%]\{|(?m)^[\s\pZ]*EOT[\s\pZ]*$|[^\PC\n\t]`)
 	heredocReplacer = strings.NewReplacer("${", "$${", "%{", "%%{")
 )
 
 // Script returns whole lines as a heredoc if that preserves them, and any other text as a quoted string.
 func Script(s string) string {
-	if strings.Count(s, "\n") < 2 || !strings.HasSuffix(s, "\n") || notInHeredoc.MatchString(s) {
+	if strings.Count(s, "\n") < 2 || !strings.HasSuffix(s, "\n") || notInHeredoc().MatchString(s) {
 		return Quote(s)
 	}
 	return "<<EOT\n" + heredocReplacer.Replace(s) + "EOT"

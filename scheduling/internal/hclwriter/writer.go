@@ -5,11 +5,12 @@ package hclwriter
 import (
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // Writer collects HCL. The zero value is ready to use. Attributes appear in the result when their block ends.
@@ -157,7 +158,7 @@ func WriteList[T any](w *Writer, name string, values []T, expression func(T) str
 	}
 }
 
-var bareKey = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)
+var bareKey = lazyregexp.New(`^[A-Za-z_][A-Za-z0-9_]*$`)
 
 // WriteMap writes a map whose values expression converts to HCL, unless it is empty.
 func WriteMap[T any](w *Writer, name string, values map[string]T, expression func(T) string) {
@@ -169,7 +170,7 @@ func WriteMap[T any](w *Writer, name string, values map[string]T, expression fun
 	ascii := true // the width of other keys is not their length
 	for _, key := range slices.Sorted(maps.Keys(values)) {
 		value := expression(values[key])
-		if !bareKey.MatchString(key) || slices.Contains([]string{"for", "null", "true", "false"}, key) {
+		if !bareKey().MatchString(key) || slices.Contains([]string{"for", "null", "true", "false"}, key) {
 			key = Quote(key)
 			ascii = ascii && !strings.ContainsFunc(key, func(r rune) bool { return r > '~' })
 		}

@@ -7,13 +7,13 @@ import (
 	"net"
 	"net/http"
 	"net/mail"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -24,10 +24,10 @@ const (
 )
 
 var (
-	headerForm       = regexp.MustCompile("^[A-Za-z0-9!#$%&'*+.^_`|~-]+$")
-	labelForm        = regexp.MustCompile(`^[A-Za-z_][A-Za-z0-9_]*$`)
-	mentionForm      = regexp.MustCompile(`^[\w+$][\w.@+$:=/-]{0,63}$`)
-	slackMentionForm = regexp.MustCompile(`^(all|here|[UWS][A-Z0-9]+)$`)
+	headerForm       = lazyregexp.New("^[A-Za-z0-9!#$%&'*+.^_`|~-]+$")
+	labelForm        = lazyregexp.New(`^[A-Za-z_][A-Za-z0-9_]*$`)
+	mentionForm      = lazyregexp.New(`^[\w+$][\w.@+$:=/-]{0,63}$`)
+	slackMentionForm = lazyregexp.New(`^(all|here|[UWS][A-Z0-9]+)$`)
 )
 
 // Check returns what can be found wrong with a receiver without contacting it, and in which attribute. It leaves out
@@ -70,7 +70,7 @@ func checkHeaders(r *model.ReceiverSpec) error {
 	for _, name := range slices.Sorted(maps.Keys(r.Headers)) {
 		key := http.CanonicalHeaderKey(name)
 		switch {
-		case !headerForm.MatchString(name):
+		case !headerForm().MatchString(name):
 			return fmt.Errorf("%q is not a valid header name: use letters, digits and '-'", name)
 		case strings.HasPrefix(key, "Rota-"), slices.Contains([]string{"Host", "Content-Length", "Transfer-Encoding", "Connection"}, key):
 			return fmt.Errorf("rota sets the header %s itself: remove it", name)
@@ -113,10 +113,10 @@ func checkMentions(r *model.ReceiverSpec) error {
 		return fmt.Errorf("there are %d, and the limit is %d", len(r.Mention), maxMentions)
 	}
 	for _, id := range r.Mention {
-		if r.Kind == model.ReceiverSlack && !slackMentionForm.MatchString(id) {
+		if r.Kind == model.ReceiverSlack && !slackMentionForm().MatchString(id) {
 			return fmt.Errorf(`invalid value %q: use "all", "here", or the ID of a member or a user group, such as "U024BE7LH"`, id)
 		}
-		if !mentionForm.MatchString(id) {
+		if !mentionForm().MatchString(id) {
 			return fmt.Errorf(`invalid value %q: use "all", or an ID from the service, without a leading "@"`, id)
 		}
 	}
@@ -126,7 +126,7 @@ func checkMentions(r *model.ReceiverSpec) error {
 func checkLabels(r *model.ReceiverSpec) error {
 	for _, name := range slices.Sorted(maps.Keys(r.Labels)) {
 		switch {
-		case !labelForm.MatchString(name), strings.HasPrefix(name, "__"):
+		case !labelForm().MatchString(name), strings.HasPrefix(name, "__"):
 			return fmt.Errorf("%q is not a valid label name: use letters, digits and '_', and do not begin with a digit or '__'", name)
 		case slices.Contains(identityLabels, name):
 			return fmt.Errorf("rota sets the label %s itself: choose another name", name)

@@ -5,10 +5,10 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
-	"regexp"
 	"strconv"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -38,7 +38,7 @@ var dingtalkRobot = robot{service: "DingTalk", field: "errcode", errors: []robot
 }}
 
 // mobileNumber is one of mainland China, or any with its country code. IDs of users may be digits too.
-var mobileNumber = regexp.MustCompile(`^(1\d{10}|\+[\d-]+)$`)
+var mobileNumber = lazyregexp.New(`^(1\d{10}|\+[\d-]+)$`)
 
 // dingtalk posts to a custom robot.
 func (t *try) dingtalk(ctx context.Context) error {
@@ -68,7 +68,7 @@ func dingtalkMessage(n *note, mentions []string) object {
 		case id == model.MentionAll:
 			all = true
 			continue
-		case mobileNumber.MatchString(id):
+		case mobileNumber().MatchString(id):
 			mobiles = append(mobiles, id)
 		default:
 			users = append(users, id)

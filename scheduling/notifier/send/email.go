@@ -12,13 +12,13 @@ import (
 	"net/mail"
 	"net/textproto"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 
 	gomail "github.com/wneessen/go-mail"
 	"github.com/wneessen/go-mail/smtp"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -140,21 +140,21 @@ func (t *try) submit(conn net.Conn, message []byte) error {
 
 var (
 	// enhancedStatus matches the status code of RFC 3463 at the start of a reply.
-	enhancedStatus = regexp.MustCompile(`^[245]\.\d{1,3}\.\d{1,3}\b`)
-	contentWording = regexp.MustCompile(`(?i)spam|content|virus|malware|phish`)
+	enhancedStatus = lazyregexp.New(`^[245]\.\d{1,3}\.\d{1,3}\b`)
+	contentWording = lazyregexp.New(`(?i)spam|content|virus|malware|phish`)
 )
 
 // mailBlamesContent reports whether the reply to the body of a mail rejects that body. Servers also report exhausted
 // quotas and missing permissions at this stage, and those affect every mail.
 func mailBlamesContent(reply *textproto.Error) bool {
-	status := enhancedStatus.FindString(reply.Msg)
+	status := enhancedStatus().FindString(reply.Msg)
 	switch {
 	case reply.Code < 500, status == "5.2.2": // 5.2.2 is a full mailbox, which some servers report with 552
 		return false
 	case reply.Code == 552, status == "5.3.4", strings.HasPrefix(status, "5.6."):
 		return true
 	}
-	return strings.HasPrefix(status, "5.7.") && contentWording.MatchString(reply.Msg)
+	return strings.HasPrefix(status, "5.7.") && contentWording().MatchString(reply.Msg)
 }
 
 func (t *try) greet(conn net.Conn) (*smtp.Client, error) {
@@ -182,11 +182,11 @@ func (t *try) greet(conn net.Conn) (*smtp.Client, error) {
 	return c, nil
 }
 
-var hostForm = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9.-]*$`)
+var hostForm = lazyregexp.New(`^[A-Za-z0-9][A-Za-z0-9.-]*$`)
 
 // helloName is the name of this machine. Some relays refuse localhost.
 func helloName() string {
-	if name, err := os.Hostname(); err == nil && hostForm.MatchString(name) {
+	if name, err := os.Hostname(); err == nil && hostForm().MatchString(name) {
 		return name
 	}
 	return "localhost"

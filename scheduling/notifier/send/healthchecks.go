@@ -4,13 +4,13 @@ import (
 	"context"
 	"net/http"
 	"net/url"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/google/uuid"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -22,7 +22,7 @@ const (
 	maxSlug   = 100
 )
 
-var notInSlug = regexp.MustCompile(`[^a-z0-9_]+`)
+var notInSlug = lazyregexp.New(`[^a-z0-9_]+`)
 
 // healthchecks sends one ping. The kind does not group.
 func (t *try) healthchecks(ctx context.Context) error {
@@ -82,7 +82,7 @@ func slugOf(e *model.Event) string {
 		return "rota--" + e.Name
 	}
 	name := e.JobKey().String()
-	slug := notInSlug.ReplaceAllString(strings.ToLower(name), "-")
+	slug := notInSlug().ReplaceAllString(strings.ToLower(name), "-")
 	if slug == name && len(slug) <= maxSlug {
 		return slug
 	}

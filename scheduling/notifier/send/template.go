@@ -6,11 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"regexp"
 	"strings"
 	"text/template"
 	"text/template/parse"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -193,10 +193,10 @@ func (b *budget) spend(text string) error {
 }
 
 // modestVerb has a small width and precision, and uses one argument once.
-var modestVerb = regexp.MustCompile(`%[-+# 0]*\d{0,2}(\.\d{0,3})?[a-zA-Z%]`)
+var modestVerb = lazyregexp.New(`%[-+# 0]*\d{0,2}(\.\d{0,3})?[a-zA-Z%]`)
 
 func (b *budget) printf(format string, args ...any) (string, error) {
-	if strings.Contains(modestVerb.ReplaceAllString(format, ""), "%") {
+	if strings.Contains(modestVerb().ReplaceAllString(format, ""), "%") {
 		return "", errors.New("use widths up to 99, precisions up to 999, and neither * nor [n]")
 	}
 	for _, arg := range args {

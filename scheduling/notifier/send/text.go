@@ -1,12 +1,12 @@
 package send
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -17,12 +17,12 @@ const (
 )
 
 // terminalCodes are control sequences such as colours, commands such as a window's title, and short escapes.
-var terminalCodes = regexp.MustCompile(`(\x1b\[|\x{9b})[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b\n]*(\x07|\x1b\\)?|\x1b[ -/]*[0-~]`)
+var terminalCodes = lazyregexp.New(`(\x1b\[|\x{9b})[0-?]*[ -/]*[@-~]|\x1b\][^\x07\x1b\n]*(\x07|\x1b\\)?|\x1b[ -/]*[0-~]`)
 
 // oneLine returns a text as one line of valid UTF-8, without terminal codes and control characters.
 func oneLine(text string) string {
 	if text = strings.ToValidUTF8(text, "\uFFFD"); strings.Contains(text, "\x1b") || strings.Contains(text, "\u009b") {
-		text = terminalCodes.ReplaceAllString(text, "")
+		text = terminalCodes().ReplaceAllString(text, "")
 	}
 	return strings.TrimRightFunc(strings.Map(func(r rune) rune {
 		switch {

@@ -36,7 +36,7 @@ func (t *try) wecom(ctx context.Context) error {
 
 // wecomMessage is markdown, unless it mentions everyone or a mobile number: only a text can.
 func wecomMessage(n *note, mentions []string) object {
-	if !slices.Contains(mentions, model.MentionAll) && !slices.ContainsFunc(mentions, mobileNumber.MatchString) {
+	if !slices.Contains(mentions, model.MentionAll) && !slices.ContainsFunc(mentions, mobileNumber().MatchString) {
 		tags := strings.Join(each(mentions, "", func(id string) string { return "<@" + id + ">" }), " ")
 		content := n.within(wecomMarkdown, func(n *note) string { return strings.TrimSpace(n.markdown("\n") + "\n" + tags) })
 		return object{"msgtype": "markdown", "markdown": object{"content": content}}
@@ -46,7 +46,7 @@ func wecomMessage(n *note, mentions []string) object {
 		switch {
 		case id == model.MentionAll:
 			users = append(users, "@all")
-		case mobileNumber.MatchString(id):
+		case mobileNumber().MatchString(id):
 			mobiles = append(mobiles, id)
 		default:
 			users = append(users, id)

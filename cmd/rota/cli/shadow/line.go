@@ -4,10 +4,11 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
-	"regexp"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // line is a line of a log, in any of its forms.
@@ -40,7 +41,7 @@ func (l *Log) parse(text string) (line, bool) {
 		ln.program = tag
 		ln.pid, text = word(text)
 		_, text = word(text) // the ID of the message
-		ln.message = strings.TrimPrefix(text[len(structuredData.FindString(text)):], "\uFEFF")
+		ln.message = strings.TrimPrefix(text[len(structuredData().FindString(text)):], "\uFEFF")
 		return ln, ln.host != ""
 	}
 	if !strings.HasSuffix(tag, ":") { // busybox writes facility.level first
@@ -51,7 +52,7 @@ func (l *Log) parse(text string) (line, bool) {
 	return ln, ln.host != ""
 }
 
-var structuredData = regexp.MustCompile(`^(?:-|(?:\[(?:[^\]\\]|\\.)*\])+) *`)
+var structuredData = lazyregexp.New(`^(?:-|(?:\[(?:[^\]\\]|\\.)*\])+) *`)
 
 func word(text string) (first, rest string) {
 	first, rest, _ = strings.Cut(text, " ")

@@ -3,8 +3,9 @@ package shadow
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 const systemd = "systemd"
@@ -56,14 +57,14 @@ func (ln *line) started() (c command, pid string, ok bool) {
 		c.kind = cronCut
 	}
 	if strings.HasPrefix(text, "[") {
-		text = text[len(childPID.FindString(text)):]
+		text = text[len(childPID().FindString(text)):]
 	}
 	c.user, c.text = user[1:], logged(text)
 	return c, ln.pid, true
 }
 
 // childPID stands before the command with "cron -L 8".
-var childPID = regexp.MustCompile(`^\[\d+\] `)
+var childPID = lazyregexp.New(`^\[\d+\] `)
 
 // startedUnit reads "Starting NAME - DESCRIPTION...", of which systemd may leave out either part.
 func startedUnit(message, unit string) (command, bool) {

@@ -4,9 +4,9 @@ import (
 	"bufio"
 	"errors"
 	"io"
-	"regexp"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/scheduling/importer/xxljob"
 )
 
@@ -20,7 +20,7 @@ const maxTableBytes = 256 << 20
 var (
 	errNoTriggers    = errors.New("the file has no rows of xxl_job_log with a readable time: export the columns job_id, trigger_time and trigger_msg as SQL or CSV")
 	errTableTooLarge = errors.New("the file is larger than 256 MiB: export only the rows of xxl_job_log from the days in shadow mode")
-	mentionsTable    = regexp.MustCompile(`(?i)xxl_job_|trigger_?time|(MySQL|MariaDB|PostgreSQL database) dump`)
+	mentionsTable    = lazyregexp.New(`(?i)xxl_job_|trigger_?time|(MySQL|MariaDB|PostgreSQL database) dump`)
 )
 
 // IsComparable reports whether the labels are those of a job that was imported from a scheduler whose logs this
@@ -38,7 +38,7 @@ func xxlCommand(id string) string { return "job " + id }
 // isTable reports whether a file is an export from XXL-JOB's database and not a system log, which may mention one.
 func (l *Log) isTable(r *bufio.Reader) bool {
 	start, _ := r.Peek(maxLine) // an error comes again when the file is read
-	if !mentionsTable.Match(start) {
+	if !mentionsTable().Match(start) {
 		return false
 	}
 	for text := range strings.Lines(string(start)) {

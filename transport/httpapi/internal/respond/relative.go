@@ -2,18 +2,19 @@ package respond
 
 import (
 	"net/http"
-	"regexp"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // safePrefix matches a path prefix that cannot lead to another host and needs no escaping in HTML.
-var safePrefix = regexp.MustCompile(`^(/[\w~-][\w.~-]{0,99}){1,10}$`)
+var safePrefix = lazyregexp.New(`^(/[\w~-][\w.~-]{0,99}){1,10}$`)
 
 // Root returns a reference to the root of this server, ending in a slash. It is relative to the request, so links and
 // redirects work under any prefix that a reverse proxy removes. A proxy that also serves the prefix without its
 // trailing slash names the prefix in X-Forwarded-Prefix.
 func Root(r *http.Request) string {
-	if prefix := strings.TrimSuffix(r.Header.Get("X-Forwarded-Prefix"), "/"); safePrefix.MatchString(prefix) {
+	if prefix := strings.TrimSuffix(r.Header.Get("X-Forwarded-Prefix"), "/"); safePrefix().MatchString(prefix) {
 		return prefix + "/"
 	}
 	if depth := strings.Count(r.URL.EscapedPath(), "/") - 1; depth > 0 {
