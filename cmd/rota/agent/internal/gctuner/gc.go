@@ -12,61 +12,56 @@ import (
 )
 
 const (
-	// ballastBytes are allocated and never touched, so they take address space and
-	// no memory. To the garbage collector they are live: it lets that much garbage
-	// gather on top of what it would, instead of running dozens of times a second
-	// over the few megabytes of a small cluster, which took a fifth of a busy
-	// agent's processor time. A percentage (GOGC) would do the same there and
-	// double the memory of an agent with a hundred thousand jobs.
-	ballastBytes = 24 << 20
-	// gcPercent is less than Go's own 100: with a hundred thousand jobs most of the
-	// memory lives as long as they do, and room for as much garbage again is wasted.
+	// gcPercent is the smallest GOGC that is set. It is below Go's default of 100, because with many jobs most of
+	// the heap lives as long as they do, and room for as much garbage again would be wasted.
 	gcPercent = 70
-	// busyRoom bounds the garbage for which a busy agent gets room.
-	busyRoom = 128 << 20
-	// busyGap is how far apart its collections are to be.
-	busyGap = 2 * time.Second
 
-	// An agent that has allocated less than quietBytes in a trimCheck is at rest. If it then holds trimBytes more
-	// than is live, it gives them back: Go would keep up to the size at which it collects. That costs a collection,
-	// and page faults in the next burst, so it is done once in trimGap at most.
+	// The heap of a small cluster has only a few megabytes, so a fixed percentage would make a busy agent collect
+	// dozens of times a second. The agent therefore gets room for the garbage of calmGap, up to calmRoom, or for that
+	// of busyGap, up to busyRoom, whichever is larger.
+	calmGap  = 10 * time.Second
+	calmRoom = 24 << 20
+	busyGap  = 2 * time.Second
+	busyRoom = 128 << 20
+
+	// minHeap is the live heap that Go assumes at least when it applies GOGC; see https://go.dev/doc/gc-guide#GOGC.
+	minHeap = 4 << 20
+
+	// An agent that has allocated less than quietBytes in a trimCheck is at rest. If its heap then has trimBytes more
+	// than it needs, it returns them; Go would keep them for the next burst. Returning them costs a collection, and
+	// page faults in that burst, so it happens at most once in trimGap.
 	trimCheck  = 10 * time.Second
 	quietBytes = 8 << 20
-	trimBytes  = 32 << 20
+	trimBytes  = 16 << 20
 	trimGap    = 5 * time.Minute
 )
 
-// garbage keeps the collector of a busy agent from running many times a second:
-// after each collection it makes room for what is allocated in two seconds at the
-// rate seen, within busyRoom. An agent that is idle again gives the room back with
-// its next collection, after two minutes at most.
+// garbage sets GOGC after each collection, from the rate of allocation since the previous one. An agent that has
+// become idle loses its extra room with its next collection, which Go starts after two minutes at most.
 type garbage struct {
-	ballast []byte
 	stopped atomic.Bool
 
-	// Of the goroutine that calls collected, one at a time.
+	// Only collected uses these fields, and its calls do not overlap.
 	last      time.Time
 	allocated uint64
 }
 
-// Start begins tuning and returns a function that must be called when the agent ends. If GOGC is set, Start only
-// allocates the ballast.
+// Start begins tuning and returns a function that must be called when the agent ends. If GOGC is set, Start does
+// nothing.
 func Start() (release func()) {
-	g := &garbage{ballast: make([]byte, ballastBytes)}
+	if os.Getenv("GOGC") != "" {
+		return func() {}
+	}
+	debug.SetGCPercent(gcPercent)
+	g := &garbage{last: time.Now(), allocated: readHeap().allocated}
+	g.await()
 	ctx, cancel := context.WithCancel(context.Background())
 	var trimming sync.WaitGroup
-	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(gcPercent)
-		g.last = time.Now()
-		g.allocated = readHeap().allocated
-		g.await()
-		trimming.Go(func() { trimAtRest(ctx, readHeap, debug.FreeOSMemory) })
-	}
+	trimming.Go(func() { trimAtRest(ctx, readHeap, debug.FreeOSMemory) })
 	return func() {
 		g.stopped.Store(true)
 		cancel()
 		trimming.Wait()
-		runtime.KeepAlive(g.ballast)
 	}
 }
 
@@ -86,11 +81,11 @@ func (g *garbage) collected() {
 	g.await()
 }
 
-// percent is how much garbage may gather, in percent of what is live, where so
-// much was allocated in that time.
+// percent returns the GOGC for a heap with that many live bytes, in which that many were allocated within a period.
 func percent(live, allocated uint64, within time.Duration) int {
-	room := min(float64(allocated)/max(within.Seconds(), 1e-3)*busyGap.Seconds(), busyRoom)
-	return max(gcPercent, int(100*room/float64(max(live, 1<<20))))
+	rate := float64(allocated) / max(within.Seconds(), 1e-3)
+	room := max(min(rate*calmGap.Seconds(), calmRoom), min(rate*busyGap.Seconds(), busyRoom))
+	return max(gcPercent, int(100*room/float64(max(live, minHeap))))
 }
 
 // trimAtRest calls trim when memory is to go back to the system, until ctx ends.
@@ -111,8 +106,7 @@ func trimAtRest(ctx context.Context, read func() heap, trim func()) {
 	}
 }
 
-// heap is in bytes: allocated so far, live at the last collection, and held of the system's memory. The last two
-// include the ballast.
+// heap is in bytes: allocated so far, live at the last collection, and held of the system's memory.
 type heap struct{ allocated, live, held uint64 }
 
 func readHeap() heap {

@@ -17,6 +17,10 @@ func TestGarbagePercent(t *testing.T) {
 		want            int
 	}{
 		"idle":               {30 * mib, 10 * mib, 2 * time.Minute, gcPercent},
+		"idle and small":     {3 * mib, 3 * mib, 30 * time.Second, gcPercent},
+		"calm and small":     {8 * mib, 10 * mib, 5 * time.Second, 250},
+		"steady and small":   {8 * mib, 20 * mib, 4 * time.Second, 300},
+		"busy and tiny":      {mib, 64 * mib, time.Second, 3200},
 		"busy":               {40 * mib, 25 * mib, 500 * time.Millisecond, 250},
 		"very busy":          {64 * mib, 90 * mib, 90 * time.Millisecond, 200},
 		"busy with much":     {400 * mib, 280 * mib, 600 * time.Millisecond, gcPercent},
