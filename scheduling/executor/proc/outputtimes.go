@@ -20,6 +20,9 @@ const (
 	freeMarks    = 1024
 	bytesPerMark = 256
 	maxMarks     = 1 << 15
+	// fileClockLag is how far a file's modification time can be behind the write. The kernel takes that time from a
+	// clock that advances once in each timer tick, which is at most 10 ms.
+	fileClockLag = 10 * time.Millisecond
 )
 
 // marker is the state of the marks of a stream's open segment.
@@ -66,7 +69,7 @@ func (l Logs) Marks(s Stream, from, to int64) ([]Mark, error) {
 	segs, err := l.segments(s)
 	var marks []Mark
 	for _, seg := range segs {
-		last := Mark{seg.start + seg.size, seg.modified}
+		last := Mark{seg.start + seg.size, seg.modified.Add(fileClockLag)}
 		if last.End <= from || seg.start >= to {
 			continue
 		}

@@ -51,3 +51,18 @@ func TestOutputMarks(t *testing.T) {
 		wantFiles(root, 0)
 	})
 }
+
+// TestMarkIsNotBeforeTheWrite covers a program that prints at the start of a second. The modification time of its
+// output may then be in the previous second, which made it look as if the program had started early.
+func TestMarkIsNotBeforeTheWrite(t *testing.T) {
+	o := newOutput(filepath.Join(t.TempDir(), "a"), 8*4096, &room{})
+	o.write(&o.out, []byte("started\n"))
+	o.finish(&Result{})
+	written := time.Date(2026, 3, 1, 2, 30, 0, int(2*time.Millisecond), time.UTC)
+	if err := os.Chtimes(filepath.Join(o.dir, segmentName(Stdout, 0)), time.Time{}, written.Add(-4*time.Millisecond)); err != nil {
+		t.Fatal(err)
+	}
+	if marks, err := OpenLogs(o.dir).Marks(Stdout, 0, 8); err != nil || len(marks) != 1 || marks[0].Time.Before(written) {
+		t.Errorf("output written at %s has the marks %v: %v", written, marks, err)
+	}
+}
