@@ -63,6 +63,10 @@ ui: $(NPM_STAMP) ## bundle the web page into transport/httpapi/ui/dist, which is
 dist: ## deb, rpm and tar.gz for each of ARCHS (amd64 arm64), with checksums, in dist/
 	GO='$(GO)' NFPM='$(NFPM)' VERSION='$(VERSION)' ARCHS='$(ARCHS)' DIST='$(DIST)' cmd/rota/dist/build.sh
 
+.PHONY: screenshots
+screenshots: ## photograph the web UI of rota dev --demo into docs/images; needs chromium
+	ROTA_SCREENSHOTS=$(CURDIR)/docs/images $(GO) test -count=1 -v -run '^TestDemo$$' ./test/browser
+
 .PHONY: golden
 golden: ## write the golden files and docs/cli.md anew; look at the diff before committing it
 	@for pkg in $$(grep -rl --exclude-dir=node_modules --include='*_test.go' 'flag.Bool("update"' . | xargs -n1 dirname | sort -u); do

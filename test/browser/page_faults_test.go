@@ -151,7 +151,7 @@ func TestPlainHTTP(t *testing.T) {
 // TestFirstCommand opens the address that the README's first command prints.
 func TestFirstCommand(t *testing.T) {
 	tab := Start(t, Options{}).NewTab(t)
-	dev := cluster.StartProgram(t, nil, "dev", "--nodes", "3", "../../docs/examples/hello.hcl")
+	dev := cluster.StartProgram(t, nil, "dev", "--demo")
 	var address string
 	cluster.Eventually(t, time.Minute, "rota dev prints the address, and a run", func() error {
 		if address = regexp.MustCompile(`http://\S+/ui/`).FindString(dev.Stdout()); address == "" || !strings.Contains(dev.Stdout(), "succeeded") {
@@ -160,7 +160,7 @@ func TestFirstCommand(t *testing.T) {
 		return nil
 	})
 	tab.Open(address)
-	tab.WaitText(".next", "pipeline")
+	tab.WaitText(".next", "send-emails")
 	transferred := 0
 	for _, r := range tab.Requests() {
 		if strings.Contains(r.URL, "/ui/") {

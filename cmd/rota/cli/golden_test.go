@@ -229,6 +229,7 @@ func TestGolden(t *testing.T) {
 		{name: "usage state", args: "runs --state done"},
 		{name: "usage stream", args: "logs abcdef --stream stdin"},
 		{name: "usage log level", args: "monitor --log-level loud"},
+		{name: "usage dev demo with files", args: "dev --demo jobs.hcl"},
 		{name: "usage dev nodes", args: "dev --nodes 0"},
 		{name: "usage agent", args: "agent"},
 		{name: "usage agent argument", args: "agent n1"},

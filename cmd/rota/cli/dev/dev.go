@@ -169,7 +169,7 @@ func (s *session) apply(ctx context.Context, stop context.CancelCauseFunc) error
 		}
 		s.send(ctx, update{notice: jobfile.Count(len(results), "job") + " applied."})
 	} else {
-		s.send(ctx, update{notice: "There are no jobs yet: pass job files to rota dev, or use rota apply."})
+		s.send(ctx, update{notice: "There are no jobs yet: pass job files or --demo to rota dev, or use rota apply."})
 	}
 	if s.o.until > 0 && tick.Sleep(ctx, s.o.until) {
 		stop(errTime)

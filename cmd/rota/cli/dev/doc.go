@@ -1,27 +1,23 @@
-// Package dev is "rota dev": a whole cluster on one machine, to see and to try.
+// Package dev implements "rota dev", which runs a temporary cluster on one machine.
 //
-// It starts one agent process for each node on the loopback interface, with its
-// data in a temporary folder, applies the given job files once there is a
-// leader, and shows what happens: on a terminal as a table that repaints in
-// place, in a pipe as a line for each change.
+// It starts one agent for each node on the loopback interface, with its data in a temporary directory. When there is
+// a leader, it applies the job files or the jobs of the demo. It shows the runs as a table that is redrawn in place on
+// a terminal, and as one line for each change in a pipe.
 //
-// # What it promises
+// # Guarantees
 //
-//   - Nothing starts before every job file has been checked.
-//   - An agent that dies is started again two seconds later, on the same ports
-//     and data. One that keeps dying as soon as it is started, or dies before the
-//     cluster has formed, ends the command with the end of that agent's log.
-//   - However it ends, no agent is left behind: they get SIGTERM, five seconds,
-//     then SIGKILL; and if rota dev itself is killed, the kernel sends them
-//     SIGTERM, so that they end their jobs before themselves. The folder goes
-//     too, unless --keep is given or rota dev is killed.
-//   - The terminal is given back as it was.
+//   - No agent starts before all job files have been checked.
+//   - An agent that dies is restarted two seconds later, with the same ports and data. If an agent dies before the
+//     cluster has formed, or repeatedly right after its start, the command fails and prints the end of its log.
+//   - No agent outlives the command. Agents get SIGTERM, and SIGKILL five seconds later. If rota dev itself is killed,
+//     the kernel sends them SIGTERM, so that they stop their jobs. The directory is removed unless --keep is given or
+//     rota dev is killed.
+//   - The state of the terminal is restored.
 //
 // # Goroutines
 //
-// One spawner, locked to its thread, since the kernel ties a child's life to the
-// thread that started it. One keeper for each node. One watcher of the cluster's
-// state and one of its events, which go from node to node until one answers.
-// They all send to the loop in [run], which alone owns the overview and the display,
-// and which returns when all of them have ended.
+// One goroutine starts all agents. It is locked to its thread, because the kernel sends the parent-death signal when
+// the thread that started a process ends. One goroutine for each node restarts its agent. Two more watch the nodes and
+// the runs, and try each node until one responds. All of them send updates to the loop in [run], which owns the
+// overview and the display, and returns when they have ended.
 package dev
