@@ -1,21 +1,20 @@
-// Package fsm is rota's replicated state: the commands that change the types of
-// package model, and the store that every node builds by applying the same log.
+// Package fsm implements rota's replicated state machine: the commands that change the types of package model, and the
+// store that every server builds by applying the same log.
 //
-// # What it promises
+// # Guarantees
 //
-// Apply is deterministic. It reads no clock, draws no random number, does no
-// I/O and starts no goroutine: the proposer puts times and identities into the
-// command. At equal applied index the state of every node hashes equal (see
-// [Store.Hash]), also across a snapshot and its restore.
+// Apply is deterministic. It reads no clock, generates no random numbers, performs no I/O and starts no goroutines; the
+// proposer puts times and IDs into the command. At the same applied index, every server's state has the same hash (see
+// [Store.Hash]), even if it was restored from a snapshot.
 //
-// Every command is safe to repeat and to arrive late. A fire carries its key
-// (job, instant), a placement the attempt number it was decided for, a report
-// the attempt and the incarnation it speaks of. Apply refuses what does not fit
-// the state; the refusal is the command's answer and changes nothing.
+// Every command is safe to repeat and to deliver late. A fire carries its key, which is the job and the scheduled time.
+// A placement carries the attempt number that it was decided for, and a report carries its attempt and incarnation.
+// Apply refuses a command that does not match the state. The refusal is returned as the command's result and changes
+// nothing.
 //
 // # States
 //
-// A [Shard] is the thing that is placed and run:
+// A [Shard] is the unit that is placed and run:
 //
 //	waiting -> pending -> armed -> running -> succeeded | failed | cancelled
 //	              ^         |         |
@@ -23,27 +22,23 @@
 //	              |     retracting    |
 //	              +---------+---------+   (never started, moved, lost)
 //
-// A run that a schedule made is opened by one shard, its gate: the first shard
-// of its first root task. Only the gate carries the instant, the start deadline
-// and the overlap condition, so that one node alone decides whether the run
-// starts, is skipped or is missed. The other shards wait until the gate is
-// known to have started, which costs them one round through the log.
+// A scheduled run is opened by one shard, its gate, which is the first shard of its first task without dependencies.
+// Only the gate carries the scheduled time, the start deadline and the overlap condition, so a single node decides
+// whether the run starts, is skipped or is missed. The other shards wait until the log shows that the gate has started,
+// which delays them by one commit.
 //
-// A task's shards are put up as earlier ones end, so that no entry costs much more
-// for ten thousand than for a few. A run that failed may be retried
-// ([RetryRun]): its shards stay, and their attempts count on.
+// The shards of a large task are created as earlier shards end, so the cost of a log entry hardly depends on the number
+// of shards. A failed run can be retried with [RetryRun]; it keeps its shards, and their attempt numbers continue.
 //
-// # What happens when things fail
+// # Failures
 //
-// A command that cannot be decoded, or whose opcode is unknown and not marked
-// ignorable, stops the node: a replica that skipped an entry would differ from
-// the others for ever. A refused command (see the sentinels in errors.go) is an
-// ordinary answer. A snapshot is read from an immutable view of the store while
-// Apply goes on.
+// A command that cannot be decoded, or whose opcode is unknown and not marked as ignorable, stops the node, because a
+// replica that skipped an entry would differ from the others permanently. A refused command is a normal result;
+// fsm/model/errors.go lists the sentinel errors.
 //
 // # Concurrency
 //
-// Raft calls Apply and Restore from one goroutine. Everything that reads
-// ([Store.Read], [View]) may be called from any goroutine at any time, and sees
-// one consistent state.
+// Raft calls Apply and Restore from one goroutine. Reads ([Store.Read], [View]) are safe from any goroutine at any
+// time, and each sees one consistent state. A snapshot is written from an immutable view of the store while Apply
+// continues.
 package fsm

@@ -1,40 +1,36 @@
-// Package membership knows who is in the cluster and keeps the Raft
-// configuration in step with it. It has two halves.
+// Package membership tracks the servers of the cluster through gossip, and keeps the Raft configuration consistent with
+// them.
 //
 // # Gossip
 //
-// [Gossip] wraps memberlist: it finds the peers, notices when they fail or
-// leave, and spreads what each node says of itself ([Attributes]). A node's
-// identity is the UUID in its data directory ([LoadIdentity]); its name is for
-// people. A member is in one of these states, as this node sees it:
+// [Gossip] wraps memberlist. It discovers peers, detects when they fail or leave, and distributes the [Attributes] of
+// each node. A node is identified by the UUID in its data directory ([LoadIdentity]); its name is only for display.
+// From this node's point of view, a member is in one of these states:
 //
-//	          joins                    says good-bye
+//	          joins                  leaves gracefully
 //	(unknown) -----> alive -------------------------> left
 //	                 |  ^                              |
-//	    no answer    |  | answers again                | joins again
+//	  stops replying |  | replies again                | joins again
 //	                 v  |                              v
 //	               failed                            alive
 //
-//	failed or left, and a live member has its name or raft address: replaced
+// A member that has failed or left counts as replaced once a live member has its name or its Raft address. There is no
+// suspect state, because memberlist does not expose it.
 //
-// Gossip is a hint, never a decision: it does not choose leaders, and "failed"
-// does not mean that the node's processes are dead. memberlist keeps its
-// suspicions to itself, so there is no "suspect" here.
+// Gossip is only a hint. It does not choose leaders, and "failed" does not mean that the node's processes have stopped.
 //
 // # Raft configuration
 //
-// [DecideBootstrap] tells a fresh node when the cluster may be founded, and
-// [Reconciler], on the leader, adds members as non-voters, lets autopilot
-// promote the stable ones (at most five vote), and removes those that left,
-// were replaced, or have been dead for long.
+// [DecideBootstrap] determines when a new node may bootstrap the cluster. On the leader, [Reconciler] adds members as
+// non-voters, lets autopilot promote stable members until at most five vote, and removes members that have left, were
+// replaced, or have been dead for a long time.
 //
-// # When things fail
+// # Failures
 //
-// A peer that cannot be reached is tried again for ever with a capped backoff;
-// after a partition the two sides find each other through the join list and
-// through the addresses of members that failed. Two live nodes with one name
-// are an error in the log of both, and the newcomer is kept out of Raft until
-// one of them goes. A wiped node comes back under a new UUID: its old identity
-// is removed, so it never votes under a promise that it has forgotten. A lost
-// or damaged identity is an error that says what to do, never a silent new one.
+// An unreachable peer is retried indefinitely with a capped backoff. After a partition, the two sides find each other
+// through the join list and the addresses of failed members.
+//
+// If two live nodes have the same name, both log an error, and the newer node is kept out of Raft until one of them is
+// gone. A node whose data was wiped returns with a new UUID, and its old identity is removed, so it cannot vote twice
+// in a term. A lost or damaged identity results in an error with instructions; it is never silently replaced.
 package membership

@@ -1,33 +1,29 @@
-// Package scheduling decides: when a job's instants are due, where its work
-// runs, and what becomes of work on nodes that fall silent.
+// Package scheduling implements the leader's decisions: when jobs are due, where their work runs, and what happens to
+// the work of unreachable nodes.
 //
-// # What it promises
+// # Guarantees
 //
-// Decisions are pure functions of a snapshot ([Cluster.Place], the misfire
-// rules); the loops around them ([Leader]) run only while this node leads, read
-// the replicated store, and change it only by proposing commands. Nothing here
-// is believed because this node thinks that it leads: a command that was decided
-// on an older state is refused when it is applied.
+// Decisions, such as [Cluster.Place] and the misfire rules, are pure functions of a snapshot. The loops that call them
+// ([Leader]) run only while this node is the leader. They read the replicated store and change it only by proposing
+// commands. Safety does not depend on this node actually being the leader, because Apply refuses a command that was
+// based on an outdated state.
 //
 // # The horizon
 //
-// A fire is committed ahead of its instant, placed on a node and marked not to
-// start before it. The node starts it by its own timer: a leader that dies in
-// those seconds delays nobody. docs/design/protocol.md has the rules by number;
-// comments here refer to them.
+// A fire is committed before its scheduled time, already placed on a node and marked not to start early. The node
+// starts it from its own timer, so the failure of the leader during those seconds causes no delay. Comments in this
+// package refer to the numbered rules in docs/design/protocol.md.
 //
-// # States of a term
+// # Terms
 //
-// A term begins when the agent has passed a barrier: everything that an earlier
-// leader committed is applied here. It then starts the clock's leading, opens
-// the lease table with every node counted as granted at that moment, and runs
-// the loops until its context ends. The loops share nothing with those of
-// another term except the lease table, which is reset by each.
+// A term begins when the agent has passed a barrier, which ensures that this node has applied everything that earlier
+// leaders committed. The node then becomes the source of cluster time, resets the lease table as if every node had just
+// been granted a lease, and runs the loops until the term's context is canceled. The lease table is the only state that
+// the loops of different terms share.
 //
-// # What happens when things fail
+// # Failures
 //
-// A proposal that fails is decided anew from the state of the store, after a
-// pause. A proposal whose fate is unknown keeps the node it concerned without a
-// lease for the rest of the term. A schedule that cannot be evaluated stops
-// firing and says so in the log; the rest goes on.
+// If a proposal fails, the loop pauses and then decides again from the current state. If the outcome of a proposal is
+// unknown, the affected node gets no lease for the rest of the term. A schedule that cannot be evaluated stops firing
+// and is logged; other schedules are not affected.
 package scheduling

@@ -1,29 +1,28 @@
-// Package transport moves bytes between nodes: raft's stream layer, the HTTP
-// server, forwarding a request to another node, JSON calls from node to node,
-// and the long-lived connection by which a node notices that a peer has died.
+// Package transport implements the connections between nodes: Raft's stream layer, the HTTP server, request forwarding,
+// JSON calls between nodes, and the long-lived connection through which a node detects that a peer has died.
 //
-// It promises that everything is bounded (connections, bodies, time, retries),
-// that everything it starts ends with the Close, Shutdown or context that it
-// was given, and that a request which may have reached another node is never
-// sent a second time unless repeating it is harmless.
+// # Guarantees
 //
-// # What an error says
+// Connections, bodies, waits and retries are all bounded. Every goroutine that the package starts ends with the
+// corresponding Close, Shutdown or context. A request that may have reached another node is never sent again, unless it
+// is safe to repeat.
 //
-// A request to another node that fails is one of:
+// # Errors
 //
-//	ErrNoLeader     nobody to send it to was known in time
-//	ErrUnreachable  no connection came about: surely not delivered
-//	model.ErrUnknownFate  it went out, and the connection ended before the answer
-//	*APIError       the other node answered with an error
+// A failed request to another node returns one of these errors:
+//
+//	ErrNoLeader           no leader became known in time
+//	ErrUnreachable        no connection was established, so the request was not delivered
+//	model.ErrUnknownFate  the request was sent, but the connection ended before the response
+//	*APIError             the other node responded with an error
 //
 // # Trust
 //
-// A [Link] holds the cluster's key. Once the cluster is secured, both ports take TLS alone, and raft
-// and the calls between nodes only with a certificate that the key made.
+// A [Link] holds the cluster's key. In a secured cluster, both ports require TLS, and Raft and the calls between nodes
+// also require a certificate that is derived from the key.
 //
-// Without a key, anyone who can reach the raft port and knows its preface can speak raft. The preface
-// keeps out scanners and misdirected traffic, before raft's decoder sees a byte; it is no secret.
-// That decoder allocates in steps, as bytes arrive, so that a message with a huge declared length
-// costs its sender as much as its receiver; but it has no upper limit, and a well-formed message
-// with a false content can stop the node.
+// In an open cluster, anyone who can reach the Raft port and sends its preface can speak Raft. The preface is not a
+// secret; it only rejects scanners and misdirected traffic before they reach Raft's decoder. That decoder allocates
+// memory gradually as bytes arrive, so a sender cannot exhaust memory just by declaring a huge length. However, the
+// decoder has no size limit, and a well-formed message with false content can stop the node.
 package transport

@@ -1,13 +1,13 @@
-// Package catalog indexes the replicated state for questions across jobs: which jobs have a label, what
-// was missed last night, what ran on a node.
+// Package catalog indexes the replicated state for queries across jobs, such as the jobs that have a label, the fires
+// that were missed last night, or the runs on a node.
 //
-// It is derived, not replicated: each node builds it from a snapshot, and updates it with each entry of
-// the log. Nothing that decides reads it within Apply.
+// The catalog is derived from the state and is not replicated. Each node builds it from a snapshot and updates it after
+// each log entry. No decision in Apply depends on it.
 //
-// Runs are ordered by state, then by time, so that a rare one is found without a look at the others. The
-// pages of the ledger are ordered by their last time, so that a question about recent fires reads no old page.
-// Entries hold what filters and sums ask for, so that counting a range touches no row.
-// What a few jobs have is read sooner from the store's indexes by job: see [Catalog.Few].
+// Runs are ordered by state and then by time, so runs in a rare state are found without scanning the others. Ledger
+// pages are ordered by their last time, so a query for recent fires reads no old pages. Entries contain the fields that
+// filters and sums need, so counting a range reads no rows. For a small number of jobs, the store's per-job indexes are
+// faster; see [Catalog.Few].
 //
-// A [Catalog] never changes, and any goroutine may read it. A [Writer] is for one at a time.
+// A [Catalog] is immutable and safe for concurrent use. A [Writer] is not safe for concurrent use.
 package catalog

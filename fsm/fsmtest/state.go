@@ -1,4 +1,4 @@
-// Package fsmtest makes states of a cluster for the tests of packages that work on them.
+// Package fsmtest builds cluster states for the tests of packages that read them.
 package fsmtest
 
 import (

@@ -1,11 +1,8 @@
-// Package input reads what people write: texts in some encoding, JSON, sizes
-// and durations. Every body of a request and every file comes through it, so that all
-// of them are refused for the same reasons and in the same words.
+// Package input parses user input: text in various encodings, JSON, sizes and durations. All request bodies and files
+// pass through it, so they are rejected for the same reasons and with the same messages.
 //
-// What is refused is named with its place and with what to write instead. Nothing is
-// guessed and nothing is replaced: a text that is not UTF-8 never becomes one with
-// replacement characters.
+// An error gives the position of the problem and says what to write instead. The package never guesses or substitutes;
+// for example, it does not convert invalid UTF-8 to replacement characters.
 //
-// The package keeps no state and imports nothing of ours. Its functions may be called
-// concurrently.
+// The package keeps no state and imports no other package of rota. Its functions are safe for concurrent use.
 package input

@@ -1,11 +1,11 @@
 // Package ledger packs the fires of a job into pages.
 //
-// A year of outcomes is millions of rows that hardly anything reads. As objects each would take hundreds of
-// bytes, and every collection of garbage would have to look at it. In a [Page] the usual row takes about 26 bytes,
-// and none of them is a pointer.
+// A year of outcomes amounts to millions of rows that are rarely read. As separate objects, each would take hundreds of
+// bytes and be scanned by every garbage collection. In a [Page], a typical row takes about 26 bytes and contains no
+// pointers.
 //
-// A page is how a node holds rows in memory, and no format: snapshots, backups and digests have the rows
-// themselves. Where one page ends and the next begins may differ from node to node.
+// Pages are only an in-memory representation. Snapshots, backups and digests contain the individual rows, and page
+// boundaries may differ between nodes.
 //
-// A page never changes, and any goroutine may read it. To write a row is to make another page.
+// A page is immutable and safe for concurrent use. Writing a row creates a new page.
 package ledger

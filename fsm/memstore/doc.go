@@ -1,11 +1,11 @@
-// Package memstore keeps ordered indexes in memory, for one writer and many readers.
+// Package memstore provides ordered in-memory indexes for one writer and many readers.
 //
-// An index is a B-tree from keys to rows. The writer changes a draft, which shares all nodes that it has not
-// touched with the last [Snapshot]. So a snapshot costs as little for a million rows as for ten, and a
-// reader takes no lock.
+// An index is a copy-on-write B-tree that maps keys to rows. The writer modifies a draft, which shares all unmodified
+// tree nodes with the last [Snapshot]. The cost of a snapshot is therefore independent of the number of rows, and
+// readers take no locks.
 //
-// A [Watch] notes the prefixes of keys that were read, and reports when one of them changes. Nothing is kept in
-// the trees for that: a row that is not watched costs only its entry.
+// A [Watch] records the key prefixes that were read, and reports when a row under one of them changes. Watches store
+// nothing in the trees, so they add no cost to rows that are not watched.
 //
-// Keys and rows are never changed once they are given to this package, since snapshots share them.
+// Keys and rows must not be modified after they are passed to this package, because snapshots share them.
 package memstore

@@ -1,9 +1,9 @@
-// Package model has the replicated types: jobs, runs, nodes and all else that every node
-// holds, with the rules that they keep by themselves. Package fsm applies commands to them.
+// Package model defines the replicated types, such as jobs, runs and nodes, and their validation. Package fsm applies
+// commands to them.
 //
-// What is checked when something enters the cluster, such as [JobSpec.Validate], may change
-// with each version of rota. What Apply asks (ValidateLogged, and each method that it calls)
-// must answer as it did when the entry was written, and depends on nothing but its arguments.
+// Validation of new input, such as [JobSpec.Validate], may change between versions of rota. Validation during Apply
+// (the ValidateLogged methods and everything that they call) must give the same result as when the log entry was
+// written, and must depend only on its arguments.
 //
-// Values that the store hands out are shared and must not be changed.
+// Values that the store returns are shared and must not be modified.
 package model

@@ -1,12 +1,10 @@
-// Package memnet is an in-memory network for memberlist: for tests and for the
-// simulation, also inside a testing/synctest bubble, where memberlist's own
-// mock transport hangs once a node stops.
+// Package memnet is an in-memory network for memberlist, used by tests and the simulator. It works inside a
+// testing/synctest bubble, where memberlist's own mock transport hangs once a node stops.
 //
-// Packets to a missing, stopped, cut off or overloaded node are lost, as UDP
-// packets are. Streams are refused by a missing node and time out across a cut;
-// a cut, in either direction, breaks the streams that are open across it.
-// A link may be slow for packets (not for streams). Nothing here starts a
-// goroutine that lasts, and every queue is bounded.
+// As with UDP, packets to a missing, stopped, partitioned or overloaded node are dropped. A stream to a missing node is
+// refused, and a stream across a partition times out. A partition in either direction breaks the streams that are open
+// across it. A link can delay packets, but not streams. The package starts no long-lived goroutines, and all queues are
+// bounded.
 package memnet
 
 import (

@@ -1,6 +1,5 @@
-// Package cronspec turns the schedule of a job into what package cron evaluates.
-// It stands alone so that a job file is checked with the very schedule that the
-// cluster fires: neither side can know an attribute that the other does not.
+// Package cronspec converts a job's schedule to the form that package cron evaluates. The parser of job files and the
+// scheduler both use it, so a file is validated with exactly the schedule that the cluster fires.
 package cronspec
 
 import (

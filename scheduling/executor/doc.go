@@ -1,31 +1,32 @@
-// Package executor starts what the log has armed on this node, and reports
-// to the leader how it ended.
+// Package executor starts the attempts that the log has armed on this node, and reports their results to the leader.
 //
-// # What it promises
+// # Guarantees
 //
-// An attempt starts here only if the applied log says that it is armed here, for
-// this life of the agent; at or after its time and not after its deadline, by
-// cluster time; under a valid lease; and when its condition holds (rules 8, 22,
-// 23). The process manager, package proc, refuses a second start of the same
-// attempt and checks the expiry again right before the exec.
+// An attempt starts only if all of these conditions hold (rules 8, 22 and 23 in docs/design/protocol.md):
+//
+//   - The applied log shows that it is armed on this node, for the current incarnation of the agent.
+//   - According to cluster time, its start time has come and its deadline has not passed.
+//   - The node holds a valid lease.
+//   - The attempt's overlap condition holds.
+//
+// The process manager, package proc, refuses to start the same attempt twice, and checks the expiry again immediately
+// before the exec.
 //
 // # States of an attempt on this node
 //
 //	(unknown) -> starting -> live -> ended
 //	    |            |
-//	    |            +-> (unknown)   refused: surely not started
+//	    |            +-> (unknown)   refused: certainly not started
 //	    +-> tombstoned               never, skipped or missed
 //
-// One goroutine reconciles everything that the node holds with the log. It makes every
-// decision, so start, skip and never exclude each other. A decision not to start
-// is recorded by the process manager before anything rests on it (rule 24). Ended
-// and tombstoned attempts are kept, and reported again and again, until the log
-// shows that they are known.
+// A single goroutine reconciles the node's attempts with the log. Because it makes every decision, an attempt cannot be
+// both started and reported as skipped or never started. The process manager records a decision not to start before
+// anything depends on that decision (rule 24). Ended and tombstoned attempts are kept and reported repeatedly until the
+// log contains their results.
 //
-// # What happens when things fail
+// # Failures
 //
-// Without a leader nothing is reported and, once the lease lapses, nothing is
-// started; what runs goes on until stop_after. An agent that comes back finds
-// the outcome of its processes in proc's list, and reports attempts of its earlier
-// lives as never started if they are not in it (rule 13).
+// Without a leader, no reports are delivered, and nothing starts after the lease has expired. Running attempts continue
+// until stop_after. A restarted agent reads the results of its processes from the process manager. It reports attempts
+// of earlier incarnations as never started if the process manager does not list them (rule 13).
 package executor

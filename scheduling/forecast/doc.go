@@ -1,20 +1,20 @@
-// Package forecast says what is due in a range of time, and what would wait or be skipped if nothing
-// changes. For the part of the range that is past, it holds the schedules against the ledger.
+// Package forecast predicts which fires are due in a time range, and which of them would wait or be skipped if nothing
+// changes. For the part of the range that is in the past, it compares the schedules with the ledger.
 //
-// Pauses, blackouts, calendars, quorum, and whether any node may take a task follow from the state. Overlaps and
-// waits for pools and capacity depend on how long runs take, and are marked as estimated. A run is taken to
-// last the median of its job's last three successes, or else its expected_duration, but no longer than the
-// timeouts of the job and its tasks allow. Not foreseen are runs that no schedule starts, retries,
-// priorities, max_per_node, and the room that graphs and further shards will take: waits are underestimated.
+// The effects of pauses, blackouts, calendars, quorum and node eligibility follow from the state. Overlaps and waits
+// for pools and capacity depend on the duration of runs, and are marked as estimates. A run is assumed to last the
+// median duration of its job's last three successes, or otherwise its expected_duration, but no longer than the
+// timeouts of the job and its tasks allow. The forecast ignores unscheduled runs, retries, priorities, max_per_node,
+// and the capacity that later tasks and further shards will use. It therefore underestimates waits.
 //
-// Specs are decoded only for the rows of the response, and to find the timeouts of at most 10,000 jobs. Each
-// distinct schedule and need is compiled once in a call, and times are counted by arithmetic. Work that
-// visits times one by one has a budget; the response's notes say when it has run out.
+// Specs are decoded only for the rows of the response, and to find the timeouts of at most 10,000 jobs. Each distinct
+// schedule and set of requirements is compiled once per call, and times are counted arithmetically. Work that visits
+// individual times has a budget, and the notes of the response say when it was exhausted.
 //
-// A question with a first or a last job makes no pass over the other jobs of a large cluster. Of those, only
-// the runs that have started take room then.
+// In a large cluster, a query that names a first or a last job does not scan the other jobs. Only their runs that have
+// already started then count against capacity.
 //
-// [Calendar] counts a year of one job day by day, from its schedules alone.
+// [Calendar] counts the scheduled times of one job for each day of a year, using only its schedules.
 //
-// The package keeps no state, changes nothing, and may be called concurrently.
+// The package keeps no state, changes nothing, and is safe for concurrent use.
 package forecast

@@ -1,10 +1,10 @@
 // Package match compiles the constraints of jobs and tests nodes against them.
 //
-// What it promises: a constraint means the same wherever it is tested, for every
-// text that a node may have; testing it takes time linear in that text, since
-// regular expressions are RE2; and what cannot be compiled is an error that names
-// the accepted form. The package keeps no state. A [Rule] never changes and may be
-// used by many goroutines at once.
+// A constraint has the same meaning wherever it is tested, for any value of a node's attribute. A test takes time
+// linear in the length of that value, because regular expressions use RE2. If a constraint cannot be compiled, the
+// error describes the accepted form.
+//
+// The package keeps no state. A [Rule] is immutable and safe for concurrent use.
 package match
 
 import (

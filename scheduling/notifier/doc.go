@@ -1,45 +1,44 @@
-// Package notifier decides when notifications are sent, and logs what came of each try. Apply queues them;
-// package send makes the tries.
+// Package notifier decides when notifications are sent, and records the result of each try in the log. Apply queues the
+// notifications, and package send delivers them.
 //
-// The leader has five loops. The courier delivers to notify blocks, the dispatcher to receivers, which includes
-// grouping, quiet hours and the heartbeat. The watcher finds late runs and problems of the cluster. Two timers end
-// silences and ask for reminders. Another loop runs on every node, and sends that there is no leader.
+// The leader runs five loops. The courier delivers to notify blocks. The dispatcher delivers to receivers, and handles
+// grouping, quiet hours and the heartbeat. The watcher detects late runs and problems of the cluster. Two timers
+// advance silences and request reminders. A further loop runs on every server, and reports when there is no leader.
 //
-// # What it promises
+// # Guarantees
 //
-// At least once: a notification leaves the queue only by an entry that is written
-// after the receiver has taken it, or after the tries have ended. A leader that
-// dies in between leaves it to the next, which sends it again, with the same event
-// ID. A receiver gets what is about one job in its order; a notify block in no order.
+// Delivery is at least once. A notification leaves the queue only through a log entry that is written after the
+// receiver has accepted it or the tries are exhausted. If the leader dies before that entry, the next leader sends the
+// notification again with the same event ID. A receiver gets the notifications of each job in order; a notify block
+// gets them in any order.
 //
-// Nobody waits for it: it only reads the store and proposes. The cost of queueing
-// does not depend on how a service answers.
+// The notifier never blocks other components, because it only reads the store and proposes commands. The cost of
+// queueing does not depend on how a service responds.
 //
 // # States of a notification
 //
-//	pending -> delivered (and forgotten)
+//	pending -> delivered (and removed)
 //	   |  ^
-//	   |  `-- a try failed: pending again, until its next time
-//	   |----> failed: the tries have ended
-//	   |----> withdrawn (and forgotten): a silence covers it, by Apply
-//	   `----> dropped: the queue was full, by Apply
+//	   |  `-- a try failed: pending until the next try
+//	   |----> failed: the tries are exhausted
+//	   |----> withdrawn (and removed) by Apply: a silence covers it
+//	   `----> dropped by Apply: the queue was full
 //
-// # What happens when things fail
+// # Failures
 //
-// After a try that failed the next one is due after a pause that doubles from one second
-// to ten minutes, less up to a quarter at random; a day after the first try it is the
-// last. A service that asks for a pause is left alone for that long, ten minutes at most.
-// If a service rejects the content of a message, Apply shortens, splits and finally drops it.
-// What cannot be recorded is recorded again, and meanwhile nothing new is begun.
+// After a failed try, the delay doubles from one second up to ten minutes, and is randomly shortened by up to a
+// quarter. The tries end one day after the first. If a service asks for a pause, the notifier waits for that long, up
+// to ten minutes. If a service rejects the content of a message, Apply shortens the message, splits it, and finally
+// drops it. If a result cannot be recorded, the notifier retries the proposal, and starts no new tries until it
+// succeeds.
 //
-// # Bounds
+// # Limits
 //
-// Courier and dispatcher each have 64 tries under way at a time, 4 of them to one
-// receiver, and one to a receiver whose last try failed, so that those that hang leave
-// room for the others. Each runs 4 commands at a time. The courier also keeps to 8 tries
-// for one host, and to one command of each job.
+// The courier and the dispatcher each run up to 64 tries and 4 commands at a time. One receiver gets at most 4
+// concurrent tries, or one if its last try failed, so that unresponsive receivers cannot starve the others. The courier
+// also allows only 8 tries for each host and one command for each job.
 //
 // # Concurrency
 //
-// One Run at a time, and one WatchLeader. Each owns every goroutine that it starts.
+// At most one call of Run and one call of WatchLeader may be active at a time. Each owns the goroutines that it starts.
 package notifier

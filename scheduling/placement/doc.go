@@ -1,11 +1,11 @@
-// Package placement finds nodes for work: pure functions of a snapshot of the state and of
-// what the leader knows of the nodes.
+// Package placement chooses nodes for work. Its decisions are pure functions of a snapshot of the state and of the
+// leader's information about the nodes.
 //
-// A [Cluster] is that snapshot. For each [Request], [Cluster.Place] takes the nodes that pass
-// every filter (filter.go), and of those the one with the highest score (score.go); what it
-// places counts for the next request. [Planner] does so for all shards that wait, in the
-// order of the queue, and reserves room for what has waited too long (reserve.go).
+// A [Cluster] is that snapshot. For each [Request], [Cluster.Place] selects the nodes that pass every filter
+// (filter.go), and chooses the one with the highest score (score.go). Each placement is taken into account for the next
+// request. [Planner] places all pending shards in queue order, and reserves capacity for shards that have waited too
+// long (reserve.go).
 //
-// [Explainer] and [Cluster.WhyNot] say why a shard has no place, by the same filters. To add
-// a rule for nodes, add a filter or a scorer: explanations follow from it.
+// [Explainer] and [Cluster.WhyNot] use the same filters to explain why a shard cannot be placed. To add a rule for
+// nodes, add a filter or a scorer; the explanations are derived from it.
 package placement

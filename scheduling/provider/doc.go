@@ -1,16 +1,14 @@
-// Package provider adds and removes machines for the autoscaler: by a command, or
-// by a request to a URL.
+// Package provider adds and removes machines for the autoscaler, by running a command or by calling a webhook.
 //
-// # What it promises
+// # Guarantees
 //
-// Each call names its request, and a repeat of it, also by another leader, has the
-// same name: the other side must not act on a name twice. A call ends within the
-// time of its context; what a command has started is killed then. Of what the other
-// side says at most some kilobytes are read, and the end of that is in the error.
+// Each call carries the name of its request. A repeated call has the same name, even if it comes from another leader,
+// and the command or webhook must not act twice on one name. A call ends when its context does, and any processes that
+// a command has started are then killed. At most a few kilobytes of output or of a response are read, and an error
+// includes their end.
 //
-// # What happens when things fail
+// # Failures
 //
-// An error means that nobody knows what became of the request. The autoscaler asks
-// again with the same name, a bounded number of times, and keeps the last error
-// where people see it.
+// After an error, it is unknown whether the request took effect. The autoscaler repeats it with the same name a limited
+// number of times, and records the last error for operators.
 package provider

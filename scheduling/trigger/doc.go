@@ -1,12 +1,13 @@
-// Package trigger is the node's half of boot and path triggers: it looks at the machine, and reports to the log.
+// Package trigger implements a node's side of boot and path triggers. It observes the machine and reports events to the
+// log.
 //
-// The log has, for each trigger and node, what the node saw last ([model.Mark]). A report names the mark that it
-// replaces, so one that is repeated or late changes nothing, and a change while the agent was down is found at its
-// next start. Whether a run follows is for Apply to decide.
+// For each trigger and node, the log stores the node's last observation ([model.Mark]). A report names the mark that it
+// replaces, so a repeated or late report has no effect. A change that happens while the agent is down is detected when
+// the agent starts. Apply decides whether a report starts a run.
 //
-// Paths are polled, not watched with inotify: that also sees what other machines write to a network file system,
-// needs no watch on folders that are yet to be made, and has no queue that overflows. A file system that hangs holds
-// up its own trigger and nothing else.
+// Paths are polled instead of being watched with inotify. Polling also detects writes by other machines to a network
+// file system, works for directories that do not exist yet, and has no queue that can overflow. A file system that
+// hangs blocks only its own trigger.
 //
-// A report that fails is made again after the next look. Errors of a path are logged once, and it is looked at again.
+// A failed report is repeated after the next poll. An error on a path is logged once, and polling continues.
 package trigger

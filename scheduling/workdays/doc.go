@@ -1,7 +1,6 @@
-// Package workdays divides days into working days and days off, by a model.WorkCalendar, and reads the files
-// in which such days are published: iCalendar, and the JSON of the project holiday-cn.
+// Package workdays classifies days as working days or days off according to a model.WorkCalendar. It also parses the
+// formats in which such days are published: iCalendar, and the JSON of the holiday-cn project.
 //
-// Days here have no zone: a day is its midnight in UTC. The package reads no clock and no file. The holidays
-// of countries are those of github.com/rickar/cal, so nodes of different versions may differ in them, as they
-// may in their zone databases.
+// Days have no time zone; each is represented by its midnight in UTC. The package reads no clock and opens no files.
+// Public holidays come from github.com/rickar/cal, so they may differ between versions of rota, as time zone rules may.
 package workdays

@@ -1,6 +1,5 @@
-// Package arch holds the rules of the repository's shape as tests: which package
-// may import which, what the replicated state may not do, and what may stand at
-// the top level.
+// Package arch tests the rules of the repository: which imports are allowed, that the state machine is deterministic,
+// which files may be at the top level, and that the documents agree with the code and with each other.
 package arch
 
 import (

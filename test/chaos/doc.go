@@ -1,28 +1,24 @@
-// Package chaos breaks clusters of the real program, under load, in every way
-// that a machine, its disk or its network may break, and judges what becomes of
-// the work by what the jobs' processes wrote down themselves.
+// Package chaos injects machine, disk and network faults into real clusters under load, and checks the outcome against
+// the records that the job processes wrote.
 //
-// A scenario starts three or five nodes, each in a network namespace of its own,
-// and a load: some twenty jobs that are due every second, of every kind, while
-// clients apply, pause, resume, run and delete others. Then it does its damage,
-// heals it, and waits for the cluster to recover. At the end the records are
-// compared with what was due and with what the API says:
+// A scenario starts a cluster with each node in its own network namespace. The load consists of about twenty jobs of
+// various kinds that are due every second, while clients apply, pause, resume, run and delete other jobs. The scenario
+// injects its faults, removes them, and waits for the cluster to recover. It then compares the records with the
+// scheduled times and with the API, and checks the following:
 //
-//   - every due instant has one outcome, and one that its job allows;
-//   - what ran started once an attempt, not early, not past its deadline, and
-//     no two attempts of a shard lived at a time unless the task is idempotent;
-//   - what the API acknowledged is there, and nothing of a job started after the
-//     answer to its pause or deletion;
-//   - what clients were told who change and read the same jobs through all nodes is
-//     what a single machine could have told them (package linear);
-//   - replicas at equal indexes have equal hashes;
-//   - within 10 s of the last healing the nodes agree on one leader and one
-//     state, and fires are on time; no run stays active without a process.
+//   - Every scheduled time has exactly one outcome, which its job allows.
+//   - Each attempt started at most once, neither early nor after its deadline. No two attempts of a shard ran at the
+//     same time, unless the task is idempotent.
+//   - Every acknowledged change is present, and no attempt of a job started after its pause or deletion was
+//     acknowledged.
+//   - The responses to clients that change and read the same jobs through all nodes are linearizable (package check).
+//   - Replicas at the same index have the same hash.
+//   - Within 10 s after the last fault is removed, the nodes agree on one leader and one state, and fires are on time.
+//     No run stays active without a process.
 //
-// "go test" plays a selection once; with CHAOS=30m it plays the whole list, in an
-// order drawn from a seed that is printed (CHAOS_SEED repeats it), again and again
-// until the time is up.
+// "go test" runs a selection of scenarios once. With CHAOS=30m, it repeats all scenarios for that long, in a random
+// order. It prints the seed of that order, and CHAOS_SEED reproduces it.
 //
-// The tests need root, the command ip and TUN devices; what else a scenario needs
-// (a loop device, mkfs.ext4, an older program) it names when it is left out.
+// The tests need root, the ip command and TUN devices. A scenario that needs more, such as a loop device, mkfs.ext4 or
+// an older version of rota, names the missing requirement when it is skipped.
 package chaos

@@ -1,44 +1,37 @@
-// Package check decides, from evidence alone, whether a cluster kept its
-// promises. The simulator, the tests with real processes and the chaos suite gather
-// the evidence, each in its own way. There are two judges:
+// Package check verifies from recorded evidence that a cluster has met its guarantees. The simulator, the end-to-end
+// tests and the chaos tests each collect that evidence in their own way. There are two checkers:
 //
-//   - [Check] takes the [Evidence] of a whole test. It does no I/O and reads no clock.
-//   - [CallHistory] takes what clients of the API were answered, and decides whether the
-//     jobs are linearizable: every answer is one that a single machine could have given,
-//     which does one call after another, each at some time between its begin and its end.
-//     [Callers] are those clients.
+//   - [Check] takes the [Evidence] of a whole test. It performs no I/O and reads no clock.
+//   - [CallHistory] takes the responses that API clients received, and checks that operations on jobs are linearizable:
+//     each call must appear to take effect at one moment between its start and its end. [Callers] implements those
+//     clients.
 //
-// [Call.Make] makes a call of the API and notes what is known of its effect, for both.
+// [Call.Make] calls the API and records what is known about the effect, for both checkers.
 //
-// # What counts
+// # Evidence
 //
-// The scheduler's own word is no proof. What the processes of jobs wrote about
-// their own begin and end ([Process]) stands against the outcomes that the
-// replicated ledger lists, against what the API answered ([Call]), and against
-// the instants that were due ([Due]), which are computed from the time rules.
+// The scheduler's own records are not trusted. The start and end times that job processes recorded ([Process]) are
+// compared with the outcomes in the ledger, with the API's responses ([Call]), and with the scheduled times ([Due]),
+// which are computed independently from the schedules.
 //
-// # What Check decides
+// # Checks
 //
-//   - Every instant that was due has one outcome; what ran began, once, and what
-//     was skipped did not (instants.go).
-//   - What one schedule's blackout skips, no other schedule of the job wanted (instants.go).
-//   - Nothing begins early or past its deadline (instants.go).
-//   - Attempts of a shard never live at the same time, none begins twice, fences
-//     grow, and what the ledger says never started did not. Runs of a job that
-//     runs one at a time do not overlap (together.go).
-//   - What the API acknowledged is there at the end, and nothing starts for a job
-//     after its pause or its deletion was acknowledged (history.go).
-//   - A job that follows others and is free has had a run for their successes
-//     (followers.go).
+//   - Every scheduled time has exactly one outcome. A fire that ran started once, and a skipped fire did not start
+//     (instants.go).
+//   - A time that one schedule's blackout skipped was not due in another schedule of the job (instants.go).
+//   - Nothing starts early or after its deadline (instants.go).
+//   - The attempts of a shard never overlap, none starts twice, and fencing tokens increase. An attempt that is
+//     recorded as never started did not start. The runs of an exclusive job do not overlap (together.go).
+//   - Every acknowledged change is present at the end, and nothing of a job starts after its pause or deletion was
+//     acknowledged (history.go).
+//   - An idle job that follows other jobs has run for their successes (followers.go).
 //   - Replicas that have applied the same log are equal (replicas.go).
-//   - After the last fault the cluster recovers by itself (recovery.go).
+//   - After the last fault, the cluster recovers without intervention (recovery.go).
 //
-// Evidence that is left out is not judged: a test that has no API history leaves
-// Calls empty.
+// Checks whose evidence is missing are skipped. For example, a test without an API history leaves Calls empty.
 //
-// # When something is wrong
+// # Violations
 //
-// Each [Violation] names its kind and its key, and tells the story of that key:
-// every event of the timeline that concerns it, in order, whichever node it
-// happened on.
+// Each [Violation] has a kind and a key, and lists all events that concern that key, from all nodes, in chronological
+// order.
 package check

@@ -1,5 +1,5 @@
-// Package e2e tests the program as a user has it: real agents on loopback, the
-// real command line, and jobs whose processes write down when they ran.
+// Package e2e tests rota as users run it, with real agents on loopback addresses, the real command line, and jobs whose
+// processes record when they ran.
 //
 // Tests that saturate the processors or assert a tight time limit run one at a time. All others
 // call t.Parallel, because they mostly wait.

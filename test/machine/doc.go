@@ -1,4 +1,4 @@
-// Package machine makes machines for tests that install rota as people do, from its packages: each
-// has a root of its own over that of this machine, a real systemd as its first process, and an
-// address in a network of the test. All of it goes with the test.
+// Package machine creates machines for tests that install rota from its packages. Each machine has its own root file
+// system as an overlay on the host's, a real systemd as its first process, and an address in the test's network.
+// Everything is removed when the test ends.
 package machine

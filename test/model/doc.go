@@ -1,18 +1,17 @@
-// Package model is the firing and fencing protocol (docs/design/protocol.md) as an
-// explicit-state model: a small system of states and steps in which every message may be
-// late or lost, every process may die between any two steps, and every order is tried.
+// Package model is an explicit-state model of the firing and fencing protocol (docs/design/protocol.md). In the model,
+// any message can be delayed or lost, any process can die between any two steps, and the search tries every order of
+// steps.
 //
-// Each rule of the protocol that can be left out has a name (rules.go). With all of them in
-// force no state that the search reaches breaks an invariant (invariants.go). With one left
-// out, the configuration named for it leads to a short trace that does. That is what the
-// tests of this package check, and the quickest answer to why a rule is there.
+// Each rule of the protocol that can be disabled has a name (rules.go). The tests check two things. With all rules
+// enabled, no reachable state violates an invariant (invariants.go). With one rule disabled, the configuration for that
+// rule leads to a short trace that violates one. That trace is the quickest way to learn why a rule exists.
 //
-// # To change the protocol
+// # Changing the protocol
 //
-// Change the model first. Find the trace that the change is to prevent, and add a name for
-// the new rule with its scene to the tests. They pin the number of states and steps of the
-// scenes that are searched to their end: when these numbers change, the model has changed,
-// and that wants a reason.
+// Change the model first. Find the trace that the change should prevent, and add the name of the new rule and its scene
+// to the tests. A scene is a bounded configuration of the model. The tests pin the number of states and steps of each
+// scene that is searched exhaustively. If these numbers change, the model has changed, and you should be able to
+// explain why.
 //
 //	go test ./test/model                                        a selection: half a minute of one core
 //	go test -short ./test/model                                 two seconds
@@ -21,10 +20,9 @@
 //	go run ./test/model/check -config m:chain -off SkipKept     the trace without a rule
 //	go run ./test/model/check -config 'all-*' -seconds 90 -seed 11
 //
-// # To read a trace
+// # Reading a trace
 //
-// This is the end of the one without AskBack, where a pause retracts fires without asking
-// their node:
+// This is the end of the trace without the rule AskBack, in which a pause retracts fires without asking their node:
 //
 //	t=3
 //	    leader arms run 0 on A
@@ -38,65 +36,61 @@
 //	  = run 0: skipped: paused, attempt 0
 //	  = A: agent 1 (life 1), supervisor 1, frozen 0, lease from 3, ...; run 0 LIVE (attempt 0)
 //
-// Steps in capitals need not happen: faults, and what people ask for. Lines with "=" are the
-// last state: what the log holds of each run, then each executor. A life is an incarnation of
-// an agent, and {0 2} is a set of runs. A search is breadth first, so no trace to that end is
-// shorter. A walk's may be long.
+// Steps in capital letters are optional events: faults and requests from users. Lines that begin with "=" show the
+// final state, first the log's record of each run and then each executor. A life is an incarnation of an agent, and {0
+// 2} is a set of runs. A breadth-first search finds a shortest trace, whereas the trace of a random walk may be long.
 //
-// # Where to read
+// # Files
 //
-//   - state.go: what a state holds; normalise.go: what of it does not matter
-//   - apply.go, manual.go, operate.go: what an entry of the log changes
-//   - lostnode.go: revoked leases, late results, and tasks that wait for their node
-//   - actions_*.go: the steps, by who takes them: time and faults, connections,
-//     heartbeats, supervisors, agents, the leader, people
-//   - worker_*.go: the states, steps and promises of the scenes in which node A is a worker
-//   - invariants.go: what must never be, and what must be in the end
-//   - configs*.go: bounded scenes, each around one race; configs.go explains their names
-//   - search.go, walk.go, fair.go: breadth first, random schedules, and whether
-//     everything ends within 70 ticks once the faults are over
+//   - state.go defines a state, and normalise.go removes its irrelevant parts.
+//   - apply.go, manual.go and operate.go define the effects of log entries.
+//   - lostnode.go covers revoked leases, late results, and tasks that wait for their node.
+//   - actions_*.go define the steps, grouped by actor: time and faults, connections, heartbeats, supervisors, agents,
+//     the leader and users.
+//   - worker_*.go define the states, steps and invariants of the scenes in which node A is a worker.
+//   - invariants.go defines the safety and liveness properties.
+//   - configs*.go define the scenes, each built around one race. configs.go explains their names.
+//   - search.go is the breadth-first search, and walk.go runs random schedules. fair.go checks that everything ends
+//     within 70 ticks after the last fault.
 //
-// # What bounds it
+// # Bounds
 //
-// The model is bounded evidence, not a proof.
+// The model gives bounded evidence, not a proof.
 //
-//   - Nodes A and B execute, node C only leads. Voters that are not shown side with the nodes
-//     that are not cut off.
-//   - Time is counted in ticks. A lease has 2, stop_after 3, the grace 1, and clocks are at
-//     most 1 apart; in the scenes "all-" 3, 5, 1 and 1. So a tick is about as long as the
-//     protocol's margins, and what happens within one happens in every order.
-//   - A process may take any time between two steps, so a slow or stopped agent needs no step
-//     of its own. One thing is urgent: a supervisor whose contact has lapsed kills within the
-//     grace, unless its host is frozen.
-//   - There are at most three runs of one job, one second shard, and one or two faults of a kind.
-//   - Of each node one report and one heartbeat are under way at a time, and one decision of
-//     the leader. A lost report is repeated.
-//   - Most scenes keep B in touch and healthy, and let the answer to a heartbeat arrive at
-//     once (AtomicBeats). The random schedules do neither.
-//   - States are distinguished by 64 bits of hash.
+//   - Nodes A and B run attempts, and node C only leads. Voters that are not modeled side with the nodes that are not
+//     cut off.
+//   - Time is counted in ticks. A lease lasts 2 ticks, stop_after 3 and the grace period 1, and clocks differ by at
+//     most 1. In the scenes "all-", these values are 3, 5, 1 and 1. A tick is therefore about as long as the protocol's
+//     margins, and the events within a tick are tried in every order.
+//   - A process can take any time between two steps, so a slow or stopped agent needs no separate step. The exception
+//     is a supervisor whose contact has lapsed: it kills its attempts within the grace period, unless its host is
+//     frozen.
+//   - There are at most three runs of one job, one additional shard, and one or two faults of each kind.
+//   - Each node has at most one report and one heartbeat in flight, and the leader one decision. A lost report is
+//     repeated.
+//   - Most scenes keep B reachable and healthy, and deliver the response to a heartbeat immediately (AtomicBeats). The
+//     random schedules do neither.
+//   - States are distinguished by a 64-bit hash.
 //
-// Not in the model: clocks that run at different rates or are further apart than the skew; an
-// agent that replays an older prefix of the log after a restart; a supervisor that is stopped
-// alone; the gap between the last check and the exec; retries with backoff; catch-up runs;
-// what capacity does to placement; resuming a job; more jobs than one.
+// The model does not cover clocks that run at different rates or differ by more than the skew, an agent that replays an
+// older prefix of the log after a restart, a supervisor that is stopped while its agent runs, the interval between the
+// last check and the exec, retries with backoff, catch-up runs, the effect of capacity on placement, resuming a job, or
+// more than one job.
 //
 // # Workers
 //
-// The scenes "k:" and "all-worker" check rules W1 to W8. They have a state of their own, with
-// two relays, a clone of the worker, and at most two runs. The scenes "k:long-" are too large
-// for the tests; only the check command searches them.
+// The scenes "k:" and "all-worker" check rules W1 to W8. They have their own state, with two relays, a clone of the
+// worker, and at most two runs. The scenes "k:long-" are too large for the tests; only the check command searches them.
 //
-// These scenes keep rules 2 to 5, 13, 14, 16, 19, 23, 27 and 34 in a simpler form. Of those,
-// only Floor and Hold can be switched off there. They have these further bounds:
+// These scenes keep rules 2 to 5, 13, 14, 16, 19, 23, 27 and 34 in a simpler form. Of those rules, only Floor and Hold
+// can be disabled there. The scenes have these further bounds:
 //
-//   - A start is one step, and a supervisor kills exactly at stop_after. The waits have no
-//     margin, so a lease that is one tick too long breaks a promise.
-//   - One update is under way at a time. A change of the primary drops it, which stands for
-//     the check of the subscription number.
-//   - One heartbeat is under way through each relay. The time between a relay and the leader
-//     counts as network time.
-//   - A relay stops at some time after its replica has fallen behind; the limit of 2 s is not
-//     modeled. Progress is promised only if at most one relay fails.
-//   - There are no pauses, manual runs, revocations, late results or trigger notes, and no
-//     clone of a machine's memory.
+//   - A start is one step, and a supervisor kills exactly at stop_after. The waits have no margin, so a lease that is
+//     one tick too long violates an invariant.
+//   - One update is in flight at a time. A change of the primary drops it, which models the check of the subscription
+//     number.
+//   - One heartbeat is in flight through each relay. The time between a relay and the leader counts as network time.
+//   - A relay stops at some time after its replica has fallen behind; the limit of 2 s is not modeled. Progress is
+//     guaranteed only if at most one relay fails.
+//   - There are no pauses, manual runs, revocations, late results or trigger notes, and no clone of a machine's memory.
 package model

@@ -1,16 +1,14 @@
-// Command mutants breaks the program on purpose, one promise at a time, and
-// demands that a test notices.
+// Command mutants introduces deliberate bugs, one for each guarantee, and checks that a test detects each of them.
 //
-// Each row of the table (table.go) is one breakage: what it breaks, which promise that
-// is, the texts that it replaces, and the quickest tests that notice. mutants copies the
-// repository to a temporary folder, makes one row after another there, runs its tests,
-// and prints a table. It fails if a text is not found exactly once, if the broken program
-// does not build, or if the tests pass.
+// Each row of the table in table.go describes one mutant: the bug, the guarantee that it violates, the source text to
+// replace, and the fastest tests that detect it. The command copies the repository to a temporary directory, applies
+// each mutant in turn, runs its tests, and prints a table. It fails if the text to replace does not occur exactly once,
+// if the mutant does not build, or if the tests pass.
 //
 //	go run ./test/mutants [-sim N] [NAME…]
 //
-// With -sim it also plays N random schedules in the simulator with each breakage,
-// and prints how many of them break a promise. That number is not judged.
+// With -sim, it also runs N random schedules in the simulator for each mutant, and prints how many of them detect a
+// violation. That number does not affect the exit code.
 package main
 
 import (

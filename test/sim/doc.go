@@ -1,33 +1,29 @@
-// Package sim runs real agents in one process, in virtual time: inside a
-// testing/synctest bubble, on a network, disks and processes made of memory.
-// Hours pass in seconds, and every fault is exact.
+// Package sim runs real agents in one process and in virtual time, inside a testing/synctest bubble. Hours pass in
+// seconds, and the timing of every fault is exact.
 //
-// Real are the agents with everything in them: raft, gossip, HTTP, the leader's
-// loops, the executor. Made up are TCP and UDP (package memnet for gossip, the
-// Network of this package for streams), raft's stores, the wall clocks, and the
-// supervisor with its processes. The made-up supervisor keeps the rules of the
-// real one: it refuses a repeated or expired start, keeps results until they are
-// forgotten, kills at stop_after, and outlives its agent. It can be frozen by itself,
-// and when its machine loses its power, it forgets what was not synced (frozen.go).
+// The agents are real, including Raft, gossip, HTTP, the leader's loops and the executor. The simulator replaces the
+// network (package memnet for gossip, and this package's Network for streams), Raft's stores, the wall clocks, and the
+// supervisor with its processes.
 //
-// What counts in the end is not the scheduler's word but the [Recorder]'s: each
-// start of a process, with its true time. Package check judges it.
+// The simulated supervisor follows the rules of the real one. It refuses a repeated or expired start, keeps results
+// until they are forgotten, kills attempts at stop_after, and outlives its agent. It can be frozen independently of its
+// agent, and it loses unsynced data when its machine loses power (frozen.go).
+//
+// The [Recorder] records the true time of every process start. Package check verifies the guarantees against those
+// records instead of trusting the scheduler.
 //
 // # Scenes and schedules
 //
-// A scene is a test of its own, with its faults at chosen instants. A [Schedule]
-// is a list of steps, written one a line; [Play] plays it, ends every fault, gives
-// the cluster the ten seconds that it has to recover, and has [check.Check] judge
-// everything. [Generate] makes schedules of seeds: crashes of agents and of whole
-// nodes, machines without power, freezes of agents and of supervisors, cuts in one or
-// both directions, flapping and slow links, slow and hung disks, stepped clocks and
-// transfers of the leadership (faults.go), while people apply, pause, resume, run,
-// cancel, retry, delete and drain through the API of any node (generate.go). Every other schedule
-// also has a job that waits or has a workspace (pipelines.go).
+// A scene is a separate test that injects faults at chosen times. A [Schedule] is a list of steps, one per line. [Play]
+// runs a schedule, removes all faults, gives the cluster ten seconds to recover, and calls [check.Check].
 //
-// One that fails is printed with the few of its steps that it takes, and with what
-// each node knew of the key. Once mended it stays in testdata/schedules. Steps have
-// their exact virtual times, but within one instant goroutines take turns as they
-// like, and raft's timeouts are random: a schedule that has failed may need a few
-// plays to fail again.
+// [Generate] creates a schedule from a seed. Its faults include crashes of agents and nodes, power loss, frozen agents
+// and supervisors, partitions in one or both directions, flapping and slow links, slow and hung disks, clock steps and
+// leadership transfers (faults.go). Meanwhile, simulated users apply, pause, resume, run, cancel, retry, delete and
+// drain through the API of any node (generate.go). Every second schedule also has a job that waits or has a workspace
+// (pipelines.go).
+//
+// A failed schedule is reduced to the steps that are needed for the failure, and is printed with each node's view of
+// the affected key. After the fix, add it to testdata/schedules. Steps have exact virtual times, but goroutine
+// scheduling and Raft's timeouts are random, so a schedule may need several runs to fail again.
 package sim

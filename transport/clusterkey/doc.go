@@ -1,22 +1,22 @@
-// Package clusterkey reads a cluster's key file and makes of it all that it opens.
+// Package clusterkey reads a cluster's key file and derives keys and credentials from it.
 //
-// Who can read the file is a node and an admin. One file is copied to every machine of a
-// cluster; nothing is signed, renewed or enrolled. Each line is a key: the first is used, all
-// are accepted, so that a key is replaced by appending a line, moving it to the top, and
-// deleting the old one, with a reload of all agents after each step.
+// Anyone who can read the file can act as a server and as an admin. The same file is copied to every server, so servers
+// need no enrollment and no certificates to be issued or renewed. Each line is a key. The first key is used, and all
+// are accepted. To rotate a key, append a new line, move it to the top, and delete the old line, reloading all agents
+// after each step.
 //
-// HKDF-SHA256 makes from each line a P-256 key for TLS, a key for gossip, an admin's
-// credential, a key for secrets at rest, and a key for sessions. None of them gives away the line or another.
+// From each line, HKDF-SHA256 derives a P-256 key for TLS, a key for gossip, an admin credential, a key for secrets at
+// rest and a key for sessions. None of these reveals the line or another derived key.
 //
 // # Connections
 //
-// Nodes, and people who hold the file, ask for the server name [NodeName] and show each other a
-// certificate that they have signed themselves. Its public key must be one of the file's; its
-// names, dates and issuer mean nothing, so clocks do not matter. For every other name a node
-// shows people its [PublicKey], which no certificate is asked for.
+// Servers, and clients that have the key file, request the TLS server name [NodeName] and present self-signed
+// certificates to each other. A certificate is accepted if its public key is derived from the file. Its names, dates
+// and issuer are ignored, so clocks do not matter. For any other server name, a node presents its [PublicKey] and does
+// not request a client certificate.
 //
-// A worker has no key file. It presents a [WorkerKey] of its own, and recognizes a server by the
-// [PublicKey] that its join token names.
+// A worker has no key file. It presents its own [WorkerKey], and recognizes a server by the [PublicKey] that its join
+// token names.
 //
-// A [Ring] and a [PublicKey] never change and may be used concurrently.
+// [Ring] and [PublicKey] are immutable and safe for concurrent use.
 package clusterkey

@@ -1,9 +1,9 @@
-// Package dnsname reads the names that people write in place of the addresses of machines, and looks
-// them up in DNS. A name whose first label begins with an underscore, such as
-// _rota._tcp.example.com, is that of a service: its SRV records say which hosts and ports are meant.
+// Package dnsname parses and resolves the DNS names that users give instead of node addresses. A name whose first label
+// begins with an underscore, such as _rota._tcp.example.com, is a service name, whose SRV records list the hosts and
+// ports.
 //
-// A lookup ends within [Timeout] and with its context, and returns at most [MaxAnswers] answers. Its
-// error is an [*Error]. All functions may be called concurrently.
+// A lookup ends after at most [Timeout], or when its context is canceled. It returns at most [MaxAnswers] records, and
+// its error is an [*Error]. All functions are safe for concurrent use.
 package dnsname
 
 import (

@@ -1,5 +1,4 @@
-// Package openapitest checks what a server is sent and answers against its OpenAPI document. It is
-// for tests.
+// Package openapitest lets tests check requests and responses against a server's OpenAPI description.
 package openapitest
 
 import (

@@ -1,11 +1,11 @@
-// Package tick makes periodic work wake a node together. It also provides [Sleep], a pause that
-// ends with its context.
+// Package tick aligns periodic work, so that a node wakes up less often. It also provides [Sleep], which returns early
+// when its context is canceled.
 //
-// To wake a process costs far more than what most loops then do. So they do not count their periods from
-// their own start, but from one origin on the wall clock. Loops whose periods are multiples of [Base] then
-// share their wake-ups, with each other and with the messages of other nodes.
+// Waking a process costs far more than the work of most periodic loops. The loops therefore count their periods from a
+// common origin on the wall clock instead of from their own start. Loops whose periods are multiples of [Base] then
+// wake up together, and at the same time as messages from other nodes arrive.
 //
-// Only the cost depends on the wall clock. If it is stepped, one period is shorter.
+// Only efficiency depends on the wall clock. If the clock is stepped, one period is shorter.
 package tick
 
 import (

@@ -1,6 +1,5 @@
-// Package backupfile writes backups to a disk, so that a file with the name of a backup is
-// a whole one, and keeps series of them. Its functions may be called concurrently, for
-// other files.
+// Package backupfile writes backup files and deletes the oldest files of a series. A file gets its final name only when
+// it is complete. The functions may be called concurrently for different files.
 package backupfile
 
 import (

@@ -1,19 +1,22 @@
-// Package cli is the command line of rota, one file for each command.
+// Package cli implements rota's command line.
 //
-// Every command but agent, dev, validate, fmt and cron talks to one agent over
-// HTTP; any agent of the cluster will do. The address comes from --addr, else
-// from ROTA_ADDR, else it is http://127.0.0.1:7700. What a command found goes to
-// stdout, as a table or with -o json as the API's own JSON; everything else,
-// errors and progress, goes to stderr.
+// Most commands call the HTTP API of one agent, which can be any server of the cluster. The address comes from a flag,
+// an environment variable or a context, and defaults to the agent on this machine; docs/cli.md gives the order.
+// Commands that only process files or expressions, such as validate, fmt and cron, need no cluster.
+//
+// Results go to stdout, as a table or, with -o json, as the JSON of the API. Errors and progress go to stderr.
 //
 // # Exit codes
 //
-//	0  done
-//	1  failed: the cluster said no, could not be reached, or a run failed
-//	2  bad usage, or a bad job file; nothing was changed
-//	3  plan: applying the files would change something
+//	0  success
+//	1  the cluster refused the request or was unreachable, or a run failed
+//	2  invalid usage or an invalid job file; nothing was changed
+//	3  rota plan: applying the files would change something
 //
-// A command changes something at most once. Where the connection broke under a
-// change, the error says that its fate is unknown; reads that wait (run --wait,
-// logs -f) go on by themselves.
+// A few commands, such as health and import, define their own exit codes.
+//
+// # Failures
+//
+// A command makes a change at most once. If the connection breaks during a change, the error says that the outcome is
+// unknown. Commands that wait, such as run --wait and logs -f, reconnect and continue.
 package cli

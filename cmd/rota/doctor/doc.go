@@ -1,10 +1,10 @@
-// Package doctor is "rota doctor": it checks a machine before it joins a cluster, and a node
-// afterwards, and says of each finding what to do.
+// Package doctor implements "rota doctor", which checks a machine before or after it joins a cluster and suggests a fix
+// for each problem.
 //
-// It changes nothing. What it needs for a moment, a small file in the data dir and the node's ports
-// while no agent has them, is gone when it returns. Everything it asks has a time limit, and what
-// does not answer by then is a finding too.
+// It makes no lasting changes. It briefly creates a small file in the data directory and, if no agent is running, opens
+// the node's ports; both are released before it returns. Every query has a timeout, and a timeout is reported as a
+// problem.
 //
-// A check is a row of the table in checks.go and a function that looks at a [machine]. Thresholds are
-// those of the agent.
+// Each check consists of a row in the table in checks.go and a function that examines a [machine]. The checks use the
+// same thresholds as the agent.
 package doctor

@@ -1,7 +1,8 @@
-// Package setup makes a node of a machine: "rota init" writes the agent's configuration file and the
-// cluster's key, and says what is left to do there and on the other machines.
+// Package setup implements "rota init", which configures a machine as a server or a worker. It writes the agent's
+// configuration file, stores the cluster's key or the worker's join token, and prints the remaining steps for this and
+// the other machines.
 //
-// The same command does it on every machine of a new cluster: each finds its own address in the
-// list. Only the first machine makes a key; the others wait for a copy of it, since nodes with
-// different keys would be different clusters.
+// All servers of a new cluster run the same command, and each finds its own address in the list of machines. Only the
+// first machine generates a key. The others require a copy of that key, because nodes with different keys would form
+// different clusters.
 package setup

@@ -1,9 +1,9 @@
-// Package failpoint names places in the program where a test may kill it. A
-// build with the tag failpoints has them; in any other build they cost nothing.
+// Package failpoint defines named points in the code at which a test can kill the program. They are active only in
+// builds with the tag failpoints, and cost nothing in other builds.
 //
-// The environment variable ROTA_FAILPOINT names a file. The process that first
-// comes to the point whose name the file holds removes the file and ends itself
-// with SIGKILL, so that the end of the file shows that the kill has happened.
+// The environment variable ROTA_FAILPOINT names a file that contains the name of a point. The first process to reach
+// that point removes the file and kills itself with SIGKILL. A test can therefore tell from the missing file that the
+// kill has happened.
 package failpoint
 
 // The points, in the order in which an attempt reaches them.

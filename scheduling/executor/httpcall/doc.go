@@ -1,37 +1,34 @@
-// Package httpcall makes the HTTP requests of tasks whose driver is "http".
+// Package httpcall sends the HTTP requests of tasks whose driver is "http".
 //
-// A [Client] is made once; [Client.Do] makes one request and returns a [Result],
-// whatever happens. It does not repeat anything: that is the business of the
-// task's retry rules. A request can only succeed by an answer whose status is an
-// expected one and whose body ended or filled the part that is read.
+// Create a [Client] once and reuse it. [Client.Do] sends one request and always returns a [Result]. It never retries;
+// the task's retry rules decide about that. A request succeeds only if the response has an expected status and its body
+// was read to the end or to the size limit.
 //
-// # States
+// # Results
 //
 //	             succeeded: an expected status
 //	           /
-//	request --+-- failed: another status, no answer, too many redirects
+//	request --+-- failed: another status, no response, too many redirects
 //	           \
 //	            `- timeout, cancelled, start_failed (never sent)
 //
-// # Bounds
+// # Limits
 //
-// 256 KiB of a body are read, the last 4 KiB of those are kept. Redirects are
-// followed 5 times: 301, 302 and 303 for GET and HEAD alone, 307 and 308 with method
-// and body. One that is not followed, or whose status is expected, is the answer. To
-// another host, port or scheme a redirect takes along only headers that cannot be keys,
-// such as Content-Type, and one that would take a confidential body there is not followed.
+// The client reads up to 256 KiB of a body, and keeps the last 4 KiB of that as the tail.
 //
-// Each request has a connection of its own, because one that is reused may break, and
-// net/http would send the request again. At most 64 connections to a host are open; a
-// call beyond that waits for one. No cookies, no proxy from the environment, TLS with the
-// host's certificates.
+// It follows up to 5 redirects: 301, 302 and 303 only for GET and HEAD, and 307 and 308 with the original method and
+// body. A redirect that is not followed, or whose status is expected, is the final response. A redirect to another
+// host, port or scheme keeps only the headers that cannot contain credentials, such as Content-Type. It is not followed
+// if it would send a confidential body there.
 //
-// # What it cannot do
+// Each request uses a new connection, because net/http resends a request when a reused connection breaks. At most 64
+// connections to one host are open, and further calls wait. The client stores no cookies, ignores the proxy variables
+// of the environment, and verifies TLS with this machine's root certificates.
 //
-// The request is made by the agent itself, not by the process that outlives it,
-// and it leaves the host: nothing here can take it back. An agent that dies does
-// not know whether the other side acted, and neither does one whose request was
-// cut off by a timeout, a cancellation or a lost lease. So such an attempt may
-// have run, and one that follows may be the second. Let the other side tell
-// repeats by the fencing token, which a task can send in a header.
+// # Requests cannot be fenced
+//
+// The agent sends the request itself, not through the supervisor, and a request cannot be recalled once it is sent. If
+// the agent dies, or the request is interrupted by a timeout, a cancellation or a lost lease, it is unknown whether the
+// server has acted on it. The next attempt may therefore repeat the work. A task can send its fencing token in a
+// header, so that the server can detect repeats.
 package httpcall

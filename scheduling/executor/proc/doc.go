@@ -1,10 +1,9 @@
-// Package proc starts the processes of attempts, holds them, and kills them.
+// Package proc starts, monitors and kills the processes of attempts.
 //
-// It is the half of the executor that outlives an agent: it knows argv, files
-// and deadlines, and nothing of jobs, leases or the log. Callers reach it
-// through [Processes], whose arguments and answers are plain data, so that the
-// same calls can cross a socket. [Manager] is the implementation that runs in
-// the caller's own process. Linux only, 5.4 or later.
+// It is the part of the executor that outlives an agent. It deals with arguments, files and deadlines, and knows
+// nothing about jobs, leases or the log. Callers use the interface [Processes], whose arguments and results are plain
+// data, so that the same calls can be sent over a socket. [Manager] is the in-process implementation. The package
+// requires Linux 5.4 or later.
 //
 // # States
 //
@@ -15,134 +14,116 @@
 //	                 `-- start_failed --'
 //	Tombstone --> tombstoned --> forgotten
 //
-// A start is refused (an error of errors.go) or it has a [Result], never both.
-// A program that does not exist is a result; an ID seen before, an expiry that
-// has passed, or a kernel out of processes is a refusal. An ID stays known
-// until it is forgotten, which the caller does once its own log has the result.
+// A start is either refused with an error from errors.go or has a [Result], never both. A missing program is a result.
+// A duplicate ID, an expired request and a kernel that cannot create more processes are refusals. An ID remains known
+// until the caller forgets it, which the caller does once its own log contains the result.
 //
 // # Starting
 //
-// A start is checked against its expiry when it is asked for, again on the
-// thread that forks, right before the fork, and once more after the exec: an
-// exec confirmed after the expiry is killed at once. Between the last check
-// and the exec nothing is checked; a process held up exactly there and thawed
-// later starts its program late and kills it then.
+// The expiry of a start is checked three times: when the start is requested, on the forking thread immediately before
+// the fork, and after the exec. If the exec is confirmed after the expiry, the process is killed immediately. Nothing
+// is checked between the fork and the exec, so a process that is frozen exactly there starts its program late, and is
+// then killed.
 //
-// Before the fork a start record goes to the journal with one write and no
-// fsync. The record survives the death of this process, not a power failure:
-// after a reboot, attempts without a record may have started. An fsync for
-// every start would cost more than the start.
+// Before the fork, a start record is written to the journal with a single write and no fsync, because an fsync would
+// cost more than the start itself. The record survives a crash of this process but not a power failure. After a reboot,
+// an attempt without a record may therefore have started.
 //
-// No goroutine waits for a start: that of its preflight ends when the program has been checked, the
-// thread that forks answers, and from then on one goroutine waits for the ends of all attempts.
-// An attempt gets a goroutine of its own when it is to be killed, prints something or
-// leaves something behind.
+// An exec on an unresponsive file system would hang and block every other start. A separate goroutine, which can hang
+// without affecting the others, therefore reads the program and the working directory first. This step is the
+// preflight. If it has not finished by the expiry, the start is refused.
 //
-// An exec on a file system that has gone away would hang, and with it every
-// goroutine here; so program and folder are read first (preflight), by a goroutine that
-// may hang alone. At the expiry such a start is refused.
+// No goroutine waits for an individual attempt. The preflight goroutine exits after its check, the forking thread
+// delivers the response, and one shared goroutine waits for all attempts to end. An attempt gets its own goroutine only
+// when it must be killed, writes output or leaves processes behind.
 //
 // # Killing
 //
-// Each attempt has its own session and process group and a marker in its
-// environment (ROTA_MARK). Killing is SIGTERM (and SIGCONT) to
-// everything of the attempt, the grace, then SIGKILL until nothing is left.
-// Everything means: the session, all descendants, and daemons that left both
-// by a double fork. Those are adopted by this process (it makes itself a
-// subreaper) and distinguished by session or marker. When the main process ends,
-// what it left behind is killed the same way before the result is given, as a
-// systemd service with KillMode=control-group does, because an attempt that
-// has ended must have no live process. A daemon that detaches from its session
-// and also erases its environment, and whose parents are gone before the
-// next scan, is known only to the attempt's control group (package cgroup). Every
-// attempt has one where the host allows it; see [Manager.Capabilities]. Where it
-// does not, that daemon escapes until Close. Both are used: root
-// may move a process out of its control group, but not out of its descent.
+// Each attempt has its own session and process group, and a marker in its environment (ROTA_MARK). To kill an attempt,
+// the Manager sends SIGTERM and SIGCONT to all its processes, waits for the grace period, and then sends SIGKILL until
+// none remain. This covers the session, all descendants, and daemons that have left both through a double fork. This
+// process adopts such daemons as their subreaper, and assigns them to attempts by session or marker.
 //
-// The parent-death signal kills the main processes should this process die.
-// It follows the thread that forked, so forks run on threads that live as long
-// as the Manager. The kernel clears it for set-uid programs. What is left then
-// is killed by the next [New] on the same directory, before it takes work.
+// An attempt that has ended must have no live processes. When the main process exits, the remaining processes are
+// therefore killed in the same way before the result is reported, as systemd does with KillMode=control-group.
 //
-// Once contact has lapsed (the newest contact plus Options.StopAfter has
-// passed) every attempt that was started under contact is killed, and stays
-// condemned even if contact returns.
+// A daemon that leaves its session, clears its environment and loses its parents before the next scan can be found only
+// through the attempt's cgroup (package cgroup). Every attempt has a cgroup if the host allows it; see
+// [Manager.Capabilities]. Otherwise, such a daemon survives until Close. Both methods are used together, because root
+// can move a process out of its cgroup but cannot change its ancestry.
+//
+// If this process dies, the parent-death signal kills the main processes. That signal is tied to the forking thread, so
+// forks run on threads that live as long as the Manager. The kernel clears the signal for set-uid programs. The next
+// [New] on the same directory kills any survivors before it accepts work.
+//
+// Contact lapses when Options.StopAfter has passed since the latest contact. Every attempt that was started under
+// contact is then killed, even if contact is restored in the meantime.
 //
 // # Limits and users
 //
-// CPU, memory and processes are limited for everything of an attempt together,
-// by its control group; it is in it before its program runs. A limit that the
-// host cannot keep is a start failure, never an attempt without the limit. The
-// kernel ends whom it likes of an attempt that needs more memory than it may
-// have: the result says so, as an error if the attempt then fails (Result.OOM).
+// The attempt's cgroup limits the CPU, memory and number of processes of the attempt as a whole, from before its
+// program begins to run. If the host cannot enforce a limit, the start fails; an attempt never runs without its limits.
+// When an attempt exceeds its memory limit, the kernel chooses which of its processes to kill. Result.OOM records that,
+// and it is reported as the error if the attempt then fails.
 //
-// An attempt may run as another user: with the groups the host gives that user,
-// none of our capabilities, and a HOME, LOGNAME, SHELL and USER of its own, also
-// over those of the request. Its output files stay ours. A user that /etc/passwd does not
-// have is asked of the host's name service, for a bounded time.
+// An attempt can run as another user. It then has that user's groups and none of this process's capabilities. HOME,
+// LOGNAME, SHELL and USER are set for that user, and override the values in the request. The output files still belong
+// to the user of this process. A user that is not in /etc/passwd is looked up in the host's name service, with a
+// timeout.
 //
 // # Isolation
 //
-// A request may ask for a namespace of pids (package pidns). What is forked is
-// then an init of ours, which starts the program in the same way; its messages take
-// the place of the exec's confirmation and of the main process's end. SIGTERM goes
-// to the init, which forwards it to all, and SIGKILL ends the init and with it
-// all. That no process is left when the init is over is the kernel's promise, and
-// no scan is needed. It is not the default: jobs on real
-// machines need the host's pids, and it costs a second exec.
+// A request can ask for a PID namespace (package pidns). The forked process is then rota's own init, which starts the
+// program in the same way, and whose messages report the exec and the exit of the main process. SIGTERM goes to the
+// init, which forwards it to all processes. SIGKILL kills the init, and the kernel then kills everything else in the
+// namespace, so no scan is needed. Isolation is not the default, because many jobs need to see the host's processes and
+// because it costs a second exec.
 //
-// What else a request may ask its process to have less of, new privileges and the host's
-// /tmp, takes no init: the thread that forks gives it up before; see confine.go.
+// Denying new privileges and providing a private /tmp need no init. The forking thread sets them up before the fork;
+// see confine.go.
 //
 // # Containers
 //
-// For a container a monitor is forked in the place of an init, and stays outside the control group: see package podman.
+// For a container, a monitor process is forked instead of an init. It stays outside the attempt's cgroup; see package
+// podman.
 //
 // # Output
 //
-// Stdout and stderr are pipes, copied here into files. Handing the files
-// themselves to the program would cost less for a program that prints a lot,
-// but then nothing holds the program to a cap between two checks: a gigabyte a
-// second is a hundred megabytes in a tenth of a second, for every such
-// program, and a file cannot be rotated under a writer. A pipe bounds the disk
-// at all times, costs a program that prints nothing no file at all (most
-// short jobs; a pipe is cheaper than creating an inode), and needs this process
-// alive, which it is as long as the program is.
+// Stdout and stderr are pipes, which this process copies to files. Passing the files directly to the program would be
+// cheaper for large output, but the program could exceed its limit by hundreds of megabytes between two checks, and a
+// file cannot be rotated while it is being written. With a pipe, disk usage is bounded at all times, and a program
+// without output needs no file, which is cheaper for most short jobs. A pipe needs this process to be alive, but so
+// does the program.
 //
-// Because all output passes through this process, it also keeps the idle timeout, and finds progress reports in the
+// Because all output passes through this process, it also enforces the idle timeout and finds progress reports in the
 // masked standard error. See [Observer].
 //
-// A stream is stored as segments named by the offset of their first byte. When
-// an attempt's segments reach its limit, the oldest segment of the stream that
-// holds more goes before a new one is made: the last bytes are kept, a chatty
-// stdout does not push out the stderr, and the total never passes the limit.
-// Files of marks, which date the bytes, come on top: 24 KiB and a tenth for each
-// segment at most.
-// No line of ours is put between the program's bytes: a reader sees from the
-// offsets what is missing. Past the limit a stream is copied at no more than
-// 64 MiB/s, and all such streams together at no more than 128 MiB/s, after which
-// the program waits on its own pipe, and no other
-// program does. When a file cannot be written the program goes on, the tail is still
-// kept, and the result says why the output is short.
+// A stream is stored in segments, each named after the offset of its first byte. When an attempt's segments reach its
+// limit, the oldest segment of the larger stream is removed before a new one is created. The newest output is thus
+// kept, a verbose stdout does not displace stderr, and the total never exceeds the limit. Files of marks, which record
+// when the bytes were written, add at most 24 KiB and a tenth of its size to each segment. No messages are inserted
+// into the output; a reader detects missing parts from the offsets.
 //
-// All output together leaves a reserve of its file system free (Disk.Reserve), for
-// the log of the cluster. What finds no room is left out; what comes once there is
-// some is stored at its offset.
+// Once a stream has exceeded the limit, it is copied at no more than 64 MiB/s, and all such streams together at no more
+// than 128 MiB/s. A program that writes faster blocks on its own pipe, without affecting other programs. If a file
+// cannot be written, the program continues, the tail of its output is still kept, and the result explains why the
+// output is incomplete.
+//
+// Output never uses the reserve of its file system (Disk.Reserve), which is kept for the cluster's log. Output that
+// does not fit is dropped. When space becomes available, later output is stored at its correct offset.
 //
 // # Failures
 //
-//   - This process dies: the kernel kills the main processes, the next New
-//     kills the rest and lists them as killed, reason "restarted". Results that
-//     were not forgotten are listed again.
-//   - The journal cannot be written: starts are refused, what runs goes on,
-//     results live in memory and are lost if this process dies too.
-//   - A process cannot be killed (uninterruptible sleep): its attempt stays
-//     listed as running; Close gives up when its time is over and says which.
+//   - If this process dies, the kernel kills the main processes. The next New kills the remaining processes, and lists
+//     the attempts as killed with the reason "restarted". Results that were not forgotten are listed again.
+//   - If the journal cannot be written, starts are refused and running attempts continue. Their results are kept only
+//     in memory, and are lost if this process also dies.
+//   - If a process cannot be killed because it is in uninterruptible sleep, its attempt is still listed as running.
+//     Close gives up at its deadline and names the attempt.
 //
-// # Rules for the process around a Manager
+// # Requirements for the host process
 //
-// One Manager per process. It makes the process a child subreaper for good and
-// reaps the orphans it adopts, by pid, so that os/exec elsewhere in the process
-// keeps its own children. Those must stay in this process's session: nothing
-// else here may start children with Setsid.
+// A process can have only one Manager. The Manager permanently makes the process a child subreaper. It reaps adopted
+// orphans by PID, so it does not interfere with children that other code starts with os/exec. Those children must stay
+// in this process's session: no other code may start a child with Setsid.
 package proc

@@ -1,60 +1,52 @@
-// Package supervisor keeps an agent alive beside its jobs.
+// Package supervisor implements the parent process of an agent and its jobs, and the protocol between the two.
 //
-// `rota agent` is two processes. The supervisor, this package's [Run], is small:
-// it is the parent of every job process, holds them through a proc.Manager, and
-// starts the agent proper as its child. The agent reaches the jobs through a
-// [Client], which implements proc.Processes over an inherited socket. So an
-// agent may crash or be replaced by a newer one, and no job notices.
+// `rota agent` runs as two processes. The supervisor, [Run], is small. It is the parent of every job process, manages
+// those processes through a proc.Manager, and starts the agent as its child. The agent controls the jobs through a
+// [Client], which implements proc.Processes over an inherited socket. An agent can therefore crash, or be replaced by a
+// newer version, without affecting jobs.
 //
-// # States of an agent, as its supervisor sees it
+// # States of an agent
 //
-//	          crashed: again, at once or after a pause
+//	          crashed: restarted, immediately or after a delay
 //	        /
 //	started --> ready --> handing over --> the program on disk is started
 //	   |          |
-//	   |           `-----> stopping -----> every job ended, Run returns
-//	    `-> refused: Run returns with the same exit status, once no job runs
+//	   |           `-----> stopping -----> all jobs have ended, Run returns
+//	    `-> refused: Run returns the same exit status, once no job is running
 //
-// An agent that ends unasked is started again, at once the first time and after
-// 100 ms to 5 s when it keeps ending within 30 s. It refuses to run by the exit
-// statuses [StatusUsage] and [StatusRefused], or by failing before any agent of
-// this supervisor was ready: trying again would not help then. So the settings are
-// checked before an agent that works makes room for the next ([Preflight]).
+// An agent that exits unexpectedly is restarted. The first restart is immediate; if the agent keeps exiting within 30
+// s, the delay grows from 100 ms to 5 s. An agent counts as refusing to run if it exits with [StatusUsage] or
+// [StatusRefused], or if it fails before any agent of this supervisor has been ready. A restart would not help in those
+// cases. For that reason, [Preflight] checks the settings before a working agent is replaced.
 //
-// # The protocol
+// # Protocol
 //
-// Frames on a stream socket: four bytes of length, big endian, then a JSON
-// object. The agent asks, with an id; the supervisor answers with the same id,
-// in any order, and sends notices: an attempt has ended, stop, hand over. The
-// first request is "hello", with the versions of both sides. JSON keeps old and new
-// versions talking and can be read in a trace; the socket and its encoding cost a start
-// little (BenchmarkSocket beside BenchmarkDirect).
+// The two processes exchange frames over a stream socket. A frame is a four-byte big-endian length followed by a JSON
+// object. The agent sends requests with an ID, and the supervisor responds with the same ID, in any order. The
+// supervisor also sends notices, which report the end of an attempt or order the agent to stop or hand over. The first
+// request is "hello", which exchanges the versions of both sides. JSON keeps different versions compatible and is
+// readable in a trace. It adds little to the cost of a start; compare BenchmarkSocket with BenchmarkDirect.
 //
-// A supervisor lives longer than the agents under it, so a newer agent meets an
-// older supervisor. Fields that one side does not know are ignored, requests it
-// does not know are answered with [ErrUnsupported], and an agent that needs more
-// than the supervisor can do says so and refuses to run ([ErrTooOld]).
+// A supervisor outlives its agents, so an agent may be newer than its supervisor. Both sides ignore unknown fields, and
+// an unknown request fails with [ErrUnsupported]. An agent that needs more than the supervisor supports refuses to run,
+// with [ErrTooOld].
 //
-// Every agent has a socket of its own. When it ends, whatever it has sent and
-// the session has not read goes with the socket; requests being handled are finished
-// before the next agent is started, so that its list of attempts is complete.
+// Each agent has its own socket. When an agent exits, its unread requests are discarded. Requests that are in progress
+// are completed before the next agent starts, so that the next agent's list of attempts is complete.
 //
-// # Bounds
+// # Limits
 //
-// A frame, the requests handled at one time and the notices waiting for a reader
-// are bounded. An agent that does not read holds up its own requests and nothing
-// else. Results that found no room are not sent: the client is notified that it
-// missed something, and lists.
+// The size of a frame, the number of concurrent requests and the number of queued notices are bounded. An agent that
+// stops reading blocks only its own requests. If a result does not fit in the queue, the client is notified that it has
+// missed something, and lists all attempts again.
 //
-// # What happens when things fail
+// # Failures
 //
-//   - The agent dies, hangs or is stopped by a signal: the jobs go on until
-//     contact lapses, which the Manager here sees to with or without an agent.
-//   - The supervisor dies: the kernel kills the agent and the jobs (parent-death
-//     signal), and the agent ends itself when the socket closes. The next
-//     supervisor kills what is left before it starts an agent.
-//   - Bytes on the socket that are no frame: the socket is closed, so that agent
-//     ends, and the next one is started.
-//   - A stop that takes too long: the agent is killed, then the jobs are ended
-//     here. A second signal to stop does both at once. Run returns an error then.
+//   - If the agent dies, hangs or is stopped by a signal, jobs continue until contact lapses. The Manager then kills
+//     them, whether or not an agent is running.
+//   - If the supervisor dies, the parent-death signal kills the agent and the jobs. The agent also exits when its
+//     socket closes. The next supervisor kills any remaining processes before it starts an agent.
+//   - If the socket carries an invalid frame, the supervisor closes it. The agent then exits and is restarted.
+//   - If a stop takes too long, the supervisor kills the agent and then stops the jobs itself. A second stop signal
+//     does both immediately. In either case, Run returns an error.
 package supervisor

@@ -1,5 +1,5 @@
-// Package cronicle reads the events of Cronicle: from "control.sh export", or as its API lists them.
-// The users and API keys of an export are never read.
+// Package cronicle reads Cronicle events from the output of "control.sh export" or from the JSON of its API. It ignores
+// the users and API keys in an export.
 package cronicle
 
 import (

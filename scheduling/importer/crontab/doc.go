@@ -1,6 +1,6 @@
-// Package crontab reads crontabs of users and of the system, anacrontabs, and the scripts of
-// run-parts folders, as Debian's cron and cronie do.
+// Package crontab reads user and system crontabs, anacrontabs, and the scripts in run-parts directories, following the
+// rules of Debian's cron and of cronie.
 //
-// The job of a line has one task, whose user is the line's. Its command, as Split returns it, is the
-// script of the shell driver or else the last of the args: CommandOf finds it there.
+// Each line becomes a job with one task, which runs as the line's user. The command that Split returns becomes either
+// the script of the shell driver or the task's last argument. CommandOf extracts it from such a task.
 package crontab

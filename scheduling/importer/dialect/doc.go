@@ -8,5 +8,5 @@
 //	Quartz   6 or 7        1-7       refused                           wraps around
 //	systemd  OnCalendar=   names     both                              refused
 //
-// A field that rota reads alike keeps its text. The functions keep no state.
+// A field that has the same meaning in rota is copied unchanged. The package keeps no state.
 package dialect

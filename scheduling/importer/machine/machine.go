@@ -1,5 +1,5 @@
-// Package machine reads what an import needs from a file system: the files that a user names, and all
-// crontabs and timers of a machine, with its name and zone. It changes nothing and starts no program.
+// Package machine reads the input of an import from the file system: either the files that a user names, or all
+// crontabs and timers of a machine together with its name and time zone. It changes nothing and starts no programs.
 package machine
 
 import (

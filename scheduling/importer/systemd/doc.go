@@ -1,8 +1,8 @@
 // Package systemd reads timer and path units with their services, drop-ins and templates.
 //
-// Units are known by the names of their files; of two with one name the first counts. A file may also be
-// what "systemctl cat" prints. Each command of a service becomes a task, after the one before.
+// Units are identified by their file names. If two files have the same name, the first is used. A file can also contain
+// the output of "systemctl cat". Each command of a service becomes a task that depends on the previous one.
 //
-// The syntax is read here because go-systemd's parser gives no line numbers, refuses lines of more than
-// 2 KiB, and continues comments that end in a backslash, which systemd does not.
+// The package has its own parser because that of go-systemd reports no line numbers, rejects lines longer than 2 KiB,
+// and, unlike systemd, continues comments that end in a backslash.
 package systemd

@@ -1,32 +1,35 @@
-// Package send makes one try to deliver notifications to one receiver, in the format of its service. Queueing, grouping
-// and retries are the notifier's. It does not link Raft, so that commands can call [Check].
+// Package send makes a single try to deliver notifications to one receiver, in the format of its service. Package
+// notifier is responsible for queueing, grouping and retries. This package does not link Raft, so CLI commands can call
+// [Check].
 //
-// # What it promises
+// # Guarantees
 //
-// A try has succeeded only if the service has confirmed it in the way that it documents. It ends with its timeout or
-// its context. No error shows a secret of the receiver, in whole or in a longer part, also if the server repeats it.
+// A try succeeds only if the service confirms it in the documented way. A try ends when its timeout expires or its
+// context is canceled. Errors never contain a receiver's secret or a long part of one, even if the server echoes it.
 //
-// A batch is worded once, as a note, and each service renders that. A note is shortened until it is within the
-// service's limit: output first, then the list of a group, then long lines. Title and link stay. What jobs have written
-// loses its terminal codes and control characters, and cannot become a mention, a link or markup in a chat.
+// A batch is first turned into a service-independent note, which each service then renders. If the result exceeds the
+// service's limit, the note is shortened: first the output, then the list of grouped events, and then long lines. The
+// title and the link are kept. Terminal codes and control characters are removed from the output of jobs, and that
+// output cannot become a mention, a link or markup in a chat.
 //
-// # What happens when things fail
+// # Failures
 //
-// The error says what the server has answered, and what to do. It is a [BusyError] if the service asks for a pause.
-// It is a [RefusedError] if the service rejects the content, so that only a shorter message can succeed.
-// Trying again is safe: at worst a message arrives twice.
+// An error includes the server's response and suggests a fix. It is a [BusyError] if the service asks for a pause, and
+// a [RefusedError] if the service rejects the content, so that only a shorter message can succeed. Retrying is safe; at
+// worst, a message arrives twice.
 //
-// A mail goes to the recipients that the server accepts, and is then delivered. It fails only before anyone has it.
+// An email is sent to the recipients that the server accepts, and then counts as delivered. It fails only if no
+// recipient has received it.
 //
-// PagerDuty takes one event for each request. A Sender remembers which ones a try that failed has delivered, and goes on
-// from there. A new leader begins again.
+// PagerDuty accepts one event per request. A Sender remembers which events a failed try has delivered, and continues
+// after them. A new leader starts from the beginning.
 //
-// # Bounds
+// # Limits
 //
-// A request follows no redirect, uses only the configured proxy, and of its answer 4 KiB are read. A template cannot
-// recurse, loops only over the events, and has a budget for the texts that it makes.
+// Requests follow no redirects and use only the configured proxy. At most 4 KiB of a response are read. A template
+// cannot recurse, can loop only over the events, and has a budget for the text that it produces.
 //
 // # Concurrency
 //
-// Any goroutine may call a Sender. It has no goroutines but those of idle connections, which Close ends.
+// A Sender is safe for concurrent use. Its only goroutines belong to idle connections, and Close stops them.
 package send

@@ -1,24 +1,20 @@
-// Package netswitch is a network of machines that are namespaces: a switch in
-// user space that carries IPv4 packets between TUN devices, and does to them
-// what networks do. For each direction of each pair of addresses it delays,
-// varies the delay, loses, reorders, limits the rate, or lets nothing through.
+// Package netswitch is a user-space switch that forwards IPv4 packets between the TUN devices of network namespaces,
+// and injects network faults. For each direction of each pair of addresses, it can add delay and jitter, drop or
+// reorder packets, limit the rate, or block all traffic.
 //
-// It is for kernels without netem, and for faults that netem does not offer: a
-// cut in one direction, or between two of three machines. Since it passes whole
-// packets on, TCP behaves as it does on a bad network: it retransmits, backs off
-// and times out.
+// It works on kernels without netem, and offers faults that netem does not, such as a cut in one direction or between
+// two of three machines. Because it forwards whole packets, TCP behaves as on a real faulty network: it retransmits,
+// backs off and times out.
 //
-// # What it promises
+// # Guarantees
 //
-//   - A packet is delivered at most once, to the device of its destination, and
-//     not before its link's delay has passed.
-//   - Packets of a link stay in order, unless its Reorder says otherwise.
-//   - A link holds at most maxQueued packets; more are dropped, as a router
-//     drops them.
-//   - What is cut while packets are under way loses those too.
-//   - Whether a packet is lost, and how long it takes, comes from the seed and
-//     the order of arrival.
+//   - A packet is delivered at most once, to the device of its destination, and not before the delay of its link has
+//     passed.
+//   - The packets of a link stay in order, unless its Reorder is set.
+//   - A link queues at most maxQueued packets and drops the rest, as a router does.
+//   - Cutting a link also drops the packets that are in flight on it.
+//   - The loss and the delay of each packet are determined by the seed and the order of arrival.
 //
-// A device that fails, because its namespace is gone, is taken out; the others
-// go on. Methods of [Switch] may be called from several goroutines.
+// A device that fails because its namespace is gone is removed, and the others keep working. The methods of [Switch]
+// are safe for concurrent use.
 package netswitch

@@ -1,12 +1,10 @@
-// Package record is the line that a job's process writes about itself: which
-// attempt it is, and when it began and ended by the machine's clock. Each line
-// is one write to a file opened for appending, so that processes of any number
-// of nodes share the file.
+// Package record defines the lines in which a job process records its attempt and its start and end times, according to
+// the machine's clock. Each line is a single write to a file in append mode, so processes on any number of nodes can
+// share the file.
 //
-// Begin and End are on the disk before Append returns: a process does its work, or
-// says by its exit that it has ended, only once that is known for good. The instant
-// in a line is taken before, so that the disk makes nothing late. A sign of life is
-// written and not synced: the next one says the same.
+// Begin and End records are synced before Append returns, so a process begins its work or exits only after the record
+// is durable. The time is read before the write, so a slow disk does not make it appear late. Liveness records are not
+// synced, because the next one supersedes them.
 package record
 
 import (

@@ -1,7 +1,10 @@
-// Command recorder is what test jobs run: recorder FILE [FOR [CODE [FAILS]]]. It
-// appends its begin and its end to FILE, which must exist, stays alive for FOR in
-// between, and exits with CODE; if FAILS is given, only in its first so many
-// attempts. With ROTA_RECORD_ALIVE=1 it gives signs of life in between.
+// Command recorder is the program that test jobs run.
+//
+//	recorder FILE [FOR [CODE [FAILS]]]
+//
+// It appends a start record to FILE, which must exist, runs for the duration FOR, appends an end record, and exits with
+// CODE. If FAILS is given, only the first FAILS attempts exit with CODE. With ROTA_RECORD_ALIVE=1, it also writes
+// liveness records while it runs.
 package main
 
 import (

@@ -1,4 +1,4 @@
-// Command check runs the model of the firing protocol: one configuration, or all.
+// Command check searches the model of the firing protocol, in selected configurations or in all of them.
 package main
 
 import (

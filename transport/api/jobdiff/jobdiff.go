@@ -1,5 +1,5 @@
-// Package jobdiff compares versions of a job, attribute by attribute. The command line and the server both
-// use it, so that their plans are equal. Nothing that it returns has a secret. It keeps no state.
+// Package jobdiff compares versions of a job, attribute by attribute. The command line and the server both use it, so
+// they produce the same plans. Its results contain no secrets, and it keeps no state.
 package jobdiff
 
 import (

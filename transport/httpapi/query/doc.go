@@ -1,7 +1,7 @@
-// Package query answers the questions of operators from one state of the cluster: why a job did not run,
-// whether every due time is accounted for, which times are to be made up for, how a night went, and
-// whether the cluster is sound.
+// Package query computes reports for operators from one state of the cluster: why a job did not run, whether every
+// scheduled time has an outcome, which times need to be healed, what happened during a period, and whether the cluster
+// is healthy.
 //
-// It changes nothing and knows no HTTP. Questions across jobs read the catalog, those about one job its
-// rows. The work of each is bounded, and an answer says where a bound has cut it.
+// It changes nothing and is independent of HTTP. Queries across jobs read the catalog, and queries about one job read
+// that job's rows. The work of each query is bounded, and a result indicates when a limit has truncated it.
 package query

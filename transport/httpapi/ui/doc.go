@@ -1,15 +1,16 @@
-// Package ui serves the files of the web page, which are embedded in the program.
+// Package ui serves the files of the web UI, which are embedded in the program.
 //
-// The sources are in src. "make ui" bundles them into dist, which is committed, so that Go alone builds rota.
+// The sources are in src. "make ui" bundles them into dist, which is committed so that building rota requires only Go.
 //
-// # What it promises
+// # Guarantees
 //
-//   - /ui/assets/NAME is a file with a hash of its content in its name. Browsers may keep it for a year.
-//     An unknown name is answered with 404.
-//   - /ui/licenses.txt has the licences of the libraries in the bundle.
-//   - Every other path is the shell, index.html, since the routes are the client's. Browsers revalidate it.
-//   - Every answer forbids inline code and requests to other origins, by its Content-Security-Policy.
-//   - A file is read when it is first asked for, and compressed once. Starting the program costs nothing.
+//   - The name of each file in /ui/assets/ contains a hash of its content, so browsers may cache it for a year. An
+//     unknown name gets 404.
+//   - /ui/licenses.txt contains the licenses of the bundled libraries.
+//   - Every other path serves index.html, because routing is done in the browser. Browsers revalidate that file.
+//   - The Content-Security-Policy of every response forbids inline code and requests to other origins.
+//   - A file is read and compressed once, on its first request, so the package adds nothing to the program's startup
+//     time.
 //
-// It checks no credentials: that is up to the server that mounts it.
+// The package checks no credentials; the server that mounts it must do that.
 package ui

@@ -1,19 +1,21 @@
-// Package metrics serves a node's page for Prometheus. docs/metrics.md lists what is on it.
+// Package metrics serves a node's Prometheus metrics. docs/metrics.md lists them.
 //
-// # Who exports what
+// # Which node exports a metric
 //
-// Every node exports what [Config.Node] adds. The gauges of jobs, nodes and receivers are read from the replicated
-// state, and only the leader exports them. The checks of health come from the leader, and from a node that knows none.
+// Every node exports the metrics that [Config.Node] adds. The gauges of jobs, nodes and receivers are read from the
+// replicated state, and only the leader exports them. Health checks are exported by the leader, and by any node that
+// knows no leader.
 //
-// The counters and histograms of jobs hold what this process has seen while it led. So a sum over all nodes counts
-// each event once, a replay of the log counts nothing, and the deletion of a job lowers no counter of its group. Every
-// voter exports the counters, at zero if it never led. A series is zero on the first page that has it: Prometheus
-// sees no increase in a first sample.
+// The counters and histograms of jobs contain only the events that this process observed while it was the leader. A sum
+// over all nodes therefore counts each event once, replaying the log counts nothing, and deleting a job does not lower
+// the counters of its group. Every voter exports the counters, with the value zero if it has never been the leader. A
+// new series is zero in its first scrape, because Prometheus does not treat a first sample as an increase.
 //
-// # Bounds, and what happens when things fail
+// # Limits and failures
 //
-// Beyond [Settings.MaxJobs], jobs share the series of their group. Beyond maxGroups, groups share one. Requests that
-// overlap share one collection. When that runs out of time, the page lacks the gauges of jobs and reports it.
+// With more than [Settings.MaxJobs] jobs, the jobs of a group share their series. With more than maxGroups groups, the
+// additional groups share one series. Concurrent scrapes share one collection. If that collection times out, the
+// response omits the gauges of jobs and reports that they are missing.
 //
-// An event at a change of leader may be counted by no node. The gauges lose nothing.
+// An event that occurs during a change of leader may not be counted by any node. Gauges are not affected.
 package metrics

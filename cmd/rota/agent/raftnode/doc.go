@@ -1,24 +1,21 @@
-// Package raftnode runs one Raft node in a way that is safe to leave alone.
+// Package raftnode runs one Raft node, and adds the safeguards that an unattended cluster needs.
 //
-// It adds to the library what a cluster that nobody watches needs:
+// It provides these guarantees beyond those of the Raft library:
 //
-//   - The store is checked before it is used. A damaged file gives ErrCorrupt
-//     with the path and the way out, never a panic; a second agent on the same
-//     directory gives ErrLocked. A damaged node is not repaired, since it may have
-//     forgotten its votes: it comes back as a new one. The check reads the whole log,
+//   - The store is checked before it is used. A damaged file never causes a panic; it results in ErrCorrupt, with the
+//     path and instructions for recovery. A second agent on the same directory gets ErrLocked. A damaged node is not
+//     repaired, because it may have forgotten its votes; it must rejoin as a new node. The check reads the whole log,
 //     which snapshots keep short.
-//   - Every log entry and every vote carries a checksum, so that a flipped bit
-//     is found on reading instead of being applied.
-//   - A disk that hangs or fails ends the process through Config.OnFatal. A
-//     leader that is stuck in a write goes on sending heartbeats and would
-//     otherwise keep its followers waiting for ever; and after a failed fsync
-//     nobody knows what the disk holds, so nothing is written after one.
-//   - A start replays some seconds of the log at most, however large its entries are: see replay.go.
-//   - Each gain of leadership is a Term: an epoch that only grows and a context
-//     that ends with it, so that work begun in one term cannot act in another.
-//   - A quorum check counts only voters, and only responses to requests that were sent after it began.
-//   - Calls take a context. Their errors tell "surely not in the log"
-//     (ErrNotApplied) from "nobody knows" (model.ErrUnknownFate).
+//   - Every log entry and every vote has a checksum, so corrupt data is detected when it is read and is never applied.
+//   - A disk that hangs or fails stops the process through Config.OnFatal. Otherwise, a leader that is blocked in a
+//     write would keep sending heartbeats, and its followers would wait forever. Nothing is written after a failed
+//     fsync, because the contents of the disk are then unknown.
+//   - Replaying the log at startup takes at most a few seconds, regardless of the size of its entries (replay.go).
+//   - Each period of leadership is a Term, which has an increasing epoch and a context that is canceled when the term
+//     ends. Work that began in one term therefore cannot take effect in another.
+//   - A quorum check counts only voters, and only responses to requests that were sent after the check began.
+//   - Calls take a context. Their errors distinguish a command that is certainly not in the log (ErrNotApplied) from a
+//     command that may be in it (model.ErrUnknownFate).
 //
 // # States
 //
@@ -26,37 +23,33 @@
 //	            │
 //	            └─ write failed, hung, or log diverged ──► failed: OnFatal, no more writes
 //
-// A failed node refuses every write. Its raft steps down if it led, and can
-// neither vote nor acknowledge; the process is expected to end and to start
-// again, which is also how it recovers.
+// A failed node refuses every write. It steps down if it was the leader, and can neither vote nor acknowledge entries.
+// The process is expected to exit, and recovers by starting again.
 //
-// # When things fail
+// # Failures
 //
-// A full disk is treated like any other failed write: the process ends with
-// ErrNoSpace. Staying up would gain nothing, since a node that cannot store its
-// vote can take no part, and raft keeps a wrong idea of its own last entry when
-// a store fails between truncation and append. Open refuses with the same error
-// until there is room, so the restart is what waits.
+// A full disk is treated like any other failed write: the process exits with ErrNoSpace. It would be useless to
+// continue, because a node that cannot store its vote cannot participate, and because Raft misremembers its last entry
+// if the store fails between a truncation and an append. Open returns the same error until space is available, so the
+// restarted process does the waiting.
 //
-// A snapshot that arrives from the leader and contradicts the log makes raft
-// download it again for ever. The node notices the contradiction when the
-// snapshot is on disk and ends; Open then drops the log that the snapshot
-// replaces.
+// If a snapshot from the leader contradicts the log, Raft would download it again forever. The node detects the
+// contradiction once the snapshot is on disk, and exits. The next Open discards the log that the snapshot replaces.
 //
-// A leadership transfer that got stuck makes raft refuse every write, in this
-// and in later terms. Apply notices that and ends the process.
+// A stuck leadership transfer makes Raft refuse every write, in the current and all later terms. Apply detects this and
+// stops the process.
 //
-// A peer that cannot be reached makes raft wait longer and longer before it sends
-// entries again, up to 10 s. The transport holds such a failure back until the
-// peer answers a heartbeat, so that one which is back gets entries at once.
+// Raft backs off for up to 10 s before it resends entries to an unreachable peer. The transport delays reporting such a
+// failure until the peer responds to a heartbeat, so a peer that returns receives entries immediately.
 //
-// The timings follow the cluster's agreement and the node's own measurements: see Node.Timings. On slow links the
-// leader's heartbeats overlap: see overlap.go.
+// A leader whose process is proven dead is replaced immediately; see [Node.PeerDied]. An unresponsive leader is
+// replaced after Raft's timeouts.
 //
-// A leader at rest sends its heartbeats in rounds, which costs less: see pace.go.
+// # Timings
 //
-// A leader whose process is proven dead is replaced at once: see Node.PeerDied. A
-// silent one is replaced after raft's timeouts.
+// Raft's timings follow the values that the cluster has agreed on and the node's own measurements; see [Node.Timings].
+// On slow links, the leader sends a heartbeat before the previous one has been acknowledged (overlap.go). An idle
+// leader sends its heartbeats in rounds, which uses less CPU time (pace.go).
 //
-// All methods of Node may be called from any goroutine.
+// All methods of [Node] are safe for concurrent use.
 package raftnode

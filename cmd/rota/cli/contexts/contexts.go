@@ -1,9 +1,8 @@
-// Package contexts keeps, in one file of the user, the clusters that a person works with: where each is,
-// and what to show there. The file holds tokens, so that nobody else may read it, and no error shows what
-// stands in it.
+// Package contexts stores the clusters that a user works with, including their addresses and credentials, in one file.
+// Because the file contains tokens, it must not be readable by other users, and errors never quote its contents.
 //
-// A change replaces the file at once: after a crash it is the old one or the new one. Changes wait for
-// each other, those of other processes too.
+// The file is replaced atomically, so after a crash it has either the old or the new contents. Changes are serialized,
+// also across processes.
 package contexts
 
 import (

@@ -1,5 +1,4 @@
-// Package jobfile loads job files for the commands that take them, and shows
-// what is wrong with them.
+// Package jobfile loads job files for the commands that accept them, and prints their errors and warnings.
 package jobfile
 
 import (

@@ -1,8 +1,6 @@
-// Package render turns values into text for people: aligned tables that know
-// the width of the terminal, short spans of time, colored words.
+// Package render formats values for display: aligned tables that fit the terminal, short durations, and colored text.
 //
-// Everything but [Screen] is a pure function of its arguments, the present
-// instant included. Text that comes from outside (descriptions, error messages)
-// is cleaned of control characters, so that it cannot move the cursor or break
-// a row. What goes into a pipe has neither colors nor cuts.
+// Everything except [Screen] is a pure function of its arguments, which include the current time. Control characters
+// are removed from untrusted text, such as descriptions and error messages, so that it cannot move the cursor or break
+// a row. Output to a pipe is neither colored nor truncated.
 package render

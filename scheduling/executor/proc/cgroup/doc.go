@@ -1,55 +1,48 @@
-// Package cgroup gives every attempt a control group of its own, where the host
-// allows it: everything that an attempt starts stays in it, whatever it forks,
-// erases or detaches from, so that it can be found, limited and killed.
+// Package cgroup puts each attempt in its own cgroup, if the host allows it. Every process that the attempt starts
+// stays in that cgroup, even if it detaches or clears its environment, so it can be found, limited and killed.
 //
-// # What a host can do
+// # Capabilities
 //
-// [Open] looks at what is mounted and writable and says so in [Capabilities].
-// Two things are asked for separately:
+// [Open] examines which hierarchies are mounted and writable, and reports the result in [Capabilities]. It determines
+// two capabilities independently:
 //
-//   - Tracking: one directory for each attempt. In a version 2 tree, controllers
-//     or not, a process is born in its group (clone3) and a group is killed with
-//     one write (Linux 5.14; before that by freezing it). Where no such tree can
-//     be used it is a version 1 hierarchy, the freezer first.
-//   - Limits: cpu, memory and pids, each from version 2 where its controller can
-//     be enabled there, otherwise from version 1.
+//   - Tracking needs one directory for each attempt. With cgroup v2, even without controllers, a process is created
+//     inside its group (clone3), and a group is killed with one write (since Linux 5.14; older kernels freeze it
+//     first). If cgroup v2 is not usable, a v1 hierarchy is used, preferably the freezer.
+//   - The limits for cpu, memory and pids each use cgroup v2 if the controller can be enabled there, and v1 otherwise.
 //
-// So a host that has mounted its controllers as version 1 and an empty version
-// 2 tree beside them has the better of both. A host with neither runs attempts
-// without a group; limits are then refused ([ErrNoLimit]), never forgotten.
+// A hybrid host, with v1 controllers and an empty v2 hierarchy, therefore uses v2 for tracking and v1 for limits. A
+// host with neither runs attempts without a cgroup. It refuses limits with [ErrNoLimit] and never ignores them.
 //
-// # Where the groups are
+// # Location of the groups
 //
-// Below the group of this process. Where systemd manages a version 2 tree, it must have
-// delegated that group (Delegate=yes); otherwise nothing is made there. Elsewhere, if the
-// group holds other processes and this one may write there, below the root of the tree:
+// Groups are created below the cgroup of this process. If systemd manages the v2 hierarchy, it must have delegated that
+// cgroup (Delegate=yes), or no groups are created in that hierarchy. On other hosts, if the cgroup contains other
+// processes and the root of the hierarchy is writable, groups are created below the root. The layout is:
 //
-//	rota-<id>/plain/<number>      no controllers, used again when empty
-//	rota-<id>/limited/<attempt>   version 2 with controllers
-//	rota-<id>/<attempt>           version 1
+//	rota-<id>/plain/<number>      no controllers; reused when empty
+//	rota-<id>/limited/<attempt>   v2 with controllers
+//	rota-<id>/<attempt>           v1
 //
-// The id is random and kept in a file of the node's own directory together with
-// the places where groups were made, so that two nodes on one host never touch
-// each other's and the next life of a node finds its own. A version 2 group can
-// have controllers below it only when it holds no processes itself: a process
-// that is alone in its group moves itself to a leaf, "rota-supervisor".
+// The ID is random. It is stored in a file in the node's directory, together with the locations of the groups, so that
+// two nodes on one host never touch each other's groups and a restarted node finds its own. A v2 group can enable
+// controllers for its children only if it contains no processes, so a process that is alone in its group moves itself
+// to the leaf "rota-supervisor".
 //
-// # Entering
+// # Entering a group
 //
-// A process must be in its groups before it runs a line of its program. Version
-// 2 does that by itself. Version 1 has no such thing: the thread that forks
-// enters, forks (the child inherits the thread's groups, not the process's) and
-// leaves. [Group.Enter] and [Group.Leave] must be called on that thread, locked.
+// A process must be in its groups before its program begins to run. With v2, clone3 ensures that. With v1, the forking
+// thread enters the groups, forks and then leaves them, because a child inherits the groups of the thread and not those
+// of the process. [Group.Enter] and [Group.Leave] must be called on that thread while it is locked.
 //
-// # When things fail
+// # Failures
 //
-//   - A group cannot be made: without limits the attempt runs untracked and a
-//     warning is logged; with limits it does not run.
-//   - A group cannot be removed because something in it is still alive: it is
-//     killed and removed later ([Tree.Retry]), at the latest by the next Open.
-//   - A node is killed and never comes back: the next one to open in the same
-//     group removes its directories, once they hold no process and no node holds
-//     their lock.
-//   - A process with the right to do so moves itself to another group: it is out
-//     of reach here. The caller's other means (session, descent) still see it.
+//   - If a group cannot be created, an attempt without limits runs untracked and a warning is logged. An attempt with
+//     limits does not run.
+//   - If a group cannot be removed because it still has live processes, it is killed and removed later, by [Tree.Retry]
+//     or at the latest by the next Open.
+//   - If a node is killed and never restarts, the next node that opens the same cgroup removes its directories,
+//     provided that they contain no processes and no node holds their lock.
+//   - A privileged process can move itself to another group, where this package cannot reach it. The caller can still
+//     find it by its session or its ancestry.
 package cgroup

@@ -1,48 +1,42 @@
-// Package pidns runs a program in a namespace of pids of its own, so that the
-// kernel itself ends everything that the program has started.
+// Package pidns runs a program in its own PID namespace, so that the kernel kills every process that the program leaves
+// behind.
 //
-// # Two halves
+// # The init and its parent
 //
-// The first process of such a namespace is its init: when it ends, the kernel
-// kills whatever else is there and waits until it is gone, no matter what it has
-// forked, detached from or erased. A signal that an init does not handle does not
-// reach it, so most programs would not hear a SIGTERM in its place. So a small one
-// of ours, [Main], stands there: this same executable, known by its arguments
-// ([Wanted]). It mounts a /proc that shows the namespace, starts the program as
-// its child, forwards signals to everything in the namespace, and reaps.
+// The first process of a PID namespace is its init. When the init exits, the kernel kills all other processes in the
+// namespace and waits for them. An init does not receive signals for which it has no handler, so most programs would
+// ignore SIGTERM in that role. The package therefore provides a small init, [Main], which is this executable started
+// with special arguments ([Wanted]). It mounts /proc for the namespace, starts the program as its child, forwards
+// signals to all processes in the namespace, and reaps them.
 //
-// The other half is [ControlPipe], in the process that starts it. The order reaches the
-// init as a sealed file in memory, and the init's messages come back on a socket: that
-// the program runs or cannot, and how it ended. An init cannot end by a signal
-// of its own making, so its exit status could not distinguish a signal from a code.
+// The parent process uses a [ControlPipe]. It passes the order, which describes the program to start, in a sealed
+// in-memory file. The init reports over a socket whether the program has started and how it ended. The init's exit
+// status cannot carry that result, because an init cannot kill itself with a signal.
 //
-//	Prepare --> (fork) --> Forked --> started --> ended --> (the init ends)
+//	Prepare --> (fork) --> Forked --> started --> ended --> (the init exits)
 //	                             \--> failed, expired: nothing was started
-//	                             \--> no message: the init was killed, and all with it
+//	                             \--> no message: the init and all its processes were killed
 //
-// # Who the init is
+// # Privileges of the init
 //
-// It runs as the process that starts it does, and is in that one's control group:
-// limits are for the program alone. The program has the user, umask, folder,
-// environment and control group of the order, a session of its own, and none of
-// the init's files. The init's environment holds nothing of the program's: what a
-// loader would read there must not work on a process with more rights.
+// The init has the user and the cgroup of its parent, so limits apply only to the program. The program gets the user,
+// umask, directory, environment and cgroup from the order. It has its own session and inherits none of the init's
+// files. The init does not get the program's environment, because variables for the dynamic loader must not affect a
+// more privileged process.
 //
-// Mounts that the program makes are gone with it, and no other process sees them; those
-// that the host makes meanwhile appear there too.
+// Mounts that the program creates are invisible to the host and disappear with the namespace. Mounts that the host
+// creates later also appear in the namespace.
 //
-// # What it takes
+// # Requirements
 //
-// Root with CAP_SYS_ADMIN; or, for another user, a kernel that lets it make user
-// namespaces. There the program keeps its own user, which is the only one it can
-// see, so that programs like sudo do nothing.
+// The caller must be root with CAP_SYS_ADMIN, or the kernel must allow unprivileged user namespaces. In a user
+// namespace, the program keeps its user and no other user is mapped, so programs such as sudo do not work.
 //
-// # When things fail
+// # Failures
 //
-//   - The parent dies: the parent-death signal kills the init, and with it all. Where
-//     that came before the signal was set, the init finds its socket closed, and
-//     ends.
-//   - The init is killed: all is dead, and the socket ends without a message.
-//   - The init hangs, in the exec of a program on a file system that has gone away:
-//     the parent kills it, which ends the exec if the kernel lets it.
+//   - If the parent dies, the parent-death signal kills the init and with it all other processes. If the parent died
+//     before that signal was set, the init finds its socket closed and exits.
+//   - If the init is killed, all processes die, and the socket is closed without a message.
+//   - If the init hangs in the exec of a program on an unresponsive file system, the parent kills it. That aborts the
+//     exec if the kernel allows it.
 package pidns

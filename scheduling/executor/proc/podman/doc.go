@@ -1,36 +1,40 @@
-// Package podman runs the container of an attempt by podman, inside the attempt's control group.
+// Package podman runs the container of an attempt with podman, inside the attempt's cgroup.
 //
 // # The monitor
 //
-// A container is no child of podman: conmon detaches, and holds it. To end podman ends nothing. So the process manager
-// forks a monitor, [Main]: this same executable, known by its arguments ([Wanted]). It takes its order and reports as
-// the init of package pidns does, but makes no namespace: podman keeps pids in files that all of its calls share.
+// A container is a child of conmon, which detaches from podman, so killing podman does not stop the container. The
+// process manager therefore forks a monitor, [Main], which is this executable started with special arguments
+// ([Wanted]). The monitor receives its order and reports results in the same way as the init of package pidns. It
+// creates no PID namespace, because podman stores PIDs in files that all its invocations share.
 //
 //	started --> podman create --> podman start --attach --> ended --> podman rm
 //	                 \                   \
 //	                  `-------------------`--> failed: the container never ran
 //
-// The attempt has started once the monitor has. So a slow pull counts towards its timeout and not towards the expiry of
-// its start, and a kill or a lapse of contact ends the pull. Only podman start runs in the control group, and with it
-// conmon and the container. The monitor adopts them, so they stay below the supervisor. A pull is not held to the
-// limits, and the process that rootless podman keeps for each user belongs to no attempt.
+// The attempt counts as started once the monitor has started. A slow image pull therefore counts toward the attempt's
+// timeout and not toward the expiry of its start, and a kill or a lapse of contact aborts the pull.
 //
-// # Control groups
+// Only "podman start" runs in the attempt's cgroup, together with conmon and the container. The monitor adopts them, so
+// they remain descendants of the supervisor. The attempt's limits do not apply to a pull, and the process that rootless
+// podman keeps for each user belongs to no attempt.
 //
-// Podman is to make none (--cgroups=disabled), which takes crun. Where it has runc instead and the attempt is tracked by
-// version 1, runc makes groups below those that it is in. With version 2 it would make them elsewhere: there podman's
-// refusal is the attempt's result. Podman gets no way to a user's systemd, which would move it to a scope.
+// # Cgroups
 //
-// The containers of a user's named networks share a DNS server and, if podman is rootless, a process that connects them to
-// the outside. These helpers start in the group of the first attempt that needs them. When that attempt ends, the monitor
-// moves them to its own group, and podman stops them after the last container.
+// Podman is told not to create cgroups (--cgroups=disabled), which requires crun. If podman uses runc and the attempt
+// is tracked with cgroup v1, runc creates its groups below the attempt's groups. With cgroup v2, runc would create them
+// elsewhere, so the attempt fails with podman's error. Podman is given no access to the user's systemd instance, which
+// would move it to another scope.
 //
-// # When things fail
+// The containers in a user's named networks share a DNS server and, if podman is rootless, a process that connects them
+// to the outside. These helpers start in the cgroup of the first attempt that needs them. When that attempt ends, the
+// monitor moves them to its own cgroup, and podman stops them after the last container.
 //
-//   - SIGTERM to the monitor: every process of the container gets one, once. Podman and conmon get none. If there is no
-//     such process yet, the first one is killed as it appears.
-//   - The parent dies: the monitor finds its socket closed, kills the container ([Killer]) and removes it.
-//   - The monitor dies: the parent kills the container. The next monitor of that user removes it.
-//   - Both die at once: the container runs until the next process manager on that directory kills its group.
-//   - Podman hangs after the end: the monitor gives it up after a minute.
+// # Signals and failures
+//
+//   - When the monitor receives SIGTERM, it sends one SIGTERM to every process of the container, but not to podman or
+//     conmon. If the container has no process yet, its first process is killed as soon as it appears.
+//   - If the parent dies, the monitor finds its socket closed, kills the container ([Killer]) and removes it.
+//   - If the monitor dies, the parent kills the container. The next monitor of that user removes it.
+//   - If both die at once, the container runs until the next process manager on that directory kills its cgroup.
+//   - If podman hangs after the container has ended, the monitor stops waiting for it after a minute.
 package podman

@@ -1,12 +1,12 @@
 // Package sysmon makes the Go runtime's monitor thread wake less often.
 //
-// Whenever a goroutine runs, that thread looks every 20 µs for one that blocks in a system call. A node
-// wakes briefly and often, so these looks were a third of an idle node's processor time. The runtime has
-// no setting for them. Linux has one: a thread's timer slack is how much longer than asked it may sleep.
+// While any goroutine runs, that thread checks every 20 µs for goroutines that are blocked in system calls. A node
+// wakes briefly and often, so these checks would take a third of an idle node's CPU time. The runtime has no setting
+// for them, so this package raises the thread's timer slack, which is the extra time that Linux may add to each sleep.
 //
-// The price is that goroutines wait some milliseconds while all processors of the runtime are held by
-// system calls. And slack is inherited: by the threads that the monitor starts, whose timers would be late,
-// and by what those fork. So [Sweep] resets such threads, and a thread that forks calls [ResetThread].
+// This has two costs. Goroutines can wait a few milliseconds while all processors of the runtime are blocked in system
+// calls. In addition, timer slack is inherited by the threads that the monitor starts and by the processes that they
+// fork, whose timers would be late. [Sweep] resets such threads, and a thread must call [ResetThread] before it forks.
 package sysmon
 
 import (

@@ -1,5 +1,6 @@
-// Package sendtest has servers for tests that stand in for the services of receivers. Each checks a request as its
-// service documents it, answers as that does, and records what it has accepted. They share no code with package send.
+// Package sendtest provides fake servers for the services of receivers. Each server validates requests and responds as
+// the documentation of its service describes, and records the messages that it accepts. The servers share no code with
+// package send.
 //
-// Rate limits are counted by the clock in [Options]. All methods are safe for concurrent use.
+// Rate limits use the clock in [Options]. All methods are safe for concurrent use.
 package sendtest

@@ -1,8 +1,8 @@
-// Command build bundles the web page's sources into the files that package ui embeds. It runs in
-// transport/httpapi/ui, after "npm ci"; "make ui" does both.
+// Command build bundles the sources of the web UI into the files that package ui embeds. Run it in transport/httpapi/ui
+// after "npm ci"; "make ui" does both.
 //
-// The same sources and package-lock.json give the same bytes, in any folder and on any day. A warning of
-// esbuild is an error, and after an error in the sources nothing is written.
+// The build is reproducible: the same sources and package-lock.json give the same bytes, in any directory and at any
+// time. Warnings from esbuild are treated as errors, and nothing is written if the sources have an error.
 package main
 
 import (

@@ -1,2 +1,2 @@
-// Package clockfile stores cluster time in the data dir, so that it survives a restart of the agent.
+// Package clockfile stores cluster time in the data directory, so that it survives a restart of the agent.
 package clockfile

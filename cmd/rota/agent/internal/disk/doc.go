@@ -1,3 +1,3 @@
-// Package disk watches the free space of the data dir. It warns when space is low, has old job output removed, and
-// delays the start of an agent while the disk is full.
+// Package disk watches the free space in the data directory. It warns when space is low, triggers the removal of old
+// job output, and delays the start of an agent while the disk is full.
 package disk

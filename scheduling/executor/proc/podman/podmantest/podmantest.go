@@ -1,4 +1,5 @@
-// Package podmantest gives a test the real podman with a storage of its own, and one image in it. No registry is asked.
+// Package podmantest provides tests with the real podman, using a private storage that contains one image. It contacts
+// no registry.
 package podmantest
 
 import (
