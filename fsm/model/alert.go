@@ -6,15 +6,15 @@ import (
 	"strings"
 )
 
-// Events of jobs that only receivers get.
+// Events of jobs that are sent only to receivers, and not to notify blocks.
 const (
-	// EventStart: a run has started.
+	// EventStart means that a run has started.
 	EventStart = "start"
-	// EventLate: a run has not started within its job's late_after.
+	// EventLate means that a run has not started within its job's late_after.
 	EventLate = "late"
-	// EventRecovered: the alerts about a job, or one about the cluster, are over.
+	// EventRecovered means that the alerts of a job, or an alert of the cluster, are resolved.
 	EventRecovered = "recovered"
-	// EventApproval: a task waits for a person to approve or reject it.
+	// EventApproval means that a task is waiting for a user to approve or reject it.
 	EventApproval = "approval"
 )
 
@@ -29,20 +29,20 @@ const (
 	EventReceiverFailing = "receiver_failing"
 )
 
-// Events that no on names.
+// Events that cannot be listed in the attribute "on".
 const (
 	EventTest      = "test"
 	EventHeartbeat = "heartbeat"
 )
 
-// How long things take before they are events.
+// Durations after which a problem becomes an event.
 const (
 	// DefaultLateAfter is the default of a job's late_after.
 	DefaultLateAfter = Duration(60e9)
-	// ConditionFor is how long a problem of the cluster lasts before it is an event, and how long it has been
-	// over before it has recovered. An election, or the restart of an agent, takes less.
+	// ConditionFor is how long a problem of the cluster must last before it becomes an event, and how long it must be
+	// absent before it counts as recovered. It is longer than an election or the restart of an agent.
 	ConditionFor = Duration(30e9)
-	// ReceiverFailingFor is how long the tries for a receiver fail before that is such a problem.
+	// ReceiverFailingFor is how long deliveries to a receiver must fail before that counts as a problem of the cluster.
 	ReceiverFailingFor = Duration(300e9)
 )
 
@@ -63,7 +63,7 @@ func defaultClusterEvents() []string {
 	return []string{EventNodeLost, EventNoLeader, EventClockOff, EventDiskFull, EventReceiverFailing}
 }
 
-// IsProblem reports whether an event is bad news.
+// IsProblem reports whether an event indicates a problem.
 func IsProblem(event string) bool {
 	switch event {
 	case EventStart, EventSuccess, EventRecovered, EventApproval, EventTest, EventHeartbeat:
@@ -72,15 +72,15 @@ func IsProblem(event string) bool {
 	return true
 }
 
-// Alert is a problem that concerns a receiver, and that is not over. Those of a job end with a
-// success that is at least as new, those of the cluster with their condition.
+// Alert is an open problem that concerns a receiver. The alert of a job is resolved by a success that is at least as
+// new, and an alert of the cluster is resolved when its condition ends.
 type Alert struct {
-	// Event is the latest of its kind, without output. Its namespace is the receiver's.
+	// Event is the latest event of this alert, without output. Its namespace is that of the receiver.
 	Event    `codec:"ev"`
 	Receiver string `codec:"r"`
-	// Since is when the first one occurred.
+	// Since is when the first event of this alert occurred.
 	Since Time `codec:"s"`
-	// Incident is its key at a service that keeps incidents. The alerts of a burst share one.
+	// Incident is the alert's key in a service that tracks incidents. The alerts of a burst share one key.
 	Incident string `codec:"i,omitempty"`
 	// For is the least Recency of a success that resolves it.
 	For Time `codec:"f,omitempty"`
@@ -107,19 +107,19 @@ type Resolved struct {
 	Event string `codec:"e" json:"event"`
 	// Since is the time at which the alert was opened.
 	Since Time `codec:"s" json:"since"`
-	// Incident is set if that ends with this alert.
+	// Incident is set if the incident ends together with this alert.
 	Incident string `codec:"i,omitempty" json:"-"`
 }
 
-// Burst counts the alerts that a receiver has opened since a time, for BurstFor or its group_for.
+// Burst counts the alerts that a receiver has opened within a period, which lasts BurstFor or the receiver's group_for.
 type Burst struct {
 	Since  Time `codec:"s,omitempty"`
 	Alerts int  `codec:"n,omitempty"`
-	// Incident is shared by those past BurstIncidents.
+	// Incident is the key that is shared by all alerts after the first BurstIncidents.
 	Incident string `codec:"i,omitempty"`
 }
 
-// BurstIncidents is how many alerts within BurstFor are incidents of their own.
+// BurstIncidents is the number of alerts within BurstFor that get separate incidents.
 const (
 	BurstIncidents = 3
 	BurstFor       = Duration(60e9)
@@ -129,11 +129,12 @@ const (
 type Condition struct {
 	// Event is one of ClusterEvents.
 	Event string `codec:"e"`
-	// Subject is the name of the node, or the key of the receiver; empty if it is about the whole cluster.
+	// Subject is the name of the affected node or the key of the affected receiver. It is empty if the problem concerns
+	// the whole cluster.
 	Subject string `codec:"s,omitempty"`
-	// Namespace is that of the receiver that fails.
+	// Namespace is the namespace of the failing receiver.
 	Namespace string `codec:"ns,omitempty"`
-	// Text is a sentence for people, which names the subject.
+	// Text is a human-readable description that names the subject.
 	Text string `codec:"t,omitempty"`
 }
 
@@ -147,9 +148,9 @@ const AllWorkersSubject = WorkersSubject + "*"
 // IsWorkersSubject reports whether the subject of a condition is a group of workers.
 func IsWorkersSubject(subject string) bool { return strings.HasPrefix(subject, WorkersSubject) }
 
-// IsCondition reports whether a time without a leader was long enough to be an event.
+// IsCondition reports whether a period without a leader was long enough to be an event.
 func (o *Outage) IsCondition() bool { return o.Until >= o.From.Add(ConditionFor) }
 
-// IncidentOf returns the key of the incident that an alert has for itself. about is its job, or the subject of
-// its condition. Keys are unique for one receiver.
+// IncidentOf returns the incident key of an alert that is not part of a burst. about is the alert's job, or the subject
+// of its condition. Keys are unique within one receiver.
 func IncidentOf(event, about string) string { return event + "/" + about }

@@ -33,7 +33,7 @@ type Actor struct {
 	At Time `codec:"t" json:"time"`
 }
 
-// Kinds of actors, by what they have shown.
+// Kinds of actors, according to the credential that they presented.
 const (
 	ActorToken     = "token"
 	ActorOIDC      = "oidc"
@@ -41,7 +41,7 @@ const (
 	ActorAnonymous = "anonymous"
 )
 
-// String names the actor in a sentence; "" of nil.
+// String returns the actor's name for use in a sentence, or "" if the actor is nil.
 func (a *Actor) String() string {
 	switch {
 	case a == nil:
@@ -54,7 +54,7 @@ func (a *Actor) String() string {
 	return cmp.Or(a.Name, a.Kind)
 }
 
-// By returns " by who" for a sentence; "" if that is not known.
+// By returns " by NAME" for use in a sentence, or "" if the actor is unknown.
 func By(who string) string {
 	if who == "" {
 		return ""

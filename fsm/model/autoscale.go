@@ -61,7 +61,7 @@ type ScaleHours struct {
 	Max int `codec:"ma" json:"max"`
 }
 
-// String returns the hours as a person gives them: "sat,sun 08:00-18:00 5-20".
+// String formats the hours in the syntax that users write, such as "sat,sun 08:00-18:00 5-20".
 func (h ScaleHours) String() string {
 	return strings.TrimSpace(fmt.Sprintf("%s %s-%s %d-%d", strings.Join(h.Days, ","), h.From, h.To, h.Min, h.Max))
 }
@@ -76,11 +76,12 @@ const (
 	ProviderWebhook = "webhook"
 )
 
-// Bounds of the autoscaler's settings.
+// Limits of the autoscaler's settings.
 const (
-	// MaxNodes bounds the nodes of one change of size. Before FeatureLargeAutoscale it also bounds the settings.
+	// MaxNodes is the maximum number of nodes in one scaling event. Before FeatureLargeAutoscale, it also limits the
+	// settings.
 	MaxNodes = 1000
-	// MaxScaledNodes bounds max and max_per_hour.
+	// MaxScaledNodes is the upper limit of max and max_per_hour.
 	MaxScaledNodes = 10_000
 
 	maxScaleHours    = 24
@@ -92,10 +93,10 @@ const (
 	minScaleWindow   = Duration(5e9)
 )
 
-// On reports whether the cluster scales itself.
+// On reports whether autoscaling is enabled.
 func (a *Autoscale) On() bool { return a.Provider != "" }
 
-// Buys reports whether the provider makes machines, which then have to join.
+// Buys reports whether the provider creates new machines, which must then join the cluster.
 func (a *Autoscale) Buys() bool { return a.On() && a.Provider != ProviderStandby }
 
 // Ignores reports whether a node, which may be nil, is a worker that the autoscaler neither counts nor removes.
@@ -108,8 +109,8 @@ const maxWorkerTokens = 100
 
 const defaultJoinWithin = Duration(900e9)
 
-// AdmitAutoscale refuses settings that the cluster may not write yet. A default that a client has read and sends back
-// is taken out.
+// AdmitAutoscale rejects settings that the cluster's log format does not support yet. It removes default values that a
+// client has read and sent back.
 func (s *Settings) AdmitAutoscale(a *Autoscale) error {
 	large := func(h ScaleHours) bool { return h.Max > MaxNodes }
 	if a.On() && (max(a.Max, a.MaxPerHour) > MaxNodes || slices.ContainsFunc(a.Hours, large)) && !s.Supports(FeatureLargeAutoscale) {
@@ -130,7 +131,7 @@ func (s *Settings) AdmitAutoscale(a *Autoscale) error {
 	return nil
 }
 
-// WithDefaults fills in what is not set.
+// WithDefaults returns the settings with defaults for the fields that are not set.
 func (a Autoscale) WithDefaults() Autoscale {
 	setDefault(&a.UpAt, 0.8)
 	setDefault(&a.DownAt, 0.3)
@@ -209,14 +210,17 @@ func webURL(text string) bool {
 	return err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != "" && len(text) <= maxProviderBytes
 }
 
-// Kinds of a change of size.
+// Kinds of scaling events.
 const (
 	ScaleUp   = "up"
 	ScaleDown = "down"
 )
 
-// States of a step. Down: pending -> draining -> removing -> leaving -> done. Up: pending -> joining -> done, or missing,
-// which becomes done if the machine joins after all, and written_off if an operator says that it will not. Each may fail.
+// States of a scaling step. Any step can fail.
+//
+// A step that removes a node passes through pending, draining, removing, leaving and done. A step that adds a node
+// passes through pending, joining and done. If the machine does not join in time, the step is missing. It then becomes
+// done if the machine joins later, or written_off if an operator declares that it will not.
 const (
 	ScaleJoining    = "joining"
 	ScaleMissing    = "missing"
@@ -278,15 +282,16 @@ type ScaleStep struct {
 	Error string `codec:"e,omitempty" json:"error,omitempty"`
 }
 
-// Ended reports whether nothing is left to do for the step.
+// Ended reports whether the step needs no further action.
 func (s *ScaleStep) Ended() bool {
 	return s.State == ScaleDone || s.State == ScaleFailed || s.State == ScaleMissing || s.State == ScaleWrittenOff
 }
 
-// ScaleCalledOff begins the error of a step that was given up on purpose: it is no fault.
+// ScaleCalledOff is the prefix of the error of a step that was cancelled deliberately. Such a step is not a failure.
 const ScaleCalledOff = "called off: "
 
-// Missing returns the requests of an event whose machines were paid for, perhaps, and have not joined in time.
+// Missing returns the event's requests whose machines have not joined in time, although they may have been created and
+// may cost money.
 func (e *ScaleEvent) Missing() (requests []string) {
 	for i := range e.Steps {
 		if e.Steps[i].State == ScaleMissing {
@@ -296,10 +301,10 @@ func (e *ScaleEvent) Missing() (requests []string) {
 	return requests
 }
 
-// CountsForHour reports whether the steps of an event count against MaxPerHour at a time.
+// CountsForHour reports whether the event's steps count against MaxPerHour at the given time.
 func (e *ScaleEvent) CountsForHour(now Time) bool {
 	return e.Kind == ScaleUp && e.At.Add(Duration(3600e9)) > now
 }
 
-// Ended reports whether the event has been carried out, as far as it could.
+// Ended reports whether all steps of the event have ended, successfully or not.
 func (e *ScaleEvent) Ended() bool { return e.EndedAt != 0 }

@@ -1,8 +1,8 @@
 package model
 
-// Bounds of backfills.
+// Limits of backfills.
 const (
-	// MaxBackfills bounds the times that are remembered of a job.
+	// MaxBackfills is the maximum number of backfill times that are stored for a job.
 	MaxBackfills = 50_000
 	MaxParallel  = 100
 )
@@ -16,9 +16,9 @@ type Backfill struct {
 	Job string `codec:"j" json:"job"`
 	// Time is the past scheduled time.
 	Time Time `codec:"t" json:"time"`
-	// Row is the key of the row of the ledger by which the time was skipped; unset if it was not.
+	// Row is the key of the ledger row that records the time as skipped. It is unset if the time was not skipped.
 	Row Time `codec:"ro,omitempty" json:"-"`
-	// Healed: a run has succeeded, and was counted for that row.
+	// Healed is true if a run has succeeded and was counted for that row.
 	Healed bool `codec:"h,omitempty" json:"-"`
 	// Trigger is the kind of request: heal or backfill.
 	Trigger string `codec:"tr" json:"trigger"`

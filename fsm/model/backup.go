@@ -17,14 +17,14 @@ type BackupHeader struct {
 	Format int `json:"format"`
 }
 
-// RestoreOptions say what a restore is to do.
+// RestoreOptions are the options of a restore.
 type RestoreOptions struct {
-	// NoHistory leaves out runs, notifications and the outcomes of past fires.
+	// NoHistory omits runs, notifications and the outcomes of past fires.
 	NoHistory bool `codec:"nh,omitempty" json:"no_history,omitempty"`
-	// CatchUp has the misfire policies decide on what was due since the backup; otherwise all
-	// of it is skipped.
+	// CatchUp applies the misfire policies to the times that were due since the backup. Otherwise, all those times are
+	// skipped.
 	CatchUp bool `codec:"cu,omitempty" json:"catch_up,omitempty"`
-	// Force replaces a state that has jobs.
+	// Force allows the restore to replace a cluster that has jobs.
 	Force bool `codec:"f,omitempty" json:"force,omitempty"`
 }
 
@@ -46,6 +46,6 @@ type RestoreResult struct {
 	// RestoredTokens is the number of tokens in the backup that are valid in this cluster. This can include tokens that
 	// were revoked after the backup was made.
 	RestoredTokens int `json:"restored_tokens,omitempty"`
-	// Backup is how the connections of the backup's cluster were secured.
+	// Backup describes how the connections of the backup's cluster were secured.
 	Backup Security `json:"-"`
 }

@@ -2,7 +2,7 @@ package model
 
 import "time"
 
-// The years that a Calendar may be of: in every zone they lie where schedules may.
+// The range of years for a Calendar. In every time zone, these years lie within the range that schedules support.
 const (
 	MinCalendarYear = 1971
 	MaxCalendarYear = 2198

@@ -7,20 +7,21 @@ import (
 	"github.com/rota-scheduler/rota/fsm/input"
 )
 
-// JobStart is what a run hands to the job that one of its notify blocks starts. It is taken when the event occurs.
+// JobStart holds the values that a run passes to the job that one of its notify blocks starts. They are captured when
+// the event occurs.
 type JobStart struct {
-	// Params have their references replaced. Output is the last line of the task of params_from.
+	// Params are the parameters, with references expanded. Output is the last line of the task that params_from names.
 	Params map[string]string `codec:"p,omitempty"`
 	Output string            `codec:"o,omitempty"`
 	// For is the run's WorkTime.
 	For Time `codec:"f,omitempty"`
-	// Problem says why the values cannot be had; the job is then not started.
+	// Problem explains why the values are unavailable. If it is set, the job is not started.
 	Problem string `codec:"e,omitempty"`
 	// Secrets are the secrets that Params and Output may contain.
 	Secrets []string `codec:"se,omitempty"`
 }
 
-// MaxStartBytes bounds the values of a JobStart together.
+// MaxStartBytes is the maximum total size of the values of a JobStart.
 const MaxStartBytes = 16 << 10
 
 // isCallback reports whether the block is of a task, or starts a job: FleetFormat brings those.

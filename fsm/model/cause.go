@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// Kinds of causes for which a time was skipped, or a run waited.
+// Kinds of causes that explain why a scheduled time was skipped or a run waited.
 const (
 	CauseOverlap     = "overlap"    // another run of the job was active
 	CauseQueueFull   = "queue_full" // too many runs of the job waited
@@ -18,27 +18,27 @@ const (
 	CauseChanged     = "changed" // a new version of the job was applied
 	CauseRestored    = "restored"
 	CauseNoLeader    = "no_leader"
-	CauseBehind      = "behind"    // there was a leader, and it decided too late
+	CauseBehind      = "behind"    // the leader decided too late
 	CauseClockSet    = "clock_set" // cluster time was set past it
-	CauseRepeated    = "repeated"  // cluster time was set back, and it came a second time
+	CauseRepeated    = "repeated"  // it occurred again after cluster time was set back
 	CauseConstraint  = "constraint"
 	CauseCapacity    = "capacity"
 	CausePool        = "pool"
 	CauseQuota       = "quota" // the namespace has reached a limit of its quota
 	CauseNoNode      = "no_node"
 	CauseDrained     = "drained"
-	CauseClockOff    = "clock_off" // the wall clock of a node
+	CauseClockOff    = "clock_off" // a node's wall clock differs from cluster time
 	CauseDiskFull    = "disk_full"
 	CauseNodeLost    = "node_lost"
 	CauseNodeFaulty  = "node_faulty" // starts fail on a node
 	CauseQuarantined = "quarantined" // a node lacks something that the task needs
-	CauseNodeLate    = "node_late"   // a node had it, and did not get to start it
+	CauseNodeLate    = "node_late"   // the assigned node did not start it in time
 	CauseNoApp       = "no_app"      // the executor app that a task calls is not declared
 	CauseNoExecutor  = "no_executor" // no executor of that app is registered
 	CauseDelayed     = "delayed"     // the run was requested for a later time
 )
 
-// Kinds of causes for which a run did not succeed, besides CauseNodeLost and CauseRestored.
+// Kinds of causes that explain why a run did not succeed. CauseNodeLost and CauseRestored can do so too.
 const (
 	CauseExit        = "exit"
 	CauseMemory      = "memory"
@@ -58,14 +58,14 @@ const (
 
 // Kinds of causes for which a job is stalled.
 const (
-	CauseStalled    = "stalled"     // it keeps being due, and no run succeeds or fails
+	CauseStalled    = "stalled"     // the job is due repeatedly, but no run succeeds or fails
 	CauseNoUpstream = "no_upstream" // a job that it follows has been deleted
 )
 
-// LateAfter is from how long after its time a start counts as late.
+// LateAfter is the delay after the scheduled time from which a start counts as late.
 const LateAfter = Duration(1e9)
 
-// MaxCauseItems bounds each list of a cause.
+// MaxCauseItems is the maximum length of each list in a cause.
 const MaxCauseItems = 5
 
 // Cause explains why something happened, as far as that was known at the time. Its kind determines which other fields
@@ -114,7 +114,7 @@ type NodeGroup struct {
 	Names []string `codec:"n,omitempty" json:"names,omitempty"`
 }
 
-// String returns the text; "" of nil.
+// String returns the cause's message, or "" if the cause is nil.
 func (c *Cause) String() string {
 	if c == nil {
 		return ""
@@ -122,7 +122,7 @@ func (c *Cause) String() string {
 	return c.Text
 }
 
-// Bounded returns what the log keeps of a cause; nil of nil.
+// Bounded returns the cause truncated to the size that the log stores, or nil if the cause is nil.
 func (c *Cause) Bounded() *Cause {
 	if c == nil {
 		return nil
@@ -137,7 +137,7 @@ func (c *Cause) Bounded() *Cause {
 	return &kept
 }
 
-// Is reports whether there is a cause, and of that kind.
+// Is reports whether the cause is not nil and has the given kind.
 func (c *Cause) Is(kind string) bool { return c != nil && c.Kind == kind }
 
 // Outage is a period during which the cluster had no leader.
@@ -151,7 +151,7 @@ type Outage struct {
 	Restarted bool `codec:"r,omitempty" json:"restarted,omitempty"`
 }
 
-// Cause returns the outage as the cause of what it held up.
+// Cause returns the outage as the cause of the work that it delayed.
 func (o Outage) Cause() *Cause {
 	lasted := o.Until.Sub(o.From).Round(time.Second).String()
 	if o.Restarted {
@@ -163,5 +163,5 @@ func (o Outage) Cause() *Cause {
 	}
 }
 
-// WaitsForLeader is what a pending shard waits for that has nothing in its way.
+// WaitsForLeader is the reason for a pending shard that nothing blocks, and that only waits to be placed by the leader.
 const WaitsForLeader = "waits for the leader to place it"

@@ -22,12 +22,12 @@ type Clock struct {
 	SetBy string `codec:"by,omitempty" json:"set_by,omitempty"`
 	// Skip is true if the scheduled times that the latest change jumped over get no runs.
 	Skip bool `codec:"s,omitempty" json:"skip,omitempty"`
-	// Eras are the stretches of cluster time before the changes, the oldest first.
+	// Eras are the periods of cluster time that preceded each change of the clock, oldest first.
 	Eras []Era `codec:"e,omitempty" json:"-"`
 }
 
-// Era is a stretch of cluster time whose due times were decided by the entries of the log after
-// Since up to Until: what a change has passed over belongs to the era after it.
+// Era is a period of cluster time. Its scheduled times were decided by the log entries after Since, up to and including
+// Until. Times that a change of the clock skipped belong to the following era.
 type Era struct {
 	From  Time   `codec:"f,omitempty"`
 	To    Time   `codec:"t"`
@@ -35,8 +35,8 @@ type Era struct {
 	Until uint64 `codec:"u"`
 }
 
-// ClockOrZero returns what was made of cluster time; the zero Clock if nothing ever was, or there
-// are no settings.
+// ClockOrZero returns the record of changes to cluster time. It returns the zero Clock if there were none or if the
+// settings are nil.
 func (s *Settings) ClockOrZero() Clock {
 	if s == nil || s.Clock == nil {
 		return Clock{}
@@ -44,17 +44,17 @@ func (s *Settings) ClockOrZero() Clock {
 	return *s.Clock
 }
 
-// Bounds of the differences between wall clocks.
+// Thresholds for the differences between clocks.
 const (
-	// ClocksAgree: wall clocks that are closer to each other show the same time.
+	// ClocksAgree is the difference below which two wall clocks count as showing the same time.
 	ClocksAgree = Duration(500e6)
-	// ClockWrong: cluster time that is further from most wall clocks has to be put right by
-	// hand, since it follows them slowly.
+	// ClockWrong is the difference between cluster time and most wall clocks above which an operator must set cluster
+	// time, because it adjusts only slowly.
 	ClockWrong = Duration(5e9)
 )
 
-// MostClocks returns the median of the nodes' wall clocks, each given by how far it is ahead
-// of a common time, and whether most of so many nodes agree with it.
+// MostClocks returns the median of the nodes' wall clocks, which are given as offsets from a common time. It also
+// reports whether a majority of the given number of nodes agrees with that median.
 func MostClocks(ahead []Duration, nodes int) (median Duration, agreed bool) {
 	if len(ahead) == 0 {
 		return 0, false

@@ -7,10 +7,10 @@ import (
 	"github.com/hashicorp/go-msgpack/v2/codec"
 )
 
-// Opcode identifies a command in the log. Numbers are only ever added.
+// Opcode identifies a command in the log. Opcodes are never changed or reused.
 type Opcode uint16
 
-// The opcodes, with what proposes them.
+// The opcodes. Their comments say what proposes each command.
 const (
 	OpBatch          Opcode = 1  // the proposer, around what is in flight
 	OpPutJobs        Opcode = 2  // PUT /v1/jobs: all of them or none
@@ -116,8 +116,8 @@ const (
 	OpRetryRunWith   Opcode = 222 // POST /v1/runs/{id}/retry with update or from_tasks
 )
 
-// MaxCommandBytes bounds one entry. It is what a follower must be able to take
-// within an election timeout.
+// MaxCommandBytes is the maximum size of one log entry. A follower must be able to receive that much within an election
+// timeout.
 const MaxCommandBytes = 8 << 20
 
 // handle is the one msgpack configuration: canonical, so that equal values are
@@ -130,7 +130,7 @@ func handle() *codec.MsgpackHandle {
 	return h
 }
 
-// Msgpack is the configuration of Marshal, for what writes many values. It must not be changed.
+// Msgpack is the configuration that Marshal uses, for callers that encode many values. It must not be modified.
 var Msgpack = handle()
 
 // To make an encoder or a decoder costs about as much as a small value does, so they are used again.
@@ -162,10 +162,10 @@ func encode(v any, use func([]byte)) {
 	}
 }
 
-// Marshal writes a value as the log and the snapshots have it: equal values are equal bytes.
+// Marshal encodes a value in the format of the log and of snapshots. Equal values give equal bytes.
 func Marshal(v any) []byte { return Append(nil, v) }
 
-// Append appends to b what Marshal returns.
+// Append appends the result of Marshal to b.
 func Append(b []byte, v any) []byte {
 	encode(v, func(encoded []byte) { b = append(b, encoded...) })
 	return b
@@ -177,9 +177,8 @@ func encodedBytes(v any) (n int) {
 	return n
 }
 
-// Unmarshal reads from bytes, never from a stream: a stream's decoder allocates what
-// a length claims before it has seen that much. What it returns shares nothing
-// with b.
+// Unmarshal decodes b. The result shares no memory with b. It takes bytes and not a stream, because a stream decoder
+// allocates a declared length before it has received that much data.
 func Unmarshal(b []byte, v any) error {
 	if b == nil {
 		b = []byte{} // given nil, a decoder keeps what it had
@@ -194,8 +193,8 @@ func Unmarshal(b []byte, v any) error {
 	return nil
 }
 
-// EnvelopeBytes is what an entry of the log holds besides its command.
+// EnvelopeBytes is the size of a log entry without its command.
 const EnvelopeBytes = 6
 
-// EntryBytes returns how many bytes of the log a command takes; at most MaxCommandBytes may.
+// EntryBytes returns the size of the log entry for a command. It must not exceed MaxCommandBytes.
 func EntryBytes(command any) int { return EnvelopeBytes + encodedBytes(command) }

@@ -28,14 +28,14 @@ type Container struct {
 	Pull string `codec:"p,omitempty" json:"pull,omitempty"`
 }
 
-// When an image is fetched.
+// Policies for pulling an image.
 const (
 	PullMissing = "missing"
 	PullAlways  = "always"
 	PullNever   = "never"
 )
 
-// Bounds of a container. Podman's own processes count towards the limits of the attempt.
+// Limits of a container. Podman's own processes count toward the limits of the attempt.
 const (
 	MaxVolumes         = 64
 	MinContainerMemory = 32 << 20
@@ -43,7 +43,7 @@ const (
 	maxImageBytes      = 512
 )
 
-// NoDocker is why there is no docker driver, and what to write instead.
+// NoDocker is the message that explains why there is no docker driver and what to use instead.
 const NoDocker = "docker's containers belong to its daemon: they outlive the attempt and the supervisor, so a lost node could run one beside its replacement. " +
 	`Write driver = "podman", which runs the same images`
 
@@ -79,7 +79,8 @@ func (c *Container) places() []place {
 	return places
 }
 
-// CheckContainer refuses a task of the podman driver whose references have made of its texts what no job file may say.
+// CheckContainer validates a task of the podman driver after its references have been expanded. It rejects values that
+// a job file would not be allowed to contain.
 func (t *Task) CheckContainer() error {
 	var errs []error
 	t.containerTexts(func(field, text, want string) { errs = append(errs, fmt.Errorf("%s %.200q: %s", field, text, want)) })

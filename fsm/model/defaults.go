@@ -28,12 +28,12 @@ type NamespaceDefaults struct {
 	Defaults
 }
 
-// Empty reports whether no value is given.
+// Empty reports whether no default is set.
 func (d *Defaults) Empty() bool {
 	return d.Timezone == "" && d.User == "" && d.Overlap == "" && d.Retry == Retry{} && len(d.Notify) == 0
 }
 
-// Fill gives a job the values that it lacks. It changes no list that the job had: those may be shared.
+// Fill sets the job's unset fields to the defaults. It does not modify the job's existing slices, which may be shared.
 func (d *Defaults) Fill(s *JobSpec) {
 	s.Schedules, s.Tasks = slices.Clone(s.Schedules), slices.Clone(s.Tasks)
 	// A policy of the job would come before those of its schedules, for runs that none of them starts.
@@ -88,7 +88,7 @@ func (d NamespaceDefaults) Redacted() NamespaceDefaults {
 	return d
 }
 
-// Sample returns a job that takes all of the defaults, and is valid if they are.
+// Sample returns a job that uses all the defaults, and that is valid if they are.
 func (d *Defaults) Sample() *JobSpec {
 	s := &JobSpec{
 		Namespace: DefaultNamespace, Name: "defaults", ExpectedDuration: Day,
@@ -99,7 +99,7 @@ func (d *Defaults) Sample() *JobSpec {
 	return s
 }
 
-// Validate returns the rules that the defaults break, by the paths of their block. The zone is not checked.
+// Validate returns the errors in the defaults, with paths relative to their block. It does not check the time zone.
 func (d *Defaults) Validate() []*FieldError {
 	if i := slices.IndexFunc(d.Notify, Notify.isCallback); i >= 0 {
 		return []*FieldError{{indexed("notify", i), `defaults take notify "webhook" and notify "exec", for whole jobs`}}
@@ -111,8 +111,8 @@ func (d *Defaults) Validate() []*FieldError {
 	return errs
 }
 
-// ApplyDeclared applies calendars, executor apps and the defaults of namespaces with the rest of their files, all or nothing.
-// Rest has a new version of each job that names a calendar which changes.
+// ApplyDeclared atomically applies calendars, executor apps and namespace defaults together with the other objects of
+// their files. Rest includes a new version of each job that uses a changed calendar.
 type ApplyDeclared struct {
 	Calendars []WorkCalendar      `codec:"c,omitempty"`
 	Defaults  []NamespaceDefaults `codec:"d,omitempty"`
@@ -121,7 +121,7 @@ type ApplyDeclared struct {
 	Apps []ExecutorApp `codec:"a,omitempty"`
 }
 
-// MaxNamespaceDefaults is how many namespaces of a cluster may have defaults.
+// MaxNamespaceDefaults is the maximum number of namespaces that can have defaults.
 const MaxNamespaceDefaults = 1000
 
 // Kinds of a DeclaredResult.
@@ -145,7 +145,7 @@ type DeclaredResult struct {
 	Changed bool `json:"changed"`
 }
 
-// String names what it is about.
+// String returns the kind and the name of the object.
 func (r DeclaredResult) String() string {
 	if r.Kind == DeclaredDefaults {
 		return "defaults of namespace " + r.Namespace

@@ -17,21 +17,21 @@ const (
 	DriverJob      = "job"
 	DriverWait     = "wait"
 	DriverApproval = "approval"
-	// DriverDocker is no driver: see NoDocker.
+	// DriverDocker is not a supported driver; see NoDocker.
 	DriverDocker = "docker"
 )
 
-// Driver is how the attempts of a task are carried out. The executor has the code of each
-// (scheduling/executor/start.go); what else depends on the driver follows from this table.
+// Driver holds the properties of a task driver. The code that starts attempts is in scheduling/executor/start.go; all
+// other behavior that depends on the driver is derived from these properties.
 type Driver struct {
 	Name string
-	// Process: an attempt is a process, with a command, a user, limits and an output.
+	// Process is true if an attempt is a process, which has a command, a user, limits and output.
 	Process bool
-	// Script: the command is one for /bin/sh, and takes no arguments.
+	// Script is true if the command is a script for /bin/sh and takes no arguments.
 	Script bool
-	// Image: the process runs in a container, whose image may give the command.
+	// Image is true if the process runs in a container, whose image can supply the command.
 	Image bool
-	// Remote: an attempt has its effect on another machine, where nothing can end it.
+	// Remote is true if an attempt takes effect on another machine, where rota cannot stop it.
 	Remote bool
 	// ServersOnly is set if attempts are placed on servers, including those that run no jobs, and never on workers.
 	ServersOnly bool
@@ -60,11 +60,11 @@ func Drivers() []string {
 	return names
 }
 
-// DriverName returns the driver, exec if none is set.
+// DriverName returns the task's driver, which defaults to exec.
 func (t *Task) DriverName() string { return cmp.Or(t.Driver, DriverExec) }
 
-// DriverKind returns the properties of the task's driver. One that is unknown is
-// taken to run processes: that asks for most rights.
+// DriverKind returns the properties of the task's driver. An unknown driver is assumed to run processes, because that
+// requires the most rights.
 func (t *Task) DriverKind() *Driver {
 	name := t.DriverName()
 	for i := range drivers {

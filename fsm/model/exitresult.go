@@ -2,7 +2,7 @@ package model
 
 import "fmt"
 
-// Outcomes of an attempt. Each is a row of the table below as well.
+// Outcomes of an attempt. Each also has a row in the table below.
 const (
 	AttemptSucceeded   = "succeeded"
 	AttemptFailed      = "failed"
@@ -48,11 +48,10 @@ func attemptOutcomeOf(name string) attemptOutcome {
 	return attemptOutcome{name: name}
 }
 
-// IsFailure reports whether an attempt of that outcome failed.
+// IsFailure reports whether the outcome counts as a failure of the attempt.
 func IsFailure(outcome string) bool { return attemptOutcomeOf(outcome).failure }
 
-// WhyEnded returns why an attempt ended without success, in a few words; "" if that is not
-// known.
+// WhyEnded returns a short explanation of why an attempt did not succeed, or "" if that is unknown.
 func (a *Attempt) WhyEnded() string {
 	if attemptOutcomeOf(a.Outcome).own {
 		return a.Failure()
@@ -98,7 +97,7 @@ func (r *ExitResult) Code() int {
 	return max(r.ExitCode, 0)
 }
 
-// Failure says in a few words why an attempt failed.
+// Failure returns a short explanation of why an attempt failed.
 func (a *Attempt) Failure() string {
 	switch {
 	case a.Outcome == AttemptTimeout && a.IdleTimeout > 0:

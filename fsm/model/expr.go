@@ -18,7 +18,7 @@ type Expr struct {
 	Copies []string `codec:"c,omitempty" json:"copies,omitempty"`
 }
 
-// Bounds of expressions.
+// Limits of expressions.
 const (
 	MaxExprBytes = 16 << 10
 	MaxTaskExprs = 1000
@@ -56,7 +56,7 @@ func OnlyReference(text string) (string, bool) {
 	return spans[0].Text, true
 }
 
-// Show returns one of the task's texts for people, with the source of each expression in place of its number.
+// Show formats one of the task's strings for display, with the source of each expression in place of its number.
 func (t *Task) Show(text string) string {
 	spans, err := ScanText(text)
 	if err != nil || len(t.Exprs) == 0 {

@@ -1,28 +1,26 @@
 package model
 
-// Outcomes of a fire. An empty outcome means that the instant is committed but
-// nothing is known to have come of it yet.
+// Outcomes of a fire. An empty outcome means that the scheduled time is committed but not decided yet.
 const (
 	OutcomeRan     = "ran"
 	OutcomeSkipped = "skipped"
 )
 
-// Reasons of an outcome.
+// Reasons for an outcome.
 const (
 	ReasonOverlap    = "overlap"
 	ReasonMissed     = "missed"
 	ReasonPaused     = "paused"
 	ReasonBlackout   = "blackout"
 	ReasonSuperseded = "superseded"
-	// ReasonLost belongs to "ran": the fire may have started on a node that was
-	// lost, nobody knows.
+	// ReasonLost accompanies the outcome "ran". The fire may or may not have started on a node that was lost.
 	ReasonLost = "lost"
-	// ReasonRestored: the cluster was restored from a backup that does not have the outcome of
-	// the fire. It belongs to "skipped", and to "ran" where the fire may have started by then.
+	// ReasonRestored means that the cluster was restored from a backup that lacks the fire's outcome. It accompanies
+	// "skipped", or "ran" if the fire may have started before the backup.
 	ReasonRestored = "restored"
-	// ReasonCalendar: the schedule's only_on excludes the day.
+	// ReasonCalendar means that the schedule's only_on excludes the day.
 	ReasonCalendar = "calendar"
-	// ReasonShadow: the job is in shadow mode, in which it starts nothing.
+	// ReasonShadow means that the job is in shadow mode and starts nothing.
 	ReasonShadow = "shadow"
 )
 
@@ -50,7 +48,8 @@ type Fire struct {
 	// Count is the number of scheduled times from scheduled_at to until. It is set only if one record represents several
 	// times that were skipped.
 	Count int `codec:"c,omitempty" json:"count,omitempty"`
-	// Own is how many of those no other row stands for, where the leader had to count them.
+	// Own is the number of this row's scheduled times that no other row covers. It is set only if the leader had to
+	// count them.
 	Own *int `codec:"ow,omitempty" json:"-"`
 	// Cause explains why the fire was skipped, or why its run started late.
 	Cause *Cause `codec:"ca,omitempty" json:"cause,omitempty"`
@@ -71,10 +70,10 @@ type Fire struct {
 	HealResult RunState `codec:"hr,omitempty" json:"heal_result,omitempty"`
 }
 
-// Last returns the last time that the row stands for.
+// Last returns the last scheduled time that the row covers.
 func (f *Fire) Last() Time { return max(f.ScheduledAt, f.Until) }
 
-// Times returns for how many times the row stands; 1 if that is not known.
+// Times returns the number of scheduled times that the row covers, or 1 if that is unknown.
 func (f *Fire) Times() int {
 	if f.Own != nil {
 		return *f.Own
@@ -82,28 +81,29 @@ func (f *Fire) Times() int {
 	return max(f.Count, 1)
 }
 
-// Covers reports whether t is the row's time, or lies between its first and its last.
+// Covers reports whether t is the row's scheduled time, or lies between its first and last times.
 func (f *Fire) Covers(t Time) bool { return f.ScheduledAt <= t && t <= f.Last() }
 
-// Late reports whether its run started late.
+// Late reports whether the fire's run started late.
 func (f *Fire) Late() bool { return f.StartedAt > f.ScheduledAt.Add(LateAfter) }
 
-// Healable reports whether the schedule has run nothing for the row. A time that came twice was decided before.
+// Healable reports whether the row's scheduled time has had no run. A time that occurred twice is not healable, because
+// it was decided at its first occurrence.
 func (f *Fire) Healable() bool { return f.Outcome == OutcomeSkipped && !f.Cause.Is(CauseRepeated) }
 
-// Cursor is how far the leader has decided one schedule of a job.
+// Cursor records how far the leader has decided one schedule of a job.
 type Cursor struct {
 	Namespace string `codec:"ns" json:"namespace"`
 	Job       string `codec:"j" json:"job"`
 	Schedule  int    `codec:"s" json:"schedule"`
 	Version   uint64 `codec:"v" json:"version"`
-	// Next is the next instant to decide; unset when the schedule has none left.
+	// Next is the next scheduled time to decide. It is unset if the schedule has no further times.
 	Next Time `codec:"n" json:"next"`
-	// Decided is the last instant that was decided. Nothing at or before it is
-	// ever decided again under this version.
+	// Decided is the last scheduled time that was decided. No time up to it is decided again for this version of the
+	// job.
 	Decided Time `codec:"d,omitempty" json:"decided"`
-	// Rewound: cluster time was set back to Next, and the leader has yet to say what is due
-	// after that.
+	// Rewound is true if cluster time was set back to Next, and the leader has not yet computed the first scheduled
+	// time after that.
 	Rewound bool `codec:"rw,omitempty" json:"-"`
 }
 

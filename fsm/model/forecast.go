@@ -1,16 +1,17 @@
 package model
 
-// ForecastQuery asks what is due in a range.
+// ForecastQuery is a request for the fires that are due in a time range.
 type ForecastQuery struct {
 	Jobs Selector
-	// Range begins now if From is unset. If To is, it lasts an hour; for one job a day, or to its next time.
+	// Range begins now if From is unset. If To is unset, it lasts an hour or, for a single job, a day or until the
+	// job's next scheduled time.
 	Range
 	Now Time
-	// Without, Down and Voters hold IDs of nodes: those taken to be down, those that are, those that vote.
+	// Without, Down and Voters hold the IDs of the nodes that are assumed to be down, that are down, and that vote.
 	Without, Down, Voters map[string]bool
-	// Offset and Limit choose rows of each list. Limit also bounds the groups.
+	// Offset and Limit select the rows of each list. Limit also limits the number of groups.
 	Offset, Limit int
-	// Step is the width of bins; 0 asks for none. Group is "job", "ns", "label:KEY" or empty.
+	// Step is the width of the bins; zero requests no bins. Group is "job", "ns", "label:KEY" or empty.
 	Step  Duration
 	Group string
 }
@@ -48,7 +49,7 @@ type DueList struct {
 	Items []DueJob `json:"items"`
 }
 
-// Verdicts on times to come. VerdictSkipped is one on past times, too.
+// Verdicts for future times. VerdictSkipped is also used for past times.
 const (
 	VerdictRuns     = "runs"
 	VerdictWaits    = "waits"
@@ -56,16 +57,16 @@ const (
 	VerdictSkipped  = "skipped"
 )
 
-// Verdicts on past times.
+// Verdicts for past times.
 const (
 	VerdictSucceeded = "succeeded"
 	VerdictFailed    = "failed"
 	VerdictCancelled = "cancelled"
 	VerdictLate      = "late"
-	// VerdictRan: there is no result yet, or none was kept.
+	// VerdictRan means that the fire ran, but its run has no result yet or the result was not kept.
 	VerdictRan       = "ran"
 	VerdictUndecided = "undecided"
-	// VerdictUnrecorded: the schedule has times for which the ledger has no row.
+	// VerdictUnrecorded means that the ledger has no row for a scheduled time.
 	VerdictUnrecorded = "unrecorded"
 )
 

@@ -6,12 +6,11 @@ import (
 	"strings"
 )
 
-// A log format is a set of commands that a program must know to apply a log.
-// Each release that adds commands adds a format; which one a cluster may write is
-// replicated ([Settings]) and raised by the leader once every member knows it.
+// A log format is a set of commands that a program must know in order to apply a log. Each release that adds commands
+// adds a format. The format that a cluster may write is stored in its [Settings], and the leader raises it once every
+// member supports the newer format.
 const (
-	// BaseFormat is what a new cluster writes until its leader has heard of
-	// every member.
+	// BaseFormat is the format that a new cluster writes until its leader knows the versions of all members.
 	BaseFormat = 1
 	// Format is the newest format that this program knows.
 	Format = 8
@@ -19,13 +18,15 @@ const (
 
 // Names of whole formats, for tests and outside callers. To gate a behavior, use a [Feature].
 const (
-	// LedgerFormat brings causes, results and sums of outcomes, and the history of deleted jobs.
+	// LedgerFormat adds causes, the results and sums of outcomes, and the history of deleted jobs.
 	LedgerFormat = 4
-	// AlertFormat brings receivers with their alerts.
+	// AlertFormat adds receivers and their alerts.
 	AlertFormat = 5
-	// ImportFormat brings what jobs of other schedulers need: more schedules, calendars, triggers, defaults, shadow mode.
+	// ImportFormat adds the features that imported jobs need: more kinds of schedules, calendars, triggers, defaults
+	// and shadow mode.
 	ImportFormat = 6
-	// FleetFormat brings faulty nodes, bounds of scaling, containers, and more ways to cut tasks and to wait for others.
+	// FleetFormat adds faulty nodes, limits for autoscaling, containers, and more ways to shard tasks and to follow
+	// other jobs.
 	FleetFormat = 7
 )
 
@@ -83,8 +84,8 @@ var specFeatures = []struct {
 	{FeaturePlacementRules, "a constraint, affinity, spread, pool or max_per_node", (*JobSpec).places},
 }
 
-// Format returns the log format that the spec belongs to: a program that knows only
-// older ones would leave out a part of it, and so differ from the others.
+// Format returns the oldest log format that can represent the spec. A node that knows only older formats would drop a
+// part of the spec, and its state would differ from the others.
 func (s *JobSpec) Format() int {
 	format := BaseFormat
 	for _, part := range specFeatures {

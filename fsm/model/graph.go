@@ -23,7 +23,7 @@ func NewGraph(spec *JobSpec) *Graph {
 	return g
 }
 
-// InOrder returns the tasks so that each comes after those that it depends on.
+// InOrder returns the tasks in topological order, so each comes after its dependencies.
 func InOrder(spec *JobSpec) []*Task {
 	g := NewGraph(spec)
 	waits := make(map[string]int, len(spec.Tasks))
@@ -44,18 +44,18 @@ func InOrder(spec *JobSpec) []*Task {
 	return order
 }
 
-// Endings tells which tasks of a job have surely ended when another one starts.
-// Those that it depends on have, whatever became of them. What those depend on has
-// only if they ran: a task that will never run ends at once, while others before it
-// may still be at work. So it goes on through a task that waits for successes, and
-// stops at one that takes any end.
+// Endings determines which tasks of a job have certainly ended when another task starts.
+//
+// A task's direct dependencies have always ended. Their own dependencies have certainly ended only if they ran, because
+// a task that will never run ends immediately, while earlier tasks may still be running. The search therefore continues
+// through a task that requires success, and stops at a task that accepts any result.
 type Endings struct {
 	bit    map[string]int      // of each task that is asked about
 	before map[string][]uint64 // by task: the bits of those that have ended
 }
 
-// NewEndings prepares answers about the given tasks. Its cost grows with the
-// dependencies of the job, and with the number of those tasks divided by 64.
+// NewEndings prepares queries about the given tasks. Its cost grows with the number of dependencies in the job, and
+// with the number of given tasks divided by 64.
 func NewEndings(s *JobSpec, about []string) *Endings {
 	if len(about) == 0 {
 		return &Endings{}
@@ -84,8 +84,7 @@ func NewEndings(s *JobSpec, about []string) *Endings {
 	return e
 }
 
-// Before reports whether a task, one of those that were named, has surely ended when
-// t starts.
+// Before reports whether a task has certainly ended when t starts. The task must be one of those passed to NewEndings.
 func (e *Endings) Before(t *Task, name string) bool {
 	if slices.Contains(t.DependsOn, name) {
 		return true

@@ -1,29 +1,28 @@
 package model
 
-// Health is what the leader makes of its own contact with a node. It is not
-// replicated: it says how things are right now.
+// Health is the leader's current assessment of its contact with a node. It is not replicated.
 type Health string
 
-// States of health.
+// Values of Health.
 const (
-	// HealthOK: its heartbeats come.
+	// HealthOK means that the node's heartbeats arrive.
 	HealthOK Health = "ok"
-	// HealthSuspect: some are missing, or gossip has lost it. It gets work only
-	// where no other node could take it.
+	// HealthSuspect means that some heartbeats are missing, or that gossip reports the node as failed. The node gets
+	// only work that no other node can take.
 	HealthSuspect Health = "suspect"
-	// HealthDown: its agent is known to be gone, or it has been silent for so
-	// long that its own supervisor has ended what ran there.
+	// HealthDown means that the node's agent is known to be dead, or that the node has been unreachable for so long
+	// that its supervisor has killed its attempts.
 	HealthDown Health = "down"
 )
 
-// Gossip is what gossip believes of a node; "" if it has not heard of it. It is a hint.
+// Gossip is the state of a node according to gossip, or "" if gossip does not know the node. It is only a hint.
 type Gossip string
 
-// What gossip may believe.
+// Values of Gossip.
 const (
 	GossipAlive Gossip = "alive"
-	// GossipFailed: it does not answer.
+	// GossipFailed means that the node does not respond.
 	GossipFailed Gossip = "failed"
-	// GossipLeft: it has left the cluster by itself.
+	// GossipLeft means that the node has left the cluster gracefully.
 	GossipLeft Gossip = "left"
 )

@@ -12,7 +12,7 @@ type History struct {
 	Outcomes Duration `codec:"o,omitempty" json:"outcomes,omitempty"`
 }
 
-// Limits of what is kept of a job.
+// Limits of a job's history.
 const (
 	DefaultHistoryRuns = 100
 	DefaultHistoryAge  = Duration(7 * 24 * 3600 * 1e9)
@@ -20,12 +20,13 @@ const (
 	// outcome costs a tenth of a run.
 	firesPerRun  = 10
 	KeptVersions = 10
-	// MaxOutcomes bounds the ledger of a job that keeps outcomes by their age: two years of minutes.
+	// MaxOutcomes is the maximum number of ledger rows for a job that keeps outcomes by age. It is enough for two years
+	// of a job that runs every minute.
 	MaxOutcomes = 1 << 20
-	// MaxDeletedJobs bounds the deleted jobs that keep a history.
+	// MaxDeletedJobs is the maximum number of deleted jobs whose history is kept.
 	MaxDeletedJobs = 100_000
-	// MaxHistoryBytes bounds the memory that the ended runs of a job take in each
-	// replica, apart from its last one: those of thousands of shards take megabytes.
+	// MaxHistoryBytes limits the memory that a job's ended runs, other than the latest, take in each replica. A run
+	// with thousands of shards takes megabytes.
 	MaxHistoryBytes = 64 << 20
 )
 
@@ -45,10 +46,10 @@ func (h History) KeepFires() int {
 	return h.KeepRuns() * firesPerRun
 }
 
-// KeepOutcomesFor returns for how long outcomes of fires are kept.
+// KeepOutcomesFor returns how long the outcomes of fires are kept.
 func (h History) KeepOutcomesFor() Duration { return cmp.Or(h.Outcomes, h.KeepFor()) }
 
-// KeepFor returns for how long ended runs are kept.
+// KeepFor returns how long ended runs are kept.
 func (h History) KeepFor() Duration {
 	if h.Age == 0 {
 		return DefaultHistoryAge
@@ -98,7 +99,7 @@ type JobStats struct {
 	MissedAt Time `codec:"ma,omitempty" json:"missed_at,omitzero"`
 	// Late is true if the latest fire that ran started late.
 	Late bool `codec:"la,omitempty" json:"late,omitempty"`
-	// Backfills is how many requests for past times are kept.
+	// Backfills is the number of stored backfill requests.
 	Backfills int   `codec:"bf,omitempty" json:"-"`
 	Sums      *Sums `codec:"su,omitempty" json:"-"`
 	// Use lists the recent resource usage of the tasks that are placed by load.
@@ -113,10 +114,11 @@ func (s *JobStats) JobKey() JobKey { return JobKey{s.Namespace, s.Job} }
 // Failing reports whether the job's latest runs have failed, or the job is stalled.
 func (s *JobStats) Failing() bool { return s.FailedInRow > 0 || s.Stall != nil }
 
-// DeletedJob is what is left of a job for the sake of its outcomes and versions.
+// DeletedJob is the record of a deleted job, which is kept so that its outcomes and versions remain available.
 type DeletedJob struct {
 	Job `codec:"j"`
-	// History and Labels are those of its last version, which goes before its sums do.
+	// History and Labels are copied from the job's last version, because that version is removed before the job's sums
+	// are.
 	History History  `codec:"h"`
 	Labels  LabelSet `codec:"l,omitempty"`
 }

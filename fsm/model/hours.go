@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// QuietHours are those during which the messages of a receiver wait.
+// QuietHours are the hours during which a receiver's messages are held back.
 type QuietHours = Hours
 
 // Hours is a part of the day, on some days of the week.
@@ -20,7 +20,7 @@ type Hours struct {
 	Timezone string `codec:"z,omitempty" json:"timezone,omitempty"`
 }
 
-// MaxQuietHours bounds the quiet blocks of a receiver.
+// MaxQuietHours is the maximum number of quiet blocks in a receiver.
 const MaxQuietHours = 16
 
 const minutesOfDay = 24 * 60
@@ -28,7 +28,7 @@ const minutesOfDay = 24 * 60
 // Weekdays returns the names of days, in the order of time.Weekday.
 func Weekdays() []string { return []string{"sun", "mon", "tue", "wed", "thu", "fri", "sat"} }
 
-// MinuteOfDay reads a time such as "07:30" or "7:30". "24:00" is the end of the day.
+// MinuteOfDay parses a time of day, such as "07:30" or "7:30". "24:00" is the end of the day.
 func MinuteOfDay(text string) (minute int, ok bool) {
 	if len(text) == 4 {
 		text = "0" + text
@@ -46,7 +46,7 @@ func MinuteOfDay(text string) (minute int, ok bool) {
 	return minute, digits[3] < 6 && minute <= minutesOfDay
 }
 
-// Covers reports whether a time, in the zone of the hours, lies in them.
+// Covers reports whether a time lies within the hours. The time must be in their time zone.
 func (h *Hours) Covers(local time.Time) bool {
 	from, _ := MinuteOfDay(h.From)
 	to, _ := MinuteOfDay(h.To)

@@ -31,7 +31,7 @@ type ImportNote struct {
 	Message string `json:"message"`
 }
 
-// Place returns FILE:LINE, or FILE for a note about all of it.
+// Place returns FILE:LINE, or only FILE if the note concerns the whole file.
 func (n ImportNote) Place() string {
 	if n.Line == 0 {
 		return n.File
@@ -39,5 +39,5 @@ func (n ImportNote) Place() string {
 	return fmt.Sprintf("%s:%d", n.File, n.Line)
 }
 
-// Text returns the message after its level.
+// Text returns the message, prefixed with its level.
 func (n ImportNote) Text() string { return strings.ReplaceAll(n.Level, "_", " ") + ": " + n.Message }

@@ -56,14 +56,14 @@ type Job struct {
 	NamedPauseAt Time   `codec:"na,omitempty" json:"-"`
 }
 
-// SkippedByRestore reports whether an instant was due between the backup that the job comes
-// from and its restore, and is not made up for.
+// SkippedByRestore reports whether a scheduled time lies between the job's backup and its restore, and is not caught
+// up.
 func (j *Job) SkippedByRestore(t Time) bool { return t <= j.RestoredAt }
 
-// SkippedByShadow reports whether a time was due in shadow mode.
+// SkippedByShadow reports whether a scheduled time was due while the job was in shadow mode.
 func (j *Job) SkippedByShadow(t Time) bool { return j.Shadow || t <= j.ReleasedAt }
 
-// Idle reports whether the job's due times are skipped, as its owner wants.
+// Idle reports whether the job's scheduled times are skipped because it is paused or in shadow mode.
 func (j *Job) Idle() bool { return j.Paused || j.Shadow }
 
 // Key returns the job's name within the cluster.
@@ -85,7 +85,7 @@ func (k JobKey) String() string {
 	return k.Namespace + "/" + k.Name
 }
 
-// DefaultNamespace is where jobs live that name no other.
+// DefaultNamespace is the namespace of jobs that do not specify one.
 const DefaultNamespace = "default"
 
 // JobSpec is the definition of a job. It is the JSON form of a job block in a job file.
@@ -149,7 +149,7 @@ type JobSpec struct {
 	OutputFrom string `codec:"of,omitempty" json:"output_from,omitempty"`
 	// Files lists the files that are provided to every task that starts a process.
 	Files []File `codec:"fi,omitempty" json:"files,omitempty"`
-	// Placing holds for every task.
+	// Placing applies to every task.
 	Placing
 }
 
@@ -158,15 +158,16 @@ func (s *JobSpec) Key() JobKey { return JobKey{s.Namespace, s.Name} }
 
 // Conditions on the jobs that a job follows.
 const (
-	// AfterAll: each has succeeded since the follower's last run of that kind.
+	// AfterAll requires that each of the jobs has succeeded since they last started this job.
 	AfterAll = "all"
-	// AfterAny: one has.
+	// AfterAny requires that one of the jobs has succeeded since then.
 	AfterAny = "any"
-	// AfterSameDay: each has, with runs that were due on one day.
+	// AfterSameDay requires that each of the jobs has a successful run for the same day.
 	AfterSameDay = "same_day"
 )
 
-// DescribeAfter puts jobs of an after list into words, with the condition. day is that of AfterSameDay, if it is known.
+// DescribeAfter describes the jobs of an after list and their condition in words. day is the day for AfterSameDay, if
+// it is known.
 func DescribeAfter(jobs []string, when, day string) string {
 	switch {
 	case when == AfterAny:
@@ -252,15 +253,15 @@ type Blackout struct {
 	Duration Duration `codec:"d,omitempty" json:"duration,omitempty"`
 }
 
-// Policies of a job with a region.
+// Policies for a job that has a region.
 const (
-	// RegionPrefer: what finds no place there runs in the nearest other region.
+	// RegionPrefer runs work in the nearest other region if it cannot be placed in the job's region.
 	RegionPrefer = "prefer"
-	// RegionRequire: it waits.
+	// RegionRequire makes work wait until it can be placed in the job's region.
 	RegionRequire = "require"
 )
 
-// IsolationPidns of a task: its attempts have a namespace of pids of their own.
+// IsolationPidns runs each attempt of a task in its own PID namespace.
 const IsolationPidns = "pidns"
 
 // Task is the definition of one task of a job.
@@ -337,7 +338,7 @@ type Task struct {
 	RunIfStopped bool `codec:"rs,omitempty" json:"run_if_stopped,omitempty"`
 	// Shards divides the task into parts that run in parallel. By default the task has one shard.
 	Shards *Shards `codec:"s,omitempty" json:"shards,omitempty"`
-	// Placing adds to that of the job.
+	// Placing applies in addition to that of the job.
 	Placing
 	// MaxPerNode is the maximum number of attempts of the task on one node at once, across all runs of the job. By
 	// default only the node's capacity limits it.
@@ -389,11 +390,11 @@ type HTTPCall struct {
 	ExpectedStatus []string `codec:"e,omitempty" json:"expected_status,omitempty"`
 }
 
-// What becomes of a shard whose node is lost.
+// Policies for a shard whose node is lost.
 const (
 	OnLossRestart = "restart"
 	OnLossFail    = "fail"
-	// OnLossSkip is for per_node tasks: the task goes on without that shard.
+	// OnLossSkip lets a per_node task continue without that shard.
 	OnLossSkip = "skip"
 	// OnLossWait lets the process run on without contact with the leader. Its shard is not replaced until the node
 	// returns or is confirmed dead.
@@ -412,10 +413,10 @@ const (
 // isConfined reports whether the task's process is to have less than others.
 func (t Task) isConfined() bool { return t.NoNewPrivs || t.PrivateTmp }
 
-// DirInHome reports whether Dir is "~", the home of the task's user, or a path below that.
+// DirInHome reports whether Dir is "~", which is the home directory of the task's user, or a path below it.
 func (t Task) DirInHome() bool { return t.Dir == "~" || strings.HasPrefix(t.Dir, "~/") }
 
-// KillGrace is the time between TERM and KILL.
+// KillGrace returns the time between SIGTERM and SIGKILL.
 func (t *Task) KillGrace() Duration {
 	if t.Grace == 0 {
 		return DefaultGrace
@@ -426,13 +427,13 @@ func (t *Task) KillGrace() Duration {
 // WaitsForNode reports whether the task's processes outlive any loss of contact, so that no timeout proves their end.
 func (t Task) WaitsForNode() bool { return t.OnNodeLoss == OnLossWait }
 
-// RestartOnLoss reports whether a shard whose node was lost is tried again. A call
-// cannot be fenced: it may have been made, so it is repeated only if it may be.
+// RestartOnLoss reports whether a shard is tried again after its node is lost. A remote call cannot be fenced and may
+// already have taken effect, so it is repeated only if the task allows that.
 func (t *Task) RestartOnLoss() bool {
 	return t.OnNodeLoss != OnLossFail && t.OnNodeLoss != OnLossSkip && (!t.DriverKind().Remote || t.Idempotent)
 }
 
-// Load is the task's weight, at least 1.
+// Load returns the task's weight, which is at least 1.
 func (t *Task) Load() int { return max(t.Weight, DefaultWeight) }
 
 // Task returns the task of that name, or nil.
@@ -445,7 +446,7 @@ func (s *JobSpec) Task(name string) *Task {
 	return nil
 }
 
-// Describe puts a schedule into a few words: its expression, its zone and its days.
+// Describe returns a short description of the schedule, with its expression, time zone and days.
 func (s *Schedule) Describe() string {
 	const day = Duration(24 * 3600 * 1e9)
 	var text string

@@ -11,7 +11,8 @@ import (
 type MaskedOutput struct {
 	// Output is the masked last line.
 	Output string `codec:"o,omitempty" json:"output,omitempty"`
-	// Items are the masked items, each shortened to what the name of a shard needs. It is nil if no item has a secret.
+	// Items are the masked items, each shortened to the length that a shard's name needs. It is nil if no item has a
+	// secret.
 	Items []string `codec:"i,omitempty" json:"items,omitempty"`
 	// OutputSecrets and ItemSecrets are the parts that were masked. Tasks that read the values mask them too.
 	OutputSecrets []string `codec:"os,omitempty" json:"output_secrets,omitempty"`

@@ -12,10 +12,10 @@ import (
 // Which characters are letters is asked where a name enters the cluster, and never by
 // Apply: Unicode's tables change with the version of Go, and replicas would differ.
 
-// MaxNameLength is in bytes of UTF-8.
+// MaxNameLength is the maximum length of a name, in bytes of UTF-8.
 const MaxNameLength = 128
 
-// NameFormat is the log format from which on names may have letters of every script.
+// NameFormat is the first log format in which names can contain letters of any script.
 const NameFormat = 3
 
 var (
@@ -23,8 +23,7 @@ var (
 	loggedForm = lazyregexp.New(`^[A-Za-z0-9\x{80}-\x{10FFFF}][A-Za-z0-9._\x{80}-\x{10FFFF}-]*$`)
 )
 
-// CheckName reports whether a job, task, pool, node or namespace that enters the cluster may
-// be called s. It is not for Apply.
+// CheckName checks that s is a valid name for a new job, task, pool, node or namespace. Apply must not call it.
 func CheckName(s string) error {
 	if err := input.CheckName(s, MaxNameLength); err != nil {
 		return fmt.Errorf("%w: name %q: %w", ErrInvalid, s, err)
@@ -32,8 +31,7 @@ func CheckName(s string) error {
 	return nil
 }
 
-// CheckID reports whether s may be the identity of a run or of a node. Names of the first
-// log formats have the same rule.
+// CheckID checks that s is a valid ID of a run or a node. The same rule applies to names in the first log formats.
 func CheckID(s string) error {
 	if len(s) > MaxNameLength || !idForm().MatchString(s) {
 		return fmt.Errorf("%w: name %q: want 1 to %d letters, digits, '.', '_' or '-', beginning with a letter or digit",
@@ -42,7 +40,7 @@ func CheckID(s string) error {
 	return nil
 }
 
-// CheckLoggedName checks a name in the log. Of what is not ASCII it asks only that it is UTF-8.
+// CheckLoggedName checks a name in a log entry. Characters outside ASCII only have to be valid UTF-8.
 func CheckLoggedName(s string) error {
 	if len(s) > MaxNameLength || !utf8.ValidString(s) || !loggedForm().MatchString(s) {
 		return fmt.Errorf("%w: name %q: want 1 to %d bytes: letters and digits of any script, '.', '_' or '-', beginning with a letter or digit",
@@ -51,7 +49,7 @@ func CheckLoggedName(s string) error {
 	return nil
 }
 
-// CheckName refuses a name that the cluster may not write yet.
+// CheckName rejects a name that the cluster's log format does not support yet.
 func (s *Settings) CheckName(name string) error {
 	if s.Supports(FeatureUnicodeNames) || isASCII(name) {
 		return nil

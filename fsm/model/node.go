@@ -79,7 +79,7 @@ type Node struct {
 
 // Revocation records that a node has no lease.
 type Revocation struct {
-	// Index is that of the log entry that made the record.
+	// Index is the index of the log entry that created the record.
 	Index uint64 `codec:"i"`
 	// Silent is how long before that entry a leader last granted the node a lease, at least.
 	Silent Duration `codec:"s"`
@@ -94,11 +94,10 @@ func (n *Node) RegisteredAt(incarnation uint64) uint64 {
 	return n.ModifyIndex
 }
 
-// MaxStatusBy bounds the name of who set a status, in bytes.
+// MaxStatusBy is the maximum length, in bytes, of the name of the user who set a status.
 const MaxStatusBy = 128
 
-// Gone reports whether the cluster counts the node as lost or left, until it is heard
-// of again.
+// Gone reports whether the node counts as lost or as having left. That lasts until the node makes contact again.
 func (n *Node) Gone() bool { return n.Status.Gone() }
 
 // NodeLoad holds the measurements that a node reports in each heartbeat. A value is 0 if the operating system does not
@@ -151,9 +150,8 @@ type NodeLoad struct {
 	Probe *Probe `json:"probe,omitempty"`
 }
 
-// Utilisation returns how hard a machine works, in tenths of its cores or of its memory,
-// whichever is more. It is coarse, so that what a measurement wavers by decides
-// nothing, and bounded.
+// Utilisation returns the machine's CPU or memory usage, whichever is higher, in tenths. The value is capped, and is
+// deliberately coarse so that measurement noise does not affect decisions.
 func (l NodeLoad) Utilisation() int {
 	const most = 20
 	tenths := 0

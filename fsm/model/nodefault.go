@@ -5,18 +5,18 @@ import (
 	"time"
 )
 
-// Fault is what a node takes for the reason that an attempt could not start there.
+// Fault is a node's classification of why an attempt could not start on it.
 type Fault string
 
-// Faults. An attempt that no node could start, as one with an argument that is too long, has none.
+// Values of Fault. An attempt that no node could start, for example because an argument is too long, has no fault.
 const (
-	// FaultOfNode: the node could not write its journal, fork, or make a control group.
+	// FaultOfNode means that the node could not write its journal, fork, or create a cgroup.
 	FaultOfNode Fault = "node"
-	// FaultOfTask: the node lacks something that the task needs, such as its program, folder or user.
+	// FaultOfTask means that the node lacks something that the task needs, such as its program, directory or user.
 	FaultOfTask Fault = "task"
 )
 
-// MaxProof bounds each list of starts in a NodeFault.
+// MaxProof is the maximum length of each list of starts in a NodeFault.
 const MaxProof = 3
 
 // NodeFault records that processes fail to start on a node. It begins with the first failed start, and ends when a
@@ -87,7 +87,8 @@ type Probe struct {
 	Error string `json:"error,omitempty"`
 }
 
-// Probed returns the latest probe for the node's present fault, by a load that may be nil; nil if there is none.
+// Probed returns the latest probe for the node's current fault from the given load, or nil if there is none. The load
+// may be nil.
 func (n *Node) Probed(load *NodeLoad) *Probe {
 	if n.Fault == nil || load == nil || load.Probe == nil || load.Probe.Fault != n.Fault.Index {
 		return nil
@@ -95,18 +96,18 @@ func (n *Node) Probed(load *NodeLoad) *Probe {
 	return load.Probe
 }
 
-// How long a node stays faulty at least: the time doubles with each relapse.
+// The minimum time for which a node stays faulty. It doubles with each relapse.
 const (
 	firstFaultHold = Duration(5 * time.Second)
 	maxFaultHold   = Duration(15 * time.Minute)
-	// RelapseWithin is how soon after its return a node has to be faulty again for that to be a relapse.
+	// RelapseWithin is the period after a node's recovery in which a new fault counts as a relapse.
 	RelapseWithin = Duration(time.Hour)
 )
 
-// FaultHold returns how long a node stays faulty at least, after so many relapses.
+// FaultHold returns the minimum time for which a node stays faulty after the given number of relapses.
 func FaultHold(relapses int) Duration { return min(firstFaultHold<<min(relapses, 10), maxFaultHold) }
 
-// Quarantine has the nodes on which a task could not start. It is of one version of the job.
+// Quarantine lists the nodes on which a task could not start. It applies to one version of the job.
 type Quarantine struct {
 	Namespace string `codec:"ns"`
 	Job       string `codec:"j"`
@@ -114,22 +115,22 @@ type Quarantine struct {
 	Task      string `codec:"t"`
 	// Nodes has at most one entry for each node. Some may have expired.
 	Nodes []QuarantinedNode `codec:"n,omitempty"`
-	// Everywhere: the task has failed on every node that may take it, so the mistake is the job's. Until the row
-	// expires it has no nodes, and starts that fail are not tried elsewhere.
+	// Everywhere is true if the task has failed to start on every eligible node, which indicates a mistake in the job.
+	// Until the row expires, it lists no nodes, and failed starts are not repeated on other nodes.
 	Everywhere bool `codec:"e,omitempty"`
 	// Until is when the row expires.
 	Until Time `codec:"u"`
 }
 
-// QuarantinedNode is a node on which a task could not start, and why.
+// QuarantinedNode is a node on which a task could not start, with the reason.
 type QuarantinedNode struct {
-	// Node is its ID.
+	// Node is the ID of the node.
 	Node   string `codec:"n"`
 	Reason string `codec:"r"`
 	Until  Time   `codec:"u"`
 }
 
-// How long quarantines last. After that the next attempt that is placed there is the probe.
+// Durations of quarantines. When a quarantine expires, the next attempt that is placed on the node serves as the probe.
 const (
 	QuarantineFor = Duration(5 * time.Minute)
 	EverywhereFor = Duration(time.Minute)
@@ -138,7 +139,7 @@ const (
 // JobKey returns the name of the job.
 func (q *Quarantine) JobKey() JobKey { return JobKey{q.Namespace, q.Job} }
 
-// On returns the entry of a node if it holds at that time, or nil. q may be nil.
+// On returns the entry of a node if it is active at the given time, or nil. q may be nil.
 func (q *Quarantine) On(node string, now Time) *QuarantinedNode {
 	if q == nil {
 		return nil
@@ -149,5 +150,5 @@ func (q *Quarantine) On(node string, now Time) *QuarantinedNode {
 	return nil
 }
 
-// FailsEverywhere reports whether Everywhere holds at that time. q may be nil.
+// FailsEverywhere reports whether Everywhere is in effect at the given time. q may be nil.
 func (q *Quarantine) FailsEverywhere(now Time) bool { return q != nil && q.Everywhere && now < q.Until }

@@ -5,7 +5,7 @@ package model
 // Whether a node is reachable at the moment is not replicated; the leader tracks that in its leases.
 type NodeStatus string
 
-// Statuses of a node. Each is a row of the table below as well.
+// Statuses of a node. Each also has a row in the table below.
 const (
 	NodeReady       NodeStatus = "ready"
 	NodeDraining    NodeStatus = "draining"
@@ -58,16 +58,16 @@ func (s NodeStatus) row() nodeStatus {
 	return nodeStatus{}
 }
 
-// Drains reports whether an operator takes a node out of use by the status.
+// Drains reports whether the status means that an operator is taking the node out of service.
 func (s NodeStatus) Drains() bool { return s.row().drains }
 
-// IsKnown reports whether there is such a status.
+// IsKnown reports whether the status is valid.
 func (s NodeStatus) IsKnown() bool { return s.row().name != "" }
 
-// ByCluster reports whether the cluster sets the status, so that it ends when the node is
-// heard of again.
+// ByCluster reports whether the cluster sets the status automatically. Such a status ends when the node makes contact
+// again.
 func (s NodeStatus) ByCluster() bool { return s.row().byCluster }
 
-// Gone reports whether a node with the status counts as lost or left, until it is heard
-// of again.
+// Gone reports whether a node with this status counts as lost or as having left. That lasts until the node makes
+// contact again.
 func (s NodeStatus) Gone() bool { return s.row().gone }

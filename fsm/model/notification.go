@@ -5,12 +5,12 @@ import "slices"
 // NotificationStatus is the delivery status of a notification.
 type NotificationStatus string
 
-// Statuses of a notification. One that was delivered is forgotten.
+// Statuses of a notification. A delivered notification is removed, so it has no status.
 const (
 	NotificationPending NotificationStatus = "pending"
-	// NotificationFailed: every try failed.
+	// NotificationFailed means that every try has failed.
 	NotificationFailed NotificationStatus = "failed"
-	// NotificationDropped: the queue was full, and it was the oldest.
+	// NotificationDropped means that the queue was full and this was its oldest notification.
 	NotificationDropped NotificationStatus = "dropped"
 )
 
@@ -25,8 +25,7 @@ type Notification struct {
 	Kind string `codec:"k" json:"kind"`
 	// To describes the destination of the notification.
 	To string `codec:"to,omitempty" json:"to"`
-	// Target is the block as it was when the event happened; nil once nothing is
-	// to be delivered any more.
+	// Target is the notify block as it was when the event occurred. It is nil once nothing remains to be delivered.
 	Target *Notify `codec:"ta,omitempty" json:"-"`
 	// Status is the delivery status.
 	Status NotificationStatus `codec:"st" json:"status"`
@@ -47,10 +46,10 @@ type Notification struct {
 	Receiver string `codec:"rc,omitempty" json:"receiver,omitempty"`
 	// Repeats is the number of earlier events of the same job and name that this notification also represents.
 	Repeats int `codec:"rp,omitempty" json:"repeats,omitempty"`
-	// Incident and Since are those of the alert that it opens or repeats, if it does.
+	// Incident and Since are copied from the alert that this notification opens or repeats, if any.
 	Incident string `codec:"in,omitempty" json:"-"`
 	Since    Time   `codec:"si,omitempty" json:"-"`
-	// Start is what a block of the kind job hands to that job.
+	// Start holds the values that a notify block of the kind job passes to that job.
 	Start *JobStart `codec:"js,omitempty" json:"-"`
 	// Refusals is the number of times that the service has rejected the content. After one rejection the output is left
 	// out, and after two all details are left out.
@@ -67,7 +66,7 @@ const (
 	RefusalsWithoutDetails = 2
 )
 
-// GiveUpAfter is for how long after its first try a notification is tried.
+// GiveUpAfter is how long a notification is retried after its first try.
 const GiveUpAfter = Day
 
 // ReceiverKey returns the name of the notification's receiver.
@@ -142,7 +141,7 @@ type EventAttempt struct {
 	Error string `codec:"e,omitempty" json:"error,omitempty"`
 }
 
-// EndsIncident reports whether a service would keep an incident open without this event.
+// EndsIncident reports whether the event is needed to close an incident in a service.
 func (e *Event) EndsIncident() bool {
 	return slices.ContainsFunc(e.Resolves, func(r Resolved) bool { return r.Incident != "" })
 }

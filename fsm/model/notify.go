@@ -6,34 +6,33 @@ import (
 	"strings"
 )
 
-// What a job can tell of.
+// Events that a job's notify blocks can report.
 const (
-	// EventSuccess and EventFailure: a run has succeeded, or failed. One that was
-	// cancelled has done neither.
+	// EventSuccess and EventFailure mean that a run has succeeded or failed. A cancelled run causes neither.
 	EventSuccess = "success"
 	EventFailure = "failure"
-	// EventRetry: an attempt failed and there will be another.
+	// EventRetry means that an attempt has failed and will be retried.
 	EventRetry = "retry"
-	// EventMissed: a due instant passed and nothing ran for it.
+	// EventMissed means that a scheduled time has passed without a run.
 	EventMissed = "missed"
-	// EventLost: an attempt was lost with its node, or its process with its
-	// supervisor.
+	// EventLost means that an attempt was lost together with its node or its supervisor.
 	EventLost = "lost"
-	// EventSlow: a run still runs after the job's expected duration.
+	// EventSlow means that a run has exceeded the job's expected duration.
 	EventSlow = "slow"
 )
 
-// EventNames lists what a job can tell of.
+// EventNames lists the events that a job's notify blocks can report.
 var EventNames = []string{EventSuccess, EventFailure, EventRetry, EventMissed, EventLost, EventSlow}
 
-// TaskEvents lists those that a task has. Its success and failure are its own, not its run's.
+// TaskEvents lists the events that a task's notify blocks can report. There, success and failure refer to the task
+// and not to its run.
 var TaskEvents = []string{EventSuccess, EventFailure, EventRetry, EventLost}
 
 // Kinds of notify blocks.
 const (
 	NotifyWebhook = "webhook"
 	NotifyExec    = "exec"
-	// NotifyJob starts another job of the namespace.
+	// NotifyJob starts another job in the same namespace.
 	NotifyJob = "job"
 )
 
@@ -71,9 +70,10 @@ type Notify struct {
 	ParamsFrom string `codec:"pf,omitempty" json:"params_from,omitempty"`
 }
 
-// Bounds of notify blocks. A block is copied to every notification that waits.
+// Limits of notify blocks. They are small because each pending notification holds a copy of its block.
 const (
-	// MaxNotifyBlocks is for a job and for each task, MaxAllNotifyBlocks for all of them together.
+	// MaxNotifyBlocks is the limit for the job itself and for each task. MaxAllNotifyBlocks is the limit for their
+	// total.
 	MaxNotifyBlocks      = 16
 	MaxAllNotifyBlocks   = 1000
 	MaxNotifyBytes       = 8 << 10
@@ -81,7 +81,7 @@ const (
 	MaxNotifyTimeout     = Duration(60e9)
 )
 
-// Limit returns how long one try may take.
+// Limit returns the timeout of one try.
 func (n *Notify) Limit() Duration {
 	if n.Timeout == 0 {
 		return DefaultNotifyTimeout
@@ -89,8 +89,8 @@ func (n *Notify) Limit() Duration {
 	return n.Timeout
 }
 
-// To says in a word where the notifications of the block go: the scheme and the
-// host of the URL, which as a whole may be a secret, or the command.
+// To returns a short description of the block's destination: either the command, or the scheme and host of the URL. The
+// full URL may be a secret.
 func (n *Notify) To() string {
 	if n.Kind == NotifyJob {
 		return n.Job
@@ -110,8 +110,8 @@ func (n *Notify) To() string {
 	return Clip(strings.ToLower(scheme)+"://"+rest[strings.LastIndexByte(rest, '@')+1:], MaxErrorText)
 }
 
-// ParsedTo is To as logs of the first two formats have it. It differs where the host
-// holds escapes.
+// ParsedTo is like To, but returns the value that the first two log formats store. The two differ if the host contains
+// escapes.
 func (n *Notify) ParsedTo() string {
 	u, err := url.Parse(n.URL)
 	if n.Kind == NotifyExec || err != nil {
@@ -120,14 +120,14 @@ func (n *Notify) ParsedTo() string {
 	return Clip(u.Scheme+"://"+u.Host, MaxErrorText)
 }
 
-// Secret is a text that neither logs nor the API's answers may show. In the
-// replicated state, and in a request that applies a job, it is plain.
+// Secret is a string that must not appear in logs or in API responses. It is unencrypted in the replicated state and in
+// a request that applies a job.
 type Secret string
 
-// RedactedSecret stands in answers in the place of a secret.
+// RedactedSecret replaces a secret in responses.
 const RedactedSecret = "(redacted)"
 
-// String hides the secret from formatted texts, unless it is the name of one that the cluster keeps.
+// String hides the secret in formatted output, unless it is a reference to a secret that the cluster stores.
 func (s Secret) String() string {
 	if s == "" || strings.HasPrefix(string(s), SecretOpen) && strings.IndexByte(string(s), '}') == len(s)-1 {
 		return string(s)
@@ -135,13 +135,13 @@ func (s Secret) String() string {
 	return RedactedSecret
 }
 
-// GoString hides it from %#v.
+// GoString hides the secret from the %#v verb.
 func (s Secret) GoString() string { return s.String() }
 
-// Reveal returns the secret itself.
+// Reveal returns the secret's value.
 func (s Secret) Reveal() string { return string(s) }
 
-// Redacted returns a copy of the spec to show: without its secrets.
+// Redacted returns a copy of the spec without its secrets, for display.
 func (s *JobSpec) Redacted() *JobSpec {
 	out := *s
 	out.Notify = slices.Clone(s.Notify)
@@ -151,7 +151,7 @@ func (s *JobSpec) Redacted() *JobSpec {
 	return &out
 }
 
-// NotifyOf returns the job's own notify blocks, or those of its tasks.
+// NotifyOf returns the notify blocks of the job's tasks if tasks is true, and the job's own blocks otherwise.
 func (s *JobSpec) NotifyOf(tasks bool) (blocks []Notify) {
 	for _, n := range s.Notify {
 		if (n.Task != "") == tasks {
@@ -161,7 +161,7 @@ func (s *JobSpec) NotifyOf(tasks bool) (blocks []Notify) {
 	return blocks
 }
 
-// Notifies reports whether any block of the job is about the event.
+// Notifies reports whether any notify block of the job subscribes to the event.
 func (s *JobSpec) Notifies(event string) bool {
 	return slices.ContainsFunc(s.Notify, func(n Notify) bool { return slices.Contains(n.On, event) })
 }

@@ -179,8 +179,8 @@ func (r *Run) WorkTime() Time {
 // so that it can be compared with the times in the ledger.
 func (r *Run) Recency() Time { return r.WorkTime().Add(r.Jitter) }
 
-// GivenParams returns the params that a person, a call or a notify block gave the run at its start. The defaults of its
-// version are left out, so that those of a newer version count.
+// GivenParams returns the parameters that a user, a call or a notify block set when the run was started. It omits the
+// defaults of the run's version, so that the defaults of a newer version can apply.
 func (r *Run) GivenParams() map[string]string {
 	if !r.rules().requested && !r.ParamsGiven {
 		return nil

@@ -7,8 +7,8 @@ import (
 	"unique"
 )
 
-// Outline is what a forecast asks of all jobs at once. It is derived from the spec, and not replicated.
-// Its parts are interned: equal ones share their memory, and are cheap keys of maps.
+// Outline is the summary of a job that a forecast needs for all jobs at once. It is derived from the spec and is not
+// replicated. Its parts are interned, so equal parts share memory and are cheap to use as map keys.
 type Outline struct {
 	Schedules Timetable
 	Needs     Needs
@@ -23,7 +23,7 @@ func outlineOf(s *JobSpec) Outline {
 	return Outline{timetableOf(s), needsOf(s), s.ExpectedDuration}
 }
 
-// Timetable is the schedules of a job. The zero value has none.
+// Timetable holds the schedules of a job in encoded form. The zero value has no schedules.
 type Timetable struct{ text unique.Handle[string] }
 
 // fieldEnd is a byte that no text of a schedule has, and that no encoding of a list begins with.
@@ -48,7 +48,7 @@ func (s *Schedule) isPlain() bool {
 	return reflect.ValueOf(rest).IsZero()
 }
 
-// Decode returns the schedules, each with the overlap policy that holds for it, and without misfire policy.
+// Decode returns the schedules, each with its effective overlap policy and without a misfire policy.
 func (t Timetable) Decode() []Schedule {
 	if t == (Timetable{}) {
 		return nil
@@ -61,17 +61,18 @@ func (t Timetable) Decode() []Schedule {
 	return decodeInterned[[]Schedule](t.text)
 }
 
-// Needs is what the tasks of a job need in order to start. The zero value is one task that needs nothing.
+// Needs holds the requirements for starting a job's tasks, in encoded form. The zero value describes one task without
+// requirements.
 type Needs struct{ text unique.Handle[string] }
 
-// JobNeeds is the content of Needs.
+// JobNeeds is the decoded form of Needs.
 type JobNeeds struct {
-	// Region is set if it is required.
+	// Region is set only if the job requires that region.
 	Region      string       `codec:"r,omitempty"`
 	Constraints []Constraint `codec:"c,omitempty"`
-	// Tasks has the gate's task first, then those that need more than their job does.
+	// Tasks lists the gate's task first, followed by the tasks that have requirements beyond those of the job.
 	Tasks []TaskNeeds `codec:"t"`
-	// Graph: the job has more than one task.
+	// Graph is true if the job has more than one task.
 	Graph bool `codec:"g,omitempty"`
 	// Namespace and Format, the log format of the spec, decide which workers accept the job. They are not part of
 	// [Needs], which many jobs share: the caller of Decode sets them.
@@ -79,9 +80,9 @@ type JobNeeds struct {
 	Format    int    `codec:"-"`
 }
 
-// TaskNeeds is what an attempt of a task needs.
+// TaskNeeds holds the requirements of one attempt of a task.
 type TaskNeeds struct {
-	// Index is the task's place in the spec.
+	// Index is the task's position in the spec.
 	Index       int          `codec:"i,omitempty"`
 	Weight      int          `codec:"w"`
 	Constraints []Constraint `codec:"c,omitempty"`
@@ -121,7 +122,7 @@ func needsOf(s *JobSpec) Needs {
 	return Needs{unique.Make(string(Marshal(n)))}
 }
 
-// Decode returns the needs. They have at least one task.
+// Decode returns the requirements, which include at least one task.
 func (n Needs) Decode() JobNeeds {
 	if n == (Needs{}) {
 		return JobNeeds{Tasks: []TaskNeeds{{Weight: DefaultWeight}}}

@@ -13,16 +13,16 @@ const (
 	OverlapReplace = "replace"
 )
 
-// OverlapPolicy is what a run does about earlier runs of its job that are active. A new
-// policy that is made of these properties is a row of the table below.
+// OverlapPolicy determines how a run treats earlier runs of its job that are still active. To add a policy that
+// combines these properties, add a row to the table below.
 type OverlapPolicy struct {
 	Name string
-	// Exclusive: it waits until they have ended.
+	// Exclusive is true if the run waits until the earlier runs have ended.
 	Exclusive bool
-	// Skips: if one is active when its time comes, it does not run; one that a person
-	// starts is refused.
+	// Skips is true if the run is skipped when an earlier run is active at its scheduled time. A manual run is refused
+	// instead.
 	Skips bool
-	// Replaces: it ends them first.
+	// Replaces is true if the run stops the earlier runs first.
 	Replaces bool
 }
 
@@ -42,7 +42,7 @@ func OverlapPolicies() []string {
 	return names
 }
 
-// OverlapPolicyOf returns the policy of that name. One that is unknown is exclusive.
+// OverlapPolicyOf returns the policy with the given name. An unknown policy is treated as exclusive.
 func OverlapPolicyOf(name string) *OverlapPolicy {
 	for i := range overlapPolicies {
 		if overlapPolicies[i].Name == name {
@@ -55,11 +55,10 @@ func OverlapPolicyOf(name string) *OverlapPolicy {
 // OverlapPolicy returns the policy that the run follows.
 func (r *Run) OverlapPolicy() *OverlapPolicy { return OverlapPolicyOf(r.Overlap) }
 
-// OverlapPolicy returns the schedule's own policy, forbid if it has none; see OverlapOf.
+// OverlapPolicy returns the schedule's own policy, or forbid if it has none. See also OverlapOf.
 func (s *Schedule) OverlapPolicy() string { return cmp.Or(s.Overlap, OverlapForbid) }
 
-// OverlapOf returns the overlap policy of one of the job's schedules, which may be that of
-// the job.
+// OverlapOf returns the effective overlap policy of one of the job's schedules, which may be inherited from the job.
 func (s *JobSpec) OverlapOf(sched *Schedule) string {
 	if sched.Overlap == "" && s.RunOverlap != "" {
 		return s.RunOverlap
@@ -67,8 +66,8 @@ func (s *JobSpec) OverlapOf(sched *Schedule) string {
 	return sched.OverlapPolicy()
 }
 
-// Overlap returns the policy of runs that no schedule starts: the job's own, or else the
-// strictest of its schedules. A job without either allows any number of runs.
+// Overlap returns the policy for runs that no schedule starts. That is the job's own policy, or otherwise the strictest
+// policy of its schedules. A job with neither allows any number of runs.
 func (s *JobSpec) Overlap() string {
 	if s.RunOverlap != "" {
 		return s.RunOverlap
@@ -82,7 +81,7 @@ func (s *JobSpec) Overlap() string {
 	return policy
 }
 
-// Exclusive reports whether the job, or one of its schedules, wants one run at a time.
+// Exclusive reports whether the job or one of its schedules allows only one run at a time.
 func (s *JobSpec) Exclusive() bool {
 	return OverlapPolicyOf(s.Overlap()).Exclusive ||
 		slices.ContainsFunc(s.Schedules, func(sched Schedule) bool { return OverlapPolicyOf(s.OverlapOf(&sched)).Exclusive })

@@ -7,10 +7,9 @@ import (
 	"github.com/hashicorp/go-msgpack/v2/codec"
 )
 
-// PackedSpec is a job's content as the store holds it: encoded, since most jobs
-// are idle most of the time and a decoded spec takes several times the room.
-// The first question for the spec decodes it, and it stays decoded for a while. The
-// bytes never change; any goroutine may ask.
+// PackedSpec is a job's spec in the encoded form that the store holds. Most jobs are idle most of the time, and a
+// decoded spec takes several times as much memory. The spec is decoded on first use and then cached for a while. The
+// encoded bytes are immutable, and a PackedSpec is safe for concurrent use.
 type PackedSpec struct {
 	bytes []byte
 	// history, labels and outline are asked for of all jobs at once.
@@ -20,13 +19,13 @@ type PackedSpec struct {
 	open    atomic.Pointer[JobSpec]
 }
 
-// Pack encodes a spec; what it keeps shares nothing with it.
+// Pack encodes a spec. The result shares no memory with the spec.
 func (p *PackedSpec) Pack(s *JobSpec) {
 	p.bytes, p.history, p.labels = Marshal(s), s.History, labelSetOf(s.Labels)
 	p.outline = outlineOf(s)
 }
 
-// Decoded reports whether the spec is decoded at the moment.
+// Decoded reports whether the decoded spec is currently cached.
 func (p *PackedSpec) Decoded() bool { return p.open.Load() != nil }
 
 // encoded returns the bytes; a row that never had a spec has an empty one.
@@ -52,12 +51,11 @@ func (p *PackedSpec) spec() *JobSpec {
 	return s
 }
 
-// CodecEncodeSelf writes the row's field as the spec itself would be.
+// CodecEncodeSelf encodes the packed spec exactly as the plain spec would be encoded.
 func (p *PackedSpec) CodecEncodeSelf(e *codec.Encoder) { e.MustEncode(codec.Raw(p.encoded())) }
 
-// CodecDecodeSelf reads a spec, so that one which cannot be read is refused here,
-// and packs it anew: nodes that have read it hold the same bytes as those that
-// have applied it.
+// CodecDecodeSelf decodes a spec and packs it again. An unreadable spec is thus rejected immediately, and a node that
+// has read the spec holds the same bytes as a node that has applied it.
 func (p *PackedSpec) CodecDecodeSelf(d *codec.Decoder) {
 	var s JobSpec
 	d.MustDecode(&s)
@@ -68,7 +66,7 @@ func (p *PackedSpec) CodecDecodeSelf(d *codec.Decoder) {
 // number of stores.
 var recentSpecs recent
 
-// MaxDecodedSpecs bounds the specs that stay decoded.
+// MaxDecodedSpecs is the maximum number of decoded specs in the cache.
 const MaxDecodedSpecs = 4096
 
 // recent remembers the specs that were decoded last. With one more the oldest is

@@ -34,7 +34,7 @@ type Param struct {
 	Pattern string `codec:"p,omitempty" json:"pattern,omitempty"`
 }
 
-// Bounds of parameters.
+// Limits of parameters.
 const (
 	MaxParams       = 64
 	MaxParamValue   = 4 << 10
@@ -44,9 +44,9 @@ const (
 // paramVariable begins the environment variables that hold parameters.
 const paramVariable = "ROTA_PARAM_"
 
-// ParamVariable returns the environment variable in which a run finds a parameter.
-// Shells read only A to Z, digits and '_' there: every other character stands as U and the
-// hexadecimal number that Unicode gives it, as in ROTA_PARAM_U65E5U671F for 日期.
+// ParamVariable returns the name of the environment variable that holds a parameter. Shells accept only A to Z, digits
+// and '_' in such a name, so every other character is written as U followed by its hexadecimal code point. For example,
+// 日期 becomes ROTA_PARAM_U65E5U671F.
 func ParamVariable(name string) string {
 	var b strings.Builder
 	b.WriteString(paramVariable)
@@ -63,14 +63,14 @@ func ParamVariable(name string) string {
 	return b.String()
 }
 
-// ResolveParams returns the value of each of the job's parameters: the given one,
-// or the default. It is ErrInvalid if one is missing, unknown, or not accepted.
+// ResolveParams returns the value of each of the job's parameters, which is the given value or the default. It returns
+// ErrInvalid if a parameter is missing, unknown or invalid.
 func (s *JobSpec) ResolveParams(given map[string]string) (map[string]string, error) {
 	return s.resolveParams(given, (*Param).Check)
 }
 
-// ResolveLoggedParams is ResolveParams for a run that stands in the log: a value's pattern was
-// checked before.
+// ResolveLoggedParams is like ResolveParams, but for a run in a log entry. It does not check patterns, because they
+// were checked before the entry was written.
 func (s *JobSpec) ResolveLoggedParams(given map[string]string) (map[string]string, error) {
 	return s.resolveParams(given, (*Param).checkChoice)
 }

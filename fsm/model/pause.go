@@ -2,7 +2,7 @@ package model
 
 import "strings"
 
-// MaxPauses bounds the pauses of many jobs that stand at a time.
+// MaxPauses is the maximum number of active bulk pauses.
 const MaxPauses = 256
 
 // PauseScope selects the jobs of a bulk pause by namespace and labels.
@@ -13,12 +13,12 @@ type PauseScope struct {
 	Labels []string `codec:"l,omitempty" json:"labels,omitempty"`
 }
 
-// Has reports whether the scope has the job of a version.
+// Has reports whether the scope includes the job of the given version.
 func (s PauseScope) Has(v *JobVersion) bool {
 	return (s.Namespace == "" || s.Namespace == v.Namespace) && v.Labels().Has(s.Labels)
 }
 
-// String returns the flags of "rota pause" that name the scope, quoted for a shell.
+// String returns the flags of "rota pause" that select the scope, quoted for a shell.
 func (s PauseScope) String() string {
 	flags := "--all"
 	if s.Namespace != "" {

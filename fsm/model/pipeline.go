@@ -92,7 +92,7 @@ type File struct {
 	Content string `codec:"c,omitempty" json:"content"`
 }
 
-// MaxFiles bounds the files of a job, and those of each task. Their size counts towards MaxSpecBytes.
+// MaxFiles is the maximum number of files of a job, and of each task. Their size counts toward MaxSpecBytes.
 const MaxFiles = 64
 
 // FilesOf returns the files that a task gets: those of the job that it does not replace, then its own.

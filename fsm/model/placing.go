@@ -25,17 +25,16 @@ const (
 	OpEqual    = "="
 	OpNotEqual = "!="
 	OpIn       = "in"
-	// OpRegexp: the expression (RE2) matches somewhere in the attribute.
+	// OpRegexp matches if the RE2 expression matches any part of the attribute.
 	OpRegexp = "regexp"
-	// OpVersion: the attribute is a version that meets a condition such as
-	// ">= 1.2, < 2".
+	// OpVersion matches if the attribute is a version that meets a condition such as ">= 1.2, < 2".
 	OpVersion = "version"
 )
 
-// Test returns the operator, = if none is set.
+// Test returns the operator, which defaults to "=".
 func (c *Constraint) Test() string { return cmp.Or(c.Operator, OpEqual) }
 
-// String spells the constraint as people read it: `label.disk = ssd`.
+// String formats the constraint for display, such as `label.disk = ssd`.
 func (c *Constraint) String() string {
 	value := c.Value
 	if c.Test() == OpIn {
@@ -102,7 +101,7 @@ func (s *JobSpec) places() bool {
 	})
 }
 
-// Bounds of what a job or a task asks of its nodes.
+// Limits of the placement rules of a job or a task.
 const (
 	MaxPlacingRules    = 32
 	MaxConstraintValue = 256
@@ -112,13 +111,13 @@ const (
 	MaxPerNodeLimit    = MaxShards
 )
 
-// LabelPrefix begins the attributes that are labels of a node.
+// LabelPrefix is the prefix of the attributes that refer to a node's labels.
 const LabelPrefix = "label."
 
-// NodeAttributes are those that every node has.
+// NodeAttributes lists the attributes that every node has.
 var NodeAttributes = []string{"region", "zone", "name", "os", "arch", "version"}
 
-// Attribute returns what a constraint looks at, "" if the node has no such thing.
+// Attribute returns the value of one of the node's attributes, or "" if the node does not have it.
 func (n *Node) Attribute(name string) string {
 	switch name {
 	case "region":

@@ -25,14 +25,14 @@ type PoolUse struct {
 	Weight int `codec:"w" json:"weight"`
 }
 
-// Bounds of pools.
+// Limits of pools.
 const (
 	MaxPools     = 1_000
 	MaxPoolLimit = MaxWeight
 	MaxPoolUses  = 16
 )
 
-// ApplyFile puts pools and jobs: all of them or, if one is refused, none.
+// ApplyFile applies pools and jobs atomically. If one is refused, none is applied.
 type ApplyFile struct {
 	Pools []PutPool `codec:"p,omitempty"`
 	PutJobs
@@ -46,7 +46,7 @@ type PutPool struct {
 	Limit int `codec:"l" json:"limit"`
 }
 
-// ApplyResult is the outcome of an ApplyFile.
+// ApplyResult is the result of an ApplyFile.
 type ApplyResult struct {
 	Pools []PoolResult
 	Jobs  []PutResult
@@ -68,11 +68,10 @@ type PoolResult struct {
 	Changed bool `json:"changed"`
 }
 
-// Validate returns the rule that the pool breaks, if any. It is for a pool that is about to
-// enter the cluster, before the log.
+// Validate checks a pool before it is written to the log.
 func (p *PutPool) Validate() error { return p.ValidateLogged(CheckName) }
 
-// ValidateLogged is Validate for what stands in the log, by the rule that names have there.
+// ValidateLogged is like Validate, but checks a pool in a log entry, using the log's rule for names.
 func (p *PutPool) ValidateLogged(checkName func(string) error) error {
 	if err := checkName(p.Name); err != nil {
 		return fmt.Errorf("pool: %w", err)
@@ -83,8 +82,8 @@ func (p *PutPool) ValidateLogged(checkName func(string) error) error {
 	return nil
 }
 
-// CheckPools refuses a job that names a pool that there is not, or more of one than
-// it has; limitOf returns the limit of a pool. Its error is ErrInvalid.
+// CheckPools rejects a job that uses an unknown pool, or more of a pool than its limit. limitOf returns the limit of a
+// pool. The error is an ErrInvalid.
 func (s *JobSpec) CheckPools(limitOf func(pool string) (limit int, known bool)) error {
 	for i := range s.Tasks {
 		for _, use := range s.Tasks[i].Pools {
@@ -100,8 +99,7 @@ func (s *JobSpec) CheckPools(limitOf func(pool string) (limit int, known bool)) 
 	return nil
 }
 
-// PoolNames returns the pools that the job's tasks name, each once, in the order
-// of the file.
+// PoolNames returns the distinct pools that the job's tasks use, in the order of the file.
 func (s *JobSpec) PoolNames() []string {
 	if s == nil {
 		return nil

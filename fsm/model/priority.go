@@ -1,14 +1,14 @@
 package model
 
-// A shard waits in a line. Its place there is the instant from which it waits,
-// less a head start for each point of its job's priority: the earlier goes first.
-// Since all that wait grow older together, the order never changes by itself, and
-// what comes later passes only what waits for less than its head start.
+// Pending shards wait in a queue. A shard's position is the time at which it began to wait, minus a head start for each
+// point of its job's priority, and the earliest position goes first. Because all shards age at the same rate, their
+// order never changes over time. A new shard overtakes only those that have waited for less than its additional head
+// start.
 const (
 	MaxPriority     = 100
 	DefaultPriority = 50
-	// HeadStart is what one point of priority is worth: a job of priority 0 is
-	// ahead of all that comes anew once it has waited for 100 of them.
+	// HeadStart is the head start for one point of priority. Once a job of priority 0 has waited for 100 times this
+	// long, no new shard can overtake it.
 	HeadStart = Duration(6e9)
 )
 
@@ -20,10 +20,10 @@ func (s *JobSpec) Rank() int {
 	return *s.Priority
 }
 
-// PlaceInLine returns the place in the line of what waits from an instant on.
+// PlaceInLine returns the queue position of a shard that begins to wait at the given time.
 func PlaceInLine(since Time, priority int) Time {
 	return since.Add(-HeadStart * Duration(priority))
 }
 
-// Aged returns the place in line ahead of which nothing new can come any more.
+// Aged returns the queue position that no new shard can overtake.
 func Aged(now Time) Time { return PlaceInLine(now, MaxPriority) }

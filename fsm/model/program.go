@@ -2,9 +2,9 @@ package model
 
 import "time"
 
-// Program runs on a node and is no attempt of a job: what a notification runs.
+// Program is a command that runs on a node without being an attempt of a job, such as the command of a notification.
 type Program struct {
-	// ID names it. A second one of the same ID is not started, but waited for.
+	// ID identifies the program. A second request with the same ID waits for the first instead of starting again.
 	ID      string
 	Argv    []string
 	Env     []string

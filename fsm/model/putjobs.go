@@ -2,22 +2,22 @@ package model
 
 import "fmt"
 
-// PutJobs applies job specs: all of them or, if one is refused, none.
+// PutJobs applies job specs atomically. If one is refused, none is applied.
 type PutJobs struct {
 	At   Time     `codec:"at"`
 	Jobs []PutJob `codec:"j"`
 }
 
-// PutJob is one spec with what the proposer computed for it.
+// PutJob is one spec, with the values that the proposer computed for it.
 type PutJob struct {
 	Spec JobSpec `codec:"s"`
-	// Next holds the first instant after At of each schedule.
+	// Next holds, for each schedule, the first scheduled time after At.
 	Next []Time `codec:"n,omitempty"`
-	// Version, if not zero, is the version that the job must have now.
+	// Version, if not zero, must equal the job's current version.
 	Version uint64 `codec:"v,omitempty"`
-	// Source is kept if the spec makes a new version, from LedgerFormat on.
+	// Source is stored if the spec creates a new version. It requires LedgerFormat.
 	Source *JobSource `codec:"so,omitempty"`
-	// Shadow: a job that is new begins in shadow mode. It needs ImportFormat.
+	// Shadow makes a new job begin in shadow mode. It requires ImportFormat.
 	Shadow bool `codec:"sh,omitempty"`
 	// KeepPause means that a job which was deleted while it was paused comes back paused. It needs [FeatureRevivePaused].
 	KeepPause bool `codec:"kp,omitempty"`
@@ -48,7 +48,7 @@ type PutResult struct {
 	Shadow bool `json:"shadow,omitempty"`
 }
 
-// SkippedByPause reports whether an instant fell into the job's last pause.
+// SkippedByPause reports whether a scheduled time lies within the job's last pause.
 func (j *Job) SkippedByPause(t Time) bool {
 	return j.Paused || (j.ResumedAt != 0 && t >= j.PausedAt && t <= j.ResumedAt)
 }

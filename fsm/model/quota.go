@@ -37,7 +37,7 @@ type QuotaUsage struct {
 	Waiting int `json:"waiting"`
 }
 
-// Bounds of quotas.
+// Limits of quotas.
 const (
 	MaxQuotas     = 10_000
 	MaxQuotaLimit = 1_000_000_000

@@ -23,7 +23,7 @@ type MeasuredTimings struct {
 
 const millisecond = Duration(1e6)
 
-// Bounds of the Raft timings.
+// Limits of the Raft timings.
 const (
 	// MinRaftTimeout suits a LAN with fast disks, and is the default.
 	MinRaftTimeout = 300 * millisecond

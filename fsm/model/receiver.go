@@ -99,16 +99,17 @@ const (
 	MailImplicit = "implicit"
 	MailNoTLS    = "none"
 
-	// PagerDutyURL is where a pagerduty receiver without a URL sends to.
+	// PagerDutyURL is the default URL of a pagerduty receiver.
 	PagerDutyURL = "https://events.pagerduty.com/v2/enqueue"
 	// HeartbeatName is the name of the cluster's heartbeat among the receivers of the default namespace.
 	HeartbeatName = "heartbeat"
 )
 
-// Bounds of receivers.
+// Limits of receivers.
 const (
 	MaxReceivers = 1000
-	// MaxNamespaceReceivers bounds what one event of a job costs.
+	// MaxNamespaceReceivers is the maximum number of receivers in a namespace. It limits the work for one event of a
+	// job.
 	MaxNamespaceReceivers = 32
 	MaxReceiverBytes      = 32 << 10
 	MaxAfterFailures      = 10_000
@@ -123,7 +124,7 @@ const (
 type Receiver struct {
 	Spec ReceiverSpec `codec:"s"`
 	ReceiverStatus
-	// Burst is the latest run of alerts that were opened close together.
+	// Burst is the latest series of alerts that were opened in quick succession.
 	Burst Burst `codec:"b"`
 }
 
@@ -141,7 +142,8 @@ type ReceiverStatus struct {
 	Messages uint64 `codec:"me,omitempty" json:"messages"`
 	// SentAt is the time at which the receiver last accepted a message.
 	SentAt Time `codec:"sa,omitempty" json:"sent_at,omitzero"`
-	// WindowFrom is when it took the latest message with notifications. The next follows after its group_for.
+	// WindowFrom is when the receiver accepted its latest message with notifications. The next message is sent after
+	// its group_for has passed.
 	WindowFrom Time `codec:"wf,omitempty" json:"-"`
 	// Failures is the number of delivery attempts that have failed since the last accepted message.
 	Failures int `codec:"f,omitempty" json:"failures,omitempty"`
@@ -158,7 +160,7 @@ type ReceiverStatus struct {
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
 }
 
-// ApplyReceivers is an ApplyFile with receivers: all of it or, if a part is refused, nothing.
+// ApplyReceivers is an ApplyFile that also applies receivers. If any part is refused, nothing is applied.
 type ApplyReceivers struct {
 	Receivers []ReceiverSpec `codec:"r"`
 	File      ApplyFile      `codec:"f"`
@@ -181,16 +183,16 @@ type ReceiverResult struct {
 	Attributes []string `json:"attributes,omitempty"`
 }
 
-// Key returns the receiver's name within the cluster. It has the form of a job's.
+// Key returns the receiver's namespace and name, in the same form as a job's key.
 func (r *ReceiverSpec) Key() JobKey { return JobKey{r.Namespace, r.Name} }
 
 // IsHeartbeat reports whether this is the cluster's heartbeat.
 func (r *ReceiverSpec) IsHeartbeat() bool { return r.Every != 0 }
 
-// Limit returns how long one try may take.
+// Limit returns the timeout of one try.
 func (r *ReceiverSpec) Limit() Duration { return cmp.Or(r.Timeout, DefaultNotifyTimeout) }
 
-// Window returns the least time between two messages; 0 if each event is a message of its own.
+// Window returns the minimum time between two messages, or 0 if each event is sent separately.
 func (r *ReceiverSpec) Window() Duration { return cmp.Or(r.GroupFor, ReceiverKindOf(r.Kind).GroupFor) }
 
 // RepeatEvery returns how often open alerts are sent again; 0 means never.
@@ -201,7 +203,8 @@ func (r *ReceiverSpec) RepeatEvery() Duration {
 	return 0
 }
 
-// Destination returns where messages go, without a credential: scheme and host, the mail server, or the command.
+// Destination returns the destination of messages without any credentials: the scheme and host, the mail server, or the
+// command.
 func (r *ReceiverSpec) Destination() string {
 	switch {
 	case r.Kind == ReceiverEmail:
@@ -212,20 +215,20 @@ func (r *ReceiverSpec) Destination() string {
 	return (&Notify{URL: cmp.Or(r.URL.Reveal(), PagerDutyURL)}).To()
 }
 
-// Redacted returns a copy to show: without its secrets.
+// Redacted returns a copy without secrets, for display.
 func (r *ReceiverSpec) Redacted() *ReceiverSpec {
 	out, _ := r.mapTexts(func(_, text string) (string, error) { return Secret(text).String(), nil })
 	out.On = append([]string{}, r.On...)
 	return out
 }
 
-// ExpandSecrets returns a copy with the values of the secrets that it refers to. It stops at the first error
-// of value.
+// ExpandSecrets returns a copy in which references to secrets are replaced by their values. It stops at the first error
+// that the function value returns.
 func (r *ReceiverSpec) ExpandSecrets(value func(name string) (string, error)) (*ReceiverSpec, error) {
 	return r.mapTexts(func(_, text string) (string, error) { return expandSecrets(text, value) })
 }
 
-// Secrets returns the names of the secrets that it refers to, sorted.
+// Secrets returns the sorted names of the secrets that the receiver refers to.
 func (r *ReceiverSpec) Secrets() []string {
 	var found []string
 	_, _ = r.ExpandSecrets(func(name string) (string, error) { // what is wrong is reported elsewhere
@@ -236,7 +239,8 @@ func (r *ReceiverSpec) Secrets() []string {
 	return slices.Compact(found)
 }
 
-// ReceiverSecretAttributes returns the attributes that count as secrets, and may refer to those of the cluster.
+// ReceiverSecretAttributes returns the attributes that are treated as secrets and that can refer to the cluster's
+// secrets.
 func ReceiverSecretAttributes() []string {
 	return []string{"url", "secret", "routing_key", "password", "headers", "env"}
 }

@@ -16,23 +16,25 @@ const (
 	ReceiverCommand      = "command"
 )
 
-// ReceiverKind has the properties of a kind of receiver. Apply reads them: a row that is released stays.
+// ReceiverKind holds the properties of a kind of receiver. Apply reads them, so the properties of a released kind must
+// not change.
 type ReceiverKind struct {
 	Name string
-	// Required and Optional are its attributes, besides those that every kind has.
+	// Required and Optional list the kind's attributes, in addition to those that every kind has.
 	Required, Optional []string
-	// GroupFor is the default of group_for; 0 means that each event is a message of its own. MinGroupFor keeps
-	// a receiver below the limit of its service. It is also the least pause after a try that failed.
+	// GroupFor is the default of group_for; 0 means that each event is sent separately. MinGroupFor is its minimum,
+	// which keeps a receiver below the service's rate limit. It is also the minimum delay after a failed try.
 	GroupFor, MinGroupFor Duration
-	// Incidents: the service keeps a problem open until it is resolved.
+	// Incidents is true if the service keeps a problem open until it is resolved.
 	Incidents bool
-	// Latest: the service keeps only the latest state of a job, so that equal events can be merged.
+	// Latest is true if the service keeps only the latest state of a job, so that equal events can be merged.
 	Latest bool
 	// RepeatEvery is how often open alerts are sent again; 0 means never.
 	RepeatEvery Duration
-	// Events are all that it can take, if those are not all that there are. Default is its on.
+	// Events lists the events that the kind supports, if it does not support all. Default is the default of the
+	// attribute "on".
 	Events, Default []string
-	// Heartbeat: the cluster's heartbeat can be of this kind.
+	// Heartbeat is true if the cluster's heartbeat can use this kind.
 	Heartbeat bool
 }
 
@@ -71,7 +73,7 @@ func ReceiverKinds() []string {
 	return names
 }
 
-// ReceiverKindOf returns the properties of a kind, which must not be changed. An unknown one has no Name.
+// ReceiverKindOf returns the properties of a kind, which must not be modified. For an unknown kind, Name is empty.
 func ReceiverKindOf(name string) *ReceiverKind {
 	for i := range receiverKinds {
 		if receiverKinds[i].Name == name {
@@ -81,7 +83,7 @@ func ReceiverKindOf(name string) *ReceiverKind {
 	return &ReceiverKind{}
 }
 
-// Takes reports whether a receiver of this kind can get an event.
+// Takes reports whether a receiver of this kind supports an event.
 func (k *ReceiverKind) Takes(event string) bool {
 	return k.Events == nil || slices.Contains(k.Events, event)
 }

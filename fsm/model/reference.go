@@ -13,7 +13,7 @@ import (
 // literal "${", and every other dollar is itself. The node that starts an
 // attempt expands them.
 
-// Span is a piece of a text: literal text or a reference's name.
+// Span is a part of a string: either literal text or the name of a reference.
 type Span struct {
 	Text string
 	Ref  bool
@@ -22,8 +22,8 @@ type Span struct {
 // maxReference bounds a reference's name.
 const maxReference = 2 * MaxNameLength
 
-// ScanText cuts a text into its pieces. It fails on a reference that is not
-// closed or is no name; whether the name means something it does not ask.
+// ScanText splits a string into literal text and references. It fails if a reference is not closed or is not a
+// well-formed name. It does not check that the name refers to anything.
 func ScanText(s string) ([]Span, error) {
 	var spans []Span
 	for s != "" {
@@ -67,10 +67,10 @@ func referenceForm(s string) bool {
 	return true
 }
 
-// EscapeText returns the text that stands for s itself.
+// EscapeText escapes s, so that it expands to itself.
 func EscapeText(s string) string { return strings.ReplaceAll(s, "${", "$${") }
 
-// References returns the names that a text refers to, in their order.
+// References returns the names that a string refers to, in order.
 func References(s string) ([]string, error) {
 	if !strings.Contains(s, "${") {
 		return nil, nil
@@ -88,10 +88,11 @@ func References(s string) ([]string, error) {
 	return names, nil
 }
 
-// ErrTextTooLong is the error of ExpandText for a text that passes its limit.
+// ErrTextTooLong is returned by ExpandText if the result would exceed the limit.
 var ErrTextTooLong = errors.New("it is too long with its references replaced")
 
-// ExpandText replaces the references of a text, to at most limit bytes. It stops at the first error of value.
+// ExpandText replaces the references in a string, producing at most limit bytes. It stops at the first error that the
+// function value returns.
 func ExpandText(text string, value func(name string) (string, error), limit int) (string, error) {
 	spans, err := ScanText(text)
 	if err != nil {
@@ -113,7 +114,8 @@ func ExpandText(text string, value func(name string) (string, error), limit int)
 	return b.String(), nil
 }
 
-// Value returns what a reference stands for that is the same in all of the run, and reports whether it is such a one.
+// Value returns the value of a reference that is constant throughout the run. It also reports whether the reference is
+// of that kind.
 func (r *Run) Value(name string) (string, bool) {
 	switch name {
 	case "run.id":
@@ -154,8 +156,8 @@ var fixedReferences = map[string]bool{
 	"node.name": true, "node.id": true, "node.region": true, "node.zone": true,
 }
 
-// CheckReference reports whether a name can mean something. Whether the job has the
-// parameter or the task that it names is checked by Validate.
+// CheckReference checks that a name is a valid reference. Validate checks that the job has the parameter or task that
+// it refers to.
 func CheckReference(name string) error {
 	if fixedReferences[name] {
 		return nil

@@ -5,11 +5,11 @@ import (
 	"slices"
 )
 
-// Strategies of placement.
+// Placement strategies.
 const (
-	// PlaceByWeight, the default, goes by the weight that nodes hold.
+	// PlaceByWeight, the default, chooses nodes by the weight of the work that they hold.
 	PlaceByWeight = "weight"
-	// PlaceLeastLoaded also goes by the measured load of nodes, and by what the task has used before.
+	// PlaceLeastLoaded also considers the measured load of nodes and the task's previous resource usage.
 	PlaceLeastLoaded = "least_loaded"
 )
 
@@ -20,7 +20,7 @@ func (s *JobSpec) hasStrategy() bool {
 	return s.Strategy != "" || slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.Strategy != "" })
 }
 
-// Use is what an attempt takes of its machine.
+// Use is the resource usage of an attempt.
 type Use struct {
 	// MilliCores is the processor time used for each second of running time, in milliseconds. 1,000 is one full core.
 	MilliCores int64 `codec:"c,omitempty" json:"millicores"`
@@ -34,13 +34,13 @@ const (
 	maxUsedMemory = 1 << 50
 )
 
-// Bounded returns the use within bounds that keep sums of many from overflowing.
+// Bounded returns the usage, clamped so that the sum of many values cannot overflow.
 func (u Use) Bounded() Use {
 	return Use{min(max(u.MilliCores, 0), maxMilliCores), min(max(u.Memory, 0), maxUsedMemory)}
 }
 
-// Blend returns what to expect after one more attempt. That counts for a quarter, but a higher peak of memory
-// counts at once.
+// Blend returns the expected usage after one more attempt. The new attempt has a weight of one quarter, but a higher
+// memory peak is adopted in full.
 func (u Use) Blend(latest Use) Use {
 	return Use{(3*u.MilliCores + latest.MilliCores) / 4, max(latest.Memory, (3*u.Memory+latest.Memory)/4)}
 }
@@ -52,7 +52,7 @@ type TaskUse struct {
 	Use  `codec:"u"`
 }
 
-// UseOf returns what a task has used, if that is known. s may be nil.
+// UseOf returns the recorded usage of a task, if it is known. s may be nil.
 func (s *JobStats) UseOf(task string) (Use, bool) {
 	if s != nil {
 		if i := slices.IndexFunc(s.Use, func(u TaskUse) bool { return u.Task == task }); i >= 0 {

@@ -2,17 +2,17 @@ package model
 
 // The actions that a retry can take for a task.
 const (
-	// RetryKeeps: the task's result stays.
+	// RetryKeeps means that the task keeps its result.
 	RetryKeeps = "keep"
-	// RetrySkips: the task is skipped, because the results that stay do not meet its run_if.
+	// RetrySkips means that the task is skipped, because the retained results do not meet its run_if.
 	RetrySkips = "skip"
-	// RetryContinues: the shards that have not succeeded run again.
+	// RetryContinues means that the shards that have not succeeded run again.
 	RetryContinues = "continue"
-	// RetryRepeats: the whole task runs again, and its earlier results are discarded.
+	// RetryRepeats means that the whole task runs again, and its earlier results are discarded.
 	RetryRepeats = "repeat"
-	// RetryAdds: the task is new in this version, and runs.
+	// RetryAdds means that the task is new in this version, and runs.
 	RetryAdds = "add"
-	// RetryRemoves: this version no longer has the task.
+	// RetryRemoves means that this version no longer has the task.
 	RetryRemoves = "remove"
 )
 

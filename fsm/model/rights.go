@@ -8,8 +8,8 @@ import (
 
 // What an operator may have done is checked where a request enters the cluster, not by Apply.
 
-// CheckUsers refuses a job that would run something as a user that is not in the list, the
-// agent's own among them, or have the agent read a file for it.
+// CheckUsers rejects a job that would run anything as a user who is not in the list, including the agent's own user, or
+// that would make the agent read a file on its behalf.
 func (s *JobSpec) CheckUsers(users []string) error {
 	check := func(what, user string) error {
 		return checkUser("job "+s.Key().String()+": "+what, user, users)
@@ -41,7 +41,7 @@ func (s *JobSpec) CheckUsers(users []string) error {
 	return nil
 }
 
-// CheckUsers refuses a receiver that would run a command as a user that is not in the list.
+// CheckUsers rejects a receiver that would run a command as a user who is not in the list.
 func (r *ReceiverSpec) CheckUsers(users []string) error {
 	if r.Kind != ReceiverCommand {
 		return nil

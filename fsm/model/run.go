@@ -19,22 +19,22 @@ func (s RunState) Ended() bool {
 	return s == RunSucceeded || s == RunFailed || s == RunCancelled
 }
 
-// What made a run.
+// Values of a run's trigger, which says what started the run.
 const (
 	TriggerSchedule = "schedule"
 	TriggerManual   = "manual"
 	TriggerAfter    = "after"
 	TriggerHeal     = "heal"
 	TriggerBackfill = "backfill"
-	// TriggerNotify: a notify block of another job.
+	// TriggerNotify means that a notify block of another job started the run.
 	TriggerNotify = "notify"
 	// These three are also the kinds of trigger blocks.
 	TriggerBoot = "boot"
 	TriggerPath = "path"
 	TriggerCall = "call"
-	// TriggerJob: a task of the job driver in another job.
+	// TriggerJob means that a task of the job driver in another job started the run.
 	TriggerJob = "job"
-	// TriggerDelayed: a request for a run at a later time.
+	// TriggerDelayed means that the run was requested for a later time.
 	TriggerDelayed = "delayed"
 )
 
@@ -106,7 +106,7 @@ type Run struct {
 	Slow bool `codec:"sw,omitempty" json:"slow,omitempty"`
 	// Retries is the number of times that the run was retried after it had ended.
 	Retries int `codec:"rt,omitempty" json:"retries,omitempty"`
-	// FailedBefore: it had failed before one of its retries.
+	// FailedBefore is true if the run had failed before one of its retries.
 	FailedBefore bool `codec:"fb,omitempty" json:"-"`
 	// Params holds the values of the job's parameters, including defaults. Secrets are masked.
 	Params map[string]string `codec:"p,omitempty" json:"params,omitempty"`
@@ -116,9 +116,9 @@ type Run struct {
 	Defaulted []string `codec:"pd,omitempty" json:"defaulted,omitempty"`
 	// UpstreamRunID is the ID of the run whose success, notify block or task started this run.
 	UpstreamRunID string `codec:"u,omitempty" json:"upstream_run_id,omitempty"`
-	// Blocked: a fire was skipped because of this run, and its owner notified.
+	// Blocked is true if a fire was skipped because of this run, and a notification about that was queued.
 	Blocked bool `codec:"bl,omitempty" json:"-"`
-	// Bytes is about how much memory the run takes in each replica, once it has ended.
+	// Bytes is the approximate memory that the run takes in each replica once it has ended.
 	Bytes int `codec:"b,omitempty" json:"-"`
 	// CreateIndex is the log index at which this object was created.
 	CreateIndex uint64 `codec:"ci" json:"create_index"`
@@ -138,7 +138,8 @@ type Run struct {
 	CancelledBy string `codec:"cb,omitempty" json:"cancelled_by,omitempty"`
 	// Nodes lists the nodes on which attempts of the run have started.
 	Nodes []string `codec:"no,omitempty" json:"nodes,omitempty"`
-	// LateAt is when receivers are notified if it has not started; unset if none would be, or they were.
+	// LateAt is when receivers are notified if the run has not started. It is unset if no receiver would be notified,
+	// or if they have been notified already.
 	LateAt Time `codec:"lt,omitempty" json:"-"`
 	// UpstreamAt is the WorkTime of the run that this run follows.
 	UpstreamAt Time `codec:"ua,omitempty" json:"-"`
@@ -221,12 +222,12 @@ func (r *Run) NextDeadline() Time {
 // Stopping reports whether the run was cancelled, replaced or timed out. Its cleanup may still be running.
 func (r *Run) Stopping() bool { return r.Cancelling || r.Cleanup == CleanupRunning }
 
-// MayBeLate reports whether the run is yet to start for the first time, and receivers wait for that.
+// MayBeLate reports whether the run has never started and receivers would be notified if it were late.
 func (r *Run) MayBeLate() bool {
 	return r.LateAt != 0 && r.State == RunPending && r.Retries == 0 && !r.Cancelling && !r.Held
 }
 
-// MaxRunNodes bounds the nodes that a run names.
+// MaxRunNodes is the maximum number of nodes that a run lists.
 const MaxRunNodes = 256
 
 // DueAt returns when the run was to start: at its fire time, at the end of its delay, or when it was made.
@@ -237,10 +238,10 @@ func (r *Run) DueAt() Time {
 	return cmp.Or(r.ScheduledAt, r.CreatedAt)
 }
 
-// Overdue reports whether the run has not started, and is late by now.
+// Overdue reports whether the run has not started and is already late.
 func (r *Run) Overdue(now Time) bool { return r.State == RunPending && r.DueAt().Add(LateAfter) < now }
 
-// ParamsFor returns the run's values for those params that another version of its job has too.
+// ParamsFor returns the run's values for the parameters that another version of its job also has.
 func (r *Run) ParamsFor(spec *JobSpec) map[string]string {
 	kept, exact := map[string]string{}, r.ExactParams()
 	for i := range spec.Params {
@@ -254,9 +255,9 @@ func (r *Run) ParamsFor(spec *JobSpec) map[string]string {
 // JobKey returns the name of the run's job.
 func (r *Run) JobKey() JobKey { return JobKey{r.Namespace, r.Job} }
 
-// Replaceable reports whether a run, with its gate, is active and nothing is on its
-// way yet to end it: then a ReplaceRuns has something to do. No later run does the
-// work of one for a past time, so that is waited for.
+// Replaceable reports whether a ReplaceRuns would affect the run with the given gate, which is the case if the run is
+// active and is not already being stopped. A run for a past time is not replaceable, because no later run does its
+// work; later runs wait for it instead.
 func (r *Run) Replaceable(gate *Shard) bool {
 	if r.State.Ended() || r.Stopping() || r.For != 0 {
 		return false

@@ -12,14 +12,14 @@ const (
 	TaskFailed         TaskState = "failed"
 	TaskCancelled      TaskState = "cancelled"
 	TaskUpstreamFailed TaskState = "upstream_failed"
-	// TaskSkipped: its run_if or when was not met, or it ended with an exit code that skips it.
+	// TaskSkipped means that the task's run_if or when was not met, or that it ended with an exit code that skips it.
 	TaskSkipped TaskState = "skipped"
 )
 
 // Ended reports whether the state is final.
 func (s TaskState) Ended() bool { return s == TaskSucceeded || s == TaskSkipped || s.Failed() }
 
-// Failed reports whether the state is final and keeps its run from succeeding.
+// Failed reports whether the state is final and prevents the run from succeeding.
 func (s TaskState) Failed() bool {
 	return s == TaskFailed || s == TaskCancelled || s == TaskUpstreamFailed
 }
@@ -50,11 +50,11 @@ type RunTask struct {
 	EndedAt Time `codec:"ea,omitempty" json:"ended_at"`
 	// Upstream is the name of the task whose failure caused this task to fail, or to run.
 	Upstream string `codec:"up,omitempty" json:"upstream,omitempty"`
-	// Made is how many shards have been put up so far, in the order of their
-	// indexes; Live how many of those have not ended.
+	// Made is the number of shards that have been created so far, in the order of their indexes. Live is the number of
+	// those that have not ended.
 	Made int `codec:"m,omitempty" json:"-"`
 	Live int `codec:"l,omitempty" json:"-"`
-	// Nodes are those of a per_node task, one for each shard.
+	// Nodes lists the node of each shard of a per_node task.
 	Nodes []string `codec:"no,omitempty" json:"-"`
 	// Executors are the addresses of the executors of a broadcast, one for each shard.
 	Executors []string `codec:"ex,omitempty" json:"-"`
@@ -63,15 +63,15 @@ type RunTask struct {
 	Output string `codec:"o,omitempty" json:"output,omitempty"`
 	// Unread explains why the output is unavailable. A task that reads the output then cannot start.
 	Unread string `codec:"ur,omitempty" json:"unread,omitempty"`
-	// Items is the list that the task wrote, kept until its run has succeeded
-	// where another task is cut by it. Listed tells an empty one from none.
+	// Items is the list that the task wrote, if another task is sharded by it. It is kept until the run has succeeded.
+	// Listed distinguishes an empty list from no list.
 	Items  []string `codec:"it,omitempty" json:"-"`
 	Listed bool     `codec:"li,omitempty" json:"-"`
-	// Again says what a retried run does over of the task, and Base is the
-	// highest attempt number that one of its shards has had.
+	// Again specifies which part of the task a retried run repeats. Base is the highest attempt number that any of its
+	// shards has had.
 	Again string `codec:"ag,omitempty" json:"-"`
 	Base  int    `codec:"b,omitempty" json:"-"`
-	// Bytes is about how much memory the shards that have ended take.
+	// Bytes is the approximate memory that the ended shards take.
 	Bytes int `codec:"by,omitempty" json:"-"`
 	// Skipped is the number of shards that were skipped.
 	Skipped int `codec:"sk,omitempty" json:"skipped,omitempty"`
@@ -79,7 +79,7 @@ type RunTask struct {
 	LeftOut []string `codec:"lo,omitempty" json:"left_out,omitempty"`
 	// MaxParallel overrides the task's max_parallel for this run, if it is set.
 	MaxParallel int `codec:"mp,omitempty" json:"max_parallel,omitempty"`
-	// Deferred are the indexes of the live shards that are deferred, in their order.
+	// Deferred lists the indexes of the live shards that are deferred, in order.
 	Deferred []int `codec:"df,omitempty" json:"-"`
 	// Masked is set if Output or Items contain secrets.
 	Masked *MaskedOutput `codec:"ms,omitempty" json:"-"`

@@ -23,20 +23,21 @@ type StoredSecret struct {
 	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
 }
 
-// Bounds of secrets. Every node holds all of them in memory.
+// Limits of secrets. Every server holds all secrets in memory.
 const (
 	MaxSecrets = 10_000
-	// MaxSecretBytes bounds a value, MaxAllSecretBytes all of them together.
+	// MaxSecretBytes is the maximum size of one value, and MaxAllSecretBytes is the maximum total size.
 	MaxSecretBytes    = 64 << 10
 	MaxAllSecretBytes = 64 << 20
 )
 
-// SecretPurpose is what a secret is sealed for. One that was moved to another name cannot be opened.
+// SecretPurpose returns the purpose for which a secret is sealed. It includes the name, so a sealed value cannot be
+// opened under another name.
 func SecretPurpose(namespace, name string) string {
 	return "secret " + namespace + "\x00" + name // no name holds a zero byte
 }
 
-// NoSecret says that a secret is not there, and how to make it.
+// NoSecret returns an error that names a missing secret and explains how to create it.
 func NoSecret(namespace, name string) error {
 	flag := ""
 	if namespace != DefaultNamespace {
@@ -49,7 +50,7 @@ func NoSecret(namespace, name string) error {
 // secret("NAME"). Texts of a task hold other references too, see ScanText; in those of a notify block
 // everything else means itself, and "$${secrets." is "${secrets." itself.
 
-// SecretOpen begins a reference to a secret.
+// SecretOpen is the prefix of a reference to a secret.
 const SecretOpen = "${" + secretRoot
 
 const secretRoot = "secrets."
@@ -67,7 +68,7 @@ func SecretReference(name string) (string, bool) {
 	return s, ok && s != ""
 }
 
-// EscapeSecrets returns the text of a notify block that stands for s itself.
+// EscapeSecrets escapes s for use in a notify block, so that it expands to itself.
 func EscapeSecrets(s string) string { return strings.ReplaceAll(s, SecretOpen, "$"+SecretOpen) }
 
 // expandSecrets replaces the references in a text of a notify block.
@@ -97,8 +98,8 @@ func expandSecrets(s string, value func(name string) (string, error)) (string, e
 	}
 }
 
-// ExpandSecrets returns the block with the values of the secrets that it refers to. It stops at the first
-// error of value.
+// ExpandSecrets returns the block with references to secrets replaced by their values. It stops at the first error that
+// the function value returns.
 func (n *Notify) ExpandSecrets(value func(name string) (string, error)) (*Notify, error) {
 	return n.mapTexts(func(_, text string) (string, error) { return expandSecrets(text, value) })
 }
@@ -140,8 +141,8 @@ func (s *JobSpec) Secrets() []string {
 	return slices.Compact(found)
 }
 
-// HideValues returns a text in which none of the values stands, but for those of a few letters, which say
-// nothing. It finds only exact matches; rota itself uses package mask.
+// HideValues masks all occurrences of the values in a string, except for values of only a few characters. It finds only
+// exact matches; rota itself uses package mask.
 func HideValues(text string, values []string) string {
 	const few = 3
 	// A shorter one may be a part of a longer one, whose rest would stay.

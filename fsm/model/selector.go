@@ -6,23 +6,23 @@ import (
 	"strings"
 )
 
-// Selector chooses jobs. All of its fields must hold; an empty one always does.
+// Selector selects jobs. A job must match all fields, and an empty field matches every job.
 type Selector struct {
 	Namespace string
 	Name      string
-	// Text is a part of the name, or of "namespace/name", in any letter case.
+	// Text matches a part of the name or of "namespace/name", ignoring case.
 	Text string
-	// Labels are "key=value", or "key" for any value.
+	// Labels have the form "key=value", or "key" to match any value.
 	Labels []string
-	// First and Last are inclusive bounds, by namespace and then name. They need not be jobs.
+	// First and Last are inclusive bounds, ordered by namespace and then by name. They need not be existing jobs.
 	First, Last JobKey
 }
 
-// Bounded reports whether it has a first or a last job.
+// Bounded reports whether First or Last is set.
 func (s *Selector) Bounded() bool { return s.First != JobKey{} || s.Last != JobKey{} }
 
-// LabelSet is the labels of a job as one text, which can be searched without decoding the job. Keys and
-// values end with a byte that UTF-8 does not have.
+// LabelSet holds the labels of a job in one string, which can be searched without decoding the job. Each key and value
+// ends with a byte that does not occur in UTF-8.
 type LabelSet string
 
 const labelEnd = "\xff"
@@ -35,7 +35,7 @@ func labelSetOf(labels map[string]string) LabelSet {
 	return LabelSet(b.String())
 }
 
-// Get returns the value of a label, and whether there is one.
+// Get returns the value of a label, and reports whether the label exists.
 func (s LabelSet) Get(key string) (value string, ok bool) {
 	for rest := string(s); rest != ""; {
 		var k string
@@ -47,7 +47,7 @@ func (s LabelSet) Get(key string) (value string, ok bool) {
 	return "", false
 }
 
-// Has reports whether each of the labels is there, which are written as in a Selector.
+// Has reports whether the set contains all the given labels, which have the same form as in a Selector.
 func (s LabelSet) Has(labels []string) bool {
 	for _, label := range labels {
 		key, want, exact := strings.Cut(label, "=")

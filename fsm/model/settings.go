@@ -26,9 +26,9 @@ type Settings struct {
 	// lost.
 	RecoveredFrom string `codec:"rf,omitempty" json:"recovered_from,omitempty"`
 	Security
-	// Pauses are those of many jobs that stand.
+	// Pauses lists the active bulk pauses.
 	Pauses []Pause `codec:"pa,omitempty" json:"-"`
-	// Outages are the latest times without a leader, the oldest first.
+	// Outages lists the most recent periods without a leader, oldest first.
 	Outages []Outage `codec:"ou,omitempty" json:"-"`
 	// HandoverPause is the latest pause of handovers to the leader's preferred region. It may have ended.
 	HandoverPause *HandoverPause `codec:"hp,omitempty" json:"handover_pause,omitempty"`
@@ -67,7 +67,7 @@ type RegionLatency struct {
 	RTT Duration `codec:"t" json:"rtt"`
 }
 
-// Bounds of the cluster's settings.
+// Limits of the cluster's settings.
 const (
 	MaxRegionLatencies     = 1000
 	MaxRTT                 = Duration(10e9)
@@ -84,7 +84,7 @@ func (s *ClusterSettings) DeadFor() Duration {
 	return s.RemoveDeadAfter
 }
 
-// Normalise brings the pairs of regions into their order. It returns a copy.
+// Normalise returns a copy of the settings with the pairs of regions in canonical order.
 func (s ClusterSettings) Normalise() ClusterSettings {
 	s.RegionLatency = slices.Clone(s.RegionLatency)
 	for i := range s.RegionLatency {
@@ -96,11 +96,11 @@ func (s ClusterSettings) Normalise() ClusterSettings {
 	return s
 }
 
-// Validate returns the first rule that normalised settings break; its text names
-// the field. It is for settings that are about to enter the cluster, before the log.
+// Validate checks normalized settings before they are written to the log. It returns the first error, whose message
+// names the field.
 func (s *ClusterSettings) Validate() error { return s.ValidateLogged(CheckName) }
 
-// ValidateLogged is Validate for what stands in the log, by the rule that names have there.
+// ValidateLogged is like Validate, but checks settings in a log entry, using the log's rule for names.
 func (s *ClusterSettings) ValidateLogged(checkName func(string) error) error {
 	invalid := func(format string, args ...any) error {
 		return fmt.Errorf("%w: %s", ErrInvalid, fmt.Sprintf(format, args...))
@@ -149,7 +149,7 @@ type Security struct {
 	Secured bool `codec:"sec,omitempty" json:"secured,omitempty"`
 	// Pin is the hash by which tokens identify the cluster. It is omitted until a node has a key file.
 	Pin string `codec:"pin,omitempty" json:"pin,omitempty"`
-	// PublicKey is the key behind the pin, sealed by the key file.
+	// PublicKey is the key that the pin identifies, sealed with the key file.
 	PublicKey []byte `codec:"pk,omitempty" json:"-"`
 }
 

@@ -20,7 +20,8 @@ const (
 	ShardSucceeded  ShardState = "succeeded"
 	ShardFailed     ShardState = "failed"
 	ShardCancelled  ShardState = "cancelled"
-	// ShardSkipped: its node was lost or its exit code skips it, and its task goes on without it.
+	// ShardSkipped means that the task continues without this shard, because its node was lost or its exit code skips
+	// it.
 	ShardSkipped ShardState = "skipped"
 )
 
@@ -39,7 +40,7 @@ func (s ShardState) Ended() bool {
 	return s == ShardSucceeded || s == ShardFailed || s == ShardCancelled || s == ShardSkipped
 }
 
-// Why an armed attempt is being taken back.
+// Reasons for retracting an armed attempt.
 const (
 	WhyPause   = "pause"
 	WhyManual  = "manual"
@@ -47,19 +48,19 @@ const (
 	WhyCancel  = "cancel"
 	WhyReplace = "replace"
 	WhyDrain   = "drain"
-	// WhyResult: an earlier attempt, which was marked as lost, has reported its result.
+	// WhyResult means that an earlier attempt, which was marked as lost, has reported its result.
 	WhyResult = "result"
-	// WhyTimeout: the task has timed out, and waits for the end of the run that it has started.
+	// WhyTimeout means that the task has timed out, and waits for the end of the run that it has started.
 	WhyTimeout = "timeout"
 )
 
-// Bounds of a shard's past and of what a report may carry.
+// Limits of a shard's history and of the contents of a report.
 const (
 	MaxTail = 4 << 10
-	// MaxOutput is the most of a last line that is handed to a later task: what Linux takes
-	// for one argument, with the 0 at its end. Of a variable its name and the = count as well.
+	// MaxOutput is the maximum size of a last line that is passed to a later task. It is Linux's limit for one
+	// argument, including the terminating zero byte. For an environment variable, the name and the "=" also count.
 	MaxOutput = 128<<10 - 1
-	// MaxErrorText bounds short texts, such as the error of an attempt.
+	// MaxErrorText is the maximum length of short messages, such as the error of an attempt.
 	MaxErrorText = 1 << 10
 )
 
@@ -135,11 +136,11 @@ type Shard struct {
 	Maybe bool `codec:"m,omitempty" json:"maybe,omitempty"`
 	// Losses is the number of attempts that were lost with their node.
 	Losses int `codec:"l,omitempty" json:"losses,omitempty"`
-	// Uncut: the task has one shard for each node that may take it, and the leader has
-	// yet to say which those are. Until then this is the only one, and stays pending.
+	// Uncut is true if the task has one shard for each eligible node, and the leader has not yet determined those
+	// nodes. Until then, this is the task's only shard, and it stays pending.
 	Uncut bool `codec:"uc,omitempty" json:"-"`
-	// Among are the nodes that may take the gate of a task with a shard for each node. It
-	// becomes that of the node on which it starts.
+	// Among lists the nodes that are eligible for the gate of a per_node task. The gate becomes the shard of the node
+	// on which it starts.
 	Among []string `codec:"am,omitempty" json:"-"`
 	// Tries is the number of attempts that have failed.
 	Tries int `codec:"tr,omitempty" json:"tries,omitempty"`
@@ -151,8 +152,8 @@ type Shard struct {
 	Count int `codec:"n,omitempty" json:"count,omitempty"`
 	// NodeID is the ID of the only node that may run the shard, if it is bound to a node.
 	NodeID string `codec:"ni,omitempty" json:"node_id,omitempty"`
-	// Line is the shard's place in the line of those that wait: the instant from
-	// which it waits, less what its job's priority puts it ahead.
+	// Line is the shard's position in the queue: the time at which it began to wait, minus the head start for its job's
+	// priority.
 	Line Time `codec:"q,omitempty" json:"-"`
 	// Pools lists the pools from which an attempt takes units.
 	Pools []PoolUse `codec:"po,omitempty" json:"pools,omitempty"`
@@ -181,7 +182,7 @@ type Shard struct {
 	Executor string `codec:"ex,omitempty" json:"-"`
 }
 
-// Ref names the shard's current attempt.
+// Ref returns a reference to the shard's current attempt.
 func (s *Shard) Ref() AttemptRef { return AttemptRef{s.RunID, s.Task, s.Index, s.Current.Number} }
 
 // AttemptRef identifies one attempt.
@@ -196,14 +197,14 @@ type AttemptRef struct {
 	Attempt int `codec:"a" json:"attempt"`
 }
 
-// String returns "run/task/shard/attempt", which is also the attempt's identity
-// outside the state: in the supervisor, in file names, in ROTA_ATTEMPT.
+// String returns "run/task/shard/attempt". This also identifies the attempt in the supervisor, in file names and in
+// ROTA_ATTEMPT.
 func (r AttemptRef) String() string {
 	return fmt.Sprintf("%s/%s/%d/%d", r.RunID, r.Task, r.Shard, r.Attempt)
 }
 
-// StartFrom returns the time before which no attempt of one of the run's shards may
-// start: that of its retry and, for the gate, that of the run.
+// StartFrom returns the earliest time at which an attempt of one of the run's shards may start. It takes into account
+// the shard's retry delay and, for the gate, the run's start time.
 func (r *Run) StartFrom(s *Shard) Time {
 	if r.Opened {
 		return s.NotBefore
@@ -211,12 +212,12 @@ func (r *Run) StartFrom(s *Shard) Time {
 	return max(s.NotBefore, r.NotBefore)
 }
 
-// MayGoTo reports whether the shard is bound to no other node.
+// MayGoTo reports whether the shard can be placed on the node, because it is not bound to another node.
 func (s *Shard) MayGoTo(node string) bool {
 	return (s.NodeID == "" || s.NodeID == node) && (len(s.Among) == 0 || slices.Contains(s.Among, node))
 }
 
-// IsBound reports whether the shard is for one node, or becomes so by its start.
+// IsBound reports whether the shard is bound to one node, or will be once it starts.
 func (s *Shard) IsBound() bool { return s.NodeID != "" || len(s.Among) > 0 }
 
 // WasMade reports whether the attempt was placed on a node, or has begun to wait without one.
@@ -230,7 +231,7 @@ func (s *Shard) LastAttempt() *Attempt {
 	return &s.Current
 }
 
-// Name returns "task NAME", with the number and the name of the shard if there are several.
+// Name returns "task NAME", followed by the number and the name of the shard if the task has several shards.
 func (s *Shard) Name() string {
 	switch {
 	case s.Count <= 1:

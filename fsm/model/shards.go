@@ -37,34 +37,34 @@ type Shards struct {
 	AbsentNodes string `codec:"an,omitempty" json:"absent_nodes,omitempty"`
 }
 
-// Forms of a list of items.
+// Formats of a list of items.
 const (
 	// ItemsJSON is one JSON array.
 	ItemsJSON = "json"
-	// ItemsLines is an item on each line that is not blank.
+	// ItemsLines has one item on each line that is not blank.
 	ItemsLines = "lines"
 	// ItemsAuto is ItemsJSON if the text begins with [, and ItemsLines otherwise.
 	ItemsAuto = "auto"
 )
 
-// Rules of a per_node task for nodes that are out of reach or faulty when it begins.
+// Policies of a per_node task for nodes that are unreachable or faulty when the task begins.
 const (
-	// AbsentSkip: they get no shard.
+	// AbsentSkip creates no shard for such a node.
 	AbsentSkip = "skip"
-	// AbsentFail: they get one, which fails once the node has been away for AbsentAfter.
+	// AbsentFail creates a shard that fails once the node has been absent for AbsentAfter.
 	AbsentFail = "fail"
-	// AbsentWait: they get one, which waits until the node is back or has left the cluster.
+	// AbsentWait creates a shard that waits until the node returns or leaves the cluster.
 	AbsentWait = "wait"
 )
 
-// AbsentAfter is how long a node may be away before its shard of a per_node task is given up. The restart of an
-// agent takes less.
+// AbsentAfter is how long a node may be absent before its shard of a per_node task is abandoned. It is longer than the
+// restart of an agent.
 const AbsentAfter = Duration(30e9)
 
 // ReasonEmpty is the reason of a task that has succeeded without a shard.
 const ReasonEmpty = "its list is empty: there was nothing to do"
 
-// Empty reports whether the job file gives the task nothing to do. s may be nil.
+// Empty reports whether the job file gives the task an empty list or range. s may be nil.
 func (s *Shards) Empty() bool {
 	return s != nil && (s.NoItems || s.Range != nil && s.Range[0] == s.Range[1])
 }
@@ -72,7 +72,7 @@ func (s *Shards) Empty() bool {
 // ForEachNode reports whether the task has a shard for each node. s may be nil.
 func (s *Shards) ForEachNode() bool { return s != nil && s.PerNode && !s.Empty() }
 
-// SkipsAbsent reports whether nodes that cannot work get no shard.
+// SkipsAbsent reports whether unavailable nodes get no shard.
 func (s *Shards) SkipsAbsent() bool { return s.AbsentNodes == "" || s.AbsentNodes == AbsentSkip }
 
 // Divides reports whether each shard has a part of a range or a list.
@@ -80,7 +80,7 @@ func (s *Shards) Divides() bool { return s.Range != nil || s.listed() }
 
 func (s *Shards) listed() bool { return len(s.Items) > 0 || s.NoItems || s.ItemsFrom != "" }
 
-// Pieces returns into how many pieces the task is cut at most; 0 if its nodes or its items decide that.
+// Pieces returns the maximum number of shards of the task, or 0 if that depends on its nodes or its items.
 func (s *Shards) Pieces() int {
 	if s.Count == 0 && !s.listed() {
 		return len(s.Names)
@@ -98,7 +98,7 @@ func (t Task) usesNewerShards() bool {
 	})
 }
 
-// ItemsFormatOf returns how the output of a task is read as a list; "" if it is not.
+// ItemsFormatOf returns the format in which a task's output is read as a list, or "" if it is not read as a list.
 func (s *JobSpec) ItemsFormatOf(task string) string {
 	for i := range s.Tasks {
 		if cut := s.Tasks[i].Shards; cut != nil && cut.ItemsFrom == task {
@@ -115,17 +115,16 @@ func (s *Shards) itemsFormat() string {
 	return s.ItemsFormat
 }
 
-// Slice is what a shard has to do.
+// Slice is the part of a task's range or list that one shard processes.
 type Slice struct {
 	Index, Count int
-	// Start and End bound it: Start is in it, End is not. They are numbers of the
-	// range, or places in the list.
+	// Start is inclusive and End is exclusive. They are numbers in the range, or indexes in the list.
 	Start, End int64
-	// Items is the shard's part of the list; nil if there is none.
+	// Items is the shard's part of the list, or nil if the task has no list.
 	Items []string
 }
 
-// Slice returns one of count slices. listed are the items that ItemsFrom has written. s may be nil.
+// Slice returns one of count slices. listed holds the items that the task ItemsFrom has written. s may be nil.
 func (s *Shards) Slice(index, count int, listed []string) Slice {
 	out := Slice{Index: index, Count: max(count, 1), Start: int64(index), End: int64(index) + 1}
 	switch {
@@ -150,7 +149,8 @@ func (s *Slice) cut(n int64) {
 	s.End = min(s.Start+size, n)
 }
 
-// LabelOf returns the name of a slice's shard: the one that is given, or what it works on; "" if it has only its number.
+// LabelOf returns the name of a slice's shard, which is either its configured name or a description of its items. It
+// returns "" if the shard has only a number.
 func (s *Shards) LabelOf(slice Slice) string {
 	switch n := len(slice.Items); {
 	case slice.Index < len(s.Names):
@@ -176,32 +176,32 @@ func abridged(text string, n int) string {
 	return ClipWhole(text, n-len(mark)) + mark
 }
 
-// Bounds of a task's shards.
+// Limits of a task's shards.
 const (
 	MaxShards = 10_000
-	// MaxRunShards bounds the shards of all tasks of a run together.
+	// MaxRunShards is the maximum total number of shards in a run.
 	MaxRunShards = 50_000
-	// MaxLiveShards bounds the shards of one task that are put up at a time, so that a task of ten thousand costs no
-	// single entry much more than one of a few.
+	// MaxLiveShards is the maximum number of shards of one task that have been created and have not ended. It keeps the
+	// cost of a log entry low for tasks with many shards.
 	MaxLiveShards = 2048
 	MaxItems      = 10_000
 	MaxItemBytes  = 1 << 20
 )
 
-// What the tasks that a task depends on must have come to.
+// Conditions on the results of a task's dependencies.
 const (
-	// RunIfAllSuccess: every one succeeded.
+	// RunIfAllSuccess requires that all dependencies have succeeded.
 	RunIfAllSuccess = "all_success"
-	// RunIfAllDone: every one ended, however.
+	// RunIfAllDone requires that all dependencies have ended, with any result.
 	RunIfAllDone = "all_done"
-	// RunIfAnyFailed: every one ended, and one of them failed or could not run.
-	// If none did, the task is skipped.
+	// RunIfAnyFailed requires that all dependencies have ended, and that at least one has failed or could not run.
+	// Otherwise, the task is skipped.
 	RunIfAnyFailed = "any_failed"
 	// RunIfNoneFailed joins branches: every dependency has succeeded or was skipped, and at least one has succeeded.
 	RunIfNoneFailed = "none_failed"
 )
 
-// Condition returns RunIf, all_success if it is not set.
+// Condition returns RunIf, which defaults to all_success.
 func (t *Task) Condition() string {
 	if t.RunIf == "" {
 		return RunIfAllSuccess
@@ -214,8 +214,8 @@ func (t *Task) StopsAtFailure() bool {
 	return t.Condition() == RunIfAllSuccess || t.Condition() == RunIfNoneFailed
 }
 
-// PiecesOf returns into how many pieces n things are cut, each but the last of
-// ceil(n/count): at most count, and none of them empty.
+// PiecesOf returns the number of pieces into which n items are divided, which is at most count. Every piece but the
+// last has ceil(n/count) items, and no piece is empty.
 func PiecesOf(n int64, count int) int {
 	if n <= 0 || count <= 0 {
 		return 0

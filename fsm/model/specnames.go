@@ -62,9 +62,8 @@ func (s *JobSpec) hasWideNames() bool {
 	return wide
 }
 
-// NormaliseNames gives every name in the spec the form in which names are compared, those
-// in references and in rules about nodes too. It is for a spec that enters the cluster, so it also calls
-// [JobSpec.InheritTimezone].
+// NormaliseNames converts every name in the spec to its canonical form, including the names in references and placement
+// rules. It is meant for a spec that is about to be applied, so it also calls [JobSpec.InheritTimezone].
 func (s *JobSpec) NormaliseNames() {
 	s.InheritTimezone()
 	normalise := func(name *string) { *name = input.Name(*name) }

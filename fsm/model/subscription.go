@@ -33,7 +33,7 @@ func (s *JobSpec) subscription(receiver string) Subscription {
 	return Subscription{}
 }
 
-// Gets reports whether the receiver gets an event of a job.
+// Gets reports whether the receiver subscribes to an event of a job.
 func (r *ReceiverSpec) Gets(job *JobSpec, event string) bool {
 	sub := job.subscription(r.Name)
 	muted := slices.Contains(sub.Mute, event) || slices.Contains(sub.Mute, MuteAll)
@@ -48,13 +48,13 @@ func (r *ReceiverSpec) wants(event string) bool {
 	return !lacks(event) || event == EventApproval && !slices.ContainsFunc(ReceiverKindOf(r.Kind).Default, lacks)
 }
 
-// FailuresFor returns how many runs of a job have to fail in a row before the receiver gets a failure.
+// FailuresFor returns how many consecutive runs of a job must fail before the receiver is notified.
 func (r *ReceiverSpec) FailuresFor(job *JobSpec) int {
 	return cmp.Or(job.subscription(r.Name).AfterFailures, r.AfterFailures, 1)
 }
 
-// Watches reports whether the receiver gets a condition of the cluster. That a receiver fails concerns the
-// others of its namespace, and those of the default one.
+// Watches reports whether the receiver is notified of a condition of the cluster. A failing receiver is reported to the
+// other receivers of its namespace and to those of the default namespace.
 func (r *ReceiverSpec) Watches(c *Condition) bool {
 	if c.Event == EventReceiverFailing {
 		concerned := r.Namespace == c.Namespace || r.Namespace == DefaultNamespace
@@ -66,7 +66,7 @@ func (r *ReceiverSpec) Watches(c *Condition) bool {
 	return !lacks(c.Event) || slices.Contains(fleetEvents(), c.Event) && !slices.ContainsFunc(defaultClusterEvents(), lacks)
 }
 
-// CheckReceiver refuses a receiver that the cluster may not write yet.
+// CheckReceiver rejects a receiver that the cluster's log format does not support yet.
 func (s *Settings) CheckReceiver(r *ReceiverSpec) error {
 	for _, event := range fleetEvents() {
 		if !s.Supports(FeatureFleetEvents) && slices.Contains(r.On, event) {
@@ -79,8 +79,8 @@ func (s *Settings) CheckReceiver(r *ReceiverSpec) error {
 	return s.checkReceiverOptions(r)
 }
 
-// CheckReceivers refuses a job that names a receiver that there is not, or adds an event that it cannot take.
-// find returns a receiver of the job's namespace, or nil. Its error is ErrInvalid.
+// CheckReceivers rejects a job that refers to an unknown receiver, or that adds an event which the receiver does not
+// support. find returns a receiver of the job's namespace, or nil. The error is an ErrInvalid.
 func (s *JobSpec) CheckReceivers(find func(name string) *ReceiverSpec) error {
 	for _, sub := range s.Receivers {
 		r := find(sub.Name)

@@ -2,10 +2,11 @@ package model
 
 import "slices"
 
-// Class is the outcome of a fire, its reason and the result of its run, as one number. It is stored.
+// Class encodes a fire's outcome, its reason and the result of its run as one number. The values are stored, so they
+// must not change.
 type Class int32
 
-// ClassHealed counts skipped times that were made up for. They count in their own class too.
+// ClassHealed counts the skipped times that were healed. They are also counted in their own class.
 const ClassHealed Class = -1
 
 // The parts of a class by their numbers, at most 16 of each. New ones go at the end.
@@ -15,10 +16,10 @@ var (
 	classResults  = [...]RunState{"", RunSucceeded, RunFailed, RunCancelled}
 )
 
-// Reasons returns every reason of an outcome.
+// Reasons returns all reasons for an outcome.
 func Reasons() []string { return slices.Clone(classReasons[1:]) }
 
-// SkipReasons returns those for which a fire is skipped.
+// SkipReasons returns the reasons for which a fire can be skipped.
 func SkipReasons() []string {
 	return slices.DeleteFunc(Reasons(), func(reason string) bool { return reason == ReasonLost })
 }
@@ -37,37 +38,38 @@ func partAt[T ~string](parts []T, c Class) T {
 	return ""
 }
 
-// Outcome is ran or skipped; "" if undecided.
+// Outcome returns ran or skipped, or "" if the fire is undecided.
 func (c Class) Outcome() string { return partAt(classOutcomes[:], c>>8) }
 
-// Reason is that of the outcome, or "".
+// Reason returns the reason for the outcome, or "".
 func (c Class) Reason() string { return partAt(classReasons[:], c>>4) }
 
-// Result is how the run ended; "" if there is none that has.
+// Result returns the result of the run, or "" if no run has ended.
 func (c Class) Result() RunState { return partAt(classResults[:], c) }
 
-// Day is a day of UTC.
+// Day is the length of a day in UTC.
 const Day = Duration(24 * 3600 * 1e9)
 
-// KeptSumDays is for how many days before the oldest row of its ledger a job has sums.
+// KeptSumDays is the number of days before a job's oldest ledger row for which sums are kept.
 const KeptSumDays = 400
 
 // maxDaySums bounds the sums of a job whose times do not come in order.
 const maxDaySums = 16 * KeptSumDays
 
-// Sums counts, by day of UTC and class, the outcomes of a job whose rows are no longer kept. A value
-// never changes. Nil has counted nothing.
+// Sums counts the outcomes of a job's expired ledger rows, by UTC day and class. A value is immutable, and nil means
+// that nothing was counted.
 type Sums struct {
 	// From and Until are the first and the last time that is counted.
 	From  Time `codec:"f"`
 	Until Time `codec:"u"`
-	// Open has the day that was added to last. Closed has the others: equal days in a row share a sum, so
-	// that a year of a regular job takes a few.
+	// Open holds the most recently updated day, and Closed holds the other days. Consecutive days with equal counts
+	// share one entry, so a year of a regular job needs only a few entries.
 	Open   []DaySum `codec:"o,omitempty"`
 	Closed []DaySum `codec:"c,omitempty"`
 }
 
-// DaySum is Count outcomes of a class on each of so many Days, from Day on, which counts from 1970.
+// DaySum records Count outcomes of one class on each of Days consecutive days. Day is the first of them, in days since
+// 1970.
 type DaySum struct {
 	Day   int32 `codec:"d"`
 	Days  int32 `codec:"n"`
@@ -79,8 +81,7 @@ func dayOf(t Time) int32 { return int32(t / Time(Day)) }
 
 func startOfDay(day int32) Time { return Time(day) * Time(Day) }
 
-// With returns the sums with a row of the ledger. One that stands for several days is spread over
-// them evenly.
+// With returns the sums with a ledger row added. A row that covers several days is spread evenly over them.
 func (s *Sums) With(f *Fire) *Sums {
 	next := Sums{From: f.ScheduledAt, Until: f.Last()}
 	if s != nil {
@@ -141,7 +142,7 @@ func (s *Sums) dropBefore(day int32) {
 	s.Closed = slices.DeleteFunc(s.Closed, func(d DaySum) bool { return d.Days <= 0 })
 }
 
-// Before returns the sums without the days after that of t; nil if nothing before t is counted.
+// Before returns the sums without the days after the day of t. It returns nil if nothing before t is counted.
 func (s *Sums) Before(t Time) *Sums {
 	if t <= s.From {
 		return nil
@@ -158,7 +159,7 @@ func (s *Sums) Before(t Time) *Sums {
 // Covers reports whether t lies between the first and the last time that is counted.
 func (s *Sums) Covers(t Time) bool { return s != nil && s.From <= t && t <= s.Until }
 
-// Count calls add with the counts of the days that [from, to) touches, for a class maybe several times.
+// Count calls add with the counts of the days that overlap [from, to). It may call add several times for one class.
 func (s *Sums) Count(from, to Time, add func(class Class, n int)) {
 	if s == nil || from > s.Until || to <= s.From {
 		return

@@ -8,8 +8,7 @@ import (
 	"strings"
 )
 
-// Texts yields every text of the task that may hold references, behind the name
-// of its field.
+// Texts yields the field name and the value of every string in the task that can contain references.
 func (t *Task) Texts() iter.Seq2[string, string] {
 	return func(yield func(field, text string) bool) {
 		t.mapTexts(&textMapper{readOnly: true, f: func(field, text string) (string, error) {
@@ -59,8 +58,8 @@ func (t *Task) resolve(text string, of func(*Expr) []string) []string {
 
 var errStop = errors.New("stop")
 
-// MapTexts returns a copy of the task in which f has replaced every text that may
-// hold references. It stops at f's first error.
+// MapTexts returns a copy of the task in which f has been applied to every string that can contain references. It stops
+// at the first error from f.
 func (t *Task) MapTexts(f func(field, text string) (string, error)) (*Task, error) {
 	m := textMapper{f: f}
 	out := t.mapTexts(&m)
@@ -147,7 +146,7 @@ func anyReference(table map[string]string) (found bool) {
 	return found
 }
 
-// ReadsOf finds out whose output the tasks of a job read.
+// ReadsOf determines which tasks of a job have their output read by other tasks.
 func ReadsOf(spec *JobSpec) Reads {
 	var r Reads
 	for i := range spec.Tasks {

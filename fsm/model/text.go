@@ -8,7 +8,7 @@ import (
 // JobKey returns the name of the shard's job.
 func (s *Shard) JobKey() JobKey { return JobKey{s.Namespace, s.Job} }
 
-// TotalBytes returns how many bytes texts have together.
+// TotalBytes returns the total length of the strings in bytes.
 func TotalBytes(items []string) int {
 	size := 0
 	for _, item := range items {
@@ -17,8 +17,8 @@ func TotalBytes(items []string) int {
 	return size
 }
 
-// Clip bounds a text, in bytes. What it cuts is copied, so that the state does not hold on
-// to the whole of it.
+// Clip truncates a string to a number of bytes. A truncated string is copied, so that the state does not retain the
+// original.
 func Clip(s string, n int) string {
 	if len(s) > n {
 		return strings.Clone(s[:n])
@@ -26,7 +26,7 @@ func Clip(s string, n int) string {
 	return s
 }
 
-// WholeRunes returns the end of a text from its first whole character on.
+// WholeRunes removes an incomplete UTF-8 character from the beginning of its argument.
 func WholeRunes(end []byte) []byte {
 	for i := range min(len(end), utf8.UTFMax) {
 		if utf8.RuneStart(end[i]) {
@@ -36,7 +36,7 @@ func WholeRunes(end []byte) []byte {
 	return end // it is no text
 }
 
-// ClipWhole is Clip that cuts no character in two.
+// ClipWhole is like Clip, but never splits a character.
 func ClipWhole(s string, n int) string {
 	for back := 0; back < utf8.UTFMax-1 && 0 < n && n < len(s) && !utf8.RuneStart(s[n]); back++ {
 		n--

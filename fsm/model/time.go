@@ -12,12 +12,11 @@ import (
 	"github.com/rota-scheduler/rota/fsm/input"
 )
 
-// Time is an instant: nanoseconds since the Unix epoch in UTC. Zero means unset.
-// It is an integer, and not a time.Time, so that it encodes to the same bytes on
-// every node.
+// Time is a point in time, in nanoseconds since the Unix epoch. Zero means unset. It is an integer and not a time.Time,
+// so that it encodes to the same bytes on every node.
 type Time int64
 
-// At converts t; the zero time.Time becomes the unset Time.
+// At converts t to a Time. The zero time.Time becomes the unset Time.
 func At(t time.Time) Time {
 	if t.IsZero() {
 		return 0
@@ -25,7 +24,7 @@ func At(t time.Time) Time {
 	return Time(t.UnixNano())
 }
 
-// Time returns the instant in UTC, or the zero time.Time if t is unset.
+// Time returns t as a time.Time in UTC, or the zero time.Time if t is unset.
 func (t Time) Time() time.Time {
 	if t == 0 {
 		return time.Time{}
@@ -81,7 +80,7 @@ func (t *Time) UnmarshalJSON(b []byte) error {
 	return nil
 }
 
-// Duration is a span in nanoseconds that reads and writes as "1h30m" in JSON.
+// Duration is a duration in nanoseconds. In JSON, it is a string such as "1h30m".
 type Duration int64
 
 // String formats d as Go does: "1h30m0s".
@@ -90,8 +89,8 @@ func (d Duration) String() string { return time.Duration(d).String() }
 // MarshalJSON writes "30s".
 func (d Duration) MarshalJSON() ([]byte, error) { return json.Marshal(d.String()) }
 
-// UnmarshalJSON reads "30s" and null, which is zero. A number is refused: who writes 60
-// means seconds, or minutes, and never nanoseconds.
+// UnmarshalJSON accepts a string such as "30s", or null for zero. It rejects a number, because its unit would be
+// ambiguous.
 func (d *Duration) UnmarshalJSON(b []byte) error {
 	var s *string
 	if err := json.Unmarshal(b, &s); err != nil {
@@ -120,7 +119,7 @@ func noUnit(b []byte) error {
 	return fmt.Errorf("%s has no unit: write %q", b, seconds)
 }
 
-// Earliest returns the earlier of two times, of which 0 stands for none.
+// Earliest returns the earlier of two times, ignoring a time that is unset.
 func Earliest(a, b Time) Time {
 	if a == 0 || b < a {
 		return b
@@ -128,7 +127,7 @@ func Earliest(a, b Time) Time {
 	return a
 }
 
-// Seconds formats t as RFC 3339 without parts of a second, for sentences.
+// Seconds formats t in RFC 3339 format without fractional seconds, for use in messages.
 func (t Time) Seconds() string { return t.Time().Format(time.RFC3339) }
 
 // Range is a time range that includes its start and excludes its end. A bound that is not set does not limit the range.
@@ -139,7 +138,7 @@ type Range struct {
 	To Time `json:"to"`
 }
 
-// End returns To, or the end of all times.
+// End returns To, or the latest possible time if To is unset.
 func (r Range) End() Time { return cmp.Or(r.To, math.MaxInt64) }
 
 // Has reports whether t lies in the range.

@@ -32,7 +32,7 @@ type Token struct {
 	Job *JobKey `codec:"j,omitempty" json:"job,omitempty"`
 	// Place is the region, zone and labels of the workers that enroll with a join token.
 	Place *WorkerPlace `codec:"pl,omitempty" json:"place,omitempty"`
-	// Digest is TokenDigest of the secret.
+	// Digest is the TokenDigest of the token's secret.
 	Digest []byte `codec:"d" json:"-"`
 	// CreatedAt is the time at which the token was created.
 	CreatedAt Time `codec:"ca" json:"created_at"`
@@ -55,17 +55,17 @@ const (
 	RoleViewer   = "viewer"
 	RoleOperator = "operator"
 	RoleAdmin    = "admin"
-	// RoleCaller may start one job by its call trigger, and read nothing. It needs ImportFormat.
+	// RoleCaller can start one job through its call trigger, and cannot read anything. It requires ImportFormat.
 	RoleCaller = "caller"
 )
 
-// Roles lists those of people, each with all that the one before may do.
+// Roles lists the roles of users. Each includes the rights of the previous one.
 var Roles = []string{RoleViewer, RoleOperator, RoleAdmin}
 
-// AllNamespaces, as one of a token's, stands for every one.
+// AllNamespaces, in a token's list of namespaces, means every namespace.
 const AllNamespaces = "*"
 
-// Bounds of tokens.
+// Limits of tokens.
 const (
 	MaxTokens         = 10_000
 	MaxTokenScopes    = 100       // namespaces, and users
@@ -73,20 +73,20 @@ const (
 	tokenDigestLength = 32
 )
 
-// Live reports whether the token may be used at a time.
+// Live reports whether the token is valid at the given time.
 func (t *Token) Live(now Time) bool {
 	return t.RevokedAt == 0 && (t.ExpiresAt == 0 || now < t.ExpiresAt)
 }
 
-// Covers reports whether an operator's token is for a namespace.
+// Covers reports whether an operator's token applies to a namespace.
 func (t *Token) Covers(namespace string) bool {
 	return slices.Contains(t.Namespaces, namespace) || slices.Contains(t.Namespaces, AllNamespaces)
 }
 
-// Validate returns the rule that a token breaks which is about to enter the cluster.
+// Validate checks a token before it is written to the log.
 func (t *Token) Validate() error { return t.ValidateLogged(CheckName) }
 
-// ValidateLogged is Validate for what stands in the log, by the rule that names have there.
+// ValidateLogged is like Validate, but checks a token in a log entry, using the log's rule for names.
 func (t *Token) ValidateLogged(checkName func(string) error) error {
 	invalid := func(format string, args ...any) error {
 		return fmt.Errorf("%w: token %s: %s", ErrInvalid, Clip(t.Name, MaxNameLength), fmt.Sprintf(format, args...))
@@ -167,11 +167,11 @@ func (t *Token) CheckFormat(s *Settings) error {
 	return s.CheckFeature(FeatureTokenLimits)
 }
 
-// TokenText is what a person holds of a token: "rota_PIN_ID_SECRET".
+// TokenText is a token in the form that its holder has: "rota_PIN_ID_SECRET".
 type TokenText struct {
-	// Pin names the key that the cluster's nodes show to people.
+	// Pin identifies the TLS key that the cluster's nodes present to clients.
 	Pin string
-	// ID is by what the cluster finds the token.
+	// ID is the key by which the cluster looks up the token.
 	ID     string
 	Secret string
 }
@@ -193,19 +193,19 @@ const tokenLetters = "abcdefghijklmnopqrstuvwxyz234567"
 
 var tokenEncoding = base32.NewEncoding(tokenLetters).WithPadding(base32.NoPadding)
 
-// TokenIDBytes and TokenSecretBytes are how many random bytes the parts of a new token have.
+// TokenIDBytes and TokenSecretBytes are the numbers of random bytes in the ID and the secret of a new token.
 const (
 	TokenIDBytes     = tokenIDBytes
 	TokenSecretBytes = tokenSecretBytes
 )
 
-// TokenPart writes random bytes as a part of a token.
+// TokenPart encodes random bytes as a part of a token.
 func TokenPart(random []byte) string { return tokenEncoding.EncodeToString(random) }
 
 // String returns the token's text.
 func (t TokenText) String() string { return tokenPrefix + t.Pin + "_" + t.ID + "_" + t.Secret }
 
-// ParseToken takes the text of a token apart. Its error never quotes the text.
+// ParseToken parses the text of a token. Its errors never quote that text.
 func ParseToken(text string) (TokenText, error) {
 	rest, ok := strings.CutPrefix(text, tokenPrefix)
 	parts := strings.Split(rest, "_")
@@ -221,13 +221,14 @@ func ParseToken(text string) (TokenText, error) {
 	return TokenText{Pin: parts[0], ID: parts[1], Secret: parts[2]}, nil
 }
 
-// TokenDigest is what the cluster keeps of a secret. It is random, so that one round is enough.
+// TokenDigest returns the digest that the cluster stores instead of a token's secret. One round of hashing is enough,
+// because the secret is random.
 func TokenDigest(secret string) []byte {
 	sum := sha256.Sum256([]byte(secret))
 	return sum[:]
 }
 
-// HasSecret reports whether a secret is that of the token, in a time that does not depend on it.
+// HasSecret reports, in constant time, whether a secret belongs to the token.
 func (t *Token) HasSecret(secret string) bool {
 	return subtle.ConstantTimeCompare(t.Digest, TokenDigest(secret)) == 1
 }

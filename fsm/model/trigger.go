@@ -8,12 +8,12 @@ import (
 	"strings"
 )
 
-// Bounds of triggers.
+// Limits of triggers.
 const (
 	MaxTriggers     = 16
 	MaxTriggerPath  = 4096
 	MaxTriggerDelay = Day
-	// MaxWatchedJobs is how many jobs of a cluster may have a boot or path trigger.
+	// MaxWatchedJobs is the maximum number of jobs with a boot or path trigger in a cluster.
 	MaxWatchedJobs = 10_000
 )
 
@@ -30,7 +30,7 @@ type Trigger struct {
 	Params []string `codec:"pa,omitempty" json:"params,omitempty"`
 }
 
-// String names the trigger, uniquely within its job.
+// String returns a name for the trigger that is unique within its job.
 func (t Trigger) String() string { return strings.TrimSuffix(t.Kind+" "+t.Path, " ") }
 
 // Watched reports whether nodes watch for the event.
@@ -44,7 +44,7 @@ func (s *JobSpec) TriggerNames() (names []string) {
 	return names
 }
 
-// CallTrigger returns the job's trigger for calls, or nil.
+// CallTrigger returns the job's call trigger, or nil.
 func (s *JobSpec) CallTrigger() *Trigger {
 	if i := slices.IndexFunc(s.Triggers, func(t Trigger) bool { return t.Kind == TriggerCall }); i >= 0 {
 		return &s.Triggers[i]
@@ -52,7 +52,7 @@ func (s *JobSpec) CallTrigger() *Trigger {
 	return nil
 }
 
-// CheckCallable refuses a job without a trigger for calls. The error wraps ErrConflict.
+// CheckCallable rejects a job that has no call trigger. The error wraps ErrConflict.
 func (s *JobSpec) CheckCallable() error {
 	if s.CallTrigger() == nil {
 		return fmt.Errorf(`%w: job %s cannot be called: add a block trigger "call" {}`, ErrConflict, s.Key())
@@ -60,7 +60,7 @@ func (s *JobSpec) CheckCallable() error {
 	return nil
 }
 
-// Gate returns the first task that waits for no other; a valid job has one.
+// Gate returns the first task without dependencies. Every valid job has one.
 func (s *JobSpec) Gate() *Task {
 	for i := range s.Tasks {
 		if len(s.Tasks[i].DependsOn) == 0 {
@@ -82,10 +82,10 @@ func (s *JobSpec) WatchingTask() *Task {
 	return nil
 }
 
-// WatchRules is what the nodes watch for a job, and which nodes do.
+// WatchRules specifies the events that nodes watch for a job, and which nodes watch them.
 type WatchRules struct {
 	Triggers []Trigger `codec:"t"`
-	// Region is empty for all. Constraints are those of the job and of its gate.
+	// Region is empty for all regions. Constraints combines the constraints of the job and of its gate.
 	Region      string       `codec:"r,omitempty"`
 	Constraints []Constraint `codec:"c,omitempty"`
 }
@@ -99,17 +99,17 @@ func (s *JobSpec) WatchRules() *WatchRules {
 	return &WatchRules{Triggers: watched, Region: s.Region, Constraints: slices.Concat(s.Constraints, s.Gate().Constraints)}
 }
 
-// StaysAtOrigin reports whether a task of a run that a node's event has started runs on that node.
+// StaysAtOrigin reports whether a task runs on the node whose event started the run.
 func (t *Task) StaysAtOrigin(run *Run) bool {
 	return run.Origin != "" && t.Shards == nil && t.Handler == nil && (t.Name == run.Gate || len(t.Constraints) == 0)
 }
 
-// Watch is a job with boot or path triggers, and what each node has last seen of them.
+// Watch is a job with boot or path triggers, together with each node's last observation of them.
 type Watch struct {
 	Namespace string     `codec:"ns"`
 	Job       string     `codec:"j"`
 	Rules     WatchRules `codec:"r"`
-	// Epoch is the index of the log at which the rules began to hold, Since the time. Earlier events start nothing.
+	// Epoch and Since are the log index and the time at which the rules took effect. Earlier events start no runs.
 	Epoch uint64 `codec:"e"`
 	Since Time   `codec:"s"`
 	// Marks is stored only before FeatureMarkRows. After that the view fills it in from the JobMark rows.
@@ -119,18 +119,18 @@ type Watch struct {
 // JobKey returns the name of the job.
 func (w *Watch) JobKey() JobKey { return JobKey{w.Namespace, w.Job} }
 
-// SeenNothing is the Seen of a path that stands for no file.
+// SeenNothing is the value of Seen for a path that matches no file.
 const SeenNothing = "nothing"
 
 // Mark is the state of one trigger on one node.
 type Mark struct {
 	Node    string `codec:"n"`
 	Trigger string `codec:"t"`
-	// Seen is the ID of the boot, or a digest of the files; empty until the node has reported in this epoch.
+	// Seen is the boot ID, or a digest of the files. It is empty until the node has reported in this epoch.
 	Seen string `codec:"s,omitempty"`
-	// Due: a run is to start once the job is free.
+	// Due is true if a run will start as soon as the job is free.
 	Due bool `codec:"d,omitempty"`
-	// RunID is the latest run that it has started.
+	// RunID is the latest run that this trigger has started for this node.
 	RunID string `codec:"r,omitempty"`
 }
 
@@ -146,18 +146,18 @@ type JobMark struct {
 // JobKey returns the name of the job.
 func (m *JobMark) JobKey() JobKey { return JobKey{m.Namespace, m.Job} }
 
-// Kind returns that of the mark's trigger.
+// Kind returns the kind of the mark's trigger.
 func (m *Mark) Kind() string {
 	kind, _, _ := strings.Cut(m.Trigger, " ")
 	return kind
 }
 
-// Find returns the place of a mark, or -1.
+// Find returns the index of a mark, or -1.
 func (w *Watch) Find(node, trigger string) int {
 	return slices.IndexFunc(w.Marks, func(m Mark) bool { return m.Node == node && m.Trigger == trigger })
 }
 
-// Seen returns what a node has last reported of a trigger; "" if nothing.
+// Seen returns a node's last observation of a trigger, or "" if there is none.
 func (w *Watch) Seen(node, trigger string) string {
 	if i := w.Find(node, trigger); i >= 0 {
 		return w.Marks[i].Seen
@@ -165,18 +165,18 @@ func (w *Watch) Seen(node, trigger string) string {
 	return ""
 }
 
-// NoteTrigger is a node's report on one trigger. It takes effect only on the state that it was made on, so it is
-// safe to repeat and to arrive late.
+// NoteTrigger is a node's report on one trigger. It takes effect only if the state is still the one that it was based
+// on, so it is safe to repeat and to deliver late.
 type NoteTrigger struct {
 	At      Time   `codec:"at" json:"-"`
 	Job     JobKey `codec:"j" json:"job"`
 	Epoch   uint64 `codec:"e" json:"epoch"`
 	Node    string `codec:"n" json:"node"`
 	Trigger string `codec:"t" json:"trigger"`
-	// Was is the mark's Seen as the node knows it, Seen what it is to be.
+	// Was is the previous value of the mark's Seen, as the node knows it. Seen is the new value.
 	Was  string `codec:"w,omitempty" json:"was,omitempty"`
 	Seen string `codec:"s" json:"seen"`
-	// Event: the difference is one that starts a run. Age is how long ago it came about.
+	// Event is true if the change should start a run. Age is the time since the change occurred.
 	Event bool     `codec:"ev,omitempty" json:"event,omitempty"`
 	Age   Duration `codec:"a,omitempty" json:"age,omitempty"`
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Bounds of a job. They keep one job from taking the memory or the log of all.
+// Limits of a job. They prevent one job from exhausting the cluster's memory or log.
 const (
 	MaxTasks       = 10_000
 	MaxSchedules   = 64
@@ -16,22 +16,21 @@ const (
 	MaxHistoryRuns = 10_000
 	MaxOutputLimit = 1 << 30
 	MaxCPU         = 4096
-	// MinCPU is what the kernel can measure out: a millisecond in each period of 100.
+	// MinCPU is the smallest CPU limit that the kernel can enforce: one millisecond in each period of 100 ms.
 	MinCPU    = 0.01
 	MinMemory = 1 << 20
 	MaxPids   = 4 << 20
-	// MaxRetryAttempts bounds the tries of a shard.
+	// MaxRetryAttempts is the maximum number of attempts of a shard.
 	MaxRetryAttempts = 1000
-	// MinStopAfter keeps a process from being fenced by a lease's ordinary gaps.
+	// MinStopAfter is the minimum of stop_after. It prevents normal gaps between leases from killing a process.
 	MinStopAfter = Duration(5e9)
 	MaxStopAfter = Duration(24 * 3600 * 1e9)
-	// MaxDuration bounds every duration of a job, so that adding one to an
-	// instant stays within the range of Time.
+	// MaxDuration is the maximum of every duration in a job, so that adding one to a time cannot overflow Time.
 	MaxDuration = Duration(10 * 365 * 24 * 3600 * 1e9)
 )
 
-// FieldError is one broken rule. Path names the field as the job file does:
-// `task "extract" depends_on`.
+// FieldError is one validation error. Path identifies the field in the syntax of the job file, such as `task "extract"
+// depends_on`.
 type FieldError struct {
 	Path    string
 	Message string
@@ -39,24 +38,22 @@ type FieldError struct {
 
 func (e *FieldError) Error() string { return e.Path + ": " + e.Message }
 
-// Unwrap makes every FieldError an ErrInvalid.
+// Unwrap returns ErrInvalid.
 func (e *FieldError) Unwrap() error { return ErrInvalid }
 
-// Validate returns every rule that the spec breaks, in the order of the file.
-// What needs the time rules (cron expressions, zones) is not checked here. It is for a
-// job that is about to enter the cluster, before the log.
+// Validate checks a job before it is written to the log, and returns all errors in the order of the file. It does not
+// check cron expressions or time zones.
 func (s *JobSpec) Validate() []*FieldError {
 	return s.validate(&validator{enters: true, parses: true, checkName: CheckName}, encodedBytes(s))
 }
 
-// ValidateLogged checks a spec that stands in the log, by the rule that names have there. What
-// entered a cluster once is taken for ever, whatever rules came since. parses: URLs are parsed,
-// as before log format 3.
+// ValidateLogged checks a spec in a log entry, using the log's rule for names. A spec that a cluster has once accepted
+// stays valid, regardless of later rules. If parses is true, URLs are parsed, as they were before log format 3.
 func (s *JobSpec) ValidateLogged(parses bool, checkName func(string) error) []*FieldError {
 	return s.validate(&validator{parses: parses, checkName: checkName}, encodedBytes(s))
 }
 
-// PackLogged is Pack and [JobSpec.ValidateLogged], for which it encodes the spec only once.
+// PackLogged combines Pack and [JobSpec.ValidateLogged], and encodes the spec only once.
 func (p *PackedSpec) PackLogged(s *JobSpec, parses bool, checkName func(string) error) []*FieldError {
 	p.Pack(s)
 	return s.validate(&validator{parses: parses, checkName: checkName}, len(p.bytes))

@@ -10,7 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
-// MaxAfter bounds the jobs that a job may follow.
+// MaxAfter is the maximum number of jobs that a job can follow.
 const MaxAfter = 100
 
 // graph checks what tasks say of each other and of the job's parameters.
@@ -230,8 +230,7 @@ func (p *Param) checkChoice(s string) error {
 	return nil
 }
 
-// Check reports whether s is a value for the parameter. It compiles the pattern, so
-// that it is not for Apply.
+// Check checks that s is a valid value for the parameter. It compiles the pattern, so Apply must not call it.
 func (p *Param) Check(s string) error {
 	if err := p.checkChoice(s); err != nil {
 		return err

@@ -14,8 +14,8 @@ import (
 // maxRecipients bounds the addresses of a mail.
 const maxRecipients = 100
 
-// Complete gives a receiver that enters the cluster its default events, and its names the form in which names
-// are compared. One that names no namespace belongs to the given one, the heartbeat to the default one.
+// Complete prepares a receiver for being applied: it sets the default events and normalizes the names. A receiver
+// without a namespace gets the given namespace, and the heartbeat gets the default namespace.
 func (r *ReceiverSpec) Complete(namespace string) {
 	if r.IsHeartbeat() {
 		namespace = DefaultNamespace
@@ -29,7 +29,8 @@ func (r *ReceiverSpec) Complete(namespace string) {
 	}
 }
 
-// Attributes returns those that a receiver of the kind takes, or with heartbeat that the heartbeat does.
+// Attributes returns the attributes that a receiver of this kind accepts. If heartbeat is true, it returns those that
+// the heartbeat accepts.
 func (k *ReceiverKind) Attributes(heartbeat bool) []string {
 	if !heartbeat {
 		common := []string{"on", "after_failures", "timeout", "link", "no_output", "namespace", "language", "timezone"}
@@ -42,7 +43,7 @@ func (k *ReceiverKind) Attributes(heartbeat bool) []string {
 	return slices.DeleteFunc(slices.Concat(k.Required, k.Optional, []string{"every", "timeout"}), aboutEvents)
 }
 
-// ChangesFrom returns the attributes in which it differs from an older one.
+// ChangesFrom returns the attributes in which the receiver differs from an older version.
 func (r *ReceiverSpec) ChangesFrom(old *ReceiverSpec) (names []string) {
 	is, was := reflect.ValueOf(*r), reflect.ValueOf(*old)
 	for i := range is.NumField() {
@@ -56,9 +57,9 @@ func (r *ReceiverSpec) ChangesFrom(old *ReceiverSpec) (names []string) {
 	return names
 }
 
-// Validate returns every rule that a completed receiver breaks. The path of an error is an attribute, or empty.
-// No error shows a secret. What needs a library (templates, addresses, zones) is not checked here. It is for a
-// receiver that is about to enter the cluster, before the log.
+// Validate checks a completed receiver before it is written to the log, and returns all errors. The path of an error is
+// an attribute or is empty, and errors never contain secrets. It does not check templates, addresses or time zones,
+// because those checks need libraries.
 func (r *ReceiverSpec) Validate() []*FieldError {
 	v := &validator{enters: true, parses: true, checkName: CheckName}
 	if v.receiver(r) {
@@ -69,7 +70,7 @@ func (r *ReceiverSpec) Validate() []*FieldError {
 	return v.errs
 }
 
-// ValidateLogged checks what Apply relies on, by the rule that names have in the log.
+// ValidateLogged checks the properties that Apply relies on, using the log's rule for names.
 func (r *ReceiverSpec) ValidateLogged(checkName func(string) error) []*FieldError {
 	v := &validator{checkName: checkName}
 	v.receiver(r)

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// JobVersion is the content of one version of a job. It never changes.
+// JobVersion is one version of a job. Its spec is immutable.
 type JobVersion struct {
 	Namespace string     `codec:"ns" json:"namespace"`
 	Name      string     `codec:"n" json:"name"`
@@ -13,25 +13,25 @@ type JobVersion struct {
 	CreatedAt Time       `codec:"ca" json:"created_at"`
 	Content   PackedSpec `codec:"s" json:"-"`
 	Reads     Reads      `codec:"r" json:"-"`
-	// By is who applied it, and from where; nil if that is not known.
+	// By identifies who applied the version, and from where. It is nil if that is unknown.
 	By *Actor `codec:"b,omitempty" json:"by,omitempty"`
-	// DeletedAt is when the job was deleted, if that ended this version.
+	// DeletedAt is when the job was deleted, if this was its last version at that time.
 	DeletedAt Time `codec:"da,omitempty" json:"deleted_at,omitzero"`
-	// DeletedBy is who did that.
+	// DeletedBy identifies who deleted the job.
 	DeletedBy string `codec:"db,omitempty" json:"deleted_by,omitempty"`
-	// Source is nil if nothing is known of it.
+	// Source is nil if the source of the version is unknown.
 	Source *JobSource `codec:"so,omitempty" json:"-"`
 	// Precursor is set if only a calendar changed with this version. It is the last version whose content differs in
 	// more than calendars, and is kept for a rollback.
 	Precursor uint64 `codec:"pr,omitempty" json:"-"`
 }
 
-// Bounds of sources, in bytes. A text beyond them is left out, and the job is applied without it.
+// Limits of sources, in bytes. A source text that exceeds them is omitted, and the job is applied without it.
 const (
 	MaxSourceFile   = 256
 	MaxSourceCommit = 128
 	MaxSourceText   = 64 << 10
-	// MaxSourceTotal is for all that are applied at once.
+	// MaxSourceTotal is the maximum total size of the sources that are applied at once.
 	MaxSourceTotal = 4 << 20
 )
 
@@ -57,8 +57,8 @@ func WithoutCommits(sources []JobSource) []JobSource {
 	return sources
 }
 
-// FitSources returns the sources cut down to their bounds, and to so many bytes of an entry of the log.
-// Names of files have precedence over texts. A source that does not fit at all is empty.
+// FitSources returns the sources reduced to their limits and to the given number of bytes in a log entry. File names
+// take precedence over texts. A source that does not fit at all becomes empty.
 func FitSources(sources []JobSource, room int) []JobSource {
 	const framing = 32 // of a source in an entry, at most
 	room = min(room, MaxSourceTotal)
@@ -80,7 +80,7 @@ func FitSources(sources []JobSource, room int) []JobSource {
 	return fitted
 }
 
-// Copy returns a version with the same content, whose other fields may be set.
+// Copy returns a version with the same spec, whose other fields the caller may modify.
 func (v *JobVersion) Copy() *JobVersion {
 	next := new(JobVersion)
 	if err := Unmarshal(Marshal(v), next); err != nil {
@@ -89,42 +89,41 @@ func (v *JobVersion) Copy() *JobVersion {
 	return next
 }
 
-// Labels returns those of the spec, without decoding it.
+// Labels returns the labels of the spec without decoding it.
 func (v *JobVersion) Labels() LabelSet { return v.Content.labels }
 
-// Outline returns when the job is due and what it needs, without decoding the spec.
+// Outline returns the job's schedules and requirements without decoding the spec.
 func (v *JobVersion) Outline() Outline { return v.Content.outline }
 
-// Spec returns the content, which must not be changed. It is decoded on demand: to
-// look at all jobs costs some microseconds for each. Any goroutine may call it.
+// Spec returns the spec, which must not be modified. It is decoded on demand, which takes a few microseconds for each
+// job. Spec is safe for concurrent use.
 func (v *JobVersion) Spec() *JobSpec { return v.Content.spec() }
 
-// SetSpec gives a version its content; what it keeps shares nothing with s.
+// SetSpec sets the spec of the version. The version shares no memory with s.
 func (v *JobVersion) SetSpec(s *JobSpec) { v.Content.Pack(s) }
 
-// SameSpec reports whether two versions have the same content.
+// SameSpec reports whether two versions have the same spec.
 func (v *JobVersion) SameSpec(other *JobVersion) bool {
 	return bytes.Equal(v.Content.bytes, other.Content.bytes)
 }
 
-// Mentions reports whether a text stands in the content. That costs far less than to decode it.
+// Mentions reports whether a string occurs in the encoded spec. That is much cheaper than decoding it.
 func (v *JobVersion) Mentions(text string) bool {
 	return bytes.Contains(v.Content.encoded(), []byte(text))
 }
 
-// History returns the spec's bounds of what is kept of the job's past.
+// History returns the spec's limits on the job's history.
 func (v *JobVersion) History() History { return v.Content.history }
 
 // JobKey returns the name of the version's job.
 func (v *JobVersion) JobKey() JobKey { return JobKey{v.Namespace, v.Name} }
 
-// Reads says of which tasks other tasks read the output: what a node must send
-// along when an attempt of them has ended. The lists are sorted.
+// Reads lists the tasks whose output other tasks read. A node must include that output when it reports the end of their
+// attempts. The lists are sorted.
 type Reads struct {
-	// Lines are the tasks whose last line is read, Lists those whose output is a
-	// list of items.
+	// Lines lists the tasks whose last line is read. Lists lists the tasks whose output is read as a list of items.
 	Lines []string `codec:"o,omitempty"`
 	Lists []string `codec:"l,omitempty"`
-	// Bodies are those of Lines whose HTTP response is read as a whole. Their output is the whole response.
+	// Bodies lists the tasks in Lines whose output is their whole HTTP response.
 	Bodies []string `codec:"b,omitempty"`
 }

@@ -2,17 +2,17 @@ package model
 
 // Kinds of waits.
 const (
-	// WaitCondition: the leader must evaluate the task's when.
+	// WaitCondition means that the leader must evaluate the task's when.
 	WaitCondition = "condition"
-	// WaitPoll: the last poll said "not yet", and the next one is due at Until.
+	// WaitPoll means that the last poll returned "not yet", and the next one is due at Until.
 	WaitPoll = "poll"
-	// WaitRetry: the next try of a task of the job driver is due at Until.
+	// WaitRetry means that the next try of a task of the job driver is due at Until.
 	WaitRetry = "retry"
-	// WaitChild: the task calls another job, and waits for the end of that run.
+	// WaitChild means that the task has called another job, and waits for the end of that run.
 	WaitChild = "job"
-	// WaitRun: the task waits for the run of a job that has a given time.
+	// WaitRun means that the task waits for another job's run for a given time.
 	WaitRun = "run"
-	// WaitApproval: the task waits for a person's decision.
+	// WaitApproval means that the task waits for a user's decision.
 	WaitApproval = "approval"
 )
 
@@ -84,7 +84,7 @@ func (r *Run) CallDepth() int {
 	return r.Caller.Depth
 }
 
-// Bounds of delayed runs.
+// Limits of delayed runs.
 const (
 	// MaxDelayedRuns is for one namespace.
 	MaxDelayedRuns = 20_000

@@ -9,8 +9,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
-// Warnings returns what of a valid job is legal and hardly ever meant, in the order of the
-// file. An apply reports it; nothing is refused.
+// Warnings returns the settings of a valid job that are allowed but probably unintended, in the order of the file. An
+// apply reports them, but does not fail because of them.
 func (s *JobSpec) Warnings() []string {
 	var found []string
 	for i := range s.Schedules {

@@ -9,17 +9,18 @@ import (
 	"unicode/utf8"
 )
 
-// Limits of calendars. Each job has a copy of those that it names.
+// Limits of calendars. Each job holds a copy of the calendars that it uses.
 const (
-	// MaxCalendars bounds those of a cluster.
+	// MaxCalendars is the maximum number of calendars in a cluster.
 	MaxCalendars = 1000
-	// MaxDaySpans bounds each list of a calendar, MaxSpanDays each of its entries.
+	// MaxDaySpans is the maximum length of each list in a calendar. MaxSpanDays is the maximum number of days in one
+	// entry.
 	MaxDaySpans     = 1000
 	MaxSpanDays     = 366
 	MaxDayNameBytes = 96
 )
 
-// NoWeekend, alone in a calendar's Weekend, makes every day of the week a working day.
+// NoWeekend, as the only value in a calendar's Weekend, makes every day of the week a working day.
 const NoWeekend = "none"
 
 var weekdayNames = [...]string{"sun", "mon", "tue", "wed", "thu", "fri", "sat"}
@@ -56,7 +57,7 @@ type DaySpan struct {
 	Nth int `codec:"i,omitempty" json:"nth,omitempty"`
 }
 
-// Days returns the first and the last day as midnights of UTC, or the rule that the span breaks.
+// Days returns the first and the last day of the span, each as midnight in UTC, or an error if the span is invalid.
 func (s DaySpan) Days() (from, to time.Time, err error) {
 	var days [2]time.Time
 	for i, text := range [...]string{s.From, cmp.Or(s.To, s.From)} {
@@ -82,10 +83,10 @@ func isControl(r rune) bool { return r < ' ' || r >= 0x7f && r < 0xa0 }
 // Key returns the calendar's name within the cluster.
 func (c *WorkCalendar) Key() JobKey { return JobKey{c.Namespace, c.Name} }
 
-// Validate returns the first rule that the calendar breaks. It wraps ErrInvalid.
+// Validate returns the first error in the calendar. The error wraps ErrInvalid.
 func (c *WorkCalendar) Validate() error { return c.ValidateLogged(CheckName) }
 
-// ValidateLogged is Validate for what stands in the log, by the rule that names have there.
+// ValidateLogged is like Validate, but checks a calendar in a log entry, using the log's rule for names.
 func (c *WorkCalendar) ValidateLogged(checkName func(string) error) error {
 	if err := cmp.Or(checkName(c.Name), checkName(c.Namespace)); err != nil {
 		return err
@@ -120,7 +121,7 @@ func (c *WorkCalendar) problem() string {
 	return ""
 }
 
-// IsWeekend reports whether a day of the week is of the calendar's weekend.
+// IsWeekend reports whether a day of the week belongs to the calendar's weekend.
 func (c *WorkCalendar) IsWeekend(day time.Weekday) bool {
 	if len(c.Weekend) == 0 {
 		return day == time.Saturday || day == time.Sunday
@@ -128,19 +129,19 @@ func (c *WorkCalendar) IsWeekend(day time.Weekday) bool {
 	return slices.Contains(c.Weekend, weekdayNames[day])
 }
 
-// What a schedule does with a time on a day that its OnlyOn excludes.
+// Policies for a scheduled time on a day that the schedule's OnlyOn excludes.
 const (
 	OtherwiseSkip     = "skip"
 	OtherwiseNext     = "next"
 	OtherwisePrevious = "previous"
 )
 
-// CalendarName returns the calendar that OnlyOn names; "" without one.
+// CalendarName returns the name of the calendar that OnlyOn refers to, or "" if there is none.
 func (s *Schedule) CalendarName() string {
 	return s.OnlyOn[:max(strings.LastIndexByte(s.OnlyOn, '.'), 0)]
 }
 
-// OnlyOnDaysOff reports whether OnlyOn names the days off of its calendar, weekends included.
+// OnlyOnDaysOff reports whether OnlyOn selects the days off of its calendar, including weekends.
 func (s *Schedule) OnlyOnDaysOff() bool { return strings.HasSuffix(s.OnlyOn, ".holidays") }
 
 // scheduleDays checks what a schedule says about days. From is read where the schedule is compiled.

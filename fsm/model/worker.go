@@ -63,7 +63,7 @@ type Enrollment struct {
 	Token string `codec:"t" json:"token"`
 	// Namespaces lists the namespaces whose jobs the worker may run. "*" means all namespaces.
 	Namespaces []string `codec:"ns" json:"namespaces"`
-	// Host is that of the registered incarnation; see WorkerHost.
+	// Host identifies the host of the registered incarnation; see WorkerHost.
 	Host string `codec:"h" json:"-"`
 }
 
@@ -100,11 +100,11 @@ func Rebooted(host, other string) bool {
 	return len(a) == 3 && len(b) == 3 && a[0] != "" && a[0] == b[0] && a[1] != b[1]
 }
 
-// WorkerDescription is what a worker may say about itself.
+// WorkerDescription holds the attributes that a worker may report about itself.
 type WorkerDescription struct {
 	Name        string `codec:"n" json:"name"`
 	Incarnation uint64 `codec:"in" json:"incarnation"`
-	// Host becomes that of its Enrollment.
+	// Host is copied to the worker's Enrollment.
 	Host string `codec:"h" json:"host"`
 	// The following fields have the same meaning as in Node.
 	Capacity  int    `codec:"c" json:"capacity"`

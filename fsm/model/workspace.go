@@ -10,7 +10,7 @@ type Workspace struct {
 	Node string `codec:"n,omitempty" json:"node,omitempty"`
 	// User is the user of the tasks that share it; empty means the node's default.
 	User string `codec:"u,omitempty" json:"-"`
-	// Index is that of the log entry that chose the node.
+	// Index is the index of the log entry that chose the node.
 	Index uint64 `codec:"i" json:"-"`
 	// Used is set once an attempt has ended in the directory. Before that, the run may still move to another node.
 	Used bool `codec:"us,omitempty" json:"-"`

@@ -76,7 +76,8 @@ func (w window) holds(t time.Time) bool {
 	return ok && !start.After(t)
 }
 
-// NextBlackout returns the earliest stretch [start, end) from t on that one window holds, or false.
+// NextBlackout returns the earliest period [start, end) at or after t that one blackout window covers, or false if
+// there is none.
 func (s *Schedule) NextBlackout(t time.Time) (start, end time.Time, ok bool) {
 	if !inRange(t) {
 		return start, end, false

@@ -5,13 +5,12 @@ import (
 	"fmt"
 )
 
-// ErrStalled reports that a schedule produced an instant that is not after the
-// one asked from. It means a fault in this package, never in the schedule: the
-// caller must stop firing the job and say so, since going on could repeat a
-// fire for ever.
+// ErrStalled means that a schedule produced a time that is not after the requested time. It indicates a bug in this
+// package, never an error in the schedule. The caller must stop firing the job and report the error, because continuing
+// could repeat a fire forever.
 var ErrStalled = errors.New("schedule does not advance")
 
-// SyntaxError says what is wrong with a cron expression, and where.
+// SyntaxError describes an error in a cron expression, and its position.
 type SyntaxError struct {
 	Expr    string // the expression, cut short where it is too long to print
 	Field   string // "minute", "day of month", …; empty when the whole expression is at fault
@@ -31,11 +30,11 @@ func (e *SyntaxError) Error() string {
 	return fmt.Sprintf("cron expression %q: %s: %q %s", e.Expr, where, e.Text, e.Problem)
 }
 
-// ScheduleWide is the Window of a SpecError that is not about a blackout window.
+// ScheduleWide is the value of Window in a SpecError that does not concern a blackout window.
 const ScheduleWide = -1
 
-// SpecError says which attribute of a Spec is at fault. Its Err is a
-// *SyntaxError when the attribute is a cron expression that does not parse.
+// SpecError identifies the invalid attribute of a Spec. Its Err is a *SyntaxError if the attribute is a cron expression
+// that does not parse.
 type SpecError struct {
 	Attribute string // as a job file spells it: "cron", "every", "timezone", …
 	Window    int    // index into Spec.Blackout, or ScheduleWide

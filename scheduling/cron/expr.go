@@ -5,10 +5,9 @@ import (
 	"time"
 )
 
-// Expr is a parsed cron expression: for each field, the set of values that
-// match. It knows wall-clock time only. Wall-clock times are counted here in
-// seconds since 1970-01-01 00:00:00 on the same wall clock, without regard to
-// any zone, in which every day has 24 hours.
+// Expr is a parsed cron expression, which holds the set of matching values for each field. It deals only with
+// wall-clock times. These are counted in seconds since 1970-01-01 00:00:00 on the same wall clock, without a time zone,
+// so every day has 24 hours.
 type Expr struct {
 	source string
 
@@ -46,7 +45,8 @@ func newExpr(source string, sets []fieldSet) Expr {
 // String returns the expression as it was written.
 func (e Expr) String() string { return e.source }
 
-// Hashed reports whether the expression has H or ~, so that its times depend on the name it was parsed for.
+// Hashed reports whether the expression contains H or ~, in which case its times depend on the name that was passed to
+// ParseFor.
 func (e Expr) Hashed() bool { return e.hashed }
 
 // possible reports whether any day can match. A restricted weekday comes every

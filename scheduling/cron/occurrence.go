@@ -2,11 +2,11 @@ package cron
 
 import "time"
 
-// What a change of a zone's offset has to do with a time.
+// Ways in which a change of a zone's offset can affect a time.
 const (
-	// Gap: the time stands in for matches that the clock skips.
+	// Gap means that the time replaces matches in a period that the clock skips.
 	Gap = "gap"
-	// Fold: the clock shows the time twice.
+	// Fold means that the clock shows the time twice.
 	Fold = "fold"
 )
 
@@ -17,8 +17,7 @@ type Occurrence struct {
 	DST string
 }
 
-// Occurrences returns the next n times in a zone, fewer if there are no more, by the default rules for
-// daylight saving.
+// Occurrences returns up to n next times in a time zone, using the default rules for daylight saving time.
 func (e Expr) Occurrences(zone *time.Location, after time.Time, n int) []Occurrence {
 	z := &zonedCron{expr: e, zone: zone}
 	s := Schedule{source: z}

@@ -6,13 +6,14 @@ import (
 	"time"
 )
 
-// Days are the days on which a schedule may run. An implementation is safe for concurrent use.
+// Days is a set of days on which a schedule may run. Implementations must be safe for concurrent use.
 type Days interface {
-	// Allowed returns those of a month: bit d stands for day d. It is asked about the years 1968 to 2201.
+	// Allowed returns the allowed days of a month as a bit set, in which bit d stands for day d. It is called for the
+	// years 1968 to 2201.
 	Allowed(year int, month time.Month) uint32
 }
 
-// Otherwise says what becomes of a time on a day that Spec.OnlyOn excludes.
+// Otherwise determines what happens to a time on a day that Spec.OnlyOn excludes.
 type Otherwise string
 
 const (
@@ -21,7 +22,8 @@ const (
 	Previous Otherwise = "previous" // it moves to the allowed day before
 )
 
-// MaxMove is how many days a time is moved at most. One without an allowed day that near is treated as with Skip.
+// MaxMove is the maximum number of days by which a time is moved. If no allowed day is that close, the time is treated
+// as with Skip.
 const MaxMove = 366
 
 // allowedDays puts Days into a zone.

@@ -10,7 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/input"
 )
 
-// MaxExprLen is the longest expression that Parse takes, in bytes.
+// MaxExprLen is the maximum length of an expression, in bytes.
 const MaxExprLen = 256
 
 var macros = map[string]string{
@@ -28,10 +28,11 @@ const (
 	macrosForm = "use @hourly, @daily, @midnight, @weekly, @monthly, @yearly or @annually"
 )
 
-// Parse reads a cron expression, with H and ~ as for the empty name. Its error is always a *SyntaxError.
+// Parse parses a cron expression. The values of H and ~ are derived from the empty name. The error is always a
+// *SyntaxError.
 func Parse(expr string) (Expr, error) { return ParseFor(expr, "") }
 
-// ParseFor is Parse with the name that picks the values of H and ~: give the job's full name.
+// ParseFor is like Parse, but derives the values of H and ~ from a name, which should be the job's full name.
 func ParseFor(expr, name string) (Expr, error) {
 	if len(expr) > MaxExprLen {
 		return Expr{}, &SyntaxError{

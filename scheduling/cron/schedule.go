@@ -5,8 +5,7 @@ import (
 	"time"
 )
 
-// Schedule is a compiled Spec: an ordered set of instants. It is immutable and
-// safe for concurrent use.
+// Schedule is a compiled Spec, which represents an ordered set of times. It is immutable and safe for concurrent use.
 type Schedule struct {
 	source              source
 	jitter              time.Duration
@@ -18,9 +17,8 @@ type Schedule struct {
 	pins                *pinSet // nil: none
 }
 
-// Next returns the earliest instant after another, in UTC. It returns false
-// when there is none, and an error wrapping ErrStalled in place of an instant
-// that is not after the given one.
+// Next returns the earliest scheduled time after the given time, in UTC, or false if there is none. If the computed
+// time is not after the given time, it returns an error that wraps ErrStalled.
 func (s *Schedule) Next(after time.Time) (t time.Time, ok bool, err error) {
 	after = s.clampAfter(after)
 	if !after.Before(time.Unix(endSecond, 0)) {
@@ -41,9 +39,8 @@ func (s *Schedule) Next(after time.Time) (t time.Time, ok bool, err error) {
 	return t, true, nil
 }
 
-// Between returns the instants in (after, until], oldest first: the first
-// limit of them, and how many more there are. Its time grows with limit only;
-// the rest is counted by arithmetic, and exactly.
+// Between returns the first limit scheduled times in (after, until], oldest first, and the exact number of further
+// times. Its cost depends only on limit, because the further times are counted arithmetically.
 func (s *Schedule) Between(after, until time.Time, limit int) (instants []time.Time, more int, err error) {
 	for len(instants) < limit {
 		t, ok, err := s.Next(after)
@@ -59,8 +56,8 @@ func (s *Schedule) Between(after, until time.Time, limit int) (instants []time.T
 	return instants, s.count(after, until), nil
 }
 
-// Latest returns the last instant in (after, until], or false. It bisects, so
-// its time does not depend on how many instants there are.
+// Latest returns the last scheduled time in (after, until], or false if there is none. It uses bisection, so its cost
+// does not depend on the number of times.
 func (s *Schedule) Latest(after, until time.Time) (last time.Time, ok bool, err error) {
 	last, ok, err = s.Next(after)
 	if err != nil || !ok || last.After(until) {
@@ -82,7 +79,7 @@ func (s *Schedule) Latest(after, until time.Time) (last time.Time, ok bool, err 
 	return last, true, nil
 }
 
-// Blackout returns the first window, in the order of the Spec, that holds t.
+// Blackout returns the first blackout window, in the order of the Spec, that contains t.
 func (s *Schedule) Blackout(t time.Time) (Window, bool) {
 	if !inRange(t) {
 		return Window{}, false
@@ -99,8 +96,8 @@ func (s *Schedule) Blackout(t time.Time) (Window, bool) {
 // two months of minutes.
 const maxChainedWindows = 100_000
 
-// FreeFrom returns the first moment from t on that no blackout holds, t itself if none
-// does. Of more than 100,000 windows without a gap it returns the end of the last.
+// FreeFrom returns the earliest time at or after t that is outside all blackouts. If more than 100,000 windows follow
+// each other without a gap, it returns the end of the last window that it examined.
 func (s *Schedule) FreeFrom(t time.Time) time.Time {
 	for range maxChainedWindows {
 		end, held := s.endOfWindow(t)

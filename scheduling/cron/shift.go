@@ -2,21 +2,22 @@ package cron
 
 import "time"
 
-// Shift is a change of the offset of a schedule's zone.
+// Shift is a change of the offset of a schedule's time zone.
 type Shift struct {
-	// Before and After are the moment of the change, as the clock shows it with the old offset and the new.
-	// After is in the zone.
+	// Before and After are the moment of the change, expressed with the old and with the new offset. After is in the
+	// schedule's time zone.
 	Before, After time.Time
 	// Kind is Gap or Fold.
 	Kind string
-	// Matched: the expression matches a wall-clock time that is skipped or repeated.
+	// Matched is true if the expression matches a wall-clock time that is skipped or repeated.
 	Matched bool
-	// Due is what the schedule has for those wall-clock times, after jitter and within its bounds.
+	// Due lists the scheduled times that result from those wall-clock times, after jitter and within the schedule's
+	// bounds.
 	Due []time.Time
 }
 
-// Shifts returns the changes in [from, to), each with at most limit times. A schedule that has neither
-// a cron expression nor a period of calendar days has none.
+// Shifts returns the changes of the offset in [from, to), each with at most limit times. It returns none for a schedule
+// that has neither a cron expression nor an interval of calendar days.
 func (s *Schedule) Shifts(from, to time.Time, limit int) (shifts []Shift) {
 	z, zoned := s.source.(*zonedCron)
 	if !zoned {

@@ -2,7 +2,7 @@ package cron
 
 import "time"
 
-// OnlyOn returns that of the Spec.
+// OnlyOn returns the OnlyOn of the Spec.
 func (s *Schedule) OnlyOn() Days {
 	if s.days == nil {
 		return nil
@@ -10,8 +10,8 @@ func (s *Schedule) OnlyOn() Days {
 	return s.days.Days
 }
 
-// Excluded reports whether Spec.OnlyOn excludes the day of a time of the schedule, and returns that day as
-// its midnight in UTC. The day is that of the time before jitter. A pinned time is not excluded.
+// Excluded reports whether Spec.OnlyOn excludes the day of a scheduled time, and returns that day as midnight in UTC.
+// It uses the day before jitter is applied. A pinned time is never excluded.
 func (s *Schedule) Excluded(t time.Time) (day time.Time, excluded bool) {
 	day, excluded = s.excludedDay(t.Add(-s.jitter))
 	if pinned, ok := s.nextPinned(t); ok && pinned.Equal(t) {
@@ -30,8 +30,8 @@ func (s *Schedule) excludedDay(t time.Time) (day time.Time, excluded bool) {
 	return time.Unix(number*daySeconds, 0).UTC(), s.days.in(m)>>dayOfMonth&1 == 0
 }
 
-// NextExcluded returns the earliest period [start, end) from t on in which Excluded holds. Another may follow
-// without a gap. It returns false if none begins before until.
+// NextExcluded returns the earliest period [start, end) at or after t in which Excluded is true. Another such period
+// may follow without a gap. It returns false if no period begins before until.
 func (s *Schedule) NextExcluded(t, until time.Time) (start, end time.Time, ok bool) {
 	for {
 		if start, end, ok = s.nextExcludedDays(t, until); !ok {
@@ -70,7 +70,7 @@ func (s *Schedule) nextExcludedDays(t, until time.Time) (start, end time.Time, o
 	return start, end, false
 }
 
-// Skipped reports whether a time of the schedule starts no work: a blackout holds it, or its day is excluded.
+// Skipped reports whether a scheduled time starts no work, because it is in a blackout or on an excluded day.
 func (s *Schedule) Skipped(t time.Time) bool {
 	_, held := s.Blackout(t)
 	if !held {
@@ -95,8 +95,8 @@ func (s *Schedule) NextSkipped(t, until time.Time) (start, end time.Time, ok boo
 // The budget of NextRun. A period of excluded days may be a year long, and costs more than a window.
 const maxPassed, excludedCost = 10_000, 50
 
-// NextRun is Next without the times that are Skipped. It also returns false where it has passed over 10,000
-// windows or 200 periods of excluded days in a row.
+// NextRun is like Next, but omits the times that are Skipped. It also returns false after it has skipped 10,000
+// consecutive blackout windows or 200 consecutive periods of excluded days.
 func (s *Schedule) NextRun(after time.Time) (t time.Time, ok bool, err error) {
 	for passed := 0; passed < maxPassed; passed++ {
 		if t, ok, err = s.Next(after); !ok {

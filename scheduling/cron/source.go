@@ -122,7 +122,7 @@ func compileJitter(spec Spec) (time.Duration, error) {
 	return time.Duration(binary.BigEndian.Uint64(sum[:])%steps) * unit, nil
 }
 
-// JitterOffset returns by how much a Spec with that jitter and seed is moved; 0 if it would be refused.
+// JitterOffset returns the amount by which the given jitter and seed shift a schedule, or 0 if the jitter is invalid.
 func JitterOffset(jitter time.Duration, seed string) time.Duration {
 	offset, _ := compileJitter(Spec{Jitter: jitter, JitterSeed: seed})
 	return offset
@@ -131,15 +131,15 @@ func JitterOffset(jitter time.Duration, seed string) time.Duration {
 // Offset returns the amount by which jitter delays every time of the schedule.
 func (s *Schedule) Offset() time.Duration { return s.jitter }
 
-// Hashed reports whether an expression of the schedule or of a blackout has H or ~. Such a schedule holds for
-// its own seed alone, whatever WithOffset is given.
+// Hashed reports whether an expression of the schedule or of a blackout contains H or ~. Such a schedule is valid only
+// for its own seed, so WithOffset cannot adapt it to another seed.
 func (s *Schedule) Hashed() bool {
 	z, zoned := s.source.(*zonedCron)
 	return zoned && z.expr.hashed || slices.ContainsFunc(s.blackout, func(w window) bool { return w.starts != nil && w.starts.expr.hashed })
 }
 
-// WithOffset returns the schedule with another [JitterOffset] in place of its own, so that specs which
-// differ only in their seed are compiled once.
+// WithOffset returns the schedule with a different [JitterOffset], so that specs that differ only in their seed need to
+// be compiled only once.
 func (s *Schedule) WithOffset(offset time.Duration) *Schedule {
 	if offset == s.jitter {
 		return s

@@ -12,10 +12,9 @@ const (
 	MaxEvery  = 366 * 24 * time.Hour
 	MinJitter = time.Millisecond
 	MaxJitter = 24 * time.Hour
-	// MaxWindow bounds a recurring blackout window; a longer one is given by
-	// From and To.
+	// MaxWindow is the maximum duration of a recurring blackout window. Use From and To for a longer window.
 	MaxWindow  = 31 * 24 * time.Hour
-	MaxAt      = 1000 // instants
+	MaxAt      = 1000 // times in At
 	MaxWindows = 64   // blackout windows
 )
 
@@ -25,15 +24,15 @@ const (
 	endSecond   = 7258118400 // 2200-01-01T00:00:00Z
 )
 
-// GapRule says what becomes of a fixed time that the clock skips.
+// GapRule determines what happens to a fixed time that the clock skips.
 type GapRule string
 
 const (
-	GapRun  GapRule = "run"  // once, at the first instant after the gap; the default
+	GapRun  GapRule = "run"  // once, at the end of the gap; the default
 	GapSkip GapRule = "skip" // not at all
 )
 
-// RepeatRule says what becomes of a fixed time that the clock shows twice.
+// RepeatRule determines what happens to a fixed time that the clock shows twice.
 type RepeatRule string
 
 const (
@@ -41,7 +40,7 @@ const (
 	RepeatBoth RepeatRule = "both" // both times
 )
 
-// DayMatch says how the two day fields of an expression combine when both are restricted.
+// DayMatch determines how the two day fields of an expression combine when both are restricted.
 type DayMatch string
 
 const (
@@ -49,22 +48,22 @@ const (
 	MatchBoth   DayMatch = "both"   // a day must match both
 )
 
-// Spec is a schedule as a person writes it. Exactly one of Cron, Every and At
-// is set. The zero value of everything else is its default.
+// Spec is the definition of a schedule. Exactly one of Cron, Every and At must be set. For all other fields, the zero
+// value selects the default.
 type Spec struct {
 	Cron  string
 	Every time.Duration
 	At    []time.Time
 
-	// DayMatch concerns Cron, not that of blackout windows.
+	// DayMatch applies to Cron, but not to the expressions of blackout windows.
 	DayMatch DayMatch
 
-	// From is the first time of Every, on the wall clock: "2026-12-21T09:00", also with seconds or as a date
-	// alone. A period of whole days then counts days of the calendar, any other elapsed time.
+	// From is the first wall-clock time of Every, such as "2026-12-21T09:00". It can also include seconds, or be only a
+	// date. With From, an interval of whole days counts calendar days, and any other interval counts elapsed time.
 	From string
 
-	// OnlyOn are the days on which work may start; nil means all. Otherwise, unless it is Skip, needs Cron, At,
-	// or whole days with From.
+	// OnlyOn is the set of days on which work may start; nil means all days. A value of Otherwise other than Skip
+	// requires Cron, At, or an interval of whole days with From.
 	OnlyOn    Days
 	Otherwise Otherwise
 	// Pins override OnlyOn and Otherwise for single times. See [Schedule.Succeed].
@@ -74,27 +73,24 @@ type Spec struct {
 	// blackout windows are read. Empty means UTC.
 	Timezone string
 
-	// Jitter moves all instants by one amount in [0, Jitter), which is a hash
-	// of JitterSeed: give the job's full name. The amount is a whole number of
-	// seconds, or of milliseconds when Jitter is below a second. The seed also picks
-	// the values of H and ~.
+	// Jitter shifts all times by the same amount in [0, Jitter). The amount is a hash of JitterSeed, which should be
+	// the job's full name. It is a whole number of seconds, or of milliseconds if Jitter is less than a second. The
+	// seed also determines the values of H and ~.
 	Jitter     time.Duration
 	JitterSeed string
 
-	// NotBefore and NotAfter bound the instants, both inclusive. Zero: no bound.
+	// NotBefore and NotAfter are inclusive bounds on the scheduled times. A zero value means no bound.
 	NotBefore, NotAfter time.Time
 
 	Blackout []Window
 
-	// DSTGap and DSTRepeat concern a Cron at a fixed time; see the package's
-	// documentation.
+	// DSTGap and DSTRepeat apply to a Cron with fixed times; see the package documentation.
 	DSTGap    GapRule
 	DSTRepeat RepeatRule
 }
 
-// Window is a time in which no work should start. It either recurs, for
-// Duration of elapsed time from each instant of Cron, or is the one stretch
-// [From, To).
+// Window is a blackout period, in which no work should start. It either recurs, lasting Duration of elapsed time from
+// each time of Cron, or is the single period [From, To).
 type Window struct {
 	Cron     string
 	Duration time.Duration
@@ -102,8 +98,8 @@ type Window struct {
 	From, To time.Time
 }
 
-// Compile checks a Spec and returns its Schedule. Its error is always a
-// *SpecError. A Spec that can have no instant at all is refused.
+// Compile validates a Spec and returns its Schedule. It rejects a Spec that can never be due. The error is always a
+// *SpecError.
 func Compile(spec Spec) (*Schedule, error) {
 	zone, err := LoadZone(spec.Timezone)
 	if err != nil {

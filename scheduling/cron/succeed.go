@@ -16,7 +16,7 @@ const (
 	catchUpDelay = 2 * time.Second
 )
 
-// History is what has become of the times of a schedule that is being replaced. Its times include jitter.
+// History records the outcomes of the times of a schedule that is being replaced. Its times include jitter.
 type History struct {
 	// Now is the time of the change. The new schedule decides only later times.
 	Now time.Time

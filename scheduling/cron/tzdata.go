@@ -11,8 +11,8 @@ import (
 // zone from the first that has it.
 var zoneDirs = []string{"/usr/share/zoneinfo", "/usr/share/lib/zoneinfo", "/usr/lib/locale/TZ", "/etc/zoneinfo"}
 
-// ZoneRelease returns the release of this machine's time zone database, such as "2025b"; empty if the
-// machine has none, so that the one in this program counts, or one that does not say.
+// ZoneRelease returns the release of this machine's time zone database, such as "2025b". It returns "" if the database
+// does not state its release, or if the machine has none and the embedded copy is used.
 func ZoneRelease() string {
 	dirs := zoneDirs
 	if own := os.Getenv("ZONEINFO"); own != "" {

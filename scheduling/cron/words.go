@@ -14,8 +14,8 @@ const (
 	Chinese = "zh"
 )
 
-// Words returns what the expression means, in Chinese or else in English. It is made of the values that
-// match, not of the text: "*/45" is minutes 0 and 45, not every 45 minutes.
+// Words describes the expression in Chinese or, for any other language, in English. It describes the matching values
+// and not the text, so "*/45" is described as minutes 0 and 45, not as every 45 minutes.
 func (e Expr) Words(language string) string {
 	p := &english
 	if language == Chinese {

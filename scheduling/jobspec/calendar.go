@@ -25,8 +25,9 @@ var calendarSchema = &hcl.BodySchema{
 // maxCalendarFiles bounds the files of one calendar.
 const maxCalendarFiles = 100
 
-// ReadBeside is an Options.ReadFile that reads from this machine: relative to the source, or for standard input
-// to the working directory. It takes regular files only, and no more of one than Decode needs to refuse it.
+// ReadBeside implements Options.ReadFile for local files. It resolves a path relative to the source file, or to the
+// working directory if the source is standard input. It reads only regular files, and stops as soon as it has read
+// enough for Decode to reject a file as too large.
 func ReadBeside(source, path string) ([]byte, error) {
 	if !filepath.IsAbs(path) {
 		path = filepath.Join(filepath.Dir(source), path)
@@ -136,7 +137,7 @@ func (c *Content) resolveCalendars() {
 	}
 }
 
-// UnknownCalendars returns the calendars that schedules name and that stand in none of the files, sorted.
+// UnknownCalendars returns the sorted names of the calendars that schedules use and that none of the files declares.
 func (c *Content) UnknownCalendars() []string {
 	var names []string
 	for i := range c.Jobs {

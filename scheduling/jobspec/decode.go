@@ -14,18 +14,17 @@ import (
 // MaxJobs is the largest number of jobs in one call.
 const MaxJobs = 10_000
 
-// Options of Decode. The zero value holds the defaults.
+// Options are the options of Decode. The zero value selects the defaults.
 type Options struct {
-	// Namespace is that of the jobs which name none. Empty means
-	// model.DefaultNamespace.
+	// Namespace is the namespace of jobs that do not specify one. Empty means model.DefaultNamespace.
 	Namespace string
-	// Inputs give the variables their values. Of several for one variable the
-	// last counts.
+	// Inputs set the values of variables. If several set the same variable, the last one wins.
 	Inputs []Input
-	// NoInputs: the variables can be given no values, as those of a file in a request. It changes what is reported of one that needs a value.
+	// NoInputs indicates that the caller cannot supply values for variables, as for a file in an API request. It only
+	// changes the error message for a variable without a value.
 	NoInputs bool
-	// ReadFile returns a file that a calendar in the source of that name lists: see ReadBeside. If it is nil, as
-	// in a server, such a calendar is refused.
+	// ReadFile reads a file that a calendar in the named source refers to; see ReadBeside. If it is nil, as on a
+	// server, such a calendar is rejected.
 	ReadFile func(source, path string) ([]byte, error)
 	// Include returns a file that the function file names in the source of that name: see ReadBelow. If it is nil, as in a
 	// server, the function is refused.
@@ -34,9 +33,8 @@ type Options struct {
 	Limits Limits
 }
 
-// Decode reads every job, pool and receiver of every source, in their order. The sources
-// share their variables and local values. With an error among the diagnostics there
-// is no content; problems of several sources are reported together, at most about
+// Decode parses all objects in the sources, in order. The sources share their variables and local values. If the
+// diagnostics include an error, no content is returned. The problems of all sources are reported together, up to about
 // a hundred.
 func Decode(sources []Source, opt Options) (Content, hcl.Diagnostics) {
 	return decode(sources, opt, maxWork)

@@ -30,7 +30,7 @@ type fileDefaults struct {
 	text string
 }
 
-// CheckDefaults returns the first rule that defaults break, or nil.
+// CheckDefaults returns the first error in the defaults, or nil.
 func CheckDefaults(d *model.Defaults) error {
 	if errs := d.Validate(); len(errs) > 0 {
 		return errs[0]

@@ -6,12 +6,12 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// The refusals of ReadFiles; the text of the error names the file.
+// Errors of ReadFiles. The message names the file.
 var (
-	// ErrTooLarge: a file, or all files together, are over a limit.
+	// ErrTooLarge means that one file, or all files together, exceed a size limit.
 	ErrTooLarge = model.ErrTooLarge
-	// ErrTooManyFiles: more than MaxFiles files.
+	// ErrTooManyFiles means that there are more than MaxFiles files.
 	ErrTooManyFiles = errors.New("too many files")
-	// ErrNoFiles: a folder without a job file, or no path at all.
+	// ErrNoFiles means that a directory contains no job file, or that no path was given.
 	ErrNoFiles = errors.New("no job files")
 )

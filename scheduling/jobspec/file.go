@@ -25,8 +25,8 @@ type file struct {
 // sectionsInLimit is the ratio of Limits.HeldTokens to the usual size of a section.
 const sectionsInLimit = 40
 
-// Parse reads the syntax of a file in HCL, within the limits of job files. The agent's
-// configuration is such a file, too.
+// Parse parses the HCL syntax of a file, applying the limits of job files. It is also used for the agent's
+// configuration file.
 func Parse(src Source) (*hcl.File, hcl.Diagnostics) {
 	if problem := checkSize(src); problem != nil {
 		return nil, hcl.Diagnostics{problem}

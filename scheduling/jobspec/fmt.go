@@ -8,9 +8,8 @@ import (
 	"github.com/hashicorp/hcl/v2/hclwrite"
 )
 
-// Format returns a job file in HCL's canonical form: indentation, spaces and
-// aligned equals signs. Only the syntax has to be right; a file that does not
-// parse is refused with the diagnostics.
+// Format returns a job file in HCL's canonical layout, with standard indentation, spacing and aligned equals signs. It
+// checks only the syntax, and returns diagnostics if the file does not parse.
 func Format(src Source) (formatted []byte, diags hcl.Diagnostics) {
 	defer func() {
 		if fault := recover(); fault != nil { // a fault in the HCL library

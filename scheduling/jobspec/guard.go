@@ -60,8 +60,8 @@ func checkComplexity(tokens hclsyntax.Tokens) *hcl.Diagnostic {
 	return nil
 }
 
-// CountTokens estimates the tokens in the sources from above, without parsing them. The memory that a parser needs
-// depends on that number far more than on the size of the text: HCL takes up to 450 bytes for each token.
+// CountTokens returns an upper estimate of the number of tokens in the sources, without parsing them. The memory that a
+// parser needs depends on that number far more than on the size of the text: HCL takes up to 450 bytes for each token.
 func CountTokens(sources ...Source) (n int) {
 	for _, src := range sources {
 		n += tokensAtMost(src.Bytes)

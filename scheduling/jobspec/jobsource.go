@@ -35,9 +35,9 @@ func sourceOf(src []byte, block *hcl.Block) model.JobSource {
 	return source
 }
 
-// MaskSource returns the block of a job without what [model.JobSpec.Redacted] hides: the expressions that
-// secrets are made of, and the comments that repeat or assign one. It returns "" if it cannot be sure of
-// that. The text may be anything.
+// MaskSource returns the block of a job with everything masked that [model.JobSpec.Redacted] hides: the expressions
+// that produce secrets, and comments that repeat or assign a secret. It returns "" if it cannot be sure that all
+// secrets are masked. The text may be untrusted.
 func MaskSource(text string, spec *model.JobSpec) string {
 	secrets := secretLines(spec)
 	if len(secrets) == 0 && !strings.Contains(text, "secret") {
@@ -144,9 +144,9 @@ func replaceRanges(text string, ranges []hcl.Range, with string) string {
 	return b.String() + text[done:]
 }
 
-// CheckSource holds a block that MaskSource has returned against the spec that it came with. It is
-// verified if it evaluates to that spec, secrets aside. A block of that job which cannot be evaluated by
-// itself, since it uses variables or local values, or which needs the defaults of its namespace, is only plausible.
+// CheckSource compares a block that MaskSource has returned with the spec that it belongs to. The block is verified if
+// it evaluates to that spec, apart from secrets. It is only plausible if it belongs to that job but cannot be evaluated
+// alone, because it uses variables, local values or the defaults of its namespace.
 func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 	body := parseJobSource(text, spec.Name)
 	if body == nil {

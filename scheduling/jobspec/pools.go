@@ -11,17 +11,17 @@ import (
 
 var poolSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "limit", Required: true}}}
 
-// Content is what job files hold.
+// Content holds the objects that job files declare.
 type Content struct {
 	Jobs  []model.JobSpec
 	Pools []model.PutPool
-	// Receivers has the heartbeat too.
+	// Receivers also includes the heartbeat.
 	Receivers []model.ReceiverSpec
 	Calendars []model.WorkCalendar
 	Apps      []model.ExecutorApp
-	// Defaults are those of namespaces. Those of a file are filled into its jobs.
+	// Defaults holds the defaults of namespaces. The defaults of a file are already applied to its jobs.
 	Defaults []model.NamespaceDefaults
-	// Sources has the file and the block of each job, as written: see MaskSource. A job in JSON has no block.
+	// Sources holds the file name and the original block of each job; see MaskSource. A job in JSON has no block.
 	Sources []model.JobSource
 	// uses are where tasks name pools that stand in none of the files.
 	uses []poolUse
@@ -33,8 +33,8 @@ type poolUse struct {
 	at hcl.Range
 }
 
-// CheckPools reports tasks that name a pool that neither the files nor the cluster
-// have, or more of one than there is. limit returns a pool of the cluster.
+// CheckPools reports tasks that use a pool which exists neither in the files nor in the cluster, or that use more of a
+// pool than its limit. The function limit looks up a pool in the cluster.
 func (c *Content) CheckPools(limit func(name string) (limit int, known bool)) hcl.Diagnostics {
 	report := &reporter{}
 	for _, use := range c.uses {
@@ -44,8 +44,8 @@ func (c *Content) CheckPools(limit func(name string) (limit int, known bool)) hc
 	return report.diags
 }
 
-// UnknownPools returns the pools that tasks name and that stand in none of the
-// files, in the order of their names. Only a cluster can tell whether it has them.
+// UnknownPools returns the sorted names of the pools that tasks use and that none of the files declares. Those pools
+// may still exist in the cluster.
 func (c *Content) UnknownPools() []string {
 	var names []string
 	for _, use := range c.uses {

@@ -11,10 +11,9 @@ import (
 // HCL library reads a file from its beginning to its end for each diagnostic.
 const maxScanned = 4 << 20
 
-// Write prints diagnostics as HCL does, each with the lines of the file that it
-// is about; where very many are about large files, the later ones name the line
-// only. width wraps the text; 0 means no wrapping. color adds the escape
-// sequences of a terminal. Its error is that of w.
+// Write prints diagnostics in HCL's format, each with the source lines that it refers to. If there are very many
+// diagnostics for large files, the later ones give only the line number. width is the column at which text is wrapped;
+// 0 disables wrapping. color enables terminal escape sequences. Write returns any error from w.
 func Write(w io.Writer, diags hcl.Diagnostics, sources []Source, width uint, color bool) error {
 	files := make(map[string]*hcl.File)
 	for _, src := range sources {
@@ -70,8 +69,8 @@ func fileOf(src Source) (file *hcl.File) {
 	return file
 }
 
-// Problem is a diagnostic as plain data, for an API. Line and Column count from
-// 1, Column in characters; they and File are empty for a problem of no file.
+// Problem is a diagnostic as plain data, for use in an API. Line and Column start at 1, and Column counts characters.
+// File, Line and Column are zero if the problem does not belong to a file.
 type Problem struct {
 	Severity string `json:"severity"` // "error" or "warning"
 	Summary  string `json:"summary"`
@@ -81,7 +80,7 @@ type Problem struct {
 	Column   int    `json:"column,omitempty"`
 }
 
-// Problems converts diagnostics, in their order.
+// Problems converts diagnostics to problems, preserving their order.
 func Problems(diags hcl.Diagnostics) []Problem {
 	problems := make([]Problem, 0, len(diags))
 	for _, d := range diags {

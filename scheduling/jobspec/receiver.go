@@ -41,8 +41,8 @@ func makeReceiverSchema() *hcl.BodySchema {
 	return schema
 }
 
-// CheckReceiver returns every rule that a completed receiver breaks, also those that take a library: its zones,
-// its template, its addresses. It contacts nothing.
+// CheckReceiver returns all errors in a completed receiver, including those in its time zones, template and addresses.
+// It makes no network requests.
 func CheckReceiver(spec *model.ReceiverSpec) []*model.FieldError {
 	broken := spec.Validate()
 	if len(broken) > 0 {

@@ -9,14 +9,14 @@ import (
 	"strings"
 )
 
-// Limits of what one call takes.
+// Limits of the input to one call.
 const (
-	// MaxFileBytes bounds a file that ReadFiles reads by its name.
+	// MaxFileBytes is the maximum size of a named file that ReadFiles reads.
 	MaxFileBytes = 1 << 20
-	// MaxSourceBytes bounds standard input, files named *.json, and any one Source
-	// given to Decode: they may hold what a person keeps in several files.
+	// MaxSourceBytes is the maximum size of standard input, of a *.json file, and of any one Source that is passed to
+	// Decode. It is larger because such a source may combine several files.
 	MaxSourceBytes = 4 << 20
-	// MaxTotalBytes bounds all sources of one call together.
+	// MaxTotalBytes is the maximum total size of the sources of one call.
 	MaxTotalBytes = 32 << 20
 	// MaxFiles is the largest number of files in one call.
 	MaxFiles = 1000
@@ -28,16 +28,15 @@ const StdinName = "<stdin>"
 // fileSuffix marks the files of a folder that are job files.
 const fileSuffix = ".hcl"
 
-// Source is one file's text. Name stands in the diagnostics.
+// Source is the text of one file. Name identifies it in diagnostics.
 type Source struct {
 	Name  string
 	Bytes []byte
 }
 
-// ReadFiles reads job files in the order of paths. A path is a file, "-" for
-// stdin (once), or a folder, which stands for the *.hcl files directly in it in
-// the order of their names, hidden files left out. Its errors wrap ErrTooLarge,
-// ErrTooManyFiles, ErrNoFiles or the error of the file system.
+// ReadFiles reads job files in the order of paths. A path is a file, a directory, or "-" for standard input, which may
+// appear once. A directory stands for the *.hcl files directly in it, sorted by name, except hidden files. Errors wrap
+// ErrTooLarge, ErrTooManyFiles, ErrNoFiles or an error of the file system.
 func ReadFiles(paths []string, stdin io.Reader) ([]Source, error) {
 	files, err := expand(paths)
 	if err != nil {

@@ -20,7 +20,7 @@ import (
 // fileFunction returns the text of a file below the directory of the job file.
 const fileFunction = "file"
 
-// MaxIncludedBytes bounds a file that the function file reads.
+// MaxIncludedBytes is the maximum size of a file that the function file reads.
 const MaxIncludedBytes = 512 << 10
 
 // ReadBelow is an Options.Include that reads from this machine. It takes only regular files within the directory of the

@@ -10,10 +10,9 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
-// Upcoming returns the next instants after a time at which a job will run, at
-// most n, soonest first, each in the zone of its schedule. Those within blackouts
-// and on excluded days are left out, as far as cron.Schedule.NextRun looks.
-// An instant of several schedules stands once.
+// Upcoming returns up to n times at which a job will run after the given time, earliest first, each in the time zone of
+// its schedule. Times in blackouts and on excluded days are omitted, within the search limit of cron.Schedule.NextRun.
+// A time that several schedules share appears once.
 func Upcoming(spec *model.JobSpec, after time.Time, n int) ([]time.Time, error) {
 	var all []time.Time
 	for i := range spec.Schedules {

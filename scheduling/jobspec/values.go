@@ -150,8 +150,7 @@ func (f *fields) size(name string, limit int64) int64 {
 	return n
 }
 
-// ParseSize reads a size as a job file has it, such as "10MiB" or "4096B". The
-// error says which forms there are.
+// ParseSize parses a size in the syntax of job files, such as "10MiB" or "4096B". Its error lists the accepted forms.
 func ParseSize(s string) (int64, error) {
 	n, ok := input.Size(s)
 	if !ok || n < 0 {

@@ -16,15 +16,14 @@ import (
 // maxDeclared bounds the variables, and the local values, of one call.
 const maxDeclared = 1000
 
-// Input gives values to variables. Of several for one variable the last counts.
+// Input sets the values of variables. If several inputs set the same variable, the last one wins.
 type Input struct {
-	// Source is the text, and the name under which it stands in diagnostics.
+	// Source holds the text, and the name that identifies it in diagnostics.
 	Source Source
-	// Variable names the one variable that the text is the value of: as it is for
-	// a string, else written as in a job file. When it is empty, the text is a
-	// file of attributes, one for each variable.
+	// Variable is the name of the variable whose value the text is. A string is taken literally, and other types use
+	// the syntax of job files. If Variable is empty, the text is a file with one attribute for each variable.
 	Variable string
-	// Optional: it may name a variable that no file declares.
+	// Optional allows the input to set a variable that no file declares.
 	Optional bool
 }
 

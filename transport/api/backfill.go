@@ -10,11 +10,11 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// BackfillOptions says for which times jobs are to run, and how.
+// BackfillOptions selects the scheduled times to run, and controls how they run.
 type BackfillOptions struct {
-	// Period needs its From.
+	// Period is the range of scheduled times. Its From is required.
 	Period
-	// Parallel is how many such runs of a job may be active, 1 to 100; 0 is 1.
+	// Parallel is the maximum number of such runs of one job that are active at once, from 1 to 100. Zero means 1.
 	Parallel int
 	DryRun   bool
 }
@@ -71,14 +71,14 @@ type Unqueued struct {
 	Times int `json:"times"`
 }
 
-// Heal runs the jobs once for each time that was skipped for one of the reasons; without any, for each reason
-// except calendar, shadow and restored. It is safe to repeat.
+// Heal runs the jobs once for each scheduled time that was skipped for one of the given reasons. If no reasons are
+// given, it uses all reasons except calendar, shadow and restored. It is safe to repeat.
 func (c *Client) Heal(ctx context.Context, s Selection, reasons []string, o BackfillOptions) (Backfilled, error) {
 	return write[Backfilled](ctx, c, o.post("/v1/heal", s, "reason", strings.Join(reasons, ",")))
 }
 
-// Backfill runs a job once for each past time of its schedules that has had no run; with again, for the
-// others too. Without again it is safe to repeat.
+// Backfill runs a job once for each past scheduled time that has had no run. If again is true, it also runs the times
+// that have had one. It is safe to repeat only if again is false.
 func (c *Client) Backfill(ctx context.Context, key model.JobKey, again bool, o BackfillOptions) (Backfilled, error) {
 	return write[Backfilled](ctx, c, o.post(backfillPath(key), Selection{Namespace: key.Namespace}, "again", strconv.FormatBool(again)))
 }
@@ -117,7 +117,7 @@ func (c *Client) BackfillWith(ctx context.Context, key model.JobKey, b BackfillR
 	return writeJSON[Backfilled](ctx, c, r, map[string]any{"params": b.Params})
 }
 
-// Backfills lists the past times that a job was asked to run for, oldest first.
+// Backfills lists the past scheduled times that were requested for a job, oldest first.
 func (c *Client) Backfills(ctx context.Context, key model.JobKey, page Page) (List[model.Backfill], error) {
 	return readList[model.Backfill](ctx, c, backfillPath(key), jobQuery(key), page, Read{})
 }
@@ -135,7 +135,7 @@ func (c *Client) BackfillStates(ctx context.Context, key model.JobKey, page Page
 	return readList[BackfillState](ctx, c, backfillPath(key), jobQuery(key), page, Read{})
 }
 
-// CancelBackfills takes the times out of a job's queue that have no run yet.
+// CancelBackfills removes the scheduled times that have no run yet from a job's backfill queue.
 func (c *Client) CancelBackfills(ctx context.Context, key model.JobKey) (Unqueued, error) {
 	return write[Unqueued](ctx, c, request{method: http.MethodDelete, path: backfillPath(key), query: jobQuery(key)})
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Paths of backups.
+// Paths of the backup routes.
 const (
 	BackupPath  = "/v1/backup"
 	RestorePath = BackupPath + "/restore"
@@ -19,8 +19,8 @@ const (
 // restoreTimeout bounds a restore, the sending included.
 const restoreTimeout = time.Hour
 
-// Backup returns the state of the cluster as a stream, which the caller closes. It is whole
-// only if fsm.InspectBackup says so. If stale it is what the agent has, without a leader too.
+// Backup returns the state of the cluster as a stream, which the caller must close. Use fsm.InspectBackup to verify
+// that the backup is complete. If stale is true, the agent returns its own replica, which works without a leader.
 func (c *Client) Backup(ctx context.Context, stale bool) (io.ReadCloser, error) {
 	r := request{method: http.MethodGet, path: BackupPath}
 	if stale {
@@ -33,8 +33,8 @@ func (c *Client) Backup(ctx context.Context, stale bool) (io.ReadCloser, error) 
 	return resp.Body, nil
 }
 
-// Restore replaces the state of the cluster by a backup. CodeConflict means that the cluster
-// has jobs, and CodeInvalid that the backup cannot be used; nothing has changed then.
+// Restore replaces the state of the cluster with a backup. It fails with CodeConflict if the cluster has jobs, and with
+// CodeInvalid if the backup is unusable. In both cases, nothing is changed.
 func (c *Client) Restore(ctx context.Context, backup io.Reader, opt model.RestoreOptions) (model.RestoreResult, error) {
 	r := request{method: http.MethodPost, path: RestorePath, stream: backup, wait: restoreTimeout, query: queryOf()}
 	r.header = http.Header{"Content-Type": {"application/octet-stream"}}

@@ -15,18 +15,18 @@ type ListedCalendar struct {
 	Warning string `json:"warning,omitempty"`
 }
 
-// Calendars lists those of a namespace, or of AllNamespaces.
+// Calendars lists the calendars of a namespace, or of [AllNamespaces].
 func (c *Client) Calendars(ctx context.Context, namespace string, page Page, opt Read) (List[ListedCalendar], error) {
 	return readList[ListedCalendar](ctx, c, "/v1/calendars", queryOf("namespace", namespace), page, opt)
 }
 
-// DeleteCalendar removes a calendar. CodeConflict means that jobs name it.
+// DeleteCalendar removes a calendar. It fails with CodeConflict if jobs use the calendar.
 func (c *Client) DeleteCalendar(ctx context.Context, key model.JobKey) error {
 	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/v1/calendars/" + url.PathEscape(key.Name), query: jobQuery(key)}, nil)
 	return err
 }
 
-// Defaults lists those of the namespaces that have some, without their secrets.
+// Defaults lists the job defaults of all namespaces that have any. Secrets are redacted.
 func (c *Client) Defaults(ctx context.Context, page Page, opt Read) (List[model.NamespaceDefaults], error) {
 	return readList[model.NamespaceDefaults](ctx, c, "/v1/defaults", url.Values{}, page, opt)
 }

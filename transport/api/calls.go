@@ -10,26 +10,26 @@ import (
 	"time"
 )
 
-// AllNamespaces, as a namespace of a listing, means every one.
+// AllNamespaces can be passed as the namespace of a list request to select all namespaces.
 const AllNamespaces = "*"
 
-// Page says which part of a listing to return.
+// Page selects one page of a list.
 type Page struct {
-	// PerPage is at most 10,000; 0 means the server's default.
+	// PerPage is the page size, at most 10,000. Zero means the server's default.
 	PerPage int
-	// Token is the NextPageToken of the page before; empty for the first.
+	// Token is the NextPageToken of the previous page. It is empty for the first page.
 	Token string
 }
 
-// Read says how new a read must be. The zero value reads what the agent has.
+// Read specifies how fresh the result of a read must be. The zero value reads the agent's own replica.
 type Read struct {
-	// Consistent: the leader answers, after it made sure that it leads.
+	// Consistent makes the leader respond, after it has verified that it is still the leader.
 	Consistent bool
 	// After, if not 0, blocks until the result is newer than that index, for at most Wait.
 	// If Wait is 0, the request does not block.
 	After uint64
 	Wait  time.Duration
-	// Brief, of a single run: its tasks without their shards.
+	// Brief omits the shards from the tasks of a single run.
 	Brief bool
 }
 

@@ -29,25 +29,23 @@ const (
 	maxErrorBody  = 1 << 20
 )
 
-// Names in the protocol.
+// Constants of the HTTP protocol.
 const (
-	// DefaultPort is where an agent serves HTTP.
+	// DefaultPort is the default port of an agent's HTTP API.
 	DefaultPort          = "7700"
 	HeaderIndex          = "X-Rota-Index"
 	HeaderFilename       = "X-Rota-Filename"
 	HeaderIdempotencyKey = "Idempotency-Key"
-	// HeaderNoLeader is in the answer to a read if the agent knows no leader: since
-	// when, in RFC 3339. What the answer shows is as old as that.
+	// HeaderNoLeader is set on the response to a read if the agent knows no leader. Its value is the time since which
+	// it has known none, in RFC 3339 format. The response may lack changes after that time.
 	HeaderNoLeader = "X-Rota-No-Leader-Since"
-	// HeaderAdvice is in answers of an agent whose cluster needs an operator: what to do.
+	// HeaderAdvice is set on responses when the cluster needs an operator's attention. Its value says what to do.
 	HeaderAdvice = "X-Rota-Advice"
-	// HeaderUser is who a caller says that it is: a name for the audit, where the credential
-	// has none.
+	// HeaderUser carries the name that the caller claims. The audit log uses it if the credential has no name.
 	HeaderUser = "X-Rota-User"
 )
 
-// Client talks to an agent. Any agent answers any call. It may be used from
-// many goroutines.
+// Client calls the HTTP API of an agent. Any server accepts any request. A Client is safe for concurrent use.
 type Client struct {
 	agents *agents
 	http   *http.Client
@@ -59,10 +57,12 @@ type Client struct {
 	pinned   *pinned
 }
 
-// NewClient makes a client for the agent at addr: "http://host:port", or
-// "host:port", or a host alone; or for the first that answers of several, separated by
-// commas. A DNS name with several addresses stands for an agent at each, and that of a service, such as
-// _rota._tcp.example.com, for those that its SRV records name. It does not connect yet.
+// NewClient returns a client for the agent at addr, which has the form "http://host:port", "host:port" or "host". It
+// does not connect yet.
+//
+// If addr is a comma-separated list, the client uses the first agent that responds. A DNS name with several addresses
+// stands for an agent at each address. A service name, such as _rota._tcp.example.com, stands for the agents in its SRV
+// records.
 func NewClient(addr string) (*Client, error) {
 	resolver := dnsname.System()
 	c, err := NewClientOver(addr, dialerWith(resolver))
@@ -77,8 +77,8 @@ func dialerWith(resolver *net.Resolver) func(ctx context.Context, network, addr 
 	return (&net.Dialer{Timeout: dialTimeout, KeepAlive: 15 * time.Second, Resolver: resolver}).DialContext
 }
 
-// NewClientOver makes a client whose connections the given function opens, which also looks up names. It
-// may be called from many goroutines at once.
+// NewClientOver returns a client that uses the given function to resolve names and open connections. The function must
+// be safe for concurrent use.
 func NewClientOver(addr string, dial func(ctx context.Context, network, addr string) (net.Conn, error)) (*Client, error) {
 	agents, err := parseAddrs(addr)
 	if err != nil {
@@ -127,11 +127,11 @@ func parseAddr(addr string) (*url.URL, error) {
 	return u, nil
 }
 
-// Addr returns the address as a URL; of several, the one that answers, or all of them
-// before one has.
+// Addr returns the agent's address as a URL. If the client has several addresses, it returns the one in use, or all of
+// them if no agent has responded yet.
 func (c *Client) Addr() string { return c.agents.String() }
 
-// Close lets go of idle connections. Calls under way go on.
+// Close closes idle connections. It does not interrupt requests that are in progress.
 func (c *Client) Close() {
 	c.http.CloseIdleConnections()
 	c.pinned.closeIdle()
@@ -290,13 +290,13 @@ func (c *Client) sendToOne(ctx context.Context, r request) (*http.Response, erro
 	return resp, nil
 }
 
-// OnAdvice sets what is called for each answer with a HeaderAdvice. Call it before any other method;
-// notify may be called from many goroutines at once.
+// OnAdvice sets a function that is called for each response with a HeaderAdvice. Call OnAdvice before any other method.
+// The function must be safe for concurrent use.
 func (c *Client) OnAdvice(notify func(advice string)) { c.agents.advised = notify }
 
-// OnNoLeader sets what is called for each answer of an agent that has known no leader
-// since the given time: such an answer is as old as that. Call it before any other method;
-// notify may be called from many goroutines at once.
+// OnNoLeader sets a function that is called for each response from an agent that knows no leader. Its argument is the
+// time since which the agent has known none; the response may lack later changes. Call OnNoLeader before any other
+// method. The function must be safe for concurrent use.
 func (c *Client) OnNoLeader(notify func(since time.Time)) { c.agents.noLeader = notify }
 
 // broken names what a connection that failed means for the call.

@@ -92,7 +92,7 @@ func (c *Client) Clock(ctx context.Context) (Clock, error) {
 	return readOne[Clock](ctx, c, "/v1/clock", url.Values{}, Read{})
 }
 
-// SetClock sets cluster time, which takes some seconds, or says what that would do.
+// SetClock sets cluster time, which takes a few seconds. In a dry run, it only reports what would happen.
 func (c *Client) SetClock(ctx context.Context, s SetClock) (ClockChange, error) {
 	return writeJSON[ClockChange](ctx, c, request{method: http.MethodPut, path: "/v1/clock"}, s)
 }

@@ -14,7 +14,7 @@ func (c *Client) Pools(ctx context.Context, page Page, opt Read) (List[model.Poo
 	return readList[model.Pool](ctx, c, "/v1/pools", url.Values{}, page, opt)
 }
 
-// DeletePool removes a pool that no job names.
+// DeletePool removes a pool that no job uses.
 func (c *Client) DeletePool(ctx context.Context, name string) error {
 	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/v1/pools/" + url.PathEscape(name)}, nil)
 	return err
@@ -51,26 +51,24 @@ func (c *Client) FindAllNodes(ctx context.Context, filter NodeFilter) ([]Node, e
 	}
 }
 
-// SetNodeStatus changes what an operator says of a node: ready, draining,
-// maintenance or standby.
+// SetNodeStatus sets the status of a node to ready, draining, maintenance or standby.
 func (c *Client) SetNodeStatus(ctx context.Context, name string, status NodeStatus) (Node, error) {
 	return writeJSON[Node](ctx, c, request{method: http.MethodPut, path: "/v1/nodes/" + url.PathEscape(name) + "/status"}, status)
 }
 
-// RemoveNode takes a node that is gone out of the cluster for good. CodeConflict means that it
-// is in contact, or that no majority would be left.
+// RemoveNode permanently removes a node from the cluster. It fails with CodeConflict if the node is a server that is
+// still reachable, or if the removal would leave no quorum.
 func (c *Client) RemoveNode(ctx context.Context, name string, body RemoveNode) (Node, error) {
 	return writeJSON[Node](ctx, c, request{method: http.MethodPost, path: "/v1/nodes/" + url.PathEscape(name) + "/remove"}, body)
 }
 
-// ConfirmDead says that somebody has looked, and a node's machine is off: what it held is done
-// elsewhere at once. CodeConflict means that some node is in touch with it.
+// ConfirmDead declares that a node's machine is powered off, so that its work starts elsewhere immediately. It fails
+// with CodeConflict if another node can still reach that node.
 func (c *Client) ConfirmDead(ctx context.Context, name string, body ConfirmDead) (Node, error) {
 	return writeJSON[Node](ctx, c, request{method: http.MethodPost, path: "/v1/nodes/" + url.PathEscape(name) + "/confirm-dead"}, body)
 }
 
-// RTT returns the round trips in the cluster, as the node that is asked estimates
-// them.
+// RTT returns the round-trip times between nodes, as estimated by the node that responds.
 func (c *Client) RTT(ctx context.Context) (RTT, error) {
 	return readOne[RTT](ctx, c, "/v1/nodes/rtt", url.Values{}, Read{})
 }
@@ -80,13 +78,13 @@ func (c *Client) Autoscale(ctx context.Context) (Autoscale, error) {
 	return readOne[Autoscale](ctx, c, "/v1/autoscale", url.Values{}, Read{})
 }
 
-// ResumeAutoscale writes off the machines that have not joined, so that others may be bought.
+// ResumeAutoscale writes off the machines that were requested but have not joined, so that the autoscaler can request
+// others.
 func (c *Client) ResumeAutoscale(ctx context.Context) (Autoscale, error) {
 	return write[Autoscale](ctx, c, request{method: http.MethodPost, path: "/v1/autoscale/resume"})
 }
 
-// PlanAutoscale asks what settings would do right now; nil means those that there
-// are.
+// PlanAutoscale returns what the autoscaler would do now with the given settings. Nil means the current settings.
 func (c *Client) PlanAutoscale(ctx context.Context, s *model.Autoscale) (ScalePlan, error) {
 	r := request{method: http.MethodPost, path: "/v1/autoscale/plan"}
 	if s == nil {
@@ -101,24 +99,23 @@ func (c *Client) Settings(ctx context.Context, opt Read) (model.Settings, error)
 	return readOne[model.Settings](ctx, c, "/v1/settings", url.Values{}, opt)
 }
 
-// PutSettings replaces the cluster's settings. CodeConflict means that they were
-// changed since IfIndex.
+// PutSettings replaces the cluster's settings. It fails with CodeConflict if they have changed since IfIndex.
 func (c *Client) PutSettings(ctx context.Context, s PutSettings) (model.Settings, error) {
 	settings, err := writeJSON[model.Settings](ctx, c, request{method: http.MethodPut, path: "/v1/settings"}, s)
 	return settings, ofOlderLeader(err)
 }
 
-// Leader returns the node that leads; CodeNoLeader if none is known.
+// Leader returns the current leader. It fails with CodeNoLeader if no leader is known.
 func (c *Client) Leader(ctx context.Context) (Leader, error) {
 	return readOne[Leader](ctx, c, "/v1/leader", url.Values{}, Read{})
 }
 
-// TransferLeader makes another node lead, and returns that one.
+// TransferLeader transfers the leadership to another node, and returns that node.
 func (c *Client) TransferLeader(ctx context.Context) (Leader, error) {
 	return write[Leader](ctx, c, request{method: http.MethodPost, path: "/v1/leader/transfer"})
 }
 
-// Version returns what the agent runs.
+// Version returns the version of the agent.
 func (c *Client) Version(ctx context.Context) (Version, error) {
 	return readOne[Version](ctx, c, "/v1/version", url.Values{}, Read{})
 }

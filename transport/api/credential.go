@@ -15,16 +15,15 @@ import (
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
-// Credential is what a client shows agents: a token, or else the keys of the key file. With either
-// all connections use TLS, also to addresses that say http, and the credential never goes out in
-// plain.
+// Credential authenticates a client, with either a token or the keys of the key file. A client with a credential uses
+// TLS even for http addresses, and never sends the credential unencrypted.
 type Credential struct {
 	// Token is the text that "rota token create" has printed, or the credential of a session.
 	Token string
-	// Keys are those of the cluster's key file. An agent that speaks no TLS, since its cluster is open,
-	// is then talked to in plain, without a credential; not so at an address that says https.
+	// Keys are the keys of the cluster's key file. If an agent does not use TLS because its cluster is open, the client
+	// falls back to plain HTTP without a credential, unless the address specifies https.
 	Keys *clusterkey.Ring
-	// User is who the caller says that it is, for the audit where a credential has no name.
+	// User is the name that the caller claims. The audit log uses it if the credential has no name.
 	User string
 	// Roots verify the certificate of a reverse proxy at an address that says https. If it is nil, the system's roots do.
 	Roots *x509.CertPool
@@ -32,8 +31,8 @@ type Credential struct {
 	RequireTLS bool
 }
 
-// SetCredential has the client show a credential. Call it before any other method. The error is about
-// the form of the token.
+// SetCredential sets the client's credential. Call it before any other method. It returns an error if the token is
+// malformed.
 func (c *Client) SetCredential(credential Credential) error {
 	s := &secrets{user: credential.User, requireTLS: credential.RequireTLS}
 	transport := c.http.Transport.(*http.Transport)
@@ -65,7 +64,8 @@ func pinOf(credential string) (string, error) {
 	return token.Pin, err
 }
 
-// ErrUnproven: a request was not sent, since its answer matters and any program could have made it up.
+// ErrUnproven means that a request was not sent, because its response must be trustworthy and the agent cannot prove
+// its identity.
 var ErrUnproven = errors.New("the agent does not use TLS, so it cannot prove that it belongs to the cluster of this key file: " +
 	"copy the key file there and reload the agent")
 

@@ -5,22 +5,22 @@ import (
 	"fmt"
 )
 
-// ErrNoServer: nothing answers at the address. The request was not sent.
+// ErrNoServer means that no agent was reachable at the address. The request was not sent.
 var ErrNoServer = errors.New("no rota agent answers")
 
-// StatusError is an answer that says no, or, with the code CodeUnknownFate, a
-// write whose answer never came.
+// StatusError is an error response from an agent. With the code CodeUnknownFate, it can also be a write whose response
+// never arrived.
 type StatusError struct {
-	// Status is the HTTP status; 0 if no answer came.
+	// Status is the HTTP status code, or 0 if no response arrived.
 	Status      int
 	Code        string
 	Message     string
 	Diagnostics []Diagnostic
-	// Err is what broke the connection, if that is what happened, or errors.ErrUnsupported if the agent has no such route.
+	// Err is the error that broke the connection, if any, or errors.ErrUnsupported if the agent has no such route.
 	Err error
 }
 
-// Error returns the message for people, or the code where there is none.
+// Error returns the message, or the code if there is no message.
 func (e *StatusError) Error() string {
 	if e.Message != "" {
 		return e.Message

@@ -31,43 +31,44 @@ const (
 	EventFire = "fire"
 	EventJob  = "job"
 	EventNode = "node"
-	// EventLeader comes at the beginning of a stream, and with each change.
+	// EventLeader is sent at the beginning of a stream and after each change of leader.
 	EventLeader       = "leader"
 	EventPool         = "pool"
 	EventNotification = "notification"
 	EventAudit        = "audit"
-	// EventReset takes the place of events that the agent no longer has.
+	// EventReset replaces events that the agent no longer has.
 	EventReset = "reset"
 )
 
-// EventKinds returns those that a filter may name.
+// EventKinds returns the kinds of events that a filter can select.
 func EventKinds() []string {
 	return []string{EventRun, EventFire, EventJob, EventNode, EventLeader, EventPool, EventNotification, EventAudit}
 }
 
-// EventFilter chooses events.
+// EventFilter selects events.
 type EventFilter struct {
 	// Kinds defaults to runs, fires and jobs, and to nodes too if no other field is set.
 	Kinds []string
-	// These restrict runs, fires, jobs and notifications. Without Namespace and Job it is all namespaces.
+	// These fields restrict the events of runs, fires, jobs and notifications. If Namespace and Job are both empty, all
+	// namespaces are selected.
 	Namespace, Job, RunID string
 }
 
 // errSilent ends a stream on which not even heartbeats arrive.
 var errSilent = errors.New("the event stream fell silent")
 
-// Events yields what changes from the given index on, or from now on if that is
-// 0, until ctx ends or the caller stops. When the connection breaks it yields
-// the error, once, and connects again from where it was if the caller goes on.
+// Events yields the changes from the given index on, or from now on if the index is 0, until ctx is canceled or the
+// caller stops iterating. If the connection breaks, it yields the error once. If the caller continues, it reconnects
+// and resumes at the same position.
 //
-// An event may come twice, and a state that was overtaken by the next may be
-// left out. Outcomes of fires that were decided during a long break are left out.
+// An event may be delivered twice, and a state that was quickly superseded may be omitted. The outcomes of fires that
+// were decided during a long disconnection are omitted.
 func (c *Client) Events(ctx context.Context, from uint64) iter.Seq2[Event, error] {
 	return c.FilteredEvents(ctx, from, EventFilter{})
 }
 
-// FilteredEvents is Events for some of them. Unless the filter is empty, an EventReset
-// marks where events were lost.
+// FilteredEvents is like Events, but yields only the events that match the filter. Unless the filter is empty, an
+// EventReset marks where events were lost.
 func (c *Client) FilteredEvents(ctx context.Context, from uint64, f EventFilter) iter.Seq2[Event, error] {
 	return func(yield func(Event, error) bool) {
 		backoff := firstBackoff

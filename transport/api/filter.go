@@ -2,13 +2,13 @@ package api
 
 import "net/url"
 
-// Selection chooses jobs. All of its fields must hold.
+// Selection selects jobs. A job must match all fields that are set.
 type Selection struct {
-	// Namespace may be AllNamespaces; empty is the default one.
+	// Namespace is a namespace or AllNamespaces. Empty means the default namespace.
 	Namespace string
-	// Job is a whole name, Text a part of one in any letter case.
+	// Job matches a whole name. Text matches a part of a name, ignoring case.
 	Job, Text string
-	// Labels are "key=value", or "key" for any value.
+	// Labels have the form "key=value", or "key" to match any value.
 	Labels []string
 }
 
@@ -21,8 +21,8 @@ func (s Selection) query(pairs ...string) url.Values {
 	return q
 }
 
-// Period is the times from From on and before To. Each is RFC 3339, or a duration from cluster time such
-// as "-2h"; empty is left to the server.
+// Period is a time range that includes From and excludes To. Each is a time in RFC 3339 format, or a duration relative
+// to cluster time, such as "-2h". Empty means the server's default.
 type Period struct {
 	From, To string
 }

@@ -8,17 +8,17 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Statuses of a cluster, and of a finding.
+// Health statuses of a cluster or of a single finding.
 const (
 	HealthOK = "ok"
-	// HealthInfo is of findings alone: worth knowing, and no problem.
+	// HealthInfo marks a finding that is informational and not a problem. It is never the status of a cluster.
 	HealthInfo     = "info"
 	HealthDegraded = "degraded"
-	// HealthDown: nothing new starts.
+	// HealthDown means that no new work can start.
 	HealthDown = "down"
 )
 
-// Checks of the cluster's health.
+// Names of the health checks.
 const (
 	CheckLeader    = "leader"
 	CheckNodes     = "nodes"
@@ -55,7 +55,7 @@ func OptionalChecks() []string {
 	}
 }
 
-// DefaultOverdue is how long a run may wait before that is a problem.
+// DefaultOverdue is how long a run may wait before the health check reports it.
 const DefaultOverdue = 5 * time.Minute
 
 // ClusterHealth is the result of the health checks of the cluster. The HTTP status is 200 even if the cluster is
@@ -122,11 +122,11 @@ type Problem struct {
 	Cause *model.Cause `json:"cause,omitempty"`
 }
 
-// HealthQuery chooses what is checked.
+// HealthQuery selects what the health check covers.
 type HealthQuery struct {
-	// Jobs restricts the checks of jobs, runs and receivers. Without a namespace it means all.
+	// Jobs restricts the checks of jobs, runs and receivers. An empty namespace means all namespaces.
 	Jobs Selection
-	// Skip has some of OptionalChecks.
+	// Skip lists the checks to omit, which must be among OptionalChecks.
 	Skip []string
 	// Overdue is how long a run may wait; 0 means DefaultOverdue.
 	Overdue time.Duration

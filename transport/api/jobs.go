@@ -81,13 +81,13 @@ func jobQuery(key model.JobKey) url.Values {
 
 func jobPath(key model.JobKey) string { return "/v1/jobs/" + url.PathEscape(key.Name) }
 
-// PutJobs applies job specs, all or none. With dryRun nothing is changed.
+// PutJobs applies job specs atomically. If dryRun is true, nothing is changed.
 func (c *Client) PutJobs(ctx context.Context, jobs []model.JobSpec, dryRun bool) (PutAnswer, error) {
 	return c.Put(ctx, PutJobs{Jobs: jobs}, dryRun)
 }
 
-// Put applies jobs, pools and receivers, all or none. With dryRun nothing is changed. Sources are left
-// out where they are too large, or the leader is too old for them.
+// Put applies jobs, pools, receivers and the other objects of job files atomically. If dryRun is true, nothing is
+// changed. The source text of jobs is omitted if it is too large or if the leader's version does not support it.
 func (c *Client) Put(ctx context.Context, put PutJobs, dryRun bool) (PutAnswer, error) {
 	if put.Jobs == nil {
 		put.Jobs = []model.JobSpec{}
@@ -129,9 +129,8 @@ func ofOlderLeader(err error) error {
 	return err
 }
 
-// PutFile applies a job file as it is written. Its diagnostics, in the
-// StatusError, name it by the given name. Jobs that state no namespace go to
-// the given one, or to the default one if that is empty.
+// PutFile applies the text of a job file. The diagnostics in a StatusError refer to the file by the given name. Jobs
+// without a namespace are put in the given namespace, or in the default namespace if that is empty.
 func (c *Client) PutFile(ctx context.Context, name string, src []byte, namespace string, dryRun bool) (PutAnswer, error) {
 	r := putJobs(queryOf("namespace", namespace), dryRun)
 	r.body = src
@@ -149,12 +148,12 @@ func putJobs(q url.Values, dryRun bool) request {
 	return request{method: http.MethodPut, path: "/v1/jobs", query: q}
 }
 
-// Jobs lists the jobs of a namespace, or of all.
+// Jobs lists the jobs of a namespace, or of [AllNamespaces].
 func (c *Client) Jobs(ctx context.Context, namespace string, page Page, opt Read) (List[Job], error) {
 	return readList[Job](ctx, c, "/v1/jobs", queryOf("namespace", namespace), page, opt)
 }
 
-// Job returns a job with the content of one of its versions; 0 is the current.
+// Job returns a job with the spec of the given version. Version 0 means the current version.
 func (c *Client) Job(ctx context.Context, key model.JobKey, version uint64) (Job, error) {
 	q := jobQuery(key)
 	if version > 0 {
@@ -171,17 +170,15 @@ func (c *Client) JobWithUsers(ctx context.Context, key model.JobKey) (Job, error
 	return readOne[Job](ctx, c, jobPath(key), q, Read{})
 }
 
-// DeleteJob deletes a job. It returns when nothing more of it will start; after
-// wait (0: the server's default) it gives up waiting with CodeTimeout, and the
-// deletion goes on.
+// DeleteJob deletes a job, and returns once no further attempt of it can start. If that takes longer than wait, it
+// fails with CodeTimeout, and the deletion continues. A wait of 0 means the server's default.
 func (c *Client) DeleteJob(ctx context.Context, key model.JobKey, wait time.Duration) error {
 	_, err := c.call(ctx, settle(http.MethodDelete, jobPath(key), jobQuery(key), wait), nil)
 	return err
 }
 
-// PauseJob pauses a job. It returns when nothing more will start; after wait
-// (0: the server's default) it gives up waiting with CodeTimeout, and the job
-// stays paused.
+// PauseJob pauses a job, and returns once no further scheduled run can start. If that takes longer than wait, it fails
+// with CodeTimeout, and the job stays paused. A wait of 0 means the server's default.
 func (c *Client) PauseJob(ctx context.Context, key model.JobKey, wait time.Duration) (Job, error) {
 	return write[Job](ctx, c, settle(http.MethodPost, jobPath(key)+"/pause", jobQuery(key), wait))
 }
@@ -196,23 +193,23 @@ func settle(method, path string, q url.Values, wait time.Duration) request {
 	return request{method: method, path: path, query: q, wait: wait}
 }
 
-// ResumeJob ends a pause.
+// ResumeJob resumes a paused job.
 func (c *Client) ResumeJob(ctx context.Context, key model.JobKey) (Job, error) {
 	return write[Job](ctx, c, request{method: http.MethodPost, path: jobPath(key) + "/resume", query: jobQuery(key)})
 }
 
-// ReleaseJob ends the shadow mode of a job. For one that is real it changes nothing.
+// ReleaseJob takes a job out of shadow mode. It has no effect on a job that is not in shadow mode.
 func (c *Client) ReleaseJob(ctx context.Context, key model.JobKey) (Job, error) {
 	return write[Job](ctx, c, request{method: http.MethodPost, path: jobPath(key) + "/release", query: jobQuery(key)})
 }
 
-// RunJob starts a run by hand. With an idempotency key, a repeat with the same
-// key returns the same run; without one (empty) each call is a run of its own.
+// RunJob starts a manual run. Calls with the same idempotency key return the same run. If the key is empty, each call
+// starts a new run.
 func (c *Client) RunJob(ctx context.Context, key model.JobKey, idempotencyKey string) (Run, error) {
 	return c.RunJobWith(ctx, key, nil, idempotencyKey)
 }
 
-// RunJobWith is RunJob with values for the job's parameters.
+// RunJobWith is like RunJob, but also sets the job's parameters.
 func (c *Client) RunJobWith(ctx context.Context, key model.JobKey, params map[string]string, idempotencyKey string) (Run, error) {
 	return c.StartRun(ctx, key, RunOptions{Params: params, IdempotencyKey: idempotencyKey})
 }
@@ -239,7 +236,7 @@ func (c *Client) StartRun(ctx context.Context, key model.JobKey, o RunOptions) (
 	return write[Run](ctx, c, r)
 }
 
-// Fires lists the outcomes of a job's fire times, newest first.
+// Fires lists the fires of a job with their outcomes, newest first.
 func (c *Client) Fires(ctx context.Context, key model.JobKey, page Page, opt Read) (List[model.Fire], error) {
 	return readList[model.Fire](ctx, c, jobPath(key)+"/fires", jobQuery(key), page, opt)
 }

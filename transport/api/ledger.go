@@ -7,24 +7,24 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// OutcomeUndecided names in a filter the fires that have no outcome yet.
+// OutcomeUndecided selects, in a filter, the fires that have no outcome yet.
 const OutcomeUndecided = "undecided"
 
-// FireOutcomes are those by which fires can be listed: their own, and the results of their runs.
+// FireOutcomes returns the values by which fires can be filtered: the outcomes of fires and the results of their runs.
 func FireOutcomes() []string {
 	return []string{model.OutcomeRan, model.OutcomeSkipped, OutcomeUndecided, string(model.RunSucceeded), string(model.RunFailed), string(model.RunCancelled)}
 }
 
-// FireFilter says which rows of the ledger to list. Of each list one value must fit, unless it is empty.
+// FireFilter selects rows of the ledger. A row must match one value of each list that is not empty.
 type FireFilter struct {
 	Selection
 	Period
-	// Outcomes are of FireOutcomes.
+	// Outcomes contains values of FireOutcomes.
 	Outcomes []string
 	Reasons  []string
 }
 
-// FindFires lists outcomes of all the jobs that are chosen, deleted ones too, newest first.
+// FindFires lists the fires of all selected jobs, including deleted jobs, newest first.
 func (c *Client) FindFires(ctx context.Context, f FireFilter, page Page, opt Read) (List[model.Fire], error) {
 	q := f.query("from", f.From, "to", f.To, "outcome", strings.Join(f.Outcomes, ","), "reason", strings.Join(f.Reasons, ","))
 	return readList[model.Fire](ctx, c, "/v1/fires", q, page, opt)
@@ -78,12 +78,12 @@ type JobAccount struct {
 	FirstUnaccounted model.Time `json:"first_unaccounted,omitzero"`
 }
 
-// Account sums up the due times of a period.
+// Account summarizes the outcomes of the scheduled times in a period.
 func (c *Client) Account(ctx context.Context, s Selection, p Period) (Account, error) {
 	return readOne[Account](ctx, c, "/v1/account", s.query("from", p.From, "to", p.To), Read{})
 }
 
-// JobAccounts lists the account of each job. A page may be shorter than was asked for.
+// JobAccounts lists the summary of each job's outcomes. A page may be shorter than requested.
 func (c *Client) JobAccounts(ctx context.Context, s Selection, p Period, page Page) (List[JobAccount], error) {
 	return readList[JobAccount](ctx, c, "/v1/account/jobs", s.query("from", p.From, "to", p.To), page, Read{})
 }

@@ -2,11 +2,12 @@ package api
 
 import "github.com/rota-scheduler/rota/fsm/model"
 
-// Headers of a part of a log, in bytes.
+// Headers of a response that contains a part of a log. Their values are in bytes.
 const (
-	// HeaderLogSize is how much has been printed so far to the streams that were asked for.
+	// HeaderLogSize is the amount of output that has been written to the requested streams so far.
 	HeaderLogSize = "X-Rota-Log-Size"
-	// HeaderLogOffset is where the text of one stream begins: behind the offset that was asked for if that is gone.
+	// HeaderLogOffset is the offset at which the returned text of a stream begins. It is greater than the requested
+	// offset if the earlier output has been removed.
 	HeaderLogOffset = "X-Rota-Log-Offset"
 )
 

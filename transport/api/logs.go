@@ -21,16 +21,14 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// ChunkType is the content type of a log in pieces that say where they belong: a
-// LogChunk a line.
+// ChunkType is the content type of a log that is sent as one LogChunk per line, each with its position.
 const ChunkType = "application/x-ndjson"
 
-// HeaderLogAttempt names the attempt whose output an answer is: who asked for the newest
-// must go on with that one.
+// HeaderLogAttempt identifies the attempt whose output the response contains. A client that requested the newest
+// attempt must use this value when it continues to read.
 const HeaderLogAttempt = "X-Rota-Log-Attempt"
 
-// HeaderLogMissing says why an answer is not all of the output, where that is known
-// before it is sent.
+// HeaderLogMissing explains why the response lacks part of the output, if that is known before the response is sent.
 const HeaderLogMissing = "X-Rota-Log-Missing"
 
 // headerLogSource is "node", "copy", or "tail" where the node that holds a log cannot be asked.
@@ -48,8 +46,8 @@ const (
 	endsWithin = 5 * time.Second
 )
 
-// ErrLogCut means that what was read is not all of the output: it broke off and could
-// not be taken up again, only its end is left, or some was removed before it was read.
+// ErrLogCut means that the output that was read is incomplete: the stream broke and could not be resumed, only the tail
+// is left, or a part was removed before it was read.
 var ErrLogCut = errors.New("some of the output is missing")
 
 // LogChunk is a piece of an output stream. The first chunk of each stream is empty, and shows where the stream begins.
@@ -303,8 +301,8 @@ func StreamsMixed(log io.Reader) bool {
 // Close implements io.Closer.
 func (l *logReader) Close() error { return l.body.Close() }
 
-// Temporary reports whether the error of a read may go away by itself: the connection
-// broke, or a node could not answer for now.
+// Temporary reports whether a failed read may succeed if it is repeated, because the connection broke or a node was
+// temporarily unavailable.
 func Temporary(err error) bool {
 	var status *StatusError
 	return !errors.As(err, &status) || status.Status >= http.StatusInternalServerError

@@ -8,25 +8,25 @@ import (
 	"time"
 )
 
-// MonitorPath is where an agent serves its own log.
+// MonitorPath is the path at which an agent serves its own log.
 const MonitorPath = "/v1/agent/monitor"
 
-// LogLevels returns the levels of an agent's log, from the one with the most lines on.
+// LogLevels returns the levels of an agent's log, most verbose first.
 func LogLevels() []string { return []string{"debug", "info", "warn", "error"} }
 
-// MonitorQuery says which log of an agent to read. Zero fields mean: that of the agent that
-// answers, from level info on, as text.
+// MonitorQuery selects the log of an agent. The zero value reads the log of the responding agent as text, at level info
+// and above.
 type MonitorQuery struct {
 	// Node is the name or the ID of a node.
 	Node string
-	// Level is the lowest of LogLevels that is wanted.
+	// Level is the lowest level to include. It is one of LogLevels.
 	Level string
-	// JSON asks for an object a line, with time, level, msg and the attributes.
+	// JSON requests one JSON object per line, with the time, the level, the message (msg) and the attributes.
 	JSON bool
 }
 
-// Monitor returns what an agent logs from now on, line by line. It goes on until ctx ends;
-// an end before that is an error. The caller closes it.
+// Monitor streams the lines that an agent logs from now on, until ctx is canceled. If the stream ends earlier, reading
+// it returns an error. The caller must close it.
 func (c *Client) Monitor(ctx context.Context, query MonitorQuery) (io.ReadCloser, error) {
 	form := "text/plain"
 	if query.JSON {

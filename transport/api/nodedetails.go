@@ -7,7 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// MaxNodeJobs bounds the jobs that a Node names.
+// MaxNodeJobs is the maximum number of jobs that a Node lists.
 const MaxNodeJobs = 5
 
 // StartsFail reports whether the node is faulty, or is ready although its probes fail.
@@ -42,7 +42,8 @@ type QuarantinedTask struct {
 	Until model.Time `json:"until"`
 }
 
-// NodeDetails returns one node, by its name or ID, with what runs there and what may not.
+// NodeDetails returns the node with the given name or ID, including the work that runs on it and the tasks that are
+// quarantined there.
 func (c *Client) NodeDetails(ctx context.Context, name string) (NodeDetails, error) {
 	return readOne[NodeDetails](ctx, c, "/v1/nodes/"+url.PathEscape(name)+"/details", url.Values{}, Read{})
 }

@@ -7,16 +7,16 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// JobStates are those by which jobs can be listed.
+// JobStates returns the states by which jobs can be filtered.
 func JobStates() []string { return []string{"active", "paused", "shadow", "failing", "late", "missed"} }
 
-// JobOrders are the orders in which jobs can be listed.
+// JobOrders returns the orders in which jobs can be listed.
 func JobOrders() []string { return []string{"name", "next", "-last_end"} }
 
-// JobFilter says which jobs to list, and how.
+// JobFilter selects the jobs to list, and their order.
 type JobFilter struct {
 	Selection
-	// States are of JobStates; one must fit, if there are any. Sort is one of JobOrders.
+	// States contains values of JobStates. If it is not empty, a job must be in one of them. Sort is one of JobOrders.
 	States []string
 	Sort   string
 }
@@ -28,7 +28,7 @@ type JobList struct {
 	Total *int `json:"total,omitempty"`
 }
 
-// FindJobs lists the jobs that fit a filter.
+// FindJobs lists the jobs that match a filter.
 func (c *Client) FindJobs(ctx context.Context, f JobFilter, page Page, opt Read) (JobList, error) {
 	q := f.query("state", strings.Join(f.States, ","), "sort", f.Sort)
 	page.put(q)

@@ -38,8 +38,8 @@ func scopeQuery(s model.PauseScope) url.Values {
 	return Selection{Namespace: cmp.Or(s.Namespace, AllNamespaces), Labels: s.Labels}.query()
 }
 
-// PauseMany pauses the jobs of a scope, and those that enter it later. It waits as PauseJob does. After an error
-// some may be paused: it is safe to repeat.
+// PauseMany pauses all jobs in a scope, including jobs that enter the scope later. It waits as PauseJob does. After an
+// error, some of the jobs may be paused, and the call is safe to repeat.
 func (c *Client) PauseMany(ctx context.Context, s model.PauseScope, wait time.Duration) (PauseChange, error) {
 	return write[PauseChange](ctx, c, settle(http.MethodPost, "/v1/pause", scopeQuery(s), wait))
 }
@@ -56,7 +56,8 @@ func (c *Client) PauseBinding(ctx context.Context, s model.PauseScope, wait time
 	return change, err
 }
 
-// ResumeMany resumes exactly the jobs that the pause of this scope has paused, unless another pause has them.
+// ResumeMany resumes exactly the jobs that the bulk pause of this scope has paused, except those that another pause
+// also covers.
 func (c *Client) ResumeMany(ctx context.Context, s model.PauseScope) (PauseChange, error) {
 	return write[PauseChange](ctx, c, settle(http.MethodPost, "/v1/resume", scopeQuery(s), 0))
 }

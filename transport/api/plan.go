@@ -51,7 +51,7 @@ type Plan struct {
 	Apply *PutJobs `json:"apply,omitempty"`
 }
 
-// What a plan does with a job.
+// Actions that a plan can take on a job.
 const (
 	PlanCreate = "create"
 	PlanUpdate = "update"
@@ -96,8 +96,8 @@ type SpecChange struct {
 	New any `json:"new,omitempty"`
 }
 
-// Plan returns what applying the files would do, and the body for Put that does it. It changes nothing.
-// What is wrong with them is in the diagnostics of the StatusError.
+// Plan returns what applying the files would do, and the request for Put that would do it. It changes nothing. Errors
+// in the files are returned as the diagnostics of a StatusError.
 func (c *Client) Plan(ctx context.Context, files PlanRequest, namespace string) (Plan, error) {
 	q := queryOf("namespace", namespace, "with_body", "true")
 	return writeJSON[Plan](ctx, c, request{method: http.MethodPost, path: "/v1/plan", query: q}, files)
@@ -108,7 +108,7 @@ func (c *Client) PrintJob(ctx context.Context, job model.JobSpec) (JobFile, erro
 	return writeJSON[JobFile](ctx, c, request{method: http.MethodPost, path: "/v1/print"}, PrintJob{Job: job})
 }
 
-// CronQuery asks about a cron expression. Zero fields mean UTC, English, now, and ten times.
+// CronQuery is a request to explain a cron expression. The defaults are UTC, English, and the next ten times from now.
 type CronQuery struct {
 	Expr, Timezone string
 	// Language is en or zh.
@@ -116,7 +116,8 @@ type CronQuery struct {
 	After    time.Time
 	// Count is at most 10,000.
 	Count int
-	// Job picks the values of H and ~. Without a name they are those of no job.
+	// Job is the name of the job, from which the values of H and ~ are derived. If it is empty, they are derived from
+	// the empty name.
 	Job model.JobKey
 }
 
@@ -141,7 +142,7 @@ type CronTime struct {
 	DST string `json:"dst,omitempty"`
 }
 
-// Cron explains an expression, by the time zone rules of the node.
+// Cron explains a cron expression, using the time zone database of the responding node.
 func (c *Client) Cron(ctx context.Context, of CronQuery) (CronTimes, error) {
 	q := queryOf("expr", of.Expr, "tz", of.Timezone, "lang", of.Language, "n", unless0(int64(of.Count)), "job", of.Job.Name, "namespace", of.Job.Namespace)
 	if !of.After.IsZero() {

@@ -6,7 +6,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// What a task waits for.
+// Reasons for which a task waits.
 const (
 	WaitsNothing = "nothing"
 	WaitsPlace   = "place"
@@ -57,8 +57,8 @@ type ReadyTask struct {
 	Reason string `json:"reason"`
 }
 
-// ReadyTasks returns what could start now, and what the other tasks wait for. Jobs without a namespace means all; a limit of
-// 0 means DefaultTopRows.
+// ReadyTasks returns the tasks that could start now, and what the other tasks wait for. An empty namespace in the
+// selection means all namespaces. A limit of 0 means DefaultTopRows.
 func (c *Client) ReadyTasks(ctx context.Context, jobs Selection, limit int) (Ready, error) {
 	return readOne[Ready](ctx, c, "/v1/tasks/ready", jobs.query("limit", unless0(int64(limit))), Read{})
 }

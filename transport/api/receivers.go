@@ -38,19 +38,21 @@ type ReceiverTest struct {
 
 func receiverPath(name string) string { return "/v1/receivers/" + url.PathEscape(name) }
 
-// Receivers lists the receivers of a namespace, or of [AllNamespaces]. The heartbeat is one of the default namespace.
+// Receivers lists the receivers of a namespace, or of [AllNamespaces]. The heartbeat is listed as a receiver of the
+// default namespace.
 func (c *Client) Receivers(ctx context.Context, namespace string, page Page, opt Read) (List[Receiver], error) {
 	return readList[Receiver](ctx, c, "/v1/receivers", queryOf("namespace", namespace), page, opt)
 }
 
-// DeleteReceiver removes a receiver, with what waits for it. CodeConflict means that jobs name it.
+// DeleteReceiver removes a receiver and its pending notifications. It fails with CodeConflict if jobs refer to the
+// receiver.
 func (c *Client) DeleteReceiver(ctx context.Context, namespace, name string) error {
 	_, err := c.call(ctx, request{method: http.MethodDelete, path: receiverPath(name), query: queryOf("namespace", namespace)}, nil)
 	return err
 }
 
-// TestReceiver has the leader send one message now. That the receiver did not take it is in the answer, and
-// no error.
+// TestReceiver makes the leader send a test message. A failed delivery is reported in the result and is not returned as
+// an error.
 func (c *Client) TestReceiver(ctx context.Context, namespace, name string) (ReceiverTest, error) {
 	return writeJSON[ReceiverTest](ctx, c, request{
 		method: http.MethodPost, path: receiverPath(name) + "/test", query: queryOf("namespace", namespace), wait: time.Duration(model.MaxNotifyTimeout),

@@ -10,18 +10,18 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// RunFilter says which runs to list. Zero fields do not restrict.
+// RunFilter selects the runs to list. Fields with zero values are ignored.
 type RunFilter struct {
 	Namespace string
 	Job       string
 	State     model.RunState
 }
 
-// MinRunID is how many characters of a run's ID name the run, if no other begins so.
+// MinRunID is the minimum length of a prefix that can identify a run. The prefix must also be unique.
 const MinRunID = 6
 
-// IsRunID reports whether text may be a run's ID, which is a ULID, or a beginning that is long
-// enough. Letter case does not matter.
+// IsRunID reports whether text has the form of a run's ID, which is a ULID, or of a sufficiently long prefix of one. It
+// ignores case.
 func IsRunID(text string) bool {
 	const letters = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 	return len(text) >= MinRunID && strings.Trim(strings.ToUpper(text), letters) == "" // foreign characters stop Trim
@@ -35,34 +35,32 @@ func (c *Client) Runs(ctx context.Context, filter RunFilter, page Page, opt Read
 	return readList[model.Run](ctx, c, "/v1/runs", q, page, opt)
 }
 
-// RunQuery says which runs to find. Zero fields do not restrict.
+// RunQuery selects the runs to find. Fields with zero values are ignored.
 type RunQuery struct {
 	Selection
-	// Period is about the time that By names: scheduled, if it is empty, started or ended.
+	// Period restricts the time that By selects: scheduled (the default), started or ended.
 	Period
 	By               string
 	States, Triggers []string
-	// Node is one on which something of the run has started.
+	// Node selects the runs that have started an attempt on this node.
 	Node string
-	// Reason is the kind of the cause of a wait or a failure, or a part of its text.
+	// Reason matches the cause of a wait or a failure, either by its kind or by a part of its message.
 	Reason string
 }
 
-// FindRuns is Runs with more to choose by.
+// FindRuns is like Runs, but has more filters.
 func (c *Client) FindRuns(ctx context.Context, f RunQuery, page Page, opt Read) (List[model.Run], error) {
 	q := f.query("from", f.From, "to", f.To, "by", f.By, "state", strings.Join(f.States, ","), "trigger", strings.Join(f.Triggers, ","), "node", f.Node, "reason", f.Reason)
 	return readList[model.Run](ctx, c, "/v1/runs", q, page, opt)
 }
 
-// Run returns a run with its tasks, by its id or a unique beginning of it of at
-// least six characters. The index is how new the answer is: give it as
-// Read.After to wait for the next change.
+// Run returns a run with its tasks, given its ID or a unique prefix of at least six characters. It also returns the log
+// index of the response; pass that as Read.After to wait for the next change.
 func (c *Client) Run(ctx context.Context, id string, opt Read) (Run, uint64, error) {
 	return read[Run](ctx, c, runPath(id), url.Values{}, opt)
 }
 
-// CancelRun asks for the end of a run. Its processes may still be stopping when
-// the answer comes.
+// CancelRun requests the cancellation of a run. Its processes may still be stopping when the call returns.
 func (c *Client) CancelRun(ctx context.Context, id string) (Run, error) {
 	return write[Run](ctx, c, request{method: http.MethodPost, path: runPath(id) + "/cancel"})
 }
@@ -90,7 +88,7 @@ type RetryRun struct {
 	FromTasks []string `json:"from_tasks,omitempty"`
 }
 
-// MaxFromTasks bounds RetryRun.FromTasks.
+// MaxFromTasks is the maximum length of RetryRun.FromTasks.
 const MaxFromTasks = 100
 
 // RetryRunWith is like [Client.RetryRun] with options.
@@ -129,13 +127,13 @@ func (c *Client) RetryLatest(ctx context.Context, id string) (Run, error) {
 	return writeJSON[Run](ctx, c, request{method: http.MethodPost, path: runPath(id) + "/retry"}, RetryRun{Latest: true})
 }
 
-// RetryRun takes up a run that has failed or was cancelled: what did not succeed
-// of it, and what hangs on that.
+// RetryRun resumes a failed or cancelled run. It repeats the work that did not succeed, and the tasks that depend on
+// that work.
 func (c *Client) RetryRun(ctx context.Context, id string) (Run, error) {
 	return write[Run](ctx, c, request{method: http.MethodPost, path: runPath(id) + "/retry"})
 }
 
-// UpdateRun has an active run go on with the current version of its job, in all that has not begun.
+// UpdateRun switches an active run to the current version of its job, for all work that has not started.
 func (c *Client) UpdateRun(ctx context.Context, id string) (Run, error) {
 	return write[Run](ctx, c, request{method: http.MethodPost, path: runPath(id) + "/update"})
 }
@@ -146,8 +144,8 @@ type RetryShards struct {
 	Shards []int `json:"shards,omitempty"`
 }
 
-// RetryShards runs failed shards of a task again, all if none is given, and then what depends on the task. The run is
-// active, or has failed.
+// RetryShards repeats the given failed shards of a task, or all its failed shards if none are given, and then the tasks
+// that depend on it. The run must be active or failed.
 func (c *Client) RetryShards(ctx context.Context, id, task string, shards []int) (Run, error) {
 	return writeJSON[Run](ctx, c, request{method: http.MethodPost, path: taskPath(id, task) + "/retry"}, RetryShards{shards})
 }
@@ -158,24 +156,24 @@ type SetParallel struct {
 	MaxParallel int `json:"max_parallel"`
 }
 
-// SetParallel changes max_parallel of a task for one active run. Shards that run already go on.
+// SetParallel changes max_parallel of a task in one active run. Shards that are already running continue.
 func (c *Client) SetParallel(ctx context.Context, id, task string, n int) (Run, error) {
 	return writeJSON[Run](ctx, c, request{method: http.MethodPut, path: taskPath(id, task) + "/max-parallel"}, SetParallel{n})
 }
 
 func taskPath(id, task string) string { return runPath(id) + "/tasks/" + url.PathEscape(task) }
 
-// LogQuery says whose output to read. Zero fields mean: the only task, the
-// first shard, the newest attempt, both streams, from the beginning.
+// LogQuery selects the output to read. The defaults are the run's only task, its first shard, the newest attempt, and
+// both streams from the beginning.
 type LogQuery struct {
 	Task    string
 	Shard   int
 	Attempt int
 	// Stream is "stdout", "stderr" or "both".
 	Stream string
-	// Tail is the number of bytes before the end to begin at.
+	// Tail limits the output to this many bytes from its end.
 	Tail int64
-	// Follow goes on until the attempt has ended.
+	// Follow streams new output until the attempt has ended.
 	Follow bool
 	// Lines, if it is not 0, is the number of lines before the end of each stream to begin at.
 	Lines int64
@@ -191,10 +189,11 @@ func (q *LogQuery) values() url.Values {
 	)
 }
 
-// Logs returns the output of one attempt as it is read, by one goroutine at a time.
-// The caller closes it, and may end it with ctx. Nothing bounds its length or its time.
-// A connection that breaks is made again, for up to a minute, and no byte is left out or
-// comes twice; an error that wraps ErrLogCut means that this was not possible.
+// Logs returns a stream of the output of one attempt. The stream has no limit on its size or duration, and is not safe
+// for concurrent use. The caller must close it, and can interrupt it by canceling ctx.
+//
+// If the connection breaks, the client reconnects for up to a minute and resumes without losing or repeating bytes. If
+// that is impossible, reading returns an error that wraps ErrLogCut.
 func (c *Client) Logs(ctx context.Context, runID string, query LogQuery) (io.ReadCloser, error) {
 	q := query.values()
 	if query.Follow {
@@ -209,15 +208,14 @@ func (c *Client) Logs(ctx context.Context, runID string, query LogQuery) (io.Rea
 	return l, nil
 }
 
-// NotificationFilter says which notifications to list. Zero fields do not restrict.
+// NotificationFilter selects the notifications to list. Fields with zero values are ignored.
 type NotificationFilter struct {
 	Namespace string
 	Job       string
 	Status    model.NotificationStatus
 }
 
-// Notifications lists what waits to be delivered, and what has failed or was
-// dropped not long ago, newest first.
+// Notifications lists the pending notifications, and those that have recently failed or been dropped, newest first.
 func (c *Client) Notifications(ctx context.Context, filter NotificationFilter, page Page, opt Read) (List[model.Notification], error) {
 	q := queryOf("namespace", filter.Namespace, "job", filter.Job, "status", string(filter.Status))
 	return readList[model.Notification](ctx, c, "/v1/notifications", q, page, opt)

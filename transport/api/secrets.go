@@ -24,7 +24,7 @@ type PutSecret struct {
 	Value string `json:"value"`
 }
 
-// ErrPlain: what nobody else may read was not sent, since the connection would be plain.
+// ErrPlain means that confidential data was not sent, because the connection would not be encrypted.
 var ErrPlain = errors.New("the value was not sent, since others could read it on its way")
 
 // Secrets lists the secrets of a namespace, or of [AllNamespaces].
@@ -56,8 +56,8 @@ func isLoopback(agent *url.URL) bool {
 	return agent.Hostname() == "localhost" || err == nil && ip.IsLoopback()
 }
 
-// DeleteSecret forgets a secret. CodeConflict means that jobs use it, which the message names; with force
-// it goes all the same.
+// DeleteSecret deletes a secret. If jobs use the secret, it fails with CodeConflict and a message that names them,
+// unless force is true.
 func (c *Client) DeleteSecret(ctx context.Context, namespace, name string, force bool) error {
 	q := queryOf("namespace", namespace)
 	if force {

@@ -62,8 +62,8 @@ type SecureCluster struct {
 	By string `json:"by,omitempty"`
 }
 
-// Security returns how far the cluster has come. With the key file, an agent that speaks no TLS is believed
-// neither a pin nor a certificate: they are empty then.
+// Security returns the cluster's progress in being secured. If the client uses the key file and the agent does not use
+// TLS, the pin and the certificate cannot be trusted and are left empty.
 func (c *Client) Security(ctx context.Context) (Security, error) {
 	var s Security
 	ask := request{method: http.MethodGet, path: "/v1/secure", checked: true}
@@ -76,8 +76,8 @@ func (c *Client) Security(ctx context.Context) (Security, error) {
 	return s, err
 }
 
-// Secure has all nodes use TLS, and refuse callers without a credential. It cannot be taken back.
-// CodeConflict means that a node, which the message names, has not announced the key.
+// Secure makes all nodes use TLS and refuse callers without a credential. This cannot be undone. It fails with
+// CodeConflict if a node has not announced the key; the message names that node.
 func (c *Client) Secure(ctx context.Context, body SecureCluster) (Security, error) {
 	return writeJSON[Security](ctx, c, request{method: http.MethodPost, path: "/v1/secure"}, body)
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// LogBytes returns how much of an entry of the log the request takes. At most
-// model.MaxCommandBytes can be applied at once.
+// LogBytes returns the size that the request takes in a log entry. At most model.MaxCommandBytes can be applied at
+// once.
 func (p *PutJobs) LogBytes() int {
 	put := model.PutJobs{At: math.MaxInt64, Jobs: make([]model.PutJob, len(p.Jobs))}
 	for i := range p.Jobs {
@@ -23,8 +23,8 @@ func (p *PutJobs) LogBytes() int {
 	return model.EntryBytes(command)
 }
 
-// Command returns the command of the log that applies the jobs, with all else that p has. It is of the
-// oldest format that has them.
+// Command returns the log command that applies the given jobs together with the other objects of p. It uses the oldest
+// log format that supports them.
 func (p *PutJobs) Command(jobs *model.PutJobs) (model.Opcode, any) {
 	file := model.ApplyFile{Pools: p.Pools, PutJobs: *jobs}
 	receivers := model.ApplyReceivers{Receivers: p.Receivers, File: file}
@@ -39,7 +39,7 @@ func (p *PutJobs) Command(jobs *model.PutJobs) (model.Opcode, any) {
 	return model.OpPutJobs, jobs
 }
 
-// CheckSize refuses more than can be applied at once.
+// CheckSize returns an error if the request is too large to be applied at once.
 func (p *PutJobs) CheckSize() error {
 	if n := p.LogBytes(); n > model.MaxCommandBytes {
 		return fmt.Errorf("these jobs take %d bytes, at most %d can be applied at once: apply them in several parts", n, model.MaxCommandBytes)

@@ -46,9 +46,10 @@ type NewToken struct {
 	Text string `json:"token,omitempty"`
 }
 
-// CreateToken makes a token. Its secret is made here; only its digest is sent. With the key file the error
-// wraps [ErrUnproven] if the agent speaks no TLS: another one in its place could name its own pin, and the
-// token would be shown to that.
+// CreateToken creates a token. The client generates the secret and sends only its digest.
+//
+// If the client uses the key file and the agent does not use TLS, the error wraps [ErrUnproven]. An impostor could
+// otherwise return its own pin, and would later receive the token.
 func (c *Client) CreateToken(ctx context.Context, t CreateToken) (NewToken, error) {
 	random := make([]byte, model.TokenSecretBytes)
 	_, _ = rand.Read(random) // it never fails
@@ -62,7 +63,7 @@ func (c *Client) CreateToken(ctx context.Context, t CreateToken) (NewToken, erro
 	return made, nil
 }
 
-// Tokens lists the tokens by name, those that were revoked not long ago among them.
+// Tokens lists the tokens in the order of their names, including recently revoked tokens.
 func (c *Client) Tokens(ctx context.Context, page Page, opt Read) (List[model.Token], error) {
 	return readList[model.Token](ctx, c, "/v1/tokens", url.Values{}, page, opt)
 }
@@ -85,17 +86,17 @@ func (c *Client) RevokeTokenWithDetails(ctx context.Context, name string) (Revok
 	return write[RevokedToken](ctx, c, request{method: http.MethodDelete, path: "/v1/tokens/" + url.PathEscape(name)})
 }
 
-// AuditFilter says which changes to list. Zero fields do not restrict.
+// AuditFilter selects the entries of the audit log to list. Fields with zero values are ignored.
 type AuditFilter struct {
-	// Since is a time in RFC 3339, or a duration: how long ago.
+	// Since is a time in RFC 3339 format, or a duration before now.
 	Since string
-	// Principal is the name of a token or of a person, or a kind, such as "anonymous".
+	// Principal is the name of a token or a user, or a kind of caller such as "anonymous".
 	Principal string
-	// Subject is a part of what was changed, such as a job's name.
+	// Subject matches a part of the changed object's description, such as a job's name.
 	Subject string
 }
 
-// Audit lists what people have changed, the newest first.
+// Audit lists the entries of the audit log, newest first.
 func (c *Client) Audit(ctx context.Context, filter AuditFilter, page Page, opt Read) (List[model.AuditRow], error) {
 	q := queryOf("since", filter.Since, "principal", filter.Principal, "subject", filter.Subject)
 	return readList[model.AuditRow](ctx, c, "/v1/audit", q, page, opt)

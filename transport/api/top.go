@@ -6,7 +6,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Bounds of each list of shards in a Top.
+// Limits on the length of each list of shards in a Top.
 const (
 	DefaultTopRows = 100
 	MaxTopRows     = 1000
@@ -58,17 +58,17 @@ type TopShard struct {
 	Progress *model.Progress `json:"progress,omitempty"`
 }
 
-// TopQuery chooses what a Top shows. Zero fields do not restrict.
+// TopQuery selects what a Top contains. Fields with zero values are ignored.
 type TopQuery struct {
-	// Jobs without a namespace means all.
+	// Jobs selects the jobs. An empty namespace means all namespaces.
 	Jobs Selection
-	// Node is a name. What waits for a node is then left out.
+	// Node is the name of a node. If it is set, shards that are waiting for a node are omitted.
 	Node string
-	// Limit bounds each list of shards; 0 means DefaultTopRows.
+	// Limit is the maximum length of each list of shards. Zero means DefaultTopRows.
 	Limit int
 }
 
-// Top returns what runs where now, and what waits.
+// Top returns the shards that are running, with their nodes, and the shards that are waiting.
 func (c *Client) Top(ctx context.Context, q TopQuery) (Top, error) {
 	return readOne[Top](ctx, c, "/v1/top", q.Jobs.query("node", q.Node, "limit", unless0(int64(q.Limit))), Read{})
 }

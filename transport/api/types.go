@@ -165,7 +165,7 @@ type NodeContact struct {
 	AppliedIndex uint64 `json:"applied_index,omitempty"`
 }
 
-// NodeLoad is what a node says of its machine.
+// NodeLoad is the load that a node reports for its machine.
 type NodeLoad = model.NodeLoad
 
 // Leader identifies the leader of the cluster.
@@ -391,13 +391,13 @@ type Diagnostic struct {
 	Column int `json:"column"`
 }
 
-// Codes of errors. The HTTP status of each stands in transport/httpapi.
+// Error codes. docs/api.md gives the HTTP status of each.
 const (
 	CodeBadRequest = "bad_request"
 	CodeInvalid    = "invalid"
 	CodeNotFound   = "not_found"
-	// CodeUnauthorized: no credential, or none that is good here. CodeForbidden: it is good,
-	// but not for this.
+	// CodeUnauthorized means that the credential is missing or invalid. CodeForbidden means that it is valid but does
+	// not permit the request.
 	CodeUnauthorized = "unauthorized"
 	CodeForbidden    = "forbidden"
 	CodeRateLimited  = "rate_limited"
@@ -406,17 +406,16 @@ const (
 	CodeDeleting     = "deleting"
 	CodeOverlap      = "overlap"
 	CodeEnded        = "ended"
-	// CodeUpgrading: a node of the cluster runs a version that could not take
-	// part in the change.
+	// CodeUpgrading means that a node of the cluster runs a version that does not support the change.
 	CodeUpgrading   = "upgrading"
 	CodeNoLeader    = "no_leader"
 	CodeUnreachable = "unreachable"
-	// CodeUnknownFate: the leader died while it had the write; it may or may
-	// not have happened. Repeat with the same Idempotency-Key to be sure.
+	// CodeUnknownFate means that the write may or may not have been applied, for example because the leader failed. To
+	// avoid starting a run twice, repeat its request with the same Idempotency-Key.
 	CodeUnknownFate = "unknown_fate"
 	CodeTimeout     = "timeout"
 	CodeTooLarge    = "too_large"
 	CodeInternal    = "internal"
-	// CodeTLSRequired: the cluster is secured, and the request came in plain.
+	// CodeTLSRequired means that the cluster is secured and the request did not use TLS.
 	CodeTLSRequired = "tls_required"
 )

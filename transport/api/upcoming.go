@@ -6,26 +6,27 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// UpcomingQuery asks what is due. Zero fields are left to the server.
+// UpcomingQuery is a request for a forecast. Fields with zero values use the server's defaults.
 type UpcomingQuery struct {
 	Selection
 	Period
-	// First and Last choose the jobs from the one to the other, inclusive. Each is "namespace/name".
+	// First and Last select an inclusive range of jobs. Each has the form "namespace/name".
 	First, Last string
-	// Within is the length of the period, such as "1h", in place of its end.
+	// Within is the length of the period, such as "1h". It is an alternative to the period's end.
 	Within string
-	// Without names nodes that are taken to be down.
+	// Without lists nodes that the forecast assumes to be down.
 	Without []string
-	// Step asks for counts in bins of a width such as "60s". Group splits them: "job", "ns" or "label:KEY".
+	// Step requests counts in bins of this width, such as "60s". Group splits the counts by "job", "ns" or "label:KEY".
 	Step, Group string
-	// Offset and Limit choose the jobs that are listed.
+	// Offset and Limit select the page of jobs.
 	Offset, Limit int
 }
 
 // MaxUpcoming is the largest Limit of an UpcomingQuery.
 const MaxUpcoming = 10_000
 
-// Upcoming returns what is due, and what would wait or be skipped; of past times, what happened.
+// Upcoming returns the fires that are due, and predicts which of them would wait or be skipped. For past times, it
+// returns what happened.
 func (c *Client) Upcoming(ctx context.Context, of UpcomingQuery) (model.Forecast, error) {
 	q := of.query("from", of.From, "to", of.To, "within", of.Within, "step", of.Step, "group", of.Group,
 		"first", of.First, "last", of.Last, "offset", unless0(int64(of.Offset)), "limit", unless0(int64(of.Limit)))

@@ -30,11 +30,11 @@ type JobVersion struct {
 	DeletedBy string `json:"deleted_by,omitempty"`
 }
 
-// Forms of the text of a version.
+// Forms in which the text of a version can be returned.
 const (
 	// FormBlock is the job's own block, as it was applied.
 	FormBlock = "hcl"
-	// FormSpec is a job file in JSON, printed from the spec.
+	// FormSpec is a job file in JSON that is generated from the spec.
 	FormSpec = "json"
 )
 
@@ -83,25 +83,26 @@ type RolledBack struct {
 	Warnings []string `json:"warnings,omitempty"`
 }
 
-// JobVersions lists the versions that are kept of a job, deleted or not, newest first.
+// JobVersions lists the retained versions of a job, newest first. It also works for a deleted job.
 func (c *Client) JobVersions(ctx context.Context, key model.JobKey, opt Read) (List[JobVersion], error) {
 	return readOne[List[JobVersion]](ctx, c, jobPath(key)+"/versions", jobQuery(key), opt)
 }
 
-// JobSource returns a version of a job as text; 0 is the newest. form is FormSpec, or empty for the block
-// where there is one.
+// JobSource returns the text of a version of a job. Version 0 means the newest. If form is empty, it returns the
+// original block if that was stored; FormSpec always returns JSON.
 func (c *Client) JobSource(ctx context.Context, key model.JobKey, version uint64, form string) (VersionSource, error) {
 	q := queryOf("namespace", key.Namespace, "version", unless0(int64(version)), "form", form)
 	return readOne[VersionSource](ctx, c, jobPath(key)+"/source", q, Read{})
 }
 
-// JobDiff compares two versions of a job. If to is 0 it is the newest; if from is, the one before to.
+// JobDiff compares two versions of a job. If to is 0, it means the newest version. If from is 0, it means the version
+// before to.
 func (c *Client) JobDiff(ctx context.Context, key model.JobKey, from, to uint64) (JobDiff, error) {
 	q := queryOf("namespace", key.Namespace, "from", unless0(int64(from)), "to", unless0(int64(to)))
 	return readOne[JobDiff](ctx, c, jobPath(key)+"/diff", q, Read{})
 }
 
-// RollbackJob applies an older version again, as a new one. With dryRun nothing is changed.
+// RollbackJob applies an older version again, which creates a new version. If dryRun is true, nothing is changed.
 func (c *Client) RollbackJob(ctx context.Context, key model.JobKey, to Rollback, dryRun bool) (RolledBack, error) {
 	q := jobQuery(key)
 	if dryRun {

@@ -35,13 +35,14 @@ type LineCause struct {
 	Cause model.Cause `json:"cause"`
 }
 
-// WhyJob explains the latest time of a job, or that at a time. zone is the caller's: a name, or an offset such
-// as "+01:00". A time without an offset is in the zone that the job names, or else in that one.
+// WhyJob explains what happened at a job's latest scheduled time, or at the given time. zone is the caller's time zone,
+// as a name or as an offset such as "+01:00". A time without an offset is read in the job's time zone or, if the job
+// has none, in the caller's.
 func (c *Client) WhyJob(ctx context.Context, key model.JobKey, at, zone string) (Why, error) {
 	return readOne[Why](ctx, c, jobPath(key)+"/why", queryOf("namespace", key.Namespace, "at", at, "tz", zone), Read{})
 }
 
-// WhyRun explains a run, by its ID or a beginning of it.
+// WhyRun explains the state of a run, given its ID or a prefix of it.
 func (c *Client) WhyRun(ctx context.Context, id, zone string) (Why, error) {
 	return readOne[Why](ctx, c, runPath(id)+"/why", queryOf("tz", zone), Read{})
 }
