@@ -1,11 +1,11 @@
 #!/bin/sh
-# Runs after the files of the package are in place, for the first time or as an upgrade.
+# Runs after the package's files are installed, on a first installation and on an upgrade.
 set -e
 
 settings=/etc/rota/agent.hcl
 first=
 if [ ! -e "$settings" ]; then
-  # Not a file of the package: an upgrade never asks what to do with your changes.
+  # The package does not own this file, so an upgrade never asks what to do with local changes.
   install -m 644 /usr/share/rota/agent.hcl "$settings"
   first=yes
 fi
@@ -16,12 +16,12 @@ elif ! getent passwd rota >/dev/null; then
   useradd --system --user-group --no-create-home --home-dir / --shell "$(command -v nologin || echo /bin/false)" rota
 fi
 
-# The protocol between an agent and a supervisor that a program knows; nothing if it does not say.
+# Prints the supervisor protocol version of a program, or nothing if the program does not report it.
 protocol() {
   "$1" version -o json 2>/dev/null | sed -n 's/.*"supervisor_protocol": *\([0-9]*\).*/\1/p'
 }
 
-# What the agent of this machine says that it is, whatever root works with otherwise.
+# Prints the version of this machine's agent, ignoring root's context and environment.
 running() { env -u ROTA_ADDR -u ROTA_TOKEN rota --context none version --agent -o json 2>/dev/null; }
 
 # Succeeds once the agent runs the new program. A worker has no API to ask, so its process is examined instead.
@@ -38,11 +38,11 @@ replaced() { # PID of the supervisor, new version
   return 1
 }
 
-# Jobs go on: the running agent makes room for the new program.
+# Replaces the running agent with the new program, without stopping jobs.
 upgrade() { # PID of the supervisor
   program=$(tr '\0' '\n' <"/proc/$1/cmdline" | head -n 1)
   if ! [ "$program" -ef /usr/bin/rota ]; then
-    echo "rota: the service runs $program, which this package does not replace. To go over to this version, jobs going on:
+    echo "rota: the service runs $program, which this package does not replace. To switch to this version without stopping jobs:
 rota:   ln -sf /usr/bin/rota $program && systemctl reload rota" >&2
     return
   fi
@@ -54,8 +54,8 @@ rota:   ln -sf /usr/bin/rota $program && systemctl reload rota" >&2
       echo "rota: the agent was replaced; jobs go on."
       now=$(protocol /usr/bin/rota)
       if [ "$before" != "$now" ]; then
-        echo "rota: the supervisor, the parent of the jobs, is of an older version. What is new in it works after a restart
-rota: of the service, which ends the jobs of this node. When it suits you:
+        echo "rota: the supervisor, the parent of the jobs, is of an older version. Its new features work after a restart
+rota: of the service, which stops the jobs on this node. At a convenient time, run:
 rota:   rota node drain $(hostname) --wait && systemctl restart rota && rota node ready $(hostname)"
       fi
       return
@@ -63,8 +63,8 @@ rota:   rota node drain $(hostname) --wait && systemctl restart rota && rota nod
     sleep 1
     case $(systemctl show --property StatusText --value rota.service) in *refused*) break ;; esac
   done
-  echo "rota: THE AGENT OF BEFORE MAY STILL RUN, since the new one does not answer: $(systemctl show --property StatusText --value rota.service)
-rota: See journalctl -u rota, mend the cause, then: systemctl reload rota" >&2
+  echo "rota: THE AGENT OF BEFORE MAY STILL RUN, because the new one is not responding: $(systemctl show --property StatusText --value rota.service)
+rota: See journalctl -u rota, fix the cause, and then run: systemctl reload rota" >&2
 }
 
 if [ -d /run/systemd/system ]; then
@@ -76,8 +76,8 @@ if [ -d /run/systemd/system ]; then
 fi
 if [ -e /etc/systemd/system/rota.service ]; then
   echo "rota: /etc/systemd/system/rota.service is used instead of the unit of this package. Remove it at the next restart
-rota: of the service, and keep what you changed with \"systemctl edit rota\"." >&2
+rota: of the service, and move your changes to an override with \"systemctl edit rota\"." >&2
 fi
 if [ -n "$first" ]; then
-  echo "rota: next, run \"rota init\": it makes a cluster of this machine and others."
+  echo "rota: next, run \"rota init\" to create or join a cluster."
 fi

@@ -1,5 +1,5 @@
-# The packages of "make dist", for nfpm. $VERSION, $ARCH and $TREE, a folder with what was built,
-# come from build.sh.
+# The nfpm configuration for the packages that "make dist" builds. build.sh sets $VERSION, $ARCH and
+# $TREE, which is the directory with the built files.
 name: rota
 version: $VERSION
 arch: $ARCH
@@ -9,8 +9,9 @@ homepage: https://github.com/rota-scheduler/rota
 license: Apache-2.0
 description: |
   job scheduler for a cluster of machines
-  Cron times, graphs of tasks and shards on three to fifty machines, with one
-  binary and no database. A machine that fails delays no job.
+  rota runs scheduled jobs, pipelines and sharded tasks on three to thousands
+  of machines. It is a single binary and needs no external database. The
+  cluster keeps scheduling jobs when a machine fails.
 recommends:
   - ca-certificates
   - tzdata
@@ -19,7 +20,7 @@ scripts:
   preremove: cmd/rota/dist/before-remove.sh
   postremove: cmd/rota/dist/after-remove.sh
 rpm:
-  buildhost: localhost # the same on every machine
+  buildhost: localhost # keeps the build reproducible
 contents:
   - { src: $TREE/rota, dst: /usr/bin/rota, expand: true }
   - { src: $TREE/rota.service, dst: /usr/lib/systemd/system/rota.service, expand: true }

@@ -1,15 +1,15 @@
-# Settings of this machine's rota agent. "rota init" writes the first part for you.
-# A line that begins with # is not in force: it shows the default, or an example.
-# After a change: systemctl reload rota. Jobs go on; a mistake leaves the agent as it is,
-# and "journalctl -u rota" has the reason.
+# The configuration of this machine's rota agent. "rota init" fills in the basic settings. A
+# commented-out setting shows its default or an example. After a change, run "systemctl reload
+# rota"; running jobs continue. If the file has an error, the agent keeps its previous settings, and
+# "journalctl -u rota" shows the reason.
 
 # --- This node and its cluster
 
-# Unique in the cluster. Default: the host name.
+# The name of this node, which must be unique in the cluster. Default: the host name.
 # name = "n1"
 
-# Where this node keeps its log, its identity and the output of jobs: a local disk that syncs
-# well within 20 ms. A change takes a restart.
+# The directory for this node's Raft log, its identity and the output of jobs. Use a local disk on
+# which an fsync takes well under 20 ms. Changing this setting requires a restart.
 data_dir = "/var/lib/rota"
 
 # The directory for the workspaces of runs and the files of jobs. It belongs to this node alone, and
@@ -17,22 +17,24 @@ data_dir = "/var/lib/rota"
 # appended, or "workspaces" in data_dir if the agent does not run as root.
 # workspace_dir = "/var/lib/rota-workspaces"
 
-# The address of this machine that the agent listens on. 127.0.0.1 is for a trial: no other
-# machine reaches it.
+# The address that the agent listens on. Other machines cannot reach 127.0.0.1, so use that address
+# only for a trial.
 # bind = "127.0.0.1"
 
-# What the others reach, if that is not "bind". Required with bind = "0.0.0.0".
+# The address at which other nodes reach this one, if it differs from "bind". It is required if
+# "bind" is 0.0.0.0.
 # advertise = "192.0.2.11"
 
-# Nodes to find the cluster by: addresses or names. This one may be among them, so the list can
-# be the same on all machines.
+# The addresses or DNS names of the servers through which this node finds its cluster. The list can
+# include this node, so it can be the same on all machines.
 # join = ["192.0.2.11", "192.0.2.12", "192.0.2.13"]
 
-# How many nodes make a new cluster together: 3 or 5, or 1 for a cluster of one machine. The same
-# number on each of them. A node that joins later leaves it out; one that has state ignores it.
+# The number of servers that form a new cluster: 3 or 5, or 1 for a single machine. Use the same
+# number on each of them, and omit it on nodes that join later. A node that already has state
+# ignores it.
 # bootstrap_expect = 3
 
-# Ports: the API and the web page, the log, and gossip (which takes TCP and UDP).
+# The ports for the API and the web UI, for Raft, and for gossip. Gossip uses both TCP and UDP.
 # http_port   = 7700
 # rpc_port    = 7701
 # gossip_port = 7702
@@ -65,17 +67,18 @@ data_dir = "/var/lib/rota"
 
 # --- Access
 
-# The cluster's key: with it everything is encrypted, and nobody gets in without a credential.
-# It is the same on every machine. Default: this file, if it is there. Without a key, ANYONE WHO
-# REACHES THE PORTS CAN RUN PROGRAMS HERE.
+# The cluster's key file, which is the same on every server. With a key, all traffic is encrypted
+# and every request needs a credential. Default: the path below, if that file exists. Without a key,
+# ANYONE WHO CAN REACH THE PORTS CAN RUN PROGRAMS ON THIS MACHINE.
 # key_file = "/etc/rota/cluster.key"
 
-# What browsers are shown instead of the cluster's own certificate: PEM files.
+# The certificate and private key, as PEM files, that are presented to browsers instead of the
+# cluster's own certificate.
 # http_cert = "/etc/rota/http.pem"
 # http_key  = "/etc/rota/http-key.pem"
 
-# Only for a cluster without a key: names by which browsers reach its page, besides addresses and
-# localhost.
+# The host names at which browsers may open the web UI, in addition to IP addresses and localhost.
+# This applies only to a cluster without a key.
 # origins = ["rota.example.com"]
 
 # How long a sign-in to the web UI or with "rota login" lasts, from 1m to 30d.
@@ -95,20 +98,22 @@ data_dir = "/var/lib/rota"
 
 # --- Jobs on this node
 
-# Tasks that name no user run as this one. Without it they run as the agent, which is root.
+# The user for tasks that do not specify one. Without this setting, they run as the agent's user,
+# which is root.
 job_user = "rota"
 
-# Weight of the work that may run here at once; a task weighs 1 if it does not say. "auto" goes by
-# cores and memory.
+# The total weight of the work that can run on this node at once. A task has a weight of 1 by
+# default. "auto" derives the capacity from the cores and the memory.
 # capacity = "100"
 
-# What jobs may ask of nodes. A job with a region runs there while there is room.
+# The location and labels of this node, by which jobs can select it. A job with a region runs in
+# that region while it has free capacity.
 # region = "eu-west"
 # zone   = "a"
 # labels = { rack = "a4", disk = "ssd" }
 
-# How long, and how much, output of jobs is kept here. The oldest goes first, that of running jobs
-# never.
+# The maximum age and total size of the job output on this node. The oldest output is removed first,
+# and the output of running jobs is never removed.
 # output_max_age  = "168h"
 # output_max_size = "10GiB"
 
@@ -126,35 +131,39 @@ job_user = "rota"
 
 # --- Stopping
 
-# When stopped, take no more work and let what runs go on for up to this long. systemd must allow
-# for it: TimeoutStopSec of this and 75 s more.
+# When the service is stopped, accept no new work and wait up to this long for running work to end.
+# Set TimeoutStopSec in the systemd unit to this time plus 75 s.
 # drain = "10m"
 
-# Leave the cluster for good whenever the service stops: for machines that come and go.
+# Leave the cluster permanently whenever the service stops. Use this for short-lived machines.
 # leave_on_stop = false
 
-# --- Care
+# --- Monitoring, backups and fencing
 
-# debug, info, warn or error. The log goes to the journal.
+# The log level: debug, info, warn or error. The log goes to the journal.
 # log_level = "info"
 
-# Write each row of the cluster's audit to the log, as a line of JSON, for a log collector to keep.
+# Write each entry of the cluster's audit log to the agent's log as a line of JSON, so that a log
+# collector can keep it.
 # audit_log = false
 
-# Up to this many jobs, each has metrics of its own. With more, the jobs of a namespace share them,
-# or those of a namespace with the same value of a label. Use the same values on every machine.
+# Each job has its own metrics if the cluster has at most this many jobs. Above that, jobs are
+# grouped by namespace, or by namespace and the value of a label. Use the same values on every
+# server.
 # metrics_max_jobs    = 500
 # metrics_group_label = "team"
 
-# Backups that this node writes by itself. Put the block on every machine.
+# Periodic backups that this node writes. Put the block on every server; a worker refuses to start
+# with it.
 # backup {
 #   every = "1h"
 #   keep  = 48
 #   dir   = "/var/backups/rota"
 # }
 
-# How to switch a lost machine off, so that its work can start elsewhere at once. The leader runs
-# the command; exit status 0 says that the machine in $ROTA_FENCE_NODE is off.
+# A command that powers off a lost machine, so that its work can start elsewhere immediately. The
+# leader runs it, so put the block on every server. Exit code 0 must mean that the machine named in
+# $ROTA_FENCE_NODE is off.
 # fence {
 #   command = ["/usr/local/sbin/power-off"]
 #   timeout = "1m"
