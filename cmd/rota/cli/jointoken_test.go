@@ -29,7 +29,7 @@ func TestJoinTokenCommands(t *testing.T) {
 		args, want string
 		code       int
 	}{
-		{create, "rota agent --worker --join SERVER:" + port + " --token-file FILE --data-dir DIR", 0},
+		{create, "rota init --worker --token-file FILE --join SERVER:" + port + "\n  systemctl enable --now rota\n", 0},
 		{create + " --region eu --zone a --label k=v --label gpu=yes", "worker (region=eu zone=a labels=gpu=yes,k=v) in ml", 0},
 		{create + " --zone \xff", "is not UTF-8", 2},
 		{"token create ci --role viewer --region eu", "only for --role worker", 2},

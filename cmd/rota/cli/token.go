@@ -103,7 +103,8 @@ func (a *app) createToken(cmd *cobra.Command, client *api.Client, t api.CreateTo
 		return err
 	}
 	if t.Role == model.RoleWorker {
-		use = "save it in a file on each machine, and run there:\n  rota agent --worker --join SERVER:" + serverPort(client) + " --token-file FILE --data-dir DIR"
+		use = "save it in a file on each machine, and run these commands there as root:\n" +
+			"  rota init --worker --token-file FILE --join SERVER:" + serverPort(client) + "\n  systemctl enable --now rota"
 	}
 	fmt.Fprintf(cmd.ErrOrStderr(), "Token %s: %s. It is shown only once; %s\n", render.Clean(made.Name), render.Clean(a.rightsOf(&made.Token)), use)
 	return a.say(cmd, made, "%s", made.Text)
