@@ -166,7 +166,7 @@ func TestOutsideSaysWhoRefuses(t *testing.T) {
 	}()
 	want := fmt.Sprintf("1 of 3 members are here; 127.0.0.32:%d: it has another key", testPort)
 	waitFor(t, "the reason", func() bool { return g.Outside() == want })
-	if text := logs.String(); !strings.Contains(text, "cannot join") || strings.Contains(text, "answers yet") {
+	if text := logs.String(); !strings.Contains(text, "cannot join") || strings.Contains(text, "has responded yet") {
 		t.Errorf("log: %s", text)
 	}
 	refuses.Store(false)

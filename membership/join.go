@@ -155,7 +155,7 @@ func (g *Gossip) setJoined(company bool, seeds []string) (first bool) {
 	if company && !g.joined {
 		g.log.Info("joined gossip", "members", len(g.Members()))
 	} else if !company && first && g.refused() == "" {
-		g.log.Warn("no peer of the join list answers yet; trying on", "join", seeds)
+		g.log.Warn("no peer in the join list has responded yet; still trying", "join", seeds)
 	}
 	g.answered, g.tried, g.joined = g.answered || answered, g.tried || tried, company
 	return first

@@ -52,7 +52,7 @@ type listed struct{ instants []time.Time }
 
 func compileAt(instants []time.Time) (source, error) {
 	if len(instants) > MaxAt {
-		return nil, attributeErrorf("at", "%d instants are too many: use at most %d", len(instants), MaxAt)
+		return nil, attributeErrorf("at", "%d times are too many: use at most %d", len(instants), MaxAt)
 	}
 	sorted := make([]time.Time, len(instants))
 	for i, t := range instants {

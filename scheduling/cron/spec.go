@@ -207,7 +207,7 @@ func checkKind(spec Spec) error {
 	case 1:
 		return nil
 	}
-	return attributeErrorf(given[1], "cannot stand beside %s: set one of cron, every and at", given[0])
+	return attributeErrorf(given[1], "cannot be combined with %s: set one of cron, every and at", given[0])
 }
 
 // checkDaylightSaving also refuses a rule that could have no effect, since its

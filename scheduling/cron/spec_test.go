@@ -20,15 +20,15 @@ func TestCompileErrors(t *testing.T) {
 	nightly := "0 2 * * *"
 	cases := []compileError{
 		{"nothing", Spec{}, "cron", ScheduleWide, "schedule: cron: no schedule is given: set one of cron, every and at"},
-		{"two kinds", Spec{Cron: nightly, Every: time.Hour}, "every", ScheduleWide, "schedule: every: cannot stand beside cron: set one of cron, every and at"},
-		{"three kinds", Spec{Cron: nightly, Every: time.Hour, At: []time.Time{day}}, "every", ScheduleWide, "schedule: every: cannot stand beside cron: set one of cron, every and at"},
-		{"every and at", Spec{Every: time.Hour, At: []time.Time{day}}, "at", ScheduleWide, "schedule: at: cannot stand beside every: set one of cron, every and at"},
+		{"two kinds", Spec{Cron: nightly, Every: time.Hour}, "every", ScheduleWide, "schedule: every: cannot be combined with cron: set one of cron, every and at"},
+		{"three kinds", Spec{Cron: nightly, Every: time.Hour, At: []time.Time{day}}, "every", ScheduleWide, "schedule: every: cannot be combined with cron: set one of cron, every and at"},
+		{"every and at", Spec{Every: time.Hour, At: []time.Time{day}}, "at", ScheduleWide, "schedule: at: cannot be combined with every: set one of cron, every and at"},
 		{"cron", Spec{Cron: "0 24 * * *"}, "cron", ScheduleWide, `schedule: cron: cron expression "0 24 * * *": hour, column 3: "24" is out of range: use 0-23`},
 		{"every, short", Spec{Every: 999 * time.Millisecond}, "every", ScheduleWide, "schedule: every: 999ms is too short: use at least 1s"},
 		{"every, negative", Spec{Every: -time.Hour}, "every", ScheduleWide, "schedule: every: -1h0m0s is too short: use at least 1s"},
 		{"every, long", Spec{Every: MaxEvery + 1}, "every", ScheduleWide, "schedule: every: 8784h0m0.000000001s is too long: use at most 8784h0m0s, or cron"},
 		{"at, years", Spec{At: []time.Time{{}}}, "at", ScheduleWide, "schedule: at: 0001-01-01T00:00:00Z is out of range: use the years 1970 to 2199"},
-		{"at, many", Spec{At: make([]time.Time, MaxAt+1)}, "at", ScheduleWide, "schedule: at: 1001 instants are too many: use at most 1000"},
+		{"at, many", Spec{At: make([]time.Time, MaxAt+1)}, "at", ScheduleWide, "schedule: at: 1001 times are too many: use at most 1000"},
 
 		{"zone, unknown", Spec{Cron: nightly, Timezone: "Mars/Phobos"}, "timezone", ScheduleWide, `schedule: timezone: "Mars/Phobos" is not a known time zone: use an IANA name such as "Europe/Berlin", or "UTC": unknown time zone Mars/Phobos`},
 		{"zone, local", Spec{Cron: nightly, Timezone: "Local"}, "timezone", ScheduleWide, `schedule: timezone: "Local" is a different time zone on each machine: use an IANA name such as "Europe/Berlin"`},

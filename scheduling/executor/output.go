@@ -196,7 +196,7 @@ func (e *Executor) warnUnstored(ref model.AttemptRef, why string) {
 	}
 	e.mu.Unlock()
 	if due {
-		e.cfg.Logger.Warn("output of an attempt could not be stored; the cluster keeps its last 4 KiB. Free space, or mend the folder; others may follow unsaid for a minute",
+		e.cfg.Logger.Warn("output of an attempt could not be stored; the cluster keeps its last 4 KiB. Free some space, or fix the directory. This message is logged at most once a minute",
 			"attempt", ref, "error", why)
 	}
 }

@@ -128,7 +128,7 @@ func (a *absence) resolve(ctx context.Context) bool {
 		}
 	}
 	a.sendDue(ctx, func(spec *model.ReceiverSpec) *model.Notification {
-		text := "node " + a.cfg.Node + " is in touch with a leader again"
+		text := "node " + a.cfg.Node + " can reach a leader again"
 		return &model.Notification{Event: fsm.LeaderBack(spec.Namespace, text, a.since, a.since.Add(model.Duration(a.back.Sub(a.began)))), Receiver: spec.Name}
 	})
 	maps.DeleteFunc(a.deliveries, func(_ model.JobKey, d *delivery) bool { return d.sent || d.failures >= maxEndTries })

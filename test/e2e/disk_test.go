@@ -112,7 +112,7 @@ func fullDiskHeals(t *testing.T, fill func(*testing.T, string), end func(*testin
 	fill(t, foreign)
 	end(t, n)
 	cluster.Eventually(t, settleWithin, "the agent to wait for room", func() error {
-		if !strings.Contains(n.Log(), "this node waits for it") {
+		if !strings.Contains(n.Log(), "this node starts automatically") {
 			return errors.New("it does not say so")
 		}
 		return nil

@@ -50,10 +50,10 @@ func TestHealthOfNodes(t *testing.T) {
 	if third := strings.Split(out, "\n")[2]; !strings.Contains(third, "0 more can fail") {
 		t.Errorf("the third line is %q", third)
 	}
-	awaitHealth(t, c, lost, "", 2, "no rota agent answers")
+	awaitHealth(t, c, lost, "", 2, "no rota agent is responding")
 
 	leader.Pause()
-	awaitHealth(t, c, leader, "--timeout 200ms", 2, "no rota agent answers", "within 200ms")
+	awaitHealth(t, c, leader, "--timeout 200ms", 2, "no rota agent is responding", "within 200ms")
 	awaitHealth(t, c, asked, "--timeout 2s", 2, "quorum lost", "1 of 3 voters", lost.Name, leader.Name)
 	leader.Kill()
 	asked.Restart() // other reads wait for five seconds now

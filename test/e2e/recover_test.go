@@ -64,7 +64,7 @@ job "tick" {
 		}
 		return nil
 	})
-	if _, log, _ := strings.Cut(n.Log(), "restored from snapshot"); strings.Contains(log, "joined gossip") || strings.Contains(log, "cannot go on") {
+	if _, log, _ := strings.Cut(n.Log(), "restored from snapshot"); strings.Contains(log, "joined gossip") || strings.Contains(log, "cannot continue") {
 		t.Errorf("the new cluster took up with an old node:\n%s", log)
 	}
 	if nodes := nodesNamed(t, n, "n2"); len(nodes) != 0 {

@@ -110,7 +110,7 @@ func TestJoinWithoutTheRightKey(t *testing.T) {
 			}
 			return nil
 		})
-		if text := stranger.Log(); strings.Contains(text, "no address in --join has responded") || strings.Contains(text, "no peer of the join list answers") {
+		if text := stranger.Log(); strings.Contains(text, "no address in --join has responded") || strings.Contains(text, "no peer in the join list has responded") {
 			t.Errorf("an address has answered, and the log denies it: %s", text)
 		}
 		if listed := nodesNamed(t, c.Nodes[0], "stranger"); len(listed) > 0 {
@@ -233,7 +233,7 @@ func TestKeyFileOfAnAgent(t *testing.T) {
 			t.Fatal(change)
 		}
 		n.Signal(syscall.SIGHUP)
-		logged(t, n, "the agent goes on with those of before", says)
+		logged(t, n, "the agent keeps its previous settings", says)
 		if err := n.Client().Ready(t.Context()); err != nil || n.AgentPID() != agent {
 			t.Errorf("%s: the agent was %d and is %d: %v", says, agent, n.AgentPID(), err)
 		}

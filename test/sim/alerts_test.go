@@ -118,7 +118,7 @@ func TestAlertsOfANodeThatIsCutOff(t *testing.T) {
 		a.isolate(alone)
 		a.expect(50*time.Second, 2, "node "+alone.Name+" is lost", "it reaches 1 of 3 nodes")
 		a.Net.Heal()
-		a.expect(time.Minute, 0, "node "+alone.Name+" is back", "in touch with a leader again")
+		a.expect(time.Minute, 0, "node "+alone.Name+" is back", "can reach a leader again")
 		a.isolate(alone)
 		a.expect(50*time.Second, 2, "node "+alone.Name+" is lost", "it reaches 1 of 3 nodes")
 		alone.Kill() // it forgets its incident

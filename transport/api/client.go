@@ -191,7 +191,7 @@ func (c *Client) call(ctx context.Context, r request, out any) (uint64, error) {
 		err = json.NewDecoder(io.LimitReader(resp.Body, maxAnswer)).Decode(out)
 	}
 	if err != nil {
-		return 0, c.broken(r, fmt.Errorf("reading the answer: %w", err))
+		return 0, c.broken(r, fmt.Errorf("reading the response: %w", err))
 	}
 	return index, nil
 }
@@ -227,7 +227,7 @@ func (c *Client) sendToAny(ctx context.Context, r request) (*http.Response, erro
 }
 
 // errOther: an agent cannot be connected to any more, and there are others.
-var errOther = errors.New("another agent may answer")
+var errOther = errors.New("another agent may respond")
 
 // sendToOne sends a request to the agent that the client talks to.
 func (c *Client) sendToOne(ctx context.Context, r request) (*http.Response, error) {
@@ -370,7 +370,7 @@ func statusError(resp *http.Response) error {
 	if len(text) > 200 {
 		text = text[:200] + "…"
 	}
-	message := "the agent answered " + resp.Status
+	message := "the agent responded with " + resp.Status
 	if text != "" {
 		message += ": " + text
 	}

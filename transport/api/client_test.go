@@ -145,9 +145,9 @@ func TestStatusError(t *testing.T) {
 		{"diagnostics", 422, api.Error{Error: api.ErrorBody{Code: "invalid", Message: "bad", Diagnostics: diagnostics}},
 			api.StatusError{Status: 422, Code: "invalid", Message: "bad", Diagnostics: diagnostics}},
 		{"plain text", 502, "bad gateway",
-			api.StatusError{Status: 502, Code: "internal", Message: `the agent answered 502 Bad Gateway: "bad gateway"`}},
+			api.StatusError{Status: 502, Code: "internal", Message: `the agent responded with 502 Bad Gateway: "bad gateway"`}},
 		{"redirect", 307, "",
-			api.StatusError{Status: 307, Code: "internal", Message: `the agent answered 307 Temporary Redirect: ""`}},
+			api.StatusError{Status: 307, Code: "internal", Message: `the agent responded with 307 Temporary Redirect: ""`}},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 )
 
 // ErrNoServer means that no agent was reachable at the address. The request was not sent.
-var ErrNoServer = errors.New("no rota agent answers")
+var ErrNoServer = errors.New("no rota agent is responding")
 
 // StatusError is an error response from an agent. With the code CodeUnknownFate, it can also be a write whose response
 // never arrived.
@@ -25,7 +25,7 @@ func (e *StatusError) Error() string {
 	if e.Message != "" {
 		return e.Message
 	}
-	return fmt.Sprintf("the agent answered with status %d (%s)", e.Status, e.Code)
+	return fmt.Sprintf("the agent responded with status %d (%s)", e.Status, e.Code)
 }
 
 // Unwrap returns Err.

@@ -113,7 +113,7 @@ func (p *PublicKey) sign(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
 const PublicName = "people.rota"
 
 // ErrOtherCluster: the token was made for another cluster, or somebody sits in between.
-var ErrOtherCluster = errors.New("the token was made for another cluster than the one that answers")
+var ErrOtherCluster = errors.New("the token belongs to another cluster, not to the one at this address")
 
 // Pinned returns how a person with a token calls a node: what answers must have the key that the
 // pin names.

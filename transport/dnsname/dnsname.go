@@ -181,7 +181,7 @@ func explain(name string, err error) *Error {
 	case ok && dns.IsNotFound:
 		e.NotFound, e.cause = true, "DNS has no address for it"
 	case errors.Is(err, context.DeadlineExceeded), ok && dns.IsTimeout:
-		e.cause = "no DNS server has answered in time"
+		e.cause = "no DNS server responded in time"
 	case ok:
 		parts := strings.Split(dns.Err, ": ") // the first ones name a port that is another each time
 		e.cause = "the DNS server has failed: " + parts[len(parts)-1]

@@ -69,7 +69,7 @@ func (r *runner) drain(ctx context.Context, limit time.Duration, ask askToDrain)
 // or when ctx ends.
 func (r *runner) untilEmpty(ctx context.Context, ask askToDrain) {
 	if err := r.askForNoWork(ctx, ask); err != nil {
-		r.log.Slog().Warn("the cluster may go on to give this node work; stopping all the same", "error", err)
+		r.log.Slog().Warn("the cluster may still assign work to this node; stopping anyway", "error", err)
 		return
 	}
 	ran := time.Now() // when work was last seen to run here

@@ -63,9 +63,9 @@ func (k *leaseKeeper) askProcesses(ctx context.Context, base int64) error {
 	}
 	if silent := err != nil; k.silent.Swap(silent) != silent {
 		if silent {
-			k.logger.Error("the supervisor does not answer; heartbeats wait for it", "error", err)
+			k.logger.Error("the supervisor is not responding; heartbeats are suspended until it does", "error", err)
 		} else {
-			k.logger.Info("the supervisor answers again")
+			k.logger.Info("the supervisor is responding again")
 		}
 	}
 	return err

@@ -124,7 +124,7 @@ func (m *nodeMetrics) exposeTraffic(p metrics.Page, stats raftnode.Stats) {
 	if client, ok := m.processes.(interface{ Sent() uint64 }); ok {
 		sent["supervisor"] = client.Sent()
 	}
-	messages := p.Counters("rota_messages_sent_total", "Requests and packets to other nodes and requests to the supervisor, answers not counted.", "kind")
+	messages := p.Counters("rota_messages_sent_total", "Requests and packets to other nodes and requests to the supervisor, excluding responses.", "kind")
 	for kind, n := range sent {
 		messages(float64(n), kind)
 	}

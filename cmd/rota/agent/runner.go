@@ -80,12 +80,12 @@ func (r *runner) fail(err error) {
 // lockDataDir keeps a second agent off the data dir until this process ends.
 func (r *runner) lockDataDir(ctx context.Context) error {
 	if err := os.MkdirAll(r.cfg.DataDir, 0o700); err != nil {
-		return fmt.Errorf("making the data dir: %w", err)
+		return fmt.Errorf("creating the data directory: %w", err)
 	}
 	path := filepath.Join(r.cfg.DataDir, datadir.LockName)
 	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {
-		return fmt.Errorf("locking the data dir: %w", err)
+		return fmt.Errorf("locking the data directory: %w", err)
 	}
 	if !datadir.LockFile(ctx, f) {
 		f.Close()
@@ -167,7 +167,7 @@ func (r *runner) held() int {
 // whatever hangs: to the others a leader leads until its process ends, even one
 // whose disk no longer takes anything.
 func (r *runner) stopFailed(ctx context.Context, cause error, stop func(context.Context) error) error {
-	r.log.Slog().Error("stopping: this node cannot go on", "error", cause)
+	r.log.Slog().Error("stopping: this node cannot continue", "error", cause)
 	return errors.Join(cause, within(failedTimeout, func() error { return stop(ctx) }))
 }
 

@@ -157,7 +157,7 @@ func TestTokenStaysHidden(t *testing.T) {
 	check(0, `"credential": "token"`, "", "context", "-o", "json")
 	check(2, "was given the token itself", "", "context", "set", "prod", "--token-file", secret)
 	check(2, "is incomplete", secret[:60], "context", "set", "prod", "--token-file", "-")
-	check(1, "context prod: no rota agent answers", "", "jobs")
+	check(1, "context prod: no rota agent is responding", "", "jobs")
 	if text := contentOf(t, path); !strings.Contains(text, secret) {
 		t.Errorf("the token was lost: %s", text)
 	}

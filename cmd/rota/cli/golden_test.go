@@ -25,7 +25,7 @@ func cluster() map[string]http.HandlerFunc {
 		"POST /v1/jobs/nightly/run":    answer(201, started),
 		"POST /v1/jobs/nightly/pause":  answer(200, jobs[0]),
 		"POST /v1/jobs/nightly/resume": answer(200, jobs[0]),
-		"POST /v1/jobs/gone/pause":     refuse(504, api.CodeTimeout, "job gone: not settled in time; repeat the request to go on waiting"),
+		"POST /v1/jobs/gone/pause":     refuse(504, api.CodeTimeout, "job gone: not settled in time; repeat the request to wait longer"),
 		"GET /v1/jobs/nightly/fires":   answer(200, api.List[model.Fire]{Items: someFires()}),
 		"GET /v1/runs":                 pages(runs),
 		"GET /v1/runs/01KJM0FAILED":    answer(200, failedRun()),

@@ -168,7 +168,7 @@ func (m *Manager) open(ctx context.Context, dir string) (err error) {
 func (m *Manager) release() {
 	if m.groups != nil {
 		if err := m.groups.Close(); err != nil {
-			m.log.Warn("closing the control groups", "error", err)
+			m.log.Warn("closing the cgroups", "error", err)
 		}
 	}
 	if m.journal != nil {

@@ -346,7 +346,7 @@ func (s *supervisor) attend(ch *child, ses *session) (handover bool) {
 			switch {
 			case !stopped.IsZero():
 			case fault != "":
-				s.Logger.Error("the settings cannot be used; the agent goes on with those of before; mend them and reload again", "error", fault)
+				s.Logger.Error("the settings cannot be used; the agent keeps its previous settings; fix them and reload again", "error", fault)
 				s.state(Ready, "the last reload was refused: "+fault)
 			default:
 				s.Logger.Info("handing over to the program on disk", "program", s.Program)

@@ -38,11 +38,11 @@ var phrases = []phrase{
 
 // advice is the next step for a problem of the cluster. That for a job is its link.
 var advice = map[string]string{
-	model.EventNoLeader:        "run rota health; start the nodes that are out of reach, or mend the network",
+	model.EventNoLeader:        "run rota health; start the unreachable nodes, or fix the network",
 	model.EventNodeLost:        "rota health shows how many more may fail; run rota doctor on its machine",
-	model.EventNodeFaulty:      "rota nodes with its name shows the proof; mend its machine, and a probe brings it back",
+	model.EventNodeFaulty:      "rota nodes NAME shows the failed starts; fix the machine, and the node returns after its next probe",
 	model.EventScalingStuck:    "rota autoscale lists the requests; look for their machines at the provider",
-	model.EventDiskFull:        "make room in the file system of its data dir: the node stops when that is full",
+	model.EventDiskFull:        "free some space on the disk of its data directory: the node stops when that disk is full",
 	model.EventClockOff:        "run rota clock, and see to the time synchronisation",
 	model.EventReceiverFailing: "correct it, then run rota notify test with its name",
 }

@@ -111,7 +111,7 @@ func (e *Exporter) exportJobs(ctx context.Context, p Page, leader bool) {
 	v, _ := e.countChanges()
 	e.tallies.arrange(v.Catalog())
 	e.tallies.export(p, leader)
-	p.Gauges("rota_job_metrics_mode", "1 for what a series of jobs stands for: a job, a namespace, or a value of a label.", "mode")(1, e.tallies.mode())
+	p.Gauges("rota_job_metrics_mode", "1 for the level at which job metrics are grouped: a job, a namespace, or a value of a label.", "mode")(1, e.tallies.mode())
 	p.Counter("rota_job_metrics_gaps_total", "Times that events of jobs came faster than this node counted them.", e.gaps)
 	if !leader {
 		return

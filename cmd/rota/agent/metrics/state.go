@@ -110,7 +110,7 @@ func exportStates(p Page, states map[series]*state) {
 	count := func(name, help string, value func(*state) int) {
 		gauge(name, help, func(s *state) float64 { return float64(value(s)) })
 	}
-	count("rota_jobs", "Jobs that the series stands for.", func(s *state) int { return s.jobs })
+	count("rota_jobs", "Number of jobs that the series covers.", func(s *state) int { return s.jobs })
 	count("rota_job_paused", "Jobs that are paused.", func(s *state) int { return s.paused })
 	count("rota_job_failing", "Jobs that have failed since their last success.", func(s *state) int { return s.failing })
 	count("rota_job_missed", "Jobs that have missed a fire time, and have not started since.", func(s *state) int { return s.missed })

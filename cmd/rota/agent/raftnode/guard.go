@@ -185,7 +185,7 @@ func (g *guard) fail(err error) {
 	if !first {
 		return
 	}
-	g.logger.Error("raft node cannot go on", "error", err)
+	g.logger.Error("raft node cannot continue", "error", err)
 	go g.onFatal(err)
 }
 

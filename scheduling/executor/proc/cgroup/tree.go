@@ -114,7 +114,7 @@ func open(ctx context.Context, dir string, found mounts, log *slog.Logger) (*Tre
 // None is the tree of a host that has no control groups.
 func None(log *slog.Logger) *Tree {
 	t := &Tree{log: log}
-	t.describe([]string{"control groups are not used"})
+	t.describe([]string{"cgroups are not used"})
 	return t
 }
 

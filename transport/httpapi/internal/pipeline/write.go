@@ -86,7 +86,7 @@ func (w *forwardWriter) catchUp() {
 	ctx, cancel := context.WithTimeout(w.ctx, ownWrites)
 	defer cancel()
 	if err := w.api.cfg.Cluster.WaitApplied(ctx, index); err != nil {
-		w.api.Logger.Debug("this replica is behind an answer that it passes on", "index", index, "error", err)
+		w.api.Logger.Debug("this replica is behind a response that it is forwarding", "index", index, "error", err)
 	}
 }
 

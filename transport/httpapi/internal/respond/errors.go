@@ -82,7 +82,7 @@ var table = []row{
 	{limits.ErrBusy, http.StatusServiceUnavailable, CodeBusy, "try again in a moment, or ask another node", false},
 	{ErrStopped, http.StatusServiceUnavailable, api.CodeUnreachable, "ask another node", false},
 	{ErrNoLog, http.StatusServiceUnavailable, api.CodeUnreachable, "try again if the node returns; \"rota nodes\" shows its status", false},
-	{ErrTimeout, http.StatusGatewayTimeout, api.CodeTimeout, "repeat the request to go on waiting", false},
+	{ErrTimeout, http.StatusGatewayTimeout, api.CodeTimeout, "repeat the request to wait longer", false},
 	{context.DeadlineExceeded, http.StatusGatewayTimeout, api.CodeTimeout, "this took too long; try again", true},
 	{context.Canceled, http.StatusServiceUnavailable, api.CodeTimeout, "the request was given up; send it again", true},
 }

@@ -55,7 +55,7 @@ func JSON(w http.ResponseWriter, status int, v any) error {
 func EncodeJSON(v any) ([]byte, error) {
 	body, err := json.Marshal(v)
 	if err != nil {
-		return nil, fmt.Errorf("encoding the answer: %w", err)
+		return nil, fmt.Errorf("encoding the response: %w", err)
 	}
 	return append(body, '\n'), nil
 }

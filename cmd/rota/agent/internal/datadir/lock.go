@@ -20,7 +20,7 @@ const (
 const LockName = "lock"
 
 // ErrInUse means that another agent runs on the same data dir.
-var ErrInUse = errors.New("data dir is in use by another agent")
+var ErrInUse = errors.New("data directory is in use by another agent")
 
 // LockFile asks again for a while: an agent whose supervisor was killed is being
 // killed by the kernel, and may take a moment to be gone.

@@ -43,7 +43,7 @@ func AwaitRoom(ctx context.Context, dir string, client *supervisor.Client, logge
 			return 0 // the start says more of another error
 		case now.Sub(said) >= fullAgain:
 			said = now
-			logger.Error("no space left in the data dir; this node waits for it, and then starts by itself: make room", "dir", dir, "error", err)
+			logger.Error("no space left in the data directory; this node starts automatically once you free some space", "dir", dir, "error", err)
 		}
 		if now := time.Now(); now.Sub(swept) >= roomEvery {
 			swept = now

@@ -130,7 +130,7 @@ func (d *Watcher) tendOutput(now time.Time, output proc.Disk) {
 		return
 	}
 	if d.output {
-		d.logger.Warn("output of jobs is not stored any more: what is free of the disk is reserved for the log of the cluster. Make room, or give the data dir a larger disk",
+		d.logger.Warn("job output is no longer stored, because the remaining disk space is reserved for the cluster's log. Free some space, or move the data directory to a larger disk",
 			"dir", d.outputDir, "free_bytes", output.FreeBytes, "free_inodes", output.FreeInodes)
 	} else {
 		d.logger.Info("output of jobs is stored again", "dir", d.outputDir)
@@ -142,10 +142,10 @@ func (d *Watcher) warn(m *mark, used float64, of string, free int64) {
 		return
 	}
 	if *m {
-		d.logger.Warn("the disk of the data dir is nearly full, and this node stops when it is. Make room, or give the data dir a larger disk",
+		d.logger.Warn("the data directory's disk is nearly full, and this node stops when it is full. Free some space, or move the data directory to a larger disk",
 			"dir", d.dir, "used", partInUse(used), "of", of, "free", free)
 	} else {
-		d.logger.Info("the disk of the data dir has room again", "dir", d.dir, "used", partInUse(used), "of", of)
+		d.logger.Info("the data directory's disk has enough free space again", "dir", d.dir, "used", partInUse(used), "of", of)
 	}
 }
 
@@ -170,7 +170,7 @@ func (d *Watcher) Expose(p metrics.Page) {
 		return
 	}
 	bytes, inodes := s.Used()
-	p.Gauge("rota_disk_used_ratio", "Part of the bytes in use, of the file system of the data dir.", bytes)
-	p.Gauge("rota_disk_inodes_used_ratio", "Part of the inodes in use, of the file system of the data dir.", inodes)
+	p.Gauge("rota_disk_used_ratio", "Fraction of bytes in use on the file system of the data directory.", bytes)
+	p.Gauge("rota_disk_inodes_used_ratio", "Fraction of inodes in use on the file system of the data directory.", inodes)
 	p.Gauge("rota_output_cut", "1 while output of jobs is not stored, since what is free is reserved for the log.", metrics.Bool(s.outputCut))
 }

@@ -75,7 +75,7 @@ func (n *stoppedNode) lock(ctx context.Context) error {
 	n.unlock = append(n.unlock, release)
 	f, err := os.OpenFile(filepath.Join(n.dir, datadir.LockName), os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {
-		return fmt.Errorf("locking the data dir: %w", err)
+		return fmt.Errorf("locking the data directory: %w", err)
 	}
 	n.unlock = append(n.unlock, f.Close)
 	if !datadir.LockFile(ctx, f) {

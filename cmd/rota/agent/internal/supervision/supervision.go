@@ -30,7 +30,7 @@ func Run(ctx context.Context, cfg config.Config, stderr *logging.Writer) error {
 		ignoredDir = cfg.DataDir
 		dir, err := os.MkdirTemp("", "rota-dev-")
 		if err != nil {
-			return fmt.Errorf("making a temporary data dir: %w", err)
+			return fmt.Errorf("creating a temporary data directory: %w", err)
 		}
 		defer os.RemoveAll(dir)
 		cfg.DataDir = dir
@@ -49,10 +49,10 @@ func Run(ctx context.Context, cfg config.Config, stderr *logging.Writer) error {
 		return err
 	}
 	if ignoredDir != "" {
-		logger.Warn("a node of --dev keeps nothing, and leaves the data dir alone: to keep its data start it with --bootstrap-expect 1 instead", "data_dir", ignoredDir)
+		logger.Warn("a node with --dev stores nothing and ignores the data directory: to keep its data, start it with --bootstrap-expect 1 instead", "data_dir", ignoredDir)
 	}
 	if err := os.MkdirAll(cfg.DataDir, 0o700); err != nil {
-		return fmt.Errorf("making the data dir: %w", err)
+		return fmt.Errorf("creating the data directory: %w", err)
 	}
 	ThrottleMonitor(logger)
 	manager := systemd.NewNotifier(logger)
