@@ -20,7 +20,7 @@ const (
 // x and all below it. A package that is not listed may not exist: give it a place
 // here first. What tests import is free, except for the packages in test/.
 var allowed = map[string][]string{
-	"cmd/rota":       {"cmd/rota/cli", "cmd/rota/agent", "cmd/rota/setup", "cmd/rota/doctor"},
+	"cmd/rota":       {"cmd/rota/cli", "cmd/rota/agent", "cmd/rota/setup", "cmd/rota/doctor", "cmd/rota/internal/platform"},
 	"cmd/rota/dist":  {"cmd/rota/cli", "cmd/rota/agent", "cmd/rota/setup", "cmd/rota/doctor", "transport/api"},
 	"cmd/rota/setup": {"transport/clusterkey", "membership", "fsm/input", "fsm/model", "transport/atomicfile"},
 	"cmd/rota/doctor": { // it looks at a machine with the eyes of the agent
@@ -30,10 +30,11 @@ var allowed = map[string][]string{
 	"cmd/rota/cli/dev":                   cli,
 	"cmd/rota/cli/jobfile":               cli,
 	"cmd/rota/cli/shadow":                {"fsm/model", "scheduling/cronspec", "scheduling/importer/..."},
-	"cmd/rota/cli/contexts":              {"fsm/input", "transport/atomicfile"},
+	"cmd/rota/cli/contexts":              {"cmd/rota/internal/platform", "fsm/input", "transport/atomicfile"},
 	"cmd/rota/cli/internal/export":       {"fsm/model", "scheduling/jobprint", "scheduling/jobspec", "transport/api"},
 	"cmd/rota/cli/internal/browserlogin": {"transport/api"},
-	"cmd/rota/cli/render":                {"fsm/model"},
+	"cmd/rota/cli/render":                {"cmd/rota/internal/platform", "fsm/model"},
+	"cmd/rota/internal/platform":         {},
 	"cmd/rota/formathold":                {"transport/atomicfile"},
 	"cmd/rota/backupfile":                {"fsm", "transport/atomicfile"},
 	"cmd/rota/agent": {
@@ -182,7 +183,7 @@ const anywhere = "fsm/lazyregexp"
 
 // cli is what the command line may use. It talks HTTP to the cluster; of the rest
 // it needs what checks job files before they are sent.
-var cli = []string{"cmd/rota/cli/...", "cmd/rota/backupfile", "cmd/rota/formathold", "scheduling/importer/...", "scheduling/jobspec", "scheduling/jobprint", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input", "fsm/mask", "transport/tick", "transport/atomicfile"}
+var cli = []string{"cmd/rota/cli/...", "cmd/rota/internal/platform", "cmd/rota/backupfile", "cmd/rota/formathold", "scheduling/importer/...", "scheduling/jobspec", "scheduling/jobprint", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input", "fsm/mask", "transport/tick", "transport/atomicfile"}
 
 // httpHandlers lists the packages that a group of API handlers may import. The groups themselves
 // are not in the list, so one group cannot import another.

@@ -13,8 +13,8 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
-	"syscall"
 )
 
 // TempSuffix ends the name of every temporary file. The name starts with a dot and the name of the
@@ -89,9 +89,13 @@ func createTemp(path string, opts Options) (*os.File, error) {
 	return os.OpenFile(fmt.Sprintf("%s.%016x%s", prefix, rand.Uint64(), TempSuffix), os.O_RDWR|os.O_CREATE|os.O_EXCL, opts.Perm)
 }
 
-// SyncDir makes earlier renames in dir durable.
+// SyncDir makes earlier renames in dir durable. It does nothing on Windows, which cannot sync a directory.
 func SyncDir(dir string) error {
-	d, err := os.OpenFile(filepath.Clean(dir), os.O_RDONLY|syscall.O_DIRECTORY, 0)
+	if runtime.GOOS == "windows" {
+		return nil
+	}
+	// The final slash makes the call fail unless dir is a directory. Opening a named pipe would block.
+	d, err := os.Open(filepath.Clean(dir) + "/")
 	if err != nil {
 		return err
 	}

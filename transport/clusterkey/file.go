@@ -10,6 +10,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/input"
@@ -47,13 +48,16 @@ func decode(text string) ([]byte, error) { return letters.DecodeString(strings.T
 
 // Path returns the file to read: the one that is given, else that of the environment, else
 // [DefaultPath]; "" if that is [None]. named reports whether anything names it: such a file has to
-// be there.
+// be there. Windows has no default, because any user can create that path there.
 func Path(given string) (path string, named bool) {
 	if given == "" {
 		given = os.Getenv(PathVariable)
 	}
 	switch given {
 	case "":
+		if runtime.GOOS == "windows" {
+			return "", false
+		}
 		return DefaultPath, false
 	case None:
 		return "", true
@@ -91,7 +95,7 @@ func read(path string) (*Ring, error) {
 	if !info.Mode().IsRegular() {
 		return nil, errors.New("it is not a regular file, which each reload must be able to read again")
 	}
-	if info.Mode().Perm()&0o007 != 0 {
+	if info.Mode().Perm()&0o007 != 0 && runtime.GOOS != "windows" { // Windows has no mode bits
 		return nil, fmt.Errorf("every user of this machine may use it (mode %04o), and would be an admin of the cluster: run chmod o= %s", info.Mode().Perm(), path)
 	}
 	if info.Size() > maxFileSize {

@@ -11,7 +11,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/rota-scheduler/rota/cmd/rota/cli/dev"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -64,7 +63,7 @@ func exitCode(err error, usageErrors []error) int {
 		return exitDone
 	case errors.As(err, &own):
 		return own.ExitStatus()
-	case errors.As(err, &bad), errors.Is(err, jobfile.ErrBad), errors.Is(err, dev.ErrUsage):
+	case errors.As(err, &bad), errors.Is(err, jobfile.ErrBad), isDevUsage(err):
 		return exitUsage
 	}
 	for _, other := range usageErrors {

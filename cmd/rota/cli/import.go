@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/user"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -121,6 +122,9 @@ func (f *importFlags) convert(format string, paths []string, stdin io.Reader) (*
 	opt, m := f.Options, &f.machine
 	if _, err := os.Stat(cmp.Or(m.Root, "/")); err != nil {
 		return nil, fmt.Errorf("--root: %w", err)
+	}
+	if f.host && m.Root == "" && runtime.GOOS != "linux" {
+		return nil, errors.New("--host reads the crontabs and timers of a Linux machine: run the command there, or name copies of its files")
 	}
 	if importer.OfMachine(format) {
 		if opt.Timezone = cmp.Or(opt.Timezone, m.Timezone()); !f.anywhere {

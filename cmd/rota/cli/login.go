@@ -7,7 +7,6 @@ import (
 	"maps"
 	"net/http"
 	"os"
-	"os/exec"
 	"slices"
 	"strings"
 
@@ -16,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/contexts"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/browserlogin"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/platform"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -181,7 +181,7 @@ func signIn(cmd *cobra.Command, target contexts.Context, noBrowser bool) (api.Ne
 
 // openBrowser starts the user's browser if it can. The browser may outlive this command.
 func openBrowser(address string) {
-	browser := exec.Command(cmp.Or(os.Getenv("BROWSER"), "xdg-open"), address)
+	browser := platform.BrowserCommand(address)
 	if browser.Start() == nil {
 		_ = browser.Process.Release() // nothing waits for it
 	}

@@ -12,7 +12,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/rota-scheduler/rota/cmd/rota/cli/dev"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -145,7 +144,7 @@ machine, run "rota dev".`,
 	for _, cmd := range root.Commands() {
 		interruptible(cmd)
 	}
-	root.AddCommand(dev.Command(&a.namespace)) // it and the agent have more to end
+	root.AddCommand(a.devCommand()) // it and the agent have more to end
 	if agentCommand != nil {
 		root.AddCommand(agentCommand)
 	}

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"runtime"
 	"slices"
 
 	"github.com/rota-scheduler/rota/scheduling/importer"
@@ -20,6 +21,7 @@ import (
 // A timer or path unit brings its drop-ins and its service.
 func (m *Machine) Files(format string, paths []string, stdin io.Reader) (files []draft.File, err error) {
 	for _, name := range paths {
+		name = filepath.ToSlash(name) // the importers split names at slashes
 		var more []draft.File
 		switch info, statErr := os.Stat(m.local(name)); {
 		case name == "-":
@@ -67,7 +69,7 @@ func (m *Machine) named(format, name string) ([]draft.File, error) {
 		return m.trigger(path.Base(name), dirs)
 	}
 	if abs, err := filepath.Abs(name); err == nil && format == importer.Crontab && m.Root == "" {
-		name = abs // its folder says what it is
+		name = filepath.ToSlash(abs) // its folder says what it is
 	}
 	if format != importer.Crontab || !crontab.IsScript(name) {
 		file, err := m.file(name)
@@ -80,7 +82,7 @@ func (m *Machine) named(format, name string) ([]draft.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if info.Mode()&0o111 == 0 {
+	if info.Mode()&0o111 == 0 && runtime.GOOS != "windows" { // Windows has no executable bit
 		return []draft.File{{Name: name, Inactive: "run-parts ignores this file because it is not executable: make it executable and remove paused if the job should run"}}, nil
 	}
 	return []draft.File{{Name: name}}, nil

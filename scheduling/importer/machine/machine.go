@@ -10,6 +10,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"runtime"
 	"strings"
 
 	"github.com/rota-scheduler/rota/scheduling/cron"
@@ -111,7 +112,7 @@ func (m *Machine) Timezone() string {
 			return zone
 		}
 	}
-	if m.Root == "" && !m.exists("/etc/localtime") {
+	if m.Root == "" && runtime.GOOS == "linux" && !m.exists("/etc/localtime") {
 		return "UTC"
 	}
 	return ""

@@ -15,11 +15,11 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 	"syscall"
 	"time"
 
-	"golang.org/x/sys/unix"
-
+	"github.com/rota-scheduler/rota/cmd/rota/internal/platform"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
@@ -73,7 +73,7 @@ func Load(path string) (File, error) {
 }
 
 func load(path string) (File, error) {
-	f, err := os.OpenFile(path, os.O_RDONLY|unix.O_NONBLOCK, 0) // a pipe in its place must not hang
+	f, err := os.OpenFile(path, os.O_RDONLY|syscall.O_NONBLOCK, 0) // a pipe in its place must not hang
 	if errors.Is(err, fs.ErrNotExist) {
 		return File{}, nil
 	}
@@ -110,10 +110,11 @@ func checkPrivate(path string, info fs.FileInfo) error {
 	if !info.Mode().IsRegular() {
 		return errors.New("it is not a regular file")
 	}
-	if stat, ok := info.Sys().(*syscall.Stat_t); ok && int(stat.Uid) != os.Geteuid() {
-		return fmt.Errorf("it belongs to the user %d, and you are %d: run the command as that user, or name the cluster with --addr", stat.Uid, os.Geteuid())
+	if owner, ok := platform.Owner(info); ok && owner != os.Geteuid() {
+		return fmt.Errorf("it belongs to the user %d, and you are %d: run the command as that user, or name the cluster with --addr", owner, os.Geteuid())
 	}
-	if mode := info.Mode().Perm(); mode&0o077 != 0 {
+	// Windows has no mode bits. There, the file inherits the access list of the user's profile.
+	if mode := info.Mode().Perm(); mode&0o077 != 0 && runtime.GOOS != "windows" {
 		return fmt.Errorf("it holds tokens, and other users can access it (mode %04o): run chmod 600 %s", mode, path)
 	}
 	return nil
@@ -166,11 +167,11 @@ func lock(ctx context.Context, path string) (unlock func(), err error) {
 	ticker := time.NewTicker(lockPoll)
 	defer ticker.Stop()
 	for {
-		err := unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB)
-		if err == nil {
+		locked, err := platform.TryLock(f)
+		if locked {
 			return func() { _ = f.Close() }, nil // which unlocks it
 		}
-		if !errors.Is(err, unix.EWOULDBLOCK) && !errors.Is(err, unix.EINTR) {
+		if err != nil {
 			return nil, errors.Join(fmt.Errorf("locking the contexts: %s: %w", path, err), f.Close())
 		}
 		select {

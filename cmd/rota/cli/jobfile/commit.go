@@ -59,8 +59,8 @@ func repositoryOf(name string) (root, path string) {
 	}
 	for dir := filepath.Dir(file); err == nil; dir = filepath.Dir(dir) {
 		if _, missing := os.Stat(filepath.Join(dir, ".git")); missing == nil {
-			path, _ = filepath.Rel(dir, file) // the file is below dir
-			return dir, path
+			path, _ = filepath.Rel(dir, file)  // the file is below dir
+			return dir, filepath.ToSlash(path) // as git prints it
 		}
 		if dir == filepath.Dir(dir) {
 			break

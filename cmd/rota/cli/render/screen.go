@@ -5,6 +5,8 @@ import (
 	"os"
 
 	"golang.org/x/term"
+
+	"github.com/rota-scheduler/rota/cmd/rota/internal/platform"
 )
 
 // Screen is what is known of the place that text goes to.
@@ -15,14 +17,14 @@ type Screen struct {
 	Color bool
 }
 
-// ScreenOf looks at w. It is a terminal only if w is a file that is one.
+// ScreenOf looks at w. It is a terminal only if w is a file that is one, and that interprets escape sequences.
 func ScreenOf(w io.Writer) Screen {
 	f, ok := underlying(w).(*os.File)
 	if !ok {
 		return Screen{}
 	}
 	width, height, err := term.GetSize(int(f.Fd()))
-	if err != nil || width <= 0 {
+	if err != nil || width <= 0 || !platform.EnableEscapes(f) {
 		return Screen{}
 	}
 	plain := os.Getenv("NO_COLOR") != "" || os.Getenv("TERM") == "dumb"
