@@ -21,8 +21,6 @@ build() { # ARCH TARGET
 "$GO" run ./cmd/rota/dist "$tree"
 gzip -9n "$tree"/man/*.1
 gzip -9nc CHANGELOG.md >"$tree/changelog.gz"
-mkdir "$tree/doc"
-cp -r docs/{examples,*.md} "$tree/doc"
 cp transport/httpapi/ui/dist/licenses.txt "$tree/web-licenses.txt"
 cp cmd/rota/setup/agent.hcl cmd/rota/dist/{rota.service,*.conf,copyright} LICENSE CHANGELOG.md "$tree"
 build "$("$GO" env GOHOSTARCH)" "$tree/host"

@@ -1,9 +1,10 @@
-// Command dist writes what packages hold besides the program: its man pages and completions. Its test
-// writes docs/cli.md by the same commands.
+// Command dist writes the man pages, the completions and the manual that packages contain. It must run
+// in the root of the repository. Its test generates docs/cli.md from the same commands.
 package main
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -21,10 +22,10 @@ import (
 
 func main() {
 	if len(os.Args) != 2 {
-		fmt.Fprintln(os.Stderr, "usage: dist FOLDER")
+		fmt.Fprintln(os.Stderr, "usage: dist DIR")
 		os.Exit(2)
 	}
-	if err := write(os.Args[1]); err != nil {
+	if err := errors.Join(write(os.Args[1]), copyManual("docs", filepath.Join(os.Args[1], "doc"))); err != nil {
 		fmt.Fprintln(os.Stderr, "Error:", err)
 		os.Exit(1)
 	}
