@@ -17,6 +17,15 @@ const (
 	tag    = "v0.99.0"
 )
 
+const helloJob = `
+job "hello" {
+  task "main" {
+    driver  = "shell"
+    command = "echo 6 times 7 is $((6 * 7))"
+  }
+}
+`
+
 // client is a program of somebody else, which asks an agent for its version.
 const client = `package main
 
@@ -43,7 +52,7 @@ func main() {
 `
 
 // TestGoInstall: "go install" of a version, from a git address, gives a program that knows its version
-// and serves the page; and the client works in a module of its own. Of this tree it sees what is
+// and runs a job and serves the page; and the client works in a module of its own. Of this tree it sees what is
 // committed.
 func TestGoInstall(t *testing.T) {
 	t.Parallel()
@@ -73,6 +82,15 @@ func TestGoInstall(t *testing.T) {
 	defer resp.Body.Close()
 	if page, err := io.ReadAll(resp.Body); err != nil || !strings.Contains(string(page), "<title>") {
 		t.Errorf("the page: %s, %v", resp.Status, err)
+	}
+
+	job := filepath.Join(dir, "hello.hcl")
+	if err := os.WriteFile(job, []byte(helloJob), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	goes(dir, program, "--addr", c.Nodes[0].Addr(c), "apply", job)
+	if out := goes(dir, program, "--addr", c.Nodes[0].Addr(c), "run", "--follow", "hello"); !strings.Contains(out, "6 times 7 is 42") {
+		t.Errorf("the job printed %s", out)
 	}
 
 	other := filepath.Join(dir, "other")
