@@ -12,12 +12,18 @@ GO          ?= go
 GOLANGCI    := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 NFPM        := github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.48.0
 GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.9.0
+# Programs for the system tests that Debian lacks or has in too old a version, as PACKAGE:PROGRAM of conda-forge.
+CONDA_TOOLS := seaweedfs:weed docker-compose:docker-compose
 # A copy of the database may be a folder: file:///srv/vulndb.
 VULNDB      ?= https://vuln.go.dev
 
 # The go command knows the version from the tags of git; this is for a tree without its history.
 VERSION     ?=
+# What "make dist" builds: the FORMATS for each Linux architecture in ARCHS, and the CLIENTS.
 ARCHS       ?= amd64 arm64
+FORMATS     ?= deb rpm tar image
+CLIENTS     ?= darwin/arm64 darwin/amd64 windows/amd64
+IMAGE       ?= ghcr.io/rota-scheduler/rota
 DIST        ?= dist
 # The web page. npm writes NPM_STAMP last when it installs.
 UI          := transport/httpapi/ui
@@ -60,8 +66,9 @@ ui: $(NPM_STAMP) ## bundle the web page into transport/httpapi/ui/dist, which is
 	cd $* && npm ci --ignore-scripts --no-audit --no-fund
 
 .PHONY: dist
-dist: ## deb, rpm and tar.gz for each of ARCHS (amd64 arm64), with checksums, in dist/
-	GO='$(GO)' NFPM='$(NFPM)' VERSION='$(VERSION)' ARCHS='$(ARCHS)' DIST='$(DIST)' cmd/rota/dist/build.sh
+dist: ## build the files of a release in dist/: packages, images, clients, compose.yaml and checksums
+	GO='$(GO)' NFPM='$(NFPM)' VERSION='$(VERSION)' ARCHS='$(ARCHS)' FORMATS='$(FORMATS)' CLIENTS='$(CLIENTS)' \
+	  IMAGE='$(IMAGE)' DIST='$(DIST)' cmd/rota/dist/build.sh
 
 .PHONY: screenshots
 screenshots: ## photograph the web UI of rota dev --demo into docs/images; needs chromium
@@ -217,12 +224,14 @@ deps: ## fetch Go modules and npm packages; as root, also install the Debian pac
 	    service $$name stop >/dev/null 2>&1 || true # if the machine's own policy let it start
 	  done
 	fi
-	# Debian has no package of SeaweedFS, the S3 server of the tests, so it comes from conda-forge.
-	if [ "$$(id -u)" = 0 ] && ! type weed >/dev/null 2>&1 && command -v micromamba >/dev/null; then
-	  micromamba create -q -y -p /usr/local/lib/rota-seaweedfs -c conda-forge --override-channels seaweedfs &&
-	    ln -sf /usr/local/lib/rota-seaweedfs/bin/weed /usr/local/bin/weed || true
-	fi
-	type weed >/dev/null 2>&1 || echo "no weed: the tests of the output store are left out; install SeaweedFS, or micromamba for make deps to use"
+	for tool in $(CONDA_TOOLS); do
+	  package=$${tool%:*} program=$${tool#*:}
+	  if [ "$$(id -u)" = 0 ] && ! type $$program >/dev/null 2>&1 && command -v micromamba >/dev/null; then
+	    micromamba create -q -y -p /usr/local/lib/rota-$$package -c conda-forge --override-channels $$package &&
+	      ln -sf /usr/local/lib/rota-$$package/bin/$$program /usr/local/bin/$$program || true
+	  fi
+	  type $$program >/dev/null 2>&1 || echo "no $$program: the tests that need it are skipped; install $$package, or install micromamba and run make deps as root"
+	done
 	type "$$chromium" >/dev/null 2>&1 || echo "no chromium: the tests of the web page in a browser are left out"
 	type prometheus promtool >/dev/null 2>&1 || echo "no prometheus: the tests of the alert rules are left out"
 	if command -v npm >/dev/null; then

@@ -20,9 +20,10 @@ const (
 // x and all below it. A package that is not listed may not exist: give it a place
 // here first. What tests import is free, except for the packages in test/.
 var allowed = map[string][]string{
-	"cmd/rota":       {"cmd/rota/cli", "cmd/rota/agent", "cmd/rota/setup", "cmd/rota/doctor", "cmd/rota/internal/platform"},
-	"cmd/rota/dist":  {"cmd/rota/cli", "cmd/rota/agent", "cmd/rota/setup", "cmd/rota/doctor", "transport/api"},
-	"cmd/rota/setup": {"transport/clusterkey", "membership", "fsm/input", "fsm/model", "transport/atomicfile"},
+	"cmd/rota":           {"cmd/rota/cli", "cmd/rota/agent", "cmd/rota/setup", "cmd/rota/doctor", "cmd/rota/internal/platform"},
+	"cmd/rota/dist":      {"cmd/rota/cli", "cmd/rota/agent", "cmd/rota/setup", "cmd/rota/doctor", "transport/api"},
+	"cmd/rota/dist/pack": {},
+	"cmd/rota/setup":     {"transport/clusterkey", "membership", "fsm/input", "fsm/model", "transport/atomicfile"},
 	"cmd/rota/doctor": { // it looks at a machine with the eyes of the agent
 		"cmd/rota/agent/...", "cmd/rota/setup", "cmd/rota/formathold", "cmd/rota/cli/render", "transport/...", "scheduling/...", "membership", "fsm", "fsm/model",
 	},
@@ -198,16 +199,17 @@ var importers = []string{"scheduling/importer/...", "scheduling/jobspec", "sched
 
 // kept maps a library to the only packages that may import it.
 var kept = map[string][]string{
-	"github.com/hashicorp/raft":     {"fsm/...", "transport", "membership", "cmd/rota/agent/..."},
-	"github.com/adhocore/gronx":     {"scheduling/..."},
-	"github.com/hashicorp/hcl/v2":   {"scheduling/jobspec", "scheduling/expr", "scheduling/importer/nomad", "cmd/rota/agent/internal/config", "cmd/rota/cli/..."},
-	"github.com/getkin/kin-openapi": {"transport/openapitest"},
-	"github.com/evanw/esbuild":      {"transport/httpapi/ui/build"},
-	"github.com/prometheus":         {"cmd/rota/agent/metrics"},
-	"github.com/coreos/go-oidc/v3":  {"transport/httpapi/internal/oidc"},
-	"golang.org/x/oauth2":           {"transport/httpapi/internal/oidc"},
-	"github.com/minio/minio-go/v7":  {"cmd/rota/agent/internal/objectstore"},
-	"github.com/chromedp":           {"test/browser"},
+	"github.com/hashicorp/raft":              {"fsm/...", "transport", "membership", "cmd/rota/agent/..."},
+	"github.com/adhocore/gronx":              {"scheduling/..."},
+	"github.com/hashicorp/hcl/v2":            {"scheduling/jobspec", "scheduling/expr", "scheduling/importer/nomad", "cmd/rota/agent/internal/config", "cmd/rota/cli/..."},
+	"github.com/getkin/kin-openapi":          {"transport/openapitest"},
+	"github.com/evanw/esbuild":               {"transport/httpapi/ui/build"},
+	"github.com/prometheus":                  {"cmd/rota/agent/metrics"},
+	"github.com/coreos/go-oidc/v3":           {"transport/httpapi/internal/oidc"},
+	"golang.org/x/oauth2":                    {"transport/httpapi/internal/oidc"},
+	"github.com/minio/minio-go/v7":           {"cmd/rota/agent/internal/objectstore"},
+	"github.com/google/go-containerregistry": {"cmd/rota/dist/pack"},
+	"github.com/chromedp":                    {"test/browser"},
 }
 
 // goPackage is what `go list -json` says of a package.

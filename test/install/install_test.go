@@ -19,20 +19,31 @@ import (
 )
 
 // release is the packages of one version.
-type release struct{ version, deb, rpm string }
+type release struct{ version, dir, deb, rpm string }
 
 // releases returns the packages of two versions. Call it before cluster.OwnNetwork: a build may
 // download modules, which is impossible in a private network.
 func releases(t *testing.T) (older, newer release) {
 	t.Helper()
-	return packagesOf(t, "v1.0.0"), packagesOf(t, "v1.1.0")
+	return olderRelease(t), packagesOf(t, "v1.1.0", "FORMATS=deb rpm")
+}
+
+// olderRelease returns a release in all formats.
+func olderRelease(t *testing.T) release {
+	t.Helper()
+	return packagesOf(t, "v1.0.0")
+}
+
+// distArguments returns the arguments of make that build a release for this machine only.
+func distArguments(version, dir string) []string {
+	return []string{"dist", "VERSION=" + version, "ARCHS=" + runtime.GOARCH, "CLIENTS=", "DIST=" + dir}
 }
 
 // packagesOf builds the packages of a version, once for all tests.
-func packagesOf(t *testing.T, version string) release {
+func packagesOf(t *testing.T, version string, variables ...string) release {
 	t.Helper()
 	dir, err := cluster.BuildOnce("dist-"+version, func(dir string) error {
-		cmd := exec.CommandContext(t.Context(), "make", "dist", "VERSION="+version, "ARCHS="+runtime.GOARCH, "DIST="+dir)
+		cmd := exec.CommandContext(t.Context(), "make", append(distArguments(version, dir), variables...)...)
 		cmd.Dir = "../.."
 		if out, err := cmd.CombinedOutput(); err != nil {
 			return fmt.Errorf("make dist: %w\n%s", err, out)
@@ -42,7 +53,7 @@ func packagesOf(t *testing.T, version string) release {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return release{version: version, deb: only(t, dir, "*.deb"), rpm: only(t, dir, "*.rpm")}
+	return release{version: version, dir: dir, deb: only(t, dir, "*.deb"), rpm: only(t, dir, "*.rpm")}
 }
 
 func only(t *testing.T, dir, pattern string) string {

@@ -4,7 +4,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"testing"
 )
 
@@ -14,14 +13,14 @@ func TestSameBytes(t *testing.T) {
 	if out, err := exec.CommandContext(t.Context(), "git", "status", "--porcelain").Output(); err != nil || len(out) > 0 {
 		t.Skipf("this tree is not that of a commit: %v\n%s", err, out)
 	}
-	older, _ := releases(t)
+	older := olderRelease(t)
 	dir := t.TempDir()
 	there := filepath.Join(dir, "somewhere else")
 	if out, err := exec.CommandContext(t.Context(), "git", "clone", "--quiet", "../..", there).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	cmd := exec.CommandContext(t.Context(), "sh", "-c", `umask 077; exec make dist "$@"`, "sh",
-		"VERSION="+older.version, "ARCHS="+runtime.GOARCH, "DIST="+filepath.Join(dir, "dist"))
+	cmd := exec.CommandContext(t.Context(), "sh", "-c", `umask 077; exec make "$@"`, "sh")
+	cmd.Args = append(cmd.Args, distArguments(older.version, filepath.Join(dir, "dist"))...)
 	cmd.Dir, cmd.Env = there, append(os.Environ(), "TZ=Asia/Tokyo", "LC_ALL=C")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
@@ -33,7 +32,7 @@ func TestSameBytes(t *testing.T) {
 		}
 		return string(text)
 	}
-	if here, there := sums(filepath.Dir(older.deb)), sums(filepath.Join(dir, "dist")); here != there {
+	if here, there := sums(older.dir), sums(filepath.Join(dir, "dist")); here != there {
 		t.Errorf("here\n%s\nthere\n%s", here, there)
 	}
 }

@@ -1,6 +1,11 @@
 #!/usr/bin/env bash
-# Makes the packages of a release in $DIST: deb, rpm and tar.gz for each of $ARCHS, and their
-# checksums. The same commit gives the same bytes on every machine. "make dist" calls it.
+# Builds the files of a release in $DIST. "make dist" calls it.
+#
+#   - for each Linux architecture in $ARCHS, the $FORMATS: deb, rpm, tar and image
+#   - for each OS/ARCH in $CLIENTS, an archive with the client
+#   - compose.yaml, if there is an image, and SHA256SUMS
+#
+# With the same version of Go, the same commit gives the same bytes on every machine.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 
@@ -8,44 +13,98 @@ out=$(realpath -m "$DIST")
 tree=$(mktemp -d)
 trap 'rm -rf "$tree"' EXIT
 if [[ -z ${SOURCE_DATE_EPOCH:-} ]] && ! SOURCE_DATE_EPOCH=$(git log -1 --format=%ct 2>/dev/null); then
-  echo "make dist: this tree has no history that dates its files: set SOURCE_DATE_EPOCH, in seconds since 1970" >&2
+  echo "make dist: this tree has no git history to date its files: set SOURCE_DATE_EPOCH, in seconds since 1970" >&2
   exit 1
 fi
 export SOURCE_DATE_EPOCH
 export CGO_ENABLED=0
 
-build() { # ARCH TARGET
-  GOARCH=$1 "$GO" build -trimpath -buildvcs=auto -ldflags "-s -w ${VERSION:+-X main.version=$VERSION}" -o "$2" ./cmd/rota
+build() { # OS ARCH TARGET
+  GOOS=$1 GOARCH=$2 "$GO" build -trimpath -buildvcs=auto -ldflags "-s -w ${VERSION:+-X main.version=$VERSION}" -o "$3" ./cmd/rota
 }
+
+# normalize removes the effects of the umask and of the time of the build.
+normalize() { # DIR
+  chmod -R u=rwX,go=rX "$1"
+  find "$1" -exec touch --no-dereference --date="@$SOURCE_DATE_EPOCH" {} +
+}
+
+# archive writes a tar archive of the named files in DIR to standard output.
+archive() { # DIR FILE...
+  tar --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX -C "$1" -c "${@:2}"
+}
+
+# linux_file packs $tree/rota, which was built for $ARCH.
+linux_file() { # FORMAT
+  local name=rota-${VERSION#v}-linux-$ARCH
+  case $1 in
+  deb | rpm)
+    "$GO" run "$NFPM" package --config cmd/rota/dist/nfpm.yaml --packager "$1" --target "$out/" >/dev/null
+    ;;
+  tar)
+    mkdir "$tree/$name"
+    cp -rp "$tree"/{rota,man,completions,doc,agent.hcl,rota.service,sysusers.conf,LICENSE,web-licenses.txt,CHANGELOG.md} "$tree/$name"
+    ln -s doc "$tree/$name/docs" # for the links in CHANGELOG.md
+    archive "$tree" "$name" | gzip -n >"$out/$name.tar.gz"
+    ;;
+  image)
+    local tag=${VERSION#v}
+    tag=${tag//+/_} # a tag cannot contain a plus sign
+    "$GO" run ./cmd/rota/dist/pack image "$tree" "$ARCH" "$IMAGE:$tag" "$tree/$name.image"
+    archive "$tree/$name.image" blobs index.json manifest.json oci-layout >"$out/$name.image.tar"
+    sed "s|ghcr.io/rota-scheduler/rota:latest|$IMAGE:$tag|" docs/examples/compose/compose.yaml >"$out/compose.yaml"
+    ;;
+  *)
+    echo "make dist: FORMATS contains \"$1\": use deb, rpm, tar or image" >&2
+    exit 1
+    ;;
+  esac
+}
+
+client_archive() { # OS ARCH
+  local name=rota-${VERSION#v}-$1-$2
+  local dir=$tree/$name/$name
+  mkdir -p "$dir"
+  build "$1" "$2" "$dir/" # the go command adds .exe for Windows
+  cp -r "$tree"/{completions,LICENSE,CHANGELOG.md} "$dir"
+  normalize "$dir"
+  if [[ $1 == windows ]]; then
+    TZ=UTC "$GO" run ./cmd/rota/dist/pack zip "$tree/$name" "$out/$name.zip"
+  else
+    archive "$tree/$name" "$name" | gzip -n >"$out/$name.tar.gz"
+  fi
+}
+
+if [[ -z $VERSION ]]; then
+  build "$("$GO" env GOHOSTOS)" "$("$GO" env GOHOSTARCH)" "$tree/host"
+  VERSION=$("$tree/host" version -o json | sed -n 's/^ *"version": "\(.*\)",*$/\1/p')
+fi
+if [[ $VERSION != v[0-9]* ]]; then
+  echo "make dist: \"$VERSION\" is not a version: build in a clone with its history, or set VERSION=v1.2.3" >&2
+  exit 1
+fi
+export VERSION TREE=$tree ARCH
 
 "$GO" run ./cmd/rota/dist "$tree"
 gzip -9n "$tree"/man/*.1
 gzip -9nc CHANGELOG.md >"$tree/changelog.gz"
 cp transport/httpapi/ui/dist/licenses.txt "$tree/web-licenses.txt"
 cp cmd/rota/setup/agent.hcl cmd/rota/dist/{rota.service,*.conf,copyright} LICENSE CHANGELOG.md "$tree"
-build "$("$GO" env GOHOSTARCH)" "$tree/host"
-VERSION=${VERSION:-$("$tree/host" version -o json | sed -n 's/^ *"version": "\(.*\)",*$/\1/p')}
-if [[ $VERSION != v[0-9]* ]]; then
-  echo "make dist: \"$VERSION\" is no version: build in a clone with its history, or set VERSION=v1.2.3" >&2
-  exit 1
-fi
-export VERSION TREE=$tree ARCH
-GOBIN=$tree "$GO" install "$NFPM"
 
 mkdir -p "$out"
-rm -f "$out"/rota[-_]* "$out"/SHA256SUMS
+rm -f "$out"/rota[-_]* "$out"/{compose.yaml,SHA256SUMS}
 for ARCH in $ARCHS; do
-  build "$ARCH" "$tree/rota"
-  chmod -R u=rwX,go=rX "$tree" # whatever the umask was when git wrote them
-  find "$tree" -exec touch --no-dereference --date="@$SOURCE_DATE_EPOCH" {} +
-  for packager in deb rpm; do
-    "$tree/nfpm" package --config cmd/rota/dist/nfpm.yaml --packager "$packager" --target "$out/" >/dev/null
+  build linux "$ARCH" "$tree/rota"
+  normalize "$tree"
+  for format in $FORMATS; do
+    linux_file "$format"
   done
-  name=rota-${VERSION#v}-linux-$ARCH
-  mkdir "$tree/$name"
-  cp -rp "$tree"/{rota,man,completions,doc,agent.hcl,rota.service,sysusers.conf,LICENSE,web-licenses.txt,CHANGELOG.md} "$tree/$name"
-  tar --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX \
-    -C "$tree" -c "$name" | gzip -9n >"$out/$name.tar.gz"
 done
-(cd "$out" && sha256sum rota[-_]* >SHA256SUMS)
+for client in $CLIENTS; do
+  client_archive "${client%/*}" "${client#*/}"
+done
+(
+  cd "$out"
+  find . -maxdepth 1 \( -name compose.yaml -o -name 'rota[-_]*' \) -printf '%P\n' | LC_ALL=C sort | xargs -r sha256sum >SHA256SUMS
+)
 ls -l "$out"
