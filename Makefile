@@ -11,6 +11,7 @@ SHELL       := bash
 GO          ?= go
 GOLANGCI    := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 NFPM        := github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.48.0
+ACTIONLINT  := github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
 GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.9.0
 # Programs for the system tests that Debian lacks or has in too old a version, as PACKAGE:PROGRAM of conda-forge.
 CONDA_TOOLS := seaweedfs:weed docker-compose:docker-compose
@@ -142,12 +143,14 @@ cover: ## coverage of everything but the tests that start processes, in cover.ou
 
 # golangci-lint includes go vet and staticcheck; see .golangci.yml.
 .PHONY: lint
-lint: ## gofmt, golangci-lint and go mod tidy; with npm also tsc, eslint and prettier
+lint: ## gofmt, golangci-lint, actionlint and go mod tidy; with npm also tsc, eslint and prettier
 	@echo "== gofmt"
 	unformatted=$$(find . -name node_modules -prune -o -name '*.go' -type f -exec gofmt -l {} +)
 	if [ -n "$$unformatted" ]; then echo "not formatted, run gofmt -w:"; echo "$$unformatted"; exit 1; fi
 	echo "== golangci-lint"
 	$(GO) run $(GOLANGCI) run
+	echo "== actionlint"
+	$(GO) run $(ACTIONLINT) -shellcheck= -pyflakes= # the same result whether or not these are installed
 	echo "== go mod tidy"
 	$(GO) mod tidy -diff
 	if command -v npm >/dev/null; then

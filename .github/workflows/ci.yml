@@ -1,0 +1,48 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    name: Lint and test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # the compatibility tests build earlier releases
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version: "1.26"
+          cache: false # the tests run as root, with root's caches
+      # "make deps" takes the programs that Ubuntu lacks from conda-forge.
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - name: Run .ci/run as root
+        # Ubuntu ships Chromium only as a snap, so the tests use the runner's Chrome.
+        run: |
+          sudo git config --system --add safe.directory '*'
+          sudo --set-home env "PATH=$PATH" CI=true ROTA_CHROMIUM=google-chrome .ci/run
+
+  dist:
+    name: Build the release files for all systems
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # the version comes from the tags
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version: "1.26"
+      - run: make dist
