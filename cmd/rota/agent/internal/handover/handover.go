@@ -58,7 +58,7 @@ func New(cfg Config) *Mover { return &Mover{cfg} }
 
 // Run hands the leadership to the preferred region whenever that is due. It runs on the leader until ctx ends.
 func (m *Mover) Run(ctx context.Context) error {
-	for tick.Sleep(ctx, checkEvery*m.cfg.Pace) {
+	for tick.Wait(ctx, checkEvery*m.cfg.Pace) {
 		if err := m.handOverIfDue(ctx); err != nil && ctx.Err() == nil {
 			m.cfg.Logger.Warn("the leadership was not handed to the preferred region", "error", err)
 		}

@@ -53,7 +53,7 @@ func (h *Hold) Announced() int {
 
 // Run follows the file until ctx ends, and calls announce whenever the announced format differs from the last one.
 func (h *Hold) Run(ctx context.Context, last int, announce func(format int) error) error {
-	for tick.Sleep(ctx, holdEvery) {
+	for tick.Wait(ctx, holdEvery) {
 		h.refresh()
 		if format := h.Announced(); format != last && announce(format) == nil {
 			last = format
