@@ -63,7 +63,7 @@ func (k *leaseKeeper) askProcesses(ctx context.Context, base int64) error {
 	}
 	if silent := err != nil; k.silent.Swap(silent) != silent {
 		if silent {
-			k.logger.Error("the supervisor is not responding; heartbeats are suspended until it does", "error", err)
+			k.logger.Error("the supervisor does not answer, so heartbeats are suspended until it does", "error", err)
 		} else {
 			k.logger.Info("the supervisor is responding again")
 		}

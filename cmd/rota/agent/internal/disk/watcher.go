@@ -142,7 +142,7 @@ func (d *Watcher) warn(m *mark, used float64, of string, free int64) {
 		return
 	}
 	if *m {
-		d.logger.Warn("the data directory's disk is nearly full, and this node stops when it is full. Free some space, or move the data directory to a larger disk",
+		d.logger.Warn("the disk of the data dir is nearly full, and this node stops when it is full. Free some space, or move the data directory to a larger disk",
 			"dir", d.dir, "used", partInUse(used), "of", of, "free", free)
 	} else {
 		d.logger.Info("the data directory's disk has enough free space again", "dir", d.dir, "used", partInUse(used), "of", of)

@@ -71,7 +71,7 @@ func TestDiskWarnings(t *testing.T) {
 				{50, "", false, false, false},
 				{78, "", false, false, true},
 				{82, "job output is no longer stored", false, true, true},
-				{87, "the data directory's disk is nearly full", true, true, true},
+				{87, "the disk of the data dir is nearly full", true, true, true},
 				{83, "", true, true, true},
 				{87, "", true, true, true},
 				{78, "the data directory's disk has enough free space again", false, true, true},
