@@ -73,6 +73,28 @@ func TestPlan(t *testing.T) {
 	}
 }
 
+// TestInitAfterAnUpgrade covers files from an older version, whose template has other comments.
+func TestInitAfterAnUpgrade(t *testing.T) {
+	o := options{machines: []string{"192.0.2.11"}, file: filepath.Join(t.TempDir(), "agent.hcl"), open: true}
+	initWith := func(text []byte) string {
+		t.Helper()
+		var out bytes.Buffer
+		if err := errors.Join(os.WriteFile(o.file, text, 0o644), o.run(t.Context(), &out, machineAt("192.0.2.11"))); err != nil {
+			t.Fatal(err)
+		}
+		return out.String()
+	}
+	older := func(text []byte) []byte { return append([]byte("# An older explanation.\n\n"), text...) }
+	initWith(older(Settings))
+	written, err := os.ReadFile(o.file)
+	if err != nil || !bytes.Contains(written, []byte("\nbootstrap_expect = 1")) {
+		t.Fatalf("the older template was not replaced: %v\n%s", err, written)
+	}
+	if out := initWith(older(written)); !strings.Contains(out, "is unchanged") {
+		t.Errorf("repeating the command printed:\n%s", out)
+	}
+}
+
 // TestSameCommandEverywhere: the first machine makes the key, the others want a copy of it; doing it
 // again changes nothing, and what a person has changed is not lost.
 func TestSameCommandEverywhere(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"os/user"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -76,9 +77,8 @@ func (p *plan) settings() []byte {
 	return text
 }
 
-// before returns the configuration file that is there: nil if there is none, or if it may be
-// replaced without a word, since it is as the package has left it. One that says something else is
-// refused, unless force is set.
+// before returns the existing configuration file, or nil if there is none or it is this version's template. Unless force
+// is set, it refuses a file whose settings are neither those of the plan nor those of the template.
 func (p *plan) before(force bool) ([]byte, error) {
 	old, err := os.ReadFile(p.file)
 	switch {
@@ -86,17 +86,31 @@ func (p *plan) before(force bool) ([]byte, error) {
 		return nil, nil
 	case err != nil:
 		return nil, fmt.Errorf("reading the settings: %w", err)
-	case !force && !bytes.Equal(old, p.settings()):
+	case !force && !sameSettings(old, p.settings()) && !sameSettings(old, Settings):
 		return nil, fmt.Errorf("%w: %s already exists with different settings: edit it, or replace it with --force", ErrUsage, p.file)
 	}
 	return old, nil
+}
+
+// sameSettings reports whether two configuration files are equal apart from comment lines, blank lines and the order of
+// their lines. Those differ between the templates of two versions.
+func sameSettings(a, b []byte) bool { return slices.Equal(settingLines(a), settingLines(b)) }
+
+func settingLines(text []byte) (lines []string) {
+	for line := range strings.Lines(string(text)) {
+		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
+			lines = append(lines, line)
+		}
+	}
+	slices.Sort(lines)
+	return lines
 }
 
 // writeSettings writes the configuration file in place of the old one, and reports whether that
 // changed anything.
 func (p *plan) writeSettings(old []byte) (changed bool, err error) {
 	text := p.settings()
-	if bytes.Equal(old, text) {
+	if sameSettings(old, text) {
 		return false, nil
 	}
 	if err := os.MkdirAll(filepath.Dir(p.file), 0o755); err != nil {
