@@ -158,11 +158,9 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 		(*model.Cursor).JobKey, indexID),
 	storage.OfJob(storage.Paged(tableOf(tableFires, "fires", storage.IndexOf(indexID, func(f *model.Fire) []byte { return rowkey.Fire(f.JobKey(), f.ScheduledAt) }))),
 		(*model.Fire).JobKey, indexID),
-	storage.OfJob(tableOf(tableRuns, "runs", slices.Concat(runIndexes(), runCounts(), delayedRunIndexes(), workspaceIndexes())...),
-		(*model.Run).JobKey, byJob, byActive, byWaiting, byEnded, byUnopened, byDelayed),
-	storage.OfRun(tableOf(tableTasks, "tasks", storage.IndexOf(indexID, func(t *model.RunTask) []byte { return rowkey.Task(t.RunID, t.Name) })),
-		func(t *model.RunTask) string { return t.RunID }, indexID),
-	storage.OfRun(tableOf(tableShards, "shards", slices.Concat(shardIndexes(), waitIndexes(), callIndexes())...), func(s *model.Shard) string { return s.RunID }, indexID),
+	runsLayout(),
+	tasksLayout(),
+	shardsLayout(),
 	tableOf(tableNodes, "nodes", nodeIndexes()...),
 	tableOf(tableStats, "stats", storage.IndexOf(indexID, func(s *model.JobStats) []byte { return rowkey.Job(s.JobKey()) })),
 	tableOf(tableSettings, "settings", storage.IndexOf(indexID, func(*model.Settings) []byte { return rowkey.Text("settings") })),
@@ -226,6 +224,24 @@ func numbered(tables []*storage.Layout) (_ []*storage.Layout, byTable [tableCoun
 
 // primaryOf returns the number of a table's primary index.
 func primaryOf(t table) memstore.Index { return layoutOf[t].Indexes[0].Number }
+
+func runsLayout() *storage.Layout {
+	l := tableOf(tableRuns, "runs", slices.Concat(runIndexes(), runCounts(), delayedRunIndexes(), workspaceIndexes())...)
+	l = storage.OfJob(l, (*model.Run).JobKey, byJob, byActive, byWaiting, byEnded, byUnopened, byDelayed)
+	return storage.WithSameKey(l, func(a, b *model.Run) bool { return a.ID == b.ID })
+}
+
+func tasksLayout() *storage.Layout {
+	l := tableOf(tableTasks, "tasks", storage.IndexOf(indexID, func(t *model.RunTask) []byte { return rowkey.Task(t.RunID, t.Name) }))
+	l = storage.OfRun(l, func(t *model.RunTask) string { return t.RunID }, indexID)
+	return storage.WithSameKey(l, func(a, b *model.RunTask) bool { return a.RunID == b.RunID && a.Name == b.Name })
+}
+
+func shardsLayout() *storage.Layout {
+	l := tableOf(tableShards, "shards", slices.Concat(shardIndexes(), waitIndexes(), callIndexes())...)
+	l = storage.OfRun(l, func(s *model.Shard) string { return s.RunID }, indexID)
+	return storage.WithSameKey(l, func(a, b *model.Shard) bool { return a.Index == b.Index && a.RunID == b.RunID && a.Task == b.Task })
+}
 
 func nodeIndexes() []*storage.Index {
 	return []*storage.Index{

@@ -18,10 +18,7 @@ const MaxNameLength = 128
 // NameFormat is the first log format in which names can contain letters of any script.
 const NameFormat = 3
 
-var (
-	idForm     = lazyregexp.New(`^[A-Za-z0-9][A-Za-z0-9._-]*$`)
-	loggedForm = lazyregexp.New(`^[A-Za-z0-9\x{80}-\x{10FFFF}][A-Za-z0-9._\x{80}-\x{10FFFF}-]*$`)
-)
+var loggedForm = lazyregexp.New(`^[A-Za-z0-9\x{80}-\x{10FFFF}][A-Za-z0-9._\x{80}-\x{10FFFF}-]*$`)
 
 // CheckName checks that s is a valid name for a new job, task, pool, node or namespace. Apply must not call it.
 func CheckName(s string) error {
@@ -33,11 +30,23 @@ func CheckName(s string) error {
 
 // CheckID checks that s is a valid ID of a run or a node. The same rule applies to names in the first log formats.
 func CheckID(s string) error {
-	if len(s) > MaxNameLength || !idForm().MatchString(s) {
+	if len(s) > MaxNameLength || !isID(s) {
 		return fmt.Errorf("%w: name %q: want 1 to %d letters, digits, '.', '_' or '-', beginning with a letter or digit",
 			ErrInvalid, s, MaxNameLength)
 	}
 	return nil
+}
+
+// isID reports whether s is an ASCII letter or digit, followed by any number of those and of '.', '_' and '-'. Apply
+// checks the ID of every new run, and a regular expression takes ten times as long.
+func isID(s string) bool {
+	for i, c := range []byte(s) {
+		alphanumeric := 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9'
+		if !alphanumeric && (i == 0 || c != '.' && c != '_' && c != '-') {
+			return false
+		}
+	}
+	return s != ""
 }
 
 // CheckLoggedName checks a name in a log entry. Characters outside ASCII only have to be valid UTF-8.

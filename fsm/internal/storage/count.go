@@ -73,7 +73,9 @@ type countKey struct {
 // Count is Index.Count with the draft's writes included.
 func (d *Draft) Count(table Table, index *Index, key []byte) int {
 	d.work.Reads++
-	return index.Count(d.base, key) + d.tables[table].counted[countKey{index, string(key)}]
+	t := d.tables[table]
+	t.catchUp()
+	return index.Count(d.base, key) + t.counted[countKey{index, string(key)}]
 }
 
 // count records a change of one of the table's counts. The changes of an entry are added up, so that each count is

@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"bytes"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/memstore"
@@ -46,6 +47,11 @@ type draftTable struct {
 	scanned []scannedIndex
 	// counted holds by how much the entry has changed the table's counts.
 	counted map[countKey]int
+	// changed lists the rows whose latest writes are not yet reflected in scanned and counted. Ending an attempt
+	// writes the same few rows many times, so they are brought up to date only when they are read; see catchUp.
+	changed []*draftRow
+	// latest is the row that was read or written last. The next access is usually to the same row.
+	latest *draftRow
 }
 
 // draftRow is an object as the database has it, and as the draft does; nil: there
@@ -53,6 +59,10 @@ type draftTable struct {
 type draftRow struct {
 	key         []byte
 	stored, obj any
+	// indexed is the content that the table's scanned indexes and counts reflect. It differs from obj only while the
+	// row is in the table's list of changed rows.
+	indexed any
+	listed  bool
 	// place counts the rows written, from 1; 0: this one was not.
 	place int
 	// family is set once the row is written, if its table has families. before is the row of that family that was
@@ -84,16 +94,18 @@ func NewDraft(base *memstore.Snapshot, layouts []*Layout) Draft {
 func (d *Draft) Get(table Table, key []byte) any {
 	d.work.Reads++
 	t := d.tables[table]
-	if r := t.rows[string(key)]; r != nil {
-		return r.obj
+	if t.latest == nil || !bytes.Equal(t.latest.key, key) {
+		if t.latest = t.rows[string(key)]; t.latest == nil {
+			t.latest = d.load(t, append(make([]byte, 0, len(key)), key...))
+		}
 	}
-	return d.load(t, append(make([]byte, 0, len(key)), key...)).obj
+	return t.latest.obj
 }
 
 // load reads a row that the draft does not have yet. It retains the key.
 func (d *Draft) load(t *draftTable, key []byte) *draftRow {
 	obj, r := t.Stored(d.base, key), d.blankRow()
-	*r = draftRow{key: key, stored: obj, obj: obj}
+	*r = draftRow{key: key, stored: obj, obj: obj, indexed: obj}
 	t.rows[memstore.Frozen(key)] = r
 	return r
 }
@@ -107,7 +119,7 @@ func (d *Draft) blankRow() *draftRow {
 }
 
 // Put adds an object to a table, or replaces the object with the same primary key. The fields that the table's indexes
-// read must not change afterwards, because the counts are updated now.
+// read must not change afterwards.
 func (d *Draft) Put(table Table, obj any) { d.write(table, obj, obj) }
 
 // Remove deletes the object with the same primary key as obj, if there is one.
@@ -116,11 +128,7 @@ func (d *Draft) Remove(table Table, obj any) { d.write(table, obj, nil) }
 // write gives the row of an object a new content; nil removes it.
 func (d *Draft) write(table Table, of, content any) {
 	t := d.tables[table]
-	key := t.primary(of)
-	r := t.rows[string(key)]
-	if r == nil {
-		r = d.load(t, key)
-	}
+	r := d.rowOf(t, of)
 	if r.place == 0 {
 		d.writes++
 		r.place = d.writes
@@ -133,6 +141,18 @@ func (d *Draft) write(table Table, of, content any) {
 	d.undo = append(d.undo, overwritten{t, r, r.obj})
 	t.set(r, content)
 	d.work.Writes++
+}
+
+// rowOf returns the row with the primary key of an object.
+func (d *Draft) rowOf(t *draftTable, obj any) *draftRow {
+	if r := t.latest; r != nil && r.obj != nil && t.sameKey != nil && t.sameKey(r.obj, obj) {
+		return r
+	}
+	key := t.primary(obj)
+	if t.latest = t.rows[string(key)]; t.latest == nil {
+		t.latest = d.load(t, key)
+	}
+	return t.latest
 }
 
 // PendingWrites returns how many writes the current command has made, that is, since the last Keep or Drop.
@@ -173,6 +193,8 @@ func (d *Draft) Commit(db *memstore.DB, changed func(before, after any)) {
 				l.write(db, r.key, r.stored, r.obj, changed)
 			}
 		}
+		t.scanned = nil // nothing reads them any more
+		t.catchUp()
 		t.commitCounts(db)
 		for _, r := range t.written {
 			if r.obj != r.stored {
@@ -191,11 +213,12 @@ func (d *Draft) Commit(db *memstore.DB, changed func(before, after any)) {
 }
 
 func (t *draftTable) empty() {
-	if t.scanned = nil; len(t.rows) == 0 {
+	if t.scanned, t.latest = nil, nil; len(t.rows) == 0 {
 		return
 	}
 	if len(t.rows) > maxDraftRows {
 		t.rows, t.families, t.counted, t.written = map[string]*draftRow{}, map[string]*draftRow{}, map[countKey]int{}, nil
+		t.changed = nil
 		return
 	}
 	clear(t.rows)

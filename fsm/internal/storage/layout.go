@@ -21,6 +21,8 @@ type Layout struct {
 	Indexes []*Index
 	// The other indexes list rows (secondary), count them (counts), or are subsets of a secondary index.
 	secondary, counts []*Index
+	// sameKey is set for a table from WithSameKey.
+	sameKey func(a, b any) bool
 	// pages is set for a table from Paged. Otherwise the indexes hold the rows themselves.
 	pages *firePages
 	// Family names the rows that Apply looks at together, those of a job or of a
@@ -91,6 +93,13 @@ func OfJob[T any](l *Layout, job func(*T) model.JobKey, indexes ...string) *Layo
 // OfRun says that they belong to runs.
 func OfRun[T any](l *Layout, run func(*T) string, indexes ...string) *Layout {
 	l.Family, l.texts, l.ByFamily = func(obj any) []byte { return rowkey.Text(run(obj.(*T))) }, 1, indexes
+	return l
+}
+
+// WithSameKey gives a table a function that reports whether two rows have the same primary key. A draft then finds
+// the row that it has just read without building its key again, which matters for the tables that are written most.
+func WithSameKey[T any](l *Layout, same func(a, b *T) bool) *Layout {
+	l.sameKey = func(a, b any) bool { return same(a.(*T), b.(*T)) }
 	return l
 }
 

@@ -44,19 +44,30 @@ func (o *order) move(from, to []byte, row any) {
 	}
 }
 
-// set gives a row another content, and moves it in the indexes that were scanned.
+// set gives a row another content.
 func (t *draftTable) set(r *draftRow, content any) {
-	old := r.obj
 	r.obj = content
-	t.recount(old, content, t.count)
-	for _, x := range t.scanned {
-		if o := x.families[""]; o != nil {
-			t.moveIn(o, x.index, old, content)
-		}
-		if o := x.families[r.family]; o != nil && r.family != "" {
-			t.moveIn(o, x.index, old, content)
+	if !r.listed {
+		r.listed, t.changed = true, append(t.changed, r)
+	}
+}
+
+// catchUp updates the counts and the scanned indexes for the rows that have changed since the last call.
+func (t *draftTable) catchUp() {
+	for _, r := range t.changed {
+		old := r.indexed
+		r.indexed, r.listed = r.obj, false
+		t.recount(old, r.obj, t.count)
+		for _, x := range t.scanned {
+			if o := x.families[""]; o != nil {
+				t.moveIn(o, x.index, old, r.obj)
+			}
+			if o := x.families[r.family]; o != nil && r.family != "" {
+				t.moveIn(o, x.index, old, r.obj)
+			}
 		}
 	}
+	t.changed = t.changed[:0]
 }
 
 func (t *draftTable) moveIn(o *order, index *Index, old, content any) {
@@ -117,6 +128,7 @@ func (d *Draft) Ascend(table Table, index *Index, prefix, start []byte, yield fu
 		})
 		return
 	}
+	t.catchUp()
 	written := t.orderOf(index, family)
 	mine := written.beginScan(prefix, start)
 	defer written.endScan(mine.rows)
