@@ -31,18 +31,22 @@ jobs:
           go-version: "1.26"
           check-latest: true
           cache: false # a release uses nothing that another run has written
+      - name: Take the release notes from the changelog
+        run: |
+          section=${TAG#v}
+          if [[ $TAG == *-* ]]; then # a pre-release
+            section=Unreleased
+          fi
+          awk -v heading="## [$section]" '/^## / { found = index($0, heading) == 1; next } found' CHANGELOG.md >"$RUNNER_TEMP/notes.md"
+          if [[ ! -s $RUNNER_TEMP/notes.md ]]; then
+            echo "CHANGELOG.md has no section \"## [$section]\": add it, and move the tag" >&2
+            exit 1
+          fi
       - name: Build
         run: |
           image=ghcr.io/${GITHUB_REPOSITORY,,}
           echo "IMAGE=$image" >>"$GITHUB_ENV"
           make dist VERSION="$TAG" IMAGE="$image"
-      - name: Take the release notes from the changelog
-        run: |
-          awk -v heading="## [${TAG#v}]" '/^## / { found = index($0, heading) == 1; next } found' CHANGELOG.md >"$RUNNER_TEMP/notes.md"
-          if [[ ! -s $RUNNER_TEMP/notes.md ]]; then
-            echo "CHANGELOG.md has no section \"## [${TAG#v}]\": add it, and move the tag" >&2
-            exit 1
-          fi
       - name: Push the image for all architectures
         env:
           GH_TOKEN: ${{ github.token }}

@@ -105,6 +105,10 @@ for client in $CLIENTS; do
 done
 (
   cd "$out"
+  # The packages of a pre-release have a tilde in their names. GitHub would rename them, and their checksums would not apply.
+  for name in rota[-_]*~*; do
+    [[ ! -e $name ]] || mv "$name" "${name//\~/.}"
+  done
   find . -maxdepth 1 \( -name compose.yaml -o -name 'rota[-_]*' \) -printf '%P\n' | LC_ALL=C sort | xargs -r sha256sum >SHA256SUMS
 )
 ls -l "$out"
