@@ -197,8 +197,7 @@ type AttemptRef struct {
 	Attempt int `codec:"a" json:"attempt"`
 }
 
-// String returns "run/task/shard/attempt". This also identifies the attempt in the supervisor, in file names and in
-// ROTA_ATTEMPT.
+// String returns "run/task/shard/attempt". This also identifies the attempt in the supervisor and in file names.
 func (r AttemptRef) String() string {
 	return fmt.Sprintf("%s/%s/%d/%d", r.RunID, r.Task, r.Shard, r.Attempt)
 }
