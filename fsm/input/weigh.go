@@ -30,7 +30,8 @@ var ErrTooManyValues = errors.New("too many values")
 // CheckJSONSize returns an error that wraps [ErrTooManyValues] if decoding the first value of a text into the given
 // pointer would take too much memory. It does not decode anything, and leaves syntax errors to the decoder.
 func CheckJSONSize(text []byte, into any) error {
-	if len(text) <= neverWeighed || json.NewDecoder(bytes.NewReader(text)).Decode(new(ignored)) != nil {
+	// json.Valid is the cheaper test, but a decoder also reads a value that is followed by other text.
+	if len(text) <= neverWeighed || !json.Valid(text) && json.NewDecoder(bytes.NewReader(text)).Decode(new(ignored)) != nil {
 		return nil //nolint:nilerr // the decoder reports that error before it allocates anything
 	}
 	w := &weigher{walker: walker{text: text}, left: min(freeDecoded+decodedPerByte*len(text), maxDecoded)}
