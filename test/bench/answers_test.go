@@ -31,24 +31,24 @@ var questions = []string{
 func TestAnswers(t *testing.T) {
 	jobs := size(100_000, 200)
 	backup := largeBackup(t, fsmtest.Size{Jobs: jobs, Days: 10, Runs: 1})
-	inTurns(t, 3, func(t *testing.T, b build) { answers(t, b, jobs, backup) })
-}
-
-func answers(t *testing.T, b build, jobs int, backup []byte) {
-	c := b.start(t, cluster.Options{Nodes: 1})
-	cluster.Eventually(t, time.Minute, "the restore", func() error {
-		_, err := c.Client(0).Restore(t.Context(), bytes.NewReader(backup), fsm.RestoreOptions{})
-		return err
-	})
-	c.WaitReady()
+	var clusters [2]*cluster.Cluster
+	for _, b := range schedule(1)[0] {
+		c := b.start(t, cluster.Options{Nodes: 1})
+		cluster.Eventually(t, time.Minute, "the restore", func() error {
+			_, err := c.Client(0).Restore(t.Context(), bytes.NewReader(backup), fsm.RestoreOptions{})
+			return err
+		})
+		c.WaitReady()
+		clusters[b] = c
+	}
 	for _, question := range questions {
-		took := make([]time.Duration, size(7, 1))
-		for i := range took {
-			begin := time.Now()
-			askOnce(t, b, c, question)
-			took[i] = time.Since(begin)
-		}
-		b.recordTime(t, fmt.Sprintf("%d jobs: %s", jobs, question), median(took))
+		interleaved(t, 21, func(t *testing.T, b build) func(int) {
+			return func(int) {
+				begin := time.Now()
+				askOnce(t, b, clusters[b], question)
+				b.recordTime(t, fmt.Sprintf("%d jobs: %s", jobs, question), time.Since(begin))
+			}
+		})
 	}
 }
 

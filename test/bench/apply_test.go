@@ -18,12 +18,19 @@ import (
 
 // TestApplyFiles: what a person waits for who applies a folder of job files, until
 // every job of it is committed.
-func TestApplyFiles(t *testing.T) { inTurns(t, 5, applyFiles) }
-
-func applyFiles(t *testing.T, b build) {
+func TestApplyFiles(t *testing.T) {
 	jobs := size(10_000, 200)
 	files := writeJobs(t, jobs)
-	c := b.start(t, cluster.Options{})
+	interleaved(t, 9, func(t *testing.T, b build) func(int) {
+		c := b.start(t, cluster.Options{})
+		return func(round int) {
+			took := applyFiles(t, b, c, fmt.Sprint("round-", round), files)
+			b.recordTime(t, fmt.Sprintf("%d jobs applied from %d files", jobs, len(files)), took)
+		}
+	})
+}
+
+func applyFiles(t *testing.T, b build, c *cluster.Cluster, namespace string, files []string) time.Duration {
 	var agents usage
 	var command, took time.Duration
 	// On a machine that does other things the leader may change, and nothing is
@@ -31,24 +38,28 @@ func applyFiles(t *testing.T, b build) {
 	cluster.Eventually(t, time.Minute, "the jobs are applied", func() error {
 		agents, command = used(t, c), withChildren(t)
 		start := time.Now()
-		if r := b.cli(t, c, c.Nodes[0], append([]string{"apply"}, files...)...); r.Code != 0 {
+		if r := b.cli(t, c, c.Nodes[0], append([]string{"apply", "--namespace", namespace}, files...)...); r.Code != 0 {
 			return fmt.Errorf("rota apply: status %d: %s", r.Code, r.Stderr)
 		}
 		took = time.Since(start)
 		return nil
 	})
-	b.recordTime(t, fmt.Sprintf("%d jobs applied from %d files", jobs, len(files)), took)
 	t.Logf("processor time: rota apply %s, agents %s", (withChildren(t) - command).Round(time.Millisecond), used(t, c).sub(agents).agents().Round(time.Millisecond))
+	return took
 }
 
 // TestApplyOneByOne: sixteen clients apply new jobs at the leader, one in each request.
-func TestApplyOneByOne(t *testing.T) { inTurns(t, 3, applyOneByOne) }
+func TestApplyOneByOne(t *testing.T) {
+	interleaved(t, 15, func(t *testing.T, b build) func(int) {
+		c := b.start(t, cluster.Options{})
+		return func(round int) { applyOneByOne(t, b, c, fmt.Sprint("round", round)) }
+	})
+}
 
-func applyOneByOne(t *testing.T, b build) {
+func applyOneByOne(t *testing.T, b build, c *cluster.Cluster, prefix string) {
 	const clients = 16
-	jobs := size(24_000, 160)
-	c := b.start(t, cluster.Options{})
-	list := specs(jobs, "one", fsm.Schedule{Cron: "0 3 * * *"}, fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"})
+	jobs := size(3200, 160)
+	list := specs(jobs, prefix, fsm.Schedule{Cron: "0 3 * * *"}, fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"})
 	leader, before := c.Leader().Client(), used(t, c)
 	var wg sync.WaitGroup
 	start := time.Now()

@@ -37,6 +37,9 @@ func size(large, small int) int {
 	return small
 }
 
+// roomy is a cluster whose capacity does not limit the number of concurrent runs.
+var roomy = cluster.Options{Args: []string{"--capacity", "10000"}}
+
 // perCall is how many jobs put applies in a call.
 const perCall = 1000
 
@@ -115,7 +118,7 @@ func TestEverySecond(t *testing.T) {
 // everySecond returns how late so many jobs start that are due every second.
 func everySecond(t *testing.T, b build, jobs int, jitter fsm.Duration) []time.Duration {
 	seconds := size(15, 2)
-	c := b.start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
+	c := b.start(t, roomy)
 	records := cluster.NewRecords(t).Unsynced() // what is measured is the program's own
 	sched := fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Jitter: jitter}
 	put(t, c.Client(0), specs(jobs, "tick", sched, records.Task("t", 0, 0)))
@@ -134,23 +137,25 @@ func perSecond(rate float64, n int) time.Duration {
 func TestBurst(t *testing.T) {
 	for _, p := range programs(t) {
 		t.Run(filepath.Base(p.path), func(t *testing.T) {
-			inTurns(t, 3, func(t *testing.T, b build) { burst(t, b, p) })
+			interleaved(t, 9, func(t *testing.T, b build) func(int) {
+				c := b.start(t, roomy)
+				return func(round int) { burst(t, b, c, p, fmt.Sprint("burst", round)) }
+			})
 		})
 	}
 }
 
-func burst(t *testing.T, b build, p program) {
+func burst(t *testing.T, b build, c *cluster.Cluster, p program, prefix string) {
 	jobs := size(1000, 50)
-	c := b.start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
 	floor := floorOf(t, p)
-	at := time.Now().Add(time.Duration(size(8, 4)) * time.Second).Truncate(time.Second)
+	at := time.Now().Add(time.Duration(size(5, 4)) * time.Second).Truncate(time.Second)
 	task := fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: p.path}
-	put(t, c.Client(0), specs(jobs, "burst", fsm.Schedule{At: []fsm.Time{model.At(at)}}, task))
+	put(t, c.Client(0), specs(jobs, prefix, fsm.Schedule{At: []fsm.Time{model.At(at)}}, task))
 	before := used(t, c)
 	cluster.Until(t, at.Add(2*perSecond(floor, jobs))) // a long list would take the processors from the starts
 	var late []time.Duration
 	gently(t, "every job has run", func() (err error) {
-		late, err = startedLate(t.Context(), c.Client(0), jobs)
+		late, err = startedLate(t.Context(), c.Client(0), model.At(at), jobs)
 		return err
 	})
 	last, ideal, spent := slices.Max(late), perSecond(floor, jobs), used(t, c).sub(before)
@@ -160,14 +165,16 @@ func burst(t *testing.T, b build, p program) {
 	logEach(t, spent, jobs)
 }
 
-// startedLate returns how late the runs started, once all have succeeded.
-func startedLate(ctx context.Context, client *api.Client, want int) (late []time.Duration, err error) {
-	list, err := client.Runs(ctx, api.RunFilter{State: fsm.RunSucceeded}, api.Page{PerPage: 10_000}, api.Read{})
+// startedLate returns how late the runs of a scheduled time started, once all have succeeded.
+func startedLate(ctx context.Context, client *api.Client, at model.Time, want int) (late []time.Duration, err error) {
+	list, err := client.Runs(ctx, api.RunFilter{State: fsm.RunSucceeded}, api.Page{PerPage: want}, api.Read{})
 	if err != nil {
 		return nil, err
 	}
 	for _, r := range list.Items {
-		late = append(late, r.StartedAt.Sub(r.ScheduledAt))
+		if r.ScheduledAt == at {
+			late = append(late, r.StartedAt.Sub(at))
+		}
 	}
 	if len(late) < want {
 		return nil, fmt.Errorf("%d of %d so far", len(late), want)
@@ -179,10 +186,12 @@ func startedLate(ctx context.Context, client *api.Client, want int) (late []time
 func TestTriggers(t *testing.T) {
 	for _, p := range programs(t) {
 		t.Run(filepath.Base(p.path), func(t *testing.T) {
-			inTurns(t, 5, func(t *testing.T, b build) {
-				c := b.start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
-				triggers(t, b, c, c.Leader(), "the leader", p)
-				triggers(t, b, c, c.Followers()[0], "a follower", p)
+			interleaved(t, 9, func(t *testing.T, b build) func(int) {
+				c := b.start(t, roomy)
+				return func(round int) {
+					triggers(t, b, c, c.Leader(), "the leader", p, fmt.Sprint("leader-", round))
+					triggers(t, b, c, c.Followers()[0], "a follower", p, fmt.Sprint("follower-", round))
+				}
 			})
 		})
 	}
@@ -190,16 +199,18 @@ func TestTriggers(t *testing.T) {
 
 // TestSecuredTriggers measures triggered runs in a cluster with a key file.
 func TestSecuredTriggers(t *testing.T) {
-	inTurns(t, 3, func(t *testing.T, b build) {
-		c := b.start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t), Args: []string{"--capacity", "10000"}})
-		triggers(t, b, c, c.Leader(), "the leader of a secured cluster", program{"/bin/true", "/bin/true"})
+	interleaved(t, 9, func(t *testing.T, b build) func(int) {
+		c := b.start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t), Args: roomy.Args})
+		return func(round int) {
+			triggers(t, b, c, c.Leader(), "the leader of a secured cluster", program{"/bin/true", "/bin/true"}, fmt.Sprint("leader-", round))
+		}
 	})
 }
 
-func triggers(t *testing.T, b build, c *cluster.Cluster, at *cluster.Node, where string, p program) {
-	runs, clients := size(3000, 60), 16
+func triggers(t *testing.T, b build, c *cluster.Cluster, at *cluster.Node, where string, p program, jobName string) {
+	runs, clients := size(2000, 60), 16
 	job := fsm.JobSpec{
-		Namespace: fsm.DefaultNamespace, Name: "at-" + at.Name,
+		Namespace: fsm.DefaultNamespace, Name: jobName,
 		Tasks:   []fsm.Task{{Name: "t", Driver: fsm.DriverExec, Command: p.path}},
 		History: fsm.History{Runs: 10_000},
 	}
@@ -295,7 +306,7 @@ func gently(t *testing.T, what string, cond func() error) {
 		if time.Now().Before(next) {
 			return errors.New("not looked yet")
 		}
-		defer func() { next = time.Now().Add(time.Second) }()
+		defer func() { next = time.Now().Add(time.Second / 2) }()
 		return cond()
 	})
 }

@@ -78,12 +78,29 @@ func schedule(rounds int) [][]build {
 	return list
 }
 
-// inTurns measures one build after the other. It suits measurements that saturate the processors.
+// inTurns measures one build after the other. It suits measurements that need a new cluster in each round.
 func inTurns(t *testing.T, rounds int, measure func(*testing.T, build)) {
 	t.Helper()
 	for round, builds := range schedule(rounds) {
 		for _, b := range builds {
 			t.Run(fmt.Sprintf("%s#%d", b, round+1), func(t *testing.T) { measure(t, b) })
+		}
+	}
+}
+
+// interleaved prepares both builds, and then lets them take short turns. The speed of a shared machine changes within
+// seconds, so this is the most precise way to compare measurements that saturate the processors.
+func interleaved(t *testing.T, rounds int, prepare func(*testing.T, build) (turn func(round int))) {
+	t.Helper()
+	var turns [2]func(int)
+	for round, builds := range schedule(rounds) {
+		if round == 0 {
+			for _, b := range builds {
+				turns[b] = prepare(t, b)
+			}
+		}
+		for _, b := range builds {
+			turns[b](round)
 		}
 	}
 }

@@ -119,7 +119,7 @@ func TestCosts(t *testing.T) {
 }
 
 func costsAt(t *testing.T, b build, jobs int, seconds time.Duration) {
-	c := b.start(t, cluster.Options{Args: []string{"--capacity", "10000"}})
+	c := b.start(t, roomy)
 	records := cluster.NewRecords(t).Unsynced() // what is measured is the program's own
 	list := specs(jobs, "tick", fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow}, records.Task("t", 0, 0))
 	put(t, c.Client(0), list)

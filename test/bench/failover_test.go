@@ -11,7 +11,7 @@ import (
 // the median of 25 elections by about a tenth.
 func TestFailoverOnALAN(t *testing.T) {
 	onlyAtFullSize(t)
-	inTurns(t, 2, func(t *testing.T, b build) {
+	inTurns(t, 1, func(t *testing.T, b build) {
 		c := b.start(t, cluster.Options{})
 		for _, fault := range []struct {
 			name       string

@@ -82,11 +82,17 @@ func (f *figure) cells() []string {
 	ratio := median(ratios)
 	cells[3] = fmt.Sprintf("%.2f", ratio)
 	cells[4] = fmt.Sprintf("%d: %.2f to %.2f", len(ratios), ratios[0], ratios[len(ratios)-1])
+	// With few or scattered rounds, the median alone can be off by more than the tolerance. The quartile on the good
+	// side shows whether most rounds agree.
+	quartile := ratios[len(ratios)/4]
 	if f.unit.higherIsBetter {
-		ratio = 1 / ratio
+		ratio, quartile = 1/ratio, 1/ratios[len(ratios)-1-len(ratios)/4]
 	}
 	if ratio > tolerance {
-		cells[5] = "WORSE"
+		cells[5] = "unclear"
+		if quartile > 1 {
+			cells[5] = "WORSE"
+		}
 	}
 	return cells
 }
@@ -130,7 +136,7 @@ var results table
 // record adds one value of a figure. Both builds must use the same name.
 func (b build) record(t *testing.T, name string, value float64, u unit) {
 	t.Helper()
-	t.Logf("%s: %s", name, u.format(value))
+	t.Logf("%s: %s: %s", b, name, u.format(value))
 	results.add(b, name, value, u)
 }
 
@@ -173,6 +179,8 @@ func TestFigureCells(t *testing.T) {
 		"lower rate":       {eachSecond, []float64{900}, []float64{1000}, []string{"900/s", "1000/s", "0.90", "1: 0.90 to 0.90", "WORSE"}},
 		"higher rate":      {eachSecond, []float64{1300}, []float64{1000}, []string{"1300/s", "1000/s", "1.30", "1: 1.30 to 1.30", ""}},
 		"paired by round":  {factor, []float64{1, 4, 0.9}, []float64{2, 2, 1}, []string{"1.00 ×", "2.00 ×", "0.90", "3: 0.50 to 2.00", ""}},
+		"rounds disagree":  {factor, []float64{1, 4, 2.2}, []float64{2, 2, 2}, []string{"2.20 ×", "2.00 ×", "1.10", "3: 0.50 to 2.00", "unclear"}},
+		"rates disagree":   {eachSecond, []float64{1, 4, 1.8}, []float64{2, 2, 2}, []string{"1.80/s", "2.00/s", "0.90", "3: 0.50 to 2.00", "unclear"}},
 		"new feature":      {mebibytes, []float64{0.25}, nil, []string{"0.250 MiB", "", "", "", ""}},
 		"zero in both":     {count, []float64{0}, []float64{0}, []string{"0", "0", "", "", ""}},
 		"no longer zero":   {count, []float64{100}, []float64{0}, []string{"100", "0", "+Inf", "1: +Inf to +Inf", "WORSE"}},

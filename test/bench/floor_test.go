@@ -53,7 +53,7 @@ func programs(t *testing.T) []program {
 // floorOf returns how many times a second this process can start a program and wait for it.
 func floorOf(t *testing.T, p program) float64 {
 	t.Helper()
-	n, start := size(2000, 100), time.Now()
+	n, start := size(1000, 100), time.Now()
 	inParallel(t, n, func() error { return exec.Command(p.path).Run() })
 	return float64(n) / time.Since(start).Seconds()
 }

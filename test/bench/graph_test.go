@@ -19,14 +19,16 @@ import (
 func TestGraphRun(t *testing.T) {
 	for _, p := range programs(t) {
 		t.Run(filepath.Base(p.path), func(t *testing.T) {
-			inTurns(t, 3, func(t *testing.T, b build) { graphRun(t, b, p) })
+			interleaved(t, 7, func(t *testing.T, b build) func(int) {
+				c := b.start(t, cluster.Options{})
+				return func(round int) { graphRun(t, b, c, p, round) }
+			})
 		})
 	}
 }
 
-func graphRun(t *testing.T, b build, p program) {
+func graphRun(t *testing.T, b build, c *cluster.Cluster, p program, round int) {
 	n := size(2000, 60)
-	c := b.start(t, cluster.Options{})
 	latest := floorOf(t, p)
 	for _, shape := range []struct {
 		name string
@@ -37,7 +39,7 @@ func graphRun(t *testing.T, b build, p program) {
 		for i := range shape.spec.Tasks {
 			shape.spec.Tasks[i].Command = p.path
 		}
-		shape.spec.Namespace, shape.spec.Name = fsm.DefaultNamespace, fmt.Sprintf("graph-%d", len(shape.name))
+		shape.spec.Namespace, shape.spec.Name = fsm.DefaultNamespace, fmt.Sprintf("graph-%d-%d", round, len(shape.name))
 		put(t, c.Client(0), []fsm.JobSpec{shape.spec})
 		leader := c.Leader()
 		before := used(t, c)
@@ -113,13 +115,17 @@ func sharded(n int) (s fsm.JobSpec) {
 
 // TestManyShards: shards without a process are placed, started and ended, and then listed. A cluster of the default
 // capacity holds 300 at a time.
-func TestManyShards(t *testing.T) { inTurns(t, 5, manyShards) }
+func TestManyShards(t *testing.T) {
+	interleaved(t, 9, func(t *testing.T, b build) func(int) {
+		c := b.start(t, cluster.Options{})
+		return func(round int) { manyShards(t, b, c, fmt.Sprint("many-", round)) }
+	})
+}
 
-func manyShards(t *testing.T, b build) {
+func manyShards(t *testing.T, b build, c *cluster.Cluster, name string) {
 	n := size(fsm.MaxShards, 400)
-	c := b.start(t, cluster.Options{})
 	spec := sharded(n)
-	spec.Namespace, spec.Name, spec.Tasks[0].Driver, spec.Tasks[0].Command = fsm.DefaultNamespace, "many", fsm.DriverNoop, ""
+	spec.Namespace, spec.Name, spec.Tasks[0].Driver, spec.Tasks[0].Command = fsm.DefaultNamespace, name, fsm.DriverNoop, ""
 	put(t, c.Client(0), []fsm.JobSpec{spec})
 	before := used(t, c)
 	took := timeOfRun(t, c.Leader().Client(), spec.Key())

@@ -13,7 +13,7 @@ import (
 // TestGrowth: the leader's processor time in a small cluster and in a large one. It grows no more than
 // linearly if a follower costs no more in the large one. Jobs run at the same rate in both, so that the
 // leader makes plans.
-func TestGrowth(t *testing.T) { inTurns(t, 2, growth) }
+func TestGrowth(t *testing.T) { inTurns(t, 1, growth) }
 
 func growth(t *testing.T, b build) {
 	const few = 3

@@ -33,8 +33,8 @@ func TestMicrobenchmarks(t *testing.T) {
 				binaries[b], dirs[b] = filepath.Join(t.TempDir(), "test"), filepath.Join(b.sources(t), m.pkg)
 				output(t, dirs[b], "go", "test", "-c", "-o", binaries[b])
 			}
-			inTurns(t, 5, func(t *testing.T, b build) {
-				out := output(t, dirs[b], binaries[b], "-test.run=^$", "-test.bench="+m.pattern, "-test.benchtime=300ms")
+			inTurns(t, 9, func(t *testing.T, b build) {
+				out := output(t, dirs[b], binaries[b], "-test.run=^$", "-test.bench="+m.pattern, "-test.benchtime=100ms")
 				lines := benchmarkLine.FindAllStringSubmatch(out, -1)
 				if len(lines) == 0 {
 					t.Fatalf("no benchmark matches %s:\n%s", m.pattern, out)
