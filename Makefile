@@ -187,7 +187,7 @@ fuzz: ## run every fuzz target for FUZZTIME each (default 30s)
 	done
 
 .PHONY: bench
-bench: ## measure every figure of docs/performance.md beside the previous release; BENCH selects tests
+bench: ## measure whole clusters beside the previous release; BENCH selects tests
 	ROTA_BENCH=full $(GO) test -count=1 -v -timeout 4h -run '$(BENCH)' $(TESTFLAGS) ./test/bench
 
 .PHONY: microbench
