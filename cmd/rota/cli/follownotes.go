@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -45,7 +46,8 @@ func (f *follower) noteWaits(run *api.Run) {
 		case task.Child != "":
 			note = fmt.Sprintf(`Task %s has called run %s; "rota logs %[2]s" prints its output.`, task.Name, task.Child)
 		case shard.Wait.Is(model.WaitApproval):
-			note = fmt.Sprintf(`Task %s waits for approval; decide with "rota approve %s %[1]s" or "rota reject %[2]s %[1]s".`, task.Name, run.ID)
+			note = fmt.Sprintf(`Task %s: %s Decide with "rota approve %s %[1]s" or "rota reject %[3]s %[1]s".`,
+				task.Name, sentence(cmp.Or(shard.Waiting, "waiting for approval")), run.ID)
 		case shard.Wait.Is(model.WaitRun) && shard.Wait.Time != 0:
 			note = fmt.Sprintf("Task %s: %s", task.Name, sentence(shard.Waiting))
 		}

@@ -92,3 +92,18 @@ func TestFewerDependenciesAreNoNewReason(t *testing.T) {
 		t.Errorf("the obstacles %q and %q differ", many.obstacle(), one.obstacle())
 	}
 }
+
+func TestFollowerShowsWhatIsToBeApproved(t *testing.T) {
+	run := stateOf(model.RunRunning, true)
+	task := &run.Tasks[0]
+	task.WaitDriver = model.DriverApproval
+	task.Items[0].Wait, task.Items[0].Waiting = &model.Wait{Kind: model.WaitApproval}, "waiting for approval (Ship it?)"
+	var notes strings.Builder
+	f := &follower{notes: &notes, announced: map[model.AttemptRef]bool{}}
+	f.noteWaits(&run)
+	f.noteWaits(&run)
+	want := fmt.Sprintf(`Task main: waiting for approval (Ship it?). Decide with "rota approve %s main" or "rota reject %[1]s main".`, run.ID)
+	if notes.String() != want+"\n" {
+		t.Errorf("got %q, want %q", notes.String(), want)
+	}
+}

@@ -163,12 +163,22 @@ func (a *app) sayStarted(cmd *cobra.Command, client *api.Client, run *api.Run, o
 	if run.Delayed() {
 		return a.sayRun(cmd, run, o.quiet, `%s "rota cancel %s" cancels it.`, delaySentence(run, a.now()), run.ID)
 	}
-	if !o.quiet && a.output != outputJSON {
-		if why := a.whyNotStarted(cmd.Context(), client, run.ID); why != "" {
-			return a.say(cmd, run, "Run %s of %s has been accepted and waits%s.", run.ID, run.JobKey(), render.Clean(why))
-		}
+	if o.quiet || a.output == outputJSON {
+		return a.say(cmd, run, "%s", run.ID)
 	}
-	return a.sayRun(cmd, run, o.quiet, "Run %s of %s has been %s.", run.ID, run.JobKey(), done)
+	return a.say(cmd, run, "%s", a.startSentence(cmd.Context(), client, run, o, done))
+}
+
+// startSentence says what was done with a run, or that the run was accepted if it does not start at once.
+func (a *app) startSentence(ctx context.Context, client *api.Client, run *api.Run, o runOptions, done string) string {
+	switch why := a.whyNotStarted(ctx, client, run.ID); {
+	case why == "":
+	case o.follow: // the follower explains the wait
+		done = "accepted"
+	default:
+		done = "accepted and waits" + render.Clean(why)
+	}
+	return fmt.Sprintf("Run %s of %s has been %s.", run.ID, run.JobKey(), done)
 }
 
 // startsWithin is how long a run may take to start before the command reports that it waits.
@@ -218,7 +228,7 @@ func (a *app) watchRun(cmd *cobra.Command, client *api.Client, started *api.Run,
 	case started.Delayed():
 		fmt.Fprintln(notes, delaySentence(started, a.now()))
 	default:
-		fmt.Fprintf(notes, "Run %s of %s has been %s.\n", started.ID, started.JobKey(), done)
+		fmt.Fprintln(notes, a.startSentence(cmd.Context(), client, started, o, done))
 	}
 	run, err := a.untilEnd(cmd, client, started.ID, o)
 	if err != nil {

@@ -132,6 +132,28 @@ func TestRunThatWaits(t *testing.T) {
 	}
 }
 
+func TestWatchedRunThatWaitsIsNotReportedAsStarted(t *testing.T) {
+	held := stateOf(model.RunPending, false)
+	held.Held = true
+	for flag, want := range map[string]string{"--wait": "accepted and waits until the job is resumed", "--follow": "accepted"} {
+		var reads atomic.Int64
+		serve(t, map[string]http.HandlerFunc{
+			"POST /v1/jobs/nightly/run": answer(201, held),
+			"GET /v1/runs/" + waitingID: func(w http.ResponseWriter, r *http.Request) {
+				if reads.Add(1) <= 2 { // the second read shows that nothing has changed
+					answer(200, held)(w, r)
+				} else {
+					answer(200, stateOf(model.RunCancelled, false))(w, r)
+				}
+			},
+		})
+		got := execute(t.Context(), "", "run", "nightly", flag)
+		if want = "Run " + waitingID + " of nightly has been " + want + ".\n"; !strings.HasPrefix(got.stderr, want) {
+			t.Errorf("%s: got %v, want %q first", flag, got, want)
+		}
+	}
+}
+
 // TestRunOfUnknownFate: the run is not started a second time.
 func TestRunOfUnknownFate(t *testing.T) {
 	var writes atomic.Int64
