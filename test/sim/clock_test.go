@@ -73,3 +73,22 @@ func TestOddClockLosesTheLeadership(t *testing.T) {
 		c.Report(c.Check("tick", from, from.Add(18*time.Second), CheckOptions{}))
 	})
 }
+
+// TestSlowRequestsDoNotAdvanceAFollowersClock delays the heartbeats of a follower, but not their responses. A follower
+// that used such a sample would be ahead of the leader by half of the delay.
+func TestSlowRequestsDoNotAdvanceAFollowersClock(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const delay = 40 * time.Millisecond
+		c := NewCluster(t, Options{})
+		c.Run(5 * time.Second)
+		leader, follower := c.Leader(), c.Nodes()[0]
+		if follower == leader {
+			follower = c.Nodes()[1]
+		}
+		c.Net.Delay(follower.IP, leader.IP, delay)
+		c.Run(3 * time.Second)
+		if ahead := follower.agent.Now().Sub(leader.agent.Now()); ahead > delay/4 {
+			t.Errorf("the follower's clock is %s ahead of the leader's", ahead)
+		}
+	})
+}
