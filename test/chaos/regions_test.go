@@ -69,24 +69,37 @@ func loseRegion(region string, lasting time.Duration) func(*testing.T, *rand.Ran
 		w.awaitLongerTimings()
 		w.applyLargeJobs()
 		work := w.startLongRun()
-		term, leader := w.highestTerm(kept), w.c.Leader()
+		term, leader := w.highest(termMetric, kept), w.c.Leader()
 		t.Logf("region %s is lost for %s; it has the leader: %v", region, lasting, slices.Contains(lost, leader))
 
 		cut := time.Now()
 		w.split(lost...)
 		w.judgeWrites(cut, writeUntil(t.Context(), kept, cut.Add(lasting)))
-		elections := w.highestTerm(kept) - term
+		elections := w.highest(termMetric, kept) - term
 		if t.Logf("  %d elections", elections); elections > mostElections {
 			t.Errorf("%d elections, promised are at most %d", elections, mostElections)
 		}
 		work.judge(w, lost, cut)
 
+		missed := w.highest(appliedMetric, kept) - w.highest(appliedMetric, lost)
+		t.Logf("  the lost region has missed %d entries", missed)
 		network.MendAll()
-		// The nodes that return have to fetch the whole log of the outage over the slow links.
-		w.recoveredWithin(recoverWithin+lasting/12, "the loss of region "+region, time.Now())
+		w.recoveredWithin(recoverWithin+catchUpTime(region, missed), "the loss of region "+region, time.Now())
 		network.SetAll(netswitch.Link{}) // the judge reads thousands of runs, one after another
 		w.judge()
 	}
+}
+
+// catchUpTime returns how long a node in a region may take to fetch missed entries over the region's longest link. The
+// leader sends one batch in each round trip. A batch has so many packets that it often loses one, and the
+// retransmission takes another round trip.
+func catchUpTime(region string, entries int) time.Duration {
+	const entriesInBatch = 64 // maxAppendEntries in package raftnode
+	var roundTrip time.Duration
+	for _, other := range regionLayout {
+		roundTrip = max(roundTrip, 2*regionLink(region, other).Delay)
+	}
+	return time.Duration(entries/entriesInBatch+1) * 2 * roundTrip
 }
 
 func outageOr(t *testing.T, otherwise time.Duration) time.Duration {
@@ -134,17 +147,20 @@ func (w *world) applyLargeJobs() {
 	w.t.Logf("an entry of 256 KiB is on every node after %s", time.Since(began).Round(time.Millisecond))
 }
 
-// highestTerm returns the highest Raft term of the nodes. Each election raises it, whether or not it finds a leader.
-func (w *world) highestTerm(nodes []*cluster.Node) (term int) {
+// The metrics by which the scenario measures an outage. Each election raises the term, whether or not it finds a leader.
+const termMetric, appliedMetric = "rota_raft_term", "rota_raft_applied_index"
+
+// highest returns the highest value of a metric among the nodes. The value must not be zero on any of them.
+func (w *world) highest(metric string, nodes []*cluster.Node) (value int) {
 	w.t.Helper()
 	for _, n := range nodes {
 		metrics, err := n.Metrics(w.t.Context())
-		if err != nil || metrics["rota_raft_term"] == 0 {
-			w.t.Fatalf("the term of %s: %v", n.Name, err)
+		if err != nil || metrics[metric] == 0 {
+			w.t.Fatalf("%s of %s: %v", metric, n.Name, err)
 		}
-		term = max(term, int(metrics["rota_raft_term"]))
+		value = max(value, int(metrics[metric]))
 	}
-	return term
+	return value
 }
 
 // write is one attempt to change a job.
@@ -213,6 +229,8 @@ func (w *world) startLongRun() longRun {
 	l := longRun{cluster.NewRecords(w.t), model.JobKey{Namespace: model.DefaultNamespace, Name: "long"}}
 	task := l.records.Task("main", 24*time.Hour, 0)
 	task.Shards = &model.Shards{Count: 2 * len(w.c.Nodes)}
+	task.Spreads = []model.Spread{{Attribute: "name", Weight: 100}} // otherwise a node that is busy with other jobs may get none
+	w.c.WaitReady()
 	cluster.Eventually(w.t, patience, "the long job", func() error {
 		client := w.c.Leader().Client()
 		if _, err := client.PutJobs(w.t.Context(), []model.JobSpec{{Namespace: l.job.Namespace, Name: l.job.Name, Tasks: []model.Task{task}}}, false); err != nil {
@@ -251,7 +269,9 @@ func (l longRun) judge(w *world, lost []*cluster.Node, cut time.Time) {
 		}
 	}
 	w.t.Logf("  %d lost shards have started again, the last after %s", len(onLost), brief(slowest))
-	if len(onLost) == 0 || slowest > restartWithin+slack() {
+	if len(onLost) == 0 {
+		w.t.Errorf("no shard of the long job was in the lost region; they began as follows: %+v", l.records.Begins(l.job.Name))
+	} else if slowest > restartWithin+slack() {
 		w.t.Errorf("%d lost shards started again after %s, promised are %s", len(onLost), slowest, restartWithin)
 	}
 }
