@@ -21,8 +21,8 @@ const maxSampleRTT = int64(100 * time.Millisecond)
 // good must still be followed.
 const sampleAging = 1000
 
-// precisionAging divides a sample's age to give the time by which its round trip counts as longer. The error is half of
-// the round trip, so this covers 5 ms a second: the leader's slew, and monotonic clocks that NTP speeds up or slows down.
+// precisionAging makes a kept sample's round trip count as longer, by 1/precisionAging of the sample's age. This is ten
+// times as fast as sampleAging, so that the sample is replaced soon even while NTP corrects a monotonic clock quickly.
 const precisionAging = 100
 
 // settled is for how long a leader's clock must have been the cluster's for its doubt
@@ -117,10 +117,9 @@ func (c *Clock) advance(now int64) int64 {
 	return c.base
 }
 
-// Sample takes the leader's time, uncorrected, out of a heartbeat's answer, sent and received
-// at the given mono instants. A leading clock ignores it. The answer was half of
-// the round trip on its way, but of a slow one nobody knows which half was: no
-// more than is tolerated counts, so that the clock is late rather than early.
+// Sample sets the clock from the leader's uncorrected time in the response to a heartbeat. sent and received are readings
+// of the monotonic clock. A leading clock ignores samples. The response is assumed to have taken half of the round trip,
+// but at most half of maxSampleRTT, so that the clock is late rather than early after a slow response.
 // A slow sample does not replace a recent quick one, unless it proves that this clock is ahead of the leader.
 func (c *Clock) Sample(leader model.Time, sent, received int64) {
 	c.SampleOf(0, leader, sent, received)

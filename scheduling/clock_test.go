@@ -269,7 +269,7 @@ func TestWhenASlowerSampleReplacesAQuickOne(t *testing.T) {
 		delay         time.Duration // of the slower response, according to the clock
 		taken         bool
 	}{
-		"the same source":     {first: 1, second: 1, age: time.Second},
+		"the same source":     {first: 1, second: 1, age: 7 * time.Second},
 		"another source":      {first: 1, second: 2, age: time.Second, taken: true},
 		"an unknown source":   {age: time.Second, taken: true},
 		"an old sample":       {first: 1, second: 1, age: 8 * time.Second, taken: true},
