@@ -174,7 +174,7 @@ func (w *world) recovered(what string, healed time.Time) {
 // recoveredWithin is recovered with another limit.
 func (w *world) recoveredWithin(limit time.Duration, what string, healed time.Time) {
 	w.t.Helper()
-	ctx, cancel := context.WithTimeout(w.t.Context(), patience)
+	ctx, cancel := context.WithTimeout(w.t.Context(), limit+patience)
 	defer cancel()
 	leader := w.stage(ctx, "a leader that all name", func() error {
 		_, err := w.c.CurrentLeader(ctx)
@@ -184,7 +184,7 @@ func (w *world) recoveredWithin(limit time.Duration, what string, healed time.Ti
 	same := w.stage(ctx, "equal indexes", func() error { return w.caughtUp(ctx, &goal) })
 	fires := w.stage(ctx, "a fire on time", func() error { return w.fireOnTime(healed) })
 	if ctx.Err() != nil {
-		w.t.Fatalf("%s: not recovered within %s", what, patience)
+		w.t.Fatalf("%s: not recovered within %s", what, limit+patience)
 	}
 	w.t.Logf("  %s: healed; one leader after %s, equal indexes after %s, fires on time after %s", what,
 		leader.Sub(healed).Round(time.Millisecond), same.Sub(healed).Round(time.Millisecond), fires.Sub(healed).Round(time.Millisecond))
