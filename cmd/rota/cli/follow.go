@@ -85,6 +85,8 @@ type follower struct {
 	shown map[model.AttemptRef]bool
 	// announced are the attempts of which a note says when the next one starts.
 	announced map[model.AttemptRef]bool
+	// questioned holds the approvals whose messages have been printed.
+	questioned map[model.AttemptRef]bool
 	// explained holds the reported reasons for waiting.
 	explained map[taskTry][]string
 	blocked   blockedSince
@@ -137,6 +139,7 @@ func newAttempt(shard *api.Shard, node string, a *model.Attempt) attempt {
 // follow prints until the run has ended, and returns it.
 func (f *follower) follow(ctx context.Context, id string) (api.Run, error) {
 	f.shown, f.announced, f.explained = map[model.AttemptRef]bool{}, map[model.AttemptRef]bool{}, map[taskTry][]string{}
+	f.questioned = map[model.AttemptRef]bool{}
 	start := followStart{query: f.query, began: f.now()}
 	read := api.Read{Wait: blockFor}
 	for first := true; ; first = false {

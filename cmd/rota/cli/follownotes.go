@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -46,8 +45,8 @@ func (f *follower) noteWaits(run *api.Run) {
 		case task.Child != "":
 			note = fmt.Sprintf(`Task %s has called run %s; "rota logs %[2]s" prints its output.`, task.Name, task.Child)
 		case shard.Wait.Is(model.WaitApproval):
-			note = fmt.Sprintf(`Task %s: %s Decide with "rota approve %s %[1]s" or "rota reject %[3]s %[1]s".`,
-				task.Name, sentence(cmp.Or(shard.Waiting, "waiting for approval")), run.ID)
+			f.noteQuestion(shard)
+			note = fmt.Sprintf(`Task %s waits for approval; decide with "rota approve %s %[1]s" or "rota reject %[2]s %[1]s".`, task.Name, run.ID)
 		case shard.Wait.Is(model.WaitRun) && shard.Wait.Time != 0:
 			note = fmt.Sprintf("Task %s: %s", task.Name, sentence(shard.Waiting))
 		}
@@ -55,6 +54,14 @@ func (f *follower) noteWaits(run *api.Run) {
 			f.announced[ref] = true
 			fmt.Fprintln(f.notes, render.Clean(note))
 		}
+	}
+}
+
+// noteQuestion prints the message of an approval once. The leader evaluates the message after the wait has begun.
+func (f *follower) noteQuestion(shard *api.Shard) {
+	if ref := shard.Ref(); shard.Wait.Message != "" && !f.questioned[ref] && (f.want == nil || f.want(attempt{ref: ref})) {
+		f.questioned[ref] = true
+		fmt.Fprintf(f.notes, "Task %s asks: %s\n", shard.Task, render.Clean(shard.Wait.Message))
 	}
 }
 

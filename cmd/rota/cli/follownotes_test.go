@@ -93,17 +93,18 @@ func TestFewerDependenciesAreNoNewReason(t *testing.T) {
 	}
 }
 
-func TestFollowerShowsWhatIsToBeApproved(t *testing.T) {
+func TestFollowerShowsAQuestionThatIsEvaluatedLater(t *testing.T) {
 	run := stateOf(model.RunRunning, true)
-	task := &run.Tasks[0]
-	task.WaitDriver = model.DriverApproval
-	task.Items[0].Wait, task.Items[0].Waiting = &model.Wait{Kind: model.WaitApproval}, "waiting for approval (Ship it?)"
+	task, wait := &run.Tasks[0], &model.Wait{Kind: model.WaitApproval}
+	task.WaitDriver, task.Items[0].Wait = model.DriverApproval, wait
 	var notes strings.Builder
-	f := &follower{notes: &notes, announced: map[model.AttemptRef]bool{}}
+	f := &follower{notes: &notes, announced: map[model.AttemptRef]bool{}, questioned: map[model.AttemptRef]bool{}}
+	f.noteWaits(&run)
+	wait.Message = "Ship it?"
 	f.noteWaits(&run)
 	f.noteWaits(&run)
-	want := fmt.Sprintf(`Task main: waiting for approval (Ship it?). Decide with "rota approve %s main" or "rota reject %[1]s main".`, run.ID)
-	if notes.String() != want+"\n" {
+	want := fmt.Sprintf(`Task main waits for approval; decide with "rota approve %s main" or "rota reject %[1]s main".`, run.ID)
+	if want += "\nTask main asks: Ship it?\n"; notes.String() != want {
 		t.Errorf("got %q, want %q", notes.String(), want)
 	}
 }

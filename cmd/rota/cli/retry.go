@@ -37,7 +37,8 @@ has the same trigger, scheduled time, day and given parameters, and its result c
 for that time.
 
 A retry is refused while another run of the job is active, unless the overlap policy
-allows both. --dry-run does not check this.`
+is "allow". --dry-run does not check this. With --latest, the overlap policy applies as it
+does to any new run.`
 
 // retryOptions are the flags of rota retry.
 type retryOptions struct {

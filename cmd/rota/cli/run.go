@@ -171,7 +171,7 @@ func (a *app) sayStarted(cmd *cobra.Command, client *api.Client, run *api.Run, o
 
 // startSentence says what was done with a run, or that the run was accepted if it does not start at once.
 func (a *app) startSentence(ctx context.Context, client *api.Client, run *api.Run, o runOptions, done string) string {
-	switch why := a.whyNotStarted(ctx, client, run.ID); {
+	switch why := a.whyNotStarted(ctx, client, run); {
 	case why == "":
 	case o.follow: // the follower explains the wait
 		done = "accepted"
@@ -184,14 +184,14 @@ func (a *app) startSentence(ctx context.Context, client *api.Client, run *api.Ru
 // startsWithin is how long a run may take to start before the command reports that it waits.
 const startsWithin = time.Second
 
-// whyNotStarted says what a run waits for that does not start at once, to stand behind "waits";
-// "" if it has started, or the reason is not known.
-func (a *app) whyNotStarted(ctx context.Context, client *api.Client, id string) string {
+// whyNotStarted returns why a run does not start at once, as text that follows the word "waits". It returns "" if the run
+// has started or the reason is unknown.
+func (a *app) whyNotStarted(ctx context.Context, client *api.Client, requested *api.Run) string {
 	ctx, cancel := context.WithTimeout(ctx, startsWithin)
 	defer cancel()
-	why, after := "", uint64(0)
+	why, after := reasonToWait(requested, a.zone()), uint64(0)
 	for {
-		run, index, err := client.Run(ctx, id, api.Read{After: after, Wait: startsWithin})
+		run, index, err := client.Run(ctx, requested.ID, api.Read{After: after, Wait: startsWithin})
 		switch {
 		case err != nil:
 			return why
@@ -231,6 +231,9 @@ func (a *app) watchRun(cmd *cobra.Command, client *api.Client, started *api.Run,
 		fmt.Fprintln(notes, a.startSentence(cmd.Context(), client, started, o, done))
 	}
 	run, err := a.untilEnd(cmd, client, started.ID, o)
+	if api.ErrorCode(err) == api.CodeNotFound {
+		return runIsGone(started.ID)
+	}
 	if err != nil {
 		if errors.Is(err, context.Canceled) {
 			fmt.Fprintf(notes, "The run continues; \"rota cancel %s\" stops it.\n", started.ID)

@@ -73,9 +73,10 @@ func TestRunWaits(t *testing.T) {
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
+			running := stateOf(model.RunRunning, true) // it is read once to report the start, and again by the wait
 			serve(t, map[string]http.HandlerFunc{
 				"POST /v1/jobs/nightly/run":           answer(201, stateOf(model.RunPending, false)),
-				"GET /v1/runs/" + waitingID:           progress(stateOf(model.RunPending, false), stateOf(model.RunRunning, true), stateOf(tt.end, true)),
+				"GET /v1/runs/" + waitingID:           progress(stateOf(model.RunPending, false), running, running, stateOf(tt.end, true)),
 				"GET /v1/runs/" + waitingID + "/logs": func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "the output") },
 			})
 			if got := execute(t.Context(), "", strings.Fields(tt.args)...); got != tt.want {
@@ -103,7 +104,7 @@ func TestWaitOutlastsAnElection(t *testing.T) {
 			}
 		},
 	})
-	if got := execute(t.Context(), "", "run", "nightly", "--wait"); got.code != 0 || reads.Load() != 4 {
+	if got := execute(t.Context(), "", "run", "nightly", "--wait", "-q"); got.code != 0 || reads.Load() != 4 {
 		t.Errorf("%d reads, the last for the shards: %v", reads.Load(), got)
 	}
 }
@@ -140,8 +141,8 @@ func TestWatchedRunThatWaitsIsNotReportedAsStarted(t *testing.T) {
 		serve(t, map[string]http.HandlerFunc{
 			"POST /v1/jobs/nightly/run": answer(201, held),
 			"GET /v1/runs/" + waitingID: func(w http.ResponseWriter, r *http.Request) {
-				if reads.Add(1) <= 2 { // the second read shows that nothing has changed
-					answer(200, held)(w, r)
+				if reads.Add(1) == 1 {
+					refuse(503, api.CodeNoLeader, "no leader")(w, r)
 				} else {
 					answer(200, stateOf(model.RunCancelled, false))(w, r)
 				}
@@ -150,6 +151,18 @@ func TestWatchedRunThatWaitsIsNotReportedAsStarted(t *testing.T) {
 		got := execute(t.Context(), "", "run", "nightly", flag)
 		if want = "Run " + waitingID + " of nightly has been " + want + ".\n"; !strings.HasPrefix(got.stderr, want) {
 			t.Errorf("%s: got %v, want %q first", flag, got, want)
+		}
+	}
+}
+
+func TestWatchedRunIsDeletedBeforeTheFirstRead(t *testing.T) {
+	serve(t, map[string]http.HandlerFunc{
+		"POST /v1/jobs/nightly/run": answer(201, stateOf(model.RunPending, false)),
+		"GET /v1/runs/" + waitingID: refuse(404, api.CodeNotFound, "check the name"),
+	})
+	for _, flag := range []string{"--wait", "--follow"} {
+		if got := execute(t.Context(), "", "run", "nightly", flag); got.code != 1 || !strings.Contains(got.stderr, "no longer exists: its job was deleted") {
+			t.Errorf("%s: got %v", flag, got)
 		}
 	}
 }
