@@ -30,6 +30,7 @@ func (st *state) finishLoading() {
 			st.cataloger.Update(nil, row)
 		}
 	}
+	st.cataloger.Compact()
 }
 
 // fireLoader makes each page of the ledger once, as long as fires come in order. Any rota writes them so.

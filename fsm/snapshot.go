@@ -151,6 +151,7 @@ type rowReader struct {
 	row   []byte
 	large bytes.Buffer
 	fires plainFires
+	texts sharedTexts
 }
 
 func (r *rowReader) read(obj any) error {
@@ -168,7 +169,11 @@ func (r *rowReader) decode(t rowType) (any, error) {
 		}
 	}
 	obj := t.fresh()
-	return obj, model.Unmarshal(r.row, obj)
+	if err := model.Unmarshal(r.row, obj); err != nil {
+		return nil, err
+	}
+	r.texts.shareIn(obj)
+	return obj, nil
 }
 
 // next reads the bytes of a row.
@@ -208,7 +213,7 @@ func readSnapshot(r io.Reader, st *state) error {
 // readRows reads a snapshot and hands over its rows one by one, each newly made. Those of the
 // tables to skip are not looked into.
 func readRows(r io.Reader, take func(table table, obj any) error, skip ...table) (snapshotHeader, error) {
-	rows := &rowReader{r: bufio.NewReaderSize(r, 1<<16)}
+	rows := &rowReader{r: bufio.NewReaderSize(r, 1<<16), texts: sharedTexts{}}
 	var h snapshotHeader
 	if err := rows.read(&h); err != nil {
 		return h, fmt.Errorf("%w: header: %w", ErrMalformed, err)

@@ -4,6 +4,7 @@ import (
 	"github.com/tidwall/btree"
 
 	"github.com/rota-scheduler/rota/fsm/ledger"
+	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -55,6 +56,20 @@ func (w *Writer) Publish() *Catalog {
 		clear(w.fresh)
 	}
 	return w.published
+}
+
+// Compact rebuilds the indexes with full nodes. Loading a snapshot leaves about two thirds of their space unused.
+func (w *Writer) Compact() {
+	w.draft.jobs, w.draft.pages, w.draft.runs = compact(w.draft.jobs, lessJob), compact(w.draft.pages, lessPage), compact(w.draft.runs, lessRun)
+	w.published = nil
+}
+
+func compact[E any](tree *btree.BTreeG[E], less func(a, b E) bool) *btree.BTreeG[E] {
+	full := newTree(less)
+	for entry := range memstore.Interleaved(tree.Items()) {
+		full.Set(entry)
+	}
+	return full
 }
 
 // Update takes the change of a row of any table, or of a page of the ledger. before is nil if it is new, after if it is removed.

@@ -17,7 +17,9 @@ func TestPublishedJobsNeverChange(t *testing.T) {
 		published := map[*Catalog]map[string]*model.Job{}
 		for range rapid.IntRange(1, 40).Draw(t, "steps") {
 			name := fmt.Sprint(rapid.IntRange(0, 3).Draw(t, "job"))
-			switch action := rapid.IntRange(0, 2).Draw(t, "action"); {
+			switch action := rapid.IntRange(0, 3).Draw(t, "action"); {
+			case action == 3:
+				w.Compact()
 			case action == 0:
 				published[w.Publish()] = maps.Clone(rows)
 			case action == 1 && rows[name] != nil:

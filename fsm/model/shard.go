@@ -89,6 +89,8 @@ type Attempt struct {
 	Tail []byte `codec:"t,omitempty" json:"tail,omitempty"`
 	// Truncated is true if the attempt printed more output than tail contains.
 	Truncated bool `codec:"tr,omitempty" json:"truncated,omitempty"`
+	// WasIdle is true once the attempt has reached the idle_timeout of a task whose on_idle is alert.
+	WasIdle bool `codec:"wi,omitempty" json:"was_idle,omitempty"`
 	// Awaited is set while the attempt counts as lost and its node may still report a result. Void, if set, says why
 	// that result can no longer count.
 	Awaited bool   `codec:"aw,omitempty" json:"-"`
@@ -97,8 +99,6 @@ type Attempt struct {
 	Late *LateResult `codec:"lr,omitempty" json:"late_result,omitempty"`
 	// ReplacedUpTo is the number of the last replacement that was dropped because the late result counted.
 	ReplacedUpTo int `codec:"ru,omitempty" json:"-"`
-	// WasIdle is true once the attempt has reached the idle_timeout of a task whose on_idle is alert.
-	WasIdle bool `codec:"wi,omitempty" json:"was_idle,omitempty"`
 	// Call describes the call of a handler. It is set only for the xxl-job driver.
 	Call *HandlerCall `codec:"hc,omitempty" json:"call,omitempty"`
 }
@@ -134,11 +134,11 @@ type Shard struct {
 	Known bool `codec:"k,omitempty" json:"known,omitempty"`
 	// Maybe is true if an attempt may have started, and there is no proof either way.
 	Maybe bool `codec:"m,omitempty" json:"maybe,omitempty"`
-	// Losses is the number of attempts that were lost with their node.
-	Losses int `codec:"l,omitempty" json:"losses,omitempty"`
 	// Uncut is true if the task has one shard for each eligible node, and the leader has not yet determined those
 	// nodes. Until then, this is the task's only shard, and it stays pending.
 	Uncut bool `codec:"uc,omitempty" json:"-"`
+	// Losses is the number of attempts that were lost with their node.
+	Losses int `codec:"l,omitempty" json:"losses,omitempty"`
 	// Among lists the nodes that are eligible for the gate of a per_node task. The gate becomes the shard of the node
 	// on which it starts.
 	Among []string `codec:"am,omitempty" json:"-"`
@@ -163,13 +163,6 @@ type Shard struct {
 	Label string `codec:"la,omitempty" json:"name,omitempty"`
 	// Deferred is true if the shard is pending and is held back by its task's max_parallel.
 	Deferred bool `codec:"df,omitempty" json:"deferred,omitempty"`
-	// Offered is set while the current attempt is being retracted in favor of the late result of an earlier one.
-	Offered *OfferedResult `codec:"of,omitempty" json:"-"`
-	// Wait describes the event that a pending shard waits for, if that is not a node. The shard is not placed until the
-	// event occurs.
-	Wait *Wait `codec:"wt,omitempty" json:"wait,omitempty"`
-	// PollUntil is the time at which a polling shard times out. It is set by the first result "not yet".
-	PollUntil Time `codec:"pu,omitempty" json:"poll_until,omitzero"`
 	// Opener is true if the next attempt starts no process. It only lets a node decide whether the run starts, or
 	// chooses the node of the workspace. Afterwards the shard begins to wait.
 	//
@@ -177,6 +170,13 @@ type Shard struct {
 	Opener bool `codec:"op,omitempty" json:"opener,omitempty"`
 	// InWorkspace is set if the shard must run on the node of its run's workspace.
 	InWorkspace bool `codec:"ws,omitempty" json:"-"`
+	// Offered is set while the current attempt is being retracted in favor of the late result of an earlier one.
+	Offered *OfferedResult `codec:"of,omitempty" json:"-"`
+	// Wait describes the event that a pending shard waits for, if that is not a node. The shard is not placed until the
+	// event occurs.
+	Wait *Wait `codec:"wt,omitempty" json:"wait,omitempty"`
+	// PollUntil is the time at which a polling shard times out. It is set by the first result "not yet".
+	PollUntil Time `codec:"pu,omitempty" json:"poll_until,omitzero"`
 	// App is the executor app that the shard's attempts call, and Executor the executor that a broadcast has given it.
 	App      string `codec:"ap,omitempty" json:"-"`
 	Executor string `codec:"ex,omitempty" json:"-"`

@@ -165,7 +165,7 @@ var allowed = map[string][]string{
 	"membership":        {"transport/dnsname", "transport/tick", "transport/atomicfile"},
 	"membership/memnet": {},
 	"fsm":               {"fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger", "fsm/memstore", "fsm/internal/..."},
-	"fsm/catalog":       {"fsm/model", "fsm/ledger"},
+	"fsm/catalog":       {"fsm/model", "fsm/ledger", "fsm/memstore"},
 	"fsm/ledger":        {"fsm/model"},
 	"fsm/memstore":      {},
 	"fsm/nodestate":     {"fsm", "fsm/model"},
