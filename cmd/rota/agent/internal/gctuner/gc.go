@@ -23,9 +23,11 @@ const (
 	calmRoom = 24 << 20
 	busyGap  = 5 * time.Second
 	busyRoom = 128 << 20
-	// busyRoom is reduced so that the heap stays below busyHeap. Otherwise a large request could exceed the documented
-	// memory limit.
-	busyHeap = 224 << 20
+	// busyRoom is reduced so that the heap exceeds the agent's state by less than busyHeap. Otherwise a large request
+	// could exceed the documented memory limit. Live memory counts as state if it has grown by at most stateGrowth
+	// bytes a second.
+	busyHeap    = 208 << 20
+	stateGrowth = 2 << 20
 
 	// minHeap is the live heap that Go assumes at least when it applies GOGC; see https://go.dev/doc/gc-guide#GOGC.
 	minHeap = 4 << 20
@@ -47,6 +49,7 @@ type garbage struct {
 	// Only collected uses these fields, and its calls do not overlap.
 	last      time.Time
 	allocated uint64
+	state     uint64
 }
 
 // Start begins tuning and returns a function that must be called when the agent ends. If GOGC is set, Start does
@@ -79,15 +82,22 @@ func (g *garbage) collected() {
 		return
 	}
 	now, h := time.Now(), readHeap()
-	debug.SetGCPercent(percent(h.live, h.allocated-g.allocated, now.Sub(g.last)))
+	g.state = stateOf(h.live, g.state, now.Sub(g.last))
+	debug.SetGCPercent(percent(h.live, g.state, h.allocated-g.allocated, now.Sub(g.last)))
 	g.last, g.allocated = now, h.allocated
 	g.await()
 }
 
-// percent returns the GOGC for a heap with that many live bytes, in which that many were allocated within a period.
-func percent(live, allocated uint64, within time.Duration) int {
+// stateOf returns how many of the live bytes count as state, given the result for the previous collection and the time
+// since then. A long pause counts as busyGap, because a request may have begun at its end.
+func stateOf(live, previous uint64, since time.Duration) uint64 {
+	return min(live, previous+uint64(stateGrowth*min(since, busyGap).Seconds()))
+}
+
+// percent returns the GOGC for a heap. state is a part of live, and allocated is the amount allocated within a period.
+func percent(live, state, allocated uint64, within time.Duration) int {
 	rate := float64(allocated) / max(within.Seconds(), 1e-3)
-	room := max(min(rate*calmGap.Seconds(), calmRoom), min(rate*busyGap.Seconds(), busyRoom, busyHeap-float64(live)))
+	room := max(min(rate*calmGap.Seconds(), calmRoom), min(rate*busyGap.Seconds(), busyRoom, busyHeap-float64(live-state)))
 	return max(gcPercent, int(100*room/float64(max(live, minHeap))))
 }
 

@@ -24,11 +24,32 @@ func TestGarbagePercent(t *testing.T) {
 		"busy":               {40 * mib, 10 * mib, 500 * time.Millisecond, 250},
 		"very busy":          {64 * mib, 90 * mib, 90 * time.Millisecond, 200},
 		"busy with much":     {400 * mib, 280 * mib, 600 * time.Millisecond, gcPercent},
-		"near the limit":     {128 * mib, 280 * mib, 600 * time.Millisecond, 75},
+		"near the limit":     {112 * mib, 280 * mib, 600 * time.Millisecond, 85},
 		"no time has passed": {32 * mib, mib, 0, 400},
 		"nothing live yet":   {0, 0, time.Second, gcPercent},
 	} {
-		if got := percent(c.live, c.allocated, c.within); got != c.want {
+		if got := percent(c.live, 0, c.allocated, c.within); got != c.want {
+			t.Errorf("%s: %d%%, want %d%%", name, got, c.want)
+		}
+	}
+}
+
+func TestOnlySuddenGrowthReducesTheRoom(t *testing.T) {
+	const mib, live = 1 << 20, 160 << 20
+	for name, c := range map[string]struct {
+		collections uint64
+		gap         time.Duration
+		want        int
+	}{
+		"state that grows slowly":         {160, time.Second, 80},
+		"a large request":                 {8, 300 * time.Millisecond, gcPercent},
+		"a large request after idle time": {1, 2 * time.Minute, gcPercent},
+	} {
+		var state uint64
+		for i := range c.collections {
+			state = stateOf((i+1)*live/c.collections, state, c.gap)
+		}
+		if got := percent(live, state, 200*mib, time.Second); got != c.want {
 			t.Errorf("%s: %d%%, want %d%%", name, got, c.want)
 		}
 	}
