@@ -30,9 +30,15 @@ func (db *DB) Compact() {
 			entries = append(entries, entry{key, row})
 			return true
 		})
-		db.draft.trees[i] = newTree()
+		full := newTree()
 		for e := range Interleaved(entries) {
-			db.draft.trees[i].Set(e.key, e.row)
+			full.Set(e.key, e.row)
+		}
+		// The nodes lie among the arrays that they have outgrown, and would keep that memory from being returned to the
+		// operating system. A write to a copy of the tree moves the nodes on its path.
+		db.draft.trees[i] = full.Copy()
+		for j := 0; j < len(entries); j += degree {
+			db.draft.trees[i].Set(entries[j].key, entries[j].row)
 		}
 	}
 }
