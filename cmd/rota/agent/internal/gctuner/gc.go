@@ -18,12 +18,13 @@ const (
 
 	// The heap of a small cluster has only a few megabytes, so a fixed percentage would make a busy agent collect
 	// dozens of times a second. The agent therefore gets room for the garbage of calmGap, up to calmRoom, or for that
-	// of busyGap, up to busyRoom, whichever is larger.
+	// of busyGap, up to busyRoom, whichever is larger. Each collection has to scan the agent's state, so the size of
+	// that state is added to busyRoom.
 	calmGap  = 10 * time.Second
 	calmRoom = 24 << 20
 	busyGap  = 5 * time.Second
 	busyRoom = 128 << 20
-	// busyRoom is reduced so that the heap exceeds the agent's state by less than busyHeap. Otherwise a large request
+	// The room is reduced so that the heap exceeds the agent's state by less than busyHeap. Otherwise a large request
 	// could exceed the documented memory limit. Live memory counts as state if it has grown by at most stateGrowth
 	// bytes a second.
 	busyHeap    = 208 << 20
@@ -97,7 +98,7 @@ func stateOf(live, previous uint64, since time.Duration) uint64 {
 // percent returns the GOGC for a heap. state is a part of live, and allocated is the amount allocated within a period.
 func percent(live, state, allocated uint64, within time.Duration) int {
 	rate := float64(allocated) / max(within.Seconds(), 1e-3)
-	room := max(min(rate*calmGap.Seconds(), calmRoom), min(rate*busyGap.Seconds(), busyRoom, busyHeap-float64(live-state)))
+	room := max(min(rate*calmGap.Seconds(), calmRoom), min(rate*busyGap.Seconds(), busyRoom+float64(state), busyHeap-float64(live-state)))
 	return max(gcPercent, int(100*room/float64(max(live, minHeap))))
 }
 

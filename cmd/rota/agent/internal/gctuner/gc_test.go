@@ -41,7 +41,7 @@ func TestOnlySuddenGrowthReducesTheRoom(t *testing.T) {
 		gap         time.Duration
 		want        int
 	}{
-		"state that grows slowly":         {160, time.Second, 80},
+		"state that grows slowly":         {160, time.Second, 130},
 		"a large request":                 {8, 300 * time.Millisecond, gcPercent},
 		"a large request after idle time": {1, 2 * time.Minute, gcPercent},
 	} {
