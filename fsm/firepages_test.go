@@ -37,6 +37,9 @@ func pagedRow(job model.JobKey, at model.Time, kind int) *model.Fire {
 		f.Outcome, f.Reason, f.Until, f.Count, f.Cause = model.OutcomeSkipped, model.ReasonMissed, at+90, 3, &model.Cause{Kind: model.CauseNoLeader}
 	case 1:
 		f.Outcome, f.Reason = model.OutcomeSkipped, model.SkipReasons()[int(at)%len(model.SkipReasons())]
+	case 2:
+		f.Outcome, f.RunID, f.Result, f.StartedAt, f.EndedAt = model.OutcomeRan, FireRunID(job, 1, at), model.RunFailed, at+1, at+2
+		f.Version, f.Schedule, f.Failure = uint64(at)<<(at%64), int(at%3), &model.Cause{Kind: model.CauseExit, ExitCode: 1}
 	default:
 		f.Outcome, f.RunID, f.Result, f.StartedAt, f.EndedAt = model.OutcomeRan, FireRunID(job, 1, at), model.RunSucceeded, at+1, at+model.Time(kind)
 	}

@@ -20,8 +20,8 @@ const (
 	many kind = 1 << (classBits + iota)
 	healed
 	late
-	// whole: the body is the row as a snapshot has it, less the name of its job; with many, behind its last time.
-	// Without whole, see appendPlain.
+	// whole: the body is the row as a snapshot has it, less its job and its time; with many, behind its last time.
+	// Without whole, the body has the plain fields, which the encoding of any other fields follows.
 	whole
 )
 
@@ -48,28 +48,45 @@ func pack(body []byte, f *model.Fire) (kind, []byte) {
 	if f.Late() {
 		k |= late
 	}
-	// Whatever a row has, in fields of today or later ones: the short form is taken only if all of it comes back.
-	if plain, ok := appendPlain(body, f); ok && unpack(f.JobKey(), f.ScheduledAt, k, plain[len(body):]) == *f {
-		return k, plain
+	if plain, ok := appendPlain(body, f); ok && k&many == 0 {
+		// The short form is used only if it gives back every field, including fields that are added later.
+		read := unpack(f.JobKey(), f.ScheduledAt, k, plain[len(body):])
+		if read == *f {
+			return k, plain
+		}
+		if withPlain(*f, &read) == *f {
+			return k, model.Append(plain, new(withPlain(*f, &model.Fire{})))
+		}
 	}
 	k |= whole
 	if k&many != 0 {
 		body = binary.BigEndian.AppendUint64(body, uint64(f.Last())) //nolint:gosec // lastOf turns it back
 	}
 	nameless := *f
-	nameless.Namespace, nameless.Job = "", ""
+	nameless.Namespace, nameless.Job, nameless.ScheduledAt = "", "", 0
 	return k, model.Append(body, &nameless)
 }
 
-// appendPlain appends what a fire has that made a run, and about which there is nothing else to say.
+// withPlain returns f with the plain fields of another row. Those are the fields of a successful run that started on time.
+func withPlain(f model.Fire, plain *model.Fire) model.Fire {
+	f.Namespace, f.Job, f.ScheduledAt, f.Version, f.Schedule = plain.Namespace, plain.Job, plain.ScheduledAt, plain.Version, plain.Schedule
+	f.Outcome, f.Reason, f.Result = plain.Outcome, plain.Reason, plain.Result
+	f.RunID, f.StartedAt, f.EndedAt = plain.RunID, plain.StartedAt, plain.EndedAt
+	return f
+}
+
+// appendPlain appends the plain fields that the page and the kind do not hold. It reports false if the row has no run.
 func appendPlain(b []byte, f *model.Fire) ([]byte, bool) {
 	id, err := ulid.Parse(f.RunID)
 	if err != nil {
 		return b, false
 	}
 	b = append(b, id[idTimeBytes:]...)
-	b = binary.AppendUvarint(b, f.Version)
-	b = binary.AppendVarint(b, int64(f.Schedule))
+	if f.Schedule == 0 { // the lowest bit says whether a schedule follows, because most jobs have only one
+		b = binary.AppendUvarint(b, f.Version<<1)
+	} else {
+		b = binary.AppendVarint(binary.AppendUvarint(b, f.Version<<1|1), int64(f.Schedule))
+	}
 	b = binary.AppendVarint(b, int64(f.StartedAt-f.ScheduledAt))
 	return binary.AppendVarint(b, int64(f.EndedAt-f.StartedAt)), true
 }
@@ -79,12 +96,9 @@ func unpack(job model.JobKey, at model.Time, k kind, body []byte) model.Fire {
 		if k&many != 0 {
 			body = body[lastBytes:]
 		}
-		f := new(model.Fire)
-		if err := model.Unmarshal(body, f); err != nil {
-			panic("ledger: a row that this process encoded: " + err.Error())
-		}
-		f.Namespace, f.Job = job.Namespace, job.Name
-		return *f
+		f := decode(body)
+		f.Namespace, f.Job, f.ScheduledAt = job.Namespace, job.Name, at
+		return f
 	}
 	var id ulid.ULID
 	_ = id.SetTime(uint64(at / 1e6)) //nolint:gosec // if no ID can hold the time, pack has stored the row whole
@@ -98,11 +112,24 @@ func unpack(job model.JobKey, at model.Time, k kind, body []byte) model.Fire {
 	}
 	class := k.class()
 	f := model.Fire{
-		Namespace: job.Namespace, Job: job.Name, ScheduledAt: at, Version: version, RunID: id.String(),
+		Namespace: job.Namespace, Job: job.Name, ScheduledAt: at, Version: version >> 1, RunID: id.String(),
 		Outcome: class.Outcome(), Reason: class.Reason(), Result: class.Result(),
 	}
-	f.Schedule = int(next())
+	if version&1 != 0 {
+		f.Schedule = int(next())
+	}
 	f.StartedAt = at + model.Time(next())
 	f.EndedAt = f.StartedAt + model.Time(next())
+	if rest := body[n:]; len(rest) > 0 {
+		return withPlain(decode(rest), &f)
+	}
 	return f
+}
+
+func decode(encoded []byte) model.Fire {
+	f := new(model.Fire)
+	if err := model.Unmarshal(encoded, f); err != nil {
+		panic("ledger: a row that this process encoded: " + err.Error())
+	}
+	return *f
 }

@@ -16,7 +16,7 @@ var storeMutants = []mutant{
 	{
 		name: "packed-short", breaks: "every fire with a run is packed in the short form, whatever else it has.",
 		promise: "an outcome is kept with its reason (P2).",
-		edits:   []edit{{"fsm/ledger/row.go", ` && unpack(f.JobKey(), f.ScheduledAt, k, plain[len(body):]) == *f`, ``}},
+		edits:   []edit{{"fsm/ledger/row.go", `if read == *f {`, `if read.RunID == f.RunID {`}},
 		test:    "^TestEveryFieldOfAFireIsKept$", in: "./fsm",
 	},
 	{
