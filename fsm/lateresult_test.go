@@ -510,7 +510,7 @@ func TestLateResultsInChangingGraphs(t *testing.T) {
 			}
 		}
 		for r := range a.view().AllRuns("") {
-			if resumed += r.Resumed; r.LateResult != nil && r.LateResult.Counted {
+			if resumed += int(r.Resumed); r.LateResult != nil && r.LateResult.Counted {
 				counted++
 			}
 		}

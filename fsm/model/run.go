@@ -89,6 +89,8 @@ type Run struct {
 	Opened bool `codec:"op,omitempty" json:"opened"`
 	// Cancelling is true if a user, or the deletion of the job, has requested that the run stop.
 	Cancelling bool `codec:"ca,omitempty" json:"cancelling,omitempty"`
+	// Resumed counts how often a late result made the run continue after its end.
+	Resumed int32 `codec:"rs,omitempty" json:"-"`
 	// TasksTotal is the number of tasks in the run.
 	TasksTotal int `codec:"tt" json:"tasks_total"`
 	// TasksDone is the number of tasks that have ended, with any result.
@@ -98,16 +100,27 @@ type Run struct {
 	// Deadline is the time at which the whole run times out. It is null if the job has no timeout or the run has not
 	// started.
 	Deadline Time `codec:"dl,omitempty" json:"deadline"`
-	// TimedOut is true if the run is ending, or has ended, because it reached its deadline.
-	TimedOut bool `codec:"to,omitempty" json:"timed_out,omitempty"`
 	// SlowAt is the time at which the run exceeds its job's expected_duration. It is omitted if the job has none.
 	SlowAt Time `codec:"sl,omitempty" json:"slow_at,omitzero"`
 	// Slow is true if the run has exceeded its job's expected_duration.
 	Slow bool `codec:"sw,omitempty" json:"slow,omitempty"`
-	// Retries is the number of times that the run was retried after it had ended.
-	Retries int `codec:"rt,omitempty" json:"retries,omitempty"`
+	// TimedOut is true if the run is ending, or has ended, because it reached its deadline.
+	TimedOut bool `codec:"to,omitempty" json:"timed_out,omitempty"`
 	// FailedBefore is true if the run had failed before one of its retries.
 	FailedBefore bool `codec:"fb,omitempty" json:"-"`
+	// Blocked is true if a fire was skipped because of this run, and a notification about that was queued.
+	Blocked bool `codec:"bl,omitempty" json:"-"`
+	// Held is true while the run waits for its paused job to be resumed.
+	Held bool `codec:"hd,omitempty" json:"held,omitempty"`
+	// CleanupIdle is set if the last check of a running cleanup found no progress.
+	CleanupIdle bool `codec:"cw,omitempty" json:"-"`
+	// ParamsTrusted is set if no operator can have chosen a parameter. Otherwise the values that expressions compute from
+	// them are checked before they are used.
+	ParamsTrusted bool `codec:"pt,omitempty" json:"-"`
+	// ParamsGiven is set in a run of heal or backfill that was given parameters.
+	ParamsGiven bool `codec:"pg,omitempty" json:"-"`
+	// Retries is the number of times that the run was retried after it had ended.
+	Retries int `codec:"rt,omitempty" json:"retries,omitempty"`
 	// Params holds the values of the job's parameters, including defaults. Secrets are masked.
 	Params map[string]string `codec:"p,omitempty" json:"params,omitempty"`
 	// Defaulted lists the parameters of a manual run that were not given, and so have their defaults.
@@ -116,8 +129,6 @@ type Run struct {
 	Defaulted []string `codec:"pd,omitempty" json:"defaulted,omitempty"`
 	// UpstreamRunID is the ID of the run whose success, notify block or task started this run.
 	UpstreamRunID string `codec:"u,omitempty" json:"upstream_run_id,omitempty"`
-	// Blocked is true if a fire was skipped because of this run, and a notification about that was queued.
-	Blocked bool `codec:"bl,omitempty" json:"-"`
 	// Bytes is the approximate memory that the run takes in each replica once it has ended.
 	Bytes int `codec:"b,omitempty" json:"-"`
 	// CreateIndex is the log index at which this object was created.
@@ -154,30 +165,19 @@ type Run struct {
 	StoppedAt Time `codec:"sp,omitempty" json:"-"`
 	// EndedBefore is when the run last ended before it was retried or resumed.
 	EndedBefore Time `codec:"eb,omitempty" json:"-"`
-	// Resumed counts how often such a result made the run continue after its end.
-	Resumed int `codec:"rs,omitempty" json:"-"`
 	// RetryOf is the ID of the run that this run repeats with the job's current version (a retry with latest).
 	RetryOf string `codec:"ro,omitempty" json:"retry_of,omitempty"`
 	// Series is set together with RetryOf; see [Run.SeriesKey].
 	Series string `codec:"se,omitempty" json:"-"`
 	// RepeatedBy is a run of the same series that has succeeded. It is set when that run leaves the history.
 	RepeatedBy string `codec:"rb,omitempty" json:"-"`
-	// Held is true while the run waits for its paused job to be resumed.
-	Held bool `codec:"hd,omitempty" json:"held,omitempty"`
 	// Cleanup is the state of the tasks with run_if_stopped in a stopped run: running once they are being executed, off
 	// if they must not run, or failed if one of them has failed or found no node.
 	Cleanup string `codec:"cl,omitempty" json:"cleanup,omitempty"`
-	// CleanupCheck is when the leader next checks that a running cleanup makes progress. CleanupIdle is set if the
-	// last check found none.
+	// CleanupCheck is when the leader next checks that a running cleanup makes progress.
 	CleanupCheck Time `codec:"cc,omitempty" json:"-"`
-	CleanupIdle  bool `codec:"cw,omitempty" json:"-"`
 	// Masked is set if parameters contain secrets. Params then holds their masked values; see [Run.ExactParams].
 	Masked *MaskedParams `codec:"ms,omitempty" json:"-"`
-	// ParamsTrusted is set if no operator can have chosen a parameter. Otherwise the values that expressions compute from
-	// them are checked before they are used.
-	ParamsTrusted bool `codec:"pt,omitempty" json:"-"`
-	// ParamsGiven is set in a run of heal or backfill that was given parameters.
-	ParamsGiven bool `codec:"pg,omitempty" json:"-"`
 	// TimeOffset is the difference between run.time and WorkTime; see [Run.RunTime].
 	TimeOffset Duration `codec:"tof,omitempty" json:"-"`
 	// WakeAt is the time until which the run is delayed. It is set only until then, and meanwhile the run does not count
