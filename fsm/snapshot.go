@@ -197,12 +197,24 @@ func (r *rowReader) next() error {
 }
 
 func readSnapshot(r io.Reader, st *state) error {
+	// Rows are indexed after all of them have been decoded. Otherwise the garbage of the growing indexes would lie between
+	// them, and its memory could not be returned to the operating system. Fires are too many to wait for that.
+	decoded := map[table][]any{}
 	h, err := readRows(r, func(table table, obj any) error {
-		st.load(table, obj)
+		if table == tableFires {
+			st.load(table, obj)
+		} else {
+			decoded[table] = append(decoded[table], obj)
+		}
 		return nil
 	})
 	if err != nil {
 		return err
+	}
+	for _, t := range rowTypes {
+		for _, row := range decoded[t.table] {
+			st.load(t.table, row)
+		}
 	}
 	st.finishLoading()
 	st.base = h.Base
