@@ -226,6 +226,13 @@ func filled(v any) any {
 	return v
 }
 
+// movedFields maps each field that was moved within its struct to the field that preceded it when the golden files were
+// written. The values in those files depend on the order in which fields are filled.
+var movedFields = map[reflect.Type]map[string]string{
+	reflect.TypeFor[model.Run]():   {"TimedOut": "Deadline", "FailedBefore": "Retries", "Blocked": "UpstreamRunID"},
+	reflect.TypeFor[model.Shard](): {"Uncut": "Losses"},
+}
+
 // youngerFields are those that their type has got since its golden files were written, which
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
@@ -364,8 +371,14 @@ func fill(v reflect.Value, n *int) {
 		fill(v.Elem(), n)
 	case reflect.Struct:
 		for i := range v.NumField() {
-			if !slices.Contains(youngerFields[v.Type()], v.Type().Field(i).Name) {
+			name, moved := v.Type().Field(i).Name, movedFields[v.Type()]
+			if !slices.Contains(youngerFields[v.Type()], name) && moved[name] == "" {
 				fill(v.Field(i), n)
+			}
+			for field, predecessor := range moved {
+				if predecessor == name {
+					fill(v.FieldByName(field), n)
+				}
 			}
 		}
 	default:

@@ -82,7 +82,7 @@ func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor
 	if err != nil {
 		return nil, nil, err
 	}
-	s := &restoration{own: v, cmd: cmd, next: newState(), named: map[string]bool{}}
+	s := &restoration{own: v, cmd: cmd, next: newState(), named: map[string]bool{}, shared: sharedStrings{}}
 	b, err := readBackup(r, s.take)
 	if err != nil {
 		return nil, nil, err

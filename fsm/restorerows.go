@@ -25,6 +25,7 @@ type restoration struct {
 	tokens    []*model.Token
 	audit     []*model.AuditRow
 	secrets   []*model.StoredSecret
+	shared    sharedStrings
 }
 
 // take puts a row of the backup into the new state, or keeps it for finish.
@@ -51,6 +52,7 @@ func (s *restoration) take(table table, obj any) error {
 		// They are about the machines of the other cluster, and about its restores.
 	default:
 		if s.adapt(obj); !s.cmd.NoHistory || !isHistory(table) {
+			s.shared.shareIn(obj)
 			s.next.load(table, obj)
 		}
 	}

@@ -151,7 +151,6 @@ type rowReader struct {
 	row   []byte
 	large bytes.Buffer
 	fires plainFires
-	texts sharedTexts
 }
 
 func (r *rowReader) read(obj any) error {
@@ -169,11 +168,7 @@ func (r *rowReader) decode(t rowType) (any, error) {
 		}
 	}
 	obj := t.fresh()
-	if err := model.Unmarshal(r.row, obj); err != nil {
-		return nil, err
-	}
-	r.texts.shareIn(obj)
-	return obj, nil
+	return obj, model.Unmarshal(r.row, obj)
 }
 
 // next reads the bytes of a row.
@@ -199,11 +194,12 @@ func (r *rowReader) next() error {
 func readSnapshot(r io.Reader, st *state) error {
 	// Rows are indexed after all of them have been decoded. Otherwise the garbage of the growing indexes would lie between
 	// them, and its memory could not be returned to the operating system. Fires are too many to wait for that.
-	decoded := map[table][]any{}
+	decoded, shared := map[table][]any{}, sharedStrings{}
 	h, err := readRows(r, func(table table, obj any) error {
 		if table == tableFires {
 			st.load(table, obj)
 		} else {
+			shared.shareIn(obj)
 			decoded[table] = append(decoded[table], obj)
 		}
 		return nil
@@ -225,7 +221,7 @@ func readSnapshot(r io.Reader, st *state) error {
 // readRows reads a snapshot and hands over its rows one by one, each newly made. Those of the
 // tables to skip are not looked into.
 func readRows(r io.Reader, take func(table table, obj any) error, skip ...table) (snapshotHeader, error) {
-	rows := &rowReader{r: bufio.NewReaderSize(r, 1<<16), texts: sharedTexts{}}
+	rows := &rowReader{r: bufio.NewReaderSize(r, 1<<16)}
 	var h snapshotHeader
 	if err := rows.read(&h); err != nil {
 		return h, fmt.Errorf("%w: header: %w", ErrMalformed, err)

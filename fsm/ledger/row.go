@@ -20,8 +20,8 @@ const (
 	many kind = 1 << (classBits + iota)
 	healed
 	late
-	// whole: the body is the row as a snapshot has it, less its job and its time; with many, behind its last time.
-	// Without whole, the body has the plain fields, which the encoding of any other fields follows.
+	// If whole is set, the body is the encoded row without its job and time; if many is also set, the last time comes
+	// first. Otherwise the body has the plain fields, followed by the encoding of any other fields.
 	whole
 )
 

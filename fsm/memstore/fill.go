@@ -30,15 +30,9 @@ func (db *DB) Compact() {
 			entries = append(entries, entry{key, row})
 			return true
 		})
-		full := newTree()
+		db.draft.trees[i] = newTree()
 		for e := range Interleaved(entries) {
-			full.Set(e.key, e.row)
-		}
-		// The nodes lie among the arrays that they have outgrown, and would keep that memory from being returned to the
-		// operating system. A write to a copy of the tree moves the nodes on its path.
-		db.draft.trees[i] = full.Copy()
-		for j := 0; j < len(entries); j += degree {
-			db.draft.trees[i].Set(entries[j].key, entries[j].row)
+			db.draft.trees[i].Set(e.key, e.row)
 		}
 	}
 }

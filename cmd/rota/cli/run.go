@@ -189,7 +189,10 @@ const startsWithin = time.Second
 func (a *app) whyNotStarted(ctx context.Context, client *api.Client, requested *api.Run) string {
 	ctx, cancel := context.WithTimeout(ctx, startsWithin)
 	defer cancel()
-	why, after := reasonToWait(requested, a.zone()), uint64(0)
+	why, after := "", uint64(0)
+	if requested.StartedAt == 0 {
+		why = reasonToWait(requested, a.zone())
+	}
 	for {
 		run, index, err := client.Run(ctx, requested.ID, api.Read{After: after, Wait: startsWithin})
 		switch {

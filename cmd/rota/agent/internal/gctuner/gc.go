@@ -24,9 +24,8 @@ const (
 	calmRoom = 24 << 20
 	busyGap  = 5 * time.Second
 	busyRoom = 128 << 20
-	// The room is reduced so that the heap exceeds the agent's state by less than busyHeap. Otherwise a large request
-	// could exceed the documented memory limit. Live memory counts as state if it has grown by at most stateGrowth
-	// bytes a second.
+	// The extra room ends where the heap exceeds the agent's state by busyHeap. Otherwise a large request could exceed
+	// the documented memory limit. Live memory counts as state if it has grown by at most stateGrowth bytes a second.
 	busyHeap    = 208 << 20
 	stateGrowth = 2 << 20
 

@@ -2,12 +2,12 @@ package fsm
 
 import "github.com/rota-scheduler/rota/fsm/model"
 
-// sharedTexts lets the runs, tasks and shards of a snapshot use one copy of each name and state. Decoding allocates every
+// sharedStrings lets the runs, tasks and shards of a snapshot use one copy of each name and state. Decoding allocates every
 // string separately, which would add about a tenth to the memory of a kept run.
-type sharedTexts map[string]string
+type sharedStrings map[string]string
 
 // shareIn replaces the repeated strings of a row that has just been decoded.
-func (s sharedTexts) shareIn(row any) {
+func (s sharedStrings) shareIn(row any) {
 	switch r := row.(type) {
 	case *model.Run:
 		s.share(&r.ID, &r.Namespace, &r.Job, (*string)(&r.State), &r.Trigger, &r.Overlap, &r.Gate)
@@ -21,7 +21,7 @@ func (s sharedTexts) shareIn(row any) {
 	}
 }
 
-func (s sharedTexts) share(texts ...*string) {
+func (s sharedStrings) share(texts ...*string) {
 	for _, text := range texts {
 		if first, ok := s[*text]; ok {
 			*text = first

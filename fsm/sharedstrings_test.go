@@ -11,7 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-func TestLoadedRowsShareTheirTexts(t *testing.T) {
+func TestLoadedRowsShareTheirStrings(t *testing.T) {
 	const runs, tasks, shards = 8, 9, 10 // the numbers of the tables in a snapshot
 	var snapshot bytes.Buffer
 	rows := &rowWriter{w: &snapshot, encoder: codec.NewEncoderBytes(nil, model.Msgpack)}
