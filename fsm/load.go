@@ -22,7 +22,6 @@ func (st *state) load(table table, row any) {
 // finishLoading commits what was loaded, and fills the catalog.
 func (st *state) finishLoading() {
 	st.fires.flush(st.db)
-	st.db.Compact()
 	st.db.Commit()
 	st.readSettings()
 	for _, table := range []table{tableJobs, tableDeleted, tableVersions, tableStats, tableFires, tableRuns} {
@@ -67,7 +66,7 @@ func (l *fireLoader) closePage() {
 
 func (l *fireLoader) flush(db *memstore.DB) {
 	l.closePage()
-	for _, p := range l.full {
+	for p := range memstore.Interleaved(l.full) {
 		db.Set(primaryOf(tableFires), storage.KeyOfPage(p), p)
 	}
 	*l = fireLoader{flushed: true}

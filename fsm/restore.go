@@ -90,6 +90,7 @@ func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor
 	if own := v.Settings().Format; b.Format > own {
 		return nil, nil, fmt.Errorf("%w: the backup has log format %d, this cluster writes %d", model.ErrFormat, b.Format, own)
 	}
+	s.next.db.Compact()
 	s.next.finishLoading()
 	s.result.BackupHeader, s.result.Replaced = b.BackupHeader, replaced
 	next := max(index, b.Index) + restoreGap

@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/go-msgpack/v2/codec"
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -192,8 +193,8 @@ func (r *rowReader) next() error {
 }
 
 func readSnapshot(r io.Reader, st *state) error {
-	// Rows are indexed after all of them have been decoded. Otherwise the garbage of the growing indexes would lie between
-	// them, and its memory could not be returned to the operating system. Fires are too many to wait for that.
+	// Rows are indexed after all of them have been decoded, in an order that fills the nodes of the indexes. Fires are
+	// too many to wait for that.
 	decoded, shared := map[table][]any{}, sharedStrings{}
 	h, err := readRows(r, func(table table, obj any) error {
 		if table == tableFires {
@@ -208,7 +209,7 @@ func readSnapshot(r io.Reader, st *state) error {
 		return err
 	}
 	for _, t := range rowTypes {
-		for _, row := range decoded[t.table] {
+		for row := range memstore.Interleaved(decoded[t.table]) {
 			st.load(t.table, row)
 		}
 	}
