@@ -63,5 +63,5 @@ func (w *world) reload(n *cluster.Node, name, from, program string) {
 // upgradeOrder returns the nodes, the leader last.
 func (w *world) upgradeOrder() []*cluster.Node {
 	w.t.Helper()
-	return append(w.c.Followers(), w.c.Leader())
+	return w.c.LeaderLast()
 }

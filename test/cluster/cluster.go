@@ -171,6 +171,14 @@ func (c *Cluster) Leader() *Node {
 // Followers returns the nodes that are up and do not lead.
 func (c *Cluster) Followers() []*Node {
 	c.t.Helper()
+	all := c.LeaderLast()
+	return all[:len(all)-1]
+}
+
+// LeaderLast returns each node that is up exactly once, with the leader at the end. Separate calls of Followers and Leader
+// would repeat one node and omit another if the leader changed between them.
+func (c *Cluster) LeaderLast() []*Node {
+	c.t.Helper()
 	leader := c.Leader()
 	var all []*Node
 	for _, n := range c.Up() {
@@ -178,7 +186,7 @@ func (c *Cluster) Followers() []*Node {
 			all = append(all, n)
 		}
 	}
-	return all
+	return append(all, leader)
 }
 
 // Up returns the nodes whose agents run.

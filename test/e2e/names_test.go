@@ -59,7 +59,7 @@ func TestNamesOfEveryScript(t *testing.T) {
 	apply(t, c, wideNamesFile)
 
 	const key = "生产/数据备份"
-	for _, n := range append(c.Followers(), c.Leader()) {
+	for _, n := range c.LeaderLast() {
 		run := func(says string, args ...string) string {
 			t.Helper()
 			r := c.CLI(n, append([]string{"--namespace", "生产"}, args...)...)

@@ -19,14 +19,14 @@ func TestReloadsLogNoError(t *testing.T) {
     command = "while :; do echo line; sleep 0.1; done"
   }
 }`)
-	for _, n := range append(c.Followers(), c.Leader()) {
+	for _, n := range c.LeaderLast() {
 		id := runJob(t, n.Client(), "long")
 		waitRunning(t, n.Client(), id)
 		follow := c.StartCLI(n, "", "logs", "-f", id)
 		defer follow.Wait()
 		defer c.CLI(n, "cancel", id)
 	}
-	for _, n := range append(c.Followers(), c.Leader()) {
+	for _, n := range c.LeaderLast() {
 		newAgent(t, n, func() { n.Signal(syscall.SIGHUP) })
 		c.WaitReady()
 	}

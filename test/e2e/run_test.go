@@ -60,7 +60,7 @@ func TestRunStatusLogs(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
 	apply(t, c, runFile)
-	for _, n := range append(c.Followers(), c.Leader()) {
+	for _, n := range c.LeaderLast() {
 		checkExitCodes(t, c, n)
 		checkLogs(t, c, n)
 	}
