@@ -169,7 +169,7 @@ func (a *app) sayStarted(cmd *cobra.Command, client *api.Client, run *api.Run, o
 	return a.say(cmd, run, "%s", a.startSentence(cmd.Context(), client, run, o, done))
 }
 
-// startSentence says what was done with a run, or that the run was accepted if it does not start at once.
+// startSentence returns the message that confirms a request. If the run has to wait, the message calls it accepted.
 func (a *app) startSentence(ctx context.Context, client *api.Client, run *api.Run, o runOptions, done string) string {
 	switch why := a.whyNotStarted(ctx, client, run); {
 	case why == "":
