@@ -8,10 +8,11 @@ import (
 )
 
 // times is a rising list of times. Those of a schedule are small multiples of one unit apart, such as a day, or an
-// hour where the clocks change. They take two bytes each; any others eight.
+// hour where the clocks change. Evenly spaced times take no memory, other multiples two bytes each, and any others eight.
 type times struct {
 	first, unit model.Time
-	// steps has the units from first to each time, unless exact has the times themselves.
+	// steps has the units from first to each time, unless exact has the times themselves. If both are nil, each time is
+	// one unit after the previous one.
 	steps []uint16
 	exact *[]model.Time
 }
@@ -23,8 +24,11 @@ func timesOf(list []model.Time) times {
 		unit = gcd(t-first, unit)
 	}
 	unit = max(unit, 1)
-	if span := list[len(list)-1] - first; span < 0 || span/unit > math.MaxUint16 { // negative: an overflow
+	switch span := list[len(list)-1] - first; {
+	case span < 0 || span/unit > math.MaxUint16: // negative: an overflow
 		return times{exact: new(slices.Clone(list))}
+	case span/unit == model.Time(len(list)-1):
+		return times{first: first, unit: unit}
 	}
 	steps := make([]uint16, len(list))
 	for i, t := range list {
@@ -44,7 +48,10 @@ func (t *times) at(i int) model.Time {
 	if t.exact != nil {
 		return (*t.exact)[i]
 	}
-	return t.first + t.unit*model.Time(t.steps[i])
+	if t.steps != nil {
+		i = int(t.steps[i])
+	}
+	return t.first + t.unit*model.Time(i)
 }
 
 // appendRange appends the times from place i to before j.
@@ -61,8 +68,11 @@ func (t *times) splice(i, j, n int, middle []model.Time) times {
 		return *t
 	}
 	if len(middle) == 1 && i == n && n > 1 && t.exact == nil { // a row is appended
-		span := middle[0] - t.first
-		if span > 0 && span%t.unit == 0 && span/t.unit <= math.MaxUint16 {
+		switch span := middle[0] - t.first; {
+		case span <= 0 || span%t.unit != 0:
+		case t.steps == nil && span/t.unit == model.Time(n):
+			return *t
+		case t.steps != nil && span/t.unit <= math.MaxUint16:
 			return times{first: t.first, unit: t.unit, steps: slices.Concat(t.steps, []uint16{uint16(span / t.unit)})} //nolint:gosec // it fits
 		}
 	}

@@ -41,6 +41,18 @@ func TestTimesOfSchedulesAreSmall(t *testing.T) {
 	}
 }
 
+func TestEvenlySpacedTimesTakeNoMemory(t *testing.T) {
+	const first, day = model.Time(1_800_000_000e9), model.Time(model.Day)
+	packed := timesOf([]model.Time{first})
+	for n := 1; n < PageRows; n++ {
+		next := first + model.Time(n)*day
+		packed = packed.splice(n, n, n, []model.Time{next})
+		if packed.steps != nil || packed.exact != nil || packed.at(n) != next {
+			t.Fatalf("after day %d: got %+v, want only the first time and the unit", n, packed)
+		}
+	}
+}
+
 // Splicing has shortcuts for the usual changes. They must give the same packed list as packing all times again.
 func TestSpliceEqualsPackingAgain(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
