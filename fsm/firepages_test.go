@@ -172,15 +172,17 @@ func TestLedgerLoadsInAnyOrder(t *testing.T) {
 	})
 }
 
-// TestEveryFieldOfAFireIsKept: also one that is added later, alone in a row that is plain otherwise.
+// Each field, including one that is added later, is set alone in each kind of row.
 func TestEveryFieldOfAFireIsKept(t *testing.T) {
 	all := reflect.ValueOf(filled(new(model.Fire))).Elem()
 	for i := range all.NumField() {
-		f := pagedRow(key("a"), start, 5)
-		reflect.ValueOf(f).Elem().Field(i).Set(all.Field(i))
-		page, _ := (*ledger.Page)(nil).With(f)
-		if got := page.Row(0); !reflect.DeepEqual(got, f) {
-			t.Errorf("with %s: %+v, want %+v", all.Type().Field(i).Name, got, f)
+		for kind := range 4 {
+			f := pagedRow(key("a"), start, kind)
+			reflect.ValueOf(f).Elem().Field(i).Set(all.Field(i))
+			page, _ := (*ledger.Page)(nil).With(f)
+			if got := page.Row(0); !reflect.DeepEqual(got, f) {
+				t.Errorf("kind %d with %s: %+v, want %+v", kind, all.Type().Field(i).Name, got, f)
+			}
 		}
 	}
 }

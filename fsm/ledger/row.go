@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"encoding/binary"
 
 	"github.com/oklog/ulid/v2"
@@ -20,8 +21,8 @@ const (
 	many kind = 1 << (classBits + iota)
 	healed
 	late
-	// If whole is set, the body is the encoded row without its job and time; if many is also set, the last time comes
-	// first. Otherwise the body has the plain fields, followed by the encoding of any other fields.
+	// If whole is set, the body is the encoded row without its job, time, outcome and reason; if many is also set, the
+	// last time comes first. Otherwise the body has the plain fields, followed by the encoding of any other fields.
 	whole
 )
 
@@ -62,9 +63,12 @@ func pack(body []byte, f *model.Fire) (kind, []byte) {
 	if k&many != 0 {
 		body = binary.BigEndian.AppendUint64(body, uint64(f.Last())) //nolint:gosec // lastOf turns it back
 	}
-	nameless := *f
-	nameless.Namespace, nameless.Job, nameless.ScheduledAt = "", "", 0
-	return k, model.Append(body, &nameless)
+	rest := *f
+	rest.Namespace, rest.Job, rest.ScheduledAt = "", "", 0
+	if class := k.class(); class.Outcome() == f.Outcome && class.Reason() == f.Reason { // a class holds only known values
+		rest.Outcome, rest.Reason = "", ""
+	}
+	return k, model.Append(body, &rest)
 }
 
 // withPlain returns f with the plain fields of another row. Those are the fields of a successful run that started on time.
@@ -92,12 +96,14 @@ func appendPlain(b []byte, f *model.Fire) ([]byte, bool) {
 }
 
 func unpack(job model.JobKey, at model.Time, k kind, body []byte) model.Fire {
+	class := k.class()
 	if k&whole != 0 {
 		if k&many != 0 {
 			body = body[lastBytes:]
 		}
 		f := decode(body)
 		f.Namespace, f.Job, f.ScheduledAt = job.Namespace, job.Name, at
+		f.Outcome, f.Reason = cmp.Or(f.Outcome, class.Outcome()), cmp.Or(f.Reason, class.Reason())
 		return f
 	}
 	var id ulid.ULID
@@ -110,7 +116,6 @@ func unpack(job model.JobKey, at model.Time, k kind, body []byte) model.Fire {
 		number, n = binary.Varint(body)
 		return number
 	}
-	class := k.class()
 	f := model.Fire{
 		Namespace: job.Namespace, Job: job.Name, ScheduledAt: at, Version: version >> 1, RunID: id.String(),
 		Outcome: class.Outcome(), Reason: class.Reason(), Result: class.Result(),
