@@ -172,7 +172,7 @@ func TestLedgerLoadsInAnyOrder(t *testing.T) {
 	})
 }
 
-// Each field, including one that is added later, is set alone in each kind of row.
+// Every field, including any that is added later, must survive packing in each kind of row.
 func TestEveryFieldOfAFireIsKept(t *testing.T) {
 	all := reflect.ValueOf(filled(new(model.Fire))).Elem()
 	for i := range all.NumField() {

@@ -21,8 +21,9 @@ const (
 	many kind = 1 << (classBits + iota)
 	healed
 	late
-	// If whole is set, the body is the encoded row without its job, time, outcome and reason; if many is also set, the
-	// last time comes first. Otherwise the body has the plain fields, followed by the encoding of any other fields.
+	// If whole is set, the body is the encoded row without its job and time. Its outcome and reason are also omitted if
+	// the class holds both. If many is set as well, the last time comes first. If whole is not set, the body has the
+	// plain fields, followed by the encoding of any other fields.
 	whole
 )
 

@@ -8,11 +8,12 @@ import (
 )
 
 // times is a rising list of times. Those of a schedule are small multiples of one unit apart, such as a day, or an
-// hour where the clocks change. Evenly spaced times take no memory, other multiples two bytes each, and any others eight.
+// hour where the clocks change. Evenly spaced times need only the first time and the unit. Other times take two bytes
+// each if they span at most 65,535 units, and eight bytes each otherwise.
 type times struct {
 	first, unit model.Time
-	// steps has the units from first to each time, unless exact has the times themselves. If both are nil, each time is
-	// one unit after the previous one.
+	// steps holds the distance of each time from first, in units. If exact is set, it holds the times instead. If both
+	// are nil, each time is one unit after the previous one.
 	steps []uint16
 	exact *[]model.Time
 }
@@ -69,7 +70,7 @@ func (t *times) splice(i, j, n int, middle []model.Time) times {
 	}
 	if len(middle) == 1 && i == n && n > 1 && t.exact == nil { // a row is appended
 		switch span := middle[0] - t.first; {
-		case span <= 0 || span%t.unit != 0:
+		case span <= 0 || span%t.unit != 0: // the list must be packed again
 		case t.steps == nil && span/t.unit == model.Time(n):
 			return *t
 		case t.steps != nil && span/t.unit <= math.MaxUint16:
