@@ -24,7 +24,7 @@ const (
 	// The extra room ends where the heap exceeds the agent's state by busyHeap. Otherwise a large request could exceed
 	// the documented memory limit. Live memory counts as state if it has grown by at most stateGrowth bytes a second,
 	// and by at most stateStep between two collections.
-	busyHeap    = 208 << 20
+	busyHeap    = 176 << 20
 	stateGrowth = 2 << 20
 	stateStep   = 10 << 20
 
