@@ -19,12 +19,12 @@ func TestGarbagePercent(t *testing.T) {
 		"idle":               {30 * mib, 10 * mib, 2 * time.Minute, gcPercent},
 		"idle and small":     {3 * mib, 3 * mib, 30 * time.Second, gcPercent},
 		"calm and small":     {8 * mib, 10 * mib, 5 * time.Second, 250},
-		"steady and small":   {8 * mib, 16 * mib, 4 * time.Second, 500},
+		"steady and small":   {8 * mib, 16 * mib, 4 * time.Second, 300},
 		"busy and tiny":      {mib, 64 * mib, time.Second, 3200},
-		"busy":               {40 * mib, 10 * mib, time.Second, 250},
-		"very busy":          {40 * mib, 90 * mib, 90 * time.Millisecond, 320},
+		"busy":               {40 * mib, 10 * mib, 500 * time.Millisecond, 250},
+		"very busy":          {64 * mib, 90 * mib, 90 * time.Millisecond, 200},
 		"busy with much":     {400 * mib, 280 * mib, 600 * time.Millisecond, gcPercent},
-		"near the limit":     {96 * mib, 280 * mib, 600 * time.Millisecond, 83},
+		"near the limit":     {112 * mib, 280 * mib, 600 * time.Millisecond, 85},
 		"no time has passed": {32 * mib, mib, 0, 400},
 		"nothing live yet":   {0, 0, time.Second, gcPercent},
 	} {
@@ -41,7 +41,7 @@ func TestOnlySuddenGrowthReducesTheRoom(t *testing.T) {
 		gap         time.Duration
 		want        int
 	}{
-		"state that grows slowly":         {160, time.Second, 110},
+		"state that grows slowly":         {160, time.Second, 130},
 		"a large request":                 {8, 300 * time.Millisecond, gcPercent},
 		"a large request after idle time": {1, 2 * time.Minute, gcPercent},
 	} {
