@@ -223,7 +223,8 @@ func TestIncidentOfADisk(t *testing.T) {
 		t.Fatal(err)
 	}
 	fillInodes(t, foreign)
-	n.answers("disk nearly full", "nodes", "OUTPUT NOT STORED")
+	// A report from the time when the disk was still filling up can also say that output is not stored.
+	n.answers("disk nearly full", "nodes", "(9.|100)% of inodes, OUTPUT NOT STORED")
 	full.KillAgent() // it makes no files while it runs
 	n.answers("agent gone", "nodes", "n1 .*(suspect|down)")
 	put(t, n.node.Client(), pinned(punctual("there", fsm.Task{Name: "main", Driver: fsm.DriverNoop}), full.Name))
