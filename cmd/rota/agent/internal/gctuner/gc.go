@@ -17,17 +17,16 @@ const (
 	gcPercent = 70
 
 	// The heap of a small cluster has only a few megabytes, so a fixed percentage would make a busy agent collect
-	// dozens of times a second. The agent therefore gets room for the garbage of calmGap, up to calmRoom, or for that
-	// of busyGap, up to busyRoom, whichever is larger. Each collection has to scan the agent's state, so the size of
-	// that state is added to busyRoom.
-	calmGap  = 10 * time.Second
-	calmRoom = 24 << 20
-	busyGap  = 5 * time.Second
-	busyRoom = 128 << 20
+	// dozens of times a second. The agent therefore gets room for the garbage of collectionGap, up to busyRoom. Each
+	// collection has to scan the agent's state, so the size of that state is added to busyRoom.
+	collectionGap = 10 * time.Second
+	busyRoom      = 128 << 20
 	// The extra room ends where the heap exceeds the agent's state by busyHeap. Otherwise a large request could exceed
-	// the documented memory limit. Live memory counts as state if it has grown by at most stateGrowth bytes a second.
+	// the documented memory limit. Live memory counts as state if it has grown by at most stateGrowth bytes a second,
+	// and by at most stateStep between two collections.
 	busyHeap    = 208 << 20
 	stateGrowth = 2 << 20
+	stateStep   = 10 << 20
 
 	// minHeap is the live heap that Go assumes at least when it applies GOGC; see https://go.dev/doc/gc-guide#GOGC.
 	minHeap = 4 << 20
@@ -89,15 +88,15 @@ func (g *garbage) collected() {
 }
 
 // stateOf returns how many of the live bytes count as state, given the result for the previous collection and the time
-// since then. A long pause counts as busyGap, because a request may have begun at its end.
+// since then. A long pause allows only stateStep, because a request may have begun at its end.
 func stateOf(live, previous uint64, since time.Duration) uint64 {
-	return min(live, previous+uint64(stateGrowth*min(since, busyGap).Seconds()))
+	return min(live, previous+uint64(min(stateGrowth*since.Seconds(), stateStep)))
 }
 
 // percent returns the GOGC for a heap. state is a part of live, and allocated is the amount allocated within a period.
 func percent(live, state, allocated uint64, within time.Duration) int {
 	rate := float64(allocated) / max(within.Seconds(), 1e-3)
-	room := max(min(rate*calmGap.Seconds(), calmRoom), min(rate*busyGap.Seconds(), busyRoom+float64(state), busyHeap-float64(live-state)))
+	room := min(rate*collectionGap.Seconds(), busyRoom+float64(state), busyHeap-float64(live-state))
 	return max(gcPercent, int(100*room/float64(max(live, minHeap))))
 }
 
