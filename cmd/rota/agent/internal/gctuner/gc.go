@@ -2,12 +2,12 @@ package gctuner
 
 import (
 	"context"
+	"math"
 	"os"
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
 	"sync"
-	"sync/atomic"
 	"time"
 )
 
@@ -28,6 +28,15 @@ const (
 	stateGrowth = 2 << 20
 	stateStep   = 10 << 20
 
+	// GOGC is set some time after a collection, and then stays in force. If a request makes the live heap grow in the
+	// meantime, a percentage that was meant for a small heap applies to a large one. A soft memory limit therefore keeps
+	// the heap within about requestHeap of what the state needs.
+	//
+	// State that is loaded in a restart or a restore looks like a request at first. So that the collector does not run
+	// continuously, the limit always leaves room for a third of the live heap, and it is lifted while the live heap
+	// exceeds the state by more than busyHeap.
+	requestHeap = 240 << 20
+
 	// minHeap is the live heap that Go assumes at least when it applies GOGC; see https://go.dev/doc/gc-guide#GOGC.
 	minHeap = 4 << 20
 
@@ -40,31 +49,36 @@ const (
 	trimGap    = 5 * time.Minute
 )
 
-// garbage sets GOGC after each collection, from the rate of allocation since the previous one. An agent that has
-// become idle loses its extra room with its next collection, which Go starts after two minutes at most.
+// garbage sets GOGC and the memory limit after each collection. GOGC follows the rate of allocation since the previous
+// collection. An agent that has become idle loses its extra room with its next collection, which Go starts after two
+// minutes at most.
 type garbage struct {
-	stopped atomic.Bool
+	// maxLimit is the memory limit that the process started with, from GOMEMLIMIT.
+	maxLimit int64
 
-	// Only collected uses these fields, and its calls do not overlap.
+	mu        sync.Mutex
+	stopped   bool
 	last      time.Time
 	allocated uint64
 	state     uint64
 }
 
 // Start begins tuning and returns a function that must be called when the agent ends. If GOGC is set, Start does
-// nothing.
+// nothing. If GOMEMLIMIT is set, the memory limit never exceeds it.
 func Start() (release func()) {
 	if os.Getenv("GOGC") != "" {
 		return func() {}
 	}
 	debug.SetGCPercent(gcPercent)
-	g := &garbage{last: time.Now(), allocated: readHeap().allocated}
+	h := readHeap()
+	g := &garbage{maxLimit: debug.SetMemoryLimit(-1), last: time.Now(), allocated: h.allocated}
+	g.setLimit(h)
 	g.await()
 	ctx, cancel := context.WithCancel(context.Background())
 	var trimming sync.WaitGroup
 	trimming.Go(func() { trimAtRest(ctx, readHeap, debug.FreeOSMemory) })
 	return func() {
-		g.stopped.Store(true)
+		g.stop()
 		cancel()
 		trimming.Wait()
 	}
@@ -76,15 +90,36 @@ func (g *garbage) await() {
 	runtime.AddCleanup(new([64]byte), (*garbage).collected, g)
 }
 
+// stop ends the tuning and restores the memory limit, which nothing would adjust any more.
+func (g *garbage) stop() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.stopped = true
+	debug.SetMemoryLimit(g.maxLimit)
+}
+
 func (g *garbage) collected() {
-	if g.stopped.Load() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.stopped {
 		return
 	}
 	now, h := time.Now(), readHeap()
 	g.state = stateOf(h.live, g.state, now.Sub(g.last))
 	debug.SetGCPercent(percent(h.live, g.state, h.allocated-g.allocated, now.Sub(g.last)))
+	g.setLimit(h) // Lifting the limit first would leave the old percentage unbounded.
 	g.last, g.allocated = now, h.allocated
 	g.await()
+}
+
+func (g *garbage) setLimit(h heap) { debug.SetMemoryLimit(min(g.maxLimit, memoryLimit(h, g.state))) }
+
+// memoryLimit returns the memory limit for a heap. state is a part of its live bytes.
+func memoryLimit(h heap, state uint64) int64 {
+	if h.live-state > busyHeap {
+		return math.MaxInt64
+	}
+	return int64(h.overhead + max(state+state*gcPercent/100+requestHeap, h.live+h.live/3))
 }
 
 // stateOf returns how many of the live bytes count as state, given the result for the previous collection and the time
@@ -118,14 +153,22 @@ func trimAtRest(ctx context.Context, read func() heap, trim func()) {
 	}
 }
 
-// heap is in bytes: allocated so far, live at the last collection, and held of the system's memory.
-type heap struct{ allocated, live, held uint64 }
+// heap describes the memory of the process, in bytes.
+type heap struct {
+	allocated uint64 // since the process started
+	live      uint64 // at the last collection
+	held      uint64 // objects, and free pages that have not been returned to the system
+	overhead  uint64 // everything else that a memory limit counts, such as stacks and fragmentation
+}
 
 func readHeap() heap {
 	samples := []metrics.Sample{
 		{Name: "/gc/heap/allocs:bytes"}, {Name: "/gc/heap/live:bytes"},
 		{Name: "/memory/classes/heap/objects:bytes"}, {Name: "/memory/classes/heap/free:bytes"},
+		{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"},
 	}
 	metrics.Read(samples)
-	return heap{samples[0].Value.Uint64(), samples[1].Value.Uint64(), samples[2].Value.Uint64() + samples[3].Value.Uint64()}
+	value := func(i int) uint64 { return samples[i].Value.Uint64() }
+	held, used := value(2)+value(3), value(4)-value(5)
+	return heap{allocated: value(0), live: value(1), held: held, overhead: used - held}
 }

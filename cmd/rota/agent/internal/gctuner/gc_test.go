@@ -2,8 +2,10 @@ package gctuner
 
 import (
 	"context"
+	"math"
 	"runtime"
 	"runtime/debug"
+	"runtime/metrics"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -51,6 +53,75 @@ func TestOnlySuddenGrowthReducesTheRoom(t *testing.T) {
 		}
 		if got := percent(live, state, 200*mib, time.Second); got != c.want {
 			t.Errorf("%s: %d%%, want %d%%", name, got, c.want)
+		}
+	}
+}
+
+func TestMemoryLimit(t *testing.T) {
+	const mib = 1 << 20
+	for name, c := range map[string]struct {
+		live, state, overhead uint64
+		want                  int64
+	}{
+		"a new process":           {0, 0, 8 * mib, 248 * mib},
+		"a large request":         {170 * mib, 10 * mib, 8 * mib, 265 * mib},
+		"many goroutines":         {10 * mib, 10 * mib, 500 * mib, 757 * mib},
+		"a large state":           {1000 * mib, 1000 * mib, 50 * mib, 1990 * mib},
+		"a state is loaded":       {204 * mib, 10 * mib, 8 * mib, 280 * mib},
+		"a large state is loaded": {220 * mib, 10 * mib, 8 * mib, math.MaxInt64},
+	} {
+		if got := memoryLimit(heap{live: c.live, overhead: c.overhead}, c.state); got != c.want {
+			t.Errorf("%s: %d MiB, want %d MiB", name, got/mib, c.want/mib)
+		}
+	}
+}
+
+// TestOutdatedPercentIsBounded applies the percentage for a tiny heap to a heap that has grown.
+func TestOutdatedPercentIsBounded(t *testing.T) {
+	t.Setenv("GOGC", "")
+	defer debug.SetGCPercent(debug.SetGCPercent(100))
+	defer Start()()
+	live := make([]byte, 64<<20)
+	runtime.GC()
+	goal := []metrics.Sample{{Name: "/gc/heap/goal:bytes"}}
+	debug.SetGCPercent(3200)
+	metrics.Read(goal)
+	if got := goal[0].Value.Uint64(); got > 300<<20 {
+		t.Errorf("the next collection is due at %d MiB", got>>20)
+	}
+	runtime.KeepAlive(live)
+}
+
+func TestLimitIsLiftedWhileMuchIsLive(t *testing.T) {
+	t.Setenv("GOGC", "")
+	defer debug.SetGCPercent(debug.SetGCPercent(100))
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(math.MaxInt64))
+	defer Start()()
+	collectUntil := func(lifted bool) {
+		t.Helper()
+		for deadline := time.Now().Add(30 * time.Second); (debug.SetMemoryLimit(-1) == math.MaxInt64) != lifted; runtime.GC() {
+			if time.Now().After(deadline) {
+				t.Fatalf("the limit is %d MiB; want it lifted: %t", debug.SetMemoryLimit(-1)>>20, lifted)
+			}
+		}
+	}
+	live := make([]byte, 2*busyHeap)
+	collectUntil(true)
+	runtime.KeepAlive(live)
+	collectUntil(false)
+}
+
+func TestLimitOfTheUserIsKept(t *testing.T) {
+	t.Setenv("GOGC", "")
+	defer debug.SetGCPercent(debug.SetGCPercent(100))
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(-1))
+	for _, limit := range []int64{100 << 20, 100 << 30} {
+		debug.SetMemoryLimit(limit)
+		release := Start()
+		during := debug.SetMemoryLimit(-1)
+		release()
+		if after := debug.SetMemoryLimit(-1); during > limit || after != limit {
+			t.Errorf("the limit was %d, then %d, and finally %d", limit, during, after)
 		}
 	}
 }
