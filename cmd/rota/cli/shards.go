@@ -53,12 +53,12 @@ summary.`,
 				return err
 			}
 			status := runStatus{run: &run, now: a.now()}
-			all := api.List[api.Shard]{Items: filter.choose(&run, a.now())}
+			all := api.List[*api.Shard]{Items: filter.choose(&run, a.now())}
 			if limit > 0 && len(all.Items) > limit {
 				all.Items, all.NextPageToken = all.Items[:limit], "more"
 			}
-			fetch := func(api.Page) (api.List[api.Shard], error) { return all, nil }
-			return listing[api.Shard]{limit: limit, fetch: fetch, table: status.shardsTable, empty: "No shards match."}.show(a, cmd)
+			fetch := func(api.Page) (api.List[*api.Shard], error) { return all, nil }
+			return listing[*api.Shard]{limit: limit, fetch: fetch, table: status.shardsTable, empty: "No shards match."}.show(a, cmd)
 		}),
 	}
 	cmd.Flags().StringVar(&filter.state, "state", "", "only shards in this state: "+strings.Join(states, ", "))
@@ -68,17 +68,17 @@ summary.`,
 	return cmd
 }
 
-func (f *shardFilter) choose(run *api.Run, now time.Time) (chosen []api.Shard) {
+func (f *shardFilter) choose(run *api.Run, now time.Time) (chosen []*api.Shard) {
 	for t := range run.Tasks {
 		for i := range run.Tasks[t].Items {
 			s := &run.Tasks[t].Items[i]
 			if cmp.Or(f.task, s.Task) == s.Task && cmp.Or(f.state, string(s.State)) == string(s.State) && cmp.Or(input.Name(f.node), s.NodeName) == s.NodeName {
-				chosen = append(chosen, *s)
+				chosen = append(chosen, s)
 			}
 		}
 	}
 	if f.slowest {
-		slices.SortStableFunc(chosen, func(a, b api.Shard) int { return cmp.Compare(durationOf(&b, now), durationOf(&a, now)) })
+		slices.SortStableFunc(chosen, func(a, b *api.Shard) int { return cmp.Compare(durationOf(b, now), durationOf(a, now)) })
 	}
 	return chosen
 }
@@ -91,13 +91,13 @@ func durationOf(s *api.Shard, now time.Time) time.Duration {
 	return cmp.Or(s.Current.EndedAt, model.At(now)).Sub(s.Current.StartedAt)
 }
 
-func (s *runStatus) shardsTable(shards []api.Shard, now time.Time) *render.Table {
+func (s *runStatus) shardsTable(shards []*api.Shard, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
 		{Title: "TASK"}, {Title: "SHARD", Right: true}, {Title: "NAME"}, {Title: "STATE"}, {Title: "ATTEMPTS", Right: true},
 		{Title: "NODE"}, {Title: "STARTED"}, {Title: "TOOK", Right: true}, {Title: "WHY", Whole: true},
 	}}
-	for i := range shards {
-		shard, why := &shards[i], ""
+	for _, shard := range shards {
+		why := ""
 		if shard.State != model.ShardSucceeded && shard.State != model.ShardRunning {
 			why = s.shardReason(shard)
 		}

@@ -27,6 +27,9 @@ type cellCounter struct {
 func (c *cellCounter) add(r rune) {
 	afterEmoji := c.baseCells == 2 && unicode.Is(unicode.So, c.base)
 	switch {
+	case r <= unicode.MaxASCII && !afterEmoji: // The usual case needs no table.
+		c.base, c.baseCells = r, 1
+		c.cells++
 	case r == emojiPresentation && c.baseCells == 1 && unicode.IsSymbol(c.base):
 		c.cells++
 		c.baseCells = 2
