@@ -21,6 +21,8 @@ const (
 	// collection has to scan the agent's state, so the size of that state is added to busyRoom.
 	collectionGap = 10 * time.Second
 	busyRoom      = 128 << 20
+	// Even an idle agent gets minRoom. Its heap is so small that collections would be 3% of its processor time.
+	minRoom = 8 << 20
 	// The extra room ends where the heap exceeds the agent's state by busyHeap. Otherwise a large request could exceed
 	// the documented memory limit. Live memory counts as state if it has grown by at most stateGrowth bytes a second,
 	// and by at most stateStep between two collections.
@@ -131,7 +133,7 @@ func stateOf(live, previous uint64, since time.Duration) uint64 {
 // percent returns the GOGC for a heap. state is a part of live, and allocated is the amount allocated within a period.
 func percent(live, state, allocated uint64, within time.Duration) int {
 	rate := float64(allocated) / max(within.Seconds(), 1e-3)
-	room := min(rate*collectionGap.Seconds(), busyRoom+float64(state), busyHeap-float64(live-state))
+	room := min(max(rate*collectionGap.Seconds(), minRoom), busyRoom+float64(state), busyHeap-float64(live-state))
 	return max(gcPercent, int(100*room/float64(max(live, minHeap))))
 }
 

@@ -19,7 +19,7 @@ func TestGarbagePercent(t *testing.T) {
 		want            int
 	}{
 		"idle":               {30 * mib, 10 * mib, 2 * time.Minute, gcPercent},
-		"idle and small":     {3 * mib, 3 * mib, 30 * time.Second, gcPercent},
+		"idle and small":     {3 * mib, 3 * mib, 30 * time.Second, 200},
 		"calm and small":     {8 * mib, 10 * mib, 5 * time.Second, 250},
 		"steady and small":   {8 * mib, 16 * mib, 4 * time.Second, 500},
 		"busy and tiny":      {mib, 64 * mib, time.Second, 3200},
@@ -28,7 +28,7 @@ func TestGarbagePercent(t *testing.T) {
 		"busy with much":     {400 * mib, 280 * mib, 600 * time.Millisecond, gcPercent},
 		"near the limit":     {112 * mib, 280 * mib, 600 * time.Millisecond, 85},
 		"no time has passed": {32 * mib, mib, 0, 400},
-		"nothing live yet":   {0, 0, time.Second, gcPercent},
+		"nothing live yet":   {0, 0, time.Second, 200},
 	} {
 		if got := percent(c.live, 0, c.allocated, c.within); got != c.want {
 			t.Errorf("%s: %d%%, want %d%%", name, got, c.want)
