@@ -132,7 +132,8 @@ func stateOf(live, previous uint64, since time.Duration) uint64 {
 
 // percent returns the GOGC for a heap. state is a part of live, and allocated is the amount allocated within a period.
 func percent(live, state, allocated uint64, within time.Duration) int {
-	rate := float64(allocated) / max(within.Seconds(), 1e-3)
+	// A short burst, such as the start of the agent, is no reason for much room: each new page costs a page fault.
+	rate := float64(allocated) / max(within.Seconds(), 1)
 	room := min(max(rate*collectionGap.Seconds(), minRoom), busyRoom+float64(state), busyHeap-float64(live-state))
 	return max(gcPercent, int(100*room/float64(max(live, minHeap))))
 }

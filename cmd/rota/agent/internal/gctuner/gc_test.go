@@ -27,7 +27,8 @@ func TestGarbagePercent(t *testing.T) {
 		"very busy":          {64 * mib, 90 * mib, 90 * time.Millisecond, 200},
 		"busy with much":     {400 * mib, 280 * mib, 600 * time.Millisecond, gcPercent},
 		"near the limit":     {112 * mib, 280 * mib, 600 * time.Millisecond, 85},
-		"no time has passed": {32 * mib, mib, 0, 400},
+		"no time has passed": {4 * mib, mib, 0, 250},
+		"a short burst":      {2 * mib, 2 * mib, 10 * time.Millisecond, 500},
 		"nothing live yet":   {0, 0, time.Second, 200},
 	} {
 		if got := percent(c.live, 0, c.allocated, c.within); got != c.want {
