@@ -537,3 +537,23 @@ func (a *author) lossStep(v *View, s *model.JobSpec) (model.Opcode, any) {
 	}
 	return a.graphStep(a.view())
 }
+
+// The files of a late success are on its node, so the tasks after it must not get an empty workspace elsewhere.
+func TestALateSuccessKeepsTheRunAtItsWorkspace(t *testing.T) {
+	for _, policy := range []string{model.OnLossRestart, model.OnLossFail} {
+		t.Run(policy, func(t *testing.T) {
+			s := onLoss(policy, process("a"), process("b", "a"))
+			s.Workspace = true
+			bothStarts(t, s, func(l *lossLab) {
+				l.took(l.returns(model.AttemptSucceeded))
+				l.want(model.RunRunning, model.ShardSucceeded, true, "that result counts")
+				if err := l.arm(l.view().Shard(l.run.ID, "b", 0), "n2"); err == nil {
+					l.t.Error("task b was armed on another node")
+				}
+				if v := l.view(); v.WorkspaceNode(v.Run(l.run.ID)) != "n1" {
+					l.t.Errorf("the workspace is %+v", v.Run(l.run.ID).Workspace)
+				}
+			})
+		})
+	}
+}

@@ -20,6 +20,9 @@ func countEnded(c *change, old, s *model.Shard, r *Report, at model.Time) {
 	amendShard(c, old, s)
 	keepOutput(c, s, r)
 	addNode(c, c.Run(s.RunID), s.Current.Node)
+	if s.InWorkspace {
+		useWorkspace(c, c.Run(s.RunID))
+	}
 	wasOpened := c.Run(s.RunID).Opened
 	if !wasOpened {
 		openLate(c, c.Run(s.RunID), r.StartedAt)

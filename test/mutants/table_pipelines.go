@@ -21,6 +21,12 @@ var pipelineMutants = []mutant{
 		test:    "^TestAWorkspaceKeepsARunOnOneNode$", in: "./fsm",
 	},
 	{
+		name: "workspace-of-late-success", breaks: "a run that a late success resumes gets an empty workspace on another node.",
+		promise: "the tasks of a run share their files (rule 37).",
+		edits:   []edit{{"fsm/resume.go", `if s.InWorkspace {`, `if false {`}},
+		test:    "^TestALateSuccessKeepsTheRunAtItsWorkspace$", in: "./fsm",
+	},
+	{
 		name: "computed-code", breaks: "a string that is computed from an operator's parameter can become code.",
 		promise: "an operator's values stay data.",
 		edits:   []edit{{"fsm/model/computedvalues.go", `computes && !in.Run.ParamsTrusted`, `computes && false`}},
