@@ -23,12 +23,12 @@ func (v *View) ChildToResume(s *model.Shard, params map[string]string) *model.Ru
 	if child == nil || child.Job != s.Wait.Job || child.UpstreamRunID != s.RunID || !maps.Equal(child.GivenParams(), params) {
 		return nil
 	}
-	shared := child.Workspace != nil && child.Workspace.Shared
-	if own := v.Run(s.RunID).Workspace; shared && (own == nil || own.ID != child.Workspace.ID) {
+	caller, shared := v.Run(s.RunID), child.Workspace != nil && child.Workspace.Shared
+	if own := caller.Workspace; shared && (own == nil || own.ID != child.Workspace.ID) {
 		return nil
 	}
 	if !needsRetry(child) {
-		return child
+		return v.unlessOutsideWorkspace(caller, s.Task, child)
 	}
 	spec := v.Spec(child)
 	if rt.UpdateChild && spec != nil {
@@ -36,8 +36,19 @@ func (v *View) ChildToResume(s *model.Shard, params map[string]string) *model.Ru
 	}
 	switch successor, _ := v.SuccessorOf(child); {
 	case successor != "": // somebody has repeated it with rota retry --latest
-		return v.Run(successor)
-	case spec == nil, shared && !v.sharesWorkspace(v.Run(s.RunID), s.Task, spec), !shared && v.whyWorkspaceIsAway(child) != "":
+		return v.unlessOutsideWorkspace(caller, s.Task, v.Run(successor))
+	case spec == nil, shared != v.sharesWorkspace(caller, s.Task, spec), !shared && v.whyWorkspaceIsAway(child) != "":
+		return nil
+	}
+	return child
+}
+
+// unlessOutsideWorkspace returns child, or nil if that run should work in the workspace of its caller and does not.
+func (v *View) unlessOutsideWorkspace(caller *model.Run, task string, child *model.Run) *model.Run {
+	if child == nil || child.Workspace != nil && child.Workspace.Shared {
+		return child
+	}
+	if spec := v.Spec(child); spec != nil && v.sharesWorkspace(caller, task, spec) {
 		return nil
 	}
 	return child

@@ -53,6 +53,9 @@ func (v *View) fitsWorkspace(run *model.Run, n *model.Node, at model.Time) bool 
 	if bound := v.WorkspaceNode(run); bound != "" && bound != n.ID {
 		return false
 	}
+	if run.Workspace.InUse() && run.Workspace.Node == "" { // its files are from before a restore
+		return false
+	}
 	return n.Status == model.NodeReady || run.Workspace.InUse() && n.FinishesWorkspaces(at)
 }
 
@@ -138,7 +141,7 @@ func (v *View) checkRetryWorkspace(p *retryPlan) error {
 	spec := p.now.Spec()
 	needed := slices.ContainsFunc(p.steps, func(step retryStep) bool { return spec.UsesWorkspace(step.task) && step.runs() })
 	switch {
-	case !needed && p.now == p.old:
+	case !needed && whyNotSameWorkspace(p.run, p.old.Spec(), spec) == "": // it is only away, and a later retry may need it
 		p.newWorkspace = ""
 	case needed && len(p.from) == 0:
 		return errWorkspace(p.run, p.newWorkspace, spec)

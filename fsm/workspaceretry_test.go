@@ -1,0 +1,91 @@
+package fsm
+
+import (
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// failedChildLab has a run "r" whose workspace is on n1, and whose call of the job "child" has failed. It returns the ID
+// of the called run.
+func failedChildLab(t *testing.T, childHasWorkspace bool) (*lab, string) {
+	job, child := spec("j", 0, process("fetch"), calling("call", "child", "fetch")), spec("child", 0, process("main"))
+	job.Workspace, child.Workspace = true, childHasWorkspace
+	l := pipelineLab(t, job, child)
+	l.exit("r", "fetch", "n1", 0)
+	called := l.call()
+	l.exit(called, "main", "n1", 1)
+	l.took(l.decideWait("r", "call", WaitCollect))
+	return l, called
+}
+
+func (l *lab) setStatus(node string, status model.NodeStatus) {
+	l.t.Helper()
+	l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: node, Status: status})
+}
+
+// wantSharingChild lets run "r" call its job again, and checks that the called run has the caller's workspace.
+func (l *lab) wantSharingChild() {
+	l.t.Helper()
+	called := l.call()
+	if got, want := l.view().Run(called).Workspace, l.view().Run("r").Workspace; got == nil || got.ID != want.ID {
+		l.t.Errorf("the called run has the workspace %+v, and its caller %+v", got, want)
+	}
+}
+
+func TestAChildThatGainsAWorkspaceSharesThatOfItsCaller(t *testing.T) {
+	fixed := spec("child", 0, process("main"))
+	fixed.Workspace = true
+	t.Run("retry with an update", func(t *testing.T) {
+		l, _ := failedChildLab(t, false)
+		l.put(fixed)
+		l.took(l.resumeWith("r", true))
+		l.wantSharingChild()
+	})
+	t.Run("repeated by hand", func(t *testing.T) {
+		l, called := failedChildLab(t, false)
+		l.put(fixed)
+		l.must(model.OpStartRun, StartRun{At: l.now, ID: "again", Job: key("child"), RetryOf: called})
+		l.exit("again", "main", "n2", 0)
+		l.took(l.resumeWith("r", false))
+		l.wantSharingChild()
+	})
+}
+
+func TestASuccessOutsideTheSharedWorkspaceDoesNotCountForTheCaller(t *testing.T) {
+	l, called := failedChildLab(t, true)
+	l.setStatus("n1", model.NodeDraining)
+	l.took(l.resumeWith(called, false, "main"))
+	l.exit(called, "main", "n2", 0)
+	l.setStatus("n1", model.NodeReady)
+	l.took(l.resumeWith("r", false))
+	l.wantSharingChild()
+}
+
+func TestAnUpdateKeepsAWorkspaceThatItDoesNotNeedYet(t *testing.T) {
+	notify := process("notify", "fetch")
+	notify.NoWorkspace = true
+	job := spec("j", 0, process("fetch"), notify)
+	job.Workspace = true
+	l := pipelineLab(t, job)
+	l.exit("r", "fetch", "n1", 0)
+	l.exit("r", "notify", "n2", 1)
+	l.setStatus("n1", model.NodeDraining)
+	job.Tasks[1].Timeout = model.Duration(minute)
+	l.put(job)
+	l.took(l.resumeWith("r", true))
+	if v := l.view(); v.WorkspaceNode(v.Run("r")) != "n1" {
+		t.Errorf("the workspace is %+v", v.Run("r").Workspace)
+	}
+}
+
+// A restore forgets the nodes of workspaces. A placement that was planned before a late result must not replace one.
+func TestNoNodeFitsAUsedWorkspaceFromBeforeARestore(t *testing.T) {
+	l := pipelineLab(t, spec("j", 0, process("a")))
+	for _, used := range []bool{false, true} {
+		run := &model.Run{ID: "r", Workspace: &model.Workspace{ID: "r.1", Used: used}}
+		if v := l.view(); v.fitsWorkspace(run, v.Node("n1"), l.now) == used {
+			t.Errorf("with used = %t, the node fits: %[1]t", used)
+		}
+	}
+}
