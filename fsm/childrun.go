@@ -28,7 +28,7 @@ func (v *View) ChildToResume(s *model.Shard, params map[string]string) *model.Ru
 		return nil
 	}
 	if !needsRetry(child) {
-		return v.unlessOutsideWorkspace(caller, s.Task, child)
+		return v.unlessEndedOutside(caller, s.Task, child)
 	}
 	spec := v.Spec(child)
 	if rt.UpdateChild && spec != nil {
@@ -36,35 +36,61 @@ func (v *View) ChildToResume(s *model.Shard, params map[string]string) *model.Ru
 	}
 	switch successor, _ := v.SuccessorOf(child); {
 	case successor != "": // somebody has repeated it with rota retry --latest
-		return v.unlessOutsideWorkspace(caller, s.Task, v.Run(successor))
-	case spec == nil, shared != v.sharesWorkspace(caller, s.Task, spec), !shared && v.whyWorkspaceIsAway(child) != "":
+		return v.unlessEndedOutside(caller, s.Task, v.Run(successor))
+	case spec == nil, shared != v.sharesWorkspace(caller, s.Task, spec), !shared && v.lacksOwnWorkspace(child, spec):
 		return nil
 	}
 	return child
 }
 
-// unlessOutsideWorkspace returns child, or nil if that run should work in the workspace of its caller and does not.
-func (v *View) unlessOutsideWorkspace(caller *model.Run, task string, child *model.Run) *model.Run {
-	if child == nil || child.Workspace != nil && child.Workspace.Shared {
-		return child
-	}
-	if spec := v.Spec(child); spec != nil && v.sharesWorkspace(caller, task, spec) {
+// unlessEndedOutside returns child, or nil if that run has ended outside the workspace of its caller. While such a run is
+// active, the call waits for it, so that the work does not run twice at the same time.
+func (v *View) unlessEndedOutside(caller *model.Run, task string, child *model.Run) *model.Run {
+	if child == nil || child.State.Ended() && v.outsideWorkspace(caller, task, child) {
 		return nil
 	}
 	return child
+}
+
+// outsideWorkspace reports whether a called run should work in the workspace of its caller, and does not.
+func (v *View) outsideWorkspace(caller *model.Run, task string, child *model.Run) bool {
+	if child.Workspace != nil && child.Workspace.Shared {
+		return false
+	}
+	spec := v.Spec(child)
+	return spec != nil && v.sharesWorkspace(caller, task, spec)
+}
+
+// lacksOwnWorkspace reports whether a retry of a run would need files from a workspace that is unavailable.
+func (v *View) lacksOwnWorkspace(run *model.Run, spec *model.JobSpec) bool {
+	if v.whyWorkspaceIsAway(run) == "" {
+		return false
+	}
+	again := map[string]bool{}
+	for _, t := range model.InOrder(spec) {
+		rt := v.Task(run.ID, t.Name)
+		again[t.Name] = rt == nil || rt.State.Failed() || slices.ContainsFunc(t.DependsOn, func(d string) bool { return again[d] })
+		if again[t.Name] && spec.UsesWorkspace(t) {
+			return true
+		}
+	}
+	return false
 }
 
 func needsRetry(r *model.Run) bool {
 	return r.State == model.RunFailed || r.State == model.RunCancelled
 }
 
-// WhyCallWaits returns why a run cannot call a job at the moment; "" if it can. child is the run that the call would
-// resume, or nil. A new child of a job that is paused or busy is created at once, and then waits like any other run.
-func (v *View) WhyCallWaits(caller *model.Run, job *model.Job, child *model.Run) string {
+// WhyCallWaits returns why a task of a run cannot call a job at the moment; "" if it can. child is the run that the
+// call would resume, or nil. A new child of a job that is paused or busy is created at once, and then waits like any other
+// run.
+func (v *View) WhyCallWaits(caller *model.Run, task string, job *model.Job, child *model.Run) string {
 	key := job.Key()
 	switch {
 	case !v.ConditionMet(caller):
 		return "an earlier run of this job has not ended"
+	case child != nil && !child.State.Ended() && v.outsideWorkspace(caller, task, child):
+		return "its run " + child.ID + " is active outside the workspace of this run"
 	case child != nil && !needsRetry(child):
 		return ""
 	case v.checkWaitingQuota(key.Namespace) != nil:
@@ -110,7 +136,7 @@ func callChild(c *change, run *model.Run, old *model.Shard, d *WaitDecision, at 
 	}
 	child := c.ChildToResume(old, d.Params)
 	c.chargeReads(min(c.activeRunCount(job.Key()), MaxQueuedRuns))
-	if c.WhyCallWaits(run, job, child) != "" {
+	if c.WhyCallWaits(run, old.Task, job, child) != "" {
 		return model.ErrStale
 	}
 	rt := *c.Task(run.ID, old.Task)
@@ -295,7 +321,7 @@ func (v *View) describeCall(cause *model.Cause, run *model.Run, s *model.Shard) 
 	switch {
 	case child == nil && job != nil:
 		cause.Text = "waiting to start job " + w.Job
-		if why := v.WhyCallWaits(run, job, v.Run(v.Task(run.ID, s.Task).Child)); why != "" {
+		if why := v.WhyCallWaits(run, s.Task, job, v.Run(v.Task(run.ID, s.Task).Child)); why != "" {
 			cause.Text += ", but " + why
 		}
 		return

@@ -141,7 +141,7 @@ func (v *View) checkRetryWorkspace(p *retryPlan) error {
 	spec := p.now.Spec()
 	needed := slices.ContainsFunc(p.steps, func(step retryStep) bool { return spec.UsesWorkspace(step.task) && step.runs() })
 	switch {
-	case !needed && whyNotSameWorkspace(p.run, p.old.Spec(), spec) == "": // it is only away, and a later retry may need it
+	case !needed && whyNotSameWorkspace(p.run, p.old.Spec(), spec) == "": // it is unavailable but valid, and a later retry may need it
 		p.newWorkspace = ""
 	case needed && len(p.from) == 0:
 		return errWorkspace(p.run, p.newWorkspace, spec)

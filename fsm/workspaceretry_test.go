@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"errors"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -56,9 +57,13 @@ func TestASuccessOutsideTheSharedWorkspaceDoesNotCountForTheCaller(t *testing.T)
 	l, called := failedChildLab(t, true)
 	l.setStatus("n1", model.NodeDraining)
 	l.took(l.resumeWith(called, false, "main"))
-	l.exit(called, "main", "n2", 0)
 	l.setStatus("n1", model.NodeReady)
 	l.took(l.resumeWith("r", false))
+	if l.decideWait("r", "call", WaitCall) == nil {
+		t.Fatal("the call has not waited for the active run")
+	}
+	l.wantRefusal(errors.New(l.view().WaitCause(l.view().Shard("r", "call", 0)).Text), "is active outside the workspace")
+	l.exit(called, "main", "n2", 0)
 	l.wantSharingChild()
 }
 
@@ -70,12 +75,38 @@ func TestAnUpdateKeepsAWorkspaceThatItDoesNotNeedYet(t *testing.T) {
 	l := pipelineLab(t, job)
 	l.exit("r", "fetch", "n1", 0)
 	l.exit("r", "notify", "n2", 1)
+	before := l.view().Run("r").Workspace
 	l.setStatus("n1", model.NodeDraining)
 	job.Tasks[1].Timeout = model.Duration(minute)
 	l.put(job)
 	l.took(l.resumeWith("r", true))
-	if v := l.view(); v.WorkspaceNode(v.Run("r")) != "n1" {
-		t.Errorf("the workspace is %+v", v.Run("r").Workspace)
+	l.exit("r", "notify", "n2", 1)
+	l.setStatus("n1", model.NodeReady)
+	l.took(l.resumeWith("r", false, "fetch"))
+	if got := l.view().Run("r").Workspace; !got.InUse() || got.ID != before.ID {
+		t.Errorf("the workspace is %+v, and was %+v", got, before)
+	}
+}
+
+func TestAChildWithItsOwnWorkspaceIsResumedUnlessItLacksFiles(t *testing.T) {
+	for failing, resumed := range map[string]bool{"notify": true, "load": false} {
+		call, notify := calling("call", "child", "first"), process("notify", "load")
+		call.NoWorkspace, notify.NoWorkspace = true, true
+		job, child := spec("j", 0, process("first"), call), spec("child", 0, process("fetch"), process("load", "fetch"), notify)
+		job.Workspace, child.Workspace = true, true
+		l := pipelineLab(t, job, child)
+		l.exit("r", "first", "n1", 0)
+		called := l.call()
+		l.exit(called, "fetch", "n2", 0)
+		if failing != "load" {
+			l.exit(called, "load", "n2", 0)
+		}
+		l.exit(called, failing, "n2", 1)
+		l.took(l.decideWait("r", "call", WaitCollect))
+		l.setStatus("n2", model.NodeDraining)
+		if l.took(l.resumeWith("r", false)); (l.call() == called) != resumed {
+			t.Errorf("after task %s has failed, the called run is resumed: %t", failing, !resumed)
+		}
 	}
 }
 

@@ -17,7 +17,7 @@ func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.
 		return decision(s, fsm.WaitFail, `job %s is in shadow mode, so no other job can start it: run "rota shadow release %[1]s"`, job.Name)
 	}
 	rt := v.Task(run.ID, s.Task)
-	if rt.Child == "" && f.callWaits(run, job) { // this saves the evaluation for as long as the job is busy
+	if rt.Child == "" && f.callWaits(run, s.Task, job) { // this saves the evaluation for as long as the job is busy
 		return nil
 	}
 	in, err := newTaskInputs(v, run, s)
@@ -33,7 +33,7 @@ func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.
 	if err != nil {
 		return decision(s, fsm.WaitFail, "job %s was not started: %s", job.Name, in.mask(err.Error()))
 	}
-	if v.WhyCallWaits(run, job, child) != "" {
+	if v.WhyCallWaits(run, s.Task, job, child) != "" {
 		return nil
 	}
 	d := decision(s, fsm.WaitCall, "")
@@ -42,11 +42,11 @@ func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.
 }
 
 // callWaits reports whether a run cannot start a new child of a job now. A busy job is examined once in each pass.
-func (f *jobFollower) callWaits(run *model.Run, job *model.Job) bool {
+func (f *jobFollower) callWaits(run *model.Run, task string, job *model.Job) bool {
 	if !f.view.ConditionMet(run) || slices.Contains(f.busy, job) {
 		return true
 	}
-	if f.view.WhyCallWaits(run, job, nil) == "" {
+	if f.view.WhyCallWaits(run, task, job, nil) == "" {
 		return false
 	}
 	f.busy = append(f.busy, job)
