@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"maps"
+	"math"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -74,7 +75,7 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 	until := ahead.Add(model.Duration(gather))
 	for cur := range v.Due() {
 		// Only a fire within the horizon begins a pass. Otherwise a busy cluster would make a pass for each fire.
-		if cur.Next > until || plan == nil && cur.Next > ahead {
+		if cur.Next > until || len(decisions) == 0 && cur.Next > ahead {
 			sooner(cur.Next.Add(-model.Duration(f.Timing.Horizon)))
 			break
 		}
@@ -93,6 +94,8 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 		decisions = append(decisions, f.decide(plan, cur.JobKey())...)
 		if t := f.broken[keyOf(cur)]; t != 0 {
 			sooner(t)
+		} else if cur.Next > now {
+			sooner(cur.Next) // in case its skip waits for another schedule
 		}
 		if len(decisions) >= maxDecisions {
 			break
@@ -173,8 +176,15 @@ func (f *firer) newPlan(quiet *fsm.View, now, until model.Time) *firePlan {
 // cannot be evaluated are left alone for a while.
 func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 	var schedules []decidedSchedule
+	undecided := model.Time(math.MaxInt64) // the first time of a schedule that has to wait
 	for cur := range p.view.Cursors(key) {
-		if cur.Next == 0 || cur.Next > p.until || f.postponed(cur, p.view, p.now) != 0 {
+		if cur.Next == 0 || cur.Next > p.until {
+			continue
+		}
+		if f.postponed(cur, p.view, p.now) != 0 {
+			if _, broken := f.broken[keyOf(cur)]; !broken {
+				undecided = min(undecided, cur.Next)
+			}
 			continue
 		}
 		s, err := f.evaluate(p, cur)
@@ -186,7 +196,8 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 			schedules = append(schedules, *s)
 		}
 	}
-	shared := inOrder(schedules)
+	// A skip waits only until its time, because the later runs of its schedule wait behind it.
+	shared := beforeSkipFrom(inOrder(schedules), max(undecided, p.now+1))
 	decisions := make([]fsm.FireDecision, len(shared))
 	for i, d := range shared {
 		decisions[i] = fsm.FireDecision{

@@ -52,6 +52,15 @@ func inOrder(schedules []decidedSchedule) []decidedInstant {
 	return all[:min(len(all), maxJobInstants)]
 }
 
+// beforeSkipFrom returns the decisions before the first one that skips the given time or a later one. A schedule that has
+// not been asked from that time on may still request a run.
+func beforeSkipFrom(all []decidedInstant, undecided model.Time) []decidedInstant {
+	if i := slices.IndexFunc(all, func(d decidedInstant) bool { return d.skip != "" && d.instant >= undecided }); i >= 0 {
+		return all[:i]
+	}
+	return all
+}
+
 // wish orders what schedules say of one instant, the one that counts first.
 func wish(skip string) int {
 	return slices.Index([]string{"", model.ReasonMissed, model.ReasonSuperseded, model.ReasonPaused, model.ReasonBlackout, model.ReasonCalendar, model.ReasonRestored}, skip)

@@ -58,6 +58,44 @@ func TestSharedInstant(t *testing.T) {
 	}
 }
 
+// After an update, one schedule waits until a node has given back a fire of the old version. Another schedule must not
+// skip a later time meanwhile, because the first may request a run for it.
+func TestSharedInstantWhileAScheduleWaits(t *testing.T) {
+	bubble(t, func(w *world) {
+		w.register("n1", 1, 100) // it holds the fire and does not answer
+		first, shared := w.now().Add(60e9), w.now().Add(61e9)
+		w.put(specOf("j", model.Schedule{At: []model.Time{first}}))
+		defer w.firing()()
+		w.after(58 * time.Second)
+		dark := model.Schedule{At: []model.Time{shared}, Blackout: []model.Blackout{{From: first, To: shared.Add(60e9)}}}
+		w.put(specOf("j", model.Schedule{At: []model.Time{first, shared}}, dark))
+		w.after(time.Second)
+		for s := range w.store.Read().Held() {
+			w.report("n1", fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportNever})
+		}
+		w.after(time.Second / 2)
+		if f := w.store.Read().Fire(key("j"), shared); f == nil || f.RunID == "" {
+			t.Errorf("the shared time has no run: %+v", f)
+		}
+	})
+}
+
+func TestAWaitingScheduleDoesNotDelayTheRunsOfAnother(t *testing.T) {
+	bubble(t, func(w *world) {
+		w.register("n1", 1, 100) // it holds the fire and never answers
+		first, skipped, later := w.now().Add(60e9), w.now().Add(61e9), w.now().Add(63e9)
+		waiting := model.Schedule{At: []model.Time{first}}
+		w.put(specOf("j", waiting))
+		defer w.firing()()
+		w.after(58 * time.Second)
+		w.put(specOf("j", waiting, model.Schedule{At: []model.Time{skipped, later}, Blackout: []model.Blackout{{From: first, To: skipped.Add(1e9)}}}))
+		w.after(4 * time.Second)
+		if f := w.store.Read().Fire(key("j"), later); f == nil || f.RunID == "" {
+			t.Errorf("the time after the blackout has no run: %+v", f)
+		}
+	})
+}
+
 // TestSharedInstantMissed: a schedule whose misfire policy makes up for an instant does
 // so, although another one that is due then lets it go.
 func TestSharedInstantMissed(t *testing.T) {
