@@ -37,7 +37,7 @@ func (v *View) ChildToResume(s *model.Shard, params map[string]string) *model.Ru
 	switch successor, _ := v.SuccessorOf(child); {
 	case successor != "": // somebody has repeated it with rota retry --latest
 		return v.unlessEndedOutside(caller, s.Task, v.Run(successor))
-	case spec == nil, shared != v.sharesWorkspace(caller, s.Task, spec), !shared && v.lacksOwnWorkspace(child, spec):
+	case spec == nil, shared != v.sharesWorkspace(caller, s.Task, spec), !shared && v.whyWorkspaceIsAway(child) != "" && (rt.UpdateChild || v.retryUsesWorkspace(child, spec)):
 		return nil
 	}
 	return child
@@ -61,11 +61,8 @@ func (v *View) outsideWorkspace(caller *model.Run, task string, child *model.Run
 	return spec != nil && v.sharesWorkspace(caller, task, spec)
 }
 
-// lacksOwnWorkspace reports whether a retry of a run would need files from a workspace that is unavailable.
-func (v *View) lacksOwnWorkspace(run *model.Run, spec *model.JobSpec) bool {
-	if v.whyWorkspaceIsAway(run) == "" {
-		return false
-	}
+// retryUsesWorkspace reports whether a retry of a run without an update may run a task that uses its workspace.
+func (v *View) retryUsesWorkspace(run *model.Run, spec *model.JobSpec) bool {
 	again := map[string]bool{}
 	for _, t := range model.InOrder(spec) {
 		rt := v.Task(run.ID, t.Name)
@@ -321,7 +318,12 @@ func (v *View) describeCall(cause *model.Cause, run *model.Run, s *model.Shard) 
 	switch {
 	case child == nil && job != nil:
 		cause.Text = "waiting to start job " + w.Job
-		if why := v.WhyCallWaits(run, s.Task, job, v.Run(v.Task(run.ID, s.Task).Child)); why != "" {
+		earlier := v.Run(v.Task(run.ID, s.Task).Child)
+		if earlier != nil && needsRetry(earlier) {
+			successor, _ := v.SuccessorOf(earlier)
+			earlier = cmp.Or(v.Run(successor), earlier)
+		}
+		if why := v.WhyCallWaits(run, s.Task, job, earlier); why != "" {
 			cause.Text += ", but " + why
 		}
 		return

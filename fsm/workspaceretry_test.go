@@ -47,8 +47,9 @@ func TestAChildThatGainsAWorkspaceSharesThatOfItsCaller(t *testing.T) {
 		l, called := failedChildLab(t, false)
 		l.put(fixed)
 		l.must(model.OpStartRun, StartRun{At: l.now, ID: "again", Job: key("child"), RetryOf: called})
-		l.exit("again", "main", "n2", 0)
 		l.took(l.resumeWith("r", false))
+		l.wantRefusal(errors.New(l.view().WaitCause(l.view().Shard("r", "call", 0)).Text), "run again is active outside the workspace")
+		l.exit("again", "main", "n2", 0)
 		l.wantSharingChild()
 	})
 }

@@ -27,7 +27,7 @@ func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.
 	spec := v.Version(job.Key(), job.Version).Spec()
 	params, err := in.params(spec)
 	child := v.ChildToResume(s, params)
-	if err == nil && child != nil && rt.UpdateChild && child.Version != job.Version {
+	if err == nil && child != nil && child.State.Ended() && rt.UpdateChild && child.Version != job.Version {
 		err = checkChildUpdate(v.Spec(child), spec, child)
 	}
 	if err != nil {
