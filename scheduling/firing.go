@@ -87,6 +87,9 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 			quiet := f.Store.Read() // what a plan reads is nothing to be woken by
 			plan = f.newPlan(quiet, now, until)
 		}
+		if cur.Next > now {
+			sooner(cur.Next) // in case its skip waits for another schedule
+		}
 		if plan.decided[cur.JobKey()] {
 			continue // with another schedule of the job
 		}
@@ -94,8 +97,6 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 		decisions = append(decisions, f.decide(plan, cur.JobKey())...)
 		if t := f.broken[keyOf(cur)]; t != 0 {
 			sooner(t)
-		} else if cur.Next > now {
-			sooner(cur.Next) // in case its skip waits for another schedule
 		}
 		if len(decisions) >= maxDecisions {
 			break
@@ -197,7 +198,7 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 		}
 	}
 	// A skip waits only until its time, because the later runs of its schedule wait behind it.
-	shared := beforeSkipFrom(inOrder(schedules), max(undecided, p.now+1))
+	shared := withoutSkipsFrom(inOrder(schedules), max(undecided, p.now+1))
 	decisions := make([]fsm.FireDecision, len(shared))
 	for i, d := range shared {
 		decisions[i] = fsm.FireDecision{

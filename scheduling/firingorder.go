@@ -52,13 +52,20 @@ func inOrder(schedules []decidedSchedule) []decidedInstant {
 	return all[:min(len(all), maxJobInstants)]
 }
 
-// beforeSkipFrom returns the decisions before the first one that skips the given time or a later one. A schedule that has
-// not been asked from that time on may still request a run.
-func beforeSkipFrom(all []decidedInstant, undecided model.Time) []decidedInstant {
-	if i := slices.IndexFunc(all, func(d decidedInstant) bool { return d.skip != "" && d.instant >= undecided }); i >= 0 {
-		return all[:i]
-	}
-	return all
+// withoutSkipsFrom removes the decisions that skip the given time or a later one, and all later decisions of their
+// schedules. A schedule that has not been asked from that time on may still request a run.
+func withoutSkipsFrom(all []decidedInstant, undecided model.Time) []decidedInstant {
+	var held []*decidedSchedule
+	return slices.DeleteFunc(all, func(d decidedInstant) bool {
+		if slices.Contains(held, d.decidedSchedule) {
+			return true
+		}
+		if d.skip == "" || d.instant < undecided {
+			return false
+		}
+		held = append(held, d.decidedSchedule)
+		return true
+	})
 }
 
 // wish orders what schedules say of one instant, the one that counts first.
