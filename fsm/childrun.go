@@ -31,13 +31,14 @@ func (v *View) ChildToResume(s *model.Shard, params map[string]string) *model.Ru
 		return v.unlessEndedOutside(caller, s.Task, child)
 	}
 	spec := v.Spec(child)
-	if rt.UpdateChild && spec != nil {
+	updates := rt.UpdateChild && spec != nil && child.Version != v.Job(child.JobKey()).Version
+	if updates {
 		spec = v.currentSpec(child.JobKey())
 	}
 	switch successor, _ := v.SuccessorOf(child); {
 	case successor != "": // somebody has repeated it with rota retry --latest
 		return v.unlessEndedOutside(caller, s.Task, v.Run(successor))
-	case spec == nil, shared != v.sharesWorkspace(caller, s.Task, spec), !shared && v.whyWorkspaceIsAway(child) != "" && (rt.UpdateChild || v.retryUsesWorkspace(child, spec)):
+	case spec == nil, shared != v.sharesWorkspace(caller, s.Task, spec), !shared && v.whyWorkspaceIsAway(child) != "" && (updates || v.retryUsesWorkspace(child, spec)):
 		return nil
 	}
 	return child
@@ -323,7 +324,7 @@ func (v *View) describeCall(cause *model.Cause, run *model.Run, s *model.Shard) 
 			successor, _ := v.SuccessorOf(earlier)
 			earlier = cmp.Or(v.Run(successor), earlier)
 		}
-		if why := v.WhyCallWaits(run, s.Task, job, earlier); why != "" {
+		if why := v.WhyCallWaits(run, s.Task, job, v.unlessEndedOutside(run, s.Task, earlier)); why != "" {
 			cause.Text += ", but " + why
 		}
 		return

@@ -27,13 +27,15 @@ func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.
 	spec := v.Version(job.Key(), job.Version).Spec()
 	params, err := in.params(spec)
 	child := v.ChildToResume(s, params)
-	if err == nil && child != nil && child.State.Ended() && rt.UpdateChild && child.Version != job.Version {
+	waits := v.WhyCallWaits(run, s.Task, job, child) != ""
+	// An active child is checked too, unless the call waits, because it may fail before the decision is applied.
+	if err == nil && child != nil && (child.State.Ended() || !waits) && rt.UpdateChild && child.Version != job.Version {
 		err = checkChildUpdate(v.Spec(child), spec, child)
 	}
 	if err != nil {
 		return decision(s, fsm.WaitFail, "job %s was not started: %s", job.Name, in.mask(err.Error()))
 	}
-	if v.WhyCallWaits(run, s.Task, job, child) != "" {
+	if waits {
 		return nil
 	}
 	d := decision(s, fsm.WaitCall, "")
