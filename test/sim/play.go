@@ -310,7 +310,9 @@ func (p *player) ghosts() map[string]bool {
 		if node.Gone() {
 			continue // it lost its disk and is another node now, so that only rule 19 ends what it held
 		}
-		if n := p.c.node(node.Name); !(n.isWorker && n.wiped) && !n.super.alive(s.Ref().String()) {
+		// The same holds before the log knows that the node is gone.
+		n := p.c.node(node.Name)
+		if replaced := n.wiped && (n.isWorker || n.agent.ID() != node.ID); !replaced && !n.super.alive(s.Ref().String()) {
 			found[s.Ref().String()+" on "+node.Name] = true
 		}
 	}
