@@ -312,7 +312,7 @@ func (p *player) ghosts() map[string]bool {
 		}
 		// The same holds before the log knows that the node is gone.
 		n := p.c.node(node.Name)
-		if replaced := n.wiped && (n.isWorker || n.agent.ID() != node.ID); !replaced && !n.super.alive(s.Ref().String()) {
+		if replaced := n.wiped && (n.isWorker || !n.Up() || n.agent.ID() != node.ID); !replaced && !n.super.alive(s.Ref().String()) {
 			found[s.Ref().String()+" on "+node.Name] = true
 		}
 	}
