@@ -3,7 +3,6 @@ package fsm
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 
@@ -14,70 +13,6 @@ import (
 // its caller: the leader sees the end and proposes WaitCollect, so one command never has to end a chain of runs.
 
 var tooDeep = fmt.Sprintf("the jobs call each other more than %d levels deep: merge some of them", model.MaxCallDepth)
-
-// ChildToResume returns the earlier child of a task if a call with the given params continues that run instead of
-// starting a new one; otherwise nil.
-func (v *View) ChildToResume(s *model.Shard, params map[string]string) *model.Run {
-	rt := v.Task(s.RunID, s.Task)
-	child := v.Run(rt.Child)
-	if child == nil || child.Job != s.Wait.Job || child.UpstreamRunID != s.RunID || !maps.Equal(child.GivenParams(), params) {
-		return nil
-	}
-	caller, shared := v.Run(s.RunID), child.Workspace != nil && child.Workspace.Shared
-	if own := caller.Workspace; shared && (own == nil || own.ID != child.Workspace.ID) {
-		return nil
-	}
-	if !needsRetry(child) {
-		return v.unlessEndedOutside(caller, s.Task, child)
-	}
-	spec := v.Spec(child)
-	updates := rt.UpdateChild && spec != nil && child.Version != v.Job(child.JobKey()).Version
-	if updates {
-		spec = v.currentSpec(child.JobKey())
-	}
-	switch successor, _ := v.SuccessorOf(child); {
-	case successor != "": // somebody has repeated it with rota retry --latest
-		return v.unlessEndedOutside(caller, s.Task, v.Run(successor))
-	case spec == nil, shared != v.sharesWorkspace(caller, s.Task, spec), !shared && v.whyWorkspaceIsAway(child) != "" && (updates || v.retryUsesWorkspace(child, spec)):
-		return nil
-	}
-	return child
-}
-
-// unlessEndedOutside returns child, or nil if that run has ended outside the workspace of its caller. While such a run is
-// active, the call waits for it, so that the work does not run twice at the same time.
-func (v *View) unlessEndedOutside(caller *model.Run, task string, child *model.Run) *model.Run {
-	if child == nil || child.State.Ended() && v.outsideWorkspace(caller, task, child) {
-		return nil
-	}
-	return child
-}
-
-// outsideWorkspace reports whether a called run should work in the workspace of its caller, and does not.
-func (v *View) outsideWorkspace(caller *model.Run, task string, child *model.Run) bool {
-	if child.Workspace != nil && child.Workspace.Shared {
-		return false
-	}
-	spec := v.Spec(child)
-	return spec != nil && v.sharesWorkspace(caller, task, spec)
-}
-
-// retryUsesWorkspace reports whether a retry of a run without an update may run a task that uses its workspace.
-func (v *View) retryUsesWorkspace(run *model.Run, spec *model.JobSpec) bool {
-	again := map[string]bool{}
-	for _, t := range model.InOrder(spec) {
-		rt := v.Task(run.ID, t.Name)
-		again[t.Name] = rt == nil || rt.State.Failed() || slices.ContainsFunc(t.DependsOn, func(d string) bool { return again[d] })
-		if again[t.Name] && spec.UsesWorkspace(t) {
-			return true
-		}
-	}
-	return false
-}
-
-func needsRetry(r *model.Run) bool {
-	return r.State == model.RunFailed || r.State == model.RunCancelled
-}
 
 // WhyCallWaits returns why a task of a run cannot call a job at the moment; "" if it can. child is the run that the
 // call would resume, or nil. A new child of a job that is paused or busy is created at once, and then waits like any other
@@ -186,16 +121,6 @@ func startChild(c *change, run *model.Run, s *model.Shard, job *model.Job, d *Wa
 	createRun(c, child, spec, model.AttemptRef{})
 	countDueEvent(c, job.Key(), at)
 	return child, nil
-}
-
-// sharesWorkspace reports whether the job that a task calls gets the workspace of the task's run. Files are not shared
-// between jobs that run as different users, because the author of one may have fewer rights.
-func (v *View) sharesWorkspace(run *model.Run, task string, called *model.JobSpec) bool {
-	caller := v.Spec(run)
-	user, wanted := called.WorkspaceUser()
-	_, gained := called.GainedUser(caller)
-	_, lost := caller.GainedUser(called)
-	return wanted && !gained && !lost && run.Workspace.InUse() && run.Workspace.User == user && caller.UsesWorkspace(caller.Task(task))
 }
 
 // resumeChild retries the failed or cancelled child of a task. With an error nothing has changed.
@@ -319,12 +244,7 @@ func (v *View) describeCall(cause *model.Cause, run *model.Run, s *model.Shard) 
 	switch {
 	case child == nil && job != nil:
 		cause.Text = "waiting to start job " + w.Job
-		earlier := v.Run(v.Task(run.ID, s.Task).Child)
-		if earlier != nil && needsRetry(earlier) {
-			successor, _ := v.SuccessorOf(earlier)
-			earlier = cmp.Or(v.Run(successor), earlier)
-		}
-		if why := v.WhyCallWaits(run, s.Task, job, v.unlessEndedOutside(run, s.Task, earlier)); why != "" {
+		if why := v.WhyCallWaits(run, s.Task, job, v.earlierChild(s)); why != "" {
 			cause.Text += ", but " + why
 		}
 		return

@@ -132,14 +132,19 @@ func (v *View) planWorkspace(p *retryPlan) {
 	}
 }
 
+// usesWorkspace reports whether the retry runs a task that uses the workspace.
+func (p *retryPlan) usesWorkspace() bool {
+	spec := p.now.Spec()
+	return slices.ContainsFunc(p.steps, func(step retryStep) bool { return spec.UsesWorkspace(step.task) && step.runs() })
+}
+
 // checkRetryWorkspace refuses a retry that needs a workspace which it cannot use, unless the command says where to
 // start again with an empty one.
 func (v *View) checkRetryWorkspace(p *retryPlan) error {
 	if p.newWorkspace == "" {
 		return nil
 	}
-	spec := p.now.Spec()
-	needed := slices.ContainsFunc(p.steps, func(step retryStep) bool { return spec.UsesWorkspace(step.task) && step.runs() })
+	spec, needed := p.now.Spec(), p.usesWorkspace()
 	switch {
 	case !needed && whyNotSameWorkspace(p.run, p.old.Spec(), spec) == "": // it is unavailable but valid, and a later retry may need it
 		p.newWorkspace = ""

@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"errors"
+	"strings"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -90,24 +91,71 @@ func TestAnUpdateKeepsAWorkspaceThatItDoesNotNeedYet(t *testing.T) {
 }
 
 func TestAChildWithItsOwnWorkspaceIsResumedUnlessItLacksFiles(t *testing.T) {
-	for failing, resumed := range map[string]bool{"notify": true, "load": false} {
-		call, notify := calling("call", "child", "first"), process("notify", "load")
-		call.NoWorkspace, notify.NoWorkspace = true, true
-		job, child := spec("j", 0, process("first"), call), spec("child", 0, process("fetch"), process("load", "fetch"), notify)
-		job.Workspace, child.Workspace = true, true
-		l := pipelineLab(t, job, child)
-		l.exit("r", "first", "n1", 0)
-		called := l.call()
-		l.exit(called, "fetch", "n2", 0)
-		if failing != "load" {
-			l.exit(called, "load", "n2", 0)
+	for _, c := range []struct {
+		name, failing string
+		// changed names the job that is updated before a retry with an update.
+		changed string
+		resumed bool
+	}{
+		{"no remaining task needs the files", "notify", "", true},
+		{"a remaining task needs the files", "load", "", false},
+		{"only the caller is updated", "notify", "j", true},
+		{"the called job is updated", "notify", "child", false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			call, notify := calling("call", "child", "first"), process("notify", "load")
+			call.NoWorkspace, notify.NoWorkspace = true, true
+			job, child := spec("j", 0, process("first"), call), spec("child", 0, process("fetch"), process("load", "fetch"), notify)
+			job.Workspace, child.Workspace = true, true
+			l := pipelineLab(t, job, child)
+			l.exit("r", "first", "n1", 0)
+			called := l.call()
+			l.exit(called, "fetch", "n2", 0)
+			if c.failing != "load" {
+				l.exit(called, "load", "n2", 0)
+			}
+			l.exit(called, c.failing, "n2", 1)
+			l.took(l.decideWait("r", "call", WaitCollect))
+			l.setStatus("n2", model.NodeDraining)
+			for _, s := range []model.JobSpec{job, child} {
+				if s.Name == c.changed {
+					s.Tasks[0].Timeout = model.Duration(minute)
+					l.put(s)
+				}
+			}
+			l.took(l.resumeWith("r", c.changed != ""))
+			if got := l.call() == called; got != c.resumed {
+				t.Errorf("the called run is resumed: %t, want %t", got, c.resumed)
+			}
+		})
+	}
+}
+
+// The wait must describe the run that the call will use. A new run of a paused job is created at once.
+func TestACallOfAPausedJobWaitsOnlyToResumeARun(t *testing.T) {
+	for _, gainsWorkspace := range []bool{false, true} {
+		l, _ := failedChildLab(t, false)
+		fixed := spec("child", 0, process("main"), process("more"))
+		fixed.Workspace = gainsWorkspace
+		l.put(fixed)
+		l.must(model.OpSetPaused, SetPaused{At: l.now, Job: key("child"), Paused: true})
+		l.took(l.resumeWith("r", true))
+		text := l.view().WaitCause(l.view().Shard("r", "call", 0)).Text
+		waits := l.decideWait("r", "call", WaitCall) != nil
+		if waits == gainsWorkspace || strings.Contains(text, "it is paused") != waits {
+			t.Errorf("the job gains a workspace: %t; the call waits: %t; the cause is %q", gainsWorkspace, waits, text)
 		}
-		l.exit(called, failing, "n2", 1)
-		l.took(l.decideWait("r", "call", WaitCollect))
-		l.setStatus("n2", model.NodeDraining)
-		if l.took(l.resumeWith("r", false)); (l.call() == called) != resumed {
-			t.Errorf("after task %s has failed, the called run is resumed: %t", failing, !resumed)
-		}
+	}
+}
+
+func TestARunDoesNotContinueWithoutItsFilesAfterARestore(t *testing.T) {
+	l, called := failedChildLab(t, true)
+	l.moveToNewCluster(model.RestoreOptions{})
+	l.wantRefusal(l.resumeWith("r", false), "its workspace is from before the cluster was restored")
+	l.took(l.resumeWith("r", false, "fetch"))
+	l.exit("r", "fetch", "n1", 0)
+	if l.wantSharingChild(); l.view().Task("r", "call").Child == called {
+		t.Error("the call has resumed the run from before the restore")
 	}
 }
 

@@ -1,0 +1,100 @@
+package fsm
+
+import (
+	"maps"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// This file decides whether a repeated call continues its earlier child or starts a new run. A call never continues
+// a run that would miss files, either those of its caller or its own.
+
+// ChildToResume returns the earlier child of a task if a call with the given params continues that run instead of
+// starting a new one; otherwise nil.
+func (v *View) ChildToResume(s *model.Shard, params map[string]string) *model.Run {
+	if last := v.Run(v.Task(s.RunID, s.Task).Child); last == nil || !maps.Equal(last.GivenParams(), params) {
+		return nil
+	}
+	return v.earlierChild(s)
+}
+
+// earlierChild returns the run that a call continues if its parameters have not changed, or nil.
+func (v *View) earlierChild(s *model.Shard) *model.Run {
+	caller, rt := v.Run(s.RunID), v.Task(s.RunID, s.Task)
+	child := v.Run(rt.Child)
+	if child == nil || child.Job != s.Wait.Job || child.UpstreamRunID != s.RunID {
+		return nil
+	}
+	if hasSharedWorkspace(child) && (caller.Workspace == nil || caller.Workspace.ID != child.Workspace.ID) {
+		return nil // the caller has discarded that workspace
+	}
+	if !needsRetry(child) {
+		return v.unlessEndedOutside(caller, s.Task, child)
+	}
+	if successor, _ := v.SuccessorOf(child); successor != "" { // somebody has repeated it with rota retry --latest
+		return v.unlessEndedOutside(caller, s.Task, v.Run(successor))
+	}
+	if !v.canResumeChild(caller, rt, child) {
+		return nil
+	}
+	return child
+}
+
+func needsRetry(r *model.Run) bool {
+	return r.State == model.RunFailed || r.State == model.RunCancelled
+}
+
+// canResumeChild reports whether a retry of a failed or cancelled child would have its definition and its files.
+func (v *View) canResumeChild(caller *model.Run, rt *model.RunTask, child *model.Run) bool {
+	key := child.JobKey()
+	version := v.Version(key, child.Version)
+	if version == nil {
+		return false
+	}
+	spec, updates := version.Spec(), rt.UpdateChild && child.Version != v.Job(key).Version
+	if updates {
+		spec = v.currentSpec(key)
+	}
+	shared := hasSharedWorkspace(child)
+	switch {
+	case shared != v.sharesWorkspace(caller, rt.Name, spec):
+		return false
+	case shared || v.whyWorkspaceIsAway(child) == "":
+		return true
+	case updates: // the new version may repeat any task
+		return false
+	}
+	plan := &retryPlan{run: child, old: version, now: version}
+	v.planSteps(plan)
+	return !plan.usesWorkspace()
+}
+
+// unlessEndedOutside returns child, or nil if that run has ended outside the workspace of its caller. While such a run is
+// active, the call waits for it, so that the work does not run twice at the same time.
+func (v *View) unlessEndedOutside(caller *model.Run, task string, child *model.Run) *model.Run {
+	if child == nil || child.State.Ended() && v.outsideWorkspace(caller, task, child) {
+		return nil
+	}
+	return child
+}
+
+// outsideWorkspace reports whether a called run should work in the workspace of its caller, and does not.
+func (v *View) outsideWorkspace(caller *model.Run, task string, child *model.Run) bool {
+	if hasSharedWorkspace(child) {
+		return false
+	}
+	spec := v.Spec(child)
+	return spec != nil && v.sharesWorkspace(caller, task, spec)
+}
+
+func hasSharedWorkspace(r *model.Run) bool { return r.Workspace != nil && r.Workspace.Shared }
+
+// sharesWorkspace reports whether the job that a task calls gets the workspace of the task's run. Files are not shared
+// between jobs that run as different users, because the author of one may have fewer rights.
+func (v *View) sharesWorkspace(run *model.Run, task string, called *model.JobSpec) bool {
+	caller := v.Spec(run)
+	user, wanted := called.WorkspaceUser()
+	_, gained := called.GainedUser(caller)
+	_, lost := caller.GainedUser(called)
+	return wanted && !gained && !lost && run.Workspace.InUse() && run.Workspace.User == user && caller.UsesWorkspace(caller.Task(task))
+}
