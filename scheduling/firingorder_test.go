@@ -96,6 +96,47 @@ func TestAWaitingScheduleDoesNotDelayTheRunsOfAnother(t *testing.T) {
 	})
 }
 
+// waitingSchedule applies a job with the given schedules, 58 seconds after the start. It adds a schedule that cannot be
+// decided from second 60 on, because a silent node holds its fire of an earlier version.
+func (w *world) waitingSchedule(others ...model.Schedule) *firer {
+	w.register("n1", 1, 100)
+	waiting := model.Schedule{At: []model.Time{w.now().Add(60e9)}}
+	w.put(specOf("j", waiting))
+	stop := w.firing()
+	w.after(58 * time.Second)
+	stop()
+	w.put(specOf("j", append(others, waiting)...))
+	return &firer{Leader: w.leader(), broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
+}
+
+// darkAt returns a schedule whose only time is in a blackout.
+func darkAt(at model.Time) model.Schedule {
+	return model.Schedule{At: []model.Time{at}, Blackout: []model.Blackout{{From: at, To: at.Add(1e9)}}}
+}
+
+func TestAWaitingSkipDoesNotHoldBackAThirdSchedule(t *testing.T) {
+	bubble(t, func(w *world) {
+		skipped, later := w.now().Add(61e9), w.now().Add(62e9)
+		decisions, _ := w.waitingSchedule(darkAt(skipped), model.Schedule{At: []model.Time{later}}).collect(w.store.Read())
+		if len(decisions) != 1 || decisions[0].Instant != later {
+			t.Errorf("the decisions are %+v, want only the run at %s", decisions, later)
+		}
+	})
+}
+
+func TestAWaitingSkipIsDecidedAtItsTimeBesideABrokenSchedule(t *testing.T) {
+	bubble(t, func(w *world) {
+		broken, skipped := w.now().Add(59e9), w.now().Add(61e9)
+		f := w.waitingSchedule(model.Schedule{At: []model.Time{broken}}, darkAt(skipped))
+		w.after(broken.Sub(w.now()))
+		w.store.Read().Version(key("j"), 2).Spec().Schedules[0].Timezone = "Nowhere/Unknown" // as if the zone had been removed
+		decisions, wake := f.collect(w.store.Read())
+		if len(f.broken) != 1 || len(decisions) != 0 || wake != skipped {
+			t.Errorf("%d broken schedules, decisions %+v, next pass at %s, want it at %s", len(f.broken), decisions, wake, skipped)
+		}
+	})
+}
+
 // TestSharedInstantMissed: a schedule whose misfire policy makes up for an instant does
 // so, although another one that is due then lets it go.
 func TestSharedInstantMissed(t *testing.T) {

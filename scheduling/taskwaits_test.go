@@ -99,6 +99,28 @@ func TestACallGivesOnlyWhatAnOperatorMay(t *testing.T) {
 	})
 }
 
+// A called run that is active may fail before the decision is applied. It would then be resumed with the new version.
+func TestACallChecksTheParametersOfAnActiveRunThatItMayUpdate(t *testing.T) {
+	bubble(t, func(w *world) {
+		defer w.pipelines()()
+		called, caller := specOf("called"), specOf("caller")
+		called.Params = []model.Param{{Name: "p", Default: new("x; reboot")}}
+		called.Tasks[0] = model.Task{Name: "main", Driver: model.DriverApproval, Timeout: model.Duration(time.Minute)}
+		caller.Tasks[0] = model.Task{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "called"}}
+		w.put(called, caller)
+		w.startJob("caller", "r")
+		w.after(2 * time.Minute)
+		w.apply(model.OpRetryRun, fsm.RetryRun{At: w.now(), ID: w.store.Read().Task("r", "main").Child, Number: 1})
+
+		called.Params = []model.Param{{Name: "p", Default: new("x")}}
+		called.Tasks = []model.Task{{Name: "main", Driver: model.DriverShell, Command: "echo ${params.p}"}}
+		w.put(called)
+		w.apply(model.OpRetryRunWith, fsm.RetryRunWith{RetryRun: fsm.RetryRun{At: w.now(), ID: "r", Number: 1}, Version: 1})
+		w.after(time.Second)
+		w.wantEnd("r", model.RunFailed, "cannot be resumed with the current version")
+	})
+}
+
 func TestACallWhoseProposalHasAnUnknownFateStartsOneRun(t *testing.T) {
 	for _, fate := range []fault{unknownApplied, unknownDropped} {
 		bubble(t, func(w *world) {
