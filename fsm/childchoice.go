@@ -6,8 +6,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// This file decides whether a repeated call continues its earlier child or starts a new run. A call never continues
-// a run that would miss files, either those of its caller or its own.
+// This file decides whether a repeated call continues its earlier child or starts a new run. A call does not resume
+// a run that needs an unavailable workspace.
 
 // ChildToResume returns the earlier child of a task if a call with the given params continues that run instead of
 // starting a new one; otherwise nil.
@@ -44,7 +44,8 @@ func needsRetry(r *model.Run) bool {
 	return r.State == model.RunFailed || r.State == model.RunCancelled
 }
 
-// canResumeChild reports whether a retry of a failed or cancelled child would have its definition and its files.
+// canResumeChild reports whether a failed or cancelled child can be retried: its job version is still stored, it shares
+// the caller's workspace exactly when it should, and any workspace that it needs is available.
 func (v *View) canResumeChild(caller *model.Run, rt *model.RunTask, child *model.Run) bool {
 	key := child.JobKey()
 	version := v.Version(key, child.Version)
@@ -64,7 +65,7 @@ func (v *View) canResumeChild(caller *model.Run, rt *model.RunTask, child *model
 	case updates: // the new version may repeat any task
 		return false
 	}
-	plan := &retryPlan{run: child, old: version, now: version}
+	plan := &retryPlan{run: child, old: version, now: version, updates: rt.UpdateChild}
 	v.planSteps(plan)
 	return !plan.usesWorkspace()
 }

@@ -152,7 +152,7 @@ func (v *View) planSteps(p *retryPlan) {
 		step.changed = was != t && !bytes.Equal(contentOfTask(was), contentOfTask(t))
 		step.action, step.reason = p.actionFor(&step, was, rt, from[t.Name])
 		switch {
-		case skip && (step.runs() || !p.updates):
+		case skip && step.runs():
 			step.action, step.reason = model.RetrySkips, "a task that it depends on was skipped"
 		case step.runs() && step.hangs == 0 && t.Condition() == model.RunIfAnyFailed && (p.updates || len(p.from) > 0):
 			step.action, step.reason = model.RetrySkips, "nothing failed"

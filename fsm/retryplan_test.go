@@ -81,6 +81,21 @@ func TestARetryDoesNotCarryResultsToAMoreTrustedVersion(t *testing.T) {
 	}
 }
 
+// An update can put a task that has succeeded after one that was skipped. Its result must still count in later retries.
+func TestARetryKeepsASuccessAfterASkippedTask(t *testing.T) {
+	l := pipelineLab(t, spec("j", 0, process("first"), withWhen(task("a", "first")), process("b", "first"), process("c", "b")))
+	l.exit("r", "first", "n1", 0)
+	l.took(l.decideWait("r", "a", WaitSkip))
+	l.exit("r", "b", "n1", 0)
+	l.exit("r", "c", "n1", 1)
+	l.put(spec("j", 0, process("first"), withWhen(task("a", "first")), process("b", "a"), process("c", "b")))
+	for _, update := range []bool{true, false} {
+		l.took(l.resumeWith("r", update))
+		l.exit("r", "c", "n1", 1)
+		l.wantStates("r", "failed: a=skipped b=succeeded c=failed first=succeeded")
+	}
+}
+
 func TestARetryFromATaskThatStaysSkippedIsRefused(t *testing.T) {
 	l := pipelineLab(t, spec("j", 0, task("a"), withWhen(task("b", "a")), task("c", "b"), process("fails", "a")))
 	l.open("r")

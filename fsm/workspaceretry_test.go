@@ -131,7 +131,26 @@ func TestAChildWithItsOwnWorkspaceIsResumedUnlessItLacksFiles(t *testing.T) {
 	}
 }
 
-// The wait must describe the run that the call will use. A new run of a paused job is created at once.
+func TestAChildIsResumedWithoutItsFilesIfTheTaskThatNeedsThemIsSkipped(t *testing.T) {
+	call, notify := calling("call", "child", "first"), process("notify", "fetch")
+	call.NoWorkspace, notify.NoWorkspace = true, true
+	job := spec("j", 0, process("first"), call)
+	child := spec("child", 0, process("fetch"), notify, withWhen(task("optional", "fetch")), process("load", "notify", "optional"))
+	job.Workspace, child.Workspace = true, true
+	l := pipelineLab(t, job, child)
+	l.exit("r", "first", "n1", 0)
+	called := l.call()
+	l.exit(called, "fetch", "n2", 0)
+	l.exit(called, "notify", "n2", 1)
+	l.took(l.decideWait(called, "optional", WaitSkip))
+	l.took(l.decideWait("r", "call", WaitCollect))
+	l.setStatus("n2", model.NodeDraining)
+	if l.took(l.resumeWith("r", false)); l.call() != called {
+		t.Error("the call has started a new run")
+	}
+}
+
+// The wait cause must describe the run that the call will use. A new run of a paused job is created at once.
 func TestACallOfAPausedJobWaitsOnlyToResumeARun(t *testing.T) {
 	for _, gainsWorkspace := range []bool{false, true} {
 		l, _ := failedChildLab(t, false)
