@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/backupfile"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -202,18 +203,18 @@ history. Drain the cluster's nodes first, so that nothing is running on them.`,
 			if err != nil {
 				return err
 			}
-			text := fmt.Sprintf("Restored %d jobs and %d runs as of %s.", r.Jobs, r.Runs, a.formatTime(r.CreatedAt))
+			text := fmt.Sprintf("Restored %s and %s as of %s.", jobfile.Count(r.Jobs, "job"), jobfile.Count(r.Runs, "run"), a.formatTime(r.CreatedAt))
 			if r.Ended > 0 {
-				text += fmt.Sprintf(" %d runs were active at that time and are now cancelled: see rota runs --state cancelled.", r.Ended)
+				text += fmt.Sprintf(" The restore has cancelled %s that had not ended: see rota runs --state cancelled.", jobfile.Count(r.Ended, "run"))
 			}
 			if r.Jobs > 0 {
 				text += " " + queuedTimesNote(opt)
 			}
 			if r.RestoredTokens > 0 {
-				text += fmt.Sprintf(" %d tokens from the backup are valid in this cluster, including any that were revoked after the backup: see rota token list.", r.RestoredTokens)
+				text += fmt.Sprintf(" This cluster accepts %s from the backup, including any that were revoked after the backup: see rota token list.", jobfile.Count(r.RestoredTokens, "token"))
 			}
 			if r.Tokens > 0 {
-				text += fmt.Sprintf(" %d tokens from the backup are not valid here, because this cluster has a different key file or already had tokens: create new tokens with rota token create.", r.Tokens)
+				text += fmt.Sprintf(" This cluster does not accept %s from the backup, because it has a different key file or already had tokens: create new tokens with rota token create.", jobfile.Count(r.Tokens, "token"))
 			}
 			if info != nil && info.Workers > 0 && !madeByCluster(cmd.Context(), client, info) {
 				text += fmt.Sprintf(" The backup's cluster had workers (%d). A new cluster refuses them until you empty their data directories and they enroll again with a join token.", info.Workers)

@@ -70,7 +70,7 @@ func TestBackupCommands(t *testing.T) {
 		{args: "backup inspect testdata/help.golden", code: 2, says: "not a rota backup"},
 		{args: "backup inspect " + file + ".none", code: 1, says: "no such file"},
 		{args: "backup restore --force --catch-up --no-history " + file, says: "Restored 4 jobs and 9 runs", asked: "catch_up=true&force=true&no_history=true"},
-		{args: "backup restore -", stdin: backup, says: "1 runs were active"},
+		{args: "backup restore -", stdin: backup, says: "cancelled 1 run that"},
 		{args: "backup restore " + file, says: "had queued are cancelled: list them with rota backfill JOB, and request them again with rota backfill JOB --again"},
 		{args: "backup restore --no-history " + file, says: "had queued are dropped", asked: "no_history=true"},
 		{args: "backup restore " + file + ".half", code: 2, says: "truncated"},
