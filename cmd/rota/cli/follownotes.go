@@ -42,7 +42,7 @@ func (f *follower) noteWaits(run *api.Run) {
 		}
 		shard, note := &task.Items[0], ""
 		switch {
-		case task.Child != "":
+		case shard.Wait.HasChild() || task.Child != "" && task.State.Ended(): // until it calls again, a task names its earlier run
 			note = fmt.Sprintf(`Task %s has called run %s; "rota logs %[2]s" prints its output.`, task.Name, task.Child)
 		case shard.Wait.Is(model.WaitApproval):
 			f.noteQuestion(shard)

@@ -93,6 +93,20 @@ func TestFewerDependenciesAreNoNewReason(t *testing.T) {
 	}
 }
 
+func TestFollowerDoesNotNameTheRunOfAnEarlierCall(t *testing.T) {
+	run := stateOf(model.RunRunning, true)
+	task, wait := &run.Tasks[0], &model.Wait{Kind: model.WaitChild}
+	task.State, task.WaitDriver, task.Child, task.Items[0].Wait = model.TaskRunning, model.DriverJob, "earlier", wait
+	var notes strings.Builder
+	f := &follower{notes: &notes, announced: map[model.AttemptRef]bool{}}
+	f.noteWaits(&run)
+	task.Child, wait.RunID = "new", "new"
+	f.noteWaits(&run)
+	if want := `Task main has called run new; "rota logs new" prints its output.` + "\n"; notes.String() != want {
+		t.Errorf("got %q, want %q", notes.String(), want)
+	}
+}
+
 func TestFollowerShowsAQuestionThatIsEvaluatedLater(t *testing.T) {
 	run := stateOf(model.RunRunning, true)
 	task, wait := &run.Tasks[0], &model.Wait{Kind: model.WaitApproval}
