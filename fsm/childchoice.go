@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"fmt"
 	"maps"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -20,24 +21,73 @@ func (v *View) ChildToResume(s *model.Shard, params map[string]string) *model.Ru
 
 // earlierChild returns the run that a call continues if its parameters have not changed, or nil.
 func (v *View) earlierChild(s *model.Shard) *model.Run {
-	caller, rt := v.Run(s.RunID), v.Task(s.RunID, s.Task)
+	return v.chooseChild(v.Run(s.RunID), v.Task(s.RunID, s.Task), s.Wait.Job)
+}
+
+// chooseChild is earlierChild for a task that calls the given job. The run and the task may be those of a retry plan.
+func (v *View) chooseChild(caller *model.Run, rt *model.RunTask, job string) *model.Run {
 	child := v.Run(rt.Child)
-	if child == nil || child.Job != s.Wait.Job || child.UpstreamRunID != s.RunID {
+	if child == nil || child.Job != job || child.UpstreamRunID != caller.ID {
 		return nil
 	}
 	if hasSharedWorkspace(child) && (caller.Workspace == nil || caller.Workspace.ID != child.Workspace.ID) {
 		return nil // the caller has discarded that workspace
 	}
 	if !needsRetry(child) {
-		return v.unlessEndedOutside(caller, s.Task, child)
+		return v.unlessEndedOutside(caller, rt.Name, child)
 	}
 	if successor, _ := v.SuccessorOf(child); successor != "" { // somebody has repeated it with rota retry --latest
-		return v.unlessEndedOutside(caller, s.Task, v.Run(successor))
+		return v.unlessEndedOutside(caller, rt.Name, v.Run(successor))
 	}
 	if !v.canResumeChild(caller, rt, child) {
 		return nil
 	}
 	return child
+}
+
+// CallWaitsForResume reports whether a shard cannot resume the run that it has called because that job is paused.
+func (v *View) CallWaitsForResume(s *model.Shard) bool {
+	if !s.Wait.Is(model.WaitChild) || s.Wait.HasChild() {
+		return false
+	}
+	if job := v.Job(model.JobKey{Namespace: s.Namespace, Name: s.Wait.Job}); job == nil || !job.Paused {
+		return false
+	}
+	child := v.earlierChild(s)
+	return child != nil && needsRetry(child)
+}
+
+// describeRepeatedCall says, for a dry run, whether a task that a retry continues resumes its child or starts a new run.
+// It returns "" if the task has no child.
+func (v *View) describeRepeatedCall(p *retryPlan, t *model.Task) string {
+	caller, rt, spec := *p.run, *v.Task(p.run.ID, t.Name), p.now.Spec()
+	if rt.Child == "" || t.Driver != model.DriverJob {
+		return ""
+	}
+	job := v.Job(model.JobKey{Namespace: caller.Namespace, Name: t.Other.Job})
+	if job == nil {
+		return ""
+	}
+	if spec.UsesWorkspace(t) && !caller.Workspace.InUse() { // the run gets a workspace before the call
+		caller.Workspace = &model.Workspace{Used: true}
+		caller.Workspace.User, _ = spec.WorkspaceUser()
+	}
+	rt.UpdateChild = p.updates
+	child, text := v.chooseChild(&caller, &rt, job.Name), ""
+	switch {
+	case child == nil:
+		return "a new run of job " + job.Name + " starts from the beginning"
+	case !needsRetry(child):
+		text = "the result of run " + child.ID + " counts"
+	case p.updates:
+		text = fmt.Sprintf("run %s resumes with version %d of job %s", child.ID, job.Version, job.Name)
+	default:
+		text = "run " + child.ID + " resumes"
+	}
+	if p.now != p.old && len(t.Other.Params) > 0 {
+		text += ", unless its parameters change"
+	}
+	return text
 }
 
 func needsRetry(r *model.Run) bool {

@@ -27,7 +27,7 @@ func (v *View) WhyCallWaits(caller *model.Run, task string, job *model.Job, chil
 	case child != nil && !needsRetry(child):
 		return ""
 	case v.checkWaitingQuota(key.Namespace) != nil:
-		return "its namespace has reached its quota of waiting runs"
+		return "the namespace has reached its quota of waiting runs"
 	case child != nil:
 		return v.whyResumeWaits(job, child)
 	}
@@ -48,14 +48,14 @@ func (v *View) WhyCallWaits(caller *model.Run, task string, job *model.Job, chil
 
 func (v *View) whyResumeWaits(job *model.Job, child *model.Run) string {
 	if job.Paused {
-		return "it is paused"
+		return "the job is paused"
 	}
 	for other := range v.ActiveRuns(job.Key()) {
 		if !child.OverlapPolicy().Exclusive {
 			break
 		}
 		if v.yieldingGate(other, child) == nil {
-			return "its run " + other.ID + " is active"
+			return "run " + other.ID + " of that job is active"
 		}
 	}
 	return ""
@@ -243,8 +243,12 @@ func (v *View) describeCall(cause *model.Cause, run *model.Run, s *model.Shard) 
 	child, job := v.Run(w.RunID), v.Job(model.JobKey{Namespace: s.Namespace, Name: w.Job})
 	switch {
 	case child == nil && job != nil:
+		earlier := v.earlierChild(s)
 		cause.Text = "waiting to start job " + w.Job
-		if why := v.WhyCallWaits(run, s.Task, job, v.earlierChild(s)); why != "" {
+		if earlier != nil && needsRetry(earlier) {
+			cause.Text = "waiting to resume run " + earlier.ID + " of job " + w.Job
+		}
+		if why := v.WhyCallWaits(run, s.Task, job, earlier); why != "" {
 			cause.Text += ", but " + why
 		}
 		return

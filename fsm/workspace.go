@@ -138,6 +138,14 @@ func (p *retryPlan) usesWorkspace() bool {
 	return slices.ContainsFunc(p.steps, func(step retryStep) bool { return spec.UsesWorkspace(step.task) && step.runs() })
 }
 
+// whyEmptyWorkspace returns why the run continues without the files of its earlier tasks; "" if it keeps them.
+func (p *retryPlan) whyEmptyWorkspace() string {
+	if _, had := p.old.Spec().WorkspaceUser(); !had && p.usesWorkspace() {
+		return "its earlier version had no workspace"
+	}
+	return p.newWorkspace
+}
+
 // checkRetryWorkspace refuses a retry that needs a workspace which it cannot use, unless the command says where to
 // start again with an empty one.
 func (v *View) checkRetryWorkspace(p *retryPlan) error {

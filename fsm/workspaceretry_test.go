@@ -150,6 +150,50 @@ func TestAChildIsResumedWithoutItsFilesIfTheTaskThatNeedsThemIsSkipped(t *testin
 	}
 }
 
+func TestADryRunPredictsWhetherACallResumesItsChild(t *testing.T) {
+	for _, c := range []struct {
+		name string
+		// before and after say whether the caller and the called job have a workspace.
+		before, after [2]bool
+		resumed       bool
+	}{
+		{"both keep it", [2]bool{true, true}, [2]bool{true, true}, true},
+		{"neither has one", [2]bool{}, [2]bool{}, true},
+		{"the called job gains one", [2]bool{true, false}, [2]bool{true, true}, false},
+		{"the called job loses it", [2]bool{true, true}, [2]bool{true, false}, false},
+		{"the caller gains one", [2]bool{false, true}, [2]bool{true, true}, false},
+		{"the caller loses it", [2]bool{true, true}, [2]bool{false, true}, false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			jobs := func(workspaces [2]bool) (job, child model.JobSpec) {
+				job, child = spec("j", 0, process("fetch"), calling("call", "child", "fetch")), spec("child", 0, process("main"))
+				job.Workspace, child.Workspace = workspaces[0], workspaces[1]
+				return job, child
+			}
+			job, child := jobs(c.before)
+			l := pipelineLab(t, job, child)
+			l.exit("r", "fetch", "n1", 0)
+			called := l.call()
+			l.exit(called, "main", "n1", 1)
+			l.took(l.decideWait("r", "call", WaitCollect))
+			job, child = jobs(c.after)
+			l.put(child)
+			cmd := RetryRunWith{RetryRun: RetryRun{At: l.now, ID: "r", Number: 1}, Version: l.put(job).Version}
+			plan, err := l.view().PlanRetry(&cmd)
+			l.took(err)
+			l.must(model.OpRetryRunWith, cmd)
+			gained := c.after[0] && !c.before[0]
+			if l.view().Shard("r", "call", 0).Opener {
+				l.exit("r", "call", "n1", 0)
+			}
+			want := map[bool]string{true: "run " + called + " resumes with version 1 of job child", false: "a new run of job child"}[c.resumed]
+			if resumed := l.call() == called; resumed != c.resumed || !strings.Contains(plan.Tasks[1].Reason, want) || (plan.NewWorkspace != "") != gained {
+				t.Errorf("the called run is resumed: %t; the plan was %+v", resumed, plan)
+			}
+		})
+	}
+}
+
 // The wait cause must describe the run that the call will use. A new run of a paused job is created at once.
 func TestACallOfAPausedJobWaitsOnlyToResumeARun(t *testing.T) {
 	for _, gainsWorkspace := range []bool{false, true} {
@@ -161,7 +205,7 @@ func TestACallOfAPausedJobWaitsOnlyToResumeARun(t *testing.T) {
 		l.took(l.resumeWith("r", true))
 		text := l.view().WaitCause(l.view().Shard("r", "call", 0)).Text
 		waits := l.decideWait("r", "call", WaitCall) != nil
-		if waits == gainsWorkspace || strings.Contains(text, "it is paused") != waits {
+		if waits == gainsWorkspace || strings.Contains(text, "the job is paused") != waits {
 			t.Errorf("the job gains a workspace: %t; the call waits: %t; the cause is %q", gainsWorkspace, waits, text)
 		}
 	}

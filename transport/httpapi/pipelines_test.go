@@ -312,6 +312,21 @@ func TestCallerAndChildAreLinked(t *testing.T) {
 	}
 }
 
+func TestWhyExplainsARetryThatWaitsForAPausedJob(t *testing.T) {
+	w := pipelineWorld(t)
+	w.putJob(spec("child"), 0)
+	id := w.waitingRun("a", 1, model.Task{Driver: model.DriverJob, Other: &model.OtherJob{Job: "child"}})
+	w.decide(id, fsm.WaitCall, "")
+	child := w.store.Read().Task(id, "main").Child
+	w.arm(child, 1)
+	w.failed(child)
+	w.decide(id, fsm.WaitCollect, "")
+	answer[api.Job](t, w.call("POST", "/v1/jobs/child/pause", nil), http.StatusOK)
+	answer[api.Run](t, w.call("POST", "/v1/runs/"+id+"/retry", nil), http.StatusOK)
+	w.wantWhy("/v1/runs/"+id, model.CauseOtherJob, "waiting to resume run "+child, "rota resume child")
+	w.wantWhy("/v1/jobs/child", "", "Runs that are waiting for the resume: 1")
+}
+
 func TestWhyNamesAFalseCondition(t *testing.T) {
 	w := pipelineWorld(t)
 	id := w.waitingRun("a", 1, model.Task{Driver: model.DriverNoop, When: "false"})

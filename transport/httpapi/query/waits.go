@@ -1,6 +1,7 @@
 package query
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 
@@ -69,6 +70,7 @@ func (e *explanation) waits(r *model.Run) {
 		cause.Text = s.Name() + ": " + cause.Text
 		e.because(cause)
 		e.otherRun(cause)
+		e.pausedCall(s)
 	}
 	if len(all) > maxWaits {
 		e.line(`%d more tasks are waiting; "rota status %s" lists them`, len(all)-maxWaits, r.ID)
@@ -84,6 +86,18 @@ func (e *explanation) otherRun(cause *model.Cause) {
 	if r, chain := e.followCause(cause); r != nil && !r.State.Ended() && e.cure == "" {
 		e.cure = chain.cure
 	}
+}
+
+// pausedCall explains the pause of a job if a shard waits to resume a run of that job.
+func (e *explanation) pausedCall(s *model.Shard) {
+	if !e.CallWaitsForResume(s) {
+		return
+	}
+	key := model.JobKey{Namespace: s.Namespace, Name: s.Wait.Job}
+	chain := e.about(e.Catalog().Job(key))
+	chain.paused(e.Job(key))
+	e.include(chain, "  ")
+	e.cure = cmp.Or(e.cure, chain.cure)
 }
 
 // skippedTasks lists the first tasks of a run that a condition or an exit code has skipped.

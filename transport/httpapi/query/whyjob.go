@@ -76,6 +76,11 @@ func (e *explanation) paused(job *model.Job) {
 			held++
 		}
 	}
+	for s := range e.FollowingWaits() {
+		if s.Namespace == job.Namespace && s.Wait.Job == job.Name && e.CallWaitsForResume(s) {
+			held++
+		}
+	}
 	if held > 0 {
 		e.line("Runs that are waiting for the resume: %d", held)
 	}
