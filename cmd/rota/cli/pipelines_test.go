@@ -75,9 +75,27 @@ func servePipelines(t *testing.T, format int) <-chan string {
 		"POST /v1/runs/{id}/tasks/sign-off/{do}": record(pipelineRun()),
 		"POST /v1/runs/{id}/retry/plan": record(model.RetryPlan{RunID: waitingID, FromVersion: 1, ToVersion: 2, Tasks: []model.TaskRetry{
 			{Name: "fetch", Action: model.RetryKeeps, Reason: "it succeeded", Changed: true},
-		}}),
+		}, NewWorkspace: "its node has left"}),
 	})
 	return requests
+}
+
+func TestARetryWarnsOfAnEmptyWorkspace(t *testing.T) {
+	args := []string{"retry", waitingID, "--update", "--from-task", "a", "--from-task", "b"}
+	requests := servePipelines(t, model.Format)
+	got := execute(t.Context(), "", args...)
+	if !strings.Contains(got.stdout, "resumed with version 2") || !strings.Contains(got.stderr, "an empty workspace, because its node has left") || len(requests) != 2 {
+		t.Fatalf("got %v", got)
+	}
+	for _, route := range []string{"plan", "retry"} {
+		if request, want := <-requests, route+` {"update":true,"from_tasks":["a","b"]}`; request != want {
+			t.Errorf("sent %s, want %s", request, want)
+		}
+	}
+	requests = servePipelines(t, model.FeaturePipelines.Format()-1)
+	if got := execute(t.Context(), "", args...); got.code != exitFailed || !strings.Contains(got.stderr, "upgrade") || len(requests) != 0 {
+		t.Errorf("with an old agent: %v", got)
+	}
 }
 
 func TestPipelineRequests(t *testing.T) {
@@ -85,7 +103,6 @@ func TestPipelineRequests(t *testing.T) {
 		{"run nightly --time 2026-03-01", `run {"time":"2026-03-01"}`, waitingID},
 		{"run nightly --in 2h", `run {"at":"2h0m0s"}`, "will start at"},
 		{"run nightly --at 2030-01-01T00:00:00Z", `run {"at":"2030-01-01T00:00:00Z"}`, "rota cancel"},
-		{"retry " + waitingID + " --update --from-task a --from-task b", `retry {"update":true,"from_tasks":["a","b"]}`, "resumed with version 2"},
 		{"retry " + waitingID + " --dry-run", "plan {}", "--from-task fetch would repeat it"},
 		{"approve " + waitingID + " --comment ok", `approve {"comment":"ok","attempt":3}`, "Approved task sign-off"},
 		{"reject " + waitingID + " sign-off", `reject {"attempt":3}`, "Rejected task sign-off"},

@@ -23,7 +23,8 @@ the job, and its attempt numbers continue.
 
 --update continues the run with the job's current version, after you have applied a fix.
 The run keeps its ID, run.time, given parameters, outputs and workspace. Tasks that
-succeeded are kept even if they have changed. New tasks run.
+succeeded are kept even if they have changed. New tasks run. A job that the run has
+called also continues with its current version.
 
 --from-task also repeats a task that succeeded, and every task that follows it.
 
@@ -117,7 +118,7 @@ func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.W
 		run, err = runLatest(ctx, client, notes, id)
 		return run, "started as a retry", err
 	case o.plansTasks():
-		run, err = client.RetryRunWith(ctx, id, o.RetryRun)
+		run, err = o.retryTasks(ctx, client, notes, id)
 	default:
 		run, err = client.RetryRun(ctx, id)
 	}
@@ -128,6 +129,17 @@ func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.W
 		fmt.Fprintln(notes, note)
 	}
 	return run, "resumed", nil
+}
+
+// retryTasks retries a run with --update or --from-task, and warns if the run loses the files of its earlier tasks.
+func (o *retryOptions) retryTasks(ctx context.Context, client *api.Client, notes io.Writer, id string) (api.Run, error) {
+	plan, _ := client.PlanRetry(ctx, id, o.RetryRun) // the retry itself reports any error
+	run, err := client.RetryRunWith(ctx, id, o.RetryRun)
+	if err == nil && plan.NewWorkspace != "" {
+		fmt.Fprintf(notes, "Warning: the run continues with an empty workspace, because %s. Tasks that are kept do not write their files again.\n",
+			render.Clean(plan.NewWorkspace))
+	}
+	return run, err
 }
 
 // showRetryPlan prints the tasks that a retry would keep and run.
