@@ -1,7 +1,6 @@
 package fsm
 
 import (
-	"fmt"
 	"maps"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -55,39 +54,6 @@ func (v *View) CallWaitsForResume(s *model.Shard) bool {
 	}
 	child := v.earlierChild(s)
 	return child != nil && needsRetry(child)
-}
-
-// describeRepeatedCall says, for a dry run, whether a task that a retry continues resumes its child or starts a new run.
-// It returns "" if the task has no child.
-func (v *View) describeRepeatedCall(p *retryPlan, t *model.Task) string {
-	caller, rt, spec := *p.run, *v.Task(p.run.ID, t.Name), p.now.Spec()
-	if rt.Child == "" || t.Driver != model.DriverJob {
-		return ""
-	}
-	job := v.Job(model.JobKey{Namespace: caller.Namespace, Name: t.Other.Job})
-	if job == nil {
-		return ""
-	}
-	if spec.UsesWorkspace(t) && !caller.Workspace.InUse() { // the run gets a workspace before the call
-		caller.Workspace = &model.Workspace{Used: true}
-		caller.Workspace.User, _ = spec.WorkspaceUser()
-	}
-	rt.UpdateChild = p.updates
-	child, text := v.chooseChild(&caller, &rt, job.Name), ""
-	switch {
-	case child == nil:
-		return "a new run of job " + job.Name + " starts from the beginning"
-	case !needsRetry(child):
-		text = "the result of run " + child.ID + " counts"
-	case p.updates:
-		text = fmt.Sprintf("run %s resumes with version %d of job %s", child.ID, job.Version, job.Name)
-	default:
-		text = "run " + child.ID + " resumes"
-	}
-	if p.now != p.old && len(t.Other.Params) > 0 {
-		text += ", unless its parameters change"
-	}
-	return text
 }
 
 func needsRetry(r *model.Run) bool {

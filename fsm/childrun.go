@@ -23,7 +23,7 @@ func (v *View) WhyCallWaits(caller *model.Run, task string, job *model.Job, chil
 	case !v.ConditionMet(caller):
 		return "an earlier run of this job has not ended"
 	case child != nil && !child.State.Ended() && v.outsideWorkspace(caller, task, child):
-		return "its run " + child.ID + " is active outside the workspace of this run"
+		return "run " + child.ID + " of that job is active outside the workspace of this run"
 	case child != nil && !needsRetry(child):
 		return ""
 	case v.checkWaitingQuota(key.Namespace) != nil:
@@ -41,14 +41,14 @@ func (v *View) WhyCallWaits(caller *model.Run, task string, job *model.Job, chil
 		}
 	}
 	if v.activeRunCount(key) >= limit || waiting == MaxQueuedRuns {
-		return "it has too many runs that are waiting"
+		return "that job has too many runs that are waiting"
 	}
 	return ""
 }
 
 func (v *View) whyResumeWaits(job *model.Job, child *model.Run) string {
 	if job.Paused {
-		return "the job is paused"
+		return "that job is paused"
 	}
 	for other := range v.ActiveRuns(job.Key()) {
 		if !child.OverlapPolicy().Exclusive {

@@ -48,13 +48,9 @@ func (v *View) PlanRetry(cmd *RetryRunWith) (*model.RetryPlan, error) {
 	if err != nil {
 		return nil, err
 	}
+	v.predictCalls(plan, cmd.At)
 	out := &model.RetryPlan{RunID: run.ID, FromVersion: run.Version, ToVersion: plan.now.Version, NewWorkspace: plan.whyEmptyWorkspace()}
 	for _, step := range plan.steps {
-		if step.action == model.RetryContinues {
-			if call := v.describeRepeatedCall(plan, step.task); call != "" {
-				step.reason += "; " + call
-			}
-		}
 		out.Tasks = append(out.Tasks, model.TaskRetry{Name: step.task.Name, Action: step.action, Reason: step.reason, Changed: step.changed})
 	}
 	for _, rt := range v.removedTasks(run.ID, plan.now) {

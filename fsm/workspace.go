@@ -140,7 +140,7 @@ func (p *retryPlan) usesWorkspace() bool {
 
 // whyEmptyWorkspace returns why the run continues without the files of its earlier tasks; "" if it keeps them.
 func (p *retryPlan) whyEmptyWorkspace() string {
-	if _, had := p.old.Spec().WorkspaceUser(); !had && p.usesWorkspace() {
+	if _, had := p.old.Spec().WorkspaceUser(); !had && p.usesWorkspace() && !p.run.Workspace.InUse() && p.newWorkspace == "" {
 		return "its earlier version had no workspace"
 	}
 	return p.newWorkspace

@@ -49,7 +49,7 @@ func TestAChildThatGainsAWorkspaceSharesThatOfItsCaller(t *testing.T) {
 		l.put(fixed)
 		l.must(model.OpStartRun, StartRun{At: l.now, ID: "again", Job: key("child"), RetryOf: called})
 		l.took(l.resumeWith("r", false))
-		l.wantRefusal(errors.New(l.view().WaitCause(l.view().Shard("r", "call", 0)).Text), "run again is active outside the workspace")
+		l.wantRefusal(errors.New(l.view().WaitCause(l.view().Shard("r", "call", 0)).Text), "run again of that job is active outside the workspace")
 		l.exit("again", "main", "n2", 0)
 		l.wantSharingChild()
 	})
@@ -205,7 +205,7 @@ func TestACallOfAPausedJobWaitsOnlyToResumeARun(t *testing.T) {
 		l.took(l.resumeWith("r", true))
 		text := l.view().WaitCause(l.view().Shard("r", "call", 0)).Text
 		waits := l.decideWait("r", "call", WaitCall) != nil
-		if waits == gainsWorkspace || strings.Contains(text, "the job is paused") != waits {
+		if waits == gainsWorkspace || strings.Contains(text, "that job is paused") != waits {
 			t.Errorf("the job gains a workspace: %t; the call waits: %t; the cause is %q", gainsWorkspace, waits, text)
 		}
 	}

@@ -214,7 +214,8 @@ history. Drain the cluster's nodes first, so that nothing is running on them.`,
 				text += fmt.Sprintf(" This cluster accepts %s from the backup, including any that were revoked after the backup: see rota token list.", jobfile.Count(r.RestoredTokens, "token"))
 			}
 			if r.Tokens > 0 {
-				text += fmt.Sprintf(" This cluster does not accept %s from the backup, because it has a different key file or already had tokens: create new tokens with rota token create.", jobfile.Count(r.Tokens, "token"))
+				text += fmt.Sprintf(" This cluster does not accept %s from the backup, because it has a different key file or already had tokens: create new tokens with rota token create.",
+					jobfile.Count(r.Tokens, "token"))
 			}
 			if info != nil && info.Workers > 0 && !madeByCluster(cmd.Context(), client, info) {
 				text += fmt.Sprintf(" The backup's cluster had workers (%d). A new cluster refuses them until you empty their data directories and they enroll again with a join token.", info.Workers)
