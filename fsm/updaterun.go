@@ -89,7 +89,7 @@ func (v *View) moveToVersion(r *model.Run, version *model.JobVersion) error {
 	spec, given := version.Spec(), r.GivenParams()
 	params, err := spec.ResolveLoggedParams(r.ParamsFor(spec))
 	if err != nil {
-		return err
+		return r.MaskError(err)
 	}
 	if len(params) > 0 && v.supports(model.FeaturePipelines) {
 		// The run keeps the defaults of its old version, which that version's author has chosen.

@@ -3,6 +3,8 @@ package model
 import (
 	"maps"
 	"slices"
+	"strconv"
+	"strings"
 )
 
 // MaskedOutput accompanies the output or the items of a task if they contain secrets. Later tasks get the exact
@@ -94,6 +96,27 @@ func (r *Run) ExactParams() map[string]string {
 	maps.Copy(exact, r.Masked.Exact)
 	return exact
 }
+
+// MaskError returns an error that quotes the masked values of the run's parameters wherever err quotes the exact ones.
+// It uses only the stored values, so every server computes the same message.
+func (r *Run) MaskError(err error) error {
+	if err == nil || r.Masked == nil {
+		return err
+	}
+	var pairs []string
+	for _, name := range slices.Sorted(maps.Keys(r.Masked.Exact)) {
+		pairs = append(pairs, strconv.Quote(r.Masked.Exact[name]), strconv.Quote(r.Masked.Shown[name]))
+	}
+	return &maskedError{cause: err, message: strings.NewReplacer(pairs...).Replace(err.Error())}
+}
+
+type maskedError struct {
+	cause   error
+	message string
+}
+
+func (e *maskedError) Error() string { return e.message }
+func (e *maskedError) Unwrap() error { return e.cause }
 
 // ParamSecrets returns the secrets that the run's parameters contain.
 func (r *Run) ParamSecrets() []string {
