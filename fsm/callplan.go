@@ -43,16 +43,19 @@ func (v *View) predictCall(p *retryPlan, step *retryStep, rt model.RunTask, job 
 	rt.UpdateChild = p.updates
 	child := v.chooseChild(&caller, &rt, job.Name)
 	newRun := "a new run of job " + job.Name + " starts from the beginning"
-	var text string
-	switch {
-	case child == nil || step.action != model.RetryContinues:
+	if child == nil || step.action != model.RetryContinues {
 		return newRun
+	}
+	var text string
+	switch refused := v.currentSpec(job.Key()).CheckCallParams(child.GivenParams()); {
 	case !maps.EqualFunc(written, v.Run(rt.Child).GivenParams(), func(now, before string) bool { return now == before || isEvaluated(now) }):
 		return newRun + ", because the parameters have changed"
 	case v.outsideWorkspace(&caller, rt.Name, child) && !child.State.Ended():
 		return newRun + " when run " + child.ID + " has ended"
+	case refused != nil:
+		text = fmt.Sprintf("the call fails, because the current version of job %s refuses its parameters (%v)", job.Name, child.MaskError(refused))
 	case needsRetry(child):
-		text = v.predictResume(child, job, p.updates, at)
+		text = v.predictResume(&rt, child, job, at)
 	default:
 		text = "the result of run " + child.ID + " counts"
 	}
@@ -67,17 +70,20 @@ func (v *View) predictCall(p *retryPlan, step *retryStep, rt model.RunTask, job 
 // isEvaluated reports whether the value of a call's parameter is known only when the leader makes the call.
 func isEvaluated(value string) bool { return strings.Contains(value, "${") }
 
-// predictResume describes the retry that resumeChild would make.
-func (v *View) predictResume(child *model.Run, job *model.Job, updates bool, at model.Time) string {
+// predictResume describes the retry that resumeChild would make for a task.
+func (v *View) predictResume(rt *model.RunTask, child *model.Run, job *model.Job, at model.Time) string {
 	cmd, text := &RetryRunWith{RetryRun: RetryRun{At: at, ID: child.ID}}, "run "+child.ID+" resumes"
-	if updates {
+	if rt.UpdateChild {
 		cmd.Version = job.Version
 		text += fmt.Sprintf(" with version %d of job %s", job.Version, job.Name)
 	}
 	plan, err := v.planRetry(child, cmd)
+	if err == nil && plan.now != plan.old {
+		err = v.CheckChildUpdate(child, plan.now.Spec())
+	}
 	switch {
 	case err != nil:
-		return fmt.Sprintf("run %s cannot be resumed at the moment (%v)", child.ID, err)
+		return errNotResumed(child, rt.Name, child.MaskError(err)).Error()
 	case plan.whyEmptyWorkspace() != "":
 		return text + ", but with an empty workspace"
 	}

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -27,6 +28,9 @@ func TestADryRunDescribesTheRepeatedCall(t *testing.T) {
 		{name: "no parameters", change: params(nil), want: "because the parameters have changed"},
 		{name: "a value that is evaluated", change: params(map[string]string{"p": "${run.id}"}), want: "evaluates to a different value"},
 		{name: "the called job gains a workspace", change: func(_, child *model.JobSpec) { child.Workspace = true }, want: "but with an empty workspace"},
+		{name: "a new pattern", want: `"x" does not match the pattern "d")`, change: func(_, child *model.JobSpec) {
+			child.Params[0].Pattern = "d"
+		}},
 		{name: "the called job reads an output", want: "which was not collected: add --from-task first)", change: func(_, child *model.JobSpec) {
 			child.Tasks[1].Env = map[string]string{"X": "${tasks.first.output}"}
 		}},
@@ -63,5 +67,36 @@ func TestADryRunDescribesTheRepeatedCall(t *testing.T) {
 				t.Errorf("the reason is %q, want it to end with %q", got, c.want)
 			}
 		})
+	}
+}
+
+func TestARefusedParameterOfACalledRunStaysMasked(t *testing.T) {
+	const secret = `hunter"2`
+	for name, param := range map[string]model.Param{"type": {Name: "p", Type: model.ParamNumber, Required: true}, "pattern": {Name: "p", Pattern: "[0-9]+", Required: true}} {
+		l := callLab(t, func(call *model.Task, child *model.JobSpec) {
+			call.Other.Params, child.Params = map[string]string{"p": "${run.id}"}, []model.Param{{Name: "p", Required: true}}
+		})
+		call := l.view().decisionOn(l.view().Shard("r", "call", 0), WaitCall)
+		call.Params = map[string]string{"p": secret}
+		call.Masked = &model.MaskedParams{Exact: call.Params, Shown: map[string]string{"p": "***"}, Secrets: []string{secret}}
+		l.took(l.one(model.OpDecideWaits, DecideWaits{At: l.now, Decisions: []WaitDecision{call}}))
+		called := l.view().Task("r", "call").Child
+		l.exit(called, "first", "n1", 1)
+		l.took(l.decideWait("r", "call", WaitCollect))
+		stricter := spec("child", 0, process("first"))
+		stricter.Params = []model.Param{param}
+		l.put(stricter)
+
+		plan, err := l.view().PlanRetry(&RetryRunWith{RetryRun: RetryRun{At: l.now, ID: "r", Number: 1}, Version: 1})
+		l.took(err)
+		texts := []string{plan.Tasks[0].Reason}
+		if name == "type" { // Apply does not check patterns
+			texts = append(texts, fmt.Sprint(l.resumeWith(called, true)))
+		}
+		for _, text := range texts {
+			if strings.Contains(text, "hunter") || !strings.Contains(text, `"***"`) {
+				t.Errorf("%s: %s", name, text)
+			}
+		}
 	}
 }

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"maps"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -54,6 +55,18 @@ func (v *View) CallWaitsForResume(s *model.Shard) bool {
 	}
 	child := v.earlierChild(s)
 	return child != nil && needsRetry(child)
+}
+
+// CheckChildUpdate checks the parameters that a child would carry into another version of its job. Apply must not call
+// it, because it evaluates patterns.
+func (v *View) CheckChildUpdate(child *model.Run, now *model.JobSpec) error {
+	old := v.Spec(child)
+	if old == nil { // it has succeeded, so it is not updated
+		return nil
+	}
+	carried := child.ParamsFor(now)
+	_, err := now.ResolveParams(carried)
+	return cmp.Or(err, now.CheckCarriedParams(old, child, carried))
 }
 
 func needsRetry(r *model.Run) bool {

@@ -130,9 +130,13 @@ func resumeChild(c *change, child *model.Run, job *model.Job, rt *model.RunTask,
 		cmd.Version = job.Version
 	}
 	if err := retryRun(c, child, cmd); err != nil {
-		return fmt.Errorf("run %s of job %s cannot be resumed; a retry with --from-task %s starts a new run instead (%w)", child.ID, job.Name, rt.Name, err)
+		return errNotResumed(child, rt.Name, err)
 	}
 	return nil
+}
+
+func errNotResumed(child *model.Run, task string, why error) error {
+	return fmt.Errorf("run %s of job %s cannot be resumed; a retry with --from-task %s starts a new run instead (%w)", child.ID, child.Job, task, why)
 }
 
 // stopChild cancels the child of a shard. The shard ends when the child has.

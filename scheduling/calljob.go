@@ -1,7 +1,6 @@
 package scheduling
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -30,7 +29,9 @@ func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.
 	waits := v.WhyCallWaits(run, s.Task, job, child) != ""
 	// An active child is checked too, unless the call waits, because it may fail before the decision is applied.
 	if err == nil && child != nil && (child.State.Ended() || !waits) && rt.UpdateChild && child.Version != job.Version {
-		err = checkChildUpdate(v.Spec(child), spec, child)
+		if err = v.CheckChildUpdate(child, spec); err != nil {
+			err = fmt.Errorf("run %s cannot be resumed with the current version; a retry with --from-task starts a new run instead (%w)", child.ID, err)
+		}
 	}
 	if err != nil {
 		return decision(s, fsm.WaitFail, "job %s was not started: %s", job.Name, in.mask(err.Error()))
@@ -67,21 +68,5 @@ func (in *taskInputs) params(target *model.JobSpec) (params map[string]string, e
 			return nil, err
 		}
 	}
-	if _, err := target.ResolveParams(params); err != nil {
-		return nil, err
-	}
-	return params, target.CheckCall(params)
-}
-
-// checkChildUpdate checks the parameters that a child would carry into the current version of its job.
-func checkChildUpdate(old, now *model.JobSpec, child *model.Run) error {
-	if old == nil { // it has succeeded, so it is not updated
-		return nil
-	}
-	carried := child.ParamsFor(now)
-	_, err := now.ResolveParams(carried)
-	if err = cmp.Or(err, now.CheckCarriedParams(old, child, carried)); err != nil {
-		return fmt.Errorf("run %s cannot be resumed with the current version; a retry with --from-task starts a new run instead (%w)", child.ID, err)
-	}
-	return nil
+	return params, target.CheckCallParams(params)
 }

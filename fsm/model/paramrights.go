@@ -18,6 +18,14 @@ func (s *JobSpec) CheckCode(given map[string]string) error {
 	return nil
 }
 
+// CheckCallParams refuses the params of a call if [JobSpec.ResolveParams] or [JobSpec.CheckCall] does.
+func (s *JobSpec) CheckCallParams(given map[string]string) error {
+	if _, err := s.ResolveParams(given); err != nil {
+		return err
+	}
+	return s.CheckCall(given)
+}
+
 // CheckCall is like CheckCode for the params that a task with the job driver passes. It does not trust the task's author.
 func (s *JobSpec) CheckCall(given map[string]string) error {
 	if err := s.checkCode(given); err != nil {
