@@ -3,6 +3,7 @@ package fsm
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -34,37 +35,50 @@ func (v *View) predictCalls(p *retryPlan, at model.Time) {
 	}
 }
 
+// predictCall follows the order of the leader's decision: it checks the parameters, and then chooses the run.
 func (v *View) predictCall(p *retryPlan, step *retryStep, rt model.RunTask, job *model.Job, at model.Time) string {
-	caller, spec, written := *p.run, p.now.Spec(), step.task.Other.Params
-	if spec.UsesWorkspace(step.task) && !caller.Workspace.InUse() { // the run gets a workspace before the call
-		caller.Workspace = &model.Workspace{Used: true}
-		caller.Workspace.User, _ = spec.WorkspaceUser()
+	written, last, target := step.task.Other.Params, v.Run(rt.Child), v.currentSpec(job.Key())
+	evaluated := slices.ContainsFunc(slices.Collect(maps.Values(written)), isEvaluated)
+	continues := last != nil && step.action == model.RetryContinues
+	sameParams := continues && maps.EqualFunc(written, last.GivenParams(), func(now, before string) bool { return now == before || isEvaluated(now) })
+	var refused error
+	if sameParams {
+		refused = last.MaskError(target.CheckCallParams(last.GivenParams()))
+	} else if !evaluated {
+		refused = target.CheckCallParams(written)
 	}
 	rt.UpdateChild = p.updates
-	child := v.chooseChild(&caller, &rt, job.Name)
-	newRun := "a new run of job " + job.Name + " starts from the beginning"
-	if child == nil || step.action != model.RetryContinues {
-		return newRun
-	}
-	var text string
-	switch refused := v.currentSpec(job.Key()).CheckCallParams(child.GivenParams()); {
-	case !maps.EqualFunc(written, v.Run(rt.Child).GivenParams(), func(now, before string) bool { return now == before || isEvaluated(now) }):
-		return newRun + ", because the parameters have changed"
-	case v.outsideWorkspace(&caller, rt.Name, child) && !child.State.Ended():
-		return newRun + " when run " + child.ID + " has ended"
+	caller := p.runAtCall(step.task)
+	child, text := v.chooseChild(caller, &rt, job.Name), "a new run of job "+job.Name+" starts from the beginning"
+	switch {
 	case refused != nil:
-		text = fmt.Sprintf("the call fails, because the current version of job %s refuses its parameters (%v)", job.Name, child.MaskError(refused))
+		text = fmt.Sprintf("the call fails, because the current version of job %s refuses its parameters (%v)", job.Name, refused)
+	case !continues || child == nil:
+		return text
+	case !sameParams:
+		return text + ", because the parameters have changed"
+	case v.outsideWorkspace(caller, rt.Name, child) && !child.State.Ended():
+		return text + " when run " + child.ID + " has ended"
 	case needsRetry(child):
 		text = v.predictResume(&rt, child, job, at)
 	default:
 		text = "the result of run " + child.ID + " counts"
 	}
-	for _, value := range written {
-		if p.now != p.old && isEvaluated(value) {
-			return text + "; a new run starts instead if a parameter evaluates to a different value"
-		}
+	if evaluated && p.now != p.old {
+		text += "; a new run starts instead if a parameter evaluates to a different value"
 	}
 	return text
+}
+
+// runAtCall returns the retried run as it will be when a task makes its call. If the task uses the workspace, the run
+// has one by then.
+func (p *retryPlan) runAtCall(t *model.Task) *model.Run {
+	run, spec := *p.run, p.now.Spec()
+	if spec.UsesWorkspace(t) && !run.Workspace.InUse() {
+		run.Workspace = &model.Workspace{Used: true}
+		run.Workspace.User, _ = spec.WorkspaceUser()
+	}
+	return &run
 }
 
 // isEvaluated reports whether the value of a call's parameter is known only when the leader makes the call.

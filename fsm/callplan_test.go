@@ -31,6 +31,9 @@ func TestADryRunDescribesTheRepeatedCall(t *testing.T) {
 		{name: "a new pattern", want: `"x" does not match the pattern "d")`, change: func(_, child *model.JobSpec) {
 			child.Params[0].Pattern = "d"
 		}},
+		{name: "a new pattern for a new run", from: []string{"call"}, want: `does not match the pattern "d")`, change: func(_, child *model.JobSpec) {
+			child.Params[0].Pattern = "d"
+		}},
 		{name: "the called job reads an output", want: "which was not collected: add --from-task first)", change: func(_, child *model.JobSpec) {
 			child.Tasks[1].Env = map[string]string{"X": "${tasks.first.output}"}
 		}},
