@@ -39,7 +39,7 @@ func (v *View) predictCalls(p *retryPlan, at model.Time) {
 func (v *View) predictCall(p *retryPlan, step *retryStep, rt model.RunTask, job *model.Job, at model.Time) string {
 	written, last, target := step.task.Other.Params, v.Run(rt.Child), v.currentSpec(job.Key())
 	evaluated := slices.ContainsFunc(slices.Collect(maps.Values(written)), isEvaluated)
-	continues := last != nil && step.action == model.RetryContinues
+	continues := last != nil && last.Job == job.Name && step.action == model.RetryContinues
 	sameParams := continues && maps.EqualFunc(written, last.GivenParams(), func(now, before string) bool { return now == before || isEvaluated(now) })
 	var refused error
 	if sameParams {
@@ -63,6 +63,9 @@ func (v *View) predictCall(p *retryPlan, step *retryStep, rt model.RunTask, job 
 		text = v.predictResume(&rt, child, job, at)
 	default:
 		text = "the result of run " + child.ID + " counts"
+		if err := v.CheckChildUpdate(child, target); err != nil && p.updates && child.Version != job.Version {
+			text = errNotResumed(child, rt.Name, child.MaskError(err)).Error()
+		}
 	}
 	if evaluated && p.now != p.old {
 		text += "; a new run starts instead if a parameter evaluates to a different value"

@@ -34,6 +34,13 @@ func TestADryRunDescribesTheRepeatedCall(t *testing.T) {
 		{name: "a new pattern for a new run", from: []string{"call"}, want: `does not match the pattern "d")`, change: func(_, child *model.JobSpec) {
 			child.Params[0].Pattern = "d"
 		}},
+		{name: "another job", want: "a new run of job other starts from the beginning", change: func(job, child *model.JobSpec) {
+			child.Name, child.Params[0].Pattern = "other", "d"
+			job.Tasks[1].Other = &model.OtherJob{Job: "other", Params: map[string]string{"p": "${run.id}"}}
+		}},
+		{name: "an active run with a refused default", byHand: true, want: `"d" does not match the pattern "e")`, change: func(_, child *model.JobSpec) {
+			child.Params[1].Default, child.Params[1].Pattern = new("e"), "e"
+		}},
 		{name: "the called job reads an output", want: "which was not collected: add --from-task first)", change: func(_, child *model.JobSpec) {
 			child.Tasks[1].Env = map[string]string{"X": "${tasks.first.output}"}
 		}},
@@ -41,7 +48,7 @@ func TestADryRunDescribesTheRepeatedCall(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			jobs := func() (job, child model.JobSpec) {
 				job, child = spec("j", 0, process("fetch"), calling("call", "child", "fetch")), spec("child", 0, process("first"), process("last", "first"))
-				job.Tasks[1].Other.Params, child.Params = map[string]string{"p": "x"}, []model.Param{{Name: "p", Default: new("d")}}
+				job.Tasks[1].Other.Params, child.Params = map[string]string{"p": "x"}, []model.Param{{Name: "p", Default: new("d")}, {Name: "q", Default: new("d")}}
 				return job, child
 			}
 			job, child := jobs()
