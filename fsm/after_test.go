@@ -116,6 +116,21 @@ func TestAfterIsKept(t *testing.T) {
 	}
 }
 
+// A follower's run retracts two fires, and is refused because the first has started. The second keeps the job busy until
+// its node gives it back, and the success must not wait any longer than that.
+func TestAFollowerStartsWhenARetractedFireComesBack(t *testing.T) {
+	l := followed(t)
+	first, second := l.fired("b", on("n1")), l.fired("b", on("n1"))
+	l.succeed("a", "m1", false)
+	l.took(l.report(l.gate(first), ReportStarted, ""))
+	l.took(l.report(l.gate(first), ReportEnded, model.AttemptSucceeded))
+	l.took(l.report(l.gate(second), ReportNever, ""))
+	checkInvariants(t, l.view())
+	if !slices.ContainsFunc(l.runsOf("b"), func(r *model.Run) bool { return r.UpstreamRunID == "m1" && !r.State.Ended() }) {
+		t.Errorf("no active run follows the success; the job has noted %+v", l.view().Follow(key("b"), "a"))
+	}
+}
+
 // TestAfterRefused: circles and unknown jobs, in one request and over several.
 func TestAfterRefused(t *testing.T) {
 	l := newLab(t)

@@ -95,6 +95,9 @@ func unstarted(c *change, held *model.Shard, reason string, at model.Time) {
 	if why == model.WhyPause && c.outlastsPause(run) {
 		why = "" // the run is held, or the job has been resumed in the meantime
 	}
+	if why == model.WhyManual && c.supports(model.FeatureFreedByRetraction) && waitingManual(c, run.JobKey(), run.ID) == nil {
+		why = "" // the run that wanted to go first has been refused or cancelled
+	}
 	if run.Cancelling {
 		freeManual(c, run.JobKey(), run.ID, at)
 		finishShard(c, &s, model.ShardCancelled, "", at)

@@ -240,6 +240,9 @@ const (
 	// FeatureOriginRules makes a pause hold accepted runs, lets a run replace only runs whose work it does, and lets
 	// start_run repeat a run with its origin.
 	FeatureOriginRules Feature = 8
+	// FeatureFreedByRetraction starts a waiting follower or triggered run when a node gives back a fire that was
+	// retracted for a run which no longer waits.
+	FeatureFreedByRetraction Feature = 8
 	// FeatureNewerSuccess lets only a run that is at least as new as a failure or a missed time recover from it.
 	FeatureNewerSuccess Feature = 8
 	// FeatureStalls records and reports jobs that keep being due without a success, or whose upstream job is gone.
