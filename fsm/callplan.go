@@ -38,7 +38,7 @@ func (v *View) predictCalls(p *retryPlan, at model.Time) {
 // predictCall follows the order of the leader's decision: it checks the parameters, and then chooses the run.
 func (v *View) predictCall(p *retryPlan, step *retryStep, rt model.RunTask, job *model.Job, at model.Time) string {
 	written, last, target := step.task.Other.Params, v.Run(rt.Child), v.currentSpec(job.Key())
-	evaluated := slices.ContainsFunc(slices.Collect(maps.Values(written)), isEvaluated)
+	evaluated := slices.ContainsFunc(slices.Sorted(maps.Values(written)), isEvaluated)
 	continues := last != nil && last.Job == job.Name && step.action == model.RetryContinues
 	sameParams := continues && maps.EqualFunc(written, last.GivenParams(), func(now, before string) bool { return now == before || isEvaluated(now) })
 	var refused error
