@@ -99,7 +99,8 @@ func TestARefusedParameterOfACalledRunStaysMasked(t *testing.T) {
 
 		plan, err := l.view().PlanRetry(&RetryRunWith{RetryRun: RetryRun{At: l.now, ID: "r", Number: 1}, Version: 1})
 		l.took(err)
-		texts := []string{plan.Tasks[0].Reason}
+		update := &RetryRunWith{RetryRun: RetryRun{At: l.now, ID: called}, Version: 2}
+		texts := []string{plan.Tasks[0].Reason, fmt.Sprint(l.view().CheckRetry(l.view().Run(called), update))}
 		if name == "type" { // Apply does not check patterns
 			texts = append(texts, fmt.Sprint(l.resumeWith(called, true)))
 		}

@@ -171,7 +171,7 @@ func TestRetryWithTheCurrentVersion(t *testing.T) {
 	job.Tasks[1].DependsOn = []string{"main"}
 	w.putJob(job, 0)
 	path := "/v1/runs/" + run
-	w.wantWhy(path, "", "rota retry "+run+" --update")
+	w.wantWhy(path, "", "current version: rota retry "+run+" --update")
 	plan := answer[model.RetryPlan](t, w.call("POST", path+"/retry/plan", api.RetryRun{Update: true}), http.StatusOK)
 	want := model.RetryPlan{RunID: run, FromVersion: 1, ToVersion: 2, Tasks: []model.TaskRetry{
 		{Name: "main", Action: model.RetryContinues, Reason: "it failed"}, {Name: "more", Action: model.RetryAdds, Reason: "it is new"},

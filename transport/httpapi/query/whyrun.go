@@ -227,23 +227,6 @@ func (e *explanation) failure(r *model.Run) {
 	e.suggestRetry(r)
 }
 
-// suggestRetry names the commands that show the output of a failed run and retry it.
-func (e *explanation) suggestRetry(r *model.Run) {
-	output := e.text("To see its output: rota logs %s. ", r.ID)
-	switch cause := r.Failure; {
-	case cause.Is(model.CauseOtherJob) && len(cause.Runs) > 0 && e.Run(cause.Runs[0]) != nil:
-		output = e.text("To see the output of the called run: rota logs %s. ", cause.Runs[0])
-	case cause.Is(model.CauseOtherJob), cause.Is(model.CauseCondition), cause.Is(model.CauseApproval):
-		output = "" // the failed task has started no process
-	}
-	if job := e.job.Row; job != nil && job.Version != r.Version && e.Settings().Supports(model.FeaturePipelines) {
-		e.line("The job has changed since: the run has version %d, and the current version is %d", r.Version, job.Version)
-		e.suggest("%sTo retry it with the current version: rota retry %s --update", output, r.ID)
-		return
-	}
-	e.suggest("%sTo retry it: rota retry %s", output, r.ID)
-}
-
 func (e *explanation) lastOutput(a *model.Attempt) {
 	if tail := bytes.TrimSpace(a.Tail); len(tail) > 0 {
 		line := tail[bytes.LastIndexAny(tail, "\r\n")+1:]

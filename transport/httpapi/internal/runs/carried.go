@@ -20,7 +20,7 @@ func checkUpdate(c *auth.Caller, v *fsm.View, run *model.Run, now *model.JobVers
 	if err := checkCarriedParams(c, old, spec, run, run.ParamsFor(spec)); err != nil {
 		return err
 	}
-	return cmp.Or(notCarried(run, spec.CheckDroppedParams(old, run)), v.CheckCarriedOutputs(run, now))
+	return cmp.Or(fsm.NotCarriedError(run, spec.CheckDroppedParams(old, run)), v.CheckCarriedOutputs(run, now))
 }
 
 // paramsOfRetry returns the parameters with which a new run of spec repeats a run.
@@ -36,13 +36,5 @@ func checkCarriedParams(c *auth.Caller, old, spec *model.JobSpec, run *model.Run
 	if _, err := spec.ResolveParams(params); err != nil {
 		return mask.New(run.ParamSecrets()).Error(err)
 	}
-	return cmp.Or(c.MayGive(spec, params), notCarried(run, spec.CheckCarriedParams(old, run, params)))
-}
-
-func notCarried(run *model.Run, why error) error {
-	if why == nil {
-		return nil
-	}
-	return fmt.Errorf(`%w: run %s has a value that an operator may have chosen, and cannot take it into the current version: %w; `+
-		`if the value is right, start a new run with "rota run --param"`, model.ErrConflict, run.ID, why)
+	return cmp.Or(c.MayGive(spec, params), fsm.NotCarriedError(run, spec.CheckCarriedParams(old, run, params)))
 }

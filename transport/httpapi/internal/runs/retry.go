@@ -98,5 +98,5 @@ func checkRetry(c *auth.Caller, v *fsm.View, run *model.Run, cmd *fsm.RetryRunWi
 		return plan, err
 	}
 	old, spec := v.Spec(run), v.Version(run.JobKey(), plan.ToVersion).Spec()
-	return plan, cmp.Or(checkCarriedParams(c, old, spec, run, run.ParamsFor(spec)), notCarried(run, spec.CheckDroppedParams(old, run)))
+	return plan, cmp.Or(checkCarriedParams(c, old, spec, run, run.ParamsFor(spec)), fsm.NotCarriedError(run, spec.CheckDroppedParams(old, run)))
 }

@@ -1,0 +1,72 @@
+package query
+
+import (
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// suggestRetry names the commands that show the output of a failed run and retry it. It prefers the job's current
+// version, and gives the reason if a retry would be refused.
+func (e *explanation) suggestRetry(r *model.Run) {
+	job := e.Job(r.JobKey())
+	if job == nil {
+		return
+	}
+	changed := job.Version != r.Version && e.Settings().Supports(model.FeaturePipelines)
+	if changed {
+		e.line("The job has changed since: the run has version %d, and the current version is %d", r.Version, job.Version)
+	}
+	if e.cure != "" { // only the first suggestion is shown
+		return
+	}
+	output, refusal := e.outputHint(r), e.retryRefusal(r, 0)
+	switch {
+	case changed:
+		e.suggestUpdate(r, output, e.retryRefusal(r, job.Version), refusal == "")
+	case refusal != "":
+		e.suggest(`%sThe command "rota retry %s" would be refused now: %s`, output, r.ID, refusal)
+	default:
+		e.suggest("%sTo retry it: rota retry %s", output, r.ID)
+	}
+}
+
+// suggestUpdate suggests a retry with the job's current version, or gives the reason for its refusal. In that case, it
+// also offers a retry with the run's own version, if that is possible.
+func (e *explanation) suggestUpdate(r *model.Run, output, refusal string, oldVersionWorks bool) {
+	if refusal == "" {
+		e.suggest("%sTo retry it with the current version: rota retry %s --update", output, r.ID)
+		return
+	}
+	if oldVersionWorks {
+		output += e.text("To retry it with version %d: rota retry %s. ", r.Version, r.ID)
+	}
+	e.suggest(`%sThe command "rota retry %s --update" would be refused now: %s`, output, r.ID, refusal)
+}
+
+// outputHint returns the sentence that names the command for the output of a failed run. It returns "" if the failed
+// task has started no process.
+func (e *explanation) outputHint(r *model.Run) string {
+	switch cause := r.Failure; {
+	case cause.Is(model.CauseOtherJob) && len(cause.Runs) > 0 && e.Run(cause.Runs[0]) != nil:
+		return e.text("To see the output of the called run: rota logs %s. ", cause.Runs[0])
+	case cause.Is(model.CauseOtherJob), cause.Is(model.CauseCondition), cause.Is(model.CauseApproval):
+		return ""
+	}
+	return e.text("To see its output: rota logs %s. ", r.ID)
+}
+
+// retryRefusal returns why a retry with the given version of the job would be refused, or "" if it is possible.
+// Version 0 means the run's own version.
+func (e *explanation) retryRefusal(r *model.Run, version uint64) string {
+	err := e.CheckRetry(r, &fsm.RetryRunWith{RetryRun: fsm.RetryRun{At: e.Now, ID: r.ID}, Version: version})
+	if err == nil {
+		return ""
+	}
+	reason := err.Error()
+	for _, class := range []error{model.ErrConflict, model.ErrInvalid} {
+		reason = strings.TrimPrefix(reason, class.Error()+": ")
+	}
+	return reason
+}

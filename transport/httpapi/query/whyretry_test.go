@@ -1,0 +1,58 @@
+package query
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+func TestWhyExplainsARetryThatWouldBeRefused(t *testing.T) {
+	job := func(value, pattern string) model.JobSpec {
+		spec := hourly("a")
+		spec.Tasks[0].Driver, spec.Tasks[0].Command = model.DriverShell, "true"
+		spec.Workspace, spec.Params = true, []model.Param{{Name: "p", Default: &value, Pattern: pattern}}
+		spec.Schedules[0].Overlap = model.OverlapForbid
+		return spec
+	}
+	for _, c := range []struct {
+		name   string
+		change func(w *world)
+		want   string
+	}{
+		{"no obstacle", func(*world) {}, "To retry it: rota retry RUN"},
+		{"a pause", func(w *world) {
+			w.Do(model.OpPauseMany, fsm.PauseMany{At: w.now, Paused: true})
+		}, "To retry it: rota retry RUN"},
+		{"a binding pause", func(w *world) {
+			w.Do(model.OpPauseMany, fsm.PauseMany{At: w.now, Paused: true, Binding: true})
+		}, `"rota retry RUN" would be refused now: job a is under a binding pause`},
+		{"a drained workspace", func(w *world) {
+			w.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now, ID: "n1", Status: model.NodeDraining})
+		}, `"rota retry RUN" would be refused now: run RUN cannot continue with its files`},
+		{"a new version", func(w *world) { w.Put(w.now, job("y", "")) }, "current version: rota retry RUN --update"},
+		{"a new pattern", func(w *world) { w.Put(w.now, job("y", "y")) }, `version 1: rota retry RUN\. .* --update" would be refused now: param "p"`},
+		{"another active run", func(w *world) {
+			w.Do(model.OpStartRun, fsm.StartRun{At: w.now, ID: "other", Job: fsmtest.Key("a")})
+		}, "would be refused now: job a, run other: another run of this job is active"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			w := newWorld(t, job("x", ""))
+			w.run("a", model.AttemptFailed, 1)
+			failed := first(w.Store.Read().RunsBack(fsmtest.Key("a")))
+			c.change(w)
+			for _, scope := range []model.Scope{nil, {model.DefaultNamespace}} {
+				state := w.state()
+				state.View = state.Within(scope)
+				lines := state.WhyRun(failed, time.UTC).Lines
+				if got := strings.ReplaceAll(strings.Join(lines, " "), failed.ID, "RUN"); !regexp.MustCompile(c.want).MatchString(got) {
+					t.Errorf("with the scope %v, the explanation is %q, want %q", scope, got, c.want)
+				}
+			}
+		})
+	}
+}
