@@ -125,12 +125,12 @@ func NewReconciler(cfg ReconcilerConfig) (*Reconciler, error) {
 	return &Reconciler{cfg: cfg, log: cfg.Logger}, nil
 }
 
-// Run reconciles until ctx ends, and returns nil with nothing left running. End
-// ctx when leadership is lost; a change in flight ends with it. Only one Run at
-// a time; a later leadership may call it again.
+// Run reconciles until ctx ends, and then returns nil. End ctx when leadership is lost. Run leaves nothing running,
+// except for a change to which Raft has not responded two seconds later. Calls must not overlap, but a later leadership
+// may call Run again.
 func (r *Reconciler) Run(ctx context.Context) error {
 	r.unseen = make(map[raft.ServerID]time.Time)
-	pilot := r.newAutopilot()
+	pilot := r.newAutopilot(ctx)
 	pilot.Start(ctx)
 	defer func() {
 		<-pilot.Stop()
@@ -182,7 +182,7 @@ func (r *Reconciler) pass(ctx context.Context, members []Member) error {
 			r.explain(in)
 			return nil
 		}
-		if err := r.apply(next, config.Index()); err != nil {
+		if err := r.apply(ctx, next, config.Index()); err != nil {
 			return err
 		}
 	}
@@ -223,16 +223,16 @@ func (r *Reconciler) noteUnseen(servers []raft.Server, members []Member, now tim
 }
 
 // apply makes one change, only to the configuration that it was planned for.
-func (r *Reconciler) apply(c change, configIndex uint64) error {
-	s := c.server
+func (r *Reconciler) apply(ctx context.Context, c change, configIndex uint64) error {
+	s, leader := c.server, boundedRaft{r.cfg.Raft, ctx.Done()}
 	var done raft.IndexFuture
 	switch {
 	case c.kind == removeServer:
-		done = r.cfg.Raft.RemoveServer(s.ID, configIndex, changeTimeout)
+		done = leader.RemoveServer(s.ID, configIndex, changeTimeout)
 	case c.kind == changeAddress && s.Suffrage != raft.Nonvoter:
-		done = r.cfg.Raft.AddVoter(s.ID, s.Address, configIndex, changeTimeout)
+		done = leader.AddVoter(s.ID, s.Address, configIndex, changeTimeout)
 	default:
-		done = r.cfg.Raft.AddNonvoter(s.ID, s.Address, configIndex, changeTimeout)
+		done = leader.AddNonvoter(s.ID, s.Address, configIndex, changeTimeout)
 	}
 	if err := done.Error(); err != nil {
 		return fmt.Errorf("%s server %s (%s), because %s: %w", c.kind, s.ID, s.Address, c.reason, err)
@@ -242,8 +242,8 @@ func (r *Reconciler) apply(c change, configIndex uint64) error {
 	return nil
 }
 
-func (r *Reconciler) newAutopilot() *autopilot.Autopilot {
-	return autopilot.New(guardedRaft{r.cfg.Raft}, pilotDelegate{r},
+func (r *Reconciler) newAutopilot(ctx context.Context) *autopilot.Autopilot {
+	return autopilot.New(guardedRaft{boundedRaft{r.cfg.Raft, ctx.Done()}}, pilotDelegate{r},
 		autopilot.WithLogger(libraryLog(r.cfg.Library)),
 		autopilot.WithPromoter(&promoter{maxVoters: r.cfg.MaxVoters, regionOf: r.regionOf, leaderRegion: r.cfg.LeaderRegion}),
 		autopilot.WithUpdateInterval(r.cfg.Interval),
