@@ -72,7 +72,11 @@ func voterRank(server *autopilot.ServerState, c *autopilot.Config, s *autopilot.
 // guardedRaft is the Raft that autopilot changes. Autopilot decides on a state
 // that may be some seconds old; a server that has been removed meanwhile must
 // not come back as a voter through a promotion.
-type guardedRaft struct{ autopilot.Raft }
+type guardedRaft struct {
+	autopilot.Raft
+	// minVoters is the number of voters that a demotion must leave.
+	minVoters int
+}
 
 // AddVoter promotes a server only where it is in the configuration now.
 func (g guardedRaft) AddVoter(id raft.ServerID, addr raft.ServerAddress, _ uint64, timeout time.Duration) raft.IndexFuture {
@@ -86,6 +90,25 @@ func (g guardedRaft) AddVoter(id raft.ServerID, addr raft.ServerAddress, _ uint6
 		}
 	}
 	return failedFuture{errNotInConfiguration}
+}
+
+// DemoteVoter refuses to leave too few voters. Autopilot's state may still count a voter that has just been demoted, and
+// a cluster with two voters loses its quorum for good if one of them loses its disk.
+func (g guardedRaft) DemoteVoter(id raft.ServerID, index uint64, timeout time.Duration) raft.IndexFuture {
+	config := g.GetConfiguration()
+	if err := config.Error(); err != nil {
+		return failedFuture{err}
+	}
+	remaining := 0
+	for _, server := range config.Configuration().Servers {
+		if server.ID != id && server.Suffrage == raft.Voter {
+			remaining++
+		}
+	}
+	if remaining < g.minVoters {
+		return failedFuture{errTooFewVoters}
+	}
+	return g.Raft.DemoteVoter(id, index, timeout)
 }
 
 // failedFuture is a change that was refused.

@@ -243,7 +243,8 @@ func (r *Reconciler) apply(ctx context.Context, c change, configIndex uint64) er
 }
 
 func (r *Reconciler) newAutopilot(ctx context.Context) *autopilot.Autopilot {
-	return autopilot.New(guardedRaft{boundedRaft{r.cfg.Raft, ctx.Done()}}, pilotDelegate{r},
+	guarded := guardedRaft{Raft: boundedRaft{r.cfg.Raft, ctx.Done()}, minVoters: min(3, r.cfg.MaxVoters)}
+	return autopilot.New(guarded, pilotDelegate{r},
 		autopilot.WithLogger(libraryLog(r.cfg.Library)),
 		autopilot.WithPromoter(&promoter{maxVoters: r.cfg.MaxVoters, regionOf: r.regionOf, leaderRegion: r.cfg.LeaderRegion}),
 		autopilot.WithUpdateInterval(r.cfg.Interval),
