@@ -1,6 +1,7 @@
 package membership
 
 import (
+	"context"
 	"fmt"
 	"time"
 
@@ -37,6 +38,11 @@ func (b boundedRaft) RemoveServer(id raft.ServerID, index uint64, timeout time.D
 // await requests a change and returns a future that is complete. An abandoned change may still be committed, and its
 // goroutine ends when Raft responds.
 func (b boundedRaft) await(request func() raft.IndexFuture) raft.IndexFuture {
+	select {
+	case <-b.stopping: // autopilot may begin another round before it notices the stop
+		return failedFuture{context.Canceled}
+	default:
+	}
 	done := make(chan raft.IndexFuture, 1)
 	go func() {
 		future := request()

@@ -2,6 +2,7 @@ package membership
 
 import (
 	"context"
+	"errors"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -60,4 +61,13 @@ func TestReconcilerStopsWhileAChangeHangs(t *testing.T) {
 			t.Error("Run has not returned")
 		}
 	})
+}
+
+func TestNoChangeBeginsAfterTheStop(t *testing.T) {
+	closed := make(chan struct{})
+	close(closed)
+	leader := boundedRaft{hungRaft{entered: make(chan struct{}), released: closed}, closed}
+	if err := leader.AddNonvoter("id", "address", 0, 0).Error(); !errors.Is(err, context.Canceled) {
+		t.Errorf("error = %v, want %v", err, context.Canceled)
+	}
 }
