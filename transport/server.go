@@ -164,11 +164,12 @@ func (s *HTTPServer) Shutdown(ctx context.Context) error {
 		spare := time.AfterFunc(spareFor, s.closeSpare)
 		s.stopErr = s.server.Shutdown(ctx)
 		spare.Stop()
-		s.cancel()
 		if s.stopErr != nil {
+			s.set.closeAll() // first, because closing a TLS connection can wait for its peer
 			s.server.Close()
-			s.set.closeAll()
 		}
+		// A handler that returned while its connection was open would send an empty or partial response as a success.
+		s.cancel()
 		s.start.Do(func() { close(s.done) }) // never started
 		<-s.done
 		s.refuser.wait()

@@ -266,6 +266,12 @@ func TestShutdownCutsOffStubbornHandlers(t *testing.T) {
 		failed <- err
 	}()
 	closes(t, "request", entered)
+	// Let the client finish directly after the handler is cancelled, before Shutdown does anything else.
+	cancelHandlers := s.cancel
+	s.cancel = func() {
+		cancelHandlers()
+		failed <- receive(t, "end of the request", failed)
+	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	if err := s.Shutdown(ctx); !errors.Is(err, context.Canceled) {
