@@ -21,8 +21,8 @@ var (
 	// ErrBootstrapExpectMismatch: live members disagree on --bootstrap-expect.
 	ErrBootstrapExpectMismatch = errors.New("members disagree on --bootstrap-expect")
 
-	// errTooFewVoters means that autopilot has chosen a demotion from an outdated configuration.
-	errTooFewVoters = errors.New("the demotion would leave too few voters")
+	// errVotersChanged means that autopilot has chosen a demotion from an outdated configuration.
+	errVotersChanged = errors.New("another server has lost its vote since the demotion was decided")
 	// errNotInConfiguration: autopilot wanted to promote a removed server.
 	errNotInConfiguration = errors.New("the server is not in the raft configuration, or under another address")
 	// errNoContact: a node that has never heard a leader has nothing to report.

@@ -19,10 +19,13 @@ type promoter struct {
 	maxVoters    int
 	regionOf     func(raft.ServerID) string
 	leaderRegion func() string
+	// counted holds the voters that the latest decision assumed. Autopilot decides and acts in one goroutine.
+	counted []raft.ServerID
 }
 
 // CalculatePromotionsAndDemotions is part of autopilot.Promoter.
 func (p *promoter) CalculatePromotionsAndDemotions(c *autopilot.Config, s *autopilot.State) autopilot.RaftChanges {
+	p.counted = s.Voters
 	e := electorate{maxVoters: p.maxVoters, leaderRegion: p.leaderRegion(), servers: p.candidates(c, s, time.Now())}
 	return e.nextChanges()
 }
@@ -68,51 +71,3 @@ func voterRank(server *autopilot.ServerState, c *autopilot.Config, s *autopilot.
 		return rankDeadVoter
 	}
 }
-
-// guardedRaft is the Raft that autopilot changes. Autopilot decides on a state
-// that may be some seconds old; a server that has been removed meanwhile must
-// not come back as a voter through a promotion.
-type guardedRaft struct {
-	autopilot.Raft
-	// minVoters is the number of voters that a demotion must leave.
-	minVoters int
-}
-
-// AddVoter promotes a server only where it is in the configuration now.
-func (g guardedRaft) AddVoter(id raft.ServerID, addr raft.ServerAddress, _ uint64, timeout time.Duration) raft.IndexFuture {
-	config := g.GetConfiguration()
-	if err := config.Error(); err != nil {
-		return failedFuture{err}
-	}
-	for _, server := range config.Configuration().Servers {
-		if server.ID == id && server.Address == addr {
-			return g.Raft.AddVoter(id, addr, config.Index(), timeout)
-		}
-	}
-	return failedFuture{errNotInConfiguration}
-}
-
-// DemoteVoter refuses to leave too few voters. Autopilot's state may still count a voter that has just been demoted, and
-// a cluster with two voters loses its quorum for good if one of them loses its disk.
-func (g guardedRaft) DemoteVoter(id raft.ServerID, index uint64, timeout time.Duration) raft.IndexFuture {
-	config := g.GetConfiguration()
-	if err := config.Error(); err != nil {
-		return failedFuture{err}
-	}
-	remaining := 0
-	for _, server := range config.Configuration().Servers {
-		if server.ID != id && server.Suffrage == raft.Voter {
-			remaining++
-		}
-	}
-	if remaining < g.minVoters {
-		return failedFuture{errTooFewVoters}
-	}
-	return g.Raft.DemoteVoter(id, index, timeout)
-}
-
-// failedFuture is a change that was refused.
-type failedFuture struct{ err error }
-
-func (f failedFuture) Error() error  { return f.err }
-func (f failedFuture) Index() uint64 { return 0 }

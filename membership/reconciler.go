@@ -107,6 +107,7 @@ func setDefault[T comparable](field *T, value T) {
 type Reconciler struct {
 	cfg    ReconcilerConfig
 	log    *slog.Logger
+	config configLock                  // shared with autopilot
 	unseen map[raft.ServerID]time.Time // used by Run alone
 	heldUp map[string]bool             // newcomers of which the log says why they wait; as unseen
 	// state is autopilot's latest view of the servers, or nil unless Run is running.
@@ -122,7 +123,7 @@ func NewReconciler(cfg ReconcilerConfig) (*Reconciler, error) {
 	if cfg.MaxVoters < 1 || cfg.MinVoters < 1 || cfg.MinVoters > cfg.MaxVoters {
 		return nil, fmt.Errorf("%w: at least %d and at most %d voters", ErrInvalidConfig, cfg.MinVoters, cfg.MaxVoters)
 	}
-	return &Reconciler{cfg: cfg, log: cfg.Logger}, nil
+	return &Reconciler{cfg: cfg, log: cfg.Logger, config: newConfigLock()}, nil
 }
 
 // Run reconciles until ctx ends, and then returns nil. End ctx when leadership is lost. Run leaves nothing running,
@@ -154,6 +155,8 @@ func (r *Reconciler) Run(ctx context.Context) error {
 
 // pass takes steps until the configuration fits the members.
 func (r *Reconciler) pass(ctx context.Context, members []Member) error {
+	r.config.lock()
+	defer r.config.unlock()
 	for range maxChanges {
 		if ctx.Err() != nil {
 			return ctx.Err()
@@ -182,7 +185,7 @@ func (r *Reconciler) pass(ctx context.Context, members []Member) error {
 			r.explain(in)
 			return nil
 		}
-		if err := r.apply(ctx, next, config.Index()); err != nil {
+		if err := r.apply(ctx, next); err != nil {
 			return err
 		}
 	}
@@ -222,17 +225,17 @@ func (r *Reconciler) noteUnseen(servers []raft.Server, members []Member, now tim
 	}
 }
 
-// apply makes one change, only to the configuration that it was planned for.
-func (r *Reconciler) apply(ctx context.Context, c change, configIndex uint64) error {
+// apply makes one change. The caller must have held r.config since it planned the change.
+func (r *Reconciler) apply(ctx context.Context, c change) error {
 	s, leader := c.server, boundedRaft{r.cfg.Raft, ctx.Done()}
 	var done raft.IndexFuture
 	switch {
 	case c.kind == removeServer:
-		done = leader.RemoveServer(s.ID, configIndex, changeTimeout)
+		done = leader.RemoveServer(s.ID, 0, changeTimeout)
 	case c.kind == changeAddress && s.Suffrage != raft.Nonvoter:
-		done = leader.AddVoter(s.ID, s.Address, configIndex, changeTimeout)
+		done = leader.AddVoter(s.ID, s.Address, 0, changeTimeout)
 	default:
-		done = leader.AddNonvoter(s.ID, s.Address, configIndex, changeTimeout)
+		done = leader.AddNonvoter(s.ID, s.Address, 0, changeTimeout)
 	}
 	if err := done.Error(); err != nil {
 		return fmt.Errorf("%s server %s (%s), because %s: %w", c.kind, s.ID, s.Address, c.reason, err)
@@ -242,11 +245,17 @@ func (r *Reconciler) apply(ctx context.Context, c change, configIndex uint64) er
 	return nil
 }
 
+// newPromoter returns what makes autopilot's decisions, and the Raft that checks them.
+func (r *Reconciler) newPromoter(ctx context.Context) (*promoter, guardedRaft) {
+	p := &promoter{maxVoters: r.cfg.MaxVoters, regionOf: r.regionOf, leaderRegion: r.cfg.LeaderRegion}
+	return p, guardedRaft{boundedRaft{r.cfg.Raft, ctx.Done()}, r.config, func() []raft.ServerID { return p.counted }}
+}
+
 func (r *Reconciler) newAutopilot(ctx context.Context) *autopilot.Autopilot {
-	guarded := guardedRaft{Raft: boundedRaft{r.cfg.Raft, ctx.Done()}, minVoters: min(3, r.cfg.MaxVoters)}
+	decider, guarded := r.newPromoter(ctx)
 	return autopilot.New(guarded, pilotDelegate{r},
 		autopilot.WithLogger(libraryLog(r.cfg.Library)),
-		autopilot.WithPromoter(&promoter{maxVoters: r.cfg.MaxVoters, regionOf: r.regionOf, leaderRegion: r.cfg.LeaderRegion}),
+		autopilot.WithPromoter(decider),
 		autopilot.WithUpdateInterval(r.cfg.Interval),
 		autopilot.WithReconcileInterval(r.cfg.Interval),
 	)

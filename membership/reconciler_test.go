@@ -180,32 +180,13 @@ func TestGuardedRaftPromotesOnlyWhatIsThere(t *testing.T) {
 		leader, stop := l.found(member(1, StatusAlive, 0))
 		defer stop()
 		ghost := member(2, StatusAlive, 0)
-		err := guardedRaft{Raft: leader}.AddVoter(raft.ServerID(ghost.ID), raft.ServerAddress(ghost.RaftAddr), 0, 0).Error()
+		guarded := guardedRaft{boundedRaft: boundedRaft{Raft: leader}, config: newConfigLock()}
+		err := guarded.AddVoter(raft.ServerID(ghost.ID), raft.ServerAddress(ghost.RaftAddr), 0, 0).Error()
 		if !errors.Is(err, errNotInConfiguration) {
 			t.Errorf("error = %v, want %v", err, errNotInConfiguration)
 		}
 		if got := layout(t, leader); got != "1" {
 			t.Errorf("configuration = %s", got)
-		}
-	})
-}
-
-func TestGuardedRaftKeepsThreeVoters(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		l := newLab(t)
-		defer l.close()
-		leader, stop := l.found(member(1, StatusAlive, 0))
-		for n := 2; n <= 5; n++ {
-			l.add(member(n, StatusAlive, 0))
-		}
-		time.Sleep(time.Minute) // virtual
-		stop()
-		guarded := guardedRaft{Raft: leader, minVoters: 3}
-		for i, want := range []error{nil, nil, errTooFewVoters} {
-			id := raft.ServerID(member(i+2, StatusAlive, 0).ID)
-			if err := guarded.DemoteVoter(id, 0, 0).Error(); !errors.Is(err, want) {
-				t.Errorf("demotion %d: error = %v, want %v; configuration = %s", i+1, err, want, layout(t, leader))
-			}
 		}
 	})
 }
