@@ -6,12 +6,14 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/rota-scheduler/rota/test/check"
 )
@@ -113,8 +115,16 @@ func playAndJudge(t *testing.T, s Schedule) {
 	}
 }
 
+// hangAfter is the real time after which a schedule counts as hung. A schedule normally takes a few seconds.
+const hangAfter = 20 * time.Minute
+
 // playIn plays a schedule in a bubble of its own.
 func playIn(t *testing.T, s Schedule) (verdict *check.Verdict) {
+	watchdog := time.AfterFunc(hangAfter, func() {
+		debug.SetTraceback("all")
+		panic(fmt.Sprintf("%s has not ended after %s; its schedule is:\n%s", t.Name(), hangAfter, s))
+	})
+	defer watchdog.Stop()
 	var bubble string
 	defer func() {
 		if problem := recover(); problem != nil && (verdict == nil || !leftByRaft(bubble)) {
