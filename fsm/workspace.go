@@ -157,7 +157,7 @@ func (v *View) checkRetryWorkspace(p *retryPlan) error {
 	case !needed && whyNotSameWorkspace(p.run, p.old.Spec(), spec) == "": // it is unavailable but valid, and a later retry may need it
 		p.newWorkspace = ""
 	case needed && len(p.from) == 0:
-		return errWorkspace(p.run, p.newWorkspace, spec)
+		return v.errWorkspace(p.run, p.newWorkspace, spec)
 	default:
 		p.run.Workspace = nil
 	}
@@ -170,10 +170,10 @@ func (v *View) checkWorkspaceFor(run *model.Run, task string) error {
 	if why == "" || spec == nil || !run.State.Ended() || !spec.UsesWorkspace(spec.Task(task)) {
 		return nil
 	}
-	return errWorkspace(run, why, spec)
+	return v.errWorkspace(run, why, spec)
 }
 
-func errWorkspace(run *model.Run, why string, spec *model.JobSpec) error {
+func (v *View) errWorkspace(run *model.Run, why string, spec *model.JobSpec) error {
 	var first []string
 	reached := map[string]bool{} // the tasks that use the workspace, and those that follow them
 	for _, t := range model.InOrder(spec) {
@@ -182,6 +182,13 @@ func errWorkspace(run *model.Run, why string, spec *model.JobSpec) error {
 			first, reached[t.Name] = append(first, t.Name), true
 		}
 	}
-	return fmt.Errorf("%w: run %s cannot continue with its files, because %s: to start again with an empty workspace, name all first tasks that "+
-		"write them, as in%s", model.ErrConflict, run.ID, why, fromTaskFlags(first))
+	keep := ""
+	if n := v.Node(run.Workspace.Node); n != nil && why == v.whyWorkspaceIsAway(run) {
+		keep = "; to keep them, retry when that node is ready again"
+		if n.Status.Drains() {
+			keep = fmt.Sprintf(`; to keep them, run "rota node ready %s" first`, n.Name)
+		}
+	}
+	return fmt.Errorf("%w: run %s cannot continue with its files, because %s%s; to write them again in an empty workspace, retry with%s",
+		model.ErrConflict, run.ID, why, keep, fromTaskFlags(first))
 }

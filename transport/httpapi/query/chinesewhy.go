@@ -105,6 +105,16 @@ var chineseWhy = locale{
 	"A retry repeats the work whose late result did not count.": "迟到的结果未被采纳，重试会再次执行这部分工作。",
 	"To see its output: rota logs %s. ":                         "查看输出：rota logs %s。",
 	"To see the output of the called run: rota logs %s. ":       "查看被调用运行的输出：rota logs %s。",
+	"; wait for that run to end, or cancel it":                  "；请等待该运行结束，或将其取消",
+
+	"The called job %s has changed since: its run has version %d, and the current version is %d": "被调用的作业 %s 此后已变更：其运行使用版本 %d，当前版本为 %d",
+	"Task %s of job %s needs job %s, which is missing or is being deleted":                       "任务 %s（属于作业 %s）需要作业 %s，但该作业不存在或正在被删除",
+	"Before a retry with the current version, apply job %s or change that task.":                 "使用当前版本重试之前，请先应用作业 %s 或修改该任务。",
+	"The called job %s has a new version, but its run cannot continue with it: %s":               "被调用的作业 %s 有新版本，但其运行无法使用该版本继续：%s",
+	"To see what a retry would do: rota retry %s --update --dry-run":                             "查看重试会做什么：rota retry %s --update --dry-run",
+	"It may have done more work after the backup was saved, and a retry would repeat that work":  "保存备份之后它可能还执行了更多工作，重试会再次执行这部分工作",
+	"The run was retried, and its duration is measured from its first start.":                    "该运行曾被重试，其耗时从首次启动算起。",
+
 	"The job has changed since: the run has version %d, and the current version is %d": "作业此后已变更：该运行使用版本 %d，当前版本为 %d",
 	"%sTo retry it with the current version: rota retry %s --update":                   "%s使用当前版本重试：rota retry %s --update",
 	"%sTo retry it: rota retry %s":                                                     "%s重试：rota retry %s",

@@ -83,8 +83,8 @@ func (e *explanation) otherRun(cause *model.Cause) {
 	if !cause.Is(model.CauseOtherJob) {
 		return
 	}
-	if r, chain := e.followCause(cause); r != nil && !r.State.Ended() && e.cure == "" {
-		e.cure = chain.cure
+	if r, chain := e.followCause(cause); r != nil && !r.State.Ended() && e.suggestion == "" {
+		e.suggestion = chain.suggestion
 	}
 }
 
@@ -97,7 +97,7 @@ func (e *explanation) pausedCall(s *model.Shard) {
 	chain := e.about(e.Catalog().Job(key))
 	chain.paused(e.Job(key))
 	e.include(chain, "  ")
-	e.cure = cmp.Or(e.cure, chain.cure)
+	e.suggestion = cmp.Or(e.suggestion, chain.suggestion)
 }
 
 // skippedTasks lists the first tasks of a run that a condition or an exit code has skipped.

@@ -49,7 +49,7 @@ const (
 	lookBack = 200
 )
 
-// explanation is an answer that is being written. Its lines are what happened and why; details and the cure
+// explanation is an answer that is being written. Its lines are what happened and why; details and the suggestion
 // come behind all of them.
 type explanation struct {
 	*State
@@ -58,7 +58,7 @@ type explanation struct {
 	// zone is the one that the job names, or nil; asker is that of who asks.
 	zone, asker *time.Location
 	details     []string
-	cure        string
+	suggestion  string
 	depth       int
 	// locale translates the messages. localized holds the causes whose texts are in that language; every link of a chain
 	// shares it.
@@ -164,7 +164,7 @@ func (e *explanation) by(user string) string {
 
 // suggest sets what to do, unless an earlier cause has.
 func (e *explanation) suggest(format string, args ...any) {
-	e.cure = cmp.Or(e.cure, e.text(format, args...))
+	e.suggestion = cmp.Or(e.suggestion, e.text(format, args...))
 }
 
 // argument returns how commands name the job.
@@ -211,11 +211,11 @@ func lasted(from, until model.Time) durationText {
 func (e *explanation) finish() api.Why {
 	lines := slices.Concat(e.answer.Lines, e.details)
 	kept := min(len(lines), maxLines)
-	if e.cure != "" {
+	if e.suggestion != "" {
 		kept = min(kept, maxLines-1)
 	}
-	if e.answer.Lines = lines[:kept]; e.cure != "" {
-		e.answer.Lines = append(e.answer.Lines, e.cure)
+	if e.answer.Lines = lines[:kept]; e.suggestion != "" {
+		e.answer.Lines = append(e.answer.Lines, e.suggestion)
 	}
 	e.answer.Untranslated = slices.DeleteFunc(e.answer.Untranslated, func(c api.LineCause) bool { return c.Line >= kept })
 	return e.answer

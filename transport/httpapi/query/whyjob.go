@@ -192,7 +192,7 @@ func (e *explanation) upstream(since model.Time) {
 		e.verdict(stateWaiting, "is waiting for a successful run of %s", names)
 		if chain != nil {
 			e.include(chain, "")
-			e.cure = cmp.Or(e.cure, chain.cure)
+			e.suggestion = cmp.Or(e.suggestion, chain.suggestion)
 		} else if e.depth < maxChain {
 			e.line("There is no job %s", unmet[0])
 		}

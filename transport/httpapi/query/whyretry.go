@@ -1,6 +1,7 @@
 package query
 
 import (
+	"errors"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -18,7 +19,10 @@ func (e *explanation) suggestRetry(r *model.Run) {
 	if changed {
 		e.line("The job has changed since: the run has version %d, and the current version is %d", r.Version, job.Version)
 	}
-	if e.cure != "" { // only the first suggestion is shown
+	if (e.depth == 0 || r.Caller == nil) && e.changedCalls(r) { // the explanation of a caller covers its called runs
+		changed = true
+	}
+	if e.suggestion != "" { // only the first suggestion is shown
 		return
 	}
 	output, refusal := e.outputHint(r), e.retryRefusal(r, 0)
@@ -46,12 +50,12 @@ func (e *explanation) suggestUpdate(r *model.Run, output, refusal string, oldVer
 }
 
 // outputHint returns the sentence that names the command for the output of a failed run. It returns "" if the failed
-// task has started no process.
+// task has started no process, or if a restore has ended the run.
 func (e *explanation) outputHint(r *model.Run) string {
 	switch cause := r.Failure; {
 	case cause.Is(model.CauseOtherJob) && len(cause.Runs) > 0 && e.Run(cause.Runs[0]) != nil:
 		return e.text("To see the output of the called run: rota logs %s. ", cause.Runs[0])
-	case cause.Is(model.CauseOtherJob), cause.Is(model.CauseCondition), cause.Is(model.CauseApproval):
+	case cause.Is(model.CauseOtherJob), cause.Is(model.CauseCondition), cause.Is(model.CauseApproval), cause.Is(model.CauseRestored):
 		return ""
 	}
 	return e.text("To see its output: rota logs %s. ", r.ID)
@@ -60,13 +64,20 @@ func (e *explanation) outputHint(r *model.Run) string {
 // retryRefusal returns why a retry with the given version of the job would be refused, or "" if it is possible.
 // Version 0 means the run's own version.
 func (e *explanation) retryRefusal(r *model.Run, version uint64) string {
-	err := e.CheckRetry(r, &fsm.RetryRunWith{RetryRun: fsm.RetryRun{At: e.Now, ID: r.ID}, Version: version})
+	return e.refusalText(e.CheckRetry(r, &fsm.RetryRunWith{RetryRun: fsm.RetryRun{At: e.Now, ID: r.ID}, Version: version}))
+}
+
+// refusalText returns the message of an error without its class, or "" if err is nil.
+func (e *explanation) refusalText(err error) string {
 	if err == nil {
 		return ""
 	}
 	reason := err.Error()
 	for _, class := range []error{model.ErrConflict, model.ErrInvalid} {
 		reason = strings.TrimPrefix(reason, class.Error()+": ")
+	}
+	if errors.Is(err, model.ErrOverlap) {
+		reason += e.text("; wait for that run to end, or cancel it")
 	}
 	return reason
 }

@@ -33,12 +33,12 @@ func TestWhyExplainsARetryThatWouldBeRefused(t *testing.T) {
 		}, `"rota retry RUN" would be refused now: job a is under a binding pause`},
 		{"a drained workspace", func(w *world) {
 			w.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now, ID: "n1", Status: model.NodeDraining})
-		}, `"rota retry RUN" would be refused now: run RUN cannot continue with its files`},
+		}, `"rota retry RUN" would be refused now: run RUN cannot continue with its files.*"rota node ready \S+" first.*retry with --from-task`},
 		{"a new version", func(w *world) { w.Put(w.now, job("y", "")) }, "current version: rota retry RUN --update"},
-		{"a new pattern", func(w *world) { w.Put(w.now, job("y", "y")) }, `version 1: rota retry RUN\. .* --update" would be refused now: param "p"`},
+		{"a new pattern", func(w *world) { w.Put(w.now, job("y", "y")) }, `version 1: rota retry RUN\. .* --update" would be refused now: param "p".*start a new run`},
 		{"another active run", func(w *world) {
 			w.Do(model.OpStartRun, fsm.StartRun{At: w.now, ID: "other", Job: fsmtest.Key("a")})
-		}, "would be refused now: job a, run other: another run of this job is active"},
+		}, "would be refused now: job a, run other: another run of this job is active.*or cancel it"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorld(t, job("x", ""))
@@ -54,5 +54,21 @@ func TestWhyExplainsARetryThatWouldBeRefused(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestWhyExplainsARetriedRunThatARestoreCancelled(t *testing.T) {
+	w := newWorld(t, hourly("a"))
+	w.run("a", model.AttemptFailed, 1)
+	id := first(w.Store.Read().RunsBack(fsmtest.Key("a"))).ID
+	w.Do(model.OpRetryRun, fsm.RetryRun{At: w.now + hour/2, ID: id, Number: 1})
+	w.Do(model.OpCancelRun, fsm.CancelRun{At: w.now + hour/2, ID: id})
+	run := *w.Store.Read().Run(id)
+	run.Failure = &model.Cause{Kind: model.CauseRestored, Text: "restored"}
+	got := strings.Join(w.state().WhyRun(&run, time.UTC).Lines, " ")
+	for _, want := range []string{"after 30m", "measured from its first start", "would repeat that work", "To retry it: rota retry " + id} {
+		if !strings.Contains(got, want) {
+			t.Errorf("the explanation lacks %q: %s", want, got)
+		}
 	}
 }

@@ -78,6 +78,9 @@ func (e *explanation) explainRun(r *model.Run) {
 	e.causeLine(e.text("Slow"), e.slow(r))
 	e.lateStart(r.DueAt(), r.StartedAt, r.Cause, r.Nodes)
 	e.places(r)
+	if r.StartedAt != 0 && r.StartedAt < r.EndedBefore && r.Retries > 0 {
+		e.detail("The run was retried, and its duration is measured from its first start.")
+	}
 }
 
 func (e *explanation) pastOf(state string) string {
@@ -202,6 +205,10 @@ func (e *explanation) failure(r *model.Run) {
 		if e.Run(successor) != nil {
 			e.suggest("To see that run: rota status %s", successor)
 		}
+	}
+	if r.State == model.RunCancelled && r.Failure.Is(model.CauseRestored) && successor == "" {
+		e.line("It may have done more work after the backup was saved, and a retry would repeat that work")
+		e.suggestRetry(r)
 	}
 	if r.State != model.RunFailed {
 		return

@@ -2,13 +2,16 @@ package runs
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
+	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm"
-	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // checkUpdate checks the parameters and outputs that a run would carry into another version of its job.
@@ -17,24 +20,28 @@ func checkUpdate(c *auth.Caller, v *fsm.View, run *model.Run, now *model.JobVers
 	if old == nil { // an active run keeps its version
 		return fmt.Errorf("run %s: %w", run.ID, model.ErrEnded)
 	}
-	if err := checkCarriedParams(c, old, spec, run, run.ParamsFor(spec)); err != nil {
+	if err := refuseParams(c, spec, run.ParamsFor(spec), fsm.CheckUpdateParams(run, old, spec)); err != nil {
 		return err
 	}
-	return cmp.Or(fsm.NotCarriedError(run, spec.CheckDroppedParams(old, run)), v.CheckCarriedOutputs(run, now))
+	return v.CheckCarriedOutputs(run, now)
 }
 
 // paramsOfRetry returns the parameters with which a new run of spec repeats a run.
 func paramsOfRetry(c *auth.Caller, old, spec *model.JobSpec, run *model.Run) (map[string]string, error) {
 	given := run.GivenParams()
 	maps.DeleteFunc(given, func(name, _ string) bool { return spec.Param(name) == nil })
-	return given, checkCarriedParams(c, old, spec, run, given)
+	return given, refuseParams(c, spec, given, fsm.CheckRepeatedParams(run, old, spec, given))
 }
 
-// checkCarriedParams checks the parameters of a run against another version, which may use them where the old version
-// did not. They must be allowed for the caller, and also for whoever may have chosen them.
-func checkCarriedParams(c *auth.Caller, old, spec *model.JobSpec, run *model.Run, params map[string]string) error {
-	if _, err := spec.ResolveParams(params); err != nil {
-		return mask.New(run.ParamSecrets()).Error(err)
+// refuseParams returns the error for a caller that takes the parameters of a run into another version, or nil.
+// forEveryone is the reason why even an admin may not do so, or nil.
+func refuseParams(c *auth.Caller, spec *model.JobSpec, params map[string]string, forEveryone error) error {
+	if errors.Is(forEveryone, model.ErrInvalid) { // the usual advice, to correct the request, does not apply
+		return &respond.Error{Status: http.StatusUnprocessableEntity, Body: api.ErrorBody{Code: api.CodeInvalid, Message: forEveryone.Error()}}
 	}
-	return cmp.Or(c.MayGive(spec, params), fsm.NotCarriedError(run, spec.CheckCarriedParams(old, run, params)))
+	forCaller := c.MayGive(spec, params)
+	if forCaller != nil && forEveryone != nil {
+		return respond.Forbidden(`%s; even an admin must use "rota run --param" for that, because the parameters of this run cannot be carried over`, forCaller)
+	}
+	return cmp.Or(forCaller, forEveryone)
 }

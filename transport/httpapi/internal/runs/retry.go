@@ -94,9 +94,8 @@ func checkRetry(c *auth.Caller, v *fsm.View, run *model.Run, cmd *fsm.RetryRunWi
 		return nil, err
 	}
 	plan, err := v.PlanRetry(cmd)
-	if err != nil || plan.ToVersion == run.Version {
-		return plan, err
+	if old, now := v.SpecsToCheck(run, cmd, err); now != nil {
+		err = cmp.Or(refuseParams(c, now, run.ParamsFor(now), fsm.CheckUpdateParams(run, old, now)), err)
 	}
-	old, spec := v.Spec(run), v.Version(run.JobKey(), plan.ToVersion).Spec()
-	return plan, cmp.Or(checkCarriedParams(c, old, spec, run, run.ParamsFor(spec)), fsm.NotCarriedError(run, spec.CheckDroppedParams(old, run)))
+	return plan, err
 }

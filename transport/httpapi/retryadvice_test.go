@@ -1,0 +1,73 @@
+package httpapi
+
+import (
+	"encoding/json"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func TestWhyConsidersTheCalledJob(t *testing.T) {
+	w := pipelineWorld(t)
+	w.putJob(spec("inner"), 0)
+	middle := spec("middle")
+	middle.Tasks[0] = model.Task{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "inner"}}
+	w.putJob(middle, 0)
+	runs := []string{w.waitingRun("a", 1, model.Task{Driver: model.DriverJob, Other: &model.OtherJob{Job: "middle"}})}
+	for i := range 2 {
+		w.decide(runs[i], fsm.WaitCall, "")
+		runs = append(runs, w.store.Read().Task(runs[i], "main").Child)
+		w.arm(runs[i+1], 1)
+		if i == 0 {
+			w.ended(runs[1]) // its gate
+		}
+	}
+	w.failed(runs[2])
+	w.decide(runs[1], fsm.WaitCollect, "")
+	w.decide(runs[0], fsm.WaitCollect, "")
+	w.wantWhy("/v1/runs/"+runs[0], "", "To retry it: rota retry "+runs[0])
+
+	w.putJob(spec("inner", "main", "more"), 0)
+	for _, id := range runs[:2] {
+		w.wantWhy("/v1/runs/"+id, "", "The called job inner has changed", "current version: rota retry "+id+" --update")
+	}
+	strict := spec("inner")
+	strict.Params = []model.Param{{Name: "required"}}
+	w.putJob(strict, 0)
+	w.wantWhy("/v1/runs/"+runs[1], "", `cannot continue with it: param "required"`, "--update --dry-run")
+
+	w.must(model.OpDeleteJob, &fsm.DeleteJob{At: start, Job: key("inner")})
+	for _, id := range runs[:2] {
+		w.wantWhy("/v1/runs/"+id, "", "of job middle needs job inner, which is missing", "apply job inner")
+	}
+}
+
+func TestARefusedParameterOfARetryNamesANextStep(t *testing.T) {
+	w, _ := secured(t)
+	w.putJob(shellJob("root", `echo "$ROTA_PARAM_P"`, "d"), 0)
+	run := answer[api.Run](t, w.as("operator", "POST", "/v1/jobs/a/run", json.RawMessage(`{"params": {"p": "x y"}}`)), http.StatusCreated).ID
+	w.must(model.OpCancelRun, &fsm.CancelRun{At: start, ID: run})
+	for _, c := range []struct {
+		pattern, ending string
+		oneOf           []string
+		status          int
+	}{
+		{"", `must use "rota run --param" for that, because the parameters of this run cannot be carried over`, nil, http.StatusForbidden},
+		{"d", `start a new run with "rota run --param"`, nil, http.StatusUnprocessableEntity},
+		{"", `start a new run with "rota run --param"`, []string{"d"}, http.StatusUnprocessableEntity},
+	} {
+		job := shellJob("root", "echo ${params.p}", "d")
+		job.Params[0].Pattern, job.Params[0].OneOf = c.pattern, c.oneOf
+		w.putJob(job, 0)
+		for _, how := range []api.RetryRun{{Update: true}, {Latest: true}} {
+			got := answer[api.Error](t, w.as("operator", "POST", "/v1/runs/"+run+"/retry", how), c.status).Error.Message
+			if !strings.HasSuffix(got, c.ending) {
+				t.Errorf("%+v: the error is %q, want the ending %q", how, got, c.ending)
+			}
+		}
+	}
+}
