@@ -40,7 +40,7 @@ func (v *View) predictCall(p *retryPlan, step *retryStep, rt model.RunTask, job 
 	written, last, target := step.task.Other.Params, v.Run(rt.Child), v.currentSpec(job.Key())
 	evaluated := slices.ContainsFunc(slices.Sorted(maps.Values(written)), isEvaluated)
 	continues := last != nil && last.Job == job.Name && step.action == model.RetryContinues
-	sameParams := continues && maps.EqualFunc(written, last.GivenParams(), func(now, before string) bool { return now == before || isEvaluated(now) })
+	sameParams := continues && mayGiveSameParams(step.task, last)
 	var refused error
 	if sameParams {
 		refused = last.MaskError(target.CheckCallParams(last.GivenParams()))
@@ -73,6 +73,11 @@ func (v *View) predictCall(p *retryPlan, step *retryStep, rt model.RunTask, job 
 	return text
 }
 
+// mayGiveSameParams reports whether a task may call its job with the parameters of an earlier run.
+func mayGiveSameParams(t *model.Task, last *model.Run) bool {
+	return maps.EqualFunc(t.Other.Params, last.GivenParams(), func(now, before string) bool { return now == before || isEvaluated(now) })
+}
+
 // runAtCall returns the retried run as it will be when a task makes its call. If the task uses the workspace, the run
 // has one by then.
 func (p *retryPlan) runAtCall(t *model.Task) *model.Run {
@@ -94,15 +99,43 @@ func (v *View) predictResume(rt *model.RunTask, child *model.Run, job *model.Job
 		cmd.Version = job.Version
 		text += fmt.Sprintf(" with version %d of job %s", job.Version, job.Name)
 	}
-	plan, err := v.planRetry(child, cmd)
-	if err == nil && plan.now != plan.old {
-		err = v.CheckChildUpdate(child, plan.now.Spec())
-	}
+	plan, err := v.planResume(child, cmd)
 	switch {
 	case err != nil:
-		return errNotResumed(child, rt.Name, child.MaskError(err)).Error()
+		return errNotResumed(child, rt.Name, err).Error()
 	case plan.whyEmptyWorkspace() != "":
 		return text + ", but with an empty workspace"
 	}
 	return text
+}
+
+// planResume plans the retry of a called run, with the checks that the leader adds.
+func (v *View) planResume(child *model.Run, cmd *RetryRunWith) (*retryPlan, error) {
+	plan, err := v.planRetry(child, cmd)
+	if err == nil && plan.now != plan.old {
+		err = v.CheckChildUpdate(child, plan.now.Spec())
+	}
+	return plan, child.MaskError(err)
+}
+
+// CheckCallUpdate returns why a called run cannot continue with the current version of its job when its caller is retried
+// with an update. t is the calling task in the caller's current version, and the called job must exist. It returns nil
+// if the task may start a new run instead, or if the obstacle is not the new version.
+func (v *View) CheckCallUpdate(caller *model.Run, t *model.Task, at model.Time) error {
+	rt := *v.Task(caller.ID, t.Name)
+	rt.UpdateChild = true
+	child := v.chooseChild(caller, &rt, t.Other.Job)
+	if child == nil || !mayGiveSameParams(t, child) {
+		return nil
+	}
+	if caller.Version != v.Job(caller.JobKey()).Version && !maps.Equal(t.Other.Params, child.GivenParams()) {
+		return nil // an expression may have changed
+	}
+	cmd := &RetryRunWith{RetryRun: RetryRun{At: at, ID: child.ID}}
+	_, withOwnVersion := v.planResume(child, cmd)
+	cmd.Version = v.Job(child.JobKey()).Version
+	if _, err := v.planResume(child, cmd); withOwnVersion == nil {
+		return err
+	}
+	return nil
 }

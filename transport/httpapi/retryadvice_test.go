@@ -38,11 +38,15 @@ func TestWhyConsidersTheCalledJob(t *testing.T) {
 	strict := spec("inner")
 	strict.Params = []model.Param{{Name: "required"}}
 	w.putJob(strict, 0)
-	w.wantWhy("/v1/runs/"+runs[1], "", `cannot continue with it: param "required"`, "--update --dry-run")
+	w.wantWhy("/v1/runs/"+runs[1], "", `cannot continue with it: param "required"`, "After you have corrected")
+
+	middle.Tasks[0].Other = &model.OtherJob{Job: "inner", Params: map[string]string{"required": "x"}}
+	w.putJob(middle, 0)
+	w.wantWhy("/v1/runs/"+runs[1], "", "To retry it with the current version")
 
 	w.must(model.OpDeleteJob, &fsm.DeleteJob{At: start, Job: key("inner")})
 	for _, id := range runs[:2] {
-		w.wantWhy("/v1/runs/"+id, "", "of job middle needs job inner, which is missing", "apply job inner")
+		w.wantWhy("/v1/runs/"+id, "", "of job middle needs job inner, which is missing", "or the called job: rota retry "+id)
 	}
 }
 
@@ -51,22 +55,23 @@ func TestARefusedParameterOfARetryNamesANextStep(t *testing.T) {
 	w.putJob(shellJob("root", `echo "$ROTA_PARAM_P"`, "d"), 0)
 	run := answer[api.Run](t, w.as("operator", "POST", "/v1/jobs/a/run", json.RawMessage(`{"params": {"p": "x y"}}`)), http.StatusCreated).ID
 	w.must(model.OpCancelRun, &fsm.CancelRun{At: start, ID: run})
+	const ending = `start a new run with "rota run --param"`
 	for _, c := range []struct {
-		pattern, ending string
-		oneOf           []string
-		status          int
+		pattern string
+		oneOf   []string
+		status  int
 	}{
-		{"", `must use "rota run --param" for that, because the parameters of this run cannot be carried over`, nil, http.StatusForbidden},
-		{"d", `start a new run with "rota run --param"`, nil, http.StatusUnprocessableEntity},
-		{"", `start a new run with "rota run --param"`, []string{"d"}, http.StatusUnprocessableEntity},
+		{"", nil, http.StatusForbidden},
+		{"d", nil, http.StatusUnprocessableEntity},
+		{"", []string{"d"}, http.StatusUnprocessableEntity},
 	} {
 		job := shellJob("root", "echo ${params.p}", "d")
 		job.Params[0].Pattern, job.Params[0].OneOf = c.pattern, c.oneOf
 		w.putJob(job, 0)
 		for _, how := range []api.RetryRun{{Update: true}, {Latest: true}} {
 			got := answer[api.Error](t, w.as("operator", "POST", "/v1/runs/"+run+"/retry", how), c.status).Error.Message
-			if !strings.HasSuffix(got, c.ending) {
-				t.Errorf("%+v: the error is %q, want the ending %q", how, got, c.ending)
+			if !strings.HasSuffix(got, ending) {
+				t.Errorf("%+v: the error is %q, want the ending %q", how, got, ending)
 			}
 		}
 	}

@@ -80,6 +80,14 @@ func servePipelines(t *testing.T, format int) <-chan string {
 	return requests
 }
 
+func TestAPlainRetryPointsToThePlanOfAnUpdate(t *testing.T) {
+	requests := servePipelines(t, model.Format)
+	got := execute(t.Context(), "", "retry", waitingID)
+	if !strings.Contains(got.stderr, `--update --dry-run" shows whether`) || len(requests) != 1 {
+		t.Errorf("got %v after %d requests", got, len(requests))
+	}
+}
+
 func TestARetryWarnsOfAnEmptyWorkspace(t *testing.T) {
 	args := []string{"retry", waitingID, "--update", "--from-task", "a", "--from-task", "b"}
 	requests := servePipelines(t, model.Format)

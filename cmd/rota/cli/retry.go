@@ -117,21 +117,15 @@ func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.W
 	case o.Latest:
 		run, err = runLatest(ctx, client, notes, id)
 		return run, "started as a retry", err
-	case o.Update:
+	case o.plansTasks():
 		run, err = o.retryTasks(ctx, client, notes, id)
-		return run, fmt.Sprintf("resumed with version %d", run.Version), err
-	}
-	// This comes first, because an update can be planned only for a run that has ended.
-	_, updateErr := client.PlanRetry(ctx, id, api.RetryRun{Update: true, FromTasks: o.FromTasks})
-	if o.plansTasks() {
-		run, err = o.retryTasks(ctx, client, notes, id)
-	} else {
+	default:
 		run, err = client.RetryRun(ctx, id)
 	}
-	if err != nil {
-		return run, "", err
+	if err != nil || o.Update {
+		return run, fmt.Sprintf("resumed with version %d", run.Version), err
 	}
-	if note := olderVersion(ctx, client, &run, updateErr); note != "" {
+	if note := olderVersion(ctx, client, &run); note != "" {
 		fmt.Fprintln(notes, note)
 	}
 	return run, "resumed", nil
@@ -231,19 +225,15 @@ func runLatest(ctx context.Context, client *api.Client, notes io.Writer, id stri
 	return client.RunJobWith(ctx, failed.JobKey(), failed.GivenParams(), "")
 }
 
-// olderVersion returns the note for a run that does not have its job's current version, or "". updateErr is the result
-// of planning a retry with that version.
-func olderVersion(ctx context.Context, client *api.Client, run *api.Run, updateErr error) string {
+// olderVersion says that a run is not of its job's current version, if that is so.
+func olderVersion(ctx context.Context, client *api.Client, run *api.Run) string {
 	job, err := client.Job(ctx, run.JobKey(), 0)
 	if err != nil || job.Version == run.Version {
 		return ""
 	}
 	note := fmt.Sprintf("The run continues with version %d of the job, but the current version is %d.", run.Version, job.Version)
-	option := "--update"
-	if needsPipelines(ctx, client, option) != nil {
-		option = "--latest"
-	} else if slices.Contains([]string{api.CodeInvalid, api.CodeConflict, api.CodeForbidden}, api.ErrorCode(updateErr)) {
-		return fmt.Sprintf("%s A retry with --update would be refused: %s", note, render.Clean(updateErr.Error()))
+	if needsPipelines(ctx, client, "--update") != nil {
+		return fmt.Sprintf("%s To use the current version: rota cancel %s, then rota retry --latest %s", note, run.ID, run.ID)
 	}
-	return fmt.Sprintf("%s To use the current version: rota cancel %s, then rota retry %s %s", note, run.ID, option, run.ID)
+	return fmt.Sprintf(`%s If the run fails again or is cancelled, "rota retry %s --update --dry-run" shows whether it can use the current version.`, note, run.ID)
 }

@@ -3,11 +3,9 @@ package cli
 import (
 	"maps"
 	"net/http"
-	"strings"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // TestGivenParams: a run of a mended job has what a person gave the failed one, and else what
@@ -42,23 +40,5 @@ func TestRetryWaitsForAResumedRun(t *testing.T) {
 	want := result{0, "Run " + waitingID + " of nightly: succeeded.\n", "Run " + waitingID + " of nightly has been resumed.\n"}
 	if got := execute(t.Context(), "", "retry", waitingID, "--wait"); got != want {
 		t.Errorf("got %v\nwant %v", got, want)
-	}
-}
-
-func TestRetryDoesNotRecommendARefusedUpdate(t *testing.T) {
-	for want, plan := range map[string]http.HandlerFunc{
-		"then rota retry --update":                 answer(200, model.RetryPlan{}),
-		"--update would be refused: a wrong value": refuse(422, api.CodeInvalid, "a wrong value"),
-	} {
-		serve(t, map[string]http.HandlerFunc{
-			"GET /v1/version":               answer(200, api.Version{Version: "1.0.0", LogFormat: model.Format}),
-			"GET /v1/runs/{id}":             answer(200, pipelineRun()),
-			"GET /v1/jobs/nightly":          answer(200, pipelineJob()),
-			"POST /v1/runs/{id}/retry":      answer(200, pipelineRun()),
-			"POST /v1/runs/{id}/retry/plan": plan,
-		})
-		if got := execute(t.Context(), "", "retry", waitingID); !strings.Contains(got.stderr, want) {
-			t.Errorf("got %v, want %q", got, want)
-		}
 	}
 }

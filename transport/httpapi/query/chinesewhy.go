@@ -109,9 +109,8 @@ var chineseWhy = locale{
 
 	"The called job %s has changed since: its run has version %d, and the current version is %d": "被调用的作业 %s 此后已变更：其运行使用版本 %d，当前版本为 %d",
 	"Task %s of job %s needs job %s, which is missing or is being deleted":                       "任务 %s（属于作业 %s）需要作业 %s，但该作业不存在或正在被删除",
-	"Before a retry with the current version, apply job %s or change that task.":                 "使用当前版本重试之前，请先应用作业 %s 或修改该任务。",
 	"The called job %s has a new version, but its run cannot continue with it: %s":               "被调用的作业 %s 有新版本，但其运行无法使用该版本继续：%s",
-	"To see what a retry would do: rota retry %s --update --dry-run":                             "查看重试会做什么：rota retry %s --update --dry-run",
+	"%sAfter you have corrected the call or the called job: rota retry %s --update":              "%s修正调用或被调用的作业之后：rota retry %s --update",
 	"It may have done more work after the backup was saved, and a retry would repeat that work":  "保存备份之后它可能还执行了更多工作，重试会再次执行这部分工作",
 	"The run was retried, and its duration is measured from its first start.":                    "该运行曾被重试，其耗时从首次启动算起。",
 

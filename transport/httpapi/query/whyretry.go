@@ -1,6 +1,7 @@
 package query
 
 import (
+	"cmp"
 	"errors"
 	"strings"
 
@@ -19,15 +20,24 @@ func (e *explanation) suggestRetry(r *model.Run) {
 	if changed {
 		e.line("The job has changed since: the run has version %d, and the current version is %d", r.Version, job.Version)
 	}
-	if (e.depth == 0 || r.Caller == nil) && e.changedCalls(r) { // the explanation of a caller covers its called runs
-		changed = true
+	var calls calledJobs
+	if e.depth == 0 || r.Caller == nil { // the explanation of a caller covers its called runs
+		calls = e.examineCalls(r)
+	}
+	if text := cmp.Or(calls.obstacle, calls.change); text != "" {
+		e.line("%s", text)
 	}
 	if e.suggestion != "" { // only the first suggestion is shown
 		return
 	}
 	output, refusal := e.outputHint(r), e.retryRefusal(r, 0)
 	switch {
-	case changed:
+	case calls.obstacle != "" && refusal == "":
+		if !calls.ownVersionMayFail {
+			output += e.text("To retry it with version %d: rota retry %s. ", r.Version, r.ID)
+		}
+		e.suggest("%sAfter you have corrected the call or the called job: rota retry %s --update", output, r.ID)
+	case changed || calls.change != "":
 		e.suggestUpdate(r, output, e.retryRefusal(r, job.Version), refusal == "")
 	case refusal != "":
 		e.suggest(`%sThe command "rota retry %s" would be refused now: %s`, output, r.ID, refusal)

@@ -41,7 +41,7 @@ func refuseParams(c *auth.Caller, spec *model.JobSpec, params map[string]string,
 	}
 	forCaller := c.MayGive(spec, params)
 	if forCaller != nil && forEveryone != nil {
-		return respond.Forbidden(`%s; even an admin must use "rota run --param" for that, because the parameters of this run cannot be carried over`, forCaller)
+		return respond.Forbidden("neither %s nor an admin may do this: %s", c.Subject(), forEveryone)
 	}
 	return cmp.Or(forCaller, forEveryone)
 }
