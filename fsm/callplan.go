@@ -20,12 +20,16 @@ func (v *View) predictCalls(p *retryPlan, at model.Time) {
 	predicted := 0
 	for i := range p.steps {
 		step := &p.steps[i]
-		rt := v.Task(p.run.ID, step.task.Name)
-		if !step.runs() || step.task.Driver != model.DriverJob || rt == nil || rt.Child == "" {
+		if !step.runs() || step.task.Other == nil {
 			continue
 		}
 		job := v.Job(model.JobKey{Namespace: p.run.Namespace, Name: step.task.Other.Job})
-		if job == nil {
+		if job == nil || job.Deleting {
+			step.reason += "; it needs job " + step.task.Other.Job + ", which is missing or is being deleted"
+			continue
+		}
+		rt := v.Task(p.run.ID, step.task.Name)
+		if step.task.Driver != model.DriverJob || rt == nil || rt.Child == "" {
 			continue
 		}
 		if predicted++; predicted > maxPredictedCalls {

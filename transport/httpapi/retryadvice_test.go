@@ -2,9 +2,11 @@ package httpapi
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -48,6 +50,10 @@ func TestWhyConsidersTheCalledJob(t *testing.T) {
 	for _, id := range runs[:2] {
 		w.wantWhy("/v1/runs/"+id, "", "of job middle needs job inner, which is missing", "or the called job: rota retry "+id)
 	}
+	plan := answer[model.RetryPlan](t, w.call("POST", "/v1/runs/"+runs[1]+"/retry/plan", nil), http.StatusOK)
+	if got := fmt.Sprint(plan.Tasks); !strings.Contains(got, "it needs job inner, which is missing") {
+		t.Errorf("the plan is %s", got)
+	}
 }
 
 func TestARefusedParameterOfARetryNamesANextStep(t *testing.T) {
@@ -74,5 +80,30 @@ func TestARefusedParameterOfARetryNamesANextStep(t *testing.T) {
 				t.Errorf("%+v: the error is %q, want the ending %q", how, got, ending)
 			}
 		}
+	}
+}
+
+func TestHealthDoesNotNameARepairedRun(t *testing.T) {
+	w := pipelineWorld(t)
+	w.putJob(shellJob("", "true", "d"), time.Hour)
+	finish := func(end func(id string)) {
+		for run := range w.store.Read().ActiveRuns(key("a")) {
+			w.arm(run.ID, 1)
+			end(run.ID)
+		}
+	}
+	unrepaired := w.manual("a", 1)
+	finish(w.failed)
+	answer[api.Backfilled](t, w.call("POST", "/v1/jobs/a/backfill?from=-3h&to=-2h", nil), http.StatusOK)
+	finish(w.failed)
+	if got := w.call("GET", "/v1/health", nil).Body.String(); !strings.Contains(got, "in a run for") {
+		t.Fatalf("the failed backfill is not named: %s", got)
+	}
+	for b := range w.store.Read().Backfills(key("a"), 0) {
+		answer[api.Run](t, w.call("POST", "/v1/runs/"+b.RunID+"/retry", api.RetryRun{Latest: true}), http.StatusOK)
+	}
+	finish(w.ended)
+	if got := w.call("GET", "/v1/health", nil).Body.String(); strings.Contains(got, "in a run for") || !strings.Contains(got, unrepaired) {
+		t.Errorf("want only run %s to be named: %s", unrepaired, got)
 	}
 }

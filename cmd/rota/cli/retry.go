@@ -22,9 +22,10 @@ that depends on them. Work that succeeded is not repeated. The run keeps its ver
 the job, and its attempt numbers continue.
 
 --update continues the run with the job's current version, after you have applied a fix.
-The run keeps its ID, run.time, given parameters, outputs and workspace. Tasks that
+The run keeps its ID, run.time, parameter values, outputs and workspace. Tasks that
 succeeded are kept even if they have changed. New tasks run. A job that the run has
-called also continues with its current version.
+called also continues with its current version. To use a parameter's new default, use
+--latest instead.
 
 --from-task also repeats a task that succeeded, and every task that follows it.
 

@@ -105,7 +105,9 @@ var chineseWhy = locale{
 	"A retry repeats the work whose late result did not count.": "迟到的结果未被采纳，重试会再次执行这部分工作。",
 	"To see its output: rota logs %s. ":                         "查看输出：rota logs %s。",
 	"To see the output of the called run: rota logs %s. ":       "查看被调用运行的输出：rota logs %s。",
-	"; wait for that run to end, or cancel it":                  "；请等待该运行结束，或将其取消",
+	"A retry keeps the old default of param %q, even with --update; --latest starts a new run with the current default": "重试会保留参数 %q 的旧默认值，即使使用 --update 也是如此；--latest 会使用当前默认值启动新的运行",
+
+	"; wait for that run to end, or cancel it": "；请等待该运行结束，或将其取消",
 
 	"The called job %s has changed since: its run has version %d, and the current version is %d": "被调用的作业 %s 此后已变更：其运行使用版本 %d，当前版本为 %d",
 	"Task %s of job %s needs job %s, which is missing or is being deleted":                       "任务 %s（属于作业 %s）需要作业 %s，但该作业不存在或正在被删除",

@@ -137,17 +137,31 @@ func (h *Health) describeFailing(j *catalog.Job) api.Problem {
 	if n := j.Stats.FailedInRow; n > 1 {
 		p.Text += h.text(" %d times in a row", n)
 	}
-	for r := range h.View.RunsBack(j.Key) {
-		if r.State == model.RunFailed {
-			p.Text += h.text(", %s ago", h.age(r.EndedAt))
-			if r.For != 0 {
-				p.Text += h.text(", in a run for %s", r.For.Seconds())
-			}
-			p.RunID, p.Cause = r.ID, r.Failure
+	if r := h.unrepairedRun(j.Key); r != nil {
+		p.Text += h.text(", %s ago", h.age(r.EndedAt))
+		if r.For != 0 {
+			p.Text += h.text(", in a run for %s", r.For.Seconds())
+		}
+		p.RunID, p.Cause = r.ID, r.Failure
+	}
+	return p
+}
+
+// unrepairedRun returns the latest failed run of a job that no other run has repeated successfully, or nil.
+func (h *Health) unrepairedRun(job model.JobKey) *model.Run {
+	repaired := 0
+	for r := range h.View.RunsBack(job) {
+		if r.State != model.RunFailed {
+			continue
+		}
+		if successor, _ := h.View.SuccessorOf(r); successor == "" || h.View.RunActive(successor) {
+			return r
+		}
+		if repaired++; repaired == lookBack {
 			break
 		}
 	}
-	return p
+	return nil
 }
 
 func (h *Health) checkMissed() api.Finding {

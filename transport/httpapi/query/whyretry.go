@@ -20,6 +20,7 @@ func (e *explanation) suggestRetry(r *model.Run) {
 	if changed {
 		e.line("The job has changed since: the run has version %d, and the current version is %d", r.Version, job.Version)
 	}
+	e.changedDefault(r, e.Version(job.Key(), job.Version).Spec())
 	var calls calledJobs
 	if e.depth == 0 || r.Caller == nil { // the explanation of a caller covers its called runs
 		calls = e.examineCalls(r)
@@ -43,6 +44,19 @@ func (e *explanation) suggestRetry(r *model.Run) {
 		e.suggest(`%sThe command "rota retry %s" would be refused now: %s`, output, r.ID, refusal)
 	default:
 		e.suggest("%sTo retry it: rota retry %s", output, r.ID)
+	}
+}
+
+// changedDefault mentions the first parameter for which a run has a default that its job no longer has.
+func (e *explanation) changedDefault(r *model.Run, now *model.JobSpec) {
+	given := r.GivenParams()
+	for i := range now.Params {
+		p := &now.Params[i]
+		value, kept := r.ExactParams()[p.Name]
+		if _, isGiven := given[p.Name]; kept && !isGiven && p.Default != nil && *p.Default != value {
+			e.line("A retry keeps the old default of param %q, even with --update; --latest starts a new run with the current default", p.Name)
+			return
+		}
 	}
 }
 

@@ -34,7 +34,7 @@ func TestWhyExplainsARetryThatWouldBeRefused(t *testing.T) {
 		{"a drained workspace", func(w *world) {
 			w.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now, ID: "n1", Status: model.NodeDraining})
 		}, `"rota retry RUN" would be refused now: run RUN cannot continue with its files.*"rota node ready \S+" first.*retry with --from-task`},
-		{"a new version", func(w *world) { w.Put(w.now, job("y", "")) }, "current version: rota retry RUN --update"},
+		{"a new version", func(w *world) { w.Put(w.now, job("y", "")) }, `old default of param "p".*current version: rota retry RUN --update`},
 		{"a new pattern", func(w *world) { w.Put(w.now, job("y", "y")) }, `version 1: rota retry RUN\. .* --update" would be refused now: param "p".*start a new run`},
 		{"another active run", func(w *world) {
 			w.Do(model.OpStartRun, fsm.StartRun{At: w.now, ID: "other", Job: fsmtest.Key("a")})
@@ -70,5 +70,14 @@ func TestWhyExplainsARetriedRunThatARestoreCancelled(t *testing.T) {
 		if !strings.Contains(got, want) {
 			t.Errorf("the explanation lacks %q: %s", want, got)
 		}
+	}
+}
+
+func TestARunThatARestoreCancelledIsNotSlow(t *testing.T) {
+	s := newWorld(t, hourly("a")).state()
+	e := s.explanationOf(s.Catalog().Job(fsmtest.Key("a")), time.UTC)
+	for kind, want := range map[string]bool{model.CauseCancelled: true, model.CauseRestored: false} {
+		run := &model.Run{StartedAt: midnight, SlowAt: midnight + 1, EndedAt: midnight + hour, Failure: &model.Cause{Kind: kind}}
+		same(t, "slow after "+kind, e.slow(run) != nil, want)
 	}
 }

@@ -243,7 +243,7 @@ func (e *explanation) lastOutput(a *model.Attempt) {
 
 // slow returns by what a run takes too long, or nil.
 func (e *explanation) slow(r *model.Run) *model.Cause {
-	if r.StartedAt == 0 || r.Retries > 0 {
+	if r.StartedAt == 0 || r.Retries > 0 || r.Failure.Is(model.CauseRestored) { // its duration says nothing about its work
 		return nil
 	}
 	var usual []model.Time
