@@ -105,7 +105,7 @@ var chineseWhy = locale{
 	"A retry repeats the work whose late result did not count.": "迟到的结果未被采纳，重试会再次执行这部分工作。",
 	"To see its output: rota logs %s. ":                         "查看输出：rota logs %s。",
 	"To see the output of the called run: rota logs %s. ":       "查看被调用运行的输出：rota logs %s。",
-	"A retry keeps the old default of param %q, even with --update; --latest starts a new run with the current default": "重试会保留参数 %q 的旧默认值，即使使用 --update 也是如此；--latest 会使用当前默认值启动新的运行",
+	`Run %s keeps the old default of param %q, even with --update; "rota retry %s --latest" starts a new run with the current default`: "运行 %s 会保留参数 %q 的旧默认值，即使使用 --update 也是如此；“rota retry %s --latest”会使用当前默认值启动新的运行",
 
 	"; wait for that run to end, or cancel it": "；请等待该运行结束，或将其取消",
 

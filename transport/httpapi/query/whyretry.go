@@ -54,7 +54,7 @@ func (e *explanation) changedDefault(r *model.Run, now *model.JobSpec) {
 		p := &now.Params[i]
 		value, kept := r.ExactParams()[p.Name]
 		if _, isGiven := given[p.Name]; kept && !isGiven && p.Default != nil && *p.Default != value {
-			e.line("A retry keeps the old default of param %q, even with --update; --latest starts a new run with the current default", p.Name)
+			e.line(`Run %s keeps the old default of param %q, even with --update; "rota retry %s --latest" starts a new run with the current default`, r.ID, p.Name, r.ID)
 			return
 		}
 	}
