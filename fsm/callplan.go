@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -33,7 +34,7 @@ func (v *View) predictCalls(p *retryPlan, at model.Time) {
 			continue
 		}
 		if predicted++; predicted > maxPredictedCalls {
-			return
+			continue
 		}
 		step.reason += "; " + v.predictCall(p, step, *rt, job, at)
 	}
@@ -122,24 +123,39 @@ func (v *View) planResume(child *model.Run, cmd *RetryRunWith) (*retryPlan, erro
 	return plan, child.MaskError(err)
 }
 
-// CheckCallUpdate returns why a called run cannot continue with the current version of its job when its caller is retried
-// with an update. t is the calling task in the caller's current version, and the called job must exist. It returns nil
-// if the task may start a new run instead, or if the obstacle is not the new version.
-func (v *View) CheckCallUpdate(caller *model.Run, t *model.Task, at model.Time) error {
-	rt := *v.Task(caller.ID, t.Name)
+// CheckWrittenCall returns why the current version of a job refuses the parameters with which a task of spec calls it.
+// If a value is an expression, it checks only the names.
+func (v *View) CheckWrittenCall(spec *model.JobSpec, t *model.Task) error {
+	if why := v.whyNotStart(spec, t.Other.Job, t.Other.Params, false); why != "" {
+		return errors.New(why)
+	}
+	if slices.ContainsFunc(slices.Sorted(maps.Values(t.Other.Params)), isEvaluated) {
+		return nil
+	}
+	return v.currentSpec(model.JobKey{Namespace: spec.Namespace, Name: t.Other.Job}).CheckCallParams(t.Other.Params)
+}
+
+// CheckCallUpdate reports whether a task would resume the run that it has called if the caller were retried with an
+// update. If so, err is why that run cannot continue with the current version of its job, or nil. t is the task in the
+// caller's current version.
+func (v *View) CheckCallUpdate(caller *model.Run, t *model.Task, at model.Time) (resumes bool, err error) {
+	stored := v.Task(caller.ID, t.Name)
+	if stored == nil || v.Spec(caller) == nil {
+		return false, nil
+	}
+	rt := *stored
 	rt.UpdateChild = true
 	child := v.chooseChild(caller, &rt, t.Other.Job)
 	if child == nil || !mayGiveSameParams(t, child) {
-		return nil
+		return false, nil
 	}
 	if caller.Version != v.Job(caller.JobKey()).Version && !maps.Equal(t.Other.Params, child.GivenParams()) {
-		return nil // an expression may have changed
+		return false, nil // an expression may have changed
 	}
 	cmd := &RetryRunWith{RetryRun: RetryRun{At: at, ID: child.ID}}
-	_, withOwnVersion := v.planResume(child, cmd)
-	cmd.Version = v.Job(child.JobKey()).Version
-	if _, err := v.planResume(child, cmd); withOwnVersion == nil {
-		return err
+	if _, withOwnVersion := v.planResume(child, cmd); withOwnVersion == nil { // otherwise the new version is not the obstacle
+		cmd.Version = v.Job(child.JobKey()).Version
+		_, err = v.planResume(child, cmd)
 	}
-	return nil
+	return true, err
 }

@@ -40,15 +40,27 @@ func TestWhyConsidersTheCalledJob(t *testing.T) {
 	strict := spec("inner")
 	strict.Params = []model.Param{{Name: "required"}}
 	w.putJob(strict, 0)
-	w.wantWhy("/v1/runs/"+runs[1], "", `cannot continue with it: param "required"`, "After you have corrected")
+	w.wantWhy("/v1/runs/"+runs[1], "", `would fail with the current versions: param "required"`, "After you have corrected")
 
 	middle.Tasks[0].Other = &model.OtherJob{Job: "inner", Params: map[string]string{"required": "x"}}
 	w.putJob(middle, 0)
 	w.wantWhy("/v1/runs/"+runs[1], "", "To retry it with the current version")
 
+	strict.Params[0].Pattern = "y"
+	w.putJob(strict, 0)
+	w.wantWhy("/v1/runs/"+runs[1], "", `"x" does not match`)
+
+	for i := range model.KeptVersions + 1 {
+		w.putJob(model.JobSpec{Namespace: "default", Name: "a", Description: fmt.Sprint(i), Tasks: []model.Task{
+			{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "middle"}},
+		}}, 0)
+	}
+	w.must(model.OpPruneHistory, &fsm.PruneHistory{At: start, Jobs: []model.JobKey{key("a")}})
+	w.wantWhy("/v1/runs/"+runs[0], "", "no longer keeps version 1")
+
 	w.must(model.OpDeleteJob, &fsm.DeleteJob{At: start, Job: key("inner")})
 	for _, id := range runs[:2] {
-		w.wantWhy("/v1/runs/"+id, "", "of job middle needs job inner, which is missing", "or the called job: rota retry "+id)
+		w.wantWhy("/v1/runs/"+id, "", "of job middle needs job inner, which is missing")
 	}
 	plan := answer[model.RetryPlan](t, w.call("POST", "/v1/runs/"+runs[1]+"/retry/plan", nil), http.StatusOK)
 	if got := fmt.Sprint(plan.Tasks); !strings.Contains(got, "it needs job inner, which is missing") {

@@ -105,13 +105,16 @@ var chineseWhy = locale{
 	"A retry repeats the work whose late result did not count.": "迟到的结果未被采纳，重试会再次执行这部分工作。",
 	"To see its output: rota logs %s. ":                         "查看输出：rota logs %s。",
 	"To see the output of the called run: rota logs %s. ":       "查看被调用运行的输出：rota logs %s。",
-	`Run %s keeps the old default of param %q, even with --update; "rota retry %s --latest" starts a new run with the current default`: "运行 %s 会保留参数 %q 的旧默认值，即使使用 --update 也是如此；“rota retry %s --latest”会使用当前默认值启动新的运行",
+	"Run %s keeps the old default of param %q, even with --update; only a new run gets the current default": "运行 %s 会保留参数 %q 的旧默认值，即使使用 --update 也是如此；只有新的运行才会使用当前默认值",
+
+	"To request a new run: rota retry %s --latest":        "请求新的运行：rota retry %s --latest",
+	"To request a new call: rota retry %s --from-task %s": "请求重新调用：rota retry %s --from-task %s",
 
 	"; wait for that run to end, or cancel it": "；请等待该运行结束，或将其取消",
 
 	"The called job %s has changed since: its run has version %d, and the current version is %d": "被调用的作业 %s 此后已变更：其运行使用版本 %d，当前版本为 %d",
 	"Task %s of job %s needs job %s, which is missing or is being deleted":                       "任务 %s（属于作业 %s）需要作业 %s，但该作业不存在或正在被删除",
-	"The called job %s has a new version, but its run cannot continue with it: %s":               "被调用的作业 %s 有新版本，但其运行无法使用该版本继续：%s",
+	"The call of job %s would fail with the current versions: %s":                                "使用当前版本时，对作业 %s 的调用会失败：%s",
 	"%sAfter you have corrected the call or the called job: rota retry %s --update":              "%s修正调用或被调用的作业之后：rota retry %s --update",
 	"It may have done more work after the backup was saved, and a retry would repeat that work":  "保存备份之后它可能还执行了更多工作，重试会再次执行这部分工作",
 	"The run was retried, and its duration is measured from its first start.":                    "该运行曾被重试，其耗时从首次启动算起。",

@@ -1,6 +1,10 @@
 package query
 
-import "github.com/rota-scheduler/rota/fsm/model"
+import (
+	"cmp"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
 // maxFailedCalls bounds the called runs that one explanation examines.
 const maxFailedCalls = 100
@@ -11,16 +15,19 @@ type calledJobs struct {
 	change, obstacle string
 	// ownVersionMayFail is true if an obstacle may also affect a retry without an update.
 	ownVersionMayFail bool
+	// resumed holds the IDs of the runs that a retry with an update would continue. Other runs may be replaced.
+	resumed map[string]bool
 }
 
 // examineCalls follows the unsuccessful calls of a run, including those of the called runs.
 func (e *explanation) examineCalls(r *model.Run) (found calledJobs) {
 	runs := []*model.Run{r}
+	found.resumed = map[string]bool{r.ID: true}
 	for i := 0; i < len(runs); i++ {
 		job := e.Job(runs[i].JobKey())
-		tasks := e.Version(job.Key(), job.Version).Spec().Tasks
-		for t := 0; t < len(tasks) && len(runs) <= maxFailedCalls; t++ {
-			if child := e.examineCall(runs[i], &tasks[t], &found); child != nil {
+		spec := e.Version(job.Key(), job.Version).Spec()
+		for t := 0; t < len(spec.Tasks) && len(runs) <= maxFailedCalls; t++ {
+			if child := e.examineCall(runs[i], spec, &spec.Tasks[t], &found); child != nil {
 				runs = append(runs, child)
 			}
 		}
@@ -30,7 +37,7 @@ func (e *explanation) examineCalls(r *model.Run) (found calledJobs) {
 
 // examineCall adds the findings for one task of the current version of a run's job. It returns the run that the task has
 // called without success, or nil.
-func (e *explanation) examineCall(r *model.Run, t *model.Task, found *calledJobs) *model.Run {
+func (e *explanation) examineCall(r *model.Run, spec *model.JobSpec, t *model.Task, found *calledJobs) *model.Run {
 	if t.Other == nil {
 		return nil
 	}
@@ -44,17 +51,26 @@ func (e *explanation) examineCall(r *model.Run, t *model.Task, found *calledJobs
 		found.ownVersionMayFail = found.ownVersionMayFail || child == nil || child.Job == t.Other.Job
 		return nil
 	}
-	if child == nil || child.Job != job.Name || !e.needsRetry(child) {
+	if t.Driver != model.DriverJob || child == nil || child.Job != job.Name || !e.needsRetry(child) {
 		return nil
 	}
 	if child.Version != job.Version {
 		found.change = e.text("The called job %s has changed since: its run has version %d, and the current version is %d", job.Name, child.Version, job.Version)
-		if err := e.CheckCallUpdate(r, t, e.Now); err != nil {
-			found.obstacle = e.text("The called job %s has a new version, but its run cannot continue with it: %s", job.Name, e.refusalText(err))
-			found.ownVersionMayFail = true
-		}
 	}
+	e.checkCall(r, spec, t, child, found)
 	return child
+}
+
+// checkCall records whether a task would resume its called run, and why the call would fail with the current versions.
+func (e *explanation) checkCall(r *model.Run, spec *model.JobSpec, t *model.Task, child *model.Run, found *calledJobs) {
+	var notResumed error
+	if found.resumed[r.ID] {
+		found.resumed[child.ID], notResumed = e.CheckCallUpdate(r, t, e.Now)
+	}
+	if err := cmp.Or(e.CheckWrittenCall(spec, t), notResumed); err != nil {
+		found.obstacle = e.text("The call of job %s would fail with the current versions: %s", child.Job, e.refusalText(err))
+		found.ownVersionMayFail = true
+	}
 }
 
 // needsRetry reports whether a run has ended without success, and no other run has repeated it.

@@ -49,12 +49,17 @@ func (e *explanation) suggestRetry(r *model.Run) {
 
 // changedDefault mentions the first parameter for which a run has a default that its job no longer has.
 func (e *explanation) changedDefault(r *model.Run, now *model.JobSpec) {
-	given := r.GivenParams()
+	given, values := r.GivenParams(), r.ExactParams()
 	for i := range now.Params {
 		p := &now.Params[i]
-		value, kept := r.ExactParams()[p.Name]
+		value, kept := values[p.Name]
 		if _, isGiven := given[p.Name]; kept && !isGiven && p.Default != nil && *p.Default != value {
-			e.line(`Run %s keeps the old default of param %q, even with --update; "rota retry %s --latest" starts a new run with the current default`, r.ID, p.Name, r.ID)
+			e.line("Run %s keeps the old default of param %q, even with --update; only a new run gets the current default", r.ID, p.Name)
+			if r.Caller == nil {
+				e.detail("To request a new run: rota retry %s --latest", r.ID)
+			} else {
+				e.detail("To request a new call: rota retry %s --from-task %s", r.UpstreamRunID, r.Caller.Task)
+			}
 			return
 		}
 	}
