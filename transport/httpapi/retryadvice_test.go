@@ -50,6 +50,10 @@ func TestWhyConsidersTheCalledJob(t *testing.T) {
 	w.putJob(strict, 0)
 	w.wantWhy("/v1/runs/"+runs[1], "", `"x" does not match`)
 
+	strict.Params[0].Default = new("y")
+	w.putJob(strict, 0)
+	w.wantWhy("/v1/runs/"+runs[1], "", `"x" does not match`, "To retry it with version 1")
+
 	for i := range model.KeptVersions + 1 {
 		w.putJob(model.JobSpec{Namespace: "default", Name: "a", Description: fmt.Sprint(i), Tasks: []model.Task{
 			{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "middle"}},

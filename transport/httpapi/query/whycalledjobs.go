@@ -69,7 +69,9 @@ func (e *explanation) checkCall(r *model.Run, spec *model.JobSpec, t *model.Task
 	}
 	if err := cmp.Or(e.CheckWrittenCall(spec, t), notResumed); err != nil {
 		found.obstacle = e.text("The call of job %s would fail with the current versions: %s", child.Job, e.refusalText(err))
-		found.ownVersionMayFail = true
+		// Without an update, the call repeats its parameters, and the current version of the called job checks them.
+		called := e.LatestVersion(child.JobKey()).Spec()
+		found.ownVersionMayFail = found.ownVersionMayFail || called.CheckCallParams(child.GivenParams()) != nil
 	}
 }
 

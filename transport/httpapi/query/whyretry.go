@@ -57,7 +57,7 @@ func (e *explanation) changedDefault(r *model.Run, now *model.JobSpec) {
 			e.line("Run %s keeps the old default of param %q, even with --update; only a new run gets the current default", r.ID, p.Name)
 			if r.Caller == nil {
 				e.detail("To request a new run: rota retry %s --latest", r.ID)
-			} else {
+			} else if caller := e.Run(r.UpstreamRunID); caller != nil && e.needsRetry(caller) {
 				e.detail("To request a new call: rota retry %s --from-task %s", r.UpstreamRunID, r.Caller.Task)
 			}
 			return

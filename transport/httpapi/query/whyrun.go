@@ -210,9 +210,13 @@ func (e *explanation) failure(r *model.Run) {
 		e.line("It may have done more work after the backup was saved, and a retry would repeat that work")
 		e.suggestRetry(r)
 	}
-	if r.State != model.RunFailed {
-		return
+	if r.State == model.RunFailed {
+		e.failedRun(r, s, successor)
 	}
+}
+
+// failedRun adds the history and the next step for a failed run. s is the shard that caused the failure, or nil.
+func (e *explanation) failedRun(r *model.Run, s *model.Shard, successor string) {
 	stats, v := e.job.Stats, e.Version(r.JobKey(), r.Version)
 	if stats != nil && v != nil && stats.LastSuccessAt != 0 && stats.LastSuccessAt < v.CreatedAt {
 		e.causeLine(e.text("Changed"), e.applied(v, e.text(", after the last success")))
