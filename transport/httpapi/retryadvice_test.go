@@ -54,6 +54,12 @@ func TestWhyConsidersTheCalledJob(t *testing.T) {
 	w.putJob(strict, 0)
 	w.wantWhy("/v1/runs/"+runs[1], "", `"x" does not match`, "To retry it with version 1")
 
+	answer[api.Run](t, w.call("POST", "/v1/runs/"+runs[1]+"/retry", api.RetryRun{Update: true}), http.StatusOK)
+	w.decide(runs[1], fsm.WaitFail, "refused")
+	if got := fmt.Sprint(get[api.Why](w, "/v1/runs/"+runs[1]+"/why").Lines); strings.Contains(got, "To retry it") || !strings.Contains(got, "corrected") {
+		t.Errorf("after the updated call was refused: %s", got)
+	}
+
 	for i := range model.KeptVersions + 1 {
 		w.putJob(model.JobSpec{Namespace: "default", Name: "a", Description: fmt.Sprint(i), Tasks: []model.Task{
 			{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "middle"}},
@@ -70,6 +76,15 @@ func TestWhyConsidersTheCalledJob(t *testing.T) {
 	if got := fmt.Sprint(plan.Tasks); !strings.Contains(got, "it needs job inner, which is missing") {
 		t.Errorf("the plan is %s", got)
 	}
+}
+
+func TestWhyConsidersACallThatStartedNoRun(t *testing.T) {
+	w, called := pipelineWorld(t), spec("called")
+	called.Params = []model.Param{{Name: "p", Pattern: "y"}}
+	w.putJob(called, 0)
+	run := w.waitingRun("a", 1, model.Task{Driver: model.DriverJob, Other: &model.OtherJob{Job: "called", Params: map[string]string{"p": "x"}}})
+	w.decide(run, fsm.WaitFail, "refused")
+	w.wantWhy("/v1/runs/"+run, "", `"x" does not match`, "After you have corrected")
 }
 
 func TestARefusedParameterOfARetryNamesANextStep(t *testing.T) {

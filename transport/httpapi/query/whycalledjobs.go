@@ -48,13 +48,16 @@ func (e *explanation) examineCall(r *model.Run, spec *model.JobSpec, t *model.Ta
 	job, child := e.Job(model.JobKey{Namespace: r.Namespace, Name: t.Other.Job}), e.Run(rt.Child)
 	if job == nil || job.Deleting {
 		found.obstacle = e.text("Task %s of job %s needs job %s, which is missing or is being deleted", t.Name, r.Job, t.Other.Job)
-		found.ownVersionMayFail = found.ownVersionMayFail || child == nil || child.Job == t.Other.Job
+		found.ownVersionMayFail = found.ownVersionMayFail || e.ownCallMayFail(r, t.Name, child)
 		return nil
 	}
-	if t.Driver != model.DriverJob || child == nil || child.Job != job.Name || !e.needsRetry(child) {
+	if t.Driver != model.DriverJob {
 		return nil
 	}
-	if child.Version != job.Version {
+	if child != nil && (child.Job != job.Name || !e.needsRetry(child)) {
+		child = nil
+	}
+	if child != nil && child.Version != job.Version {
 		found.change = e.text("The called job %s has changed since: its run has version %d, and the current version is %d", job.Name, child.Version, job.Version)
 	}
 	e.checkCall(r, spec, t, child, found)
@@ -62,17 +65,34 @@ func (e *explanation) examineCall(r *model.Run, spec *model.JobSpec, t *model.Ta
 }
 
 // checkCall records whether a task would resume its called run, and why the call would fail with the current versions.
+// child is nil if there is no run to resume.
 func (e *explanation) checkCall(r *model.Run, spec *model.JobSpec, t *model.Task, child *model.Run, found *calledJobs) {
 	var notResumed error
-	if found.resumed[r.ID] {
+	if child != nil && found.resumed[r.ID] {
 		found.resumed[child.ID], notResumed = e.CheckCallUpdate(r, t, e.Now)
 	}
 	if err := cmp.Or(e.CheckWrittenCall(spec, t), notResumed); err != nil {
-		found.obstacle = e.text("The call of job %s would fail with the current versions: %s", child.Job, e.refusalText(err))
-		// Without an update, the call repeats its parameters, and the current version of the called job checks them.
-		called := e.LatestVersion(child.JobKey()).Spec()
-		found.ownVersionMayFail = found.ownVersionMayFail || called.CheckCallParams(child.GivenParams()) != nil
+		found.obstacle = e.text("The call of job %s would fail with the current versions: %s", t.Other.Job, e.refusalText(err))
+		found.ownVersionMayFail = found.ownVersionMayFail || e.ownCallMayFail(r, t.Name, child)
 	}
+}
+
+// ownCallMayFail reports whether a task has an obstacle in the run's own version. child is the run that the task has
+// called, or nil. Its parameters show what the task's expressions evaluate to.
+func (e *explanation) ownCallMayFail(r *model.Run, task string, child *model.Run) bool {
+	spec := e.Spec(r)
+	if spec == nil {
+		return true
+	}
+	t := spec.Task(task)
+	if t == nil || t.Other == nil {
+		return false
+	}
+	job := e.Job(model.JobKey{Namespace: r.Namespace, Name: t.Other.Job})
+	if job == nil || job.Deleting || t.Driver == model.DriverJob && e.CheckWrittenCall(spec, t) != nil {
+		return true
+	}
+	return child != nil && child.Job == job.Name && e.LatestVersion(job.Key()).Spec().CheckCallParams(child.GivenParams()) != nil
 }
 
 // needsRetry reports whether a run has ended without success, and no other run has repeated it.
