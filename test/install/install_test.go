@@ -31,8 +31,11 @@ func releases(t *testing.T) (older, newer release) {
 // olderRelease returns a release in all formats.
 func olderRelease(t *testing.T) release {
 	t.Helper()
-	return packagesOf(t, "v1.0.0")
+	return packagesOf(t, "v1.0.0", olderDate)
 }
+
+// olderDate is 2025-12-31T23:00:00Z, when the day, the month and the year all depend on the time zone.
+const olderDate = "SOURCE_DATE_EPOCH=1767222000"
 
 // distArguments returns the arguments of make that build a release for this machine only.
 func distArguments(version, dir string) []string {

@@ -19,7 +19,7 @@ func TestSameBytes(t *testing.T) {
 	if out, err := exec.CommandContext(t.Context(), "git", "clone", "--quiet", "../..", there).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	cmd := exec.CommandContext(t.Context(), "sh", "-c", `umask 077; exec make "$@"`, "sh")
+	cmd := exec.CommandContext(t.Context(), "sh", "-c", `umask 077; exec make "$@"`, "sh", olderDate)
 	cmd.Args = append(cmd.Args, distArguments(older.version, filepath.Join(dir, "dist"))...)
 	cmd.Dir, cmd.Env = there, append(os.Environ(), "TZ=Asia/Tokyo", "LC_ALL=C")
 	if out, err := cmd.CombinedOutput(); err != nil {

@@ -18,6 +18,7 @@ if [[ -z ${SOURCE_DATE_EPOCH:-} ]] && ! SOURCE_DATE_EPOCH=$(git log -1 --format=
 fi
 export SOURCE_DATE_EPOCH
 export CGO_ENABLED=0
+export TZ=UTC # man pages and zip files contain local dates
 
 build() { # OS ARCH TARGET
   GOOS=$1 GOARCH=$2 "$GO" build -trimpath -buildvcs=auto -ldflags "-s -w ${VERSION:+-X main.version=$VERSION}" -o "$3" ./cmd/rota
@@ -75,7 +76,7 @@ client_archive() { # OS ARCH
   go_licenses "$1" "$2" >"$dir/go-licenses.txt"
   normalize "$dir"
   if [[ $1 == windows ]]; then
-    TZ=UTC "$GO" run ./cmd/rota/dist/pack zip "$tree/$name" "$out/$name.zip"
+    "$GO" run ./cmd/rota/dist/pack zip "$tree/$name" "$out/$name.zip"
   else
     archive "$tree/$name" "$name" | gzip -n >"$out/$name.tar.gz"
   fi
