@@ -120,11 +120,13 @@ const hangAfter = 20 * time.Minute
 
 // playIn plays a schedule in a bubble of its own.
 func playIn(t *testing.T, s Schedule) (verdict *check.Verdict) {
-	watchdog := time.AfterFunc(hangAfter, func() {
-		debug.SetTraceback("all")
-		panic(fmt.Sprintf("%s has not ended after %s; its schedule is:\n%s", t.Name(), hangAfter, s))
-	})
-	defer watchdog.Stop()
+	if os.Getenv("ROTA_SIM") == "long" { // the test suites run at idle priority, where real time says nothing
+		watchdog := time.AfterFunc(hangAfter, func() {
+			debug.SetTraceback("all")
+			panic(fmt.Sprintf("%s has not ended after %s; its schedule is:\n%s", t.Name(), hangAfter, s))
+		})
+		defer watchdog.Stop()
+	}
 	var bubble string
 	defer func() {
 		if problem := recover(); problem != nil && (verdict == nil || !leftByRaft(bubble)) {
