@@ -346,10 +346,7 @@ func (e *Executor) release(ctx context.Context, v, watch nodestate.View, rc *rec
 				continue
 			}
 			forget = append(forget, ref.String())
-			delete(e.attempts, ref)
-			if a.workDir != "" || a.adopted {
-				wake(e.workDirsChanged)
-			}
+			e.dropAttempt(ref, a)
 		case live:
 			if !a.killed || a.call != nil { // a cancelled call is followed until its callback arrives
 				a.killed = true
@@ -362,6 +359,14 @@ func (e *Executor) release(ctx context.Context, v, watch nodestate.View, rc *rec
 		e.kill(ctx, ref, proc.ReasonLost, rc)
 	}
 	return forget
+}
+
+// dropAttempt removes the record of an attempt, whose directory may then be swept. The caller holds e.mu.
+func (e *Executor) dropAttempt(ref model.AttemptRef, a *attempt) {
+	delete(e.attempts, ref)
+	if a.workDir != "" || a.adopted {
+		wake(e.workDirsChanged)
+	}
 }
 
 // maxStaleAhead is how many entries of ahead may be of no use any more.

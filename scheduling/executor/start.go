@@ -182,7 +182,7 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 	e.mu.Lock()
 	if e.attempts[ref] == a && a.state == starting {
 		e.busy -= a.weight
-		delete(e.attempts, ref)
+		e.dropAttempt(ref, a)
 	}
 	e.mu.Unlock()
 	if repeated { // an earlier call, whose answer was lost

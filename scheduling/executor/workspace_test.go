@@ -173,6 +173,27 @@ func TestOldWorkspacesAreRemovedOnlyAfterCatchingUp(t *testing.T) {
 	})
 }
 
+// A start can wait for a halted supervisor until after its run has been deleted.
+func TestAWorkspaceIsRemovedAfterARefusedStart(t *testing.T) {
+	bubble(t, func(r *rig) {
+		a := &attempt{state: starting, workDir: workspaceName("run.7")}
+		dir := filepath.Join(r.workDirs.path, a.workDir)
+		r.Executor.mu.Lock()
+		r.attempts[firstAttempt("a")] = a
+		r.Executor.mu.Unlock()
+		must(t, r.workDirs.create(a.workDir, -1, -1))
+		wake(r.workDirsChanged)
+		r.grant()
+		if r.after(time.Second); modeOf(dir) == 0 {
+			t.Fatal("the workspace was removed during the start")
+		}
+		r.started(r.t.Context(), firstAttempt("a"), a, proc.ErrExpired)
+		if r.after(time.Second); modeOf(dir) != 0 {
+			t.Error("the workspace outlasts the refused start")
+		}
+	})
+}
+
 func TestADirectoryOfOthersIsLeftAlone(t *testing.T) {
 	for want, prepare := range map[string]func(dir string) error{
 		"files that are not this node's": func(string) error { return nil },
