@@ -346,7 +346,10 @@ func (e *Executor) release(ctx context.Context, v, watch nodestate.View, rc *rec
 				continue
 			}
 			forget = append(forget, ref.String())
-			e.dropAttempt(ref, a)
+			delete(e.attempts, ref)
+			if a.workDir != "" || a.adopted {
+				wake(e.workDirsChanged)
+			}
 		case live:
 			if !a.killed || a.call != nil { // a cancelled call is followed until its callback arrives
 				a.killed = true
@@ -359,14 +362,6 @@ func (e *Executor) release(ctx context.Context, v, watch nodestate.View, rc *rec
 		e.kill(ctx, ref, proc.ReasonLost, rc)
 	}
 	return forget
-}
-
-// dropAttempt removes the record of an attempt, whose directory may then be swept. The caller holds e.mu.
-func (e *Executor) dropAttempt(ref model.AttemptRef, a *attempt) {
-	delete(e.attempts, ref)
-	if a.workDir != "" || a.adopted {
-		wake(e.workDirsChanged)
-	}
 }
 
 // maxStaleAhead is how many entries of ahead may be of no use any more.

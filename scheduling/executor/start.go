@@ -182,13 +182,15 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 	e.mu.Lock()
 	if e.attempts[ref] == a && a.state == starting {
 		e.busy -= a.weight
-		e.dropAttempt(ref, a)
+		delete(e.attempts, ref)
 	}
 	e.mu.Unlock()
 	if repeated { // an earlier call, whose answer was lost
 		if err := e.adopt(ctx); err != nil && ctx.Err() == nil {
 			e.cfg.Logger.Error("cannot learn the outcome of an attempt", "attempt", ref, "error", err)
 		}
+	} else if a.workDir != "" { // its run may have been deleted while the start was waiting
+		wake(e.workDirsChanged)
 	}
 	e.wakeReconciler()
 }

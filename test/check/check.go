@@ -77,9 +77,6 @@ func (c *checker) index() {
 	for _, f := range c.Fires {
 		for _, at := range c.covered(f, own) {
 			key := fireKey{fsm.JobKey{Namespace: f.Namespace, Name: f.Job}, at}
-			if slices.ContainsFunc(c.fires[key], func(other fsm.Fire) bool { return mayOverlap(f, other) }) {
-				continue
-			}
 			c.fires[key] = append(c.fires[key], f)
 		}
 	}
@@ -98,12 +95,6 @@ func (c *checker) index() {
 	for _, r := range c.Runs {
 		c.runs[r.ID] = r
 	}
-}
-
-// mayOverlap reports whether two rows are the ranges that a new version has left for two schedules of the old one. Each
-// stands only for the times of its schedule, and fsm.View.OwnTimes counts a time that they share once.
-func mayOverlap(a, b fsm.Fire) bool {
-	return a.Until != 0 && b.Until != 0 && a.Count == 0 && b.Count == 0 && a.Version == b.Version && a.Schedule != b.Schedule
 }
 
 // covered returns the instants that a row of the ledger stands for. One that does

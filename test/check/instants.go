@@ -2,6 +2,7 @@ package check
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -12,7 +13,7 @@ import (
 func (c *checker) instant(key fireKey) {
 	fires, begun := c.fires[key], c.begun[key]
 	switch {
-	case len(fires) > 1:
+	case conflicting(fires):
 		c.add(TwoOutcomes, key, "")
 	case len(fires) == 0, fires[0].Outcome == "":
 		c.add(NoOutcome, key, "")
@@ -32,6 +33,22 @@ func (c *checker) instant(key fireKey) {
 		c.found.Ran++
 		c.ran(key, fires[0], begun)
 	}
+}
+
+// conflicting reports whether any two rows that cover one time must not overlap.
+func conflicting(fires []fsm.Fire) bool {
+	for i, f := range fires {
+		if slices.ContainsFunc(fires[:i], func(other fsm.Fire) bool { return !mayOverlap(f, other) }) {
+			return true
+		}
+	}
+	return false
+}
+
+// mayOverlap reports whether two rows are the ranges that a new version has left for two schedules of the old one. Each
+// stands only for the times of its schedule, and fsm.View.OwnTimes counts a time that they share once.
+func mayOverlap(a, b fsm.Fire) bool {
+	return a.Until != 0 && b.Until != 0 && a.Count == 0 && b.Count == 0 && a.Version == b.Version && a.Schedule != b.Schedule
 }
 
 // ran checks a fire that ran by the ledger. One whose run was cancelled, or that
