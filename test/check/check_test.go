@@ -277,14 +277,16 @@ func TestAllows(t *testing.T) {
 }
 
 func TestOnlyRangesOfDifferentSchedulesMayOverlap(t *testing.T) {
-	for schedule, allowed := range []bool{false, true} {
+	for schedule, allowed := range []bool{false, false, true} {
 		e := good()
 		row := fsm.Fire{Namespace: "default", Job: "tick", ScheduledAt: at(3) - second/2, Until: at(4), Outcome: fsm.OutcomeSkipped, Reason: fsm.ReasonSuperseded}
-		other := row
-		other.ScheduledAt, other.Schedule = row.ScheduledAt+1, schedule
-		e.Fires = append(slices.Clone(e.Fires[:2]), row, other)
+		e.Fires = slices.Clone(e.Fires[:2])
+		for _, row.Schedule = range []int{0, 1, schedule} {
+			row.ScheduledAt++
+			e.Fires = append(e.Fires, row)
+		}
 		if found := Check(e).Violations; (len(found) == 0) != allowed {
-			t.Errorf("schedules 0 and %d: the violations are %v", schedule, found)
+			t.Errorf("schedules 0, 1 and %d: the violations are %v", schedule, found)
 		}
 	}
 }

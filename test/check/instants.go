@@ -48,7 +48,8 @@ func conflicting(fires []fsm.Fire) bool {
 // mayOverlap reports whether two rows are the ranges that a new version has left for two schedules of the old one. Each
 // stands only for the times of its schedule, and fsm.View.OwnTimes counts a time that they share once.
 func mayOverlap(a, b fsm.Fire) bool {
-	return a.Until != 0 && b.Until != 0 && a.Count == 0 && b.Count == 0 && a.Version == b.Version && a.Schedule != b.Schedule
+	uncounted := func(f fsm.Fire) bool { return f.Until != 0 && f.Count == 0 && f.Outcome == fsm.OutcomeSkipped }
+	return uncounted(a) && uncounted(b) && a.Version == b.Version && a.Schedule != b.Schedule
 }
 
 // ran checks a fire that ran by the ledger. One whose run was cancelled, or that
