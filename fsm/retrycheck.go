@@ -38,7 +38,7 @@ func CheckUpdateParams(run *model.Run, old, now *model.JobSpec) error {
 }
 
 // CheckRepeatedParams checks parameters of a run against another version, which may use them where the old version did
-// not. They must be valid there, and allowed for whoever may have chosen them.
+// not. They must be valid in that version, and allowed for any user who could have set them.
 func CheckRepeatedParams(run *model.Run, old, now *model.JobSpec, params map[string]string) error {
 	if _, err := now.ResolveParams(params); err != nil {
 		return fmt.Errorf(`%w; a run keeps its parameters, so change the job or start a new run with "rota run --param"`, run.MaskError(err))

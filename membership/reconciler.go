@@ -245,7 +245,7 @@ func (r *Reconciler) apply(ctx context.Context, c change) error {
 	return nil
 }
 
-// newPromoter returns what makes autopilot's decisions, and the Raft that checks them.
+// newPromoter returns autopilot's promoter and the guardedRaft that checks its decisions.
 func (r *Reconciler) newPromoter(ctx context.Context) (*promoter, guardedRaft) {
 	p := &promoter{maxVoters: r.cfg.MaxVoters, regionOf: r.regionOf, leaderRegion: r.cfg.LeaderRegion}
 	return p, guardedRaft{boundedRaft{r.cfg.Raft, ctx.Done()}, r.config, func() []raft.ServerID { return p.counted }}

@@ -9,7 +9,7 @@ import (
 // maxFailedCalls bounds the called runs that one explanation examines.
 const maxFailedCalls = 100
 
-// calledJobs is what has happened to the jobs that a run has called without success.
+// calledJobs describes the changes to the jobs that a run has called without success.
 type calledJobs struct {
 	// change says that one of them has a newer version, and obstacle says why a call would fail with the current versions.
 	change, obstacle string
