@@ -111,6 +111,9 @@ type Executor struct {
 	attempts map[model.AttemptRef]*attempt
 	progress map[model.AttemptRef]*trackedProgress
 	busy     int // weight of what is starting or live
+	// adopting holds the attempts whose start was a repetition. They have left attempts, and keep their directories in
+	// use until adopt has replaced them.
+	adopting map[*attempt]bool
 	// warnedAt is the monotonic time of the last warning of output that was not stored.
 	warnedAt int64
 	starts   sync.WaitGroup
@@ -163,8 +166,8 @@ type attempt struct {
 	// this agent started the attempt.
 	secrets  []string
 	prepared bool
-	// workDir is the name of the attempt's entry in workDirs, if it has one. It is unknown if adopted is true, which
-	// means that the attempt was taken over from the process manager while it ran.
+	// workDir is the name of the attempt's entry in workDirs, if it has one. It may be unknown if adopted is true,
+	// which means that the attempt was taken over from the process manager while it ran.
 	workDir string
 	adopted bool
 	// files are those that this agent has written into workDir for the attempt.
@@ -182,7 +185,7 @@ func New(cfg Config) *Executor {
 		unforgotten: unforgotten{ids: map[string]struct{}{}}, inherited: inheritedEnvironment(), homes: proc.NewHomes(),
 		items: newItemFiles(cfg.ItemsDir, cfg.OutputDir), users: proc.NewInspector(), recorders: proc.NewRecorders(cfg.OutputDir),
 		workDirs: &workDirs{path: cfg.WorkspaceDir, nodeID: cfg.NodeID, nodeName: cfg.NodeName}, workDirsChanged: make(chan struct{}, 1),
-		observe: make(chan struct{}, 1), progress: map[model.AttemptRef]*trackedProgress{},
+		observe: make(chan struct{}, 1), progress: map[model.AttemptRef]*trackedProgress{}, adopting: map[*attempt]bool{},
 		ahead: map[*model.Shard]model.Time{}, wake: make(chan struct{}), send: make(chan struct{}, 1), wanted: make(chan room, 1),
 	}
 }

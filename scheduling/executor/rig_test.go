@@ -57,6 +57,8 @@ type processes struct {
 	attempted int
 	// slow holds starts that take until the channel closes.
 	slow map[string]chan struct{}
+	// slowList, if it is set, delays List until the channel closes.
+	slowList chan struct{}
 	// hide makes the next start or decision succeed and its answer get lost.
 	hide bool
 	// failing: decisions cannot be written, and nothing can be killed.
@@ -128,6 +130,11 @@ func (p *processes) Tombstone(_ context.Context, id string, note []byte) error {
 func (p *processes) List(context.Context) ([]proc.Status, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	if slow := p.slowList; slow != nil {
+		p.mu.Unlock()
+		<-slow
+		p.mu.Lock()
+	}
 	var list []proc.Status
 	for _, s := range p.known {
 		list = append(list, *s)

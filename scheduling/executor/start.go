@@ -184,15 +184,30 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 		e.busy -= a.weight
 		delete(e.attempts, ref)
 	}
+	if repeated { // the response to an earlier call was lost
+		e.adopting[a] = true
+	}
 	e.mu.Unlock()
-	if repeated { // an earlier call, whose answer was lost
-		if err := e.adopt(ctx); err != nil && ctx.Err() == nil {
-			e.cfg.Logger.Error("cannot learn the outcome of an attempt", "attempt", ref, "error", err)
-		}
-	} else if a.workDir != "" { // its run may have been deleted while the start was waiting
+	if repeated {
+		e.adoptRepeated(ctx, ref, a)
+	}
+	if a.workDir != "" { // its run may have been deleted while the start was waiting
 		wake(e.workDirsChanged)
 	}
 	e.wakeReconciler()
+}
+
+// adoptRepeated replaces an attempt in e.adopting with the one that the process manager already has.
+func (e *Executor) adoptRepeated(ctx context.Context, ref model.AttemptRef, a *attempt) {
+	if err := e.adopt(ctx); err != nil && ctx.Err() == nil {
+		e.cfg.Logger.Error("cannot learn the outcome of an attempt", "attempt", ref, "error", err)
+	}
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	delete(e.adopting, a)
+	if adopted := e.attempts[ref]; adopted != nil && adopted.adopted {
+		adopted.workDir, adopted.files = a.workDir, a.files
+	}
 }
 
 // failStart ends an attempt that can never be started as it is.

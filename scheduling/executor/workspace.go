@@ -190,9 +190,14 @@ func (e *Executor) workDirsInUse() map[string]bool {
 	for ref, a := range e.attempts {
 		switch {
 		case a.state != starting && a.state != live:
+		case a.workDir != "":
+			names[a.workDir] = true
 		case a.adopted:
 			names[filesName(ref.String())], names[workspaceName(ref.RunID+".")] = true, true
-		case a.workDir != "":
+		}
+	}
+	for a := range e.adopting {
+		if a.workDir != "" {
 			names[a.workDir] = true
 		}
 	}

@@ -173,23 +173,49 @@ func TestOldWorkspacesAreRemovedOnlyAfterCatchingUp(t *testing.T) {
 	})
 }
 
-// A start can wait for a halted supervisor until after its run has been deleted.
+// startingAfterItsRun returns an attempt whose start has waited for a halted supervisor until after its run was
+// deleted, and the attempt's workspace.
+func (r *rig) startingAfterItsRun() (a *attempt, dir string) {
+	a = &attempt{state: starting, workDir: workspaceName("run.7")}
+	dir = filepath.Join(r.workDirs.path, a.workDir)
+	r.Executor.mu.Lock()
+	r.attempts[firstAttempt("a")] = a
+	r.Executor.mu.Unlock()
+	must(r.t, r.workDirs.create(a.workDir, -1, -1))
+	wake(r.workDirsChanged)
+	r.grant()
+	if r.after(time.Second); modeOf(dir) == 0 {
+		r.t.Fatal("the workspace was removed during the start")
+	}
+	return a, dir
+}
+
 func TestAWorkspaceIsRemovedAfterARefusedStart(t *testing.T) {
 	bubble(t, func(r *rig) {
-		a := &attempt{state: starting, workDir: workspaceName("run.7")}
-		dir := filepath.Join(r.workDirs.path, a.workDir)
-		r.Executor.mu.Lock()
-		r.attempts[firstAttempt("a")] = a
-		r.Executor.mu.Unlock()
-		must(t, r.workDirs.create(a.workDir, -1, -1))
-		wake(r.workDirsChanged)
-		r.grant()
-		if r.after(time.Second); modeOf(dir) == 0 {
-			t.Fatal("the workspace was removed during the start")
-		}
+		a, dir := r.startingAfterItsRun()
 		r.started(r.t.Context(), firstAttempt("a"), a, proc.ErrExpired)
 		if r.after(time.Second); modeOf(dir) != 0 {
 			t.Error("the workspace outlasts the refused start")
+		}
+	})
+}
+
+func TestAWorkspaceIsKeptWhileARepeatedStartIsAdopted(t *testing.T) {
+	bubble(t, func(r *rig) {
+		a, dir := r.startingAfterItsRun()
+		listed := make(chan struct{})
+		r.procs.mu.Lock()
+		r.procs.slowList = listed
+		r.procs.mu.Unlock()
+		go r.started(r.t.Context(), firstAttempt("a"), a, proc.ErrRepeated)
+		r.after(step)
+		wake(r.workDirsChanged)
+		if r.after(time.Second); modeOf(dir) == 0 {
+			t.Error("the workspace was removed while a process could be running in it")
+		}
+		close(listed)
+		if r.after(time.Second); modeOf(dir) != 0 {
+			t.Error("the workspace remains although the supervisor lists no process")
 		}
 	})
 }
