@@ -246,6 +246,9 @@ func supersede(c *change, cur *model.Cursor, at model.Time) {
 		// of its own.
 		from++
 	}
+	for c.supports(model.FeatureRangePerSchedule) && from <= at && c.Fire(key, from) != nil {
+		from++ // the range of another schedule begins here
+	}
 	if from > at || c.Fire(key, from) != nil {
 		return
 	}

@@ -94,6 +94,31 @@ func TestAccountOfSchedulesThatShareTimes(t *testing.T) {
 	w.why("a", "", "did not run for .*T10:00:00Z")
 }
 
+// threeOverdue returns a job whose three schedules have all been overdue since 01:00.
+func threeOverdue(t *testing.T) *world {
+	w := newWorld(t, fsmtest.Spec("a"))
+	spec := fsmtest.Spec("a", model.Schedule{Cron: "0 1,2 * * *"}, model.Schedule{Cron: "0 1,3 * * *"}, model.Schedule{Cron: "0 1,3,4 * * *"})
+	first := midnight + hour
+	w.PutJobs(model.PutJobs{At: w.now, Jobs: []model.PutJob{{Spec: spec, Next: []model.Time{first, first, first}}}})
+	w.now += 5 * hour
+	return w
+}
+
+func TestAccountOfThreeOverdueSchedules(t *testing.T) {
+	want := api.Tally{Due: 4, Skipped: map[string]int{"superseded": 4}}
+	w := threeOverdue(t)
+	w.Put(w.now, fsmtest.Spec("a"))
+	same(t, "after an update", w.tally(model.Range{}), want)
+	same(t, "a part", w.tally(model.Range{From: midnight + 2*hour}).Due, 3)
+	for _, at := range []string{"01:00", "02:00", "03:00", "04:00"} {
+		w.why("a", at, "did not run for .*T"+at)
+	}
+
+	w = threeOverdue(t)
+	w.Do(model.OpDeleteJob, fsm.DeleteJob{Job: fsmtest.Key("a"), At: w.now})
+	same(t, "after a delete", w.tally(model.Range{}), want)
+}
+
 // TestSumsOutlastAWrongClock: rows of a time that is years ahead are dropped after the clock is put right.
 func TestSumsOutlastAWrongClock(t *testing.T) {
 	w := newWorld(t, hourly("a"))
