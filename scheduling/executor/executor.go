@@ -111,9 +111,9 @@ type Executor struct {
 	attempts map[model.AttemptRef]*attempt
 	progress map[model.AttemptRef]*trackedProgress
 	busy     int // weight of what is starting or live
-	// adopting holds the attempts whose start was a repetition. They have left attempts, and keep their directories in
-	// use until adopt has replaced them.
-	adopting map[*attempt]bool
+	// adopting holds the attempts whose Start returned proc.ErrRepeated. They are no longer in e.attempts, but their
+	// directories and files stay in use until they have been adopted.
+	adopting map[*attempt]model.AttemptRef
 	// warnedAt is the monotonic time of the last warning of output that was not stored.
 	warnedAt int64
 	starts   sync.WaitGroup
@@ -185,7 +185,7 @@ func New(cfg Config) *Executor {
 		unforgotten: unforgotten{ids: map[string]struct{}{}}, inherited: inheritedEnvironment(), homes: proc.NewHomes(),
 		items: newItemFiles(cfg.ItemsDir, cfg.OutputDir), users: proc.NewInspector(), recorders: proc.NewRecorders(cfg.OutputDir),
 		workDirs: &workDirs{path: cfg.WorkspaceDir, nodeID: cfg.NodeID, nodeName: cfg.NodeName}, workDirsChanged: make(chan struct{}, 1),
-		observe: make(chan struct{}, 1), progress: map[model.AttemptRef]*trackedProgress{}, adopting: map[*attempt]bool{},
+		observe: make(chan struct{}, 1), progress: map[model.AttemptRef]*trackedProgress{}, adopting: map[*attempt]model.AttemptRef{},
 		ahead: map[*model.Shard]model.Time{}, wake: make(chan struct{}), send: make(chan struct{}, 1), wanted: make(chan room, 1),
 	}
 }

@@ -185,7 +185,7 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 		delete(e.attempts, ref)
 	}
 	if repeated { // the response to an earlier call was lost
-		e.adopting[a] = true
+		e.adopting[a] = ref
 	}
 	e.mu.Unlock()
 	if repeated {

@@ -86,8 +86,8 @@ func (e *Executor) claimFiles(own *attempt, w *workDir) error {
 	}
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	for ref, a := range e.attempts {
-		if a.workDir != w.name || a.state != starting && a.state != live {
+	for ref, a := range e.mayBeRunning {
+		if a.workDir != w.name {
 			continue
 		}
 		for _, used := range a.files {
@@ -187,21 +187,29 @@ func (e *Executor) workDirsInUse() map[string]bool {
 	names := map[string]bool{}
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	for ref, a := range e.attempts {
+	for ref, a := range e.mayBeRunning {
 		switch {
-		case a.state != starting && a.state != live:
 		case a.workDir != "":
 			names[a.workDir] = true
 		case a.adopted:
 			names[filesName(ref.String())], names[workspaceName(ref.RunID+".")] = true, true
 		}
 	}
-	for a := range e.adopting {
-		if a.workDir != "" {
-			names[a.workDir] = true
+	return names
+}
+
+// mayBeRunning yields the attempts that may have a process. The caller holds e.mu.
+func (e *Executor) mayBeRunning(yield func(model.AttemptRef, *attempt) bool) {
+	for ref, a := range e.attempts {
+		if (a.state == starting || a.state == live) && !yield(ref, a) {
+			return
 		}
 	}
-	return names
+	for a, ref := range e.adopting {
+		if !yield(ref, a) {
+			return
+		}
+	}
 }
 
 // OpenWorkspaces counts the workspaces on this node in which an active run has files. inContact is true if the node has

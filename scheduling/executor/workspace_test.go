@@ -176,7 +176,7 @@ func TestOldWorkspacesAreRemovedOnlyAfterCatchingUp(t *testing.T) {
 // startingAfterItsRun returns an attempt whose start has waited for a halted supervisor until after its run was
 // deleted, and the attempt's workspace.
 func (r *rig) startingAfterItsRun() (a *attempt, dir string) {
-	a = &attempt{state: starting, workDir: workspaceName("run.7")}
+	a = &attempt{state: starting, workDir: workspaceName("caller.7")}
 	dir = filepath.Join(r.workDirs.path, a.workDir)
 	r.Executor.mu.Lock()
 	r.attempts[firstAttempt("a")] = a
@@ -205,7 +205,9 @@ func TestAWorkspaceIsKeptWhileARepeatedStartIsAdopted(t *testing.T) {
 		a, dir := r.startingAfterItsRun()
 		listed := make(chan struct{})
 		r.procs.mu.Lock()
-		r.procs.slowList = listed
+		id := firstAttempt("a").String()
+		r.procs.known[id] = &proc.Status{ID: id, State: proc.Running}
+		r.procs.slowList, r.procs.failing = listed, true // the process survives the kill
 		r.procs.mu.Unlock()
 		go r.started(r.t.Context(), firstAttempt("a"), a, proc.ErrRepeated)
 		r.after(step)
@@ -214,8 +216,12 @@ func TestAWorkspaceIsKeptWhileARepeatedStartIsAdopted(t *testing.T) {
 			t.Error("the workspace was removed while a process could be running in it")
 		}
 		close(listed)
+		if r.after(time.Second); modeOf(dir) == 0 {
+			t.Error("the workspace of the adopted process was removed")
+		}
+		r.procs.end(firstAttempt("a"), model.AttemptSucceeded)
 		if r.after(time.Second); modeOf(dir) != 0 {
-			t.Error("the workspace remains although the supervisor lists no process")
+			t.Error("the workspace remains after the process has ended")
 		}
 	})
 }
