@@ -98,7 +98,7 @@ func decideFire(c *change, d *FireDecision, at model.Time) error {
 		Namespace: d.Job.Namespace, Job: d.Job.Name, ScheduledAt: d.Instant,
 		Version: d.Version, Schedule: d.Schedule, Until: d.Until, Count: d.Count,
 	}
-	if old != nil && (old.Until >= f.Until || !c.standsForRest(f)) {
+	if old != nil && !c.standsForRest(f, old) {
 		return nil
 	}
 	spec := c.Version(d.Job, d.Version).Spec()
@@ -135,12 +135,31 @@ func reasonToSkip(c *change, job *model.Job, spec *model.JobSpec, d *FireDecisio
 	return ""
 }
 
-// standsForRest has a row that stands for many instants, the first of which another
-// schedule has decided already, stand for the others, and reports whether it can.
-func (v *View) standsForRest(f *model.Fire) bool {
-	f.ScheduledAt++
+// standsForRest removes the first time from the range f, because the row old has already decided that time. It reports
+// whether the rest of the range needs a row.
+func (v *View) standsForRest(f, old *model.Fire) bool {
+	if old.Until >= f.Until && !v.ofOtherSchedule(old, f) {
+		return false
+	}
 	f.Count--
-	return f.Count > 0 && v.supports(model.FeatureSharedFireRanges) && v.Fire(f.JobKey(), f.ScheduledAt) == nil
+	return f.Count > 0 && v.supports(model.FeatureSharedFireRanges) && v.moveToFreeKey(f)
+}
+
+// moveToFreeKey moves the start of a range whose key is taken. Rows are keyed by time, so the range starts one
+// nanosecond later, or after the ranges of other schedules that were moved there. It reports whether that key is free.
+func (v *View) moveToFreeKey(f *model.Fire) bool {
+	for f.ScheduledAt++; f.ScheduledAt <= f.Until; f.ScheduledAt++ {
+		if taken := v.Fire(f.JobKey(), f.ScheduledAt); taken == nil || !v.ofOtherSchedule(taken, f) {
+			return taken == nil
+		}
+	}
+	return false
+}
+
+// ofOtherSchedule reports whether row belongs to another schedule of the same version as f, and therefore does not
+// account for the times of f. Older log formats do not make this distinction.
+func (v *View) ofOtherSchedule(row, f *model.Fire) bool {
+	return v.supports(model.FeatureRangePerSchedule) && row.Version == f.Version && row.Schedule != f.Schedule
 }
 
 // knownSkip reports whether a decision may name this reason; none means to run.

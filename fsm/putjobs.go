@@ -231,34 +231,24 @@ func dropOldVersions(c *change, job *model.Job) {
 	}
 }
 
-// supersede records what an older version had due and nobody decided, which is
-// so only after an outage: no cursor leads there any more. How many instants the
-// row stands for is not known here.
+// supersede records the overdue times of a schedule as skipped, because its job is being updated or deleted. Apply
+// cannot evaluate a schedule, so the range has no count. It stands for the times that have no row of their own.
 func supersede(c *change, cur *model.Cursor, at model.Time) {
 	key := cur.JobKey()
 	if cur.Next == 0 || cur.Next > at || cur.Rewound {
 		return
 	}
-	from := cur.Next
-	if c.Fire(key, from) != nil {
-		// A still older version's, which is being taken back there: what this
-		// one had due after it waited for that. The row stands for what has none
-		// of its own.
-		from++
-	}
-	for c.supports(model.FeatureRangePerSchedule) && from <= at && c.Fire(key, from) != nil {
-		from++ // the range of another schedule begins here
-	}
-	if from > at || c.Fire(key, from) != nil {
-		return
-	}
 	f := &model.Fire{
-		Namespace: cur.Namespace, Job: cur.Job, ScheduledAt: from, Until: at,
+		Namespace: cur.Namespace, Job: cur.Job, ScheduledAt: cur.Next, Until: at,
 		Version: cur.Version, Schedule: cur.Schedule, Outcome: model.OutcomeSkipped, Reason: model.ReasonSuperseded,
 	}
-	if c.Job(key).SkippedByPause(from) {
+	// The first time may have a row of another schedule, or one of an older version that is being retracted.
+	if c.Fire(key, f.ScheduledAt) != nil && !c.moveToFreeKey(f) {
+		return
+	}
+	if c.Job(key).SkippedByPause(f.ScheduledAt) {
 		f.Reason = model.ReasonPaused
-	} else if c.Job(key).SkippedByShadow(from) {
+	} else if c.Job(key).SkippedByShadow(f.ScheduledAt) {
 		f.Reason = model.ReasonShadow
 	}
 	settleFire(c, f, nil, at)

@@ -319,7 +319,7 @@ const (
 	FeatureNewJobsOnly Feature = 8
 	// FeatureHandlers allows the xxl-job driver, executor apps, and the registration of executors.
 	FeatureHandlers Feature = 8
-	// FeatureRangePerSchedule records the skipped times of every overdue schedule when a job is updated or deleted, even
-	// if more than two have been overdue since the same time.
+	// FeatureRangePerSchedule keeps a range of skipped times for each schedule of a job, even if several of the ranges
+	// begin at the same time.
 	FeatureRangePerSchedule Feature = 8
 )

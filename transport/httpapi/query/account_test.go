@@ -94,29 +94,49 @@ func TestAccountOfSchedulesThatShareTimes(t *testing.T) {
 	w.why("a", "", "did not run for .*T10:00:00Z")
 }
 
-// threeOverdue returns a job whose three schedules have all been overdue since 01:00.
-func threeOverdue(t *testing.T) *world {
-	w := newWorld(t, fsmtest.Spec("a"))
-	spec := fsmtest.Spec("a", model.Schedule{Cron: "0 1,2 * * *"}, model.Schedule{Cron: "0 1,3 * * *"}, model.Schedule{Cron: "0 1,3,4 * * *"})
-	first := midnight + hour
-	w.PutJobs(model.PutJobs{At: w.now, Jobs: []model.PutJob{{Spec: spec, Next: []model.Time{first, first, first}}}})
-	w.now += 5 * hour
+// overdue returns a cluster at 06:00 with a job whose schedules are due at the given hours, and overdue since 01:00.
+func overdue(t *testing.T, format int, hours ...string) *world {
+	job := model.PutJob{Spec: fsmtest.Spec("a")}
+	for _, list := range hours {
+		job.Spec.Schedules = append(job.Spec.Schedules, model.Schedule{Cron: "0 " + list + " * * *"})
+		job.Next = append(job.Next, midnight+hour)
+	}
+	w := &world{fsmtest.NewOf(t, format), t, midnight + 6*hour}
+	w.PutJobs(model.PutJobs{At: midnight, Jobs: []model.PutJob{job}})
 	return w
 }
 
-func TestAccountOfThreeOverdueSchedules(t *testing.T) {
-	want := api.Tally{Due: 4, Skipped: map[string]int{"superseded": 4}}
-	w := threeOverdue(t)
-	w.Put(w.now, fsmtest.Spec("a"))
-	same(t, "after an update", w.tally(model.Range{}), want)
-	same(t, "a part", w.tally(model.Range{From: midnight + 2*hour}).Due, 3)
-	for _, at := range []string{"01:00", "02:00", "03:00", "04:00"} {
-		w.why("a", at, "did not run for .*T"+at)
-	}
+func TestAccountOfSchedulesThatAreOverdueSinceTheSameTime(t *testing.T) {
+	hours := []string{"1,4", "1,2", "1,5", "1,3"}
+	for name, skip := range map[string]func(*world){
+		"update": func(w *world) { w.Put(w.now, fsmtest.Spec("a")) },
+		"delete": func(w *world) { w.Do(model.OpDeleteJob, fsm.DeleteJob{Job: fsmtest.Key("a"), At: w.now}) },
+		"misfire": func(w *world) {
+			for i, last := range []model.Time{4, 2, 5, 3} {
+				w.Do(model.OpDecideFires, fsm.DecideFires{At: w.now, Decisions: []fsm.FireDecision{{
+					Job: fsmtest.Key("a"), Version: 1, Schedule: i, Skip: model.ReasonSuperseded,
+					Instant: midnight + hour, Until: midnight + last*hour, Count: 2, Next: midnight + day + hour,
+				}}})
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := overdue(t, 7, hours...)
+			skip(w)
+			same(t, "format 7", w.tally(model.Range{}).Skipped["superseded"], 3) // older logs must replay unchanged
 
-	w = threeOverdue(t)
-	w.Do(model.OpDeleteJob, fsm.DeleteJob{Job: fsmtest.Key("a"), At: w.now})
-	same(t, "after a delete", w.tally(model.Range{}), want)
+			w = overdue(t, model.Format, hours...)
+			skip(w)
+			same(t, "all", w.tally(model.Range{}), api.Tally{Due: 5, Skipped: map[string]int{"superseded": 5}})
+			same(t, "a part", w.tally(model.Range{From: midnight + 2*hour}).Due, 4)
+			for _, at := range []string{"01:00", "02:00", "03:00", "04:00", "05:00"} {
+				w.why("a", at, "did not run for [^ ]*T"+at)
+			}
+			if name != "delete" {
+				w.why("a", "", "did not run for [^ ]*T05:00")
+			}
+		})
+	}
 }
 
 // TestSumsOutlastAWrongClock: rows of a time that is years ahead are dropped after the clock is put right.

@@ -129,14 +129,28 @@ func (e *explanation) explainLive() {
 	case len(latest) > 0 && latest[0].run != nil:
 		e.explainRun(latest[0].run)
 	case len(latest) > 0:
-		f := latest[0].fire
-		e.explainFire(f, max(f.ScheduledAt, e.timetableOfRow(f).last(model.Range{From: f.ScheduledAt, To: f.Last() + 1})))
+		e.explainFire(e.lastTimeOf(latest[0].fire))
 	case first(e.DelayedRuns(e.job.Key)) != nil:
 		e.explainRun(first(e.DelayedRuns(e.job.Key)))
 	case e.answer.State == "":
 		e.verdict(stateNotDue, "has no runs in its history")
 		e.because(e.causeOfRest())
 	}
+}
+
+// lastTimeOf returns the job's newest row and its last time. If that row is a range, and the range of another schedule
+// has a later time that is already due, it returns that range and time instead.
+func (e *explanation) lastTimeOf(newest *model.Fire) (f *model.Fire, at model.Time) {
+	f, at = newest, max(newest.ScheduledAt, e.timetableOfRow(newest).last(model.Range{From: newest.ScheduledAt, To: newest.Last() + 1}))
+	if newest.Until == 0 || at >= e.Now {
+		return f, at
+	}
+	for row := range e.rows(e.job.Key, model.Range{From: at + 1, To: e.Now + 1}) {
+		if last := e.timetableOfRow(row).last(model.Range{From: row.ScheduledAt, To: min(row.Last(), e.Now) + 1}); last > at {
+			f, at = row, last
+		}
+	}
+	return f, at
 }
 
 // passedBy explains a time since the latest outcome at which a person would have expected another.
