@@ -26,8 +26,8 @@ func (a *app) deleteCommand() *cobra.Command {
 		Use:   "delete JOB",
 		Short: "Delete a job and cancel its runs",
 		Long: `Delete a job and cancel its runs. The command returns when it is certain that the job will start
-nothing more. Its runs, and any times that backfill or heal has queued, are removed after the
-last run has ended. The job's versions and the outcomes of its scheduled times are kept for as
+nothing more. When the last run has ended, rota removes the job's runs and its queue of backfill
+and heal requests. The job's versions and the outcomes of its scheduled times are kept for as
 long as its history settings specify.`,
 		Example: `  rota delete backup
   rota delete web/backup --wait 2m`,

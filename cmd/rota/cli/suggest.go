@@ -78,8 +78,8 @@ func (a *app) misspelledJob(cmd *cobra.Command, client *api.Client, args []strin
 }
 
 // suggestJob returns a job with a similar name in the same namespace, or else a job with the same name in another
-// namespace. It returns "" if the job exists, if there is no such job, or if a request fails. All names come from lists
-// that are read with the user's credential, so a suggestion reveals nothing that the user cannot list.
+// namespace. It returns "" if the job exists or still has a history, if there is no such job, or if a request fails.
+// All names are read with the user's credential, so a suggestion reveals nothing that the user cannot list.
 func suggestJob(ctx context.Context, client *api.Client, key model.JobKey) string {
 	if key.Name = input.Name(key.Name); model.CheckName(key.Name) != nil {
 		return ""
@@ -91,6 +91,9 @@ func suggestJob(ctx context.Context, client *api.Client, key model.JobKey) strin
 	}
 	if same, err := find(api.Selection{Namespace: key.Namespace, Job: key.Name}, 1); api.ErrorCode(err) != api.CodeNotFound && (err != nil || len(same.Items) > 0) {
 		return ""
+	}
+	if versions, err := client.JobVersions(ctx, key, api.Read{}); err == nil && len(versions.Items) > 0 {
+		return "" // the job was deleted, so its name is spelled correctly
 	}
 	var names []string
 	shown := map[string]string{}

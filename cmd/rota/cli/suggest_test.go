@@ -74,6 +74,19 @@ func TestMisspelledJobs(t *testing.T) {
 	}
 }
 
+func TestNoSuggestionForADeletedJob(t *testing.T) {
+	serve(t, map[string]http.HandlerFunc{
+		"GET /v1/jobs":                   jobLister([]string{"default/nightly"}, new(atomic.Int64)),
+		"GET /v1/jobs/nightly2/versions": answer(200, api.List[api.JobVersion]{Items: []api.JobVersion{{}}}),
+		"/":                              refuse(404, api.CodeNotFound, "not found"),
+	})
+	for name, want := range map[string]bool{"nightly2": false, "nightly3": true} {
+		if r := execute(t.Context(), "", "account", name); strings.Contains(r.stderr, "Did you mean") != want {
+			t.Errorf("rota account %s: want a suggestion: %t, got %s", name, want, r)
+		}
+	}
+}
+
 func TestNoSuggestionWithoutTheRightToList(t *testing.T) {
 	serveJobs(t, refuse(403, api.CodeForbidden, "forbidden"))
 	if r := execute(t.Context(), "", "run", "nihgtly"); r.stderr != "Error: not found.\n" {
