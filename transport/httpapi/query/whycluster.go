@@ -46,7 +46,7 @@ func (e *explanation) addTroubles(causes []*model.Cause, shown *model.Cause) {
 	}
 	for _, cause := range causes {
 		if cause != shown {
-			e.causeLine(e.text("At that time"), cause)
+			e.causeLine(e.text("Around that time"), cause)
 		}
 	}
 	e.detail("Current Raft timings: %s.", describeTimings(e.locale, e.Settings()))
