@@ -98,7 +98,7 @@ func decideFire(c *change, d *FireDecision, at model.Time) error {
 		Namespace: d.Job.Namespace, Job: d.Job.Name, ScheduledAt: d.Instant,
 		Version: d.Version, Schedule: d.Schedule, Until: d.Until, Count: d.Count,
 	}
-	if old != nil && !c.standsForRest(f, old) {
+	if old != nil && !c.trimFirstTime(f, old) {
 		return nil
 	}
 	spec := c.Version(d.Job, d.Version).Spec()
@@ -106,6 +106,10 @@ func decideFire(c *change, d *FireDecision, at model.Time) error {
 		f.Outcome, f.Reason = model.OutcomeSkipped, skip
 		if c.supports(model.FeatureCauses) {
 			f.Cause = d.Cause.Bounded()
+		}
+		if old != nil && old.Until >= f.Until {
+			keepNestedRange(c, f, at)
+			return nil
 		}
 		settleFire(c, f, nil, at)
 		if skip == model.ReasonSuperseded && !f.Cause.Is(model.CauseRepeated) {
@@ -135,9 +139,9 @@ func reasonToSkip(c *change, job *model.Job, spec *model.JobSpec, d *FireDecisio
 	return ""
 }
 
-// standsForRest removes the first time from the range f, because the row old has already decided that time. It reports
+// trimFirstTime removes the first time from the range f, because the row old has already decided that time. It reports
 // whether the rest of the range needs a row.
-func (v *View) standsForRest(f, old *model.Fire) bool {
+func (v *View) trimFirstTime(f, old *model.Fire) bool {
 	if old.Until >= f.Until && !v.ofOtherSchedule(old, f) {
 		return false
 	}
@@ -160,6 +164,20 @@ func (v *View) moveToFreeKey(f *model.Fire) bool {
 // account for the times of f. Older log formats do not make this distinction.
 func (v *View) ofOtherSchedule(row, f *model.Fire) bool {
 	return v.supports(model.FeatureRangePerSchedule) && row.Version == f.Version && row.Schedule != f.Schedule
+}
+
+// keepNestedRange stores a range whose whole period another schedule has already skipped. Apply cannot tell whether
+// their times differ, so it leaves the count to the leader, sends no second alert, and does not add to the job's totals.
+func keepNestedRange(c *change, f *model.Fire, at model.Time) {
+	f.Count = 0
+	if f.Cause == nil {
+		f.Cause = causeOfSkip(c, f, nil, at)
+	}
+	c.putFire(f)
+	stats := c.statsFor(f.JobKey())
+	stats.Fires++
+	dropOldFires(c, f.JobKey(), stats, c.historyOf(f.JobKey()).KeepFires(), at)
+	c.putStats(stats)
 }
 
 // knownSkip reports whether a decision may name this reason; none means to run.

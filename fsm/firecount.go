@@ -35,6 +35,24 @@ func (v *View) Uncounted(f *model.Fire) bool {
 	return f.Count == 0 || next != nil && next.ScheduledAt <= f.Until
 }
 
+// maxRowsBack limits the rows that FireCovering reads.
+const maxRowsBack = 100
+
+// FireCovering returns the newest row that covers a time, or nil. Rows of the job's other schedules can lie between the
+// start of a range and that time. The rows are not watched.
+func (v *View) FireCovering(key model.JobKey, t model.Time) *model.Fire {
+	read := 0
+	for f := range v.FiresBack(key, t) {
+		if f.Covers(t) {
+			return f
+		}
+		if read++; read == maxRowsBack {
+			break
+		}
+	}
+	return nil
+}
+
 // Times is the times of a schedule. The method is that of cron.Schedule.
 type Times interface {
 	Between(after, until time.Time, limit int) (times []time.Time, more int, err error)

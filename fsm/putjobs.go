@@ -232,7 +232,7 @@ func dropOldVersions(c *change, job *model.Job) {
 }
 
 // supersede records the overdue times of a schedule as skipped, because its job is being updated or deleted. Apply
-// cannot evaluate a schedule, so the range has no count. It stands for the times that have no row of their own.
+// cannot evaluate a schedule, so the range has no count. It covers the times that have no row of their own.
 func supersede(c *change, cur *model.Cursor, at model.Time) {
 	key := cur.JobKey()
 	if cur.Next == 0 || cur.Next > at || cur.Rewound {

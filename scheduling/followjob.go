@@ -185,12 +185,7 @@ func (f *jobFollower) isDue(job *model.Job, spec *model.JobSpec, schedule int, t
 func (f *jobFollower) awaitLedger(s *model.Shard, job model.JobKey, t model.Time, due bool) *fsm.WaitDecision {
 	w, fire := s.Wait, f.view.Fire(job, t)
 	if fire == nil && due {
-		for before := range f.view.FiresBack(job, t) {
-			if before.Covers(t) {
-				fire = before
-			}
-			break
-		}
+		fire = f.view.FireCovering(job, t)
 	}
 	fire = cmp.Or(fire, &model.Fire{})
 	name := "the run of job " + job.Name + " for " + w.Time.Seconds()

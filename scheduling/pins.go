@@ -12,9 +12,6 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
-// maxRowsBack bounds the search for a row of the ledger that stands for a range of times.
-const maxRowsBack = 100
-
 // PinMovedTimes prepares a job that is about to be applied at the given time, so that a change of its calendar, or of
 // only_on or otherwise, neither repeats nor loses a scheduled time. It sets the pins of the job's schedules, its first
 // times and its basis, and returns warnings about the times that do not follow the new calendar.
@@ -118,24 +115,13 @@ func historyOf(v *fsm.View, key model.JobKey, schedule int, at model.Time) cron.
 			t := model.At(due)
 			superseded := undecided != 0 && undecided <= t && t <= at              // the new version records it as skipped
 			restored := job != nil && t > job.CreatedAt && job.SkippedByRestore(t) // a restore may have left out the ledger
-			return superseded || restored || v.Backfill(key, t) != nil || stats != nil && stats.Sums.Covers(t) || hasRow(v, key, t)
+			return superseded || restored || v.Backfill(key, t) != nil || stats != nil && stats.Sums.Covers(t) || v.FireCovering(key, t) != nil
 		},
 		Ran: func(due time.Time) bool {
 			f := v.Fire(key, model.At(due))
 			return f != nil && f.RunID != ""
 		},
 	}
-}
-
-// hasRow reports whether a row of a job's ledger stands for a time.
-func hasRow(v *fsm.View, key model.JobKey, t model.Time) bool {
-	seen := 0
-	for f := range v.FiresBack(key, t) {
-		if seen++; f.Covers(t) || seen == maxRowsBack {
-			return f.Covers(t)
-		}
-	}
-	return false
 }
 
 // pinWarnings reports the times that do not follow a changed calendar. supported says whether the cluster can store pins.

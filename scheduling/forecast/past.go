@@ -121,8 +121,8 @@ func (t *tally) add(fire ledger.Entry, verdict int, at model.Time, times int) {
 // is no longer kept, all of them count.
 func (f *forecaster) timesWithin(j *catalog.Job, fire *model.Fire, r model.Range) (model.Time, int) {
 	from, to := max(r.From, fire.ScheduledAt), min(r.To, fire.Last()+1)
-	if fire.Count > 0 && from == fire.ScheduledAt && to > fire.Last() {
-		return from, fire.Count
+	if (fire.Count > 0 || fire.Own != nil) && from == fire.ScheduledAt && to > fire.Last() {
+		return from, fire.Times()
 	}
 	if version := f.view.Version(j.Key, fire.Version); version != nil {
 		if parts := f.timetableOf(j.Key, version.Outline().Schedules).parts; fire.Schedule < len(parts) {

@@ -25,7 +25,7 @@ var stateMutants = []mutant{
 		promise: "one outcome a fire (P2).",
 		edits: []edit{
 			{"fsm/fire.go", ` || cur.Next != d.Instant || d.Instant <= cur.Decided`, ``},
-			{"fsm/fire.go", `!c.standsForRest(f, old)`, `old.Version != d.Version`},
+			{"fsm/fire.go", `!c.trimFirstTime(f, old)`, `old.Version != d.Version`},
 		},
 		test: "^(TestOneRunPerFire|TestDecisionsRefused)$", in: "./fsm",
 	},

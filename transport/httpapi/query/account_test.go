@@ -106,6 +106,14 @@ func overdue(t *testing.T, format int, hours ...string) *world {
 	return w
 }
 
+// skipSinceOne skips the times of one schedule from 01:00 to lastHour with one range.
+func (w *world) skipSinceOne(reason string, schedule int, lastHour model.Time, count int) {
+	w.Do(model.OpDecideFires, fsm.DecideFires{At: w.now, Decisions: []fsm.FireDecision{{
+		Job: fsmtest.Key("a"), Version: 1, Schedule: schedule, Skip: reason,
+		Instant: midnight + hour, Until: midnight + lastHour*hour, Count: count, Next: midnight + day + hour,
+	}}})
+}
+
 func TestAccountOfSchedulesThatAreOverdueSinceTheSameTime(t *testing.T) {
 	hours := []string{"1,4", "1,2", "1,5", "1,3"}
 	for name, skip := range map[string]func(*world){
@@ -113,10 +121,7 @@ func TestAccountOfSchedulesThatAreOverdueSinceTheSameTime(t *testing.T) {
 		"delete": func(w *world) { w.Do(model.OpDeleteJob, fsm.DeleteJob{Job: fsmtest.Key("a"), At: w.now}) },
 		"misfire": func(w *world) {
 			for i, last := range []model.Time{4, 2, 5, 3} {
-				w.Do(model.OpDecideFires, fsm.DecideFires{At: w.now, Decisions: []fsm.FireDecision{{
-					Job: fsmtest.Key("a"), Version: 1, Schedule: i, Skip: model.ReasonSuperseded,
-					Instant: midnight + hour, Until: midnight + last*hour, Count: 2, Next: midnight + day + hour,
-				}}})
+				w.skipSinceOne(model.ReasonSuperseded, i, last, 2)
 			}
 		},
 	} {
@@ -136,6 +141,19 @@ func TestAccountOfSchedulesThatAreOverdueSinceTheSameTime(t *testing.T) {
 				w.why("a", "", "did not run for [^ ]*T05:00")
 			}
 		})
+	}
+}
+
+func TestARangeInsideALongerRange(t *testing.T) {
+	w := overdue(t, model.Format, "1-5", "1-3")
+	w.skipSinceOne(model.ReasonMissed, 0, 5, 5)
+	w.skipSinceOne(model.ReasonMissed, 1, 3, 3)
+	same(t, "the account", w.tally(model.Range{}).Due, 5)
+	same(t, "the latest missed time", w.Store.Read().Stats(fsmtest.Key("a")).MissedAt, midnight+5*hour)
+	w.why("a", "02:00", "All 5 scheduled times")
+	w.why("a", "04:00", "All 5 scheduled times")
+	if f := w.Store.Read().FireCovering(fsmtest.Key("a"), midnight+4*hour); f == nil || f.Schedule != 0 {
+		t.Errorf("04:00 is covered by %+v, want the range of schedule 0", f)
 	}
 }
 

@@ -26,8 +26,8 @@ var chineseWhy = locale{
 	// The cluster.
 	"the disk of node %s was slow: a write to the log took %s": "节点 %s 的磁盘缓慢，写入一次日志耗时 %s",
 	"the leader was lost %d times from %s to %s":               "从 %[2]s 到 %[3]s 失去主节点 %[1]d 次",
-	"Around that time":          "该时间前后的情况",
-	"Current Raft timings: %s.": "当前的 Raft 超时：%s。",
+	"Around that time":                                   "该时间前后的情况",
+	"Current Raft timings: %s.":                          "当前的 Raft 超时：%s。",
 	"To check whether the problem persists: rota health": "检查问题是否仍然存在：rota health",
 
 	// Jobs.

@@ -175,11 +175,8 @@ func (h *Health) checkMissed() api.Finding {
 
 func (h *Health) describeMissed(j *catalog.Job) api.Problem {
 	p := api.Problem{Text: h.text("job %s missed %s", j.Key, j.Stats.MissedAt.Seconds())}
-	for f := range h.View.FiresBack(j.Key, j.Stats.MissedAt) {
-		if f.Covers(j.Stats.MissedAt) {
-			p.Cause = f.Cause
-		}
-		break
+	if f := h.View.FireCovering(j.Key, j.Stats.MissedAt); f != nil {
+		p.Cause = f.Cause
 	}
 	return p
 }

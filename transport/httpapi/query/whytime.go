@@ -127,10 +127,11 @@ const maxAdjacent = 1000
 // adjacent rows that were skipped for the same reason. It leaves out adjacent rows that are not due yet.
 func (e *explanation) skippedWith(f *model.Fire) (from, until model.Time, count int) {
 	from, until, count = f.ScheduledAt, f.Last(), f.Times()
-	counted := func(row *model.Fire) bool { return row.Until == 0 || row.Count > 0 }
+	counted := func(row *model.Fire) bool { return row.Until == 0 || row.Count > 0 || e.ScheduleOf(row) != nil }
 	if !counted(f) {
 		return from, until, count
 	}
+	count = e.ownTimes(f, model.Range{})
 	for _, rows := range []iter.Seq[*model.Fire]{e.FiresBack(e.job.Key, f.ScheduledAt-1), e.FiresFrom(e.job.Key, f.ScheduledAt+1)} {
 		read := 0
 		for row := range rows {
@@ -138,7 +139,7 @@ func (e *explanation) skippedWith(f *model.Fire) (from, until model.Time, count 
 			if read++; !same || !counted(row) || row.ScheduledAt > e.Now || read > maxAdjacent {
 				break
 			}
-			from, until, count = min(from, row.ScheduledAt), max(until, row.Last()), count+row.Times()
+			from, until, count = min(from, row.ScheduledAt), max(until, row.Last()), count+e.ownTimes(row, model.Range{})
 		}
 	}
 	return from, until, count
