@@ -45,11 +45,11 @@ func conflicting(fires []fsm.Fire) bool {
 	return false
 }
 
-// mayOverlap reports whether two rows are the ranges that a new version has left for two schedules of the old one. Each
-// stands only for the times of its schedule, and fsm.View.OwnTimes counts a time that they share once.
+// mayOverlap reports whether two rows are skipped ranges of different schedules, of which one has no count. Each covers
+// only the times of its schedule, and fsm.View.OwnTimes counts a time that they share once.
 func mayOverlap(a, b fsm.Fire) bool {
-	uncounted := func(f fsm.Fire) bool { return f.Until != 0 && f.Count == 0 && f.Outcome == fsm.OutcomeSkipped }
-	return uncounted(a) && uncounted(b) && a.Version == b.Version && a.Schedule != b.Schedule
+	isRange := func(f fsm.Fire) bool { return f.Until != 0 && f.Outcome == fsm.OutcomeSkipped }
+	return isRange(a) && isRange(b) && min(a.Count, b.Count) == 0 && a.Version == b.Version && a.Schedule != b.Schedule
 }
 
 // ran checks a fire that ran by the ledger. One whose run was cancelled, or that

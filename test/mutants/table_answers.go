@@ -4,7 +4,7 @@ package main
 var answerMutants = []mutant{
 	{
 		name: "cause-forgotten", promise: "P2", breaks: "a skipped time keeps no cause",
-		edits: []edit{{"fsm/fire.go", "f.Cause = causeOfSkip(", "_ = causeOfSkip("}},
+		edits: []edit{{"fsm/fire.go", "f.Cause = causeOfSkip(c, f, run,", "_ = causeOfSkip(c, f, run,"}},
 		test:  "TestCauses", in: "./fsm",
 	},
 	{

@@ -74,6 +74,8 @@ func firesTable(fires []model.Fire, now time.Time, one bool) *render.Table {
 		reason := f.Reason
 		if f.Count > 1 {
 			reason += fmt.Sprintf(", %d times up to %s", f.Count, render.Time(f.Until, now.Location()))
+		} else if f.Until > f.ScheduledAt {
+			reason += ", up to " + render.Time(f.Until, now.Location())
 		}
 		t.Add(append(row, render.Text(reason), fireResult(f), render.Text(causeText(f.Failure, f.Cause, f.StartedAt)))...)
 	}

@@ -85,7 +85,8 @@ func (s *State) jitterOfRow(f *model.Fire) model.Duration {
 
 // finish orders the times of a job, and notes any reason why they cannot run. params are those of the request.
 func (s *State) finish(p *PastTimes, params map[string]string) {
-	slices.SortFunc(p.Times, func(a, b fsm.BackfillTime) int { return cmp.Compare(a.Time, b.Time) })
+	// A time that several rows share belongs to the newest, as in the account.
+	slices.SortFunc(p.Times, func(a, b fsm.BackfillTime) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(b.Row, a.Row)) })
 	p.Times = slices.CompactFunc(p.Times, func(a, b fsm.BackfillTime) bool { return a.Time == b.Time })
 	if len(p.Times) > 0 {
 		p.First, p.Last = p.Times[0].Time, p.Times[len(p.Times)-1].Time
@@ -201,12 +202,19 @@ func (s *State) ToRepeatWith(key model.JobKey, r model.Range, parallel int, para
 	return p, nil
 }
 
-// rowsFor returns the row for each of some sorted times of a range; nil where there is none.
+// rowsFor returns the row for each of some sorted times of a range; nil where there is none. If ranges overlap, it
+// prefers the newest whose schedule has the time.
 func (s *State) rowsFor(key model.JobKey, r model.Range, times []model.Time) []*model.Fire {
-	rows := make([]*model.Fire, len(times))
+	rows, owned := make([]*model.Fire, len(times)), make([]bool, len(times))
 	for f := range s.rows(key, r) {
+		var table timetable
+		if f.Until != 0 {
+			table = s.timetableOfRow(f)
+		}
 		for i, _ := slices.BinarySearch(times, f.ScheduledAt); i < len(times) && f.Covers(times[i]); i++ {
-			rows[i] = f
+			if owns := table == nil || table.first(model.Range{From: times[i], To: times[i] + 1}) != 0; owns || !owned[i] {
+				rows[i], owned[i] = f, owns
+			}
 		}
 	}
 	return rows

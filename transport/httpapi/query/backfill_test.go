@@ -45,6 +45,29 @@ func TestWhichTimesAreMadeUpFor(t *testing.T) {
 	same(t, "backfill", w.queue(model.TriggerBackfill, p), []int{-1, 0, 2, 3, 4, 5, 6})
 }
 
+// The account gives a time to the newest range whose schedule has it, so a run must be credited to the same range.
+func TestPastTimesOfOverlappingRanges(t *testing.T) {
+	w := overdue(t, model.Format, "1-5", "1,4")
+	w.skipSinceOne(model.ReasonMissed, 0, 5, 5)
+	w.skipSinceOne(model.ReasonMissed, 1, 4, 2)
+	r := model.Range{From: midnight, To: w.now}
+	healed, err := w.state().ToHeal(model.Selector{}, r, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	filled, err := w.state().ToBackfill(fsmtest.Key("a"), r, 1, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, p := range map[string]*PastTimes{"heal": healed[0], "backfill": filled} {
+		var schedules []int
+		for _, at := range p.Times {
+			schedules = append(schedules, w.Store.Read().Fire(p.JobKey, at.Row).Schedule)
+		}
+		same(t, name, schedules, []int{0, 0, 0, 1, 0})
+	}
+}
+
 func TestBackfillOfForgottenTimes(t *testing.T) {
 	w := newWorld(t, hourly("a"))
 	w.run("a", model.AttemptSucceeded, 1)
