@@ -42,3 +42,37 @@ func TestPublishedJobsNeverChange(t *testing.T) {
 		}
 	})
 }
+
+func TestLabelsFollowTheCurrentVersion(t *testing.T) {
+	w, key := NewWriter(), model.JobKey{Namespace: "ns", Name: "a"}
+	version := func(number uint64, labels map[string]string) *model.JobVersion {
+		v := &model.JobVersion{Namespace: key.Namespace, Name: key.Name, Version: number}
+		v.SetSpec(&model.JobSpec{Labels: labels})
+		return v
+	}
+	expect := func(step, want string) {
+		t.Helper()
+		if got, _ := w.Publish().Job(key).Labels().Get("team"); got != want {
+			t.Errorf("%s: the team is %q, want %q", step, got, want)
+		}
+	}
+	versions := []*model.JobVersion{version(1, map[string]string{"team": "red"}), version(2, nil), version(3, map[string]string{"team": "blue"})}
+	var job *model.Job
+	for i, team := range []string{"red", "", "blue"} {
+		job = &model.Job{Namespace: key.Namespace, Name: key.Name, Version: versions[i].Version}
+		w.Update(nil, job)
+		w.Update(nil, versions[i])
+		expect(fmt.Sprint("version ", job.Version), team)
+	}
+	w.Update(versions[0], versions[0])
+	expect("after a change to an old version", "blue")
+	w.Update(versions[0], nil)
+	expect("without an old version", "blue")
+
+	// The labels of the deleted job differ here only to show where the result comes from.
+	w.Update(nil, &model.DeletedJob{Job: *job, Labels: versions[0].Labels()})
+	w.Update(job, nil)
+	expect("after the delete", "blue")
+	w.Update(versions[2], nil)
+	expect("without the last version", "red")
+}

@@ -16,6 +16,8 @@ type Job struct {
 	ID  ID
 	// namespace spares a pass over all jobs the reading of their names.
 	namespace ID
+	// labels caches the labels of Version. Reading them from the version costs a cache miss for each job in a scan.
+	labels model.LabelSet
 	// Either Row or Deleted is set.
 	Row     *model.Job
 	Deleted *model.DeletedJob
@@ -34,6 +36,9 @@ func idOf[T comparable](name T) ID { return ID(maphash.Comparable(seed, name)) }
 
 // Labels returns those of the newest version.
 func (j *Job) Labels() model.LabelSet {
+	if j.labels != "" {
+		return j.labels
+	}
 	if j.Version == nil {
 		return j.Deleted.Labels
 	}
@@ -84,10 +89,10 @@ func (j *Job) updateVersion(v *model.JobVersion, removed bool) {
 	switch {
 	case removed:
 		if j.Version == v {
-			j.Version = nil
+			j.Version, j.labels = nil, ""
 		}
 	case j.Row != nil && j.Row.Version == v.Version, j.Deleted != nil && j.Deleted.Version == v.Version:
-		j.Version = v
+		j.Version, j.labels = v, v.Labels()
 	}
 }
 

@@ -62,7 +62,7 @@ func (ts *tallies) exported() map[series]*tally {
 func (ts *tallies) ownGroup(j *catalog.Job) series {
 	s := series{namespace: j.Key.Namespace}
 	if ts.GroupLabel != "" && j.Version != nil {
-		s.group, _ = j.Version.Labels().Get(ts.GroupLabel)
+		s.group, _ = j.Labels().Get(ts.GroupLabel)
 	}
 	return s
 }
