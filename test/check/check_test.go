@@ -291,6 +291,18 @@ func TestOnlyRangesOfDifferentSchedulesMayOverlap(t *testing.T) {
 	}
 }
 
+func TestRangesMayOverlapUnlessBothAreCounted(t *testing.T) {
+	for counts, want := range map[[2]int]bool{{0, 0}: false, {3, 0}: false, {0, 3}: false, {3, 3}: true} {
+		var rows []fsm.Fire
+		for schedule, count := range counts {
+			rows = append(rows, fsm.Fire{ScheduledAt: at(1), Until: at(4), Outcome: fsm.OutcomeSkipped, Schedule: schedule, Count: count})
+		}
+		if got := conflicting(rows); got != want {
+			t.Errorf("counts %v: conflicting = %v, want %v", counts, got, want)
+		}
+	}
+}
+
 // TestStory: a violation tells what concerns its key, in order, and nothing of
 // others.
 func TestStory(t *testing.T) {
