@@ -198,7 +198,7 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 }
 
 // adoptRepeated handles a repeated start. It adopts the process manager's existing attempt, gives it the workspace and
-// files of a, and removes a from e.adopting.
+// files of attempt a, and removes attempt a from e.adopting.
 func (e *Executor) adoptRepeated(ctx context.Context, ref model.AttemptRef, a *attempt) {
 	if err := e.adopt(ctx); err != nil && ctx.Err() == nil {
 		e.cfg.Logger.Error("cannot learn the outcome of an attempt", "attempt", ref, "error", err)

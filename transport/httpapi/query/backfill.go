@@ -202,8 +202,8 @@ func (s *State) ToRepeatWith(key model.JobKey, r model.Range, parallel int, para
 	return p, nil
 }
 
-// rowsFor returns the row for each of some sorted times of a range; nil where there is none. If ranges overlap, it
-// prefers the newest whose schedule has the time.
+// rowsFor returns the ledger row that covers each of the sorted times, or nil. If several rows cover a time, it picks
+// the newest row whose schedule includes the time or is unknown, and otherwise the newest row.
 func (s *State) rowsFor(key model.JobKey, r model.Range, times []model.Time) []*model.Fire {
 	rows, owned := make([]*model.Fire, len(times)), make([]bool, len(times))
 	for f := range s.rows(key, r) {
