@@ -203,6 +203,10 @@ func TestAWorkspaceIsRemovedAfterARefusedStart(t *testing.T) {
 func TestAWorkspaceIsKeptWhileARepeatedStartIsAdopted(t *testing.T) {
 	bubble(t, func(r *rig) {
 		a, dir := r.startingAfterItsRun()
+		withFile := func(content string) *workDir {
+			return &workDir{name: a.workDir, isWorkspace: true, files: []model.File{{Name: "conf", Content: content}}}
+		}
+		must(t, r.claimFiles(a, withFile("x")))
 		listed := make(chan struct{})
 		r.procs.mu.Lock()
 		id := firstAttempt("a").String()
@@ -215,9 +219,15 @@ func TestAWorkspaceIsKeptWhileARepeatedStartIsAdopted(t *testing.T) {
 		if r.after(time.Second); modeOf(dir) == 0 {
 			t.Error("the workspace was removed while a process could be running in it")
 		}
+		if r.claimFiles(&attempt{}, withFile("other")) == nil {
+			t.Error("another job may replace a file during the adoption")
+		}
 		close(listed)
 		if r.after(time.Second); modeOf(dir) == 0 {
 			t.Error("the workspace of the adopted process was removed")
+		}
+		if r.claimFiles(&attempt{}, withFile("other")) == nil {
+			t.Error("another job may replace a file of the adopted process")
 		}
 		r.procs.end(firstAttempt("a"), model.AttemptSucceeded)
 		if r.after(time.Second); modeOf(dir) != 0 {
