@@ -383,6 +383,9 @@ func whyKilled(reason string) string {
 
 // reconcileLoop reconciles what the node holds whenever something has changed.
 func (e *Executor) reconcileLoop(ctx context.Context) error {
+	alarm := newAlarm()
+	defer alarm.close()
+	var alarmAt model.Time
 	for ctx.Err() == nil {
 		woken, renewed := e.woken(), e.cfg.Lease.Renewed()
 		began := e.cfg.Clock.Mono()
@@ -394,6 +397,10 @@ func (e *Executor) reconcileLoop(ctx context.Context) error {
 		}
 		if rc.next != 0 {
 			rc.next = rc.next.Add(-rc.correction) // as the clock counts
+		}
+		if rc.next != 0 && rc.next != alarmAt {
+			alarmAt = rc.next
+			alarm.set(alarmAt.Sub(e.cfg.Clock.Now()))
 		}
 		e.wait(ctx, v, rc.next, woken, renewed)
 		e.throttle(ctx, ended, reconcileGap(time.Duration(ended-began)), rc.next)
