@@ -13,22 +13,27 @@ import (
 // TestGrowth: the leader's processor time in a small cluster and in a large one. It grows no more than
 // linearly if a follower costs no more in the large one. Jobs run at the same rate in both, so that the
 // leader makes plans.
-func TestGrowth(t *testing.T) { inTurns(t, 1, growth) }
+func TestGrowth(t *testing.T) {
+	t.Run("small", func(t *testing.T) {
+		together(t, 3, func(t *testing.T, b build) { growTo(t, b, founders) })
+	})
+	t.Run("large", func(t *testing.T) { // two large clusters at once would saturate the processors
+		inTurns(t, 1, func(t *testing.T, b build) { growTo(t, b, size(50, 4)) })
+	})
+}
 
-func growth(t *testing.T, b build) {
-	const few = 3
-	many, d := size(50, 4), time.Duration(size(15, 1))*time.Second
-	c := b.start(t, cluster.Options{Nodes: many, Found: few})
+// founders is the number of servers with which the clusters of TestGrowth begin.
+const founders = 3
+
+func growTo(t *testing.T, b build, servers int) {
+	c := b.start(t, cluster.Options{Nodes: servers, Found: founders})
 	task := fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"}
 	put(t, c.Client(0), specs(10, "tick", fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Jitter: fsm.Duration(time.Second)}, task))
-	small := leadersShare(t, c, few, d)
-	for _, n := range c.Nodes[few:] {
+	for _, n := range c.Nodes[founders:] {
 		n.Start()
 	}
-	large := leadersShare(t, c, many, d)
-	const name = "the leader of %d servers, 10 runs a second"
-	b.record(t, fmt.Sprintf(name, few), small, ofCore)
-	b.record(t, fmt.Sprintf(name, many), large, ofCore)
+	share := leadersShare(t, c, servers, time.Duration(size(15, 1))*time.Second)
+	b.record(t, fmt.Sprintf("the leader of %d servers, 10 runs a second", servers), share, ofCore)
 }
 
 // leadersShare waits for a cluster of so many nodes, and returns what its leader's agent then uses within

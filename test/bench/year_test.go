@@ -16,25 +16,31 @@ import (
 func TestYear(t *testing.T) {
 	year := fsmtest.Size{Jobs: size(10_000, 20), Days: 365, Runs: 7}
 	backup := largeBackup(t, year)
-	inTurns(t, 2, func(t *testing.T, b build) { restoreYear(t, b, year, backup) })
+	interleaved(t, 5, func(t *testing.T, b build) func(int) {
+		c := b.start(t, cluster.Options{Nodes: 1})
+		if _, err := c.Client(0).Restore(t.Context(), bytes.NewReader(backup), fsm.RestoreOptions{}); err != nil {
+			t.Fatal(err)
+		}
+		if full() {
+			awaitSnapshot(t, c.Nodes[0])
+		}
+		c.Nodes[0].Kill()
+		return func(round int) { restartYear(t, b, c, year, round) }
+	})
 }
 
-func restoreYear(t *testing.T, b build, year fsmtest.Size, backup []byte) {
-	c := b.start(t, cluster.Options{Nodes: 1})
+// restartYear starts the cluster's only node, measures it, and kills it again.
+func restartYear(t *testing.T, b build, c *cluster.Cluster, year fsmtest.Size, round int) {
 	n := c.Nodes[0]
-	if _, err := n.Client().Restore(t.Context(), bytes.NewReader(backup), fsm.RestoreOptions{}); err != nil {
-		t.Fatal(err)
-	}
-	if full() {
-		awaitSnapshot(t, n)
-	}
-	n.Kill()
 	ready := restart(t, c, n)
+	defer n.Kill()
+	name := fmt.Sprintf("%d outcomes and %d runs: ", year.Jobs*year.Days, year.Jobs*year.Runs)
+	b.recordTime(t, name+"restart", ready)
 	account, err := n.Client().Account(t.Context(), api.Selection{}, api.Period{})
 	if want := year.Jobs * year.Days; err != nil || account.Due != want {
 		t.Errorf("%d outcomes, want %d: %v", account.Due, want, err)
 	}
-	name := fmt.Sprintf("%d outcomes and %d runs: ", year.Jobs*year.Days, year.Jobs*year.Runs)
-	b.recordTime(t, name+"restart", ready)
-	b.record(t, name+"private memory of a server", privateAtRest(t, c.Nodes), mebibytes)
+	if round == 0 { // memory varies little, and takes long to settle
+		b.record(t, name+"private memory of a server", privateAtRest(t, c.Nodes), mebibytes)
+	}
 }
