@@ -15,17 +15,17 @@ import (
 // leader makes plans.
 func TestGrowth(t *testing.T) {
 	t.Run("small", func(t *testing.T) {
-		together(t, 3, func(t *testing.T, b build) { growTo(t, b, founders) })
+		together(t, 3, func(t *testing.T, b build) { measureLeader(t, b, founders) })
 	})
 	t.Run("large", func(t *testing.T) { // two large clusters at once would saturate the processors
-		inTurns(t, 1, func(t *testing.T, b build) { growTo(t, b, size(50, 4)) })
+		inTurns(t, 1, func(t *testing.T, b build) { measureLeader(t, b, size(50, 4)) })
 	})
 }
 
 // founders is the number of servers with which the clusters of TestGrowth begin.
 const founders = 3
 
-func growTo(t *testing.T, b build, servers int) {
+func measureLeader(t *testing.T, b build, servers int) {
 	c := b.start(t, cluster.Options{Nodes: servers, Found: founders})
 	task := fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"}
 	put(t, c.Client(0), specs(10, "tick", fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Jitter: fsm.Duration(time.Second)}, task))

@@ -40,7 +40,7 @@ func restartYear(t *testing.T, b build, c *cluster.Cluster, year fsmtest.Size, r
 	if want := year.Jobs * year.Days; err != nil || account.Due != want {
 		t.Errorf("%d outcomes, want %d: %v", account.Due, want, err)
 	}
-	if round == 0 { // memory varies little, and takes long to settle
+	if round < 3 { // memory varies little, and takes a long time to settle
 		b.record(t, name+"private memory of a server", privateAtRest(t, c.Nodes), mebibytes)
 	}
 }
