@@ -2,49 +2,97 @@ package executor
 
 import (
 	"slices"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
-	"golang.org/x/sys/unix"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-func TestAnAlarmWakesThePoller(t *testing.T) {
-	a := newAlarm()
-	defer a.close()
-	must(t, a.file.SetReadDeadline(time.Now().Add(time.Minute))) // fails unless the poller watches the file
-	a.set(time.Hour)
-	a.set(time.Millisecond)
-	_, err := a.file.Read(make([]byte, 8))
-	must(t, err)
+// manualAlarm is an alarm that the test rings, and a clock that the test can move ahead of Go's timers.
+type manualAlarm struct {
+	clock
+	ring       chan struct{}
+	due, ahead atomic.Int64
 }
 
-func TestAnAlarmIsNotInherited(t *testing.T) {
-	a := newAlarm()
-	defer a.close()
-	if flags, err := unix.FcntlInt(uintptr(a.fd), unix.F_GETFD, 0); err != nil || flags&unix.FD_CLOEXEC == 0 {
-		t.Errorf("flags = %#x, %v; want FD_CLOEXEC", flags, err)
+func (m *manualAlarm) Now() model.Time { return m.clock.Now().Add(model.Duration(m.ahead.Load())) }
+
+func (m *manualAlarm) After(d time.Duration) <-chan struct{} {
+	m.due.Store(time.Now().Add(d).UnixNano())
+	return m.ring
+}
+
+func TestTheAlarmStartsOnlyAttemptsThatAreDue(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig(t)
+		alarm := &manualAlarm{clock: r.clock, ring: make(chan struct{}, 1)}
+		r.cfg.Clock, r.cfg.Alarm = alarm, alarm
+		r.grant()
+		r.run()
+		defer r.end()
+		due := time.Now().Add(time.Second)
+		ref := r.fire(job{name: "punctual"})
+		r.after(500 * time.Millisecond)
+		if set := time.Unix(0, alarm.due.Load()); !set.Equal(due) {
+			t.Errorf("the alarm is set to %s, want %s", set, due)
+		}
+		wake(alarm.ring)
+		r.after(time.Until(due) - time.Millisecond)
+		if _, ok := r.procs.started(ref); ok {
+			t.Fatal("an early alarm started the attempt")
+		}
+		alarm.ahead.Store(int64(time.Millisecond))
+		wake(alarm.ring)
+		synctest.Wait()
+		if _, ok := r.procs.started(ref); !ok {
+			t.Error("the attempt waits for the Go timer although it is due")
+		}
+	})
+}
+
+func TestAKernelAlarmFollowsItsLatestSetting(t *testing.T) {
+	a, err := NewKernelAlarm()
+	must(t, err)
+	for range 3 {
+		a.After(time.Hour)
+		due := time.Now().Add(time.Millisecond)
+		select {
+		case <-a.After(time.Millisecond):
+			if early := time.Until(due); early > 0 {
+				t.Errorf("the alarm expired %s early", early)
+			}
+		case <-time.After(time.Minute):
+			t.Fatal("the alarm did not expire")
+		}
+	}
+	must(t, a.Close())
+	if a.After(time.Second) != nil {
+		t.Error("a closed alarm can be set")
 	}
 }
 
-// BenchmarkAlarm reports the median delay of a timer with and without an alarm. If the two are equal, the runtime no
-// longer needs the alarm.
+// BenchmarkAlarm reports the median delays of a kernel alarm and of a Go timer.
 func BenchmarkAlarm(b *testing.B) {
-	a := newAlarm()
-	defer a.close()
-	var with, without []time.Duration
+	a, err := NewKernelAlarm()
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer a.Close()
+	var alarm, timer []time.Duration
 	for i := 0; b.Loop(); i++ {
 		d := time.Millisecond + time.Duration(i%10)*100*time.Microsecond
-		with, without = append(with, timerDelay(a, d)), append(without, timerDelay(alarm{}, d))
+		alarm, timer = append(alarm, delayOf(a.After, d)), append(timer, delayOf(time.After, d))
 	}
-	for unit, delays := range map[string][]time.Duration{"µs-with": with, "µs-without": without} {
+	for unit, delays := range map[string][]time.Duration{"alarm-µs": alarm, "timer-µs": timer} {
 		slices.Sort(delays)
 		b.ReportMetric(float64(delays[len(delays)/2].Microseconds()), unit)
 	}
 }
 
-func timerDelay(a alarm, d time.Duration) time.Duration {
+func delayOf[T any](after func(time.Duration) <-chan T, d time.Duration) time.Duration {
 	due := time.Now().Add(d)
-	a.set(d)
-	<-time.After(time.Until(due))
+	<-after(d)
 	return time.Since(due)
 }

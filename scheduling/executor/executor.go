@@ -41,6 +41,8 @@ type Config struct {
 	NodeID      string
 	NodeName    string
 	Incarnation uint64
+	// Alarm, which may be nil, makes starts more punctual.
+	Alarm Alarm
 	// Capacity is the weight that may run at once.
 	Capacity int
 	// JobUser is as whom processes run whose job names no user; empty means as the agent.
@@ -383,9 +385,6 @@ func whyKilled(reason string) string {
 
 // reconcileLoop reconciles what the node holds whenever something has changed.
 func (e *Executor) reconcileLoop(ctx context.Context) error {
-	alarm := newAlarm()
-	defer alarm.close()
-	var alarmAt model.Time
 	for ctx.Err() == nil {
 		woken, renewed := e.woken(), e.cfg.Lease.Renewed()
 		began := e.cfg.Clock.Mono()
@@ -398,12 +397,12 @@ func (e *Executor) reconcileLoop(ctx context.Context) error {
 		if rc.next != 0 {
 			rc.next = rc.next.Add(-rc.correction) // as the clock counts
 		}
-		if rc.next != 0 && rc.next != alarmAt {
-			alarmAt = rc.next
-			alarm.set(alarmAt.Sub(e.cfg.Clock.Now()))
+		var due <-chan struct{}
+		if rc.next != 0 && e.cfg.Alarm != nil {
+			due = e.cfg.Alarm.After(rc.next.Sub(e.cfg.Clock.Now()))
 		}
-		e.wait(ctx, v, rc.next, woken, renewed)
-		e.throttle(ctx, ended, reconcileGap(time.Duration(ended-began)), rc.next)
+		e.wait(ctx, v, rc.next, woken, renewed, due)
+		e.throttle(ctx, ended, reconcileGap(time.Duration(ended-began)), rc.next, due)
 	}
 	return nil
 }
@@ -417,7 +416,7 @@ func reconcileGap(took time.Duration) time.Duration {
 }
 
 // throttle waits until a gap lies behind the last reconcile, or the next start is due.
-func (e *Executor) throttle(ctx context.Context, since int64, gap time.Duration, next model.Time) {
+func (e *Executor) throttle(ctx context.Context, since int64, gap time.Duration, next model.Time, due <-chan struct{}) {
 	gap -= time.Duration(e.cfg.Clock.Mono() - since)
 	if next != 0 {
 		gap = min(gap, next.Sub(e.cfg.Clock.Now()))
@@ -427,6 +426,7 @@ func (e *Executor) throttle(ctx context.Context, since int64, gap time.Duration,
 	}
 	select {
 	case <-ctx.Done():
+	case <-due:
 	case <-time.After(gap):
 	}
 }

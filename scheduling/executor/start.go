@@ -198,7 +198,8 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 }
 
 // adoptRepeated handles a repeated start. It adopts the process manager's existing attempt, gives it the workspace and
-// files of attempt a, and removes attempt a from e.adopting.
+// files of attempt a, and removes attempt a from e.adopting. It needs no retry, because listing the attempts fails
+// only when the agent is stopping or has lost its supervisor.
 func (e *Executor) adoptRepeated(ctx context.Context, ref model.AttemptRef, a *attempt) {
 	if err := e.adopt(ctx); err != nil && ctx.Err() == nil {
 		e.cfg.Logger.Error("cannot learn the outcome of an attempt", "attempt", ref, "error", err)

@@ -83,6 +83,8 @@ type Seams struct {
 	DevKeys *clusterkey.Ring
 	// Processes replaces the process manager.
 	Processes func(onEnd func(proc.Result)) (Processes, error)
+	// Alarm makes starts more punctual. It is nil where time is simulated.
+	Alarm executor.Alarm
 	// KeepProcesses: Stop leaves the processes to the next agent.
 	KeepProcesses bool
 	// Hardware identifies the machine of a worker across reboots; empty means that nothing does.

@@ -116,7 +116,7 @@ func (r *runner) openExecutor(ctx context.Context, self *model.Node, cfg executo
 	}
 	cfg.State, cfg.Processes, cfg.Logger = r.state, r.processes, r.log.Slog()
 	cfg.NodeID, cfg.NodeName, cfg.Incarnation, cfg.Capacity, cfg.JobUser = self.ID, self.Name, self.Incarnation, self.Capacity, r.cfg.JobUser
-	cfg.PullEnv = r.cfg.ProxyEnv()
+	cfg.PullEnv, cfg.Alarm = r.cfg.ProxyEnv(), r.seams.Alarm
 	cfg.OutputDir, cfg.OutputMaxAge, cfg.OutputMaxBytes = r.cfg.OutputDir(), r.cfg.OutputMaxAge, r.cfg.OutputMaxSize
 	cfg.ItemsDir = cmp.Or(r.seams.ItemsDir, "/dev/shm")
 	cfg.WorkspaceDir, cfg.OutputEnded = r.cfg.Workspaces(), r.outputEnded

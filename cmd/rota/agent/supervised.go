@@ -17,6 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/gctuner"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
+	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -62,6 +63,12 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 			client.Deliver(onEnd)
 			return client, nil
 		},
+	}
+	if alarm, err := executor.NewKernelAlarm(); err != nil {
+		logger.Warn("cannot create a precise timer; jobs may start a millisecond later", "error", err)
+	} else {
+		defer alarm.Close()
+		seams.Alarm = alarm
 	}
 	if cfg.Worker {
 		seams.Hardware = datadir.Hardware(os.DirFS("/sys"))
