@@ -18,7 +18,7 @@ const (
 	maxDecisions = 512
 	// gather is how much further than the horizon a pass looks, so that fires
 	// close to each other share an entry.
-	gather = 200 * time.Millisecond
+	gather = 300 * time.Millisecond
 	// brokenPause is how long a schedule that cannot be evaluated is left alone.
 	brokenPause = time.Minute
 	// maxPostponed is past how many postponed cursors the past ones are dropped.
