@@ -26,6 +26,8 @@ type Cluster struct {
 	last     lookedUp
 	regions  map[string]bool
 	rankings map[requestClass]*classRankings
+	// lastTask is the entry of tasks that was used last. Rating the nodes for one request needs it for every node.
+	lastTask *taskLoad
 	// quarantined caches quarantinedNodes.
 	quarantined map[*model.Quarantine]map[string]bool
 	// newWorkspaces has, by run ID, the nodes that placements in this snapshot have chosen for workspaces.

@@ -89,3 +89,17 @@ func TestTasksShareTheRulesOfTheirJob(t *testing.T) {
 		t.Error("versions share their rules")
 	}
 }
+
+func TestMaxPerNodeCountsEachTaskSeparately(t *testing.T) {
+	spec := fsmtest.Spec("a")
+	spec.Tasks[0].MaxPerNode = 1
+	c, rules := farm(100), compileRules(&spec, &spec.Tasks[0])
+	for _, want := range []bool{true, false} {
+		for _, key := range []taskKey{{fsmtest.Key("a"), "x"}, {fsmtest.Key("a"), "y"}, {fsmtest.Key("b"), "y"}} {
+			r := &Request{Job: key.job, Ref: model.AttemptRef{Task: key.task}, Rules: rules, Weight: 1, Start: noon}
+			if placed := c.Place(r) != nil; placed != want {
+				t.Errorf("task %s of %s: placed = %t, want %t", key.task, key.job, placed, want)
+			}
+		}
+	}
+}

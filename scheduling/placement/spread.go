@@ -15,6 +15,7 @@ type taskKey struct {
 // taskLoad is where the attempts of a task are: of all its job's runs, so that
 // runs that overlap count as one.
 type taskLoad struct {
+	key    taskKey
 	onNode []int          // by the place of the node in the snapshot
 	held   map[string]int // by the node's ID, whether it is in the snapshot or not
 	// spreads are by what is asked: versions of a job may spread over different
@@ -31,13 +32,20 @@ type spreadLoad struct {
 	least     int
 }
 
-// taskLoad counts a task's attempts, the first time that it is asked for.
+// taskLoad returns where the attempts of a request's task are.
 func (c *Cluster) taskLoad(r *Request) *taskLoad {
-	key := taskKey{r.Job, r.Ref.Task}
+	if key := (taskKey{r.Job, r.Ref.Task}); c.lastTask == nil || c.lastTask.key != key {
+		c.lastTask = c.countTask(key)
+	}
+	return c.lastTask
+}
+
+// countTask counts a task's attempts, the first time that it is asked for.
+func (c *Cluster) countTask(key taskKey) *taskLoad {
 	if l := c.tasks[key]; l != nil {
 		return l
 	}
-	l := &taskLoad{onNode: make([]int, len(c.nodes)), held: c.attemptsOf(key), spreads: map[*Rules][]spreadLoad{}}
+	l := &taskLoad{key: key, onNode: make([]int, len(c.nodes)), held: c.attemptsOf(key), spreads: map[*Rules][]spreadLoad{}}
 	c.tasks[key] = l
 	for id, n := range l.held {
 		if cand := c.byID[id]; cand != nil {
