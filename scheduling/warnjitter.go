@@ -1,0 +1,97 @@
+package scheduling
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
+)
+
+// maxJitterTimes bounds the times of one schedule that are examined after a change of its jitter.
+const maxJitterTimes = 100
+
+// jitterWarnings reports a run that a change of jitter repeats or loses by moving its time across the present. The
+// amount of a jitter is a hash, so users cannot see this in their files, as they can for a change of cron.
+func jitterWarnings(v *fsm.View, key model.JobKey, before, after []model.Schedule, now time.Time) (warnings []string) {
+	hasJitter := func(s model.Schedule) bool { return s.Jitter != 0 }
+	if !slices.ContainsFunc(before, hasJitter) && !slices.ContainsFunc(after, hasJitter) {
+		return nil
+	}
+	for i, j := range predecessors(before, after) {
+		if j < 0 || before[j].Jitter == after[i].Jitter {
+			continue
+		}
+		old, oldErr := cronspec.Compile(key, &before[j])
+		next, nextErr := cronspec.Compile(key, &after[i])
+		if oldErr != nil || nextErr != nil {
+			continue
+		}
+		change := jitterChange{view: v, job: key, old: old, next: next, shift: next.Offset() - old.Offset(), now: now}
+		if t, ok := change.repeated(); ok {
+			warnings = append(warnings, change.describe(t)+", so it runs again although it already has a run")
+		} else if t, ok := change.lost(); ok {
+			warnings = append(warnings, change.describe(t)+`, which has passed, so it does not run: start it with "rota backfill --again"`)
+		}
+	}
+	return warnings
+}
+
+// jitterChange is the replacement of a schedule by one whose times are later by shift, which may be negative.
+type jitterChange struct {
+	view      *fsm.View
+	job       model.JobKey
+	old, next *cron.Schedule
+	shift     time.Duration
+	now       time.Time
+}
+
+// repeated returns the latest time of the old schedule that has a run and moves into the future.
+func (c jitterChange) repeated() (time.Time, bool) {
+	until := c.now
+	for range maxJitterTimes {
+		t, ok, err := c.old.Latest(c.now.Add(-c.shift), until)
+		if !ok || err != nil {
+			break
+		}
+		if f := c.view.Fire(c.job, model.At(t)); f != nil && f.RunID != "" && c.staysDue(t) {
+			return t, true
+		}
+		until = t.Add(-1)
+	}
+	return time.Time{}, false
+}
+
+// lost returns the first time of the old schedule that is still expected to run and moves into the past.
+func (c jitterChange) lost() (time.Time, bool) {
+	if job := c.view.Job(c.job); job == nil || job.Idle() {
+		return time.Time{}, false
+	}
+	after := c.now
+	for range maxJitterTimes {
+		t, ok, err := c.old.NextRun(after)
+		if !ok || err != nil || t.Add(c.shift).After(c.now) {
+			break
+		}
+		if c.staysDue(t) {
+			return t, true
+		}
+		after = t
+	}
+	return time.Time{}, false
+}
+
+// staysDue reports whether the new schedule asks for a run for a time of the old one.
+func (c jitterChange) staysDue(t time.Time) bool {
+	moved := t.Add(c.shift)
+	due, ok, err := c.next.Next(moved.Add(-1))
+	return ok && err == nil && due.Equal(moved) && !c.next.Skipped(moved)
+}
+
+func (c jitterChange) describe(t time.Time) string {
+	return fmt.Sprintf("job %s: the change of jitter moves the time %s to %s",
+		c.job, t.UTC().Format(time.RFC3339Nano), t.Add(c.shift).UTC().Format(time.RFC3339Nano))
+}

@@ -1,0 +1,47 @@
+package scheduling
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
+)
+
+func TestAChangeOfJitterWarnsOfARepeatedOrLostRun(t *testing.T) {
+	const hour = model.Duration(time.Hour)
+	plain, delayed := model.Schedule{Cron: "0 9 * * *"}, model.Schedule{Cron: "0 9 * * *", Jitter: hour}
+	nine, offset := january("01 09:00:00"), model.Duration(cronspec.Offset(fsmtest.Key("pay"), hour))
+	between := nine.Add(offset / 2)
+	for name, tc := range map[string]struct {
+		before, after    model.Schedule
+		created, changed model.Time
+		want             string
+	}{
+		"added between the times":    {plain, delayed, 0, between, "runs again"},
+		"added to a period":          {model.Schedule{Every: hour}, model.Schedule{Every: hour, Jitter: hour}, 0, between, "runs again"},
+		"added before both times":    {plain, delayed, 0, nine.Add(-hour), ""},
+		"added after both times":     {plain, delayed, 0, nine.Add(hour), ""},
+		"added before the first run": {plain, delayed, nine.Add(offset / 4), between, ""},
+		"added with another cron":    {plain, model.Schedule{Cron: "0 12 * * *", Jitter: hour}, 0, between, ""},
+		"removed between the times":  {delayed, plain, 0, between, "to 2000-01-01T09:00:00Z, which has passed"},
+		"removed before both times":  {delayed, plain, 0, nine.Add(-hour), ""},
+		"removed after both times":   {delayed, plain, 0, nine.Add(hour), ""},
+		"unchanged":                  {delayed, delayed, 0, between, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			bubble(t, func(w *world) {
+				o := newOffice(w)
+				o.until(tc.created)
+				o.edit(tc.before)
+				o.until(tc.changed)
+				got := strings.Join(o.edit(tc.after), "\n")
+				if !strings.Contains(got, tc.want) || tc.want == "" && got != "" {
+					w.t.Errorf("warnings = %q, want %q", got, tc.want)
+				}
+			})
+		})
+	}
+}
