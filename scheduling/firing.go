@@ -17,7 +17,7 @@ const (
 	// maxDecisions bounds one entry of the log.
 	maxDecisions = 512
 	// gather is how much further than the horizon a pass looks, so that fires
-	// close to each other share an entry. It must stay below 500 ms, or fires would be committed on
+	// close to each other share an entry. It must stay below 500 ms, or fires could be committed on
 	// whole seconds, which Timing.Horizon avoids.
 	gather = 300 * time.Millisecond
 	// brokenPause is how long a schedule that cannot be evaluated is left alone.

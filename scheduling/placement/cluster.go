@@ -26,7 +26,7 @@ type Cluster struct {
 	last     lookedUp
 	regions  map[string]bool
 	rankings map[requestClass]*classRankings
-	// lastTask is the entry of tasks that was used last. Rating the nodes for one request needs it for every node.
+	// lastTask caches the most recently used entry of tasks, to avoid a map lookup for each node.
 	lastTask *taskLoad
 	// quarantined caches quarantinedNodes.
 	quarantined map[*model.Quarantine]map[string]bool

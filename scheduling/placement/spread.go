@@ -40,7 +40,7 @@ func (c *Cluster) taskLoad(r *Request) *taskLoad {
 	return c.lastTask
 }
 
-// countTask counts a task's attempts, the first time that it is asked for.
+// countTask returns a task's load, which it computes on first use.
 func (c *Cluster) countTask(key taskKey) *taskLoad {
 	if l := c.tasks[key]; l != nil {
 		return l

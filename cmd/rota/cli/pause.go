@@ -24,7 +24,7 @@ start after the job is resumed.
 The command returns once it is certain that nothing more will start. That requires a response
 from each node that has been given a run of the job.
 
-The scheduled times of a paused job are recorded as skipped. This includes the next 5.5 seconds,
+The scheduled times of a paused job are recorded as skipped. This includes the next 6 seconds,
 which were committed in advance, even if you resume the job immediately.
 
 --all pauses the jobs of every namespace, and --namespace pauses the jobs of one namespace.
