@@ -32,9 +32,9 @@ func jitterWarnings(v *fsm.View, key model.JobKey, before, after []model.Schedul
 		}
 		change := jitterChange{view: v, job: key, old: old, next: next, shift: next.Offset() - old.Offset(), now: now}
 		if t, ok := change.repeated(); ok {
-			warnings = append(warnings, change.describe(t)+", so it runs again although it already has a run")
+			warnings = append(warnings, change.describe(t)+", so it is due again although it already has a run")
 		} else if t, ok := change.lost(); ok {
-			warnings = append(warnings, change.describe(t)+`, which has passed, so it does not run: start it with "rota backfill --again"`)
+			warnings = append(warnings, change.describe(t)+", which has passed, so it does not run: "+change.remedy(t))
 		}
 	}
 	return warnings
@@ -76,7 +76,8 @@ func (c jitterChange) lost() (time.Time, bool) {
 		if !ok || err != nil || t.Add(c.shift).After(c.now) {
 			break
 		}
-		if c.staysDue(t) {
+		// If the change undoes an earlier one, the new time may already have an outcome.
+		if moved := model.At(t.Add(c.shift)); c.staysDue(t) && c.view.Fire(c.job, moved) == nil && c.view.Backfill(c.job, moved) == nil {
 			return t, true
 		}
 		after = t
@@ -94,4 +95,11 @@ func (c jitterChange) staysDue(t time.Time) bool {
 func (c jitterChange) describe(t time.Time) string {
 	return fmt.Sprintf("job %s: the change of jitter moves the time %s to %s",
 		c.job, t.UTC().Format(time.RFC3339Nano), t.Add(c.shift).UTC().Format(time.RFC3339Nano))
+}
+
+// remedy explains how to run a lost time, and no other.
+func (c jitterChange) remedy(t time.Time) string {
+	from := t.Add(c.shift).UTC()
+	return fmt.Sprintf(`after the change, start it with "rota backfill %s --again --from %s --to %s"`,
+		c.job, from.Format(time.RFC3339Nano), from.Add(time.Millisecond).Format(time.RFC3339Nano))
 }

@@ -20,13 +20,13 @@ func TestAChangeOfJitterWarnsOfARepeatedOrLostRun(t *testing.T) {
 		created, changed model.Time
 		want             string
 	}{
-		"added between the times":    {plain, delayed, 0, between, "runs again"},
-		"added to a period":          {model.Schedule{Every: hour}, model.Schedule{Every: hour, Jitter: hour}, 0, between, "runs again"},
+		"added between the times":    {plain, delayed, 0, between, "is due again"},
+		"added to a period":          {model.Schedule{Every: hour}, model.Schedule{Every: hour, Jitter: hour}, 0, between, "is due again"},
 		"added before both times":    {plain, delayed, 0, nine.Add(-hour), ""},
 		"added after both times":     {plain, delayed, 0, nine.Add(hour), ""},
 		"added before the first run": {plain, delayed, nine.Add(offset / 4), between, ""},
 		"added with another cron":    {plain, model.Schedule{Cron: "0 12 * * *", Jitter: hour}, 0, between, ""},
-		"removed between the times":  {delayed, plain, 0, between, "to 2000-01-01T09:00:00Z, which has passed"},
+		"removed between the times":  {delayed, plain, 0, between, "--again --from 2000-01-01T09:00:00Z --to 2000-01-01T09:00:00.001Z"},
 		"removed before both times":  {delayed, plain, 0, nine.Add(-hour), ""},
 		"removed after both times":   {delayed, plain, 0, nine.Add(hour), ""},
 		"unchanged":                  {delayed, delayed, 0, between, ""},
@@ -42,6 +42,20 @@ func TestAChangeOfJitterWarnsOfARepeatedOrLostRun(t *testing.T) {
 					w.t.Errorf("warnings = %q, want %q", got, tc.want)
 				}
 			})
+		})
+	}
+}
+
+func TestUndoingAChangeOfJitterGivesNoWarning(t *testing.T) {
+	plain, delayed := model.Schedule{Cron: "0 9 * * *"}, model.Schedule{Cron: "0 9 * * *", Jitter: model.Duration(time.Hour)}
+	for _, schedules := range [][2]model.Schedule{{plain, delayed}, {delayed, plain}} {
+		bubble(t, func(w *world) {
+			o := newOffice(w)
+			o.edit(schedules[0])
+			o.until(january("01 09:00:01"))
+			if changed, undone := o.edit(schedules[1]), o.edit(schedules[0]); len(changed) != 1 || len(undone) != 0 {
+				w.t.Errorf("warnings = %q and then %q, want one and then none", changed, undone)
+			}
 		})
 	}
 }
