@@ -21,6 +21,7 @@ func jitterWarnings(v *fsm.View, key model.JobKey, before, after []model.Schedul
 	if !slices.ContainsFunc(before, hasJitter) && !slices.ContainsFunc(after, hasJitter) {
 		return nil
 	}
+	var offsets map[time.Duration][]uint64
 	for i, j := range predecessors(before, after) {
 		if j < 0 || before[j].Jitter == after[i].Jitter {
 			continue
@@ -30,7 +31,10 @@ func jitterWarnings(v *fsm.View, key model.JobKey, before, after []model.Schedul
 		if oldErr != nil || nextErr != nil {
 			continue
 		}
-		change := jitterChange{view: v, job: key, old: old, next: next, shift: next.Offset() - old.Offset(), now: now}
+		if offsets == nil {
+			offsets = jitterOffsets(v, key)
+		}
+		change := jitterChange{view: v, job: key, old: old, next: next, shift: next.Offset() - old.Offset(), now: now, offsets: offsets}
 		if t, ok := change.repeated(); ok {
 			warnings = append(warnings, change.describe(t)+", so it is due again although it already has a run")
 		} else if t, ok := change.lost(); ok {
@@ -40,6 +44,19 @@ func jitterWarnings(v *fsm.View, key model.JobKey, before, after []model.Schedul
 	return warnings
 }
 
+// jitterOffsets returns the amounts by which jitter has delayed a job, each with the kept versions that used it.
+func jitterOffsets(v *fsm.View, key model.JobKey) map[time.Duration][]uint64 {
+	offsets := map[time.Duration][]uint64{}
+	for version := range v.Versions(key) {
+		schedules := version.Spec().Schedules
+		for i := range schedules {
+			offset := cronspec.Offset(key, schedules[i].Jitter)
+			offsets[offset] = append(offsets[offset], version.Version)
+		}
+	}
+	return offsets
+}
+
 // jitterChange is the replacement of a schedule by one whose times are later by shift, which may be negative.
 type jitterChange struct {
 	view      *fsm.View
@@ -47,6 +64,21 @@ type jitterChange struct {
 	old, next *cron.Schedule
 	shift     time.Duration
 	now       time.Time
+	offsets   map[time.Duration][]uint64 // see jitterOffsets
+}
+
+// hasRun reports whether a time of the old schedule has a past run or a backfill, with any jitter that the job has had.
+func (c jitterChange) hasRun(t time.Time) bool {
+	for offset, versions := range c.offsets {
+		at := model.At(t.Add(offset - c.old.Offset()))
+		if b := c.view.Backfill(c.job, at); b != nil && time.Duration(b.Jitter) == offset {
+			return true
+		}
+		if f := c.view.Fire(c.job, at); f != nil && f.RunID != "" && at <= model.At(c.now) && slices.Contains(versions, f.Version) {
+			return true
+		}
+	}
+	return false
 }
 
 // repeated returns the latest time of the old schedule that has a run and moves into the future.
@@ -57,7 +89,7 @@ func (c jitterChange) repeated() (time.Time, bool) {
 		if !ok || err != nil {
 			break
 		}
-		if f := c.view.Fire(c.job, model.At(t)); f != nil && f.RunID != "" && c.staysDue(t) {
+		if c.staysDue(t) && c.hasRun(t) {
 			return t, true
 		}
 		until = t.Add(-1)
@@ -76,8 +108,7 @@ func (c jitterChange) lost() (time.Time, bool) {
 		if !ok || err != nil || t.Add(c.shift).After(c.now) {
 			break
 		}
-		// If the change undoes an earlier one, the new time may already have an outcome.
-		if moved := model.At(t.Add(c.shift)); c.staysDue(t) && c.view.Fire(c.job, moved) == nil && c.view.Backfill(c.job, moved) == nil {
+		if c.staysDue(t) && !c.hasRun(t) {
 			return t, true
 		}
 		after = t

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
@@ -58,4 +59,36 @@ func TestUndoingAChangeOfJitterGivesNoWarning(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestASecondChangeOfJitterFindsTheRunOfAnEarlierVersion(t *testing.T) {
+	nine := func(jitter time.Duration) model.Schedule {
+		return model.Schedule{Cron: "0 9 * * *", Jitter: model.Duration(jitter)}
+	}
+	bubble(t, func(w *world) {
+		o := newOffice(w)
+		o.edit(nine(0))
+		o.until(january("01 09:00:02"))
+		for _, step := range []struct {
+			jitter time.Duration
+			want   int
+		}{{time.Hour, 1}, {time.Second, 0}, {time.Hour, 1}} {
+			if got := o.edit(nine(step.jitter)); len(got) != step.want {
+				w.t.Errorf("jitter %s: warnings = %q, want %d", step.jitter, got, step.want)
+			}
+		}
+	})
+}
+
+func TestAChangeOfJitterWarnsOfABackfilledTime(t *testing.T) {
+	bubble(t, func(w *world) {
+		o := newOffice(w)
+		o.until(january("01 09:00:01"))
+		o.edit(model.Schedule{Cron: "0 9 * * *"})
+		job := fsm.BackfillJob{Job: key("pay"), Times: []fsm.BackfillTime{{Time: january("01 09:00:00")}}}
+		o.apply(model.OpQueueBackfills, fsm.QueueBackfills{At: o.now(), Trigger: model.TriggerBackfill, Jobs: []fsm.BackfillJob{job}})
+		if got := o.edit(model.Schedule{Cron: "0 9 * * *", Jitter: model.Duration(time.Hour)}); len(got) != 1 {
+			w.t.Errorf("warnings = %q, want one", got)
+		}
+	})
 }
