@@ -69,6 +69,9 @@ type jitterChange struct {
 
 // hasRun reports whether a time of the old schedule has a past run or a backfill, with any jitter that the job has had.
 func (c jitterChange) hasRun(t time.Time) bool {
+	if f := c.view.Fire(c.job, model.At(t)); f != nil && f.RunID != "" && !t.After(c.now) {
+		return true // even if its version is no longer kept
+	}
 	for offset, versions := range c.offsets {
 		at := model.At(t.Add(offset - c.old.Offset()))
 		if b := c.view.Backfill(c.job, at); b != nil && time.Duration(b.Jitter) == offset {
@@ -108,7 +111,9 @@ func (c jitterChange) lost() (time.Time, bool) {
 		if !ok || err != nil || t.Add(c.shift).After(c.now) {
 			break
 		}
-		if c.staysDue(t) && !c.hasRun(t) {
+		moved := model.At(t.Add(c.shift))
+		recorded := c.view.Fire(c.job, moved) != nil || c.view.Backfill(c.job, moved) != nil
+		if c.staysDue(t) && !recorded && !c.hasRun(t) {
 			return t, true
 		}
 		after = t

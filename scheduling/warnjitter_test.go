@@ -92,3 +92,17 @@ func TestAChangeOfJitterWarnsOfABackfilledTime(t *testing.T) {
 		}
 	})
 }
+
+func TestUndoingAChangeOfJitterLeavesASkippedTimeAlone(t *testing.T) {
+	bubble(t, func(w *world) {
+		o, plain := newOffice(w), model.Schedule{Cron: "0 9 * * *"}
+		o.edit(plain)
+		o.pause(true)
+		o.until(january("01 09:00:02"))
+		o.pause(false)
+		o.edit(model.Schedule{Cron: "0 9 * * *", Jitter: model.Duration(time.Hour)})
+		if got := o.edit(plain); len(got) != 0 {
+			w.t.Errorf("warnings = %q, want none", got)
+		}
+	})
+}
