@@ -21,7 +21,7 @@ func jitterWarnings(v *fsm.View, key model.JobKey, before, after []model.Schedul
 	if !slices.ContainsFunc(before, hasJitter) && !slices.ContainsFunc(after, hasJitter) {
 		return nil
 	}
-	var offsets map[time.Duration][]uint64
+	var offsets []versionsByOffset
 	for i, j := range predecessors(before, after) {
 		if j < 0 || before[j].Jitter == after[i].Jitter {
 			continue
@@ -32,9 +32,9 @@ func jitterWarnings(v *fsm.View, key model.JobKey, before, after []model.Schedul
 			continue
 		}
 		if offsets == nil {
-			offsets = jitterOffsets(v, key)
+			offsets = jitterOffsets(v, key, before)
 		}
-		change := jitterChange{view: v, job: key, old: old, next: next, shift: next.Offset() - old.Offset(), now: now, offsets: offsets}
+		change := jitterChange{view: v, job: key, old: old, next: next, shift: next.Offset() - old.Offset(), now: now, offsets: offsets[j]}
 		if t, ok := change.repeated(); ok {
 			warnings = append(warnings, change.describe(t)+", so it is due again although it already has a run")
 		} else if t, ok := change.lost(); ok {
@@ -44,14 +44,22 @@ func jitterWarnings(v *fsm.View, key model.JobKey, before, after []model.Schedul
 	return warnings
 }
 
-// jitterOffsets returns the amounts by which jitter has delayed a job, each with the kept versions that used it.
-func jitterOffsets(v *fsm.View, key model.JobKey) map[time.Duration][]uint64 {
-	offsets := map[time.Duration][]uint64{}
+// versionsByOffset maps the amounts by which jitter has delayed one schedule to the kept versions that used them.
+type versionsByOffset map[time.Duration][]uint64
+
+// jitterOffsets returns the offsets that each of a job's current schedules has had.
+func jitterOffsets(v *fsm.View, key model.JobKey, current []model.Schedule) []versionsByOffset {
+	offsets := make([]versionsByOffset, len(current))
+	for i := range offsets {
+		offsets[i] = versionsByOffset{}
+	}
 	for version := range v.Versions(key) {
 		schedules := version.Spec().Schedules
-		for i := range schedules {
-			offset := cronspec.Offset(key, schedules[i].Jitter)
-			offsets[offset] = append(offsets[offset], version.Version)
+		for i, j := range predecessors(schedules, current) {
+			if j >= 0 {
+				offset := cronspec.Offset(key, schedules[j].Jitter)
+				offsets[i][offset] = append(offsets[i][offset], version.Version)
+			}
 		}
 	}
 	return offsets
@@ -64,10 +72,10 @@ type jitterChange struct {
 	old, next *cron.Schedule
 	shift     time.Duration
 	now       time.Time
-	offsets   map[time.Duration][]uint64 // see jitterOffsets
+	offsets   versionsByOffset
 }
 
-// hasRun reports whether a time of the old schedule has a past run or a backfill, with any jitter that the job has had.
+// hasRun reports whether a time of the old schedule has a past run or a backfill, with any jitter that it has had.
 func (c jitterChange) hasRun(t time.Time) bool {
 	if f := c.view.Fire(c.job, model.At(t)); f != nil && f.RunID != "" && !t.After(c.now) {
 		return true // even if its version is no longer kept
