@@ -1,7 +1,6 @@
 package scheduling
 
 import (
-	"bytes"
 	"fmt"
 	"slices"
 	"time"
@@ -35,7 +34,7 @@ func PinMovedTimes(v *fsm.View, job *model.PutJob, at model.Time) (warnings []st
 		if j < 0 {
 			continue
 		}
-		if v.Job(key) != nil && sameSchedule(before[j], schedules[i], func(*model.Schedule) {}) {
+		if v.Job(key) != nil && encodeWithoutPins(before[j]) == encodeWithoutPins(schedules[i]) {
 			pinned[i].Pins = before[j].Pins // applying a file again must not make a new version
 			continue
 		}
@@ -83,23 +82,32 @@ func predecessors(before, after []model.Schedule) []int {
 		func(s *model.Schedule) { *s = model.Schedule{OnlyOn: s.OnlyOn} },
 		func(s *model.Schedule) { *s = model.Schedule{} },
 	} {
-		for i := range after {
-			for j := 0; j < len(before) && found[i] < 0; j++ {
-				if !taken[j] && sameSchedule(before[j], after[i], ignore) {
-					found[i], taken[j] = j, true
-				}
+		unpaired := map[string][]int{}
+		for j, s := range before {
+			if !taken[j] {
+				ignore(&s)
+				key := encodeWithoutPins(s)
+				unpaired[key] = append(unpaired[key], j)
+			}
+		}
+		for i, s := range after {
+			if found[i] >= 0 {
+				continue
+			}
+			ignore(&s)
+			key := encodeWithoutPins(s)
+			if same := unpaired[key]; len(same) > 0 {
+				found[i], taken[same[0]], unpaired[key] = same[0], true, same[1:]
 			}
 		}
 	}
 	return found
 }
 
-// sameSchedule compares two schedules without their pins, and without the attributes that ignore clears.
-func sameSchedule(a, b model.Schedule, ignore func(*model.Schedule)) bool {
-	a.Pins, b.Pins = nil, nil
-	ignore(&a)
-	ignore(&b)
-	return bytes.Equal(model.Marshal(&a), model.Marshal(&b))
+// encodeWithoutPins returns a string that is equal for schedules that differ at most in their pins.
+func encodeWithoutPins(s model.Schedule) string {
+	s.Pins = nil
+	return string(model.Marshal(&s))
 }
 
 // historyOf describes what has become of the times of one schedule of a job's latest version.
