@@ -15,7 +15,7 @@ import (
 const maxJitterTimes = 100
 
 // jitterWarnings reports a run that a change of jitter repeats or loses by moving its time across the present. The
-// amount of a jitter is a hash, so users cannot see this in their files, as they can for a change of cron.
+// amount of a jitter is a hash, so users cannot see this in their files (ADR 0112).
 func jitterWarnings(v *fsm.View, key model.JobKey, before, after []model.Schedule, now time.Time) (warnings []string) {
 	hasJitter := func(s model.Schedule) bool { return s.Jitter != 0 }
 	if !slices.ContainsFunc(before, hasJitter) && !slices.ContainsFunc(after, hasJitter) {
@@ -75,10 +75,10 @@ type jitterChange struct {
 	offsets   versionsByOffset
 }
 
-// hasRun reports whether a time of the old schedule has a past run or a backfill, with any jitter that it has had.
+// hasRun reports whether a time of the old schedule has a past run or a backfill, with any of its offsets.
 func (c jitterChange) hasRun(t time.Time) bool {
 	if f := c.view.Fire(c.job, model.At(t)); f != nil && f.RunID != "" && !t.After(c.now) {
-		return true // even if its version is no longer kept
+		return true // even if its version is no longer kept, or another schedule shares the fire
 	}
 	for offset, versions := range c.offsets {
 		at := model.At(t.Add(offset - c.old.Offset()))
@@ -119,14 +119,22 @@ func (c jitterChange) lost() (time.Time, bool) {
 		if !ok || err != nil || t.Add(c.shift).After(c.now) {
 			break
 		}
-		moved := model.At(t.Add(c.shift))
-		recorded := c.view.Fire(c.job, moved) != nil || c.view.Backfill(c.job, moved) != nil
-		if c.staysDue(t) && !recorded && !c.hasRun(t) {
+		if c.staysDue(t) && !c.hasRun(t) && !c.recorded(model.At(t.Add(c.shift))) {
 			return t, true
 		}
 		after = t
 	}
 	return time.Time{}, false
+}
+
+// recorded reports whether a time of the new schedule already has an outcome or a backfill.
+func (c jitterChange) recorded(t model.Time) bool {
+	if c.view.Fire(c.job, t) != nil || c.view.Backfill(c.job, t) != nil {
+		return true
+	}
+	// A skipped range includes the time only if the schedule had the same offset then.
+	f := c.view.FireCovering(c.job, t)
+	return f != nil && slices.Contains(c.offsets[c.next.Offset()], f.Version)
 }
 
 // staysDue reports whether the new schedule asks for a run for a time of the old one.

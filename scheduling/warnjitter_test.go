@@ -110,13 +110,26 @@ func TestUndoingAChangeOfJitterLeavesASkippedTimeAlone(t *testing.T) {
 func TestJitterWarningsIgnoreTheRunsOfOtherSchedules(t *testing.T) {
 	const hour = model.Duration(time.Hour)
 	bubble(t, func(w *world) {
-		o, other := newOffice(w), model.Schedule{Cron: "0 9 * * SAT"}
+		o, other := newOffice(w), model.Schedule{Cron: "0 9 1 * *"}
 		o.edit(model.Schedule{Cron: "0 9 * * *", Jitter: hour}, other)
 		o.until(january("01 09:00:02"))
 		// The other schedule ran at 09:00. The first one moves to within a second of that time, which has passed.
 		got := o.edit(model.Schedule{Cron: "0 9 * * *", Jitter: model.Duration(time.Second)}, other)
 		if len(got) != 1 || !strings.Contains(got[0], "does not run") {
 			w.t.Errorf("warnings = %q, want one about an omitted run", got)
+		}
+	})
+}
+
+func TestUndoingAChangeOfJitterLeavesASkippedRangeAlone(t *testing.T) {
+	bubble(t, func(w *world) {
+		o, plain := newOffice(w), model.Schedule{Cron: "0 9 * * *"}
+		o.edit(plain)
+		o.after(january("03 09:00:02").Sub(o.now())) // no time is decided, so the next version skips three in one row
+		o.edit(model.Schedule{Cron: "0 9 * * *", Jitter: model.Duration(time.Hour)})
+		o.work()
+		if got := o.edit(plain); len(got) != 0 {
+			w.t.Errorf("warnings = %q with the outcomes %q, want none", got, o.outcomes())
 		}
 	})
 }
