@@ -132,16 +132,28 @@ func (c jitterChange) recorded(t model.Time) bool {
 	if c.view.Fire(c.job, t) != nil || c.view.Backfill(c.job, t) != nil {
 		return true
 	}
-	// A skipped range includes the time only if the schedule had the same offset then.
 	f := c.view.FireCovering(c.job, t)
-	return f != nil && slices.Contains(c.offsets[c.next.Offset()], f.Version)
+	if f == nil {
+		return false
+	}
+	// A skipped range includes only the times of its own schedule.
+	version := c.view.Version(c.job, f.Version)
+	if version == nil || f.Schedule < 0 || f.Schedule >= len(version.Spec().Schedules) {
+		return false
+	}
+	schedule, err := cronspec.Compile(c.job, &version.Spec().Schedules[f.Schedule])
+	return err == nil && isTimeOf(schedule, t.Time())
+}
+
+func isTimeOf(s *cron.Schedule, t time.Time) bool {
+	due, ok, err := s.Next(t.Add(-1))
+	return ok && err == nil && due.Equal(t)
 }
 
 // staysDue reports whether the new schedule asks for a run for a time of the old one.
 func (c jitterChange) staysDue(t time.Time) bool {
 	moved := t.Add(c.shift)
-	due, ok, err := c.next.Next(moved.Add(-1))
-	return ok && err == nil && due.Equal(moved) && !c.next.Skipped(moved)
+	return isTimeOf(c.next, moved) && !c.next.Skipped(moved)
 }
 
 func (c jitterChange) describe(t time.Time) string {
