@@ -14,6 +14,9 @@ import (
 // maxJitterTimes bounds the times of one schedule that are examined after a change of its jitter.
 const maxJitterTimes = 100
 
+// maxJitterRows bounds the rows of the ledger that are searched for a skipped range that includes one of those times.
+const maxJitterRows = 100
+
 // jitterWarnings reports a run that a change of jitter repeats or loses by moving its time across the present. The
 // amount of a jitter is a hash, so users cannot see this in their files (ADR 0112).
 func jitterWarnings(v *fsm.View, key model.JobKey, before, after []model.Schedule, now time.Time) (warnings []string) {
@@ -22,6 +25,7 @@ func jitterWarnings(v *fsm.View, key model.JobKey, before, after []model.Schedul
 		return nil
 	}
 	var offsets []versionsByOffset
+	ranges := map[model.Time]*cron.Schedule{}
 	for i, j := range predecessors(before, after) {
 		if j < 0 || before[j].Jitter == after[i].Jitter {
 			continue
@@ -34,7 +38,9 @@ func jitterWarnings(v *fsm.View, key model.JobKey, before, after []model.Schedul
 		if offsets == nil {
 			offsets = jitterOffsets(v, key, before)
 		}
-		change := jitterChange{view: v, job: key, old: old, next: next, shift: next.Offset() - old.Offset(), now: now, offsets: offsets[j]}
+		change := jitterChange{
+			view: v, job: key, old: old, next: next, shift: next.Offset() - old.Offset(), now: now, offsets: offsets[j], ranges: ranges,
+		}
 		if t, ok := change.repeated(); ok {
 			warnings = append(warnings, change.describe(t)+", so it is due again although it already has a run")
 		} else if t, ok := change.lost(); ok {
@@ -73,6 +79,7 @@ type jitterChange struct {
 	shift     time.Duration
 	now       time.Time
 	offsets   versionsByOffset
+	ranges    map[model.Time]*cron.Schedule // the results of scheduleOf, by the first time of the row
 }
 
 // hasRun reports whether a time of the old schedule has a past run or a backfill, with any of its offsets.
@@ -132,20 +139,36 @@ func (c jitterChange) recorded(t model.Time) bool {
 	if c.view.Fire(c.job, t) != nil || c.view.Backfill(c.job, t) != nil {
 		return true
 	}
-	f := c.view.FireCovering(c.job, t)
-	if f == nil {
-		return false
+	read := 0
+	for f := range c.view.FiresBack(c.job, t) {
+		// Ranges can overlap, and each includes only the times of its own schedule.
+		if f.Covers(t) && isTimeOf(c.scheduleOf(f), t.Time()) {
+			return true
+		}
+		if read++; read == maxJitterRows {
+			break
+		}
 	}
-	// A skipped range includes only the times of its own schedule.
-	version := c.view.Version(c.job, f.Version)
-	if version == nil || f.Schedule < 0 || f.Schedule >= len(version.Spec().Schedules) {
-		return false
+	return false
+}
+
+// scheduleOf returns the schedule of a row of the ledger, or nil if it is no longer known.
+func (c jitterChange) scheduleOf(f *model.Fire) *cron.Schedule {
+	schedule, known := c.ranges[f.ScheduledAt]
+	if known {
+		return schedule
 	}
-	schedule, err := cronspec.Compile(c.job, &version.Spec().Schedules[f.Schedule])
-	return err == nil && isTimeOf(schedule, t.Time())
+	if version := c.view.Version(c.job, f.Version); version != nil && f.Schedule >= 0 && f.Schedule < len(version.Spec().Schedules) {
+		schedule, _ = cronspec.Compile(c.job, &version.Spec().Schedules[f.Schedule]) // nil if it cannot be evaluated
+	}
+	c.ranges[f.ScheduledAt] = schedule
+	return schedule
 }
 
 func isTimeOf(s *cron.Schedule, t time.Time) bool {
+	if s == nil {
+		return false
+	}
 	due, ok, err := s.Next(t.Add(-1))
 	return ok && err == nil && due.Equal(t)
 }

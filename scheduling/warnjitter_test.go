@@ -125,10 +125,11 @@ func TestJitterWarningsConsiderTheTimesOfASkippedRange(t *testing.T) {
 	for first, want := range map[string]int{"0 9 * * *": 0, "0 8 * * *": 1} {
 		bubble(t, func(w *world) {
 			o := newOffice(w)
-			o.edit(model.Schedule{Cron: first})
+			other := model.Schedule{Cron: "0 10 * * *"} // its range overlaps, and is newer
+			o.edit(other, model.Schedule{Cron: first})
 			o.after(january("03 09:00:02").Sub(o.now())) // no time is decided, so the next version skips three in one row
-			o.edit(model.Schedule{Cron: "0 9 * * *", Jitter: model.Duration(time.Hour)})
-			if got := o.edit(model.Schedule{Cron: "0 9 * * *"}); len(got) != want {
+			o.edit(other, model.Schedule{Cron: "0 9 * * *", Jitter: model.Duration(time.Hour)})
+			if got := o.edit(other, model.Schedule{Cron: "0 9 * * *"}); len(got) != want {
 				w.t.Errorf("after %q: warnings = %q, want %d", first, got, want)
 			}
 		})
