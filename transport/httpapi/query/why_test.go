@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 func (w *world) why(job, at, want string) {
@@ -168,5 +169,18 @@ func TestWhyNamesTheNodeOfABoundShard(t *testing.T) {
 		e.verdict(stateDue, "is due")
 		e.place(&shard)
 		same(t, "the explanation", strings.Join(e.finish().Lines[1:], " "), want)
+	}
+}
+
+func TestWhyNamesTheChangeOfJitterThatOmittedATime(t *testing.T) {
+	spec := hourly("a")
+	spec.Schedules[0].Jitter = model.Duration(hour)
+	w := newWorld(t)
+	delayed := (midnight + hour).Add(model.Duration(cronspec.Offset(spec.Key(), spec.Schedules[0].Jitter)))
+	w.Put(midnight+hour-1, spec)
+	w.Put(delayed-1, hourly("a"))
+	w.now = midnight + 2*hour
+	for _, at := range []model.Time{midnight + hour, delayed} {
+		w.why("a", at.String(), `version 2 was applied.*changed from every 1h\w*, jitter 1h\w* to every 1h\w*\..*rota diff a 1 2`)
 	}
 }

@@ -313,6 +313,9 @@ func schedulesOf(spec *model.JobSpec) string {
 		if texts[i] = s.Describe(); s.Cron != "" && s.Timezone == "" {
 			texts[i] = strings.Replace(texts[i], s.Cron, s.Cron+" UTC", 1)
 		}
+		if s.Jitter != 0 {
+			texts[i] += ", jitter " + s.Jitter.String()
+		}
 		if s.NotBefore != 0 {
 			texts[i] += ", not_before " + s.NotBefore.Seconds()
 		}

@@ -202,7 +202,7 @@ func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
 	switch cur := first(e.Cursors(e.job.Key)); {
 	case due == 0:
 		e.verdict(stateNotDue, "is not due at %s", e.when(r.From))
-		e.because(e.causeNotDue(tenures[:i+1], r, zone))
+		e.because(e.causeNotDue(tenures, i, r, zone))
 	case due > e.Now && e.timetable(tenures[i].version).excludes(due):
 		e.verdict(stateDue, "is due at %s, and will be skipped", e.when(due))
 		e.because(e.causef(model.CauseCalendar, "its schedule (%s) excludes that day", schedulesOf(tenures[i].version.Spec())))
@@ -239,9 +239,9 @@ func (e *explanation) explainNoVersion(at model.Time, tenures []tenure) {
 	}
 }
 
-// causeNotDue returns why the last of some versions has no time in a range where a person expects one.
-func (e *explanation) causeNotDue(tenures []tenure, r model.Range, zone *time.Location) *model.Cause {
-	v := tenures[len(tenures)-1].version
+// causeNotDue returns why the version of tenures[then] has no time in a range where a person expects one.
+func (e *explanation) causeNotDue(tenures []tenure, then int, r model.Range, zone *time.Location) *model.Cause {
+	v := tenures[then].version
 	schedules := schedulesOf(v.Spec())
 	if e.timetable(v, runInGap).first(r) != 0 {
 		return e.causef(causeDSTGap, `daylight saving time skipped the time of its schedule (%s), which has dst_gap = "skip"`, schedules)
@@ -249,10 +249,9 @@ func (e *explanation) causeNotDue(tenures []tenure, r model.Range, zone *time.Lo
 	if e.timetable(v, unmoved).first(r) != 0 {
 		return e.causef(model.CauseCalendar, "its schedule (%s) moves that day's runs to another day", schedules)
 	}
-	for i := len(tenures) - 2; i >= 0; i-- {
+	for i := then - 1; i >= 0; i-- {
 		if old := tenures[i].version; e.timetable(old).first(r) != 0 {
-			e.suggest("To see the changes: rota diff %s %d %d", e.argument(), old.Version, tenures[i+1].version.Version)
-			return e.applied(tenures[i+1].version, e.text("; the schedule changed from %s to %s", schedulesOf(old.Spec()), schedules))
+			return e.scheduleChanged(old, tenures[i+1].version)
 		}
 	}
 	own := cmp.Or(e.zone, time.UTC)
@@ -263,5 +262,16 @@ func (e *explanation) causeNotDue(tenures []tenure, r model.Range, zone *time.Lo
 			return e.causef(causeZone, "its schedule (%s) uses the time zone %s, where %s corresponds to %s", schedules, own, there.Format("15:04"), there.In(meant).Format(e.format("15:04 at -07:00")))
 		}
 	}
+	for i := then + 1; i < len(tenures); i++ {
+		if later := tenures[i].version; e.timetable(later).first(r) != 0 {
+			return e.scheduleChanged(tenures[i-1].version, later)
+		}
+	}
 	return e.causef(causeSchedule, "its schedule (%s) does not include that time", schedules)
+}
+
+// scheduleChanged returns the cause that one version replaced the schedules of another.
+func (e *explanation) scheduleChanged(old, next *model.JobVersion) *model.Cause {
+	e.suggest("To see the changes: rota diff %s %d %d", e.argument(), old.Version, next.Version)
+	return e.applied(next, e.text("; the schedule changed from %s to %s", schedulesOf(old.Spec()), schedulesOf(next.Spec())))
 }
