@@ -14,7 +14,7 @@ import (
 // maxJitterTimes bounds the times of one schedule that are examined after a change of its jitter.
 const maxJitterTimes = 100
 
-// maxJitterRows bounds the rows of the ledger that are searched for a skipped range that includes one of those times.
+// maxJitterRows bounds the rows of the ledger that are searched for a skipped range that includes a moved time.
 const maxJitterRows = 100
 
 // jitterWarnings reports a run that a change of jitter repeats or loses by moving its time across the present. The
@@ -117,7 +117,7 @@ func (c jitterChange) repeated() (time.Time, bool) {
 
 // lost returns the first time of the old schedule that is still expected to run and moves into the past.
 func (c jitterChange) lost() (time.Time, bool) {
-	if job := c.view.Job(c.job); job == nil || job.Idle() {
+	if job := c.view.Job(c.job); job == nil || job.Shadow { // a paused job may be resumed before the time
 		return time.Time{}, false
 	}
 	after := c.now

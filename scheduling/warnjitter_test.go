@@ -135,3 +135,15 @@ func TestJitterWarningsConsiderTheTimesOfASkippedRange(t *testing.T) {
 		})
 	}
 }
+
+func TestAChangeOfJitterWarnsOfALostRunDuringAPause(t *testing.T) {
+	bubble(t, func(w *world) {
+		o := newOffice(w)
+		o.edit(model.Schedule{Cron: "0 9 * * *", Jitter: model.Duration(time.Hour)})
+		o.until(january("01 09:00:02"))
+		o.pause(true)
+		if got := o.edit(model.Schedule{Cron: "0 9 * * *"}); len(got) != 1 || !strings.Contains(got[0], "does not run") {
+			w.t.Errorf("warnings = %q, want one about an omitted run", got)
+		}
+	})
+}
