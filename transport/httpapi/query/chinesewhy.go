@@ -201,6 +201,8 @@ var chineseWhy = locale{
 	"its schedule (%s) uses the time zone %s, where %s corresponds to %s":                                      "其计划（%s）使用时区 %s，该时区的 %s 相当于 %s",
 	"15:04 at -07:00": "15:04（UTC-07:00）",
 	"its schedule (%s) does not include that time": "其计划（%s）不包含该时间",
+
+	"its schedule (%s) did not include that time; version %d does, but was applied later, at %s": "其当时的计划（%s）不包含该时间；版本 %d 包含该时间，但直到 %s 才应用",
 }
 
 // chineseWords translates the states, reasons and triggers that explanations mention.

@@ -178,9 +178,13 @@ func TestWhyNamesTheChangeOfJitterThatOmittedATime(t *testing.T) {
 	w := newWorld(t)
 	delayed := (midnight + hour).Add(model.Duration(cronspec.Offset(spec.Key(), spec.Schedules[0].Jitter)))
 	w.Put(midnight+hour-1, spec)
+	spec.Description = "an unrelated change"
+	w.now = midnight + hour + 1
+	w.Put(w.now, spec)
+	w.why("a", (midnight + hour).String(), "is due at "+delayed.Seconds())
+
 	w.Put(delayed-1, hourly("a"))
 	w.now = midnight + 2*hour
-	for _, at := range []model.Time{midnight + hour, delayed} {
-		w.why("a", at.String(), `version 2 was applied.*changed from every 1h\w*, jitter 1h\w* to every 1h\w*\..*rota diff a 1 2`)
-	}
+	w.why("a", delayed.String(), `version 3 was applied.*changed from every 1h\w*, jitter 1h\w* to every 1h\w*\..*rota diff a 2 3`)
+	w.why("a", (midnight + hour).String(), `jitter 1h\w*\) did not include that time; version 3 does.*rota diff a 1 3`)
 }

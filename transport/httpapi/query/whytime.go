@@ -198,6 +198,11 @@ func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
 		return
 	}
 	due := e.timetable(tenures[i].version).first(within(r, tenures[i].Range))
+	for j := i + 1; due == 0 && j < len(tenures) && tenures[j].From < r.To; j++ { // the job was updated within the range
+		if due = e.timetable(tenures[j].version).first(within(r, tenures[j].Range)); due != 0 {
+			i = j
+		}
+	}
 	e.answer.ScheduledAt = due
 	switch cur := first(e.Cursors(e.job.Key)); {
 	case due == 0:
@@ -249,9 +254,10 @@ func (e *explanation) causeNotDue(tenures []tenure, then int, r model.Range, zon
 	if e.timetable(v, unmoved).first(r) != 0 {
 		return e.causef(model.CauseCalendar, "its schedule (%s) moves that day's runs to another day", schedules)
 	}
-	for i := then - 1; i >= 0; i-- {
-		if old := tenures[i].version; e.timetable(old).first(r) != 0 {
-			return e.scheduleChanged(old, tenures[i+1].version)
+	for i := len(tenures) - 2; i >= 0; i-- {
+		old, next := tenures[i].version, tenures[i+1].version
+		if t := e.timetable(old).first(r); t != 0 && t >= tenures[i+1].From && e.timetable(next).first(model.Range{From: t, To: t + 1}) == 0 {
+			return e.scheduleChanged(old, next)
 		}
 	}
 	own := cmp.Or(e.zone, time.UTC)
@@ -264,7 +270,9 @@ func (e *explanation) causeNotDue(tenures []tenure, then int, r model.Range, zon
 	}
 	for i := then + 1; i < len(tenures); i++ {
 		if later := tenures[i].version; e.timetable(later).first(r) != 0 {
-			return e.scheduleChanged(tenures[i-1].version, later)
+			e.suggest("To see the changes: rota diff %s %d %d", e.argument(), v.Version, later.Version)
+			return e.causef(causeSchedule, "its schedule (%s) did not include that time; version %d does, but was applied later, at %s",
+				schedules, later.Version, later.CreatedAt.Seconds())
 		}
 	}
 	return e.causef(causeSchedule, "its schedule (%s) does not include that time", schedules)
@@ -273,5 +281,9 @@ func (e *explanation) causeNotDue(tenures []tenure, then int, r model.Range, zon
 // scheduleChanged returns the cause that one version replaced the schedules of another.
 func (e *explanation) scheduleChanged(old, next *model.JobVersion) *model.Cause {
 	e.suggest("To see the changes: rota diff %s %d %d", e.argument(), old.Version, next.Version)
-	return e.applied(next, e.text("; the schedule changed from %s to %s", schedulesOf(old.Spec()), schedulesOf(next.Spec())))
+	from, to := schedulesOf(old.Spec()), schedulesOf(next.Spec())
+	if from == to { // the descriptions omit some attributes
+		return e.applied(next, "")
+	}
+	return e.applied(next, e.text("; the schedule changed from %s to %s", from, to))
 }
