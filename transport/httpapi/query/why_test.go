@@ -188,3 +188,13 @@ func TestWhyNamesTheChangeOfJitterThatOmittedATime(t *testing.T) {
 	w.why("a", delayed.String(), `version 3 was applied.*changed from every 1h\w*, jitter 1h\w* to every 1h\w*\..*rota diff a 2 3`)
 	w.why("a", (midnight + hour).String(), `jitter 1h\w*\) did not include that time; version 3 does.*rota diff a 1 3`)
 }
+
+func TestWhyNamesAChangeBetweenATimeAndItsJitter(t *testing.T) {
+	spec := hourly("a")
+	spec.Schedules[0].Jitter = model.Duration(hour)
+	w := newWorld(t)
+	w.Put(midnight+hour-1, spec)
+	w.Put(midnight+hour+1, fsmtest.Spec("a", model.Schedule{Every: model.Day, Jitter: model.Duration(hour)}))
+	w.now = midnight + 2*hour
+	w.why("a", (midnight + hour).String(), `not due.*version 2 was applied.*changed from every 1h`)
+}

@@ -203,6 +203,10 @@ func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
 			i = j
 		}
 	}
+	if t := e.timetable(tenures[i].version).first(r); due == 0 && t > r.From { // the job was changed or deleted before t
+		e.explainNoRow(model.Range{From: t, To: t + 1}, zone)
+		return
+	}
 	e.answer.ScheduledAt = due
 	switch cur := first(e.Cursors(e.job.Key)); {
 	case due == 0:
