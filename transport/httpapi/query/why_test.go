@@ -198,3 +198,10 @@ func TestWhyNamesAChangeBetweenATimeAndItsJitter(t *testing.T) {
 	w.now = midnight + 2*hour
 	w.why("a", (midnight + hour).String(), `not due.*version 2 was applied.*changed from every 1h`)
 }
+
+func TestWhyAtNamesADeletionThatWaitsForARun(t *testing.T) {
+	w := newWorld(t, hourly("a"))
+	w.skip("a", "", 1) // starts a run
+	w.Do(model.OpDeleteJob, fsm.DeleteJob{At: w.now + 1, Job: fsmtest.Key("a")})
+	w.why("a", (w.now + hour).String(), "it was deleted.*The deletion is waiting for run")
+}

@@ -239,6 +239,8 @@ func (e *explanation) explainNoVersion(at model.Time, tenures []tenure) {
 	switch {
 	case e.job.Deleted != nil && at > e.job.Deleted.DeletedAt:
 		e.deleted(&e.job.Deleted.Job)
+	case e.job.Row != nil && e.job.Row.DeletedAt != 0 && at > e.job.Row.DeletedAt:
+		e.deleted(e.job.Row)
 	case next > 0 && tenures[next-1].version.DeletedAt != 0, next == 0 && tenures[0].version.Version == 1:
 		e.verdict(stateNotDue, "did not exist at %s", e.when(at))
 		e.because(e.applied(tenures[next].version, ""))
