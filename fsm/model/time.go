@@ -121,7 +121,7 @@ func noUnit(b []byte) error {
 
 // Earliest returns the earlier of two times, ignoring a time that is unset.
 func Earliest(a, b Time) Time {
-	if a == 0 || b < a {
+	if a == 0 || b != 0 && b < a {
 		return b
 	}
 	return a

@@ -40,3 +40,11 @@ func TestDurationIsReadAsWritten(t *testing.T) {
 		}
 	}
 }
+
+func TestEarliestIgnoresUnsetTimes(t *testing.T) {
+	for _, c := range []struct{ a, b, want Time }{{1, 2, 1}, {2, 1, 1}, {0, 2, 2}, {2, 0, 2}, {0, 0, 0}} {
+		if got := Earliest(c.a, c.b); got != c.want {
+			t.Errorf("Earliest(%d, %d) = %d, want %d", c.a, c.b, got, c.want)
+		}
+	}
+}

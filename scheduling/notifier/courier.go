@@ -59,7 +59,7 @@ func (c *courier) begin(ctx context.Context, v *fsm.View) (wake model.Time) {
 	now, addresses := c.cfg.Now(), newAddresses(v)
 	for n := range v.DueNotifications() {
 		if n.NextAt > now {
-			return earliest(wake, n.NextAt)
+			return model.Earliest(wake, n.NextAt)
 		}
 		if len(c.busy) == inFlight {
 			return 0
@@ -69,7 +69,7 @@ func (c *courier) begin(ctx context.Context, v *fsm.View) (wake model.Time) {
 		}
 		n = addresses.of(n)
 		if until := c.restsUntil(n, now); until != 0 {
-			wake = earliest(wake, until)
+			wake = model.Earliest(wake, until)
 			continue
 		}
 		if !c.hasRoom(n) {

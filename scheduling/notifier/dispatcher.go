@@ -99,9 +99,9 @@ func (d *dispatcher) begin(ctx context.Context, watched *fsm.View) (wake model.T
 		case r.RestsUntil > now:
 			next = r.RestsUntil
 		default:
-			next = earliest(d.beginRepeat(ctx, v, r, now), d.beginQueued(ctx, v, r, now))
+			next = model.Earliest(d.beginRepeat(ctx, v, r, now), d.beginQueued(ctx, v, r, now))
 		}
-		wake = earliest(wake, next)
+		wake = model.Earliest(wake, next)
 	}
 	return wake
 }
@@ -137,7 +137,7 @@ func (d *dispatcher) beginGroup(ctx context.Context, v *fsm.View, r *model.Recei
 			d.start(ctx, &message{lane: lane{receiver: r.Spec.Key()}, receiver: r, items: items, queued: true})
 			return 0
 		}
-		wake = earliest(wake, due)
+		wake = model.Earliest(wake, due)
 	}
 	return wake
 }

@@ -26,14 +26,6 @@ func (n *Notifier) until(t model.Time) time.Duration {
 	return max(t.Sub(n.cfg.Now()), 0)
 }
 
-// earliest of two times, each of which may be unset.
-func earliest(a, b model.Time) model.Time {
-	if a == 0 || b == 0 {
-		return max(a, b)
-	}
-	return min(a, b)
-}
-
 // await returns when what was read through v has changed, a try has ended, the wait is over or ctx has ended.
 // It returns the tries that have ended by then.
 func await[T any](ctx context.Context, v *fsm.View, outcomes <-chan T, wait time.Duration) []T {

@@ -139,7 +139,7 @@ func (t *timetable) next(after model.Time) (first model.Time) {
 	}
 	for _, s := range t.schedules {
 		if at, ok, _ := s.NextRun(after.Time()); ok { // with an error there is none
-			first = earliest(first, model.At(at))
+			first = model.Earliest(first, model.At(at))
 		}
 	}
 	return first

@@ -70,7 +70,7 @@ func (s *state) add(j *catalog.Job, active activeRuns, due *dueTimes) {
 	s.waiting += active.waiting
 	s.slow += active.slow
 	if j.Stats != nil {
-		s.lastSuccess = earliest(s.lastSuccess, j.Stats.LastSuccessAt)
+		s.lastSuccess = model.Earliest(s.lastSuccess, j.Stats.LastSuccessAt)
 	}
 	if j.Row.Paused {
 		s.paused++
@@ -85,19 +85,11 @@ func (s *state) add(j *catalog.Job, active activeRuns, due *dueTimes) {
 		s.missed++
 	}
 	next, overdue := due.of(j, active.running+active.waiting > 0)
-	s.nextDue = earliest(s.nextDue, next)
+	s.nextDue = model.Earliest(s.nextDue, next)
 	if overdue > 0 {
 		s.overdue++
 		s.overdueFor = max(s.overdueFor, overdue)
 	}
-}
-
-// earliest returns the earlier of two times, of which each may be unset.
-func earliest(a, b model.Time) model.Time {
-	if a == 0 || b != 0 && b < a {
-		return b
-	}
-	return a
 }
 
 func exportStates(p Page, states map[series]*state) {

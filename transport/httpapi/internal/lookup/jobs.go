@@ -18,13 +18,13 @@ func (a *Reader) JobOf(v *fsm.View, job *model.Job, now model.Time) api.Job {
 	}
 	committed := row.Next
 	for cursor := range v.Cursors(key) {
-		row.Next = sooner(row.Next, cursor.Next)
+		row.Next = model.Earliest(row.Next, cursor.Next)
 	}
 	if version := v.Version(key, job.Version); version != nil {
 		ShowSpec(&row, version.Spec())
 		state := a.State(v)
 		if next, ok := state.NextUnspent(job, version.Spec()); ok {
-			row.Next = sooner(committed, next)
+			row.Next = model.Earliest(committed, next)
 		} else if next, ok := state.NextOnAllowedDay(version.Spec()); ok {
 			row.Next = next
 		}
@@ -51,7 +51,7 @@ func addRun(row *api.Job, run *model.Run, now model.Time) {
 	}
 	wanted := !run.State.Ended() && !run.Cancelling && run.Version == row.Version
 	if run.Trigger == model.TriggerSchedule && wanted && run.ScheduledAt > now {
-		row.Next = sooner(row.Next, run.ScheduledAt) // decided and placed ahead of its time
+		row.Next = model.Earliest(row.Next, run.ScheduledAt) // decided and placed ahead of its time
 	}
 	outdated := run.State == model.RunSucceeded && row.Stats != nil && run.Recency() < row.Stats.FailedFor
 	if run.State.Ended() && !outdated && (row.LastEnded == nil || endedAfter(run, row.LastEnded)) {
@@ -59,18 +59,10 @@ func addRun(row *api.Job, run *model.Run, now model.Time) {
 	}
 }
 
-// endedAfter reports whether a run ended after one that was created before it. Their times alone do not show that if
-// cluster time has gone back in between.
+// endedAfter reports whether run ended after older, which must have been created first. End times are not comparable
+// if cluster time has gone back, so it also uses the order of the log. A premature run always counts as the earlier one.
 func endedAfter(run, older *model.Run) bool {
 	return run.EndedAt >= older.EndedAt || run.CreateIndex > older.ModifyIndex || older.Premature
-}
-
-// sooner returns the earlier of two times, of which 0 is none.
-func sooner(a, b model.Time) model.Time {
-	if a == 0 || b != 0 && b < a {
-		return b
-	}
-	return a
 }
 
 // ShowSpec puts into a row what a person wants to see of a job's content at a glance.
