@@ -70,7 +70,8 @@ func TestSpentTimesRunOnceAfterTheirRelease(t *testing.T) {
 		}
 		runs := l.runFor(10)
 		l.must(model.OpReleaseTimes, release) // delivered again, late
-		if runs += l.runFor(20); runs != 30 {
+		runs += l.runFor(20)
+		if runs != 30 {
 			t.Errorf("30 times had %d runs", runs)
 		}
 	})

@@ -13,7 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
 )
 
-// survivorPause lies between two scans for what a predecessor left behind.
+// survivorPause is the time between two scans for the processes of a predecessor.
 const survivorPause = 5 * time.Millisecond
 
 // survivors finds the processes of a predecessor's attempts, which it identifies by their marks. A process belongs to
@@ -65,9 +65,8 @@ func (s *survivors) killAll(ctx context.Context) (map[string][]int, error) {
 	}
 }
 
-// marksOf returns what processes of these attempts carry, and the first start.
-// Nothing lives through a reboot; and an empty mark, which only damage can
-// make, would be that of every stranger.
+// marksOf returns the marks of the open attempts, and their earliest start time. It ignores attempts from before a
+// reboot, which have no processes, and damaged records with an empty mark, which would match unrelated processes.
 func marksOf(boot string, open map[string]record) (marks map[string]bool, first int64) {
 	marks, first = make(map[string]bool), math.MaxInt64
 	for _, rec := range open {

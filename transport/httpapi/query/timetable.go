@@ -220,7 +220,7 @@ func (s *State) NextOnAllowedDay(spec *model.JobSpec) (next model.Time, hasCalen
 // nextRun returns the first time after the given one that no blackout or calendar skips, or 0 if there is none.
 func (t timetable) nextRun(after model.Time) (next model.Time) {
 	for _, schedule := range t {
-		if at, ok, _ := schedule.NextRun(after.Time()); ok { // with an error there is none
+		if at, ok, _ := schedule.NextRun(after.Time()); ok { // ok is false after an error
 			next = model.Earliest(next, model.At(at))
 		}
 	}
