@@ -28,6 +28,8 @@ type Guest struct {
 	// OwnPace, if set before the boot, makes the clock of an emulated guest follow its instructions while it is busy.
 	// Time limits in the guest then hold on a slow host too. Its clock falls behind, so it cannot be one of several nodes.
 	OwnPace bool
+	// ClockOffset is the amount by which the wall clock is ahead at each boot, as with a wrong hardware clock.
+	ClockOffset time.Duration
 
 	network *Network
 	number  int
@@ -74,7 +76,7 @@ func (g *Guest) powerOn() {
 		t.Fatal(err)
 	}
 	defer console.Close()
-	cmd := exec.Command(qemu, g.qemuArguments()...)
+	cmd := exec.Command(qemu, g.qemuArguments(serveClock(t, g.ClockOffset))...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = g.dir, console, console
 	cluster.StartProcess(t, cmd)
 	off := make(chan struct{})
@@ -92,7 +94,7 @@ func (g *Guest) powerOn() {
 	})
 }
 
-func (g *Guest) qemuArguments() []string {
+func (g *Guest) qemuArguments(clockAddr string) []string {
 	processor := "-accel tcg -cpu qemu64,+aes,+pclmulqdq,+ssse3,+sse4.1,+sse4.2,+rdrand"
 	if g.OwnPace {
 		processor += " -icount shift=0 -rtc clock=vm" // one instruction for each nanosecond
@@ -101,7 +103,7 @@ func (g *Guest) qemuArguments() []string {
 		kvm.Close()
 		processor = "-accel kvm -cpu host"
 	}
-	identity := fmt.Sprintf(" systemd.hostname=%s systemd.machine_id=%032x guest.address=%s/24 guest.clock=%s", g.Name, g.number, g.IP, g.network.clock)
+	identity := fmt.Sprintf(" systemd.hostname=%s systemd.machine_id=%032x guest.address=%s/24 guest.clock=%s", g.Name, g.number, g.IP, clockAddr)
 	return append(strings.Fields(processor),
 		"-m", "1536", "-nodefaults", "-no-reboot", "-display", "none", "-serial", "stdio", "-device", "virtio-rng-pci",
 		"-kernel", filepath.Join(g.image, "vmlinux"), "-initrd", filepath.Join(g.image, "initrd.img"), "-append", kernelOptions+identity,

@@ -25,8 +25,6 @@ const (
 // Network connects guests to each other and to the test.
 type Network struct {
 	t *testing.T
-	// clock is the address of the service from which guests set their clocks.
-	clock string
 }
 
 // Need skips the test, with the reason, if this host cannot boot guests.
@@ -55,13 +53,14 @@ func NewNetwork(t *testing.T, images ...Image) *Network {
 	// Without a fixed MAC address, a bridge would change its address as guests are added.
 	runOnHost(t, "ip", "link", "add", bridge, "address", macAddress(1), "up", "type", "bridge")
 	runOnHost(t, "ip", "address", "add", HostIP+"/24", "dev", bridge)
-	return &Network{t: t, clock: serveClock(t)}
+	return &Network{t: t}
 }
 
 func macAddress(number int) string { return fmt.Sprintf("52:54:00:00:00:%02x", number) }
 
-// serveClock responds to each line that it receives with the Unix time in microseconds, and returns its address.
-func serveClock(t *testing.T) string {
+// serveClock starts the service from which a guest sets its clock, and returns its address. The service responds to each
+// line with the Unix time plus offset, in microseconds.
+func serveClock(t *testing.T, offset time.Duration) string {
 	t.Helper()
 	listener, err := net.Listen("tcp", HostIP+":0")
 	if err != nil {
@@ -78,7 +77,7 @@ func serveClock(t *testing.T) string {
 				defer conn.Close()
 				_ = conn.SetDeadline(time.Now().Add(time.Minute)) // it cannot fail on an open connection
 				for lines := bufio.NewScanner(conn); lines.Scan(); {
-					fmt.Fprintln(conn, time.Now().UnixMicro())
+					fmt.Fprintln(conn, time.Now().Add(offset).UnixMicro())
 				}
 			})
 		}
