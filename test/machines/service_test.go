@@ -14,6 +14,7 @@ func TestService(t *testing.T) {
 	onEach(t, []guest.Image{guest.Debian12, guest.Debian13}, func(t *testing.T, g *guest.Guest) {
 		s := setUp(t, deb, g)
 		checkRefusedReload(t, g)
+		checkFilesAreDurable(t, s, g)
 		checkSlowMount(t, s, g)
 		checkMissingDisk(t, s, g)
 	})
@@ -32,6 +33,22 @@ func checkRefusedReload(t *testing.T, g *guest.Guest) {
 	reload(t, g)
 	wantText(t, "the output of rota doctor", doctor(g), "TimeoutStopSec=675")
 	g.Run(t, "sed -i /^drain/d /etc/rota/agent.hcl")
+}
+
+// checkFilesAreDurable cuts the power after the agent has loaded files that the kernel has not written to disk yet.
+func checkFilesAreDurable(t *testing.T, s *site, g *guest.Guest) {
+	t.Helper()
+	const checksums = "cksum /etc/rota/agent.hcl /etc/rota/cluster.key"
+	before := g.Run(t, `sync; echo 0 >/proc/sys/vm/dirty_writeback_centisecs
+for file in /etc/rota/agent.hcl /etc/rota/cluster.key; do mv $file $file.old; cp -p $file.old $file; done
+`+checksums)
+	reload(t, g)
+	g.CutPower()
+	guest.Boot(t, g)
+	if after := g.Run(t, checksums); after != before {
+		t.Fatalf("the files after the power cut:\n%s\nwant:\n%s", after, before)
+	}
+	s.waitReady(t)
 }
 
 // checkSlowMount reboots the guest with a network mount that takes longer than rota's own start.

@@ -15,6 +15,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
+	"syscall"
 )
 
 // TempSuffix ends the name of every temporary file. The name starts with a dot and the name of the
@@ -87,6 +88,27 @@ func createTemp(path string, opts Options) (*os.File, error) {
 	}
 	// os.CreateTemp cannot be used, because it always creates the file with mode 0600.
 	return os.OpenFile(fmt.Sprintf("%s.%016x%s", prefix, rand.Uint64(), TempSuffix), os.O_RDWR|os.O_CREATE|os.O_EXCL, opts.Perm)
+}
+
+// Sync makes the contents and the name of a file durable after another program has written it. It does nothing if path
+// is not a regular file, or if its file system is read-only or does not support syncing.
+func Sync(path string) error {
+	info, err := os.Stat(path)
+	if errors.Is(err, fs.ErrNotExist) || err == nil && !info.Mode().IsRegular() {
+		return nil
+	}
+	f, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	if err = f.Sync(); err == nil {
+		err = SyncDir(filepath.Dir(path))
+	}
+	if errors.Is(err, syscall.EINVAL) || errors.Is(err, syscall.EROFS) {
+		return nil
+	}
+	return err
 }
 
 // SyncDir makes earlier renames in dir durable. It does nothing on Windows, which cannot sync a directory.

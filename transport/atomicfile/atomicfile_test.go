@@ -120,6 +120,21 @@ func TestConcurrentWritersNeverMixContent(t *testing.T) {
 	writers.Wait()
 }
 
+func TestSyncReportsOnlyRealFailures(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "key")
+	if err := os.WriteFile(file, []byte("text"), 0o400); err != nil {
+		t.Fatal(err)
+	}
+	for _, path := range []string{file, "", file + ".missing", os.DevNull, "/proc/version"} {
+		if err := Sync(path); err != nil {
+			t.Errorf("Sync(%q) = %v", path, err)
+		}
+	}
+	if err := Sync(filepath.Join(file, "child")); err == nil {
+		t.Error("a path below a file was accepted")
+	}
+}
+
 func TestSyncDirReportsAMissingDirectory(t *testing.T) {
 	if err := SyncDir(filepath.Join(t.TempDir(), "missing")); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("got %v, want %v", err, fs.ErrNotExist)

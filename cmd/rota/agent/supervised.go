@@ -81,6 +81,9 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 		}
 	}
 	if !cfg.Dev {
+		if err := cfg.SyncFiles(); err != nil {
+			logger.Warn("cannot flush the settings and keys to disk; run sync after changing them", "error", err)
+		}
 		seams.Synchronised = bootstrapclock.KernelSynchronised
 		seams.Machine, _ = proc.BootID() // none is like no other
 	}
