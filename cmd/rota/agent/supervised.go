@@ -70,6 +70,14 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 		defer alarm.Close()
 		seams.Alarm = alarm
 	}
+	if err := loadMachine(&cfg, &seams); err != nil {
+		return err
+	}
+	return withStatus(serve(cmd.Context(), cfg, client, seams))
+}
+
+// loadMachine adds this machine's keys, identity and clock status to seams.
+func loadMachine(cfg *config.Config, seams *Seams) (err error) {
 	if cfg.Worker {
 		seams.Hardware = datadir.Hardware(os.DirFS("/sys"))
 	} else {
@@ -82,12 +90,12 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 	}
 	if !cfg.Dev {
 		if err := cfg.SyncFiles(); err != nil {
-			logger.Warn("cannot flush the settings and keys to disk; run sync after changing them", "error", err)
+			seams.Logger.Warn("cannot flush the settings and keys to disk; run sync after changing them", "error", err)
 		}
 		seams.Synchronised = bootstrapclock.KernelSynchronised
-		seams.Machine, _ = proc.BootID() // none is like no other
+		seams.Machine, _ = proc.BootID() // an empty ID matches no other machine
 	}
-	return withStatus(serve(cmd.Context(), cfg, client, seams))
+	return nil
 }
 
 // node is a running server or worker.
