@@ -1,21 +1,15 @@
 package catalog
 
 import (
-	"github.com/tidwall/btree"
-
 	"github.com/rota-scheduler/rota/fsm/ledger"
-	"github.com/rota-scheduler/rota/fsm/memstore"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// degree is half the entries of a node, which a write copies.
-const degree = 12
-
 // Catalog is the indexes of one state.
 type Catalog struct {
-	jobs  *btree.BTreeG[*Job]
-	pages *btree.BTreeG[page]
-	runs  *btree.BTreeG[Run]
+	jobs  tree[*Job]
+	pages tree[page]
+	runs  tree[Run]
 	// scope is set by Within. It is a pointer, so that Catalog stays comparable.
 	scope *model.Scope
 }
@@ -44,15 +38,10 @@ func NewWriter() *Writer {
 	return &Writer{draft: Catalog{newTree(lessJob), newTree(lessPage), newTree(lessRun), nil}, fresh: map[model.JobKey]*Job{}}
 }
 
-// newTree returns an empty tree without a lock. It needs none, because readers only get copies that never change.
-func newTree[E any](less func(a, b E) bool) *btree.BTreeG[E] {
-	return btree.NewBTreeGOptions(less, btree.Options{Degree: degree, NoLocks: true})
-}
-
 // Publish returns the catalog as it is now, in constant time.
 func (w *Writer) Publish() *Catalog {
 	if w.published == nil {
-		w.published = &Catalog{w.draft.jobs.Copy(), w.draft.pages.Copy(), w.draft.runs.Copy(), nil}
+		w.published = &Catalog{clone(w.draft.jobs), clone(w.draft.pages), clone(w.draft.runs), nil}
 		clear(w.fresh)
 	}
 	return w.published
@@ -62,14 +51,6 @@ func (w *Writer) Publish() *Catalog {
 func (w *Writer) Compact() {
 	w.draft.jobs, w.draft.pages, w.draft.runs = compact(w.draft.jobs, lessJob), compact(w.draft.pages, lessPage), compact(w.draft.runs, lessRun)
 	w.published = nil
-}
-
-func compact[E any](tree *btree.BTreeG[E], less func(a, b E) bool) *btree.BTreeG[E] {
-	full := newTree(less)
-	for entry := range memstore.Interleaved(tree.Items()) {
-		full.Set(entry)
-	}
-	return full
 }
 
 // Update takes the change of a row of any table, or of a page of the ledger. before is nil if it is new, after if it is removed.
@@ -95,19 +76,4 @@ func (w *Writer) Update(before, after any) {
 		return
 	}
 	w.published = nil
-}
-
-// replace puts the entry of one row in the place of another's.
-func replace[R, E any](tree *btree.BTreeG[E], before, after any, entry func(*R) E, less func(a, b E) bool) {
-	if after == nil {
-		tree.Delete(entry(before.(*R)))
-		return
-	}
-	next := entry(after.(*R))
-	if before != nil {
-		if old := entry(before.(*R)); less(old, next) || less(next, old) {
-			tree.Delete(old)
-		}
-	}
-	tree.Set(next)
 }
