@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/test/cluster"
@@ -50,7 +51,7 @@ func TestBackupRestore(t *testing.T) {
 	long := strings.TrimSpace(ask(t, old, follower, "run", "-q", "long").Stdout)
 	awaitState(t, old, long, fsm.RunRunning)
 	file := filepath.Join(dir, "saved")
-	ask(t, old, follower, "backup", "save", file)
+	saveWhileTicking(t, old, file)
 	cluster.Eventually(t, settleWithin, "a backup of each node's own", func() error {
 		found, err := filepath.Glob(filepath.Join(dir, "rota-n?-*.backup"))
 		if len(found) != len(old.Nodes) {
@@ -87,6 +88,15 @@ func TestBackupRestore(t *testing.T) {
 		t.Errorf("restoring over jobs ended with %d: %s", r.Code, r.Stderr)
 	}
 	restoreByForce(t, c, follower, file)
+}
+
+// saveWhileTicking saves a backup at the leader and at a follower, and checks that the schedule continues afterwards.
+func saveWhileTicking(t *testing.T, c *cluster.Cluster, file string) {
+	t.Helper()
+	ask(t, c, c.Leader(), "backup", "save", file)
+	ask(t, c, c.Followers()[0], "backup", "save", file)
+	saved := time.Now()
+	awaitSucceededRuns(t, c, "a run after the backups", 1, func(r fsm.Run) bool { return r.Job == "tick" && r.ScheduledAt.Time().After(saved) })
 }
 
 // restoreByForce goes back to the backup in a cluster that is at work, as the manual says.
