@@ -29,6 +29,7 @@ var questions = []string{
 
 // TestAnswers: how long each question takes, as a whole command, with ten outcomes for each job.
 func TestAnswers(t *testing.T) {
+	skipIfShort(t)
 	jobs := size(100_000, 200)
 	backup := largeBackup(t, fsmtest.Size{Jobs: jobs, Days: 10, Runs: 1})
 	var clusters [2]*cluster.Cluster

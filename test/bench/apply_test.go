@@ -19,6 +19,7 @@ import (
 // TestApplyFiles: what a person waits for who applies a folder of job files, until
 // every job of it is committed.
 func TestApplyFiles(t *testing.T) {
+	skipIfShort(t)
 	jobs := size(10_000, 200)
 	files := writeJobs(t, jobs)
 	interleaved(t, 9, func(t *testing.T, b build) func(int) {
@@ -50,6 +51,7 @@ func applyFiles(t *testing.T, b build, c *cluster.Cluster, namespace string, fil
 
 // TestApplyOneByOne: sixteen clients apply new jobs at the leader, one in each request.
 func TestApplyOneByOne(t *testing.T) {
+	skipIfShort(t)
 	interleaved(t, 15, func(t *testing.T, b build) func(int) {
 		c := b.start(t, cluster.Options{})
 		return func(round int) { applyOneByOne(t, b, c, fmt.Sprint("round", round)) }

@@ -15,6 +15,7 @@ import (
 // TestBackup measures a backup of many jobs at the leader and at a follower, how late other jobs start meanwhile, and
 // the restore of that backup into a new cluster.
 func TestBackup(t *testing.T) {
+	skipIfShort(t)
 	jobs, dir := size(100_000, 500), t.TempDir()
 	file := func(b build) string { return filepath.Join(dir, b.String()) }
 	t.Run("save", func(t *testing.T) {

@@ -29,6 +29,14 @@ func onlyAtFullSize(t *testing.T) {
 	}
 }
 
+// skipIfShort skips a test under -short, which is how CI runs this package.
+func skipIfShort(t *testing.T) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("not measured with -short; make bench runs it")
+	}
+}
+
 // size picks the full figure, or the small one of an ordinary test run.
 func size(large, small int) int {
 	if full() {
@@ -94,6 +102,7 @@ func lateBy(records *cluster.Records) (late []time.Duration) {
 // TestEverySecond measures how late a hundred jobs start that are due every second. They are either spread over the
 // second, or all due at its beginning. The second case is compared with starting the same programs without a scheduler.
 func TestEverySecond(t *testing.T) {
+	skipIfShort(t)
 	jobs := size(100, 10)
 	name := fmt.Sprintf("%d jobs every second", jobs)
 	t.Run("spread", func(t *testing.T) {
@@ -135,6 +144,7 @@ func perSecond(rate float64, n int) time.Duration {
 // TestBurst: a thousand jobs due in one second. They run the floor's program, so
 // the instants are those that the nodes have seen, not the programs themselves.
 func TestBurst(t *testing.T) {
+	skipIfShort(t)
 	for _, p := range programs(t) {
 		t.Run(filepath.Base(p.path), func(t *testing.T) {
 			interleaved(t, 9, func(t *testing.T, b build) func(int) {
@@ -199,6 +209,7 @@ func TestTriggers(t *testing.T) {
 
 // TestSecuredTriggers measures triggered runs in a cluster with a key file.
 func TestSecuredTriggers(t *testing.T) {
+	skipIfShort(t)
 	interleaved(t, 9, func(t *testing.T, b build) func(int) {
 		c := b.start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t), Args: roomy.Args})
 		return func(round int) {

@@ -110,6 +110,7 @@ func childrensTime(t *testing.T, pid int) (total time.Duration) {
 // TestCosts measures the resources that three servers use for a run, apart from the program that it runs, at ten and
 // at a hundred runs a second. The figures include what the servers use when they are idle.
 func TestCosts(t *testing.T) {
+	skipIfShort(t)
 	seconds := time.Duration(size(20, 2)) * time.Second
 	for _, jobs := range []int{10, size(100, 20)} {
 		t.Run(fmt.Sprintf("rate=%d", jobs), func(t *testing.T) {

@@ -184,6 +184,7 @@ func roundTrip(t *testing.T) time.Duration {
 // TestMachine says what this machine is, and what it can do at all. Tests that
 // start programs measure that anew, since it varies from minute to minute.
 func TestMachine(t *testing.T) {
+	skipIfShort(t)
 	t.Log(describe(t))
 	for _, p := range programs(t) {
 		current.record(t, fmt.Sprintf("floor: starts (%s)", p.name), floorOf(t, p), eachSecond)

@@ -17,6 +17,7 @@ import (
 // and as shards of one task, beside the time in which this machine starts as many
 // programs. The program that a task runs is the same.
 func TestGraphRun(t *testing.T) {
+	skipIfShort(t)
 	for _, p := range programs(t) {
 		t.Run(filepath.Base(p.path), func(t *testing.T) {
 			interleaved(t, 7, func(t *testing.T, b build) func(int) {
@@ -116,6 +117,7 @@ func sharded(n int) (s fsm.JobSpec) {
 // TestManyShards: shards without a process are placed, started and ended, and then listed. A cluster of the default
 // capacity holds 300 at a time.
 func TestManyShards(t *testing.T) {
+	skipIfShort(t)
 	interleaved(t, 9, func(t *testing.T, b build) func(int) {
 		c := b.start(t, cluster.Options{})
 		return func(round int) { manyShards(t, b, c, fmt.Sprint("many-", round)) }

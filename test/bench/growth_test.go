@@ -14,6 +14,7 @@ import (
 // linearly if a follower costs no more in the large one. Jobs run at the same rate in both, so that the
 // leader makes plans.
 func TestGrowth(t *testing.T) {
+	skipIfShort(t)
 	t.Run("small", func(t *testing.T) {
 		together(t, 3, func(t *testing.T, b build) { measureLeader(t, b, founders) })
 	})

@@ -21,7 +21,10 @@ const settle = 15 * time.Minute
 // TestIdle: what jobs that are not due cost, how soon a new leader takes writes
 // with all of them, and how soon a node that starts has them all: from its log, or,
 // with a million jobs, from a snapshot too.
-func TestIdle(t *testing.T) { inTurns(t, 2, idleJobs) }
+func TestIdle(t *testing.T) {
+	skipIfShort(t)
+	inTurns(t, 2, idleJobs)
+}
 
 func idleJobs(t *testing.T, b build) {
 	million := os.Getenv("ROTA_BENCH") == "million"

@@ -57,6 +57,7 @@ func privateAtRest(t *testing.T, nodes []*cluster.Node) float64 {
 // TestIdleServer measures three servers without jobs. Memory is sampled for five minutes, because it rises between
 // garbage collections, which may be two minutes apart.
 func TestIdleServer(t *testing.T) {
+	skipIfShort(t)
 	samples, interval := size(60, 1), time.Duration(size(5000, 200))*time.Millisecond
 	together(t, 1, func(t *testing.T, b build) {
 		c := b.start(t, cluster.Options{})

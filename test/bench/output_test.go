@@ -19,6 +19,7 @@ import (
 // TestCopyCosts compares the processor time of two clusters that run the same jobs at the same time, of which one opts
 // out of copies.
 func TestCopyCosts(t *testing.T) {
+	skipIfShort(t)
 	jobs, period := size(50, 5), time.Duration(size(40, 2))*time.Second
 	// Small output is replicated with the result, so only the first script gets files on another server.
 	for _, script := range []string{"head -c 8192 /dev/zero", "head -c 1024 /dev/zero", "head -c 0 /dev/zero"}[:size(3, 1)] {
@@ -64,6 +65,7 @@ func logLines() []byte {
 
 // TestSearchSpeed compares rota logs --grep with grep on the same files, which are in the page cache.
 func TestSearchSpeed(t *testing.T) {
+	skipIfShort(t)
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
 	node, sample, repeats := c.Nodes[0], filepath.Join(t.TempDir(), "sample"), size(102, 1)
 	if err := os.WriteFile(sample, logLines(), 0o600); err != nil {

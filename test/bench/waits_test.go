@@ -18,6 +18,7 @@ import (
 // TestIdleWaits measures the cost of polling tasks and delayed runs between their due times. A second cluster has the same
 // jobs without runs. Both are measured during the same seconds, so other load on the machine affects them alike.
 func TestIdleWaits(t *testing.T) {
+	skipIfShort(t)
 	waits, span := size(10_000, 32), time.Duration(size(30, 1))*time.Second
 	var polls atomic.Int64
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

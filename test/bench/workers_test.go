@@ -205,6 +205,7 @@ func (f *fleet) measureCut() {
 
 // TestIdleWorker compares a real worker with an idle server, first without jobs and then with many that are not due.
 func TestIdleWorker(t *testing.T) {
+	skipIfShort(t)
 	c := cluster.Start(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)})
 	w := c.StartWorker("w1", c.JoinToken("all", "--namespace", "*"))
 	span := time.Duration(size(30_000, 200)) * time.Millisecond

@@ -14,6 +14,7 @@ import (
 // TestYear: a node with the outcomes of a year of nightly jobs, and the runs of the last week. It gets them
 // by a restore, and is killed once it has made a snapshot.
 func TestYear(t *testing.T) {
+	skipIfShort(t)
 	year := fsmtest.Size{Jobs: size(10_000, 20), Days: 365, Runs: 7}
 	backup := largeBackup(t, year)
 	interleaved(t, 5, func(t *testing.T, b build) func(int) {
