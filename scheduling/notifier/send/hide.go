@@ -81,22 +81,27 @@ func (t *try) concealURL() {
 // conceal adds values to those that no error may show.
 func (t *try) conceal(values ...string) {
 	t.values = append(t.values, values...)
+	t.masks, t.forms = nil, nil
 }
 
 // hide returns a text without the secrets, and without longer parts of them: it may have been cut within one.
 func (t *try) hide(text string) string {
 	const part = 12
-	text = mask.New(t.values).Text(text)
+	if t.masks == nil {
+		t.masks = mask.New(t.values)
+	}
+	text = t.masks.Text(text)
 	places := map[string][]int{}
 	for i := 0; i+part <= len(text); i++ {
 		places[text[i:i+part]] = append(places[text[i:i+part]], i)
 	}
 	secret := make([]bool, len(text))
-	var forms []string
-	for _, value := range t.values {
-		forms = append(forms, mask.Forms(value)...)
+	if t.forms == nil && len(places) > 0 {
+		for _, value := range t.values {
+			t.forms = append(t.forms, mask.Forms(value)...)
+		}
 	}
-	for _, value := range forms {
+	for _, value := range t.forms {
 		for i := 0; i+part <= len(value); i++ {
 			for _, at := range places[value[i:i+part]] {
 				copy(secret[at:], slices.Repeat([]bool{true}, part))

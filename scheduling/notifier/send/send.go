@@ -86,6 +86,9 @@ type try struct {
 	url  *url.URL
 	// values are what no error may show.
 	values []string
+	// masks and forms are derived from values when hide first needs them. They cost more than the rest of a try.
+	masks *mask.Set
+	forms []string
 	// now is the wall clock at its start.
 	now time.Time
 }
