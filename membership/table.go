@@ -150,7 +150,9 @@ func (t *table) forget(now time.Time) {
 			gone = append(gone, m)
 		}
 	}
-	slices.SortFunc(gone, func(a, b Member) int { return b.Since.Compare(a.Since) })
+	if len(gone) > maxGoneMembers {
+		slices.SortFunc(gone, func(a, b Member) int { return b.Since.Compare(a.Since) })
+	}
 	for i, m := range gone {
 		if i >= maxGoneMembers || now.Sub(m.Since) > t.forgetAfter {
 			delete(t.members, m.ID)
