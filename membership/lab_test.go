@@ -35,6 +35,7 @@ type lab struct {
 func newLab(t *testing.T) *lab {
 	config := raft.DefaultConfig()
 	config.Logger = hclog.NewNullLogger()
+	config.CommitTimeout = 300 * time.Millisecond // as in an agent; the default sends six times as many idle messages
 	return &lab{
 		t: t, table: newTable(24 * time.Hour), config: *config,
 		rafts: make(map[raft.ServerID]*raft.Raft), links: make(map[raft.ServerID]*raft.InmemTransport),
