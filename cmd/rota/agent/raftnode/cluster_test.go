@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"net"
 	"os"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -27,9 +27,21 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 type listFSM struct {
 	mu    sync.Mutex
 	items []string
+	// gate blocks Apply until it is closed. Waiting for mu instead would stop virtual time.
+	gate atomic.Pointer[chan struct{}]
+}
+
+// hang blocks Apply until release is called.
+func (f *listFSM) hang() (release func()) {
+	gate := make(chan struct{})
+	f.gate.Store(&gate)
+	return func() { close(gate) }
 }
 
 func (f *listFSM) Apply(l *raft.Log) any {
+	if gate := f.gate.Load(); gate != nil {
+		<-*gate
+	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if !slices.Contains(f.items, string(l.Data)) {
@@ -64,41 +76,11 @@ func (s listSnapshot) Persist(sink raft.SnapshotSink) error {
 
 func (listSnapshot) Release() {}
 
-// tcpStream is a stream layer that closes what it accepted.
-type tcpStream struct {
-	net.Listener
-	mu    sync.Mutex
-	conns []net.Conn
-}
-
-func (s *tcpStream) Accept() (net.Conn, error) {
-	c, err := s.Listener.Accept()
-	if err == nil {
-		s.mu.Lock()
-		s.conns = append(s.conns, c)
-		s.mu.Unlock()
-	}
-	return c, err
-}
-
-func (s *tcpStream) Dial(a raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
-	return net.DialTimeout("tcp", string(a), timeout)
-}
-
-func (s *tcpStream) Close() error {
-	err := s.Listener.Close()
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for _, c := range s.conns {
-		c.Close()
-	}
-	return err
-}
-
 // member is one node of a test cluster, and what is needed to start it again.
 type member struct {
 	*Node
 	id, dir, addr string
+	network       *pipeNetwork
 	fsm           *listFSM
 	fatal         chan error
 	mod           func(*Config)
@@ -120,29 +102,20 @@ func tempDir(t *testing.T) string {
 	return dir
 }
 
-func newMember(t *testing.T, id string) *member {
+func newMember(t *testing.T, network *pipeNetwork, id string) *member {
 	t.Helper()
-	m := &member{id: id, dir: tempDir(t), fatal: make(chan error, 1)}
+	m := &member{id: id, dir: tempDir(t), addr: id + ":7701", network: network, fatal: make(chan error, 1)}
 	t.Cleanup(func() { m.stop(t) })
 	return m
 }
 
 func (m *member) config(t *testing.T) Config {
 	t.Helper()
-	addr := m.addr
-	if addr == "" {
-		addr = "127.0.0.1:0"
-	}
-	ln, err := net.Listen("tcp", addr)
-	if err != nil {
-		t.Fatal(err)
-	}
-	m.addr = ln.Addr().String()
 	m.fsm = &listFSM{}
 	fast := FastTimings()
 	cfg := Config{
 		ID: m.id, DataDir: m.dir, FSM: m.fsm, Logger: testLogger(t), Timings: &fast,
-		Transport: NewTransport(&tcpStream{Listener: ln}, nil, nil, 0),
+		Transport: NewTransport(m.network.listen(m.addr), nil, nil, 0),
 		OnFatal:   func(err error) { m.fatal <- err },
 	}
 	if m.mod != nil {
@@ -175,10 +148,11 @@ type cluster []*member
 
 func startCluster(t *testing.T, size int, mod func(*Config)) cluster {
 	t.Helper()
+	network := &pipeNetwork{}
 	var c cluster
 	var servers []raft.Server
 	for i := range size {
-		m := newMember(t, fmt.Sprintf("node-%d", i))
+		m := newMember(t, network, fmt.Sprintf("node-%d", i))
 		m.mod = mod
 		m.start(t)
 		c = append(c, m)

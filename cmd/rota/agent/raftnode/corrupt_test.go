@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"github.com/hashicorp/raft"
 )
@@ -132,41 +133,43 @@ func usedPayload(t *testing.T, path string, whole []byte) int {
 // random. Whatever it hits, Open must return, and a log that it accepts must
 // hold exactly what was written.
 func TestBitFlips(t *testing.T) {
-	m := usedDir(t)
-	path := filepath.Join(m.dir, boltName)
-	whole, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	want := entries(t, path)
-	rng := rand.New(rand.NewPCG(1, 2))
-	page := os.Getpagesize()
-	used := usedPages(t, path)
-	damaged := filepath.Join(tempDir(t), boltName)
-	refused := 0
-	for i := range 250 {
-		at := used[rng.IntN(len(used))] * page
-		if i%2 == 0 {
-			at += rng.IntN(64) // headers
-		} else {
-			at += rng.IntN(page)
-		}
-		b := bytes.Clone(whole)
-		b[at] ^= 1 << rng.IntN(8)
-		if err := os.WriteFile(damaged, b, 0o600); err != nil {
+	synctest.Test(t, func(t *testing.T) {
+		m := usedDir(t)
+		path := filepath.Join(m.dir, boltName)
+		whole, err := os.ReadFile(path)
+		if err != nil {
 			t.Fatal(err)
 		}
-		got, err := readAll(damaged)
-		switch {
-		case err != nil:
-			refused++
-		case !bytes.Equal(got, want):
-			t.Fatalf("byte %d: damage was accepted and changed the log", at)
+		want := entries(t, path)
+		rng := rand.New(rand.NewPCG(1, 2))
+		page := os.Getpagesize()
+		used := usedPages(t, path)
+		damaged := filepath.Join(tempDir(t), boltName)
+		refused := 0
+		for i := range 250 {
+			at := used[rng.IntN(len(used))] * page
+			if i%2 == 0 {
+				at += rng.IntN(64) // headers
+			} else {
+				at += rng.IntN(page)
+			}
+			b := bytes.Clone(whole)
+			b[at] ^= 1 << rng.IntN(8)
+			if err := os.WriteFile(damaged, b, 0o600); err != nil {
+				t.Fatal(err)
+			}
+			got, err := readAll(damaged)
+			switch {
+			case err != nil:
+				refused++
+			case !bytes.Equal(got, want):
+				t.Fatalf("byte %d: damage was accepted and changed the log", at)
+			}
 		}
-	}
-	if refused < 50 {
-		t.Errorf("only %d of 250 flips were noticed; the test hits nothing", refused)
-	}
+		if refused < 50 {
+			t.Errorf("only %d of 250 flips were noticed; the test hits nothing", refused)
+		}
+	})
 }
 
 func entries(t *testing.T, path string) []byte {
@@ -210,44 +213,50 @@ func readAll(path string) ([]byte, error) {
 }
 
 func TestLockedDir(t *testing.T) {
-	c := startCluster(t, 1, nil)
-	second := newMember(t, "second")
-	second.dir = c[0].dir
-	if err := tryOpen(t, second); !errors.Is(err, ErrLocked) {
-		t.Errorf("second agent on the directory: %v", err)
-	}
-	c[0].stop(t)
-	if err := tryOpen(t, second); err != nil {
-		t.Errorf("after the first one stopped: %v", err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		c := startCluster(t, 1, nil)
+		second := newMember(t, c[0].network, "second")
+		second.dir = c[0].dir
+		if err := tryOpen(t, second); !errors.Is(err, ErrLocked) {
+			t.Errorf("second agent on the directory: %v", err)
+		}
+		c[0].stop(t)
+		if err := tryOpen(t, second); err != nil {
+			t.Errorf("after the first one stopped: %v", err)
+		}
+	})
 }
 
 func TestLogLostBesideSnapshots(t *testing.T) {
-	c := startCluster(t, 1, nil)
-	c.apply(t, "x")
-	if err := c[0].Snapshot(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	c[0].stop(t)
-	if err := os.Remove(filepath.Join(c[0].dir, boltName)); err != nil {
-		t.Fatal(err)
-	}
-	if err := tryOpen(t, c[0]); !errors.Is(err, ErrCorrupt) {
-		t.Errorf("got %v", err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		c := startCluster(t, 1, nil)
+		c.apply(t, "x")
+		if err := c[0].Snapshot(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		c[0].stop(t)
+		if err := os.Remove(filepath.Join(c[0].dir, boltName)); err != nil {
+			t.Fatal(err)
+		}
+		if err := tryOpen(t, c[0]); !errors.Is(err, ErrCorrupt) {
+			t.Errorf("got %v", err)
+		}
+	})
 }
 
 func TestRemovesTemporarySnapshots(t *testing.T) {
-	c := startCluster(t, 1, nil)
-	c[0].stop(t)
-	junk := filepath.Join(c[0].dir, snapshotDir, "1-2-3.tmp")
-	if err := os.MkdirAll(junk, 0o700); err != nil {
-		t.Fatal(err)
-	}
-	if err := tryOpen(t, c[0]); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := os.Stat(junk); !errors.Is(err, os.ErrNotExist) {
-		t.Errorf("leftover is still there: %v", err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		c := startCluster(t, 1, nil)
+		c[0].stop(t)
+		junk := filepath.Join(c[0].dir, snapshotDir, "1-2-3.tmp")
+		if err := os.MkdirAll(junk, 0o700); err != nil {
+			t.Fatal(err)
+		}
+		if err := tryOpen(t, c[0]); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := os.Stat(junk); !errors.Is(err, os.ErrNotExist) {
+			t.Errorf("leftover is still there: %v", err)
+		}
+	})
 }
