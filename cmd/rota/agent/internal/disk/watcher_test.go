@@ -40,13 +40,27 @@ func use(t *testing.T, dir string, percent int, inodes bool) {
 		err = os.Mkdir(taken, 0o700)
 	}
 	if !inodes && err == nil {
-		err = os.WriteFile(filepath.Join(taken, "file"), make([]byte, percent<<20), 0o600)
+		err = allocate(filepath.Join(taken, "file"), int64(percent)<<20)
 	}
 	for i := 0; inodes && err == nil && i < percent*10; i++ {
 		err = os.WriteFile(filepath.Join(taken, fmt.Sprint(i)), nil, 0o600)
 	}
 	if err != nil {
 		t.Fatal(err)
+	}
+}
+
+// allocate creates a file that occupies size bytes, without writing them.
+func allocate(path string, size int64) error {
+	f, err := os.Create(path)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	for {
+		if err := unix.Fallocate(int(f.Fd()), 0, 0, size); err != unix.EINTR {
+			return err
+		}
 	}
 }
 
