@@ -2,7 +2,7 @@ package doctor
 
 import (
 	"context"
-	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -47,7 +47,7 @@ func examine(ctx context.Context, file string, sys system, emit func([]Finding) 
 	if err != nil {
 		return emit([]Finding{{Check: "settings", Result: Fail, Text: err.Error(), Cure: "see \"mount\" and \"dmesg\" for a disk or a network file system that hangs"}})
 	}
-	m.back = sync.OnceValue(func() []backAnswer { return m.askBack(ctx) })
+	m.back = shared(func() []backAnswer { return m.askBack(ctx) })
 	all := checks()
 	if m.cfg.Worker {
 		all = workerChecks()
@@ -83,6 +83,21 @@ func examine(ctx context.Context, file string, sys system, emit func([]Finding) 
 		return nil
 	}
 	return emit([]Finding{{Check: "settings", Result: Skip, Text: "skipped until the settings can be read: " + left[2:]}})
+}
+
+// shared is like sync.OnceValue, but its callers wait on a channel. A wait for a mutex would stop virtual time in tests.
+func shared[T any](f func() T) func() T {
+	var started atomic.Bool
+	var value T
+	done := make(chan struct{})
+	return func() T {
+		if !started.Swap(true) {
+			value = f()
+			close(done)
+		}
+		<-done
+		return value
+	}
 }
 
 // prepared is a machine, or an error if what all checks need does not come in time.

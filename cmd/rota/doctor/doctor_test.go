@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -13,6 +14,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
@@ -241,16 +243,16 @@ func TestPeerWithoutAgent(t *testing.T) {
 
 // TestPeerThatHangs: the kernel takes connections for a program that is stopped.
 func TestPeerThatHangs(t *testing.T) {
-	p := ports(t, "127.0.0.1")
-	for _, port := range p {
-		l, err := net.Listen("tcp", fmt.Sprint("127.0.0.76:", port)) // nobody accepts
-		if err != nil {
-			t.Fatal(err)
+	synctest.Test(t, func(t *testing.T) {
+		sys := healthy()
+		sys.connect = func(*net.Dialer, context.Context, string, string) (net.Conn, error) {
+			near, far := net.Pipe()
+			go io.Copy(io.Discard, far)
+			return near, nil
 		}
-		defer l.Close()
-	}
-	all := look(t, settings(t, p, `join = ["127.0.0.76"]`), healthy())
-	want(t, all, "other-nodes", Warn, "127.0.0.76 accepts connections but does not respond")
+		all := look(t, settings(t, ports(t, "127.0.0.1"), `join = ["127.0.0.76"]`), sys)
+		want(t, all, "other-nodes", Warn, "127.0.0.76 accepts connections but does not respond")
+	})
 }
 
 // keyServer answers at gossip's port as a node with that key does, and returns its address.

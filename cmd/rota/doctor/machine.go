@@ -107,7 +107,7 @@ func (m *machine) dial(ctx context.Context, network, addr string) (net.Conn, err
 			d.LocalAddr = &net.TCPAddr{IP: ip}
 		}
 	}
-	return d.DialContext(ctx, network, addr)
+	return m.connect(&d, ctx, network, addr)
 }
 
 // dialLimit is how long a machine may take to answer at all.

@@ -26,6 +26,7 @@ type system struct {
 	synchronised func() bool
 	zones        func() string
 	addresses    func() ([]net.Addr, error)
+	connect      func(d *net.Dialer, ctx context.Context, network, addr string) (net.Conn, error)
 	// disk and fileSystem look at the nearest folder that is there; sync writes to one.
 	disk       func(path string) (proc.Disk, error)
 	fileSystem func(path string) (int64, error)
@@ -46,7 +47,7 @@ func thisSystem() system {
 	return system{
 		root: os.Geteuid() == 0, now: time.Now, synchronised: agent.KernelSynchronised, zones: cron.ZonesInUse, addresses: net.InterfaceAddrs,
 		disk: proc.ReadDisk, sync: raftnode.MeasureFsync, controllers: cgroup.Offered, service: showService, lookPath: exec.LookPath,
-		rootlessProblems: rootlessProblems, tryStart: agent.TryStart,
+		rootlessProblems: rootlessProblems, tryStart: agent.TryStart, connect: (*net.Dialer).DialContext,
 		fileSystem: func(path string) (int64, error) {
 			var st unix.Statfs_t
 			err := unix.Statfs(path, &st)
