@@ -7,6 +7,7 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -18,37 +19,41 @@ func TestForwardToAFrozenNode(t *testing.T) {
 		"bundled": (*Forwarder).Bundled,
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			var got error
-			asked := 0
-			f := NewForwarder(ForwarderConfig{
-				Resolve: fixed(IdentifiedAddr("old", listen(t).Addr().String())), Logger: testLogger(),
-				Gone:    func(node string) bool { asked++; return node == "old" && asked != 2 },
-				OnError: func(_ http.ResponseWriter, _ *http.Request, err error) { got = err },
+			synctest.Test(t, func(t *testing.T) {
+				network := pipes{}
+				var got error
+				asked := 0
+				f := NewForwarder(ForwarderConfig{
+					Resolve: fixed(IdentifiedAddr("old", network.frozen(t))), Logger: testLogger(), Dial: network.dial,
+					Gone:    func(node string) bool { asked++; return node == "old" && asked != 2 },
+					OnError: func(_ http.ResponseWriter, _ *http.Request, err error) { got = err },
+				})
+				defer f.Close()
+				ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
+				defer cancel()
+				handler(f).ServeHTTP(httptest.NewRecorder(), httptest.NewRequestWithContext(ctx, http.MethodPost, "/", strings.NewReader("x")))
+				if !errors.Is(got, model.ErrUnknownFate) || !errors.Is(got, errGone) || asked != 4 {
+					t.Errorf("after %d questions: %v", asked, got)
+				}
 			})
-			defer f.Close()
-			ctx, cancel := context.WithTimeout(t.Context(), testTimeout)
-			defer cancel()
-			handler(f).ServeHTTP(httptest.NewRecorder(), httptest.NewRequestWithContext(ctx, http.MethodPost, "/", strings.NewReader("x")))
-			if !errors.Is(got, model.ErrUnknownFate) || !errors.Is(got, errGone) || asked != 4 {
-				t.Errorf("after %d questions: %v", asked, got)
-			}
 		})
 	}
 }
 
 func TestAReadAtAFrozenNodeGoesToTheNext(t *testing.T) {
-	t.Parallel()
-	_, next := serveHTTP(t, HTTPConfig{Handler: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusTeapot) })})
-	addrs := []string{listen(t).Addr().String(), next}
-	f := NewForwarder(ForwarderConfig{
-		Resolve: func(*http.Request) (addr string, ok bool) { addr, addrs = addrs[0], addrs[1:]; return addr, true },
-		Gone:    func(string) bool { return true }, Wait: goneInterval, Logger: testLogger(),
-		OnError: func(_ http.ResponseWriter, _ *http.Request, err error) { t.Error(err) },
+	synctest.Test(t, func(t *testing.T) {
+		network := pipes{}
+		_, next := serveHTTPOn(t, network.listen(), HTTPConfig{Handler: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusTeapot) })})
+		addrs := []string{network.frozen(t), next}
+		f := NewForwarder(ForwarderConfig{
+			Resolve: func(*http.Request) (addr string, ok bool) { addr, addrs = addrs[0], addrs[1:]; return addr, true },
+			Gone:    func(string) bool { return true }, Wait: goneInterval, Logger: testLogger(), Dial: network.dial,
+			OnError: func(_ http.ResponseWriter, _ *http.Request, err error) { t.Error(err) },
+		})
+		defer f.Close()
+		w := httptest.NewRecorder()
+		if f.ServeHTTP(w, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/", nil)); w.Code != http.StatusTeapot {
+			t.Errorf("status %d", w.Code)
+		}
 	})
-	defer f.Close()
-	w := httptest.NewRecorder()
-	if f.ServeHTTP(w, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/", nil)); w.Code != http.StatusTeapot {
-		t.Errorf("status %d", w.Code)
-	}
 }

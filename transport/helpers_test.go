@@ -35,7 +35,11 @@ func listen(t *testing.T) net.Listener {
 // serveHTTP starts a server and returns it with its address.
 func serveHTTP(t *testing.T, cfg HTTPConfig) (*HTTPServer, string) {
 	t.Helper()
-	ln := listen(t)
+	return serveHTTPOn(t, listen(t), cfg)
+}
+
+func serveHTTPOn(t *testing.T, ln net.Listener, cfg HTTPConfig) (*HTTPServer, string) {
+	t.Helper()
 	if cfg.Logger == nil {
 		cfg.Logger = testLogger()
 	}

@@ -62,6 +62,7 @@ func TestServerReportsLostListener(t *testing.T) {
 }
 
 func TestServerBoundsBodies(t *testing.T) {
+	t.Parallel()
 	_, addr := serveHTTP(t, HTTPConfig{MaxBodyBytes: 10, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		_, err := io.ReadAll(r.Body)
 		var tooBig *http.MaxBytesError
@@ -236,6 +237,7 @@ func TestShutdownEndsStreamsThatWatchClosing(t *testing.T) {
 
 // Clients open spare connections, which net/http takes for requests to come.
 func TestShutdownWaitsForNoSpareConnection(t *testing.T) {
+	t.Parallel()
 	ring := newRing(t)
 	s, addr := serveHTTP(t, HTTPConfig{Handler: http.NotFoundHandler(), Link: securedLink(ring)})
 	spare, err := tls.Dial("tcp", addr, &tls.Config{InsecureSkipVerify: true})
@@ -285,6 +287,7 @@ func TestShutdownCutsOffStubbornHandlers(t *testing.T) {
 
 // A request that does not go on is cut off, and one whose answer takes its time is not.
 func TestReadTimeoutIsForTheRequestAlone(t *testing.T) {
+	t.Parallel()
 	const limit = 200 * time.Millisecond
 	_, addr := serveHTTP(t, HTTPConfig{ReadTimeout: limit, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if _, err := io.ReadAll(r.Body); err != nil {

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
@@ -172,21 +173,24 @@ func TestWatchNoticesSilence(t *testing.T) {
 }
 
 func TestWatchIsKeptAliveByBeats(t *testing.T) {
-	const interval, silence = 10 * time.Millisecond, 500 * time.Millisecond
-	beats := make(chan struct{}, 1)
-	peer := ServePeerWatch(PeerWatchConfig{Incarnation: 4, Interval: interval})
-	_, addr := serveHTTP(t, HTTPConfig{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		peer.ServeHTTP(&beatCounter{w, beats}, r)
-	})})
-	events := startWatch(t, addr, func(c *WatchConfig) { c.Silence = silence })
-	expect(t, events, PeerConnected, 4)
-	for range 2 * silence / interval {
-		receive(t, "beat", beats)
-	}
-	if len(events) != 0 {
-		e := <-events
-		t.Errorf("%s: %v", e.Kind, e.Err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		const interval, silence = 10 * time.Millisecond, 500 * time.Millisecond
+		beats := make(chan struct{}, 1)
+		peer := ServePeerWatch(PeerWatchConfig{Incarnation: 4, Interval: interval})
+		network := pipes{}
+		_, addr := serveHTTPOn(t, network.listen(), HTTPConfig{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			peer.ServeHTTP(&beatCounter{w, beats}, r)
+		})})
+		events := startWatch(t, addr, func(c *WatchConfig) { c.Silence, c.Dial = silence, network.dial })
+		expect(t, events, PeerConnected, 4)
+		for range 2 * silence / interval {
+			receive(t, "beat", beats)
+		}
+		if len(events) != 0 {
+			e := <-events
+			t.Errorf("%s: %v", e.Kind, e.Err)
+		}
+	})
 }
 
 // beatCounter signals every write.
