@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -33,10 +34,13 @@ func startAgent() (addr string, stop func()) {
 	must(err)
 
 	cfg := agent.Config{Name: "node-1", DataDir: dir, Bind: "127.0.0.1", BootstrapExpect: 1, Capacity: 100}
+	// A single node has no peer to wait for, so it can elect itself at once.
+	timings := raftnode.FastTimings()
+	timings.Heartbeat, timings.Election, timings.LeaderLease = 30*time.Millisecond, 30*time.Millisecond, 25*time.Millisecond
 	var node *agent.Agent
 	for node == nil {
 		cfg.HTTPPort, cfg.RPCPort, cfg.GossipPort = freePorts()
-		node, err = agent.Start(ctx, cfg, agent.Seams{Logger: slog.New(slog.DiscardHandler)})
+		node, err = agent.Start(ctx, cfg, agent.Seams{Logger: slog.New(slog.DiscardHandler), RaftTimings: &timings})
 		// Another process may have taken a port since freePorts released it.
 		if !errors.Is(err, syscall.EADDRINUSE) || ctx.Err() != nil {
 			must(err)

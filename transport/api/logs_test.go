@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -36,85 +37,91 @@ func out(offset int64, text string) api.LogChunk {
 // TestLogsResume: over breaks, an agent that starts, and one that does not know
 // offsets, every byte comes once.
 func TestLogsResume(t *testing.T) {
-	var calls atomic.Int64
-	c := newClient(t, func(w http.ResponseWriter, r *http.Request) {
-		n := calls.Add(1)
-		if got, want := r.URL.RawQuery, []string{"", "stdout_offset=4", "stdout_offset=4", "stderr_offset=2&stdout_offset=8"}[n-1]; got != want {
-			t.Errorf("call %d: query %q, want %q", n, got, want)
+	synctest.Test(t, func(t *testing.T) {
+		var calls atomic.Int64
+		c := newPipeClient(t, func(w http.ResponseWriter, r *http.Request) {
+			n := calls.Add(1)
+			if got, want := r.URL.RawQuery, []string{"", "stdout_offset=4", "stdout_offset=4", "stderr_offset=2&stdout_offset=8"}[n-1]; got != want {
+				t.Errorf("call %d: query %q, want %q", n, got, want)
+			}
+			switch n {
+			case 1:
+				sendLog(w, false, out(0, "one\n"))
+			case 2:
+				w.WriteHeader(http.StatusServiceUnavailable)
+			case 3:
+				sendLog(w, false, out(4, "two\n"), api.LogChunk{Stream: "stderr", Data: []byte("!\n")})
+			case 4:
+				sendLog(w, true, out(0, "one\ntwo\nth"), out(10, "ree\n"))
+			}
+		})
+		log, err := c.Logs(t.Context(), "01A", api.LogQuery{})
+		if err != nil {
+			t.Fatal(err)
 		}
-		switch n {
-		case 1:
-			sendLog(w, false, out(0, "one\n"))
-		case 2:
-			w.WriteHeader(http.StatusServiceUnavailable)
-		case 3:
-			sendLog(w, false, out(4, "two\n"), api.LogChunk{Stream: "stderr", Data: []byte("!\n")})
-		case 4:
-			sendLog(w, true, out(0, "one\ntwo\nth"), out(10, "ree\n"))
+		defer log.Close()
+		if text, err := io.ReadAll(log); err != nil || string(text) != "one\ntwo\n!\nthree\n" {
+			t.Errorf("%q, %v", text, err)
 		}
 	})
-	log, err := c.Logs(t.Context(), "01A", api.LogQuery{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer log.Close()
-	if text, err := io.ReadAll(log); err != nil || string(text) != "one\ntwo\n!\nthree\n" {
-		t.Errorf("%q, %v", text, err)
-	}
 }
 
 // TestLogsStayWithTheirAttempt: who asked for the newest goes on with that one, though
 // there is a newer one after the break.
 func TestLogsStayWithTheirAttempt(t *testing.T) {
-	var calls atomic.Int64
-	c := newClient(t, func(w http.ResponseWriter, r *http.Request) {
-		n := calls.Add(1)
-		attempt := r.URL.Query().Get("attempt")
-		if attempt == "" {
-			attempt = strconv.FormatInt(n, 10) // the newest
+	synctest.Test(t, func(t *testing.T) {
+		var calls atomic.Int64
+		c := newPipeClient(t, func(w http.ResponseWriter, r *http.Request) {
+			n := calls.Add(1)
+			attempt := r.URL.Query().Get("attempt")
+			if attempt == "" {
+				attempt = strconv.FormatInt(n, 10) // the newest
+			}
+			w.Header().Set(api.HeaderLogAttempt, attempt)
+			switch {
+			case n == 1:
+				sendLog(w, false, out(0, "one\n"))
+			case attempt == "1":
+				sendLog(w, true, out(4, "failed\n"))
+			default:
+				sendLog(w, true, out(4, "of another attempt\n"))
+			}
+		})
+		log, err := c.Logs(t.Context(), "01A", api.LogQuery{Follow: true})
+		if err != nil {
+			t.Fatal(err)
 		}
-		w.Header().Set(api.HeaderLogAttempt, attempt)
-		switch {
-		case n == 1:
-			sendLog(w, false, out(0, "one\n"))
-		case attempt == "1":
-			sendLog(w, true, out(4, "failed\n"))
-		default:
-			sendLog(w, true, out(4, "of another attempt\n"))
+		defer log.Close()
+		if text, err := io.ReadAll(log); err != nil || string(text) != "one\nfailed\n" {
+			t.Errorf("%q, %v", text, err)
 		}
 	})
-	log, err := c.Logs(t.Context(), "01A", api.LogQuery{Follow: true})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer log.Close()
-	if text, err := io.ReadAll(log); err != nil || string(text) != "one\nfailed\n" {
-		t.Errorf("%q, %v", text, err)
-	}
 }
 
 // TestLogsResumeBeforeOutput: what was written while the connection was broken comes,
 // though there was nothing before, and only the end of what there was is asked for.
 func TestLogsResumeBeforeOutput(t *testing.T) {
-	var calls atomic.Int64
-	c := newClient(t, func(w http.ResponseWriter, r *http.Request) {
-		if calls.Add(1) == 1 {
-			sendLog(w, false, out(0, ""), api.LogChunk{Stream: "stderr", Offset: 70})
+	synctest.Test(t, func(t *testing.T) {
+		var calls atomic.Int64
+		c := newPipeClient(t, func(w http.ResponseWriter, r *http.Request) {
+			if calls.Add(1) == 1 {
+				sendLog(w, false, out(0, ""), api.LogChunk{Stream: "stderr", Offset: 70})
+			}
+			q := r.URL.Query()
+			if q.Get("stdout_offset") != "0" || q.Get("stderr_offset") != "70" {
+				t.Errorf("resumed with %s", r.URL.RawQuery)
+			}
+			sendLog(w, true, out(0, ""), out(0, "a long line\n"))
+		})
+		log, err := c.Logs(t.Context(), "01A", api.LogQuery{Follow: true, Tail: 5})
+		if err != nil {
+			t.Fatal(err)
 		}
-		q := r.URL.Query()
-		if q.Get("stdout_offset") != "0" || q.Get("stderr_offset") != "70" {
-			t.Errorf("resumed with %s", r.URL.RawQuery)
+		defer log.Close()
+		if text, err := io.ReadAll(log); err != nil || string(text) != "a long line\n" {
+			t.Errorf("%q, %v", text, err)
 		}
-		sendLog(w, true, out(0, ""), out(0, "a long line\n"))
 	})
-	log, err := c.Logs(t.Context(), "01A", api.LogQuery{Follow: true, Tail: 5})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer log.Close()
-	if text, err := io.ReadAll(log); err != nil || string(text) != "a long line\n" {
-		t.Errorf("%q, %v", text, err)
-	}
 }
 
 // TestLogsWithGaps: who reads more slowly than the node removes output gets all that there
@@ -137,21 +144,23 @@ func TestLogsWithGaps(t *testing.T) {
 
 // TestLogsThatBecomeText: nothing has come yet when the node with the log is lost.
 func TestLogsThatBecomeText(t *testing.T) {
-	var calls atomic.Int64
-	c := newClient(t, func(w http.ResponseWriter, _ *http.Request) {
-		if calls.Add(1) == 1 {
-			sendLog(w, false, out(0, ""))
+	synctest.Test(t, func(t *testing.T) {
+		var calls atomic.Int64
+		c := newPipeClient(t, func(w http.ResponseWriter, _ *http.Request) {
+			if calls.Add(1) == 1 {
+				sendLog(w, false, out(0, ""))
+			}
+			fmt.Fprint(w, "the end\n")
+		})
+		log, err := c.Logs(t.Context(), "01A", api.LogQuery{})
+		if err != nil {
+			t.Fatal(err)
 		}
-		fmt.Fprint(w, "the end\n")
+		defer log.Close()
+		if text, err := io.ReadAll(log); err != nil || string(text) != "the end\n" {
+			t.Errorf("%q, %v", text, err)
+		}
 	})
-	log, err := c.Logs(t.Context(), "01A", api.LogQuery{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer log.Close()
-	if text, err := io.ReadAll(log); err != nil || string(text) != "the end\n" {
-		t.Errorf("%q, %v", text, err)
-	}
 }
 
 // TestLogsThatCannotBeResumed end with an error, never as if they were whole.
@@ -175,17 +184,19 @@ func TestLogsThatCannotBeResumed(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			var calls atomic.Int64
-			c := newClient(t, func(w http.ResponseWriter, _ *http.Request) { answers[calls.Add(1)-1](w) })
-			c.ResumeFor(600 * time.Millisecond)
-			log, err := c.Logs(t.Context(), "01A", api.LogQuery{})
-			if err != nil {
-				t.Fatal(err)
-			}
-			defer log.Close()
-			if text, err := io.ReadAll(log); !errors.Is(err, api.ErrLogCut) || !strings.HasSuffix(string(text), "one\n") {
-				t.Errorf("%q, %v", text, err)
-			}
+			synctest.Test(t, func(t *testing.T) {
+				var calls atomic.Int64
+				c := newPipeClient(t, func(w http.ResponseWriter, _ *http.Request) { answers[calls.Add(1)-1](w) })
+				c.ResumeFor(600 * time.Millisecond)
+				log, err := c.Logs(t.Context(), "01A", api.LogQuery{})
+				if err != nil {
+					t.Fatal(err)
+				}
+				defer log.Close()
+				if text, err := io.ReadAll(log); !errors.Is(err, api.ErrLogCut) || !strings.HasSuffix(string(text), "one\n") {
+					t.Errorf("%q, %v", text, err)
+				}
+			})
 		})
 	}
 }
@@ -217,25 +228,27 @@ func TestEndOfPlainLogs(t *testing.T) {
 		"the node cannot be asked":  {named, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) }, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			var calls atomic.Int64
-			c := newClient(t, func(w http.ResponseWriter, r *http.Request) {
-				if calls.Add(1) == 1 {
-					text(w, r)
-				} else {
-					tt.again(w, r)
+			synctest.Test(t, func(t *testing.T) {
+				var calls atomic.Int64
+				c := newPipeClient(t, func(w http.ResponseWriter, r *http.Request) {
+					if calls.Add(1) == 1 {
+						text(w, r)
+					} else {
+						tt.again(w, r)
+					}
+				})
+				if strings.HasSuffix(name, "goes on") {
+					c.ResumeFor(300 * time.Millisecond)
+				}
+				log, err := c.Logs(t.Context(), "01A", tt.query)
+				if err != nil {
+					t.Fatal(err)
+				}
+				defer log.Close()
+				if text, err := io.ReadAll(log); string(text) != "one\n" || errors.Is(err, api.ErrLogCut) == tt.whole {
+					t.Errorf("%q, %v", text, err)
 				}
 			})
-			if strings.HasSuffix(name, "goes on") {
-				c.ResumeFor(300 * time.Millisecond)
-			}
-			log, err := c.Logs(t.Context(), "01A", tt.query)
-			if err != nil {
-				t.Fatal(err)
-			}
-			defer log.Close()
-			if text, err := io.ReadAll(log); string(text) != "one\n" || errors.Is(err, api.ErrLogCut) == tt.whole {
-				t.Errorf("%q, %v", text, err)
-			}
 		})
 	}
 }
