@@ -20,8 +20,12 @@ import (
 // TestASliceDecidesLikeTheFullStore gives two executors the same processes in many random states. One reads the store,
 // and the other a slice that has received only updates.
 func TestASliceDecidesLikeTheFullStore(t *testing.T) {
+	seeds := uint64(8)
+	if testing.Short() {
+		seeds = 3
+	}
 	seen, dir := map[string]int{}, t.TempDir()
-	for seed := range uint64(8) {
+	for seed := range seeds {
 		c := newRandomCluster(t, seed)
 		w := &fedSlice{feed: nodestate.NewFeed(self, nodestate.Source{OpenSecret: openPlainSecret}), slice: nodestate.NewSlice(self)}
 		full := nodestate.Full{Store: c.Store, NodeID: self, OpenSecret: openPlainSecret}

@@ -70,6 +70,10 @@ func (r *rig) wantTexts(s *service, parts ...string) {
 }
 
 func TestBurstIsAHandfulOfMessages(t *testing.T) {
+	jobs := 500
+	if testing.Short() {
+		jobs = 125
+	}
 	bubble(t, func(r *rig) {
 		var chats []*service
 		for _, kind := range []string{model.ReceiverSlack, model.ReceiverDingTalk, model.ReceiverFeishu, model.ReceiverWeCom} {
@@ -77,26 +81,26 @@ func TestBurstIsAHandfulOfMessages(t *testing.T) {
 		}
 		pager, manager := r.service("pager", model.ReceiverPagerDuty, nil), r.service("manager", model.ReceiverAlertmanager, nil)
 		defer r.lead()()
-		for i := range 500 {
+		for i := range jobs {
 			r.job(fmt.Sprint("j", i))
 			r.end(fmt.Sprint("j", i))
-			r.after(50 * time.Millisecond)
+			r.after(25 * time.Second / time.Duration(jobs))
 		}
 		r.after(34 * time.Second)
 		r.wantTexts(chats[0], "j0 failed")
 		r.after(time.Hour)
 		for _, chat := range chats {
-			r.wantTexts(chat, "j0 failed", "499 jobs failed on n1")
+			r.wantTexts(chat, "j0 failed", fmt.Sprint(jobs-1, " jobs failed on n1"))
 		}
-		if len(pager.Messages()) > 6 || len(pager.Open()) != 4 || len(manager.Open()) != 500 {
-			t.Errorf("after an hour %d events and %d incidents, want 6 at most and 4; %d alerts, want 500", len(pager.Messages()), len(pager.Open()), len(manager.Open()))
+		if len(pager.Messages()) > 6 || len(pager.Open()) != 4 || len(manager.Open()) != jobs {
+			t.Errorf("after an hour %d events and %d incidents, want 6 at most and 4; %d alerts, want %d", len(pager.Messages()), len(pager.Open()), len(manager.Open()), jobs)
 		}
-		for i := range 500 {
+		for i := range jobs {
 			r.finish(fmt.Sprint("j", i), model.AttemptSucceeded)
 			synctest.Wait()
 		}
 		r.after(61 * time.Second)
-		r.wantTexts(chats[1], "failed", "failed", "j0 recovered", "499 jobs recovered")
+		r.wantTexts(chats[1], "failed", "failed", "j0 recovered", fmt.Sprint(jobs-1, " jobs recovered"))
 		for _, s := range append(chats, pager, manager) {
 			if len(s.Open())+len(s.Refused())+r.status(s).Pending > 0 {
 				t.Errorf("%s: open %d, refused %q, %+v", s.spec.Name, len(s.Open()), s.Refused(), r.status(s))
@@ -107,15 +111,19 @@ func TestBurstIsAHandfulOfMessages(t *testing.T) {
 
 // TestRobotsLimitIsNotReached: with the shortest group_for that is taken, and an event every second.
 func TestRobotsLimitIsNotReached(t *testing.T) {
+	jobs := 600
+	if testing.Short() {
+		jobs = 150 // in the same two minutes
+	}
 	for _, kind := range []string{model.ReceiverSlack, model.ReceiverDingTalk, model.ReceiverFeishu, model.ReceiverWeCom, model.ReceiverPagerDuty} {
 		bubble(t, func(r *rig) {
 			s := r.service("ops", kind, func(spec *model.ReceiverSpec) { spec.GroupFor = model.ReceiverKindOf(kind).MinGroupFor })
 			stop := r.lead()
-			for i := range 600 {
+			for i := range jobs {
 				r.job(fmt.Sprint("j", i))
 				r.end(fmt.Sprint("j", i))
 				r.finish(fmt.Sprint("j", max(i-30, 0)), model.AttemptSucceeded)
-				if r.after(200 * time.Millisecond); i%7 == 0 { // a new leader keeps to it too
+				if r.after(2 * time.Minute / time.Duration(jobs)); i%7 == 0 { // a new leader keeps to it too
 					stop()
 					stop = r.lead()
 				}

@@ -144,7 +144,11 @@ func TestHealthyHalfDoesNotWaitForStuckParts(t *testing.T) {
 }
 
 func TestPartsAreRejoinedAfterAnOutage(t *testing.T) {
-	for _, minutes := range []int{120, 121, 122} { // the outage ends at each stage of a split
+	outage := 120
+	if testing.Short() {
+		outage = 30
+	}
+	for _, minutes := range []int{outage, outage + 1, outage + 2} { // the outage ends at each stage of a split
 		bubble(t, func(r *rig) {
 			var fixed atomic.Bool
 			s := r.behindFirewall(model.ReceiverSlack, 500, func(string) bool { return !fixed.Load() })

@@ -106,15 +106,19 @@ func TestRefusedMessageBlocksNoOthers(t *testing.T) {
 }
 
 func TestTriesAreBoundedIfEverythingIsRefused(t *testing.T) {
+	jobs := 200
+	if testing.Short() {
+		jobs = 40
+	}
 	bubble(t, func(r *rig) {
 		s := r.refusingService(model.ReceiverDingTalk, "rota")
-		for i := range 200 {
+		for i := range jobs {
 			r.job(fmt.Sprint("j", i))
 			r.end(fmt.Sprint("j", i))
 		}
 		defer r.lead()()
 		r.after(time.Hour)
-		if tries := len(s.Refused()); tries > 2*200+1 || r.stats().Failed != 200 {
+		if tries := len(s.Refused()); tries > 2*jobs+1 || r.stats().Failed != uint64(jobs) {
 			t.Errorf("%d tries; %+v", tries, r.stats())
 		}
 	})

@@ -19,7 +19,11 @@ func TestKillBesideTheEnd(t *testing.T) {
 }
 
 func testKillBesideTheEnd(t *testing.T, h *harness) {
-	const n, together = 20, 4
+	n := 20
+	if testing.Short() {
+		n = 5
+	}
+	const together = 4
 	before := openFDs(t)
 	for i := range n {
 		var wg sync.WaitGroup

@@ -225,6 +225,9 @@ func TestLimitsThatCannotBeKept(t *testing.T) {
 // Nothing is left of many attempts: ROTA_TEST_ATTEMPTS says of how many.
 func TestAttemptsLeaveNothing(t *testing.T) {
 	n := 1000
+	if testing.Short() {
+		n = 4 * 5 * 7 // each combination of script, limits and missing program
+	}
 	if s := os.Getenv("ROTA_TEST_ATTEMPTS"); s != "" {
 		var err error
 		if n, err = strconv.Atoi(s); err != nil {

@@ -280,7 +280,10 @@ func TestManyStarts(t *testing.T) {
 	out := t.TempDir()
 	h.warmUp() // what is opened once is open now
 	fds := openFDs(t)
-	const n = 500
+	n := 500
+	if testing.Short() {
+		n = 100
+	}
 	gate := make(chan struct{}, 32)
 	errs := make(chan error, n)
 	for i := range n {

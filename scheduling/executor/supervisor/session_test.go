@@ -14,12 +14,15 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
-// TestStartStorm: 2,000 starts at once, and nothing is left of them.
+// TestStartStorm: many starts at once, and nothing is left of them.
 func TestStartStorm(t *testing.T) {
+	n := 2000
+	if testing.Short() {
+		n = maxHandled + 100 // still more than the protocol admits at once
+	}
 	p := newPair(t, time.Hour)
 	ctx := t.Context()
 	before := openFDs(t)
-	const n = 2000
 	var wg sync.WaitGroup
 	for i := range n {
 		wg.Go(func() {
