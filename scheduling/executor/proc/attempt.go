@@ -31,6 +31,8 @@ type attempt struct {
 	note      []byte
 	// keepsExact is true if dir may hold an exact file.
 	keepsExact bool
+	// killTimeout is how long a process may outlast SIGKILL before it counts as unkillable.
+	killTimeout time.Duration
 
 	log      *slog.Logger
 	out      *output

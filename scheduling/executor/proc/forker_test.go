@@ -4,32 +4,35 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"testing/synctest"
 
 	"golang.org/x/sys/unix"
 )
 
 // An exec that hangs must not hang the others.
 func TestForkersGrowAroundAHang(t *testing.T) {
-	f := newForkers(1)
-	defer f.stop()
-	hang, held := make(chan struct{}), make(chan forkReply, maxForkers)
-	refuse := errors.New("refused")
-	for range maxForkers - 1 {
-		started := make(chan struct{})
-		go func() {
-			held <- f.do(ctx, 0, forkJob{check: func() error { close(started); <-hang; return refuse }})
-		}()
-		<-started
-	}
-	onFirst := false
-	r := f.do(ctx, 0, forkJob{check: func() error { onFirst = unix.Gettid() == unix.Getpid(); return refuse }})
-	if r.refused != refuse || onFirst {
-		t.Errorf("reply %+v, on the first thread: %v", r, onFirst)
-	}
-	close(hang)
-	for range maxForkers - 1 {
-		<-held
-	}
+	synctest.Test(t, func(t *testing.T) {
+		f := newForkers(1)
+		defer f.stop()
+		hang, held := make(chan struct{}), make(chan forkReply, maxForkers)
+		refuse := errors.New("refused")
+		for range maxForkers - 1 {
+			started := make(chan struct{})
+			go func() {
+				held <- f.do(ctx, 0, forkJob{check: func() error { close(started); <-hang; return refuse }})
+			}()
+			<-started
+		}
+		onFirst := false
+		r := f.do(ctx, 0, forkJob{check: func() error { onFirst = unix.Gettid() == unix.Getpid(); return refuse }})
+		if r.refused != refuse || onFirst {
+			t.Errorf("reply %+v, on the first thread: %v", r, onFirst)
+		}
+		close(hang)
+		for range maxForkers - 1 {
+			<-held
+		}
+	})
 }
 
 func TestForkersAreBounded(t *testing.T) {

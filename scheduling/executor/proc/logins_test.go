@@ -33,7 +33,7 @@ func (l fakeLogind) set(session string, pid int) {
 func startWithLogin(t *testing.T, process cgroup.Ref) (h *harness, journal []byte) {
 	t.Helper()
 	logind := fakeLogind{t, t.TempDir()}
-	h = newHarness(t, Options{logins: &loginPaths{state: logind.dir, groups: []string{logind.dir + "/*.scope"}}})
+	h = newHarness(t, Options{killTimeout: shortKillTimeout, logins: &loginPaths{state: logind.dir, groups: []string{logind.dir + "/*.scope"}}})
 	req := shell("a", "exec sleep 300")
 	req.Grace = time.Millisecond
 	h.start(req)

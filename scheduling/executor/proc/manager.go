@@ -49,7 +49,8 @@ type Options struct {
 	// Logger gets what does not belong to one caller. Nil: it is dropped.
 	Logger *slog.Logger
 
-	logins *loginPaths // replaces those of the host in tests
+	logins      *loginPaths   // replaces those of the host in tests
+	killTimeout time.Duration // replaces cgroup.KillTimeout for attempts in tests
 }
 
 // Manager runs attempts as children of the calling process. It implements
@@ -60,6 +61,8 @@ type Manager struct {
 	log       *slog.Logger
 	boot      string
 	instance  string // random, so that marks are unique on the host
+
+	killTimeout time.Duration // after which a process counts as unkillable
 
 	journal  *journal
 	forkers  *forkers
@@ -111,6 +114,7 @@ func New(ctx context.Context, o Options) (*Manager, error) {
 		preflights: preflights{waiting: make(map[lookup][]*launch), running: make(chan struct{}, maxPreflights)},
 		touch:      touchProgram, nss: newNSS(),
 		attempts: make(map[string]*attempt), instance: rand.Text(), hasInit: o.HasInit,
+		killTimeout: cmp.Or(o.killTimeout, cgroup.KillTimeout),
 	}
 	if m.stopAfter == 0 {
 		m.stopAfter = DefaultStopAfter

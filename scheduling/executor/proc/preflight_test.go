@@ -167,7 +167,7 @@ func TestTooManyHang(t *testing.T) {
 // Where every thread hangs in a fork, a start is refused at its expiry: its agent
 // may decide again.
 func TestEveryForkerHangs(t *testing.T) {
-	f := newForkers(1)
+	f := newForkers(maxForkers)
 	defer f.stop()
 	hang, busy, held := make(chan struct{}), make(chan struct{}), make(chan forkReply, maxForkers)
 	for range maxForkers {

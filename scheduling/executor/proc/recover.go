@@ -14,7 +14,7 @@ func (m *Manager) recover(ctx context.Context, records []record) error {
 	for _, rec := range records {
 		m.replay(rec, open)
 	}
-	search := newSurvivors(m.boot, open, records)
+	search := newSurvivors(m.boot, open, records, m.killTimeout)
 	left, err := search.killAll(ctx)
 	if err != nil {
 		return err

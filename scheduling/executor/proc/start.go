@@ -48,7 +48,7 @@ func (m *Manager) admit(req StartRequest) (*attempt, error) {
 	a := &attempt{
 		id: req.ID, state: Starting, grace: req.Grace, dir: req.OutputDir,
 		fenced: req.ContactBase != 0, stopAfter: req.StopAfter, orphan: m.orphans,
-		log: m.log, chatty: &m.chatty, container: req.Container != nil,
+		log: m.log, chatty: &m.chatty, container: req.Container != nil, killTimeout: m.killTimeout,
 		out: newOutput(req.OutputDir, req.OutputLimit, m.room),
 	}
 	a.out.masking, a.keepsExact = newMasking(&req), req.KeepExact > 0 && req.OutputDir != ""

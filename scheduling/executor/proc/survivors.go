@@ -24,10 +24,12 @@ type survivors struct {
 	groups map[cgroup.Ref]string
 	// known holds the processes found so far, because a process that is exiting has no environment.
 	known map[procKey]string
+	// timeout is how long killAll waits for the processes to end.
+	timeout time.Duration
 }
 
-func newSurvivors(boot string, open map[string]record, records []record) *survivors {
-	s := &survivors{groups: make(map[cgroup.Ref]string), known: make(map[procKey]string)}
+func newSurvivors(boot string, open map[string]record, records []record, timeout time.Duration) *survivors {
+	s := &survivors{timeout: timeout, groups: make(map[cgroup.Ref]string), known: make(map[procKey]string)}
 	s.marks, s.first = marksOf(boot, open)
 	for _, rec := range records { // in order, so that a reused group belongs to its latest attempt
 		if s.marks[rec.Mark] && rec.Group.Exists() {
@@ -37,14 +39,14 @@ func newSurvivors(boot string, open map[string]record, records []record) *surviv
 	return s
 }
 
-// killAll kills the survivors, and returns the PIDs of those that remain after cgroup.KillTimeout, by mark.
+// killAll kills the survivors, and returns the PIDs of those that remain after the timeout, by mark.
 func (s *survivors) killAll(ctx context.Context) (map[string][]int, error) {
 	if len(s.marks) == 0 {
 		return nil, nil
 	}
 	t := time.NewTicker(survivorPause)
 	defer t.Stop()
-	deadline := time.Now().Add(cgroup.KillTimeout)
+	deadline := time.Now().Add(s.timeout)
 	var unsureSince time.Time
 	for {
 		left, unsure, err := s.kill()

@@ -5,12 +5,16 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"golang.org/x/sys/unix"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
 )
+
+// shortKillTimeout suits tests with a process that remains however long the Manager waits.
+const shortKillTimeout = 50 * time.Millisecond
 
 // fakeUnkillable returns a directory that resembles a cgroup, with a process that remains after SIGKILL because its
 // parent does not reap it. The process disappears after release.
@@ -42,9 +46,9 @@ func TestUnkillableSurvivorHoldsOnlyItsAttempt(t *testing.T) {
 		t.Fatal(err)
 	}
 	first.stop()
-	newHarness(t, Options{Dir: dir}).stop() // the hold outlasts another restart
+	newHarness(t, Options{Dir: dir, killTimeout: shortKillTimeout}).stop() // the hold outlasts another restart
 
-	h := newHarness(t, Options{Dir: dir})
+	h := newHarness(t, Options{Dir: dir, killTimeout: shortKillTimeout})
 	if list, _ := h.List(ctx); len(list) != 2 || list[0].State != Ended || list[1].State != Running {
 		t.Fatalf("only stuck should be running: %+v", list)
 	}

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
 )
 
 // noteKill is called by the attempt's owner before each SIGKILL. It reports the processes that outlast the first one.
@@ -14,7 +12,7 @@ func (a *attempt) noteKill() {
 	if a.firstKill.IsZero() {
 		a.firstKill = time.Now()
 	}
-	if time.Since(a.firstKill) >= cgroup.KillTimeout {
+	if time.Since(a.firstKill) >= a.killTimeout {
 		a.setUnkillable(a.remaining())
 	}
 }
