@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/pipetest"
 )
 
 // TestForwardToAFrozenNode: its kernel takes the request, and no answer comes.
@@ -20,11 +21,11 @@ func TestForwardToAFrozenNode(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				network := pipes{}
+				network := pipetest.Network{}
 				var got error
 				asked := 0
 				f := NewForwarder(ForwarderConfig{
-					Resolve: fixed(IdentifiedAddr("old", network.frozen(t))), Logger: testLogger(), Dial: network.dial,
+					Resolve: fixed(IdentifiedAddr("old", network.Frozen(t))), Logger: testLogger(), Dial: network.Dial,
 					Gone:    func(node string) bool { asked++; return node == "old" && asked != 2 },
 					OnError: func(_ http.ResponseWriter, _ *http.Request, err error) { got = err },
 				})
@@ -42,12 +43,12 @@ func TestForwardToAFrozenNode(t *testing.T) {
 
 func TestAReadAtAFrozenNodeGoesToTheNext(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		network := pipes{}
-		_, next := serveHTTPOn(t, network.listen(), HTTPConfig{Handler: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusTeapot) })})
-		addrs := []string{network.frozen(t), next}
+		network := pipetest.Network{}
+		_, next := serveHTTPOn(t, network.Listen(), HTTPConfig{Handler: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusTeapot) })})
+		addrs := []string{network.Frozen(t), next}
 		f := NewForwarder(ForwarderConfig{
 			Resolve: func(*http.Request) (addr string, ok bool) { addr, addrs = addrs[0], addrs[1:]; return addr, true },
-			Gone:    func(string) bool { return true }, Wait: goneInterval, Logger: testLogger(), Dial: network.dial,
+			Gone:    func(string) bool { return true }, Wait: goneInterval, Logger: testLogger(), Dial: network.Dial,
 			OnError: func(_ http.ResponseWriter, _ *http.Request, err error) { t.Error(err) },
 		})
 		defer f.Close()

@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/rota-scheduler/rota/transport/pipetest"
 )
 
 // counter is a clock whose every reading is later than the one before.
@@ -177,11 +179,11 @@ func TestWatchIsKeptAliveByBeats(t *testing.T) {
 		const interval, silence = 10 * time.Millisecond, 500 * time.Millisecond
 		beats := make(chan struct{}, 1)
 		peer := ServePeerWatch(PeerWatchConfig{Incarnation: 4, Interval: interval})
-		network := pipes{}
-		_, addr := serveHTTPOn(t, network.listen(), HTTPConfig{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		network := pipetest.Network{}
+		_, addr := serveHTTPOn(t, network.Listen(), HTTPConfig{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			peer.ServeHTTP(&beatCounter{w, beats}, r)
 		})})
-		events := startWatch(t, addr, func(c *WatchConfig) { c.Silence, c.Dial = silence, network.dial })
+		events := startWatch(t, addr, func(c *WatchConfig) { c.Silence, c.Dial = silence, network.Dial })
 		expect(t, events, PeerConnected, 4)
 		for range 2 * silence / interval {
 			receive(t, "beat", beats)

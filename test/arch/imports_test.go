@@ -97,6 +97,7 @@ var allowed = map[string][]string{
 	"transport/httpapi/ui/build": {"transport/httpapi"},
 	// For tests of several packages.
 	"transport/dirtree/mounttest": {},
+	"transport/pipetest":          {},
 	"transport/dnsname/dnstest":   {"transport/dnsname"},
 	"transport/openapitest":       {},
 

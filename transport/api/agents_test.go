@@ -12,6 +12,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/pipetest"
 )
 
 // refusing returns an address on which nothing listens.
@@ -29,9 +30,9 @@ func refusing(t *testing.T) string {
 // that is down cost a moment. What changes the cluster is sent to one agent, once.
 func TestSeveralAddresses(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		network := pipes{}
-		hung := network.frozen(t)
-		down := network.listen()
+		network := pipetest.Network{}
+		hung := network.Frozen(t)
+		down := network.Listen()
 		down.Close()
 		var writes atomic.Int32
 		count := func(w http.ResponseWriter, r *http.Request) {
@@ -40,10 +41,10 @@ func TestSeveralAddresses(t *testing.T) {
 			}
 			_, _ = w.Write([]byte(`{}`))
 		}
-		first, second := network.serve(http.HandlerFunc(count)), network.serve(http.HandlerFunc(count))
+		first, second := network.Serve(http.HandlerFunc(count)), network.Serve(http.HandlerFunc(count))
 		defer first.Close()
 		defer second.Close()
-		c, err := api.NewClientOver(strings.Join([]string{hung, down.addr, first.URL, second.URL}, ", "), network.dial)
+		c, err := api.NewClientOver(strings.Join([]string{hung, down.Addr().String(), first.URL, second.URL}, ", "), network.Dial)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -71,7 +72,7 @@ func TestSeveralAddresses(t *testing.T) {
 // other can answer, and left once it says so.
 func TestAgentWithoutLeader(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		network := pipes{}
+		network := pipetest.Network{}
 		type agent struct {
 			*httptest.Server
 			outside atomic.Bool
@@ -80,7 +81,7 @@ func TestAgentWithoutLeader(t *testing.T) {
 		start := func(outside bool) *agent {
 			a := &agent{}
 			a.outside.Store(outside)
-			a.Server = network.serve(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			a.Server = network.Serve(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 				probe := r.URL.Path == "/readyz"
 				if probe {
 					a.probes.Add(1)
@@ -96,7 +97,7 @@ func TestAgentWithoutLeader(t *testing.T) {
 			t.Cleanup(a.Close)
 			return a
 		}
-		hung := network.frozen(t)
+		hung := network.Frozen(t)
 		cutOff, first, second := start(true), start(false), start(false)
 		wantAgent := func(c *api.Client, want *agent) {
 			t.Helper()
@@ -105,7 +106,7 @@ func TestAgentWithoutLeader(t *testing.T) {
 			}
 		}
 		client := func(addrs ...string) *api.Client {
-			c, err := api.NewClientOver(strings.Join(addrs, ","), network.dial)
+			c, err := api.NewClientOver(strings.Join(addrs, ","), network.Dial)
 			if err != nil {
 				t.Fatal(err)
 			}

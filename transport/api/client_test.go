@@ -17,6 +17,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/pipetest"
 )
 
 // newClient returns a client of a server that lives as long as the test.
@@ -278,4 +279,17 @@ func TestNewClientAddress(t *testing.T) {
 			t.Errorf("%q: %s, want %s", tt.in, c.Addr(), tt.want)
 		}
 	}
+}
+
+// newPipeClient is like newClient, for a test in virtual time.
+func newPipeClient(t *testing.T, h http.HandlerFunc) *api.Client {
+	t.Helper()
+	network := pipetest.Network{}
+	srv := network.Serve(h)
+	c, err := api.NewClientOver(srv.URL, network.Dial)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { c.Close(); srv.Close() })
+	return c
 }

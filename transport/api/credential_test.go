@@ -1,4 +1,4 @@
-package api
+package api_test
 
 import (
 	"crypto/tls"
@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
@@ -31,9 +32,9 @@ func securedAgent(t *testing.T, config *tls.Config) (addr string, seen *[]string
 	return s.Listener.Addr().String(), seen
 }
 
-func clientWith(t *testing.T, addr string, credential Credential) *Client {
+func clientWith(t *testing.T, addr string, credential api.Credential) *api.Client {
 	t.Helper()
-	c, err := NewClient(addr)
+	c, err := api.NewClient(addr)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -66,7 +67,7 @@ func TestTokenGoesToItsClusterAlone(t *testing.T) {
 	}
 	token := newToken(key.Pin())
 	addr, seen := securedAgent(t, key.Server())
-	if _, err := clientWith(t, "http://"+addr, Credential{Token: token}).Version(t.Context()); err != nil {
+	if _, err := clientWith(t, "http://"+addr, api.Credential{Token: token}).Version(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if len(*seen) != 1 || (*seen)[0] != "Bearer "+token {
@@ -78,14 +79,14 @@ func TestTokenGoesToItsClusterAlone(t *testing.T) {
 		t.Fatal(err)
 	}
 	addr, seen = securedAgent(t, other.Server())
-	if _, err := clientWith(t, addr, Credential{Token: token}).Version(t.Context()); !errors.Is(err, clusterkey.ErrOtherCluster) || len(*seen) > 0 {
+	if _, err := clientWith(t, addr, api.Credential{Token: token}).Version(t.Context()); !errors.Is(err, clusterkey.ErrOtherCluster) || len(*seen) > 0 {
 		t.Errorf("another cluster: %v; it saw %q", err, *seen)
 	}
 	addr, seen = securedAgent(t, nil)
-	if _, err := clientWith(t, addr, Credential{Token: token}).Version(t.Context()); err == nil || !strings.Contains(err.Error(), "does not use TLS") || len(*seen) > 0 {
+	if _, err := clientWith(t, addr, api.Credential{Token: token}).Version(t.Context()); err == nil || !strings.Contains(err.Error(), "does not use TLS") || len(*seen) > 0 {
 		t.Errorf("an agent in plain: %v; it saw %q", err, *seen)
 	}
-	if err := (&Client{http: &http.Client{Transport: &http.Transport{}}}).SetCredential(Credential{Token: "rota_x"}); !errors.Is(err, model.ErrInvalid) {
+	if err := clientWith(t, addr, api.Credential{}).SetCredential(api.Credential{Token: "rota_x"}); !errors.Is(err, model.ErrInvalid) {
 		t.Errorf("half a token: %v", err)
 	}
 }
@@ -93,18 +94,18 @@ func TestTokenGoesToItsClusterAlone(t *testing.T) {
 func TestKeyFileIsNotSentInPlain(t *testing.T) {
 	keys := newKeys(t)
 	addr, seen := securedAgent(t, keys.Server())
-	if _, err := clientWith(t, addr, Credential{Keys: keys}).Version(t.Context()); err != nil {
+	if _, err := clientWith(t, addr, api.Credential{Keys: keys}).Version(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if len(*seen) != 1 || !keys.IsAdmin(strings.TrimPrefix((*seen)[0], "Bearer ")) {
 		t.Errorf("the agent saw %q", *seen)
 	}
-	if _, err := clientWith(t, addr, Credential{Keys: newKeys(t)}).Version(t.Context()); err == nil || !strings.Contains(err.Error(), "has another key") {
+	if _, err := clientWith(t, addr, api.Credential{Keys: newKeys(t)}).Version(t.Context()); err == nil || !strings.Contains(err.Error(), "has another key") {
 		t.Errorf("another key: %v", err)
 	}
 	// An open cluster goes on to work for whoever has the key file already, without it.
 	addr, seen = securedAgent(t, nil)
-	c := clientWith(t, addr, Credential{Keys: keys})
+	c := clientWith(t, addr, api.Credential{Keys: keys})
 	for range 2 {
 		if _, err := c.Version(t.Context()); err != nil {
 			t.Fatal(err)
@@ -113,7 +114,7 @@ func TestKeyFileIsNotSentInPlain(t *testing.T) {
 	if len(*seen) != 2 || strings.Join(*seen, "") != "" {
 		t.Errorf("the agent saw %q", *seen)
 	}
-	if _, err := clientWith(t, "https://"+addr, Credential{Keys: keys}).Version(t.Context()); err == nil {
+	if _, err := clientWith(t, "https://"+addr, api.Credential{Keys: keys}).Version(t.Context()); err == nil {
 		t.Error("an address with https was called in plain")
 	}
 }
@@ -123,7 +124,7 @@ func TestSeveralAgentsWithACredential(t *testing.T) {
 	plain, _ := securedAgent(t, nil)
 	secured, _ := securedAgent(t, keys.Server())
 	for _, list := range []string{plain + "," + secured, "127.0.0.1:1," + plain, "127.0.0.1:1," + secured} {
-		if _, err := clientWith(t, list, Credential{Keys: keys}).Version(t.Context()); err != nil {
+		if _, err := clientWith(t, list, api.Credential{Keys: keys}).Version(t.Context()); err != nil {
 			t.Errorf("%s: %v", list, err)
 		}
 	}
@@ -140,8 +141,8 @@ func TestSecretsAreNeverSentInPlain(t *testing.T) {
 	}))
 	defer server.Close()
 	addr := server.Listener.Addr().String()
-	for says, credential := range map[string]Credential{"set ROTA_TOKEN": {}, "has no key file": {Keys: newKeys(t)}} {
-		if _, err := clientWith(t, "http://"+addr, credential).PutSecret(t.Context(), "default", "db", "s3cret"); !errors.Is(err, ErrPlain) || !strings.Contains(err.Error(), says) {
+	for says, credential := range map[string]api.Credential{"set ROTA_TOKEN": {}, "has no key file": {Keys: newKeys(t)}} {
+		if _, err := clientWith(t, "http://"+addr, credential).PutSecret(t.Context(), "default", "db", "s3cret"); !errors.Is(err, api.ErrPlain) || !strings.Contains(err.Error(), says) {
 			t.Errorf("%v, want %q", err, says)
 		}
 	}
@@ -157,11 +158,11 @@ func TestPlainAgentsVouchForNothing(t *testing.T) {
 		io.WriteString(w, `{"id":"aaaaaaaaaaaaaaaa","pin":"mmmmmmmmmmmmmmmmmmmmmmmmmm","certificate":"mine","nodes":[{"name":"n1"}]}`)
 	}))
 	defer s.Close()
-	for _, credential := range []Credential{{Keys: newKeys(t)}, {}} {
+	for _, credential := range []api.Credential{{Keys: newKeys(t)}, {}} {
 		keyed := credential.Keys != nil
 		c := clientWith(t, s.Listener.Addr().String(), credential)
 		asked = nil
-		if made, err := c.CreateToken(t.Context(), CreateToken{Name: "ci", Role: "admin"}); errors.Is(err, ErrUnproven) != keyed || len(asked) == 0 != keyed {
+		if made, err := c.CreateToken(t.Context(), api.CreateToken{Name: "ci", Role: "admin"}); errors.Is(err, api.ErrUnproven) != keyed || len(asked) == 0 != keyed {
 			t.Errorf("key file %t: a token with pin %q, %v; %q arrived", keyed, made.Pin, err, asked)
 		}
 		if got, err := c.Security(t.Context()); err != nil || (got.Certificate == "") != keyed || (got.Pin == "") != keyed || len(got.Nodes) != 1 {
@@ -185,8 +186,8 @@ func TestNodeWithoutTheFirstKey(t *testing.T) {
 	first, _ := securedAgent(t, theirs.Server())
 	second, _ := securedAgent(t, theirs.Server())
 	for _, addrs := range [][]string{{first}, {first, second}} {
-		c := clientWith(t, strings.Join(addrs, ","), Credential{Keys: ours})
-		_, err := c.CreateToken(t.Context(), CreateToken{Name: "ci", Role: "admin"})
+		c := clientWith(t, strings.Join(addrs, ","), api.Credential{Keys: ours})
+		_, err := c.CreateToken(t.Context(), api.CreateToken{Name: "ci", Role: "admin"})
 		if err == nil {
 			t.Fatal("it is let in")
 		}

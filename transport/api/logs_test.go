@@ -187,7 +187,7 @@ func TestLogsThatCannotBeResumed(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				var calls atomic.Int64
 				c := newPipeClient(t, func(w http.ResponseWriter, _ *http.Request) { answers[calls.Add(1)-1](w) })
-				c.ResumeFor(600 * time.Millisecond)
+				*field[time.Duration](c, "resumeFor") = 600 * time.Millisecond
 				log, err := c.Logs(t.Context(), "01A", api.LogQuery{})
 				if err != nil {
 					t.Fatal(err)
@@ -238,7 +238,7 @@ func TestEndOfPlainLogs(t *testing.T) {
 					}
 				})
 				if strings.HasSuffix(name, "goes on") {
-					c.ResumeFor(300 * time.Millisecond)
+					*field[time.Duration](c, "resumeFor") = 300 * time.Millisecond
 				}
 				log, err := c.Logs(t.Context(), "01A", tt.query)
 				if err != nil {

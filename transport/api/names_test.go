@@ -7,11 +7,13 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"strings"
 	"sync/atomic"
 	"testing"
 
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/dnsname"
 	"github.com/rota-scheduler/rota/transport/dnsname/dnstest"
 )
 
@@ -53,7 +55,8 @@ func clientOf(t *testing.T, dns *dnstest.Server, addr string) *api.Client {
 		t.Fatal(err)
 	}
 	t.Cleanup(c.Close)
-	c.Resolve(dns.Resolver())
+	*field[dnsname.Resolver](c, "resolver") = dns.Resolver()
+	transportOf(c).DialContext = (&net.Dialer{Resolver: dns.Resolver()}).DialContext
 	return c
 }
 
@@ -115,7 +118,9 @@ func TestCertificateIsOfTheName(t *testing.T) {
 		"https://other.test:" + port: "certificate", "https://_rota._tcp.other.test": "not within other.test",
 	} {
 		c := clientOf(t, dns, addr)
-		c.Trust(roots)
+		if err := c.SetCredential(api.Credential{Roots: roots}); err != nil {
+			t.Fatal(err)
+		}
 		_, err := c.Version(t.Context())
 		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %q", addr, err, want)
@@ -147,7 +152,7 @@ func TestProxyKnowsTheName(t *testing.T) {
 	l, port := listen(t, "127.0.0.83", "0")
 	_, host := agentAt(t, l, false)
 	c := clientOf(t, dnstest.Start(t, "127.0.0.1:0"), "rota.test")
-	c.ProxyBy("http://127.0.0.83:" + port)
+	transportOf(c).Proxy = http.ProxyURL(&url.URL{Scheme: "http", Host: "127.0.0.83:" + port})
 	if _, err := c.Version(t.Context()); err != nil || host.Load() != "rota.test:7700" {
 		t.Errorf("the proxy was asked for %v: %v", host.Load(), err)
 	}

@@ -1,4 +1,4 @@
-package api
+package api_test
 
 import (
 	"context"
@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
@@ -49,22 +50,22 @@ func TestTokenThroughProxy(t *testing.T) {
 			proxy.TLS, proxy.Config.ErrorLog = c.server, slog.NewLogLogger(slog.DiscardHandler, slog.LevelError)
 			proxy.StartTLS()
 			defer proxy.Close()
-			client, err := NewClientOver(c.addr, func(ctx context.Context, network, _ string) (net.Conn, error) {
+			client, err := api.NewClientOver(c.addr, func(ctx context.Context, network, _ string) (net.Conn, error) {
 				return new(net.Dialer).DialContext(ctx, network, proxy.Listener.Addr().String())
 			})
 			if err != nil {
 				t.Fatal(err)
 			}
 			defer client.Close()
-			client.http.Transport.(*http.Transport).Proxy = nil
+			transportOf(client).Proxy = nil
 			roots := x509.NewCertPool()
 			if c.trusted {
 				roots.AddCert(proxy.Certificate())
 			}
-			if err := client.SetCredential(Credential{Token: token, Roots: roots}); err != nil {
+			if err := client.SetCredential(api.Credential{Token: token, Roots: roots}); err != nil {
 				t.Fatal(err)
 			}
-			err = client.EndSessions(t.Context(), EndSessions{All: true})
+			err = client.EndSessions(t.Context(), api.EndSessions{All: true})
 			if c.works && (err != nil || received.Load() != 1) || !c.works && (!errors.Is(err, clusterkey.ErrOtherCluster) || received.Load() != 0) {
 				t.Errorf("%d requests arrived; error: %v", received.Load(), err)
 			}
@@ -77,16 +78,16 @@ func TestProxyWithoutTLS13IsExplained(t *testing.T) {
 	proxy.TLS, proxy.Config.ErrorLog = &tls.Config{MaxVersion: tls.VersionTLS12}, slog.NewLogLogger(slog.DiscardHandler, slog.LevelError)
 	proxy.StartTLS()
 	defer proxy.Close()
-	client, err := NewClient(proxy.Listener.Addr().String())
+	client, err := api.NewClient(proxy.Listener.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer client.Close()
 	token := model.TokenText{Pin: strings.Repeat("p", 26), ID: strings.Repeat("i", 16), Secret: strings.Repeat("s", 52)}.String()
-	if err := client.SetCredential(Credential{Token: token}); err != nil {
+	if err := client.SetCredential(api.Credential{Token: token}); err != nil {
 		t.Fatal(err)
 	}
-	if err := client.EndSessions(t.Context(), EndSessions{All: true}); err == nil || !strings.Contains(err.Error(), "address of a proxy with https://") {
+	if err := client.EndSessions(t.Context(), api.EndSessions{All: true}); err == nil || !strings.Contains(err.Error(), "address of a proxy with https://") {
 		t.Errorf("got %v", err)
 	}
 }

@@ -50,6 +50,8 @@ type app struct {
 	configuredNode func(file string) (string, LocalNode)
 	// isWorker is Options.IsWorker.
 	isWorker func() bool
+	// newClient replaces api.NewClient in tests that run in virtual time. It may be nil.
+	newClient func(addr string) (*api.Client, error)
 }
 
 // LocalNode returns the address of the node that this machine's service runs, and its key file if that
@@ -177,7 +179,11 @@ func (a *app) client(cmd *cobra.Command) (*api.Client, error) {
 	if err != nil {
 		return nil, usage(cmd, err)
 	}
-	c, err := api.NewClient(addr)
+	newClient := api.NewClient
+	if a.newClient != nil {
+		newClient = a.newClient
+	}
+	c, err := newClient(addr)
 	if err != nil {
 		return nil, usage(cmd, err)
 	}

@@ -7,11 +7,36 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
+
+	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/pipetest"
 )
+
+// runVirtual runs a subtest in virtual time.
+func runVirtual(t *testing.T, name string, test func(*testing.T)) {
+	t.Run(name, func(t *testing.T) { synctest.Test(t, test) })
+}
+
+// serveInMemory is like serve, for a test in virtual time. It returns a command tree that can reach the fake agent.
+func serveInMemory(t *testing.T, handlers map[string]http.HandlerFunc) *cobra.Command {
+	mux, network := http.NewServeMux(), pipetest.Network{}
+	for pattern, h := range handlers {
+		mux.HandleFunc(pattern, h)
+	}
+	server := network.Serve(mux)
+	t.Cleanup(server.Close)
+	t.Setenv(addrVariable, server.URL)
+	a := &app{
+		now:       func() time.Time { return present },
+		newClient: func(addr string) (*api.Client, error) { return api.NewClientOver(addr, network.Dial) },
+	}
+	return a.root(&cobra.Command{Use: "agent"})
+}
 
 // noteRecorder records notes, and whether the note about an unreachable node was among them.
 type noteRecorder struct {
@@ -34,10 +59,10 @@ func TestFollowWhenTheNodeDiesInMidStream(t *testing.T) {
 		"killed":     {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, refuse(503, api.CodeUnreachable, "unreachable")},
 		"power loss": {hang, hang},
 	} {
-		t.Run(name, func(t *testing.T) {
+		runVirtual(t, name, func(t *testing.T) {
 			var notes noteRecorder
 			var dead atomic.Bool
-			serve(t, map[string]http.HandlerFunc{
+			root := serveInMemory(t, map[string]http.HandlerFunc{
 				"GET /v1/runs/" + waitingID: func(w http.ResponseWriter, r *http.Request) {
 					run := stateOf(model.RunRunning, true)
 					if notes.unreachable.Load() {
@@ -60,7 +85,7 @@ func TestFollowWhenTheNodeDiesInMidStream(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 			defer cancel()
 			var out strings.Builder
-			code := Main(ctx, newRoot(), []string{"logs", "-f", waitingID}, strings.NewReader(""), &out, &notes)
+			code := Main(ctx, root, []string{"logs", "-f", waitingID}, strings.NewReader(""), &out, &notes)
 			if code != exitFailed || out.String() != "one\n" || !strings.Contains(notes.String(), "the attempt was lost with its node") {
 				t.Errorf("exit code %d, output %q, notes %q", code, &out, notes.String())
 			}
@@ -72,11 +97,11 @@ func TestFollowWhenTheNodeDiesInMidStream(t *testing.T) {
 // state of the attempt, so it shows that neither ends the wait.
 func TestFollowOutlastsAShortStall(t *testing.T) {
 	for _, outcome := range []string{model.AttemptSucceeded, model.AttemptLost} {
-		t.Run(outcome, func(t *testing.T) {
+		runVirtual(t, outcome, func(t *testing.T) {
 			var probes atomic.Int32
 			var finished atomic.Bool
 			resume := make(chan struct{})
-			serve(t, map[string]http.HandlerFunc{
+			root := serveInMemory(t, map[string]http.HandlerFunc{
 				"GET /v1/runs/" + waitingID: func(w http.ResponseWriter, r *http.Request) {
 					run := stateOf(model.RunRunning, true)
 					if current := &run.Tasks[0].Items[0].Current; finished.Load() {
@@ -105,8 +130,10 @@ func TestFollowOutlastsAShortStall(t *testing.T) {
 					_ = json.NewEncoder(w).Encode(api.LogChunk{Stream: "stdout", Offset: 4, Data: []byte("two\n")})
 				},
 			})
-			if got := execute(t.Context(), "", "logs", "-f", waitingID); got.stdout != "one\ntwo\n" || got.stderr != "" {
-				t.Errorf("%v", got)
+			var out, notes strings.Builder
+			code := Main(t.Context(), root, []string{"logs", "-f", waitingID}, strings.NewReader(""), &out, &notes)
+			if out.String() != "one\ntwo\n" || notes.Len() > 0 {
+				t.Errorf("exit code %d, output %q, notes %q", code, &out, &notes)
 			}
 		})
 	}
