@@ -1,12 +1,15 @@
 package cluster
 
 import (
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
+	"strings"
 	"syscall"
 	"testing"
 )
@@ -52,11 +55,25 @@ func BuildOnce(name string, build func(path string) error) (string, error) {
 	if dir == "" {
 		return "", errors.New("there is no build directory: the package's TestMain must call cluster.Main")
 	}
-	return BuildOnceIn(dir, name, build)
+	return buildOnceIn(dir, name, build)
 }
 
-// BuildOnceIn is like [BuildOnce], with another existing directory, such as a cache that outlasts the tests.
-func BuildOnceIn(dir, name string, build func(path string) error) (string, error) {
+// BuildCached is like [BuildOnce], but keeps the product for later runs, in the directory of the user's cache that
+// is named cache. The recipe must contain everything that determines the product and is not in its name.
+func BuildCached(cache, name, recipe string, build func(path string) error) (string, error) {
+	root, err := os.UserCacheDir()
+	if err != nil {
+		return "", fmt.Errorf("building %s: %w", name, err)
+	}
+	dir := filepath.Join(root, cache)
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return "", fmt.Errorf("building %s: %w", name, err)
+	}
+	sum := sha256.Sum256([]byte(recipe))
+	return buildOnceIn(dir, fmt.Sprintf("%s-%x", name, sum[:6]), build)
+}
+
+func buildOnceIn(dir, name string, build func(path string) error) (string, error) {
 	path := filepath.Join(dir, name)
 	lock, err := os.OpenFile(path+".lock", os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {
@@ -67,10 +84,10 @@ func BuildOnceIn(dir, name string, build func(path string) error) (string, error
 		return "", fmt.Errorf("building %s: locking %s: %w", name, lock.Name(), err)
 	}
 	done := path + ".done"
-	if _, err := os.Stat(done); err == nil {
+	if exists(done) && exists(path) {
 		return path, nil
 	}
-	if err := os.RemoveAll(path); err != nil { // left by a build that failed
+	if err := errors.Join(os.RemoveAll(done), os.RemoveAll(path)); err != nil { // left by a build that failed
 		return "", fmt.Errorf("building %s: %w", name, err)
 	}
 	if err := build(path); err != nil {
@@ -79,12 +96,22 @@ func BuildOnceIn(dir, name string, build func(path string) error) (string, error
 	return path, os.WriteFile(done, nil, 0o600)
 }
 
-// goBuild builds a static program from the module in dir, or from this one if dir is empty. It uses
-// the same settings as a release, so all builds share their entries in Go's build cache.
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}
+
+// GoEnv returns the environment for a go command that compiles rota, with additional flags. It has the settings of a
+// release and keeps the flags that the Makefile sets, so that all builds share their entries in Go's build cache.
+func GoEnv(flags ...string) []string {
+	flags = append([]string{os.Getenv("GOFLAGS"), "-trimpath", "-buildvcs=false", "-ldflags=-w"}, flags...)
+	return append(os.Environ(), "CGO_ENABLED=0", "GOGC=400", "GOFLAGS="+strings.Join(flags, " "))
+}
+
+// goBuild builds a static program from the module in dir, or from this one if dir is empty.
 func goBuild(dir, target, pkg string, flags ...string) error {
-	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-o", target}, flags...)
-	cmd := exec.Command("go", append(args, pkg)...)
-	cmd.Dir, cmd.Env = dir, append(os.Environ(), "CGO_ENABLED=0")
+	cmd := exec.Command("go", slices.Concat([]string{"build", "-o", target}, flags, []string{pkg})...)
+	cmd.Dir, cmd.Env = dir, GoEnv()
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("go build %s: %w\n%s", pkg, err, out)
 	}

@@ -21,7 +21,7 @@ func Dist(t testing.TB, sources, version string, variables ...string) string {
 	inputs := sha256.Sum256(fmt.Append(nil, sources, variables))
 	dir, err := BuildOnce(fmt.Sprintf("dist-%s-%x", version, inputs[:4]), func(dir string) error {
 		cmd := exec.CommandContext(t.Context(), "make", append(DistArguments(version, dir), variables...)...)
-		cmd.Dir = sources
+		cmd.Dir, cmd.Env = sources, GoEnv()
 		if out, err := cmd.CombinedOutput(); err != nil {
 			return fmt.Errorf("make dist: %w\n%s", err, out)
 		}

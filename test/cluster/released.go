@@ -9,12 +9,13 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 )
 
 // Release is a released version of rota, identified by its full commit hash. Its methods
-// build from the repository's history, once for all tests (see [BuildOnce]). They skip the test if the
+// build from the repository's history, once for all tests. They skip the test if the
 // history is missing, as it is in a source archive or a shallow clone.
 type Release string
 
@@ -36,38 +37,41 @@ func Released(t testing.TB) string {
 // String returns the abbreviated commit hash.
 func (r Release) String() string { return string(r[:7]) }
 
-// Program returns the path of the release's executable.
+// Program returns the path of the release's executable. Tests must not modify it.
 func (r Release) Program(t testing.TB) string {
 	t.Helper()
-	sources := r.Sources(t)
-	return r.artifact(t, "rota", func(path string) error { return goBuild(sources, path, programPackage) })
+	return r.Cached(t, "rota", "", func(sources, path string) error { return goBuild(sources, path, programPackage) })
 }
 
 // Snapshotter is like [Release.Program], but the executable takes a snapshot of its state after
 // a few seconds instead of after thousands of log entries.
 func (r Release) Snapshotter(t testing.TB) string {
 	t.Helper()
-	sources := r.Sources(t)
-	return r.artifact(t, "rota-snapshotter", func(path string) error { return buildSnapshotter(sources, path) })
+	return r.Cached(t, "rota-snapshotter", fmt.Sprint(snapshotterEdits), buildSnapshotter)
+}
+
+// Cached returns the path of a file that build derives from the release's sources. A release never changes, so the
+// file is kept for later runs with the same version of Go. See [BuildCached] for the recipe.
+func (r Release) Cached(t testing.TB, name, recipe string, build func(sources, path string) error) string {
+	t.Helper()
+	recipe = strings.Join([]string{string(r), runtime.Version(), runtime.GOARCH, recipe}, " ")
+	path, err := BuildCached("rota-releases", name+"-"+r.String(), recipe, func(path string) error { return build(r.Sources(t), path) })
+	if err != nil {
+		t.Fatal(err)
+	}
+	return path
 }
 
 // Sources returns a directory with the release's source tree. Tests must not modify it.
 func (r Release) Sources(t testing.TB) string {
 	t.Helper()
-	return r.artifact(t, "sources", func(dir string) error {
+	path, err := BuildOnce("sources-"+r.String(), func(dir string) error {
 		root, err := repository()
 		if err != nil {
 			return err
 		}
 		return checkOut(root, string(r), dir)
 	})
-}
-
-// artifact returns the path of a file or directory of the release, next to the other test
-// binaries. The first caller creates it and concurrent callers wait for the result.
-func (r Release) artifact(t testing.TB, name string, create func(path string) error) string {
-	t.Helper()
-	path, err := BuildOnce(name+"-"+r.String(), create)
 	if errors.Is(err, errNoHistory) {
 		t.Skip(err)
 	}
@@ -93,6 +97,12 @@ func Snapshotter(t testing.TB) string {
 	return path
 }
 
+// snapshotterEdits maps lines of the Raft configuration to their replacements.
+var snapshotterEdits = map[string]string{
+	"defaultSnapshotThreshold = 8192":             "defaultSnapshotThreshold = 16",
+	"defaultSnapshotInterval  = 30 * time.Second": "defaultSnapshotInterval  = time.Second",
+}
+
 // buildSnapshotter builds the sources in dir with one file replaced.
 func buildSnapshotter(dir, program string) error {
 	path := filepath.Join(dir, "cmd", "rota", "agent", "raftnode", "config.go")
@@ -101,10 +111,7 @@ func buildSnapshotter(dir, program string) error {
 		return fmt.Errorf("reading when the released program takes snapshots: %w", err)
 	}
 	changed := string(text)
-	for old, now := range map[string]string{
-		"defaultSnapshotThreshold = 8192":             "defaultSnapshotThreshold = 16",
-		"defaultSnapshotInterval  = 30 * time.Second": "defaultSnapshotInterval  = time.Second",
-	} {
+	for old, now := range snapshotterEdits {
 		if !strings.Contains(changed, old) {
 			return fmt.Errorf("%s does not say %q", path, old)
 		}

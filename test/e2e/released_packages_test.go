@@ -16,6 +16,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/rota-scheduler/rota/test/cluster"
 )
 
 const (
@@ -23,8 +25,6 @@ const (
 	apidiff    = "golang.org/x/exp/cmd/apidiff@v0.0.0-20261211212107-2c960c75c82f"
 	modulePath = "github.com/rota-scheduler/rota"
 	moduleRoot = "../.."
-	// goFlags match those of the released programs, so that the build cache is shared with them.
-	goFlags = "-trimpath -buildvcs=false"
 )
 
 // TestReleasedPackages checks that programs that import the released packages still compile.
@@ -32,7 +32,7 @@ func TestReleasedPackages(t *testing.T) {
 	t.Parallel()
 	bin := t.TempDir()
 	install := sync.OnceValue(func() error {
-		_, err := goTool(bin, []string{"GOBIN=" + bin}, "go", "install", apidiff)
+		_, err := goTool(bin, append(cluster.GoEnv(), "GOBIN="+bin), "go", "install", apidiff)
 		return err
 	})
 	forEachRelease(t, func(t *testing.T, r release) {
@@ -75,7 +75,7 @@ func newGoModule(t *testing.T, dir string) goModule {
 // run runs a Go tool in the module and returns its standard output.
 func (m goModule) run(program string, args ...string) string {
 	m.t.Helper()
-	out, err := goTool(m.dir, []string{"GOFLAGS=" + goFlags + " -overlay=" + m.overlay}, program, args...)
+	out, err := goTool(m.dir, cluster.GoEnv("-overlay="+m.overlay), program, args...)
 	if err != nil {
 		m.t.Fatal(err)
 	}
@@ -85,8 +85,7 @@ func (m goModule) run(program string, args ...string) string {
 func goTool(dir string, env []string, program string, args ...string) (string, error) {
 	var stderr strings.Builder
 	cmd := exec.Command(program, args...)
-	cmd.Dir, cmd.Stderr = dir, &stderr
-	cmd.Env = slices.Concat(os.Environ(), []string{"CGO_ENABLED=0", "GOFLAGS=" + goFlags}, env)
+	cmd.Dir, cmd.Env, cmd.Stderr = dir, env, &stderr
 	out, err := cmd.Output()
 	if err != nil {
 		return "", fmt.Errorf("%s %q: %w\n%s%s", filepath.Base(program), args, err, out, &stderr)

@@ -1,12 +1,10 @@
 package guest
 
 import (
-	"crypto/sha256"
 	_ "embed" // for the scripts
 	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"testing"
 
 	"github.com/rota-scheduler/rota/test/cluster"
@@ -47,16 +45,7 @@ var (
 // build returns the directory with the image's files, which it creates unless they are cached.
 func (i Image) build(t *testing.T) string {
 	t.Helper()
-	cache, err := os.UserCacheDir()
-	if err != nil {
-		t.Fatal(err)
-	}
-	cache = filepath.Join(cache, "rota-guests")
-	if err := os.MkdirAll(cache, 0o700); err != nil {
-		t.Fatal(err)
-	}
-	recipe := sha256.Sum256([]byte(imageScript + bootScript + i.release + i.packages))
-	dir, err := cluster.BuildOnceIn(cache, fmt.Sprintf("%s-%x", i.Name, recipe[:6]), func(dir string) error {
+	dir, err := cluster.BuildCached("rota-guests", i.Name, imageScript+bootScript+i.release+i.packages, func(dir string) error {
 		if err := os.Mkdir(dir, 0o700); err != nil {
 			return err
 		}

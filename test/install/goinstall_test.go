@@ -57,7 +57,8 @@ func main() {
 func TestGoInstall(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	env := append(os.Environ(), fromRepository(t, dir)...)
+	// The go command compiles a module again for each version. Without optimizations, that takes a third of the time.
+	env := append(cluster.GoEnv("-modcacherw", "'-gcflags="+module+"/...=-dwarf=false -N -l'"), fromRepository(t, dir)...)
 	goes := func(in string, args ...string) string {
 		t.Helper()
 		cmd := exec.CommandContext(t.Context(), args[0], args[1:]...)
@@ -130,6 +131,6 @@ func fromRepository(t *testing.T, dir string) []string {
 		"GOPRIVATE=" + module,
 		// A cache of its own, since the tag is another commit next time; what it holds besides is here already.
 		"GOMODCACHE=" + filepath.Join(dir, "modules"), "GOPROXY=file://" + strings.TrimSpace(string(modules)) + "/cache/download",
-		"GOBIN=" + filepath.Join(dir, "bin"), "GOFLAGS=-modcacherw -trimpath", "GOSUMDB=off", "CGO_ENABLED=0",
+		"GOBIN=" + filepath.Join(dir, "bin"), "GOSUMDB=off",
 	}
 }

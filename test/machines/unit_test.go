@@ -2,7 +2,6 @@ package machines
 
 import (
 	"fmt"
-	"os"
 	"os/exec"
 	"path"
 	"path/filepath"
@@ -89,8 +88,8 @@ func copyTestData(t *testing.T, g *guest.Guest, pkg, dir string) {
 func goBuild(t *testing.T, name, arch, command string, args ...string) string {
 	t.Helper()
 	program, err := cluster.BuildOnce(name, func(target string) error {
-		cmd := exec.CommandContext(t.Context(), "go", append([]string{command, "-trimpath", "-o", target}, args...)...)
-		cmd.Dir, cmd.Env = root, append(os.Environ(), "CGO_ENABLED=0", "GOARCH="+arch)
+		cmd := exec.CommandContext(t.Context(), "go", append([]string{command, "-o", target}, args...)...)
+		cmd.Dir, cmd.Env = root, append(cluster.GoEnv(), "GOARCH="+arch)
 		if out, err := cmd.CombinedOutput(); err != nil {
 			return fmt.Errorf("%w\n%s", err, out)
 		}
