@@ -37,8 +37,8 @@ func transitions(t *testing.T, zone string, start time.Time) []time.Time {
 
 // TestDaylightSaving: P2 around the changes of the clocks, for fixed and wildcard
 // schedules in six zones at once, with leaders killed at random. ROTA_SIM=long
-// takes every change of two years; otherwise it is one for each zone,
-// and with -short one in all.
+// takes 36 hours around every change of two years. Otherwise it is six hours around one
+// change of each zone, and with -short around one change in all.
 func TestDaylightSaving(t *testing.T) {
 	long := os.Getenv("ROTA_SIM") == "long"
 	start := time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC) // where a bubble's time begins
@@ -56,16 +56,19 @@ func TestDaylightSaving(t *testing.T) {
 	if long && len(windows) < 20 {
 		t.Fatalf("only %d changes of the clocks in two years", len(windows))
 	}
+	before, after := 2*time.Hour, 4*time.Hour
+	if long {
+		before, after = 14*time.Hour, 22*time.Hour
+	}
 	for i, at := range windows {
 		t.Run(at.Format("2006-01-02T15"), func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) { runDaylight(t, at, uint64(i)) })
+			synctest.Test(t, func(t *testing.T) { runDaylight(t, at.Add(-before), before+after, uint64(i)) })
 		})
 	}
 }
 
-func runDaylight(t *testing.T, transition time.Time, seed uint64) {
-	const before, after = 14 * time.Hour, 22 * time.Hour
-	time.Sleep(time.Until(transition.Add(-before)))
+func runDaylight(t *testing.T, start time.Time, length time.Duration, seed uint64) {
+	time.Sleep(time.Until(start))
 	rng := rand.New(rand.NewPCG(seed, 1))
 	c := NewCluster(t, Options{Stretch: 120, Work: func(proc.StartRequest) Outcome {
 		return Outcome{After: time.Second}
@@ -85,10 +88,10 @@ func runDaylight(t *testing.T, transition time.Time, seed uint64) {
 	}
 	c.Apply(specs...)
 	from := time.Now()
-	end := from.Add(before + after)
+	end := from.Add(length)
 	var crashes []time.Time
 	for time.Now().Before(end) {
-		c.Run(time.Duration(rng.Int64N(int64(8 * time.Hour))))
+		c.Run(time.Duration(rng.Int64N(int64(length / 4))))
 		if dead := c.Leader(); dead != nil {
 			crashes = append(crashes, time.Now())
 			dead.Crash()

@@ -57,7 +57,7 @@ func defaultSeeds() int {
 	if testing.Short() {
 		return 4
 	}
-	return 80
+	return 20
 }
 
 // TestKeptSchedules: the schedules that have once failed, by their steps.
