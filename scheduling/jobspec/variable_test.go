@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"github.com/google/go-cmp/cmp"
 )
@@ -158,6 +159,10 @@ func TestTextsAreEscaped(t *testing.T) {
 
 // Ten thousand jobs may come from one block.
 func TestDynamicJobs(t *testing.T) {
+	synctest.Test(t, testDynamicJobs) // in real time, a busy machine could reach the time limit of expressions
+}
+
+func testDynamicJobs(t *testing.T) {
 	src := Source{Name: "x", Bytes: []byte(`locals {
   ids = flatten([for i in range(100) : [for j in range(100) : "${i}-${j}"]])
 }
