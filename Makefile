@@ -1,5 +1,5 @@
 # Everything that is done to this repository is a target here; .ci/run calls the
-# same ones. A machine needs Go, gcc (for the race detector), git and make. All
+# same ones. A machine needs Go, git and make, and gcc for the race detector. All
 # else is fetched by the go command, at versions that are pinned below or in
 # go.mod. Changing the web page takes npm, and testing it chromium.
 
@@ -45,9 +45,11 @@ COUNT       ?= 6
 BENCHTIME   ?= 1s
 
 # All targets compile as a release does, so that they share the entries of Go's build cache.
-# Only the race detector needs cgo.
+# Only the race detector needs cgo. A release has no DWARF data for debuggers, and generating
+# it would take a fifth of the compiler's time.
+BUILDFLAGS         := -trimpath -gcflags=all=-dwarf=false
 export CGO_ENABLED := $(if $(filter -race,$(TESTFLAGS)),1,0)
-export GOFLAGS     := $(filter-out -trimpath,$(shell $(GO) env GOFLAGS)) -trimpath
+export GOFLAGS     := $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(BUILDFLAGS)
 
 ##@ Work
 
@@ -56,9 +58,33 @@ help: ## show this list
 	@awk 'BEGIN {FS = ":.*## "} /^##@/ {printf "\n%s\n", substr($$0, 5)} \
 	  /^[a-z-]+:.*## / {printf "  %-12s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
+.PHONY: demo
+demo: build ## run three servers with example jobs until Ctrl-C
+	@exec bin/rota dev --demo
+
+# The compiler is a quarter faster if it collects its garbage less often. "go build -v" names each
+# package that it compiles; the loop prints a dot for every tenth name, and all other lines unchanged.
 .PHONY: build
 build: ## build bin/rota, a static binary
-	CGO_ENABLED=0 $(GO) build -trimpath -buildvcs=auto -ldflags '$(if $(VERSION),-X main.version=$(VERSION))' -o bin/rota ./cmd/rota
+	@echo "Compiling bin/rota. The first build takes about two minutes on two cores."
+	CGO_ENABLED=0 GOGC=400 GOMEMLIMIT=600MiB $(GO) build -v -buildvcs=auto \
+	  -ldflags '-w $(if $(VERSION),-X main.version=$(VERSION))' -o bin/rota ./cmd/rota 2>&1 | {
+	  packages=0 newline=
+	  while IFS= read -r line; do
+	    if [[ $$line == *[[:space:]:]* ]]; then
+	      printf '%b%s\n' "$$newline" "$$line" >&2
+	      newline=
+	    elif ((packages++ % 10 == 0)); then
+	      printf .
+	      newline='\n'
+	    fi
+	  done
+	  printf %b "$$newline"
+	}
+
+.PHONY: env
+env: ## print the settings with which a plain go command shares these builds: eval "$(make env)"
+	@echo "export CGO_ENABLED=$$CGO_ENABLED GOFLAGS='$$GOFLAGS'"
 
 .PHONY: ui
 ui: $(NPM_STAMP) ## bundle the web page into transport/httpapi/ui/dist, which is committed
@@ -91,13 +117,21 @@ clean: ## remove what the other targets made
 
 SUITE = test/suite/delegate.sh $(GO) run ./test/suite $(SUITEFLAGS)
 
-# test/suite/plan.go lists the stages of both suites.
+# test/suite/plan.go lists the stages of each suite.
 .PHONY: test
-test: ## the quick suite: unit tests, short model and simulator, one real cluster; needs no root
+test: build ## the quick suite: unit tests, short model and simulator, one real cluster; needs no root
 	$(SUITE) quick -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
+.PHONY: test-race
+test-race: ## the tests with concurrency, under the race detector; needs gcc
+	$(SUITE) race -timeout $(TESTTIMEOUT) $(TESTFLAGS)
+
+.PHONY: test-cross
+test-cross: ## type-check and vet the clients for macOS and Windows
+	$(SUITE) cross -timeout $(TESTTIMEOUT) $(TESTFLAGS)
+
 .PHONY: test-system
-test-system: ## the system suite: real clusters, namespaces, packages, browser, one guest; run make deps first
+test-system: build ## the system suite: real clusters, namespaces, packages, browser, one guest; run make deps first
 	$(SUITE) system -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
 .PHONY: e2e
@@ -123,7 +157,7 @@ sim: ## the simulator's long scenes, and thousands of random schedules
 
 .PHONY: mutants
 mutants: ## break the program on purpose, one promise at a time; a test must notice each
-	$(GO) run ./test/mutants $(MUTANTS)
+	GOGC=400 $(GO) run ./test/mutants $(MUTANTS)
 
 .PHONY: failpoints
 failpoints: ## a hundred kills of agents at chosen places, several minutes
@@ -156,7 +190,7 @@ lint: ## gofmt, golangci-lint, actionlint and go mod tidy; with npm also tsc, es
 	unformatted=$$(find . -name node_modules -prune -o -name '*.go' -type f -exec gofmt -l {} +)
 	if [ -n "$$unformatted" ]; then echo "not formatted, run gofmt -w:"; echo "$$unformatted"; exit 1; fi
 	echo "== golangci-lint"
-	$(GO) run $(GOLANGCI) run
+	GOGC=400 GOMEMLIMIT=4GiB $(GO) run $(GOLANGCI) run
 	echo "== actionlint"
 	$(GO) run $(ACTIONLINT) -shellcheck= -pyflakes= # the same result whether or not these are installed
 	echo "== go mod tidy"

@@ -160,6 +160,9 @@ func writeLog(t *testing.T, seed uint64, steps int, cover *coverage) ([]logEntry
 		} else {
 			write(op, command)
 		}
+		if slow && !t.Failed() {
+			continue // the checks of each state have no concurrency, and run without the race detector
+		}
 		v := l.view()
 		h.see(v)
 		if i%4 == 0 { // what is wrong stays wrong for a while

@@ -12,9 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/grafana/grafana-foundation-sdk/go/cog/plugins"
-	"github.com/grafana/grafana-foundation-sdk/go/dashboard"
-
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -94,27 +91,6 @@ func TestMonitoringPage(t *testing.T) {
 		if !strings.HasPrefix(name, "rota_supervisor_") && !strings.Contains(manual, "`"+name+"`") {
 			t.Errorf("docs/metrics.md lacks %s", name)
 		}
-	}
-}
-
-//lint:ignore SA1019 this is the form that old and new versions of Grafana import
-type classicDashboard = dashboard.Dashboard //nolint:staticcheck // as above
-
-// TestMonitoringDashboard holds the dashboard against Grafana's schema, with the options and queries of its panels.
-func TestMonitoringDashboard(t *testing.T) {
-	t.Parallel()
-	plugins.RegisterDefaultPlugins()
-	text := []byte(shipped(t, "dashboard.json"))
-	// Without findings it returns an empty list of errors, not nil.
-	if err := new(classicDashboard).UnmarshalJSONStrict(text); err != nil && err.Error() != "" {
-		t.Error(err)
-	}
-	var d classicDashboard
-	if err := json.Unmarshal(text, &d); err != nil {
-		t.Fatal(err)
-	}
-	if err := d.Validate(); err != nil {
-		t.Error(err)
 	}
 }
 

@@ -1,10 +1,11 @@
-// Command suite runs the tests behind "make test" and "make test-system".
+// Command suite runs the tests behind "make test", "make test-race", "make test-cross" and "make test-system".
 //
-//	go run ./test/suite [-strict] [-v] [-only REGEXP] [-except STAGE] quick|system|custom [arguments of go test]
+//	go run ./test/suite [-strict] [-v] [-only REGEXP] [-except STAGE] quick|race|cross|system|custom [arguments of go test]
 //
 // A suite consists of stages, each of which is one "go test" command; plan.go lists them. The
 // command prints the result of each package and the output of failed tests. It ends with the
-// duration of each stage, the slowest tests, and every skipped test with its reason.
+// duration of each stage, the slowest tests, and every skipped test with its reason. The quick
+// suite omits the last two lists unless -v or -strict is set.
 //
 // With -strict, no cached results are used, and a skip fails the suite unless skips.go allows it.
 // CI sets this flag, so a missing tool or a shallow clone cannot turn a test off unnoticed.
@@ -48,13 +49,13 @@ func main() {
 
 func run(ctx context.Context) error {
 	strict := flag.Bool("strict", false, "fail if a test is skipped that skips.go does not allow")
-	verbose := flag.Bool("v", false, "print the output of all tests")
+	verbose := flag.Bool("v", false, "print the output of all tests, and list the skipped tests")
 	only := flag.String("only", "", "run only the stages whose names match this regular expression")
 	except := flag.String("except", "", "do not run the stage with this name")
 	flag.Parse()
 	lanes, ok := suites[flag.Arg(0)]
 	if !ok {
-		return fmt.Errorf("unknown suite %q: name quick, system or custom", flag.Arg(0))
+		return fmt.Errorf("unknown suite %q: name quick, race, cross, system or custom", flag.Arg(0))
 	}
 	selected, err := regexp.Compile(*only)
 	if err != nil {
@@ -76,11 +77,30 @@ func run(ctx context.Context) error {
 	if len(outcomes) == 0 {
 		return fmt.Errorf("-only: no stage of this suite matches %q", *only)
 	}
-	return errors.Join(summarize(r.report, outcomes, time.Since(began), *strict), ctx.Err())
+	return errors.Join(summarize(r.report, outcomes, time.Since(began), detailOf(flag.Arg(0), *verbose, *strict)), ctx.Err())
+}
+
+// detail selects how a summary treats skipped tests.
+type detail int
+
+const (
+	countSkips  detail = iota // count them, and omit the slowest tests too
+	listSkips                 // list them with their reasons
+	refuseSkips               // also fail unless skips.go allows them
+)
+
+func detailOf(suite string, verbose, strict bool) detail {
+	switch {
+	case strict:
+		return refuseSkips
+	case suite == "quick" && !verbose:
+		return countSkips
+	}
+	return listSkips
 }
 
 // summarize prints the end of a suite's output. It returns an error if the suite has failed.
-func summarize(r *report, outcomes []outcome, total time.Duration, strict bool) error {
+func summarize(r *report, outcomes []outcome, total time.Duration, level detail) error {
 	var errs []error
 	fmt.Fprintln(r.out, "\nStages:")
 	for _, o := range outcomes {
@@ -93,13 +113,20 @@ func summarize(r *report, outcomes []outcome, total time.Duration, strict bool) 
 	}
 	fmt.Fprintf(r.out, "        %-14s %4.0f s\n", "total", total.Seconds())
 
-	slowest := slices.SortedFunc(slices.Values(r.passed), func(a, b result) int { return cmp.Compare(b.elapsed, a.elapsed) })
-	printResults(r.out, "Slowest tests", slowest[:min(len(slowest), slowestShown)])
-	printResults(r.out, "Failed tests", r.failed)
-	if unexpected := printSkips(r.out, r.skipped, allowed, strict); strict && unexpected > 0 {
-		errs = append(errs, fmt.Errorf("%d skipped tests are not allowed in CI: provide what they need (see test/suite/skips.go)", unexpected))
+	if level != countSkips {
+		slowest := slices.SortedFunc(slices.Values(r.passed), func(a, b result) int { return cmp.Compare(b.elapsed, a.elapsed) })
+		printResults(r.out, "Slowest tests", slowest[:min(len(slowest), slowestShown)])
+		strict := level == refuseSkips
+		if unexpected := printSkips(r.out, r.skipped, allowed, strict); strict && unexpected > 0 {
+			errs = append(errs, fmt.Errorf("%d skipped tests are not allowed in CI: provide what they need (see test/suite/skips.go)", unexpected))
+		}
 	}
-	fmt.Fprintf(r.out, "\n%d passed, %d failed, %d skipped\n", len(r.passed), len(r.failed), len(r.skipped))
+	printResults(r.out, "Failed tests", r.failed)
+	hint := ""
+	if level == countSkips && len(r.skipped) > 0 {
+		hint = " (make test SUITEFLAGS=-v lists them)"
+	}
+	fmt.Fprintf(r.out, "\n%d passed, %d failed, %d skipped%s\n", len(r.passed), len(r.failed), len(r.skipped), hint)
 	return errors.Join(errs...)
 }
 

@@ -7,27 +7,40 @@ import (
 )
 
 var (
-	// system are the packages that start real clusters. They build the program themselves, which
+	// system are the packages of the system suite. They build the program themselves, which
 	// the cache of test results cannot see, so their stages use -count=1.
-	system = []string{"./test/e2e", "./test/browser", "./test/chaos", "./test/install", "./test/bench", "./test/machine", "./test/machines"}
+	system = []string{
+		"./test/e2e", "./test/browser", "./test/chaos", "./test/install", "./test/bench", "./test/machine", "./test/machines",
+		"./test/dashboard",
+	}
 	// virtual are the packages that run in virtual time.
 	virtual = []string{"./test/sim", "./test/model"}
-	// sequential are the packages whose code and tests start no goroutines. The race detector
-	// would find nothing in them and make them several times slower.
-	sequential = []string{
-		"./scheduling/jobspec", "./scheduling/importer/...", "./scheduling/forecast",
-		"./transport/httpapi/ui/build", "./test/arch",
-	}
-	// mixed are the packages that have both concurrent tests and slowTests.
-	mixed = []string{"./fsm", "./scheduling/cron", "./cmd/rota/cli"}
+	// cross are the packages that check the program for other systems.
+	cross = []string{"./test/clients"}
+	// notUnit are all packages whose tests are not unit tests.
+	notUnit = slices.Concat(system, virtual, cross)
 )
 
 var (
-	// slowTests are the tests of mixed that compute for many seconds in one goroutine.
-	slowTests = []string{
-		"TestFaultsAtRandom", "TestTriggersAtRandom", "TestOldLogs", "TestRestoreOldFormats", "TestPagedLedger",
-		"TestFullQueuesSilenceNoOtherReceiver", "TestMovesAgreeWithAWalkOverTheDays", "TestFilesTooLargeForOneApply",
-		"TestLateResultsInChangingGraphs", "TestFeaturesInCombination", "TestApplyIsBounded", "TestRandomLogsWithBacklog",
+	// concurrentStateTests are the only tests of fsm that start goroutines.
+	concurrentStateTests = []string{
+		"TestConcurrentReadersSeeWholeEntries", "TestDifferential", "TestHashWhileApplying", "TestSnapshotIsOfItsMoment", "TestSpecsArePacked",
+	}
+	// manySeeds are tests that play more random histories without -short.
+	manySeeds = []string{
+		"TestFeaturesInCombination", "TestLateResultsInChangingGraphs", "TestRandomLogsWithBacklog", "TestASliceDecidesLikeTheFullStore",
+	}
+	// manyAlerts are tests of the notifier whose full size is too slow for the race detector.
+	manyAlerts = []string{
+		"TestBurstIsAHandfulOfMessages", "TestRobotsLimitIsNotReached", "TestPartsAreRejoinedAfterAnOutage", "TestTriesAreBoundedIfEverythingIsRefused",
+	}
+	// longComputations are tests of concurrent packages that compute for seconds, one step after the other.
+	longComputations = []string{"TestFilesTooLargeForOneApply", "TestBitFlips", "TestTableIsBoundedAndForgets", "TestASliceDecidesLikeTheFullStore"}
+	// podmanTests start real containers. The quick suite leaves them to the race suite.
+	podmanTests = []string{
+		"TestContainer", "TestContainerThatCannotStart", "TestContainerThatRanUnrecorded", "TestContainerIsFenced",
+		"TestContainerEndedWhileItStarts", "TestContainerSlowPull", "TestContainerLimits", "TestContainerDiesWithItsMonitor",
+		"TestContainerDiesWithTheSupervisor", "TestContainerPullUsesProxy", "TestAContainerReportsProgressAndIsStoppedWhenIdle",
 	}
 	// randomSchedules are the tests of the simulator that also run with the race detector, which makes
 	// them several times slower. They inject most kinds of faults that the other scenarios do.
@@ -36,25 +49,37 @@ var (
 	leaderKill = []string{"TestKillLeader"}
 )
 
+// busyProcessors is a flag of go test. Some packages mostly wait, so one more package than processors keeps them all busy.
+var busyProcessors = fmt.Sprint("-p=", runtime.GOMAXPROCS(0)+1)
+
 // suites holds the lanes of each suite. The first lane has the tests that depend on real time.
 var suites = map[string][]lane{
+	// No stage of this suite may have a flag that makes the go command compile the tree again.
 	"quick": {
 		{
-			{
-				name: "race", packages: []string{"./..."}, except: slices.Concat(system, virtual, sequential),
-				skip: slowTests, race: true, lessGC: true,
-				// Some packages mostly wait, so one more package than processors keeps them all busy.
-				flags: []string{fmt.Sprint("-p=", runtime.GOMAXPROCS(0)+1)},
-			},
+			{name: "unit", packages: []string{"./..."}, except: notUnit, skip: podmanTests, flags: []string{"-short", busyProcessors}, lessGC: true},
 			{name: "cluster", packages: []string{"./test/e2e"}, run: leaderKill, flags: []string{"-count=1"}},
 		},
 		{
-			// This stage keeps the normal priority, because the parser's tests limit the time of a parse.
-			{name: "sequential", packages: sequential, lessGC: true},
-			{name: "slow", packages: mixed, run: slowTests, background: true, lessGC: true},
 			{name: "virtual-short", packages: virtual, flags: []string{"-short"}, background: true, lessGC: true},
 		},
 	},
+	// This suite has one lane, because concurrent go commands would each compile the packages that they share.
+	"race": {
+		{
+			{
+				name: "race", packages: []string{"./..."}, except: append([]string{"./fsm", "./test/arch"}, notUnit...), onlyConcurrent: true,
+				skip: slices.Concat(longComputations, manyAlerts), flags: []string{busyProcessors}, race: true, lessGC: true,
+			},
+			{
+				name: "race-short", packages: []string{"./test/sim", "./fsm", "./scheduling/notifier"},
+				run:   slices.Concat(concurrentStateTests, manyAlerts, randomSchedules),
+				flags: []string{"-short"}, race: true, lessGC: true,
+			},
+		},
+	},
+	// The test reads the sources through the go command, which the cache of test results cannot see.
+	"cross": {{{name: "cross", packages: cross, flags: []string{"-count=1"}, lessGC: true}}},
 	// Real clusters mostly wait, so several of them share two processors. The numbers are fixed
 	// because more clusters at once would miss their time limits on a small machine.
 	"system": {
@@ -67,13 +92,9 @@ var suites = map[string][]lane{
 		},
 		{
 			{name: "virtual", packages: virtual, background: true, lessGC: true},
-		},
-		{
-			// The race detector limits the simulator to one processor (see test/sim/race_test.go), so
-			// this stage has its own lane. The model has no goroutines and needs no race detector.
 			{
-				name: "sim-race", packages: []string{"./test/sim"}, run: randomSchedules,
-				flags: []string{"-short"}, race: true, background: true, lessGC: true,
+				name: "full-size", packages: []string{"./fsm", "./scheduling/executor", "./scheduling/notifier"},
+				run: slices.Concat(manySeeds, manyAlerts), background: true, lessGC: true,
 			},
 		},
 	},

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"fmt"
 	"os"
 	"os/exec"
 	"regexp"
@@ -23,6 +22,8 @@ type stage struct {
 	// packages and except are package patterns. The stage tests the packages that match the first
 	// but not the second.
 	packages, except []string
+	// onlyConcurrent also excludes the packages in which neither the code nor the tests use goroutines.
+	onlyConcurrent bool
 	// run, if set, names the only top-level tests to run. skip names tests that another stage runs.
 	run, skip []string
 	flags     []string
@@ -126,29 +127,4 @@ func (r *runner) command(ctx context.Context, s stage, packages []string) *exec.
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGINT) }
 	cmd.WaitDelay = interruptGrace
 	return cmd
-}
-
-// resolve returns the packages of a stage.
-func (s stage) resolve(ctx context.Context) ([]string, error) {
-	if len(s.except) == 0 {
-		return s.packages, nil
-	}
-	all, err := listPackages(ctx, s.packages)
-	if err != nil {
-		return nil, err
-	}
-	excluded, err := listPackages(ctx, s.except)
-	return slices.DeleteFunc(all, func(pkg string) bool { return slices.Contains(excluded, pkg) }), err
-}
-
-// listPackages returns the import paths of the packages that match the patterns and have tests.
-func listPackages(ctx context.Context, patterns []string) ([]string, error) {
-	const withTests = "{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}"
-	cmd := exec.CommandContext(ctx, "go", append([]string{"list", "-e", "-f", withTests}, patterns...)...)
-	cmd.Stderr = os.Stderr
-	out, err := cmd.Output()
-	if err != nil {
-		return nil, fmt.Errorf("go list %s: %w", strings.Join(patterns, " "), err)
-	}
-	return strings.Fields(string(out)), nil
 }

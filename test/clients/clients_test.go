@@ -1,4 +1,5 @@
-package arch
+// Package clients checks that the command line compiles for macOS and Windows. "make test-cross" runs it.
+package clients
 
 import (
 	"os"
@@ -38,7 +39,7 @@ func loadClient(t *testing.T, target string) (ours []*loader.Package) {
 	t.Helper()
 	goos, goarch, _ := strings.Cut(target, "/")
 	program, err := loader.Load(&loader.Config{
-		Context: t.Context(), Dir: root, Mode: loader.LoadAllSyntax | loader.NeedModule,
+		Context: t.Context(), Dir: "../..", Mode: loader.LoadAllSyntax | loader.NeedModule,
 		Env: append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=0"),
 	}, "./cmd/rota")
 	if err != nil {
@@ -48,7 +49,7 @@ func loadClient(t *testing.T, target string) (ours []*loader.Package) {
 		for _, err := range p.Errors {
 			t.Error(err)
 		}
-		if within(p.PkgPath) != "" {
+		if p.Module != nil && p.Module.Main {
 			ours = append(ours, p)
 		}
 	}
