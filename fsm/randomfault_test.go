@@ -39,18 +39,26 @@ func (a *audit) faults() {
 	}
 }
 
+// checkAtStep checks the invariants after a step of a random log. With -short, it checks only every tenth step.
+func checkAtStep(t *testing.T, v *View, step int) {
+	t.Helper()
+	if !testing.Short() || step%10 == 9 {
+		checkInvariants(t, v)
+	}
+}
+
 // TestFaultsAtRandom plays logs in which those commands are many.
 func TestFaultsAtRandom(t *testing.T) {
 	faulty, moved := false, false
 	for seed := range uint64(3) {
 		a := newAuthor(newLab(t), seed)
-		for range 700 {
+		for step := range 700 {
 			if a.rng.IntN(4) == 0 {
 				a.apply(a.nodeFault(a.view()))
 			} else {
 				a.apply(a.step())
 			}
-			if checkInvariants(t, a.view()); t.Failed() {
+			if checkAtStep(t, a.view(), step); t.Failed() {
 				t.Fatalf("seed %d, index %d", seed, a.index)
 			}
 			for n := range a.view().Nodes() {

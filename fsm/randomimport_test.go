@@ -80,13 +80,13 @@ func TestTriggersAtRandom(t *testing.T) {
 	started := map[string]bool{}
 	for seed := range uint64(3) {
 		a := newAuthor(newLab(t), seed)
-		for range 700 {
+		for step := range 700 {
 			if a.rng.IntN(4) == 0 {
 				a.apply(a.imported(a.view()))
 			} else {
 				a.apply(a.step())
 			}
-			if checkInvariants(t, a.view()); t.Failed() {
+			if checkAtStep(t, a.view(), step); t.Failed() {
 				t.Fatalf("seed %d, index %d", seed, a.index)
 			}
 			for r := range a.view().AllActiveRuns() {

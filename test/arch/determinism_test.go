@@ -171,6 +171,7 @@ func exports(t *testing.T, packages ...string) func(string) (io.ReadCloser, erro
 }
 
 func TestStateIsDeterministic(t *testing.T) {
+	lookup := exports(t, "./fsm/...")
 	for _, p := range packages(t) {
 		pkg := p.path()
 		if !matches(deterministic, pkg) {
@@ -192,7 +193,7 @@ func TestStateIsDeterministic(t *testing.T) {
 		if len(sources) == 0 {
 			t.Fatalf("found no files of package %s", pkg)
 		}
-		for _, found := range inspect(t, sources, exports(t, "./"+pkg)) {
+		for _, found := range inspect(t, sources, lookup) {
 			t.Error(found)
 		}
 	}

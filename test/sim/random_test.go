@@ -55,7 +55,7 @@ func playSeeds(t *testing.T, generate func(seed uint64) Schedule, fewer int) {
 
 func defaultSeeds() int {
 	if testing.Short() {
-		return 4
+		return 2
 	}
 	return 20
 }

@@ -26,9 +26,10 @@ var (
 	concurrentStateTests = []string{
 		"TestConcurrentReadersSeeWholeEntries", "TestDifferential", "TestHashWhileApplying", "TestSnapshotIsOfItsMoment", "TestSpecsArePacked",
 	}
-	// manySeeds are tests that play more random histories without -short.
+	// manySeeds are tests that check more random states without -short.
 	manySeeds = []string{
-		"TestFeaturesInCombination", "TestLateResultsInChangingGraphs", "TestRandomLogsWithBacklog", "TestASliceDecidesLikeTheFullStore",
+		"TestFeaturesInCombination", "TestLateResultsInChangingGraphs", "TestRandomLogsWithBacklog", "TestFaultsAtRandom",
+		"TestTriggersAtRandom", "TestASliceDecidesLikeTheFullStore",
 	}
 	// manyAlerts are tests of the notifier whose full size is too slow for the race detector.
 	manyAlerts = []string{
