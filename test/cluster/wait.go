@@ -7,8 +7,18 @@ import (
 	"time"
 )
 
-// pollEvery is how often a condition is looked at.
-const pollEvery = 10 * time.Millisecond
+// The bounds of the pause between two checks of a condition.
+const (
+	minPollPause = 10 * time.Millisecond
+	maxPollPause = 100 * time.Millisecond
+)
+
+// pollPause returns the pause after a check that took cost, in a wait that has lasted for waited. Cheap conditions are
+// checked often. Expensive ones, such as those that run a command, would then occupy a processor, so their pause grows
+// to a tenth of the wait.
+func pollPause(cost, waited time.Duration) time.Duration {
+	return max(minPollPause, min(20*cost, waited/10, maxPollPause))
+}
 
 // Eventually looks until cond returns nil. It fails the test, with cond's last
 // error, when that does not happen in time.
@@ -24,9 +34,9 @@ func Eventually(t testing.TB, within time.Duration, what string, cond func() err
 // Poll looks until cond returns nil, or ctx ends: then it returns cond's last
 // error.
 func Poll(ctx context.Context, cond func() error) error {
-	tick := time.NewTicker(pollEvery)
-	defer tick.Stop()
+	began := time.Now()
 	for {
+		checked := time.Now()
 		err := cond()
 		if err == nil {
 			return nil
@@ -34,7 +44,7 @@ func Poll(ctx context.Context, cond func() error) error {
 		select {
 		case <-ctx.Done():
 			return fmt.Errorf("%w (%w)", err, ctx.Err())
-		case <-tick.C:
+		case <-time.After(pollPause(time.Since(checked), time.Since(began))):
 		}
 	}
 }
