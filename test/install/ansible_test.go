@@ -116,16 +116,13 @@ func (c *controller) write(name, text string) {
 
 // add makes one more machine of the inventory.
 func (c *controller) add(network *cluster.Network, i int) {
-	m := machine.New(c.t, network, i, fmt.Sprintf("n%d", i+1))
-	m.Run("rm -rf /var/lib/apt/lists /var/lib/man-db/auto-update") // each costs an installation seconds
-	c.machines = append(c.machines, m)
+	c.machines = append(c.machines, machine.New(c.t, network, i, fmt.Sprintf("n%d", i+1)))
 }
 
 // addWorker makes a machine a worker, and checks that it works without the cluster's key.
 func (c *controller) addWorker(network *cluster.Network, i int, r release) {
 	c.t.Helper()
 	w := machine.New(c.t, network, i, "w1")
-	w.Run("rm -rf /var/lib/apt/lists /var/lib/man-db/auto-update")
 	c.workers = append(c.workers, w)
 	c.token = strings.TrimSpace(c.machines[0].Run("rota token create edge --role worker --namespace default 2>/dev/null"))
 	if out := c.play(oneByOne, r, "--limit", "w1", "--diff", "-vvv"); strings.Contains(out, c.token) {

@@ -24,6 +24,7 @@ hostname "$1"
 echo "$1" >etc/hostname
 echo "127.0.0.1 localhost $1" >etc/hosts
 rm -rf etc/systemd/system/*.wants var/log/journal # none of this machine's services
+rm -rf var/lib/apt/lists var/lib/man-db/auto-update # each would add seconds to the installation of a package
 tr -d - <proc/sys/kernel/random/uuid >etc/machine-id # without one, systemd would enable them again
 exec env -i container=test PATH=/usr/sbin:/usr/bin:/sbin:/bin \
   chroot . /lib/systemd/systemd --unit=multi-user.target --show-status=no
