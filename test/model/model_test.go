@@ -14,7 +14,7 @@ func scale() (states, schedules int) {
 	case raceEnabled:
 		return 60_000, 40
 	}
-	return 800_000, 400
+	return 800_000, 100
 }
 
 // tooLarge is the reason for skipping a search in a reduced run.

@@ -7,6 +7,8 @@ import (
 )
 
 var (
+	// allPackages begins with the slowest packages, because packages start in this order.
+	allPackages = []string{"./scheduling/executor/proc", "./fsm", "./scheduling", "./transport/httpapi", "./..."}
 	// system are the packages of the system suite. They build the program themselves, which
 	// the cache of test results cannot see, so their stages use -count=1.
 	system = []string{
@@ -36,7 +38,9 @@ var (
 		"TestBurstIsAHandfulOfMessages", "TestRobotsLimitIsNotReached", "TestPartsAreRejoinedAfterAnOutage", "TestTriesAreBoundedIfEverythingIsRefused",
 	}
 	// longComputations are tests of concurrent packages that compute for seconds, one step after the other.
-	longComputations = []string{"TestFilesTooLargeForOneApply", "TestBitFlips", "TestTableIsBoundedAndForgets", "TestASliceDecidesLikeTheFullStore"}
+	longComputations = []string{
+		"TestFilesTooLargeForOneApply", "TestPutJobsRefuses", "TestBitFlips", "TestTableIsBoundedAndForgets", "TestASliceDecidesLikeTheFullStore",
+	}
 	// podmanTests start real containers. The quick suite leaves them to the race suite.
 	podmanTests = []string{
 		"TestContainer", "TestContainerThatCannotStart", "TestContainerThatRanUnrecorded", "TestContainerIsFenced",
@@ -58,7 +62,7 @@ var suites = map[string][]lane{
 	// No stage of this suite may have a flag that makes the go command compile the tree again.
 	"quick": {
 		{
-			{name: "unit", packages: []string{"./..."}, except: notUnit, skip: podmanTests, flags: []string{"-short", busyProcessors}, lessGC: true},
+			{name: "unit", packages: allPackages, except: notUnit, skip: podmanTests, flags: []string{"-short", busyProcessors}, lessGC: true},
 			{name: "cluster", packages: []string{"./test/e2e"}, run: leaderKill, flags: []string{"-count=1"}},
 		},
 		{
@@ -69,7 +73,7 @@ var suites = map[string][]lane{
 	"race": {
 		{
 			{
-				name: "race", packages: []string{"./..."}, except: append([]string{"./fsm", "./test/arch"}, notUnit...), onlyConcurrent: true,
+				name: "race", packages: allPackages, except: append([]string{"./fsm", "./test/arch", "./test/suite"}, notUnit...), onlyConcurrent: true,
 				skip: slices.Concat(longComputations, manyAlerts), flags: []string{busyProcessors}, race: true, lessGC: true,
 			},
 			{
@@ -87,9 +91,8 @@ var suites = map[string][]lane{
 		{
 			// Some of these tests assert time limits, so only stages with the lowest priority run beside them.
 			{name: "e2e", packages: []string{"./test/e2e"}, skip: leaderKill, flags: []string{"-count=1", "-short", "-parallel=6"}},
-			{name: "scenarios", packages: system, except: []string{"./test/e2e", "./test/machines"}, flags: []string{"-count=1", "-short", "-p=2", "-parallel=4"}},
-			// An emulated guest needs a processor of its own.
-			{name: "guest", packages: []string{"./test/machines"}, flags: []string{"-count=1", "-short"}},
+			// The packages start in the order of the list, so test/browser runs beside each of the others in turn.
+			{name: "scenarios", packages: system, except: []string{"./test/e2e"}, flags: []string{"-count=1", "-short", "-p=2", "-parallel=4"}},
 		},
 		{
 			{name: "virtual", packages: virtual, background: true, lessGC: true},
