@@ -49,7 +49,7 @@ BENCHTIME   ?= 1s
 # it would take a fifth of the compiler's time.
 BUILDFLAGS         := -trimpath -gcflags=all=-dwarf=false
 export CGO_ENABLED := $(if $(filter -race,$(TESTFLAGS)),1,0)
-export GOFLAGS     := $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS)) $(BUILDFLAGS)
+export GOFLAGS     := $(BUILDFLAGS) $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS))
 
 ##@ Work
 
@@ -62,13 +62,21 @@ help: ## show this list
 demo: build ## run three servers with example jobs until Ctrl-C
 	@exec bin/rota dev --demo
 
+# The suites depend on "compile", which only fills the build cache. Their concurrent stages would
+# otherwise compile the same packages.
+.PHONY: build compile
+build: ## build bin/rota, a static binary
+build: OUTPUT := bin/rota
+compile: OUTPUT := /dev/null
+
 # The compiler is a quarter faster if it collects its garbage less often. "go build -v" names each
 # package that it compiles; the loop prints a dot for every tenth name, and all other lines unchanged.
-.PHONY: build
-build: ## build bin/rota, a static binary
-	@echo "Compiling bin/rota. The first build takes about two minutes on two cores."
-	CGO_ENABLED=0 GOGC=400 GOMEMLIMIT=600MiB $(GO) build -v -buildvcs=auto \
-	  -ldflags '-w $(if $(VERSION),-X main.version=$(VERSION))' -o bin/rota ./cmd/rota 2>&1 | {
+build compile:
+	@echo "Compiling rota. The first build takes about two minutes on two cores."
+	vcs=auto
+	git rev-parse HEAD >/dev/null 2>&1 || vcs=false # git refuses a clone that belongs to another user
+	CGO_ENABLED=0 GOGC=400 GOMEMLIMIT=600MiB $(GO) build -v -buildvcs=$$vcs \
+	  -ldflags '-w $(if $(VERSION),-X main.version=$(VERSION))' -o $(OUTPUT) ./cmd/rota 2>&1 | {
 	  packages=0 newline=
 	  while IFS= read -r line; do
 	    if [[ $$line == *[[:space:]:]* ]]; then
@@ -119,7 +127,7 @@ SUITE = test/suite/delegate.sh $(GO) run ./test/suite $(SUITEFLAGS)
 
 # test/suite/plan.go lists the stages of each suite.
 .PHONY: test
-test: build ## the quick suite: unit tests, short model and simulator, one real cluster; needs no root
+test: compile ## the quick suite: unit tests, short model and simulator, one real cluster; needs no root
 	$(SUITE) quick -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
 .PHONY: test-race
@@ -131,7 +139,7 @@ test-cross: ## type-check and vet the clients for macOS and Windows
 	$(SUITE) cross -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
 .PHONY: test-system
-test-system: build ## the system suite: real clusters, namespaces, packages, browser, one guest; run make deps first
+test-system: compile ## the system suite: real clusters, namespaces, packages, browser, one guest; run make deps first
 	$(SUITE) system -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
 .PHONY: e2e
