@@ -40,22 +40,31 @@ func (r Release) String() string { return string(r[:7]) }
 // Program returns the path of the release's executable. Tests must not modify it.
 func (r Release) Program(t testing.TB) string {
 	t.Helper()
-	return r.Cached(t, "rota", "", func(sources, path string) error { return goBuild(sources, path, programPackage) })
+	return r.cached(t, "rota", "", func(sources, path string) error { return goBuild(sources, path, programPackage) })
 }
 
 // Snapshotter is like [Release.Program], but the executable takes a snapshot of its state after
 // a few seconds instead of after thousands of log entries.
 func (r Release) Snapshotter(t testing.TB) string {
 	t.Helper()
-	return r.Cached(t, "rota-snapshotter", fmt.Sprint(snapshotterEdits), buildSnapshotter)
+	return r.cached(t, "rota-snapshotter", fmt.Sprint(snapshotterEdits), buildSnapshotter)
 }
 
-// Cached returns the path of a file that build derives from the release's sources. A release never changes, so the
-// file is kept for later runs with the same version of Go. See [BuildCached] for the recipe.
-func (r Release) Cached(t testing.TB, name, recipe string, build func(sources, path string) error) string {
+// cached returns the path of a file that build derives from the release's sources. A release never changes, so the
+// file is kept for later runs with the same version and flags of Go. See [BuildCached] for the recipe.
+func (r Release) cached(t testing.TB, name, recipe string, build func(sources, path string) error) string {
 	t.Helper()
-	recipe = strings.Join([]string{string(r), runtime.Version(), runtime.GOARCH, recipe}, " ")
-	path, err := BuildCached("rota-releases", name+"-"+r.String(), recipe, func(path string) error { return build(r.Sources(t), path) })
+	recipe = strings.Join([]string{string(r), runtime.Version(), runtime.GOARCH, os.Getenv("GOAMD64"), os.Getenv("GOFLAGS"), recipe}, " ")
+	path, err := BuildCached("rota-releases", name+"-"+r.String(), recipe, func(path string) error {
+		if err := build(r.Sources(t), path); err != nil {
+			return err
+		}
+		file, err := os.Open(path)
+		if err != nil {
+			return err
+		}
+		return errors.Join(file.Sync(), file.Close()) // a power loss must not leave a truncated file in the cache
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
