@@ -21,7 +21,7 @@ func (m *Manager) recover(ctx context.Context, records []record) error {
 	}
 	held := make(map[*attempt]record)
 	for id, rec := range open {
-		a := &attempt{id: id, state: Running, dir: rec.Dir, keepsExact: rec.Dir != "", startedAt: rec.At, startedMono: rec.Mono, log: m.log}
+		a := &attempt{id: id, state: Running, dir: rec.Dir, keepsExact: rec.Dir != "", startedAt: rec.At, startedMono: rec.Mono, log: m.log, killTimeout: m.killTimeout}
 		m.attempts[id] = a
 		if pids := left[rec.Mark]; len(pids) > 0 {
 			a.setUnkillable(pids)
