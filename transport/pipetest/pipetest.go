@@ -52,11 +52,15 @@ func (n Network) Listen() net.Listener {
 
 // Dial connects to one of the listeners. A closed listener refuses the connection.
 func (n Network) Dial(ctx context.Context, network, addr string) (net.Conn, error) {
+	l, ok := n[addr]
+	if !ok {
+		return nil, fmt.Errorf("dial %s: the test network has no such address", addr)
+	}
 	near, far := net.Pipe()
 	select {
-	case n[addr].conns <- far:
+	case l.conns <- far:
 		return near, nil
-	case <-n[addr].closed:
+	case <-l.closed:
 		return nil, &net.OpError{Op: "dial", Net: network, Err: syscall.ECONNREFUSED}
 	case <-ctx.Done():
 		return nil, ctx.Err()
