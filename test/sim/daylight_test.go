@@ -3,6 +3,7 @@ package sim
 import (
 	"math/rand/v2"
 	"os"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -37,8 +38,8 @@ func transitions(t *testing.T, zone string, start time.Time) []time.Time {
 
 // TestDaylightSaving: P2 around the changes of the clocks, for fixed and wildcard
 // schedules in six zones at once, with leaders killed at random. ROTA_SIM=long
-// takes 36 hours around every change of two years. Otherwise it is six hours around one
-// change of each zone, and with -short around one change in all.
+// takes 36 hours around every change of two years. Otherwise it takes one change of each zone, with
+// 36 hours for the first and six for the others. With -short, it takes six hours around one change.
 func TestDaylightSaving(t *testing.T) {
 	long := os.Getenv("ROTA_SIM") == "long"
 	start := time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC) // where a bubble's time begins
@@ -56,11 +57,11 @@ func TestDaylightSaving(t *testing.T) {
 	if long && len(windows) < 20 {
 		t.Fatalf("only %d changes of the clocks in two years", len(windows))
 	}
-	before, after := 2*time.Hour, 4*time.Hour
-	if long {
-		before, after = 14*time.Hour, 22*time.Hour
-	}
 	for i, at := range windows {
+		before, after := 2*time.Hour, 4*time.Hour
+		if long || i == 0 && !testing.Short() {
+			before, after = 14*time.Hour, 22*time.Hour
+		}
 		t.Run(at.Format("2006-01-02T15"), func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) { runDaylight(t, at.Add(-before), before+after, uint64(i)) })
 		})
@@ -102,12 +103,17 @@ func runDaylight(t *testing.T, start time.Time, length time.Duration, seed uint6
 	}
 	to := time.Now()
 	c.Run(c.scale(10 * time.Second))
+	fixedDue := false
 	for _, spec := range specs {
 		v := c.Check(spec.Name, from, to, CheckOptions{})
+		fixedDue = fixedDue || v.Due > 0 && strings.HasPrefix(spec.Name, "fixed")
 		c.Report(v)
 		if v.Ran != v.Due {
 			t.Errorf("%s: %d of %d instants ran; skipped: %v (crashes at %v)", spec.Name, v.Ran, v.Due, v.Skipped, crashes)
 		}
+	}
+	if !fixedDue {
+		t.Error("no job with a fixed time of day was due")
 	}
 	c.CheckHashes()
 }

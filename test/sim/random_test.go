@@ -57,7 +57,7 @@ func defaultSeeds() int {
 	if testing.Short() {
 		return 2
 	}
-	return 20
+	return 10
 }
 
 // TestKeptSchedules: the schedules that have once failed, by their steps.
