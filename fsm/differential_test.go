@@ -160,8 +160,9 @@ func writeLog(t *testing.T, seed uint64, steps int, cover *coverage) ([]logEntry
 		} else {
 			write(op, command)
 		}
+		// The checks below have no concurrency, so the race detector skips them. A failure still reaches the report.
 		if slow && !t.Failed() {
-			continue // the checks of each state have no concurrency, and run without the race detector
+			continue
 		}
 		v := l.view()
 		h.see(v)

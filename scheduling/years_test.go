@@ -12,7 +12,7 @@ import (
 // every instant decided once and in order.
 func TestTwoYearsOfDaylightSaving(t *testing.T) {
 	length, least := 2*366*day, 17_000
-	if testing.Short() || underRace {
+	if testing.Short() {
 		length, least = 120*day, 2_800 // the northern spring and the southern autumn
 	}
 	bubble(t, func(w *world) {

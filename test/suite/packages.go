@@ -11,9 +11,24 @@ import (
 	"strings"
 )
 
-// concurrency matches source code that starts a goroutine, directly or through a library, or that makes a channel to
-// communicate with one.
-var concurrency = regexp.MustCompile(`(?m)(^|[{;:])[ \t]*go [\w.]+\(|\.Go\(|AfterFunc\(|httptest\.New\w*Server\(|make\(chan `)
+// A packageKind says whether the race detector runs the tests of a package.
+type packageKind string
+
+const (
+	concurrent packageKind = "concurrent" // the code or the tests use goroutines
+	sequential packageKind = "sequential"
+)
+
+// goroutineSigns match source code that starts a goroutine, directly or through a library, or that makes a channel to
+// communicate with one. Each begins with literal text, which is much faster to search for than alternatives.
+var goroutineSigns = []*regexp.Regexp{
+	regexp.MustCompile(`go [\w.]+\(`), regexp.MustCompile(`\.Go\(`), regexp.MustCompile(`\.Parallel\(\)`),
+	regexp.MustCompile(`AfterFunc\(`), regexp.MustCompile(`httptest\.New\w*Server\(`), regexp.MustCompile(`make\(chan `),
+}
+
+func usesGoroutines(source string) bool {
+	return slices.ContainsFunc(goroutineSigns, func(sign *regexp.Regexp) bool { return sign.MatchString(source) })
+}
 
 // resolve returns the directories of a stage's packages.
 func (s stage) resolve(ctx context.Context) ([]string, error) {
@@ -25,15 +40,17 @@ func (s stage) resolve(ctx context.Context) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
+	all = slices.DeleteFunc(all, func(dir string) bool { return slices.Contains(excluded, dir) })
+	if s.kind == "" {
+		return all, nil
+	}
 	var selected []string
 	for _, dir := range all {
-		keep := !slices.Contains(excluded, dir)
-		if keep && s.onlyConcurrent {
-			if keep, err = isConcurrent(dir); err != nil {
-				return nil, err
-			}
+		kind, err := kindOf(dir)
+		if err != nil {
+			return nil, err
 		}
-		if keep {
+		if kind == s.kind {
 			selected = append(selected, dir)
 		}
 	}
@@ -55,10 +72,20 @@ func listPackages(ctx context.Context, patterns []string) ([]string, error) {
 	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' }), nil
 }
 
-// isConcurrent reports whether the package in a directory, or one of its tests, uses goroutines.
-func isConcurrent(dir string) (bool, error) {
+// kindOf classifies the package in a directory. The working directory must be the root of the module.
+func kindOf(dir string) (packageKind, error) {
+	root, err := os.Getwd()
+	if err != nil {
+		return "", err
+	}
+	if slices.ContainsFunc(mostlySequential, func(pkg string) bool { return filepath.Join(root, pkg) == dir }) {
+		return sequential, nil
+	}
 	sources, err := readSources(dir)
-	return slices.ContainsFunc(sources, concurrency.MatchString), err
+	if slices.ContainsFunc(sources, usesGoroutines) {
+		return concurrent, nil
+	}
+	return sequential, err
 }
 
 // readSources returns the contents of the Go files in a directory.

@@ -19,6 +19,13 @@ var (
 	virtual = []string{"./test/sim", "./test/model"}
 	// cross are the packages that check the program for other systems.
 	cross = []string{"./test/clients"}
+	// mostlySequential are packages that count as sequential although their sources mention goroutines. For fsm, see
+	// concurrentStateTests.
+	mostlySequential = []string{"./fsm", "./test/arch", "./test/suite"}
+	// computing are the packages of longComputations.
+	computing = []string{
+		"./cmd/rota/cli", "./scheduling/cron", "./scheduling", "./transport/httpapi", "./cmd/rota/agent/raftnode", "./membership", "./scheduling/executor",
+	}
 	// notUnit are all packages whose tests are not unit tests.
 	notUnit = slices.Concat(system, virtual, cross)
 )
@@ -38,8 +45,10 @@ var (
 		"TestBurstIsAHandfulOfMessages", "TestRobotsLimitIsNotReached", "TestPartsAreRejoinedAfterAnOutage", "TestTriesAreBoundedIfEverythingIsRefused",
 	}
 	// longComputations are tests of concurrent packages that compute for seconds, one step after the other.
+	// Other tests run the same goroutines under the race detector.
 	longComputations = []string{
-		"TestFilesTooLargeForOneApply", "TestPutJobsRefuses", "TestBitFlips", "TestTableIsBoundedAndForgets", "TestASliceDecidesLikeTheFullStore",
+		"TestFilesTooLargeForOneApply", "TestPutJobsRefuses", "TestBitFlips", "TestTableIsBoundedAndForgets",
+		"TestMovesAgreeWithAWalkOverTheDays", "TestCalendarEditsAtRandom", "TestTwoYearsOfDaylightSaving", "TestASliceDecidesLikeTheFullStore",
 	}
 	// podmanTests start real containers. The quick suite leaves them to the race suite.
 	podmanTests = []string{
@@ -62,7 +71,12 @@ var suites = map[string][]lane{
 	// No stage of this suite may have a flag that makes the go command compile the tree again.
 	"quick": {
 		{
-			{name: "unit", packages: allPackages, except: notUnit, skip: podmanTests, flags: []string{"-short", busyProcessors}, lessGC: true},
+			{
+				name: "concurrent", packages: allPackages, except: notUnit, kind: concurrent,
+				skip: slices.Concat(longComputations, podmanTests), flags: []string{"-short", busyProcessors}, lessGC: true,
+			},
+			{name: "computations", packages: computing, run: longComputations, flags: []string{"-short"}, lessGC: true},
+			{name: "sequential", packages: allPackages, except: notUnit, kind: sequential, flags: []string{"-short"}, lessGC: true},
 			{name: "cluster", packages: []string{"./test/e2e"}, run: leaderKill, flags: []string{"-count=1"}},
 		},
 		{
@@ -73,7 +87,7 @@ var suites = map[string][]lane{
 	"race": {
 		{
 			{
-				name: "race", packages: allPackages, except: append([]string{"./fsm", "./test/arch", "./test/suite"}, notUnit...), onlyConcurrent: true,
+				name: "race", packages: allPackages, except: notUnit, kind: concurrent,
 				skip: slices.Concat(longComputations, manyAlerts), flags: []string{busyProcessors}, race: true, lessGC: true,
 			},
 			{

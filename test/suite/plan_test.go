@@ -2,6 +2,7 @@ package main
 
 import (
 	"maps"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,11 +12,17 @@ import (
 )
 
 // plannedStages returns the stages of all suites that have a plan, with directories in place of package patterns.
+// It omits the stages that .ci/run omits, so that CI still runs every test.
 func plannedStages(t *testing.T) (stages []stage) {
 	t.Helper()
 	t.Chdir("../..")
-	for _, s := range slices.Concat(slices.Concat(slices.Collect(maps.Values(suites))...)...) {
-		var err error
+	script, err := os.ReadFile(".ci/run")
+	omitted := regexp.MustCompile(`-except ([\w,-]+)`).FindSubmatch(script)
+	if omitted == nil {
+		t.Fatalf("found no -except in .ci/run: %v", err)
+	}
+	lanes := slices.Concat(slices.Collect(maps.Values(suites))...)
+	for _, s := range slices.Concat(withoutStages(lanes, strings.Split(string(omitted[1]), ","))...) {
 		if s.packages, err = s.resolve(t.Context()); err != nil {
 			t.Fatal(err)
 		}
@@ -98,7 +105,7 @@ func testsOf(t *testing.T, dir string) map[string]string {
 func TestConcurrentStateTestsAreListed(t *testing.T) {
 	var found []string
 	for name, source := range testsOf(t, "../../fsm") {
-		if concurrency.MatchString(source) {
+		if usesGoroutines(source) {
 			found = append(found, name)
 		}
 	}
@@ -112,6 +119,7 @@ func TestConcurrencyIsRecognized(t *testing.T) {
 	for source, want := range map[string]bool{
 		"\tgo s.loop(ctx)":                  true,
 		"func start() { go func() {}() }":   true,
+		"t.Parallel()":                      true,
 		"group.Go(work)":                    true,
 		"context.AfterFunc(ctx, stop)":      true,
 		"httptest.NewTLSServer(handler)":    true,
@@ -119,7 +127,7 @@ func TestConcurrencyIsRecognized(t *testing.T) {
 		"// Jobs go on (unless they fail).": false,
 		"httptest.NewRecorder()":            false,
 	} {
-		if got := concurrency.MatchString(source); got != want {
+		if got := usesGoroutines(source); got != want {
 			t.Errorf("%q: got %t, want %t", source, got, want)
 		}
 	}

@@ -22,8 +22,8 @@ type stage struct {
 	// packages and except are package patterns. The stage tests the packages that match the first
 	// but not the second.
 	packages, except []string
-	// onlyConcurrent also excludes the packages in which neither the code nor the tests use goroutines.
-	onlyConcurrent bool
+	// kind, if set, also excludes the packages of the other kind.
+	kind packageKind
 	// run, if set, names the only top-level tests to run. skip names tests that another stage runs.
 	run, skip []string
 	flags     []string
@@ -39,10 +39,10 @@ type stage struct {
 // A lane is a sequence of stages. The lanes of a suite run concurrently.
 type lane []stage
 
-// withoutStage returns a copy of the lanes that lacks the named stage.
-func withoutStage(lanes []lane, name string) (kept []lane) {
+// withoutStages returns a copy of the lanes that lacks the named stages.
+func withoutStages(lanes []lane, names []string) (kept []lane) {
 	for _, stages := range lanes {
-		kept = append(kept, slices.DeleteFunc(slices.Clone(stages), func(s stage) bool { return s.name == name }))
+		kept = append(kept, slices.DeleteFunc(slices.Clone(stages), func(s stage) bool { return slices.Contains(names, s.name) }))
 	}
 	return kept
 }

@@ -60,9 +60,9 @@ func TestVerdict(t *testing.T) {
 		"exit within a test":        {stage{packages: []string{"./exits"}}, countSkips, false, []string{"TestExit", "the last words"}},
 		"compile error":             {stage{packages: []string{"./broken"}}, countSkips, false, []string{"undefined: undeclared"}},
 		"skips are counted": {stage{packages: []string{"./skips"}}, countSkips, true, []string{
-			"total             1 s\n\n1 passed, 0 failed, 2 skipped (make test SUITEFLAGS=-v lists them)\n",
+			"total             1 s\n\n1 passed, 0 failed, 2 skipped (for the full output and the reasons, run make test SUITEFLAGS=-v)\n",
 		}},
-		"concurrent packages": {stage{packages: []string{"./..."}, onlyConcurrent: true}, refuseSkips, true, []string{"ok  \tsample/passes", "1 passed, 0 failed, 0 skipped"}},
+		"concurrent packages": {stage{packages: []string{"./..."}, kind: concurrent}, refuseSkips, true, []string{"ok  \tsample/passes", "1 passed, 0 failed, 0 skipped"}},
 		"excluded packages": {
 			stage{packages: []string{"./..."}, except: []string{"./fails", "./exits", "./broken", "./skips"}, background: true},
 			refuseSkips, true, []string{"1 passed, 0 failed, 0 skipped"},

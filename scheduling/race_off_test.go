@@ -1,5 +1,0 @@
-//go:build !race
-
-package scheduling
-
-const underRace = false
