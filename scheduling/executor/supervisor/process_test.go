@@ -3,6 +3,7 @@ package supervisor
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"syscall"
@@ -357,6 +358,9 @@ func TestAgentsChildren(t *testing.T) {
 	second, _ := w.agent(2)
 	orphan, err := strconv.Atoi(w.lines(fileOrphan)[0])
 	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.Remove(filepath.Join(w.dir, fileWant)); err != nil { // a child of the third agent would outlive the test
 		t.Fatal(err)
 	}
 	kill(t, second, syscall.SIGKILL)
