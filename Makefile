@@ -56,7 +56,7 @@ export GOFLAGS     := $(BUILDFLAGS) $(filter-out $(BUILDFLAGS),$(shell $(GO) env
 .PHONY: help
 help: ## show this list
 	@awk 'BEGIN {FS = ":.*## "} /^##@/ {printf "\n%s\n", substr($$0, 5)} \
-	  /^[a-z-]+:.*## / {printf "  %-12s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	  /^[a-z0-9-]+:.*## / {printf "  %-12s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: demo
 demo: build ## run three servers with example jobs until Ctrl-C
@@ -72,7 +72,7 @@ compile: OUTPUT := /dev/null
 # The compiler is a quarter faster if it collects its garbage less often. "go build -v" names each
 # package that it compiles; the loop prints a dot for every tenth name, and all other lines unchanged.
 build compile:
-	@echo "Compiling rota. The first build takes about two minutes on two cores."
+	@echo "Compiling rota. With an empty build cache, this step takes two to three minutes on two cores."
 	vcs=auto
 	git rev-parse HEAD >/dev/null 2>&1 || vcs=false # git refuses a clone that belongs to another user
 	CGO_ENABLED=0 GOGC=400 GOMEMLIMIT=600MiB $(GO) build -v -buildvcs=$$vcs \
@@ -128,7 +128,7 @@ SUITE = test/suite/delegate.sh $(GO) run ./test/suite $(SUITEFLAGS)
 # test/suite/plan.go lists the stages of each suite.
 .PHONY: test
 test: compile ## the quick suite: unit tests, short model and simulator, one real cluster; needs no root
-	$(SUITE) quick -timeout $(TESTTIMEOUT) $(TESTFLAGS)
+	@$(SUITE) quick -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
 .PHONY: test-race
 test-race: ## the tests with concurrency, under the race detector; needs gcc
