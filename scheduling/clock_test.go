@@ -159,7 +159,7 @@ func TestALeaderThatWasKeepsItsTime(t *testing.T) {
 	m := &machine{someday, 1}
 	c := m.clock()
 	c.Lead()
-	m.pass(10 * time.Second)
+	m.pass(time.Hour) // so that the sample from the start of its leadership is too old to count
 	c.Follow()
 	asked, sent := c.Now(), m.mono
 	m.pass(920 * time.Millisecond)
