@@ -330,4 +330,6 @@ const (
 	FeatureReleaseTimes Feature = 9
 	// FeatureLocalTimes stores the local time in a cursor, and lets the leader move the cursor when its zone's rules change.
 	FeatureLocalTimes Feature = 9
+	// FeatureURLEncoding allows the query of an http task, and the function urlencode in expressions.
+	FeatureURLEncoding Feature = 9
 )

@@ -381,6 +381,8 @@ type HTTPCall struct {
 	Method string `codec:"m,omitempty" json:"method,omitempty"`
 	// URL is the http or https URL to request.
 	URL string `codec:"u" json:"url"`
+	// Query holds parameters that are encoded and appended to the query of the URL.
+	Query map[string]string `codec:"q,omitempty" json:"query,omitempty"`
 	// Headers holds the headers of the request.
 	Headers map[string]string `codec:"h,omitempty" json:"headers,omitempty"`
 	// Body is the body of the request.

@@ -79,6 +79,7 @@ func (t *Task) mapTexts(m *textMapper) Task {
 	if t.HTTP != nil {
 		call := *t.HTTP
 		call.URL = m.text("url", call.URL)
+		call.Query = m.table("query", call.Query)
 		call.Headers = m.table("headers", call.Headers)
 		call.Body = m.text("body", call.Body)
 		out.HTTP = &call
