@@ -50,17 +50,14 @@ func startCleanup(c *change, run *model.Run, at model.Time) bool {
 	r := *run
 	for _, t := range model.InOrder(c.Spec(&r)) {
 		old := c.Task(r.ID, t.Name)
-		if !t.RunIfStopped || old.State != model.TaskCancelled {
+		if old.State != model.TaskCancelled {
 			continue
 		}
-		unmet, upstream, blocked := c.dependenciesOf(r.ID, t)
-		if blocked || unmet == 0 && upstream == "" && t.Condition() == model.RunIfAnyFailed {
+		deps := c.dependenciesOf(r.ID, t)
+		if !c.joinsCleanup(t, &deps) {
 			continue
 		}
-		redoTask(c, old, unmet)
-		rt := *c.Task(r.ID, t.Name)
-		rt.Upstream = upstream
-		c.putTask(&rt)
+		waitAgain(c, old, &deps)
 		r.TasksDone, r.TasksFailed = r.TasksDone-1, r.TasksFailed-1
 	}
 	if r.TasksDone == run.TasksDone {
@@ -70,6 +67,16 @@ func startCleanup(c *change, run *model.Run, at model.Time) bool {
 	c.putRun(&r)
 	releaseReady(c, &r, at)
 	return true
+}
+
+// joinsCleanup reports whether a cancelled task waits again in the second phase. That includes every descendant of a
+// cleanup task, even if it will not run, because it keeps the cleanup tasks before and after it in order.
+func (v *View) joinsCleanup(t *model.Task, deps *dependencies) bool {
+	if deps.unmet > 0 && v.supports(model.FeatureAncestorsFirst) {
+		return true
+	}
+	nothingFailed := deps.unmet == 0 && deps.upstream() == "" && t.RunIf == model.RunIfAnyFailed
+	return t.RunIfStopped && !deps.blocks(t) && !nothingFailed
 }
 
 func enterCleanup(r *model.Run, at model.Time) {

@@ -1,6 +1,10 @@
 package fsm
 
-import "github.com/rota-scheduler/rota/fsm/model"
+import (
+	"cmp"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
 // smallGraph is up to how many tasks an index costs more than going through them.
 const smallGraph = 16
@@ -94,47 +98,31 @@ func tasksEnded(c *change, run *model.Run, queue []*model.RunTask, at model.Time
 	}
 }
 
-// settle tells a task that one of those that it depends on has ended, and returns
-// it if it ended by that.
+// settle records in the task dep that its dependency t has ended. It returns the task if that has ended it.
+//
+// Even a task that can no longer run waits for all its dependencies. The end of a task thus implies the end of all its
+// ancestors, and its state does not depend on the order in which they ended.
 func settle(c *change, run *model.Run, dep *model.Task, t *model.RunTask, at model.Time) *model.RunTask {
 	rt := *c.Task(run.ID, dep.Name)
 	if rt.State != model.TaskWaiting {
 		return nil
 	}
-	end := func(state model.TaskState, reason string) *model.RunTask {
-		rt.State, rt.Reason, rt.EndedAt = state, reason, at
-		c.putTask(&rt)
-		return &rt
-	}
-	// What has ended of a run that is timed out may have ended in time: then its graph goes
-	// on up to where something would start.
+	// A task of a timed-out run may have ended in time. The graph then continues until a task would have to start.
 	late := run.TimedOut && c.supports(model.FeatureLateReports) && t.State != model.TaskCancelled
 	if run.Cancelling && !late {
-		return end(model.TaskCancelled, "")
+		return endUnreleased(c, &rt, model.TaskCancelled, "", at)
 	}
-	if t.State.Failed() && rt.Upstream == "" {
-		rt.Upstream = failureBehind(t)
-	}
-	if dep.StopsAtFailure() {
-		switch {
-		case t.State == model.TaskSkipped && dep.Condition() == model.RunIfAllSuccess:
-			return end(model.TaskSkipped, "task "+t.Name+" was skipped")
-		case t.State == model.TaskUpstreamFailed:
-			return end(model.TaskUpstreamFailed, t.Reason)
-		case t.State.Failed():
-			return end(model.TaskUpstreamFailed, "task "+t.Name+" "+string(t.State))
-		}
-	}
-	rt.Unmet--
-	if rt.Unmet == 0 && dep.Condition() == model.RunIfAnyFailed && rt.Upstream == "" {
-		return end(model.TaskSkipped, "nothing failed")
+	if c.supports(model.FeatureAncestorsFirst) {
+		rt.Unmet--
+	} else if state, reason := settleEagerly(&rt, dep, t); state != "" {
+		return endUnreleased(c, &rt, state, reason, at)
 	}
 	c.putTask(&rt)
 	if rt.Unmet > 0 {
 		return nil
 	}
 	if run.Cancelling {
-		return end(model.TaskCancelled, "")
+		return endStopped(c, run, dep, rt, at)
 	}
 	if c.yieldID(backlogRun, run.ID) {
 		return nil
@@ -142,10 +130,15 @@ func settle(c *change, run *model.Run, dep *model.Task, t *model.RunTask, at mod
 	return releaseTask(c, run, dep, at)
 }
 
-// failureBehind returns the task to which the failure of a task goes back.
-func failureBehind(t *model.RunTask) string {
-	if t.State == model.TaskUpstreamFailed {
-		return t.Upstream
-	}
-	return t.Name
+// endStopped ends a task of a timed-out run whose dependencies have ended. It is cancelled only if it would have run.
+func endStopped(c *change, run *model.Run, t *model.Task, rt model.RunTask, at model.Time) *model.RunTask {
+	state, reason := applyRunIf(c, run, t, &rt)
+	return endUnreleased(c, &rt, cmp.Or(state, model.TaskCancelled), reason, at)
+}
+
+// endUnreleased gives a final state to a task that does not run, and returns the task.
+func endUnreleased(c *change, rt *model.RunTask, state model.TaskState, reason string, at model.Time) *model.RunTask {
+	rt.State, rt.Reason, rt.EndedAt = state, reason, at
+	c.putTask(rt)
+	return rt
 }

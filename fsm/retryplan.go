@@ -33,6 +33,8 @@ type retryStep struct {
 	// hangs counts the dependencies that run again.
 	hangs   int
 	changed bool
+	// waits is set if the task is reopened. A task that will be skipped also waits for the dependencies that run again.
+	waits bool
 }
 
 func (s *retryStep) runs() bool { return s.action != model.RetryKeeps && s.action != model.RetrySkips }
@@ -156,10 +158,11 @@ func (v *View) planSteps(p *retryPlan) {
 		case skip && step.runs():
 			step.action, step.reason = model.RetrySkips, "a task that it depends on was skipped"
 		case step.runs() && step.hangs == 0 && t.Condition() == model.RunIfAnyFailed && (p.updates || len(p.from) > 0):
-			step.action, step.reason = model.RetrySkips, "nothing failed"
+			step.action, step.reason = model.RetrySkips, reasonNothingFailed
 		}
 		skipped[t.Name] = step.action == model.RetrySkips || step.action == model.RetryKeeps && rt.State == model.TaskSkipped
-		again[t.Name] = step.runs()
+		step.waits = step.runs() || step.hangs > 0 && v.supports(model.FeatureAncestorsFirst)
+		again[t.Name] = step.waits
 		p.steps = append(p.steps, step)
 	}
 }

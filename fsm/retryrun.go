@@ -175,9 +175,9 @@ func reopen(c *change, r *model.Run, plan *retryPlan, at model.Time) {
 		if step.changed {
 			voidTask(c, rt, "the task has been changed since")
 		}
-		switch step.action {
-		case model.RetryKeeps:
-		case model.RetrySkips:
+		switch {
+		case step.action == model.RetryKeeps:
+		case !step.waits:
 			skipTask(c, rt, step.reason, at)
 		default:
 			r.TasksDone--

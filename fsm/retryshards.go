@@ -107,19 +107,18 @@ func retryEnded(c *change, run *model.Run, old *model.RunTask, chosen []int, at 
 	return nil
 }
 
-// redoDependents has the tasks wait again that come after one which is done over, and counts that in the run. Those
-// stay that another failure keeps from running. released is called for a task that is under way; it must make that task
-// wait or return an error.
+// redoDependents makes the descendants of a repeated task wait again, and counts that in the run. released is called for
+// a descendant that is under way; it must make that task wait or return an error.
 func redoDependents(c *change, r *model.Run, task string, released func(*model.RunTask, *model.Task) error) error {
 	over := map[string]bool{task: true}
 	for _, t := range model.InOrder(c.Spec(r)) {
 		if !slices.ContainsFunc(t.DependsOn, func(d string) bool { return over[d] }) {
 			continue
 		}
-		unmet, upstream, blocked := c.dependenciesOf(r.ID, t)
+		deps := c.dependenciesOf(r.ID, t)
 		old := c.Task(r.ID, t.Name)
 		switch {
-		case blocked:
+		case deps.blocks(t) && !c.supports(model.FeatureAncestorsFirst):
 			continue
 		case old.State.Ended():
 			over[t.Name] = true
@@ -132,29 +131,17 @@ func redoDependents(c *change, r *model.Run, task string, released func(*model.R
 			}
 			old = c.Task(r.ID, t.Name)
 		}
-		redoTask(c, old, unmet)
-		rt := *c.Task(r.ID, t.Name)
-		rt.Upstream = upstream
-		c.putTask(&rt)
+		waitAgain(c, old, &deps)
 	}
 	return nil
 }
 
-// dependenciesOf returns how many dependencies of a task have not ended, the task to which the first failure among
-// the others goes back, and whether one of those keeps it from ever running.
-func (v *View) dependenciesOf(run string, t *model.Task) (unmet int, upstream string, blocked bool) {
-	for _, name := range t.DependsOn {
-		d := v.Task(run, name)
-		if !d.State.Ended() {
-			unmet++
-			continue
-		}
-		blocked = blocked || d.State.Failed() && t.StopsAtFailure() || d.State == model.TaskSkipped && t.Condition() == model.RunIfAllSuccess
-		if upstream == "" && d.State.Failed() {
-			upstream = failureBehind(d)
-		}
-	}
-	return unmet, upstream, blocked
+// waitAgain makes a task wait for those of its dependencies that have not ended.
+func waitAgain(c *change, old *model.RunTask, d *dependencies) {
+	redoTask(c, old, d.unmet)
+	rt := *c.Task(old.RunID, old.Name)
+	rt.Upstream = d.upstream()
+	c.putTask(&rt)
 }
 
 // redoChosen makes the chosen shards of a task live that is released.

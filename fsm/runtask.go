@@ -3,7 +3,6 @@ package fsm
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -112,10 +111,8 @@ func releaseTask(c *change, run *model.Run, t *model.Task, at model.Time) *model
 	if rt.State != model.TaskWaiting {
 		return nil
 	}
-	if t.RunIf == model.RunIfNoneFailed && !c.anySucceeded(run.ID, t.DependsOn) {
-		rt.State, rt.Reason, rt.EndedAt = model.TaskSkipped, "all tasks that it depends on were skipped", at
-		c.putTask(&rt)
-		return &rt
+	if state, reason := applyRunIf(c, run, t, &rt); state != "" {
+		return endUnreleased(c, &rt, state, reason, at)
 	}
 	if t.OnlyWaits() || isUndecided(t, &rt) {
 		makePlaceholder(c, run, t, &rt, at)
@@ -154,11 +151,6 @@ func releaseTask(c *change, run *model.Run, t *model.Task, at model.Time) *model
 	c.putTask(&rt)
 	notifyTask(c, run, &rt)
 	return &rt
-}
-
-// anySucceeded reports whether one of the given tasks of a run has succeeded.
-func (v *View) anySucceeded(run string, tasks []string) bool {
-	return slices.ContainsFunc(tasks, func(name string) bool { return v.Task(run, name).State == model.TaskSucceeded })
 }
 
 // removeSurplus removes what shards a task that is done over had more than it has now.

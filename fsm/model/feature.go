@@ -332,4 +332,7 @@ const (
 	FeatureLocalTimes Feature = 9
 	// FeatureURLEncoding allows the query of an http task, and the function urlencode in expressions.
 	FeatureURLEncoding Feature = 9
+	// FeatureAncestorsFirst decides about a task only when all its dependencies have ended, so that no task starts
+	// before its ancestors have ended. A task can therefore read the output of any ancestor.
+	FeatureAncestorsFirst Feature = 9
 )

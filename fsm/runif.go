@@ -1,0 +1,122 @@
+package fsm
+
+import (
+	"cmp"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// Reasons of skipped tasks.
+const (
+	reasonNothingFailed = "nothing failed"
+	reasonAllSkipped    = "all tasks that it depends on were skipped"
+)
+
+// dependencies summarizes the states of the tasks that one task depends on.
+type dependencies struct {
+	// unmet counts the dependencies that have not ended.
+	unmet int
+	// failed and skipped are the first dependencies with these results, in the order of depends_on.
+	failed, skipped *model.RunTask
+	anySucceeded    bool
+}
+
+func (v *View) dependenciesOf(run string, t *model.Task) (d dependencies) {
+	for _, name := range t.DependsOn {
+		d.add(v.Task(run, name))
+	}
+	return d
+}
+
+func (d *dependencies) add(rt *model.RunTask) {
+	switch {
+	case !rt.State.Ended():
+		d.unmet++
+	case rt.State.Failed():
+		d.failed = cmp.Or(d.failed, rt)
+	case rt.State == model.TaskSkipped:
+		d.skipped = cmp.Or(d.skipped, rt)
+	default:
+		d.anySucceeded = true
+	}
+}
+
+// upstream returns the task in which the first failure among the dependencies began, or "" if none has failed.
+func (d *dependencies) upstream() string {
+	switch {
+	case d.failed == nil:
+		return ""
+	case d.failed.State == model.TaskUpstreamFailed:
+		return d.failed.Upstream
+	}
+	return d.failed.Name
+}
+
+// blocked returns the state of a task that one of the ended dependencies keeps from running, and otherwise "". A
+// failure takes precedence over a skip.
+func (d *dependencies) blocked(t *model.Task) (state model.TaskState, reason string) {
+	failed := d.failed != nil && t.StopsAtFailure()
+	switch {
+	case failed && d.failed.State == model.TaskUpstreamFailed:
+		return model.TaskUpstreamFailed, d.failed.Reason
+	case failed:
+		return model.TaskUpstreamFailed, "task " + d.failed.Name + " " + string(d.failed.State)
+	case d.skipped != nil && t.Condition() == model.RunIfAllSuccess:
+		return model.TaskSkipped, "task " + d.skipped.Name + " was skipped"
+	}
+	return "", ""
+}
+
+func (d *dependencies) blocks(t *model.Task) bool {
+	state, _ := d.blocked(t)
+	return state != ""
+}
+
+// verdict returns the state of a task whose run_if is not met, or "" if it is met. All dependencies must have ended.
+func (d *dependencies) verdict(t *model.Task) (state model.TaskState, reason string) {
+	switch {
+	case d.failed == nil && t.RunIf == model.RunIfAnyFailed:
+		return model.TaskSkipped, reasonNothingFailed
+	case d.failed == nil && t.RunIf == model.RunIfNoneFailed && !d.anySucceeded:
+		return model.TaskSkipped, reasonAllSkipped
+	}
+	return d.blocked(t)
+}
+
+// applyRunIf decides about a task whose dependencies have all ended, and records their failure in rt, which the caller
+// puts. It returns the task's final state, or "" if the task runs.
+func applyRunIf(c *change, run *model.Run, t *model.Task, rt *model.RunTask) (state model.TaskState, reason string) {
+	if !c.supports(model.FeatureAncestorsFirst) {
+		if t.RunIf == model.RunIfNoneFailed && !run.Cancelling && !c.dependenciesOf(run.ID, t).anySucceeded {
+			return model.TaskSkipped, reasonAllSkipped
+		}
+		return "", "" // settleEagerly has decided the other cases
+	}
+	d := c.dependenciesOf(run.ID, t)
+	rt.Upstream = d.upstream()
+	state, reason = d.verdict(t)
+	if run.Cleanup == model.CleanupRunning && !t.RunIfStopped {
+		state, reason = model.TaskCancelled, ""
+	}
+	if state != "" { // its end will change each of its dependents, which cannot be postponed
+		c.chargeReads(readsPerWrite * len(c.dependentsOf(run, t.Name)))
+	}
+	c.chargeReads(4 * len(t.DependsOn)) // a lookup costs more than a step of a scan
+	return state, reason
+}
+
+// settleEagerly counts an ended dependency as log formats before FeatureAncestorsFirst do: the first dependency that
+// keeps a task from running ends it. It returns the task's final state, or "" if the task has not ended.
+func settleEagerly(rt *model.RunTask, t *model.Task, ended *model.RunTask) (state model.TaskState, reason string) {
+	var d dependencies
+	d.add(ended)
+	rt.Upstream = cmp.Or(rt.Upstream, d.upstream())
+	if d.blocks(t) {
+		return d.blocked(t)
+	}
+	rt.Unmet--
+	if rt.Unmet == 0 && t.RunIf == model.RunIfAnyFailed && rt.Upstream == "" {
+		return model.TaskSkipped, reasonNothingFailed
+	}
+	return "", ""
+}
