@@ -51,6 +51,7 @@ var specFeatures = []struct {
 	name    string // the part in the terms of a job file, for errors
 	usedBy  func(*JobSpec) bool
 }{
+	{FeatureAncestorsFirst, "the output of a task that is not in depends_on", (*JobSpec).needsAncestorsFirst},
 	{FeatureURLEncoding, "query or urlencode", (*JobSpec).usesURLEncoding},
 	{FeaturePipelines, "a pipeline feature (such as run.time, an expression, when, poll or workspace)", (*JobSpec).usesPipelines},
 	{FeatureHandlers, "the xxl-job driver", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.usesHandler) }},

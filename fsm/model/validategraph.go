@@ -19,7 +19,8 @@ func (v *validator) graph(s *JobSpec) {
 	for i := range s.Tasks {
 		byName[s.Tasks[i].Name] = &s.Tasks[i]
 	}
-	endings := NewEndings(s, distantOutputs(s))
+	_, sources := s.distantReads()
+	endings := NewEndings(s, sources)
 	shards, formats := 0, map[string]string{}
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
@@ -28,7 +29,7 @@ func (v *validator) graph(s *JobSpec) {
 			v.runIfStopped(t, byName)
 		}
 		if t.Shards != nil && t.Shards.ItemsFrom != "" {
-			v.itemsFrom(fmt.Sprintf("task %q shards items_from", t.Name), t, byName, formats)
+			v.itemsFrom(fmt.Sprintf("task %q shards items_from", t.Name), t, byName, formats, endings)
 		}
 		for field, text := range t.Texts() {
 			if !strings.Contains(text, "${") {
@@ -57,21 +58,6 @@ func (v *validator) runIfStopped(t *Task, byName map[string]*Task) {
 	case t.Timeout == 0:
 		v.add(path, "the job's timeout does not stop this task, so it needs its own: set timeout in the task")
 	}
-}
-
-// distantOutputs lists the tasks whose output is read by one that does not depend
-// on them itself.
-func distantOutputs(s *JobSpec) []string {
-	var distant []string
-	for i := range s.Tasks {
-		t := &s.Tasks[i]
-		for _, name := range t.References() {
-			if other, ok := TaskReference(name); ok && !slices.Contains(t.DependsOn, other) {
-				distant = append(distant, other)
-			}
-		}
-	}
-	return distant
 }
 
 func (v *validator) references(path, text string, s *JobSpec, t *Task, endings *Endings) {

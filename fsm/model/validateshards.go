@@ -1,7 +1,6 @@
 package model
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 )
@@ -110,7 +109,7 @@ func (s *Shards) known() int {
 }
 
 // itemsFrom checks the task that writes the list. formats has how those before t read each list.
-func (v *validator) itemsFrom(path string, t *Task, byName map[string]*Task, formats map[string]string) {
+func (v *validator) itemsFrom(path string, t *Task, byName map[string]*Task, formats map[string]string, endings *Endings) {
 	from := t.Shards.ItemsFrom
 	if formats[from] == "" {
 		formats[from] = t.Shards.itemsFormat()
@@ -118,7 +117,7 @@ func (v *validator) itemsFrom(path string, t *Task, byName map[string]*Task, for
 	switch {
 	case formats[from] != t.Shards.itemsFormat():
 		v.add(path, "another task reads the output of task %q with items_format = %q: give both the same", from, formats[from])
-	case !slices.Contains(t.DependsOn, from):
+	case !endings.Before(t, from):
 		v.add(path, "depends_on does not name task %q, whose output must be available first", from)
 	case byName[from] != nil && byName[from].Shards != nil:
 		v.add(path, "task %q has shards itself: only one output can be the list", from)

@@ -277,8 +277,6 @@ func (j *jobBlock) checkOutput(task *model.Task, other string) string {
 		return fmt.Sprintf("There is no task %q in this job.%s", other, suggest(other, names))
 	case j.endings.Before(task, other):
 		return ""
-	case task.Condition() != model.RunIfAllSuccess:
-		return fmt.Sprintf("The output of the task %q is available only after it has ended. With run_if = %q, that is guaranteed only for the tasks in depends_on. Add it to depends_on.", other, task.RunIf)
 	}
 	return fmt.Sprintf("The output of the task %q is available only after it has ended, and this task may start earlier. Add it to depends_on.", other)
 }
