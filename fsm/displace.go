@@ -160,7 +160,8 @@ func loseAttemptFor(c *change, old *model.Shard, outcome, reason, gone string, a
 	}
 	run := c.Run(s.RunID)
 	job := c.Job(s.JobKey())
-	if !run.Cancelling && !(drained && outcome == model.AttemptKilled) { // that was asked for
+	requested := run.Cancelling || drained && outcome == model.AttemptKilled
+	if !requested && (!s.Opener || !c.supports(model.FeatureConditionsFirst)) {
 		notifyAttempt(c, model.EventLost, &s, &s.Current, reason, at)
 	}
 	paused := job != nil && job.Paused && !(c.supports(model.FeaturePauseSparesManualRuns) && run.ByHand())

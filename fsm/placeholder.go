@@ -7,8 +7,9 @@ import (
 // A task that waits for its condition, for another run or for a person has one shard, the placeholder. That shard is
 // pending and has a Wait, so no node gets it, but cancellation, retries, timeouts and restores treat it like any other.
 //
-// Only a node may decide that a run starts (rule 25). The placeholder of a run that has not started is therefore
-// first placed as an opener, which starts no process. It begins to wait when the node has reported the opener's end.
+// Only a node may decide that a run starts (rule 25). If the gate of a run that has not started needs no node, its
+// placeholder is therefore placed as an opener, which starts no process. It begins to wait when the node has reported
+// the opener's end. Conditions are evaluated before that, so a task whose condition is true starts like any other.
 
 // isUndecided reports whether a task has a condition that the leader has yet to evaluate.
 func isUndecided(t *model.Task, rt *model.RunTask) bool { return t.When != "" && !rt.Decided }
@@ -29,12 +30,26 @@ func makePlaceholder(c *change, run *model.Run, t *model.Task, rt *model.RunTask
 	rt.State, rt.Placeholder, rt.Made, rt.Live, rt.Approval = model.TaskPending, true, 1, 1, nil
 	removeSurplus(c, rt)
 	c.putTask(rt)
-	if run.State == model.RunPending {
-		s.Opener = true
-		c.putShard(s)
-		return
+	switch {
+	case run.State != model.RunPending:
+		beginWait(c, run, s, at)
+	case c.supports(model.FeatureConditionsFirst) && (isUndecided(t, rt) || c.lacksWorkspace(run, t)):
+		beginWait(c, run, s, at) // the opener for the workspace also starts the run
+	default:
+		makeOpener(c, *s)
 	}
-	beginWait(c, run, s, at)
+}
+
+// makeOpener lets the leader place a placeholder.
+func makeOpener(c *change, s model.Shard) {
+	s.Opener, s.Wait = true, nil
+	c.putShard(&s)
+}
+
+// lacksWorkspace reports whether a waiting task needs the node of the run's workspace to be chosen first, because the
+// job that it calls may share the workspace.
+func (v *View) lacksWorkspace(run *model.Run, t *model.Task) bool {
+	return v.Spec(run).UsesWorkspace(t) && !run.Workspace.InUse()
 }
 
 // forgetShards resets the counts of a task, so that all its shards are made anew.
@@ -60,7 +75,8 @@ func dropPlaceholder(c *change, rt *model.RunTask) {
 }
 
 // beginWait makes a placeholder wait for its task's condition or, once that is met, begins an attempt of the task. The
-// record of an opener that has just ended is dropped, but its number is not used again.
+// record of an opener that has just ended is dropped. Only an attempt without a node may take over its number, because
+// the opener's node can repeat its report.
 func beginWait(c *change, run *model.Run, old *model.Shard, at model.Time) {
 	t, rt := c.taskOf(run, old.Task), *c.Task(run.ID, old.Task)
 	s := *old
@@ -70,10 +86,13 @@ func beginWait(c *change, run *model.Run, old *model.Shard, at model.Time) {
 	case isUndecided(t, &rt) || !t.OnlyWaits():
 		s.Wait = &model.Wait{Kind: model.WaitCondition}
 		rt.State, rt.StartedAt = model.TaskPending, 0
-	case c.Spec(run).UsesWorkspace(t) && !run.Workspace.InUse(): // the called job may share it, so it needs its node now
+	case c.lacksWorkspace(run, t):
 		s.Opener, s.InWorkspace, s.NodeID = true, true, run.Origin
 	default:
-		s.Current, s.Known = model.Attempt{Number: s.Current.Number + 1, StartedAt: at}, true
+		if !old.Opener || !c.supports(model.FeatureConditionsFirst) {
+			s.Current.Number++
+		}
+		s.Current.StartedAt, s.Known = at, true
 		s.Wait = newWait(t, at)
 		if rt.State != model.TaskRunning {
 			rt.State, rt.StartedAt = model.TaskRunning, at
@@ -114,11 +133,35 @@ func decideCondition(c *change, run *model.Run, s *model.Shard, met bool, at mod
 	}
 }
 
+// IsUnstartedGate reports whether a shard waits for the condition of the task by which its run must start.
+func IsUnstartedGate(run *model.Run, s *model.Shard) bool {
+	return run.State == model.RunPending && s.Task == run.Gate && s.Wait.Is(model.WaitCondition)
+}
+
+// passGate handles the gate of an unstarted run if its condition is false or invalid. The task named next becomes the
+// gate; without one, the shard becomes an opener. The condition is evaluated again when it no longer decides the start.
+func passGate(c *change, run *model.Run, s *model.Shard, next string, at model.Time) {
+	successor := c.Task(run.ID, next)
+	if successor == nil || next == run.Gate || successor.State.Ended() || len(c.taskOf(run, next).DependsOn) > 0 {
+		makeOpener(c, *s)
+		return
+	}
+	r, rt := *run, *c.Task(run.ID, s.Task)
+	r.Gate, rt.State = next, model.TaskWaiting
+	dropPlaceholder(c, &rt)
+	c.putTask(&rt)
+	c.putRun(&r)
+	admitRun(c, &r, at)
+}
+
 // closeWait returns a copy of a waiting shard whose attempt has ended with the given outcome.
 func closeWait(c *change, old *model.Shard, outcome, reason string, at model.Time) *model.Shard {
 	s := *old
 	if !s.Current.WasMade() { // its condition could not be evaluated
 		s.Current = model.Attempt{Number: s.HighestAttempt() + 1, StartedAt: at}
+		if afterOpener := old.Known && len(old.Past) == 0; afterOpener && c.supports(model.FeatureConditionsFirst) {
+			s.Current.Number--
+		}
 	}
 	s.Wait, s.Current.Outcome, s.Current.EndedAt = nil, outcome, at
 	if outcome != model.AttemptSucceeded {

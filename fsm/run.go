@@ -10,12 +10,9 @@ import (
 // attempt that a run of the same ID had before, if there was one: numbers count on from it.
 func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.AttemptRef) {
 	run.State = model.RunPending
-	run.TasksTotal = len(spec.Tasks)
+	run.TasksTotal, run.Gate = len(spec.Tasks), c.Settings().GateOf(spec, run.Origin).Name
 	for i := range spec.Tasks {
 		t := &spec.Tasks[i]
-		if len(t.DependsOn) == 0 && run.Gate == "" {
-			run.Gate = t.Name
-		}
 		rt := &model.RunTask{RunID: run.ID, Name: t.Name, State: model.TaskWaiting, Unmet: len(t.DependsOn), Shards: 1}
 		if t.Name == last.Task {
 			rt.Base = last.Attempt

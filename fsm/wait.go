@@ -51,6 +51,9 @@ type WaitDecision struct {
 	Params  map[string]string   `codec:"p,omitempty"`
 	Masked  *model.MaskedParams `codec:"ms,omitempty"`
 	Version uint64              `codec:"v,omitempty"`
+	// Gate is another task without dependencies whose condition is true. It is set if the shard is an unstarted gate
+	// whose own condition is not; see [IsUnstartedGate].
+	Gate string `codec:"g,omitempty"`
 }
 
 // DecisionOn returns a decision about a shard in its current state.
@@ -111,6 +114,8 @@ func decideWait(c *change, d *WaitDecision, at model.Time) error {
 		return model.ErrStale
 	case d.Action == WaitExpire && w.Until != 0 && w.Until <= at:
 		expireWait(c, run, s, at)
+	case (d.Action == WaitSkip || d.Action == WaitFail) && IsUnstartedGate(run, s) && c.supports(model.FeatureConditionsFirst):
+		passGate(c, run, s, d.Gate, at)
 	case (d.Action == WaitRelease || d.Action == WaitSkip) && w.Is(model.WaitCondition):
 		decideCondition(c, run, s, d.Action == WaitRelease, at)
 	case d.Action == WaitCall && w.Is(model.WaitChild) && !w.HasChild():

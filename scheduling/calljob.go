@@ -19,7 +19,7 @@ func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.
 	if rt.Child == "" && f.callWaits(run, s.Task, job) { // this saves the evaluation for as long as the job is busy
 		return nil
 	}
-	in, err := newTaskInputs(v, run, s)
+	in, err := newTaskInputs(v, run, s.Task)
 	if err != nil {
 		return decision(s, fsm.WaitFail, "%s", err)
 	}

@@ -253,12 +253,12 @@ func (f *firer) evaluate(p *firePlan, cur *model.Cursor) (*decidedSchedule, erro
 // tries again.
 func (p *firePlan) placeGate(version *model.JobVersion, sched *model.Schedule, start model.Time) *fsm.Placement {
 	spec := version.Spec()
-	job, gate := spec.Key(), spec.Gate()
+	job, gate := spec.Key(), p.view.Settings().GateOf(spec, "")
 	if app := gate.App(); app != "" && p.view.CountExecutors(model.JobKey{Namespace: job.Namespace, Name: app}) == 0 {
 		return nil
 	}
 	if gate.Shards.ForEachNode() || gate.When != "" || gate.OnlyWaits() {
-		return nil // the placing loop first finds the nodes of a per_node task, and places the opener of a waiting task
+		return nil // the placing loop places these gates, once their nodes or their conditions are known
 	}
 	req := &placement.Request{
 		Ref: model.AttemptRef{Task: gate.Name}, Job: job, Version: version.Version, Rules: p.rules.Of(p.view, job, version.Version, gate.Name),

@@ -22,10 +22,10 @@ type taskInputs struct {
 	secrets []string
 }
 
-// newTaskInputs returns the inputs of a waiting shard of an active run.
-func newTaskInputs(v *fsm.View, run *model.Run, s *model.Shard) (*taskInputs, error) {
+// newTaskInputs returns the inputs of a task of an active run.
+func newTaskInputs(v *fsm.View, run *model.Run, task string) (*taskInputs, error) {
 	spec := v.Spec(run)
-	in := &taskInputs{view: v, task: v.TaskSpec(run, s.Task), secrets: slices.Clone(run.ParamSecrets())}
+	in := &taskInputs{view: v, task: v.TaskSpec(run, task), secrets: slices.Clone(run.ParamSecrets())}
 	name, _ := spec.Zone()
 	zone, err := expr.Zone(name)
 	if err != nil {
@@ -65,7 +65,7 @@ func evaluate(v *fsm.View, compiled *schedules, s *model.Shard) *fsm.WaitDecisio
 	if run.Cancelling {
 		return nil
 	}
-	in, err := newTaskInputs(v, run, s)
+	in, err := newTaskInputs(v, run, s.Task)
 	if err != nil {
 		return decision(s, fsm.WaitFail, "%s", err)
 	}
@@ -85,9 +85,30 @@ func evaluate(v *fsm.View, compiled *schedules, s *model.Shard) *fsm.WaitDecisio
 		d.Text = model.ClipWhole(in.mask(d.Text), model.MaxErrorText)
 	}
 	if err != nil {
-		return decision(s, fsm.WaitFail, "%s", in.mask(err.Error()))
+		d = decision(s, fsm.WaitFail, "%s", in.mask(err.Error()))
+	}
+	if d.Action != fsm.WaitRelease && fsm.IsUnstartedGate(run, s) && run.Origin == "" {
+		d.Gate = otherGate(v, run)
 	}
 	return d
+}
+
+// maxGateSearch bounds the time for which the conditions of one run delay those of the others.
+const maxGateSearch = 2 * time.Second
+
+// otherGate returns the task by which a run starts if its gate does not run, or "" if no first task runs.
+func otherGate(v *fsm.View, run *model.Run) string {
+	began := time.Now()
+	for _, t := range v.Spec(run).GateCandidates() {
+		in, err := newTaskInputs(v, run, t.Name)
+		if err != nil || time.Since(began) > maxGateSearch {
+			break
+		}
+		if met, _ := in.Condition(); met && !v.Task(run.ID, t.Name).State.Ended() { // an error fails that task later
+			return t.Name
+		}
+	}
+	return ""
 }
 
 // awaitedTime returns the run.time of the run that a task of the wait driver waits for.
