@@ -241,6 +241,8 @@ func (v *View) causeOfShard(s *model.Shard) *model.Cause {
 	}
 	cause.Text += ": " + s.Reason
 	switch {
+	case pollHasExpired(s) && v.supports(model.FeaturePollDeadlines):
+		cause.Kind = model.CausePoll
 	case a.OOM:
 		cause.Kind = model.CauseMemory
 	case a.Outcome == model.AttemptTimeout && a.IdleTimeout > 0:

@@ -177,6 +177,7 @@ func markStarted(c *change, old *model.Shard, at model.Time) *model.Shard {
 		s.Why = model.WhyCancel
 	}
 	s.Current.StartedAt = at
+	startPollClock(c, &s, at)
 	c.putShard(&s)
 	rt := *c.Task(s.RunID, s.Task)
 	if rt.State == model.TaskPending {
@@ -245,6 +246,7 @@ func settleAttempt(c *change, run *model.Run, s *model.Shard, r *Report, at mode
 func settleFailure(c *change, run *model.Run, s model.Shard, r *Report, inTime bool, at model.Time) {
 	task := c.taskOf(run, s.Task)
 	state, reason := model.ShardFailed, s.Current.Failure()
+	pollOver := whyPollIsOver(c, &s, task.Poll)
 	switch meaning := task.MeaningOf(&s.Current.ExitResult); {
 	case meaning == model.CodeSkips:
 		state, s.Current.Outcome = model.ShardSkipped, model.AttemptSkipped
@@ -257,6 +259,8 @@ func settleFailure(c *change, run *model.Run, s model.Shard, r *Report, inTime b
 			return
 		}
 	case meaning == model.CodeFailsForGood, r.Final && c.supports(model.FeaturePipelines), inTime:
+	case pollOver != "":
+		reason = pollOver
 	case retry(c, &s, task, at):
 		return
 	}

@@ -72,10 +72,10 @@ func waitIndexes() []*storage.Index {
 	}
 	return []*storage.Index{
 		storage.IndexOf(byDue, func(s *model.Shard) []byte {
-			if s.Wait == nil || s.Wait.Until == 0 {
+			if s.DueAt() == 0 {
 				return nil
 			}
-			return rowkey.Timed(s.Wait.Until, rowkey.Shard(s.RunID, s.Task, s.Index))
+			return rowkey.Timed(s.DueAt(), rowkey.Shard(s.RunID, s.Task, s.Index))
 		}),
 		when(byUnevaluated, (*model.Wait).NeedsEvaluation),
 		when(byFollowing, (*model.Wait).FollowsJob),
@@ -84,6 +84,20 @@ func waitIndexes() []*storage.Index {
 
 // TimedWaits yields the waiting shards that have a next poll, a next try or a timeout, the earliest first.
 func (v *View) TimedWaits() iter.Seq[*model.Shard] {
+	return func(yield func(*model.Shard) bool) {
+		for s := range scan[model.Shard](v, tableShards, byDue, nil) {
+			if s.Wait != nil && !yield(s) {
+				return
+			}
+		}
+	}
+}
+
+// DueShards yields the shards that WaitExpire applies to, in the order of [model.Shard.DueAt].
+func (v *View) DueShards() iter.Seq[*model.Shard] {
+	if !v.Settings().Supports(model.FeaturePollDeadlines) {
+		return v.TimedWaits()
+	}
 	return scan[model.Shard](v, tableShards, byDue, nil)
 }
 
@@ -103,7 +117,7 @@ func applyDecideWaits(c *change, cmd *DecideWaits) (any, error) {
 
 func decideWait(c *change, d *WaitDecision, at model.Time) error {
 	s := c.Shard(d.RunID, d.Task, d.Shard)
-	if s == nil || s.Wait == nil || s.ModifyIndex != d.Seen {
+	if s == nil || s.ModifyIndex != d.Seen || s.Wait == nil && !isOverduePoll(c, s, d, at) {
 		return model.ErrStale
 	}
 	run, w := c.Run(s.RunID), s.Wait
@@ -112,6 +126,8 @@ func decideWait(c *change, d *WaitDecision, at model.Time) error {
 		return collectChild(c, run, s, at)
 	case run.Cancelling || c.awaitsDeletion(run): // the backlog has not reached this shard yet
 		return model.ErrStale
+	case w == nil:
+		abandonPoll(c, run, s, at)
 	case d.Action == WaitExpire && w.Until != 0 && w.Until <= at:
 		expireWait(c, run, s, at)
 	case (d.Action == WaitSkip || d.Action == WaitFail) && IsUnstartedGate(run, s) && c.supports(model.FeatureConditionsFirst):

@@ -29,8 +29,8 @@ func (l *Leader) expireWaits(ctx context.Context) error {
 		v := l.Store.Watch()
 		now, wake := l.Clock.NowIn(v), model.Time(0)
 		var due []fsm.WaitDecision
-		for s := range v.TimedWaits() {
-			if wake = s.Wait.Until; wake > now || len(due) == maxWaitDecisions {
+		for s := range v.DueShards() {
+			if wake = s.DueAt(); wake > now || len(due) == maxWaitDecisions {
 				break
 			}
 			due = append(due, fsm.DecisionOn(s, fsm.WaitExpire, ""))

@@ -338,4 +338,7 @@ const (
 	// FeatureConditionsFirst evaluates the conditions of a run's first tasks before the run starts, chooses the gate
 	// whatever the order of the tasks, and gives a wait the attempt number of its opener.
 	FeatureConditionsFirst Feature = 9
+	// FeaturePollDeadlines counts the timeout of a poll from the start of its first check, and enforces it while a
+	// check runs or waits for a node.
+	FeaturePollDeadlines Feature = 9
 )

@@ -22,7 +22,7 @@ type OtherJob struct {
 type Poll struct {
 	// Every is the time from the end of one poll to the start of the next, at least 10s.
 	Every Duration `codec:"e" json:"every"`
-	// Timeout is the time limit for polling, counted from the first result "not yet".
+	// Timeout is the time limit for polling, counted from the start of the first poll.
 	Timeout Duration `codec:"t" json:"timeout"`
 	// NotYet lists the exit codes, or the statuses for the http driver, that mean "not yet". Defaults to exit code 1, or
 	// status 404.
@@ -31,6 +31,21 @@ type Poll struct {
 
 // MinPollEvery bounds the load that one polling shard puts on the log.
 const MinPollEvery = Duration(10e9)
+
+// LastPollTime is how long a poll that is due at the timeout may wait for a node, and how long it may then run.
+const LastPollTime = MinPollEvery
+
+// TimeoutOf returns the timeout of a shard's attempt that starts now, or 0 if it has none.
+func (t *Task) TimeoutOf(s *Shard, now Time) Duration {
+	if t.Poll == nil {
+		return t.Timeout
+	}
+	left := t.Poll.Timeout
+	if s.PollUntil != 0 {
+		left = max(Duration(s.PollUntil-now), LastPollTime)
+	}
+	return min(left, cmp.Or(t.Timeout, left))
+}
 
 // NotYetCodes returns the codes after which the task is polled again.
 func (t *Task) NotYetCodes() []int {

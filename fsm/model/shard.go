@@ -175,7 +175,7 @@ type Shard struct {
 	// Wait describes the event that a pending shard waits for, if that is not a node. The shard is not placed until the
 	// event occurs.
 	Wait *Wait `codec:"wt,omitempty" json:"wait,omitempty"`
-	// PollUntil is the time at which a polling shard times out. It is set by the first result "not yet".
+	// PollUntil is the time at which a polling shard times out. It is set when the first poll starts.
 	PollUntil Time `codec:"pu,omitempty" json:"poll_until,omitzero"`
 	// App is the executor app that the shard's attempts call, and Executor the executor that a broadcast has given it.
 	App      string `codec:"ap,omitempty" json:"-"`
@@ -184,6 +184,18 @@ type Shard struct {
 
 // Ref returns a reference to the shard's current attempt.
 func (s *Shard) Ref() AttemptRef { return AttemptRef{s.RunID, s.Task, s.Index, s.Current.Number} }
+
+// DueAt returns when the leader must act on a pending shard even if nothing else happens, or 0 if there is no such
+// time. That is the end of its wait or, for a poll that waits for a node or a retry, its timeout.
+func (s *Shard) DueAt() Time {
+	switch {
+	case s.Wait != nil:
+		return s.Wait.Until
+	case s.PollUntil != 0 && s.State == ShardPending:
+		return s.PollUntil.Add(LastPollTime)
+	}
+	return 0
+}
 
 // AttemptRef identifies one attempt.
 type AttemptRef struct {

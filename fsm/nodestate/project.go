@@ -58,7 +58,7 @@ func shardForWorker(s *model.Shard, node string) *model.Shard {
 	}
 	out.Weight, out.Count, out.Label = s.Weight, s.Count, s.Label
 	out.Why, out.Maybe, out.NotBefore = s.Why, s.Maybe, s.NotBefore
-	out.Opener, out.InWorkspace = s.Opener, s.InWorkspace
+	out.Opener, out.InWorkspace, out.PollUntil = s.Opener, s.InWorkspace, s.PollUntil
 	if len(s.Among) > 0 {
 		out.Among = []string{node}
 	}
