@@ -88,10 +88,15 @@ func (c *change) yield(kind string, job model.JobKey, id string) bool {
 	if !c.mustYield() {
 		return false
 	}
+	c.postpone(kind, job, id)
+	return true
+}
+
+// postpone adds an item to the backlog, unless it is already there.
+func (c *change) postpone(kind string, job model.JobKey, id string) {
 	if !c.postponed(kind, job, id) {
 		c.put(tableBacklog, &BacklogItem{Kind: kind, Job: job, ID: id, Index: c.index})
 	}
-	return true
 }
 
 // ContinueBacklog works on the backlog until the command's budget is used. It does nothing if the backlog is empty.

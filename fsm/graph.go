@@ -18,6 +18,23 @@ const maxGraphTasks = 200_000
 type graphs struct {
 	of    map[*model.JobVersion]*model.Graph
 	tasks int
+	// approvals has the approvals before each task of the version approvalsFor.
+	approvals    *model.Endings
+	approvalsFor *model.JobVersion
+}
+
+func (g *graphs) approvalsOf(v *model.JobVersion) *model.Endings {
+	if g.approvalsFor != v {
+		var names []string
+		spec := v.Spec()
+		for i := range spec.Tasks {
+			if isApproval(&spec.Tasks[i]) {
+				names = append(names, spec.Tasks[i].Name)
+			}
+		}
+		g.approvals, g.approvalsFor = model.NewEndings(spec, names), v
+	}
+	return g.approvals
 }
 
 func (g *graphs) get(v *model.JobVersion) *model.Graph {
@@ -86,6 +103,7 @@ func tasksEnded(c *change, run *model.Run, queue []*model.RunTask, at model.Time
 		if t.State.Failed() {
 			r.TasksFailed++
 		}
+		endRenewal(c, &r, t)
 		for _, dep := range c.dependentsOf(&r, t.Name) {
 			if ended := settle(c, &r, dep, t, at); ended != nil {
 				queue = append(queue, ended)

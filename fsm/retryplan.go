@@ -30,9 +30,9 @@ type retryPlan struct {
 type retryStep struct {
 	task           *model.Task
 	action, reason string
-	// hangs counts the dependencies that run again.
-	hangs   int
-	changed bool
+	// hangs counts the dependencies that run again, except for renewed approvals, which renewals counts.
+	hangs, renewals int
+	changed         bool
 	// waits is set if the task is reopened. A task that will be skipped also waits for the dependencies that run again.
 	waits bool
 }
@@ -142,11 +142,15 @@ func (v *View) planSteps(p *retryPlan) {
 	for _, name := range p.from {
 		from[name] = true
 	}
+	outdated, renewed := v.approvalsToRenew(p), map[string]bool{}
+	p.run.Renewed = nil
 	for _, t := range model.InOrder(p.now.Spec()) {
 		step, rt := retryStep{task: t}, v.Task(p.run.ID, t.Name)
 		skip := false
 		for _, d := range t.DependsOn {
-			if again[d] {
+			if again[d] && renewed[d] {
+				step.renewals++
+			} else if again[d] {
 				step.hangs++
 			}
 			skip = skip || skipped[d] && t.Condition() == model.RunIfAllSuccess
@@ -154,6 +158,10 @@ func (v *View) planSteps(p *retryPlan) {
 		was := cmp.Or(before[t.Name], t)
 		step.changed = was != t && !bytes.Equal(contentOfTask(was), contentOfTask(t))
 		step.action, step.reason = p.actionFor(&step, was, rt, from[t.Name])
+		if why := outdated[t.Name]; why != "" && isApproval(t) && step.hangs == 0 && !from[t.Name] {
+			step.action, step.reason, renewed[t.Name] = model.RetryRepeats, why, true
+			p.run.Renewed = append(p.run.Renewed, t.Name)
+		}
 		switch {
 		case skip && step.runs():
 			step.action, step.reason = model.RetrySkips, "a task that it depends on was skipped"
@@ -165,6 +173,18 @@ func (v *View) planSteps(p *retryPlan) {
 		again[t.Name] = step.waits
 		p.steps = append(p.steps, step)
 	}
+}
+
+// approvalsToRenew returns the reason for each approval that a retry asks again without repeating the tasks after it.
+func (v *View) approvalsToRenew(p *retryPlan) map[string]string {
+	reasons := map[string]string{}
+	for _, name := range p.run.Renewed {
+		reasons[name] = "the changes to the run have not been approved yet"
+	}
+	if p.updates {
+		maps.Copy(reasons, v.outdatedApprovals(p.run, p.old.Spec(), p.now.Spec()))
+	}
+	return reasons
 }
 
 // actionFor returns the action for a task unless its run_if skips it. was is its old definition, and rt is nil for a

@@ -181,7 +181,7 @@ func reopen(c *change, r *model.Run, plan *retryPlan, at model.Time) {
 			skipTask(c, rt, step.reason, at)
 		default:
 			r.TasksDone--
-			again := redone(c, rt, step.hangs, step.action != model.RetryContinues)
+			again := redone(c, rt, step.hangs+step.renewals, step.action != model.RetryContinues)
 			if plan.updates { // shards that have succeeded show that the condition was met
 				again.Decided, again.UpdateChild = again.Done > 0, again.Child != ""
 			}

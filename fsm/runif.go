@@ -93,6 +93,9 @@ func applyRunIf(c *change, run *model.Run, t *model.Task, rt *model.RunTask) (st
 		return "", "" // settleEagerly has decided the other cases
 	}
 	d := c.dependenciesOf(run.ID, t)
+	if renewed := c.renewedBefore(run, t); d.failed == nil && renewed.blocks(t) {
+		d.failed, d.skipped = renewed.failed, cmp.Or(d.skipped, renewed.skipped)
+	}
 	rt.Upstream = d.upstream()
 	state, reason = d.verdict(t)
 	if run.Cleanup == model.CleanupRunning && !t.RunIfStopped {

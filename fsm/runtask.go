@@ -108,7 +108,7 @@ func dropItems(c *change, run *model.Run) {
 // task if it ended by that: because there is nothing to do, or no telling what.
 func releaseTask(c *change, run *model.Run, t *model.Task, at model.Time) *model.RunTask {
 	rt := *c.Task(run.ID, t.Name)
-	if rt.State != model.TaskWaiting {
+	if rt.State != model.TaskWaiting || c.renewedBefore(run, t).unmet > 0 {
 		return nil
 	}
 	if state, reason := applyRunIf(c, run, t, &rt); state != "" {

@@ -64,7 +64,7 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 		}
 		r.Workspace = nil
 	}
-	if err := c.moveToVersion(&r, now); err != nil {
+	if err := cmp.Or(c.renewApprovals(&r, old.Spec(), spec, stand), c.moveToVersion(&r, now)); err != nil {
 		return nil, err
 	}
 	voidChangedTasks(c, run, old.Spec(), spec, stand)

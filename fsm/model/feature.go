@@ -341,4 +341,7 @@ const (
 	// FeaturePollDeadlines counts the timeout of a poll from the start of its first check, and enforces it while a
 	// check runs or waits for a node.
 	FeaturePollDeadlines Feature = 9
+	// FeatureRenewedApprovals asks for an approval again if a new version of a run changes its question or the tasks
+	// after it.
+	FeatureRenewedApprovals Feature = 9
 )

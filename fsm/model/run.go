@@ -194,6 +194,8 @@ type Run struct {
 	// Premature is true if the run took place while cluster time was ahead, and its time has since been released. Other jobs
 	// do not count its result.
 	Premature bool `codec:"pm,omitempty" json:"premature,omitempty"`
+	// Renewed lists the approvals that are asked again while tasks after them keep their results.
+	Renewed []string `codec:"rn,omitempty" json:"-"`
 }
 
 // Delayed reports whether the run was requested for a later time that has not come yet.
