@@ -193,7 +193,7 @@ func (v *View) Awaited(spec *model.JobSpec) (jobs []string, day string) {
 // did: the overlap policy may forbid it for now.
 func startFollower(c *change, job *model.Job, spec *model.JobSpec, upstream *Success, at model.Time) bool {
 	origin := model.Origin{Trigger: model.TriggerAfter, UpstreamRunID: upstream.RunID, UpstreamAt: upstream.For, UpstreamDay: upstream.Day}
-	run := newRun(job, spec, origin, followRunID(job.Key(), c.index, upstream.RunID, at), at)
+	run := c.newRun(job, spec, origin, followRunID(job.Key(), c.index, upstream.RunID, at), at)
 	if admitEventRun(c, run) != nil {
 		if c.supports(model.FeatureDeferredFollowers) {
 			return false

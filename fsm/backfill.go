@@ -253,7 +253,7 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 			return
 		}
 		origin := model.Origin{Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter}
-		run := newRun(c.Job(key), version.Spec(), origin, followRunID(key, c.index, b.RunID+b.Time.String(), at), at)
+		run := c.newRun(c.Job(key), version.Spec(), origin, followRunID(key, c.index, b.RunID+b.Time.String(), at), at)
 		if b.Given != nil {
 			run.Params, _ = version.Spec().ResolveLoggedParams(b.Given.Params) // obstacleFor has checked them
 			run.Defaulted, run.ParamsGiven, run.ParamsTrusted = defaulted(version.Spec(), b.Given.Params), true, b.Given.Trusted

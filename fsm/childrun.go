@@ -105,7 +105,7 @@ func startChild(c *change, run *model.Run, s *model.Shard, job *model.Job, d *Wa
 	}
 	origin := model.Origin{Trigger: model.TriggerJob, UpstreamRunID: run.ID, UpstreamAt: run.WorkTime()}
 	id := followRunID(job.Key(), run.CreateIndex, run.ID+"/"+s.Task+"/"+strconv.Itoa(s.Current.Number), at)
-	child := newRun(job, spec, origin, id, at)
+	child := c.newRun(job, spec, origin, id, at)
 	child.SetParams(params, d.Masked)
 	child.Defaulted, child.Caller = defaulted(spec, d.Params), &model.Caller{Task: s.Task, Depth: run.CallDepth() + 1}
 	if child.OverlapPolicy().Exclusive { // it is neither skipped, nor does it end another run

@@ -206,7 +206,7 @@ func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at 
 	if c.supports(model.FeatureDayBeforeJitter) {
 		origin.Jitter = d.Jitter
 	}
-	run := newRun(c.Job(d.Job), spec, origin, FireRunID(d.Job, c.index, d.Instant), at)
+	run := c.newRun(c.Job(d.Job), spec, origin, FireRunID(d.Job, c.index, d.Instant), at)
 	run.NotBefore, run.Overlap = max(d.Instant, d.NotBefore), spec.OverlapOf(sched)
 	if run.NotBefore > d.Instant && run.OverlapPolicy().Skips {
 		// Runs that make up for missed fire times are committed together. They run one after

@@ -96,7 +96,7 @@ func countDueEvent(c *change, key model.JobKey, at model.Time) {
 	if job := c.Job(key); job == nil || job.Idle() || job.Deleting || !c.supports(model.FeatureStalls) {
 		return
 	}
-	stats, policy := c.statsFor(key), model.OverlapPolicyOf(c.currentSpec(key).Overlap())
+	stats, policy := c.statsFor(key), model.OverlapPolicyOf(c.currentSpec(key).OverlapIn(c.Settings().Format))
 	stalled := countDue(c, stats, policy.Replaces, at) // under forbid, the event waits or its caller is told
 	if c.putStats(stats); stalled {
 		notifyStall(c, key, stats.Stall, policy.Replaces || policy.Skips, at)

@@ -73,7 +73,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	run := newRun(job, spec, origin, cmd.ID, cmd.At)
+	run := c.newRun(job, spec, origin, cmd.ID, cmd.At)
 	run.SetParams(params, c.maskedParamsOf(cmd))
 	if c.supports(model.FeatureDefaultedParams) {
 		run.Defaulted = defaulted(spec, cmd.Params)
@@ -198,8 +198,8 @@ func defaulted(spec *model.JobSpec, given map[string]string) (names []string) {
 
 // newRun returns a run of the job's current version, with the default of each parameter. A job that starts by itself
 // has a default for all of them.
-func newRun(job *model.Job, spec *model.JobSpec, origin model.Origin, id string, at model.Time) *model.Run {
-	run := &model.Run{ID: id, Namespace: job.Namespace, Job: job.Name, Version: job.Version, CreatedAt: at, Overlap: spec.Overlap()}
+func (v *View) newRun(job *model.Job, spec *model.JobSpec, origin model.Origin, id string, at model.Time) *model.Run {
+	run := &model.Run{ID: id, Namespace: job.Namespace, Job: job.Name, Version: job.Version, CreatedAt: at, Overlap: spec.OverlapIn(v.Settings().Format)}
 	run.SetOrigin(origin)
 	run.Params, _ = spec.ResolveLoggedParams(nil)
 	return run

@@ -97,7 +97,7 @@ func startTriggered(c *change, job *model.Job, at model.Time) {
 			return
 		}
 		id := followRunID(job.Key(), c.index, m.Node+" "+m.Trigger+" "+m.RunID, at)
-		run := newRun(job, spec, model.Origin{Trigger: m.Kind(), Node: m.Node}, id, at)
+		run := c.newRun(job, spec, model.Origin{Trigger: m.Kind(), Node: m.Node}, id, at)
 		if admitEventRun(c, run) != nil {
 			return
 		}

@@ -344,4 +344,6 @@ const (
 	// FeatureRenewedApprovals asks for an approval again if a new version of a run changes its question or the tasks
 	// after it.
 	FeatureRenewedApprovals Feature = 9
+	// FeatureStrictestOverlap gives a run that no schedule starts the strictest overlap policy of its job's schedules.
+	FeatureStrictestOverlap Feature = 9
 )

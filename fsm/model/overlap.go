@@ -66,19 +66,36 @@ func (s *JobSpec) OverlapOf(sched *Schedule) string {
 	return sched.OverlapPolicy()
 }
 
+// strictness orders the policies by how well they protect an active run: forbid, queue, replace, allow.
+func (p *OverlapPolicy) strictness() int {
+	switch {
+	case !p.Exclusive:
+		return 0
+	case p.Replaces:
+		return 1
+	case !p.Skips:
+		return 2
+	}
+	return 3
+}
+
 // Overlap returns the policy for runs that no schedule starts. That is the job's own policy, or otherwise the strictest
 // policy of its schedules. A job with neither allows any number of runs.
-func (s *JobSpec) Overlap() string {
+func (s *JobSpec) Overlap() string { return s.OverlapIn(Format) }
+
+// OverlapIn is like Overlap for a log format. Without [FeatureStrictestOverlap], the last exclusive policy applies.
+func (s *JobSpec) OverlapIn(format int) string {
 	if s.RunOverlap != "" {
 		return s.RunOverlap
 	}
-	policy := OverlapAllow
+	chosen := OverlapPolicyOf(OverlapAllow)
 	for i := range s.Schedules {
-		if p := s.OverlapOf(&s.Schedules[i]); OverlapPolicyOf(p).Exclusive {
-			policy = p
+		p := OverlapPolicyOf(s.OverlapOf(&s.Schedules[i]))
+		if p.strictness() > chosen.strictness() || p.Exclusive && !FeatureStrictestOverlap.InFormat(format) {
+			chosen = p
 		}
 	}
-	return policy
+	return chosen.Name
 }
 
 // Exclusive reports whether the job or one of its schedules allows only one run at a time.
