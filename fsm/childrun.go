@@ -26,7 +26,7 @@ func (v *View) WhyCallWaits(caller *model.Run, task string, job *model.Job, chil
 		return "run " + child.ID + " of that job is active outside the workspace of this run"
 	case child != nil && !needsRetry(child):
 		return ""
-	case v.checkWaitingQuota(key.Namespace) != nil:
+	case !v.supports(model.FeatureCallsBeyondQuota) && v.checkWaitingQuota(key.Namespace) != nil:
 		return "the namespace has reached its quota of waiting runs"
 	case child != nil:
 		return v.whyResumeWaits(job, child)

@@ -136,6 +136,12 @@ func (v *View) checkWaitingQuota(namespace string) error {
 		model.ErrQuota, namespace, v.waitingIn(namespace), *quota.MaxWaiting)
 }
 
+// servesActiveCaller reports whether a run is exempt from max_waiting because an active run has called it. The runs that
+// fill the quota may be waiting for that caller. WhyCallWaits bounds the number of such runs.
+func (v *View) servesActiveCaller(r *model.Run) bool {
+	return r.Caller != nil && v.RunActive(r.UpstreamRunID) && v.supports(model.FeatureCallsBeyondQuota)
+}
+
 // overWaitingQuota reports whether a job may not queue another run by itself. Each job may always have one waiting run,
 // so that a job that is stuck does not stop the schedules of the other jobs in its namespace.
 // The policies forbid and replace never accumulate runs.

@@ -62,7 +62,10 @@ func (v *View) PlanRetry(cmd *RetryRunWith) (*model.RetryPlan, error) {
 }
 
 func (v *View) planRetry(run *model.Run, cmd *RetryRunWith) (*retryPlan, error) {
-	if err := cmp.Or(v.mayRetry(run, cmd.At), v.checkUnbound(run.JobKey(), "retried"), v.checkWaitingQuota(run.Namespace)); err != nil {
+	if err := cmp.Or(v.mayRetry(run, cmd.At), v.checkUnbound(run.JobKey(), "retried")); err != nil {
+		return nil, err
+	}
+	if err := v.checkWaitingQuota(run.Namespace); err != nil && !v.servesActiveCaller(run) {
 		return nil, err
 	}
 	old := v.Version(run.JobKey(), run.Version)

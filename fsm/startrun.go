@@ -208,13 +208,14 @@ func (v *View) newRun(job *model.Job, spec *model.JobSpec, origin model.Origin, 
 // admitEventRun applies the overlap policy to a run that no schedule has started. With an error, which wraps
 // ErrOverlap, nothing has changed.
 func admitEventRun(c *change, run *model.Run) error {
-	if !run.ByHand() && c.overWaitingQuota(run.JobKey(), run.OverlapPolicy()) {
+	limited := !run.ByHand() && !c.servesActiveCaller(run)
+	if limited && c.overWaitingQuota(run.JobKey(), run.OverlapPolicy()) {
 		return fmt.Errorf("%w, and %w", model.ErrOverlap, c.checkWaitingQuota(run.Namespace))
 	}
 	if run.OverlapPolicy().Exclusive {
 		return makeWay(c, run)
 	}
-	if !run.ByHand() && queueFull(c, run.JobKey(), run.OverlapPolicy(), run.CreatedAt) {
+	if limited && queueFull(c, run.JobKey(), run.OverlapPolicy(), run.CreatedAt) {
 		return fmt.Errorf("job %s has more than %d runs that wait for a node: %w", run.JobKey(), MaxQueuedRuns, model.ErrOverlap)
 	}
 	run.Opened = true

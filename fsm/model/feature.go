@@ -346,4 +346,6 @@ const (
 	FeatureRenewedApprovals Feature = 9
 	// FeatureStrictestOverlap gives a run that no schedule starts the strictest overlap policy of its job's schedules.
 	FeatureStrictestOverlap Feature = 9
+	// FeatureCallsBeyondQuota exempts the runs that an active run calls from the quota of waiting runs.
+	FeatureCallsBeyondQuota Feature = 9
 )
