@@ -131,7 +131,7 @@ func settle(c *change, run *model.Run, dep *model.Task, t *model.RunTask, at mod
 		return endUnreleased(c, &rt, model.TaskCancelled, "", at)
 	}
 	if c.supports(model.FeatureAncestorsFirst) {
-		rt.Unmet--
+		rt.Unmet = max(rt.Unmet-1, 0) // an update of the run settles all ended tasks again
 	} else if state, reason := settleEagerly(&rt, dep, t); state != "" {
 		return endUnreleased(c, &rt, state, reason, at)
 	}
