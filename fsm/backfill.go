@@ -37,6 +37,8 @@ type BackfillTime struct {
 	Row  model.Time `codec:"r,omitempty"`
 	// Jitter is the amount by which the schedule's jitter has delayed Time.
 	Jitter model.Duration `codec:"ji,omitempty"`
+	// Moved is the amount by which the schedule's calendar has moved Time.
+	Moved model.Duration `codec:"md,omitempty"`
 }
 
 // CancelBackfills takes the times of a job out of the queue that have no run yet. Its answer is how many.
@@ -211,6 +213,9 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 	if c.supports(model.FeatureDayBeforeJitter) {
 		b.Jitter = t.Jitter
 	}
+	if c.supports(model.FeatureOriginalTime) {
+		b.Moved = t.Moved
+	}
 	f := c.Fire(key, t.Time)
 	if f == nil {
 		f = c.Fire(key, t.Row)
@@ -252,7 +257,7 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 		if others >= b.Parallel || others > 0 && (exclusive || c.exhausted()) || obstacleFor(b, version) != "" {
 			return
 		}
-		origin := model.Origin{Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter}
+		origin := model.Origin{Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter, Moved: b.Moved}
 		run := c.newRun(c.Job(key), version.Spec(), origin, followRunID(key, c.index, b.RunID+b.Time.String(), at), at)
 		if b.Given != nil {
 			run.Params, _ = version.Spec().ResolveLoggedParams(b.Given.Params) // obstacleFor has checked them

@@ -49,6 +49,8 @@ type FireDecision struct {
 	// Move replaces Instant with Next and records no outcome, because the rules of the schedule's zone have changed. It
 	// needs [model.FeatureLocalTimes].
 	Move bool `codec:"mv,omitempty"`
+	// Moved is the amount by which the schedule's calendar has moved Instant.
+	Moved model.Duration `codec:"md,omitempty"`
 }
 
 // FireRunID returns the identity of the run that a fire makes: a function of the
@@ -205,6 +207,9 @@ func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at 
 	origin := model.Origin{Trigger: model.TriggerSchedule, ScheduledAt: d.Instant}
 	if c.supports(model.FeatureDayBeforeJitter) {
 		origin.Jitter = d.Jitter
+	}
+	if c.supports(model.FeatureOriginalTime) {
+		origin.Moved = d.Moved
 	}
 	run := c.newRun(c.Job(d.Job), spec, origin, FireRunID(d.Job, c.index, d.Instant), at)
 	run.NotBefore, run.Overlap = max(d.Instant, d.NotBefore), spec.OverlapOf(sched)

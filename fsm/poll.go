@@ -90,4 +90,6 @@ func abandonPoll(c *change, run *model.Run, old *model.Shard, at model.Time) {
 }
 
 // pollHasExpired reports whether a failed shard has failed because of its poll's timeout.
-func pollHasExpired(s *model.Shard) bool { return s.PollUntil != 0 && strings.HasPrefix(s.Reason, pollTimeoutPrefix) }
+func pollHasExpired(s *model.Shard) bool {
+	return s.PollUntil != 0 && strings.HasPrefix(s.Reason, pollTimeoutPrefix)
+}

@@ -20,7 +20,7 @@ func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.Attemp
 		c.putTask(rt)
 	}
 	if run.UpstreamRunID != "" && run.RetryOf == "" {
-		inheritTimeOffset(c, run)
+		inheritTimes(c, run)
 	}
 	expectStart(c, run, spec)
 	c.putRun(run)
@@ -29,11 +29,17 @@ func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.Attemp
 	}
 }
 
-// inheritTimeOffset gives a new run the run.time of the run that it follows, if that differs from the inherited WorkTime.
-func inheritTimeOffset(c *change, run *model.Run) {
-	if upstream := c.Run(run.UpstreamRunID); upstream != nil && upstream.TimeOffset != 0 {
+// inheritTimes gives a new run the run.time and the run.original_time of the run that it follows, where they differ
+// from the inherited WorkTime.
+func inheritTimes(c *change, run *model.Run) {
+	upstream := c.Run(run.UpstreamRunID)
+	if upstream == nil {
+		return
+	}
+	if upstream.TimeOffset != 0 {
 		run.TimeOffset = model.Duration(upstream.RunTime() - run.WorkTime())
 	}
+	run.Moved = upstream.Moved
 }
 
 // admitRun releases what of a run may be placed: everything that waits for no

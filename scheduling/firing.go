@@ -211,7 +211,7 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 		decisions[i] = fsm.FireDecision{
 			Job: key, Version: d.cur.Version, Schedule: d.cur.Schedule, Instant: d.instant, Next: d.next, Local: d.local,
 			Skip: d.skip, Until: d.until, Count: d.count, NotBefore: d.notBefore, Cause: d.cause,
-			Jitter: model.Duration(cronspec.Offset(key, d.sched.Jitter)),
+			Jitter: model.Duration(cronspec.Offset(key, d.sched.Jitter)), Moved: model.Duration(d.compiled.Moved(d.instant.Time())),
 		}
 		start := max(d.instant, d.notBefore)
 		first := i == 0 || shared[i-1].instant < d.instant
@@ -243,7 +243,7 @@ func (f *firer) evaluate(p *firePlan, cur *model.Cursor) (*decidedSchedule, erro
 	for i := range instants {
 		instants[i].cause = s.causeOf(&instants[i])
 	}
-	decided := &decidedSchedule{cur: cur, version: version, sched: s.Schedule, instants: instants}
+	decided := &decidedSchedule{cur: cur, version: version, sched: s.Schedule, compiled: s.compiled, instants: instants}
 	return decided, decided.followRules(p.view, s.compiled)
 }
 

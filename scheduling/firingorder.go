@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cron"
 )
 
 // maxJobInstants bounds what one entry decides of a job. The rest comes with the next.
@@ -17,6 +18,7 @@ type decidedSchedule struct {
 	cur      *model.Cursor
 	version  *model.JobVersion
 	sched    *model.Schedule
+	compiled *cron.Schedule
 	instants []due
 	// move, if set, must be committed instead of the instants.
 	move *fsm.FireDecision

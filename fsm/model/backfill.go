@@ -43,6 +43,8 @@ type Backfill struct {
 	Given *BackfillParams `codec:"g,omitempty" json:"-"`
 	// HadParams is set if the latest run was given parameters.
 	HadParams bool `codec:"hp,omitempty" json:"-"`
+	// Moved is the amount by which the schedule's calendar has moved Time.
+	Moved Duration `codec:"md,omitempty" json:"-"`
 }
 
 // BackfillParams are the parameters that a backfill request gives to each of its runs.

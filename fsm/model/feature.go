@@ -348,4 +348,6 @@ const (
 	FeatureStrictestOverlap Feature = 9
 	// FeatureCallsBeyondQuota exempts the runs that an active run calls from the quota of waiting runs.
 	FeatureCallsBeyondQuota Feature = 9
+	// FeatureOriginalTime records how far a calendar has moved the time of a run, and allows run.original_time.
+	FeatureOriginalTime Feature = 9
 )

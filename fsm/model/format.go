@@ -52,6 +52,9 @@ var specFeatures = []struct {
 	usedBy  func(*JobSpec) bool
 }{
 	{FeatureAncestorsFirst, "the output of a task that is not in depends_on", (*JobSpec).needsAncestorsFirst},
+	{FeatureOriginalTime, OriginalTimeReference, func(s *JobSpec) bool {
+		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return slices.Contains(t.References(), OriginalTimeReference) })
+	}},
 	{FeatureURLEncoding, "query or urlencode", (*JobSpec).usesURLEncoding},
 	{FeaturePipelines, "a pipeline feature (such as run.time, an expression, when, poll or workspace)", (*JobSpec).usesPipelines},
 	{FeatureHandlers, "the xxl-job driver", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.usesHandler) }},

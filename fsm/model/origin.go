@@ -27,6 +27,8 @@ type Origin struct {
 	RetryOf, Series string
 	// TimeOffset is the difference between run.time and WorkTime.
 	TimeOffset Duration
+	// Moved is the amount by which a calendar has moved run.time.
+	Moved Duration
 }
 
 // OriginOf returns the origin of a run.
@@ -34,7 +36,7 @@ func OriginOf(r *Run) Origin {
 	return Origin{
 		Trigger: r.Trigger, ScheduledAt: r.ScheduledAt, For: r.For, Jitter: r.Jitter,
 		UpstreamRunID: r.UpstreamRunID, UpstreamAt: r.UpstreamAt, UpstreamDay: r.UpstreamDay, Node: r.Origin,
-		RetryOf: r.RetryOf, Series: r.Series, TimeOffset: r.TimeOffset,
+		RetryOf: r.RetryOf, Series: r.Series, TimeOffset: r.TimeOffset, Moved: r.Moved,
 	}
 }
 
@@ -42,7 +44,7 @@ func OriginOf(r *Run) Origin {
 func (r *Run) SetOrigin(o Origin) {
 	r.Trigger, r.ScheduledAt, r.For, r.Jitter = o.Trigger, o.ScheduledAt, o.For, o.Jitter
 	r.UpstreamRunID, r.UpstreamAt, r.UpstreamDay, r.Origin = o.UpstreamRunID, o.UpstreamAt, o.UpstreamDay, o.Node
-	r.RetryOf, r.Series, r.TimeOffset = o.RetryOf, o.Series, o.TimeOffset
+	r.RetryOf, r.Series, r.TimeOffset, r.Moved = o.RetryOf, o.Series, o.TimeOffset, o.Moved
 }
 
 // OriginOfRetry returns the origin of a new run that repeats r. It has the same trigger, time, day and node.
@@ -162,6 +164,17 @@ func (r *Run) hasGivenTime() bool {
 // RunTime returns run.time, in whole seconds. It differs from WorkTime in two ways: it may be in the future, and it
 // does not move when cluster time is set.
 func (r *Run) RunTime() Time { return r.WorkTime().Add(r.TimeOffset).WholeSeconds() }
+
+// OriginalTime returns run.original_time, which is RunTime before a calendar moved it to another day.
+func (r *Run) OriginalTime() Time { return r.RunTime().Add(-r.Moved) }
+
+// TimeValue returns the value of a reference to a time in the job's zone, and reports whether name is such a reference.
+func (r *Run) TimeValue(name string) (Time, bool) {
+	if name == OriginalTimeReference {
+		return r.OriginalTime(), true
+	}
+	return r.RunTime(), name == RunTimeReference
+}
 
 // FireTime returns the scheduled time whose work the run does. It is unset if there is none.
 func (r *Run) FireTime() Time { return cmp.Or(r.ScheduledAt, r.For) }

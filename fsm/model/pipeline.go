@@ -154,7 +154,7 @@ func (s *JobSpec) usesZone() bool {
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
 		if t.Driver == DriverWait && t.Other != nil && t.Other.Time != "" ||
-			slices.ContainsFunc(t.Exprs, Expr.mayUseDates) || slices.Contains(t.References(), RunTimeReference) {
+			slices.ContainsFunc(t.Exprs, Expr.mayUseDates) || slices.ContainsFunc(t.References(), IsTimeReference) {
 			return true
 		}
 	}

@@ -142,15 +142,21 @@ func (r *Run) Value(name string) (string, bool) {
 
 // References whose values only a node or the leader can compute.
 const (
-	RunTimeReference   = "run.time"
-	WorkspaceReference = "run.workspace"
+	RunTimeReference      = "run.time"
+	OriginalTimeReference = "run.original_time"
+	WorkspaceReference    = "run.workspace"
 )
+
+// IsTimeReference reports whether a reference is to a time, which is formatted in the job's zone.
+func IsTimeReference(name string) bool {
+	return name == RunTimeReference || name == OriginalTimeReference
+}
 
 // fixedReferences are the names that every attempt has a value for.
 var fixedReferences = map[string]bool{
 	"run.id": true, "run.job": true, "run.namespace": true, "run.version": true, "run.scheduled_at": true,
 	"run.trigger": true, "run.upstream_id": true, "run.upstream_day": true, "run.attempt": true,
-	RunTimeReference: true, WorkspaceReference: true,
+	RunTimeReference: true, OriginalTimeReference: true, WorkspaceReference: true,
 	"shard.index": true, "shard.count": true, "shard.start": true, "shard.end": true, "shard.items": true,
 	"shard.item": true, "shard.name": true,
 	"node.name": true, "node.id": true, "node.region": true, "node.zone": true,
@@ -174,7 +180,7 @@ func CheckReference(name string) error {
 	if _, ok := SecretReference(name); ok {
 		return nil
 	}
-	return fmt.Errorf("%w: ${%s}: there is no such value; use run.id, run.job, run.namespace, run.version, run.time, run.scheduled_at, run.trigger, "+
+	return fmt.Errorf("%w: ${%s}: there is no such value; use run.id, run.job, run.namespace, run.version, run.time, run.original_time, run.scheduled_at, run.trigger, "+
 		"run.upstream_id, run.upstream_day, run.attempt, run.workspace, shard.index, shard.count, shard.start, shard.end, shard.items, shard.item, shard.name, "+
 		"node.name, node.id, node.region, node.zone, node.labels.KEY, params.NAME, tasks.NAME.output, tasks.NAME.body or secrets.NAME", ErrInvalid, name)
 }

@@ -196,6 +196,8 @@ type Run struct {
 	Premature bool `codec:"pm,omitempty" json:"premature,omitempty"`
 	// Renewed lists the approvals that are asked again while tasks after them keep their results.
 	Renewed []string `codec:"rn,omitempty" json:"-"`
+	// Moved is the amount by which a calendar has moved run.time; see [Run.OriginalTime].
+	Moved Duration `codec:"mv,omitempty" json:"-"`
 }
 
 // Delayed reports whether the run was requested for a later time that has not come yet.

@@ -224,7 +224,8 @@ func (j *jobBlock) checkJobEnv() {
 // fixedNames are the references that mean something in every job, for
 // suggestions.
 var fixedNames = []string{
-	"run.id", "run.job", "run.namespace", "run.version", "run.time", "run.scheduled_at", "run.trigger", "run.upstream_id", "run.upstream_day", "run.attempt", "run.workspace",
+	"run.id", "run.job", "run.namespace", "run.version", "run.time", "run.original_time", "run.scheduled_at",
+	"run.trigger", "run.upstream_id", "run.upstream_day", "run.attempt", "run.workspace",
 	"shard.index", "shard.count", "shard.start", "shard.end", "shard.items", "shard.item", "shard.name",
 	"node.name", "node.id", "node.region", "node.zone",
 }

@@ -101,6 +101,23 @@ func (s *State) finish(p *PastTimes, params map[string]string) {
 	case s.Job(p.JobKey).Paused:
 		p.Note = cmp.Or(p.Note, "the job is paused: they run once it is resumed")
 	}
+	s.noteMoves(p)
+}
+
+// noteMoves records how far a calendar has moved each time. The schedule that made the time due decides if it is still
+// known, and otherwise the current version.
+func (s *State) noteMoves(p *PastTimes) {
+	if len(p.Times) == 0 {
+		return
+	}
+	current := s.timetable(s.LatestVersion(p.JobKey))
+	for i := range p.Times {
+		t, table := &p.Times[i], current
+		if f := s.Fire(p.JobKey, cmp.Or(t.Row, t.Time)); f != nil {
+			table = append(s.timetableOfRow(f), current...)
+		}
+		t.Moved = cmp.Or(t.Moved, table.movedAt(t.Time))
+	}
 }
 
 // ToBackfill returns the times that a job's schedules, as they are now, have in a past range. That includes times from
@@ -185,7 +202,7 @@ func (s *State) ToRepeatWith(key model.JobKey, r model.Range, parallel int, para
 			return nil, fmt.Errorf(`%w: the failed run for %s was given params, and a new run would get the defaults instead: `+
 				`give them again with --param, or use "rota retry %s"`, model.ErrConflict, b.Time.Seconds(), b.RunID)
 		}
-		p.Times = append(p.Times, fsm.BackfillTime{Time: b.Time, Row: b.Row, Jitter: b.Jitter})
+		p.Times = append(p.Times, fsm.BackfillTime{Time: b.Time, Row: b.Row, Jitter: b.Jitter, Moved: b.Moved})
 	}
 	failed := func(c model.Class) bool { return c.Result() == model.RunFailed }
 	for f := range s.Catalog().Fires(catalog.FireQuery{Jobs: model.Selector{Namespace: key.Namespace, Name: key.Name}, Range: r, Class: failed}) {

@@ -22,6 +22,7 @@ type Schedule interface {
 // fullSchedule has the further methods of cron.Schedule. A [Schedule] that lacks them has neither jitter nor blackouts.
 type fullSchedule interface {
 	Offset() time.Duration
+	Moved(t time.Time) time.Duration
 	Skipped(t time.Time) bool
 }
 
@@ -96,6 +97,16 @@ func (t timetable) jitterAt(at model.Time) model.Duration {
 	for i, s := range t {
 		if full, ok := s.(fullSchedule); ok && (len(t) == 1 || t[i:i+1].has(at)) {
 			return model.Duration(full.Offset())
+		}
+	}
+	return 0
+}
+
+// movedAt returns the amount by which a calendar has moved a time, in the first schedule that has the time.
+func (t timetable) movedAt(at model.Time) model.Duration {
+	for i, s := range t {
+		if full, ok := s.(fullSchedule); ok && t[i:i+1].has(at) {
+			return model.Duration(full.Moved(at.Time()))
 		}
 	}
 	return 0
