@@ -106,16 +106,10 @@ func (v *View) Secrets() iter.Seq[*model.StoredSecret] {
 // of the namespace: it is for questions that people ask.
 func (v *View) JobsWithSecret(namespace, name string) []string {
 	var jobs []string
-	reference := model.SecretOpen + name + "}"
 	for j := range scan[model.Job](v, tableJobs, indexID, rowkey.Text(namespace)) {
 		kept := v.Version(j.Key(), j.Version)
-		if kept == nil || j.Deleting || !kept.Mentions(reference) {
-			continue
-		}
-		for _, used := range kept.Spec().Secrets() {
-			if used == name {
-				jobs = append(jobs, j.Name)
-			}
+		if kept != nil && !j.Deleting && kept.UsesSecret(name) {
+			jobs = append(jobs, j.Name)
 		}
 	}
 	return jobs
@@ -127,9 +121,8 @@ func (v *View) CheckSecretUsers(namespace, name string, users []string) error {
 	if app := v.AppWithToken(namespace, name); app != nil {
 		return fmt.Errorf("it is the access token of executor app %s", app.Key())
 	}
-	reference := model.SecretOpen + name + "}"
 	for version := range scan[model.JobVersion](v, tableVersions, indexID, rowkey.Text(namespace)) {
-		if !version.Mentions(reference) || !slices.Contains(version.Spec().Secrets(), name) {
+		if !version.UsesSecret(name) {
 			continue
 		}
 		if err := version.Spec().CheckUsers(users); err != nil {

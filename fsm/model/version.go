@@ -115,6 +115,19 @@ func (v *JobVersion) Mentions(text string) bool {
 	return bytes.Contains(v.Content.encoded(), []byte(text))
 }
 
+// Secrets returns the names of the secrets that the version refers to, sorted. It decodes only specs that may have some.
+func (v *JobVersion) Secrets() []string {
+	if !v.Mentions(secretRoot) { // both texts and the Reads of expressions have this prefix
+		return nil
+	}
+	return v.Spec().Secrets()
+}
+
+// UsesSecret reports whether Secrets has the name. It decodes only specs that mention the name.
+func (v *JobVersion) UsesSecret(name string) bool {
+	return v.Mentions(name) && slices.Contains(v.Secrets(), name)
+}
+
 // History returns the spec's limits on the job's history.
 func (v *JobVersion) History() History { return v.Content.history }
 

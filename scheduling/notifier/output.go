@@ -24,11 +24,11 @@ func (n *Notifier) shown(spec *model.ReceiverSpec, items []*model.Notification) 
 func (n *Notifier) masked(item *model.Notification) *model.Notification {
 	out, v := *item, n.cfg.Store.Read()
 	version := v.Version(item.JobKey(), item.Version)
-	if version == nil || !version.Mentions(model.SecretOpen) {
+	if version == nil {
 		return &out
 	}
 	var values []string
-	for _, name := range version.Spec().Secrets() {
+	for _, name := range version.Secrets() {
 		if value, err := n.cfg.Secret(v, item.Namespace, name); err == nil { // otherwise the job did not get it either
 			values = append(values, value)
 		}
