@@ -220,6 +220,7 @@ func takeResult(c *change, run *model.Run, s *model.Shard, child *model.Run) {
 		source := c.Task(child.ID, spec.OutputFrom)
 		_, gained := c.Spec(run).GainedUser(spec)
 		rt.Output, rt.Unread, rt.LessTrusted = model.LastLine(source.Output), source.Unread, gained || source.LessTrusted
+		noteRelayedResult(c, run, &rt, source)
 		if m := source.Masked; m != nil {
 			rt.Masked = &model.MaskedOutput{Output: model.LastLine(m.Output), OutputSecrets: m.OutputSecrets}
 		}

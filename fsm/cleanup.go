@@ -63,6 +63,7 @@ func startCleanup(c *change, run *model.Run, at model.Time) bool {
 	if r.TasksDone == run.TasksDone {
 		return false
 	}
+	spreadRelays(c, &r)
 	enterCleanup(&r, at)
 	c.putRun(&r)
 	releaseReady(c, &r, at)

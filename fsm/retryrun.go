@@ -67,6 +67,7 @@ func retryRun(c *change, run *model.Run, cmd *RetryRunWith) error {
 	r := *plan.run
 	r.Retries = cmd.Number
 	reopen(c, &r, plan, cmd.At)
+	spreadRelays(c, &r)
 	if r.TasksDone == r.TasksTotal { // it was cancelled when all was done already
 		endRun(c, &r, cmd.At)
 		return nil

@@ -19,6 +19,7 @@ type dependencies struct {
 	// failed and skipped are the first dependencies with these results, in the order of depends_on.
 	failed, skipped *model.RunTask
 	anySucceeded    bool
+	relays          model.Relay
 }
 
 func (v *View) dependenciesOf(run string, t *model.Task) (d dependencies) {
@@ -29,6 +30,7 @@ func (v *View) dependenciesOf(run string, t *model.Task) (d dependencies) {
 }
 
 func (d *dependencies) add(rt *model.RunTask) {
+	d.relays = max(d.relays, rt.Relays)
 	switch {
 	case !rt.State.Ended():
 		d.unmet++
@@ -96,7 +98,7 @@ func applyRunIf(c *change, run *model.Run, t *model.Task, rt *model.RunTask) (st
 	if renewed := c.renewedBefore(run, t); d.failed == nil && renewed.blocks(t) {
 		d.failed, d.skipped = renewed.failed, cmp.Or(d.skipped, renewed.skipped)
 	}
-	rt.Upstream = d.upstream()
+	rt.Upstream, rt.Relays = d.upstream(), d.relays
 	state, reason = d.verdict(t)
 	if run.Cleanup == model.CleanupRunning && !t.RunIfStopped {
 		state, reason = model.TaskCancelled, ""

@@ -77,7 +77,9 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 		r.SlowAt = movedLimit(r.SlowAt, old.Spec().ExpectedDuration, spec.ExpectedDuration, cmd.At)
 	}
 	c.putRun(&r)
-	tasksEnded(c, &r, replaceTasks(c, &r, stand, cmd.At), cmd.At) // each end reaches the new graph
+	ended := replaceTasks(c, &r, stand, cmd.At)
+	spreadRelays(c, &r)
+	tasksEnded(c, &r, ended, cmd.At) // each end reaches the new graph
 	if run := c.Run(r.ID); run != nil && !run.State.Ended() {
 		admitRun(c, run, cmd.At)
 	}

@@ -20,6 +20,8 @@ type Inputs struct {
 	Params []Param
 	// LessTrusted reports whether the output of a task comes from a job whose author may have fewer rights.
 	LessTrusted func(task string) bool
+	// Relays describes the less trusted values that a reference to an output or to an item may repeat. It may be nil.
+	Relays func(reference string) Relay
 }
 
 // CheckComputed is the counterpart of [JobSpec.CheckCode] for values that exist only when a task starts: those that an
@@ -46,6 +48,10 @@ func (in *Inputs) refuses(t *Task, at *place, piece Piece) (source, why string) 
 		task, isOutput := TaskReference(from)
 		if isOutput && in.LessTrusted(task) && at.refuses(&Param{}, piece.Text, true) != "" {
 			return "the output of task " + task, "but it comes from a job that does not run as the same users as this job, so it is treated like the value " +
+				"of an operator: pass it in env instead, and have the program read the variable"
+		}
+		if in.Relays != nil && t.isOutput(from) && at.refusesRelayed(in.Relays(from), piece.Text) {
+			return from, "but it may repeat the output of a called job that does not run as the same users as this job, so it is treated like the value " +
 				"of an operator: pass it in env instead, and have the program read the variable"
 		}
 		for i := 0; computes && !in.Run.ParamsTrusted && i < len(in.Params); i++ {

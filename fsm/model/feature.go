@@ -350,4 +350,6 @@ const (
 	FeatureCallsBeyondQuota Feature = 9
 	// FeatureOriginalTime records how far a calendar has moved the time of a run, and allows run.original_time.
 	FeatureOriginalTime Feature = 9
+	// FeatureRelayedOutputs records which outputs may repeat the output of a less trusted job.
+	FeatureRelayedOutputs Feature = 9
 )

@@ -97,4 +97,8 @@ type RunTask struct {
 	Approval *Approval `codec:"ap,omitempty" json:"approval,omitempty"`
 	// IdleAlerted is set once an attempt has caused the task's only alert for its idle_timeout.
 	IdleAlerted bool `codec:"ia,omitempty" json:"-"`
+	// Relays describes the values of less trusted jobs that the task or its ancestors have received.
+	Relays Relay `codec:"rl,omitempty" json:"-"`
+	// ResultRelays describes those values in the result of a call. It is a part of Relays only if the job reads the result.
+	ResultRelays Relay `codec:"rr,omitempty" json:"-"`
 }

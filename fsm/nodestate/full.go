@@ -124,7 +124,11 @@ func (v *fullView) Share(s *model.Shard) *Share {
 		return share
 	}
 	source := v.itemsSource(s, v.Definition(s))
-	if source == nil || source.Masked == nil {
+	if source == nil {
+		return share
+	}
+	share.Relays = source.Relays
+	if source.Masked == nil {
 		return share
 	}
 	items := strings.Join(share.Items, "\x00")
@@ -147,7 +151,8 @@ func (v *fullView) itemsSource(s *model.Shard, d *Definition) *model.RunTask {
 func (v *fullView) Output(run, task string) *Value {
 	value := valueOf(v.replica.WholeOutput(run, task))
 	if source := v.replica.Task(run, task); source != nil {
-		if value.LessTrusted = source.LessTrusted; source.Masked != nil {
+		value.LessTrusted, value.Relays = source.LessTrusted, source.Relays
+		if source.Masked != nil {
 			value.Secrets = source.Masked.OutputSecrets
 		}
 	}

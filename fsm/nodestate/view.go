@@ -100,6 +100,8 @@ type Share struct {
 	model.Slice
 	// Secrets are the secret values that occur in the items.
 	Secrets []string `codec:"s,omitempty"`
+	// Relays describes the values of less trusted jobs that the items may repeat.
+	Relays model.Relay `codec:"rl,omitempty"`
 }
 
 // Value is the result of a reference in a task.
@@ -111,4 +113,6 @@ type Value struct {
 	Error string `codec:"e,omitempty"`
 	// LessTrusted is true for the output of a job whose author may have fewer rights than the author of this job.
 	LessTrusted bool `codec:"l,omitempty"`
+	// Relays describes the values of less trusted jobs that an output may repeat.
+	Relays model.Relay `codec:"r,omitempty"`
 }

@@ -1,0 +1,37 @@
+package model
+
+import "strings"
+
+// Relay describes the values of less trusted jobs that an output may repeat. rota cannot see what a program does with
+// its inputs, so every task after the call of such a job may repeat its output. A higher value is more dangerous.
+type Relay uint8
+
+// The kinds of relayed values.
+const (
+	RelaysNothing Relay = iota
+	// RelaysName means that the values are simple names, which suit every place except the server of a request.
+	RelaysName
+	// RelaysText means that a value could be a command, an option or a path.
+	RelaysText
+)
+
+// RelayOf classifies the output of a less trusted job. Apply calls it, so it does not use the Unicode tables.
+func RelayOf(output string) Relay {
+	const nameBytes = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.+-"
+	switch {
+	case output == "":
+		return RelaysNothing
+	case strings.Trim(output, nameBytes) != "" || output[0] == '-' || strings.Contains(output, ".."):
+		return RelaysText
+	}
+	return RelaysName
+}
+
+// refusesRelayed reports whether a text from an output is not allowed in a place. As for a parameter, a harmless
+// original value allows whatever the program has printed. Otherwise the text itself must suit the place.
+func (at *place) refusesRelayed(relay Relay, text string) bool {
+	if relay == RelaysName {
+		text = "name"
+	}
+	return relay != RelaysNothing && text != "" && at.refuses(&Param{}, text, false) != ""
+}
