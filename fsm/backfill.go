@@ -183,7 +183,7 @@ func (v *View) CheckBackfillWith(key model.JobKey, params map[string]string) err
 	if _, err := v.Version(key, job.Version).Spec().ResolveLoggedParams(params); err != nil {
 		return fmt.Errorf("job %s: %w", key, err)
 	}
-	return nil
+	return v.Settings().CheckParamSize(params)
 }
 
 func (v *View) checkBackfillJob(j BackfillJob, given *model.BackfillParams) error {

@@ -64,7 +64,7 @@ func (v *View) startOf(n *model.Notify, runID string) *model.JobStart {
 	}
 	start, err := v.valuesFor(n, run)
 	if errors.Is(err, model.ErrTextTooLong) {
-		err = fmt.Errorf("its params take more than %d bytes: write them to a file, and hand over its name", model.MaxStartBytes)
+		err = fmt.Errorf("its params take more than %d bytes: write them to a file, and hand over its name", v.maxStartBytes())
 	}
 	if err != nil {
 		return &model.JobStart{Problem: model.ClipWhole(err.Error(), model.MaxErrorText)}
@@ -86,11 +86,11 @@ func (v *View) valuesFor(n *model.Notify, run *model.Run) (_ *model.JobStart, er
 	}
 	start := &model.JobStart{For: run.WorkTime()}
 	if n.ParamsFrom != "" {
-		if start.Output, err = model.ExpandText("${tasks."+n.ParamsFrom+".output}", value, model.MaxStartBytes); err != nil {
+		if start.Output, err = model.ExpandText("${tasks."+n.ParamsFrom+".output}", value, v.maxStartBytes()); err != nil {
 			return nil, err
 		}
 	}
-	left := model.MaxStartBytes - len(start.Output)
+	left := v.maxStartBytes() - len(start.Output)
 	start.Params = maps.Clone(n.Params)
 	for _, name := range slices.Sorted(maps.Keys(n.Params)) {
 		if start.Params[name], err = model.ExpandText(n.Params[name], value, left); err != nil {
@@ -101,4 +101,12 @@ func (v *View) valuesFor(n *model.Notify, run *model.Run) (_ *model.JobStart, er
 	slices.Sort(secrets)
 	start.Secrets = slices.Compact(secrets)
 	return start, nil
+}
+
+// maxStartBytes returns how many bytes a notify block can pass to the job that it starts.
+func (v *View) maxStartBytes() int {
+	if v.supports(model.FeatureLongParams) {
+		return model.MaxRunParamBytes
+	}
+	return model.MaxStartBytes
 }

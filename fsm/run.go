@@ -151,6 +151,9 @@ func endRun(c *change, run *model.Run, at model.Time) {
 	if c.supports(model.FeatureHistorySizes) {
 		r.Bytes = c.bytesOf(&r)
 	}
+	if size, long := model.ParamBytes(r.ExactParams()); long {
+		r.Bytes += size
+	}
 	switch {
 	case r.TimedOut, r.Cleanup == model.CleanupFailed:
 		r.State = model.RunFailed

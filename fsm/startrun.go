@@ -131,6 +131,9 @@ func (v *View) checkRoomForRun(cmd *StartRun) error {
 		return fmt.Errorf(`%w: job %s has %d runs that are waiting or running, and the limit is %d: wait until some have ended, or cancel some; "rota why %s" shows what they wait for`,
 			model.ErrConflict, cmd.Job, n, MaxActiveRuns, cmd.Job.Name)
 	}
+	if err := v.checkRoomForParams(cmd); err != nil {
+		return err
+	}
 	if v.postponed(backlogPurge, model.JobKey{}, cmd.ID) {
 		return fmt.Errorf("%w: run %s is still being removed from the history: repeat the request in a moment", model.ErrConflict, cmd.ID)
 	}
@@ -138,6 +141,20 @@ func (v *View) checkRoomForRun(cmd *StartRun) error {
 		return nil
 	}
 	return cmp.Or(v.checkUnbound(cmd.Job, "run"), v.checkWaitingQuota(cmd.Job.Namespace))
+}
+
+// maxRunsWithLongParams keeps runs with long parameters within the memory that MaxActiveRuns takes with a short one.
+const maxRunsWithLongParams = 2000
+
+func (v *View) checkRoomForParams(cmd *StartRun) error {
+	if _, long := model.ParamBytes(cmd.Params); !long {
+		return nil
+	}
+	if n := v.activeRunCount(cmd.Job) + count(v.DelayedRuns(cmd.Job)); n >= maxRunsWithLongParams {
+		return fmt.Errorf("%w: job %s has %d runs that have not ended, and a param above %d bytes is accepted only below %d: wait until some have ended",
+			model.ErrConflict, cmd.Job, n, model.MaxParamValue, maxRunsWithLongParams)
+	}
+	return v.Settings().CheckParamSize(cmd.Params)
 }
 
 // originOfRequest returns the origin of the run that a command asks for, or an error if the job may not start so.

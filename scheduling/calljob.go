@@ -1,6 +1,7 @@
 package scheduling
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -68,5 +69,5 @@ func (in *taskInputs) params(target *model.JobSpec) (params map[string]string, e
 			return nil, err
 		}
 	}
-	return params, target.CheckCallParams(params)
+	return params, cmp.Or(target.CheckCallParams(params), in.view.Settings().CheckParamSize(params))
 }

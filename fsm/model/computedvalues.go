@@ -11,6 +11,8 @@ type Piece struct {
 	Text string
 	// From lists the references whose values may be a part of Text.
 	From []string
+	// InList is set if Text is an element of a computed list, which may become any number of arguments.
+	InList bool
 }
 
 // Inputs describes how far the values of a run can be trusted.
@@ -59,7 +61,7 @@ func (in *Inputs) refuses(t *Task, at *place, piece Piece) (source, why string) 
 			value, direct := in.Run.ExactParams()[p.Name], from == "params."+p.Name
 			// An output may repeat a parameter, and an expression may then cut an option or a path out of it.
 			if direct || t.isOutput(from) && piece.Text != "" && strings.Contains(strings.ToLower(value), strings.ToLower(piece.Text)) {
-				if why := at.refusesComputed(p, value, piece.Text, direct); why != "" {
+				if why := at.refusesComputed(p, value, piece, direct); why != "" {
 					return fmt.Sprintf("a value computed from param %q", p.Name), why + "; an admin may run it as it is"
 				}
 			}
@@ -69,13 +71,18 @@ func (in *Inputs) refuses(t *Task, at *place, piece Piece) (source, why string) 
 }
 
 // refusesComputed is like refuses for a text that was computed from the value of a parameter.
-func (at *place) refusesComputed(p *Param, value, computed string, direct bool) string {
+func (at *place) refusesComputed(p *Param, value string, piece Piece, direct bool) string {
 	if len(p.OneOf) > 0 || p.Default != nil && *p.Default == value || cmp.Or(p.Type, ParamString) != ParamString {
 		return ""
 	}
-	result := Param{Name: p.Name, Pattern: p.Pattern}
+	computed := piece.Text
+	result := Param{Name: p.Name, Pattern: p.Pattern, FreeText: p.FreeText && (!piece.InList || computed == value)}
 	if computed != value && at.hold != holdCode { // the pattern says nothing about the paths that can be computed
 		result.Pattern = ""
 	}
-	return at.refuses(&result, computed, direct)
+	why := at.refuses(&result, computed, direct)
+	if why != "" && p.FreeText && at.hold == holdWord {
+		return "but free_text allows any value only as one argument, and the expression splits it: pass the value whole, or give only words"
+	}
+	return why
 }

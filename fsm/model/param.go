@@ -32,13 +32,18 @@ type Param struct {
 	OneOf []string `codec:"o,omitempty" json:"one_of,omitempty"`
 	// Pattern is a regular expression (RE2) that the whole value must match.
 	Pattern string `codec:"p,omitempty" json:"pattern,omitempty"`
+	// FreeText lets operators and other jobs give any value where the parameter becomes one argument of a program.
+	FreeText bool `codec:"ft,omitempty" json:"free_text,omitempty"`
 }
 
 // Limits of parameters.
 const (
-	MaxParams       = 64
-	MaxParamValue   = 4 << 10
-	MaxParamChoices = 100
+	MaxParams = 64
+	// MaxParamValue is the maximum size of a default or a choice. A run may be given a value of this size for each
+	// parameter, or longer values if all its values together have at most MaxRunParamBytes.
+	MaxParamValue    = 4 << 10
+	MaxRunParamBytes = 128 << 10
+	MaxParamChoices  = 100
 )
 
 // paramVariable begins the environment variables that hold parameters.
@@ -81,6 +86,10 @@ func (s *JobSpec) resolveParams(given map[string]string, check func(*Param, stri
 			return nil, fmt.Errorf("%w: job %s has no param %q", ErrInvalid, s.Key(), Clip(name, MaxNameLength))
 		}
 	}
+	if size, long := ParamBytes(given); long && size > MaxRunParamBytes {
+		return nil, fmt.Errorf("%w: the params of job %s have %d bytes, and at most %d are allowed: write the data to a file, and pass its name",
+			ErrInvalid, s.Key(), size, MaxRunParamBytes)
+	}
 	var values map[string]string
 	for i := range s.Params {
 		p := &s.Params[i]
@@ -101,4 +110,20 @@ func (s *JobSpec) resolveParams(given map[string]string, check func(*Param, stri
 		values[p.Name] = value
 	}
 	return values, nil
+}
+
+// ParamBytes returns the total size of the values, and reports whether one of them exceeds MaxParamValue.
+func ParamBytes(params map[string]string) (size int, long bool) {
+	for _, value := range params { // order does not matter: the results are a sum and a disjunction
+		size, long = size+len(value), long || len(value) > MaxParamValue
+	}
+	return size, long
+}
+
+// CheckParamSize refuses values that are too long for the cluster's log format.
+func (s *Settings) CheckParamSize(params map[string]string) error {
+	if _, long := ParamBytes(params); long && !s.Supports(FeatureLongParams) {
+		return fmt.Errorf("a param has more than %d bytes: %w", MaxParamValue, s.CheckFeature(FeatureLongParams))
+	}
+	return nil
 }

@@ -107,8 +107,11 @@ func (t *Task) listedVariable(ref string) string {
 // to let a program produce that text.
 func (at *place) refuses(p *Param, value string, direct bool) string {
 	cure := fmt.Sprintf("give the param one_of, or have the program read \"$%s\"", ParamVariable(p.Name))
+	if at.hold == holdWord {
+		cure = "set free_text = true in the param if the program accepts any value there, " + cure
+	}
 	switch {
-	case len(p.OneOf) > 0, p.Default != nil && *p.Default == value:
+	case len(p.OneOf) > 0, p.Default != nil && *p.Default == value, p.FreeText && at.hold == holdWord:
 		return ""
 	case at.hold >= holdTarget:
 		return at.refusesInURL(value, direct)
@@ -150,5 +153,5 @@ func isPlainWord(value string) bool {
 		return false
 	}
 	letters := strings.FieldsFunc(value, func(r rune) bool { return strings.ContainsRune("_.:/@%+,-", r) })
-	return !slices.ContainsFunc(letters, func(s string) bool { return input.CheckName(input.Name(s), 2*MaxParamValue) != nil })
+	return !slices.ContainsFunc(letters, func(s string) bool { return input.CheckName(input.Name(s), 2*MaxRunParamBytes) != nil })
 }

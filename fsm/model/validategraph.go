@@ -159,6 +159,12 @@ func (v *validator) param(path string, p *Param) {
 	if p.Required && p.Default != nil {
 		v.add(path+" default", "a required param cannot have a default")
 	}
+	if p.Default != nil && len(*p.Default) > MaxParamValue {
+		v.add(path+" default", "longer than %d bytes", MaxParamValue)
+	}
+	if slices.ContainsFunc(p.OneOf, func(choice string) bool { return len(choice) > MaxParamValue }) {
+		v.add(path+" one_of", "a choice is longer than %d bytes", MaxParamValue)
+	}
 	if p.Pattern != "" {
 		if len(p.Pattern) > MaxNameLength {
 			v.add(path+" pattern", "longer than %d bytes", MaxNameLength)
@@ -189,8 +195,8 @@ func (v *validator) param(path string, p *Param) {
 
 // checkForm reports whether s has the parameter's type.
 func (p *Param) checkForm(s string) error {
-	if len(s) > MaxParamValue || strings.ContainsRune(s, 0) {
-		return fmt.Errorf("want at most %d bytes, none of them zero", MaxParamValue)
+	if limit := MaxOutput - len(ParamVariable(p.Name)+"="); len(s) > limit || strings.ContainsRune(s, 0) {
+		return fmt.Errorf("want at most %d bytes, none of them zero", limit) // it must fit into its variable
 	}
 	switch p.Type {
 	case ParamNumber:

@@ -10,7 +10,7 @@ import (
 
 var paramSchema = &hcl.BodySchema{
 	Attributes: []hcl.AttributeSchema{
-		{Name: "type"}, {Name: "default"}, {Name: "required"}, {Name: "one_of"}, {Name: "pattern"}, {Name: "description"},
+		{Name: "type"}, {Name: "default"}, {Name: "required"}, {Name: "one_of"}, {Name: "pattern"}, {Name: "description"}, {Name: "free_text"},
 	},
 }
 
@@ -31,6 +31,7 @@ func (j *jobBlock) decodeParam(block *hcl.Block) {
 		Required:    f.flag("required"),
 		OneOf:       f.texts("one_of", true),
 		Pattern:     f.text("pattern"),
+		FreeText:    f.flag("free_text"),
 	}
 	if !f.ok() { // whether the default fits the rest is then unknown
 		f.fail("default")

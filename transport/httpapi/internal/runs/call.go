@@ -103,7 +103,7 @@ func fieldsOfForm(body []byte) (map[string]json.RawMessage, error) {
 	fields := make(map[string]json.RawMessage, len(form))
 	for name, values := range form {
 		// JSON may take six bytes for one. A value that is cut here is still too long for a parameter.
-		fields[name], _ = json.Marshal(model.ClipWhole(values[len(values)-1], 2*model.MaxParamValue)) // a string can always be encoded
+		fields[name], _ = json.Marshal(model.ClipWhole(values[len(values)-1], 2*model.MaxRunParamBytes)) // a string can always be encoded
 	}
 	return fields, err
 }
