@@ -24,9 +24,12 @@ import (
 // The first block is the header as JSON; the others, put together, are a snapshot
 // (snapshot.go) in the form of gzip. So a file that was cut short, a byte that was
 // changed and a file of another kind are told from each other, also in a stream.
+//
+// The magic, the blocks, the JSON header and the checksum must never change, because older clients verify them when
+// they save a backup.
 const (
 	backupMagic = "rota backup\n"
-	// backupVersion is that of the file's layout. A change of the state needs no new one:
+	// backupVersion is the version of the blocks' content. A change of the state needs no new one:
 	// the log format says which programs know it.
 	backupVersion = 1
 	// backupBlock is how much one block holds.

@@ -48,17 +48,29 @@ type BackupInfo struct {
 	Notifications int `json:"notifications"`
 	// Settings is the row of the cluster that it is of.
 	Settings model.Settings `json:"settings"`
+	// Newer is true if a newer version of rota made the backup. Only the header, Size and Checksum are then set.
+	Newer bool `json:"newer,omitempty"`
 }
 
 // InspectBackup reads a whole backup, checks it, and says what is in it. An error that
 // wraps ErrInvalid is about the backup, any other about the reading.
 func InspectBackup(r io.Reader) (*BackupInfo, error) {
+	info, err := VerifyBackup(r)
+	if err == nil && info.Newer {
+		return nil, checkBackupVersion(&info.BackupHeader)
+	}
+	return info, err
+}
+
+// VerifyBackup is like [InspectBackup], but also accepts a backup of a newer version if its checksum is correct.
+func VerifyBackup(r io.Reader) (*BackupInfo, error) {
 	var info BackupInfo
 	b, err := readBackup(r, func(_ table, obj any) error {
 		info.count(obj)
 		return nil
 	}, tableVersions, tableCursors, tableStats, tableTasks, tableShards, tableFollows, tableStaged) // most of the work
-	if err != nil {
+	info.Newer = errors.Is(err, ErrBackupNewer)
+	if err != nil && !info.Newer {
 		return nil, err
 	}
 	info.BackupHeader, info.Size, info.StateSize = b.BackupHeader, b.blocks.size, b.stateSize
@@ -140,13 +152,20 @@ func (b *backup) readHeader() error {
 		return fmt.Errorf("%w: its header cannot be read", ErrBackupDamaged)
 	}
 	b.blocks.rest = nil
-	if b.Version > backupVersion || b.Format > model.Format {
-		return fmt.Errorf("%w (%s, log format %d; this one knows %d): upgrade to that version first", ErrBackupNewer, b.RotaVersion, b.Format, model.Format)
+	return nil
+}
+
+func checkBackupVersion(h *model.BackupHeader) error {
+	if h.Version > backupVersion || h.Format > model.Format {
+		return fmt.Errorf("%w (%s, log format %d; this one knows %d): upgrade to that version first", ErrBackupNewer, h.RotaVersion, h.Format, model.Format)
 	}
 	return nil
 }
 
 func (b *backup) readRows(take func(table table, obj any) error, skip []table) error {
+	if err := checkBackupVersion(&b.BackupHeader); err != nil {
+		return err
+	}
 	packed, err := gzip.NewReader(b.blocks)
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrMalformed, err)

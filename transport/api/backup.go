@@ -19,7 +19,7 @@ const (
 // restoreTimeout bounds a restore, the sending included.
 const restoreTimeout = time.Hour
 
-// Backup returns the state of the cluster as a stream, which the caller must close. Use fsm.InspectBackup to verify
+// Backup returns the state of the cluster as a stream, which the caller must close. Use fsm.VerifyBackup to check
 // that the backup is complete. If stale is true, the agent returns its own replica, which works without a leader.
 func (c *Client) Backup(ctx context.Context, stale bool) (io.ReadCloser, error) {
 	r := request{method: http.MethodGet, path: BackupPath}

@@ -38,7 +38,7 @@ func fill(f *os.File, write func(io.Writer) error) (*fsm.BackupInfo, error) {
 	if _, err := f.Seek(0, io.SeekStart); err != nil {
 		return nil, err
 	}
-	info, err := fsm.InspectBackup(f)
+	info, err := fsm.VerifyBackup(f)
 	if err != nil {
 		return nil, fmt.Errorf("the received backup cannot be used: %w", err)
 	}

@@ -60,7 +60,7 @@ state of a surviving node after most nodes have been lost.`,
 			}
 			defer stream.Close()
 			if args[0] == stdio {
-				info, err := fsm.InspectBackup(io.TeeReader(stream, cmd.OutOrStdout()))
+				info, err := fsm.VerifyBackup(io.TeeReader(stream, cmd.OutOrStdout()))
 				if err != nil {
 					return fmt.Errorf("the backup on standard output is incomplete: %w", err)
 				}
@@ -82,6 +82,10 @@ state of a surviving node after most nodes have been lost.`,
 }
 
 func savedLine(to string, info *fsm.BackupInfo) string {
+	if info.Newer {
+		return fmt.Sprintf("Saved the backup to %s: %s, as of log index %d. Its checksum is correct; inspecting or restoring it requires rota %s or later.",
+			to, sizeOf(info.Size), info.Index, render.Clean(info.RotaVersion))
+	}
 	return fmt.Sprintf("Saved %d jobs and %d runs to %s: %s, as of log index %d.", info.Jobs, info.Runs, to, sizeOf(info.Size), info.Index)
 }
 

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"crypto/sha256"
+	"encoding/binary"
 	"encoding/json"
 	"io"
 	"net/http"
@@ -141,6 +143,24 @@ func TestMadeByCluster(t *testing.T) {
 	for cluster, want := range map[string]bool{"this": true, "another": false, "": false} {
 		if got := madeByCluster(t.Context(), client, &fsm.BackupInfo{Settings: model.Settings{Cluster: cluster}}); got != want {
 			t.Errorf("a backup of cluster %q: got %t, want %t", cluster, got, want)
+		}
+	}
+}
+
+func TestBackupOfALaterVersionIsSaved(t *testing.T) {
+	whole := []byte("rota backup\n")
+	for _, block := range []string{`{"version": 7, "format": 99, "rota_version": "9.0.0", "more": true}`, "an unknown encoding", ""} {
+		whole = append(binary.BigEndian.AppendUint32(whole, uint32(len(block))), block...)
+	}
+	sum := sha256.Sum256(whole)
+	whole = append(whole, sum[:]...)
+	for want, sent := range map[string][]byte{"requires rota 9.0.0": whole, "is truncated": whole[:len(whole)-1]} {
+		serve(t, map[string]http.HandlerFunc{"GET /v1/backup": func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(sent) }})
+		for _, to := range []string{filepath.Join(t.TempDir(), "backup"), stdio} {
+			r := execute(t.Context(), "", "backup", "save", to)
+			if (r.code == exitDone) != (len(sent) == len(whole)) || !strings.Contains(r.String(), want) {
+				t.Errorf("want %q, got %s", want, r)
+			}
 		}
 	}
 }
