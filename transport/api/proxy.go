@@ -1,6 +1,7 @@
 package api
 
 import (
+	"bytes"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
@@ -32,7 +33,7 @@ func LoadRoots(path string) (*x509.CertPool, error) {
 		return nil, err
 	}
 	roots := x509.NewCertPool()
-	if !roots.AppendCertsFromPEM(content) {
+	if !roots.AppendCertsFromPEM(bytes.ReplaceAll(content, []byte("\uFEFF"), nil)) { // a byte-order mark would hide the next certificate
 		return nil, fmt.Errorf("%s contains no certificate: use a PEM file that begins with -----BEGIN CERTIFICATE-----", path)
 	}
 	return roots, nil

@@ -191,6 +191,9 @@ func readToken(cmd *cobra.Command, name, file string) (string, error) {
 		return "", fmt.Errorf("--token-file was given the token itself, which other users of this machine can see: revoke the token if they must not have it, and specify a file, or - for standard input")
 	}
 	text, err := readTokenText(cmd, name, file)
+	if err == nil {
+		text, err = input.Text(text)
+	}
 	if err != nil {
 		return "", fmt.Errorf("reading the token: %w", err)
 	}

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -34,7 +35,8 @@ func (a *app) putSecretCommand() *cobra.Command {
 		Use:   "put NAME",
 		Short: "Create or update a secret from standard input",
 		Long: `Create a secret or replace its value. The value is read from standard input, without its
-trailing newline. In a terminal, the command prompts for the value and does not echo it.
+trailing newline or a leading byte-order mark. In a terminal, the command prompts for the value
+and does not echo it.
 
 Jobs in the secret's namespace refer to it as secret("NAME"), and their next attempts use the
 new value. The cluster encrypts the value with the key file and never displays it.`,
@@ -68,18 +70,20 @@ func readSecret(cmd *cobra.Command, name string) (string, error) {
 		text, err = readHidden(cmd.Context(), int(f.Fd()))
 		fmt.Fprintln(cmd.ErrOrStderr())
 	} else {
-		text, err = io.ReadAll(io.LimitReader(in, model.MaxSecretBytes+3)) // a newline, and one byte too many
+		text, err = io.ReadAll(io.LimitReader(in, model.MaxSecretBytes+6)) // a byte-order mark, a newline, and one byte too many
 	}
 	if err != nil {
 		return "", fmt.Errorf("reading the value: %w", err)
 	}
-	value, _ := strings.CutSuffix(string(text), "\n")
+	value, _ := strings.CutSuffix(strings.TrimPrefix(string(text), "\uFEFF"), "\n")
 	value, _ = strings.CutSuffix(value, "\r")
 	switch {
 	case value == "":
 		return "", fmt.Errorf("the value is empty: pass it on standard input, as in \"rota secret put %s < FILE\"", name)
 	case len(value) > model.MaxSecretBytes:
 		return "", fmt.Errorf("the value has more than %d bytes", model.MaxSecretBytes)
+	case strings.HasPrefix(value, "\xff\xfe") || strings.HasPrefix(value, "\xfe\xff"):
+		return "", errors.New("the value is in UTF-16, as Windows PowerShell writes files: save it as UTF-8")
 	case !utf8.ValidString(value):
 		return "", fmt.Errorf("the value is not valid UTF-8: store it as base64, as in \"base64 -w0 FILE | rota secret put %s\", and have the job decode it", name)
 	}

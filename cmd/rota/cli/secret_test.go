@@ -51,6 +51,7 @@ func keyedAgent(t *testing.T) (values chan string) {
 func TestPutSecret(t *testing.T) {
 	values := keyedAgent(t)
 	for stdin, want := range map[string]string{
+		"\uFEFFs3cret\r\n": "s3cret", "\uFEFF" + strings.Repeat("x", model.MaxSecretBytes) + "\r\n": strings.Repeat("x", model.MaxSecretBytes),
 		"s3cret": "s3cret", "s3cret\n": "s3cret", "s3cret\r\n": "s3cret", "a\nb\n\n": "a\nb\n", strings.Repeat("x", model.MaxSecretBytes) + "\n": strings.Repeat("x", model.MaxSecretBytes),
 	} {
 		r := execute(t.Context(), stdin, "secret", "put", "db", "--namespace", "ops")
@@ -62,6 +63,7 @@ func TestPutSecret(t *testing.T) {
 		}
 	}
 	for stdin, says := range map[string]string{
+		"\xff\xfes\x00": "UTF-16", "\uFEFF": "is empty",
 		"": "is empty", "\n": "is empty", "s3cret\xff": "base64", strings.Repeat("x", model.MaxSecretBytes+1): "more than 65536 bytes",
 	} {
 		if r := execute(t.Context(), stdin, "secret", "put", "db"); r.code == exitDone || !strings.Contains(r.stderr, says) || strings.Contains(r.stderr, "s3c") {

@@ -128,8 +128,15 @@ func readClientSecret(path string) (string, error) {
 	}
 	defer f.Close()
 	content, err := io.ReadAll(io.LimitReader(f, maxClientSecret+1))
-	secret := strings.TrimSpace(string(content))
-	if err == nil && (secret == "" || len(content) > maxClientSecret) {
+	if err != nil {
+		return "", err
+	}
+	text, err := input.Text(content)
+	if err != nil {
+		return "", fmt.Errorf("%s: %w", path, err)
+	}
+	secret := strings.TrimSpace(string(text))
+	if secret == "" || len(content) > maxClientSecret {
 		err = errors.New(path + " is empty or too large: it must contain only the client's secret")
 	}
 	return secret, err
