@@ -15,6 +15,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/dnsname"
 )
 
@@ -43,6 +44,9 @@ const (
 	HeaderAdvice = "X-Rota-Advice"
 	// HeaderUser carries the name that the caller claims. The audit log uses it if the credential has no name.
 	HeaderUser = "X-Rota-User"
+	// HeaderClientFormat carries the newest log format that the client knows. It lets a server distinguish a setting
+	// that the client has removed from one that it does not know.
+	HeaderClientFormat = "X-Rota-Client-Format"
 )
 
 // Client calls the HTTP API of an agent. Any server accepts any request. A Client is safe for concurrent use.
@@ -173,6 +177,9 @@ func (r *request) at(agent *url.URL) (*url.URL, error) {
 // call sends r and decodes the answer into out, unless that is nil. It returns
 // the answer's index, 0 if it names none.
 func (c *Client) call(ctx context.Context, r request, out any) (uint64, error) {
+	if err := c.checkOptions(ctx, r); err != nil {
+		return 0, err
+	}
 	ctx, cancel := context.WithTimeout(ctx, r.wait+callTimeout)
 	defer cancel()
 	resp, err := c.send(ctx, r)
@@ -257,6 +264,7 @@ func (c *Client) sendToOne(ctx context.Context, r request) (*http.Response, erro
 		return nil, fmt.Errorf("%s %s: %w", r.method, u, err)
 	}
 	req.Header.Set("Accept", "application/json")
+	req.Header.Set(HeaderClientFormat, strconv.Itoa(model.Format))
 	for name, values := range r.header {
 		req.Header[name] = values
 	}

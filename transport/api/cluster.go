@@ -99,7 +99,8 @@ func (c *Client) Settings(ctx context.Context, opt Read) (model.Settings, error)
 	return readOne[model.Settings](ctx, c, "/v1/settings", url.Values{}, opt)
 }
 
-// PutSettings replaces the cluster's settings. It fails with CodeConflict if they have changed since IfIndex.
+// PutSettings replaces the cluster's settings, except those of later versions of rota. It fails with CodeConflict if
+// they have changed since IfIndex.
 func (c *Client) PutSettings(ctx context.Context, s PutSettings) (model.Settings, error) {
 	settings, err := writeJSON[model.Settings](ctx, c, request{method: http.MethodPut, path: "/v1/settings"}, s)
 	return settings, ofOlderLeader(err)

@@ -3,11 +3,8 @@ package api
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
 	"net/http"
 	"net/url"
-	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -49,11 +46,7 @@ func (c *Client) PauseMany(ctx context.Context, s model.PauseScope, wait time.Du
 func (c *Client) PauseBinding(ctx context.Context, s model.PauseScope, wait time.Duration) (PauseChange, error) {
 	query := scopeQuery(s)
 	query.Set("binding", "true")
-	change, err := write[PauseChange](ctx, c, settle(http.MethodPost, "/v1/pause", query, wait))
-	if err == nil && !slices.ContainsFunc(change.Pauses, func(p model.Pause) bool { return p.Binding }) {
-		err = fmt.Errorf("%w: the jobs are paused, but the pause is not binding: upgrade every node, then repeat the request", errors.ErrUnsupported)
-	}
-	return change, err
+	return write[PauseChange](ctx, c, settle(http.MethodPost, "/v1/pause", query, wait))
 }
 
 // ResumeMany resumes exactly the jobs that the bulk pause of this scope has paused, except those that another pause

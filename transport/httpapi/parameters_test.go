@@ -1,10 +1,13 @@
 package httpapi
 
 import (
+	"net/url"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -61,6 +64,26 @@ func TestOtherParameters(t *testing.T) {
 		for _, name := range queryOf(r.about.parameters) {
 			if rec := w.call("GET", strings.NewReplacer("{name}", "a", "{id}", "x").Replace(r.path)+"?"+name+"=!", nil); strings.Contains(rec.Body.String(), "did you mean") {
 				t.Errorf("%s?%s: %s", r.path, name, rec.Body)
+			}
+		}
+	}
+}
+
+func TestOptionsAreNotForwardedToALeaderThatIgnoresThem(t *testing.T) {
+	w := newWorld(t)
+	w.leader.Store(false)
+	for path, method := range map[string]string{"/v1/jobs/a/backfill?failed": "POST", "/v1/pause?binding=true": "POST", "/v1/jobs?shadow=true": "PUT"} {
+		wantError(t, w.call(method, path, nil), 409, api.CodeUpgrading, "needs log format")
+	}
+}
+
+func TestLaterParametersOfWritesHaveAFeature(t *testing.T) {
+	asOldAsTheirRoutes := strings.Fields("namespace wait dry_run job label q from to reason parallel again with_body force no_history catch_up")
+	for _, r := range newWorld(t).api.table() {
+		for _, name := range queryOf(r.about.parameters) {
+			checked := api.CheckOptions(url.Values{name: {"true"}}, &model.Settings{}) != nil
+			if r.method != "GET" && !checked && !slices.Contains(asOldAsTheirRoutes, name) {
+				t.Errorf("%s %s: an older leader would ignore %s: add it to transport/api/options.go", r.method, r.path, name)
 			}
 		}
 	}

@@ -242,7 +242,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", "/v1/settings", auth.Viewers, p.Read(a.cluster.GetSettings),
 			about{"Get the cluster's settings", readParameters, none(), jsonBody[model.Settings]()}},
 		{"PUT", "/v1/settings", auth.Admins, p.Write(a.cluster.PutSettings),
-			about{"Replace the cluster's settings", "", jsonBody[api.PutSettings](), jsonBody[model.Settings]()}},
+			about{"Change the cluster's settings. Without if_index, omitted settings are kept", "", jsonBody[api.PutSettings](), jsonBody[model.Settings]()}},
 		{"GET", "/v1/clock", auth.Viewers, a.cluster.GetClock,
 			about{"Get cluster time and the wall clocks of the nodes", "", none(), jsonBody[api.Clock]()}},
 		{"PUT", "/v1/clock", auth.Admins, p.Write(a.cluster.SetClock),

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -79,5 +81,44 @@ func TestAutoscale(t *testing.T) {
 	}
 	if len(got.Events) != 2 || got.Events[0].Index < got.Events[1].Index || got.Settings.UpAt != 0.8 || got.Settings.Max != 5 {
 		t.Errorf("%+v", got)
+	}
+}
+
+func TestOmittedSettings(t *testing.T) {
+	const (
+		newer   = `"token_rate":50,"raft_timeout":"2s"`
+		scaling = `"autoscale":{"provider":"standby","min":1,`
+	)
+	released := []string{"User-Agent", "rota"}
+	for name, c := range map[string]struct {
+		header            []string
+		before, put, want string
+	}{
+		"a partial request":         {nil, `"remove_dead_after":"1h",` + newer, `"token_rate":null`, `"remove_dead_after":"1h","raft_timeout":"2s"`},
+		"an empty request":          {nil, `"token_rate":50`, ``, `"token_rate":50`},
+		"an old program changes":    {released, `"token_rate":50`, `"remove_dead_after":"1h"`, `"remove_dead_after":"1h","token_rate":50`},
+		"an old program removes":    {released, scaling + `"max":2,"worker_tokens":["w"]},` + newer, ``, newer},
+		"an old program repeats":    {released, newer, ``, newer},
+		"an old program scales":     {released, scaling + `"max":2,"max_per_hour":1,"worker_tokens":["w"]}`, scaling + `"max":3}`, scaling + `"max":3,"worker_tokens":["w"]}`},
+		"format 8 removes one":      {released, newer, `"token_rate":50`, `"token_rate":50`},
+		"format 8 removes the last": {released, `"token_rate":50`, ``, ``},
+		"a declared older format":   {[]string{api.HeaderClientFormat, "7"}, `"token_rate":50`, ``, `"token_rate":50`},
+		"a declared current format": {[]string{api.HeaderClientFormat, "9"}, newer, ``, ``},
+	} {
+		w := newWorld(t)
+		w.lenient = true
+		w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+		for _, body := range []string{c.before, c.put} {
+			if rec := w.call("PUT", "/v1/settings", json.RawMessage("{"+body+"}"), c.header...); rec.Code != 200 {
+				t.Fatalf("%s: %d %s", name, rec.Code, rec.Body)
+			}
+		}
+		var want model.ClusterSettings
+		if err := json.Unmarshal([]byte("{"+c.want+"}"), &want); err != nil {
+			t.Fatal(err)
+		}
+		if diff := cmp.Diff(want, w.store.Read().Settings().ClusterSettings); diff != "" {
+			t.Errorf("%s: %s", name, diff)
+		}
 	}
 }

@@ -30,3 +30,18 @@ func TestRunsShowTheTimeOfABackfill(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestOptionsAreNotSentToALeaderThatIgnoresThem(t *testing.T) {
+	for format, want := range map[int]string{7: "nothing was changed", 8: "has arrived"} {
+		serve(t, map[string]http.HandlerFunc{
+			"GET /v1/settings":  answer(200, model.Settings{Format: format}),
+			"GET /v1/jobs/bill": answer(200, api.Job{}),
+			"POST /":            refuse(409, api.CodeConflict, "the request has arrived"),
+		})
+		for _, args := range [][]string{{"backfill", "bill", "--since", "5d", "--failed"}, {"pause", "--all", "--binding"}} {
+			if r := execute(t.Context(), "", args...); r.code == exitDone || !strings.Contains(r.stderr, want) {
+				t.Errorf("%q in format %d: %s", args, format, r)
+			}
+		}
+	}
+}

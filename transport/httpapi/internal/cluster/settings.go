@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -24,16 +25,38 @@ func (a *API) GetSettings(*http.Request) (pipeline.Reader, error) {
 	}, nil
 }
 
-// PutSettings serves PUT /v1/settings: all that an operator may set, at once.
+// settingsTries is how often a request without if_index is tried while other changes of the settings intervene.
+const settingsTries = 10
+
+// PutSettings serves PUT /v1/settings.
 func (a *API) PutSettings(w http.ResponseWriter, r *http.Request) error {
 	var body api.PutSettings
-	if err := decode.Body(r, &body); err != nil {
+	text, err := decode.BodyText(r, &body)
+	if err := cmp.Or(err, decode.CheckBy(body.By)); err != nil {
 		return err
 	}
-	if err := decode.CheckBy(body.By); err != nil {
-		return err
+	for try := 1; ; try++ {
+		current := a.Store.Read().Settings()
+		next := withOmitted(r, text, &body, &current.ClusterSettings).Normalise()
+		if err := a.checkSettings(&next); err != nil {
+			return err
+		}
+		_, index, err := a.Propose(r, model.OpPutSettings, &fsm.PutSettings{
+			At: a.Clock(), By: cmp.Or(body.By, decode.DefaultBy), Index: cmp.Or(body.IfIndex, current.ModifyIndex), Settings: next,
+		})
+		if errors.Is(err, model.ErrConflict) && body.IfIndex == 0 && try < settingsTries {
+			continue
+		}
+		if err != nil {
+			return fmt.Errorf("changing the settings: %w", err)
+		}
+		respond.SetIndex(w, index)
+		return respond.JSON(w, http.StatusOK, a.Store.Read().Settings())
 	}
-	next := body.ClusterSettings.Normalise()
+}
+
+// checkSettings refuses settings that are invalid, or that the cluster does not support yet.
+func (a *API) checkSettings(next *model.ClusterSettings) error {
 	if err := cmp.Or(next.Validate(), checkZones(&next.Autoscale), a.Store.Read().Settings().AdmitAutoscale(&next.Autoscale)); err != nil {
 		return err
 	}
@@ -50,14 +73,7 @@ func (a *API) PutSettings(w http.ResponseWriter, r *http.Request) error {
 			return fmt.Errorf("token_rate: %w", err)
 		}
 	}
-	_, index, err := a.Propose(r, model.OpPutSettings, &fsm.PutSettings{
-		At: a.Clock(), By: cmp.Or(body.By, decode.DefaultBy), Index: body.IfIndex, Settings: next,
-	})
-	if err != nil {
-		return fmt.Errorf("changing the settings: %w", err)
-	}
-	respond.SetIndex(w, index)
-	return respond.JSON(w, http.StatusOK, a.Store.Read().Settings())
+	return nil
 }
 
 // checkLeaderRegion refuses to prefer a region that has no nodes, which is usually a misspelling. A region that is

@@ -107,14 +107,20 @@ func WaitOf(q url.Values) (time.Duration, error) {
 // Body reads a JSON body into v and refuses what v has no place for. An
 // empty body leaves v as it is.
 func Body(r *http.Request, v any) error {
+	_, err := BodyText(r, v)
+	return err
+}
+
+// BodyText is like Body, and also returns the text of the body.
+func BodyText(r *http.Request, v any) ([]byte, error) {
 	body, err := io.ReadAll(r.Body)
 	if err != nil {
-		return BodyError(err)
+		return nil, BodyError(err)
 	}
 	if len(bytes.TrimSpace(body)) == 0 {
-		return nil
+		return nil, nil
 	}
-	return JSON(body, v)
+	return body, JSON(body, v)
 }
 
 // BodyError converts an error from reading the request body into an error for the client.

@@ -42,3 +42,15 @@ func (a *Pipeline) explainUpgrading(ctx context.Context, err error) error {
 	}
 	return &respond.Error{Status: http.StatusConflict, Body: api.ErrorBody{Code: api.CodeUpgrading, Message: err.Error() + "; " + strings.Join(causes, "; ")}}
 }
+
+// checkOptions refuses to forward a write if the leader, which may run an older version, might ignore one of its options.
+func (a *Pipeline) checkOptions(r *http.Request) error {
+	query := r.URL.Query()
+	if api.CheckOptions(query, a.Store.Settings()) == nil {
+		return nil
+	}
+	if err := a.confirm(r.Context()); err != nil { // this replica may only be behind
+		return err
+	}
+	return api.CheckOptions(query, a.Store.Settings())
+}
