@@ -41,6 +41,11 @@ var files = map[string]struct{ text, want string }{
 		`-2027-12-25 Non-working day; events that are not whole days are ignored: 1, such as "Meeting"`},
 	"regional": {ical("DTSTART:20270106|SUMMARY:Epiphany|DESCRIPTION:Public holiday in Bavaria"),
 		`-2027-01-06 Epiphany; holidays of single regions count as days off, unless workdays lists them: 1, such as "Epiphany"`},
+	"kinds": {ical("DTSTART:20270125|CATEGORIES:Holidays|DESCRIPTION:Local Observance - A poet is remembered.", "DTSTART:20270320|DESCRIPTION:Season - ",
+		"DTSTART:20270610|SUMMARY:a|DESCRIPTION:Local holiday", "DTSTART:20270802|SUMMARY:b|DESCRIPTION:Local Bank Holiday - In the north.",
+		"DTSTART:20270901|SUMMARY:c|DESCRIPTION:Restricted Holiday - A festival.", "DTSTART:20271227|SUMMARY:d|DESCRIPTION:Observance of Christmas Day"),
+		`-2027-06-10 a; -2027-08-02 b; -2027-09-01 c; -2027-12-27 d; optional, religious and half holidays count as days off, unless workdays lists them: 1, such as "c"; ` +
+			`holidays of single regions count as days off, unless workdays lists them: 2, such as "a"`},
 	"marked": {ical("DTSTART:20271001|DTEND:20271008|SUMMARY;LANGUAGE=zh_CN:国庆节（休）|X-APPLE-SPECIAL-DAY:WORK-HOLIDAY", "DTSTART:20270923|SUMMARY:秋分",
 		"DTSTART:20271009|SUMMARY:国庆节|X-APPLE-SPECIAL-DAY:ALTERNATE-WORKDAY", "DTSTART:20270926|SUMMARY:国庆节（班）"),
 		"-2027-10-01..2027-10-07 国庆节（休）; +2027-09-26 国庆节（班）; +2027-10-09 国庆节"},

@@ -74,7 +74,7 @@ func (f *File) readICalendar(text []byte) error {
 	for _, e := range events {
 		replaced[e.get("UID")] = append(replaced[e.get("UID")], e["RECURRENCE-ID"]...)
 	}
-	var timed, regional []string
+	var timed []string
 	var daysOff []event
 	budget, swapped := maxRepetitions, map[string]bool{}
 	for _, e := range events {
@@ -100,12 +100,10 @@ func (f *File) readICalendar(text []byte) error {
 		if err != nil {
 			return fmt.Errorf("event %q of %.16q: %w", e.name(), e.get("DTSTART"), err)
 		}
-		if strings.HasPrefix(e.get("DESCRIPTION"), "Public holiday in ") {
-			regional = append(regional, e.name())
-		}
 	}
 	f.note(timed, "events that are not whole days are ignored")
-	f.note(regional, "holidays of single regions count as days off, unless workdays lists them")
+	f.note(namesOfKind(daysOff, optionalKind()), "optional, religious and half holidays count as days off, unless workdays lists them")
+	f.note(namesOfKind(daysOff, regionalKind()), "holidays of single regions count as days off, unless workdays lists them")
 	f.note(doubtfulCategories(daysOff), "events count as days off although their category is not one of holidays")
 	f.resolveSwapped(swapped)
 	return nil

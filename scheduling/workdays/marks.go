@@ -2,6 +2,7 @@ package workdays
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -17,11 +18,16 @@ var (
 	restForm       = lazyregexp.New(`放假|休假|休息`)
 	holidayForm    = lazyregexp.New(`(?i)holiday|day off|feiertag|férié|假|法定|^休$|祝日`)
 	// noteworthyForm matches the categories of days that a list names although people work on them.
-	noteworthyForm = lazyregexp.New(`(?i)^(observances?|birthdays?|anniversar(y|ies)|solar terms?|seasons?)$|节气|節氣|纪念日`)
+	noteworthyForm = lazyregexp.New(`(?i)^((\w+ ){0,2}observances?|birthdays?|anniversar(y|ies)|solar terms?|seasons?)$|节气|節氣|纪念日`)
 	// swappedForm matches a word that is used both for a day off and for the working day that makes up for it.
 	swappedForm = lazyregexp.New(`[调調]休`)
 	// Google explains, in the language of the list, how observances are hidden.
 	observanceForm = lazyregexp.New(`(?i)^observances?\s*($|\n)|^.*\n.*Google.*>`)
+	// These three match the kind of a day. A description that only mentions such a word does not match.
+	observanceKind = lazyregexp.New(`(?i)^((local|state|regional|national|worldwide|united nations|annual monthly) )?observances?( in .*|, \w+)?$|` +
+		`^(season|sporting event|clock change.*)$`)
+	regionalKind = lazyregexp.New(`(?i)^public holiday in |^(common )?(local|state|regional|provincial|municipal|cantonal|autonomous community)( \w+)? holiday\b`)
+	optionalKind = lazyregexp.New(`(?i)^(optional|restricted|half[ -]day|de facto|jewish|hindu)( \w+)? holiday$|^(christian|muslim|orthodox|silent day|flag day|half day)$`)
 	// countForm is the end of "春节 假期 第1天/共9天". Without it the days of one holiday have one name.
 	countForm = lazyregexp.New(`\s*第\d+天/共\d+天$`)
 )
@@ -65,8 +71,33 @@ func (e event) isMarkedOff() bool {
 	return strings.EqualFold(e.get("X-APPLE-SPECIAL-DAY"), "WORK-HOLIDAY") || offForm().MatchString(e.get("SUMMARY"))
 }
 
+// kind returns the start of the description, where published lists classify a day, as in "Local Observance - …".
+func (e event) kind() string {
+	line, _, _ := strings.Cut(e.get("DESCRIPTION"), "\n")
+	kind, _, _ := strings.Cut(line+" ", " - ")
+	return strings.TrimSpace(kind)
+}
+
+// hasKind reports whether the kind of the event, or one of its categories, has the given form.
+func (e event) hasKind(form *regexp.Regexp) bool {
+	return form.MatchString(e.kind()) || slices.ContainsFunc(e.categories(), form.MatchString)
+}
+
+// namesOfKind returns the names of the events that have the given kind.
+func namesOfKind(events []event, form *regexp.Regexp) (names []string) {
+	for _, e := range events {
+		if e.hasKind(form) {
+			names = append(names, e.name())
+		}
+	}
+	return names
+}
+
 // isObservance reports whether the event names a day that is not a day off, such as a solar term.
 func (e event) isObservance() bool {
+	if observanceKind().MatchString(e.kind()) && !e.isMarkedOff() {
+		return true
+	}
 	categories := e.categories()
 	return observanceForm().MatchString(e.get("DESCRIPTION")) || slices.ContainsFunc(categories, observanceForm().MatchString) ||
 		slices.ContainsFunc(categories, noteworthyForm().MatchString) && !slices.ContainsFunc(categories, isHolidayCategory) && !e.isMarkedOff()
