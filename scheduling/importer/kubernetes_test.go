@@ -143,3 +143,15 @@ func TestUnreadableFilesDoNotStopAnImport(t *testing.T) {
 		}
 	}
 }
+
+func TestKubernetesBooleans(t *testing.T) {
+	suspend := func(value string) string {
+		return strings.Replace(podOf("", "containers: [{name: c, image: docker.io/library/alpine}]"), "schedule:", "suspend: "+value+", schedule:", 1)
+	}
+	checkExpectations(t, formatKubernetes,
+		expect(suspend("yes"), "paused = true", "was suspended"),
+		expect(suspend("On"), "paused = true", "was suspended"),
+		expect(suspend("no"), "!paused = true", "!not imported"),
+		expect(suspend("perhaps"), "paused = true", `suspend is "perhaps"`),
+	)
+}

@@ -23,6 +23,8 @@ type Node struct {
 	// Source is how it was written, where that is known.
 	Source string
 	read   bool
+	// fromYAML is true for a scalar of a YAML file, and notBool once Bool has failed to read the node.
+	fromYAML, notBool bool
 }
 
 func sameKey(a, b string) bool {
@@ -117,9 +119,31 @@ func (n *Node) Seconds(keys ...string) time.Duration {
 	return time.Duration(max(0, n.Int(0, keys...))) * time.Second
 }
 
-// Bool returns a member that is true, false, 1 or 0, or otherwise.
+// Bool returns a member that is a boolean, or otherwise. NoteRest pauses the job if the member has another value.
 func (n *Node) Bool(otherwise bool, keys ...string) bool {
-	return Parse(n, strconv.ParseBool, otherwise, keys...)
+	child := n.Get(keys...)
+	if child == nil {
+		return otherwise
+	}
+	value, err := child.parseBool()
+	if err != nil {
+		child.notBool = true
+		return otherwise
+	}
+	return value
+}
+
+// parseBool also accepts the words of YAML 1.1 in a YAML file, as Kubernetes does.
+func (n *Node) parseBool() (bool, error) {
+	if n.fromYAML {
+		switch strings.ToLower(n.Text) {
+		case "y", "yes", "on":
+			return true, nil
+		case "n", "no", "off":
+			return false, nil
+		}
+	}
+	return strconv.ParseBool(n.Text)
 }
 
 // Pairs returns the keys and texts of a member that is an object.
@@ -148,8 +172,14 @@ func (n *Node) empty() bool {
 	return (n.Text == "" || n.Text == "0" || n.Text == "false") && !slices.ContainsFunc(n.Children, func(c *Node) bool { return !c.empty() })
 }
 
-// NoteRest notes the members that were not read and hold something.
+// NoteRest notes the members that were not read and hold something. It pauses the job if a boolean could not be read,
+// because that may be the setting that disabled the job.
 func (n *Node) NoteRest(job *draft.Job) {
+	n.Walk(func(member *Node) {
+		if member.notBool {
+			job.NoteAt(job.File, member.Line, draft.Paused, "%s is %.40q: change it to true or false, and import the job again", member.Key, member.Text)
+		}
+	})
 	if rest := n.rest(); len(rest) > 0 {
 		job.Notef(draft.Partial, "these settings were not imported: %s", strings.Join(slices.Compact(slices.Sorted(slices.Values(rest))), ", "))
 	}

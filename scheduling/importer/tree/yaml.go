@@ -100,7 +100,7 @@ func (r *yamlReader) convert(y *yaml.Node, depth int) *Node {
 		r.members(n, y, depth)
 	default:
 		if y.Tag != "!!null" {
-			n.Text = y.Value
+			n.Text, n.fromYAML = y.Value, true
 		}
 	}
 	return n
