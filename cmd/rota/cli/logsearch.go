@@ -18,7 +18,8 @@ import (
 )
 
 const (
-	// defaultSearchRuns is how many runs of a job are searched, and maxSearchRuns the most that --runs accepts.
+	// defaultSearchRuns is how many runs of a job are searched without --since, and maxSearchRuns the most that --runs
+	// accepts.
 	defaultSearchRuns = 20
 	maxSearchRuns     = 10_000
 	// parallelSearches is how many attempts are searched at a time, and searchAhead how many lines each may find before
@@ -63,7 +64,10 @@ type logMatch struct {
 func (a *app) searchLogs(cmd *cobra.Command, client *api.Client, o *logOptions, name string) error {
 	ctx, cancel := context.WithCancel(cmd.Context())
 	defer cancel()
-	runs, ofJob, err := a.runsToSearch(ctx, client, o, name)
+	if cmd.Flags().Changed("since") && !cmd.Flags().Changed("runs") {
+		o.runs = maxSearchRuns
+	}
+	runs, ofJob, err := a.runsToSearch(ctx, client, cmd.ErrOrStderr(), o, name)
 	if err != nil {
 		return err
 	}
@@ -99,8 +103,9 @@ func (a *app) searchLogs(cmd *cobra.Command, client *api.Client, o *logOptions, 
 	return nil
 }
 
-// runsToSearch returns the IDs of the named run, or of the newest runs of the named job, the oldest first.
-func (a *app) runsToSearch(ctx context.Context, client *api.Client, o *logOptions, name string) (ids []string, ofJob bool, err error) {
+// runsToSearch returns the IDs of the named run, or of the newest runs of the named job, the oldest first. It prints a
+// note if it leaves out older runs.
+func (a *app) runsToSearch(ctx context.Context, client *api.Client, notes io.Writer, o *logOptions, name string) (ids []string, ofJob bool, err error) {
 	run, err := a.findRun(ctx, client, io.Discard, name, true)
 	if err != nil {
 		return nil, false, err
@@ -118,11 +123,16 @@ func (a *app) runsToSearch(ctx context.Context, client *api.Client, o *logOption
 			return nil, true, err
 		}
 		for i := range list.Items {
-			if r := &list.Items[i]; hasStarted(r) && (r.EndedAt == 0 || r.EndedAt >= since) && len(ids) < o.runs {
+			if r := &list.Items[i]; hasStarted(r) && (r.EndedAt == 0 || r.EndedAt >= since) {
 				ids = append(ids, r.ID)
 			}
 		}
-		if page.Token = list.NextPageToken; page.Token == "" || len(ids) == o.runs {
+		page.Token = list.NextPageToken
+		if len(ids) > o.runs {
+			fmt.Fprintf(notes, "Older runs of job %s are not searched, because the limit is %d; --runs accepts up to %d.\n", run.Job, o.runs, maxSearchRuns)
+			ids, page.Token = ids[:o.runs], ""
+		}
+		if page.Token == "" {
 			slices.Reverse(ids)
 			return ids, true, nil
 		}
