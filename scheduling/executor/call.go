@@ -44,7 +44,9 @@ func (e *Executor) startCall(ctx context.Context, ref model.AttemptRef, a *attem
 			return
 		}
 		e.started(ctx, ref, a, nil)
-		e.endCall(ctx, ref, began, e.calls.Do(ctx, call))
+		output := e.recorders.New(a.dir, task.OutputLimit, a.secrets)
+		call.Output = output.WriteBytes
+		e.endCall(ctx, ref, began, e.calls.Do(ctx, call), output)
 	})
 }
 
@@ -72,7 +74,7 @@ func (sc *scope) shownURL(task *model.Task) string {
 
 // endCall takes the answer of a call. One that was cut off because the agent
 // stops is left to the note.
-func (e *Executor) endCall(ctx context.Context, ref model.AttemptRef, began int64, answer httpcall.Result) {
+func (e *Executor) endCall(ctx context.Context, ref model.AttemptRef, began int64, answer httpcall.Result, output *proc.Recorder) {
 	e.mu.Lock()
 	a := e.attempts[ref]
 	killed := a != nil && a.killed
@@ -82,11 +84,9 @@ func (e *Executor) endCall(ctx context.Context, ref model.AttemptRef, began int6
 	e.mu.Unlock()
 	r := proc.Result{
 		ID: ref.String(), ExitResult: model.ExitResult{Outcome: string(answer.Outcome)}, Error: answer.Error,
-		StartedMono: began, EndedMono: e.cfg.Clock.Mono(), Tail: answer.Tail, OutputBytes: answer.BodyBytes, Truncated: answer.Truncated,
+		StartedMono: began, EndedMono: e.cfg.Clock.Mono(),
 	}
-	if set := mask.New(e.secretsOf(ref)); set != nil {
-		r.Tail = set.Tail(answer.Body, httpcall.TailBytes) // the whole body is masked before it is cut
-	}
+	output.Finish(&r)
 	if r.Outcome != model.AttemptSucceeded {
 		r.ExitCode = -1 // there is none, and 0 would look like a success
 	}

@@ -67,10 +67,10 @@ func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) (secret
 		return nil
 	}
 	out, secrets, err := e.exactOutput(r.AttemptRef, answer)
-	switch fromHandler := answer != nil && definition.Task.Handler != nil; {
-	case fromHandler && answer.Cut:
+	switch {
+	case answer != nil && definition.Task.Handler != nil && answer.Cut:
 		err = fmt.Errorf("the handler's message, which a later task reads, exceeds the limit of %d bytes", model.MaxHandlerMessage)
-	case !fromHandler && r.OutputError != "": // a handler's output is its message, not its log
+	case answer == nil && r.OutputError != "": // a response or a handler's message is read from memory
 		err = errors.New("a later task reads its output, and not all of it could be stored: " + r.OutputError)
 	}
 	if err == nil && list {
@@ -97,7 +97,7 @@ func applyExitCodes(r *fsm.Report, task *model.Task, answer *httpcall.Result) {
 	if task.Poll == nil && task.ExitCodes == nil {
 		return
 	}
-	if answer != nil {
+	if answer != nil && !answer.Incomplete {
 		failed := model.ExitResult{Outcome: model.AttemptFailed, ExitCode: -1, HTTPStatus: answer.Status}
 		if r.Outcome == model.AttemptFailed {
 			r.HTTPStatus = answer.Status

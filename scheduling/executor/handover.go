@@ -29,10 +29,7 @@ const blanks = 4 << 10
 // answerOf reads the answer of a call as if a program had printed it.
 func answerOf(answer *httpcall.Result) func(proc.Stream, int) (proc.Chunk, error) {
 	return func(proc.Stream, int) (proc.Chunk, error) {
-		if answer.Cut {
-			return proc.Chunk{}, fmt.Errorf("the response, which a later task reads, exceeds the limit of %d bytes: request less data", httpcall.MaxBody)
-		}
-		return proc.Chunk{Data: answer.Body}, nil
+		return proc.Chunk{Offset: max(answer.BodyBytes-int64(len(answer.Body)), 0), Data: answer.Body}, nil
 	}
 }
 
@@ -67,8 +64,8 @@ func (o output) body(task string) (string, error) {
 		return "", fmt.Errorf("reading its response: %w", err)
 	}
 	what := fmt.Sprintf("its response, which a later task reads as ${tasks.%s.body},", task)
-	if len(whole.Data) > o.limit {
-		return "", fmt.Errorf("%s has %d bytes, and at most %d are passed on: ask for less, or download it into a workspace", what, len(whole.Data), o.limit)
+	if size := whole.Offset + int64(len(whole.Data)); size > int64(o.limit) {
+		return "", fmt.Errorf("%s has %d bytes, and at most %d are passed on: ask for less, or download it into a workspace", what, size, o.limit)
 	}
 	if at := invalidAt(whole.Data); at >= 0 {
 		return "", fmt.Errorf("%s is not UTF-8: byte %d is 0x%02x. Download it into a workspace instead", what, at+1, whole.Data[at])

@@ -44,7 +44,7 @@ func (e *Executor) LiveAttempts() (running []RunAttempt) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	for ref, a := range e.attempts {
-		if a.state != live {
+		if a.state != live || a.cancel != nil { // HTTP responses are not copied
 			continue
 		}
 		if attempt, ok := runAttemptOf(ref, a.dir); ok {

@@ -165,7 +165,8 @@ func TestOutputOfACall(t *testing.T) {
 			{httpcall.Result{Body: []byte("ok\nticket-7\r\n")}, "ticket-7", ""},
 			{httpcall.Result{Body: []byte(long)}, long, ""},
 			{httpcall.Result{Body: []byte(long + "x")}, "", "has 131072 bytes"},
-			{httpcall.Result{Body: []byte("x"), Cut: true}, "", "exceeds the limit of 262144 bytes"},
+			{httpcall.Result{Body: []byte(long), BodyBytes: 1 << 30, Cut: true}, "", "exceeds the 131071 bytes"},
+			{httpcall.Result{Body: []byte(long + "\ndone\n"), BodyBytes: 1 << 30, Cut: true}, "done", ""},
 		} {
 			report := fsm.Report{
 				AttemptRef: model.AttemptRef{RunID: "run", Task: "ask", Attempt: 1}, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},

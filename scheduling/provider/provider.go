@@ -25,7 +25,7 @@ const (
 )
 
 const (
-	// maxAnswer bounds what is read of an answer, maxShown what an error repeats.
+	// maxAnswer bounds the part of a response that is kept, and maxShown the part that an error repeats.
 	maxAnswer = 64 << 10
 	maxShown  = 400
 	// drain is how long the output of a command that was killed is waited for.
@@ -152,6 +152,9 @@ func post(ctx context.Context, url string, r request) error {
 	answer, err := io.ReadAll(io.LimitReader(resp.Body, maxAnswer))
 	if resp.StatusCode/100 != 2 {
 		return fmt.Errorf("%w: %s: %s", ErrRefused, resp.Status, shown(answer))
+	}
+	if err == nil {
+		_, err = io.Copy(io.Discard, resp.Body) // closing the connection early could interrupt the provider's work
 	}
 	if err != nil {
 		return fmt.Errorf("%w: reading the answer: %w", ErrRefused, err)

@@ -96,3 +96,14 @@ func TestWebhook(t *testing.T) {
 		}
 	}
 }
+
+func TestLongResponseThatBreaksOffIsAnError(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = w.Write(make([]byte, 2*maxAnswer))
+		panic(http.ErrAbortHandler)
+	}))
+	defer server.Close()
+	if err := post(t.Context(), server.URL, request{}); !errors.Is(err, ErrRefused) {
+		t.Errorf("got %v", err)
+	}
+}

@@ -31,6 +31,8 @@ type Call struct {
 	// Timeout bounds the whole call, redirects and body included; 0 means that
 	// only the context does.
 	Timeout time.Duration
+	// Output, if set, receives each piece of the response's body as it arrives. It must not keep its argument.
+	Output func([]byte)
 }
 
 // Check says what is wrong with a call without making it. Errors: ErrInvalid.
@@ -119,13 +121,13 @@ type Result struct {
 	// Error says what happened where the outcome is not Succeeded. Passwords in
 	// URLs are left out.
 	Error string
-	// Body is what was read of the body, and Tail the end of that. Cut means that the body
-	// is longer.
+	// Incomplete means that the body broke off, so Status does not show whether the server finished its work.
+	Incomplete bool
+	// Body and Tail are the last MaxBody and TailBytes bytes of the body. Cut means that Body lacks the beginning.
 	Body, Tail []byte
 	Cut        bool
 	// BodyBytes is how much of the body was read.
 	BodyBytes int64
-	// Truncated means that the body was longer than what is read, or that Tail
-	// does not hold all that was read.
+	// Truncated means that Tail lacks the beginning of the body.
 	Truncated bool
 }

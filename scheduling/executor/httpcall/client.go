@@ -15,8 +15,8 @@ import (
 
 // Bounds of every call.
 const (
-	MaxBody      = 256 << 10 // bytes read of an answer's body
-	TailBytes    = 4 << 10   // bytes kept of those
+	MaxBody      = 1 << 20 // bytes kept in memory, from the end of a response
+	TailBytes    = 4 << 10 // bytes of those that form the tail
 	MaxRedirects = 5
 
 	maxHeader    = 64 << 10
@@ -124,20 +124,15 @@ func (c *Client) Do(ctx context.Context, call Call) Result {
 // answered judges an answer, once its body is there.
 func answered(ctx context.Context, call Call, resp *http.Response, expected statusSet) Result {
 	at := resp.Request.URL // the last one, where there were redirects
-	body, err := io.ReadAll(io.LimitReader(resp.Body, MaxBody+1))
+	body := bodyWriter{output: call.Output}
+	size, err := io.Copy(&body, resp.Body)
 	r := Result{Outcome: Succeeded}
 	if err != nil {
-		r = broken(ctx, call, at, fmt.Errorf("read the body: %w", err))
+		r = broken(ctx, call, at, fmt.Errorf("the response broke off after %d bytes (%w): check the log of the server, and the timeouts of any proxy", size, err))
 	}
-	r.Status = resp.StatusCode
-	if len(body) > MaxBody {
-		body, r.Cut, r.Truncated = body[:MaxBody], true, true
-	}
-	r.Body, r.BodyBytes = body, int64(len(body))
-	if over := len(body) - TailBytes; over > 0 {
-		body, r.Truncated = body[over:], true
-	}
-	r.Tail = slices.Clone(body) // it is kept for longer than the whole
+	r.Status, r.Incomplete = resp.StatusCode, err != nil
+	r.Body, r.BodyBytes, r.Cut = lastBytes(body.end, MaxBody), size, size > MaxBody
+	r.Tail, r.Truncated = slices.Clone(lastBytes(r.Body, TailBytes)), size > TailBytes // the tail outlives the body
 	if err == nil && !expected.has(r.Status) {
 		r.Outcome = Failed
 		r.Error = fmt.Sprintf("HTTP %d from %s: expected %s", r.Status, call.name(at), expected.text)
@@ -147,6 +142,26 @@ func answered(ctx context.Context, call Call, resp *http.Response, expected stat
 	}
 	return r
 }
+
+// bodyWriter passes a body on, and keeps its end in constant memory.
+type bodyWriter struct {
+	output func([]byte)
+	// end has at least the last MaxBody bytes.
+	end []byte
+}
+
+func (w *bodyWriter) Write(p []byte) (int, error) {
+	if w.output != nil {
+		w.output(p)
+	}
+	if len(w.end) >= 2*MaxBody {
+		w.end = append(w.end[:0], lastBytes(w.end, MaxBody)...)
+	}
+	w.end = append(w.end, p...)
+	return len(p), nil
+}
+
+func lastBytes(b []byte, n int) []byte { return b[max(len(b)-n, 0):] }
 
 // broken is the result of a call that has no complete answer.
 func broken(ctx context.Context, call Call, at *url.URL, err error) Result {

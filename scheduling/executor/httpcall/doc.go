@@ -2,19 +2,19 @@
 //
 // Create a [Client] once and reuse it. [Client.Do] sends one request and always returns a [Result]. It never retries;
 // the task's retry rules decide about that. A request succeeds only if the response has an expected status and its body
-// was read to the end or to the size limit.
+// was read to the end.
 //
 // # Results
 //
 //	             succeeded: an expected status
 //	           /
-//	request --+-- failed: another status, no response, too many redirects
+//	request --+-- failed: another status, no complete response, too many redirects
 //	           \
 //	            `- timeout, cancelled, start_failed (never sent)
 //
 // # Limits
 //
-// The client reads up to 256 KiB of a body, and keeps the last 4 KiB of that as the tail.
+// The client reads a body of any size in constant memory. It passes all of it to [Call.Output], and keeps the last MiB.
 //
 // It follows up to 5 redirects: 301, 302 and 303 only for GET and HEAD, and 307 and 308 with the original method and
 // body. A redirect that is not followed, or whose status is expected, is the final response. A redirect to another

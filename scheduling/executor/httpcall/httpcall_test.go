@@ -109,19 +109,19 @@ func TestNoProxyNoCookies(t *testing.T) {
 
 func TestBodyIsBounded(t *testing.T) {
 	for size, want := range map[int]Result{
-		0:                 {Outcome: Succeeded, Status: 200},
-		TailBytes:         {Outcome: Succeeded, Status: 200, BodyBytes: TailBytes},
-		TailBytes + 1:     {Outcome: Succeeded, Status: 200, BodyBytes: TailBytes + 1, Truncated: true},
-		MaxBody:           {Outcome: Succeeded, Status: 200, BodyBytes: MaxBody, Truncated: true},
-		MaxBody + 1000000: {Outcome: Succeeded, Status: 200, BodyBytes: MaxBody, Truncated: true, Cut: true},
+		0:             {Outcome: Succeeded, Status: 200},
+		TailBytes:     {Outcome: Succeeded, Status: 200, BodyBytes: TailBytes},
+		TailBytes + 1: {Outcome: Succeeded, Status: 200, BodyBytes: TailBytes + 1, Truncated: true},
+		MaxBody:       {Outcome: Succeeded, Status: 200, BodyBytes: MaxBody, Truncated: true},
+		3 * MaxBody:   {Outcome: Succeeded, Status: 200, BodyBytes: 3 * MaxBody, Truncated: true, Cut: true},
 	} {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			s, c := serve(t, func(w http.ResponseWriter, _ *http.Request) {
-				body := strings.Repeat("x", min(size, MaxBody))
+				body := strings.Repeat("x", size)
 				if len(body) > 0 {
 					body = body[:len(body)-1] + "!"
 				}
-				_, _ = io.WriteString(w, body+strings.Repeat("y", max(0, size-MaxBody)))
+				_, _ = io.WriteString(w, body)
 			})
 			r := c.Do(t.Context(), Call{URL: s.URL})
 			tail := string(r.Tail)
@@ -139,8 +139,7 @@ func TestBodyIsBounded(t *testing.T) {
 	}
 }
 
-// An endless body neither fills memory nor holds the call up.
-func TestEndlessBody(t *testing.T) {
+func TestEndlessBodyTimesOut(t *testing.T) {
 	s, c := serve(t, func(w http.ResponseWriter, _ *http.Request) {
 		for {
 			if _, err := w.Write(make([]byte, 32<<10)); err != nil {
@@ -148,7 +147,7 @@ func TestEndlessBody(t *testing.T) {
 			}
 		}
 	})
-	if r := c.Do(t.Context(), Call{URL: s.URL, Timeout: time.Minute}); r.Outcome != Succeeded || r.BodyBytes != MaxBody {
+	if r := c.Do(t.Context(), Call{URL: s.URL, Timeout: 100 * time.Millisecond}); r.Outcome != Timeout {
 		t.Errorf("outcome %s, %d bytes, %s", r.Outcome, r.BodyBytes, r.Error)
 	}
 }
@@ -219,7 +218,7 @@ func TestNoAnswer(t *testing.T) {
 	for url, want := range map[string]string{
 		"http://" + closed:                     "connection refused",
 		"http://" + garbage.Addr().String():    "malformed HTTP",
-		plain.URL:                              "read the body: unexpected EOF",
+		plain.URL:                              "broke off after 5 bytes (unexpected EOF)",
 		self.URL:                               "certificate",
 		"http://user:hunter2@" + closed + "/x": "http://user:xxxxx@" + closed + "/x: ",
 	} {

@@ -21,7 +21,10 @@ func (r *Recorders) New(dir string, limit int64, secrets []string) *Recorder {
 }
 
 // Write appends text to standard output. A failure to store it is reported by Unstored and Finish.
-func (r *Recorder) Write(text string) { r.out.write(&r.out.out, []byte(text)) }
+func (r *Recorder) Write(text string) { r.WriteBytes([]byte(text)) }
+
+// WriteBytes is like Write. It does not keep p.
+func (r *Recorder) WriteBytes(p []byte) { r.out.write(&r.out.out, p) }
 
 // Unstored returns why some of the text could not be stored, or "" if all of it was.
 func (r *Recorder) Unstored() string {
