@@ -1,7 +1,18 @@
 package model
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
+)
+
+// urlencodeCall matches a call of urlencode without parsing HCL, which Apply must not do. A comment may precede the
+// parenthesis. A match within a string only makes a job wait for the end of an upgrade.
+var urlencodeCall = lazyregexp.New(`urlencode\s*(\(|#|//|/\*)`)
 
 func (s *JobSpec) usesURLEncoding() bool {
-	return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.HTTP != nil && len(t.HTTP.Query) > 0 })
+	encodes := func(e Expr) bool { return urlencodeCall().MatchString(e.Source) }
+	return slices.ContainsFunc(s.Tasks, func(t Task) bool {
+		return t.HTTP != nil && len(t.HTTP.Query) > 0 || slices.ContainsFunc(t.Exprs, encodes)
+	})
 }

@@ -22,7 +22,7 @@ const defaultCallTimeout = 5 * time.Minute
 // begins.
 func (e *Executor) startCall(ctx context.Context, ref model.AttemptRef, a *attempt, task *model.Task, shownURL string, confidential bool, expiry int64) {
 	call := httpcall.Call{
-		Method: task.HTTP.Method, URL: task.HTTP.URL, ShownURL: shownURL, Headers: task.HTTP.Headers, Body: []byte(task.HTTP.Body), Confidential: confidential,
+		Method: task.HTTP.Method, URL: expr.RequestURL(task.HTTP), ShownURL: shownURL, Headers: task.HTTP.Headers, Body: []byte(task.HTTP.Body), Confidential: confidential,
 		ExpectedStatus: task.HTTP.ExpectedStatus, Timeout: time.Duration(task.Timeout),
 	}
 	if call.Timeout == 0 {
@@ -50,11 +50,34 @@ func (e *Executor) startCall(ctx context.Context, ref model.AttemptRef, a *attem
 	})
 }
 
-// shownURL returns the URL of a call as errors show it, or "" if the URL contains no secret. A reference to a secret
-// stays a reference, and a secret that came through an output, an item or a parameter is masked.
+// useEncoded records the encoded form of a value that contains a secret. Masking would not recognize a secret of which
+// only some characters were encoded.
+func (sc *scope) useEncoded(value, encoded string) {
+	if mask.New(slices.Clone(sc.secrets)).Text(value) != value {
+		sc.use(encoded)
+	}
+}
+
+// shownURL returns the URL of a call as errors show it, or "" if neither its url nor its query contains a secret. It
+// omits the parameters of the query attribute.
 func (sc *scope) shownURL(task *model.Task) string {
-	set, hidden := mask.New(slices.Clone(sc.secrets)), task.HasSecretIn(task.HTTP.URL)
-	shown, err := model.ExpandText(task.HTTP.URL, func(name string) (string, error) {
+	set := mask.New(slices.Clone(sc.secrets))
+	shown, hidden := sc.shownText(task, task.HTTP.URL, set)
+	for _, text := range task.HTTP.Query {
+		_, hasSecret := sc.shownText(task, text, set)
+		hidden = hidden || hasSecret
+	}
+	if !hidden {
+		return ""
+	}
+	return shown
+}
+
+// shownText expands a text for an error, and reports whether it contains a secret. A reference to a secret stays a
+// reference, and a secret that came through an output, an item or a parameter is masked.
+func (sc *scope) shownText(task *model.Task, text string, set *mask.Set) (shown string, hidden bool) {
+	hidden = task.HasSecretIn(text)
+	shown, err := model.ExpandText(text, func(name string) (string, error) {
 		value, err := sc.evaluator.Reference(name, func(secret string) (string, error) { return "${" + secret + "}", nil })
 		if _, isSecret := model.SecretReference(name); isSecret {
 			return value, err
@@ -63,13 +86,10 @@ func (sc *scope) shownURL(task *model.Task) string {
 		hidden = hidden || masked != value
 		return masked, err
 	}, expr.MaxExpanded)
-	if !hidden {
-		return ""
-	}
 	if err != nil {
-		return task.HTTP.URL // as it is written, which gives nothing away
+		return text, hidden // as it is written, which gives nothing away
 	}
-	return shown
+	return shown, hidden
 }
 
 // endCall takes the answer of a call. One that was cut off because the agent

@@ -98,6 +98,7 @@ func TestPartsOfASecretInAURLAreMasked(t *testing.T) {
 	for _, c := range []struct{ url, secret string }{
 		{server.URL + "/?key=${secrets.tok}", "Zebra#Zulu"},
 		{server.URL + "/?key=${secrets.tok}", "Zebra&Zulu=Zinc+%5Aone"},
+		{server.URL + "/?key=${secrets.tok}", "Zebra#Zulu+Zinc/Zone"},
 		{server.URL + "/${secrets.tok}", "Zebra Zulu/Zinc?Zone"},
 		{"${secrets.tok}", strings.Replace(server.URL, "//", "//user:Zebra%21@", 1) + "/Zulu?key=Zinc"},
 	} {
@@ -174,4 +175,12 @@ func shownURL(t *testing.T, sc *scope, url string) string {
 		t.Fatal(err)
 	}
 	return sc.shownURL(task)
+}
+
+func TestSecretInAQueryIsNotShown(t *testing.T) {
+	sc := testScope()
+	task := &model.Task{HTTP: &model.HTTPCall{URL: "http://host/${run.id}", Query: map[string]string{"key": "${secrets.key}"}}}
+	if _, err := expandTask(task, sc); err != nil || sc.shownURL(task) != "http://host/R" {
+		t.Errorf("the URL is shown as %q: %v", sc.shownURL(task), err)
+	}
 }

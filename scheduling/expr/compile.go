@@ -115,6 +115,8 @@ type compiler struct {
 	nodes     int
 	reads     []string
 	err       error
+	// joins counts the parts that build a string from several others.
+	joins int
 }
 
 func (c *compiler) refuse(format string, args ...any) {
@@ -132,13 +134,14 @@ func (c *compiler) part(n hclsyntax.Expression, at position) (_ hclsyntax.Expres
 		c.err = errTooManyNodes
 	}
 	if c.err != nil || IsConstant(n) {
-		return &bounded{n, c.evaluator, true}, nil
+		return &bounded{Expression: n, evaluator: c.evaluator, constant: true}, nil
 	}
+	joins := c.joins
 	if structure, copies := c.structure(n, at); structure != nil {
-		return &bounded{structure, c.evaluator, false}, copies
+		return &bounded{Expression: structure, evaluator: c.evaluator, joins: c.joins > joins}, copies
 	}
 	computed, copies := c.computation(n, at)
-	computed = &bounded{computed, c.evaluator, false}
+	computed = &bounded{Expression: computed, evaluator: c.evaluator, joins: c.joins > joins}
 	if at.result && len(copies) > 0 {
 		computed = &recorded{computed, c.evaluator, sorted(copies)}
 	}
@@ -165,10 +168,11 @@ func (c *compiler) structure(n hclsyntax.Expression, at position) (_ hclsyntax.E
 	case *hclsyntax.ConditionalExpr:
 		condition := c.operand(n.Condition, cty.Bool)
 		branches, copies := c.parts([]hclsyntax.Expression{n.TrueResult, n.FalseResult}, at)
-		return &conditional{n, condition, branches[0], branches[1]}, copies
+		return &conditional{Expression: n, condition: condition, yes: branches[0], no: branches[1]}, copies
 	case *hclsyntax.TemplateWrapExpr:
 		return c.part(n.Wrapped, at)
 	case *hclsyntax.TemplateExpr:
+		c.joins++
 		n.Parts, copies = c.parts(n.Parts, at)
 		for i, part := range n.Parts {
 			n.Parts[i] = &formatted{Expression: part, evaluator: c.evaluator}
@@ -286,6 +290,9 @@ func (c *compiler) call(n *hclsyntax.FunctionCallExpr, at position) (_ hclsyntax
 	}
 	if c.err != nil {
 		return n, nil
+	}
+	if n.Name == "join" || n.Name == "replace" {
+		c.joins++
 	}
 	var searched *formatted
 	for i, arg := range n.Args {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
 	"github.com/zclconf/go-cty/cty/function"
@@ -64,6 +65,8 @@ type Scope struct {
 	Value func(name string) (string, error)
 	// Mask hides the secrets in a text that an error shows.
 	Mask func(text string) string
+	// Encoded, if set, is called for each value that was changed to fit into a URL, so that it can be masked in that form.
+	Encoded func(value, encoded string)
 }
 
 // Error is the failure of an expression. Another attempt would fail in the same way.
@@ -91,6 +94,7 @@ type Evaluator struct {
 
 // result is the value of an expression, with the texts that went into it.
 type result struct {
+	root   hclsyntax.Expression
 	value  cty.Value
 	pieces []model.Piece
 	inputs map[string]string
@@ -122,7 +126,7 @@ func (e *Evaluator) Expand() (_ *model.Task, err error) {
 
 // Text replaces the references in the text of a field.
 func (e *Evaluator) Text(field, text string) (string, error) {
-	out, err := model.ExpandText(text, func(name string) (string, error) { return e.Reference(name, e.scope.Value) }, e.left)
+	out, err := e.expandText(field, text)
 	if errors.Is(err, model.ErrTextTooLong) {
 		err = errTooLong
 	}
@@ -131,6 +135,13 @@ func (e *Evaluator) Text(field, text string) (string, error) {
 	}
 	e.left -= len(out)
 	return out, nil
+}
+
+func (e *Evaluator) expandText(field, text string) (string, error) {
+	if field == "url" {
+		return e.expandURL(text)
+	}
+	return model.ExpandText(text, func(name string) (string, error) { return e.Reference(name, e.scope.Value) }, e.left)
 }
 
 var errTooLong = fmt.Errorf("after its references are replaced, this value and the values before it exceed %d bytes", MaxExpanded)
@@ -149,21 +160,8 @@ func (e *Evaluator) Condition() (bool, error) {
 
 // Reference returns the text of a reference or an expression. secret supplies the secrets.
 func (e *Evaluator) Reference(name string, secret func(name string) (string, error)) (string, error) {
-	if _, isSecret := model.SecretReference(name); isSecret {
-		return secret(name)
-	}
-	if e.task.Expr(name) == nil {
-		return e.plain(name)
-	}
-	r, err := e.evaluate(name)
-	if err != nil {
-		return "", err
-	}
-	text, err := e.textOf(name, r.value)
-	if err != nil {
-		return "", err
-	}
-	return e.withSecrets(text, secret)
+	segments, err := e.segments(name, secret)
+	return joined(segments), err
 }
 
 // plain returns the text of a reference that is no expression.
@@ -286,6 +284,7 @@ func (e *Evaluator) evaluate(name string) (r *result, err error) {
 	if err != nil {
 		return nil, e.errorIn(name, err.Error())
 	}
+	e.current.root = p.root
 	var diags hcl.Diagnostics
 	if e.current.value, diags = p.root.Value(e.ctx); diags.HasErrors() {
 		return nil, e.errorIn(name, errorOf(diags).Error())

@@ -22,6 +22,10 @@ type bounded struct {
 	hclsyntax.Expression
 	evaluator *Evaluator
 	constant  bool
+	// joins is set if the part, or one within it, builds a string from several others.
+	joins bool
+	// value is set by the evaluation. Without loops, no part is evaluated twice.
+	value cty.Value
 }
 
 const maxCheckedNodes = 32
@@ -48,6 +52,7 @@ func (n *bounded) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	case checking && !n.constant:
 		return cty.UnknownVal(v.Type()), nil
 	}
+	n.value = v
 	return v, nil
 }
 
@@ -156,6 +161,8 @@ func asStrings(tuple cty.Value) (cty.Value, hcl.Diagnostics) {
 type conditional struct {
 	hclsyntax.Expression
 	condition, yes, no hclsyntax.Expression
+	// chosen is the branch that was evaluated.
+	chosen hclsyntax.Expression
 }
 
 func (n *conditional) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
@@ -163,10 +170,12 @@ func (n *conditional) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	switch {
 	case diags.HasErrors():
 		return cty.DynamicVal, diags
-	case condition.IsKnown() && condition.True():
-		return n.yes.Value(ctx)
 	case condition.IsKnown():
-		return n.no.Value(ctx)
+		n.chosen = n.no
+		if condition.True() {
+			n.chosen = n.yes
+		}
+		return n.chosen.Value(ctx)
 	}
 	yes, diags := n.yes.Value(ctx)
 	no, more := n.no.Value(ctx)

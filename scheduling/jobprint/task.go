@@ -45,6 +45,7 @@ func (p *printer) work(t *model.Task, refs syntax) {
 	if call := t.HTTP; call != nil {
 		p.Text("method", call.Method)
 		p.template("url", call.URL, refs)
+		p.table("query", call.Query, refs)
 		p.table("headers", call.Headers, refs)
 		p.template("body", call.Body, refs)
 		p.List("expected_status", call.ExpectedStatus)

@@ -20,7 +20,7 @@ var taskSchema = &hcl.BodySchema{
 		{Name: "user"}, {Name: "umask"}, {Name: "isolation"}, {Name: "no_new_privs"}, {Name: "private_tmp"}, {Name: "cpu"}, {Name: "memory"}, {Name: "pids"},
 		{Name: "image"}, {Name: "container_user"}, {Name: "volumes"}, {Name: "network"}, {Name: "pull"},
 		{Name: "placement"}, {Name: "copy_output"}, {Name: "idle_timeout"}, {Name: "on_idle"},
-		{Name: "method"}, {Name: "url"}, {Name: "headers"}, {Name: "body"}, {Name: "expected_status"},
+		{Name: "method"}, {Name: "url"}, {Name: "query"}, {Name: "headers"}, {Name: "body"}, {Name: "expected_status"},
 		{Name: "when"}, {Name: "shell"}, {Name: "workspace"}, {Name: "job"}, {Name: "params"}, {Name: "task"}, {Name: "time"}, {Name: "message"},
 		{Name: "app"}, {Name: "handler"}, {Name: "routing"},
 	},
@@ -156,7 +156,7 @@ func (f *taskBlock) memory() int64 {
 }
 
 // callAttributes are those of the http driver.
-var callAttributes = []string{"method", "url", "headers", "body", "expected_status"}
+var callAttributes = []string{"method", "url", "query", "headers", "body", "expected_status"}
 
 // call reads the request of the http driver; nil without any of its attributes.
 func (f *taskBlock) call() *model.HTTPCall {
@@ -166,6 +166,7 @@ func (f *taskBlock) call() *model.HTTPCall {
 	return &model.HTTPCall{
 		Method:         f.text("method"),
 		URL:            f.text("url"),
+		Query:          f.table("query"),
 		Headers:        f.table("headers"),
 		Body:           f.text("body"),
 		ExpectedStatus: f.textOrTexts("expected_status"),

@@ -7,6 +7,8 @@ import (
 	"net/url"
 	"strings"
 	"time"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // ErrInvalid means that a call cannot be made as written.
@@ -83,10 +85,16 @@ func withoutURL(err error) error {
 	return err
 }
 
+var notInPath = lazyregexp.New(`[^\w.~!$&'()*+,;=:@/%\[\]-]+`)
+
 func (c Call) request() (*http.Request, error) {
 	r, err := http.NewRequest(strings.ToUpper(c.Method), c.URL, strings.NewReader(string(c.Body)))
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrInvalid, err)
+	}
+	// If a path has a character that needs encoding, package url encodes the decoded path, in which %2F is a slash.
+	if strings.Contains(r.URL.RawPath, "%") {
+		r.URL.RawPath = notInPath().ReplaceAllStringFunc(r.URL.RawPath, url.PathEscape)
 	}
 	for name, value := range c.Headers {
 		if strings.ContainsAny(name, " \t\r\n:") || name == "" || strings.ContainsAny(value, "\r\n\x00") {

@@ -314,3 +314,10 @@ func FuzzCall(f *testing.F) {
 		}
 	})
 }
+
+func TestEncodedSlashStaysEncoded(t *testing.T) {
+	s, c := serve(t, func(w http.ResponseWriter, r *http.Request) { _, _ = io.WriteString(w, r.RequestURI) })
+	if r := c.Do(t.Context(), Call{URL: s.URL + "/é x/a%2Fb"}); string(r.Body) != "/%C3%A9%20x/a%2Fb" {
+		t.Errorf("the server got %s: %s", r.Body, r.Error)
+	}
+}

@@ -170,3 +170,11 @@ job "measured" {
   }
   task "main" { command = "/bin/true" }
 }
+
+job "search" {
+  task "t" {
+    driver = "http"
+    url    = "https://example.com/${urlencode(run.job)}"
+    query  = { "team[]" = "R&D", limit = 10 }
+  }
+}
