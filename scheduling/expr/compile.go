@@ -308,6 +308,9 @@ func (c *compiler) call(n *hclsyntax.FunctionCallExpr, at position) (_ hclsyntax
 			copies = append(copies, more...)
 		}
 	}
+	if n.Name == "contains" && len(n.Args) == 2 {
+		return &search{n}, copies
+	}
 	return n, copies
 }
 

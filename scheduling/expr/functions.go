@@ -45,7 +45,7 @@ var builtins = map[string]builtin{
 
 	"concat": copying(concatFunc), "contains": {function: stdlib.ContainsFunc}, "distinct": copying(distinctFunc),
 	"element": {function: stdlib.ElementFunc, copies: 1}, "flatten": copying(stdlib.FlattenFunc), "keys": copying(stdlib.KeysFunc),
-	"length": {function: lengthFunc}, "lookup": copying(stdlib.LookupFunc), "merge": copying(stdlib.MergeFunc),
+	"length": {function: lengthFunc}, "lookup": copying(lookupFunc), "merge": copying(stdlib.MergeFunc),
 	"reverse": copying(stdlib.ReverseListFunc), "slice": {function: stdlib.SliceFunc, copies: 1}, "sort": copying(stdlib.SortFunc),
 	"values": copying(stdlib.ValuesFunc), "zipmap": copying(stdlib.ZipmapFunc),
 

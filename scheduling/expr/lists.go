@@ -76,6 +76,37 @@ func coalesce(args []cty.Value) (cty.Value, error) {
 	return cty.NilVal, errors.New("all arguments are null or empty")
 }
 
+// lookupFunc also accepts null as the default.
+var lookupFunc = function.New(&function.Spec{
+	Params: append(stdlib.LookupFunc.Params()[:2], function.Parameter{Name: "default", Type: cty.DynamicPseudoType, AllowNull: true, AllowDynamicType: true}),
+	Type: func(args []cty.Value) (cty.Type, error) {
+		v, err := Lookup(args[0], args[1], args[2])
+		return v.Type(), err
+	},
+	Impl: func(args []cty.Value, _ cty.Type) (cty.Value, error) { return Lookup(args[0], args[1], args[2]) },
+})
+
+// Lookup computes the function lookup in a time that does not depend on the size of the map. key must be a string, and
+// only the default may be null.
+func Lookup(table, key, fallback cty.Value) (_ cty.Value, err error) {
+	switch t := table.Type(); {
+	case t.IsMapType():
+		if fallback, err = convert.Convert(fallback, t.ElementType()); err != nil {
+			return cty.DynamicVal, function.NewArgErrorf(2, "the default value must have the same type as the map elements")
+		}
+		if has := table.HasIndex(key); !has.IsKnown() || has.True() {
+			return table.Index(key), nil
+		}
+	case !t.IsObjectType():
+		return cty.DynamicVal, function.NewArgErrorf(0, "a map is needed, and this is %s", TypeName(table))
+	case !key.IsKnown():
+		return cty.DynamicVal, nil
+	case t.HasAttribute(key.AsString()):
+		return table.GetAttr(key.AsString()), nil
+	}
+	return fallback, nil
+}
+
 // lengthFunc counts the characters of a text or the elements of anything else.
 var lengthFunc = function.New(&function.Spec{
 	Params: []function.Parameter{{Name: "value", Type: cty.DynamicPseudoType}},

@@ -219,10 +219,11 @@ func (n *binary) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	if diags.HasErrors() {
 		return right, diags
 	}
-	compares := n.Op == hclsyntax.OpEqual || n.Op == hclsyntax.OpNotEqual
-	if a, b := left.Type(), right.Type(); compares && a.IsPrimitiveType() && b.IsPrimitiveType() && a != b && !left.IsNull() && !right.IsNull() {
-		return failure("This compares %s with %s, which are never equal. Convert one side with tostring, tonumber or tobool, or declare the type of the param.",
-			TypeName(left), TypeName(right))
+	if n.Op == hclsyntax.OpEqual || n.Op == hclsyntax.OpNotEqual {
+		if neverEqual(left, right, n.evaluator.checking) {
+			return failure("This compares %s with %s, which are never equal. %s", TypeName(left), TypeName(right), convertOneSide)
+		}
+		left, right = asLiteral(left), asLiteral(right)
 	}
 	if a, b := sizeOf(left), sizeOf(right); a.Fractions > 0 && b.Fractions > 0 {
 		if n.evaluator.checking {
