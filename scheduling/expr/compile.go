@@ -117,6 +117,8 @@ type compiler struct {
 	err       error
 	// joins counts the parts that build a string from several others.
 	joins int
+	// operands counts the operands that enclose the current part.
+	operands int
 }
 
 func (c *compiler) refuse(format string, args ...any) {
@@ -134,7 +136,7 @@ func (c *compiler) part(n hclsyntax.Expression, at position) (_ hclsyntax.Expres
 		c.err = errTooManyNodes
 	}
 	if c.err != nil || IsConstant(n) {
-		return &bounded{Expression: n, evaluator: c.evaluator, constant: true}, nil
+		return &bounded{Expression: n, evaluator: c.evaluator, constant: true, operand: c.operands > 0}, nil
 	}
 	joins := c.joins
 	if structure, copies := c.structure(n, at); structure != nil {
@@ -158,7 +160,9 @@ func (c *compiler) parts(nodes []hclsyntax.Expression, at position) (compiled []
 
 // operand compiles a part whose text cannot reach the result.
 func (c *compiler) operand(n hclsyntax.Expression, want cty.Type) *converted {
+	c.operands++
 	compiled, _ := c.part(n, position{})
+	c.operands--
 	return &converted{Expression: compiled, want: want}
 }
 
@@ -310,6 +314,9 @@ func (c *compiler) call(n *hclsyntax.FunctionCallExpr, at position) (_ hclsyntax
 	}
 	if n.Name == "contains" && len(n.Args) == 2 {
 		return &search{n}, copies
+	}
+	if len(n.Args) == 1 && (n.Name == "jsondecode" || rewriters[n.Name] != nil) {
+		return &exactCall{n, c.evaluator}, copies
 	}
 	return n, copies
 }

@@ -94,10 +94,11 @@ type Evaluator struct {
 
 // result is the value of an expression, with the texts that went into it.
 type result struct {
-	root   hclsyntax.Expression
-	value  cty.Value
-	pieces []model.Piece
-	inputs map[string]string
+	root      hclsyntax.Expression
+	value     cty.Value
+	pieces    []model.Piece
+	inputs    map[string]string
+	spellings spellings
 }
 
 // NewEvaluator returns an evaluator for a task.
@@ -216,14 +217,15 @@ func (e *Evaluator) appendValue(args []string, name string, v cty.Value) (_ []st
 		}
 		return args, err
 	}
-	text, err := e.textOf(name, v)
+	text, err := e.textOf(name, v, false)
 	if e.left -= len(text) + 1; err == nil && e.left < 0 {
 		err = e.errorIn(name, "The arguments are too long.")
 	}
 	return append(args, text), err
 }
 
-func (e *Evaluator) textOf(name string, v cty.Value) (_ string, err error) {
+// textOf converts a part of an expression's result to text. constant is set if the author wrote that part.
+func (e *Evaluator) textOf(name string, v cty.Value, constant bool) (_ string, err error) {
 	defer e.catch(name, &err)
 	if v.IsNull() || !v.Type().IsPrimitiveType() {
 		return "", e.errorIn(name, notText(v))
@@ -235,7 +237,14 @@ func (e *Evaluator) textOf(name string, v cty.Value) (_ string, err error) {
 	if err != nil {
 		return "", e.errorIn(name, err.Error())
 	}
-	return text.AsString(), nil
+	if constant {
+		return text.AsString(), nil
+	}
+	original, exact := e.results[name].spellings.restore(text.AsString(), &e.work)
+	if !exact {
+		return "", e.errorIn(name, inexact)
+	}
+	return original, nil
 }
 
 // afford charges work to the budget, and reports whether the budget allows it.
@@ -310,6 +319,7 @@ func (e *Evaluator) valueOf(name string) (cty.Value, error) {
 		if e.token == "" {
 			e.token = "\x00" + rand.Text() + "\x00"
 		}
+		e.current.spellings.addValue(e.token + name + e.token)
 		return cty.StringVal(e.token + name + e.token), nil
 	}
 	text, err := e.plain(name)
@@ -317,6 +327,7 @@ func (e *Evaluator) valueOf(name string) (cty.Value, error) {
 		return cty.NilVal, err
 	}
 	e.current.inputs[name] = text
+	e.current.spellings.addValue(text)
 	v, err := convert.Convert(cty.StringVal(text), want)
 	if err != nil {
 		return cty.NilVal, fmt.Errorf("the value of %s is not a %s", name, want.FriendlyName())
@@ -346,7 +357,8 @@ func (e *Evaluator) record(v cty.Value, from []string) {
 	switch {
 	case !v.IsKnown() || v.IsNull():
 	case v.Type() == cty.String:
-		e.current.pieces = append(e.current.pieces, model.Piece{Text: v.AsString(), From: from})
+		text, _ := e.current.spellings.restore(v.AsString(), &e.work) // textOf refuses a result that is not exact
+		e.current.pieces = append(e.current.pieces, model.Piece{Text: text, From: from})
 	case IsList(v):
 		for _, element := range v.AsValueSlice() {
 			e.record(element, from)

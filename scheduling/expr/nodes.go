@@ -22,6 +22,8 @@ type bounded struct {
 	hclsyntax.Expression
 	evaluator *Evaluator
 	constant  bool
+	// operand is set for a constant whose text cannot reach the result.
+	operand bool
 	// joins is set if the part, or one within it, builds a string from several others.
 	joins bool
 	// value is set by the evaluation. Without loops, no part is evaluated twice.
@@ -51,6 +53,9 @@ func (n *bounded) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 		return cty.DynamicVal, nil
 	case checking && !n.constant:
 		return cty.UnknownVal(v.Type()), nil
+	}
+	if n.constant && !n.operand {
+		n.evaluator.current.spellings.addConstant(v)
 	}
 	n.value = v
 	return v, nil

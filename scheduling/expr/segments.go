@@ -46,7 +46,7 @@ func (e *Evaluator) segments(name string, secret func(name string) (string, erro
 		if !part.constant {
 			s.reference = name
 		}
-		if s.text, err = e.textOf(name, part.value); err != nil {
+		if s.text, err = e.textOf(name, part.value, part.constant); err != nil {
 			return nil, err
 		}
 		if s.text, err = e.withSecrets(s.text, secret); err != nil {
