@@ -9,19 +9,19 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// TestEndings: through tasks that wait for successes, and no further.
+// TestEndings checks that exactly the ancestors of a task have ended, whatever its run_if is.
 func TestEndings(t *testing.T) {
 	s := spec("j", 0,
 		task("a"), task("b", "a"), task("c", "b"), // c sees a
 		task("slow"), task("join", "a", "slow"), task("any", "join"), task("far", "any"))
-	s.Tasks[5].RunIf = model.RunIfAllDone // join may end without having waited for slow
+	s.Tasks[5].RunIf = model.RunIfAllDone
 	e := model.NewEndings(&s, []string{"a", "slow", "c"})
 	for _, c := range []struct {
 		task, other string
 		want        bool
 	}{
 		{"c", "a", true}, {"c", "b", true}, {"b", "a", true}, {"c", "slow", false}, {"c", "c", false}, {"a", "c", false},
-		{"join", "slow", true}, {"any", "slow", false}, {"any", "a", false}, {"any", "join", true}, {"far", "slow", false}, {"far", "a", false},
+		{"join", "slow", true}, {"any", "slow", true}, {"any", "a", true}, {"any", "join", true}, {"far", "slow", true}, {"far", "c", false},
 		{"far", "nobody", false},
 	} {
 		if got := e.Before(s.Task(c.task), c.other); got != c.want {

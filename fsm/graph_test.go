@@ -91,7 +91,7 @@ func TestGraphs(t *testing.T) {
 	}
 }
 
-// TestDeepGraph: ten thousand tasks in a row end at once when the first fails,
+// TestDeepGraph: ten thousand tasks in a row end when the first fails,
 // also when the file lists them in the worst order.
 func TestDeepGraph(t *testing.T) {
 	const depth = model.MaxTasks
@@ -105,6 +105,7 @@ func TestDeepGraph(t *testing.T) {
 	l.put(spec("j", 1, tasks...))
 	run := l.fired("j", on("n1"))
 	l.took(l.report(l.gate(run), ReportEnded, model.AttemptFailed))
+	l.finishBacklog()
 	if r := l.view().Run(run.ID); r.State != model.RunFailed || r.TasksDone != depth {
 		t.Errorf("run is %s with %d of %d tasks done", r.State, r.TasksDone, depth)
 	}

@@ -168,6 +168,7 @@ func TestOpenerOfACallRunsOnAServerWithoutJobs(t *testing.T) {
 	main.When = "false"
 	l.put(spec("a", 0, main))
 	l.took(l.start("a", "r"))
+	l.took(l.decideWait("r", "main", WaitSkip))
 	l.took(l.arm(l.view().Shard("r", "main", 0), "n1"))
 }
 

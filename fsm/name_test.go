@@ -69,16 +69,18 @@ func TestNamesByFormat(t *testing.T) {
 func TestWideNamesNeedTheirFormat(t *testing.T) {
 	wide := "数据"
 	for what, change := range map[string]func(*model.JobSpec){
-		"":           func(*model.JobSpec) {},
-		"namespace":  func(s *model.JobSpec) { s.Namespace = wide },
-		"name":       func(s *model.JobSpec) { s.Name = wide },
-		"region":     func(s *model.JobSpec) { s.Region = wide },
-		"after":      func(s *model.JobSpec) { s.After = []string{wide} },
-		"param":      func(s *model.JobSpec) { s.Params = []model.Param{{Name: wide}} },
-		"task":       func(s *model.JobSpec) { s.Tasks[0].Name = wide },
-		"pool":       func(s *model.JobSpec) { s.Tasks[0].Pools = []model.PoolUse{{Name: wide, Weight: 1}} },
-		"items_from": func(s *model.JobSpec) { s.Tasks[0].Shards = &model.Shards{ItemsFrom: wide} },
-		"reference":  func(s *model.JobSpec) { s.Tasks[0].Args = []string{"${node.labels." + wide + "}"} },
+		"":          func(*model.JobSpec) {},
+		"namespace": func(s *model.JobSpec) { s.Namespace = wide },
+		"name":      func(s *model.JobSpec) { s.Name = wide },
+		"region":    func(s *model.JobSpec) { s.Region = wide },
+		"after":     func(s *model.JobSpec) { s.After = []string{wide} },
+		"param":     func(s *model.JobSpec) { s.Params = []model.Param{{Name: wide}} },
+		"task":      func(s *model.JobSpec) { s.Tasks[0].Name = wide },
+		"pool":      func(s *model.JobSpec) { s.Tasks[0].Pools = []model.PoolUse{{Name: wide, Weight: 1}} },
+		"items_from": func(s *model.JobSpec) {
+			s.Tasks[0].Shards, s.Tasks[0].DependsOn = &model.Shards{ItemsFrom: wide}, []string{wide}
+		},
+		"reference": func(s *model.JobSpec) { s.Tasks[0].Args = []string{"${node.labels." + wide + "}"} },
 	} {
 		s := spec("j", 0, task("t"))
 		change(&s)

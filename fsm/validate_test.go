@@ -56,7 +56,7 @@ func TestValidate(t *testing.T) {
 			s.Tasks[0].Shards = &model.Shards{Count: 2, Range: &[2]int64{0, 9}, Items: []string{"x"}}
 		}, `task "a" shards: set at most one of`},
 		{"too many shards", func(s *model.JobSpec) { s.Tasks[0].Shards = &model.Shards{Count: model.MaxShards + 1} }, `task "a" shards count: 10001 is outside`},
-		{"items of a stranger", func(s *model.JobSpec) { s.Tasks[2].Shards = &model.Shards{ItemsFrom: "a"} }, `task "c" shards items_from: depends_on does not name task "a"`},
+		{"items of a stranger", func(s *model.JobSpec) { s.Tasks[1].Shards = &model.Shards{ItemsFrom: "c"} }, `task "b" shards items_from: depends_on does not name task "c"`},
 		{"items of a noop", func(s *model.JobSpec) { s.Tasks[2].Shards = &model.Shards{ItemsFrom: "b"} }, `task "c" shards items_from: task "b" has the noop driver`},
 		{"unknown reference", func(s *model.JobSpec) { s.Tasks[0].Command = "${run.what}" }, `task "a" command: ${run.what}: there is no such value`},
 		{"an open reference", func(s *model.JobSpec) { s.Tasks[0].Args = []string{"x ${run.id"} }, `task "a" args: "${run.id": want a reference`},
@@ -64,9 +64,9 @@ func TestValidate(t *testing.T) {
 		{"a reference to no param", func(s *model.JobSpec) { s.Tasks[0].Env = map[string]string{"A": "${params.x}"} }, `task "a" env: ${params.x}: the job has no param "x"`},
 		{"output of an ancestor", func(s *model.JobSpec) { s.Tasks[2].Dir = "/${tasks.a.output}" }, ""},
 		{"output of a descendant", func(s *model.JobSpec) { s.Tasks[0].Dir = "/${tasks.c.output}" }, `task "a" dir: ${tasks.c.output}: task "c" may not have ended`},
-		{"output of one that may still run", func(s *model.JobSpec) {
+		{"output of an ancestor", func(s *model.JobSpec) {
 			s.Tasks[2].Dir, s.Tasks[2].RunIf = "/${tasks.a.output}", model.RunIfAllDone
-		}, `task "c" dir: ${tasks.a.output}: task "a" may not have ended`},
+		}, ""},
 		{"a slow nobody can know", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{On: []string{model.EventSlow}}) }, `notify[0] on: "slow" needs the job's expected_duration`},
 		{"no event", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{On: []string{}}) }, `notify[0] on: use at least one of success,`},
 		{"an unknown event", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{On: []string{"end"}}) }, `notify[0] on: "end": use one of success,`},

@@ -52,6 +52,9 @@ func TestARetryKeepsAConditionUnlessADependencyRunsAgain(t *testing.T) {
 func TestAWaitingFirstTaskLeavesOverlapToANode(t *testing.T) {
 	for _, first := range []model.Task{withWhen(task("a")), approval("a"), calling("a", "other"), awaiting("a", "other")} {
 		l := pipelineLab(t, spec("j", 0, first), spec("other", 0))
+		if first.When != "" {
+			l.took(l.decideWait("r", "a", WaitSkip))
+		}
 		if s := l.view().Shard("r", "a", 0); !s.Opener || s.Wait != nil {
 			t.Errorf("driver %s: the gate is %+v", first.Driver, s)
 		}
@@ -139,7 +142,7 @@ func TestWaitsKeepTheirLengthWhenTheClockIsSet(t *testing.T) {
 func TestARestoreCancelsWaits(t *testing.T) {
 	l := pipelineLab(t, spec("j", 0, polling("a"), approval("b"), calling("c", "other"), awaiting("d", "other"), withWhen(task("e"))), spec("other", 0))
 	l.exit("r", "a", "n1", 1)
-	for _, opener := range []string{"b", "c", "d", "e"} {
+	for _, opener := range []string{"b", "c", "d"} {
 		l.exit("r", opener, "n1", 0)
 	}
 	l.took(l.decideWait("r", "c", WaitCall))

@@ -38,7 +38,7 @@ var (
 	// manySeeds are tests that check more random states without -short.
 	manySeeds = []string{
 		"TestFeaturesInCombination", "TestLateResultsInChangingGraphs", "TestRandomLogsWithBacklog", "TestFaultsAtRandom",
-		"TestTriggersAtRandom", "TestASliceDecidesLikeTheFullStore",
+		"TestTriggersAtRandom", "TestGraphsMatchTheManualInEveryOrder", "TestASliceDecidesLikeTheFullStore",
 	}
 	// manyAlerts are tests of the notifier whose full size is too slow for the race detector.
 	manyAlerts = []string{
