@@ -1,6 +1,8 @@
 package notifier
 
 import (
+	"slices"
+
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -10,12 +12,58 @@ func (n *Notifier) shown(spec *model.ReceiverSpec, items []*model.Notification) 
 	shown := make([]*model.Notification, len(items))
 	v := n.cfg.Store.Read()
 	for i, item := range items {
-		// Without its version, the secrets of a job are not known.
-		if shown[i] = n.masked(item); spec.NoOutput || v.Version(item.JobKey(), item.Version) == nil {
+		version := v.Version(item.JobKey(), item.Version)
+		shown[i] = n.masked(item)
+		if spec.NoOutput || version == nil { // without its version, the secrets of a job are not known
 			shown[i].Tail = nil
+		}
+		if spec.NoOutput {
+			omitQuotedOutput(&shown[i].Event, version)
 		}
 	}
 	return shown
+}
+
+// omittedText replaces a message that may quote output.
+const omittedText = "the details may quote output, so no_output omits them"
+
+// omitQuotedOutput replaces the texts of an event that may quote the output of a task. version may be nil.
+func omitQuotedOutput(e *model.Event, version *model.JobVersion) {
+	if e.EventAttempt == nil {
+		return
+	}
+	quotes := version == nil || mayQuoteOutput(version.Task(e.Task), e.Trigger)
+	switch {
+	case quotes && (e.Error != "" || e.Name == model.EventApproval):
+		e.EventAttempt = new(*e.EventAttempt)
+		e.Reason, e.Cause, e.Error = omittedText, "", ""
+	case e.Name == model.EventFailure && quotesCleanup(e, version):
+		e.Reason = omittedText
+	case quotes:
+		e.Cause = "" // it may name a shard by its item
+	}
+}
+
+// quotesCleanup reports whether the reason of a failed run may be that of a cleanup task which quotes output.
+func quotesCleanup(e *model.Event, version *model.JobVersion) bool {
+	if e.Reason == (&model.Attempt{ExitResult: e.ExitResult, Error: e.Error}).Failure() {
+		return false
+	}
+	return version == nil || slices.ContainsFunc(version.Spec().Tasks, func(t model.Task) bool { return t.RunIfStopped && mayQuoteOutput(&t, e.Trigger) })
+}
+
+// mayQuoteOutput reports whether the errors of a task can contain output: the message of a handler, the failure of
+// another job, or a value that the task has received from another task. t may be nil.
+func mayQuoteOutput(t *model.Task, trigger string) bool {
+	if t == nil || t.Handler != nil || t.Other != nil || t.Shards != nil && t.Shards.ItemsFrom != "" {
+		return true
+	}
+	paramsFromOutput := trigger == model.TriggerJob || trigger == model.TriggerNotify
+	return slices.ContainsFunc(t.References(), func(name string) bool {
+		_, isOutput := model.TaskReference(name)
+		_, isParam := model.ParamReference(name)
+		return isOutput || isParam && paramsFromOutput
+	})
 }
 
 // masked returns a copy of a notification in which the current secrets of its job are masked. The node that ran the
