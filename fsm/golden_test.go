@@ -237,19 +237,19 @@ var movedFields = map[reflect.Type]map[string]string{
 // youngerFields are those that their type has got since its golden files were written, which
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
-	reflect.TypeFor[model.Task]():    {"NoNewPrivs", "NoOutputCopy", "PrivateTmp", "Container", "RunIfStopped", "Exprs", "When", "Poll", "ExitCodes", "Shell", "Files", "NoWorkspace", "IdleTimeout", "OnIdle", "Other", "Message", "Handler"},
+	reflect.TypeFor[model.Task]():    {"NoNewPrivs", "NoOutputCopy", "PrivateTmp", "Container", "RunIfStopped", "Exprs", "When", "Poll", "ExitCodes", "Shell", "Files", "NoWorkspace", "IdleTimeout", "OnIdle", "Other", "Message", "Handler", "Sensitive"},
 	reflect.TypeFor[model.Node]():    {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker", "Enrollment", "NoJobs"},
 	reflect.TypeFor[RestoreBackup](): {"Pin"},
 	reflect.TypeFor[model.Fire]():    {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
 	reflect.TypeFor[model.Run](): {
 		"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup", "CleanupCheck", "CleanupIdle", "Series", "RepeatedBy", "Masked",
-		"ParamsTrusted", "ParamsGiven", "TimeOffset", "WakeAt", "Caller", "Workspace", "RemovedAttempts", "Premature",
+		"ParamsTrusted", "ParamsGiven", "TimeOffset", "WakeAt", "Caller", "Workspace", "RemovedAttempts", "Premature", "Renewed", "Moved",
 	},
 	reflect.TypeFor[model.Job]():          {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt", "NamedPauseBy", "NamedPauseAt"},
 	reflect.TypeFor[model.JobStats]():     {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use", "FailedFor", "TimesDue", "DueSince", "LastTook", "Stall", "UsualTook", "Averaged", "Turns"},
 	reflect.TypeFor[model.History]():      {"Outcomes"},
 	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks"},
-	reflect.TypeFor[FireDecision]():       {"Cause", "Jitter", "Local", "Move"},
+	reflect.TypeFor[FireDecision]():       {"Cause", "Jitter", "Local", "Move", "Moved"},
 	reflect.TypeFor[model.Cursor]():       {"Local"},
 	reflect.TypeFor[Report]():             {"NoRoom", "Fault", "Elsewhere", "Used", "Masked", "Final", "Executor", "Generation"},
 	reflect.TypeFor[model.Placing]():      {"Strategy"},
@@ -267,7 +267,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Shards]():       {"NoItems", "ItemsFormat", "Names", "AbsentNodes", "PerExecutor"},
 	reflect.TypeFor[model.Shard]():        {"Label", "Deferred", "FailedStarts", "Offered", "Wait", "PollUntil", "Opener", "InWorkspace", "App", "Executor"},
 	reflect.TypeFor[model.Attempt]():      {"Awaited", "Void", "Late", "ReplacedUpTo", "WasIdle", "Call"},
-	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "MaxParallel", "Deferred", "Masked", "Decided", "Placeholder", "UpdateChild", "LessTrusted", "Child", "Approval", "IdleAlerted", "Executors"},
+	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "MaxParallel", "Deferred", "Masked", "Decided", "Placeholder", "UpdateChild", "LessTrusted", "Child", "Approval", "IdleAlerted", "Executors", "Relays", "ResultRelays"},
 	reflect.TypeFor[model.Notify]():       {"Task", "Job", "Params", "ParamsFrom"},
 	reflect.TypeFor[model.Autoscale]():    {"Hours", "MaxPerHour", "JoinWithin", "WorkerTokens"},
 	reflect.TypeFor[Cut]():                {"LeftOut"},
@@ -277,8 +277,8 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Message]():            {"Refused", "Split", "Rejoin"},
 	reflect.TypeFor[Follow]():             {"Days"},
 
-	reflect.TypeFor[BackfillTime]():          {"Jitter"},
-	reflect.TypeFor[model.Backfill]():        {"Jitter", "Given", "HadParams"},
+	reflect.TypeFor[BackfillTime]():          {"Jitter", "Moved"},
+	reflect.TypeFor[model.Backfill]():        {"Jitter", "Given", "HadParams", "Moved"},
 	reflect.TypeFor[QueueBackfills]():        {"Failed", "Given"},
 	reflect.TypeFor[model.JobStart]():        {"Secrets"},
 	reflect.TypeFor[model.OfferedResult]():   {"Masked"},
@@ -290,6 +290,9 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Reads]():           {"Bodies"},
 	reflect.TypeFor[model.Cause]():           {"App"},
 	reflect.TypeFor[model.ApplyDeclared]():   {"Apps"},
+	reflect.TypeFor[model.HTTPCall]():        {"Query"},
+	reflect.TypeFor[model.Param]():           {"FreeText"},
+	reflect.TypeFor[WaitDecision]():          {"Gate"},
 }
 
 // TestYoungerFields pins the bytes of a value that has nothing but one such field.

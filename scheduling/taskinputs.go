@@ -51,7 +51,9 @@ func (in *taskInputs) output(name string) (string, error) {
 	return in.view.Output(in.scope.Run.ID, task)
 }
 
-func (in *taskInputs) secretSet() *mask.Set { return mask.New(slices.Clone(in.secrets)) }
+func (in *taskInputs) secretSet() *mask.Set {
+	return mask.New(slices.Concat(in.secrets, in.DerivedSecrets(in.secrets)))
+}
 
 func (in *taskInputs) mask(text string) string { return in.secretSet().Message(text) }
 

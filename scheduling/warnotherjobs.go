@@ -50,7 +50,7 @@ func (w *warnings) ofCalledZone(caller *model.JobSpec, task *model.Task, called 
 	if own, ok := called.Zone(); !ok || own != "" || cmp.Or(zone, "UTC") == "UTC" {
 		return
 	}
-	if slices.ContainsFunc(called.Tasks, func(t model.Task) bool { return slices.Contains(t.References(), model.RunTimeReference) }) {
+	if slices.ContainsFunc(called.Tasks, func(t model.Task) bool { return slices.ContainsFunc(t.References(), model.IsTimeReference) }) {
 		w.addf("job %s, task %q: the called job %s reads run.time in UTC, so its dates can differ from those in %s: set its timezone",
 			caller.Key(), task.Name, called.Name, zone)
 	}

@@ -21,7 +21,7 @@ type JobStart struct {
 	Secrets []string `codec:"se,omitempty"`
 }
 
-// MaxStartBytes is the maximum total size of the values of a JobStart.
+// MaxStartBytes is the maximum total size of the values of a JobStart without [FeatureLongParams].
 const MaxStartBytes = 16 << 10
 
 // isCallback reports whether the block is of a task, or starts a job: FleetFormat brings those.

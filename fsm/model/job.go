@@ -363,6 +363,8 @@ type Task struct {
 	Other *OtherJob `codec:"oj,omitempty" json:"other,omitempty"`
 	// Message is the text that the approval driver shows to the person who decides.
 	Message string `codec:"ms,omitempty" json:"message,omitempty"`
+	// Sensitive hides the output of the task, and masks it and the values derived from it in the tasks that read it.
+	Sensitive bool `codec:"sn,omitempty" json:"sensitive,omitempty"`
 }
 
 // Retry determines how often a failed shard is tried, and how long to wait between attempts.

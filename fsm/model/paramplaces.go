@@ -126,7 +126,7 @@ func spansOf(text string) iter.Seq[Span] {
 
 // sendsSecret reports whether the request of an http task may contain a secret.
 func (t *Task) sendsSecret() bool {
-	texts := append(slices.Sorted(maps.Values(t.HTTP.Headers)), t.HTTP.URL, t.HTTP.Body)
+	texts := slices.Concat(slices.Sorted(maps.Values(t.HTTP.Headers)), slices.Sorted(maps.Values(t.HTTP.Query)), []string{t.HTTP.URL, t.HTTP.Body})
 	return slices.ContainsFunc(texts, t.HasSecretIn)
 }
 

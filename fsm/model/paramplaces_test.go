@@ -68,6 +68,10 @@ var usesByAttribute = map[string][]use{
 		{request(HTTPCall{URL: "https://api/", Headers: map[string]string{"Host": param, "Key": secret}}), "mine.example", ""},
 		{request(HTTPCall{URL: "https://api/", Headers: map[string]string{"Note": param, "Key": secret}}), "", "x; id"},
 	},
+	"query": {
+		{request(HTTPCall{URL: "https://api/", Query: map[string]string{"q": param, "key": secret}}), "", "x&delete=1#"},
+		{request(HTTPCall{URL: "https://" + param + "/", Query: map[string]string{"key": secret}}), "mine.example", ""},
+	},
 	"body": {{request(HTTPCall{URL: "https://api/", Body: param + secret}), "", "x; id"}},
 	// These are data. The params of a call are checked against the job that is called.
 	"when":    {{Task{Driver: DriverNoop, When: param}, "", "x; id"}},

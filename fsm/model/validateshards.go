@@ -121,7 +121,7 @@ func (v *validator) itemsFrom(path string, t *Task, byName map[string]*Task, for
 		v.add(path, "depends_on does not name task %q, whose output must be available first", from)
 	case byName[from] != nil && byName[from].Shards != nil:
 		v.add(path, "task %q has shards itself: only one output can be the list", from)
-	case byName[from] != nil && !byName[from].DriverKind().Process:
+	case byName[from] != nil && !byName[from].DriverKind().Process && byName[from].HTTP == nil:
 		v.add(path, "task %q has the %s driver, and so no output that could be a list", from, byName[from].DriverName())
 	}
 }

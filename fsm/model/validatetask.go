@@ -125,6 +125,9 @@ func (v *validator) limits(path string, t *Task) {
 	v.oneOf(path+" isolation", t.Isolation, IsolationPidns)
 	v.ofProcesses(path+" isolation", t, t.Isolation != "")
 	v.ofProcesses(path+" copy_output", t, t.NoOutputCopy && !t.StoresOutput())
+	if t.Sensitive && !t.DriverKind().Process && t.HTTP == nil {
+		v.add(path+" sensitive", "only the output of a process or an HTTP request can be hidden: set it in the task that produces the value")
+	}
 	v.ofProcesses(path+" no_new_privs", t, t.NoNewPrivs)
 	v.ofProcesses(path+" private_tmp", t, t.PrivateTmp)
 	switch {

@@ -45,6 +45,9 @@ func (e *Executor) startCall(ctx context.Context, ref model.AttemptRef, a *attem
 		}
 		e.started(ctx, ref, a, nil)
 		output := e.recorders.New(a.dir, task.OutputLimit, a.secrets)
+		if task.Sensitive {
+			output.Hide()
+		}
 		call.Output = output.WriteBytes
 		e.endCall(ctx, ref, began, e.calls.Do(ctx, call), output)
 	})
@@ -53,7 +56,7 @@ func (e *Executor) startCall(ctx context.Context, ref model.AttemptRef, a *attem
 // useEncoded records the encoded form of a value that contains a secret. Masking would not recognize a secret of which
 // only some characters were encoded.
 func (sc *scope) useEncoded(value, encoded string) {
-	if mask.New(slices.Clone(sc.secrets)).Text(value) != value {
+	if mask.New(slices.Concat(sc.secrets, sc.evaluator.DerivedSecrets(sc.secrets))).Text(value) != value {
 		sc.use(encoded)
 	}
 }

@@ -38,7 +38,7 @@ func (e *Executor) collectEnded() {
 		e.announceOutput(&one.report)
 		set := mask.New(secrets)
 		maskReport(&one.report, set)
-		if v.Settings().Supports(model.FeatureMaskedValues) {
+		if one.report.Masked == nil && v.Settings().Supports(model.FeatureMaskedValues) {
 			one.report.Masked = maskedOutput(&one.report, set)
 		}
 		e.mu.Lock()
@@ -80,6 +80,9 @@ func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) (secret
 		r.Output, err = out.body(r.Task)
 	} else if err == nil && line {
 		r.Output, err = out.lastLine(r.Task)
+	}
+	if definition.Task.Sensitive {
+		r.Masked = hiddenOutput(r, secrets)
 	}
 	if r.Listed = list && err == nil; err == nil {
 		return secrets

@@ -46,7 +46,7 @@ func keptVariables(task *model.Task) (names []string) {
 // environment returns an attempt's complete environment, sorted. The task's own
 // variables win over the agent's, and ours over both.
 func (e *Executor) environment(sc *scope, task *model.Task) ([]string, error) {
-	const usualRotaVariables = 16
+	const usualRotaVariables = 17
 	env := make(map[string]string, len(e.inherited)+len(task.Env)+usualRotaVariables)
 	if task.Container == nil { // an image has its own environment
 		maps.Copy(env, e.inherited)
@@ -63,6 +63,7 @@ func (e *Executor) environment(sc *scope, task *model.Task) ([]string, error) {
 	env["ROTA_ATTEMPT"] = strconv.Itoa(s.Current.Number)
 	env["ROTA_SCHEDULED_AT"] = run.FireTime().String()
 	env["ROTA_RUN_TIME"] = expr.RunTime(run, sc.zone)
+	env["ROTA_RUN_ORIGINAL_TIME"] = expr.FormatTime(run.OriginalTime(), sc.zone)
 	env["ROTA_NODE"] = e.cfg.NodeName
 	env["ROTA_FENCE"] = strconv.FormatUint(s.Current.Fence, 10)
 	sc.work.addVariables(env)

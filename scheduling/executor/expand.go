@@ -30,7 +30,7 @@ type scope struct {
 	secrets []string
 	// itemIsName is true if the shard is named after its only item, and its label masks a secret in that item.
 	itemIsName bool
-	// readsLessTrusted is true once the attempt has received the output of a less trusted job.
+	// readsLessTrusted is true once the attempt has received a value that may come from a less trusted job.
 	readsLessTrusted bool
 	// work is nil if the attempt has neither a workspace nor files.
 	work *workDir
@@ -130,7 +130,7 @@ func (sc *scope) named(name string) (string, error) {
 // receive returns the text of a value, and records the secrets in it.
 func (sc *scope) receive(v *nodestate.Value) (string, error) {
 	sc.use(v.Secrets...)
-	sc.readsLessTrusted = sc.readsLessTrusted || v.LessTrusted
+	sc.readsLessTrusted = sc.readsLessTrusted || v.LessTrusted || v.Relays != model.RelaysNothing
 	if v.Error != "" {
 		return "", errors.New(v.Error)
 	}
@@ -154,7 +154,7 @@ func (sc *scope) items() (string, error) {
 func (sc *scope) expand(d *nodestate.Definition) (*model.Task, error) {
 	zone, err := expr.Zone(d.Zone)
 	if err != nil {
-		if len(d.Task.Exprs) > 0 || slices.Contains(d.Task.References(), model.RunTimeReference) {
+		if len(d.Task.Exprs) > 0 || slices.ContainsFunc(d.Task.References(), model.IsTimeReference) {
 			return nil, fmt.Errorf("this node lacks the job's time zone: %w", err)
 		}
 		zone = time.UTC // only ROTA_RUN_TIME needs it, which then names the same moment in UTC
@@ -165,14 +165,35 @@ func (sc *scope) expand(d *nodestate.Definition) (*model.Task, error) {
 		Mask: func(text string) string { return mask.New(slices.Clone(sc.secrets)).Message(text) },
 	})
 	task, err := sc.evaluator.Expand()
-	if err != nil || len(d.Task.Exprs) == 0 && !sc.readsLessTrusted {
+	sc.use(sc.evaluator.DerivedSecrets(sc.secrets)...)
+	if err != nil || len(d.Task.Exprs) == 0 && !sc.readsLessTrusted && sc.slice.Relays == model.RelaysNothing {
 		return task, err
 	}
-	inputs := &model.Inputs{Run: sc.run, Params: d.Params, LessTrusted: func(task string) bool { return sc.view.Output(sc.run.ID, task).LessTrusted }}
-	if err := d.Task.CheckComputed(task, inputs, sc.evaluator.Pieces); err != nil {
+	inputs := &model.Inputs{
+		Run: sc.run, Params: d.Params, Relays: sc.relays,
+		LessTrusted: func(task string) bool { return sc.view.Output(sc.run.ID, task).LessTrusted },
+	}
+	if err := d.Task.CheckComputed(task, inputs, sc.pieces); err != nil {
 		return nil, fmt.Errorf("%w: %w", errRefusedValue, err)
 	}
 	return task, nil
+}
+
+// relays returns the less trusted values that a reference to an output or to the shard's items may repeat.
+func (sc *scope) relays(name string) model.Relay {
+	if task, ok := model.TaskReference(name); ok {
+		return sc.view.Output(sc.run.ID, task).Relays
+	}
+	return sc.slice.Relays
+}
+
+// pieces returns the texts that a reference has put into the expanded task, as far as they need a check.
+func (sc *scope) pieces(name string) []model.Piece {
+	if sc.slice.Relays == model.RelaysNothing || !strings.HasPrefix(name, "shard.") {
+		return sc.evaluator.Pieces(name)
+	}
+	text, _ := sc.value(name) // the expansion has already read it
+	return []model.Piece{{Text: text, From: []string{name}}}
 }
 
 var errRefusedValue = errors.New("a value was refused")

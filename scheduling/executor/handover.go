@@ -49,7 +49,7 @@ func (o output) lastLine(task string) (string, error) {
 	case begin == 0 && end.Offset > 0:
 		return "", fmt.Errorf("%s exceeds the %d bytes that can be passed to another task: %s", what, o.limit, writeFile)
 	case len(line) > o.limit:
-		return "", fmt.Errorf("%s has %d bytes (%.20q...), but at most %d can be passed to another task: %s", what, len(line), line, o.limit, writeFile)
+		return "", fmt.Errorf("%s has %d bytes, but at most %d can be passed to another task: %s", what, len(line), o.limit, writeFile)
 	}
 	if at := invalidAt(line); at >= 0 {
 		return "", fmt.Errorf("%s is not UTF-8: byte %d is 0x%02x. Print UTF-8, or %s", what, at+1, line[at], writeFile)

@@ -63,6 +63,9 @@ func (e *Executor) secretsOf(ref model.AttemptRef) []string {
 	for _, name := range definition.Task.References() {
 		_, _ = sc.value(name) // it records the secrets; a value that is missing has none
 	}
+	if len(sc.secrets) > 0 && len(definition.Task.Exprs) > 0 {
+		_, _ = sc.expand(definition) // it records the derived secrets
+	}
 	return sc.usedSecrets()
 }
 
@@ -94,6 +97,18 @@ func maskedOutput(r *fsm.Report, set *mask.Set) *model.MaskedOutput {
 			// The extra character lets the name of the shard show that it was shortened.
 			m.Items = append(m.Items, model.ClipWhole(set.Text(item), model.MaxNameLength+utf8.UTFMax))
 		}
+	}
+	return m
+}
+
+// hiddenOutput returns how the values of a sensitive task are shown. secrets are known to occur in its output.
+func hiddenOutput(r *fsm.Report, secrets []string) *model.MaskedOutput {
+	m := &model.MaskedOutput{ItemSecrets: r.Items}
+	if r.Output != "" {
+		m.Output, m.OutputSecrets = mask.Marker, slices.Concat([]string{r.Output}, mask.Fields(r.Output), mask.New(secrets).Find(r.Output))
+	}
+	for range r.Items {
+		m.Items = append(m.Items, mask.Marker)
 	}
 	return m
 }

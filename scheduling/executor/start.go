@@ -58,7 +58,7 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 	}
 	req := e.requestOf(task)
 	req.ID, req.Env, req.Expiry, req.ContactBase, req.OutputDir, req.Secrets = ref.String(), env, expiry, base, a.dir, secrets
-	if len(secrets) > 0 {
+	if len(secrets) > 0 || task.Sensitive {
 		req.KeepExact = keepExact(definition)
 	}
 	if task.WaitsForNode() {
@@ -83,7 +83,7 @@ func (e *Executor) requestOf(task *model.Task) proc.StartRequest {
 		User: cmp.Or(task.User, e.cfg.JobUser), Umask: umask(task.Umask), CPU: task.CPU, Memory: task.Memory, Pids: int64(task.Pids),
 		Argv: argv(task), Dir: task.Dir, KeepEnv: keptVariables(task), OutputLimit: task.OutputLimit,
 		Timeout: time.Duration(task.Timeout), Grace: time.Duration(task.KillGrace()), StopAfter: time.Duration(task.StopAfter),
-		IdleTimeout: time.Duration(task.IdleTimeout), IdleAlert: task.AlertsWhenIdle(),
+		IdleTimeout: time.Duration(task.IdleTimeout), IdleAlert: task.AlertsWhenIdle(), Sensitive: task.Sensitive,
 	}
 }
 
@@ -117,6 +117,12 @@ func (e *Executor) prepare(sc *scope, definition *nodestate.Definition) (*model.
 		return nil, nil, err
 	}
 	task = sc.work.resolve(task)
+	if task.Poll != nil && sc.view.Settings().Supports(model.FeaturePollDeadlines) {
+		if task.HTTP != nil {
+			task.Timeout = cmp.Or(task.Timeout, model.Duration(defaultCallTimeout))
+		}
+		task.Timeout = task.TimeoutOf(sc.shard, e.cfg.Clock.Now().Add(correctionIn(sc.view)))
+	}
 	if h := task.Handler; h != nil && len(h.Params) > model.MaxHandlerParams {
 		return nil, nil, fmt.Errorf("params has %d bytes after its references are replaced, but at most %d are allowed", len(h.Params), model.MaxHandlerParams)
 	}

@@ -22,9 +22,10 @@ import (
 var zonedNames = []string{"dateadd", "datefloor", "timeadd", "unixtime"}
 
 // RunTime returns the value of run.time in a zone.
-func RunTime(run *model.Run, zone *time.Location) string {
-	return formatTime(run.RunTime().Time(), zone)
-}
+func RunTime(run *model.Run, zone *time.Location) string { return FormatTime(run.RunTime(), zone) }
+
+// FormatTime returns a time of a run as its tasks see it.
+func FormatTime(t model.Time, zone *time.Location) string { return formatTime(t.Time(), zone) }
 
 // Zone loads the time zone of a job, as [model.JobSpec.Zone] names it.
 func Zone(name string) (*time.Location, error) { return cron.LoadZone(name) }

@@ -167,8 +167,8 @@ func (e *Evaluator) Reference(name string, secret func(name string) (string, err
 
 // plain returns the text of a reference that is no expression.
 func (e *Evaluator) plain(name string) (string, error) {
-	if name == model.RunTimeReference {
-		return RunTime(e.scope.Run, e.scope.Zone), nil
+	if t, ok := e.scope.Run.TimeValue(name); ok {
+		return FormatTime(t, e.scope.Zone), nil
 	}
 	if text, ok := e.scope.Run.Value(name); ok {
 		return text, nil
@@ -353,15 +353,15 @@ func (e *Evaluator) typeOf(name string) cty.Type {
 }
 
 // record notes the strings of a value as pieces of the current result.
-func (e *Evaluator) record(v cty.Value, from []string) {
+func (e *Evaluator) record(v cty.Value, from []string, inList bool) {
 	switch {
 	case !v.IsKnown() || v.IsNull():
 	case v.Type() == cty.String:
 		text, _ := e.current.spellings.restore(v.AsString(), &e.work) // textOf refuses a result that is not exact
-		e.current.pieces = append(e.current.pieces, model.Piece{Text: text, From: from})
+		e.current.pieces = append(e.current.pieces, model.Piece{Text: text, From: from, InList: inList})
 	case IsList(v):
 		for _, element := range v.AsValueSlice() {
-			e.record(element, from)
+			e.record(element, from, true)
 		}
 	}
 }

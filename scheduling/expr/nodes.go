@@ -109,7 +109,7 @@ type recorded struct {
 
 func (n *recorded) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	v, diags := n.Expression.Value(ctx)
-	n.evaluator.record(v, n.from)
+	n.evaluator.record(v, n.from, false)
 	return v, diags
 }
 

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"time"
 
 	"github.com/oklog/ulid/v2"
@@ -38,8 +39,9 @@ func (n *Notifier) startJob(ctx context.Context, to *model.Notification) error {
 		Notified: true, Upstream: to.RunID, UpstreamAt: to.Start.For,
 	}
 	if run := v.Run(cmd.ID); run == nil || run.Refused() {
-		secrets := mask.New(to.Start.Secrets)
-		if err := giveParams(v, cmd, to); err != nil {
+		err := giveParams(v, cmd, to)
+		secrets := secretsOfStart(to.Start, cmd.Params)
+		if err != nil {
 			return secrets.Error(err)
 		}
 		cmd.Masked = model.MaskParams(cmd.Params, secrets)
@@ -48,6 +50,17 @@ func (n *Notifier) startJob(ctx context.Context, to *model.Notification) error {
 		}
 	}
 	return n.awaitAdmission(ctx, cmd)
+}
+
+// secretsOfStart returns the secrets of a start, including the fields that params_from has taken out of a secret.
+func secretsOfStart(start *model.JobStart, params map[string]string) *mask.Set {
+	var fields []string
+	for name, value := range params {
+		if _, written := start.Params[name]; !written {
+			fields = append(fields, value)
+		}
+	}
+	return mask.New(slices.Concat(start.Secrets, mask.New(start.Secrets).Derived(start.Output, fields...)))
 }
 
 // runIDOf derives the ID of the run that a notification starts.

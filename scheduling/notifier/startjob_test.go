@@ -45,7 +45,7 @@ func TestStartsAJob(t *testing.T) {
 		{object, `{"p": "a.sql", "n": 7, "other": []}`, "notify one map[n:7 p:a.sql]"},
 		{both, `{"p": "a.sql", "n": null}`, "notify one map[n:0 p:given]"},
 		{object, "a.sql", `failed: the job is not started: the last line of task t, "a.sql", is not a JSON object`},
-		{output, strings.Repeat("x", model.MaxStartBytes), "failed: the job is not started: its params take more than"},
+		{output, strings.Repeat("x", model.MaxOutput), "failed: the job is not started: its params take more than"},
 		{object, `{"n": "many"}`, `pending: invalid: param "n"`},
 		{object, `{"p": "--exec=reboot"}`, `pending: a notify block may pass only the values that an operator may pass: param "p" of job started becomes a part of args`},
 	} {

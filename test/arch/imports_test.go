@@ -142,7 +142,7 @@ var allowed = map[string][]string{
 	"scheduling/trigger":                         {"fsm", "fsm/nodestate", "fsm/model", "scheduling/match", "transport/tick"},
 	"scheduling/provider":                        {"fsm/model"},
 	"scheduling/jobspec":                         {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "scheduling/match", "scheduling/notifier/send", "scheduling/expr"},
-	"scheduling/expr":                            {"fsm/model", "fsm/input", "scheduling/cron"},
+	"scheduling/expr":                            {"fsm/model", "fsm/input", "fsm/mask", "scheduling/cron"},
 	"scheduling/cronspec":                        {"fsm/model", "scheduling/cron", "scheduling/workdays"},
 	"scheduling/workdays":                        {"fsm/model", "fsm/input"},
 	"scheduling/cron/zonetest":                   {"scheduling/cron"}, // for tests of several packages

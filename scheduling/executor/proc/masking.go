@@ -41,11 +41,19 @@ type masking struct {
 	// exact holds at least the last keep bytes of the standard output, unmasked.
 	exact Chunk
 	keep  int
+	// hidesAll is set if no output may be stored, and noticed once the notice has been stored instead.
+	hidesAll, noticed bool
 }
 
-// newMasking returns nil for a request without secrets.
+// hiddenNotice replaces the output of a sensitive attempt.
+const hiddenNotice = "(the output is hidden because the task has sensitive = true)\n"
+
+// newMasking returns nil for a request that has nothing to mask.
 func newMasking(req *StartRequest) *masking {
 	set := mask.New(req.Secrets)
+	if req.Sensitive {
+		return &masking{secrets: req.Secrets, set: set, keep: req.KeepExact, hidesAll: true}
+	}
 	if set == nil {
 		return nil
 	}
@@ -60,7 +68,27 @@ func (m *masking) write(s Stream, p []byte, emit func([]byte)) {
 		}
 		m.exact.Data = append(m.exact.Data, p...)
 	}
-	m.streams[s].Write(p, emit)
+	if !m.hidesAll {
+		m.streams[s].Write(p, emit)
+	} else if !m.noticed {
+		m.noticed = true
+		emit([]byte(hiddenNotice))
+	}
+}
+
+// flush calls emit with the bytes of a stream that were held back.
+func (m *masking) flush(s Stream, emit func([]byte)) {
+	if !m.hidesAll {
+		m.streams[s].Flush(emit)
+	}
+}
+
+// changedStdout reports whether the stored standard output may differ from what was printed.
+func (m *masking) changedStdout() bool {
+	if m.hidesAll {
+		return m.noticed
+	}
+	return m.streams[Stdout].Found()
 }
 
 func (m *masking) trimExact() {
@@ -71,7 +99,7 @@ func (m *masking) trimExact() {
 
 // storeExact writes the exact file, if masking has changed a standard output that later tasks read.
 func (m *masking) storeExact(dir string) error {
-	if m.keep == 0 || dir == "" || !m.streams[Stdout].Found() {
+	if m.keep == 0 || dir == "" || !m.changedStdout() {
 		return nil
 	}
 	m.trimExact()

@@ -233,7 +233,7 @@ func (o *output) closeFiles() {
 // finishMasking stores the bytes that were held back, and the exact file.
 func (o *output) finishMasking() {
 	for _, s := range []*streamFiles{&o.out, &o.errs} {
-		o.masking.streams[s.name].Flush(func(masked []byte) { o.keep(s, masked) })
+		o.masking.flush(s.name, func(masked []byte) { o.keep(s, masked) })
 	}
 	if err := o.masking.storeExact(o.dir); err != nil && o.err == nil {
 		o.err = err

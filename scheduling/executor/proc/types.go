@@ -126,6 +126,8 @@ type StartRequest struct {
 	Secrets []string `json:"secrets,omitempty"`
 	// KeepExact is how many bytes at the end of the standard output must remain available unmasked; see [Exact].
 	KeepExact int `json:"keep_exact,omitempty"`
+	// Sensitive replaces all output with a notice. KeepExact still applies.
+	Sensitive bool `json:"sensitive,omitempty"`
 }
 
 // Reasons for which an attempt is ended; a caller of Kill may use its own.

@@ -82,6 +82,7 @@ func (c *Client) checkKnown(req proc.StartRequest) error {
 		{"private_tmp", req.PrivateTmp, 6},
 		{"containers", req.Container != nil, 7},
 		{"idle_timeout", req.IdleTimeout != 0, activityVersion},
+		{"sensitive", req.Sensitive, 9},
 	} {
 		if f.asked && c.host.Version < f.since {
 			return fmt.Errorf("%w: attempt %s: the supervisor is older than this agent and does not know %s: restart the service", proc.ErrInvalid, req.ID, f.name)
