@@ -151,10 +151,10 @@ type follower struct {
 	dir     string
 	secrets []string
 	output  *proc.Recorder // nil until there is something to store
-	// fetchErr is the error of the last request for the log, unless the executor refused it.
+	// fetchErr is the error of the last request for the log, unless the executor seems to keep no log.
 	fetchErr error
-	// truncated is true if the output continues an earlier copy whose beginning is missing.
-	truncated bool
+	// copied is the offset in the output at which the lines of the executor's log end.
+	copied int64
 
 	// stopping is the outcome for which the handler is being stopped, or empty. killed is true once the executor has
 	// accepted the request, and giveUpAt is the monotonic time until which its callback is awaited.
@@ -173,6 +173,9 @@ type follower struct {
 // is still running when the agent stops is left to the next agent or to another server.
 func (e *Executor) followCall(ctx context.Context, ref model.AttemptRef, a *attempt, call *handlerCall) {
 	f := &follower{handlerCall: call, e: e, ref: ref, dir: a.dir, secrets: e.secretsOf(ref)}
+	if f.adopted {
+		f.resumeLog()
+	}
 	for pause := minLogPoll; ; {
 		if ctx.Err() != nil || isClosed(f.dropped) {
 			f.abandon(a)

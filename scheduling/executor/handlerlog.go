@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -21,6 +23,9 @@ const (
 	lastLogDelay = 100 * time.Millisecond
 	// lastLogTimeout bounds the copying of the log after the handler has ended.
 	lastLogTimeout = 10 * time.Second
+	// positionFile, in the output directory, holds the number of the last line that was copied, and the offset in the
+	// output at which that line ends.
+	positionFile = "log-position"
 )
 
 // copyLog stores the new lines of the handler's log, and reports whether there were any.
@@ -30,8 +35,8 @@ func (f *follower) copyLog(ctx context.Context) bool {
 		return false
 	}
 	text, err := client.ReadLog(ctx, &f.log)
-	f.record(text)
-	if _, refused := errors.AsType[*xxljob.RefusedError](err); refused { // many executors keep no log
+	f.recordLines(text)
+	if _, refused := errors.AsType[*xxljob.RefusedError](err); refused && f.log.Line() == 0 { // many executors keep no log
 		err = nil
 	}
 	missing := ""
@@ -50,24 +55,64 @@ func (f *follower) copyLog(ctx context.Context) bool {
 func (f *follower) copyRest(ctx context.Context) {
 	for began := f.e.cfg.Clock.Mono(); f.copyLog(ctx); {
 		if time.Duration(f.e.cfg.Clock.Mono()-began) >= lastLogTimeout {
-			f.record("[rota stopped copying the log, which is still growing or very long]\n")
+			f.recordEnding("[rota stopped copying the log, which is still growing or very long]\n")
 			f.log.Ended = true
 			return
 		}
 	}
 }
 
-func (f *follower) record(text string) {
-	if text == "" {
-		return
+// recordLines stores lines of the executor's log.
+func (f *follower) recordLines(text string) {
+	if text != "" {
+		f.recorder().Write(text)
+		f.copied = f.output.End()
+		f.savePosition()
 	}
+}
+
+// recordEnding stores text that follows the executor's log. An agent that resumes the copy discards it.
+func (f *follower) recordEnding(text string) {
+	if text != "" {
+		f.recorder().Write(text)
+		f.savePosition()
+	}
+}
+
+func (f *follower) recorder() *proc.Recorder {
 	if f.output == nil {
-		if f.adopted { // the log is copied from its first line again
-			_ = dirtree.Remove(f.dir) // what remains makes the recorder report an error
-		}
 		f.output = f.e.recorders.New(f.dir, f.task.OutputLimit, f.secrets)
 	}
-	f.output.Write(text)
+	return f.output
+}
+
+func (f *follower) savePosition() {
+	// If this fails, the next agent estimates the position.
+	_ = os.WriteFile(filepath.Join(f.dir, positionFile), fmt.Appendln(nil, f.log.Line(), f.copied), 0o600)
+}
+
+// resumeLog continues the copy that an earlier agent has left on this node, if there is one.
+func (f *follower) resumeLog() {
+	var stored strings.Builder
+	logs := proc.OpenLogs(f.dir)
+	start := startOffset(logs, proc.Stdout, -1)
+	_ = copyStream(logs, proc.Stdout, -1, &stored) // the readable part is better than nothing
+	text := stored.String()
+
+	var line int
+	var end int64
+	position, _ := os.ReadFile(filepath.Join(f.dir, positionFile)) // a missing file fails to parse
+	if _, err := fmt.Sscan(string(position), &line, &end); err == nil && end <= start+int64(len(text)) {
+		text = text[:max(0, end-start)]
+		f.log.Resume(line, false)
+	} else {
+		f.log.Resume(strings.Count(text, "\n"), true)
+	}
+
+	// The text is recorded again, so that the recorder has its tail and counts it against the limit.
+	_ = dirtree.Remove(f.dir) // any remaining file makes the recorder report an error
+	f.recorder().StartAt(start)
+	f.recordLines(text)
 }
 
 // finishLog copies the rest of the log, says so if it cannot, and adds the message of the result, which may be nil.
@@ -82,29 +127,7 @@ func (f *follower) finishLog(ctx context.Context, result *model.HandlerResult) {
 	if result != nil && result.Message != "" {
 		message = strings.TrimSuffix(result.Message, "\n") + "\n"
 	}
-	f.keepEarlierCopy(note, message)
-	f.record(note + message)
-}
-
-// keepEarlierCopy continues the copy that an earlier agent has left on this node, if the log could not be fetched again.
-// It leaves out the note and the message, which that agent may already have added.
-func (f *follower) keepEarlierCopy(note, message string) {
-	if !f.adopted || f.output != nil {
-		return
-	}
-	var earlier strings.Builder
-	logs := proc.OpenLogs(f.dir)
-	f.truncated = startOffset(logs, proc.Stdout, -1) > 0
-	_ = copyStream(logs, proc.Stdout, -1, &earlier) // the readable part is better than nothing
-	f.record(withoutLastLines(withoutLastLines(earlier.String(), message), note))
-}
-
-// withoutLastLines removes lines from the end of a text, but never a part of a line.
-func withoutLastLines(text, lines string) string {
-	if rest := strings.TrimSuffix(text, lines); rest == "" || strings.HasSuffix(rest, "\n") {
-		return rest
-	}
-	return text
+	f.recordEnding(note + message)
 }
 
 // closeOutput returns a result with the times and the output of the attempt.
@@ -113,6 +136,5 @@ func (f *follower) closeOutput() proc.Result {
 	if f.output != nil {
 		f.output.Finish(&r)
 	}
-	r.Truncated = r.Truncated || f.truncated
 	return r
 }

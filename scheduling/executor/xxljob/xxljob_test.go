@@ -89,13 +89,16 @@ func TestEveryLineOfALogIsReadOnce(t *testing.T) {
 }
 
 func TestAHugeLogIsReadFromNearItsEnd(t *testing.T) {
-	e := &xxljobtest.Executor{}
-	e.Print(append(slices.Repeat([]string{strings.Repeat("x", 2000)}, 4300), "last")...)
-	client, log := xxljob.NewClient(xxljobtest.Network{"http://a": e}, xxljobtest.Token), &xxljob.Log{Executor: "http://a"}
-	notice, _ := client.ReadLog(t.Context(), log)
-	rest, err := client.ReadLog(t.Context(), log)
-	if !strings.Contains(notice, "skipped 3301 lines") || strings.Count(rest, "\n") != 1000 || !strings.HasSuffix(rest, "last\n") {
-		t.Errorf("%q, then %d lines: %v", notice, strings.Count(rest, "\n"), err)
+	for _, behavior := range []xxljobtest.Behavior{{}, {HidesEnd: true}, {HidesEnd: true, HeapLines: 1500}} {
+		e := &xxljobtest.Executor{}
+		e.Behave(behavior)
+		e.Print(append(slices.Repeat([]string{strings.Repeat("x", 2000)}, 4300), "last")...)
+		client, log := xxljob.NewClient(xxljobtest.Network{"http://a": e}, xxljobtest.Token), &xxljob.Log{Executor: "http://a"}
+		notice, _ := client.ReadLog(t.Context(), log)
+		rest, err := client.ReadLog(t.Context(), log)
+		if !strings.Contains(notice, "skipped 3301 lines") || strings.Count(rest, "\n") != 1000 || !strings.HasSuffix(rest, "last\n") {
+			t.Errorf("%+v: %q, then %d lines: %v", behavior, notice, strings.Count(rest, "\n"), err)
+		}
 	}
 }
 

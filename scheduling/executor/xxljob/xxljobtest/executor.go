@@ -34,6 +34,12 @@ type Behavior struct {
 	NeverIdle bool
 	// PageSize, if set, is the most lines of the log in one response, as in pyxxl.
 	PageSize int
+	// HidesEnd responds with toLineNum 0 to a request beyond the end of the log, as XXL-JOB 3.3 does.
+	HidesEnd bool
+	// HeapLines, if set, is the number of lines in one response above which the executor runs out of memory.
+	HeapLines int
+	// RefusesLog refuses every request for the log.
+	RefusesLog bool
 }
 
 // Request is the body of any request to an executor.
@@ -47,12 +53,20 @@ type Request struct {
 
 // Executor is a stand-in whose only handler is named "h". Its zero value is ready to use, and safe for concurrent use.
 type Executor struct {
-	mu       sync.Mutex
-	behavior Behavior
-	runs     []Request
-	running  map[int32]bool
-	kills    int
-	log      []string
+	mu        sync.Mutex
+	behavior  Behavior
+	runs      []Request
+	running   map[int32]bool
+	kills     int
+	log       []string
+	exhausted int
+}
+
+// Exhausted returns how many requests have exceeded HeapLines.
+func (e *Executor) Exhausted() int {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	return e.exhausted
 }
 
 // Behave changes the behavior from now on.
@@ -129,6 +143,11 @@ func (e *Executor) respond(route, token string, req *Request) map[string]any {
 		if e.setBusy(req.JobID, e.running[req.JobID] && e.behavior.IgnoresKill); e.behavior.LosesKillResponse {
 			return nil
 		}
+	case route == "log" && e.behavior.RefusesLog:
+		return fail("no log")
+	case route == "log" && e.behavior.HeapLines > 0 && len(e.log)-req.FromLine >= e.behavior.HeapLines:
+		e.exhausted++
+		return fail("java.lang.OutOfMemoryError: Java heap space")
 	case route == "log" && e.behavior.UsesData:
 		ok["data"] = e.page(req.FromLine)
 	case route == "log":
@@ -147,6 +166,9 @@ func (e *Executor) page(from int) map[string]any {
 	end := min(skip+cmp.Or(e.behavior.PageSize, len(e.log)), len(e.log))
 	for _, line := range e.log[skip:end] {
 		text.WriteString(line + "\n")
+	}
+	if e.behavior.HidesEnd && skip == end {
+		end = 0
 	}
 	return map[string]any{"fromLineNum": from, "toLineNum": end, "logContent": text.String(), "isEnd": false}
 }

@@ -25,7 +25,7 @@ func (l *Listener) callBack(ctx context.Context, apps []*model.ExecutorApp, call
 		if err != nil || code == nil {
 			return "", fmt.Errorf("callback %d of the request needs a logId and a handleCode; none was recorded", i+1)
 		}
-		message := xxljob.Text(text)
+		message := xxljob.WithoutWrappers(xxljob.Text(text))
 		req.Callbacks[i] = fsm.Callback{
 			LogID: id, Code: *code, Message: model.ClipWhole(message, model.MaxHandlerMessage), Clipped: len(message) > model.MaxHandlerMessage,
 		}

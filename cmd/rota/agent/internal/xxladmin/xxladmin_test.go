@@ -160,7 +160,11 @@ func TestBadRequestsChangeNothing(t *testing.T) {
 
 func TestCallbacksOfEachVersion(t *testing.T) {
 	long := strings.Repeat("长", model.MaxHandlerMessage)
+	const wrapper = "java.lang.reflect.InvocationTargetException"
 	for form, want := range map[string]model.HandlerResult{
+		`"handleCode":500,"handleMsg":"` + wrapper + `\r\n\tat ` + long + `\r\nCaused by: a.B: down\nCaused by: c.D"`: {Code: 500, Message: "a.B: down\nCaused by: c.D"},
+		`"handleCode":500,"handleMsg":"` + wrapper + `"`:                                                              {Code: 500, Message: wrapper},
+
 		`"executeResult":{"code":500,"msg":"2.2"}`:                  {Code: 500, Message: "2.2"},
 		`"logDateTim":1,"handleCode":502,"handleMsg":"2.3"`:         {Code: 502, Message: "2.3"},
 		`"handleCode":200,"handleMsg":null`:                         {Code: 200},
