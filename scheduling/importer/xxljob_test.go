@@ -62,7 +62,7 @@ func TestXXLJobHandlers(t *testing.T) {
 	const child = "\f" + `{"id": 8, "jobGroup": 1, "jobDesc": "b", "glueType": "BEAN", "executorHandler": "report"}`
 	checkExpectations(t, "xxl-job",
 		expect(xxlGroups+bean(`"executorParam": "d=${day}", "executorTimeout": 60, "executorFailRetryCount": 2, "executorBlockStrategy": "COVER_EARLY"`),
-			`driver = "xxl-job" app = "billing" handler = "settle" params = "d=$${day}" routing = "round_robin" timeout = "1m" retry { attempts = 3`,
+			`driver = "xxl-job" app = "billing" handler = "settle" params = "d=$${day}" routing = "round_robin" timeout = "1m" idempotent = true retry { attempts = 3`,
 			`overlap = "replace"`, `xxl_job_id = "7"`, `# executor_app "billing" { # token = secret("xxl-billing")`, "complete=true"),
 		expect(routed("FIRST"), `routing = "failover"`, "warning: the routing FIRST", "complete=true"),
 		expect(routed("LAST"), `routing = "failover"`, "partial: the routing LAST"),
@@ -81,5 +81,19 @@ func TestXXLJobHandlers(t *testing.T) {
 		expect(xxlHandler("httpJobHandler", "url: http://127.0.0.1:8080/\nmethod: get"), `handler = "httpJobHandler"`, "complete=true"),
 		expect(xxlHandler("httpJobHandler", `{"url": "http://a.example/", "form": {"a": "b"}}`), `handler = "httpJobHandler"`),
 		expect(xxlHandler("commandJobHandler", "sh run.sh"), `handler = "commandJobHandler"`),
+	)
+}
+
+func TestXXLJobRetriesCoverADeadExecutor(t *testing.T) {
+	const (
+		handler = `"glueType": "BEAN", "executorHandler": "settle"`
+		script  = `"glueType": "GLUE_SHELL", "glueSource": "true"`
+		retries = `, "executorFailRetryCount": 3`
+	)
+	checkExpectations(t, "xxl-job",
+		expect(xxlGroups+xxlJob(handler+retries), "idempotent = true retry", "complete=true"),
+		expect(xxlGroups+xxlJob(handler), "!idempotent"),
+		expect(xxlGroups+xxlJob(script+retries), `on_node_loss = "restart"`, "!idempotent"),
+		expect(xxlGroups+xxlJob(script), `on_node_loss = "fail"`),
 	)
 }

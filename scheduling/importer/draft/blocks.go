@@ -120,6 +120,9 @@ func (w *writer) task(t *Task) {
 	w.Text("umask", t.Umask)
 	w.Duration("timeout", t.Timeout)
 	w.Duration("kill_grace", t.KillGrace)
+	if t.Idempotent {
+		w.Set("idempotent", "true")
+	}
 	w.Text("on_node_loss", t.OnNodeLoss)
 	w.limits(t)
 	hclwriter.WriteMap(&w.Writer, "env", t.Env, Text.expression)

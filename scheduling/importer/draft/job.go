@@ -110,6 +110,7 @@ type Task struct {
 	ExpectedStatus         []string
 	Timeout, KillGrace     time.Duration
 	OnNodeLoss             string
+	Idempotent             bool
 	CPU                    float64
 	Memory                 int64
 	Pids, MaxPerNode       int

@@ -62,6 +62,22 @@ func (db *database) readWork(job *draft.Job, task *draft.Task, r *row) bool {
 	return true
 }
 
+// retryAfterLoss makes a task with retries run again after its executor or node is lost. XXL-JOB counts that as a failure
+// and retries it, whereas a retry block does not cover it.
+func retryAfterLoss(job *draft.Job, task *draft.Task) {
+	switch {
+	case task.Attempts <= 1:
+	case task.PerNode:
+		job.Notef(draft.Warning, "XXL-JOB retried the shard of a dead executor on another one; in rota, the shard of a lost node fails")
+	case task.OnNodeLoss == model.OnLossFail:
+		task.OnNodeLoss = model.OnLossRestart
+	default:
+		task.Idempotent = true
+		job.NoteAt(job.File, 0, draft.Warning, "calls with retries have idempotent = true, so that they are repeated when their result is lost, as in XXL-JOB: "+
+			"remove it from tasks that must never run twice at once")
+	}
+}
+
 func readScript(job *draft.Job, task *draft.Task, glue, source, param string) {
 	script, isShell := scriptTypes[glue], glue == "GLUE_SHELL"
 	task.RunScriptFile(script.file, script.interpreter, source, draft.ShellQuote(param)+` "$ROTA_SHARD_INDEX" "$ROTA_SHARD_COUNT"`)

@@ -163,6 +163,7 @@ func (db *database) readJob(job *draft.Job, r *row) {
 	if task.Retry(r.Int(0, "executor_fail_retry_count"), retryPause); !db.readWork(job, &task, r) {
 		return
 	}
+	retryAfterLoss(job, &task)
 	job.Tasks = []draft.Task{task}
 	readSchedule(job, r, db.opt)
 	if r.ambiguous {
