@@ -160,6 +160,13 @@ func TestOIDCRefusals(t *testing.T) {
 		"no group":   {map[string]any{"groups": "other", "email": "<b>"}, "is in no group"},
 		"no claim":   {map[string]any{"groups": nil}, "check scopes and groups_claim"},
 		"unverified": {map[string]any{"email_verified": false}, "has not verified"},
+		"Authentik":  {map[string]any{"email_verified": false}, "set username_claim"},
+		"overage": {map[string]any{
+			"groups": nil, "_claim_names": map[string]any{"groups": "src1"}, "_claim_sources": map[string]any{"src1": map[string]any{"endpoint": p.URL}},
+		}, "assigned to the application"},
+		"nested":     {map[string]any{"groups": map[string]any{"roles": []string{"web"}}}, "groups.roles"},
+		"false role": {map[string]any{"groups": map[string]any{"web": false}}, "grants no role"},
+		"numbers":    {map[string]any{"groups": []int{1}}, "not a list of strings"},
 		"no name":    {map[string]any{"email": ""}, "did not send the claim"},
 		"escape":     {map[string]any{"email": "a\x1b[2J"}, "unprintable"},
 		"long name":  {map[string]any{"email": strings.Repeat("a", 124)}, "longer than"},
@@ -171,6 +178,7 @@ func TestOIDCRefusals(t *testing.T) {
 	otherCookie, _ := p.authorize(w, "", nil)
 	expect("no cookie", "start again", "", callback)
 	expect("another state", "start again", otherCookie, callback)
+	expect("scope", "from scopes", cookie, callback+"&error=invalid_scope")
 	expect("refused", "access_denied", cookie, callback+"&error=access_denied&error_description=<b>")
 	p.key = newSigningKey(t)
 	otherCookie, forged := p.authorize(w, "", nil)
@@ -210,5 +218,32 @@ func TestOIDCForTheCommandLine(t *testing.T) {
 		}
 		wantError(t, exchange("another"), 400, api.CodeBadRequest)
 		wantError(t, exchange("verifier"), 403, api.CodeForbidden, reason)
+	}
+}
+
+func TestOIDCRolesAsAnObject(t *testing.T) {
+	p, settings := startFakeProvider(t)
+	w := withSessions(t, testCluster, settings)
+	cookie, callback := p.authorize(w, "", map[string]any{"groups": map[string]any{"web": map[string]any{"1": "example.com"}}})
+	if rec := w.call("GET", callback, nil, "Cookie", cookie); cookieOf(rec) == "" {
+		t.Errorf("%d %s", rec.Code, rec.Body)
+	}
+}
+
+func TestOIDCUnverifiedAddressGrantsNoRole(t *testing.T) {
+	p, settings := startFakeProvider(t)
+	settings.OIDC.UsernameClaim, settings.OIDC.GroupsClaim = "sub", "email"
+	w := withSessions(t, testCluster, settings)
+	cookie, callback := p.authorize(w, "", map[string]any{"email": "web", "email_verified": false})
+	if rec := w.call("GET", callback, nil, "Cookie", cookie); rec.Code != http.StatusForbidden {
+		t.Errorf("%d %s", rec.Code, rec.Body)
+	}
+}
+
+func TestOIDCIssuerWithAnExtraSlash(t *testing.T) {
+	_, settings := startFakeProvider(t)
+	settings.OIDC.Issuer += "/"
+	if rec := withSessions(t, testCluster, settings).call("GET", "/login-oidc", nil); !strings.Contains(rec.Body.String(), "must set issuer") {
+		t.Errorf("%d %s", rec.Code, rec.Body)
 	}
 }

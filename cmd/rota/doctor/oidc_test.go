@@ -21,7 +21,7 @@ func TestOIDCProvider(t *testing.T) {
 		says        string
 	}{
 		{"", "", OK, "is reachable; the client ID and secret are not checked"},
-		{"/other", "", Warn, "did not match"},
+		{"/other", "", Warn, "must match it exactly"},
 		{"", `client_secret_file = "/no/such/file"`, Fail, "client_secret_file"},
 	} {
 		cfg, err := agent.LoadConfig(write(t, fmt.Appendf(nil, `data_dir = %q

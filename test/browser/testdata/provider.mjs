@@ -13,7 +13,7 @@ const issuer = `http://127.0.0.1:${server.address().port}`;
 const provider = new Provider(issuer, {
   clients: [{ client_id: "rota", client_secret: secret, redirect_uris: [redirect] }],
   pkce: { required: () => true },
-  claims: { email: ["email", "email_verified"], groups: ["groups"] },
+  claims: { email: ["email", "email_verified"], profile: ["groups"] },
   features: { devInteractions: { enabled: false } }, // their pages load fonts from the Internet
   findAccount: (_, id) => ({
     accountId: id,

@@ -89,24 +89,36 @@ func (p *Provider) discover(ctx context.Context) (*gooidc.Provider, error) {
 		return d.Provider, nil
 	}
 	_, err, _ := p.discovery.Do("", func() (any, error) {
-		found, err := gooidc.NewProvider(gooidc.ClientContext(context.WithoutCancel(ctx), p.client), p.cfg.Issuer)
+		found, err := p.readDiscovery(context.WithoutCancel(ctx))
 		if err == nil {
 			p.known.Store(&discovered{found, time.Now()})
 		}
 		return nil, err
 	})
 	if err != nil {
-		return nil, fmt.Errorf("reading the discovery document of %s: %w", p.cfg.Issuer, err)
+		return nil, err
 	}
 	return p.known.Load().Provider, nil
 }
 
 // Check reads the provider's discovery document, as a sign-in does. It cannot check the client's ID or secret.
 func (c *Config) Check(ctx context.Context) error {
-	if _, err := gooidc.NewProvider(gooidc.ClientContext(ctx, New(*c).client), c.Issuer); err != nil {
-		return fmt.Errorf("reading the discovery document of %s: %w", c.Issuer, err)
+	_, err := New(*c).readDiscovery(ctx)
+	return err
+}
+
+// ErrOtherIssuer means that the provider's discovery document does not name the configured issuer.
+var ErrOtherIssuer = errors.New("the provider names another issuer")
+
+func (p *Provider) readDiscovery(ctx context.Context) (*gooidc.Provider, error) {
+	found, err := gooidc.NewProvider(gooidc.ClientContext(ctx, p.client), p.cfg.Issuer)
+	if mismatch, ok := errors.AsType[*gooidc.IssuerMismatchError](err); ok {
+		err = fmt.Errorf("%w, %.200q: the setting issuer must match it exactly, including any final slash", ErrOtherIssuer, mismatch.Discovered)
 	}
-	return nil
+	if err != nil {
+		return nil, fmt.Errorf("reading the discovery document of %s: %w", p.cfg.Issuer, err)
+	}
+	return found, nil
 }
 
 // Attempt holds the secrets of one sign-in between its start and the callback, which may reach another node.

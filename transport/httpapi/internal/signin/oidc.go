@@ -40,6 +40,10 @@ var (
 	errProvider   = &respond.Error{Status: http.StatusBadGateway, Body: api.ErrorBody{
 		Code: api.CodeUnreachable, Message: "the identity provider is unreachable or its response was invalid; the agent's log has the details: try again, or use a token",
 	}}
+	errOtherIssuer = &respond.Error{Status: http.StatusBadGateway, Body: api.ErrorBody{
+		Code: api.CodeUnreachable, Message: "the identity provider names another issuer than the agent's oidc block: " +
+			`an admin must set issuer to the value that "rota doctor" shows; until then, use a token`,
+	}}
 	errClientRefused = &respond.Error{Status: http.StatusBadGateway, Body: api.ErrorBody{
 		Code: api.CodeUnreachable, Message: "the identity provider refused this cluster's client credentials: " +
 			"an admin must check client_id and client_secret_file in the agent's oidc block; until then, use a token",
@@ -91,8 +95,7 @@ func (a *API) Callback(w http.ResponseWriter, r *http.Request) error {
 	}
 	a.Guard.SetCookie(w, attemptPurpose, "", 0)
 	if query.Has("error") {
-		return a.fail(w, r, &started, respond.Forbidden("the identity provider refused the sign-in (%.60q, %.200q): try again, or ask an admin",
-			query.Get("error"), query.Get("error_description")))
+		return a.fail(w, r, &started, explainRefusal(query.Get("error"), query.Get("error_description")))
 	}
 	person, err := a.Provider.Finish(r.Context(), started.Secrets, query.Get("code"))
 	if err != nil {
@@ -103,6 +106,15 @@ func (a *API) Callback(w http.ResponseWriter, r *http.Request) error {
 		return a.handOver(w, r, started.CLI, session)
 	}
 	return a.enter(w, r, session, person.Name, started.Next)
+}
+
+// explainRefusal returns the error for a provider's refusal of a sign-in.
+func explainRefusal(code, description string) error {
+	fix := "try again, or ask an admin"
+	if code == "invalid_scope" || strings.Contains(description, "AADSTS650053") { // Entra ID has its own code for an unknown scope
+		fix = `an admin must remove the scope that it does not know, such as "groups", from scopes in the agent's oidc block`
+	}
+	return respond.Forbidden("the identity provider refused the sign-in (%.60q, %.200q): %s", code, description, fix)
 }
 
 // fail reports the failure of a sign-in to the browser, and to "rota login" if that command has started it.
@@ -126,6 +138,9 @@ func (a *API) providerError(r *http.Request, err error) error {
 	}
 	if errors.Is(err, oidc.ErrClientRefused) {
 		return errClientRefused
+	}
+	if errors.Is(err, oidc.ErrOtherIssuer) {
+		return errOtherIssuer
 	}
 	return errProvider
 }
