@@ -124,6 +124,7 @@ job_user = "rota"
 
 # Move finished copies to an S3-compatible store. Give all servers the same block. The credentials
 # file has the lines "aws_access_key_id = KEY" and "aws_secret_access_key = SECRET".
+# If the bucket is part of the host name, as for Tencent COS, add "virtual_hosted = true".
 # output_store {
 #   url              = "https://s3.eu-west-1.amazonaws.com/my-bucket/rota"
 #   credentials_file = "/etc/rota/output-store.credentials"

@@ -30,6 +30,8 @@ type OutputStoreConfig struct {
 	Region string `hcl:"region,optional"`
 	// CredentialsFile has the lines aws_access_key_id = … and aws_secret_access_key = ….
 	CredentialsFile string `hcl:"credentials_file"`
+	// VirtualHosted means that URL has the form https://BUCKET.HOST or https://BUCKET.HOST/PREFIX.
+	VirtualHosted bool `hcl:"virtual_hosted,optional"`
 }
 
 // CopiesDir is the directory for the copies of other nodes' output.
@@ -52,7 +54,7 @@ func (c *Config) OpenOutputStore() (*objectstore.Store, error) {
 	if c.OutputStore == nil {
 		return nil, nil
 	}
-	settings := objectstore.Settings{URL: c.OutputStore.URL, Region: c.OutputStore.Region, Proxy: c.ProxyFunc()}
+	settings := objectstore.Settings{URL: c.OutputStore.URL, VirtualHosted: c.OutputStore.VirtualHosted, Region: c.OutputStore.Region, Proxy: c.ProxyFunc()}
 	if err := readCredentials(c.OutputStore.CredentialsFile, &settings); err != nil {
 		return nil, fmt.Errorf("%w: output_store: credentials_file %s: %w", ErrBadConfig, c.OutputStore.CredentialsFile, err)
 	}

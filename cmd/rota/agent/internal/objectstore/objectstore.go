@@ -7,6 +7,7 @@ package objectstore
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
@@ -29,6 +30,8 @@ const defaultRegion = "us-east-1"
 type Settings struct {
 	// URL has the form https://HOST[:PORT]/BUCKET[/PREFIX].
 	URL string
+	// VirtualHosted means that URL has the form https://BUCKET.HOST[:PORT][/PREFIX] instead.
+	VirtualHosted bool
 	// Region may be empty.
 	Region                             string
 	AccessKey, SecretKey, SessionToken string
@@ -42,6 +45,8 @@ type Store struct {
 	transport      *http.Transport
 	url            string
 	bucket, prefix string
+	// checkKey names the object that Check writes. It is random, because all servers share the prefix.
+	checkKey string
 }
 
 // New checks the settings and returns a client. It makes no request. The caller must call Close.
@@ -51,10 +56,19 @@ func New(s Settings) (*Store, error) {
 		// The URL is not repeated, because it may contain a password.
 		return nil, errors.New("url must have the form https://HOST/BUCKET or https://HOST/BUCKET/PREFIX, without credentials; for Amazon S3, HOST is s3.REGION.amazonaws.com")
 	}
-	store := &Store{url: s.URL}
-	store.bucket, store.prefix, _ = strings.Cut(strings.Trim(u.Path, "/"), "/")
+	store := &Store{url: s.URL, checkKey: "-check-" + rand.Text()}
+	lookup, path := minio.BucketLookupAuto, strings.Trim(u.Path, "/")
+	if s.VirtualHosted {
+		if net.ParseIP(u.Hostname()) != nil || !strings.Contains(u.Host, ".") {
+			return nil, fmt.Errorf("url %s: with virtual_hosted, the host must have the form BUCKET.HOST", s.URL)
+		}
+		lookup, store.prefix = minio.BucketLookupDNS, path
+		store.bucket, u.Host, _ = strings.Cut(u.Host, ".")
+	} else {
+		store.bucket, store.prefix, _ = strings.Cut(path, "/")
+	}
 	if err := s3utils.CheckValidBucketName(store.bucket); err != nil {
-		return nil, fmt.Errorf("url %s: the path must begin with the name of a bucket: %w", s.URL, err)
+		return nil, fmt.Errorf("url %s: the path must begin with the name of a bucket, or the host if virtual_hosted = true: %w", s.URL, err)
 	}
 	if store.prefix != "" {
 		store.prefix += "/"
@@ -65,12 +79,25 @@ func New(s Settings) (*Store, error) {
 	}
 	store.client, err = minio.New(u.Host, &minio.Options{
 		Creds: credentials.NewStaticV4(s.AccessKey, s.SecretKey, s.SessionToken), Secure: u.Scheme == "https", Transport: store.transport,
-		Region: cmp.Or(s.Region, s3utils.GetRegionFromURL(*u), defaultRegion), MaxRetries: 1,
+		Region: cmp.Or(s.Region, s3utils.GetRegionFromURL(*u), defaultRegion), MaxRetries: 1, BucketLookup: lookup,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("url %s: %w", s.URL, err)
 	}
+	store.keepEndpoint(u, s.Region)
 	return store, nil
+}
+
+// keepEndpoint stops the library from replacing an Amazon host with the dual-stack host from its own table of regions,
+// which a firewall or a VPC endpoint may not allow.
+func (s *Store) keepEndpoint(endpoint *url.URL, region string) {
+	s.client.SetS3EnableDualstack(strings.Contains(endpoint.Host, "dualstack"))
+	// The host for transfer acceleration is used verbatim, which also covers regions that the table lacks. The library
+	// refuses it for a bucket with dots. If the host is not in the configured region, only the region's host can work.
+	inRegion := region == "" || region == cmp.Or(s3utils.GetRegionFromURL(*endpoint), defaultRegion)
+	if inRegion && !strings.Contains(s.bucket, ".") && !s3utils.IsAmazonExpressRegionalEndpoint(*endpoint) {
+		s.client.SetS3TransferAccelerate(endpoint.Host)
+	}
 }
 
 // Close closes idle connections.
@@ -93,18 +120,47 @@ func (s *Store) explain(action string, err error) error {
 	return fmt.Errorf("%s %s: %w", action, s.url, err)
 }
 
-// Check returns an error unless the bucket exists and the credentials allow listing it.
+// Check returns an error unless objects can be listed, written and read.
 func (s *Store) Check(ctx context.Context) error {
-	// The prefix matches no object, so that the listing is one cheap request.
-	for object := range s.client.ListObjectsIter(ctx, s.bucket, minio.ListObjectsOptions{Prefix: s.prefix + "-check-", MaxKeys: 1}) {
-		return s.explain("listing", object.Err)
+	if err := s.checkListing(ctx); err != nil {
+		return err
+	}
+	const content = "rota has written this object to check the store. You can delete it.\n"
+	if err := s.Put(ctx, s.checkKey, strings.NewReader(content), int64(len(content))); err != nil {
+		return err
+	}
+	// A store that refuses deletions can still take output. That error is reported when output expires.
+	defer func() { _ = s.client.RemoveObject(ctx, s.bucket, s.prefix+s.checkKey, minio.RemoveObjectOptions{}) }()
+	body, _, err := s.Get(ctx, s.checkKey)
+	if err != nil {
+		return err
+	}
+	defer body.Close()
+	stored, err := io.ReadAll(io.LimitReader(body, int64(len(content))+1))
+	if err == nil && string(stored) != content {
+		err = errors.New("an object differs from what was written: check that url names the store's S3 endpoint")
+	}
+	return s.explain("reading from", err)
+}
+
+func (s *Store) checkListing(ctx context.Context) error {
+	// The prefix matches at most one object, so that the listing is one cheap request.
+	for object := range s.client.ListObjectsIter(ctx, s.bucket, minio.ListObjectsOptions{Prefix: s.prefix + s.checkKey, MaxKeys: 1}) {
+		err := s.explain("listing", object.Err)
+		// A store responds with NoSuchKey if the host names the bucket, and the path is taken for an object.
+		if code := minio.ToErrorResponse(object.Err).Code; code == minio.NoSuchKey || strings.HasSuffix(code, "DomainForbidden") {
+			return fmt.Errorf("%w: write url as https://BUCKET.HOST/PREFIX, and set virtual_hosted = true", err)
+		}
+		return err
 	}
 	return s.explain("listing", ctx.Err())
 }
 
 // Put stores an object of the given size, which is at most 5 GiB.
 func (s *Store) Put(ctx context.Context, key string, content io.Reader, size int64) error {
-	_, err := s.client.PutObject(ctx, s.bucket, s.prefix+key, content, size, minio.PutObjectOptions{ContentType: "application/x-tar", DisableMultipart: true})
+	// Over plain HTTP the library would sign the content in chunks, which Alibaba OSS and other stores reject.
+	options := minio.PutObjectOptions{ContentType: "application/x-tar", DisableMultipart: true, DisableContentSha256: true}
+	_, err := s.client.PutObject(ctx, s.bucket, s.prefix+key, content, size, options)
 	return s.explain("writing to", err)
 }
 
