@@ -13,7 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
-// balancer is a TCP load balancer on loopback that sends each connection to the next backend.
+// balancer is a TCP load balancer on loopback.
 type balancer struct {
 	listener net.Listener
 	// uploaded counts the bytes that clients have sent.
@@ -21,7 +21,8 @@ type balancer struct {
 	open     sync.Map // the connections of clients
 }
 
-func startBalancer(t *testing.T, backends []string) *balancer {
+// startBalancer starts a balancer that sends its i-th connection to the backend with the index choose(i).
+func startBalancer(t *testing.T, backends []string, choose func(i int) int) *balancer {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -35,7 +36,7 @@ func startBalancer(t *testing.T, backends []string) *balancer {
 			if err != nil {
 				return
 			}
-			serving.Go(func() { b.forward(t.Context(), client, backends[i%len(backends)]) })
+			serving.Go(func() { b.forward(t.Context(), client, backends[choose(i)]) })
 		}
 	})
 	t.Cleanup(func() {
@@ -82,8 +83,15 @@ func (b *balancer) dropConnections() {
 // which the load balancer usually sends to a server that has not asked for it.
 func TestLiveLogsThroughALoadBalancer(t *testing.T) {
 	t.Parallel()
+	t.Run("round robin", func(t *testing.T) { followThroughBalancer(t, func(i int) int { return i % 3 }) })
+	// After a server has restarted, it has the fewest connections and gets all new ones.
+	t.Run("least connections", func(t *testing.T) { followThroughBalancer(t, func(i int) int { return min(i, 2) }) })
+}
+
+func followThroughBalancer(t *testing.T, choose func(i int) int) {
+	t.Parallel()
 	c, token := startServersOnly(t, 3)
-	b, notes := startBalancer(t, c.HTTPAddrs()), newNotes(t)
+	b, notes := startBalancer(t, c.HTTPAddrs(), choose), newNotes(t)
 	c.StartWorker("w1", token, "--join", b.listener.Addr().String())
 	put(t, c.Client(0), oneTask("talk", notes.task("main", `seq 100000 129999; until test -e $GATE; do sleep 0.05; done; echo last`)))
 	var whole strings.Builder

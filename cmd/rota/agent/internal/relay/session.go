@@ -40,6 +40,7 @@ type session struct {
 
 	subscription subscription
 	queries      queries
+	tunnels      wire.Tunnels
 }
 
 // ServeWorker implements transport.WorkerHandler.
@@ -135,6 +136,8 @@ func (s *session) handle(m wire.Message) error {
 		return decoded(m, s.startRequest)
 	case wire.KindActivityResult:
 		return decoded(m, s.queries.deliver)
+	case wire.KindChunk:
+		return s.takeChunk(m)
 	case wire.KindPing:
 		// The follower checks subscribed sessions at once. This check ends the others.
 		if refusal := s.checkAccess(s.relay.cfg.Store.Read().Node(s.node)); refusal != nil {

@@ -15,6 +15,9 @@ import (
 // maxStreams is how many streams all workers together may have with one server.
 const maxStreams = 512
 
+// maxStreamID bounds the ID in a worker's message, because the response repeats it.
+const maxStreamID = 128
+
 var (
 	// ErrNoStream means that a worker has no session with this server, or has not opened the stream in time.
 	ErrNoStream = errors.New("the worker has not opened a stream")
@@ -101,7 +104,7 @@ func (r *Relay) OpenStream(ctx context.Context, node string) (net.Conn, error) {
 		cancel()
 		r.streams.release(id, node)
 	}()
-	session.conn.Send(wire.KindOpenStream, wire.OpenStream{ID: id})
+	session.conn.Send(wire.KindOpenStream, wire.OpenStream{ID: id, Tunnel: true})
 	select {
 	case conn := <-s.arrived:
 		return conn, nil
@@ -137,4 +140,27 @@ func (r *Relay) serveStream(conn net.Conn, id, node string, admitted func()) {
 	}
 	s.arrived <- conn
 	<-s.ctx.Done()
+}
+
+// takeChunk handles a message of a tunnel. It passes a new tunnel to the caller of OpenStream that waits for it.
+func (s *session) takeChunk(m wire.Message) error {
+	var chunk wire.Chunk
+	if err := m.Decode(&chunk); err != nil {
+		return err
+	}
+	if len(chunk.ID) > maxStreamID {
+		return fmt.Errorf("%w: the ID of a stream has more than %d bytes", wire.ErrProtocol, maxStreamID)
+	}
+	if !chunk.Open {
+		return s.tunnels.Deliver(chunk)
+	}
+	requested := s.relay.streams.claim(chunk.ID, s.node)
+	if requested == nil { // the caller has given up
+		s.conn.Send(wire.KindChunk, wire.Chunk{ID: chunk.ID, End: true})
+		return nil
+	}
+	conn, carry := s.tunnels.Add(requested.ctx, s.conn, chunk.ID)
+	s.running.Go(carry)
+	requested.arrived <- conn
+	return nil
 }

@@ -21,6 +21,7 @@ type session struct {
 	server wire.Welcome
 	// refused is true once the server has ended the session with a final refusal.
 	refused atomic.Bool
+	tunnels wire.Tunnels
 
 	// The mutex of the Uplink guards the following fields.
 
@@ -96,6 +97,12 @@ func (u *Uplink) handle(s *session, m wire.Message) error {
 		u.takeResponse(s, response)
 	case wire.KindOpenStream:
 		return u.startStream(s, m)
+	case wire.KindChunk:
+		var chunk wire.Chunk
+		if err := m.Decode(&chunk); err != nil {
+			return err
+		}
+		return s.tunnels.Deliver(chunk)
 	case wire.KindActivityQuery:
 		return u.startQuery(s, m)
 	case wire.KindRefusal:

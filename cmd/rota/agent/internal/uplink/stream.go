@@ -17,6 +17,8 @@ const (
 	maxStreams = 3 * wire.MaxStreams
 	// streamDials is how often a worker dials for one stream. A load balancer may lead to other servers first.
 	streamDials = 20
+	// dialsBeforeTunnel replaces streamDials if the server accepts a tunnel.
+	dialsBeforeTunnel = 3
 )
 
 var errOtherServer = errors.New("the server does not expect the stream")
@@ -42,16 +44,40 @@ func (u *Uplink) startStream(s *session, m wire.Message) error {
 	u.readers.Go(func() {
 		defer u.streams.Add(-1)
 		defer cancel()
-		deadline := time.Now().Add(wire.StreamIntervals * u.cfg.Interval)
-		err := errOtherServer
-		for i := 0; i < streamDials && errors.Is(err, errOtherServer); i++ {
-			err = u.serveStream(ctx, s.addr, request.ID, deadline)
-		}
-		if err != nil && ctx.Err() == nil {
+		switch err := u.dialStream(ctx, s.addr, request); {
+		case err == nil || ctx.Err() != nil:
+		case request.Tunnel:
+			u.serveTunnel(ctx, s, request.ID)
+		default:
 			u.warn("cannot open a connection for a log", s.addr, err)
 		}
 	})
 	return nil
+}
+
+// dialStream serves a stream on a connection of its own. It returns an error if no connection reaches the server.
+func (u *Uplink) dialStream(ctx context.Context, addr string, request wire.OpenStream) error {
+	dials, timeout := streamDials, wire.StreamIntervals*u.cfg.Interval
+	if request.Tunnel {
+		dials, timeout = dialsBeforeTunnel, timeout/2
+	}
+	deadline := time.Now().Add(timeout)
+	err := errOtherServer
+	for i := 0; i < dials && errors.Is(err, errOtherServer); i++ {
+		err = u.serveStream(ctx, addr, request.ID, deadline)
+	}
+	return err
+}
+
+// serveTunnel serves a stream within the session.
+func (u *Uplink) serveTunnel(ctx context.Context, s *session, id string) {
+	stream, carry := s.tunnels.Add(ctx, s.conn, id)
+	s.conn.SendBulk(wire.KindChunk, wire.Chunk{ID: id, Open: true}, nil)
+	u.readers.Go(func() {
+		defer stream.Close()
+		u.cfg.ServeStream(ctx, stream)
+	})
+	carry()
 }
 
 // serveStream dials once, and serves the stream if the server accepts it before the deadline.

@@ -32,6 +32,7 @@ const (
 
 	KindActivityQuery  Kind = 12
 	KindActivityResult Kind = 13
+	KindChunk          Kind = 14
 )
 
 // Sessions that are otherwise idle exchange pings. Both numbers count heartbeat intervals.

@@ -4,11 +4,16 @@ package wire
 // heartbeat. The relay sends OpenStream on the session. The worker dials the same address and sends a Hello with the
 // stream's ID. The relay responds with the single byte StreamAccepted, or closes the connection. After that byte the
 // connection no longer carries the frames of this package.
+//
+// A load balancer may never lead the new connection to that relay. The worker then opens the stream as a tunnel within
+// the session; see Tunnels.
 
 // OpenStream asks a worker to open a stream.
 type OpenStream struct {
 	// ID is random, and can be used once.
 	ID string `codec:"id"`
+	// Tunnel is true if the relay also accepts the stream as a tunnel.
+	Tunnel bool `codec:"t,omitempty"`
 }
 
 const (
