@@ -56,7 +56,7 @@ func withOmitted(r *http.Request, body []byte, put *api.PutSettings, current *mo
 	kept += copyFields(&next, current, func(name string) bool { return given[name] == nil && (!sendsAll || isUnknown(name)) })
 
 	// Programs up to log format 8 do not declare their version. If omitting one setting is their only change, it is
-	// the purpose of the request, as in "rota settings token-rate 0".
+	// the purpose of the request, as in "rota settings token-rate none".
 	onlyRemoves := kept == 1 && bytes.Equal(model.Marshal(next.Normalise()), model.Marshal(current.Normalise()))
 	if sendsAll && !declared && onlyRemoves {
 		return put.ClusterSettings
