@@ -212,3 +212,20 @@ func TestWaitingQuotaRefusesRetriesOfShards(t *testing.T) {
 	l.quota(model.QuotaLimits{MaxWaiting: new(1)})
 	l.wantRefused("a retry", l.apply(model.OpRetryShards, RetryShards{At: l.now, ID: "failed", Task: "main", Seen: l.index}).Err, model.ErrQuota, "max_waiting")
 }
+
+func TestACallIsNotHeldUpByTheRunsBehindItsCaller(t *testing.T) {
+	job := spec("j", 0, calling("call", "child"))
+	job.RunOverlap, job.Tasks[0].Retry.Attempts = model.OverlapQueue, 2
+	l := pipelineLab(t, job, spec("child", 0, process("t")))
+	l.open("r")
+	l.took(l.start("j", "queued"))
+	l.took(l.start("child", "waiting"))
+	l.quota(model.QuotaLimits{MaxWaiting: new(1)})
+	l.exit(l.call(), "t", "n1", 1)
+	l.took(l.decideWait("r", "call", WaitCollect))
+	l.expire("r", "call")
+	l.exit(l.call(), "t", "n1", 0) // this call resumes the run
+	l.took(l.decideWait("r", "call", WaitCollect))
+	l.wantStates("r", "succeeded: call=succeeded")
+	l.wantRefused("a run by hand", l.start("child", "more"), model.ErrQuota, "max_waiting")
+}

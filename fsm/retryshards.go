@@ -32,6 +32,9 @@ func applyRetryShards(c *change, cmd *RetryShards) (any, error) {
 	if run.Stopping() || len(run.WaitsFor) > 0 || rt.State.Ended() && rt.Made < rt.Shards {
 		return nil, fmt.Errorf("%w: run %s was stopped, or has not begun: retry all of it once it has ended", model.ErrConflict, run.ID)
 	}
+	if slices.Contains(run.Renewed, rt.Name) {
+		return nil, fmt.Errorf("%w: the tasks after approval %s that have succeeded would run again: retry run %s without --task", model.ErrConflict, rt.Name, run.ID)
+	}
 	if err := cmp.Or(c.checkUnbound(run.JobKey(), "retried"), c.checkWorkspaceFor(run, rt.Name)); err != nil {
 		return nil, err
 	}

@@ -199,3 +199,32 @@ func TestAFailureBeforeTheTimeoutOfItsRunIsNotRetriedAfterIt(t *testing.T) {
 	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{late}}))
 	l.wantStates("r", "failed: clean=failed work=succeeded")
 }
+
+func TestOpeningARunUsesNoAttempt(t *testing.T) {
+	for _, first := range []model.Task{process("a"), approval("a"), calling("a", "other"), awaiting("a", "other")} {
+		job := spec("j", 0, withWhen(first), process("b", "a"))
+		job.Workspace = true
+		l := pipelineLab(t, job, spec("other", 0))
+		l.took(l.decideWait("r", "a", WaitRelease))
+		l.wantStates("r", "pending: a=pending b=waiting")
+		l.open("r")
+		if s := l.view().Shard("r", "a", 0); s.Current.Number != 1 || len(s.Past) > 0 || s.Opener {
+			t.Errorf("driver %s: the shard is %+v", first.Driver, s)
+		}
+	}
+}
+
+func TestASkippedGateDoesNotStartTheRun(t *testing.T) {
+	l := labWithNodes(t)
+	l.put(spec("j", 1, withWhen(process("full")), process("delta")))
+	run := l.fired("j", nil)
+	skip := l.view().decisionOn(l.gate(run), WaitSkip)
+	skip.Gate = "delta"
+	l.took(l.one(model.OpDecideWaits, DecideWaits{l.now, []WaitDecision{skip}}))
+	l.wantStates(run.ID, "pending: delta=pending full=waiting")
+	l.took(l.displace(l.gate(l.view().Run(run.ID)), DisplaceMiss))
+	if fire := l.view().Fire(key("j"), run.ScheduledAt); fire.Reason != model.ReasonMissed {
+		t.Errorf("the fire is %+v", fire)
+	}
+	checkInvariants(t, l.view())
+}

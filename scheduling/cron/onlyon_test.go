@@ -39,8 +39,9 @@ func TestMovesAgreeWithAWalkOverTheDays(t *testing.T) {
 		spec.Timezone = []string{"UTC", "Asia/Shanghai", "America/New_York"}[g.IntN(3)]
 		plain, _, _ := mustCompile(t, spec).Between(from.AddDate(0, 0, -MaxMove-2), to.AddDate(0, 0, MaxMove+2), 1e6)
 		var want []time.Time
-		for _, due := range plain {
-			due = due.In(mustZone(t, spec.Timezone))
+		shortestMove := map[time.Time]time.Duration{}
+		for _, original := range plain {
+			due := original.In(mustZone(t, spec.Timezone))
 			for n := range MaxMove + 1 {
 				if moved := due.AddDate(0, 0, n*direction); days.has(moved) {
 					due = moved
@@ -49,12 +50,34 @@ func TestMovesAgreeWithAWalkOverTheDays(t *testing.T) {
 			}
 			if !due.Before(from) && due.Before(to) {
 				want = append(want, due)
+				if move, ok := shortestMove[due.UTC()]; !ok || due.Sub(original).Abs() < move.Abs() {
+					shortestMove[due.UTC()] = due.Sub(original)
+				}
 			}
 		}
 		slices.SortFunc(want, time.Time.Compare)
 		spec.OnlyOn, spec.Otherwise = days, map[int]Otherwise{1: Next, -1: Previous}[direction]
 		label := fmt.Sprint(i, spec.Cron, spec.From, spec.Timezone, spec.Otherwise)
-		requireTimes(t, label, mustCompile(t, spec), from, to, slices.CompactFunc(want, time.Time.Equal))
+		s := mustCompile(t, spec)
+		requireTimes(t, label, s, from, to, slices.CompactFunc(want, time.Time.Equal))
+		for due, move := range shortestMove {
+			if got := s.Moved(due); got != move {
+				t.Fatalf("%s: %s was moved by %s, want %s", label, due, got, move)
+			}
+		}
+	}
+}
+
+func TestMovedTimesWithPinsJitterAndAGap(t *testing.T) {
+	onlyMarch14 := someDays{at(t, "2027-03-01T00:00:00Z").Unix(): 1 << 14} // the clock skips 02:30 on that day
+	pin := Pin{Original: at(t, "2027-02-28T02:30:00Z"), Due: at(t, "2027-03-03T17:04:05Z")}
+	for _, spec := range []Spec{{OnlyOn: onlyMarch14}, {OnlyOn: onlyMarch14, Pins: []Pin{pin}}, {Pins: []Pin{pin}}} {
+		spec.Cron, spec.Timezone, spec.Otherwise, spec.Jitter, spec.JitterSeed = "30 2 28 2 *", "America/New_York", Next, time.Hour, "job"
+		s := mustCompile(t, spec)
+		due, _, _ := s.Next(at(t, "2027-03-01T00:00:00Z"))
+		if got := due.Add(-s.Offset() - s.Moved(due)); !got.Equal(at(t, "2027-02-28T07:30:00Z")) {
+			t.Errorf("with %d pins, the original time of %s is %s", len(spec.Pins), due, got)
+		}
 	}
 }
 
