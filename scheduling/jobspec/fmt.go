@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"github.com/hashicorp/hcl/v2"
-	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/hashicorp/hcl/v2/hclwrite"
 )
 
@@ -24,7 +23,7 @@ func Format(src Source) (formatted []byte, diags hcl.Diagnostics) {
 	}
 	formatted = hclwrite.Format(src.Bytes)
 	// The file will be overwritten: make sure that it still reads.
-	if _, after := hclsyntax.ParseConfig(formatted, src.Name, hcl.InitialPos); after.HasErrors() {
+	if _, after := wholeOf(Source{Name: src.Name, Bytes: formatted}).parseSyntax(longStringPieces); after.HasErrors() {
 		return nil, unformattable(src, "Formatting would make this file invalid, so it was not changed.")
 	}
 	return formatted, diags

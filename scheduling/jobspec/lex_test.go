@@ -40,16 +40,13 @@ func TestParseExplainsUnclosedTexts(t *testing.T) {
 	}
 }
 
-func TestServerRefusesVeryLongStrings(t *testing.T) {
-	server := Options{Limits: Limits{HeldTokens: 600_000}}
-	for _, text := range []string{"a = <<EOT\n" + strings.Repeat("x\n", maxLiterals+1) + "EOT\n", `a = "` + strings.Repeat("$x", maxLiterals) + `"`} {
-		src := Source{Name: "f", Bytes: []byte(text)}
-		if _, diags := Decode([]Source{src}, server); len(diags) != 1 || diags[0].Summary != "String too long" {
-			t.Errorf("%.20q: got %v", text, diags)
-		}
-		if problem := checkShape(src); problem != nil {
-			t.Errorf("%.20q is refused without a server's limits: %v", text, problem)
-		}
+func TestServerRefusesAStringOfVeryManyEmptyLines(t *testing.T) {
+	src := Source{Name: "f", Bytes: []byte("a = <<EOT\n" + strings.Repeat("\n", maxEmptyLines+1) + "EOT\n")}
+	if _, diags := Decode([]Source{src}, Options{Limits: Limits{HeldTokens: 600_000}}); len(diags) != 1 || diags[0].Summary != stringTooLong {
+		t.Errorf("got %v", diags)
+	}
+	if problem := checkShape(src); problem != nil {
+		t.Errorf("it is refused without a server's limits: %v", problem)
 	}
 }
 
@@ -64,7 +61,7 @@ func TestEndOfAWindowIsNoMistake(t *testing.T) {
 }
 
 func TestOnlyParsedValuesHaveALimitOnStrings(t *testing.T) {
-	value := Input{Variable: "v", Source: Source{Bytes: []byte(`["` + strings.Repeat("%x", maxLiterals) + `"]`)}}
+	value := Input{Variable: "v", Source: Source{Bytes: []byte("[<<EOT\n" + strings.Repeat("\n", maxEmptyLines+1) + "EOT\n]")}}
 	for kind, refused := range map[string]bool{"string": false, "list(string)": true} {
 		src := Source{Name: "f", Bytes: []byte("variable \"v\" { type = " + kind + " }\n" + manyJobs(1))}
 		_, diags := Decode([]Source{src}, Options{Inputs: []Input{value}, Limits: Limits{HeldTokens: 600_000}})

@@ -1,7 +1,9 @@
 package jobspec
 
 import (
+	"bytes"
 	"fmt"
+	"slices"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -132,26 +134,31 @@ func staticBlocks(body *hclsyntax.Body) int {
 	return n
 }
 
-// maxLiterals is a server's limit on the consecutive pieces of plain text in a string, which HCL joins in quadratic time.
-// A piece ends with each line, and before and after each $ and %.
-const maxLiterals = 50_000
+// maxEmptyLines is a server's limit on a plain text that consists of empty lines. They leave no room for a filler (see
+// longstrings.go), so HCL joins them in quadratic time.
+const maxEmptyLines = 50_000
+
+const stringTooLong = "String too long"
 
 // CheckStrings reports a string in an HCL source that would take a server too long to parse. The caller must have limited
 // the result of CountTokens.
 func CheckStrings(src Source) *hcl.Diagnostic { return wholeOf(src).checkStrings() }
 
 func (s section) checkStrings() *hcl.Diagnostic {
-	if len(s.text()) <= maxLiterals {
+	if !bytes.Contains(s.text(), []byte("<<")) || bytes.Count(s.text(), []byte("\n")) <= maxEmptyLines {
 		return nil
 	}
-	l, literals := lex(s), 0
+	text, _ := s.withoutLongStrings(longStringPieces)
+	filled := section{Source{Name: s.src.Name, Bytes: slices.Concat(s.src.Bytes[:s.start.Byte], text)}, s.start, s.end}
+	l, empty := lex(filled), 0
 	for i := range l.tokens {
 		t := &l.tokens[i]
-		if literals++; t.Type != hclsyntax.TokenStringLit && t.Type != hclsyntax.TokenQuotedLit {
-			literals = 0
-		} else if literals > maxLiterals {
-			return errorAt(t.Range, "String too long", fmt.Sprintf("A node parses at most %d lines of one string, where each $ and %% counts as "+
-				"two more. Use the command line, which parses the file on your machine.", maxLiterals))
+		empty++
+		if !isPlainText(t) {
+			empty = 0
+		} else if empty > maxEmptyLines {
+			return errorAt(t.Range, stringTooLong, fmt.Sprintf("A node parses at most %d consecutive empty lines of a string. "+
+				"Use the command line, which parses the file on your machine.", maxEmptyLines))
 		}
 	}
 	return nil

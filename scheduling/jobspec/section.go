@@ -39,7 +39,7 @@ func (s section) check() *hcl.Diagnostic {
 
 // parse returns the syntax of a section that has passed check. All positions in it refer to the whole source.
 func (s section) parse() (*hcl.File, hcl.Diagnostics) {
-	file, diags := hclsyntax.ParseConfig(s.text(), s.src.Name, s.start)
+	file, diags := s.parseSyntax(longStringPieces)
 	if body, ok := file.Body.(*hclsyntax.Body); ok && !diags.HasErrors() {
 		plainLineEnds(body, s)
 		diags = append(diags, normaliseNames(body, s.text())...)

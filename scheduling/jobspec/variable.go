@@ -247,7 +247,11 @@ func parseExpression(src Source) (hclsyntax.Expression, *hcl.Diagnostic) {
 	if problem := checkShape(src); problem != nil {
 		return nil, problem
 	}
-	expr, diags := hclsyntax.ParseExpression(src.Bytes, src.Name, hcl.InitialPos)
+	text, taken := wholeOf(src).withoutLongStrings(longStringPieces)
+	expr, diags := hclsyntax.ParseExpression(text, src.Name, hcl.InitialPos)
+	if !diags.HasErrors() {
+		diags = taken.putBack(expr)
+	}
 	if diags.HasErrors() {
 		return nil, &hcl.Diagnostic{
 			Severity: hcl.DiagError, Summary: invalidValue, Subject: diags[0].Subject,

@@ -75,7 +75,7 @@ var oversizedRequests = []largeRequest{
 	{"fields of a form", "POST /v1/jobs/hook/call", 400, bodyOf(bodyLimit, ``, `%d&`, `a`)},
 	{"lines of HCL", "PUT /v1/jobs hcl", 422, bodyOf(mib, ``, "a\n", ``)},
 	{"files of a plan", "POST /v1/plan", 422, func() string { return filesOf(map[string]any{}, 5, filled(mib-9, `locals { a@@ = [`, `1,`, `1] }`)) }},
-	{"lines of a heredoc", "POST /v1/import", 400, importOf("nomad", "a = <<EOT\r", "x\r", "EOT\r", 500_000)},
+	{"lines of a heredoc", "POST /v1/import", 400, importOf("nomad", "a = <<EOT\r", "\r", "EOT\r", 250_000)},
 	{"values of YAML", "POST /v1/import", 400, importOf("kubernetes", "a: [", "1,", "1]", fileLimit)},
 }
 
