@@ -90,14 +90,18 @@ func (e *listArgument) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) 
 // collectingDefault wraps lookup, which converts its default to the type of the map's elements.
 func collectingDefault(lookup function.Function) function.Function {
 	collected := func(args []cty.Value) []cty.Value {
-		if t := args[0].Type(); t.IsMapType() {
-			return []cty.Value{args[0], args[1], collect(args[2], t.ElementType())}
-		}
-		return args
+		return []cty.Value{args[0], args[1], collectDefault(args[0], args[2])}
 	}
 	return function.New(&function.Spec{
 		Params: lookup.Params(),
 		Type:   func(args []cty.Value) (cty.Type, error) { return lookup.ReturnTypeForValues(collected(args)) },
 		Impl:   func(args []cty.Value, _ cty.Type) (cty.Value, error) { return lookup.Call(collected(args)) },
 	})
+}
+
+func collectDefault(table, fallback cty.Value) cty.Value {
+	if t := table.Type(); t.IsMapType() {
+		return collect(fallback, t.ElementType())
+	}
+	return fallback
 }

@@ -19,7 +19,7 @@ import (
 type deferrable struct {
 	hclsyntax.Expression
 	operands []*memo
-	// postpone returns the mark of the deferred operation, or false if the operation can be evaluated now.
+	// postpone returns the mark of the deferred operation or the result of a selector, or false to evaluate the operation.
 	postpone func(operands []cty.Value) (cty.Value, bool)
 }
 
@@ -51,6 +51,10 @@ func (p *preparer) deferrable(n hclsyntax.Expression, postpone func([]cty.Value)
 	if !p.mayDefer {
 		return n
 	}
+	return newDeferrable(n, postpone, operands)
+}
+
+func newDeferrable(n hclsyntax.Expression, postpone func([]cty.Value) (cty.Value, bool), operands []*hclsyntax.Expression) *deferrable {
 	d := &deferrable{Expression: n, postpone: postpone}
 	for _, operand := range operands {
 		m := &memo{Expression: *operand}

@@ -77,10 +77,6 @@ func (e *env) publish() {
 	e.root.ctx.Variables = map[string]cty.Value{"var": cty.ObjectVal(e.vars), "local": cty.ObjectVal(e.locals)}
 }
 
-func (e *env) varNames() []string {
-	return slices.Sorted(maps.Keys(e.vars))
-}
-
 func (e *env) localNames() []string { return slices.Sorted(maps.Keys(e.localBlocks)) }
 
 // evaluate returns the value of an expression, which may contain marks unless refs is nil. It returns false after it

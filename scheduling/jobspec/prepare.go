@@ -3,6 +3,7 @@ package jobspec
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/hashicorp/hcl/v2"
@@ -211,6 +212,9 @@ func (p *preparer) call(n *hclsyntax.FunctionCallExpr) hclsyntax.Expression {
 		}
 		c.Args[i], operands[i] = p.operand(arg, want, callFactor), &c.Args[i]
 	}
+	if isSelection(n) {
+		return p.made(p.selection(&c, operands))
+	}
 	call := p.deferrable(&c, p.env.postponeCall(n), operands...)
 	// Wrap the arguments after deferrable, because a postponed call must keep them as they were written.
 	if static {
@@ -268,10 +272,10 @@ func (p *preparer) reference(n *hclsyntax.ScopeTraversalExpr) hclsyntax.Expressi
 	case slices.Contains(p.bound, root), p.scope.binds(root):
 		return p.variable(n, p.scope.deferred)
 	case root == "var":
-		p.checkNamed(n, p.env.varNames(), p.env.failedVars, "variable", `variable "%s" {}`)
+		checkNamed(p, n, p.env.vars, p.env.failedVars, "variable", `variable "%s" {}`)
 		return p.part(n)
 	case root == "local":
-		p.checkNamed(n, p.env.localNames(), p.env.failedLocals, "local value", "locals { %s = … }")
+		checkNamed(p, n, p.env.localBlocks, p.env.failedLocals, "local value", "locals { %s = … }")
 		name, _ := secondName(n.Traversal)
 		return p.variable(n, p.env.deferredLocals[name])
 	case slices.Contains(runRoots, root):
@@ -298,7 +302,7 @@ func (p *preparer) variable(n *hclsyntax.ScopeTraversalExpr, deferred bool) hcls
 }
 
 // checkNamed checks a reference to a variable or a local value.
-func (p *preparer) checkNamed(n *hclsyntax.ScopeTraversalExpr, names []string, failed map[string]bool, kind, form string) {
+func checkNamed[T any](p *preparer, n *hclsyntax.ScopeTraversalExpr, declared map[string]T, failed map[string]bool, kind, form string) {
 	root := n.Traversal.RootName()
 	if p.scope.constant {
 		stop(n.SrcRange, "Reference not allowed", "This value cannot refer to other values. Use a locals block for values that are derived from variables.")
@@ -313,7 +317,8 @@ func (p *preparer) checkNamed(n *hclsyntax.ScopeTraversalExpr, names []string, f
 	if failed[name] {
 		panic(&abort{}) // what is wrong with it was reported
 	}
-	if !slices.Contains(names, name) {
+	if _, ok := declared[name]; !ok {
+		names := slices.Sorted(maps.Keys(declared))
 		stop(n.SrcRange, "Unknown "+kind, "There is no %s named %q. Declare it with: "+form+".%s", kind, name, name, suggest(name, names))
 	}
 }
