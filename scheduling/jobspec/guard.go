@@ -32,7 +32,7 @@ const (
 // checkShape lexes a source and refuses what would be dangerous to parse, and
 // characters that would make the parser report everything behind them.
 func checkShape(src Source) *hcl.Diagnostic {
-	if tokensAtMost(src.Bytes) > maxTokens {
+	if hasTooManyTokens(src) {
 		return &hcl.Diagnostic{
 			Severity: hcl.DiagError,
 			Summary:  "File too large",
@@ -48,6 +48,12 @@ func checkShape(src Source) *hcl.Diagnostic {
 		return cmp.Or(l.mistakeBefore(problem.Subject.Start.Byte), problem)
 	}
 	return nil
+}
+
+// hasTooManyTokens lexes a source whose estimate is up to twice the limit, because strings are overestimated.
+func hasTooManyTokens(src Source) bool {
+	estimate := tokensAtMost(src.Bytes)
+	return estimate > 2*maxTokens || estimate > maxTokens && len(lex(wholeOf(src)).tokens) > maxTokens
 }
 
 func checkComplexity(tokens hclsyntax.Tokens) *hcl.Diagnostic {

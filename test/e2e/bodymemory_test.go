@@ -19,8 +19,11 @@ const (
 	mib       = 1 << 20
 	bodyLimit = 16 * mib
 	fileLimit = 4 * mib
-	// tokenLimit is the size of the largest block or import, if each byte is a word or symbol.
+	// tokenLimit is the size of the largest import, blockLimit that of the largest block, and heldLimit that of all
+	// local values, if each byte is a word or symbol.
 	tokenLimit = 600_000 - 20
+	blockLimit = mib - 20
+	heldLimit  = 1_200_000 - 40
 )
 
 // filled returns head, as many units as fit into size bytes, and tail. A %d in the unit is replaced by its number.
@@ -101,32 +104,32 @@ var requestsAtTheLimits = []largeRequest{
 	{"params", "POST /v1/jobs/hook/run", 422, bodyOf(4*mib, `{"params":{`, `"%d":0,`, `"a":0}}`)},
 	{"nested param", "POST /v1/jobs/hook/run", 400, bodyOf(bodyLimit, `{"params":{"p":[`, `{},`, `0]}}`)},
 	{"long field", "POST /v1/jobs/hook/call", 201, bodyOf(bodyLimit, `a=`, `<`, `a`)},
-	{"HCL list", "PUT /v1/jobs hcl", 422, bodyOf(tokenLimit, `locals { a = [`, `1,`, `1] }`)},
-	{"HCL errors", "PUT /v1/jobs hcl", 422, bodyOf(tokenLimit, ``, "a\n", ``)},
+	{"HCL list", "PUT /v1/jobs hcl", 422, bodyOf(blockLimit, `locals { a = [`, `1,`, `1] }`)},
+	{"HCL errors", "PUT /v1/jobs hcl", 422, bodyOf(blockLimit, ``, "a\n", ``)},
 	{"HCL jobs", "PUT /v1/jobs hcl", 200, bodyOf(fileLimit, ``, "job \"j%d\" {\n  schedule { cron = \"0 3 * * *\" }\n  task \"t\" { command = \""+strings.Repeat("x", 360)+"\" }\n}\n", ``)},
 	{"HCL tasks", "PUT /v1/jobs hcl", 200, bodyOf(11*mib/4, ``, hclTasks, ``)},
-	{"HCL too many tasks", "PUT /v1/jobs hcl", 422, bodyOf(fileLimit, ``, hclTasks, ``)},
-	{"HCL tasks and a list", "PUT /v1/jobs hcl", 422, bodyOf(9*mib/4, ``, hclTasks, filled(100_000, `job "a" { a = [`, `1,`, `1] }`))},
-	{"HCL tasks and empty blocks", "PUT /v1/jobs hcl", 422, bodyOf(9*mib/4, ``, hclTasks, filled(250_000, "job \"a\" {\n", "spread{}\n", "}"))},
-	{"HCL tasks and dynamic", "PUT /v1/jobs hcl", 422, bodyOf(9*mib/4, ``, hclTasks, dynamicTasks(10))},
-	{"HCL dynamic", "PUT /v1/jobs hcl", 422, func() string { return dynamicTasks(49) }},
-	{"HCL too dynamic", "PUT /v1/jobs hcl", 422, func() string { return dynamicTasks(90) }},
-	{"HCL empty blocks", "PUT /v1/jobs hcl", 422, bodyOf(1_340_000, "job \"a\" {\n", "spread{}\n", "}")},
-	{"HCL empty blocks in tasks", "PUT /v1/jobs hcl", 422, bodyOf(1_340_000, "job \"a\" {\n", filled(9000, "task \"t%d\" {\n", "spread{}\n", "}\n"), "}")},
+	{"HCL most tasks", "PUT /v1/jobs hcl", 200, bodyOf(fileLimit, ``, hclTasks, ``)},
+	{"HCL tasks and a list", "PUT /v1/jobs hcl", 422, bodyOf(fileLimit, ``, hclTasks, filled(500_000, `job "a" { a = [`, `1,`, `1] }`))},
+	{"HCL tasks and empty blocks", "PUT /v1/jobs hcl", 422, bodyOf(fileLimit, ``, hclTasks, filled(1_400_000, "job \"a\" {\n", "spread{}\n", "}"))},
+	{"HCL tasks and dynamic", "PUT /v1/jobs hcl", 422, bodyOf(fileLimit, ``, hclTasks, dynamicTasks(19))},
+	{"HCL dynamic", "PUT /v1/jobs hcl", 422, func() string { return dynamicTasks(99) }},
+	{"HCL heredoc", "PUT /v1/jobs hcl", 422, bodyOf(blockLimit, "a = <<EOT\n", "$a", "\nEOT\n")},
+	{"HCL empty blocks", "PUT /v1/jobs hcl", 422, bodyOf(2_340_000, "job \"a\" {\n", "spread{}\n", "}")},
+	{"HCL empty blocks in tasks", "PUT /v1/jobs hcl", 422, bodyOf(2_340_000, "job \"a\" {\n", filled(9000, "task \"t%d\" {\n", "spread{}\n", "}\n"), "}")},
 	{"HCL dynamic blocks in tasks", "PUT /v1/jobs hcl", 422, func() string {
 		return strings.Replace(dynamicTasks(19), `content { command = "x" }`, "content {\n command = \"x\"\n retry {}\n }", 1)
 	}},
 	{"HCL large job", "PUT /v1/jobs hcl", 200, bodyOf(mib, "job \"a\" {\n", "task \"t%d\" {\n command = \"/bin/echo\"\n args = [\"a\", \"b\", \"c\", \"d\"]\n timeout = \"10m\"\n dir = \"/var/lib/example\"\n}\n", "}")},
 	{"HCL comment", "PUT /v1/jobs hcl", 422, bodyOf(fileLimit, "/*", "a ", "*/\n")},
 	{"HCL carriage returns", "PUT /v1/jobs hcl", 422, bodyOf(3*mib, "", "\r", "")},
-	{"HCL blank lines", "PUT /v1/jobs hcl", 422, bodyOf(3*mib, filled(tokenLimit-20_000, `locals { a = [`, `1,`, "1] }\n"), "\n", "")},
+	{"HCL blank lines", "PUT /v1/jobs hcl", 422, bodyOf(3*mib, filled(blockLimit-20_000, `locals { a = [`, `1,`, "1] }\n"), "\n", "")},
 	{"HCL values", "PUT /v1/jobs hcl", 422, bodyOf(8000, ``, "locals { a%d = [for a in range(90) : range(1000)] }\n", ``)},
 	{"HCL texts", "PUT /v1/jobs hcl", 422, bodyOf(80_000, "locals { s = format(\"%100000s\", \"\") }\n", "locals { a%d = \"${local.s}${local.s}\" }\n", ``)},
 	{"plan of long lists", "POST /v1/plan", 422, func() string {
 		return filesOf(map[string]any{}, 4, filled(990_000, ``, filled(99_000, `job "j@@-%d" { a = [`, `1,`, "1] }\n"), ``))
 	}},
 	{"plan", "POST /v1/plan", 422, func() string {
-		return filesOf(map[string]any{}, 4, filled(tokenLimit/4, `locals { a@@ = [`, `1,`, `1] }`))
+		return filesOf(map[string]any{}, 4, filled(heldLimit/4, `locals { a@@ = [`, `1,`, `1] }`))
 	}},
 	{"plan of too many locals", "POST /v1/plan", 422, func() string {
 		return filesOf(map[string]any{}, 3, filled(mib/2, `locals { a@@ = [`, `1,`, `1] }`))
@@ -185,8 +188,8 @@ func checkMemory(t *testing.T, requests ...largeRequest) {
 	for _, r := range requests {
 		r.send(t, n.Addr(c))
 		took := memoryOf(t, n.AgentPID(), "VmHWM") - before
-		if t.Logf("%s: %d MiB", r.name, took/mib); took > 20*bodyLimit {
-			t.Fatalf("%s took more than 20 times the size of the largest body", r.name)
+		if t.Logf("%s: %d MiB", r.name, took/mib); took > 32*bodyLimit {
+			t.Fatalf("%s took more than 32 times the size of the largest body", r.name)
 		}
 	}
 }

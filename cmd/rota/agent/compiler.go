@@ -23,8 +23,9 @@ import (
 // compiler is the job file and the time rules, as the API needs them.
 type compiler struct{}
 
-// These limits keep the memory that the files of one request take below 20 times the size of the largest body.
-var jobFileLimits = jobspec.Limits{Tokens: 4_000_000, HeldTokens: 600_000}
+// These limits keep the memory that the files of one request take below 32 times the size of the largest body.
+// HeldTokens has room for the largest source that jobspec parses, together with the tasks of one job.
+var jobFileLimits = jobspec.Limits{Tokens: 4_000_000, HeldTokens: 1_200_000}
 
 const maxImportTokens = 600_000
 

@@ -1,0 +1,21 @@
+package agent
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+func TestServerAcceptsAJobWithTheMostTasks(t *testing.T) {
+	args := strings.Repeat(`"a",`, 12) + `"` + strings.Repeat("1a-", 15) + `"` // the estimate counts 1a as two tokens
+	text := []byte("job \"a\" {\n")
+	for i := range model.MaxTasks {
+		text = fmt.Appendf(text, "task \"t%d\" {\ncommand = \"x\"\nargs = [%s]\n}\n", i, args)
+	}
+	if _, problems := (compiler{}).Parse(fsm.NewStore(nil).Read(), "a.hcl", append(text, '}'), ""); len(problems) > 0 {
+		t.Errorf("%+v", problems)
+	}
+}
