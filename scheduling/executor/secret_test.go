@@ -98,7 +98,7 @@ func TestPartsOfASecretInAURLAreMasked(t *testing.T) {
 	for _, c := range []struct{ url, secret string }{
 		{server.URL + "/?key=${secrets.tok}", "Zebra#Zulu"},
 		{server.URL + "/?key=${secrets.tok}", "Zebra&Zulu=Zinc+%5Aone"},
-		{server.URL + "/?key=${secrets.tok}", "Zebra#Zulu+Zinc/Zone"},
+		{server.URL + "/?key=${secrets.tok}", "Zebra&Zulu+Zinc/Zone"},
 		{server.URL + "/${secrets.tok}", "Zebra Zulu/Zinc?Zone"},
 		{"${secrets.tok}", strings.Replace(server.URL, "//", "//user:Zebra%21@", 1) + "/Zulu?key=Zinc"},
 	} {
