@@ -133,6 +133,7 @@ func (p *printer) param(param *model.Param) {
 	p.Flag("required", param.Required)
 	p.List("one_of", param.OneOf)
 	p.Text("pattern", param.Pattern)
+	p.Flag("free_text", param.FreeText)
 }
 
 // placing writes the blocks of a job or a task that choose nodes.

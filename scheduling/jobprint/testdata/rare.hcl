@@ -172,6 +172,10 @@ job "measured" {
 }
 
 job "search" {
+  param "words" {
+    default   = ""
+    free_text = true
+  }
   task "t" {
     driver = "http"
     url    = "https://example.com/${urlencode(run.job)}"
