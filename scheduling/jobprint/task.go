@@ -78,6 +78,7 @@ func (p *printer) process(t *model.Task, refs syntax) {
 	p.Flag("private_tmp", t.PrivateTmp)
 	p.off("workspace", t.NoWorkspace)
 	p.off("copy_output", t.NoOutputCopy)
+	p.Flag("sensitive", t.Sensitive)
 	p.Flag("idempotent", t.Idempotent)
 	p.Text("on_node_loss", t.OnNodeLoss)
 	p.duration("stop_after", t.StopAfter)

@@ -171,6 +171,13 @@ job "measured" {
   task "main" { command = "/bin/true" }
 }
 
+job "login" {
+  task "t" {
+    command   = "login"
+    sensitive = true
+  }
+}
+
 job "search" {
   param "words" {
     default   = ""
