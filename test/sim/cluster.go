@@ -25,6 +25,8 @@ type Options struct {
 	Founders int
 	// Workers is the number of workers. If there are any, only they run jobs.
 	Workers int
+	// Secured gives the cluster a key even if it has no workers.
+	Secured bool
 	// Stretch multiplies every timeout, so that days of virtual time cost no
 	// more than hours; 1 if zero.
 	Stretch int

@@ -18,7 +18,7 @@ import (
 
 // addWorkers makes the hosts of the workers. A cluster with workers has a key, and its servers run no jobs.
 func (c *Cluster) addWorkers(root string) {
-	if c.opts.Workers == 0 {
+	if c.opts.Workers == 0 && !c.opts.Secured {
 		return
 	}
 	var err error
@@ -38,9 +38,9 @@ func (c *Cluster) addWorker(root, name string) *Node {
 	return n
 }
 
-// enrollWorkers creates a join token and starts the workers.
+// enrollWorkers waits until a cluster with a key is secured, creates a join token and starts the workers.
 func (c *Cluster) enrollWorkers() {
-	if len(c.workers) == 0 {
+	if c.keys == nil {
 		return
 	}
 	c.Wait("a secured cluster", c.scale(time.Minute), func() bool {
