@@ -186,6 +186,9 @@ func (v *validator) call(path string, t *Task) {
 	if !strings.Contains(t.HTTP.URL, "${") && !v.webURL(t.HTTP.URL) {
 		v.add(path+" url", "%q: use a form such as https://host/path", t.HTTP.URL)
 	}
+	if _, unnamed := t.HTTP.Query[""]; unnamed {
+		v.add(path+" query", "a parameter has an empty name: give it a name, or write it in url")
+	}
 	if !methodForm().MatchString(t.HTTP.Method) {
 		v.add(path+" method", "%q: use a method such as GET or POST", t.HTTP.Method)
 	}

@@ -18,14 +18,14 @@ var runRoots = []string{"run", "shard", "node", "params", "tasks"}
 
 // runTexts are the attributes of a task that may hold references to a run.
 var runTexts = []string{
-	"command", "args", "env", "dir", "image", "volumes", "url", "headers", "body", "items_file", "items_command", "when", "params", "time", "message",
+	"command", "args", "env", "dir", "image", "volumes", "url", "query", "headers", "body", "items_file", "items_command", "when", "params", "time", "message",
 }
 
 const (
 	referenceNotAllowed  = "Reference not allowed"
 	invalidReference     = "Invalid reference"
 	whereReferencesStand = "Such a value can be used in a task's command, args, dir, url, body, image, volumes, when, time and message, " +
-		"and in the values of env, headers and params."
+		"and in the values of env, query, headers and params."
 )
 
 // runRefs says which deferred values the attributes of a block may hold, and collects their references.

@@ -18,13 +18,13 @@ const secretFunction = expr.SecretFunction
 
 // Attributes that may hold secrets: of a task, and of a notify block.
 var (
-	secretTexts  = []string{"env", "url", "headers", "body"}
+	secretTexts  = []string{"env", "url", "query", "headers", "body"}
 	notifySecret = []string{"url", "secret", "env"}
 )
 
 const (
 	secretNotAllowed  = "Secret not allowed"
-	whereSecretsStand = "A secret can be used in the env, url, headers and body of a task, in the url, secret and env of a notify block, " +
+	whereSecretsStand = "A secret can be used in the env, url, query, headers and body of a task, in the url, secret and env of a notify block, " +
 		"in the url, secret, routing_key, password, headers and env of a receiver, and as the token of an executor_app. " +
 		"Other users could read it anywhere else, such as in the process list. Put the secret into env, and have the program read the variable."
 )

@@ -186,6 +186,6 @@ job "search" {
   task "t" {
     driver = "http"
     url    = "https://example.com/${urlencode(run.job)}"
-    query  = { "team[]" = "R&D", limit = 10 }
+    query  = { "team[]" = "R&D", limit = 10, since = run.time, key = secret("key") }
   }
 }
