@@ -36,7 +36,7 @@ func (v *validator) graph(s *JobSpec) {
 				continue
 			}
 			path := fmt.Sprintf("task %q %s", t.Name, field)
-			v.references(path, text, s, t, endings)
+			v.references(path, text, s, t, byName, endings)
 			v.referencesFit(path, field, t.ReferencesIn(text), s, t)
 		}
 	}
@@ -60,7 +60,7 @@ func (v *validator) runIfStopped(t *Task, byName map[string]*Task) {
 	}
 }
 
-func (v *validator) references(path, text string, s *JobSpec, t *Task, endings *Endings) {
+func (v *validator) references(path, text string, s *JobSpec, t *Task, byName map[string]*Task, endings *Endings) {
 	if _, err := References(text); err != nil {
 		v.add(path, "%s", strings.TrimPrefix(err.Error(), ErrInvalid.Error()+": "))
 		return
@@ -82,13 +82,13 @@ func (v *validator) references(path, text string, s *JobSpec, t *Task, endings *
 		case !ok:
 		case !endings.Before(t, other):
 			v.add(path, "${%s}: task %q may not have ended when this one starts: name it in depends_on", name, other)
-		case !v.enters || s.Task(other) == nil:
-		case s.Task(other).Shards != nil:
+		case !v.enters || byName[other] == nil:
+		case byName[other].Shards != nil:
 			v.add(path, "${%s}: task %q has shards, and each shard has its own output: have them write to a place that this task reads", name, other)
-		case whole && s.Task(other).HTTP == nil:
+		case whole && byName[other].HTTP == nil:
 			v.add(path, "${%s}: only a task of the http driver has a body: write tasks.%s.output", name, other)
-		case s.Task(other).hasNoOutput():
-			v.add(path, "${%s}: task %q has the %s driver, which has no output", name, other, s.Task(other).Driver)
+		case byName[other].hasNoOutput():
+			v.add(path, "${%s}: task %q has the %s driver, which has no output", name, other, byName[other].Driver)
 		}
 	}
 }

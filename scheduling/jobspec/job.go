@@ -38,9 +38,10 @@ type jobBlock struct {
 	notify    []*fields    // as spec.Notify
 	receivers []*fields    // as spec.Receivers
 	triggers  []*fields    // as spec.Triggers
-	// endings is there while references are checked.
-	endings *model.Endings
-	placing placingBlocks
+	// endings and taskNames are set while references are checked.
+	endings   *model.Endings
+	taskNames map[string]bool
+	placing   placingBlocks
 	// taskEnv, taskShell and noOutputCopy are the job's defaults for its tasks.
 	noOutputCopy bool
 	taskEnv      map[string]string

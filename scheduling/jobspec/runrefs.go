@@ -190,6 +190,10 @@ func (j *jobBlock) checkReferences() {
 			}
 		}
 	}
+	j.taskNames = make(map[string]bool, len(j.spec.Tasks))
+	for i := range j.spec.Tasks {
+		j.taskNames[j.spec.Tasks[i].Name] = true
+	}
 	j.endings = model.NewEndings(&j.spec, distant)
 	j.checkJobEnv()
 	for i, f := range j.tasks {
@@ -209,7 +213,7 @@ func (j *jobBlock) checkReferences() {
 // reports.
 func (j *jobBlock) checkJobEnv() {
 	for _, ref := range j.refs.refs {
-		if other, ok := model.TaskReference(ref.name); ok && j.spec.Task(other) != nil {
+		if other, ok := model.TaskReference(ref.name); ok && j.taskNames[other] {
 			continue
 		}
 		if problem := j.checkReference(nil, ref.name); problem != "" {
@@ -270,7 +274,7 @@ func (j *jobBlock) checkReference(task *model.Task, name string) string {
 // checkOutput checks a reference to the output of another task.
 func (j *jobBlock) checkOutput(task *model.Task, other string) string {
 	switch {
-	case j.spec.Task(other) == nil:
+	case !j.taskNames[other]:
 		var names []string
 		for i := range j.spec.Tasks {
 			names = append(names, j.spec.Tasks[i].Name)
