@@ -36,7 +36,7 @@ func TestOutputIsHandedOverWhole(t *testing.T) {
 		"more than two tails":     {output: sequence(3000), want: strings.TrimSpace(sequence(3000))},
 		"behind much else":        {output: strings.Repeat("log\n", 1<<18) + "last\n\n", want: "last"},
 		"up to the limit":         {output: full + "\n", want: full},
-		"past the limit":          {output: full + "x\n", error: `has 131072 bytes ("xxxxxxxxxxxxxxxxxxxx"...), but at most 131071 can be passed to another task: write it to a file`},
+		"past the limit":          {output: full + "x\n", error: `has 131072 bytes, but at most 131071 can be passed to another task: write it to a file`},
 		"far past the limit":      {output: strings.Repeat(full, 3), error: "exceeds the 131071 bytes that can be passed to another task: write it to a file"},
 		"not UTF-8":               {output: "K\xf6ln\n", error: "is not UTF-8: byte 2 is 0xf6"},
 		"another script":          {output: "Köln 科隆\n", want: "Köln 科隆"},

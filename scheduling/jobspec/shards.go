@@ -83,6 +83,7 @@ func (j *jobBlock) addListTask(f *taskBlock, task *model.Task) {
 	list.Timeout, list.Grace, list.Retry, list.Constraints = task.Timeout, task.Grace, task.Retry, task.Constraints
 	list.User, list.Umask, list.Isolation, list.NoNewPrivs, list.PrivateTmp = task.User, task.Umask, task.Isolation, task.NoNewPrivs, task.PrivateTmp
 	list.CPU, list.Memory, list.Pids = task.CPU, task.Memory, task.Pids
+	list.Sensitive = task.Sensitive
 	list.NoOutputCopy = task.NoOutputCopy || j.noOutputCopy && !f.has("copy_output")
 	list.Env = maps.Clone(task.Env)
 	maps.DeleteFunc(list.Env, func(_, value string) bool { return f.env.refersToShard(value) })
