@@ -173,7 +173,7 @@ func TestARunLeavesAnEmptyWorkspaceWhereItCannotStart(t *testing.T) {
 
 func TestAnOpenerHasNoRequirements(t *testing.T) {
 	spec := overlapping("j")
-	spec.Constraints, spec.Tasks[0].When = nameIs("nowhere"), "false"
+	spec.Constraints, spec.Tasks[0] = nameIs("nowhere"), model.Task{Name: "ask", Driver: model.DriverApproval, Timeout: model.Day}
 	s := newSite(t, 10, spec)
 	s.start("j")
 	if got := len(s.place()); got != 1 {

@@ -11,7 +11,7 @@ var pipelineMutants = []mutant{
 	{
 		name: "no-opener", breaks: "a run that begins with a waiting task starts without a node.",
 		promise: "only a node decides overlap (rule 35).",
-		edits:   []edit{{"fsm/placeholder.go", `if run.State == model.RunPending {`, `if false {`}},
+		edits:   []edit{{"fsm/placeholder.go", `case run.State != model.RunPending:`, `case true:`}},
 		test:    "^TestAWaitingFirstTaskLeavesOverlapToANode$", in: "./fsm",
 	},
 	{
@@ -43,5 +43,59 @@ var pipelineMutants = []mutant{
 		promise: "a secret is a result, never an operand.",
 		edits:   []edit{{"scheduling/expr/compile.go", `if !at.secrets {`, `if false {`}},
 		test:    "^TestCompileRefuses$", in: "./scheduling/expr",
+	},
+	{
+		name: "early-verdict", breaks: "the first skipped or failed dependency ends a task.",
+		promise: "no task starts before its ancestors have ended (P14).",
+		edits:   []edit{{"fsm/graph.go", `if c.supports(model.FeatureAncestorsFirst) {`, `if false {`}},
+		test:    "^TestGraphsMatchTheManualInEveryOrder$", in: "./fsm",
+	},
+	{
+		name: "cleanups-unordered", breaks: "a cancelled task between two cleanup tasks lets both start.",
+		promise: "no task starts before its ancestors have ended (P14).",
+		edits:   []edit{{"fsm/cleanup.go", `if deps.unmet > 0 && v`, `if false && v`}},
+		test:    "^TestSmallestGraphsThatRanOutOfOrder$", in: "./fsm",
+	},
+	{
+		name: "condition-opens-run", breaks: "a run starts in order to evaluate its first condition.",
+		promise: "nothing starts after its start deadline (P4).",
+		edits:   []edit{{"fsm/placeholder.go", `(isUndecided(t, rt) || c.lacksWorkspace(run, t))`, `false`}},
+		test:    "^TestOpeningARunUsesNoAttempt$", in: "./fsm",
+	},
+	{
+		name: "poll-without-clock", breaks: "the timeout of a poll does not count while the first check runs.",
+		promise: "every timeout holds in every state.",
+		edits:   []edit{{"fsm/report.go", `startPollClock(c, &s, at)`, ``}},
+		test:    "^TestAPollTimesOutInEveryState$", in: "./fsm",
+	},
+	{
+		name: "approval-bypassed", breaks: "a changed task does not wait for its renewed approval.",
+		promise: "an approval covers the tasks after it.",
+		edits:   []edit{{"fsm/runtask.go", ` || c.renewedBefore(run, t).unmet > 0`, ``}},
+		test:    "^TestAnApprovalCoversItsQuestionAndItsDescendants$", in: "./fsm",
+	},
+	{
+		name: "call-within-quota", breaks: "the runs behind a caller keep it from calling a job.",
+		promise: "no limit makes a run wait for the runs that wait for it.",
+		edits:   []edit{{"fsm/quota.go", `return r.Caller != nil &&`, `return false &&`}},
+		test:    "^TestACallIsNotHeldUpByTheRunsBehindItsCaller$", in: "./fsm",
+	},
+	{
+		name: "relay-forgotten", breaks: "a task passes on the output of a less trusted job unmarked.",
+		promise: "an operator's values stay data.",
+		edits:   []edit{{"fsm/runif.go", `d.relays = max(d.relays, rt.Relays)`, ``}},
+		test:    "^TestAResultIsRelayedOnlyIfTheJobReadsIt$", in: "./fsm",
+	},
+	{
+		name: "field-unmasked", breaks: "a field that an expression takes from a secret is shown.",
+		promise: "no secret in clear outside its job (P9).",
+		edits:   []edit{{"scheduling/expr/derived.go", `if len(secrets) == 0 ||`, `if true ||`}},
+		test:    "^TestValuesOfARun$", in: "./test/e2e",
+	},
+	{
+		name: "output-in-reason", breaks: "a receiver with no_output gets an error that quotes output.",
+		promise: "no secret in clear outside its job (P9).",
+		edits:   []edit{{"scheduling/notifier/output.go", `omitQuotedOutput(&shown[i].Event, version)`, ``}},
+		test:    "^TestValuesOfARun$", in: "./test/e2e",
 	},
 }

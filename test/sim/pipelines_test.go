@@ -171,7 +171,9 @@ func TestTheWorkerOfAWorkspaceGoesAway(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c := NewCluster(t, Options{Nodes: 1, Workers: 2, Work: pollsOnce})
-				c.Apply(c.jobOf("j workspace wait=poll graph=3"))
+				job := c.jobOf("j workspace wait=poll graph=3")
+				job.Task("t0").Poll.Timeout = model.Day
+				c.Apply(job)
 				c.startManual("j", "run")
 				c.Run(time.Second)
 				first := c.Record.Starts()[0]
