@@ -232,9 +232,6 @@ func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at 
 	if d.Arm == nil {
 		return nil
 	}
-	if d.Arm.Task != "" && d.Arm.Task != run.Gate && c.supports(model.FeatureConditionsFirst) {
-		return nil // the node was chosen under an older log format, for another gate
-	}
 	p := *d.Arm
 	p.RunID, p.Task, p.Shard, p.Attempt = run.ID, run.Gate, 0, 0
 	if err := arm(c, &p, at); err != nil && !errors.Is(err, model.ErrStale) {

@@ -10,7 +10,7 @@ import (
 // attempt that a run of the same ID had before, if there was one: numbers count on from it.
 func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.AttemptRef) {
 	run.State = model.RunPending
-	run.TasksTotal, run.Gate = len(spec.Tasks), c.Settings().GateOf(spec, run.Origin).Name
+	run.TasksTotal, run.Gate = len(spec.Tasks), spec.Gate().Name
 	for i := range spec.Tasks {
 		t := &spec.Tasks[i]
 		rt := &model.RunTask{RunID: run.ID, Name: t.Name, State: model.TaskWaiting, Unmet: len(t.DependsOn), Shards: 1}

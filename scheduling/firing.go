@@ -253,7 +253,7 @@ func (f *firer) evaluate(p *firePlan, cur *model.Cursor) (*decidedSchedule, erro
 // tries again.
 func (p *firePlan) placeGate(version *model.JobVersion, sched *model.Schedule, start model.Time) *fsm.Placement {
 	spec := version.Spec()
-	job, gate := spec.Key(), p.view.Settings().GateOf(spec, "")
+	job, gate := spec.Key(), spec.Gate()
 	if app := gate.App(); app != "" && p.view.CountExecutors(model.JobKey{Namespace: job.Namespace, Name: app}) == 0 {
 		return nil
 	}

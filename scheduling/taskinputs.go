@@ -101,7 +101,10 @@ const maxGateSearch = 2 * time.Second
 // otherGate returns the task by which a run starts if its gate does not run, or "" if no first task runs.
 func otherGate(v *fsm.View, run *model.Run) string {
 	began := time.Now()
-	for _, t := range v.Spec(run).GateCandidates() {
+	for _, t := range v.Spec(run).Tasks {
+		if len(t.DependsOn) > 0 {
+			continue
+		}
 		in, err := newTaskInputs(v, run, t.Name)
 		if err != nil || time.Since(began) > maxGateSearch {
 			break

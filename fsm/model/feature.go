@@ -335,8 +335,8 @@ const (
 	// FeatureAncestorsFirst decides about a task only when all its dependencies have ended, so that no task starts
 	// before its ancestors have ended. A task can therefore read the output of any ancestor.
 	FeatureAncestorsFirst Feature = 9
-	// FeatureConditionsFirst evaluates the conditions of a run's first tasks before the run starts, chooses the gate
-	// whatever the order of the tasks, and gives a wait the attempt number of its opener.
+	// FeatureConditionsFirst evaluates the conditions of a run's first tasks before the run starts, and gives a wait
+	// the attempt number of its opener.
 	FeatureConditionsFirst Feature = 9
 	// FeaturePollDeadlines counts the timeout of a poll from the start of its first check, and enforces it while a
 	// check runs or waits for a node.

@@ -60,7 +60,7 @@ func (s *JobSpec) CheckCallable() error {
 	return nil
 }
 
-// Gate returns the first task without dependencies. Every valid job has one. See also [Settings.GateOf].
+// Gate returns the first task without dependencies. Every valid job has one.
 func (s *JobSpec) Gate() *Task {
 	for i := range s.Tasks {
 		if len(s.Tasks[i].DependsOn) == 0 {

@@ -86,9 +86,17 @@ func (j *writtenJob) insertNoops() {
 	}
 }
 
+// reorder reverses all blocks, but keeps the gate ahead of the other first tasks: the manual lets their order choose the
+// task that start_deadline applies to.
 func (j *writtenJob) reorder() {
 	slices.Reverse(j.blocks)
+	mayBeGate := func(t writtenTask) bool { return len(t.dependsOn) == 0 && t.when == "" }
+	gate := slices.IndexFunc(j.tasks, mayBeGate)
 	slices.Reverse(j.tasks)
+	if gate >= 0 {
+		first, last := slices.IndexFunc(j.tasks, mayBeGate), len(j.tasks)-1-gate
+		j.tasks[first], j.tasks[last] = j.tasks[last], j.tasks[first]
+	}
 	for _, t := range j.tasks {
 		slices.Reverse(t.settings)
 	}
