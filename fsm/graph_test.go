@@ -193,3 +193,23 @@ func TestPutJobs(t *testing.T) {
 		}
 	})
 }
+
+func TestRetryingOneOfTwoFailuresKeepsTheOrderAndRepeatsNoRollback(t *testing.T) {
+	for _, slowHasEnded := range []bool{true, false} {
+		undo := process("undo", "join", "slow")
+		undo.RunIf = model.RunIfAnyFailed
+		l := pipelineLab(t, spec("j", 0, process("a"), process("b"), process("slow"), process("join", "a", "b"), undo))
+		l.exit("r", "a", "n1", 1)
+		l.exit("r", "b", "n1", 1)
+		if slowHasEnded {
+			work(l, "r", nil)
+		}
+		l.must(model.OpRetryShards, RetryShards{At: l.now, ID: "r", Task: "a", Seen: l.index})
+		if slowHasEnded {
+			l.wantStates("r", "running: a=pending b=failed join=upstream_failed slow=succeeded undo=succeeded")
+		} else {
+			l.exit("r", "slow", "n1", 0)
+			l.wantStates("r", "running: a=pending b=failed join=waiting slow=succeeded undo=waiting")
+		}
+	}
+}

@@ -154,7 +154,7 @@ func checkOrder(t *testing.T, v *View) {
 			switch {
 			case rt.Live > 0 && (unmet > 0 || blocked) && len(r.Renewed) == 0:
 				t.Errorf("run %s: task %s is live, with %d dependencies that have not ended; blocked: %v", r.ID, rt.Name, unmet, blocked)
-			case rt.State.Ended() && rt.State != model.TaskCancelled && unmet > 0 && len(r.Renewed) == 0:
+			case rt.State.Ended() && rt.State != model.TaskCancelled && rt.State != model.TaskUpstreamFailed && unmet > 0 && len(r.Renewed) == 0:
 				t.Errorf("run %s: task %s is %s before %d of its dependencies have ended", r.ID, rt.Name, rt.State, unmet)
 			case rt.State == model.TaskWaiting && unmet != rt.Unmet:
 				t.Errorf("run %s: task %s waits for %d, and %d have not ended; blocked: %v", r.ID, rt.Name, rt.Unmet, unmet, blocked)

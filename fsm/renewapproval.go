@@ -20,7 +20,7 @@ func (v *View) outdatedApprovals(run *model.Run, old, now *model.JobSpec) map[st
 		return nil
 	}
 	before, outdated := model.NewGraph(old).Tasks, map[string]string{}
-	filesChanged := !slices.Equal(old.Files, now.Files)
+	contextChanged := !bytes.Equal(contextOfTasks(old), contextOfTasks(now))
 	changedAfter := map[string]string{} // a changed descendant of each task that has one
 	for _, t := range slices.Backward(model.InOrder(now)) {
 		was, rt, changed := before[t.Name], v.Task(run.ID, t.Name), changedAfter[t.Name]
@@ -31,7 +31,7 @@ func (v *View) outdatedApprovals(run *model.Run, old, now *model.JobSpec) map[st
 		case changed != "":
 			outdated[t.Name] = "task " + changed + ", which it guards, has changed"
 		}
-		if taskChanged(was, t, filesChanged) || run.State.Ended() && v.updatesChild(rt) {
+		if taskChanged(was, t, contextChanged) || run.State.Ended() && v.updatesChild(rt) {
 			changed = t.Name
 		}
 		for _, d := range t.DependsOn {
@@ -43,10 +43,19 @@ func (v *View) outdatedApprovals(run *model.Run, old, now *model.JobSpec) map[st
 
 func isApproval(t *model.Task) bool { return t != nil && t.Driver == model.DriverApproval }
 
-// taskChanged reports whether a task is new or differs from its old definition. filesChanged is set if the files of
-// the job differ.
-func taskChanged(was, t *model.Task, filesChanged bool) bool {
-	return was == nil || !bytes.Equal(contentOfTask(was), contentOfTask(t)) || filesChanged && t.DriverKind().Process
+// taskChanged reports whether a task is new or differs from its old definition. contextChanged is set if the
+// contextOfTasks of the two versions differs.
+func taskChanged(was, t *model.Task, contextChanged bool) bool {
+	return was == nil || !bytes.Equal(contentOfTask(was), contentOfTask(t)) || contextChanged
+}
+
+// contextOfTasks encodes the attributes of a job that decide what its tasks do, and where.
+func contextOfTasks(s *model.JobSpec) []byte {
+	zone, _ := s.Zone()
+	return model.Marshal(&model.JobSpec{
+		Files: s.Files, Workspace: s.Workspace, Timezone: zone,
+		Region: s.Region, RegionPolicy: s.RegionPolicy, Placing: model.Placing{Constraints: s.Constraints},
+	})
 }
 
 // updatesChild reports whether a retry with an update gives another version to the job that a task has called.
@@ -73,14 +82,14 @@ func (v *View) renewApprovals(r *model.Run, old, now *model.JobSpec, stand map[s
 	for _, name := range outdated {
 		stand[name] = placed
 	}
-	before, filesChanged := model.NewGraph(old).Tasks, !slices.Equal(old.Files, now.Files)
+	before, contextChanged := model.NewGraph(old).Tasks, !bytes.Equal(contextOfTasks(old), contextOfTasks(now))
 	guard := map[string]string{} // an approval before each task that awaits a new decision
 	for _, t := range model.InOrder(now) {
 		for _, d := range t.DependsOn {
 			guard[t.Name] = cmp.Or(guard[t.Name], guard[d])
 		}
 		underWay := stand[t.Name] >= begun && !v.Task(r.ID, t.Name).State.Ended()
-		if guard[t.Name] != "" && underWay && taskChanged(before[t.Name], t, filesChanged) {
+		if guard[t.Name] != "" && underWay && taskChanged(before[t.Name], t, contextChanged) {
 			return fmt.Errorf(`%w: run %s cannot be updated: task %s has begun, and the approval %s does not cover its changes: `+
 				`cancel the run, then run "rota retry %[2]s --update", which asks again`, model.ErrConflict, r.ID, t.Name, guard[t.Name])
 		}

@@ -42,6 +42,7 @@ func TestAnApprovalCoversItsQuestionAndItsDescendants(t *testing.T) {
 		"guarded task":    {changeDeploy, askedAgain},
 		"succeeded task":  {func(s *model.JobSpec) { s.Task("migrate").Dir = "/srv" }, askedAgain},
 		"file of the job": {func(s *model.JobSpec) { s.Files = []model.File{{Name: "deploy.sh", Content: "x"}} }, askedAgain},
+		"region":          {func(s *model.JobSpec) { s.Region = "production" }, askedAgain},
 		"unguarded task":  {func(s *model.JobSpec) { s.Task("other").Dir = "/srv" }, stillApproved},
 		"its own timeout": {func(s *model.JobSpec) { s.Task("ask").Timeout *= 2 }, stillApproved},
 	} {
@@ -97,4 +98,23 @@ func TestRetryingOnlyARenewedApprovalIsRefused(t *testing.T) {
 	l.took(l.answer("r", "ask", false))
 	l.finishBacklog()
 	l.wantRefusal(l.apply(model.OpRetryShards, RetryShards{At: l.now, ID: "r", Task: "ask", Seen: l.index}).Err, "without --task")
+}
+
+func TestRetriedShardsWaitForARenewedApproval(t *testing.T) {
+	l := pipelineLab(t, guardedJob())
+	l.open("r")
+	l.took(l.answer("r", "ask", true))
+	l.exit("r", "migrate", "n1", 0)
+	l.exit("r", "deploy", "n1", 1)
+	l.must(model.OpUpdateRun, UpdateRun{l.now, "r", l.putEdited(changeDeploy)})
+	for range 2 {
+		l.must(model.OpRetryShards, RetryShards{At: l.now, ID: "r", Task: "deploy", Seen: l.index})
+	}
+	if l.arm(l.view().Shard("r", "deploy", 0), "n1") == nil {
+		t.Fatal("the changed task can start without approval")
+	}
+	l.took(l.answer("r", "ask", true))
+	l.finishBacklog()
+	work(l, "r", nil)
+	l.wantStates("r", "succeeded: ask=succeeded deploy=succeeded migrate=succeeded other=succeeded")
 }

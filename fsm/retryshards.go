@@ -46,6 +46,11 @@ func applyRetryShards(c *change, cmd *RetryShards) (any, error) {
 		return len(chosen), retryEnded(c, run, rt, chosen, cmd.At)
 	}
 	live := *rt
+	if rt.State == model.TaskWaiting && rt.Again == againChosen && c.supports(model.FeatureRenewedApprovals) { // an earlier retry is not released yet
+		live.Deferred = slices.Compact(slices.Sorted(slices.Values(slices.Concat(rt.Deferred, chosen))))
+		c.putTask(&live)
+		return len(chosen), nil
+	}
 	deferFailed(c, run, &live, chosen)
 	fitParallel(c, run, &live, cmd.At)
 	return len(chosen), nil
@@ -113,7 +118,7 @@ func retryEnded(c *change, run *model.Run, old *model.RunTask, chosen []int, at 
 // redoDependents makes the descendants of a repeated task wait again, and counts that in the run. released is called for
 // a descendant that is under way; it must make that task wait or return an error.
 func redoDependents(c *change, r *model.Run, task string, released func(*model.RunTask, *model.Task) error) error {
-	over := map[string]bool{task: true}
+	over, staysFailed := map[string]bool{task: true}, c.failedRegardless(r, task)
 	for _, t := range model.InOrder(c.Spec(r)) {
 		if !slices.ContainsFunc(t.DependsOn, func(d string) bool { return over[d] }) {
 			continue
@@ -121,7 +126,7 @@ func redoDependents(c *change, r *model.Run, task string, released func(*model.R
 		deps := c.dependenciesOf(r.ID, t)
 		old := c.Task(r.ID, t.Name)
 		switch {
-		case deps.blocks(t) && !c.supports(model.FeatureAncestorsFirst):
+		case staysFailed[t.Name], deps.blocks(t) && !c.supports(model.FeatureAncestorsFirst):
 			continue
 		case old.State.Ended():
 			over[t.Name] = true
@@ -137,6 +142,35 @@ func redoDependents(c *change, r *model.Run, task string, released func(*model.R
 		waitAgain(c, old, &deps)
 	}
 	return nil
+}
+
+// failedRegardless returns the descendants of a repeated task that another failure keeps from running. They are not
+// reopened, so that a rollback after them is not repeated. It returns nil if any task after them is yet to run, because
+// that task must wait for all its ancestors.
+func (v *View) failedRegardless(r *model.Run, task string) map[string]bool {
+	if r.TasksFailed == 0 || !v.supports(model.FeatureAncestorsFirst) {
+		return nil
+	}
+	repeated, failed, behind := map[string]bool{task: true}, map[string]bool{}, map[string]bool{}
+	for _, t := range model.InOrder(v.Spec(r)) {
+		affected, blocked := false, false
+		for _, d := range t.DependsOn {
+			affected = affected || repeated[d]
+			blocked = blocked || !repeated[d] && t.StopsAtFailure() && v.Task(r.ID, d).State.Failed()
+			if failed[d] || behind[d] {
+				behind[t.Name] = true
+			}
+		}
+		if affected && blocked && v.Task(r.ID, t.Name).State.Ended() {
+			failed[t.Name] = true
+		} else if affected {
+			repeated[t.Name] = true
+		}
+		if behind[t.Name] && (repeated[t.Name] || !v.Task(r.ID, t.Name).State.Ended()) {
+			return nil
+		}
+	}
+	return failed
 }
 
 // waitAgain makes a task wait for those of its dependencies that have not ended.
