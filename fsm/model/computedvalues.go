@@ -24,17 +24,20 @@ type Inputs struct {
 	LessTrusted func(task string) bool
 	// Relays describes the less trusted values that a reference to an output or to an item may repeat. It may be nil.
 	Relays func(reference string) Relay
+	// SendsSensitive is the result of [Task.SendsSensitive].
+	SendsSensitive bool
 }
 
 // CheckComputed is the counterpart of [JobSpec.CheckCode] for values that exist only when a task starts: those that an
 // expression computes from a parameter, and the output of a less trusted job. expanded is the task with its references
 // replaced, and pieces returns the strings that replaced a reference.
 func (t *Task) CheckComputed(expanded *Task, in *Inputs, pieces func(reference string) []Piece) error {
-	for _, at := range t.placesFor(expanded) {
+	for _, at := range t.placesFor(expanded, in.SendsSensitive) {
 		names, _ := References(at.text) // the job was validated
 		for _, name := range names {
+			leads := strings.HasPrefix(strings.TrimLeft(at.text, " \t\n\"'"), "${"+name+"}")
 			for _, piece := range pieces(name) {
-				if source, why := in.refuses(t, &at, piece); why != "" {
+				if source, why := in.refuses(t, &at, piece, leads); why != "" {
 					return fmt.Errorf("%s becomes a part of %s, %s", source, at.field, why)
 				}
 			}
@@ -44,7 +47,7 @@ func (t *Task) CheckComputed(expanded *Task, in *Inputs, pieces func(reference s
 }
 
 // refuses returns the source of a piece that is not allowed in a place of a task, and why.
-func (in *Inputs) refuses(t *Task, at *place, piece Piece) (source, why string) {
+func (in *Inputs) refuses(t *Task, at *place, piece Piece, leads bool) (source, why string) {
 	computes := len(t.Exprs) > 0 // otherwise the parameters were checked when the run was requested
 	for _, from := range piece.From {
 		task, isOutput := TaskReference(from)
@@ -52,7 +55,7 @@ func (in *Inputs) refuses(t *Task, at *place, piece Piece) (source, why string) 
 			return "the output of task " + task, "but it comes from a job that does not run as the same users as this job, so it is treated like the value " +
 				"of an operator: pass it in env instead, and have the program read the variable"
 		}
-		if in.Relays != nil && t.isOutput(from) && at.refusesRelayed(in.Relays(from), piece.Text) {
+		if in.Relays != nil && t.isOutput(from) && at.refusesRelayed(in.Relays(from), piece.Text, leads) {
 			return from, "but it may repeat the output of a called job that does not run as the same users as this job, so it is treated like the value " +
 				"of an operator: pass it in env instead, and have the program read the variable"
 		}

@@ -62,3 +62,13 @@ func TestFreeTextIsFreeOnlyAsAnArgument(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOperatorCannotChooseWhoGetsASensitiveOutput(t *testing.T) {
+	for _, sensitive := range []bool{false, true} {
+		use := request(HTTPCall{URL: "https://" + param + "/", Body: "${tasks.login.output}"})
+		spec := JobSpec{Params: []Param{{Name: "p"}}, Tasks: []Task{{Name: "login", Sensitive: sensitive}, use}}
+		if err := spec.CheckCode(map[string]string{"p": "mine.example"}); (err != nil) != sensitive {
+			t.Errorf("sensitive = %v: %v", sensitive, err)
+		}
+	}
+}

@@ -39,11 +39,12 @@ type place struct {
 }
 
 // places returns the texts of a task in which values are more than data.
-func (t *Task) places() []place { return t.placesFor(t) }
+func (t *Task) places() []place { return t.placesFor(t, false) }
 
-// placesFor is like places, but it also examines the task as it is after its strings are expanded.
-func (t *Task) placesFor(expanded *Task) (places []place) {
-	if t.HTTP != nil && t.sendsSecret() {
+// placesFor is like places, but it also examines the task as it is after its strings are expanded. sensitive is the
+// result of [Task.SendsSensitive].
+func (t *Task) placesFor(expanded *Task, sensitive bool) (places []place) {
+	if t.HTTP != nil && (sensitive || t.sendsSecret()) {
 		_, path, query := splitURL(t.HTTP.URL)
 		places = append(t.HTTP.serverPlaces(holdTarget), place{"the path in url", path, holdURLPath}, place{"the query in url", query, holdURLQuery})
 	}
@@ -128,6 +129,18 @@ func spansOf(text string) iter.Seq[Span] {
 func (t *Task) sendsSecret() bool {
 	texts := slices.Concat(slices.Sorted(maps.Values(t.HTTP.Headers)), slices.Sorted(maps.Values(t.HTTP.Query)), []string{t.HTTP.URL, t.HTTP.Body})
 	return slices.ContainsFunc(texts, t.HasSecretIn)
+}
+
+// SendsSensitive reports whether the request of an http task may contain the output or an item of a sensitive task. task
+// returns a task of the job, or nil.
+func (t *Task) SendsSensitive(task func(name string) *Task) bool {
+	return t.HTTP != nil && slices.ContainsFunc(t.References(), func(name string) bool {
+		source, ok := TaskReference(name)
+		if t.listedVariable(name) != "" {
+			source, ok = t.Shards.ItemsFrom, true
+		}
+		return ok && task(source) != nil && task(source).Sensitive
+	})
 }
 
 // HasSecretIn reports whether one of the task's texts refers to a secret, directly or through an expression.

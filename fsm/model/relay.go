@@ -9,7 +9,7 @@ type Relay uint8
 // The kinds of relayed values.
 const (
 	RelaysNothing Relay = iota
-	// RelaysName means that the values are simple names, which suit every place except the server of a request.
+	// RelaysName means that the values are simple names, which are harmless unless they choose a program or a server.
 	RelaysName
 	// RelaysText means that a value could be a command, an option or a path.
 	RelaysText
@@ -28,10 +28,19 @@ func RelayOf(output string) Relay {
 }
 
 // refusesRelayed reports whether a text from an output is not allowed in a place. As for a parameter, a harmless
-// original value allows whatever the program has printed. Otherwise the text itself must suit the place.
-func (at *place) refusesRelayed(relay Relay, text string) bool {
-	if relay == RelaysName {
+// original value allows whatever the program has added to it. Otherwise the text itself must suit the place. leads is
+// set if the text begins the place, where even a name chooses the program or the image.
+func (at *place) refusesRelayed(relay Relay, text string, leads bool) bool {
+	isName := RelayOf(text) == RelaysName
+	switch {
+	case relay == RelaysNothing || text == "":
+		return false
+	case at.hold == holdCode && isName:
+		return leads && at.field != "args"
+	case at.hold == holdCode:
+		return relay == RelaysText // a path could be that of the other job's script
+	case relay == RelaysName:
 		text = "name"
 	}
-	return relay != RelaysNothing && text != "" && at.refuses(&Param{}, text, false) != ""
+	return at.refuses(&Param{}, text, false) != ""
 }

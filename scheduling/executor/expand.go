@@ -170,7 +170,7 @@ func (sc *scope) expand(d *nodestate.Definition) (*model.Task, error) {
 		return task, err
 	}
 	inputs := &model.Inputs{
-		Run: sc.run, Params: d.Params, Relays: sc.relays,
+		Run: sc.run, Params: d.Params, Relays: sc.relays, SendsSensitive: d.SendsSensitive,
 		LessTrusted: func(task string) bool { return sc.view.Output(sc.run.ID, task).LessTrusted },
 	}
 	if err := d.Task.CheckComputed(task, inputs, sc.pieces); err != nil {

@@ -112,3 +112,8 @@ func hiddenOutput(r *fsm.Report, secrets []string) *model.MaskedOutput {
 	}
 	return m
 }
+
+// hasSecretInBody reports whether the body of a request refers to a secret, or has received one from another task.
+func hasSecretInBody(written, expanded *model.Task, secrets []string) bool {
+	return written.HasSecretIn(written.HTTP.Body) || expanded.HTTP.Body != written.HTTP.Body && len(mask.New(secrets).Find(expanded.HTTP.Body)) > 0
+}

@@ -50,7 +50,7 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 		e.failStart(ref, err)
 		return
 	case task.HTTP != nil:
-		e.startCall(ctx, ref, a, task, sc.shownURL(written), written.HasSecretIn(written.HTTP.Body), expiry)
+		e.startCall(ctx, ref, a, task, sc.shownURL(written), hasSecretInBody(written, task, secrets), expiry)
 		return
 	case task.Handler != nil:
 		e.startHandler(ctx, s, a, task, expiry)

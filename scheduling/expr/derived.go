@@ -22,8 +22,11 @@ func (e *Evaluator) DerivedSecrets(secrets []string) (derived []string) {
 				computed[r.inputs[from]] = append(computed[r.inputs[from]], piece.Text)
 			}
 		}
-		if r.value.Type() == cty.Number && !r.value.IsNull() {
-			whole, _ := r.value.AsBigFloat().Int64()
+		for _, number := range append(slices.Clip(r.numbers), r.value) {
+			if number.Type() != cty.Number || number.IsNull() {
+				continue
+			}
+			whole, _ := number.AsBigFloat().Int64()
 			for _, input := range r.inputs {
 				computed[input] = append(computed[input], strconv.FormatInt(whole, 10))
 			}

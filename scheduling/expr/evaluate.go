@@ -99,6 +99,8 @@ type result struct {
 	pieces    []model.Piece
 	inputs    map[string]string
 	spellings spellings
+	// numbers are the numbers that were copied into the result.
+	numbers []cty.Value
 }
 
 // NewEvaluator returns an evaluator for a task.
@@ -359,6 +361,8 @@ func (e *Evaluator) record(v cty.Value, from []string, inList bool) {
 	case v.Type() == cty.String:
 		text, _ := e.current.spellings.restore(v.AsString(), &e.work) // textOf refuses a result that is not exact
 		e.current.pieces = append(e.current.pieces, model.Piece{Text: text, From: from, InList: inList})
+	case v.Type() == cty.Number:
+		e.current.numbers = append(e.current.numbers, v)
 	case IsList(v):
 		for _, element := range v.AsValueSlice() {
 			e.record(element, from, true)

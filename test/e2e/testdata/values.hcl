@@ -66,7 +66,7 @@ job "sync" {
   task "print" {
     depends_on = ["derive"]
     command    = "echo"
-    args       = [upper(tasks.derive.output), jsondecode(tasks.login.body).pin, "visible"]
+    args       = [upper(tasks.derive.output), run.attempt > 0 ? [jsondecode(tasks.login.body).pin, "visible"] : []]
   }
   task "read" {
     command = "printenv"
