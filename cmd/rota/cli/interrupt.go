@@ -23,7 +23,10 @@ func interruptible(cmd *cobra.Command) {
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		ended := make(chan error, 1)
-		ctx := cmd.Context() // first: the command may replace it
+		ctx := cmd.Context()   // first: the command may replace it
+		if ctx.Done() == nil { // nothing can interrupt it
+			return run(cmd, args)
+		}
 		go func() { ended <- run(cmd, args) }()
 		select {
 		case err := <-ended:
