@@ -136,10 +136,15 @@ func newAttempt(shard *api.Shard, node string, a *model.Attempt) attempt {
 	return one
 }
 
-// follow prints until the run has ended, and returns it.
-func (f *follower) follow(ctx context.Context, id string) (api.Run, error) {
+// reset prepares the follower for a run of which it has printed nothing.
+func (f *follower) reset() {
 	f.shown, f.announced, f.explained = map[model.AttemptRef]bool{}, map[model.AttemptRef]bool{}, map[taskTry][]string{}
 	f.questioned = map[model.AttemptRef]bool{}
+}
+
+// follow prints until the run has ended, and returns it.
+func (f *follower) follow(ctx context.Context, id string) (api.Run, error) {
+	f.reset()
 	start := followStart{query: f.query, began: f.now()}
 	read := api.Read{Wait: blockFor}
 	for first := true; ; first = false {

@@ -41,8 +41,9 @@ func (f *follower) noteWaits(run *api.Run) {
 			continue
 		}
 		shard, note := &task.Items[0], ""
+		callEnded := task.State.Ended() || shard.Wait.Is(model.WaitRetry)
 		switch {
-		case shard.Wait.HasChild() || task.Child != "" && task.State.Ended(): // until it calls again, a task names its earlier run
+		case shard.Wait.HasChild() || task.Child != "" && callEnded: // until it calls again, a task names its earlier run
 			note = fmt.Sprintf(`Task %s has called run %s; "rota logs %[2]s" prints its output.`, task.Name, task.Child)
 		case shard.Wait.Is(model.WaitApproval):
 			f.noteQuestion(shard)

@@ -60,6 +60,9 @@ prints the newest attempt, unless --attempt selects another; -f follows all atte
 back from the moment when the attempt's node responds. With -f, they do not apply to a running
 attempt that has to wait for its turn: it shows everything that it has printed while waiting.
 
+For a task that waits for approval or for another run, the question or that run is printed to
+standard error, after the output so far.
+
 --grep prints only the lines that match a regular expression (RE2 syntax, similar to grep -E).
 It searches all attempts of a run, or of a job's newest runs, and prefixes each line with the
 attempt that printed it. With -o json, it prints one object for each line.
@@ -181,18 +184,18 @@ func (o *logOptions) print(ctx context.Context, f *follower, run *api.Run) error
 	if o.follow {
 		ended, err := f.follow(ctx, run.ID)
 		if err == nil && len(f.shown)+len(f.announced) == 0 { // which is no error of who waits for it
-			fmt.Fprintf(f.notes, "There is no output: %s\n", sentence(nothingStarted(&ended.Run).Error()))
+			fmt.Fprintf(f.notes, "There is no output: %s\n", sentence(o.noOutput(&ended).Error()))
 		}
 		return err
 	}
-	f.announced = map[model.AttemptRef]bool{}
+	f.reset()
 	defer f.noteWaits(run)
 	attempts := o.choose(startedAttempts(run))
-	if len(attempts) == 0 && slices.ContainsFunc(run.Tasks, func(t api.Task) bool { return o.task == "" && t.Child != "" }) {
+	if len(attempts) == 0 && slices.ContainsFunc(run.Tasks, func(t api.Task) bool { return o.task == "" && hasNote(&t) }) {
 		return nil
 	}
 	if len(attempts) == 0 {
-		return nothingStarted(&run.Run)
+		return o.noOutput(run)
 	}
 	for _, a := range attempts {
 		if err := f.print(ctx, a, len(attempts) > 1, f.query); err != nil {
@@ -216,8 +219,17 @@ func checkHasOutput(run *api.Run, name string) error {
 	return nil
 }
 
-// nothingStarted is the error for a part of a run that has no output.
-func nothingStarted(run *model.Run) error {
+// hasNote reports whether a task has a note in place of output: its question, or the run that it calls or waits for.
+func hasNote(t *api.Task) bool {
+	return t.Child != "" || waitsForApproval(t) || len(t.Items) > 0 && t.Items[0].Wait.Is(model.WaitRun)
+}
+
+// noOutput returns the error for a run in which no selected attempt has output.
+func (o *logOptions) noOutput(run *api.Run) error {
+	hasWaited := slices.ContainsFunc(run.Tasks, func(t api.Task) bool { return t.WaitDriver != "" && t.StartedAt != 0 })
+	if o.task == "" && hasWaited && len(startedAttempts(run)) == 0 {
+		return fmt.Errorf(`run %s (%s) has started only tasks that wait, and these write no output; "rota status %[1]s" shows their results`, run.ID, run.State)
+	}
 	text := fmt.Sprintf("no matching attempt has started in run %s, which is %s: \"rota status %s\" shows why", run.ID, run.State, run.ID)
 	if !run.State.Ended() {
 		text += ", and -f waits for it"
