@@ -29,8 +29,8 @@ column has one of these values:
   other_job  a run that the task has called or waits for (the job and wait drivers)
   time       a retry backoff, the end of a blackout, or the start of a delayed run
   run        an earlier run of the job, or the start of the task's own run
-  task       the tasks in depends_on
-  job        the jobs in after
+  task       the tasks in depends_on, or an earlier approval that is asked again
+  job        the jobs in after, or "rota resume"
 
 To return a node to service, see "rota node ready".`,
 		Example: `  rota ready

@@ -140,6 +140,9 @@ func (o *retryOptions) retryTasks(ctx context.Context, client *api.Client, notes
 		fmt.Fprintf(notes, "Warning: the run continues with an empty workspace, because %s. Tasks that are kept do not write their files again.\n",
 			render.Clean(plan.NewWorkspace))
 	}
+	for _, note := range renewalNotes(&run) {
+		fmt.Fprintln(notes, note)
+	}
 	return run, err
 }
 

@@ -358,6 +358,9 @@ func (s *runStatus) taskReason(t *api.Task) string {
 	if t.Reason != "" || t.State.Ended() {
 		return t.Reason
 	}
+	if t.Waiting != "" { // an older agent does not report it
+		return t.Waiting
+	}
 	var waits []string
 	for _, name := range t.DependsOn {
 		for i := range s.run.Tasks {

@@ -24,7 +24,7 @@ continue. 0 restores the job's setting.
 --latest continues the run with the current version of its job. Tasks that have not started can
 be added, changed or removed. A task that has started must keep its depends_on, run_if and
 shards, and a task that is on a node must be unchanged. Otherwise nothing is changed, and the
-error names the task.`,
+error names the task. An approval is asked again if its question or a task after it has changed.`,
 		Example: `  rota update 01JA2B --max-parallel 50
   rota apply pipeline.hcl && rota update 01JA2B --latest`,
 		Args: cobra.ExactArgs(1),
@@ -62,7 +62,19 @@ func (a *app) updateVersion(cmd *cobra.Command, client *api.Client, before *api.
 	if run.Version == before.Version {
 		return a.say(cmd, run, "Run %s already uses the current version of %s (%d).", run.ID, run.JobKey(), run.Version)
 	}
-	return a.say(cmd, run, "Run %s of %s continues with version %d instead of %d.", run.ID, run.JobKey(), run.Version, before.Version)
+	done := fmt.Sprintf("Run %s of %s continues with version %d instead of %d.", run.ID, run.JobKey(), run.Version, before.Version)
+	return a.sayLines(cmd, run, append([]string{done}, renewalNotes(&run)...))
+}
+
+// renewalNotes returns a line for each approval that has to be given again after an update.
+func renewalNotes(run *api.Run) (notes []string) {
+	for i := range run.Tasks {
+		if t := &run.Tasks[i]; t.AskedAgain && !t.State.Failed() {
+			notes = append(notes, fmt.Sprintf("The approval %s is asked again, because its question or a task after it has changed. "+
+				"To decide: rota approve %s %[1]s, or rota reject %[2]s %[1]s", t.Name, run.ID))
+		}
+	}
+	return notes
 }
 
 func (a *app) updateParallel(cmd *cobra.Command, client *api.Client, before *api.Run, name string, n int) error {

@@ -2,9 +2,12 @@ package query
 
 // chineseWhy has the Simplified Chinese translation of every message of an explanation.
 var chineseWhy = locale{
+	"Task %s waits for the approval %s, which is asked again after an update of the run": "任务 %s 正在等待审批 %s：运行更新后需要重新审批",
+
 	// Tasks that wait.
 	"To decide: rota approve %s %s, or rota reject %[1]s %[2]s": "批准：rota approve %s %s。拒绝：rota reject %[1]s %[2]s",
 	`%d more tasks are waiting; "rota status %s" lists them`:    "另有 %d 个任务在等待。查看全部：rota status %s",
+	"Task %s will not run, because of task %s (%s)":             "任务 %s 不会运行，原因是任务 %s（%s）",
 	"Task %s was skipped: %s":                                   "任务 %s 已跳过：%s",
 	"Run %s is delayed until %s.":                               "运行 %s 已推迟到 %s。",
 	"%d runs are delayed. The first is run %s, until %s.":       "%d 次运行已推迟。最早的是运行 %s，推迟到 %s。",

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"iter"
 	"slices"
-	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -38,8 +37,9 @@ func (t *Top) Ready() api.Ready {
 			continue
 		}
 		spec := t.View.Spec(r)
+		waits := NewTaskWaits(t.View, r, spec)
 		for i := range spec.Tasks {
-			out.Items = append(out.Items, t.rowsOf(r, &spec.Tasks[i], shards[[2]string{r.ID, spec.Tasks[i].Name}])...)
+			out.Items = append(out.Items, t.rowsOf(r, waits, &spec.Tasks[i], shards[[2]string{r.ID, spec.Tasks[i].Name}])...)
 		}
 	}
 	out.Items = append(out.Items, t.delayedRows(chosen)...)
@@ -96,11 +96,11 @@ func (t *Top) unstartedShards() map[[2]string]unstarted {
 
 // rowsOf returns the rows of a task: none if all of it has started, and one of their own for the shards that max_parallel
 // holds back.
-func (t *Top) rowsOf(r *model.Run, task *model.Task, u unstarted) (rows []api.ReadyTask) {
+func (t *Top) rowsOf(r *model.Run, waits TaskWaits, task *model.Task, u unstarted) (rows []api.ReadyTask) {
 	rt := t.View.Task(r.ID, task.Name)
 	row := api.ReadyTask{Namespace: r.Namespace, Job: r.Job, RunID: r.ID, Task: task.Name}
 	if rt.State == model.TaskWaiting {
-		row.WaitsFor, row.Reason = t.whyTaskWaits(r, task)
+		row.WaitsFor, row.Reason = waits.describe(task, false)
 		return []api.ReadyTask{row}
 	}
 	held := rt.Shards - rt.Made + len(rt.Deferred)
@@ -116,18 +116,6 @@ func (t *Top) rowsOf(r *model.Run, task *model.Task, u unstarted) (rows []api.Re
 		rows = append(rows, row)
 	}
 	return rows
-}
-
-func (t *Top) whyTaskWaits(r *model.Run, task *model.Task) (kind, reason string) {
-	const named = 5
-	unmet := slices.DeleteFunc(slices.Clone(task.DependsOn), func(name string) bool { return t.View.Task(r.ID, name).State.Ended() })
-	switch {
-	case len(unmet) == 0:
-		return api.WaitsRun, "waiting for the run to start"
-	case len(unmet) > named:
-		return api.WaitsTask, fmt.Sprintf("waiting for %s and %d more", strings.Join(unmet[:named], ", "), len(unmet)-named)
-	}
-	return api.WaitsTask, "waiting for " + strings.Join(unmet, ", ")
 }
 
 func (t *Top) whyShardWaits(r *model.Run, s *model.Shard) (kind, reason string) {

@@ -63,6 +63,7 @@ func (e *explanation) explainRun(r *model.Run) {
 		e.causeLine(e.text("Blocked"), e.heldUp(r))
 		e.waits(r)
 		e.running(r)
+		e.heldTasks(r)
 	case r.StartedAt == 0:
 		e.verdict(state, "%s before any start was reported: %s", e.pastOf(state), name)
 		e.failure(r)

@@ -168,9 +168,32 @@ func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
 	for _, name := range names {
 		if t := tasks[name]; t != nil {
 			task := api.Task{RunTask: *t, DependsOn: depends[name], WaitDriver: waitDrivers[name], Running: running[name], Items: shards[name]}
-			task.Output = t.ShownOutput()
+			task.Output, task.AskedAgain = t.ShownOutput(), slices.Contains(run.Renewed, name)
 			row.Tasks = append(row.Tasks, task)
 		}
 	}
+	if !brief {
+		explainTasks(now, &row)
+	}
 	return row, newest
+}
+
+// explainTasks adds the reasons of the tasks that are waiting.
+func explainTasks(v *fsm.View, run *api.Run) {
+	spec := v.Spec(&run.Run)
+	if spec == nil || run.State.Ended() {
+		return
+	}
+	waiting := map[string]*api.Task{}
+	for i := range run.Tasks {
+		if t := &run.Tasks[i]; t.State == model.TaskWaiting {
+			waiting[t.Name] = t
+		}
+	}
+	waits := query.NewTaskWaits(v, &run.Run, spec)
+	for i := range spec.Tasks {
+		if t := waiting[spec.Tasks[i].Name]; t != nil {
+			t.Waiting = waits.Reason(&spec.Tasks[i])
+		}
+	}
 }
