@@ -76,6 +76,8 @@ type Run struct {
 	ConditionEnded []string `json:"condition_ended,omitempty"`
 	// Time is the value of run.time, which is the time that the run does its work for.
 	Time model.Time `json:"run_time,omitzero"`
+	// OriginalTime is the value of run.original_time. It is set only if a calendar has moved run_time to another day.
+	OriginalTime model.Time `json:"run_original_time,omitzero"`
 	// Timezone is the time zone in which the run's tasks see run.time. It is omitted for UTC.
 	Timezone string `json:"timezone,omitempty"`
 	// WorkspaceNode is the name of the node that has the run's workspace.

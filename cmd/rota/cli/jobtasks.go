@@ -46,6 +46,18 @@ func writeSpec(w io.Writer, spec *model.JobSpec, line func(name, text string), s
 	return settings.Write(w, screen)
 }
 
+// paramWidth is how much of a parameter's value a table shows, in columns. JSON output has the whole value.
+const paramWidth = 200
+
+// shortParam returns the value of a parameter on one line. A long value is cut, and followed by its size.
+func shortParam(value string) string {
+	text := render.Clean(value)
+	if render.Width(text) <= paramWidth {
+		return text
+	}
+	return fmt.Sprintf("%s (%d bytes)", render.Cut(text, paramWidth), len(value))
+}
+
 func paramsTable(params []model.Param) *render.Table {
 	t := &render.Table{Columns: []render.Column{
 		{Title: "PARAM"}, {Title: "TYPE"}, {Title: "REQUIRED"}, {Title: "DEFAULT", Flexible: true},
@@ -57,7 +69,7 @@ func paramsTable(params []model.Param) *render.Table {
 			required = "yes"
 		}
 		if p.Default != nil {
-			value = cmp.Or(*p.Default, `""`)
+			value = cmp.Or(shortParam(*p.Default), `""`)
 		}
 		if p.Pattern != "" {
 			accepts = joined(accepts, "pattern "+p.Pattern)
@@ -129,7 +141,7 @@ func taskSettings(task *model.Task, add func(name, value string)) {
 	if other := task.Other; other != nil {
 		params := map[string]string{}
 		for name, value := range other.Params {
-			params[name] = task.Show(value)
+			params[name] = shortParam(task.Show(value))
 		}
 		add("params", pairs(params))
 		add("time", task.Show(other.Time))

@@ -151,7 +151,7 @@ func (s *runStatus) writeHead(out *bufio.Writer) {
 func paramsText(params map[string]string) string {
 	var pairs []string
 	for _, name := range slices.Sorted(maps.Keys(params)) {
-		pairs = append(pairs, name+"="+render.Clean(params[name]))
+		pairs = append(pairs, name+"="+shortParam(params[name]))
 	}
 	return strings.Join(pairs, ", ")
 }

@@ -34,11 +34,19 @@ func runTimeText(r *api.Run) string {
 	if r.Time == 0 {
 		return ""
 	}
-	zone, err := cron.LoadZone(r.Timezone)
-	if err != nil || zone == time.UTC {
-		return r.Time.Seconds()
+	text := timeInZone(r.Time, r.Timezone)
+	if r.OriginalTime != 0 {
+		text += ", moved by a calendar from run.original_time " + timeInZone(r.OriginalTime, r.Timezone)
 	}
-	return fmt.Sprintf("%s (%s)", r.Time.Time().In(zone).Format(time.RFC3339), r.Timezone)
+	return text
+}
+
+func timeInZone(t model.Time, name string) string {
+	zone, err := cron.LoadZone(name)
+	if err != nil || zone == time.UTC {
+		return t.Seconds()
+	}
+	return fmt.Sprintf("%s (%s)", t.Time().In(zone).Format(time.RFC3339), name)
 }
 
 func workspaceText(r *api.Run) string {

@@ -108,6 +108,9 @@ func (a *API) explain(v *fsm.View, run *api.Run) {
 // headOf returns a run without its tasks.
 func headOf(v *fsm.View, run *model.Run) api.Run {
 	row := api.Run{Run: *run, Time: run.RunTime()}
+	if original := run.OriginalTime(); original != row.Time {
+		row.OriginalTime = original
+	}
 	row.Cause = cmp.Or(fsm.DelayCause(run), run.Cause)
 	if run.State == model.RunPending {
 		row.BindingPause = v.BindingPause(run.JobKey())
