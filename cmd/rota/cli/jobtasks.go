@@ -100,12 +100,14 @@ func tasksTable(spec *model.JobSpec) *render.Table {
 	return t
 }
 
-// commandLine describes the work of a task: its command, after its image if it has one, its handler, or the subject
-// of its wait.
+// commandLine describes the work of a task: its command, after its image if it has one, its request, its handler, or
+// the subject of its wait.
 func commandLine(task *model.Task) string {
 	switch other := task.Other; {
 	case task.Driver == model.DriverApproval:
 		return task.Show(task.Message)
+	case task.HTTP != nil:
+		return cmp.Or(task.HTTP.Method, "GET") + " " + task.Show(task.HTTP.URL)
 	case task.Handler != nil:
 		return handlerLine(task)
 	case other != nil && other.Task != "":

@@ -37,7 +37,7 @@ func (a *app) shardsCommand() *cobra.Command {
 		Short: "List the shards of a run with their latest attempts",
 		Long: `List the shards of a run, or of a job's newest run, with the latest attempt of each shard.
 Shards that are still waiting because of max_parallel may not be listed. "rota status" shows a
-summary.`,
+summary. A pending shard that waits for a poll, another run or an approval is shown as waiting.`,
 		Example: `  rota shards 01MATG4P load --state failed
   rota shards etl --slowest -n 10`,
 		Args: cobra.RangeArgs(1, 2),
@@ -99,8 +99,9 @@ func (s *runStatus) shardsTable(shards []*api.Shard, now time.Time) *render.Tabl
 	for _, shard := range shards {
 		why := ""
 		if shard.State != model.ShardSucceeded && shard.State != model.ShardRunning {
-			why = s.shardReason(shard)
+			why = withRemarks(s.shardReason(shard), &shard.Current)
 		}
+		shard = shownShard(shard)
 		a := &shard.Current
 		t.Add(render.Text(shard.Task), render.Text(strconv.Itoa(shard.Index)), render.Text(render.Cut(shard.Label, labelWidth)), render.State(shard.State),
 			render.Text(strconv.Itoa(a.Number)), render.Text(shard.NodeName), timeCell(a.StartedAt, now),

@@ -222,6 +222,10 @@ func (s *runStatus) attempts() *render.Table {
 		for j := range task.Items {
 			s.addShard(t, &task.Items[j])
 		}
+		if unlisted := task.Shards - len(task.Items); unlisted > 0 && task.State == model.TaskRunning {
+			t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(model.ShardPending), render.Text(""),
+				render.Text(""), render.Text(""), render.Text(""), render.Text(fmt.Sprintf("shards waiting for their turn: %d of %d", unlisted, task.Shards)))
+		}
 	}
 	return t
 }
@@ -282,7 +286,8 @@ func (s *runStatus) addShard(t *render.Table, shard *api.Shard) {
 		}
 		s.addAttempt(t, shard, past, past.Outcome, s.nodeName(past.Node), past.WhyEnded())
 	}
-	current, node := shard.Current, shard.NodeName
+	shown := shownShard(shard)
+	current, node := shown.Current, shown.NodeName
 	if node == "" {
 		node = s.nodeName(current.Node)
 	}
@@ -293,12 +298,9 @@ func (s *runStatus) addShard(t *render.Table, shard *api.Shard) {
 		}
 		current.Number = 0
 	}
-	state := string(shard.State)
+	state := string(shown.State)
 	if shard.State == model.ShardFailed && current.Outcome != "" {
 		state = current.Outcome // as in the rows of the attempts before it
-	}
-	if shard.Wait != nil {
-		state = string(model.TaskWaiting)
 	}
 	s.addAttempt(t, shard, &current, state, node, s.shardReason(shard))
 }
@@ -348,67 +350,4 @@ func (s *runStatus) nodeName(id string) string {
 		return name
 	}
 	return id
-}
-
-// waitingForTask begins the reason of a task whose dependencies have not ended.
-const waitingForTask = "waiting for task"
-
-// taskReason says why a task has no shards.
-func (s *runStatus) taskReason(t *api.Task) string {
-	if t.Reason != "" || t.State.Ended() {
-		return t.Reason
-	}
-	if t.Waiting != "" { // an older agent does not report it
-		return t.Waiting
-	}
-	var waits []string
-	for _, name := range t.DependsOn {
-		for i := range s.run.Tasks {
-			if other := &s.run.Tasks[i]; other.Name == name && !other.State.Ended() {
-				waits = append(waits, name)
-			}
-		}
-	}
-	switch {
-	case len(waits) == 1:
-		return waitingForTask + " " + waits[0]
-	case len(waits) > 1:
-		return waitingForTask + "s " + strings.Join(waits, ", ")
-	default:
-		return "waiting for the run to start"
-	}
-}
-
-// shardReason says why a shard stands where it stands, or why it waits.
-func (s *runStatus) shardReason(shard *api.Shard) string {
-	switch {
-	case shard.Waiting != "":
-		return shard.Waiting
-	case shard.Progress != nil:
-		return shard.Progress.String()
-	case shard.Wait != nil || shard.Opener && shard.State.Held():
-		return waitText(shard, s.now.Location())
-	case shard.Current.Error != "" && shard.Reason != "" && !strings.Contains(shard.Reason, shard.Current.Error):
-		return shard.Reason + ": " + shard.Current.Error
-	case shard.Reason != "":
-		return shard.Reason
-	case shard.Current.Error != "":
-		return shard.Current.Error
-	case shard.Current.Node == "" && s.childOf(shard.Task) != "":
-		return "called run " + s.childOf(shard.Task)
-	case shard.State == model.ShardRetracting:
-		return "being withdrawn from its node (" + shard.Why + ")"
-	case shard.Deferred:
-		return "waiting because max_parallel is reached"
-	case shard.State == model.ShardPending && shard.Maybe:
-		return "waiting until the lost attempt is certain to have stopped"
-	case shard.State == model.ShardPending:
-		return "waiting for a node"
-	case shard.State == model.ShardArmed && s.run.StartFrom(&shard.Shard).Time().After(s.now):
-		return "starts " + render.When(s.run.StartFrom(&shard.Shard), s.now)
-	case withRemarks("", &shard.Current) != "":
-		return ""
-	default:
-		return shard.Current.Placed // why it is, or was, where it is
-	}
 }

@@ -73,11 +73,29 @@ func endedWithCode(a *model.Attempt) bool {
 	return a.ExitCode > 0 && (a.Outcome == model.AttemptFailed || a.Outcome == model.AttemptNotYet || a.Outcome == model.AttemptSkipped)
 }
 
+// shownShard returns a shard as the tables show it. A wait has the state waiting. An opener, by which a node starts the
+// run, is not an attempt of the task, and is left out unless it has failed.
+func shownShard(shard *api.Shard) *api.Shard {
+	shown := *shard
+	if shard.Wait != nil {
+		shown.State = model.ShardState(model.TaskWaiting)
+	}
+	if shard.Opener && shard.State != model.ShardFailed {
+		if shard.Current.WasMade() {
+			shown.Current, shown.NodeName = model.Attempt{Number: shard.Current.Number - 1}, ""
+		}
+		if shard.State.Held() {
+			shown.State = model.ShardPending
+		}
+	}
+	return &shown
+}
+
 // waitText describes a shard that only waits, for the case that the server has not explained it.
 func waitText(shard *api.Shard, zone *time.Location) string {
 	switch w := shard.Wait; {
 	case w == nil:
-		return "its node is starting the run; the task itself starts no process"
+		return "waiting for a node to create the run's workspace"
 	case w.Kind == model.WaitPoll || w.Kind == model.WaitRetry:
 		return fmt.Sprintf("waiting for its next %s, at %s", w.Kind, render.Time(w.Until, zone))
 	case w.Job != "":

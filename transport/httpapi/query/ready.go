@@ -141,6 +141,8 @@ func (t *Top) whyShardWaits(r *model.Run, s *model.Shard) (kind, reason string) 
 	switch why := t.Waiting(s); {
 	case why != "" && why != model.WaitsForLeader:
 		return api.WaitsPlace, why
+	case s.Opener:
+		return api.WaitsNothing, "it is about to begin"
 	case s.State.Held():
 		return api.WaitsNothing, "assigned to node " + t.View.NodeName(s.Current.Node)
 	}

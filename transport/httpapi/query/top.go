@@ -83,7 +83,7 @@ func (t *Top) addWaiting(top *api.Top, s *model.Shard) {
 func (t *Top) row(s *model.Shard, since model.Time, cause *model.Cause) api.TopShard {
 	row := api.TopShard{AttemptRef: s.Ref(), Namespace: s.Namespace, Job: s.Job, Shards: max(s.Count, 1), Weight: s.Weight, Since: since}
 	row.Waiting, row.WaitingCause = cause.String(), cause
-	if s.State.Held() {
+	if s.State.Held() && (!s.Opener || s.State == model.ShardRunning) {
 		row.Node = t.View.NodeName(s.Current.Node)
 	}
 	return row

@@ -86,8 +86,20 @@ func (e *explanation) outputHint(r *model.Run) string {
 		return e.text("To see the output of the called run: rota logs %s. ", cause.Runs[0])
 	case cause.Is(model.CauseOtherJob), cause.Is(model.CauseCondition), cause.Is(model.CauseApproval), cause.Is(model.CauseRestored):
 		return ""
+	case e.hasOnlyWaited(r):
+		return ""
 	}
 	return e.text("To see its output: rota logs %s. ", r.ID)
+}
+
+// hasOnlyWaited reports whether no task of a run has been on a node or has called a job.
+func (e *explanation) hasOnlyWaited(r *model.Run) bool {
+	for s := range e.Shards(r.ID) {
+		if s.LastAttempt().Node != "" || e.Task(r.ID, s.Task).Child != "" {
+			return false
+		}
+	}
+	return true
 }
 
 // retryRefusal returns why a retry with the given version of the job would be refused, or "" if it is possible.

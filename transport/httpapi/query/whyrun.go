@@ -314,7 +314,7 @@ func (e *explanation) places(r *model.Run) {
 	for s := range e.Shards(r.ID) {
 		plain := s.State == model.ShardSucceeded && len(s.Past) == 0 && s.Current.OutputError == ""
 		switch {
-		case s.LastAttempt().Node == "":
+		case s.LastAttempt().Node == "", s.Opener && len(s.Past) == 0:
 		case plain && len(done) < maxPlaces:
 			done = append(done, s)
 		case !plain && len(open) < maxPlaces:
@@ -329,6 +329,9 @@ func (e *explanation) places(r *model.Run) {
 		}
 		if a.OutputError != "" {
 			e.detail("The output of %s was not stored on %s: %s.", e.shardName(s), e.NodeName(a.Node), a.OutputError)
+		}
+		if a.Call != nil && a.Note != "" { // the handler may still be running
+			e.line("%s: %s", e.shardName(s), a.Note)
 		}
 		e.place(s)
 	}

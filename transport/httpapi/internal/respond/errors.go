@@ -72,7 +72,7 @@ var table = []row{
 	{ErrRate, http.StatusTooManyRequests, api.CodeRateLimited, "nothing was changed; try again in a second, or ask an admin for a higher rate", false},
 	{model.ErrQuota, http.StatusConflict, api.CodeQuota, "", false},
 	{model.ErrOverlap, http.StatusConflict, api.CodeOverlap, "wait for that run to end, or cancel it", false},
-	{model.ErrEnded, http.StatusConflict, api.CodeEnded, "there is nothing left to cancel", false},
+	{model.ErrEnded, http.StatusConflict, api.CodeEnded, "there is nothing left to cancel or change", false},
 	{model.ErrFormat, http.StatusConflict, api.CodeUpgrading, "GET /v1/nodes shows the version of each node; upgrade the rest, then repeat it", false},
 	{model.ErrConflict, http.StatusConflict, api.CodeConflict, "", false},
 	{model.ErrStale, http.StatusConflict, api.CodeConflict, "read it again and repeat the change", false},
