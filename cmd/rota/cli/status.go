@@ -280,6 +280,9 @@ func shardProgress(task *api.Task) string {
 func (s *runStatus) addShard(t *render.Table, shard *api.Shard) {
 	for i := range shard.Past {
 		past := &shard.Past[i]
+		if isWithdrawnOpener(shard, past) {
+			continue
+		}
 		if past.Outcome == model.AttemptStartFailed && past.Node != "" && (past != shard.LastAttempt() || !shard.State.Ended()) {
 			s.noteFailedStart(shard.Task, past)
 			continue
@@ -293,7 +296,8 @@ func (s *runStatus) addShard(t *render.Table, shard *api.Shard) {
 	}
 	if !current.WasMade() {
 		// The number of a shard without an attempt is that of the last one.
-		if len(shard.Past) > 0 && shard.State.Ended() {
+		cancelledInWait := shard.State == model.ShardCancelled && shard.LastAttempt().Outcome != model.AttemptCancelled
+		if len(shard.Past) > 0 && shard.State.Ended() && !cancelledInWait {
 			return
 		}
 		current.Number = 0

@@ -81,7 +81,7 @@ func shownShard(shard *api.Shard) *api.Shard {
 		shown.State = model.ShardState(model.TaskWaiting)
 	}
 	if shard.Opener && shard.State != model.ShardFailed {
-		if shard.Current.WasMade() {
+		if shard.Current.WasMade() || isWithdrawnOpener(shard, shard.LastAttempt()) {
 			shown.Current, shown.NodeName = model.Attempt{Number: shard.Current.Number - 1}, ""
 		}
 		if shard.State.Held() {
@@ -89,6 +89,10 @@ func shownShard(shard *api.Shard) *api.Shard {
 		}
 	}
 	return &shown
+}
+
+func isWithdrawnOpener(shard *api.Shard, a *model.Attempt) bool {
+	return shard.Opener && a.Outcome == model.AttemptNever
 }
 
 // waitText describes a shard that only waits, for the case that the server has not explained it.

@@ -214,7 +214,7 @@ var chineseWhy = locale{
 // chineseWords translates the states, reasons and triggers that explanations mention.
 var chineseWords = locale{
 	"pending": "等待中", "running": "运行中", "succeeded": "成功", "failed": "失败", "cancelled": "已取消",
-	"ran": "已运行", "skipped": "已跳过", "undecided": "未确定", "dropped": "已丢弃",
+	"ran": "已运行", "skipped": "已跳过", "undecided": "未确定", "dropped": "已丢弃", "upstream_failed": "上游失败",
 	"timeout": "超时", "start_failed": "启动失败", "killed": "被终止", "lost": "已丢失",
 	"overlap": "重叠", "missed": "已错过", "paused": "已暂停", "blackout": "禁止时段", "calendar": "日历排除",
 	"shadow": "影子模式", "superseded": "被新版本取代", "restored": "从备份恢复",

@@ -314,7 +314,7 @@ func (e *explanation) places(r *model.Run) {
 	for s := range e.Shards(r.ID) {
 		plain := s.State == model.ShardSucceeded && len(s.Past) == 0 && s.Current.OutputError == ""
 		switch {
-		case s.LastAttempt().Node == "", s.Opener && len(s.Past) == 0:
+		case s.LastAttempt().Node == "", s.Opener && !slices.ContainsFunc(s.Past, func(a model.Attempt) bool { return model.IsFailure(a.Outcome) }):
 		case plain && len(done) < maxPlaces:
 			done = append(done, s)
 		case !plain && len(open) < maxPlaces:
