@@ -50,6 +50,8 @@ type app struct {
 	configuredNode func(file string) (string, LocalNode)
 	// isWorker is Options.IsWorker.
 	isWorker func() bool
+	// noCompletion is Options.NoCompletion.
+	noCompletion bool
 	// newClient replaces api.NewClient in tests that run in virtual time. It may be nil.
 	newClient func(addr string) (*api.Client, error)
 }
@@ -77,11 +79,14 @@ type Options struct {
 	ConfiguredNode func(file string) (dataDir string, node LocalNode)
 	// IsWorker reports whether this machine is set up as a worker, which serves no API. It may be nil.
 	IsWorker func() bool
+	// NoCompletion leaves out the shell completion of values. Set it in a process that makes many command trees, because
+	// cobra keeps the completion of every flag in a global map.
+	NoCompletion bool
 }
 
 // NewWithOptions is like [New].
 func NewWithOptions(o Options) *cobra.Command {
-	a := &app{now: time.Now, version: o.Version, local: o.Local, localDataDir: o.LocalDataDir, configuredNode: o.ConfiguredNode, isWorker: o.IsWorker}
+	a := &app{now: time.Now, version: o.Version, local: o.Local, localDataDir: o.LocalDataDir, configuredNode: o.ConfiguredNode, isWorker: o.IsWorker, noCompletion: o.NoCompletion}
 	return a.root(o.Agent)
 }
 
@@ -125,7 +130,6 @@ machine, run "rota dev".`,
 	flags := root.PersistentFlags()
 	flags.StringVar(&a.addr, "addr", "", "comma-separated addresses of agents (default $"+addrVariable+", then the context, then this machine's node or "+defaultAddr+")")
 	flags.StringVar(&a.context, "context", "", "`NAME` of the context to use; see \"rota context\" (default $"+contextVariable+", then the current context)")
-	_ = root.RegisterFlagCompletionFunc("context", contextNames) // it fails for a flag that is not there
 	flags.StringVar(&a.namespace, "namespace", model.DefaultNamespace, "namespace of the jobs")
 	flags.StringVarP(&a.output, "output", "o", outputTable, "output format: table or json")
 
@@ -150,7 +154,10 @@ machine, run "rota dev".`,
 	if agentCommand != nil {
 		root.AddCommand(agentCommand)
 	}
-	a.addCompletions(root, argumentSources(), flagSources())
+	if !a.noCompletion {
+		_ = root.RegisterFlagCompletionFunc("context", contextNames) // it fails for a flag that is not there
+		a.addCompletions(root, argumentSources(), flagSources())
+	}
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return usage(cmd, flagError(err)) })
 	return root
 }
