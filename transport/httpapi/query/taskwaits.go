@@ -87,27 +87,3 @@ func (w TaskWaits) approval(task *model.Task) string {
 	}
 	return ""
 }
-
-// heldTasks names the first task of an active run that waits for a renewed approval, and the first that can no longer run.
-func (e *explanation) heldTasks(r *model.Run) {
-	spec := e.Spec(r)
-	if spec == nil || r.Stopping() {
-		return
-	}
-	waits := NewTaskWaits(e.View, r, spec)
-	var namedApproval, namedBlocker bool
-	for i := range spec.Tasks {
-		task := &spec.Tasks[i]
-		if rt := e.Task(r.ID, task.Name); rt == nil || rt.State != model.TaskWaiting {
-			continue
-		}
-		if approval := waits.approval(task); approval != "" && !namedApproval {
-			namedApproval = true
-			e.line("Task %s waits for the approval %s, which is asked again after an update of the run", task.Name, approval)
-		}
-		if _, blocker := waits.dependencies(task); blocker != nil && !namedBlocker {
-			namedBlocker = true
-			e.line("Task %s will not run, because of task %s (%s)", task.Name, blocker.Name, e.word(string(blocker.State)))
-		}
-	}
-}
