@@ -31,8 +31,10 @@ func (w *world) waitingRun(name string, n int, task model.Task) string {
 	task.Name, task.Timeout = "main", model.Duration(time.Hour)
 	w.putJob(model.JobSpec{Namespace: "default", Name: name, Tasks: []model.Task{task}}, 0)
 	run := w.manual(name, n)
+	if task.When == "" { // a condition is evaluated before the run starts
 	w.arm(run, 1)
 	w.ended(run)
+}
 	return run
 }
 
@@ -330,6 +332,9 @@ func TestWhyExplainsARetryThatWaitsForAPausedJob(t *testing.T) {
 func TestWhyNamesAFalseCondition(t *testing.T) {
 	w := pipelineWorld(t)
 	id := w.waitingRun("a", 1, model.Task{Driver: model.DriverNoop, When: "false"})
+	w.decide(id, fsm.WaitSkip, "")
+	w.arm(id, 1) // a node starts the run, and the condition is then evaluated again
+	w.ended(id)
 	w.decide(id, fsm.WaitSkip, "")
 	w.wantWhy("/v1/runs/"+id, "", "Task main was skipped: its condition is false")
 }

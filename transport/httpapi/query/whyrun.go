@@ -51,6 +51,9 @@ func (e *explanation) explainRun(r *model.Run) {
 		cause := e.causeOfWait(r)
 		e.because(cause)
 		e.blocker(cause)
+		if cause == nil {
+			e.waits(r) // the condition of its first task
+		}
 		if blamesCluster(cause) {
 			e.addTroubles(e.troubles(r.DueAt(), e.Now, nil), nil)
 		}
