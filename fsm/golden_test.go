@@ -291,6 +291,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Cause]():           {"App"},
 	reflect.TypeFor[model.ApplyDeclared]():   {"Apps"},
 	reflect.TypeFor[model.HTTPCall]():        {"Query"},
+	reflect.TypeFor[model.Expr]():            {"Format"},
 	reflect.TypeFor[model.Param]():           {"FreeText"},
 	reflect.TypeFor[WaitDecision]():          {"Gate"},
 }

@@ -16,6 +16,9 @@ type Expr struct {
 	// Copies lists the references in reads whose text can become part of the result. The other references only choose
 	// between strings that the job's author wrote, or yield numbers and times.
 	Copies []string `codec:"c,omitempty" json:"copies,omitempty"`
+	// Format is the log format that the functions in the source require, or 0 if every format with expressions has them.
+	// The server verifies it.
+	Format int `codec:"f,omitempty" json:"format,omitempty"`
 }
 
 // Limits of expressions.

@@ -1,17 +1,9 @@
 package model
 
-import (
-	"slices"
-
-	"github.com/rota-scheduler/rota/fsm/lazyregexp"
-)
-
-// urlencodeCall matches a call of urlencode without parsing HCL, which Apply must not do. A comment may precede the
-// parenthesis. A match within a string only makes a job wait for the end of an upgrade.
-var urlencodeCall = lazyregexp.New(`urlencode\s*(\(|#|//|/\*)`)
+import "slices"
 
 func (s *JobSpec) usesURLEncoding() bool {
-	encodes := func(e Expr) bool { return urlencodeCall().MatchString(e.Source) }
+	encodes := func(e Expr) bool { return FeatureURLEncoding.InFormat(e.Format) }
 	return slices.ContainsFunc(s.Tasks, func(t Task) bool {
 		return t.HTTP != nil && len(t.HTTP.Query) > 0 || slices.ContainsFunc(t.Exprs, encodes)
 	})

@@ -149,6 +149,8 @@ func CheckJob(spec *model.JobSpec) (broken []*model.FieldError) {
 				add("exprs", fmt.Sprintf("expression %d: %s", n, err))
 			} else if !slices.Equal(actual.Reads, stored.Reads) || !slices.Equal(actual.Copies, stored.Copies) {
 				add("exprs", fmt.Sprintf("expression %d must have reads = %q and copies = %q", n, actual.Reads, actual.Copies))
+			} else if actual.Format != stored.Format {
+				add("exprs", fmt.Sprintf("expression %d must have format = %d", n, actual.Format))
 			}
 		}
 		if len(broken) == before {

@@ -47,7 +47,7 @@ func compile(source string, e *Evaluator) (*program, error) {
 	}
 	c := &compiler{evaluator: e}
 	root, copies := c.part(parsed, position{result: true, secrets: true})
-	return &program{model.Expr{Source: source, Reads: sorted(c.reads), Copies: sorted(copies)}, root}, c.err
+	return &program{model.Expr{Source: source, Reads: sorted(c.reads), Copies: sorted(copies), Format: c.format}, root}, c.err
 }
 
 func sorted(names []string) []string { return slices.Compact(slices.Sorted(slices.Values(names))) }
@@ -119,6 +119,8 @@ type compiler struct {
 	joins int
 	// operands counts the operands that enclose the current part.
 	operands int
+	// format is the value of [model.Expr.Format].
+	format int
 }
 
 func (c *compiler) refuse(format string, args ...any) {
@@ -294,6 +296,9 @@ func (c *compiler) call(n *hclsyntax.FunctionCallExpr, at position) (_ hclsyntax
 	}
 	if c.err != nil {
 		return n, nil
+	}
+	if n.Name == "urlencode" {
+		c.format = model.FeatureURLEncoding.Format()
 	}
 	if n.Name == "join" || n.Name == "replace" {
 		c.joins++

@@ -71,3 +71,15 @@ func TestRequestURL(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyACallOfURLEncodeNeedsItsFormat(t *testing.T) {
+	for source, want := range map[string]bool{
+		`upper(urlencode(run.id))`: true, `run.id == "" ? urlencode("a b") : ""`: true, `run.id == "" ? "print(urlencode(x))" : ""`: false,
+	} {
+		compiled, err := Compile(source)
+		spec := model.JobSpec{Tasks: []model.Task{{Exprs: []model.Expr{compiled}}}}
+		if err != nil || model.FeatureURLEncoding.InFormat(spec.Format()) != want {
+			t.Errorf("%s needs format %d: %v", source, spec.Format(), err)
+		}
+	}
+}
