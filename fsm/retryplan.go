@@ -156,7 +156,7 @@ func (v *View) planSteps(p *retryPlan) {
 			} else if again[d] {
 				step.hangs++
 			}
-			skip = skip || skipped[d] && t.Condition() == model.RunIfAllSuccess
+			skip = skip || skipped[d] && t.BlockedBy(model.TaskSkipped)
 		}
 		was := cmp.Or(before[t.Name], t)
 		step.changed = was != t && !bytes.Equal(contentOfTask(was), contentOfTask(t))

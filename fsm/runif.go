@@ -57,13 +57,13 @@ func (d *dependencies) upstream() string {
 // blocked returns the state of a task that one of the ended dependencies keeps from running, and otherwise "". A
 // failure takes precedence over a skip.
 func (d *dependencies) blocked(t *model.Task) (state model.TaskState, reason string) {
-	failed := d.failed != nil && t.StopsAtFailure()
+	failed := d.failed != nil && t.BlockedBy(d.failed.State)
 	switch {
 	case failed && d.failed.State == model.TaskUpstreamFailed:
 		return model.TaskUpstreamFailed, d.failed.Reason
 	case failed:
 		return model.TaskUpstreamFailed, "task " + d.failed.Name + " " + string(d.failed.State)
-	case d.skipped != nil && t.Condition() == model.RunIfAllSuccess:
+	case d.skipped != nil && t.BlockedBy(d.skipped.State):
 		return model.TaskSkipped, "task " + d.skipped.Name + " was skipped"
 	}
 	return "", ""

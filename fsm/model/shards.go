@@ -209,6 +209,11 @@ func (t *Task) Condition() string {
 	return t.RunIf
 }
 
+// BlockedBy reports whether a dependency in the given state keeps the task from running.
+func (t *Task) BlockedBy(state TaskState) bool {
+	return state.Failed() && t.StopsAtFailure() || state == TaskSkipped && t.Condition() == RunIfAllSuccess
+}
+
 // StopsAtFailure reports whether the failure of a dependency keeps the task from running.
 func (t *Task) StopsAtFailure() bool {
 	return t.Condition() == RunIfAllSuccess || t.Condition() == RunIfNoneFailed

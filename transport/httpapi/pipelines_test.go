@@ -32,9 +32,9 @@ func (w *world) waitingRun(name string, n int, task model.Task) string {
 	w.putJob(model.JobSpec{Namespace: "default", Name: name, Tasks: []model.Task{task}}, 0)
 	run := w.manual(name, n)
 	if task.When == "" { // a condition is evaluated before the run starts
-	w.arm(run, 1)
-	w.ended(run)
-}
+		w.arm(run, 1)
+		w.ended(run)
+	}
 	return run
 }
 

@@ -68,7 +68,7 @@ func (w TaskWaits) dependencies(task *model.Task) (unmet []string, blocker *mode
 		switch other := w.view.Task(w.run.ID, name); {
 		case other == nil || !other.State.Ended():
 			unmet = append(unmet, name)
-		case other.State.Failed() && task.StopsAtFailure(), other.State == model.TaskSkipped && task.Condition() == model.RunIfAllSuccess:
+		case task.BlockedBy(other.State):
 			blocker = cmp.Or(blocker, other)
 		}
 	}
