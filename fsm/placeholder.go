@@ -138,6 +138,11 @@ func IsUnstartedGate(run *model.Run, s *model.Shard) bool {
 	return run.State == model.RunPending && s.Task == run.Gate && s.Wait.Is(model.WaitCondition)
 }
 
+// declinesGate reports whether a decision says that the gate of an unstarted run does not run.
+func (v *View) declinesGate(run *model.Run, s *model.Shard, d *WaitDecision) bool {
+	return (d.Action == WaitSkip || d.Action == WaitFail) && IsUnstartedGate(run, s) && v.supports(model.FeatureConditionsFirst)
+}
+
 // passGate handles the gate of an unstarted run if its condition is false or invalid. The task named next becomes the
 // gate; without one, the shard becomes an opener. The condition is evaluated again when it no longer decides the start.
 func passGate(c *change, run *model.Run, s *model.Shard, next string, at model.Time) {

@@ -165,16 +165,23 @@ func (v *View) planSteps(p *retryPlan) {
 			step.action, step.reason, renewed[t.Name] = model.RetryRepeats, why, true
 			p.run.Renewed = append(p.run.Renewed, t.Name)
 		}
-		switch {
-		case skip && step.runs():
-			step.action, step.reason = model.RetrySkips, "a task that it depends on was skipped"
-		case step.runs() && step.hangs == 0 && t.Condition() == model.RunIfAnyFailed && (p.updates || len(p.from) > 0):
-			step.action, step.reason = model.RetrySkips, reasonNothingFailed
-		}
+		p.skipByRunIf(&step, skip)
 		skipped[t.Name] = step.action == model.RetrySkips || step.action == model.RetryKeeps && rt.State == model.TaskSkipped
 		step.waits = step.runs() || step.hangs > 0 && v.supports(model.FeatureAncestorsFirst)
 		again[t.Name] = step.waits
 		p.steps = append(p.steps, step)
+	}
+}
+
+// skipByRunIf changes a step that would run a task whose run_if cannot be met. blocked is set if a skipped dependency
+// keeps the task from running.
+func (p *retryPlan) skipByRunIf(step *retryStep, blocked bool) {
+	switch {
+	case !step.runs():
+	case blocked:
+		step.action, step.reason = model.RetrySkips, "a task that it depends on was skipped"
+	case step.hangs == 0 && step.task.Condition() == model.RunIfAnyFailed && (p.updates || len(p.from) > 0):
+		step.action, step.reason = model.RetrySkips, reasonNothingFailed
 	}
 }
 

@@ -130,7 +130,7 @@ func decideWait(c *change, d *WaitDecision, at model.Time) error {
 		abandonPoll(c, run, s, at)
 	case d.Action == WaitExpire && w.Until != 0 && w.Until <= at:
 		expireWait(c, run, s, at)
-	case (d.Action == WaitSkip || d.Action == WaitFail) && IsUnstartedGate(run, s) && c.supports(model.FeatureConditionsFirst):
+	case c.declinesGate(run, s, d):
 		passGate(c, run, s, d.Gate, at)
 	case (d.Action == WaitRelease || d.Action == WaitSkip) && w.Is(model.WaitCondition):
 		decideCondition(c, run, s, d.Action == WaitRelease, at)

@@ -1,6 +1,7 @@
 package executor
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strconv"
@@ -67,12 +68,7 @@ func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) (secret
 		return nil
 	}
 	out, secrets, err := e.exactOutput(r.AttemptRef, answer)
-	switch {
-	case answer != nil && definition.Task.Handler != nil && answer.Cut:
-		err = fmt.Errorf("the handler's message, which a later task reads, exceeds the limit of %d bytes", model.MaxHandlerMessage)
-	case answer == nil && r.OutputError != "": // a response or a handler's message is read from memory
-		err = errors.New("a later task reads its output, and not all of it could be stored: " + r.OutputError)
-	}
+	err = cmp.Or(checkComplete(r, definition.Task, answer), err)
 	if err == nil && list {
 		r.Items, err = out.items(definition.ItemsFormat)
 	}
@@ -92,6 +88,17 @@ func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) (secret
 		r.Outcome, r.Error, r.ExitCode = model.AttemptFailed, err.Error(), min(r.ExitCode, 0) // the exit code is not the cause
 	}
 	return secrets
+}
+
+// checkComplete returns an error if a part of the output that later tasks read is missing.
+func checkComplete(r *fsm.Report, task *model.Task, answer *httpcall.Result) error {
+	switch {
+	case answer != nil && task.Handler != nil && answer.Cut:
+		return fmt.Errorf("the handler's message, which a later task reads, exceeds the limit of %d bytes", model.MaxHandlerMessage)
+	case answer == nil && r.OutputError != "": // a response or a handler's message is read from memory
+		return errors.New("a later task reads its output, and not all of it could be stored: " + r.OutputError)
+	}
+	return nil
 }
 
 // applyExitCodes completes the report of a task that gives some codes a meaning of their own. A success must be decided

@@ -8,7 +8,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"log"
+	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
@@ -92,7 +92,7 @@ func signedInProxy(t *testing.T, c *cluster.Cluster) string {
 	node := c.Nodes[0]
 	token := strings.TrimSpace(c.CLI(node, "token", "create", "reader", "--role", "admin").Stdout)
 	transport := &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}} //nolint:gosec // the test's own agent
-	server := httptest.NewServer(&httputil.ReverseProxy{Transport: transport, ErrorLog: log.New(io.Discard, "", 0), Rewrite: func(r *httputil.ProxyRequest) {
+	server := httptest.NewServer(&httputil.ReverseProxy{Transport: transport, ErrorLog: slog.NewLogLogger(slog.DiscardHandler, slog.LevelError), Rewrite: func(r *httputil.ProxyRequest) {
 		r.SetURL(&url.URL{Scheme: "https", Host: strings.TrimPrefix(node.Addr(c), "http://")})
 		r.Out.Header.Set("Authorization", "Bearer "+token)
 	}})

@@ -236,6 +236,17 @@ func (c *Client) sendToAny(ctx context.Context, r request) (*http.Response, erro
 // errOther: an agent cannot be connected to any more, and there are others.
 var errOther = errors.New("another agent may respond")
 
+// content returns a reader of the request's body, or nil if it has none.
+func (r request) content() io.Reader {
+	switch {
+	case r.body != nil:
+		return bytes.NewReader(r.body)
+	case r.stream != nil:
+		return io.NopCloser(r.stream) // left open, for a try with another agent
+	}
+	return nil
+}
+
 // sendToOne sends a request to the agent that the client talks to.
 func (c *Client) sendToOne(ctx context.Context, r request) (*http.Response, error) {
 	base, err := c.agent(ctx)
@@ -253,13 +264,7 @@ func (c *Client) sendToOne(ctx context.Context, r request) (*http.Response, erro
 	case r.checked && c.secrets.mayBePlain:
 		return nil, fmt.Errorf("%s: %w", base.Host, ErrUnproven)
 	}
-	var body io.Reader
-	if r.body != nil {
-		body = bytes.NewReader(r.body)
-	} else if r.stream != nil {
-		body = io.NopCloser(r.stream) // left open, for a try with another agent
-	}
-	req, err := http.NewRequestWithContext(ctx, r.method, u.String(), body)
+	req, err := http.NewRequestWithContext(ctx, r.method, u.String(), r.content())
 	if err != nil {
 		return nil, fmt.Errorf("%s %s: %w", r.method, u, err)
 	}

@@ -56,6 +56,13 @@ func (s *runStatus) shardReason(shard *api.Shard) string {
 		return shard.Current.Error
 	case shard.Current.Node == "" && s.childOf(shard.Task) != "":
 		return "called run " + s.childOf(shard.Task)
+	}
+	return s.reasonOfState(shard)
+}
+
+// reasonOfState explains a shard that has no reason of its own.
+func (s *runStatus) reasonOfState(shard *api.Shard) string {
+	switch {
 	case shard.State == model.ShardRetracting:
 		return "being withdrawn from its node (" + shard.Why + ")"
 	case shard.Deferred:
