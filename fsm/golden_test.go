@@ -258,7 +258,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.PutJob]():       {"Source", "Shadow", "Basis", "KeepPause", "MustBeNew", "Local"},
 	reflect.TypeFor[model.JobSource]():    {"Commit"},
 	reflect.TypeFor[model.JobSpec]():      {"Receivers", "LateAfter", "Triggers", "Paused", "AfterWhen", "AfterTimezone", "Timezone", "Workspace", "OutputFrom", "Files"},
-	reflect.TypeFor[StartRun]():           {"Call", "Notified", "Upstream", "UpstreamAt", "RetryOf", "Masked", "Time", "NotBefore", "Trusted"},
+	reflect.TypeFor[StartRun]():           {"Call", "Notified", "Upstream", "UpstreamAt", "RetryOf", "Masked", "Time", "NotBefore", "Trusted", "Moved"},
 	reflect.TypeFor[model.Token]():        {"Job", "Isolated", "Rate", "LastUsedAt", "Place"},
 	reflect.TypeFor[model.Schedule]():     {"From", "DayMatch", "OnlyOn", "Otherwise", "Calendar", "Pins"},
 	reflect.TypeFor[model.Event]():        {"Subject", "Cause", "FailedInRow", "Resolves", "Reminder"},

@@ -34,6 +34,8 @@ type StartRun struct {
 	Time      model.Time `codec:"t,omitempty"`
 	NotBefore model.Time `codec:"nb,omitempty"`
 	Trusted   bool       `codec:"tr,omitempty"`
+	// Moved is the amount by which a calendar has moved Time, if that is one of the job's scheduled times.
+	Moved model.Duration `codec:"md,omitempty"`
 }
 
 // CancelRun asks for the end of a run.
@@ -174,7 +176,11 @@ func (v *View) originOfRequest(cmd *StartRun, job *model.Job, spec *model.JobSpe
 		}
 		return origin, checkNotIdle(job)
 	case cmd.Time != 0 || cmd.NotBefore != 0:
-		return originAtTime(cmd), v.Settings().CheckFeature(model.FeaturePipelines)
+		origin := originAtTime(cmd)
+		if v.supports(model.FeatureOriginalTime) {
+			origin.Moved = cmd.Moved
+		}
+		return origin, v.Settings().CheckFeature(model.FeaturePipelines)
 	}
 	return model.Origin{Trigger: model.TriggerManual}, nil
 }

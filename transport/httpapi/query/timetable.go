@@ -112,6 +112,17 @@ func (t timetable) movedAt(at model.Time) model.Duration {
 	return 0
 }
 
+// Moved returns the amount by which a calendar has moved a run.time of a job, or 0 if the job is not scheduled for it.
+func (s *State) Moved(key model.JobKey, runTime model.Time) model.Duration {
+	version := s.LatestVersion(key)
+	if version == nil {
+		return 0
+	}
+	return s.timetable(version, unbounded, withoutJitter).movedAt(runTime)
+}
+
+func withoutJitter(s *model.Schedule) { s.Jitter = 0 }
+
 // times returns the first times of a range, and how many it has. Beyond the limit, a time that several
 // schedules share counts for each.
 func (t timetable) times(r model.Range, limit int) (times []model.Time, count int) {

@@ -121,6 +121,9 @@ func (a *API) proposeRun(r *http.Request, request runRequest, params paramSource
 		if err := request.setTimes(v, cmd); err != nil {
 			return "", 0, err
 		}
+		if cmd.Time != 0 {
+			cmd.Moved = a.Lookup.State(v).Moved(key, cmd.Time)
+		}
 		_, index, err := a.Propose(r, model.OpStartRun, cmd)
 		if job := a.Store.Read().Job(key); !errors.Is(err, model.ErrConflict) || job != nil && job.Version == cmd.Version {
 			return id, index, err
