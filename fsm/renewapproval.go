@@ -52,8 +52,13 @@ func taskChanged(was, t *model.Task, contextChanged bool) bool {
 // contextOfTasks encodes the attributes of a job that decide what its tasks do, and where.
 func contextOfTasks(s *model.JobSpec) []byte {
 	zone, _ := s.Zone()
+	var params []model.Param // a run keeps its values, so only a new or removed parameter matters
+	for i := range s.Params {
+		params = append(params, model.Param{Name: s.Params[i].Name})
+	}
+	slices.SortFunc(params, func(a, b model.Param) int { return cmp.Compare(a.Name, b.Name) })
 	return model.Marshal(&model.JobSpec{
-		Files: s.Files, Workspace: s.Workspace, Timezone: zone,
+		Files: s.Files, Workspace: s.Workspace, Timezone: zone, Params: params,
 		Region: s.Region, RegionPolicy: s.RegionPolicy, Placing: model.Placing{Constraints: s.Constraints},
 	})
 }

@@ -43,6 +43,7 @@ func TestAnApprovalCoversItsQuestionAndItsDescendants(t *testing.T) {
 		"succeeded task":  {func(s *model.JobSpec) { s.Task("migrate").Dir = "/srv" }, askedAgain},
 		"file of the job": {func(s *model.JobSpec) { s.Files = []model.File{{Name: "deploy.sh", Content: "x"}} }, askedAgain},
 		"region":          {func(s *model.JobSpec) { s.Region = "production" }, askedAgain},
+		"new param":       {func(s *model.JobSpec) { s.Params = []model.Param{{Name: "p", Default: new("x")}} }, askedAgain},
 		"unguarded task":  {func(s *model.JobSpec) { s.Task("other").Dir = "/srv" }, stillApproved},
 		"its own timeout": {func(s *model.JobSpec) { s.Task("ask").Timeout *= 2 }, stillApproved},
 	} {
