@@ -71,6 +71,9 @@ func paramsTable(params []model.Param) *render.Table {
 		if p.Default != nil {
 			value = cmp.Or(shortParam(*p.Default), `""`)
 		}
+		if p.FreeText {
+			accepts = joined(accepts, "free text")
+		}
 		if p.Pattern != "" {
 			accepts = joined(accepts, "pattern "+p.Pattern)
 		}
