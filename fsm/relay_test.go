@@ -24,3 +24,15 @@ func TestAResultIsRelayedOnlyIfTheJobReadsIt(t *testing.T) {
 		t.Errorf("after the update, a descendant of the call relays %d, and another task %d", last, other)
 	}
 }
+
+func TestAKeptOutputCannotBecomeSensitive(t *testing.T) {
+	job := spec("j", 0, process("login"), process("use", "login"))
+	job.Task("use").Args = []string{"${tasks.login.output}"}
+	l := pipelineLab(t, job)
+	l.exit("r", "login", "n1", 0)
+	job.Task("login").Sensitive = true
+	l.wantRefusal(l.apply(model.OpUpdateRun, UpdateRun{l.now, "r", l.put(job).Version}).Err, "is now sensitive")
+	l.exit("r", "use", "n1", 1)
+	l.wantRefusal(l.resumeWith("r", true), "add --from-task login")
+	l.took(l.resumeWith("r", true, "login"))
+}

@@ -251,7 +251,7 @@ func (v *View) checkKeptOutputs(p *retryPlan) error {
 	if p.now == p.old {
 		return nil
 	}
-	var missing, untrusted []string
+	var missing, untrusted, exposed []string
 	for _, step := range p.steps {
 		name := step.task.Name
 		_, line := slices.BinarySearch(p.now.Reads.Lines, name)
@@ -262,6 +262,8 @@ func (v *View) checkKeptOutputs(p *retryPlan) error {
 			untrusted = append(untrusted, name)
 		case v.Task(p.run.ID, name).State == model.TaskSucceeded && readsMore(p.old, p.now, name):
 			missing = append(missing, name)
+		case v.Task(p.run.ID, name).State == model.TaskSucceeded && becomesSensitive(p.old.Task(name), step.task):
+			exposed = append(exposed, name)
 		}
 	}
 	switch {
@@ -271,9 +273,14 @@ func (v *View) checkKeptOutputs(p *retryPlan) error {
 	case len(missing) > 0:
 		return fmt.Errorf("%w: run %s cannot continue with version %d: that version reads the output of task %s, which was not collected: add%s",
 			model.ErrConflict, p.run.ID, p.now.Version, few(missing), fromTaskFlags(missing))
+	case len(exposed) > 0:
+		return fmt.Errorf("%w: run %s cannot continue with version %d: task %s is now sensitive, but its kept output would not be masked: add%s",
+			model.ErrConflict, p.run.ID, p.now.Version, few(exposed), fromTaskFlags(exposed))
 	}
 	return nil
 }
+
+func becomesSensitive(was, t *model.Task) bool { return t.Sensitive && !was.Sensitive }
 
 // fromTaskFlags spells the flags that repeat some tasks. It stops with an ellipsis if there are many.
 func fromTaskFlags(tasks []string) (flags string) {

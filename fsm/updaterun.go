@@ -233,6 +233,8 @@ func whyNotTasks(old, now *model.JobVersion, stand map[string]progress) string {
 			return fmt.Sprintf("task %s is changed, and is waiting now: repeat this once it has ended", was.Name)
 		case p == onNodes && !bytes.Equal(contentOfTask(was), contentOfTask(t)):
 			return fmt.Sprintf("task %s is changed, and is on a node now: repeat this once it has ended", was.Name)
+		case becomesSensitive(was, t):
+			return fmt.Sprintf("task %s is now sensitive, but it has begun, so its output would not be masked", was.Name)
 		case readsMore(old, now, was.Name):
 			return fmt.Sprintf("the output of task %s is read, which was not collected so when it began", was.Name)
 		}

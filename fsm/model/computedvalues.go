@@ -3,6 +3,7 @@ package model
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -24,20 +25,25 @@ type Inputs struct {
 	LessTrusted func(task string) bool
 	// Relays describes the less trusted values that a reference to an output or to an item may repeat. It may be nil.
 	Relays func(reference string) Relay
-	// SendsSensitive is the result of [Task.SendsSensitive].
-	SendsSensitive bool
+	// HasSecret reports whether a value contains a secret that the attempt has received. It may be nil.
+	HasSecret func(text string) bool
 }
 
 // CheckComputed is the counterpart of [JobSpec.CheckCode] for values that exist only when a task starts: those that an
 // expression computes from a parameter, and the output of a less trusted job. expanded is the task with its references
 // replaced, and pieces returns the strings that replaced a reference.
 func (t *Task) CheckComputed(expanded *Task, in *Inputs, pieces func(reference string) []Piece) error {
-	for _, at := range t.placesFor(expanded, in.SendsSensitive) {
+	passesSecret := t.passesOnSecret(in, pieces)
+	checkParams := len(t.Exprs) > 0 || passesSecret // otherwise the parameters were checked when the run was requested
+	for _, at := range t.placesFor(expanded, passesSecret) {
 		names, _ := References(at.text) // the job was validated
 		for _, name := range names {
 			leads := strings.HasPrefix(strings.TrimLeft(at.text, " \t\n\"'"), "${"+name+"}")
 			for _, piece := range pieces(name) {
-				if source, why := in.refuses(t, &at, piece, leads); why != "" {
+				if passesSecret && in.HasSecret(piece.Text) && !t.sendsSecret() {
+					continue // the secret is itself a part of the URL, as in a signed link
+				}
+				if source, why := in.refuses(t, &at, piece, leads, checkParams); why != "" {
 					return fmt.Errorf("%s becomes a part of %s, %s", source, at.field, why)
 				}
 			}
@@ -46,9 +52,25 @@ func (t *Task) CheckComputed(expanded *Task, in *Inputs, pieces func(reference s
 	return nil
 }
 
+// passesOnSecret reports whether the request of an http task has received a secret through an output, an item or a
+// parameter. It then has the same limits as a request that refers to a secret.
+func (t *Task) passesOnSecret(in *Inputs, pieces func(reference string) []Piece) bool {
+	if t.HTTP == nil || in.HasSecret == nil {
+		return false
+	}
+	for field, text := range t.Texts() {
+		names, _ := References(text) // the job was validated
+		for _, name := range names {
+			if field != "when" && slices.ContainsFunc(pieces(name), func(p Piece) bool { return in.HasSecret(p.Text) }) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // refuses returns the source of a piece that is not allowed in a place of a task, and why.
-func (in *Inputs) refuses(t *Task, at *place, piece Piece, leads bool) (source, why string) {
-	computes := len(t.Exprs) > 0 // otherwise the parameters were checked when the run was requested
+func (in *Inputs) refuses(t *Task, at *place, piece Piece, leads, checkParams bool) (source, why string) {
 	for _, from := range piece.From {
 		task, isOutput := TaskReference(from)
 		if isOutput && in.LessTrusted(task) && at.refuses(&Param{}, piece.Text, true) != "" {
@@ -59,7 +81,7 @@ func (in *Inputs) refuses(t *Task, at *place, piece Piece, leads bool) (source, 
 			return from, "but it may repeat the output of a called job that does not run as the same users as this job, so it is treated like the value " +
 				"of an operator: pass it in env instead, and have the program read the variable"
 		}
-		for i := 0; computes && !in.Run.ParamsTrusted && i < len(in.Params); i++ {
+		for i := 0; checkParams && !in.Run.ParamsTrusted && i < len(in.Params); i++ {
 			p := &in.Params[i]
 			value, direct := in.Run.ExactParams()[p.Name], from == "params."+p.Name
 			// An output may repeat a parameter, and an expression may then cut an option or a path out of it.

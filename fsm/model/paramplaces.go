@@ -41,8 +41,8 @@ type place struct {
 // places returns the texts of a task in which values are more than data.
 func (t *Task) places() []place { return t.placesFor(t, false) }
 
-// placesFor is like places, but it also examines the task as it is after its strings are expanded. sensitive is the
-// result of [Task.SendsSensitive].
+// placesFor is like places, but it also examines the task as it is after its strings are expanded. sensitive is set
+// if its request gets a secret from another task.
 func (t *Task) placesFor(expanded *Task, sensitive bool) (places []place) {
 	if t.HTTP != nil && (sensitive || t.sendsSecret()) {
 		_, path, query := splitURL(t.HTTP.URL)
@@ -131,15 +131,14 @@ func (t *Task) sendsSecret() bool {
 	return slices.ContainsFunc(texts, t.HasSecretIn)
 }
 
-// SendsSensitive reports whether the request of an http task may contain the output or an item of a sensitive task. task
-// returns a task of the job, or nil.
-func (t *Task) SendsSensitive(task func(name string) *Task) bool {
+// sendsOutputOf reports whether the request of an http task may contain the output or an item of one of the given tasks.
+func (t *Task) sendsOutputOf(tasks map[string]bool) bool {
 	return t.HTTP != nil && slices.ContainsFunc(t.References(), func(name string) bool {
 		source, ok := TaskReference(name)
 		if t.listedVariable(name) != "" {
 			source, ok = t.Shards.ItemsFrom, true
 		}
-		return ok && task(source) != nil && task(source).Sensitive
+		return ok && tasks[source]
 	})
 }
 

@@ -39,15 +39,15 @@ func (s *JobSpec) checkCode(given map[string]string) error {
 		return nil
 	}
 	outputsSteer := s.OutputFrom != "" || s.outputsSteer() // a caller may use the result in any way
-	sensitive := map[string]*Task{}
+	sensitive := map[string]bool{}
 	for i := range s.Tasks {
 		if t := &s.Tasks[i]; t.Sensitive {
-			sensitive[t.Name] = t
+			sensitive[t.Name] = true
 		}
 	}
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
-		places := t.placesFor(t, t.SendsSensitive(func(name string) *Task { return sensitive[name] }))
+		places := t.placesFor(t, t.sendsOutputOf(sensitive))
 		if t.HTTP != nil && outputsSteer {
 			places = append(places, t.HTTP.serverPlaces(holdSource)...)
 		}

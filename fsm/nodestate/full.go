@@ -70,10 +70,9 @@ func definitionOf(version *model.JobVersion, name string) *Definition {
 	if d.Task == nil {
 		return nil
 	}
-	d.SendsSensitive = d.Task.SendsSensitive(version.Task)
 	_, d.PassesLine = slices.BinarySearch(version.Reads.Lines, name)
 	_, d.PassesBody = slices.BinarySearch(version.Reads.Bodies, name)
-	if d.Zone, _ = spec.Zone(); len(d.Task.Exprs) > 0 {
+	if d.Zone, _ = spec.Zone(); len(d.Task.Exprs) > 0 || d.Task.HTTP != nil {
 		d.Params = spec.Params
 	}
 	if _, d.PassesList = slices.BinarySearch(version.Reads.Lists, name); d.PassesList {

@@ -80,12 +80,10 @@ type Definition struct {
 	PassesBody bool `codec:"b,omitempty"`
 	// Zone is the time zone of run.time; empty means UTC.
 	Zone string `codec:"z,omitempty"`
-	// Params are the parameters of the job. They are set only if the task has expressions.
+	// Params are the parameters of the job. They are set only if the task has expressions or sends a request.
 	Params []model.Param `codec:"p,omitempty"`
 	// Files are the files of the job and of the task that an attempt gets. Task omits them.
 	Files []model.File `codec:"fi,omitempty"`
-	// SendsSensitive is true if the request of an http task may contain the output of a sensitive task.
-	SendsSensitive bool `codec:"ss,omitempty"`
 }
 
 // Blocker is a run that another run waits for. It has only the fields that rule 23 needs.

@@ -2,6 +2,7 @@ package executor
 
 import (
 	"context"
+	"net/url"
 	"slices"
 	"time"
 
@@ -24,6 +25,9 @@ func (e *Executor) startCall(ctx context.Context, ref model.AttemptRef, a *attem
 	call := httpcall.Call{
 		Method: task.HTTP.Method, URL: expr.RequestURL(task.HTTP), ShownURL: shownURL, Headers: task.HTTP.Headers, Body: []byte(task.HTTP.Body), Confidential: confidential,
 		ExpectedStatus: task.HTTP.ExpectedStatus, Timeout: time.Duration(task.Timeout),
+	}
+	if written, err := url.Parse(call.URL); task.Sensitive && shownURL == "" && err == nil {
+		call.ShownURL = written.Redacted() // errors would otherwise name the target of a redirect, which is a part of the response
 	}
 	if call.Timeout == 0 {
 		call.Timeout = defaultCallTimeout

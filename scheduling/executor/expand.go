@@ -166,17 +166,25 @@ func (sc *scope) expand(d *nodestate.Definition) (*model.Task, error) {
 	})
 	task, err := sc.evaluator.Expand()
 	sc.use(sc.evaluator.DerivedSecrets(sc.secrets)...)
-	if err != nil || len(d.Task.Exprs) == 0 && !sc.readsLessTrusted && sc.slice.Relays == model.RelaysNothing {
+	if err != nil || !sc.needsCheck(d.Task) {
 		return task, err
 	}
+	secrets := mask.New(slices.Clone(sc.secrets))
 	inputs := &model.Inputs{
-		Run: sc.run, Params: d.Params, Relays: sc.relays, SendsSensitive: d.SendsSensitive,
+		Run: sc.run, Params: d.Params, Relays: sc.relays,
+		HasSecret:   func(text string) bool { return secrets.Text(text) != text },
 		LessTrusted: func(task string) bool { return sc.view.Output(sc.run.ID, task).LessTrusted },
 	}
 	if err := d.Task.CheckComputed(task, inputs, sc.pieces); err != nil {
 		return nil, fmt.Errorf("%w: %w", errRefusedValue, err)
 	}
 	return task, nil
+}
+
+// needsCheck reports whether a task has received values that could not be checked when its run was requested.
+func (sc *scope) needsCheck(t *model.Task) bool {
+	lessTrusted := sc.readsLessTrusted || sc.slice.Relays != model.RelaysNothing
+	return len(t.Exprs) > 0 || lessTrusted || t.HTTP != nil && len(sc.secrets) > 0
 }
 
 // relays returns the less trusted values that a reference to an output or to the shard's items may repeat.
@@ -189,7 +197,7 @@ func (sc *scope) relays(name string) model.Relay {
 
 // pieces returns the texts that a reference has put into the expanded task, as far as they need a check.
 func (sc *scope) pieces(name string) []model.Piece {
-	if sc.slice.Relays == model.RelaysNothing || !strings.HasPrefix(name, "shard.") {
+	if sc.slice.Relays == model.RelaysNothing && len(sc.slice.Secrets) == 0 || !strings.HasPrefix(name, "shard.") {
 		return sc.evaluator.Pieces(name)
 	}
 	text, _ := sc.value(name) // the expansion has already read it

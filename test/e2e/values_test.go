@@ -23,6 +23,9 @@ func (s *valueServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.received[r.URL.Path] += r.FormValue("text") + string(body)
+	if r.URL.Path == "/redirect" {
+		http.Redirect(w, r, "/echo?text=classified-4", http.StatusFound)
+	}
 	fmt.Fprint(w, map[string]string{
 		"/login": `{"token": "classified-1", "pin": 73914682}`, "/echo": r.FormValue("text"), "/name": "1.0", "/command": "1.0; id",
 	}[r.URL.Path])
@@ -64,6 +67,7 @@ func (b *pipelineBench) checkOriginalTime() {
 	b.rota("backfill", "close", "--from", "2026-10-15T00:00:00Z", "--to", "2026-11-15T00:00:00Z") // October 31 is a Saturday
 	b.wantOutput(b.backfilled("close", 1)[0].ID, "t", "2026-10 2026-11")
 	b.awaitText("2026-10-31T18:00:00Z", "logs", "after-close")
+	b.wantOutput(b.start("close", "--time", "2026-11-02T18:00:00Z"), "t", "2026-10 2026-11")
 }
 
 func (b *pipelineBench) checkSensitiveValues(values *valueServer) {
@@ -71,8 +75,11 @@ func (b *pipelineBench) checkSensitiveValues(values *valueServer) {
 	b.wantOutput(b.start("sync"), "print", "(redacted) (redacted) visible")
 	b.awaitText("(redacted)", "logs", "notified")
 	values.await(b.t, "/echo", "classified-2")
+	b.start("forwarding")
+	b.awaitText("would send the secrets of the request to another resource", "why", "forwarded")
+	b.awaitText("expected 204", "status", "forwarding")
 	shown := values.await(b.t, "/alerts", "quoting")
-	for _, job := range []string{"sync", "called", "notified"} {
+	for _, job := range []string{"sync", "called", "notified", "forwarding"} {
 		shown += b.rota("logs", job) + b.rota("status", job) + b.rota("status", job, "-o", "json")
 	}
 	if strings.Contains(strings.ToLower(shown), "classified") || !strings.Contains(shown, "the output is hidden") {

@@ -35,7 +35,7 @@ var pipelineMutants = []mutant{
 	{
 		name: "computed-code", breaks: "a string that is computed from an operator's parameter can become code.",
 		promise: "an operator's values stay data.",
-		edits:   []edit{{"fsm/model/computedvalues.go", `computes && !in.Run.ParamsTrusted`, `computes && false`}},
+		edits:   []edit{{"fsm/model/computedvalues.go", `checkParams && !in.Run.ParamsTrusted`, `checkParams && false`}},
 		test:    "^TestComputedValuesOfAnOperatorStayData$", in: "./scheduling/jobspec",
 	},
 	{

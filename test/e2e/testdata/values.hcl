@@ -98,6 +98,36 @@ dynamic "job" {
   }
 }
 
+job "forwarding" {
+  task "redirected" {
+    driver          = "http"
+    url             = "${var.url}/redirect"
+    expected_status = [204]
+    sensitive       = true
+  }
+  task "login" {
+    driver    = "http"
+    url       = "${var.url}/login"
+    sensitive = true
+  }
+  task "call" {
+    depends_on = ["login"]
+    driver     = "job"
+    job        = "forwarded"
+    params     = { token = tasks.login.output, path = "../echo" }
+  }
+}
+
+job "forwarded" {
+  param "token" {}
+  param "path" {}
+  task "t" {
+    driver = "http"
+    url    = "${var.url}/items/${params.path}"
+    query  = { text = params.token }
+  }
+}
+
 job "quoting" {
   task "login" {
     driver = "http"
