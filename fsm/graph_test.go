@@ -213,3 +213,20 @@ func TestRetryingOneOfTwoFailuresKeepsTheOrderAndRepeatsNoRollback(t *testing.T)
 		}
 	}
 }
+
+func TestRetriesOfSingleTasksKeepTheOrder(t *testing.T) {
+	undo, report := process("undo", "join", "c"), process("report", "a", "undo")
+	undo.RunIf, report.RunIf = model.RunIfAnyFailed, model.RunIfAllDone
+	l := pipelineLab(t, spec("j", 0, process("a"), process("b"), process("c"), process("join", "a", "b"), undo, report))
+	work(l, "r", map[string]bool{"a/0": true, "b/0": true, "c/0": true})
+	retry := func(task string) error {
+		return l.apply(model.OpRetryShards, RetryShards{At: l.now, ID: "r", Task: task, Seen: l.index}).Err
+	}
+	l.took(retry("a"))
+	l.wantRefusal(retry("c"), "task a, which comes before task undo, is being retried")
+	l.wantStates("r", "running: a=pending b=failed c=failed join=upstream_failed report=waiting undo=succeeded")
+	l.took(retry("b"))
+	l.took(retry("c"))
+	work(l, "r", nil)
+	l.wantStates("r", "succeeded: a=succeeded b=succeeded c=succeeded join=succeeded report=succeeded undo=skipped")
+}

@@ -111,6 +111,9 @@ func retryEnded(c *change, run *model.Run, old *model.RunTask, chosen []int, at 
 	if err := redoDependents(c, &r, rt.Name, refuse); err != nil {
 		return err
 	}
+	if err := c.checkOrderAfterRetry(&r, rt.Name); err != nil {
+		return err
+	}
 	readmit(c, &r, armed, behind, at)
 	return nil
 }
@@ -142,35 +145,6 @@ func redoDependents(c *change, r *model.Run, task string, released func(*model.R
 		waitAgain(c, old, &deps)
 	}
 	return nil
-}
-
-// failedRegardless returns the descendants of a repeated task that another failure keeps from running. They are not
-// reopened, so that a rollback after them is not repeated. It returns nil if any task after them is yet to run, because
-// that task must wait for all its ancestors.
-func (v *View) failedRegardless(r *model.Run, task string) map[string]bool {
-	if r.TasksFailed == 0 || !v.supports(model.FeatureAncestorsFirst) {
-		return nil
-	}
-	repeated, failed, behind := map[string]bool{task: true}, map[string]bool{}, map[string]bool{}
-	for _, t := range model.InOrder(v.Spec(r)) {
-		affected, blocked := false, false
-		for _, d := range t.DependsOn {
-			affected = affected || repeated[d]
-			blocked = blocked || !repeated[d] && t.StopsAtFailure() && v.Task(r.ID, d).State.Failed()
-			if failed[d] || behind[d] {
-				behind[t.Name] = true
-			}
-		}
-		if affected && blocked && v.Task(r.ID, t.Name).State.Ended() {
-			failed[t.Name] = true
-		} else if affected {
-			repeated[t.Name] = true
-		}
-		if behind[t.Name] && (repeated[t.Name] || !v.Task(r.ID, t.Name).State.Ended()) {
-			return nil
-		}
-	}
-	return failed
 }
 
 // waitAgain makes a task wait for those of its dependencies that have not ended.
