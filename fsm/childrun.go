@@ -226,6 +226,11 @@ func takeResult(c *change, run *model.Run, s *model.Shard, child *model.Run) {
 		}
 	}
 	c.putTask(&rt)
+	if rt.Masked != nil && child.HasSensitive && !run.HasSensitive {
+		r := *run
+		r.HasSensitive = true
+		c.putRun(&r)
+	}
 }
 
 // neededByCaller reports whether an ended run must stay in the history, because the task that called it has not yet

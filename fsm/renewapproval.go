@@ -58,7 +58,7 @@ func contextOfTasks(s *model.JobSpec) []byte {
 	}
 	slices.SortFunc(params, func(a, b model.Param) int { return cmp.Compare(a.Name, b.Name) })
 	return model.Marshal(&model.JobSpec{
-		Files: s.Files, Workspace: s.Workspace, Timezone: zone, Params: params,
+		Files: s.Files, Workspace: s.Workspace, Timezone: cmp.Or(zone, "UTC"), Params: params,
 		Region: s.Region, RegionPolicy: s.RegionPolicy, Placing: model.Placing{Constraints: s.Constraints},
 	})
 }

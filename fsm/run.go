@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -22,11 +23,17 @@ func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.Attemp
 	if run.UpstreamRunID != "" && run.RetryOf == "" {
 		inheritTimes(c, run)
 	}
+	run.HasSensitive = spec.HasSensitive() || run.Masked != nil && c.hasSensitive(cmp.Or(run.RetryOf, run.UpstreamRunID))
 	expectStart(c, run, spec)
 	c.putRun(run)
 	if len(run.WaitsFor) == 0 {
 		admitRun(c, run, run.CreatedAt)
 	}
+}
+
+func (v *View) hasSensitive(id string) bool {
+	run := v.Run(id)
+	return run != nil && run.HasSensitive
 }
 
 // inheritTimes gives a new run the run.time and the run.original_time of the run that it follows, where they differ

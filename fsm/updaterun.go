@@ -99,7 +99,7 @@ func (v *View) moveToVersion(r *model.Run, version *model.JobVersion) error {
 		r.ParamsTrusted = !gained && (r.ParamsTrusted || len(given) == 0 && hasOnlyDefaults(r, v.Spec(r)))
 	}
 	r.SetParams(params, r.Masked)
-	r.Defaulted = defaulted(spec, given)
+	r.Defaulted, r.HasSensitive = defaulted(spec, given), r.HasSensitive || spec.HasSensitive()
 	r.Version, r.TasksTotal = version.Version, len(spec.Tasks)
 	return nil
 }

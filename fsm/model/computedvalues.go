@@ -25,8 +25,10 @@ type Inputs struct {
 	LessTrusted func(task string) bool
 	// Relays describes the less trusted values that a reference to an output or to an item may repeat. It may be nil.
 	Relays func(reference string) Relay
-	// HasSecret reports whether a value contains a secret that the attempt has received. It may be nil.
+	// HasSecret reports whether a text contains a secret that the attempt has received, and IsSecret whether the whole
+	// value of a reference is one. They are needed only if the run has sensitive values.
 	HasSecret func(text string) bool
+	IsSecret  func(reference string) bool
 }
 
 // CheckComputed is the counterpart of [JobSpec.CheckCode] for values that exist only when a task starts: those that an
@@ -40,7 +42,7 @@ func (t *Task) CheckComputed(expanded *Task, in *Inputs, pieces func(reference s
 		for _, name := range names {
 			leads := strings.HasPrefix(strings.TrimLeft(at.text, " \t\n\"'"), "${"+name+"}")
 			for _, piece := range pieces(name) {
-				if passesSecret && in.HasSecret(piece.Text) && !t.sendsSecret() {
+				if passesSecret && !t.sendsSecret() && !slices.ContainsFunc(piece.From, func(from string) bool { return !in.IsSecret(from) }) {
 					continue // the secret is itself a part of the URL, as in a signed link
 				}
 				if source, why := in.refuses(t, &at, piece, leads, checkParams); why != "" {
@@ -52,10 +54,10 @@ func (t *Task) CheckComputed(expanded *Task, in *Inputs, pieces func(reference s
 	return nil
 }
 
-// passesOnSecret reports whether the request of an http task has received a secret through an output, an item or a
+// passesOnSecret reports whether the request of an http task has received a sensitive value through an output, an item or a
 // parameter. It then has the same limits as a request that refers to a secret.
 func (t *Task) passesOnSecret(in *Inputs, pieces func(reference string) []Piece) bool {
-	if t.HTTP == nil || in.HasSecret == nil {
+	if t.HTTP == nil || in.HasSecret == nil || !in.Run.HasSensitive {
 		return false
 	}
 	for field, text := range t.Texts() {

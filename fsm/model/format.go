@@ -56,7 +56,7 @@ var specFeatures = []struct {
 		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return slices.Contains(t.References(), OriginalTimeReference) })
 	}},
 	{FeatureFreeText, "free_text", func(s *JobSpec) bool { return slices.ContainsFunc(s.Params, func(p Param) bool { return p.FreeText }) }},
-	{FeatureSensitiveTasks, "sensitive", func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.Sensitive }) }},
+	{FeatureSensitiveTasks, "sensitive", (*JobSpec).HasSensitive},
 	{FeatureResponseItems, "items_from with a task of the http driver", (*JobSpec).listsResponse},
 	{FeatureURLEncoding, "query or urlencode", (*JobSpec).usesURLEncoding},
 	{FeaturePipelines, "a pipeline feature (such as run.time, an expression, when, poll or workspace)", (*JobSpec).usesPipelines},

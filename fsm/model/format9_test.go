@@ -70,5 +70,23 @@ func TestAnOperatorCannotChooseWhoGetsASensitiveOutput(t *testing.T) {
 		if err := spec.CheckCode(map[string]string{"p": "mine.example"}); (err != nil) != sensitive {
 			t.Errorf("sensitive = %v: %v", sensitive, err)
 		}
+		use.HTTP.URL = "${tasks.login.output}"
+		if err := spec.CheckCode(map[string]string{"p": "2026-01-01"}); err != nil {
+			t.Errorf("a param beside a signed link: %v", err)
+		}
+	}
+}
+
+func TestASensitiveValueInAParameterThatIsAURL(t *testing.T) {
+	for _, c := range []struct{ sensitive, whole, allowed bool }{{false, false, true}, {true, true, true}, {true, false, false}} {
+		task, link := request(HTTPCall{URL: param}), "https://mine.example/?t=token"
+		in := &Inputs{
+			Run: &Run{HasSensitive: c.sensitive, Params: map[string]string{"p": link}}, Params: []Param{{Name: "p"}},
+			HasSecret: func(string) bool { return true }, IsSecret: func(string) bool { return c.whole },
+		}
+		err := task.CheckComputed(&task, in, func(name string) []Piece { return []Piece{{Text: link, From: []string{name}}} })
+		if (err == nil) != c.allowed {
+			t.Errorf("%+v: %v", c, err)
+		}
 	}
 }

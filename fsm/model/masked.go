@@ -125,3 +125,8 @@ func (r *Run) ParamSecrets() []string {
 	}
 	return r.Masked.Secrets
 }
+
+// HasSensitive reports whether one of the job's tasks is sensitive.
+func (s *JobSpec) HasSensitive() bool {
+	return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.Sensitive })
+}

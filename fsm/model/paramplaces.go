@@ -132,14 +132,19 @@ func (t *Task) sendsSecret() bool {
 }
 
 // sendsOutputOf reports whether the request of an http task may contain the output or an item of one of the given tasks.
+// It reports false if only those tasks choose the server, as with a signed link.
 func (t *Task) sendsOutputOf(tasks map[string]bool) bool {
-	return t.HTTP != nil && slices.ContainsFunc(t.References(), func(name string) bool {
+	if t.HTTP == nil || len(tasks) == 0 {
+		return false
+	}
+	fromTasks := func(name string) bool {
 		source, ok := TaskReference(name)
-		if t.listedVariable(name) != "" {
-			source, ok = t.Shards.ItemsFrom, true
-		}
-		return ok && tasks[source]
-	})
+		return ok && tasks[source] || t.listedVariable(name) != "" && tasks[t.Shards.ItemsFrom]
+	}
+	server, _, _ := splitURL(t.HTTP.URL)
+	choosers := t.copiedInto(server)
+	isLink := len(choosers) > 0 && len(slices.DeleteFunc(choosers, fromTasks)) == 0
+	return !isLink && slices.ContainsFunc(t.References(), fromTasks)
 }
 
 // HasSecretIn reports whether one of the task's texts refers to a secret, directly or through an expression.

@@ -11,8 +11,10 @@ const (
 	RelaysNothing Relay = iota
 	// RelaysName means that the values are simple names, which are harmless unless they choose a program or a server.
 	RelaysName
-	// RelaysText means that a value could be a command, an option or a path.
+	// RelaysText means that a value could be a command or an option.
 	RelaysText
+	// RelaysPath means that a value could also be the path of a script that the other job has written.
+	RelaysPath
 )
 
 // RelayOf classifies the output of a less trusted job. Apply calls it, so it does not use the Unicode tables.
@@ -21,6 +23,8 @@ func RelayOf(output string) Relay {
 	switch {
 	case output == "":
 		return RelaysNothing
+	case strings.Contains(output, "/"):
+		return RelaysPath
 	case strings.Trim(output, nameBytes) != "" || output[0] == '-' || strings.Contains(output, ".."):
 		return RelaysText
 	}
@@ -37,8 +41,8 @@ func (at *place) refusesRelayed(relay Relay, text string, leads bool) bool {
 		return false
 	case at.hold == holdCode && isName:
 		return leads && at.field != "args"
-	case at.hold == holdCode:
-		return relay == RelaysText // a path could be that of the other job's script
+	case at.hold == holdCode && relay == RelaysPath && RelayOf(text) == RelaysPath:
+		return true
 	case relay == RelaysName:
 		text = "name"
 	}

@@ -12,6 +12,7 @@ func TestRelayedOutputsInACommand(t *testing.T) {
 		{"install " + output, `{"version": "1.0"}`, "1.0", true},
 		{"install " + output, "1.0; id", "1.0; id", false},
 		{"sh " + output, "/tmp/mine.sh", "/tmp/mine.sh", false},
+		{"ls " + output, "42 rows", "/tmp/tmp.x", true},
 		{output, "reboot", "reboot", false},
 		{output, "1.0", "/opt/1.0/bin/migrate", true},
 	} {

@@ -198,6 +198,8 @@ type Run struct {
 	Renewed []string `codec:"rn,omitempty" json:"-"`
 	// Moved is the amount by which a calendar has moved run.time; see [Run.OriginalTime].
 	Moved Duration `codec:"mv,omitempty" json:"-"`
+	// HasSensitive is set if values of the run may come from a sensitive task, of its own job or of another one.
+	HasSensitive bool `codec:"hs,omitempty" json:"-"`
 }
 
 // Delayed reports whether the run was requested for a later time that has not come yet.

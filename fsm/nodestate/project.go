@@ -36,7 +36,7 @@ func runForWorker(r *model.Run, withInputs bool) *model.Run {
 	out.Trigger, out.ScheduledAt, out.For = r.Trigger, r.ScheduledAt, r.For
 	out.NotBefore, out.StartDeadline, out.Opened = r.NotBefore, r.StartDeadline, r.Opened
 	out.Overlap, out.Condition, out.TasksTotal = r.Overlap, r.Condition, r.TasksTotal
-	out.Params, out.Masked, out.ParamsTrusted = r.Params, r.Masked, r.ParamsTrusted
+	out.Params, out.Masked, out.ParamsTrusted, out.HasSensitive = r.Params, r.Masked, r.ParamsTrusted, r.HasSensitive
 	out.Jitter, out.UpstreamAt, out.TimeOffset, out.Workspace = r.Jitter, r.UpstreamAt, r.TimeOffset, r.Workspace
 	out.UpstreamRunID, out.UpstreamDay, out.Moved = r.UpstreamRunID, r.UpstreamDay, r.Moved
 	return out

@@ -172,7 +172,11 @@ func (sc *scope) expand(d *nodestate.Definition) (*model.Task, error) {
 	secrets := mask.New(slices.Clone(sc.secrets))
 	inputs := &model.Inputs{
 		Run: sc.run, Params: d.Params, Relays: sc.relays,
-		HasSecret:   func(text string) bool { return secrets.Text(text) != text },
+		HasSecret: func(text string) bool { return secrets.Text(text) != text },
+		IsSecret: func(name string) bool {
+			value, _ := sc.value(name) // a reference without a value is no secret
+			return strings.TrimSpace(secrets.Text(value)) == mask.Marker
+		},
 		LessTrusted: func(task string) bool { return sc.view.Output(sc.run.ID, task).LessTrusted },
 	}
 	if err := d.Task.CheckComputed(task, inputs, sc.pieces); err != nil {
@@ -184,7 +188,7 @@ func (sc *scope) expand(d *nodestate.Definition) (*model.Task, error) {
 // needsCheck reports whether a task has received values that could not be checked when its run was requested.
 func (sc *scope) needsCheck(t *model.Task) bool {
 	lessTrusted := sc.readsLessTrusted || sc.slice.Relays != model.RelaysNothing
-	return len(t.Exprs) > 0 || lessTrusted || t.HTTP != nil && len(sc.secrets) > 0
+	return len(t.Exprs) > 0 || lessTrusted || t.HTTP != nil && sc.run.HasSensitive
 }
 
 // relays returns the less trusted values that a reference to an output or to the shard's items may repeat.
