@@ -35,6 +35,8 @@ type Call struct {
 	Timeout time.Duration
 	// Output, if set, receives each piece of the response's body as it arrives. It must not keep its argument.
 	Output func([]byte)
+	// Keep raises the size of Result.Body above MaxBody, in bytes.
+	Keep int
 }
 
 // Check says what is wrong with a call without making it. Errors: ErrInvalid.
@@ -131,7 +133,7 @@ type Result struct {
 	Error string
 	// Incomplete means that the body broke off, so Status does not show whether the server finished its work.
 	Incomplete bool
-	// Body and Tail are the last MaxBody and TailBytes bytes of the body. Cut means that Body lacks the beginning.
+	// Body and Tail are the end of the body; see Call.Keep and TailBytes. Cut means that Body lacks the beginning.
 	Body, Tail []byte
 	Cut        bool
 	// BodyBytes is how much of the body was read.

@@ -15,8 +15,8 @@ import (
 
 // Bounds of every call.
 const (
-	MaxBody      = 1 << 20 // bytes kept in memory, from the end of a response
-	TailBytes    = 4 << 10 // bytes of those that form the tail
+	MaxBody      = 256 << 10 // bytes kept in memory, from the end of a response, unless Call.Keep is set
+	TailBytes    = 4 << 10   // bytes of those that form the tail
 	MaxRedirects = 5
 
 	maxHeader    = 64 << 10
@@ -124,14 +124,14 @@ func (c *Client) Do(ctx context.Context, call Call) Result {
 // answered judges an answer, once its body is there.
 func answered(ctx context.Context, call Call, resp *http.Response, expected statusSet) Result {
 	at := resp.Request.URL // the last one, where there were redirects
-	body := bodyWriter{output: call.Output}
+	body := bodyWriter{output: call.Output, keep: max(call.Keep, MaxBody)}
 	size, err := io.Copy(&body, resp.Body)
 	r := Result{Outcome: Succeeded}
 	if err != nil {
 		r = broken(ctx, call, at, fmt.Errorf("the response broke off after %d bytes (%w): check the log of the server, and the timeouts of any proxy", size, err))
 	}
 	r.Status, r.Incomplete = resp.StatusCode, err != nil
-	r.Body, r.BodyBytes, r.Cut = lastBytes(body.end, MaxBody), size, size > MaxBody
+	r.Body, r.BodyBytes, r.Cut = lastBytes(body.end, body.keep), size, size > int64(body.keep)
 	r.Tail, r.Truncated = slices.Clone(lastBytes(r.Body, TailBytes)), size > TailBytes // the tail outlives the body
 	if err == nil && !expected.has(r.Status) {
 		r.Outcome = Failed
@@ -146,16 +146,17 @@ func answered(ctx context.Context, call Call, resp *http.Response, expected stat
 // bodyWriter passes a body on, and keeps its end in constant memory.
 type bodyWriter struct {
 	output func([]byte)
-	// end has at least the last MaxBody bytes.
-	end []byte
+	// end has at least the last keep bytes.
+	end  []byte
+	keep int
 }
 
 func (w *bodyWriter) Write(p []byte) (int, error) {
 	if w.output != nil {
 		w.output(p)
 	}
-	if len(w.end) >= 2*MaxBody {
-		w.end = append(w.end[:0], lastBytes(w.end, MaxBody)...)
+	if len(w.end) >= 2*w.keep {
+		w.end = append(w.end[:0], lastBytes(w.end, w.keep)...)
 	}
 	w.end = append(w.end, p...)
 	return len(p), nil
