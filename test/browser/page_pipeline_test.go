@@ -56,6 +56,8 @@ func testPipeline(t *testing.T, s *site) {
 	tab.WaitText("dialog .facts", "deploy")
 	keepPicture(tab, "pipeline-retry")
 	tab.Click("dialog button[type=submit]")
+	tab.WaitText(".wait", "Ship it?") // the approval does not cover the changed task
+	confirm(tab, "Approve")
 	tab.WaitText(".heading .badge", "succeeded")
 
 	tab.Click(".attempts a.mono")
