@@ -132,6 +132,9 @@ func (b *urlBuilder) cutBy(value segment, rest string) string {
 	if rest == "" || rest[0] == '&' || rest[0] == '#' {
 		return ""
 	}
+	if b.text.Len() == 0 && rest[0] == '/' && !strings.Contains(rest, "?") && routeInQuery().MatchString(query) {
+		return ""
+	}
 	endsWithSeparator := strings.TrimRight(value.text, "?&=") != value.text
 	if endsWithSeparator && rest[0] != '/' && rest[0] != '?' {
 		return ""
@@ -140,6 +143,8 @@ func (b *urlBuilder) cutBy(value segment, rest string) string {
 }
 
 var (
+	// routeInQuery matches the query of a base URL that a path continues, as in "index.php?/api/v2" or "?r=api".
+	routeInQuery = lazyregexp.New(`^(?:$|(?:\w+=)?/|(?:r|route)=)[^&]*$`)
 	// secondQuery matches a query whose first parameter has a question mark in its name.
 	secondQuery = lazyregexp.New(`^[^=]*\?`)
 	// zoneOffset matches a positive offset that stands alone or follows a time of day. Any other plus sign may be an

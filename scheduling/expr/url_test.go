@@ -41,6 +41,9 @@ func TestValuesInAURL(t *testing.T) {
 
 		{"V", "http://h/a%2Fb?q=a+b&c#top", "http://h/a%2Fb?q=a+b&c#top"},
 		{"V/a", "http://h/base", "http://h/base/a"},
+		{"V/case", "http://h/index.php?/api/v2", "http://h/index.php?/api/v2/case"},
+		{"V/sync", "http://h/?r=api", "http://h/?r=api/sync"},
+		{"V/archive", "http://h/7?token=a/b", ""},
 		{"V&b=2", "http://h/?a=1", "http://h/?a=1&b=2"},
 		{"V1", "http://h/?a=", "http://h/?a=1"},
 		{"http://hV", "/a/b?c=1&d", "http://h/a/b?c=1&d"},
