@@ -17,9 +17,22 @@ func continueRunWork(c *change, id string, at model.Time) {
 			stopShards(c, run, at)
 		}
 	case run.Opened:
+		ready := c.releasableTasks(id)
 		fillTasks(c, run, at)
-		releaseReady(c, run, at)
+		releaseIf(c, run, func(task string) bool { return ready[task] }, at)
 	}
+}
+
+// releasableTasks returns the tasks of a run that wait for no dependency. A large run continues in many entries, and one
+// scan costs much less than a lookup of each task.
+func (v *View) releasableTasks(run string) map[string]bool {
+	ready := map[string]bool{}
+	for rt := range v.Tasks(run) {
+		if isReleasable(rt) {
+			ready[rt.Name] = true
+		}
+	}
+	return ready
 }
 
 // cancelUnreleased cancels the tasks of a timed-out run whose release was postponed. The other waiting tasks of such a

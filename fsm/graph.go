@@ -72,11 +72,18 @@ func (c *change) dependentsOf(run *model.Run, task string) []*model.Task {
 // releaseReady releases every task that waits for no other, which may end some
 // at once.
 func releaseReady(c *change, run *model.Run, at model.Time) {
+	releaseIf(c, run, func(task string) bool { return isReleasable(c.Task(run.ID, task)) }, at)
+}
+
+func isReleasable(rt *model.RunTask) bool { return rt.State == model.TaskWaiting && rt.Unmet <= 0 }
+
+// releaseIf releases the tasks for which ready returns true, in the order of the file.
+func releaseIf(c *change, run *model.Run, ready func(task string) bool, at model.Time) {
 	spec := c.Spec(run)
 	var ended []*model.RunTask
 	for i := range spec.Tasks {
 		t := &spec.Tasks[i]
-		if rt := c.Task(run.ID, t.Name); rt.State != model.TaskWaiting || rt.Unmet > 0 {
+		if !ready(t.Name) {
 			continue
 		}
 		if c.yieldID(backlogRun, run.ID) {
