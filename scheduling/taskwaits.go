@@ -30,7 +30,8 @@ func (l *Leader) expireWaits(ctx context.Context) error {
 		now, wake := l.Clock.NowIn(v), model.Time(0)
 		var due []fsm.WaitDecision
 		for s := range v.DueShards() {
-			if wake = s.DueAt(); wake > now || len(due) == maxWaitDecisions {
+			wake = s.DueAt()
+			if wake > now || len(due) == maxWaitDecisions {
 				break
 			}
 			due = append(due, fsm.DecisionOn(s, fsm.WaitExpire, ""))

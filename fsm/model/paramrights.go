@@ -112,9 +112,9 @@ func (t *Task) listedVariable(ref string) string {
 // value can reach the place only through an output. It is then not treated as code, because the job's author has chosen
 // to let a program produce that text.
 func (at *place) refuses(p *Param, value string, direct bool) string {
-	cure := fmt.Sprintf("give the param one_of, or have the program read \"$%s\"", ParamVariable(p.Name))
+	fix := fmt.Sprintf("give the param one_of, or have the program read \"$%s\"", ParamVariable(p.Name))
 	if at.hold == holdWord {
-		cure = "set free_text = true in the param if the program accepts any value there, " + cure
+		fix = "set free_text = true in the param if the program accepts any value there, " + fix
 	}
 	switch {
 	case len(p.OneOf) > 0, p.Default != nil && *p.Default == value, p.FreeText && at.hold == holdWord:
@@ -124,13 +124,13 @@ func (at *place) refuses(p *Param, value string, direct bool) string {
 	case p.Type == ParamNumber, p.Type == ParamBool:
 		return ""
 	case at.hold == holdCode && direct && p.Pattern == "":
-		return `and whatever commands are in it are run: ` + cure + `, or give it a pattern such as "[A-Za-z0-9_.]+"`
+		return `and whatever commands are in it are run: ` + fix + `, or give it a pattern such as "[A-Za-z0-9_.]+"`
 	case !isPlainWord(value):
-		return "where an operator may give only a word (letters, digits and _.:/@%+,- without - in front and without ..): " + cure
+		return "where an operator may give only a word (letters, digits and _.:/@%+,- without - in front and without ..): " + fix
 	case p.Pattern != "":
 		return ""
 	case at.hold == holdPath && (value[0] == '/' || strings.Contains(value, ":")):
-		return "which decides what programs are found or what files are read, so that an operator may give only a name or a path below: " + cure
+		return "which decides what programs are found or what files are read, so that an operator may give only a name or a path below: " + fix
 	case at.hold == holdTop && (direct || strings.Contains(value, "/")):
 		return "at the beginning of a path, where it can name any directory: put a fixed directory before it, or give the param one_of or a pattern"
 	}

@@ -72,7 +72,8 @@ func definitionOf(version *model.JobVersion, name string) *Definition {
 	}
 	_, d.PassesLine = slices.BinarySearch(version.Reads.Lines, name)
 	_, d.PassesBody = slices.BinarySearch(version.Reads.Bodies, name)
-	if d.Zone, _ = spec.Zone(); len(d.Task.Exprs) > 0 || d.Task.HTTP != nil {
+	d.Zone, _ = spec.Zone()
+	if len(d.Task.Exprs) > 0 || d.Task.HTTP != nil {
 		d.Params = spec.Params
 	}
 	if _, d.PassesList = slices.BinarySearch(version.Reads.Lists, name); d.PassesList {

@@ -63,7 +63,8 @@ type search struct{ *hclsyntax.FunctionCallExpr }
 func (n *search) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	list, diags := n.Args[0].Value(ctx)
 	value, more := n.Args[1].Value(ctx)
-	if diags = append(diags, more...); diags.HasErrors() {
+	diags = append(diags, more...)
+	if diags.HasErrors() {
 		return cty.DynamicVal, diags
 	}
 	list, value = asLiteral(list), asLiteral(value)

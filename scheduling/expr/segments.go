@@ -75,7 +75,8 @@ func resultParts(n hclsyntax.Expression) (parts []*bounded) {
 			parts = append(parts, resultParts(part)...)
 		}
 	case *bounded:
-		if parts = resultParts(n.Expression); parts == nil {
+		parts = resultParts(n.Expression)
+		if parts == nil {
 			return []*bounded{n}
 		}
 	}

@@ -58,7 +58,8 @@ func checkLinear(t *testing.T, size int, file func(n int) string) {
 		_, diags := Decode([]Source{src}, Options{Limits: Limits{HeldTokens: maxTokens}})
 		_, more := Format(src)
 		runtime.ReadMemStats(&after)
-		if diags = append(diags, more...); len(diags) > 0 {
+		diags = append(diags, more...)
+		if len(diags) > 0 {
 			t.Fatal(diags)
 		}
 		return after.TotalAlloc - before.TotalAlloc

@@ -36,7 +36,8 @@ func (s *valueServer) await(t *testing.T, path, text string) (all string) {
 	cluster.Eventually(t, settleWithin, text+" at "+path, func() error {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		if all = s.received[path]; !strings.Contains(all, text) {
+		all = s.received[path]
+		if !strings.Contains(all, text) {
 			return fmt.Errorf("it has received %q", all)
 		}
 		return nil

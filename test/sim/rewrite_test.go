@@ -207,7 +207,8 @@ func (s *rewriteScene) use(job model.JobKey, operator *api.Client, due model.Tim
 	runs := map[string]string{}
 	for _, name := range []string{"first", "second"} {
 		run, err := s.admin.StartRun(ctx, job, api.RunOptions{})
-		if s.noteRequest(namespace, "start "+name, err); err == nil {
+		s.noteRequest(namespace, "start "+name, err)
+		if err == nil {
 			runs[name] = run.ID
 		}
 		<-time.After(700 * time.Millisecond)

@@ -44,8 +44,8 @@ const (
 	HeaderAdvice = "X-Rota-Advice"
 	// HeaderUser carries the name that the caller claims. The audit log uses it if the credential has no name.
 	HeaderUser = "X-Rota-User"
-	// HeaderClientFormat carries the newest log format that the client knows. It lets a server distinguish a setting
-	// that the client has removed from one that it does not know.
+	// HeaderClientFormat carries the newest log format that the client knows. A server uses it to decide whether an
+	// omitted setting was removed or is unknown to the client.
 	HeaderClientFormat = "X-Rota-Client-Format"
 )
 
