@@ -28,7 +28,19 @@ var allowed = map[string][]string{
 		"cmd/rota/agent/...", "cmd/rota/setup", "cmd/rota/formathold", "cmd/rota/cli/render", "transport/...", "scheduling/...", "membership", "fsm", "fsm/input", "fsm/model",
 		"cmd/rota/internal/clustermark",
 	},
-	"cmd/rota/cli":                       cli,
+	"cmd/rota/cli":                       append([]string{"cmd/rota/cli/..."}, cli...),
+	"cmd/rota/cli/internal/app":          append([]string{"cmd/rota/cli/internal/describe"}, cli...),
+	"cmd/rota/cli/internal/cliflag":      {"cmd/rota/cli/internal/app", "fsm/input", "transport/api"},
+	"cmd/rota/cli/internal/describe":     cli,
+	"cmd/rota/cli/internal/access":       append([]string{"cmd/rota/cli/internal/browserlogin"}, cliGroup...),
+	"cmd/rota/cli/internal/alerts":       cliGroup,
+	"cmd/rota/cli/internal/clustersetup": append([]string{"cmd/rota/cli/dev"}, cliGroup...),
+	"cmd/rota/cli/internal/jobfiles":     append([]string{"cmd/rota/cli/internal/export", "cmd/rota/cli/shadow"}, cliGroup...),
+	"cmd/rota/cli/internal/jobs":         cliGroup,
+	"cmd/rota/cli/internal/operations":   cliGroup,
+	"cmd/rota/cli/internal/resources":    cliGroup,
+	"cmd/rota/cli/internal/runs":         cliGroup,
+	"cmd/rota/cli/internal/troubleshoot": cliGroup,
 	"cmd/rota/cli/dev":                   append([]string{"transport/dirtree", "scheduling/executor/proc/cgroup"}, cli...),
 	"cmd/rota/cli/jobfile":               cli,
 	"cmd/rota/cli/shadow":                {"fsm/model", "scheduling/cronspec", "scheduling/importer/..."},
@@ -191,7 +203,10 @@ const anywhere = "fsm/lazyregexp"
 
 // cli is what the command line may use. It talks HTTP to the cluster; of the rest
 // it needs what checks job files before they are sent.
-var cli = []string{"cmd/rota/cli/...", "cmd/rota/internal/platform", "cmd/rota/backupfile", "cmd/rota/formathold", "scheduling/importer/...", "scheduling/jobspec", "scheduling/jobprint", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input", "fsm/mask", "transport/tick", "transport/atomicfile"}
+var cli = []string{"cmd/rota/cli/contexts", "cmd/rota/cli/jobfile", "cmd/rota/cli/render", "cmd/rota/internal/platform", "cmd/rota/backupfile", "cmd/rota/formathold", "scheduling/importer/...", "scheduling/jobspec", "scheduling/jobprint", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input", "fsm/mask", "transport/tick", "transport/atomicfile"}
+
+// cliGroup is what a group of commands may use. No group imports another.
+var cliGroup = append([]string{"cmd/rota/cli/internal/app", "cmd/rota/cli/internal/cliflag", "cmd/rota/cli/internal/describe"}, cli...)
 
 // httpHandlers lists the packages that a group of API handlers may import. The groups themselves
 // are not in the list, so one group cannot import another.

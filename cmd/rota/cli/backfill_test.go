@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -24,13 +24,6 @@ func TestHealNamesTheProblem(t *testing.T) {
 	}
 }
 
-func TestRunsShowTheTimeOfABackfill(t *testing.T) {
-	runs := []model.Run{{ID: "r", Trigger: model.TriggerBackfill, For: at(0)}}
-	if got := runsTable(runs, present).Lines(render.Screen{})[1]; !strings.HasSuffix(got, "for 2026-03-01T12:00:00Z") {
-		t.Error(got)
-	}
-}
-
 func TestOptionsAreNotSentToALeaderThatIgnoresThem(t *testing.T) {
 	for format, want := range map[int]string{7: "nothing was changed", 8: "has arrived"} {
 		serve(t, map[string]http.HandlerFunc{
@@ -39,7 +32,7 @@ func TestOptionsAreNotSentToALeaderThatIgnoresThem(t *testing.T) {
 			"POST /":            refuse(409, api.CodeConflict, "the request has arrived"),
 		})
 		for _, args := range [][]string{{"backfill", "bill", "--since", "5d", "--failed"}, {"pause", "--all", "--binding"}} {
-			if r := execute(t.Context(), "", args...); r.code == exitDone || !strings.Contains(r.stderr, want) {
+			if r := execute(t.Context(), "", args...); r.code == app.ExitDone || !strings.Contains(r.stderr, want) {
 				t.Errorf("%q in format %d: %s", args, format, r)
 			}
 		}

@@ -14,9 +14,10 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // someBackup is a backup of a cluster that has a log format and nothing else.
@@ -116,33 +117,10 @@ func TestRestoreMentionsWorkers(t *testing.T) {
 		if err := os.WriteFile(file, []byte(backup), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		for _, name := range []string{file, stdio} {
+		for _, name := range []string{file, cliflag.Stdio} {
 			if got := execute(t.Context(), backup, "backup", "restore", name); got.code != 0 || strings.Contains(got.stdout, "had workers (1)") != want {
 				t.Errorf("%s: want a note on workers: %t, got %v", name, want, got)
 			}
-		}
-	}
-}
-
-// TestNodeWithoutBackup: who looks at the nodes sees that one of them cannot write backups.
-func TestNodeWithoutBackup(t *testing.T) {
-	n := someNodes()[0]
-	n.Measured = &api.NodeLoad{BackupError: "no space left"}
-	if got := nodeStatus(&n, present); got != "ready, NO BACKUP" {
-		t.Errorf("status %q", got)
-	}
-}
-
-func TestMadeByCluster(t *testing.T) {
-	serve(t, map[string]http.HandlerFunc{"GET /v1/settings": answer(200, model.Settings{Cluster: "this"})})
-	client, err := api.NewClient(os.Getenv(addrVariable))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer client.Close()
-	for cluster, want := range map[string]bool{"this": true, "another": false, "": false} {
-		if got := madeByCluster(t.Context(), client, &fsm.BackupInfo{Settings: model.Settings{Cluster: cluster}}); got != want {
-			t.Errorf("a backup of cluster %q: got %t, want %t", cluster, got, want)
 		}
 	}
 }
@@ -156,9 +134,9 @@ func TestBackupOfALaterVersionIsSaved(t *testing.T) {
 	whole = append(whole, sum[:]...)
 	for want, sent := range map[string][]byte{"requires rota 9.0.0": whole, "is truncated": whole[:len(whole)-1]} {
 		serve(t, map[string]http.HandlerFunc{"GET /v1/backup": func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(sent) }})
-		for _, to := range []string{filepath.Join(t.TempDir(), "backup"), stdio} {
+		for _, to := range []string{filepath.Join(t.TempDir(), "backup"), cliflag.Stdio} {
 			r := execute(t.Context(), "", "backup", "save", to)
-			if (r.code == exitDone) != (len(sent) == len(whole)) || !strings.Contains(r.String(), want) {
+			if (r.code == app.ExitDone) != (len(sent) == len(whole)) || !strings.Contains(r.String(), want) {
 				t.Errorf("want %q, got %s", want, r)
 			}
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -25,7 +26,7 @@ const (
 
 // completion is one request of a shell to complete a word.
 type completion struct {
-	app *app
+	app *app.App
 	cmd *cobra.Command
 	// args holds the arguments before the word, and prefix the part of the word that has been typed.
 	args   []string
@@ -41,12 +42,12 @@ type completion struct {
 type source func(ctx context.Context, c *completion) []string
 
 // addCompletions gives a command and its subcommands the completions that argumentSources and flagSources define.
-func (a *app) addCompletions(cmd *cobra.Command, arguments, flags map[string]source) {
+func addCompletions(a *app.App, cmd *cobra.Command, arguments, flags map[string]source) {
 	path := strings.TrimPrefix(cmd.CommandPath()+" ", cmd.Root().Name()+" ")
 	if cmd.ValidArgsFunction == nil && cmd.ValidArgs == nil {
 		cmd.ValidArgsFunction = func(cmd *cobra.Command, args []string, prefix string) ([]string, cobra.ShellCompDirective) {
-			kinds := argumentKinds(cmd, len(args))
-			if slices.Contains(kinds, argFile) || strings.Contains(cmd.Use, "[-- COMMAND") {
+			kinds := app.ArgumentKinds(cmd, len(args))
+			if slices.Contains(kinds, app.ArgFile) || strings.Contains(cmd.Use, "[-- COMMAND") {
 				return nil, cobra.ShellCompDirectiveDefault
 			}
 			var sources []source
@@ -55,7 +56,7 @@ func (a *app) addCompletions(cmd *cobra.Command, arguments, flags map[string]sou
 					sources = append(sources, s)
 				}
 			}
-			return a.complete(cmd, args, prefix, sources...)
+			return complete(a, cmd, args, prefix, sources...)
 		}
 	}
 	register := func(flag *pflag.Flag) {
@@ -68,13 +69,13 @@ func (a *app) addCompletions(cmd *cobra.Command, arguments, flags map[string]sou
 		}
 		// This fails only if the flag has a completion of its own, which is then kept.
 		_ = cmd.RegisterFlagCompletionFunc(flag.Name, func(cmd *cobra.Command, args []string, prefix string) ([]string, cobra.ShellCompDirective) {
-			return a.complete(cmd, args, prefix, s)
+			return complete(a, cmd, args, prefix, s)
 		})
 	}
 	cmd.Flags().VisitAll(register)
 	cmd.PersistentFlags().VisitAll(register)
 	for _, sub := range cmd.Commands() {
-		a.addCompletions(sub, arguments, flags)
+		addCompletions(a, sub, arguments, flags)
 	}
 }
 
@@ -92,7 +93,7 @@ func sourceFor(sources map[string]source, path, name string) source {
 }
 
 // complete returns the candidates of the sources that start with the prefix.
-func (a *app) complete(cmd *cobra.Command, args []string, prefix string, sources ...source) ([]string, cobra.ShellCompDirective) {
+func complete(a *app.App, cmd *cobra.Command, args []string, prefix string, sources ...source) ([]string, cobra.ShellCompDirective) {
 	ctx, cancel := context.WithTimeout(cmd.Context(), completeTimeout)
 	defer cancel()
 	c := &completion{app: a, cmd: cmd, args: slices.Clone(args), prefix: input.Name(prefix)}
@@ -134,8 +135,8 @@ func isPlainWord(word string) bool {
 
 // connect prepares the client and the namespace as the command itself would, and reports whether that succeeded.
 func (c *completion) connect() bool {
-	if c.client == nil && c.app.checkFlags(c.cmd) == nil && c.app.splitJobName(c.cmd, c.args) == nil {
-		c.client, _ = c.app.client(c.cmd)
+	if c.client == nil {
+		c.client, _ = c.app.CompletionClient(c.cmd, c.args)
 	}
 	return c.client != nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -17,7 +18,7 @@ import (
 func completed(t *testing.T, line string) []string {
 	t.Helper()
 	r := execute(t.Context(), "", append([]string{cobra.ShellCompNoDescRequestCmd}, strings.Split(line, " ")...)...)
-	if r.code != exitDone || strings.Count(r.stderr, "\n") != 1 { // cobra always logs the directive
+	if r.code != app.ExitDone || strings.Count(r.stderr, "\n") != 1 { // cobra always logs the directive
 		t.Errorf("completing %q: %s", line, r)
 	}
 	return strings.Split(strings.TrimSpace(r.stdout), "\n")

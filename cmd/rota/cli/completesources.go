@@ -7,6 +7,11 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/access"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/alerts"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfiles"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/runs"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -16,7 +21,7 @@ import (
 func argumentSources() map[string]source {
 	active := runIDs(model.RunPending, model.RunRunning)
 	return map[string]source{
-		argJob: fromCluster(jobNames), argRun: runIDs(), "TASK": fromCluster(taskNames), "NODE": nodeNames(),
+		app.ArgJob: fromCluster(jobNames), app.ArgRun: runIDs(), "TASK": fromCluster(taskNames), "NODE": nodeNames(),
 		"NAMESPACE": fromCluster(namespaceNames), "REGION": regionNames(), "POOL": fromCluster(poolNames), "CALENDAR": fromCluster(calendarNames),
 		"VERSION": fromCluster(jobVersions), "diff FROM": fromCluster(jobVersions), "diff TO": fromCluster(jobVersions),
 		"cancel RUN": active, "update RUN": active, "approve RUN": active, "reject RUN": active,
@@ -33,9 +38,9 @@ func argumentSources() map[string]source {
 // flagSources is like argumentSources for the values of flags. A nil source excludes a command from a general entry.
 func flagSources() map[string]source {
 	return map[string]source{
-		"--output": oneOf(outputTable, outputJSON), "--namespace": fromCluster(namespaceNames),
+		"--output": oneOf(app.OutputTable, app.OutputJSON), "--namespace": fromCluster(namespaceNames),
 		"--tz": zoneNames, "--timezone": zoneNames, "--log-level": oneOf(api.LogLevels()...),
-		"--prune-kinds": oneOf(pruneKinds()...),
+		"--prune-kinds": oneOf(jobfiles.PruneKinds()...),
 		"--job":         fromCluster(jobNames), "--param": fromCluster(paramAssignments), "--label": fromCluster(jobLabels),
 		"--task": fromCluster(taskNames), "--from-task": fromCluster(taskNames), "job --version": fromCluster(jobVersions),
 		"--node": nodeNames(), "--without": nodeNames(), "--region": regionNames(),
@@ -54,16 +59,16 @@ func flagSources() map[string]source {
 		"import --cron":             oneOf("debian", "cronie"),
 		"jobs --state":              oneOf(api.JobStates()...),
 		"jobs --sort":               oneOf(api.JobOrders()...),
-		"logs --stream":             oneOf(logStreams...),
+		"logs --stream":             oneOf(runs.LogStreams...),
 		"nodes --role":              oneOf(api.NodeRoleServer, api.NodeRoleWorker),
 		"nodes --status":            oneOf(model.NodeStatuses()...),
 		"nodes --health":            oneOf("ok", "suspect", "down"),
-		"notifications --status":    oneOf(notificationStatuses...),
-		"runs --state":              oneOf(runStates...),
+		"notifications --status":    oneOf(alerts.NotificationStatuses...),
+		"runs --state":              oneOf(runs.States...),
 		"runs --by":                 oneOf("scheduled", "started", "ended"),
 		"runs --trigger":            oneOf(model.Triggers()...),
 		"shards --state":            oneOf(model.ShardStates()...),
-		"token --role":              oneOf(tokenRoles()...),
+		"token --role":              oneOf(access.TokenRoles()...),
 	}
 }
 
@@ -76,7 +81,7 @@ func jobValues(ctx context.Context, c *completion, jobs api.Selection, values fu
 
 // jobNames completes NAME or NAMESPACE/NAME. It offers namespaces only if no job of the current namespace matches.
 func jobNames(ctx context.Context, c *completion) []string {
-	jobs, qualifier := api.Selection{Namespace: c.app.namespace, Text: c.prefix}, ""
+	jobs, qualifier := api.Selection{Namespace: c.app.Namespace, Text: c.prefix}, ""
 	if namespace, name, found := strings.Cut(c.prefix, "/"); found {
 		jobs, qualifier = api.Selection{Namespace: namespace, Text: name}, namespace+"/"
 	}
@@ -109,7 +114,7 @@ func namespaceNames(ctx context.Context, c *completion) []string {
 }
 
 func jobLabels(ctx context.Context, c *completion) []string {
-	labels := jobValues(ctx, c, api.Selection{Namespace: c.app.namespace}, func(job *api.Job) []string { return labelPairs(job.Labels) })
+	labels := jobValues(ctx, c, api.Selection{Namespace: c.app.Namespace}, func(job *api.Job) []string { return labelPairs(job.Labels) })
 	c.truncated = false // typing more letters would not find more labels
 	return labels
 }
@@ -127,10 +132,10 @@ const recentRuns = 100
 // runIDs completes the IDs of the newest runs that are in one of the states, or in any state if none is given.
 func runIDs(states ...model.RunState) source {
 	return fromCluster(func(ctx context.Context, c *completion) (ids []string) {
-		if c.prefix == "" && takesJob(c.cmd, len(c.args)) {
+		if c.prefix == "" && app.TakesJob(c.cmd, len(c.args)) {
 			return nil // the IDs would bury the names of the jobs
 		}
-		query := api.RunQuery{Selection: api.Selection{Namespace: c.app.namespace}}
+		query := api.RunQuery{Selection: api.Selection{Namespace: c.app.Namespace}}
 		for _, state := range states {
 			query.States = append(query.States, string(state))
 		}
@@ -148,7 +153,7 @@ func (c *completion) jobSpec(ctx context.Context) *model.JobSpec {
 	if len(c.args) == 0 {
 		return &model.JobSpec{}
 	}
-	job, _ := c.client.Job(ctx, c.app.key(c.args[0]), 0)
+	job, _ := c.client.Job(ctx, c.app.JobKey(c.args[0]), 0)
 	return cmp.Or(job.Spec, &model.JobSpec{})
 }
 
@@ -190,7 +195,7 @@ func jobVersions(ctx context.Context, c *completion) (versions []string) {
 	if len(c.args) == 0 {
 		return nil
 	}
-	list, _ := c.client.JobVersions(ctx, c.app.key(c.args[0]), api.Read{})
+	list, _ := c.client.JobVersions(ctx, c.app.JobKey(c.args[0]), api.Read{})
 	for i := range list.Items {
 		versions = append(versions, strconv.FormatUint(list.Items[i].Version, 10)+"\t"+list.Items[i].Summary)
 	}
@@ -208,7 +213,7 @@ func nodeNames() source {
 // nodeValues completes a property of the nodes on the first page of their list.
 func nodeValues(values func(*api.Node) []string) source {
 	return fromCluster(func(ctx context.Context, c *completion) (all []string) {
-		list, _ := c.client.Nodes(ctx, api.Page{PerPage: pageSize}, api.Read{})
+		list, _ := c.client.Nodes(ctx, api.Page{PerPage: app.PageSize}, api.Read{})
 		for i := range list.Items {
 			all = append(all, values(&list.Items[i])...)
 		}
@@ -228,13 +233,13 @@ func poolNames(ctx context.Context, c *completion) []string {
 
 func calendarNames(ctx context.Context, c *completion) []string {
 	return readPages(c, func(page api.Page) (api.List[api.ListedCalendar], error) {
-		return c.client.Calendars(ctx, c.app.namespace, page, api.Read{})
+		return c.client.Calendars(ctx, c.app.Namespace, page, api.Read{})
 	}, func(calendar *api.ListedCalendar) []string { return []string{calendar.Key().Name} })
 }
 
 func secretNames(ctx context.Context, c *completion) []string {
 	return readPages(c, func(page api.Page) (api.List[api.Secret], error) {
-		return c.client.Secrets(ctx, c.app.namespace, page, api.Read{})
+		return c.client.Secrets(ctx, c.app.Namespace, page, api.Read{})
 	}, func(s *api.Secret) []string { return []string{s.Name} })
 }
 
@@ -251,19 +256,19 @@ func tokenNames(ctx context.Context, c *completion) []string {
 
 func receiverNames(ctx context.Context, c *completion) []string {
 	return readPages(c, func(page api.Page) (api.List[api.Receiver], error) {
-		return c.client.Receivers(ctx, c.app.namespace, page, api.Read{})
+		return c.client.Receivers(ctx, c.app.Namespace, page, api.Read{})
 	}, func(r *api.Receiver) []string { return []string{r.Spec.Key().Name + "\t" + r.Spec.Kind} })
 }
 
 func appNames(ctx context.Context, c *completion) []string {
 	return readPages(c, func(page api.Page) (api.List[api.ListedApp], error) {
-		return c.client.ExecutorApps(ctx, c.app.namespace, page, api.Read{})
+		return c.client.ExecutorApps(ctx, c.app.Namespace, page, api.Read{})
 	}, func(app *api.ListedApp) []string { return []string{app.Name} })
 }
 
 func silenceIDs(ctx context.Context, c *completion) []string {
 	return readPages(c, func(page api.Page) (api.List[model.Silence], error) {
-		return c.client.Silences(ctx, c.app.namespace, false, page, api.Read{})
+		return c.client.Silences(ctx, c.app.Namespace, false, page, api.Read{})
 	}, func(s *model.Silence) []string { return []string{s.ID + "\t" + s.SilenceScope.String()} })
 }
 

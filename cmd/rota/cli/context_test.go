@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -19,7 +20,7 @@ func atHome(t *testing.T) string {
 	home := t.TempDir()
 	t.Setenv("HOME", home)
 	t.Setenv("XDG_CONFIG_HOME", filepath.Join(home, "config"))
-	for _, name := range []string{addrVariable, tokenVariable, contextVariable} {
+	for _, name := range []string{app.AddrVariable, app.TokenVariable, app.ContextVariable} {
 		t.Setenv(name, "")
 	}
 	t.Setenv(clusterkey.PathVariable, clusterkey.None)
@@ -95,43 +96,6 @@ func TestContextOfACommand(t *testing.T) {
 	must(t, "", "context", "rm", "one")
 	if got := execute(t.Context(), "", "context"); strings.Contains(got.stdout, "*") || strings.Contains(got.stdout, "one") {
 		t.Errorf("the current context was deleted: %v", got)
-	}
-}
-
-// TestContextCredential: whose token is shown. One that goes with an address goes to no other.
-func TestContextCredential(t *testing.T) {
-	atHome(t)
-	key := filepath.Join(t.TempDir(), "cluster.key")
-	if err := clusterkey.Create(key); err != nil {
-		t.Fatal(err)
-	}
-	must(t, tokenOf("a")+"\n", "context", "set", "token", "--addr", "192.0.2.1", "--token-file", "-")
-	must(t, "", "context", "set", "key", "--addr", "192.0.2.1", "--key-file", key)
-	must(t, "", "context", "use", "token")
-	for name, tc := range map[string]struct {
-		a       app
-		env     string
-		token   string
-		hasKeys bool
-	}{
-		"of the context":         {token: tokenOf("a")},
-		"of the environment":     {env: tokenOf("b"), token: tokenOf("b")},
-		"of no context":          {a: app{addr: "192.0.2.2"}},
-		"key file":               {a: app{context: "key"}, hasKeys: true},
-		"token before a key":     {a: app{context: "key"}, env: tokenOf("b"), token: tokenOf("b")},
-		"explicitly none":        {a: app{context: "none"}},
-		"an address and a token": {a: app{addr: "192.0.2.2"}, env: tokenOf("b"), token: tokenOf("b")},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Setenv(tokenVariable, tc.env)
-			if err := tc.a.useContext(newRoot()); err != nil {
-				t.Fatal(err)
-			}
-			got, err := tc.a.credential()
-			if err != nil || got.Token != tc.token || (got.Keys != nil) != tc.hasKeys {
-				t.Errorf("token %q, keys %v, error %v", got.Token, got.Keys != nil, err)
-			}
-		})
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"testing"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -18,7 +19,7 @@ func TestDeleteOfAReceiver(t *testing.T) {
 		"web/ops": `; to delete the receiver with that name, run "rota receivers delete ops --namespace web"`,
 		"other":   "",
 	} {
-		if got := execute(t.Context(), "", "delete", name); got.code != exitFailed || got.stderr != "Error: not found"+advice+".\n" {
+		if got := execute(t.Context(), "", "delete", name); got.code != app.ExitFailed || got.stderr != "Error: not found"+advice+".\n" {
 			t.Errorf("rota delete %s: %v", name, got)
 		}
 	}

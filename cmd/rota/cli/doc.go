@@ -6,6 +6,13 @@
 //
 // Results go to stdout, as a table or, with -o json, as the JSON of the API. Errors and progress go to stderr.
 //
+// # Packages
+//
+// This package assembles the command tree, and adds help, shell completion and the reporting of errors. The commands are
+// in the directory internal, with one package for each group of "rota --help"; the everyday commands are in the packages
+// for their subjects. These packages do not import each other. They share app (the client, output and errors), cliflag
+// (common flags) and describe (common texts).
+//
 // # Exit codes
 //
 //	0  success

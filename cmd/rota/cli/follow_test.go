@@ -3,12 +3,11 @@ package cli
 import (
 	"encoding/json"
 	"net/http"
-	"net/http/httptest"
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -47,7 +46,7 @@ func TestTruncatedLogs(t *testing.T) {
 	})
 	for args, want := range map[string]string{"": "exceeded output_limit, so only its end was kept", "--tail 7": ""} {
 		got := execute(t.Context(), "", append([]string{"logs", waitingID}, strings.Fields(args)...)...)
-		if got.code != exitDone || got.stdout != "99\n100\n" || !strings.Contains(got.stderr, want) || (got.stderr == "") != (want == "") {
+		if got.code != app.ExitDone || got.stdout != "99\n100\n" || !strings.Contains(got.stderr, want) || (got.stderr == "") != (want == "") {
 			t.Errorf("rota logs %s: exit code %d, %q, noted %q; want %q", args, got.code, got.stdout, got.stderr, want)
 		}
 	}
@@ -100,55 +99,5 @@ func TestFollowingWaitsForANodeThatIsStarting(t *testing.T) {
 	})
 	if got := execute(t.Context(), "", "logs", "abcdef", "-f", "--attempt", "2"); got.code != 0 || !strings.HasSuffix(got.stdout, "all of it\n") {
 		t.Errorf("got %v", got)
-	}
-}
-
-func TestAttemptsShareTheWaitForAStartingNode(t *testing.T) {
-	now, starting := present, &api.StatusError{Code: api.CodeNoLeader}
-	f := &follower{now: func() time.Time { return now }, firstStarting: map[string]time.Time{}}
-	if !f.waitsForStart("a", starting) {
-		t.Error("the first refusal is not retried")
-	}
-	if now = now.Add(retryTimeout + time.Second); f.waitsForStart("a", starting) {
-		t.Error("a refusal is still retried after the timeout")
-	}
-	if f.waitsForStart("b", starting) {
-		t.Error("each node is awaited, although no output has arrived from any")
-	}
-	delete(f.firstStarting, anyNode) // as when output arrives
-	if f.waitsForStart("a", starting) || !f.waitsForStart("c", starting) {
-		t.Error("after output from another node, only a node that has not used up its time must be awaited")
-	}
-}
-
-func TestEachRestartOfANodeIsAwaitedAndExplained(t *testing.T) {
-	var refused atomic.Bool
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if !refused.Swap(true) {
-			refuse(503, api.CodeNoLeader, "this node has not caught up")(w, r)
-		}
-	}))
-	defer server.Close()
-	client, err := api.NewClient(server.URL)
-	if err != nil {
-		t.Fatal(err)
-	}
-	var notes strings.Builder
-	now := present
-	f := &follower{client: client, notes: &notes, now: func() time.Time {
-		now = now.Add(2 * restartGrace)
-		return now
-	}}
-	for restart := 1; restart <= 2; restart++ {
-		refused.Store(false)
-		body, err := f.open(t.Context(), attempt{ref: model.AttemptRef{RunID: "abcdef"}, nodeID: "a", ended: true}, api.LogQuery{Follow: true}, nil)
-		if err != nil {
-			t.Fatalf("restart %d: %v", restart, err)
-		}
-		body.Close()
-		if strings.Count(notes.String(), "until a node has caught up") != restart {
-			t.Errorf("after restart %d, the notes are %q", restart, notes.String())
-		}
-		now = now.Add(time.Hour)
 	}
 }

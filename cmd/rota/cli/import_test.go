@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -21,15 +22,15 @@ func importing(t *testing.T, stdin, args string) result {
 
 func TestImportPrints(t *testing.T) {
 	r := importing(t, wholeCrontab, "-")
-	if checked := execute(t.Context(), r.stdout, "validate", "-"); r.code != exitDone || r.stderr+checked.stderr != "" || checked.code != exitDone {
+	if checked := execute(t.Context(), r.stdout, "validate", "-"); r.code != app.ExitDone || r.stderr+checked.stderr != "" || checked.code != app.ExitDone {
 		t.Error(r, checked)
 	}
 	r = importing(t, brokenCrontab, "-")
-	if r.code != exitFailed || !strings.HasPrefix(r.stderr, "<stdin>:2: left out: ") || !strings.Contains(r.stdout, "/bin/false") || strings.Contains(r.String(), "\x1b") {
+	if r.code != app.ExitFailed || !strings.HasPrefix(r.stderr, "<stdin>:2: left out: ") || !strings.Contains(r.stdout, "/bin/false") || strings.Contains(r.String(), "\x1b") {
 		t.Error(r)
 	}
 	for _, args := range []string{"", "- --host", "- --systemd", "- --anywhere", "- --partial", "- --kind root", "/nothing", "--host --root /nothing"} {
-		if r := importing(t, wholeCrontab, args); r.code != exitUsage || r.stdout != "" {
+		if r := importing(t, wholeCrontab, args); r.code != app.ExitUsage || r.stdout != "" {
 			t.Errorf("%s: %s", args, r)
 		}
 	}
@@ -37,10 +38,10 @@ func TestImportPrints(t *testing.T) {
 
 func TestImportWritesAFolder(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "jobs")
-	if r := importing(t, wholeCrontab, "- --out "+dir); r.code != exitDone || execute(t.Context(), "", "validate", dir).code != exitDone {
+	if r := importing(t, wholeCrontab, "- --out "+dir); r.code != app.ExitDone || execute(t.Context(), "", "validate", dir).code != app.ExitDone {
 		t.Error(r)
 	}
-	if r := importing(t, wholeCrontab, "- --out "+dir); r.code != exitUsage {
+	if r := importing(t, wholeCrontab, "- --out "+dir); r.code != app.ExitUsage {
 		t.Errorf("it wrote over a file: %s", r)
 	}
 }
@@ -55,10 +56,10 @@ func TestImportApplies(t *testing.T) {
 		puts <- put
 		answer(http.StatusOK, putResults())(w, r)
 	}})
-	if r := importing(t, brokenCrontab, "- --apply"); r.code != exitFailed || len(puts) > 0 || !strings.Contains(r.stderr, "--partial") {
+	if r := importing(t, brokenCrontab, "- --apply"); r.code != app.ExitFailed || len(puts) > 0 || !strings.Contains(r.stderr, "--partial") {
 		t.Fatal(r)
 	}
-	if r := importing(t, brokenCrontab, "- --apply --partial --shadow --namespace ops"); r.code != exitFailed || len(puts) != 1 {
+	if r := importing(t, brokenCrontab, "- --apply --partial --shadow --namespace ops"); r.code != app.ExitFailed || len(puts) != 1 {
 		t.Fatal(r)
 	}
 	if put := <-puts; len(put.Jobs) != 1 || put.Jobs[0].Namespace != "ops" || !put.Shadow {

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 )
 
 // deadTerminal is one at which nobody types, and a pager that reads nothing: whoever
@@ -59,7 +61,7 @@ func TestInterruptedWhileReading(t *testing.T) {
 	for _, command := range []string{"apply", "plan", "validate", "fmt", "dev"} {
 		t.Run(command, func(t *testing.T) {
 			s := newDeadTerminal()
-			if code, stderr := interrupted(t, s, s, io.Discard, command, "-"); code != exitFailed || stderr != "Interrupted.\n" {
+			if code, stderr := interrupted(t, s, s, io.Discard, command, "-"); code != app.ExitFailed || stderr != "Interrupted.\n" {
 				t.Errorf("exit %d, %q", code, stderr)
 			}
 		})
@@ -69,7 +71,7 @@ func TestInterruptedWhileReading(t *testing.T) {
 // TestInterruptedWhileWriting: so does it where nobody reads the output.
 func TestInterruptedWhileWriting(t *testing.T) {
 	s := newDeadTerminal()
-	if code, stderr := interrupted(t, s, strings.NewReader(""), s, "cron", "* * * * *", "-n", "1"); code != exitFailed || stderr != "Interrupted.\n" {
+	if code, stderr := interrupted(t, s, strings.NewReader(""), s, "cron", "* * * * *", "-n", "1"); code != app.ExitFailed || stderr != "Interrupted.\n" {
 		t.Errorf("exit %d, %q", code, stderr)
 	}
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/spf13/cobra"
 	"go.uber.org/goleak"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -33,12 +34,12 @@ var errAgentUsage = errors.New("agent: bad configuration")
 
 // newRoot is the command tree with a clock that stands still.
 func newRoot() *cobra.Command {
-	a := &app{now: func() time.Time { return present }, version: api.Version{Version: "1.2.3", Commit: "0123456789abcdef", Go: "go1.26"}}
+	a := &app.App{Clock: func() time.Time { return present }}
 	agent := &cobra.Command{Use: "agent", Short: "Run a node", RunE: func(*cobra.Command, []string) error {
 		return fmt.Errorf("%w: no data dir", errAgentUsage)
 	}}
 	agent.Flags().String("name", "", "the node's name")
-	return a.root(agent)
+	return rootCommand(a, Options{Agent: agent, Version: api.Version{Version: "1.2.3", Commit: "0123456789abcdef", Go: "go1.26"}})
 }
 
 // result is what a person, or a script, sees of a command.
@@ -71,7 +72,7 @@ func serve(t *testing.T, handlers map[string]http.HandlerFunc) *httptest.Server 
 	}
 	srv := httptest.NewServer(mux)
 	t.Cleanup(srv.Close)
-	t.Setenv(addrVariable, srv.URL)
+	t.Setenv(app.AddrVariable, srv.URL)
 	return srv
 }
 

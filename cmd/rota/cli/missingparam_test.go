@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -15,7 +16,7 @@ func TestMissingParamNamesTheFlag(t *testing.T) {
 	missing := refuse(http.StatusBadRequest, api.CodeInvalid, err.Error())
 	serve(t, map[string]http.HandlerFunc{"POST /v1/jobs/deploy/run": missing, "POST /v1/jobs/deploy/backfill": missing})
 	for _, command := range []string{"run deploy", "backfill deploy --since 1h"} {
-		if r := execute(t.Context(), "", strings.Fields(command)...); r.code != exitUsage || !strings.Contains(r.stderr, "use --param ref=VALUE") {
+		if r := execute(t.Context(), "", strings.Fields(command)...); r.code != app.ExitUsage || !strings.Contains(r.stderr, "use --param ref=VALUE") {
 			t.Errorf("%s: %s", command, r)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -22,12 +23,12 @@ func TestMonitor(t *testing.T) {
 		"monitor -o json": api.ChunkType + " log_level=info\n",
 	} {
 		got := execute(t.Context(), "", strings.Fields(args)...)
-		if got.stdout != asked+line || got.code != exitFailed || !strings.Contains(got.stderr, "log stream ended") {
+		if got.stdout != asked+line || got.code != app.ExitFailed || !strings.Contains(got.stderr, "log stream ended") {
 			t.Errorf("%s: %s", args, got)
 		}
 	}
 	const clean = "text/plain log_level=info\nlevel=INFO msg=\"job �]0;x��\"\n"
-	if got := shownUntil(t, exitFailed, 80, "monitor"); got != clean {
+	if got := shownUntil(t, app.ExitFailed, 80, "monitor"); got != clean {
 		t.Errorf("a terminal gets %q, want %q", got, clean)
 	}
 }

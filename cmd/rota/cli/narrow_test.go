@@ -1,39 +1,45 @@
 package cli
 
 import (
+	"net/http"
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 func TestTablesOnANarrowTerminal(t *testing.T) {
-	now := present.In(time.FixedZone("", 8*60*60))
-	jobs := someJobs()
-	jobs[0].Shadow = true
+	t.Setenv("NO_COLOR", "1")
+	t.Setenv("ROTA_TZ", "Asia/Shanghai")
+	shadowJobs := someJobs()
+	shadowJobs[0].Shadow = true
 	partialTime := regexp.MustCompile(`2026[-\dT:+]{0,20}…`)
-	for name, tt := range map[string]struct {
-		table *render.Table
-		want  []string
+	for _, tt := range []struct {
+		command, path string
+		list          any
+		want          []string
 	}{
-		"jobs":        {jobsTable(someJobs(), now), []string{"0 2 * * * ", "2026-03-02T02:00:00+08:00", "running", "failed"}},
-		"shadow jobs": {jobsTable(jobs, now), []string{"0 2 * * * ", "shadow", "running", "failed"}},
-		"tokens":      {tokensTable(someTokens(), now), []string{"expired", "revoked"}},
-		"runs":        {runsTable(someRuns(), now), []string{"+08:00"}},
+		{"jobs", "/v1/jobs", api.List[api.Job]{Items: someJobs()}, []string{"0 2 * * * ", "2026-03-02T02:00:00+08:00", "running", "failed"}},
+		{"jobs", "/v1/jobs", api.List[api.Job]{Items: shadowJobs}, []string{"0 2 * * * ", "shadow", "running", "failed"}},
+		{"token list", "/v1/tokens", api.List[model.Token]{Items: someTokens()}, []string{"expired", "revoked"}},
+		{"runs", "/v1/runs", api.List[model.Run]{Items: someRuns()}, []string{"+08:00"}},
 	} {
-		got := strings.Join(tt.table.Lines(render.Screen{Width: 80}), "\n")
-		t.Logf("%s:\n%s", name, got)
-		for _, want := range tt.want {
-			if !strings.Contains(got, want) {
-				t.Errorf("%s: %q is missing", name, want)
+		t.Run(tt.command, func(t *testing.T) {
+			serve(t, map[string]http.HandlerFunc{"GET " + tt.path: answer(http.StatusOK, tt.list)})
+			args := strings.Fields(tt.command)
+			got := shown(t, 80, args...)
+			for _, want := range tt.want {
+				if !strings.Contains(got, want) {
+					t.Errorf("%q is missing:\n%s", want, got)
+				}
 			}
-		}
-		for width := 1; width < 200; width++ {
-			if got := strings.Join(tt.table.Lines(render.Screen{Width: width}), "\n"); partialTime.MatchString(got) {
-				t.Fatalf("%s: a time is cut at %d columns:\n%s", name, width, got)
+			for width := uint16(1); width < 200; width++ {
+				if got := shown(t, width, args...); partialTime.MatchString(got) {
+					t.Fatalf("a time is cut at %d columns:\n%s", width, got)
+				}
 			}
-		}
+		})
 	}
 }

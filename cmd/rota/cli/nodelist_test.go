@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -33,7 +34,7 @@ func TestNodesWithManyWorkers(t *testing.T) {
 	})
 	for flags, listsAll := range map[string]bool{"": false, "--all": true, "-o json": true, "--region eu": true} {
 		r := execute(t.Context(), "", append([]string{"nodes"}, strings.Fields(flags)...)...)
-		if r.code != exitDone || !strings.Contains(r.stdout, "w7") || strings.Contains(r.stdout, "w29") != listsAll ||
+		if r.code != app.ExitDone || !strings.Contains(r.stdout, "w7") || strings.Contains(r.stdout, "w29") != listsAll ||
 			strings.Contains(r.stdout, "Workers: 29 ready, 1 unreachable; load 12/2900") == listsAll {
 			t.Errorf("rota nodes %s: %s", flags, r)
 		}

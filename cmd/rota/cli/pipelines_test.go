@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -101,7 +102,7 @@ func TestARetryWarnsOfAnEmptyWorkspace(t *testing.T) {
 		}
 	}
 	requests = servePipelines(t, model.FeaturePipelines.Format()-1)
-	if got := execute(t.Context(), "", args...); got.code != exitFailed || !strings.Contains(got.stderr, "upgrade") || len(requests) != 0 {
+	if got := execute(t.Context(), "", args...); got.code != app.ExitFailed || !strings.Contains(got.stderr, "upgrade") || len(requests) != 0 {
 		t.Errorf("with an old agent: %v", got)
 	}
 }
@@ -123,7 +124,7 @@ func TestPipelineRequests(t *testing.T) {
 			t.Errorf("%s: sent %s, want %s", c.args, request, c.request)
 		}
 		requests = servePipelines(t, model.FeaturePipelines.Format()-1)
-		if got := execute(t.Context(), "", strings.Fields(c.args)...); got.code != exitFailed || !strings.Contains(got.stderr, "upgrade") || len(requests) != 0 {
+		if got := execute(t.Context(), "", strings.Fields(c.args)...); got.code != app.ExitFailed || !strings.Contains(got.stderr, "upgrade") || len(requests) != 0 {
 			t.Errorf("%s with an old agent: %v", c.args, got)
 		}
 	}
@@ -136,7 +137,7 @@ func TestPipelineFlagsAreChecked(t *testing.T) {
 		"retry R --update --latest", "retry R --dry-run --task a", "retry R --from-task a --shard 1", "retry R --dry-run --wait", "retry R --from-task=",
 		"backfill nightly --param a=1", "backfill nightly --from 2h --param a", "approve",
 	} {
-		if got := execute(t.Context(), "", strings.Fields(args)...); got.code != exitUsage || len(requests) != 0 {
+		if got := execute(t.Context(), "", strings.Fields(args)...); got.code != app.ExitUsage || len(requests) != 0 {
 			t.Errorf("%s: %v", args, got)
 		}
 	}

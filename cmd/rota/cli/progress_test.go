@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -52,7 +53,7 @@ func TestProgressOnATerminal(t *testing.T) {
 	var stdout bytes.Buffer
 	code := Main(t.Context(), newRoot(), strings.Fields("backfill report --since 1h --wait"), nil, &stdout, commands)
 	commands.Close()
-	if text := <-shown; code != exitDone || !strings.Contains(text, line) || !strings.HasSuffix(text, "\r\x1b[KFinished: 2 runs succeeded.\r\n") || strings.Count(text, "\n") != 1 {
+	if text := <-shown; code != app.ExitDone || !strings.Contains(text, line) || !strings.HasSuffix(text, "\r\x1b[KFinished: 2 runs succeeded.\r\n") || strings.Count(text, "\n") != 1 {
 		t.Errorf("exit code %d; want one line that is updated and then replaced by the result, got %q", code, text)
 	}
 	if want := execute(t.Context(), "", "backfill", "report", "--since", "1h").stdout; stdout.String() != want {
@@ -64,7 +65,7 @@ func TestNoProgressInAPipe(t *testing.T) {
 	var reads atomic.Int64
 	serveQueue(t, model.RunFailed, func() bool { return reads.Add(1) > 1 })
 	r := execute(t.Context(), "", "backfill", "report", "--since", "1h", "--wait")
-	if r.code != exitFailed || !strings.HasPrefix(r.stderr, "Error: 1 run failed") {
+	if r.code != app.ExitFailed || !strings.HasPrefix(r.stderr, "Error: 1 run failed") {
 		t.Error(r)
 	}
 }
@@ -73,16 +74,8 @@ func TestWaitFailsIfTheQueueIsCancelled(t *testing.T) {
 	for after := range int64(2) {
 		var reads atomic.Int64
 		serveQueue(t, "", func() bool { return reads.Add(1) > after })
-		if r := execute(t.Context(), "", "backfill", "report", "--since", "1h", "--wait"); r.code != exitFailed || !strings.Contains(r.stderr, "1 time did not run") {
+		if r := execute(t.Context(), "", "backfill", "report", "--since", "1h", "--wait"); r.code != app.ExitFailed || !strings.Contains(r.stderr, "1 time did not run") {
 			t.Error(r)
 		}
-	}
-}
-
-func TestCancelledRepeatCountsAsDropped(t *testing.T) {
-	before := queueState{times: map[model.Time]*model.Backfill{1: {Queued: true, RunID: "old"}, 2: {Queued: true, RunID: "old"}}}
-	now := queueState{times: map[model.Time]*model.Backfill{1: {RunID: "new"}, 2: {RunID: "old", Result: model.RunSucceeded}}}
-	if dropped := now.droppedSince(&before); dropped != 1 {
-		t.Errorf("%d times were dropped, want 1", dropped)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -72,7 +73,7 @@ func TestPruneIsRefused(t *testing.T) {
 			}
 			for _, command := range []string{"plan", "apply"} {
 				got := execute(t.Context(), "", command, "--prune", dir)
-				if refused := got.code != 0 && got.code != exitChanges; refused != (tt.want != "") || !strings.Contains(got.stderr, tt.want) {
+				if refused := got.code != 0 && got.code != app.ExitChanges; refused != (tt.want != "") || !strings.Contains(got.stderr, tt.want) {
 					t.Errorf("%s: %s", command, got)
 				}
 			}

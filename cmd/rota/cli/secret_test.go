@@ -13,6 +13,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -43,7 +44,7 @@ func keyedAgent(t *testing.T) (values chan string) {
 	server.TLS = keys.Server()
 	server.StartTLS()
 	t.Cleanup(server.Close)
-	t.Setenv(addrVariable, server.Listener.Addr().String())
+	t.Setenv(app.AddrVariable, server.Listener.Addr().String())
 	t.Setenv(clusterkey.PathVariable, file)
 	return values
 }
@@ -55,7 +56,7 @@ func TestPutSecret(t *testing.T) {
 		"s3cret": "s3cret", "s3cret\n": "s3cret", "s3cret\r\n": "s3cret", "a\nb\n\n": "a\nb\n", strings.Repeat("x", model.MaxSecretBytes) + "\n": strings.Repeat("x", model.MaxSecretBytes),
 	} {
 		r := execute(t.Context(), stdin, "secret", "put", "db", "--namespace", "ops")
-		if r.code != exitDone || r.stdout != "Stored secret db in namespace ops.\n" {
+		if r.code != app.ExitDone || r.stdout != "Stored secret db in namespace ops.\n" {
 			t.Fatal(r)
 		}
 		if got := <-values; got != want {
@@ -66,7 +67,7 @@ func TestPutSecret(t *testing.T) {
 		"\xff\xfes\x00": "UTF-16", "\uFEFF": "is empty",
 		"": "is empty", "\n": "is empty", "s3cret\xff": "base64", strings.Repeat("x", model.MaxSecretBytes+1): "more than 65536 bytes",
 	} {
-		if r := execute(t.Context(), stdin, "secret", "put", "db"); r.code == exitDone || !strings.Contains(r.stderr, says) || strings.Contains(r.stderr, "s3c") {
+		if r := execute(t.Context(), stdin, "secret", "put", "db"); r.code == app.ExitDone || !strings.Contains(r.stderr, says) || strings.Contains(r.stderr, "s3c") {
 			t.Errorf("%.20q: %s", stdin, r)
 		}
 	}
@@ -95,7 +96,7 @@ func TestPutSecretAtATerminal(t *testing.T) {
 	if _, err := io.WriteString(ours, "s3cret\n"); err != nil {
 		t.Fatal(err)
 	}
-	if code, got := <-ended, <-values; code != exitDone || got != "s3cret" {
+	if code, got := <-ended, <-values; code != app.ExitDone || got != "s3cret" {
 		t.Errorf("exit code %d, %q", code, got)
 	}
 	commands.Close()

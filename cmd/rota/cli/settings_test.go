@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -15,14 +16,15 @@ func TestRaftTimeoutNamesItsRange(t *testing.T) {
 	serve(t, nil)
 	for _, value := range []string{"299ms", "0", "0s", "6s", "soon"} {
 		got := execute(t.Context(), "", "settings", "raft-timeout", value)
-		if got.code != exitUsage || !strings.Contains(got.stderr, "must be between 300ms and 5s, or auto.") {
+		if got.code != app.ExitUsage || !strings.Contains(got.stderr, "must be between 300ms and 5s, or auto.") {
 			t.Errorf("%s: %v", value, got)
 		}
 	}
 }
 
 func TestAChangeOfSettingsIsRepeatedAfterAConflict(t *testing.T) {
-	for conflicts, wantCode := range map[uint64]int{settingsTries - 1: 0, settingsTries: 1} {
+	const tries = 4
+	for conflicts, wantCode := range map[uint64]int{tries - 1: 0, tries: 1} {
 		var index atomic.Uint64
 		serve(t, map[string]http.HandlerFunc{
 			"GET /v1/settings": func(w http.ResponseWriter, r *http.Request) {

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"slices"
 	"strings"
 	"testing"
 )
@@ -18,12 +17,5 @@ func TestSilenceUsage(t *testing.T) {
 		if got := execute(t.Context(), "", strings.Fields(args)...); got.code != 2 || !strings.Contains(got.stderr, want) {
 			t.Errorf("rota %s: %v, want %q", args, got, want)
 		}
-	}
-}
-
-func TestSplitLabels(t *testing.T) {
-	got := splitLabels([]string{"team=data,x=y", "zones=a,b", "gpu,ssd"})
-	if want := []string{"team=data", "x=y", "zones=a,b", "gpu", "ssd"}; !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/pipetest"
@@ -30,12 +31,12 @@ func serveInMemory(t *testing.T, handlers map[string]http.HandlerFunc) *cobra.Co
 	}
 	server := network.Serve(mux)
 	t.Cleanup(server.Close)
-	t.Setenv(addrVariable, server.URL)
-	a := &app{
-		now:       func() time.Time { return present },
-		newClient: func(addr string) (*api.Client, error) { return api.NewClientOver(addr, network.Dial) },
+	t.Setenv(app.AddrVariable, server.URL)
+	a := &app.App{
+		Clock:     func() time.Time { return present },
+		NewClient: func(addr string) (*api.Client, error) { return api.NewClientOver(addr, network.Dial) },
 	}
-	return a.root(&cobra.Command{Use: "agent"})
+	return rootCommand(a, Options{})
 }
 
 // noteRecorder records notes, and whether the note about an unreachable node was among them.
@@ -86,7 +87,7 @@ func TestFollowWhenTheNodeDiesInMidStream(t *testing.T) {
 			defer cancel()
 			var out strings.Builder
 			code := Main(ctx, root, []string{"logs", "-f", waitingID}, strings.NewReader(""), &out, &notes)
-			if code != exitFailed || out.String() != "one\n" || !strings.Contains(notes.String(), "the attempt was lost with its node") {
+			if code != app.ExitFailed || out.String() != "one\n" || !strings.Contains(notes.String(), "the attempt was lost with its node") {
 				t.Errorf("exit code %d, output %q, notes %q", code, &out, notes.String())
 			}
 		})

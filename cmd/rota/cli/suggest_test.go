@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -68,7 +69,7 @@ func TestMisspelledJobs(t *testing.T) {
 	}
 	for name, want := range map[string]string{"deploy": `"web/deploy"?`, "web/deplyo": `"web/deploy"?`, "unrelated": "", "nightly": ""} {
 		r := execute(t.Context(), "", "job", name)
-		if _, got, _ := strings.Cut(strings.TrimSpace(r.stderr), "Did you mean "); got != want || r.code != exitFailed {
+		if _, got, _ := strings.Cut(strings.TrimSpace(r.stderr), "Did you mean "); got != want || r.code != app.ExitFailed {
 			t.Errorf("rota job %s: want the suggestion %q, got %s", name, want, r)
 		}
 	}
@@ -97,7 +98,7 @@ func TestNoSuggestionWithoutTheRightToList(t *testing.T) {
 func TestSuggestionAmongManyJobs(t *testing.T) {
 	var sent atomic.Int64
 	serveJobs(t, jobLister(manyJobs(), &sent))
-	if r := execute(t.Context(), "", "job", "warehosue-load"); !strings.Contains(r.stderr, `"warehouse-load"?`) || sent.Load() > 5*suggestPage {
+	if r := execute(t.Context(), "", "job", "warehosue-load"); !strings.Contains(r.stderr, `"warehouse-load"?`) || sent.Load() > 5*app.SuggestPage {
 		t.Errorf("after reading %d jobs: %s", sent.Load(), r)
 	}
 }

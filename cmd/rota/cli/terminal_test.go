@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -42,7 +43,7 @@ func openTerminal(t *testing.T, width uint16) (ours, commands *os.File) {
 // shown runs a command on a terminal and returns what that gets.
 func shown(t *testing.T, width uint16, args ...string) string {
 	t.Helper()
-	return shownUntil(t, exitDone, width, args...)
+	return shownUntil(t, app.ExitDone, width, args...)
 }
 
 // shownUntil is shown for a command that ends with that exit code.

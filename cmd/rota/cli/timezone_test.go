@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -34,17 +35,17 @@ func TestChoiceOfZone(t *testing.T) {
 		variable, args, want string
 		code                 int
 	}{
-		{"Asia/Tokyo", "audit", "+09:00", exitDone},
-		{"Asia/Tokyo", "audit --tz Asia/Shanghai", "+08:00", exitDone},
-		{"Asia/Tokyo", "audit --tz local", "0Z", exitDone},
-		{"Asia/Tokyo", "audit -o json", `0Z"`, exitDone},
-		{"Asia/Tokyo", "cron @daily -n 1", "2026-03-02T00:00:00Z", exitDone},
-		{"Asia/Tokyo", "cron @daily -n 1 --tz Asia/Shanghai", "2026-03-02T00:00:00+08:00", exitDone},
-		{"", "audit --tz Mars/Olympus", `--tz: "Mars/Olympus"`, exitUsage},
-		{"Mars/Olympus", "audit", `$ROTA_TZ: "Mars/Olympus"`, exitUsage},
-		{"Mars/Olympus", "agent", "no data dir", exitUsage},
+		{"Asia/Tokyo", "audit", "+09:00", app.ExitDone},
+		{"Asia/Tokyo", "audit --tz Asia/Shanghai", "+08:00", app.ExitDone},
+		{"Asia/Tokyo", "audit --tz local", "0Z", app.ExitDone},
+		{"Asia/Tokyo", "audit -o json", `0Z"`, app.ExitDone},
+		{"Asia/Tokyo", "cron @daily -n 1", "2026-03-02T00:00:00Z", app.ExitDone},
+		{"Asia/Tokyo", "cron @daily -n 1 --tz Asia/Shanghai", "2026-03-02T00:00:00+08:00", app.ExitDone},
+		{"", "audit --tz Mars/Olympus", `--tz: "Mars/Olympus"`, app.ExitUsage},
+		{"Mars/Olympus", "audit", `$ROTA_TZ: "Mars/Olympus"`, app.ExitUsage},
+		{"Mars/Olympus", "agent", "no data dir", app.ExitUsage},
 	} {
-		t.Setenv(zoneVariable, tt.variable)
+		t.Setenv(app.ZoneVariable, tt.variable)
 		if r := execute(t.Context(), "", strings.Fields(tt.args)...); r.code != tt.code || !strings.Contains(r.stdout+r.stderr, tt.want) {
 			t.Errorf("ROTA_TZ=%s rota %s: want exit code %d and %q, got %s", tt.variable, tt.args, tt.code, tt.want, r)
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -60,7 +61,7 @@ func TestRefusedCredential(t *testing.T) {
 		t.Error(got)
 	}
 	var b bytes.Buffer
-	t.Setenv(tokenVariable, "rota_")
+	t.Setenv(app.TokenVariable, "rota_")
 	report(&b, &api.StatusError{Status: 401, Code: api.CodeUnauthorized, Message: "this token has expired"})
 	if got := b.String(); got != "Error: 401: this token has expired. The token came from $ROTA_TOKEN.\n" {
 		t.Error(got)
@@ -73,7 +74,7 @@ func TestSecuredClusterWithoutToken(t *testing.T) {
 		"a secret is not accepted over an unencrypted connection":   "Error: a secret is not accepted",
 	} {
 		serve(t, map[string]http.HandlerFunc{"GET /v1/jobs": refuse(403, api.CodeTLSRequired, message)})
-		if got := execute(t.Context(), "", "jobs"); got.code != exitFailed || !strings.HasPrefix(got.stderr, want) {
+		if got := execute(t.Context(), "", "jobs"); got.code != app.ExitFailed || !strings.HasPrefix(got.stderr, want) {
 			t.Errorf("want %q, got %v", want, got)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/formathold"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -29,13 +30,13 @@ func TestHoldChecksTheFormat(t *testing.T) {
 		cluster, format, code int // a cluster of format 0 refuses the request
 		stderr                string
 	}{
-		{newest - 1, 99, exitUsage, "would have no effect"},
-		{newest - 1, newest, exitUsage, "use --format " + strconv.Itoa(newest-1)},
-		{0, newest, exitUsage, "would have no effect"},
-		{0, newest - 1, exitDone, ""},
-		{newest, newest, exitDone, ""},
-		{newest, newest - 1, exitDone, "a hold cannot lower it"},
-		{newest - 2, newest - 1, exitDone, "lets it rise"},
+		{newest - 1, 99, app.ExitUsage, "would have no effect"},
+		{newest - 1, newest, app.ExitUsage, "use --format " + strconv.Itoa(newest-1)},
+		{0, newest, app.ExitUsage, "would have no effect"},
+		{0, newest - 1, app.ExitDone, ""},
+		{newest, newest, app.ExitDone, ""},
+		{newest, newest - 1, app.ExitDone, "a hold cannot lower it"},
+		{newest - 2, newest - 1, app.ExitDone, "lets it rise"},
 	} {
 		settings := answer(200, map[string]int{"format": tt.cluster})
 		if tt.cluster == 0 {
@@ -45,7 +46,7 @@ func TestHoldChecksTheFormat(t *testing.T) {
 		dir := usedDataDir(t)
 		got := execute(t.Context(), "", "upgrade", "hold", "--data-dir", dir, "--format", strconv.Itoa(tt.format))
 		held, _ := formathold.Read(dir)
-		if got.code != tt.code || (held != 0) != (tt.code == exitDone) || !strings.Contains(got.stderr, tt.stderr) || (got.stderr == "") != (tt.stderr == "") {
+		if got.code != tt.code || (held != 0) != (tt.code == app.ExitDone) || !strings.Contains(got.stderr, tt.stderr) || (got.stderr == "") != (tt.stderr == "") {
 			t.Errorf("%+v: holds %d, %v", tt, held, got)
 		}
 	}
@@ -54,7 +55,7 @@ func TestHoldChecksTheFormat(t *testing.T) {
 func TestHoldUsesTheNodeOfTheConfigFile(t *testing.T) {
 	srv := serve(t, map[string]http.HandlerFunc{"GET /v1/settings": answer(200, map[string]int{"format": 7})})
 	dir := usedDataDir(t)
-	root := NewWithOptions(Options{ConfiguredNode: func(file string) (string, LocalNode) {
+	root := NewWithOptions(Options{ConfiguredNode: func(file string) (string, app.LocalNode) {
 		return filepath.Dir(file), func() (string, string) { return srv.URL, "" }
 	}})
 	var stderr strings.Builder

@@ -7,11 +7,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-func (a *app) versionCommand() *cobra.Command {
+func versionCommand(a *app.App, version api.Version) *cobra.Command {
 	var ofAgent bool
 	cmd := &cobra.Command{
 		Use:   "version",
@@ -21,14 +22,14 @@ func (a *app) versionCommand() *cobra.Command {
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if !ofAgent {
-				return a.sayVersion(cmd, a.version)
+				return sayVersion(a, cmd, version)
 			}
-			return a.withClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+			return a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 				v, err := client.Version(cmd.Context())
 				if err != nil {
 					return err
 				}
-				return a.sayVersion(cmd, v)
+				return sayVersion(a, cmd, v)
 			})(cmd, args)
 		},
 	}
@@ -37,18 +38,18 @@ func (a *app) versionCommand() *cobra.Command {
 }
 
 // addVersionFlag makes "rota --version" the same as "rota version". Without the flag, the root command prints its help.
-func (a *app) addVersionFlag(root *cobra.Command) {
+func addVersionFlag(a *app.App, root *cobra.Command, version api.Version) {
 	asked := root.Flags().Bool("version", false, "print the version of this program")
 	root.RunE = func(cmd *cobra.Command, _ []string) error {
 		if *asked {
-			return a.sayVersion(cmd, a.version)
+			return sayVersion(a, cmd, version)
 		}
 		return cmd.Help()
 	}
 }
 
-func (a *app) sayVersion(cmd *cobra.Command, v api.Version) error {
-	return a.say(cmd, v, "%s", versionLine(v))
+func sayVersion(a *app.App, cmd *cobra.Command, v api.Version) error {
+	return a.Say(cmd, v, "%s", versionLine(v))
 }
 
 // versionLine begins with "rota" and the version, which scripts read.

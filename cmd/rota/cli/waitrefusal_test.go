@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -17,8 +18,8 @@ func TestAdviceWhenTheClusterRefusesWait(t *testing.T) {
 }`
 	old := api.Diagnostic{Summary: `job default/a: task "main" on_node_loss: "wait": want one of restart, fail, skip`}
 	for code, handler := range map[int]http.HandlerFunc{
-		exitUsage:  refuse(422, api.CodeInvalid, old.Summary, old, old),
-		exitFailed: refuse(409, api.CodeUpgrading, `job default/a cannot use on_node_loss = "wait": it needs log format 8`),
+		app.ExitUsage:  refuse(422, api.CodeInvalid, old.Summary, old, old),
+		app.ExitFailed: refuse(409, api.CodeUpgrading, `job default/a cannot use on_node_loss = "wait": it needs log format 8`),
 	} {
 		serve(t, map[string]http.HandlerFunc{"/": handler})
 		got := execute(t.Context(), job, "apply", "-")

@@ -1,0 +1,82 @@
+package app
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// PageSize is how many items are fetched at a time.
+const PageSize = 1000
+
+// Listing is what a command that lists something asks for and prints.
+type Listing[T any] struct {
+	// Limit is how many items are shown; 0 means all.
+	Limit int
+	Fetch func(api.Page) (api.List[T], error)
+	Table func(items []T, now time.Time) *render.Table
+	// Empty is printed apart from the table if there is nothing to list.
+	Empty string
+}
+
+// Show fetches the items and prints them.
+func (l Listing[T]) Show(a *App, cmd *cobra.Command) error {
+	list, err := Collect(l.Limit, l.Fetch)
+	if err != nil {
+		return err
+	}
+	if len(list.Items) == 0 && !a.JSON() {
+		fmt.Fprintln(cmd.ErrOrStderr(), l.Empty)
+	}
+	defer noteRest(cmd, list)
+	return a.ShowTable(cmd, list, func() *render.Table { return l.Table(list.Items, a.Now()) })
+}
+
+// Collect gathers a listing page by page: the first limit items, all if that is
+// 0. Where the limit cut it, the list keeps the token of the rest.
+func Collect[T any](limit int, fetch func(api.Page) (api.List[T], error)) (api.List[T], error) {
+	var all api.List[T]
+	all.Items = []T{}
+	page := api.Page{}
+	for {
+		page.PerPage = PageSize
+		if limit > 0 {
+			page.PerPage = min(PageSize, limit-len(all.Items))
+		}
+		list, err := fetch(page)
+		if err != nil {
+			return all, err
+		}
+		all.Items = append(all.Items, list.Items...)
+		if all.Index == 0 {
+			all.Index = list.Index
+		}
+		all.NextPageToken = list.NextPageToken
+		if list.NextPageToken == "" || (limit > 0 && len(all.Items) >= limit) {
+			return all, nil
+		}
+		if list.NextPageToken == page.Token {
+			return all, fmt.Errorf("the agent returned the page token %q twice, so the list would never end; try another agent with --addr", page.Token)
+		}
+		page.Token = list.NextPageToken
+	}
+}
+
+// noteRest says, apart from the listing itself, that it does not end here.
+func noteRest[T any](cmd *cobra.Command, list api.List[T]) {
+	if list.NextPageToken != "" {
+		fmt.Fprintf(cmd.ErrOrStderr(), "Showing the first %d; use --limit 0 to show all.\n", len(list.Items))
+	}
+}
+
+// FindNodes returns the first limit nodes that match a filter, or all of them if limit is 0.
+func FindNodes(ctx context.Context, client *api.Client, filter api.NodeFilter, limit int) (api.List[api.Node], error) {
+	return Collect(limit, func(page api.Page) (api.List[api.Node], error) {
+		return client.FindNodes(ctx, filter, page, api.Read{})
+	})
+}

@@ -1,0 +1,40 @@
+package cliflag
+
+import (
+	"slices"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// Selection adds the flags that choose jobs, and returns what makes a selection of them and of the
+// argument JOB, if there is one.
+func Selection(a *app.App, cmd *cobra.Command) func(args []string) api.Selection {
+	var s api.Selection
+	cmd.Flags().StringArrayVarP(&s.Labels, "label", "l", nil, "only jobs with this label: `KEY=VALUE`, or KEY; may be repeated")
+	cmd.Flags().StringVar(&s.Text, "match", "", "only jobs whose name contains `TEXT`")
+	return func(args []string) api.Selection {
+		s.Namespace = a.Namespace
+		if len(args) > 0 {
+			s.Job = args[0]
+		}
+		return s
+	}
+}
+
+// AnyBesides reports whether one of the command's own flags is given, other than these.
+func AnyBesides(cmd *cobra.Command, names ...string) (has bool) {
+	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) { has = has || f.Changed && !slices.Contains(names, f.Name) })
+	return has
+}
+
+// CheckFilters is app.NeedsLedger for a listing that is given other flags than those that every agent knows.
+func CheckFilters(cmd *cobra.Command, client *api.Client, known ...string) error {
+	if !AnyBesides(cmd, known...) {
+		return nil
+	}
+	return app.NeedsLedger(cmd.Context(), client)
+}

@@ -1,0 +1,65 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// Cause returns why a run failed, or else why it did not start in time.
+func Cause(failure, wait *model.Cause, started model.Time) string {
+	if failure == nil && wait != nil && started != 0 {
+		return "late: " + wait.Text
+	}
+	return cmp.Or(failure, wait).String()
+}
+
+// paramWidth is how much of a parameter's value a table shows, in columns. JSON output has the whole value.
+const paramWidth = 200
+
+// Param returns the value of a parameter on one line. A long value is cut, and followed by its size.
+func Param(value string) string {
+	text := render.Clean(value)
+	if render.Width(text) <= paramWidth {
+		return text
+	}
+	return fmt.Sprintf("%s (%d bytes)", render.Cut(text, paramWidth), len(value))
+}
+
+// RunningShards returns the table of the running shards.
+func RunningShards(top *api.Top) *render.Table {
+	t := &render.Table{Columns: []render.Column{
+		{Title: "RUNNING", Right: true}, {Title: "JOB"}, {Title: "TASK", Flexible: true}, {Title: "NODE"},
+		{Title: "ATTEMPT", Right: true}, {Title: "WEIGHT", Right: true}, {Title: "RUN"},
+	}}
+	if slices.ContainsFunc(top.Running, func(s api.TopShard) bool { return s.Progress != nil }) {
+		t.Columns = append(t.Columns, render.Column{Title: "PROGRESS", Flexible: true})
+	}
+	for i := range top.Running {
+		s := &top.Running[i]
+		node := render.Text(s.Node)
+		if s.Waiting != "" { // its node is out of reach
+			node = render.Cell{Text: s.Node + "?", Style: render.Bad}
+		}
+		cells := append(ShardCells(s, top.Time.Time()), node, render.Text(fmt.Sprint(s.Attempt)), render.Text(fmt.Sprint(s.Weight)), render.Text(s.RunID))
+		if s.Progress != nil {
+			cells = append(cells, render.Text(s.Progress.String()))
+		}
+		t.Add(cells...)
+	}
+	return t
+}
+
+// ShardCells returns the age, the job and the task of a shard.
+func ShardCells(s *api.TopShard, now time.Time) []render.Cell {
+	task := s.Task
+	if s.Shards > 1 {
+		task += fmt.Sprintf("/%d", s.Shard)
+	}
+	return []render.Cell{render.Text(render.Took(s.Since, 0, now)), render.Text(model.JobKey{Namespace: s.Namespace, Name: s.Job}.String()), render.Text(task)}
+}

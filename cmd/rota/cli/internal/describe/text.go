@@ -1,0 +1,34 @@
+// Package describe formats the jobs, runs and nodes that commands of several groups show. It makes no requests and
+// keeps no state. Package render has the general tables, times and colors.
+package describe
+
+import (
+	"fmt"
+	"strings"
+)
+
+// Sentence ends text with a full stop unless it has an end.
+func Sentence(text string) string {
+	text = strings.TrimSpace(text)
+	if text == "" || strings.HasSuffix(text, ".") || strings.HasSuffix(text, "?") || strings.HasSuffix(text, "!") {
+		return text
+	}
+	return text + "."
+}
+
+// Few lists names, the first ones if there are many.
+func Few(names []string) string {
+	const most = 5
+	if len(names) > most {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+	}
+	return strings.Join(names, ", ")
+}
+
+// Joined joins two remarks with a semicolon. Either may be empty.
+func Joined(a, b string) string {
+	if a == "" || b == "" {
+		return a + b
+	}
+	return a + "; " + b
+}

@@ -1,0 +1,175 @@
+package jobfiles
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// applied is the JSON of an apply.
+type applied struct {
+	api.PutAnswer
+	// Deleted are the jobs that --prune deleted, or would delete.
+	Deleted []model.JobKey `json:"deleted,omitempty"`
+	// DeletedDeclarations are the other such objects.
+	DeletedDeclarations []declaration `json:"deleted_declarations,omitempty"`
+}
+
+func applyCommand(a *app.App) *cobra.Command {
+	var dryRun, shadow bool
+	var commit string
+	var prune pruneFlags
+	var vars jobfile.Variables
+	cmd := &cobra.Command{
+		Use:   "apply FILE...",
+		Short: "Create or update jobs from job files",
+		Long: `Create or update the jobs, receivers, calendars, executor apps, pools and defaults in job files. If
+the cluster rejects one of them, nothing is applied.
+
+A directory stands for the *.hcl files directly in it, and with --recursive also for those in its
+subdirectories; - stands for standard input. A file may also be JSON, as "rota validate -o json" prints
+it; pass such a file by name. Variables are evaluated on this machine. If Git tracks a file, "rota history"
+shows the commit of each version that it creates.
+
+Jobs that are in no file stay as they are, unless their calendar changes. --prune deletes those of one
+namespace; --all-namespaces and --prune-kinds widen it. Nothing is applied if the files have no job in
+that namespace, or if --prune would delete an object that a job in the files needs or that a subdirectory
+defines.`,
+		Example: `  rota apply backup.hcl jobs/
+  rota apply --var bucket=reports --var-file prod.hcl jobs/
+  rota apply --recursive --prune --all-namespaces --prune-kinds all jobs/
+  generate-jobs | rota apply -`,
+		Args:    cobra.MinimumNArgs(1),
+		PreRunE: func(cmd *cobra.Command, _ []string) error { return prune.check(cmd, a.Namespace) },
+		RunE: withFiles(a, &vars, &prune, func(cmd *cobra.Command, client *api.Client, file *jobfile.File) error {
+			if file.Shadow = shadow; cmd.Flags().Changed("commit") {
+				file.SetCommit(commit)
+			} else if !dryRun {
+				app.Warn(cmd.ErrOrStderr(), file.FindCommits(cmd.Context()))
+			}
+			return apply(a, cmd, client, file, dryRun, &prune)
+		}),
+	}
+	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "show the result without changing anything")
+	cmd.Flags().StringVar(&commit, "commit", "", "`COMMIT` to record in the history of the jobs; \"\" records none (default: the commit that is checked out)")
+	cmd.Flags().BoolVar(&shadow, "shadow", false, shadowUsage)
+	prune.add(cmd, "after applying, delete the jobs of the namespace that are in no file")
+	vars.AddFlags(cmd)
+	jobfile.AddRecursiveFlag(cmd)
+	return cmd
+}
+
+// withFiles returns the body of a command that sends job files to an agent. It sends no request if the files have
+// errors or do not fit the prune flags.
+func withFiles(a *app.App, vars *jobfile.Variables, prune *pruneFlags, run func(*cobra.Command, *api.Client, *jobfile.File) error) func(*cobra.Command, []string) error {
+	return func(cmd *cobra.Command, args []string) error {
+		if err := a.UseContext(cmd); err != nil { // for the namespace
+			return err
+		}
+		file, err := jobfile.LoadWith(cmd.Context(), vars, args, a.Namespace, cmd.InOrStdin(), cmd.ErrOrStderr())
+		if err != nil {
+			return err
+		}
+		if err := prune.checkFiles(cmd, new(file.Body()), a.Namespace); err != nil {
+			return err
+		}
+		return a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+			if err := checkPools(cmd.Context(), a, client, file); err != nil {
+				return err
+			}
+			return run(cmd, client, file)
+		})(cmd, args)
+	}
+}
+
+func apply(a *app.App, cmd *cobra.Command, client *api.Client, file *jobfile.File, dryRun bool, prune *pruneFlags) error {
+	ctx := cmd.Context()
+	unwanted, err := findSurplus(ctx, a, client, file, prune)
+	if err == nil {
+		err = checkMayDelete(ctx, client, unwanted.others)
+	}
+	if err != nil {
+		return err
+	}
+	results, err := client.Put(ctx, unwanted.withoutDefaults(file.BodyWithSources()), dryRun)
+	if err != nil {
+		return explainWaitRefusal(err)
+	}
+	unwanted.adjust(&results)
+	app.Warn(cmd.ErrOrStderr(), results.Warnings)
+	if dryRun {
+		fmt.Fprintln(cmd.ErrOrStderr(), "Nothing was changed: this is what apply would do.")
+	}
+	done := applied{PutAnswer: results, Deleted: unwanted.jobs, DeletedDeclarations: unwanted.others}
+	if err := a.ShowTable(cmd, done, done.table); err != nil || dryRun {
+		return err
+	}
+	return unwanted.delete(ctx, client)
+}
+
+// checkPools asks the cluster for the pools that the files name and do not have.
+func checkPools(ctx context.Context, a *app.App, client *api.Client, file *jobfile.File) error {
+	if len(file.UnknownPools()) == 0 {
+		return nil
+	}
+	list, err := app.Collect(0, func(page api.Page) (api.List[model.Pool], error) {
+		return client.Pools(ctx, page, api.Read{Consistent: true})
+	})
+	if err != nil {
+		return err
+	}
+	return file.CheckPools(list.Items)
+}
+
+func (results applied) table() *render.Table {
+	t := &render.Table{Columns: []render.Column{{Title: "JOB"}, {Title: "RESULT"}, {Title: "VERSION", Right: true}}}
+	for _, p := range results.Pools {
+		t.Add(render.Text("pool "+p.Name), resultCell(p.Created, p.Changed), render.Text(""))
+	}
+	for _, r := range results.Declared {
+		t.Add(render.Text(r.String()), resultCell(r.Created, r.Changed), render.Text(""))
+	}
+	for _, r := range results.Receivers {
+		t.Add(render.Text(receiverTitle(&r)), resultCell(r.Created, r.Changed), render.Text(""))
+	}
+	for _, r := range results.Items {
+		result := resultCell(r.Created, r.Changed)
+		if r.Shadow {
+			result.Text += ", in shadow mode"
+		}
+		t.Add(render.Text(r.Job.String()), result, render.Text(fmt.Sprint(r.Version)))
+	}
+	for _, key := range results.Deleted {
+		t.Add(render.Text(key.String()), render.Cell{Text: "deleted", Style: render.Bad}, render.Text(""))
+	}
+	for _, d := range results.DeletedDeclarations {
+		t.Add(render.Text(d.String()), render.Cell{Text: "deleted", Style: render.Bad}, render.Text(""))
+	}
+	return t
+}
+
+// receiverTitle names a receiver among jobs.
+func receiverTitle(r *model.ReceiverResult) string {
+	if r.Name == model.HeartbeatName {
+		return r.Name
+	}
+	return "receiver " + model.JobKey{Namespace: r.Namespace, Name: r.Name}.String()
+}
+
+func resultCell(created, changed bool) render.Cell {
+	switch {
+	case created:
+		return render.Cell{Text: "created", Style: render.Good}
+	case changed:
+		return render.Cell{Text: "updated", Style: render.Busy}
+	default:
+		return render.Cell{Text: "unchanged", Style: render.Dim}
+	}
+}

@@ -1,0 +1,166 @@
+package jobfiles
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/api/jobdiff"
+)
+
+// planEntry is the part of a plan that concerns one object.
+type planEntry struct {
+	action, title string
+	details       []jobdiff.DetailLine
+}
+
+// signs mark the action of an entry.
+var signs = map[string]struct {
+	sign  string
+	style render.Style
+}{
+	api.PlanCreate: {"+", render.Good}, api.PlanUpdate: {"~", render.Busy}, api.PlanDelete: {"-", render.Bad}, api.PlanNone: {"=", render.Dim},
+}
+
+func actionOf(created, changed bool) string {
+	switch {
+	case created:
+		return api.PlanCreate
+	case changed:
+		return api.PlanUpdate
+	}
+	return api.PlanNone
+}
+
+// entries returns the plan in the order in which it is printed, with times in the given zone. If zone is nil, each
+// time is in the zone of its schedule, in which it can be compared with the cron expression.
+func (p *plan) entries(zone *time.Location) (all []planEntry) {
+	for _, pool := range p.Pools {
+		all = append(all, planEntry{action: actionOf(pool.Created, pool.Changed), title: fmt.Sprintf("pool %s: limit %d", pool.Name, pool.Limit)})
+	}
+	for _, r := range p.Declared {
+		all = append(all, planEntry{action: actionOf(r.Created, r.Changed), title: r.String()})
+	}
+	for _, r := range p.Receivers {
+		title := receiverTitle(&r) + " (" + r.Kind + ")"
+		if len(r.Attributes) > 0 {
+			title += ": changes " + strings.Join(r.Attributes, ", ")
+		}
+		all = append(all, planEntry{action: actionOf(r.Created, r.Changed), title: title})
+	}
+	for i := range p.Jobs {
+		all = append(all, jobEntry(&p.Jobs[i], zone))
+	}
+	for _, d := range p.DeletedDeclarations {
+		all = append(all, planEntry{action: api.PlanDelete, title: d.String()})
+	}
+	return all
+}
+
+func jobEntry(j *api.PlannedJob, zone *time.Location) planEntry {
+	e := planEntry{action: j.Action, title: j.Job.String()}
+	if j.Paused {
+		e.title += " (paused: its times are skipped until it is resumed)"
+	} else if j.Shadow {
+		e.title += " (shadow mode: its times are skipped until it is released)"
+	}
+	for _, c := range j.Changes {
+		e.details = append(e.details, jobdiff.Details(c)...)
+	}
+	label := "next"
+	for _, t := range j.Next {
+		e.details, label = append(e.details, jobdiff.DetailLine{Text: label + " " + render.Time(model.At(t), cmp.Or(zone, t.Location()))}), "    "
+	}
+	return e
+}
+
+// dropUnchanged removes the objects that stay as they are, and the next times of jobs whose schedules do.
+func (p *plan) dropUnchanged() {
+	before := len(p.Jobs) + len(p.Pools) + len(p.Receivers) + len(p.Declared)
+	p.Jobs = slices.DeleteFunc(p.Jobs, func(j api.PlannedJob) bool { return j.Action == api.PlanNone })
+	p.Pools = slices.DeleteFunc(p.Pools, func(r model.PoolResult) bool { return !r.Changed })
+	p.Receivers = slices.DeleteFunc(p.Receivers, func(r model.ReceiverResult) bool { return !r.Changed })
+	p.Declared = slices.DeleteFunc(p.Declared, func(r model.DeclaredResult) bool { return !r.Changed })
+	p.Omitted = before - len(p.Jobs) - len(p.Pools) - len(p.Receivers) - len(p.Declared)
+	movesTimes := func(c api.SpecChange) bool { return strings.HasPrefix(c.Path, "schedule[") }
+	for i := range p.Jobs {
+		if j := &p.Jobs[i]; j.Action == api.PlanUpdate && !slices.ContainsFunc(j.Changes, movesTimes) {
+			j.Next = nil
+		}
+	}
+}
+
+// summary counts the entries by their actions.
+func (p *plan) summary(entries []planEntry) string {
+	counts := map[string]int{api.PlanNone: p.Omitted}
+	for _, e := range entries {
+		counts[e.action]++
+	}
+	return fmt.Sprintf("%d to create, %d to change, %d to delete, %d unchanged.", counts[api.PlanCreate], counts[api.PlanUpdate], counts[api.PlanDelete], counts[api.PlanNone])
+}
+
+// writeText prints the plan for a terminal.
+func (p *plan) writeText(w io.Writer, screen render.Screen, entries []planEntry) error {
+	var b strings.Builder
+	for _, e := range entries {
+		b.WriteString(render.Paint(signs[e.action].sign+" "+render.Clean(e.title), signs[e.action].style, screen.Color) + "\n")
+		describe.WriteDiff(&b, screen, e.details)
+	}
+	_, err := io.WriteString(w, b.String()+p.summary(entries)+"\n")
+	return err
+}
+
+// maxMarkdown keeps the plan below the 65,536 characters that GitHub accepts in a comment.
+const maxMarkdown = 60_000
+
+// writeMarkdown prints the plan for a pull request. All text from the files and the cluster is inside one fenced code
+// block, so it cannot become markup, a link or a mention. Each line of the block begins with a character of our own,
+// and a fence can be indented by at most three spaces, so no text can close the block.
+func (p *plan) writeMarkdown(w io.Writer, entries []planEntry) error {
+	var lines []string
+	for _, warning := range p.Warnings {
+		lines = append(lines, "# warning: "+render.Clean(warning))
+	}
+	for _, e := range entries {
+		sign := strings.Replace(signs[e.action].sign, "~", "!", 1) // "!" is the sign of a change in the syntax of diffs
+		lines = append(lines, sign+" "+render.Clean(e.title))
+		for _, line := range e.details {
+			if line.Sign == "" {
+				lines = append(lines, "    "+describe.CleanKeepingTabs(line.Text))
+			} else {
+				lines = append(lines, line.Sign+"     "+describe.CleanKeepingTabs(line.Text))
+			}
+		}
+	}
+	var block strings.Builder
+	for len(lines) > 0 && block.Len() < maxMarkdown {
+		block.WriteString(model.ClipWhole(lines[0], maxMarkdownLine) + clipMark(lines[0]) + "\n")
+		lines = lines[1:]
+	}
+	text := "### rota plan\n\n" + p.summary(entries) + "\n"
+	if block.Len() > 0 {
+		text += "\n```diff\n" + block.String() + "```\n"
+	}
+	if len(lines) > 0 {
+		text += fmt.Sprintf("\n**%d more lines are not shown.** Run `rota plan` without `--markdown` to see all changes.\n", len(lines))
+	}
+	_, err := io.WriteString(w, text)
+	return err
+}
+
+// maxMarkdownLine bounds one line, in bytes, so that it cannot use up the whole comment.
+const maxMarkdownLine = 2000
+
+func clipMark(line string) string {
+	if len(line) > maxMarkdownLine {
+		return " [the rest of this line is not shown]"
+	}
+	return ""
+}

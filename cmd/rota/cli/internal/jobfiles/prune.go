@@ -1,0 +1,185 @@
+package jobfiles
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// Values of --prune-kinds.
+const (
+	pruneJobs      = "jobs"
+	pruneReceivers = "receivers"
+	pruneCalendars = "calendars"
+	pruneDefaults  = "defaults"
+	prunePools     = "pools"
+	pruneApps      = "executor-apps"
+	pruneAll       = "all"
+)
+
+// PruneKinds returns the values of --prune-kinds.
+func PruneKinds() []string {
+	return []string{pruneJobs, pruneReceivers, pruneCalendars, pruneDefaults, prunePools, pruneApps, pruneAll}
+}
+
+// pruneFlags selects what apply deletes because no file declares it.
+type pruneFlags struct {
+	on, allNamespaces bool
+	kinds             []string
+}
+
+func (p *pruneFlags) add(cmd *cobra.Command, usage string) {
+	cmd.Flags().BoolVar(&p.on, "prune", false, usage)
+	cmd.Flags().BoolVar(&p.allNamespaces, "all-namespaces", false, "with --prune: cover every namespace that the files use, not only --namespace")
+	cmd.Flags().StringSliceVar(&p.kinds, "prune-kinds", []string{pruneJobs}, "with --prune: the `KINDS` to cover: "+strings.Join(PruneKinds(), ", "))
+}
+
+func (p *pruneFlags) covers(kind string) bool {
+	return p.on && (slices.Contains(p.kinds, kind) || slices.Contains(p.kinds, pruneAll))
+}
+
+// check refuses flags that contradict each other.
+func (p *pruneFlags) check(cmd *cobra.Command, namespace string) error {
+	switch {
+	case !p.on && (p.allNamespaces || cmd.Flags().Changed("prune-kinds")):
+		return app.Usagef(cmd, "--all-namespaces and --prune-kinds require --prune")
+	case p.on && namespace == api.AllNamespaces:
+		return app.Usagef(cmd, "--prune cannot be used with --namespace %q: name one namespace, or use --all-namespaces for those of the files", namespace)
+	}
+	for _, kind := range p.kinds {
+		if !slices.Contains(PruneKinds(), kind) {
+			return app.Usagef(cmd, "invalid --prune-kinds %q: use a list of %s", kind, strings.Join(PruneKinds(), ", "))
+		}
+	}
+	return nil
+}
+
+// checkFiles refuses to prune a namespace that the files do not use. That would empty the namespace, and almost always
+// means that another one was intended.
+func (p *pruneFlags) checkFiles(cmd *cobra.Command, body *api.PutJobs, namespace string) error {
+	if !p.on || p.allNamespaces {
+		return nil
+	}
+	noun, used := "job", namespacesOfJobs(body.Jobs)
+	if !p.covers(pruneJobs) {
+		noun, used = "declaration", body.Namespaces()
+	}
+	switch onlyPools := !slices.ContainsFunc(p.kinds, func(kind string) bool { return kind != prunePools }); {
+	case onlyPools || slices.Contains(used, namespace):
+		return nil
+	case len(used) == 0:
+		return app.Usagef(cmd, `--prune would delete every %s of the namespace %s, because the files have no %[1]s; nothing was changed. Omit --prune, or use "rota delete"`, noun, namespace)
+	}
+	return app.Usagef(cmd, "--prune would delete every %s of the namespace %s, because the files have %[1]ss only in %[3]s; nothing was changed. To prune there, add --namespace %s or --all-namespaces",
+		noun, namespace, strings.Join(used, ", "), used[0])
+}
+
+func namespacesOfJobs(jobs []model.JobSpec) []string { return (&api.PutJobs{Jobs: jobs}).Namespaces() }
+
+// surplus lists the objects of the cluster that --prune deletes.
+type surplus struct {
+	jobs     []model.JobKey
+	others   []declaration
+	warnings []string
+}
+
+// findSurplus returns the objects that --prune deletes. It changes nothing, and returns an error if one of them is
+// defined in a subdirectory or is needed by a job of the files.
+func findSurplus(ctx context.Context, a *app.App, client *api.Client, file *jobfile.File, flags *pruneFlags) (s surplus, err error) {
+	if !flags.on {
+		return s, nil
+	}
+	body, namespaces, listed := file.Body(), []string{a.Namespace}, a.Namespace
+	if flags.allNamespaces {
+		namespaces, listed = body.Namespaces(), api.AllNamespaces
+	}
+	if flags.covers(pruneJobs) {
+		if err := s.findJobs(ctx, client, body.Jobs, listed); err != nil {
+			return s, err
+		}
+		if err := checkPrunedJobs(ctx, client, file, s.jobs); err != nil {
+			return s, err
+		}
+	}
+	if s.others, err = undeclared(ctx, client, &body, namespaces, flags); err != nil || len(s.others) == 0 {
+		return s, err
+	}
+	if err := s.keepUsed(ctx, client, body.Jobs); err != nil {
+		return s, err
+	}
+	return s, checkPrunedDeclarations(ctx, file, s.others)
+}
+
+// findJobs adds the jobs of a namespace, or of api.AllNamespaces, that are in no file. It only warns about a namespace
+// in which the files have no job, because its jobs probably come from other files.
+func (s *surplus) findJobs(ctx context.Context, client *api.Client, wanted []model.JobSpec, namespace string) error {
+	keys, err := jobKeys(ctx, client, namespace)
+	keep, covered, others := keysOf(wanted), namespacesOfJobs(wanted), map[string]bool{}
+	for _, key := range keys {
+		if _, ok := slices.BinarySearch(covered, key.Namespace); !ok {
+			others[key.Namespace] = true
+		} else if !keep[key] {
+			s.jobs = append(s.jobs, key)
+		}
+	}
+	if len(others) > 0 {
+		s.warnings = append(s.warnings, "these namespaces keep all their jobs, because the files have no job in them: "+listProblems(slices.Sorted(maps.Keys(others))))
+	}
+	return err
+}
+
+func keysOf(jobs []model.JobSpec) map[model.JobKey]bool {
+	keys := make(map[model.JobKey]bool, len(jobs))
+	for i := range jobs {
+		keys[jobs[i].Key()] = true
+	}
+	return keys
+}
+
+// withoutDefaults adds empty defaults to a request for each namespace whose defaults are pruned. The jobs of the same
+// request then no longer inherit them.
+func (s *surplus) withoutDefaults(body api.PutJobs) api.PutJobs {
+	body.Defaults = slices.Clone(body.Defaults)
+	for _, d := range s.others {
+		if d.Kind == model.DeclaredDefaults {
+			body.Defaults = append(body.Defaults, model.NamespaceDefaults{Namespace: d.Namespace})
+		}
+	}
+	return body
+}
+
+// adjust removes the results of those empty defaults from a response, and adds the warnings of the prune.
+func (s *surplus) adjust(answer *api.PutAnswer) {
+	answer.Declared = slices.DeleteFunc(answer.Declared, func(r model.DeclaredResult) bool {
+		return r.Kind == model.DeclaredDefaults && slices.Contains(s.others, declaration{Kind: r.Kind, Namespace: r.Namespace})
+	})
+	answer.Warnings = append(answer.Warnings, s.warnings...)
+}
+
+// delete deletes the jobs first, because the cluster does not delete anything that a job refers to.
+func (s *surplus) delete(ctx context.Context, client *api.Client) error {
+	failed := func(done int, name fmt.Stringer, err error) error {
+		return fmt.Errorf("the files were applied, but pruning stopped after %d of %d deletions; run the command again to finish it. Deleting %s: %w",
+			done, len(s.jobs)+len(s.others), name, err)
+	}
+	for i, key := range s.jobs {
+		if err := client.DeleteJob(ctx, key, 0); err != nil {
+			return failed(i, key, err)
+		}
+	}
+	for i, d := range s.others {
+		if err := d.delete(ctx, client); err != nil {
+			return failed(len(s.jobs)+i, d, err)
+		}
+	}
+	return nil
+}

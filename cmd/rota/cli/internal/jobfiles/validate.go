@@ -1,0 +1,111 @@
+package jobfiles
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
+)
+
+func validateCommand(a *app.App) *cobra.Command {
+	var vars jobfile.Variables
+	cmd := &cobra.Command{
+		Use:   "validate FILE...",
+		Short: "Check job files without a cluster",
+		Long: `Check job files as "rota apply" does, but without contacting a cluster. The command cannot check
+that the cluster has the pools, calendars and receivers that the jobs refer to; use "rota plan"
+for that. With -o json, it prints the files in the form that the API and "rota apply" accept,
+including secrets.`,
+		Example: `  rota validate jobs/
+  rota validate --var bucket=reports backup.hcl`,
+		Args: cobra.MinimumNArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			file, err := jobfile.LoadWith(cmd.Context(), &vars, args, a.Namespace, cmd.InOrStdin(), cmd.ErrOrStderr())
+			if err != nil {
+				return err
+			}
+			if unknown := file.UnknownPools(); len(unknown) > 0 {
+				fmt.Fprintf(cmd.ErrOrStderr(), "Not checked: the cluster must have %s, which no file declares. Use \"rota plan\" to check.\n", nameList("pool", unknown))
+			}
+			if unknown := file.UnknownCalendars(); len(unknown) > 0 {
+				fmt.Fprintf(cmd.ErrOrStderr(), "Not checked: the cluster must have %s, which no file declares. Use \"rota plan\" to check.\n", nameList("calendar", unknown))
+			}
+			for _, c := range file.Calendars() {
+				if warning := cronspec.CalendarWarning(&c, a.Now()); warning != "" {
+					app.Warn(cmd.ErrOrStderr(), []string{warning})
+				}
+			}
+			app.Warn(cmd.ErrOrStderr(), warningsOf(file.Jobs))
+			if hint := waitHint(file.Jobs); hint != "" {
+				fmt.Fprintln(cmd.ErrOrStderr(), "hint: "+render.Clean(hint))
+			}
+			checked := jobfile.Count(len(file.Jobs), "job")
+			if len(file.Receivers) > 0 {
+				checked += ", " + jobfile.Count(len(file.Receivers), "receiver")
+			}
+			if n := len(file.Calendars()); n > 0 {
+				checked += ", " + jobfile.Count(n, "calendar")
+			}
+			if n := len(file.Body().Apps); n > 0 {
+				checked += ", " + jobfile.Count(n, "executor app")
+			}
+			return a.Say(cmd, file.Body(), "%s: no errors.", checked)
+		},
+	}
+	vars.AddFlags(cmd)
+	jobfile.AddRecursiveFlag(cmd)
+	return cmd
+}
+
+// maxWarnings bounds what validate prints; the rest are counted.
+const maxWarnings = 20
+
+func warningsOf(jobs []model.JobSpec) []string {
+	var all []string
+	for i := range jobs {
+		all = append(all, jobs[i].Warnings()...)
+	}
+	if more := len(all) - maxWarnings; more > 0 {
+		all = append(all[:maxWarnings], fmt.Sprintf("and %d more", more))
+	}
+	return all
+}
+
+// waitHint suggests on_node_loss = "wait" for the tasks that only one node may run. It returns "" if there are none.
+func waitHint(jobs []model.JobSpec) string {
+	first, count := "", 0
+	for i := range jobs {
+		for j := range jobs[i].Tasks {
+			t := &jobs[i].Tasks[j]
+			node := jobs[i].PinnedNode(t)
+			if node == "" || t.OnNodeLoss != "" || t.Idempotent || t.StopAfter != 0 || !t.DriverKind().Process {
+				continue
+			}
+			if count++; count == 1 {
+				first = fmt.Sprintf("job %s, task %q can run only on node %s", jobs[i].Key(), t.Name, node)
+			}
+		}
+	}
+	if count == 0 {
+		return ""
+	}
+	hint := first + `, and is killed if that node loses contact with the cluster for 30s. ` +
+		`Set on_node_loss = "wait" to let it finish, or "restart" to keep the default and hide this hint.`
+	if count > 1 {
+		hint += " The same applies to " + jobfile.Count(count-1, "other task") + "."
+	}
+	return hint
+}
+
+func nameList(kind string, names []string) string {
+	if len(names) == 1 {
+		return "the " + kind + " " + names[0]
+	}
+	return "the " + kind + "s " + strings.Join(names, ", ")
+}

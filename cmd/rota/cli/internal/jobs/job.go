@@ -1,0 +1,127 @@
+package jobs
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func jobCommand(a *app.App) *cobra.Command {
+	var version uint64
+	cmd := &cobra.Command{
+		Use:   "job JOB",
+		Short: "Show a job's schedules, parameters, tasks and recent results",
+		Example: `  rota job backup
+  rota job web/backup --version 3`,
+		Args: cobra.ExactArgs(1),
+		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			job, err := client.Job(cmd.Context(), a.JobKey(args[0]), version)
+			if err != nil {
+				return err
+			}
+			return a.Show(cmd, job, func(w io.Writer, screen render.Screen) error {
+				return writeJob(w, &job, a.Now(), screen)
+			})
+		}),
+	}
+	cmd.Flags().Uint64Var(&version, "version", 0, "show an earlier version (default: the current version)")
+	return cmd
+}
+
+func writeJob(w io.Writer, job *api.Job, now time.Time, screen render.Screen) error {
+	out := bufio.NewWriter(w)
+	line := func(name, text string) {
+		if text != "" {
+			fmt.Fprintf(out, "%-12s %s\n", name, render.Clean(text))
+		}
+	}
+	line("Job", job.Key().String())
+	line("Description", job.Description)
+	line("Labels", pairs(job.Labels))
+	version := fmt.Sprintf("%d, applied %s", job.Version, render.TimeWithAge(job.UpdatedAt, now))
+	if job.CurrentVersion > 0 {
+		version += fmt.Sprintf("; the current version is %d", job.CurrentVersion)
+	}
+	line("Version", version)
+	line("State", jobState(&job.Job, now.Location()))
+	line("Silenced", describe.Silence(job.Silence, now))
+	for _, s := range job.Schedules {
+		line("Schedule", s)
+	}
+	for _, t := range job.Triggers {
+		line("Trigger", t)
+	}
+	line("After", model.DescribeAfter(job.After, job.AfterWhen, ""))
+	line("Followed by", strings.Join(job.FollowedBy, ", "))
+	line("Next", render.TimeWithAge(job.Next, now))
+	if run := job.NextDelayed; run != nil {
+		text := fmt.Sprintf("%s, at %s", run.ID, render.TimeWithAge(run.NotBefore, now))
+		if job.Delayed > 1 {
+			text += fmt.Sprintf(", and %d more", job.Delayed-1)
+		}
+		line("Delayed run", text)
+	}
+	if run := job.LastRun; run != nil {
+		line("Last run", fmt.Sprintf("%s, %s, due %s", run.ID, run.State, render.TimeWithAge(run.DueAt(), now)))
+	}
+	if run := lastEnded(job); run != nil {
+		text := fmt.Sprintf("%s, %s at %s", run.ID, run.State, render.TimeWithAge(run.EndedAt, now))
+		if n := failedInRow(job); n > 0 {
+			text += fmt.Sprintf("; failed since the last success: %d", n)
+		}
+		line("Last ended", text)
+	}
+	line("Fires", statsText(job.Stats))
+	if job.Spec != nil {
+		if err := writeSpec(out, job.Spec, line, screen); err != nil {
+			return err
+		}
+	}
+	return out.Flush()
+}
+
+func jobState(job *model.Job, zone *time.Location) string {
+	switch {
+	case job.Deleting:
+		return "being deleted; it is removed when its last run ends"
+	case job.Shadow && job.Paused:
+		return "in shadow mode, and paused since " + render.Time(job.PausedAt, zone)
+	case job.Shadow:
+		return "in shadow mode: its times are recorded, and nothing starts"
+	case job.Paused:
+		return "paused since " + render.Time(job.PausedAt, zone)
+	default:
+		return "active"
+	}
+}
+
+func statsText(stats *model.JobStats) string {
+	if stats == nil {
+		return ""
+	}
+	parts := []string{fmt.Sprintf("%d ran", stats.Ran)}
+	for _, reason := range slices.Sorted(maps.Keys(stats.Skipped)) {
+		parts = append(parts, fmt.Sprintf("%d skipped (%s)", stats.Skipped[reason], reason))
+	}
+	return strings.Join(parts, ", ")
+}
+
+func pairs(m map[string]string) string {
+	var parts []string
+	for _, k := range slices.Sorted(maps.Keys(m)) {
+		parts = append(parts, k+"="+m[k])
+	}
+	return strings.Join(parts, ", ")
+}

@@ -1,0 +1,151 @@
+package jobs
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func jobsCommand(a *app.App) *cobra.Command {
+	var limit int
+	var filter api.JobFilter
+	cmd := &cobra.Command{
+		Use:   "jobs",
+		Short: "List jobs with their next run and last result",
+		Long: `List the jobs of the namespace, with the next scheduled time and the last result of each. Use
+--namespace '*' for all namespaces. A narrow terminal shows fewer columns; a pipe gets them all.`,
+		Example: `  rota jobs
+  rota jobs --namespace '*' --state failing
+  rota jobs --label team=data --sort next`,
+		Args:    cobra.NoArgs,
+		PreRunE: func(cmd *cobra.Command, _ []string) error { return cliflag.CheckLimit(cmd, limit) },
+	}
+	selection := cliflag.Selection(a, cmd)
+	cmd.RunE = a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+		if err := cliflag.CheckFilters(cmd, client, "limit"); err != nil {
+			return err
+		}
+		filter.Selection = selection(nil)
+		empty := `There are no jobs in this namespace. Add jobs with "rota apply FILE".`
+		if cliflag.AnyBesides(cmd, "limit", "sort") {
+			empty = "No jobs match."
+		}
+		return app.Listing[api.Job]{Limit: limit, Table: jobsTable, Empty: empty, Fetch: func(page api.Page) (api.List[api.Job], error) {
+			list, err := client.FindJobs(cmd.Context(), filter, page, api.Read{})
+			return list.List, err
+		}}.Show(a, cmd)
+	})
+	cmd.Flags().StringSliceVar(&filter.States, "state", nil, "only jobs in these states: "+strings.Join(api.JobStates(), ", "))
+	cmd.Flags().StringVar(&filter.Sort, "sort", "", "sort order: "+strings.Join(api.JobOrders(), ", "))
+	cliflag.Limit(cmd, &limit, 0)
+	return cmd
+}
+
+func jobsTable(jobs []api.Job, now time.Time) *render.Table {
+	t := &render.Table{Columns: []render.Column{
+		{Title: "JOB"}, {Title: "VERSION", Right: true, Optional: 2}, {Title: "SCHEDULE", Flexible: true},
+		{Title: "NEXT", Fixed: true}, {Title: "NOW"}, {Title: "LAST END"}, {Title: "WHEN", Optional: 3}, {Title: "DESCRIPTION", Flexible: true, Optional: 1},
+	}}
+	for i := range jobs {
+		job := &jobs[i]
+		end := endCell(job)
+		if job.Silence != nil {
+			end.Text = strings.TrimPrefix(end.Text+", silenced", ", ")
+			if end.Short != "" {
+				end.Short += ", silenced"
+			}
+		}
+		t.Add(render.Text(job.Key().String()), render.Text(fmt.Sprint(job.Version)),
+			render.Text(startsBy(job)), nextCell(job, now), activeCell(job, now), end,
+			render.Text(endTime(job, now)), render.Text(job.Description))
+	}
+	return t
+}
+
+// startsBy says what starts a job: its schedules, the jobs that it follows, and its triggers.
+func startsBy(job *api.Job) string {
+	all := slices.Clone(job.Schedules)
+	if len(job.After) > 0 {
+		all = append(all, "after "+model.DescribeAfter(job.After, job.AfterWhen, ""))
+	}
+	return strings.Join(append(all, job.Triggers...), "; ")
+}
+
+// activeCell says what is going on: runs that have started, or one whose time has come and
+// that waits.
+func activeCell(job *api.Job, now time.Time) render.Cell {
+	last := job.LastRun
+	switch {
+	case job.Running > 1:
+		return render.Cell{Text: fmt.Sprintf("%d running", job.Running), Style: render.Busy}
+	case job.Running == 1:
+		return render.State(model.RunRunning)
+	case last == nil || last.State.Ended() || last.ScheduledAt.Time().After(now):
+		return render.Text("")
+	}
+	return render.State(last.State)
+}
+
+// endCell says how the last run that has ended did, and of failures how many there have
+// been since the last success.
+func endCell(job *api.Job) render.Cell {
+	if job.Stats != nil && job.Stats.Stall != nil && job.Stats.FailedInRow == 0 {
+		return render.Cell{Text: model.CauseStalled, Style: render.StateStyle(model.RunFailed)}
+	}
+	run := lastEnded(job)
+	if run == nil {
+		return render.Text("")
+	}
+	cell := render.State(run.State)
+	if n := failedInRow(job); n > 1 && run.State == model.RunFailed {
+		cell.Text, cell.Short = fmt.Sprintf("%s (%d in a row)", cell.Text, n), cell.Text
+	}
+	return cell
+}
+
+func endTime(job *api.Job, now time.Time) string {
+	run := lastEnded(job)
+	if run == nil {
+		return ""
+	}
+	return render.Time(run.EndedAt, now.Location())
+}
+
+// lastEnded returns the run that ended last; nil if none is kept. An agent of the first
+// release names only the newest run.
+func lastEnded(job *api.Job) *model.Run {
+	if job.LastEnded == nil && job.LastRun != nil && job.LastRun.State.Ended() {
+		return job.LastRun
+	}
+	return job.LastEnded
+}
+
+func failedInRow(job *api.Job) int {
+	if job.Stats == nil {
+		return 0
+	}
+	return job.Stats.FailedInRow
+}
+
+// nextCell says when a job is due, or why it is not.
+func nextCell(job *api.Job, now time.Time) render.Cell {
+	switch {
+	case job.Deleting:
+		return render.Cell{Text: "deleting", Style: render.Bad}
+	case job.Paused:
+		return render.Cell{Text: "paused", Style: render.Warn}
+	case job.Shadow:
+		return render.Cell{Text: strings.TrimSuffix("shadow, "+render.Time(job.Next, now.Location()), ", "), Short: "shadow", Style: render.Warn}
+	default:
+		return app.TimeCell(job.Next, now)
+	}
+}

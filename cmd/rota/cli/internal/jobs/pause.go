@@ -1,0 +1,93 @@
+package jobs
+
+import (
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func pauseCommand(a *app.App) *cobra.Command {
+	var wait time.Duration
+	var binding bool
+	var scope func() model.PauseScope
+	cmd := &cobra.Command{
+		Use:   "pause JOB|--all|--namespace NAME|--label KEY=VALUE",
+		Short: "Pause a job, or the jobs of a namespace or label",
+		Long: `Pause a job, so that it starts no runs automatically. Runs that have started continue, and "rota
+run" and "rota retry" still work. Other runs that are already waiting, such as accepted calls,
+start after the job is resumed.
+
+The command returns once it is certain that nothing more will start. That requires a response
+from each node that has been given a run of the job.
+
+The scheduled times of a paused job are recorded as skipped. This includes the next 6 seconds,
+which were committed in advance, even if you resume the job immediately.
+
+--all pauses the jobs of every namespace, and --namespace pauses the jobs of one namespace.
+--label restricts either selection; on its own, it applies to the current namespace. Matching
+jobs that are applied during such a bulk pause are paused too.
+
+An admin can make a bulk pause --binding. Nobody can then resume, run or retry its jobs until an
+admin ends the pause with "rota resume" and the same --all, --namespace or --label.`,
+		Example: `  rota pause backup
+  rota pause --label team=data
+  rota pause --all --binding`,
+		PreRunE: func(cmd *cobra.Command, args []string) error {
+			if binding && len(args) > 0 {
+				return app.Usagef(cmd, "--binding is for a bulk pause: use it with --all, --namespace or --label instead of a job")
+			}
+			return nil
+		},
+		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			if len(args) == 0 {
+				return pauseMany(a, cmd, client, scope(), wait, binding)
+			}
+			job, err := client.PauseJob(cmd.Context(), a.JobKey(args[0]), wait)
+			if err != nil {
+				return err
+			}
+			return a.Say(cmd, job, "Paused %s: it will start no more runs automatically.", job.Key())
+		}),
+	}
+	waitFlag(cmd, &wait)
+	cmd.Flags().BoolVar(&binding, "binding", false, "keep the jobs of a bulk pause from being resumed, run or retried until an admin ends it")
+	scope = scopeFlags(a, cmd)
+	return cmd
+}
+
+func waitFlag(cmd *cobra.Command, wait *time.Duration) {
+	cmd.Flags().Var((*input.DurationFlag)(wait), "wait", "how long to wait for confirmation that nothing more will start (default 30s)")
+}
+
+func resumeCommand(a *app.App) *cobra.Command {
+	var scope func() model.PauseScope
+	cmd := &cobra.Command{
+		Use:   "resume JOB|--all|--namespace NAME|--label KEY=VALUE",
+		Short: "Resume a paused job, or end a bulk pause",
+		Long: `Resume a paused job, and print its next scheduled time.
+
+To end a bulk pause, use the same flags as for "rota pause". This resumes only the jobs that the
+bulk pause paused. Jobs that were already paused, or that have since been paused by name, stay
+paused.`,
+		Example: `  rota resume backup
+  rota resume --label team=data`,
+		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			if len(args) == 0 {
+				return resumeMany(a, cmd, client, scope())
+			}
+			job, err := client.ResumeJob(cmd.Context(), a.JobKey(args[0]))
+			if err != nil {
+				return err
+			}
+			return a.Say(cmd, job, "Resumed %s.%s", job.Key(), describe.NextTime(&job, a.Zone()))
+		}),
+	}
+	scope = scopeFlags(a, cmd)
+	return cmd
+}

@@ -1,0 +1,89 @@
+package jobs
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// scopeFlags adds the flags by which pause and resume name many jobs, and has the command want those or a job.
+func scopeFlags(a *app.App, cmd *cobra.Command) func() model.PauseScope {
+	all := cmd.Flags().Bool("all", false, "select all jobs, in every namespace unless --namespace is set")
+	labels := cmd.Flags().StringArrayP("label", "l", nil, "select the jobs with this label: `KEY=VALUE`, or KEY; may be repeated")
+	named := func() bool { return cmd.Root().PersistentFlags().Changed("namespace") }
+	cmd.Args = func(cmd *cobra.Command, args []string) error {
+		many := *all || len(*labels) > 0
+		if len(args) == 1 && !many || len(args) == 0 && (many || named()) {
+			return nil
+		}
+		return errors.New("specify one JOB, or select jobs with --all, --namespace or --label")
+	}
+	return func() model.PauseScope {
+		if *all && !named() || a.Namespace == api.AllNamespaces {
+			return model.PauseScope{Labels: *labels}
+		}
+		return model.PauseScope{Namespace: a.Namespace, Labels: *labels}
+	}
+}
+
+func pauseMany(a *app.App, cmd *cobra.Command, client *api.Client, scope model.PauseScope, wait time.Duration, binding bool) error {
+	pause := client.PauseMany
+	if binding {
+		pause = client.PauseBinding
+	}
+	change, err := pause(cmd.Context(), scope, wait)
+	if err != nil {
+		return err
+	}
+	lines := []string{fmt.Sprintf("Paused %s (%s): they will start no more runs automatically.", jobfile.Count(change.Changed, "job"), scope)}
+	if change.Changed == 0 && change.Unchanged > 0 {
+		lines[0] = fmt.Sprintf("The pause %s is already active, and has paused %s.", scope, jobfile.Count(change.Unchanged, "job"))
+	} else if change.Changed+change.Held == 0 {
+		lines[0] = fmt.Sprintf("No jobs were paused (%s): check the flags. The pause is active, and also affects jobs that are applied later.", scope)
+	}
+	advice := "To resume: rota resume "
+	labels := slices.Compact(slices.Sorted(slices.Values(scope.Labels)))
+	if slices.ContainsFunc(change.Pauses, func(p model.Pause) bool {
+		return p.Binding && p.Namespace == scope.Namespace && slices.Equal(p.Labels, labels)
+	}) {
+		lines = append(lines, "The pause is binding: its jobs cannot be resumed, run or retried until an admin ends it.")
+		advice = "An admin can end the pause: rota resume "
+	}
+	if change.Skipped > 0 {
+		lines = append(lines, fmt.Sprintf(`Skipped, because they had not started: %s, due since %s; see "rota heal --reason paused".`,
+			jobfile.Count(change.Skipped, "run"), a.FormatTime(change.SkippedFrom)))
+	}
+	if change.Held > 0 {
+		lines = append(lines, fmt.Sprintf("Already paused, and not changed: %s.", jobfile.Count(change.Held, "job")))
+	}
+	if change.Waiting > 0 {
+		lines = append(lines, fmt.Sprintf("Waiting for the resume: %s.", jobfile.Count(change.Waiting, "run")))
+	}
+	if change.Active > 0 {
+		lines = append(lines, fmt.Sprintf(`Continuing, because they have started or were started by hand: %s, see "rota top".`, jobfile.Count(change.Active, "run")))
+	}
+	return a.SayLines(cmd, change, append(lines, advice+scope.String()))
+}
+
+func resumeMany(a *app.App, cmd *cobra.Command, client *api.Client, scope model.PauseScope) error {
+	change, err := client.ResumeMany(cmd.Context(), scope)
+	if err != nil {
+		return err
+	}
+	lines := []string{fmt.Sprintf("Resumed %s.", jobfile.Count(change.Changed, "job"))}
+	if change.Held > 0 {
+		lines = append(lines, fmt.Sprintf(`Still paused, by name or by another pause: %s, see "rota jobs --namespace '*' --state paused".`, jobfile.Count(change.Held, "job")))
+	}
+	for _, p := range change.Pauses {
+		lines = append(lines, fmt.Sprintf("The pause %s is still active; it was created%s at %s.", p.PauseScope, model.By(p.By), a.FormatTime(p.At)))
+	}
+	return a.SayLines(cmd, change, lines)
+}

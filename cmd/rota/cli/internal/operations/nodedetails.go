@@ -1,0 +1,153 @@
+package operations
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func showNode(a *app.App, cmd *cobra.Command, client *api.Client, name string) error {
+	d, err := client.NodeDetails(cmd.Context(), name)
+	if err != nil {
+		return err
+	}
+	return a.Show(cmd, d, func(w io.Writer, screen render.Screen) error {
+		now := d.Time.Time().In(a.Zone())
+		lines := factLines(append(nodeFacts(&d.Node, now), faultFacts(&d.Node, now)...))
+		if f := d.Node.Fault; f != nil {
+			lines = append(append(lines, ""), proofTable(f, now).Lines(screen)...)
+		}
+		if len(d.Quarantined) > 0 {
+			lines = append(append(lines, ""), quarantinedTable(d.Quarantined, now).Lines(screen)...)
+		}
+		if len(d.Attempts) > 0 {
+			lines = append(append(lines, ""), describe.RunningShards(&api.Top{Time: d.Time, Running: d.Attempts}).Lines(screen)...)
+		}
+		if more := d.Node.Running - len(d.Attempts); more > 0 && len(d.Attempts) == 0 {
+			lines = append(lines, "", fmt.Sprintf("Running attempts of other namespaces: %d", more))
+		} else if more > 0 {
+			lines = append(lines, fmt.Sprintf("and %d more", more))
+		}
+		_, err := fmt.Fprintln(w, strings.Join(lines, "\n"))
+		return err
+	})
+}
+
+// nodeFact is a line of a node's details. One without a text is left out.
+type nodeFact struct{ name, text string }
+
+func factLines(facts []nodeFact) (lines []string) {
+	for _, f := range facts {
+		if f.text != "" {
+			lines = append(lines, fmt.Sprintf("%-13s %s", f.name, render.Clean(f.text)))
+		}
+	}
+	return lines
+}
+
+func nodeFacts(n *api.Node, now time.Time) []nodeFact {
+	status := nodeStatus(n, now)
+	if by := setBy(n, now); by != "" {
+		status += ", set by " + by
+	}
+	identity := []nodeFact{{"Node", n.Name + ", " + describe.NodeRole(n) + ", at " + n.HTTPAddr}}
+	if e := n.Enrollment; e != nil {
+		labels := strings.TrimPrefix((&model.WorkerPlace{Labels: n.Labels}).String(), "labels=")
+		identity = []nodeFact{{"Node", n.Name + ", worker"}, {"Join token", e.Token}, {"Namespaces", strings.Join(e.Namespaces, ", ")}, {"Labels", labels}}
+	}
+	return append(identity, []nodeFact{
+		{"Status", status},
+		{"Silenced", describe.Silence(n.Silence, now)},
+		{"Last contact", lastContact(n, now)},
+		{"Place", strings.Trim(n.Region+"/"+n.Zone, "/")},
+		{"Reserved", reserved(n)},
+		{"CPU", describe.CPU(n.Measured)},
+		{"Memory", describe.Memory(n.Measured)},
+		{"Disk", diskCell(n.Measured).Text},
+		{"Time zones", timeZonesOf(n.Measured)},
+		{"Limits", n.Limits},
+		{"Version", n.Version},
+	}...)
+}
+
+// reserved describes the work that a node holds. A server may still hold work from before it was set to run no jobs.
+func reserved(n *api.Node) string {
+	held := fmt.Sprintf("%d running, %d armed", n.Running, n.Armed)
+	switch {
+	case !n.NoJobs:
+		return fmt.Sprintf("weight %d of %d; %s", n.Load, n.Capacity, held)
+	case n.Running+n.Armed > 0:
+		return "the server accepts no jobs (--no-jobs); " + held
+	}
+	return "the server accepts no jobs (--no-jobs)"
+}
+
+func faultFacts(n *api.Node, now time.Time) []nodeFact {
+	f := n.Fault
+	if f == nil {
+		return nil
+	}
+	probe := "not reported yet"
+	if p := n.Probed(n.Measured); p != nil && p.Error == "" {
+		probe = "passed " + render.TimeWithAge(p.At, now)
+	} else if p != nil {
+		probe = "failed " + render.TimeWithAge(p.At, now) + ": " + p.Error
+	}
+	back := "automatically once a probe passes"
+	if left := f.NotBefore.Time().Sub(now); f.NotBefore != 0 && left >= time.Second {
+		back += ", in " + render.Span(left.Truncate(time.Second)) + " at the earliest"
+	}
+	if n.SetStatus.Drains() {
+		back = "with rota node ready " + n.Name
+	} else {
+		back += "; or with rota node ready " + n.Name
+	}
+	return []nodeFact{{"Starts fail", "first " + render.TimeWithAge(f.Since, now) + ": " + f.Reason}, {"Probe", probe}, {"Back in use", back}}
+}
+
+func proofTable(f *model.NodeFault, now time.Time) *render.Table {
+	t := &render.Table{Columns: []render.Column{{Title: "START"}, {Title: "NODE"}, {Title: "WHEN"}, {Title: "JOB"}, {Title: "ATTEMPT"}, {Title: "ERROR", Flexible: true}}}
+	add := func(outcome render.Cell, starts []model.StartRecord) {
+		for i := range starts {
+			s := &starts[i]
+			t.Add(outcome, render.Text(s.Node), app.TimeCell(s.At, now), render.Text(s.JobKey().String()), render.Text(s.String()), render.Text(s.Error))
+		}
+	}
+	add(render.Cell{Text: "failed", Style: render.Bad}, f.Failed)
+	add(render.Cell{Text: "worked", Style: render.Good}, f.Worked)
+	return t
+}
+
+func quarantinedTable(tasks []api.QuarantinedTask, now time.Time) *render.Table {
+	t := &render.Table{Columns: []render.Column{{Title: "QUARANTINED"}, {Title: "TASK"}, {Title: "LEFT", Right: true}, {Title: "REASON", Flexible: true}}}
+	for _, q := range tasks {
+		left := render.Span(max(q.Until.Time().Sub(now), 0).Truncate(time.Second))
+		t.Add(render.Text(model.JobKey{Namespace: q.Namespace, Name: q.Job}.String()), render.Text(q.Task), render.Text(left), render.Text(q.Reason))
+	}
+	return t
+}
+
+// warnOfFaults names, apart from the table, the nodes on which starts fail, and why.
+func warnOfFaults(w io.Writer, nodes []api.Node) {
+	for i := range nodes {
+		if n := &nodes[i]; n.StartsFail() {
+			fmt.Fprintln(w, render.Clean(fmt.Sprintf("Starts fail on node %s: %s. See rota nodes %s", n.Name, n.Fault.Reason, n.Name)))
+		}
+	}
+}
+
+func timeZonesOf(l *api.NodeLoad) string {
+	if l == nil {
+		return ""
+	}
+	return l.TimeZones
+}

@@ -1,0 +1,51 @@
+package resources
+
+import (
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func defaultsCommand(a *app.App) *cobra.Command {
+	return &cobra.Command{
+		Use:   "defaults",
+		Short: "List the default job settings of each namespace",
+		Long: `List the default settings of each namespace. A job receives a default when it is applied without
+its own value for that setting. To set defaults, put namespace "NAME" { defaults { … } } in a
+job file. To remove them, apply namespace "NAME" {}.`,
+		Example: `  rota defaults`,
+		Args:    cobra.NoArgs,
+		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+			return app.Listing[model.NamespaceDefaults]{
+				Table: defaultsTable, Empty: "No namespace has defaults.",
+				Fetch: func(page api.Page) (api.List[model.NamespaceDefaults], error) {
+					return client.Defaults(cmd.Context(), page, api.Read{})
+				},
+			}.Show(a, cmd)
+		}),
+	}
+}
+
+func defaultsTable(all []model.NamespaceDefaults, _ time.Time) *render.Table {
+	t := &render.Table{Columns: []render.Column{
+		{Title: "NAMESPACE"}, {Title: "TIMEZONE"}, {Title: "USER"}, {Title: "OVERLAP"}, {Title: "RETRY"}, {Title: "NOTIFY", Flexible: true},
+	}}
+	for i := range all {
+		d, retry, notify := &all[i], "", []string(nil)
+		if d.Retry.Attempts > 0 {
+			retry = jobfile.Count(d.Retry.Attempts, "attempt")
+		}
+		for _, n := range d.Notify {
+			notify = append(notify, n.Kind+" on "+strings.Join(n.On, ", "))
+		}
+		t.Add(render.Text(d.Namespace), render.Text(d.Timezone), render.Text(d.User), render.Text(d.Overlap), render.Text(retry), render.Text(strings.Join(notify, "; ")))
+	}
+	return t
+}

@@ -1,0 +1,242 @@
+package runs
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const queueHelp = `
+
+The times are queued in the cluster, oldest first. Each run uses the job's current version and
+receives its scheduled time in ROTA_SCHEDULED_AT. Unless the job allows overlap, such a run
+waits for the job's active runs, and counts as an active run for the times that come due in the
+meantime. Pausing the job also pauses its queue.`
+
+func healCommand(a *app.App) *cobra.Command {
+	var options api.BackfillOptions
+	var reasons []string
+	cmd := &cobra.Command{
+		Use:   "heal [JOB] --from TIME",
+		Short: "Run each skipped scheduled time exactly once",
+		Long: `Run the jobs of the namespace once for each scheduled time that was skipped. Use --namespace '*'
+for all namespaces. Without --reason, this includes pauses, blackouts and every other reason
+except "calendar", "shadow" and "restored". A time with the reason "shadow" or "restored" may
+already have run. The ledger links each time to its run, so repeating the command starts
+nothing twice.` + queueHelp,
+		Example: `  rota heal --since 6h --dry-run
+  rota heal backup --from 2026-03-01 --reason missed`,
+		Args: cobra.MaximumNArgs(1),
+	}
+	selection := cliflag.Selection(a, cmd)
+	cmd.RunE = a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+		switch {
+		case options.From == "":
+			return app.Usagef(cmd, "specify the start of the period with --from or --since")
+		case slices.Contains(args, ""):
+			return app.Usagef(cmd, "JOB must not be empty")
+		case cmd.Flags().Changed("reason") && strings.Join(reasons, "") == "":
+			return app.Usagef(cmd, "--reason must not be empty")
+		}
+		_, stop := app.StartProgress(cmd, "Queueing the skipped times")
+		done, err := client.Heal(cmd.Context(), selection(args), reasons, options)
+		stop()
+		if err != nil {
+			return err
+		}
+		err = finishBackfill(a, cmd, client, &done, "they were already requested, or the NOTE column gives the reason")
+		if err == nil && done.Queued+done.LeftOut == 0 && len(reasons) == 0 && !a.JSON() {
+			fmt.Fprintln(cmd.ErrOrStderr(), `Times that were skipped as "calendar", "shadow" or "restored" are included only with --reason. "rota fires" shows the reasons.`)
+		}
+		return err
+	})
+	backfillFlags(a, cmd, &options)
+	cmd.Flags().StringSliceVar(&reasons, "reason", nil, "only times that were skipped for these reasons: "+strings.Join(model.SkipReasons(), ", "))
+	return cmd
+}
+
+func backfillFlags(a *app.App, cmd *cobra.Command, options *api.BackfillOptions) {
+	cliflag.Period(a, cmd, &options.Period, input.Past)
+	cmd.Flags().IntVar(&options.Parallel, "parallel", 1, "number of times of one job to run at once; more than 1 requires overlap = \"allow\"")
+	cmd.Flags().BoolVar(&options.DryRun, "dry-run", false, "show the times that would run, and change nothing")
+	cmd.Flags().Bool("wait", false, "wait until all times have run; exit with 1 if the latest run of any time did not succeed")
+	cmd.PreRunE = func(cmd *cobra.Command, _ []string) error {
+		if options.Parallel < 1 || options.Parallel > model.MaxParallel {
+			return app.Usagef(cmd, "--parallel %d: must be between 1 and %d", options.Parallel, model.MaxParallel)
+		}
+		return nil
+	}
+}
+
+func backfillCommand(a *app.App) *cobra.Command {
+	var options api.BackfillOptions
+	var again, failed, cancel bool
+	var params []string
+	cmd := &cobra.Command{
+		Use:   "backfill JOB [--from TIME]",
+		Short: "Run a job for past scheduled times",
+		Long: `Run a job once for each past scheduled time that has no run: times that were skipped, and times
+before the job or its schedule existed. Times that not_before, not_after, a blackout or only_on
+excludes are counted but not run. If such times were recorded as skipped, "rota heal" runs them.
+
+--failed runs only the times whose latest run failed, even if that run is no longer kept. It
+does not require --from.
+
+--param sets a parameter for each run of this request. Other parameters keep their defaults.
+
+Without flags, the command lists the times that heal and backfill have requested, with their
+states.` + queueHelp,
+		Example: `  rota backfill report --from 2026-09-01 --to 2026-10-01
+  rota backfill report --failed`,
+		Args: cobra.ExactArgs(1),
+		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			key := a.JobKey(args[0])
+			switch {
+			case !cliflag.AnyBesides(cmd):
+				return app.Listing[api.BackfillState]{Table: backfillsTable, Empty: "No past times have been requested. Use --from to request some.",
+					Fetch: func(page api.Page) (api.List[api.BackfillState], error) {
+						return client.BackfillStates(cmd.Context(), key, page)
+					},
+				}.Show(a, cmd)
+			case cancel && !cliflag.AnyBesides(cmd, "cancel"):
+				return cancelBackfills(a, cmd, client, key)
+			case cancel || options.From == "" && !failed:
+				return app.Usagef(cmd, "specify --from or --failed, or use --cancel without other flags")
+			case failed && again:
+				return app.Usagef(cmd, "--again repeats every time, and --failed only the failed times: use only one of them")
+			}
+			return backfill(a, cmd, client, key, api.BackfillRequest{BackfillOptions: options, Again: again, Failed: failed}, params)
+		}),
+	}
+	backfillFlags(a, cmd, &options)
+	cmd.Flags().BoolVar(&again, "again", false, "also run times that already have a run")
+	cmd.Flags().BoolVar(&failed, "failed", false, "run only the times whose latest run failed")
+	cmd.Flags().StringArrayVar(&params, "param", nil, "set a parameter of the job, as NAME=VALUE; may be repeated")
+	cmd.Flags().BoolVar(&cancel, "cancel", false, "remove the job's queued times, including the times that heal queued")
+	return cmd
+}
+
+// backfill queues past times of a job. pairs are the values of --param.
+func backfill(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobKey, request api.BackfillRequest, pairs []string) (err error) {
+	if request.Params, err = paramsOf(pairs); err != nil {
+		return app.Usage(cmd, err)
+	}
+	if len(pairs) > 0 {
+		if err := app.NeedsPipelines(cmd.Context(), client, "backfill --param"); err != nil {
+			return err
+		}
+	}
+	_, stop := app.StartProgress(cmd, "Queueing the times")
+	done, err := client.BackfillWith(cmd.Context(), key, request)
+	stop()
+	if err != nil {
+		return withParamAdvice(err)
+	}
+	if request.Failed {
+		return finishBackfill(a, cmd, client, &done, "another request has just queued them")
+	}
+	return finishBackfill(a, cmd, client, &done, "they are running, have run, or may have run; --failed repeats the failed times, and --again repeats all finished and cancelled times")
+}
+
+func cancelBackfills(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobKey) error {
+	done, err := client.CancelBackfills(cmd.Context(), key)
+	if err != nil {
+		return err
+	}
+	return a.Say(cmd, done, `Removed %s from the queue of %s. Runs that were already created continue; use "rota cancel" to stop them.`, jobfile.Count(done.Times, "time"), key)
+}
+
+// finishBackfill prints the result of a backfill or a heal, and waits for its runs if --wait is given.
+func finishBackfill(a *app.App, cmd *cobra.Command, client *api.Client, done *api.Backfilled, leftOut string) error {
+	err := showBackfilled(a, cmd, done, leftOut)
+	if wait, _ := cmd.Flags().GetBool("wait"); err != nil || !wait || done.DryRun {
+		return err
+	}
+	if err := waitForQueue(cmd, client, done); err != nil {
+		return err
+	}
+	if done.Queued > 0 {
+		fmt.Fprintf(cmd.ErrOrStderr(), "Finished: %s succeeded.\n", jobfile.Count(done.Queued, "run"))
+	}
+	return nil
+}
+
+func showBackfilled(a *app.App, cmd *cobra.Command, done *api.Backfilled, leftOut string) error {
+	return a.Show(cmd, done, func(w io.Writer, screen render.Screen) error {
+		verb := "Queued"
+		if done.DryRun {
+			verb = "Would queue"
+		}
+		period := "up to " + a.FormatTime(done.To)
+		if done.From != 0 {
+			period = "from " + a.FormatTime(done.From) + " to " + a.FormatTime(done.To)
+		}
+		fmt.Fprintf(w, "%s %s %s.\n", verb, jobfile.Count(done.Queued, "time"), period)
+		if done.LeftOut > 0 {
+			fmt.Fprintf(w, "Left out %d: %s.\n", done.LeftOut, leftOut)
+		}
+		for _, j := range done.Jobs {
+			writeExcluded(w, j.Excluded)
+		}
+		if len(done.Jobs) == 0 {
+			return nil
+		}
+		t := &render.Table{Columns: []render.Column{
+			{Title: "JOB"}, {Title: "QUEUED", Right: true}, {Title: "LEFT OUT", Right: true}, {Title: "FIRST"}, {Title: "LAST"}, {Title: "NOTE", Whole: true},
+		}}
+		for _, j := range done.Jobs {
+			t.Add(render.Text(j.String()), render.Text(fmt.Sprint(j.Queued)), render.Text(fmt.Sprint(j.LeftOut)),
+				render.Text(a.FormatTime(j.First)), render.Text(a.FormatTime(j.Last)), render.Text(j.Note))
+		}
+		return t.Write(w, screen)
+	})
+}
+
+// writeExcluded reports the times that a backfill left out because the job's schedules exclude them.
+func writeExcluded(w io.Writer, e api.ExcludedTimes) {
+	if e.Bounds > 0 {
+		fmt.Fprintf(w, "Left out %d before not_before or after not_after; change the schedule to include them.\n", e.Bounds)
+	}
+	if e.Blackout > 0 {
+		fmt.Fprintf(w, "Left out %d in a blackout; \"rota heal --reason blackout\" runs the times that were skipped.\n", e.Blackout)
+	}
+	if e.Calendar > 0 {
+		fmt.Fprintf(w, "Left out %d on days that only_on excludes; \"rota heal --reason calendar\" runs the times that were skipped.\n", e.Calendar)
+	}
+}
+
+func backfillsTable(times []api.BackfillState, now time.Time) *render.Table {
+	t := &render.Table{Columns: []render.Column{{Title: "FOR"}, {Title: "STATE"}, {Title: "RUN"}, {Title: "TRIGGER"}, {Title: "REQUESTED"}, {Title: "BY", Flexible: true}}}
+	blocked := slices.IndexFunc(times, func(b api.BackfillState) bool { return b.Blocked != "" })
+	if blocked >= 0 {
+		t.Columns = append(t.Columns, render.Column{Title: "BLOCKED BECAUSE", Whole: true})
+	}
+	for i := range times {
+		b := &times[i]
+		state := cmp.Or(string(b.Result), "active")
+		if b.Queued {
+			state = "queued"
+		}
+		cells := []render.Cell{app.TimeCell(b.Time, now), render.State(state), render.Text(b.RunID), render.Text(b.Trigger), app.TimeCell(b.RequestedAt, now), render.Text(b.By)}
+		if i == blocked { // the reason is the same for all queued times
+			cells = append(cells, render.Text(b.Blocked))
+		} else if blocked >= 0 {
+			cells = append(cells, render.Text(""))
+		}
+		t.Add(cells...)
+	}
+	return t
+}

@@ -1,0 +1,94 @@
+package runs
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// newestOf bounds the runs of a job that are looked through for the newest of some kind:
+// those that are due soon come first.
+const newestOf = 100
+
+// findRun returns the run that a name refers to: a run ID, a prefix of one, or a job. For a job, it chooses the newest
+// run that is due, and prints that choice to notes. With forOutput, it prefers a run that has started.
+func findRun(ctx context.Context, a *app.App, client *api.Client, notes io.Writer, name string, forOutput bool) (api.Run, error) {
+	run, _, notFound := client.Run(ctx, name, api.Read{})
+	if !app.IsNoRun(name, notFound) {
+		return run, notFound
+	}
+	list, err := client.Runs(ctx, api.RunFilter{Namespace: a.Namespace, Job: name}, api.Page{PerPage: newestOf}, api.Read{})
+	if api.ErrorCode(err) == api.CodeForbidden && !api.IsRunID(name) { // the token cannot read this namespace
+		return run, err
+	}
+	if err != nil && api.ErrorCode(err) != api.CodeNotFound {
+		return run, notFound
+	}
+	if found, note := chooseRun(list.Items, a.Now(), forOutput); found != nil {
+		fmt.Fprintln(notes, render.Clean(note))
+		run, _, err = client.Run(ctx, found.ID, api.Read{})
+		return run, err
+	}
+	switch _, err := client.Job(ctx, a.JobKey(name), 0); {
+	case api.ErrorCode(err) == api.CodeNotFound:
+		return run, a.NoSuchRun(name, notFound)
+	case err != nil:
+		return run, notFound
+	}
+	if len(list.Items) > 0 {
+		return run, fmt.Errorf("job %s has no run that is due; \"rota runs %s\" lists its upcoming runs", a.JobKey(name), name)
+	}
+	return run, fmt.Errorf("job %s has no runs in its retained history; \"rota fires %s\" lists the outcomes of its scheduled times", a.JobKey(name), name)
+}
+
+// chooseRun makes the choice of findRun among a job's runs, newest first, and describes it. It returns nil if no run is
+// due.
+func chooseRun(runs []model.Run, now time.Time, forOutput bool) (*model.Run, string) {
+	newest := slices.IndexFunc(runs, func(r model.Run) bool { return hasStarted(&r) || !r.Delayed() && !r.ScheduledAt.Time().After(now) })
+	if newest < 0 {
+		return nil, ""
+	}
+	run := &runs[newest]
+	note := fmt.Sprintf("The newest run of job %s is %s, %s.", run.JobKey(), run.ID, run.State)
+	if started := slices.IndexFunc(runs, func(r model.Run) bool { return hasStarted(&r) }); forOutput && started > newest {
+		run = &runs[started]
+		note += fmt.Sprintf(" It has no output, so the earlier run %s (%s) is shown instead.", run.ID, run.State)
+	}
+	return run, note
+}
+
+// explainNoRun says of an error for a run whose ID a command was to have whether a job has that
+// name.
+func explainNoRun(ctx context.Context, a *app.App, client *api.Client, name string, err error) error {
+	if !app.IsNoRun(name, err) {
+		return err
+	}
+	switch _, jobErr := client.Job(ctx, a.JobKey(name), 0); {
+	case jobErr == nil:
+		return &app.NoRunError{Cause: err, Text: fmt.Sprintf("%q is a job, but this command requires a run ID: \"rota runs %s\" lists the job's runs", name, name)}
+	case api.ErrorCode(jobErr) == api.CodeNotFound:
+		return a.NoSuchRun(name, err)
+	case api.ErrorCode(jobErr) == api.CodeForbidden && !api.IsRunID(name):
+		return jobErr
+	}
+	return err
+}
+
+// explainNoRetry is explainNoRun for a run that was to be retried, which may have been dropped from its job's history.
+func explainNoRetry(ctx context.Context, a *app.App, client *api.Client, name string, err error) error {
+	explained := explainNoRun(ctx, a, client, name, err)
+	if !app.IsNoRun(name, err) || !api.IsRunID(name) {
+		return explained
+	}
+	return fmt.Errorf(`%w. If the run is no longer kept, "rota backfill JOB --failed" runs the failed times of its job again`, explained)
+}
+
+// hasStarted reports whether something of a run may have been written.
+func hasStarted(r *model.Run) bool { return r.StartedAt != 0 }

@@ -1,0 +1,397 @@
+package runs
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/tick"
+)
+
+// Bounds of waiting for a run.
+const (
+	// blockFor is how long one read waits for news.
+	blockFor = 30 * time.Second
+	// restartGrace is how long a command waits for an agent that may only be restarting. After that, a command that
+	// follows a run says what it waits for, and any other command gives up.
+	restartGrace = 2 * time.Second
+)
+
+// readRun reads a run once there is something newer than read.After, or read.Wait has passed. While the agent cannot be
+// reached it tries again, up to app.RetryTimeout.
+func readRun(ctx context.Context, client *api.Client, id string, read api.Read) (api.Run, uint64, error) {
+	deadline := time.Now().Add(app.RetryTimeout)
+	for {
+		run, index, err := client.Run(ctx, id, read)
+		if err == nil && index <= read.After && !run.State.Ended() && !tick.Sleep(ctx, app.PollInterval) {
+			err = ctx.Err()
+		}
+		if read.After > 0 && api.ErrorCode(err) == api.CodeNotFound {
+			return run, index, runIsGone(id)
+		}
+		if err == nil || !api.Temporary(err) || ctx.Err() != nil || time.Now().After(deadline) {
+			return run, index, err
+		}
+		if !tick.Sleep(ctx, app.PollInterval) {
+			return run, index, ctx.Err()
+		}
+	}
+}
+
+func runIsGone(id string) error {
+	return &api.StatusError{Code: api.CodeNotFound, Message: fmt.Sprintf("run %s no longer exists: its job was deleted, or it was removed from the history", id)}
+}
+
+// waitRun returns the run once it has ended.
+func waitRun(ctx context.Context, client *api.Client, id string) (api.Run, error) {
+	var after uint64
+	for {
+		run, index, err := readRun(ctx, client, id, api.Read{After: after, Wait: blockFor, Brief: true})
+		if err != nil {
+			return run, err
+		}
+		if run.State.Ended() {
+			run, _, err = readRun(ctx, client, id, api.Read{Wait: blockFor})
+			return run, err
+		}
+		after = index
+	}
+}
+
+// follower prints the output of a run's attempts, one after the other, as they
+// write it. What runs at the same time follows after: it is all kept.
+type follower struct {
+	client *api.Client
+	out    io.Writer
+	notes  io.Writer
+	query  api.LogQuery // the parts that are the same for all attempts
+	// raw: a terminal gets the output as it is, as everything else does.
+	raw bool
+	// want chooses the attempts; nil means all.
+	want  func(attempt) bool
+	shown map[model.AttemptRef]bool
+	// announced are the attempts of which a note says when the next one starts.
+	announced map[model.AttemptRef]bool
+	// questioned holds the approvals whose messages have been printed.
+	questioned map[model.AttemptRef]bool
+	// explained holds the reported reasons for waiting.
+	explained map[taskTry][]string
+	blocked   blockedSince
+	// task is the only task that is wanted, if the user has named one.
+	task string
+	// quiet suppresses the notes that explain a wait for a node or a run, and an immediate restart.
+	quiet bool
+	now   func() time.Time
+	// names of the nodes, by ID; nil until one is needed.
+	names map[string]string
+	// incomplete: some output broke off, or could not be had.
+	incomplete bool
+	// firstAsked has, by node ID, when output was first requested from a node that has not responded since.
+	firstAsked map[string]time.Time
+	// firstStarting has, by node ID, when a request for output was first refused because a node had not caught up. The
+	// entry is removed when that output arrives. The entry for anyNode is removed when any output arrives.
+	firstStarting map[string]time.Time
+}
+
+// errIncomplete: not all of the output that was asked for could be printed.
+var errIncomplete = errors.New("the output is not complete")
+
+// attempt is one attempt that has output.
+type attempt struct {
+	ref          model.AttemptRef
+	node, nodeID string // the state names the node of an earlier attempt by its ID alone
+	label        string // the name of its shard
+	// unstarted says why it could not be started, and so wrote nothing.
+	unstarted string
+	ended     bool
+	whyEnded  string // empty for a poll, which is expected to be repeated
+	// truncated: its node has kept the end of its output alone.
+	truncated bool
+}
+
+// newAttempt returns the attempt of that number of a shard.
+func newAttempt(shard *api.Shard, node string, a *model.Attempt) attempt {
+	ref := shard.Ref()
+	ref.Attempt = a.Number
+	one := attempt{ref: ref, label: shard.Label, node: node, nodeID: a.Node, ended: a.EndedAt != 0, truncated: a.Truncated && a.OutputError == ""}
+	if a.Outcome != model.AttemptNotYet {
+		one.whyEnded = cmp.Or(a.WhyEnded(), a.Outcome)
+	}
+	if a.Outcome == model.AttemptStartFailed {
+		one.unstarted = a.Failure()
+	}
+	return one
+}
+
+// reset prepares the follower for a run of which it has printed nothing.
+func (f *follower) reset() {
+	f.shown, f.announced, f.explained = map[model.AttemptRef]bool{}, map[model.AttemptRef]bool{}, map[taskTry][]string{}
+	f.questioned = map[model.AttemptRef]bool{}
+}
+
+// follow prints until the run has ended, and returns it.
+func (f *follower) follow(ctx context.Context, id string) (api.Run, error) {
+	f.reset()
+	start := followStart{query: f.query, began: f.now()}
+	read := api.Read{Wait: blockFor}
+	for first := true; ; first = false {
+		run, index, err := readRun(ctx, f.client, id, read)
+		if err != nil {
+			return run, err
+		}
+		shownBefore, attempts := len(f.shown), startedAttempts(&run)
+		for i, a := range attempts {
+			if f.shown[a.ref] || (f.want != nil && !f.want(a)) {
+				continue
+			}
+			f.shown[a.ref] = true
+			if i > 0 {
+				f.noteRestart(attempts[i-1], a)
+			}
+			if err := f.print(ctx, a, needsHeader(&run), start.queryFor(a, first, f.now())); err != nil {
+				return run, err
+			}
+		}
+		f.announceRetries(&run)
+		f.noteWaits(&run)
+		if run.State.Ended() {
+			return run, nil
+		}
+		if read.After = index; len(f.shown) > shownBefore { // the run may have changed while output was printed
+			f.blocked, read.Wait = blockedSince{}, blockedFor
+		} else {
+			read.Wait = f.noteBlocked(&run)
+		}
+	}
+}
+
+// print copies the output of one attempt. Output that cannot be had, its node
+// being lost perhaps, is a note and no error: there is more to show.
+func (f *follower) print(ctx context.Context, a attempt, header bool, q api.LogQuery) error {
+	if a.node == "" {
+		a.node = f.nodeName(ctx, a.nodeID)
+	}
+	if header {
+		if _, err := fmt.Fprintf(f.out, "==> %s <==\n", a.title()); err != nil {
+			return err
+		}
+	}
+	if a.unstarted != "" {
+		_, err := fmt.Fprintf(f.notes, "%s %s\n", a.title(), render.Clean(a.unstarted))
+		return err
+	}
+	q.Task, q.Shard, q.Attempt = a.ref.Task, a.ref.Shard, a.ref.Attempt
+	out := &checkedWriter{w: f.out}
+	err := f.stream(ctx, out, a, q)
+	if out.err != nil {
+		return out.err
+	}
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	if err == nil {
+		if a.truncated && q.Tail == 0 && (q.Lines == 0 || out.lines < q.Lines) {
+			_, err = fmt.Fprintf(f.notes, "The output of %s exceeded output_limit, so only its end was kept.\n", a.title())
+		}
+		return err
+	}
+	if q.Follow && api.ErrorCode(err) == api.CodeNotFound {
+		if _, _, err := f.client.Run(ctx, a.ref.RunID, api.Read{Brief: true}); api.ErrorCode(err) == api.CodeNotFound {
+			return runIsGone(a.ref.RunID)
+		}
+	}
+	f.incomplete = f.incomplete || !q.Follow // a command that follows the run continues with the other attempts
+	_, err = fmt.Fprintf(f.notes, "The output of %s is incomplete: %s\n", a.title(), whyIncomplete(err))
+	return err
+}
+
+const whyMixed = "only the replicated output remains, in which stdout and stderr are mixed."
+
+func isOneStream(stream string) bool { return stream == "stdout" || stream == "stderr" }
+
+// whyIncomplete returns the cause of an error of reading output, as the end of a sentence.
+func whyIncomplete(err error) string {
+	return render.Clean(describe.Sentence(strings.TrimPrefix(err.Error(), api.ErrLogCut.Error()+": ")))
+}
+
+// stream copies the output of an attempt to out. While it follows a running attempt, a streamWatch reports an
+// unreachable node and ends the wait for output that can no longer arrive.
+func (f *follower) stream(ctx context.Context, out io.Writer, a attempt, q api.LogQuery) error {
+	noteUnreachable := sync.OnceFunc(func() {
+		fmt.Fprintf(f.notes, "The node of %s is unreachable, and no other node has its latest output. Waiting up to %s for it.\n", a.title(), render.Span(app.RetryTimeout))
+	})
+	watch := &streamWatch{client: f.client, ref: a.ref, query: q, noteUnreachable: noteUnreachable}
+	if q.Follow && !a.ended {
+		var stop func()
+		ctx, stop = watch.start(ctx)
+		defer stop()
+	}
+	body, err := f.open(ctx, a, q, noteUnreachable)
+	if err == nil {
+		counted := &checkedWriter{w: out}
+		if err = f.copy(counted, watchedReader{body, watch}); counted.bytes > 0 && api.StreamsMixed(body) && isOneStream(q.Stream) {
+			fmt.Fprintf(f.notes, "The output of %s has both streams: %s\n", a.title(), whyMixed)
+		}
+		body.Close()
+		f.incomplete = f.incomplete || err != nil
+	}
+	if err != nil && ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
+	return err
+}
+
+// nodeName returns the name of a node; "" if it cannot be had.
+func (f *follower) nodeName(ctx context.Context, id string) string {
+	if f.names == nil {
+		f.names = map[string]string{}
+	}
+	if _, asked := f.names[id]; !asked && id != "" {
+		f.names[id] = ""
+		if nodes, err := app.FindNodes(ctx, f.client, api.NodeFilter{IDs: []string{id}}, 0); err == nil {
+			for i := range nodes.Items {
+				f.names[nodes.Items[i].ID] = nodes.Items[i].Name
+			}
+		}
+	}
+	return f.names[id]
+}
+
+// copy cleans what goes to a terminal: its author is not the owner of the terminal.
+func (f *follower) copy(out io.Writer, body io.Reader) error {
+	if f.raw || !render.IsTerminal(f.out) {
+		_, err := io.Copy(out, body)
+		return err
+	}
+	cleaner := render.NewCleaner(out, render.ScreenOf(f.out).Color)
+	_, err := io.Copy(cleaner, body)
+	return errors.Join(err, cleaner.Close())
+}
+
+// open requests the output of an attempt. It tries again while an agent may only be restarting: for restartGrace in all
+// for each node, or for app.RetryTimeout if the command follows the run.
+func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery, noteUnreachable func()) (io.ReadCloser, error) {
+	f.beginWait(a.nodeID, q.Follow)
+	noteStarting := sync.OnceFunc(func() {
+		fmt.Fprintf(f.notes, "The output of %s is not available until a node has caught up with a leader. Waiting up to %s for it.\n", a.title(), render.Span(app.RetryTimeout))
+	})
+	for since, began := q.Since, f.now(); ; q.Since = keepSince(since, began, f.now()) {
+		body, err := f.client.Logs(ctx, a.ref.RunID, q)
+		if err == nil {
+			delete(f.firstAsked, a.nodeID)
+			delete(f.firstStarting, a.nodeID)
+			delete(f.firstStarting, anyNode)
+			return body, nil
+		}
+		if q.Since != "" && f.query.Since == "" && f.query.Lines == 0 && api.ErrorCode(err) == api.CodeUpgrading {
+			since = "" // followStart has replaced --tail with it, but an older agent cannot select by time
+			continue
+		}
+		answered, waited := errors.As(err, new(*api.StatusError)), time.Since(f.firstAsked[a.nodeID])
+		starting := q.Follow && f.waitsForStart(a.nodeID, err)
+		if !api.Temporary(err) || (answered && a.ended && !starting) || waited > app.RetryTimeout || (!q.Follow && waited > restartGrace) {
+			return nil, err
+		}
+		if starting && f.now().Sub(f.firstStarting[a.nodeID]) > restartGrace {
+			noteStarting()
+		} else if answered && !starting && waited > restartGrace {
+			noteUnreachable()
+		}
+		if !tick.Sleep(ctx, app.PollInterval) {
+			return nil, ctx.Err()
+		}
+	}
+}
+
+// beginWait records when a node is asked for output. Unless restart is set, an earlier wait for the node continues.
+func (f *follower) beginWait(nodeID string, restart bool) {
+	if f.firstAsked == nil {
+		f.firstAsked, f.firstStarting = map[string]time.Time{}, map[string]time.Time{}
+	}
+	if _, asked := f.firstAsked[nodeID]; !asked || restart {
+		f.firstAsked[nodeID] = time.Now()
+	}
+}
+
+// anyNode stands for the agent that receives the requests, which may itself be the node that has not caught up.
+const anyNode = "*"
+
+// waitsForStart reports whether an error means that a node has not caught up since it started, and is worth waiting for.
+// All attempts on the node share one app.RetryTimeout, because it may hold the output of many.
+func (f *follower) waitsForStart(nodeID string, err error) bool {
+	if api.ErrorCode(err) != api.CodeNoLeader {
+		return false
+	}
+	now, waits := f.now(), true
+	for _, id := range []string{nodeID, anyNode} {
+		f.firstStarting[id] = cmp.Or(f.firstStarting[id], now)
+		waits = waits && now.Sub(f.firstStarting[id]) <= app.RetryTimeout
+	}
+	return waits
+}
+
+func (a attempt) title() string {
+	text := fmt.Sprintf("%s, shard %s, attempt %d", a.ref.Task, shardTitle(a.ref.Shard, a.label), a.ref.Attempt)
+	if a.node != "" {
+		text += ", on " + a.node
+	}
+	return text
+}
+
+// checkedWriter remembers that writing failed, to distinguish that from a failed read. It also counts what is written.
+type checkedWriter struct {
+	lines, bytes int64
+	w            io.Writer
+	err          error
+}
+
+func (c *checkedWriter) Write(p []byte) (int, error) {
+	c.bytes += int64(len(p))
+	c.lines += int64(bytes.Count(p, []byte("\n")))
+	n, err := c.w.Write(p)
+	if err != nil {
+		c.err = err
+	}
+	return n, err
+}
+
+// startedAttempts returns every attempt of the run that has begun, in the order
+// of the tasks, shards and numbers.
+func startedAttempts(run *api.Run) []attempt {
+	var all []attempt
+	for i := range run.Tasks {
+		for j := range run.Tasks[i].Items {
+			shard := &run.Tasks[i].Items[j]
+			for k := range shard.Past {
+				if past := &shard.Past[k]; hasOutput(&run.Tasks[i], past) {
+					all = append(all, newAttempt(shard, "", past))
+				}
+			}
+			if hasOutput(&run.Tasks[i], &shard.Current) && !shard.Opener {
+				all = append(all, newAttempt(shard, shard.NodeName, &shard.Current))
+			}
+		}
+	}
+	return all
+}
+
+// hasOutput reports whether an attempt has started on a node, or has an error that stands in for its output.
+func hasOutput(task *api.Task, a *model.Attempt) bool {
+	return a.StartedAt != 0 && (task.WaitDriver == "" || a.Node != "" || a.Outcome == model.AttemptStartFailed)
+}
+
+// needsHeader reports whether the output of a run has more than one part.
+func needsHeader(run *api.Run) bool {
+	return len(run.Tasks) > 1 || (len(run.Tasks) == 1 && max(len(run.Tasks[0].Items), run.Tasks[0].Shards) > 1)
+}

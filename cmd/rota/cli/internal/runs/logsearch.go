@@ -1,0 +1,232 @@
+package runs
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const (
+	// defaultSearchRuns is how many runs of a job are searched without --since, and maxSearchRuns the most that --runs
+	// accepts.
+	defaultSearchRuns = 20
+	maxSearchRuns     = 10_000
+	// parallelSearches is how many attempts are searched at a time, and searchAhead how many lines each may find before
+	// its turn to print.
+	parallelSearches = 4
+	searchAhead      = 1024
+)
+
+// logSearch is one rota logs --grep.
+type logSearch struct {
+	*logOptions
+	client *api.Client
+	out    *bufio.Writer
+	notes  io.Writer
+	// clean removes control characters for a terminal, and asJSON prints an object for each line.
+	clean, asJSON bool
+
+	// matched counts lines, and truncated the attempts that printed more than their output_limit.
+	matched, truncated int
+	// called is the ID of a run that one of the searched runs has called, or empty.
+	called     string
+	incomplete bool
+}
+
+// attemptSearch is the search of one attempt's output.
+type attemptSearch struct {
+	attempt
+	// prefix names the attempt before each line.
+	prefix string
+	lines  chan api.LogLine
+	// err may be read once lines is closed.
+	err error
+}
+
+// logMatch is a matching line as -o json prints it.
+type logMatch struct {
+	model.AttemptRef
+	api.LogLine
+}
+
+// searchLogs prints the matching lines of a run, or of a job's recent runs.
+func searchLogs(a *app.App, cmd *cobra.Command, client *api.Client, o *logOptions, name string) error {
+	ctx, cancel := context.WithCancel(cmd.Context())
+	defer cancel()
+	if cmd.Flags().Changed("since") && !cmd.Flags().Changed("runs") {
+		o.runs = maxSearchRuns
+	}
+	runs, ofJob, err := runsToSearch(ctx, a, client, cmd.ErrOrStderr(), o, name)
+	if err != nil {
+		return err
+	}
+	s := &logSearch{logOptions: o, client: client, out: bufio.NewWriter(cmd.OutOrStdout()), notes: cmd.ErrOrStderr(), asJSON: a.JSON()}
+	s.clean = !o.raw && render.IsTerminal(cmd.OutOrStdout())
+	searches := make(chan *attemptSearch, parallelSearches-2) // one more is being printed, and one waits to be queued
+	var listErr error
+	go func() {
+		defer close(searches)
+		listErr = s.start(ctx, runs, ofJob, searches)
+	}()
+	for search := range searches {
+		if err := s.print(ctx, search); err != nil {
+			return err
+		}
+	}
+	if s.truncated > 0 {
+		fmt.Fprintf(s.notes, "The beginning of some output was dropped because of output_limit, and was not searched (attempts: %d).\n", s.truncated)
+	}
+	if s.called != "" {
+		fmt.Fprintf(s.notes, "Called runs, such as %s, were not searched; name such a run or its job to search it.\n", s.called)
+	}
+	switch {
+	case listErr != nil:
+		return listErr
+	case s.incomplete:
+		return errIncomplete
+	case s.matched == 0 && ofJob:
+		return fmt.Errorf("no line matches in the newest runs of job %s (runs searched: %d)", name, len(runs))
+	case s.matched == 0:
+		return errors.New("no line matches")
+	}
+	return nil
+}
+
+// runsToSearch returns the IDs of the named run, or of the newest runs of the named job, the oldest first. It prints a
+// note if it leaves out older runs.
+func runsToSearch(ctx context.Context, a *app.App, client *api.Client, notes io.Writer, o *logOptions, name string) (ids []string, ofJob bool, err error) {
+	run, err := findRun(ctx, a, client, io.Discard, name, true)
+	if err != nil {
+		return nil, false, err
+	}
+	if err := checkTask(&run, o.task); err != nil {
+		return nil, false, err
+	}
+	if api.IsRunID(name) && strings.HasPrefix(run.ID, strings.ToUpper(name)) {
+		return []string{run.ID}, false, checkHasOutput(&run, o.task)
+	}
+	since := o.sinceTime(a.Now())
+	for page := (api.Page{PerPage: app.PageSize}); ; {
+		list, err := client.Runs(ctx, api.RunFilter{Namespace: run.Namespace, Job: run.Job}, page, api.Read{})
+		if err != nil {
+			return nil, true, err
+		}
+		for i := range list.Items {
+			if r := &list.Items[i]; hasStarted(r) && (r.EndedAt == 0 || r.EndedAt >= since) {
+				ids = append(ids, r.ID)
+			}
+		}
+		page.Token = list.NextPageToken
+		if len(ids) > o.runs {
+			fmt.Fprintf(notes, "Older runs of job %s are not searched, because the limit is %d; --runs accepts up to %d.\n", run.Job, o.runs, maxSearchRuns)
+			ids, page.Token = ids[:o.runs], ""
+		}
+		if page.Token == "" {
+			slices.Reverse(ids)
+			return ids, true, nil
+		}
+	}
+}
+
+// start begins the search of each attempt, and queues it for printing.
+func (s *logSearch) start(ctx context.Context, runs []string, ofJob bool, queue chan<- *attemptSearch) error {
+	for _, id := range runs {
+		run, _, err := s.client.Run(ctx, id, api.Read{})
+		if ofJob && api.ErrorCode(err) == api.CodeNotFound {
+			continue // it has just left the history
+		}
+		if err != nil {
+			return err
+		}
+		if i := slices.IndexFunc(run.Tasks, func(t api.Task) bool { return t.Child != "" }); i >= 0 && s.task == "" {
+			s.called = run.Tasks[i].Child
+		}
+		attempts := slices.DeleteFunc(startedAttempts(&run), func(a attempt) bool { return !s.wants(a) || a.unstarted != "" })
+		for _, a := range attempts {
+			search := &attemptSearch{attempt: a, lines: make(chan api.LogLine, searchAhead)}
+			if ofJob {
+				search.prefix = fmt.Sprintf("%s %s/%d #%d: ", run.ID, a.ref.Task, a.ref.Shard, a.ref.Attempt)
+			} else if len(attempts) > 1 {
+				search.prefix = fmt.Sprintf("%s/%d #%d: ", a.ref.Task, a.ref.Shard, a.ref.Attempt)
+			}
+			go s.run(ctx, search)
+			select {
+			case queue <- search:
+			case <-ctx.Done():
+				return ctx.Err()
+			}
+		}
+	}
+	return nil
+}
+
+func (s *logSearch) run(ctx context.Context, search *attemptSearch) {
+	defer close(search.lines)
+	q := api.LogSearch{LogQuery: s.query(), Pattern: s.grep, IgnoreCase: s.ignoreCase}
+	q.Task, q.Shard, q.Attempt = search.ref.Task, search.ref.Shard, search.ref.Attempt
+	search.err = s.client.SearchLogs(ctx, search.ref.RunID, q, func(line api.LogLine) error {
+		select {
+		case search.lines <- line:
+			return nil
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	})
+}
+
+// print writes the matches of one attempt. It returns only errors that would recur for the other attempts.
+func (s *logSearch) print(ctx context.Context, search *attemptSearch) error {
+	if search.truncated {
+		s.truncated++
+	}
+	noted := false
+	for line := range search.lines {
+		if s.matched++; !noted && isOneStream(s.stream) && !isOneStream(line.Stream) {
+			noted = true
+			fmt.Fprintf(s.notes, "The matches in run %s, %s are from both streams: %s\n", search.ref.RunID, search.title(), whyMixed)
+		}
+		if err := s.printLine(search, line); err != nil {
+			return err
+		}
+	}
+	if err := errors.Join(s.out.Flush(), ctx.Err()); err != nil || search.err == nil {
+		return err
+	}
+	if code := api.ErrorCode(search.err); code == api.CodeBadRequest || code == api.CodeForbidden || code == api.CodeUnauthorized {
+		return search.err
+	}
+	s.incomplete = true
+	_, err := fmt.Fprintf(s.notes, "The output of run %s, %s was not searched completely: %s\n", search.ref.RunID, search.title(), whyIncomplete(search.err))
+	return err
+}
+
+func (s *logSearch) printLine(search *attemptSearch, line api.LogLine) error {
+	if s.asJSON {
+		return json.NewEncoder(s.out).Encode(logMatch{search.ref, line})
+	}
+	text := strings.TrimSuffix(line.Text, "\n")
+	if line.Excerpt {
+		text += " [excerpt of a longer line]"
+	}
+	text = search.prefix + text + "\n"
+	if !s.clean {
+		_, err := s.out.WriteString(text)
+		return err
+	}
+	// Colors are removed too, because the line that would end a color may not be among the matches.
+	cleaner := render.NewCleaner(s.out, false)
+	_, err := io.WriteString(cleaner, text)
+	return errors.Join(err, cleaner.Close())
+}

@@ -1,0 +1,245 @@
+package runs
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const retryHelp = `Retry a run that failed or was cancelled. RUN is its ID, or at least the first six
+characters of the ID. The shards that did not succeed run again, followed by every task
+that depends on them. Work that succeeded is not repeated. The run keeps its version of
+the job, and its attempt numbers continue.
+
+--update continues the run with the job's current version, after you have applied a fix.
+The run keeps its ID, run.time, parameter values, outputs and workspace. Tasks that
+succeeded are kept even if they have changed. New tasks run. A job that the run has
+called also continues with its current version. To use a parameter's new default, use
+--latest instead.
+
+--from-task also repeats a task that succeeded, and every task that follows it.
+
+--dry-run lists what would be kept and what would run, and changes nothing.
+
+--task retries only the failed shards of one task, even while the run is active, and
+--shard selects some of them. The tasks that depend on that task follow.
+
+--latest starts a new run of the job's current version from the beginning. The new run
+has the same trigger, scheduled time, day and given parameters, and its result counts
+for that time.
+
+A retry is refused while another run of the job is active, unless the overlap policy
+is "allow". --dry-run does not check this. With --latest, the overlap policy applies as it
+does to any new run.`
+
+// retryOptions are the flags of rota retry.
+type retryOptions struct {
+	api.RetryRun
+	watch  runOptions
+	only   shardChoice
+	dryRun bool
+}
+
+func retryCommand(a *app.App) *cobra.Command {
+	var o retryOptions
+	cmd := &cobra.Command{
+		Use:   "retry RUN",
+		Short: "Retry a failed or cancelled run",
+		Long:  retryHelp,
+		Example: `  rota retry 01MATG4P
+  rota apply etl.hcl && rota retry 01MATG4P --update --dry-run
+  rota retry 01MATG4P --update --from-task transform`,
+		Args:    cobra.ExactArgs(1),
+		PreRunE: func(cmd *cobra.Command, _ []string) error { return o.check(cmd) },
+		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			if o.plansTasks() {
+				if err := app.NeedsPipelines(cmd.Context(), client, "--update, --from-task and --dry-run"); err != nil {
+					return err
+				}
+			}
+			if o.dryRun {
+				return showRetryPlan(a, cmd, client, args[0], o.RetryRun)
+			}
+			run, done, err := o.retry(cmd.Context(), client, cmd.ErrOrStderr(), args[0])
+			if err != nil {
+				return explainNoRetry(cmd.Context(), a, client, args[0], err)
+			}
+			return sayStarted(a, cmd, client, &run, o.watch, done)
+		}),
+	}
+	flags := cmd.Flags()
+	flags.BoolVar(&o.Update, "update", false, "continue with the job's current version")
+	flags.StringArrayVar(&o.FromTasks, "from-task", nil, "also repeat this `TASK` and the tasks that follow it; may be repeated")
+	flags.BoolVar(&o.dryRun, "dry-run", false, "list the tasks that would be kept and the tasks that would run, and change nothing")
+	flags.BoolVar(&o.Latest, "latest", false, "start a new run of the job's current version instead")
+	flags.StringVar(&o.only.task, "task", "", "only the failed shards of this `TASK`")
+	flags.StringArrayVar(&o.only.shards, "shard", nil, "only this `SHARD`, by its number or name; may be repeated")
+	o.watch.watchFlags(cmd)
+	return cmd
+}
+
+// plansTasks reports whether one of --update, --from-task and --dry-run is given.
+func (o *retryOptions) plansTasks() bool { return o.Update || len(o.FromTasks) > 0 || o.dryRun }
+
+func (o *retryOptions) choosesShards() bool { return o.only.task != "" || len(o.only.shards) > 0 }
+
+func (o *retryOptions) check(cmd *cobra.Command) error {
+	switch {
+	case o.Latest && o.choosesShards():
+		return errors.New("--latest repeats the whole run, so it cannot be combined with --task or --shard")
+	case o.Latest && o.plansTasks():
+		return app.Usagef(cmd, "--latest starts a new run from the beginning, so it cannot be combined with --update, --from-task or --dry-run")
+	case o.choosesShards() && o.plansTasks():
+		return app.Usagef(cmd, "--task and --shard retry only failed shards, so they cannot be combined with --update, --from-task or --dry-run")
+	case o.dryRun && (o.watch.wait || o.watch.follow):
+		return app.Usagef(cmd, "--dry-run starts nothing, so it cannot be combined with --wait or --follow")
+	case slices.Contains(o.FromTasks, ""):
+		return app.Usagef(cmd, "--from-task requires the name of a task")
+	}
+	return nil
+}
+
+// retry makes the request that the flags select. done describes the effect on the run.
+func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.Writer, id string) (run api.Run, done string, err error) {
+	switch {
+	case o.choosesShards():
+		run, err = o.only.retry(ctx, client, notes, id)
+		return run, "retried", err
+	case o.Latest:
+		run, err = runLatest(ctx, client, notes, id)
+		return run, "started as a retry", err
+	case o.plansTasks():
+		run, err = o.retryTasks(ctx, client, notes, id)
+	default:
+		run, err = client.RetryRun(ctx, id)
+	}
+	if err != nil || o.Update {
+		return run, fmt.Sprintf("resumed with version %d", run.Version), err
+	}
+	if note := olderVersion(ctx, client, &run); note != "" {
+		fmt.Fprintln(notes, note)
+	}
+	return run, "resumed", nil
+}
+
+// retryTasks retries a run with --update or --from-task, and warns if the run loses the files of its earlier tasks.
+func (o *retryOptions) retryTasks(ctx context.Context, client *api.Client, notes io.Writer, id string) (api.Run, error) {
+	plan, _ := client.PlanRetry(ctx, id, o.RetryRun) // the retry itself reports any error
+	run, err := client.RetryRunWith(ctx, id, o.RetryRun)
+	if err == nil && plan.NewWorkspace != "" {
+		fmt.Fprintf(notes, "Warning: the run continues with an empty workspace, because %s. Tasks that are kept do not write their files again.\n",
+			render.Clean(plan.NewWorkspace))
+	}
+	for _, note := range renewalNotes(&run) {
+		fmt.Fprintln(notes, note)
+	}
+	return run, err
+}
+
+// showRetryPlan prints the tasks that a retry would keep and run.
+func showRetryPlan(a *app.App, cmd *cobra.Command, client *api.Client, id string, o api.RetryRun) error {
+	plan, err := client.PlanRetry(cmd.Context(), id, o)
+	if err != nil {
+		return explainNoRetry(cmd.Context(), a, client, id, err)
+	}
+	return a.Show(cmd, plan, func(w io.Writer, screen render.Screen) error {
+		if plan.ToVersion == plan.FromVersion {
+			fmt.Fprintf(w, "Run %s would continue with its own version, %d.\n", plan.RunID, plan.FromVersion)
+		} else {
+			fmt.Fprintf(w, "Run %s would continue with version %d instead of %d.\n", plan.RunID, plan.ToVersion, plan.FromVersion)
+		}
+		if plan.NewWorkspace != "" {
+			fmt.Fprintf(w, "It would get an empty workspace: %s\n", describe.Sentence(render.Clean(plan.NewWorkspace)))
+		}
+		fmt.Fprintln(w)
+		t := &render.Table{Columns: []render.Column{{Title: "TASK"}, {Title: "ACTION"}, {Title: "WHY", Whole: true}}}
+		for _, task := range plan.Tasks {
+			why := task.Reason
+			if task.Changed && task.Action == model.RetryKeeps {
+				why = describe.Joined(why, "it has changed, and --from-task "+task.Name+" would repeat it")
+			} else if task.Changed && !strings.HasSuffix(why, "changed") {
+				why = describe.Joined(why, "it has changed")
+			}
+			t.Add(render.Text(task.Name), render.Text(task.Action), render.Text(why))
+		}
+		return t.Write(w, screen)
+	})
+}
+
+// shardChoice is what --task and --shard choose.
+type shardChoice struct {
+	task   string
+	shards []string
+}
+
+func (c *shardChoice) retry(ctx context.Context, client *api.Client, notes io.Writer, id string) (api.Run, error) {
+	run, _, err := client.Run(ctx, id, api.Read{})
+	if err != nil {
+		return run, err
+	}
+	task, err := chooseTask(&run, c.task, "failed shards", func(t *api.Task) bool { return t.Failed > 0 })
+	if err != nil {
+		return run, err
+	}
+	var indexes []int
+	for _, name := range c.shards {
+		fmt.Fprint(notes, numericName(&run, task.Name, name))
+		before := len(indexes)
+		for i := range task.Items {
+			if s := &task.Items[i]; isShard(name, s.Index, s.Label) {
+				indexes = append(indexes, s.Index)
+			}
+		}
+		if len(indexes) == before {
+			return run, fmt.Errorf("task %s has no shard %q that has started; \"rota shards %s %s\" lists them", task.Name, name, run.ID, task.Name)
+		}
+	}
+	if run, err = client.RetryShards(ctx, run.ID, task.Name, indexes); err == nil {
+		fmt.Fprintf(notes, "Shards of task %s that run again: %d.\n", task.Name, cmp.Or(len(indexes), task.Failed))
+	}
+	return run, err
+}
+
+// runLatest repeats a run with the current version of its job. A cluster with an older log format cannot keep the
+// run's origin, so it gets a plain new run.
+func runLatest(ctx context.Context, client *api.Client, notes io.Writer, id string) (api.Run, error) {
+	run, err := client.RetryLatest(ctx, id)
+	if code := api.ErrorCode(err); code != api.CodeUpgrading && code != api.CodeBadRequest {
+		return run, err
+	}
+	failed, _, err := client.Run(ctx, id, api.Read{Brief: true})
+	switch {
+	case err != nil:
+		return failed, err
+	case failed.State != model.RunFailed && failed.State != model.RunCancelled:
+		return failed, fmt.Errorf("run %s is %s, and only a failed or cancelled run can be retried; \"rota run %s\" starts a new run", failed.ID, failed.State, failed.JobKey())
+	case failed.FireTime() != 0 || failed.UpstreamDay != "":
+		fmt.Fprintf(notes, "Warning: until the cluster is upgraded, the new run does not keep the time or day of run %s. \"rota backfill --again\" runs a job for a past time.\n", failed.ID)
+	}
+	return client.RunJobWith(ctx, failed.JobKey(), failed.GivenParams(), "")
+}
+
+// olderVersion says that a run is not of its job's current version, if that is so.
+func olderVersion(ctx context.Context, client *api.Client, run *api.Run) string {
+	job, err := client.Job(ctx, run.JobKey(), 0)
+	if err != nil || job.Version == run.Version {
+		return ""
+	}
+	note := fmt.Sprintf("The run continues with version %d of the job, but the current version is %d.", run.Version, job.Version)
+	if app.NeedsPipelines(ctx, client, "--update") != nil {
+		return fmt.Sprintf("%s To use the current version: rota cancel %s, then rota retry --latest %s", note, run.ID, run.ID)
+	}
+	return fmt.Sprintf(`%s If the run fails again or is cancelled, "rota retry %s --update --dry-run" shows whether it can use the current version.`, note, run.ID)
+}

@@ -1,0 +1,282 @@
+package runs
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// errRunFailed: the run that was waited for did not succeed.
+var errRunFailed = errors.New("the run did not succeed")
+
+// runOptions are the flags of rota run.
+type runOptions struct {
+	wait, follow, quiet, raw bool
+	key                      string
+	params                   []string
+}
+
+func runCommand(a *app.App) *cobra.Command {
+	var o runOptions
+	var times runTimes
+	cmd := &cobra.Command{
+		Use:   "run JOB",
+		Short: "Start a run of a job, now or later",
+		Long: `Start a run of a job. Use --param to set the job's parameters. With --wait, the command returns
+when the run ends, and fails if the run fails. --follow also prints the run's output. With
+--idempotency-key, repeating the command returns the same run.
+
+--time sets run.time, the time whose data the run processes. A date or a time without an offset
+is in the job's time zone. The run does not count as the run of a scheduled time; use "rota
+backfill" for that.
+
+--at and --in delay the run by up to 366 days. For --at, a time without an offset is in the zone
+of --tz. Until it starts, the run is pending and affects no other run. "rota runs" lists it, and
+"rota cancel" cancels it. The run uses the version of the job that is current when you request
+it.`,
+		Example: `  rota run nightly-report --param day=2026-03-01 --follow
+  rota run export --time 2026-03-01
+  rota run cleanup --in 2h`,
+		Args: cobra.ExactArgs(1),
+		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+			params, err := paramsOf(o.params)
+			if err != nil {
+				return app.Usage(cmd, err)
+			}
+			request := api.RunOptions{Params: params, IdempotencyKey: o.key}
+			if err := times.addTo(&request, cmd, client, a.Now()); err != nil {
+				return err
+			}
+			run, err := client.StartRun(cmd.Context(), a.JobKey(args[0]), request)
+			if err != nil {
+				return withParamAdvice(err)
+			}
+			return sayStarted(a, cmd, client, &run, o, "started")
+		}),
+	}
+	flags := cmd.Flags()
+	flags.StringArrayVar(&o.params, "param", nil, "set a parameter of the job, as NAME=VALUE; may be repeated")
+	flags.StringVar(&o.key, "idempotency-key", "", "key that makes the command safe to repeat: the same key returns the same run")
+	flags.StringVar(&times.runTime, "time", "", "set run.time to this `TIME`, such as 2026-03-01 (default: the start of the run)")
+	flags.StringVar(&times.at, "at", "", "start the run at this `TIME`, such as 18:30 or \"2026-03-01 02:30\"")
+	flags.Var((*input.DurationFlag)(&times.in), "in", "start the run after this duration, such as 90m")
+	o.watchFlags(cmd)
+	return cmd
+}
+
+// runTimes are the flags --time, --at and --in.
+type runTimes struct {
+	runTime, at string
+	in          time.Duration
+}
+
+// addTo checks the flags and puts them into a request. Durations are passed on, so that they count from cluster time.
+func (t *runTimes) addTo(request *api.RunOptions, cmd *cobra.Command, client *api.Client, now time.Time) error {
+	given := cmd.Flags().Changed
+	if _, err := input.Time(t.runTime, now, input.Past); given("time") && err != nil {
+		return app.Usagef(cmd, "--time: %w", err)
+	}
+	switch _, err := input.Time(t.at, now, input.Future); {
+	case given("at") && given("in"):
+		return app.Usagef(cmd, "--at cannot be combined with --in")
+	case given("at") && err != nil:
+		return app.Usagef(cmd, "--at: %w", err)
+	case given("in") && t.in <= 0:
+		return app.Usagef(cmd, "--in %s: must be a positive duration", t.in)
+	}
+	request.Time, request.At = t.runTime, t.at
+	if wall, isLocal := input.WallTime(t.at, now, input.Future); isLocal {
+		request.At = input.LocalTime(wall, now.Location()).Format(time.RFC3339Nano)
+	} else if given("in") {
+		request.At = t.in.String()
+	}
+	if request.Time == "" && request.At == "" {
+		return nil
+	}
+	return app.NeedsPipelines(cmd.Context(), client, "--time, --at and --in")
+}
+
+// delaySentence says when a delayed run starts.
+func delaySentence(run *api.Run, now time.Time) string {
+	return fmt.Sprintf("Run %s of %s will start at %s.", run.ID, run.JobKey(), render.TimeWithAge(run.WakeAt, now))
+}
+
+// paramsOf takes name=value pairs apart.
+func paramsOf(pairs []string) (map[string]string, error) {
+	params := make(map[string]string, len(pairs))
+	for _, pair := range pairs {
+		name, value, ok := strings.Cut(pair, "=")
+		if !ok || name == "" {
+			return nil, fmt.Errorf("--param %q: must have the form NAME=VALUE", pair)
+		}
+		name = input.Name(name)
+		if _, twice := params[name]; twice {
+			return nil, fmt.Errorf("--param %s is given twice", name)
+		}
+		params[name] = value
+	}
+	return params, nil
+}
+
+// missingParam matches the cluster's error for a required parameter that has no value.
+var missingParam = lazyregexp.New(`param "([^"]+)" of job \S+ has no default and must be given$`)
+
+// withParamAdvice adds the flag that sets a parameter to the error for a missing parameter.
+func withParamAdvice(err error) error {
+	if match := missingParam().FindStringSubmatch(err.Error()); match != nil {
+		return fmt.Errorf("%w: use --param %s=VALUE", err, match[1])
+	}
+	return err
+}
+
+// watchFlags are the flags of every command that starts something.
+func (o *runOptions) watchFlags(cmd *cobra.Command) {
+	flags := cmd.Flags()
+	flags.BoolVar(&o.wait, "wait", false, "wait until the run ends, and exit with 1 if it fails")
+	flags.BoolVar(&o.follow, "follow", false, "print the run's output until it ends")
+	addRawFlag(flags, &o.raw)
+	flags.BoolVarP(&o.quiet, "quiet", "q", false, "print only the run's ID, or with --follow only its output")
+}
+
+func sayRun(a *app.App, cmd *cobra.Command, run *api.Run, quiet bool, format string, args ...any) error {
+	if quiet && !a.JSON() {
+		format, args = "%s", []any{run.ID}
+	}
+	return a.Say(cmd, run, format, args...)
+}
+
+// sayStarted says what was done with a run, or waits for its end.
+func sayStarted(a *app.App, cmd *cobra.Command, client *api.Client, run *api.Run, o runOptions, done string) error {
+	if o.wait || o.follow {
+		return watchRun(a, cmd, client, run, o, done)
+	}
+	if run.State.Ended() && done == "started" { // a request with the same key made it
+		return sayRun(a, cmd, run, o.quiet, "Nothing was started: the key belongs to an earlier run. %s", endSentence(&run.Run))
+	}
+	if run.Delayed() {
+		return sayRun(a, cmd, run, o.quiet, `%s "rota cancel %s" cancels it.`, delaySentence(run, a.Now()), run.ID)
+	}
+	if o.quiet || a.JSON() {
+		return a.Say(cmd, run, "%s", run.ID)
+	}
+	return a.Say(cmd, run, "%s", startSentence(cmd.Context(), a, client, run, o, done))
+}
+
+// startSentence returns the message that confirms a request. If the run has to wait, the message calls it accepted.
+func startSentence(ctx context.Context, a *app.App, client *api.Client, run *api.Run, o runOptions, done string) string {
+	switch why := whyNotStarted(ctx, a, client, run); {
+	case why == "":
+	case o.follow: // the follower explains the wait
+		done = "accepted"
+	default:
+		done = "accepted and waits" + render.Clean(why)
+	}
+	return fmt.Sprintf("Run %s of %s has been %s.", run.ID, run.JobKey(), done)
+}
+
+// startsWithin is how long a run may take to start before the command reports that it waits.
+const startsWithin = time.Second
+
+// whyNotStarted returns why a run does not start at once, as text that follows the word "waits". It returns "" if the run
+// has started or the reason is unknown.
+func whyNotStarted(ctx context.Context, a *app.App, client *api.Client, requested *api.Run) string {
+	ctx, cancel := context.WithTimeout(ctx, startsWithin)
+	defer cancel()
+	why, after := "", uint64(0)
+	if requested.StartedAt == 0 {
+		why = reasonToWait(requested, a.Zone())
+	}
+	for {
+		run, index, err := client.Run(ctx, requested.ID, api.Read{After: after, Wait: startsWithin})
+		switch {
+		case err != nil:
+			return why
+		case run.StartedAt != 0 || run.State.Ended():
+			return ""
+		}
+		if why = reasonToWait(&run, a.Zone()); index <= after {
+			return why // nothing has changed for that long
+		}
+		after = index
+	}
+}
+
+func reasonToWait(run *api.Run, zone *time.Location) string {
+	if why := waitsFor(run, zone); why != "" {
+		return " " + why
+	}
+	for t := range run.Tasks {
+		for i := range run.Tasks[t].Items {
+			if why := run.Tasks[t].Items[i].Waiting; why != "" {
+				return ": " + why
+			}
+		}
+	}
+	return ""
+}
+
+// watchRun waits for the end of a run. done says what has just happened to the run, such as "started" or "resumed".
+// With --follow, only the run's output goes to stdout.
+func watchRun(a *app.App, cmd *cobra.Command, client *api.Client, started *api.Run, o runOptions, done string) error {
+	notes := cmd.ErrOrStderr()
+	switch {
+	case o.quiet:
+	case started.Delayed():
+		fmt.Fprintln(notes, delaySentence(started, a.Now()))
+	default:
+		fmt.Fprintln(notes, startSentence(cmd.Context(), a, client, started, o, done))
+	}
+	run, err := untilEnd(a, cmd, client, started.ID, o)
+	if api.ErrorCode(err) == api.CodeNotFound {
+		return runIsGone(started.ID)
+	}
+	if err != nil {
+		if errors.Is(err, context.Canceled) {
+			fmt.Fprintf(notes, "The run continues; \"rota cancel %s\" stops it.\n", started.ID)
+		}
+		return err
+	}
+	if o.follow {
+		if !o.quiet {
+			fmt.Fprintln(notes, endSentence(&run.Run))
+		}
+	} else if err := sayRun(a, cmd, &run, o.quiet, "%s", endSentence(&run.Run)); err != nil {
+		return err
+	}
+	if run.State != model.RunSucceeded {
+		return fmt.Errorf("%w: \"rota status %s\" shows why", errRunFailed, run.ID)
+	}
+	return nil
+}
+
+func untilEnd(a *app.App, cmd *cobra.Command, client *api.Client, id string, o runOptions) (api.Run, error) {
+	if !o.follow {
+		return waitRun(cmd.Context(), client, id)
+	}
+	f := &follower{client: client, out: cmd.OutOrStdout(), notes: cmd.ErrOrStderr(), raw: o.raw, quiet: o.quiet, now: a.Now}
+	return f.follow(cmd.Context(), id)
+}
+
+// endSentence reports how a run has ended. It omits the duration of a retried run, which would include the wait for
+// the retry.
+func endSentence(run *model.Run) string {
+	text := fmt.Sprintf("Run %s of %s: %s", run.ID, run.JobKey(), run.State)
+	if run.StartedAt != 0 && run.EndedAt != 0 && run.Retries == 0 {
+		text += " in " + render.Span(run.EndedAt.Sub(run.StartedAt))
+	}
+	if run.Reason != "" {
+		text += ": " + render.Clean(run.Reason)
+	}
+	return text + "."
+}

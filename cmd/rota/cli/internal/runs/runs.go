@@ -1,0 +1,94 @@
+package runs
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// States holds the values of "rota runs --state".
+var States = []string{
+	string(model.RunPending), string(model.RunRunning), string(model.RunSucceeded),
+	string(model.RunFailed), string(model.RunCancelled),
+}
+
+func runsCommand(a *app.App) *cobra.Command {
+	var limit int
+	var state string
+	var failed bool
+	var query api.RunQuery
+	cmd := &cobra.Command{
+		Use:   "runs [JOB]",
+		Short: "List runs, newest first",
+		Long: `List runs, newest first, with the reason why a run failed, is waiting or was late. Use
+--namespace '*' for all namespaces.
+
+TASKS shows how many of the run's tasks have ended, whether or not they succeeded. TOOK counts
+from the run's first start, so it includes any wait for "rota retry".`,
+		Example: `  rota runs backup
+  rota runs --failed --since 24h
+  rota runs --node n2 --state running`,
+		Args: cobra.MaximumNArgs(1),
+		PreRunE: func(cmd *cobra.Command, _ []string) error {
+			return cmp.Or(cliflag.CheckLimit(cmd, limit), cliflag.CheckChoice(cmd, "state", States))
+		},
+	}
+	selection := cliflag.Selection(a, cmd)
+	cmd.RunE = a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+		if query.Selection, query.States = selection(args), strings.Fields(state); failed {
+			query.States = append(query.States, string(model.RunFailed))
+		}
+		if err := cliflag.CheckFilters(cmd, client, "limit", "state", "failed"); err != nil {
+			return err
+		}
+		return app.Listing[model.Run]{Limit: limit, Table: runsTable, Empty: "No runs match.", Fetch: func(page api.Page) (api.List[model.Run], error) {
+			return client.FindRuns(cmd.Context(), query, page, api.Read{})
+		}}.Show(a, cmd)
+	})
+	cliflag.Period(a, cmd, &query.Period, input.Past)
+	cmd.Flags().StringVar(&query.By, "by", "", "time to which --from and --to apply: scheduled (default), started or ended")
+	cmd.Flags().BoolVar(&failed, "failed", false, "same as --state failed")
+	cmd.Flags().StringVar(&query.Node, "node", "", "only runs that started an attempt on this `NODE`")
+	cmd.Flags().StringVar(&query.Reason, "reason", "", "only runs whose reason contains `TEXT`, or whose cause is of this kind")
+	cmd.Flags().StringSliceVar(&query.Triggers, "trigger", nil, "only runs with these triggers: "+strings.Join(model.Triggers(), ", "))
+	cliflag.Limit(cmd, &limit, cliflag.HistoryLimit)
+	cmd.Flags().StringVar(&state, "state", "", "only runs in this state: "+strings.Join(States, ", "))
+	return cmd
+}
+
+func runsTable(runs []model.Run, now time.Time) *render.Table {
+	t := &render.Table{Columns: []render.Column{
+		{Title: "RUN"}, {Title: "JOB", Flexible: true}, {Title: "STATE"}, {Title: "TRIGGER", Optional: 4}, {Title: "WHEN"},
+		{Title: "LATE", Right: true, Optional: 2}, {Title: "TOOK", Right: true, Optional: 3}, {Title: "TASKS", Right: true, Optional: 1},
+		{Title: "REASON", Whole: true},
+	}}
+	for i := range runs {
+		r := &runs[i]
+		t.Add(render.Text(r.ID), render.Text(r.JobKey().String()), render.State(r.State), render.Text(r.Trigger),
+			app.TimeCell(r.DueAt(), now), render.Text(render.Late(r.ScheduledAt, r.StartedAt)),
+			render.Text(render.Took(r.StartedAt, r.EndedAt, now)),
+			render.Text(fmt.Sprintf("%d/%d", r.TasksDone, r.TasksTotal)), render.Text(runReason(r, now.Location())))
+	}
+	return t
+}
+
+// runReason explains why a run failed, is waiting or was late. If the run does the work of a past scheduled time, as
+// the runs of a backfill do, the explanation begins with that time.
+func runReason(r *model.Run, zone *time.Location) string {
+	reason := cmp.Or(describe.Cause(r.Failure, r.Cause, r.StartedAt), r.Reason)
+	if r.For == 0 {
+		return reason
+	}
+	return strings.TrimSuffix("for "+render.Time(r.For, zone)+"; "+reason, "; ")
+}

@@ -1,0 +1,61 @@
+package runs
+
+import (
+	"bufio"
+	"fmt"
+	"strings"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const (
+	// tailLines is how much of a failed attempt's output is shown.
+	tailLines = 10
+	// shownTails is of how many shards it is.
+	shownTails = 5
+)
+
+// writeTails shows the end of the output of each shard that failed.
+func (s *runStatus) writeTails(out *bufio.Writer) {
+	shown := 0
+	for i := range s.run.Tasks {
+		for j := range s.run.Tasks[i].Items {
+			shard := &s.run.Tasks[i].Items[j]
+			last := lastWritten(shard)
+			text := strings.TrimRight(render.Printed(last.Tail), "\n")
+			if shard.State != model.ShardFailed || text == "" {
+				continue
+			}
+			if shown++; shown > shownTails {
+				return
+			}
+			which := ""
+			if shard.Count > 1 {
+				which = fmt.Sprintf(" --shard %d", shard.Index)
+			}
+			share := "full"
+			if last.Truncated {
+				share = "more"
+			}
+			rest := fmt.Sprintf(" (%s output: rota logs %s %s%s)", share, s.run.ID, shard.Task, which)
+			if last.OutputError != "" {
+				rest = ""
+			}
+			fmt.Fprintf(out, "\nLast output of task %s, shard %s%s:\n", shard.Task, shardTitle(shard.Index, shard.Label), rest)
+			lines := strings.Split(text, "\n")
+			for _, line := range lines[max(0, len(lines)-tailLines):] {
+				fmt.Fprintln(out, "  "+render.Clean(line))
+			}
+		}
+	}
+}
+
+// lastWritten returns the last attempt if it wrote something, else the one before.
+func lastWritten(shard *api.Shard) *model.Attempt {
+	if len(shard.Current.Tail) > 0 || len(shard.Past) == 0 {
+		return &shard.Current
+	}
+	return &shard.Past[len(shard.Past)-1]
+}

@@ -1,0 +1,140 @@
+package troubleshoot
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// unhealthyError reports a cluster that is not ok, with the exit code of a monitoring plugin: warning or critical.
+func unhealthyError(status string) error {
+	code := 2
+	if status == api.HealthDegraded {
+		code = 1
+	}
+	return app.SilentError{Code: code, Text: "the cluster is " + status}
+}
+
+const healthHelp = `Check the cluster: its leader, quorum, nodes, replicas, clocks, disks and backups. Also check
+for failing jobs, missed scheduled times, bulk pauses, overdue runs, blocked backfill queues
+and failing receivers. Jobs in all namespaces are checked unless you set --namespace. A paused
+job is not reported as failing or missed.
+
+The first line is the overall status and its cause, in the format of a Nagios plugin. Checks
+that found problems come next, followed by the others. The exit code is 0 (ok), 1 (degraded)
+or 2 (down: there is no leader, or no agent responds).`
+
+func healthCommand(a *app.App) *cobra.Command {
+	q, timeout := api.HealthQuery{Overdue: api.DefaultOverdue}, 5*time.Second
+	cmd := &cobra.Command{
+		Use: "health", Short: "Check the health of the cluster and its jobs", Long: healthHelp, Args: cobra.NoArgs,
+		Example: "  rota health --skip failing,missed,waiting",
+	}
+	jobs, checks := clusterSelectFlags(a, cmd), strings.Join(api.OptionalChecks(), ", ")
+	cmd.Flags().StringSliceVar(&q.Skip, "skip", nil, "`CHECKS` to skip: "+checks)
+	cmd.Flags().Var((*input.DurationFlag)(&q.Overdue), "overdue", "how long a run may wait before it is reported")
+	cmd.Flags().Var((*input.DurationFlag)(&timeout), "timeout", "how long to wait for an agent")
+	cmd.PreRunE = func(cmd *cobra.Command, _ []string) error {
+		for _, name := range q.Skip {
+			if !slices.Contains(api.OptionalChecks(), name) {
+				return app.Usagef(cmd, "--skip %q: must be one or more of %s", name, checks)
+			}
+		}
+		if q.Overdue <= 0 || timeout <= 0 {
+			return app.Usagef(cmd, "--overdue and --timeout require a positive duration such as 30s")
+		}
+		return nil
+	}
+	cmd.RunE = a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
+		q.Jobs = jobs(nil)
+		h, err := askHealth(cmd.Context(), client, q, timeout)
+		if a.OnWorker() && h.Status == api.HealthDown {
+			h.Summary = app.ErrOnWorker.Error()
+		}
+		if err == nil {
+			err = a.Show(cmd, h, func(w io.Writer, screen render.Screen) error { return writeHealth(w, &h, screen) })
+		}
+		if err == nil && h.Status != api.HealthOK {
+			return unhealthyError(h.Status)
+		}
+		return err
+	})
+	return cmd
+}
+
+// clusterSelectFlags is cliflag.Selection for commands about the whole cluster: they are about one namespace only
+// if the command line names it, or a job.
+func clusterSelectFlags(a *app.App, cmd *cobra.Command) func(args []string) api.Selection {
+	selection := cliflag.Selection(a, cmd)
+	return func(args []string) api.Selection {
+		s := selection(args)
+		if s.Job == "" && !cmd.Flags().Changed("namespace") {
+			s.Namespace = api.AllNamespaces
+		}
+		return s
+	}
+}
+
+// askHealth counts a cluster that gives no answer as down.
+func askHealth(ctx context.Context, client *api.Client, q api.HealthQuery, timeout time.Duration) (api.ClusterHealth, error) {
+	limited, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	h, err := client.ClusterHealth(limited, q)
+	if err == nil || ctx.Err() != nil || api.ErrorCode(err) == api.CodeBadRequest {
+		return h, err
+	}
+	h = api.ClusterHealth{Status: api.HealthDown, Summary: err.Error(), Findings: []api.Finding{}}
+	switch {
+	case errors.Is(err, context.DeadlineExceeded):
+		h.Summary = fmt.Sprintf("%v at %s within %s", api.ErrNoServer, client.Addr(), timeout)
+	case api.ErrorCode(err) == api.CodeNotFound:
+		h.Summary = "the agent at " + client.Addr() + " is too old for this check: upgrade it, or choose another agent with --addr"
+	case api.ErrorCode(err) != "":
+		h.Summary = "the agent at " + client.Addr() + " refused the check: " + h.Summary
+	}
+	return h, nil
+}
+
+var healthStyles = map[string]render.Style{
+	api.HealthOK: render.Good, api.HealthInfo: render.Busy, api.HealthDegraded: render.Warn, api.HealthDown: render.Bad,
+}
+
+// writeHealth writes the verdict, a line for each check, and then more of each problem. It cuts no line: the
+// cause is at the end.
+func writeHealth(w io.Writer, h *api.ClusterHealth, screen render.Screen) error {
+	var checks, details strings.Builder
+	paint := func(text, status string) string {
+		return render.Paint(render.Clean(text), healthStyles[status], screen.Color)
+	}
+	fmt.Fprintf(&checks, "%s: %s\n", paint(strings.ToUpper(h.Status), h.Status), render.Clean(h.Summary))
+	for _, f := range h.Findings {
+		fmt.Fprintf(&checks, "%s  %-9s  %s\n", paint(render.Pad(f.Status, len(api.HealthDegraded)), f.Status), render.Clean(f.Check), render.Clean(f.Text))
+		if f.Advice != "" {
+			fmt.Fprintf(&details, "\n%s: %s\n", paint(f.Check, f.Status), render.Clean(f.Advice))
+		}
+		if len(f.Problems) < 2 {
+			continue
+		}
+		for _, p := range f.Problems {
+			fmt.Fprintf(&details, "  %s\n", render.Clean(p.Text))
+		}
+		if more := f.Count - len(f.Problems); more > 0 {
+			fmt.Fprintf(&details, "  and %d more\n", more)
+		}
+	}
+	// To Nagios, performance data begins behind a bar.
+	_, err := io.WriteString(w, strings.ReplaceAll(checks.String()+details.String(), "|", "¦"))
+	return err
+}

@@ -1,0 +1,110 @@
+package troubleshoot
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const (
+	topEvery = time.Second
+	// topTimeout is how long a picture stands before it is marked as old.
+	topTimeout = 3 * time.Second
+)
+
+func topCommand(a *app.App) *cobra.Command {
+	var q api.TopQuery
+	var once bool
+	cmd := &cobra.Command{
+		Use:   "top [JOB]",
+		Short: "Show running and waiting work on each node",
+		Long: `Show the load and capacity of each node, the running attempts (oldest first), and the work that
+is due but waiting, with the reason. All namespaces are shown unless you set --namespace.
+
+In a terminal, the view refreshes every second until you press Ctrl-C. With a pipe, a file or -o
+json, it is printed once.`,
+		Example: `  rota top
+  rota top --node n2 --once`,
+		Args: cobra.MaximumNArgs(1),
+		PreRunE: func(cmd *cobra.Command, _ []string) error {
+			if q.Limit < 1 || q.Limit > api.MaxTopRows {
+				return app.Usagef(cmd, "--limit %d: must be between 1 and %d", q.Limit, api.MaxTopRows)
+			}
+			return nil
+		},
+	}
+	jobs := clusterSelectFlags(a, cmd)
+	cmd.Flags().StringVar(&q.Node, "node", "", "only work on the node with this `NAME`")
+	cmd.Flags().IntVar(&q.Limit, "limit", api.DefaultTopRows, "maximum number of running rows, and of waiting rows")
+	cmd.Flags().BoolVar(&once, "once", false, "print once, even in a terminal")
+	cmd.RunE = a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+		q.Jobs = jobs(args)
+		if out := cmd.OutOrStdout(); !once && !a.JSON() && render.ScreenOf(out).Terminal() {
+			return watchTop(cmd.Context(), a, out, client, q)
+		}
+		top, err := client.Top(cmd.Context(), q)
+		if err != nil {
+			return err
+		}
+		return a.Show(cmd, top, func(w io.Writer, screen render.Screen) error {
+			screen.Height = 0
+			_, err := fmt.Fprintln(w, strings.Join(topLines(&top, "", screen, a.Zone()), "\n"))
+			return err
+		})
+	})
+	return cmd
+}
+
+// watchTop redraws a terminal until ctx ends. Once there is a picture, a failure is shown above it.
+func watchTop(ctx context.Context, a *app.App, out io.Writer, client *api.Client, q api.TopQuery) (err error) {
+	var leaderless atomic.Bool
+	client.OnNoLeader(func(time.Time) { leaderless.Store(true) })
+	top, failure := client.Top(ctx, q)
+	if failure != nil {
+		return failure
+	}
+	painter := render.NewPainter(out)
+	defer func() { err = errors.Join(err, painter.Close()) }()
+	for err = painter.Open(); err == nil; {
+		screen := render.ScreenOf(out)
+		err = painter.Draw(topLines(&top, topWarning(failure, leaderless.Swap(false)), screen, a.Zone()), screen)
+		select {
+		case <-ctx.Done():
+			return err
+		case <-time.After(topEvery):
+		}
+		failure = refreshTop(ctx, client, q, &top)
+	}
+	return err
+}
+
+// refreshTop leaves top as it is if it fails.
+func refreshTop(ctx context.Context, client *api.Client, q api.TopQuery, top *api.Top) error {
+	ctx, cancel := context.WithTimeout(ctx, topTimeout)
+	defer cancel()
+	next, err := client.Top(ctx, q)
+	if err == nil {
+		*top = next
+	}
+	return err
+}
+
+func topWarning(failure error, leaderless bool) string {
+	switch {
+	case failure != nil:
+		return "Out of date: " + failure.Error()
+	case leaderless:
+		return "Out of date: the cluster has no leader; see rota health"
+	}
+	return ""
+}
