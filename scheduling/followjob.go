@@ -160,7 +160,7 @@ func (f *jobFollower) awaitSchedules(s *model.Shard, job *model.Job, spec *model
 
 // adviseOnMissingRun explains why a scheduled time of the past has no run, and says how to go on.
 func (f *jobFollower) adviseOnMissingRun(s *model.Shard, job *model.Job) string {
-	cause, backfill := "which is before the job was applied: ", "rota backfill "+job.Name
+	cause, backfill := "which is before the job was applied: ", "rota backfill "+job.Name+" --from TIME --to TIME"
 	if s.Wait.Time >= job.CreatedAt {
 		cause, backfill = "which has left its history or was not scheduled then: raise outcomes in its history block; ", backfill+" --again"
 	}

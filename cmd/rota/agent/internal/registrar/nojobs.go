@@ -17,6 +17,6 @@ type NoJobsWarning struct{ heartbeats atomic.Int64 }
 // Check is called after each heartbeat of the server. It logs at most one warning.
 func (w *NoJobsWarning) Check(logger *slog.Logger, self *model.Node, settings *model.Settings) {
 	if self.NoJobs && !settings.Supports(model.FeatureWorkers) && w.heartbeats.Add(1) == noJobsGrace {
-		logger.Warn(`this server runs jobs despite no_jobs until the cluster's log format supports that setting: see "rota upgrade status", or drain the server`)
+		logger.Warn(`this server runs jobs despite no_jobs until the cluster's log format supports that setting: see "rota upgrade", or drain the server`)
 	}
 }

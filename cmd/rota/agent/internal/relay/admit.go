@@ -90,7 +90,7 @@ func checkVersion(hello *wire.Hello) *wire.Refusal {
 func checkCluster(settings *model.Settings, hello *wire.Hello) *wire.Refusal {
 	switch {
 	case !settings.Supports(model.FeatureWorkers):
-		return &wire.Refusal{Reason: `the cluster does not support workers yet: upgrade all servers; "rota upgrade status" shows which are missing`}
+		return &wire.Refusal{Reason: `the cluster does not support workers yet: upgrade all servers; "rota upgrade" shows which are missing`}
 	case !settings.Secured:
 		return &wire.Refusal{Reason: `workers require a secured cluster: run "rota secure"`}
 	case hello.Cluster != "" && hello.Cluster != settings.Cluster && hello.Cluster != settings.RecoveredFrom:

@@ -58,7 +58,7 @@ func pauseMany(a *app.App, cmd *cobra.Command, client *api.Client, scope model.P
 		advice = "An admin can end the pause: rota resume "
 	}
 	if change.Skipped > 0 {
-		lines = append(lines, fmt.Sprintf(`Skipped, because they had not started: %s, due since %s; see "rota heal --reason paused".`,
+		lines = append(lines, fmt.Sprintf(`Skipped, because they had not started: %s, due since %s; see "rota heal --reason paused --since TIME".`,
 			jobfile.Count(change.Skipped, "run"), a.FormatTime(change.SkippedFrom)))
 	}
 	if change.Held > 0 {

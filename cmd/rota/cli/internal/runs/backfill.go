@@ -211,10 +211,10 @@ func writeExcluded(w io.Writer, e api.ExcludedTimes) {
 		fmt.Fprintf(w, "Left out %d before not_before or after not_after; change the schedule to include them.\n", e.Bounds)
 	}
 	if e.Blackout > 0 {
-		fmt.Fprintf(w, "Left out %d in a blackout; \"rota heal --reason blackout\" runs the times that were skipped.\n", e.Blackout)
+		fmt.Fprintf(w, "Left out %d in a blackout; \"rota heal --reason blackout --since TIME\" runs the times that were skipped.\n", e.Blackout)
 	}
 	if e.Calendar > 0 {
-		fmt.Fprintf(w, "Left out %d on days that only_on excludes; \"rota heal --reason calendar\" runs the times that were skipped.\n", e.Calendar)
+		fmt.Fprintf(w, "Left out %d on days that only_on excludes; \"rota heal --reason calendar --since TIME\" runs the times that were skipped.\n", e.Calendar)
 	}
 }
 
