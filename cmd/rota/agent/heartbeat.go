@@ -15,7 +15,6 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor"
-	"github.com/rota-scheduler/rota/scheduling/executor/proc/sysmon"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -87,7 +86,6 @@ func (h *heartbeats) run(ctx context.Context) error {
 		if err := confirmedDead(h.store.Read().Node(h.self.ID), h.self.Incarnation); err != nil {
 			return err
 		}
-		sysmon.Sweep()
 		pause := h.timing.Heartbeat
 		err := h.formats.CheckOwnName()
 		if err == nil {

@@ -35,7 +35,6 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 	if err != nil {
 		return err
 	}
-	supervision.ThrottleMonitor(logger)
 	client, err := supervisor.Connect(cmd.Context(), supervisor.Options{
 		Logger: logger, StopLimit: supervisor.DefaultStopLimit + cfg.Drain,
 		OnLost: func(err error) {

@@ -9,7 +9,6 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/uplink"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/executor/proc/sysmon"
 )
 
 // loadEvery is how often a heartbeat carries the worker's load. The load is most of a heartbeat's size.
@@ -46,7 +45,6 @@ func (h *workerHeartbeats) run(ctx context.Context) error {
 			if err := confirmedDead(h.state.Read().Self(), h.self.Incarnation); err != nil {
 				return err
 			}
-			sysmon.Sweep()
 			count++
 			h.sendWith(ctx, count%loadEvery == 0 || h.executor.Probe() != nil)
 		}

@@ -3,8 +3,6 @@ package proc
 import (
 	"context"
 	"time"
-
-	"github.com/rota-scheduler/rota/scheduling/executor/proc/sysmon"
 )
 
 // Contact implements Processes.
@@ -80,7 +78,6 @@ func (m *Manager) tick() {
 			m.oom.update(Mono())
 			tidied = time.Now()
 		}
-		sysmon.Sweep()
 		t.Reset(m.untilLapse())
 	}
 }

@@ -10,10 +10,10 @@ import (
 	"syscall"
 	"time"
 
+	"golang.org/x/sys/unix"
+
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/pidns"
-	"github.com/rota-scheduler/rota/scheduling/executor/proc/sysmon"
-	"golang.org/x/sys/unix"
 )
 
 // forkers is a small pool of OS threads that fork, and see to what comes of it. The
@@ -124,7 +124,6 @@ func (f *forkers) lock(ready chan<- struct{}) {
 		return
 	}
 	unblockSignals()
-	sysmon.ResetThread()
 	close(ready)
 	defer f.done.Done()
 	for {

@@ -173,30 +173,3 @@ func spareNobody(t *testing.T) {
 		}
 	})
 }
-
-// Any thread may have the timer slack of the runtime's monitor, which has started it: see package sysmon.
-func TestTimerSlackIsNotInherited(t *testing.T) {
-	want, err := os.ReadFile("/proc/self/timerslack_ns")
-	if os.IsPermission(err) { // without the capability, only the main thread may read it
-		t.Skipf("it takes CAP_SYS_NICE: %v", err)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	setAll := func(slack []byte) error {
-		threads, err := os.ReadDir("/proc/self/task")
-		for _, thread := range threads {
-			if err := os.WriteFile("/proc/"+thread.Name()+"/timerslack_ns", slack, 0); os.IsPermission(err) {
-				return err
-			}
-		}
-		return err
-	}
-	t.Cleanup(func() { _ = setAll(want) })
-	if err := setAll([]byte("2000000")); err != nil {
-		t.Skipf("it takes CAP_SYS_NICE: %v", err)
-	}
-	if got := newHarness(t, Options{}).run(shell("job", "exec cat /proc/self/timerslack_ns")).Tail; string(got) != string(want) {
-		t.Errorf("the job has a timer slack of %q, want %q", got, want)
-	}
-}

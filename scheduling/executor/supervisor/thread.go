@@ -4,8 +4,6 @@ import (
 	"runtime"
 
 	"golang.org/x/sys/unix"
-
-	"github.com/rota-scheduler/rota/scheduling/executor/proc/sysmon"
 )
 
 // thread is an operating system thread that starts the agents. The kernel sends
@@ -35,7 +33,6 @@ func (t *thread) run(ready chan<- struct{}) {
 		close(ready)
 		return
 	}
-	sysmon.ResetThread()
 	close(ready)
 	defer close(t.ended)
 	for call := range t.calls {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"os"
 	"os/signal"
 	"syscall"
@@ -15,7 +14,6 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/systemd"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
-	"github.com/rota-scheduler/rota/scheduling/executor/proc/sysmon"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/dirtree"
 )
@@ -55,7 +53,6 @@ func Run(ctx context.Context, cfg config.Config, stderr *logging.Writer) error {
 	if err := os.MkdirAll(cfg.DataDir, 0o700); err != nil {
 		return fmt.Errorf("creating the data directory: %w", err)
 	}
-	ThrottleMonitor(logger)
 	manager := systemd.NewNotifier(logger)
 	defer manager.Close()
 	err = supervisor.Run(ctx, supervisor.Config{
@@ -68,14 +65,6 @@ func Run(ctx context.Context, cfg config.Config, stderr *logging.Writer) error {
 		err = datadir.InUse(cfg.DataDir)
 	}
 	return err
-}
-
-// ThrottleMonitor saves processor time where the process may. The agent's heartbeats and the process
-// manager's tick then call sysmon.Sweep.
-func ThrottleMonitor(logger *slog.Logger) {
-	if err := sysmon.Throttle(); err != nil {
-		logger.Debug("the Go runtime's monitor thread is not throttled", "error", err)
-	}
 }
 
 // removeTemporary removes a directory of a node that was started with --dev, and reports any part that remains.
