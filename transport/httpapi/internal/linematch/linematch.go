@@ -1,9 +1,7 @@
-// Package linematch finds the lines of a text that match a regular expression, at about the speed of grep.
+// Package linematch finds the lines of a text that match a regular expression.
 //
-// Package regexp alone scans about a hundred megabytes a second. A [Matcher] therefore gives it only the lines that a
-// faster filter could not rule out. The filter looks for a string that every match must contain or, if there is none,
-// runs an automaton. A filter may pass lines that do not match, but never skips one that does, so the result is always
-// that of package regexp.
+// Package regexp is much slower than grep. If every match must contain one of a few strings, a [Matcher] therefore gives
+// it only the lines that contain one. The result is always that of package regexp.
 package linematch
 
 import (
@@ -25,17 +23,8 @@ const (
 // Matcher matches lines against one pattern. It is not safe for concurrent use.
 type Matcher struct {
 	re     *regexp.Regexp
-	filter filter
+	filter literalFilter
 	size   int
-}
-
-// filter finds the lines that may match.
-type filter interface {
-	// reset begins a new text.
-	reset(text []byte)
-	// next returns a position in the first line that may match among those that begin at or after from, or -1. A line's
-	// line break counts as part of it. from is the start of a line, and increases from call to call.
-	next(from int) int
 }
 
 // Compile parses a pattern in the syntax of package regexp.
@@ -67,9 +56,7 @@ func Compile(pattern string, ignoreCase bool) (*Matcher, error) {
 		return nil, err
 	}
 	if needles := required(tree); selective(needles) {
-		m.filter = newLiteralFilter(needles)
-	} else {
-		m.filter = newAutomaton(program)
+		m.filter.needles = needles
 	}
 	return m, nil
 }

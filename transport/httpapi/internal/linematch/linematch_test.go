@@ -28,9 +28,9 @@ func compare(t *testing.T, pattern string, ignoreCase bool, text []byte) {
 		}
 		at += len(line)
 	}
-	for range 2 { // the second pass uses the states of the first
+	for range 2 { // the second pass reuses the filter
 		if got := slices.Collect(m.Lines(text)); !slices.Equal(got, want) {
-			t.Fatalf("pattern %q in %q with %T: got %v, want %v", pattern, text, m.filter, got, want)
+			t.Fatalf("pattern %q in %q: got %v, want %v", pattern, text, got, want)
 		}
 	}
 }
@@ -51,25 +51,14 @@ func TestAgreesWithRegexp(t *testing.T) {
 	}
 }
 
-func TestManyStates(t *testing.T) {
-	random := rand.New(rand.NewPCG(3, 4))
-	text := make([]byte, 100_000)
-	for i := range text {
-		if text[i] = "ab"[random.IntN(2)]; i%500 == 499 {
-			text[i] = "c\n"[random.IntN(2)]
-		}
-	}
-	compare(t, "a[ab]{14}c", false, text)
-}
-
 func TestFilterChoice(t *testing.T) {
 	for pattern, literal := range map[string]bool{"timeout": true, "error|fatal": true, `user=\d+`: true, "错": true, `\d{5}`: false, "ab|error": false} {
 		m, err := Compile(pattern, true)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, got := m.filter.(*literalFilter); got != literal {
-			t.Errorf("%s uses %T", pattern, m.filter)
+		if got := len(m.filter.needles) > 0; got != literal {
+			t.Errorf("%s has the needles %v", pattern, m.filter.needles)
 		}
 	}
 }

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// maxNeedles is the number of strings above which one pass of the automaton is faster than a pass for each string.
+	// maxNeedles limits the strings to look for, because each takes a pass over the text.
 	maxNeedles = 8
 	// minNeedle is the length below which a string occurs in too many lines to be worth looking for.
 	minNeedle = 3
@@ -99,7 +99,8 @@ func shortest(needles []needle) int {
 func selective(needles []needle) bool { return shortest(needles) >= minNeedle }
 
 // literalFilter passes the lines that contain one of some strings. For each string it looks for the byte that is rarest
-// in the text, which the processor's vector instructions do fastest, and then compares the rest.
+// in the text, which the processor's vector instructions do fastest, and then compares the rest. Without needles,
+// it passes every line.
 type literalFilter struct {
 	needles []needle
 	text    []byte
@@ -118,8 +119,6 @@ type probe struct {
 	found int
 }
 
-func newLiteralFilter(needles []needle) *literalFilter { return &literalFilter{needles: needles} }
-
 func upper(b byte) byte {
 	if 'a' <= b && b <= 'z' {
 		return b - 'a' + 'A'
@@ -127,6 +126,7 @@ func upper(b byte) byte {
 	return b
 }
 
+// reset begins a new text.
 func (f *literalFilter) reset(text []byte) {
 	var counts [256]int
 	sample := text[:min(len(text), sampleBytes)]
@@ -150,7 +150,12 @@ func (f *literalFilter) reset(text []byte) {
 	}
 }
 
+// next returns a position in the first line that may match among those that begin at or after from, or -1. A line's
+// line break counts as part of it. from is the start of a line, and increases from call to call.
 func (f *literalFilter) next(from int) int {
+	if len(f.needles) == 0 {
+		return from
+	}
 	first := len(f.text)
 	for i := range f.probes {
 		p := &f.probes[i]
