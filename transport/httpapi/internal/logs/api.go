@@ -17,7 +17,12 @@ type API struct {
 	Workers Workers
 	// Copies finds the copies of output. It may be nil.
 	Copies Copies
+}
 
-	// copy is set in the API of one request whose Logs read a copy.
+// sender responds to one request with the output from one source.
+type sender struct {
+	*API
+	source source
+	// copy is set if the source reads a copy.
 	copy *Copy
 }

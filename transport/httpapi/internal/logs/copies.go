@@ -100,8 +100,7 @@ func (a *API) serveCopy(w http.ResponseWriter, r *http.Request, ref model.Attemp
 		return pipeline.Ended(ctx, r, err)
 	}
 	defer found.Release()
-	fromCopy := *a
-	fromCopy.Logs, fromCopy.copy = found.Output, &found
+	fromCopy := sender{API: a, source: newLocalSource(found.Output), copy: &found}
 	if attempt, err := findAttempt(a.Store.Read(), ref.RunID, &logQuery{task: ref.Task, shard: ref.Shard, attempt: ref.Attempt}); err == nil && hasResult(attempt) {
 		parts, err := fromCopy.readParts(ref, &logQuery{stream: StreamBoth}, 0)
 		if err != nil || parts[0].Size+parts[1].Size < int64(len(attempt.Tail)) || found.Partial && (tailIsWhole(attempt) || l.wantsOnlyEnd(attempt)) {
@@ -117,9 +116,9 @@ func (l *logQuery) wantsOnlyEnd(attempt *model.Attempt) bool {
 	return l.offsets == [2]int64{-1, -1} && (fewLines || l.tail >= 0 && l.tail <= defaultLogLimit)
 }
 
-// source returns the value of LogSourceHeader for a.Logs.
-func (a *API) source() string {
-	if a.copy != nil {
+// label returns the value of LogSourceHeader.
+func (s sender) label() string {
+	if s.copy != nil {
 		return LogSourceCopy
 	}
 	return LogSourceNode

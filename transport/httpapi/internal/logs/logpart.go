@@ -36,13 +36,9 @@ type LogPart struct {
 }
 
 // readParts reads up to limit bytes of each stream that is wanted.
-func (a *API) readParts(ref model.AttemptRef, l *logQuery, limit int64) (parts []LogPart, err error) {
-	source, ok := a.Logs.(PartSource)
-	if !ok {
-		return nil, model.ErrNotFound
-	}
+func (s sender) readParts(ref model.AttemptRef, l *logQuery, limit int64) (parts []LogPart, err error) {
 	for _, start := range l.starts() {
-		part, err := source.Part(ref, start, limit)
+		part, err := s.source.Part(ref, start, limit)
 		if err != nil {
 			return nil, err
 		}
@@ -52,15 +48,15 @@ func (a *API) readParts(ref model.AttemptRef, l *logQuery, limit int64) (parts [
 }
 
 // servePart answers with a part of a log of this node.
-func (a *API) servePart(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, l *logQuery) error {
-	parts, err := a.readParts(ref, l, l.limit+utf8.UTFMax) // lines end with a whole character
+func (s sender) servePart(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, l *logQuery) error {
+	parts, err := s.readParts(ref, l, l.limit+utf8.UTFMax) // lines end with a whole character
 	if err != nil {
 		return err
 	}
-	if why := a.missing(r, ref, false); why != "" {
+	if why := s.missing(r, ref, false); why != "" {
 		w.Header().Set(api.HeaderLogMissing, why)
 	}
-	return sendParts(w, l, a.source(), parts...)
+	return sendParts(w, l, s.label(), parts...)
 }
 
 func setLogSize(w http.ResponseWriter, parts ...LogPart) {

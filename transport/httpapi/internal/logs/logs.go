@@ -194,47 +194,48 @@ func (a *API) serveLog(w http.ResponseWriter, r *http.Request, ref model.Attempt
 		return err
 	}
 	defer release()
-	return a.sendLog(w, r, ref, l)
+	return sender{API: a, source: newLocalSource(a.Logs)}.sendLog(w, r, ref, l)
 }
 
-// sendLog responds with a log from a.Logs. The caller holds a slot.
-func (a *API) sendLog(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, l logQuery) (err error) {
-	ctx, cancel := a.Guard.Lasting(r)
+// sendLog responds with a log. The caller holds a slot.
+func (s sender) sendLog(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, l logQuery) (err error) {
+	ctx, cancel := s.Guard.Lasting(r)
 	defer cancel()
-	if err := l.applySelection(ctx, a.Logs, ref); err != nil {
+	if err := l.applySelection(ctx, s.source, ref); err != nil {
 		return err
 	}
 	if l.pattern.Text != "" {
-		if why := a.missing(r, ref, false); why != "" {
+		if why := s.missing(r, ref, false); why != "" {
 			w.Header().Set(api.HeaderLogMissing, why)
 		}
-		return sendMatches(ctx, w, a.Logs, a.source(), ref, l.starts(), l.pattern)
+		return sendMatches(ctx, w, s.source, s.label(), ref, l.starts(), l.pattern)
 	}
 	if l.part {
-		return a.servePart(w, r, ref, &l)
+		return s.servePart(w, r, ref, &l)
 	}
-	if parts, err := a.readParts(ref, &l, 0); err == nil {
+	if parts, err := s.readParts(ref, &l, 0); err == nil {
 		setLogSize(w, parts...)
 	}
-	hadEnded := a.hasEnded(ref)
-	var sent []StreamStart
-	if source, ok := a.Logs.(ChunkSource); ok && l.chunks {
-		sent = l.starts()
-		err = a.sendChunks(ctx, w, source, ref, sent, l.follow, func() string { return a.missing(r, ref, l.follow) })
-	} else {
-		err = a.sendText(ctx, w, ref, l, a.missing(r, ref, false))
+	hadEnded := s.hasEnded(ref)
+	sent := l.starts()
+	if l.chunks {
+		err = s.sendChunks(ctx, w, ref, sent, l.follow, func() string { return s.missing(r, ref, l.follow) })
+	}
+	if !l.chunks || errors.Is(err, errOnlyText) {
+		sent = nil
+		err = s.sendText(ctx, w, ref, l, s.missing(r, ref, false))
 	}
 	if hadEnded {
 		sent = nil // asking again would give the same output
 	}
-	if err == nil && l.follow && a.callHasMore(r, ref, sent) {
+	if err == nil && l.follow && s.callHasMore(r, ref, sent) {
 		err = errHandedOver
 	}
 	return pipeline.Ended(ctx, r, err)
 }
 
-func (a *API) sendText(ctx context.Context, w http.ResponseWriter, ref model.AttemptRef, l logQuery, missing string) error {
-	log, err := a.openText(ctx, ref, &l)
+func (s sender) sendText(ctx context.Context, w http.ResponseWriter, ref model.AttemptRef, l logQuery, missing string) error {
+	log, err := s.openText(ctx, ref, &l)
 	if err != nil {
 		return err
 	}
@@ -242,26 +243,28 @@ func (a *API) sendText(ctx context.Context, w http.ResponseWriter, ref model.Att
 	if missing != "" {
 		w.Header().Set(api.HeaderLogMissing, missing)
 	}
-	startLog(w, "text/plain; charset=utf-8", a.source())
+	startLog(w, "text/plain; charset=utf-8", s.label())
 	return logFailure(ref, copyLog(ctx, w, log))
 }
 
 // openText opens the output as one text. Only chunks can begin at the offsets that a selection has led to.
-func (a *API) openText(ctx context.Context, ref model.AttemptRef, l *logQuery) (io.ReadCloser, error) {
-	source, ok := a.Logs.(ChunkSource)
-	if !ok || !l.scans() && a.copy == nil {
-		return a.Logs.Open(ctx, ref, l.stream, l.follow, l.tail)
+func (s sender) openText(ctx context.Context, ref model.AttemptRef, l *logQuery) (io.ReadCloser, error) {
+	if l.scans() || s.copy != nil {
+		text, err := openChunks(ctx, s.source, ref, l.starts(), l.follow)
+		if !errors.Is(err, errOnlyText) {
+			return text, err
+		}
 	}
-	copyTo, err := source.Chunks(ref, l.starts(), l.follow)
+	return s.source.Open(ctx, ref, l.stream, l.follow, l.tail)
+}
+
+// openChunks returns the data of a source's chunks as one text. The copier runs until ctx ends, or the text has been
+// read or closed.
+func openChunks(ctx context.Context, source ChunkSource, ref model.AttemptRef, from []StreamStart, follow bool) (io.ReadCloser, error) {
+	copyTo, err := source.Chunks(ref, from, follow)
 	if err != nil {
 		return nil, err
 	}
-	return chunkReader(ctx, copyTo), nil
-}
-
-// chunkReader returns the data of a copier's chunks as one text. The copier runs until ctx ends, or the text has been
-// read or closed.
-func chunkReader(ctx context.Context, copyTo ChunkCopier) io.ReadCloser {
 	r, w := io.Pipe()
 	go func() {
 		w.CloseWithError(copyTo(ctx, func(c api.LogChunk) error {
@@ -269,7 +272,7 @@ func chunkReader(ctx context.Context, copyTo ChunkCopier) io.ReadCloser {
 			return err
 		}))
 	}()
-	return r
+	return r, nil
 }
 
 // sendChunks answers with a LogChunk a line. The first of each stream is empty: it says
@@ -277,21 +280,26 @@ func chunkReader(ctx context.Context, copyTo ChunkCopier) io.ReadCloser {
 // output does not begin by tail again, behind what was written meanwhile.
 // The last one says why some of the output is missing, if so: of an attempt that runs it
 // is not known before. It advances starts to the end of what it has sent.
-func (a *API) sendChunks(ctx context.Context, w http.ResponseWriter, source ChunkSource, ref model.AttemptRef, starts []StreamStart, follow bool, missing func() string) error {
-	for i := range starts {
-		if err := fixStart(ctx, source, ref, &starts[i]); err != nil {
+func (s sender) sendChunks(ctx context.Context, w http.ResponseWriter, ref model.AttemptRef, starts []StreamStart, follow bool, missing func() string) error {
+	for i, start := range starts {
+		if start.Offset >= 0 {
+			continue
+		}
+		offset, err := s.source.findStart(ctx, ref, start)
+		if err != nil {
 			return err
 		}
+		starts[i].Offset = offset
 	}
-	copyTo, err := source.Chunks(ref, slices.Clone(starts), follow)
+	copyTo, err := s.source.Chunks(ref, slices.Clone(starts), follow)
 	if err != nil {
 		return err
 	}
-	startLog(w, api.ChunkType, a.source())
+	startLog(w, api.ChunkType, s.label())
 	ctl := http.NewResponseController(w)
 	lines := json.NewEncoder(w)
-	for _, s := range starts {
-		if err := lines.Encode(api.LogChunk{Stream: s.Stream, Offset: s.Offset, Data: []byte{}}); err != nil {
+	for _, start := range starts {
+		if err := lines.Encode(api.LogChunk{Stream: start.Stream, Offset: start.Offset, Data: []byte{}}); err != nil {
 			return logFailure(ref, err)
 		}
 	}
@@ -323,17 +331,17 @@ var errHandedOver = fmt.Errorf("%w: another agent follows the handler now", mode
 
 // callHasMore reports whether an attempt whose output has ended on this node is a call with more of a log (rule 38).
 // Either another agent follows it, or an agent that was still adopting it has copied lines beyond the offsets in sent.
-func (a *API) callHasMore(r *http.Request, ref model.AttemptRef, sent []StreamStart) bool {
+func (s sender) callHasMore(r *http.Request, ref model.AttemptRef, sent []StreamStart) bool {
 	l := logQuery{task: ref.Task, shard: ref.Shard, attempt: ref.Attempt}
-	attempt, err := findAttempt(a.Store.Read(), ref.RunID, &l)
-	if err != nil || a.copy != nil || attempt.Call == nil {
+	attempt, err := findAttempt(s.Store.Read(), ref.RunID, &l)
+	if err != nil || s.copy != nil || attempt.Call == nil {
 		return false
 	}
-	if attempt.Node == a.NodeID {
-		attempt = a.endOf(r, ref.RunID, l, attempt) // the report of its end may be on the way
+	if attempt.Node == s.NodeID {
+		attempt = s.endOf(r, ref.RunID, l, attempt) // the report of its end may be on the way
 	}
-	return attempt.EndedAt == 0 || attempt.Node != a.NodeID || slices.ContainsFunc(sent, func(end StreamStart) bool {
-		parts, err := a.readParts(ref, &logQuery{stream: end.Stream}, 0)
+	return attempt.EndedAt == 0 || attempt.Node != s.NodeID || slices.ContainsFunc(sent, func(end StreamStart) bool {
+		parts, err := s.readParts(ref, &logQuery{stream: end.Stream}, 0)
 		return err == nil && parts[0].Size > end.Offset
 	})
 }
@@ -341,48 +349,6 @@ func (a *API) callHasMore(r *http.Request, ref model.AttemptRef, sent []StreamSt
 func (a *API) hasEnded(ref model.AttemptRef) bool {
 	attempt, err := findAttempt(a.Store.Read(), ref.RunID, &logQuery{task: ref.Task, shard: ref.Shard, attempt: ref.Attempt})
 	return err != nil || attempt.EndedAt != 0
-}
-
-// errFound ends a search.
-var errFound = errors.New("found")
-
-// startFinder is a ChunkSource that cannot stop copying early, and therefore finds the offset of a start itself.
-type startFinder interface {
-	findStart(ref model.AttemptRef, start StreamStart) (int64, error)
-}
-
-// fixStart gives a start by tail the offset that it stands for: that of the first piece
-// from there, or 0 where nothing has been written.
-func fixStart(ctx context.Context, source ChunkSource, ref model.AttemptRef, start *StreamStart) error {
-	if start.Offset >= 0 {
-		return nil
-	}
-	if finder, ok := source.(startFinder); ok {
-		offset, err := finder.findStart(ref, *start)
-		start.Offset = offset
-		return err
-	}
-	from := *start
-	if start.Tail == 0 {
-		from.Tail = 1 // the end is behind the last byte
-	}
-	copyTo, err := source.Chunks(ref, []StreamStart{from}, false)
-	if err != nil {
-		return err
-	}
-	offset := int64(0)
-	err = copyTo(ctx, func(c api.LogChunk) error {
-		offset = c.Offset
-		if start.Tail == 0 {
-			offset += int64(len(c.Data))
-		}
-		return errFound
-	})
-	if err != nil && !errors.Is(err, errFound) {
-		return err
-	}
-	start.Offset = offset
-	return nil
 }
 
 // logFailure is the error of a log that has begun. It does not wrap err: it is too late

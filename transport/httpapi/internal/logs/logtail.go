@@ -14,20 +14,20 @@ import (
 
 // missing returns why this node could not store all the output of an attempt; "" if it
 // could. With follow it waits a moment for the end to show here.
-func (a *API) missing(r *http.Request, ref model.AttemptRef, follow bool) string {
+func (s sender) missing(r *http.Request, ref model.AttemptRef, follow bool) string {
 	l := logQuery{task: ref.Task, shard: ref.Shard, attempt: ref.Attempt}
-	attempt, err := findAttempt(a.Store.Read(), ref.RunID, &l)
-	if a.copy != nil && a.copy.Partial {
+	attempt, err := findAttempt(s.Store.Read(), ref.RunID, &l)
+	if s.copy != nil && s.copy.Partial {
 		return whyPartial(attempt)
 	}
 	if err != nil {
 		return "" // it was forgotten meanwhile
 	}
 	if follow {
-		attempt = a.endOf(r, ref.RunID, l, attempt)
+		attempt = s.endOf(r, ref.RunID, l, attempt)
 	}
-	if source, ok := a.Logs.(UnstoredSource); ok && attempt.EndedAt == 0 {
-		why := source.Unstored(r.Context(), ref)
+	if attempt.EndedAt == 0 {
+		why := s.source.Unstored(r.Context(), ref)
 		if attempt.Call != nil { // the reason says whether fetching or storing has failed
 			return why
 		}
@@ -76,10 +76,10 @@ func (a *API) serveTail(w http.ResponseWriter, r *http.Request, attempt *model.A
 	if !hasResult(attempt) {
 		return noOutput(attempt, a.Store.Read().NodeName(attempt.Node), cause)
 	}
-	source := tailSource{attempt}
+	source := localScanner{tailSource{attempt}}
 	start := StreamStart{Stream: StreamBoth, Offset: l.starts()[0].Offset, Tail: l.tail}
 	if l.selection != (selection{}) {
-		selected, _ := localScanner{source}.locate(r.Context(), model.AttemptRef{}, StreamStart{Offset: -1, Tail: l.tail}, l.selection) // memory cannot fail
+		selected, _ := source.locate(r.Context(), model.AttemptRef{}, StreamStart{Offset: -1, Tail: l.tail}, l.selection) // memory cannot fail
 		l.tail = int64(len(attempt.Tail)) - selected
 	}
 	if !tailIsWhole(attempt) {

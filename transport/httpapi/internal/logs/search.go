@@ -49,11 +49,7 @@ type matches struct {
 func (m *matches) full() bool { return len(m.Lines) >= maxMatches || m.bytes >= maxMatchBytes }
 
 // sendMatches responds with the lines that match the query's pattern.
-func sendMatches(ctx context.Context, w http.ResponseWriter, source any, label string, ref model.AttemptRef, starts []StreamStart, p pattern) error {
-	s, err := scannerOf(source)
-	if err != nil {
-		return err
-	}
+func sendMatches(ctx context.Context, w http.ResponseWriter, s scanner, label string, ref model.AttemptRef, starts []StreamStart, p pattern) error {
 	result := api.LogLines{Lines: []api.LogLine{}}
 	for _, start := range starts {
 		found, err := s.search(ctx, ref, start, p)

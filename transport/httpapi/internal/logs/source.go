@@ -26,6 +26,15 @@ type AgentLog interface {
 	Follow(to slog.Handler) (stop func())
 }
 
+// source is the output of attempts as the handlers read it. localSource and workerSource implement it.
+type source interface {
+	LogSource
+	Output
+	scanner
+	// findStart returns the offset at which a start without an offset begins, or 0 if nothing has been written.
+	findStart(ctx context.Context, ref model.AttemptRef, start StreamStart) (int64, error)
+}
+
 // LogSource reads the output of attempts that this node holds or held.
 type LogSource interface {
 	// Open returns the output of a stream from its beginning, or its last tail

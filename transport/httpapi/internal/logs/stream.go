@@ -50,17 +50,6 @@ type scanner interface {
 	search(ctx context.Context, ref model.AttemptRef, start StreamStart, p pattern) (matches, error)
 }
 
-// scannerOf returns the scanner of a source.
-func scannerOf(source any) (scanner, error) {
-	switch s := source.(type) {
-	case scanner:
-		return s, nil
-	case StreamSource:
-		return localScanner{s}, nil
-	}
-	return nil, model.ErrNotFound
-}
-
 // localScanner scans the output that this process can read.
 type localScanner struct{ StreamSource }
 
@@ -158,11 +147,10 @@ func readBlock(stream Stream, block []byte, start int64) (stored int64, err erro
 
 // applySelection replaces the selection of a query with the offsets that it stands for. A stream that already has an
 // offset is being resumed.
-func (l *logQuery) applySelection(ctx context.Context, source any, ref model.AttemptRef) error {
+func (l *logQuery) applySelection(ctx context.Context, s scanner, ref model.AttemptRef) (err error) {
 	if l.selection == (selection{}) {
 		return nil
 	}
-	s, err := scannerOf(source)
 	for i := 0; i < len(logStreams) && err == nil; i++ {
 		if stream := logStreams[i]; l.offsets[i] < 0 && (l.stream == StreamBoth || l.stream == stream) {
 			l.offsets[i], err = s.locate(ctx, ref, StreamStart{Stream: stream, Offset: -1, Tail: l.tail}, l.selection)

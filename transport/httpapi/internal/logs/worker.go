@@ -109,9 +109,7 @@ func (a *API) serveWorkerLog(w http.ResponseWriter, r *http.Request, ref model.A
 		return pipeline.Ended(ctx, r, err)
 	}
 	source.runIndex = runIndex
-	remote := *a
-	remote.Logs = source
-	return pipeline.Ended(ctx, r, remote.sendLog(w, r, ref, l))
+	return pipeline.Ended(ctx, r, sender{API: a, source: source}.sendLog(w, r, ref, l))
 }
 
 // monitorWorker streams the agent's log of a worker that has a session with this server.

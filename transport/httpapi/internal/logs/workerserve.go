@@ -69,16 +69,20 @@ func (s *WorkerLogs) respond(ctx context.Context, r *workerRequest, send func(wo
 	if err := r.check(); err != nil {
 		return workerResponse{}, err
 	}
-	output := s.Output(r.RunIndex)
+	output := newLocalSource(s.Output(r.RunIndex))
 	switch r.Operation {
 	case opPart:
 		part, err := output.Part(r.Attempt, r.Starts[0], r.Limit)
 		return partResponse(&part), err
 	case opStart:
-		err := fixStart(ctx, output, r.Attempt, &r.Starts[0])
-		return workerResponse{Range: api.LogRange{Offset: r.Starts[0].Offset}}, err
-	case opLocate, opSearch:
-		return scan(ctx, output, r)
+		offset, err := output.findStart(ctx, r.Attempt, r.Starts[0])
+		return workerResponse{Range: api.LogRange{Offset: offset}}, err
+	case opLocate:
+		offset, err := output.locate(ctx, r.Attempt, r.Starts[0], r.Selection)
+		return workerResponse{Range: api.LogRange{Offset: offset}}, err
+	case opSearch:
+		found, err := output.search(ctx, r.Attempt, r.Starts[0], r.Pattern)
+		return workerResponse{Range: found.LogRange, Lines: found.Lines}, err
 	case opUnstored:
 		return workerResponse{Missing: output.Unstored(ctx, r.Attempt)}, nil
 	case opChunks:
@@ -94,20 +98,6 @@ func (s *WorkerLogs) respond(ctx context.Context, r *workerRequest, send func(wo
 		})
 	}
 	return workerResponse{}, fmt.Errorf("its version does not know the operation %q: upgrade the worker", r.Operation)
-}
-
-// scan responds to opLocate and opSearch.
-func scan(ctx context.Context, output Output, r *workerRequest) (response workerResponse, err error) {
-	s, err := scannerOf(output)
-	if err != nil {
-		return response, err
-	}
-	if r.Operation == opLocate {
-		response.Range.Offset, err = s.locate(ctx, r.Attempt, r.Starts[0], r.Selection)
-		return response, err
-	}
-	found, err := s.search(ctx, r.Attempt, r.Starts[0], r.Pattern)
-	return workerResponse{Range: found.LogRange, Lines: found.Lines}, err
 }
 
 // check validates the values that become parts of a file's path.

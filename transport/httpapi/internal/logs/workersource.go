@@ -35,13 +35,6 @@ type workerSource struct {
 	failed error
 }
 
-var (
-	_ Output      = (*workerSource)(nil)
-	_ LogSource   = (*workerSource)(nil)
-	_ startFinder = (*workerSource)(nil)
-	_ scanner     = (*workerSource)(nil)
-)
-
 var errInvalidResponse = errors.New("the worker's response does not match the request")
 
 func (s *workerSource) fail(err error) error {
@@ -111,7 +104,7 @@ func (s *workerSource) Part(ref model.AttemptRef, from StreamStart, limit int64)
 	}}, nil
 }
 
-func (s *workerSource) findStart(ref model.AttemptRef, start StreamStart) (int64, error) {
+func (s *workerSource) findStart(_ context.Context, ref model.AttemptRef, start StreamStart) (int64, error) {
 	r, err := s.call(workerRequest{Operation: opStart, Attempt: ref, Starts: []StreamStart{start}})
 	return r.Range.Offset, err
 }
@@ -147,11 +140,7 @@ func (s *workerSource) Chunks(ref model.AttemptRef, from []StreamStart, follow b
 // Open implements LogSource. No other method may be called after it.
 func (s *workerSource) Open(ctx context.Context, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
 	query := logQuery{stream: stream, tail: tail, offsets: [2]int64{-1, -1}}
-	copyTo, err := s.Chunks(ref, query.starts(), follow)
-	if err != nil {
-		return nil, err
-	}
-	return chunkReader(ctx, copyTo), nil
+	return openChunks(ctx, s, ref, query.starts(), follow)
 }
 
 func (s *workerSource) locate(_ context.Context, ref model.AttemptRef, start StreamStart, selected selection) (int64, error) {
