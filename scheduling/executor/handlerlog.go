@@ -96,7 +96,7 @@ func (f *follower) resumeLog() {
 	var stored strings.Builder
 	logs := proc.OpenLogs(f.dir)
 	start := startOffset(logs, proc.Stdout, -1)
-	_ = copyStream(logs, proc.Stdout, -1, &stored) // the readable part is better than nothing
+	_ = copyStdout(logs, &stored) // the readable part is better than nothing
 	text := stored.String()
 
 	var line int

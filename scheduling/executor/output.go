@@ -2,7 +2,6 @@ package executor
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -19,9 +18,8 @@ import (
 const (
 	// firstSweep comes soon after the start, when there are other things to do;
 	// the next ones are as far apart as a look at every file may cost.
-	firstSweep   = time.Minute
-	sweepEvery   = 10 * time.Minute
-	followedRead = 32 << 10
+	firstSweep = time.Minute
+	sweepEvery = 10 * time.Minute
 )
 
 // sweep removes old output and leftover item files.
@@ -251,25 +249,27 @@ func (e *Executor) Running(ref model.AttemptRef) bool {
 }
 
 func (e *Executor) copyOutput(ctx context.Context, logs proc.Logs, streams []proc.Stream, ref model.AttemptRef, follow bool, tail int64, w io.Writer) error {
-	if !follow {
-		for _, s := range streams {
-			if err := copyStream(logs, s, tail, w); err != nil {
-				return err
-			}
-		}
-		return nil
-	}
 	g, ctx := errgroup.WithContext(ctx)
-	for _, s := range streams {
-		g.Go(func() error {
-			ended := func() bool { return !e.Running(ref) }
-			return logs.Follow(ctx, s, startOffset(logs, s, tail), ended, func(c proc.Chunk) error {
-				_, err := w.Write(c.Data) // a pipe's writes are whole: the streams mix by chunks
-				return err
-			})
-		})
+	if !follow {
+		g.SetLimit(1) // one stream after the other
+	}
+	ended := func() bool { return !follow || !e.Running(ref) }
+	for _, s := range streams { // a pipe's writes are whole: the streams mix by chunks
+		g.Go(func() error { return logs.Follow(ctx, s, startOffset(logs, s, tail), ended, writeTo(w)) })
 	}
 	return g.Wait()
+}
+
+// copyStdout copies the standard output that is stored so far.
+func copyStdout(logs proc.Logs, w io.Writer) error {
+	return logs.Follow(context.Background(), proc.Stdout, 0, func() bool { return true }, writeTo(w))
+}
+
+func writeTo(w io.Writer) func(proc.Chunk) error {
+	return func(c proc.Chunk) error {
+		_, err := w.Write(c.Data)
+		return err
+	}
 }
 
 func startOffset(logs proc.Logs, s proc.Stream, tail int64) int64 {
@@ -278,21 +278,4 @@ func startOffset(logs proc.Logs, s proc.Stream, tail int64) int64 {
 		return first
 	}
 	return max(first, end-tail)
-}
-
-func copyStream(logs proc.Logs, s proc.Stream, tail int64, w io.Writer) error {
-	offset := startOffset(logs, s, tail)
-	for {
-		c, err := logs.Read(s, offset, followedRead)
-		if errors.Is(err, io.EOF) || errors.Is(err, os.ErrNotExist) {
-			return nil
-		}
-		if err != nil {
-			return err
-		}
-		if _, err := w.Write(c.Data); err != nil {
-			return err
-		}
-		offset = c.Offset + int64(len(c.Data))
-	}
 }

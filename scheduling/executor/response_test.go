@@ -30,7 +30,7 @@ func TestResponseIsLoggedAndCanBeAList(t *testing.T) {
 	body := "hunter2\n" + strings.Repeat("x", model.MaxItemBytes-len("hunter2\n"))
 	a := called(t, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, body) })
 	var log strings.Builder
-	if err := copyStream(proc.OpenLogs(a.dir), proc.Stdout, -1, &log); err != nil || log.String() != strings.Replace(body, "hunter2", "(redacted)", 1) {
+	if err := copyStdout(proc.OpenLogs(a.dir), &log); err != nil || log.String() != strings.Replace(body, "hunter2", "(redacted)", 1) {
 		t.Errorf("the log has %d bytes and begins with %.20q: %v", log.Len(), log.String(), err)
 	}
 	if items, err := (output{read: answerOf(a.answer)}).items(model.ItemsLines); err != nil || strings.Join(items, "\n") != body {

@@ -1,13 +1,11 @@
 package proc
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"os"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -41,33 +39,13 @@ type Logs struct {
 // exist: an attempt that has printed nothing has none.
 func OpenLogs(dir string) Logs { return Logs{Dir: dir} }
 
-type segment struct {
-	start, size int64
-	modified    time.Time
-}
-
 // segments lists a stream's files in the order of the stream. It omits empty files: a file is created before its first
 // write, which a full disk can refuse.
-func (l Logs) segments(s Stream) ([]segment, error) {
-	entries, err := os.ReadDir(l.Dir)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("read output: %w", err)
-	}
-	var out []segment
-	for _, e := range entries {
-		stream, start, ok := parseSegment(e.Name())
-		if !ok || stream != s {
-			continue
-		}
-		if info, err := e.Info(); err == nil && info.Size() > 0 { // an error means that it has just been rotated away
-			out = append(out, segment{start, info.Size(), info.ModTime()})
-		}
-	}
-	slices.SortFunc(out, func(a, b segment) int { return int(min(max(a.start-b.start, -1), 1)) })
-	return out, nil
+func (l Logs) segments(s Stream) ([]OutputFile, error) {
+	files, err := l.list(func(f OutputFile) bool { return f.Stream == s && !f.Times })
+	files = slices.DeleteFunc(files, func(f OutputFile) bool { return f.Size == 0 })
+	slices.SortFunc(files, func(a, b OutputFile) int { return cmp.Compare(a.Start, b.Start) })
+	return files, err
 }
 
 func parseSegment(name string) (Stream, int64, bool) {
@@ -86,8 +64,7 @@ func (l Logs) Size(s Stream) (first, end int64, err error) {
 	if err != nil || len(segs) == 0 {
 		return 0, 0, err
 	}
-	last := segs[len(segs)-1]
-	return segs[0].start, last.start + last.size, nil
+	return segs[0].Start, segs[len(segs)-1].end(), nil
 }
 
 // Read returns at most limit bytes from offset on, or from the first stored
@@ -97,43 +74,17 @@ func (l Logs) Read(s Stream, offset int64, limit int) (Chunk, error) {
 	if offset < 0 || limit <= 0 {
 		return Chunk{}, fmt.Errorf("%w: read of %d bytes at %d", ErrInvalid, limit, offset)
 	}
-	for range maxLogRaces {
-		c, err := l.readOnce(s, offset, limit)
-		if err == nil && l.overlay != nil {
-			return l.overwrite(s, c)
-		}
-		if !errors.Is(err, fs.ErrNotExist) {
-			return c, err
-		}
+	r := l.Reader(s)
+	defer r.Close()
+	if err := r.seek(offset); err != nil {
+		return Chunk{}, err
 	}
-	return Chunk{}, fmt.Errorf("read output %s: rotated faster than it can be read", l.Dir)
-}
-
-func (l Logs) readOnce(s Stream, offset int64, limit int) (Chunk, error) {
-	segs, err := l.segments(s)
+	buf := make([]byte, min(int64(limit), r.open.end()-max(offset, r.open.Start)))
+	at, n, err := r.readOpen(buf, offset)
 	if err != nil {
 		return Chunk{}, err
 	}
-	for _, seg := range segs {
-		if offset < seg.start+seg.size {
-			return l.readSegment(s, seg, max(offset, seg.start), limit)
-		}
-	}
-	return Chunk{}, io.EOF
-}
-
-func (l Logs) readSegment(s Stream, seg segment, offset int64, limit int) (Chunk, error) {
-	f, err := os.Open(filepath.Join(l.Dir, segmentName(s, seg.start)))
-	if err != nil {
-		return Chunk{}, fmt.Errorf("read output: %w", err)
-	}
-	defer f.Close()
-	buf := make([]byte, min(int64(limit), seg.start+seg.size-offset))
-	n, err := f.ReadAt(buf, offset-seg.start)
-	if n == 0 {
-		return Chunk{}, fmt.Errorf("read output: %w", err)
-	}
-	return Chunk{Offset: offset, Data: buf[:n]}, nil
+	return Chunk{Offset: at, Data: buf[:n]}, nil
 }
 
 // Range is Read across segments, up to a gap. At the end of the stream the chunk is empty.

@@ -24,6 +24,9 @@ type OutputFile struct {
 	Modified time.Time
 }
 
+// end returns the offset in the stream at which a segment ends.
+func (f OutputFile) end() int64 { return f.Start + f.Size }
+
 // ParseOutputFile returns the fields that follow from a file's name. ok is false for any other file.
 func ParseOutputFile(name string) (f OutputFile, ok bool) {
 	segment, times := strings.CutSuffix(name, marksSuffix)
@@ -34,6 +37,10 @@ func ParseOutputFile(name string) (f OutputFile, ok bool) {
 
 // Files lists the files of the output, ordered by name. The list is empty if the directory does not exist.
 func (l Logs) Files() ([]OutputFile, error) {
+	return l.list(func(OutputFile) bool { return true })
+}
+
+func (l Logs) list(wanted func(OutputFile) bool) ([]OutputFile, error) {
 	entries, err := os.ReadDir(l.Dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -44,7 +51,7 @@ func (l Logs) Files() ([]OutputFile, error) {
 	var files []OutputFile
 	for _, e := range entries {
 		f, ok := ParseOutputFile(e.Name())
-		if !ok {
+		if !ok || !wanted(f) {
 			continue
 		}
 		if info, err := e.Info(); err == nil { // otherwise it has just been rotated away

@@ -69,11 +69,11 @@ func (l Logs) Marks(s Stream, from, to int64) ([]Mark, error) {
 	segs, err := l.segments(s)
 	var marks []Mark
 	for _, seg := range segs {
-		last := Mark{seg.start + seg.size, seg.modified.Add(fileClockLag)}
-		if last.End <= from || seg.start >= to {
+		last := Mark{seg.end(), seg.Modified.Add(fileClockLag)}
+		if last.End <= from || seg.Start >= to {
 			continue
 		}
-		text, _ := os.ReadFile(filepath.Join(l.Dir, segmentName(s, seg.start)+marksSuffix)) // most have none
+		text, _ := os.ReadFile(filepath.Join(l.Dir, seg.Name+marksSuffix)) // most have none
 		for line := range bytes.Lines(text[:bytes.LastIndexByte(text, '\n')+1]) {
 			var end, milli int64
 			if _, err := fmt.Sscan(string(line), &end, &milli); err == nil && end <= last.End {

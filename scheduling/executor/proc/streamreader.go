@@ -17,7 +17,7 @@ type StreamReader struct {
 	stream Stream
 	file   *os.File
 	// open is the segment of file, with its size when it was opened.
-	open segment
+	open OutputFile
 }
 
 // Reader returns a reader of a stream. The caller must close it.
@@ -26,13 +26,18 @@ func (l Logs) Reader(s Stream) *StreamReader { return &StreamReader{logs: l, str
 // Read reads from offset on, or from the first stored byte after it, whose offset it returns. One call reads from one
 // segment. It returns io.EOF if there is no such byte.
 func (r *StreamReader) Read(buf []byte, offset int64) (at int64, n int, err error) {
-	if r.file == nil || offset < r.open.start || offset >= r.open.start+r.open.size {
+	if r.file == nil || offset < r.open.Start || offset >= r.open.end() {
 		if err := r.seek(offset); err != nil {
 			return 0, 0, err
 		}
 	}
-	at = max(offset, r.open.start)
-	if n, err = r.file.ReadAt(buf[:min(int64(len(buf)), r.open.start+r.open.size-at)], at-r.open.start); n == 0 {
+	return r.readOpen(buf, offset)
+}
+
+// readOpen is Read within the open segment.
+func (r *StreamReader) readOpen(buf []byte, offset int64) (at int64, n int, err error) {
+	at = max(offset, r.open.Start)
+	if n, err = r.file.ReadAt(buf[:min(int64(len(buf)), r.open.end()-at)], at-r.open.Start); n == 0 {
 		return 0, 0, fmt.Errorf("read output: %w", err)
 	}
 	if err = nil; r.logs.overlay != nil {
@@ -49,12 +54,12 @@ func (r *StreamReader) seek(offset int64) error {
 		if err != nil {
 			return err
 		}
-		i := slices.IndexFunc(segments, func(s segment) bool { return offset < s.start+s.size })
+		i := slices.IndexFunc(segments, func(s OutputFile) bool { return offset < s.end() })
 		if i < 0 {
 			return io.EOF
 		}
 		r.open = segments[i]
-		if r.file, err = os.Open(filepath.Join(r.logs.Dir, segmentName(r.stream, r.open.start))); !errors.Is(err, fs.ErrNotExist) {
+		if r.file, err = os.Open(filepath.Join(r.logs.Dir, r.open.Name)); !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	}
