@@ -16,6 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
+	"github.com/rota-scheduler/rota/scheduling/executor/internal/workdir"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/xxljob"
 	"github.com/rota-scheduler/rota/transport/dirtree"
@@ -100,7 +101,7 @@ type Executor struct {
 	router      xxljob.Router
 	recorders   *proc.Recorders
 
-	workDirs *workDirs
+	workDirs *workdir.Dir
 	// workDirsChanged, of one, wakes sweepWorkDirs. Only that loop uses nextSweepWarning, a monotonic time.
 	workDirsChanged  chan struct{}
 	nextSweepWarning int64
@@ -189,7 +190,7 @@ func New(cfg Config) *Executor {
 		cfg:          cfg, attempts: map[model.AttemptRef]*attempt{}, calls: httpcall.New(), commands: map[string]chan proc.Result{},
 		unforgotten: unforgotten{ids: map[string]struct{}{}}, inherited: inheritedEnvironment(), homes: proc.NewHomes(),
 		items: newItemFiles(cfg.ItemsDir, cfg.OutputDir), users: proc.NewInspector(), recorders: proc.NewRecorders(cfg.OutputDir),
-		workDirs: &workDirs{path: cfg.WorkspaceDir, nodeID: cfg.NodeID, nodeName: cfg.NodeName}, workDirsChanged: make(chan struct{}, 1),
+		workDirs: &workdir.Dir{Path: cfg.WorkspaceDir, NodeID: cfg.NodeID, NodeName: cfg.NodeName}, workDirsChanged: make(chan struct{}, 1),
 		observe: make(chan struct{}, 1), progress: map[model.AttemptRef]*trackedProgress{}, adopting: map[*attempt]model.AttemptRef{},
 		ahead: map[*model.Shard]model.Time{}, wake: make(chan struct{}), send: make(chan struct{}, 1), wanted: make(chan room, 1),
 	}

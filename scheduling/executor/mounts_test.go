@@ -8,6 +8,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/rota-scheduler/rota/scheduling/executor/internal/workdir"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/dirtree/mounttest"
 )
@@ -15,9 +16,9 @@ import (
 func TestAMountedShareOutlivesItsDirectory(t *testing.T) {
 	const segment = "/stdout.00000000000000000000" // the output sweep removes only files with such names
 	for name, mountPoint := range map[string]func(r *rig) string{
-		"in a workspace":       func(r *rig) string { return r.workDirs.path + "/run-old.1/nas" },
-		"on a workspace":       func(r *rig) string { return r.workDirs.path + "/run-old.1" },
-		"in a files directory": func(r *rig) string { return r.workDirs.path + "/files-old/nas" },
+		"in a workspace":       func(r *rig) string { return r.workDirs.Path + "/run-old.1/nas" },
+		"on a workspace":       func(r *rig) string { return r.workDirs.Path + "/run-old.1" },
+		"in a files directory": func(r *rig) string { return r.workDirs.Path + "/files-old/nas" },
 		"beside items":         func(r *rig) string { return r.items.root + "/" + r.items.prefix + "old-1/nas" },
 		"in output":            func(r *rig) string { return r.cfg.OutputDir + "/old" },
 	} {
@@ -27,8 +28,8 @@ func TestAMountedShareOutlivesItsDirectory(t *testing.T) {
 					var log strings.Builder
 					r := newRig(t)
 					r.cfg.Logger = slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelWarn}))
-					r.workDirs.path, r.items.root, r.cfg.OutputDir, r.cfg.OutputMaxBytes = dir+"/work", dir+"/items", dir+"/output", 1
-					must(t, r.workDirs.create("run-old.1", -1, -1))
+					r.workDirs.Path, r.items.root, r.cfg.OutputDir, r.cfg.OutputMaxBytes = dir+"/work", dir+"/items", dir+"/output", 1
+					must(t, r.workDirs.Create("run-old.1", -1, -1))
 					mounttest.Write(t, dir+"/share"+segment, mountPoint(r)+segment)
 					mounttest.Bind(t, dir+"/share", mountPoint(r))
 					r.run()
@@ -55,12 +56,12 @@ func TestAMountedShareOutlivesItsDirectory(t *testing.T) {
 
 func TestAShareMountedOnAWorkspaceKeepsItsOwner(t *testing.T) {
 	mounttest.Run(t, func(dir string) {
-		d := &workDirs{path: dir + "/work", nodeID: self, nodeName: self}
-		must(t, d.create("run-1", -1, -1))
+		d := &workdir.Dir{Path: dir + "/work", NodeID: self, NodeName: self}
+		must(t, d.Create("run-1", -1, -1))
 		mounttest.Write(t, dir+"/share/data")
-		mounttest.Bind(t, dir+"/share", d.path+"/run-1")
+		mounttest.Bind(t, dir+"/share", d.Path+"/run-1")
 		var stat syscall.Stat_t
-		must(t, d.create("run-1", 54321, 54321), syscall.Stat(dir+"/share", &stat))
+		must(t, d.Create("run-1", 54321, 54321), syscall.Stat(dir+"/share", &stat))
 		if stat.Uid != 0 {
 			t.Errorf("the share now belongs to user %d", stat.Uid)
 		}
@@ -69,13 +70,13 @@ func TestAShareMountedOnAWorkspaceKeepsItsOwner(t *testing.T) {
 
 func TestAHungMountDoesNotBlockSweeps(t *testing.T) {
 	mounttest.Run(t, func(dir string) {
-		d := &workDirs{path: dir + "/work", nodeID: self, nodeName: self}
-		must(t, d.create("run-3", -1, -1))
+		d := &workdir.Dir{Path: dir + "/work", NodeID: self, NodeName: self}
+		must(t, d.Create("run-3", -1, -1))
 		for _, path := range []string{"/work/run-1", "/work/run-2/nas", "/output/nas"} {
 			mounttest.Hang(t, dir+path)
 		}
-		err := d.sweep(t.Context(), func() func(string) bool { return func(string) bool { return false } })
-		if err == nil || strings.Count(err.Error(), "is a mount point") != 2 || mounttest.Exists(d.path+"/run-3") {
+		err := d.Sweep(t.Context(), func() func(string) bool { return func(string) bool { return false } })
+		if err == nil || strings.Count(err.Error(), "is a mount point") != 2 || mounttest.Exists(d.Path+"/run-3") {
 			t.Errorf("sweeping workspaces: %v", err)
 		}
 		if _, err := proc.Sweep(t.Context(), proc.SweepOptions{Root: dir + "/output"}); err == nil {

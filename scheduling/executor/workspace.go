@@ -14,6 +14,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
+	"github.com/rota-scheduler/rota/scheduling/executor/internal/workdir"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -45,13 +46,13 @@ func (e *Executor) workDirOf(run *model.Run, s *model.Shard, d *nodestate.Defini
 	var name, inContainer string
 	switch {
 	case s.InWorkspace && run.Workspace != nil:
-		name, inContainer = workspaceName(run.Workspace.ID), workspaceInContainer
+		name, inContainer = workdir.WorkspaceName(run.Workspace.ID), workspaceInContainer
 	case len(d.Files) > 0:
-		name, inContainer = filesName(s.Ref().String()), filesInContainer
+		name, inContainer = workdir.FilesName(s.Ref().String()), filesInContainer
 	default:
 		return nil
 	}
-	w := &workDir{name: name, onNode: filepath.Join(e.workDirs.path, name), isWorkspace: inContainer == workspaceInContainer, files: d.Files}
+	w := &workDir{name: name, onNode: filepath.Join(e.workDirs.Path, name), isWorkspace: inContainer == workspaceInContainer, files: d.Files}
 	if w.inTask = w.onNode; d.Task.Container != nil {
 		w.inTask = inContainer
 	}
@@ -109,7 +110,7 @@ func (e *Executor) provide(req *proc.StartRequest, w *workDir) error {
 	if err != nil {
 		return err
 	}
-	if err := e.workDirs.create(w.name, uid, gid); err != nil {
+	if err := e.workDirs.Create(w.name, uid, gid); err != nil {
 		return fmt.Errorf("making the task's directory: %w", err)
 	}
 	wake(e.workDirsChanged)
@@ -125,7 +126,7 @@ func (e *Executor) provide(req *proc.StartRequest, w *workDir) error {
 		c.Volumes = append(slices.Clip(c.Volumes), source+":"+w.inTask+":z")
 	}
 	var failure error
-	err = e.users.As(req.User, func() { failure = writeFiles(w.onNode, files) })
+	err = e.users.As(req.User, func() { failure = workdir.WriteFiles(w.onNode, files) })
 	return errors.Join(err, failure)
 }
 
@@ -133,7 +134,7 @@ func (e *Executor) provide(req *proc.StartRequest, w *workDir) error {
 // only once the workspace directory exists, so it costs nothing on a node that never had a workspace.
 func (e *Executor) sweepWorkDirs(ctx context.Context) error {
 	for ctx.Err() == nil {
-		if _, err := os.Stat(e.workDirs.path); errors.Is(err, fs.ErrNotExist) {
+		if _, err := os.Stat(e.workDirs.Path); errors.Is(err, fs.ErrNotExist) {
 			select {
 			case <-ctx.Done():
 			case <-e.workDirsChanged:
@@ -159,14 +160,14 @@ func (e *Executor) sweepWorkDirs(ctx context.Context) error {
 // sweepWorkDirsOnce reports whether only workspaces that the log names are left.
 func (e *Executor) sweepWorkDirsOnce(ctx context.Context) (settled bool) {
 	settled = true
-	err := e.workDirs.sweep(ctx, func() func(string) bool {
+	err := e.workDirs.Sweep(ctx, func() func(string) bool {
 		inUse, v := e.workDirsInUse(), e.cfg.State.Read()
 		named := map[string]bool{}
 		for w := range v.Workspaces() {
-			named[workspaceName(w.ID)] = true
+			named[workdir.WorkspaceName(w.ID)] = true
 		}
 		for s := range v.Held() { // its start may be repeated because the response was lost
-			inUse[filesName(s.Ref().String())] = true
+			inUse[workdir.FilesName(s.Ref().String())] = true
 		}
 		return func(name string) bool {
 			used := inUse[name] || inUse[name[:strings.LastIndexByte(name, '.')+1]]
@@ -193,7 +194,7 @@ func (e *Executor) workDirsInUse() map[string]bool {
 		case a.workDir != "":
 			names[a.workDir] = true
 		case a.adopted:
-			names[filesName(ref.String())], names[workspaceName(ref.RunID+".")] = true, true
+			names[workdir.FilesName(ref.String())], names[workdir.WorkspaceName(ref.RunID+".")] = true, true
 		}
 	}
 	return names

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/internal/workdir"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -70,7 +71,7 @@ func TestTasksShareAWorkspaceUntilTheRunSucceeds(t *testing.T) {
 				t.Errorf("%d workspaces are open, want 1", open)
 			}
 			r.finish("b", outcome)
-			if entries, _ := os.ReadDir(r.workDirs.path); (len(entries) == 1) != (outcome == model.AttemptSucceeded) {
+			if entries, _ := os.ReadDir(r.workDirs.Path); (len(entries) == 1) != (outcome == model.AttemptSucceeded) {
 				t.Errorf("after the run has %s, the node has %v", outcome, entries)
 			}
 		})
@@ -90,7 +91,7 @@ func TestPlantedLinksAreNotFollowed(t *testing.T) {
 			t.Error("the files were not written again")
 		}
 		r.finish("b", model.AttemptSucceeded)
-		if entries, _ := os.ReadDir(r.workDirs.path); len(entries) != 1 {
+		if entries, _ := os.ReadDir(r.workDirs.Path); len(entries) != 1 {
 			t.Errorf("the node still has %v", entries)
 		}
 	})
@@ -135,7 +136,7 @@ func TestAWorkspaceBelongsToTheTasksUser(t *testing.T) {
 		t.Skip("only root can start tasks as another user")
 	}
 	bubble(t, func(r *rig) {
-		parent := filepath.Dir(r.workDirs.path)
+		parent := filepath.Dir(r.workDirs.Path)
 		must(t, os.Chmod(parent, 0o711), os.Chmod(filepath.Dir(parent), 0o711))
 		spec := workspaceJob()
 		spec.Tasks[0].User, spec.Tasks[1].User = "54321:54322", "54321:54322"
@@ -152,11 +153,11 @@ func TestAWorkspaceBelongsToTheTasksUser(t *testing.T) {
 func TestOldWorkspacesAreRemovedOnlyAfterCatchingUp(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
-		unknown, adopted := workspaceName("old.1"), workspaceName("run.7")
-		must(t, r.workDirs.create(unknown, -1, -1), r.workDirs.create(adopted, -1, -1))
+		unknown, adopted := workdir.WorkspaceName("old.1"), workdir.WorkspaceName("run.7")
+		must(t, r.workDirs.Create(unknown, -1, -1), r.workDirs.Create(adopted, -1, -1))
 		id := firstAttempt("a").String()
 		r.procs.known[id] = &proc.Status{ID: id, State: proc.Running}
-		exists := func(name string) bool { return modeOf(filepath.Join(r.workDirs.path, name)) != 0 }
+		exists := func(name string) bool { return modeOf(filepath.Join(r.workDirs.Path, name)) != 0 }
 		r.run()
 		defer r.end()
 		if r.after(time.Hour); !exists(unknown) {
@@ -176,12 +177,12 @@ func TestOldWorkspacesAreRemovedOnlyAfterCatchingUp(t *testing.T) {
 // startingAfterItsRun returns an attempt whose start has waited for a halted supervisor until after its run was
 // deleted, and the attempt's workspace.
 func (r *rig) startingAfterItsRun() (a *attempt, dir string) {
-	a = &attempt{state: starting, workDir: workspaceName("caller.7")}
-	dir = filepath.Join(r.workDirs.path, a.workDir)
+	a = &attempt{state: starting, workDir: workdir.WorkspaceName("caller.7")}
+	dir = filepath.Join(r.workDirs.Path, a.workDir)
 	r.Executor.mu.Lock()
 	r.attempts[firstAttempt("a")] = a
 	r.Executor.mu.Unlock()
-	must(r.t, r.workDirs.create(a.workDir, -1, -1))
+	must(r.t, r.workDirs.Create(a.workDir, -1, -1))
 	wake(r.workDirsChanged)
 	r.grant()
 	if r.after(time.Second); modeOf(dir) == 0 {
@@ -239,13 +240,15 @@ func TestAWorkspaceIsKeptWhileARepeatedStartIsAdopted(t *testing.T) {
 func TestADirectoryOfOthersIsLeftAlone(t *testing.T) {
 	for want, prepare := range map[string]func(dir string) error{
 		"files that are not this node's": func(string) error { return nil },
-		"is used by node other":          func(dir string) error { return os.WriteFile(filepath.Join(dir, ownerFile), []byte("id other"), 0o600) },
-		"no other user may write":        func(dir string) error { return os.Chmod(dir, 0o777) },
+		"is used by node other": func(dir string) error {
+			return os.WriteFile(filepath.Join(dir, ".rota-node"), []byte("id other"), 0o600)
+		},
+		"no other user may write": func(dir string) error { return os.Chmod(dir, 0o777) },
 	} {
-		d := &workDirs{path: filepath.Join(t.TempDir(), "work"), nodeID: self, nodeName: self}
-		must(t, os.MkdirAll(d.path+"/run-1", 0o700), prepare(d.path))
-		err := d.sweep(context.Background(), func() func(string) bool { return func(string) bool { return false } })
-		if err == nil || !strings.Contains(err.Error(), want) || modeOf(d.path+"/run-1") == 0 || d.create("run-2", -1, -1) == nil {
+		d := &workdir.Dir{Path: filepath.Join(t.TempDir(), "work"), NodeID: self, NodeName: self}
+		must(t, os.MkdirAll(d.Path+"/run-1", 0o700), prepare(d.Path))
+		err := d.Sweep(context.Background(), func() func(string) bool { return func(string) bool { return false } })
+		if err == nil || !strings.Contains(err.Error(), want) || modeOf(d.Path+"/run-1") == 0 || d.Create("run-2", -1, -1) == nil {
 			t.Errorf("error %v, want %q", err, want)
 		}
 	}

@@ -138,7 +138,8 @@ var allowed = map[string][]string{
 
 	"scheduling":                                 {"scheduling/internal/autoscale", "scheduling/trigger", "scheduling/expr", "fsm", "fsm/model", "fsm/mask", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement", "transport/tick"},
 	"scheduling/placement":                       {"fsm", "fsm/model", "scheduling/match"},
-	"scheduling/executor":                        {"fsm", "fsm/nodestate", "fsm/model", "fsm/input", "fsm/mask", "scheduling/executor/proc", "scheduling/executor/httpcall", "scheduling/executor/xxljob", "scheduling/expr", "transport/tick", "transport/dirtree"},
+	"scheduling/executor":                        {"fsm", "fsm/nodestate", "fsm/model", "fsm/input", "fsm/mask", "scheduling/executor/proc", "scheduling/executor/httpcall", "scheduling/executor/xxljob", "scheduling/expr", "transport/tick", "transport/dirtree", "scheduling/executor/internal/workdir"},
+	"scheduling/executor/internal/workdir":       {"fsm/model", "transport/dirtree"},
 	"scheduling/executor/xxljob/xxljobtest":      {"scheduling/executor/xxljob"},
 	"scheduling/executor/xxljob":                 {"fsm/model"},
 	"scheduling/executor/httpcall":               {},

@@ -1,8 +1,13 @@
-package executor
+// Package workdir manages the directory in which a node keeps the workspaces and files of tasks.
+//
+// It deletes entries only in a directory that the node has claimed, never enters a mounted file system to delete, and
+// does not follow the symbolic links that a task leaves behind. The executor decides which entries are needed.
+package workdir
 
 import (
 	"context"
 	"crypto/rand"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -27,36 +32,42 @@ const (
 	ownerFile = ".rota-node"
 )
 
-// workDirs is the directory that holds a node's workspaces, and the files of attempts that have no workspace.
+// Dir is the directory that holds a node's workspaces, and the files of attempts that have no workspace.
 //
 // Only the agent can add or rename its entries, so a task cannot replace one with a symbolic link. Other users may pass
 // through it but not list it. Everything below an entry belongs to a task and is not trusted.
-type workDirs struct {
-	path             string
-	nodeID, nodeName string
+//
+// A Dir is safe for concurrent use.
+type Dir struct {
+	Path             string
+	NodeID, NodeName string
 	// mu makes the creation of an entry and the decision to discard it exclusive. The reconciler never takes it.
 	mu sync.Mutex
 }
 
-func workspaceName(id string) string { return workspacePrefix + url.QueryEscape(id) }
+// WorkspaceName returns the name of the entry for a workspace.
+func WorkspaceName(id string) string { return workspacePrefix + url.QueryEscape(id) }
 
-func filesName(attempt string) string { return filesPrefix + digest(attempt) }
+// FilesName returns the name of the entry for the files of an attempt without a workspace.
+func FilesName(attempt string) string {
+	return fmt.Sprintf("%s%.8x", filesPrefix, sha256.Sum256([]byte(attempt)))
+}
 
 // open opens the directory. It refuses one that another user could change, or that has the files of another node or
 // program, because the node deletes the entries that it does not know. d.mu must be held.
-func (d *workDirs) open() (*os.Root, error) {
-	root, err := os.OpenRoot(d.path)
+func (d *Dir) open() (*os.Root, error) {
+	root, err := os.OpenRoot(d.Path)
 	if err != nil {
 		return nil, err
 	}
 	if err := d.claim(root); err != nil {
 		root.Close()
-		return nil, fmt.Errorf("workspace_dir %s %w", d.path, err)
+		return nil, fmt.Errorf("workspace_dir %s %w", d.Path, err)
 	}
 	return root, nil
 }
 
-func (d *workDirs) claim(root *os.Root) error {
+func (d *Dir) claim(root *os.Root) error {
 	info, err := root.Stat(".")
 	if err != nil {
 		return fmt.Errorf("cannot be read: %w", err)
@@ -67,7 +78,7 @@ func (d *workDirs) claim(root *os.Root) error {
 	owner, err := root.ReadFile(ownerFile)
 	id, name, _ := strings.Cut(strings.TrimSpace(string(owner)), " ")
 	switch {
-	case id == d.nodeID && name == d.nodeName:
+	case id == d.NodeID && name == d.NodeName:
 		return nil
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return fmt.Errorf("cannot be read: %w", err)
@@ -76,7 +87,7 @@ func (d *workDirs) claim(root *os.Root) error {
 		if err != nil || slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() != ownerFile && e.Name() != "lost+found" }) {
 			return errors.Join(errors.New("has files that are not this node's: give the node an empty directory of its own"), err)
 		}
-	case id != d.nodeID && name != d.nodeName: // a node that was renamed or wiped keeps one of the two
+	case id != d.NodeID && name != d.NodeName: // a node that was renamed or wiped keeps one of the two
 		return fmt.Errorf("is used by node %s: give each node a directory of its own", name)
 	}
 	if err := errors.Join(root.Chmod(".", 0o711), d.writeOwner(root)); err != nil {
@@ -86,23 +97,23 @@ func (d *workDirs) claim(root *os.Root) error {
 }
 
 // writeOwner syncs the file, because without it the node would refuse its own workspaces after a power loss.
-func (d *workDirs) writeOwner(root *os.Root) error {
+func (d *Dir) writeOwner(root *os.Root) error {
 	f, err := root.OpenFile(ownerFile, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintln(f, d.nodeID, d.nodeName)
+	_, err = fmt.Fprintln(f, d.NodeID, d.NodeName)
 	return errors.Join(err, f.Sync(), f.Close())
 }
 
-// create makes an entry unless it exists, and gives it to a user. IDs of -1 mean the agent's user.
-func (d *workDirs) create(name string, uid, gid int) error {
-	if d.path == "" {
+// Create makes an entry unless it exists, and gives it to a user. IDs of -1 mean the agent's user.
+func (d *Dir) Create(name string, uid, gid int) error {
+	if d.Path == "" {
 		return errors.New("this node has no workspace_dir")
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if err := os.MkdirAll(d.path, 0o711); err != nil { //nolint:gosec // the users of tasks must pass through it
+	if err := os.MkdirAll(d.Path, 0o711); err != nil { //nolint:gosec // the users of tasks must pass through it
 		return err
 	}
 	root, err := d.open()
@@ -112,7 +123,7 @@ func (d *workDirs) create(name string, uid, gid int) error {
 	defer root.Close()
 	err = root.Mkdir(name, 0o700)
 	if errors.Is(err, fs.ErrExist) {
-		err = dirtree.CheckNotMounted(path.Join(d.path, name))
+		err = dirtree.CheckNotMounted(path.Join(d.Path, name))
 	}
 	if _, mounted := errors.AsType[*dirtree.MountError](err); mounted {
 		return nil // a file system that an earlier task has mounted here keeps its owner
@@ -122,9 +133,9 @@ func (d *workDirs) create(name string, uid, gid int) error {
 	return root.Lchown(name, uid, gid)
 }
 
-// sweep deletes the entries that are not needed. It calls needed after it has listed them, so an entry that is created
+// Sweep deletes the entries that are not needed. It calls needed after it has listed them, so an entry that is created
 // meanwhile is safe. The error is fs.ErrNotExist if the directory does not exist.
-func (d *workDirs) sweep(ctx context.Context, needed func() func(name string) bool) error {
+func (d *Dir) Sweep(ctx context.Context, needed func() func(name string) bool) error {
 	d.mu.Lock()
 	root, err := d.open()
 	if err != nil {
@@ -134,7 +145,7 @@ func (d *workDirs) sweep(ctx context.Context, needed func() func(name string) bo
 	defer root.Close()
 	trash, err := discard(ctx, root, needed)
 	d.mu.Unlock()
-	return errors.Join(err, dirtree.RemoveIn(ctx, d.path, trash...))
+	return errors.Join(err, dirtree.RemoveIn(ctx, d.Path, trash...))
 }
 
 // discard renames the entries that are not needed, so that no attempt gets a half-deleted directory. It returns the
@@ -163,8 +174,8 @@ func discard(ctx context.Context, root *os.Root, needed func() func(name string)
 	return trash, err
 }
 
-// writeFiles writes files below a directory. The caller has the file permissions of the directory's owner.
-func writeFiles(dir string, files []model.File) error {
+// WriteFiles writes files below a directory. The caller has the file permissions of the directory's owner.
+func WriteFiles(dir string, files []model.File) error {
 	root, err := os.OpenRoot(dir)
 	if err != nil {
 		return fmt.Errorf("the task's user cannot open its directory; every parent of workspace_dir must let that user pass: %w", err)
