@@ -31,23 +31,9 @@ func retry(c *change, old *model.Shard, task *model.Task, at model.Time) bool {
 	return true
 }
 
-// retryDelay is the pause before the n-th retry: backoff, doubled with each, at most
-// max_backoff, less up to a quarter by jitter (0 to 255).
+// retryDelay returns the pause before the n-th retry. jitter (0 to 255) shortens it by up to a quarter.
 func retryDelay(r model.Retry, n int, jitter byte) model.Duration {
-	d, limit := r.Backoff, r.MaxBackoff
-	if d == 0 {
-		d = model.DefaultBackoff
-	}
-	if limit == 0 {
-		limit = max(model.DefaultMaxBackoff, d)
-	}
-	for range n - 1 {
-		if d >= limit {
-			break
-		}
-		d *= 2
-	}
-	d = min(d, limit)
+	d := r.Delay(n)
 	return d - d/4*model.Duration(jitter)/255
 }
 

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 )
@@ -62,6 +63,17 @@ func (j *Job) SkippedByRestore(t Time) bool { return t <= j.RestoredAt }
 
 // SkippedByShadow reports whether a scheduled time was due while the job was in shadow mode.
 func (j *Job) SkippedByShadow(t Time) bool { return j.Shadow || t <= j.ReleasedAt }
+
+// ActiveSince returns when the job was last created, resumed, released from shadow mode or restored. No run is expected
+// for earlier times. It ignores events after until, which were recorded while cluster time was ahead.
+func (j *Job) ActiveSince(until Time) (since Time) {
+	for _, t := range [...]Time{j.CreatedAt, j.ResumedAt, j.ReleasedAt, j.RestoredAt} {
+		if t <= until {
+			since = max(since, t)
+		}
+	}
+	return since
+}
 
 // Idle reports whether the job's scheduled times are skipped because it is paused or in shadow mode.
 func (j *Job) Idle() bool { return j.Paused || j.Shadow }
@@ -375,6 +387,16 @@ type Retry struct {
 	Backoff Duration `codec:"b,omitempty" json:"backoff,omitempty"`
 	// MaxBackoff is the longest delay between attempts. Defaults to 10m, or to backoff if that is longer.
 	MaxBackoff Duration `codec:"m,omitempty" json:"max_backoff,omitempty"`
+}
+
+// Delay returns the longest pause before the n-th retry. It starts at Backoff, and doubles up to MaxBackoff.
+func (r Retry) Delay(n int) Duration {
+	delay := cmp.Or(r.Backoff, DefaultBackoff)
+	limit := cmp.Or(r.MaxBackoff, max(DefaultMaxBackoff, delay))
+	for ; n > 1 && delay < limit; n-- {
+		delay *= 2
+	}
+	return min(delay, limit)
 }
 
 // HTTPCall is the request of a task with the http driver, and the responses that count as a success.

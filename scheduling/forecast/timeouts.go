@@ -61,11 +61,9 @@ func longestTask(t *model.Task) model.Duration {
 		return unlimited
 	}
 	timeout := min(t.Timeout, unlimited)
-	backoff, maxBackoff := cmp.Or(t.Retry.Backoff, model.DefaultBackoff), min(cmp.Or(t.Retry.MaxBackoff, model.DefaultMaxBackoff), unlimited)
 	total := timeout
 	for attempt := 1; attempt < t.Retry.Attempts && total < unlimited; attempt++ {
-		backoff = min(backoff, maxBackoff)
-		total, backoff = total+backoff+timeout, 2*backoff
+		total += min(t.Retry.Delay(attempt), unlimited) + timeout
 	}
 	return min(total, unlimited)
 }
