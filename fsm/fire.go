@@ -130,21 +130,29 @@ func decideFire(c *change, d *FireDecision, at model.Time) error {
 	return fireRun(c, f, spec, d, at)
 }
 
-// reasonToSkip returns why nothing is to run for a decision; "" if something is.
+// reasonToSkip returns the reason why a decision creates no run, or "".
 func reasonToSkip(c *change, job *model.Job, spec *model.JobSpec, d *FireDecision, at model.Time) string {
-	switch {
-	case job.SkippedByShadow(d.Instant) && !job.SkippedByPause(d.Instant) && slices.Contains([]string{"", model.ReasonMissed, model.ReasonSuperseded, model.ReasonRestored}, d.Skip):
-		return model.ReasonShadow // another scheduler did the work: nothing was missed
-	case d.Skip != "":
-		return d.Skip
-	case job.SkippedByPause(d.Instant):
-		return model.ReasonPaused
-	case c.cameBefore(job, d.Instant):
-		return model.ReasonSuperseded
-	case job.SkippedByRestore(d.Instant):
-		return model.ReasonRestored
-	case queueFull(c, d.Job, model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[d.Schedule])), at):
+	reason := c.ReasonToSkip(job, d.Instant, d.Skip)
+	if reason == "" && queueFull(c, d.Job, model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[d.Schedule])), at) {
 		return model.ReasonOverlap
+	}
+	return reason
+}
+
+// ReasonToSkip returns the reason why a scheduled time of a job is skipped regardless of other runs, or "". scheduled is
+// the reason that the job's timetable or its misfire policy gives, if any.
+func (v *View) ReasonToSkip(job *model.Job, t model.Time, scheduled string) string {
+	switch {
+	case job.SkippedByShadow(t) && !job.SkippedByPause(t) && slices.Contains([]string{"", model.ReasonMissed, model.ReasonSuperseded, model.ReasonRestored}, scheduled):
+		return model.ReasonShadow // another scheduler did the work: nothing was missed
+	case scheduled != "":
+		return scheduled
+	case job.SkippedByPause(t):
+		return model.ReasonPaused
+	case v.cameBefore(job, t):
+		return model.ReasonSuperseded
+	case job.SkippedByRestore(t):
+		return model.ReasonRestored
 	}
 	return ""
 }

@@ -94,8 +94,8 @@ func decidedIn(era model.Era, job *model.Job) (model.Range, bool) {
 
 // cameBefore reports whether a scheduled time of a job was decided before cluster time was set back. The ledger may no
 // longer have its outcome.
-func (c *change) cameBefore(job *model.Job, t model.Time) bool {
-	return slices.ContainsFunc(c.Settings().ClockOrZero().Eras, func(era model.Era) bool {
+func (v *View) cameBefore(job *model.Job, t model.Time) bool {
+	return slices.ContainsFunc(v.Settings().ClockOrZero().Eras, func(era model.Era) bool {
 		period, ok := decidedIn(era, job)
 		return ok && period.Has(t)
 	})

@@ -8,7 +8,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
@@ -126,9 +125,7 @@ func (e *editor) put(s model.Schedule) {
 }
 
 func (e *editor) backfill() {
-	state := &query.State{View: e.store.Read(), Now: e.now(), Compile: func(job model.JobKey, s *model.Schedule) (query.Schedule, error) {
-		return cronspec.Compile(job, s)
-	}}
+	state := &query.State{View: e.store.Read(), Now: e.now()}
 	past, err := state.ToBackfill(key("pay"), model.Range{From: epoch, To: e.now()}, 1, false)
 	if err != nil {
 		e.t.Fatal(err)

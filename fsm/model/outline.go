@@ -16,6 +16,8 @@ type Outline struct {
 	Expected Duration
 	// HasTimeout is true if the job has a timeout, or if all of its tasks have one.
 	HasTimeout bool
+	// MaySkip is true if [Schedule.MaySkip] is true for one of the schedules.
+	MaySkip bool
 }
 
 func outlineOf(s *JobSpec) Outline {
@@ -25,6 +27,7 @@ func outlineOf(s *JobSpec) Outline {
 	}
 	if len(s.Schedules) > 0 {
 		o.Schedules, o.Needs = timetableOf(s), needsOf(s)
+		o.MaySkip = slices.ContainsFunc(s.Schedules, Schedule.MaySkip)
 	}
 	return o
 }

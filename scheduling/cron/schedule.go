@@ -17,6 +17,9 @@ type Schedule struct {
 	pins                *pinSet // nil: none
 }
 
+// Zone returns the time zone of the schedule.
+func (s *Schedule) Zone() *time.Location { return s.zone }
+
 // Next returns the earliest scheduled time after the given time, in UTC, or false if there is none. If the computed
 // time is not after the given time, it returns an error that wraps ErrStalled.
 func (s *Schedule) Next(after time.Time) (t time.Time, ok bool, err error) {

@@ -1,5 +1,11 @@
-// Package cronspec converts a job's schedule to the form that package cron evaluates. The parser of job files and the
-// scheduler both use it, so a file is validated with exactly the schedule that the cluster fires.
+// Package cronspec computes the scheduled times of a job.
+//
+// [Compile] converts one schedule block for package cron, and a [Timetable] combines all blocks of a job. The parser of
+// job files, the firing loop and every prediction use them, so a job is validated and predicted with exactly the rules
+// by which it fires. Skips that depend on the job's state, such as a pause or shadow mode, are decided by Apply, and
+// predictions call the same function, fsm.View.ReasonToSkip.
+//
+// Every range in this package must have an end.
 package cronspec
 
 import (

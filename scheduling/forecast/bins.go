@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // Bounds of the bins of one group, and of all groups together.
@@ -17,7 +18,7 @@ const maxBins, maxCells = 10_000, 500_000
 type binner struct {
 	from, step model.Time
 	size       int
-	left       budget
+	left       cronspec.Budget
 }
 
 // bins counts the times of the entries. Groups by job are those of the page.
@@ -70,15 +71,15 @@ func (b *binner) count(entries []*entry) []int {
 	var distinct []*series
 	for _, e := range entries {
 		if e.count == 1 {
-			counts[b.index(e.series.first)]++
+			counts[b.index(e.series.first.Time)]++
 		} else if jobs[e.series]++; jobs[e.series] == 1 {
 			distinct = append(distinct, e.series)
 		}
 	}
-	slices.SortFunc(distinct, func(a, b *series) int { return a.count - b.count })
+	slices.SortFunc(distinct, func(a, b *series) int { return a.Count - b.Count })
 	for _, s := range distinct {
-		if first := b.index(s.first); !b.add(counts, s, jobs[s]) {
-			rates[first] += float64(s.count*jobs[s]) / float64(b.size-first)
+		if first := b.index(s.first.Time); !b.add(counts, s, jobs[s]) {
+			rates[first] += float64(s.Count*jobs[s]) / float64(b.size-first)
 		}
 	}
 	var rate, owed float64
@@ -92,22 +93,22 @@ func (b *binner) count(entries []*entry) []int {
 
 // add counts a series for so many jobs, time by time or bin by bin. It reports whether the budget allowed it.
 func (b *binner) add(counts []int, s *series, jobs int) bool {
-	if !s.inexact && (s.count <= b.size || len(s.parts) > 1) {
-		if !b.left.spend(s.count * len(s.parts)) {
+	if !s.Inexact && (s.Count <= b.size || len(s.table) > 1 && s.Count <= cronspec.MaxVisited) {
+		if !b.left.Spend(s.Count * len(s.table)) {
 			return false
 		}
-		for t := range s.times() {
-			counts[b.index(t)] += jobs
+		for due := range s.times() {
+			counts[b.index(due.Time)] += jobs
 		}
 		return true
 	}
-	if !b.left.spend(b.size * len(s.parts)) {
+	if !b.left.Spend(b.size * len(s.table)) {
 		return false
 	}
 	for i := range counts {
 		from := b.from + model.Time(i)*b.step
-		for _, p := range s.parts {
-			counts[i] += jobs * p.count(max(from, s.first), from+min(b.step, s.to-from))
+		for _, p := range s.table {
+			counts[i] += jobs * p.Count(model.Range{From: max(from, s.first.Time), To: from + min(b.step, s.to-from)})
 		}
 	}
 	return true

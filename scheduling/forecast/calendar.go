@@ -22,8 +22,8 @@ const (
 type calendar struct {
 	answer *model.Calendar
 	zone   *time.Location
-	parts  []part
-	left   budget
+	table  cronspec.Timetable
+	left   cronspec.Budget
 }
 
 // Calendar returns the times of a job's schedules in a year, by the days of a zone. An error wraps
@@ -32,13 +32,10 @@ func Calendar(job model.JobKey, schedules []model.Schedule, year int, zone *time
 	if year < model.MinCalendarYear || year > model.MaxCalendarYear {
 		return nil, fmt.Errorf("%w: year %d: use one from %d to %d", model.ErrInvalid, year, model.MinCalendarYear, model.MaxCalendarYear)
 	}
-	c := &calendar{answer: &model.Calendar{Year: year, Timezone: zone.String()}, zone: zone, left: spareSteps}
-	for i := range schedules {
-		if compiled, err := cronspec.Compile(job, &schedules[i]); err != nil { // a zone that this machine lacks, say
-			c.note(fmt.Sprintf("schedule[%d] is left out: %s", i, err))
-		} else {
-			c.parts = append(c.parts, part{Schedule: compiled, windows: len(schedules[i].Blackout)})
-		}
+	table, err := cronspec.NewTimetable(job, schedules)
+	c := &calendar{answer: &model.Calendar{Year: year, Timezone: zone.String()}, zone: zone, table: table, left: spareSteps}
+	if err != nil {
+		c.note("schedules that cannot be evaluated are left out: " + err.Error())
 	}
 	date := time.Date(year, time.January, 1, 0, 0, 0, 0, time.UTC)
 	first := c.startOf(date)
@@ -68,91 +65,32 @@ func (c *calendar) note(text string) {
 	}
 }
 
-// day counts each schedule by arithmetic, and then takes off what several have in common.
+// day counts the times of one day, and lists the first of them.
 func (c *calendar) day(date time.Time, r model.Range) model.CalendarDay {
 	c.left = max(c.left, 0) + dailySteps
-	s, counts := &series{to: r.To}, []int(nil)
-	excluded := 0
-	for _, p := range c.parts {
-		if first := p.next(r.From, r.To); first != 0 {
-			n := p.count(first, r.To)
-			s.parts, s.first, counts = append(s.parts, p), model.Earliest(s.first, first), append(counts, n)
-			s.count, s.blackout = s.count+n, s.blackout+c.inBlackouts(&p, model.Range{From: first, To: r.To})
-			excluded += p.countExcluded(first, r.To)
-		}
+	sum := c.table.Tally(r, &c.left)
+	day := model.CalendarDay{Date: date.Format(time.DateOnly), Count: sum.Count, Blackout: sum.Skipped, Excluded: sum.Excluded}
+	if sum.Inexact {
+		c.note("the schedules are too frequent to compare: on some days a time that several have is counted more than once")
 	}
-	day := model.CalendarDay{Date: date.Format(time.DateOnly), Count: s.count, Blackout: s.blackout}
-	if len(s.parts) > 1 {
-		c.countOnce(&day, s, counts)
+	if sum.Unchecked > 0 {
+		c.note("the blackouts are too many to count: on some days their share is estimated from the first")
+		day.Blackout = min(sum.Skipped*sum.Count/max(sum.Count-sum.Unchecked, 1), sum.Count)
 	}
-	day.Excluded = min(excluded, day.Blackout) // several schedules may have a time
-	for t, p := range s.times() {
-		_, off := p.Excluded(t.Time())
-		if day.Times = append(day.Times, model.CalendarTime{Time: t.Time(), Blackout: p.Skipped(t.Time()), Excluded: off}); len(day.Times) == calendarTimes {
+	for due := range c.table.All(r) {
+		reason := due.Skip()
+		day.Times = append(day.Times, model.CalendarTime{Time: due.Time.Time(), Blackout: reason != "", Excluded: reason == model.ReasonCalendar})
+		if len(day.Times) == calendarTimes {
 			break
 		}
 	}
 	return day
 }
 
-// countExcluded counts the times of a schedule on days that only_on excludes.
-func (p *part) countExcluded(from, to model.Time) (n int) {
-	for from < to {
-		start, end, ok := p.NextExcluded(from.Time(), to.Time())
-		if !ok {
-			break
-		}
-		n += p.count(max(from, model.At(start)), min(to, model.At(end)))
-		from = model.At(end)
-	}
-	return n
-}
-
-// inBlackouts counts the times of a schedule that its blackouts hold. The range begins with one of its times.
-func (c *calendar) inBlackouts(p *part, r model.Range) int {
-	s := series{to: r.To}
-	reached := s.countBlackouts(p, r.From, &c.left, 3+p.windows)
-	if reached == 0 {
-		return s.blackout
-	}
-	c.note("the blackouts are too many to count: on some days their share is estimated from the first")
-	return s.blackout * p.count(r.From, r.To) / max(p.count(r.From, reached), 1)
-}
-
-// countOnce makes one fire of a time that several schedules have, with the blackouts of the first of them.
-// Such a time is also one of a schedule other than the most frequent, whose times are therefore not visited.
-func (c *calendar) countOnce(day *model.CalendarDay, s *series, counts []int) {
-	most := slices.Index(counts, slices.Max(counts))
-	steps := 0
-	for i := range s.parts {
-		steps += 2 + s.parts[i].windows
-	}
-	if steps *= s.count - counts[most]; budget(steps) > c.left {
-		c.note("the schedules are too frequent to compare: on some days a time that several have is counted more than once")
-		return
-	}
-	c.left.spend(steps)
-	rarer := series{parts: slices.Delete(slices.Clone(s.parts), most, most+1), to: s.to}
-	for t, p := rarer.after(s.first - 1); p != nil; t, p = rarer.after(t) {
-		counted := false
-		for i := range s.parts {
-			due := s.parts[i].next(t, t+1) == t
-			if due && counted {
-				day.Count--
-				if s.inBlackout(t, &s.parts[i]) {
-					day.Blackout--
-				}
-			}
-			counted = counted || due
-		}
-	}
-	day.Blackout = min(max(day.Blackout, 0), day.Count) // it may be an estimate
-}
-
 // shifts returns the changes of the clock in the zones of the schedules, each once.
 func (c *calendar) shifts(year model.Range) []model.ClockShift {
 	all := []model.ClockShift{}
-	for _, p := range c.parts {
+	for _, p := range c.table {
 		for _, s := range p.Shifts(year.From.Time(), year.To.Time(), calendarTimes) {
 			at, zone := s.After.UTC(), s.After.Location().String()
 			i := slices.IndexFunc(all, func(known model.ClockShift) bool { return known.At.Equal(at) && known.Timezone == zone })

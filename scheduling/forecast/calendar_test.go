@@ -34,18 +34,19 @@ func calendarOf(tb testing.TB, year int, zoneName string, schedules ...model.Sch
 // walked makes the days of a year from Next, time by time.
 func walked(t *testing.T, year int, zone *time.Location, schedules []model.Schedule) (days []model.CalendarDay) {
 	start, due := time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC), map[string][]model.CalendarTime{}
-	seen := map[time.Time]bool{}
+	runs := map[time.Time]bool{}
 	for i := range schedules {
 		s, err := cronspec.Compile(fsmtest.Key("a"), &schedules[i])
 		if err != nil {
 			t.Fatal(err)
 		}
 		for at, ok, _ := s.Next(start.AddDate(0, 0, -2)); ok && at.Before(start.AddDate(1, 0, 2)); at, ok, _ = s.Next(at) {
-			if date := at.In(zone).Format(time.DateOnly); !seen[at] {
-				_, held := s.Blackout(at)
-				seen[at], due[date] = true, append(due[date], model.CalendarTime{Time: at, Blackout: held})
-			}
+			runs[at] = runs[at] || !s.Skipped(at)
 		}
+	}
+	for at, run := range runs {
+		date := at.In(zone).Format(time.DateOnly)
+		due[date] = append(due[date], model.CalendarTime{Time: at, Blackout: !run})
 	}
 	for date := start; date.Year() == year; date = date.AddDate(0, 0, 1) {
 		times := due[date.Format(time.DateOnly)]
@@ -163,10 +164,10 @@ func TestCalendarIsBounded(t *testing.T) {
 		count, blackout int
 		note            string
 	}{
-		"counted":   {[]model.Schedule{everySecond(model.Blackout{Cron: "*/5 * * * *", Duration: minute}), {Cron: "@daily"}}, 86400, 17280, ""},
+		"counted":   {[]model.Schedule{everySecond(model.Blackout{Cron: "*/5 * * * *", Duration: minute}), {Cron: "@daily"}}, 86400, 17279, ""},
 		"estimated": {[]model.Schedule{everySecond(model.Blackout{Cron: "*/2 * * * * *", Duration: second})}, 86400, 43200, "blackouts are too many"},
 		"twice":     {[]model.Schedule{everySecond(), {Every: 2 * second}}, 129600, 0, "more than once"},
-		"left out":  {[]model.Schedule{everySecond(), {Cron: "@daily", Timezone: "Mars/Olympus"}}, 86400, 0, "schedule[1] is left out"},
+		"left out":  {[]model.Schedule{everySecond(), {Cron: "@daily", Timezone: "Mars/Olympus"}}, 86400, 0, "left out: job a, schedule[1]"},
 	} {
 		got, _ := calendarOf(t, 2026, "UTC", c.schedules...)
 		day, notes := got.Days[364], strings.Join(got.Notes, "\n")

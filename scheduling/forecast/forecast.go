@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // maxRange bounds the length of a range.
@@ -20,10 +21,10 @@ type forecaster struct {
 	query  model.ForecastQuery
 	answer *model.Forecast
 
-	timetables map[timetableKey]*timetable
-	variants   map[variant]*series
+	timetables cronspec.Cache
+	series     map[seriesKey]*series
 	// calendar is spent on blackouts and coinciding schedules, overlaps on the runs of one job.
-	calendar, overlaps budget
+	calendar, overlaps cronspec.Budget
 	// alone: the chosen jobs are a part of a large cluster, and no pass is made over the others.
 	alone bool
 	// listed has the jobs that the caller may see. The view has all jobs, because they all take room.
@@ -35,14 +36,6 @@ type forecaster struct {
 	active  map[model.JobKey]*model.Run
 }
 
-// budget is how many steps of work are left. A step is one question to a schedule.
-type budget int
-
-func (b *budget) spend(steps int) bool {
-	*b -= budget(steps)
-	return *b >= 0
-}
-
 // maxSteps is each budget: some tens of milliseconds.
 const maxSteps = 300_000
 
@@ -50,7 +43,7 @@ const maxSteps = 300_000
 func Make(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error) {
 	f := &forecaster{
 		view: v.Whole(), listed: v.Catalog(), scope: v.Scope(), query: q, answer: &model.Forecast{Now: q.Now}, calendar: maxSteps, overlaps: maxSteps,
-		timetables: map[timetableKey]*timetable{}, variants: map[variant]*series{}, longest: map[*model.JobVersion]model.Duration{},
+		series: map[seriesKey]*series{}, longest: map[*model.JobVersion]model.Duration{},
 	}
 	f.alone = q.Jobs.Bounded() && v.Catalog().Len() > maxRivals
 	if err := f.completeRange(); err != nil {
@@ -67,6 +60,9 @@ func Make(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error) {
 	if r.From < q.Now {
 		f.past(model.Range{From: r.From, To: min(r.To, q.Now)})
 	}
+	if err := f.timetables.Err; err != nil {
+		f.note("schedules that cannot be evaluated are left out: " + err.Error())
+	}
 	if f.calendar < 0 || f.overlaps < 0 {
 		f.note("not all times were checked for blackouts, overlaps and coinciding schedules: choose a shorter range or fewer jobs")
 	}
@@ -82,7 +78,7 @@ func (f *forecaster) completeRange() error {
 		if j := f.listed.Job(model.JobKey{Namespace: q.Jobs.Namespace, Name: q.Jobs.Name}); j != nil {
 			q.To = q.From.Add(model.Day)
 			if s := f.comingSeries(j, model.Range{From: q.From, To: q.From.Add(maxRange - second)}); s != nil {
-				q.To = max(q.To, s.first.Add(second))
+				q.To = max(q.To, s.first.Time.Add(second))
 			}
 			f.calendar = maxSteps
 		}

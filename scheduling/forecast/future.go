@@ -8,7 +8,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // future forecasts a range that begins now or later.
@@ -21,7 +20,7 @@ func (f *forecaster) future(r model.Range) {
 	for j := range f.listed.Jobs(f.query.Jobs, model.JobKey{}) {
 		delayed += countDelayed(j.Key)
 		if s := f.unspentSeriesOf(j, r); s != nil {
-			e := &entry{job: j, count: s.count, series: s, usual: f.usual(j)}
+			e := &entry{job: j, count: s.Count, series: s, usual: f.usual(j)}
 			e.finding = f.classify(e, room)
 			entries = append(entries, e)
 		}
@@ -44,8 +43,8 @@ func (f *forecaster) unspentSeriesOf(j *catalog.Job, r model.Range) *series {
 	if s == nil {
 		return nil
 	}
-	r.From = f.view.SpentTimes(j.Row, f.query.Now).FirstFree(s.first)
-	if r.From == s.first {
+	r.From = f.view.SpentTimes(j.Row, f.query.Now).FirstFree(s.first.Time)
+	if r.From == s.first.Time {
 		return s
 	}
 	f.note(`times that were spent while cluster time was ahead are left out; see "rota clock release"`)
@@ -73,14 +72,15 @@ func (f *forecaster) delayedRuns(r model.Range) func(model.JobKey) int {
 // classify returns the gravest finding about a job by itself.
 func (f *forecaster) classify(e *entry, room *room) finding {
 	s := e.series
-	found := finding{model.VerdictRuns, rankFine, s.first, s.count, nil}
+	found := finding{model.VerdictRuns, rankFine, s.first.Time, s.Count, nil}
 	switch {
 	case e.job.Row.Paused:
-		return finding{model.VerdictSkipped, rankIntended, s.first, s.count, f.pauseCause}
+		return finding{model.VerdictSkipped, rankIntended, s.first.Time, s.Count, f.pauseCause}
 	case e.job.Row.Shadow:
-		return finding{model.VerdictSkipped, rankIntended, s.first, s.count, shadowCause}
-	case s.blackout > 0:
-		if found = (finding{model.VerdictSkipped, rankIntended, s.firstBlackout, s.blackout, blackoutCause}); s.blackout == s.count {
+		return finding{model.VerdictSkipped, rankIntended, s.first.Time, s.Count, shadowCause}
+	case s.FirstSkipped != 0:
+		found = finding{model.VerdictSkipped, rankIntended, s.FirstSkipped, s.Skipped, skipCause}
+		if s.Skipped == s.Count {
 			return found
 		}
 	}
@@ -99,12 +99,13 @@ func (f *forecaster) classify(e *entry, room *room) finding {
 // blocked is the finding about a job that cannot get on within the range. If it cannot even start, a start
 // deadline within the range has it skipped.
 func (f *forecaster) blocked(s *series, atGate bool, cause func(*entry) *model.Cause) finding {
-	found := finding{model.VerdictWaits, rankProblem, s.first, s.count - s.blackout, cause}
-	for t, p := range s.times() {
-		if s.inBlackout(t, p) && f.calendar.spend(2) {
+	found := finding{model.VerdictWaits, rankProblem, s.first.Time, s.Count - s.Skipped, cause}
+	for due := range s.times() {
+		if due.Skip() != "" && f.calendar.Spend(2) {
 			continue
 		}
-		if found.at = t; atGate && p.deadline > 0 && t.Add(p.deadline) < s.to {
+		found.at = due.Time
+		if deadline := due.Block.Spec.StartDeadline; atGate && deadline > 0 && due.Time.Add(deadline) < s.to {
 			found.verdict = model.VerdictSkipped
 		}
 		break
@@ -118,20 +119,16 @@ func shadowCause(*entry) *model.Cause {
 
 func (f *forecaster) pauseCause(e *entry) *model.Cause { return f.view.PauseCause(e.job.Row) }
 
-func blackoutCause(e *entry) *model.Cause {
-	c := &model.Cause{Kind: model.CauseBlackout}
-	for _, p := range e.series.parts {
-		if cause := cronspec.CalendarCause(p.Schedule, p.calendar, e.at.Time()); cause != nil && p.next(e.at, e.at+1) != 0 {
-			return cause
-		}
-		if w, held := p.Blackout(e.at.Time()); held {
-			_, end, _ := p.NextBlackout(e.at.Time())
-			c.Until = model.At(end)
-			if c.Text = "in a blackout until " + c.Until.Seconds(); w.Cron != "" {
-				c.Text += fmt.Sprintf(" (%q for %s)", w.Cron, w.Duration)
-			}
-			break
-		}
+// skipCause explains the first time that the job's timetable skips. For a blackout, it says when that ends.
+func skipCause(e *entry) *model.Cause {
+	due := e.series.table.At(e.at)
+	if due.Skip() != model.ReasonBlackout {
+		return due.Block.Cause(e.at, due.Skip())
+	}
+	_, end, _ := due.Block.NextBlackout(e.at.Time())
+	c := &model.Cause{Kind: model.CauseBlackout, Until: model.At(end), Text: "in a blackout until " + model.At(end).Seconds()}
+	if w, _ := due.Block.Blackout(e.at.Time()); w.Cron != "" {
+		c.Text += fmt.Sprintf(" (%q for %s)", w.Cron, w.Duration)
 	}
 	return c
 }

@@ -104,11 +104,12 @@ func (e *entry) row() model.DueJob {
 		row.Cause = e.cause(e)
 	}
 	if e.series != nil {
-		for t, p := range e.series.times() {
-			if e.series.blackout > 0 && e.series.inBlackout(t, p) {
-				row.Skipped = append(row.Skipped, t)
+		for due := range e.series.times() {
+			if due.Skip() != "" {
+				row.Skipped = append(row.Skipped, due.Time)
 			}
-			if row.Times = append(row.Times, t); len(row.Times) == listedTimes {
+			row.Times = append(row.Times, due.Time)
+			if len(row.Times) == listedTimes {
 				break
 			}
 		}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // never is the end of what has none that can be foreseen.
@@ -41,9 +42,9 @@ func (f *forecaster) readRuns() {
 		return
 	}
 	f.durations = make(map[catalog.ID]samples, min(f.view.Catalog().Len(), maxSampled))
-	left := budget(maxSampled)
+	left := cronspec.Budget(maxSampled)
 	for r := range f.view.Catalog().Runs(catalog.RunQuery{States: []model.RunState{model.RunSucceeded}}) {
-		if !left.spend(1) {
+		if !left.Spend(1) {
 			f.note("usual durations are taken from the newest 500,000 runs")
 			break
 		}
@@ -97,8 +98,7 @@ func (f *forecaster) overlap(e *entry) finding {
 	if run != nil {
 		runEnds = f.endOf(run, usual)
 	}
-	exclusive := slices.ContainsFunc(s.parts, func(p part) bool { return p.overlap.Exclusive })
-	if !exclusive || runEnds <= s.first && (usual < second || usual <= s.shortestGap(&f.overlaps)) {
+	if !s.hasPolicy(true) || runEnds <= s.first.Time && (usual < second || usual <= s.shortestGap(&f.overlaps)) {
 		return finding{}
 	}
 	// Earlier runs may have had a longer timeout. Only jobs that get this far are worth decoding.
@@ -115,25 +115,27 @@ func (f *forecaster) overlap(e *entry) finding {
 // playRuns counts the times that find the job busy. Where it cannot visit all, it extrapolates.
 func (f *forecaster) playRuns(s *series, busy model.Time, usual model.Duration) finding {
 	found, visited := finding{rank: rankEstimated}, 0
-	for t, p := range s.times() {
-		if visited >= 2 && (visited == maxVisited || !f.overlaps.spend(len(s.parts))) {
+	for due := range s.times() {
+		t, policy, deadline := due.Time, overlapOf(due.Block), due.Block.Spec.StartDeadline
+		if visited >= 2 && (visited == cronspec.MaxVisited || !f.overlaps.Spend(len(s.table))) {
 			if busy >= t || usual > s.shortestGap(&f.overlaps) {
-				found.affected = found.affected * s.count / visited
+				found.affected = found.affected * s.Count / visited
 			}
 			break
 		}
-		if visited++; s.inBlackout(t, p) {
+		visited++
+		if due.Skip() != "" {
 			continue
 		}
-		if busy <= t || !p.overlap.Exclusive {
+		if busy <= t || !policy.Exclusive {
 			busy = max(busy, t.Add(usual))
 			continue
 		}
 		verdict := model.VerdictWaits
 		switch {
-		case p.overlap.Replaces:
+		case policy.Replaces:
 			verdict, busy = model.VerdictReplaces, t.Add(usual)
-		case p.overlap.Skips, p.deadline > 0 && busy > t.Add(p.deadline):
+		case policy.Skips, deadline > 0 && busy > t.Add(deadline):
 			verdict = model.VerdictSkipped
 		case busy < s.to:
 			busy = busy.Add(usual)

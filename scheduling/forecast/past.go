@@ -8,7 +8,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // pastVerdicts are in the order in which one hides another.
@@ -19,7 +18,7 @@ var pastVerdicts = [...]struct {
 }{
 	{model.VerdictFailed, rankProblem, func(f catalog.Fire) bool { return f.Class.Result() == model.RunFailed }},
 	{model.VerdictSkipped, rankProblem, func(f catalog.Fire) bool {
-		return f.Class.Outcome() == model.OutcomeSkipped && !slices.Contains(intended, f.Class.Reason())
+		return f.Class.Outcome() == model.OutcomeSkipped && !model.SkipKindOf(f.Class.Reason()).Intended
 	}},
 	{model.VerdictUndecided, rankProblem, func(f catalog.Fire) bool { return f.Class.Outcome() == "" && f.Late }},
 	{model.VerdictCancelled, rankMinor, func(f catalog.Fire) bool { return f.Class.Result() == model.RunCancelled }},
@@ -55,9 +54,9 @@ func (f *forecaster) past(r model.Range) {
 			continue
 		}
 		e := &entry{job: j, count: t.count, fire: t.fire, finding: finding{v.verdict, v.rank, t.at, t.affected, explain}}
-		if s != nil && s.count > t.count && (!s.inexact || t.count == 0) {
-			if e.count = s.count; t.count == 0 || e.rank > rankMinor {
-				e.fire, e.finding = ledger.Entry{}, finding{model.VerdictUnrecorded, rankMinor, s.first, s.count - t.count, nil}
+		if s != nil && s.Count > t.count && (!s.Inexact || t.count == 0) {
+			if e.count = s.Count; t.count == 0 || e.rank > rankMinor {
+				e.fire, e.finding = ledger.Entry{}, finding{model.VerdictUnrecorded, rankMinor, s.first.Time, s.Count - t.count, nil}
 			}
 		}
 		entries = append(entries, e)
@@ -125,10 +124,9 @@ func (f *forecaster) timesWithin(j *catalog.Job, fire *model.Fire, r model.Range
 		return from, fire.Times()
 	}
 	if version := f.view.Version(j.Key, fire.Version); version != nil {
-		if parts := f.timetableOf(j.Key, version.Outline().Schedules).parts; fire.Schedule < len(parts) {
-			p := parts[fire.Schedule]
-			p.Schedule = p.WithOffset(cronspec.Offset(j.Key, p.jitter))
-			return p.next(from, to), p.count(from, to)
+		table, _ := f.timetables.Of(version)
+		if block := table.Block(fire.Schedule); block != nil {
+			return block.First(model.Range{From: from, To: to}), block.Count(model.Range{From: from, To: to})
 		}
 	}
 	return from, fire.Times()
@@ -142,6 +140,3 @@ func (f *forecaster) ledgerCause(e *entry) *model.Cause {
 	}
 	return cmp.Or(fire.Failure, fire.Cause)
 }
-
-// intended are the reasons for which the owner of a job wants a time skipped.
-var intended = []string{model.ReasonPaused, model.ReasonBlackout, model.ReasonCalendar, model.ReasonShadow}

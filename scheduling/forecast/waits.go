@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // maxArrivals bounds the fire times that are played against pools and capacity.
@@ -30,8 +31,8 @@ type contender struct {
 
 // arrival is a fire time of a contender.
 type arrival struct {
-	at   model.Time
-	part *part
+	at    model.Time
+	block *cronspec.Block
 	*contender
 	order int
 }
@@ -45,7 +46,7 @@ func (f *forecaster) findWaits(room *room, r model.Range, entries []*entry) {
 		return !slices.ContainsFunc(c.demand.claims, func(c claim) bool { return c.used+c.peak+c.weight > c.limit })
 	})
 	for _, a := range f.arrivals(contenders, r) {
-		if a.busy <= a.at || !a.part.overlap.Exclusive {
+		if a.busy <= a.at || !overlapOf(a.block).Exclusive {
 			a.play(f.scope)
 		}
 	}
@@ -98,8 +99,8 @@ func (f *forecaster) complete(c *contender, usual model.Duration, room *room, r 
 	if usual >= second && !c.demand.graph {
 		c.lasts = usual
 		runs := 1
-		if slices.ContainsFunc(c.series.parts, func(p part) bool { return !p.overlap.Exclusive }) {
-			runs = c.series.count
+		if c.series.hasPolicy(false) {
+			runs = c.series.Count
 		}
 		for _, claim := range c.demand.claims {
 			claim.peak += runs * claim.weight
@@ -143,21 +144,22 @@ func (f *forecaster) holdRunning(room *room) {
 func (f *forecaster) arrivals(contenders []contender, r model.Range) []arrival {
 	total, first, until := 0, r.To, r.To
 	for _, c := range contenders {
-		total, first = total+c.series.count, min(first, c.series.first)
+		total, first = total+c.series.Count, min(first, c.series.first.Time)
 	}
 	if total > maxArrivals {
 		until = first + (r.To-first)/model.Time(total)*maxArrivals + 1
 		f.note("waits for pools and capacity are foreseen only up to " + until.Seconds())
 	}
-	all, left := make([]arrival, 0, min(total, maxArrivals)), budget(2*maxArrivals)
+	all, left := make([]arrival, 0, min(total, maxArrivals)), cronspec.Budget(2*maxArrivals)
 	for i := range contenders {
 		c := &contenders[i]
-		for t, p := range c.series.times() {
-			if t >= until || !left.spend(1) {
+		for due := range c.series.times() {
+			t := due.Time
+			if t >= until || !left.Spend(1) {
 				break
 			}
-			if !c.series.inBlackout(t, p) {
-				all = append(all, arrival{t, p, c, i})
+			if due.Skip() == "" {
+				all = append(all, arrival{t, due.Block, c, i})
 			}
 		}
 	}
@@ -172,7 +174,7 @@ func (f *forecaster) arrivals(contenders []contender, r model.Range) []arrival {
 func (a arrival) play(scope model.Scope) {
 	for _, c := range a.demand.claims {
 		start, holder := c.earliest(a.at, c.weight)
-		missed := a.part.deadline > 0 && start > a.at.Add(a.part.deadline)
+		missed := a.block.Spec.StartDeadline > 0 && start > a.at.Add(a.block.Spec.StartDeadline)
 		if !missed && start < a.series.to && a.lasts > 0 {
 			a.busy = start.Add(a.lasts)
 			c.take(hold{a.job, c.weight, a.busy})
@@ -180,7 +182,7 @@ func (a arrival) play(scope model.Scope) {
 		if start <= a.at.Add(model.LateAfter) {
 			continue
 		}
-		if e := a.entry; e != nil && a.at >= e.series.first {
+		if e := a.entry; e != nil && a.at >= e.series.first.Time {
 			if e.rank != rankEstimated {
 				e.finding = finding{model.VerdictWaits, rankEstimated, a.at, 0, c.cause(holder, start, scope)}
 				if missed {

@@ -1,12 +1,9 @@
 package jobspec
 
 import (
-	"fmt"
-	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
@@ -14,39 +11,13 @@ import (
 // its schedule. Times in blackouts and on excluded days are omitted, within the search limit of cron.Schedule.NextRun.
 // A time that several schedules share appears once.
 func Upcoming(spec *model.JobSpec, after time.Time, n int) ([]time.Time, error) {
-	var all []time.Time
-	for i := range spec.Schedules {
-		instants, err := upcoming(spec.Key(), &spec.Schedules[i], after, n)
-		if err != nil {
-			return nil, fmt.Errorf("job %s: %w", spec.Key(), err)
-		}
-		all = append(all, instants...)
-	}
-	slices.SortStableFunc(all, time.Time.Compare)
-	all = slices.CompactFunc(all, time.Time.Equal)
-	return all[:min(n, len(all))], nil
-}
-
-func upcoming(job model.JobKey, s *model.Schedule, after time.Time, n int) ([]time.Time, error) {
-	schedule, err := cronspec.Compile(job, s)
+	table, err := cronspec.NewTimetable(spec.Key(), spec.Schedules)
 	if err != nil {
 		return nil, err
 	}
-	zone, err := cron.LoadZone(s.Timezone)
-	if err != nil {
-		return nil, err
+	var times []time.Time
+	for due := table.NextRun(model.At(after)); due.Time != 0 && len(times) < n; due = table.NextRun(due.Time) {
+		times = append(times, due.Time.Time().In(due.Block.Zone()))
 	}
-	var instants []time.Time
-	for len(instants) < n {
-		next, ok, err := schedule.NextRun(after)
-		if err != nil {
-			return nil, err
-		}
-		if !ok {
-			break
-		}
-		after = next
-		instants = append(instants, next.In(zone))
-	}
-	return instants, nil
+	return times, nil
 }

@@ -104,7 +104,7 @@ var allowed = map[string][]string{
 	"transport/dirtree":          {},
 	"transport/dnsname":          {},
 	"transport/tick":             {},
-	"transport/httpapi/query":    {"scheduling/cron", "transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger"},
+	"transport/httpapi/query":    {"scheduling/cron", "scheduling/cronspec", "transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger"},
 	"transport/httpapi/ui":       {},
 	"transport/httpapi/ui/build": {"transport/httpapi"},
 	// For tests of several packages.

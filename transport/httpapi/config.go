@@ -28,6 +28,7 @@ type Config struct {
 	Cluster  Cluster
 	Proposer Proposer
 	Jobs     JobCompiler
+	// Deprecated: Schedule is ignored. The API compiles schedules itself.
 	Schedule query.Compiler
 	Logs     LogSource
 	Log      AgentLog

@@ -10,14 +10,8 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
-
-func realSchedule(job model.JobKey, s *model.Schedule) (query.Schedule, error) {
-	return cronspec.Compile(job, s)
-}
 
 // ledgerWorld has the jobs a, b and c, due in the order c, b, a. b has a label and has failed on n2; a has succeeded.
 func ledgerWorld(t *testing.T) *world {

@@ -70,7 +70,7 @@ func (a *API) wire() {
 		NodeName: cfg.NodeName, Advice: cfg.Advice, Access: cfg.Access, Origins: cfg.Origins, SignIn: cfg.SignIn.guardConfig(),
 		Forward: cfg.Forward, ForwardBundled: cfg.ForwardBundled, ForwardNode: cfg.ForwardNode,
 		Limits: a.limits, TokenUsed: cfg.TokenUsed,
-		Lookup: &lookup.Reader{Cluster: cfg.Cluster, Clock: cfg.Clock, Schedule: cfg.Schedule, Waiting: cfg.Waiting, Attempts: cfg.Attempts},
+		Lookup: &lookup.Reader{Cluster: cfg.Cluster, Clock: cfg.Clock, Waiting: cfg.Waiting, Attempts: cfg.Attempts},
 	})
 	a.pipeline = p
 	a.alerts = &alerts.API{Pipeline: p, Tester: cfg.TestReceiver}

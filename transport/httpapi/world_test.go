@@ -61,7 +61,7 @@ func newWorld(t testing.TB) *world {
 	w.caughtUp.Store(true)
 	w.api = New(Config{
 		Store: w.store, Cluster: fakeCluster{w}, Proposer: w, Jobs: fakeCompiler{}, Logs: &w.logs, Log: &w.log,
-		Forward: nowhere{}, ForwardNode: nowhere{}, Schedule: realSchedule,
+		Forward: nowhere{}, ForwardNode: nowhere{},
 		Clock:  func() model.Time { return start },
 		NodeID: "id-1", NodeName: "n1", Version: api.Version{Version: "1.2.3", Go: "go1"},
 		Logger: slog.New(slog.DiscardHandler),

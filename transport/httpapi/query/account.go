@@ -169,13 +169,13 @@ func (s *State) unaccounted(j *catalog.Job, r model.Range) (n int, first model.T
 
 // gaps counts the times of a version in a range that have no row, and returns the first.
 func (s *State) gaps(v *model.JobVersion, r model.Range) (n int, first model.Time) {
-	table, from := s.timetable(v), r.From
+	table, from := timetable(v), r.From
 	upTo := func(to model.Time) {
 		limit := 1
 		if len(table) > 1 {
 			limit = maxGapTimes
 		}
-		if times, count := table.times(model.Range{From: from, To: to}, limit); count > 0 {
+		if times, count := table.Times(model.Range{From: from, To: to}, limit); count > 0 {
 			n, first = n+count, cmp.Or(first, times[0])
 		}
 	}

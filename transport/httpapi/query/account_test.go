@@ -65,7 +65,7 @@ func TestAccountFindsWhatIsLacking(t *testing.T) {
 }
 
 func TestAccountOfManyJobs(t *testing.T) {
-	s := &State{View: fsmtest.Large(t, fsmtest.Size{Jobs: 700, Days: 2, Runs: 1}, midnight).Read(), Now: midnight, Compile: compile}
+	s := &State{View: fsmtest.Large(t, fsmtest.Size{Jobs: 700, Days: 2, Runs: 1}, midnight).Read(), Now: midnight}
 	total := s.Account(model.Selector{}, model.Range{})
 	if total.Due != 1400 || total.Failed != 28 || total.Unaccounted != 0 || total.Checked == 0 || total.Checked >= total.Jobs {
 		t.Errorf("%+v", total)

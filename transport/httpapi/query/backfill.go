@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -24,12 +25,11 @@ const maxTimes = 100_000
 
 var errTooMany = fmt.Errorf("%w: the range has more than %d times to run for: ask for a part of it", model.ErrInvalid, maxTimes)
 
-// ToHeal returns, by job, the past times of a range that were skipped for one of the reasons. Without any it
-// takes all but restored and shadow, since such a time may have run elsewhere, and calendar.
+// ToHeal returns, by job, the past times of a range that were skipped for one of the reasons. Without any, it
+// takes the times whose work is owed; see [model.SkipKind].
 func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]*PastTimes, error) {
 	skipped := func(c model.Class) bool {
-		return c.Outcome() == model.OutcomeSkipped && (slices.Contains(reasons, c.Reason()) ||
-			len(reasons) == 0 && !slices.Contains([]string{model.ReasonRestored, model.ReasonShadow, model.ReasonCalendar}, c.Reason()))
+		return c.Outcome() == model.OutcomeSkipped && (slices.Contains(reasons, c.Reason()) || len(reasons) == 0 && model.SkipKindOf(c.Reason()).Owed)
 	}
 	byJob, room := map[model.JobKey]*PastTimes{}, maxTimes
 	of := func(key model.JobKey) *PastTimes {
@@ -47,7 +47,7 @@ func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]
 		p := of(row.JobKey())
 		unknown, jitter := count-len(times), s.jitterOfRow(row)
 		if row.Until != 0 && !slices.Contains(reasons, model.ReasonCalendar) { // the row has one reason for all its times
-			times = slices.DeleteFunc(times, s.timetableOfRow(row).excludes)
+			times = withoutSkips(times, s.timetableOfRow(row), model.ReasonCalendar)
 		}
 		for _, t := range times {
 			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Row: f.At, Jitter: jitter})
@@ -75,10 +75,12 @@ func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]
 func (s *State) jitterOfRow(f *model.Fire) model.Duration {
 	block, latest := s.ScheduleOf(f), s.LatestVersion(f.JobKey())
 	switch {
-	case block != nil && block.Jitter != 0:
-		return s.timetableOfRow(f).jitterAt(f.ScheduledAt)
-	case block == nil && jitterOf(latest) != 0:
-		return s.timetable(latest).jitterAt(f.ScheduledAt)
+	case block != nil:
+		return model.Duration(cronspec.Offset(f.JobKey(), block.Jitter))
+	case latest != nil && len(latest.Spec().Schedules) == 1:
+		return model.Duration(cronspec.Offset(f.JobKey(), jitterOf(latest)))
+	case jitterOf(latest) != 0:
+		return timetable(latest).At(f.ScheduledAt).Jitter()
 	}
 	return 0
 }
@@ -110,13 +112,14 @@ func (s *State) noteMoves(p *PastTimes) {
 	if len(p.Times) == 0 {
 		return
 	}
-	current := s.timetable(s.LatestVersion(p.JobKey))
+	current := timetable(s.LatestVersion(p.JobKey))
 	for i := range p.Times {
-		t, table := &p.Times[i], current
+		t := &p.Times[i]
+		due := current.At(t.Time)
 		if f := s.Fire(p.JobKey, cmp.Or(t.Row, t.Time)); f != nil {
-			table = append(s.timetableOfRow(f), current...)
+			due = cmp.Or(s.timetableOfRow(f).At(t.Time), due)
 		}
-		t.Moved = cmp.Or(t.Moved, table.movedAt(t.Time))
+		t.Moved = cmp.Or(t.Moved, due.Moved())
 	}
 }
 
@@ -142,19 +145,19 @@ func (s *State) ToBackfillWith(key model.JobKey, r model.Range, parallel int, ag
 	for cur := range s.Cursors(key) {
 		r = within(r, model.Range{To: cur.Next}) // the rest is the schedule's to decide
 	}
-	table := s.timetable(j.Version)
-	times, count := table.times(r, maxTimes)
+	table := timetable(j.Version)
+	times, count := table.Times(r, maxTimes)
 	if count > len(times) {
 		return nil, errTooMany
 	}
 	p := &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
 	if slices.ContainsFunc(j.Version.Spec().Schedules, func(b model.Schedule) bool { return b.NotBefore != 0 || b.NotAfter != 0 }) {
-		_, all := s.timetable(j.Version, unbounded).times(r, maxTimes)
+		_, all := timetable(j.Version, cronspec.Unbounded).Times(r, maxTimes)
 		p.Excluded.Bounds = all - count
 	}
-	times = slices.DeleteFunc(times, table.excludes)
+	times = withoutSkips(times, table, model.ReasonCalendar)
 	p.Excluded.Calendar = count - len(times)
-	times = slices.DeleteFunc(times, table.blacksOut)
+	times = withoutSkips(times, table, model.ReasonBlackout)
 	p.Excluded.Blackout = count - p.Excluded.Calendar - len(times)
 	rows, wasDue := s.rowsFor(key, r, times), s.wasDue(j)
 	for i, t := range times {
@@ -162,13 +165,18 @@ func (s *State) ToBackfillWith(key model.JobKey, r model.Range, parallel int, ag
 		case !again && (f == nil && wasDue(t) || f != nil && f.Reason == model.ReasonRestored):
 			p.LeftOut++
 		case f != nil:
-			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Row: f.ScheduledAt, Jitter: table.jitterAt(t)})
+			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Row: f.ScheduledAt, Jitter: table.At(t).Jitter()})
 		default:
-			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Jitter: table.jitterAt(t)})
+			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Jitter: table.At(t).Jitter()})
 		}
 	}
 	s.finish(p, params)
 	return p, nil
+}
+
+// withoutSkips removes the times that a timetable skips for the given reason.
+func withoutSkips(times []model.Time, table cronspec.Timetable, reason string) []model.Time {
+	return slices.DeleteFunc(times, func(t model.Time) bool { return table.At(t).Skip() == reason })
 }
 
 func checkParallel(spec *model.JobSpec, parallel int) error {
@@ -224,12 +232,12 @@ func (s *State) ToRepeatWith(key model.JobKey, r model.Range, parallel int, para
 func (s *State) rowsFor(key model.JobKey, r model.Range, times []model.Time) []*model.Fire {
 	rows, owned := make([]*model.Fire, len(times)), make([]bool, len(times))
 	for f := range s.rows(key, r) {
-		var table timetable
+		var table cronspec.Timetable
 		if f.Until != 0 {
 			table = s.timetableOfRow(f)
 		}
 		for i, _ := slices.BinarySearch(times, f.ScheduledAt); i < len(times) && f.Covers(times[i]); i++ {
-			if owns := table == nil || table.first(model.Range{From: times[i], To: times[i] + 1}) != 0; owns || !owned[i] {
+			if owns := table == nil || table.At(times[i]).Time != 0; owns || !owned[i] {
 				rows[i], owned[i] = f, owns
 			}
 		}
@@ -240,9 +248,9 @@ func (s *State) rowsFor(key model.JobKey, r model.Range, times []model.Time) []*
 // wasDue returns the test of whether a job had a time due, or may have by a version that is forgotten.
 func (s *State) wasDue(j *catalog.Job) func(model.Time) bool {
 	tenures := s.tenures(j)
-	tables := make([]timetable, len(tenures))
+	tables := make([]cronspec.Timetable, len(tenures))
 	for i, t := range tenures {
-		tables[i] = s.timetable(t.version)
+		tables[i] = timetable(t.version)
 	}
 	return func(at model.Time) bool {
 		if i := slices.IndexFunc(tenures, func(t tenure) bool { return t.Has(at) }); i >= 0 {
@@ -250,7 +258,7 @@ func (s *State) wasDue(j *catalog.Job) func(model.Time) bool {
 			if then, now := jitterOf(tenures[i].version), jitterOf(j.Version); then != now {
 				slack = max(then, now) // it is the same time, moved
 			}
-			return tables[i].first(model.Range{From: at.Add(-slack), To: at.Add(slack + 1)}) != 0
+			return tables[i].First(model.Range{From: at.Add(-slack), To: at.Add(slack + 1)}).Time != 0
 		}
 		return at > j.Row.CreatedAt
 	}

@@ -23,7 +23,7 @@ func BenchmarkQuestions(b *testing.B) {
 			if jobs > 100_000 && os.Getenv("ROTA_BENCH") != "million" {
 				b.Skip("asked for with ROTA_BENCH=million")
 			}
-			s := &State{View: fsmtest.Large(b, fsmtest.Size{Jobs: jobs, Days: 10, Runs: 1}, midnight).Read(), Now: midnight, Compile: compile}
+			s := &State{View: fsmtest.Large(b, fsmtest.Size{Jobs: jobs, Days: 10, Runs: 1}, midnight).Read(), Now: midnight}
 			all := questions(s)
 			for _, name := range slices.Sorted(maps.Keys(all)) {
 				b.Run(name, func(b *testing.B) {

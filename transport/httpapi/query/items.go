@@ -40,7 +40,7 @@ func (s *State) itemsOf(jobs []*catalog.Job, r model.Range) iter.Seq[item] {
 func (s *State) itemsAmong(rows iter.Seq[catalog.Fire], runs iter.Seq[catalog.Run], r model.Range, fires bool) iter.Seq[item] {
 	return func(yield func(item) bool) {
 		for f := range rows {
-			asPlanned := f.Class.Reason() == model.ReasonShadow || f.Class.Reason() == model.ReasonCalendar
+			asPlanned := model.SkipKindOf(f.Class.Reason()).Routine()
 			// A row of an old log format has no result even after its run has ended, so the run itself decides.
 			active := f.Class.Outcome() != model.OutcomeSkipped && f.Class.Result() == "" && s.RunActive(f.Entry.Row().RunID)
 			if !yield(item{f.Job, f.At, f.Class.Result() == model.RunFailed, f.Class.Outcome() == model.OutcomeSkipped, f.Many, asPlanned, active, f.Entry, nil}) {

@@ -82,14 +82,29 @@ func (s *State) ByNext(jobs []*catalog.Job, n int) (sorted []*catalog.Job) {
 	for _, j := range jobs {
 		left[j.Key] = j
 	}
-	for key := range s.dueNext {
-		if len(sorted) == n || len(left) == 0 {
-			return sorted
+	times, settled := map[*catalog.Job]model.Time{}, 0
+	for key, due := range s.dueNext {
+		if settled == n || len(left) == 0 {
+			break
 		}
-		if j := left[key]; j != nil && !j.Row.Paused {
-			sorted = append(sorted, j)
+		j, next := left[key], due
+		if j == nil || j.Row.Paused {
+			continue
+		}
+		if j.Version.Outline().MaySkip {
+			next, _ = s.NextRun(j.Row, j.Version)
+		}
+		if next == due { // no job that follows can run earlier
+			settled++
+		}
+		if next != 0 {
+			sorted, times[j] = append(sorted, j), next
 			delete(left, key)
 		}
+	}
+	if settled < len(sorted) {
+		slices.SortStableFunc(sorted, func(a, b *catalog.Job) int { return cmp.Compare(times[a], times[b]) })
+		sorted = sorted[:min(n, len(sorted))]
 	}
 	for _, j := range jobs {
 		if len(sorted) < n && left[j.Key] != nil {
@@ -99,16 +114,16 @@ func (s *State) ByNext(jobs []*catalog.Job, n int) (sorted []*catalog.Job) {
 	return sorted
 }
 
-// dueNext yields a job for each fire that is committed ahead, and then for each schedule, the earliest first.
-func (s *State) dueNext(yield func(model.JobKey) bool) {
+// dueNext yields the job and the time of each fire that is committed ahead, and then of each schedule, the earliest first.
+func (s *State) dueNext(yield func(model.JobKey, model.Time) bool) {
 	ahead := s.Catalog().Runs(catalog.RunQuery{States: []model.RunState{model.RunPending}, Range: model.Range{From: s.Now + 1}})
 	for _, r := range slices.SortedStableFunc(ahead, func(a, b catalog.Run) int { return cmp.Compare(a.Times[catalog.Scheduled], b.Times[catalog.Scheduled]) }) {
-		if !r.Row.Delayed() && !yield(r.Row.JobKey()) {
+		if !r.Row.Delayed() && !yield(r.Row.JobKey(), r.Times[catalog.Scheduled]) {
 			return
 		}
 	}
 	for cur := range s.Due() {
-		if !yield(cur.JobKey()) {
+		if !yield(cur.JobKey(), cur.Next) {
 			return
 		}
 	}

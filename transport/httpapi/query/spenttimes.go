@@ -12,23 +12,6 @@ const (
 	maxReleasedTimes = 3
 )
 
-// NextUnspent returns the next time for which a job will run, or 0 if there is none, and reports whether the job has
-// spent times. The cursors of such a job may point to a time that will be skipped.
-func (s *State) NextUnspent(job *model.Job, spec *model.JobSpec) (next model.Time, hasSpent bool) {
-	spent := s.SpentTimes(job, s.Now)
-	if len(spent) == 0 {
-		return 0, false
-	}
-	table := s.timetableOf(job.Key(), spec.Schedules)
-	next = table.nextRun(s.Now)
-	for _, period := range spent {
-		if period.Has(next) {
-			next = table.nextRun(period.To - 1)
-		}
-	}
-	return next, true
-}
-
 // PlanRelease returns all jobs that have spent periods or premature runs, and a summary of the spent times.
 func (s *State) PlanRelease() ([]fsm.SpentJob, api.ReleasedTimes) {
 	var jobs []fsm.SpentJob
@@ -55,9 +38,9 @@ func (s *State) PlanRelease() ([]fsm.SpentJob, api.ReleasedTimes) {
 
 func (s *State) describeSpent(job *model.Job, spent fsm.SpentTimes) api.ReleasedJob {
 	row := api.ReleasedJob{Namespace: job.Namespace, Job: job.Name}
-	table := s.timetable(s.Version(job.Key(), job.Version))
+	table := timetable(s.Version(job.Key(), job.Version))
 	for _, period := range spent {
-		times, count := table.times(period, maxReleasedTimes-len(row.First))
+		times, count := table.Times(period, maxReleasedTimes-len(row.First))
 		row.First = append(row.First, times...)
 		row.DueTimes += count
 		for fire := range s.FiresFrom(job.Key(), period.From) {

@@ -20,7 +20,7 @@ func TestSpentTimesAreShownUntilTheyAreReleased(t *testing.T) {
 	}
 	same(t, "the problems in health", problems(), 1)
 	spec := hourly("a")
-	next, _ := w.state().NextUnspent(w.Store.Read().Job(fsmtest.Key("a")), &spec)
+	next, _ := w.state().NextRun(w.Store.Read().Job(fsmtest.Key("a")), w.Store.Read().LatestVersion(spec.Key()))
 	same(t, "the next time", next, midnight+6*hour)
 	w.whySays("a", "rota clock release", "06:00")
 

@@ -7,13 +7,15 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // State is what a question is answered from. It is for one goroutine.
 type State struct {
 	// View is from Store.Read.
 	*fsm.View
-	Now     model.Time
+	Now model.Time
+	// Deprecated: Compile is ignored. Package cronspec compiles all schedules.
 	Compile Compiler
 	// Waiting returns what a shard that does not get on waits for, or "". It may be nil.
 	Waiting func(*model.Shard) string
@@ -23,6 +25,8 @@ type State struct {
 	NoLeaderSince model.Time
 	// Language is "zh" for explanations in Simplified Chinese. Any other value means English.
 	Language string
+
+	timetables cronspec.Cache
 }
 
 // Known returns a job, which may be deleted. The error wraps model.ErrNotFound.

@@ -8,6 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -19,98 +20,24 @@ type Schedule interface {
 	Excluded(t time.Time) (day time.Time, excluded bool)
 }
 
-// fullSchedule has the further methods of cron.Schedule. A [Schedule] that lacks them has neither jitter nor blackouts.
-type fullSchedule interface {
-	Offset() time.Duration
-	Moved(t time.Time) time.Duration
-	Skipped(t time.Time) bool
-}
-
-// Compiler makes a schedule block of a job ready to be asked.
+// Compiler is the type of [State.Compile]. It and [Schedule] exist only for compatibility.
 type Compiler func(model.JobKey, *model.Schedule) (Schedule, error)
 
-// timetable is the times of some schedules. One that cannot be evaluated has none, as it does not fire.
-type timetable []Schedule
-
-func (s *State) timetableOf(key model.JobKey, blocks []model.Schedule) (t timetable) {
-	for i := range blocks {
-		if compiled, err := s.Compile(key, &blocks[i]); err == nil {
-			t = append(t, compiled)
-		}
-	}
-	return t
-}
-
-// timetable returns the times of a version, as they would be after the changes to each schedule.
-func (s *State) timetable(v *model.JobVersion, changes ...func(*model.Schedule)) timetable {
-	blocks := slices.Clone(v.Spec().Schedules)
-	for i := range blocks {
-		for _, change := range changes {
-			change(&blocks[i])
-		}
-	}
-	return s.timetableOf(v.JobKey(), blocks)
+// timetable returns the times that a version would have after the changes to each of its schedules.
+func timetable(v *model.JobVersion, changes ...func(*model.Schedule)) cronspec.Timetable {
+	return cronspec.Of(v.Spec(), changes...)
 }
 
 // DueTimes returns the first n times that some schedules of a job have in a range, and how many there are.
 func (s *State) DueTimes(key model.JobKey, blocks []model.Schedule, r model.Range, n int) api.DueTimes {
-	times, count := s.timetableOf(key, blocks).times(r, n)
+	table, _ := cronspec.NewTimetable(key, blocks) // the firing loop reports an error
+	times, count := table.Times(r, n)
 	return api.DueTimes{Times: append([]model.Time{}, times...), Count: count}
 }
-
-func unbounded(s *model.Schedule) { s.NotBefore, s.NotAfter = 0, 0 }
 
 func runInGap(s *model.Schedule) { s.DSTGap = "" }
 
 func unmoved(s *model.Schedule) { s.Otherwise, s.Pins = "", nil }
-
-// excludes reports whether each of the schedules that has one of their times excludes its day.
-func (t timetable) excludes(at model.Time) (excluded bool) {
-	for i, s := range t {
-		if _, off := s.Excluded(at.Time()); off {
-			excluded = true
-		} else if len(t) == 1 || t[i:i+1].has(at) {
-			return false
-		}
-	}
-	return excluded
-}
-
-// blacksOut reports whether a blackout holds one of their times in each schedule that would otherwise run for it.
-func (t timetable) blacksOut(at model.Time) (held bool) {
-	for i, s := range t {
-		if _, off := s.Excluded(at.Time()); off || len(t) > 1 && !t[i:i+1].has(at) {
-			continue
-		}
-		if full, ok := s.(fullSchedule); !ok || !full.Skipped(at.Time()) {
-			return false
-		}
-		held = true
-	}
-	return held
-}
-
-func (t timetable) has(at model.Time) bool { return t.first(model.Range{From: at, To: at + 1}) != 0 }
-
-// jitterAt returns the amount by which jitter has delayed one of their times.
-func (t timetable) jitterAt(at model.Time) model.Duration {
-	for i, s := range t {
-		if full, ok := s.(fullSchedule); ok && (len(t) == 1 || t[i:i+1].has(at)) {
-			return model.Duration(full.Offset())
-		}
-	}
-	return 0
-}
-
-// movedAt returns the amount by which a calendar has moved a time, in the first schedule that has the time.
-func (t timetable) movedAt(at model.Time) model.Duration {
-	for i, s := range t {
-		if full, ok := s.(fullSchedule); ok && t[i:i+1].has(at) {
-			return model.Duration(full.Moved(at.Time()))
-		}
-	}
-	return 0
-}
 
 // Moved returns the amount by which a calendar has moved a run.time of a job, or 0 if the job is not scheduled for it.
 func (s *State) Moved(key model.JobKey, runTime model.Time) model.Duration {
@@ -118,45 +45,7 @@ func (s *State) Moved(key model.JobKey, runTime model.Time) model.Duration {
 	if version == nil {
 		return 0
 	}
-	return s.timetable(version, unbounded, withoutJitter).movedAt(runTime)
-}
-
-func withoutJitter(s *model.Schedule) { s.Jitter = 0 }
-
-// times returns the first times of a range, and how many it has. Beyond the limit, a time that several
-// schedules share counts for each.
-func (t timetable) times(r model.Range, limit int) (times []model.Time, count int) {
-	if r.From >= r.To {
-		return nil, 0
-	}
-	for _, s := range t {
-		some, more, _ := s.Between((r.From - 1).Time(), (r.To - 1).Time(), limit)
-		for _, at := range some {
-			times = append(times, model.At(at))
-		}
-		count += more
-	}
-	slices.Sort(times)
-	times = slices.Compact(times)
-	return times[:min(limit, len(times))], count + len(times)
-}
-
-// first returns the first time of a range; unset if it has none.
-func (t timetable) first(r model.Range) model.Time {
-	if times, _ := t.times(r, 1); len(times) > 0 {
-		return times[0]
-	}
-	return 0
-}
-
-// last returns the last time of a range; unset if it has none.
-func (t timetable) last(r model.Range) (last model.Time) {
-	for _, s := range t {
-		if at, ok, _ := s.Latest((r.From - 1).Time(), (r.To - 1).Time()); ok {
-			last = max(last, model.At(at))
-		}
-	}
-	return last
+	return timetable(version, cronspec.Unbounded).ForRunTime(runTime).Moved()
 }
 
 // within returns what two ranges share. It may be empty.
@@ -191,11 +80,11 @@ func (s *State) tenures(j *catalog.Job) (all []tenure) {
 }
 
 // timetableOfRow returns the schedule that made a row due; none if that is not known.
-func (s *State) timetableOfRow(f *model.Fire) timetable {
+func (s *State) timetableOfRow(f *model.Fire) (table cronspec.Timetable) {
 	if block := s.ScheduleOf(f); block != nil {
-		return s.timetableOf(f.JobKey(), []model.Schedule{*block})
+		table, _ = cronspec.NewTimetable(f.JobKey(), []model.Schedule{*block}) // nil after an error
 	}
-	return nil
+	return table
 }
 
 // ownTimes counts the times in a range that a row stands for, and no other.
@@ -215,7 +104,7 @@ func (s *State) timesOf(f *model.Fire, r model.Range, limit int) (times []model.
 		return []model.Time{f.ScheduledAt}, 1
 	}
 	if table := s.timetableOfRow(f); table != nil {
-		return table.times(within(r, model.Range{From: f.ScheduledAt, To: f.Last() + 1}), limit)
+		return table.Times(within(r, model.Range{From: f.ScheduledAt, To: f.Last() + 1}), limit)
 	}
 	return nil, s.ownTimes(f, r)
 }
@@ -231,20 +120,39 @@ func jitterOf(v *model.JobVersion) (jitter model.Duration) {
 }
 
 // NextOnAllowedDay returns the next time that the schedules of a job do not skip, unset if there is none, and reports
-// whether one of them has a calendar. For such a job the time that its cursors stand on may be a holiday.
+// whether one of them has a calendar.
+//
+// Deprecated: Use [State.NextRun].
 func (s *State) NextOnAllowedDay(spec *model.JobSpec) (next model.Time, hasCalendar bool) {
 	if !slices.ContainsFunc(spec.Schedules, func(s model.Schedule) bool { return s.OnlyOn != "" }) {
 		return 0, false
 	}
-	return s.timetableOf(spec.Key(), spec.Schedules).nextRun(s.Now), true
+	return cronspec.Of(spec).NextRun(s.Now).Time, true
 }
 
-// nextRun returns the first time after the given one that no blackout or calendar skips, or 0 if there is none.
-func (t timetable) nextRun(after model.Time) (next model.Time) {
-	for _, schedule := range t {
-		if at, ok, _ := schedule.NextRun(after.Time()); ok { // ok is false after an error
-			next = model.Earliest(next, model.At(at))
+// NextRun returns the next time at which a schedule starts a job unless it is paused or in shadow mode, or 0 if there
+// is none. The time is in the past if no leader has decided it yet. version must be the job's current version.
+// afterSpent is true if an earlier time would run had it not been spent while cluster time was ahead.
+func (s *State) NextRun(job *model.Job, version *model.JobVersion) (next model.Time, afterSpent bool) {
+	for run := range s.ActiveRuns(job.Key()) { // these are committed ahead of their times
+		if run.Trigger == model.TriggerSchedule && run.ScheduledAt > s.Now && !run.Cancelling && run.Version == job.Version {
+			next = model.Earliest(next, run.ScheduledAt)
 		}
 	}
-	return next
+	if spent := s.SpentTimes(job, s.Now); len(spent) > 0 {
+		table, _ := s.timetables.Of(version)
+		next = model.Earliest(next, table.NextRun(s.Now, spent...).Time)
+		return next, next != table.NextRun(s.Now).Time
+	}
+	for cur := range s.Cursors(job.Key()) {
+		t := cur.Next
+		if t != 0 && (cur.Rewound || version.Outline().MaySkip) {
+			table, _ := s.timetables.Of(version)
+			if block := table.Block(cur.Schedule); block != nil && (cur.Rewound || block.Skip(t) != "") {
+				t = block.NextRun(t)
+			}
+		}
+		next = model.Earliest(next, t)
+	}
+	return next, false
 }

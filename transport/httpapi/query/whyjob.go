@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -141,12 +142,12 @@ func (e *explanation) explainLive() {
 // lastTimeOf returns the job's newest row and its last time. If that row is a range, and the range of another schedule
 // has a later time that is already due, it returns that range and time instead.
 func (e *explanation) lastTimeOf(newest *model.Fire) (f *model.Fire, at model.Time) {
-	f, at = newest, max(newest.ScheduledAt, e.timetableOfRow(newest).last(model.Range{From: newest.ScheduledAt, To: newest.Last() + 1}))
+	f, at = newest, max(newest.ScheduledAt, e.timetableOfRow(newest).Last(model.Range{From: newest.ScheduledAt, To: newest.Last() + 1}))
 	if newest.Until == 0 || at >= e.Now {
 		return f, at
 	}
 	for row := range e.rows(e.job.Key, model.Range{From: at + 1, To: e.Now + 1}) {
-		if last := e.timetableOfRow(row).last(model.Range{From: row.ScheduledAt, To: min(row.Last(), e.Now) + 1}); last > at {
+		if last := e.timetableOfRow(row).Last(model.Range{From: row.ScheduledAt, To: min(row.Last(), e.Now) + 1}); last > at {
 			f, at = row, last
 		}
 	}
@@ -157,9 +158,9 @@ func (e *explanation) lastTimeOf(newest *model.Fire) (f *model.Fire, at model.Ti
 func (e *explanation) passedBy(since model.Time) {
 	v := e.job.Version
 	r := model.Range{From: max(since, v.CreatedAt, e.Now.Add(-v.History().KeepOutcomesFor())) + 1, To: e.Now.Add(-decidedWithin)}
-	expected := e.timetable(v, runInGap, unbounded).last(r)
+	expected := timetable(v, runInGap, cronspec.Unbounded).Last(r)
 	if before := e.Version(e.job.Key, v.Version-1); before != nil && since < v.CreatedAt {
-		expected = cmp.Or(expected, e.timetable(before).last(r))
+		expected = cmp.Or(expected, timetable(before).Last(r))
 	}
 	if at := (model.Range{From: expected, To: expected + 1}); expected != 0 && first(e.rows(e.job.Key, at)) == nil {
 		e.explainNoRow(at, time.UTC)
@@ -225,7 +226,7 @@ func (e *explanation) troubleBefore() {
 	for _, it := range e.latest(e.job, lookBack) {
 		c := e.describe(it)
 		if !slices.Contains([]string{model.OutcomeSkipped, string(model.RunFailed), string(model.RunCancelled)}, c.State) ||
-			c.Cause == nil || c.Cause.Is(model.CauseCalendar) || c.Cause.Is(model.CauseShadow) {
+			c.Cause == nil || it.fire != nil && model.SkipKindOf(it.fire.Reason).Routine() {
 			continue
 		}
 		if it.fire == nil || it.fire.Healed < it.fire.Times() {
@@ -240,29 +241,14 @@ func (e *explanation) troubleBefore() {
 
 // next adds when the job is due next.
 func (e *explanation) next() {
-	var times []model.Time
-	if f := first(e.FiresFrom(e.job.Key, e.Now+1)); f != nil {
-		times = append(times, f.ScheduledAt)
+	next, afterSpent := e.NextRun(e.job.Row, e.job.Version)
+	if afterSpent {
+		e.detail("Its next times were spent while cluster time was ahead; to let them run, see rota clock release.")
 	}
-	for cur := range e.Cursors(e.job.Key) {
-		if cur.Next != 0 {
-			times = append(times, cur.Next)
-		}
-	}
-	spec := e.job.Version.Spec()
-	if next, hasCalendar := e.NextOnAllowedDay(spec); hasCalendar && next != 0 {
-		times = []model.Time{next}
-	}
-	if e.job.Row != nil && len(times) > 0 {
-		if next, hasSpent := e.NextUnspent(e.job.Row, spec); hasSpent && next != slices.Min(times) {
-			e.detail("Its next times were spent while cluster time was ahead; to let them run, see rota clock release.")
-			times = []model.Time{next}
-		}
-	}
-	switch {
-	case len(times) > 0 && slices.Min(times) > e.Now:
-		e.detail("Next due at %s, in %s.", e.when(slices.Min(times)), lasted(e.Now, slices.Min(times)))
-	case len(times) == 0 && len(spec.Schedules) > 0:
+	switch spec := e.job.Version.Spec(); {
+	case next > e.Now:
+		e.detail("Next due at %s, in %s.", e.when(next), lasted(e.Now, next))
+	case next == 0 && len(spec.Schedules) > 0:
 		e.detail("Its schedule (%s) will not be due again.", schedulesOf(spec))
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -107,16 +108,15 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 	}
 	if b := e.Backfill(e.job.Key, at); b != nil {
 		e.madeUp(b)
-	} else if f.Healable() && f.Reason != model.ReasonShadow && e.job.Row != nil && at <= e.Now {
-		const second = model.Duration(time.Second)
+	} else if heal := f.HealCommand(e.argument(), at, at); heal != "" && e.job.Row != nil && at <= e.Now {
 		if count <= 1 {
-			e.suggest("To run it now: rota heal %s --reason %s --from %s --to %s", e.argument(), f.Reason, at.Seconds(), at.Add(second).Seconds())
+			e.suggest("To run it now: %s", heal)
 			return
 		}
 		if count <= model.MaxBackfills { // a dry run, because the skips may be intended, or another cluster may have run them
-			e.detail("To see which of them can still be run: rota heal %s --reason %s --from %s --to %s --dry-run", e.argument(), f.Reason, from.Seconds(), until.Add(second).Seconds())
+			e.detail("To see which of them can still be run: %s --dry-run", f.HealCommand(e.argument(), from, until))
 		}
-		e.suggest("To run only this time now: rota heal %s --reason %s --from %s --to %s", e.argument(), f.Reason, at.Seconds(), at.Add(second).Seconds())
+		e.suggest("To run only this time now: %s", heal)
 	}
 }
 
@@ -197,13 +197,14 @@ func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
 		e.explainNoVersion(r.From, tenures)
 		return
 	}
-	due := e.timetable(tenures[i].version).first(within(r, tenures[i].Range))
+	due := timetable(tenures[i].version).First(within(r, tenures[i].Range)).Time
 	for j := i + 1; due == 0 && j < len(tenures) && tenures[j].From < r.To; j++ { // the job was updated within the range
-		if due = e.timetable(tenures[j].version).first(within(r, tenures[j].Range)); due != 0 {
+		due = timetable(tenures[j].version).First(within(r, tenures[j].Range)).Time
+		if due != 0 {
 			i = j
 		}
 	}
-	if t := e.timetable(tenures[i].version).first(r); due == 0 && t > r.From { // the job was changed or deleted before t
+	if t := timetable(tenures[i].version).First(r).Time; due == 0 && t > r.From { // the job was changed or deleted before t
 		e.explainNoRow(model.Range{From: t, To: t + 1}, zone)
 		return
 	}
@@ -212,16 +213,38 @@ func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
 	case due == 0:
 		e.verdict(stateNotDue, "is not due at %s", e.when(r.From))
 		e.because(e.causeNotDue(tenures, i, r, zone))
-	case due > e.Now && e.timetable(tenures[i].version).excludes(due):
-		e.verdict(stateDue, "is due at %s, and will be skipped", e.when(due))
-		e.because(e.causef(model.CauseCalendar, "its schedule (%s) excludes that day", schedulesOf(tenures[i].version.Spec())))
 	case due > e.Now:
-		e.verdict(stateDue, "is due at %s, in %s", e.when(due), lasted(e.Now, due))
-		e.suggest("To check whether it will run: rota next %s --from %s", e.argument(), due.Seconds())
+		e.explainComing(timetable(tenures[i].version).At(due))
 	case cur != nil && cur.Next != 0 && cur.Next <= due:
 		e.verdict(stateDue, "was due at %s, but no leader has processed that time yet", e.when(due))
 	default:
 		e.notKept(due)
+	}
+}
+
+// explainComing predicts the outcome of a future time.
+func (e *explanation) explainComing(due cronspec.Due) {
+	reason := due.Skip()
+	if e.job.Row != nil {
+		reason = e.ReasonToSkip(e.job.Row, due.Time, reason)
+	}
+	if reason == "" {
+		e.verdict(stateDue, "is due at %s, in %s", e.when(due.Time), lasted(e.Now, due.Time))
+		e.suggest("To check whether it will run: rota next %s --from %s", e.argument(), due.Time.Seconds())
+		return
+	}
+	e.verdict(stateDue, "is due at %s, and will be skipped", e.when(due.Time))
+	switch reason {
+	case model.ReasonPaused:
+		e.because(e.PauseCause(e.job.Row))
+	case model.ReasonShadow:
+		e.because(e.causef(model.CauseShadow, "it was applied with --shadow at %s", e.job.Row.CreatedAt.Seconds()))
+	case model.ReasonCalendar:
+		e.because(e.causef(model.CauseCalendar, "its schedule (%s) excludes that day", schedulesOf(e.job.Version.Spec())))
+	case model.ReasonBlackout:
+		e.because(due.Block.Cause(due.Time, reason))
+	default:
+		e.next()
 	}
 }
 
@@ -254,28 +277,28 @@ func (e *explanation) explainNoVersion(at model.Time, tenures []tenure) {
 func (e *explanation) causeNotDue(tenures []tenure, then int, r model.Range, zone *time.Location) *model.Cause {
 	v := tenures[then].version
 	schedules := schedulesOf(v.Spec())
-	if e.timetable(v, runInGap).first(r) != 0 {
+	if timetable(v, runInGap).First(r).Time != 0 {
 		return e.causef(causeDSTGap, `daylight saving time skipped the time of its schedule (%s), which has dst_gap = "skip"`, schedules)
 	}
-	if e.timetable(v, unmoved).first(r) != 0 {
+	if timetable(v, unmoved).First(r).Time != 0 {
 		return e.causef(model.CauseCalendar, "its schedule (%s) moves that day's runs to another day", schedules)
 	}
 	for i := len(tenures) - 2; i >= 0; i-- {
 		old, next := tenures[i].version, tenures[i+1].version
-		if t := e.timetable(old).first(r); t != 0 && t >= tenures[i+1].From && e.timetable(next).first(model.Range{From: t, To: t + 1}) == 0 {
+		if t := timetable(old).First(r).Time; t != 0 && t >= tenures[i+1].From && timetable(next).At(t).Time == 0 {
 			return e.scheduleChanged(old, next)
 		}
 	}
 	own := cmp.Or(e.zone, time.UTC)
 	for _, meant := range []*time.Location{zone, e.asker} {
 		there := input.SameClock(r.From.Time().In(meant), own)
-		if e.timetable(v).first(model.Range{From: model.At(there), To: model.At(there) + r.To - r.From}) != 0 {
+		if timetable(v).First(model.Range{From: model.At(there), To: model.At(there) + r.To - r.From}).Time != 0 {
 			e.suggest("To use another time zone, set timezone in the schedule.")
 			return e.causef(causeZone, "its schedule (%s) uses the time zone %s, where %s corresponds to %s", schedules, own, there.Format("15:04"), there.In(meant).Format(e.format("15:04 at -07:00")))
 		}
 	}
 	for i := then + 1; i < len(tenures); i++ {
-		if later := tenures[i].version; e.timetable(later).first(r) != 0 {
+		if later := tenures[i].version; timetable(later).First(r).Time != 0 {
 			e.suggest("To see the changes: rota diff %s %d %d", e.argument(), v.Version, later.Version)
 			return e.causef(causeSchedule, "its schedule (%s) did not include that time; version %d does, but was applied later, at %s",
 				schedules, later.Version, later.CreatedAt.Seconds())

@@ -9,7 +9,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 const (
@@ -17,8 +16,6 @@ const (
 	day      = 24 * hour
 	midnight = 20_000 * day
 )
-
-func compile(job model.JobKey, s *model.Schedule) (Schedule, error) { return cronspec.Compile(job, s) }
 
 // world is a cluster of one node whose leader is the test. It begins at midnight.
 type world struct {
@@ -40,7 +37,7 @@ func hourly(name string) model.JobSpec {
 
 // state is a minute after the latest fire.
 func (w *world) state() *State {
-	return &State{View: w.Store.Read(), Now: w.now + hour/60, Compile: compile}
+	return &State{View: w.Store.Read(), Now: w.now + hour/60}
 }
 
 // skip skips the next n hours of a job by one row.

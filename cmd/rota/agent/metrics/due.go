@@ -2,28 +2,23 @@ package metrics
 
 import (
 	"cmp"
-	"slices"
+	"math"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
-const (
-	// maxTimetables bounds those that a scrape holds compiled.
-	maxTimetables = 10_000
-	// maxRunsBack bounds the search for a job's last success.
-	maxRunsBack = 100
-)
+// maxRunsBack bounds the search for a job's last success.
+const maxRunsBack = 100
 
 // dueTimes evaluates the schedules of jobs for one scrape. It decodes no spec.
 type dueTimes struct {
 	view       *fsm.View
 	now        model.Time
-	timetables map[model.Timetable]*timetable
+	timetables cronspec.Cache
 }
 
 // of returns a job's next fire time, and for how long its success has been overdue; either may be zero. A success
@@ -33,15 +28,22 @@ func (d *dueTimes) of(j *catalog.Job, active bool) (next model.Time, overdue tim
 	if j.Version == nil {
 		return 0, 0
 	}
-	times := d.timetableOf(j)
+	table, _ := d.timetables.Of(j.Version)
+	spent := d.view.SpentTimes(j.Row, d.now)
+	runAfter := func(t model.Time) model.Time {
+		if t == 0 {
+			return 0
+		}
+		return table.NextRun(t, spent...).Time
+	}
 	since := d.countsFrom(j)
-	first := times.next(since)
+	first := runAfter(since)
 	if first == 0 || first > d.now { // the usual case
 		return first, 0
 	}
-	next, deadline := times.next(d.now), times.next(first)
+	next, deadline := runAfter(d.now), runAfter(first)
 	if deadline != 0 && deadline < d.now && j.Version.CreatedAt > since && j.Version.CreatedAt <= d.now {
-		deadline = times.next(times.next(max(since, d.rescheduledAt(j))))
+		deadline = runAfter(runAfter(max(since, d.rescheduledAt(j))))
 	}
 	if deadline == 0 || deadline >= d.now {
 		return next, 0
@@ -66,7 +68,7 @@ func (d *dueTimes) countsFrom(j *catalog.Job) (since model.Time) {
 			since = set
 		}
 	}
-	for _, t := range [...]model.Time{j.Row.CreatedAt, j.Row.ResumedAt, j.Row.RestoredAt, success} {
+	for _, t := range [...]model.Time{j.Row.ActiveSince(d.now), j.Row.ActiveSince(math.MaxInt64), success} {
 		if t.Sub(d.now) > much {
 			t = cmp.Or(set, d.now)
 		}
@@ -101,46 +103,4 @@ func (d *dueTimes) lastDuration(key model.JobKey) time.Duration {
 		}
 	}
 	return 0
-}
-
-// timetable is the compiled schedules of all jobs that have the same ones, or with H or ~ of one job.
-type timetable struct {
-	schedules []*cron.Schedule
-	jitters   []model.Duration
-}
-
-// timetableOf returns a job's schedules. They are valid until the next call.
-func (d *dueTimes) timetableOf(j *catalog.Job) *timetable {
-	key := j.Version.Outline().Schedules
-	t := d.timetables[key]
-	if t == nil {
-		t = new(timetable)
-		for _, s := range key.Decode() {
-			if compiled, err := cronspec.Compile(j.Key, &s); err == nil { // the firing loop reports an error
-				t.schedules, t.jitters = append(t.schedules, compiled), append(t.jitters, s.Jitter)
-			}
-		}
-		if len(d.timetables) < maxTimetables && !slices.ContainsFunc(t.schedules, (*cron.Schedule).Hashed) {
-			d.timetables[key] = t
-		}
-	}
-	for i, jitter := range t.jitters {
-		if jitter != 0 {
-			t.schedules[i] = t.schedules[i].WithOffset(cronspec.Offset(j.Key, jitter))
-		}
-	}
-	return t
-}
-
-// next returns the first fire time after a time that no blackout or calendar skips; unset if there is none, or after is unset.
-func (t *timetable) next(after model.Time) (first model.Time) {
-	if after == 0 {
-		return 0
-	}
-	for _, s := range t.schedules {
-		if at, ok, _ := s.NextRun(after.Time()); ok { // with an error there is none
-			first = model.Earliest(first, model.At(at))
-		}
-	}
-	return first
 }

@@ -198,7 +198,7 @@ func (s *subject) startedTwice() (times []time.Time) {
 	if s.Shadow || s.Paused {
 		return nil
 	}
-	since := max(s.CreatedAt, s.ReleasedAt, s.ResumedAt).Time()
+	since := s.ActiveSince(math.MaxInt64).Time()
 	for _, p := range s.result.Both {
 		if p.Due.After(since) {
 			times = append(times, p.Started)

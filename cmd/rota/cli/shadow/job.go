@@ -2,7 +2,6 @@ package shadow
 
 import (
 	"cmp"
-	"fmt"
 	"reflect"
 	"slices"
 	"strings"
@@ -94,49 +93,45 @@ func newSubject(job *Job, t target) (*subject, error) {
 	if t.unit != "" {
 		delay = timerDelay
 	}
-	for i := range job.Spec.Schedules {
-		if err := s.addSchedule(i, delay); err != nil {
-			return nil, fmt.Errorf("job %s, schedule[%d]: %w", job.Key(), i, err)
-		}
+	table, err := cronspec.NewTimetable(job.Key(), job.Spec.Schedules)
+	if err != nil {
+		return nil, err
+	}
+	for i := range table {
+		s.addSchedule(table, i, delay)
 	}
 	s.dues = slices.DeleteFunc(s.dues, func(d due) bool { return d.at < s.from })
 	return s, nil
 }
 
-func (s *subject) addSchedule(index int, delay int64) error {
-	block := &s.Spec.Schedules[index]
-	compiled, err := cronspec.Compile(s.Key(), block)
-	if err != nil {
-		return err
-	}
-	offset := cronspec.Offset(s.Key(), block.Jitter)
-	delay += int64(time.Duration(block.Jitter).Seconds())
-	s.delay, s.to = max(s.delay, delay), min(s.to, s.Until.Add(-offset).Unix())
-	oldest := s.Until
+// addSchedule adds the times that the ledger attributes to one schedule.
+func (s *subject) addSchedule(table cronspec.Timetable, index int, delay int64) {
+	block := &table[index]
+	unjittered := func(t model.Time) int64 { return t.Time().Add(-block.Offset()).Unix() }
+	delay += int64(time.Duration(block.Spec.Jitter).Seconds())
+	since, oldest := model.At(s.Since), model.At(s.Until)
+	s.delay, s.to = max(s.delay, delay), min(s.to, unjittered(oldest))
 	for i := 0; i < len(s.Fires) && len(s.dues) < maxTimes; i++ {
 		f := &s.Fires[i]
-		if oldest = f.ScheduledAt.Time(); f.Schedule != index || !f.Last().Time().After(s.Since) {
+		oldest = f.ScheduledAt
+		if f.Schedule != index || f.Last() <= since {
 			continue
 		}
-		times := []time.Time{oldest}
+		times, count := []model.Time{oldest}, 1
 		if f.Until != 0 {
-			var more int
-			if times, more, err = compiled.Between(oldest.Add(-1), f.Until.Time(), maxTimes); err != nil {
-				return err
-			} else if more > 0 {
-				oldest = f.Until.Time()
-				break
-			}
+			times, count = table[index:index+1].Times(model.Range{From: oldest, To: f.Until + 1}, maxTimes)
+		}
+		if count > len(times) {
+			oldest = f.Until
+			break
 		}
 		for _, t := range times {
-			if at := t.Add(-offset).Unix(); !compiled.Skipped(t) {
-				s.dues = append(s.dues, due{at: at, latest: at + delay, of: s})
+			if block.Skip(t) == "" {
+				s.dues = append(s.dues, due{at: unjittered(t), latest: unjittered(t) + delay, of: s})
 			}
 		}
 	}
-	first, ok, err := compiled.Next(s.Since)
-	if ok && first.Before(oldest) { // its row is no longer kept
-		s.from = max(s.from, oldest.Add(-offset).Unix())
+	if block.First(model.Range{From: since + 1, To: oldest}) != 0 { // its row is no longer kept
+		s.from = max(s.from, unjittered(oldest))
 	}
-	return err
 }

@@ -132,7 +132,8 @@ func (a *API) readTables(r *http.Request) *tables {
 	t.Summary = query.SummariseNodes(t.Nodes)
 	t.Nodes = query.LimitWorkers(t.Nodes, TableRows, urgency)
 	for job := range s.JobsIn(model.Selector{}, nil, model.JobKey{}) {
-		if t.Jobs = append(t.Jobs, a.Lookup.JobOf(v, job.Row, s.Now)); len(t.Jobs) == TableRows {
+		t.Jobs = append(t.Jobs, lookup.JobOf(s, job.Row))
+		if len(t.Jobs) == TableRows {
 			break
 		}
 	}

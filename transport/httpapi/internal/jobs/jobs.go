@@ -36,7 +36,7 @@ func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
 		if job == nil {
 			return pipeline.Reply{}, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
 		}
-		row := a.Lookup.JobOf(v.Watch, job, a.Clock())
+		row := lookup.JobOf(a.Lookup.State(v.Watch), job)
 		for f := range v.Watch.Followers(key) {
 			row.FollowedBy = append(row.FollowedBy, f.Job)
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -79,7 +80,7 @@ func (a *API) answerJob(w http.ResponseWriter, key model.JobKey, index uint64) e
 		return fmt.Errorf("job %s: %w", key, model.ErrNotFound) // deleted meanwhile
 	}
 	respond.SetIndex(w, max(index, v.Index()))
-	return respond.JSON(w, http.StatusOK, a.Lookup.JobOf(v, job, a.Clock()))
+	return respond.JSON(w, http.StatusOK, lookup.JobOf(a.Lookup.State(v), job))
 }
 
 // DeleteJob serves DELETE /v1/jobs/{name}. It answers when nothing more of the

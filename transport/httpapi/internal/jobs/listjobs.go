@@ -91,7 +91,7 @@ func (a *API) ListJobs(r *http.Request) (pipeline.Reader, error) {
 		rows := make([]api.Job, len(jobs))
 		var newest uint64
 		for i, job := range jobs {
-			rows[i] = a.Lookup.JobOf(v.Now, job.Row, s.Now)
+			rows[i] = lookup.JobOf(s, job.Row)
 			if newest = max(newest, jobNewest(&rows[i])); l.brief {
 				rows[i].LastRun, rows[i].LastEnded = nil, nil
 			}

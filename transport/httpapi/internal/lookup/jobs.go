@@ -7,27 +7,19 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // JobOf gathers what there is to see of a job.
-func (a *Reader) JobOf(v *fsm.View, job *model.Job, now model.Time) api.Job {
-	key := job.Key()
+func JobOf(s *query.State, job *model.Job) api.Job {
+	v, now, key := s.View, s.Now, job.Key()
 	row := api.Job{Job: *job, Schedules: []string{}, Stats: v.Stats(key), Silence: v.SilenceOfJob(key, now)}
 	for run := range v.Runs(key) {
 		addRun(&row, run, now)
 	}
-	committed := row.Next
-	for cursor := range v.Cursors(key) {
-		row.Next = model.Earliest(row.Next, cursor.Next)
-	}
 	if version := v.Version(key, job.Version); version != nil {
 		ShowSpec(&row, version.Spec())
-		state := a.State(v)
-		if next, ok := state.NextUnspent(job, version.Spec()); ok {
-			row.Next = model.Earliest(committed, next)
-		} else if next, ok := state.NextOnAllowedDay(version.Spec()); ok {
-			row.Next = next
-		}
+		row.Next, _ = s.NextRun(job, version)
 	}
 	return row
 }
@@ -48,10 +40,6 @@ func addRun(row *api.Job, run *model.Run, now model.Time) {
 	}
 	if run.Overdue(now) {
 		row.Waiting++
-	}
-	wanted := !run.State.Ended() && !run.Cancelling && run.Version == row.Version
-	if run.Trigger == model.TriggerSchedule && wanted && run.ScheduledAt > now {
-		row.Next = model.Earliest(row.Next, run.ScheduledAt) // decided and placed ahead of its time
 	}
 	outdated := run.State == model.RunSucceeded && row.Stats != nil && run.Recency() < row.Stats.FailedFor
 	if run.State.Ended() && !outdated && (row.LastEnded == nil || endedAfter(run, row.LastEnded)) {

@@ -8,7 +8,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // Cluster reports what this node knows about the other nodes. Its methods must be safe for concurrent
@@ -42,8 +41,7 @@ type Cluster interface {
 type Reader struct {
 	Cluster Cluster
 	// Clock returns cluster time.
-	Clock    func() model.Time
-	Schedule query.Compiler
+	Clock func() model.Time
 	// Waiting returns a function that explains why a shard is blocked. It may be nil.
 	Waiting func(v *fsm.View) func(s *model.Shard) string
 	// Attempts may be nil.

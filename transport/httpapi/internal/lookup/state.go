@@ -17,7 +17,7 @@ import (
 
 // State returns what package query answers from.
 func (a *Reader) State(v *fsm.View) *query.State {
-	s := &query.State{View: v, Now: a.Clock(), Compile: a.Schedule}
+	s := &query.State{View: v, Now: a.Clock()}
 	if since := a.Cluster.NoLeader().Since; !since.IsZero() {
 		s.NoLeaderSince = s.Now.Add(-model.Duration(time.Since(since)))
 	}
