@@ -9,14 +9,15 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // The epoch is a Saturday, and the Monday after it a holiday.
-func onWorkdays(t *testing.T, expr string) *timetable {
+func onWorkdays(t *testing.T, expr string) *decider {
 	s := &model.Schedule{Cron: expr, OnlyOn: "c.workdays", Calendar: &model.WorkCalendar{
 		Namespace: "default", Name: "c", Holidays: []model.DaySpan{{From: "2000-01-03", Name: "New Year"}},
 	}}
-	return &timetable{Schedule: s, compiled: compiled(t, s)}
+	return &decider{Block: &cronspec.Block{Spec: s, Schedule: compiled(t, s)}}
 }
 
 func TestExcludedDaysAreNotMissed(t *testing.T) {
@@ -33,7 +34,7 @@ func TestExcludedDaysAreNotMissed(t *testing.T) {
 	if diff := cmp.Diff([]verdict{{"", now}, {"calendar", 0}, {"calendar", 0}, {"calendar", 0}}, got); diff != "" {
 		t.Fatal(diff)
 	}
-	if cause := s.causeOf(&decided[3]); cause.Text != "2000-01-03 is a holiday (New Year) in calendar c" {
+	if cause := s.Cause(decided[3].instant, decided[3].skip); cause.Text != "2000-01-03 is a holiday (New Year) in calendar c" {
 		t.Errorf("the cause is %v", cause)
 	}
 }

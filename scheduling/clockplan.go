@@ -1,10 +1,9 @@
 package scheduling
 
 import (
-	"slices"
-
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // Bounds of a ClockPlan.
@@ -13,6 +12,8 @@ const (
 	maxPlannedTimes = 3
 	// maxCheckedJobs bounds the time that a plan takes: some milliseconds for a thousand jobs.
 	maxCheckedJobs = 20_000
+	// maxPlanSteps bounds the counting of times, and maxPlannedPasses the passes of the firing loop for one job.
+	maxPlanSteps, maxPlannedPasses = 2_000_000, 2000
 )
 
 // ClockPlan is what a change of cluster time does to the schedules. One to a later time passes
@@ -36,13 +37,13 @@ type ClockJob struct {
 // only, and may be called on any node.
 func PlanClock(v *fsm.View, now, to model.Time, skip, repeat bool) ClockPlan {
 	var plan ClockPlan
-	checked := 0
+	checked, budget := 0, cronspec.Budget(maxPlanSteps)
 	for job := range v.Jobs(model.JobKey{}) {
 		if checked++; checked > maxCheckedJobs {
 			plan.Unchecked++
 			continue
 		}
-		j := planJob(v, job, model.Clock{From: now, To: to, Skip: skip}, repeat)
+		j := planJob(v, job, model.Clock{From: now, To: to, Skip: skip}, repeat, &budget)
 		if j.DueTimes == 0 {
 			continue
 		}
@@ -58,56 +59,54 @@ func PlanClock(v *fsm.View, now, to model.Time, skip, repeat bool) ClockPlan {
 }
 
 // planJob leaves out schedules that cannot be evaluated: they do not fire either way.
-func planJob(v *fsm.View, job *model.Job, clock model.Clock, repeat bool) ClockJob {
+func planJob(v *fsm.View, job *model.Job, clock model.Clock, repeat bool, budget *cronspec.Budget) ClockJob {
 	j := ClockJob{Key: job.Key()}
 	version := v.Version(j.Key, job.Version)
 	if job.Deleting || version == nil {
 		return j
 	}
-	spec := version.Spec()
-	for cur := range v.Cursors(j.Key) {
-		s := timetable{Schedule: &spec.Schedules[cur.Schedule], job: job, clock: clock}
-		var err error
-		if s.compiled, err = CompileSchedule(j.Key, s.Schedule); err != nil {
-			continue
-		}
-		after, until := clock.From, clock.To
-		if clock.To < clock.From {
-			after, until = max(clock.To-1, job.CreatedAt), clock.From
-		}
-		first, more, err := s.compiled.Between(after.Time(), until.Time(), maxPlannedTimes)
-		if err != nil || len(first) == 0 {
-			continue
-		}
-		for _, t := range first {
-			j.First = append(j.First, model.At(t))
-		}
-		j.DueTimes += len(first) + more
-		j.Runs += s.runs(cur, len(first)+more, repeat)
+	table, r := cronspec.Of(version.Spec()), model.Range{From: clock.From + 1, To: clock.To + 1}
+	if clock.To < clock.From {
+		r = model.Range{From: max(clock.To, job.CreatedAt+1), To: clock.From + 1}
 	}
-	slices.Sort(j.First)
-	j.First = slices.Compact(j.First)
-	j.First = j.First[:min(len(j.First), maxPlannedTimes)]
+	sum := table.Tally(r, budget)
+	j.First, _ = table.Times(r, maxPlannedTimes)
+	j.DueTimes = sum.Count
+	if clock.To >= clock.From {
+		j.Runs = runsAfterJump(v, job, table, clock)
+	} else if repeat && !job.Idle() {
+		j.Runs = sum.Count - sum.Skipped
+	}
 	return j
 }
 
-// runs counts what of so many due times makes a run.
-func (s *timetable) runs(cur *model.Cursor, dueTimes int, repeat bool) int {
-	switch {
-	case s.clock.To < s.clock.From && repeat:
-		return dueTimes
-	case s.clock.To < s.clock.From, cur.Next == 0, cur.Next > s.clock.To:
-		return 0
+// runsAfterJump makes the decisions of the firing loop on copies of a job's cursors, and counts the runs.
+func runsAfterJump(v *fsm.View, job *model.Job, table cronspec.Timetable, clock model.Clock) (runs int) {
+	var cursors []*model.Cursor
+	for cur := range v.Cursors(job.Key()) {
+		cursors = append(cursors, new(*cur))
 	}
-	decided, err := s.decideMissed(cur.Next, s.clock.To, max(maxPassedRows, s.MisfireLimit))
-	if err != nil {
-		return 0
-	}
-	n := 0
-	for _, d := range decided {
-		if d.skip == "" {
-			n++
+	var last model.Time
+	for range maxPlannedPasses {
+		var schedules []decidedSchedule
+		for _, cur := range cursors {
+			s := decider{Block: table.Block(cur.Schedule), job: job, clock: clock}
+			if s.Block == nil || cur.Next == 0 || cur.Next > clock.To {
+				continue
+			}
+			if instants, err := s.decideInstant(cur, clock.To, DefaultTiming()); err == nil {
+				schedules = append(schedules, decidedSchedule{cur: cur, instants: instants})
+			}
+		}
+		if len(schedules) == 0 {
+			break
+		}
+		for _, d := range inOrder(schedules) {
+			if d.instant != last && v.ReasonToSkip(job, d.instant, d.skip) == "" {
+				runs++
+			}
+			last, d.cur.Next, d.cur.Rewound = d.instant, d.next, false
 		}
 	}
-	return n
+	return runs
 }

@@ -208,15 +208,16 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 	shared := withoutSkipsFrom(inOrder(schedules), max(undecided, p.now+1))
 	decisions := make([]fsm.FireDecision, len(shared))
 	for i, d := range shared {
+		due := cronspec.Due{Time: d.instant, Block: d.block}
 		decisions[i] = fsm.FireDecision{
 			Job: key, Version: d.cur.Version, Schedule: d.cur.Schedule, Instant: d.instant, Next: d.next, Local: d.local,
-			Skip: d.skip, Until: d.until, Count: d.count, NotBefore: d.notBefore, Cause: d.cause,
-			Jitter: model.Duration(cronspec.Offset(key, d.sched.Jitter)), Moved: model.Duration(d.compiled.Moved(d.instant.Time())),
+			Skip: d.skip, Until: d.until, Count: d.count, NotBefore: d.notBefore, Cause: d.block.Cause(d.instant, d.skip),
+			Jitter: due.Jitter(), Moved: due.Moved(),
 		}
 		start := max(d.instant, d.notBefore)
 		first := i == 0 || shared[i-1].instant < d.instant
 		if first && d.skip == "" && start <= p.now.Add(model.Duration(f.Timing.Horizon+gather)) {
-			decisions[i].Arm = p.placeGate(d.version, d.sched, start)
+			decisions[i].Arm = p.placeGate(d.version, d.block.Spec, start)
 		}
 	}
 	return decisions
@@ -230,21 +231,17 @@ func (f *firer) evaluate(p *firePlan, cur *model.Cursor) (*decidedSchedule, erro
 	if version == nil {
 		return nil, nil
 	}
-	spec := version.Spec()
-	s := timetable{Schedule: &spec.Schedules[cur.Schedule], job: p.view.Job(key), clock: p.view.Settings().ClockOrZero()}
-	var err error
-	if s.compiled, err = f.schedules.get(key, cur.Version, cur.Schedule, spec); err != nil {
+	table, err := f.schedules.get(version.Spec())
+	s := decider{Block: table.Block(cur.Schedule), job: p.view.Job(key), clock: p.view.Settings().ClockOrZero()}
+	if s.Block == nil {
 		return nil, err
 	}
 	instants, err := s.decideInstant(cur, p.now, f.Timing)
 	if err != nil {
 		return nil, err
 	}
-	for i := range instants {
-		instants[i].cause = s.causeOf(&instants[i])
-	}
-	decided := &decidedSchedule{cur: cur, version: version, sched: s.Schedule, compiled: s.compiled, instants: instants}
-	return decided, decided.followRules(p.view, s.compiled)
+	decided := &decidedSchedule{cur: cur, version: version, block: s.Block, instants: instants}
+	return decided, decided.followRules(p.view, s.Schedule)
 }
 
 // placeGate finds a node for the gate of a new run. A job that runs one at a

@@ -7,7 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // maxJobInstants bounds what one entry decides of a job. The rest comes with the next.
@@ -17,8 +17,7 @@ const maxJobInstants = 2 * maxMissedRows
 type decidedSchedule struct {
 	cur      *model.Cursor
 	version  *model.JobVersion
-	sched    *model.Schedule
-	compiled *cron.Schedule
+	block    *cronspec.Block
 	instants []due
 	// move, if set, must be committed instead of the instants.
 	move *fsm.FireDecision
@@ -30,9 +29,8 @@ type decidedInstant struct {
 	due
 }
 
-// inOrder puts what the schedules of a job say into the order in which it is committed.
-// The first decision on an instant is its outcome: where several schedules are due, that
-// of one which wants a run, the sooner the better, then that of one whose owner misses it.
+// inOrder sorts the decisions of a job's schedules into the order in which they are committed. The first decision about
+// a time is its outcome. As in a [cronspec.Timetable], a run precedes the skips; of several runs, the earliest counts.
 //
 // It ends where one of the schedules has not been asked yet: what is due there is decided
 // once all have been, by another pass.
@@ -52,7 +50,7 @@ func inOrder(schedules []decidedSchedule) []decidedInstant {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b decidedInstant) int {
-		return cmp.Or(cmp.Compare(a.instant, b.instant), cmp.Compare(wish(a.skip), wish(b.skip)), cmp.Compare(a.notBefore, b.notBefore))
+		return cmp.Or(cmp.Compare(a.instant, b.instant), model.CompareSkips(a.skip, b.skip), cmp.Compare(a.notBefore, b.notBefore))
 	})
 	return all[:min(len(all), maxJobInstants)]
 }
@@ -71,9 +69,4 @@ func withoutSkipsFrom(all []decidedInstant, undecided model.Time) []decidedInsta
 		held = append(held, d.decidedSchedule)
 		return true
 	})
-}
-
-// wish orders what schedules say of one instant, the one that counts first.
-func wish(skip string) int {
-	return slices.Index([]string{"", model.ReasonMissed, model.ReasonSuperseded, model.ReasonPaused, model.ReasonBlackout, model.ReasonCalendar, model.ReasonRestored}, skip)
 }

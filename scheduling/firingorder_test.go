@@ -9,6 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // outcomes returns what became of a job's instants, by their distance from base.
@@ -283,7 +284,7 @@ func TestInOrder(t *testing.T) {
 // view does not show. What an outage has missed is summed up as paused.
 func TestPausesAreJudgedByApply(t *testing.T) {
 	sched := model.Schedule{Every: model.Duration(time.Second)}
-	s := timetable{Schedule: &sched, compiled: compiled(t, &sched), job: &model.Job{Paused: true}}
+	s := decider{Block: &cronspec.Block{Spec: &sched, Schedule: compiled(t, &sched)}, job: &model.Job{Paused: true}}
 	next := epoch.Add(1e9)
 	now, err := s.decideInstant(&model.Cursor{Next: next}, next, DefaultTiming())
 	if err != nil || now[0].skip != "" {

@@ -2,12 +2,13 @@ package scheduling
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
-	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/scheduling/internal/awaited"
 )
 
 // jobFollower decides about the tasks of the drivers job and wait, in one state. It reads everything that a decision
@@ -62,7 +63,7 @@ func (f *jobFollower) await(s *model.Shard, job *model.Job) *fsm.WaitDecision {
 	if other := f.runFor(job.Key(), w.Time); other != nil {
 		return f.awaitRun(s, other)
 	}
-	if len(spec.Schedules) > 0 && !slices.ContainsFunc(spec.Schedules, func(own model.Schedule) bool { return own.NotBefore <= w.Time }) {
+	if awaited.BeforeStart(spec, w.Time) {
 		return decision(s, fsm.WaitSucceed, "%s is before the not_before of job %s", w.Time.Seconds(), job.Name)
 	}
 	return f.awaitSchedules(s, job, spec, fireTimes)
@@ -138,9 +139,10 @@ func (f *jobFollower) waitsForCall(run *model.Run, task, called string) bool {
 // the jitter of each schedule.
 func (f *jobFollower) awaitSchedules(s *model.Shard, job *model.Job, spec *model.JobSpec, fireTimes []model.Time) *fsm.WaitDecision {
 	when, passed := s.Wait.Time.Seconds(), false
+	table, _ := f.schedules.get(spec) // the firing loop reports an error, and the task's timeout ends the wait
 	for cursor := range f.view.Cursors(job.Key()) {
-		t := fireTimes[cursor.Schedule]
-		due := f.isDue(job, spec, cursor.Schedule, t)
+		t, block := fireTimes[cursor.Schedule], table.Block(cursor.Schedule)
+		due := block == nil || block.Has(t)
 		if d := f.awaitLedger(s, job.Key(), t, due); d != nil {
 			return d
 		}
@@ -152,15 +154,15 @@ func (f *jobFollower) awaitSchedules(s *model.Shard, job *model.Job, spec *model
 	switch {
 	case passed:
 		return decision(s, fsm.WaitFail, "job %s has no run for %s, %s", job.Name, when, f.adviseOnMissingRun(s, job))
-	case len(spec.Schedules) > 0 && len(spec.After)+len(spec.Triggers) == 0:
-		return decision(s, fsm.WaitFail, `job %s is not scheduled for %s, and has no run for that time: change time in the task; "rota next %[1]s" lists its times`, job.Name, when)
+	case awaited.OnlyScheduled(spec):
+		return decision(s, fsm.WaitFail, `job %s is not scheduled for %s, and has no run for that time: change time in the task; "rota next %[1]s" lists its times`, job.Key(), when)
 	}
 	return nil
 }
 
 // adviseOnMissingRun explains why a scheduled time of the past has no run, and says how to go on.
 func (f *jobFollower) adviseOnMissingRun(s *model.Shard, job *model.Job) string {
-	cause, backfill := "which is before the job was applied: ", "rota backfill "+job.Name+" --from TIME --to TIME"
+	cause, backfill := "which is before the job was applied: ", "rota backfill "+job.Key().String()+" --from TIME --to TIME"
 	if s.Wait.Time >= job.CreatedAt {
 		cause, backfill = "which has left its history or was not scheduled then: raise outcomes in its history block; ", backfill+" --again"
 	}
@@ -168,16 +170,6 @@ func (f *jobFollower) adviseOnMissingRun(s *model.Shard, job *model.Job) string 
 		return cause + "to continue without that run, set not_before to " + own.Seconds() + " in each schedule and retry this run"
 	}
 	return cause + `run "` + backfill + `" for that time, or set a later not_before in each of its schedules, and then retry this run`
-}
-
-// isDue reports whether a schedule fires at exactly the given time.
-func (f *jobFollower) isDue(job *model.Job, spec *model.JobSpec, schedule int, t model.Time) bool {
-	compiled, err := f.schedules.get(job.Key(), job.Version, schedule, spec)
-	if err != nil {
-		return true // the firing loop reports the error, and the task's timeout ends the wait
-	}
-	next, ok, _ := compiled.Next(t.Time().Add(-time.Nanosecond))
-	return ok && next.Equal(t.Time())
 }
 
 // awaitLedger decides by the recorded outcome of a fire time whose run is not kept. It returns nil if there is none. due
@@ -198,7 +190,8 @@ func (f *jobFollower) awaitLedger(s *model.Shard, job model.JobKey, t model.Time
 	case result != "":
 		return decision(s, fsm.WaitFail, "%s did not succeed: it is %s", name, result)
 	case fire.Outcome == model.OutcomeSkipped:
-		return decision(s, fsm.WaitFail, `%s was skipped (%s): run "rota heal %s", then retry this run`, name, cmp.Or(fire.Cause.String(), fire.Reason), job.Name)
+		command := cmp.Or(fire.HealCommand(job.String(), t, t), fmt.Sprintf("rota run %s --time %s", job, w.Time.Seconds()))
+		return decision(s, fsm.WaitFail, `%s was skipped (%s): run "%s", then retry this run`, name, cmp.Or(fire.Cause.String(), fire.Reason), command)
 	}
 	return nil
 }

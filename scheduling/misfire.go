@@ -32,15 +32,13 @@ type due struct {
 	until         model.Time
 	count         int
 	notBefore     model.Time
-	cause         *model.Cause
 	// local is the local time of next.
 	local model.Time
 }
 
-// timetable is one schedule of a job, ready to be decided.
-type timetable struct {
-	*model.Schedule
-	compiled *cron.Schedule
+// decider decides the times of one schedule, including those that the cluster has missed.
+type decider struct {
+	*cronspec.Block
 	// job is the row of its job: a pause skips instants. nil stands for no pause.
 	job *model.Job
 	// clock is what was made of cluster time.
@@ -51,11 +49,11 @@ type timetable struct {
 // one instant runs. When the cluster has missed it, the answer covers every
 // instant up to now, by the schedule's misfire policy. It never returns an
 // instant that is not after the cursor's decided one.
-func (s *timetable) decideInstant(cur *model.Cursor, now model.Time, timing Timing) ([]due, error) {
+func (s *decider) decideInstant(cur *model.Cursor, now model.Time, timing Timing) ([]due, error) {
 	if s.job != nil && s.job.SkippedByRestore(cur.Next) && !cur.Rewound {
 		return s.decideRestored(cur.Next, min(now, s.job.RestoredAt))
 	}
-	next, err := nextInstant(s.compiled, cur.Next)
+	next, err := nextInstant(s.Schedule, cur.Next)
 	if err != nil {
 		return nil, err
 	}
@@ -63,33 +61,33 @@ func (s *timetable) decideInstant(cur *model.Cursor, now model.Time, timing Timi
 		return []due{{instant: cur.Next, next: next, skip: model.ReasonSuperseded}}, nil
 	}
 	if s.passed(cur.Next) && (s.clock.Skip || now.Sub(cur.Next) > timing.Misfire) {
-		return s.decideMissed(cur.Next, s.clock.To, max(maxPassedRows, s.MisfireLimit))
+		return s.decideMissed(cur.Next, s.clock.To, max(maxPassedRows, s.Spec.MisfireLimit))
 	}
 	if now.Sub(cur.Next) <= timing.Misfire {
-		return []due{{instant: cur.Next, next: next, skip: s.dark(cur.Next)}}, nil // Apply knows of pauses
+		return []due{{instant: cur.Next, next: next, skip: s.Skip(cur.Next)}}, nil // Apply knows of pauses
 	}
 	return s.decideMissed(cur.Next, now, maxMissedRows)
 }
 
 // passed reports whether the last change of cluster time has passed over an instant.
-func (s *timetable) passed(t model.Time) bool { return t > s.clock.From && t <= s.clock.To }
+func (s *decider) passed(t model.Time) bool { return t > s.clock.From && t <= s.clock.To }
 
 // decideRestored accounts by one row for what was due between a backup and its restore: it
 // was the business of another cluster, and nobody wants a run for it.
-func (s *timetable) decideRestored(first, until model.Time) ([]due, error) {
+func (s *decider) decideRestored(first, until model.Time) ([]due, error) {
 	return s.oneRow(first, until, model.ReasonRestored)
 }
 
 // oneRow skips the times in [first, until] by one row. A pause that holds them all comes before other reasons than
 // the calendar.
-func (s *timetable) oneRow(first, until model.Time, reason string) ([]due, error) {
+func (s *decider) oneRow(first, until model.Time, reason string) ([]due, error) {
 	row := due{instant: first, skip: reason}
 	last := first
-	if t, ok, err := s.compiled.Latest(first.Time(), until.Time()); err != nil {
+	if t, ok, err := s.Latest(first.Time(), until.Time()); err != nil {
 		return nil, err
 	} else if ok {
 		last = model.At(t)
-		_, more, err := s.compiled.Between(first.Time(), until.Time(), 0)
+		_, more, err := s.Between(first.Time(), until.Time(), 0)
 		if err != nil {
 			return nil, err
 		}
@@ -99,65 +97,30 @@ func (s *timetable) oneRow(first, until model.Time, reason string) ([]due, error
 		row.skip = model.ReasonPaused
 	}
 	var err error
-	row.next, err = nextInstant(s.compiled, last)
+	row.next, err = nextInstant(s.Schedule, last)
 	return []due{row}, err
 }
 
 // unwanted returns why the owner of the job wants nothing to run for an instant; "" if
 // something is to run.
-func (s *timetable) unwanted(t model.Time) string {
-	reason := s.dark(t)
+func (s *decider) unwanted(t model.Time) string {
+	reason := s.Skip(t)
 	if reason != model.ReasonCalendar && s.paused(t) {
 		return model.ReasonPaused
 	}
 	return reason
 }
 
-func (s *timetable) paused(t model.Time) bool { return s.job != nil && s.job.SkippedByPause(t) }
-
-// dark returns the reason to skip a time that its calendar excludes or a blackout holds. The calendar
-// comes first, since heal makes up for the other reasons.
-func (s *timetable) dark(t model.Time) string {
-	if _, excluded := s.compiled.Excluded(t.Time()); excluded {
-		return model.ReasonCalendar
-	}
-	if _, ok := s.compiled.Blackout(t.Time()); ok {
-		return model.ReasonBlackout
-	}
-	return ""
-}
-
-// causeOf returns that of a skip which the schedule asks for; nil for others, whose causes the log knows.
-func (s *timetable) causeOf(d *due) *model.Cause {
-	switch d.skip {
-	case model.ReasonBlackout:
-		return s.causeOfBlackout(d.instant)
-	case model.ReasonCalendar:
-		return cronspec.CalendarCause(s.compiled, s.CalendarName(), d.instant.Time())
-	}
-	return nil
-}
-
-// causeOfBlackout names the blackout that holds a time.
-func (s *timetable) causeOfBlackout(t model.Time) *model.Cause {
-	w, _ := s.compiled.Blackout(t.Time())
-	cause := &model.Cause{Kind: model.CauseBlackout, From: model.At(w.From), Until: model.At(w.To)}
-	if w.Cron != "" {
-		cause.Text = fmt.Sprintf("the time lies in the blackout of %s from each %q", w.Duration, w.Cron)
-	} else {
-		cause.Text = fmt.Sprintf("the time lies in the blackout from %s to %s", cause.From.Seconds(), cause.Until.Seconds())
-	}
-	return cause
-}
+func (s *decider) paused(t model.Time) bool { return s.job != nil && s.job.SkippedByPause(t) }
 
 // decideMissed accounts for every instant in [first, now]. The oldest that do
 // not fit into so many rows of the ledger become one.
-func (s *timetable) decideMissed(first, now model.Time, rows int) ([]due, error) {
-	_, more, err := s.compiled.Between((first - 1).Time(), now.Time(), 0)
+func (s *decider) decideMissed(first, now model.Time, rows int) ([]due, error) {
+	_, more, err := s.Between((first - 1).Time(), now.Time(), 0)
 	if err != nil {
 		return nil, err
 	}
-	if more <= rows || s.OnlyOn == "" || now.Sub(first) > maxSplitOutage {
+	if more <= rows || s.Spec.OnlyOn == "" || now.Sub(first) > maxSplitOutage {
 		return s.decideRows(first, now, now, rows, s.runLimit(first))
 	}
 	// A row has one reason, so this goes from one change between allowed and excluded days to the next.
@@ -168,7 +131,7 @@ func (s *timetable) decideMissed(first, now model.Time, rows int) ([]due, error)
 	limit := s.runLimit(first)
 	for t := until.Time(); limit > 0; limit-- { // later times come first
 		var ok bool
-		if t, ok, err = s.compiled.NextRun(t); !ok || model.At(t) > now {
+		if t, ok, err = s.Schedule.NextRun(t); !ok || model.At(t) > now {
 			break
 		}
 	}
@@ -180,8 +143,8 @@ func (s *timetable) decideMissed(first, now model.Time, rows int) ([]due, error)
 }
 
 // endOfDays reports whether the calendar excludes the day of first, and returns until when that stays so, now at most.
-func (s *timetable) endOfDays(first, now model.Time) (until model.Time, excluded bool) {
-	start, end, ok := s.compiled.NextExcluded(first.Time(), now.Time())
+func (s *decider) endOfDays(first, now model.Time) (until model.Time, excluded bool) {
+	start, end, ok := s.NextExcluded(first.Time(), now.Time())
 	switch {
 	case !ok:
 		return now, false
@@ -190,7 +153,7 @@ func (s *timetable) endOfDays(first, now model.Time) (until model.Time, excluded
 	}
 	for ok && model.At(end) <= now { // a change of the clock ends a period, and the next follows without a gap
 		var further time.Time
-		if _, further, ok = s.compiled.NextExcluded(end, end.Add(1)); ok {
+		if _, further, ok = s.NextExcluded(end, end.Add(1)); ok {
 			end = further
 		}
 	}
@@ -198,9 +161,9 @@ func (s *timetable) endOfDays(first, now model.Time) (until model.Time, excluded
 }
 
 // decideRows accounts for every time in [first, until], and makes up for the newest of them, at most limit.
-func (s *timetable) decideRows(first, until, now model.Time, rows, limit int) ([]due, error) {
+func (s *decider) decideRows(first, until, now model.Time, rows, limit int) ([]due, error) {
 	var decided []due
-	c := s.compiled
+	c := s.Schedule
 	start := first - 1
 	missed, more, err := c.Between(start.Time(), until.Time(), rows)
 	if err != nil {
@@ -271,12 +234,12 @@ func summarise(c *cron.Schedule, first, now model.Time, more, rows int) ([]due, 
 }
 
 // runLimit returns how many of the times that were missed from first on are made up for.
-func (s *timetable) runLimit(first model.Time) int {
+func (s *decider) runLimit(first model.Time) int {
 	switch {
-	case s.Misfire == model.MisfireSkip, s.clock.Skip && s.passed(first):
+	case s.Spec.Misfire == model.MisfireSkip, s.clock.Skip && s.passed(first):
 		return 0
-	case s.Misfire == model.MisfireAll:
-		return cmp.Or(s.MisfireLimit, defaultMisfireLimit)
+	case s.Spec.Misfire == model.MisfireAll:
+		return cmp.Or(s.Spec.MisfireLimit, defaultMisfireLimit)
 	}
 	return 1
 }
@@ -284,15 +247,15 @@ func (s *timetable) runLimit(first model.Time) int {
 // applyMisfire marks which missed times run. Those that a calendar, a blackout or a
 // pause covers were not missed: they would not have run. What is made up for waits for the end
 // of a blackout, as long as its deadline allows.
-func (s *timetable) applyMisfire(decided []due, now model.Time, limit int) {
-	from := model.At(s.compiled.FreeFrom(now.Time()))
+func (s *decider) applyMisfire(decided []due, now model.Time, limit int) {
+	from := model.At(s.FreeFrom(now.Time()))
 	var run []int
 	for i := len(decided) - 1; i >= 0; i-- {
 		d := &decided[i]
 		if d.skip != "" {
 			continue
 		}
-		if s.StartDeadline > 0 && from > d.instant.Add(s.StartDeadline) {
+		if s.Spec.StartDeadline > 0 && from > d.instant.Add(s.Spec.StartDeadline) {
 			d.skip = model.ReasonMissed
 			continue
 		}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // epoch is a round instant that schedules of these tests count from.
@@ -109,13 +110,13 @@ func TestMisfireAgainstNaiveEnumeration(t *testing.T) {
 		}
 		late := time.Duration(rapid.IntRange(0, 50_000).Draw(t, "late")) * time.Second
 		now := first.Add(model.Duration(late) + model.Duration(rapid.IntRange(-1, 1).Draw(t, "ns")))
-		decided, err := (&timetable{Schedule: s, compiled: c}).decideInstant(&model.Cursor{Next: first}, now, DefaultTiming())
+		decided, err := (&decider{Block: &cronspec.Block{Spec: s, Schedule: c}}).decideInstant(&model.Cursor{Next: first}, now, DefaultTiming())
 		if err != nil {
 			t.Fatal(err)
 		}
 		checkChain(t, c, first, decided)
 		if now.Sub(first) <= DefaultTiming().Misfire {
-			want := due{instant: first, next: decided[0].next, skip: (&timetable{compiled: c}).unwanted(first)}
+			want := due{instant: first, next: decided[0].next, skip: (&decider{Block: &cronspec.Block{Schedule: c}}).unwanted(first)}
 			if len(decided) != 1 || decided[0] != want {
 				t.Fatalf("decided %+v in time, want %+v", decided, want)
 			}
@@ -151,7 +152,7 @@ func TestMisfireOfAYearOfSeconds(t *testing.T) {
 	s := &model.Schedule{Every: 1e9}
 	c := compiled(t, s)
 	const year = 366 * 86_400
-	decided, err := (&timetable{Schedule: s, compiled: c}).decideInstant(&model.Cursor{Next: epoch}, epoch+(year-1)*1e9, DefaultTiming())
+	decided, err := (&decider{Block: &cronspec.Block{Spec: s, Schedule: c}}).decideInstant(&model.Cursor{Next: epoch}, epoch+(year-1)*1e9, DefaultTiming())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -171,7 +172,7 @@ func TestMisfireOfAnInstantThatIsNoneAnyMore(t *testing.T) {
 	c := compiled(t, s)
 	odd := epoch + 90e9
 	for _, late := range []model.Duration{600e9, 2 * 3600e9, 2000 * 3600e9} {
-		decided, err := (&timetable{Schedule: s, compiled: c}).decideInstant(&model.Cursor{Next: odd}, odd.Add(late), DefaultTiming())
+		decided, err := (&decider{Block: &cronspec.Block{Spec: s, Schedule: c}}).decideInstant(&model.Cursor{Next: odd}, odd.Add(late), DefaultTiming())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -187,7 +188,7 @@ func TestMisfireOfAnInstantThatIsNoneAnyMore(t *testing.T) {
 func TestMisfireOfAScheduleThatHasEnded(t *testing.T) {
 	s := &model.Schedule{At: []model.Time{epoch, epoch + 60e9}}
 	c := compiled(t, s)
-	decided, err := (&timetable{Schedule: s, compiled: c}).decideInstant(&model.Cursor{Next: epoch}, epoch+3600e9, DefaultTiming())
+	decided, err := (&decider{Block: &cronspec.Block{Spec: s, Schedule: c}}).decideInstant(&model.Cursor{Next: epoch}, epoch+3600e9, DefaultTiming())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -254,7 +255,7 @@ func TestRestoredGap(t *testing.T) {
 		{"paused", model.Job{RestoredAt: restored, Paused: true}, epoch + 60e9, epoch + 3600e9, epoch + 3660e9, 60, model.ReasonPaused},
 		{"after it", model.Job{RestoredAt: restored}, epoch + 3660e9, 0, epoch + 3720e9, 0, ""},
 	} {
-		table := timetable{Schedule: s, compiled: compiled(t, s), job: &tt.job}
+		table := decider{Block: &cronspec.Block{Spec: s, Schedule: compiled(t, s)}, job: &tt.job}
 		got, err := table.decideInstant(&model.Cursor{Next: tt.first}, restored+60e9, DefaultTiming())
 		want := []due{{instant: tt.first, until: tt.until, next: tt.next, count: tt.count, skip: tt.skip}}
 		if diff := cmp.Diff(want, got, cmp.AllowUnexported(due{})); diff != "" || err != nil {

@@ -34,7 +34,7 @@ func TestLongOutageOverExcludedDays(t *testing.T) {
 			to, _ := time.ParseInLocation("2006-01-02 15:04", "2027-"+c.to, zone)
 			got := map[string]int{"": 0, model.ReasonMissed: 0, model.ReasonCalendar: 0}
 			for next, passes := model.At(from), 0; next <= model.At(to); passes++ {
-				decided, err := (&timetable{Schedule: block, compiled: compiled}).decideMissed(next, model.At(to), maxMissedRows)
+				decided, err := (&decider{Block: &cronspec.Block{Spec: block, Schedule: compiled}}).decideMissed(next, model.At(to), maxMissedRows)
 				if err != nil || passes > 3 {
 					t.Fatalf("pass %d: %v", passes, err)
 				}

@@ -41,19 +41,18 @@ func nextInstant(s *cron.Schedule, after model.Time) (model.Time, error) {
 	return model.At(t), nil
 }
 
-// schedules keeps compiled schedules of the jobs that fire often. It belongs to
-// the firing loop and is not safe for concurrent use.
+// schedules caches the timetables of the jobs that fire often. It is not safe for concurrent use.
 type schedules struct {
-	compiled map[scheduleKey]compiledSchedule
+	compiled map[model.JobKey]compiledJob
 	// rules is the value of [cron.ZoneChanges] for which they are valid.
 	rules uint64
 }
 
-// compiledSchedule is a schedule with what it was compiled from: a job that was
-// deleted, forgotten and applied again counts its versions anew.
-type compiledSchedule struct {
-	from *model.JobSpec
-	s    *cron.Schedule
+// compiledJob is a timetable with the spec that it was compiled from. A version number would not identify that spec,
+// because a job that was deleted, forgotten and applied again starts with version 1.
+type compiledJob struct {
+	from  *model.JobSpec
+	table cronspec.Timetable
 }
 
 type scheduleKey struct {
@@ -65,24 +64,20 @@ type scheduleKey struct {
 // maxCompiled bounds the cache; past it, it starts anew.
 const maxCompiled = 20_000
 
-func newSchedules() *schedules { return &schedules{compiled: map[scheduleKey]compiledSchedule{}} }
+func newSchedules() *schedules { return &schedules{compiled: map[model.JobKey]compiledJob{}} }
 
-func (c *schedules) get(job model.JobKey, version uint64, index int, spec *model.JobSpec) (*cron.Schedule, error) {
-	if current := cron.ZoneChanges(); current != c.rules {
+// get returns the results of [cronspec.NewTimetable] for a job.
+func (c *schedules) get(spec *model.JobSpec) (cronspec.Timetable, error) {
+	if current := cron.ZoneChanges(); current != c.rules || len(c.compiled) > maxCompiled {
 		c.rules = current
 		clear(c.compiled)
 	}
-	key := scheduleKey{job, version, index}
-	if known, ok := c.compiled[key]; ok && known.from == spec {
-		return known.s, nil
+	if known, ok := c.compiled[spec.Key()]; ok && known.from == spec {
+		return known.table, nil
 	}
-	s, err := CompileSchedule(job, &spec.Schedules[index])
-	if err != nil {
-		return nil, err
+	table, err := cronspec.NewTimetable(spec.Key(), spec.Schedules)
+	if err == nil {
+		c.compiled[spec.Key()] = compiledJob{spec, table}
 	}
-	if len(c.compiled) >= maxCompiled {
-		clear(c.compiled)
-	}
-	c.compiled[key] = compiledSchedule{spec, s}
-	return s, nil
+	return table, err
 }

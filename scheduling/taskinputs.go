@@ -1,7 +1,6 @@
 package scheduling
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/scheduling/expr"
+	"github.com/rota-scheduler/rota/scheduling/internal/awaited"
 )
 
 // taskInputs evaluates the texts of a task that has no node, and keeps track of the secrets that they may contain.
@@ -81,7 +81,11 @@ func evaluate(v *fsm.View, compiled *schedules, s *model.Shard) *fsm.WaitDecisio
 			d.Action = fsm.WaitSkip
 		}
 	case model.WaitRun:
-		d.Time, err = in.awaitedTime(compiled)
+		var table cronspec.Timetable
+		if other := v.LatestVersion(model.JobKey{Namespace: run.Namespace, Name: in.task.Other.Job}); other != nil {
+			table, _ = compiled.get(other.Spec()) // the firing loop reports an error
+		}
+		d.Time, err = awaited.Time(in.task, in.Evaluator, in.scope, table)
 	default:
 		d.Text, err = in.Text("message", in.task.Message)
 		d.Text = model.ClipWhole(in.mask(d.Text), model.MaxErrorText)
@@ -114,55 +118,4 @@ func otherGate(v *fsm.View, run *model.Run) string {
 		}
 	}
 	return ""
-}
-
-// awaitedTime returns the run.time of the run that a task of the wait driver waits for.
-func (in *taskInputs) awaitedTime(compiled *schedules) (model.Time, error) {
-	if in.task.Other.Time == "" {
-		return in.scope.Run.RunTime(), nil
-	}
-	text, err := in.Text("time", in.task.Other.Time)
-	if err != nil {
-		return 0, err
-	}
-	t, err := expr.ParseTime(text, in.scope.Zone)
-	if err == nil && (t.Unix() <= 0 || t.UTC().Year() > 2199) {
-		err = errors.New("it is outside the years 1970 to 2199")
-	}
-	if err != nil {
-		return 0, fmt.Errorf("time %.64q: %w", in.mask(text), err)
-	}
-	return model.At(in.undoClockShift(t, compiled)).WholeSeconds(), nil
-}
-
-// undoClockShift corrects an awaited time in a run that daylight saving time has moved. If the clock skips 02:30, the
-// run.time of that day is 03:00, and so is the result of dateadd. The run that is meant is still the one of 02:30.
-func (in *taskInputs) undoClockShift(awaited time.Time, compiled *schedules) time.Time {
-	own := in.scope.Run.RunTime().Time().In(in.scope.Zone)
-	_, offset := own.Zone()
-	_, earlierOffset := own.Add(-time.Second).Zone()
-	gap := time.Duration(offset-earlierOffset) * time.Second
-	job := in.view.Job(model.JobKey{Namespace: in.scope.Run.Namespace, Name: in.task.Other.Job})
-	if gap <= 0 || job == nil || awaited.In(in.scope.Zone).Format(time.TimeOnly) != own.Format(time.TimeOnly) {
-		return awaited
-	}
-	spec, meant := in.view.Version(job.Key(), job.Version).Spec(), awaited
-	for i := range spec.Schedules {
-		schedule, err := compiled.get(job.Key(), job.Version, i, spec)
-		if err != nil {
-			continue // the firing loop reports it
-		}
-		jitter := cronspec.Offset(job.Key(), spec.Schedules[i].Jitter)
-		firstFrom := func(t time.Time) time.Time {
-			next, _, _ := schedule.Next(t.Add(jitter - time.Nanosecond))
-			return next.Add(-jitter)
-		}
-		if firstFrom(awaited).Equal(awaited) {
-			return awaited
-		}
-		if first := firstFrom(awaited.Add(-gap)); first.Before(awaited) && !first.Before(awaited.Add(-gap)) {
-			meant = first
-		}
-	}
-	return meant
 }

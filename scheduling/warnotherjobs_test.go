@@ -48,8 +48,8 @@ func TestWarningOfAWaitBeyondTheHistory(t *testing.T) {
 		"an output":              {daily, `dateadd(run.time, tasks.first.output, "month")`, "", model.History{}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			awaited, waiting := specOf("awaited", model.Schedule{Cron: tt.cron}), specOf("waiting", model.Schedule{Cron: "@daily"})
-			awaited.History = tt.history
+			other, waiting := specOf("awaited", model.Schedule{Cron: tt.cron}), specOf("waiting", model.Schedule{Cron: "@daily"})
+			other.History = tt.history
 			waiting.Tasks[0] = model.Task{
 				Name: "main", Driver: model.DriverWait, Timeout: model.Duration(time.Hour),
 				Other: &model.OtherJob{Job: "awaited", Task: tt.task, Time: "${expr.0}"}, Exprs: []model.Expr{{Source: tt.time}},
@@ -57,7 +57,7 @@ func TestWarningOfAWaitBeyondTheHistory(t *testing.T) {
 			if strings.Contains(tt.time, model.RunTimeReference) {
 				waiting.Tasks[0].Exprs[0].Reads = []string{model.RunTimeReference}
 			}
-			wantWarning(t, waiting, awaited, tt.want)
+			wantWarning(t, waiting, other, tt.want)
 		})
 	}
 }

@@ -118,7 +118,7 @@ var leaderMutants = []mutant{
 		name: "shared-instant", breaks: "the schedule that stands first in the file decides a fire time for the others.",
 		promise: "a fire time runs if any schedule of its job wants it.",
 		edits: []edit{
-			{"scheduling/firingorder.go", `cmp.Compare(wish(a.skip), wish(b.skip)), cmp.Compare(a.notBefore, b.notBefore)`, `cmp.Compare(a.cur.Schedule, b.cur.Schedule)`},
+			{"scheduling/firingorder.go", `model.CompareSkips(a.skip, b.skip), cmp.Compare(a.notBefore, b.notBefore)`, `cmp.Compare(a.cur.Schedule, b.cur.Schedule)`},
 		},
 		test: "^TestSharedInstant$", in: "./scheduling",
 	},
