@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/membership"
@@ -93,6 +94,7 @@ func (n *Node) Start() {
 	a, err := agent.Start(context.Background(), agent.Config{
 		Name: n.Name, DataDir: n.dir, Bind: n.IP, HTTPPort: 7700, RPCPort: 7701, GossipPort: 7702,
 		Join: join, BootstrapExpect: n.expects(), Capacity: c.opts.Capacity, Region: c.opts.Regions[n.Name], NoJobs: len(c.workers) > 0,
+		Metrics: metrics.Settings{MaxJobs: 100},
 	}, seams)
 	if err != nil {
 		c.t.Fatalf("starting %s: %v", n.Name, err)
