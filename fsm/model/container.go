@@ -122,7 +122,7 @@ func (v *validator) container(path string, t *Task) {
 		}
 	})
 	v.between(path+" volumes", int64(len(c.Volumes)), 0, MaxVolumes)
-	v.oneOf(path+" pull", c.Pull, PullMissing, PullAlways, PullNever)
+	v.choice(path+" pull", c.Pull)
 	if badUser(c.User) {
 		v.add(path+" container_user", "%q: %s", c.User, wantUser)
 	}

@@ -98,7 +98,7 @@ func (v *validator) handler(path string, t *Task) {
 	if len(h.Params) > MaxHandlerParams {
 		v.add(path+" params", "they have %d bytes, at most %d are allowed", len(h.Params), MaxHandlerParams)
 	}
-	v.oneOf(path+" routing", h.Routing, Routings()...)
+	v.choice(path+" routing", h.Routing)
 	if t.Shards.ForEachExecutor() && h.Routing != "" {
 		v.add(path+" routing", "per_executor already determines the executor of each shard: remove routing")
 	}

@@ -33,7 +33,7 @@ const slowNeeds = `%q needs the job's expected_duration, or a task with idle_tim
 func (v *validator) idle(path string, t *Task) {
 	v.duration(path+" idle_timeout", t.IdleTimeout)
 	v.ofProcesses(path+" idle_timeout", t, t.IdleTimeout != 0)
-	v.oneOf(path+" on_idle", t.OnIdle, OnIdleStop, OnIdleAlert)
+	v.choice(path+" on_idle", t.OnIdle)
 	switch {
 	case t.IdleTimeout > 0 && t.IdleTimeout < MinIdleTimeout:
 		v.add(path+" idle_timeout", "%s is less than %s", t.IdleTimeout, MinIdleTimeout)

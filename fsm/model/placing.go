@@ -141,7 +141,7 @@ func (n *Node) Attribute(name string) string {
 // (regular expressions, versions) is checked where a job enters the cluster, not
 // by Apply: another version of Go may read a pattern in another way.
 func (v *validator) placing(prefix string, p *Placing) {
-	v.oneOf(prefix+"placement", p.Strategy, PlaceByWeight, PlaceLeastLoaded)
+	v.choice(prefix+"placement", p.Strategy)
 	v.between(prefix+"constraint", int64(len(p.Constraints)), 0, MaxPlacingRules)
 	v.between(prefix+"affinity", int64(len(p.Affinities)), 0, MaxPlacingRules)
 	v.between(prefix+"spread", int64(len(p.Spreads)), 0, MaxPlacingRules)
@@ -169,7 +169,7 @@ func (v *validator) attribute(path, name string) {
 
 func (v *validator) constraint(path string, c *Constraint) {
 	v.attribute(path, c.Attribute)
-	v.oneOf(path+" operator", c.Operator, OpEqual, OpNotEqual, OpIn, OpRegexp, OpVersion)
+	v.choice(path+" operator", c.Operator)
 	v.between(path+" values", int64(len(c.Values)), 0, MaxConstraintList)
 	switch {
 	case c.Test() == OpIn && len(c.Values) == 0:

@@ -109,8 +109,8 @@ func (v *validator) subscriptions(s *JobSpec) {
 		if slices.ContainsFunc(s.Receivers[:i], func(other Subscription) bool { return other.Name == sub.Name }) {
 			v.add(path, "the job already has a block for the receiver %q", sub.Name)
 		}
-		v.choices(path+" add", sub.Add, JobEvents())
-		v.choices(path+" mute", sub.Mute, append(JobEvents(), MuteAll))
+		v.someOf(path+" add", sub.Add, JobEvents())
+		v.someOf(path+" mute", sub.Mute, append(JobEvents(), MuteAll))
 		v.between(path+" after_failures", int64(sub.AfterFailures), 0, MaxAfterFailures)
 		if both := slices.IndexFunc(sub.Add, func(event string) bool { return slices.Contains(sub.Mute, event) }); both >= 0 {
 			v.add(path+" mute", "%q is both added and muted", sub.Add[both])
@@ -121,8 +121,8 @@ func (v *validator) subscriptions(s *JobSpec) {
 	}
 }
 
-// choices checks that a list names some of the accepted words, each once.
-func (v *validator) choices(path string, list, accepted []string) {
+// someOf checks that a list names some of the accepted words, each once.
+func (v *validator) someOf(path string, list, accepted []string) {
 	for i, word := range list {
 		switch {
 		case !slices.Contains(accepted, word):

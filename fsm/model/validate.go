@@ -22,6 +22,8 @@ const (
 	MaxPids   = 4 << 20
 	// MaxRetryAttempts is the maximum number of attempts of a shard.
 	MaxRetryAttempts = 1000
+	// MaxMisfireLimit is the maximum of misfire_limit.
+	MaxMisfireLimit = 1000
 	// MinStopAfter is the minimum of stop_after. It prevents normal gaps between leases from killing a process.
 	MinStopAfter = Duration(5e9)
 	MaxStopAfter = Duration(24 * 3600 * 1e9)
@@ -89,7 +91,7 @@ func (s *JobSpec) validate(v *validator, bytes int) []*FieldError {
 		v.graph(s)
 	}
 	v.duration("timeout", s.Timeout)
-	v.oneOf("overlap", s.RunOverlap, OverlapPolicies()...)
+	v.choice("overlap", s.RunOverlap)
 	v.region(s)
 	v.placing("", &s.Placing)
 	if s.Priority != nil {
@@ -110,7 +112,7 @@ func (v *validator) region(s *JobSpec) {
 	if s.Region != "" {
 		v.name("region", s.Region)
 	}
-	v.oneOf("region_policy", s.RegionPolicy, RegionPrefer, RegionRequire)
+	v.choice("region_policy", s.RegionPolicy)
 	if s.RegionPolicy != "" && s.Region == "" {
 		v.add("region_policy", "has no effect without a region")
 	}
@@ -175,9 +177,9 @@ func (v *validator) schedule(path string, s *Schedule) {
 	if forms != 1 {
 		v.add(path, "set exactly one of cron, every and at; found %d", forms)
 	}
-	v.oneOf(path+" overlap", s.Overlap, OverlapPolicies()...)
-	v.oneOf(path+" misfire", s.Misfire, MisfireSkip, MisfireLast, MisfireAll)
-	v.between(path+" misfire_limit", int64(s.MisfireLimit), 0, 1000)
+	v.choice(path+" overlap", s.Overlap)
+	v.choice(path+" misfire", s.Misfire)
+	v.between(path+" misfire_limit", int64(s.MisfireLimit), 0, MaxMisfireLimit)
 	v.duration(path+" every", s.Every)
 	v.duration(path+" start_deadline", s.StartDeadline)
 	v.duration(path+" jitter", s.Jitter)

@@ -154,7 +154,7 @@ func (v *validator) params(s *JobSpec) {
 }
 
 func (v *validator) param(path string, p *Param) {
-	v.oneOf(path+" type", p.Type, ParamString, ParamNumber, ParamBool)
+	v.choice(path+" type", p.Type)
 	v.between(path+" one_of", int64(len(p.OneOf)), 0, MaxParamChoices)
 	if p.Required && p.Default != nil {
 		v.add(path+" default", "a required param cannot have a default")
@@ -242,7 +242,7 @@ func (p *Param) Check(s string) error {
 
 func (v *validator) after(s *JobSpec) {
 	v.between("after", int64(len(s.After)), 0, MaxAfter)
-	v.oneOf("after_when", s.AfterWhen, AfterAll, AfterAny, AfterSameDay)
+	v.choice("after_when", s.AfterWhen)
 	if s.AfterWhen != "" && len(s.After) == 0 {
 		v.add("after_when", "it has no effect without after")
 	}

@@ -121,7 +121,7 @@ func (v *validator) receiverAttributes(r *ReceiverSpec) {
 	if events == nil {
 		events = slices.Concat(JobEvents(), ClusterEvents())
 	}
-	v.choices("on", r.On, events)
+	v.someOf("on", r.On, events)
 	v.oneOf("language", r.Language, LanguageEnglish, LanguageChinese)
 	v.between("after_failures", int64(r.AfterFailures), 0, MaxAfterFailures)
 	v.between("to", int64(len(r.To)), 0, maxRecipients)
@@ -192,5 +192,5 @@ func (v *validator) hours(path string, q *Hours) {
 	case from == to:
 		v.add(path+" to", "it equals from: for a whole day write from = \"00:00\" and to = \"24:00\"")
 	}
-	v.choices(path+" days", q.Days, Weekdays())
+	v.someOf(path+" days", q.Days, Weekdays())
 }

@@ -21,7 +21,7 @@ func (v *validator) shards(path string, t *Task) {
 		v.add(path+" range", "[%d, %d]: the start must not be above the end; the end is not part of the range", r[0], r[1])
 	}
 	v.shardItems(path, s)
-	v.oneOf(path+" absent_nodes", s.AbsentNodes, AbsentSkip, AbsentFail, AbsentWait)
+	v.choice(path+" absent_nodes", s.AbsentNodes)
 	if s.AbsentNodes != "" && !s.PerNode {
 		v.add(path+" absent_nodes", "it has no effect without per_node = true")
 	}
@@ -58,7 +58,7 @@ func (v *validator) shardItems(path string, s *Shards) {
 	if size := TotalBytes(s.Items); len(s.Items) > MaxItems || size > MaxItemBytes {
 		v.add(path+" items", "%d items of %d bytes: at most %d items and %d bytes are allowed", len(s.Items), size, MaxItems, MaxItemBytes)
 	}
-	v.oneOf(path+" items_format", s.ItemsFormat, ItemsJSON, ItemsLines, ItemsAuto)
+	v.choice(path+" items_format", s.ItemsFormat)
 	if s.ItemsFormat != "" && s.ItemsFrom == "" {
 		v.add(path+" items_format", "it has no effect without items_from, items_file or items_command")
 	}

@@ -49,7 +49,7 @@ func (v *validator) task(path string, t *Task) {
 		v.add(path+" driver", "%s", NoDocker)
 		return
 	}
-	v.oneOf(path+" driver", t.Driver, Drivers()...)
+	v.choice(path+" driver", t.Driver)
 	if t.Command == "" && t.DriverKind().Process && !t.DriverKind().Image {
 		v.add(path+" command", "the %s driver needs a command", t.DriverName())
 	}
@@ -70,7 +70,7 @@ func (v *validator) task(path string, t *Task) {
 	v.call(path, t)
 	v.container(path, t)
 	v.handler(path, t)
-	v.oneOf(path+" run_if", t.RunIf, RunIfAllSuccess, RunIfAllDone, RunIfAnyFailed, RunIfNoneFailed)
+	v.choice(path+" run_if", t.RunIf)
 	if (t.RunIf == RunIfAnyFailed || t.RunIf == RunIfNoneFailed) && len(t.DependsOn) == 0 {
 		v.add(path+" run_if", "%q needs depends_on: without it, no earlier task can fail", t.RunIf)
 	}
@@ -99,7 +99,7 @@ func (v *validator) recovery(path string, t *Task) {
 	v.between(path+" retry attempts", int64(t.Retry.Attempts), 0, MaxRetryAttempts)
 	v.duration(path+" retry backoff", t.Retry.Backoff)
 	v.duration(path+" retry max_backoff", t.Retry.MaxBackoff)
-	v.oneOf(path+" on_node_loss", t.OnNodeLoss, OnLossRestart, OnLossFail, OnLossSkip, OnLossWait)
+	v.choice(path+" on_node_loss", t.OnNodeLoss)
 	if t.WaitsForNode() && t.Idempotent {
 		v.add(path+" on_node_loss", "%q cannot be combined with idempotent, which starts a replacement within seconds: remove one of them", OnLossWait)
 	}
@@ -122,7 +122,7 @@ func (v *validator) limits(path string, t *Task) {
 		v.add(path+" umask", `%q: use three octal digits, such as "027"`, t.Umask)
 	}
 	v.user(path+" user", t.User)
-	v.oneOf(path+" isolation", t.Isolation, IsolationPidns)
+	v.choice(path+" isolation", t.Isolation)
 	v.ofProcesses(path+" isolation", t, t.Isolation != "")
 	v.ofProcesses(path+" copy_output", t, t.NoOutputCopy && !t.StoresOutput())
 	if t.Sensitive && !t.DriverKind().Process && t.HTTP == nil {

@@ -146,8 +146,8 @@ func (s *Schedule) OnlyOnDaysOff() bool { return strings.HasSuffix(s.OnlyOn, ".h
 
 // scheduleDays checks what a schedule says about days. From is read where the schedule is compiled.
 func (v *validator) scheduleDays(path string, s *Schedule) {
-	v.oneOf(path+" day_match", s.DayMatch, "either", "both")
-	v.oneOf(path+" otherwise", s.Otherwise, OtherwiseSkip, OtherwiseNext, OtherwisePrevious)
+	v.choice(path+" day_match", s.DayMatch)
+	v.choice(path+" otherwise", s.Otherwise)
 	switch name := s.CalendarName(); {
 	case s.OnlyOn == "" && s.Otherwise != "":
 		v.add(path+" otherwise", `otherwise needs only_on, such as only_on = "cn.workdays"`)

@@ -21,7 +21,7 @@ func (f *taskBlock) container() *model.Container {
 		User:    f.text("container_user"),
 		Volumes: f.texts("volumes", true),
 		Network: f.text("network"),
-		Pull:    f.word("pull", model.PullMissing, model.PullAlways, model.PullNever),
+		Pull:    f.word("pull"),
 	}
 }
 
@@ -31,5 +31,5 @@ func (f *taskBlock) driver() string {
 		f.errorf("driver", "No docker driver", "%s", sentence(model.NoDocker))
 		return ""
 	}
-	return f.word("driver", model.Drivers()...)
+	return f.word("driver")
 }

@@ -60,7 +60,7 @@ func defaultsIn(parent *fields) (found fileDefaults) {
 
 func decodeDefaults(parent *fields, block *hcl.Block) (_ model.Defaults, ok bool) {
 	f := parent.child(block, defaultsSchema)
-	d := model.Defaults{Timezone: f.text("timezone"), User: f.text("user"), Overlap: f.word("overlap", model.OverlapPolicies()...)}
+	d := model.Defaults{Timezone: f.text("timezone"), User: f.text("user"), Overlap: f.word("overlap")}
 	if _, err := cron.LoadZone(d.Timezone); err != nil {
 		f.reportAttribute("timezone", err)
 	}

@@ -21,7 +21,7 @@ func (f *taskBlock) decodeHandler(task *model.Task) (broadcast bool) {
 	}
 	task.Handler = &model.Handler{
 		App: f.text("app"), Name: f.text("handler"), Params: f.text("params"),
-		Routing: f.word("routing", append(model.Routings(), model.RoutingBroadcast)...),
+		Routing: f.word("routing", model.RoutingBroadcast),
 	}
 	if broadcast = task.Handler.Routing == model.RoutingBroadcast; broadcast {
 		task.Handler.Routing = ""

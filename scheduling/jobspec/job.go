@@ -59,17 +59,17 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 		Timeout:     j.duration("timeout"),
 		After:       j.texts("after", false),
 
-		AfterWhen:     j.word("after_when", model.AfterAll, model.AfterAny, model.AfterSameDay),
+		AfterWhen:     j.word("after_when"),
 		AfterTimezone: j.text("after_timezone"),
 
 		Region:       j.text("region"),
-		RegionPolicy: j.word("region_policy", model.RegionPrefer, model.RegionRequire),
+		RegionPolicy: j.word("region_policy"),
 
 		ExpectedDuration: j.duration("expected_duration"),
 		LateAfter:        j.duration("late_after"),
 		Paused:           j.flag("paused"),
 		Priority:         j.priority(),
-		RunOverlap:       j.word("overlap", model.OverlapPolicies()...),
+		RunOverlap:       j.word("overlap"),
 
 		Timezone:   j.text("timezone"),
 		Workspace:  j.flag("workspace"),

@@ -42,15 +42,14 @@ func (j *jobBlock) decodeParam(block *hcl.Block) {
 
 // paramType reads a type, as a bare word as in a variable block, or in quotes.
 func (f *fields) paramType() string {
-	accepted := []string{model.ParamString, model.ParamNumber, model.ParamBool}
 	if attr := f.attrs["type"]; attr != nil {
-		for _, word := range accepted {
+		for _, word := range model.Choices("type") {
 			if hcl.ExprAsKeyword(attr.Expr) == word {
 				return word
 			}
 		}
 	}
-	return f.word("type", accepted...)
+	return f.word("type")
 }
 
 // literal reads a string, number or bool as text; nil means that there is none.

@@ -53,13 +53,13 @@ func (f *fields) decodePlacing(block *hcl.Block, p *model.Placing, at placingBlo
 }
 
 func (f *fields) strategy() string {
-	return f.word("placement", model.PlaceByWeight, model.PlaceLeastLoaded)
+	return f.word("placement")
 }
 
 func (f *fields) constraint() model.Constraint {
 	c := model.Constraint{
 		Attribute: f.text("attribute"),
-		Operator:  f.word("operator", model.OpEqual, model.OpNotEqual, model.OpIn, model.OpRegexp, model.OpVersion),
+		Operator:  f.word("operator"),
 		Values:    f.texts("values", true),
 	}
 	if value := f.literal("value"); value != nil {

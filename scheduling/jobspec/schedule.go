@@ -27,9 +27,6 @@ var blackoutSchema = &hcl.BodySchema{
 	Attributes: []hcl.AttributeSchema{{Name: "from"}, {Name: "to"}, {Name: "cron"}, {Name: "duration"}},
 }
 
-// maxMisfireLimit is how many missed instants misfire = "all" may make up for.
-const maxMisfireLimit = 1000
-
 // scheduleBlock is where a schedule and its blackout blocks stand.
 type scheduleBlock struct {
 	*fields
@@ -43,18 +40,18 @@ func (j *jobBlock) decodeSchedule(block *hcl.Block) {
 		Every:         s.duration("every"),
 		At:            s.instants("at"),
 		From:          s.text("from"),
-		DayMatch:      s.word("day_match", string(cron.MatchEither), string(cron.MatchBoth)),
+		DayMatch:      s.word("day_match"),
 		OnlyOn:        input.Name(s.text("only_on")),
-		Otherwise:     s.word("otherwise", model.OtherwiseSkip, model.OtherwiseNext, model.OtherwisePrevious),
+		Otherwise:     s.word("otherwise"),
 		Timezone:      s.text("timezone"),
 		Jitter:        s.durationOrZero("jitter"),
 		NotBefore:     s.instant("not_before"),
 		NotAfter:      s.instant("not_after"),
 		DSTGap:        s.word("dst_gap", string(cron.GapRun), string(cron.GapSkip)),
 		DSTRepeat:     s.word("dst_repeat", string(cron.RepeatOnce), string(cron.RepeatBoth)),
-		Overlap:       s.word("overlap", model.OverlapPolicies()...),
-		Misfire:       s.word("misfire", model.MisfireSkip, model.MisfireLast, model.MisfireAll),
-		MisfireLimit:  int(s.count("misfire_limit", maxMisfireLimit)),
+		Overlap:       s.word("overlap"),
+		Misfire:       s.word("misfire"),
+		MisfireLimit:  int(s.count("misfire_limit", model.MaxMisfireLimit)),
 		StartDeadline: s.duration("start_deadline"),
 	}
 	for _, inner := range s.blocks {

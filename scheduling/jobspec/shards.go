@@ -26,12 +26,12 @@ func (f *taskBlock) decodeShards(block *hcl.Block, task *model.Task) {
 	task.Shards = &model.Shards{
 		Count:       int(s.count("count", model.MaxShards)),
 		PerNode:     s.flag("per_node"),
-		AbsentNodes: s.word("absent_nodes", model.AbsentSkip, model.AbsentFail, model.AbsentWait),
+		AbsentNodes: s.word("absent_nodes"),
 		Names:       s.texts("names", false),
 		Range:       s.interval("range"),
 		Items:       s.texts("items", true),
 		ItemsFrom:   s.text("items_from"),
-		ItemsFormat: s.word("items_format", model.ItemsJSON, model.ItemsLines, model.ItemsAuto),
+		ItemsFormat: s.word("items_format"),
 		MaxParallel: int(s.count("max_parallel", model.MaxShards)),
 	}
 	if len(task.Shards.Items) == 0 && !s.failed["items"] {

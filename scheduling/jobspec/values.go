@@ -8,6 +8,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/expr"
 )
 
@@ -50,13 +51,13 @@ func checkText(s string) string {
 	return ""
 }
 
-// word reads one of a few words.
-func (f *fields) word(name string, accepted ...string) string {
+// word reads one of the model's choices for the attribute, or one of the extra words.
+func (f *fields) word(name string, extra ...string) string {
 	s, ok := f.givenText(name)
-	switch {
-	case !ok:
+	if !ok {
 		return ""
-	case !slices.Contains(accepted, s):
+	}
+	if accepted := append(model.Choices(name), extra...); !slices.Contains(accepted, s) {
 		f.errorf(name, invalidValue, "%q is not a valid value for %s. Use one of: %s.", s, name, strings.Join(accepted, ", "))
 		return ""
 	}
