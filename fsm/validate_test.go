@@ -23,7 +23,7 @@ func TestValidate(t *testing.T) {
 		{"too many tasks", func(s *model.JobSpec) { s.Tasks = make([]model.Task, model.MaxTasks+1) }, "task: at most"},
 		{"two of one name", func(s *model.JobSpec) { s.Tasks[1].Name = "a"; s.Tasks[2].DependsOn = nil }, `task "a": there is already`},
 		{"unknown dependency", func(s *model.JobSpec) { s.Tasks[1].DependsOn = []string{"x"} }, `task "b" depends_on: there is no task "x"`},
-		{"dependency named twice", func(s *model.JobSpec) { s.Tasks[1].DependsOn = []string{"a", "a"} }, `task "b" depends_on: names task "a" twice`},
+		{"dependency named twice", func(s *model.JobSpec) { s.Tasks[1].DependsOn = []string{"a", "a"} }, `task "b" depends_on: the list names task "a" twice`},
 		{"waits for itself", func(s *model.JobSpec) { s.Tasks[0].DependsOn = []string{"a"} }, `task "a" depends_on: the tasks wait for each other: a -> a`},
 		{"cycle", func(s *model.JobSpec) { s.Tasks[0].DependsOn = []string{"c"} }, `task "a" depends_on: the tasks wait for each other: a -> c -> b -> a`},
 		{"unknown driver", func(s *model.JobSpec) { s.Tasks[0].Driver, s.Tasks[0].Command = "magic", "x" }, `task "a" driver: "magic"`},
@@ -68,21 +68,21 @@ func TestValidate(t *testing.T) {
 			s.Tasks[2].Dir, s.Tasks[2].RunIf = "/${tasks.a.output}", model.RunIfAllDone
 		}, ""},
 		{"a slow nobody can know", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{On: []string{model.EventSlow}}) }, `notify[0] on: "slow" needs the job's expected_duration`},
-		{"no event", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{On: []string{}}) }, `notify[0] on: use at least one of success,`},
-		{"an unknown event", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{On: []string{"end"}}) }, `notify[0] on: "end": use one of success,`},
+		{"no event", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{On: []string{}}) }, `notify[0] on: list at least one event`},
+		{"an unknown event", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{On: []string{"end"}}) }, `notify[0] on: there is no event "end"`},
 		{"an event twice", func(s *model.JobSpec) {
 			s.Notify = hooks(model.Notify{On: []string{model.EventRetry, model.EventRetry}})
-		}, `notify[0] on: names "retry" twice`},
-		{"an unknown kind", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Kind: "mail"}) }, `notify[0]: "mail": use notify "webhook"`},
+		}, `notify[0] on: the list names "retry" twice`},
+		{"an unknown kind", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Kind: "mail"}) }, `notify[0] kind: there is no notify "mail": use notify "webhook"`},
 		{"a webhook to nowhere", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Kind: model.NotifyWebhook}) }, `notify[0] url: a webhook needs a url`},
 		{"a webhook to a file", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{URL: "file:///etc"}) }, `notify[0] url: use a form`},
 		{"two secrets", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Secret: "a", SecretFile: "/b"}) }, `notify[0] secret_file: secret and`},
 		{"a secret somewhere", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{SecretFile: "b"}) }, `notify[0] secret_file: "b": use an absolute`},
-		{"a webhook that runs", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Command: "a"}) }, `notify[0]: a webhook does not accept command`},
+		{"a webhook that runs", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Command: "a"}) }, `notify[0] command: `},
 		{"an exec of nothing", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Kind: model.NotifyExec}) }, `notify[0] command: notify`},
 		{"an exec that posts", func(s *model.JobSpec) {
 			s.Notify = hooks(model.Notify{Kind: model.NotifyExec, Command: "a", Secret: "b"})
-		}, `notify[0]: notify`},
+		}, `notify[0] secret: `},
 		{"a zero byte in a command", func(s *model.JobSpec) { s.Notify = hooks(model.Notify{Kind: model.NotifyExec, Command: "a\x00"}) }, `notify[0] args: a command line`},
 		{"an exec's env", func(s *model.JobSpec) {
 			s.Notify = hooks(model.Notify{Kind: model.NotifyExec, Command: "a", Env: map[string]string{"=": ""}})

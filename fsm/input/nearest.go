@@ -1,6 +1,7 @@
 package input
 
 import (
+	"fmt"
 	"strings"
 	"unicode/utf8"
 )
@@ -43,4 +44,12 @@ func editDistance(from, to string) int {
 		}
 	}
 	return row[len(b)]
+}
+
+// Suggest returns a sentence that proposes the most similar known name, with a leading space, or "" if there is none.
+func Suggest(unknown string, known []string) string {
+	if best := Nearest(unknown, known); best != "" {
+		return fmt.Sprintf(" Did you mean %q?", best)
+	}
+	return ""
 }

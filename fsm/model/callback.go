@@ -86,16 +86,12 @@ func (v *validator) callbacks(s *JobSpec) {
 		if n.Kind == NotifyJob {
 			v.notifyJob(path, s, n)
 			v.notifyOutputs(path, n, tasks, endings)
-		} else if n.startsJob() {
-			v.add(path, `job, params and params_from are for notify "job"`)
 		}
 	}
 }
 
 func (v *validator) notifyJob(path string, s *JobSpec, n *Notify) {
 	switch {
-	case n.URL != "" || n.Secret != "" || n.SecretFile != "" || n.Command != "" || len(n.Args)+len(n.Env) > 0 || n.User != "":
-		v.add(path, `notify "job" takes on, job, params and params_from`)
 	case n.Job == "":
 		v.add(path+" job", `name the job to start: job = "NAME"`)
 	case n.Job == s.Name:

@@ -102,7 +102,7 @@ func (d *Defaults) Sample() *JobSpec {
 // Validate returns the errors in the defaults, with paths relative to their block. It does not check the time zone.
 func (d *Defaults) Validate() []*FieldError {
 	if i := slices.IndexFunc(d.Notify, Notify.isCallback); i >= 0 {
-		return []*FieldError{{indexed("notify", i), `defaults take notify "webhook" and notify "exec", for whole jobs`}}
+		return []*FieldError{{Path: indexed("notify", i), Message: `defaults take notify "webhook" and notify "exec", for whole jobs`}}
 	}
 	errs := d.Sample().Validate()
 	for _, e := range errs {

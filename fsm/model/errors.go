@@ -3,6 +3,7 @@ package model
 import (
 	"errors"
 	"fmt"
+	"strings"
 )
 
 // Errors with which Apply and validation refuse a command. A refusal is a normal result and leaves the state unchanged.
@@ -40,3 +41,6 @@ var (
 	// ErrTooLarge means that a string, a request or a command exceeds its size limit.
 	ErrTooLarge = errors.New("too large")
 )
+
+// ProblemOf returns the message of an error that wraps ErrInvalid without that prefix, for use in another message.
+func ProblemOf(err error) string { return strings.TrimPrefix(err.Error(), ErrInvalid.Error()+": ") }

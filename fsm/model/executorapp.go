@@ -78,11 +78,11 @@ func (a *ExecutorApp) Validate() []*FieldError {
 	for _, text := range a.Networks[:min(len(a.Networks), MaxAppNetworks)] {
 		switch network, ok := parseNetwork(text); {
 		case !ok:
-			errs = append(errs, &FieldError{"networks", fmt.Sprintf(`%.80q is not an IP address or a CIDR range, such as "10.0.3.0/24"`, text)})
+			errs = append(errs, &FieldError{Path: "networks", Message: fmt.Sprintf(`%.80q is not an IP address or a CIDR range, such as "10.0.3.0/24"`, text)})
 		case network.Bits() == 0:
-			errs = append(errs, &FieldError{"networks", fmt.Sprintf("%q would let rota call any address: name the networks of the executors", text)})
+			errs = append(errs, &FieldError{Path: "networks", Message: fmt.Sprintf("%q would let rota call any address: name the networks of the executors", text)})
 		case network != network.Masked():
-			errs = append(errs, &FieldError{"networks", fmt.Sprintf("%q is ambiguous: write %q for the range, or %q for the address", text, network.Masked(), network.Addr())})
+			errs = append(errs, &FieldError{Path: "networks", Message: fmt.Sprintf("%q is ambiguous: write %q for the range, or %q for the address", text, network.Masked(), network.Addr())})
 		}
 	}
 	return errs

@@ -3,6 +3,7 @@ package model
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -153,19 +154,23 @@ func IsTimeReference(name string) bool {
 }
 
 // fixedReferences are the names that every attempt has a value for.
-var fixedReferences = map[string]bool{
-	"run.id": true, "run.job": true, "run.namespace": true, "run.version": true, "run.scheduled_at": true,
-	"run.trigger": true, "run.upstream_id": true, "run.upstream_day": true, "run.attempt": true,
-	RunTimeReference: true, OriginalTimeReference: true, WorkspaceReference: true,
-	"shard.index": true, "shard.count": true, "shard.start": true, "shard.end": true, "shard.items": true,
-	"shard.item": true, "shard.name": true,
-	"node.name": true, "node.id": true, "node.region": true, "node.zone": true,
+var fixedReferences = []string{
+	"run.id", "run.job", "run.namespace", "run.version", RunTimeReference, OriginalTimeReference, "run.scheduled_at",
+	"run.trigger", "run.upstream_id", "run.upstream_day", "run.attempt", WorkspaceReference,
+	"shard.index", "shard.count", "shard.start", "shard.end", "shard.items", "shard.item", "shard.name",
+	"node.name", "node.id", "node.region", "node.zone",
+}
+
+// ReferenceForms returns the valid references that begin with a prefix. NAME and KEY stand for any name.
+func ReferenceForms(prefix string) []string {
+	forms := slices.Concat(fixedReferences, []string{"node.labels.KEY", "params.NAME", "tasks.NAME.output", "tasks.NAME.body", "secrets.NAME"})
+	return slices.DeleteFunc(forms, func(form string) bool { return !strings.HasPrefix(form, prefix) })
 }
 
 // CheckReference checks that a name is a valid reference. Validate checks that the job has the parameter or task that
 // it refers to.
 func CheckReference(name string) error {
-	if fixedReferences[name] {
+	if slices.Contains(fixedReferences, name) {
 		return nil
 	}
 	if key, ok := strings.CutPrefix(name, "node.labels."); ok && key != "" {
@@ -180,9 +185,34 @@ func CheckReference(name string) error {
 	if _, ok := SecretReference(name); ok {
 		return nil
 	}
-	return fmt.Errorf("%w: ${%s}: there is no such value; use run.id, run.job, run.namespace, run.version, run.time, run.original_time, run.scheduled_at, run.trigger, "+
-		"run.upstream_id, run.upstream_day, run.attempt, run.workspace, shard.index, shard.count, shard.start, shard.end, shard.items, shard.item, shard.name, "+
-		"node.name, node.id, node.region, node.zone, node.labels.KEY, params.NAME, tasks.NAME.output, tasks.NAME.body or secrets.NAME", ErrInvalid, name)
+	root, _, _ := strings.Cut(name, ".")
+	forms := ReferenceForms(root + ".")
+	if len(forms) == 0 {
+		forms = ReferenceForms("")
+	}
+	advice := strings.Join(forms, ", ")
+	if root == "tasks" {
+		advice += " (for the http driver), or jsondecode(tasks.NAME.output).FIELD for a field of JSON"
+	}
+	return fmt.Errorf("%w: ${%s}: there is no such value; use %s", ErrInvalid, name, advice)
+}
+
+// ReferenceProblem returns why a reference has no value in a task of the job, or "". tasks holds the job's tasks by
+// name. If t is nil, the order of the tasks is not checked.
+func (s *JobSpec) ReferenceProblem(name string, t *Task, tasks map[string]*Task, endings *Endings) string {
+	param, isParam := ParamReference(name)
+	other, isTask := TaskReference(name)
+	switch err := CheckReference(name); {
+	case err != nil:
+		return ProblemOf(err)
+	case isParam && s.Param(param) == nil:
+		return fmt.Sprintf("${%s}: the job has no param %q: declare it with param %[2]q {}", name, param)
+	case isTask && tasks[other] == nil:
+		return fmt.Sprintf("${%s}: there is no task %q in this job", name, other)
+	case isTask && t != nil && !endings.Before(t, other):
+		return fmt.Sprintf("${%s}: task %q may not have ended when this one starts: name it in depends_on", name, other)
+	}
+	return ""
 }
 
 // ParamReference returns the parameter that a reference names.

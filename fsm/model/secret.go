@@ -104,6 +104,9 @@ func (n *Notify) ExpandSecrets(value func(name string) (string, error)) (*Notify
 	return n.mapTexts(func(_, text string) (string, error) { return expandSecrets(text, value) })
 }
 
+// NotifySecretAttributes returns the attributes of a notify block that can refer to secrets.
+func NotifySecretAttributes() []string { return []string{"url", "secret", "env"} }
+
 // mapTexts returns a copy of the block in which f has replaced every text that may refer to secrets.
 func (n *Notify) mapTexts(f func(field, text string) (string, error)) (*Notify, error) {
 	m := textMapper{f: f}

@@ -1,11 +1,12 @@
 package model
 
 import (
-	"cmp"
 	"fmt"
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 // Limits of triggers.
@@ -191,7 +192,10 @@ func (v *validator) triggers(s *JobSpec) {
 		if slices.ContainsFunc(s.Triggers[:i], func(other Trigger) bool { return other.String() == t.String() }) {
 			v.add(at, "the job already has this trigger")
 		}
-		v.oneOf(at, cmp.Or(t.Kind, " "), TriggerBoot, TriggerPath, TriggerCall)
+		if kinds := []string{TriggerBoot, TriggerPath, TriggerCall}; !slices.Contains(kinds, t.Kind) {
+			v.addTitled("Unknown kind of trigger", at, 0, `there is no trigger %q.%s The kinds are "boot", "path" and "call"`, t.Kind, input.Suggest(t.Kind, kinds))
+			continue
+		}
 		if t.Delay < 0 || t.Delay > MaxTriggerDelay {
 			v.add(at+" delay", "%s is outside 0s to %s", t.Delay, MaxTriggerDelay)
 		}
@@ -216,6 +220,8 @@ func (v *validator) onlyFor(at string, misplaced bool, kind string) {
 func (v *validator) watchedPath(at, p string) {
 	folder, name := path.Split(p)
 	switch {
+	case p == "":
+		v.addTitled("Missing path", at, 0, `a "path" trigger needs the path to watch: path = "/srv/inbox/*.csv"`)
 	case !path.IsAbs(p) || len(p) > MaxTriggerPath || strings.Contains(p, "\x00"):
 		v.add(at, `%.64q: use an absolute path, such as "/srv/inbox" or "/srv/inbox/*.csv"`, p)
 	case strings.ContainsAny(folder, "*?[") || strings.Contains(name, "**"):

@@ -36,6 +36,10 @@ const (
 type FieldError struct {
 	Path    string
 	Message string
+	// Summary is a title for the error, such as "Unknown dependency". It is empty for most errors.
+	Summary string
+	// Element is the position of the invalid element in a list, counted from 1. It is 0 for the whole field.
+	Element int
 }
 
 func (e *FieldError) Error() string { return e.Path + ": " + e.Message }
@@ -76,16 +80,16 @@ func (s *JobSpec) validate(v *validator, bytes int) []*FieldError {
 	v.duration("history age", s.History.Age)
 	v.duration("history outcomes", s.History.Outcomes)
 	if len(s.Schedules) > MaxSchedules {
-		v.add("schedule", "at most %d schedule blocks, found %d", MaxSchedules, len(s.Schedules))
+		v.addTitled("Too many schedules", "schedule", 0, "at most %d schedule blocks, found %d", MaxSchedules, len(s.Schedules))
 	}
 	for i := range s.Schedules {
 		v.schedule(indexed("schedule", i), &s.Schedules[i])
 	}
 	switch {
 	case len(s.Tasks) == 0:
-		v.add("task", "a job needs at least one task block")
+		v.addTitled("Wrong number of tasks", "task", 0, "a job needs at least one task block")
 	case len(s.Tasks) > MaxTasks:
-		v.add("task", "at most %d tasks, found %d", MaxTasks, len(s.Tasks))
+		v.addTitled("Wrong number of tasks", "task", 0, "at most %d tasks, found %d", MaxTasks, len(s.Tasks))
 	default:
 		v.tasks(s.Tasks)
 		v.graph(s)
@@ -103,7 +107,7 @@ func (s *JobSpec) validate(v *validator, bytes int) []*FieldError {
 	v.notify(s)
 	v.subscriptions(s)
 	if bytes > MaxSpecBytes {
-		v.add("job", "its content takes %d bytes, at most %d are allowed", bytes, MaxSpecBytes)
+		v.addTitled("Job too large", "job", 0, "its content takes %d bytes, at most %d are allowed", bytes, MaxSpecBytes)
 	}
 	return v.errs
 }
@@ -134,12 +138,17 @@ type validator struct {
 
 // add copies the path, so that the paths of all fields without an error stay on the stack.
 func (v *validator) add(path, format string, args ...any) {
-	v.errs = append(v.errs, &FieldError{strings.Clone(path), fmt.Sprintf(format, args...)})
+	v.errs = append(v.errs, &FieldError{Path: strings.Clone(path), Message: fmt.Sprintf(format, args...)})
+}
+
+// addTitled is add for an error with a Summary and an Element.
+func (v *validator) addTitled(summary, path string, element int, format string, args ...any) {
+	v.errs = append(v.errs, &FieldError{Path: strings.Clone(path), Message: fmt.Sprintf(format, args...), Summary: summary, Element: element})
 }
 
 func (v *validator) name(path, s string) {
 	if err := v.checkName(s); err != nil {
-		v.add(path, "%s", strings.TrimPrefix(err.Error(), ErrInvalid.Error()+": "))
+		v.add(path, "%s", ProblemOf(err))
 	}
 }
 

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -42,7 +43,7 @@ func (v *validator) graph(s *JobSpec) {
 	}
 	v.pipeline(s, byName)
 	if v.enters && shards > MaxRunShards {
-		v.add("task", "all tasks together have %d shards, at most %d are allowed in one run", shards, MaxRunShards)
+		v.addTitled("Too many shards", "task", 0, "all tasks together have %d shards, at most %d are allowed in one run", shards, MaxRunShards)
 	}
 }
 
@@ -62,27 +63,21 @@ func (v *validator) runIfStopped(t *Task, byName map[string]*Task) {
 
 func (v *validator) references(path, text string, s *JobSpec, t *Task, byName map[string]*Task, endings *Endings) {
 	if _, err := References(text); err != nil {
-		v.add(path, "%s", strings.TrimPrefix(err.Error(), ErrInvalid.Error()+": "))
+		v.add(path, "%s", ProblemOf(err))
 		return
 	}
 	for _, name := range t.ReferencesIn(text) {
-		if err := v.checkReference(name); err != nil {
-			v.add(path, "%s", strings.TrimPrefix(err.Error(), ErrInvalid.Error()+": "))
+		if problem := cmp.Or(v.tooNewReference(name), s.ReferenceProblem(name, t, byName, endings)); problem != "" {
+			v.add(path, "%s", problem)
 			continue
 		}
 		if cut := t.Shards; name == "shard.item" && (cut == nil || !cut.listed() || cut.Count != 0 || cut.PerNode) {
 			v.add(path, "${shard.item} needs one shard for each item: shards with items, and without count and per_node")
 		}
-		if p, ok := ParamReference(name); ok && s.Param(p) == nil {
-			v.add(path, "${%s}: the job has no param %q", name, p)
-		}
 		other, ok := TaskReference(name)
 		_, whole := BodyReference(name)
 		switch {
-		case !ok:
-		case !endings.Before(t, other):
-			v.add(path, "${%s}: task %q may not have ended when this one starts: name it in depends_on", name, other)
-		case !v.enters || byName[other] == nil:
+		case !ok || !v.enters:
 		case byName[other].Shards != nil:
 			v.add(path, "${%s}: task %q has shards, and each shard has its own output: have them write to a place that this task reads", name, other)
 		case whole && byName[other].HTTP == nil:
@@ -116,13 +111,13 @@ func isOfAttempt(name string) bool {
 	return name == "run.attempt" || name == WorkspaceReference || strings.HasPrefix(name, "shard.") || strings.HasPrefix(name, "node.")
 }
 
-// checkReference keeps to what the first log formats have, for as long as the log does.
-func (v *validator) checkReference(name string) error {
+// tooNewReference returns a problem if the log is in one of the first formats, and those do not know the reference.
+func (v *validator) tooNewReference(name string) string {
 	_, secret := SecretReference(name)
 	if v.parses && !v.enters && (secret || !isASCII(name)) {
-		return fmt.Errorf("%w: ${%s}: use a reference such as ${run.id}", ErrInvalid, name)
+		return fmt.Sprintf("${%s}: use a reference such as ${run.id}", name)
 	}
-	return CheckReference(name)
+	return ""
 }
 
 // paramForm is the rule for those characters of a param's name that are ASCII.

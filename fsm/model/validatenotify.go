@@ -6,6 +6,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 // notify checks whom a job tells of what.
@@ -26,11 +28,16 @@ func (v *validator) notify(s *JobSpec) {
 }
 
 func (v *validator) notifyBlock(path string, s *JobSpec, n *Notify) {
+	v.events(path+" on", s, n.On)
 	if n.Kind != NotifyWebhook && n.Kind != NotifyExec && n.Kind != NotifyJob {
-		v.add(path, `%q: use notify "webhook", "exec" or "job"`, n.Kind)
+		hint := ""
+		if ReceiverKindOf(n.Kind).Name != "" {
+			hint = fmt.Sprintf(`, or declare a receiver beside the jobs: receiver %q "NAME" { … }`, n.Kind)
+		}
+		v.addTitled("Unknown kind of notification", path+" kind", 0, `there is no notify %q: use notify "webhook", "exec" or "job"%s`, n.Kind, hint)
 		return
 	}
-	v.events(path+" on", s, n.On)
+	v.notifyAttributes(path, n)
 	if n.Timeout < 0 || n.Timeout > MaxNotifyTimeout {
 		v.add(path+" timeout", "%s is outside 0s to %s", n.Timeout, MaxNotifyTimeout)
 	}
@@ -51,7 +58,7 @@ func (v *validator) notifyBlock(path string, s *JobSpec, n *Notify) {
 // notifySecrets checks how a block refers to secrets.
 func (v *validator) notifySecrets(path string, n *Notify) {
 	if _, err := n.ExpandSecrets(func(name string) (string, error) { return "", CheckName(name) }); err != nil {
-		v.add(path, "%s", strings.TrimPrefix(err.Error(), ErrInvalid.Error()+": "))
+		v.add(path, "%s", ProblemOf(err))
 	}
 	for _, text := range append([]string{n.Command, n.SecretFile}, n.Args...) {
 		if strings.Contains(text, SecretOpen) {
@@ -60,28 +67,43 @@ func (v *validator) notifySecrets(path string, n *Notify) {
 	}
 }
 
+// notifyAttributes refuses the attributes that belong to another kind of notify block.
+func (v *validator) notifyAttributes(path string, n *Notify) {
+	for _, a := range []struct {
+		kind, name string
+		set        bool
+	}{
+		{NotifyWebhook, "url", n.URL != ""}, {NotifyWebhook, "secret", n.Secret != ""}, {NotifyWebhook, "secret_file", n.SecretFile != ""},
+		{NotifyExec, "command", n.Command != ""}, {NotifyExec, "args", len(n.Args) > 0}, {NotifyExec, "env", len(n.Env) > 0}, {NotifyExec, "user", n.User != ""},
+		{NotifyJob, "job", n.Job != ""}, {NotifyJob, "params", len(n.Params) > 0}, {NotifyJob, "params_from", n.ParamsFrom != ""},
+	} {
+		if a.set && a.kind != n.Kind {
+			v.addTitled("Wrong attribute", path+" "+a.name, 0, "%q belongs to notify %q: remove it from this notify %q block", a.name, a.kind, n.Kind)
+		}
+	}
+}
+
 func (v *validator) events(path string, s *JobSpec, on []string) {
 	if len(on) == 0 {
-		v.add(path, "use at least one of %s", strings.Join(EventNames, ", "))
+		v.addTitled("Missing events", path, 0, "list at least one event, as in on = [%q]. The events are: %s", EventFailure, strings.Join(EventNames, ", "))
 	}
 	seen := map[string]bool{}
-	for _, e := range on {
-		switch {
-		case !slices.Contains(EventNames, e):
-			v.add(path, "%q: use one of %s", e, strings.Join(EventNames, ", "))
+	for i, e := range on {
+		switch known := slices.Contains(EventNames, e); {
+		case !known && slices.Contains(slices.Concat(JobEvents(), ClusterEvents()), e):
+			v.addTitled("Unknown event", path, i+1, `only receivers get %q. Declare one beside the jobs: receiver "webhook" "NAME" { url = … }`, e)
+		case !known:
+			v.addTitled("Unknown event", path, i+1, "there is no event %q.%s The events are: %s", e, input.Suggest(e, EventNames), strings.Join(EventNames, ", "))
 		case seen[e]:
-			v.add(path, "names %q twice", e)
+			v.addTitled("Duplicate event", path, i+1, "the list names %q twice", e)
 		case e == EventSlow && !s.CanBeSlow():
-			v.add(path, slowNeeds, e)
+			v.addTitled("Missing expectation", path, i+1, slowNeeds, e)
 		}
 		seen[e] = true
 	}
 }
 
 func (v *validator) webhook(path string, n *Notify) {
-	if n.Command != "" || len(n.Args) > 0 || len(n.Env) > 0 || n.User != "" {
-		v.add(path, `a webhook does not accept command, args, env or user: those belong to notify "exec"`)
-	}
 	switch {
 	case n.URL == "":
 		v.add(path+" url", "a webhook needs a url")
@@ -103,11 +125,8 @@ func (v *validator) webhook(path string, n *Notify) {
 func isAbsolute(p string) bool { return path.IsAbs(p) && !strings.ContainsRune(p, 0) }
 
 func (v *validator) notifyExec(path string, n *Notify) {
-	if n.URL != "" || n.Secret != "" || n.SecretFile != "" {
-		v.add(path, `notify "exec" does not accept url, secret or secret_file: those belong to notify "webhook"`)
-	}
 	if n.Command == "" {
-		v.add(path+" command", `notify "exec" needs a command`)
+		v.addTitled("Missing command", path+" command", 0, `notify "exec" needs a command`)
 	}
 	if slices.ContainsFunc(append([]string{n.Command}, n.Args...), func(s string) bool { return strings.ContainsRune(s, 0) }) {
 		v.add(path+" args", "a command line cannot contain a zero byte")

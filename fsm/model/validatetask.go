@@ -25,13 +25,12 @@ func (v *validator) tasks(tasks []Task) {
 	known := true
 	for i := range tasks {
 		named := make(map[string]bool, len(tasks[i].DependsOn))
-		for _, d := range tasks[i].DependsOn {
+		for n, d := range tasks[i].DependsOn {
 			if !seen[d] {
 				known = false
-				v.add(fmt.Sprintf("task %q depends_on", tasks[i].Name), "there is no task %q in this job", d)
-			}
-			if named[d] {
-				v.add(fmt.Sprintf("task %q depends_on", tasks[i].Name), "names task %q twice", d)
+				v.addTitled("Unknown dependency", taskPath(&tasks[i])+" depends_on", n+1, "there is no task %q in this job", d)
+			} else if named[d] {
+				v.addTitled("Duplicate dependency", taskPath(&tasks[i])+" depends_on", n+1, "the list names task %q twice", d)
 			}
 			named[d] = true
 		}
@@ -40,18 +39,18 @@ func (v *validator) tasks(tasks []Task) {
 		return
 	}
 	if cycle := findCycle(tasks); cycle != nil {
-		v.add(fmt.Sprintf("task %q depends_on", cycle[0]), "the tasks wait for each other: %s", strings.Join(cycle, " -> "))
+		v.addTitled("Dependency cycle", fmt.Sprintf("task %q depends_on", cycle[0]), 0, "the tasks wait for each other: %s", strings.Join(cycle, " -> "))
 	}
 }
 
 func (v *validator) task(path string, t *Task) {
 	if v.enters && t.Driver == DriverDocker {
-		v.add(path+" driver", "%s", NoDocker)
+		v.addTitled("No docker driver", path+" driver", 0, "%s", NoDocker)
 		return
 	}
 	v.choice(path+" driver", t.Driver)
 	if t.Command == "" && t.DriverKind().Process && !t.DriverKind().Image {
-		v.add(path+" command", "the %s driver needs a command", t.DriverName())
+		v.addTitled("Missing command", path+" command", 0, "the %s driver needs a command", t.DriverName())
 	}
 	if v.enters && t.DriverKind().Process && !t.DriverKind().Script && strings.TrimSpace(t.Command) != t.Command {
 		v.add(path+" command", "%q begins or ends with white space, which no program's name does; a heredoc ends with a line break: write the path in quotes", t.Command)

@@ -108,7 +108,7 @@ func (d *decoder) readDays(source, path string) (*workdays.File, error) {
 func (d *decoder) addCalendar(c *model.WorkCalendar, at hcl.Range, where func(attribute string) hcl.Range) {
 	c.Namespace, c.Name, c.Country = input.Name(cmp.Or(c.Namespace, d.namespace)), input.Name(c.Name), strings.ToUpper(c.Country)
 	if err := cronspec.CheckCalendar(c); err != nil {
-		problem := strings.TrimPrefix(strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": "), "calendar "+c.Name+": ")
+		problem := strings.TrimPrefix(model.ProblemOf(err), "calendar "+c.Name+": ")
 		attribute, _, _ := strings.Cut(problem, ":")
 		d.report.errorf(where(attribute), "Invalid calendar", "In calendar %q: %s.", c.Name, problem)
 	}

@@ -2,7 +2,6 @@ package jobspec
 
 import (
 	"cmp"
-	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 
@@ -91,7 +90,7 @@ func decodeDefaults(parent *fields, block *hcl.Block) (_ model.Defaults, ok bool
 func (d *decoder) namespaceDefaults(file *fields, block *hcl.Block) {
 	f, name := file.child(block, namespaceSchema), block.Labels[0]
 	if err := model.CheckName(name); err != nil {
-		f.errorAt("", block.DefRange, "Invalid name", "%s", sentence(strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": ")))
+		f.errorAt("", block.DefRange, "Invalid name", "%s", sentence(model.ProblemOf(err)))
 	}
 	d.addDefaults(model.NamespaceDefaults{Namespace: name, Defaults: defaultsIn(f).Defaults}, block.DefRange)
 }

@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -145,7 +146,7 @@ func TestReferenceNamesTheFunctions(t *testing.T) {
 
 // Every reference to a run is named, and those that are named are right.
 func TestReferenceNamesTheRun(t *testing.T) {
-	for _, name := range fixedNames {
+	for _, name := range slices.Concat(model.ReferenceForms("run."), model.ReferenceForms("shard."), model.ReferenceForms("node.")) {
 		if err := model.CheckReference(name); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}

@@ -7,6 +7,8 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 // The HCL library can expand dynamic blocks too, but hides what the expressions
@@ -140,7 +142,7 @@ func (f *fields) checkDynamicType(schema *hcl.BodySchema, block *hclsyntax.Block
 		f.fail("")
 		f.report.add(notYet(`The block "`+kind+`"`, block.LabelRanges[0]))
 	default:
-		f.errorAt("", block.LabelRanges[0], "Unsupported block type", "A dynamic block cannot make blocks of type %q here.%s", kind, suggest(kind, types))
+		f.errorAt("", block.LabelRanges[0], "Unsupported block type", "A dynamic block cannot make blocks of type %q here.%s", kind, input.Suggest(kind, types))
 	}
 	return false
 }

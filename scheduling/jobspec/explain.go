@@ -121,6 +121,6 @@ func explainName(d *hcl.Diagnostic, src []byte, kind string, schema *hcl.BodySch
 	for _, b := range schema.Blocks {
 		known = append(known, b.Type)
 	}
-	better.Detail = detail + suggest(name, known)
+	better.Detail = detail + input.Suggest(name, known)
 	return better, input.Nearest(name, known)
 }

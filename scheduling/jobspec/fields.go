@@ -22,6 +22,7 @@ type fields struct {
 	src    []byte
 	kind   string
 	header hcl.Range
+	labels []hcl.Range
 	refs   *runRefs // of a task or a notify block; else nil
 	attrs  hcl.Attributes
 	blocks hcl.Blocks
@@ -90,16 +91,27 @@ func (f *fields) child(block *hcl.Block, schema *hcl.BodySchema) *fields {
 	if s == nil {
 		s = f.scope
 	}
-	return openBody(f.env, s, f.src, block.Type, schema, body, block.DefRange)
+	child := openBody(f.env, s, f.src, block.Type, schema, body, block.DefRange)
+	child.labels = block.LabelRanges
+	return child
 }
 
 func (f *fields) has(name string) bool { return f.attrs[name] != nil }
 
-func (f *fields) fail(name string) {
+func (f *fields) fail(names ...string) {
 	if f.failed == nil {
 		f.failed = make(map[string]bool)
 	}
-	f.failed[name] = true
+	for _, name := range names {
+		f.failed[name] = true
+	}
+}
+
+// failIfIncomplete keeps attributes from being reported as missing if HCL has refused a part of the block.
+func (f *fields) failIfIncomplete(names ...string) {
+	if f.failed[""] {
+		f.fail(names...)
+	}
 }
 
 // ok reports whether nothing of the block was reported so far.

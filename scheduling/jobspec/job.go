@@ -1,6 +1,8 @@
 package jobspec
 
 import (
+	"slices"
+
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -38,9 +40,6 @@ type jobBlock struct {
 	notify    []*fields    // as spec.Notify
 	receivers []*fields    // as spec.Receivers
 	triggers  []*fields    // as spec.Triggers
-	// endings and taskNames are set while references are checked.
-	endings   *model.Endings
-	taskNames map[string]bool
 	placing   placingBlocks
 	// taskEnv, taskShell and noOutputCopy are the job's defaults for its tasks.
 	noOutputCopy bool
@@ -85,15 +84,13 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 		j.spec.Namespace = j.text("namespace")
 	}
 	if j.failed["after"] || j.failed["after_when"] { // what these lack follows from that
-		j.fail("after_when")
-		j.fail("after_timezone")
+		j.fail("after_when", "after_timezone")
 	}
-	if j.failed[""] { // a task block may be among what HCL refused
-		j.fail("task")
-		j.fail("param")
-	}
+	j.failIfIncomplete("task", "param")
 	j.decodeBlocks()
-	j.checkSlowEvents()
+	if j.failed["expected_duration"] || slices.ContainsFunc(j.tasks, func(t *taskBlock) bool { return t.failed["on_idle"] }) {
+		j.spec.ExpectedDuration = model.Day // so that the event slow is not reported as impossible
+	}
 	j.spec.InheritTimezone()
 	for i, f := range j.tasks {
 		f.numberExpressions(&j.spec.Tasks[i])

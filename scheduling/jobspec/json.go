@@ -53,7 +53,7 @@ func (d *decoder) readJSON(src Source) {
 		at := places.of("pools", i)
 		file.Pools[i].Name = input.Name(file.Pools[i].Name)
 		if err := file.Pools[i].Validate(); err != nil {
-			d.report.errorf(at, invalidValue, "%s", sentence(strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": ")))
+			d.report.errorf(at, invalidValue, "%s", sentence(model.ProblemOf(err)))
 		}
 		d.addPool(file.Pools[i], at)
 	}

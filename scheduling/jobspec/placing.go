@@ -43,9 +43,7 @@ func (f *fields) decodePlacing(block *hcl.Block, p *model.Placing, at placingBlo
 		b := f.child(block, spreadSchema)
 		at[fmt.Sprintf("spread[%d]", len(p.Spreads))] = b
 		p.Spreads = append(p.Spreads, model.Spread{Attribute: b.text("attribute"), Weight: b.points(1)})
-		if b.failed[""] { // the attribute may be among what HCL refused
-			b.fail("attribute")
-		}
+		b.failIfIncomplete("attribute")
 	default:
 		return false
 	}
@@ -65,19 +63,15 @@ func (f *fields) constraint() model.Constraint {
 	if value := f.literal("value"); value != nil {
 		c.Value = *value
 	}
-	if f.failed[""] { // the attribute may be among what HCL refused
-		f.fail("attribute")
-	}
+	f.failIfIncomplete("attribute")
 	for _, name := range []string{"", "operator", "value", "values"} {
 		if f.failed[name] { // what the others should be is then unknown
-			f.fail("value")
-			f.fail("values")
+			f.fail("value", "values")
 		}
 	}
 	if !f.has("value") && !f.has("values") && f.ok() {
 		f.errorAt("", f.header, "Missing value", `A constraint needs a value to compare its attribute with: write value = "...", or values = [...] with the operator "in".`)
-		f.fail("value")
-		f.fail("values")
+		f.fail("value", "values")
 	}
 	return c
 }

@@ -2,7 +2,6 @@ package jobspec
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 
@@ -69,7 +68,7 @@ func (d *decoder) pool(file *fields, block *hcl.Block) {
 	f := file.child(block, poolSchema)
 	name := block.Labels[0]
 	if err := model.CheckName(name); err != nil {
-		f.errorAt("", block.LabelRanges[0], "Invalid name", "%s", sentence(strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": ")))
+		f.errorAt("", block.LabelRanges[0], "Invalid name", "%s", sentence(model.ProblemOf(err)))
 	}
 	limit, _ := f.between("limit", 1, model.MaxPoolLimit)
 	d.addPool(model.PutPool{Name: name, Limit: int(limit)}, block.DefRange)

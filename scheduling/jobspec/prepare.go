@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/scheduling/expr"
 )
 
@@ -200,7 +201,7 @@ func (p *preparer) call(n *hclsyntax.FunctionCallExpr) hclsyntax.Expression {
 			stop(n.NameRange, referenceNotAllowed, "%s", onlyAtRunTime("The result of "+n.Name, whereReferencesStand))
 		}
 	case !static:
-		stop(n.NameRange, "Unknown function", "There is no function named %q.%s", n.Name, cmp.Or(outsideFunction(n.Name), suggest(n.Name, functionNames())))
+		stop(n.NameRange, "Unknown function", "There is no function named %q.%s", n.Name, cmp.Or(outsideFunction(n.Name), input.Suggest(n.Name, functionNames())))
 	}
 	c := *n
 	c.Args = make([]hclsyntax.Expression, len(n.Args))
@@ -319,7 +320,7 @@ func checkNamed[T any](p *preparer, n *hclsyntax.ScopeTraversalExpr, declared ma
 	}
 	if _, ok := declared[name]; !ok {
 		names := slices.Sorted(maps.Keys(declared))
-		stop(n.SrcRange, "Unknown "+kind, "There is no %s named %q. Declare it with: "+form+".%s", kind, name, name, suggest(name, names))
+		stop(n.SrcRange, "Unknown "+kind, "There is no %s named %q. Declare it with: "+form+".%s", kind, name, name, input.Suggest(name, names))
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/notifier/send"
@@ -131,7 +132,7 @@ func (f *fields) reportReceiver(block *hcl.Block, inner map[string]*fields, e *m
 	switch {
 	case attribute == "kind":
 		others := slices.DeleteFunc(model.ReceiverKinds(), func(kind string) bool { return kind == block.Labels[0] })
-		f.errorAt(attribute, block.LabelRanges[0], "Unknown kind of "+block.Type, "%s%s", sentence(e.Message), suggest(block.Labels[0], others))
+		f.errorAt(attribute, block.LabelRanges[0], "Unknown kind of "+block.Type, "%s%s", sentence(e.Message), input.Suggest(block.Labels[0], others))
 	case attribute == "name":
 		f.errorAt(attribute, block.LabelRanges[len(block.LabelRanges)-1], "Invalid name", "%s", sentence(e.Message))
 	case owner.failed[attribute], owner.failed[""] && !owner.has(attribute): // it may be among what HCL refused

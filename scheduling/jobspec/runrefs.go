@@ -2,6 +2,7 @@ package jobspec
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/expr"
 )
@@ -179,8 +181,8 @@ func (f *fields) runValue(name string, source hcl.Expression) (cty.Value, bool) 
 	return v, true
 }
 
-// checkReferences checks what the references of the tasks name. It comes after
-// everything else is read.
+// checkReferences reports invalid references at their own positions. Unlike validation, it also sees those in branches
+// that were not chosen. It is called after the whole job has been read.
 func (j *jobBlock) checkReferences() {
 	var distant []string
 	for i, f := range j.tasks {
@@ -190,98 +192,47 @@ func (j *jobBlock) checkReferences() {
 			}
 		}
 	}
-	j.taskNames = make(map[string]bool, len(j.spec.Tasks))
+	tasks := make(map[string]*model.Task, len(j.spec.Tasks))
 	for i := range j.spec.Tasks {
-		j.taskNames[j.spec.Tasks[i].Name] = true
+		tasks[j.spec.Tasks[i].Name] = &j.spec.Tasks[i]
 	}
-	j.endings = model.NewEndings(&j.spec, distant)
-	j.checkJobEnv()
-	for i, f := range j.tasks {
-		for _, ref := range f.refs.refs {
-			if problem := j.checkReference(&j.spec.Tasks[i], ref.name); problem != "" && !f.lists {
-				f.errorAt(ref.attribute, ref.at, "Unknown reference", "%s", problem)
-				if strings.HasPrefix(ref.attribute, "items_") { // these stand for it in the task that lists
-					f.fail("command")
-					f.fail("args")
-				}
-			}
+	endings := model.NewEndings(&j.spec, distant)
+	check := func(f *fields, task *model.Task, ref runRef) (valid bool) {
+		_, isParam := model.ParamReference(ref.name)
+		problem := j.spec.ReferenceProblem(ref.name, task, tasks, endings)
+		if problem == "" || isParam && j.failed["param"] {
+			return true
 		}
+		f.errorAt(ref.attribute, ref.at, "Unknown reference", "%s.%s", problem, j.suggestReference(ref.name, tasks))
+		return false
 	}
-}
-
-// checkJobEnv checks the references in the job's env. Whether an output is there depends on the task, which validation
-// reports.
-func (j *jobBlock) checkJobEnv() {
-	for _, ref := range j.refs.refs {
-		if other, ok := model.TaskReference(ref.name); ok && j.taskNames[other] {
-			continue
-		}
-		if problem := j.checkReference(nil, ref.name); problem != "" {
-			j.errorAt("env", ref.at, "Unknown reference", "%s", problem)
+	for _, ref := range j.refs.refs { // those in the job's env, which each task inherits
+		if !check(j.fields, nil, ref) {
 			for _, f := range j.tasks {
 				f.fail("env")
 			}
 		}
 	}
-}
-
-// fixedNames are the references that mean something in every job, for
-// suggestions.
-var fixedNames = []string{
-	"run.id", "run.job", "run.namespace", "run.version", "run.time", "run.original_time", "run.scheduled_at",
-	"run.trigger", "run.upstream_id", "run.upstream_day", "run.attempt", "run.workspace",
-	"shard.index", "shard.count", "shard.start", "shard.end", "shard.items", "shard.item", "shard.name",
-	"node.name", "node.id", "node.region", "node.zone",
-}
-
-func (j *jobBlock) checkReference(task *model.Task, name string) string {
-	if param, ok := model.ParamReference(name); ok {
-		if j.failed["param"] || j.failed[""] || j.spec.Param(param) != nil {
-			return ""
+	for i, f := range j.tasks {
+		for _, ref := range f.refs.refs {
+			if !f.lists && !check(f.fields, &j.spec.Tasks[i], ref) && strings.HasPrefix(ref.attribute, "items_") {
+				f.fail("command", "args") // these stand for it in the task that lists
+			}
 		}
+	}
+}
+
+// suggestReference proposes a correction for a misspelled reference.
+func (j *jobBlock) suggestReference(name string, tasks map[string]*model.Task) string {
+	if param, ok := model.ParamReference(name); ok {
 		var names []string
 		for _, p := range j.spec.Params {
 			names = append(names, p.Name)
 		}
-		return fmt.Sprintf("The job has no param %q. Declare it with: param %q {}.%s", param, param, suggest(param, names))
+		return input.Suggest(param, names)
 	}
-	if other, ok := model.TaskReference(name); ok {
-		return j.checkOutput(task, other)
+	if other, ok := model.TaskReference(name); ok && tasks[other] == nil {
+		return input.Suggest(other, slices.Sorted(maps.Keys(tasks)))
 	}
-	if err := model.CheckReference(name); err == nil {
-		return ""
-	}
-	switch root, _, _ := strings.Cut(name, "."); root {
-	case "params":
-		return "A reference to a param is params.NAME."
-	case "tasks":
-		return "You can refer only to the output of another task, as tasks.NAME.output, or for the http driver as tasks.NAME.body. " +
-			"To read a field of JSON, write jsondecode(tasks.NAME.output).FIELD."
-	default:
-		var same []string
-		for _, fixed := range fixedNames {
-			if strings.HasPrefix(fixed, root+".") {
-				same = append(same, fixed)
-			}
-		}
-		if root == "node" {
-			same = append(same, "node.labels.KEY")
-		}
-		return fmt.Sprintf("There is no %s.%s The available values are: %s.", name, suggest(name, same), strings.Join(same, ", "))
-	}
-}
-
-// checkOutput checks a reference to the output of another task.
-func (j *jobBlock) checkOutput(task *model.Task, other string) string {
-	switch {
-	case !j.taskNames[other]:
-		var names []string
-		for i := range j.spec.Tasks {
-			names = append(names, j.spec.Tasks[i].Name)
-		}
-		return fmt.Sprintf("There is no task %q in this job.%s", other, suggest(other, names))
-	case j.endings.Before(task, other):
-		return ""
-	}
-	return fmt.Sprintf("The output of the task %q is available only after it has ended, and this task may start earlier. Add it to depends_on.", other)
+	return input.Suggest(name, model.ReferenceForms(""))
 }

@@ -1,8 +1,6 @@
 package jobspec
 
 import (
-	"strings"
-
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
@@ -16,11 +14,8 @@ import (
 // secretFunction stands for a secret of the job's namespace. Its value is deferred, like a reference to a run.
 const secretFunction = expr.SecretFunction
 
-// Attributes that may hold secrets: of a task, and of a notify block.
-var (
-	secretTexts  = []string{"env", "url", "query", "headers", "body"}
-	notifySecret = []string{"url", "secret", "env"}
-)
+// secretTexts are the attributes of a task that may hold secrets.
+var secretTexts = []string{"env", "url", "query", "headers", "body"}
 
 const (
 	secretNotAllowed  = "Secret not allowed"
@@ -65,7 +60,7 @@ func (n *secret) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 	}
 	name := input.Name(text.AsString())
 	if err := model.CheckName(name); err != nil {
-		stop(n.Range(), invalidReference, "%s", sentence("invalid name of a secret: "+strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": ")))
+		stop(n.Range(), invalidReference, "%s", sentence("invalid name of a secret: "+model.ProblemOf(err)))
 	}
 	return n.env.markReference("secrets."+name, n.Range()), nil
 }

@@ -108,10 +108,7 @@ func (f *taskBlock) attributes(name string) model.Task {
 	}
 	f.checkAttributes(task.Driver)
 	if f.failed["driver"] { // which attributes it needs is then unknown
-		f.fail("command")
-		f.fail("args")
-		f.fail("url")
-		f.fail("image")
+		f.fail("command", "args", "url", "image")
 	}
 	if f.failed["idle_timeout"] {
 		f.fail("on_idle") // it is not missing

@@ -1,6 +1,7 @@
 package jobspec
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"strings"
@@ -22,7 +23,6 @@ func (j *jobBlock) validate() {
 		s.compile(j.spec.Key(), &j.spec.Schedules[i])
 	}
 	j.dropDuplicateTasks()
-	j.checkDependencies()
 	j.checkReferences()
 	if broken := append(j.spec.WithoutMasks().Validate(), checkLibraries(&j.spec)...); len(broken) > 0 {
 		owners := j.owners()
@@ -66,29 +66,6 @@ func (j *jobBlock) dropDuplicateTasks() {
 		tasks, blocks = append(tasks, task), append(blocks, f)
 	}
 	j.spec.Tasks, j.tasks = tasks, blocks
-}
-
-// checkDependencies reports each dependency that is unknown or stands twice at
-// its place in the list.
-func (j *jobBlock) checkDependencies() {
-	known := make(map[string]bool, len(j.spec.Tasks))
-	for i := range j.spec.Tasks {
-		known[j.spec.Tasks[i].Name] = true
-	}
-	for i := range j.spec.Tasks {
-		f := j.tasks[i]
-		named := make(map[string]bool, len(j.spec.Tasks[i].DependsOn))
-		for n, name := range j.spec.Tasks[i].DependsOn {
-			at := f.element("depends_on", n)
-			switch {
-			case !known[name]:
-				f.errorAt("depends_on", at, "Unknown dependency", "There is no task %q in this job.", name)
-			case named[name]:
-				f.errorAt("depends_on", at, "Duplicate dependency", "The list already names the task %q.", name)
-			}
-			named[name] = true
-		}
-	}
 }
 
 // owners returns the blocks of the job by the paths that validation gives them.
@@ -146,43 +123,25 @@ func (f *fields) reportField(owners map[string]*fields, e *model.FieldError) {
 	if at.failed[attribute] || (at.failed[""] && at.kind == "shards") {
 		return
 	}
-	summary := fieldSummary(at.kind, attribute)
-	if at.kind == "task" && (attribute == "job" || attribute == "task") {
-		summary = invalidValue
+	where, reported := at.at(attribute), attribute
+	switch {
+	case e.Element > 0: // each element of a list can have its own error
+		where, reported = at.element(attribute, e.Element-1), fmt.Sprintf("%s[%d]", attribute, e.Element)
+	case attribute == "kind" && len(at.labels) > 0:
+		where = at.labels[0]
 	}
-	if attribute == "command" && at.text(attribute) != "" {
-		summary = invalidValue
-	}
-	at.errorf(attribute, summary, "%s", sentence(e.Message))
+	at.errorAt(reported, where, cmp.Or(e.Summary, fieldSummary(at, attribute)), "%s", sentence(e.Message))
 }
 
-func fieldSummary(kind, attribute string) string {
-	switch attribute {
-	case "":
-		switch kind {
-		case "shards":
-			return "Invalid shards"
-		case "retry", "poll", "exit_codes", "history": // these blocks have no name
-			return invalidValue
-		}
-	case "depends_on":
-		return "Dependency cycle"
-	case "command":
-		return "Missing command"
-	case "task":
-		return "Wrong number of tasks"
-	case "job":
-		if kind == "notify" {
-			return invalidValue
-		}
-		return "Job too large"
-	case "schedule":
-		return "Too many schedules"
-	case "name", "namespace":
-	default:
-		return invalidValue
+// fieldSummary returns the summary for an error that has none.
+func fieldSummary(block *fields, attribute string) string {
+	switch {
+	case attribute == "" && block.kind == "shards":
+		return "Invalid shards"
+	case attribute == "" && len(block.labels) > 0, attribute == "name", attribute == "namespace":
+		return "Invalid name"
 	}
-	return "Invalid name"
+	return invalidValue
 }
 
 // sentence gives a message of another package the form of a diagnostic.

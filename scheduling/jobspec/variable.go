@@ -11,6 +11,8 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
+
+	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 // maxDeclared bounds the variables, and the local values, of one call.
@@ -60,8 +62,8 @@ func (d *decoder) variables(inputs []Input) {
 	}
 	values := map[string]given{}
 	unread := false // a file that may have had any of the values
-	for _, input := range inputs {
-		d.guard(input.Source, func() { unread = !d.collect(values, declared, input) || unread })
+	for _, in := range inputs {
+		d.guard(in.Source, func() { unread = !d.collect(values, declared, in) || unread })
 	}
 	for _, name := range sortedKeys(declared) {
 		v := declared[name]
@@ -126,28 +128,28 @@ func (d *decoder) declare(declared map[string]*variable, src Source, block *hcls
 
 // collect files the values of one input under the variables they are for. It returns
 // false for a file whose syntax is wrong.
-func (d *decoder) collect(values map[string]given, declared map[string]*variable, input Input) bool {
-	start := fileStart(input.Source)
-	if input.Variable != "" {
-		name := cty.NormalizeString(input.Variable)
+func (d *decoder) collect(values map[string]given, declared map[string]*variable, in Input) bool {
+	start := fileStart(in.Source)
+	if in.Variable != "" {
+		name := cty.NormalizeString(in.Variable)
 		switch {
 		case declared[name] != nil:
-			values[name] = given{text: &input.Source, at: start}
-		case !input.Optional:
+			values[name] = given{text: &in.Source, at: start}
+		case !in.Optional:
 			d.unknownVariable(name, start, declared)
 		}
 		return true
 	}
-	if !d.env.stringsFit(input.Source) {
+	if !d.env.stringsFit(in.Source) {
 		return false
 	}
-	file, diags := Parse(input.Source)
+	file, diags := Parse(in.Source)
 	d.report.add(diags...)
 	if diags.HasErrors() {
 		return false
 	}
 	if body, ok := file.Body.(*hclsyntax.Body); ok {
-		d.report.add(d.env.written.read(body, wholeOf(input.Source))...)
+		d.report.add(d.env.written.read(body, wholeOf(in.Source))...)
 	}
 	attrs, diags := file.Body.JustAttributes()
 	d.report.add(diags...)
@@ -163,7 +165,7 @@ func (d *decoder) collect(values map[string]given, declared map[string]*variable
 }
 
 func (d *decoder) unknownVariable(name string, at hcl.Range, declared map[string]*variable) {
-	d.report.errorf(at, "Unknown variable", "No file declares a variable %q.%s", name, suggest(name, sortedKeys(declared)))
+	d.report.errorf(at, "Unknown variable", "No file declares a variable %q.%s", name, input.Suggest(name, sortedKeys(declared)))
 }
 
 const missingValue = "Missing value"

@@ -7,6 +7,8 @@ import (
 	"testing/synctest"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 const noopTask = "  task \"t\" { driver = \"noop\" }\n"
@@ -124,7 +126,7 @@ func TestSuggest(t *testing.T) {
 	for unknown, want := range map[string]string{
 		"V": ` Did you mean "v"?`, "q": "", "commnd": ` Did you mean "Command"?`, "ZONE": ` Did you mean "Zone"?`, "zonE": ` Did you mean "zone"?`, "Zonee": ` Did you mean "Zone"?`,
 	} {
-		if got := suggest(unknown, []string{"n", "v", "z", "zoned", "zone", "Zone", "Command"}); got != want {
+		if got := input.Suggest(unknown, []string{"n", "v", "z", "zoned", "zone", "Zone", "Command"}); got != want {
 			t.Errorf("%s: got %q, want %q", unknown, got, want)
 		}
 	}

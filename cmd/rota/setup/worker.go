@@ -144,7 +144,7 @@ func readToken(from io.Reader) ([]byte, error) {
 	}
 	text := strings.TrimSpace(string(data))
 	if _, err := model.ParseToken(text); err != nil {
-		return nil, errors.New(strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": "))
+		return nil, errors.New(model.ProblemOf(err))
 	}
 	return []byte(text + "\n"), nil
 }

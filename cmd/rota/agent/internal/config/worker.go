@@ -66,7 +66,7 @@ func (c *Config) JoinToken(enrolled bool) (model.TokenText, error) {
 	}
 	token, err := readToken(c.TokenFile)
 	if err != nil && !(enrolled && errors.Is(err, fs.ErrNotExist)) {
-		return token, c.blameFile(fmt.Errorf("%w: --token-file %s: %s", ErrBadConfig, c.TokenFile, strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": ")))
+		return token, c.blameFile(fmt.Errorf("%w: --token-file %s: %s", ErrBadConfig, c.TokenFile, model.ProblemOf(err)))
 	}
 	return token, nil
 }

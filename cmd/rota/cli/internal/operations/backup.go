@@ -112,7 +112,7 @@ func inspect(name string, r io.Reader) (*fsm.BackupInfo, error) {
 	info, err := fsm.InspectBackup(r)
 	switch {
 	case errors.Is(err, model.ErrInvalid):
-		return nil, badBackup{fmt.Errorf("%s: %s", name, strings.TrimPrefix(err.Error(), model.ErrInvalid.Error()+": "))}
+		return nil, badBackup{fmt.Errorf("%s: %s", name, model.ProblemOf(err))}
 	case err != nil:
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
