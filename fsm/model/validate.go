@@ -19,6 +19,7 @@ const (
 	// MinCPU is the smallest CPU limit that the kernel can enforce: one millisecond in each period of 100 ms.
 	MinCPU    = 0.01
 	MinMemory = 1 << 20
+	MaxMemory = int64(1 << 50)
 	MaxPids   = 4 << 20
 	// MaxRetryAttempts is the maximum number of attempts of a shard.
 	MaxRetryAttempts = 1000

@@ -12,7 +12,7 @@ import (
 // Warnings returns the settings of a valid job that are allowed but probably unintended, in the order of the file. An
 // apply reports them, but does not fail because of them.
 func (s *JobSpec) Warnings() []string {
-	var found []string
+	found := StrictWarnings("job "+s.Key().String(), s)
 	for i := range s.Schedules {
 		for _, text := range s.Schedules[i].warnings() {
 			found = append(found, fmt.Sprintf("job %s: %s", s.Key(), text))

@@ -35,14 +35,14 @@ func (f *fields) texts(name string, lenient bool) []string {
 		if name == "args" && f.kind == "task" {
 			var problem string
 			if texts, problem = f.env.written.appendArgs(texts, element); problem != "" {
-				f.errorAt(name, f.element(name, i), wrongType, "Each element of args must be a string: %s", problem)
+				f.errorAt(name, f.element(name, i), wrongType, "Each element of args must be a string: %s.", problem)
 				return nil
 			}
 			continue
 		}
 		s, problem := f.env.written.elementText(element, lenient)
 		if problem != "" {
-			f.errorAt(name, f.element(name, i), wrongType, "Each element of %s must be a string: %s", name, problem)
+			f.errorAt(name, f.element(name, i), wrongType, "Each element of %s must be a string: %s.", name, problem)
 			return nil
 		}
 		texts = append(texts, s)
@@ -93,7 +93,7 @@ func (f *fields) textOrTexts(name string) []string {
 	}
 	s, problem := f.env.written.elementText(v, true)
 	if problem != "" {
-		f.errorf(name, wrongType, "%s must be a string or a list of strings: %s", name, problem)
+		f.errorf(name, wrongType, "%s must be a string or a list of strings: %s.", name, problem)
 		return nil
 	}
 	return []string{s}
@@ -127,7 +127,7 @@ func (f *fields) table(name string) map[string]string {
 		key, element := it.Element()
 		s, problem := f.env.written.elementText(element, true)
 		if problem != "" {
-			f.errorAt(name, f.item(name, key.AsString()), wrongType, "Each value of %s must be a string: %s", name, problem)
+			f.errorAt(name, f.item(name, key.AsString()), wrongType, "Each value of %s must be a string: %s.", name, problem)
 			return nil
 		}
 		table[key.AsString()] = s
@@ -156,16 +156,16 @@ func (f *fields) item(name, key string) hcl.Range {
 // wrong with it. With lenient set, a number or a bool is written out.
 func (w *written) elementText(v cty.Value, lenient bool) (s, problem string) {
 	if !v.IsNull() && v.Type() == cty.String { // as nearly all are; converting costs ten times as much
-		return v.AsString(), checkText(v.AsString())
+		return v.AsString(), model.TextProblem(v.AsString())
 	}
 	if v.IsNull() || !v.Type().IsPrimitiveType() || !lenient {
-		return "", "this is " + typeName(v) + "."
+		return "", "this is " + typeName(v)
 	}
 	text, err := convert.Convert(w.fit(v, cty.String), cty.String)
 	if err != nil {
-		return "", err.Error() + "."
+		return "", err.Error()
 	}
-	return text.AsString(), checkText(text.AsString())
+	return text.AsString(), model.TextProblem(text.AsString())
 }
 
 // interval reads a list of two whole numbers.

@@ -172,9 +172,8 @@ func (j *jobBlock) decodeSubscription(block *hcl.Block) {
 	j.spec.Receivers = append(j.spec.Receivers, model.Subscription{
 		Name: block.Labels[0], Add: f.textOrTexts("add"), Mute: f.textOrTexts("mute"), AfterFailures: int(f.count("after_failures", model.MaxAfterFailures)),
 	})
-	if f.ok() && len(f.attrs) == 0 {
-		f.errorAt("", f.header, "Empty receiver block", `A receiver gets the events in its "on" list from all jobs of its namespace. `+
-			`A receiver block in a job must change something: add = ["failure"], mute = ["all"] or after_failures = 3.`)
+	if f.ok() && len(f.attrs) == 0 { // a list that a variable leaves empty causes only a warning
+		f.errorf("", "Empty receiver block", "%s", sentence(model.Subscription{}.Problem()))
 	}
 	j.receivers = append(j.receivers, f)
 }

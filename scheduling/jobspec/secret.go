@@ -59,8 +59,8 @@ func (n *secret) Value(ctx *hcl.EvalContext) (cty.Value, hcl.Diagnostics) {
 		stop(n.name.Range(), wrongType, "The name of a secret must be a string, but this is %s.", typeName(v))
 	}
 	name := input.Name(text.AsString())
-	if err := model.CheckName(name); err != nil {
-		stop(n.Range(), invalidReference, "%s", sentence("invalid name of a secret: "+model.ProblemOf(err)))
+	if problem := model.SecretNameProblem(name); problem != "" {
+		stop(n.Range(), invalidReference, "%s", sentence(problem))
 	}
 	return n.env.markReference("secrets."+name, n.Range()), nil
 }

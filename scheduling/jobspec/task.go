@@ -138,12 +138,9 @@ func (f *taskBlock) decodeBlocks(j *jobBlock, task *model.Task) {
 	}
 }
 
-// maxMemory keeps a size from passing what a number of bytes can be.
-const maxMemory = 1 << 50
-
 // memory reads a size. Who writes a small number without a unit does not mean bytes.
 func (f *taskBlock) memory() int64 {
-	n := f.size("memory", maxMemory)
+	n := f.size("memory", model.MaxMemory)
 	if n == 0 || n >= model.MinMemory {
 		return n
 	}
@@ -223,8 +220,8 @@ func (f *fields) retryPolicy() model.Retry {
 		Backoff:    f.duration("backoff"),
 		MaxBackoff: f.duration("max_backoff"),
 	}
-	if f.ok() && retry.Attempts == 0 {
-		f.errorAt("", f.header, "Missing attempts", "A retry block must set the total number of attempts, including the first: attempts = 3.")
+	if problem := retry.Problem(); problem != "" && f.ok() {
+		f.errorf("", "Missing attempts", "%s", sentence(problem))
 	}
 	return retry
 }

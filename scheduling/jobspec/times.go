@@ -85,13 +85,6 @@ func (f *fields) instants(name string) []model.Time {
 
 const instantForm = `RFC 3339 with its offset, such as "2026-03-01T02:00:00Z" or "2026-03-01T02:00:00+08:00"`
 
-// The years that a schedule may lie in. The first instant itself is left out: in
-// a spec it means that no time is set.
-var (
-	firstInstant = time.Unix(0, 0)
-	endInstant   = time.Date(2200, 1, 1, 0, 0, 0, 0, time.UTC)
-)
-
 func (f *fields) parseInstant(name string, at hcl.Range, v cty.Value) model.Time {
 	if v.IsNull() || v.Type() != cty.String {
 		f.errorAt(name, at, wrongType, "%s must be a time in quotes, but this is %s. Write it as %s.", name, typeName(v), instantForm)
@@ -109,8 +102,8 @@ func (f *fields) parseInstant(name string, at hcl.Range, v cty.Value) model.Time
 	case err != nil:
 		f.errorAt(name, at, "Invalid time", "%q is not a time. Write it as %s.", v.AsString(), instantForm)
 		return 0
-	case !t.After(firstInstant) || !t.Before(endInstant):
-		f.errorAt(name, at, "Invalid time", "%q is out of range. Use the years 1970 to 2199.", v.AsString())
+	case model.TimeProblem(t) != "":
+		f.errorAt(name, at, "Invalid time", "%s.", model.TimeProblem(t))
 		return 0
 	}
 	return model.At(t)

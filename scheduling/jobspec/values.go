@@ -36,19 +36,11 @@ func (f *fields) givenText(name string) (string, bool) {
 		return "", false
 	}
 	s := v.AsString()
-	if problem := checkText(s); problem != "" {
-		f.errorf(name, invalidValue, "%s", problem)
+	if problem := model.TextProblem(s); problem != "" {
+		f.errorf(name, invalidValue, "%s", sentence(problem))
 		return "", false
 	}
 	return s, true
-}
-
-// checkText refuses the zero byte, which no program's arguments can hold.
-func checkText(s string) string {
-	if strings.IndexByte(s, 0) >= 0 {
-		return "The string contains a zero byte, which cannot be passed to a program."
-	}
-	return ""
 }
 
 // word reads one of the model's choices for the attribute, or one of the extra words.

@@ -108,6 +108,24 @@ func (c *Client) Put(ctx context.Context, put PutJobs, dryRun bool) (PutAnswer, 
 	return answer, ofOlderLeader(err)
 }
 
+// DeclarationWarnings returns the values that only JSON accepts, in all objects except jobs. For those of a job,
+// see [model.JobSpec.Warnings].
+func (p *PutJobs) DeclarationWarnings() (warnings []string) {
+	for i := range p.Receivers {
+		warnings = append(warnings, model.StrictWarnings("receiver "+p.Receivers[i].Key().String(), &p.Receivers[i])...)
+	}
+	for _, c := range p.Calendars {
+		warnings = append(warnings, model.StrictWarnings("calendar "+c.Key().String(), &c)...)
+	}
+	for _, app := range p.Apps {
+		warnings = append(warnings, model.StrictWarnings("executor app "+app.Key().String(), &app)...)
+	}
+	for _, d := range p.Defaults {
+		warnings = append(warnings, model.StrictWarnings("defaults of namespace "+d.Namespace, &d)...)
+	}
+	return warnings
+}
+
 // DryRun returns the response that [Client.Put] would return, and changes nothing. It needs only the right to read,
 // unless the leader is too old for that.
 func (c *Client) DryRun(ctx context.Context, put PutJobs) (PutAnswer, error) {

@@ -96,6 +96,7 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	}
 	command.request, command.readOnly = *put, readOnly
 	command.warnings = append(command.warnings, appWarnings(v, put)...)
+	command.warnings = append(command.warnings, put.DeclarationWarnings()...)
 	return command, expectVersions(v, command.Jobs[:len(jobs)], put.Expect)
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 func validateCommand(a *app.App) *cobra.Command {
@@ -41,7 +42,7 @@ including secrets.`,
 					app.Warn(cmd.ErrOrStderr(), []string{warning})
 				}
 			}
-			app.Warn(cmd.ErrOrStderr(), warningsOf(file.Jobs))
+			app.Warn(cmd.ErrOrStderr(), warningsOf(file.Body()))
 			if hint := waitHint(file.Jobs); hint != "" {
 				fmt.Fprintln(cmd.ErrOrStderr(), "hint: "+render.Clean(hint))
 			}
@@ -66,10 +67,10 @@ including secrets.`,
 // maxWarnings bounds what validate prints; the rest are counted.
 const maxWarnings = 20
 
-func warningsOf(jobs []model.JobSpec) []string {
-	var all []string
-	for i := range jobs {
-		all = append(all, jobs[i].Warnings()...)
+func warningsOf(put api.PutJobs) []string {
+	all := put.DeclarationWarnings()
+	for i := range put.Jobs {
+		all = append(all, put.Jobs[i].Warnings()...)
 	}
 	if more := len(all) - maxWarnings; more > 0 {
 		all = append(all[:maxWarnings], fmt.Sprintf("and %d more", more))
