@@ -112,13 +112,7 @@ func (d *decoder) addCalendar(c *model.WorkCalendar, at hcl.Range, where func(at
 		attribute, _, _ := strings.Cut(problem, ":")
 		d.report.errorf(where(attribute), "Invalid calendar", "In calendar %q: %s.", c.Name, problem)
 	}
-	switch first, twice := d.calendars[c.Key()]; {
-	case twice:
-		d.report.errorf(at, "Duplicate calendar", "There is already a calendar %q, at %s.", c.Key().String(), place(first))
-	case len(d.calendars) >= model.MaxCalendars:
-		d.report.errorf(at, "Too many calendars", "Use at most %d calendars.", model.MaxCalendars)
-	default:
-		d.calendars[c.Key()] = at
+	if d.register("calendar", c.Key().String(), model.MaxCalendars, at) {
 		d.content.Calendars = append(d.content.Calendars, *c)
 	}
 }

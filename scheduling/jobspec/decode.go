@@ -51,17 +51,13 @@ func decode(sources []Source, opt Options, work int) (Content, hcl.Diagnostics) 
 func newDecoder(opt Options, work int) *decoder {
 	report := &reporter{detach: opt.Limits.HeldTokens > 0}
 	d := &decoder{
-		namespace:  cmp.Or(opt.Namespace, model.DefaultNamespace),
-		seen:       make(map[model.JobKey]hcl.Range),
-		pools:      make(map[string]hcl.Range),
-		receivers:  make(map[model.JobKey]hcl.Range),
-		calendars:  make(map[model.JobKey]hcl.Range),
-		readFile:   opt.ReadFile,
-		limits:     opt.Limits,
-		report:     report,
-		env:        newEnv(report, work),
-		apps:       make(map[model.JobKey]hcl.Range),
-		namespaces: make(map[string]hcl.Range),
+		namespace: cmp.Or(opt.Namespace, model.DefaultNamespace),
+		seen:      make(map[model.JobKey]hcl.Range),
+		declared:  make(map[string]map[string]hcl.Range),
+		readFile:  opt.ReadFile,
+		limits:    opt.Limits,
+		report:    report,
+		env:       newEnv(report, work),
 	}
 	d.env.noInputs, d.env.memory.limit, d.env.include = opt.NoInputs, opt.Limits.HeldTokens, opt.Include
 	if opt.Limits.HeldTokens == 0 {
@@ -87,19 +83,15 @@ func (d *decoder) run(sources []Source, inputs []Input) (Content, hcl.Diagnostic
 
 // decoder is the state of one call.
 type decoder struct {
-	namespace  string
-	report     *reporter
-	env        *env
-	files      []file // those whose syntax is right
-	content    Content
-	jobs       int                        // job blocks so far, the wrong ones too
-	seen       map[model.JobKey]hcl.Range // headers of the jobs so far
-	pools      map[string]hcl.Range       // headers of the pools so far
-	receivers  map[model.JobKey]hcl.Range // and of the receivers
-	calendars  map[model.JobKey]hcl.Range
-	apps       map[model.JobKey]hcl.Range
-	readFile   func(source, path string) ([]byte, error)
-	namespaces map[string]hcl.Range
+	namespace string
+	report    *reporter
+	env       *env
+	files     []file // those whose syntax is right
+	content   Content
+	jobs      int                             // job blocks so far, the wrong ones too
+	seen      map[model.JobKey]hcl.Range      // headers of the jobs so far
+	declared  map[string]map[string]hcl.Range // headers of the other objects, by kind and name
+	readFile  func(source, path string) ([]byte, error)
 
 	spawn          func(func()) // Options.Go
 	limits         Limits
@@ -255,7 +247,7 @@ func (d *decoder) countJob(at hcl.Range) bool {
 
 // checkJobs reports files that hold variables and the like, and no job.
 func (d *decoder) checkJobs(sources []Source) {
-	if d.jobs+len(d.pools)+len(d.receivers)+len(d.calendars)+len(d.apps)+len(d.namespaces) == 0 && len(d.report.diags) == 0 {
+	if d.jobs+len(d.declared) == 0 && len(d.report.diags) == 0 {
 		d.reportNoJobs(fileStart(sources[0]), "in the files")
 	}
 }
@@ -297,6 +289,26 @@ func (d *decoder) claim(key model.JobKey, at hcl.Range) bool {
 	}
 	d.seen[key] = at
 	return true
+}
+
+// register records an object other than a job. If its name is taken, or if there are too many objects of its kind, it
+// reports that and returns false.
+func (d *decoder) register(kind, name string, limit int, at hcl.Range) bool {
+	if d.declared[kind] == nil {
+		d.declared[kind] = map[string]hcl.Range{}
+	}
+	switch first, twice := d.declared[kind][name]; {
+	case twice && kind == receiverBlock && name == model.HeartbeatName:
+		d.report.errorf(at, "Duplicate heartbeat", "A cluster has one heartbeat. The first is at %s.", place(first))
+	case twice:
+		d.report.errorf(at, "Duplicate "+kind, "The %s %q is already declared, at %s.", kind, name, place(first))
+	case len(d.declared[kind]) >= limit:
+		d.report.errorf(at, "Too many "+kind+"s", "Use at most %d %ss.", limit, kind)
+	default:
+		d.declared[kind][name] = at
+		return true
+	}
+	return false
 }
 
 // fileStart is where a problem of a whole file stands.

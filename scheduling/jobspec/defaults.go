@@ -105,13 +105,7 @@ func (d *decoder) jsonDefaults(row *model.NamespaceDefaults, at hcl.Range) {
 }
 
 func (d *decoder) addDefaults(row model.NamespaceDefaults, at hcl.Range) {
-	switch first, twice := d.namespaces[row.Namespace]; {
-	case twice:
-		d.report.errorf(at, "Duplicate namespace", "There is already a block for the namespace %q, at %s.", row.Namespace, place(first))
-	case len(d.namespaces) >= model.MaxNamespaceDefaults:
-		d.report.errorf(at, "Too many namespaces", "Use at most %d namespace blocks.", model.MaxNamespaceDefaults)
-	default:
-		d.namespaces[row.Namespace] = at
+	if d.register(namespaceBlock, row.Namespace, model.MaxNamespaceDefaults, at) {
 		d.content.Defaults = append(d.content.Defaults, row)
 	}
 }

@@ -63,13 +63,7 @@ func (d *decoder) jsonApp(app *model.ExecutorApp, at hcl.Range) {
 }
 
 func (d *decoder) addApp(app *model.ExecutorApp, at hcl.Range) {
-	switch first, twice := d.apps[app.Key()]; {
-	case twice:
-		d.report.errorf(at, "Duplicate "+appBlock, "There is already an executor app %q, at %s.", app.Key().String(), place(first))
-	case len(d.apps) >= model.MaxExecutorApps:
-		d.report.errorf(at, "Too many executor apps", "Use at most %d executor apps.", model.MaxExecutorApps)
-	default:
-		d.apps[app.Key()] = at
+	if d.register(appBlock, app.Key().String(), model.MaxExecutorApps, at) {
 		d.content.Apps = append(d.content.Apps, *app)
 	}
 }

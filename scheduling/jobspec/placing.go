@@ -28,8 +28,8 @@ var spreadSchema = &hcl.BodySchema{
 // work. They have no names: validation counts them.
 type placingBlocks map[string]*fields
 
-// decodePlacing reads one of the blocks, and reports whether it is one.
-func (f *fields) decodePlacing(block *hcl.Block, p *model.Placing, at placingBlocks) bool {
+// decodePlacing reads one of the blocks.
+func (f *fields) decodePlacing(block *hcl.Block, p *model.Placing, at placingBlocks) {
 	switch block.Type {
 	case "constraint":
 		b := f.child(block, constraintSchema)
@@ -44,10 +44,7 @@ func (f *fields) decodePlacing(block *hcl.Block, p *model.Placing, at placingBlo
 		at[fmt.Sprintf("spread[%d]", len(p.Spreads))] = b
 		p.Spreads = append(p.Spreads, model.Spread{Attribute: b.text("attribute"), Weight: b.points(1)})
 		b.failIfIncomplete("attribute")
-	default:
-		return false
 	}
-	return true
 }
 
 func (f *fields) strategy() string {
@@ -87,12 +84,8 @@ func (f *fields) points(low int) int {
 
 // between reads a whole number within bounds, and tells one that was given.
 func (f *fields) between(name string, low, high int64) (n int64, given bool) {
-	v, ok := f.value(name)
+	v, ok := f.number(name)
 	if !ok {
-		return 0, false
-	}
-	if v.Type() != cty.Number {
-		f.errorf(name, wrongType, "%s must be a number, but this is %s.", name, typeName(v))
 		return 0, false
 	}
 	n, accuracy := v.AsBigFloat().Int64()

@@ -75,16 +75,9 @@ func (d *decoder) pool(file *fields, block *hcl.Block) {
 }
 
 func (d *decoder) addPool(pool model.PutPool, at hcl.Range) {
-	if first, twice := d.pools[pool.Name]; twice {
-		d.report.errorf(at, "Duplicate pool", "There is already a pool %q, at %s.", pool.Name, place(first))
-		return
+	if d.register("pool", pool.Name, model.MaxPools, at) {
+		d.content.Pools = append(d.content.Pools, pool)
 	}
-	if len(d.pools) >= model.MaxPools {
-		d.report.errorf(at, "Too many pools", "Use at most %d pools.", model.MaxPools)
-		return
-	}
-	d.pools[pool.Name] = at
-	d.content.Pools = append(d.content.Pools, pool)
 }
 
 // notePools keeps where a job's tasks name pools.

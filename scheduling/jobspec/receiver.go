@@ -153,15 +153,7 @@ func (d *decoder) jsonReceiver(spec *model.ReceiverSpec, at hcl.Range) {
 }
 
 func (d *decoder) addReceiver(spec *model.ReceiverSpec, at hcl.Range) {
-	switch first, twice := d.receivers[spec.Key()]; {
-	case twice && spec.IsHeartbeat():
-		d.report.errorf(at, "Duplicate heartbeat", "A cluster has one heartbeat. The first is at %s.", place(first))
-	case twice:
-		d.report.errorf(at, "Duplicate receiver", "There is already a receiver %q, at %s.", spec.Key().String(), place(first))
-	case len(d.receivers) >= model.MaxReceivers:
-		d.report.errorf(at, "Too many receivers", "Use at most %d receivers.", model.MaxReceivers)
-	default:
-		d.receivers[spec.Key()] = at
+	if d.register(receiverBlock, spec.Key().String(), model.MaxReceivers, at) {
 		d.content.Receivers = append(d.content.Receivers, *spec)
 	}
 }
