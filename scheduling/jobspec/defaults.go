@@ -7,7 +7,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cron"
 )
 
 const (
@@ -31,11 +30,8 @@ type fileDefaults struct {
 
 // CheckDefaults returns the first error in the defaults, or nil.
 func CheckDefaults(d *model.Defaults) error {
-	if errs := d.Validate(); len(errs) > 0 {
+	if errs := append(d.Validate(), checkZone("timezone", d.Timezone)...); len(errs) > 0 {
 		return errs[0]
-	}
-	if _, err := cron.LoadZone(d.Timezone); err != nil {
-		return &model.FieldError{Path: "timezone", Message: err.Error()}
 	}
 	return nil
 }
@@ -60,9 +56,6 @@ func defaultsIn(parent *fields) (found fileDefaults) {
 func decodeDefaults(parent *fields, block *hcl.Block) (_ model.Defaults, ok bool) {
 	f := parent.child(block, defaultsSchema)
 	d := model.Defaults{Timezone: f.text("timezone"), User: f.text("user"), Overlap: f.word("overlap")}
-	if _, err := cron.LoadZone(d.Timezone); err != nil {
-		f.reportAttribute("timezone", err)
-	}
 	owners := map[string]*fields{}
 	for _, inner := range f.blocks {
 		switch first := owners["retry"]; {
@@ -76,7 +69,7 @@ func decodeDefaults(parent *fields, block *hcl.Block) (_ model.Defaults, ok bool
 			d.Retry = owners["retry"].retryPolicy()
 		}
 	}
-	for _, e := range d.WithoutMasks().Validate() {
+	for _, e := range append(d.WithoutMasks().Validate(), checkZone("timezone", d.Timezone)...) {
 		f.reportField(owners, e)
 	}
 	ok = f.ok()

@@ -11,7 +11,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/notifier/send"
 )
 
@@ -49,13 +48,9 @@ func CheckReceiver(spec *model.ReceiverSpec) []*model.FieldError {
 	if len(broken) > 0 {
 		return broken
 	}
-	if _, err := cron.LoadZone(spec.Timezone); err != nil {
-		broken = append(broken, &model.FieldError{Path: "timezone", Message: err.Error()})
-	}
+	broken = checkZone("timezone", spec.Timezone)
 	for i, q := range spec.Quiet {
-		if _, err := cron.LoadZone(q.Timezone); err != nil {
-			broken = append(broken, &model.FieldError{Path: fmt.Sprintf("quiet[%d] timezone", i), Message: err.Error()})
-		}
+		broken = append(broken, checkZone(fmt.Sprintf("quiet[%d] timezone", i), q.Timezone)...)
 	}
 	if attribute, err := send.Check(spec); err != nil {
 		broken = append(broken, &model.FieldError{Path: attribute, Message: err.Error()})

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -41,14 +42,14 @@ func CheckJob(spec *model.JobSpec) []*model.FieldError {
 
 // checkLibraries checks the texts that libraries read: patterns of constraints, and zones.
 func checkLibraries(spec *model.JobSpec) []*model.FieldError {
-	broken := match.Check(spec)
-	if _, err := cron.LoadZone(spec.Timezone); err != nil {
-		broken = append(broken, &model.FieldError{Path: "timezone", Message: err.Error()})
+	return slices.Concat(match.Check(spec), checkZone("timezone", spec.Timezone), checkZone("after_timezone", spec.AfterTimezone))
+}
+
+func checkZone(path, name string) []*model.FieldError {
+	if _, err := cron.LoadZone(name); err != nil {
+		return []*model.FieldError{{Path: path, Message: err.Error(), Summary: "Unknown time zone"}}
 	}
-	if _, err := cron.LoadZone(spec.AfterTimezone); err != nil {
-		broken = append(broken, &model.FieldError{Path: "after_timezone", Message: err.Error()})
-	}
-	return broken
+	return nil
 }
 
 // dropDuplicateTasks reports tasks of one name and keeps the first, so that

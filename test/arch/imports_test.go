@@ -115,7 +115,7 @@ var allowed = map[string][]string{
 
 	"transport/httpapi/internal/limits":    {},
 	"transport/httpapi/internal/respond":   {"transport/httpapi/internal/limits", "transport", "transport/api", "fsm/model"},
-	"transport/httpapi/internal/decode":    {"transport/httpapi/internal/respond", "transport/api", "fsm/model", "fsm/input", "fsm/catalog"},
+	"transport/httpapi/internal/decode":    {"scheduling/cron", "transport/httpapi/internal/respond", "transport/api", "fsm/model", "fsm/input", "fsm/catalog"},
 	"transport/httpapi/internal/lookup":    {"transport/httpapi/internal/decode", "transport/httpapi/internal/respond", "transport/api/...", "transport/httpapi/query", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
 	"transport/httpapi/internal/auth":      {"fsm/input", "transport/httpapi/internal/decode", "transport/httpapi/internal/limits", "transport/httpapi/internal/lookup", "transport/httpapi/internal/respond", "transport", "transport/api", "transport/clusterkey", "fsm", "fsm/model"},
 	"transport/httpapi/internal/oidc":      {"transport/httpapi/internal/limits", "transport/api", "fsm/model"},
@@ -123,7 +123,7 @@ var allowed = map[string][]string{
 	"transport/httpapi/internal/pipeline":  httpHandlers,
 	"transport/httpapi/internal/alerts":    httpHandlers,
 	"transport/httpapi/internal/apply":     append([]string{"scheduling/jobprint"}, httpHandlers...),
-	"transport/httpapi/internal/cluster":   httpHandlers,
+	"transport/httpapi/internal/cluster":   append([]string{"scheduling/cron"}, httpHandlers...),
 	"transport/httpapi/internal/executors": httpHandlers,
 	"transport/httpapi/internal/events":    httpHandlers,
 	"transport/httpapi/internal/health":    httpHandlers,

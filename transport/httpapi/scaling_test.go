@@ -49,8 +49,10 @@ func TestNewBoundsOfScalingWaitForTheirFormat(t *testing.T) {
 	if s := answer[model.Settings](t, w.call("PUT", "/v1/settings", put(`"join_within":"15m"`)), 200); s.Autoscale.JoinWithin != 0 {
 		t.Errorf("older nodes would leave out %s", s.Autoscale.JoinWithin)
 	}
-	if rec := w.call("PUT", "/v1/settings", put(`"hours":[{"from":"08:00","to":"09:00","timezone":"Mars","min":1,"max":2}]`)); rec.Code == 200 || rec.Code == 409 {
-		t.Errorf("an unknown zone: %d %s", rec.Code, rec.Body)
+	for _, zone := range []string{"Mars", "localtime", "Europe//Berlin"} {
+		if rec := w.call("PUT", "/v1/settings", put(`"hours":[{"from":"08:00","to":"09:00","timezone":"`+zone+`","min":1,"max":2}]`)); rec.Code == 200 || rec.Code == 409 {
+			t.Errorf("an unknown zone: %d %s", rec.Code, rec.Body)
+		}
 	}
 }
 

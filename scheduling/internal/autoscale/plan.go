@@ -70,6 +70,11 @@ func (l *Scaler) PlanScaling(v *fsm.View, s model.Autoscale, samples []LoadSampl
 		p.explain(`a further weight of %d is waiting but does not count, because another node would not start it: "rota ready" shows why`, now.Uncounted)
 	}
 	s = s.WithDefaults()
+	for _, h := range s.Hours {
+		if _, err := cron.LoadZone(h.Timezone); err != nil { // an earlier version accepted such zones
+			p.explain("the hours %q are ignored: %v", h.String(), err)
+		}
+	}
 	if h := hoursAt(&s, now.At); h != nil {
 		s.Min, s.Max = h.Min, h.Max
 		p.explain("the bounds are %d to %d nodes, by the hours %q", s.Min, s.Max, h.String())

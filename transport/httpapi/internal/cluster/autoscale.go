@@ -8,10 +8,10 @@ import (
 	"io"
 	"net/http"
 	"slices"
-	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
@@ -57,11 +57,13 @@ func (a *API) ResumeAutoscale(w http.ResponseWriter, r *http.Request) error {
 	return respond.JSON(w, http.StatusOK, autoscaleOf(v, v.Index()))
 }
 
-// checkZones refuses hours in a zone that is not known.
-func checkZones(s *model.Autoscale) error {
+// checkZones refuses hours in a zone that the autoscaler cannot load. A zone that is already stored is accepted, so that
+// it does not block changes to other settings.
+func checkZones(s, stored *model.Autoscale) error {
 	for i, h := range s.Hours {
-		if _, err := time.LoadLocation(h.Timezone); err != nil || h.Timezone == "Local" {
-			return fmt.Errorf("%w: autoscale: hours[%d] timezone %.64q: use an IANA name such as Europe/Berlin", model.ErrInvalid, i, h.Timezone)
+		isStored := slices.ContainsFunc(stored.Hours, func(old model.ScaleHours) bool { return old.Timezone == h.Timezone })
+		if _, err := cron.LoadZone(h.Timezone); err != nil && !isStored {
+			return fmt.Errorf("%w: autoscale: hours[%d] timezone: %w", model.ErrInvalid, i, err)
 		}
 	}
 	return nil
@@ -103,7 +105,7 @@ func (a *API) PlanAutoscale(w http.ResponseWriter, r *http.Request) error {
 	if !settings.Autoscale.On() {
 		return fmt.Errorf("%w: autoscale: no provider is set", model.ErrInvalid)
 	}
-	if err := cmp.Or(settings.Validate(), checkZones(&settings.Autoscale), stored.AdmitAutoscale(&settings.Autoscale)); err != nil {
+	if err := cmp.Or(settings.Validate(), checkZones(&settings.Autoscale, &stored.Autoscale), stored.AdmitAutoscale(&settings.Autoscale)); err != nil {
 		return err
 	}
 	plan, err := a.Cluster.PlanScale(settings.Autoscale)

@@ -57,7 +57,8 @@ func (a *API) PutSettings(w http.ResponseWriter, r *http.Request) error {
 
 // checkSettings refuses settings that are invalid, or that the cluster does not support yet.
 func (a *API) checkSettings(next *model.ClusterSettings) error {
-	if err := cmp.Or(next.Validate(), checkZones(&next.Autoscale), a.Store.Read().Settings().AdmitAutoscale(&next.Autoscale)); err != nil {
+	current := a.Store.Read().Settings()
+	if err := cmp.Or(next.Validate(), checkZones(&next.Autoscale, &current.Autoscale), current.AdmitAutoscale(&next.Autoscale)); err != nil {
 		return err
 	}
 	if err := checkLeaderRegion(a.Store.Read(), next.LeaderRegion); err != nil {

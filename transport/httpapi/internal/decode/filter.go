@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -126,8 +127,9 @@ func AskerZone(text string) (*time.Location, error) {
 		_, offset := t.Zone()
 		return time.FixedZone(text, offset), nil
 	}
-	zone, err := time.LoadLocation(text)
-	if err != nil || text == "Local" {
+	// A client may take the name from its /etc/localtime, which can link to a variant of a zone.
+	zone, err := cron.LoadZone(strings.TrimPrefix(strings.TrimPrefix(text, "posix/"), "right/"))
+	if err != nil {
 		return nil, respond.BadRequest("tz=%.64s: use a zone such as Europe/Berlin, or an offset such as -05:00", text)
 	}
 	return zone, nil

@@ -1,0 +1,26 @@
+package arch
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// onlyIn fails for each match of a pattern in product code outside the given files and directories.
+func onlyIn(t *testing.T, pattern, advice string, allowed ...string) {
+	t.Helper()
+	re := regexp.MustCompile(pattern)
+	for _, file := range programFiles(t) {
+		if slices.ContainsFunc(allowed, func(path string) bool { return strings.Contains(file, path) }) {
+			continue
+		}
+		for _, match := range re.FindAllString(read(t, file), -1) {
+			t.Errorf("%s has %q: %s", file, match, advice)
+		}
+	}
+}
+
+func TestZonesAreLoadedInOnePlace(t *testing.T) {
+	onlyIn(t, `time\.LoadLocation`, "use cron.LoadZone", "scheduling/cron/")
+}
