@@ -63,7 +63,7 @@ func applyDecideApproval(c *change, cmd *DecideApproval) (any, error) {
 // whyNoApproval explains why a task cannot be approved or rejected now.
 func (v *View) whyNoApproval(run *model.Run, rt *model.RunTask) string {
 	switch spec := v.Spec(run); {
-	case spec != nil && spec.Task(rt.Name).Driver != model.DriverApproval:
+	case spec != nil && !spec.Task(rt.Name).IsApproval():
 		return "its driver is " + spec.Task(rt.Name).DriverName()
 	case rt.Approval != nil:
 		return "it was " + verdictOf(rt.Approval.Approved) + model.By(rt.Approval.By)

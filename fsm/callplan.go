@@ -30,7 +30,7 @@ func (v *View) predictCalls(p *retryPlan, at model.Time) {
 			continue
 		}
 		rt := v.Task(p.run.ID, step.task.Name)
-		if step.task.Driver != model.DriverJob || rt == nil || rt.Child == "" {
+		if !step.task.CallsJob() || rt == nil || rt.Child == "" {
 			continue
 		}
 		if predicted++; predicted > maxPredictedCalls {

@@ -28,7 +28,7 @@ func (g *graphs) approvalsOf(v *model.JobVersion) *model.Endings {
 		var names []string
 		spec := v.Spec()
 		for i := range spec.Tasks {
-			if isApproval(&spec.Tasks[i]) {
+			if spec.Tasks[i].IsApproval() {
 				names = append(names, spec.Tasks[i].Name)
 			}
 		}

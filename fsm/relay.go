@@ -33,7 +33,7 @@ func countResult(version *model.JobVersion, rt *model.RunTask) {
 // ended without being released.
 func spreadRelays(c *change, run *model.Run) {
 	version := c.Version(run.JobKey(), run.Version)
-	if !slices.ContainsFunc(version.Spec().Tasks, func(t model.Task) bool { return t.Driver == model.DriverJob }) {
+	if !slices.ContainsFunc(version.Spec().Tasks, func(t model.Task) bool { return t.CallsJob() }) {
 		return
 	}
 	marks := map[string]model.Relay{}

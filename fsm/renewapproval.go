@@ -16,7 +16,7 @@ import (
 
 // outdatedApprovals returns, for each approval of a run that does not cover a new version, the reason why.
 func (v *View) outdatedApprovals(run *model.Run, old, now *model.JobSpec) map[string]string {
-	if !v.supports(model.FeatureRenewedApprovals) || !slices.ContainsFunc(now.Tasks, func(t model.Task) bool { return isApproval(&t) }) {
+	if !v.supports(model.FeatureRenewedApprovals) || !slices.ContainsFunc(now.Tasks, func(t model.Task) bool { return t.IsApproval() }) {
 		return nil
 	}
 	before, outdated := model.NewGraph(old).Tasks, map[string]string{}
@@ -25,7 +25,7 @@ func (v *View) outdatedApprovals(run *model.Run, old, now *model.JobSpec) map[st
 	for _, t := range slices.Backward(model.InOrder(now)) {
 		was, rt, changed := before[t.Name], v.Task(run.ID, t.Name), changedAfter[t.Name]
 		switch {
-		case !isApproval(t) || !isApproval(was) || rt.State != model.TaskSucceeded:
+		case !t.IsApproval() || !was.IsApproval() || rt.State != model.TaskSucceeded:
 		case was.Show(was.Message) != t.Show(t.Message):
 			outdated[t.Name] = "its question has changed"
 		case changed != "":
@@ -40,8 +40,6 @@ func (v *View) outdatedApprovals(run *model.Run, old, now *model.JobSpec) map[st
 	}
 	return outdated
 }
-
-func isApproval(t *model.Task) bool { return t != nil && t.Driver == model.DriverApproval }
 
 // taskChanged reports whether a task is new or differs from its old definition. contextChanged is set if the
 // contextOfTasks of the two versions differs.
@@ -83,7 +81,7 @@ func (v *View) renewApprovals(r *model.Run, old, now *model.JobSpec, stand map[s
 	}
 	after := model.NewGraph(now).Tasks
 	slices.Sort(r.Renewed)
-	r.Renewed = slices.DeleteFunc(slices.Compact(r.Renewed), func(name string) bool { return !isApproval(after[name]) })
+	r.Renewed = slices.DeleteFunc(slices.Compact(r.Renewed), func(name string) bool { return !after[name].IsApproval() })
 	for _, name := range outdated {
 		stand[name] = placed
 	}

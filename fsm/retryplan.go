@@ -161,7 +161,7 @@ func (v *View) planSteps(p *retryPlan) {
 		was := cmp.Or(before[t.Name], t)
 		step.changed = was != t && !bytes.Equal(contentOfTask(was), contentOfTask(t))
 		step.action, step.reason = p.actionFor(&step, was, rt, from[t.Name])
-		if why := outdated[t.Name]; why != "" && isApproval(t) && step.hangs == 0 && !from[t.Name] {
+		if why := outdated[t.Name]; why != "" && t.IsApproval() && step.hangs == 0 && !from[t.Name] {
 			step.action, step.reason, renewed[t.Name] = model.RetryRepeats, why, true
 			p.run.Renewed = append(p.run.Renewed, t.Name)
 		}
@@ -211,7 +211,7 @@ func (p *retryPlan) actionFor(step *retryStep, was *model.Task, rt *model.RunTas
 		return model.RetryRepeats, "it has not run yet"
 	case step.hangs > 0:
 		return model.RetryRepeats, "a task before it runs again"
-	case otherKind && (rt.State != model.TaskSucceeded || t.Driver == model.DriverApproval):
+	case otherKind && (rt.State != model.TaskSucceeded || t.IsApproval()):
 		return model.RetryRepeats, "its driver has changed"
 	case rt.State == model.TaskSkipped && step.changed:
 		return model.RetryRepeats, "it was skipped, and has changed"

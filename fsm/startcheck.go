@@ -79,8 +79,8 @@ func (v *View) checkOtherJobs(spec *model.JobSpec) (calls bool, err error) {
 		if t.Other == nil {
 			continue
 		}
-		calls = calls || t.Driver == model.DriverJob
-		why := v.whyNotStart(spec, t.Other.Job, t.Other.Params, t.Driver == model.DriverWait)
+		calls = calls || t.CallsJob()
+		why := v.whyNotStart(spec, t.Other.Job, t.Other.Params, t.AwaitsRun())
 		other := v.currentSpec(model.JobKey{Namespace: spec.Namespace, Name: t.Other.Job})
 		switch _, read := slices.BinarySearch(v.LatestVersion(spec.Key()).Reads.Lines, t.Name); {
 		case why != "":
@@ -150,7 +150,7 @@ func (s *startSearch) callDepth(key model.JobKey) int {
 // calledBy returns the names of the jobs that the tasks of a job call.
 func calledBy(spec *model.JobSpec) (jobs []string) {
 	for i := range spec.Tasks {
-		if t := &spec.Tasks[i]; t.Driver == model.DriverJob {
+		if t := &spec.Tasks[i]; t.CallsJob() {
 			jobs = append(jobs, t.Other.Job)
 		}
 	}

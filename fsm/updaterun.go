@@ -262,7 +262,7 @@ func readsMore(old, now *model.JobVersion, task string) bool {
 	_, hadLine := slices.BinarySearch(old.Reads.Lines, task)
 	_, line := slices.BinarySearch(now.Reads.Lines, task)
 	_, list := slices.BinarySearch(now.Reads.Lists, task)
-	if was := old.Task(task); was != nil && was.Driver == model.DriverJob {
+	if was := old.Task(task); was != nil && was.CallsJob() {
 		return false // the result of a called job is always kept
 	}
 	if slices.Contains(now.Reads.Bodies, task) && !slices.Contains(old.Reads.Bodies, task) {

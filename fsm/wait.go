@@ -251,7 +251,7 @@ func (v *View) causeOfFailedWait(s *model.Shard) *model.Cause {
 	switch t := v.Spec(v.Run(s.RunID)).Task(s.Task); {
 	case s.LastAttempt().Outcome == model.AttemptStartFailed:
 		cause.Kind = model.CauseCondition
-	case t.Driver == model.DriverApproval:
+	case t.IsApproval():
 		if cause.Kind = model.CauseApproval; rt.Approval != nil {
 			cause.By = rt.Approval.By
 		}

@@ -130,7 +130,7 @@ func (v *validator) notifyOutputs(path string, n *Notify, tasks map[string]*Task
 		switch t := tasks[name]; {
 		case t == nil:
 			v.add(at, "there is no task %q in this job", name)
-		case t.hasNoOutput():
+		case t.DriverKind().NoOutput:
 			v.add(at, "task %q has the %s driver, which has no output", name, t.Driver)
 		case t.Shards != nil:
 			v.add(at, "task %q has shards, and each shard has its own output", name)

@@ -108,9 +108,6 @@ func (v *validator) container(path string, t *Task) {
 	c := t.Container
 	switch {
 	case !t.DriverKind().Image:
-		if c != nil {
-			v.add(path+" driver", "image, container_user, volumes, network and pull need driver = %q", DriverPodman)
-		}
 		return
 	case c == nil || c.Image == "":
 		v.add(path+" image", "the podman driver needs an image")

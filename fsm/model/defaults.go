@@ -57,7 +57,7 @@ func (d *Defaults) Fill(s *JobSpec) {
 		if t.DriverKind().Process {
 			t.User = cmp.Or(t.User, d.User)
 		}
-		if t.DriverName() != DriverNoop && !t.OnlyWaits() {
+		if !t.DriverKind().Instant && !t.OnlyWaits() {
 			t.Retry = cmp.Or(t.Retry, d.Retry)
 		}
 	}

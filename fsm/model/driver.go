@@ -19,36 +19,72 @@ const (
 	DriverApproval = "approval"
 	// DriverDocker is not a supported driver; see NoDocker.
 	DriverDocker = "docker"
+	// DefaultDriver is the driver of a task that names none.
+	DefaultDriver = DriverExec
 )
 
-// Driver holds the properties of a task driver. The code that starts attempts is in scheduling/executor/start.go; all
-// other behavior that depends on the driver is derived from these properties.
+// Driver holds the capabilities of a task driver. Other code asks for these instead of comparing the names of drivers.
 type Driver struct {
 	Name string
-	// Process is true if an attempt is a process, which has a command, a user, limits and output.
+	// Process is true if an attempt is a process, which has a command, a user, limits and output, and can be fenced.
 	Process bool
-	// Script is true if the command is a script for /bin/sh and takes no arguments.
+	// Script is true if the command is source code instead of the path of a program, and takes no arguments.
 	Script bool
+	// Shell is true if a POSIX shell reads the script.
+	Shell bool
 	// Image is true if the process runs in a container, whose image can supply the command.
 	Image bool
-	// Remote is true if an attempt takes effect on another machine, where rota cannot stop it.
+	// Request is true if an attempt sends the request in [Task.HTTP].
+	Request bool
+	// Handler is true if an attempt calls the code in [Task.Handler].
+	Handler bool
+	// Instant is true if an attempt succeeds as soon as it starts.
+	Instant bool
+	// Remote is true if an attempt takes effect on another machine, where rota cannot fence it.
 	Remote bool
 	// ServersOnly is set if attempts are placed on servers, including those that run no jobs, and never on workers.
 	ServersOnly bool
-	// WaitsFor is the kind of [Wait] that an attempt consists of. It is empty for drivers that run on a node.
+	// NoOutput is true if other tasks cannot refer to the task's output.
+	NoOutput bool
+	// WaitsFor is the kind of [Wait] that an attempt consists of. It is empty for drivers that need a node.
 	WaitsFor string
 }
 
-var drivers = [...]Driver{
-	{Name: DriverExec, Process: true},
-	{Name: DriverShell, Process: true, Script: true},
-	{Name: DriverPodman, Process: true, Image: true},
-	{Name: DriverHTTP, Remote: true},
-	{Name: DriverXXLJob, Remote: true, ServersOnly: true},
-	{Name: DriverNoop},
-	{Name: DriverJob, WaitsFor: WaitChild},
-	{Name: DriverWait, WaitsFor: WaitRun},
-	{Name: DriverApproval, WaitsFor: WaitApproval},
+// drivers is the table of drivers. It determines how their attributes are decoded, printed and refused in other tasks.
+var drivers = [...]struct {
+	Driver
+	// attributes lists the attributes that not every driver has, in the order in which they are printed.
+	attributes []attribute
+	// argv returns the command line of a process. The default is the command and its arguments.
+	argv func(*Task) []string
+}{
+	{Driver: Driver{Name: DriverExec, Process: true}},
+	{
+		Driver:     Driver{Name: DriverShell, Process: true, Script: true, Shell: true},
+		attributes: []attribute{{"shell", "Shell", 0}},
+		argv:       func(t *Task) []string { return []string{cmp.Or(t.Shell, "/bin/sh"), "-c", t.Command} },
+	},
+	{Driver: Driver{Name: DriverPodman, Process: true, Image: true}, attributes: []attribute{
+		{"image", "Container.Image", TakesReferences}, {"pull", "Container.Pull", 0}, {"container_user", "Container.User", 0},
+		{"network", "Container.Network", 0}, {"volumes", "Container.Volumes", TakesReferences},
+	}},
+	{Driver: Driver{Name: DriverHTTP, Request: true, Remote: true}, attributes: []attribute{
+		{"method", "HTTP.Method", 0}, {"url", "HTTP.URL", TakesSecrets}, {"query", "HTTP.Query", TakesSecrets},
+		{"headers", "HTTP.Headers", TakesSecrets}, {"body", "HTTP.Body", TakesSecrets}, {"expected_status", "HTTP.ExpectedStatus", TakesSingleValue},
+	}},
+	{Driver: Driver{Name: DriverXXLJob, Handler: true, Remote: true, ServersOnly: true}, attributes: []attribute{
+		{"app", "Handler.App", 0}, {"handler", "Handler.Name", 0}, {"params", "Handler.Params", TakesReferences}, {"routing", "Handler.Routing", 0},
+	}},
+	{Driver: Driver{Name: DriverNoop, Instant: true}},
+	{Driver: Driver{Name: DriverJob, WaitsFor: WaitChild}, attributes: []attribute{
+		{"job", "Other.Job", 0}, {"params", "Other.Params", TakesReferences},
+	}},
+	{Driver: Driver{Name: DriverWait, WaitsFor: WaitRun, NoOutput: true}, attributes: []attribute{
+		{"job", "Other.Job", 0}, {"task", "Other.Task", 0}, {"time", "Other.Time", TakesReferences},
+	}},
+	{Driver: Driver{Name: DriverApproval, WaitsFor: WaitApproval, NoOutput: true}, attributes: []attribute{
+		{"message", "Message", TakesReferences},
+	}},
 }
 
 // Drivers returns the names of all drivers.
@@ -61,7 +97,7 @@ func Drivers() []string {
 }
 
 // DriverName returns the task's driver, which defaults to exec.
-func (t *Task) DriverName() string { return cmp.Or(t.Driver, DriverExec) }
+func (t *Task) DriverName() string { return cmp.Or(t.Driver, DefaultDriver) }
 
 // DriverKind returns the properties of the task's driver. An unknown driver is assumed to run processes, because that
 // requires the most rights.
@@ -69,7 +105,7 @@ func (t *Task) DriverKind() *Driver {
 	name := t.DriverName()
 	for i := range drivers {
 		if drivers[i].Name == name {
-			return &drivers[i]
+			return &drivers[i].Driver
 		}
 	}
 	return &Driver{Name: name, Process: true}
@@ -77,6 +113,25 @@ func (t *Task) DriverKind() *Driver {
 
 // OnlyWaits reports whether the task's driver waits for another run or for a person instead of running on a node.
 func (t *Task) OnlyWaits() bool { return t.DriverKind().WaitsFor != "" }
+
+// CallsJob reports whether the task starts a run of another job and waits for it.
+func (t *Task) CallsJob() bool { return t.DriverKind().WaitsFor == WaitChild }
+
+// AwaitsRun reports whether the task waits for a run that it does not start.
+func (t *Task) AwaitsRun() bool { return t.DriverKind().WaitsFor == WaitRun }
+
+// IsApproval reports whether the task waits for a person's decision. t may be nil.
+func (t *Task) IsApproval() bool { return t != nil && t.DriverKind().WaitsFor == WaitApproval }
+
+// Argv returns the command line of the task's process.
+func (t *Task) Argv() []string {
+	for i := range drivers {
+		if d := &drivers[i]; d.Name == t.DriverName() && d.argv != nil {
+			return d.argv(t)
+		}
+	}
+	return append([]string{t.Command}, t.Args...)
+}
 
 // WithDrivers returns a copy of the spec in which every task names its driver. Only a spec in JSON can omit it.
 func (s *JobSpec) WithDrivers() *JobSpec {

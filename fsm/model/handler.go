@@ -61,7 +61,7 @@ func (t *Task) App() string {
 func (s *Shards) ForEachExecutor() bool { return s != nil && s.PerExecutor }
 
 func (t Task) usesHandler() bool {
-	return t.Handler != nil || t.Driver == DriverXXLJob || t.Shards.ForEachExecutor()
+	return t.Handler != nil || t.DriverKind().Handler || t.Shards.ForEachExecutor()
 }
 
 // Apps returns the sorted names of the executor apps that the job's tasks call.
@@ -75,12 +75,9 @@ func (s *JobSpec) Apps() (names []string) {
 	return slices.Compact(names)
 }
 
-// handler checks a task of the xxl-job driver, and refuses its attributes in other tasks.
+// handler checks a task of the xxl-job driver.
 func (v *validator) handler(path string, t *Task) {
-	if t.Driver != DriverXXLJob {
-		if t.usesHandler() {
-			v.add(path+" driver", "app, handler and routing need driver = %q", DriverXXLJob)
-		}
+	if !t.DriverKind().Handler {
 		return
 	}
 	h := t.Handler
@@ -105,22 +102,8 @@ func (v *validator) handler(path string, t *Task) {
 	if t.Shards != nil && t.Shards.PerNode {
 		v.add(path+" shards per_node", "a handler does not run on a node: for a shard on each executor, set routing = %q", RoutingBroadcast)
 	}
-	v.notForHandlers(path, t)
-}
-
-// notForHandlers refuses the attributes that would have no effect, because rota does not start the handler's process.
-func (v *validator) notForHandlers(path string, t *Task) {
-	for _, attribute := range []struct {
-		name string
-		set  bool
-	}{
-		{"command", t.Command != ""}, {"args", len(t.Args) > 0}, {"env", len(t.Env) > 0}, {"dir", t.Dir != ""}, {"user", t.User != ""},
-		{"umask", t.Umask != ""}, {"cpu", t.CPU != 0}, {"memory", t.Memory != 0}, {"pids", t.Pids != 0},
-		{"stop_after", t.StopAfter != 0}, {"on_node_loss", t.OnNodeLoss != ""},
-	} {
-		if attribute.set {
-			v.add(path+" "+attribute.name, "a handler runs inside its application, where this has no effect: remove %s", attribute.name)
-		}
+	for _, name := range t.fieldsOfProcesses() {
+		v.add(path+" "+name, "a handler runs inside its application, where this has no effect: remove %s", name)
 	}
 }
 

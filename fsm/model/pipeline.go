@@ -153,7 +153,7 @@ func (s *JobSpec) InheritTimezone() {
 func (s *JobSpec) usesZone() bool {
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
-		if t.Driver == DriverWait && t.Other != nil && t.Other.Time != "" ||
+		if t.AwaitsRun() && t.Other != nil && t.Other.Time != "" ||
 			slices.ContainsFunc(t.Exprs, Expr.mayUseDates) || slices.ContainsFunc(t.References(), IsTimeReference) {
 			return true
 		}
@@ -196,6 +196,3 @@ func (t *Task) usesPipelines() bool {
 		return whole || name == RunTimeReference
 	})
 }
-
-// hasNoOutput reports whether the task's driver never produces an output.
-func (t *Task) hasNoOutput() bool { return t.Driver == DriverWait || t.Driver == DriverApproval }

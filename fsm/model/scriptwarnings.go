@@ -18,7 +18,7 @@ var shells = []string{"sh", "bash", "dash", "ash", "zsh", "ksh"}
 // script returns what a shell reads of a task, or "".
 func (t *Task) script() string {
 	switch driver := t.DriverKind(); {
-	case driver.Script:
+	case driver.Shell:
 		return t.Command
 	case !driver.Process || !slices.Contains(shells, path.Base(t.Command)):
 		return ""

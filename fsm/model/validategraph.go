@@ -82,7 +82,7 @@ func (v *validator) references(path, text string, s *JobSpec, t *Task, byName ma
 			v.add(path, "${%s}: task %q has shards, and each shard has its own output: have them write to a place that this task reads", name, other)
 		case whole && byName[other].HTTP == nil:
 			v.add(path, "${%s}: only a task of the http driver has a body: write tasks.%s.output", name, other)
-		case byName[other].hasNoOutput():
+		case byName[other].DriverKind().NoOutput:
 			v.add(path, "${%s}: task %q has the %s driver, which has no output", name, other, byName[other].Driver)
 		}
 	}

@@ -22,7 +22,7 @@ func (v *validator) pipeline(s *JobSpec, byName map[string]*Task) {
 	case s.OutputFrom == "":
 	case t == nil:
 		v.add("output_from", "there is no task %q in this job", s.OutputFrom)
-	case t.Shards != nil || t.hasNoOutput():
+	case t.Shards != nil || t.DriverKind().NoOutput:
 		v.add("output_from", "task %q has no single output: name a task without shards that prints one", t.Name)
 	}
 	for i := range s.Tasks {
@@ -35,7 +35,7 @@ func (v *validator) pipeline(s *JobSpec, byName map[string]*Task) {
 		}
 		switch {
 		case t.Other == nil || t.Other.Job != s.Name:
-		case t.Driver == DriverJob:
+		case t.CallsJob():
 			v.add(taskPath(t)+" job", "the job cannot call itself")
 		case t.Other.Time == "" || t.Other.Time == "${"+RunTimeReference+"}":
 			v.add(taskPath(t)+" time", `the run would wait for itself: name an earlier run, as in time = dateadd(run.time, -1, "day")`)
@@ -60,11 +60,7 @@ func (v *validator) pipelineTask(path string, t *Task) {
 			v.add(path+" when", `%.64q: use true, false or one expression, such as tasks.check.output == "changed"`, t.Show(t.When))
 		}
 	}
-	switch {
-	case t.Shell == "":
-	case !t.DriverKind().Script:
-		v.add(path+" shell", "it needs driver = %q", DriverShell)
-	case strings.ContainsAny(t.Shell, " \t\n\x00$") || len(t.Shell) > MaxNameLength:
+	if strings.ContainsAny(t.Shell, " \t\n\x00$") || len(t.Shell) > MaxNameLength {
 		v.add(path+" shell", `%.64q: use a program without arguments, such as "/bin/bash"; set options in the script`, t.Shell)
 	}
 	if len(t.Files) > 0 {
@@ -74,7 +70,7 @@ func (v *validator) pipelineTask(path string, t *Task) {
 	if t.Poll != nil || t.ExitCodes != nil {
 		v.codes(path, t)
 	}
-	if t.OnlyWaits() || t.Other != nil || t.Message != "" {
+	if t.OnlyWaits() {
 		v.waitingTask(path, t)
 	}
 }
@@ -124,31 +120,22 @@ func (v *validator) codes(path string, t *Task) {
 	}
 }
 
-// waitingTask checks a task of the drivers job, wait and approval, and refuses their attributes in other tasks.
+// waitingTask checks a task of the drivers job, wait and approval.
 func (v *validator) waitingTask(path string, t *Task) {
-	other := t.Other
-	switch {
-	case t.Message != "" && t.Driver != DriverApproval:
-		v.add(path+" message", "it needs driver = %q", DriverApproval)
-	case t.Driver != DriverJob && t.Driver != DriverWait:
-		if other != nil {
-			v.add(path+" driver", "job, params, task and time need driver = %q or %q", DriverJob, DriverWait)
-		}
+	switch other := t.Other; {
+	case t.IsApproval():
 	case other == nil || other.Job == "":
 		v.add(path+" job", `the %s driver needs the name of a job: job = "NAME"`, t.Driver)
 	default:
 		v.otherJob(path, t)
 	}
-	if !t.OnlyWaits() {
-		return
-	}
-	if t.Timeout == 0 && t.Driver != DriverJob {
+	if t.Timeout == 0 && !t.CallsJob() {
 		v.add(path+" timeout", `the %s driver needs a timeout, such as timeout = "12h"`, t.Driver)
 	}
-	if t.Retry != (Retry{}) && t.Driver != DriverJob {
+	if t.Retry != (Retry{}) && !t.CallsJob() {
 		v.add(path+" retry", "the %s driver is not retried: give it a longer timeout instead", t.Driver)
 	}
-	if field := t.fieldOfNodes(); field != "" {
+	for _, field := range t.fieldsOfNodes() {
 		v.add(path+" "+field, "a task of the %s driver does not run on a node: remove %s", t.Driver, field)
 	}
 }
@@ -156,12 +143,6 @@ func (v *validator) waitingTask(path string, t *Task) {
 func (v *validator) otherJob(path string, t *Task) {
 	other := t.Other
 	v.name(path+" job", other.Job)
-	if t.Driver == DriverJob && (other.Task != "" || other.Time != "") {
-		v.add(path+" driver", "task and time need driver = %q", DriverWait)
-	}
-	if t.Driver == DriverWait && len(other.Params) > 0 {
-		v.add(path+" params", "they need driver = %q", DriverJob)
-	}
 	if other.Task != "" {
 		v.name(path+" task", other.Task)
 	}
@@ -171,23 +152,36 @@ func (v *validator) otherJob(path string, t *Task) {
 	}
 }
 
-// fieldOfNodes returns the first field of the task that has an effect only on a node, or "".
-func (t *Task) fieldOfNodes() string {
-	for _, field := range []struct {
-		name string
-		set  bool
-	}{
+// fieldsOfProcesses returns the attributes that the task sets and that have an effect only if rota starts a process.
+func (t *Task) fieldsOfProcesses() []string {
+	return namesInUse([]fieldUse{
 		{"command", t.Command != ""}, {"args", len(t.Args) > 0}, {"env", len(t.Env) > 0}, {"dir", t.Dir != ""}, {"user", t.User != ""},
-		{"umask", t.Umask != ""}, {"shards", t.Shards != nil}, {"weight", t.Weight != 0}, {"pools", len(t.Pools) > 0},
-		{"cpu", t.CPU != 0}, {"memory", t.Memory != 0}, {"pids", t.Pids != 0}, {"kill_grace", t.Grace != 0}, {"output_limit", t.OutputLimit != 0},
-		{"idempotent", t.Idempotent}, {"on_node_loss", t.OnNodeLoss != ""}, {"stop_after", t.StopAfter != 0}, {"max_per_node", t.MaxPerNode != 0},
+		{"umask", t.Umask != ""}, {"cpu", t.CPU != 0}, {"memory", t.Memory != 0}, {"pids", t.Pids != 0},
+		{"stop_after", t.StopAfter != 0}, {"on_node_loss", t.OnNodeLoss != ""},
+	})
+}
+
+// fieldsOfNodes returns the attributes that the task sets and that have an effect only on a node.
+func (t *Task) fieldsOfNodes() []string {
+	return append(t.fieldsOfProcesses(), namesInUse([]fieldUse{
+		{"shards", t.Shards != nil}, {"weight", t.Weight != 0}, {"pools", len(t.Pools) > 0}, {"kill_grace", t.Grace != 0},
+		{"output_limit", t.OutputLimit != 0}, {"idempotent", t.Idempotent}, {"max_per_node", t.MaxPerNode != 0},
 		{"constraint", len(t.Constraints) > 0}, {"affinity", len(t.Affinities) > 0}, {"spread", len(t.Spreads) > 0}, {"placement", t.Strategy != ""},
-	} {
+	})...)
+}
+
+type fieldUse struct {
+	name string
+	set  bool
+}
+
+func namesInUse(fields []fieldUse) (names []string) {
+	for _, field := range fields {
 		if field.set {
-			return field.name
+			names = append(names, field.name)
 		}
 	}
-	return ""
+	return names
 }
 
 // maxFileName bounds the whole path of a file, and so also each of its components.

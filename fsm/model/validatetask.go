@@ -56,7 +56,7 @@ func (v *validator) task(path string, t *Task) {
 		v.add(path+" command", "%q begins or ends with white space, which no program's name does; a heredoc ends with a line break: write the path in quotes", t.Command)
 	}
 	if t.DriverKind().Script && len(t.Args) > 0 {
-		v.add(path+" args", "the shell driver takes the whole script in command and no args")
+		v.add(path+" args", "the %s driver takes the whole script in command and no args", t.Driver)
 	}
 	v.between(path+" args", int64(len(t.Args)), 0, MaxArgs)
 	v.between(path+" weight", int64(t.Weight), 0, MaxWeight)
@@ -66,6 +66,7 @@ func (v *validator) task(path string, t *Task) {
 	v.idle(path, t)
 	v.recovery(path, t)
 	v.limits(path, t)
+	v.otherDrivers(path, t)
 	v.call(path, t)
 	v.container(path, t)
 	v.handler(path, t)
@@ -171,10 +172,7 @@ var gidForm = lazyregexp.New(`^[0-9]{1,10}$`)
 // call checks the request of the http driver.
 func (v *validator) call(path string, t *Task) {
 	switch {
-	case t.DriverName() != DriverHTTP:
-		if t.HTTP != nil {
-			v.add(path+" driver", "url, method, headers, body and expected_status need driver = \"http\"")
-		}
+	case !t.DriverKind().Request:
 		return
 	case t.HTTP == nil:
 		v.add(path+" url", "the http driver needs a url")

@@ -66,7 +66,7 @@ func (e *Executor) faultOf(ref model.AttemptRef, r *proc.Result) model.Fault {
 	case r.Outcome == model.AttemptStartFailed:
 		return model.FaultOfTask
 	case r.Outcome == model.AttemptFailed && e.isShellFault(r.ExitCode):
-		if d := e.definitionOf(ref); d != nil && d.Task.DriverKind().Script {
+		if d := e.definitionOf(ref); d != nil && d.Task.DriverKind().Shell {
 			return model.FaultOfTask
 		}
 	}

@@ -30,7 +30,7 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 	e.attempts[ref] = a
 	e.busy += s.Weight
 	e.mu.Unlock()
-	if s.Opener || task.DriverName() == model.DriverNoop || task.Shards.Empty() {
+	if s.Opener || task.DriverKind().Instant || task.Shards.Empty() {
 		e.endNoop(ref)
 		return
 	}
@@ -81,7 +81,7 @@ func (e *Executor) requestOf(task *model.Task) proc.StartRequest {
 	return proc.StartRequest{
 		Isolation: task.Isolation, NoNewPrivs: task.NoNewPrivs, PrivateTmp: task.PrivateTmp,
 		User: cmp.Or(task.User, e.cfg.JobUser), Umask: umask(task.Umask), CPU: task.CPU, Memory: task.Memory, Pids: int64(task.Pids),
-		Argv: argv(task), Dir: task.Dir, KeepEnv: keptVariables(task), OutputLimit: task.OutputLimit,
+		Argv: task.Argv(), Dir: task.Dir, KeepEnv: keptVariables(task), OutputLimit: task.OutputLimit,
 		Timeout: time.Duration(task.Timeout), Grace: time.Duration(task.KillGrace()), StopAfter: time.Duration(task.StopAfter),
 		IdleTimeout: time.Duration(task.IdleTimeout), IdleAlert: task.AlertsWhenIdle(), Sensitive: task.Sensitive,
 	}
@@ -141,7 +141,7 @@ func (e *Executor) prepare(sc *scope, definition *nodestate.Definition) (*model.
 	if err := checkExecStrings("variable", env); err != nil {
 		return nil, nil, err
 	}
-	return task, env, checkExecStrings("argument", argv(task))
+	return task, env, checkExecStrings("argument", task.Argv())
 }
 
 // started takes the answer to a start.
@@ -259,11 +259,4 @@ func umask(s string) *int {
 		mask = int(n)
 	}
 	return &mask
-}
-
-func argv(t *model.Task) []string {
-	if t.DriverKind().Script {
-		return []string{cmp.Or(t.Shell, "/bin/sh"), "-c", t.Command}
-	}
-	return append([]string{t.Command}, t.Args...)
 }

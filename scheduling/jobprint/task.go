@@ -20,7 +20,7 @@ func (p *printer) task(t *model.Task) {
 	} else {
 		p.template("when", t.When, refs)
 	}
-	if t.Driver != model.DriverExec {
+	if t.Driver != model.DefaultDriver {
 		p.Text("driver", t.Driver)
 	}
 	p.work(t, refs)
@@ -32,41 +32,25 @@ func (p *printer) task(t *model.Task) {
 
 // work writes the attributes that say what the driver does.
 func (p *printer) work(t *model.Task, refs syntax) {
-	if c := t.Container; c != nil {
-		p.template("image", c.Image, refs)
-		p.Text("pull", c.Pull)
-		p.Text("container_user", c.User)
-		p.Text("network", c.Network)
-		p.templates("volumes", c.Volumes, refs)
-	}
-	p.Text("shell", t.Shell)
-	p.template("command", t.Command, refs)
-	p.templates("args", t.Args, refs)
-	if call := t.HTTP; call != nil {
-		p.Text("method", call.Method)
-		p.template("url", call.URL, refs)
-		p.table("query", call.Query, refs)
-		p.table("headers", call.Headers, refs)
-		p.template("body", call.Body, refs)
-		p.List("expected_status", call.ExpectedStatus)
-	}
-	if h := t.Handler; h != nil {
-		p.Text("app", h.App)
-		p.Text("handler", h.Name)
-		p.template("params", h.Params, refs)
-		if t.Shards.ForEachExecutor() {
-			p.Text("routing", model.RoutingBroadcast)
-		} else {
-			p.Text("routing", h.Routing)
+	for _, a := range model.DriverAttributes() {
+		value, form := a.Value(t), plain
+		if a.Takes.Has(model.TakesReferences) {
+			form = refs
+		}
+		if a.Name == "routing" && t.Shards.ForEachExecutor() {
+			value = model.RoutingBroadcast
+		}
+		switch value := value.(type) {
+		case string:
+			p.template(a.Name, value, form)
+		case []string:
+			p.templates(a.Name, value, form)
+		case map[string]string:
+			p.table(a.Name, value, form)
 		}
 	}
-	if other := t.Other; other != nil {
-		p.Text("job", other.Job)
-		p.Text("task", other.Task)
-		p.template("time", other.Time, refs)
-		p.table("params", other.Params, refs)
-	}
-	p.template("message", t.Message, refs)
+	p.template("command", t.Command, refs)
+	p.templates("args", t.Args, refs)
 }
 
 func (p *printer) process(t *model.Task, refs syntax) {

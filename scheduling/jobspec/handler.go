@@ -14,21 +14,6 @@ const appBlock = "executor_app"
 
 var appSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "namespace"}, {Name: "token"}, {Name: "networks"}}}
 
-// decodeHandler reads the attributes of the xxl-job driver, and reports whether the task is a broadcast.
-func (f *taskBlock) decodeHandler(task *model.Task) (broadcast bool) {
-	if task.Driver != model.DriverXXLJob {
-		return false
-	}
-	task.Handler = &model.Handler{
-		App: f.text("app"), Name: f.text("handler"), Params: f.text("params"),
-		Routing: f.word("routing", model.RoutingBroadcast),
-	}
-	if broadcast = task.Handler.Routing == model.RoutingBroadcast; broadcast {
-		task.Handler.Routing = ""
-	}
-	return broadcast
-}
-
 // executorApp reads an executor_app block of a file.
 func (d *decoder) executorApp(file *fields, block *hcl.Block) {
 	f := file.child(block, appSchema)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"math/big"
-	"slices"
 	"strconv"
 
 	"github.com/hashicorp/hcl/v2"
@@ -17,15 +16,9 @@ var pollSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "every
 
 var exitCodesSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "success"}, {Name: "skip"}, {Name: "no_retry"}}}
 
-// otherJobAttributes are those of the drivers job and wait.
-var otherJobAttributes = []string{"job", "params", "task", "time"}
-
-// decodePipeline reads the attributes that connect a task with its run and with other jobs.
+// decodePipeline reads the attributes that connect a task with its run.
 func (f *taskBlock) decodePipeline(task *model.Task) {
-	task.When, task.Shell, task.Message = f.condition(), f.text("shell"), f.text("message")
-	if task.Handler == nil && slices.ContainsFunc(otherJobAttributes, f.has) {
-		task.Other = &model.OtherJob{Job: f.text("job"), Params: f.table("params"), Task: f.text("task"), Time: f.text("time")}
-	}
+	task.When = f.condition()
 	if _, given := f.value("workspace"); given {
 		task.NoWorkspace = !f.flag("workspace") && !f.failed["workspace"]
 		f.wantsWorkspace = !task.NoWorkspace && !f.failed["workspace"]
@@ -105,7 +98,7 @@ func (j *jobBlock) inherit(f *taskBlock, task *model.Task) {
 	if task.NoOutputCopy = j.noOutputCopy && task.StoresOutput(); f.has("copy_output") {
 		task.NoOutputCopy = !f.flag("copy_output")
 	}
-	if task.DriverKind().Script {
+	if task.DriverKind().Shell {
 		task.Shell = cmp.Or(task.Shell, j.taskShell)
 	}
 	if task.DriverKind().Process && len(j.taskEnv) > 0 && j.env.charge(len(j.taskEnv)*nodeCost, f.header) {

@@ -19,9 +19,7 @@ import (
 var runRoots = []string{"run", "shard", "node", "params", "tasks"}
 
 // runTexts are the attributes of a task that may hold references to a run.
-var runTexts = []string{
-	"command", "args", "env", "dir", "image", "volumes", "url", "query", "headers", "body", "items_file", "items_command", "when", "params", "time", "message",
-}
+var runTexts = append(model.TaskAttributes(model.TakesReferences), "items_file", "items_command")
 
 const (
 	referenceNotAllowed  = "Reference not allowed"

@@ -1,6 +1,9 @@
 package jobspec
 
 import (
+	"fmt"
+	"strings"
+
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
@@ -15,14 +18,13 @@ import (
 const secretFunction = expr.SecretFunction
 
 // secretTexts are the attributes of a task that may hold secrets.
-var secretTexts = []string{"env", "url", "query", "headers", "body"}
+var secretTexts = model.TaskAttributes(model.TakesSecrets)
 
-const (
-	secretNotAllowed  = "Secret not allowed"
-	whereSecretsStand = "A secret can be used in the env, url, query, headers and body of a task, in the url, secret and env of a notify block, " +
-		"in the url, secret, routing_key, password, headers and env of a receiver, and as the token of an executor_app. " +
-		"Other users could read it anywhere else, such as in the process list. Put the secret into env, and have the program read the variable."
-)
+const secretNotAllowed = "Secret not allowed"
+
+var whereSecretsStand = fmt.Sprintf("A secret can be used in a task (%s), a notify block (%s), a receiver (%s), and as the token of an executor_app. ",
+	strings.Join(secretTexts, ", "), strings.Join(model.NotifySecretAttributes(), ", "), strings.Join(model.ReceiverSecretAttributes(), ", ")) +
+	"Other users could read it anywhere else, such as in the process list. Put the secret into env, and have the program read the variable."
 
 // newSecretRefs is for a block whose attributes of those names may hold secrets, and no references to a run.
 func newSecretRefs(attributes []string) *runRefs {

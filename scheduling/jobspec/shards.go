@@ -77,7 +77,8 @@ func (j *jobBlock) addListTask(f *taskBlock, task *model.Task) {
 	list := f.list
 	list.Name, list.DependsOn, list.RunIf = task.Name+listSuffix, task.DependsOn, task.RunIf
 	list.RunIfStopped, list.When, list.NoWorkspace = task.RunIfStopped, task.When, task.NoWorkspace
-	if list.Files = task.Files; list.Driver == model.DriverShell {
+	list.Files = task.Files
+	if list.DriverKind().Shell {
 		list.Shell = cmp.Or(task.Shell, j.taskShell)
 	}
 	list.Timeout, list.Grace, list.Retry, list.Constraints = task.Timeout, task.Grace, task.Retry, task.Constraints
@@ -87,7 +88,7 @@ func (j *jobBlock) addListTask(f *taskBlock, task *model.Task) {
 	list.NoOutputCopy = task.NoOutputCopy || j.noOutputCopy && !f.has("copy_output")
 	list.Env = maps.Clone(task.Env)
 	maps.DeleteFunc(list.Env, func(_, value string) bool { return f.env.refersToShard(value) })
-	if list.Driver == model.DriverExec { // the PATH of the task need not have cat
+	if !list.DriverKind().Shell { // the PATH of the task need not have cat
 		delete(list.Env, "PATH")
 	}
 	list.Dir = f.dirOfList(task)

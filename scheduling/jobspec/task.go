@@ -3,8 +3,6 @@ package jobspec
 import (
 	"cmp"
 	"fmt"
-	"slices"
-	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
@@ -13,17 +11,14 @@ import (
 )
 
 var taskSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{
+	Attributes: withDriverAttributes([]hcl.AttributeSchema{
 		{Name: "max_per_node"}, {Name: "pool"}, {Name: "pools"}, {Name: "driver"}, {Name: "command"}, {Name: "args"}, {Name: "env"}, {Name: "dir"},
 		{Name: "timeout"}, {Name: "kill_grace"}, {Name: "weight"}, {Name: "depends_on"}, {Name: "output_limit"},
 		{Name: "idempotent"}, {Name: "stop_after"}, {Name: "on_node_loss"}, {Name: "run_if"}, {Name: "run_if_stopped"},
 		{Name: "user"}, {Name: "umask"}, {Name: "isolation"}, {Name: "no_new_privs"}, {Name: "private_tmp"}, {Name: "cpu"}, {Name: "memory"}, {Name: "pids"},
-		{Name: "image"}, {Name: "container_user"}, {Name: "volumes"}, {Name: "network"}, {Name: "pull"},
 		{Name: "placement"}, {Name: "copy_output"}, {Name: "sensitive"}, {Name: "idle_timeout"}, {Name: "on_idle"},
-		{Name: "method"}, {Name: "url"}, {Name: "query"}, {Name: "headers"}, {Name: "body"}, {Name: "expected_status"},
-		{Name: "when"}, {Name: "shell"}, {Name: "workspace"}, {Name: "job"}, {Name: "params"}, {Name: "task"}, {Name: "time"}, {Name: "message"},
-		{Name: "app"}, {Name: "handler"}, {Name: "routing"},
-	},
+		{Name: "when"}, {Name: "workspace"},
+	}),
 	Blocks: []hcl.BlockHeaderSchema{
 		{Type: "constraint"}, {Type: "affinity"}, {Type: "spread"}, {Type: "retry"}, {Type: "shards"}, {Type: "notify", LabelNames: []string{"kind"}},
 		{Type: "poll"}, {Type: "exit_codes"}, {Type: "file", LabelNames: []string{"name"}},
@@ -52,11 +47,11 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 	f := &taskBlock{fields: j.child(block, taskSchema), placing: placingBlocks{}}
 	f.refs = &runRefs{texts: runTexts, escape: model.EscapeText}
 	task := f.attributes(block.Labels[0])
-	broadcast := f.decodeHandler(&task)
 	f.decodePipeline(&task)
 	j.inherit(f, &task)
 	f.decodeBlocks(j, &task)
-	if broadcast {
+	if h := task.Handler; h != nil && h.Routing == model.RoutingBroadcast { // the spec stores this in the shards
+		h.Routing = ""
 		task.Shards = cmp.Or(task.Shards, &model.Shards{})
 		task.Shards.PerExecutor = true
 	}
@@ -71,7 +66,6 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 func (f *taskBlock) attributes(name string) model.Task {
 	task := model.Task{
 		Name:        name,
-		Driver:      model.DriverExec,
 		Command:     f.text("command"),
 		Args:        f.texts("args", true),
 		Env:         f.table("env"),
@@ -96,20 +90,12 @@ func (f *taskBlock) attributes(name string) model.Task {
 		CPU:         f.amount("cpu", model.MaxCPU),
 		Memory:      f.memory(),
 		Pids:        int(f.count("pids", model.MaxPids)),
-		HTTP:        f.call(),
-		Container:   f.container(),
 		MaxPerNode:  int(f.count("max_per_node", model.MaxPerNodeLimit)),
 		Pools:       f.poolUses(),
 
 		RunIfStopped: f.flag("run_if_stopped"),
 	}
-	if driver := f.driver(); driver != "" {
-		task.Driver = driver
-	}
-	f.checkAttributes(task.Driver)
-	if f.failed["driver"] { // which attributes it needs is then unknown
-		f.fail("command", "args", "url", "image")
-	}
+	f.decodeDriver(&task)
 	if f.failed["idle_timeout"] {
 		f.fail("on_idle") // it is not missing
 	}
@@ -148,51 +134,6 @@ func (f *taskBlock) memory() int64 {
 		f.errorf("memory", invalidValue, "A number without a unit means bytes, and %d bytes are too few. Add a unit: %q.", n, fmt.Sprintf("%dMiB", n))
 	}
 	return n
-}
-
-// callAttributes are those of the http driver.
-var callAttributes = []string{"method", "url", "query", "headers", "body", "expected_status"}
-
-// call reads the request of the http driver; nil without any of its attributes.
-func (f *taskBlock) call() *model.HTTPCall {
-	if !slices.ContainsFunc(callAttributes, f.has) {
-		return nil
-	}
-	return &model.HTTPCall{
-		Method:         f.text("method"),
-		URL:            f.text("url"),
-		Query:          f.table("query"),
-		Headers:        f.table("headers"),
-		Body:           f.text("body"),
-		ExpectedStatus: f.textOrTexts("expected_status"),
-	}
-}
-
-// checkAttributes reports attributes of another driver than the task's.
-func (f *taskBlock) checkAttributes(driver string) {
-	if f.failed["driver"] {
-		return
-	}
-	for _, group := range driverAttributes {
-		for _, name := range group.names {
-			if f.has(name) && !slices.Contains(group.drivers, driver) {
-				f.errorf(name, "Wrong attribute", `%q needs driver = "%s".`, name, strings.Join(group.drivers, `" or "`))
-				f.fail("driver") // so that validation does not say it again
-			}
-		}
-	}
-}
-
-// driverAttributes lists the attributes that only some drivers have.
-var driverAttributes = []struct{ drivers, names []string }{
-	{[]string{model.DriverHTTP}, callAttributes},
-	{[]string{model.DriverPodman}, containerAttributes},
-	{[]string{model.DriverShell}, []string{"shell"}},
-	{[]string{model.DriverJob, model.DriverWait}, []string{"job"}},
-	{[]string{model.DriverXXLJob}, []string{"app", "handler", "routing"}},
-	{[]string{model.DriverJob, model.DriverXXLJob}, []string{"params"}},
-	{[]string{model.DriverWait}, []string{"task", "time"}},
-	{[]string{model.DriverApproval}, []string{"message"}},
 }
 
 // once opens a block of which a task has at most one. It returns nil for another

@@ -24,3 +24,11 @@ func onlyIn(t *testing.T, pattern, advice string, allowed ...string) {
 func TestZonesAreLoadedInOnePlace(t *testing.T) {
 	onlyIn(t, `time\.LoadLocation`, "use cron.LoadZone", "scheduling/cron/")
 }
+
+func TestDriversAreNotComparedByName(t *testing.T) {
+	const name = `(model\.)?Driver(Exec|Shell|Noop|HTTP|Podman|XXLJob|Job|Wait|Approval)\b`
+	onlyIn(t, `([!=]= |case )`+name+`|\.Driver(Name\(\))? [!=]= "\w`, "ask for a capability of model.Driver",
+		"scheduling/importer/", // importers choose the drivers of their drafts
+		"scheduling/warnotherjobs.go",
+	)
+}

@@ -63,7 +63,7 @@ var fieldEnums = map[string][]string{
 	},
 	"api.ReceiverTest.kind":   model.ReceiverKinds(),
 	"api.RegionRTT.source":    {"measured", "declared"},
-	"api.Task.wait_driver":    {model.DriverJob, model.DriverWait, model.DriverApproval},
+	"api.Task.wait_driver":    slices.DeleteFunc(model.Drivers(), func(name string) bool { return !(&model.Task{Driver: name}).OnlyWaits() }),
 	"api.TimelineItems.state": fireStates,
 	"api.VersionSource.form":  sourceForms,
 	"api.Why.state":           slices.Concat(fireStates, query.WhyStates()),

@@ -51,7 +51,7 @@ func (e *explanation) examineCall(r *model.Run, spec *model.JobSpec, t *model.Ta
 		found.ownVersionMayFail = found.ownVersionMayFail || e.ownCallMayFail(r, t.Name, child)
 		return nil
 	}
-	if t.Driver != model.DriverJob {
+	if !t.CallsJob() {
 		return nil
 	}
 	if child != nil && (child.Job != job.Name || !e.needsRetry(child)) {
@@ -89,7 +89,7 @@ func (e *explanation) ownCallMayFail(r *model.Run, task string, child *model.Run
 		return false
 	}
 	job := e.Job(model.JobKey{Namespace: r.Namespace, Name: t.Other.Job})
-	if job == nil || job.Deleting || t.Driver == model.DriverJob && e.CheckWrittenCall(spec, t) != nil {
+	if job == nil || job.Deleting || t.CallsJob() && e.CheckWrittenCall(spec, t) != nil {
 		return true
 	}
 	return child != nil && child.Job == job.Name && e.LatestVersion(job.Key()).Spec().CheckCallParams(child.GivenParams()) != nil

@@ -56,7 +56,7 @@ func keepOmittedDrivers(v *fsm.View, jobs []model.JobSpec) {
 	omitted := func(t model.Task) bool { return t.Driver == "" }
 	for i := range jobs {
 		job := v.Job(jobs[i].Key())
-		if job == nil || !slices.ContainsFunc(jobs[i].Tasks, func(t model.Task) bool { return t.Driver == model.DriverExec }) {
+		if job == nil || !slices.ContainsFunc(jobs[i].Tasks, func(t model.Task) bool { return t.Driver == model.DefaultDriver }) {
 			continue
 		}
 		stored := v.Version(job.Key(), job.Version).Spec()

@@ -96,7 +96,7 @@ func tasksTable(spec *model.JobSpec) *render.Table {
 // the subject of its wait.
 func commandLine(task *model.Task) string {
 	switch other := task.Other; {
-	case task.Driver == model.DriverApproval:
+	case task.IsApproval():
 		return task.Show(task.Message)
 	case task.HTTP != nil:
 		return cmp.Or(task.HTTP.Method, "GET") + " " + task.Show(task.HTTP.URL)
@@ -140,7 +140,13 @@ func taskSettings(task *model.Task, add func(name, value string)) {
 		add("params", pairs(params))
 		add("time", task.Show(other.Time))
 	}
-	add("shell", task.Shell)
+	if driver := task.DriverKind(); driver.Process && !driver.Image { // commandLine describes the other drivers
+		for _, a := range model.DriverAttributes() {
+			if value := a.Value(task); value != nil {
+				add(a.Name, task.Show(fmt.Sprint(value)))
+			}
+		}
+	}
 	add("files", fileNames(task.Files))
 	if task.NoWorkspace {
 		add("workspace", "false")
