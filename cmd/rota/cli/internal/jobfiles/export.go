@@ -102,7 +102,9 @@ func printExport(a *app.App, cmd *cobra.Command, content *export.Content) error 
 	}
 	switch {
 	case len(inexact) > 0:
-		return fmt.Errorf("HCL cannot express these objects exactly: %s. Use --dir, which writes them as JSON, or --output json", listProblems(inexact))
+		app.Warn(cmd.ErrOrStderr(), []string{"the output is a job file in JSON, because HCL cannot express these objects exactly: " + listProblems(inexact) +
+			". With --dir, only their files contain JSON"})
+		return printFile(cmd, content.All.JSON())
 	case len(texts) == 0:
 		fmt.Fprintln(cmd.ErrOrStderr(), "There is nothing to export.")
 	}
