@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/transport/clusterkey"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Link says how a node makes connections to others and takes theirs:
@@ -90,10 +91,7 @@ func (l *Link) Called() <-chan struct{} {
 }
 
 func (l *Link) noteCall() {
-	select {
-	case l.called <- struct{}{}:
-	default:
-	}
+	tick.Wake(l.called)
 }
 
 // ShowPeople sets the key that people's connections see. Until then it is that of the nodes.

@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -46,10 +47,8 @@ func (e *Executor) observeLoop(ctx context.Context) error {
 		case <-e.observe:
 		}
 		for busy := true; busy; {
-			select {
-			case <-ctx.Done():
+			if !tick.Sleep(ctx, observeEvery) {
 				return nil
-			case <-time.After(observeEvery):
 			}
 			if busy = e.pruneProgress(); busy {
 				e.takeUpdates(ctx, observer)
@@ -97,7 +96,7 @@ func (e *Executor) takeUpdate(ref model.AttemptRef, u proc.Update) {
 	}
 	if alert && a.report == nil {
 		a.report, a.sentAt = &fsm.Report{AttemptRef: ref, Kind: fsm.ReportIdle}, 0
-		wake(e.send)
+		tick.Wake(e.send)
 		e.wakeReconcilerLocked() // the log may already show a report of an earlier agent
 	}
 	if u.Progress == nil {

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Alarm wakes the reconciler when a start is due. It supplements the reconciler's Go timer, which can be a millisecond
@@ -40,7 +42,7 @@ func NewKernelAlarm() (*KernelAlarm, error) {
 			if _, err := a.file.Read(count[:]); err != nil {
 				return
 			}
-			wake(a.expired)
+			tick.Wake(a.expired)
 		}
 	})
 	return a, nil

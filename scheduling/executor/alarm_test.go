@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // manualAlarm is an alarm that the test rings, and a clock that the test can move ahead of Go's timers.
@@ -38,13 +39,13 @@ func TestTheAlarmStartsOnlyAttemptsThatAreDue(t *testing.T) {
 		if set := time.Unix(0, alarm.due.Load()); !set.Equal(due) {
 			t.Errorf("the alarm is set to %s, want %s", set, due)
 		}
-		wake(alarm.ring)
+		tick.Wake(alarm.ring)
 		r.after(time.Until(due) - time.Millisecond)
 		if _, ok := r.procs.started(ref); ok {
 			t.Fatal("an early alarm started the attempt")
 		}
 		alarm.ahead.Store(int64(time.Millisecond))
-		wake(alarm.ring)
+		tick.Wake(alarm.ring)
 		synctest.Wait()
 		if _, ok := r.procs.started(ref); !ok {
 			t.Error("the attempt waits for the Go timer although it is due")

@@ -20,6 +20,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/xxljob"
 	"github.com/rota-scheduler/rota/transport/dirtree"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Clock is cluster time without the correction that the log holds, and the monotonic clock
@@ -237,8 +238,8 @@ func (e *Executor) adopt(ctx context.Context) error {
 		}
 		e.adoptOne(ref, &st)
 	}
-	wake(e.send)
-	wake(e.observe)
+	tick.Wake(e.send)
+	tick.Wake(e.observe)
 	return nil
 }
 
@@ -303,7 +304,7 @@ func (e *Executor) end(ref model.AttemptRef, report *fsm.Report) {
 	report.EndedAt = max(report.EndedAt, a.startedAt)
 	a.state, a.report, a.sentAt, a.holdUntil, a.uncollected = ended, report, 0, 0, true
 	e.mu.Unlock()
-	wake(e.send)
+	tick.Wake(e.send)
 	e.wakeReconciler()
 }
 
@@ -324,13 +325,6 @@ func (e *Executor) woken() <-chan struct{} {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.wake
-}
-
-func wake(ch chan struct{}) {
-	select {
-	case ch <- struct{}{}:
-	default:
-	}
 }
 
 // clusterTime converts a monotonic time. One that lies ahead is of an earlier run of

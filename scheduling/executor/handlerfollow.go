@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/xxljob"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // This file implements a node's part of rule 38. It never sends a call, so any server can run it for any call that has
@@ -97,7 +98,7 @@ func (e *Executor) adoptCall(ctx context.Context, v nodestate.View, s *model.Sha
 	if s.State != model.ShardRunning {
 		a.report = &fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportStarted, StartedAt: startedAt.Add(-rc.correction)}
 		call.identifyIn(a.report)
-		wake(e.send)
+		tick.Wake(e.send)
 	}
 	e.attempts[s.Ref()] = a
 	e.busy += a.weight

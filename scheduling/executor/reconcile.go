@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // reconciliation is one run over everything that the node holds, and says when the next is
@@ -254,7 +255,7 @@ func (e *Executor) queueReport(ref model.AttemptRef, state attemptState, r fsm.R
 	}
 	e.attempts[ref] = &attempt{state: state, report: &r}
 	e.mu.Unlock()
-	wake(e.send)
+	tick.Wake(e.send)
 }
 
 // reconcileKnown keeps a known attempt in step with the log.
@@ -267,7 +268,7 @@ func (e *Executor) reconcileKnown(ctx context.Context, s *model.Shard, a *attemp
 	a.killed = a.killed || kill
 	if a.state == live && a.call != nil && a.call.result == nil && s.Current.Call.HasResult() {
 		a.call.result = s.Current.Call.Result
-		wake(a.call.changed)
+		tick.Wake(a.call.changed)
 	}
 	if a.state == live && a.weight == 0 { // adopted: it takes room here as well
 		a.weight = s.Weight
@@ -348,7 +349,7 @@ func (e *Executor) release(ctx context.Context, v, watch nodestate.View, rc *rec
 			forget = append(forget, ref.String())
 			delete(e.attempts, ref)
 			if a.workDir != "" || a.adopted {
-				wake(e.workDirsChanged)
+				tick.Wake(e.workDirsChanged)
 			}
 		case live:
 			if !a.killed || a.call != nil { // a cancelled call is followed until its callback arrives

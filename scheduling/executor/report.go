@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -68,10 +69,8 @@ func (e *Executor) awaitStarts(ctx context.Context) {
 		if waited >= startTimeout {
 			pause = slowPoll
 		}
-		select {
-		case <-ctx.Done():
+		if !tick.Sleep(ctx, pause) {
 			return
-		case <-time.After(pause):
 		}
 	}
 }
@@ -176,14 +175,10 @@ func (e *Executor) Load() int {
 // Flush waits until every report has been sent and shows in the log, or ctx ends.
 func (e *Executor) Flush(ctx context.Context) {
 	e.wakeReconciler()
-	wake(e.send)
-	tick := time.NewTicker(flushPoll)
-	defer tick.Stop()
+	tick.Wake(e.send)
 	for e.hasUnreported() {
-		select {
-		case <-ctx.Done():
+		if !tick.Sleep(ctx, flushPoll) {
 			return
-		case <-tick.C:
 		}
 	}
 }
@@ -192,13 +187,9 @@ func (e *Executor) Flush(ctx context.Context) {
 // when ctx ends. The lease must have been dropped before (rule 7).
 func (e *Executor) Retract(ctx context.Context) {
 	e.wakeReconciler()
-	tick := time.NewTicker(flushPoll)
-	defer tick.Stop()
 	for e.holdsUnstarted() {
-		select {
-		case <-ctx.Done():
+		if !tick.Sleep(ctx, flushPoll) {
 			return
-		case <-tick.C:
 		}
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // start hands an attempt to the process manager on a goroutine of its own: a fork
@@ -162,8 +163,8 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 			}
 		}
 		e.mu.Unlock()
-		wake(e.send)
-		wake(e.observe)
+		tick.Wake(e.send)
+		tick.Wake(e.observe)
 		e.wakeReconciler() // it may have been cancelled meanwhile
 		return
 	}
@@ -199,7 +200,7 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 		e.adoptRepeated(ctx, ref, a)
 	}
 	if a.workDir != "" { // its run may have been deleted while the start was waiting
-		wake(e.workDirsChanged)
+		tick.Wake(e.workDirsChanged)
 	}
 	e.wakeReconciler()
 }

@@ -113,7 +113,7 @@ func (e *Executor) provide(req *proc.StartRequest, w *workDir) error {
 	if err := e.workDirs.Create(w.name, uid, gid); err != nil {
 		return fmt.Errorf("making the task's directory: %w", err)
 	}
-	wake(e.workDirsChanged)
+	tick.Wake(e.workDirsChanged)
 	source, files := w.onNode, w.files
 	if req.Container != nil && !w.isWorkspace {
 		// The image may have any user. That user can read a subdirectory, which the private directory hides on the node.

@@ -15,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/internal/workdir"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const script = "#!/bin/sh\n"
@@ -183,7 +184,7 @@ func (r *rig) startingAfterItsRun() (a *attempt, dir string) {
 	r.attempts[firstAttempt("a")] = a
 	r.Executor.mu.Unlock()
 	must(r.t, r.workDirs.Create(a.workDir, -1, -1))
-	wake(r.workDirsChanged)
+	tick.Wake(r.workDirsChanged)
 	r.grant()
 	if r.after(time.Second); modeOf(dir) == 0 {
 		r.t.Fatal("the workspace was removed during the start")
@@ -216,7 +217,7 @@ func TestAWorkspaceIsKeptWhileARepeatedStartIsAdopted(t *testing.T) {
 		r.procs.mu.Unlock()
 		go r.started(r.t.Context(), firstAttempt("a"), a, proc.ErrRepeated)
 		r.after(step)
-		wake(r.workDirsChanged)
+		tick.Wake(r.workDirsChanged)
 		if r.after(time.Second); modeOf(dir) == 0 {
 			t.Error("the workspace was removed while a process could be running in it")
 		}

@@ -83,16 +83,16 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/preflight":      {"cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/internal/ports", "cmd/rota/agent/internal/supervision", "cmd/rota/formathold", "transport/clusterkey"},
 	"cmd/rota/agent/internal/proposer":       {"cmd/rota/agent/raftnode", "fsm", "fsm/model", "transport", "transport/httpapi"},
 	"cmd/rota/agent/internal/rafttuner":      {"fsm", "fsm/model", "transport/tick"},
-	"cmd/rota/agent/internal/recovery":       {"cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/raftnode", "cmd/rota/cli/render", "fsm", "fsm/model", "membership", "scheduling", "scheduling/executor/proc", "transport", "transport/clusterkey"},
+	"cmd/rota/agent/internal/recovery":       {"cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/raftnode", "cmd/rota/cli/render", "fsm", "fsm/model", "membership", "scheduling", "scheduling/executor/proc", "transport", "transport/clusterkey", "transport/tick"},
 	"cmd/rota/agent/internal/registrar":      {"fsm", "fsm/model"},
 	"cmd/rota/agent/internal/replicas":       {"cmd/rota/agent/internal/fanout", "cmd/rota/agent/internal/recovery", "fsm", "fsm/model", "membership", "transport"},
-	"cmd/rota/agent/internal/restore":        {"cmd/rota/agent/internal/proposer", "fsm", "fsm/model", "scheduling", "transport", "transport/httpapi"},
-	"cmd/rota/agent/internal/security":       {"cmd/rota/agent/internal/datadir", "fsm", "fsm/model", "membership", "transport", "transport/clusterkey"},
+	"cmd/rota/agent/internal/restore":        {"cmd/rota/agent/internal/proposer", "fsm", "fsm/model", "scheduling", "transport", "transport/httpapi", "transport/tick"},
+	"cmd/rota/agent/internal/security":       {"cmd/rota/agent/internal/datadir", "fsm", "fsm/model", "membership", "transport", "transport/clusterkey", "transport/tick"},
 	"cmd/rota/agent/internal/startcheck":     {"cmd/rota/agent/internal/datadir", "transport/tick"},
 	"cmd/rota/agent/internal/supervision":    {"cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/internal/systemd", "scheduling", "scheduling/executor/proc", "scheduling/executor/supervisor", "transport/dirtree"},
 	"cmd/rota/agent/internal/relay":          {"cmd/rota/agent/internal/wire", "fsm", "fsm/input", "fsm/memstore", "fsm/model", "fsm/nodestate", "transport", "transport/clusterkey", "transport/tick"},
 	"cmd/rota/agent/internal/uplink":         {"cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/wire", "fsm/model", "fsm/nodestate", "transport", "transport/atomicfile", "transport/clusterkey", "transport/tick"},
-	"cmd/rota/agent/internal/wire":           {"fsm/model", "fsm/nodestate"},
+	"cmd/rota/agent/internal/wire":           {"fsm/model", "fsm/nodestate", "transport/tick"},
 	"cmd/rota/agent/internal/systemd":        {"scheduling/executor/supervisor"},
 
 	"transport/httpapi":          {"transport", "transport/api", "transport/httpapi/internal/...", "transport/httpapi/query", "transport/httpapi/ui", "transport/clusterkey", "fsm", "fsm/model"},
@@ -213,7 +213,7 @@ var cliGroup = append([]string{"cmd/rota/cli/internal/app", "cmd/rota/cli/intern
 // httpHandlers lists the packages that a group of API handlers may import. The groups themselves
 // are not in the list, so one group cannot import another.
 var httpHandlers = []string{
-	"transport/httpapi/internal/limits", "transport/httpapi/internal/respond", "transport/httpapi/internal/decode",
+	"transport/tick", "transport/httpapi/internal/limits", "transport/httpapi/internal/respond", "transport/httpapi/internal/decode",
 	"transport/httpapi/internal/lookup", "transport/httpapi/internal/auth", "transport/httpapi/internal/pipeline",
 	"transport", "transport/api/...", "transport/clusterkey", "transport/httpapi/query", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/mask",
 }

@@ -17,6 +17,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/dnsname"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Bounds of a call.
@@ -211,10 +212,8 @@ func (c *Client) send(ctx context.Context, r request) (*http.Response, error) {
 		if ErrorCode(err) != CodeRateLimited || r.stream != nil || try == maxRateTries {
 			return resp, err
 		}
-		select {
-		case <-ctx.Done():
+		if !tick.Sleep(ctx, time.Second) {
 			return nil, err
-		case <-time.After(time.Second):
 		}
 	}
 }

@@ -13,6 +13,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Bounds of an event stream.
@@ -83,10 +85,8 @@ func (c *Client) FilteredEvents(ctx context.Context, from uint64, f EventFilter)
 			if !yield(Event{}, err) {
 				return
 			}
-			select {
-			case <-ctx.Done():
+			if !tick.Sleep(ctx, backoff) {
 				return
-			case <-time.After(backoff):
 			}
 			backoff = min(2*backoff, lastBackoff)
 		}

@@ -16,3 +16,12 @@ func Sleep(ctx context.Context, d time.Duration) bool {
 	}
 	return ctx.Err() == nil
 }
+
+// Wake wakes the loop that receives from ch, and never blocks. If ch has a buffer of one, no wake-up is lost, and those
+// that arrive while the loop is busy count as one.
+func Wake(ch chan<- struct{}) {
+	select {
+	case ch <- struct{}{}:
+	default:
+	}
+}

@@ -1,5 +1,5 @@
 // Package tick aligns periodic work, so that a node wakes up less often. It also provides [Sleep], which returns early
-// when its context is canceled.
+// when its context is canceled, and [Wake].
 //
 // Waking a process costs far more than the work of most periodic loops. The loops therefore count their periods from a
 // common origin on the wall clock instead of from their own start. Loops whose periods are multiples of [Base] then

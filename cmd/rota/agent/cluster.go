@@ -29,6 +29,7 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // cluster is this node's view of its cluster: its replica of the state, the ways to the other nodes, and
@@ -192,10 +193,8 @@ func (c *cluster) hasReplayed() bool {
 // Replayed returns nil once hasReplayed.
 func (c *cluster) Replayed(ctx context.Context) error {
 	for !c.hasReplayed() {
-		select {
-		case <-ctx.Done():
+		if !tick.Sleep(ctx, replayPoll) {
 			return fmt.Errorf("%w: this node has not caught up with the cluster since it started; ask another node, or wait", transport.ErrNoLeader)
-		case <-time.After(replayPoll):
 		}
 	}
 	return nil
@@ -218,10 +217,8 @@ func (c *cluster) TransferLeadership(ctx context.Context) (api.Leader, error) {
 		if l, ok := c.Leader(); ok && l.ID != c.self.ID {
 			return l, nil
 		}
-		select {
-		case <-ctx.Done():
+		if !tick.Sleep(ctx, 10*time.Millisecond) {
 			return api.Leader{}, fmt.Errorf("%w: leadership was transferred, and the new leader is not known yet", transport.ErrNoLeader)
-		case <-time.After(10 * time.Millisecond):
 		}
 	}
 }

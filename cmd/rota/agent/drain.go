@@ -9,6 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // pathDrain is where a node that stops asks the leader for no more work.
@@ -106,10 +107,8 @@ func (r *runner) askForNoWork(ctx context.Context, ask askToDrain) error {
 		if err == nil || final || r.executor.Load() == 0 {
 			return err
 		}
-		select {
-		case <-ctx.Done():
+		if !tick.Sleep(ctx, r.seams.Timing.Heartbeat) {
 			return fmt.Errorf("%w: %w", ctx.Err(), err)
-		case <-time.After(r.seams.Timing.Heartbeat):
 		}
 	}
 }

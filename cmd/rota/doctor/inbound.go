@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/transport"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -94,10 +95,7 @@ func (m *machine) askBack(ctx context.Context) []backAnswer {
 			}
 			*a = m.tryBack(ctx, addr, ports, s)
 			for a.Busy && ctx.Err() == nil {
-				select {
-				case <-time.After(busyPause):
-				case <-ctx.Done():
-				}
+				tick.Sleep(ctx, busyPause)
 				*a = m.tryBack(ctx, addr, ports, s)
 			}
 		})

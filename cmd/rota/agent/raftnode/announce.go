@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // announcer tells followers at once what has been committed.
@@ -85,10 +87,7 @@ func (a *announcer) committed(index, term uint64) {
 		a.next = committed{index, term}
 	}
 	a.mu.Unlock()
-	select {
-	case a.wake <- struct{}{}:
-	default:
-	}
+	tick.Wake(a.wake)
 }
 
 // close returns when nothing is under way any more. The transport must have been
@@ -201,8 +200,5 @@ func (a *announcer) againIfNewer(c committed) {
 	if a.next.index == c.index {
 		return
 	}
-	select {
-	case a.wake <- struct{}{}:
-	default:
-	}
+	tick.Wake(a.wake)
 }

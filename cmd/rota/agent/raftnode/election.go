@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // lastLeader is the latest leader that this node has known. Raft itself forgets it with the first request
@@ -69,10 +71,8 @@ func (n *Node) PeerDied(ctx context.Context, peer string) {
 // undecidedAfter waits, and reports whether this node is then still a follower that knows no leader but the
 // dead one, and has given no vote since its last contact with that.
 func (n *Node) undecidedAfter(ctx context.Context, wait time.Duration, dead *lastLeader) bool {
-	select {
-	case <-ctx.Done():
+	if !tick.Sleep(ctx, wait) {
 		return false
-	case <-time.After(wait):
 	}
 	// A follower refuses this, but only once raft's main loop is through with a vote that it is storing.
 	_ = n.VerifyLeader(ctx)

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Raft makes a snapshot after so many entries. But one entry may hold a thousand jobs, or a whole backup: a
@@ -46,10 +48,8 @@ func (f *timedFSM) Restore(snapshot io.ReadCloser) error {
 // boundReplay calls snapshot when one is due, until ctx ends.
 func (f *timedFSM) boundReplay(ctx context.Context, snapshot func(context.Context) (made bool)) {
 	for before, pause := time.Duration(0), replayCheck; ; {
-		select {
-		case <-ctx.Done():
+		if !tick.Sleep(ctx, pause) {
 			return
-		case <-time.After(pause):
 		}
 		replay := time.Duration(f.replay.Load())
 		pause = replayCheck

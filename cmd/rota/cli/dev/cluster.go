@@ -16,6 +16,7 @@ import (
 
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 	"github.com/rota-scheduler/rota/transport/dirtree"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Times of a child's life.
@@ -157,10 +158,8 @@ func (c *cluster) keep(ctx context.Context, m *member) error {
 			return c.failure(m, how)
 		}
 		c.notice(fmt.Sprintf("%s (pid %d) has exited: %s. It will be restarted in %s.", m.name, pid, how, c.restartAfter))
-		select {
-		case <-ctx.Done():
+		if !tick.Sleep(ctx, c.restartAfter) {
 			return nil
-		case <-time.After(c.restartAfter):
 		}
 		c.notice(m.name + " is restarting.")
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -149,10 +150,7 @@ func (u *unreadLines) Write(line []byte) (int, error) {
 	} else {
 		u.lines = append(u.lines, line...)
 	}
-	select {
-	case u.filled <- struct{}{}:
-	default:
-	}
+	tick.Wake(u.filled)
 	return len(line), nil
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // RemoveNode serves POST /v1/nodes/{name}/remove: it marks a node that is gone as left. The
@@ -60,9 +61,6 @@ func (a *API) awaitVoteless(ctx context.Context, id string) {
 	ctx, cancel := context.WithTimeout(ctx, votelessWait)
 	defer cancel()
 	for ctx.Err() == nil && a.Cluster.Voters()[id] {
-		select {
-		case <-ctx.Done():
-		case <-time.After(votelessPoll):
-		}
+		tick.Sleep(ctx, votelessPoll)
 	}
 }

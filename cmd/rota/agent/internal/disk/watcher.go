@@ -69,10 +69,8 @@ func (m *mark) set(begin, end bool) bool {
 func (d *Watcher) Run(ctx context.Context) error {
 	for {
 		d.look(time.Now())
-		select {
-		case <-ctx.Done():
+		if !tick.Wait(ctx, diskEvery) {
 			return nil
-		case <-tick.After(diskEvery):
 		}
 	}
 }

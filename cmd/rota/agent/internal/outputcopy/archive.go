@@ -19,6 +19,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // An object is a tar archive with the files of one copy. A partial copy has a key of its own, so that it can never
@@ -140,7 +141,7 @@ func (a *Archiver) Fetch(ctx context.Context, name Name) error {
 	for state := Complete; state > a.cfg.Holder.State(name); state-- {
 		if err := a.download(ctx, name, state); !errors.Is(err, fs.ErrNotExist) {
 			if err != nil && ctx.Err() == nil {
-				signal(a.suspect)
+				tick.Wake(a.suspect)
 			}
 			return err
 		}
@@ -238,7 +239,7 @@ func (h *Holder) replace(ctx context.Context, download *storedCopy) error {
 		return err
 	}
 	if h.account(download.name, download.cost()-old.cost(), download.modified()); h.used > h.highWater() {
-		signal(h.crowded)
+		tick.Wake(h.crowded)
 	}
 	return nil
 }

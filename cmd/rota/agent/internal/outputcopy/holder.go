@@ -183,7 +183,7 @@ func (h *Holder) Receive(ctx context.Context, request *Request) (Response, error
 		}
 	}
 	if h.used > h.highWater() {
-		signal(h.crowded)
+		tick.Wake(h.crowded)
 	}
 	if !accept {
 		response.Pause = maxRateWait/2 + rand.N(maxRateWait) //nolint:gosec // it only spreads the retries
@@ -209,7 +209,7 @@ func (h *Holder) awaitRate(ctx context.Context, bytes int) bool {
 // own output to make room.
 func (h *Holder) checkDisk(bytes int64) error {
 	if wantedBytes, wantedInodes := h.shortage(bytes); wantedBytes > 0 || wantedInodes > 0 {
-		signal(h.crowded)
+		tick.Wake(h.crowded)
 		return fmt.Errorf("the disk of %s has no room for copies of output: free some space there", h.cfg.Dir)
 	}
 	return nil
@@ -248,7 +248,7 @@ func (h *Holder) receive(o *Offer, accept bool) (Receipt, error) {
 	have := c.sizes()
 	done := o.missing(have) == 0 && (c.state() == Complete || !o.Complete)
 	if done && o.Complete {
-		signal(h.completed)
+		tick.Wake(h.completed)
 	}
 	if done {
 		have = nil

@@ -23,6 +23,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -217,7 +218,7 @@ func TestFullQueueLosesNothing(t *testing.T) {
 	gate, entered := make(chan struct{}), make(chan struct{}, 1)
 	n.write(nameOf(0), segment("stdout", 0), "first\n")
 	s, _ := n.start(nil, func(ctx context.Context, r *Request) (Response, error) {
-		signal(entered)
+		tick.Wake(entered)
 		<-gate
 		return h.Receive(ctx, r)
 	})

@@ -26,7 +26,7 @@ func (h *Holder) highWater() int64 { return h.cfg.MaxBytes / 20 * 19 }
 func (h *Holder) lowWater() int64  { return h.cfg.MaxBytes / 10 * 9 }
 
 // MakeRoom has old copies removed soon if the disk is short of room. It does not block.
-func (h *Holder) MakeRoom() { signal(h.crowded) }
+func (h *Holder) MakeRoom() { tick.Wake(h.crowded) }
 
 // Run counts the existing copies, and then removes old ones as needed until ctx ends.
 func (h *Holder) Run(ctx context.Context) error {

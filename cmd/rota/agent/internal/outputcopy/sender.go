@@ -102,7 +102,7 @@ func (s *Sender) Ended(name Name, ran time.Duration) {
 		touch(attemptDir(s.cfg.Dir, name))
 	}
 	s.add(&transfer{name: name, since: time.Now()})
-	signal(s.wake)
+	tick.Wake(s.wake)
 }
 
 func (s *Sender) add(t *transfer) {
@@ -119,13 +119,6 @@ func (s *Sender) add(t *transfer) {
 	default:
 		t.queuedAt = time.Now()
 		s.queue, s.queued[t.name] = append(s.queue, t), t
-	}
-}
-
-func signal(ch chan struct{}) {
-	select {
-	case ch <- struct{}{}:
-	default:
 	}
 }
 
@@ -278,7 +271,7 @@ func (s *Sender) Flush(ctx context.Context) bool {
 			return idle
 		}
 		if first {
-			signal(s.rush)
+			tick.Wake(s.rush)
 		}
 		select {
 		case <-ctx.Done():
@@ -296,7 +289,7 @@ func (s *Sender) SetLeaving(leaving bool) {
 	defer s.mu.Unlock()
 	if leaving && !s.leaving {
 		s.recheck, s.handOver, s.whyUncopied = true, s.cfg.Holder != nil, ""
-		signal(s.wake)
+		tick.Wake(s.wake)
 	}
 	s.leaving = leaving
 }

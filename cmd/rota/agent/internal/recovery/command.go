@@ -17,6 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // recovery is `rota recover` with its flags.
@@ -165,14 +166,10 @@ func (r *recovery) awaitFence(ctx context.Context, n *stoppedNode, began time.Ti
 	}
 	fmt.Fprintf(r.progress, "Waiting %s: a node that is only cut off may run jobs for that long%s. If every other machine is off, interrupt this and add --others-are-off.\n",
 		wait.Round(time.Second), because)
-	timer := time.NewTimer(wait)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return nil
-	case <-ctx.Done():
+	if !tick.Sleep(ctx, wait) {
 		return fmt.Errorf("%w: %w", ErrNotRecovered, ctx.Err())
 	}
+	return nil
 }
 
 // putAside has a survivor join the new cluster as a new node. It asks for proof that there is one:

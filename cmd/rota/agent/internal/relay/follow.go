@@ -88,7 +88,7 @@ func (f *follower) ask(s *session) {
 	f.mu.Lock()
 	f.asked[s] = struct{}{}
 	f.mu.Unlock()
-	signal(f.wake)
+	tick.Wake(f.wake)
 }
 
 // run follows the replica until ctx ends. It does not read the replica while no worker has subscribed.
@@ -163,7 +163,7 @@ func (f *follower) update(s *session, v *fsm.View, cache *nodestate.Cache) (done
 // written lets the next update of a session follow.
 func (f *follower) written(s *session) {
 	s.subscription.writing.Store(false)
-	signal(f.wake)
+	tick.Wake(f.wake)
 }
 
 func (f *follower) forget(s *session) {

@@ -76,15 +76,7 @@ func (b *batcher) enqueue(heartbeats ...waiting) {
 	b.mu.Lock()
 	b.queue = append(b.queue, heartbeats...)
 	b.mu.Unlock()
-	signal(b.wake)
-}
-
-// signal sends on a channel with a capacity of one, unless a signal is already pending.
-func signal(ch chan struct{}) {
-	select {
-	case ch <- struct{}{}:
-	default:
-	}
+	tick.Wake(b.wake)
 }
 
 // maxZoneRelease bounds the release of time zone rules that a worker reports, in bytes.

@@ -16,6 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/httpapi"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Bounds of a restore: of its last entry, which every node takes as long for as for a
@@ -169,10 +170,7 @@ func (b *Restorer) restoreStaged(ctx context.Context, last []byte) (*model.Resto
 		if term := b.cfg.Term(); term != nil && term != before {
 			break
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(time.Millisecond):
-		}
+		tick.Sleep(ctx, time.Millisecond)
 	}
 	return result, applied.Index, nil
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // plainFor is how long a node whose cluster has just been secured takes plain connections: the
@@ -208,10 +209,8 @@ func (s *Manager) secure(ctx context.Context, why string) error {
 		return err
 	}
 	s.cfg.Logger.Info("using TLS from now on", "reason", why, "key", s.cfg.Keys.ID())
-	select {
-	case <-ctx.Done():
+	if !tick.Sleep(ctx, plainFor*s.cfg.Pace) {
 		return nil
-	case <-time.After(plainFor * s.cfg.Pace):
 	}
 	s.link.RefusePlain()
 	s.cfg.ClosePlain()

@@ -47,10 +47,7 @@ func (r *Recorder) Used(token *model.Token) {
 	r.mu.Lock()
 	r.pending[token.ID] = true
 	r.mu.Unlock()
-	select {
-	case r.wake <- struct{}{}:
-	default:
-	}
+	tick.Wake(r.wake)
 }
 
 // isRecent uses the absolute difference, because cluster time may have been set back.

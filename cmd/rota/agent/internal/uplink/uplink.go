@@ -14,6 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/transport"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Config is what an uplink needs. All fields except Token and ServeStream are required.
@@ -112,13 +113,6 @@ func (u *Uplink) warn(message, addr string, err error) {
 	}
 }
 
-func signal(ch chan struct{}) {
-	select {
-	case ch <- struct{}{}:
-	default:
-	}
-}
-
 // Changed returns a channel that receives a value when the worker has a new primary.
 func (u *Uplink) Changed() <-chan struct{} { return u.changed }
 
@@ -184,7 +178,7 @@ func (u *Uplink) promote() {
 	u.primary.answered = u.heartbeats // it has not failed to answer anything yet
 	u.primary.conn.Send(wire.KindSubscribe, wire.Subscribe{From: u.cfg.Slice.Read().Index()})
 	u.cfg.Logger.Info("connected to the cluster", "server", u.primary.server.ServerName, "address", u.primary.addr)
-	signal(u.changed)
+	tick.Wake(u.changed)
 }
 
 // drop closes a session, and replaces it with the standby if it was the primary.
@@ -207,7 +201,7 @@ func (u *Uplink) dropLocked(s *session, cause error) {
 	default:
 		return
 	}
-	signal(u.lost)
+	tick.Wake(u.lost)
 }
 
 // ErrNoSession means that the worker is not connected to any server.

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -110,10 +111,7 @@ func (c *Conn) enqueue(queue *[]*outgoing, out *outgoing) int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	*queue = append(*queue, out)
-	select {
-	case c.queued <- struct{}{}:
-	default:
-	}
+	tick.Wake(c.queued)
 	return len(*queue)
 }
 

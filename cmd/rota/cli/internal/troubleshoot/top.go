@@ -14,6 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -78,10 +79,8 @@ func watchTop(ctx context.Context, a *app.App, out io.Writer, client *api.Client
 	for err = painter.Open(); err == nil; {
 		screen := render.ScreenOf(out)
 		err = painter.Draw(topLines(&top, topWarning(failure, leaderless.Swap(false)), screen, a.Zone()), screen)
-		select {
-		case <-ctx.Done():
+		if !tick.Sleep(ctx, topEvery) {
 			return err
-		case <-time.After(topEvery):
 		}
 		failure = refreshTop(ctx, client, q, &top)
 	}
