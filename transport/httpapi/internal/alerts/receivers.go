@@ -65,13 +65,7 @@ func (a *API) DeleteReceiver(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	_, index, err := a.Propose(r, model.OpDeleteReceiver, &fsm.DeleteReceiver{At: a.Clock(), Receiver: spec.Key()})
-	if err != nil {
-		return err
-	}
-	respond.SetIndex(w, index)
-	w.WriteHeader(http.StatusNoContent)
-	return nil
+	return a.ProposeDeletion(w, r, model.OpDeleteReceiver, &fsm.DeleteReceiver{At: a.Clock(), Receiver: spec.Key()})
 }
 
 // TestReceiver serves POST /v1/receivers/{name}/test.

@@ -7,7 +7,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // ListPools serves GET /v1/pools, in the order of their names.
@@ -33,11 +32,5 @@ func (a *API) ListPools(r *http.Request) (pipeline.Reader, error) {
 
 // DeletePool serves DELETE /v1/pools/{name}: a pool that no job names.
 func (a *API) DeletePool(w http.ResponseWriter, r *http.Request) error {
-	_, index, err := a.Propose(r, model.OpDeletePool, &fsm.DeletePool{At: a.Clock(), Name: r.PathValue("name")})
-	if err != nil {
-		return err
-	}
-	respond.SetIndex(w, index)
-	w.WriteHeader(http.StatusNoContent)
-	return nil
+	return a.ProposeDeletion(w, r, model.OpDeletePool, &fsm.DeletePool{At: a.Clock(), Name: r.PathValue("name")})
 }

@@ -60,11 +60,5 @@ func (a *API) PutQuota(w http.ResponseWriter, r *http.Request) error {
 
 // DeleteQuota serves DELETE /v1/quotas/{name}.
 func (a *API) DeleteQuota(w http.ResponseWriter, r *http.Request) error {
-	_, index, err := a.Propose(r, model.OpDeleteQuota, &fsm.DeleteQuota{Namespace: r.PathValue("name")})
-	if err != nil {
-		return err
-	}
-	respond.SetIndex(w, index)
-	w.WriteHeader(http.StatusNoContent)
-	return nil
+	return a.ProposeDeletion(w, r, model.OpDeleteQuota, &fsm.DeleteQuota{Namespace: r.PathValue("name")})
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // API holds the handlers. It is safe for concurrent use.
@@ -73,11 +72,5 @@ func (a *API) DeleteApp(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	_, index, err := a.Propose(r, model.OpDeleteExecutorApp, &fsm.DeleteExecutorApp{At: a.Clock(), App: key})
-	if err != nil {
-		return err
-	}
-	respond.SetIndex(w, index)
-	w.WriteHeader(http.StatusNoContent)
-	return nil
+	return a.ProposeDeletion(w, r, model.OpDeleteExecutorApp, &fsm.DeleteExecutorApp{At: a.Clock(), App: key})
 }

@@ -109,6 +109,17 @@ func (a *Pipeline) Propose(r *http.Request, op model.Opcode, command any) (any, 
 	return value, index, err
 }
 
+// ProposeDeletion commits a command, and responds with its log index and no content.
+func (a *Pipeline) ProposeDeletion(w http.ResponseWriter, r *http.Request, op model.Opcode, command any) error {
+	_, index, err := a.Propose(r, op, command)
+	if err != nil {
+		return err
+	}
+	respond.SetIndex(w, index)
+	w.WriteHeader(http.StatusNoContent)
+	return nil
+}
+
 // Holds waits on the store until the check is satisfied, and returns false when
 // the time is up first.
 func (a *Pipeline) Holds(r *http.Request, wait time.Duration, check func(*fsm.View) bool) (bool, error) {

@@ -10,7 +10,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // ListCalendars serves GET /v1/calendars, by namespace and name.
@@ -38,11 +37,5 @@ func (a *API) DeleteCalendar(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	_, index, err := a.Propose(r, model.OpDeleteCalendar, &fsm.DeleteCalendar{At: a.Clock(), Calendar: key})
-	if err != nil {
-		return err
-	}
-	respond.SetIndex(w, index)
-	w.WriteHeader(http.StatusNoContent)
-	return nil
+	return a.ProposeDeletion(w, r, model.OpDeleteCalendar, &fsm.DeleteCalendar{At: a.Clock(), Calendar: key})
 }

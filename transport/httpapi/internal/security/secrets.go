@@ -154,11 +154,5 @@ func (a *API) DeleteSecret(w http.ResponseWriter, r *http.Request) error {
 				model.ErrConflict, key.Name, respond.Few(jobs))
 		}
 	}
-	_, index, err := a.Propose(r, model.OpDeleteSecret, &fsm.DeleteSecret{At: a.Clock(), Namespace: key.Namespace, Name: key.Name})
-	if err != nil {
-		return err
-	}
-	respond.SetIndex(w, index)
-	w.WriteHeader(http.StatusNoContent)
-	return nil
+	return a.ProposeDeletion(w, r, model.OpDeleteSecret, &fsm.DeleteSecret{At: a.Clock(), Namespace: key.Namespace, Name: key.Name})
 }
