@@ -12,12 +12,7 @@ import (
 const auditNames = 5
 
 // few lists names, the first ones if there are many.
-func few(names []string) string {
-	if more := len(names) - auditNames; more > 0 {
-		return strings.Join(names[:auditNames], ", ") + fmt.Sprintf(" and %d more", more)
-	}
-	return strings.Join(names, ", ")
-}
+func few(names []string) string { return model.Few(names, auditNames) }
 
 // subjectOf names the object that an applied command has changed, for the audit log. It returns "" for commands that
 // users do not issue.

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"fmt"
 	"strings"
 	"unicode/utf8"
 )
@@ -42,4 +43,13 @@ func ClipWhole(s string, n int) string {
 		n--
 	}
 	return Clip(s, n)
+}
+
+// Few joins at most limit names with commas, and says how many more there are. Apply stores such lists, so the wording
+// must not change.
+func Few(names []string, limit int) string {
+	if more := len(names) - limit; more > 0 {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:limit], ", "), more)
+	}
+	return strings.Join(names, ", ")
 }

@@ -3,7 +3,6 @@ package model
 import (
 	"fmt"
 	"slices"
-	"strings"
 )
 
 // namedWorkers is how many workers the description of a group names.
@@ -41,10 +40,6 @@ func (g *WorkerGroup) String() string {
 	if len(g.Names) == 1 {
 		verb = workerVerbs[g.Event].one
 	}
-	names := slices.Sorted(slices.Values(g.Names))[:min(len(g.Names), namedWorkers)]
-	text := fmt.Sprintf("%d of %d workers %s %s: %s", len(g.Names), g.Total, place, verb, strings.Join(names, ", "))
-	if more := len(g.Names) - len(names); more > 0 {
-		text += fmt.Sprintf(" and %d more", more)
-	}
-	return text
+	names := slices.Sorted(slices.Values(g.Names))
+	return fmt.Sprintf("%d of %d workers %s %s: %s", len(g.Names), g.Total, place, verb, Few(names, namedWorkers))
 }

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
@@ -206,12 +205,7 @@ func NoSuchPath(_ http.ResponseWriter, r *http.Request) error {
 }
 
 // Few lists names, the first ones if there are many.
-func Few(names []string) string {
-	if more := len(names) - MaxNamed; more > 0 {
-		return strings.Join(names[:MaxNamed], ", ") + fmt.Sprintf(" and %d more", more)
-	}
-	return strings.Join(names, ", ")
-}
+func Few(names []string) string { return model.Few(names, MaxNamed) }
 
 // NotKept returns a "not found" error for an object that is no longer stored.
 func NotKept(format string, args ...any) error {

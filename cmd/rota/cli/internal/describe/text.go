@@ -3,8 +3,9 @@
 package describe
 
 import (
-	"fmt"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Sentence ends text with a full stop unless it has an end.
@@ -17,13 +18,7 @@ func Sentence(text string) string {
 }
 
 // Few lists names, the first ones if there are many.
-func Few(names []string) string {
-	const most = 5
-	if len(names) > most {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
-	}
-	return strings.Join(names, ", ")
-}
+func Few(names []string) string { return model.Few(names, 5) }
 
 // Joined joins two remarks with a semicolon. Either may be empty.
 func Joined(a, b string) string {
