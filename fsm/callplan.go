@@ -1,7 +1,6 @@
 package fsm
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -49,8 +48,8 @@ func (v *View) predictCall(p *retryPlan, step *retryStep, rt model.RunTask, job 
 	var refused error
 	if sameParams {
 		refused = last.MaskError(target.CheckCallParams(last.GivenParams()))
-	} else if !evaluated {
-		refused = target.CheckCallParams(written)
+	} else {
+		refused = v.CheckWrittenCall(p.now.Spec(), step.task)
 	}
 	rt.UpdateChild = p.updates
 	caller := p.runAtCall(step.task)
@@ -124,15 +123,10 @@ func (v *View) planResume(child *model.Run, cmd *RetryRunWith) (*retryPlan, erro
 }
 
 // CheckWrittenCall returns why the current version of a job refuses the parameters with which a task of spec calls it.
-// If a value is an expression, it checks only the names.
+// See [model.Link.Predict].
 func (v *View) CheckWrittenCall(spec *model.JobSpec, t *model.Task) error {
-	if why := v.whyNotStart(spec, t.Other.Job, t.Other.Params, false); why != "" {
-		return errors.New(why)
-	}
-	if slices.ContainsFunc(slices.Sorted(maps.Values(t.Other.Params)), isEvaluated) {
-		return nil
-	}
-	return v.currentSpec(model.JobKey{Namespace: spec.Namespace, Name: t.Other.Job}).CheckCallParams(t.Other.Params)
+	link := spec.LinkOf(t)
+	return link.Predict(v.currentSpec(link.To), model.Reads{})
 }
 
 // CheckCallUpdate reports whether a task would resume the run that it has called if the caller were retried with an

@@ -119,12 +119,9 @@ func (v *View) outsideWorkspace(caller *model.Run, task string, child *model.Run
 
 func hasSharedWorkspace(r *model.Run) bool { return r.Workspace != nil && r.Workspace.Shared }
 
-// sharesWorkspace reports whether the job that a task calls gets the workspace of the task's run. Files are not shared
-// between jobs that run as different users, because the author of one may have fewer rights.
+// sharesWorkspace reports whether the job that a task calls gets the workspace of the task's run.
 func (v *View) sharesWorkspace(run *model.Run, task string, called *model.JobSpec) bool {
 	caller := v.Spec(run)
-	user, wanted := called.WorkspaceUser()
-	_, gained := called.GainedUser(caller)
-	_, lost := caller.GainedUser(called)
-	return wanted && !gained && !lost && run.Workspace.InUse() && run.Workspace.User == user && caller.UsesWorkspace(caller.Task(task))
+	user, _ := called.WorkspaceUser()
+	return caller.SharesWorkspaceWith(called) && run.Workspace.InUse() && run.Workspace.User == user && caller.UsesWorkspace(caller.Task(task))
 }

@@ -95,6 +95,8 @@ const (
 	// byDue orders the cursors by their next time, the pending notifications by that of their next
 	// try, deleted jobs by when they were, and waiting shards by the end of their wait.
 	byDue = "due"
+	// byUsesJobs lists the versions that call, wait for or notify a job.
+	byUsesJobs = "uses jobs"
 	// bySlow orders the runs that are to be noted as slow.
 	bySlow = "slow"
 	// byKept lists the notifications that have failed or were dropped.
@@ -145,7 +147,14 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 	tableOf(tableDeleted, "deleted",
 		storage.IndexOf(indexID, func(j *model.DeletedJob) []byte { return rowkey.Job(j.Key()) }),
 		storage.IndexOf(byDue, func(j *model.DeletedJob) []byte { return rowkey.Timed(j.DeletedAt, rowkey.Job(j.Key())) })),
-	storage.OfJob(tableOf(tableVersions, "versions", storage.IndexOf(indexID, func(v *model.JobVersion) []byte { return rowkey.Version(v.JobKey(), v.Version) })),
+	storage.OfJob(tableOf(tableVersions, "versions",
+		storage.IndexOf(indexID, func(v *model.JobVersion) []byte { return rowkey.Version(v.JobKey(), v.Version) }),
+		storage.IndexOf(byUsesJobs, func(v *model.JobVersion) []byte {
+			if !v.Outline().UsesJobs {
+				return nil
+			}
+			return rowkey.Version(v.JobKey(), v.Version)
+		})),
 		(*model.JobVersion).JobKey, indexID),
 	storage.OfJob(tableOf(tableCursors, "cursors",
 		storage.IndexOf(indexID, func(c *model.Cursor) []byte { return rowkey.Cursor(c.JobKey(), c.Schedule) }),

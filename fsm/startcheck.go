@@ -2,10 +2,11 @@ package fsm
 
 import (
 	"fmt"
-	"maps"
+	"iter"
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -18,22 +19,12 @@ func (v *View) checkStarts(jobs []model.PutJob) error {
 	search := startSearch{View: v, seen: map[model.JobKey]bool{}, depths: map[model.JobKey]int{}}
 	for i := range jobs {
 		spec := &jobs[i].Spec
-		starts := false
-		for j := range spec.Notify {
-			n := &spec.Notify[j]
-			if n.Kind != model.NotifyJob {
-				continue
-			}
-			if why := v.whyNotStart(spec, n.Job, n.Params, n.ParamsFrom != ""); why != "" {
-				return fmt.Errorf("job %s: %w", spec.Key(), &model.FieldError{Path: `notify "job"`, Message: why})
-			}
-			starts = true
+		links := spec.Links()
+		if err := v.checkLinks(spec, links); err != nil {
+			return fmt.Errorf("job %s: %w", spec.Key(), err)
 		}
-		calls, err := v.checkOtherJobs(spec)
-		if err != nil {
-			return err
-		}
-		if !starts && !calls && len(spec.After) == 0 {
+		calls := slices.ContainsFunc(links, func(l model.Link) bool { return l.Kind == model.LinkCall })
+		if !slices.ContainsFunc(links, model.Link.Starts) && len(spec.After) == 0 {
 			continue // it adds no way from one job to another
 		}
 		if circle := search.circleFrom(spec.Key()); circle != nil {
@@ -50,50 +41,43 @@ func (v *View) checkStarts(jobs []model.PutJob) error {
 	return nil
 }
 
-// whyNotStart returns why a job cannot start another job with the given params; "" if nothing is known against it.
-// more is set if further params are given at run time.
-func (v *View) whyNotStart(spec *model.JobSpec, job string, params map[string]string, more bool) string {
-	target := v.currentSpec(model.JobKey{Namespace: spec.Namespace, Name: job})
-	if target == nil {
-		return fmt.Sprintf("there is no job %q, neither in the cluster nor in this request", job)
-	}
-	for _, name := range slices.Sorted(maps.Keys(params)) {
-		if target.Param(name) == nil {
-			return fmt.Sprintf("job %s has no param %q", job, name)
-		}
-	}
-	for i := range target.Params {
-		p := &target.Params[i]
-		if _, given := params[p.Name]; !given && p.Default == nil && !more {
-			return fmt.Sprintf("param %q of job %s has no default: give it in params", p.Name, job)
-		}
-	}
-	return ""
-}
-
-// checkOtherJobs refuses a job with a task that could never call, or wait for, the job that it names. calls reports
-// whether the job has a task of the job driver.
-func (v *View) checkOtherJobs(spec *model.JobSpec) (calls bool, err error) {
-	for i := range spec.Tasks {
-		t := &spec.Tasks[i]
-		if t.Other == nil {
+// checkLinks refuses a notify block or a task that could never start, or wait for, the job that it names.
+func (v *View) checkLinks(spec *model.JobSpec, links []model.Link) error {
+	for _, link := range links {
+		path, reads := `notify "job"`, model.Reads{}
+		if link.Kind == model.LinkAfter { // afterGraph has checked it
 			continue
 		}
-		calls = calls || t.CallsJob()
-		why := v.whyNotStart(spec, t.Other.Job, t.Other.Params, t.AwaitsRun())
-		other := v.currentSpec(model.JobKey{Namespace: spec.Namespace, Name: t.Other.Job})
-		switch _, read := slices.BinarySearch(v.LatestVersion(spec.Key()).Reads.Lines, t.Name); {
-		case why != "":
-		case t.Other.Task != "" && other.Task(t.Other.Task) == nil:
-			why = fmt.Sprintf("job %s has no task %q", other.Name, t.Other.Task)
-		case read && other.OutputFrom == "":
-			why = fmt.Sprintf(`its output is read, but job %s has none: set output_from = "TASK" in that job`, other.Name)
+		if link.Task != nil {
+			path, reads = fmt.Sprintf("task %q job", link.Task.Name), v.LatestVersion(spec.Key()).Reads
 		}
-		if why != "" {
-			return false, fmt.Errorf("job %s: %w", spec.Key(), &model.FieldError{Path: fmt.Sprintf("task %q job", t.Name), Message: why})
+		if why := link.Obstacle(v.currentSpec(link.To), reads); why != "" {
+			return &model.FieldError{Path: path, Message: why}
 		}
 	}
-	return calls, nil
+	return nil
+}
+
+// Users yields the jobs of a namespace that call, wait for or notify one of the named jobs, and are not being deleted.
+func (v *View) Users(namespace string, names ...string) iter.Seq[model.JobKey] {
+	const few = 8 // searching a spec for more names costs more than decoding it
+	names = slices.Sorted(slices.Values(names))
+	uses := func(link model.Link) bool {
+		_, named := slices.BinarySearch(names, link.To.Name)
+		return named && link.Kind != model.LinkAfter
+	}
+	return func(yield func(model.JobKey) bool) {
+		for version := range scan[model.JobVersion](v, tableVersions, byUsesJobs, rowkey.Text(namespace)) {
+			if len(names) <= few && !slices.ContainsFunc(names, version.Mentions) {
+				continue
+			}
+			job := v.Job(version.JobKey())
+			current := job != nil && !job.Deleting && job.Version == version.Version
+			if current && slices.ContainsFunc(version.Spec().Links(), uses) && !yield(job.Key()) {
+				return
+			}
+		}
+	}
 }
 
 // startSearch walks from jobs to those that they start, by notify blocks, tasks and after lists. It looks at each job once.
@@ -119,12 +103,11 @@ func (s *startSearch) circleFrom(key model.JobKey) []string {
 		next = append(next, f.Job)
 	}
 	if spec := s.currentSpec(key); spec != nil {
-		for i := range spec.Notify {
-			if spec.Notify[i].Kind == model.NotifyJob {
-				next = append(next, spec.Notify[i].Job)
+		for _, link := range spec.Links() {
+			if link.Starts() {
+				next = append(next, link.To.Name)
 			}
 		}
-		next = append(next, calledBy(spec)...)
 	}
 	for _, name := range next {
 		if circle := s.circleFrom(model.JobKey{Namespace: key.Namespace, Name: name}); circle != nil {
@@ -139,20 +122,12 @@ func (s *startSearch) circleFrom(key model.JobKey) []string {
 func (s *startSearch) callDepth(key model.JobKey) int {
 	depth, known := s.depths[key]
 	if spec := s.currentSpec(key); !known && spec != nil {
-		for _, name := range calledBy(spec) {
-			depth = max(depth, 1+s.callDepth(model.JobKey{Namespace: key.Namespace, Name: name}))
+		for _, link := range spec.Links() {
+			if link.Kind == model.LinkCall {
+				depth = max(depth, 1+s.callDepth(link.To))
+			}
 		}
 		s.depths[key] = depth
 	}
 	return depth
-}
-
-// calledBy returns the names of the jobs that the tasks of a job call.
-func calledBy(spec *model.JobSpec) (jobs []string) {
-	for i := range spec.Tasks {
-		if t := &spec.Tasks[i]; t.CallsJob() {
-			jobs = append(jobs, t.Other.Job)
-		}
-	}
-	return jobs
 }

@@ -18,10 +18,12 @@ type Outline struct {
 	HasTimeout bool
 	// MaySkip is true if [Schedule.MaySkip] is true for one of the schedules.
 	MaySkip bool
+	// UsesJobs is true if the job calls, waits for or notifies a job.
+	UsesJobs bool
 }
 
 func outlineOf(s *JobSpec) Outline {
-	o := Outline{Expected: s.ExpectedDuration, HasTimeout: true}
+	o := Outline{Expected: s.ExpectedDuration, HasTimeout: true, UsesJobs: len(s.Links()) > len(s.After)}
 	for i := 0; i < len(s.Tasks) && s.Timeout == 0 && o.HasTimeout; i++ {
 		o.HasTimeout = s.Tasks[i].Timeout != 0
 	}

@@ -37,6 +37,15 @@ func (s *JobSpec) WorkspaceUser() (user string, ok bool) {
 	return "", false
 }
 
+// SharesWorkspaceWith reports whether a called job may work in the job's workspace. Files are not shared between jobs
+// that run as different users, because the author of one may have fewer rights.
+func (s *JobSpec) SharesWorkspaceWith(called *JobSpec) bool {
+	_, wanted := called.WorkspaceUser()
+	_, gained := called.GainedUser(s)
+	_, lost := s.GainedUser(called)
+	return wanted && !gained && !lost
+}
+
 // workspace checks that the tasks of a job can share a directory on one node.
 func (v *validator) workspace(s *JobSpec) {
 	if !s.Workspace {

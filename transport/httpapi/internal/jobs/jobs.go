@@ -41,7 +41,11 @@ func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
 			row.FollowedBy = append(row.FollowedBy, f.Job)
 		}
 		if usedBy {
-			row.UsedBy = lookup.UsersOf(v.Now, key)
+			for user := range v.Now.Users(key.Namespace, key.Name) {
+				if user != key {
+					row.UsedBy = append(row.UsedBy, user.Name)
+				}
+			}
 		}
 		n := uint64(version)
 		if n == 0 {

@@ -1,9 +1,6 @@
 package lookup
 
 import (
-	"slices"
-
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -60,19 +57,4 @@ func ShowSpec(row *api.Job, spec *model.JobSpec) {
 		row.Schedules[i] = spec.Schedules[i].Describe()
 	}
 	row.Triggers, row.AfterWhen = spec.TriggerNames(), spec.AfterWhen
-}
-
-// UsersOf returns the names of the other jobs of the namespace that have a task which calls a job or waits for it.
-func UsersOf(v *fsm.View, key model.JobKey) (names []string) {
-	uses := func(t model.Task) bool { return t.Other != nil && t.Other.Job == key.Name }
-	for job := range v.Jobs(model.JobKey{Namespace: key.Namespace}) {
-		if job.Namespace != key.Namespace {
-			break
-		}
-		version := v.Version(job.Key(), job.Version)
-		if job.Name != key.Name && !job.Deleting && version.Mentions(key.Name) && slices.ContainsFunc(version.Spec().Tasks, uses) {
-			names = append(names, job.Name)
-		}
-	}
-	return names
 }
