@@ -13,8 +13,7 @@ import (
 
 // PinMovedTimes prepares a job that is about to be applied at the given time, so that a change of its calendar, or of
 // only_on or otherwise, neither repeats nor loses a scheduled time. It sets the pins of the job's schedules, its first
-// times with their local times, and its basis. It returns warnings about the times that do not follow the new calendar,
-// and about those that a change of jitter repeats or loses.
+// times with their local times, and its basis. It returns warnings about the times that do not follow the new calendar.
 //
 // The pins follow from the job's latest version and its ledger, so they need nothing that older releases did not store.
 func PinMovedTimes(v *fsm.View, job *model.PutJob, at model.Time) (warnings []string, err error) {
@@ -32,9 +31,8 @@ func setPins(v *fsm.View, job *model.PutJob, at model.Time) (warnings []string, 
 	if latest := v.LatestVersion(key); latest != nil {
 		before, basis.Version = latest.Spec().Schedules, latest.Version
 	}
-	warnings = jitterWarnings(v, key, before, schedules, at.Time())
 	if !slices.ContainsFunc(schedules, model.Schedule.Moves) && !slices.ContainsFunc(before, model.Schedule.Moves) {
-		return warnings, nil
+		return nil, nil
 	}
 	supported := v.Settings().Supports(model.FeaturePinnedTimes)
 	pinned := slices.Clone(schedules)

@@ -97,6 +97,8 @@ func (o *office) prepare(spec model.JobSpec) (*model.ApplyDeclared, []string) {
 	}
 	cmd := &model.ApplyDeclared{}
 	cmd.Rest.File.PutJobs = model.PutJobs{At: o.now(), Jobs: []model.PutJob{job}}
+	_, reviewed := Review(o.store.Read(), &model.Edit{PutJobs: cmd.Rest.File.PutJobs})
+	warnings = append(warnings, reviewed...)
 	if c := spec.Schedules[0].Calendar; c != nil {
 		cmd.Calendars = []model.WorkCalendar{*c}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/internal/warn"
 )
 
 // TestWarningsOfPools: a lower limit names what it holds up; what comes with it, or is
@@ -31,20 +32,20 @@ func TestWarningsOfPools(t *testing.T) {
 		w.startJob("c", "c-1")
 		w.after(time.Second)
 		changed := specOf("c")
-		warn := func(limit int, changes bool) []string {
+		warnings := func(limit int, changes bool) []string {
 			return Warnings(w.store.Read(), []model.PutJob{{Spec: changed}}, []model.PoolResult{{Name: "db", Limit: limit, Changed: changes}})
 		}
-		if got := warn(5, true); got != nil {
+		if got := warnings(5, true); got != nil {
 			t.Errorf("of a limit that is enough: %q", got)
 		}
-		if got := warn(1, false); got != nil {
+		if got := warnings(1, false); got != nil {
 			t.Errorf("of a limit that is as it was: %q", got)
 		}
 		want := []string{
 			"pool db: 5 of it are in use, and its limit is 1 now; running attempts continue, and no more start until less is in use",
 			`job b, task "main": it takes 2 of pool db, whose limit is 1 now; it would wait until that is raised, or the job changed`,
 		}
-		if diff := cmp.Diff(want, warn(1, true)); diff != "" {
+		if diff := cmp.Diff(want, warnings(1, true)); diff != "" {
 			t.Errorf("of a limit that is too low (-want +got):\n%s", diff)
 		}
 	})
@@ -55,13 +56,13 @@ func TestWarningsOfNodes(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.register("n1", 1, 100)
 		var jobs []model.PutJob
-		for i := range maxWarnings + 3 {
+		for i := range warn.MaxWarnings + 3 {
 			s := specOf(fmt.Sprintf("j%02d", i))
 			s.Tasks[0].Weight = 101
 			jobs = append(jobs, model.PutJob{Spec: s})
 		}
 		got := Warnings(w.store.Read(), jobs, nil)
-		if len(got) != maxWarnings+1 || got[maxWarnings] != "and 3 more" || !strings.Contains(got[0], "capacity of 100") {
+		if len(got) != warn.MaxWarnings+1 || got[warn.MaxWarnings] != "and 3 more" || !strings.Contains(got[0], "capacity of 100") {
 			t.Errorf("%d warnings: %q", len(got), got)
 		}
 	})

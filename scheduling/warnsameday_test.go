@@ -32,9 +32,8 @@ func TestWarningOfDaysThatArePairedWrongly(t *testing.T) {
 				w.put(a, specOf("b", tt.b), between, follower)
 				for _, applied := range []model.JobSpec{follower, a} {
 					next, _ := FirstInstants(&applied, w.now())
-					var found warnings
-					found.ofSameDay(w.store.Read(), []model.PutJob{{Spec: applied, Next: next}})
-					if got := strings.Join(found.list(), "\n"); !strings.Contains(got, tt.want) || tt.want == "" && got != "" {
+					found := Warnings(w.store.Read(), []model.PutJob{{Spec: applied, Next: next}}, nil)
+					if got := strings.Join(found, "\n"); !strings.Contains(got, tt.want) || tt.want == "" && got != "" {
 						t.Errorf("applying %s warns %q, want %q", applied.Name, got, tt.want)
 					}
 				}

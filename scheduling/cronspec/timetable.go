@@ -27,6 +27,9 @@ func (d Due) Skip() string {
 	return d.Block.Skip(d.Time)
 }
 
+// Runs reports whether there is a time, and the timetable does not skip it.
+func (d Due) Runs() bool { return d.Time != 0 && d.Skip() == "" }
+
 // Jitter returns the amount by which jitter has delayed the time.
 func (d Due) Jitter() model.Duration {
 	if d.Block == nil {

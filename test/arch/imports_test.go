@@ -136,8 +136,9 @@ var allowed = map[string][]string{
 	"transport/httpapi/internal/schedule":  httpHandlers,
 	"transport/httpapi/internal/security":  httpHandlers,
 
-	"scheduling":                                 {"scheduling/internal/autoscale", "scheduling/internal/awaited", "scheduling/trigger", "scheduling/expr", "fsm", "fsm/model", "fsm/mask", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement", "transport/tick"},
+	"scheduling":                                 {"scheduling/internal/...", "scheduling/trigger", "scheduling/expr", "fsm", "fsm/model", "fsm/mask", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement", "transport/tick"},
 	"scheduling/internal/awaited":                {"fsm/model", "scheduling/cronspec", "scheduling/expr"},
+	"scheduling/internal/warn":                   {"fsm", "fsm/catalog", "fsm/input", "fsm/model", "scheduling/cron", "scheduling/cronspec", "scheduling/expr", "scheduling/internal/awaited", "scheduling/placement", "scheduling/trigger"},
 	"scheduling/placement":                       {"fsm", "fsm/model", "scheduling/match"},
 	"scheduling/executor":                        {"fsm", "fsm/nodestate", "fsm/model", "fsm/input", "fsm/mask", "scheduling/executor/proc", "scheduling/executor/httpcall", "scheduling/executor/xxljob", "scheduling/expr", "transport/tick", "transport/dirtree", "scheduling/executor/internal/workdir"},
 	"scheduling/executor/internal/workdir":       {"fsm/model", "transport/dirtree"},

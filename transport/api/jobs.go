@@ -36,6 +36,9 @@ type PutJobs struct {
 	Sources []model.JobSource `json:"sources,omitempty"`
 	// Expect makes the request fail with a conflict unless these jobs still have the given versions.
 	Expect []ExpectedVersion `json:"expect,omitempty"`
+	// Deleting lists jobs that the client is going to delete after this request. The request deletes nothing, but its
+	// warnings include the consequences of these deletions. A dry run may have only this field.
+	Deleting []model.JobKey `json:"deleting,omitempty"`
 }
 
 // ExpectedVersion is the version of a job that a change is based on.

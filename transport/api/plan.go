@@ -80,6 +80,8 @@ type PlannedJob struct {
 	Changes []SpecChange `json:"changes,omitempty"`
 	// Next lists the job's next scheduled times according to the files.
 	Next []time.Time `json:"next,omitempty"`
+	// TimeChange compares the job's old and new times. It is omitted unless its schedules would change.
+	TimeChange *model.TimeChange `json:"time_change,omitempty"`
 	// Paused is true if the job would be paused, so that its scheduled times are skipped until it is resumed.
 	Paused bool `json:"paused,omitempty"`
 	// Shadow is true if the job would be in shadow mode, so that its scheduled times are skipped until it is released.

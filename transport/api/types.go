@@ -33,7 +33,7 @@ type Job struct {
 	Triggers []string `json:"triggers,omitempty"`
 	// FollowedBy lists the jobs that run after this job. It is set only in the response for a single job.
 	FollowedBy []string `json:"followed_by,omitempty"`
-	// UsedBy lists the other jobs that have a task that calls this job or waits for it. It is set only if the request
+	// UsedBy lists the other jobs that call this job, wait for it or notify it. It is set only if the request
 	// has used_by.
 	UsedBy []string `json:"used_by,omitempty"`
 	// InheritsNotify is true if the job-level notify blocks in the spec equal those of the namespace's defaults, including
@@ -198,8 +198,10 @@ type PutAnswer struct {
 	// with their calendar. Secrets are redacted.
 	Completed []model.JobSpec `json:"completed,omitempty"`
 	// Upcoming lists, in a dry run, the next times of the jobs whose times do not follow from their schedules alone,
-	// because a calendar changed too late for some of them.
+	// because a calendar changed too late for some of them or cluster time was set back.
 	Upcoming []JobTimes `json:"upcoming,omitempty"`
+	// TimeChanges compares the old and the new times of each job whose schedules change.
+	TimeChanges []model.TimeChange `json:"time_changes,omitempty"`
 	// Warnings lists messages about likely mistakes, such as a task that no node can run.
 	Warnings []string `json:"warnings,omitempty"`
 }

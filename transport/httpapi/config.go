@@ -28,6 +28,9 @@ type Config struct {
 	Cluster  Cluster
 	Proposer Proposer
 	Jobs     JobCompiler
+	// Review returns the consequences of an edit, given the state before it. If it is nil, responses have only the
+	// warnings of Jobs.
+	Review func(before *fsm.View, edit *model.Edit) ([]model.TimeChange, []string)
 	// Deprecated: Schedule is ignored. The API compiles schedules itself.
 	Schedule query.Compiler
 	Logs     LogSource

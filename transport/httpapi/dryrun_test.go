@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -101,6 +102,19 @@ func TestIsolatedViewerPlansOnlyItsNamespaces(t *testing.T) {
 	} {
 		wantError(t, w.as("reader", "POST", "/v1/dry-run", put), 403, api.CodeForbidden)
 	}
+}
+
+func TestDeletionsAreReviewedOnlyInVisibleNamespaces(t *testing.T) {
+	w, foreign := newTwoTeams(t), model.JobKey{Namespace: "zqteam", Name: "zqjob"}
+	w.review = scheduling.Review
+	w.must(model.OpSetPaused, fsm.SetPaused{At: start, Job: foreign, Paused: true})
+	put := api.PutJobs{Jobs: []model.JobSpec{}, Deleting: []model.JobKey{foreign, foreign, key("missing")}}
+	for caller, want := range map[string]int{"admin": 1, "reader": 0} {
+		if got := answer[api.PutAnswer](t, w.as(caller, "POST", "/v1/dry-run", put), 200).Warnings; len(got) != want {
+			t.Errorf("%s gets the warnings %q, want %d", caller, got, want)
+		}
+	}
+	wantError(t, w.as("admin", "PUT", "/v1/jobs", put), 400, api.CodeBadRequest)
 }
 
 func TestExpectedVersions(t *testing.T) {

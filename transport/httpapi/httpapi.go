@@ -75,7 +75,7 @@ func (a *API) wire() {
 	a.pipeline = p
 	a.alerts = &alerts.API{Pipeline: p, Tester: cfg.TestReceiver}
 	a.executors = &executors.API{Pipeline: p}
-	a.apply = &apply.API{Pipeline: p, Parser: cfg.Jobs, Validator: cfg.Jobs, Times: cfg.Jobs}
+	a.apply = &apply.API{Pipeline: p, Parser: cfg.Jobs, Validator: cfg.Jobs, Times: cfg.Jobs, Review: cfg.Review}
 	a.cluster = &cluster.API{Pipeline: p, Cluster: cfg.Cluster, Backups: cfg.Backups}
 	a.events = &events.API{Pipeline: p, Cluster: cfg.Cluster}
 	a.health = &health.API{Pipeline: p, Cluster: cfg.Cluster, Compiler: cfg.Jobs}

@@ -31,6 +31,8 @@ var start = model.At(time.Date(2026, 3, 1, 2, 0, 0, 0, time.UTC))
 
 // world is a node: a real store, driven by real commands, and fakes around it.
 type world struct {
+	// review replaces the warnings of the fake compiler.
+	review func(*fsm.View, *model.Edit) ([]model.TimeChange, []string)
 	t      testing.TB
 	store  *fsm.Store
 	api    *API
@@ -62,6 +64,12 @@ func newWorld(t testing.TB) *world {
 	w.api = New(Config{
 		Store: w.store, Cluster: fakeCluster{w}, Proposer: w, Jobs: fakeCompiler{}, Logs: &w.logs, Log: &w.log,
 		Forward: nowhere{}, ForwardNode: nowhere{},
+		Review: func(v *fsm.View, edit *model.Edit) ([]model.TimeChange, []string) {
+			if w.review != nil {
+				return w.review(v, edit)
+			}
+			return nil, fakeCompiler{}.Warnings(v, edit.Jobs, nil)
+		},
 		Clock:  func() model.Time { return start },
 		NodeID: "id-1", NodeName: "n1", Version: api.Version{Version: "1.2.3", Go: "go1"},
 		Logger: slog.New(slog.DiscardHandler),

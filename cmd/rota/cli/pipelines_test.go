@@ -42,7 +42,7 @@ func pipelineRun() api.Run {
 }
 
 func pipelineJob() api.Job {
-	return api.Job{Job: model.Job{Namespace: "default", Name: "nightly", Version: 1, UpdatedAt: at(-time.Hour)}, UsedBy: []string{"weekly"}, Spec: &model.JobSpec{
+	return api.Job{Job: model.Job{Namespace: "default", Name: "nightly", Version: 1, UpdatedAt: at(-time.Hour)}, Spec: &model.JobSpec{
 		Timezone: "Asia/Tokyo", Workspace: true, Files: []model.File{{Name: "load.py", Content: "pass"}},
 		Tasks: []model.Task{
 			{
@@ -147,7 +147,7 @@ func TestGoldenPipelines(t *testing.T) {
 	servePipelines(t, model.Format)
 	for name, args := range map[string]string{
 		"status of a pipeline": "status " + waitingID, "job with pipeline settings": "job nightly",
-		"logs of a call": "logs " + waitingID + " qa", "delete of a called job": "delete nightly",
+		"logs of a call": "logs " + waitingID + " qa",
 	} {
 		golden(t, name, execute(t.Context(), "", strings.Fields(args)...).String())
 	}

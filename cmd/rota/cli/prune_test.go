@@ -39,13 +39,13 @@ func TestPruneIsRefused(t *testing.T) {
 		completed []model.JobSpec
 		want      string // empty if the prune is allowed
 	}{
-		"a job follows it": {files: map[string]string{"d.hcl": noopJob("d", `after = ["old-one"]`)}, want: "old-one (job d follows it with after)"},
+		"a job follows it": {files: map[string]string{"d.hcl": noopJob("d", `after = ["old-one"]`)}, want: "old-one (job d runs after it)"},
 		"a job calls it": {
 			files: map[string]string{"d.hcl": "job \"d\" {\n task \"t\" {\n driver = \"job\"\n job = \"old-one\"\n }\n}\n"}, want: "old-one (job d calls it",
 		},
-		"a job starts it": {files: map[string]string{"d.hcl": noopJob("d", starts)}, want: `old-one (job d starts it with notify "job")`},
+		"a job starts it": {files: map[string]string{"d.hcl": noopJob("d", starts)}, want: `old-one (job d notifies it)`},
 		"the defaults of the namespace start it": {
-			completed: []model.JobSpec{{Namespace: "default", Name: "c", Notify: []model.Notify{{Kind: model.NotifyJob, Job: "old-one"}}}}, want: "job c starts it",
+			completed: []model.JobSpec{{Namespace: "default", Name: "c", Notify: []model.Notify{{Kind: model.NotifyJob, Job: "old-one"}}}}, want: "job c notifies it",
 		},
 		"a follower in another namespace": {files: map[string]string{"d.hcl": noopJob("d", "namespace = \"x\"\nafter = [\"old-one\"]")}},
 		"a subdirectory defines it":       {files: map[string]string{"x/y/old.hcl": noopJob("old-one", "")}, want: "x/y/old.hcl); nothing was changed. Add --recursive"},

@@ -28,6 +28,10 @@ func (p Planner) Plan(jobs []model.JobSpec, dryRun api.PutAnswer) (api.Plan, err
 	for _, times := range dryRun.Upcoming {
 		upcoming[times.Job] = times.Next
 	}
+	changes := make(map[model.JobKey]*model.TimeChange, len(dryRun.TimeChanges))
+	for i, change := range dryRun.TimeChanges {
+		changes[change.Job] = &dryRun.TimeChanges[i]
+	}
 	jobs = completed(jobs, dryRun.Completed)
 	for i := range jobs {
 		planned, err := p.planJob(&jobs[i], results[jobs[i].Key()])
@@ -37,6 +41,7 @@ func (p Planner) Plan(jobs []model.JobSpec, dryRun api.PutAnswer) (api.Plan, err
 		if next, ok := upcoming[planned.Job]; ok {
 			planned.Next = next
 		}
+		planned.TimeChange = changes[planned.Job]
 		plan.Jobs = append(plan.Jobs, planned)
 	}
 	return plan, nil

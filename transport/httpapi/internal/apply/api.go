@@ -2,6 +2,7 @@
 package apply
 
 import (
+	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -64,4 +65,16 @@ type API struct {
 	Parser    Parser
 	Validator Validator
 	Times     Times
+	// Review replaces Validator.Warnings unless it is nil.
+	Review func(before *fsm.View, edit *model.Edit) ([]model.TimeChange, []string)
+}
+
+// review returns the consequences of a command that has been applied or tried.
+func (a *API) review(command *prepared, results model.ApplyResult) (times []model.TimeChange, warnings []string) {
+	if a.Review != nil {
+		times, warnings = a.Review(command.before, &model.Edit{PutJobs: *command.PutJobs, Result: results, Deleted: command.deleted})
+	} else {
+		warnings = a.Validator.Warnings(a.Store.Read(), command.Jobs, results.Pools)
+	}
+	return times, slices.Concat(command.warnings, warnings)
 }

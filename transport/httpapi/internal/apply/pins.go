@@ -20,6 +20,10 @@ const (
 type prepared struct {
 	*model.PutJobs
 	warnings []string
+	// before is the state that the command was computed from. It is at least as new as the time of the command.
+	before *fsm.View
+	// deleted are the jobs that the caller is going to delete, and may read.
+	deleted []model.JobKey
 	// request is the request with stored secrets in place of masks. It must not be sent back to the caller.
 	request api.PutJobs
 	// readOnly is set if the caller may plan but not apply.
@@ -27,7 +31,7 @@ type prepared struct {
 }
 
 // pinMovedTimes adds the pins to the jobs of a command, and returns by how many bytes that enlarges it at most.
-func (a *API) pinMovedTimes(v *fsm.View, command *prepared) (added int, err error) {
+func (a *API) pinMovedTimes(command *prepared) (added int, err error) {
 	pinner, ok := a.Times.(Pinner)
 	if !ok {
 		return 0, nil
@@ -35,7 +39,7 @@ func (a *API) pinMovedTimes(v *fsm.View, command *prepared) (added int, err erro
 	const framing = 8 // of one more field in an entry
 	for i := range command.Jobs {
 		job := &command.Jobs[i]
-		warnings, err := pinner.PinMovedTimes(v, job, command.At)
+		warnings, err := pinner.PinMovedTimes(command.before, job, command.At)
 		if err != nil {
 			return 0, err
 		}
@@ -66,15 +70,18 @@ func withFreshPins(apply func() error) error {
 	return err
 }
 
-// pinnedTimes returns the next times of the jobs that have pins. A client cannot compute them, because it does not
-// receive pins.
+// pinnedTimes returns the next times of the jobs that have pins or spent times. A client cannot compute them, because it
+// receives neither.
 func (a *API) pinnedTimes(command *prepared) (all []api.JobTimes) {
 	for i := range command.Jobs {
-		spec := &command.Jobs[i].Spec
-		if !spec.HasPins() {
+		spec, after := &command.Jobs[i].Spec, command.At
+		if job := command.before.Job(spec.Key()); job != nil {
+			after = command.before.SpentTimes(job, after).FirstFree(after+1) - 1
+		}
+		if !spec.HasPins() && after == command.At {
 			continue
 		}
-		if next, err := a.Times.NextTimes(spec, command.At.Time(), api.PlanTimes); err == nil { // the job was compiled before
+		if next, err := a.Times.NextTimes(spec, after.Time(), api.PlanTimes); err == nil { // the job was compiled before
 			all = append(all, api.JobTimes{Job: spec.Key(), Next: next})
 		}
 	}

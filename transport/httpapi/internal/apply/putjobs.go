@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
@@ -42,6 +43,9 @@ func (a *API) put(w http.ResponseWriter, r *http.Request, dry bool) error {
 	put, err := a.bodyOf(r)
 	if err = cmp.Or(badFlag, err); err != nil {
 		return err
+	}
+	if put.Empty() && (!dry || len(put.Deleting) == 0) {
+		return respond.BadRequest("the body has no job; send at least one")
 	}
 	put.Shadow = put.Shadow || shadow
 	a.dropUnchanged(r, &put)
@@ -94,6 +98,9 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 	for i, version := range others {
 		command.Jobs[len(jobs)+i].Version = version.Version // a change since then is not overwritten unseen
 	}
+	visible := a.View(r)
+	command.deleted = slices.Compact(slices.SortedFunc(slices.Values(put.Deleting), catalog.CompareKeys))
+	command.deleted = slices.DeleteFunc(command.deleted, func(key model.JobKey) bool { return visible.Job(key) == nil })
 	command.request, command.readOnly = *put, readOnly
 	command.warnings = append(command.warnings, appWarnings(v, put)...)
 	command.warnings = append(command.warnings, put.DeclarationWarnings()...)
@@ -136,7 +143,7 @@ func (a *API) commandFor(r *http.Request, v *fsm.View, put *api.PutJobs) (*prepa
 	if err != nil {
 		return nil, err
 	}
-	command := &prepared{PutJobs: jobs}
+	command := &prepared{PutJobs: jobs, before: a.Store.Read()}
 	for i := range command.Jobs {
 		command.Jobs[i].Shadow = put.Shadow
 	}
@@ -144,7 +151,7 @@ func (a *API) commandFor(r *http.Request, v *fsm.View, put *api.PutJobs) (*prepa
 	if room < 0 {
 		return nil, fmt.Errorf("%w: %w", model.ErrTooLarge, put.CheckSize())
 	}
-	pins, err := a.pinMovedTimes(a.Store.Read(), command) // a view that is at least as new as command.At
+	pins, err := a.pinMovedTimes(command)
 	if err != nil {
 		return nil, err
 	}
@@ -211,8 +218,9 @@ func (a *API) answerPut(w http.ResponseWriter, jobs *prepared, put *api.PutJobs,
 		answer.Completed, answer.Upcoming = completedSpecs(put.Jobs, jobs.PutJobs), a.pinnedTimes(jobs)
 	}
 	answer.Items, answer.Index = results.Jobs, index
-	answer.Warnings = slices.Concat(jobs.warnings, a.Validator.Warnings(v, jobs.Jobs, results.Pools), receiverWarnings(v, put.Receivers), unwatched(v, put, results.Jobs),
-		a.declaredWarnings(v, put, jobs.PutJobs, results), quotaWarnings(v, jobs.Jobs), callWarnings(v, jobs.Jobs))
+	answer.TimeChanges, answer.Warnings = a.review(jobs, results)
+	answer.Warnings = slices.Concat(answer.Warnings, receiverWarnings(v, put.Receivers), unwatched(v, put, results.Jobs),
+		a.declaredWarnings(v, put, jobs.PutJobs, results), quotaWarnings(v, jobs.Jobs))
 	if jobs.readOnly {
 		hideSecretChanges(v, put, &answer)
 	}
@@ -247,9 +255,6 @@ func (a *API) bodyOf(r *http.Request) (put api.PutJobs, err error) {
 			}
 		}
 	}
-	if put.Empty() {
-		return put, respond.BadRequest("the body has no job; send at least one")
-	}
 	return put, nil
 }
 
@@ -276,6 +281,9 @@ func bodyOfJSON(body []byte, ns string) (put api.PutJobs, err error) {
 	}
 	for i := range put.Defaults {
 		put.Defaults[i].Namespace = cmp.Or(put.Defaults[i].Namespace, ns)
+	}
+	for i := range put.Deleting {
+		put.Deleting[i].Namespace = cmp.Or(put.Deleting[i].Namespace, ns)
 	}
 	for i := range put.Apps {
 		put.Apps[i].Namespace = cmp.Or(put.Apps[i].Namespace, ns)

@@ -60,7 +60,8 @@ func (a *API) rollback(w http.ResponseWriter, r *http.Request, key model.JobKey,
 	if err != nil {
 		return err
 	}
-	answer.PutResult, answer.Warnings = results.Jobs[0], append(command.warnings, a.Validator.Warnings(a.Store.Read(), command.Jobs, nil)...)
+	answer.PutResult = results.Jobs[0]
+	_, answer.Warnings = a.review(command, results)
 	respond.SetIndex(w, index)
 	return respond.JSON(w, http.StatusOK, answer)
 }

@@ -3,6 +3,7 @@ package jobfiles
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -22,15 +23,7 @@ type applied struct {
 	DeletedDeclarations []declaration `json:"deleted_declarations,omitempty"`
 }
 
-func applyCommand(a *app.App) *cobra.Command {
-	var dryRun, shadow bool
-	var commit string
-	var prune pruneFlags
-	var vars jobfile.Variables
-	cmd := &cobra.Command{
-		Use:   "apply FILE...",
-		Short: "Create or update jobs from job files",
-		Long: `Create or update the jobs, receivers, calendars, executor apps, pools and defaults in job files. If
+const applyHelp = `Create or update the jobs, receivers, calendars, executor apps, pools and defaults in job files. If
 the cluster rejects one of them, nothing is applied.
 
 A directory stands for the *.hcl files directly in it, and with --recursive also for those in its
@@ -41,26 +34,44 @@ shows the commit of each version that it creates.
 Jobs that are in no file stay as they are, unless their calendar changes. --prune deletes those of one
 namespace; --all-namespaces and --prune-kinds widen it. Nothing is applied if the files have no job in
 that namespace, or if --prune would delete an object that a job in the files needs or that a subdirectory
-defines.`,
+defines.`
+
+// applyFlags are the flags that affect the requests of an apply.
+type applyFlags struct {
+	dryRun, failOnWarning bool
+	prune                 pruneFlags
+}
+
+func applyCommand(a *app.App) *cobra.Command {
+	var shadow bool
+	var commit string
+	var flags applyFlags
+	var vars jobfile.Variables
+	cmd := &cobra.Command{
+		Use:   "apply FILE...",
+		Short: "Create or update jobs from job files",
+		Long:  applyHelp,
 		Example: `  rota apply backup.hcl jobs/
   rota apply --var bucket=reports --var-file prod.hcl jobs/
   rota apply --recursive --prune --all-namespaces --prune-kinds all jobs/
   generate-jobs | rota apply -`,
 		Args:    cobra.MinimumNArgs(1),
-		PreRunE: func(cmd *cobra.Command, _ []string) error { return prune.check(cmd, a.Namespace) },
-		RunE: withFiles(a, &vars, &prune, func(cmd *cobra.Command, client *api.Client, file *jobfile.File) error {
-			if file.Shadow = shadow; cmd.Flags().Changed("commit") {
+		PreRunE: func(cmd *cobra.Command, _ []string) error { return flags.prune.check(cmd, a.Namespace) },
+		RunE: withFiles(a, &vars, &flags.prune, func(cmd *cobra.Command, client *api.Client, file *jobfile.File) error {
+			file.Shadow = shadow
+			if cmd.Flags().Changed("commit") {
 				file.SetCommit(commit)
-			} else if !dryRun {
+			} else if !flags.dryRun {
 				app.Warn(cmd.ErrOrStderr(), file.FindCommits(cmd.Context()))
 			}
-			return apply(a, cmd, client, file, dryRun, &prune)
+			return apply(a, cmd, client, file, &flags)
 		}),
 	}
-	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "show the result without changing anything")
+	cmd.Flags().BoolVar(&flags.dryRun, "dry-run", false, "show the result without changing anything")
 	cmd.Flags().StringVar(&commit, "commit", "", "`COMMIT` to record in the history of the jobs; \"\" records none (default: the commit that is checked out)")
+	cmd.Flags().BoolVar(&flags.failOnWarning, "fail-on-warning", false, "make a dry run first, and change nothing if it has a warning")
 	cmd.Flags().BoolVar(&shadow, "shadow", false, shadowUsage)
-	prune.add(cmd, "after applying, delete the jobs of the namespace that are in no file")
+	flags.prune.add(cmd, "after applying, delete the jobs of the namespace that are in no file")
 	vars.AddFlags(cmd)
 	jobfile.AddRecursiveFlag(cmd)
 	return cmd
@@ -89,26 +100,42 @@ func withFiles(a *app.App, vars *jobfile.Variables, prune *pruneFlags, run func(
 	}
 }
 
-func apply(a *app.App, cmd *cobra.Command, client *api.Client, file *jobfile.File, dryRun bool, prune *pruneFlags) error {
+func apply(a *app.App, cmd *cobra.Command, client *api.Client, file *jobfile.File, flags *applyFlags) error {
 	ctx := cmd.Context()
-	unwanted, err := findSurplus(ctx, a, client, file, prune)
+	unwanted, err := findSurplus(ctx, a, client, file, &flags.prune)
 	if err == nil {
 		err = checkMayDelete(ctx, client, unwanted.others)
 	}
 	if err != nil {
 		return err
 	}
-	results, err := client.Put(ctx, unwanted.withoutDefaults(file.BodyWithSources()), dryRun)
-	if err != nil {
-		return explainWaitRefusal(err)
+	if flags.failOnWarning {
+		tried, err := unwanted.send(ctx, file.Body(), client.DryRun)
+		if err != nil {
+			return err
+		}
+		if len(tried.Warnings) > 0 {
+			app.Warn(cmd.ErrOrStderr(), tried.Warnings)
+			return errWarned
+		}
 	}
-	unwanted.adjust(&results)
+	results, err := unwanted.send(ctx, file.BodyWithSources(), func(ctx context.Context, body api.PutJobs) (api.PutAnswer, error) {
+		return client.Put(ctx, body, flags.dryRun)
+	})
+	if err != nil {
+		return err
+	}
 	app.Warn(cmd.ErrOrStderr(), results.Warnings)
-	if dryRun {
+	for _, change := range results.TimeChanges {
+		if change.OldNext != change.NewNext {
+			fmt.Fprintf(cmd.ErrOrStderr(), "%s: %s\n", render.Clean(change.Job.String()), strings.Join(timeLines(&change, a.ChosenZone()), ", "))
+		}
+	}
+	if flags.dryRun {
 		fmt.Fprintln(cmd.ErrOrStderr(), "Nothing was changed: this is what apply would do.")
 	}
 	done := applied{PutAnswer: results, Deleted: unwanted.jobs, DeletedDeclarations: unwanted.others}
-	if err := a.ShowTable(cmd, done, done.table); err != nil || dryRun {
+	if err := a.ShowTable(cmd, done, done.table); err != nil || flags.dryRun {
 		return err
 	}
 	return unwanted.delete(ctx, client)

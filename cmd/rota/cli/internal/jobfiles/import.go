@@ -228,6 +228,6 @@ func applyImported(a *app.App, cmd *cobra.Command, result *model.Imported, shado
 	file.Shadow = shadow
 	progress.Set("Applying %s", jobfile.Count(result.Jobs, "job"))
 	return a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-		return apply(a, cmd, client, file, false, &pruneFlags{})
+		return apply(a, cmd, client, file, &applyFlags{})
 	})(cmd, nil)
 }

@@ -2,6 +2,7 @@ package jobfiles
 
 import (
 	"context"
+	"errors"
 	"io"
 	"slices"
 
@@ -19,6 +20,8 @@ import (
 // errWouldApply reports that the plan has changes. It is not a failure, and has its own exit code.
 var errWouldApply = app.SilentError{Code: app.ExitChanges, Text: "there are changes"}
 
+var errWarned = errors.New("there are warnings, and --fail-on-warning is set; nothing was changed")
+
 // plan is the JSON of "rota plan".
 type plan struct {
 	api.Plan
@@ -31,13 +34,17 @@ type plan struct {
 const planHelp = `Show what "rota apply" would do with these files: the objects that it would create, change or, with
 --prune, delete, and the next five times of each job. Scripts are compared line by line.
 
+Warnings describe the consequences, such as a run that a new schedule drops or repeats, another job that
+would fail, and the active runs and pauses that a deletion ends.
+
 Nothing is changed, and a viewer's token is enough. With such a token, the plan does not check your right
 to apply the files, and does not compare secrets that are written into them.
 
-The exit code is 0 if apply would change nothing, and 3 if it would change something.`
+The exit code is 0 if apply would change nothing, and 3 if it would change something. With
+--fail-on-warning, it is 1 if there is a warning.`
 
 func planCommand(a *app.App) *cobra.Command {
-	var shadow, changesOnly, markdown bool
+	var shadow, changesOnly, markdown, failOnWarning bool
 	var prune pruneFlags
 	var vars jobfile.Variables
 	cmd := &cobra.Command{
@@ -45,7 +52,7 @@ func planCommand(a *app.App) *cobra.Command {
 		Short: "Show what applying job files would change",
 		Long:  planHelp,
 		Example: `  rota plan --changes-only jobs/
-  rota plan --markdown jobs/ > plan.md
+  rota plan --markdown --fail-on-warning jobs/ > plan.md
   rota plan --recursive --prune --all-namespaces --prune-kinds all jobs/`,
 		Args: cobra.MinimumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
@@ -63,11 +70,16 @@ func planCommand(a *app.App) *cobra.Command {
 			if changesOnly || markdown {
 				p.dropUnchanged()
 			}
-			return showPlan(a, cmd, p, markdown)
+			err = showPlan(a, cmd, p, markdown)
+			if failOnWarning && len(p.Warnings) > 0 {
+				return errWarned
+			}
+			return err
 		}),
 	}
 	cmd.Flags().BoolVar(&changesOnly, "changes-only", false, "omit unchanged objects, and the next times of jobs whose schedules do not change")
 	cmd.Flags().BoolVar(&markdown, "markdown", false, "print the changes as Markdown, for a comment on a pull request")
+	cmd.Flags().BoolVar(&failOnWarning, "fail-on-warning", false, "exit with 1 if there is a warning")
 	cmd.Flags().BoolVar(&shadow, "shadow", false, shadowUsage)
 	prune.add(cmd, `also show the jobs of the namespace that are in no file, which "rota apply --prune" deletes`)
 	vars.AddFlags(cmd)
@@ -97,11 +109,10 @@ func makePlan(ctx context.Context, a *app.App, client *api.Client, file *jobfile
 	if err != nil {
 		return nil, err
 	}
-	results, err := client.DryRun(ctx, unwanted.withoutDefaults(file.Body()))
+	results, err := unwanted.send(ctx, file.Body(), client.DryRun)
 	if err != nil {
-		return nil, explainWaitRefusal(err)
+		return nil, err
 	}
-	unwanted.adjust(&results)
 	current, err := changedSpecs(ctx, client, results.Items)
 	if err != nil {
 		return nil, err

@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/api/jobdiff"
 )
@@ -74,11 +75,25 @@ func jobEntry(j *api.PlannedJob, zone *time.Location) planEntry {
 	for _, c := range j.Changes {
 		e.details = append(e.details, jobdiff.Details(c)...)
 	}
-	label := "next"
-	for _, t := range j.Next {
-		e.details, label = append(e.details, jobdiff.DetailLine{Text: label + " " + render.Time(model.At(t), cmp.Or(zone, t.Location()))}), "    "
+	label, next := "next", j.Next
+	if j.TimeChange != nil {
+		for _, line := range timeLines(j.TimeChange, zone) {
+			e.details = append(e.details, jobdiff.DetailLine{Text: line})
+		}
+		label, next = "    then", slices.DeleteFunc(slices.Clone(next), func(t time.Time) bool { return model.At(t) <= j.TimeChange.NewNext })
+	}
+	for _, t := range next {
+		e.details = append(e.details, jobdiff.DetailLine{Text: label + " " + render.Time(model.At(t), cmp.Or(zone, t.Location()))})
+		label = strings.Repeat(" ", len(label))
 	}
 	return e
+}
+
+// timeLines describes a change of a job's times in the given zone or, if that is nil, in the zone of the job.
+func timeLines(change *model.TimeChange, zone *time.Location) []string {
+	own, _ := cron.LoadZone(change.Timezone) // nil if this machine lacks it
+	format := func(t model.Time) string { return cmp.Or(render.Time(t, cmp.Or(zone, own, time.UTC)), "none") }
+	return []string{"last run " + format(change.LastRun), "old next " + format(change.OldNext), "new next " + format(change.NewNext)}
 }
 
 // dropUnchanged removes the objects that stay as they are, and the next times of jobs whose schedules do.
@@ -91,7 +106,7 @@ func (p *plan) dropUnchanged() {
 	p.Omitted = before - len(p.Jobs) - len(p.Pools) - len(p.Receivers) - len(p.Declared)
 	movesTimes := func(c api.SpecChange) bool { return strings.HasPrefix(c.Path, "schedule[") }
 	for i := range p.Jobs {
-		if j := &p.Jobs[i]; j.Action == api.PlanUpdate && !slices.ContainsFunc(j.Changes, movesTimes) {
+		if j := &p.Jobs[i]; j.Action == api.PlanUpdate && j.TimeChange == nil && !slices.ContainsFunc(j.Changes, movesTimes) {
 			j.Next = nil
 		}
 	}

@@ -124,15 +124,26 @@ func findSurplus(ctx context.Context, a *app.App, client *api.Client, file *jobf
 func (s *surplus) findJobs(ctx context.Context, client *api.Client, wanted []model.JobSpec, namespace string) error {
 	keys, err := jobKeys(ctx, client, namespace)
 	keep, covered, others := keysOf(wanted), namespacesOfJobs(wanted), map[string]bool{}
+	byName := map[string]model.JobKey{}
+	for i := range wanted {
+		byName[wanted[i].Name] = wanted[i].Key()
+	}
+	var twins []string
 	for _, key := range keys {
 		if _, ok := slices.BinarySearch(covered, key.Namespace); !ok {
 			others[key.Namespace] = true
+			if twin, ok := byName[key.Name]; ok {
+				twins = append(twins, fmt.Sprintf("%s/%s (%s in the files)", key.Namespace, key.Name, twin))
+			}
 		} else if !keep[key] {
 			s.jobs = append(s.jobs, key)
 		}
 	}
 	if len(others) > 0 {
 		s.warnings = append(s.warnings, "these namespaces keep all their jobs, because the files have no job in them: "+listProblems(slices.Sorted(maps.Keys(others))))
+	}
+	if len(twins) > 0 {
+		s.warnings = append(s.warnings, `if these jobs were moved to another namespace, they run twice until you remove them with "rota delete": `+listProblems(twins))
 	}
 	return err
 }
@@ -145,24 +156,27 @@ func keysOf(jobs []model.JobSpec) map[model.JobKey]bool {
 	return keys
 }
 
-// withoutDefaults adds empty defaults to a request for each namespace whose defaults are pruned. The jobs of the same
-// request then no longer inherit them.
-func (s *surplus) withoutDefaults(body api.PutJobs) api.PutJobs {
+// send applies a request or makes a dry run of it. The warnings of the response include the consequences of the prune.
+func (s *surplus) send(ctx context.Context, body api.PutJobs, request func(context.Context, api.PutJobs) (api.PutAnswer, error)) (api.PutAnswer, error) {
+	// Pruned defaults are sent as empty defaults, so that the jobs of the same request no longer inherit them.
 	body.Defaults = slices.Clone(body.Defaults)
 	for _, d := range s.others {
 		if d.Kind == model.DeclaredDefaults {
 			body.Defaults = append(body.Defaults, model.NamespaceDefaults{Namespace: d.Namespace})
 		}
 	}
-	return body
-}
-
-// adjust removes the results of those empty defaults from a response, and adds the warnings of the prune.
-func (s *surplus) adjust(answer *api.PutAnswer) {
+	body.Deleting = s.jobs
+	answer, err := request(ctx, body)
+	if api.ErrorCode(err) == api.CodeBadRequest && len(s.jobs) > 0 { // an older leader refuses the field, and applies nothing
+		body.Deleting = nil
+		answer, err = request(ctx, body)
+		answer.Warnings = append(answer.Warnings, "the leader's version cannot report the runs and pauses that the deletions end")
+	}
 	answer.Declared = slices.DeleteFunc(answer.Declared, func(r model.DeclaredResult) bool {
 		return r.Kind == model.DeclaredDefaults && slices.Contains(s.others, declaration{Kind: r.Kind, Namespace: r.Namespace})
 	})
 	answer.Warnings = append(answer.Warnings, s.warnings...)
+	return answer, explainWaitRefusal(err)
 }
 
 // delete deletes the jobs first, because the cluster does not delete anything that a job refers to.

@@ -58,22 +58,9 @@ func checkStillNeeded(jobs []model.JobSpec, unwanted []model.JobKey) error {
 	var problems []string
 	for i := range jobs {
 		job := &jobs[i]
-		needs := func(name, how string) {
-			if key := (model.JobKey{Namespace: job.Namespace, Name: name}); deleted[key] && !deleted[job.Key()] {
-				problems = append(problems, fmt.Sprintf("%s (job %s %s)", key, job.Key(), how))
-			}
-		}
-		for _, name := range job.After {
-			needs(name, "follows it with after")
-		}
-		for n := range job.Tasks {
-			if other := job.Tasks[n].Other; other != nil {
-				needs(other.Job, "calls it or waits for it")
-			}
-		}
-		for n := range job.Notify {
-			if job.Notify[n].Kind == model.NotifyJob {
-				needs(job.Notify[n].Job, `starts it with notify "job"`)
+		for _, link := range job.Links() {
+			if deleted[link.To] && !deleted[job.Key()] {
+				problems = append(problems, fmt.Sprintf("%s (job %s %s it)", link.To, job.Key(), link.Kind))
 			}
 		}
 	}

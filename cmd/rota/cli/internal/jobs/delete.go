@@ -4,52 +4,72 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // deleted is the JSON of a deletion.
 type deleted struct {
-	Job     model.JobKey `json:"job"`
-	Deleted bool         `json:"deleted"`
+	Job      model.JobKey `json:"job"`
+	Deleted  bool         `json:"deleted"`
+	Warnings []string     `json:"warnings,omitempty"`
 }
 
 func deleteCommand(a *app.App) *cobra.Command {
 	var wait time.Duration
+	var dryRun bool
 	cmd := &cobra.Command{
 		Use:   "delete JOB",
 		Short: "Delete a job and cancel its runs",
 		Long: `Delete a job and cancel its runs. The command returns when it is certain that the job will start
 nothing more. When the last run has ended, rota removes the job's runs and its queue of backfill
 and heal requests. The job's versions and the outcomes of its scheduled times are kept for as
-long as its history settings specify.`,
+long as its history settings specify.
+
+Warnings list the runs and the pause that the deletion ends, and the jobs that refer to this job.`,
 		Example: `  rota delete backup
+  rota delete backup --dry-run
   rota delete web/backup --wait 2m`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			key := a.JobKey(args[0])
-			job, _ := client.JobWithUsers(cmd.Context(), key) // only for the note; the deletion reports any error
+			if dryRun {
+				return previewDeletion(a, cmd, client, key)
+			}
+			ctx, cancel := context.WithTimeout(cmd.Context(), previewTimeout)
+			defer cancel()
+			preview, _ := client.DryRun(ctx, api.PutJobs{Deleting: []model.JobKey{key}}) // the deletion reports any error
+			app.Warn(cmd.ErrOrStderr(), preview.Warnings)
 			if err := client.DeleteJob(cmd.Context(), key, wait); err != nil {
 				return withReceiverAdvice(cmd.Context(), client, key, err)
 			}
-			if len(job.FollowedBy) > 0 {
-				fmt.Fprintf(cmd.ErrOrStderr(), "These jobs run after the deleted job, which will no longer trigger them: %s.\n", render.Clean(strings.Join(job.FollowedBy, ", ")))
-			}
-			if len(job.UsedBy) > 0 {
-				fmt.Fprintf(cmd.ErrOrStderr(), "These jobs have tasks that call it or wait for it, and those tasks will fail: %s.\n", render.Clean(strings.Join(job.UsedBy, ", ")))
-			}
-			return a.Say(cmd, deleted{key, true}, "Deleted %s: it will start no more runs. Any active runs are cancelled, and its past runs and queued times are removed.", key)
+			return a.Say(cmd, deleted{key, true, preview.Warnings},
+				"Deleted %s: it will start no more runs. Any active runs are cancelled, and its past runs and queued times are removed.", key)
 		}),
 	}
+	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "show the warnings without deleting the job")
 	waitFlag(cmd, &wait)
 	return cmd
+}
+
+// previewTimeout bounds the time by which the search for warnings delays a deletion.
+const previewTimeout = 3 * time.Second
+
+func previewDeletion(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobKey) error {
+	if _, err := client.Job(cmd.Context(), key, 0); err != nil {
+		return err
+	}
+	preview, err := client.DryRun(cmd.Context(), api.PutJobs{Deleting: []model.JobKey{key}})
+	if err != nil {
+		return err
+	}
+	app.Warn(cmd.ErrOrStderr(), preview.Warnings)
+	return a.Say(cmd, deleted{key, false, preview.Warnings}, "Nothing was changed. Without --dry-run, %s would be deleted.", key)
 }
 
 // withReceiverAdvice names the command that deletes a receiver, if a job was not found and a receiver has its name.

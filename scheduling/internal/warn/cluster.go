@@ -1,7 +1,6 @@
-package scheduling
+package warn
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -10,72 +9,16 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/trigger"
 )
 
-// maxWarnings bounds the answer; the rest are counted.
-const maxWarnings = 20
-
-// warnings is a bounded list of them.
-type warnings struct {
-	found []string
-	more  int
-}
-
-func (w *warnings) addf(format string, args ...any) {
-	if len(w.found) == maxWarnings {
-		w.more++
-		return
-	}
-	w.found = append(w.found, fmt.Sprintf(format, args...))
-}
-
-func (w *warnings) list() []string {
-	if w.more > 0 {
-		return append(w.found, fmt.Sprintf("and %d more", w.more))
-	}
-	return w.found
-}
-
-// appliedState looks up jobs as they are after an apply.
-type appliedState struct {
-	view    *fsm.View
-	applied map[model.JobKey]*model.PutJob
-}
-
-func stateAfter(v *fsm.View, jobs []model.PutJob) appliedState {
-	s := appliedState{v, make(map[model.JobKey]*model.PutJob, len(jobs))}
-	for i := range jobs {
-		s.applied[jobs[i].Spec.Key()] = &jobs[i]
-	}
-	return s
-}
-
-// spec returns nil if there is no such job.
-func (s appliedState) spec(key model.JobKey) *model.JobSpec {
-	if job := s.applied[key]; job != nil {
-		return &job.Spec
-	}
-	if job := s.view.Job(key); job != nil {
-		return s.view.Version(key, job.Version).Spec()
-	}
-	return nil
-}
-
-// Warnings says what of an apply is hardly meant, or could not run in the cluster as it is
-// now: first what the jobs themselves show, then what pools with a new limit hold up, then
-// which tasks no node could take, each in the order of the jobs. That is no error: a node
-// that can may be on its way.
-func Warnings(v *fsm.View, jobs []model.PutJob, pools []model.PoolResult) []string {
-	var w warnings
-	w.ofJobs(jobs)
-	w.ofSameDay(v, jobs)
-	w.ofOtherJobs(v, jobs)
-	w.ofBackfills(v, jobs)
-	w.ofPools(v, jobs, pools)
-	w.ofSecrets(v, jobs)
-	w.ofTriggers(v, jobs)
-	for _, text := range placement.Warnings(v, jobs) {
+// ofCluster reports settings that are probably unintended, and work that could not run in the cluster as it is now.
+func (w *warnings) ofCluster(v *fsm.View, edit *model.Edit) {
+	w.ofJobs(edit.Jobs)
+	w.ofBackfills(v, edit.Jobs)
+	w.ofPools(v, edit.Jobs, edit.Result.Pools)
+	w.ofSecrets(v, edit.Jobs)
+	w.ofTriggers(v, edit.Jobs)
+	for _, text := range placement.Warnings(v, edit.Jobs) {
 		w.addf("%s", text)
 	}
-	return w.list()
 }
 
 func (w *warnings) ofJobs(jobs []model.PutJob) {

@@ -1,4 +1,4 @@
-package scheduling
+package warn
 
 import (
 	"cmp"
@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 const (
@@ -20,35 +20,9 @@ const (
 	sampleGap        = 30 * time.Minute
 )
 
-// ofSameDay warns of followers with after_when = "same_day" that pair runs from different days of the upstream
-// schedules, because those are in other zones than after_timezone. It examines the applied jobs and their followers.
-func (w *warnings) ofSameDay(v *fsm.View, jobs []model.PutJob) {
-	p := &dayPairing{appliedState: stateAfter(v, jobs), samples: map[*model.Schedule][]time.Time{}}
-	var followers []model.JobKey
-	for i := range jobs {
-		followers = append(followers, jobs[i].Spec.Key())
-	}
-	seen := map[model.JobKey]bool{}
-	for i := 0; i < len(followers); i++ {
-		key := followers[i]
-		if seen[key] {
-			continue
-		}
-		seen[key] = true
-		for f := range v.Followers(key) {
-			followers = append(followers, f.JobKey())
-		}
-		if spec := p.spec(key); spec != nil && spec.AfterWhen == model.AfterSameDay && len(spec.After) > 1 {
-			if text := p.warning(spec); text != "" {
-				w.addf("job %s: %s", key, text)
-			}
-		}
-	}
-}
-
 // dayPairing examines jobs as they are after an apply.
 type dayPairing struct {
-	appliedState
+	*state
 	samples map[*model.Schedule][]time.Time
 }
 
@@ -78,14 +52,19 @@ func (p *dayPairing) schedulesBehind(follower *model.JobSpec) (found []upstreamS
 	return found
 }
 
-func (p *dayPairing) warning(follower *model.JobSpec) string {
+// problems reports a follower with after_when = "same_day" that pairs runs from different days of the upstream
+// schedules, because those are in other zones than after_timezone.
+func (p *dayPairing) problems(follower *model.JobSpec) []string {
+	if follower.AfterWhen != model.AfterSameDay || len(follower.After) < 2 {
+		return nil
+	}
 	schedules, zone := p.schedulesBehind(follower), cmp.Or(follower.AfterTimezone, "UTC")
 	if !slices.ContainsFunc(schedules, func(s upstreamSchedule) bool { return s.job != schedules[0].job }) {
-		return "" // runs that stem from the same time always share their day
+		return nil // runs that stem from the same time always share their day
 	}
 	mismatch := p.mismatch(schedules, zone)
 	if mismatch == "" {
-		return ""
+		return nil
 	}
 	fix := "give the upstream schedules one timezone, and set after_timezone to it"
 	tried := map[string]bool{zone: true}
@@ -97,7 +76,7 @@ func (p *dayPairing) warning(follower *model.JobSpec) string {
 		}
 		tried[other] = true
 	}
-	return fmt.Sprintf("same_day takes days in %s, where %s, so runs from different days of their schedules are paired: %s", zone, mismatch, fix)
+	return []string{fmt.Sprintf("same_day takes days in %s, where %s, so runs from different days of their schedules are paired: %s", zone, mismatch, fix)}
 }
 
 // mismatch describes two times whose days in a zone differ from their own days by different amounts; "" if there are none.
@@ -129,33 +108,17 @@ func (p *dayPairing) timesOf(s upstreamSchedule) []time.Time {
 	if known {
 		return times
 	}
-	compiled, badSchedule := CompileSchedule(s.job, s.Schedule)
-	zone, badZone := cron.LoadZone(s.Timezone)
-	start := p.nextTime(s.job)
-	for season := 0; season < 4 && start != 0 && badSchedule == nil && badZone == nil; season++ {
-		after := start.Time().AddDate(0, 3*season, 0).Add(-1)
+	compiled, err := cronspec.Compile(s.job, s.Schedule)
+	for season := 0; season < 4 && err == nil; season++ {
+		after := max(p.At, s.NotBefore).Time().AddDate(0, 3*season, 0)
 		for range samplesPerSeason {
 			t, ok, _ := compiled.Next(after) // with an error there is none
 			if !ok {
 				break
 			}
-			times, after = append(times, t.Add(-compiled.Offset()).In(zone)), t.Add(sampleGap-1)
+			times, after = append(times, t.Add(-compiled.Offset()).In(compiled.Zone())), t.Add(sampleGap-1)
 		}
 	}
 	p.samples[s.Schedule] = times
 	return times
-}
-
-// nextTime returns the next time of a job; unset if it has none.
-func (p *dayPairing) nextTime(key model.JobKey) (next model.Time) {
-	if job := p.applied[key]; job != nil {
-		for _, t := range job.Next {
-			next = model.Earliest(next, t)
-		}
-		return next
-	}
-	for cur := range p.view.Cursors(key) {
-		next = model.Earliest(next, cur.Next)
-	}
-	return next
 }

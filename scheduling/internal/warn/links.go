@@ -1,0 +1,160 @@
+package warn
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// ofLinks checks the references of the applied jobs, and of the stored jobs that the edit affects.
+func (w *warnings) ofLinks(s *state) {
+	days := &dayPairing{state: s, samples: map[*model.Schedule][]time.Time{}}
+	affected := s.affected()
+	for _, key := range slices.SortedFunc(maps.Keys(affected), catalog.CompareKeys) {
+		spec := s.spec(key)
+		if spec == nil {
+			continue
+		}
+		links := slices.DeleteFunc(spec.Links(), func(link model.Link) bool { return !affected[key] && !s.changes(link.To) })
+		if len(links) == 0 {
+			continue
+		}
+		reads := model.ReadsOf(spec)
+		for _, link := range links {
+			if w.outOfTime() {
+				return
+			}
+			for _, text := range s.problemsOf(spec, link, reads) {
+				w.addf("%s: %s", placeOf(spec, link), text)
+			}
+		}
+		for _, text := range slices.Concat(s.sharedWorkspaces(spec), days.problems(spec)) {
+			w.addf("job %s: %s", key, text)
+		}
+	}
+}
+
+// affected returns the jobs whose links must be checked. The value is true if that applies to all of a job's links:
+// the job is applied, or it inherits its run.time from a changed job. Otherwise it applies to links to changed jobs.
+func (s *state) affected() map[model.JobKey]bool {
+	affected, names := map[model.JobKey]bool{}, map[string][]string{}
+	var upstream []model.JobKey
+	for key := range s.specs {
+		affected[key] = true
+		if s.changes(key) && s.before.LatestVersion(key) != nil { // no stored job can refer to a new name
+			upstream, names[key.Namespace] = append(upstream, key), append(names[key.Namespace], key.Name)
+		}
+	}
+	followed := map[model.JobKey]bool{}
+	for i := 0; i < len(upstream); i++ {
+		for f := range s.before.Followers(upstream[i]) {
+			if key := f.JobKey(); !followed[key] {
+				followed[key], affected[key], upstream = true, true, append(upstream, key)
+			}
+		}
+	}
+	for namespace := range names {
+		for key := range s.before.Users(namespace, names[namespace]...) {
+			if !affected[key] {
+				affected[key] = false
+			}
+		}
+	}
+	return affected
+}
+
+func placeOf(spec *model.JobSpec, link model.Link) string {
+	if link.Task != nil {
+		return fmt.Sprintf("job %s, task %q", spec.Key(), link.Task.Name)
+	}
+	return fmt.Sprintf("job %s", spec.Key())
+}
+
+// problemsOf returns the ways in which a link would fail, or would not get the run or the date that its author expects.
+func (s *state) problemsOf(spec *model.JobSpec, link model.Link, reads model.Reads) []string {
+	target := s.spec(link.To)
+	fails := func(why any) []string {
+		return []string{fmt.Sprintf("it %s job %s, which will fail: %v", link.Kind, link.To.Name, why)}
+	}
+	switch err := link.Predict(target, reads); {
+	case target == nil:
+		return []string{fmt.Sprintf("it %s job %s, which is deleted: remove the reference, or keep that job", link.Kind, link.To.Name)}
+	case err != nil:
+		return fails(err)
+	case link.Task != nil && s.inShadow(link.To) && !s.inShadow(spec.Key()):
+		return fails(fmt.Sprintf(`that job is in shadow mode: run "rota shadow release %s"`, link.To))
+	case link.Kind == model.LinkWait:
+		return s.problemsOfWait(spec, link.Task, target)
+	case link.Kind == model.LinkAfter:
+		return s.otherZone(target, spec)
+	}
+	return s.otherZone(spec, target)
+}
+
+// origin returns the job whose schedules give the runs of a job their run.time. That is the job itself, unless it only
+// follows one other job.
+func (s *state) origin(spec *model.JobSpec) *model.JobSpec {
+	for n := 0; n < maxUpstreamJobs && len(spec.Schedules) == 0 && len(spec.After) == 1; n++ {
+		spec = cmp.Or(s.spec(model.JobKey{Namespace: spec.Namespace, Name: spec.After[0]}), spec)
+	}
+	return spec
+}
+
+// otherZone reports a job that inherits its run.time, and reads it in UTC only because it names no zone.
+func (s *state) otherZone(starter, started *model.JobSpec) []string {
+	if own, ok := started.Zone(); !ok || own != "" {
+		return nil
+	}
+	zone, _ := starter.Zone()
+	if zone == "" {
+		starter = s.origin(starter)
+		zone, _ = starter.Zone()
+	}
+	readsTime := func(t model.Task) bool { return slices.ContainsFunc(t.References(), model.IsTimeReference) }
+	if cmp.Or(zone, "UTC") == "UTC" || !slices.ContainsFunc(started.Tasks, readsTime) {
+		return nil
+	}
+	return []string{fmt.Sprintf("job %s reads run.time in UTC, so its dates can differ from those of job %s: set timezone = %q in job %[1]s", started.Name, starter.Name, zone)}
+}
+
+// sharedWorkspaces reports calls of the same job that can be active in the caller's workspace at the same time. The job
+// may be written for that, so it is reported only when one of the two jobs changes.
+func (s *state) sharedWorkspaces(spec *model.JobSpec) (found []string) {
+	if !spec.Workspace {
+		return nil
+	}
+	order := model.InOrder(spec)
+	previous, settled := map[model.JobKey]int{}, map[model.JobKey]bool{}
+	for i, task := range order {
+		if !task.CallsJob() || !spec.UsesWorkspace(task) {
+			continue
+		}
+		key := spec.LinkOf(task).To
+		from, repeated := previous[key]
+		previous[key] = i
+		if !repeated || settled[key] || lastDependsOnFirst(order[from:i+1]) {
+			continue
+		}
+		settled[key] = true
+		called, changed := s.spec(key), s.changes(key) || s.changes(spec.Key())
+		if changed && called != nil && !called.Exclusive() && spec.SharesWorkspaceWith(called) {
+			found = append(found, fmt.Sprintf("tasks %q and %q can call job %s at the same time in one workspace, so its runs can overwrite each other's files: "+
+				"set workspace = false in these tasks, or order them with depends_on", order[from].Name, task.Name, key.Name))
+		}
+	}
+	return found
+}
+
+// lastDependsOnFirst reports whether the last of some tasks in topological order depends on the first, even indirectly.
+func lastDependsOnFirst(order []*model.Task) bool {
+	behind := map[string]bool{order[0].Name: true}
+	for _, t := range order[1:] {
+		behind[t.Name] = slices.ContainsFunc(t.DependsOn, func(name string) bool { return behind[name] })
+	}
+	return behind[order[len(order)-1].Name]
+}

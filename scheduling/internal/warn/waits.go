@@ -1,0 +1,158 @@
+package warn
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"iter"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/scheduling/expr"
+	"github.com/rota-scheduler/rota/scheduling/internal/awaited"
+)
+
+const (
+	// sampledDays is the number of coming days on which a run of a waiting job is examined, and sampledRuns the number of
+	// its next runs that are.
+	sampledDays, sampledRuns = 31, 24
+	// historyMargin allows for a change of the clocks, and for a wait that begins late.
+	historyMargin = model.Duration(2 * time.Hour)
+)
+
+// problemsOfWait evaluates a task of the wait driver for sample runs of its job. It reports a time for which the other
+// job has no run, and a time that has left that job's history.
+func (s *state) problemsOfWait(spec *model.JobSpec, task *model.Task, other *model.JobSpec) (found []string) {
+	table, own := cronspec.Of(other), cronspec.Of(s.origin(spec))
+	var past cronspec.Timetable // the past belongs to the version before the edit
+	if latest := s.before.LatestVersion(other.Key()); latest != nil {
+		past = cronspec.Of(latest.Spec())
+	}
+	var longest model.Range
+	failure, someSucceed := "", false
+	for runTime, t := range awaitedTimes(spec, task, table, sampleTimes(own, s.At)) {
+		if runTime-t > longest.To-longest.From {
+			longest = model.Range{From: t, To: runTime}
+		}
+		due := table.ForRunTime(t)
+		if t <= s.At {
+			due = past.ForRunTime(t)
+		}
+		if due.Runs() || awaited.BeforeStart(other, t) {
+			someSucceed = true
+		} else if failure == "" {
+			failure = describeMissingRun(other, runTime, t, due)
+		}
+	}
+	// A condition that depends on earlier tasks may skip this task at exactly the times at which it would fail.
+	guarded := len(task.DependsOn) > 0 && slices.ContainsFunc(spec.Tasks, func(t model.Task) bool { return t.When != "" })
+	predictable := len(own) > 0 && awaited.OnlyScheduled(other)
+	if failure != "" && predictable && !(guarded && someSucceed) {
+		found = append(found, failure)
+	}
+	return append(found, beyondHistory(task, other, longest.From, longest.To)...)
+}
+
+func describeMissingRun(other *model.JobSpec, runTime, t model.Time, due cronspec.Due) string {
+	const align = "align the schedules, or change time or when in the task"
+	why := "is not scheduled for that time: " + align
+	if due.Time != 0 {
+		why = fmt.Sprintf("skips that time (%s): %s", due.Block.Cause(due.Time, due.Skip()), align)
+	} else if cronspec.Of(other).ForRunTime(t).Runs() {
+		why = "did not have that time before this change: backfill it, or set a later not_before in that job's schedules"
+	}
+	return fmt.Sprintf("it will fail in the run for %s, because it waits for the run of job %s for %s, and that job %s", runTime.Seconds(), other.Name, t.Seconds(), why)
+}
+
+// beyondHistory reports a task that, in its run for the time to, waits for the time from, which the other job has
+// forgotten by then.
+func beyondHistory(task *model.Task, other *model.JobSpec, from, to model.Time) (found []string) {
+	if from >= to {
+		return nil
+	}
+	// The ledger has only the results of whole, scheduled runs.
+	needsRun := task.Other.Task != "" || len(other.Schedules) == 0
+	attribute, age, count := "outcomes", other.History.KeepOutcomesFor(), other.History.KeepFires()
+	if needsRun {
+		attribute, age, count = "age", other.History.KeepFor(), other.History.KeepRuns()
+	}
+	back := model.Duration(to - from)
+	times := cronspec.Of(other, cronspec.Unbounded).Tally(model.Range{From: from + 1, To: to + 1}, new(cronspec.Budget(cronspec.MaxVisited))).Count
+	days := (back+historyMargin)/model.Day + 1
+	warn := func(advice string) {
+		found = append(found, fmt.Sprintf("it may fail, because the run that it waits for has left the history of job %s by then: %s", other.Name, advice))
+	}
+	const raise = "set %s in that job's history block to at least %s"
+	switch {
+	case days*model.Day > model.MaxDuration || times >= model.MaxOutcomes:
+		warn("no history reaches that far back, so wait for a more recent time")
+	case needsRun && times >= model.MaxHistoryRuns:
+		warn("no job keeps that many runs, so remove task to wait for the whole run")
+	default:
+		if back+min(historyMargin, back/10) > age || times >= count && !needsRun {
+			warn(fmt.Sprintf(raise, attribute, fmt.Sprintf(`"%dd"`, days)))
+		}
+		if times >= count && needsRun {
+			warn(fmt.Sprintf(raise, "runs", strconv.Itoa(times+1)))
+		}
+	}
+	return found
+}
+
+// awaitedTimes yields each run.time for which a task waits, with the time that it waits for. It yields nothing if the
+// awaited time is fixed or depends on an output. table is the timetable of the awaited job.
+func awaitedTimes(spec *model.JobSpec, task *model.Task, table cronspec.Timetable, runs []cronspec.Due) iter.Seq2[model.Time, model.Time] {
+	return func(yield func(runTime, t model.Time) bool) {
+		name, _ := spec.Zone()
+		zone, err := expr.Zone(name)
+		if err != nil || task.Other.Time != "" && !slices.ContainsFunc(task.ReferencesIn(task.Other.Time), model.IsTimeReference) {
+			return
+		}
+		run := &model.Run{Namespace: spec.Namespace, Job: spec.Name}
+		run.Params, _ = spec.ResolveLoggedParams(nil)
+		run.Trigger = model.TriggerSchedule
+		scope := expr.Scope{
+			Run: run, Zone: zone, Params: spec.Params,
+			Value: func(string) (string, error) { return "", errors.ErrUnsupported },
+			Mask:  func(text string) string { return text },
+		}
+		for _, due := range runs {
+			run.ScheduledAt, run.Jitter, run.Moved = due.Time, due.Jitter(), due.Moved()
+			inputs := expr.NewEvaluator(task, scope)
+			if met, err := inputs.Condition(); !met && err == nil {
+				continue
+			}
+			t, err := awaited.Time(task, inputs, scope, table)
+			if err != nil || !yield(run.RunTime(), t) {
+				return
+			}
+		}
+	}
+}
+
+// sampleTimes returns coming runs of a timetable in order: the next ones, one on each of the next days, and those on
+// both sides of the start of each of the next twelve months. A job without schedules can run at any of these times.
+func sampleTimes(table cronspec.Timetable, now model.Time) (runs []cronspec.Due) {
+	zone, runAfter := time.UTC, func(t model.Time) cronspec.Due { return cronspec.Due{Time: t + 1} }
+	if len(table) > 0 {
+		zone, runAfter = table[0].Zone(), func(t model.Time) cronspec.Due { return table.NextRun(t) }
+	}
+	for due := runAfter(now); due.Time != 0 && len(runs) < sampledRuns; due = runAfter(due.Time) {
+		runs = append(runs, due)
+	}
+	for day := range model.Duration(sampledDays) {
+		runs = append(runs, runAfter(now.Add(day*model.Day)))
+	}
+	year, month, _ := now.Time().In(zone).Date()
+	for i := range time.Month(12) {
+		start := model.At(time.Date(year, month+1+i, 1, 0, 0, 0, 0, zone))
+		last := cmp.Or(table.Last(model.Range{From: now + 1, To: start}), start-1)
+		runs = append(runs, runAfter(last-1), runAfter(start-1))
+	}
+	runs = slices.DeleteFunc(runs, func(due cronspec.Due) bool { return due.Time == 0 })
+	slices.SortFunc(runs, func(a, b cronspec.Due) int { return cmp.Compare(a.Time, b.Time) })
+	return slices.Compact(runs)
+}
