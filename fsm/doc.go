@@ -1,6 +1,21 @@
 // Package fsm implements rota's replicated state machine: the commands that change the types of package model, and the
 // store that every server builds by applying the same log.
 //
+// # Files by subject
+//
+// The files refer to each other too closely to be separate packages. Start with the first file of a subject.
+//
+//   - The machine: store.go, command.go, change.go, view.go, schema.go, snapshot.go, budget.go and backlog.go.
+//   - Jobs: putjobs.go, startcheck.go, deletejob.go, pause.go, shadow.go and calendarsdefaults.go.
+//   - Starting runs: fire.go, startrun.go, after.go, trigger.go, backfill.go, delayed.go and overlap.go.
+//   - Inside a run: run.go, graph.go, runtask.go, shard.go, report.go, retry.go, timeouts.go and cause.go.
+//   - Pipelines: wait.go, childrun.go, approval.go, poll.go and workspace.go.
+//   - Repeating a run: retryrun.go, retryplan.go, callplan.go and updaterun.go.
+//   - Nodes and capacity: node.go, worker.go, revoke.go, pool.go, quota.go and autoscale.go.
+//   - Alerts: event.go, alert.go, notification.go, receiver.go and silence.go.
+//   - Access: token.go, scope.go, secret.go and audit.go.
+//   - The cluster: settings.go, format.go, clock.go, prune.go, backup.go and restore.go.
+//
 // # Guarantees
 //
 // Apply is deterministic. It reads no clock, generates no random numbers, performs no I/O and starts no goroutines; the

@@ -239,6 +239,7 @@ var kept = map[string][]string{
 
 // goPackage is what `go list -json` says of a package.
 type goPackage struct {
+	Doc                                string
 	ImportPath, Name                   string
 	Imports, TestImports, XTestImports []string
 }
@@ -268,7 +269,7 @@ func matches(patterns []string, path string) bool {
 // packages lists the module's packages. Ones that do not compile are listed too.
 func packages(t *testing.T) []goPackage {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), "go", "list", "-e", "-json=ImportPath,Name,Imports,TestImports,XTestImports", "./...")
+	cmd := exec.CommandContext(t.Context(), "go", "list", "-e", "-json=ImportPath,Name,Doc,Imports,TestImports,XTestImports", "./...")
 	cmd.Dir = root
 	out, err := cmd.Output()
 	if err != nil {
