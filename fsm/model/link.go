@@ -99,7 +99,7 @@ func (l Link) Predict(target *JobSpec, reads Reads) error {
 		return nil
 	}
 	constants, known := map[string]string{}, *target
-	for name, text := range l.params {
+	for name, text := range l.params { // order does not matter: it fills a map
 		if value, err := ExpandText(text, func(string) (string, error) { return "", ErrNotFound }, MaxSpecBytes); err == nil {
 			constants[name] = value
 		}
