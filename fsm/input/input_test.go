@@ -21,13 +21,13 @@ func TestText(t *testing.T) {
 		"plain":               {"Köln\r\n", "Köln\r\n", nil},
 		"empty":               {"", "", nil},
 		"byte-order mark":     {"\uFEFFa", "a", nil},
-		"Latin-1":             {"a\nb K\xF6ln", "", &Error{5, 2, 4, "", "the text is not UTF-8: byte 0xF6 at offset 5: save it as UTF-8"}},
-		"Latin-1 with a mark": {"\uFEFF\xF6", "", &Error{3, 1, 2, "", "the text is not UTF-8: byte 0xF6 at offset 3: save it as UTF-8"}},
-		"cut letter":          {"a\xC3", "", &Error{1, 1, 2, "", "the text is not UTF-8: byte 0xC3 at offset 1: save it as UTF-8"}},
-		"UTF-16":              {"\xFF\xFEj\x00o\x00", "", &Error{0, 1, 1, "", "the text is in UTF-16: save it as UTF-8"}},
-		"UTF-16, big-endian":  {"\xFE\xFF\x00j", "", &Error{0, 1, 1, "", "the text is in UTF-16: save it as UTF-8"}},
-		"UTF-16 without mark": {"j\x00o\x00", "", &Error{0, 1, 1, "", "the text is in UTF-16: save it as UTF-8"}},
-		"UTF-32":              {"\xFF\xFE\x00\x00j\x00\x00\x00", "", &Error{0, 1, 1, "", "the text is in UTF-32: save it as UTF-8"}},
+		"Latin-1":             {"a\nb K\xF6ln", "", &Error{Offset: 5, Line: 2, Column: 4, Problem: "the text is not UTF-8: byte 0xF6 at offset 5: save it as UTF-8"}},
+		"Latin-1 with a mark": {"\uFEFF\xF6", "", &Error{Offset: 3, Line: 1, Column: 2, Problem: "the text is not UTF-8: byte 0xF6 at offset 3: save it as UTF-8"}},
+		"cut letter":          {"a\xC3", "", &Error{Offset: 1, Line: 1, Column: 2, Problem: "the text is not UTF-8: byte 0xC3 at offset 1: save it as UTF-8"}},
+		"UTF-16":              {"\xFF\xFEj\x00o\x00", "", &Error{Offset: 0, Line: 1, Column: 1, Problem: "the text is in UTF-16: save it as UTF-8"}},
+		"UTF-16, big-endian":  {"\xFE\xFF\x00j", "", &Error{Offset: 0, Line: 1, Column: 1, Problem: "the text is in UTF-16: save it as UTF-8"}},
+		"UTF-16 without mark": {"j\x00o\x00", "", &Error{Offset: 0, Line: 1, Column: 1, Problem: "the text is in UTF-16: save it as UTF-8"}},
+		"UTF-32":              {"\xFF\xFE\x00\x00j\x00\x00\x00", "", &Error{Offset: 0, Line: 1, Column: 1, Problem: "the text is in UTF-32: save it as UTF-8"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := Text([]byte(c.text))

@@ -14,6 +14,10 @@ type Error struct {
 	// for the whole of it.
 	Field   string
 	Problem string
+	// UnknownField is the name of the field, if the problem is that the object has no such field.
+	UnknownField string
+	// WrongValue is true if the problem is a value that does not fit the type of its field.
+	WrongValue bool
 }
 
 func (e *Error) Error() string {

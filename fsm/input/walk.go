@@ -49,7 +49,9 @@ func (w *walker) value(t reflect.Type) *Error {
 		return w.list(t.Elem())
 	case w.fit:
 		if problem := misfit(w.text[at:], t); problem != "" {
-			return errorAt(w.text, at, "%s", problem)
+			err := errorAt(w.text, at, "%s", problem)
+			err.WrongValue = true
+			return err
 		}
 		w.fit = false // what is in it was decoded with it
 		defer func() { w.fit = true }()
@@ -134,7 +136,9 @@ func (w *walker) object(fields []field, element reflect.Type) *Error {
 		if element == nil {
 			f := fieldOf(fields, key)
 			if f == nil {
-				return errorAt(w.text, at, "unknown field %q", key)
+				err := errorAt(w.text, at, "unknown field %q", key)
+				err.UnknownField = key
+				return err
 			}
 			name, t = f.name, f.kind
 		}

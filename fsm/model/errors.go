@@ -44,3 +44,14 @@ var (
 
 // ProblemOf returns the message of an error that wraps ErrInvalid without that prefix, for use in another message.
 func ProblemOf(err error) string { return strings.TrimPrefix(err.Error(), ErrInvalid.Error()+": ") }
+
+// MissingParamError means that a run was requested without a value for a required parameter.
+type MissingParamError struct {
+	Job   JobKey
+	Param string
+}
+
+// Error returns a message that must not change, because Apply stores it for a failed call.
+func (e *MissingParamError) Error() string {
+	return fmt.Sprintf("param %q of job %s has no default and must be given", e.Param, e.Job)
+}

@@ -102,7 +102,7 @@ func (s *JobSpec) resolveParams(given map[string]string, check func(*Param, stri
 		case p.Default != nil:
 			value = *p.Default
 		default:
-			return nil, fmt.Errorf("%w: param %q of job %s has no default and must be given", ErrInvalid, p.Name, s.Key())
+			return nil, fmt.Errorf("%w: %w", ErrInvalid, &MissingParamError{s.Key(), p.Name})
 		}
 		if values == nil {
 			values = make(map[string]string, len(s.Params))

@@ -91,7 +91,7 @@ func (d *decoder) reportInput(src Source, summary string, err error) {
 		detail += hint
 	} else if bad.Field != "" {
 		detail = fmt.Sprintf("In %s: %s.", bad.Field, bad.Problem)
-	} else if strings.HasPrefix(bad.Problem, "unknown field") || strings.HasPrefix(bad.Problem, "expected") {
+	} else if bad.UnknownField != "" || bad.WrongValue {
 		detail += jsonForm
 	}
 	d.report.errorf(inputPlace(src, bad), summary, "%s", detail)

@@ -114,7 +114,7 @@ var allowed = map[string][]string{
 	"transport/openapitest":       {},
 
 	"transport/httpapi/internal/limits":    {},
-	"transport/httpapi/internal/respond":   {"transport/httpapi/internal/limits", "transport", "transport/api", "fsm/model"},
+	"transport/httpapi/internal/respond":   {"fsm/input", "transport/httpapi/internal/limits", "transport", "transport/api", "fsm/model"},
 	"transport/httpapi/internal/decode":    {"scheduling/cron", "transport/httpapi/internal/respond", "transport/api", "fsm/model", "fsm/input", "fsm/catalog"},
 	"transport/httpapi/internal/lookup":    {"transport/httpapi/internal/decode", "transport/httpapi/internal/respond", "transport/api/...", "transport/httpapi/query", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
 	"transport/httpapi/internal/auth":      {"fsm/input", "transport/httpapi/internal/decode", "transport/httpapi/internal/limits", "transport/httpapi/internal/lookup", "transport/httpapi/internal/respond", "transport", "transport/api", "transport/clusterkey", "fsm", "fsm/model"},

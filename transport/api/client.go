@@ -369,11 +369,12 @@ func statusError(resp *http.Response) error {
 	var body Error
 	if err == nil && json.Unmarshal(raw, &body) == nil && body.Error.Code != "" {
 		b := body.Error
-		if b.Code == CodeNotFound && strings.HasPrefix(b.Message, "there is no path /v1/") {
-			message := "this agent or the leader runs a version of rota that does not know this request; upgrade every node, then repeat it"
-			return &StatusError{Status: resp.StatusCode, Code: b.Code, Message: message + " (" + b.Message + ")", Err: errors.ErrUnsupported}
+		status := &StatusError{Status: resp.StatusCode, Code: b.Code, Reason: b.Reason, Subject: b.Subject, Message: b.Message, Diagnostics: b.Diagnostics}
+		if reason, _ := ErrorReason(status); reason == ReasonUnknownRoute {
+			status.Message = "this agent or the leader runs a version of rota that does not know this request; upgrade every node, then repeat it (" + b.Message + ")"
+			status.Err = errors.ErrUnsupported
 		}
-		return &StatusError{Status: resp.StatusCode, Code: b.Code, Message: b.Message, Diagnostics: b.Diagnostics}
+		return status
 	}
 	if isWebPage(resp) || bytes.HasPrefix(bytes.TrimSpace(raw), []byte("<")) {
 		return &StatusError{Status: resp.StatusCode, Code: CodeInternal, Message: describeErrorPage(resp, raw), Err: err}

@@ -8,7 +8,6 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -97,12 +96,11 @@ func (c *Client) Put(ctx context.Context, put PutJobs, dryRun bool) (PutAnswer, 
 	}
 	if put.fitSources(); len(put.Sources) > 0 {
 		answer, err := writeJSON[PutAnswer](ctx, c, putJobs(url.Values{}, dryRun), put)
-		if ErrorCode(err) == CodeBadRequest && strings.Contains(err.Error(), `"commit"`) { // the leader is too old for commits
+		if isUnknownField(err, "commit") { // the leader is too old for commits
 			put.Sources = model.WithoutCommits(put.Sources)
 			answer, err = writeJSON[PutAnswer](ctx, c, putJobs(url.Values{}, dryRun), put)
 		}
-		unknown := ErrorCode(err) == CodeBadRequest && strings.Contains(err.Error(), `"sources"`)
-		if !unknown && ErrorCode(err) != CodeTooLarge {
+		if !isUnknownField(err, "sources") && ErrorCode(err) != CodeTooLarge {
 			return answer, ofOlderLeader(err)
 		}
 		put.Sources = nil // both are refusals: nothing was applied
@@ -144,7 +142,7 @@ func (c *Client) DryRun(ctx context.Context, put PutJobs) (PutAnswer, error) {
 
 // ofOlderLeader explains the refusal of a field that this package has written.
 func ofOlderLeader(err error) error {
-	if ErrorCode(err) == CodeBadRequest && strings.Contains(err.Error(), "unknown field") {
+	if reason, _ := ErrorReason(err); reason == ReasonUnknownField {
 		return fmt.Errorf("%w: the leader runs a version of rota that does not know it; upgrade every node, then repeat this", err)
 	}
 	return err

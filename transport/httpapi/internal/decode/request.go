@@ -136,7 +136,7 @@ func JSON(body []byte, v any) error {
 	if err := input.JSON(body, v); errors.Is(err, input.ErrTooManyValues) {
 		return fmt.Errorf("%w: %w", model.ErrTooLarge, err)
 	} else if err != nil {
-		return respond.BadRequest("invalid request body: %s", err)
+		return respond.BadBody(err)
 	}
 	normaliseBody(v)
 	return nil

@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -112,6 +114,24 @@ func BadRequest(format string, args ...any) error {
 	}}
 }
 
+// BadBody returns the error for a request body that could not be decoded.
+func BadBody(err error) error {
+	return &Error{http.StatusBadRequest, bodyOf(err, api.CodeBadRequest, "invalid request body: "+err.Error())}
+}
+
+// bodyOf returns the body of an error response, with the reason of err if it has one.
+func bodyOf(err error, code, message string) api.ErrorBody {
+	body := api.ErrorBody{Code: code, Message: message}
+	if bad, ok := errors.AsType[*input.Error](err); ok && bad.UnknownField != "" {
+		body.Reason, body.Subject = api.ReasonUnknownField, model.ClipWhole(bad.UnknownField, model.MaxNameLength)
+	} else if missing, ok := errors.AsType[*model.MissingParamError](err); ok {
+		body.Reason, body.Subject = api.ReasonMissingParam, missing.Param
+	} else if errors.Is(err, transport.ErrPlain) {
+		body.Reason = api.ReasonSecured
+	}
+	return body
+}
+
 // Refused is a job file that was not accepted.
 func Refused(diagnostics []api.Diagnostic) error {
 	d := diagnostics[0]
@@ -152,7 +172,7 @@ func AnswerOf(err error) (status int, body api.ErrorBody, known bool) {
 		case !r.alone:
 			message = err.Error() + "; " + r.advice
 		}
-		return r.status, api.ErrorBody{Code: r.code, Message: message}, true
+		return r.status, bodyOf(err, r.code, message), true
 	}
 	return http.StatusInternalServerError, api.ErrorBody{
 		Code: api.CodeInternal, Message: "something went wrong inside this node; its log says what",
@@ -199,9 +219,11 @@ const MaxNamed = 5
 
 // NoSuchPath is the handler for paths that the API does not have.
 func NoSuchPath(_ http.ResponseWriter, r *http.Request) error {
-	return &Error{http.StatusNotFound, api.ErrorBody{
-		Code: api.CodeNotFound, Message: "there is no path " + r.URL.Path + "; the API begins at /v1/",
-	}}
+	body := api.ErrorBody{Code: api.CodeNotFound, Message: "there is no path " + r.URL.Path + "; the API begins at /v1/"}
+	if strings.HasPrefix(r.URL.Path, "/v1/") {
+		body.Reason = api.ReasonUnknownRoute
+	}
+	return &Error{http.StatusNotFound, body}
 }
 
 // Few lists names, the first ones if there are many.

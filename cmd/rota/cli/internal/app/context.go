@@ -140,8 +140,7 @@ func (a *App) inContext(err error) error {
 		return ErrOnWorker
 	}
 	code := api.ErrorCode(err)
-	// An open cluster uses the same code to refuse a secret, and a token would not help there.
-	if code == api.CodeTLSRequired && strings.Contains(err.Error(), "cluster is secured") && os.Getenv(TokenVariable) == "" && a.used.Token == "" {
+	if reason, _ := api.ErrorReason(err); reason == api.ReasonSecured && os.Getenv(TokenVariable) == "" && a.used.Token == "" {
 		return noTokenError{err}
 	}
 	if a.used.name == "" || code != api.CodeUnauthorized && code != api.CodeForbidden &&

@@ -12,7 +12,6 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/input"
-	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -129,13 +128,10 @@ func paramsOf(pairs []string) (map[string]string, error) {
 	return params, nil
 }
 
-// missingParam matches the cluster's error for a required parameter that has no value.
-var missingParam = lazyregexp.New(`param "([^"]+)" of job \S+ has no default and must be given$`)
-
 // withParamAdvice adds the flag that sets a parameter to the error for a missing parameter.
 func withParamAdvice(err error) error {
-	if match := missingParam().FindStringSubmatch(err.Error()); match != nil {
-		return fmt.Errorf("%w: use --param %s=VALUE", err, match[1])
+	if reason, name := api.ErrorReason(err); reason == api.ReasonMissingParam {
+		return fmt.Errorf("%w: use --param %s=VALUE", err, name)
 	}
 	return err
 }
