@@ -241,7 +241,7 @@ func (v *View) causeOfShard(s *model.Shard) *model.Cause {
 	}
 	cause.Text += ": " + s.Reason
 	switch {
-	case pollHasExpired(s) && v.supports(model.FeaturePollDeadlines):
+	case s.PollHasExpired() && v.supports(model.FeaturePollDeadlines):
 		cause.Kind = model.CausePoll
 	case a.OOM:
 		cause.Kind = model.CauseMemory

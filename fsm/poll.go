@@ -2,7 +2,6 @@ package fsm
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -37,10 +36,8 @@ func pollNow(c *change, run *model.Run, old *model.Shard, at model.Time) {
 	c.putShard(&s)
 }
 
-const pollTimeoutPrefix = "the poll timed out after "
-
 func pollTimedOut(poll *model.Poll, detail string) string {
-	return pollTimeoutPrefix + poll.Timeout.String() + " (" + detail + ")"
+	return model.PollTimedOut + poll.Timeout.String() + " (" + detail + ")"
 }
 
 // startPollClock sets the deadline in a copy of a shard whose attempt has started, if that is its first poll.
@@ -87,9 +84,4 @@ func abandonPoll(c *change, run *model.Run, old *model.Shard, at model.Time) {
 		c.putTask(&rt)
 	}
 	finishShard(c, &s, model.ShardFailed, pollTimedOut(poll, "the next check could not start in time"), at)
-}
-
-// pollHasExpired reports whether a failed shard has failed because of its poll's timeout.
-func pollHasExpired(s *model.Shard) bool {
-	return s.PollUntil != 0 && strings.HasPrefix(s.Reason, pollTimeoutPrefix)
 }

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -205,6 +206,9 @@ func TestAFollowerWithoutItsUpstreamIsStalled(t *testing.T) {
 	l.must(model.OpDeleteJob, DeleteJob{l.now, key("a")})
 	l.runTo("b", model.AttemptSucceeded) // a manual run does not fix it
 	l.wantFailing("b", true)
+	if jobs := l.view().Stats(key("b")).Stall.Jobs; !slices.Equal(jobs, []string{"a"}) {
+		t.Errorf("the cause names the jobs %q", jobs)
+	}
 	l.wantFailing("either", false)
 	l.wantEvents("chat", "missed b")
 	l.put(spec("a", 0))

@@ -149,10 +149,14 @@ func (v *View) missingUpstream(key model.JobKey, at model.Time) *model.Cause {
 	if len(gone) == 0 || spec.AfterWhen == model.AfterAny && len(gone) < len(spec.After) {
 		return nil
 	}
-	return (&model.Cause{
+	cause := model.Cause{
 		Kind: model.CauseNoUpstream, From: at,
 		Text: "it runs after a job that has been deleted (" + strings.Join(gone, ", ") + "); apply that job again, or remove it from after",
-	}).Bounded()
+	}
+	if len(gone) <= model.MaxCauseItems && v.supports(model.FeatureCauseJobs) {
+		cause.Jobs = gone
+	}
+	return cause.Bounded()
 }
 
 // stallIfOrphaned marks a follower as stalled if a job that it needs is gone.

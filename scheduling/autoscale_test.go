@@ -217,7 +217,10 @@ func TestScaleDownTakenBack(t *testing.T) {
 		w.after(10 * time.Second)
 		e := w.lastScale()
 		if n := w.store.Read().Node("n2"); n.Status != model.NodeReady || e == nil || e.Steps[0].State != model.ScaleFailed || e.Steps[0].Error != autoscale.ErrTakenBack.Error() {
-			t.Errorf("%s %+v", n.Status, e)
+			t.Fatalf("%s %+v", n.Status, e)
+		}
+		if code := e.Steps[0].ErrorCode; code != model.ScaleErrorCalledOff {
+			t.Errorf("the error has the code %q", code)
 		}
 	})
 }

@@ -280,15 +280,21 @@ type ScaleStep struct {
 	Tries int `codec:"t,omitempty" json:"tries,omitempty"`
 	// Error is the error of the latest failed call.
 	Error string `codec:"e,omitempty" json:"error,omitempty"`
+	// ErrorCode classifies the error: called_off if the step was cancelled deliberately, or timed_out if one of its calls
+	// got no response. It is omitted for other errors, and in steps that an earlier version recorded.
+	ErrorCode string `codec:"ec,omitempty" json:"error_code,omitempty"`
 }
+
+// Codes of the errors of steps.
+const (
+	ScaleErrorCalledOff = "called_off"
+	ScaleErrorTimedOut  = "timed_out"
+)
 
 // Ended reports whether the step needs no further action.
 func (s *ScaleStep) Ended() bool {
 	return s.State == ScaleDone || s.State == ScaleFailed || s.State == ScaleMissing || s.State == ScaleWrittenOff
 }
-
-// ScaleCalledOff is the prefix of the error of a step that was cancelled deliberately. Such a step is not a failure.
-const ScaleCalledOff = "called off: "
 
 // Missing returns the event's requests whose machines have not joined in time, although they may have been created and
 // may cost money.

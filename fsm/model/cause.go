@@ -80,6 +80,8 @@ type Cause struct {
 	Text string `codec:"t" json:"text"`
 	// Runs lists the IDs of the first runs that were blocking the work, or the run that was called or awaited.
 	Runs []string `codec:"r,omitempty" json:"runs,omitempty"`
+	// Jobs lists the names of the deleted jobs that the job follows. It is omitted if there are more than five.
+	Jobs []string `codec:"j,omitempty" json:"jobs,omitempty"`
 	// Pool is the name of the pool that was full.
 	Pool string `codec:"p,omitempty" json:"pool,omitempty"`
 	// App is the name of the executor app concerned.

@@ -20,6 +20,8 @@ type Why struct {
 	Cause *model.Cause `json:"cause,omitempty"`
 	// Lines holds at most ten sentences that describe the event, its causes, and the suggested action.
 	Lines []string `json:"lines"`
+	// OutputLines lists the indexes of the lines that end with the output of a task, which may contain terminal colors.
+	OutputLines []int `json:"output_lines,omitempty"`
 	// Untranslated lists the lines that end with the English text of a cause although another language was requested. A
 	// client can describe these causes from their fields. It is omitted if the language is English.
 	Untranslated []LineCause `json:"untranslated,omitempty"`

@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
-	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -27,15 +25,18 @@ const (
 const leaveWithin = model.Duration(10 * time.Minute)
 
 var (
-	errNoStandby = errors.New(model.ScaleCalledOff + "the node is not on standby any more")
-	errIgnored   = errors.New(model.ScaleCalledOff + "its join token is no longer in worker_tokens")
+	errCalledOff = errors.New(model.ScaleCalledOff)
+	errNoStandby = calledOff("the node is not on standby any more")
+	errIgnored   = calledOff("its join token is no longer in worker_tokens")
 	// ErrTakenBack cancels the removal of a node whose status someone else has changed.
-	ErrTakenBack = errors.New(model.ScaleCalledOff + "its status was changed by somebody else")
-	errTurnedOff = errors.New(model.ScaleCalledOff + "autoscaling was turned off")
-	errNeeded    = errors.New(model.ScaleCalledOff + "the node is needed by now")
+	ErrTakenBack = calledOff("its status was changed by somebody else")
+	errTurnedOff = calledOff("autoscaling was turned off")
+	errNeeded    = calledOff("the node is needed by now")
 	errStillHere = errors.New("the provider has not stopped it")
-	errNoAnswer  = errors.New("a call was not answered in time")
+	errNoAnswer  = errors.New(model.ScaleTimedOut)
 )
+
+func calledOff(why string) error { return fmt.Errorf("%w%s", errCalledOff, why) }
 
 // carryOut takes each step that is not done one further. All of it is in the log,
 // so that another leader goes on with the same requests.
@@ -69,10 +70,10 @@ func (l *Scaler) advance(ctx context.Context, v *fsm.View, e *model.ScaleEvent, 
 	if err != nil {
 		to = from
 		to.Tries++
-		if next == model.ScaleJoining && unanswered(&from) && !errors.Is(err, errNoAnswer) {
+		if next == model.ScaleJoining && from.HasError(model.ScaleErrorTimedOut) && !errors.Is(err, errNoAnswer) {
 			err = fmt.Errorf("%w, then: %w", errNoAnswer, err)
 		}
-		to.Error = err.Error()
+		to.Error, to.ErrorCode = err.Error(), errorCode(err)
 		l.Logger.Warn("a step of changing the size of the cluster failed", "request", from.Request, "peer", from.Name, "tries", to.Tries, "error", err)
 		if to.Tries >= maxScaleTries || isFinal(err) {
 			to.State = model.ScaleFailed
@@ -80,23 +81,30 @@ func (l *Scaler) advance(ctx context.Context, v *fsm.View, e *model.ScaleEvent, 
 				return // the step is taken again
 			}
 		}
-		if to.State == model.ScaleFailed && next == model.ScaleJoining && unanswered(&to) {
+		if to.State == model.ScaleFailed && next == model.ScaleJoining && to.HasError(model.ScaleErrorTimedOut) {
 			to.State = next // a provider that did not answer may have made the machine
 		}
 	}
 	l.recordStep(ctx, e, i, to)
 }
 
-// unanswered reports whether a call for the step has timed out.
-func unanswered(step *model.ScaleStep) bool {
-	return strings.HasPrefix(step.Error, errNoAnswer.Error())
+// errorCode returns the code for the error of a step, or "".
+func errorCode(err error) string {
+	switch {
+	case errors.Is(err, errNoAnswer):
+		return model.ScaleErrorTimedOut
+	case errors.Is(err, errCalledOff):
+		return model.ScaleErrorCalledOff
+	}
+	return ""
 }
 
-func isFinal(err error) bool {
-	return slices.ContainsFunc([]error{ErrTakenBack, errNoStandby, errIgnored, errTurnedOff, errNeeded, errStillHere}, func(final error) bool { return errors.Is(err, final) })
-}
+func isFinal(err error) bool { return errors.Is(err, errCalledOff) || errors.Is(err, errStillHere) }
 
 func (l *Scaler) recordStep(ctx context.Context, e *model.ScaleEvent, i int, to model.ScaleStep) (ok bool) {
+	if to.Error == "" || !l.Store.Read().Settings().Supports(model.FeatureScaleErrorCodes) {
+		to.ErrorCode = ""
+	}
 	from := &e.Steps[i]
 	_, ok = l.Commit(ctx, model.OpAdvanceScaling, fsm.AdvanceScaling{At: l.Clock.Now(), Index: e.Index, Step: i, From: from.State, Tries: from.Tries, To: to},
 		"a step was not recorded; it is taken again", "request", from.Request)

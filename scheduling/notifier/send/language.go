@@ -2,7 +2,6 @@ package send
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -41,7 +40,7 @@ func (l locale) labelled(label, value string) string { return l.sprintf("%s: %s"
 
 // reason translates the most common reasons of failures. All others are written by the cluster or a job, in English.
 func (l locale) reason(reason string) string {
-	if code, ok := strings.CutPrefix(reason, "exit code "); ok && strings.Trim(code, "0123456789") == "" {
+	if code, ok := model.ExitCodeIn(reason); ok {
 		return l.sprintf("exit code %s", code)
 	}
 	return reason

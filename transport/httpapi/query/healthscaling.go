@@ -1,7 +1,6 @@
 package query
 
 import (
-	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -60,7 +59,7 @@ func (h *Health) failedScaling() (text string) {
 			if s.Error != "" && (s.State == model.ScalePending || s.State == model.ScaleRemoving) {
 				text = h.text("the provider is failing for request %s: %s", s.Request, s.Error)
 			}
-			if s.State == model.ScaleFailed && !strings.HasPrefix(s.Error, model.ScaleCalledOff) && e.EndedAt.Add(failedScalingFor) > h.Now {
+			if s.State == model.ScaleFailed && !s.HasError(model.ScaleErrorCalledOff) && e.EndedAt.Add(failedScalingFor) > h.Now {
 				text = h.text("scaling %s failed for request %s: %s", e.Kind, s.Request, s.Error)
 			}
 		}

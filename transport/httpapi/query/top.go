@@ -3,7 +3,6 @@ package query
 import (
 	"cmp"
 	"iter"
-	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -118,8 +117,7 @@ func CauseOfWaiting(r *model.Run, message string) *model.Cause {
 	if message == "" {
 		return nil
 	}
-	obstacle, _, _ := strings.Cut(message, model.HeldBy)
-	if recorded, _, _ := strings.Cut(r.Cause.String(), model.HeldBy); r.Cause == nil || recorded != obstacle {
+	if r.Cause == nil || model.WithoutHolders(r.Cause.Text) != model.WithoutHolders(message) {
 		return &model.Cause{Kind: causeWaiting, Text: message}
 	}
 	cause := *r.Cause

@@ -57,10 +57,11 @@ type explanation struct {
 	answer api.Why
 	job    *catalog.Job
 	// zone is the one that the job names, or nil; asker is that of who asks.
-	zone, asker *time.Location
-	details     []string
-	suggestion  string
-	depth       int
+	zone, asker   *time.Location
+	details       []string
+	outputDetails []int // the indexes of the details that quote output
+	suggestion    string
+	depth         int
 	// locale translates the messages. localized holds the causes whose texts are in that language; every link of a chain
 	// shares it.
 	locale
@@ -105,6 +106,12 @@ func (e *explanation) line(format string, args ...any) {
 
 func (e *explanation) detail(format string, args ...any) {
 	e.details = append(e.details, e.text(format, args...))
+}
+
+// quoteOutput adds a detail that ends with the output of a task.
+func (e *explanation) quoteOutput(line string) {
+	e.outputDetails = append(e.outputDetails, len(e.details))
+	e.details = append(e.details, line)
 }
 
 // verdict adds what happened. The first gives the answer its state.
@@ -215,7 +222,13 @@ func (e *explanation) finish() api.Why {
 	if e.suggestion != "" {
 		kept = min(kept, maxLines-1)
 	}
-	if e.answer.Lines = lines[:kept]; e.suggestion != "" {
+	for _, i := range e.outputDetails {
+		if line := len(e.answer.Lines) + i; line < kept {
+			e.answer.OutputLines = append(e.answer.OutputLines, line)
+		}
+	}
+	e.answer.Lines = lines[:kept]
+	if e.suggestion != "" {
 		e.answer.Lines = append(e.answer.Lines, e.suggestion)
 	}
 	e.answer.Untranslated = slices.DeleteFunc(e.answer.Untranslated, func(c api.LineCause) bool { return c.Line >= kept })

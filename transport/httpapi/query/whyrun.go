@@ -245,7 +245,7 @@ func (e *explanation) failedRun(r *model.Run, s *model.Shard, successor string) 
 func (e *explanation) lastOutput(a *model.Attempt) {
 	if tail := bytes.TrimSpace(a.Tail); len(tail) > 0 {
 		line := tail[bytes.LastIndexAny(tail, "\r\n")+1:]
-		e.detail("Last output: %s", model.ClipWhole(strings.ToValidUTF8(string(line), "?"), maxOutput))
+		e.quoteOutput(e.text("Last output: %s", model.ClipWhole(strings.ToValidUTF8(string(line), "?"), maxOutput)))
 	}
 }
 

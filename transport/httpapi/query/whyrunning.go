@@ -94,7 +94,7 @@ func (e *explanation) observation(s *model.Shard, task *model.Task, o *Observati
 		e.line("%s and has been silent for %s", where, silent)
 	}
 	if o.LastLine != "" {
-		e.detail("Last output of %s: %s", e.shardName(s), o.LastLine)
+		e.quoteOutput(e.text("Last output of %s: %s", e.shardName(s), o.LastLine))
 	}
 }
 

@@ -44,6 +44,9 @@ func TestWhyDescribesTheOutputOfARunningTask(t *testing.T) {
 		s := w.state()
 		s.Observe = func([]*model.Shard) []Observation { return []Observation{o} }
 		why := s.WhyRun(run, time.UTC)
+		if o.LastLine != "" && (len(why.OutputLines) != 1 || !strings.HasSuffix(why.Lines[why.OutputLines[0]], o.LastLine)) {
+			t.Errorf("the lines %v of %q are marked as output", why.OutputLines, why.Lines)
+		}
 		if text := strings.Join(why.Lines, "\n"); !strings.Contains(text, want) || (why.Cause != nil) != strings.Contains(want, "idle_timeout") {
 			t.Errorf("want %q, got the cause %v and:\n%s", want, why.Cause, text)
 		}

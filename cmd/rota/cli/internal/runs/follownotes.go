@@ -117,11 +117,10 @@ func (b blockage) obstacle() string {
 	if strings.HasPrefix(b.reason, waitingForTask) {
 		return waitingForTask
 	}
-	beforeRuns := model.HeldBy
-	if b.ref.Task == "" {
-		beforeRuns = ": "
+	if b.ref.Task != "" {
+		return model.WithoutHolders(b.reason)
 	}
-	obstacle, _, _ := strings.Cut(b.reason, beforeRuns)
+	obstacle, _, _ := strings.Cut(b.reason, ": ")
 	return obstacle
 }
 

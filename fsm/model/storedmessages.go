@@ -1,0 +1,42 @@
+package model
+
+import "strings"
+
+// This file reads the messages that released versions have stored without a code. These messages must not be reworded.
+
+// Prefixes of the errors of the autoscaler's steps.
+const (
+	// ScaleCalledOff begins the error of a step that was cancelled deliberately. Such a step is not a failure.
+	ScaleCalledOff = "called off: "
+	// ScaleTimedOut begins the error of a step if one of its calls got no response.
+	ScaleTimedOut = "a call was not answered in time"
+)
+
+// HasError reports whether the step's error has a code, even if it was recorded before [FeatureScaleErrorCodes].
+func (s *ScaleStep) HasError(code string) bool {
+	if s.ErrorCode != "" {
+		return s.ErrorCode == code
+	}
+	prefix, known := map[string]string{ScaleErrorCalledOff: ScaleCalledOff, ScaleErrorTimedOut: ScaleTimedOut}[code]
+	return known && strings.HasPrefix(s.Error, prefix)
+}
+
+// PollTimedOut begins the reason of a shard whose poll has timed out.
+const PollTimedOut = "the poll timed out after "
+
+// PollHasExpired reports whether a failed shard has failed because of its poll's timeout.
+func (s *Shard) PollHasExpired() bool {
+	return s.PollUntil != 0 && strings.HasPrefix(s.Reason, PollTimedOut)
+}
+
+// ExitCodeIn returns the exit code in the reason of a failure, if the reason consists of nothing else.
+func ExitCodeIn(reason string) (code string, ok bool) {
+	code, ok = strings.CutPrefix(reason, "exit code ")
+	return code, ok && strings.Trim(code, "0123456789") == ""
+}
+
+// WithoutHolders returns the text of a cause without the list that follows [HeldBy], which changes during a wait.
+func WithoutHolders(text string) string {
+	obstacle, _, _ := strings.Cut(text, HeldBy)
+	return obstacle
+}
