@@ -47,7 +47,7 @@ func Text(text []byte) ([]byte, error) {
 		return nil, errorAt(text, 0, "the text is in %s: save it as UTF-8", kind)
 	}
 	if !utf8.Valid(text) {
-		at := invalidFrom(text)
+		at := InvalidFrom(text)
 		return nil, errorAt(text, at, "the text is not UTF-8: byte 0x%X at offset %d: save it as UTF-8", text[at], at)
 	}
 	return bytes.TrimPrefix(text, []byte(byteOrderMark)), nil
@@ -68,8 +68,8 @@ func wideEncoding(text []byte) string {
 	return ""
 }
 
-// invalidFrom returns where a text stops to be UTF-8.
-func invalidFrom(text []byte) int {
+// InvalidFrom returns where a text stops to be UTF-8.
+func InvalidFrom(text []byte) int {
 	for i := 0; i < len(text); {
 		r, size := utf8.DecodeRune(text[i:])
 		if r == utf8.RuneError && size == 1 {

@@ -156,9 +156,9 @@ func (s *Shards) LabelOf(slice Slice) string {
 	case slice.Index < len(s.Names):
 		return s.Names[slice.Index]
 	case n == 1:
-		return abridged(slice.Items[0], MaxNameLength)
+		return Abridged(slice.Items[0], MaxNameLength)
 	case n > 1:
-		return abridged(slice.Items[0], MaxNameLength/4) + ".." + abridged(slice.Items[n-1], MaxNameLength/4)
+		return Abridged(slice.Items[0], MaxNameLength/4) + ".." + Abridged(slice.Items[n-1], MaxNameLength/4)
 	case s.Range != nil && slice.End == slice.Start+1:
 		return strconv.FormatInt(slice.Start, 10)
 	case s.Range != nil && slice.End > slice.Start:
@@ -167,8 +167,8 @@ func (s *Shards) LabelOf(slice Slice) string {
 	return ""
 }
 
-// abridged bounds a text to n bytes, and shows where it was cut.
-func abridged(text string, n int) string {
+// Abridged bounds a text to n bytes, and shows where it was cut.
+func Abridged(text string, n int) string {
 	const mark = "…"
 	if len(text) <= n {
 		return text

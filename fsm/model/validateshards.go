@@ -79,7 +79,7 @@ func (v *validator) shardNames(path string, s *Shards) {
 		_, err := strconv.Atoi(name)
 		switch {
 		case name == "" || len(name) > MaxNameLength || strings.ContainsRune(name, 0):
-			v.add(path, "%q: use 1 to %d bytes, none of them zero", abridged(name, MaxNameLength), MaxNameLength)
+			v.add(path, "%q: use 1 to %d bytes, none of them zero", Abridged(name, MaxNameLength), MaxNameLength)
 		case err == nil:
 			v.add(path, "%q would be mistaken for the number of a shard: add a letter", name)
 		case seen[name]:

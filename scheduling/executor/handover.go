@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -51,7 +50,7 @@ func (o output) lastLine(task string) (string, error) {
 	case len(line) > o.limit:
 		return "", fmt.Errorf("%s has %d bytes, but at most %d can be passed to another task: %s", what, len(line), o.limit, writeFile)
 	}
-	if at := invalidAt(line); at >= 0 {
+	if at := input.InvalidFrom(line); at < len(line) {
 		return "", fmt.Errorf("%s is not UTF-8: byte %d is 0x%02x. Print UTF-8, or %s", what, at+1, line[at], writeFile)
 	}
 	return string(line), nil
@@ -67,7 +66,7 @@ func (o output) body(task string) (string, error) {
 	if size := whole.Offset + int64(len(whole.Data)); size > int64(o.limit) {
 		return "", fmt.Errorf("%s has %d bytes, and at most %d are passed on: ask for less, or download it into a workspace", what, size, o.limit)
 	}
-	if at := invalidAt(whole.Data); at >= 0 {
+	if at := input.InvalidFrom(whole.Data); at < len(whole.Data) {
 		return "", fmt.Errorf("%s is not UTF-8: byte %d is 0x%02x. Download it into a workspace instead", what, at+1, whole.Data[at])
 	}
 	return string(whole.Data), nil
@@ -75,18 +74,6 @@ func (o output) body(task string) (string, error) {
 
 // writeFile is what to do with an output that cannot be handed over.
 const writeFile = "write it to a file that both tasks can reach, and print the name of that file"
-
-// invalidAt returns where a text is not UTF-8; -1: nowhere.
-func invalidAt(text []byte) int {
-	for at := 0; at < len(text); {
-		r, size := utf8.DecodeRune(text[at:])
-		if r == utf8.RuneError && size == 1 {
-			return at
-		}
-		at += size
-	}
-	return -1
-}
 
 // items reads the list that a task wrote, in an items_format.
 func (o output) items(format string) ([]string, error) {
@@ -143,7 +130,7 @@ func tooManyItems(n int) error {
 
 // parseItems takes strings as they are and everything else as its JSON.
 func parseItems(b []byte) ([]string, error) {
-	if at := invalidAt(b); at >= 0 { // the parser would replace it
+	if at := input.InvalidFrom(b); at < len(b) { // the parser would replace it
 		return nil, fmt.Errorf("its output is not a valid list of items: it is not UTF-8, byte %d is 0x%02x", at+1, b[at])
 	}
 	var list []json.RawMessage

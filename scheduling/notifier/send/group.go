@@ -124,7 +124,7 @@ func (b *Batch) group(entries []*entry) *note {
 	for _, en := range entries[:len(entries)-n.more] {
 		line := "• " + en.headline()
 		if reason := en.reasonOf(en.latest); reason != "" {
-			line = en.sprintf("%s: %s", line, clip(oneLine(reason), maxLine/3))
+			line = en.sprintf("%s: %s", line, model.Abridged(oneLine(reason), maxLine/3))
 		}
 		if asksForApproval(en.latest) {
 			line += en.sprintf(" (%s, or rota reject)", decisionCommand("approve", en.latest))

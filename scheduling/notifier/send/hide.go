@@ -125,7 +125,7 @@ func (t *try) withoutSecrets(err error) error {
 	if err == nil {
 		return nil
 	}
-	text := clip(t.hide(err.Error()), model.MaxErrorText)
+	text := model.Abridged(t.hide(err.Error()), model.MaxErrorText)
 	if busy, ok := errors.AsType[*BusyError](err); ok {
 		return &BusyError{errors.New(text), busy.After}
 	}

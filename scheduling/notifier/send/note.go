@@ -3,6 +3,8 @@ package send
 import (
 	"slices"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // note is what people read, before a service gives it its form. Each text is one line of valid UTF-8.
@@ -113,7 +115,7 @@ func (n *note) shorten() bool {
 	case len(n.list) > few:
 		n.dropEntry()
 	case len(*longest) > short:
-		*longest = clip(*longest, len(*longest)*3/4)
+		*longest = model.Abridged(*longest, len(*longest)*3/4)
 	case len(n.output) > 0:
 		n.output = n.output[1:]
 	case len(n.list) > 0:

@@ -112,7 +112,7 @@ func (b *Batch) trigger(key string) object {
 		details["output"] = strings.Join(n.output, "\n")
 	}
 	payload := object{
-		"summary": clip(n.title, pagerdutySummary), "source": oneLine(cmp.Or(nodeOf(worst), worst.Subject, "rota")),
+		"summary": model.Abridged(n.title, pagerdutySummary), "source": oneLine(cmp.Or(nodeOf(worst), worst.Subject, "rota")),
 		"severity": severityOf(worst.Name), "class": worst.Name, "component": oneLine(locale{}.nameOf(worst)), "group": b.Receiver.Namespace,
 		"custom_details": details,
 	}

@@ -48,7 +48,7 @@ func (b *Batch) templateData() templateData {
 	for _, e := range b.Items[:min(len(b.Items), maxEvents)] {
 		event := templateEvent{
 			ID: e.ID, Event: e.Name, Namespace: e.Namespace, Job: e.Job, Subject: e.Subject, RunID: e.RunID, State: string(e.State),
-			Reason: clip(oneLine(e.Reason), maxLine), OccurredAt: e.OccurredAt.String(), ScheduledAt: e.ScheduledAt.String(),
+			Reason: model.Abridged(oneLine(e.Reason), maxLine), OccurredAt: e.OccurredAt.String(), ScheduledAt: e.ScheduledAt.String(),
 		}
 		if a := e.EventAttempt; a != nil {
 			event.Task, event.Node, event.ExitCode = a.Task, a.Node, a.ExitCode

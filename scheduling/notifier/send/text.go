@@ -35,15 +35,6 @@ func oneLine(text string) string {
 	}, text), unicode.IsSpace)
 }
 
-// clip returns at most n bytes of a text, cut between characters. n is at least 3.
-func clip(text string, n int) string {
-	const mark = "…"
-	if len(text) <= n {
-		return text
-	}
-	return model.ClipWhole(text, n-len(mark)) + mark
-}
-
 // lastLines returns the last lines of an output that are not empty, as a terminal would leave them.
 func lastLines(tail []byte) []string {
 	var lines []string
@@ -51,7 +42,7 @@ func lastLines(tail []byte) []string {
 		line = strings.TrimRight(line, "\r")
 		line = oneLine(line[strings.LastIndexByte(line, '\r')+1:]) // a progress bar overwrites itself
 		if line != "" {
-			lines = append(lines, clip(line, maxLine))
+			lines = append(lines, model.Abridged(line, maxLine))
 		}
 		if len(lines) == maxOutputLines {
 			break

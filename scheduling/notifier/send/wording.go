@@ -74,7 +74,7 @@ func (b *Batch) note() *note {
 	if b.withoutDetails() {
 		n.facts = append(n.facts, n.tr(detailsRefused))
 	}
-	tidy := func(line string) string { return clip(oneLine(line), maxLine) }
+	tidy := func(line string) string { return model.Abridged(oneLine(line), maxLine) }
 	n.title, n.caption = tidy("rota: "+n.title), tidy(n.caption)
 	n.facts, n.list = each(n.facts, "", tidy), each(n.list, "", tidy)
 	return n
