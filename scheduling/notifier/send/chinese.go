@@ -5,15 +5,15 @@ import "github.com/rota-scheduler/rota/fsm/model"
 // chinese has the Simplified Chinese translation of every string that a locale is asked for.
 var chinese = map[string]string{
 	// Events, after one name and after a number.
-	"has no leader": "没有领导节点", "clusters have no leader": "个集群没有领导节点",
+	"has no leader": "没有主节点", "clusters have no leader": "个集群没有主节点",
 	"is lost": "已失联", "nodes are lost": "个节点已失联",
 	"cannot start work": "无法启动任务", "nodes cannot start work": "个节点无法启动任务",
 	"failed": "失败", "jobs failed": "个作业失败",
 	"missed a run": "错过了一次运行", "jobs missed runs": "个作业错过了运行",
 	"is short of disk space": "磁盘空间不足", "nodes are short of disk space": "个节点磁盘空间不足",
 	"has a wrong clock": "时钟不准", "nodes have a wrong clock": "个节点时钟不准",
-	"cannot scale": "无法扩缩容", "clusters cannot scale": "个集群无法扩缩容",
-	"is failing": "持续发送失败", "receivers are failing": "个接收器持续发送失败",
+	"cannot scale": "无法伸缩", "clusters cannot scale": "个集群无法伸缩",
+	"is failing": "持续发送失败", "receivers are failing": "个接收方持续发送失败",
 	"lost an attempt": "丢失了一次尝试", "jobs lost attempts": "个作业丢失了尝试",
 	"is late": "启动延迟", "jobs are late": "个作业启动延迟",
 	"is slow": "运行缓慢", "jobs are slow": "个作业运行缓慢",
@@ -26,8 +26,8 @@ var chinese = map[string]string{
 	"is alive": "运行正常", "heartbeats": "次心跳",
 
 	// Titles and lists.
-	"the cluster": "集群", "the group %s": "节点组 %s", "node %s": "节点 %s", "receiver %s": "接收器 %s",
-	"job": "个作业", "cluster": "个集群", "group": "个节点组", "node": "个节点", "receiver": "个接收器", "%s %s": "%s%s",
+	"the cluster": "集群", "the group %s": "节点组 %s", "node %s": "节点 %s", "receiver %s": "接收方 %s",
+	"job": "个作业", "cluster": "个集群", "group": "个节点组", "node": "个节点", "receiver": "个接收方", "%s %s": "%s%s",
 	"missed %d runs": "错过了 %d 次运行", "%s %d times": "%s %d 次", " on %s": "（节点 %s）",
 	"%s, and has recovered since": "%s，现已恢复",
 	"%s, but has a problem again": "%s，但又出现了问题",
@@ -70,8 +70,8 @@ var chinese = map[string]string{
 	advice[model.EventNoLeader]:        "运行 rota health；启动无法访问的节点，或修复网络",
 	advice[model.EventNodeLost]:        "rota health 会显示还能容忍几个节点故障；请在该机器上运行 rota doctor",
 	advice[model.EventNodeFaulty]:      "运行 rota nodes 加节点名可查看详情；修复该机器后，探测通过即自动恢复",
-	advice[model.EventScalingStuck]:    "rota autoscale 会列出各个请求；请到供应商处查看对应的机器",
+	advice[model.EventScalingStuck]:    "rota autoscale 会列出各个请求；请到提供方处查看对应的机器",
 	advice[model.EventDiskFull]:        "请清理数据目录所在的文件系统：磁盘写满后节点会停止",
 	advice[model.EventClockOff]:        "运行 rota clock，并检查时间同步",
-	advice[model.EventReceiverFailing]: "修正其配置，然后运行 rota notify test 加接收器名称",
+	advice[model.EventReceiverFailing]: "修正其配置，然后运行 rota notify test 加接收方名称",
 }
