@@ -211,13 +211,5 @@ var chineseWhy = locale{
 	"its schedule (%s) did not include that time; version %d does, but was applied later, at %s": "其当时的计划（%s）不包含该时间；版本 %d 包含该时间，但直到 %s 才应用",
 }
 
-// chineseWords translates the states, reasons and triggers that explanations mention.
-var chineseWords = locale{
-	"pending": "等待中", "running": "运行中", "succeeded": "成功", "failed": "失败", "cancelled": "已取消",
-	"ran": "已运行", "skipped": "已跳过", "undecided": "未确定", "dropped": "已丢弃", "upstream_failed": "上游失败",
-	"timeout": "超时", "start_failed": "启动失败", "killed": "被终止", "lost": "已丢失",
-	"overlap": "重叠", "missed": "已错过", "paused": "已暂停", "blackout": "禁止时段", "calendar": "日历排除",
-	"shadow": "影子模式", "superseded": "被新版本取代", "restored": "从备份恢复",
-	"heal": "补跑", "backfill": "回填", "manual": "手动运行", "boot": "开机", "path": "路径变化",
-	"is already running": "正在进行", "has already succeeded": "已成功",
-}
+// chineseWords translates the words whose form in a sentence is not in the glossary.
+var chineseWords = locale{"manual": "手动运行", "is already running": "正在进行", "has already succeeded": "已成功"}

@@ -8,12 +8,13 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/httpapi/ui/glossary"
 )
 
 // locale maps English format strings to their translations. The nil locale is English.
 type locale map[string]string
 
-// chinese holds all Simplified Chinese messages. They use the same terms as the web UI.
+// chinese holds all Simplified Chinese messages. They use the terms of package glossary.
 var chinese = func() locale {
 	all := maps.Clone(chineseHealth)
 	maps.Copy(all, chineseWhy)
@@ -57,7 +58,7 @@ func (l locale) word(english string) string {
 	if l == nil {
 		return english
 	}
-	return chineseWords.format(english)
+	return cmp.Or(chineseWords[english], glossary.Chinese()[english], english)
 }
 
 var chineseUnits = strings.NewReplacer("ms", "毫秒", "µs", "微秒", "ns", "纳秒", "d", "天", "h", "小时", "m", "分", "s", "秒")

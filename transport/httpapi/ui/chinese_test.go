@@ -9,11 +9,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/rota-scheduler/rota/transport/httpapi/ui/glossary"
 )
 
 // The type checker finds a text that has no translation. These tests find what it cannot.
 
-const wordsFile = "src/i18n/zh-words.ts"
+const wordsFile = "glossary/zh.json"
 
 // sources returns the files below a folder whose paths match, as one text.
 func sources(t *testing.T, dir, pattern string) string {
@@ -49,16 +51,6 @@ func chineseTexts(t *testing.T) map[string]string {
 	return texts
 }
 
-// chineseWords returns the translations of the API's words.
-func chineseWords(t *testing.T) map[string]string {
-	t.Helper()
-	words := map[string]string{}
-	for _, m := range regexp.MustCompile(`(?m)^  (\w+): "([^"]+)",$`).FindAllStringSubmatch(sources(t, wordsFile, ""), -1) {
-		words[m[1]] = m[2]
-	}
-	return words
-}
-
 func TestTextsAreUsedAndKeepTheirValues(t *testing.T) {
 	texts := chineseTexts(t)
 	code := sources(t, "src", `\.tsx?$`)
@@ -89,7 +81,7 @@ func TestEveryCauseHasASentence(t *testing.T) {
 }
 
 func TestWordsOfTheAPIAreTranslated(t *testing.T) {
-	words := chineseWords(t)
+	words := glossary.Chinese()
 	code := sources(t, "../../../fsm/model", `\.go$`) + sources(t, "../../api", `health\.go$`)
 	constant := regexp.MustCompile(`(?m)^\t(?:Cause|Reason|Outcome|Attempt|Run|Task|Shard|Node|Trigger|Overlap|Check|Actor)[A-Z]\w*\s+(?:\w+\s+)?= "(\w+)"`)
 	found := constant.FindAllStringSubmatch(code, -1)
@@ -99,6 +91,22 @@ func TestWordsOfTheAPIAreTranslated(t *testing.T) {
 	for _, m := range found {
 		if words[m[1]] == "" && !strings.Contains(m[0], "RunIf") {
 			t.Errorf("%s has no word for %s", wordsFile, strings.Join(strings.Fields(m[0]), " "))
+		}
+	}
+}
+
+// TestSentencesUseTheGlossary checks the translations of the web UI, of the server and of notifications.
+func TestSentencesUseTheGlossary(t *testing.T) {
+	texts := sources(t, "src/i18n/zh", `\.json$`) + sources(t, "../query", `chinese[a-z]*\.go$`) + sources(t, "../../../scheduling/notifier/send", `chinese\.go$`)
+	pairs := regexp.MustCompile(`"([^"\n]+)": +"((?:[^"\\]|\\.)+)"`).FindAllStringSubmatch(texts, -1)
+	notProse := regexp.MustCompile(`\{\w+\}|rota (settings )?[\w-]+|--\w+`)
+	for _, term := range []string{"leader", "worker", "receiver", "provider", "namespace", "shard", "executor", "token", "quorum"} {
+		english, chinese := regexp.MustCompile(`(?i)\b`+term+`s?\b`), glossary.Chinese()[term]
+		chinese = strings.TrimPrefix(chinese, "通知") // a sentence about notifications need not repeat the word
+		for _, pair := range pairs {
+			if english.MatchString(notProse.ReplaceAllString(pair[1], "")) && (chinese == "" || !strings.Contains(pair[2], chinese)) {
+				t.Errorf("%s does not translate %q as %q", pair[0], term, chinese)
+			}
 		}
 	}
 }

@@ -10,7 +10,6 @@ const withRunLinks = (text: string) => text.split(runIds).map((part, i) => (i % 
 const commands = /(?<=: |：)(rota .*?)(?=\. [A-Z]|。|\.?$)/s;
 
 function Line({ text, job }: { text: string; job: JobId }) {
-  if (/^(Last output: |最后输出：)/.test(text)) return <Ansi text={text} />;
   return <>{text.split(commands).map((part, n) => (n % 2 ? <code key={n}>{part}</code> : withRunLinks(localised(part, job))))}</>;
 }
 
@@ -26,7 +25,7 @@ export function Explanation({ why, job }: { why: Why; job: JobId }) {
         const text = cause ? `${label}：${causeSentence(cause)}` : line;
         return (
           <p key={i}>
-            <Line text={text} job={job} />
+            {why.output_lines?.includes(i) ? <Ansi text={text} /> : <Line text={text} job={job} />}
             {cause && !text.includes(cause.text) && (
               <small class="muted" lang="en">
                 <Line text={cause.text} job={job} />

@@ -38,8 +38,9 @@ test("missing fields and unknown kinds keep the English text", () => {
 test("deleted upstream jobs and unverified names need no English", () => {
   const text = "it runs after a job that has been deleted (a, b); apply that job again, or remove it from after";
   assert.equal(
-    describeCause({ kind: "no_upstream", text }, String),
-    "上游作业 a, b 已删除；请重新应用该作业，或将其从 after 中移除",
+    describeCause({ kind: "no_upstream", text, jobs: ["a", "b"] }, String),
+    "上游作业 a、b 已删除；请重新应用该作业，或将其从 after 中移除",
   );
+  assert.ok(describeCause({ kind: "no_upstream", text }, String).includes(text));
   assert.equal(describe({ kind: "cancelled", by: "ann (unverified)" }), "运行被取消（操作者 ann，未经验证）");
 });

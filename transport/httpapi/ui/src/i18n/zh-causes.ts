@@ -61,11 +61,8 @@ const sentences: Record<string, (c: Cause) => string> = {
   other_job: (c) => task(c) + ((c.from ?? c.until) ? "正在等待其他作业" : "未能等到其他作业成功") + detail(c),
   approval: (c) => task(c) + ((c.from ?? c.until) ? "正在等待审批" + opt`，将于 ${c.until} 超时` : "未通过审批" + detail(c)),
   stalled: (c) => `作业${opt`自 ${c.from} 起`}多次到期，但没有运行成功；如果确实需要这么久，请设置 expected_duration`,
-  no_upstream: (c) => {
-    // The cause has no field for the names of the deleted jobs.
-    const jobs = /has been deleted \((.+)\);/.exec(c.text)?.[1];
-    return `上游作业${opt` ${jobs} `}已删除；请重新应用该作业，或将其从 after 中移除${jobs ? "" : detail(c)}`;
-  },
+  no_upstream: (c) =>
+    `上游作业${opt` ${c.jobs?.join("、")} `}已删除；请重新应用该作业，或将其从 after 中移除${c.jobs ? "" : detail(c)}`,
 };
 
 /** The sentence for a cause. A kind without a sentence, such as one from a newer node, keeps its English text. */

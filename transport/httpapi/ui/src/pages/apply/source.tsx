@@ -30,6 +30,7 @@ export async function applyPlan({ apply }: Plan, expect: ExpectedVersion[]): Pro
   try {
     return await send("PUT", "/v1/jobs", { ...apply, expect: expect.length > 0 ? expect : undefined });
   } catch (failure) {
+    // Such a leader is also too old to send the error's reason.
     if (!asApiError(failure).message.includes('unknown field "expect"')) throw failure;
     return send("PUT", "/v1/jobs", apply);
   }

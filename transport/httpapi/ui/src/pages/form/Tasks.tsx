@@ -6,7 +6,18 @@ import { routingNames } from "../job/Handlers";
 import type { TaskSpec } from "./draft";
 import { Environment } from "./Environment";
 import { Check, Checks, Duration, Expressions, Input, Item, Select, TaskText, type SectionProps } from "./fields";
-import { driverChange, freeName, isRead, removeAt, renameTask, replaceAt, routingChange, routingOf, toggled } from "./spec";
+import {
+  capabilities,
+  driverChange,
+  freeName,
+  isRead,
+  removeAt,
+  renameTask,
+  replaceAt,
+  routingChange,
+  routingOf,
+  toggled,
+} from "./spec";
 
 /** An operator may only apply tasks that run as one of its users. */
 const ownUser = () => identity.value?.as?.[0];
@@ -18,7 +29,7 @@ export interface TaskProps {
   change: (change: TaskSpec, removed?: boolean) => void;
 }
 
-const runsProcess = ({ driver = "" }: TaskSpec) => ["", "shell", "exec", "podman"].includes(driver);
+const runsProcess = ({ driver }: TaskSpec) => capabilities(driver).process;
 
 function Arguments({ task: { args = [] }, change }: TaskProps) {
   return (
@@ -93,7 +104,7 @@ function Work({ task, change }: TaskProps) {
     );
   }
   if (task.handler) return <HandlerFields task={task} change={change} />;
-  if (task.driver === "shell") return <TaskText {...command} label={t("Script")} rows={3} />;
+  if (capabilities(task.driver).script) return <TaskText {...command} label={t("Script")} rows={3} />;
   if (!runsProcess(task)) return <p class="wide muted">{t("The settings of this type of task can only be edited as HCL.")}</p>;
   return (
     <>

@@ -66,20 +66,31 @@ export function renameTask(spec: JobSpec, at: number, name?: string): JobSpec {
   };
 }
 
+/** The capabilities of the drivers that the form can edit, as in model.Driver. */
+const drivers: Record<string, Partial<Record<"process" | "script" | "image" | "request" | "handler", true>>> = {
+  exec: { process: true },
+  shell: { process: true, script: true },
+  podman: { process: true, image: true },
+  http: { request: true },
+  "xxl-job": { handler: true },
+};
+
+export const capabilities = (driver?: string) => drivers[driver || "exec"] ?? {};
+
 /** The change that gives a task another driver, and removes the attributes that this driver does not accept. */
 export function driverChange(task: TaskSpec, driver: string, user?: string): Partial<TaskSpec> {
-  const request = driver === "http" || driver === "xxl-job";
+  const { process, script, image, request, handler } = capabilities(driver);
   return {
     driver,
-    command: request ? undefined : task.command,
-    args: request || driver === "shell" ? undefined : task.args,
-    env: request ? undefined : task.env,
-    user: request ? undefined : (task.user ?? user),
+    command: process ? task.command : undefined,
+    args: process && !script ? task.args : undefined,
+    env: process ? task.env : undefined,
+    user: process ? (task.user ?? user) : undefined,
     shell: undefined,
-    http: driver === "http" ? { url: "" } : undefined,
-    handler: driver === "xxl-job" ? { app: "", name: "" } : undefined,
+    http: request ? { url: "" } : undefined,
+    handler: handler ? { app: "", name: "" } : undefined,
     shards: task.shards?.per_executor ? undefined : task.shards,
-    container: driver === "podman" ? { image: "" } : undefined,
+    container: image ? { image: "" } : undefined,
   };
 }
 
@@ -96,14 +107,14 @@ export function routingChange({ handler, shards }: TaskSpec, routing: string): P
 /** Whether the task still lacks the command, URL, image or handler that its driver needs. */
 export function isBlank({ name, driver, command, http, container, handler }: TaskSpec): boolean {
   if (handler) return !name || !handler.app || !handler.name;
-  return !name || !(driver === "shell" || driver === "exec" ? command : (http?.url ?? container?.image ?? true));
+  return !name || !(capabilities(driver).process && !container ? command : (http?.url ?? container?.image ?? true));
 }
 
 /** Ends each script of several lines with a line break, so that the job file shows it line by line. */
 export function withWholeLines(spec: JobSpec, original?: JobSpec): JobSpec {
   const unchanged = new Set(original?.tasks?.map(({ command }) => command));
   const whole = ({ driver, command }: TaskSpec) =>
-    driver === "shell" && command?.includes("\n") && !unchanged.has(command) ? command.replace(/\n?$/, "\n") : command;
+    capabilities(driver).script && command?.includes("\n") && !unchanged.has(command) ? command.replace(/\n?$/, "\n") : command;
   return { ...spec, tasks: spec.tasks?.map((task) => ({ ...task, command: whole(task) })) };
 }
 
