@@ -124,4 +124,11 @@ func TestJobsFromGit(t *testing.T) {
 	if left := want(viewer("export"), 0, `job "keep"`, `job "deploy"`, `job "x"`, `pool "shared"`); strings.Count("\n"+left, "\n}") != 6 {
 		t.Errorf("want three jobs, a pool, a calendar and a receiver:\n%s", left)
 	}
+
+	const onlyJSON = `{"jobs": [{"name": "r", "tasks": [{"name": "t", "command": "false", "retry": {"backoff": "1s"}}]}],
+		"defaults": [{"namespace": "lax", "retry": {"backoff": "1s"}}]}`
+	for _, command := range []string{"validate", "apply"} {
+		want(c.StartCLI(node, onlyJSON, command, "-").Wait(), 0, "job r: tasks[0].retry: a retry block must", "namespace lax: retry: a retry block must")
+	}
+	want(c.StartCLI(node, want(viewer("export"), 0, "a job file in JSON"), "plan", "-").Wait(), 0, "job r: tasks[0].retry")
 }
