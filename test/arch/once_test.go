@@ -29,6 +29,6 @@ func TestDriversAreNotComparedByName(t *testing.T) {
 	const name = `(model\.)?Driver(Exec|Shell|Noop|HTTP|Podman|XXLJob|Job|Wait|Approval)\b`
 	onlyIn(t, `([!=]= |case )`+name+`|\.Driver(Name\(\))? [!=]= "\w`, "ask for a capability of model.Driver",
 		"scheduling/importer/", // importers choose the drivers of their drafts
-		"scheduling/warnotherjobs.go",
+		"fsm/model/format.go",  // a new driver needs a feature
 	)
 }
