@@ -32,6 +32,9 @@ func Choices(attribute string) []string { return slices.Clone(choices[attribute]
 
 // choice checks the value of the attribute that ends the path.
 func (v *validator) choice(path, value string) {
+	if value == "" {
+		return
+	}
 	attribute := path[strings.LastIndexByte(path, ' ')+1:]
 	v.oneOf(path, value, choices[attribute]...)
 }
