@@ -291,7 +291,8 @@ func testApply(t *testing.T, s *site) {
 	for _, change := range plan.Changes {
 		want = append(want, change.Path)
 	}
-	for _, at := range plan.Next {
+	keepPictures(tab, "plan")
+	for _, at := range append([]time.Time{plan.TimeChange.OldNext.Time(), plan.TimeChange.NewNext.Time()}, plan.Next...) {
 		want = append(want, at.UTC().Format(time.RFC3339))
 	}
 	if got := Eval[[]string](tab, `[...document.querySelectorAll(".plan :is(tbody th, time)")].map(e => e.dateTime ?? e.textContent)`); len(plan.Next) != 5 || !slices.Equal(got, want) {

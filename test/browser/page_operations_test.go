@@ -119,7 +119,8 @@ func testLedger(t *testing.T, s *site) {
 		task "main" { command = "true" }
 	}`)
 	openAction(tab, "Delete")
-	tab.WaitText("dialog .notice", "no longer trigger them: follower")
+	tab.WaitText("dialog .notice", "job follower: it runs after job busy")
+	keepPictures(tab, "delete")
 	submit(tab)
 	s.rota("delete", "follower")
 	tab.WaitText("main .notice", "This job has been deleted")

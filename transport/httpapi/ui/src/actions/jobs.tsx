@@ -6,6 +6,7 @@ import { navigate } from "../router";
 import { zoneFor } from "../time/zone";
 import { jobApi, jobId, jobLabel, runPage, splitJob, type JobId } from "../urls";
 import { field, type Action, type Target } from "./ActionDialog";
+import { Consequences } from "./Consequences";
 import { Field, optionalField, timeField, TimeField } from "./fields";
 
 export const inNamespaceOf = (id: JobId, to: "operate" | "apply" = "operate") => ({ to, namespace: splitJob(id).namespace });
@@ -133,6 +134,7 @@ export const rollBack = (id: JobId, version: number, changes: SpecChange[]): Act
     <>
       <p>{t("This version is applied again as a new version. Your job file is not changed.")}</p>
       {changes.length > 0 && <Changes changes={changes} />}
+      <Consequences dryRun={jobApi(id, "/rollback", { dry_run: true })} body={{ version }} />
     </>
   ),
   targets: [

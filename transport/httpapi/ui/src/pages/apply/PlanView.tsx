@@ -8,11 +8,12 @@ import type {
   PoolResult,
   PutAnswer,
   ReceiverResult,
+  TimeChange,
 } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Changes } from "../../components/Changes";
 import { JobLink, JobName } from "../../components/Links";
-import { Empty, Notice } from "../../components/Page";
+import { Empty, Facts, Notice } from "../../components/Page";
 import { Time } from "../../components/Time";
 import { t } from "../../i18n/i18n";
 import { jobId } from "../../urls";
@@ -60,6 +61,19 @@ export function Diagnostics({ error, onReveal }: { error: ApiError; onReveal: (p
   );
 }
 
+function Times({ change }: { change: TimeChange }) {
+  const time = (at: TimeChange["last_run"]) => <Time at={at} zone={change.timezone} />;
+  return (
+    <Facts
+      rows={[
+        [t("Last run"), time(change.last_run)],
+        [t("Next run before the change"), time(change.old_next)],
+        [t("Next run after the change"), time(change.new_next)],
+      ]}
+    />
+  );
+}
+
 function Planned({ job, zone }: { job: PlannedJob; zone?: string }) {
   return (
     <section class="planned">
@@ -69,6 +83,7 @@ function Planned({ job, zone }: { job: PlannedJob; zone?: string }) {
         {job.shadow && <Badge state="shadow" />}
       </h3>
       {!!job.changes?.length && <Changes changes={job.changes} />}
+      {job.time_change && <Times change={job.time_change} />}
       {!!job.next?.length && <small>{t("Due next")}</small>}
       {!!job.next?.length && (
         <ol aria-label={t("Due next")}>
