@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"path/filepath"
 	"time"
-
-	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 // BackupConfig has a node write backups by itself. The zero value writes none.
@@ -39,9 +37,11 @@ func (b *backupBlock) read() (BackupConfig, error) {
 		return BackupConfig{}, nil
 	}
 	c := BackupConfig{Every: defaultBackupEvery, Keep: defaultBackupKeep, Dir: b.Dir}
-	take(&c.Keep, b.Keep, false)
-	if err := parse(&c.Every, "every", b.Every, false, input.Duration); err != nil {
-		return c, fmt.Errorf("backup: %w", err)
+	if b.Keep != nil {
+		c.Keep = *b.Keep
+	}
+	if err := parseDuration(&c.Every, b.Every); err != nil {
+		return c, fmt.Errorf("backup: every: %w", err)
 	}
 	switch {
 	case c.Every < MinBackupEvery || c.Every > maxBackupEvery:

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"path/filepath"
 	"time"
-
-	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 // FenceConfig is how this node, while it leads, ends the machine of a lost node. Without a command
@@ -33,8 +31,8 @@ func (b *fenceBlock) read() (FenceConfig, error) {
 		return FenceConfig{}, nil
 	}
 	c := FenceConfig{Command: b.Command, Timeout: defaultFenceTimeout}
-	if err := parse(&c.Timeout, "timeout", b.Timeout, false, input.Duration); err != nil {
-		return c, fmt.Errorf("fence: %w", err)
+	if err := parseDuration(&c.Timeout, b.Timeout); err != nil {
+		return c, fmt.Errorf("fence: timeout: %w", err)
 	}
 	if c.Timeout < time.Second || c.Timeout > maxFenceTimeout {
 		return c, fmt.Errorf("fence: timeout = %s is out of range: use 1s to %s", c.Timeout, maxFenceTimeout)

@@ -5,8 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"reflect"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/gohcl"
@@ -124,76 +126,46 @@ func (c *Config) LoadFile(path string, flags *pflag.FlagSet) error {
 	if err != nil {
 		return err
 	}
-	given := flags.Changed
-	c.File, c.FileSettings = path, f.settingsUsed(given)
-	take(&c.Name, f.Name, given("name"))
-	take(&c.DataDir, f.DataDir, given("data-dir"))
-	take(&c.Bind, f.Bind, given("bind"))
-	take(&c.Advertise, f.Advertise, given("advertise"))
-	take(&c.HTTPPort, f.HTTPPort, given("http-port"))
-	take(&c.RPCPort, f.RPCPort, given("rpc-port"))
-	take(&c.GossipPort, f.GossipPort, given("gossip-port"))
-	take(&c.BootstrapExpect, f.BootstrapExpect, given("bootstrap-expect"))
-	take(&c.Region, f.Region, given("region"))
-	take(&c.Zone, f.Zone, given("zone"))
-	var badCapacity, badBackup, badFence error
-	if f.Capacity != nil && !given("capacity") {
-		if err := (capacityFlag{&c.Capacity}).Set(*f.Capacity); err != nil {
-			badCapacity = fmt.Errorf("capacity = %w", err)
-		}
-	}
-	take(&c.LogLevel, f.LogLevel, given("log-level"))
-	take(&c.KeyFile, f.KeyFile, given("key-file"))
-	take(&c.HTTPCert, f.HTTPCert, given("http-cert"))
-	take(&c.HTTPKey, f.HTTPKey, given("http-key"))
-	take(&c.WorkspaceDir, f.WorkspaceDir, given("workspace-dir"))
-	take(&c.Proxy, f.Proxy, given("proxy"))
-	take(&c.JobUser, f.JobUser, given("job-user"))
-	take(&c.Metrics.MaxJobs, f.MetricsMaxJobs, given("metrics-max-jobs"))
-	take(&c.Metrics.GroupLabel, f.MetricsGroup, given("metrics-group-label"))
-	take(&c.AuditLog, f.AuditLog, given("audit-log"))
-	take(&c.LeaveOnStop, f.LeaveOnStop, given("leave-on-stop"))
-	take(&c.Worker, f.Worker, given("worker"))
-	take(&c.TokenFile, f.TokenFile, given("token-file"))
-	take(&c.NoJobs, f.NoJobs, given("no-jobs"))
-	take(&c.XXLJobListen, f.XXLJobListen, given("xxl-job-listen"))
+	c.File, c.FileSettings = path, map[string]string{}
+	var badBackup, badFence error
 	c.Backup, badBackup = f.Backup.read()
 	c.Fence, badFence = f.Fence.read()
-	err = errors.Join(
-		badCapacity,
-		parse(&c.Drain, "drain", f.Drain, given("drain"), input.Duration),
-		parse(&c.SessionLifetime, "session_lifetime", f.SessionLifetime, given("session-lifetime"), input.Duration),
-		parse(&c.OutputMaxAge, "output_max_age", f.OutputMaxAge, given("output-max-age"), input.Duration),
-		parse(&c.OutputMaxSize, "output_max_size", f.OutputMaxSize, given("output-max-size"), jobspec.ParseSize),
-		parse(&c.CopiesMaxSize, "copies_max_size", f.CopiesMaxSize, given("copies-max-size"), jobspec.ParseSize),
-		parse(&c.CopiesRate, "copies_rate", f.CopiesRate, given("copies-rate"), jobspec.ParseSize),
-		badBackup, badFence,
-	)
+	err = errors.Join(c.takeAttributes(f, flags.Changed), badBackup, badFence)
 	if err != nil {
 		return fmt.Errorf("%w: --config %s: %s", ErrBadConfig, path, strings.ReplaceAll(err.Error(), "\n", "; "))
 	}
 	c.OIDC, c.OutputStore = f.OIDC, f.OutputStore
-	c.takeLists(f, given)
 	return nil
 }
 
-// takeLists copies the lists and maps that the file has and no flag overrides.
-func (c *Config) takeLists(f *configFile, given func(flag string) bool) {
-	if f.TrustedProxies != nil && !given("trusted-proxy") {
-		c.TrustedProxies = f.TrustedProxies
+// takeAttributes sets each attribute of the file as its flag would, unless that flag was given. It records these
+// attributes in FileSettings.
+func (c *Config) takeAttributes(f *configFile, given func(flag string) bool) (errs error) {
+	// The command may have only some of the flags, so all are bound here. Binding a flag resets its field.
+	before, flags := *c, pflag.NewFlagSet("", pflag.ContinueOnError)
+	c.AddFlags(flags)
+	*c = before
+	for field, value := range reflect.ValueOf(f).Elem().Fields() {
+		setting, _, _ := strings.Cut(field.Tag.Get("hcl"), ",")
+		flag := cmp.Or(flagOfList[setting], strings.ReplaceAll(setting, "_", "-"))
+		if value.IsZero() || given(flag) {
+			continue
+		}
+		c.FileSettings[flag] = setting
+		var err error
+		switch v := reflect.Indirect(value).Interface().(type) {
+		case string, int, bool:
+			err = flags.Lookup(flag).Value.Set(fmt.Sprint(v))
+		case []string:
+			err = flags.Lookup(flag).Value.(pflag.SliceValue).Replace(v)
+		case map[string]string:
+			c.Labels = v
+		}
+		if err != nil {
+			errs = errors.Join(errs, fmt.Errorf("%s: %w", setting, err))
+		}
 	}
-	if f.NoProxy != nil && !given("no-proxy") {
-		c.NoProxy = f.NoProxy
-	}
-	if f.Join != nil && !given("join") {
-		c.Join = f.Join
-	}
-	if f.Origins != nil && !given("origin") {
-		c.Origins = f.Origins
-	}
-	if f.Labels != nil && !given("label") {
-		c.Labels = f.Labels
-	}
+	return errs
 }
 
 // readConfigFile decodes a file. Its errors wrap ErrBadConfig.
@@ -249,33 +221,18 @@ func listErrors(diags hcl.Diagnostics) string {
 	return strings.Join(lines, " ")
 }
 
-// parse is take for an attribute that is written as a text.
-func parse[T any](to *T, name string, from *string, given bool, read func(string) (T, error)) error {
-	if from == nil || given {
-		return nil
+// parseDuration sets an optional attribute of a block.
+func parseDuration(to *time.Duration, text *string) (err error) {
+	if text != nil {
+		*to, err = input.Duration(*text)
 	}
-	value, err := read(*from)
-	if err != nil {
-		return fmt.Errorf("%s: %w", name, err)
-	}
-	*to = value
-	return nil
-}
-
-// take copies an attribute that the file has and no flag overrides.
-func take[T any](to *T, from *T, given bool) {
-	if from != nil && !given {
-		*to = *from
-	}
+	return err
 }
 
 // Load returns what an agent that is started with this configuration file alone would go by. The
 // error is the one that it would end with.
 func Load(path string) (Config, error) {
-	var c Config
-	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
-	c.AddFlags(flags)
-	err := c.LoadFile(path, flags)
+	c, err := readFile(path)
 	if err == nil {
 		err = c.CheckOutputBounds()
 	}
@@ -285,5 +242,5 @@ func Load(path string) (Config, error) {
 	if err == nil {
 		err = c.Complete()
 	}
-	return c, err
+	return *c, err
 }
