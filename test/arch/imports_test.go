@@ -50,7 +50,7 @@ var allowed = map[string][]string{
 	"cmd/rota/cli/render":                {"cmd/rota/internal/platform", "fsm/model"},
 	"cmd/rota/internal/clustermark":      {"transport/atomicfile"},
 	"cmd/rota/internal/platform":         {},
-	"cmd/rota/formathold":                {"transport/atomicfile"},
+	"cmd/rota/formathold":                {"transport/atomicfile", "fsm/input"},
 	"cmd/rota/backupfile":                {"fsm", "transport/atomicfile"},
 	"cmd/rota/agent": {
 		"cmd/rota/agent/...", "transport/...", "scheduling/...", "membership/...", "fsm", "fsm/model", "fsm/nodestate", "fsm/input", "cmd/rota/backupfile", "cmd/rota/internal/clustermark",
@@ -97,7 +97,7 @@ var allowed = map[string][]string{
 
 	"transport/httpapi":             {"transport", "transport/api", "transport/httpapi/internal/...", "transport/httpapi/query", "transport/httpapi/ui", "transport/clusterkey", "fsm", "fsm/model"},
 	"transport":                     {"transport/api", "transport/clusterkey", "transport/tick", "fsm/model"},
-	"transport/api":                 {"fsm/model", "transport/clusterkey", "transport/dnsname", "transport/tick"}, // so that a client links no Raft
+	"transport/api":                 {"fsm/model", "transport/clusterkey", "transport/dnsname", "transport/tick", "fsm/input"}, // so that a client links no Raft
 	"transport/api/jobdiff":         {"transport/api", "fsm/model"},
 	"transport/atomicfile":          {},
 	"transport/clusterkey":          {"fsm/input"},
@@ -165,7 +165,7 @@ var allowed = map[string][]string{
 	"scheduling/cron":                            {"fsm/input"},
 	"scheduling/match":                           {"fsm/model"},
 	"scheduling/notifier":                        {"fsm", "fsm/model", "fsm/catalog", "fsm/mask", "scheduling/cron", "scheduling/notifier/send", "transport/tick"},
-	"scheduling/notifier/send":                   {"fsm/model", "fsm/mask", "scheduling/cron"},
+	"scheduling/notifier/send":                   {"fsm/model", "fsm/mask", "scheduling/cron", "fsm/input"},
 	"scheduling/notifier/send/sendtest":          {"fsm/model"},
 
 	"scheduling/internal/autoscale": {"fsm", "fsm/model", "scheduling/cron", "scheduling/placement", "transport/tick"},

@@ -11,11 +11,11 @@ import (
 	"net/http"
 	"net/http/httptrace"
 	"net/url"
-	"os"
 	"slices"
 	"sync"
 	"sync/atomic"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
@@ -23,12 +23,7 @@ const maxRootsFile = 4 << 20
 
 // LoadRoots reads a PEM file with the certificates of authorities, for [Credential.Roots].
 func LoadRoots(path string) (*x509.CertPool, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	content, err := io.ReadAll(io.LimitReader(f, maxRootsFile))
+	content, err := input.ReadFile(path, maxRootsFile)
 	if err != nil {
 		return nil, err
 	}

@@ -85,12 +85,12 @@ func Load(given string) (*Ring, error) {
 func read(path string) (*Ring, error) {
 	f, err := os.Open(path)
 	if err != nil {
-		return nil, cause(err)
+		return nil, input.WithoutPath(err)
 	}
 	defer f.Close()
 	info, err := f.Stat()
 	if err != nil {
-		return nil, cause(err)
+		return nil, input.WithoutPath(err)
 	}
 	if !info.Mode().IsRegular() {
 		return nil, errors.New("it is not a regular file, which each reload must be able to read again")
@@ -103,17 +103,9 @@ func read(path string) (*Ring, error) {
 	}
 	text, err := io.ReadAll(io.LimitReader(f, maxFileSize))
 	if err != nil {
-		return nil, cause(err)
+		return nil, input.WithoutPath(err)
 	}
 	return Parse(text)
-}
-
-// cause drops the path that package os puts before an error.
-func cause(err error) error {
-	if p, ok := errors.AsType[*fs.PathError](err); ok {
-		return p.Err
-	}
-	return err
 }
 
 // Parse reads the text of a key file: one key a line; blank lines and those that begin with #

@@ -8,13 +8,13 @@ package formathold
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
 
@@ -34,7 +34,7 @@ func Path(dataDir string) string { return filepath.Join(dataDir, FileName) }
 // Read returns the held format, or 0 if there is no hold. An error wraps [ErrUnusable].
 func Read(dataDir string) (int, error) {
 	path := Path(dataDir)
-	content, err := readStart(path)
+	content, err := input.ReadFile(path, maxBytes)
 	if errors.Is(err, fs.ErrNotExist) {
 		return 0, nil
 	}
@@ -48,15 +48,6 @@ func Read(dataDir string) (int, error) {
 			"or remove it with \"rota upgrade release\"", ErrUnusable, path, text)
 	}
 	return format, nil
-}
-
-func readStart(path string) ([]byte, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	return io.ReadAll(io.LimitReader(f, maxBytes))
 }
 
 // Write holds the node at a format. The file is readable by all, because the agent may run as another user.

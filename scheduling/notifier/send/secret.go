@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -71,12 +71,7 @@ func readSecret(path string) (string, error) {
 	if !info.Mode().IsRegular() { // a pipe would hold the request up
 		return "", errors.New("no regular file")
 	}
-	f, err := os.Open(path)
-	if err != nil {
-		return "", err
-	}
-	defer f.Close()
-	text, err := io.ReadAll(io.LimitReader(f, maxSecret+1))
+	text, err := input.ReadFile(path, maxSecret+1)
 	if err != nil {
 		return "", err
 	}

@@ -81,19 +81,19 @@ func load(path string) (File, error) {
 		return File{}, errors.New("this user cannot read it: check its owner, or select the cluster with --addr")
 	}
 	if err != nil {
-		return File{}, cause(err)
+		return File{}, input.WithoutPath(err)
 	}
 	defer f.Close()
 	info, err := f.Stat()
 	if err != nil {
-		return File{}, cause(err)
+		return File{}, input.WithoutPath(err)
 	}
 	if err := checkPrivate(path, info); err != nil {
 		return File{}, err
 	}
 	text, err := io.ReadAll(io.LimitReader(f, maxFile+1))
 	if err != nil {
-		return File{}, cause(err)
+		return File{}, input.WithoutPath(err)
 	}
 	if len(text) > maxFile {
 		return File{}, fmt.Errorf("it has more than %d bytes", maxFile)
@@ -118,14 +118,6 @@ func checkPrivate(path string, info fs.FileInfo) error {
 		return fmt.Errorf("it holds tokens, and other users can access it (mode %04o): run chmod 600 %s", mode, path)
 	}
 	return nil
-}
-
-// cause drops the path that package os puts before an error.
-func cause(err error) error {
-	if p, ok := errors.AsType[*fs.PathError](err); ok {
-		return p.Err
-	}
-	return err
 }
 
 // Change has a function change what the file at path holds. If that fails, the file stays as it is.

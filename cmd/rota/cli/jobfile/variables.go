@@ -2,13 +2,12 @@ package jobfile
 
 import (
 	"fmt"
-	"io"
-	"os"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
 )
 
@@ -57,14 +56,9 @@ func (v *Variables) inputs(environment []string) ([]jobspec.Input, error) {
 }
 
 func readFile(path string) ([]byte, error) {
-	f, err := os.Open(path)
+	text, err := input.ReadFile(path, jobspec.MaxFileBytes+1)
 	if err != nil {
 		return nil, fmt.Errorf("read variable file: %w", err)
-	}
-	defer f.Close() //nolint:errcheck // only read from
-	text, err := io.ReadAll(io.LimitReader(f, jobspec.MaxFileBytes+1))
-	if err != nil {
-		return nil, fmt.Errorf("read variable file %s: %w", path, err)
 	}
 	if len(text) > jobspec.MaxFileBytes {
 		return nil, fmt.Errorf("the variable file %s is too large: the limit is %d bytes", path, jobspec.MaxFileBytes)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -71,14 +70,9 @@ func readCredentials(path string, into *objectstore.Settings) error {
 	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
 		return cmp.Or(errors.Unwrap(err), errors.New("it is not a regular file"))
 	}
-	file, err := os.Open(path)
+	data, err := input.ReadFile(path, maxCredentialsFile)
 	if err != nil {
-		return errors.Unwrap(err)
-	}
-	defer file.Close()
-	data, err := io.ReadAll(io.LimitReader(file, maxCredentialsFile))
-	if err != nil {
-		return err
+		return input.WithoutPath(err)
 	}
 	text, err := input.Text(data)
 	if err != nil {

@@ -3,7 +3,6 @@ package config
 import (
 	"errors"
 	"fmt"
-	"io"
 	"net/netip"
 	"os"
 	"strings"
@@ -122,12 +121,7 @@ func readClientSecret(path string) (string, error) {
 	case info.Mode().Perm()&0o007 != 0:
 		return "", fmt.Errorf("all users of this machine, including jobs, can read it: run chmod o= %s", path)
 	}
-	f, err := os.Open(path)
-	if err != nil {
-		return "", err
-	}
-	defer f.Close()
-	content, err := io.ReadAll(io.LimitReader(f, maxClientSecret+1))
+	content, err := input.ReadFile(path, maxClientSecret+1)
 	if err != nil {
 		return "", err
 	}

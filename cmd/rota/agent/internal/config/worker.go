@@ -3,9 +3,7 @@ package config
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
-	"os"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/input"
@@ -72,17 +70,12 @@ func (c *Config) JoinToken(enrolled bool) (model.TokenText, error) {
 }
 
 func readToken(path string) (model.TokenText, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return model.TokenText{}, errors.Unwrap(err) // the caller names the file
-	}
-	defer f.Close()
-	data, err := io.ReadAll(io.LimitReader(f, maxTokenFile))
+	data, err := input.ReadFile(path, maxTokenFile)
 	if err == nil {
 		data, err = input.Text(data)
 	}
 	if err != nil {
-		return model.TokenText{}, err
+		return model.TokenText{}, input.WithoutPath(err)
 	}
 	return model.ParseToken(strings.TrimSpace(string(data)))
 }
