@@ -16,34 +16,12 @@ func Nearest(unknown string, known []string) string {
 		if length > maxName || utf8.RuneCountInString(name) > maxName {
 			continue
 		}
-		d, e := editDistance(strings.ToLower(unknown), strings.ToLower(name)), editDistance(unknown, name)
+		d, e := EditDistance(strings.ToLower(unknown), strings.ToLower(name), false), EditDistance(unknown, name, false)
 		if d < distance || d == distance && best != "" && e < exact {
 			best, distance, exact = name, d, e
 		}
 	}
 	return best
-}
-
-// editDistance counts the characters to insert, delete or replace to turn one string into another.
-func editDistance(from, to string) int {
-	a, b := []rune(from), []rune(to)
-	row := make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range a {
-		diagonal := row[0]
-		row[0] = i + 1
-		for j := range b {
-			cost := diagonal
-			if a[i] != b[j] {
-				cost++
-			}
-			diagonal = row[j+1]
-			row[j+1] = min(cost, row[j]+1, diagonal+1)
-		}
-	}
-	return row[len(b)]
 }
 
 // Suggest returns a sentence that proposes the most similar known name, with a leading space, or "" if there is none.
@@ -52,4 +30,30 @@ func Suggest(unknown string, known []string) string {
 		return fmt.Sprintf(" Did you mean %q?", best)
 	}
 	return ""
+}
+
+// EditDistance counts the characters to insert, delete or replace to turn one string into another. If swaps is true,
+// exchanging two adjacent characters counts as one edit.
+func EditDistance(from, to string, swaps bool) int {
+	a, b := []rune(from), []rune(to)
+	// last and before are the rows of the table for one and two characters less of a.
+	before, last, row := make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)
+	for j := range row {
+		row[j] = j
+	}
+	for i := 1; i <= len(a); i++ {
+		before, last, row = last, row, before
+		row[0] = i
+		for j := 1; j <= len(b); j++ {
+			replaced := last[j-1]
+			if a[i-1] != b[j-1] {
+				replaced++
+			}
+			row[j] = min(replaced, last[j]+1, row[j-1]+1)
+			if swaps && min(i, j) > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
+				row[j] = min(row[j], before[j-2]+1)
+			}
+		}
+	}
+	return row[len(b)]
 }

@@ -95,7 +95,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/wire":           {"fsm/model", "fsm/nodestate", "transport/tick"},
 	"cmd/rota/agent/internal/systemd":        {"scheduling/executor/supervisor"},
 
-	"transport/httpapi":             {"transport", "transport/api", "transport/httpapi/internal/...", "transport/httpapi/query", "transport/httpapi/ui", "transport/clusterkey", "fsm", "fsm/model"},
+	"transport/httpapi":             {"transport", "transport/api", "transport/httpapi/internal/...", "transport/httpapi/query", "transport/httpapi/ui", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"},
 	"transport":                     {"transport/api", "transport/clusterkey", "transport/tick", "fsm/model"},
 	"transport/api":                 {"fsm/model", "transport/clusterkey", "transport/dnsname", "transport/tick", "fsm/input"}, // so that a client links no Raft
 	"transport/api/jobdiff":         {"transport/api", "fsm/model"},
