@@ -230,7 +230,7 @@ var kept = map[string][]string{
 	"github.com/hashicorp/hcl/v2":            {"scheduling/jobspec", "scheduling/expr", "scheduling/importer/nomad", "cmd/rota/agent/internal/config", "cmd/rota/cli/..."},
 	"github.com/getkin/kin-openapi":          {"transport/openapitest"},
 	"github.com/evanw/esbuild":               {"transport/httpapi/ui/build"},
-	"github.com/prometheus":                  {"cmd/rota/agent/metrics"},
+	"github.com/prometheus":                  {"cmd/rota/agent/metrics", "cmd/rota/agent/internal/ports", "cmd/rota/agent/internal/preflight"},
 	"github.com/coreos/go-oidc/v3":           {"transport/httpapi/internal/oidc"},
 	"golang.org/x/oauth2":                    {"transport/httpapi/internal/oidc"},
 	"github.com/minio/minio-go/v7":           {"cmd/rota/agent/internal/objectstore"},

@@ -1,19 +1,16 @@
 package ports
 
 import (
-	"bufio"
-	"encoding/hex"
 	"fmt"
 	"net"
 	"os"
-	"path/filepath"
 	"slices"
-	"strconv"
-	"strings"
+
+	"github.com/prometheus/procfs"
 )
 
 // tcpListen is the state of a listening socket in /proc/net/tcp.
-const tcpListen = "0A"
+const tcpListen = 0x0A
 
 // Process is one that holds a port.
 type Process struct {
@@ -32,65 +29,45 @@ func (p Process) String() string {
 // Holder returns the process that listens on a port of tcp or udp, this one left out; the zero value if
 // none does, or this user may not know. ip may be unspecified.
 func Holder(network string, ip net.IP, port int) Process {
-	inodes := map[string]bool{}
-	for _, file := range []string{network, network + "6"} {
-		listeners(filepath.Join("/proc/net", file), network, ip, port, inodes)
-	}
-	if len(inodes) == 0 {
+	sockets := listeners(network, ip, port)
+	if len(sockets) == 0 {
 		return Process{}
 	}
-	links, err := filepath.Glob("/proc/[0-9]*/fd/*")
-	if err != nil {
-		return Process{}
-	}
-	for _, link := range links {
-		target, err := os.Readlink(link)
-		if err != nil || !inodes[target] {
+	all, _ := procfs.AllProcs()
+	for _, p := range all {
+		files, _ := p.FileDescriptorTargets() // none if this user may not see them
+		if p.PID == os.Getpid() || !slices.ContainsFunc(files, func(file string) bool { return sockets[file] }) {
 			continue
 		}
-		pid, err := strconv.Atoi(strings.Split(link, "/")[2])
-		if err != nil || pid == os.Getpid() {
-			continue
+		if name, err := p.Comm(); err == nil {
+			return Process{p.PID, name}
 		}
-		name, err := os.ReadFile(fmt.Sprintf("/proc/%d/comm", pid))
-		if err != nil {
-			continue
-		}
-		return Process{pid, strings.TrimSpace(string(name))}
 	}
 	return Process{}
 }
 
-// listeners collects the sockets of a port from a table of the kernel: the fields are a number, the
-// local address in hexadecimal, the remote one, the state, and as the tenth the inode.
-func listeners(table, network string, ip net.IP, port int, into map[string]bool) {
-	f, err := os.Open(table)
+// listeners returns the sockets that listen on a port, named as in /proc/PID/fd.
+func listeners(network string, ip net.IP, port int) map[string]bool {
+	proc, err := procfs.NewDefaultFS()
 	if err != nil {
-		return
-	}
-	defer f.Close()
-	wanted := fmt.Sprintf("%04X", port)
-	for lines := bufio.NewScanner(f); lines.Scan(); {
-		fields := strings.Fields(lines.Text())
-		if len(fields) < 10 || network == "tcp" && fields[3] != tcpListen {
-			continue
-		}
-		address, at, _ := strings.Cut(fields[1], ":")
-		if on := kernelIP(address); at == wanted && (on.IsUnspecified() || ip.IsUnspecified() || on.Equal(ip)) {
-			into["socket:["+fields[9]+"]"] = true
-		}
-	}
-}
-
-// kernelIP reads an address as those tables have it: words of four bytes, each the wrong way round on
-// the processors that rota is built for.
-func kernelIP(text string) net.IP {
-	ip, err := hex.DecodeString(text)
-	if err != nil || len(ip)%4 != 0 {
 		return nil
 	}
-	for word := ip; len(word) > 0; word = word[4:] {
-		slices.Reverse(word[:4])
+	var table procfs.NetIPSocket // a missing table, as without IPv6, counts as empty
+	if network == "tcp" {
+		v4, _ := proc.NetTCP()
+		v6, _ := proc.NetTCP6()
+		table = procfs.NetIPSocket(append(v4, v6...))
+	} else {
+		v4, _ := proc.NetUDP()
+		v6, _ := proc.NetUDP6()
+		table = procfs.NetIPSocket(append(v4, v6...))
 	}
-	return ip
+	sockets := map[string]bool{}
+	for _, s := range table {
+		sameAddress := s.LocalAddr.IsUnspecified() || ip.IsUnspecified() || s.LocalAddr.Equal(ip)
+		if sameAddress && s.LocalPort == uint64(port) && (network != "tcp" || s.St == tcpListen) {
+			sockets[fmt.Sprintf("socket:[%d]", s.Inode)] = true
+		}
+	}
+	return sockets
 }

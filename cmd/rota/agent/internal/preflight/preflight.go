@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/prometheus/procfs"
+
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
@@ -112,15 +114,10 @@ func checkPort(flag, ip string, port int) error {
 
 // parentOf returns the parent of a process; 0 if that is not known.
 func parentOf(pid int) int {
-	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
+	p, err := procfs.NewProc(pid)
 	if err != nil {
 		return 0
 	}
-	var parent int
-	for line := range strings.Lines(string(status)) {
-		if n, _ := fmt.Sscanf(line, "PPid: %d", &parent); n == 1 {
-			return parent
-		}
-	}
-	return 0
+	stat, _ := p.Stat() // empty if the process has ended
+	return stat.PPID
 }
