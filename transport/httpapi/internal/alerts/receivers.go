@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -20,30 +19,14 @@ type ReceiverTester func(ctx context.Context, r *model.ReceiverSpec) error
 
 // ListReceivers serves GET /v1/receivers, by namespace and name.
 func (a *API) ListReceivers(r *http.Request) (pipeline.Reader, error) {
-	q := r.URL.Query()
-	ns, err := decode.NamespaceFilter(q)
-	if err != nil {
-		return nil, err
-	}
-	p, err := decode.PageOf(q, 2)
-	if err != nil {
-		return nil, err
-	}
-	place := func(spec *model.ReceiverSpec) []string { return []string{spec.Namespace, spec.Name} }
-	return func(v pipeline.Views) (pipeline.Reply, error) {
-		rows := []api.Receiver{}
-		var newest uint64
-		for r := range v.Watch.Receivers() {
-			if ns != decode.EveryNamespace && r.Spec.Namespace != ns || slices.Compare(place(&r.Spec), p.After) <= 0 {
-				continue
-			}
-			newest = max(newest, r.ModifyIndex)
-			if rows = append(rows, api.Receiver{Spec: *r.Spec.Redacted(), To: r.Spec.Destination(), ReceiverStatus: r.ReceiverStatus}); len(rows) > p.Size {
-				break
-			}
-		}
-		return pipeline.Reply{Body: decode.ListOf(rows, p, v.Index(), func(r *api.Receiver) []string { return place(&r.Spec) }), Newest: newest}, nil
-	}, nil
+	return pipeline.Listing[model.Receiver, api.Receiver]{
+		Rows:       (*fsm.View).Receivers,
+		Key:        func(r *model.Receiver) []string { return []string{r.Spec.Namespace, r.Spec.Name} },
+		Namespaced: true,
+		Item: func(_ *fsm.View, r *model.Receiver) (api.Receiver, uint64) {
+			return api.Receiver{Spec: *r.Spec.Redacted(), To: r.Spec.Destination(), ReceiverStatus: r.ReceiverStatus}, r.ModifyIndex
+		},
+	}.Read(r)
 }
 
 // receiverOf returns the receiver that a path names, if the caller may act on it.

@@ -15,22 +15,13 @@ import (
 
 // ListQuotas serves GET /v1/quotas, in the order of their namespaces.
 func (a *API) ListQuotas(r *http.Request) (pipeline.Reader, error) {
-	p, err := decode.PageOf(r.URL.Query(), 1)
-	if err != nil {
-		return nil, err
-	}
-	return func(v pipeline.Views) (pipeline.Reply, error) {
-		rows := []api.Quota{}
-		for quota := range v.Watch.Quotas() {
-			if p.After != nil && quota.Namespace <= p.After[0] {
-				continue
-			}
-			if rows = append(rows, api.Quota{Quota: *quota, Used: v.Watch.QuotaUsage(quota.Namespace)}); len(rows) > p.Size {
-				break
-			}
-		}
-		return pipeline.Reply{Body: decode.ListOf(rows, p, v.Index(), func(q *api.Quota) []string { return []string{q.Namespace} })}, nil
-	}, nil
+	return pipeline.Listing[model.Quota, api.Quota]{
+		Rows: (*fsm.View).Quotas,
+		Key:  func(q *model.Quota) []string { return []string{q.Namespace} },
+		Item: func(v *fsm.View, q *model.Quota) (api.Quota, uint64) {
+			return api.Quota{Quota: *q, Used: v.QuotaUsage(q.Namespace)}, 0
+		},
+	}.Read(r)
 }
 
 // PutQuota serves PUT /v1/quotas/{name}.

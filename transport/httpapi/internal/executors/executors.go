@@ -19,28 +19,21 @@ type API struct{ *pipeline.Pipeline }
 
 // ListApps serves GET /v1/executor-apps, by namespace and name.
 func (a *API) ListApps(r *http.Request) (pipeline.Reader, error) {
-	ns, badNamespace := decode.NamespaceFilter(r.URL.Query())
-	p, badPage := decode.PageOf(r.URL.Query(), 2)
-	place := func(app *model.ExecutorApp) []string { return []string{app.Namespace, app.Name} }
-	return func(v pipeline.Views) (pipeline.Reply, error) {
-		rows := []api.ListedApp{}
-		for app := range v.Watch.ExecutorApps() {
-			if ns != decode.EveryNamespace && app.Namespace != ns || slices.Compare(place(app), p.After) <= 0 {
-				continue
-			}
-			row := api.ListedApp{ExecutorApp: *app, TokenMissing: v.Watch.Secret(app.Namespace, app.TokenSecret) == nil}
-			for range v.Watch.ExecutorsOf(app.Key()) {
+	return pipeline.Listing[model.ExecutorApp, api.ListedApp]{
+		Rows:       (*fsm.View).ExecutorApps,
+		Key:        func(app *model.ExecutorApp) []string { return []string{app.Namespace, app.Name} },
+		Namespaced: true,
+		Item: func(v *fsm.View, app *model.ExecutorApp) (api.ListedApp, uint64) {
+			row := api.ListedApp{ExecutorApp: *app, TokenMissing: v.Secret(app.Namespace, app.TokenSecret) == nil}
+			for range v.ExecutorsOf(app.Key()) {
 				row.Executors++
 			}
-			for _, n := range v.Watch.RunningCalls(app.Key()) {
+			for _, n := range v.RunningCalls(app.Key()) {
 				row.Running += n
 			}
-			if rows = append(rows, row); len(rows) > p.Size {
-				break
-			}
-		}
-		return pipeline.Reply{Body: decode.ListOf(rows, p, v.Index(), func(app *api.ListedApp) []string { return place(&app.ExecutorApp) })}, nil
-	}, cmp.Or(badNamespace, badPage)
+			return row, 0
+		},
+	}.Read(r)
 }
 
 // ListExecutors serves GET /v1/executors, by namespace, app and address.

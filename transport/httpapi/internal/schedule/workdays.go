@@ -1,9 +1,7 @@
 package schedule
 
 import (
-	"cmp"
 	"net/http"
-	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -14,21 +12,14 @@ import (
 
 // ListCalendars serves GET /v1/calendars, by namespace and name.
 func (a *API) ListCalendars(r *http.Request) (pipeline.Reader, error) {
-	ns, badNamespace := decode.NamespaceFilter(r.URL.Query())
-	p, badPage := decode.PageOf(r.URL.Query(), 2)
-	place := func(c *model.WorkCalendar) []string { return []string{c.Namespace, c.Name} }
-	return func(v pipeline.Views) (pipeline.Reply, error) {
-		rows := []api.ListedCalendar{}
-		for c := range v.Watch.Calendars() {
-			if ns != decode.EveryNamespace && c.Namespace != ns || slices.Compare(place(c), p.After) <= 0 {
-				continue
-			}
-			if rows = append(rows, api.ListedCalendar{WorkCalendar: *c, Warning: a.Compiler.CalendarWarning(c, a.Clock().Time())}); len(rows) > p.Size {
-				break
-			}
-		}
-		return pipeline.Reply{Body: decode.ListOf(rows, p, v.Index(), func(c *api.ListedCalendar) []string { return place(&c.WorkCalendar) })}, nil
-	}, cmp.Or(badNamespace, badPage)
+	return pipeline.Listing[model.WorkCalendar, api.ListedCalendar]{
+		Rows:       (*fsm.View).Calendars,
+		Key:        func(c *model.WorkCalendar) []string { return []string{c.Namespace, c.Name} },
+		Namespaced: true,
+		Item: func(_ *fsm.View, c *model.WorkCalendar) (api.ListedCalendar, uint64) {
+			return api.ListedCalendar{WorkCalendar: *c, Warning: a.Compiler.CalendarWarning(c, a.Clock().Time())}, 0
+		},
+	}.Read(r)
 }
 
 // DeleteCalendar serves DELETE /v1/calendars/{name}: one that no job names.

@@ -16,34 +16,12 @@ import (
 
 // ListSecrets serves GET /v1/secrets: names alone, never values.
 func (a *API) ListSecrets(r *http.Request) (pipeline.Reader, error) {
-	q := r.URL.Query()
-	ns, err := decode.NamespaceFilter(q)
-	if err != nil {
-		return nil, err
-	}
-	p, err := decode.PageOf(q, 2)
-	if err != nil {
-		return nil, err
-	}
-	return func(v pipeline.Views) (pipeline.Reply, error) {
-		rows := []api.Secret{}
-		var newest uint64
-		for s := range v.Watch.Secrets() {
-			if ns != decode.EveryNamespace && s.Namespace != ns || p.After != nil && !isBehind(s, p.After) {
-				continue
-			}
-			newest = max(newest, s.ModifyIndex)
-			if rows = append(rows, secretOf(s)); len(rows) > p.Size {
-				break
-			}
-		}
-		list := decode.ListOf(rows, p, v.Index(), func(s *api.Secret) []string { return []string{s.Namespace, s.Name} })
-		return pipeline.Reply{Body: list, Newest: newest}, nil
-	}, nil
-}
-
-func isBehind(s *model.StoredSecret, after []string) bool {
-	return s.Namespace > after[0] || s.Namespace == after[0] && s.Name > after[1]
+	return pipeline.Listing[model.StoredSecret, api.Secret]{
+		Rows:       (*fsm.View).Secrets,
+		Key:        func(s *model.StoredSecret) []string { return []string{s.Namespace, s.Name} },
+		Namespaced: true,
+		Item:       func(_ *fsm.View, s *model.StoredSecret) (api.Secret, uint64) { return secretOf(s), s.ModifyIndex },
+	}.Read(r)
 }
 
 func secretOf(s *model.StoredSecret) api.Secret {

@@ -1,0 +1,52 @@
+package pipeline
+
+import (
+	"cmp"
+	"iter"
+	"net/http"
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+)
+
+// Listing describes a table of the state that is served page by page, in the order of its keys.
+type Listing[Row, Item any] struct {
+	// Rows yields the table in the order of its keys.
+	Rows func(*fsm.View) iter.Seq[*Row]
+	// Key returns the same number of parts for every row, including the zero value.
+	Key func(*Row) []string
+	// Namespaced means that the request selects a namespace, which is the first part of a key.
+	Namespaced bool
+	// Item returns a row as the API shows it, and its value for [Reply.Newest].
+	Item func(*fsm.View, *Row) (Item, uint64)
+}
+
+// Read returns the reader of the page that a request selects.
+func (l Listing[Row, Item]) Read(r *http.Request) (Reader, error) {
+	namespace, badNamespace := decode.NamespaceFilter(r.URL.Query())
+	if !l.Namespaced {
+		namespace, badNamespace = decode.EveryNamespace, nil
+	}
+	page, badPage := decode.PageOf(r.URL.Query(), len(l.Key(new(Row))))
+	return func(v Views) (Reply, error) {
+		list := api.List[Item]{Items: []Item{}, Index: v.Index()}
+		var newest uint64
+		var last []string
+		for row := range l.Rows(v.Watch) {
+			key := l.Key(row)
+			if namespace != decode.EveryNamespace && key[0] != namespace || slices.Compare(key, page.After) <= 0 {
+				continue
+			}
+			item, modified := l.Item(v.Watch, row)
+			newest = max(newest, modified)
+			if len(list.Items) == page.Size {
+				list.NextPageToken = decode.PageToken(last...)
+				break
+			}
+			list.Items, last = append(list.Items, item), key
+		}
+		return Reply{Body: list, Newest: newest}, nil
+	}, cmp.Or(badNamespace, badPage)
+}
