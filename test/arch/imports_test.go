@@ -105,7 +105,7 @@ var allowed = map[string][]string{
 	"transport/dnsname":             {},
 	"transport/tick":                {},
 	"transport/httpapi/query":       {"transport/httpapi/ui/glossary", "scheduling/cron", "scheduling/cronspec", "transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger"},
-	"transport/httpapi/ui":          {},
+	"transport/httpapi/ui":          {"transport/httpapi/internal/respond"},
 	"transport/httpapi/ui/glossary": {},
 	"transport/httpapi/ui/build":    {"transport/httpapi"},
 	// For tests of several packages.

@@ -7,12 +7,13 @@ import (
 	"embed"
 	"fmt"
 	"io/fs"
-	"mime"
 	"net/http"
 	"path"
 	"strconv"
 	"strings"
 	"sync"
+
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 //go:embed all:dist
@@ -133,7 +134,7 @@ func (f *file) send(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	body := f.body
-	if f.gzipped != nil && acceptsGzip(r) {
+	if f.gzipped != nil && respond.AcceptsGzip(r) {
 		header.Set("Content-Encoding", "gzip")
 		body = f.gzipped()
 	}
@@ -150,14 +151,4 @@ func compress(body []byte) []byte {
 	_, _ = z.Write(body)
 	_ = z.Close()
 	return out.Bytes()
-}
-
-func acceptsGzip(r *http.Request) bool {
-	for item := range strings.SplitSeq(strings.Join(r.Header.Values("Accept-Encoding"), ","), ",") {
-		if coding, params, _ := mime.ParseMediaType(item); coding == "gzip" {
-			weight, _ := strconv.ParseFloat(params["q"], 64)
-			return params["q"] == "" || weight > 0
-		}
-	}
-	return false
 }

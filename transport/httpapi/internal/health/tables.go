@@ -1,12 +1,8 @@
 package health
 
 import (
-	"bytes"
 	"context"
-	"crypto/sha256"
 	_ "embed"
-	"encoding/base64"
-	"fmt"
 	"html/template"
 	"mime"
 	"net/http"
@@ -96,25 +92,10 @@ func (a *API) GetTables(w http.ResponseWriter, r *http.Request) error {
 func (a *API) sendTables(w http.ResponseWriter, r *http.Request, refresh bool) error {
 	h, content := w.Header(), a.readTables(r)
 	content.Advice, content.Refresh, content.Root = h.Get(api.HeaderAdvice), refresh, respond.Root(r)
-	var body bytes.Buffer
-	page, err := tablesTemplate()
-	if err == nil {
-		err = page.Execute(&body, content)
-	}
-	if err != nil {
-		return fmt.Errorf("making the page without scripts: %w", err)
-	}
-	style := sha256.Sum256([]byte(tablesCSS))
-	h.Set("Content-Security-Policy", "default-src 'none'; style-src 'sha256-"+base64.StdEncoding.EncodeToString(style[:])+
-		"'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'")
-	h.Set("Content-Type", "text/html; charset=utf-8")
-	h.Set("X-Content-Type-Options", "nosniff")
-	h.Set("Cache-Control", "no-store")
 	if refresh {
 		h.Set("Refresh", "10")
 	}
-	_, _ = w.Write(body.Bytes()) // the client is gone if this fails
-	return nil
+	return respond.HTML(w, http.StatusOK, tablesTemplate, content, tablesCSS, "'none'")
 }
 
 // readTables asks no other node, and waits for nothing.

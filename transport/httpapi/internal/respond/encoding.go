@@ -35,7 +35,7 @@ func (e *ReadEncoder) encode(h http.Header, r *http.Request, body []byte) (statu
 			return http.StatusNotModified, nil
 		}
 	}
-	if len(body) < minGzip || !acceptsGzip(r) {
+	if len(body) < minGzip || !AcceptsGzip(r) {
 		return http.StatusOK, body
 	}
 	release, err := e.Busy.Take()
@@ -61,7 +61,8 @@ func (e *ReadEncoder) compress(body []byte) []byte {
 	return out.Bytes()
 }
 
-func acceptsGzip(r *http.Request) bool {
+// AcceptsGzip reports whether the response to a request may be compressed.
+func AcceptsGzip(r *http.Request) bool {
 	for _, item := range headerItems(r, "Accept-Encoding") {
 		if coding, params, _ := mime.ParseMediaType(item); coding == "gzip" {
 			weight, _ := strconv.ParseFloat(params["q"], 64)

@@ -1,11 +1,7 @@
 package signin
 
 import (
-	"bytes"
-	"crypto/sha256"
 	_ "embed"
-	"encoding/base64"
-	"fmt"
 	"html/template"
 	"net/http"
 	"net/url"
@@ -43,25 +39,8 @@ func (a *API) sendPage(w http.ResponseWriter, r *http.Request, status int, conte
 		content.Provider = a.Provider.Name()
 		content.ProviderURL = a.Provider.StartURL() + "?" + url.Values{"next": {content.Next}}.Encode()
 	}
-	var body bytes.Buffer
-	tmpl, err := pageTemplate()
-	if err == nil {
-		err = tmpl.Execute(&body, content)
-	}
-	if err != nil {
-		return fmt.Errorf("rendering the login page: %w", err)
-	}
-	style := sha256.Sum256([]byte(pageCSS))
-	h := w.Header()
-	h.Set("Content-Security-Policy", "default-src 'none'; style-src 'sha256-"+base64.StdEncoding.EncodeToString(style[:])+
-		"'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'")
-	h.Set("Content-Type", "text/html; charset=utf-8")
-	h.Set("X-Content-Type-Options", "nosniff")
-	h.Set("Referrer-Policy", "same-origin")
-	h.Set("Cache-Control", "no-store")
-	w.WriteHeader(status)
-	_, _ = w.Write(body.Bytes()) // the client is gone if this fails
-	return nil
+	w.Header().Set("Referrer-Policy", "same-origin")
+	return respond.HTML(w, status, pageTemplate, content, pageCSS, "'self'")
 }
 
 // texts are the messages of the page in one language. Errors are in English, as in the web UI.
