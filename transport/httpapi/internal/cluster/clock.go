@@ -62,10 +62,7 @@ func (a *API) GetClock(w http.ResponseWriter, r *http.Request) error {
 // SetClock serves PUT /v1/clock.
 func (a *API) SetClock(w http.ResponseWriter, r *http.Request) error {
 	var body api.SetClock
-	if err := decode.Body(r, &body); err != nil {
-		return err
-	}
-	if err := decode.CheckBy(body.By); err != nil {
+	if err := decode.BodyBy(r, &body, &body.By); err != nil {
 		return err
 	}
 	if body.Time != 0 {
@@ -73,7 +70,6 @@ func (a *API) SetClock(w http.ResponseWriter, r *http.Request) error {
 			return err
 		}
 	}
-	body.By = cmp.Or(body.By, decode.DefaultBy)
 	// A client that goes away does not stop it, as it stops no other write.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), a.Limits.Propose)
 	defer cancel()

@@ -2,6 +2,7 @@ package decode
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -162,4 +163,14 @@ func CheckBy(by string) error {
 		return respond.BadRequest("by: use at most %d bytes without control characters", model.MaxStatusBy)
 	}
 	return nil
+}
+
+// BodyBy is like [Body] for a request that says who sent it. by points to that field of v, which is checked and
+// defaults to [DefaultBy].
+func BodyBy(r *http.Request, v any, by *string) error {
+	if err := Body(r, v); err != nil {
+		return err
+	}
+	*by = cmp.Or(*by, DefaultBy)
+	return CheckBy(*by)
 }

@@ -83,17 +83,14 @@ func (a *API) SetNodeStatus(w http.ResponseWriter, r *http.Request) error {
 // ConfirmDead serves POST /v1/nodes/{name}/confirm-dead.
 func (a *API) ConfirmDead(w http.ResponseWriter, r *http.Request) error {
 	var body api.ConfirmDead
-	if err := decode.Body(r, &body); err != nil {
-		return err
-	}
-	if err := decode.CheckBy(body.By); err != nil {
+	if err := decode.BodyBy(r, &body, &body.By); err != nil {
 		return err
 	}
 	node, err := a.nodeNamed(r)
 	if err != nil {
 		return err
 	}
-	index, err := a.Cluster.ConfirmDead(r.Context(), node, cmp.Or(body.By, decode.DefaultBy))
+	index, err := a.Cluster.ConfirmDead(r.Context(), node, body.By)
 	if err != nil {
 		return err
 	}

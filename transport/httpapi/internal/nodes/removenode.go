@@ -1,7 +1,6 @@
 package nodes
 
 import (
-	"cmp"
 	"context"
 	"net/http"
 	"time"
@@ -18,10 +17,7 @@ import (
 // each in its own time.
 func (a *API) RemoveNode(w http.ResponseWriter, r *http.Request) error {
 	var body api.RemoveNode
-	if err := decode.Body(r, &body); err != nil {
-		return err
-	}
-	if err := decode.CheckBy(body.By); err != nil {
+	if err := decode.BodyBy(r, &body, &body.By); err != nil {
 		return err
 	}
 	node, err := a.nodeNamed(r)
@@ -30,7 +26,7 @@ func (a *API) RemoveNode(w http.ResponseWriter, r *http.Request) error {
 	}
 	index := uint64(0)
 	if node.Status != model.NodeLeft || node.Worker && !node.Removed() {
-		command := &fsm.SetNodeStatus{At: a.Clock(), ID: node.ID, Status: model.NodeLeft, By: cmp.Or(body.By, decode.DefaultBy)}
+		command := &fsm.SetNodeStatus{At: a.Clock(), ID: node.ID, Status: model.NodeLeft, By: body.By}
 		// Removing a worker revokes its access, so the worker must not be able to prevent it by staying in contact or
 		// by registering again.
 		if !node.Worker {

@@ -1,7 +1,6 @@
 package security
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -71,17 +70,14 @@ func (a *API) security(ctx context.Context) api.Security {
 // PostSecurity serves POST /v1/secure, on the leader.
 func (a *API) PostSecurity(w http.ResponseWriter, r *http.Request) error {
 	var body api.SecureCluster
-	if err := decode.Body(r, &body); err != nil {
-		return err
-	}
-	if err := decode.CheckBy(body.By); err != nil {
+	if err := decode.BodyBy(r, &body, &body.By); err != nil {
 		return err
 	}
 	if a.Security == nil || a.Security.Key() == "" {
 		return fmt.Errorf("%w: %s has no key file: %s", model.ErrConflict, a.NodeName, needsKey)
 	}
 	_, index, err := a.Propose(r, model.OpSecureCluster, &fsm.SecureCluster{
-		At: a.Clock(), By: cmp.Or(body.By, decode.DefaultBy), Key: a.Security.Key(),
+		At: a.Clock(), By: body.By, Key: a.Security.Key(),
 	})
 	if err != nil {
 		return fmt.Errorf("securing the cluster: %w", err)
