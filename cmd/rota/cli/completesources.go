@@ -103,12 +103,10 @@ func jobNames(ctx context.Context, c *completion) []string {
 func namespaceNames(ctx context.Context, c *completion) []string {
 	truncated := c.truncated
 	names := jobValues(ctx, c, api.Selection{Namespace: api.AllNamespaces}, func(job *api.Job) []string { return []string{job.Namespace} })
-	names = append(names, readPages(c, func(page api.Page) (api.List[api.Quota], error) {
-		return c.client.Quotas(ctx, page, api.Read{})
-	}, func(q *api.Quota) []string { return []string{q.Namespace} })...)
-	names = append(names, readPages(c, func(page api.Page) (api.List[model.NamespaceDefaults], error) {
-		return c.client.Defaults(ctx, page, api.Read{})
-	}, func(d *model.NamespaceDefaults) []string { return []string{d.Namespace} })...)
+	names = append(names, readPages(c, app.Pages(ctx, c.client.Quotas, api.Read{}),
+		func(q *api.Quota) []string { return []string{q.Namespace} })...)
+	names = append(names, readPages(c, app.Pages(ctx, c.client.Defaults, api.Read{}),
+		func(d *model.NamespaceDefaults) []string { return []string{d.Namespace} })...)
 	c.truncated = truncated // typing more letters would not find more namespaces
 	return names
 }
@@ -204,9 +202,8 @@ func jobVersions(ctx context.Context, c *completion) (versions []string) {
 
 func nodeNames() source {
 	return fromCluster(func(ctx context.Context, c *completion) []string {
-		return readPages(c, func(page api.Page) (api.List[api.Node], error) {
-			return c.client.FindNodes(ctx, api.NodeFilter{Text: c.prefix}, page, api.Read{})
-		}, func(n *api.Node) []string { return []string{n.Name + "\t" + string(n.Status)} })
+		return readPages(c, app.PagesOf(ctx, c.client.FindNodes, api.NodeFilter{Text: c.prefix}, api.Read{}),
+			func(n *api.Node) []string { return []string{n.Name + "\t" + string(n.Status)} })
 	})
 }
 
@@ -226,27 +223,22 @@ func regionNames() source {
 }
 
 func poolNames(ctx context.Context, c *completion) []string {
-	return readPages(c, func(page api.Page) (api.List[model.Pool], error) {
-		return c.client.Pools(ctx, page, api.Read{})
-	}, func(p *model.Pool) []string { return []string{p.Name} })
+	return readPages(c, app.Pages(ctx, c.client.Pools, api.Read{}),
+		func(p *model.Pool) []string { return []string{p.Name} })
 }
 
 func calendarNames(ctx context.Context, c *completion) []string {
-	return readPages(c, func(page api.Page) (api.List[api.ListedCalendar], error) {
-		return c.client.Calendars(ctx, c.app.Namespace, page, api.Read{})
-	}, func(calendar *api.ListedCalendar) []string { return []string{calendar.Key().Name} })
+	return readPages(c, app.PagesOf(ctx, c.client.Calendars, c.app.Namespace, api.Read{}),
+		func(calendar *api.ListedCalendar) []string { return []string{calendar.Key().Name} })
 }
 
 func secretNames(ctx context.Context, c *completion) []string {
-	return readPages(c, func(page api.Page) (api.List[api.Secret], error) {
-		return c.client.Secrets(ctx, c.app.Namespace, page, api.Read{})
-	}, func(s *api.Secret) []string { return []string{s.Name} })
+	return readPages(c, app.PagesOf(ctx, c.client.Secrets, c.app.Namespace, api.Read{}),
+		func(s *api.Secret) []string { return []string{s.Name} })
 }
 
 func tokenNames(ctx context.Context, c *completion) []string {
-	return readPages(c, func(page api.Page) (api.List[model.Token], error) {
-		return c.client.Tokens(ctx, page, api.Read{})
-	}, func(t *model.Token) []string {
+	return readPages(c, app.Pages(ctx, c.client.Tokens, api.Read{}), func(t *model.Token) []string {
 		if t.RevokedAt != 0 {
 			return nil
 		}
@@ -255,15 +247,13 @@ func tokenNames(ctx context.Context, c *completion) []string {
 }
 
 func receiverNames(ctx context.Context, c *completion) []string {
-	return readPages(c, func(page api.Page) (api.List[api.Receiver], error) {
-		return c.client.Receivers(ctx, c.app.Namespace, page, api.Read{})
-	}, func(r *api.Receiver) []string { return []string{r.Spec.Key().Name + "\t" + r.Spec.Kind} })
+	return readPages(c, app.PagesOf(ctx, c.client.Receivers, c.app.Namespace, api.Read{}),
+		func(r *api.Receiver) []string { return []string{r.Spec.Key().Name + "\t" + r.Spec.Kind} })
 }
 
 func appNames(ctx context.Context, c *completion) []string {
-	return readPages(c, func(page api.Page) (api.List[api.ListedApp], error) {
-		return c.client.ExecutorApps(ctx, c.app.Namespace, page, api.Read{})
-	}, func(app *api.ListedApp) []string { return []string{app.Name} })
+	return readPages(c, app.PagesOf(ctx, c.client.ExecutorApps, c.app.Namespace, api.Read{}),
+		func(app *api.ListedApp) []string { return []string{app.Name} })
 }
 
 func silenceIDs(ctx context.Context, c *completion) []string {

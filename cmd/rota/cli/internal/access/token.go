@@ -188,9 +188,7 @@ func listTokensCommand(a *app.App) *cobra.Command {
 		Example: `  rota token list`,
 		Args:    cobra.NoArgs,
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-			return app.Listing[model.Token]{Table: tokensTable, Fetch: func(page api.Page) (api.List[model.Token], error) {
-				return client.Tokens(cmd.Context(), page, api.Read{})
-			}, Empty: "There are no tokens."}.Show(a, cmd)
+			return app.Listing[model.Token]{Table: tokensTable, Fetch: app.Pages(cmd.Context(), client.Tokens, api.Read{}), Empty: "There are no tokens."}.Show(a, cmd)
 		}),
 	}
 }
@@ -257,9 +255,7 @@ used the key file or no credential.`,
 		Args:    cobra.NoArgs,
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return cliflag.CheckLimit(cmd, limit) },
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-			return app.Listing[model.AuditRow]{Limit: limit, Table: auditTable, Empty: "No changes match.", Fetch: func(page api.Page) (api.List[model.AuditRow], error) {
-				return client.Audit(cmd.Context(), filter, page, api.Read{})
-			}}.Show(a, cmd)
+			return app.Listing[model.AuditRow]{Limit: limit, Table: auditTable, Empty: "No changes match.", Fetch: app.PagesOf(cmd.Context(), client.Audit, filter, api.Read{})}.Show(a, cmd)
 		}),
 	}
 	cliflag.Limit(cmd, &limit, cliflag.HistoryLimit)

@@ -43,9 +43,7 @@ for its receiver's quiet hours to end, or for earlier notifications.`,
 			defer noteSilences(a, cmd, client)
 			return app.Listing[model.Notification]{
 				Limit: limit, Table: notificationsTable, Empty: "No notifications match. Delivered notifications are not kept.",
-				Fetch: func(page api.Page) (api.List[model.Notification], error) {
-					return client.Notifications(cmd.Context(), filter, page, api.Read{})
-				},
+				Fetch: app.PagesOf(cmd.Context(), client.Notifications, filter, api.Read{}),
 			}.Show(a, cmd)
 		}),
 	}

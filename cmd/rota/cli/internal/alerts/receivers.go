@@ -26,9 +26,11 @@ the default namespace. Secrets are not shown. Receivers are declared in job file
 		Args: cobra.NoArgs,
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			defer noteSilences(a, cmd, client)
-			return app.Listing[api.Receiver]{Table: receiversTable, Fetch: func(page api.Page) (api.List[api.Receiver], error) {
-				return client.Receivers(cmd.Context(), a.Namespace, page, api.Read{})
-			}, Empty: `There are no receivers in this namespace. Declare a receiver in a job file: receiver "slack" "ops" { url = … }`}.Show(a, cmd)
+			return app.Listing[api.Receiver]{
+				Table: receiversTable,
+				Fetch: app.PagesOf(cmd.Context(), client.Receivers, a.Namespace, api.Read{}),
+				Empty: `There are no receivers in this namespace. Declare a receiver in a job file: receiver "slack" "ops" { url = … }`,
+			}.Show(a, cmd)
 		}),
 	}
 	cmd.AddCommand(deleteReceiverCommand(a))

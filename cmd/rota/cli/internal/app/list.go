@@ -76,7 +76,15 @@ func noteRest[T any](cmd *cobra.Command, list api.List[T]) {
 
 // FindNodes returns the first limit nodes that match a filter, or all of them if limit is 0.
 func FindNodes(ctx context.Context, client *api.Client, filter api.NodeFilter, limit int) (api.List[api.Node], error) {
-	return Collect(limit, func(page api.Page) (api.List[api.Node], error) {
-		return client.FindNodes(ctx, filter, page, api.Read{})
-	})
+	return Collect(limit, PagesOf(ctx, client.FindNodes, filter, api.Read{}))
+}
+
+// Pages binds a method of the client to all its arguments except the page.
+func Pages[T any](ctx context.Context, list func(context.Context, api.Page, api.Read) (api.List[T], error), read api.Read) func(api.Page) (api.List[T], error) {
+	return func(page api.Page) (api.List[T], error) { return list(ctx, page, read) }
+}
+
+// PagesOf is like [Pages] for a method that takes a namespace or a filter.
+func PagesOf[F, T any](ctx context.Context, list func(context.Context, F, api.Page, api.Read) (api.List[T], error), filter F, read api.Read) func(api.Page) (api.List[T], error) {
+	return func(page api.Page) (api.List[T], error) { return list(ctx, filter, page, read) }
 }

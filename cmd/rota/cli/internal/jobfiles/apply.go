@@ -146,9 +146,7 @@ func checkPools(ctx context.Context, a *app.App, client *api.Client, file *jobfi
 	if len(file.UnknownPools()) == 0 {
 		return nil
 	}
-	list, err := app.Collect(0, func(page api.Page) (api.List[model.Pool], error) {
-		return client.Pools(ctx, page, api.Read{Consistent: true})
-	})
+	list, err := app.Collect(0, app.Pages(ctx, client.Pools, api.Read{Consistent: true}))
 	if err != nil {
 		return err
 	}

@@ -118,15 +118,11 @@ func readDeclarations(ctx context.Context, client *api.Client, wanted func(kind 
 	group, ctx := errgroup.WithContext(ctx)
 	if wanted(pruneReceivers) {
 		readInto(group, &all.Receivers, func(r api.Receiver) model.ReceiverSpec { return r.Spec },
-			func(page api.Page) (api.List[api.Receiver], error) {
-				return client.Receivers(ctx, api.AllNamespaces, page, read)
-			})
+			app.PagesOf(ctx, client.Receivers, api.AllNamespaces, read))
 	}
 	if wanted(pruneCalendars) {
 		readInto(group, &all.Calendars, func(c api.ListedCalendar) model.WorkCalendar { return c.WorkCalendar },
-			func(page api.Page) (api.List[api.ListedCalendar], error) {
-				return client.Calendars(ctx, api.AllNamespaces, page, read)
-			})
+			app.PagesOf(ctx, client.Calendars, api.AllNamespaces, read))
 	}
 	if wanted(pruneApps) {
 		readInto(group, &all.Apps, func(app api.ListedApp) model.ExecutorApp { return app.ExecutorApp },
@@ -139,13 +135,11 @@ func readDeclarations(ctx context.Context, client *api.Client, wanted func(kind 
 	}
 	if wanted(pruneDefaults) {
 		readInto(group, &all.Defaults, func(d model.NamespaceDefaults) model.NamespaceDefaults { return d },
-			func(page api.Page) (api.List[model.NamespaceDefaults], error) {
-				return client.Defaults(ctx, page, read)
-			})
+			app.Pages(ctx, client.Defaults, read))
 	}
 	if wanted(prunePools) {
 		readInto(group, &all.Pools, func(p model.Pool) model.PutPool { return model.PutPool{Name: p.Name, Limit: p.Limit} },
-			func(page api.Page) (api.List[model.Pool], error) { return client.Pools(ctx, page, read) })
+			app.Pages(ctx, client.Pools, read))
 	}
 	err = group.Wait()
 	return all, err
@@ -163,9 +157,7 @@ func readInto[Row, Spec any](group *errgroup.Group, into *[]Spec, convert func(R
 
 // jobKeys lists the jobs of a namespace, or of api.AllNamespaces, except those that are being deleted.
 func jobKeys(ctx context.Context, client *api.Client, namespace string) (keys []model.JobKey, err error) {
-	list, err := app.Collect(0, func(page api.Page) (api.List[api.Job], error) {
-		return client.Jobs(ctx, namespace, page, api.Read{Consistent: true})
-	})
+	list, err := app.Collect(0, app.PagesOf(ctx, client.Jobs, namespace, api.Read{Consistent: true}))
 	for i := range list.Items {
 		if !list.Items[i].Deleting {
 			keys = append(keys, list.Items[i].Key())

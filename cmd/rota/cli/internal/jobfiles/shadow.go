@@ -96,9 +96,7 @@ func toRelease(ctx context.Context, a *app.App, client *api.Client, names []stri
 }
 
 func shadowJobsLike(ctx context.Context, client *api.Client, pattern model.JobKey) (keys []model.JobKey, _ error) {
-	list, err := app.Collect(0, func(page api.Page) (api.List[api.Job], error) {
-		return client.Jobs(ctx, pattern.Namespace, page, api.Read{Consistent: true})
-	})
+	list, err := app.Collect(0, app.PagesOf(ctx, client.Jobs, pattern.Namespace, api.Read{Consistent: true}))
 	for i := range list.Items {
 		job := &list.Items[i]
 		if fits, _ := path.Match(pattern.Name, job.Name); fits && job.Shadow && !job.Deleting { // a bad pattern fits none

@@ -132,9 +132,7 @@ func compare(a *app.App, cmd *cobra.Command, client *api.Client, c *comparison, 
 
 // shadowJobs returns the jobs in shadow mode, and the real ones that came from cron, a timer or XXL-JOB.
 func shadowJobs(ctx context.Context, client *api.Client, namespace string, until time.Time) (jobs []shadow.Job, err error) {
-	list, err := app.Collect(0, func(page api.Page) (api.List[api.Job], error) {
-		return client.Jobs(ctx, namespace, page, api.Read{Consistent: true})
-	})
+	list, err := app.Collect(0, app.PagesOf(ctx, client.Jobs, namespace, api.Read{Consistent: true}))
 	if err != nil {
 		return nil, err
 	}
@@ -173,9 +171,7 @@ func loadShadowJob(ctx context.Context, client *api.Client, job *shadow.Job) err
 	if job.Spec == nil {
 		return errors.New("it has no version")
 	}
-	fires, err := app.Collect(0, func(page api.Page) (api.List[model.Fire], error) {
-		return client.Fires(ctx, job.Key(), page, api.Read{})
-	})
+	fires, err := app.Collect(0, app.PagesOf(ctx, client.Fires, job.Key(), api.Read{}))
 	job.Fires = fires.Items
 	return err
 }

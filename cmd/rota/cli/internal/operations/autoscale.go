@@ -220,9 +220,7 @@ func noteDroppedTokens(w io.Writer, before, after []string) {
 
 // noteWorkerTokens warns if the autoscaler would ignore workers by mistake. It prints nothing if it cannot list the tokens.
 func noteWorkerTokens(cmd *cobra.Command, client *api.Client, names []string) {
-	list, err := app.Collect(0, func(page api.Page) (api.List[model.Token], error) {
-		return client.Tokens(cmd.Context(), page, api.Read{})
-	})
+	list, err := app.Collect(0, app.Pages(cmd.Context(), client.Tokens, api.Read{}))
 	if err != nil {
 		return
 	}

@@ -48,9 +48,7 @@ name of the country's holiday. Ordinary weekends are not listed.`,
 		},
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			key := a.JobKey(args[0])
-			list, err := app.Collect(0, func(page api.Page) (api.List[api.ListedCalendar], error) {
-				return client.Calendars(cmd.Context(), key.Namespace, page, api.Read{})
-			})
+			list, err := app.Collect(0, app.PagesOf(cmd.Context(), client.Calendars, key.Namespace, api.Read{}))
 			if err != nil {
 				return err
 			}

@@ -25,9 +25,7 @@ job file. To remove them, apply namespace "NAME" {}.`,
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			return app.Listing[model.NamespaceDefaults]{
 				Table: defaultsTable, Empty: "No namespace has defaults.",
-				Fetch: func(page api.Page) (api.List[model.NamespaceDefaults], error) {
-					return client.Defaults(cmd.Context(), page, api.Read{})
-				},
+				Fetch: app.Pages(cmd.Context(), client.Defaults, api.Read{}),
 			}.Show(a, cmd)
 		}),
 	}

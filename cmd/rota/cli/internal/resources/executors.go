@@ -28,9 +28,7 @@ after its last renewal. Apps without an executor are named on standard error.`,
 		Args: cobra.MaximumNArgs(1),
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			key := appKey(a, strings.Join(args, ""))
-			apps, err := app.Collect(0, func(page api.Page) (api.List[api.ListedApp], error) {
-				return client.ExecutorApps(cmd.Context(), key.Namespace, page, api.Read{})
-			})
+			apps, err := app.Collect(0, app.PagesOf(cmd.Context(), client.ExecutorApps, key.Namespace, api.Read{}))
 			if err != nil {
 				return err
 			}
@@ -95,9 +93,7 @@ func executorAppsCommand(a *app.App) *cobra.Command {
 		Example: `  rota executors apps`,
 		Args:    cobra.NoArgs,
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-			return app.Listing[api.ListedApp]{Table: executorAppsTable, Empty: noApps, Fetch: func(page api.Page) (api.List[api.ListedApp], error) {
-				return client.ExecutorApps(cmd.Context(), a.Namespace, page, api.Read{})
-			}}.Show(a, cmd)
+			return app.Listing[api.ListedApp]{Table: executorAppsTable, Empty: noApps, Fetch: app.PagesOf(cmd.Context(), client.ExecutorApps, a.Namespace, api.Read{})}.Show(a, cmd)
 		}),
 	}
 }

@@ -21,9 +21,7 @@ it.`,
 		Example: `  rota pools`,
 		Args:    cobra.NoArgs,
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-			return app.Listing[model.Pool]{Table: poolsTable, Empty: "There are no pools.", Fetch: func(page api.Page) (api.List[model.Pool], error) {
-				return client.Pools(cmd.Context(), page, api.Read{})
-			}}.Show(a, cmd)
+			return app.Listing[model.Pool]{Table: poolsTable, Empty: "There are no pools.", Fetch: app.Pages(cmd.Context(), client.Pools, api.Read{})}.Show(a, cmd)
 		}),
 	}
 	cmd.AddCommand(deletePoolCommand(a))

@@ -21,9 +21,7 @@ func quotasCommand(a *app.App) *cobra.Command {
 		Example: `  rota quotas`,
 		Args:    cobra.NoArgs,
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-			return app.Listing[api.Quota]{Table: quotasTable, Empty: "There are no quotas.", Fetch: func(page api.Page) (api.List[api.Quota], error) {
-				return client.Quotas(cmd.Context(), page, api.Read{})
-			}}.Show(a, cmd)
+			return app.Listing[api.Quota]{Table: quotasTable, Empty: "There are no quotas.", Fetch: app.Pages(cmd.Context(), client.Quotas, api.Read{})}.Show(a, cmd)
 		}),
 	}
 	cmd.AddCommand(setQuotaCommand(a), deleteQuotaCommand(a))
@@ -125,17 +123,13 @@ stop running work or delete jobs.`,
 
 // currentLimits returns the limits that the leader has for a namespace. They are empty if it has no quota.
 func currentLimits(cmd *cobra.Command, client *api.Client, namespace string) (model.QuotaLimits, error) {
-	for page := (api.Page{}); ; {
-		list, err := client.Quotas(cmd.Context(), page, api.Read{Consistent: true})
-		for i := range list.Items {
-			if list.Items[i].Namespace == namespace {
-				return list.Items[i].QuotaLimits, nil
-			}
-		}
-		if page.Token = list.NextPageToken; err != nil || page.Token == "" {
-			return model.QuotaLimits{}, err
+	list, err := app.Collect(0, app.Pages(cmd.Context(), client.Quotas, api.Read{Consistent: true}))
+	for i := range list.Items {
+		if list.Items[i].Namespace == namespace {
+			return list.Items[i].QuotaLimits, nil
 		}
 	}
+	return model.QuotaLimits{}, err
 }
 
 // deletedQuota is the JSON output of the deletion of a quota.

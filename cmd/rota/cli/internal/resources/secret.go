@@ -97,9 +97,11 @@ func listSecretsCommand(a *app.App) *cobra.Command {
 		Example: `  rota secret list --namespace ops`,
 		Args:    cobra.NoArgs,
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-			return app.Listing[api.Secret]{Table: secretsTable, Fetch: func(page api.Page) (api.List[api.Secret], error) {
-				return client.Secrets(cmd.Context(), a.Namespace, page, api.Read{})
-			}, Empty: "There are no secrets in this namespace."}.Show(a, cmd)
+			return app.Listing[api.Secret]{
+				Table: secretsTable,
+				Fetch: app.PagesOf(cmd.Context(), client.Secrets, a.Namespace, api.Read{}),
+				Empty: "There are no secrets in this namespace.",
+			}.Show(a, cmd)
 		}),
 	}
 }

@@ -42,15 +42,11 @@ Without JOB, the list covers all jobs of the namespace, including deleted jobs. 
 		l := app.Listing[model.Fire]{
 			Limit: limit, Empty: "No scheduled times match.",
 			Table: func(fires []model.Fire, now time.Time) *render.Table { return firesTable(fires, now, one) },
-			Fetch: func(page api.Page) (api.List[model.Fire], error) {
-				return client.FindFires(cmd.Context(), filter, page, api.Read{})
-			},
+			Fetch: app.PagesOf(cmd.Context(), client.FindFires, filter, api.Read{}),
 		}
 		if one && !cliflag.AnyBesides(cmd, "limit") { // which every agent answers
 			l.Empty = "The job has not been due yet."
-			l.Fetch = func(page api.Page) (api.List[model.Fire], error) {
-				return client.Fires(cmd.Context(), a.JobKey(args[0]), page, api.Read{})
-			}
+			l.Fetch = app.PagesOf(cmd.Context(), client.Fires, a.JobKey(args[0]), api.Read{})
 		}
 		return l.Show(a, cmd)
 	})
