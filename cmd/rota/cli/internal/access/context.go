@@ -2,7 +2,6 @@ package access
 
 import (
 	"fmt"
-	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -10,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/contexts"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
@@ -206,20 +204,10 @@ func readToken(cmd *cobra.Command, name, file string) (string, error) {
 }
 
 func readTokenText(cmd *cobra.Command, name, file string) ([]byte, error) {
-	in := cmd.InOrStdin()
 	if file != "-" {
-		f, err := os.Open(file)
-		if err != nil {
-			return nil, err
-		}
-		defer f.Close()
-		in = f
-	} else if f, ok := in.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
-		fmt.Fprintf(cmd.ErrOrStderr(), "Token of context %s: ", render.Clean(name))
-		defer fmt.Fprintln(cmd.ErrOrStderr())
-		return app.ReadHidden(cmd.Context(), int(f.Fd()))
+		return input.ReadFile(file, maxToken)
 	}
-	return io.ReadAll(io.LimitReader(in, maxToken))
+	return app.ReadHidden(cmd, "Token of context "+name, maxToken)
 }
 
 func setContext(a *app.App, cmd *cobra.Command, name string, given contexts.Context) error {

@@ -6,13 +6,16 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"os/user"
 	"strings"
 
+	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -75,13 +78,20 @@ func LoadRoots(path string) (*x509.CertPool, error) {
 // CAVariable names the environment variable with the file of certificate authorities.
 const CAVariable = "ROTA_CA_FILE"
 
-// ReadHidden reads a line from a terminal that does not show it, and leaves the terminal as it was, also
-// if ctx ends before the line does.
-func ReadHidden(ctx context.Context, fd int) ([]byte, error) {
+// ReadHidden reads at most limit bytes of standard input. On a terminal it prompts for one line instead, which is not
+// echoed. It restores the terminal even if the command is interrupted.
+func ReadHidden(cmd *cobra.Command, prompt string, limit int64) ([]byte, error) {
+	f, ok := cmd.InOrStdin().(*os.File)
+	if !ok || !term.IsTerminal(int(f.Fd())) {
+		return io.ReadAll(io.LimitReader(cmd.InOrStdin(), limit))
+	}
+	fmt.Fprintf(cmd.ErrOrStderr(), "%s: ", render.Clean(prompt))
+	defer fmt.Fprintln(cmd.ErrOrStderr())
+	fd := int(f.Fd())
 	state, err := term.GetState(fd)
 	if err != nil {
 		return nil, err
 	}
-	defer context.AfterFunc(ctx, func() { _ = term.Restore(fd, state) })() // nothing more can be done
+	defer context.AfterFunc(cmd.Context(), func() { _ = term.Restore(fd, state) })() // nothing more can be done
 	return term.ReadPassword(fd)
 }

@@ -3,14 +3,11 @@ package resources
 import (
 	"errors"
 	"fmt"
-	"io"
-	"os"
 	"strings"
 	"time"
 	"unicode/utf8"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
@@ -62,16 +59,7 @@ new value. The cluster encrypts the value with the key file and never displays i
 
 // readSecret reads the value of a secret. No error shows any of it.
 func readSecret(cmd *cobra.Command, name string) (string, error) {
-	in := cmd.InOrStdin()
-	var text []byte
-	var err error
-	if f, ok := in.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
-		fmt.Fprintf(cmd.ErrOrStderr(), "Value of secret %s: ", render.Clean(name))
-		text, err = app.ReadHidden(cmd.Context(), int(f.Fd()))
-		fmt.Fprintln(cmd.ErrOrStderr())
-	} else {
-		text, err = io.ReadAll(io.LimitReader(in, model.MaxSecretBytes+6)) // a byte-order mark, a newline, and one byte too many
-	}
+	text, err := app.ReadHidden(cmd, "Value of secret "+name, model.MaxSecretBytes+6) // a byte-order mark, a newline, and one byte too many
 	if err != nil {
 		return "", fmt.Errorf("reading the value: %w", err)
 	}
