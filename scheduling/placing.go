@@ -85,10 +85,7 @@ func (l *Leader) throttle(ctx context.Context, since int64, gap time.Duration) {
 	if gap <= 0 {
 		return
 	}
-	select {
-	case <-ctx.Done():
-	case <-time.After(gap):
-	}
+	tick.Sleep(ctx, gap)
 }
 
 // watchRoom has the wait see what may make room: the ends of attempts, nodes, executors, quotas

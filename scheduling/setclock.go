@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // errBusy: cluster time cannot be set in this moment.
@@ -71,9 +72,6 @@ func (l *Leader) giveUpTerm(ctx context.Context) {
 			return
 		}
 		l.Logger.Error("nobody knows whether cluster time was set, and the leadership was not handed on: nothing starts until another node leads", "error", err)
-		select {
-		case <-final.Done():
-		case <-time.After(l.Timing.Heartbeat):
-		}
+		tick.Sleep(final, l.Timing.Heartbeat)
 	}
 }

@@ -130,17 +130,8 @@ func (e *Executor) stopCallLocked(a *attempt, reason string) {
 }
 
 func closeOnce(ch chan struct{}) {
-	if !isClosed(ch) {
+	if !tick.Closed(ch) {
 		close(ch)
-	}
-}
-
-func isClosed(ch chan struct{}) bool {
-	select {
-	case <-ch:
-		return true
-	default:
-		return false
 	}
 }
 
@@ -178,7 +169,7 @@ func (e *Executor) followCall(ctx context.Context, ref model.AttemptRef, a *atte
 		f.resumeLog()
 	}
 	for pause := minLogPoll; ; {
-		if ctx.Err() != nil || isClosed(f.dropped) {
+		if ctx.Err() != nil || tick.Closed(f.dropped) {
 			f.abandon(a)
 			return
 		}
@@ -206,7 +197,7 @@ func (f *follower) wait(ctx context.Context, pause time.Duration) bool {
 	cancelled, now := f.cancelled, f.e.cfg.Clock.Mono()
 	if f.stopping != "" {
 		cancelled, pause = nil, min(minLogPoll, time.Duration(f.giveUpAt-now))
-	} else if isClosed(cancelled) || f.isOverdue() { // the kill waits for a lease, or is not needed
+	} else if tick.Closed(cancelled) || f.isOverdue() { // the kill waits for a lease, or is not needed
 		cancelled, pause = nil, minLogPoll
 	} else if f.task.Timeout > 0 {
 		pause = min(pause, time.Duration(f.began+int64(f.task.Timeout)-now))
@@ -241,7 +232,7 @@ func (f *follower) client() *xxljob.Client {
 // needs a lease: a node that is cut off would otherwise kill a later run.
 func (f *follower) checkStop(ctx context.Context, result *model.HandlerResult) {
 	outcome := model.AttemptTimeout
-	if isClosed(f.cancelled) {
+	if tick.Closed(f.cancelled) {
 		f.e.mu.Lock()
 		outcome = f.stopAs
 		f.e.mu.Unlock()

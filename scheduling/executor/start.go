@@ -182,10 +182,7 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 	// where the refusal was for want of something.
 	repeated := errors.Is(err, proc.ErrRepeated)
 	if !repeated && !errors.Is(err, proc.ErrExpired) && !errors.Is(err, proc.ErrKilled) {
-		select {
-		case <-ctx.Done():
-		case <-time.After(retryStart):
-		}
+		tick.Sleep(ctx, retryStart)
 	}
 	e.mu.Lock()
 	if e.attempts[ref] == a && a.state == starting {

@@ -44,7 +44,7 @@ var allowed = map[string][]string{
 	"cmd/rota/cli/dev":                   append([]string{"transport/dirtree", "scheduling/executor/proc/cgroup"}, cli...),
 	"cmd/rota/cli/jobfile":               cli,
 	"cmd/rota/cli/shadow":                {"fsm/model", "scheduling/cronspec", "scheduling/importer/..."},
-	"cmd/rota/cli/contexts":              {"cmd/rota/internal/platform", "fsm/input", "transport/atomicfile"},
+	"cmd/rota/cli/contexts":              {"cmd/rota/internal/platform", "fsm/input", "transport/atomicfile", "transport/tick"},
 	"cmd/rota/cli/internal/export":       {"fsm/model", "scheduling/jobprint", "scheduling/jobspec", "transport/api"},
 	"cmd/rota/cli/internal/browserlogin": {"transport/api"},
 	"cmd/rota/cli/render":                {"cmd/rota/internal/platform", "fsm/model"},
@@ -55,7 +55,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent": {
 		"cmd/rota/agent/...", "transport/...", "scheduling/...", "membership/...", "fsm", "fsm/model", "fsm/nodestate", "fsm/input", "cmd/rota/backupfile", "cmd/rota/internal/clustermark",
 	},
-	"cmd/rota/agent/metrics":  {"scheduling/notifier", "transport/api", "transport/httpapi/query", "scheduling/cron", "scheduling/cronspec", "fsm", "fsm/model", "fsm/catalog"},
+	"cmd/rota/agent/metrics":  {"scheduling/notifier", "transport/api", "transport/httpapi/query", "scheduling/cron", "scheduling/cronspec", "fsm", "fsm/model", "fsm/catalog", "transport/tick"},
 	"cmd/rota/agent/raftnode": {"transport/...", "fsm", "fsm/model"},
 
 	"cmd/rota/agent/internal/auditlog":       {"fsm", "fsm/model", "transport/atomicfile", "transport/tick"},
@@ -65,7 +65,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/bootstrapclock": {"cmd/rota/agent/internal/fanout", "fsm/model", "membership", "scheduling", "transport/tick"},
 	"cmd/rota/agent/internal/clockfile":      {"scheduling", "scheduling/executor/proc", "transport/atomicfile"},
 	"cmd/rota/agent/internal/config":         {"cmd/rota/agent/internal/meminfo", "cmd/rota/agent/internal/objectstore", "cmd/rota/agent/metrics", "fsm", "fsm/input", "fsm/model", "membership", "scheduling/executor/proc", "scheduling/jobspec", "transport/api", "transport/clusterkey", "transport/httpapi", "transport/atomicfile"},
-	"cmd/rota/agent/internal/datadir":        {"transport/clusterkey"},
+	"cmd/rota/agent/internal/datadir":        {"transport/clusterkey", "transport/tick"},
 	"cmd/rota/agent/internal/disk":           {"cmd/rota/agent/metrics", "fsm/model", "scheduling/executor/proc", "scheduling/executor/supervisor", "transport/tick", "transport/dirtree"},
 	"cmd/rota/agent/internal/fanout":         {"membership"},
 	"cmd/rota/agent/internal/gctuner":        {},

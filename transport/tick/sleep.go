@@ -25,3 +25,13 @@ func Wake(ch chan<- struct{}) {
 	default:
 	}
 }
+
+// Closed reports whether ch is closed, and never blocks. Nothing may be sent on ch.
+func Closed(ch <-chan struct{}) bool {
+	select {
+	case <-ch:
+		return true
+	default:
+		return false
+	}
+}

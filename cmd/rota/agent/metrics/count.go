@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // countEvery is the least time between two reads of the store's changes, so that a busy leader reads many at once.
@@ -32,10 +33,8 @@ func (e *Exporter) Count(ctx context.Context, after uint64) {
 			return
 		case <-more:
 		}
-		select {
-		case <-ctx.Done():
+		if !tick.Sleep(ctx, countEvery) {
 			return
-		case <-time.After(countEvery):
 		}
 	}
 }
@@ -76,10 +75,5 @@ func (e *Exporter) countChanges() (*fsm.View, <-chan struct{}) {
 }
 
 func (t *term) over() bool {
-	select {
-	case <-t.ended:
-		return true
-	default:
-		return false
-	}
+	return tick.Closed(t.ended)
 }

@@ -186,12 +186,7 @@ func (a *announcer) send(s raft.Server, c committed) error {
 }
 
 func (a *announcer) closed() bool {
-	select {
-	case <-a.quit:
-		return true
-	default:
-		return false
-	}
+	return tick.Closed(a.quit)
 }
 
 // againIfNewer: what was committed while the announcement was under way found

@@ -22,6 +22,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/internal/platform"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/transport/atomicfile"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -156,8 +157,6 @@ func lock(ctx context.Context, path string) (unlock func(), err error) {
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, lockWithin, fmt.Errorf("another process has held %s for %s: stop that process, and try again", path, lockWithin))
 	defer cancel()
-	ticker := time.NewTicker(lockPoll)
-	defer ticker.Stop()
 	for {
 		locked, err := platform.TryLock(f)
 		if locked {
@@ -166,9 +165,7 @@ func lock(ctx context.Context, path string) (unlock func(), err error) {
 		if err != nil {
 			return nil, errors.Join(fmt.Errorf("locking the contexts: %s: %w", path, err), f.Close())
 		}
-		select {
-		case <-ticker.C:
-		case <-ctx.Done():
+		if !tick.Sleep(ctx, lockPoll) {
 			return nil, errors.Join(context.Cause(ctx), f.Close())
 		}
 	}

@@ -154,7 +154,7 @@ func (c *cluster) keep(ctx context.Context, m *member) error {
 		}
 		if time.Since(began) >= shortLife {
 			shortLives = 0
-		} else if shortLives++; shortLives >= maxShortLives || !isClosed(c.formed) {
+		} else if shortLives++; shortLives >= maxShortLives || !tick.Closed(c.formed) {
 			return c.failure(m, how)
 		}
 		c.notice(fmt.Sprintf("%s (pid %d) has exited: %s. It will be restarted in %s.", m.name, pid, how, c.restartAfter))
@@ -225,15 +225,6 @@ func (e *agentError) Error() string {
 }
 
 func (e *agentError) Unwrap() error { return errAgent }
-
-func isClosed(ch <-chan struct{}) bool {
-	select {
-	case <-ch:
-		return true
-	default:
-		return false
-	}
-}
 
 // removeDir removes the nodes' folder. What an agent was killed over may write
 // for a moment longer.

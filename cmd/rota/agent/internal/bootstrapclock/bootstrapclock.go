@@ -14,6 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 const (
@@ -123,12 +124,8 @@ func (b *Chooser) awaitSync(ctx context.Context) {
 	b.cfg.Logger.Info("waiting for this machine's clock to be synchronised before the cluster is founded", "at_most", syncWait)
 	limited, cancel := context.WithTimeout(ctx, syncWait)
 	defer cancel()
-	tick := time.NewTicker(syncPoll)
-	defer tick.Stop()
 	for !b.cfg.Synchronised() && !b.cfg.HasState() {
-		select {
-		case <-tick.C:
-		case <-limited.Done():
+		if !tick.Sleep(limited, syncPoll) {
 			if ctx.Err() == nil {
 				b.cfg.Logger.Warn("founding the cluster although the kernel does not call this machine's clock synchronised: see timedatectl, or chronyc tracking and ntpq -p; " +
 					"if its time is right (a virtual machine may get it from its host), there is nothing to do; if not, correct it, then see rota clock")

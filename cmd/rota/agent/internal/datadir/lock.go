@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // How long, and how often, a data dir in use is asked for.
@@ -27,13 +29,9 @@ var ErrInUse = errors.New("data directory is in use by another agent")
 func LockFile(ctx context.Context, f *os.File) bool {
 	ctx, cancel := context.WithTimeout(ctx, lockTimeout)
 	defer cancel()
-	tick := time.NewTicker(lockPause)
-	defer tick.Stop()
 	for unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB) != nil {
-		select {
-		case <-ctx.Done():
+		if !tick.Sleep(ctx, lockPause) {
 			return false
-		case <-tick.C:
 		}
 	}
 	return true
