@@ -258,10 +258,8 @@ func (f *Forwarder) resolve(r *http.Request, deadline time.Time, last error) (st
 // pause waits a moment and reports whether the client and the server are still
 // there.
 func pause(ctx context.Context) bool {
-	timer := time.NewTimer(resolveInterval)
-	defer timer.Stop()
 	select {
-	case <-timer.C:
+	case <-time.After(resolveInterval):
 		return true
 	case <-ctx.Done():
 	case <-Closing(ctx):

@@ -202,10 +202,8 @@ func (f *follower) wait(ctx context.Context, pause time.Duration) bool {
 	} else if f.task.Timeout > 0 {
 		pause = min(pause, time.Duration(f.began+int64(f.task.Timeout)-now))
 	}
-	timer := time.NewTimer(pause)
-	defer timer.Stop()
 	select {
-	case <-timer.C:
+	case <-time.After(pause):
 		return true
 	case <-ctx.Done():
 	case <-f.dropped:

@@ -8,11 +8,9 @@ import (
 // Sleep pauses for d, or until ctx ends. It returns false if ctx has ended, even if d has also
 // passed. Unlike [Wait], it measures d from the time of the call.
 func Sleep(ctx context.Context, d time.Duration) bool {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
 	select {
 	case <-ctx.Done():
-	case <-timer.C:
+	case <-time.After(d):
 	}
 	return ctx.Err() == nil
 }

@@ -42,12 +42,10 @@ func (a *Agent) Stop(ctx context.Context) error {
 func within(limit time.Duration, stop func() error) error {
 	stopped := make(chan error, 1)
 	go func() { stopped <- stop() }()
-	timer := time.NewTimer(limit)
-	defer timer.Stop()
 	select {
 	case err := <-stopped:
 		return err
-	case <-timer.C:
+	case <-time.After(limit):
 		return fmt.Errorf("%w for more than %s: exiting immediately", ErrStopHangs, limit)
 	}
 }

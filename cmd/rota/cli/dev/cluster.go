@@ -196,12 +196,10 @@ func (c *cluster) live(ctx context.Context, m *member) (pid int, err error) {
 func (c *cluster) stop(cmd *exec.Cmd, ended <-chan error) error {
 	pid := cmd.Process.Pid
 	_ = cmd.Process.Signal(syscall.SIGTERM) // it may have ended by itself
-	timer := time.NewTimer(c.stopWithin)
-	defer timer.Stop()
 	select {
 	case err := <-ended:
 		return err
-	case <-timer.C:
+	case <-time.After(c.stopWithin):
 		_ = syscall.Kill(-pid, syscall.SIGKILL)
 		return <-ended
 	}

@@ -167,11 +167,9 @@ func (u *unsent) awaitRoom(ctx context.Context) error {
 	if !crowded {
 		return nil
 	}
-	timer := time.NewTimer(crowdedStall)
-	defer timer.Stop()
 	select {
 	case <-room:
-	case <-timer.C:
+	case <-time.After(crowdedStall):
 	case <-ctx.Done():
 		return ctx.Err()
 	}

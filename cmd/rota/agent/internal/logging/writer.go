@@ -128,11 +128,9 @@ func (w *Writer) flush(limit time.Duration) {
 	if idle == nil {
 		return
 	}
-	timer := time.NewTimer(limit)
-	defer timer.Stop()
 	select {
 	case <-idle:
-	case <-timer.C:
+	case <-time.After(limit):
 		w.mu.Lock()
 		w.behind = w.behind || w.idle == idle
 		w.mu.Unlock()

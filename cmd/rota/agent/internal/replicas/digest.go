@@ -54,10 +54,8 @@ const (
 func throttled(ctx context.Context) func() error {
 	began := time.Now()
 	return func() error {
-		timer := time.NewTimer(min(pauseRatio*time.Since(began), longestPause))
-		defer timer.Stop()
 		select {
-		case <-timer.C:
+		case <-time.After(min(pauseRatio*time.Since(began), longestPause)):
 		case <-ctx.Done():
 			return ctx.Err()
 		case <-transport.Closing(ctx):
