@@ -2,6 +2,7 @@ package transport
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -37,9 +38,7 @@ type Caller struct {
 
 // NewCaller returns a Caller; Close frees its idle connections.
 func NewCaller(cfg CallerConfig) *Caller {
-	if cfg.MaxBodyBytes == 0 {
-		cfg.MaxBodyBytes = defaultMaxBody
-	}
+	cfg.MaxBodyBytes = cmp.Or(cfg.MaxBodyBytes, defaultMaxBody)
 	t := newHTTPTransport(cfg.Link, cfg.Dial, cfg.MaxConnsPerHost)
 	return &Caller{cfg: cfg, transport: t, client: &http.Client{
 		Transport: t,
@@ -145,8 +144,6 @@ func apiError(status int, body []byte) error {
 	}
 	const quote = 200
 	e.Message = string(bytes.ToValidUTF8(body[:min(len(body), quote)], []byte("?")))
-	if e.Message == "" {
-		e.Message = http.StatusText(status)
-	}
+	e.Message = cmp.Or(e.Message, http.StatusText(status))
 	return e
 }

@@ -1,6 +1,7 @@
 package transport
 
 import (
+	"cmp"
 	"context"
 	"net"
 	"net/http"
@@ -33,9 +34,7 @@ func (f DialFunc) or(timeout time.Duration) DialFunc {
 // newHTTPTransport returns a client side with limits. Answers may stream, so
 // nothing bounds their duration but the request's context.
 func newHTTPTransport(link *Link, dial DialFunc, connsPerHost int) *http.Transport {
-	if connsPerHost == 0 {
-		connsPerHost = defaultConnsPerHost
-	}
+	connsPerHost = cmp.Or(connsPerHost, defaultConnsPerHost)
 	return &http.Transport{
 		DialContext:            dial.or(dialTimeout),
 		DialTLSContext:         link.dialTLS(dial.or(dialTimeout)),

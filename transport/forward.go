@@ -1,6 +1,7 @@
 package transport
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -71,12 +72,8 @@ type Forwarder struct {
 
 // NewForwarder returns a Forwarder; Close frees its idle connections.
 func NewForwarder(cfg ForwarderConfig) *Forwarder {
-	if cfg.Wait == 0 {
-		cfg.Wait = defaultForwardWait
-	}
-	if cfg.MaxConnsPerHost == 0 {
-		cfg.MaxConnsPerHost = forwardConns
-	}
+	cfg.Wait = cmp.Or(cfg.Wait, defaultForwardWait)
+	cfg.MaxConnsPerHost = cmp.Or(cfg.MaxConnsPerHost, forwardConns)
 	f := &Forwarder{cfg: cfg, transport: newHTTPTransport(cfg.Link, cfg.Dial, cfg.MaxConnsPerHost)}
 	f.proxy = &httputil.ReverseProxy{
 		Transport:     f.transport,

@@ -1,6 +1,7 @@
 package transport
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -82,24 +83,14 @@ func Closing(ctx context.Context) <-chan struct{} {
 
 // NewHTTPServer returns a server that Start sets to work.
 func NewHTTPServer(cfg HTTPConfig) *HTTPServer {
-	if cfg.MaxConns == 0 {
-		cfg.MaxConns = defaultHTTPConns
-	}
+	cfg.MaxConns = cmp.Or(cfg.MaxConns, defaultHTTPConns)
 	if cfg.MaxConnsPerHost == 0 {
 		cfg.MaxConnsPerHost = max(1, cfg.MaxConns/2)
 	}
-	if cfg.MaxBodyBytes == 0 {
-		cfg.MaxBodyBytes = defaultMaxBody
-	}
-	if cfg.ReadHeaderTimeout == 0 {
-		cfg.ReadHeaderTimeout = defaultReadHeaderTimeout
-	}
-	if cfg.ReadTimeout == 0 {
-		cfg.ReadTimeout = defaultReadTimeout
-	}
-	if cfg.IdleTimeout == 0 {
-		cfg.IdleTimeout = defaultIdleTimeout
-	}
+	cfg.MaxBodyBytes = cmp.Or(cfg.MaxBodyBytes, defaultMaxBody)
+	cfg.ReadHeaderTimeout = cmp.Or(cfg.ReadHeaderTimeout, defaultReadHeaderTimeout)
+	cfg.ReadTimeout = cmp.Or(cfg.ReadTimeout, defaultReadTimeout)
+	cfg.IdleTimeout = cmp.Or(cfg.IdleTimeout, defaultIdleTimeout)
 	s := &HTTPServer{
 		cfg:     cfg,
 		set:     newConnSet(connLimit{cfg.MaxConns, cfg.MaxConnsPerHost}, memberLimit(cfg.MaxConns), cfg.Member),

@@ -1,6 +1,7 @@
 package transport
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -89,12 +90,8 @@ func NewStreamLayer(cfg StreamConfig) (*StreamLayer, error) {
 	if cfg.Advertise == nil {
 		cfg.Advertise = cfg.Listener.Addr()
 	}
-	if cfg.MaxConns == 0 {
-		cfg.MaxConns = defaultStreamConns
-	}
-	if cfg.PrefaceTimeout == 0 {
-		cfg.PrefaceTimeout = defaultPrefaceTimeout
-	}
+	cfg.MaxConns = cmp.Or(cfg.MaxConns, defaultStreamConns)
+	cfg.PrefaceTimeout = cmp.Or(cfg.PrefaceTimeout, defaultPrefaceTimeout)
 	strangers := connLimit{cfg.MaxConns, max(1, cfg.MaxConns/2)}
 	s := &StreamLayer{cfg: cfg, set: newConnSet(strangers, memberLimit(cfg.MaxConns), cfg.Member), ready: make(chan net.Conn)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())

@@ -1,6 +1,7 @@
 package transport
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -39,9 +40,7 @@ type PeerWatchConfig struct {
 // is never used for anything but its end, which the kernel sends when the
 // process dies.
 func ServePeerWatch(cfg PeerWatchConfig) http.Handler {
-	if cfg.Interval == 0 {
-		cfg.Interval = defaultWatchInterval
-	}
+	cfg.Interval = cmp.Or(cfg.Interval, defaultWatchInterval)
 	if cfg.OnHello == nil {
 		cfg.OnHello = func(Hello, bool) {}
 	}

@@ -1,6 +1,7 @@
 package executor
 
 import (
+	"cmp"
 	"context"
 	"net/url"
 	"slices"
@@ -29,9 +30,7 @@ func (e *Executor) startCall(ctx context.Context, ref model.AttemptRef, a *attem
 	if written, err := url.Parse(call.URL); task.Sensitive && shownURL == "" && err == nil {
 		call.ShownURL = written.Redacted() // errors would otherwise name the target of a redirect, which is a part of the response
 	}
-	if call.Timeout == 0 {
-		call.Timeout = defaultCallTimeout
-	}
+	call.Timeout = cmp.Or(call.Timeout, defaultCallTimeout)
 	ctx, cancel := context.WithCancel(ctx)
 	e.mu.Lock()
 	a.cancel = cancel

@@ -2,6 +2,7 @@ package clusterkey
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/rand"
 	"encoding/base32"
 	"errors"
@@ -50,9 +51,7 @@ func decode(text string) ([]byte, error) { return letters.DecodeString(strings.T
 // [DefaultPath]; "" if that is [None]. named reports whether anything names it: such a file has to
 // be there. Windows has no default, because any user can create that path there.
 func Path(given string) (path string, named bool) {
-	if given == "" {
-		given = os.Getenv(PathVariable)
-	}
+	given = cmp.Or(given, os.Getenv(PathVariable))
 	switch given {
 	case "":
 		if runtime.GOOS == "windows" {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"runtime"
 	"runtime/debug"
@@ -82,8 +83,6 @@ func BuildVersion(given string) api.Version {
 			}
 		}
 	}
-	if given != "" {
-		v.Version = given
-	}
+	v.Version = cmp.Or(given, v.Version)
 	return v
 }

@@ -1,6 +1,7 @@
 package doctor
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -76,9 +77,7 @@ func copyFrom(host, path string) string {
 // otherKeys asks each machine of the cluster why this one could not join, as far as that is a matter of keys.
 func otherKeys(ctx context.Context, m *machine) []Finding {
 	path, _ := clusterkey.Path(m.cfg.KeyFile)
-	if path == "" {
-		path = clusterkey.DefaultPath
-	}
+	path = cmp.Or(path, clusterkey.DefaultPath)
 	ctx, cancel := context.WithTimeout(ctx, checkLimit/2)
 	defer cancel()
 	prober := transport.Prober{Link: m.link, Dial: m.dial}

@@ -2,6 +2,7 @@ package setup
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -142,9 +143,7 @@ func (q *questions) ask(question, proposal string) (string, error) {
 			}
 			return "", a.err
 		}
-		if line == "" {
-			line = proposal
-		}
+		line = cmp.Or(line, proposal)
 		return line, nil
 	}
 }

@@ -2,6 +2,7 @@ package setup
 
 import (
 	"bytes"
+	"cmp"
 	_ "embed" // the settings explained
 	"errors"
 	"fmt"
@@ -187,10 +188,7 @@ func (p *plan) writeKey() (made bool, err error) {
 
 // address is where the others reach this machine.
 func (p *plan) address() string {
-	if p.advertise != "" {
-		return p.advertise
-	}
-	return p.bind
+	return cmp.Or(p.advertise, p.bind)
 }
 
 // rights says what to do about a lack of them.

@@ -1,6 +1,7 @@
 package httpcall
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -167,9 +168,7 @@ func lastBytes(b []byte, n int) []byte { return b[max(len(b)-n, 0):] }
 // broken is the result of a call that has no complete answer.
 func broken(ctx context.Context, call Call, at *url.URL, err error) Result {
 	method := call.Method
-	if method == "" {
-		method = http.MethodGet
-	}
+	method = cmp.Or(method, http.MethodGet)
 	err = withoutURL(err)
 	what := fmt.Sprintf("%s %s", method, call.name(at))
 	switch {

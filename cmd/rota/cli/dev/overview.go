@@ -1,6 +1,7 @@
 package dev
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -168,10 +169,7 @@ func (m *overview) sorted() []*runRow {
 
 // instant is when the run is due, or was made.
 func (r *runRow) instant() model.Time {
-	if r.run.ScheduledAt != 0 {
-		return r.run.ScheduledAt
-	}
-	return r.run.CreatedAt
+	return cmp.Or(r.run.ScheduledAt, r.run.CreatedAt)
 }
 
 // lateness returns the middle and the 99th percentile of the newest fires; false

@@ -1,6 +1,7 @@
 package dev
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -87,9 +88,7 @@ func (w *watcher) stream(ctx context.Context, client *api.Client) {
 	for i := range list.Items {
 		w.sendRun(ctx, client, &list.Items[i])
 	}
-	if w.last == 0 {
-		w.last = list.Index
-	}
+	w.last = cmp.Or(w.last, list.Index)
 	for e, err := range client.Events(ctx, w.last) {
 		if err != nil {
 			return

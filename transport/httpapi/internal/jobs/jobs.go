@@ -1,6 +1,7 @@
 package jobs
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"net/http"
@@ -48,9 +49,7 @@ func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
 			}
 		}
 		n := uint64(version)
-		if n == 0 {
-			n = job.Version
-		}
+		n = cmp.Or(n, job.Version)
 		kept := v.Watch.Version(key, n)
 		if kept == nil {
 			return pipeline.Reply{}, fmt.Errorf("version %d of job %s: %w", n, key, model.ErrNotFound)

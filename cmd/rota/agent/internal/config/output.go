@@ -20,12 +20,8 @@ const (
 
 // completeOutput fills in what a program that makes a Config leaves out.
 func (c *Config) completeOutput() error {
-	if c.OutputMaxAge == 0 {
-		c.OutputMaxAge = defaultOutputAge
-	}
-	if c.OutputMaxSize == 0 {
-		c.OutputMaxSize = defaultOutputSize
-	}
+	c.OutputMaxAge = cmp.Or(c.OutputMaxAge, defaultOutputAge)
+	c.OutputMaxSize = cmp.Or(c.OutputMaxSize, defaultOutputSize)
 	c.CopiesMaxSize, c.CopiesRate = cmp.Or(c.CopiesMaxSize, defaultCopiesSize), cmp.Or(c.CopiesRate, defaultCopiesRate)
 	return c.CheckOutputBounds()
 }

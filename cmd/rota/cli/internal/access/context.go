@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"os"
@@ -217,15 +218,9 @@ func setContext(a *app.App, cmd *cobra.Command, name string, given contexts.Cont
 		if given.Addr == "" && !known {
 			return app.Usagef(cmd, "a new context requires --addr, with the comma-separated addresses of one or more agents")
 		}
-		if given.Addr != "" {
-			c.Addr = given.Addr
-		}
-		if given.Namespace != "" {
-			c.Namespace = given.Namespace
-		}
-		if given.CAFile != "" {
-			c.CAFile = given.CAFile
-		}
+		c.Addr = cmp.Or(given.Addr, c.Addr)
+		c.Namespace = cmp.Or(given.Namespace, c.Namespace)
+		c.CAFile = cmp.Or(given.CAFile, c.CAFile)
 		if given.Token != "" || given.KeyFile != "" {
 			c.Token, c.KeyFile = given.Token, given.KeyFile
 		}

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -53,9 +54,7 @@ func Collect[T any](limit int, fetch func(api.Page) (api.List[T], error)) (api.L
 			return all, err
 		}
 		all.Items = append(all.Items, list.Items...)
-		if all.Index == 0 {
-			all.Index = list.Index
-		}
+		all.Index = cmp.Or(all.Index, list.Index)
 		all.NextPageToken = list.NextPageToken
 		if list.NextPageToken == "" || (limit > 0 && len(all.Items) >= limit) {
 			return all, nil
