@@ -1,6 +1,7 @@
 package placement
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -77,10 +78,7 @@ func LatencyOf(make func() *Regions) Latency {
 
 // Trips yields what is known, in the order of the names.
 func (r *Regions) Trips(yield func(pair [2]string, trip RegionTrip) bool) {
-	pairs := make([][2]string, 0, len(r.trips))
-	for pair := range r.trips {
-		pairs = append(pairs, pair)
-	}
+	pairs := slices.Collect(maps.Keys(r.trips))
 	slices.SortFunc(pairs, func(a, b [2]string) int {
 		if d := strings.Compare(a[0], b[0]); d != 0 {
 			return d

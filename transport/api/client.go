@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net"
 	"net/http"
 	"net/url"
@@ -269,9 +270,7 @@ func (c *Client) sendToOne(ctx context.Context, r request) (*http.Response, erro
 	}
 	req.Header.Set("Accept", "application/json")
 	req.Header.Set(HeaderClientFormat, strconv.Itoa(model.Format))
-	for name, values := range r.header {
-		req.Header[name] = values
-	}
+	maps.Copy(req.Header, r.header)
 	resp, err := c.do(req, base)
 	if errors.Is(err, errPlain) {
 		return nil, err

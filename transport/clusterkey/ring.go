@@ -128,10 +128,5 @@ func (r *Ring) IsAdmin(credential string) bool {
 
 // holds reports whether a public key belongs to one of the keys.
 func (r *Ring) holds(public any) bool {
-	for _, k := range r.keys {
-		if k.public.Equal(public) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(r.keys, func(k *key) bool { return k.public.Equal(public) })
 }

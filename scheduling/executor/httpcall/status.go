@@ -2,6 +2,7 @@ package httpcall
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -18,12 +19,7 @@ type statusSet struct {
 }
 
 func (s statusSet) has(status int) bool {
-	for _, r := range s.ranges {
-		if status >= r.first && status <= r.last {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(s.ranges, func(r statusRange) bool { return status >= r.first && status <= r.last })
 }
 
 // names reports whether the set means this redirect by itself: "302", "3xx", "301-308". One

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/base64"
 	"encoding/json"
+	"maps"
 	"math"
 	"path"
 	"slices"
@@ -38,9 +39,7 @@ func readJob(job *draft.Job, entry *tree.Node, opt draft.Options) {
 	job.Name, job.ID = entry.String("name"), entry.String("name")
 	job.Description, job.Paused = entry.String("displayname"), entry.Bool(false, "disabled")
 	job.Overlap = cmp.Or(entry.String("concurrency"), model.OverlapAllow)
-	for key, value := range entry.Pairs("metadata") {
-		job.Labels[key] = value
-	}
+	maps.Insert(job.Labels, entry.Pairs("metadata"))
 	for _, key := range []string{"owner", "owner_email"} {
 		if value := entry.String(key); value != "" {
 			job.Labels[key] = value

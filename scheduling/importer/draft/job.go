@@ -3,6 +3,7 @@ package draft
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -165,12 +166,7 @@ func (j *Job) NoteAt(file string, line int, level, format string, args ...any) {
 }
 
 func (j *Job) has(level string) bool {
-	for _, n := range j.Notes {
-		if n.Level == level {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(j.Notes, func(n model.ImportNote) bool { return n.Level == level })
 }
 
 // Zone returns the zone of a cron expression: the entry's own, that of the options, or UTC with a note.

@@ -178,9 +178,7 @@ func (r *reader) cronJob(node *tree.Node) {
 	if r.namespace != model.DefaultNamespace {
 		job.Namespace = r.namespace
 	}
-	for key, value := range metadata.Pairs("labels") {
-		job.Labels[key] = value
-	}
+	maps.Insert(job.Labels, metadata.Pairs("labels"))
 	job.Overlap = strings.ToLower(cmp.Or(spec.String("concurrencyPolicy"), model.OverlapAllow))
 	if job.Overlap == model.OverlapForbid {
 		job.Notef(draft.Warning, "after a long run, Kubernetes started the last run that it had skipped, but rota waits for the next scheduled time")

@@ -7,6 +7,7 @@ package nomad
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -77,9 +78,7 @@ func (r *reader) read() {
 	if priority := entry.Int(50, "priority"); priority != 50 {
 		job.Priority = min(priority, model.MaxPriority)
 	}
-	for key, value := range entry.Pairs("meta") {
-		job.Labels[key] = value
-	}
+	maps.Insert(job.Labels, entry.Pairs("meta"))
 	r.periodic(entry.Get("periodic"))
 	r.parameterized(entry.Get("parameterized", "ParameterizedJob"))
 	r.place()

@@ -2,6 +2,7 @@ package dev
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -144,10 +145,7 @@ func (m *overview) addNotice(at time.Time, text string) {
 
 // sorted returns the runs, newest first; runs of one instant by job.
 func (m *overview) sorted() []*runRow {
-	rows := make([]*runRow, 0, len(m.runs))
-	for _, row := range m.runs {
-		rows = append(rows, row)
-	}
+	rows := slices.Collect(maps.Values(m.runs))
 	slices.SortFunc(rows, func(a, b *runRow) int {
 		switch ta, tb := a.instant(), b.instant(); {
 		case ta != tb && ta > tb:

@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"net"
+	"slices"
 	"sync"
 	"time"
 
@@ -123,13 +124,8 @@ func (r *Relay) add(s *session) {
 func (r *Relay) remove(s *session) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	var rest []*session
-	for _, other := range r.sessions[s.node] {
-		if other != s {
-			rest = append(rest, other)
-		}
-	}
-	if r.sessions[s.node] = rest; rest == nil {
+	r.sessions[s.node] = slices.DeleteFunc(slices.Clone(r.sessions[s.node]), func(other *session) bool { return other == s })
+	if len(r.sessions[s.node]) == 0 {
 		delete(r.sessions, s.node)
 	}
 }

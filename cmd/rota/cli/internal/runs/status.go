@@ -345,8 +345,5 @@ func withRemarks(why string, a *model.Attempt) string {
 }
 
 func (s *runStatus) nodeName(id string) string {
-	if name, ok := s.names[id]; ok {
-		return name
-	}
-	return id
+	return cmp.Or(s.names[id], id)
 }
