@@ -92,16 +92,12 @@ type NewSession struct {
 
 // WhoAmI returns the identity and the rights that the cluster grants to the client's credential.
 func (c *Client) WhoAmI(ctx context.Context) (Identity, error) {
-	var id Identity
-	_, err := c.call(ctx, request{method: http.MethodGet, path: "/v1/whoami"}, &id)
-	return id, err
+	return readOne[Identity](ctx, c, "/v1/whoami", queryOf(), Read{})
 }
 
 // StartLogin returns where a browser signs in with the cluster's OIDC provider.
 func (c *Client) StartLogin(ctx context.Context) (LoginStart, error) {
-	var start LoginStart
-	_, err := c.call(ctx, request{method: http.MethodGet, path: LoginCLIPath}, &start)
-	return start, err
+	return readOne[LoginStart](ctx, c, LoginCLIPath, queryOf(), Read{})
 }
 
 // FinishLogin exchanges the code that a browser received for a session.

@@ -125,11 +125,8 @@ func Summary(changes []api.SpecChange) string {
 		return Line(changes[0])
 	}
 	var paths []string
-	for _, c := range changes[:min(len(changes), named)] {
+	for _, c := range changes {
 		paths = append(paths, c.Path)
 	}
-	if len(changes) > named {
-		return fmt.Sprintf("%s and %d more", strings.Join(paths, ", "), len(changes)-named)
-	}
-	return strings.Join(paths, ", ")
+	return model.Few(paths, named)
 }
