@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io"
 	"io/fs"
+	"net/url"
 	"os"
 )
 
@@ -21,6 +22,14 @@ func ReadFile(path string, limit int64) ([]byte, error) {
 // WithoutPath removes the operation and the path from an error of package os, for a message that already names the file.
 func WithoutPath(err error) error {
 	if failed, ok := errors.AsType[*fs.PathError](err); ok {
+		return failed.Err
+	}
+	return err
+}
+
+// WithoutURL removes the method and the URL, which may contain a secret, from an error of package http or url.
+func WithoutURL(err error) error {
+	if failed, ok := errors.AsType[*url.Error](err); ok {
 		return failed.Err
 	}
 	return err

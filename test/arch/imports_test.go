@@ -145,7 +145,7 @@ var allowed = map[string][]string{
 	"scheduling/executor/internal/workdir":       {"fsm/model", "transport/dirtree"},
 	"scheduling/executor/xxljob/xxljobtest":      {"scheduling/executor/xxljob"},
 	"scheduling/executor/xxljob":                 {"fsm/model"},
-	"scheduling/executor/httpcall":               {},
+	"scheduling/executor/httpcall":               {"fsm/input"},
 	"scheduling/executor/proc":                   {"fsm/model", "fsm/mask", "scheduling/executor/proc/cgroup", "scheduling/executor/proc/pidns", "scheduling/executor/proc/podman", "transport/dirtree"},
 	"scheduling/executor/proc/podman":            {"scheduling/executor/proc/cgroup", "scheduling/executor/proc/pidns"},
 	"scheduling/executor/proc/podman/podmantest": {},

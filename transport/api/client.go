@@ -16,6 +16,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/dnsname"
 	"github.com/rota-scheduler/rota/transport/tick"
@@ -327,7 +328,7 @@ func (c *Client) broken(r request, err error) error {
 	case errors.Is(err, context.DeadlineExceeded):
 		return fmt.Errorf("%s did not respond to %s %s in time: %w", c.Addr(), r.method, r.path, err)
 	default:
-		return fmt.Errorf("%s %s%s: %w", r.method, c.Addr(), r.path, rootOf(err))
+		return fmt.Errorf("%s %s%s: %w", r.method, c.Addr(), r.path, input.WithoutURL(err))
 	}
 }
 
@@ -349,16 +350,7 @@ func reasonOf(err error) string {
 	case errors.As(err, &dial) && dial.Op == "dial":
 		return dial.Err.Error()
 	}
-	return rootOf(err).Error()
-}
-
-// rootOf drops the method and the address that net/http puts before an error.
-func rootOf(err error) error {
-	var u *url.Error
-	if errors.As(err, &u) {
-		return u.Err
-	}
-	return err
+	return input.WithoutURL(err).Error()
 }
 
 // statusError reads the body of a response that is not 2xx. A web page is summarized, and any other body that is not

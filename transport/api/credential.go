@@ -11,6 +11,7 @@ import (
 	"net/url"
 	"sync"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
@@ -115,7 +116,7 @@ func (c *Client) do(req *http.Request, agent *url.URL) (*http.Response, error) {
 		return resp, explainTLS(agent, err)
 	}
 	if !s.mayBePlain || agent.Scheme != "http" {
-		return nil, &noAnswer{agent.Host, fmt.Errorf("the agent does not use TLS, so the credential was not sent; reload the agent once it has the key file: %w", rootOf(err))}
+		return nil, &noAnswer{agent.Host, fmt.Errorf("the agent does not use TLS, so the credential was not sent; reload the agent once it has the key file: %w", input.WithoutURL(err))}
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -161,13 +162,13 @@ func explainTLS(agent *url.URL, err error) error {
 	}
 	if helloRefused(err) {
 		return &noAnswer{agent.Host, fmt.Errorf("%w (%s): begin the address of a proxy with https://, and use a token or \"rota login\", "+
-			"because the key file does not work through a proxy", errHelloRefused, rootOf(err).Error())}
+			"because the key file does not work through a proxy", errHelloRefused, input.WithoutURL(err).Error())}
 	}
 	if certificateRefused(err) {
 		return &noAnswer{agent.Host, errKeyUnknown}
 	}
 	if unsent(err) {
-		return &noAnswer{agent.Host, rootOf(err)}
+		return &noAnswer{agent.Host, input.WithoutURL(err)}
 	}
 	return err
 }

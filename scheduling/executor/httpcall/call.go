@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
@@ -52,7 +53,7 @@ func (c Call) Check() error {
 	case err != nil && c.ShownURL != "":
 		return fmt.Errorf("%w: url %q is not valid after its secrets are inserted: remove line breaks from their values, and percent-encode special characters", ErrInvalid, c.ShownURL)
 	case err != nil:
-		return fmt.Errorf("%w: url: %w", ErrInvalid, withoutURL(err))
+		return fmt.Errorf("%w: url: %w", ErrInvalid, input.WithoutURL(err))
 	case (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != "":
 		_, err = c.request()
 		return err
@@ -76,15 +77,6 @@ func (c Call) withoutHost(text string, u *url.URL) string {
 		return strings.ReplaceAll(text, host, "(redacted)")
 	}
 	return text
-}
-
-// withoutURL takes the URL, and what may be secret in it, out of an error.
-func withoutURL(err error) error {
-	var named *url.Error
-	if errors.As(err, &named) {
-		return named.Err
-	}
-	return err
 }
 
 var notInPath = lazyregexp.New(`[^\w.~!$&'()*+,;=:@/%\[\]-]+`)

@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 // Bounds of every call.
@@ -169,7 +171,7 @@ func lastBytes(b []byte, n int) []byte { return b[max(len(b)-n, 0):] }
 func broken(ctx context.Context, call Call, at *url.URL, err error) Result {
 	method := call.Method
 	method = cmp.Or(method, http.MethodGet)
-	err = withoutURL(err)
+	err = input.WithoutURL(err)
 	what := fmt.Sprintf("%s %s", method, call.name(at))
 	switch {
 	case errors.Is(context.Cause(ctx), errTimeout):

@@ -17,6 +17,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -83,7 +84,7 @@ func (s *Sender) exchange(req *http.Request, limit model.Duration, hide func(str
 		if errors.Is(req.Context().Err(), context.DeadlineExceeded) {
 			return nil, fmt.Errorf("no answer within %s", limit)
 		}
-		return nil, withoutURL(err)
+		return nil, input.WithoutURL(err)
 	}
 	defer resp.Body.Close()
 	// Also of a success, so that the connection can serve again. Whether it breaks off
@@ -128,7 +129,7 @@ func (a *answer) unexpected(service string) error {
 func (t *try) request(ctx context.Context, to *url.URL, contentType string, body []byte) (*http.Request, error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, to.String(), bytes.NewReader(body))
 	if err != nil {
-		return nil, withoutURL(err)
+		return nil, input.WithoutURL(err)
 	}
 	req.Header.Set("Content-Type", contentType)
 	for name, value := range t.spec.Headers {
@@ -183,11 +184,4 @@ func shown(answer []byte) string {
 		text = strings.ToValidUTF8(text[:maxShown], "") + "…"
 	}
 	return strconv.Quote(text)
-}
-
-func withoutURL(err error) error {
-	if named, ok := errors.AsType[*url.Error](err); ok {
-		return named.Err
-	}
-	return err
 }

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -37,7 +38,7 @@ func (s *Sender) post(ctx context.Context, n *model.Notification, secrets *mask.
 	}
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, n.Target.URL, bytes.NewReader(body))
 	if err != nil {
-		return withoutURL(err)
+		return input.WithoutURL(err)
 	}
 	secret, err := s.secrets.of(ctx, n.Target)
 	if err != nil {
