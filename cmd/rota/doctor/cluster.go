@@ -76,10 +76,9 @@ type cluster struct {
 	within time.Duration
 
 	// What this machine's own agent says, if it runs: why it knows nothing of the cluster, since when it
-	// has known no leader, and what it wants a person to do.
+	// has known no leader.
 	agentErr error
 	noLeader time.Time
-	advice   string
 	version  api.Version
 }
 
@@ -116,7 +115,6 @@ func (m *machine) ask(ctx context.Context, addrs string, own bool) error {
 		return err
 	}
 	if own {
-		client.OnAdvice(func(advice string) { c.advice = advice })
 		client.OnNoLeader(func(since time.Time) { c.noLeader = since })
 		c.version, _ = client.Version(ctx) // without it nothing is known of the supervisor, as with an older agent
 	}
