@@ -21,9 +21,9 @@ export const Check = ({ label, ...input }: FieldProps) => (
   </label>
 );
 
-type SelectProps = { label: string; options: (readonly [value: string, text: string])[] } & SelectHTMLAttributes;
+type SelectProps = { label: string; hint?: string; options: (readonly [value: string, text: string])[] } & SelectHTMLAttributes;
 
-export const Select = ({ label, options, ...select }: SelectProps) => (
+export const Select = ({ label, hint, options, ...select }: SelectProps) => (
   <label class="field">
     {label}
     <select {...select}>
@@ -33,6 +33,7 @@ export const Select = ({ label, options, ...select }: SelectProps) => (
         </option>
       ))}
     </select>
+    {hint && <small>{hint}</small>}
   </label>
 );
 

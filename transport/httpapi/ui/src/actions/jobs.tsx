@@ -7,7 +7,7 @@ import { zoneFor } from "../time/zone";
 import { jobApi, jobId, jobLabel, runPage, splitJob, type JobId } from "../urls";
 import { field, type Action, type Target } from "./ActionDialog";
 import { Consequences } from "./Consequences";
-import { Field, optionalField, timeField, TimeField } from "./fields";
+import { Field, optionalField, Select, timeField, TimeField } from "./fields";
 
 export const inNamespaceOf = (id: JobId, to: "operate" | "apply" = "operate") => ({ to, namespace: splitJob(id).namespace });
 
@@ -51,26 +51,11 @@ export const release = (jobs: Job[]): Action => ({
 });
 
 function ParamField({ param }: { param: Param }) {
-  const name = `param ${param.name}`;
+  const shared = { name: `param ${param.name}`, label: param.name, hint: param.description, required: param.required };
   const choices = param.one_of ?? (param.type === "bool" ? ["true", "false"] : undefined);
-  return (
-    <label class="field">
-      {param.name}
-      {choices ? (
-        <select name={name} required={param.required}>
-          <option value="">{param.default === undefined ? "" : t("Default: {value}", { value: param.default })}</option>
-          {choices.map((choice) => (
-            <option key={choice} value={choice}>
-              {choice}
-            </option>
-          ))}
-        </select>
-      ) : (
-        <input name={name} required={param.required} placeholder={param.default} autocomplete="off" />
-      )}
-      {param.description && <small>{param.description}</small>}
-    </label>
-  );
+  if (!choices) return <Field {...shared} placeholder={param.default} />;
+  const unset = param.default === undefined ? "" : t("Default: {value}", { value: param.default });
+  return <Select {...shared} options={[["", unset], ...choices.map((choice) => [choice, choice] as const)]} />;
 }
 
 export const ParamFields = ({ params }: { params: Param[] }) => (

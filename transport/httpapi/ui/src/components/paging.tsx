@@ -6,6 +6,7 @@ import { t } from "../i18n/i18n";
 import { numberParam, param, withParams } from "../router";
 import { url, type Params } from "../urls";
 import { Failure } from "./Page";
+import type { Selection } from "./selection";
 import { Table, type Column } from "./Table";
 
 const step = 200;
@@ -44,7 +45,7 @@ export function usePagedList<T>(path: string, filter: Params, freshness: Freshne
   };
 }
 
-export function Pager({ list: { data } }: { list: PagedList<unknown> }) {
+function Pager({ list: { data } }: { list: PagedList<unknown> }) {
   if (!data) return null;
   const next = data.next_page_token;
   return (
@@ -79,6 +80,17 @@ export function PagedTable<T>({ list, empty, ...table }: TableProps<T>) {
           {next && <a href={withParams({ [list.pageParam]: next })}>{t("Next page")}</a>}
         </div>
       )}
+    </>
+  );
+}
+
+/** The main table of a page that lists the newest rows first. */
+export function HistoryTable<T>({ list, empty, ...table }: TableProps<T> & { selection?: Selection<T> }) {
+  return (
+    <>
+      <Failure of={list} />
+      <Table {...table} main rows={list.rows} outdated={list.outdated} onRange={list.onRange} empty={!list.error && empty} />
+      <Pager list={list} />
     </>
   );
 }

@@ -1,8 +1,8 @@
 import type { Actor as ApiActor, AuditRow } from "../api/schema";
 import { Filters, TextFilter } from "../components/Filters";
-import { Failure, Page } from "../components/Page";
-import { Pager, usePagedList } from "../components/paging";
-import { Table, timeWidth, type Column } from "../components/Table";
+import { Page } from "../components/Page";
+import { HistoryTable, usePagedList } from "../components/paging";
+import { timeWidth, type Column } from "../components/Table";
 import { Time } from "../components/Time";
 import { Words } from "../components/Words";
 import { t, word } from "../i18n/i18n";
@@ -35,18 +35,13 @@ export function Audit() {
         <TextFilter name="subject" label={t("Filter by subject")} main />
         <TextFilter name="principal" label={t("Exact user")} />
       </Filters>
-      <Failure of={rows} />
-      <Table
-        main
+      <HistoryTable
+        list={rows}
         label={t("Audit")}
         columns={columns()}
-        rows={rows.rows}
-        outdated={rows.outdated}
         keyOf={({ seq }) => String(seq)}
-        onRange={rows.onRange}
-        empty={!rows.error && t("No change matches the filter.")}
+        empty={t("No change matches the filter.")}
       />
-      <Pager list={rows} />
     </Page>
   );
 }

@@ -4,11 +4,11 @@ import type { RunRecord } from "../api/schema";
 import { Badge } from "../components/Badge";
 import { Filters, FixedFilter, jobFilter, JobFilters, WordFilter } from "../components/Filters";
 import { PastJobLink, NodeLinks, RunLink } from "../components/Links";
-import { Failure, Page } from "../components/Page";
-import { Pager, usePagedList } from "../components/paging";
+import { Page } from "../components/Page";
+import { HistoryTable, usePagedList } from "../components/paging";
 import { useSelection } from "../components/selection";
 import { RangeFilter } from "../components/RangeFilter";
-import { Table, timeWidth, type Column } from "../components/Table";
+import { timeWidth, type Column } from "../components/Table";
 import { Elapsed, millis, Time } from "../components/Time";
 import { OutcomeCause } from "../components/Words";
 import { t, word } from "../i18n/i18n";
@@ -73,19 +73,14 @@ export function Runs() {
         />
         <RangeFilter />
       </Filters>
-      <Failure of={runs} />
-      <Table
-        main
+      <HistoryTable
+        list={runs}
         label={t("Runs")}
         columns={runColumns()}
-        rows={runs.rows}
-        outdated={runs.outdated}
         keyOf={(run) => run.id}
-        onRange={runs.onRange}
         selection={selection}
-        empty={!runs.error && t("No run matches the filter.")}
+        empty={t("No run matches the filter.")}
       />
-      <Pager list={runs} />
     </Page>
   );
 }

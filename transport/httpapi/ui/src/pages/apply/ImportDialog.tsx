@@ -2,6 +2,7 @@
 
 import { useRef, useState } from "preact/hooks";
 import { field } from "../../actions/ActionDialog";
+import { Field, Select } from "../../actions/fields";
 import { ApiError, asApiError, send } from "../../api/client";
 import { useQuery } from "../../api/query";
 import type { Imported, ImportNote, JobFile, NodeList } from "../../api/schema";
@@ -44,21 +45,6 @@ async function convert(form: FormData, chosen: JobFile[]): Promise<Result> {
   return { name: `${format}.hcl`, text: parts[0] ?? "", notes };
 }
 
-function Select({ name, label, options }: { name: string; label: string; options: [value: string, text: string][] }) {
-  return (
-    <label class="field">
-      {label}
-      <select name={name}>
-        {options.map(([value, text]) => (
-          <option key={value} value={value}>
-            {text}
-          </option>
-        ))}
-      </select>
-    </label>
-  );
-}
-
 /** Offers all nodes, or a search if there are more than fit on one page. */
 function NodeChoice() {
   const [text, setText] = useState("");
@@ -69,10 +55,7 @@ function NodeChoice() {
   return (
     <>
       {searches && (
-        <label class="field">
-          {t("Filter by name")}
-          <input type="search" autocomplete="off" value={text} onInput={(event) => setText(event.currentTarget.value)} />
-        </label>
+        <Field label={t("Filter by name")} type="search" value={text} onInput={(event) => setText(event.currentTarget.value)} />
       )}
       <Select key={names.join()} name="node" label={t("Node")} options={[...names, [anyNode, t("Any node")]]} />
     </>
@@ -84,18 +67,9 @@ function Options({ format }: { format: string }) {
   return (
     <>
       {ofMachine(format) && <NodeChoice />}
-      <label class="field">
-        {t("Time zone")}
-        <input name="timezone" placeholder="UTC" autocomplete="off" />
-      </label>
-      <label class="field">
-        {t("Default user")}
-        <input name="user" autocomplete="off" />
-      </label>
-      <label class="field">
-        {t("Mail server")}
-        <input name="smtp" placeholder="localhost:25" autocomplete="off" />
-      </label>
+      <Field label={t("Time zone")} name="timezone" placeholder="UTC" />
+      <Field label={t("Default user")} name="user" />
+      <Field label={t("Mail server")} name="smtp" placeholder="localhost:25" />
       {format === "crontab" && (
         <>
           <Select
@@ -151,16 +125,13 @@ export function ImportDialog({ onImported, onClose }: { onImported: (result: Res
     <Dialog wide title={t("Import from another scheduler")} onClose={onClose}>
       <form class="import" onSubmit={submit} onDragOver={drop} onDrop={drop}>
         <div class="options">
-          <label class="field">
-            {t("Format")}
-            <select name="format" value={format} onChange={(event) => setFormat(event.currentTarget.value)}>
-              {Object.entries(formats).map(([value, text]) => (
-                <option key={value} value={value}>
-                  {text}
-                </option>
-              ))}
-            </select>
-          </label>
+          <Select
+            name="format"
+            label={t("Format")}
+            options={Object.entries(formats)}
+            value={format}
+            onChange={(event) => setFormat(event.currentTarget.value)}
+          />
           <Options format={format} />
         </div>
         <label class="field">

@@ -3,6 +3,7 @@
 import { signal } from "@preact/signals";
 import { createContext, type ComponentChildren } from "preact";
 import { useContext, useId, useLayoutEffect, useState } from "preact/hooks";
+import { Check as PlainCheck, Select as PlainSelect } from "../../actions/fields";
 import type { Diagnostic } from "../../api/schema";
 import { Notice } from "../../components/Page";
 import { t } from "../../i18n/i18n";
@@ -107,18 +108,8 @@ interface SelectProps {
 
 /** A value that is not among the options is offered too, so that it is not lost. */
 export function Select({ label, name, value, options, onChange }: SelectProps) {
-  return (
-    <label class="field">
-      {label}
-      <select name={name} value={value} onChange={(event) => onChange(event.currentTarget.value)}>
-        {Object.entries(value in options ? options : { ...options, [value]: value }).map(([option, text]) => (
-          <option key={option} value={option}>
-            {text}
-          </option>
-        ))}
-      </select>
-    </label>
-  );
+  const all = Object.entries(value in options ? options : { ...options, [value]: value });
+  return <PlainSelect label={label} name={name} value={value} options={all} onChange={(e) => onChange(e.currentTarget.value)} />;
 }
 
 interface CheckProps {
@@ -128,12 +119,7 @@ interface CheckProps {
 }
 
 export function Check({ label, checked = false, onChange }: CheckProps) {
-  return (
-    <label class="check">
-      <input type="checkbox" checked={checked} onChange={(event) => onChange(event.currentTarget.checked)} />
-      {label}
-    </label>
-  );
+  return <PlainCheck label={label} checked={checked} onChange={(event) => onChange(event.currentTarget.checked)} />;
 }
 
 export function Checks({ label, children }: { label: string; children: ComponentChildren }) {

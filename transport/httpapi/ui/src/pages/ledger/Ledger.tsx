@@ -4,11 +4,11 @@ import type { Fire } from "../../api/schema";
 import { Badge, Outcome } from "../../components/Badge";
 import { Filters, jobFilter, JobFilters, WordFilter } from "../../components/Filters";
 import { PastJobLink, RunLink } from "../../components/Links";
-import { Failure, Page } from "../../components/Page";
-import { Pager, usePagedList } from "../../components/paging";
+import { Page } from "../../components/Page";
+import { HistoryTable, usePagedList } from "../../components/paging";
 import { useSelection } from "../../components/selection";
 import { RangeFilter } from "../../components/RangeFilter";
-import { Table, timeWidth, type Column } from "../../components/Table";
+import { timeWidth, type Column } from "../../components/Table";
 import { Elapsed, millis, Time } from "../../components/Time";
 import { OutcomeCause } from "../../components/Words";
 import { count, t } from "../../i18n/i18n";
@@ -91,19 +91,15 @@ export function Ledger() {
         <WordFilter name="reason" label={t("Reason")} all={t("Any reason")} words={reasons} />
         <RangeFilter />
       </Filters>
-      <Failure of={fires} />
-      <Table
-        main
+      <HistoryTable
+        list={fires}
         label={t("Ledger")}
         columns={columns()}
-        rows={fires.rows}
-        outdated={fires.outdated}
         keyOf={keyOf}
-        onRange={fires.onRange}
         selection={selection}
-        empty={!fires.error && t("No due time matches the filter.")}
+        empty={t("No due time matches the filter.")}
       />
-      <Pager list={fires} />
+
       <FireDialog />
     </Page>
   );

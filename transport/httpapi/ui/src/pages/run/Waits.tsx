@@ -1,6 +1,7 @@
 // What the tasks of a run wait for without a node, and the decisions that people make about them.
 
 import { ActionButton, field, type Action } from "../../actions/ActionDialog";
+import { Field } from "../../actions/fields";
 import { send } from "../../api/client";
 import type { Run, Shard, Task } from "../../api/schema";
 import { RunLink } from "../../components/Links";
@@ -21,10 +22,7 @@ function decision(run: Run, shard: Shard, approve: boolean): Action {
     body: (
       <>
         {shard.wait?.message && <p>{shard.wait.message}</p>}
-        <label class="field">
-          {t("Comment")}
-          <input name="comment" maxLength={300} autocomplete="off" />
-        </label>
+        <Field label={t("Comment")} name="comment" maxLength={300} />
       </>
     ),
     targets: [
