@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -51,6 +52,22 @@ func (v *View) SpentTimes(job *model.Job, now model.Time) SpentTimes {
 		}
 	}
 	return mergePeriods(periods)
+}
+
+// SpentTimesAt returns [View.SpentTimes] as a function for a pass over many jobs. It reads no cursors while nothing
+// suggests that cluster time has been ahead, which is almost always the case.
+func (v *View) SpentTimesAt(now model.Time) func(*catalog.Job) SpentTimes {
+	wasAhead := slices.ContainsFunc(v.Settings().ClockOrZero().Eras, func(era model.Era) bool { return era.To > now })
+	for range v.Catalog().Fires(catalog.FireQuery{Range: model.Range{From: now.Add(committedAhead)}}) {
+		wasAhead = true
+		break
+	}
+	return func(j *catalog.Job) SpentTimes {
+		if sums := j.Sums(); wasAhead || j.Row.UpdatedAt > now || sums != nil && sums.Until > now {
+			return v.SpentTimes(j.Row, now)
+		}
+		return nil
+	}
 }
 
 // outcomesAhead returns the period of the outcomes that earlier versions of a job have recorded for the future. An

@@ -25,6 +25,9 @@ type forecaster struct {
 	series     map[seriesKey]*series
 	// calendar is spent on blackouts and coinciding schedules, overlaps on the runs of one job.
 	calendar, overlaps cronspec.Budget
+	// zones is spent on the cursors of jobs with time zones.
+	zones cronspec.Budget
+	spent func(*catalog.Job) fsm.SpentTimes
 	// alone: the chosen jobs are a part of a large cluster, and no pass is made over the others.
 	alone bool
 	// listed has the jobs that the caller may see. The view has all jobs, because they all take room.
@@ -43,7 +46,7 @@ const maxSteps = 300_000
 func Make(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error) {
 	f := &forecaster{
 		view: v.Whole(), listed: v.Catalog(), scope: v.Scope(), query: q, answer: &model.Forecast{Now: q.Now}, calendar: maxSteps, overlaps: maxSteps,
-		series: map[seriesKey]*series{}, longest: map[*model.JobVersion]model.Duration{},
+		series: map[seriesKey]*series{}, longest: map[*model.JobVersion]model.Duration{}, zones: maxZoneChecks, spent: v.SpentTimesAt(q.Now),
 	}
 	f.alone = q.Jobs.Bounded() && v.Catalog().Len() > maxRivals
 	if err := f.completeRange(); err != nil {

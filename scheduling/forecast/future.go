@@ -43,7 +43,7 @@ func (f *forecaster) unspentSeriesOf(j *catalog.Job, r model.Range) *series {
 	if s == nil {
 		return nil
 	}
-	r.From = f.view.SpentTimes(j.Row, f.query.Now).FirstFree(s.first.Time)
+	r.From = f.spent(j).FirstFree(s.first.Time)
 	if r.From == s.first.Time {
 		return s
 	}

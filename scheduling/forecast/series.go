@@ -36,7 +36,7 @@ func (f *forecaster) seriesOf(j *catalog.Job, r model.Range) *series {
 	}
 	table, shared := f.timetables.Of(j.Version)
 	if first := table.First(r); first.Time != 0 {
-		s = &series{Tally: table.Tally(r, &f.calendar), table: table, first: first, to: r.To}
+		s = &series{Tally: table.Tally(model.Range{From: first.Time, To: r.To}, &f.calendar), table: table, first: first, to: r.To}
 		if s.Inexact {
 			f.note("a time at which several schedules of a job are due may be counted more than once: choose a shorter range")
 		}

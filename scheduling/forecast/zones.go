@@ -6,12 +6,17 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
+// maxZoneChecks bounds the jobs that comingSeries examines. The check doubles the cost of a job, and matters only in the
+// hours after an upgrade of tzdata has changed the current offset of a zone.
+const maxZoneChecks = 5000
+
 // comingSeries is seriesOf without the leading times whose local times were decided under other rules of their zone.
 func (f *forecaster) comingSeries(j *catalog.Job, r model.Range) *series {
 	s := f.seriesOf(j, r)
-	if s == nil || cronspec.LocalTime(s.first.Block.Schedule, s.first.Time) == 0 {
+	if s == nil || f.zones <= 0 || cronspec.LocalTime(s.first.Block.Schedule, s.first.Time) == 0 {
 		return s
 	}
+	f.zones.Spend(1)
 	from := r.To
 	for cur := range f.view.Cursors(j.Key) {
 		block := s.table.Block(cur.Schedule)

@@ -19,6 +19,7 @@ type dueTimes struct {
 	view       *fsm.View
 	now        model.Time
 	timetables cronspec.Cache
+	spent      func(*catalog.Job) fsm.SpentTimes
 }
 
 // of returns a job's next fire time, and for how long its success has been overdue; either may be zero. A success
@@ -29,7 +30,7 @@ func (d *dueTimes) of(j *catalog.Job, active bool) (next model.Time, overdue tim
 		return 0, 0
 	}
 	table, _ := d.timetables.Of(j.Version)
-	spent := d.view.SpentTimes(j.Row, d.now)
+	spent := d.spent(j)
 	runAfter := func(t model.Time) model.Time {
 		if t == 0 {
 			return 0

@@ -24,7 +24,7 @@ type activeRuns struct{ running, waiting, slow int }
 // readStates returns the state of each series, or the error of ctx.
 func readStates(ctx context.Context, v *fsm.View, now model.Time, ts *tallies) (map[series]*state, error) {
 	states, active := map[series]*state{}, activeRunsByJob(v.Catalog(), now)
-	due := dueTimes{view: v, now: now}
+	due := dueTimes{view: v, now: now, spent: v.SpentTimesAt(now)}
 	for j := range v.Catalog().Jobs(model.Selector{}, model.JobKey{}) {
 		if err := ctx.Err(); err != nil {
 			return nil, err
