@@ -170,6 +170,9 @@ func TestAnEditWarnsOfTheStoredJobsThatItBreaks(t *testing.T) {
 		"a day that is not asked": {two, cronText("0 2 1 * *"), two + waitText(`when = formatdate("DD", run.time) == "01"`), ""},
 		"a blackout":              {two, `schedule {; cron = "0 2 * * *"; blackout {; cron = "0 0 9 * *"; duration = "5h";};}`, two + waitText(""), "skips that time"},
 		"jitter":                  {two, `schedule {; cron = "0 2 * * *"; jitter = "1h";}`, two + waitText(""), ""},
+		"a distant blackout":      {two, `schedule {; cron = "0 2 * * *"; blackout {; cron = "0 0 9 6 *"; duration = "5h";};}`, two + waitText(""), "2000-06-09"},
+		"a removed schedule":      {two, "", two + waitText(""), "is not scheduled"},
+		"a pause in the file":     {two, two + "paused = true", two + waitText(""), "pause both jobs"},
 		"a later start":           {two, `schedule {; cron = "0 2 * * *"; not_before = "2000-02-01T00:00:00Z";}`, two + waitText(""), ""},
 		"yesterday's old time":    {cronText("0 1 * * *"), two, two + waitText(yesterday), "job a for 2000-01-01T02:00:00Z"},
 		"daylight saving time":    {gap, gap, berlin + cronText("30 2 25-28 3 *") + ";" + waitText(yesterday), ""},
@@ -201,7 +204,7 @@ func TestAnEditWarnsOfTheStoredJobsThatItBreaks(t *testing.T) {
 func TestADeletionWarnsOfEveryKindOfReference(t *testing.T) {
 	for verb, b := range map[string]string{"runs after": `after = ["a"];` + workText, "calls": callText("c", ""), "waits for": waitText(""), "notifies": notifyText + workText} {
 		got := reviewOf(t, jobText("a", workText)+jobText("b", b), jobText("renamed", workText), key("a"))
-		if !strings.Contains(got, "it "+verb+" job a, which is deleted") {
+		if !strings.Contains(got, "it "+verb+" job a, which will no longer exist") {
 			t.Errorf("%s: got %q", verb, got)
 		}
 	}
@@ -216,5 +219,32 @@ func TestAWaitForASkippedTimeNamesTheCommandThatRunsIt(t *testing.T) {
 		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r", Job: key("waiting"), Time: w.now().Add(hour)})
 		w.after(61 * time.Minute)
 		w.wantEnd("r", model.RunFailed, "rota heal up --reason blackout --from 2000-01-01T01:00:00Z --to 2000-01-01T01:00:01Z")
+	})
+}
+
+func TestAnEditWarnsOfAWaitForAFollower(t *testing.T) {
+	stored := jobText("up", cronText("0 2 * * *"), workText) + jobText("a", `after = ["up"]`, workText) + jobText("b", cronText("0 2 * * *"), waitText(""))
+	if got := reviewOf(t, stored, jobText("up", cronText("0 3 * * *"), workText)); !strings.Contains(got, `job b, task "w": it will fail`) {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestAnEditWarnsOfPendingWork(t *testing.T) {
+	bubble(t, func(w *world) {
+		defer w.pipelines()()
+		follower, waiting := specOf("f"), specOf("waiting")
+		follower.After = []string{"a", "b"}
+		waiting.Tasks[0] = model.Task{Name: "main", Driver: model.DriverWait, Other: &model.OtherJob{Job: "b"}, Timeout: 2 * model.Day}
+		w.put(specOf("a"), specOf("b", model.Schedule{Cron: "@daily"}), follower, waiting)
+		w.startJob("a", "success")
+		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r", Job: key("waiting"), Time: w.now().Add(model.Day)})
+		w.after(time.Minute)
+		moved := model.PutJobs{At: w.now(), Jobs: []model.PutJob{{Spec: specOf("b", model.Schedule{Cron: "0 1 * * *"})}}}
+		for _, deleted := range []string{"a", "f"} {
+			_, found := Review(w.store.Read(), &model.Edit{PutJobs: moved, Deleted: []model.JobKey{key(deleted)}})
+			if got := strings.Join(found, "\n"); !strings.Contains(got, "trigger of job f by a success of job a") || !strings.Contains(got, "active run r will fail") {
+				t.Errorf("deleting %s: got %q", deleted, got)
+			}
+		}
 	})
 }

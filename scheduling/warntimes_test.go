@@ -152,6 +152,8 @@ func TestAnEditWarnsOfAPeriodThatLosesOrGainsARun(t *testing.T) {
 		"one of two times":        {at("0 12,14 * * *"), at("0 8,12 * * *"), "02", "the day 2000-01-02 loses"},
 		"one of two schedules":    {at("0 1 * * *", "0 9 * * 1"), at("0 9 * * 5", "0 1 * * *"), "05", "the week from 2000-01-03 gets"},
 		"the ledger has expired":  {at("0 9 2 * *"), at("0 9 25 * *"), "20", "the month 2000-01 gets"},
+		"two lost runs":           {at("0 7,13,14 * * *"), at("0 6,7,8 * * *"), "02", "--from 2000-01-02T06:00:00Z"},
+		"across a month's start":  {at("0 8 L * *"), at("0 8 1 * *"), "02", "the month 2000-01 loses"},
 		"more often":              {at("0 9 * * *"), at("0 9,14 * * *"), "02", ""},
 		"less often":              {at("0 * * * *"), at("0 9 * * *"), "01", ""},
 		"a later blackout":        {frozen("03"), frozen("07"), "05", ""},
@@ -205,6 +207,27 @@ func TestWarningsAboutEditsComeTrue(t *testing.T) {
 			last := slices.Max(times[0])
 			if c := changes[0]; c.LastRun != last || c.OldNext != last.Add(model.Day) || c.NewNext != times[1][0] {
 				t.Errorf("seed %d: predicted %+v, recorded %v", seed, c, times)
+			}
+		})
+	}
+}
+
+// The jitter depends on the name, so one of the two renames drops today's run, and the other repeats it.
+func TestARenameWarnsOfAMovedTime(t *testing.T) {
+	schedule := model.Schedule{Cron: "0 6 * * *", Jitter: model.Duration(6 * time.Hour)}
+	for from, to := range map[string]string{"old": "new", "new": "old"} {
+		bubble(t, func(w *world) {
+			o := newOffice(w)
+			w.put(specOf(from, schedule))
+			before, after := cronspec.Offset(key(from), schedule.Jitter), cronspec.Offset(key(to), schedule.Jitter)
+			o.until(january("01 06:00:00").Add(model.Duration(before+after) / 2))
+			want := "gets an extra run"
+			if after < before {
+				want = "rota backfill " + to
+			}
+			put := model.PutJobs{At: w.now(), Jobs: []model.PutJob{{Spec: specOf(to, schedule)}}}
+			if _, got := Review(w.store.Read(), &model.Edit{PutJobs: put, Deleted: []model.JobKey{key(from)}}); len(got) != 1 || !strings.Contains(got[0], want) {
+				t.Errorf("%s to %s: got %q, want %q", from, to, got, want)
 			}
 		})
 	}

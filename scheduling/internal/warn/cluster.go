@@ -10,24 +10,24 @@ import (
 )
 
 // ofCluster reports settings that are probably unintended, and work that could not run in the cluster as it is now.
-func (w *warnings) ofCluster(v *fsm.View, edit *model.Edit) {
-	w.ofJobs(edit.Jobs)
-	w.ofBackfills(v, edit.Jobs)
-	w.ofPools(v, edit.Jobs, edit.Result.Pools)
-	w.ofSecrets(v, edit.Jobs)
-	w.ofTriggers(v, edit.Jobs)
-	for _, text := range placement.Warnings(v, edit.Jobs) {
+func (w *warnings) ofCluster(s *state) {
+	w.ofJobs(s)
+	w.ofBackfills(s.before, s.Jobs)
+	w.ofPools(s.before, s.Jobs, s.Result.Pools)
+	w.ofSecrets(s.before, s.Jobs)
+	w.ofTriggers(s.before, s.Jobs)
+	for _, text := range placement.Warnings(s.before, s.Jobs) {
 		w.addf("%s", text)
 	}
 }
 
-func (w *warnings) ofJobs(jobs []model.PutJob) {
-	for i := range jobs {
-		job := &jobs[i]
+func (w *warnings) ofJobs(s *state) {
+	for i := range s.Jobs {
+		job := &s.Jobs[i]
 		for _, text := range job.Spec.Warnings() {
 			w.addf("%s", text)
 		}
-		if len(job.Next) > 0 && !slices.ContainsFunc(job.Next, func(t model.Time) bool { return t != 0 }) {
+		if s.changes(job.Spec.Key()) && len(job.Next) > 0 && !slices.ContainsFunc(job.Next, func(t model.Time) bool { return t != 0 }) {
 			w.addf("job %s: no time of its schedule is still to come: it will not run by itself", job.Spec.Key())
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -28,7 +29,17 @@ func (w *warnings) ofDeletion(s *state, key model.JobKey) {
 		describe("discards its delayed", "run", v.DelayedRuns(key), func(r *model.Run) string { return r.ID + " (for " + r.NotBefore.Seconds() + ")" }),
 		describe("discards its queued backfill", "time", v.QueuedBackfills(key), func(b *model.Backfill) string { return b.Time.Seconds() }),
 	}
-	if job.Paused && !v.Version(key, job.Version).Spec().Paused { // a pause in the file moves with the file
+	spec, follows := v.Version(key, job.Version).Spec(), slices.Collect(v.Followers(key))
+	for _, name := range spec.After {
+		follows = append(follows, v.Follow(key, name))
+	}
+	effects = append(effects, describe("discards the pending", "trigger", slices.Values(follows), func(f *fsm.Follow) string {
+		if f.RunID == "" && len(f.Days) == 0 {
+			return ""
+		}
+		return fmt.Sprintf("of job %s by a success of job %s", f.Job, f.Upstream)
+	}))
+	if job.Paused && !spec.Paused { // a pause in the file moves with the file
 		effects = append(effects, fmt.Sprintf("ends its pause (%s), which a renamed job does not inherit", v.PauseCause(job)))
 	}
 	if job.Shadow {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"time"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -13,14 +12,13 @@ import (
 
 // ofLinks checks the references of the applied jobs, and of the stored jobs that the edit affects.
 func (w *warnings) ofLinks(s *state) {
-	days := &dayPairing{state: s, samples: map[*model.Schedule][]time.Time{}}
 	affected := s.affected()
 	for _, key := range slices.SortedFunc(maps.Keys(affected), catalog.CompareKeys) {
 		spec := s.spec(key)
 		if spec == nil {
 			continue
 		}
-		links := slices.DeleteFunc(spec.Links(), func(link model.Link) bool { return !affected[key] && !s.changes(link.To) })
+		links := slices.DeleteFunc(spec.Links(), func(link model.Link) bool { return !affected[key] && !affected[link.To] })
 		if len(links) == 0 {
 			continue
 		}
@@ -33,25 +31,26 @@ func (w *warnings) ofLinks(s *state) {
 				w.addf("%s: %s", placeOf(spec, link), text)
 			}
 		}
-		for _, text := range slices.Concat(s.sharedWorkspaces(spec), days.problems(spec)) {
+		for _, text := range slices.Concat(s.sharedWorkspaces(spec), s.mispairedDays(spec)) {
 			w.addf("job %s: %s", key, text)
 		}
 	}
 }
 
 // affected returns the jobs whose links must be checked. The value is true if that applies to all of a job's links:
-// the job is applied, or it inherits its run.time from a changed job. Otherwise it applies to links to changed jobs.
+// the job is applied, or it inherits its run.time from a changed job. Otherwise it applies to links to those jobs.
 func (s *state) affected() map[model.JobKey]bool {
 	affected, names := map[model.JobKey]bool{}, map[string][]string{}
 	var upstream []model.JobKey
 	for key := range s.specs {
 		affected[key] = true
 		if s.changes(key) && s.before.LatestVersion(key) != nil { // no stored job can refer to a new name
-			upstream, names[key.Namespace] = append(upstream, key), append(names[key.Namespace], key.Name)
+			upstream = append(upstream, key)
 		}
 	}
 	followed := map[model.JobKey]bool{}
 	for i := 0; i < len(upstream); i++ {
+		names[upstream[i].Namespace] = append(names[upstream[i].Namespace], upstream[i].Name)
 		for f := range s.before.Followers(upstream[i]) {
 			if key := f.JobKey(); !followed[key] {
 				followed[key], affected[key], upstream = true, true, append(upstream, key)
@@ -83,11 +82,13 @@ func (s *state) problemsOf(spec *model.JobSpec, link model.Link, reads model.Rea
 	}
 	switch err := link.Predict(target, reads); {
 	case target == nil:
-		return []string{fmt.Sprintf("it %s job %s, which is deleted: remove the reference, or keep that job", link.Kind, link.To.Name)}
+		return []string{fmt.Sprintf("it %s job %s, which will no longer exist: remove the reference, or keep that job", link.Kind, link.To.Name)}
 	case err != nil:
 		return fails(err)
 	case link.Task != nil && s.inShadow(link.To) && !s.inShadow(spec.Key()):
 		return fails(fmt.Sprintf(`that job is in shadow mode: run "rota shadow release %s"`, link.To))
+	case link.Kind == model.LinkWait && target.Paused && !spec.Paused && len(target.Schedules) > 0:
+		return fails("that job has paused = true, so its times are skipped: pause both jobs")
 	case link.Kind == model.LinkWait:
 		return s.problemsOfWait(spec, link.Task, target)
 	case link.Kind == model.LinkAfter:

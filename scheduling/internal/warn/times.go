@@ -17,22 +17,53 @@ const maxRowsBack = 1000
 
 // ofTimes compares the old and the new timetable of each job whose schedules change.
 func (w *warnings) ofTimes(s *state) (changes []model.TimeChange) {
+	formerVersion := s.renames()
 	for i := range s.Jobs {
 		key := s.Jobs[i].Spec.Key()
-		spec, latest := s.spec(key), s.before.LatestVersion(key)
-		if spec == nil || latest == nil || !s.changes(key) || equal(latest.Spec().Schedules, spec.Schedules) {
+		spec := s.spec(key)
+		if spec == nil || !s.changes(key) {
+			continue
+		}
+		latest := cmp.Or(formerVersion(spec), s.before.LatestVersion(key))
+		if latest == nil || latest.JobKey() == key && equal(latest.Spec().Schedules, spec.Schedules) {
 			continue
 		}
 		if w.outOfTime() {
 			break
 		}
-		c := comparison{view: s.before, job: key, now: s.At, old: cronspec.Of(latest.Spec()), next: cronspec.Of(spec)}
+		c := comparison{view: s.before, job: latest.JobKey(), name: key, now: s.At, old: cronspec.Of(latest.Spec()), next: cronspec.Of(spec)}
 		changes = append(changes, c.summary())
-		if text := c.warning(); text != "" && !s.inShadow(key) {
+		if s.inShadow(key) {
+			continue
+		}
+		for _, text := range c.warnings() {
 			w.addf("job %s: %s", key, text)
 		}
 	}
 	return changes
+}
+
+// renames returns a function that finds the scheduled job that a new job replaces, or nil: a deleted job with the same
+// tasks, and preferably the same schedules. A rename changes the times that jitter and H derive from the name.
+func (s *state) renames() func(*model.JobSpec) *model.JobVersion {
+	fingerprints := func(spec *model.JobSpec) (exact, tasks string) {
+		tasks = string(model.Marshal(spec.Tasks))
+		return tasks + string(model.Marshal(spec.Schedules)), tasks
+	}
+	deleted := map[string]*model.JobVersion{}
+	for _, key := range s.Deleted {
+		if version := s.before.LatestVersion(key); version != nil && len(version.Spec().Schedules) > 0 {
+			exact, tasks := fingerprints(version.Spec())
+			deleted[exact], deleted[tasks] = version, version
+		}
+	}
+	return func(spec *model.JobSpec) *model.JobVersion {
+		if len(deleted) == 0 || s.before.Job(spec.Key()) != nil {
+			return nil
+		}
+		exact, tasks := fingerprints(spec)
+		return cmp.Or(deleted[exact], deleted[tasks])
+	}
 }
 
 // equal compares values by their encodings, in which nil and empty lists are the same.
@@ -42,14 +73,15 @@ func equal[T any](a, b []T) bool {
 
 // comparison is the replacement of a job's timetable at the time now.
 type comparison struct {
-	view      *fsm.View
-	job       model.JobKey
+	view *fsm.View
+	// job has the history, and name is the job after the edit. They differ after a rename.
+	job, name model.JobKey
 	now       model.Time
 	old, next cronspec.Timetable
 }
 
 func (c *comparison) summary() model.TimeChange {
-	change := model.TimeChange{Job: c.job, Timezone: c.zone().String(), LastRun: c.lastRun()}
+	change := model.TimeChange{Job: c.name, Timezone: c.zone().String(), LastRun: c.lastRun()}
 	var spent fsm.SpentTimes
 	if job := c.view.Job(c.job); job != nil { // a deleted job has no next time
 		spent = c.view.SpentTimes(job, c.now)
@@ -80,13 +112,13 @@ func (c *comparison) lastRun() model.Time {
 	return cmp.Or(c.view.Stats(c.job), &model.JobStats{}).LastEndedAt
 }
 
-// warning looks for the shortest current period in which the edit both removes and adds times, and so moves a run. It
+// warnings looks for the shortest current period in which the edit both removes and adds times, and so moves a run. It
 // describes a move across the present, which gives the period more or fewer runs than either timetable has in it.
-func (c *comparison) warning() string {
+func (c *comparison) warnings() []string {
 	for _, wall := range presents(slices.Concat(c.old, c.next), c.now) {
 		for _, p := range periodsAt(wall) {
-			removed, allRemoved := p.runs(differing(c.old, c.next, p))
-			added, allAdded := p.runs(differing(c.next, c.old, p))
+			removed, allRemoved := p.runs(c.differing(c.old, c.next, p))
+			added, allAdded := p.runs(c.differing(c.next, c.old, p))
 			if !allRemoved || !allAdded {
 				break
 			}
@@ -94,18 +126,20 @@ func (c *comparison) warning() string {
 			if len(removed) == 0 || len(added) == 0 {
 				continue
 			}
-			if text := c.describeMove(p, removed, added); text != "" {
-				return text
+			if found := c.describeMove(p, removed, added); found != nil {
+				return found
 			}
-			break
+			if c.local(removed[0]).Month() == c.local(added[0]).Month() { // a week can hide a move between two months
+				break
+			}
 		}
 	}
-	return ""
+	return nil
 }
 
 // differing returns the blocks that others does not have. For periods longer than a day it compares only the recurring
 // times, because replacing a past date, holiday or blackout by a future one does not move a run.
-func differing(blocks, others cronspec.Timetable, p period) cronspec.Timetable {
+func (c *comparison) differing(blocks, others cronspec.Timetable, p period) cronspec.Timetable {
 	compared := func(b cronspec.Block) []model.Schedule {
 		s := *b.Spec
 		if p.to.Sub(p.from) > 24*time.Hour {
@@ -114,33 +148,36 @@ func differing(blocks, others cronspec.Timetable, p period) cronspec.Timetable {
 		return []model.Schedule{s}
 	}
 	return slices.DeleteFunc(slices.Clone(blocks), func(b cronspec.Block) bool {
-		return slices.ContainsFunc(others, func(other cronspec.Block) bool { return equal(compared(b), compared(other)) })
+		movedByName := c.job != c.name && (b.Hashed() || b.Spec.Jitter != 0)
+		return !movedByName && slices.ContainsFunc(others, func(other cronspec.Block) bool { return equal(compared(b), compared(other)) })
 	})
 }
 
 // common reports whether both timetables ask for a run at a time.
 func (c *comparison) common(t model.Time) bool { return c.old.At(t).Runs() && c.next.At(t).Runs() }
 
-// describeMove returns "" if the period has the expected number of runs after the removed times become the added ones.
-func (c *comparison) describeMove(p period, removed, added []model.Time) string {
+// describeMove returns nil if the period has the expected number of runs after the removed times become the added ones.
+func (c *comparison) describeMove(p period, removed, added []model.Time) (found []string) {
 	_, dropped := c.split(removed)
 	passed, coming := c.split(added)
 	if len(coming) == len(dropped) {
-		return ""
+		return nil
 	}
 	ran := c.runsSoFar(p, removed, passed)
 	total := len(ran) + len(coming)
-	passed = slices.DeleteFunc(passed, func(t model.Time) bool { return slices.Contains(ran, t) })
-	switch {
-	case len(coming) > len(dropped) && total > max(len(removed), len(added)):
-		return fmt.Sprintf("%s gets an extra run: the job has run for %s, and is due again at %s; to prevent that, set a later not_before in the schedule",
-			p, c.format(ran[len(ran)-1]), c.format(coming[0]))
-	case len(coming) < len(dropped) && total < min(len(removed), len(added)) && c.view.Job(c.job) != nil:
-		lost := passed[len(passed)-1]
-		return fmt.Sprintf(`%s loses a run: the job is no longer due at %s, and its new time %s has passed; after the change, start that run with "rota backfill %s --again --from %s --to %s"`,
-			p, c.format(dropped[0]), c.format(lost), c.job, lost.Seconds(), lost.Add(model.Duration(time.Second)).Seconds())
+	if len(coming) > len(dropped) && total > max(len(removed), len(added)) {
+		return []string{fmt.Sprintf("%s gets an extra run: the job has run for %s, and is due again at %s; to avoid that, apply the change after that time, or pause the job until then",
+			p, c.format(ran[len(ran)-1]), c.format(coming[0]))}
 	}
-	return ""
+	passed = slices.DeleteFunc(passed, func(t model.Time) bool { return slices.Contains(ran, t) })
+	lost := min(len(dropped)-len(coming), min(len(removed), len(added))-total)
+	for i := 0; i < lost && c.view.Job(c.job) != nil; i++ { // one range for all of them could include times that have run
+		t := passed[len(passed)-lost+i]
+		backfill := fmt.Sprintf("rota backfill %s --again --from %s --to %s", c.name, t.Seconds(), t.Add(model.Duration(time.Second)).Seconds())
+		found = append(found, fmt.Sprintf(`%s loses a run: the job is no longer due at %s, and its new time %s has passed; after the change, start that run with "%s"`,
+			p, c.format(dropped[i]), c.format(t), backfill))
+	}
+	return found
 }
 
 // split divides sorted times at the present.
@@ -170,4 +207,6 @@ func (c *comparison) runsSoFar(p period, removed, added []model.Time) []model.Ti
 	})
 }
 
-func (c *comparison) format(t model.Time) string { return t.Time().In(c.zone()).Format(time.RFC3339) }
+func (c *comparison) local(t model.Time) time.Time { return t.Time().In(c.zone()) }
+
+func (c *comparison) format(t model.Time) string { return c.local(t).Format(time.RFC3339) }

@@ -16,24 +16,37 @@ import (
 )
 
 const (
-	// sampledDays is the number of coming days on which a run of a waiting job is examined, and sampledRuns the number of
-	// its next runs that are.
-	sampledDays, sampledRuns = 31, 24
+	// These bound the runs of a job that sampleTimes returns.
+	sampledRuns, sampledDays, sampledSkips = 24, 31, 80
 	// historyMargin allows for a change of the clocks, and for a wait that begins late.
 	historyMargin = model.Duration(2 * time.Hour)
 )
 
+// ofActiveWaits reports the runs that are already waiting for a time that the edit removes.
+func (w *warnings) ofActiveWaits(s *state) {
+	for shard := range s.before.FollowingWaits() {
+		key, t := model.JobKey{Namespace: shard.Namespace, Name: shard.Wait.Job}, shard.Wait.Time
+		if t <= s.At || !s.changes(key) || w.outOfTime() {
+			continue
+		}
+		if other := s.spec(key); other == nil || awaited.OnlyScheduled(other) && !awaited.BeforeStart(other, t) && !cronspec.Of(other).ForRunTime(t).Runs() {
+			w.addf("job %s: its active run %s will fail, because job %s will no longer run for %s", shard.JobKey(), shard.RunID, key.Name, t.Seconds())
+		}
+	}
+}
+
 // problemsOfWait evaluates a task of the wait driver for sample runs of its job. It reports a time for which the other
 // job has no run, and a time that has left that job's history.
 func (s *state) problemsOfWait(spec *model.JobSpec, task *model.Task, other *model.JobSpec) (found []string) {
-	table, own := cronspec.Of(other), cronspec.Of(s.origin(spec))
+	source := s.origin(other)
+	table, own := cronspec.Of(source), cronspec.Of(s.origin(spec))
 	var past cronspec.Timetable // the past belongs to the version before the edit
-	if latest := s.before.LatestVersion(other.Key()); latest != nil {
+	if latest := s.before.LatestVersion(source.Key()); latest != nil {
 		past = cronspec.Of(latest.Spec())
 	}
 	var longest model.Range
 	failure, someSucceed := "", false
-	for runTime, t := range awaitedTimes(spec, task, table, sampleTimes(own, s.At)) {
+	for runTime, t := range awaitedTimes(spec, task, table, sampleTimes(own, table, s.At)) {
 		if runTime-t > longest.To-longest.From {
 			longest = model.Range{From: t, To: runTime}
 		}
@@ -44,25 +57,26 @@ func (s *state) problemsOfWait(spec *model.JobSpec, task *model.Task, other *mod
 		if due.Runs() || awaited.BeforeStart(other, t) {
 			someSucceed = true
 		} else if failure == "" {
-			failure = describeMissingRun(other, runTime, t, due)
+			failure = describeMissingRun(other, table, runTime, t, due)
 		}
 	}
 	// A condition that depends on earlier tasks may skip this task at exactly the times at which it would fail.
 	guarded := len(task.DependsOn) > 0 && slices.ContainsFunc(spec.Tasks, func(t model.Task) bool { return t.When != "" })
-	predictable := len(own) > 0 && awaited.OnlyScheduled(other)
+	unscheduled := len(past) > 0 && len(table)+len(source.After)+len(source.Triggers) == 0
+	predictable := len(own) > 0 && (awaited.OnlyScheduled(source) || unscheduled)
 	if failure != "" && predictable && !(guarded && someSucceed) {
 		found = append(found, failure)
 	}
 	return append(found, beyondHistory(task, other, longest.From, longest.To)...)
 }
 
-func describeMissingRun(other *model.JobSpec, runTime, t model.Time, due cronspec.Due) string {
+func describeMissingRun(other *model.JobSpec, table cronspec.Timetable, runTime, t model.Time, due cronspec.Due) string {
 	const align = "align the schedules, or change time or when in the task"
 	why := "is not scheduled for that time: " + align
 	if due.Time != 0 {
 		why = fmt.Sprintf("skips that time (%s): %s", due.Block.Cause(due.Time, due.Skip()), align)
-	} else if cronspec.Of(other).ForRunTime(t).Runs() {
-		why = "did not have that time before this change: backfill it, or set a later not_before in that job's schedules"
+	} else if table.ForRunTime(t).Runs() {
+		why = "did not have that time before this change: backfill it or, if its work is already done, set a later not_before in that job's schedules"
 	}
 	return fmt.Sprintf("it will fail in the run for %s, because it waits for the run of job %s for %s, and that job %s", runTime.Seconds(), other.Name, t.Seconds(), why)
 }
@@ -133,9 +147,10 @@ func awaitedTimes(spec *model.JobSpec, task *model.Task, table cronspec.Timetabl
 	}
 }
 
-// sampleTimes returns coming runs of a timetable in order: the next ones, one on each of the next days, and those on
-// both sides of the start of each of the next twelve months. A job without schedules can run at any of these times.
-func sampleTimes(table cronspec.Timetable, now model.Time) (runs []cronspec.Due) {
+// sampleTimes returns coming runs of a timetable in order: the next ones, one on each of the next days, those on both
+// sides of the start of each of the next twelve months, and one in each of the next periods that other skips. A job
+// without schedules can run at any of these times.
+func sampleTimes(table, other cronspec.Timetable, now model.Time) (runs []cronspec.Due) {
 	zone, runAfter := time.UTC, func(t model.Time) cronspec.Due { return cronspec.Due{Time: t + 1} }
 	if len(table) > 0 {
 		zone, runAfter = table[0].Zone(), func(t model.Time) cronspec.Due { return table.NextRun(t) }
@@ -145,6 +160,16 @@ func sampleTimes(table cronspec.Timetable, now model.Time) (runs []cronspec.Due)
 	}
 	for day := range model.Duration(sampledDays) {
 		runs = append(runs, runAfter(now.Add(day*model.Day)))
+	}
+	for _, block := range other {
+		from, until := now.Time(), now.Add(366*model.Day).Time()
+		for range sampledSkips {
+			start, end, ok := block.NextSkipped(from, until)
+			if !ok {
+				break
+			}
+			runs, from = append(runs, runAfter(model.At(start)-1)), end
+		}
 	}
 	year, month, _ := now.Time().In(zone).Date()
 	for i := range time.Month(12) {

@@ -9,6 +9,7 @@
 package warn
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -18,8 +19,9 @@ import (
 )
 
 const (
-	// MaxWarnings bounds the warnings of each check. The rest are counted.
-	MaxWarnings = 20
+	// MaxWarnings bounds the warnings about the cluster, and maxConsequences those of each other check, which the next
+	// plan does not repeat. The rest are counted.
+	MaxWarnings, maxConsequences = 20, 1000
 	// maxCheckTime bounds each of the checks that evaluate schedules.
 	maxCheckTime = 2 * time.Second
 )
@@ -27,27 +29,29 @@ const (
 // Review returns the changes that an edit makes to the times of jobs, and the warnings about it.
 func Review(before *fsm.View, edit *model.Edit) (times []model.TimeChange, found []string) {
 	s := newState(before, edit)
-	var deletions, periods, links, cluster warnings
+	var deletions, periods, links warnings
+	cluster := warnings{limit: MaxWarnings}
 	for _, key := range edit.Deleted {
 		deletions.ofDeletion(s, key)
 	}
 	times = periods.ofTimes(s)
+	links.ofActiveWaits(s)
 	links.ofLinks(s)
-	cluster.ofCluster(before, edit)
+	cluster.ofCluster(s)
 	return times, slices.Concat(deletions.list(), periods.list(), links.list(), cluster.list())
 }
 
 // warnings collects the warnings of one check.
 type warnings struct {
-	found []string
-	more  int
+	found       []string
+	limit, more int
 	// began is the time of the first call of outOfTime, and incomplete is its latest result.
 	began      time.Time
 	incomplete bool
 }
 
 func (w *warnings) addf(format string, args ...any) {
-	if len(w.found) == MaxWarnings {
+	if len(w.found) == cmp.Or(w.limit, maxConsequences) {
 		w.more++
 		return
 	}
