@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -19,11 +20,39 @@ const (
 // JSON reports whether the user asked for JSON output.
 func (a *App) JSON() bool { return a.output == OutputJSON }
 
-// Show prints v as JSON, or what text writes, as the user asked.
-func (a *App) Show(cmd *cobra.Command, v any, text func(w io.Writer, screen render.Screen) error) error {
+// Output collects the text of a command. Writing to it cannot fail, so only [App.Show] handles write errors.
+type Output struct {
+	strings.Builder
+	Screen render.Screen
+}
+
+// Lines adds lines that are already safe to print.
+func (o *Output) Lines(lines []string) {
+	for _, line := range lines {
+		o.WriteString(line + "\n")
+	}
+}
+
+// Table adds a table that fits the screen.
+func (o *Output) Table(t *render.Table) { o.Lines(t.Lines(o.Screen)) }
+
+// Facts returns a function that adds a name and a text in the given format, unless the text is empty.
+func (o *Output) Facts(format string) func(name, text string) {
+	return func(name, text string) {
+		if text != "" {
+			fmt.Fprintf(o, format, name, render.Clean(text))
+		}
+	}
+}
+
+// Show prints v as JSON if the user asked for that, and otherwise the output of text.
+func (a *App) Show(cmd *cobra.Command, v any, text func(*Output)) error {
 	out := cmd.OutOrStdout()
 	if !a.JSON() {
-		return text(out, render.ScreenOf(out))
+		w := &Output{Screen: render.ScreenOf(out)}
+		text(w)
+		_, err := io.WriteString(out, w.String())
+		return err
 	}
 	enc := json.NewEncoder(out)
 	enc.SetIndent("", "  ")
@@ -33,26 +62,20 @@ func (a *App) Show(cmd *cobra.Command, v any, text func(w io.Writer, screen rend
 
 // ShowTable is like [App.Show] for a table.
 func (a *App) ShowTable(cmd *cobra.Command, v any, table func() *render.Table) error {
-	return a.Show(cmd, v, func(w io.Writer, screen render.Screen) error { return table().Write(w, screen) })
+	return a.Show(cmd, v, func(w *Output) { w.Table(table()) })
 }
 
 // Say prints a line about what was done, or v as JSON.
 func (a *App) Say(cmd *cobra.Command, v any, format string, args ...any) error {
-	return a.Show(cmd, v, func(w io.Writer, _ render.Screen) error {
-		_, err := fmt.Fprintf(w, format+"\n", args...)
-		return err
-	})
+	return a.Show(cmd, v, func(w *Output) { fmt.Fprintf(w, format+"\n", args...) })
 }
 
 // SayLines prints some lines, or v as JSON.
 func (a *App) SayLines(cmd *cobra.Command, v any, lines []string) error {
-	return a.Show(cmd, v, func(w io.Writer, _ render.Screen) error {
+	return a.Show(cmd, v, func(w *Output) {
 		for _, line := range lines {
-			if _, err := fmt.Fprintln(w, render.Clean(line)); err != nil {
-				return err
-			}
+			fmt.Fprintln(w, render.Clean(line))
 		}
-		return nil
 	})
 }
 

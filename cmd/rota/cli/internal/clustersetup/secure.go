@@ -3,7 +3,6 @@ package clustersetup
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
@@ -37,32 +36,27 @@ jobs are not affected. This cannot be undone.`,
 			if err != nil {
 				return err
 			}
-			return a.Show(cmd, s, func(w io.Writer, screen render.Screen) error { return writeSecurity(a, w, screen, &s) })
+			return a.Show(cmd, s, func(w *app.Output) { writeSecurity(a, w, &s) })
 		}),
 	}
 	cmd.Flags().BoolVar(&yes, "yes", false, "secure the cluster")
 	return cmd
 }
 
-func writeSecurity(a *app.App, w io.Writer, screen render.Screen, s *api.Security) error {
+func writeSecurity(a *app.App, w *app.Output, s *api.Security) {
 	nodes := &render.Table{Columns: []render.Column{{Title: "NODE"}, {Title: "STATUS"}, {Title: "KEY"}}}
 	for _, n := range s.Nodes {
 		nodes.Add(render.Text(n.Name), render.State(n.Status), render.Text(cmp.Or(n.Key, "-")))
 	}
-	if err := nodes.Write(w, screen); err != nil {
-		return err
-	}
+	w.Table(nodes)
 	if len(s.Callers) > 0 {
 		fmt.Fprint(w, "\nThese clients call without a token, and will be refused:\n\n")
-		if err := callersTable(a, s.Callers).Write(w, screen); err != nil {
-			return err
-		}
+		w.Table(callersTable(a, s.Callers))
 	}
 	if len(s.Unheard) > 0 {
 		fmt.Fprintf(w, "\nThe clients of these nodes are unknown, because the nodes did not respond: %s.\n", strings.Join(s.Unheard, ", "))
 	}
-	_, err := fmt.Fprint(w, "\n"+nextStep(s))
-	return err
+	fmt.Fprint(w, "\n"+nextStep(s))
 }
 
 func callersTable(a *app.App, callers []api.Caller) *render.Table {

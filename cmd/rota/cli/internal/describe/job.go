@@ -3,7 +3,6 @@ package describe
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"strings"
 	"time"
 
@@ -33,8 +32,8 @@ func Silence(s *model.Silence, now time.Time) string {
 
 const unverifiedSource = `This is the text that the client sent. It depends on values that are not stored; "rota history JOB VERSION --spec" shows the job with those values.`
 
-// WriteSource prints the text of a job. Of its control characters only line ends and tabs take effect.
-func WriteSource(cmd *cobra.Command, w io.Writer, text string, verified bool) error {
+// Source returns the text of a job for printing. Of its control characters only line ends and tabs take effect.
+func Source(cmd *cobra.Command, text string, verified bool) string {
 	if !verified {
 		fmt.Fprintln(cmd.ErrOrStderr(), unverifiedSource)
 	}
@@ -42,8 +41,7 @@ func WriteSource(cmd *cobra.Command, w io.Writer, text string, verified bool) er
 	for line := range strings.Lines(text) {
 		b.WriteString(CleanKeepingTabs(strings.TrimSuffix(line, "\n")) + "\n")
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
+	return b.String()
 }
 
 // WriteDiff prints indented lines, with removed lines in red and added lines in green.

@@ -3,7 +3,6 @@ package jobfiles
 import (
 	"errors"
 	"fmt"
-	"io"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -55,13 +54,10 @@ uses the same code. In a terminal, the command also describes the expression in 
 			if schedule.Hashed() && job == "" {
 				fmt.Fprintln(cmd.ErrOrStderr(), "H and ~ depend on the job's name: use --job to see the times of a specific job.")
 			}
-			return a.Show(cmd, instants, func(w io.Writer, _ render.Screen) error {
+			return a.Show(cmd, instants, func(w *app.Output) {
 				for _, t := range instants {
-					if _, err := fmt.Fprintln(w, t.Format(time.RFC3339)); err != nil {
-						return err
-					}
+					fmt.Fprintln(w, t.Format(time.RFC3339))
 				}
-				return nil
 			})
 		},
 	}

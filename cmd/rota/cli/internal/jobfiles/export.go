@@ -114,7 +114,7 @@ func printExport(a *app.App, cmd *cobra.Command, content *export.Content) error 
 // printFile prints a job file unchanged, except that a terminal gets no control characters.
 func printFile(cmd *cobra.Command, text string) error {
 	if render.IsTerminal(cmd.OutOrStdout()) {
-		return describe.WriteSource(cmd, cmd.OutOrStdout(), text, true)
+		text = describe.Source(cmd, text, true)
 	}
 	_, err := io.WriteString(cmd.OutOrStdout(), text)
 	return err

@@ -191,9 +191,8 @@ func printImported(a *app.App, cmd *cobra.Command, result *model.Imported) error
 	if len(result.Parts) > 1 {
 		app.Warn(cmd.ErrOrStderr(), []string{"the output exceeds the 1 MiB limit of a job file: use --out DIR to write several files, or --apply to apply the jobs directly"})
 	}
-	return a.Show(cmd, result, func(w io.Writer, _ render.Screen) error {
-		_, err := io.WriteString(w, strings.Join(result.Parts, "\n"))
-		return err
+	return a.Show(cmd, result, func(w *app.Output) {
+		w.WriteString(strings.Join(result.Parts, "\n"))
 	})
 }
 

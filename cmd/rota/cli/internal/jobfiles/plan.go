@@ -3,14 +3,12 @@ package jobfiles
 import (
 	"context"
 	"errors"
-	"io"
 	"slices"
 
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -91,11 +89,12 @@ func planCommand(a *app.App) *cobra.Command {
 func showPlan(a *app.App, cmd *cobra.Command, p *plan, markdown bool) error {
 	app.Warn(cmd.ErrOrStderr(), p.Warnings)
 	entries := p.entries(a.ChosenZone())
-	err := a.Show(cmd, p, func(w io.Writer, screen render.Screen) error {
+	err := a.Show(cmd, p, func(w *app.Output) {
 		if markdown {
-			return p.writeMarkdown(w, entries)
+			p.writeMarkdown(w, entries)
+			return
 		}
-		return p.writeText(w, screen, entries)
+		p.writeText(w, entries)
 	})
 	if err == nil && slices.ContainsFunc(entries, func(e planEntry) bool { return e.action != api.PlanNone }) {
 		return errWouldApply

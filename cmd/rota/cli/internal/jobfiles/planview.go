@@ -3,11 +3,11 @@ package jobfiles
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -122,14 +122,12 @@ func (p *plan) summary(entries []planEntry) string {
 }
 
 // writeText prints the plan for a terminal.
-func (p *plan) writeText(w io.Writer, screen render.Screen, entries []planEntry) error {
-	var b strings.Builder
+func (p *plan) writeText(w *app.Output, entries []planEntry) {
 	for _, e := range entries {
-		b.WriteString(render.Paint(signs[e.action].sign+" "+render.Clean(e.title), signs[e.action].style, screen.Color) + "\n")
-		describe.WriteDiff(&b, screen, e.details)
+		w.WriteString(render.Paint(signs[e.action].sign+" "+render.Clean(e.title), signs[e.action].style, w.Screen.Color) + "\n")
+		describe.WriteDiff(&w.Builder, w.Screen, e.details)
 	}
-	_, err := io.WriteString(w, b.String()+p.summary(entries)+"\n")
-	return err
+	w.WriteString(p.summary(entries) + "\n")
 }
 
 // maxMarkdown keeps the plan below the 65,536 characters that GitHub accepts in a comment.
@@ -138,7 +136,7 @@ const maxMarkdown = 60_000
 // writeMarkdown prints the plan for a pull request. All text from the files and the cluster is inside one fenced code
 // block, so it cannot become markup, a link or a mention. Each line of the block begins with a character of our own,
 // and a fence can be indented by at most three spaces, so no text can close the block.
-func (p *plan) writeMarkdown(w io.Writer, entries []planEntry) error {
+func (p *plan) writeMarkdown(w *app.Output, entries []planEntry) {
 	var lines []string
 	for _, warning := range p.Warnings {
 		lines = append(lines, "# warning: "+render.Clean(warning))
@@ -166,8 +164,7 @@ func (p *plan) writeMarkdown(w io.Writer, entries []planEntry) error {
 	if len(lines) > 0 {
 		text += fmt.Sprintf("\n**%d more lines are not shown.** Run `rota plan` without `--markdown` to see all changes.\n", len(lines))
 	}
-	_, err := io.WriteString(w, text)
-	return err
+	w.WriteString(text)
 }
 
 // maxMarkdownLine bounds one line, in bytes, so that it cannot use up the whole comment.

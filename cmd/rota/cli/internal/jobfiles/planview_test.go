@@ -4,16 +4,15 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
 func markdownOf(t *testing.T, p *plan) string {
 	t.Helper()
-	var b strings.Builder
-	if err := p.writeMarkdown(&b, p.entries(nil)); err != nil {
-		t.Fatal(err)
-	}
+	var b app.Output
+	p.writeMarkdown(&b, p.entries(nil))
 	return b.String()
 }
 

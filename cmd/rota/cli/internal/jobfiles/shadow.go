@@ -3,7 +3,6 @@ package jobfiles
 import (
 	"context"
 	"fmt"
-	"io"
 	"path"
 	"strings"
 
@@ -65,7 +64,7 @@ be a pattern, such as 'web1-*'.`,
 				}
 				done.Items = append(done.Items, job)
 			}
-			return a.Show(cmd, done, func(w io.Writer, _ render.Screen) error { return writeReleased(a, w, done) })
+			return a.Show(cmd, done, func(w *app.Output) { writeReleased(a, w, done) })
 		}),
 	}
 	cmd.Flags().BoolVar(&all, "all", false, "release every job of the namespace that is in shadow mode")
@@ -111,16 +110,15 @@ type released struct {
 	Items []api.Job `json:"items"`
 }
 
-func writeReleased(a *app.App, w io.Writer, r released) (err error) {
+func writeReleased(a *app.App, w *app.Output, r released) {
 	if len(r.Items) == 0 {
-		_, err = fmt.Fprintln(w, "No job is in shadow mode.")
+		fmt.Fprintln(w, "No job is in shadow mode.")
 	}
-	for i := 0; i < len(r.Items) && err == nil; i++ {
+	for i := range r.Items {
 		job, state := &r.Items[i], describe.NextTime(&r.Items[i], a.Zone())
 		if job.Paused {
 			state = ` It is paused until "rota resume".`
 		}
-		_, err = fmt.Fprintf(w, "Released job %s from shadow mode.%s\n", render.Clean(job.Key().String()), state)
+		fmt.Fprintf(w, "Released job %s from shadow mode.%s\n", render.Clean(job.Key().String()), state)
 	}
-	return err
 }

@@ -3,11 +3,11 @@ package jobfiles
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/shadow"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -22,9 +22,9 @@ type compared struct {
 	zone *time.Location
 }
 
-func (r compared) write(w io.Writer, screen render.Screen) error {
+func (r compared) write(w *app.Output) {
 	lines := append(r.sources(), "")
-	lines = append(lines, r.jobTable().Lines(screen)...)
+	lines = append(lines, r.jobTable().Lines(w.Screen)...)
 	verdicts := map[string]int{}
 	for i := range r.Jobs {
 		verdicts[r.Jobs[i].Verdict]++
@@ -32,12 +32,11 @@ func (r compared) write(w io.Writer, screen render.Screen) error {
 	}
 	if len(r.Others) > 0 {
 		lines = append(lines, "", strings.Replace(r.scheduler(), "cron", "Cron", 1)+" also ran:")
-		lines = append(lines, r.otherTable().Lines(screen)...)
+		lines = append(lines, r.otherTable().Lines(w.Screen)...)
 	}
 	lines = append(lines, "", fmt.Sprintf("Agree: %d. Differ: %d. Not compared: %d. Other commands: %d.",
 		verdicts[shadow.Agrees], verdicts[shadow.Differs], verdicts[shadow.NotCompared], len(r.Others)))
-	_, err := fmt.Fprintln(w, strings.Join(lines, "\n"))
-	return err
+	w.Lines(lines)
 }
 
 // scheduler names the scheduler whose logs were read.

@@ -2,8 +2,6 @@ package jobs
 
 import (
 	"fmt"
-	"io"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -32,11 +30,12 @@ with the cluster, use "rota plan".`,
 			if err != nil {
 				return err
 			}
-			return a.Show(cmd, diff, func(w io.Writer, screen render.Screen) error {
+			return a.Show(cmd, diff, func(w *app.Output) {
 				if source && diff.Unified != "" {
-					return describe.WriteSource(cmd, w, diff.Unified, diff.Verified)
+					w.WriteString(describe.Source(cmd, diff.Unified, diff.Verified))
+					return
 				}
-				return writeChanges(w, screen, diffTitle(a, a.JobKey(args[0]), &diff), diff.Changes)
+				writeChanges(w, diffTitle(a, a.JobKey(args[0]), &diff), diff.Changes)
 			})
 		}),
 	}
@@ -58,11 +57,9 @@ func diffTitle(a *app.App, job model.JobKey, d *api.JobDiff) string {
 	return title
 }
 
-func writeChanges(w io.Writer, screen render.Screen, title string, changes []api.SpecChange) error {
-	var b strings.Builder
+func writeChanges(w *app.Output, title string, changes []api.SpecChange) {
+	fmt.Fprintln(w, render.Clean(title))
 	for _, c := range changes {
-		describe.WriteDiff(&b, screen, jobdiff.Details(c))
+		describe.WriteDiff(&w.Builder, w.Screen, jobdiff.Details(c))
 	}
-	_, err := io.WriteString(w, render.Clean(title)+"\n"+b.String())
-	return err
 }

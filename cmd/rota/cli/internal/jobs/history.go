@@ -2,7 +2,6 @@ package jobs
 
 import (
 	"fmt"
-	"io"
 	"slices"
 	"strconv"
 	"strings"
@@ -109,7 +108,7 @@ func showSource(a *app.App, cmd *cobra.Command, client *api.Client, job string, 
 	if err != nil {
 		return err
 	}
-	return a.Show(cmd, source, func(w io.Writer, _ render.Screen) error {
-		return describe.WriteSource(cmd, w, source.Text, source.Verified)
+	return a.Show(cmd, source, func(w *app.Output) {
+		w.WriteString(describe.Source(cmd, source.Text, source.Verified))
 	})
 }

@@ -1,9 +1,7 @@
 package jobs
 
 import (
-	"bufio"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -31,8 +29,8 @@ func jobCommand(a *app.App) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.Show(cmd, job, func(w io.Writer, screen render.Screen) error {
-				return writeJob(w, &job, a.Now(), screen)
+			return a.Show(cmd, job, func(w *app.Output) {
+				writeJob(w, &job, a.Now())
 			})
 		}),
 	}
@@ -40,13 +38,8 @@ func jobCommand(a *app.App) *cobra.Command {
 	return cmd
 }
 
-func writeJob(w io.Writer, job *api.Job, now time.Time, screen render.Screen) error {
-	out := bufio.NewWriter(w)
-	line := func(name, text string) {
-		if text != "" {
-			fmt.Fprintf(out, "%-12s %s\n", name, render.Clean(text))
-		}
-	}
+func writeJob(w *app.Output, job *api.Job, now time.Time) {
+	line := w.Facts("%-12s %s\n")
 	line("Job", job.Key().String())
 	line("Description", job.Description)
 	line("Labels", pairs(job.Labels))
@@ -85,11 +78,8 @@ func writeJob(w io.Writer, job *api.Job, now time.Time, screen render.Screen) er
 	}
 	line("Fires", statsText(job.Stats))
 	if job.Spec != nil {
-		if err := writeSpec(out, job.Spec, line, screen); err != nil {
-			return err
-		}
+		writeSpec(w, job.Spec, line)
 	}
-	return out.Flush()
 }
 
 func jobState(job *model.Job, zone *time.Location) string {

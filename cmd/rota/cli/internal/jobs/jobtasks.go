@@ -3,17 +3,17 @@ package jobs
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // writeSpec writes the parts of "rota job" that come from the job's definition. line writes one field of the header.
-func writeSpec(w io.Writer, spec *model.JobSpec, line func(name, text string), screen render.Screen) error {
+func writeSpec(w *app.Output, spec *model.JobSpec, line func(name, text string)) {
 	line("Time zone", spec.Timezone)
 	if spec.Workspace {
 		line("Workspace", "the tasks of a run share a directory on one node")
@@ -22,14 +22,10 @@ func writeSpec(w io.Writer, spec *model.JobSpec, line func(name, text string), s
 	line("Files", fileNames(spec.Files))
 	fmt.Fprintln(w)
 	if len(spec.Params) > 0 {
-		if err := paramsTable(spec.Params).Write(w, screen); err != nil {
-			return err
-		}
+		w.Table(paramsTable(spec.Params))
 		fmt.Fprintln(w)
 	}
-	if err := tasksTable(spec).Write(w, screen); err != nil {
-		return err
-	}
+	w.Table(tasksTable(spec))
 	settings, rows := &render.Table{Columns: []render.Column{{Title: "TASK"}, {Title: "SETTING"}, {Title: "VALUE", Whole: true}}}, 0
 	for i := range spec.Tasks {
 		task := &spec.Tasks[i]
@@ -41,10 +37,10 @@ func writeSpec(w io.Writer, spec *model.JobSpec, line func(name, text string), s
 		})
 	}
 	if rows == 0 {
-		return nil
+		return
 	}
 	fmt.Fprintln(w)
-	return settings.Write(w, screen)
+	w.Table(settings)
 }
 
 func paramsTable(params []model.Param) *render.Table {

@@ -2,12 +2,10 @@ package jobs
 
 import (
 	"fmt"
-	"io"
 
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -33,8 +31,8 @@ The job file is not changed, so applying the file again undoes the rollback.`,
 				return err
 			}
 			app.Warn(cmd.ErrOrStderr(), done.Warnings)
-			return a.Show(cmd, done, func(w io.Writer, screen render.Screen) error {
-				return writeChanges(w, screen, rollbackTitle(&done, dryRun), done.Changes)
+			return a.Show(cmd, done, func(w *app.Output) {
+				writeChanges(w, rollbackTitle(&done, dryRun), done.Changes)
 			})
 		}),
 	}

@@ -40,7 +40,7 @@ func autoscaleCommand(a *app.App) *cobra.Command {
 			if slices.ContainsFunc(s.Events, func(e model.ScaleEvent) bool { return len(e.Missing()) > 0 }) {
 				defer noteWorkerTokens(cmd, client, s.Settings.WorkerTokens)
 			}
-			return a.Show(cmd, s, func(w io.Writer, screen render.Screen) error { return writeScaling(a, w, &s, screen) })
+			return a.Show(cmd, s, func(w *app.Output) { writeScaling(a, w, &s) })
 		}),
 	}
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "show what the autoscaler would do at the current load")
@@ -327,9 +327,10 @@ func planned(p *api.ScalePlan) string {
 	return "Would change nothing."
 }
 
-func writeScaling(a *app.App, w io.Writer, s *api.Autoscale, screen render.Screen) error {
-	if _, err := fmt.Fprintln(w, describeScaling(&s.Settings)); err != nil || len(s.Events) == 0 {
-		return err
+func writeScaling(a *app.App, w *app.Output, s *api.Autoscale) {
+	fmt.Fprintln(w, describeScaling(&s.Settings))
+	if len(s.Events) == 0 {
+		return
 	}
 	var missing []string
 	for i := range s.Events {
@@ -339,9 +340,7 @@ func writeScaling(a *app.App, w io.Writer, s *api.Autoscale, screen render.Scree
 	if len(missing) > 0 {
 		note = fmt.Sprintf("No machines are being added, because the machines of %s have not joined. Delete them at the provider, then run: rota autoscale resume\n", describe.Few(missing))
 	}
-	if _, err := fmt.Fprintln(w, note); err != nil {
-		return err
-	}
+	fmt.Fprintln(w, note)
 	t := &render.Table{Columns: []render.Column{
 		{Title: "TIME"}, {Title: "NODES"}, {Title: "LOAD", Right: true}, {Title: "RUN+WAIT/CAPACITY"},
 		{Title: "STEPS", Flexible: true}, {Title: "REASON", Flexible: true},
@@ -354,7 +353,7 @@ func writeScaling(a *app.App, w io.Writer, s *api.Autoscale, screen render.Scree
 			render.Text(describeSteps(e)), render.Text(e.Reason),
 		)
 	}
-	return t.Write(w, screen)
+	w.Table(t)
 }
 
 func describeScaling(s *model.Autoscale) string {

@@ -27,7 +27,7 @@ func clockCommand(a *app.App) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.Show(cmd, c, func(w io.Writer, screen render.Screen) error { return writeClock(a, w, &c, screen) })
+			return a.Show(cmd, c, func(w *app.Output) { writeClock(a, w, &c) })
 		}),
 	}
 	cmd.AddCommand(setClockCommand(a), releaseTimesCommand(a))
@@ -89,8 +89,8 @@ func setClockCommand(a *app.App) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return a.Show(cmd, change, func(w io.Writer, screen render.Screen) error {
-				return writeClockChange(a, w, &change, screen)
+			return a.Show(cmd, change, func(w *app.Output) {
+				writeClockChange(a, w, &change)
 			})
 		}),
 	}
@@ -101,7 +101,7 @@ func setClockCommand(a *app.App) *cobra.Command {
 	return cmd
 }
 
-func writeClock(a *app.App, w io.Writer, c *api.Clock, screen render.Screen) error {
+func writeClock(a *app.App, w *app.Output, c *api.Clock) {
 	text := "Cluster time is " + a.FormatTime(c.Time)
 	switch {
 	case len(c.Nodes) == 0:
@@ -117,9 +117,7 @@ func writeClock(a *app.App, w io.Writer, c *api.Clock, screen render.Screen) err
 		text += fmt.Sprintf("\nIt was last set by %s, from %s to %s.", cmp.Or(c.LastSet.SetBy, "an unknown user"),
 			a.FormatTime(c.LastSet.From), a.FormatTime(c.LastSet.To))
 	}
-	if _, err := fmt.Fprintln(w, text+"\n"); err != nil {
-		return err
-	}
+	fmt.Fprintln(w, text+"\n")
 	t := &render.Table{Columns: []render.Column{{Title: "NODE"}, {Title: "CLOCK"}, {Title: "CLUSTER TIME"}}}
 	for _, n := range c.Nodes {
 		t.Add(render.Text(n.Node), render.Text(a.FormatTime(n.Time)), render.Text(cmp.Or(clockOffset(n.Offset), "the same")))
@@ -127,14 +125,13 @@ func writeClock(a *app.App, w io.Writer, c *api.Clock, screen render.Screen) err
 	for _, name := range c.Unknown {
 		t.Add(render.Text(name), render.Text("unknown"), render.Text("no recent reading"))
 	}
-	err := t.Write(w, screen)
-	if err == nil && c.MoreWorkers > 0 {
-		_, err = fmt.Fprintf(w, "Workers that are not listed, because their clocks are closer to cluster time: %d\n", c.MoreWorkers)
+	w.Table(t)
+	if c.MoreWorkers > 0 {
+		fmt.Fprintf(w, "Workers that are not listed, because their clocks are closer to cluster time: %d\n", c.MoreWorkers)
 	}
-	if err == nil && c.MoreUnknown > 0 {
-		_, err = fmt.Fprintf(w, "Further workers whose clocks are unknown: %d\n", c.MoreUnknown)
+	if c.MoreUnknown > 0 {
+		fmt.Fprintf(w, "Further workers whose clocks are unknown: %d\n", c.MoreUnknown)
 	}
-	return err
 }
 
 // ahead says in words where one clock is from another.
@@ -160,31 +157,25 @@ func clockOffset(d model.Duration) string {
 	return render.Span(time.Duration(d))
 }
 
-func writeClockChange(a *app.App, w io.Writer, c *api.ClockChange, screen render.Screen) error {
+func writeClockChange(a *app.App, w *app.Output, c *api.ClockChange) {
 	verb := "was set"
 	if c.DryRun {
 		verb = "would be set"
 	}
-	_, err := fmt.Fprintf(w, "Cluster time %s from %s to %s.\n%s\n", verb, a.FormatTime(c.From), a.FormatTime(c.To), affected(c))
-	if err == nil && len(c.Jobs) > 0 {
-		if _, err = fmt.Fprintln(w); err == nil {
-			err = clockJobs(a, c).Write(w, screen)
-		}
+	fmt.Fprintf(w, "Cluster time %s from %s to %s.\n%s\n", verb, a.FormatTime(c.From), a.FormatTime(c.To), affected(c))
+	if len(c.Jobs) > 0 {
+		fmt.Fprintln(w)
+		w.Table(clockJobs(a, c))
 	}
-	var end []string
 	if c.MoreJobs > 0 {
-		end = append(end, fmt.Sprintf("and %d more jobs", c.MoreJobs))
+		fmt.Fprintf(w, "and %d more jobs\n", c.MoreJobs)
 	}
 	if c.Unchecked > 0 {
-		end = append(end, fmt.Sprintf("%d more jobs were not checked, because there are too many.", c.Unchecked))
+		fmt.Fprintf(w, "%d more jobs were not checked, because there are too many.\n", c.Unchecked)
 	}
 	if c.DryRun {
-		end = append(end, "", previewOnly)
+		fmt.Fprintln(w, "\n"+previewOnly)
 	}
-	if err == nil && len(end) > 0 {
-		_, err = fmt.Fprintln(w, strings.Join(end, "\n"))
-	}
-	return err
 }
 
 // affected says what a change does to the due times.
@@ -199,7 +190,7 @@ func affected(c *api.ClockChange) string {
 	case c.Runs == 0:
 		return fmt.Sprintf("Scheduled times that occur again: %d. They keep their outcomes and do not run, unless you release them with rota clock release.", c.DueTimes)
 	}
-	return fmt.Sprintf("Scheduled times that occur again: %d. They run again.", c.DueTimes)
+	return fmt.Sprintf("Scheduled times that occur again: %d. Of these, %d run again.", c.DueTimes, c.Runs)
 }
 
 func clockJobs(a *app.App, c *api.ClockChange) *render.Table {

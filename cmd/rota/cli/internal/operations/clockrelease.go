@@ -2,7 +2,6 @@ package operations
 
 import (
 	"fmt"
-	"io"
 	"strconv"
 
 	"github.com/spf13/cobra"
@@ -35,17 +34,17 @@ is refused while the clock of a server is more than 5 seconds ahead of it.`,
 			if err != nil {
 				return err
 			}
-			return a.Show(cmd, released, func(w io.Writer, screen render.Screen) error { return writeReleasedTimes(a, w, &released, screen) })
+			return a.Show(cmd, released, func(w *app.Output) { writeReleasedTimes(a, w, &released) })
 		}),
 	}
 	cmd.Flags().BoolVar(&yes, "yes", false, "make the change instead of previewing it")
 	return cmd
 }
 
-func writeReleasedTimes(a *app.App, w io.Writer, r *api.ReleasedTimes, screen render.Screen) error {
+func writeReleasedTimes(a *app.App, w *app.Output, r *api.ReleasedTimes) {
 	if r.DueTimes == 0 {
-		_, err := fmt.Fprintln(w, "No scheduled times are spent.")
-		return err
+		fmt.Fprintln(w, "No scheduled times are spent.")
+		return
 	}
 	verb, end := "were", ""
 	if r.MoreJobs > 0 {
@@ -55,17 +54,12 @@ func writeReleasedTimes(a *app.App, w io.Writer, r *api.ReleasedTimes, screen re
 		verb = "would be"
 		end += "\n" + previewOnly + "\n"
 	}
-	if _, err := fmt.Fprintf(w, "Scheduled times that %s released: %d. Of these, %d already ran once.\n\n", verb, r.DueTimes, r.Ran); err != nil {
-		return err
-	}
+	fmt.Fprintf(w, "Scheduled times that %s released: %d. Of these, %d already ran once.\n\n", verb, r.DueTimes, r.Ran)
 	t := &render.Table{Columns: []render.Column{{Title: "JOB"}, {Title: "DUE", Right: true}, {Title: "RAN", Right: true}, {Title: "DUE TIMES", Flexible: true}}}
 	for _, j := range r.Jobs {
 		t.Add(render.Text(model.JobKey{Namespace: j.Namespace, Name: j.Job}.String()), render.Text(strconv.Itoa(j.DueTimes)),
 			render.Text(strconv.Itoa(j.Ran)), render.Text(firstTimes(a, j.First, j.DueTimes)))
 	}
-	if err := t.Write(w, screen); err != nil {
-		return err
-	}
-	_, err := io.WriteString(w, end)
-	return err
+	w.Table(t)
+	w.WriteString(end)
 }

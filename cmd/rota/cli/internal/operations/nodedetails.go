@@ -20,39 +20,33 @@ func showNode(a *app.App, cmd *cobra.Command, client *api.Client, name string) e
 	if err != nil {
 		return err
 	}
-	return a.Show(cmd, d, func(w io.Writer, screen render.Screen) error {
+	return a.Show(cmd, d, func(w *app.Output) {
 		now := d.Time.Time().In(a.Zone())
-		lines := factLines(append(nodeFacts(&d.Node, now), faultFacts(&d.Node, now)...))
+		line := w.Facts("%-13s %s\n")
+		for _, f := range append(nodeFacts(&d.Node, now), faultFacts(&d.Node, now)...) {
+			line(f.name, f.text)
+		}
+		var lines []string
 		if f := d.Node.Fault; f != nil {
-			lines = append(append(lines, ""), proofTable(f, now).Lines(screen)...)
+			lines = append(append(lines, ""), proofTable(f, now).Lines(w.Screen)...)
 		}
 		if len(d.Quarantined) > 0 {
-			lines = append(append(lines, ""), quarantinedTable(d.Quarantined, now).Lines(screen)...)
+			lines = append(append(lines, ""), quarantinedTable(d.Quarantined, now).Lines(w.Screen)...)
 		}
 		if len(d.Attempts) > 0 {
-			lines = append(append(lines, ""), describe.RunningShards(&api.Top{Time: d.Time, Running: d.Attempts}).Lines(screen)...)
+			lines = append(append(lines, ""), describe.RunningShards(&api.Top{Time: d.Time, Running: d.Attempts}).Lines(w.Screen)...)
 		}
 		if more := d.Node.Running - len(d.Attempts); more > 0 && len(d.Attempts) == 0 {
 			lines = append(lines, "", fmt.Sprintf("Running attempts of other namespaces: %d", more))
 		} else if more > 0 {
 			lines = append(lines, fmt.Sprintf("and %d more", more))
 		}
-		_, err := fmt.Fprintln(w, strings.Join(lines, "\n"))
-		return err
+		w.Lines(lines)
 	})
 }
 
 // nodeFact is a line of a node's details. One without a text is left out.
 type nodeFact struct{ name, text string }
-
-func factLines(facts []nodeFact) (lines []string) {
-	for _, f := range facts {
-		if f.text != "" {
-			lines = append(lines, fmt.Sprintf("%-13s %s", f.name, render.Clean(f.text)))
-		}
-	}
-	return lines
-}
 
 func nodeFacts(n *api.Node, now time.Time) []nodeFact {
 	status := nodeStatus(n, now)

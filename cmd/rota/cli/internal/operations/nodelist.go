@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strconv"
 	"strings"
@@ -96,19 +95,18 @@ func showFleet(a *app.App, cmd *cobra.Command, client *api.Client) ([]api.Node, 
 	if err != nil {
 		return nil, err
 	}
-	return slices.Concat(servers.Items, troubled.Items), a.Show(cmd, summary, func(w io.Writer, screen render.Screen) error {
+	return slices.Concat(servers.Items, troubled.Items), a.Show(cmd, summary, func(w *app.Output) {
 		now := clusterTime(ctx, a, client)
-		lines := append(nodesTable(servers.Items, now).Lines(screen), "", describe.NodeTotals("Workers", &summary.Workers))
-		lines = append(lines, groupLines("REGION", summary.Regions, screen)...)
+		lines := append(nodesTable(servers.Items, now).Lines(w.Screen), "", describe.NodeTotals("Workers", &summary.Workers))
+		lines = append(lines, groupLines("REGION", summary.Regions, w.Screen)...)
 		if len(troubled.Items) > 0 {
-			lines = append(append(lines, ""), troubledTable(troubled.Items, now).Lines(screen)...)
+			lines = append(append(lines, ""), troubledTable(troubled.Items, now).Lines(w.Screen)...)
 		}
 		if troubled.NextPageToken != "" {
 			lines = append(lines, "More workers need attention: rota nodes --attention")
 		}
 		lines = append(lines, "", "List every node with --all, filter with --region, --label, --status or --search, or see totals by label with --summary.")
-		_, err := fmt.Fprintln(w, strings.Join(lines, "\n"))
-		return err
+		w.Lines(lines)
 	})
 }
 
@@ -130,14 +128,13 @@ func showNodeSummary(a *app.App, cmd *cobra.Command, client *api.Client, filter 
 	if err != nil {
 		return err
 	}
-	return a.Show(cmd, s, func(w io.Writer, screen render.Screen) error {
+	return a.Show(cmd, s, func(w *app.Output) {
 		lines := slices.Concat([]string{describe.NodeTotals("Servers", &s.Servers), describe.NodeTotals("Workers", &s.Workers)},
-			groupLines("REGION", s.Regions, screen), groupLines("LABEL", s.Labels, screen), groupLines("VERSION", s.Versions, screen))
+			groupLines("REGION", s.Regions, w.Screen), groupLines("LABEL", s.Labels, w.Screen), groupLines("VERSION", s.Versions, w.Screen))
 		if s.Truncated {
 			lines = append(lines, "", fmt.Sprintf("Each table has only the %d largest groups. Use a filter to see others.", api.MaxNodeGroups))
 		}
-		_, err := fmt.Fprintln(w, strings.Join(lines, "\n"))
-		return err
+		w.Lines(lines)
 	})
 }
 

@@ -2,7 +2,6 @@ package operations
 
 import (
 	"fmt"
-	"io"
 	"strconv"
 	"strings"
 
@@ -19,14 +18,13 @@ func showRTT(a *app.App, cmd *cobra.Command, client *api.Client) error {
 	if err != nil {
 		return err
 	}
-	return a.Show(cmd, rtt, func(w io.Writer, screen render.Screen) error {
-		if err := nodesRTT(&rtt).Write(w, screen); err != nil || len(rtt.Regions) == 0 {
-			return err
+	return a.Show(cmd, rtt, func(w *app.Output) {
+		w.Table(nodesRTT(&rtt))
+		if len(rtt.Regions) == 0 {
+			return
 		}
-		if _, err := fmt.Fprintln(w); err != nil {
-			return err
-		}
-		return regionsRTT(rtt.Regions).Write(w, screen)
+		fmt.Fprintln(w)
+		w.Table(regionsRTT(rtt.Regions))
 	})
 }
 

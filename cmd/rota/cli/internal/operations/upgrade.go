@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -107,7 +106,7 @@ func upgradeStatusOf(format int, nodes []api.Node) *upgradeStatus {
 	return status
 }
 
-func (s *upgradeStatus) write(w io.Writer, screen render.Screen) error {
+func (s *upgradeStatus) write(w *app.Output) {
 	t := &render.Table{Columns: []render.Column{{Title: "NODE"}, {Title: "VERSION", Flexible: true}, {Title: "FORMAT"}, {Title: "HOLD"}}}
 	for _, n := range s.Nodes {
 		hold := "-"
@@ -116,11 +115,10 @@ func (s *upgradeStatus) write(w io.Writer, screen render.Screen) error {
 		}
 		t.Add(render.Text(n.Name), render.Text(n.Version), render.Text(strconv.Itoa(n.Format)), render.Text(hold))
 	}
-	if _, err := fmt.Fprintf(w, "The cluster writes log format %d.\n", s.Format); err != nil {
-		return err
-	}
-	if err := t.Write(w, screen); err != nil || len(s.Workers) == 0 {
-		return err
+	fmt.Fprintf(w, "The cluster writes log format %d.\n", s.Format)
+	w.Table(t)
+	if len(s.Workers) == 0 {
+		return
 	}
 	t = &render.Table{Columns: []render.Column{{Title: "WORKERS", Right: true}, {Title: "VERSION", Flexible: true}}}
 	others := 0
@@ -134,10 +132,8 @@ func (s *upgradeStatus) write(w io.Writer, screen render.Screen) error {
 	if others > 0 {
 		t.Add(render.Text(strconv.Itoa(others)), render.Text("(other versions)"))
 	}
-	if _, err := fmt.Fprintln(w, "\nThe log format does not wait for workers."); err != nil {
-		return err
-	}
-	return t.Write(w, screen)
+	fmt.Fprintln(w, "\nThe log format does not wait for workers.")
+	w.Table(t)
 }
 
 func holdCommand(a *app.App) *cobra.Command {

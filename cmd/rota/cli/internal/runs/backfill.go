@@ -175,7 +175,7 @@ func finishBackfill(a *app.App, cmd *cobra.Command, client *api.Client, done *ap
 }
 
 func showBackfilled(a *app.App, cmd *cobra.Command, done *api.Backfilled, leftOut string) error {
-	return a.Show(cmd, done, func(w io.Writer, screen render.Screen) error {
+	return a.Show(cmd, done, func(w *app.Output) {
 		verb := "Queued"
 		if done.DryRun {
 			verb = "Would queue"
@@ -192,7 +192,7 @@ func showBackfilled(a *app.App, cmd *cobra.Command, done *api.Backfilled, leftOu
 			writeExcluded(w, j.Excluded)
 		}
 		if len(done.Jobs) == 0 {
-			return nil
+			return
 		}
 		t := &render.Table{Columns: []render.Column{
 			{Title: "JOB"}, {Title: "QUEUED", Right: true}, {Title: "LEFT OUT", Right: true}, {Title: "FIRST"}, {Title: "LAST"}, {Title: "NOTE", Whole: true},
@@ -201,7 +201,7 @@ func showBackfilled(a *app.App, cmd *cobra.Command, done *api.Backfilled, leftOu
 			t.Add(render.Text(j.String()), render.Text(fmt.Sprint(j.Queued)), render.Text(fmt.Sprint(j.LeftOut)),
 				render.Text(a.FormatTime(j.First)), render.Text(a.FormatTime(j.Last)), render.Text(j.Note))
 		}
-		return t.Write(w, screen)
+		w.Table(t)
 	})
 }
 

@@ -2,10 +2,10 @@ package runs
 
 import (
 	"fmt"
-	"io"
 	"slices"
 	"strconv"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -27,9 +27,9 @@ func (s *runStatus) noteFailedStart(task string, a *model.Attempt) {
 	s.failedStarts[i].attempts = append(s.failedStarts[i].attempts, a.Number)
 }
 
-func (s *runStatus) writeFailedStarts(out io.Writer) error {
+func (s *runStatus) writeFailedStarts(w *app.Output) {
 	if len(s.failedStarts) == 0 {
-		return nil
+		return
 	}
 	t := &render.Table{Columns: []render.Column{{Title: "TASK"}, {Title: "NODE"}, {Title: "ATTEMPTS"}, {Title: "ERROR", Flexible: true}}}
 	for _, f := range s.failedStarts {
@@ -39,6 +39,6 @@ func (s *runStatus) writeFailedStarts(out io.Writer) error {
 		}
 		t.Add(render.Text(f.task), render.Text(f.node), render.Text(describe.Few(numbers)), render.Text(f.why))
 	}
-	fmt.Fprint(out, "\nFailed starts (these count against retry attempts only when no other node is left to try):\n")
-	return t.Write(out, s.screen)
+	fmt.Fprint(w, "\nFailed starts (these count against retry attempts only when no other node is left to try):\n")
+	w.Table(t)
 }

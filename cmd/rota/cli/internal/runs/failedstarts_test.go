@@ -2,10 +2,10 @@ package runs
 
 import (
 	"regexp"
-	"strings"
 	"testing"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -18,11 +18,9 @@ func TestStatusListsEveryFailedStart(t *testing.T) {
 		shard.Past = append(shard.Past, shard.Current)
 	}
 	shard.Past = shard.Past[:4]
-	var out strings.Builder
+	var out app.Output
 	s := runStatus{run: run, names: map[string]string{"id1": "n1", "id2": "n2", "id3": "n3"}}
-	if err := s.write(&out); err != nil {
-		t.Fatal(err)
-	}
+	s.write(&out)
 	want := `WHY\nmain +0 +5 +start_failed .*\n\nFailed starts .*\nTASK.*\nmain +n1 +1, 4 +no such file\nmain +n2 +2 .*\nmain +n3 +3 `
 	if !regexp.MustCompile(want).MatchString(out.String()) {
 		t.Error(out.String())

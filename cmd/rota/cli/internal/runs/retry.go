@@ -154,7 +154,7 @@ func showRetryPlan(a *app.App, cmd *cobra.Command, client *api.Client, id string
 	if err != nil {
 		return explainNoRetry(cmd.Context(), a, client, id, err)
 	}
-	return a.Show(cmd, plan, func(w io.Writer, screen render.Screen) error {
+	return a.Show(cmd, plan, func(w *app.Output) {
 		if plan.ToVersion == plan.FromVersion {
 			fmt.Fprintf(w, "Run %s would continue with its own version, %d.\n", plan.RunID, plan.FromVersion)
 		} else {
@@ -174,7 +174,7 @@ func showRetryPlan(a *app.App, cmd *cobra.Command, client *api.Client, id string
 			}
 			t.Add(render.Text(task.Name), render.Text(task.Action), render.Text(why))
 		}
-		return t.Write(w, screen)
+		w.Table(t)
 	})
 }
 

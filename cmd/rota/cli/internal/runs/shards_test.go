@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -30,10 +31,8 @@ func largeRun() *api.Run {
 }
 
 func TestSummaryOfShards(t *testing.T) {
-	var out strings.Builder
-	if err := (&runStatus{run: largeRun(), now: time.Unix(100, 0)}).write(&out); err != nil {
-		t.Fatal(err)
-	}
+	var out app.Output
+	(&runStatus{run: largeRun(), now: time.Unix(100, 0)}).write(&out)
 	want := `crunch: 9989 of 10000 done, 11 failed
   Took    median 5s, 95% within 9.5s, longest 10s: shard 9999 (c9999)
   Nodes   3340 on n2 (10 failed), 3330 on n3 (1 failed), 3330 on n1
@@ -66,9 +65,9 @@ func TestStartsThatFailedAlikeHaveOneRow(t *testing.T) {
 		task.Items[i].Past = []model.Attempt{{Number: 1, Node: "n9", Error: "no such program"}}
 		task.Items[i].Past[0].Outcome = model.AttemptStartFailed
 	}
-	var out strings.Builder
-	err := (&runStatus{run: run, now: time.Unix(100, 0)}).write(&out)
-	if err != nil || strings.Count(out.String(), "no such program") != 1 || !strings.Contains(out.String(), "Failed starts") {
-		t.Errorf("%v\n%s", err, &out)
+	var out app.Output
+	(&runStatus{run: run, now: time.Unix(100, 0)}).write(&out)
+	if strings.Count(out.String(), "no such program") != 1 || !strings.Contains(out.String(), "Failed starts") {
+		t.Error(out.String())
 	}
 }

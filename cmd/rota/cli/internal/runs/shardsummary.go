@@ -3,10 +3,10 @@ package runs
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -22,17 +22,13 @@ func (s *runStatus) hasNames() bool {
 }
 
 // writeSummaries sums up each task that has too many shards to list.
-func (s *runStatus) writeSummaries(out io.Writer) {
+func (s *runStatus) writeSummaries(out *app.Output) {
 	for i := range s.run.Tasks {
 		task := &s.run.Tasks[i]
 		if !isLarge(task) || notRunThisTime(task) {
 			continue
 		}
-		line := func(name, text string) {
-			if text != "" {
-				fmt.Fprintf(out, "  %-7s %s\n", name, render.Clean(text))
-			}
-		}
+		line := out.Facts("  %-7s %s\n")
 		fmt.Fprintf(out, "\nShards of task %s: %s\n", task.Name, shardProgress(task))
 		line("Took", s.durations(task))
 		line("Nodes", describe.Few(byNode(task.Items)))

@@ -1,10 +1,8 @@
 package runs
 
 import (
-	"bufio"
 	"cmp"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -35,12 +33,12 @@ show its newest run.`,
 			if err != nil {
 				return err
 			}
-			return a.Show(cmd, run, func(w io.Writer, screen render.Screen) error {
-				s := runStatus{run: &run, names: map[string]string{}, now: a.Now(), screen: screen}
+			return a.Show(cmd, run, func(w *app.Output) {
+				s := runStatus{run: &run, names: map[string]string{}, now: a.Now(), screen: w.Screen}
 				if nodes, err := app.FindNodes(cmd.Context(), client, nodesOfRun(&run), 0); err == nil {
 					s.nameNodes(nodes.Items)
 				}
-				return s.write(w)
+				s.write(w)
 			})
 		}),
 	}
@@ -84,23 +82,17 @@ func (s *runStatus) nameNodes(nodes []api.Node) {
 	}
 }
 
-func (s *runStatus) write(w io.Writer) error {
-	out := bufio.NewWriter(w)
-	s.writeHead(out)
-	fmt.Fprintln(out)
-	if err := s.attempts().Write(out, s.screen); err != nil {
-		return err
-	}
-	if err := s.writeFailedStarts(out); err != nil {
-		return err
-	}
-	s.writeSummaries(out)
-	s.writeApprovals(out)
-	s.writeTails(out)
-	return out.Flush()
+func (s *runStatus) write(w *app.Output) {
+	s.writeHead(w)
+	fmt.Fprintln(w)
+	w.Table(s.attempts())
+	s.writeFailedStarts(w)
+	s.writeSummaries(w)
+	s.writeApprovals(w)
+	s.writeTails(w)
 }
 
-func (s *runStatus) writeHead(out *bufio.Writer) {
+func (s *runStatus) writeHead(out *app.Output) {
 	r := &s.run.Run
 	line := func(name, text string) {
 		if text != "" {

@@ -1,10 +1,10 @@
 package runs
 
 import (
-	"bufio"
 	"fmt"
 	"strings"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -18,7 +18,7 @@ const (
 )
 
 // writeTails shows the end of the output of each shard that failed.
-func (s *runStatus) writeTails(out *bufio.Writer) {
+func (s *runStatus) writeTails(out *app.Output) {
 	shown := 0
 	for i := range s.run.Tasks {
 		for j := range s.run.Tasks[i].Items {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
@@ -64,7 +63,7 @@ func healthCommand(a *app.App) *cobra.Command {
 			h.Summary = app.ErrOnWorker.Error()
 		}
 		if err == nil {
-			err = a.Show(cmd, h, func(w io.Writer, screen render.Screen) error { return writeHealth(w, &h, screen) })
+			err = a.Show(cmd, h, func(w *app.Output) { writeHealth(w, &h) })
 		}
 		if err == nil && h.Status != api.HealthOK {
 			return unhealthyError(h.Status)
@@ -113,10 +112,10 @@ var healthStyles = map[string]render.Style{
 
 // writeHealth writes the verdict, a line for each check, and then more of each problem. It cuts no line: the
 // cause is at the end.
-func writeHealth(w io.Writer, h *api.ClusterHealth, screen render.Screen) error {
+func writeHealth(w *app.Output, h *api.ClusterHealth) {
 	var checks, details strings.Builder
 	paint := func(text, status string) string {
-		return render.Paint(render.Clean(text), healthStyles[status], screen.Color)
+		return render.Paint(render.Clean(text), healthStyles[status], w.Screen.Color)
 	}
 	fmt.Fprintf(&checks, "%s: %s\n", paint(strings.ToUpper(h.Status), h.Status), render.Clean(h.Summary))
 	for _, f := range h.Findings {
@@ -135,6 +134,5 @@ func writeHealth(w io.Writer, h *api.ClusterHealth, screen render.Screen) error 
 		}
 	}
 	// To Nagios, performance data begins behind a bar.
-	_, err := io.WriteString(w, strings.ReplaceAll(checks.String()+details.String(), "|", "¦"))
-	return err
+	w.WriteString(strings.ReplaceAll(checks.String()+details.String(), "|", "¦"))
 }

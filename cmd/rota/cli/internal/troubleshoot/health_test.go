@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -14,10 +14,10 @@ func TestHealthKeepsTextAsText(t *testing.T) {
 	h := api.ClusterHealth{Status: api.HealthDegraded, Summary: text, Findings: []api.Finding{
 		{Text: text, Advice: text, Count: 9, Problems: []api.Problem{{Text: text}, {Text: text}}},
 	}}
-	var out strings.Builder
-	err := writeHealth(&out, &h, render.Screen{})
+	var out app.Output
+	writeHealth(&out, &h)
 	first, rest, _ := strings.Cut(out.String(), "\n")
-	if err != nil || strings.ContainsAny(out.String(), "|\x1b") || !strings.HasSuffix(first, "end") || !strings.HasSuffix(rest, "and 7 more\n") {
-		t.Errorf("%q, %v", out.String(), err)
+	if strings.ContainsAny(out.String(), "|\x1b") || !strings.HasSuffix(first, "end") || !strings.HasSuffix(rest, "and 7 more\n") {
+		t.Errorf("%q", out.String())
 	}
 }

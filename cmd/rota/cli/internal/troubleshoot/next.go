@@ -3,7 +3,6 @@ package troubleshoot
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -44,9 +43,8 @@ past, the command shows what happened.`,
 		if err != nil {
 			return err
 		}
-		return a.Show(cmd, f, func(w io.Writer, screen render.Screen) error {
-			_, err := fmt.Fprintln(w, strings.Join(forecastLines(a, &f, q.Selection, screen), "\n"))
-			return err
+		return a.Show(cmd, f, func(w *app.Output) {
+			w.Lines(forecastLines(a, &f, q.Selection, w.Screen))
 		})
 	})
 	cliflag.Period(a, cmd, &q.Period, input.Future)

@@ -3,9 +3,7 @@ package troubleshoot
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -57,10 +55,9 @@ json, it is printed once.`,
 		if err != nil {
 			return err
 		}
-		return a.Show(cmd, top, func(w io.Writer, screen render.Screen) error {
-			screen.Height = 0
-			_, err := fmt.Fprintln(w, strings.Join(topLines(&top, "", screen, a.Zone()), "\n"))
-			return err
+		return a.Show(cmd, top, func(w *app.Output) {
+			w.Screen.Height = 0
+			w.Lines(topLines(&top, "", w.Screen, a.Zone()))
 		})
 	})
 	return cmd
