@@ -191,7 +191,11 @@ func (f *jobFollower) awaitLedger(s *model.Shard, job model.JobKey, t model.Time
 		return decision(s, fsm.WaitFail, "%s did not succeed: it is %s", name, result)
 	case fire.Outcome == model.OutcomeSkipped:
 		command := cmp.Or(fire.HealCommand(job.String(), t, t), fmt.Sprintf("rota run %s --time %s", job, w.Time.Seconds()))
-		return decision(s, fsm.WaitFail, `%s was skipped (%s): run "%s", then retry this run`, name, cmp.Or(fire.Cause.String(), fire.Reason), command)
+		advice := `run "` + command + `"`
+		if !fire.Healable() || model.SkipKindOf(fire.Reason).Elsewhere {
+			advice = "its work may already be done; if so, set a later not_before in that job's schedules, and otherwise " + advice
+		}
+		return decision(s, fsm.WaitFail, "%s was skipped (%s): %s, then retry this run", name, cmp.Or(fire.Cause.String(), fire.Reason), advice)
 	}
 	return nil
 }

@@ -14,6 +14,8 @@ type SkipKind struct {
 	Intended bool
 	// Owed is true if the work of the time is known to be outstanding. By default, heal runs only such times.
 	Owed bool
+	// Elsewhere is true if another cluster or another scheduler may have run the time.
+	Elsewhere bool
 }
 
 // skipKinds is in the order of precedence; see [CompareSkips].
@@ -24,8 +26,8 @@ var skipKinds = []SkipKind{
 	{Reason: ReasonPaused, Intended: true, Owed: true},
 	{Reason: ReasonBlackout, Intended: true, Owed: true},
 	{Reason: ReasonCalendar, Intended: true},
-	{Reason: ReasonRestored},               // another cluster may have run the time
-	{Reason: ReasonShadow, Intended: true}, // another scheduler has run the time
+	{Reason: ReasonRestored, Elsewhere: true},
+	{Reason: ReasonShadow, Intended: true, Elsewhere: true},
 }
 
 func skipIndex(reason string) int {
