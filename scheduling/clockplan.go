@@ -1,6 +1,8 @@
 package scheduling
 
 import (
+	"time"
+
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
@@ -10,8 +12,8 @@ import (
 const (
 	maxPlannedJobs  = 20
 	maxPlannedTimes = 3
-	// maxCheckedJobs bounds the time that a plan takes: some milliseconds for a thousand jobs.
-	maxCheckedJobs = 20_000
+	// maxCheckedJobs and maxPlanTime bound the jobs that a plan examines.
+	maxCheckedJobs, maxPlanTime = 20_000, 2 * time.Second
 	// maxPlanSteps bounds the counting of times, and maxPlannedPasses the passes of the firing loop for one job.
 	maxPlanSteps, maxPlannedPasses = 2_000_000, 2000
 )
@@ -37,9 +39,10 @@ type ClockJob struct {
 // only, and may be called on any node.
 func PlanClock(v *fsm.View, now, to model.Time, skip, repeat bool) ClockPlan {
 	var plan ClockPlan
-	checked, budget := 0, cronspec.Budget(maxPlanSteps)
+	checked, began, budget := 0, time.Now(), cronspec.Budget(maxPlanSteps)
 	for job := range v.Jobs(model.JobKey{}) {
-		if checked++; checked > maxCheckedJobs {
+		checked++
+		if checked > maxCheckedJobs || time.Since(began) > maxPlanTime {
 			plan.Unchecked++
 			continue
 		}
