@@ -48,7 +48,7 @@ func TestWarningOfAWaitBeyondTheHistory(t *testing.T) {
 		"an output":              {daily, `dateadd(run.time, tasks.first.output, "month")`, "", model.History{}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			other, waiting := specOf("awaited", model.Schedule{Cron: tt.cron}), specOf("waiting", model.Schedule{Cron: "@daily"})
+			other, waiting := specOf("awaited", model.Schedule{Cron: tt.cron, NotBefore: epoch + 1}), specOf("waiting", model.Schedule{Cron: "@daily"})
 			other.History = tt.history
 			waiting.Tasks[0] = model.Task{
 				Name: "main", Driver: model.DriverWait, Timeout: model.Duration(time.Hour),
@@ -173,6 +173,9 @@ func TestAnEditWarnsOfTheStoredJobsThatItBreaks(t *testing.T) {
 		"a distant blackout":      {two, `schedule {; cron = "0 2 * * *"; blackout {; cron = "0 0 9 6 *"; duration = "5h";};}`, two + waitText(""), "2000-06-09"},
 		"a removed schedule":      {two, "", two + waitText(""), "is not scheduled"},
 		"a pause in the file":     {two, two + "paused = true", two + waitText(""), "pause both jobs"},
+		"a paused waiter":         {two, cronText("30 1 * * *"), "paused = true;" + two + waitText(""), ""},
+		"a call has the time":     {two, cronText("30 1 * * *"), two + callText("c", "") + ";" + waitText(""), ""},
+		"before the job existed":  {two, two, two + waitText(yesterday), "has no run for that past time"},
 		"a later start":           {two, `schedule {; cron = "0 2 * * *"; not_before = "2000-02-01T00:00:00Z";}`, two + waitText(""), ""},
 		"yesterday's old time":    {cronText("0 1 * * *"), two, two + waitText(yesterday), "job a for 2000-01-01T02:00:00Z"},
 		"daylight saving time":    {gap, gap, berlin + cronText("30 2 25-28 3 *") + ";" + waitText(yesterday), ""},
@@ -246,5 +249,18 @@ func TestAnEditWarnsOfPendingWork(t *testing.T) {
 				t.Errorf("deleting %s: got %q", deleted, got)
 			}
 		}
+	})
+}
+
+func TestAWaitForATimeInShadowModeSaysThatItMayHaveRun(t *testing.T) {
+	bubble(t, func(w *world) {
+		defer w.pipelines()()
+		waiting, first := specOf("waiting"), w.now().Add(model.Duration(time.Minute))
+		waiting.Tasks[0] = model.Task{Name: "main", Driver: model.DriverWait, Other: &model.OtherJob{Job: "up"}, Timeout: model.Day}
+		w.apply(model.OpPutJobs, model.PutJobs{At: w.now(), Jobs: []model.PutJob{{Spec: specOf("up", every(time.Minute)), Next: []model.Time{first}, Shadow: true}, {Spec: waiting}}})
+		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r", Job: key("waiting"), Time: first})
+		w.after(90 * time.Second)
+		w.wantEnd("r", model.RunFailed, "may already be done")
+		w.wantEnd("r", model.RunFailed, "then retry this run")
 	})
 }

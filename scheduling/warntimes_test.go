@@ -232,3 +232,15 @@ func TestARenameWarnsOfAMovedTime(t *testing.T) {
 		})
 	}
 }
+
+func TestAManualRunForTheNewTimeIsNotLost(t *testing.T) {
+	bubble(t, func(w *world) {
+		o := newOffice(w)
+		o.edit(model.Schedule{Cron: "0 14 * * *"})
+		o.until(january("01 12:00:00"))
+		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r", Job: key("pay"), Time: january("01 08:00:00")})
+		if got := o.edit(model.Schedule{Cron: "0 8 * * *"}); len(got) > 0 {
+			t.Errorf("warnings = %q, want none", got)
+		}
+	})
+}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/placement"
@@ -14,7 +13,6 @@ import (
 
 // room is the nodes and pools that work would have.
 type room struct {
-	view *fsm.View
 	// ready has the nodes that would take work, absent the others. why says, by ID, what they are.
 	ready, absent *placement.Cluster
 	why           map[string]string
@@ -54,7 +52,7 @@ type claim struct {
 
 func (f *forecaster) newRoom() *room {
 	r := &room{
-		view: f.view, why: map[string]string{}, demands: map[demandKey]*demand{},
+		why: map[string]string{}, demands: map[demandKey]*demand{},
 		pools: map[string]*resource{}, quotas: map[string]*resource{}, capacities: map[string]*resource{},
 	}
 	var ready, absent []*model.Node

@@ -10,41 +10,52 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// ofLinks checks the references of the applied jobs, and of the stored jobs that the edit affects.
+// ofLinks checks the references of the jobs that the edit affects. In the remaining time, it checks those of the other
+// applied jobs. Their problems are not consequences of the edit, so it is no failure to miss them.
 func (w *warnings) ofLinks(s *state) {
 	affected := s.affected()
 	for _, key := range slices.SortedFunc(maps.Keys(affected), catalog.CompareKeys) {
-		spec := s.spec(key)
-		if spec == nil {
+		w.ofLinksOf(s, key, func(link model.Link) bool { return affected[key] || affected[link.To] || s.unchanged[key] })
+	}
+	incomplete := w.incomplete
+	for _, result := range s.Result.Jobs {
+		if _, checked := affected[result.Job]; !checked {
+			w.ofLinksOf(s, result.Job, func(model.Link) bool { return true })
+		}
+	}
+	w.incomplete = incomplete
+}
+
+func (w *warnings) ofLinksOf(s *state, key model.JobKey, wanted func(model.Link) bool) {
+	spec := s.spec(key)
+	if spec == nil || !slices.ContainsFunc(spec.Links(), wanted) || w.outOfTime() {
+		return
+	}
+	reads := model.ReadsOf(spec)
+	for _, link := range spec.Links() {
+		if !wanted(link) || w.outOfTime() {
 			continue
 		}
-		links := slices.DeleteFunc(spec.Links(), func(link model.Link) bool { return !affected[key] && !affected[link.To] })
-		if len(links) == 0 {
-			continue
+		for _, text := range s.problemsOf(spec, link, reads) {
+			w.addf("%s: %s", placeOf(spec, link), text)
 		}
-		reads := model.ReadsOf(spec)
-		for _, link := range links {
-			if w.outOfTime() {
-				return
-			}
-			for _, text := range s.problemsOf(spec, link, reads) {
-				w.addf("%s: %s", placeOf(spec, link), text)
-			}
-		}
-		for _, text := range slices.Concat(s.sharedWorkspaces(spec), s.mispairedDays(spec)) {
-			w.addf("job %s: %s", key, text)
-		}
+	}
+	for _, text := range slices.Concat(s.sharedWorkspaces(spec), s.mispairedDays(spec)) {
+		w.addf("job %s: %s", key, text)
 	}
 }
 
 // affected returns the jobs whose links must be checked. The value is true if that applies to all of a job's links:
-// the job is applied, or it inherits its run.time from a changed job. Otherwise it applies to links to those jobs.
+// the job changes, or it inherits its run.time from a changed job. Otherwise it applies to links to those jobs.
 func (s *state) affected() map[model.JobKey]bool {
 	affected, names := map[model.JobKey]bool{}, map[string][]string{}
 	var upstream []model.JobKey
 	for key := range s.specs {
+		if !s.changes(key) {
+			continue
+		}
 		affected[key] = true
-		if s.changes(key) && s.before.LatestVersion(key) != nil { // no stored job can refer to a new name
+		if s.before.LatestVersion(key) != nil { // no stored job can refer to a new name
 			upstream = append(upstream, key)
 		}
 	}

@@ -20,22 +20,31 @@ type upstreamTime struct {
 	time.Time
 }
 
-// timesBehind returns sample times of the jobs that a job follows, directly or through other followers.
-func (s *state) timesBehind(follower *model.JobSpec) (found []upstreamTime) {
+// timesBehind returns sample times of the jobs that a job follows, directly or through other followers. It returns none if
+// all of them are in the given zone.
+func (s *state) timesBehind(follower *model.JobSpec, zone string) (found []upstreamTime) {
+	var specs []*model.JobSpec
 	names := slices.Clone(follower.After)
 	for i := 0; i < min(len(names), maxUpstreamJobs); i++ {
 		spec := s.spec(model.JobKey{Namespace: follower.Namespace, Name: names[i]})
 		if spec == nil {
 			continue
 		}
-		for block := range slices.Chunk(cronspec.Of(spec), 1) {
-			for _, due := range sampleTimes(block, nil, s.At) {
-				found = append(found, upstreamTime{spec.Name, due.Time.Add(-due.Jitter()).Time().In(due.Block.Zone())})
-			}
-		}
+		specs = append(specs, spec)
 		for _, name := range spec.After {
 			if len(names) < maxUpstreamJobs && !slices.Contains(names, name) {
 				names = append(names, name)
+			}
+		}
+	}
+	elsewhere := func(schedule model.Schedule) bool { return cmp.Or(schedule.Timezone, "UTC") != zone }
+	if !slices.ContainsFunc(specs, func(spec *model.JobSpec) bool { return slices.ContainsFunc(spec.Schedules, elsewhere) }) {
+		return nil
+	}
+	for _, spec := range specs {
+		for block := range slices.Chunk(cronspec.Of(spec), 1) {
+			for _, due := range sampleTimes(block, nil, s.At) {
+				found = append(found, upstreamTime{spec.Name, due.Time.Add(-due.Jitter()).Time().In(due.Block.Zone())})
 			}
 		}
 	}
@@ -48,7 +57,8 @@ func (s *state) mispairedDays(follower *model.JobSpec) []string {
 	if follower.AfterWhen != model.AfterSameDay || len(follower.After) < 2 {
 		return nil
 	}
-	times, zone := s.timesBehind(follower), cmp.Or(follower.AfterTimezone, "UTC")
+	zone := cmp.Or(follower.AfterTimezone, "UTC")
+	times := s.timesBehind(follower, zone)
 	if !slices.ContainsFunc(times, func(t upstreamTime) bool { return t.job != times[0].job }) {
 		return nil // runs that stem from the same time always share their day
 	}

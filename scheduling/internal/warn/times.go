@@ -32,6 +32,7 @@ func (w *warnings) ofTimes(s *state) (changes []model.TimeChange) {
 			break
 		}
 		c := comparison{view: s.before, job: latest.JobKey(), name: key, now: s.At, old: cronspec.Of(latest.Spec()), next: cronspec.Of(spec)}
+		c.stopped = s.before.Job(c.job) == nil || latest.Spec().Paused && spec.Paused
 		changes = append(changes, c.summary())
 		if s.inShadow(key) {
 			continue
@@ -44,10 +45,10 @@ func (w *warnings) ofTimes(s *state) (changes []model.TimeChange) {
 }
 
 // renames returns a function that finds the scheduled job that a new job replaces, or nil: a deleted job with the same
-// tasks, and preferably the same schedules. A rename changes the times that jitter and H derive from the name.
+// tasks and params, and preferably the same schedules. A rename changes the times that jitter and H derive from the name.
 func (s *state) renames() func(*model.JobSpec) *model.JobVersion {
 	fingerprints := func(spec *model.JobSpec) (exact, tasks string) {
-		tasks = string(model.Marshal(spec.Tasks))
+		tasks = string(model.Marshal(spec.Tasks)) + string(model.Marshal(spec.Params))
 		return tasks + string(model.Marshal(spec.Schedules)), tasks
 	}
 	deleted := map[string]*model.JobVersion{}
@@ -78,6 +79,8 @@ type comparison struct {
 	job, name model.JobKey
 	now       model.Time
 	old, next cronspec.Timetable
+	// stopped is true if the old times would not have run either, because the job is deleted or stays paused by its file.
+	stopped bool
 }
 
 func (c *comparison) summary() model.TimeChange {
@@ -171,7 +174,7 @@ func (c *comparison) describeMove(p period, removed, added []model.Time) (found 
 	}
 	passed = slices.DeleteFunc(passed, func(t model.Time) bool { return slices.Contains(ran, t) })
 	lost := min(len(dropped)-len(coming), min(len(removed), len(added))-total)
-	for i := 0; i < lost && c.view.Job(c.job) != nil; i++ { // one range for all of them could include times that have run
+	for i := 0; i < lost && !c.stopped; i++ { // one range for all of them could include times that have run
 		t := passed[len(passed)-lost+i]
 		backfill := fmt.Sprintf("rota backfill %s --again --from %s --to %s", c.name, t.Seconds(), t.Add(model.Duration(time.Second)).Seconds())
 		found = append(found, fmt.Sprintf(`%s loses a run: the job is no longer due at %s, and its new time %s has passed; after the change, start that run with "%s"`,
@@ -198,13 +201,25 @@ func (c *comparison) runsSoFar(p period, removed, added []model.Time) []model.Ti
 	times, _ = c.split(slices.Compact(times))
 	sums := cmp.Or(c.view.Stats(c.job), &model.JobStats{}).Sums
 	return slices.DeleteFunc(times, func(t model.Time) bool {
-		fire := c.view.Fire(c.job, t)
-		ran := fire != nil && fire.RunID != "" || c.view.Backfill(c.job, t) != nil
-		if fire == nil && slices.Contains(removed, t) { // only the total of its day may be left
+		ran := hasRun(c.view, c.job, cmp.Or(c.next.At(t), cronspec.Due{Time: t}))
+		if c.view.Fire(c.job, t) == nil && slices.Contains(removed, t) { // only the total of its day may be left
 			sums.Count(t, t+1, func(class model.Class, _ int) { ran = ran || class.Outcome() == model.OutcomeRan })
 		}
 		return !ran || c.common(t)
 	})
+}
+
+// hasRun reports whether a time has a scheduled run, a backfill, or any other kept run with its run.time.
+func hasRun(v *fsm.View, job model.JobKey, due cronspec.Due) bool {
+	if fire := v.Fire(job, due.Time); fire != nil && fire.RunID != "" || v.Backfill(job, due.Time) != nil {
+		return true
+	}
+	for run := range v.Runs(job) {
+		if run.FireTime() == 0 && run.RunTime() == due.Time.Add(-due.Jitter()) {
+			return true
+		}
+	}
+	return false
 }
 
 func (c *comparison) local(t model.Time) time.Time { return t.Time().In(c.zone()) }

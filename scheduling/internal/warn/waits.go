@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"maps"
 	"slices"
 	"strconv"
 	"time"
@@ -52,7 +53,7 @@ func (s *state) problemsOfWait(spec *model.JobSpec, task *model.Task, other *mod
 		}
 		due := table.ForRunTime(t)
 		if t <= s.At {
-			due = past.ForRunTime(t)
+			due = s.inHistory(source.Key(), past.ForRunTime(t))
 		}
 		if due.Runs() || awaited.BeforeStart(other, t) {
 			someSucceed = true
@@ -62,12 +63,32 @@ func (s *state) problemsOfWait(spec *model.JobSpec, task *model.Task, other *mod
 	}
 	// A condition that depends on earlier tasks may skip this task at exactly the times at which it would fail.
 	guarded := len(task.DependsOn) > 0 && slices.ContainsFunc(spec.Tasks, func(t model.Task) bool { return t.When != "" })
-	unscheduled := len(past) > 0 && len(table)+len(source.After)+len(source.Triggers) == 0
-	predictable := len(own) > 0 && (awaited.OnlyScheduled(source) || unscheduled)
-	if failure != "" && predictable && !(guarded && someSucceed) {
+	if failure != "" && len(own) > 0 && !(guarded && someSucceed) && s.dependsOnSchedules(spec, source, past) {
 		found = append(found, failure)
 	}
 	return append(found, beyondHistory(task, other, longest.From, longest.To)...)
+}
+
+// inHistory returns a past time of a job, unless it has no run because the job did not exist or was in shadow mode.
+func (s *state) inHistory(key model.JobKey, due cronspec.Due) cronspec.Due {
+	if job := s.before.Job(key); job != nil && due.Time <= max(job.CreatedAt, job.ReleasedAt) && !hasRun(s.before, key, due) {
+		return cronspec.Due{}
+	}
+	return due
+}
+
+// dependsOnSchedules reports whether the schedules of other, which were past before the edit, decide the waits of a
+// job. They do not if anything else starts other, such as a call.
+func (s *state) dependsOnSchedules(waiting, other *model.JobSpec, past cronspec.Timetable) bool {
+	key, unscheduled := other.Key(), len(past) > 0 && len(other.Schedules)+len(other.After)+len(other.Triggers) == 0
+	if waiting.Paused || !awaited.OnlyScheduled(other) && !unscheduled {
+		return false
+	}
+	starts := func(link model.Link) bool { return link.To == key && link.Starts() }
+	return !slices.ContainsFunc(slices.AppendSeq(slices.Collect(maps.Keys(s.specs)), s.before.Users(key.Namespace, key.Name)), func(user model.JobKey) bool {
+		spec := s.spec(user)
+		return spec != nil && slices.ContainsFunc(spec.Links(), starts)
+	})
 }
 
 func describeMissingRun(other *model.JobSpec, table cronspec.Timetable, runTime, t model.Time, due cronspec.Due) string {
@@ -76,7 +97,7 @@ func describeMissingRun(other *model.JobSpec, table cronspec.Timetable, runTime,
 	if due.Time != 0 {
 		why = fmt.Sprintf("skips that time (%s): %s", due.Block.Cause(due.Time, due.Skip()), align)
 	} else if table.ForRunTime(t).Runs() {
-		why = "did not have that time before this change: backfill it or, if its work is already done, set a later not_before in that job's schedules"
+		why = "has no run for that past time: backfill it or, if its work is already done, set a later not_before in that job's schedules"
 	}
 	return fmt.Sprintf("it will fail in the run for %s, because it waits for the run of job %s for %s, and that job %s", runTime.Seconds(), other.Name, t.Seconds(), why)
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -72,12 +71,7 @@ func checkStillNeeded(jobs []model.JobSpec, unwanted []model.JobKey) error {
 		listProblems(slices.Compact(problems))))
 }
 
-func listProblems(problems []string) string {
-	if more := len(problems) - maxPruneProblems; more > 0 {
-		return fmt.Sprintf("%s and %d more", strings.Join(problems[:maxPruneProblems], ", "), more)
-	}
-	return strings.Join(problems, ", ")
-}
+func listProblems(problems []string) string { return model.Few(problems, maxPruneProblems) }
 
 // undeclared returns the receivers, calendars, defaults and pools that the flags cover and the files do not declare.
 func undeclared(ctx context.Context, client *api.Client, body *api.PutJobs, namespaces []string, flags *pruneFlags) ([]declaration, error) {
