@@ -54,8 +54,8 @@ func listeners(network string, ip net.IP, port int) map[string]bool {
 	}
 	var table procfs.NetIPSocket // a missing table, as without IPv6, counts as empty
 	if network == "tcp" {
-		v4, _ := proc.NetTCP()
-		v6, _ := proc.NetTCP6()
+		v4, _ := proc.NetTCP()  //nolint:staticcheck // Netlink is faster, but this runs only after an error.
+		v6, _ := proc.NetTCP6() //nolint:staticcheck // Netlink is faster, but this runs only after an error.
 		table = procfs.NetIPSocket(append(v4, v6...))
 	} else {
 		v4, _ := proc.NetUDP()
