@@ -370,17 +370,14 @@ func (c *checkedWriter) Write(p []byte) (int, error) {
 // of the tasks, shards and numbers.
 func startedAttempts(run *api.Run) []attempt {
 	var all []attempt
-	for i := range run.Tasks {
-		for j := range run.Tasks[i].Items {
-			shard := &run.Tasks[i].Items[j]
-			for k := range shard.Past {
-				if past := &shard.Past[k]; hasOutput(&run.Tasks[i], past) {
-					all = append(all, newAttempt(shard, "", past))
-				}
+	for task, shard := range shardsOf(run) {
+		for k := range shard.Past {
+			if past := &shard.Past[k]; hasOutput(task, past) {
+				all = append(all, newAttempt(shard, "", past))
 			}
-			if hasOutput(&run.Tasks[i], &shard.Current) && !shard.Opener {
-				all = append(all, newAttempt(shard, shard.NodeName, &shard.Current))
-			}
+		}
+		if hasOutput(task, &shard.Current) && !shard.Opener {
+			all = append(all, newAttempt(shard, shard.NodeName, &shard.Current))
 		}
 	}
 	return all

@@ -16,20 +16,17 @@ import (
 
 // announceRetries notes when the next attempt starts where one has failed and its output has been shown.
 func (f *follower) announceRetries(run *api.Run) {
-	for i := range run.Tasks {
-		for j := range run.Tasks[i].Items {
-			shard := &run.Tasks[i].Items[j]
-			next := run.StartFrom(&shard.Shard)
-			if len(shard.Past) == 0 || shard.Current.StartedAt != 0 || shard.State.Ended() || !next.Time().After(f.now()) {
-				continue
-			}
-			failed := &shard.Past[len(shard.Past)-1]
-			ref := shard.Ref()
-			ref.Attempt = failed.Number
-			if f.shown[ref] && !f.announced[ref] {
-				f.announced[ref] = true
-				fmt.Fprintf(f.notes, "%s has failed: %s; the next attempt starts %s.\n", attempt{ref: ref}.title(), render.Clean(failed.WhyEnded()), render.When(next, f.now()))
-			}
+	for _, shard := range shardsOf(run) {
+		next := run.StartFrom(&shard.Shard)
+		if len(shard.Past) == 0 || shard.Current.StartedAt != 0 || shard.State.Ended() || !next.Time().After(f.now()) {
+			continue
+		}
+		failed := &shard.Past[len(shard.Past)-1]
+		ref := shard.Ref()
+		ref.Attempt = failed.Number
+		if f.shown[ref] && !f.announced[ref] {
+			f.announced[ref] = true
+			fmt.Fprintf(f.notes, "%s has failed: %s; the next attempt starts %s.\n", attempt{ref: ref}.title(), render.Clean(failed.WhyEnded()), render.When(next, f.now()))
 		}
 	}
 }

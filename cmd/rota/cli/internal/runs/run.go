@@ -212,11 +212,9 @@ func reasonToWait(run *api.Run, zone *time.Location) string {
 	if why := waitsFor(run, zone); why != "" {
 		return " " + why
 	}
-	for t := range run.Tasks {
-		for i := range run.Tasks[t].Items {
-			if why := run.Tasks[t].Items[i].Waiting; why != "" {
-				return ": " + why
-			}
+	for _, shard := range shardsOf(run) {
+		if why := shard.Waiting; why != "" {
+			return ": " + why
 		}
 	}
 	return ""

@@ -3,6 +3,7 @@ package runs
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"slices"
 	"strconv"
 	"strings"
@@ -72,18 +73,28 @@ summary. A pending shard that waits for a poll, another run or an approval is sh
 }
 
 func (f *shardFilter) choose(run *api.Run, now time.Time) (chosen []*api.Shard) {
-	for t := range run.Tasks {
-		for i := range run.Tasks[t].Items {
-			s := &run.Tasks[t].Items[i]
-			if cmp.Or(f.task, s.Task) == s.Task && cmp.Or(f.state, string(s.State)) == string(s.State) && cmp.Or(input.Name(f.node), s.NodeName) == s.NodeName {
-				chosen = append(chosen, s)
-			}
+	for _, s := range shardsOf(run) {
+		if cmp.Or(f.task, s.Task) == s.Task && cmp.Or(f.state, string(s.State)) == string(s.State) && cmp.Or(input.Name(f.node), s.NodeName) == s.NodeName {
+			chosen = append(chosen, s)
 		}
 	}
 	if f.slowest {
 		slices.SortStableFunc(chosen, func(a, b *api.Shard) int { return cmp.Compare(durationOf(b, now), durationOf(a, now)) })
 	}
 	return chosen
+}
+
+// shardsOf yields each listed shard of a run, with its task.
+func shardsOf(run *api.Run) iter.Seq2[*api.Task, *api.Shard] {
+	return func(yield func(*api.Task, *api.Shard) bool) {
+		for i := range run.Tasks {
+			for j := range run.Tasks[i].Items {
+				if !yield(&run.Tasks[i], &run.Tasks[i].Items[j]) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // durationOf returns how long the current attempt of a shard took, or has taken so far.
@@ -135,11 +146,9 @@ func numericName(run *api.Run, task, text string) string {
 	if _, err := strconv.Atoi(text); err != nil {
 		return ""
 	}
-	for t := range run.Tasks {
-		for i := range run.Tasks[t].Items {
-			if s := &run.Tasks[t].Items[i]; cmp.Or(task, s.Task) == s.Task && s.Label == text && strconv.Itoa(s.Index) != text {
-				return fmt.Sprintf("--shard %s selects the shard with that number. The shard named %[1]s is number %d; select it with --shard name=%[1]s\n", text, s.Index)
-			}
+	for _, s := range shardsOf(run) {
+		if cmp.Or(task, s.Task) == s.Task && s.Label == text && strconv.Itoa(s.Index) != text {
+			return fmt.Sprintf("--shard %s selects the shard with that number. The shard named %[1]s is number %d; select it with --shard name=%[1]s\n", text, s.Index)
 		}
 	}
 	return ""

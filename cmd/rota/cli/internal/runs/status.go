@@ -47,13 +47,10 @@ show its newest run.`,
 // nodesOfRun returns a filter that includes the nodes of all attempts of a run.
 func nodesOfRun(run *api.Run) api.NodeFilter {
 	ids := map[string]bool{}
-	for i := range run.Tasks {
-		for j := range run.Tasks[i].Items {
-			shard := &run.Tasks[i].Items[j]
-			ids[shard.Current.Node], ids[shard.NodeID] = true, true
-			for k := range shard.Past {
-				ids[shard.Past[k].Node] = true
-			}
+	for _, shard := range shardsOf(run) {
+		ids[shard.Current.Node], ids[shard.NodeID] = true, true
+		for k := range shard.Past {
+			ids[shard.Past[k].Node] = true
 		}
 	}
 	delete(ids, "")

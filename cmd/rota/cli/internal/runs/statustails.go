@@ -20,34 +20,31 @@ const (
 // writeTails shows the end of the output of each shard that failed.
 func (s *runStatus) writeTails(out *app.Output) {
 	shown := 0
-	for i := range s.run.Tasks {
-		for j := range s.run.Tasks[i].Items {
-			shard := &s.run.Tasks[i].Items[j]
-			last := lastWritten(shard)
-			text := strings.TrimRight(render.Printed(last.Tail), "\n")
-			if shard.State != model.ShardFailed || text == "" {
-				continue
-			}
-			if shown++; shown > shownTails {
-				return
-			}
-			which := ""
-			if shard.Count > 1 {
-				which = fmt.Sprintf(" --shard %d", shard.Index)
-			}
-			share := "full"
-			if last.Truncated {
-				share = "more"
-			}
-			rest := fmt.Sprintf(" (%s output: rota logs %s %s%s)", share, s.run.ID, shard.Task, which)
-			if last.OutputError != "" {
-				rest = ""
-			}
-			fmt.Fprintf(out, "\nLast output of task %s, shard %s%s:\n", shard.Task, shardTitle(shard.Index, shard.Label), rest)
-			lines := strings.Split(text, "\n")
-			for _, line := range lines[max(0, len(lines)-tailLines):] {
-				fmt.Fprintln(out, "  "+render.Clean(line))
-			}
+	for _, shard := range shardsOf(s.run) {
+		last := lastWritten(shard)
+		text := strings.TrimRight(render.Printed(last.Tail), "\n")
+		if shard.State != model.ShardFailed || text == "" {
+			continue
+		}
+		if shown++; shown > shownTails {
+			return
+		}
+		which := ""
+		if shard.Count > 1 {
+			which = fmt.Sprintf(" --shard %d", shard.Index)
+		}
+		share := "full"
+		if last.Truncated {
+			share = "more"
+		}
+		rest := fmt.Sprintf(" (%s output: rota logs %s %s%s)", share, s.run.ID, shard.Task, which)
+		if last.OutputError != "" {
+			rest = ""
+		}
+		fmt.Fprintf(out, "\nLast output of task %s, shard %s%s:\n", shard.Task, shardTitle(shard.Index, shard.Label), rest)
+		lines := strings.Split(text, "\n")
+		for _, line := range lines[max(0, len(lines)-tailLines):] {
+			fmt.Fprintln(out, "  "+render.Clean(line))
 		}
 	}
 }

@@ -117,17 +117,14 @@ func (w *streamWatch) readAttempt(ctx context.Context) (state *model.Attempt, gi
 	if err != nil {
 		return nil, false
 	}
-	for i := range run.Tasks {
-		for j := range run.Tasks[i].Items {
-			shard := &run.Tasks[i].Items[j]
-			if ref := shard.Ref(); ref.Task != w.ref.Task || ref.Shard != w.ref.Shard {
-				continue
-			}
-			for _, a := range append(shard.Past, shard.Current) {
-				if a.Number == w.ref.Attempt {
-					replaced := shard.Current.Number > a.Number && shard.Current.StartedAt != 0
-					return &a, a.Outcome == model.AttemptLost && (replaced || shard.State.Ended() || run.State.Ended())
-				}
+	for _, shard := range shardsOf(&run) {
+		if ref := shard.Ref(); ref.Task != w.ref.Task || ref.Shard != w.ref.Shard {
+			continue
+		}
+		for _, a := range append(shard.Past, shard.Current) {
+			if a.Number == w.ref.Attempt {
+				replaced := shard.Current.Number > a.Number && shard.Current.StartedAt != 0
+				return &a, a.Outcome == model.AttemptLost && (replaced || shard.State.Ended() || run.State.Ended())
 			}
 		}
 	}
