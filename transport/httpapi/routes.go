@@ -379,9 +379,7 @@ func (m methods) find(method string) route {
 func (m methods) refuse(w http.ResponseWriter, r *http.Request) error {
 	allowed := strings.Join(slices.Sorted(maps.Keys(m)), ", ")
 	w.Header().Set("Allow", allowed)
-	return &respond.Error{Status: http.StatusMethodNotAllowed, Body: api.ErrorBody{
-		Code: CodeMethod, Message: "this path does not take " + r.Method + "; use " + allowed,
-	}}
+	return respond.NewError(http.StatusMethodNotAllowed, CodeMethod, "this path does not take "+r.Method+"; use "+allowed)
 }
 
 func withoutFollow(r *http.Request) *http.Request {

@@ -61,6 +61,5 @@ func (a *API) TestReceiver(w http.ResponseWriter, r *http.Request) error {
 	if err := a.Tester(r.Context(), spec); err != nil {
 		answer.Delivered, answer.Error = false, err.Error()
 	}
-	respond.SetIndex(w, a.Store.Index())
-	return respond.JSON(w, http.StatusOK, answer)
+	return respond.JSONAt(w, http.StatusOK, a.Store.Index(), answer)
 }

@@ -118,6 +118,5 @@ func (a *API) changeSilence(w http.ResponseWriter, r *http.Request, status int, 
 	if err != nil {
 		return err
 	}
-	respond.SetIndex(w, index)
-	return respond.JSON(w, status, silence)
+	return respond.JSONAt(w, status, index, silence)
 }

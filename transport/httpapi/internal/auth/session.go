@@ -34,9 +34,8 @@ type Session struct {
 }
 
 // ErrNoSessions is the error for a sign-in to a cluster that cannot issue sessions.
-var ErrNoSessions = &respond.Error{Status: http.StatusConflict, Body: api.ErrorBody{
-	Code: api.CodeConflict, Message: "signing in requires a secured cluster in which every node is upgraded: see \"rota secure\" and \"rota nodes\"",
-}}
+var ErrNoSessions = respond.NewError(http.StatusConflict, api.CodeConflict,
+	"signing in requires a secured cluster in which every node is upgraded: see \"rota secure\" and \"rota nodes\"")
 
 // OffersSessions reports whether browsers are sent to the login page. While old nodes remain they are not, because an
 // old leader would reject a session. A node that has not replayed its log does not know yet, and assumes so.

@@ -53,8 +53,7 @@ func (a *API) ResumeAutoscale(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	v := a.Store.Read()
-	respond.SetIndex(w, v.Index())
-	return respond.JSON(w, http.StatusOK, autoscaleOf(v, v.Index()))
+	return respond.JSONAt(w, http.StatusOK, v.Index(), autoscaleOf(v, v.Index()))
 }
 
 // checkZones refuses hours in a zone that the autoscaler cannot load. A zone that is already stored is accepted, so that

@@ -33,10 +33,9 @@ type Backups interface {
 }
 
 // errOldState: what the node shows may lie far back, and nobody would see it in the backup.
-var errOldState = &respond.Error{Status: http.StatusServiceUnavailable, Body: api.ErrorBody{
-	Code: api.CodeNoLeader, Message: "this node has had no contact with a leader since it started, so it cannot tell which entries of its log are committed: " +
-		"ask a node that has been up for longer; " + respond.AdviceNoMajority + ": that works with what is on its disk",
-}}
+var errOldState = respond.NewError(http.StatusServiceUnavailable, api.CodeNoLeader,
+	"this node has had no contact with a leader since it started, so it cannot tell which entries of its log are committed: "+
+		"ask a node that has been up for longer; "+respond.AdviceNoMajority+": that works with what is on its disk")
 
 // GetBackup serves GET /v1/backup: a stream that its checksum ends.
 func (a *API) GetBackup(w http.ResponseWriter, r *http.Request) error {
@@ -93,6 +92,5 @@ func (a *API) Restore(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err // clients say what they were doing
 	}
-	respond.SetIndex(w, index)
-	return respond.JSON(w, http.StatusOK, result)
+	return respond.JSONAt(w, http.StatusOK, index, result)
 }

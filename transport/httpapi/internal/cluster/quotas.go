@@ -45,8 +45,7 @@ func (a *API) PutQuota(w http.ResponseWriter, r *http.Request) error {
 	if quota == nil {
 		return fmt.Errorf("%w: the quota of namespace %s was deleted in the meantime", model.ErrConflict, cmd.Namespace)
 	}
-	respond.SetIndex(w, v.Index())
-	return respond.JSON(w, http.StatusOK, api.Quota{Quota: *quota, Used: v.QuotaUsage(cmd.Namespace)})
+	return respond.JSONAt(w, http.StatusOK, v.Index(), api.Quota{Quota: *quota, Used: v.QuotaUsage(cmd.Namespace)})
 }
 
 // DeleteQuota serves DELETE /v1/quotas/{name}.

@@ -50,8 +50,7 @@ func (a *API) PutSettings(w http.ResponseWriter, r *http.Request) error {
 		if err != nil {
 			return fmt.Errorf("changing the settings: %w", err)
 		}
-		respond.SetIndex(w, index)
-		return respond.JSON(w, http.StatusOK, a.Store.Read().Settings())
+		return respond.JSONAt(w, http.StatusOK, index, a.Store.Read().Settings())
 	}
 }
 

@@ -4,9 +4,7 @@ import (
 	"context"
 	_ "embed"
 	"html/template"
-	"mime"
 	"net/http"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -62,22 +60,11 @@ type tables struct {
 // Root serves GET /. Browsers are sent to the page; checks of load balancers rely on 200.
 func (a *API) Root(w http.ResponseWriter, r *http.Request) error {
 	w.Header().Add("Vary", "Accept")
-	if !namesHTML(r.Header.Values("Accept")) {
+	if !respond.Accepts(r, "Accept", "text/html") {
 		return a.sendTables(w, r, false)
 	}
 	respond.Redirect(w, r, http.StatusFound, "ui/")
 	return nil
-}
-
-// namesHTML reports whether Accept headers ask for text/html by its name.
-func namesHTML(accept []string) bool {
-	for item := range strings.SplitSeq(strings.Join(accept, ","), ",") {
-		if media, params, _ := mime.ParseMediaType(item); media == "text/html" {
-			weight, err := strconv.ParseFloat(params["q"], 64)
-			return err != nil || weight > 0
-		}
-	}
-	return false
 }
 
 // GetTables serves GET /ui/tables.

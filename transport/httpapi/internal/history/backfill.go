@@ -147,8 +147,7 @@ func (a *API) queueBackfills(w http.ResponseWriter, r *http.Request, req *backfi
 		j.LeftOut += len(j.Times) - j.Queued
 		req.answer.Jobs, req.answer.LeftOut = append(req.answer.Jobs, j.BackfilledJob), req.answer.LeftOut+j.LeftOut
 	}
-	respond.SetIndex(w, a.Store.Index())
-	return respond.JSON(w, http.StatusOK, req.answer)
+	return respond.JSONAt(w, http.StatusOK, a.Store.Index(), req.answer)
 }
 
 func (a *API) queueBatch(r *http.Request, req *backfillRequest) (counts []int, err error) {

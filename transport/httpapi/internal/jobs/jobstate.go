@@ -79,8 +79,7 @@ func (a *API) answerJob(w http.ResponseWriter, key model.JobKey, index uint64) e
 	if job == nil {
 		return fmt.Errorf("job %s: %w", key, model.ErrNotFound) // deleted meanwhile
 	}
-	respond.SetIndex(w, max(index, v.Index()))
-	return respond.JSON(w, http.StatusOK, lookup.JobOf(a.Lookup.State(v), job))
+	return respond.JSONAt(w, http.StatusOK, max(index, v.Index()), lookup.JobOf(a.Lookup.State(v), job))
 }
 
 // DeleteJob serves DELETE /v1/jobs/{name}. It answers when nothing more of the
@@ -106,8 +105,7 @@ func (a *API) DeleteJob(w http.ResponseWriter, r *http.Request) error {
 	if v := a.Store.Read(); !settled && len(retracting(v, key)) > 0 {
 		return unsettled(v, "being deleted", key, retracting)
 	}
-	respond.SetIndex(w, max(index, a.Store.Index()))
-	return respond.JSON(w, http.StatusOK, api.Empty{})
+	return respond.JSONAt(w, http.StatusOK, max(index, a.Store.Index()), api.Empty{})
 }
 
 // outstanding returns the shards that a node may still start although their job is paused. A run that is known to
@@ -170,6 +168,6 @@ func unsettled(v *fsm.View, what string, key model.JobKey, open func(*fsm.View, 
 		return err
 	}
 	node := v.NodeName(left[i].Current.Node)
-	return &respond.Error{Status: http.StatusGatewayTimeout, Body: api.ErrorBody{Code: api.CodeTimeout, Message: fmt.Sprintf(
-		"%v; the task has on_node_loss = \"wait\": bring node %s back, or run rota node confirm-dead %s if its machine is off", err, node, node)}}
+	return respond.NewError(http.StatusGatewayTimeout, api.CodeTimeout, fmt.Sprintf(
+		"%v; the task has on_node_loss = \"wait\": bring node %s back, or run rota node confirm-dead %s if its machine is off", err, node, node))
 }

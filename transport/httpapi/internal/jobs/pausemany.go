@@ -65,8 +65,7 @@ func (a *API) PauseMany(paused bool) respond.Handler {
 			change.Unchanged = countPausedWith(before, scope)
 		}
 		change.Skipped, change.SkippedFrom = skippedByPause(before, s, jobs)
-		respond.SetIndex(w, s.Index())
-		return respond.JSON(w, http.StatusOK, change)
+		return respond.JSONAt(w, http.StatusOK, s.Index(), change)
 	}
 }
 

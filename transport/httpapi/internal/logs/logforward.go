@@ -25,17 +25,15 @@ func (a *API) forwardLog(w http.ResponseWriter, r *http.Request, ref model.Attem
 		return pipeline.ErrNodeGone
 	}
 	if l.scans() && !model.FeatureOutputCopies.InFormat(node.Format) {
-		return &respond.Error{Status: http.StatusConflict, Body: api.ErrorBody{
-			Code: api.CodeUpgrading, Message: "node " + node.Name + " holds the output, and its version cannot search it or select lines: read the whole output, or upgrade the node",
-		}}
+		return respond.NewError(http.StatusConflict, api.CodeUpgrading,
+			"node "+node.Name+" holds the output, and its version cannot search it or select lines: read the whole output, or upgrade the node")
 	}
 	if node.Worker {
 		return a.forwardToWorker(w, r, ref, l, node.ID)
 	}
 	if l.part && !model.FeatureLogRanges.InFormat(node.Format) {
-		return &respond.Error{Status: http.StatusConflict, Body: api.ErrorBody{
-			Code: api.CodeUpgrading, Message: "node " + node.Name + " holds the log, and its version does not support offset, limit or format: omit them, or upgrade it",
-		}}
+		return respond.NewError(http.StatusConflict, api.CodeUpgrading,
+			"node "+node.Name+" holds the log, and its version does not support offset, limit or format: omit them, or upgrade it")
 	}
 	return a.PassTo(w, r, a.Limits.Logs, node, &url.URL{
 		Path: heldLogPath(ref),

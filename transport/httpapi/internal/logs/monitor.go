@@ -59,7 +59,7 @@ func (a *API) Monitor(w http.ResponseWriter, r *http.Request) error {
 }
 
 func unreachable(format string, args ...any) error {
-	return &respond.Error{Status: http.StatusServiceUnavailable, Body: api.ErrorBody{Code: api.CodeUnreachable, Message: fmt.Sprintf(format, args...)}}
+	return respond.NewError(http.StatusServiceUnavailable, api.CodeUnreachable, fmt.Sprintf(format, args...))
 }
 
 // logLevelOf returns the lowest level that a request wants.

@@ -115,8 +115,7 @@ func (a *API) answerNode(w http.ResponseWriter, r *http.Request, node *model.Nod
 		return fmt.Errorf("node %s: %w", node.Name, respond.ErrNoNode)
 	}
 	c := a.Lookup.NodeStates(r.Context())
-	respond.SetIndex(w, max(index, v.Index()))
-	return respond.JSON(w, http.StatusOK, c.NodeOf(v, now))
+	return respond.JSONAt(w, http.StatusOK, max(index, v.Index()), c.NodeOf(v, now))
 }
 
 // statusCommand is what puts a checked body into the log.

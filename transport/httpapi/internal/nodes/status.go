@@ -29,9 +29,7 @@ func (a *API) Ready(w http.ResponseWriter, _ *http.Request) error {
 		return transport.ErrNoLeader
 	}
 	if !a.Cluster.CaughtUp() {
-		return &respond.Error{Status: http.StatusServiceUnavailable, Body: api.ErrorBody{
-			Code: api.CodeUnreachable, Message: "this node is still catching up with the log; ask another node, or try again in a moment",
-		}}
+		return respond.NewError(http.StatusServiceUnavailable, api.CodeUnreachable, "this node is still catching up with the log; ask another node, or try again in a moment")
 	}
 	return respond.JSON(w, http.StatusOK, api.Health{Status: "ready"})
 }
@@ -71,11 +69,8 @@ func (a *API) notTransferred(err error) error {
 	}
 	a.Logger.Warn("the leadership was not transferred", "error", err)
 	if len(a.Cluster.Voters()) == 1 {
-		return &respond.Error{Status: http.StatusConflict, Body: api.ErrorBody{
-			Code: api.CodeConflict, Message: "no other node has a vote, so none can become the leader; GET /v1/nodes shows the voters, and a new node gets a vote after about ten seconds",
-		}}
+		return respond.NewError(http.StatusConflict, api.CodeConflict,
+			"no other node has a vote, so none can become the leader; GET /v1/nodes shows the voters, and a new node gets a vote after about ten seconds")
 	}
-	return &respond.Error{Status: http.StatusGatewayTimeout, Body: api.ErrorBody{
-		Code: api.CodeTimeout, Message: "the leadership was not transferred; see GET /v1/leader, and try again in a few seconds",
-	}}
+	return respond.NewError(http.StatusGatewayTimeout, api.CodeTimeout, "the leadership was not transferred; see GET /v1/leader, and try again in a few seconds")
 }

@@ -86,9 +86,7 @@ func (a *Pipeline) outside(err error) error {
 	if why == "" || !errors.Is(err, transport.ErrNoLeader) || errors.Is(err, model.ErrUnknownFate) {
 		return err
 	}
-	return &respond.Error{Status: http.StatusServiceUnavailable, Body: api.ErrorBody{
-		Code: api.CodeNoLeader, Message: "this node is in no cluster yet: " + why,
-	}}
+	return respond.NewError(http.StatusServiceUnavailable, api.CodeNoLeader, "this node is in no cluster yet: "+why)
 }
 
 // ForwardError answers a request that could not be forwarded: the OnError of

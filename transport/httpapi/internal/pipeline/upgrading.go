@@ -40,7 +40,7 @@ func (a *Pipeline) explainUpgrading(ctx context.Context, err error) error {
 	if len(causes) == 0 {
 		return err
 	}
-	return &respond.Error{Status: http.StatusConflict, Body: api.ErrorBody{Code: api.CodeUpgrading, Message: err.Error() + "; " + strings.Join(causes, "; ")}}
+	return respond.NewError(http.StatusConflict, api.CodeUpgrading, err.Error()+"; "+strings.Join(causes, "; "))
 }
 
 // checkOptions refuses to forward a write if the leader, which may run an older version, might ignore one of its options.

@@ -62,9 +62,13 @@ func (e *ReadEncoder) compress(body []byte) []byte {
 }
 
 // AcceptsGzip reports whether the response to a request may be compressed.
-func AcceptsGzip(r *http.Request) bool {
-	for _, item := range headerItems(r, "Accept-Encoding") {
-		if coding, params, _ := mime.ParseMediaType(item); coding == "gzip" {
+func AcceptsGzip(r *http.Request) bool { return Accepts(r, "Accept-Encoding", "gzip") }
+
+// Accepts reports whether a header such as Accept names a value with a weight above zero. Wildcards do not count.
+func Accepts(r *http.Request, header, value string) bool {
+	for _, item := range headerItems(r, header) {
+		name, params, _ := mime.ParseMediaType(item)
+		if name == value {
 			weight, _ := strconv.ParseFloat(params["q"], 64)
 			return params["q"] == "" || weight > 0
 		}

@@ -107,11 +107,14 @@ type Error struct {
 // Error returns the message that the client receives.
 func (e *Error) Error() string { return e.Body.Message }
 
+// NewError returns an error that is sent with the given status, code and message.
+func NewError(status int, code, message string) error {
+	return &Error{status, api.ErrorBody{Code: code, Message: message}}
+}
+
 // BadRequest is a request that is wrong in its form.
 func BadRequest(format string, args ...any) error {
-	return &Error{http.StatusBadRequest, api.ErrorBody{
-		Code: api.CodeBadRequest, Message: fmt.Sprintf(format, args...),
-	}}
+	return NewError(http.StatusBadRequest, api.CodeBadRequest, fmt.Sprintf(format, args...))
 }
 
 // BadBody returns the error for a request body that could not be decoded.
@@ -206,12 +209,12 @@ func WriteError(w http.ResponseWriter, _ *http.Request, err error) {
 
 // Unauthorized returns the error for a caller without a valid credential.
 func Unauthorized(format string, args ...any) error {
-	return &Error{http.StatusUnauthorized, api.ErrorBody{Code: api.CodeUnauthorized, Message: fmt.Sprintf(format, args...)}}
+	return NewError(http.StatusUnauthorized, api.CodeUnauthorized, fmt.Sprintf(format, args...))
 }
 
 // Forbidden returns the error for a caller that lacks the required right.
 func Forbidden(format string, args ...any) error {
-	return &Error{http.StatusForbidden, api.ErrorBody{Code: api.CodeForbidden, Message: fmt.Sprintf(format, args...)}}
+	return NewError(http.StatusForbidden, api.CodeForbidden, fmt.Sprintf(format, args...))
 }
 
 // MaxNamed bounds how many runs an error names.
@@ -231,5 +234,5 @@ func Few(names []string) string { return model.Few(names, MaxNamed) }
 
 // NotKept returns a "not found" error for an object that is no longer stored.
 func NotKept(format string, args ...any) error {
-	return &Error{http.StatusNotFound, api.ErrorBody{Code: api.CodeNotFound, Message: fmt.Sprintf(format, args...)}}
+	return NewError(http.StatusNotFound, api.CodeNotFound, fmt.Sprintf(format, args...))
 }

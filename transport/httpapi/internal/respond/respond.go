@@ -51,6 +51,12 @@ func JSON(w http.ResponseWriter, status int, v any) error {
 	return err
 }
 
+// JSONAt is like [JSON] for a value that is at least as new as a log index.
+func JSONAt(w http.ResponseWriter, status int, index uint64, v any) error {
+	SetIndex(w, index)
+	return JSON(w, status, v)
+}
+
 // EncodeJSON returns v as JSON, followed by a newline.
 func EncodeJSON(v any) ([]byte, error) {
 	body, err := json.Marshal(v)

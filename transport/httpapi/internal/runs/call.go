@@ -44,8 +44,7 @@ func (a *API) CallJob(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	respond.SetIndex(w, index)
-	return respond.JSON(w, http.StatusCreated, api.Called{Job: key, RunID: run.ID, Params: given})
+	return respond.JSONAt(w, http.StatusCreated, index, api.Called{Job: key, RunID: run.ID, Params: given})
 }
 
 // paramsOfCall takes the values of the allowed params from a body. That is {"params": {…}} as for a run, in which

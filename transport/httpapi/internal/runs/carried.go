@@ -37,7 +37,7 @@ func paramsOfRetry(c *auth.Caller, old, spec *model.JobSpec, run *model.Run) (ma
 // forEveryone is the reason why even an admin may not do so, or nil.
 func refuseParams(c *auth.Caller, spec *model.JobSpec, params map[string]string, forEveryone error) error {
 	if errors.Is(forEveryone, model.ErrInvalid) { // the usual advice, to correct the request, does not apply
-		return &respond.Error{Status: http.StatusUnprocessableEntity, Body: api.ErrorBody{Code: api.CodeInvalid, Message: forEveryone.Error()}}
+		return respond.NewError(http.StatusUnprocessableEntity, api.CodeInvalid, forEveryone.Error())
 	}
 	forCaller := c.MayGive(spec, params)
 	if forCaller != nil && forEveryone != nil {

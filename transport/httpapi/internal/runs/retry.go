@@ -56,8 +56,7 @@ func (a *API) PlanRetry(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	respond.SetIndex(w, v.Index())
-	return respond.JSON(w, http.StatusOK, plan)
+	return respond.JSONAt(w, http.StatusOK, v.Index(), plan)
 }
 
 // retryOptionsOf decodes and checks the body of a request to retry a run.

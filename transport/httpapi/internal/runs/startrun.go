@@ -222,6 +222,5 @@ func manualRunID(job *model.Job, key string, call bool, at model.Time) (string, 
 func answerRun(w http.ResponseWriter, v *fsm.View, run *model.Run, status int, index uint64) error {
 	var row api.Run
 	row, _ = runOf(v, v, run, false)
-	respond.SetIndex(w, max(index, v.Index()))
-	return respond.JSON(w, status, row)
+	return respond.JSONAt(w, status, max(index, v.Index()), row)
 }

@@ -37,10 +37,8 @@ func (a *API) WriteUnread(h respond.Handler) respond.Handler {
 		case a.Security == nil || a.Security.Key() == "":
 			return fmt.Errorf("%w: %s has no key file to encrypt a secret with: %s", model.ErrConflict, a.NodeName, needsKey)
 		case r.TLS == nil:
-			return &respond.Error{Status: http.StatusForbidden, Body: api.ErrorBody{
-				Code: api.CodeTLSRequired, Message: "a secret is not accepted over an unencrypted connection: use https; " +
-					"the rota command does so automatically if it can read the key file, or has a token in $ROTA_TOKEN",
-			}}
+			return respond.NewError(http.StatusForbidden, api.CodeTLSRequired, "a secret is not accepted over an unencrypted connection: use https; "+
+				"the rota command does so automatically if it can read the key file, or has a token in $ROTA_TOKEN")
 		case a.Guard.Access.Required():
 			return a.Write(h)(w, r)
 		case !a.Cluster.IsLeader():
@@ -83,8 +81,7 @@ func (a *API) PutSecret(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	made, _ := value.(*model.StoredSecret)
-	respond.SetIndex(w, index)
-	return respond.JSON(w, http.StatusOK, secretOf(made))
+	return respond.JSONAt(w, http.StatusOK, index, secretOf(made))
 }
 
 // The secrets that operators may keep in one namespace. The cluster's limits are shared by all namespaces.

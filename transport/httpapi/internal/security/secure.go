@@ -82,6 +82,5 @@ func (a *API) PostSecurity(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return fmt.Errorf("securing the cluster: %w", err)
 	}
-	respond.SetIndex(w, index)
-	return respond.JSON(w, http.StatusOK, a.security(r.Context()))
+	return respond.JSONAt(w, http.StatusOK, index, a.security(r.Context()))
 }

@@ -16,9 +16,8 @@ import (
 )
 
 // errNoPin: a token could go only over connections that anybody reads.
-var errNoPin = &respond.Error{Status: http.StatusConflict, Body: api.ErrorBody{
-	Code: api.CodeConflict, Message: "the leader has no key file yet, and without one a token would cross the network unencrypted: " + needsKey + ", then repeat this",
-}}
+var errNoPin = respond.NewError(http.StatusConflict, api.CodeConflict,
+	"the leader has no key file yet, and without one a token would cross the network unencrypted: "+needsKey+", then repeat this")
 
 // CreateToken serves POST /v1/tokens. The client has made the secret, and sends its digest.
 func (a *API) CreateToken(w http.ResponseWriter, r *http.Request) error {
@@ -57,8 +56,7 @@ func (a *API) CreateToken(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	made, _ := value.(*model.Token)
-	respond.SetIndex(w, index)
-	return respond.JSON(w, http.StatusCreated, api.NewToken{Token: *made, Pin: pin})
+	return respond.JSONAt(w, http.StatusCreated, index, api.NewToken{Token: *made, Pin: pin})
 }
 
 // checkCalled refuses a token for a job that takes no calls; job may be nil. One that does is of the format that such
@@ -83,8 +81,7 @@ func (a *API) RevokeToken(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	token, _ := value.(*model.Token)
-	respond.SetIndex(w, index)
-	return respond.JSON(w, http.StatusOK, api.RevokedToken{Token: *token, Workers: enrolledWith(a.Store.Read(), token.Name)})
+	return respond.JSONAt(w, http.StatusOK, index, api.RevokedToken{Token: *token, Workers: enrolledWith(a.Store.Read(), token.Name)})
 }
 
 // ListTokens serves GET /v1/tokens, in the order of their names.

@@ -82,6 +82,5 @@ func (a *API) end(w http.ResponseWriter, r *http.Request, command *fsm.EndSessio
 	if err != nil {
 		return err
 	}
-	respond.SetIndex(w, index)
-	return respond.JSON(w, http.StatusOK, api.Empty{})
+	return respond.JSONAt(w, http.StatusOK, index, api.Empty{})
 }

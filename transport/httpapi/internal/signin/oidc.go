@@ -37,17 +37,12 @@ type attempt struct {
 var (
 	errNoProvider = respond.NotKept("this node has no OIDC provider: use a token, or ask an admin to add an oidc block to the agent's configuration")
 	errNoAttempt  = respond.BadRequest("this sign-in has expired, or was started in another browser or tab: start again")
-	errProvider   = &respond.Error{Status: http.StatusBadGateway, Body: api.ErrorBody{
-		Code: api.CodeUnreachable, Message: "the identity provider is unreachable or its response was invalid; the agent's log has the details: try again, or use a token",
-	}}
-	errOtherIssuer = &respond.Error{Status: http.StatusBadGateway, Body: api.ErrorBody{
-		Code: api.CodeUnreachable, Message: "the identity provider names another issuer than the agent's oidc block: " +
-			`an admin must set issuer to the value that "rota doctor" shows; until then, use a token`,
-	}}
-	errClientRefused = &respond.Error{Status: http.StatusBadGateway, Body: api.ErrorBody{
-		Code: api.CodeUnreachable, Message: "the identity provider refused this cluster's client credentials: " +
-			"an admin must check client_id and client_secret_file in the agent's oidc block; until then, use a token",
-	}}
+	errProvider   = respond.NewError(http.StatusBadGateway, api.CodeUnreachable,
+		"the identity provider is unreachable or its response was invalid; the agent's log has the details: try again, or use a token")
+	errOtherIssuer = respond.NewError(http.StatusBadGateway, api.CodeUnreachable, "the identity provider names another issuer than the agent's oidc block: "+
+		`an admin must set issuer to the value that "rota doctor" shows; until then, use a token`)
+	errClientRefused = respond.NewError(http.StatusBadGateway, api.CodeUnreachable, "the identity provider refused this cluster's client credentials: "+
+		"an admin must check client_id and client_secret_file in the agent's oidc block; until then, use a token")
 )
 
 func (a *API) awaitProvider(ctx context.Context) error {
