@@ -9,9 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/apply"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/cluster"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/events"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/health"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/history"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/jobs"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/nodes"
@@ -94,11 +92,8 @@ type Cluster interface {
 	pipeline.Cluster
 	lookup.Cluster
 	cluster.Cluster
-	events.Cluster
 	health.Cluster
-	history.Cluster
 	nodes.Cluster
-	schedule.Cluster
 	security.Cluster
 }
 

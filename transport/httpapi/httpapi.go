@@ -77,14 +77,14 @@ func (a *API) wire() {
 	a.executors = &executors.API{Pipeline: p}
 	a.apply = &apply.API{Pipeline: p, Parser: cfg.Jobs, Validator: cfg.Jobs, Times: cfg.Jobs, Review: cfg.Review}
 	a.cluster = &cluster.API{Pipeline: p, Cluster: cfg.Cluster, Backups: cfg.Backups}
-	a.events = &events.API{Pipeline: p, Cluster: cfg.Cluster}
+	a.events = &events.API{Pipeline: p}
 	a.health = &health.API{Pipeline: p, Cluster: cfg.Cluster, Compiler: cfg.Jobs}
-	a.history = &history.API{Pipeline: p, Cluster: cfg.Cluster}
+	a.history = &history.API{Pipeline: p}
 	a.jobs = &jobs.API{Pipeline: p, Compiler: cfg.Jobs}
 	a.logs = &logs.API{Pipeline: p, NodeID: cfg.NodeID, Logs: cfg.Logs, Log: cfg.Log, Workers: cfg.Workers, Copies: cfg.Copies}
 	a.nodes = &nodes.API{Pipeline: p, Cluster: cfg.Cluster, Version: cfg.Version}
 	a.runs = &runs.API{Pipeline: p}
-	a.schedule = &schedule.API{Pipeline: p, Cluster: cfg.Cluster, Compiler: cfg.Jobs}
+	a.schedule = &schedule.API{Pipeline: p, Compiler: cfg.Jobs}
 	a.security = &security.API{Pipeline: p, Cluster: cfg.Cluster, Security: cfg.Security}
 	a.signIn = cfg.SignIn.handlers(p)
 	p.Mount(a.routes())

@@ -7,13 +7,13 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
 
 // Cluster controls cluster time and the autoscaler. Its methods must be safe for concurrent use.
 type Cluster interface {
-	// Loads is described at lookup.Cluster.
-	Loads(ctx context.Context) map[string]api.NodeLoad
+	lookup.Cluster
 	// SetClock is called on the leader. It returns the log index of the change, or 0 for a dry
 	// run. An error is like those of Proposer.
 	SetClock(ctx context.Context, s api.SetClock) (change api.ClockChange, index uint64, err error)

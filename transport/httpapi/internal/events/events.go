@@ -91,7 +91,7 @@ func (a *API) stream(ctx context.Context, s *eventStream) {
 		c := a.Store.ChangesFrom(s.next).Within(s.scope)
 		s.advance(c)
 		if poll != nil {
-			s.sendLeader(a.Cluster.Leader())
+			s.sendLeader(a.Lookup.Cluster.Leader())
 		}
 		if s.err != nil || pipeline.Flush(s.ctl) != nil {
 			return

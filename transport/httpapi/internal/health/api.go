@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
@@ -16,10 +15,7 @@ import (
 // Cluster reports whether the cluster has a leader and which peers are reachable. Its methods must be
 // safe for concurrent use.
 type Cluster interface {
-	// Leader is described at lookup.Cluster.
-	Leader() (api.Leader, bool)
-	// NoLeader is described at lookup.Cluster.
-	NoLeader() lookup.NoLeader
+	lookup.Cluster
 	// Replayed is described at pipeline.Cluster.
 	Replayed(ctx context.Context) error
 	// Survey asks the members of Raft's configuration. It takes half a second at most, and needs no leader.

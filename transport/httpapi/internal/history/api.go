@@ -3,18 +3,10 @@
 package history
 
 import (
-	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
-
-// Cluster reports the health of the nodes. Its methods must be safe for concurrent use.
-type Cluster interface {
-	// Health is described at lookup.Cluster.
-	Health() map[string]model.Health
-}
 
 // API holds the handlers of this package and their dependencies.
 type API struct {
 	*pipeline.Pipeline
-	Cluster Cluster
 }

@@ -31,7 +31,7 @@ func (a *API) GetSummary(r *http.Request, s *query.State) (any, error) {
 	if err != nil || window <= 0 || model.Duration(window) > model.MaxDuration {
 		return nil, respond.BadRequest("window=%.64s: use a duration of up to ten years, such as 1h", q.Get("window"))
 	}
-	sum, unhealthy := s.Summary(jobs, model.Duration(window)), a.Cluster.Health()
+	sum, unhealthy := s.Summary(jobs, model.Duration(window)), a.Lookup.Cluster.Health()
 	for n := range s.Nodes() {
 		if n.Status != model.NodeLeft {
 			sum.Nodes++

@@ -7,17 +7,13 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
 
 // Cluster manages the members of the Raft group. Its methods must be safe for concurrent use.
 type Cluster interface {
-	// Leader is described at lookup.Cluster.
-	Leader() (api.Leader, bool)
-	// Voters is described at lookup.Cluster.
-	Voters() map[string]bool
-	// Gossip is described at lookup.Cluster.
-	Gossip() map[string]model.Gossip
+	lookup.Cluster
 	// CaughtUp reports whether this node has applied, or will in a moment, what it
 	// knows to be committed, and has heard from a leader not long ago.
 	CaughtUp() bool

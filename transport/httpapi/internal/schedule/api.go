@@ -3,7 +3,6 @@
 package schedule
 
 import (
-	"context"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -11,18 +10,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
-
-// Cluster reports which nodes a forecast may count on. Its methods must be safe for concurrent use.
-type Cluster interface {
-	// Voters is described at lookup.Cluster.
-	Voters() map[string]bool
-	// Gossip is described at lookup.Cluster.
-	Gossip() map[string]model.Gossip
-	// Health is described at lookup.Cluster.
-	Health() map[string]model.Health
-	// Loads is described at lookup.Cluster.
-	Loads(ctx context.Context) map[string]api.NodeLoad
-}
 
 // Compiler evaluates schedules. Its methods must be safe for concurrent use.
 type Compiler interface {
@@ -39,6 +26,5 @@ type Compiler interface {
 // API holds the handlers of this package and their dependencies.
 type API struct {
 	*pipeline.Pipeline
-	Cluster  Cluster
 	Compiler Compiler
 }

@@ -25,7 +25,7 @@ func (a *API) ReleaseTimes(w http.ResponseWriter, r *http.Request) error {
 	if err := v.Settings().CheckFeature(model.FeatureReleaseTimes); err != nil {
 		return fmt.Errorf("releasing spent times: %w", err)
 	}
-	if err := checkNotBehind(v, a.Cluster.Loads(r.Context())); err != nil {
+	if err := checkNotBehind(v, a.Lookup.Cluster.Loads(r.Context())); err != nil {
 		return err
 	}
 	jobs, summary := a.Lookup.State(v).PlanRelease()

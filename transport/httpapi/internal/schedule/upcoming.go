@@ -91,8 +91,8 @@ func lengthOf(q url.Values, name string) (model.Duration, error) {
 
 // forecastNodes tells a query which nodes vote, are down, and are taken to be.
 func (a *API) forecastNodes(q *model.ForecastQuery, v *fsm.View, without []string) error {
-	q.Voters, q.Without, q.Down = a.Cluster.Voters(), map[string]bool{}, map[string]bool{}
-	gossip, health := a.Cluster.Gossip(), a.Cluster.Health()
+	q.Voters, q.Without, q.Down = a.Lookup.Cluster.Voters(), map[string]bool{}, map[string]bool{}
+	gossip, health := a.Lookup.Cluster.Gossip(), a.Lookup.Cluster.Health()
 	known := map[string]bool{}
 	for n := range v.Nodes() {
 		silent := gossip[n.ID] != model.GossipAlive

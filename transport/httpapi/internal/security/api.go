@@ -3,16 +3,15 @@
 package security
 
 import (
-	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
 
 // Cluster reports the current leader. Its methods must be safe for concurrent use.
 type Cluster interface {
+	lookup.Cluster
 	// IsLeader is described at pipeline.Cluster.
 	IsLeader() bool
-	// Leader is described at lookup.Cluster.
-	Leader() (api.Leader, bool)
 }
 
 // API holds the handlers of this package and their dependencies.
