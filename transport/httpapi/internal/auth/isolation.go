@@ -42,16 +42,12 @@ func (c *Caller) MayRead(r *http.Request) error {
 
 // OfSecret serves a request only if its caller may change the secret that the path names.
 func (a *Guard) OfSecret(h respond.Handler) respond.Handler {
-	return func(w http.ResponseWriter, r *http.Request) error {
-		key, err := decode.JobKeyOf(r)
-		if err != nil {
-			return err
-		}
+	return decode.WithKey(func(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
 		if err := CallerOf(r).mayChangeSecret(a.Store.Read(), key); err != nil {
 			return err
 		}
 		return h(w, r)
-	}
+	})
 }
 
 // mayChangeSecret allows admins, and isolated operators that could have applied everything that uses the secret.

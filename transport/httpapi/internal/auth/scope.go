@@ -14,16 +14,12 @@ import (
 
 // OfJob keeps operators to the jobs of their namespaces.
 func OfJob(h respond.Handler) respond.Handler {
-	return func(w http.ResponseWriter, r *http.Request) error {
-		key, err := decode.JobKeyOf(r)
-		if err != nil {
-			return err
-		}
+	return decode.WithKey(func(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
 		if err := CallerOf(r).MayChange(key.Namespace); err != nil {
 			return err
 		}
 		return h(w, r)
-	}
+	})
 }
 
 // OfRun keeps operators to the runs of their namespaces. The handler gets the whole ID, so

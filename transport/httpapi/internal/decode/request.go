@@ -65,6 +65,17 @@ func JobKeyOf(r *http.Request) (model.JobKey, error) {
 	return model.JobKey{Namespace: ns, Name: r.PathValue("name")}, err
 }
 
+// WithKey passes the result of [JobKeyOf] to a handler, or refuses the request.
+func WithKey(h func(http.ResponseWriter, *http.Request, model.JobKey) error) respond.Handler {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		key, err := JobKeyOf(r)
+		if err != nil {
+			return err
+		}
+		return h(w, r, key)
+	}
+}
+
 // FlagOf reads a parameter that is true when it stands there alone.
 func FlagOf(q url.Values, name string) (bool, error) {
 	if !q.Has(name) || q.Get(name) == "false" {

@@ -60,10 +60,6 @@ func (a *API) ListExecutors(r *http.Request) (pipeline.Reader, error) {
 }
 
 // DeleteApp serves DELETE /v1/executor-apps/{name}.
-func (a *API) DeleteApp(w http.ResponseWriter, r *http.Request) error {
-	key, err := decode.JobKeyOf(r)
-	if err != nil {
-		return err
-	}
+func (a *API) DeleteApp(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
 	return a.ProposeDeletion(w, r, model.OpDeleteExecutorApp, &fsm.DeleteExecutorApp{At: a.Clock(), App: key})
 }

@@ -67,12 +67,11 @@ func (a *API) Heal(w http.ResponseWriter, r *http.Request) error {
 }
 
 // Backfill serves POST /v1/jobs/{name}/backfill.
-func (a *API) Backfill(w http.ResponseWriter, r *http.Request) error {
-	key, badKey := decode.JobKeyOf(r)
+func (a *API) Backfill(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
 	again, badAgain := decode.FlagOf(r.URL.Query(), "again")
 	failed, badFailed := decode.FlagOf(r.URL.Query(), "failed")
 	req, err := a.backfillRequestOf(r, model.TriggerBackfill, !failed)
-	if err := cmp.Or(badKey, badAgain, badFailed, err); err != nil {
+	if err := cmp.Or(badAgain, badFailed, err); err != nil {
 		return err
 	}
 	params, err := req.giveParams(r, key)
@@ -201,11 +200,7 @@ func ListBackfills(r *http.Request, s *query.State) (any, error) {
 }
 
 // CancelBackfills serves DELETE /v1/jobs/{name}/backfill.
-func (a *API) CancelBackfills(w http.ResponseWriter, r *http.Request) error {
-	key, err := decode.JobKeyOf(r)
-	if err != nil {
-		return err
-	}
+func (a *API) CancelBackfills(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
 	if q := r.URL.Query(); q.Has(decode.DryRun) || q.Has("from") || q.Has("to") {
 		return respond.BadRequest("this request empties the whole queue of the job, and takes neither from, to nor dry_run; nothing was done")
 	}

@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -15,21 +14,10 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// keyAndWait is the job that a request is about, and how long it waits for the
-// cluster to settle.
-func keyAndWait(r *http.Request) (model.JobKey, time.Duration, error) {
-	key, err := decode.JobKeyOf(r)
-	if err != nil {
-		return key, 0, err
-	}
-	wait, err := decode.WaitOf(r.URL.Query())
-	return key, wait, err
-}
-
 // PauseJob serves POST /v1/jobs/{name}/pause. It answers when nothing more of
 // the job will start; runs that have started go on.
-func (a *API) PauseJob(w http.ResponseWriter, r *http.Request) error {
-	key, wait, err := keyAndWait(r)
+func (a *API) PauseJob(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
+	wait, err := decode.WaitOf(r.URL.Query())
 	if err != nil {
 		return err
 	}
@@ -48,11 +36,7 @@ func (a *API) PauseJob(w http.ResponseWriter, r *http.Request) error {
 }
 
 // ResumeJob serves POST /v1/jobs/{name}/resume.
-func (a *API) ResumeJob(w http.ResponseWriter, r *http.Request) error {
-	key, err := decode.JobKeyOf(r)
-	if err != nil {
-		return err
-	}
+func (a *API) ResumeJob(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
 	_, index, err := a.Propose(r, model.OpSetPaused, &fsm.SetPaused{At: a.Clock(), Job: key})
 	if err != nil {
 		return err
@@ -61,11 +45,7 @@ func (a *API) ResumeJob(w http.ResponseWriter, r *http.Request) error {
 }
 
 // ReleaseJob serves POST /v1/jobs/{name}/release.
-func (a *API) ReleaseJob(w http.ResponseWriter, r *http.Request) error {
-	key, err := decode.JobKeyOf(r)
-	if err != nil {
-		return err
-	}
+func (a *API) ReleaseJob(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
 	_, index, err := a.Propose(r, model.OpReleaseJob, &fsm.ReleaseJob{At: a.Clock(), Job: key})
 	if err != nil {
 		return err
@@ -84,8 +64,8 @@ func (a *API) answerJob(w http.ResponseWriter, key model.JobKey, index uint64) e
 
 // DeleteJob serves DELETE /v1/jobs/{name}. It answers when nothing more of the
 // job will start and what runs is being killed.
-func (a *API) DeleteJob(w http.ResponseWriter, r *http.Request) error {
-	key, wait, err := keyAndWait(r)
+func (a *API) DeleteJob(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
+	wait, err := decode.WaitOf(r.URL.Query())
 	if err != nil {
 		return err
 	}

@@ -27,11 +27,7 @@ const IdempotencyHeader = "Idempotency-Key"
 const maxIdempotencyKey = 256
 
 // StartRun serves POST /v1/jobs/{name}/run.
-func (a *API) StartRun(w http.ResponseWriter, r *http.Request) error {
-	key, err := decode.JobKeyOf(r)
-	if err != nil {
-		return err
-	}
+func (a *API) StartRun(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
 	var body api.StartRun
 	if err := decode.Body(r, &body); err != nil {
 		return err

@@ -6,7 +6,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
 
@@ -23,10 +22,6 @@ func (a *API) ListCalendars(r *http.Request) (pipeline.Reader, error) {
 }
 
 // DeleteCalendar serves DELETE /v1/calendars/{name}: one that no job names.
-func (a *API) DeleteCalendar(w http.ResponseWriter, r *http.Request) error {
-	key, err := decode.JobKeyOf(r)
-	if err != nil {
-		return err
-	}
+func (a *API) DeleteCalendar(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
 	return a.ProposeDeletion(w, r, model.OpDeleteCalendar, &fsm.DeleteCalendar{At: a.Clock(), Calendar: key})
 }

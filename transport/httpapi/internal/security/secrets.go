@@ -51,11 +51,7 @@ func (a *API) WriteUnread(h respond.Handler) respond.Handler {
 }
 
 // PutSecret serves PUT /v1/secrets/{name}. The value is sealed here, before anything is written.
-func (a *API) PutSecret(w http.ResponseWriter, r *http.Request) error {
-	key, err := decode.JobKeyOf(r)
-	if err != nil {
-		return err
-	}
+func (a *API) PutSecret(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
 	caller := auth.CallerOf(r)
 	if err := model.CheckName(key.Name); err != nil {
 		return err
@@ -106,11 +102,7 @@ func checkTeamShare(v *fsm.View, key model.JobKey, size int) error {
 }
 
 // DeleteSecret serves DELETE /v1/secrets/{name}: one that no job uses, unless it is forced.
-func (a *API) DeleteSecret(w http.ResponseWriter, r *http.Request) error {
-	key, err := decode.JobKeyOf(r)
-	if err != nil {
-		return err
-	}
+func (a *API) DeleteSecret(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
 	force, err := decode.FlagOf(r.URL.Query(), "force")
 	if err != nil {
 		return err
