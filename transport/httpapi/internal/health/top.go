@@ -2,7 +2,6 @@ package health
 
 import (
 	"cmp"
-	"fmt"
 	"net/http"
 	"slices"
 
@@ -12,7 +11,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
@@ -31,9 +29,9 @@ func (a *API) Top(r *http.Request) (pipeline.Reader, error) {
 		lookup.WatchRuns(v.Watch, model.JobKey{})
 		t := query.Top{View: v.Now, Now: a.Clock(), Waiting: a.Lookup.WaitingIn(v.Now), Jobs: jobs, Limit: int(limit)}
 		if name := input.Name(q.Get("node")); name != "" {
-			node := cmp.Or(v.Now.NodeByName(name), v.Now.Node(name))
-			if node == nil {
-				return pipeline.Reply{}, fmt.Errorf("node %.128s: %w", name, respond.ErrNoNode)
+			node, err := lookup.FindNode(v.Now, name)
+			if err != nil {
+				return pipeline.Reply{}, err
 			}
 			t.NodeID = node.ID
 		}

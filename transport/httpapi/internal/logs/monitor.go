@@ -15,6 +15,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 	"github.com/rota-scheduler/rota/transport/tick"
@@ -37,10 +38,9 @@ func (a *API) Monitor(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	v := a.Store.Read()
-	node := cmp.Or(v.NodeByName(name), v.Node(name))
-	if node == nil {
-		return fmt.Errorf("node %.128s: %w", name, respond.ErrNoNode)
+	node, err := lookup.FindNode(a.Store.Read(), name)
+	if err != nil {
+		return err
 	}
 	held := &url.URL{Path: HeldMonitorPath, RawQuery: url.Values{"log_level": {levelName}}.Encode()}
 	if node.Worker {

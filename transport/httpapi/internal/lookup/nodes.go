@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // NodeStates is what every row of a listing of nodes needs to know of the group.
@@ -141,4 +142,13 @@ func (c *NodeStates) MayRemove(node *model.Node) error {
 			"bring another voter back first", model.ErrConflict, node.Name, left, alive)
 	}
 	return nil
+}
+
+// FindNode returns the node with the given name or ID.
+func FindNode(v *fsm.View, name string) (*model.Node, error) {
+	node := cmp.Or(v.NodeByName(name), v.Node(name))
+	if node == nil {
+		return nil, fmt.Errorf("node %.128s: %w", name, respond.ErrNoNode)
+	}
+	return node, nil
 }

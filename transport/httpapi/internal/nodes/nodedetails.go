@@ -1,15 +1,13 @@
 package nodes
 
 import (
-	"cmp"
-	"fmt"
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
@@ -17,9 +15,9 @@ import (
 func (a *API) GetNodeDetails(r *http.Request) (pipeline.Reader, error) {
 	name := input.Name(r.PathValue("name"))
 	return func(v pipeline.Views) (pipeline.Reply, error) {
-		node := cmp.Or(v.Watch.NodeByName(name), v.Watch.Node(name))
-		if node == nil {
-			return pipeline.Reply{}, fmt.Errorf("node %.128s: %w", name, respond.ErrNoNode)
+		node, err := lookup.FindNode(v.Watch, name)
+		if err != nil {
+			return pipeline.Reply{}, err
 		}
 		c := a.Lookup.NodeStates(r.Context())
 		top := query.Top{View: v.Now, Now: c.Now, Waiting: func(*model.Shard) string { return "" }, NodeID: node.ID, Limit: api.DefaultTopRows}

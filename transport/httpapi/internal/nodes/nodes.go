@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -64,7 +65,7 @@ func (a *API) SetNodeStatus(w http.ResponseWriter, r *http.Request) error {
 	if err := checkNodeStatus(&body); err != nil {
 		return err
 	}
-	node, err := a.nodeNamed(r)
+	node, err := lookup.FindNode(a.Store.Read(), r.PathValue("name"))
 	if err != nil {
 		return err
 	}
@@ -86,7 +87,7 @@ func (a *API) ConfirmDead(w http.ResponseWriter, r *http.Request) error {
 	if err := decode.BodyBy(r, &body, &body.By); err != nil {
 		return err
 	}
-	node, err := a.nodeNamed(r)
+	node, err := lookup.FindNode(a.Store.Read(), r.PathValue("name"))
 	if err != nil {
 		return err
 	}
@@ -95,16 +96,6 @@ func (a *API) ConfirmDead(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	return a.answerNode(w, r, node, index)
-}
-
-// nodeNamed returns the node that a request is about, by its name or ID.
-func (a *API) nodeNamed(r *http.Request) (*model.Node, error) {
-	name, v := r.PathValue("name"), a.Store.Read()
-	node := cmp.Or(v.NodeByName(name), v.Node(name))
-	if node == nil {
-		return nil, fmt.Errorf("node %s: %w", name, respond.ErrNoNode)
-	}
-	return node, nil
 }
 
 // answerNode writes what a node is after a change.

@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
@@ -20,7 +21,7 @@ func (a *API) RemoveNode(w http.ResponseWriter, r *http.Request) error {
 	if err := decode.BodyBy(r, &body, &body.By); err != nil {
 		return err
 	}
-	node, err := a.nodeNamed(r)
+	node, err := lookup.FindNode(a.Store.Read(), r.PathValue("name"))
 	if err != nil {
 		return err
 	}
