@@ -42,15 +42,19 @@ func (a *API) ListNotifications(r *http.Request) (pipeline.Reader, error) {
 	}
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		v.Watch.NotifyStats() // every change of the queue changes them
-		newest := decode.TopN[model.Notification]{N: p.Size + 1, Compare: func(a, b model.Notification) int { return cmp.Compare(b.Seq, a.Seq) }}
+		var found []*model.Notification
 		var changed uint64
 		for n := range v.Now.Notifications(0) {
 			if matches(n) {
-				newest.Add(asItStands(v.Now, n))
+				found = append(found, n)
 				changed = max(changed, n.ModifyIndex)
 			}
 		}
-		return pipeline.Reply{Newest: changed, Body: decode.ListOf(newest.Sorted(), p, v.Index(), func(n *model.Notification) []string {
+		rows := make([]model.Notification, min(len(found), p.Size+1))
+		for i := range rows {
+			rows[i] = asItStands(v.Now, found[len(found)-1-i])
+		}
+		return pipeline.Reply{Newest: changed, Body: decode.ListOf(rows, p, v.Index(), func(n *model.Notification) []string {
 			return []string{strconv.FormatUint(n.Seq, 10)}
 		})}, nil
 	}, nil

@@ -27,23 +27,17 @@ func (a *API) ListSilences(r *http.Request) (pipeline.Reader, error) {
 	q := r.URL.Query()
 	namespace, badNamespace := decode.NamespaceFilter(q)
 	ended, badFlag := decode.FlagOf(q, "ended")
-	page, err := decode.PageOf(q, 4)
-	if err := cmp.Or(badNamespace, badFlag, err); err != nil {
-		return nil, err
-	}
-	place := func(s *model.Silence) []string { return []string{s.Node, s.Namespace, s.Job, s.ID} }
-	return func(v pipeline.Views) (pipeline.Reply, error) {
-		first := decode.TopN[model.Silence]{N: page.Size + 1, Compare: func(a, b model.Silence) int { return slices.Compare(place(&a), place(&b)) }}
-		var newest uint64
-		for s := range v.Watch.Silences() {
+	read, badPage := pipeline.Listing[model.Silence, model.Silence]{
+		Rows:     (*fsm.View).Silences,
+		Unsorted: true,
+		Key:      func(s *model.Silence) []string { return []string{s.Node, s.Namespace, s.Job, s.ID} },
+		Keep: func(s *model.Silence) bool {
 			applies := namespace == decode.EveryNamespace || s.Namespace == namespace || s.Namespace == model.AllNamespaces || s.Node != ""
-			if applies && (ended || !s.Ended) && slices.Compare(place(s), page.After) > 0 {
-				first.Add(*s)
-				newest = max(newest, s.ModifyIndex)
-			}
-		}
-		return pipeline.Reply{Body: decode.ListOf(first.Sorted(), page, v.Index(), place), Newest: newest}, nil
-	}, nil
+			return applies && (ended || !s.Ended)
+		},
+		Item: func(_ *fsm.View, s *model.Silence) (model.Silence, uint64) { return *s, s.ModifyIndex },
+	}.Read(r)
+	return read, cmp.Or(badNamespace, badFlag, badPage)
 }
 
 // CreateSilence serves POST /v1/silences.

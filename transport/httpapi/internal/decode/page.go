@@ -3,7 +3,6 @@ package decode
 import (
 	"encoding/base64"
 	"net/url"
-	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -84,30 +83,4 @@ func ListOf[T any](rows []T, p Page, index uint64, key func(*T) []string) api.Li
 		list.Items = []T{}
 	}
 	return list
-}
-
-// TopN keeps the n first of many in an order, without holding them all.
-type TopN[T any] struct {
-	N       int
-	Compare func(a, b T) int
-	rows    []T
-}
-
-// Add offers a row, which is kept if it is among the first N.
-func (f *TopN[T]) Add(row T) {
-	f.rows = append(f.rows, row)
-	if len(f.rows) >= 2*f.N+64 {
-		f.cut()
-	}
-}
-
-func (f *TopN[T]) cut() {
-	slices.SortFunc(f.rows, f.Compare)
-	f.rows = f.rows[:min(len(f.rows), f.N)]
-}
-
-// Sorted returns what was kept. Nothing may be added afterwards.
-func (f *TopN[T]) Sorted() []T {
-	f.cut()
-	return f.rows
 }

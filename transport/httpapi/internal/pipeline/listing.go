@@ -13,8 +13,11 @@ import (
 
 // Listing describes a table of the state that is served page by page, in the order of its keys.
 type Listing[Row, Item any] struct {
-	// Rows yields the table in the order of its keys.
-	Rows func(*fsm.View) iter.Seq[*Row]
+	// Rows yields the table, in the order of its keys unless Unsorted is set.
+	Rows     func(*fsm.View) iter.Seq[*Row]
+	Unsorted bool
+	// Keep selects the rows to list. If it is nil, all rows are listed.
+	Keep func(*Row) bool
 	// Key returns the same number of parts for every row, including the zero value.
 	Key func(*Row) []string
 	// Namespaced means that the request selects a namespace, which is the first part of a key.
@@ -34,9 +37,14 @@ func (l Listing[Row, Item]) Read(r *http.Request) (Reader, error) {
 		list := api.List[Item]{Items: []Item{}, Index: v.Index()}
 		var newest uint64
 		var last []string
-		for row := range l.Rows(v.Watch) {
+		rows := l.Rows(v.Watch)
+		if l.Unsorted {
+			rows = slices.Values(slices.SortedFunc(rows, func(a, b *Row) int { return slices.Compare(l.Key(a), l.Key(b)) }))
+		}
+		for row := range rows {
 			key := l.Key(row)
-			if namespace != decode.EveryNamespace && key[0] != namespace || slices.Compare(key, page.After) <= 0 {
+			selected := (namespace == decode.EveryNamespace || key[0] == namespace) && (l.Keep == nil || l.Keep(row))
+			if !selected || slices.Compare(key, page.After) <= 0 {
 				continue
 			}
 			item, modified := l.Item(v.Watch, row)

@@ -86,21 +86,10 @@ func (a *API) RevokeToken(w http.ResponseWriter, r *http.Request) error {
 
 // ListTokens serves GET /v1/tokens, in the order of their names.
 func (a *API) ListTokens(r *http.Request) (pipeline.Reader, error) {
-	p, err := decode.PageOf(r.URL.Query(), 2)
-	if err != nil {
-		return nil, err
-	}
-	compare := func(a, b model.Token) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) }
-	return func(v pipeline.Views) (pipeline.Reply, error) {
-		rows := decode.TopN[model.Token]{N: p.Size + 1, Compare: compare}
-		var newest uint64
-		for t := range v.Watch.Tokens() {
-			if p.After == nil || compare(*t, model.Token{Name: p.After[0], ID: p.After[1]}) > 0 {
-				rows.Add(*t)
-				newest = max(newest, t.ModifyIndex)
-			}
-		}
-		list := decode.ListOf(rows.Sorted(), p, v.Index(), func(t *model.Token) []string { return []string{t.Name, t.ID} })
-		return pipeline.Reply{Body: list, Newest: newest}, nil
-	}, nil
+	return pipeline.Listing[model.Token, model.Token]{
+		Rows:     (*fsm.View).Tokens,
+		Unsorted: true,
+		Key:      func(t *model.Token) []string { return []string{t.Name, t.ID} },
+		Item:     func(_ *fsm.View, t *model.Token) (model.Token, uint64) { return *t, t.ModifyIndex },
+	}.Read(r)
 }
