@@ -9,33 +9,16 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // ListNotifications serves GET /v1/notifications, the newest first: what waits to
 // be delivered, and what has failed or was dropped not long ago.
 func (a *API) ListNotifications(r *http.Request) (pipeline.Reader, error) {
 	q := r.URL.Query()
-	ns, err := decode.NamespaceFilter(q)
-	if err != nil {
-		return nil, err
-	}
-	p, err := decode.PageOf(q, 1)
-	if err != nil {
-		return nil, err
-	}
-	before := ^uint64(0)
-	if p.After != nil {
-		if before, err = strconv.ParseUint(p.After[0], 10, 64); err != nil {
-			return nil, decode.BadToken(q.Get("page_token"))
-		}
-	}
+	ns, badNamespace := decode.NamespaceFilter(q)
+	p, before, badPage := decode.SeqPageOf(q)
 	status := model.NotificationStatus(q.Get("status"))
-	switch status {
-	case "", model.NotificationPending, model.NotificationFailed, model.NotificationDropped:
-	default:
-		return nil, respond.BadRequest("status=%s: use one of pending, failed, dropped", status)
-	}
+	_, badStatus := decode.ChoiceOf(q, "status", string(model.NotificationPending), string(model.NotificationFailed), string(model.NotificationDropped))
 	job := q.Get("job")
 	matches := func(n *model.Notification) bool {
 		return n.Seq < before && (ns == decode.EveryNamespace || n.Namespace == ns) && (job == "" || n.Job == job) && (status == "" || n.Status == status)
@@ -57,7 +40,7 @@ func (a *API) ListNotifications(r *http.Request) (pipeline.Reader, error) {
 		return pipeline.Reply{Newest: changed, Body: decode.ListOf(rows, p, v.Index(), func(n *model.Notification) []string {
 			return []string{strconv.FormatUint(n.Seq, 10)}
 		})}, nil
-	}, nil
+	}, cmp.Or(badNamespace, badPage, badStatus)
 }
 
 // asItStands returns a notification with what its receiver holds it up by: its group, or the failure of another.

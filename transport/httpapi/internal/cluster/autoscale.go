@@ -1,11 +1,9 @@
 package cluster
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"slices"
 
@@ -71,15 +69,9 @@ func checkZones(s, stored *model.Autoscale) error {
 // decodeScaling puts the settings of a body in the place of s. Only a body without provider, min or max takes from s what
 // it leaves out. The lists of s, which are the replica's, are not written to.
 func decodeScaling(r *http.Request, s *model.Autoscale) error {
-	body, err := io.ReadAll(r.Body)
-	if err != nil {
-		return decode.BodyError(err)
-	}
-	if len(bytes.TrimSpace(body)) == 0 {
-		return nil
-	}
 	var given model.Autoscale
-	if err := decode.JSON(body, &given); err != nil {
+	body, err := decode.BodyText(r, &given)
+	if err != nil || body == nil {
 		return err
 	}
 	if given.On() && given.Min != 0 && given.Max != 0 {

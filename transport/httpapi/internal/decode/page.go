@@ -2,7 +2,9 @@ package decode
 
 import (
 	"encoding/base64"
+	"math"
 	"net/url"
+	"strconv"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -43,6 +45,19 @@ func PageOf(q url.Values, n int) (Page, error) {
 		return Page{}, BadToken(token)
 	}
 	return p, nil
+}
+
+// SeqPageOf is PageOf for a listing in descending order of sequence numbers. The page has only numbers below before.
+func SeqPageOf(q url.Values) (p Page, before uint64, err error) {
+	p, err = PageOf(q, 1)
+	if p.After == nil {
+		return p, math.MaxUint64, err
+	}
+	before, err = strconv.ParseUint(p.After[0], 10, 64)
+	if err != nil {
+		err = BadToken(q.Get("page_token"))
+	}
+	return p, before, err
 }
 
 // AfterJob returns the key of a listing of jobs; the empty one for its first page.

@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"net/url"
@@ -80,13 +81,9 @@ func healthQueryOf(q url.Values) (h query.Health, err error) {
 			return h, respond.BadRequest("overdue=%.64s: use a positive duration such as 5m", text)
 		}
 	}
-	if h.Skip, err = decode.ChoicesOf(q, "skip", api.OptionalChecks()...); err != nil {
-		return h, err
-	}
-	if _, err = decode.ChoiceOf(q, "lang", "en", "zh"); err != nil {
-		return h, err
-	}
-	h.Language = q.Get("lang")
-	h.Jobs, err = decode.ClusterSelectorOf(q)
-	return h, err
+	skip, badSkip := decode.ChoicesOf(q, "skip", api.OptionalChecks()...)
+	_, badLanguage := decode.ChoiceOf(q, "lang", "en", "zh")
+	jobs, badJobs := decode.ClusterSelectorOf(q)
+	h.Skip, h.Language, h.Jobs = skip, q.Get("lang"), jobs
+	return h, cmp.Or(badSkip, badLanguage, badJobs)
 }

@@ -17,14 +17,8 @@ import (
 // Top serves GET /v1/top.
 func (a *API) Top(r *http.Request) (pipeline.Reader, error) {
 	q := r.URL.Query()
-	jobs, err := decode.ClusterSelectorOf(q)
-	if err != nil {
-		return nil, err
-	}
-	limit, err := decode.NumberOf(q, "limit", api.DefaultTopRows, api.MaxTopRows)
-	if err != nil {
-		return nil, err
-	}
+	jobs, badJobs := decode.ClusterSelectorOf(q)
+	limit, badLimit := decode.NumberOf(q, "limit", api.DefaultTopRows, api.MaxTopRows)
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		lookup.WatchRuns(v.Watch, model.JobKey{})
 		t := query.Top{View: v.Now, Now: a.Clock(), Waiting: a.Lookup.WaitingIn(v.Now), Jobs: jobs, Limit: int(limit)}
@@ -48,7 +42,7 @@ func (a *API) Top(r *http.Request) (pipeline.Reader, error) {
 			top.Nodes = query.LimitWorkers(top.Nodes, api.MaxListedWorkers, func(n *api.Node) int { return n.Load })
 		}
 		return pipeline.Reply{Body: top}, nil
-	}, nil
+	}, cmp.Or(badJobs, badLimit)
 }
 
 // ReadyTasks serves GET /v1/tasks/ready.

@@ -40,14 +40,8 @@ func (a *API) firesOf(q url.Values, jobs model.Selector) (pipeline.Reader, error
 	if key != (model.JobKey{}) {
 		parts = 1 // the time is enough
 	}
-	p, err := decode.PageOf(q, parts)
-	if err != nil {
-		return nil, err
-	}
-	chosen, err := a.fireQueryOf(q, jobs, p)
-	if err != nil {
-		return nil, err
-	}
+	p, badPage := decode.PageOf(q, parts)
+	chosen, badQuery := a.fireQueryOf(q, jobs, p)
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		watchFires(v.Watch, key)
 		if err := a.Lookup.CheckNamed(v.Now, jobs); err != nil {
@@ -56,14 +50,12 @@ func (a *API) firesOf(q url.Values, jobs model.Selector) (pipeline.Reader, error
 		return pipeline.Reply{Body: decode.ListOf(decode.Values(newestFires(v.Now, chosen, p.Size+1)), p, v.Index(), func(f *model.Fire) []string {
 			return []string{strconv.FormatInt(int64(f.ScheduledAt), 10), f.Namespace, f.Job}[:parts]
 		})}, nil
-	}, nil
+	}, cmp.Or(badPage, badQuery)
 }
 
 func (a *API) fireQueryOf(q url.Values, jobs model.Selector, p decode.Page) (chosen catalog.FireQuery, err error) {
-	chosen.Jobs = jobs
-	if chosen.Range, err = decode.RangeOf(q, a.Clock(), input.Past); err != nil {
-		return chosen, err
-	}
+	times, badRange := decode.RangeOf(q, a.Clock(), input.Past)
+	chosen.Jobs, chosen.Range = jobs, times
 	if p.After != nil {
 		at, err := strconv.ParseInt(p.After[0], 10, 64)
 		if err != nil {
@@ -72,16 +64,13 @@ func (a *API) fireQueryOf(q url.Values, jobs model.Selector, p decode.Page) (cho
 		key := append(slices.Clone(p.After[1:]), jobs.Namespace, jobs.Name)
 		chosen.After = &model.Fire{ScheduledAt: model.Time(at), Namespace: key[0], Job: key[1]}
 	}
-	outcomes, err := decode.ChoicesOf(q, "outcome", api.FireOutcomes()...)
-	if err != nil {
-		return chosen, err
-	}
-	reasons, err := decode.ChoicesOf(q, "reason", model.Reasons()...)
+	outcomes, badOutcome := decode.ChoicesOf(q, "outcome", api.FireOutcomes()...)
+	reasons, badReason := decode.ChoicesOf(q, "reason", model.Reasons()...)
 	chosen.Class = func(c model.Class) bool {
 		return (len(reasons) == 0 || slices.Contains(reasons, c.Reason())) && (len(outcomes) == 0 ||
 			slices.Contains(outcomes, cmp.Or(c.Outcome(), api.OutcomeUndecided)) || slices.Contains(outcomes, string(c.Result())))
 	}
-	return chosen, err
+	return chosen, cmp.Or(badRange, badOutcome, badReason)
 }
 
 // maxOwnRows is how many rows of one job are read before the catalog is the shorter way.

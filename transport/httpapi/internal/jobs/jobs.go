@@ -15,18 +15,9 @@ import (
 
 // GetJob serves GET /v1/jobs/{name}.
 func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
-	key, err := decode.JobKeyOf(r)
-	if err != nil {
-		return nil, err
-	}
-	version, err := decode.NumberOf(r.URL.Query(), "version", 0, math.MaxInt64)
-	if err != nil {
-		return nil, err
-	}
-	usedBy, err := decode.FlagOf(r.URL.Query(), "used_by")
-	if err != nil {
-		return nil, err
-	}
+	key, badKey := decode.JobKeyOf(r)
+	version, badVersion := decode.NumberOf(r.URL.Query(), "version", 0, math.MaxInt64)
+	usedBy, badFlag := decode.FlagOf(r.URL.Query(), "used_by")
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		job := v.Watch.Job(key)
 		v.Watch.Stats(key)
@@ -48,8 +39,7 @@ func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
 				}
 			}
 		}
-		n := uint64(version)
-		n = cmp.Or(n, job.Version)
+		n := cmp.Or(uint64(version), job.Version)
 		kept := v.Watch.Version(key, n)
 		if kept == nil {
 			return pipeline.Reply{}, fmt.Errorf("version %d of job %s: %w", n, key, model.ErrNotFound)
@@ -62,7 +52,7 @@ func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
 			row.InheritsNotify = len(d.WithoutInherited(kept.Spec()).Notify) < len(row.Spec.Notify)
 		}
 		return pipeline.Reply{Body: row, Newest: jobNewest(&row)}, nil
-	}, nil
+	}, cmp.Or(badKey, badVersion, badFlag)
 }
 
 // showOlder makes a row one of an older version of its job.

@@ -55,26 +55,15 @@ func logQueryOf(r *http.Request, now model.Time) (l logQuery, err error) {
 	default:
 		return l, respond.BadRequest("stream=%s: use stdout, stderr or both", l.stream)
 	}
-	if l.follow, err = decode.FlagOf(q, "follow"); err != nil {
-		return l, err
-	}
-	if l.tail, err = decode.NumberOf(q, "tail", -1, math.MaxInt64); err != nil {
-		return l, err
-	}
-	for i, stream := range logStreams {
-		if l.offsets[i], err = decode.NumberOf(q, stream+"_offset", -1, math.MaxInt64); err != nil {
-			return l, err
-		}
-	}
-	shard, err := decode.NumberOf(q, "shard", 0, math.MaxInt32)
-	if err != nil {
-		return l, err
-	}
-	attempt, err := decode.NumberOf(q, "attempt", 0, math.MaxInt32)
+	follow, badFollow := decode.FlagOf(q, "follow")
+	tail, badTail := decode.NumberOf(q, "tail", -1, math.MaxInt64)
+	stdout, badStdout := decode.NumberOf(q, "stdout_offset", -1, math.MaxInt64)
+	stderr, badStderr := decode.NumberOf(q, "stderr_offset", -1, math.MaxInt64)
+	shard, badShard := decode.NumberOf(q, "shard", 0, math.MaxInt32)
+	attempt, badAttempt := decode.NumberOf(q, "attempt", 0, math.MaxInt32)
+	l.follow, l.tail, l.offsets = follow, tail, [2]int64{stdout, stderr}
 	l.shard, l.attempt = int(shard), int(attempt)
-	if err == nil {
-		err = cmp.Or(l.readPart(q), l.readScan(q, now))
-	}
+	err = cmp.Or(badFollow, badTail, badStdout, badStderr, badShard, badAttempt, l.readPart(q), l.readScan(q, now))
 	return l, err
 }
 

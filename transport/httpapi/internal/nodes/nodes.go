@@ -18,14 +18,8 @@ import (
 
 // ListNodes serves GET /v1/nodes, in the order of their names.
 func (a *API) ListNodes(r *http.Request) (pipeline.Reader, error) {
-	p, err := decode.PageOf(r.URL.Query(), 1)
-	if err != nil {
-		return nil, err
-	}
-	f, err := filterOf(r.URL.Query())
-	if err != nil {
-		return nil, err
-	}
+	p, badPage := decode.PageOf(r.URL.Query(), 1)
+	f, badFilter := filterOf(r.URL.Query())
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		c := a.Lookup.NodeStates(r.Context())
 		var nodes []*model.Node
@@ -53,7 +47,7 @@ func (a *API) ListNodes(r *http.Request) (pipeline.Reader, error) {
 		}
 		list := decode.ListOf(rows, p, v.Index(), func(n *api.Node) []string { return []string{n.Name} })
 		return pipeline.Reply{Body: list, Newest: newest}, nil
-	}, nil
+	}, cmp.Or(badPage, badFilter)
 }
 
 // SetNodeStatus serves PUT /v1/nodes/{name}/status.

@@ -35,14 +35,8 @@ func (a *API) runQueryOf(q url.Values, p decode.Page) (catalog.RunQuery, error) 
 
 // ListRuns serves GET /v1/runs, the newest first.
 func (a *API) ListRuns(r *http.Request) (pipeline.Reader, error) {
-	p, err := decode.PageOf(r.URL.Query(), 2)
-	if err != nil {
-		return nil, err
-	}
-	chosen, err := a.runQueryOf(r.URL.Query(), p)
-	if err != nil {
-		return nil, err
-	}
+	p, badPage := decode.PageOf(r.URL.Query(), 2)
+	chosen, badQuery := a.runQueryOf(r.URL.Query(), p)
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		key := lookup.OneJob(chosen.Jobs)
 		lookup.WatchRuns(v.Watch, key)
@@ -66,5 +60,5 @@ func (a *API) ListRuns(r *http.Request) (pipeline.Reader, error) {
 			run.Cause = cmp.Or(fsm.DelayCause(run), run.Cause)
 		}
 		return pipeline.Reply{Body: list, Newest: newest}, nil
-	}, nil
+	}, cmp.Or(badPage, badQuery)
 }

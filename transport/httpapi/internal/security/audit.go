@@ -1,6 +1,7 @@
 package security
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -17,20 +18,8 @@ import (
 // ListAudit serves GET /v1/audit: what people have changed, the newest first.
 func (a *API) ListAudit(r *http.Request) (pipeline.Reader, error) {
 	q := r.URL.Query()
-	p, err := decode.PageOf(q, 1)
-	if err != nil {
-		return nil, err
-	}
-	before := ^uint64(0)
-	if p.After != nil {
-		if before, err = strconv.ParseUint(p.After[0], 10, 64); err != nil {
-			return nil, decode.BadToken(q.Get("page_token"))
-		}
-	}
-	since, err := a.sinceOf(q)
-	if err != nil {
-		return nil, err
-	}
+	p, before, badPage := decode.SeqPageOf(q)
+	since, badSince := a.sinceOf(q)
 	principal, subject := q.Get("principal"), q.Get("subject")
 	kind := strings.ReplaceAll(principal, " ", "_") // as people read it
 	matches := func(row *model.AuditRow) bool {
@@ -53,7 +42,7 @@ func (a *API) ListAudit(r *http.Request) (pipeline.Reader, error) {
 		}
 		list := decode.ListOf(rows, p, v.Index(), func(row *model.AuditRow) []string { return []string{strconv.FormatUint(row.Seq, 10)} })
 		return pipeline.Reply{Body: list, Newest: newest, Dated: true}, nil
-	}, nil
+	}, cmp.Or(badPage, badSince)
 }
 
 // sinceOf reads ?since=: a time, or how long ago.
