@@ -101,7 +101,7 @@ func (a *API) serveCopy(w http.ResponseWriter, r *http.Request, ref model.Attemp
 	}
 	defer found.Release()
 	fromCopy := sender{API: a, source: newLocalSource(found.Output), copy: &found}
-	if attempt, err := findAttempt(a.Store.Read(), ref.RunID, &logQuery{task: ref.Task, shard: ref.Shard, attempt: ref.Attempt}); err == nil && hasResult(attempt) {
+	if attempt, err := findAttempt(a.Store.Read(), ref); err == nil && hasResult(attempt) {
 		parts, err := fromCopy.readParts(ref, &logQuery{stream: StreamBoth}, 0)
 		if err != nil || parts[0].Size+parts[1].Size < int64(len(attempt.Tail)) || found.Partial && (tailIsWhole(attempt) || l.wantsOnlyEnd(attempt)) {
 			return model.ErrNotFound // the replicated end serves the client better

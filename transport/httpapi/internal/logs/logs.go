@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -49,11 +50,12 @@ func (a *API) RunLogs(w http.ResponseWriter, r *http.Request) error {
 			return err
 		}
 	}
-	attempt, err := a.startedAttempt(r, id, &l)
+	ref := model.AttemptRef{RunID: id, Task: l.task, Shard: l.shard, Attempt: l.attempt}
+	attempt, err := a.startedAttempt(r, ref, l.follow)
 	if err != nil {
 		return err
 	}
-	ref := model.AttemptRef{RunID: id, Task: l.task, Shard: l.shard, Attempt: attempt.Number}
+	ref.Attempt = attempt.Number
 	if hasResult(attempt) && a.Clock() > attempt.EndedAt.Add(model.Duration(endLag)) {
 		l.follow = false // nothing more can arrive, and following would require the node to have caught up
 	}
@@ -65,7 +67,7 @@ func (a *API) RunLogs(w http.ResponseWriter, r *http.Request) error {
 	if errors.Is(err, model.ErrNotFound) && attempt.EndedAt == 0 {
 		// This replica may not show yet that the attempt has ended without output. If the node is still adopting a call,
 		// its output appears later, so ask again after the attempt has ended.
-		if attempt = a.endOf(r, id, l, attempt); attempt.EndedAt != 0 {
+		if attempt = a.endOf(r, ref, attempt); attempt.EndedAt != 0 {
 			err = a.serveFromNode(w, r, ref, l, attempt.Node)
 		}
 	}
@@ -92,10 +94,9 @@ const endLag = 2 * time.Second
 
 // endOf waits a moment for an attempt's end to show here, and returns the attempt
 // as it is then.
-func (a *API) endOf(r *http.Request, run string, l logQuery, attempt *model.Attempt) *model.Attempt {
-	l.attempt = attempt.Number
+func (a *API) endOf(r *http.Request, ref model.AttemptRef, attempt *model.Attempt) *model.Attempt {
 	_, _ = a.Holds(r, endLag, func(v *fsm.View) bool {
-		now, err := findAttempt(v, run, &l)
+		now, err := findAttempt(v, ref)
 		if err == nil {
 			attempt = now
 		}
@@ -122,57 +123,46 @@ func onlyTask(v *fsm.View, run string) (string, error) {
 
 // startedAttempt returns the attempt that is asked for. With follow it waits for
 // the start.
-func (a *API) startedAttempt(r *http.Request, run string, l *logQuery) (*model.Attempt, error) {
-	look := func(v *fsm.View) (*model.Attempt, error) { return findAttempt(v, run, l) }
-	attempt, err := look(a.Store.Read())
-	if !errors.Is(err, errNotStarted) {
-		return attempt, err
-	}
-	if l.follow {
-		if _, err := a.Holds(r, decode.MaxWait, func(v *fsm.View) bool {
-			attempt, err = look(v)
-			return !errors.Is(err, errNotStarted) || !v.RunActive(run)
-		}); err != nil {
-			return nil, err
-		}
-	}
-	return attempt, err
+func (a *API) startedAttempt(r *http.Request, ref model.AttemptRef, follow bool) (attempt *model.Attempt, err error) {
+	_, waitErr := a.Holds(r, decode.MaxWait, func(v *fsm.View) bool {
+		attempt, err = findAttempt(v, ref)
+		return !follow || !errors.Is(err, errNotStarted) || !v.RunActive(ref.RunID)
+	})
+	return attempt, cmp.Or(waitErr, err)
 }
 
-var (
-	// errNotStarted is a kind of not found that time may mend.
-	errNotStarted = fmt.Errorf("%w: it has not started yet", model.ErrNotFound)
-)
+// errNotStarted means that an attempt does not exist yet.
+var errNotStarted = fmt.Errorf("%w: it has not started yet", model.ErrNotFound)
 
-func findAttempt(v *fsm.View, run string, l *logQuery) (*model.Attempt, error) {
-	index := slices.IndexFunc(slices.Collect(v.Tasks(run)), func(t *model.RunTask) bool { return t.Name == l.task })
-	if index < 0 {
-		return nil, fmt.Errorf("task %.128s of run %s: %w", l.task, run, model.ErrNotFound)
+// findAttempt returns an attempt that has started. If ref.Attempt is 0, it returns the latest one.
+func findAttempt(v *fsm.View, ref model.AttemptRef) (*model.Attempt, error) {
+	if v.Task(ref.RunID, ref.Task) == nil {
+		return nil, fmt.Errorf("task %.128s of run %s: %w", ref.Task, ref.RunID, model.ErrNotFound)
 	}
-	s := v.Shard(run, l.task, l.shard)
-	if s != nil && (s.Opener || s.LastAttempt().Node == "") && l.attempt == 0 {
+	s := v.Shard(ref.RunID, ref.Task, ref.Shard)
+	if s != nil && (s.Opener || s.LastAttempt().Node == "") && ref.Attempt == 0 {
 		if err := checkHasLog(v, s); err != nil {
 			return nil, err
 		}
 	}
-	if s == nil && l.shard == 0 {
-		return nil, fmt.Errorf("task %s of run %s: %w", l.task, run, errNotStarted)
+	if s == nil && ref.Shard == 0 {
+		return nil, fmt.Errorf("task %s of run %s: %w", ref.Task, ref.RunID, errNotStarted)
 	}
 	if s == nil {
-		return nil, fmt.Errorf("shard %d of task %s of run %s: %w", l.shard, l.task, run, model.ErrNotFound)
+		return nil, fmt.Errorf("shard %d of task %s of run %s: %w", ref.Shard, ref.Task, ref.RunID, model.ErrNotFound)
 	}
-	where := fmt.Sprintf("task %s shard %d of run %s, which is %s", l.task, l.shard, run, s.State)
+	where := fmt.Sprintf("task %s shard %d of run %s, which is %s", ref.Task, ref.Shard, ref.RunID, s.State)
 	attempts := append(slices.Clone(s.Past), s.Current)
 	for i := len(attempts) - 1; i >= 0; i-- {
 		if at := &attempts[i]; at.Node != "" && at.Outcome != model.AttemptNever &&
-			(l.attempt == 0 || at.Number == l.attempt) && (at.StartedAt != 0 || at.EndedAt != 0) {
+			(ref.Attempt == 0 || at.Number == ref.Attempt) && (at.StartedAt != 0 || at.EndedAt != 0) {
 			return at, nil
 		}
 	}
-	if l.attempt == 0 || l.attempt >= s.Current.Number {
+	if ref.Attempt == 0 || ref.Attempt >= s.Current.Number {
 		return nil, fmt.Errorf("%s: %w", where, errNotStarted)
 	}
-	return nil, fmt.Errorf("attempt %d of %s: %w", l.attempt, where, model.ErrNotFound)
+	return nil, fmt.Errorf("attempt %d of %s: %w", ref.Attempt, where, model.ErrNotFound)
 }
 
 // checkHasLog refuses a shard whose task runs on no node, and says where to look instead.
@@ -332,13 +322,12 @@ var errHandedOver = fmt.Errorf("%w: another agent follows the handler now", mode
 // callHasMore reports whether an attempt whose output has ended on this node is a call with more of a log (rule 38).
 // Either another agent follows it, or an agent that was still adopting it has copied lines beyond the offsets in sent.
 func (s sender) callHasMore(r *http.Request, ref model.AttemptRef, sent []StreamStart) bool {
-	l := logQuery{task: ref.Task, shard: ref.Shard, attempt: ref.Attempt}
-	attempt, err := findAttempt(s.Store.Read(), ref.RunID, &l)
+	attempt, err := findAttempt(s.Store.Read(), ref)
 	if err != nil || s.copy != nil || attempt.Call == nil {
 		return false
 	}
 	if attempt.Node == s.NodeID {
-		attempt = s.endOf(r, ref.RunID, l, attempt) // the report of its end may be on the way
+		attempt = s.endOf(r, ref, attempt) // the report of its end may be on the way
 	}
 	return attempt.EndedAt == 0 || attempt.Node != s.NodeID || slices.ContainsFunc(sent, func(end StreamStart) bool {
 		parts, err := s.readParts(ref, &logQuery{stream: end.Stream}, 0)
@@ -347,7 +336,7 @@ func (s sender) callHasMore(r *http.Request, ref model.AttemptRef, sent []Stream
 }
 
 func (a *API) hasEnded(ref model.AttemptRef) bool {
-	attempt, err := findAttempt(a.Store.Read(), ref.RunID, &logQuery{task: ref.Task, shard: ref.Shard, attempt: ref.Attempt})
+	attempt, err := findAttempt(a.Store.Read(), ref)
 	return err != nil || attempt.EndedAt != 0
 }
 

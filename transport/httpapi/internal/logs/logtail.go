@@ -15,8 +15,7 @@ import (
 // missing returns why this node could not store all the output of an attempt; "" if it
 // could. With follow it waits a moment for the end to show here.
 func (s sender) missing(r *http.Request, ref model.AttemptRef, follow bool) string {
-	l := logQuery{task: ref.Task, shard: ref.Shard, attempt: ref.Attempt}
-	attempt, err := findAttempt(s.Store.Read(), ref.RunID, &l)
+	attempt, err := findAttempt(s.Store.Read(), ref)
 	if s.copy != nil && s.copy.Partial {
 		return whyPartial(attempt)
 	}
@@ -24,7 +23,7 @@ func (s sender) missing(r *http.Request, ref model.AttemptRef, follow bool) stri
 		return "" // it was forgotten meanwhile
 	}
 	if follow {
-		attempt = s.endOf(r, ref.RunID, l, attempt)
+		attempt = s.endOf(r, ref, attempt)
 	}
 	if attempt.EndedAt == 0 {
 		why := s.source.Unstored(r.Context(), ref)
