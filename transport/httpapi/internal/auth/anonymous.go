@@ -2,11 +2,11 @@ package auth
 
 import (
 	"cmp"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
 	"sync"
-	"time"
 	"unicode"
 
 	"github.com/rota-scheduler/rota/transport"
@@ -60,14 +60,8 @@ func (l *anonymous) makeRoom() {
 	if len(l.callers) < MaxCallers {
 		return
 	}
-	var oldest [2]string
-	var last time.Time
-	for key, c := range l.callers {
-		if last.IsZero() || c.Last.Before(last) {
-			oldest, last = key, c.Last
-		}
-	}
-	delete(l.callers, oldest)
+	oldest := slices.MinFunc(slices.Collect(maps.Values(l.callers)), func(a, b *api.Caller) int { return a.Last.Compare(b.Last) })
+	delete(l.callers, [2]string{oldest.Address, oldest.Program})
 }
 
 // Anonymous returns who has called this node without a credential since it has a key file,

@@ -25,10 +25,7 @@ func (a *API) GetAutoscale(*http.Request) (pipeline.Reader, error) {
 }
 
 func autoscaleOf(v *fsm.View, index uint64) api.Autoscale {
-	events := []model.ScaleEvent{}
-	for e := range v.ScaleEvents() {
-		events = append(events, *e)
-	}
+	events := decode.Values(slices.Collect(v.ScaleEvents()))
 	slices.Reverse(events)
 	return api.Autoscale{Settings: v.Settings().Autoscale.WithDefaults(), Events: events, Index: index}
 }

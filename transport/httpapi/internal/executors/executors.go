@@ -25,9 +25,7 @@ func (a *API) ListApps(r *http.Request) (pipeline.Reader, error) {
 		Namespaced: true,
 		Item: func(v *fsm.View, app *model.ExecutorApp) (api.ListedApp, uint64) {
 			row := api.ListedApp{ExecutorApp: *app, TokenMissing: v.Secret(app.Namespace, app.TokenSecret) == nil}
-			for range v.ExecutorsOf(app.Key()) {
-				row.Executors++
-			}
+			row.Executors = v.CountExecutors(app.Key())
 			for _, n := range v.RunningCalls(app.Key()) {
 				row.Running += n
 			}

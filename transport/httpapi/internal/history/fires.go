@@ -103,12 +103,10 @@ func newestFires(v *fsm.View, q catalog.FireQuery, n int) (rows []*model.Fire) {
 // changes with a run.
 func watchFires(v *fsm.View, key model.JobKey) {
 	if key == (model.JobKey{}) {
-		lookup.WatchSchedules(v)
+		lookup.Watch(v.Due())
 		lookup.WatchRuns(v, key)
 		return
 	}
 	v.Job(key)
-	for range v.Fires(key) {
-		return
-	}
+	lookup.Watch(v.Fires(key))
 }

@@ -22,9 +22,7 @@ func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
 		job := v.Watch.Job(key)
 		v.Watch.Stats(key)
 		lookup.WatchRuns(v.Watch, key)
-		for range v.Watch.Cursors(key) {
-			break
-		}
+		lookup.Watch(v.Watch.Cursors(key))
 		if job == nil {
 			return pipeline.Reply{}, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
 		}

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -135,14 +134,11 @@ func startable(s *model.Shard) bool {
 func unsettled(v *fsm.View, what string, key model.JobKey, open func(*fsm.View, model.JobKey) []*model.Shard) error {
 	left := open(v, key)
 	var names []string
-	for _, s := range left[:min(len(left), respond.MaxNamed)] {
+	for _, s := range left {
 		names = append(names, fmt.Sprintf("run %s task %s (%s on node %s)", s.RunID, s.Task, s.State, v.NodeName(s.Current.Node)))
 	}
-	if more := len(left) - len(names); more > 0 {
-		names = append(names, fmt.Sprintf("and %d more", more))
-	}
 	err := fmt.Errorf("job %s is %s, but %d starts that were already assigned to nodes were %w: %s",
-		key, what, len(left), respond.ErrTimeout, strings.Join(names, ", "))
+		key, what, len(left), respond.ErrTimeout, respond.Few(names))
 	i := slices.IndexFunc(left, v.WaitsForNode)
 	if i < 0 {
 		return err

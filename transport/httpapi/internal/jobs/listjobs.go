@@ -83,9 +83,9 @@ func (a *API) ListJobs(r *http.Request) (pipeline.Reader, error) {
 		return nil, err
 	}
 	return func(v pipeline.Views) (pipeline.Reply, error) {
-		lookup.WatchJobs(v.Watch)
+		lookup.Watch(v.Watch.Jobs(model.JobKey{}))
 		lookup.WatchRuns(v.Watch, model.JobKey{})
-		lookup.WatchSchedules(v.Watch)
+		lookup.Watch(v.Watch.Due())
 		s := a.Lookup.State(v.Now)
 		jobs, total := l.find(s)
 		rows := make([]api.Job, len(jobs))

@@ -53,9 +53,7 @@ func (s sender) servePart(w http.ResponseWriter, r *http.Request, ref model.Atte
 	if err != nil {
 		return err
 	}
-	if why := s.missing(r, ref, false); why != "" {
-		w.Header().Set(api.HeaderLogMissing, why)
-	}
+	setMissing(w, s.missing(r, ref, false))
 	return sendParts(w, l, s.label(), parts...)
 }
 

@@ -10,7 +10,6 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -115,10 +114,7 @@ func onlyTask(v *fsm.View, run string) (string, error) {
 		return names[0], nil
 	}
 	const shown = 20
-	if more := len(names) - shown; more > 0 {
-		names = append(names[:shown], fmt.Sprintf("and %d more", more))
-	}
-	return "", respond.BadRequest("run %s has several tasks, name one with task=: %s", run, strings.Join(names, ", "))
+	return "", respond.BadRequest("run %s has several tasks, name one with task=: %s", run, model.Few(names, shown))
 }
 
 // startedAttempt returns the attempt that is asked for. With follow it waits for
@@ -195,9 +191,7 @@ func (s sender) sendLog(w http.ResponseWriter, r *http.Request, ref model.Attemp
 		return err
 	}
 	if l.pattern.Text != "" {
-		if why := s.missing(r, ref, false); why != "" {
-			w.Header().Set(api.HeaderLogMissing, why)
-		}
+		setMissing(w, s.missing(r, ref, false))
 		return sendMatches(ctx, w, s.source, s.label(), ref, l.starts(), l.pattern)
 	}
 	if l.part {
@@ -230,9 +224,7 @@ func (s sender) sendText(ctx context.Context, w http.ResponseWriter, ref model.A
 		return err
 	}
 	defer log.Close()
-	if missing != "" {
-		w.Header().Set(api.HeaderLogMissing, missing)
-	}
+	setMissing(w, missing)
 	startLog(w, "text/plain; charset=utf-8", s.label())
 	return logFailure(ref, copyLog(ctx, w, log))
 }
@@ -347,6 +339,13 @@ func logFailure(ref model.AttemptRef, err error) error {
 		return nil
 	}
 	return fmt.Errorf("log of attempt %s: %s", ref, err.Error())
+}
+
+// setMissing reports why some output is missing, unless why is empty.
+func setMissing(w http.ResponseWriter, why string) {
+	if why != "" {
+		w.Header().Set(api.HeaderLogMissing, why)
+	}
 }
 
 func startLog(w http.ResponseWriter, kind, source string) {

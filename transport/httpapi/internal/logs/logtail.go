@@ -32,7 +32,7 @@ func (s sender) missing(r *http.Request, ref model.AttemptRef, follow bool) stri
 		}
 		return notStored(why)
 	}
-	return cmp.Or(unstored(attempt), unfollowed(attempt))
+	return cmp.Or(notStored(attempt.OutputError), unfollowed(attempt))
 }
 
 // whyPartial describes an incomplete copy. The attempt is nil if this server's replica does not have it.
@@ -59,9 +59,6 @@ func unfollowed(attempt *model.Attempt) string {
 	return ""
 }
 
-// unstored says why the output of an attempt is not whole on its node; "" if it is.
-func unstored(attempt *model.Attempt) string { return notStored(attempt.OutputError) }
-
 func notStored(why string) string {
 	if why == "" {
 		return ""
@@ -76,18 +73,17 @@ func (a *API) serveTail(w http.ResponseWriter, r *http.Request, attempt *model.A
 		return noOutput(attempt, a.Store.Read().NodeName(attempt.Node), cause)
 	}
 	source := localScanner{tailSource{attempt}}
-	start := StreamStart{Stream: StreamBoth, Offset: l.starts()[0].Offset, Tail: l.tail}
 	if l.selection != (selection{}) {
 		selected, _ := source.locate(r.Context(), model.AttemptRef{}, StreamStart{Offset: -1, Tail: l.tail}, l.selection) // memory cannot fail
 		l.tail = int64(len(attempt.Tail)) - selected
 	}
 	if !tailIsWhole(attempt) {
-		w.Header().Set(api.HeaderLogMissing, cmp.Or(unstored(attempt), whyOnlyTail(cause)))
-	} else if why := unfollowed(attempt); why != "" {
-		w.Header().Set(api.HeaderLogMissing, why)
+		setMissing(w, cmp.Or(notStored(attempt.OutputError), whyOnlyTail(cause)))
+	} else {
+		setMissing(w, unfollowed(attempt))
 	}
 	if l.pattern.Text != "" {
-		start.Tail = l.tail
+		start := StreamStart{Stream: StreamBoth, Offset: l.starts()[0].Offset, Tail: l.tail}
 		return sendMatches(r.Context(), w, source, LogSourceTail, model.AttemptRef{}, []StreamStart{start}, l.pattern)
 	}
 	part := tailPart(attempt, &l)

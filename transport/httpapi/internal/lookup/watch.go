@@ -1,13 +1,15 @@
 package lookup
 
 import (
+	"iter"
+
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// WatchJobs makes the view wake up when any job changes.
-func WatchJobs(v *fsm.View) {
-	for range v.Jobs(model.JobKey{}) {
+// Watch makes a view wake up when any of the rows changes. Reading the first row is enough for that.
+func Watch[T any](rows iter.Seq[T]) {
+	for range rows {
 		return
 	}
 }
@@ -19,17 +21,6 @@ func WatchRuns(v *fsm.View, job model.JobKey) {
 	if job != (model.JobKey{}) {
 		runs, delayed = v.ActiveRuns(job), v.DelayedRuns(job)
 	}
-	for range runs {
-		break
-	}
-	for range delayed {
-		break
-	}
-}
-
-// WatchSchedules watches how far the schedules have been decided.
-func WatchSchedules(v *fsm.View) {
-	for range v.Due() {
-		return
-	}
+	Watch(runs)
+	Watch(delayed)
 }

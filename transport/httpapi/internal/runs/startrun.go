@@ -209,14 +209,11 @@ func manualRunID(job *model.Job, key string, call bool, at model.Time) (string, 
 	if err := id.SetTime(ulid.Timestamp(at.Time())); err != nil {
 		return "", fmt.Errorf("cluster time %s: %w", at, err)
 	}
-	if _, err := rand.Read(id[6:]); err != nil {
-		return "", fmt.Errorf("reading random bytes: %w", err)
-	}
+	_, _ = rand.Read(id[6:]) // it never fails
 	return id.String(), nil
 }
 
 func answerRun(w http.ResponseWriter, v *fsm.View, run *model.Run, status int, index uint64) error {
-	var row api.Run
-	row, _ = runOf(v, v, run, false)
+	row, _ := runOf(v, v, run, false)
 	return respond.JSONAt(w, status, max(index, v.Index()), row)
 }

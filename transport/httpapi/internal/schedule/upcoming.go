@@ -25,7 +25,7 @@ const defaultUpcoming, maxUpcomingOffset = 100, 100_000
 func (a *API) GetUpcoming(r *http.Request) (pipeline.Reader, error) {
 	q, err := forecastQueryOf(r.URL.Query(), a.Clock())
 	return func(v pipeline.Views) (pipeline.Reply, error) {
-		lookup.WatchJobs(v.Watch)
+		lookup.Watch(v.Watch.Jobs(model.JobKey{}))
 		key := model.JobKey{Namespace: q.Jobs.Namespace, Name: q.Jobs.Name}
 		if key.Namespace != "" && key.Name != "" && v.Now.Job(key) == nil {
 			deleted := v.Now.DeletedJob(key)
