@@ -131,6 +131,8 @@ type wording struct {
 	// ok is the message if there are no problems. If there are several, many is the format for their number and the
 	// message of the first problem.
 	ok, many, advice string
+	// status is that of a finding with problems. The default is api.HealthDegraded.
+	status string
 }
 
 // finding returns the result of a check that has found count problems, of which the first are given.
@@ -138,7 +140,7 @@ func (w wording) finding(problems []api.Problem, count int) api.Finding {
 	if count == 0 {
 		return api.Finding{Status: api.HealthOK, Text: w.ok}
 	}
-	f := api.Finding{Status: api.HealthDegraded, Text: problems[0].Text, Advice: w.advice, Count: count, Problems: problems}
+	f := api.Finding{Status: cmp.Or(w.status, api.HealthDegraded), Text: problems[0].Text, Advice: w.advice, Count: count, Problems: problems}
 	if count > 1 {
 		f.Text = fmt.Sprintf(cmp.Or(w.many, "%d; %s"), count, f.Text)
 	}

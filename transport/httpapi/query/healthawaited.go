@@ -28,15 +28,3 @@ func (h *Health) awaitedNodes() (found []api.Problem) {
 	}
 	return found
 }
-
-// withAwaited returns the finding about nodes, with the problems of awaited nodes before the others.
-func (h *Health) withAwaited(found []api.Problem) api.Finding {
-	awaited := map[string]bool{}
-	for _, p := range found {
-		awaited[p.Node] = true
-	}
-	others, count := h.nodeProblems(awaited)
-	return wording{
-		many: h.format("%d nodes are unhealthy; %s"), advice: h.text("bring the node back; if its machine is off, run: rota node confirm-dead %s", found[0].Node),
-	}.finding(append(found, others...), len(found)+count)
-}

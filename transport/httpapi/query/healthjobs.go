@@ -49,14 +49,11 @@ func (h *Health) checkQuotas() api.Finding {
 			found = append(found, api.Problem{Namespace: q.Namespace, Text: h.text("namespace %s has reached its quota: %s", q.Namespace, strings.Join(full, h.text(", ")))})
 		}
 	}
-	f := wording{
+	return wording{
 		ok: h.text("no quota is full"), many: h.format("%d quotas are full; %s"),
 		advice: h.text("see rota quotas; an admin raises a limit with rota quotas set"),
+		status: api.HealthInfo,
 	}.finding(found, len(found))
-	if f.Count > 0 {
-		f.Status = api.HealthInfo
-	}
-	return f
 }
 
 // fullLimits describes the limits of a quota that have been reached.
@@ -80,14 +77,11 @@ func (h *Health) checkCalendars() api.Finding {
 			found = append(found, api.Problem{Text: h.introduce(h.text("calendar %s lacks upcoming dates", c.Name), text), Namespace: c.Namespace})
 		}
 	}
-	f := wording{
+	return wording{
 		ok: h.text("no calendar ends soon"), many: h.format("%d calendars end soon; %s"),
 		advice: h.text("add the missing days to the calendar's file and apply it"),
+		status: api.HealthInfo,
 	}.finding(found, len(found))
-	if f.Count > 0 {
-		f.Status = api.HealthInfo
-	}
-	return f
 }
 
 // troubledJobs counts the jobs that are in trouble, and describes those whose trouble is newest. A job that is

@@ -53,9 +53,6 @@ func (h *Health) checkNodes() api.Finding {
 	if workers.Nodes > 0 {
 		unused += h.text("; workers: %s", h.describeTotals(&workers))
 	}
-	if awaited := h.awaitedNodes(); len(awaited) > 0 {
-		return h.withAwaited(awaited)
-	}
 	w := wording{
 		ok: h.text("%d ready%s", all.Ready, unused), many: h.format("%d nodes are unhealthy; %s"),
 		advice: h.text("run rota doctor on the node's machine; if the machine is permanently gone, run rota node remove NAME"),
@@ -63,7 +60,11 @@ func (h *Health) checkNodes() api.Finding {
 	if workers.Unreachable > 0 {
 		w.advice = h.text("list them with rota nodes --attention; ") + w.advice
 	}
-	f := w.finding(h.nodeProblems(nil))
+	awaited := h.awaitedNodes()
+	if len(awaited) > 0 {
+		w.advice = h.text("bring the node back; if its machine is off, run: rota node confirm-dead %s", awaited[0].Node)
+	}
+	f := w.finding(h.nodeProblems(awaited))
 	if f.Count == 0 && !runsJobs {
 		return wording{advice: h.text("run rota nodes to see the status of each node and who set it")}.finding([]api.Problem{{Text: h.text("no node is ready for work") + unused}}, 1)
 	}
@@ -117,7 +118,11 @@ func (h *Health) describeNodeProblem(n *api.Node, contact string) string {
 // checkStarts finds the nodes in use whose probes fail, also those that may not be marked as faulty.
 func (h *Health) checkStarts() api.Finding {
 	ok := h.text("no node is known to have trouble starting processes")
-	if tasks := sumOf(h.Nodes, func(n *api.Node) int { return n.Quarantined }); tasks > 0 {
+	tasks := 0
+	for i := range h.Nodes {
+		tasks += h.Nodes[i].Quarantined
+	}
+	if tasks > 0 {
 		ok += h.text("; quarantined tasks: %d (see rota nodes)", tasks)
 	}
 	return wording{
@@ -131,13 +136,6 @@ func (h *Health) checkStarts() api.Finding {
 		}
 		return h.text("processes fail to start on node %s, which now gets only work that no other node can run: %s", n.Name, n.Fault.Reason)
 	})
-}
-
-func sumOf(nodes []api.Node, count func(*api.Node) int) (sum int) {
-	for i := range nodes {
-		sum += count(&nodes[i])
-	}
-	return sum
 }
 
 func (h *Health) checkState() api.Finding {

@@ -47,9 +47,13 @@ func (h *Health) describeLostWorkers(g *model.WorkerGroup) string {
 	return text
 }
 
-// nodeProblems returns a problem for each unhealthy server, and then for each region with unreachable workers. count is
-// the number of nodes. The nodes named in reported have a problem already, and are not counted again.
-func (h *Health) nodeProblems(reported map[string]bool) (found []api.Problem, count int) {
+// nodeProblems appends to found a problem for each unhealthy server, and then for each region with unreachable workers.
+// count is the number of nodes. Nodes that already have a problem in found are not counted again.
+func (h *Health) nodeProblems(found []api.Problem) (_ []api.Problem, count int) {
+	reported := map[string]bool{}
+	for _, p := range found {
+		reported[p.Node] = true
+	}
 	for i := range h.Nodes {
 		if n := &h.Nodes[i]; !n.Worker && !reported[n.Name] {
 			if text := h.nodeProblem(n); text != "" {

@@ -3,7 +3,6 @@ package query
 import (
 	"cmp"
 	"fmt"
-	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -49,10 +48,7 @@ func (w TaskWaits) describe(task *model.Task, withNoun bool) (kind, reason strin
 
 func listTasks(names []string, withNoun bool) string {
 	const named = 5
-	list := strings.Join(names[:min(len(names), named)], ", ")
-	if len(names) > named {
-		list += fmt.Sprintf(" and %d more", len(names)-named)
-	}
+	list := model.Few(names, named)
 	switch {
 	case !withNoun:
 		return list

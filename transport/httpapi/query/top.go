@@ -135,9 +135,6 @@ func jobChooser(v *fsm.View, s model.Selector) func(model.JobKey) bool {
 		if named := one.Namespace == k.Namespace && one.Name == k.Name; !named || s.Text == "" && len(s.Labels) == 0 {
 			return named
 		}
-		for range v.Catalog().Jobs(one, model.JobKey{}) {
-			return true
-		}
-		return false
+		return first(v.Catalog().Jobs(one, model.JobKey{})) != nil
 	}
 }
