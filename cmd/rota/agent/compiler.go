@@ -154,5 +154,3 @@ func (compiler) Forecast(v *fsm.View, q model.ForecastQuery) (*model.Forecast, e
 func (compiler) Calendar(job model.JobKey, schedules []model.Schedule, year int, zone *time.Location) (*model.Calendar, error) {
 	return forecast.Calendar(job, schedules, year, zone)
 }
-
-func (*Agent) newCompiler() compiler { return compiler{} }

@@ -29,12 +29,9 @@ const (
 	findCopyTimeout = 2 * time.Second
 )
 
-// copiesOutput reports whether this node copies output. A simulated node has no disk, and does not.
-func (r *runner) copiesOutput() bool { return r.seams.Stores == nil && !r.seams.NoDiskWatch }
-
 // newSender makes the sender of this node's output. It must be called before openExecutor.
 func (r *runner) newSender(holder *outputcopy.Holder, send func(context.Context, *outputcopy.Request) (outputcopy.Response, error)) {
-	if r.copiesOutput() {
+	if r.seams.Stores == nil && !r.seams.NoDiskWatch { // a simulated node has no disk
 		r.sender = outputcopy.NewSender(outputcopy.SenderConfig{
 			Output: ownOutput{r}, Dir: r.cfg.OutputDir(), StateFile: filepath.Join(r.cfg.DataDir, "copied.json"), Holder: holder, Send: send, Logger: r.log.Slog(),
 			Applied: func() uint64 { return r.state.Read().Index() },

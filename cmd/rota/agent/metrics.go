@@ -5,25 +5,16 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
-	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
-	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/httpapi"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // newMetrics makes the handler of GET /metrics.
 func (a *Agent) newMetrics() *metrics.Exporter {
-	node := &nodeMetrics{
-		cluster: a.cluster, secured: a.security.Link().Secured, executor: a.executor, processes: a.processes, comparer: a.comparer,
-		disk: a.disk, backups: a.autoBackup, forwarders: a.web.forwarders,
-		refusals: func() map[string]uint64 { return a.web.api.Refusals() },
-	}
+	node := &nodeMetrics{a}
 	return metrics.New(metrics.Config{
 		Settings: a.cfg.Metrics, Store: a.store, Now: a.clock.Now, Role: node.role, Node: node.expose, Logger: a.logger,
 		Health: func(ctx context.Context) *query.Health { return a.web.api.Health(ctx) }, ScopeOf: httpapi.ScopeOf,
@@ -31,17 +22,7 @@ func (a *Agent) newMetrics() *metrics.Exporter {
 }
 
 // nodeMetrics has this node's own figures. They are read when asked for, so that an idle node does nothing for them.
-type nodeMetrics struct {
-	*cluster
-	secured    func() bool
-	executor   *executor.Executor
-	processes  Processes
-	comparer   *replicas.Comparer
-	disk       *disk.Watcher
-	backups    *autobackup.Writer
-	forwarders []*transport.Forwarder
-	refusals   func() map[string]uint64
-}
+type nodeMetrics struct{ *Agent }
 
 func (m *nodeMetrics) role() metrics.Role {
 	if m.IsLeader() {
@@ -57,10 +38,10 @@ func (m *nodeMetrics) expose(ctx context.Context, p metrics.Page) {
 	m.exposeTimings(p, stats.Timings)
 	m.exposeTraffic(p, stats)
 	refused := p.Counters("rota_requests_refused_total", "API requests that this node refused for lack of a credential, a right, or room within a limit.", "reason")
-	for reason, n := range m.refusals() {
+	for reason, n := range m.web.api.Refusals() {
 		refused(float64(n), reason)
 	}
-	m.backups.Expose(p)
+	m.autoBackup.Expose(p)
 	exposeUsage(p, "", "this agent", supervisor.OwnUsage())
 	if used, ok := m.supervisorUsage(ctx); ok {
 		exposeUsage(p, "rota_supervisor_", "the supervisor", used)
@@ -70,19 +51,16 @@ func (m *nodeMetrics) expose(ctx context.Context, p metrics.Page) {
 
 // exposeState adds what the node is at and what the cluster has before it.
 func (m *nodeMetrics) exposeState(p metrics.Page, stats raftnode.Stats) {
-	held, pending := 0, 0
+	pending := 0
 	v := m.store.Read()
-	for range v.HeldBy(m.self.ID) {
-		held++
-	}
 	for range v.Pending() {
 		pending++
 	}
-	p.Gauge("rota_secured", "1 if this node's cluster is secured: no access without a credential.", metrics.Bool(m.secured()))
+	p.Gauge("rota_secured", "1 if this node's cluster is secured: no access without a credential.", metrics.Bool(m.security.Link().Secured()))
 	p.Gauge("rota_raft_applied_index", "Index of the last applied log entry.", float64(m.raft.AppliedIndex()))
 	p.Gauge("rota_raft_commit_index", "Index of the last committed log entry known here.", float64(m.raft.CommitIndex()))
 	p.Gauge("rota_log_write_p99_seconds", "99th percentile of the last writes to the log, fsync included.", stats.P99.Seconds())
-	p.Gauge("rota_attempts_held", "Attempts that the log binds to this node.", float64(held))
+	p.Gauge("rota_attempts_held", "Attempts that the log binds to this node.", float64(m.held()))
 	p.Gauge("rota_shards_pending", "Shards in the cluster that wait for a place.", float64(pending))
 	p.Gauge("rota_load", "Weight of what runs on this node.", float64(m.executor.Load()))
 	sent := v.NotifyStats()
@@ -112,7 +90,7 @@ func (m *nodeMetrics) exposeTraffic(p metrics.Page, stats raftnode.Stats) {
 	p.Counter("rota_log_syncs_total", "Calls of fdatasync for writes to the log: two for each, and one write may hold several entries.", stats.Syncs)
 	packets, streams := m.gossip.Sent()
 	forwarded := uint64(0)
-	for _, f := range m.forwarders {
+	for _, f := range m.web.forwarders {
 		forwarded += f.Tries()
 	}
 	sent := map[string]uint64{

@@ -74,9 +74,6 @@ func (a *Agent) open(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if a.executorSocket, err = a.listenForExecutors(); err != nil {
-		return errors.Join(err, http.Close())
-	}
 	if err := a.openParts(ctx, clock); err != nil {
 		return errors.Join(err, http.Close())
 	}
@@ -85,7 +82,13 @@ func (a *Agent) open(ctx context.Context) error {
 }
 
 // openParts opens everything that must exist before this node serves HTTP.
-func (a *Agent) openParts(ctx context.Context, clock *clockfile.Keeper) error {
+func (a *Agent) openParts(ctx context.Context, clock *clockfile.Keeper) (err error) {
+	if a.cfg.XXLJobListen != "" {
+		a.executorSocket, err = a.listen("--xxl-job-listen", a.cfg.XXLJobListen)
+		if err != nil {
+			return err
+		}
+	}
 	if err := a.openCopies(); err != nil {
 		return err
 	}

@@ -2,7 +2,6 @@ package agent
 
 import (
 	"context"
-	"net"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/xxladmin"
 	"github.com/rota-scheduler/rota/transport"
@@ -19,14 +18,6 @@ func (a *Agent) newRegistry() *xxladmin.Registry {
 			return err
 		},
 	})
-}
-
-// listenForExecutors opens the port for XXL-JOB executors. It returns nil if none is configured.
-func (a *Agent) listenForExecutors() (socket net.Listener, err error) {
-	if a.cfg.XXLJobListen != "" {
-		socket, err = a.listen("--xxl-job-listen", a.cfg.XXLJobListen)
-	}
-	return socket, err
 }
 
 // serveExecutors serves that port until ctx ends.
