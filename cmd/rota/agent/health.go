@@ -19,15 +19,14 @@ type unhealthy struct {
 // with them. A node that has no word of a leader has only its gossip.
 func (c *cluster) Health() map[string]model.Health {
 	found := map[string]model.Health{}
-	var reported map[string]model.Health
 	last, term := c.unhealthy.Load(), c.term.Load()
 	switch {
 	case c.IsLeader():
 		if term != nil {
-			reported = term.Unhealthy()
+			maps.Copy(found, term.Unhealthy())
 		}
 	case last != nil && c.clock.Mono()-last.at < int64(c.timing.Lease):
-		reported = last.nodes
+		maps.Copy(found, last.nodes)
 	default:
 		for _, m := range c.gossip.Members() {
 			if m.Status != membership.StatusAlive {
@@ -35,7 +34,6 @@ func (c *cluster) Health() map[string]model.Health {
 			}
 		}
 	}
-	maps.Copy(found, reported)
 	return found
 }
 

@@ -69,10 +69,7 @@ func (l leadership) Report(ctx context.Context) string {
 	}
 	ctx, cancel := context.WithTimeout(ctx, l.raft.Extend(sightTimeout))
 	defer cancel()
-	members := make([]membership.Member, len(servers))
-	for i, s := range servers {
-		members[i] = l.memberOf(s)
-	}
+	members := l.membersOf(servers)
 	var lost []string
 	for _, a := range fanout.Ask(members, func(m membership.Member) (leaderSight, error) {
 		return fetch[leaderSight](ctx, l.cluster, m, pathLeaderSight)

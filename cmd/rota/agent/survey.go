@@ -28,11 +28,8 @@ func (c *cluster) Survey(ctx context.Context) []query.Peer {
 		lost = c.Health()
 	}
 	servers := c.raft.Servers()
-	members, peers := make([]membership.Member, len(servers)), make([]query.Peer, len(servers))
-	for i, s := range servers {
-		members[i] = c.memberOf(s)
-	}
-	for i, a := range fanout.Ask(members, func(m membership.Member) (*query.PeerBackups, error) {
+	peers := make([]query.Peer, len(servers))
+	for i, a := range fanout.Ask(c.membersOf(servers), func(m membership.Member) (*query.PeerBackups, error) {
 		if m.HTTPAddr == "" || lost[m.ID] != "" {
 			return nil, nil
 		}
@@ -48,12 +45,15 @@ func (c *cluster) Survey(ctx context.Context) []query.Peer {
 	return peers
 }
 
-// memberOf returns what is known of a server. A node that has restarted alone may know only its Raft address.
-func (c *cluster) memberOf(s raft.Server) membership.Member {
-	m, known := c.gossip.Member(string(s.ID))
-	if n := c.store.Read().Node(string(s.ID)); n != nil && !known {
-		m.Name, m.HTTPAddr = n.Name, n.HTTPAddr
+// membersOf returns what is known of each server. A node that has restarted alone may know only its Raft address.
+func (c *cluster) membersOf(servers []raft.Server) (members []membership.Member) {
+	for _, s := range servers {
+		m, known := c.gossip.Member(string(s.ID))
+		if n := c.store.Read().Node(string(s.ID)); n != nil && !known {
+			m.Name, m.HTTPAddr = n.Name, n.HTTPAddr
+		}
+		m.ID, m.Name = string(s.ID), cmp.Or(m.Name, string(s.Address))
+		members = append(members, m)
 	}
-	m.ID, m.Name = string(s.ID), cmp.Or(m.Name, string(s.Address))
-	return m
+	return members
 }
