@@ -43,9 +43,13 @@ func checks() []check {
 
 // examine runs the checks beside each other, and hands on what each has found in their order.
 func examine(ctx context.Context, file string, sys system, emit func([]Finding) error) error {
-	m, err := prepared(ctx, file, sys)
-	if err != nil {
-		return emit([]Finding{{Check: "settings", Result: Fail, Text: err.Error(), Cure: "see \"mount\" and \"dmesg\" for a disk or a network file system that hangs"}})
+	m, prepared := <-within(ctx, prepareLimit+time.Second, func(ctx context.Context) *machine {
+		ctx, cancel := context.WithTimeout(ctx, prepareLimit)
+		defer cancel()
+		return prepare(ctx, file, sys)
+	})
+	if !prepared {
+		return emit([]Finding{{Check: "settings", Result: Fail, Text: errHangs.Error(), Cure: "see \"mount\" and \"dmesg\" for a disk or a network file system that hangs"}})
 	}
 	m.back = shared(func() []backAnswer { return m.askBack(ctx) })
 	all := checks()
@@ -98,19 +102,6 @@ func shared[T any](f func() T) func() T {
 		<-done
 		return value
 	}
-}
-
-// prepared is a machine, or an error if what all checks need does not come in time.
-func prepared(ctx context.Context, file string, sys system) (*machine, error) {
-	m, answered := <-within(ctx, prepareLimit+time.Second, func(ctx context.Context) *machine {
-		ctx, cancel := context.WithTimeout(ctx, prepareLimit)
-		defer cancel()
-		return prepare(ctx, file, sys)
-	})
-	if !answered {
-		return nil, errHangs
-	}
-	return m, nil
 }
 
 // within runs f and hands on what it returns. The channel is closed without that at the end of the

@@ -18,11 +18,9 @@ func checkClock(_ context.Context, m *machine) []Finding {
 	switch {
 	case m.isAlone() && synchronised:
 		return []Finding{ok("synchronised")}
-	case m.isAlone():
-		return []Finding{unsynchronised}
 	case m.cluster.ahead == nil && synchronised:
 		return []Finding{ok("synchronised; it was not compared with other nodes: %s", m.untold())}
-	case m.cluster.ahead == nil:
+	case m.isAlone(), m.cluster.ahead == nil:
 		return []Finding{unsynchronised}
 	}
 	ahead := *m.cluster.ahead

@@ -2,6 +2,7 @@ package doctor
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -34,10 +35,8 @@ func checkDisk(_ context.Context, m *machine) []Finding {
 	if kind, err := m.fileSystem(at); err == nil && unfit(kind) != "" {
 		found = append(found, warn("put data_dir on a local disk", "%s is %s: a node requires durable local storage", dir, unfit(kind)))
 	}
-	if f := room(dir, disk); f != nil {
-		found = append(found, *f)
-	}
-	if found = append(found, checkWorkspaceDisk(m, disk)...); len(found) > 0 {
+	found = slices.Concat(found, room(dir, disk), checkWorkspaceDisk(m, disk))
+	if len(found) > 0 {
 		return found
 	}
 	bytes, _ := disk.Used()
@@ -62,25 +61,22 @@ func checkWorkspaceDisk(m *machine, data proc.Disk) []Finding {
 }
 
 // room says what the agent would of the room on a disk; nil: nothing.
-func room(dir string, disk proc.Disk) *Finding {
+func room(dir string, disk proc.Disk) []Finding {
 	const cure = "free up space, or move the data directory to a larger disk"
 	bytes, inodes := disk.Used()
-	var f Finding
 	switch {
 	case disk.FreeBytes < agent.StartBytes:
-		f = fail(cure, "the disk of %s is full: the agent cannot start", dir)
+		return []Finding{fail(cure, "the disk of %s is full: the agent cannot start", dir)}
 	case disk.Inodes > 0 && disk.FreeInodes < agent.StartFiles:
-		f = fail(cure, "the disk of %s has no free inodes, so no file can be created: the agent cannot start", dir)
+		return []Finding{fail(cure, "the disk of %s has no free inodes, so no file can be created: the agent cannot start", dir)}
 	case disk.Full():
-		f = warn(cure, "the disk of %s is nearly full: output of jobs is not stored", dir)
+		return []Finding{warn(cure, "the disk of %s is nearly full: output of jobs is not stored", dir)}
 	case bytes >= agent.NearlyFull:
-		f = warn(cure, "the disk of %s is %.0f%% full", dir, 100*bytes)
+		return []Finding{warn(cure, "the disk of %s is %.0f%% full", dir, 100*bytes)}
 	case inodes >= agent.NearlyFull:
-		f = warn(cure, "%.0f%% of the inodes of the disk of %s are in use", 100*inodes, dir)
-	default:
-		return nil
+		return []Finding{warn(cure, "%.0f%% of the inodes of the disk of %s are in use", 100*inodes, dir)}
 	}
-	return &f
+	return nil
 }
 
 const (

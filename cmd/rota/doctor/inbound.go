@@ -52,7 +52,7 @@ func checkWayBack(_ context.Context, m *machine) []Finding {
 	for i := range answers {
 		a := &answers[i]
 		if fault := m.wayFrom(a); fault != nil {
-			found = append(found, *fault)
+			found = append(found, fault...)
 			continue
 		}
 		through = append(through, a.Node)
@@ -157,7 +157,7 @@ func (m *machine) callBack(ctx context.Context, addr string, q transport.DialBac
 }
 
 // wayFrom returns what is wrong with the way from a node to this machine; nil: nothing.
-func (m *machine) wayFrom(a *backAnswer) *Finding {
+func (m *machine) wayFrom(a *backAnswer) []Finding {
 	var closed []string
 	for _, port := range []int{m.cfg.HTTPPort, m.cfg.RPCPort, m.cfg.GossipPort} {
 		if met, asked := a.Met[port]; asked && met != transport.ReachOpen {
@@ -167,16 +167,13 @@ func (m *machine) wayFrom(a *backAnswer) *Finding {
 	if a.sends && !a.arrived {
 		closed = append(closed, fmt.Sprintf("%d/udp (silent)", m.cfg.GossipPort))
 	}
-	var f Finding
 	switch {
 	case len(closed) > 0:
-		f = fail(fmt.Sprintf("allow %s from all nodes in this machine's firewall", portList(m)),
-			"%s cannot connect to this machine at %s: %s", a.Node, a.Address, strings.Join(closed, ", "))
+		return []Finding{fail(fmt.Sprintf("allow %s from all nodes in this machine's firewall", portList(m)),
+			"%s cannot connect to this machine at %s: %s", a.Node, a.Address, strings.Join(closed, ", "))}
 	case a.Address != m.cfg.Advertise:
-		f = warn(fmt.Sprintf("set advertise = %q in %s, if the other nodes reach this machine at that address", a.Address, m.file),
-			"%s sees this machine as %s, but the settings specify %s", a.Node, a.Address, m.cfg.Advertise)
-	default:
-		return nil
+		return []Finding{warn(fmt.Sprintf("set advertise = %q in %s, if the other nodes reach this machine at that address", a.Address, m.file),
+			"%s sees this machine as %s, but the settings specify %s", a.Node, a.Address, m.cfg.Advertise)}
 	}
-	return &f
+	return nil
 }

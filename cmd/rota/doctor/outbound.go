@@ -57,15 +57,14 @@ func checkOthers(ctx context.Context, m *machine) []Finding {
 	tries.Wait()
 	var reached []string
 	for i := range all {
-		if all[i].all(transport.ReachOpen) && m.back()[i].hangs() { // the kernel takes connections for a program that does nothing
+		switch {
+		case !all[i].all(transport.ReachOpen):
+			found = append(found, m.unreached(&all[i]))
+		case m.back()[i].hangs(): // the kernel takes connections for a program that does nothing
 			found = append(found, warn("journalctl -u rota -n 50, on "+all[i].name, "%s accepts connections but does not respond: its agent is hung, or its machine is overloaded", all[i].name))
-			continue
-		}
-		if all[i].all(transport.ReachOpen) {
+		default:
 			reached = append(reached, all[i].name)
-			continue
 		}
-		found = append(found, m.unreached(&all[i]))
 	}
 	if len(reached) > 0 {
 		found = append([]Finding{ok("this machine reaches %s", strings.Join(reached, ", "))}, found...)

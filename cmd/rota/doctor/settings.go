@@ -98,16 +98,17 @@ func (m *machine) renameCure() string {
 	return `set name = "…" in ` + m.file + ", unique in the cluster"
 }
 
-// checkHostName returns a failure if the node has the name that every machine has, and otherwise nil.
-func checkHostName(m *machine) []Finding {
+// checkHostName fails if the node has the name that every machine has. It returns one finding.
+func checkHostName(_ context.Context, m *machine) []Finding {
 	if name := m.cfg.Name; name == "localhost" || strings.HasPrefix(name, "localhost.") {
 		return []Finding{fail(m.renameCure(), "the node is named %s, which every machine uses for itself", name)}
 	}
-	return nil
+	return []Finding{ok("%s", m.cfg.Name)}
 }
 
-func checkName(_ context.Context, m *machine) []Finding {
-	if found := checkHostName(m); found != nil {
+func checkName(ctx context.Context, m *machine) []Finding {
+	found := checkHostName(ctx, m)
+	if found[0].Result != OK {
 		return found
 	}
 	name, another := m.cfg.Name, m.renameCure()
@@ -120,23 +121,17 @@ func checkName(_ context.Context, m *machine) []Finding {
 	was := ""
 	for i := range m.cluster.nodes {
 		n := &m.cluster.nodes[i]
-		if n.Name != name || m.isSelf(n) {
-			continue
-		}
-		if n.Worker && isLive(n) {
+		switch {
+		case n.Name != name, m.isSelf(n), n.Worker && !isLive(n):
+		case n.Worker:
 			return []Finding{fail(another, "%s is the name of a worker", name)}
-		}
-		if n.Worker {
-			continue
-		}
-		if m.isHTTP(n.HTTPAddr) { // from before its data dir was emptied
+		case m.isHTTP(n.HTTPAddr): // from before its data dir was emptied
 			was = "; this node replaces the previous node at this address"
-			continue
-		}
-		if isLive(n) {
+		case isLive(n):
 			return []Finding{fail(another, "%s is the name of the node at %s", name, n.HTTPAddr)}
+		default:
+			return []Finding{ok("%s; this node replaces the node at %s, which is %s", name, n.HTTPAddr, n.Status)}
 		}
-		return []Finding{ok("%s; this node replaces the node at %s, which is %s", name, n.HTTPAddr, n.Status)}
 	}
 	return []Finding{ok("%s%s", name, was)}
 }

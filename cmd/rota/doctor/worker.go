@@ -34,7 +34,7 @@ func workerChecks() []check {
 	return []check{
 		{"settings", false, checkSettings},
 		{"agent", true, checkWorkerAgent},
-		{"name", true, checkWorkerName},
+		{"name", true, checkHostName},
 		{"identity", true, checkIdentity},
 		{"token", true, checkToken},
 		{"key", true, checkNoKey},
@@ -77,13 +77,6 @@ func checkWorkerAgent(_ context.Context, m *machine) []Finding {
 		return []Finding{fail("see the findings below, and "+journal, "the agent is running, but the worker has not enrolled")}
 	}
 	return []Finding{ok(`the worker's agent is running; "rota nodes %s" on a server shows whether it is connected`, m.cfg.Name)}
-}
-
-func checkWorkerName(_ context.Context, m *machine) []Finding {
-	if found := checkHostName(m); found != nil {
-		return found
-	}
-	return []Finding{ok("%s", m.cfg.Name)}
 }
 
 func checkIdentity(_ context.Context, m *machine) []Finding {
