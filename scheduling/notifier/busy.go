@@ -12,15 +12,6 @@ type receiver struct {
 	rests model.Time
 }
 
-// restsUntil is the end of the pause that the receiver of n has asked for, if that
-// is to come.
-func (c *courier) restsUntil(n *model.Notification, now model.Time) model.Time {
-	if r := c.receivers[receiverOf(n)]; r != nil && r.rests > now {
-		return r.rests
-	}
-	return 0
-}
-
 func (c *courier) hasRoom(n *model.Notification) bool {
 	r := c.receivers[receiverOf(n)]
 	switch {

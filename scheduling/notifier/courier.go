@@ -68,8 +68,9 @@ func (c *courier) begin(ctx context.Context, v *fsm.View) (wake model.Time) {
 			continue
 		}
 		n = addresses.of(n)
-		if until := c.restsUntil(n, now); until != 0 {
-			wake = model.Earliest(wake, until)
+		r := c.receivers[receiverOf(n)]
+		if r != nil && r.rests > now {
+			wake = model.Earliest(wake, r.rests)
 			continue
 		}
 		if !c.hasRoom(n) {

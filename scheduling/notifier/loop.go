@@ -47,14 +47,10 @@ func await[T any](ctx context.Context, v *fsm.View, outcomes <-chan T, wait time
 	case o := <-outcomes:
 		ended = append(ended, o)
 	}
-	for {
-		select {
-		case o := <-outcomes:
-			ended = append(ended, o)
-		default:
-			return ended
-		}
+	for len(outcomes) > 0 { // the caller is the only receiver
+		ended = append(ended, <-outcomes)
 	}
+	return ended
 }
 
 // commit proposes a command until it is in the log or ctx has ended. clockSet corrects its times after it was

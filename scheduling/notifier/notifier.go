@@ -83,10 +83,7 @@ func (n *Notifier) Run(ctx context.Context) error {
 // each, at most ten minutes, less up to a quarter by jitter (0 to 1).
 func pauseAfter(n int, jitter float64) time.Duration {
 	d := firstPause
-	for range n - 1 {
-		if d >= maxPause {
-			break
-		}
+	for try := 1; try < n && d < maxPause; try++ {
 		d *= 2
 	}
 	d = min(d, maxPause)

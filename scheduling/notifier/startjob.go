@@ -128,8 +128,8 @@ func (n *Notifier) awaitAdmission(ctx context.Context, cmd *fsm.StartRun) error 
 		case run == nil || len(run.WaitsFor) == 0:
 			return nil
 		}
-		if await(ctx, v, (<-chan outcome)(nil), never); ctx.Err() != nil {
-			return ctx.Err()
+		if err := v.Wait(ctx); err != nil {
+			return err
 		}
 	}
 }
