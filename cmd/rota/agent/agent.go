@@ -177,7 +177,7 @@ func start(ctx context.Context, cfg config.Config, seams Seams) (*Agent, error) 
 	}
 	signIn.Keys = seams.Keys
 	a := &Agent{}
-	a.init(cfg, seams)
+	a.init(a, cfg, seams)
 	a.web.signIn, seams = signIn, a.seams
 	a.cluster = &cluster{
 		timing: *seams.Timing, pace: seams.Pace, logger: a.log.Slog(), started: time.Now(), store: fsm.NewStore(a.fail),
@@ -242,10 +242,3 @@ func (a *Agent) watchHTTP(ctx context.Context) error {
 		return err
 	}
 }
-
-// Wait returns when ctx ends or the node fails, after it has stopped.
-func (a *Agent) Wait(ctx context.Context) error { return a.wait(ctx, a.Stop) }
-
-// Fatal returns the channel on which a fault arrives that the node cannot go on
-// with; the receiver should call Stop.
-func (a *Agent) Fatal() <-chan error { return a.fatal }

@@ -28,23 +28,18 @@ type drainRequest struct {
 	Incarnation uint64 `json:"incarnation"`
 }
 
+func (a *Agent) askToDrain(ctx context.Context) (final bool, err error) {
+	request := drainRequest{Node: a.self.ID, Incarnation: a.self.Incarnation}
+	err = a.callLeader(ctx, pathDrain, request, nil, func() error { return a.nodes.answerDrain(ctx, request) })
+	refused, ok := errors.AsType[*transport.APIError](err)
+	return errors.Is(err, model.ErrFormat) || ok && refused.Status == http.StatusConflict, err
+}
+
 // Drain asks the cluster for no more work, and returns when what this node holds
 // has ended, when limit has passed, or with ctx. The status that it sets ends with
 // this life of the agent. An error is a fault that the node cannot go on with, at
 // once: a leader whose disk hangs must not lead on for as long as its work takes.
-func (a *Agent) Drain(ctx context.Context, limit time.Duration) error {
-	request := drainRequest{Node: a.self.ID, Incarnation: a.self.Incarnation}
-	return a.drain(ctx, limit, func(ctx context.Context) (final bool, err error) {
-		err = a.callLeader(ctx, pathDrain, request, nil, func() error { return a.nodes.answerDrain(ctx, request) })
-		refused, ok := errors.AsType[*transport.APIError](err)
-		return errors.Is(err, model.ErrFormat) || ok && refused.Status == http.StatusConflict, err
-	})
-}
-
-// askToDrain asks the leader once to give a node no more work. final is true if asking again would not help.
-type askToDrain func(ctx context.Context) (final bool, err error)
-
-func (r *runner) drain(ctx context.Context, limit time.Duration, ask askToDrain) error {
+func (r *runner) Drain(ctx context.Context, limit time.Duration) error {
 	if limit <= 0 {
 		return nil
 	}
@@ -54,7 +49,7 @@ func (r *runner) drain(ctx context.Context, limit time.Duration, ask askToDrain)
 	drained := make(chan struct{})
 	go func() {
 		defer close(drained)
-		r.untilEmpty(ctx, ask)
+		r.untilEmpty(ctx)
 	}()
 	select {
 	case <-drained:
@@ -68,8 +63,8 @@ func (r *runner) drain(ctx context.Context, limit time.Duration, ask askToDrain)
 
 // untilEmpty returns when this node holds no attempt and no workspace of an active run and has copied its output,
 // or when ctx ends.
-func (r *runner) untilEmpty(ctx context.Context, ask askToDrain) {
-	if err := r.askForNoWork(ctx, ask); err != nil {
+func (r *runner) untilEmpty(ctx context.Context) {
+	if err := r.askForNoWork(ctx); err != nil {
 		r.log.Slog().Warn("the cluster may still assign work to this node; stopping anyway", "error", err)
 		return
 	}
@@ -101,9 +96,9 @@ func (r *runner) untilEmpty(ctx context.Context, ask askToDrain) {
 // askForNoWork tries until the leader has taken note, has refused, or ctx ends; or,
 // while there is no leader, until nothing runs here: when a whole cluster is
 // stopped, the last nodes find none.
-func (r *runner) askForNoWork(ctx context.Context, ask askToDrain) error {
+func (r *runner) askForNoWork(ctx context.Context) error {
 	for {
-		final, err := ask(ctx)
+		final, err := r.node.askToDrain(ctx)
 		if err == nil || final || r.executor.Load() == 0 {
 			return err
 		}

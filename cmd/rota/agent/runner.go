@@ -26,6 +26,7 @@ import (
 // runner is what a server and a worker have in common: the data directory, the executor with its processes, and the
 // goroutines of the agent.
 type runner struct {
+	node  node
 	cfg   config.Config
 	seams Seams
 	log   *logging.Log
@@ -53,8 +54,16 @@ type runner struct {
 	stopErr  error
 }
 
+// node has the steps of a stop that differ between a server and a worker.
+type node interface {
+	// askToDrain asks the leader once to give the node no more work. final is true if asking again would not help.
+	askToDrain(ctx context.Context) (final bool, err error)
+	shutdown(ctx context.Context) error
+}
+
 // init completes the seams, and prepares the runner. cfg must be complete.
-func (r *runner) init(cfg config.Config, seams Seams) {
+func (r *runner) init(n node, cfg config.Config, seams Seams) {
+	r.node = n
 	seams.complete()
 	r.cfg, r.seams, r.log, r.fatal = cfg, seams, logging.New(seams.Logger.Handler()), make(chan error, 1)
 	r.keep.Store(seams.KeepProcesses)
@@ -166,19 +175,22 @@ func (r *runner) held() int {
 // stopFailed stops a node that cannot go on because of cause, and returns soon
 // whatever hangs: to the others a leader leads until its process ends, even one
 // whose disk no longer takes anything.
-func (r *runner) stopFailed(ctx context.Context, cause error, stop func(context.Context) error) error {
+func (r *runner) stopFailed(ctx context.Context, cause error) error {
 	r.log.Slog().Error("stopping: this node cannot continue", "error", cause)
-	return errors.Join(cause, within(failedTimeout, func() error { return stop(ctx) }))
+	return errors.Join(cause, within(failedTimeout, func() error { return r.Stop(ctx) }))
 }
 
-// wait returns when ctx ends or the node fails, after it has called stop.
-func (r *runner) wait(ctx context.Context, stop func(context.Context) error) error {
+// Wait returns when ctx ends or the node fails, after it has stopped.
+func (r *runner) Wait(ctx context.Context) error {
 	final := context.WithoutCancel(ctx)
 	select {
 	case <-ctx.Done():
 		r.log.Slog().Info("stopping")
-		return stop(final)
+		return r.Stop(final)
 	case cause := <-r.fatal:
-		return r.stopFailed(final, cause, stop)
+		return r.stopFailed(final, cause)
 	}
 }
+
+// Fatal returns the channel that receives a fault with which the node cannot continue. The receiver should call Stop.
+func (r *runner) Fatal() <-chan error { return r.fatal }

@@ -25,16 +25,16 @@ const (
 var ErrStopHangs = errors.New("the stop hangs")
 
 // StopAll is Stop, and ends the processes that Seams.KeepProcesses would keep.
-func (a *Agent) StopAll(ctx context.Context) error {
-	a.keep.Store(false)
-	return a.Stop(ctx)
+func (r *runner) StopAll(ctx context.Context) error {
+	r.keep.Store(false)
+	return r.Stop(ctx)
 }
 
 // Stop stops the node. It may be called more than once, and on a node whose
 // start failed half way.
-func (a *Agent) Stop(ctx context.Context) error {
-	a.stop.Do(func() { a.stopErr = a.shutdown(ctx) })
-	return a.stopErr
+func (r *runner) Stop(ctx context.Context) error {
+	r.stop.Do(func() { r.stopErr = r.node.shutdown(ctx) })
+	return r.stopErr
 }
 
 // within returns what stop does, or ErrStopHangs when that takes too long; stop

@@ -97,27 +97,20 @@ func loadMachine(cfg *config.Config, seams *Seams) (err error) {
 	return nil
 }
 
-// node is a running server or worker.
-type node interface {
-	Drain(ctx context.Context, limit time.Duration) error
-	Stop(ctx context.Context) error
-	StopAll(ctx context.Context) error
-}
-
 // startNode starts a server or a worker, as the configuration says.
-func startNode(ctx context.Context, cfg config.Config, seams Seams) (node, *runner, error) {
+func startNode(ctx context.Context, cfg config.Config, seams Seams) (*runner, error) {
 	if cfg.Worker {
 		w, err := startWorker(ctx, cfg, seams)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		return w, &w.runner, nil
+		return &w.runner, nil
 	}
 	a, err := start(ctx, cfg, seams)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	return a, &a.runner, nil
+	return &a.runner, nil
 }
 
 // serve runs a node until its supervisor, a signal or a fault ends it. Only a
@@ -126,7 +119,7 @@ func serve(ctx context.Context, cfg config.Config, client *supervisor.Client, se
 	if order := disk.AwaitRoom(ctx, cfg.DataDir, client, seams.Logger); order != 0 {
 		return nil // the supervisor ends the processes itself if it stops
 	}
-	n, r, err := startNode(ctx, cfg, seams)
+	r, err := startNode(ctx, cfg, seams)
 	if err != nil {
 		return err
 	}
@@ -134,12 +127,12 @@ func serve(ctx context.Context, cfg config.Config, client *supervisor.Client, se
 	defer stopStartChecks()
 	final := context.WithoutCancel(ctx)
 	if err := client.Ready(ctx); err != nil && ctx.Err() == nil {
-		return errors.Join(err, n.Stop(final))
+		return errors.Join(err, r.Stop(final))
 	}
 	order := supervisor.Handover
 	select {
 	case cause := <-r.fatal:
-		return r.stopFailed(final, cause, n.Stop)
+		return r.stopFailed(final, cause)
 	case order = <-client.Orders():
 	case <-ctx.Done():
 		select {
@@ -150,11 +143,11 @@ func serve(ctx context.Context, cfg config.Config, client *supervisor.Client, se
 	stopStartChecks() // a trial that a stop interrupts would look like a fault
 	if order == supervisor.Stop {
 		r.log.Slog().Info("stopping")
-		if fault := n.Drain(final, cfg.Drain); fault != nil {
-			return r.stopFailed(final, fault, n.Stop)
+		if fault := r.Drain(final, cfg.Drain); fault != nil {
+			return r.stopFailed(final, fault)
 		}
-		return n.StopAll(final)
+		return r.StopAll(final)
 	}
 	r.log.Slog().Info("stopping; the processes stay for the next agent")
-	return n.Stop(final)
+	return r.Stop(final)
 }

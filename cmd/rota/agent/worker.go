@@ -54,7 +54,7 @@ func startWorker(ctx context.Context, cfg config.Config, seams Seams) (*Worker, 
 		return nil, err
 	}
 	w := &Worker{triggerCalls: make(chan struct{}, 2)}
-	w.init(cfg, seams)
+	w.init(w, cfg, seams)
 	w.logger, w.clock, w.lease = w.log.Slog(), scheduling.NewClock(w.seams.Wall, w.seams.Mono), executor.NewLease(w.seams.Timing.Lease)
 	if err := w.open(ctx); err != nil {
 		return nil, errors.Join(err, w.Stop(context.WithoutCancel(ctx)))
@@ -184,32 +184,11 @@ func (w *Worker) sendTrigger(ctx context.Context, note model.NoteTrigger) error 
 	return w.uplink.Call(ctx, wire.OpTrigger, note)
 }
 
-// Fatal returns the channel on which a fault arrives that the worker cannot go on with. The receiver should call Stop.
-func (w *Worker) Fatal() <-chan error { return w.fatal }
-
-// Wait returns when ctx ends or the worker fails, after it has stopped.
-func (w *Worker) Wait(ctx context.Context) error { return w.wait(ctx, w.Stop) }
-
-// Drain is like [Agent.Drain].
-func (w *Worker) Drain(ctx context.Context, limit time.Duration) error {
-	return w.drain(ctx, limit, func(ctx context.Context) (final bool, err error) {
-		ctx, cancel := context.WithTimeout(ctx, settleTimeout)
-		defer cancel()
-		err = w.uplink.Call(ctx, wire.OpDrain, nil)
-		return errors.Is(err, uplink.ErrRequestRefused), err
-	})
-}
-
-// StopAll is Stop, and ends the processes that Seams.KeepProcesses would keep.
-func (w *Worker) StopAll(ctx context.Context) error {
-	w.keep.Store(false)
-	return w.Stop(ctx)
-}
-
-// Stop stops the worker. It may be called more than once.
-func (w *Worker) Stop(ctx context.Context) error {
-	w.stop.Do(func() { w.stopErr = w.shutdown(ctx) })
-	return w.stopErr
+func (w *Worker) askToDrain(ctx context.Context) (final bool, err error) {
+	ctx, cancel := context.WithTimeout(ctx, settleTimeout)
+	defer cancel()
+	err = w.uplink.Call(ctx, wire.OpDrain, nil)
+	return errors.Is(err, uplink.ErrRequestRefused), err
 }
 
 // shutdown takes the same steps as that of a server (rule 7).
