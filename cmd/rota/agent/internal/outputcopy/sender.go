@@ -142,7 +142,7 @@ func (s *Sender) Run(ctx context.Context) error {
 			select {
 			case <-ctx.Done():
 			case <-due:
-				due = closedTime
+				due = time.After(0) // the next round handles it
 				continue
 			case <-s.wake:
 			}
@@ -153,13 +153,6 @@ func (s *Sender) Run(ctx context.Context) error {
 	}
 	return nil
 }
-
-// closedTime is a timer that is always due.
-var closedTime = func() <-chan time.Time {
-	ch := make(chan time.Time)
-	close(ch)
-	return ch
-}()
 
 func (s *Sender) wait(ctx context.Context, pause time.Duration) {
 	if pause <= 0 {

@@ -205,12 +205,7 @@ func countWorkers(v *fsm.View) (count int) {
 }
 
 func (r *recovery) done(who *roster, cluster string, workers int) error {
-	var rest []string
-	for _, e := range who.Servers {
-		if e.there() && e.Here != hereSelf {
-			rest = append(rest, e.Name)
-		}
-	}
+	rest := who.names(func(e *rosterEntry) bool { return e.there() && e.Here != hereSelf })
 	text := "This node is a cluster of its own now, " + cluster + ". Start its agent: jobs fire again.\n"
 	if len(rest) > 0 {
 		text += "On each other survivor (" + strings.Join(rest, ", ") + ") stop the agent, run \"rota recover --data-dir DIR --start-over --yes\", and start it again: it joins as a new node.\n"

@@ -48,17 +48,14 @@ type roster struct {
 
 // find returns the server that a person names, by its name, its ID or the beginning of that.
 func (r *roster) find(name string) *rosterEntry {
-	for _, same := range []func(*rosterEntry) bool{
-		func(e *rosterEntry) bool { return e.Name == name },
-		func(e *rosterEntry) bool { return len(name) >= shortID && strings.HasPrefix(e.ID, name) },
-	} {
-		for i := range r.Servers {
-			if same(&r.Servers[i]) {
-				return &r.Servers[i]
-			}
-		}
+	i := slices.IndexFunc(r.Servers, func(e rosterEntry) bool { return e.Name == name })
+	if i < 0 && len(name) >= shortID {
+		i = slices.IndexFunc(r.Servers, func(e rosterEntry) bool { return strings.HasPrefix(e.ID, name) })
 	}
-	return nil
+	if i < 0 {
+		return nil
+	}
+	return &r.Servers[i]
 }
 
 // addStopped takes in the line of a survivor whose agent does not run.

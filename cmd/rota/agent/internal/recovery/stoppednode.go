@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -104,9 +105,7 @@ func (n *stoppedNode) read(logger *slog.Logger) (err error) {
 	var fault error
 	n.store = fsm.NewStore(func(err error) { fault = err })
 	n.position, err = n.state.Replay(n.store)
-	if err == nil {
-		err = fault
-	}
+	err = cmp.Or(err, fault)
 	if err != nil {
 		return fmt.Errorf("reading the state of the node: %w", err)
 	}
@@ -130,11 +129,7 @@ func (n *stoppedNode) close() error {
 // beginCluster makes a new cluster of this node and returns its UUID. Should the process die on
 // the way, the next start finds either the old cluster or the new one.
 func (n *stoppedNode) beginCluster(now time.Time) (string, error) {
-	id, err := uuid.NewRandom()
-	if err != nil {
-		return "", fmt.Errorf("making a UUID: %w", err)
-	}
-	cluster := id.String()
+	cluster := uuid.NewString()
 	self := raft.Server{ID: raft.ServerID(n.id)}
 	for _, s := range n.position.Servers {
 		if s.ID == self.ID {

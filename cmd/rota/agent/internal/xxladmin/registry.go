@@ -1,6 +1,7 @@
 package xxladmin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -177,11 +178,8 @@ func (r *Registry) expired() (removals []fsm.ExecutorChange) {
 	now, kept := time.Now(), make(map[fsm.ExecutorChange]time.Time, len(r.renewed))
 	for e := range r.cfg.Store.Read().Executors() {
 		key := fsm.ExecutorChange{App: e.Key(), Address: e.Address}
-		at, known := r.renewed[key]
-		if !known {
-			at = now
-		}
-		if kept[key] = at; now.Sub(at) >= model.ExecutorExpiry {
+		kept[key] = cmp.Or(r.renewed[key], now)
+		if now.Sub(kept[key]) >= model.ExecutorExpiry {
 			key.Remove = true
 			removals = append(removals, key)
 		}
