@@ -24,7 +24,9 @@ func readCSV(text string, visit func(*row)) error {
 	}
 	skipped, header, separator := m[1], m[2], m[3]
 	columns := strings.Split(strings.ReplaceAll(header, `"`, ""), separator)
-	t := tableWith(columns)
+	heading := newRow(otherTable, 0)
+	heading.set(columns, columns)
+	t := tableWith(heading.Node)
 	if t == otherTable {
 		return errNotCSV
 	}

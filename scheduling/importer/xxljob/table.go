@@ -2,7 +2,6 @@ package xxljob
 
 import (
 	"errors"
-	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/scheduling/importer/tree"
@@ -48,32 +47,16 @@ func (r *row) set(columns, values []string) {
 	}
 }
 
-// has reports whether the row has a column, even an empty one.
-func (r *row) has(column string) bool { return hasColumn(keysOf(r.Node), column) }
-
-func keysOf(object *tree.Node) (keys []string) {
-	for _, child := range object.Children {
-		keys = append(keys, child.Key)
-	}
-	return keys
-}
-
-// hasColumn compares names in the spellings of both the database and the API.
-func hasColumn(columns []string, name string) bool {
-	name = strings.ReplaceAll(name, "_", "")
-	return slices.ContainsFunc(columns, func(c string) bool { return strings.EqualFold(strings.ReplaceAll(c, "_", ""), name) })
-}
-
 // tableWith recognizes a table by its columns.
-func tableWith(columns []string) table {
+func tableWith(columns *tree.Node) table {
 	switch {
-	case hasColumn(columns, "job_id") && hasColumn(columns, "trigger_time"):
+	case columns.Has("job_id") && columns.Has("trigger_time"):
 		return logTable
-	case hasColumn(columns, "job_id"): // the history of scripts
+	case columns.Has("job_id"): // the history of scripts
 		return otherTable
-	case hasColumn(columns, "glue_type") || hasColumn(columns, "job_desc") || hasColumn(columns, "executor_handler"):
+	case columns.Has("glue_type") || columns.Has("job_desc") || columns.Has("executor_handler"):
 		return jobTable
-	case hasColumn(columns, "app_name"):
+	case columns.Has("app_name"):
 		return groupTable
 	}
 	return otherTable
@@ -115,7 +98,7 @@ func readRows(text string, visit func(*row)) error {
 // visitJSON finds rows at any depth, because each version of the API and each database client wraps them differently.
 func visitJSON(values []*tree.Node, listed int, visit func(*row)) {
 	for _, value := range values {
-		if t := tableWith(keysOf(value)); t != otherTable {
+		if t := tableWith(value); t != otherTable {
 			visit(&row{Node: value, table: t, listed: listed})
 		} else {
 			visitJSON(value.Children, value.Int(listed, "recordsTotal", "total", "totalCount"), visit)

@@ -135,9 +135,9 @@ func (db *database) callExecutor(job *draft.Job, task *draft.Task, r *row) {
 	case route.level != "":
 		job.Notef(route.level, "%s", route.note)
 	}
-	if r.has("name") && !r.has("job_desc") {
+	if r.Has("name") && !r.Has("job_desc") {
 		job.NoteAt(job.File, 0, draft.Paused, "the jobs are from XXL-JOB 3.5, whose executors use a protocol that rota does not support: use executors of version 2.2 to 3.4")
-	} else if r.has("job_cron") {
+	} else if r.Has("job_cron") {
 		job.NoteAt(job.File, 0, draft.Warning, "the jobs are from XXL-JOB 2.2 or earlier, and rota cannot call executors before version 2.2: upgrade older executors")
 	}
 	group, app := db.appOf(r)

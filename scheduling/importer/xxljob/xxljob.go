@@ -186,7 +186,7 @@ func readSchedule(job *draft.Job, r *row, opt draft.Options) {
 	if kind == "NONE" || kind+conf == "" {
 		return
 	}
-	if !r.has("trigger_status") {
+	if !r.Has("trigger_status") {
 		job.Notef(draft.Paused, "the row has no column trigger_status, so it is unknown whether the schedule was running: remove paused if it was")
 	} else if !started && len(job.After) > 0 { // a paused job would not follow its parent
 		job.Notef(draft.Remark, "the job's own schedule, %q, was stopped in XXL-JOB, so the job runs only after its parent", conf)
