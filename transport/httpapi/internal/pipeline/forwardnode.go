@@ -61,13 +61,7 @@ func (a *Pipeline) PassTo(w http.ResponseWriter, r *http.Request, limit limits.S
 		a.Logger.Debug("the node that holds a log cannot be asked", "peer", node.Name, "path", held.Path, "error", to.err)
 		return ErrNodeGone
 	}
-	if answer.gone {
-		return ErrNodeGone
-	}
-	if answer.missed {
-		return model.ErrNotFound
-	}
-	return nil
+	return missErrors[answer.status]
 }
 
 // ReportGone is for the handlers of requests from PassTo. If err wraps ErrNodeGone, it responds so that PassTo returns
@@ -80,25 +74,25 @@ func ReportGone(w http.ResponseWriter, err error) error {
 	return nil
 }
 
+// missErrors has the errors for the statuses with which a node reports that it cannot serve a log.
+var missErrors = map[int]error{http.StatusNotFound: model.ErrNotFound, http.StatusGone: ErrNodeGone}
+
 // missWriter passes a response on, unless its status is 404 or 410. Such a response is discarded, so that the caller
 // can give another.
 type missWriter struct {
 	http.ResponseWriter
 	header http.Header
-	begun  bool
-	missed bool
-	gone   bool // the status was 410
+	status int // 0 until the response has begun
 }
 
 func (w *missWriter) Header() http.Header { return w.header }
 
 func (w *missWriter) WriteHeader(status int) {
-	if w.begun || status < http.StatusOK {
+	if w.status != 0 || status < http.StatusOK {
 		return
 	}
-	w.begun = true
-	w.gone = status == http.StatusGone
-	if w.missed = status == http.StatusNotFound || w.gone; w.missed {
+	w.status = status
+	if missErrors[status] != nil {
 		return
 	}
 	h := w.ResponseWriter.Header()
@@ -109,7 +103,7 @@ func (w *missWriter) WriteHeader(status int) {
 
 func (w *missWriter) Write(b []byte) (int, error) {
 	w.WriteHeader(http.StatusOK)
-	if w.missed {
+	if missErrors[w.status] != nil {
 		return len(b), nil
 	}
 	return w.ResponseWriter.Write(b)
@@ -117,7 +111,7 @@ func (w *missWriter) Write(b []byte) (int, error) {
 
 // FlushError implements what http.ResponseController looks for.
 func (w *missWriter) FlushError() error {
-	if !w.begun || w.missed {
+	if w.status == 0 || missErrors[w.status] != nil {
 		return nil
 	}
 	return http.NewResponseController(w.ResponseWriter).Flush()
