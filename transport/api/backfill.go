@@ -106,11 +106,7 @@ type BackfillRequest struct {
 
 // BackfillWith is like [Client.Backfill] and [Client.BackfillFailed], and can give parameters to the runs.
 func (c *Client) BackfillWith(ctx context.Context, key model.JobKey, b BackfillRequest) (Backfilled, error) {
-	pairs := []string{"again", strconv.FormatBool(b.Again)}
-	if b.Failed {
-		pairs = append(pairs, "failed", "true")
-	}
-	r := b.post(backfillPath(key), Selection{Namespace: key.Namespace}, pairs...)
+	r := b.post(backfillPath(key), Selection{Namespace: key.Namespace}, "again", strconv.FormatBool(b.Again), "failed", ifTrue(b.Failed))
 	if len(b.Params) == 0 {
 		return write[Backfilled](ctx, c, r)
 	}

@@ -22,11 +22,7 @@ const restoreTimeout = time.Hour
 // Backup returns the state of the cluster as a stream, which the caller must close. Use fsm.VerifyBackup to check
 // that the backup is complete. If stale is true, the agent returns its own replica, which works without a leader.
 func (c *Client) Backup(ctx context.Context, stale bool) (io.ReadCloser, error) {
-	r := request{method: http.MethodGet, path: BackupPath}
-	if stale {
-		r.query = queryOf("stale", "true")
-	}
-	resp, err := c.send(ctx, r)
+	resp, err := c.send(ctx, request{method: http.MethodGet, path: BackupPath, query: queryOf("stale", ifTrue(stale))})
 	if err != nil {
 		return nil, err
 	}
@@ -36,13 +32,9 @@ func (c *Client) Backup(ctx context.Context, stale bool) (io.ReadCloser, error) 
 // Restore replaces the state of the cluster with a backup. It fails with CodeConflict if the cluster has jobs, and with
 // CodeInvalid if the backup is unusable. In both cases, nothing is changed.
 func (c *Client) Restore(ctx context.Context, backup io.Reader, opt model.RestoreOptions) (model.RestoreResult, error) {
-	r := request{method: http.MethodPost, path: RestorePath, stream: backup, wait: restoreTimeout, query: queryOf()}
+	r := request{method: http.MethodPost, path: RestorePath, stream: backup, wait: restoreTimeout}
 	r.header = http.Header{"Content-Type": {"application/octet-stream"}}
-	for name, set := range map[string]bool{"force": opt.Force, "no_history": opt.NoHistory, "catch_up": opt.CatchUp} {
-		if set {
-			r.query.Set(name, "true")
-		}
-	}
+	r.query = queryOf("force", ifTrue(opt.Force), "no_history", ifTrue(opt.NoHistory), "catch_up", ifTrue(opt.CatchUp))
 	result, err := write[model.RestoreResult](ctx, c, r)
 	if err != nil {
 		return result, fmt.Errorf("restoring: %w", err)

@@ -22,8 +22,7 @@ func (c *Client) Calendars(ctx context.Context, namespace string, page Page, opt
 
 // DeleteCalendar removes a calendar. It fails with CodeConflict if jobs use the calendar.
 func (c *Client) DeleteCalendar(ctx context.Context, key model.JobKey) error {
-	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/v1/calendars/" + url.PathEscape(key.Name), query: jobQuery(key)}, nil)
-	return err
+	return c.exec(ctx, request{method: http.MethodDelete, path: "/v1/calendars/" + url.PathEscape(key.Name), query: jobQuery(key)})
 }
 
 // Defaults lists the job defaults of all namespaces that have any. Secrets are redacted.

@@ -116,3 +116,17 @@ func writeJSON[T any](ctx context.Context, c *Client, r request, body any) (T, e
 	r.header.Set("Content-Type", "application/json")
 	return write[T](ctx, c, r)
 }
+
+// exec is a call whose response has no data.
+func (c *Client) exec(ctx context.Context, r request) error {
+	_, err := c.call(ctx, r, nil)
+	return err
+}
+
+// ifTrue is the value of a flag for queryOf, which omits the flag unless it is set.
+func ifTrue(set bool) string {
+	if set {
+		return "true"
+	}
+	return ""
+}

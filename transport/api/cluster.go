@@ -16,8 +16,7 @@ func (c *Client) Pools(ctx context.Context, page Page, opt Read) (List[model.Poo
 
 // DeletePool removes a pool that no job uses.
 func (c *Client) DeletePool(ctx context.Context, name string) error {
-	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/v1/pools/" + url.PathEscape(name)}, nil)
-	return err
+	return c.exec(ctx, request{method: http.MethodDelete, path: "/v1/pools/" + url.PathEscape(name)})
 }
 
 // Nodes lists the cluster's nodes.
@@ -123,12 +122,10 @@ func (c *Client) Version(ctx context.Context) (Version, error) {
 
 // Healthy returns nil if the agent is alive.
 func (c *Client) Healthy(ctx context.Context) error {
-	_, err := c.call(ctx, request{method: http.MethodGet, path: "/healthz"}, nil)
-	return err
+	return c.exec(ctx, request{method: http.MethodGet, path: "/healthz"})
 }
 
 // Ready returns nil if the agent has a leader and its replica is caught up.
 func (c *Client) Ready(ctx context.Context) error {
-	_, err := c.call(ctx, request{method: http.MethodGet, path: "/readyz"}, nil)
-	return err
+	return c.exec(ctx, request{method: http.MethodGet, path: "/readyz"})
 }

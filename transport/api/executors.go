@@ -38,6 +38,5 @@ func (c *Client) Executors(ctx context.Context, namespace, app string, page Page
 
 // DeleteExecutorApp removes an app and its executors. CodeConflict means that jobs or runs call it.
 func (c *Client) DeleteExecutorApp(ctx context.Context, key model.JobKey) error {
-	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/v1/executor-apps/" + url.PathEscape(key.Name), query: jobQuery(key)}, nil)
-	return err
+	return c.exec(ctx, request{method: http.MethodDelete, path: "/v1/executor-apps/" + url.PathEscape(key.Name), query: jobQuery(key)})
 }

@@ -95,17 +95,17 @@ func (c *Client) Put(ctx context.Context, put PutJobs, dryRun bool) (PutAnswer, 
 		put.Jobs = []model.JobSpec{}
 	}
 	if put.fitSources(); len(put.Sources) > 0 {
-		answer, err := writeJSON[PutAnswer](ctx, c, putJobs(url.Values{}, dryRun), put)
+		answer, err := writeJSON[PutAnswer](ctx, c, putJobs("", dryRun), put)
 		if isUnknownField(err, "commit") { // the leader is too old for commits
 			put.Sources = model.WithoutCommits(put.Sources)
-			answer, err = writeJSON[PutAnswer](ctx, c, putJobs(url.Values{}, dryRun), put)
+			answer, err = writeJSON[PutAnswer](ctx, c, putJobs("", dryRun), put)
 		}
 		if !isUnknownField(err, "sources") && ErrorCode(err) != CodeTooLarge {
 			return answer, ofOlderLeader(err)
 		}
 		put.Sources = nil // both are refusals: nothing was applied
 	}
-	answer, err := writeJSON[PutAnswer](ctx, c, putJobs(url.Values{}, dryRun), put)
+	answer, err := writeJSON[PutAnswer](ctx, c, putJobs("", dryRun), put)
 	return answer, ofOlderLeader(err)
 }
 
@@ -151,7 +151,7 @@ func ofOlderLeader(err error) error {
 // PutFile applies the text of a job file. The diagnostics in a StatusError refer to the file by the given name. Jobs
 // without a namespace are put in the given namespace, or in the default namespace if that is empty.
 func (c *Client) PutFile(ctx context.Context, name string, src []byte, namespace string, dryRun bool) (PutAnswer, error) {
-	r := putJobs(queryOf("namespace", namespace), dryRun)
+	r := putJobs(namespace, dryRun)
 	r.body = src
 	r.header = http.Header{"Content-Type": {"application/hcl"}}
 	if name != "" {
@@ -160,11 +160,8 @@ func (c *Client) PutFile(ctx context.Context, name string, src []byte, namespace
 	return write[PutAnswer](ctx, c, r)
 }
 
-func putJobs(q url.Values, dryRun bool) request {
-	if dryRun {
-		q.Set("dry_run", "true")
-	}
-	return request{method: http.MethodPut, path: "/v1/jobs", query: q}
+func putJobs(namespace string, dryRun bool) request {
+	return request{method: http.MethodPut, path: "/v1/jobs", query: queryOf("namespace", namespace, "dry_run", ifTrue(dryRun))}
 }
 
 // Jobs lists the jobs of a namespace, or of [AllNamespaces].
@@ -192,8 +189,7 @@ func (c *Client) JobWithUsers(ctx context.Context, key model.JobKey) (Job, error
 // DeleteJob deletes a job, and returns once no further attempt of it can start. If that takes longer than wait, it
 // fails with CodeTimeout, and the deletion continues. A wait of 0 means the server's default.
 func (c *Client) DeleteJob(ctx context.Context, key model.JobKey, wait time.Duration) error {
-	_, err := c.call(ctx, settle(http.MethodDelete, jobPath(key), jobQuery(key), wait), nil)
-	return err
+	return c.exec(ctx, settle(http.MethodDelete, jobPath(key), jobQuery(key), wait))
 }
 
 // PauseJob pauses a job, and returns once no further scheduled run can start. If that takes longer than wait, it fails

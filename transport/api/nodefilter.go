@@ -45,13 +45,10 @@ type NodeFilter struct {
 func (f *NodeFilter) IsZero() bool { return len(f.query()) == 0 }
 
 func (f *NodeFilter) query() url.Values {
-	q := queryOf("role", f.Role, "region", f.Region, "q", f.Text,
+	q := queryOf("role", f.Role, "region", f.Region, "q", f.Text, "attention", ifTrue(f.Attention),
 		"state", strings.Join(f.Statuses, ","), "health", strings.Join(f.Health, ","), "id", strings.Join(f.IDs, ","))
 	for _, label := range f.Labels {
 		q.Add("label", label)
-	}
-	if f.Attention {
-		q.Set("attention", "true")
 	}
 	return q
 }

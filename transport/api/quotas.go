@@ -27,6 +27,5 @@ func (c *Client) PutQuota(ctx context.Context, namespace string, limits model.Qu
 
 // DeleteQuota removes all limits of a namespace.
 func (c *Client) DeleteQuota(ctx context.Context, namespace string) error {
-	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/v1/quotas/" + url.PathEscape(namespace)}, nil)
-	return err
+	return c.exec(ctx, request{method: http.MethodDelete, path: "/v1/quotas/" + url.PathEscape(namespace)})
 }

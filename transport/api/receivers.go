@@ -47,8 +47,7 @@ func (c *Client) Receivers(ctx context.Context, namespace string, page Page, opt
 // DeleteReceiver removes a receiver and its pending notifications. It fails with CodeConflict if jobs refer to the
 // receiver.
 func (c *Client) DeleteReceiver(ctx context.Context, namespace, name string) error {
-	_, err := c.call(ctx, request{method: http.MethodDelete, path: receiverPath(name), query: queryOf("namespace", namespace)}, nil)
-	return err
+	return c.exec(ctx, request{method: http.MethodDelete, path: receiverPath(name), query: queryOf("namespace", namespace)})
 }
 
 // TestReceiver makes the leader send a test message. A failed delivery is reported in the result and is not returned as

@@ -59,12 +59,8 @@ func isLoopback(agent *url.URL) bool {
 // DeleteSecret deletes a secret. If jobs use the secret, it fails with CodeConflict and a message that names them,
 // unless force is true.
 func (c *Client) DeleteSecret(ctx context.Context, namespace, name string, force bool) error {
-	q := queryOf("namespace", namespace)
-	if force {
-		q.Set("force", "true")
-	}
-	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/v1/secrets/" + url.PathEscape(name), query: q}, nil)
-	return err
+	q := queryOf("namespace", namespace, "force", ifTrue(force))
+	return c.exec(ctx, request{method: http.MethodDelete, path: "/v1/secrets/" + url.PathEscape(name), query: q})
 }
 
 // explainPlain says why a call to an agent would be plain, and what to do.

@@ -107,8 +107,7 @@ func (c *Client) FinishLogin(ctx context.Context, code LoginCode) (NewSession, e
 
 // Logout ends the session that is the client's credential.
 func (c *Client) Logout(ctx context.Context) error {
-	_, err := c.call(ctx, request{method: http.MethodPost, path: LogoutPath}, nil)
-	return err
+	return c.exec(ctx, request{method: http.MethodPost, path: LogoutPath})
 }
 
 // EndSessions is a request to end sessions. Exactly one of its fields must be set.

@@ -26,10 +26,7 @@ func (c *Client) CreateSilence(ctx context.Context, silence CreateSilence) (mode
 // Silences lists the active silences that apply to a namespace or to [AllNamespaces], and those of nodes. With ended, it
 // also lists the silences that ended in the last 24 hours.
 func (c *Client) Silences(ctx context.Context, namespace string, ended bool, page Page, opt Read) (List[model.Silence], error) {
-	query := queryOf("namespace", namespace)
-	if ended {
-		query.Set("ended", "true")
-	}
+	query := queryOf("namespace", namespace, "ended", ifTrue(ended))
 	return readList[model.Silence](ctx, c, "/v1/silences", query, page, opt)
 }
 

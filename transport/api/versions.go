@@ -104,9 +104,6 @@ func (c *Client) JobDiff(ctx context.Context, key model.JobKey, from, to uint64)
 
 // RollbackJob applies an older version again, which creates a new version. If dryRun is true, nothing is changed.
 func (c *Client) RollbackJob(ctx context.Context, key model.JobKey, to Rollback, dryRun bool) (RolledBack, error) {
-	q := jobQuery(key)
-	if dryRun {
-		q.Set("dry_run", "true")
-	}
+	q := queryOf("namespace", key.Namespace, "dry_run", ifTrue(dryRun))
 	return writeJSON[RolledBack](ctx, c, request{method: http.MethodPost, path: jobPath(key) + "/rollback", query: q}, to)
 }
