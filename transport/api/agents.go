@@ -234,15 +234,9 @@ func (c *Client) ask(ctx context.Context, u *url.URL) answer {
 	if err != nil || len(behind) > 0 {
 		return answer{from: u, behind: behind, err: err}
 	}
-	ready, err := c.probe(ctx, u)
-	return answer{from: u, ready: ready, err: err}
-}
-
-// probe asks an agent whether it can take part. It fails if none answers at that address.
-func (c *Client) probe(ctx context.Context, u *url.URL) (ready bool, err error) {
-	ready, err = c.ready(ctx, u)
+	ready, err := c.ready(ctx, u)
 	if _, named := errors.AsType[*noAnswer](err); err != nil && !named {
 		err = &noAnswer{c.placeOf(u), err}
 	}
-	return ready, err
+	return answer{from: u, ready: ready, err: err}
 }

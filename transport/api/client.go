@@ -72,16 +72,12 @@ type Client struct {
 // records.
 func NewClient(addr string) (*Client, error) {
 	resolver := dnsname.System()
-	c, err := NewClientOver(addr, dialerWith(resolver))
+	dialer := &net.Dialer{Timeout: dialTimeout, KeepAlive: 15 * time.Second, Resolver: resolver}
+	c, err := NewClientOver(addr, dialer.DialContext)
 	if err == nil {
 		c.resolver = resolver
 	}
 	return c, err
-}
-
-// dialerWith returns what opens connections, to names too.
-func dialerWith(resolver *net.Resolver) func(ctx context.Context, network, addr string) (net.Conn, error) {
-	return (&net.Dialer{Timeout: dialTimeout, KeepAlive: 15 * time.Second, Resolver: resolver}).DialContext
 }
 
 // NewClientOver returns a client that uses the given function to resolve names and open connections. The function must
@@ -109,10 +105,8 @@ func parseAddr(addr string) (*url.URL, error) {
 		return fmt.Errorf("address %q: %s; use a form such as http://127.0.0.1:%s", addr, why, DefaultPort)
 	}
 	full := addr
-	if !strings.Contains(addr, "://") && dnsname.IsService(addr) {
-		full = "http://" + addr
-	} else if !strings.Contains(addr, "://") {
-		if _, _, err := net.SplitHostPort(addr); err != nil {
+	if !strings.Contains(addr, "://") {
+		if _, _, err := net.SplitHostPort(addr); err != nil && !dnsname.IsService(addr) {
 			full = net.JoinHostPort(strings.Trim(addr, "[]"), DefaultPort)
 		}
 		full = "http://" + full

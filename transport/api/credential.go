@@ -78,24 +78,18 @@ type secrets struct {
 	requireTLS    bool
 	proxies       proxies
 
-	mu    sync.Mutex
-	plain map[string]bool // the hosts that have answered a call with TLS in plain
+	plain sync.Map // the hosts that have answered a call with TLS in plain
 }
 
 // secured returns the URL by which an agent is called.
 func (s *secrets) secured(agent *url.URL) *url.URL {
-	if s.authorization == "" && !s.requireTLS || agent.Scheme != "http" || s.isPlain(agent.Host) {
+	_, plain := s.plain.Load(agent.Host)
+	if s.authorization == "" && !s.requireTLS || agent.Scheme != "http" || plain {
 		return agent
 	}
 	u := *agent
 	u.Scheme = "https"
 	return &u
-}
-
-func (s *secrets) isPlain(host string) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.plain[host]
 }
 
 // program is what a client calls itself, in the list of those that call without a credential for one.
@@ -118,12 +112,7 @@ func (c *Client) do(req *http.Request, agent *url.URL) (*http.Response, error) {
 	if !s.mayBePlain || agent.Scheme != "http" {
 		return nil, &noAnswer{agent.Host, fmt.Errorf("the agent does not use TLS, so the credential was not sent; reload the agent once it has the key file: %w", input.WithoutURL(err))}
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.plain == nil {
-		s.plain = map[string]bool{}
-	}
-	s.plain[agent.Host] = true
+	s.plain.Store(agent.Host, true)
 	return nil, errPlain
 }
 
@@ -133,10 +122,7 @@ var errPlain = errors.New("the agent is to be called in another way")
 
 // forgetPlain has an agent called with TLS again, and reports whether it was not.
 func (s *secrets) forgetPlain(host string) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	was := s.plain[host]
-	delete(s.plain, host)
+	_, was := s.plain.LoadAndDelete(host)
 	return was
 }
 

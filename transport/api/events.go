@@ -3,6 +3,7 @@ package api
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -139,17 +140,11 @@ func (c *Client) streamEvents(ctx context.Context, from uint64, f EventFilter, y
 			return last, false, nil
 		}
 	}
-	err = lines.Err()
-	if err == nil {
-		err = io.EOF
-	}
+	err = cmp.Or(lines.Err(), io.EOF)
 	return last, true, fmt.Errorf("the event stream of %s ended: %w", c.Addr(), causeOf(ctx, err))
 }
 
 // causeOf prefers the reason why ctx was cancelled over what came of it.
 func causeOf(ctx context.Context, err error) error {
-	if cause := context.Cause(ctx); cause != nil {
-		return cause
-	}
-	return err
+	return cmp.Or(context.Cause(ctx), err)
 }
