@@ -7,7 +7,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/alerts"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/apply"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/cluster"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
@@ -75,7 +74,7 @@ const (
 	// LogSourceHeader is "node", or "tail" if only the replicated end of the output was available.
 	LogSourceHeader = logs.LogSourceHeader
 	// FilenameHeader holds the name of the job file in the request body.
-	FilenameHeader = apply.FilenameHeader
+	FilenameHeader = api.HeaderFilename
 	// IdempotencyHeader holds the key that makes starting a run safe to repeat.
 	IdempotencyHeader = runs.IdempotencyHeader
 )

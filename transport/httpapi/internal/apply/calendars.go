@@ -44,10 +44,7 @@ func withCalendars(v *fsm.View, jobs []model.JobSpec, brought []model.WorkCalend
 			}
 		}
 	}
-	if len(wrong) > 0 {
-		return respond.Refused(wrong)
-	}
-	return nil
+	return respond.Refused(wrong)
 }
 
 // dependents returns the current versions of the jobs that name a calendar which the request changes, and are not in it.

@@ -26,10 +26,7 @@ func checkApps(v *fsm.View, apps []model.ExecutorApp) error {
 			wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf("executor app %.300s: %s", apps[i].Key(), e)})
 		}
 	}
-	if len(wrong) > 0 {
-		return respond.Refused(wrong)
-	}
-	return nil
+	return respond.Refused(wrong)
 }
 
 // appWarnings describes what keeps the apps of a request, and the jobs that call apps, from working. before is the state

@@ -28,15 +28,11 @@ func (a *API) PlanJobs(w http.ResponseWriter, r *http.Request) error {
 func (a *API) plan(w http.ResponseWriter, r *http.Request, put api.PutJobs, withBody bool) error {
 	bare := put
 	bare.Sources = nil
-	command, err := a.preparePut(r, &bare)
+	command, tried, err := a.applyPut(w, r, &bare, true)
 	if err != nil {
 		return err
 	}
-	results, index, err := a.commitPut(r, command.PutJobs, &command.request, true)
-	if err != nil {
-		return err
-	}
-	v, tried := a.Store.Read(), a.answerPut(w, command, &put, results, index, true)
+	v := a.Store.Read()
 	planner := jobdiff.Planner{Now: command.At.Time(), NextTimes: a.Times.NextTimes, Current: func(key model.JobKey) (*model.JobSpec, error) {
 		if job := v.Job(key); job != nil {
 			return v.Version(key, job.Version).Spec(), nil
@@ -71,12 +67,9 @@ func (a *API) filesOf(r *http.Request) (api.PutJobs, error) {
 	if err := a.Parsing(r, func() { put, diagnostics = a.Parser.ParseFiles(a.View(r), &files, ns) }); err != nil {
 		return put, err
 	}
-	if len(diagnostics) > 0 {
-		return put, respond.Refused(diagnostics)
-	}
 	if put.Jobs == nil {
 		put.Jobs = []model.JobSpec{}
 	}
 	put.Shadow = files.Shadow
-	return put, nil
+	return put, respond.Refused(diagnostics)
 }

@@ -20,9 +20,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// FilenameHeader names the file of PUT /v1/jobs in diagnostics.
-const FilenameHeader = api.HeaderFilename
-
 // defaultFilename stands in diagnostics for a file without a name.
 const defaultFilename = "jobs.hcl"
 
@@ -50,15 +47,11 @@ func (a *API) put(w http.ResponseWriter, r *http.Request, dry bool) error {
 	put.Shadow = put.Shadow || shadow
 	a.dropUnchanged(r, &put)
 	return withFreshPins(func() error {
-		command, err := a.preparePut(r, &put)
+		_, answer, err := a.applyPut(w, r, &put, dry)
 		if err != nil {
 			return err
 		}
-		results, index, err := a.commitPut(r, command.PutJobs, &command.request, dry)
-		if err != nil {
-			return err
-		}
-		return respond.JSON(w, http.StatusOK, a.answerPut(w, command, &put, results, index, dry))
+		return respond.JSON(w, http.StatusOK, answer)
 	})
 }
 
@@ -209,8 +202,16 @@ func (a *API) commitPut(r *http.Request, jobs *model.PutJobs, put *api.PutJobs, 
 	return model.ApplyResult{}, 0, fmt.Errorf("opcode %d answered %T", op, value)
 }
 
-// answerPut sets the index of the answer, and returns its body.
-func (a *API) answerPut(w http.ResponseWriter, jobs *prepared, put *api.PutJobs, results model.ApplyResult, index uint64, dry bool) api.PutAnswer {
+// applyPut prepares and commits a request. It sets the index of the response, and returns the command and the body.
+func (a *API) applyPut(w http.ResponseWriter, r *http.Request, put *api.PutJobs, dry bool) (*prepared, api.PutAnswer, error) {
+	jobs, err := a.preparePut(r, put)
+	if err != nil {
+		return nil, api.PutAnswer{}, err
+	}
+	results, index, err := a.commitPut(r, jobs.PutJobs, &jobs.request, dry)
+	if err != nil {
+		return nil, api.PutAnswer{}, err
+	}
 	respond.SetIndex(w, index)
 	v := a.Store.Read()
 	answer := api.PutAnswer{Pools: results.Pools, Receivers: results.Receivers, Declared: results.Declared}
@@ -224,7 +225,7 @@ func (a *API) answerPut(w http.ResponseWriter, jobs *prepared, put *api.PutJobs,
 	if jobs.readOnly {
 		hideSecretChanges(v, put, &answer)
 	}
-	return answer
+	return jobs, answer, nil
 }
 
 // bodyOf reads the body: JSON if it says so, otherwise a job file.
@@ -238,24 +239,18 @@ func (a *API) bodyOf(r *http.Request) (put api.PutJobs, err error) {
 		return put, decode.BodyError(err)
 	}
 	if kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err == nil && kind == "application/json" {
-		if put, err = bodyOfJSON(body, ns); err != nil {
-			return put, err
-		}
-	} else {
-		var diagnostics []api.Diagnostic
-		if err := a.Parsing(r, func() { put, diagnostics = a.Parser.Parse(a.View(r), filenameOf(r), body, ns) }); err != nil {
-			return put, err
-		}
-		if len(diagnostics) > 0 {
-			return put, respond.Refused(diagnostics)
-		}
-		if r.Header.Get(FilenameHeader) == "" {
-			for i := range put.Sources {
-				put.Sources[i].File = "" // the name is made up
-			}
+		return bodyOfJSON(body, ns)
+	}
+	var diagnostics []api.Diagnostic
+	if err := a.Parsing(r, func() { put, diagnostics = a.Parser.Parse(a.View(r), filenameOf(r), body, ns) }); err != nil {
+		return put, err
+	}
+	if r.Header.Get(api.HeaderFilename) == "" {
+		for i := range put.Sources {
+			put.Sources[i].File = "" // the name is made up
 		}
 	}
-	return put, nil
+	return put, respond.Refused(diagnostics)
 }
 
 func bodyOfJSON(body []byte, ns string) (put api.PutJobs, err error) {
@@ -269,9 +264,7 @@ func bodyOfJSON(body []byte, ns string) (put api.PutJobs, err error) {
 		return put, respond.BadRequest("%d sources for %d jobs: send one for each job, or none", n, len(put.Jobs))
 	}
 	for i := range put.Jobs {
-		if put.Jobs[i].Namespace == "" {
-			put.Jobs[i].Namespace = ns
-		}
+		put.Jobs[i].Namespace = cmp.Or(put.Jobs[i].Namespace, ns)
 	}
 	for i := range put.Receivers {
 		put.Receivers[i].Complete(ns)
@@ -294,14 +287,11 @@ func bodyOfJSON(body []byte, ns string) (put api.PutJobs, err error) {
 // filenameOf is the name that diagnostics show. A header cannot carry every
 // name as it is: it is escaped as in a URL.
 func filenameOf(r *http.Request) string {
-	name := r.Header.Get(FilenameHeader)
+	name := r.Header.Get(api.HeaderFilename)
 	if plain, err := url.PathUnescape(name); err == nil {
 		name = plain
 	}
-	if name == "" {
-		return defaultFilename
-	}
-	return name
+	return cmp.Or(name, defaultFilename)
 }
 
 // maxDiagnostics is the number of problems after which the rest of a request is not checked.
@@ -360,10 +350,7 @@ func (a *API) checkDeclared(v *fsm.View, put *api.PutJobs) error {
 		d := &put.Defaults[i]
 		note("defaults of namespace "+d.Namespace+": ", cmp.Or(model.CheckName(d.Namespace), a.Validator.CheckDefaults(&d.Defaults)))
 	}
-	if len(wrong) > 0 {
-		return respond.Refused(wrong)
-	}
-	return nil
+	return respond.Refused(wrong)
 }
 
 // completedSpecs returns, without their secrets, the jobs of a command that are not as they were sent.

@@ -17,10 +17,7 @@ func (a *API) checkReceivers(specs []model.ReceiverSpec) error {
 			wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf("receiver %s: %s", specs[i].Key(), e)})
 		}
 	}
-	if len(wrong) > 0 {
-		return respond.Refused(wrong)
-	}
-	return nil
+	return respond.Refused(wrong)
 }
 
 // maxReceiverWarnings bounds each kind of them.

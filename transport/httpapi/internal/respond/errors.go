@@ -136,7 +136,11 @@ func bodyOf(err error, code, message string) api.ErrorBody {
 }
 
 // Refused is a job file that was not accepted.
+// It returns nil if there are no diagnostics.
 func Refused(diagnostics []api.Diagnostic) error {
+	if len(diagnostics) == 0 {
+		return nil
+	}
 	d := diagnostics[0]
 	message := d.Summary
 	if d.Detail != "" {
