@@ -16,11 +16,10 @@ import (
 )
 
 // RollbackJob serves POST /v1/jobs/{name}/rollback: an apply of a stored spec.
-func (a *API) RollbackJob(w http.ResponseWriter, r *http.Request) error {
+func (a *API) RollbackJob(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
 	var body api.Rollback
-	key, badKey := decode.JobKeyOf(r)
 	dry, badFlag := decode.FlagOf(r.URL.Query(), decode.DryRun)
-	if err := cmp.Or(badKey, badFlag, decode.Body(r, &body)); err != nil {
+	if err := cmp.Or(badFlag, decode.Body(r, &body)); err != nil {
 		return err
 	}
 	return withFreshPins(func() error { return a.rollback(w, r, key, body, dry) })
@@ -62,8 +61,7 @@ func (a *API) rollback(w http.ResponseWriter, r *http.Request, key model.JobKey,
 	}
 	answer.PutResult = results.Jobs[0]
 	_, answer.Warnings = a.review(command, results)
-	respond.SetIndex(w, index)
-	return respond.JSON(w, http.StatusOK, answer)
+	return respond.JSONAt(w, http.StatusOK, index, answer)
 }
 
 // commitRollback writes the job of a rollback. A job that was deleted while it was paused comes back paused.

@@ -13,12 +13,12 @@ import (
 )
 
 // OfJob keeps operators to the jobs of their namespaces.
-func OfJob(h respond.Handler) respond.Handler {
+func OfJob(h func(http.ResponseWriter, *http.Request, model.JobKey) error) respond.Handler {
 	return decode.WithKey(func(w http.ResponseWriter, r *http.Request, key model.JobKey) error {
 		if err := CallerOf(r).MayChange(key.Namespace); err != nil {
 			return err
 		}
-		return h(w, r)
+		return h(w, r, key)
 	})
 }
 
