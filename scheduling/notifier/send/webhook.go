@@ -81,7 +81,7 @@ func classifyWebhook(to *url.URL, a *answer) error {
 	if err == nil {
 		return nil
 	}
-	if code := numberOf(json.RawMessage(robotError(to.Hostname(), a.body))); code != 0 {
+	if code := robotError(to.Hostname(), a.body); code != 0 {
 		known := cmp.Or(dingtalkRobot.lookUp(code, a), wecomRobot.lookUp(code, a), feishuRobot.lookUp(code, a), &robotCode{})
 		switch {
 		case known.content && !a.isOverloaded():
@@ -104,8 +104,8 @@ func webhookError(to *url.URL, a *answer) error {
 	if a.status/100 != 2 {
 		return a.refusal("", 0)
 	}
-	if code := robotError(to.Hostname(), a.body); code != "" {
-		return fmt.Errorf("responded %d with the error code %s: %s", a.status, code, a.shown)
+	if code := robotError(to.Hostname(), a.body); code != 0 {
+		return fmt.Errorf("responded %d with the error code %d: %s", a.status, code, a.shown)
 	}
 	return nil
 }
@@ -114,13 +114,13 @@ func webhookError(to *url.URL, a *answer) error {
 var larkHosts = []string{"feishu.cn", "larksuite.com"}
 
 // robotError returns the error code in the answer of a chat robot, which comes with the
-// status 200; it is empty for a success. DingTalk and WeCom say errcode and errmsg, also
+// status 200; it is 0 for a success. DingTalk and WeCom say errcode and errmsg, also
 // through a proxy, whose host tells nothing. Feishu and Lark say code, which other servers
 // use in their own ways.
-func robotError(host string, answer []byte) string {
+func robotError(host string, answer []byte) int64 {
 	var said map[string]json.RawMessage
 	if json.Unmarshal(answer, &said) != nil {
-		return ""
+		return 0
 	}
 	code := numberOf(said["errcode"])
 	if said["errmsg"] == nil || code/100 == 2 { // a success of HTTP, and an error of no robot
@@ -132,10 +132,7 @@ func robotError(host string, answer []byte) string {
 			code = cmp.Or(code, numberOf(said["code"]))
 		}
 	}
-	if code == 0 {
-		return ""
-	}
-	return strconv.FormatInt(code, 10)
+	return code
 }
 
 // numberOf reads a whole number, in quotes or not; 0 if it is none.
