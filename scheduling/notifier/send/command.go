@@ -17,10 +17,8 @@ import (
 // block's. Zero bytes, which no variable can hold, are left out; the message
 // spells them.
 func environment(own map[string]string, e *model.Event, try int, message []byte) []string {
-	env := maps.Clone(own)
-	if env == nil {
-		env = map[string]string{}
-	}
+	env := map[string]string{}
+	maps.Copy(env, own)
 	maps.Copy(env, map[string]string{
 		"ROTA_EVENT":            e.Name,
 		"ROTA_EVENT_ID":         e.ID,

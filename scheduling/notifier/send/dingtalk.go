@@ -53,11 +53,7 @@ func (t *try) dingtalk(ctx context.Context) error {
 		to.RawQuery = query.Encode()
 	}
 	body := t.note().within(dingtalkBytes, func(n *note) string { return string(marshal(dingtalkMessage(n, n.mentions(t)))) })
-	a, err := t.post(ctx, &to, jsonType, []byte(body))
-	if err != nil {
-		return err
-	}
-	return dingtalkRobot.classify(a)
+	return dingtalkRobot.post(ctx, t, &to, []byte(body))
 }
 
 func dingtalkMessage(n *note, mentions []string) object {

@@ -47,11 +47,7 @@ func (t *try) feishu(ctx context.Context) error {
 		}
 		return string(marshal(m))
 	})
-	a, err := t.post(ctx, t.url, jsonType, []byte(body))
-	if err != nil {
-		return err
-	}
-	return feishuRobot.classify(a)
+	return feishuRobot.post(ctx, t, t.url, []byte(body))
 }
 
 func feishuText(n *note, mentions []string) object {

@@ -1,9 +1,11 @@
 package send
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"net/http"
+	"net/url"
 	"strconv"
 	"strings"
 	"time"
@@ -40,8 +42,12 @@ const (
 	adviceRate    = "too many messages: raise group_for, and share the robot with no other sender"
 )
 
-// classify returns nil if an answer is the robot's success.
-func (r *robot) classify(a *answer) error {
+// post sends a message, and returns nil if the robot confirms it.
+func (r *robot) post(ctx context.Context, t *try, to *url.URL, message []byte) error {
+	a, err := t.post(ctx, to, jsonType, message)
+	if err != nil {
+		return err
+	}
 	var said map[string]json.RawMessage
 	_ = json.Unmarshal(a.body, &said) // then there is no code
 	value := said[r.field]

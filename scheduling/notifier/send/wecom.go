@@ -27,11 +27,7 @@ var wecomRobot = robot{service: "WeCom", field: "errcode", errors: []robotCode{
 // wecom posts to a group robot.
 func (t *try) wecom(ctx context.Context) error {
 	n := t.note()
-	a, err := t.post(ctx, t.url, jsonType, marshal(wecomMessage(n, n.mentions(t))))
-	if err != nil {
-		return err
-	}
-	return wecomRobot.classify(a)
+	return wecomRobot.post(ctx, t, t.url, marshal(wecomMessage(n, n.mentions(t))))
 }
 
 // wecomMessage is markdown, unless it mentions everyone or a mobile number: only a text can.
