@@ -3,7 +3,6 @@ package placement
 import (
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -51,10 +50,7 @@ func NewRegions(nodes []*model.Node, measured func(a, b string) (time.Duration, 
 }
 
 func pairOf(a, b string) [2]string {
-	if a > b {
-		a, b = b, a
-	}
-	return [2]string{a, b}
+	return [2]string{min(a, b), max(a, b)}
 }
 
 // Latency returns the round trip between two regions, if it is known.
@@ -78,13 +74,7 @@ func LatencyOf(make func() *Regions) Latency {
 
 // Trips yields what is known, in the order of the names.
 func (r *Regions) Trips(yield func(pair [2]string, trip RegionTrip) bool) {
-	pairs := slices.Collect(maps.Keys(r.trips))
-	slices.SortFunc(pairs, func(a, b [2]string) int {
-		if d := strings.Compare(a[0], b[0]); d != 0 {
-			return d
-		}
-		return strings.Compare(a[1], b[1])
-	})
+	pairs := slices.SortedFunc(maps.Keys(r.trips), func(a, b [2]string) int { return slices.Compare(a[:], b[:]) })
 	for _, pair := range pairs {
 		if !yield(pair, r.trips[pair]) {
 			return

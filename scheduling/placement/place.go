@@ -207,15 +207,11 @@ func (c *Cluster) parts(best *choice, r *Request) string {
 		return ""
 	}
 	var b strings.Builder
-	list := func(scorers []scorer) {
-		for i := range scorers {
-			if score := scorers[i].score(c, best.node, r); score != 0 {
-				fmt.Fprintf(&b, "; %s %+.1f", scorers[i].name, float64(score)/point)
-			}
+	for _, s := range slices.Concat(nodeScorers, workScorers) {
+		if score := s.score(c, best.node, r); score != 0 {
+			fmt.Fprintf(&b, "; %s %+.1f", s.name, float64(score)/point)
 		}
 	}
-	list(nodeScorers)
-	list(workScorers)
 	return b.String() + c.whyLoad(best.node, r)
 }
 

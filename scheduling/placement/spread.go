@@ -25,11 +25,10 @@ type taskLoad struct {
 
 // spreadLoad counts a task's attempts by the value of one attribute.
 type spreadLoad struct {
-	attribute string
-	points    int
-	values    []int // of each node, the place in counts; -1 without one
-	counts    []int
-	least     int
+	points int
+	values []int // of each node, the place in counts; -1 without one
+	counts []int
+	least  int
 }
 
 // taskLoad returns where the attempts of a request's task are.
@@ -94,7 +93,7 @@ func (c *Cluster) attemptsOf(key taskKey) map[string]int {
 // spreadLoad counts by the values that the nodes have which may take the task: a
 // value that none of them has is nothing to spread over.
 func (c *Cluster) spreadLoad(s *model.Spread, may []*candidate, held map[string]int) spreadLoad {
-	l := spreadLoad{attribute: s.Attribute, points: s.Points(), values: make([]int, len(c.nodes))}
+	l := spreadLoad{points: s.Points(), values: make([]int, len(c.nodes))}
 	numbers := map[string]int{}
 	for _, n := range may {
 		if value := n.node.Attribute(s.Attribute); value != "" {
