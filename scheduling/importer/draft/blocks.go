@@ -120,9 +120,7 @@ func (w *writer) task(t *Task) {
 	w.Text("umask", t.Umask)
 	w.Duration("timeout", t.Timeout)
 	w.Duration("kill_grace", t.KillGrace)
-	if t.Idempotent {
-		w.Set("idempotent", "true")
-	}
+	w.Flag("idempotent", t.Idempotent)
 	w.Text("on_node_loss", t.OnNodeLoss)
 	w.limits(t)
 	hclwriter.WriteMap(&w.Writer, "env", t.Env, Text.expression)

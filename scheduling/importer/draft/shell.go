@@ -1,6 +1,7 @@
 package draft
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -77,10 +78,7 @@ func (s *Shell) word(t Text) string {
 			fmt.Fprintf(&b, `"${%d}"`, 1+slices.Index(s.references, part))
 		}
 	}
-	if b.Len() == 0 {
-		return "''"
-	}
-	return b.String()
+	return cmp.Or(b.String(), "''")
 }
 
 // Exec ends the script with a program that replaces the shell, so that it gets the task's signals and sets its exit

@@ -90,14 +90,10 @@ func (s *scanner) next() {
 	}
 	rest, standard := s.text[s.at:], s.syntax == standardSyntax
 	switch c := rest[0]; {
-	case c == '`':
+	case c == '`', standard && (c == '\'' || c == '"'):
 		s.quoted(c, nil)
 	case c == '\'' || c == '"':
-		if standard {
-			s.quoted(c, nil)
-		} else {
-			s.quoted(c, unescapeMySQL)
-		}
+		s.quoted(c, unescapeMySQL)
 	case standard && c == '[':
 		s.quoted(']', nil)
 	case standard && (strings.HasPrefix(rest, "E'") || strings.HasPrefix(rest, "e'")):

@@ -1,6 +1,7 @@
 package xxljob
 
 import (
+	"cmp"
 	"encoding/hex"
 	"strconv"
 	"strings"
@@ -46,10 +47,8 @@ func unescapePostgres(text string) string {
 			return string([]byte{byte(n)})
 		case err == nil && (code[0] == 'u' || code[0] == 'U'):
 			return string(rune(n))
-		case postgresLetters[code] != "":
-			return postgresLetters[code]
 		}
-		return code
+		return cmp.Or(postgresLetters[code], code)
 	})
 }
 
