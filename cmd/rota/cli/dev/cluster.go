@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
-	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -39,24 +39,13 @@ type member struct {
 	ports ports
 	log   *logFile
 
-	mu  sync.Mutex
-	pid int // 0 while it is down
+	pid atomic.Int64 // 0 while it is down
 }
 
 // addr is where its API answers.
 func (m *member) addr() string { return "http://" + hostPort(m.ports.http) }
 
-func (m *member) setPID(pid int) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	m.pid = pid
-}
-
-func (m *member) currentPID() int {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	return m.pid
-}
+func (m *member) currentPID() int { return int(m.pid.Load()) }
 
 // cluster keeps the agents alive.
 type cluster struct {
@@ -173,8 +162,8 @@ func (c *cluster) live(ctx context.Context, m *member) (pid int, err error) {
 		return 0, err
 	}
 	pid = cmd.Process.Pid
-	m.setPID(pid)
-	defer m.setPID(0)
+	m.pid.Store(int64(pid))
+	defer m.pid.Store(0)
 	ended := make(chan error, 1)
 	go func() { ended <- cmd.Wait() }()
 	trim := time.NewTicker(trimEvery)

@@ -80,10 +80,14 @@ func newSession(o options, c *cluster) *session {
 // run returns when ctx or --for ends, or something fails. An end that was asked
 // for is no error.
 func (s *session) run(ctx context.Context) error {
-	if err := s.connect(); err != nil {
-		return err
+	for _, m := range s.cluster.members {
+		client, err := api.NewClient(m.addr())
+		if err != nil {
+			return err
+		}
+		defer client.Close()
+		s.clients = append(s.clients, client)
 	}
-	defer s.disconnect()
 	var err error
 	if s.show, err = newDisplay(s.o.stdout, s.o.jobs.Jobs); err != nil {
 		return err
@@ -114,23 +118,6 @@ func firstCause(errs ...error) error {
 	return nil
 }
 
-func (s *session) connect() error {
-	for _, m := range s.cluster.members {
-		client, err := api.NewClient(m.addr())
-		if err != nil {
-			return err
-		}
-		s.clients = append(s.clients, client)
-	}
-	return nil
-}
-
-func (s *session) disconnect() {
-	for _, c := range s.clients {
-		c.Close()
-	}
-}
-
 func (s *session) send(ctx context.Context, u update) {
 	select {
 	case s.updates <- u:
@@ -152,7 +139,7 @@ func (s *session) work(ctx context.Context, stop context.CancelCauseFunc) error 
 	}
 	close(s.formed)
 	group, ctx := errgroup.WithContext(ctx)
-	w := &watcher{clients: s.clients, updates: s.updates}
+	w := &watcher{clients: s.clients, send: s.send}
 	group.Go(func() error { return w.watchNodes(ctx) })
 	group.Go(func() error { return w.watchRuns(ctx) })
 	group.Go(func() error { return s.apply(ctx, stop) })
@@ -235,7 +222,8 @@ func (s *session) take(u update, now time.Time) error {
 	case u.nodes != nil:
 		return s.takeNodes(u.nodes, now)
 	case u.notice != "":
-		return s.say(now, u.notice)
+		s.overview.addNotice(now, u.notice)
+		return s.show.notice(notice{now, u.notice})
 	}
 	return nil
 }
@@ -253,11 +241,6 @@ func (s *session) takeNodes(nodes []api.Node, now time.Time) error {
 	// it would go stale.
 	s.overview.addNotice(now, leader+" leads.")
 	return s.show.notice(notice{now, fmt.Sprintf("%s is the leader. To kill it: %s", leader, s.overview.killLine())})
-}
-
-func (s *session) say(now time.Time, text string) error {
-	s.overview.addNotice(now, text)
-	return s.show.notice(notice{now, text})
 }
 
 // farewell sums up, on stderr: stdout is for the runs.

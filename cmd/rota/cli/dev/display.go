@@ -58,7 +58,7 @@ func (p *plain) run(now time.Time, row *runRow) error {
 }
 
 func (p *plain) fire(now time.Time, fire *model.Fire) error {
-	job := model.JobKey{Namespace: fire.Namespace, Name: fire.Job}
+	job := fire.JobKey()
 	if fire.Reason == model.ReasonPaused {
 		if p.paused[job] {
 			return nil

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -117,7 +118,7 @@ func (m *overview) putFire(fire model.Fire) bool {
 		return false
 	}
 	for id, row := range m.runs {
-		if row.run.ScheduledAt == fire.ScheduledAt && row.run.JobKey() == (model.JobKey{Namespace: fire.Namespace, Name: fire.Job}) {
+		if row.run.ScheduledAt == fire.ScheduledAt && row.run.JobKey() == fire.JobKey() {
 			delete(m.runs, id)
 		}
 	}
@@ -145,24 +146,9 @@ func (m *overview) addNotice(at time.Time, text string) {
 
 // sorted returns the runs, newest first; runs of one instant by job.
 func (m *overview) sorted() []*runRow {
-	rows := slices.Collect(maps.Values(m.runs))
-	slices.SortFunc(rows, func(a, b *runRow) int {
-		switch ta, tb := a.instant(), b.instant(); {
-		case ta != tb && ta > tb:
-			return -1
-		case ta != tb:
-			return 1
-		case a.run.Job != b.run.Job && a.run.Job < b.run.Job:
-			return -1
-		case a.run.Job != b.run.Job:
-			return 1
-		case a.run.ID < b.run.ID:
-			return -1
-		default:
-			return 1
-		}
+	return slices.SortedFunc(maps.Values(m.runs), func(a, b *runRow) int {
+		return cmp.Or(cmp.Compare(b.instant(), a.instant()), strings.Compare(a.run.Job, b.run.Job), strings.Compare(a.run.ID, b.run.ID))
 	})
-	return rows
 }
 
 // instant is when the run is due, or was made.

@@ -11,7 +11,6 @@ import (
 // ends, not the process; and Go ends threads as it likes.
 type spawner struct {
 	requests chan spawnRequest
-	stop     chan struct{}
 	done     chan struct{}
 }
 
@@ -21,7 +20,7 @@ type spawnRequest struct {
 }
 
 func newSpawner() *spawner {
-	s := &spawner{requests: make(chan spawnRequest), stop: make(chan struct{}), done: make(chan struct{})}
+	s := &spawner{requests: make(chan spawnRequest), done: make(chan struct{})}
 	go s.loop()
 	return s
 }
@@ -30,13 +29,8 @@ func (s *spawner) loop() {
 	defer close(s.done)
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
-	for {
-		select {
-		case r := <-s.requests:
-			r.answer <- r.cmd.Start()
-		case <-s.stop:
-			return
-		}
+	for r := range s.requests {
+		r.answer <- r.cmd.Start()
 	}
 }
 
@@ -53,6 +47,6 @@ func (s *spawner) start(cmd *exec.Cmd) error {
 
 // close ends the spawner. Call it when every child has ended.
 func (s *spawner) close() {
-	close(s.stop)
+	close(s.requests)
 	<-s.done
 }

@@ -1,6 +1,7 @@
 package dev
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -184,18 +185,12 @@ func runLine(now time.Time, jobWidth int, row *runRow) string {
 
 // fireLine is a fire that was skipped, in the same columns.
 func fireLine(now time.Time, jobWidth int, fire *model.Fire) string {
-	key := model.JobKey{Namespace: fire.Namespace, Name: fire.Job}
 	due := fire.ScheduledAt.Time().In(now.Location()).Format(clock)
-	return plainLine(now, render.Pad(key.String(), jobWidth), "", model.OutcomeSkipped, "", "", fire.Reason+", was due at "+due)
+	return plainLine(now, render.Pad(fire.JobKey().String(), jobWidth), "", model.OutcomeSkipped, "", "", fire.Reason+", was due at "+due)
 }
 
 func plainLine(now time.Time, job, run, state, node, late, reason string) string {
-	for _, field := range []*string{&run, &node, &late} {
-		if *field == "" {
-			*field = "-"
-		}
-	}
 	line := fmt.Sprintf("%s  %s  %-26s  %-9s  %s  %11s  %s",
-		now.Format("15:04:05.000"), render.Pad(job, 16), run, state, render.Pad(node, 5), late, render.Clean(reason))
+		now.Format("15:04:05.000"), render.Pad(job, 16), cmp.Or(run, "-"), state, render.Pad(cmp.Or(node, "-"), 5), cmp.Or(late, "-"), render.Clean(reason))
 	return strings.TrimRight(line, " ")
 }

@@ -35,18 +35,11 @@ type update struct {
 // watcher asks the nodes what happens, each in turn until one answers.
 type watcher struct {
 	clients []*api.Client
-	updates chan<- update
+	send    func(context.Context, update)
 	// last is the index of the newest event, of whichever node.
 	last uint64
 	// placed holds the active runs whose node is known.
 	placed map[string]bool
-}
-
-func (w *watcher) send(ctx context.Context, u update) {
-	select {
-	case w.updates <- u:
-	case <-ctx.Done():
-	}
 }
 
 // watchNodes reads the nodes again and again until ctx ends.
