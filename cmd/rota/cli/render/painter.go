@@ -64,7 +64,7 @@ func (p *Painter) Draw(lines []string, size Screen) error {
 func (p *Painter) frame(lines []string) string {
 	var b strings.Builder
 	for i, line := range lines {
-		if p.shown == nil || i >= len(p.shown) || p.shown[i] != line {
+		if i >= len(p.shown) || p.shown[i] != line {
 			// Erased first: after a line that fills the width, the cursor still
 			// stands on its last character.
 			fmt.Fprintf(&b, "\x1b[%d;1H%s%s", i+1, eraseLine, line)

@@ -173,15 +173,12 @@ func (t *Table) line(row []Cell, widths []int, screen Screen) string {
 	var b strings.Builder
 	left := screen.Width
 	for i, cell := range row {
-		width := widths[i]
+		width, text := widths[i], cell.Text
 		if screen.Terminal() {
 			if width = min(width, left); width <= 0 {
 				break
 			}
 			left -= width + len(gap)
-		}
-		text := cell.Text
-		if screen.Terminal() {
 			text = cutOutsideTimes(text, width)
 		}
 		pad := strings.Repeat(" ", max(0, width-Width(text)))

@@ -27,8 +27,14 @@ func Span(d time.Duration) string {
 		return strconv.FormatInt(d.Milliseconds(), 10) + "ms"
 	case d < 10*time.Second:
 		return fraction(d, time.Second) + "s"
+	case d < time.Minute:
+		return fmt.Sprintf("%ds", d/time.Second)
+	case d < time.Hour:
+		return twoUnits(d, time.Minute, time.Second, "m", "s")
+	case d < day:
+		return twoUnits(d, time.Hour, time.Minute, "h", "m")
 	default:
-		return coarse(d)
+		return twoUnits(d, day, time.Hour, "d", "h")
 	}
 }
 
@@ -42,28 +48,13 @@ func fraction(d, unit time.Duration) string {
 	return fmt.Sprintf("%d.%d", tenths/10, tenths%10)
 }
 
-func coarse(d time.Duration) string {
-	units := []struct {
-		name string
-		of   time.Duration
-		next string
-		part time.Duration
-	}{
-		{"d", day, "h", time.Hour},
-		{"h", time.Hour, "m", time.Minute},
-		{"m", time.Minute, "s", time.Second},
+// twoUnits writes d in a large unit, followed by the remainder in a small unit unless that is 0.
+func twoUnits(d, large, small time.Duration, largeName, smallName string) string {
+	text := fmt.Sprintf("%d%s", d/large, largeName)
+	if rest := d % large / small; rest > 0 {
+		text += fmt.Sprintf("%d%s", rest, smallName)
 	}
-	for _, u := range units {
-		if d < u.of {
-			continue
-		}
-		text := strconv.FormatInt(int64(d/u.of), 10) + u.name
-		if rest := d % u.of / u.part; rest > 0 {
-			text += strconv.FormatInt(int64(rest), 10) + u.next
-		}
-		return text
-	}
-	return strconv.FormatInt(int64(d/time.Second), 10) + "s"
+	return text
 }
 
 // Time formats a point in time for tables, detail views and messages: RFC 3339 to the second, with the offset of the
