@@ -55,23 +55,14 @@ func report(w io.Writer, err error) {
 		}
 		return
 	}
-	fmt.Fprintln(w, "Error: "+render.Clean(refused(status)+describe.Sentence(err.Error())+origin(status)))
-}
-
-// refused begins the text of an answer that lets nobody in, or not for this, as people know it.
-func refused(status *api.StatusError) string {
-	if status == nil || status.Code != api.CodeUnauthorized && status.Code != api.CodeForbidden {
-		return ""
+	text := describe.Sentence(err.Error())
+	if status != nil && (status.Code == api.CodeUnauthorized || status.Code == api.CodeForbidden) {
+		text = fmt.Sprintf("%d: %s", status.Status, text) // users know these refusals by their HTTP status
+		if os.Getenv(app.TokenVariable) != "" {
+			text += " The token came from $" + app.TokenVariable + "."
+		}
 	}
-	return fmt.Sprintf("%d: ", status.Status)
-}
-
-// origin says where the token was found that was refused.
-func origin(status *api.StatusError) string {
-	if refused(status) == "" || os.Getenv(app.TokenVariable) == "" {
-		return ""
-	}
-	return " The token came from $" + app.TokenVariable + "."
+	fmt.Fprintln(w, "Error: "+render.Clean(text))
 }
 
 func diagnosticLine(d api.Diagnostic) string {
