@@ -66,11 +66,7 @@ and $ROTA_ADDR replace the whole context, including its credential and namespace
 }
 
 func listContexts(a *app.App, cmd *cobra.Command) error {
-	path, err := contexts.Path()
-	if err != nil {
-		return err
-	}
-	file, err := contexts.Load(path)
+	file, err := loadContexts()
 	if err != nil {
 		return err
 	}
@@ -309,6 +305,14 @@ func deleteContextCommand(a *app.App) *cobra.Command {
 	}
 }
 
+func loadContexts() (contexts.File, error) {
+	path, err := contexts.Path()
+	if err != nil {
+		return contexts.File{}, err
+	}
+	return contexts.Load(path)
+}
+
 func changeContexts(cmd *cobra.Command, change func(*contexts.File) error) error {
 	path, err := contexts.Path()
 	if err != nil {
@@ -338,13 +342,6 @@ func firstContextName(cmd *cobra.Command, args []string, part string) ([]string,
 
 // CompleteContext completes the name of a context.
 func CompleteContext(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-	path, err := contexts.Path()
-	if err != nil {
-		return nil, cobra.ShellCompDirectiveNoFileComp
-	}
-	file, err := contexts.Load(path)
-	if err != nil {
-		return nil, cobra.ShellCompDirectiveNoFileComp
-	}
+	file, _ := loadContexts() // an unusable file has no names to offer
 	return slices.Sorted(maps.Keys(file.Contexts)), cobra.ShellCompDirectiveNoFileComp
 }

@@ -71,11 +71,7 @@ the cluster's own CA certificate. To use a token instead, see "rota context set"
 
 // loginTarget returns the context that will hold the session.
 func loginTarget(a *app.App, cmd *cobra.Command, args []string) (string, contexts.Context, error) {
-	path, err := contexts.Path()
-	if err != nil {
-		return "", contexts.Context{}, err
-	}
-	file, err := contexts.Load(path)
+	file, err := loadContexts()
 	if err != nil {
 		return "", contexts.Context{}, err
 	}
