@@ -42,8 +42,5 @@ func identityTable(a *app.App, id api.Identity) *render.Table {
 }
 
 func expiryText(a *app.App, t model.Time) string {
-	if t == 0 {
-		return "never"
-	}
-	return a.FormatTime(t)
+	return cmp.Or(a.FormatTime(t), "never")
 }

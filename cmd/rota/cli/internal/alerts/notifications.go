@@ -59,12 +59,9 @@ func notificationsTable(list []model.Notification, now time.Time) *render.Table 
 	}}
 	for i := range list {
 		n := &list[i]
-		next := ""
-		switch {
-		case n.Receiver != "" && n.Status == model.NotificationPending && n.NextAt.Time().Before(now):
+		next := render.Time(n.NextAt, now.Location())
+		if n.Receiver != "" && n.Status == model.NotificationPending && n.NextAt.Time().Before(now) {
 			next = "held" // by quiet hours, or behind others
-		case n.NextAt != 0:
-			next = render.Time(n.NextAt, now.Location())
 		}
 		to := n.Kind + " " + n.To
 		if n.Receiver != "" {

@@ -78,10 +78,7 @@ func accountLines(a *app.App, t *api.Account) []string {
 	if t.Healed > 0 {
 		reasons += fmt.Sprintf("; %d of them healed", t.Healed)
 	}
-	from := "the beginning"
-	if t.From != 0 {
-		from = a.FormatTime(t.From)
-	}
+	from := cmp.Or(a.FormatTime(t.From), "the beginning")
 	lines := []string{
 		fmt.Sprintf("%s, %d unaccounted for", sum, t.Unaccounted), ran, "Skipped:  " + cmp.Or(reasons, "none"),
 		fmt.Sprintf("Covers %s from %s to %s.", jobfile.Count(t.Jobs, "job"), from, a.FormatTime(t.To)),
