@@ -156,26 +156,26 @@ func checkPools(ctx context.Context, a *app.App, client *api.Client, file *jobfi
 func (results applied) table() *render.Table {
 	t := &render.Table{Columns: []render.Column{{Title: "JOB"}, {Title: "RESULT"}, {Title: "VERSION", Right: true}}}
 	for _, p := range results.Pools {
-		t.Add(render.Text("pool "+p.Name), resultCell(p.Created, p.Changed), render.Text(""))
+		t.Add(render.Text("pool "+p.Name), resultCell(actionOf(p.Created, p.Changed)), render.Text(""))
 	}
 	for _, r := range results.Declared {
-		t.Add(render.Text(r.String()), resultCell(r.Created, r.Changed), render.Text(""))
+		t.Add(render.Text(r.String()), resultCell(actionOf(r.Created, r.Changed)), render.Text(""))
 	}
 	for _, r := range results.Receivers {
-		t.Add(render.Text(receiverTitle(&r)), resultCell(r.Created, r.Changed), render.Text(""))
+		t.Add(render.Text(receiverTitle(&r)), resultCell(actionOf(r.Created, r.Changed)), render.Text(""))
 	}
 	for _, r := range results.Items {
-		result := resultCell(r.Created, r.Changed)
+		result := resultCell(actionOf(r.Created, r.Changed))
 		if r.Shadow {
 			result.Text += ", in shadow mode"
 		}
 		t.Add(render.Text(r.Job.String()), result, render.Text(fmt.Sprint(r.Version)))
 	}
 	for _, key := range results.Deleted {
-		t.Add(render.Text(key.String()), render.Cell{Text: "deleted", Style: render.Bad}, render.Text(""))
+		t.Add(render.Text(key.String()), resultCell(api.PlanDelete), render.Text(""))
 	}
 	for _, d := range results.DeletedDeclarations {
-		t.Add(render.Text(d.String()), render.Cell{Text: "deleted", Style: render.Bad}, render.Text(""))
+		t.Add(render.Text(d.String()), resultCell(api.PlanDelete), render.Text(""))
 	}
 	return t
 }
@@ -188,13 +188,7 @@ func receiverTitle(r *model.ReceiverResult) string {
 	return "receiver " + model.JobKey{Namespace: r.Namespace, Name: r.Name}.String()
 }
 
-func resultCell(created, changed bool) render.Cell {
-	switch {
-	case created:
-		return render.Cell{Text: "created", Style: render.Good}
-	case changed:
-		return render.Cell{Text: "updated", Style: render.Busy}
-	default:
-		return render.Cell{Text: "unchanged", Style: render.Dim}
-	}
+// resultCell describes the action that apply has taken on an object.
+func resultCell(action string) render.Cell {
+	return render.Cell{Text: signs[action].result, Style: signs[action].style}
 }

@@ -17,9 +17,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
 
-// errWouldChange: fmt --check found files that are not formatted.
-var errWouldChange = errors.New("not formatted")
-
 func fmtCommand(a *app.App) *cobra.Command {
 	var check bool
 	cmd := &cobra.Command{
@@ -87,7 +84,7 @@ func checkFormat(out io.Writer, sources []jobspec.Source, formatted [][]byte) er
 		}
 	}
 	if changed > 0 {
-		return fmt.Errorf("%w: %s would change; \"rota fmt\" without --check rewrites them", errWouldChange, jobfile.Count(changed, "file"))
+		return fmt.Errorf("not formatted: %s would change; \"rota fmt\" without --check rewrites them", jobfile.Count(changed, "file"))
 	}
 	return nil
 }

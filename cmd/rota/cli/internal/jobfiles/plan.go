@@ -118,10 +118,7 @@ func makePlan(ctx context.Context, a *app.App, client *api.Client, file *jobfile
 	}
 	planner := jobdiff.Planner{Now: a.Now(), NextTimes: jobspec.Upcoming, Current: func(key model.JobKey) (*model.JobSpec, error) { return current[key], nil }}
 	made, err := planner.Plan(file.Jobs, results)
-	deleted := make(map[model.JobKey]bool, len(unwanted.jobs))
-	for _, key := range unwanted.jobs {
-		deleted[key] = true
-	}
+	deleted := setOf(unwanted.jobs)
 	made.Jobs = slices.DeleteFunc(made.Jobs, func(j api.PlannedJob) bool { return deleted[j.Job] }) // a changed calendar lists its jobs
 	for _, key := range unwanted.jobs {
 		made.Jobs = append(made.Jobs, api.PlannedJob{Job: key, Action: api.PlanDelete})

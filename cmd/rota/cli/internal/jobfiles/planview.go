@@ -22,12 +22,12 @@ type planEntry struct {
 	details       []jobdiff.DetailLine
 }
 
-// signs mark the action of an entry.
+// signs mark the action of an entry, and name its result.
 var signs = map[string]struct {
-	sign  string
-	style render.Style
+	sign, result string
+	style        render.Style
 }{
-	api.PlanCreate: {"+", render.Good}, api.PlanUpdate: {"~", render.Busy}, api.PlanDelete: {"-", render.Bad}, api.PlanNone: {"=", render.Dim},
+	api.PlanCreate: {"+", "created", render.Good}, api.PlanUpdate: {"~", "updated", render.Busy}, api.PlanDelete: {"-", "deleted", render.Bad}, api.PlanNone: {"=", "unchanged", render.Dim},
 }
 
 func actionOf(created, changed bool) string {
@@ -154,7 +154,11 @@ func (p *plan) writeMarkdown(w *app.Output, entries []planEntry) {
 	}
 	var block strings.Builder
 	for len(lines) > 0 && block.Len() < maxMarkdown {
-		block.WriteString(model.ClipWhole(lines[0], maxMarkdownLine) + clipMark(lines[0]) + "\n")
+		line := lines[0]
+		if len(line) > maxMarkdownLine {
+			line = model.ClipWhole(line, maxMarkdownLine) + " [the rest of this line is not shown]"
+		}
+		block.WriteString(line + "\n")
 		lines = lines[1:]
 	}
 	text := "### rota plan\n\n" + p.summary(entries) + "\n"
@@ -169,10 +173,3 @@ func (p *plan) writeMarkdown(w *app.Output, entries []planEntry) {
 
 // maxMarkdownLine bounds one line, in bytes, so that it cannot use up the whole comment.
 const maxMarkdownLine = 2000
-
-func clipMark(line string) string {
-	if len(line) > maxMarkdownLine {
-		return " [the rest of this line is not shown]"
-	}
-	return ""
-}

@@ -50,10 +50,7 @@ func checkSubdirectories(ctx context.Context, file *jobfile.File, unwanted []mod
 
 // checkStillNeeded refuses to delete a job that one of the remaining jobs follows, starts or waits for.
 func checkStillNeeded(jobs []model.JobSpec, unwanted []model.JobKey) error {
-	deleted := make(map[model.JobKey]bool, len(unwanted))
-	for _, key := range unwanted {
-		deleted[key] = true
-	}
+	deleted := setOf(unwanted)
 	var problems []string
 	for i := range jobs {
 		job := &jobs[i]
@@ -76,10 +73,7 @@ func listProblems(problems []string) string { return model.Few(problems, maxPrun
 // undeclared returns the receivers, calendars, defaults and pools that the flags cover and the files do not declare.
 func undeclared(ctx context.Context, client *api.Client, body *api.PutJobs, namespaces []string, flags *pruneFlags) ([]declaration, error) {
 	stored, err := readDeclarations(ctx, client, flags.covers)
-	declared := map[declaration]bool{}
-	for _, d := range declarationsOf(body) {
-		declared[d] = true
-	}
+	declared := setOf(declarationsOf(body))
 	return slices.DeleteFunc(declarationsOf(&stored), func(d declaration) bool {
 		return declared[d] || d.Kind != declaredPool && !slices.Contains(namespaces, d.Namespace)
 	}), err
@@ -130,10 +124,7 @@ func checkPrunedDeclarations(ctx context.Context, file *jobfile.File, unwanted [
 	case name != "":
 		return jobfile.Bad(fmt.Errorf("--prune would delete %s, which %s may declare; %s", unwanted[0], name, subdirectoryFix))
 	}
-	deleted := make(map[declaration]bool, len(unwanted))
-	for _, d := range unwanted {
-		deleted[d] = true
-	}
+	deleted := setOf(unwanted)
 	var problems []string
 	for i := range file.Jobs {
 		for _, d := range referencesOf(&file.Jobs[i]) {
@@ -159,4 +150,12 @@ func checkMayDelete(ctx context.Context, client *api.Client, unwanted []declarat
 		return fmt.Errorf("--prune would delete %s, which requires an admin; nothing was changed. Use an admin's token, or omit its kind from --prune-kinds", unwanted[at])
 	}
 	return nil
+}
+
+func setOf[T comparable](items []T) map[T]bool {
+	set := make(map[T]bool, len(items))
+	for _, item := range items {
+		set[item] = true
+	}
+	return set
 }

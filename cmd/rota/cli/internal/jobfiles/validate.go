@@ -31,12 +31,8 @@ including secrets.`,
 			if err != nil {
 				return err
 			}
-			if unknown := file.UnknownPools(); len(unknown) > 0 {
-				fmt.Fprintf(cmd.ErrOrStderr(), "Not checked: the cluster must have %s, which no file declares. Use \"rota plan\" to check.\n", nameList("pool", unknown))
-			}
-			if unknown := file.UnknownCalendars(); len(unknown) > 0 {
-				fmt.Fprintf(cmd.ErrOrStderr(), "Not checked: the cluster must have %s, which no file declares. Use \"rota plan\" to check.\n", nameList("calendar", unknown))
-			}
+			noteUnchecked(cmd, "pool", file.UnknownPools())
+			noteUnchecked(cmd, "calendar", file.UnknownCalendars())
 			for _, c := range file.Calendars() {
 				if warning := cronspec.CalendarWarning(&c, a.Now()); warning != "" {
 					app.Warn(cmd.ErrOrStderr(), []string{warning})
@@ -104,9 +100,11 @@ func waitHint(jobs []model.JobSpec) string {
 	return hint
 }
 
-func nameList(kind string, names []string) string {
-	if len(names) == 1 {
-		return "the " + kind + " " + names[0]
+func noteUnchecked(cmd *cobra.Command, kind string, names []string) {
+	if len(names) > 1 {
+		kind += "s"
 	}
-	return "the " + kind + "s " + strings.Join(names, ", ")
+	if len(names) > 0 {
+		fmt.Fprintf(cmd.ErrOrStderr(), "Not checked: the cluster must have the %s %s, which no file declares. Use \"rota plan\" to check.\n", kind, strings.Join(names, ", "))
+	}
 }
