@@ -143,8 +143,7 @@ func (q *questions) ask(question, proposal string) (string, error) {
 			}
 			return "", a.err
 		}
-		line = cmp.Or(line, proposal)
-		return line, nil
+		return cmp.Or(line, proposal), nil
 	}
 }
 

@@ -40,8 +40,7 @@ type plan struct {
 
 // namedPlan returns a plan with the validated name, region and zone of the node.
 func (o *options) namedPlan(h host) (*plan, error) {
-	p := &plan{name: o.name, region: o.region, zone: o.zone, file: o.file, noJobs: o.noJobs}
-	p.name = cmp.Or(p.name, h.name)
+	p := &plan{name: cmp.Or(o.name, h.name), region: o.region, zone: o.zone, file: o.file, noJobs: o.noJobs}
 	if isLocalhost(p.name) {
 		return nil, fmt.Errorf("%w: the host name is %s, but node names must be unique in a cluster: choose a name with --name", ErrUsage, p.name)
 	}

@@ -69,12 +69,8 @@ func (p *plan) settings() []byte {
 		setText("token_file", p.tokenFile)
 		return text
 	}
-	switch p.keyFile {
-	case clusterkey.DefaultPath:
-	case "":
-		set("key_file", strconv.Quote(clusterkey.None))
-	default:
-		set("key_file", strconv.Quote(p.keyFile))
+	if p.keyFile != clusterkey.DefaultPath {
+		setText("key_file", cmp.Or(p.keyFile, clusterkey.None))
 	}
 	return text
 }
