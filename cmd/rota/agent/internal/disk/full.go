@@ -48,7 +48,8 @@ func AwaitRoom(ctx context.Context, dir string, client *supervisor.Client, logge
 		}
 		if now := time.Now(); now.Sub(swept) >= roomEvery {
 			swept = now
-			giveUpOutput(ctx, dir, client, logger)
+			sweepOutput(ctx, filepath.Join(dir, "copies"), client, logger) // a copy has the same layout, and its original may still exist
+			sweepOutput(ctx, filepath.Join(dir, "output"), client, logger)
 		}
 		select {
 		case <-ctx.Done():
@@ -79,13 +80,7 @@ func tryRoom(dir string) error {
 	return nil
 }
 
-// giveUpOutput removes old output, that of no attempt which the supervisor still lists.
-func giveUpOutput(ctx context.Context, dir string, client proc.Processes, logger *slog.Logger) {
-	for _, name := range []string{"copies", "output"} { // a copy has the same layout, and its original may still exist
-		sweepOutput(ctx, filepath.Join(dir, name), client, logger)
-	}
-}
-
+// sweepOutput removes old output, except that of the attempts which the supervisor still lists.
 func sweepOutput(ctx context.Context, root string, client proc.Processes, logger *slog.Logger) {
 	disk, err := proc.ReadDisk(root)
 	if err != nil {
