@@ -1,6 +1,7 @@
 package replicas
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -170,10 +171,7 @@ func judgeDigests(index uint64, digests map[string]string, asked int) Verdict {
 		v.Groups = append(v.Groups, nodes)
 	}
 	slices.SortFunc(v.Groups, func(a, b []string) int {
-		if len(a) != len(b) {
-			return len(b) - len(a)
-		}
-		return strings.Compare(a[0], b[0])
+		return cmp.Or(len(b)-len(a), strings.Compare(a[0], b[0]))
 	})
 	v.Majority = len(v.Groups) > 0 && len(v.Groups[0]) > asked/2
 	if v.Majority && !v.agree() {
