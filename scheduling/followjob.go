@@ -2,7 +2,6 @@ package scheduling
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -169,7 +168,7 @@ func (f *jobFollower) adviseOnMissingRun(s *model.Shard, job *model.Job) string 
 	if own := f.view.Run(s.RunID).RunTime(); job.Name == s.Job && s.Wait.Time < own { // a backfilled run would miss its own predecessor
 		return cause + "to continue without that run, set not_before to " + own.Seconds() + " in each schedule and retry this run"
 	}
-	return cause + `run "` + backfill + `" for that time, or set a later not_before in each of its schedules, and then retry this run`
+	return cause + awaited.Advice(f.view.LatestVersion(job.Key()).Spec(), s.Wait.Time, backfill) + ", then retry this run"
 }
 
 // awaitLedger decides by the recorded outcome of a fire time whose run is not kept. It returns nil if there is none. due
@@ -190,10 +189,10 @@ func (f *jobFollower) awaitLedger(s *model.Shard, job model.JobKey, t model.Time
 	case result != "":
 		return decision(s, fsm.WaitFail, "%s did not succeed: it is %s", name, result)
 	case fire.Outcome == model.OutcomeSkipped:
-		command := cmp.Or(fire.HealCommand(job.String(), t, t), fmt.Sprintf("rota run %s --time %s", job, w.Time.Seconds()))
+		command := fire.HealCommand(job.String(), t, t)
 		advice := `run "` + command + `"`
 		if !fire.Healable() || model.SkipKindOf(fire.Reason).Elsewhere {
-			advice = "its work may already be done; if so, set a later not_before in that job's schedules, and otherwise " + advice
+			advice = awaited.Advice(f.view.LatestVersion(job).Spec(), w.Time, command)
 		}
 		return decision(s, fsm.WaitFail, "%s was skipped (%s): %s, then retry this run", name, cmp.Or(fire.Cause.String(), fire.Reason), advice)
 	}

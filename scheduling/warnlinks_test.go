@@ -260,7 +260,7 @@ func TestAWaitForATimeInShadowModeSaysThatItMayHaveRun(t *testing.T) {
 		w.apply(model.OpPutJobs, model.PutJobs{At: w.now(), Jobs: []model.PutJob{{Spec: specOf("up", every(time.Minute)), Next: []model.Time{first}, Shadow: true}, {Spec: waiting}}})
 		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r", Job: key("waiting"), Time: first})
 		w.after(90 * time.Second)
-		w.wantEnd("r", model.RunFailed, "may already be done")
+		w.wantEnd("r", model.RunFailed, "if its work is already done, set not_before to 2000-01-01T00:01:01Z")
 		w.wantEnd("r", model.RunFailed, "then retry this run")
 	})
 }

@@ -225,7 +225,10 @@ func TestARenameWarnsOfAMovedTime(t *testing.T) {
 			if after < before {
 				want = "rota backfill " + to
 			}
-			put := model.PutJobs{At: w.now(), Jobs: []model.PutJob{{Spec: specOf(to, schedule)}}}
+			paused, renamed := specOf(from, schedule), specOf(to, schedule)
+			paused.Paused, renamed.Paused, renamed.Tasks[0].Name = true, true, to
+			w.put(paused)
+			put := model.PutJobs{At: w.now(), Jobs: []model.PutJob{{Spec: renamed}}}
 			if _, got := Review(w.store.Read(), &model.Edit{PutJobs: put, Deleted: []model.JobKey{key(from)}}); len(got) != 1 || !strings.Contains(got[0], want) {
 				t.Errorf("%s to %s: got %q, want %q", from, to, got, want)
 			}

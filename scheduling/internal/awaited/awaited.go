@@ -3,6 +3,7 @@
 package awaited
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -60,4 +61,14 @@ func BeforeStart(job *model.JobSpec, t model.Time) bool {
 // OnlyScheduled reports whether only its schedules start a job. A wait for any other time then fails.
 func OnlyScheduled(job *model.JobSpec) bool {
 	return len(job.Schedules) > 0 && len(job.After)+len(job.Triggers) == 0
+}
+
+// Advice says how to continue if a job has no run for the past time t, although its work may have been done. command
+// starts that run; the default is a manual run.
+func Advice(job *model.JobSpec, t model.Time, command string) string {
+	command = cmp.Or(command, fmt.Sprintf("rota run %s --time %s", job.Key(), t.Seconds()))
+	if len(job.Schedules) == 0 {
+		return `unless its work is already done, run "` + command + `"`
+	}
+	return fmt.Sprintf(`if its work is already done, set not_before to %s in that job's schedules; otherwise run "%s"`, t.Add(model.Duration(time.Second)).Seconds(), command)
 }

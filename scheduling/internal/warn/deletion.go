@@ -34,10 +34,14 @@ func (w *warnings) ofDeletion(s *state, key model.JobKey) {
 		follows = append(follows, v.Follow(key, name))
 	}
 	effects = append(effects, describe("discards the pending", "trigger", slices.Values(follows), func(f *fsm.Follow) string {
-		if f.RunID == "" && len(f.Days) == 0 {
-			return ""
+		text := fmt.Sprintf("of job %s by a success of job %s", f.Job, f.Upstream)
+		switch {
+		case len(f.Days) > 0:
+			return text + " for " + f.Days[len(f.Days)-1].For.Seconds()
+		case f.RunID != "":
+			return text
 		}
-		return fmt.Sprintf("of job %s by a success of job %s", f.Job, f.Upstream)
+		return ""
 	}))
 	if job.Paused && !spec.Paused { // a pause in the file moves with the file
 		effects = append(effects, fmt.Sprintf("ends its pause (%s), which a renamed job does not inherit", v.PauseCause(job)))

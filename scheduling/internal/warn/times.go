@@ -32,40 +32,54 @@ func (w *warnings) ofTimes(s *state) (changes []model.TimeChange) {
 			break
 		}
 		c := comparison{view: s.before, job: latest.JobKey(), name: key, now: s.At, old: cronspec.Of(latest.Spec()), next: cronspec.Of(spec)}
-		c.stopped = s.before.Job(c.job) == nil || latest.Spec().Paused && spec.Paused
+		c.stopped = s.before.Job(c.job) == nil || c.job == key && latest.Spec().Paused && spec.Paused
 		changes = append(changes, c.summary())
 		if s.inShadow(key) {
 			continue
 		}
 		for _, text := range c.warnings() {
+			if c.job != key {
+				text = fmt.Sprintf("if it replaces job %s, %s", c.job, text)
+			}
 			w.addf("job %s: %s", key, text)
 		}
 	}
 	return changes
 }
 
-// renames returns a function that finds the scheduled job that a new job replaces, or nil: a deleted job with the same
-// tasks and params, and preferably the same schedules. A rename changes the times that jitter and H derive from the name.
+// renames returns a function that finds the deleted job that a new job probably replaces, or nil. That job has the same
+// tasks and params, or the same schedules with times that depend on the name, and preferably both.
 func (s *state) renames() func(*model.JobSpec) *model.JobVersion {
-	fingerprints := func(spec *model.JobSpec) (exact, tasks string) {
-		tasks = string(model.Marshal(spec.Tasks)) + string(model.Marshal(spec.Params))
-		return tasks + string(model.Marshal(spec.Schedules)), tasks
+	type fingerprint struct{ work, schedules string }
+	fingerprintOf := func(spec *model.JobSpec) fingerprint {
+		tasks := slices.Clone(spec.Tasks)
+		for i := range tasks {
+			tasks[i].Other = nil // the jobs that it uses may be renamed with it
+		}
+		return fingerprint{string(model.Marshal(tasks)) + string(model.Marshal(spec.Params)), string(model.Marshal(spec.Schedules))}
 	}
-	deleted := map[string]*model.JobVersion{}
+	deleted := map[fingerprint]*model.JobVersion{}
 	for _, key := range s.Deleted {
-		if version := s.before.LatestVersion(key); version != nil && len(version.Spec().Schedules) > 0 {
-			exact, tasks := fingerprints(version.Spec())
-			deleted[exact], deleted[tasks] = version, version
+		version := s.before.LatestVersion(key)
+		if version == nil || len(version.Spec().Schedules) == 0 {
+			continue
+		}
+		f := fingerprintOf(version.Spec())
+		deleted[f], deleted[fingerprint{work: f.work}] = version, version
+		if slices.ContainsFunc(cronspec.Of(version.Spec()), dependsOnName) {
+			deleted[fingerprint{schedules: f.schedules}] = version
 		}
 	}
 	return func(spec *model.JobSpec) *model.JobVersion {
 		if len(deleted) == 0 || s.before.Job(spec.Key()) != nil {
 			return nil
 		}
-		exact, tasks := fingerprints(spec)
-		return cmp.Or(deleted[exact], deleted[tasks])
+		f := fingerprintOf(spec)
+		return cmp.Or(deleted[f], deleted[fingerprint{work: f.work}], deleted[fingerprint{schedules: f.schedules}])
 	}
 }
+
+func dependsOnName(b cronspec.Block) bool { return b.Hashed() || b.Spec.Jitter != 0 }
 
 // equal compares values by their encodings, in which nil and empty lists are the same.
 func equal[T any](a, b []T) bool {
@@ -80,6 +94,7 @@ type comparison struct {
 	now       model.Time
 	old, next cronspec.Timetable
 	// stopped is true if the old times would not have run either, because the job is deleted or stays paused by its file.
+	// A pause during a rename is meant to be short, and does not count.
 	stopped bool
 }
 
@@ -151,7 +166,7 @@ func (c *comparison) differing(blocks, others cronspec.Timetable, p period) cron
 		return []model.Schedule{s}
 	}
 	return slices.DeleteFunc(slices.Clone(blocks), func(b cronspec.Block) bool {
-		movedByName := c.job != c.name && (b.Hashed() || b.Spec.Jitter != 0)
+		movedByName := c.job != c.name && dependsOnName(b)
 		return !movedByName && slices.ContainsFunc(others, func(other cronspec.Block) bool { return equal(compared(b), compared(other)) })
 	})
 }
@@ -215,7 +230,7 @@ func hasRun(v *fsm.View, job model.JobKey, due cronspec.Due) bool {
 		return true
 	}
 	for run := range v.Runs(job) {
-		if run.FireTime() == 0 && run.RunTime() == due.Time.Add(-due.Jitter()) {
+		if run.FireTime() == 0 && !run.NeverRan() && run.RunTime() == due.Time.Add(-due.Jitter()) {
 			return true
 		}
 	}

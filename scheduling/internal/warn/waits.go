@@ -97,7 +97,7 @@ func describeMissingRun(other *model.JobSpec, table cronspec.Timetable, runTime,
 	if due.Time != 0 {
 		why = fmt.Sprintf("skips that time (%s): %s", due.Block.Cause(due.Time, due.Skip()), align)
 	} else if table.ForRunTime(t).Runs() {
-		why = "has no run for that past time: backfill it or, if its work is already done, set a later not_before in that job's schedules"
+		why = "has no run for that past time: " + awaited.Advice(other, t, "")
 	}
 	return fmt.Sprintf("it will fail in the run for %s, because it waits for the run of job %s for %s, and that job %s", runTime.Seconds(), other.Name, t.Seconds(), why)
 }

@@ -44,13 +44,14 @@ Warnings list the runs and the pause that the deletion ends, and the jobs that r
 			ctx, cancel := context.WithTimeout(cmd.Context(), previewTimeout)
 			defer cancel()
 			preview, unchecked := client.DryRun(ctx, api.PutJobs{Deleting: []model.JobKey{key}})
+			app.Warn(cmd.ErrOrStderr(), preview.Warnings) // a deletion continues even if the wait for it fails
 			if err := client.DeleteJob(cmd.Context(), key, wait); err != nil {
 				return withReceiverAdvice(cmd.Context(), client, key, err)
 			}
 			if unchecked != nil {
 				preview.Warnings = []string{"the effects on runs and on other jobs were not checked: " + unchecked.Error()}
+				app.Warn(cmd.ErrOrStderr(), preview.Warnings)
 			}
-			app.Warn(cmd.ErrOrStderr(), preview.Warnings)
 			return a.Say(cmd, deleted{key, true, preview.Warnings},
 				"Deleted %s: it will start no more runs. Any active runs are cancelled, and its past runs and queued times are removed.", key)
 		}),
