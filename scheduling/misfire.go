@@ -131,7 +131,8 @@ func (s *decider) decideMissed(first, now model.Time, rows int) ([]due, error) {
 	limit := s.runLimit(first)
 	for t := until.Time(); limit > 0; limit-- { // later times come first
 		var ok bool
-		if t, ok, err = s.Schedule.NextRun(t); !ok || model.At(t) > now {
+		t, ok, err = s.Schedule.NextRun(t)
+		if !ok || model.At(t) > now {
 			break
 		}
 	}
@@ -153,7 +154,8 @@ func (s *decider) endOfDays(first, now model.Time) (until model.Time, excluded b
 	}
 	for ok && model.At(end) <= now { // a change of the clock ends a period, and the next follows without a gap
 		var further time.Time
-		if _, further, ok = s.NextExcluded(end, end.Add(1)); ok {
+		_, further, ok = s.NextExcluded(end, end.Add(1))
+		if ok {
 			end = further
 		}
 	}

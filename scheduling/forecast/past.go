@@ -55,7 +55,8 @@ func (f *forecaster) past(r model.Range) {
 		}
 		e := &entry{job: j, count: t.count, fire: t.fire, finding: finding{v.verdict, v.rank, t.at, t.affected, explain}}
 		if s != nil && s.Count > t.count && (!s.Inexact || t.count == 0) {
-			if e.count = s.Count; t.count == 0 || e.rank > rankMinor {
+			e.count = s.Count
+			if t.count == 0 || e.rank > rankMinor {
 				e.fire, e.finding = ledger.Entry{}, finding{model.VerdictUnrecorded, rankMinor, s.first.Time, s.Count - t.count, nil}
 			}
 		}

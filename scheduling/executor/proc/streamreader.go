@@ -37,7 +37,8 @@ func (r *StreamReader) Read(buf []byte, offset int64) (at int64, n int, err erro
 // readOpen is Read within the open segment.
 func (r *StreamReader) readOpen(buf []byte, offset int64) (at int64, n int, err error) {
 	at = max(offset, r.open.Start)
-	if n, err = r.file.ReadAt(buf[:min(int64(len(buf)), r.open.end()-at)], at-r.open.Start); n == 0 {
+	n, err = r.file.ReadAt(buf[:min(int64(len(buf)), r.open.end()-at)], at-r.open.Start)
+	if n == 0 {
 		return 0, 0, fmt.Errorf("read output: %w", err)
 	}
 	if err = nil; r.logs.overlay != nil {
@@ -59,7 +60,8 @@ func (r *StreamReader) seek(offset int64) error {
 			return io.EOF
 		}
 		r.open = segments[i]
-		if r.file, err = os.Open(filepath.Join(r.logs.Dir, r.open.Name)); !errors.Is(err, fs.ErrNotExist) {
+		r.file, err = os.Open(filepath.Join(r.logs.Dir, r.open.Name))
+		if !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	}

@@ -66,7 +66,8 @@ func (a *API) RunLogs(w http.ResponseWriter, r *http.Request) error {
 	if errors.Is(err, model.ErrNotFound) && attempt.EndedAt == 0 {
 		// This replica may not show yet that the attempt has ended without output. If the node is still adopting a call,
 		// its output appears later, so ask again after the attempt has ended.
-		if attempt = a.endOf(r, ref, attempt); attempt.EndedAt != 0 {
+		attempt = a.endOf(r, ref, attempt)
+		if attempt.EndedAt != 0 {
 			err = a.serveFromNode(w, r, ref, l, attempt.Node)
 		}
 	}

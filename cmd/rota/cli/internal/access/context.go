@@ -158,7 +158,8 @@ func givenContext(a *app.App, cmd *cobra.Command, name, tokenFile, keyFile strin
 		}
 	}
 	if cmd.Root().PersistentFlags().Changed("namespace") {
-		if given.Namespace = a.Namespace; given.Namespace == api.AllNamespaces {
+		given.Namespace = a.Namespace
+		if given.Namespace == api.AllNamespaces {
 			return given, app.Usagef(cmd, "--namespace: a context has a single namespace; pass * to individual list commands instead")
 		}
 	}

@@ -53,7 +53,8 @@ the cluster's own CA certificate. To use a token instead, see "rota context set"
 			if err != nil {
 				return err
 			}
-			if caFile, err = checkedCAFile(cmd, cmp.Or(caFile, os.Getenv(app.CAVariable))); err != nil {
+			caFile, err = checkedCAFile(cmd, cmp.Or(caFile, os.Getenv(app.CAVariable)))
+			if err != nil {
 				return err
 			}
 			target.CAFile = cmp.Or(caFile, target.CAFile)

@@ -30,11 +30,13 @@ const TokenVariable = "ROTA_TOKEN"
 func (a *App) credential() (api.Credential, error) {
 	c := api.Credential{Token: cmp.Or(os.Getenv(TokenVariable), a.used.Token), User: LocalUser()}
 	var err error
-	if c.Roots, err = LoadRoots(cmp.Or(os.Getenv(CAVariable), a.used.CAFile)); err != nil || c.Token != "" {
+	c.Roots, err = LoadRoots(cmp.Or(os.Getenv(CAVariable), a.used.CAFile))
+	if err != nil || c.Token != "" {
 		return c, err
 	}
 	_, named := clusterkey.Path(a.used.KeyFile)
-	if c.Keys, err = clusterkey.Load(a.used.KeyFile); errors.Is(err, fs.ErrPermission) && !named {
+	c.Keys, err = clusterkey.Load(a.used.KeyFile)
+	if errors.Is(err, fs.ErrPermission) && !named {
 		err = nil // the file is for others; an open cluster wants none
 	}
 	return c, err

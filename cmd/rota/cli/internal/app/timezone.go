@@ -47,7 +47,8 @@ func (a *App) useZone(cmd *cobra.Command) (err error) {
 	if name == "" || strings.EqualFold(name, localZone) {
 		return nil
 	}
-	if a.chosenZone, err = cron.LoadZone(name); err != nil {
+	a.chosenZone, err = cron.LoadZone(name)
+	if err != nil {
 		return Usagef(cmd, "%s: %w", source, err)
 	}
 	for _, f := range a.onZone {

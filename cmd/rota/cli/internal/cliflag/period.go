@@ -43,7 +43,8 @@ func (f periodFlag) Set(s string) error {
 	if _, err := input.Time(s, f.now(), f.dir); err != nil {
 		return err
 	}
-	if *f.text = s; f.text == &f.from {
+	*f.text = s
+	if f.text == &f.from {
 		f.periodTexts.dir = f.dir
 	}
 	f.resolve()

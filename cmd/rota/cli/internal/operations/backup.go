@@ -289,7 +289,8 @@ type uploadProgress struct {
 
 func (u *uploadProgress) Read(p []byte) (int, error) {
 	n, err := u.Reader.Read(p)
-	switch u.sent += int64(n); {
+	u.sent += int64(n)
+	switch {
 	case err != nil:
 		u.progress.Set("Sent %s; waiting for the cluster to restore the backup", sizeOf(u.sent))
 	case u.size > 0:

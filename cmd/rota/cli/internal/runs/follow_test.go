@@ -19,7 +19,8 @@ func TestAttemptsShareTheWaitForAStartingNode(t *testing.T) {
 	if !f.waitsForStart("a", starting) {
 		t.Error("the first refusal is not retried")
 	}
-	if now = now.Add(app.RetryTimeout + time.Second); f.waitsForStart("a", starting) {
+	now = now.Add(app.RetryTimeout + time.Second)
+	if f.waitsForStart("a", starting) {
 		t.Error("a refusal is still retried after the timeout")
 	}
 	if f.waitsForStart("b", starting) {

@@ -201,7 +201,8 @@ func whyNotStarted(ctx context.Context, a *app.App, client *api.Client, requeste
 		case run.StartedAt != 0 || run.State.Ended():
 			return ""
 		}
-		if why = reasonToWait(&run, a.Zone()); index <= after {
+		why = reasonToWait(&run, a.Zone())
+		if index <= after {
 			return why // nothing has changed for that long
 		}
 		after = index

@@ -26,7 +26,8 @@ func (s *runStatus) writeTails(out *app.Output) {
 		if shard.State != model.ShardFailed || text == "" {
 			continue
 		}
-		if shown++; shown > shownTails {
+		shown++
+		if shown > shownTails {
 			return
 		}
 		which := ""

@@ -46,7 +46,8 @@ func askWhy(ctx context.Context, a *app.App, client *api.Client, name, at, zone 
 	if api.ErrorCode(err) != api.CodeNotFound || at != "" {
 		return why, err
 	}
-	if why, err = client.WhyRun(ctx, name, zone); app.IsNoRun(name, err) {
+	why, err = client.WhyRun(ctx, name, zone)
+	if app.IsNoRun(name, err) {
 		return why, cmp.Or(app.NeedsLedger(ctx, client), a.NoSuchRun(name, err))
 	}
 	return why, err
