@@ -141,9 +141,10 @@ func (c *cluster) keep(ctx context.Context, m *member) error {
 		if err != nil {
 			how = err.Error()
 		}
+		shortLives++
 		if time.Since(began) >= shortLife {
 			shortLives = 0
-		} else if shortLives++; shortLives >= maxShortLives || !tick.Closed(c.formed) {
+		} else if shortLives >= maxShortLives || !tick.Closed(c.formed) {
 			return c.failure(m, how)
 		}
 		c.notice(fmt.Sprintf("%s (pid %d) has exited: %s. It will be restarted in %s.", m.name, pid, how, c.restartAfter))
