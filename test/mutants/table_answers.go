@@ -3,6 +3,26 @@ package main
 // answerMutants break what operators rely on when they ask, heal and pause.
 var answerMutants = []mutant{
 	{
+		name: "first-schedule-decides", promise: "P10", breaks: "a shared time is predicted by the first schedule that has it",
+		edits: []edit{{"scheduling/cronspec/timetable.go", "case due.Time == best.Time &&", "case false &&"}},
+		test:  "TestPredictionsComeTrue", in: "./test/sim",
+	},
+	{
+		name: "jitter-moves-the-period", promise: "P10", breaks: "plan assigns a run to the day of its time after jitter",
+		edits: []edit{{"scheduling/internal/warn/period.go", "b.Zone()).Add(b.Offset()))", "b.Zone()))"}},
+		test:  "TestWarningsAboutEditsComeTrue", in: "./scheduling",
+	},
+	{
+		name: "stored-links-unchecked", promise: "P10", breaks: "plan ignores the stored jobs that use an edited job",
+		edits: []edit{{"scheduling/internal/warn/links.go", " || affected[link.To]", ""}},
+		test:  "TestAnEditWarnsOfTheStoredJobsThatItBreaks", in: "./scheduling",
+	},
+	{
+		name: "foreign-deletion-reviewed", promise: "P9", breaks: "a dry run describes the jobs of a hidden namespace",
+		edits: []edit{{"transport/httpapi/internal/apply/putjobs.go", "visible := a.View(r)", "visible := v"}},
+		test:  "TestDeletionsAreReviewedOnlyInVisibleNamespaces", in: "./transport/httpapi",
+	},
+	{
 		name: "cause-forgotten", promise: "P2", breaks: "a skipped time keeps no cause",
 		edits: []edit{{"fsm/fire.go", "f.Cause = causeOfSkip(c, f, run,", "_ = causeOfSkip(c, f, run,"}},
 		test:  "TestCauses", in: "./fsm",
