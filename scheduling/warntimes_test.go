@@ -182,7 +182,7 @@ func TestWarningsAboutEditsComeTrue(t *testing.T) {
 		var schedules [2]model.Schedule
 		for i := range schedules {
 			schedules[i] = model.Schedule{
-				Cron: fmt.Sprintf("%d %d * * *", 10+i, rng.IntN(24)), Jitter: model.Duration(rng.IntN(2)) * model.Duration(3*time.Hour),
+				Cron: fmt.Sprintf("%d %d * * *", 10+i, rng.IntN(24)), Jitter: model.Duration(rng.IntN(2)*rng.IntN(20)) * model.Duration(time.Hour),
 				Timezone: []string{"UTC", "UTC", "Asia/Tokyo", "America/New_York"}[rng.IntN(4)],
 			}
 		}
@@ -193,7 +193,7 @@ func TestWarningsAboutEditsComeTrue(t *testing.T) {
 			cmd, warnings := o.prepare(specOf("pay", schedules[1]))
 			changes, _ := Review(w.store.Read(), &model.Edit{PutJobs: cmd.Rest.File.PutJobs})
 			o.apply(model.OpApplyDeclared, cmd)
-			o.until(january("08 00:00:00"))
+			o.until(january("09 00:00:00"))
 			perDay, times := map[int]int{}, [2][]model.Time{}
 			for run := range w.store.Read().Runs(key("pay")) {
 				zone, _ := time.LoadLocation(schedules[run.Version-1].Timezone)
