@@ -26,9 +26,6 @@ func parseVersion(s string) (v version, parts int, ok bool) {
 		return v, 0, false
 	}
 	for i, n := range numbers {
-		if n == "" || strings.Trim(n, "0123456789") != "" {
-			return v, 0, false
-		}
 		value, err := strconv.ParseUint(n, 10, 64)
 		if err != nil {
 			return v, 0, false

@@ -180,9 +180,6 @@ func queryOf(names string) []string {
 // the known: without it a request would do something else than was asked for. Others are
 // ignored, as clients of other versions may send them.
 func checkQuery(u *url.URL, known []string) error {
-	if u.RawQuery == "" {
-		return nil
-	}
 	given, err := url.ParseQuery(u.RawQuery)
 	if err != nil && namesAny(u.RawQuery, known) {
 		return respond.BadRequest("the query %.100q cannot be read: %s; write %%25 for a percent sign and %%3B for a semicolon", u.RawQuery, err)

@@ -100,14 +100,9 @@ func (c *Client) Do(ctx context.Context, call Call) Result {
 	if ctx.Err() != nil {
 		return Result{Outcome: Cancelled, Error: "cancelled before it was sent"}
 	}
-	expected, err := parseStatuses(call.ExpectedStatus)
-	if err != nil {
-		return Result{Outcome: StartFailed, Error: err.Error()}
-	}
-	req, err := call.request()
-	if err != nil {
-		return Result{Outcome: StartFailed, Error: err.Error()}
-	}
+	// Check has accepted both the statuses and the request.
+	expected, _ := parseStatuses(call.ExpectedStatus)
+	req, _ := call.request()
 	if call.Timeout > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeoutCause(ctx, call.Timeout, errTimeout)
