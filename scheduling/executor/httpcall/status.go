@@ -49,7 +49,7 @@ func parseStatuses(items []string) (statusSet, error) {
 	return set, nil
 }
 
-func parseStatus(item string) (r statusRange, err error) {
+func parseStatus(item string) (statusRange, error) {
 	first, last, isRange := strings.Cut(item, "-")
 	switch {
 	case len(item) == 3 && strings.HasSuffix(item, "xx") && item[0] >= '1' && item[0] <= '5':
@@ -58,20 +58,18 @@ func parseStatus(item string) (r statusRange, err error) {
 	case !isRange:
 		last = first
 	}
-	r.first, err = statusNumber(first)
-	if err == nil {
-		r.last, err = statusNumber(last)
-	}
-	if err != nil || r.last < r.first {
+	r := statusRange{statusNumber(first), statusNumber(last)}
+	if r.first == 0 || r.last < r.first {
 		return r, fmt.Errorf("%w: expected status %q must be like 204, 2xx or 200-299", ErrInvalid, item)
 	}
 	return r, nil
 }
 
-func statusNumber(s string) (int, error) {
+// statusNumber returns 0 if s is not an HTTP status.
+func statusNumber(s string) int {
 	n, err := strconv.Atoi(s)
 	if err != nil || len(s) != 3 || n < 100 || n > 599 {
-		return 0, strconv.ErrRange
+		return 0
 	}
-	return n, nil
+	return n
 }
