@@ -1,6 +1,7 @@
 package expr
 
 import (
+	"cmp"
 	"crypto/rand"
 	"errors"
 	"fmt"
@@ -372,10 +373,7 @@ func (e *Evaluator) record(v cty.Value, from []string, inList bool) {
 
 // errorIn returns the error of an expression, with the values that it has read.
 func (e *Evaluator) errorIn(name, detail string) error {
-	r := e.results[name]
-	if r == nil {
-		r = e.current
-	}
+	r := cmp.Or(e.results[name], e.current)
 	var values []string
 	source := e.task.Expr(name).Source
 	for _, input := range slices.Sorted(maps.Keys(r.inputs)) {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	_ "embed"
 	"fmt"
 	"strings"
@@ -57,7 +58,7 @@ func withSubcommands(commands []*cobra.Command) []*cobra.Command {
 
 func writeCommand(b *bytes.Buffer, cmd *cobra.Command) {
 	fmt.Fprintf(b, "\n## %s\n\n", cmd.CommandPath())
-	writeText(b, describe(cmd))
+	writeText(b, cmp.Or(cmd.Long, cmd.Short+"."))
 	usage := cmd.UseLine()
 	if !cmd.Runnable() || cmd.Name() == "completion" {
 		names := make([]string, 0, len(cmd.Commands()))
@@ -76,13 +77,6 @@ func writeCommand(b *bytes.Buffer, cmd *cobra.Command) {
 	if cmd.Example != "" {
 		writeBlock(b, "sh", unindented(cmd.Example))
 	}
-}
-
-func describe(cmd *cobra.Command) string {
-	if cmd.Long != "" {
-		return cmd.Long
-	}
-	return cmd.Short + "."
 }
 
 // writeText writes a description. Its examples are indented by two spaces.

@@ -164,8 +164,7 @@ func lastBytes(b []byte, n int) []byte { return b[max(len(b)-n, 0):] }
 
 // broken is the result of a call that has no complete answer.
 func broken(ctx context.Context, call Call, at *url.URL, err error) Result {
-	method := call.Method
-	method = cmp.Or(method, http.MethodGet)
+	method := cmp.Or(call.Method, http.MethodGet)
 	err = input.WithoutURL(err)
 	what := fmt.Sprintf("%s %s", method, call.name(at))
 	switch {
