@@ -144,7 +144,7 @@ var allowed = map[string][]string{
 	"scheduling/executor":                        {"fsm", "fsm/nodestate", "fsm/model", "fsm/input", "fsm/mask", "scheduling/executor/proc", "scheduling/executor/httpcall", "scheduling/executor/xxljob", "scheduling/expr", "transport/tick", "transport/dirtree", "scheduling/executor/internal/workdir"},
 	"scheduling/executor/internal/workdir":       {"fsm/model", "transport/dirtree"},
 	"scheduling/executor/xxljob/xxljobtest":      {"scheduling/executor/xxljob"},
-	"scheduling/executor/xxljob":                 {"fsm/model"},
+	"scheduling/executor/xxljob":                 {"fsm/input", "fsm/model"},
 	"scheduling/executor/httpcall":               {"fsm/input"},
 	"scheduling/executor/proc":                   {"fsm/model", "fsm/mask", "scheduling/executor/proc/cgroup", "scheduling/executor/proc/pidns", "scheduling/executor/proc/podman", "transport/dirtree"},
 	"scheduling/executor/proc/podman":            {"scheduling/executor/proc/cgroup", "scheduling/executor/proc/pidns"},

@@ -11,11 +11,11 @@ import (
 	"net"
 	"net/http"
 	"net/netip"
-	"net/url"
 	"strings"
 	"syscall"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -239,9 +239,7 @@ func Text(value json.RawMessage) string {
 
 // withoutURL shortens an error of the HTTP client, because callers name the executor themselves.
 func withoutURL(err error, timeout time.Duration) error {
-	if inner, ok := errors.AsType[*url.Error](err); ok {
-		err = inner.Err
-	}
+	err = input.WithoutURL(err)
 	if errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, ErrNotSent) {
 		return fmt.Errorf("no response within %s", timeout)
 	}
