@@ -58,11 +58,10 @@ type dates struct{ zone *time.Location }
 var sampleTime = cty.StringVal("2026-03-01T00:00:00Z")
 
 func (d dates) functions() map[string]function.Function {
-	text := func(name string, sample cty.Value) argument { return argument{name, sample} }
-	when, unit := text("time", sampleTime), text("unit", cty.StringVal("day"))
+	when, unit := argument{"time", sampleTime}, argument{"unit", cty.StringVal("day")}
 	return map[string]function.Function{
-		"formatdate": sampled(cty.String, d.format, text("format", cty.StringVal("")), when),
-		"timeadd":    sampled(cty.String, d.addElapsed, when, text("duration", cty.StringVal("1s"))),
+		"formatdate": sampled(cty.String, d.format, argument{"format", cty.StringVal("")}, when),
+		"timeadd":    sampled(cty.String, d.addElapsed, when, argument{"duration", cty.StringVal("1s")}),
 		"dateadd":    sampled(cty.String, d.add, when, argument{"count", cty.Zero}, unit),
 		"datefloor":  sampled(cty.String, d.floor, when, unit),
 		"unixtime":   sampled(cty.Number, d.unix, when),

@@ -32,16 +32,6 @@ func (s *schemas) embeddedText(key string) string {
 	return texts[key]
 }
 
-// describeType adds the description of t to its schema.
-func (s *schemas) describeType(schema object, t reflect.Type) {
-	addDescription(schema, s.text(keyOf(t)))
-}
-
-// describeField adds the description of the field of t with the given JSON name to the field's schema.
-func (s *schemas) describeField(schema object, t reflect.Type, name string) {
-	addDescription(schema, s.text(keyOf(t)+"."+name))
-}
-
 // addDescription puts text before any description that the schema already has, such as the format of a duration.
 func addDescription(schema object, text string) {
 	if text == "" {

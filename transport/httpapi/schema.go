@@ -106,7 +106,7 @@ func (s *schemas) component(t reflect.Type, fill func(schema object)) object {
 		schema := object{}
 		s.types[name], s.components[name] = t, schema
 		fill(schema)
-		s.describeType(schema, t)
+		addDescription(schema, s.text(keyOf(t)))
 	case t:
 	default:
 		s.fail("%s and %s have the same name: give one another in componentName", t, s.types[name])
@@ -168,8 +168,9 @@ func (s *schemas) fields(schema object, t reflect.Type, always bool) {
 			schemaOf = s.value
 		}
 		property := schemaOf(f.Type)
-		s.describeField(property, t, name)
-		addEnum(property, fieldEnums[keyOf(t)+"."+name])
+		key := keyOf(t) + "." + name
+		addDescription(property, s.text(key))
+		addEnum(property, fieldEnums[key])
 		properties[name] = property
 		if always && !omitted || slices.Contains(requiredInRequests[keyOf(t)], name) {
 			required, _ := schema["required"].([]string)

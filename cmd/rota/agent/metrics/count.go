@@ -53,7 +53,7 @@ func (e *Exporter) countChanges() (*fsm.View, <-chan struct{}) {
 	}
 	changes := e.cfg.Store.ChangesFrom(e.term.next)
 	// Checked after the read: a node that still leads has applied no entry of its successor.
-	if !e.cfg.Role().Leader || e.term.over() {
+	if !e.cfg.Role().Leader || tick.Closed(e.term.ended) {
 		return changes.View, changes.More
 	}
 	e.term.next = changes.View.Index() + 1
@@ -72,8 +72,4 @@ func (e *Exporter) countChanges() (*fsm.View, <-chan struct{}) {
 		}
 	}
 	return changes.View, changes.More
-}
-
-func (t *term) over() bool {
-	return tick.Closed(t.ended)
 }
