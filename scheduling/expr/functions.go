@@ -89,9 +89,7 @@ func Functions(limits Limits) map[string]function.Function {
 
 // FunctionNames returns the sorted names of all functions, including those that need a time zone.
 func FunctionNames() []string {
-	names := slices.Concat(slices.Collect(maps.Keys(builtins)), zonedNames)
-	slices.Sort(names)
-	return names
+	return sorted(slices.Concat(slices.Collect(maps.Keys(builtins)), zonedNames))
 }
 
 // OnlyAtRunTime reports whether a function needs the job's time zone, so that it is evaluated only when a task runs.
@@ -108,7 +106,7 @@ func (b builtin) guarded(name string, limits Limits) function.Function {
 		}
 		return b.function.ReturnTypeForValues(args)
 	}
-	spec.Impl = func(args []cty.Value, _ cty.Type) (cty.Value, error) { return b.function.Call(args) }
+	spec.Impl = implOf(b.function.Call)
 	return function.New(spec)
 }
 

@@ -30,9 +30,7 @@ const (
 )
 
 func (w *Writer) line(parts ...string) {
-	for range w.depth {
-		w.WriteString("  ")
-	}
+	w.WriteString(strings.Repeat("  ", w.depth))
 	for _, part := range parts {
 		w.WriteString(part)
 	}

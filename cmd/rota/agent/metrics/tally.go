@@ -111,10 +111,7 @@ func (h *histogram) observe(d time.Duration) {
 
 // show returns the histogram for a page. On its first one it is empty.
 func (h *histogram) show(desc *prometheus.Desc, s series) (prometheus.Metric, error) {
-	var visible uint64
-	if h.shown {
-		visible = 1
-	}
+	visible := uint64(Bool(h.shown))
 	h.shown = true
 	buckets := make(map[float64]uint64, len(h.buckets))
 	for _, b := range h.buckets {
