@@ -127,7 +127,7 @@ func (s *Sender) Run(ctx context.Context) error {
 	defer s.closeFeed()
 	defer s.saveWatermark(true)
 	due := tick.After(runningEvery)
-	for pause := time.Duration(0); ctx.Err() == nil; {
+	for ctx.Err() == nil {
 		select {
 		case <-due:
 			due = tick.After(runningEvery)
@@ -137,7 +137,7 @@ func (s *Sender) Run(ctx context.Context) error {
 		}
 		s.refill(ctx)
 		if batch := s.take(); len(batch) > 0 {
-			pause = s.sendBatch(ctx, batch)
+			s.wait(ctx, s.sendBatch(ctx, batch))
 		} else if s.announce(); s.idle() {
 			select {
 			case <-ctx.Done():
@@ -146,10 +146,8 @@ func (s *Sender) Run(ctx context.Context) error {
 				continue
 			case <-s.wake:
 			}
-			pause = gatherFor
+			s.wait(ctx, gatherFor)
 		}
-		s.wait(ctx, pause)
-		pause = 0
 	}
 	return nil
 }
