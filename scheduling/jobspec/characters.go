@@ -24,10 +24,7 @@ func checkCharacters(src Source, tokens hclsyntax.Tokens) *hcl.Diagnostic {
 		return problem
 	}
 	if bytes.IndexByte(src.Bytes, '\r') >= 0 && bytes.IndexByte(src.Bytes, '\n') < 0 {
-		return &hcl.Diagnostic{
-			Severity: hcl.DiagError, Summary: "Invalid line endings", Subject: fileStart(src).Ptr(),
-			Detail: "The lines end with CR only, so they are read as one line. Save the file with LF or CRLF line endings.",
-		}
+		return errorAt(fileStart(src), "Invalid line endings", "The lines end with CR only, so they are read as one line. Save the file with LF or CRLF line endings.")
 	}
 	var first *hcl.Diagnostic
 	more := 0
@@ -109,9 +106,7 @@ func checkEncoding(src Source, tokens hclsyntax.Tokens) *hcl.Diagnostic {
 	if !ok {
 		return nil
 	}
-	return &hcl.Diagnostic{
-		Severity: hcl.DiagError, Summary: "Invalid character encoding", Detail: sentence(bad.Problem), Subject: inputPlace(src, bad).Ptr(),
-	}
+	return errorAt(inputPlace(src, bad), "Invalid character encoding", sentence(bad.Problem))
 }
 
 // inputPlace is where an error of package input stands.

@@ -41,12 +41,7 @@ func checkSize(src Source) *hcl.Diagnostic {
 	if len(src.Bytes) <= MaxSourceBytes {
 		return nil
 	}
-	return &hcl.Diagnostic{
-		Severity: hcl.DiagError,
-		Summary:  "File too large",
-		Detail:   fmt.Sprintf("%s has %d bytes: use at most %d, or several files.", src.Name, len(src.Bytes), MaxSourceBytes),
-		Subject:  fileStart(src).Ptr(),
-	}
+	return errorAt(fileStart(src), "File too large", fmt.Sprintf("%s has %d bytes: use at most %d, or several files.", src.Name, len(src.Bytes), MaxSourceBytes))
 }
 
 // open reads the syntax of one source, and adds the source to d.files if the syntax is valid.

@@ -33,12 +33,7 @@ const (
 // characters that would make the parser report everything behind them.
 func checkShape(src Source) *hcl.Diagnostic {
 	if hasTooManyTokens(src) {
-		return &hcl.Diagnostic{
-			Severity: hcl.DiagError,
-			Summary:  "File too large",
-			Detail:   fmt.Sprintf("%s may have more than %d words and symbols. Split it into several files.", src.Name, maxTokens),
-			Subject:  fileStart(src).Ptr(),
-		}
+		return errorAt(fileStart(src), "File too large", fmt.Sprintf("%s may have more than %d words and symbols. Split it into several files.", src.Name, maxTokens))
 	}
 	l := lex(wholeOf(src))
 	if problem := checkCharacters(src, l.tokens); problem != nil {

@@ -48,10 +48,8 @@ func normaliseAttributes(body *hclsyntax.Body) hcl.Diagnostics {
 	for _, attr := range inOrder {
 		attr.Name = input.Name(attr.Name)
 		if first := attributes[attr.Name]; first != nil {
-			diags = append(diags, &hcl.Diagnostic{
-				Severity: hcl.DiagError, Summary: "Attribute redefined", Subject: attr.NameRange.Ptr(),
-				Detail: fmt.Sprintf("%s was already set at %s, in another form of Unicode that looks the same. Set it once.", attr.Name, place(first.NameRange)),
-			})
+			diags = append(diags, errorAt(attr.NameRange, "Attribute redefined",
+				fmt.Sprintf("%s was already set at %s, in another form of Unicode that looks the same. Set it once.", attr.Name, place(first.NameRange))))
 			continue
 		}
 		attributes[attr.Name] = attr

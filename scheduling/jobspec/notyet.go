@@ -33,12 +33,7 @@ func notYet(what string, at hcl.Range) *hcl.Diagnostic {
 	if strings.Contains(what, `"for_each"`) {
 		detail += ` For several blocks of a kind, use a dynamic block: dynamic "task" { for_each = … }.`
 	}
-	return &hcl.Diagnostic{
-		Severity: hcl.DiagError,
-		Summary:  "Not available yet",
-		Detail:   detail,
-		Subject:  at.Ptr(),
-	}
+	return errorAt(at, "Not available yet", detail)
 }
 
 func isNotYetName(block, name string) bool {

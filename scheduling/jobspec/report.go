@@ -42,12 +42,7 @@ func detached(d *hcl.Diagnostic) *hcl.Diagnostic {
 }
 
 func (r *reporter) errorf(at hcl.Range, summary, format string, args ...any) {
-	r.add(&hcl.Diagnostic{
-		Severity: hcl.DiagError,
-		Summary:  summary,
-		Detail:   fmt.Sprintf(format, args...),
-		Subject:  at.Ptr(),
-	})
+	r.add(errorAt(at, summary, fmt.Sprintf(format, args...)))
 }
 
 // result returns the problems in the order of the sources and of their lines:
