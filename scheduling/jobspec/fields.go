@@ -1,6 +1,7 @@
 package jobspec
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -87,10 +88,7 @@ func (f *fields) child(block *hcl.Block, schema *hcl.BodySchema) *fields {
 	if !ok { // only HCL's JSON syntax has other bodies, and it is not read here
 		body = &hclsyntax.Body{SrcRange: block.DefRange}
 	}
-	s := f.scopes[body]
-	if s == nil {
-		s = f.scope
-	}
+	s := cmp.Or(f.scopes[body], f.scope)
 	child := openBody(f.env, s, f.src, block.Type, schema, body, block.DefRange)
 	child.labels = block.LabelRanges
 	return child

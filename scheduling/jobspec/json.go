@@ -2,6 +2,7 @@ package jobspec
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -99,9 +100,7 @@ func (d *decoder) reportInput(src Source, summary string, err error) {
 
 // jsonJob checks a job as the API does and adds it to the specs.
 func (d *decoder) jsonJob(spec *model.JobSpec, at hcl.Range) {
-	if spec.Namespace == "" {
-		spec.Namespace = d.namespace
-	}
+	spec.Namespace = cmp.Or(spec.Namespace, d.namespace)
 	d.countTasks(len(spec.Tasks), at)
 	spec.NormaliseNames()
 	broken := append(spec.WithoutMasks().Validate(), CheckJob(spec)...)

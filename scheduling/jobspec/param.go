@@ -4,6 +4,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
+	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -43,10 +44,9 @@ func (j *jobBlock) decodeParam(block *hcl.Block) {
 // paramType reads a type, as a bare word as in a variable block, or in quotes.
 func (f *fields) paramType() string {
 	if attr := f.attrs["type"]; attr != nil {
-		for _, word := range model.Choices("type") {
-			if hcl.ExprAsKeyword(attr.Expr) == word {
-				return word
-			}
+		word := hcl.ExprAsKeyword(attr.Expr)
+		if slices.Contains(model.Choices("type"), word) {
+			return word
 		}
 	}
 	return f.word("type")
@@ -67,6 +67,5 @@ func (f *fields) literal(name string) *string {
 		f.errorf(name, wrongType, "%s", sentence(err.Error()))
 		return nil
 	}
-	s := text.AsString()
-	return &s
+	return new(text.AsString())
 }
