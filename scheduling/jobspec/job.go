@@ -79,7 +79,7 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 		j.spec.Timezone = "UTC" // so that it is not reported again for each schedule
 	}
 	j.decodeTaskDefaults()
-	j.spec.Strategy = j.strategy()
+	j.spec.Strategy = j.word("placement")
 	if j.has("namespace") {
 		j.spec.Namespace = j.text("namespace")
 	}

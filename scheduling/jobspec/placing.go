@@ -47,10 +47,6 @@ func (f *fields) decodePlacing(block *hcl.Block, p *model.Placing, at placingBlo
 	}
 }
 
-func (f *fields) strategy() string {
-	return f.word("placement")
-}
-
 func (f *fields) constraint() model.Constraint {
 	c := model.Constraint{
 		Attribute: f.text("attribute"),

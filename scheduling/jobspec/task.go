@@ -99,7 +99,7 @@ func (f *taskBlock) attributes(name string) model.Task {
 	if f.failed["idle_timeout"] {
 		f.fail("on_idle") // it is not missing
 	}
-	task.Strategy = f.strategy()
+	task.Strategy = f.word("placement")
 	return task
 }
 

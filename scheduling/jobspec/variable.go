@@ -280,14 +280,12 @@ func (v *variable) convert(value cty.Value, kind cty.Type, at hcl.Range) (conver
 	defer v.env.meter.stopwatch()()
 	converted, err := convert.Convert(collect(v.env.written.fit(value, kind), kind), kind)
 	if err != nil {
-		v.report.errorf(at, wrongType, "The variable %q must be %s, but this is %s: %s.", v.name, article(kind), typeName(value), err)
+		v.report.errorf(at, wrongType, "The variable %q must be a %s, but this is %s: %s.", v.name, kind.FriendlyName(), typeName(value), err)
 		return cty.NilVal, false
 	}
 	v.env.meter.weigh(converted, 1, at)
 	return converted, true
 }
-
-func article(kind cty.Type) string { return "a " + kind.FriendlyName() }
 
 // validate checks the variable's value as its validation blocks say.
 func (v *variable) validate() {
