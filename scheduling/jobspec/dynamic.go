@@ -102,9 +102,6 @@ func (f *fields) turns(block *hclsyntax.Block, content *hclsyntax.Body, name str
 	for it := each.ElementIterator(); it.Next(); {
 		f.env.meter.spend(turnCost+content.EndRange.End.Byte-content.SrcRange.Start.Byte, block.DefRange())
 		key, value := it.Element()
-		if each.Type().IsSetType() {
-			key = value
-		}
 		f.scope = outside.with(name, key, value)
 		f.scope.deferred = outside.deferred || f.env.marks.first(value) != nil
 		made := *block

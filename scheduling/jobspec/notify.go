@@ -59,7 +59,7 @@ func decodeNotify(parent *fields, block *hcl.Block) (model.Notify, *fields) {
 // checkSecret refuses an empty secret: whoever wrote it believes that the requests
 // are signed.
 func (f *fields) checkSecret(secret model.Secret) {
-	if secret != "" || f.failed["secret"] || !f.has("secret") {
+	if secret != "" || f.failed["secret"] {
 		return
 	}
 	if _, given := f.value("secret"); given {

@@ -29,9 +29,7 @@ func (f *taskBlock) decodePipeline(task *model.Task) {
 func (f *taskBlock) condition() string {
 	v, ok := f.value("when")
 	switch {
-	case !ok:
-		return ""
-	case v.Type() == cty.Bool && v.True():
+	case !ok, v.Type() == cty.Bool && v.True():
 		return ""
 	case v.Type() == cty.Bool:
 		return strconv.FormatBool(false)
