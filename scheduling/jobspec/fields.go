@@ -94,6 +94,15 @@ func (f *fields) child(block *hcl.Block, schema *hcl.BodySchema) *fields {
 	return child
 }
 
+// once opens a block of which a job or a task has at most one. It reports any further block, and returns nil for it.
+func (f *fields) once(block *hcl.Block, schema *hcl.BodySchema, first *fields) *fields {
+	if first != nil {
+		f.errorAt("", block.DefRange, "Duplicate "+block.Type+" block", "A %s has at most one %s block. The first is at %s.", f.kind, block.Type, place(first.header))
+		return nil
+	}
+	return f.child(block, schema)
+}
+
 func (f *fields) has(name string) bool { return f.attrs[name] != nil }
 
 func (f *fields) fail(names ...string) {

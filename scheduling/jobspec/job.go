@@ -124,11 +124,11 @@ func (j *jobBlock) decodeBlocks() {
 }
 
 func (j *jobBlock) decodeHistory(block *hcl.Block) {
-	if j.history != nil {
-		j.errorAt("", block.DefRange, "Duplicate history block", "A job has at most one history block. The first is at %s.", place(j.history.header))
+	history := j.once(block, historySchema, j.history)
+	if history == nil {
 		return
 	}
-	j.history = j.child(block, historySchema)
+	j.history = history
 	j.spec.History = model.History{
 		Runs:     int(j.history.count("runs", model.MaxHistoryRuns)),
 		Age:      j.history.duration("age"),

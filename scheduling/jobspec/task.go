@@ -136,16 +136,6 @@ func (f *taskBlock) memory() int64 {
 	return n
 }
 
-// once opens a block of which a task has at most one. It returns nil for another
-// one.
-func (f *taskBlock) once(block *hcl.Block, schema *hcl.BodySchema, first *fields) *fields {
-	if first != nil {
-		f.errorAt("", block.DefRange, "Duplicate "+block.Type+" block", "A task has at most one %s block. The first is at %s.", block.Type, place(first.header))
-		return nil
-	}
-	return f.child(block, schema)
-}
-
 func (f *taskBlock) decodeRetry(block *hcl.Block, task *model.Task) {
 	r := f.once(block, retrySchema, f.retry)
 	if r == nil {
