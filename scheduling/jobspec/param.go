@@ -1,10 +1,11 @@
 package jobspec
 
 import (
+	"slices"
+
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
-	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
