@@ -107,7 +107,7 @@ func (t Timetable) First(r model.Range) Due {
 // At returns the given time if the timetable has it.
 func (t Timetable) At(at model.Time) Due { return t.First(model.Range{From: at, To: at + 1}) }
 
-// NextRun returns the first time after the given one that is neither skipped nor spent. See [Block.NextRun].
+// NextRun returns the first later time that is neither skipped nor spent. See [Block.NextRun].
 func (t Timetable) NextRun(after model.Time, spent ...model.Range) Due {
 	return t.choose(func(b *Block) model.Time { return b.NextRun(after, spent...) })
 }

@@ -209,7 +209,7 @@ const anywhere = "fsm/lazyregexp"
 // it needs what checks job files before they are sent.
 var cli = []string{"cmd/rota/cli/contexts", "cmd/rota/cli/jobfile", "cmd/rota/cli/render", "cmd/rota/internal/platform", "cmd/rota/backupfile", "cmd/rota/formathold", "scheduling/importer/...", "scheduling/jobspec", "scheduling/jobprint", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input", "fsm/mask", "transport/tick", "transport/atomicfile"}
 
-// cliGroup is what a group of commands may use. No group imports another.
+// cliGroup lists the packages that a group of commands may import. No group imports another.
 var cliGroup = append([]string{"cmd/rota/cli/internal/app", "cmd/rota/cli/internal/cliflag", "cmd/rota/cli/internal/describe"}, cli...)
 
 // httpHandlers lists the packages that a group of API handlers may import. The groups themselves

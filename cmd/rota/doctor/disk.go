@@ -62,19 +62,19 @@ func checkWorkspaceDisk(m *machine, data proc.Disk) []Finding {
 
 // room says what the agent would of the room on a disk; nil: nothing.
 func room(dir string, disk proc.Disk) []Finding {
-	const cure = "free up space, or move the data directory to a larger disk"
+	const advice = "free up space, or move the data directory to a larger disk"
 	bytes, inodes := disk.Used()
 	switch {
 	case disk.FreeBytes < agent.StartBytes:
-		return []Finding{fail(cure, "the disk of %s is full: the agent cannot start", dir)}
+		return []Finding{fail(advice, "the disk of %s is full: the agent cannot start", dir)}
 	case disk.Inodes > 0 && disk.FreeInodes < agent.StartFiles:
-		return []Finding{fail(cure, "the disk of %s has no free inodes, so no file can be created: the agent cannot start", dir)}
+		return []Finding{fail(advice, "the disk of %s has no free inodes, so no file can be created: the agent cannot start", dir)}
 	case disk.Full():
-		return []Finding{warn(cure, "the disk of %s is nearly full: output of jobs is not stored", dir)}
+		return []Finding{warn(advice, "the disk of %s is nearly full: output of jobs is not stored", dir)}
 	case bytes >= agent.NearlyFull:
-		return []Finding{warn(cure, "the disk of %s is %.0f%% full", dir, 100*bytes)}
+		return []Finding{warn(advice, "the disk of %s is %.0f%% full", dir, 100*bytes)}
 	case inodes >= agent.NearlyFull:
-		return []Finding{warn(cure, "%.0f%% of the inodes of the disk of %s are in use", 100*inodes, dir)}
+		return []Finding{warn(advice, "%.0f%% of the inodes of the disk of %s are in use", 100*inodes, dir)}
 	}
 	return nil
 }
@@ -100,14 +100,14 @@ func checkDiskSpeed(ctx context.Context, m *machine) []Finding {
 		took, err := m.sync(ctx, at, syncTimes)
 		return measured{took, err}
 	})
-	const cure = "put data_dir on a local SSD that no other program writes to heavily"
+	const advice = "put data_dir on a local SSD that no other program writes to heavily"
 	switch {
 	case !answered:
-		return []Finding{fail(cure, "%s is not responding: a write took more than %s", at, syncLimit)}
+		return []Finding{fail(advice, "%s is not responding: a write took more than %s", at, syncLimit)}
 	case p99.err != nil:
 		return []Finding{fail("see \"mount\" for a file system that is read-only", "%v", p99.err)}
 	case p99.took > raftnode.SlowDisk:
-		return []Finding{warn(cure, "99%% of writes reach the disk within %s, but a responsive cluster needs %s or less", render.Span(p99.took), render.Span(raftnode.SlowDisk))}
+		return []Finding{warn(advice, "99%% of writes reach the disk within %s, but a responsive cluster needs %s or less", render.Span(p99.took), render.Span(raftnode.SlowDisk))}
 	}
 	return []Finding{ok("99%% of writes reach the disk within %s", p99.took.Round(10*time.Microsecond))}
 }

@@ -24,8 +24,8 @@ import (
 // TokenVariable names the environment variable with the token that the commands show.
 const TokenVariable = "ROTA_TOKEN"
 
-// credential is what the commands show agents: the token of the environment, else what the context has,
-// else the key file, if this user may read it. A token names the key of its cluster, so that one of
+// credential returns the token from the environment, the credential of the context, or the key file if this user may
+// read it, in that order. A token names the key of its cluster, so that a token of
 // another cluster is refused here, and never sent.
 func (a *App) credential() (api.Credential, error) {
 	c := api.Credential{Token: cmp.Or(os.Getenv(TokenVariable), a.used.Token), User: LocalUser()}

@@ -24,7 +24,7 @@ type periodFlag struct {
 	dir  input.Direction
 }
 
-// periodTexts is what the flags were given.
+// periodTexts holds the unparsed values of the flags.
 type periodTexts struct {
 	period   *api.Period
 	now      func() time.Time

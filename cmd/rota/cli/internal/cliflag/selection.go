@@ -10,8 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// Selection adds the flags that choose jobs, and returns what makes a selection of them and of the
-// argument JOB, if there is one.
+// Selection adds the flags that select jobs. The returned function combines them with the optional argument JOB.
 func Selection(a *app.App, cmd *cobra.Command) func(args []string) api.Selection {
 	var s api.Selection
 	cmd.Flags().StringArrayVarP(&s.Labels, "label", "l", nil, "only jobs with this label: `KEY=VALUE`, or KEY; may be repeated")

@@ -12,8 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// TestFindRun: the name of a job stands for its newest run. One that waits for its time has
-// neither output nor anything to tell.
+// A job's name refers to its newest run. A run that is not due yet is ignored, because it has nothing to show.
 func TestFindRun(t *testing.T) {
 	runs := []model.Run{
 		{ID: "01KJM0SOON", Job: "backup", State: model.RunPending, ScheduledAt: at(5 * time.Second)},
