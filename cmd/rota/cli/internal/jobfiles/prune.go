@@ -167,7 +167,7 @@ func (s *surplus) send(ctx context.Context, body api.PutJobs, request func(conte
 	}
 	body.Deleting = s.jobs
 	answer, err := request(ctx, body)
-	if api.ErrorCode(err) == api.CodeBadRequest && len(s.jobs) > 0 { // an older leader refuses the field, and applies nothing
+	if reason, field := api.ErrorReason(err); reason == api.ReasonUnknownField && field == "deleting" { // an older leader has applied nothing
 		body.Deleting = nil
 		answer, err = request(ctx, body)
 		answer.Warnings = append(answer.Warnings, "the leader's version cannot report the runs and pauses that the deletions end")
