@@ -55,6 +55,11 @@ type Job struct {
 	// PausedAt cannot record that, because it bounds the skipped times.
 	NamedPauseBy string `codec:"nb,omitempty" json:"-"`
 	NamedPauseAt Time   `codec:"na,omitempty" json:"-"`
+	// PausedUntil is the time at which the job's individual pause ends automatically. It is omitted if the pause has no
+	// time limit, or if pause_id is set, because a bulk pause has its own end.
+	PausedUntil Time `codec:"pu,omitempty" json:"paused_until,omitzero"`
+	// PauseReason is the reason that was given for the job's individual pause.
+	PauseReason string `codec:"pr,omitempty" json:"pause_reason,omitempty"`
 }
 
 // SkippedByRestore reports whether a scheduled time lies between the job's backup and its restore, and is not caught

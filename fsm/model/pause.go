@@ -46,4 +46,8 @@ type Pause struct {
 	Ending bool `codec:"e,omitempty" json:"ending,omitempty"`
 	// Binding is true if the jobs cannot be resumed, run or retried until an admin ends the pause.
 	Binding bool `codec:"bi,omitempty" json:"binding,omitempty"`
+	// Until is the time at which the pause ends automatically. It is omitted if the pause has no time limit.
+	Until Time `codec:"u,omitempty" json:"until,omitzero"`
+	// Reason is the reason that was given for the pause.
+	Reason string `codec:"r,omitempty" json:"reason,omitempty"`
 }
