@@ -238,7 +238,7 @@ var movedFields = map[reflect.Type]map[string]string{
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Task]():    {"NoNewPrivs", "NoOutputCopy", "PrivateTmp", "Container", "RunIfStopped", "Exprs", "When", "Poll", "ExitCodes", "Shell", "Files", "NoWorkspace", "IdleTimeout", "OnIdle", "Other", "Message", "Handler", "Sensitive"},
-	reflect.TypeFor[model.Node]():    {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker", "Enrollment", "NoJobs"},
+	reflect.TypeFor[model.Node]():    {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker", "Enrollment", "NoJobs", "Crashes"},
 	reflect.TypeFor[RestoreBackup](): {"Pin"},
 	reflect.TypeFor[model.Fire]():    {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
 	reflect.TypeFor[model.Run](): {

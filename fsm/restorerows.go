@@ -46,6 +46,7 @@ func (s *restoration) take(table table, obj any) error {
 			s.next.load(table, obj)
 		}
 	case *signOut: // restoreSignOuts keeps those of this cluster
+	case *model.ClusterEvent, *eventCursor: // restoreClusterEvents keeps those of this cluster
 	case *model.JobMark: // events since the backup may have had their runs
 	case *model.Executor: // a cluster calls only executors that have registered with it
 	case *model.ScaleEvent, *model.Quarantine, *StagedPiece:
@@ -136,6 +137,7 @@ func (s *restoration) finish() {
 	s.restoreSecrets()
 	s.restoreExecutors()
 	s.restoreAudit()
+	s.restoreClusterEvents()
 	s.restoreNotifications()
 	s.settleFires()
 	s.endRuns()

@@ -49,6 +49,8 @@ const (
 	tableSignOuts       // name: the sessions of a token or person that were ended before they expired
 	tableQuotas         // namespace: limits on its jobs, runs and weight
 	tableSilences       // ID: alerts that are held back for a time
+	tableClusterEvents  // number: an event in the history of the cluster
+	tableEventCursor    // one row: the number of the latest event, and the latest leader
 	tableExecutorApps   // namespace, name: an application whose executors may register
 	tableExecutors      // app, address: a registered executor
 	tableJobGenerations // app: the jobIds that have changed
@@ -211,6 +213,8 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 	tableOf(tableSilences, "silences",
 		storage.IndexOf(indexID, func(s *model.Silence) []byte { return rowkey.Text(s.ID) }),
 		storage.IndexOf(byScope, activeSilenceKey)),
+	tableOf(tableClusterEvents, "cluster_events", clusterEventIndexes()...),
+	tableOf(tableEventCursor, "event_cursor", storage.IndexOf(indexID, func(*eventCursor) []byte { return eventCursorKey })),
 	tableOf(tableExecutorApps, "executor_apps", storage.IndexOf(indexID, func(a *model.ExecutorApp) []byte { return rowkey.Job(a.Key()) })),
 	tableOf(tableExecutors, "executors",
 		storage.IndexOf(indexID, func(e *model.Executor) []byte { return executorKey(e.Key(), e.Address) }),

@@ -66,6 +66,8 @@ func (v *View) Visible(row any) any {
 		return v.visibleNode(row)
 	case *model.AuditRow:
 		return v.visibleAuditRow(row)
+	case *model.ClusterEvent:
+		return v.visibleClusterEvent(row)
 	case *model.RunTask:
 		run := v.Run(row.RunID)
 		if run == nil {

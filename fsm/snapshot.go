@@ -78,6 +78,8 @@ var rowTypes = []rowType{
 	{130, tableExecutorApps, func() any { return new(model.ExecutorApp) }},
 	{131, tableExecutors, func() any { return new(model.Executor) }},
 	{132, tableJobGenerations, func() any { return new(model.JobGenerations) }},
+	{140, tableClusterEvents, func() any { return new(model.ClusterEvent) }},
+	{141, tableEventCursor, func() any { return new(eventCursor) }},
 }
 
 type snapshot struct {

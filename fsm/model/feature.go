@@ -361,6 +361,8 @@ const (
 	FeatureSensitiveTasks Feature = 9
 	// FeatureResponseItems allows items_from to name a task of the http driver.
 	FeatureResponseItems Feature = 9
+	// FeatureClusterEvents records the history of the cluster, and the crashes of each node's agent.
+	FeatureClusterEvents Feature = 9
 	// FeatureScaleErrorCodes records a code with the error of a step of the autoscaler.
 	FeatureScaleErrorCodes Feature = 9
 	// FeatureCauseJobs records the names of the deleted jobs in a cause of the kind no_upstream.

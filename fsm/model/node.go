@@ -71,6 +71,9 @@ type Node struct {
 	RecoveredAt Time `codec:"ra,omitempty" json:"recovered_at,omitzero"`
 	// Relapses is the number of consecutive times that the node became faulty again within an hour of recovering.
 	Relapses int `codec:"rl,omitempty" json:"relapses,omitempty"`
+	// Crashes holds the times of the latest ten starts of the agent that followed a crash, a kill or a power cut, the
+	// oldest first.
+	Crashes []Time `codec:"cr,omitempty" json:"crashes,omitempty"`
 	// JoinedAt is the time at which the node joined the cluster.
 	JoinedAt Time `codec:"j" json:"joined_at"`
 	// ModifyIndex is the log index of the latest change to this object.
@@ -151,6 +154,10 @@ type NodeLoad struct {
 	Copies *OutputCopies `json:"output_copies,omitempty"`
 	// Probe is the result of the latest trial start on a node that has a fault.
 	Probe *Probe `json:"probe,omitempty"`
+	// Findings holds the node's lasting errors and the things on it that expire. It is omitted if there are none.
+	//
+	// It is a pointer so that NodeLoad stays comparable. Read it with the methods Errors and Expiries.
+	Findings *NodeFindings `json:"findings,omitempty"`
 }
 
 // Utilisation returns the machine's CPU or memory usage, whichever is higher, in tenths. The value is capped, and is
