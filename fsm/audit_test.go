@@ -40,7 +40,9 @@ func TestAuditClassesHaveTheirOwnLimits(t *testing.T) {
 		t.Fatalf("after the runs (-want +got):\n%s", diff)
 	}
 	l.put(spec("b", 0))
-	inBatches(func(i int) []byte { return l.encode(model.OpSetPaused, SetPaused{l.now, key("b"), i%2 == 0}) })
+	inBatches(func(i int) []byte {
+		return l.encode(model.OpSetPaused, SetPaused{At: l.now, Job: key("b"), Paused: i%2 == 0})
+	})
 	want = map[string]int{"put_token": 1, "set_paused": MaxAuditRows, "start_run": MaxAuditRows}
 	if diff := cmp.Diff(want, count(l.view())); diff != "" {
 		t.Fatalf("after the pauses (-want +got):\n%s", diff)

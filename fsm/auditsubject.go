@@ -37,7 +37,7 @@ func subjectOf(v *View, command any) string {
 	case *DeleteJob:
 		return "job " + cmd.Job.String()
 	case *SetPaused:
-		return "job " + cmd.Job.String() + pauseOrResume(cmd.Paused)
+		return "job " + cmd.Job.String() + pauseOrResume(cmd.Paused) + describeTerms(cmd.Until, cmd.Reason)
 	case *QueueBackfills:
 		names := make([]string, len(cmd.Jobs))
 		for i, j := range cmd.Jobs {
@@ -82,9 +82,9 @@ func (cmd *PauseMany) subject() string {
 	case cmd.After != model.JobKey{}:
 		return "" // the first command stands for all
 	case cmd.Paused && cmd.Binding:
-		return "jobs " + cmd.Scope.String() + ": binding pause"
+		return "jobs " + cmd.Scope.String() + ": binding pause" + describeTerms(cmd.Until, cmd.Reason)
 	}
-	return "jobs " + cmd.Scope.String() + pauseOrResume(cmd.Paused)
+	return "jobs " + cmd.Scope.String() + pauseOrResume(cmd.Paused) + describeTerms(cmd.Until, cmd.Reason)
 }
 
 func declaredNames(cmd *model.ApplyDeclared) (names []string) {

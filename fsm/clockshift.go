@@ -90,10 +90,11 @@ func shiftJobs(c *change, by model.Duration) {
 		c.put(tableBackfills, &b)
 	}
 	shiftFollows(c, by)
+	shiftPauseEnds(c, by)
 	if s := *c.Settings(); len(s.Pauses) > 0 {
 		s.Pauses = slices.Clone(s.Pauses)
 		for i := range s.Pauses {
-			shift(by, &s.Pauses[i].At)
+			shift(by, &s.Pauses[i].At, &s.Pauses[i].Until)
 		}
 		c.putSettings(&s)
 	}

@@ -530,7 +530,7 @@ func (a *author) lossStep(v *View, s *model.JobSpec) (model.Opcode, any) {
 			return model.OpReportAttempts, report
 		}
 	case n == 9:
-		return model.OpSetPaused, SetPaused{a.now, key("j"), a.rng.IntN(3) == 0}
+		return model.OpSetPaused, SetPaused{At: a.now, Job: key("j"), Paused: a.rng.IntN(3) == 0}
 	case n == 10:
 		*s = changedGraph(a.rng, *s)
 		a.put(*s)

@@ -62,7 +62,7 @@ func (a *author) nonsense() (model.Opcode, any) {
 	case 6:
 		return model.OpDeleteJob, DeleteJob{at, k}
 	case 7:
-		return model.OpSetPaused, SetPaused{at, k, true}
+		return model.OpSetPaused, SetPaused{At: at, Job: k, Paused: true}
 	case 8:
 		return model.OpPruneHistory, PruneHistory{At: at, Jobs: []model.JobKey{k, {}}}
 	case 9:

@@ -1,26 +1,40 @@
 package fsm
 
-import "github.com/rota-scheduler/rota/fsm/model"
+import (
+	"cmp"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
 
 // SetPaused pauses or resumes a job.
 type SetPaused struct {
 	At     model.Time   `codec:"at"`
 	Job    model.JobKey `codec:"j"`
 	Paused bool         `codec:"p"`
+	// Until is the end of a timed pause. A resume with Until is automatic, and applies only to a pause with that end.
+	// Until and Reason require FeatureTimedPauses.
+	Until  model.Time `codec:"u,omitempty"`
+	Reason string     `codec:"r,omitempty"`
 }
 
 func applySetPaused(c *change, cmd *SetPaused) (any, error) {
 	old, err := c.liveJob(cmd.Job)
-	if err != nil {
+	pause := &model.Pause{By: c.actor.String(), Until: cmd.Until, Reason: cmd.Reason}
+	if err := cmp.Or(err, c.CheckPauseTerms(cmd.Until, cmd.Reason)); err != nil {
 		return nil, err
 	}
 	switch {
-	case cmd.Paused && old.PauseID != 0:
-		keepPausedByName(c, *old, cmd.At)
-	case old.Paused == cmd.Paused:
+	case cmd.Paused && !old.Paused:
+		pauseJob(c, old, pause, cmd.At)
 	case cmd.Paused:
-		pauseJob(c, old, &model.Pause{By: c.actor.String()}, cmd.At)
-	default:
+		if changesOwnPause(old, pause) {
+			keepPausedByName(c, *old, pause, cmd.At)
+		}
+	case cmd.Until != 0:
+		if old.PausedUntil == cmd.Until {
+			endOwnPause(c, *old, c.Version(cmd.Job, old.Version), cmd.At)
+		}
+	case old.Paused:
 		if err := c.checkUnbound(cmd.Job, "resumed"); err != nil {
 			return nil, err
 		}
@@ -36,26 +50,44 @@ func pauseAsDeclared(c *change, version *model.JobVersion, was, is bool, at mode
 		return
 	}
 	job := *c.Job(version.JobKey())
-	switch many := c.pauseOf(version, nil); {
+	pause := &model.Pause{By: c.actor.String()}
+	switch {
 	case is && !job.Paused:
-		pauseJob(c, &job, &model.Pause{By: c.actor.String()}, at)
+		pauseJob(c, &job, pause, at)
 	case is:
-		keepPausedByName(c, job, at)
-	case !job.Paused:
-	case many != nil:
-		job.PauseID, job.NamedPauseBy, job.NamedPauseAt = many.ID, "", 0
-		c.putJob(&job)
-	default:
-		resumeJob(c, &job, at)
+		keepPausedByName(c, job, pause, at)
+	case job.Paused:
+		endOwnPause(c, job, version, at)
 	}
 }
 
-// keepPausedByName makes a paused job independent of its bulk pause, so that it must be resumed by name.
-func keepPausedByName(c *change, job model.Job, at model.Time) {
-	if job.PauseID != 0 && c.supports(model.FeatureCurrentPause) {
-		job.NamedPauseBy, job.NamedPauseAt = c.actor.String(), at
+// endOwnPause resumes a job, unless a bulk pause includes its version. The job then stays paused until that pause ends.
+func endOwnPause(c *change, job model.Job, version *model.JobVersion, at model.Time) {
+	bulk := c.pauseOf(version, nil)
+	if bulk == nil {
+		resumeJob(c, &job, at)
+		return
 	}
-	job.PauseID = 0
+	clearOwnPause(&job)
+	job.PauseID = bulk.ID
+	c.putJob(&job)
+}
+
+func clearOwnPause(job *model.Job) {
+	job.NamedPauseBy, job.NamedPauseAt, job.PausedUntil, job.PauseReason = "", 0, 0, ""
+}
+
+// changesOwnPause reports whether a request to pause a job that is already paused has any effect.
+func changesOwnPause(job *model.Job, request *model.Pause) bool {
+	return job.PauseID != 0 || changesTerms(job.PausedUntil, job.PauseReason, request)
+}
+
+// keepPausedByName makes a paused job independent of its bulk pause, and gives it the end and the reason of a request.
+func keepPausedByName(c *change, job model.Job, request *model.Pause, at model.Time) {
+	if changesOwnPause(&job, request) && c.supports(model.FeatureCurrentPause) {
+		job.NamedPauseBy, job.NamedPauseAt = request.By, at
+	}
+	job.PauseID, job.PausedUntil, job.PauseReason = 0, request.Until, cmp.Or(request.Reason, job.PauseReason)
 	c.putJob(&job)
 }
 
@@ -66,6 +98,9 @@ func pauseJob(c *change, old *model.Job, pause *model.Pause, at model.Time) {
 	if c.supports(model.FeaturePauseOrigin) {
 		job.PausedBy, job.PauseID = pause.By, pause.ID
 	}
+	if pause.ID == 0 {
+		job.PausedUntil, job.PauseReason = pause.Until, pause.Reason
+	}
 	c.putJob(&job)
 	pauseRuns(c, job.Key(), at)
 }
@@ -73,7 +108,7 @@ func pauseJob(c *change, old *model.Job, pause *model.Pause, at model.Time) {
 func resumeJob(c *change, old *model.Job, at model.Time) {
 	job := *old
 	job.Paused, job.ResumedAt, job.PauseID = false, at, 0
-	job.NamedPauseBy, job.NamedPauseAt = "", 0
+	clearOwnPause(&job)
 	c.putJob(&job)
 	releaseHolds(c, &job, at)
 	c.chargeReads(c.activeRunCount(job.Key()))
@@ -85,22 +120,32 @@ func resumeJob(c *change, old *model.Job, at model.Time) {
 	}
 }
 
-// PauseCause returns the pause that applies to a job as a cause. If the job has been resumed, it returns the last pause.
-func (v *View) PauseCause(j *model.Job) *model.Cause {
-	by, at, scope := j.PausedBy, j.PausedAt, ""
+// CurrentPause returns the pause that applies to a job: its bulk pause, or its individual pause, whose ID is 0. If the
+// job has been resumed, only By and At of its last pause are set.
+func (v *View) CurrentPause(j *model.Job) model.Pause {
+	own := model.Pause{By: j.PausedBy, At: j.PausedAt, Until: j.PausedUntil, Reason: j.PauseReason}
 	if j.NamedPauseAt != 0 {
-		by, at = j.NamedPauseBy, j.NamedPauseAt
+		own.By, own.At = j.NamedPauseBy, j.NamedPauseAt
 	}
 	for _, p := range v.Settings().Pauses {
 		if p.ID == j.PauseID {
-			scope = ", with " + p.String()
-			if v.supports(model.FeatureCurrentPause) {
-				by, at = p.By, p.At
+			if !v.supports(model.FeatureCurrentPause) {
+				p.By, p.At = own.By, own.At
 			}
+			return p
 		}
 	}
-	text := "the job was paused" + model.By(by) + " at " + at.Seconds() + scope
-	return &model.Cause{Kind: model.CausePaused, Text: text, By: by, From: at, Until: j.ResumedAt}
+	return own
+}
+
+// PauseCause returns CurrentPause as a cause.
+func (v *View) PauseCause(j *model.Job) *model.Cause {
+	p := v.CurrentPause(j)
+	text := "the job was paused" + model.By(p.By) + " at " + p.At.Seconds()
+	if p.ID != 0 {
+		text += ", with " + p.String()
+	}
+	return &model.Cause{Kind: model.CausePaused, Text: text, By: p.By, From: p.At, Until: j.ResumedAt}
 }
 
 // pauseRuns applies a pause to each run that has not started, as its origin requires. Runs that have started

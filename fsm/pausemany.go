@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -21,6 +22,9 @@ type PauseMany struct {
 	// Binding makes the pause binding, or, in a resume, allows it to end a binding pause. Only admins may set it. It
 	// requires FeatureBindingPauses.
 	Binding bool `codec:"bi,omitempty"`
+	// Until and Reason have the same meaning as in SetPaused.
+	Until  model.Time `codec:"u,omitempty"`
+	Reason string     `codec:"r,omitempty"`
 }
 
 // PauseProgress is what a PauseMany has done.
@@ -32,6 +36,12 @@ type PauseProgress struct {
 }
 
 func applyPauseMany(c *change, cmd *PauseMany) (any, error) {
+	if err := c.CheckPauseTerms(cmd.Until, cmd.Reason); err != nil {
+		return nil, err
+	}
+	if cmd.isOutdatedResume(c.Settings().Pauses) {
+		return PauseProgress{}, nil
+	}
 	pause, err := notePause(c, cmd)
 	if err != nil {
 		return nil, err
@@ -62,38 +72,77 @@ func applyPauseMany(c *change, cmd *PauseMany) (any, error) {
 	return progress, nil
 }
 
-// notePause returns the pause of a command's scope. The first command makes it, or has it end.
+// indexIn returns the index of the pause that has the command's scope, or -1.
+func (cmd *PauseMany) indexIn(pauses []model.Pause) int {
+	return slices.IndexFunc(pauses, func(p model.Pause) bool {
+		return p.Namespace == cmd.Scope.Namespace && slices.Equal(p.Labels, cmd.Scope.Labels)
+	})
+}
+
+// isOutdatedResume reports whether the command is the automatic resume of a pause that has since ended or changed.
+func (cmd *PauseMany) isOutdatedResume(pauses []model.Pause) bool {
+	i := cmd.indexIn(pauses)
+	return !cmd.Paused && cmd.Until != 0 && (i < 0 || pauses[i].Until != cmd.Until)
+}
+
+// continues reports whether an earlier command has begun the work of this one.
+func (cmd *PauseMany) continues() bool { return cmd.After != model.JobKey{} }
+
+func (cmd *PauseMany) errInterrupted() error {
+	return fmt.Errorf("%w: somebody else has changed the pause %s in the meantime: check it, and repeat the request", model.ErrConflict, cmd.Scope)
+}
+
+// notePause returns the pause of a command's scope. The first command of a request creates it, changes it, or marks it
+// as ending.
 func notePause(c *change, cmd *PauseMany) (*model.Pause, error) {
 	s := *c.Settings()
 	s.Pauses = slices.Clone(s.Pauses)
-	i := slices.IndexFunc(s.Pauses, func(p model.Pause) bool {
-		return p.Namespace == cmd.Scope.Namespace && slices.Equal(p.Labels, cmd.Scope.Labels)
-	})
+	i := cmd.indexIn(s.Pauses)
 	binds := cmd.Binding && cmd.Paused && c.supports(model.FeatureBindingPauses)
+	request := model.Pause{PauseScope: cmd.Scope, ID: 1, By: c.actor.String(), At: cmd.At, Binding: binds, Until: cmd.Until, Reason: cmd.Reason}
 	switch {
-	case i >= 0 && s.Pauses[i].Binding && !cmd.Paused && !cmd.Binding:
-		return nil, fmt.Errorf("%w: the pause %s is binding, so only an admin can end it", model.ErrConflict, cmd.Scope)
-	case i >= 0 && binds && !s.Pauses[i].Binding:
-		s.Pauses[i].Binding, s.Pauses[i].Ending, s.Pauses[i].By, s.Pauses[i].At = true, false, c.actor.String(), cmd.At
-	case i >= 0 && s.Pauses[i].Ending != cmd.Paused:
-		return &s.Pauses[i], nil
-	case cmd.After != model.JobKey{}:
-		return nil, fmt.Errorf("%w: somebody else has changed the pause %s in the meantime: check it, and repeat the request", model.ErrConflict, cmd.Scope)
 	case i >= 0:
-		s.Pauses[i].Ending = !cmd.Paused
+		if changed, err := changePause(&s.Pauses[i], cmd, request); !changed {
+			return &s.Pauses[i], err
+		}
+	case cmd.continues():
+		return nil, cmd.errInterrupted()
 	case !cmd.Paused:
 		return nil, fmt.Errorf("%w: there is no pause %s; %s", model.ErrConflict, cmd.Scope, listPauses(s.Pauses, cmd.Scope))
 	case len(s.Pauses) >= model.MaxPauses && (!binds || len(s.Pauses) >= 2*model.MaxPauses): // operators cannot use up the room of admins
 		return nil, fmt.Errorf("%w: at most %d bulk pauses can be active; %s", model.ErrConflict, model.MaxPauses, listPauses(s.Pauses, cmd.Scope))
 	default:
-		pause := model.Pause{PauseScope: cmd.Scope, ID: 1, By: c.actor.String(), At: cmd.At, Binding: binds}
-		if i = len(s.Pauses); i > 0 {
-			pause.ID += s.Pauses[i-1].ID
+		i = len(s.Pauses)
+		if i > 0 {
+			request.ID += s.Pauses[i-1].ID
 		}
-		s.Pauses = append(s.Pauses, pause)
+		s.Pauses = append(s.Pauses, request)
 	}
 	c.putSettings(&s)
 	return &s.Pauses[i], nil
+}
+
+// changePause applies a command to the existing pause of its scope. request is the pause that the command would create.
+func changePause(p *model.Pause, cmd *PauseMany, request model.Pause) (changed bool, err error) {
+	unauthorized := p.Binding && !cmd.Binding
+	fixedTerms := unauthorized && !p.Ending
+	newTerms := cmd.Paused && !cmd.continues() && changesTerms(p.Until, p.Reason, &request)
+	switch {
+	case unauthorized && !cmd.Paused:
+		return false, fmt.Errorf("%w: the pause %s is binding, so only an admin can end it", model.ErrConflict, cmd.Scope)
+	case fixedTerms && (cmd.Until != 0 || cmd.Reason != ""):
+		return false, fmt.Errorf("%w: the pause %s is binding, so only an admin can change its end or its reason, with --binding", model.ErrConflict, cmd.Scope)
+	case request.Binding && !p.Binding, newTerms && !fixedTerms:
+		request.PauseScope, request.ID, request.Reason = p.PauseScope, p.ID, cmp.Or(request.Reason, p.Reason)
+		*p = request
+	case p.Ending != cmd.Paused:
+		return false, nil
+	case cmd.continues():
+		return false, cmd.errInterrupted()
+	default:
+		p.Ending = !cmd.Paused
+	}
+	return true, nil
 }
 
 // listPauses names the pauses that overlap the namespace of a request. Its caller may not be allowed to see the others.

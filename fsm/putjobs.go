@@ -176,16 +176,17 @@ func (v *View) precursorOf(version, before *model.JobVersion, spec *model.JobSpe
 }
 
 // pauseAsBefore pauses a job that has come back, if it was paused when it was deleted. A job that was part of a bulk
-// pause is resumed with that pause if it is still active; any other job must be resumed by its name.
+// pause is resumed with that pause if it is still active; any other job gets an individual pause.
 func pauseAsBefore(c *change, deleted *model.Job, at model.Time) {
 	by := cmp.Or(deleted.NamedPauseBy, deleted.PausedBy)
 	switch job := c.Job(deleted.Key()); {
 	case !deleted.Paused:
 	case !job.Paused:
-		pauseJob(c, job, &model.Pause{By: by}, at)
+		pauseJob(c, job, &model.Pause{By: by, Until: deleted.PausedUntil, Reason: deleted.PauseReason}, at)
 	case deleted.PauseID == 0 && job.PauseID != 0:
 		byName := *job
 		byName.PauseID, byName.PausedBy = 0, by
+		byName.PausedUntil, byName.PauseReason = deleted.PausedUntil, deleted.PauseReason
 		c.putJob(&byName)
 	}
 }

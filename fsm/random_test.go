@@ -498,7 +498,7 @@ func (a *author) command(v *View, s *model.Shard, event string) (model.Opcode, a
 	case "leader_skip", "leader_miss":
 		return model.OpDisplaceShards, DisplaceShards{a.now, DisplaceKind(strings.TrimPrefix(event, "leader_")), []model.AttemptRef{ref}, ""}
 	case "pause", "resume":
-		return model.OpSetPaused, SetPaused{a.now, job, event == "pause"}
+		return model.OpSetPaused, SetPaused{At: a.now, Job: job, Paused: event == "pause"}
 	case "new_version":
 		for i := range authorJobs {
 			if s := authorSpec(i, a.rng.IntN(12)); s.Key() == job {

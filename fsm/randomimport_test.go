@@ -23,7 +23,7 @@ func (a *author) imported(v *View) (model.Opcode, any) {
 		a.runs++
 		return model.OpStartRun, StartRun{At: a.now, ID: fmt.Sprint("call-", a.runs), Job: key(name), Call: true}
 	case n < 9:
-		return model.OpSetPaused, SetPaused{a.now, key(name), a.rng.IntN(4) == 0}
+		return model.OpSetPaused, SetPaused{At: a.now, Job: key(name), Paused: a.rng.IntN(4) == 0}
 	}
 	node, trigger := authorNodes[a.rng.IntN(3)], w.Rules.Triggers[a.rng.IntN(len(w.Rules.Triggers))].String()
 	return model.OpNoteTrigger, model.NoteTrigger{

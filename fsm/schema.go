@@ -95,7 +95,7 @@ const (
 	// with a success that has no day yet, due marks, and the backlog in its order.
 	byPending = "pending"
 	// byDue orders the cursors by their next time, the pending notifications by that of their next
-	// try, deleted jobs by when they were, and waiting shards by the end of their wait.
+	// try, deleted jobs by when they were, jobs by the end of their pause, and waiting shards by the end of their wait.
 	byDue = "due"
 	// byUsesJobs lists the versions that call, wait for or notify a job.
 	byUsesJobs = "uses jobs"
@@ -145,6 +145,7 @@ var workerCountKey, executorCountKey = rowkey.Text("workers"), rowkey.Text("exec
 var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 	tableOf(tableJobs, "jobs",
 		storage.IndexOf(indexID, func(j *model.Job) []byte { return rowkey.Job(j.Key()) }),
+		storage.IndexOf(byDue, pauseEndKey),
 		storage.CountOf(namespaceCount, func(j *model.Job) []byte { return rowkey.Text(j.Namespace) })),
 	tableOf(tableDeleted, "deleted",
 		storage.IndexOf(indexID, func(j *model.DeletedJob) []byte { return rowkey.Job(j.Key()) }),

@@ -59,7 +59,9 @@ func (s *scene) shardOrGhost() *model.Shard {
 
 func arms(s *scene) error { return s.arm(s.shardOrGhost(), "n2") }
 
-func pauses(s *scene) error { return s.apply(model.OpSetPaused, SetPaused{s.now, key("j"), true}).Err }
+func pauses(s *scene) error {
+	return s.apply(model.OpSetPaused, SetPaused{At: s.now, Job: key("j"), Paused: true}).Err
+}
 
 func renews(s *scene) error {
 	sp := spec("j", 1, task("main"), task("then", "main"))

@@ -105,7 +105,7 @@ func (l *Leader) Run(ctx context.Context, barrier uint64) error {
 	for _, loop := range []func(context.Context) error{
 		l.verify, l.fire, l.place, l.replace, l.reassign, l.timeout, l.noteSlow, l.explainWaits,
 		l.prune, l.watchClock, l.autoscale, l.fence, l.watchFaults, l.dateSuccesses, l.continueBacklog,
-		l.expireWaits, l.evaluateWaits, l.followJobs, l.followZones,
+		l.expireWaits, l.endPauses, l.evaluateWaits, l.followJobs, l.followZones,
 	} {
 		g.Go(func() error { return loop(ctx) })
 	}

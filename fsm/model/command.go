@@ -15,7 +15,7 @@ const (
 	OpBatch          Opcode = 1  // the proposer, around what is in flight
 	OpPutJobs        Opcode = 2  // PUT /v1/jobs: all of them or none
 	OpDeleteJob      Opcode = 3  // DELETE /v1/jobs/{name}
-	OpSetPaused      Opcode = 4  // pause and resume
+	OpSetPaused      Opcode = 4  // pause and resume; the leader, when a timed pause ends
 	OpDecideFires    Opcode = 5  // the firing loop
 	OpStartRun       Opcode = 6  // POST /v1/jobs/{name}/run
 	OpCancelRun      Opcode = 7  // POST /v1/runs/{id}/cancel
@@ -62,7 +62,7 @@ const (
 	OpNoteWaits       Opcode = 51 // the loop for late runs
 	OpQueueBackfills  Opcode = 52 // POST /v1/heal, POST /v1/jobs/{name}/backfill
 	OpCancelBackfills Opcode = 53 // DELETE /v1/jobs/{name}/backfill
-	OpPauseMany       Opcode = 54 // POST /v1/pause, POST /v1/resume
+	OpPauseMany       Opcode = 54 // POST /v1/pause, POST /v1/resume; the leader, when a timed pause ends
 
 	OpApplyReceivers Opcode = 80 // PUT /v1/jobs with receivers: all or nothing
 	OpDeleteReceiver Opcode = 81 // DELETE /v1/receivers/{name}

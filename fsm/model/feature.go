@@ -352,6 +352,8 @@ const (
 	FeatureOriginalTime Feature = 9
 	// FeatureRelayedOutputs records which outputs may repeat the output of a less trusted job.
 	FeatureRelayedOutputs Feature = 9
+	// FeatureTimedPauses allows a pause to have an end and a reason.
+	FeatureTimedPauses Feature = 9
 	// FeatureFreeText allows free_text in a parameter.
 	FeatureFreeText Feature = 9
 	// FeatureLongParams allows values of parameters above MaxParamValue, and counts parameters in the size of a job's

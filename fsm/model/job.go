@@ -51,8 +51,8 @@ type Job struct {
 	Shadow bool `codec:"sh,omitempty" json:"shadow,omitempty"`
 	// ReleasedAt is the time at which the job left shadow mode.
 	ReleasedAt Time `codec:"re,omitempty" json:"released_at,omitzero"`
-	// NamedPauseBy and NamedPauseAt record who paused the job by name while a bulk pause had already paused it, and when.
-	// PausedAt cannot record that, because it bounds the skipped times.
+	// NamedPauseBy and NamedPauseAt record who paused the job by name while a bulk pause had already paused it, or
+	// changed its individual pause, and when. PausedAt cannot record that, because it bounds the skipped times.
 	NamedPauseBy string `codec:"nb,omitempty" json:"-"`
 	NamedPauseAt Time   `codec:"na,omitempty" json:"-"`
 	// PausedUntil is the time at which the job's individual pause ends automatically. It is omitted if the pause has no

@@ -5,6 +5,9 @@ import "strings"
 // MaxPauses is the maximum number of active bulk pauses.
 const MaxPauses = 256
 
+// MaxPauseReason is the maximum size of the reason for a pause, in bytes.
+const MaxPauseReason = 256
+
 // PauseScope selects the jobs of a bulk pause by namespace and labels.
 type PauseScope struct {
 	// Namespace is the namespace of the paused jobs. It is omitted if the pause applies to all namespaces.
@@ -33,14 +36,16 @@ func (s PauseScope) String() string {
 	return flags
 }
 
-// Pause is a bulk pause. While it is active, any job that comes to match its namespace and labels is also paused.
+// Pause is a bulk pause, or the individual pause of a job. While a bulk pause is active, any job that comes to match its
+// namespace and labels is also paused.
 type Pause struct {
 	PauseScope
-	// ID identifies the pause. The jobs that it has paused have this value as their pause_id.
+	// ID identifies the pause. The jobs that it has paused have this value as their pause_id. It is 0 for an
+	// individual pause.
 	ID int `codec:"id" json:"id"`
-	// By identifies who started the pause.
+	// By identifies who started the pause, or last changed it.
 	By string `codec:"b,omitempty" json:"by,omitempty"`
-	// At is the time at which the pause began.
+	// At is the time at which the pause began, or was last changed.
 	At Time `codec:"a" json:"paused_at"`
 	// Ending is true while the jobs of the pause are being resumed.
 	Ending bool `codec:"e,omitempty" json:"ending,omitempty"`

@@ -135,6 +135,9 @@ var futures = map[string]struct {
 	"coinciding schedules": {`job "a" { ` + tenMinutes + ` schedule { every = "15m" } TASK } }`, nil, []string{"a runs 8/8"}},
 	"paused": {plainJob, func(l *lab) { l.Do(model.OpSetPaused, fsm.SetPaused{At: noon, Job: fsmtest.Key("a"), Paused: true}) },
 		[]string{"a skipped 6/6 12:00 the job was paused"}},
+	"paused for a while": {plainJob, func(l *lab) {
+		l.Do(model.OpSetPaused, fsm.SetPaused{At: noon, Job: fsmtest.Key("a"), Paused: true, Until: noon.Add(model.Day / 96)})
+	}, []string{"a skipped 2/6 12:00 the job was paused"}},
 	"every second for a year, with blackouts": {`job "a" { schedule { every = "1s"
 		blackout { cron = "0 3 * * *"; duration = "1h" } blackout { cron = "30 3 * * *"; duration = "1h" } } TASK } }`,
 		func(l *lab) { l.query.To = noon.Add(365 * model.Day) }, []string{"a skipped 1971000/31536000 03:00 in a blackout"}},

@@ -74,8 +74,8 @@ func (f *forecaster) classify(e *entry, room *room) finding {
 	s := e.series
 	found := finding{model.VerdictRuns, rankFine, s.first.Time, s.Count, nil}
 	switch {
-	case e.job.Row.Paused:
-		return finding{model.VerdictSkipped, rankIntended, s.first.Time, s.Count, f.pauseCause}
+	case f.view.StillPausedAt(e.job.Row, s.first.Time):
+		return finding{model.VerdictSkipped, rankIntended, s.first.Time, f.countPaused(e), f.pauseCause}
 	case e.job.Row.Shadow:
 		return finding{model.VerdictSkipped, rankIntended, s.first.Time, s.Count, shadowCause}
 	case s.FirstSkipped != 0:
@@ -94,6 +94,15 @@ func (f *forecaster) classify(e *entry, room *room) finding {
 		return overlap
 	}
 	return found
+}
+
+// countPaused returns how many times of a series come before the job is resumed.
+func (f *forecaster) countPaused(e *entry) int {
+	s := e.series
+	if f.view.StillPausedAt(e.job.Row, s.to-1) {
+		return s.Count
+	}
+	return s.table.Tally(model.Range{From: s.first.Time, To: f.view.ResumesAt(e.job.Row) + 1}, &f.calendar).Count
 }
 
 // blocked is the finding about a job that cannot get on within the range. If it cannot even start, a start

@@ -27,7 +27,7 @@ func confirm(tab *Tab, button string) {
 func TestActions(t *testing.T) {
 	s := startSite(t, cluster.Options{})
 	for name, test := range map[string]func(*testing.T, *site){
-		"stuck": testStuck, "retry": testRetry, "bulk": testBulk, "drain": testDrain, "rollback": testRollback, "apply": testApply, "text": testTextStaysText,
+		"stuck": testStuck, "retry": testRetry, "bulk": testBulk, "pause": testTimedPause, "drain": testDrain, "rollback": testRollback, "apply": testApply, "text": testTextStaysText,
 		"last words": testLastWords, "slow": testSlow, "moving in": testMovingIn, "pipeline": testPipeline,
 		"run options": testRunOptions, "backfill": testBackfill, "ledger": testLedger, "task retries": testTaskRetries, "open cluster": testOpenCluster,
 	} {
@@ -189,6 +189,32 @@ func testBulk(t *testing.T, s *site) {
 	tab.Click("th.select input")
 	confirm(tab, "Cancel run")
 	s.await(`(?s)(bulk\d.*){5}`, "runs", "--state", "cancelled")
+}
+
+func testTimedPause(t *testing.T, s *site) {
+	const reason = "<b>database</b> upgrade"
+	s.apply("job \"timed\" {\ntask \"main\" {\ncommand = \"/bin/true\"\n}\n}\n")
+	tab := s.tab(t, "/ui/jobs?q=timed")
+	tab.Click("th.select input")
+	tab.ClickText("main button:not([aria-disabled=true])", "Pause")
+	tab.WaitText("dialog", "Reason")
+	tab.Run(fill("dialog [name=for]", "2h"))
+	tab.Run(fill("dialog [name=reason]", reason))
+	keepPicture(tab, "pause-dialog")
+	tab.Click("dialog button[type=submit]:not([aria-disabled=true])")
+	tab.WaitText("tbody", reason)
+	keepPicture(tab, "pause-list")
+	s.await(`paused since .* until .* by .*: `+reason, "jobs")
+	s.await(`(?s)Reason for the pause: `+reason+`.*resumed automatically`, "why", "timed")
+	s.show(tab, "/ui/jobs?q=timed&state=paused")
+	tab.WaitText("thead", "Paused until")
+	tab.WaitText("tbody", reason)
+	keepPictures(tab, "pause-columns")
+	tab.ClickText("tbody a", "timed")
+	tab.WaitText("main dl", reason)
+	keepPicture(tab, "pause-job")
+	s.await(`Paused timed`, "pause", "timed", "--for", "1s")
+	s.await(`State +active`, "job", "timed")
 }
 
 func testDrain(t *testing.T, s *site) {

@@ -195,7 +195,7 @@ func (c *Client) DeleteJob(ctx context.Context, key model.JobKey, wait time.Dura
 // PauseJob pauses a job, and returns once no further scheduled run can start. If that takes longer than wait, it fails
 // with CodeTimeout, and the job stays paused. A wait of 0 means the server's default.
 func (c *Client) PauseJob(ctx context.Context, key model.JobKey, wait time.Duration) (Job, error) {
-	return write[Job](ctx, c, settle(http.MethodPost, jobPath(key)+"/pause", jobQuery(key), wait))
+	return c.PauseJobWith(ctx, key, PauseOptions{Wait: wait})
 }
 
 // settle is a call that the server answers only when the cluster has settled.

@@ -19,6 +19,8 @@ var laterOptions = []struct {
 	{"shadow", model.FeatureDeclarations},
 	{"failed", model.FeatureFailedBackfills},
 	{"binding", model.FeatureBindingPauses},
+	{"for", model.FeatureTimedPauses},
+	{"pause_reason", model.FeatureTimedPauses},
 }
 
 // CheckOptions returns an error that wraps [model.ErrFormat] if the query of a write has a parameter that the leader of

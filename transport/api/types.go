@@ -39,6 +39,11 @@ type Job struct {
 	// InheritsNotify is true if the job-level notify blocks in the spec equal those of the namespace's defaults, including
 	// their secrets. A client that edits the spec should remove them, so that the job keeps following the defaults.
 	InheritsNotify bool `json:"inherits_notify,omitempty"`
+	// Pause is the individual pause or the bulk pause that applies to the job. It is omitted if the job is not paused.
+	Pause *model.Pause `json:"pause,omitempty"`
+	// ResumesAt is the time at which the job is resumed automatically. It is omitted unless every pause that includes the
+	// job has a time limit.
+	ResumesAt model.Time `json:"resumes_at,omitzero"`
 	// Delayed is the number of runs that were requested for a later time.
 	Delayed int `json:"delayed,omitempty"`
 	// NextDelayed is the earliest of the runs that were requested for a later time.

@@ -72,7 +72,10 @@ func TestOtherParameters(t *testing.T) {
 func TestOptionsAreNotForwardedToALeaderThatIgnoresThem(t *testing.T) {
 	w := newWorld(t)
 	w.leader.Store(false)
-	for path, method := range map[string]string{"/v1/jobs/a/backfill?failed": "POST", "/v1/pause?binding=true": "POST", "/v1/jobs?shadow=true": "PUT"} {
+	for path, method := range map[string]string{
+		"/v1/jobs/a/backfill?failed": "POST", "/v1/pause?binding=true": "POST", "/v1/jobs?shadow=true": "PUT",
+		"/v1/jobs/a/pause?for=2h": "POST", "/v1/pause?pause_reason=x": "POST",
+	} {
 		wantError(t, w.call(method, path, nil), 409, api.CodeUpgrading, "needs log format")
 	}
 }

@@ -90,11 +90,11 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"POST", "/v1/jobs/{name}/release", auth.Operators, p.Write(auth.OfJob(a.jobs.ReleaseJob)),
 			about{"End a job's shadow mode", "namespace", none(), jsonBody[api.Job]()}},
 		{"POST", "/v1/jobs/{name}/pause", auth.Operators, p.Write(auth.OfJob(a.jobs.PauseJob)),
-			about{"Pause a job's schedules", "namespace wait", none(), jsonBody[api.Job]()}},
+			about{"Pause a job's schedules", "namespace wait for pause_reason", none(), jsonBody[api.Job]()}},
 		{"POST", "/v1/jobs/{name}/resume", auth.Operators, p.Write(auth.OfJob(a.jobs.ResumeJob)),
 			about{"Resume a paused job", "namespace", none(), jsonBody[api.Job]()}},
 		{"POST", "/v1/pause", auth.Operators, p.Write(a.jobs.PauseMany(true)),
-			about{"Pause all jobs that match a namespace and labels", "namespace:pause label wait binding", none(), jsonBody[api.PauseChange]()}},
+			about{"Pause all jobs that match a namespace and labels", "namespace:pause label wait binding for pause_reason", none(), jsonBody[api.PauseChange]()}},
 		{"POST", "/v1/resume", auth.Operators, p.Write(a.jobs.PauseMany(false)),
 			about{"End a bulk pause and resume its jobs", "namespace:pause label", none(), jsonBody[api.PauseChange]()}},
 

@@ -177,6 +177,7 @@ func TestGolden(t *testing.T) {
 		{name: "retry latest", args: "retry --latest " + failedID},
 		{name: "retry latest unfinished", args: "retry --latest " + waitingID},
 		{name: "pause", args: "pause nightly"},
+		{name: "pause for no time", args: "pause nightly --for 0s"},
 		{name: "pause timeout", args: "pause gone"},
 		{name: "resume", args: "resume nightly"},
 		{name: "delete", args: "delete nightly"},

@@ -71,6 +71,7 @@ func (e *explanation) deleted(job *model.Job) {
 func (e *explanation) paused(job *model.Job) {
 	e.verdict(statePaused, "is paused: its scheduled times are skipped")
 	e.because(e.PauseCause(job))
+	e.pauseTerms(job)
 	held := 0
 	for r := range e.ActiveRuns(job.Key()) {
 		if e.WaitsForResume(r) {
@@ -100,6 +101,20 @@ func (e *explanation) paused(job *model.Job) {
 		}
 	}
 	e.suggest("To resume it: rota resume %s", e.argument())
+}
+
+// pauseTerms adds the reason for a job's pause, and the time at which it ends.
+func (e *explanation) pauseTerms(job *model.Job) {
+	pause, resumes := e.CurrentPause(job), e.ResumesAt(job)
+	if pause.Reason != "" {
+		e.line("Reason for the pause: %s", pause.Reason)
+	}
+	if pause.Until != resumes {
+		e.line("This pause ends at %s, but a bulk pause keeps the job paused after that", pause.Until.Seconds())
+	}
+	if resumes != 0 {
+		e.line("The job is resumed automatically at %s", resumes.Seconds())
+	}
 }
 
 // suggestUnbinding names the commands that end the job's binding pauses. If needsResume is true, it adds the command

@@ -226,7 +226,9 @@ func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
 func (e *explanation) explainComing(due cronspec.Due) {
 	reason := due.Skip()
 	if e.job.Row != nil {
-		reason = e.ReasonToSkip(e.job.Row, due.Time, reason)
+		job := *e.job.Row
+		job.Paused = e.StillPausedAt(&job, due.Time)
+		reason = e.ReasonToSkip(&job, due.Time, reason)
 	}
 	if reason == "" {
 		e.verdict(stateDue, "is due at %s, in %s", e.when(due.Time), lasted(e.Now, due.Time))

@@ -3,11 +3,9 @@ package alerts
 import (
 	"cmp"
 	"crypto/rand"
-	"fmt"
 	"net/http"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
@@ -47,7 +45,7 @@ func (a *API) CreateSilence(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	scope := normalScope(body.SilenceScope)
-	if err := cmp.Or(scope.Validate(), checkOneLine(append([]string{body.Reason}, scope.Labels...)), maySilence(r, scope)); err != nil {
+	if err := cmp.Or(scope.Validate(), decode.CheckOneLine(body.Reason), decode.CheckOneLine(scope.Labels...), maySilence(r, scope)); err != nil {
 		return err
 	}
 	if scope.Node == "" && scope.Namespace != model.AllNamespaces {
@@ -60,16 +58,6 @@ func (a *API) CreateSilence(w http.ResponseWriter, r *http.Request) error {
 	}
 	id := strings.ToLower(rand.Text()[:silenceIDLength])
 	return a.changeSilence(w, r, http.StatusCreated, model.OpPutSilence, &fsm.PutSilence{At: a.Clock(), ID: id, Scope: scope, For: body.For, Reason: body.Reason})
-}
-
-// checkOneLine refuses a reason or a label that could not be printed on one line.
-func checkOneLine(texts []string) error {
-	for _, text := range texts {
-		if strings.ContainsFunc(text, unicode.IsControl) {
-			return fmt.Errorf("%w: %.64q contains a line break or a control character: write it as one line of text", model.ErrInvalid, text)
-		}
-	}
-	return nil
 }
 
 // normalScope returns the scope in the form in which scopes are compared.

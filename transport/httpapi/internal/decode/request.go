@@ -168,6 +168,16 @@ const DefaultBy = "operator"
 // DryRun would be missed more than any other parameter where it is not known.
 const DryRun = "dry_run"
 
+// CheckOneLine refuses a reason or a label that could not be printed on one line.
+func CheckOneLine(texts ...string) error {
+	for _, text := range texts {
+		if strings.ContainsFunc(text, unicode.IsControl) {
+			return fmt.Errorf("%w: %.64q contains a line break or a control character: write it as one line of text", model.ErrInvalid, text)
+		}
+	}
+	return nil
+}
+
 // CheckBy bounds the name of who asks.
 func CheckBy(by string) error {
 	if len(by) > model.MaxStatusBy || strings.ContainsFunc(by, unicode.IsControl) {

@@ -20,7 +20,11 @@ func (a *API) PauseJob(w http.ResponseWriter, r *http.Request, key model.JobKey)
 	if err != nil {
 		return err
 	}
-	_, index, err := a.Propose(r, model.OpSetPaused, &fsm.SetPaused{At: a.Clock(), Job: key, Paused: true})
+	until, reason, err := a.pauseTermsOf(r)
+	if err != nil {
+		return err
+	}
+	_, index, err := a.Propose(r, model.OpSetPaused, &fsm.SetPaused{At: a.Clock(), Job: key, Paused: true, Until: until, Reason: reason})
 	if err != nil {
 		return err
 	}

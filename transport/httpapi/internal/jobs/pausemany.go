@@ -45,11 +45,15 @@ func (a *API) PauseMany(paused bool) respond.Handler {
 			return err
 		}
 		before := a.Lookup.State(a.View(r))
-		binding, err := bindingOf(r, before.View, paused)
+		cmd := fsm.PauseMany{Scope: scope, Paused: paused}
+		cmd.Binding, err = bindingOf(r, before.View, paused)
+		if err == nil && paused {
+			cmd.Until, cmd.Reason, err = a.pauseTermsOf(r)
+		}
 		if err != nil {
 			return err
 		}
-		change, err := a.proposePause(r, fsm.PauseMany{Scope: scope, Paused: paused, Binding: binding})
+		change, err := a.proposePause(r, cmd)
 		jobs := model.Selector{Namespace: scope.Namespace, Labels: scope.Labels}
 		if err == nil && paused {
 			err = a.awaitStill(r, jobs, wait)

@@ -11,6 +11,9 @@ import (
 func JobOf(s *query.State, job *model.Job) api.Job {
 	v, now, key := s.View, s.Now, job.Key()
 	row := api.Job{Job: *job, Schedules: []string{}, Stats: v.Stats(key), Silence: v.SilenceOfJob(key, now)}
+	if job.Paused {
+		row.Pause, row.ResumesAt = new(v.CurrentPause(job)), v.ResumesAt(job)
+	}
 	for run := range v.Runs(key) {
 		addRun(&row, run, now)
 	}

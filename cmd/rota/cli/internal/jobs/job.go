@@ -48,7 +48,8 @@ func writeJob(w *app.Output, job *api.Job, now time.Time) {
 		version += fmt.Sprintf("; the current version is %d", job.CurrentVersion)
 	}
 	line("Version", version)
-	line("State", jobState(&job.Job, now.Location()))
+	line("State", jobState(job, now.Location()))
+	line("Pause reason", pauseOf(job).Reason)
 	line("Silenced", describe.Silence(job.Silence, now))
 	for _, s := range job.Schedules {
 		line("Schedule", s)
@@ -82,16 +83,16 @@ func writeJob(w *app.Output, job *api.Job, now time.Time) {
 	}
 }
 
-func jobState(job *model.Job, zone *time.Location) string {
+func jobState(job *api.Job, zone *time.Location) string {
 	switch {
 	case job.Deleting:
 		return "being deleted; it is removed when its last run ends"
 	case job.Shadow && job.Paused:
-		return "in shadow mode, and paused since " + render.Time(job.PausedAt, zone)
+		return "in shadow mode, and " + describePause(job, zone)
 	case job.Shadow:
 		return "in shadow mode: its times are recorded, and nothing starts"
 	case job.Paused:
-		return "paused since " + render.Time(job.PausedAt, zone)
+		return describePause(job, zone)
 	default:
 		return "active"
 	}

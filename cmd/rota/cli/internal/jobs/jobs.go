@@ -55,6 +55,9 @@ func jobsTable(jobs []api.Job, now time.Time) *render.Table {
 		{Title: "JOB"}, {Title: "VERSION", Right: true, Optional: 2}, {Title: "SCHEDULE", Flexible: true},
 		{Title: "NEXT", Fixed: true}, {Title: "NOW"}, {Title: "LAST END"}, {Title: "WHEN", Optional: 3}, {Title: "DESCRIPTION", Flexible: true, Optional: 1},
 	}}
+	if slices.ContainsFunc(jobs, func(job api.Job) bool { return job.Paused }) {
+		t.Columns = append(t.Columns, render.Column{Title: "PAUSE", Whole: true})
+	}
 	for i := range jobs {
 		job := &jobs[i]
 		end := endCell(job)
@@ -66,9 +69,20 @@ func jobsTable(jobs []api.Job, now time.Time) *render.Table {
 		}
 		t.Add(render.Text(job.Key().String()), render.Text(fmt.Sprint(job.Version)),
 			render.Text(startsBy(job)), nextCell(job, now), activeCell(job, now), end,
-			render.Text(endTime(job, now)), render.Text(job.Description))
+			render.Text(endTime(job, now)), render.Text(job.Description), pauseCell(job, now))
 	}
 	return t
+}
+
+func pauseCell(job *api.Job, now time.Time) render.Cell {
+	if !job.Paused {
+		return render.Text("")
+	}
+	text := describePause(job, now.Location())
+	if reason := pauseOf(job).Reason; reason != "" {
+		text += ": " + reason
+	}
+	return render.Text(text)
 }
 
 // startsBy says what starts a job: its schedules, the jobs that it follows, and its triggers.

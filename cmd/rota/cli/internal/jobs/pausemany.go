@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -34,12 +33,8 @@ func scopeFlags(a *app.App, cmd *cobra.Command) func() model.PauseScope {
 	}
 }
 
-func pauseMany(a *app.App, cmd *cobra.Command, client *api.Client, scope model.PauseScope, wait time.Duration, binding bool) error {
-	pause := client.PauseMany
-	if binding {
-		pause = client.PauseBinding
-	}
-	change, err := pause(cmd.Context(), scope, wait)
+func pauseMany(a *app.App, cmd *cobra.Command, client *api.Client, scope model.PauseScope, opt api.BulkPauseOptions) error {
+	change, err := client.PauseManyWith(cmd.Context(), scope, opt)
 	if err != nil {
 		return err
 	}
@@ -51,9 +46,14 @@ func pauseMany(a *app.App, cmd *cobra.Command, client *api.Client, scope model.P
 	}
 	advice := "To resume: rota resume "
 	labels := slices.Compact(slices.Sorted(slices.Values(scope.Labels)))
-	if slices.ContainsFunc(change.Pauses, func(p model.Pause) bool {
-		return p.Binding && p.Namespace == scope.Namespace && slices.Equal(p.Labels, labels)
-	}) {
+	var pause model.Pause
+	for _, p := range change.Pauses {
+		if p.Namespace == scope.Namespace && slices.Equal(p.Labels, labels) {
+			pause = p
+		}
+	}
+	lines[0] += describeTerms(a, &pause)
+	if pause.Binding {
 		lines = append(lines, "The pause is binding: its jobs cannot be resumed, run or retried until an admin ends it.")
 		advice = "An admin can end the pause: rota resume "
 	}
@@ -83,7 +83,18 @@ func resumeMany(a *app.App, cmd *cobra.Command, client *api.Client, scope model.
 		lines = append(lines, fmt.Sprintf(`Still paused, by name or by another pause: %s, see "rota jobs --namespace '*' --state paused".`, jobfile.Count(change.Held, "job")))
 	}
 	for _, p := range change.Pauses {
-		lines = append(lines, fmt.Sprintf("The pause %s is still active; it was created%s at %s.", p.PauseScope, model.By(p.By), a.FormatTime(p.At)))
+		lines = append(lines, fmt.Sprintf("The pause %s is still active; it was created%s at %s.%s", p.PauseScope, model.By(p.By), a.FormatTime(p.At), describeTerms(a, &p)))
 	}
 	return a.SayLines(cmd, change, lines)
+}
+
+// describeTerms returns sentences about the end and the reason of a bulk pause, each with a leading space.
+func describeTerms(a *app.App, p *model.Pause) (text string) {
+	if p.Until != 0 {
+		text = " The pause ends automatically at " + a.FormatTime(p.Until) + "."
+	}
+	if p.Reason != "" {
+		text += fmt.Sprintf(" Its reason is %q.", p.Reason)
+	}
+	return text
 }

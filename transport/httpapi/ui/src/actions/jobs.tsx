@@ -11,16 +11,23 @@ import { Field, optionalField, Select, timeField, TimeField } from "./fields";
 
 export const inNamespaceOf = (id: JobId, to: "operate" | "apply" = "operate") => ({ to, namespace: splitJob(id).namespace });
 
-export const each = (jobs: Job[], perform: (id: JobId) => Promise<unknown>, to?: "apply"): Target[] =>
-  jobs.map(jobId).map((id) => ({ name: jobLabel(id), requires: inNamespaceOf(id, to), perform: () => perform(id) }));
+export const each = (jobs: Job[], perform: (id: JobId, form: FormData) => Promise<unknown>, to?: "apply"): Target[] =>
+  jobs.map(jobId).map((id) => ({ name: jobLabel(id), requires: inNamespaceOf(id, to), perform: (form) => perform(id, form) }));
 
 export const pause = (jobs: Job[]): Action => ({
   verb: t("Pause"),
   icon: "pause",
-  body: <p>{t("Active runs continue. Scheduled times are skipped, and recorded in the ledger, until you resume.")}</p>,
+  body: (
+    <>
+      <p>{t("Active runs continue. Scheduled times are skipped, and recorded in the ledger, until the pause ends.")}</p>
+      <Field name="for" label={t("Duration, such as 30m, 2h or 7d")} hint={t("Leave empty to pause until you resume.")} />
+      <Field name="reason" label={t("Reason")} />
+    </>
+  ),
   targets: each(
     jobs.filter((job) => !job.paused),
-    (id) => send("POST", jobApi(id, "/pause")),
+    (id, form) =>
+      send("POST", jobApi(id, "/pause", { for: optionalField(form, "for"), pause_reason: optionalField(form, "reason") })),
   ),
 });
 

@@ -13,7 +13,7 @@ import { scheduleText } from "../components/ScheduleWords";
 import { useSelection } from "../components/selection";
 import { Table, timeWidth, type Column } from "../components/Table";
 import { Elapsed, None, Relative, Time } from "../components/Time";
-import { Words } from "../components/Words";
+import { actorText, Words } from "../components/Words";
 import { count, t, word } from "../i18n/i18n";
 import { numberParam, param } from "../router";
 import { timeText } from "../time/format";
@@ -39,11 +39,29 @@ export const JobState = ({ job }: { job: Job }) => (
   </>
 );
 
+/** The details of a job's pause as one line. */
+function pauseText(job: Job) {
+  const time = (at: string) => timeText(Date.parse(at), zoneFor(jobId(job)));
+  return [
+    job.pause?.reason,
+    actorText(job.pause?.by),
+    job.paused_at && t("since {time}", { time: time(job.paused_at) }),
+    job.resumes_at && t("until {time}", { time: time(job.resumes_at) }),
+  ]
+    .filter(Boolean)
+    .join(" · ");
+}
+
 /** How a job stands: what a person must know first. */
 function MainState({ job }: { job: Job }) {
   const failed = job.stats?.failed_in_row ?? 0;
   if (job.deleting) return <Badge state="deleting" />;
-  if (job.paused) return <Badge state="paused" />;
+  if (job.paused)
+    return (
+      <span title={pauseText(job)}>
+        <Badge state="paused" />
+      </span>
+    );
   if (job.shadow) return <Badge state="shadow" />;
   if (failed > 0) return <Badge state="failing">{word("failing") + (failed > 1 ? ` ×${count(failed)}` : "")}</Badge>;
   if (job.stats?.stall) return <Badge state="failing">{word("stalled")}</Badge>;
@@ -85,7 +103,7 @@ function sortable(title: string, order: string): Pick<Column<Job>, "title" | "he
   return { title, head, sorted: !chosen ? undefined : order.startsWith("-") ? "descending" : "ascending" };
 }
 
-const columns = (): Column<Job>[] => [
+const nameColumns = (): Column<Job>[] => [
   {
     ...sortable(t("Job"), "name"),
     cell: (job) => (
@@ -96,11 +114,27 @@ const columns = (): Column<Job>[] => [
     ),
   },
   { title: t("State"), width: 124, cell: (job) => <MainState job={job} /> },
+];
+
+/** Replaces activityColumns in a list of only paused jobs. */
+const pauseColumns = (): Column<Job>[] => [
+  { title: t("Pause reason"), cell: (job) => <span title={job.pause?.reason}>{job.pause?.reason ?? <None />}</span> },
+  { title: t("Paused by"), cell: (job) => actorText(job.pause?.by) },
+  { title: t("Paused since"), width: timeWidth, cell: (job) => <Time at={job.paused_at} job={jobId(job)} /> },
+  { title: t("Paused until"), width: timeWidth, cell: (job) => <Time at={job.resumes_at} job={jobId(job)} /> },
+];
+
+const activityColumns = (): Column<Job>[] => [
   { title: t("Schedule"), show: "minor", cell: (job) => <Words text={scheduleText(job)} job={jobId(job)} /> },
   {
     ...sortable(t("Next"), "next"),
     width: timeWidth,
-    cell: (job) => <Time at={job.paused || job.shadow ? null : job.next} job={jobId(job)} />,
+    cell: (job) =>
+      job.paused ? (
+        <span title={pauseText(job)}>{pauseText(job)}</span>
+      ) : (
+        <Time at={job.shadow ? null : job.next} job={jobId(job)} />
+      ),
   },
   { ...sortable(t("Last run"), "-last_end"), width: 226, cell: (job) => <LastRun job={job} /> },
   {
@@ -152,7 +186,7 @@ export function Jobs() {
       <Table
         main
         label={t("Jobs")}
-        columns={columns()}
+        columns={[...nameColumns(), ...(filter.state === "paused" ? pauseColumns() : activityColumns())]}
         rows={jobs.data?.items ?? (jobs.error && [])}
         outdated={listOf(jobs.of) !== listOf(address)}
         keyOf={jobId}

@@ -60,7 +60,7 @@ function JobFacts({ id, job }: Required<TabProps>) {
   );
   const paused = job.paused && (
     <>
-      <Time at={job.paused_at} job={id} /> {actorText(job.paused_by)}
+      <Time at={job.paused_at} job={id} /> {actorText(job.pause?.by)}
     </>
   );
   return (
@@ -78,6 +78,8 @@ function JobFacts({ id, job }: Required<TabProps>) {
           ),
         ],
         [t("Paused"), paused],
+        [t("Paused until"), job.resumes_at && <Time at={job.resumes_at} job={id} />],
+        [t("Pause reason"), job.pause?.reason],
         [t("Shadow mode"), job.shadow && t("Scheduled times are recorded, but no run starts.")],
         [t("Last success"), <Time at={job.stats?.last_success_at} job={id} />],
         [t("Version"), job.version],
