@@ -29,7 +29,7 @@ func (l *lab) endOldest(outcome string) *model.Run {
 func TestHealRunsOnce(t *testing.T) {
 	l := newLab(t)
 	l.node("n1", 1)
-	l.put(spec("a", 1))
+	l.put(withAgeLimit(spec("a", 1)))
 	missed, next := l.fired("a", nil), l.fired("a", nil)
 	l.now = next.ScheduledAt
 	l.took(l.displace(l.gate(missed), DisplaceMiss))

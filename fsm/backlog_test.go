@@ -286,6 +286,7 @@ func TestRowsOfARemovedRunAreInert(t *testing.T) {
 	(&scaledLab{lab: l}).startAll()
 	late := l.reportsOf("n1", 3*postponedRows, model.AttemptSucceeded)
 	l.must(model.OpDisplaceShards, DisplaceShards{At: l.now, Kind: DisplaceLose, Items: (&scaledLab{lab: l}).heldAttempts()})
+	l.put(withAgeLimit(*l.view().LatestVersion(key("a")).Spec()))
 	l.startPostponing(model.OpPruneHistory, PruneHistory{At: l.now.Add(30 * model.Day), Jobs: []model.JobKey{key("a")}})
 	for _, err := range l.must(model.OpReportAttempts, late).([]error) {
 		if !errors.Is(err, model.ErrStale) {

@@ -141,6 +141,7 @@ func TestHistory(t *testing.T) {
 		t.Errorf("%d versions are kept, want %d and the active run's", n, model.KeptVersions)
 	}
 	l.took(l.report(l.gate(long), ReportEnded, model.AttemptSucceeded))
+	l.put(withAgeLimit(spec("j", 1)))
 	l.must(model.OpPruneHistory, PruneHistory{At: l.now + 1000*second + model.Time(model.DefaultHistoryAge), Jobs: []model.JobKey{key("j"), key("nobody")}})
 	if n := len(slices.Collect(l.view().Runs(key("j")))); n != 0 {
 		t.Errorf("%d runs outlive their age", n)

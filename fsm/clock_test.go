@@ -217,7 +217,7 @@ func TestFirstClockAheadByYears(t *testing.T) {
 // for ever.
 func TestHistoryOutlivesTheClock(t *testing.T) {
 	atStep(t, func(t *testing.T, l *lab, by model.Duration) {
-		l.put(spec("j", 1))
+		l.put(withAgeLimit(spec("j", 1)))
 		run := l.fired("j", on("n1"))
 		l.now += 10 * second
 		l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))

@@ -247,6 +247,7 @@ var youngerFields = map[reflect.Type][]string{
 	},
 	reflect.TypeFor[model.Job]():          {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt", "NamedPauseBy", "NamedPauseAt", "PausedUntil", "PauseReason"},
 	reflect.TypeFor[model.JobStats]():     {"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use", "FailedFor", "TimesDue", "DueSince", "LastTook", "Stall", "UsualTook", "Averaged", "Turns"},
+	reflect.TypeFor[model.Workspace]():    {"Expired"},
 	reflect.TypeFor[model.History]():      {"Outcomes"},
 	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks"},
 	reflect.TypeFor[FireDecision]():       {"Cause", "Jitter", "Local", "Move", "Moved"},

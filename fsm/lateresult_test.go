@@ -313,7 +313,7 @@ func TestALostAttemptWhoseVersionIsGone(t *testing.T) {
 	l := newLossLab(t, s, true)
 	for i := range model.KeptVersions + 1 {
 		s.Description = fmt.Sprint("change ", i)
-		l.put(s)
+		l.put(withAgeLimit(s))
 	}
 	for op, retry := range map[model.Opcode]any{
 		model.OpRetryShards: RetryShards{At: l.now, ID: l.run.ID, Task: "a", Seen: l.index}, model.OpRetryRun: RetryRun{l.now, l.run.ID, 1},

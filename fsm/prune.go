@@ -41,21 +41,26 @@ func applyPruneHistory(c *change, cmd *PruneHistory) (any, error) {
 func pruneJob(c *change, key model.JobKey, now model.Time, history model.History) {
 	stats := c.statsFor(key)
 	before := stats.Runs + stats.Fires + stats.Backfills
+	exempt := &exemptions{view: &c.View, job: key, now: now}
 	for r := range c.endedRuns(key) {
 		if c.mustYield() {
 			break
 		}
-		if c.Outlived(r.EndedAt, now, history.KeepFor()) && !c.neededByCaller(r) {
+		switch {
+		case !c.Outlived(r.EndedAt, now, history.KeepFor()):
+		case !exempt.keepsRun(r):
 			dropEndedRun(c, r)
 			dropRunOf(stats, r)
+		case exempt.workspaceExpired(r):
+			expireWorkspace(c, c.Run(r.ID)) // dropping an earlier run may have changed this one
 		}
 	}
-	pruneFires(c, key, stats, now, history.KeepOutcomesFor())
+	pruneFires(c, stats, history.KeepOutcomesFor(), exempt)
 	for b := range c.Backfills(key, 0) {
 		if c.exhausted() {
 			break
 		}
-		if c.backfillExpired(b, now, history) {
+		if c.backfillExpired(b, now, history) && !exempt.hasRun(b.RunID) {
 			c.remove(tableBackfills, b)
 			stats.Backfills--
 		}
@@ -67,7 +72,8 @@ func pruneJob(c *change, key model.JobKey, now model.Time, history model.History
 
 // pruneFires drops the oldest rows. Those within one that stands for many times stay with it: it would be taken to
 // stand for theirs.
-func pruneFires(c *change, key model.JobKey, stats *model.JobStats, now model.Time, keep model.Duration) {
+func pruneFires(c *change, stats *model.JobStats, keep model.Duration, exempt *exemptions) {
+	key, now := exempt.job, exempt.now
 	ahead := c.AheadOf(key, now) != nil // then those in between are the newest
 	var covered model.Time
 	for f := range c.Fires(key) {
@@ -75,7 +81,7 @@ func pruneFires(c *change, key model.JobKey, stats *model.JobStats, now model.Ti
 		switch {
 		case !old && !ahead, c.exhausted():
 			return
-		case old && (covered == 0 || f.ScheduledAt > covered) && c.fireExpired(f, now, keep) && !c.RunActive(f.RunID):
+		case old && (covered == 0 || f.ScheduledAt > covered) && c.fireExpired(f, now, keep) && !exempt.keepsFire(f):
 			dropFire(c, f, stats, now)
 		case c.supports(model.FeatureFireRangeRetention):
 			covered = max(covered, f.Until)
@@ -134,7 +140,7 @@ func (v *View) deletedExpired(job *model.DeletedJob, now model.Time) (versions, 
 }
 
 // Prunable reports whether PruneHistory would find something of the job that stats are of. It looks at the
-// oldest of each kind.
+// oldest of each kind that is not exempt.
 func (v *View) Prunable(stats *model.JobStats, now model.Time) bool {
 	key := stats.JobKey()
 	if deleted := v.DeletedJob(key); deleted != nil {
@@ -145,19 +151,40 @@ func (v *View) Prunable(stats *model.JobStats, now model.Time) bool {
 	if stats.Fires+stats.Runs+stats.Backfills == 0 {
 		return false
 	}
-	history := v.historyOf(key)
-	for _, f := range []*model.Fire{firstOf(v.Fires(key)), v.AheadOf(key, now)} {
-		if f != nil && v.fireExpired(f, now, history.KeepOutcomesFor()) {
-			return true
-		}
-	}
-	for r := range v.endedRuns(key) {
-		if !v.Outlived(r.EndedAt, now, history.KeepFor()) {
+	history, exempt := v.historyOf(key), &exemptions{view: v, job: key, now: now}
+	return v.hasPrunableFire(history, exempt) || v.hasPrunableRun(history, exempt) || stats.Backfills > 0 && v.hasPrunableBackfill(history, exempt)
+}
+
+func (v *View) hasPrunableFire(history model.History, exempt *exemptions) bool {
+	for f := range v.Fires(exempt.job) {
+		if !v.fireExpired(f, exempt.now, history.KeepOutcomesFor()) {
 			break
 		}
-		if !v.neededByCaller(r) {
+		if !exempt.keepsFire(f) {
 			return true
 		}
 	}
-	return stats.Backfills > 0 && v.backfillExpired(firstOf(v.Backfills(key, 0)), now, history)
+	ahead := v.AheadOf(exempt.job, exempt.now)
+	return ahead != nil && v.fireExpired(ahead, exempt.now, history.KeepOutcomesFor())
+}
+
+func (v *View) hasPrunableRun(history model.History, exempt *exemptions) bool {
+	for r := range v.endedRuns(exempt.job) {
+		if !v.Outlived(r.EndedAt, exempt.now, history.KeepFor()) {
+			break
+		}
+		if !exempt.keepsRun(r) || exempt.workspaceExpired(r) {
+			return true
+		}
+	}
+	return false
+}
+
+func (v *View) hasPrunableBackfill(history model.History, exempt *exemptions) bool {
+	for b := range v.Backfills(exempt.job, 0) {
+		if !exempt.hasRun(b.RunID) {
+			return v.backfillExpired(b, exempt.now, history)
+		}
+	}
+	return false
 }

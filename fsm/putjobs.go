@@ -203,7 +203,8 @@ func resetCursors(c *change, job *model.Job, first []*model.Cursor, at model.Tim
 	}
 }
 
-// dropOldVersions keeps the newest versions, those that active and delayed runs need, and the one that a rollback goes to.
+// dropOldVersions keeps the newest versions, those of active, delayed and the newest ended runs, and the one
+// that a rollback goes to.
 func dropOldVersions(c *change, job *model.Job) {
 	if job.Version <= model.KeptVersions {
 		return
@@ -219,6 +220,12 @@ func dropOldVersions(c *change, job *model.Job) {
 		delayed++
 	}
 	c.chargeReads(delayed)
+	if newest := c.newestRuns(job.Key()); len(newest) > 0 {
+		for _, r := range newest {
+			needed[r.Version] = true
+		}
+		c.chargeReads(c.statsFor(job.Key()).Runs)
+	}
 	for v := range c.Versions(job.Key()) {
 		if v.Version+model.KeptVersions > job.Version {
 			break

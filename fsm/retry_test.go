@@ -131,7 +131,7 @@ func TestRetryRefused(t *testing.T) {
 			for i := range 15 {
 				s := spec("j", 1)
 				s.Description = strings.Repeat("x", i+1)
-				l.put(s)
+				l.put(withAgeLimit(s))
 			}
 		}, model.ErrConflict},
 		"deleting": {func(l *lab) {

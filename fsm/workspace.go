@@ -17,12 +17,25 @@ import (
 func workspaceIndexes() []*storage.Index {
 	return []*storage.Index{
 		storage.IndexOf(byWorkspace, func(r *model.Run) []byte {
-			if r.Workspace == nil || r.Workspace.Node == "" || r.State == model.RunSucceeded {
+			if !holdsWorkspace(r) {
 				return nil
 			}
 			return rowkey.Texts(r.Workspace.Node, r.ID, 0)
 		}),
 	}
+}
+
+// holdsWorkspace reports whether a node keeps a directory for a run.
+func holdsWorkspace(r *model.Run) bool {
+	return r.Workspace != nil && r.Workspace.Node != "" && r.State != model.RunSucceeded
+}
+
+// expireWorkspace lets the node remove the directory of an ended run.
+func expireWorkspace(c *change, run *model.Run) {
+	r := *run
+	r.Workspace = new(*run.Workspace)
+	r.Workspace.Node, r.Workspace.Expired = "", true
+	c.put(tableRuns, &r) // ModifyIndex stays, because continueTrim finds the run that ended last by it
 }
 
 // WorkspaceRuns yields the runs whose workspace a node must keep: those that are active or can be retried.
@@ -53,7 +66,7 @@ func (v *View) fitsWorkspace(run *model.Run, n *model.Node, at model.Time) bool 
 	if bound := v.WorkspaceNode(run); bound != "" && bound != n.ID {
 		return false
 	}
-	if run.Workspace.InUse() && run.Workspace.Node == "" { // its files are from before a restore
+	if run.Workspace.InUse() && run.Workspace.Node == "" { // its files have expired, or are from before a restore
 		return false
 	}
 	return n.Status == model.NodeReady || run.Workspace.InUse() && n.FinishesWorkspaces(at)
@@ -88,6 +101,8 @@ func (v *View) whyWorkspaceIsAway(run *model.Run) string {
 		return ""
 	}
 	switch n := v.Node(run.Workspace.Node); {
+	case run.Workspace.Expired:
+		return "its workspace has expired"
 	case run.Workspace.Node == "":
 		return "its workspace is from before the cluster was restored"
 	case n == nil:

@@ -23,6 +23,7 @@ func (l *Leader) prune(ctx context.Context) error {
 	tick := time.NewTicker(pruneEvery)
 	defer tick.Stop()
 	var nodes nodeRows
+	var quiet quietJobs
 	var searchWorkers time.Time
 	for {
 		select {
@@ -31,7 +32,7 @@ func (l *Leader) prune(ctx context.Context) error {
 		case <-tick.C:
 		}
 		l.countRows(ctx)
-		l.pruneJobs(ctx, l.overdue(), false)
+		l.pruneJobs(ctx, l.overdue(&quiet), false)
 		l.forgetDeleted(ctx, model.MaxDeletedJobs)
 		l.forgetNodes(ctx, &nodes)
 		if now := time.Now(); now.After(searchWorkers) && l.forgetLeftWorkers(ctx, keepWorkers) {
@@ -42,16 +43,56 @@ func (l *Leader) prune(ctx context.Context) error {
 
 // overdue returns the jobs whose oldest outcome or ended run is past its time. It
 // looks only at jobs that have any: most may never have run.
-func (l *Leader) overdue() []model.JobKey {
+func (l *Leader) overdue(quiet *quietJobs) []model.JobKey {
 	v := l.Store.Read()
 	now := l.Clock.NowIn(v)
+	quiet.expire(now)
 	var jobs []model.JobKey
-	for stats := range v.AllStats() {
-		if v.Prunable(stats, now) {
-			jobs = append(jobs, stats.JobKey())
+	for job := range v.Catalog().Jobs(model.Selector{}, model.JobKey{}) {
+		switch {
+		case job.Stats == nil, quiet.has(job):
+		case v.Prunable(job.Stats, now):
+			jobs = append(jobs, job.Key)
+		default:
+			quiet.consider(v, job)
 		}
 	}
 	return jobs
+}
+
+// quietPeriod is how far quietJobs looks ahead.
+const quietPeriod = model.Duration(6 * time.Hour)
+
+// quietJobs remembers the jobs that have only their newest runs, and nothing to prune before a certain time. Without it,
+// the leader would read the old runs of every rare job once a minute. The zero value is ready for use.
+type quietJobs struct {
+	until model.Time
+	jobs  map[catalog.ID]quietJob
+}
+
+// quietJob identifies the state in which a job was examined. Any change to its history or its limits replaces one of
+// these rows.
+type quietJob struct {
+	stats   *model.JobStats
+	version *model.JobVersion
+}
+
+// expire forgets all jobs if the period is over, or if cluster time was set back.
+func (q *quietJobs) expire(now model.Time) {
+	if now > q.until || now < q.until.Add(-quietPeriod) {
+		*q = quietJobs{until: now.Add(quietPeriod), jobs: map[catalog.ID]quietJob{}}
+	}
+}
+
+func (q *quietJobs) has(job *catalog.Job) bool {
+	return q.jobs[job.ID] == quietJob{job.Stats, job.Version}
+}
+
+func (q *quietJobs) consider(v *fsm.View, job *catalog.Job) {
+	onlyNewest := job.Row != nil && job.Stats.Runs > 0 && job.Stats.Runs <= job.Version.History().KeepNewest()
+	if onlyNewest && !v.Prunable(job.Stats, q.until) {
+		q.jobs[job.ID] = quietJob{job.Stats, job.Version}
+	}
 }
 
 // forgetDeleted drops the history of the jobs that were deleted first, if too many have one.
@@ -140,7 +181,7 @@ func (l *Leader) forgetNodes(ctx context.Context, rows *nodeRows) {
 		return
 	}
 	rows.searched = now
-	named := nodesOfRuns(v)
+	named := nodesOfRuns(v, now)
 	forget := fsm.ForgetNodes{}
 	for _, n := range gone {
 		if !named[n.ID] && len(forget.IDs) < pruneBatch {
@@ -175,7 +216,7 @@ func (l *Leader) forgetLeftWorkers(ctx context.Context, keep int) (foundNone boo
 		return false
 	}
 	slices.SortStableFunc(left, func(a, b *model.Node) int { return cmp.Compare(a.StatusSetAt, b.StatusSetAt) })
-	named := nodesOfRuns(v)
+	named := nodesOfRuns(v, l.Clock.NowIn(v))
 	var removed, stopped []string
 	for _, n := range left {
 		switch {
@@ -211,10 +252,14 @@ func (l *Leader) longGone(v *fsm.View, now model.Time) []*model.Node {
 	return gone
 }
 
-// nodesOfRuns returns the nodes that kept runs name.
-func nodesOfRuns(v *fsm.View) map[string]bool {
+// nodesOfRuns returns the nodes that kept runs name. It ignores runs that are past their age limit, which would keep
+// a lost node in the list, and the identity of a worker valid, indefinitely.
+func nodesOfRuns(v *fsm.View, now model.Time) map[string]bool {
 	named := map[string]bool{}
 	for run := range v.AllRuns("") {
+		if v.PastAgeLimit(run, now) {
+			continue
+		}
 		for s := range v.Shards(run.ID) {
 			named[s.NodeID], named[s.Current.Node] = true, true
 			for i := range s.Past {

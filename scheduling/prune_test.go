@@ -59,3 +59,34 @@ func TestMachinesThatComeAndGo(t *testing.T) {
 		}
 	})
 }
+
+func TestTheRunOfARareJobStaysWithoutFurtherWork(t *testing.T) {
+	bubble(t, func(w *world) {
+		w.register("worker", 1, 100)
+		w.open("worker")
+		l, s := w.leader(), specOf("j")
+		w.put(s)
+		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r1", Job: s.Key()})
+		stop := w.lead(l.place, w.beating("worker"), w.node("worker"))
+		w.after(time.Second)
+		stop()
+		w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "worker", Status: model.NodeLeft, By: "cluster"})
+		defer w.lead(l.prune)()
+		w.after(9*24*time.Hour + 3*time.Hour)
+		v := w.store.Read()
+		if n := w.proposed(model.OpPruneHistory); n > 0 || v.Run("r1") == nil || v.Node("worker") != nil {
+			t.Errorf("%d proposals, run %+v, node %+v; want only the run", n, v.Run("r1"), v.Node("worker"))
+		}
+		var quiet quietJobs
+		l.overdue(&quiet)
+		if !quiet.has(v.Catalog().Job(s.Key())) {
+			t.Error("the job would be examined every minute")
+		}
+		s.History.Age = model.Day
+		w.put(s)
+		w.after(2 * pruneEvery)
+		if w.store.Read().Run("r1") != nil {
+			t.Error("the run stays although the job now limits its age")
+		}
+	})
+}

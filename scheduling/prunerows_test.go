@@ -29,7 +29,7 @@ func TestPruneGoesOnToTheEnd(t *testing.T) {
 		l := NewLeader(Config{Store: state.Store, Proposer: directly{state}, Clock: w.clock, Logger: slog.New(slog.DiscardHandler)})
 		l.countRows(t.Context())
 		before := state.Store.Index()
-		l.pruneJobs(t.Context(), l.overdue(), false)
+		l.pruneJobs(t.Context(), l.overdue(&quietJobs{}), false)
 		sum := 0
 		state.Store.Read().Stats(spec.Key()).Sums.Count(0, w.now(), func(_ model.Class, n int) { sum += n })
 		if commands := state.Store.Index() - before; sum != rows+undecided || commands != 2 {
@@ -62,7 +62,8 @@ func TestLeftWorkersAreForgottenNearTheLimit(t *testing.T) {
 	state.Do(model.OpStartRun, fsm.StartRun{At: 2, ID: ref.RunID, Job: fsmtest.Key("a")})
 	state.Do(model.OpArmShards, fsm.ArmShards{At: 2, Placements: []fsm.Placement{{AttemptRef: ref, Node: "named", Incarnation: 1}}})
 	ref.Attempt = 1
-	state.Do(model.OpReportAttempts, fsm.ReportAttempts{Node: "named", Incarnation: 1, Reports: []fsm.Report{{AttemptRef: ref, Kind: fsm.ReportEnded, StartedAt: 2, EndedAt: 3}}})
+	recently := model.At(time.Now())
+	state.Do(model.OpReportAttempts, fsm.ReportAttempts{Node: "named", Incarnation: 1, Reports: []fsm.Report{{AttemptRef: ref, Kind: fsm.ReportEnded, StartedAt: 2, EndedAt: recently}}})
 	state.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: 4, ID: "named", Status: model.NodeLeft})
 	state.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: 5, ID: "stopped", Status: model.NodeLeft, By: model.ByAutoscaler})
 	state.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: 6, ID: "removed", Status: model.NodeLeft})

@@ -45,7 +45,7 @@ func BenchmarkTerm(b *testing.B) {
 // BenchmarkOverdue is the look for history that is too old, once a minute, at jobs
 // that have none.
 func BenchmarkOverdue(b *testing.B) {
-	benchTerm(b, func(l *Leader) int { return len(l.overdue()) }, 0)
+	benchTerm(b, func(l *Leader) int { return len(l.overdue(&quietJobs{})) }, 0)
 }
 
 func benchTerm(b *testing.B, pass func(*Leader) int, want int) {

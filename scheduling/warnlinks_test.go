@@ -40,6 +40,8 @@ func TestWarningOfAWaitBeyondTheHistory(t *testing.T) {
 		"too many runs":          {"@hourly", `dateadd(run.time, -5, "day")`, "main", model.History{}, "set runs in that job's history block to at least 121"},
 		"the advised runs":       {"@hourly", `dateadd(run.time, -5, "day")`, "main", model.History{Runs: 121}, ""},
 		"the first of the month": {daily, `datefloor(run.time, "month")`, "", model.History{}, `at least "31d"`},
+		"a rare job":             {"@monthly", `datefloor(run.time, "month")`, "main", model.History{}, ""},
+		"a rare job with an age": {"@monthly", `datefloor(run.time, "month")`, "main", model.History{Age: model.Day}, "set age in"},
 		"beyond any runs":        {"* * * * *", `dateadd(run.time, -7, "day")`, "main", model.History{}, "remove task"},
 		"beyond any outcomes":    {"* * * * *", `dateadd(run.time, -36, "month")`, "", model.History{Outcomes: 5 * year}, "no history reaches"},
 		"beyond any age":         {daily, `dateadd(run.time, -132, "month")`, "", model.History{}, "no history reaches"},

@@ -359,6 +359,8 @@ const (
 	// FeatureLongParams allows values of parameters above MaxParamValue, and counts parameters in the size of a job's
 	// history.
 	FeatureLongParams Feature = 9
+	// FeatureNewestRuns keeps a job's newest runs, with their outcomes and versions, unless the job limits their age.
+	FeatureNewestRuns Feature = 9
 	// FeatureSensitiveTasks allows sensitive in a task.
 	FeatureSensitiveTasks Feature = 9
 	// FeatureResponseItems allows items_from to name a task of the http driver.

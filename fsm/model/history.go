@@ -6,7 +6,8 @@ import "cmp"
 type History struct {
 	// Runs is the number of ended runs to keep, at most 10,000. Defaults to 100.
 	Runs int `codec:"r,omitempty" json:"runs,omitempty"`
-	// Age is the maximum time for which ended runs are kept. Defaults to 7 days.
+	// Age is the maximum time for which ended runs are kept. By default, the newest five runs are kept regardless of
+	// their age, and the others for 7 days.
 	Age Duration `codec:"a,omitempty" json:"age,omitempty"`
 	// Outcomes is the time for which the outcomes of scheduled times are kept, if they should outlive the runs.
 	Outcomes Duration `codec:"o,omitempty" json:"outcomes,omitempty"`
@@ -16,6 +17,8 @@ type History struct {
 const (
 	DefaultHistoryRuns = 100
 	DefaultHistoryAge  = Duration(7 * 24 * 3600 * 1e9)
+	// NewestRuns is the number of ended runs that are exempt from DefaultHistoryAge.
+	NewestRuns = 5
 	// firesPerRun: the ledger reaches further back than the runs, since an
 	// outcome costs a tenth of a run.
 	firesPerRun  = 10
@@ -38,6 +41,14 @@ func (h History) KeepRuns() int {
 	return h.Runs
 }
 
+// KeepNewest returns how many of the newest ended runs are kept regardless of their age.
+func (h History) KeepNewest() int {
+	if h.Age != 0 {
+		return 0
+	}
+	return min(NewestRuns, h.KeepRuns())
+}
+
 // KeepFires returns how many outcomes of fires are kept.
 func (h History) KeepFires() int {
 	if h.Outcomes != 0 {
@@ -49,7 +60,7 @@ func (h History) KeepFires() int {
 // KeepOutcomesFor returns how long the outcomes of fires are kept.
 func (h History) KeepOutcomesFor() Duration { return cmp.Or(h.Outcomes, h.KeepFor()) }
 
-// KeepFor returns how long ended runs are kept.
+// KeepFor returns how long ended runs are kept, apart from those of KeepNewest.
 func (h History) KeepFor() Duration {
 	if h.Age == 0 {
 		return DefaultHistoryAge
@@ -121,4 +132,12 @@ type DeletedJob struct {
 	// are.
 	History History  `codec:"h"`
 	Labels  LabelSet `codec:"l,omitempty"`
+}
+
+// RunRef identifies a run even if a later run has reused its idempotency key, and therefore its ID.
+type RunRef struct {
+	// ID is the ID of the run.
+	ID string `json:"id"`
+	// CreateIndex is the log index at which the run was created.
+	CreateIndex uint64 `json:"create_index"`
 }

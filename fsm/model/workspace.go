@@ -6,7 +6,7 @@ package model
 type Workspace struct {
 	// ID names the directory on its node.
 	ID string `codec:"id" json:"id"`
-	// Node is the ID of the node that has the directory. It is omitted after a restore.
+	// Node is the ID of the node that has the directory. It is omitted after a restore, and once the directory has expired.
 	Node string `codec:"n,omitempty" json:"node,omitempty"`
 	// User is the user of the tasks that share it; empty means the node's default.
 	User string `codec:"u,omitempty" json:"-"`
@@ -16,6 +16,8 @@ type Workspace struct {
 	Used bool `codec:"us,omitempty" json:"-"`
 	// Shared is true if the directory belongs to the run that called this run.
 	Shared bool `codec:"s,omitempty" json:"shared,omitempty"`
+	// Expired is true if the directory was removed because of its age, although the run is still kept.
+	Expired bool `codec:"e,omitempty" json:"expired,omitempty"`
 }
 
 // InUse reports whether there is a workspace, and it may contain results of the run.

@@ -64,6 +64,8 @@ type Config struct {
 	// WorkspaceDir is a directory for the workspaces of runs and the files of jobs, which the users of all tasks can
 	// reach. It is made when it is first needed. If it is empty, tasks that need it fail to start.
 	WorkspaceDir string
+	// KeptRuns returns those of the runs whose output is exempt from OutputMaxAge. If it is nil, none are.
+	KeptRuns func(context.Context, []model.RunRef) ([]model.RunRef, error)
 	// OutputMaxAge and OutputMaxBytes bound what is kept there.
 	OutputMaxAge   time.Duration
 	OutputMaxBytes int64

@@ -4,9 +4,12 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -58,11 +61,41 @@ func (e *Executor) sweepOnce(ctx context.Context, wanted room, now time.Time) pr
 	removed, err := proc.Sweep(ctx, proc.SweepOptions{
 		Root: e.cfg.OutputDir, OlderThan: e.cfg.OutputMaxAge, MaxBytes: e.cfg.OutputMaxBytes,
 		FreeBytes: wanted.bytes, FreeInodes: wanted.inodes, Live: e.liveDirs(), Now: now,
+		Exempt: func(dirs []string) []string { return e.exemptDirs(ctx, dirs) },
 	})
 	if err := e.mounts.Report(e.cfg.Logger, err); err != nil && ctx.Err() == nil {
 		e.cfg.Logger.Warn("cannot remove old output", "dir", e.cfg.OutputDir, "error", err)
 	}
 	return removed
+}
+
+// exemptDirs returns the output directories that stay regardless of their age. While that cannot be determined, all do.
+func (e *Executor) exemptDirs(ctx context.Context, dirs []string) (exempt []string) {
+	if e.cfg.KeptRuns == nil {
+		return nil
+	}
+	byRun := map[model.RunRef][]string{}
+	for _, dir := range dirs {
+		if run, ok := runOfOutputDir(dir); ok {
+			byRun[run] = append(byRun[run], dir)
+		}
+	}
+	kept, err := e.cfg.KeptRuns(ctx, slices.Collect(maps.Keys(byRun)))
+	if err != nil {
+		e.cfg.Logger.Debug("cannot determine which old output is needed; keeping it until the next sweep", "error", err)
+		return dirs
+	}
+	for _, run := range kept {
+		exempt = append(exempt, byRun[run]...)
+	}
+	return exempt
+}
+
+// runOfOutputDir returns the run of a directory that runOutputDir has named.
+func runOfOutputDir(dir string) (run model.RunRef, ok bool) {
+	id, suffix, _ := strings.Cut(filepath.Base(filepath.Join(dir, "..", "..", "..")), ".")
+	index, err := strconv.ParseUint(suffix, 10, 64)
+	return model.RunRef{ID: id, CreateIndex: index}, err == nil
 }
 
 // liveDirs returns a test for the folders that must stay.

@@ -1,12 +1,16 @@
 package executor
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Output goes by its age and by its size, soon after the start and from then on.
@@ -28,6 +32,33 @@ func TestOutputIsSwept(t *testing.T) {
 		r.expect(t, "last", "new")
 		time.Sleep(24 * time.Hour)
 		r.expect(t)
+	})
+}
+
+func TestTheOutputOfKeptRunsStaysWithinTheSizeLimit(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRig(t)
+		r.cfg.OutputMaxAge, r.cfg.OutputMaxBytes = 24*time.Hour, 250
+		var connected atomic.Bool
+		r.cfg.KeptRuns = func(context.Context, []model.RunRef) ([]model.RunRef, error) {
+			if !connected.Load() {
+				return nil, os.ErrDeadlineExceeded
+			}
+			return []model.RunRef{{ID: "a", CreateIndex: 7}}, nil
+		}
+		r.write(t, "a.7/main/0/1", 90*time.Hour)
+		r.write(t, "b.8/main/0/1", 80*time.Hour)
+		r.run()
+		defer r.end()
+		time.Sleep(firstSweep + step)
+		r.expect(t, "a.7", "b.8")
+		connected.Store(true)
+		r.write(t, "c.9/main/0/1", 0)
+		time.Sleep(sweepEvery)
+		r.expect(t, "a.7", "c.9")
+		r.write(t, "d.10/main/0/1", 0)
+		time.Sleep(sweepEvery)
+		r.expect(t, "c.9", "d.10")
 	})
 }
 

@@ -61,7 +61,7 @@ func TestWhyConsidersTheCalledJob(t *testing.T) {
 	}
 
 	for i := range model.KeptVersions + 1 {
-		w.putJob(model.JobSpec{Namespace: "default", Name: "a", Description: fmt.Sprint(i), Tasks: []model.Task{
+		w.putJob(model.JobSpec{Namespace: "default", Name: "a", Description: fmt.Sprint(i), History: model.History{Age: model.Day}, Tasks: []model.Task{
 			{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "middle"}},
 		}}, 0)
 	}

@@ -98,7 +98,7 @@ func (a *Agent) openParts(ctx context.Context, clock *clockfile.Keeper) (err err
 	a.makeParts()
 	a.state = nodestate.Full{Store: a.store, NodeID: a.self.ID, OpenSecret: a.security.OpenSecret}
 	handlers := &executor.Handlers{Store: a.store, Token: a.security.AppToken}
-	if err := a.openExecutor(ctx, &a.self, executor.Config{Clock: a.clock.Uncorrected(), Lease: a.lease, Report: a.nodes.sendReports, Handlers: handlers}); err != nil {
+	if err := a.openExecutor(ctx, &a.self, executor.Config{Clock: a.clock.Uncorrected(), Lease: a.lease, Report: a.nodes.sendReports, Handlers: handlers, KeptRuns: a.keptRuns}); err != nil {
 		return err
 	}
 	a.heartbeats = &heartbeats{

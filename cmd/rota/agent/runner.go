@@ -127,6 +127,9 @@ func (r *runner) openExecutor(ctx context.Context, self *model.Node, cfg executo
 	cfg.NodeID, cfg.NodeName, cfg.Incarnation, cfg.Capacity, cfg.JobUser = self.ID, self.Name, self.Incarnation, self.Capacity, r.cfg.JobUser
 	cfg.PullEnv, cfg.Alarm = r.cfg.ProxyEnv(), r.seams.Alarm
 	cfg.OutputDir, cfg.OutputMaxAge, cfg.OutputMaxBytes = r.cfg.OutputDir(), r.cfg.OutputMaxAge, r.cfg.OutputMaxSize
+	if !r.cfg.KeepsNewestOutput() {
+		cfg.KeptRuns = nil
+	}
 	cfg.ItemsDir = cmp.Or(r.seams.ItemsDir, "/dev/shm")
 	cfg.WorkspaceDir, cfg.OutputEnded = r.cfg.Workspaces(), r.outputEnded
 	r.executor = executor.New(cfg)

@@ -92,7 +92,7 @@ func (w *Worker) open(ctx context.Context) (err error) {
 		return err
 	}
 	w.newSender(nil, w.sendToRelay)
-	if err := w.openExecutor(ctx, &w.self, executor.Config{Clock: w.clock.Uncorrected(), Lease: w.lease, Report: w.sendReports}); err != nil {
+	if err := w.openExecutor(ctx, &w.self, executor.Config{Clock: w.clock.Uncorrected(), Lease: w.lease, Report: w.sendReports, KeptRuns: w.keptRuns}); err != nil {
 		return err
 	}
 	w.heartbeats = &workerHeartbeats{Worker: w, kept: kept, keeper: leaseKeeper{lease: w.lease, clock: w.clock, processes: w.processes, logger: w.logger}}

@@ -113,7 +113,8 @@ job_user = "rota"
 # labels = { rack = "a4", disk = "ssd" }
 
 # The maximum age and total size of the job output on this node. The oldest output is removed first,
-# and the output of running jobs is never removed.
+# and the output of running jobs is never removed. Unless output_max_age is set, the output of each
+# job's newest five runs stays regardless of its age.
 # output_max_age  = "168h"
 # output_max_size = "10GiB"
 

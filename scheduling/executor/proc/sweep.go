@@ -22,6 +22,9 @@ type SweepOptions struct {
 	// OlderThan is the age, since the last byte, from which output goes; 0
 	// means that age does not matter.
 	OlderThan time.Duration
+	// Exempt is called once with the directories that are too old, if there are any, and returns those that may stay
+	// within the limits on size. It may be nil.
+	Exempt func(dirs []string) []string
 	// MaxBytes is what all output together may take, the oldest going first; 0
 	// means that size does not matter.
 	MaxBytes int64
@@ -48,6 +51,8 @@ type stored struct {
 	files []string
 	bytes int64
 	last  time.Time
+	// expired is set if the output is too old and not exempt.
+	expired bool
 }
 
 // Sweep removes output by age, then by size and for want of room, oldest first, and the folders that
@@ -62,6 +67,7 @@ func Sweep(ctx context.Context, o SweepOptions) (SweepReport, error) {
 	slices.SortFunc(all, func(a, b stored) int {
 		return cmp.Or(a.last.Compare(b.last), cmp.Compare(a.dir, b.dir))
 	})
+	all = o.expiredFirst(all)
 	var rep SweepReport
 	for _, s := range all {
 		rep.KeptBytes += s.bytes
@@ -71,10 +77,9 @@ func Sweep(ctx context.Context, o SweepOptions) (SweepReport, error) {
 		if err := ctx.Err(); err != nil {
 			return rep, errors.Join(append(errs, err)...)
 		}
-		old := o.OlderThan > 0 && o.Now.Sub(s.last) >= o.OlderThan
 		over := o.MaxBytes > 0 && rep.KeptBytes > o.MaxBytes
 		wanted := rep.RemovedBytes < o.FreeBytes || inodes < o.FreeInodes
-		if !old && !over && !wanted || o.Live != nil && o.Live(s.dir) {
+		if !s.expired && !over && !wanted || o.Live != nil && o.Live(s.dir) {
 			continue
 		}
 		if err := s.remove(ctx, o.Root); err != nil {
@@ -87,6 +92,33 @@ func Sweep(ctx context.Context, o SweepOptions) (SweepReport, error) {
 		rep.KeptBytes -= s.bytes
 	}
 	return rep, errors.Join(errs...)
+}
+
+// expiredFirst marks the expired output, and moves it to the front, so that its space counts before any other output is
+// removed. all must be sorted by age.
+func (o *SweepOptions) expiredFirst(all []stored) []stored {
+	var old []string
+	for _, s := range all {
+		if o.OlderThan > 0 && o.Now.Sub(s.last) >= o.OlderThan {
+			old = append(old, s.dir)
+		}
+	}
+	exempt := map[string]bool{}
+	if len(old) > 0 && o.Exempt != nil {
+		for _, dir := range o.Exempt(old) {
+			exempt[dir] = true
+		}
+	}
+	var expired, kept []stored
+	for _, s := range all[:len(old)] {
+		s.expired = !exempt[s.dir]
+		if s.expired {
+			expired = append(expired, s)
+		} else {
+			kept = append(kept, s)
+		}
+	}
+	return slices.Concat(expired, kept, all[len(old):])
 }
 
 func findStored(ctx context.Context, root string) (all []stored, errs []error) {

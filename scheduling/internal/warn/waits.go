@@ -122,6 +122,7 @@ func beyondHistory(task *model.Task, other *model.JobSpec, from, to model.Time) 
 	}
 	const raise = "set %s in that job's history block to at least %s"
 	switch {
+	case len(other.Schedules) > 0 && times < other.History.KeepNewest(): // the run stays regardless of its age
 	case days*model.Day > model.MaxDuration || times >= model.MaxOutcomes:
 		warn("no history reaches that far back, so wait for a more recent time")
 	case needsRun && times >= model.MaxHistoryRuns:

@@ -69,7 +69,9 @@ func TestPastTimesOfOverlappingRanges(t *testing.T) {
 }
 
 func TestBackfillOfForgottenTimes(t *testing.T) {
-	w := newWorld(t, hourly("a"))
+	spec := hourly("a")
+	spec.History.Age = model.DefaultHistoryAge
+	w := newWorld(t, spec)
 	w.run("a", model.AttemptSucceeded, 1)
 	w.skip("a", model.ReasonMissed, 1)
 	r := model.Range{From: midnight + 1, To: w.now + 1}

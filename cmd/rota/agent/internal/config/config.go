@@ -56,6 +56,8 @@ type Config struct {
 	Labels          map[string]string
 	Capacity        int
 	LogLevel        string
+	// OutputAgeUnset is true if OutputMaxAge has its default because nothing has set it.
+	OutputAgeUnset bool
 	// OutputMaxAge and OutputMaxSize (bytes) bound the output that is kept here.
 	OutputMaxAge  time.Duration
 	OutputMaxSize int64

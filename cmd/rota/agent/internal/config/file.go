@@ -88,8 +88,8 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	f.Var(capacityFlag{&c.Capacity}, "capacity", "total weight of the work that may run here at once, or auto: the lower of 25 per core and 12.5 per GiB of memory (default 100)")
 	f.StringVar(&c.LogLevel, "log-level", "info", "log level: debug, info, warn or error")
 	f.BoolVar(&c.AuditLog, "audit-log", false, "write each entry of the cluster's audit log to the agent's log, as a line of JSON")
-	c.OutputMaxAge = defaultOutputAge
-	f.Var((*input.DurationFlag)(&c.OutputMaxAge), "output-max-age", "how long this node keeps the output of jobs")
+	c.OutputMaxAge, c.OutputAgeUnset = defaultOutputAge, true
+	f.Var(outputAgeFlag{(*input.DurationFlag)(&c.OutputMaxAge), &c.OutputAgeUnset}, "output-max-age", "how long this node keeps output; unless set, each job's newest five runs are exempt")
 	c.OutputMaxSize = defaultOutputSize
 	f.Var((*sizeFlag)(&c.OutputMaxSize), "output-max-size", "maximum size of job output on this node; the oldest output is deleted first")
 	c.CopiesMaxSize, c.CopiesRate = defaultCopiesSize, defaultCopiesRate

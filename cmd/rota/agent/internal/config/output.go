@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
 )
 
@@ -20,7 +21,9 @@ const (
 
 // completeOutput fills in what a program that makes a Config leaves out.
 func (c *Config) completeOutput() error {
-	c.OutputMaxAge = cmp.Or(c.OutputMaxAge, defaultOutputAge)
+	if c.OutputMaxAge == 0 {
+		c.OutputMaxAge, c.OutputAgeUnset = defaultOutputAge, true
+	}
 	c.OutputMaxSize = cmp.Or(c.OutputMaxSize, defaultOutputSize)
 	c.CopiesMaxSize, c.CopiesRate = cmp.Or(c.CopiesMaxSize, defaultCopiesSize), cmp.Or(c.CopiesRate, defaultCopiesRate)
 	return c.CheckOutputBounds()
@@ -36,6 +39,23 @@ func (c *Config) CheckOutputBounds() error {
 		return c.blameFile(fmt.Errorf("%w: --output-max-size %d bytes is too small: use %d or more, such as 10GiB", ErrBadConfig, c.OutputMaxSize, minOutputSize))
 	}
 	return c.blameFile(c.checkCopiesBounds())
+}
+
+// KeepsNewestOutput reports whether the output of each job's newest runs is exempt from OutputMaxAge.
+func (c *Config) KeepsNewestOutput() bool {
+	return c.OutputAgeUnset && c.OutputMaxAge == defaultOutputAge
+}
+
+// outputAgeFlag records that output_max_age was set, even to its default.
+type outputAgeFlag struct {
+	*input.DurationFlag
+	unset *bool
+}
+
+// Set reads the flag.
+func (f outputAgeFlag) Set(text string) error {
+	*f.unset = false
+	return f.DurationFlag.Set(text)
 }
 
 // sizeFlag is a flag in the words of job files.

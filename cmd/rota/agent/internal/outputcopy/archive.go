@@ -39,15 +39,15 @@ func objectKey(name Name, state State) string {
 	return name.String() + completeSuffix
 }
 
-// isObjectKey reports whether a key was made by objectKey. Other objects in the bucket are never removed.
-func isObjectKey(key string) bool {
+// parseObjectKey is the inverse of objectKey. Other objects in the bucket are never removed.
+func parseObjectKey(key string) (Name, bool) {
 	for _, suffix := range []string{completeSuffix, partialSuffix} {
 		if text, ok := strings.CutSuffix(key, suffix); ok {
 			name, ok := ParseName(text)
-			return ok && len(name.RunID) == ulid.EncodedSize
+			return name, ok && len(name.RunID) == ulid.EncodedSize
 		}
 	}
-	return false
+	return Name{}, false
 }
 
 func header(f proc.OutputFile) *tar.Header {

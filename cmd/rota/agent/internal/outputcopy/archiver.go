@@ -231,7 +231,8 @@ func (a *Archiver) expire(ctx context.Context) {
 		}
 		call, cancel := context.WithTimeout(ctx, every)
 		err := a.cfg.Store.Delete(call, func(key string, modified time.Time) bool {
-			return isObjectKey(key) && time.Since(modified) > maxAge
+			name, ok := parseObjectKey(key)
+			return ok && a.cfg.Holder.expired(name, modified, time.Now())
 		})
 		cancel()
 		if err != nil && !errors.Is(ctx.Err(), context.Canceled) {

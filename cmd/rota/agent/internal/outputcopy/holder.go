@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/time/rate"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/dirtree"
 	"github.com/rota-scheduler/rota/transport/tick"
@@ -59,6 +60,8 @@ type HolderConfig struct {
 	MaxAge   time.Duration
 	MaxBytes int64
 	Rate     int64
+	// Exempt reports whether the copies of a run stay regardless of MaxAge. It may be nil.
+	Exempt func(model.RunRef) bool
 	// Archived is true if an archiver moves the copies to an object store.
 	Archived bool
 	// ReadDisk measures the file system. It is proc.ReadDisk if nil.
@@ -89,6 +92,8 @@ type bucket struct {
 	bytes int64
 	// oldest is no later than the last modification of any copy.
 	oldest time.Time
+	// recheck is the earliest time at which a bucket with exempt copies is searched for expired copies again.
+	recheck time.Time
 }
 
 // NewHolder returns a Holder. The caller must call Run.
@@ -237,7 +242,7 @@ func (h *Holder) receive(o *Offer, accept bool) (Receipt, error) {
 		return Receipt{Done: true}, nil
 	case c.state() == Missing && o.Recheck && h.cfg.Archived:
 		return Receipt{Done: true}, nil
-	case c.state() == Missing && o.Complete && (o.Recheck && o.modified().Before(h.keepsFrom) || time.Since(o.modified()) > h.cfg.MaxAge):
+	case c.state() == Missing && o.Complete && (o.Recheck && o.modified().Before(h.keepsFrom) || h.expired(o.Name, o.modified(), time.Now())):
 		return Receipt{Done: true}, nil // retention would remove it next
 	}
 	if accept && (c.exists || o.carried() > 0) {

@@ -292,6 +292,24 @@ func TestShortenedCopyIsPartial(t *testing.T) {
 	}
 }
 
+func TestExemptCopiesOutliveTheAgeLimit(t *testing.T) {
+	h, exempt := newHolder(t, 1<<30), true
+	h.cfg.Exempt = func(run model.RunRef) bool { return exempt && run == model.RunRef{ID: nameOf(1).RunID, CreateIndex: 1} }
+	put(t, h, nameOf(1), true, "handed over by a drained node", 100*time.Hour)
+	put(t, h, nameOf(2), true, "text", 0)
+	wantAfter := func(d time.Duration, want State) {
+		t.Helper()
+		h.sweep(t.Context(), time.Now().Add(d))
+		if h.State(nameOf(1)) != want || h.State(nameOf(2)) != Missing {
+			t.Errorf("after %s the copies are %v and %v, want %v and %v", d, h.State(nameOf(1)), h.State(nameOf(2)), want, Missing)
+		}
+	}
+	wantAfter(2*time.Hour, Complete)
+	exempt = false
+	wantAfter(3*time.Hour, Complete) // the bucket is not read again yet
+	wantAfter(3*time.Hour+recheckEvery, Missing)
+}
+
 func TestOldCopyDoesNotEvictItself(t *testing.T) {
 	h := newHolder(t, 20*2*block)
 	for i := 1; i < 20; i++ {
@@ -487,8 +505,8 @@ func TestArchiver(t *testing.T) {
 		t.Errorf("a truncated object: %v, %v", err, h.State(nameOf(6)))
 	}
 	for key, want := range map[string]bool{objectKey(nameOf(1), Complete): true, objectKey(nameOf(1), Partial): true, "backup.1.2.3.db.tar": false, "notes.txt": false} {
-		if isObjectKey(key) != want {
-			t.Errorf("isObjectKey(%q) is not %v", key, want)
+		if _, ok := parseObjectKey(key); ok != want {
+			t.Errorf("parseObjectKey(%q) is not %v", key, want)
 		}
 	}
 }

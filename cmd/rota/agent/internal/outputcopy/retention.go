@@ -11,12 +11,16 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/dirtree"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // sweepEvery is how often the holder looks for expired copies. That costs nothing unless a bucket has one.
 const sweepEvery = time.Minute
+
+// recheckEvery replaces sweepEvery for a bucket that has exempt copies, which may stay for years.
+const recheckEvery = 24 * time.Hour
 
 // sweepPause is the least time between two sweeps, because a sweep may find nothing that it can remove.
 const sweepPause = 250 * time.Millisecond
@@ -128,9 +132,9 @@ func (h *Holder) sweep(ctx context.Context, now time.Time) {
 	ids := slices.SortedFunc(maps.Keys(h.buckets), func(a, b uint64) int {
 		return cmp.Or(h.buckets[a].oldest.Compare(h.buckets[b].oldest), cmp.Compare(a, b))
 	})
-	oldest := make([]time.Time, len(ids))
+	oldest, recheck := make([]time.Time, len(ids)), make([]time.Time, len(ids))
 	for i, id := range ids {
-		oldest[i] = h.buckets[id].oldest
+		oldest[i], recheck[i] = h.buckets[id].oldest, h.buckets[id].recheck
 	}
 	e := eviction{Holder: h, now: now, expiry: now.Add(-h.cfg.MaxAge)}
 	e.bytes, e.inodes = h.shortage(0)
@@ -141,11 +145,18 @@ func (h *Holder) sweep(ctx context.Context, now time.Time) {
 	h.unlock()
 	// The first pass spares the copies that are much newer than the next bucket, such as that of a job that ran for days.
 	for i := 0; i < len(ids) && (e.needsRoom() || !oldest[i].After(e.expiry)); i++ {
+		if !e.needsRoom() && now.Before(recheck[i]) {
+			continue
+		}
 		newest := now
 		if i+1 < len(ids) {
 			newest = oldest[i+1].Add(time.Hour)
 		}
-		h.withBucket(ctx, ids[i], func(copies []*storedCopy) { e.evict(copies, newest) })
+		hasExempt := false
+		h.withBucket(ctx, ids[i], func(copies []*storedCopy) { hasExempt = e.evict(copies, newest) })
+		if hasExempt {
+			h.postpone(ctx, ids[i], now.Add(recheckEvery))
+		}
 	}
 	for i := 0; i < len(ids) && e.needsRoom(); i++ {
 		h.withBucket(ctx, ids[i], func(copies []*storedCopy) { e.evict(copies, now) })
@@ -161,6 +172,25 @@ func (h *Holder) sweep(ctx context.Context, now time.Time) {
 	}
 }
 
+// expired reports whether a copy is too old to be kept.
+func (h *Holder) expired(n Name, modified, now time.Time) bool {
+	if now.Sub(modified) < h.cfg.MaxAge {
+		return false
+	}
+	return h.cfg.Exempt == nil || !h.cfg.Exempt(model.RunRef{ID: n.RunID, CreateIndex: n.RunIndex})
+}
+
+// postpone sets the time at which a bucket is next searched for expired copies.
+func (h *Holder) postpone(ctx context.Context, id uint64, until time.Time) {
+	if h.lock(ctx) != nil {
+		return
+	}
+	defer h.unlock()
+	if b := h.buckets[id]; b != nil {
+		b.recheck = until
+	}
+}
+
 // eviction is the state of one sweep.
 type eviction struct {
 	*Holder
@@ -172,15 +202,18 @@ type eviction struct {
 func (e *eviction) needsRoom() bool { return e.bytes > 0 || e.inodes > 0 }
 
 // evict removes the expired copies of a bucket, and as many as are needed of those that are not newer than a time. It
-// spares a copy that is still arriving, because its sender would only start again.
-func (e *eviction) evict(copies []*storedCopy, newest time.Time) {
+// spares a copy that is still arriving, because its sender would only start again. It reports whether any copy
+// is exempt from its expiry.
+func (e *eviction) evict(copies []*storedCopy, newest time.Time) (hasExempt bool) {
 	for _, c := range copies {
-		expired := !c.modified().After(e.expiry)
+		expired := e.expired(c.name, c.modified(), e.now)
+		hasExempt = hasExempt || !expired && !c.modified().After(e.expiry)
 		needed := e.needsRoom() && !c.modified().After(newest)
 		if cost := c.cost(); (expired || needed) && !c.arriving(e.now) && e.remove(c) {
 			e.bytes, e.inodes = e.bytes-cost, e.inodes-int64(len(c.files)+1)
 		}
 	}
+	return hasExempt
 }
 
 // transfers yields the copies that exist only here, for a handover.

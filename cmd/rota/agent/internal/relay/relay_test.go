@@ -350,3 +350,22 @@ func TestAnImpossibleHTTPStatusIsDropped(t *testing.T) {
 		}
 	})
 }
+
+func TestAWorkerLearnsWhichRunsKeepTheirOutput(t *testing.T) {
+	play(t, func(s *scene) {
+		c := s.connect("a")
+		id := s.arm("own", c).RunID
+		own := model.RunRef{ID: id, CreateIndex: s.Store.Read().Run(id).CreateIndex}
+		ask := func(runs ...model.RunRef) *wire.Response {
+			c.SendBulk(wire.KindRequest, wire.Request{Operation: wire.OpKeptRuns, Body: must(json.Marshal(runs))}, nil)
+			return take[wire.Response](c, wire.KindResponse)[0]
+		}
+		got, want := ask(model.RunRef{ID: "gone"}, own, model.RunRef{ID: id, CreateIndex: 1}), string(must(json.Marshal([]model.RunRef{own})))
+		if string(got.Body) != want {
+			t.Errorf("got %s (%s), want %s", got.Body, got.Error, want)
+		}
+		if !ask(make([]model.RunRef, wire.MaxKeptRuns+1)...).Refused {
+			t.Error("a request for too many runs was accepted")
+		}
+	})
+}

@@ -65,7 +65,28 @@ func (s *session) respond(request *wire.Request) ([]byte, error) {
 	}
 	ctx, cancel := context.WithTimeout(s.relay.ctx, requestIntervals*s.relay.cfg.Interval)
 	defer cancel()
+	if request.Operation == wire.OpKeptRuns {
+		return s.keptRuns(ctx, request.Body)
+	}
 	return nil, s.forward(ctx, request)
+}
+
+// keptRuns handles wire.OpKeptRuns. It uses the budget for copies, so that it cannot delay reports.
+func (s *session) keptRuns(ctx context.Context, body []byte) ([]byte, error) {
+	if err := s.relay.copyBudgets.spend(ctx, s.node, len(body)); err != nil {
+		return nil, err
+	}
+	var runs []model.RunRef
+	if err := decodeBody(body, &runs); err != nil {
+		return nil, err
+	}
+	if len(runs) > wire.MaxKeptRuns {
+		return nil, fmt.Errorf("%w: the request names %d runs, at most %d are allowed", model.ErrInvalid, len(runs), wire.MaxKeptRuns)
+	}
+	if err := s.relay.cfg.Ready(ctx); err != nil {
+		return nil, err
+	}
+	return json.Marshal(s.relay.cfg.Store.Read().RunsThatKeepOutput(runs))
 }
 
 // copyOutput handles a copy of output. Copies have a budget of their own, so that they cannot hold up reports.

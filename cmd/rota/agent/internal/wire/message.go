@@ -133,7 +133,13 @@ const (
 	OpLeave   Operation = "leave"   // none
 	// OpCopyOutput has an outputcopy.Request, and its response an outputcopy.Response. The relay handles it without the leader.
 	OpCopyOutput Operation = "copy_output"
+	// OpKeptRuns has a []model.RunRef. Its response has those runs whose output stays regardless of its age. The relay
+	// handles it without the leader.
+	OpKeptRuns Operation = "kept_runs"
 )
+
+// MaxKeptRuns is the maximum number of runs in a request of OpKeptRuns.
+const MaxKeptRuns = 500
 
 // Request asks the leader for a change that concerns the worker.
 type Request struct {

@@ -53,6 +53,8 @@ func workspaceText(r *api.Run) string {
 	switch w := r.Workspace; {
 	case w == nil:
 		return ""
+	case w.Expired:
+		return w.ID + ", expired"
 	case w.Node == "":
 		return w.ID + ", on no node since the restore"
 	case w.Shared:
