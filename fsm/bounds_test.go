@@ -17,10 +17,10 @@ func TestNamesThatWouldBreakKeys(t *testing.T) {
 		if err := l.start("j", name); !errors.Is(err, model.ErrInvalid) {
 			t.Errorf("run ID %.20q: %v", name, err)
 		}
-		if r := l.apply(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: name, Name: "n"}}); !errors.Is(r.Err, model.ErrInvalid) {
+		if r := l.apply(model.OpRegisterNode, RegisterNode{At: l.now, Node: model.Node{ID: name, Name: "n"}}); !errors.Is(r.Err, model.ErrInvalid) {
 			t.Errorf("node ID %.20q: %v", name, r.Err)
 		}
-		if r := l.apply(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: "n", Name: name}}); !errors.Is(r.Err, model.ErrInvalid) {
+		if r := l.apply(model.OpRegisterNode, RegisterNode{At: l.now, Node: model.Node{ID: "n", Name: name}}); !errors.Is(r.Err, model.ErrInvalid) {
 			t.Errorf("node name %.20q: %v", name, r.Err)
 		}
 		s := spec(name, 0)
@@ -79,7 +79,7 @@ func TestRefusalLeavesNothing(t *testing.T) {
 func TestNodes(t *testing.T) {
 	l := newLab(t)
 	l.node("n1", 3)
-	if r := l.apply(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: "n1", Name: "n1", Incarnation: 2}}); !errors.Is(r.Err, model.ErrStale) {
+	if r := l.apply(model.OpRegisterNode, RegisterNode{At: l.now, Node: model.Node{ID: "n1", Name: "n1", Incarnation: 2}}); !errors.Is(r.Err, model.ErrStale) {
 		t.Errorf("an earlier life of the node: %v", r.Err)
 	}
 	l.must(model.OpSetNodeStatus, SetNodeStatus{At: l.now, ID: "n1", Status: model.NodeDraining, By: "ann"})
@@ -92,7 +92,7 @@ func TestNodes(t *testing.T) {
 	if n := l.view().Node("n1"); n.Status != model.NodeReady || n.StatusSetBy != "" {
 		t.Errorf("a node that is back is %s, said %q", n.Status, n.StatusSetBy)
 	}
-	l.must(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: "n2", Name: "n1", Incarnation: 1}})
+	l.must(model.OpRegisterNode, RegisterNode{At: l.now, Node: model.Node{ID: "n2", Name: "n1", Incarnation: 1}})
 	if old := l.view().Node("n1"); old.Status != model.NodeLeft || old.Name == "n1" {
 		t.Errorf("the earlier holder of the name is %+v", old)
 	}

@@ -94,6 +94,7 @@ func applySetClock(c *change, cmd *SetClock) (any, error) {
 	forgetRaftHistoryAfter(&s, to)
 	c.putSettings(&s)
 	shiftTimes(c, cmd.At, by)
+	recordClusterEvent(c, model.ClusterEvent{At: to, Kind: model.ClusterEventClockSet, From: cmd.At.String()})
 	if by < 0 {
 		rewindJobs(c, to)
 	}

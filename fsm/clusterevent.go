@@ -79,7 +79,7 @@ func eventClass(e *model.ClusterEvent) []byte {
 		return rowkey.Texts("problems", e.Namespace, 0)
 	case e.Worker:
 		return rowkey.Text("workers")
-	case e.Node == "", e.Kind == model.ClusterEventLeaderElected, e.Kind == model.ClusterEventLeaderTransferred:
+	case e.Node == "", e.IsLeaderChange():
 		return rowkey.Text("cluster")
 	}
 	return rowkey.Text("servers")
@@ -102,7 +102,8 @@ func recordClusterEvent(c *change, e model.ClusterEvent) {
 	cursor := c.eventCursor()
 	cursor.Seq++
 	c.put(tableEventCursor, &cursor)
-	e.Seq, e.Subject, e.Text = cursor.Seq, model.ClipWhole(e.Subject, maxEventText), model.ClipWhole(e.Text, maxEventText)
+	e.Seq, e.ModifyIndex = cursor.Seq, c.index
+	e.Subject, e.Text = model.ClipWhole(e.Subject, maxEventText), model.ClipWhole(e.Text, maxEventText)
 	c.put(tableClusterEvents, &e)
 	dropOldestEvent(c, byClass, classCount, eventClass(&e), maxEventsOfClass)
 	dropOldestEvent(c, byNamespaced, namespacedCount, namespacedKey, maxNamespaceEvents)
@@ -127,6 +128,7 @@ func mergeWorkerEvent(c *change, e *model.ClusterEvent) bool {
 	}
 	merged := *latest
 	merged.More++
+	merged.ModifyIndex = c.index
 	if len(merged.MoreNodes) < maxEventNodes {
 		merged.MoreNodes = append(slices.Clip(merged.MoreNodes), e.Node)
 	}

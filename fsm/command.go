@@ -122,6 +122,7 @@ var dispatch = makeDispatch(
 	def(model.OpRevokeLeases, "revoke_leases", applyRevokeLeases),
 	def(model.OpSetRaftTimings, "set_raft_timings", applySetRaftTimings),
 	def(model.OpNoteElection, "note_election", applyNoteElection),
+	def(model.OpNoteLeader, "note_leader", applyNoteLeader),
 	def(model.OpNoteSlowDisk, "note_slow_disk", applyNoteSlowDisk),
 	def(model.OpPauseHandover, "pause_handover", applyPauseHandover),
 	def(model.OpAbortRun, "abort_run", applyAbortRun),

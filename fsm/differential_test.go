@@ -141,7 +141,7 @@ func writeLog(t *testing.T, seed uint64, steps int, cover *coverage) ([]logEntry
 		}
 	}
 	for _, n := range authorNodes {
-		write(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: n, Name: n, Incarnation: 1, Capacity: 100}})
+		write(model.OpRegisterNode, RegisterNode{At: l.now, Node: model.Node{ID: n, Name: n, Incarnation: 1, Capacity: 100}})
 	}
 	a := &author{lab: l, rng: newAuthor(newLab(t), seed).rng, counts: cover.events}
 	h := newHistory(t)

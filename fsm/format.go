@@ -1,6 +1,8 @@
 package fsm
 
 import (
+	"strconv"
+
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -16,6 +18,8 @@ func (v *View) supports(f model.Feature) bool {
 // RaiseFormat allows commands up to the given format from here on.
 type RaiseFormat struct {
 	Format int `codec:"f"`
+	// At is the time for the history of the cluster. It is zero for a new cluster, which has not been upgraded.
+	At model.Time `codec:"at,omitempty"`
 }
 
 // applyRaiseFormat never goes back: what the log holds already must be known.
@@ -24,8 +28,10 @@ func applyRaiseFormat(c *change, cmd *RaiseFormat) (any, error) {
 	if cmd.Format > s.Format {
 		upgrade := !s.Supports(model.FeatureOriginRules) && model.FeatureOriginRules.InFormat(cmd.Format)
 		moveMarks := !s.Supports(model.FeatureMarkRows) && model.FeatureMarkRows.InFormat(cmd.Format)
+		raised := model.ClusterEvent{At: cmd.At, Kind: model.ClusterEventFormatRaised, From: strconv.Itoa(s.Format), To: strconv.Itoa(cmd.Format)}
 		s.Format, c.format = cmd.Format, cmd.Format
 		c.putSettings(&s)
+		recordClusterEvent(c, raised)
 		if moveMarks {
 			moveMarksToRows(c)
 		}

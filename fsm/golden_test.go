@@ -65,6 +65,7 @@ var commandTypes = map[model.Opcode]func() any{
 
 	model.OpSetRaftTimings:  func() any { return new(SetRaftTimings) },
 	model.OpNoteElection:    func() any { return new(NoteElection) },
+	model.OpNoteLeader:      func() any { return new(NoteLeader) },
 	model.OpNoteSlowDisk:    func() any { return new(NoteSlowDisk) },
 	model.OpNoteOutage:      func() any { return new(NoteOutage) },
 	model.OpNoteWaits:       func() any { return new(NoteWaits) },
@@ -277,6 +278,12 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.ReceiverSpec](): {"RepeatInterval", "Language", "Timezone"},
 	reflect.TypeFor[Message]():            {"Refused", "Split", "Rejoin"},
 	reflect.TypeFor[Follow]():             {"Days"},
+
+	reflect.TypeFor[RegisterNode]():            {"Crashed"},
+	reflect.TypeFor[model.WorkerDescription](): {"Crashed"},
+	reflect.TypeFor[RevokeLeases]():            {"At"},
+	reflect.TypeFor[SilentNode]():              {"Stopped"},
+	reflect.TypeFor[RaiseFormat]():             {"At"},
 
 	reflect.TypeFor[BackfillTime]():          {"Jitter", "Moved"},
 	reflect.TypeFor[model.Backfill]():        {"Jitter", "Given", "HadParams", "Moved"},

@@ -20,7 +20,7 @@ func TestNamesByFormat(t *testing.T) {
 	l := emptyLab(t)
 	commands := func(name string) map[string]error {
 		register := func(id, name string) error {
-			return l.apply(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: id, Name: name}}).Err
+			return l.apply(model.OpRegisterNode, RegisterNode{At: l.now, Node: model.Node{ID: id, Name: name}}).Err
 		}
 		latency := model.ClusterSettings{RegionLatency: []model.RegionLatency{{Regions: [2]string{"a", name}, RTT: 1}}}
 		return map[string]error{
@@ -56,7 +56,7 @@ func TestNamesByFormat(t *testing.T) {
 	if err := l.start("数据备份", "数据"); !errors.Is(err, model.ErrInvalid) {
 		t.Errorf("run ID: %v", err)
 	}
-	if err := l.apply(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: "数据", Name: "n"}}).Err; !errors.Is(err, model.ErrInvalid) {
+	if err := l.apply(model.OpRegisterNode, RegisterNode{At: l.now, Node: model.Node{ID: "数据", Name: "n"}}).Err; !errors.Is(err, model.ErrInvalid) {
 		t.Errorf("node ID: %v", err)
 	}
 	if model.CheckName(unassigned) == nil {

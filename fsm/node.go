@@ -13,6 +13,8 @@ const DefaultCapacity = 100
 type RegisterNode struct {
 	At   model.Time `codec:"at"`
 	Node model.Node `codec:"n"`
+	// Crashed is true if the previous agent of the node ended without an orderly stop.
+	Crashed bool `codec:"cr,omitempty"`
 }
 
 // SetNodeStatus changes what an operator or the cluster says of a node.
@@ -63,6 +65,7 @@ func applyRegisterNode(c *change, cmd *RegisterNode) (any, error) {
 		}
 	}
 	n.Capacity = max(n.Capacity, 1)
+	recordRegistration(c, old, &n, cmd)
 	c.putNode(&n)
 	startTriggeredOn(c, n.ID, cmd.At)
 	return nil, nil
@@ -139,6 +142,7 @@ func setStatus(c *change, cmd *DrainNode) error {
 		liftQuarantines(c, n.ID, cmd.At)
 	}
 	c.putNode(&n)
+	recordStatus(c, old, n.Status, cmd.At)
 	followNodeStatus(c, n.ID, cmd.At)
 	return nil
 }

@@ -68,7 +68,7 @@ func (a *author) nonsense() (model.Opcode, any) {
 	case 9:
 		return model.OpReplaceRuns, ReplaceRuns{at, text()}
 	case 10:
-		return model.OpRegisterNode, RegisterNode{at, model.Node{ID: text(), Name: text(), Capacity: number()}}
+		return model.OpRegisterNode, RegisterNode{At: at, Node: model.Node{ID: text(), Name: text(), Capacity: number()}}
 	}
 	return model.OpPutJobs, model.PutJobs{At: at, Jobs: []model.PutJob{{Spec: model.JobSpec{Namespace: text(), Name: text(), Tasks: []model.Task{{}}, Schedules: make([]model.Schedule, 3)}, Next: []model.Time{at}}}}
 }

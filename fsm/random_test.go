@@ -300,8 +300,11 @@ func (a *author) nodeEvent(v *View) (model.Opcode, any) {
 		statuses := []model.NodeStatus{model.NodeReady, model.NodeReady, model.NodeDraining, model.NodeMaintenance, model.NodeDown, model.NodeLeft, "odd"}
 		return model.OpSetNodeStatus, SetNodeStatus{a.now, n.ID, statuses[a.rng.IntN(len(statuses))], "author", n.ModifyIndex * uint64(a.rng.IntN(2))}
 	case 2:
-		return model.OpRevokeLeases, RevokeLeases{[]SilentNode{{n.ID, model.Duration(a.now % second)}, {"nobody", 1}}}
+		return model.OpRevokeLeases, RevokeLeases{At: a.now, Nodes: []SilentNode{{ID: n.ID, Silent: model.Duration(a.now % second)}, {ID: "nobody", Silent: 1}}}
 	case 3, 4:
+		if n.Status == model.NodeReady && v.Index()%2 == 0 && v.supports(model.FeatureClusterEvents) {
+			return model.OpNoteLeader, NoteLeader{At: a.now, Term: v.Index() / 100, Name: n.ID}
+		}
 		return model.OpSetNodeStatus, SetNodeStatus{a.now, n.ID, model.NodeReady, "author", 0}
 	case 5:
 		statuses := []model.NodeStatus{model.NodeDraining, model.NodeStandby, model.NodeReady}
@@ -311,7 +314,7 @@ func (a *author) nodeEvent(v *View) (model.Opcode, any) {
 	if a.rng.IntN(5) == 0 {
 		next.Name = authorNodes[a.rng.IntN(3)]
 	}
-	return model.OpRegisterNode, RegisterNode{a.now, next}
+	return model.OpRegisterNode, RegisterNode{At: a.now, Node: next, Crashed: next.Capacity%2 == 0}
 }
 
 // cuts says for which nodes the tasks that wait for it are cut; some of what it says is
@@ -331,7 +334,7 @@ func (a *author) cuts(v *View) (cuts []Cut) {
 func (a *author) stranger(v *View) (model.Opcode, any) {
 	switch n := v.Node("n4"); {
 	case n == nil:
-		return model.OpRegisterNode, RegisterNode{a.now, model.Node{ID: "n4", Name: "n4", Incarnation: 1, Capacity: 1}}
+		return model.OpRegisterNode, RegisterNode{At: a.now, Node: model.Node{ID: "n4", Name: "n4", Incarnation: 1, Capacity: 1}}
 	case !n.Gone():
 		return model.OpSetNodeStatus, SetNodeStatus{a.now, n.ID, model.NodeLeft, "author", 0}
 	}

@@ -10,12 +10,16 @@ import (
 // have registered again. The result has one error for each node, at the same index.
 type RevokeLeases struct {
 	Nodes []SilentNode `codec:"n"`
+	// At is the time for the history of the cluster.
+	At model.Time `codec:"at,omitempty"`
 }
 
 // SilentNode names a node and says how long before the proposal any leader last granted it a lease.
 type SilentNode struct {
 	ID     string         `codec:"id"`
 	Silent model.Duration `codec:"s"`
+	// Stopped is true if the node's agent has announced that it stops.
+	Stopped bool `codec:"st,omitempty"`
 }
 
 func applyRevokeLeases(c *change, cmd *RevokeLeases) (any, error) {
@@ -29,6 +33,7 @@ func applyRevokeLeases(c *change, cmd *RevokeLeases) (any, error) {
 		n := *old
 		n.Revoked = &model.Revocation{Index: c.index, Silent: max(silent.Silent, 0)}
 		c.putNode(&n)
+		recordAbsence(c, old, silent.Stopped, cmd.At)
 	}
 	return results, nil
 }

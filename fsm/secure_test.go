@@ -11,7 +11,7 @@ import (
 func TestSecureClusterWantsTheKeyOnEveryNode(t *testing.T) {
 	l := newLab(t)
 	register := func(name, key string) {
-		l.must(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: name, Name: name, Incarnation: 1, Capacity: 1, Key: key}})
+		l.must(model.OpRegisterNode, RegisterNode{At: l.now, Node: model.Node{ID: name, Name: name, Incarnation: 1, Capacity: 1, Key: key}})
 	}
 	for _, n := range l.view().WithoutKey("a9c7") {
 		register(n, "a9c7")

@@ -58,7 +58,7 @@ func applyRegisterWorker(c *change, cmd *RegisterWorker) (any, error) {
 	if err := c.CheckWorkerName(n.ID, n.Name, checkedToken); err != nil {
 		return nil, err
 	}
-	if _, err := applyRegisterNode(c, &RegisterNode{At: cmd.At, Node: n}); err != nil {
+	if _, err := applyRegisterNode(c, &RegisterNode{At: cmd.At, Node: n, Crashed: d.Crashed}); err != nil {
 		return nil, err
 	}
 	if old == nil {

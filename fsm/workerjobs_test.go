@@ -26,7 +26,7 @@ func TestApplyGivesWorkOnlyToAcceptingNodes(t *testing.T) {
 		"worker of another namespace": {worker("web", model.Format), false, false},
 		"older worker":                {worker(model.DefaultNamespace, model.BaseFormat), false, true},
 		"server without jobs": {func(l *lab) {
-			l.must(model.OpRegisterNode, RegisterNode{l.now, model.Node{ID: "n", Name: "n", Incarnation: 1, NoJobs: true}})
+			l.must(model.OpRegisterNode, RegisterNode{At: l.now, Node: model.Node{ID: "n", Name: "n", Incarnation: 1, NoJobs: true}})
 		}, false, false},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -20,7 +20,7 @@ func (l *Leader) revokeSilent(ctx context.Context, v *fsm.View) {
 	if !v.Settings().Supports(model.FeatureRevokedLeases) {
 		return
 	}
-	var cmd fsm.RevokeLeases
+	cmd := fsm.RevokeLeases{At: l.Clock.Now()}
 	inContact := l.workersInContact()
 	for n := range v.Nodes() {
 		if len(cmd.Nodes) == maxRevocations || inContact(n.ID) || !l.needsRevocation(v, n) {
@@ -28,7 +28,7 @@ func (l *Leader) revokeSilent(ctx context.Context, v *fsm.View) {
 		}
 		l.Leases.Hold(n.ID)
 		// Measure after the hold: a response that was sent just before it counts.
-		cmd.Nodes = append(cmd.Nodes, fsm.SilentNode{ID: n.ID, Silent: model.Duration(l.lastContact(n.ID))})
+		cmd.Nodes = append(cmd.Nodes, fsm.SilentNode{ID: n.ID, Silent: model.Duration(l.lastContact(n.ID)), Stopped: l.Leases.hasRetired(n)})
 	}
 	if len(cmd.Nodes) == 0 {
 		return
@@ -120,4 +120,12 @@ func (l *Leases) noteRevoked(node string, index uint64) {
 	if n := l.nodes[node]; n != nil {
 		n.revoked = max(n.revoked, index)
 	}
+}
+
+// hasRetired reports whether the registered agent of a node has announced to this leader that it stops.
+func (l *Leases) hasRetired(n *model.Node) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	row := l.nodes[n.ID]
+	return row != nil && row.retired >= n.Incarnation
 }

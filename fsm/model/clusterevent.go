@@ -83,6 +83,8 @@ type ClusterEvent struct {
 	//
 	// The state holds it only for problems. The API derives it from the other fields for all other events.
 	Text string `codec:"t,omitempty" json:"text"`
+	// ModifyIndex is the log index of the latest change to this object.
+	ModifyIndex uint64 `codec:"mi" json:"modify_index"`
 }
 
 // IsProblem reports whether the event is the start or the end of a problem.
@@ -93,4 +95,9 @@ func (e *ClusterEvent) IsProblem() bool {
 // Names reports whether the event names the given node.
 func (e *ClusterEvent) Names(node string) bool {
 	return e.Node == node || slices.Contains(e.MoreNodes, node)
+}
+
+// IsLeaderChange reports whether the event is an election or a transfer of the leadership.
+func (e *ClusterEvent) IsLeaderChange() bool {
+	return e.Kind == ClusterEventLeaderElected || e.Kind == ClusterEventLeaderTransferred
 }

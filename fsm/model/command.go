@@ -116,6 +116,8 @@ const (
 	OpRetryRunWith   Opcode = 222 // POST /v1/runs/{id}/retry with update or from_tasks
 
 	OpReleaseTimes Opcode = 240 // POST /v1/clock/release
+
+	OpNoteLeader Opcode = 285 // a new leader, once in its term
 )
 
 // MaxCommandBytes is the maximum size of one log entry. A follower must be able to receive that much within an election

@@ -1,5 +1,7 @@
 package model
 
+import "fmt"
+
 // Kinds of lasting errors that a node reports.
 const (
 	// NodeErrorPathTrigger means that a path trigger cannot read its directory or cannot submit its runs.
@@ -22,13 +24,15 @@ const (
 	NodeErrorKeyFile = "key_file"
 	// NodeErrorStorage means that the node cannot store the files of attempts.
 	NodeErrorStorage = "storage"
+	// NodeErrorFence means that the leader cannot fence a lost node.
+	NodeErrorFence = "fence"
 )
 
 // NodeErrorKinds returns all kinds of lasting errors.
 func NodeErrorKinds() []string {
 	return []string{
 		NodeErrorPathTrigger, NodeErrorBootTrigger, NodeErrorReload, NodeErrorSchedule, NodeErrorCallRefused, NodeErrorWorkerRefused,
-		NodeErrorSnapshot, NodeErrorSetting, NodeErrorKeyFile, NodeErrorStorage,
+		NodeErrorSnapshot, NodeErrorSetting, NodeErrorKeyFile, NodeErrorStorage, NodeErrorFence,
 	}
 }
 
@@ -52,8 +56,13 @@ type NodeError struct {
 	More int `json:"more,omitempty"`
 }
 
-// ValidityHTTPCertificate is the kind of the Validity of the certificate that an operator has given the HTTP API.
-const ValidityHTTPCertificate = "http_certificate"
+// Kinds of things on a node that expire.
+const (
+	// ValidityHTTPCertificate is the certificate in the file http_cert.
+	ValidityHTTPCertificate = "http_certificate"
+	// ValidityOIDCAuthority is the certificate in the ca_file of the oidc block.
+	ValidityOIDCAuthority = "oidc_ca_certificate"
+)
 
 // Validity is the period in which something on a node is valid that rota does not renew, such as a certificate.
 type Validity struct {
@@ -65,6 +74,17 @@ type Validity struct {
 	From Time `json:"from"`
 	// Until is the time at which it expires.
 	Until Time `json:"until"`
+}
+
+// Check returns an error if now is outside the period.
+func (v Validity) Check(now Time) error {
+	switch {
+	case now > v.Until:
+		return fmt.Errorf("it expired at %s", v.Until.Seconds())
+	case now < v.From:
+		return fmt.Errorf("it is not valid before %s", v.From.Seconds())
+	}
+	return nil
 }
 
 // NodeFindings holds the lasting errors of a node, and the things on it that expire.
@@ -101,6 +121,7 @@ func (f *NodeFindings) Within(scope Scope) *NodeFindings {
 	shown := &NodeFindings{Expiries: f.Expiries}
 	for _, e := range f.Errors {
 		if e.Kind != NodeErrorWorkerRefused && (e.Namespace == "" || scope.Has(e.Namespace)) {
+			e.More = 0 // it counts the errors of all namespaces
 			shown.Errors = append(shown.Errors, e)
 		}
 	}

@@ -115,6 +115,8 @@ type WorkerDescription struct {
 	Limits    string `codec:"li,omitempty" json:"limits,omitempty"`
 	Isolation string `codec:"is,omitempty" json:"isolation,omitempty"`
 	Podman    bool   `codec:"pm,omitempty" json:"podman,omitempty"`
+	// Crashed is true if the previous agent of the node ended without an orderly stop.
+	Crashed bool `codec:"cr,omitempty" json:"crashed,omitempty"`
 }
 
 // Validate checks everything except the name, whose rules depend on the log format.
