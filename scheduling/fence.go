@@ -39,6 +39,8 @@ func (l *Leader) fence(ctx context.Context) error {
 			err, pause, level := l.fenceNode(ctx, n, v.LatestLife(n)), fenceAgain, slog.LevelError
 			if errors.Is(err, errHeard) { // as for some seconds after each loss
 				pause, level = heardAgain, slog.LevelInfo
+			} else if err != nil {
+				l.reportFence(n, err)
 			}
 			next[n.ID] = l.Clock.Mono() + int64(pause)*int64(l.Timing.Heartbeat)
 			if err != nil && ctx.Err() == nil && said[n.ID] != err.Error() {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
 )
 
 // TestFence: what a lost node holds is done elsewhere as soon as its machine is surely off. A fence
@@ -121,6 +122,7 @@ func TestFenceIsTriedOn(t *testing.T) {
 		ref := w.store.Read().Shard("r", "main", 0).Ref()
 		w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
 		l, began := w.leader(), time.Now()
+		l.Errors = nodeerrors.NewBoard(w.now)
 		l.Heard = func(context.Context, string) string { return "" }
 		l.Fence = func(context.Context, *model.Node) error {
 			if time.Since(began) < 2*l.Timing.goneAfter() {
@@ -129,7 +131,12 @@ func TestFenceIsTriedOn(t *testing.T) {
 			return nil
 		}
 		defer w.lead(l.reassign, l.fence, w.beating("n2"), w.beating("n3"))()
-		w.after(3 * l.Timing.goneAfter())
+		w.after(l.Timing.goneAfter())
+		failing := l.Errors.Current(0)
+		w.after(2 * l.Timing.goneAfter())
+		if fenced := l.Errors.Current(0); len(failing) != 1 || fenced != nil {
+			t.Errorf("errors while the fence fails: %+v, and afterwards: %+v", failing, fenced)
+		}
 		if s := w.store.Read().Shard("r", "main", 0); s.State != model.ShardPending {
 			t.Errorf("the run is %s on a node that is %s", s.State, w.store.Read().Node("n1").Status)
 		}

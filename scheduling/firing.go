@@ -194,6 +194,7 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 		switch {
 		case err != nil:
 			f.Logger.Error("schedule cannot be evaluated; it does not fire", "job", key, "schedule", cur.Schedule, "error", err)
+			f.reportSchedule(cur, err)
 			f.broken[keyOf(cur)] = p.now.Add(model.Duration(brokenPause))
 		case s != nil && s.move != nil:
 			moves = append(moves, *s.move)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
 	"github.com/rota-scheduler/rota/scheduling/placement"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -64,6 +65,8 @@ type Config struct {
 	// Load returns what a node said of its machine lately, if anything.
 	Load   func(node string) (model.NodeLoad, bool)
 	Logger *slog.Logger
+	// Errors receives the lasting errors of the term. It may be nil.
+	Errors *nodeerrors.Board
 }
 
 // Leader runs the loops of one term.
@@ -101,6 +104,8 @@ func (l *Leader) Run(ctx context.Context, barrier uint64) error {
 		}
 	}
 	defer l.Leases.Close()
+	defer l.Errors.ClearKind(model.NodeErrorSchedule) // the next leader may not have them
+	defer l.Errors.ClearKind(model.NodeErrorFence)
 	g, ctx := errgroup.WithContext(ctx)
 	for _, loop := range []func(context.Context) error{
 		l.verify, l.fire, l.place, l.replace, l.reassign, l.timeout, l.noteSlow, l.explainWaits,

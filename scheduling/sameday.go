@@ -30,6 +30,7 @@ func (l *Leader) datesOf(v *fsm.View) (dates []fsm.Date) {
 	for f := range v.Undated() {
 		name := v.Version(f.JobKey(), v.Job(f.JobKey()).Version).Spec().AfterTimezone
 		zone, err := cron.LoadZone(name)
+		l.reportAfterZone(v.Job(f.JobKey()), err)
 		if err != nil { // it was known where the job was applied
 			l.Logger.Error("this node lacks the after_timezone of a job, which waits until that is mended", "job", f.JobKey(), "error", err)
 			continue

@@ -9,5 +9,6 @@
 // file system, works for directories that do not exist yet, and has no queue that can overflow. A file system that
 // hangs blocks only its own trigger.
 //
-// A failed report is repeated after the next poll. An error on a path is logged once, and polling continues.
+// A failed report is repeated after the next poll. An error on a path is logged once and is a lasting error of the
+// node, and polling continues.
 package trigger

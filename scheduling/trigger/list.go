@@ -54,7 +54,7 @@ func listWithin(ctx context.Context, watched string, as asOwner) (map[string]sta
 // path that is not there stands for none.
 func list(watched string) (map[string]stamp, error) {
 	folder, pattern := path.Split(watched)
-	if strings.ContainsAny(pattern, `*?[\`) {
+	if isPattern(pattern) {
 		files, err := listFolder(folder, pattern)
 		if len(files) > 0 {
 			addTarget(files, folder)
@@ -71,6 +71,8 @@ func list(watched string) (map[string]stamp, error) {
 	files := map[string]stamp{}
 	return files, add(files, watched)
 }
+
+func isPattern(name string) bool { return strings.ContainsAny(name, `*?[\`) }
 
 // targetPrefix starts the name of the entry that addTarget adds. No file name contains it.
 const targetPrefix = "\x00"

@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/match"
+	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
@@ -24,7 +25,7 @@ const (
 	reportTimeout = 5 * time.Second
 )
 
-// Watcher watches the triggers of one node. All fields but State, JobUser and As are required.
+// Watcher watches the triggers of one node. All fields but State, JobUser, As, Errors and InContact are required.
 type Watcher struct {
 	// State replaces Store if it is not nil.
 	State  nodestate.State
@@ -39,6 +40,10 @@ type Watcher struct {
 	JobUser string
 	// As calls f with the file permissions of a user. If it is nil, paths are read as the agent's user.
 	As func(user string, f func()) error
+	// Errors receives an error for each trigger that cannot be watched or reported.
+	Errors *nodeerrors.Board
+	// InContact reports whether the node is in contact with a leader. Only then is a failed report an error.
+	InContact func() bool
 }
 
 // watchKey names a trigger under the rules of one epoch.
@@ -123,9 +128,11 @@ type source interface {
 
 // watch keeps the log's mark of one trigger up to date.
 func (w *Watcher) watch(ctx context.Context, key watchKey, t model.Trigger) {
+	faults := &faults{Watcher: w, job: key.job, trigger: t}
+	defer faults.clear()
 	var src source = &bootSource{w.Boot, time.Duration(t.Delay)}
 	if t.Kind == model.TriggerPath {
-		src = newPathSource(t.Path, time.Duration(t.Delay), w.asUserOf(key.job))
+		src = newPathSource(t.Path, time.Duration(t.Delay), faults.checkingDirectory(w.asUserOf(key.job)))
 	}
 	problem := ""
 	for ctx.Err() == nil {
@@ -135,7 +142,7 @@ func (w *Watcher) watch(ctx context.Context, key watchKey, t model.Trigger) {
 			continue
 		}
 		logged := row.Seen(w.NodeID, key.trigger)
-		s, done, err := src.look(ctx, logged)
+		s, done, err := faults.look(ctx, src, logged)
 		took := time.Since(began)
 		switch {
 		case done || ctx.Err() != nil:
@@ -146,9 +153,11 @@ func (w *Watcher) watch(ctx context.Context, key watchKey, t model.Trigger) {
 			problem = err.Error()
 			w.Logger.Warn("trigger cannot be watched; it starts nothing on this node meanwhile", "job", key.job, "trigger", key.trigger, "error", err)
 		}
+		var reportErr error
 		if s != nil {
-			w.report(ctx, key, logged, s)
+			reportErr = w.report(ctx, key, logged, s)
 		}
+		faults.update(err, reportErr)
 		tick.Sleep(ctx, min(max(lookEvery, idleShare*took), time.Minute))
 	}
 }
@@ -168,16 +177,18 @@ func (w *Watcher) asUserOf(key model.JobKey) asOwner {
 	}
 }
 
-func (w *Watcher) report(ctx context.Context, key watchKey, logged string, s *sighting) {
+func (w *Watcher) report(ctx context.Context, key watchKey, logged string, s *sighting) error {
 	ctx, cancel := context.WithTimeout(ctx, reportTimeout)
 	defer cancel()
 	note := model.NoteTrigger{Job: key.job, Epoch: key.epoch, Node: w.NodeID, Trigger: key.trigger, Was: logged, Seen: s.seen, Event: s.event}
 	if s.event {
 		note.Age = model.Duration(time.Since(s.at))
 	}
-	if err := w.Report(ctx, note); err != nil {
+	err := w.Report(ctx, note)
+	if err != nil {
 		w.Logger.Debug("trigger was not reported; trying again", "job", key.job, "trigger", key.trigger, "error", err)
 	}
+	return err
 }
 
 // bootSource reports the machine's boot, once it is so long ago.

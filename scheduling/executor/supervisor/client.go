@@ -52,11 +52,12 @@ type Client struct {
 	lost   chan struct{} // closed with the socket
 	pumps  sync.WaitGroup
 
-	mu      sync.Mutex
-	last    uint64
-	calls   map[uint64]*call
-	deliver func(proc.Result)
-	leaving bool
+	mu        sync.Mutex
+	last      uint64
+	calls     map[uint64]*call
+	deliver   func(proc.Result)
+	leaving   bool
+	reloadErr error
 }
 
 type call struct {
@@ -132,6 +133,14 @@ func (c *Client) Host() Host { return c.host }
 // Orders is where the supervisor's orders arrive. Stop may follow Handover.
 func (c *Client) Orders() <-chan Order { return c.orders }
 
+// ReloadError returns the reason for which the supervisor last refused to replace this agent, or nil. A supervisor that
+// is older than protocol 9 does not report that.
+func (c *Client) ReloadError() error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.reloadErr
+}
+
 // Deliver has f called with each result from now on; what has ended before is in the
 // list. f must not block for long and must not call the Client.
 func (c *Client) Deliver(f func(proc.Result)) {
@@ -195,6 +204,10 @@ func (c *Client) notice(r reply) {
 		c.order(Stop)
 	case noticeHandover:
 		c.order(Handover)
+	case noticeRefused:
+		c.mu.Lock()
+		c.reloadErr = errors.New(r.Text)
+		c.mu.Unlock()
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 // stop that an agent asks for, and notes on what has ended, 5 says why output of what runs
 // is missing, 6 knows no_new_privs and private_tmp, 7 knows containers, and measures what an attempt has used,
 // 8 masks secrets in the output, and has idle timeouts, progress reports and the activity of attempts,
-// 9 knows keep_env, optional_dir and sensitive, and names processes that cannot be killed.
+// 9 knows keep_env, optional_dir and sensitive, names processes that cannot be killed, and reports a refused reload.
 // Raise Version with every addition, and oldestSupervisor only when an agent
 // cannot do without one.
 const (
@@ -47,6 +47,7 @@ const (
 	noticeMissed   = "missed" // ends were left out: list
 	noticeStop     = "stop"
 	noticeHandover = "handover"
+	noticeRefused  = "refused" // a reload was refused, for the reason in Text
 )
 
 // Bounds. An agent has fewer starts under way than a supervisor handles requests,

@@ -348,6 +348,7 @@ func (s *supervisor) attend(ch *child, ses *session) (handover bool) {
 			case fault != "":
 				s.Logger.Error("the settings cannot be used; the agent keeps its previous settings; fix them and reload again", "error", fault)
 				s.state(Ready, "the last reload was refused: "+fault)
+				ses.send(reply{Notice: noticeRefused, Text: fault}, nil)
 			default:
 				s.Logger.Info("handing over to the program on disk", "program", s.Program)
 				handover = true
