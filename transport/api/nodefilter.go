@@ -56,14 +56,14 @@ func (f *NodeFilter) query() url.Values {
 // Unreachable reports whether the node is in use and the leader has lost contact with it.
 func (n *Node) Unreachable() bool { return n.Status == model.NodeSuspect || n.Status == model.NodeDown }
 
-// NeedsAttention reports whether the node is unreachable, cannot start work, has quarantined tasks, has a nearly full
-// disk or has a wrong clock. It is false for a node that has left.
+// NeedsAttention reports whether the node is unreachable, cannot start work, has quarantined tasks or a lasting error,
+// has a nearly full disk or has a wrong clock. It is false for a node that has left.
 func (n *Node) NeedsAttention() bool {
 	if n.Status == model.NodeLeft {
 		return false
 	}
 	m := n.Measured
-	return n.Unreachable() || n.Status == model.NodeFaulty || n.StartsFail() || n.Quarantined > 0 ||
+	return n.Unreachable() || n.Status == model.NodeFaulty || n.StartsFail() || n.Quarantined > 0 || len(m.Errors()) > 0 ||
 		m != nil && (m.DiskNearlyFull || m.OutputCut || max(m.ClockOffset, -m.ClockOffset) > model.ClocksAgree)
 }
 

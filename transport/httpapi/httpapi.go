@@ -69,7 +69,7 @@ func (a *API) wire() {
 		Store: cfg.Store, Cluster: cfg.Cluster, Proposer: cfg.Proposer, Clock: cfg.Clock, Logger: cfg.Logger,
 		NodeName: cfg.NodeName, Advice: cfg.Advice, Access: cfg.Access, Origins: cfg.Origins, SignIn: cfg.SignIn.guardConfig(),
 		Forward: cfg.Forward, ForwardBundled: cfg.ForwardBundled, ForwardNode: cfg.ForwardNode,
-		Limits: a.limits, TokenUsed: cfg.TokenUsed,
+		Limits: a.limits, TokenUsed: cfg.TokenUsed, CallRefused: cfg.CallRefused,
 		Lookup: &lookup.Reader{Cluster: cfg.Cluster, Clock: cfg.Clock, Waiting: cfg.Waiting, Attempts: cfg.Attempts},
 	})
 	a.pipeline = p

@@ -68,6 +68,8 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"List the tasks that have not started, and why they wait", readParameters + "namespace:all job label q limit:row", none(), jsonBody[api.Ready]()}},
 		{"GET", "/v1/events", auth.Viewers, a.events.Events,
 			about{"Stream changes as server-sent events", "index kinds namespace:all job run:events " + events.LastEventHeader, none(), stream[api.Event]("text/event-stream")}},
+		{"GET", "/v1/cluster-events", auth.Viewers, p.Read(a.events.ListHistory),
+			about{"List the history of the cluster, newest first", listParameters + "since kinds:history node:history namespace:all job", none(), jsonBody[api.List[model.ClusterEvent]]()}},
 		{"GET", "/v1/audit", auth.Viewers, p.Read(a.security.ListAudit),
 			about{"List the audit log, newest first", listParameters + "since principal subject", none(), jsonBody[api.List[model.AuditRow]]()}},
 

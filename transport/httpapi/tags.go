@@ -30,7 +30,7 @@ var tags = []tag{
 	{"secrets", "Store encrypted values for jobs.", "/v1/secrets"},
 	{"access", "Secure the cluster, manage tokens and sessions, and read the audit log.", "/v1/secure /v1/tokens /v1/whoami /v1/sessions /v1/audit"},
 	{"monitoring", "Check the health of the cluster, and watch its current activity.",
-		"/healthz /readyz /metrics /v1/health /v1/top /v1/tasks /v1/events"},
+		"/healthz /readyz /metrics /v1/health /v1/top /v1/tasks /v1/events /v1/cluster-events"},
 	{"meta", "Get the version of a node and the description of its API.", "/v1/version /v1/openapi.json"},
 	{"ui", "Get the HTML pages for browsers.", "/{$} /ui"},
 }

@@ -51,6 +51,7 @@ func flagSources() map[string]source {
 		"audit --principal":         fromCluster(tokenNames),
 		"autoscale --worker-tokens": fromCluster(tokenNames),
 		"autoscale --provider":      oneOf("standby", "exec", "webhook"),
+		"events --kind":             oneOf(model.ClusterEventKinds()...),
 		"fires --outcome":           oneOf(api.FireOutcomes()...),
 		"fires --reason":            oneOf(model.Reasons()...),
 		"heal --reason":             oneOf(model.SkipReasons()...),

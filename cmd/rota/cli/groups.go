@@ -19,7 +19,7 @@ var commandGroups = []struct {
 	{"Job files", []string{"plan", "validate", "fmt", "export", "import", "shadow", "cron"}},
 	{"Jobs", []string{"job", "pause", "resume", "delete", "history", "diff", "rollback"}},
 	{"Runs", []string{"runs", "shards", "cancel", "retry", "update", "approve", "reject", "backfill", "heal"}},
-	{"Troubleshooting", []string{"why", "health", "top", "next", "ready", "fires", "account", "monitor", "doctor"}},
+	{"Troubleshooting", []string{"why", "health", "events", "top", "next", "ready", "fires", "account", "monitor", "doctor"}},
 	{"Alerts", []string{"receivers", "notify", "notifications", "silence"}},
 	{"Shared resources", []string{"secret", "calendars", "executors", "pools", "quotas", "defaults"}},
 	{"Cluster setup", []string{"dev", "init", "agent", "keygen", "secure"}},

@@ -151,7 +151,11 @@ func (a *Guard) identify(r *http.Request) (*Caller, error) {
 		return nil, err
 	case token != nil:
 		c.present(token, credential == "")
-		return c, checkLive(token, c.At)
+		err := checkLive(token, c.At)
+		if err != nil && !c.Claimed {
+			err = &LapsedError{error: err, Caller: c}
+		}
+		return c, err
 	case required:
 		return nil, noCredential(credential)
 	}
@@ -253,6 +257,16 @@ func (a *Guard) awaitToken(ctx context.Context, id string) *model.Token {
 		}
 	}
 }
+
+// LapsedError is the refusal of a caller who has the secret of a token that has expired or was revoked.
+type LapsedError struct {
+	error
+	// Caller has the rights that the token had.
+	Caller *Caller
+}
+
+// Unwrap returns the error for the response.
+func (e *LapsedError) Unwrap() error { return e.error }
 
 // checkLive refuses a token that cannot be used any more. Only a caller who has its secret learns that.
 func checkLive(t *model.Token, now model.Time) error {

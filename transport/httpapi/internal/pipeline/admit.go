@@ -2,6 +2,7 @@ package pipeline
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"net/http"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -21,12 +23,25 @@ func (a *Pipeline) Admitted(need auth.Role, h respond.Handler) respond.Handler {
 		if r = cmp.Or(admitted, r); err == nil {
 			err = a.serveWithinLimits(w, r, h)
 		} else {
+			a.noteRefusedCall(r, need, err)
 			err = a.Guard.OfferLogin(w, r, err)
 		}
 		if err != nil {
 			a.NoteRefusal(r, err)
 		}
 		return err
+	}
+}
+
+// noteRefusedCall reports a call to a job that its token would allow if the token were still valid.
+func (a *Pipeline) noteRefusedCall(r *http.Request, need auth.Role, refusal error) {
+	lapsed, ok := errors.AsType[*auth.LapsedError](refusal)
+	if !ok || need != auth.Callers || a.cfg.CallRefused == nil {
+		return
+	}
+	job, err := decode.JobKeyOf(r)
+	if err == nil && lapsed.Caller.MayCall(r, job) == nil {
+		a.cfg.CallRefused(lapsed.Caller.UsedToken(), job)
 	}
 }
 

@@ -52,7 +52,8 @@ type Config struct {
 	Origins  []string
 	SignIn   auth.SignIn
 
-	TokenUsed func(*model.Token)
+	TokenUsed   func(*model.Token)
+	CallRefused func(*model.Token, model.JobKey)
 
 	Forward, ForwardBundled, ForwardNode http.Handler
 

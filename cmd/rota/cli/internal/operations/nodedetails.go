@@ -3,6 +3,7 @@ package operations
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -23,7 +24,7 @@ func showNode(a *app.App, cmd *cobra.Command, client *api.Client, name string) e
 	return a.Show(cmd, d, func(w *app.Output) {
 		now := d.Time.Time().In(a.Zone())
 		line := w.Facts("%-13s %s\n")
-		for _, f := range append(nodeFacts(&d.Node, now), faultFacts(&d.Node, now)...) {
+		for _, f := range slices.Concat(nodeFacts(&d.Node, now), errorFacts(&d.Node, now), faultFacts(&d.Node, now)) {
 			line(f.name, f.text)
 		}
 		var lines []string
@@ -83,6 +84,32 @@ func reserved(n *api.Node) string {
 		return "the server accepts no jobs (--no-jobs); " + held
 	}
 	return "the server accepts no jobs (--no-jobs)"
+}
+
+// errorFacts describes the crashes, the certificates and the lasting errors of a node.
+func errorFacts(n *api.Node, now time.Time) []nodeFact {
+	var facts []nodeFact
+	if len(n.Crashes) > 0 {
+		facts = append(facts, nodeFact{"Last crash", fmt.Sprintf(`%s; see "rota events --node %s"`, render.TimeWithAge(n.Crashes[len(n.Crashes)-1], now), n.Name)})
+	}
+	for _, c := range n.Measured.Expiries() {
+		state := "valid until " + render.TimeWithAge(c.Until, now)
+		if err := c.Check(model.At(now)); err != nil {
+			state = err.Error()
+		}
+		facts = append(facts, nodeFact{"Certificate", c.Subject + ": " + state})
+	}
+	for _, e := range n.Measured.Errors() {
+		text := e.Text
+		if e.Job != "" {
+			text = fmt.Sprintf("job %s: %s", model.JobKey{Namespace: e.Namespace, Name: e.Job}, text)
+		}
+		if e.More > 0 {
+			text += fmt.Sprintf(" (and %d more of this kind)", e.More)
+		}
+		facts = append(facts, nodeFact{"Error", text}, nodeFact{"  Since", render.TimeWithAge(e.Since, now)}, nodeFact{"  Fix", e.Fix})
+	}
+	return facts
 }
 
 func faultFacts(n *api.Node, now time.Time) []nodeFact {

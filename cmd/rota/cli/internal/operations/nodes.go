@@ -151,6 +151,9 @@ func nodeStatus(n *api.Node, now time.Time) string {
 	if n.Quarantined > 0 {
 		text += fmt.Sprintf(", %d QUARANTINED", n.Quarantined)
 	}
+	if len(n.Measured.Errors()) > 0 {
+		text += ", HAS ERRORS"
+	}
 	if n.Measured != nil && n.Measured.BackupError != "" {
 		text += ", NO BACKUP"
 	}
