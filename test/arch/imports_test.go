@@ -65,7 +65,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/bootstrapclock": {"cmd/rota/agent/internal/fanout", "fsm/model", "membership", "scheduling", "transport/tick"},
 	"cmd/rota/agent/internal/clockfile":      {"scheduling", "scheduling/executor/proc", "transport/atomicfile"},
 	"cmd/rota/agent/internal/config":         {"cmd/rota/agent/internal/meminfo", "cmd/rota/agent/internal/objectstore", "cmd/rota/agent/metrics", "fsm", "fsm/input", "fsm/model", "membership", "scheduling/executor/proc", "scheduling/jobspec", "transport/api", "transport/clusterkey", "transport/httpapi", "transport/atomicfile"},
-	"cmd/rota/agent/internal/datadir":        {"transport/clusterkey", "transport/tick"},
+	"cmd/rota/agent/internal/datadir":        {"transport/atomicfile", "transport/clusterkey", "transport/tick"},
 	"cmd/rota/agent/internal/disk":           {"cmd/rota/agent/metrics", "fsm/model", "scheduling/executor/proc", "scheduling/executor/supervisor", "transport/tick", "transport/dirtree"},
 	"cmd/rota/agent/internal/fanout":         {"membership"},
 	"cmd/rota/agent/internal/gctuner":        {},

@@ -219,6 +219,7 @@ func clusterReadings() []reading {
 	}
 	return []reading{
 		{command: "health", codes: []int{1}, table: []string{"degraded +failing", "app empty"}, json: []string{"degraded"}},
+		{command: "events", table: []string{"leader_elected"}, json: []string{"leader_elected"}},
 		both("jobs --state failing", `exec\.bad`, `!\.good`, `!\.busy`),
 		both("runs -n 1000", `approval\.busy`),
 		both("runs --failed -n 1000", `approval\.bad`, `!\.stopped`),

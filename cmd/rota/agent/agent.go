@@ -29,6 +29,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -95,6 +96,8 @@ type Seams struct {
 	Load func(mono int64) model.NodeLoad
 	// AuditOutput gets the rows of the audit if Config.AuditLog is set.
 	AuditOutput io.Writer
+	// ReloadError returns why the latest reload was refused, if it was. It is nil without a supervisor.
+	ReloadError func() error
 }
 
 // complete fills in the real things.
@@ -156,6 +159,8 @@ type Agent struct {
 	web            web
 	// foundingTerm is the Raft term in which this agent was the first leader of its cluster. Only tuneRaft uses it.
 	foundingTerm uint64
+	// certificates holds the validity of the certificate files as they were at the start.
+	certificates []model.Validity
 }
 
 // Start starts a node and returns when it listens; it may have no leader yet.
@@ -185,9 +190,11 @@ func start(ctx context.Context, cfg config.Config, seams Seams) (*Agent, error) 
 		leases: scheduling.NewLeases(seams.Mono, *seams.Timing),
 	}
 	a.clock.CorrectBy(func() model.Duration { return a.store.Clock().Correction })
+	a.nodeErrors, a.certificates = nodeerrors.NewBoard(a.clock.Uncorrected().Now), cfg.Certificates()
 	if err := a.open(ctx); err != nil {
 		return nil, errors.Join(err, a.Stop(context.WithoutCancel(ctx)))
 	}
+	a.markRunning()
 	a.startLoops()
 	a.logger.Info("agent started", "name", cfg.Name, "id", a.self.ID, "incarnation", a.self.Incarnation,
 		"http", a.self.HTTPAddr, "raft", a.self.RaftAddr, "version", seams.Build.Version)
@@ -212,13 +219,15 @@ func (a *Agent) startLoops() {
 		run("time zones", a.refreshZones)
 		run("format hold", a.followHold)
 		run("held copies of output", a.holder.Run)
+		run("certificates", a.warnOfCertificates)
+		a.startErrorChecks(run, a.serverErrorChecks())
 	}
 	run("copies of output", a.sendCopies)
 	if a.archiver != nil {
 		run("output store", a.archiver.Run)
 	}
 	run("backups", a.autoBackup.Run)
-	run("triggers", func(ctx context.Context) error { return a.watchTriggers(ctx, a.self.ID, a.nodes.sendTrigger) })
+	run("triggers", func(ctx context.Context) error { return a.watchTriggers(ctx, a.self.ID, a.lease, a.nodes.sendTrigger) })
 	run("token use", a.web.tokenUse.Run)
 	if a.cfg.AuditLog && a.seams.AuditOutput != nil {
 		run("audit log", a.streamAudit)

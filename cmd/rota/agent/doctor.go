@@ -42,6 +42,9 @@ func OIDCOf(cfg *Config) (*httpapi.OIDC, error) {
 	return settings.OIDC, err
 }
 
+// CertificatesOf returns the validity of the certificate files that a configuration names.
+func CertificatesOf(cfg *Config) []model.Validity { return (*config.Config)(cfg).Certificates() }
+
 // CheckOutputStore returns the error with which an agent would refuse the output_store block. It makes no request.
 func CheckOutputStore(cfg *Config) error {
 	_, err := (*config.Config)(cfg).OpenOutputStore()

@@ -37,6 +37,8 @@ type heartbeat struct {
 	Load    model.NodeLoad `json:"measured"`
 	// Stopping: the node has given its lease up and starts nothing more.
 	Stopping bool `json:"stopping,omitempty"`
+	// Crashed is true if the previous agent of the node ended without an orderly stop.
+	Crashed bool `json:"crashed,omitempty"`
 	// Offset is how far the node's wall clock is from cluster time without its correction.
 	Offset time.Duration `json:"offset"`
 	// Progress is empty unless attempts report progress.
@@ -73,6 +75,8 @@ type heartbeats struct {
 	measure  func(mono int64) model.NodeLoad
 	// reportCopies adds the state of the copies of output to a load.
 	reportCopies func(*model.NodeLoad)
+	findings     func() *model.NodeFindings
+	crashed      bool // see heartbeat.Crashed
 
 	noJobs registrar.NoJobsWarning
 }
@@ -138,6 +142,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	hb.Node.Format, hb.Load.FormatHold, hb.Load.UpgradeError = h.hold.Announced(), h.hold.Format(), h.formats.BackupProblem()
 	h.disk.Report(&hb.Load)
 	h.reportCopies(&hb.Load)
+	hb.Load.Findings, hb.Crashed = h.findings(), h.crashed
 	hb.Load.LogWrite, hb.Load.VoterRoundTrip = model.Duration(h.raft.LogWrite()), model.Duration(h.voterRoundTrip())
 	hb.Progress = h.executor.TakeProgress()
 	sent := h.clock.Mono()

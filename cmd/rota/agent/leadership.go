@@ -86,6 +86,7 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	g.Go(func() error { return a.comparer.Run(gctx) })
 	g.Go(func() error { return a.nodes.executors.Run(gctx) })
 	g.Go(func() error { a.tuneRaft(gctx, barrier, log); return nil })
+	g.Go(func() error { a.noteLeader(gctx); return nil })
 	g.Go(func() error { return restore.Watch(gctx, replaced) })
 	g.Go(func() error { a.backups.DropStaged(gctx); return nil })
 	g.Go(func() error { a.web.metrics.Count(gctx, barrier); return nil })
@@ -94,7 +95,7 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 		Self: a.self.ID, StepDown: a.raft.TransferLeadership, Verify: a.raft.VerifyLeader, Refusals: a.peers.Refusal,
 		Gossip: a.gossipOf, Regions: a.regions, Voters: a.Voters, Provider: nodeProvider, Logger: log,
 		Fence: a.fencer(), Heard: func(ctx context.Context, node string) string { return strings.Join(a.heardBy(ctx, node), ", ") },
-		Load: a.loads.Of,
+		Load: a.loads.Of, Errors: a.nodeErrors,
 	})
 	a.term.Store(leader)
 	defer a.term.Store(nil)

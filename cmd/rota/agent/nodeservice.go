@@ -70,7 +70,7 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 		return s.progress.Of(attempts, s.clock.Mono()), nil
 	})
 	post(mux, pathActivity, func(ctx context.Context, q activityQuery) (any, error) { return s.activity(ctx, q) })
-	get(mux, pathLoads, func(*http.Request) (any, error) { return s.heardLoads(), nil })
+	get(mux, pathLoads, func(*http.Request) (any, error) { return withBoundedErrors(s.store.Read(), s.heardLoads()), nil })
 	get(mux, pathContacts, func(*http.Request) (any, error) { return s.heardContacts(), nil })
 	get(mux, pathBackups, func(*http.Request) (any, error) { return backups.Report(), nil })
 	get(mux, pathLeaderSight, func(*http.Request) (any, error) { return s.leaderSight(), nil })
@@ -133,7 +133,7 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 	if err := errors.Join(s.notCopied(hb.Node, hb.Process), s.nameIsFree(hb.Node), s.checkFormat(hb.Node, hb.Load.FormatHold)); err != nil {
 		return heartbeatAnswer{}, err
 	}
-	s.registrar.See(hb.Node)
+	s.registrar.See(hb.Node, hb.Crashed)
 	hb.Load.ClockOffset = model.Duration(hb.Offset)
 	s.loads.Note(hb.Node.ID, hb.Load, s.clock.Mono())
 	s.noteProgress(s.store.Read(), hb.Node.ID, hb.Progress)

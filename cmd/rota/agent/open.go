@@ -16,6 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/bootstrapclock"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/handover"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
@@ -102,7 +103,7 @@ func (a *Agent) openParts(ctx context.Context, clock *clockfile.Keeper) (err err
 		return err
 	}
 	a.heartbeats = &heartbeats{
-		measure: a.seams.Load, reportCopies: a.reportCopies,
+		measure: a.seams.Load, reportCopies: a.reportCopies, findings: a.findings, crashed: datadir.Crashed(a.cfg.DataDir),
 		cluster: a.cluster, nodes: a.nodes, formats: a.formats, comparer: a.comparer, backups: a.autoBackup, disk: a.disk, kept: clock,
 		executor: a.executor, keeper: leaseKeeper{lease: a.lease, clock: a.clock, processes: a.processes, logger: a.logger},
 	}

@@ -21,6 +21,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
 )
 
 // runner is what a server and a worker have in common: the data directory, the executor with its processes, and the
@@ -41,6 +42,11 @@ type runner struct {
 	sender   *outputcopy.Sender
 	holder   *outputcopy.Holder
 	archiver *outputcopy.Archiver
+
+	// nodeErrors holds the lasting errors that the heartbeats report.
+	nodeErrors *nodeerrors.Board
+	// marked is true while the data directory says that this agent is running, and failed after a fatal error.
+	marked, failed atomic.Bool
 
 	// keep is true if a stop leaves the processes to the next agent.
 	keep     atomic.Bool
@@ -80,6 +86,7 @@ func (r *runner) makeRoom(bytes, inodes int64) {
 
 // fail ends the node for a fault that it cannot go on with.
 func (r *runner) fail(err error) {
+	r.failed.Store(true)
 	select {
 	case r.fatal <- err:
 	default:

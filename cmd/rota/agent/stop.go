@@ -33,6 +33,7 @@ func (r *runner) StopAll(ctx context.Context) error {
 // Stop stops the node. It may be called more than once, and on a node whose
 // start failed half way.
 func (r *runner) Stop(ctx context.Context) error {
+	r.markStopped()
 	r.stop.Do(func() { r.stopErr = r.node.shutdown(ctx) })
 	return r.stopErr
 }

@@ -56,7 +56,7 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 	supervision.WarnOfHost(client.Host(), logger)
 	version.SupervisorProtocol = client.Host().Version
 	seams := Seams{
-		Build: version, Logger: logger.With("node", cfg.Name), KeepProcesses: true, AuditOutput: stderr,
+		Build: version, Logger: logger.With("node", cfg.Name), KeepProcesses: true, AuditOutput: stderr, ReloadError: client.ReloadError,
 		Limits: client.Host().Limits, Isolation: client.Host().Isolation, Podman: client.Host().Podman,
 		Processes: func(onEnd func(proc.Result)) (Processes, error) {
 			client.Deliver(onEnd)
@@ -140,6 +140,7 @@ func serve(ctx context.Context, cfg config.Config, client *supervisor.Client, se
 		case <-time.After(orderTimeout):
 		}
 	}
+	r.markStopped()
 	stopStartChecks() // a trial that a stop interrupts would look like a fault
 	if order == supervisor.Stop {
 		r.log.Slog().Info("stopping")

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/trigger"
 	"github.com/rota-scheduler/rota/transport"
@@ -13,10 +14,14 @@ import (
 const pathTrigger = "/v1/internal/trigger"
 
 // watchTriggers reports this machine's boot and the changes of its paths until ctx ends.
-func (r *runner) watchTriggers(ctx context.Context, node string, report func(context.Context, model.NoteTrigger) error) error {
+func (r *runner) watchTriggers(ctx context.Context, node string, lease *executor.Lease, report func(context.Context, model.NoteTrigger) error) error {
 	w := trigger.Watcher{
 		State: r.state, NodeID: node, Boot: r.seams.Boot, Report: report, Logger: r.log.Slog(),
-		JobUser: r.cfg.JobUser, As: proc.NewInspector().As,
+		JobUser: r.cfg.JobUser, As: proc.NewInspector().As, Errors: r.nodeErrors,
+		InContact: func() bool {
+			_, _, ok := lease.Check(r.seams.Mono(), r.state.Read().Index())
+			return ok
+		},
 	}
 	return w.Run(ctx)
 }

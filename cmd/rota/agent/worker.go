@@ -20,6 +20,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
 	"github.com/rota-scheduler/rota/transport/dnsname"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -56,20 +57,23 @@ func startWorker(ctx context.Context, cfg config.Config, seams Seams) (*Worker, 
 	w := &Worker{triggerCalls: make(chan struct{}, 2)}
 	w.init(w, cfg, seams)
 	w.logger, w.clock, w.lease = w.log.Slog(), scheduling.NewClock(w.seams.Wall, w.seams.Mono), executor.NewLease(w.seams.Timing.Lease)
+	w.nodeErrors = nodeerrors.NewBoard(w.clock.Uncorrected().Now)
 	if err := w.open(ctx); err != nil {
 		return nil, errors.Join(err, w.Stop(context.WithoutCancel(ctx)))
 	}
 	w.logger.Info("worker started", "name", cfg.Name, "id", w.self.ID, "incarnation", w.self.Incarnation, "version", seams.Build.Version)
 	cfg.Warn(w.logger)
+	w.markRunning()
 	w.startExecutor()
 	run := w.beginLoops()
 	run("connection to the cluster", w.connect)
 	run("heartbeat", w.heartbeats.run)
 	run("copies of output", w.sendCopies)
-	run("triggers", func(ctx context.Context) error { return w.watchTriggers(ctx, w.self.ID, w.sendTrigger) })
+	run("triggers", func(ctx context.Context) error { return w.watchTriggers(ctx, w.self.ID, w.lease, w.sendTrigger) })
 	if !w.seams.NoDiskWatch {
 		run("disk", w.disk.Run)
 		run("time zones", w.refreshZones)
+		w.startErrorChecks(run, w.errorChecks())
 	}
 	return w, nil
 }
@@ -128,6 +132,7 @@ func (w *Worker) openUplink(slice *nodestate.Slice) error {
 		Worker: model.WorkerDescription{
 			Name: w.self.Name, Incarnation: w.self.Incarnation, Host: host, Capacity: w.self.Capacity, OS: w.self.OS, Arch: w.self.Arch,
 			Version: w.self.Version, Format: w.seams.Format, Limits: w.seams.Limits, Isolation: w.seams.Isolation, Podman: w.seams.Podman,
+			Crashed: datadir.Crashed(w.cfg.DataDir),
 		},
 	})
 	return nil

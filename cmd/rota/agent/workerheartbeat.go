@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/uplink"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
 )
 
 // loadEvery is how often a heartbeat carries the worker's load. The load is most of a heartbeat's size.
@@ -72,6 +73,7 @@ func (h *workerHeartbeats) measure() *model.NodeLoad {
 	measured.Weight, measured.Probe = h.executor.Load(), h.executor.Probe()
 	h.disk.Report(&measured)
 	h.reportCopies(&measured)
+	measured.Findings = nodeerrors.OfWorker(h.nodeErrors.Current(h.state.Read().Settings().ClockOrZero().Correction))
 	return &measured
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
 	"github.com/rota-scheduler/rota/transport"
 )
 
@@ -115,10 +116,11 @@ func (s *nodeService) grantWorkers(batch []relay.Heartbeat) (relay.Grants, error
 			continue // its relay ends the session once it has applied the same entries
 		}
 		if row.Gone() || row.Revoked != nil {
-			s.registrar.See(*row)
+			s.registrar.See(*row, false)
 		}
 		if hb.Load != nil {
 			hb.Load.ClockOffset = model.Duration(hb.Offset)
+			hb.Load.Findings = nodeerrors.Accepted(v, row, hb.Load.Errors())
 			s.loads.Note(row.ID, *hb.Load, began)
 		}
 		s.noteProgress(v, row.ID, hb.Progress)

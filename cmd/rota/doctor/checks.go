@@ -21,6 +21,7 @@ func checks() []check {
 		{"agent", true, checkAgent},
 		{"name", true, checkName},
 		{"key", true, checkKey},
+		{"certificate", true, checkCertificates},
 		{"address", true, checkAddress},
 		{"ports", true, checkPorts},
 		{"other-nodes", true, checkOthers},

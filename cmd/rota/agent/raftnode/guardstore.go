@@ -4,6 +4,8 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"io/fs"
+	"sync/atomic"
 
 	"github.com/hashicorp/raft"
 )
@@ -131,12 +133,32 @@ type guardedSnapshots struct {
 	guard *guard
 	log   *guardedLog
 	cache raft.LogStore // log, behind raft's cache: deletions go through it
+	// failure is the error of the latest snapshot, or nil if it was written.
+	failure atomic.Pointer[error]
+}
+
+// noteFailure records err unless it is nil, and returns it. The record omits the path, which differs for each snapshot.
+func (s *guardedSnapshots) noteFailure(err error) error {
+	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
+		s.failure.Store(&pathErr.Err)
+	} else if err != nil {
+		s.failure.Store(new(err))
+	}
+	return err
+}
+
+// SnapshotError returns why the latest snapshot could not be written, or nil. It is safe for concurrent use.
+func (n *Node) SnapshotError() error {
+	if err := n.snapshots.failure.Load(); err != nil {
+		return *err
+	}
+	return nil
 }
 
 func (s *guardedSnapshots) Create(version raft.SnapshotVersion, index, term uint64, configuration raft.Configuration, configurationIndex uint64, trans raft.Transport) (raft.SnapshotSink, error) {
 	sink, err := s.SnapshotStore.Create(version, index, term, configuration, configurationIndex, trans)
 	if err != nil {
-		return nil, err
+		return nil, s.noteFailure(err)
 	}
 	return &guardedSink{SnapshotSink: sink, store: s, index: index, term: term}, nil
 }
@@ -147,10 +169,16 @@ type guardedSink struct {
 	index, term uint64
 }
 
+func (s *guardedSink) Write(p []byte) (int, error) {
+	n, err := s.SnapshotSink.Write(p)
+	return n, s.store.noteFailure(err)
+}
+
 func (s *guardedSink) Close() error {
 	if err := s.SnapshotSink.Close(); err != nil {
-		return err
+		return s.store.noteFailure(err)
 	}
+	s.store.failure.Store(nil)
 	s.store.guard.noteSnapshot()
 	diverged, err := settle(s.store.log, s.store.cache, s.index, s.term)
 	if err == nil && diverged {

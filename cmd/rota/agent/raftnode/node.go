@@ -32,6 +32,7 @@ type Node struct {
 	contacts   *contacts
 	observed   *observedTransport
 	guard      *guard
+	snapshots  *guardedSnapshots
 	leadership *leadership
 	calls      *calls
 	announcer  *announcer
@@ -147,8 +148,8 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 		releaseMapping(filepath.Join(cfg.DataDir, boltName))
 	}
 	cache := &logCache{LogStore: log}
-	snaps := &guardedSnapshots{SnapshotStore: stores.Snapshots, guard: n.guard, log: log, cache: cache}
-	if n.hadState, err = raft.HasExistingState(cache, stable, snaps); err != nil {
+	n.snapshots = &guardedSnapshots{SnapshotStore: stores.Snapshots, guard: n.guard, log: log, cache: cache}
+	if n.hadState, err = raft.HasExistingState(cache, stable, n.snapshots); err != nil {
 		return fmt.Errorf("raft state: %w", err)
 	}
 	var started atomic.Pointer[raft.Raft]
@@ -168,7 +169,7 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 			}
 		},
 	}
-	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), fsm, cache, stable, snaps, n.observed)
+	n.raft, err = raft.NewRaft(cfg.raftConfig(n.leadership.notify), fsm, cache, stable, n.snapshots, n.observed)
 	if err != nil {
 		return fmt.Errorf("start raft: %w", err)
 	}

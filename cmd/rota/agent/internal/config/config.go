@@ -219,17 +219,30 @@ func normalise(flag string, text *string) error {
 	return nil
 }
 
+// CheckFenceCommand returns an error if the fence block names a command that cannot be run.
+func (c *Config) CheckFenceCommand() error {
+	if len(c.Fence.Command) == 0 {
+		return nil
+	}
+	_, err := exec.LookPath(c.Fence.Command[0])
+	return err
+}
+
+// CheckJobUser returns an error if job_user is set and tasks cannot run as that user.
+func (c *Config) CheckJobUser() error {
+	if c.JobUser == "" {
+		return nil
+	}
+	return proc.CheckUser(c.JobUser)
+}
+
 // Warn logs what of the settings is allowed and hardly meant.
 func (c *Config) Warn(logger *slog.Logger) {
-	if len(c.Fence.Command) > 0 {
-		if _, err := exec.LookPath(c.Fence.Command[0]); err != nil {
-			logger.Warn("the command of the fence block cannot be run: no lost node will be fenced while this node leads", "error", err)
-		}
+	if err := c.CheckFenceCommand(); err != nil {
+		logger.Warn("the command of the fence block cannot be run: no lost node will be fenced while this node leads", "error", err)
 	}
-	if c.JobUser != "" {
-		if err := proc.CheckUser(c.JobUser); err != nil {
-			logger.Warn("tasks that name no user cannot start on this node: see to the setting job_user", "error", err)
-		}
+	if err := c.CheckJobUser(); err != nil {
+		logger.Warn("tasks that name no user cannot start on this node: see to the setting job_user", "error", err)
 	}
 	if c.Region == "" {
 		return

@@ -87,7 +87,11 @@ func (f *Tracker) Raise(ctx context.Context) error {
 }
 
 func (f *Tracker) propose(ctx context.Context, from, to int) {
-	if _, _, err := f.cfg.Propose(ctx, model.OpRaiseFormat, fsm.RaiseFormat{Format: to}); err != nil {
+	cmd := fsm.RaiseFormat{Format: to}
+	if !isUnused(f.cfg.Store.Read()) {
+		cmd.At = f.cfg.Now()
+	}
+	if _, _, err := f.cfg.Propose(ctx, model.OpRaiseFormat, cmd); err != nil {
 		if ctx.Err() == nil {
 			f.cfg.Logger.Warn("the log format was not raised; trying again", "error", err)
 		}

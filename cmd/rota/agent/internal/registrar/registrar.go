@@ -20,7 +20,7 @@ type Registrar struct {
 	propose ProposeFunc
 	now     func() model.Time
 	logger  *slog.Logger
-	queue   chan *model.Node
+	queue   chan *fsm.RegisterNode
 
 	mu     sync.Mutex
 	queued map[string]bool
@@ -42,12 +42,13 @@ type ProposeFunc func(ctx context.Context, op model.Opcode, command any) (any, u
 func New(store *fsm.Store, now func() model.Time, logger *slog.Logger, propose ProposeFunc) *Registrar {
 	return &Registrar{
 		store: store, propose: propose, now: now, logger: logger,
-		queue: make(chan *model.Node, maxRegistrations), queued: map[string]bool{},
+		queue: make(chan *fsm.RegisterNode, maxRegistrations), queued: map[string]bool{},
 	}
 }
 
-// See queues a registration if the node's description differs from its row. It does not block.
-func (r *Registrar) See(n model.Node) {
+// See queues a registration if the node's description differs from its row. It does not block. crashed is true if
+// the node's previous agent ended without an orderly stop.
+func (r *Registrar) See(n model.Node, crashed bool) {
 	v := r.store.Read()
 	if !v.Settings().Supports(model.FeatureNodeKeys) {
 		n.Key = "" // older programs would drop it
@@ -63,7 +64,7 @@ func (r *Registrar) See(n model.Node) {
 		return
 	}
 	select {
-	case r.queue <- new(n):
+	case r.queue <- &fsm.RegisterNode{Node: n, Crashed: crashed}:
 		r.queued[n.ID] = true
 	default: // full: the next heartbeat comes soon
 	}
@@ -86,19 +87,21 @@ func (r *Registrar) Run(ctx context.Context) error {
 		select {
 		case <-ctx.Done():
 			return inFlight.Wait()
-		case n := <-r.queue:
+		case cmd := <-r.queue:
 			inFlight.Go(func() error {
-				r.register(ctx, *n)
+				r.register(ctx, *cmd)
 				return nil
 			})
 		}
 	}
 }
 
-func (r *Registrar) register(ctx context.Context, n model.Node) {
+func (r *Registrar) register(ctx context.Context, cmd fsm.RegisterNode) {
+	n := &cmd.Node
+	cmd.At = r.now()
 	ctx, cancel := context.WithTimeout(ctx, registerTimeout)
 	defer cancel()
-	if _, _, err := r.propose(ctx, model.OpRegisterNode, fsm.RegisterNode{At: r.now(), Node: n}); err != nil {
+	if _, _, err := r.propose(ctx, model.OpRegisterNode, cmd); err != nil {
 		r.logger.Warn("node was not registered; its next heartbeat tries again", "peer", n.Name, "error", err)
 	} else {
 		r.logger.Info("node registered", "peer", n.Name, "id", n.ID, "incarnation", n.Incarnation, "http", n.HTTPAddr)

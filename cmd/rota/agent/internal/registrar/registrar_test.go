@@ -67,7 +67,7 @@ func TestANodeIsRegisteredOnceForEachChange(t *testing.T) {
 			change()
 			want++
 			for range 3 {
-				d.See(n)
+				d.See(n, false)
 				synctest.Wait()
 			}
 			if got := d.tries.Load(); got != want {
@@ -84,12 +84,12 @@ func TestWhatTheClusterSaidOfANodeEndsWhenItIsHeardOf(t *testing.T) {
 			model.NodeLeft: model.NodeReady, model.NodeDown: model.NodeReady,
 			model.NodeDraining: model.NodeDraining, model.NodeMaintenance: model.NodeMaintenance,
 		} {
-			d.See(n)
+			d.See(n, false)
 			synctest.Wait()
 			if _, _, err := d.propose(context.Background(), model.OpSetNodeStatus, fsm.SetNodeStatus{ID: n.ID, Status: status}); err != nil {
 				t.Fatal(err)
 			}
-			d.See(n)
+			d.See(n, false)
 			synctest.Wait()
 			if got := d.store.Read().Node(n.ID).Status; got != want {
 				t.Errorf("%s became %s, want %s", status, got, want)
@@ -103,10 +103,10 @@ func TestARegistrationThatFailsIsTriedAgain(t *testing.T) {
 	atDesk(t, func(t *testing.T, d *desk) {
 		n := model.Node{ID: "id", Name: "n1", Incarnation: 1, Capacity: 100}
 		d.refuse.Store(true)
-		d.See(n)
+		d.See(n, false)
 		synctest.Wait()
 		d.refuse.Store(false)
-		d.See(n)
+		d.See(n, false)
 		synctest.Wait()
 		if d.store.Read().Node("id") == nil || d.tries.Load() != 2 {
 			t.Errorf("%d tries", d.tries.Load())
@@ -127,7 +127,7 @@ func TestRegistrationsShareLogEntries(t *testing.T) {
 			return nil, 0, nil
 		}
 		for i := range nodes {
-			d.See(model.Node{ID: fmt.Sprint("id", i), Name: fmt.Sprint("n", i)})
+			d.See(model.Node{ID: fmt.Sprint("id", i), Name: fmt.Sprint("n", i)}, false)
 		}
 		synctest.Wait()
 		if got := d.tries.Load(); got != maxInFlight {

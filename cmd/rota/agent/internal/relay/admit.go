@@ -65,6 +65,9 @@ func (r *Relay) admit(node string, hello *wire.Hello) *wire.Refusal {
 		return &wire.Refusal{Reason: fmt.Sprintf("server %s could not register the worker: %v", r.cfg.Self.Name, err)}
 	}
 	if result.Refusal != nil {
+		if r.cfg.Refused != nil && v.Node(node) == nil {
+			r.cfg.Refused(hello.Worker.Name, hello.TokenID, hello.TokenSecret)
+		}
 		return result.Refusal
 	}
 	for advanced := r.cfg.Store.Advanced(); r.cfg.Store.Index() < result.Index; advanced = r.cfg.Store.Advanced() {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
@@ -91,6 +92,7 @@ func trustedLoad(l *model.NodeLoad) *model.NodeLoad {
 		Cores: l.Cores, MemoryTotal: l.MemoryTotal, MemoryAvailable: l.MemoryAvailable, Weight: l.Weight,
 		DiskTotal: l.DiskTotal, DiskAvailable: l.DiskAvailable, InodesTotal: l.InodesTotal, InodesAvailable: l.InodesAvailable,
 		DiskNearlyFull: l.DiskNearlyFull, OutputCut: l.OutputCut, TimeZones: model.ClipWhole(l.TimeZones, maxZoneRelease),
+		Findings: nodeerrors.OfWorker(l.Errors()),
 	}
 	if l.Average > 0 && l.Average < math.MaxInt32 {
 		out.Average = l.Average

@@ -1,0 +1,51 @@
+package tokenuse
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
+)
+
+func TestRefusalsOfExpiredTokens(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		now := func() model.Time { return model.At(time.Now()) }
+		s, spec := fsmtest.New(t), fsmtest.Spec("a")
+		spec.Triggers = []model.Trigger{{Kind: model.TriggerCall}}
+		s.Put(now(), spec, fsmtest.Spec("plain"))
+		hook := model.Token{ID: "h", Name: "hook", Role: model.RoleCaller, Job: new(spec.Key())}
+		for _, token := range []*model.Token{&hook, {ID: "e", Name: "edge", Role: model.RoleWorker, Namespaces: []string{"*"}}} {
+			token.Digest, token.ExpiresAt = model.TokenDigest("secret"), now()+1
+			s.Do(model.OpPutToken, fsm.PutToken{At: now(), Token: *token})
+		}
+		r := Refusals{Store: s.Store, Now: now, Errors: nodeerrors.NewBoard(now)}
+		call := func() { r.Call(&hook, spec.Key()) }
+		for _, step := range []struct {
+			name string
+			do   func()
+			want int
+		}{
+			{"valid token", func() { r.Worker("w1", "e", "secret") }, 0},
+			{"unused expired tokens", func() { <-time.After(time.Second) }, 0},
+			{"wrong secret", func() { r.Worker("w1", "e", "guess") }, 0},
+			{"refused worker", func() { r.Worker("w1", "e", "secret") }, 1},
+			{"worker joins", func() { s.Enroll(now(), "w1", model.Format, "*") }, 0},
+			{"no call trigger", func() { r.Call(&hook, fsmtest.Key("plain")) }, 0},
+			{"refused call", call, 1},
+			{"successful call", func() { s.Do(model.OpStartRun, fsm.StartRun{At: now(), ID: "r", Job: spec.Key(), Call: true}) }, 0},
+			{"second refused call", call, 1},
+			{"a day later", func() { <-time.After(24 * time.Hour) }, 0},
+			{"third refused call", call, 1},
+			{"revoked", func() { s.Do(model.OpDeleteToken, fsm.DeleteToken{At: now(), Name: "hook"}) }, 0},
+		} {
+			step.do()
+			if got := r.Errors.Current(0); len(got) != step.want {
+				t.Fatalf("%s: the errors are %+v, want %d", step.name, got, step.want)
+			}
+		}
+	})
+}
