@@ -94,7 +94,7 @@ func TestLostNodes(t *testing.T) {
 	tab.WaitText("tbody", "elected")
 	killed = time.Now()
 	other.Kill()
-	tab.Within(time.Minute).WaitFor("a node that is out of touch is noted", fmt.Sprintf(`[...document.querySelectorAll("tr:has([data-state=suspect], [data-state=down])")]
+	tab.Within(time.Minute).WaitFor("a node that is out of touch is noted", fmt.Sprintf(`[...document.querySelectorAll("tr:has([data-state=node_lost])")]
 		.some(row => row.cells[3].textContent == %q && Date.parse(row.querySelector("time").dateTime) >= %d)`, other.Name, killed.UnixMilli()))
 }
 

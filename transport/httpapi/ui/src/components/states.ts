@@ -5,24 +5,29 @@ import type { IconName } from "./Icon";
 export type Tone = "good" | "bad" | "warn" | "busy" | "idle";
 
 const looks: [Tone, IconName, string][] = [
-  ["good", "check", "succeeded ok ready done delivered elected healed create valid"],
+  ["good", "check", "succeeded ok ready done delivered healed create valid node_joined node_back problem_ended"],
   ["good", "play", "active"],
-  ["bad", "cross", "failed failing timeout start_failed killed lost down faulty missing dropped no_leader left_out"],
+  [
+    "bad",
+    "cross",
+    "failed failing timeout start_failed killed lost down faulty missing dropped no_leader left_out node_lost agent_crashed",
+  ],
   ["bad", "dash", "upstream_failed"],
   ["bad", "diamond", "missed"],
   ["warn", "skip", "skipped overlap blackout superseded restored"],
   ["warn", "diamond", "will_skip"],
-  ["warn", "alert", "degraded suspect deleting partial"],
+  ["warn", "alert", "degraded suspect deleting partial problem_started"],
   ["warn", "clock", "late waits slow replaces"],
   ["warn", "pause", "paused draining maintenance withheld"],
   ["warn", "edit", "update"],
   ["busy", "play", "running in_progress"],
   ["busy", "ring", "committed armed started"],
   ["busy", "info", "info warning"],
+  ["busy", "info", "leader_elected leader_transferred agent_restarted version_changed format_raised clock_set backup_restored"],
   ["idle", "play", "ran"],
   ["idle", "skip", "skipped_as_planned shadow calendar"],
   ["idle", "clock", "not_yet delayed queued"],
-  ["idle", "dash", "cancelled not_started left standby none deleted muted revoked expired"],
+  ["idle", "dash", "cancelled not_started left standby none deleted muted revoked expired node_stopped node_left"],
 ];
 
 const byState = new Map(looks.flatMap(([tone, icon, states]) => states.split(" ").map((state) => [state, { tone, icon }])));

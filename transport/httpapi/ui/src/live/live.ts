@@ -4,7 +4,7 @@ import { computed, signal } from "@preact/signals";
 import { asset } from "../base";
 import { t } from "../i18n/i18n";
 import type { JobId } from "../urls";
-import { observe, observeLeader } from "./observed";
+import { observe } from "./observed";
 import type { Changes, Greeting, Report, Status } from "./protocol";
 
 export const status = signal<Status>({ reachable: true, contactAt: Date.now() });
@@ -57,7 +57,6 @@ function receive({ data: report }: MessageEvent<Report>): void {
   const [before, after] = [leader.value, report.status.leader];
   status.value = report.status;
   if (before !== undefined && after !== undefined && before !== after) {
-    observeLeader(after);
     newLeader.value = after ?? "";
     clearTimeout(newLeaderTimer);
     newLeaderTimer = setTimeout(() => (newLeader.value = ""), showNewLeaderFor);

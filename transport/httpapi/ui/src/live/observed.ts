@@ -1,7 +1,7 @@
-// What this tab has seen happen to leaders, nodes and notifications. The cluster keeps their state, not their past.
+// What this tab has seen happen to the statuses of nodes and to notifications. The cluster keeps their state, not their past.
 
 import { signal } from "@preact/signals";
-import type { Event as ApiEvent, Node, NodeRecord, Notification } from "../api/schema";
+import type { Event as ApiEvent, NodeRecord, Notification } from "../api/schema";
 import { load, store } from "../stored";
 import { clusterTime } from "../time/clock";
 import { jobId, type JobId } from "../urls";
@@ -10,7 +10,7 @@ export interface Happening {
   /** Equal for two reports of the same thing. */
   id: string;
   at: number;
-  kind: "leader" | "node" | "notification";
+  kind: "leader" | "node" | "problem" | "cluster" | "notification";
   state: string;
   /** A node, or a receiver. */
   subject: string;
@@ -39,6 +39,10 @@ export function ofNode(
   return { id: `node ${node.name} ${state} ${at}`, at, kind: "node", state, subject: node.name, detail: node.status_set_by };
 }
 
+/** Whether a status adds anything to the history of the cluster, which has the nodes that joined, were lost or left. */
+export const hasChosenStatus = (status: string, node: Pick<NodeRecord, "status_set_at">) =>
+  Boolean(node.status_set_at) && status !== "down" && status !== "left";
+
 export function ofNotification(n: Notification, state: string = n.status): Happening {
   const at = state === "delivered" || !n.occurred_at ? clusterTime() : Date.parse(n.occurred_at);
   const detail = [!n.job && n.receiver, n.event, n.last_error].filter(Boolean).join(": ");
@@ -55,29 +59,7 @@ export function ofNotification(n: Notification, state: string = n.status): Happe
 }
 
 export function observe({ node, notification, deleted }: ApiEvent): void {
-  if (node) add(ofNode(node, node.status));
+  if (node && hasChosenStatus(node.status, node)) add(ofNode(node, node.status));
   // Only a delivery removes one that is pending; those that were given up are removed when they are old.
   if (notification?.status === "pending" && deleted) add(ofNotification(notification, "delivered"));
-}
-
-/** The health of each node as it was last noted. */
-const health = new Map(
-  observed.value
-    .filter(({ id }) => id.startsWith("health "))
-    .map(({ subject, state }) => [subject, state] as const)
-    .reverse(),
-);
-
-/** Whether a node is in touch is not in the log, and so in no event. It is seen in the list of nodes. */
-export function observeHealth(nodes: Node[]): void {
-  for (const { name, health: state } of nodes) {
-    const at = clusterTime();
-    if (state !== (health.get(name) ?? "ok")) add({ id: `health ${name} ${at}`, at, kind: "node", state, subject: name });
-    health.set(name, state);
-  }
-}
-
-export function observeLeader(name: string | null): void {
-  const at = clusterTime();
-  add({ id: `leader ${at} ${name ?? ""}`, at, kind: "leader", state: name ? "elected" : "no_leader", subject: name ?? "" });
 }

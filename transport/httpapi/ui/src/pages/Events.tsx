@@ -1,5 +1,5 @@
 import { useQuery } from "../api/query";
-import type { NodeList, NotificationList, Outage, OutageList } from "../api/schema";
+import type { ClusterEvent, ClusterEventList, NodeList, NotificationList, Outage, OutageList } from "../api/schema";
 import { Badge } from "../components/Badge";
 import { Filters, WordFilter } from "../components/Filters";
 import { PastJobLink, NodeLinks, RunLink } from "../components/Links";
@@ -8,9 +8,10 @@ import { Table, timeWidth, type Column } from "../components/Table";
 import { millis, None, Time } from "../components/Time";
 import { Words } from "../components/Words";
 import { t, word } from "../i18n/i18n";
-import { observed, ofNode, ofNotification, type Happening } from "../live/observed";
+import { hasChosenStatus, observed, ofNode, ofNotification, type Happening } from "../live/observed";
 import { param } from "../router";
 import { durationText } from "../time/format";
+import { jobId, url } from "../urls";
 
 function ofOutage({ from, until, restarted }: Outage): Happening {
   const duration = durationText(millis(until) - millis(from));
@@ -18,10 +19,43 @@ function ofOutage({ from, until, restarted }: Outage): Happening {
   return { id: `outage ${from ?? ""}`, at: millis(from), kind: "leader", state: "no_leader", subject: "", detail };
 }
 
+/** The kinds of events in the history of the cluster, for each choice of the filter. */
+const groups: [Happening["kind"], string][] = [
+  ["leader", "leader_elected,leader_transferred"],
+  ["node", "node_joined,node_lost,node_stopped,node_back,node_left,agent_restarted,agent_crashed,version_changed"],
+  ["problem", "problem_started,problem_ended"],
+  ["cluster", "format_raised,clock_set,backup_restored"],
+];
+
+function detailOf({ from, to, problem, text, kind }: ClusterEvent, group: Happening["kind"]): string {
+  if (group === "problem") return `${word(problem ?? "")}: ${text}`;
+  if (kind === "agent_crashed") return t("Restarted after a crash, a kill or a power cut");
+  if (!from) return "";
+  if (to) return `${from} → ${to}`;
+  return kind === "backup_restored" ? t("Backup of {from}", { from }) : t("Previously {from}", { from });
+}
+
+function ofClusterEvent(event: ClusterEvent): Happening {
+  const { seq, at, kind, node = "", namespace, job, more = 0, more_nodes: names = [] } = event;
+  const group = groups.find(([, kinds]) => kinds.split(",").includes(kind))?.[0] ?? "cluster";
+  const others =
+    more > 0 && t("Other workers: {more} ({names})", { more, names: names.join(", ") + (more > names.length ? ", …" : "") });
+  const detail = [detailOf(event, group), others].filter(Boolean).join(" · ");
+  return {
+    id: `history ${seq}`,
+    at: millis(at),
+    kind: group,
+    state: kind,
+    subject: node,
+    detail,
+    job: namespace && job ? jobId({ namespace, job }) : undefined,
+  };
+}
+
 const columns = (): Column<Happening>[] => [
   { title: t("Time"), width: timeWidth, cell: ({ at, job }) => <Time at={at} job={job} /> },
   { title: t("Kind"), width: 110, show: "minor", cell: ({ kind }) => word(kind) },
-  { title: t("Event"), width: 130, cell: ({ state }) => <Badge state={state} /> },
+  { title: t("Event"), width: 170, cell: ({ state }) => <Badge state={state} /> },
   {
     title: t("Subject"),
     share: 16,
@@ -34,20 +68,29 @@ const columns = (): Column<Happening>[] => [
   { title: t("Run"), width: 134, show: "minor", cell: ({ run }) => <RunLink id={run} /> },
 ];
 
-const notReady = "draining,maintenance,standby,faulty,down,left";
+const notReady = "draining,maintenance,standby,faulty";
 
-/** Leaders, nodes and notifications: what the cluster remembers of them, and what this tab has seen. */
+/** The history of the cluster, together with its outages, the statuses of its nodes and its notifications. */
 export function Events() {
+  const kinds = groups.find(([group]) => group === param("kind"))?.[1];
+  const history = useQuery<ClusterEventList>(url("/v1/cluster-events", { kinds, per_page: 1000 }), {
+    on: ["leader", "node"],
+    every: 5000,
+  });
   const outages = useQuery<OutageList>("/v1/outages", { on: ["leader"], every: 10_000 });
   const nodes = useQuery<NodeList>("/v1/nodes?role=server&per_page=1000", { on: ["node"] });
   // Thousands of workers that are ready would hide all other events.
   const workers = useQuery<NodeList>(`/v1/nodes?role=worker&state=${notReady}&per_page=1000`, { on: ["node"] });
   const notifications = useQuery<NotificationList>("/v1/notifications?namespace=*&per_page=1000", { on: ["notification"] });
-  const answers = [outages, nodes, workers, notifications];
+  const answers = [history, outages, nodes, workers, notifications];
   const all = [
+    ...(history.data?.items.map(ofClusterEvent) ?? []),
     ...observed.value,
     ...(outages.data?.items.map(ofOutage) ?? []),
-    ...[nodes, workers].flatMap(({ data }) => data?.items.map((node) => ofNode(node, node.set_status)) ?? []),
+    ...[nodes, workers]
+      .flatMap(({ data }) => data?.items ?? [])
+      .filter((node) => hasChosenStatus(node.set_status, node))
+      .map((node) => ofNode(node, node.set_status)),
     ...(notifications.data?.items.map((notification) => ofNotification(notification)) ?? []),
   ];
   const rows = [...new Map(all.map((happening) => [happening.id, happening])).values()]
@@ -56,12 +99,13 @@ export function Events() {
   return (
     <Page title={t("Events")} fill>
       <Filters>
-        <WordFilter name="kind" label={t("Kind")} all={t("Any kind")} words={["leader", "node", "notification"]} />
-        <span class="muted">
-          {t(
-            "The cluster stores periods without a leader, each node's latest status, and undelivered notifications. Other events appear only if this tab has seen them.",
-          )}
-        </span>
+        <WordFilter
+          name="kind"
+          label={t("Kind")}
+          all={t("Any kind")}
+          words={[...groups.map(([group]) => group), "notification"]}
+        />
+        <span class="muted">{t("Delivered notifications and earlier drains appear only if this tab has seen them.")}</span>
       </Filters>
       <Failure of={answers.find(({ error }) => error) ?? {}} />
       <Table

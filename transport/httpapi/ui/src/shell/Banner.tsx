@@ -1,10 +1,8 @@
-import { useEffect } from "preact/hooks";
 import { useQuery } from "../api/query";
 import type { Node, NodeList } from "../api/schema";
 import { Icon } from "../components/Icon";
 import { t } from "../i18n/i18n";
 import { leader, newLeader, reachable, status } from "../live/live";
-import { observeHealth } from "../live/observed";
 import { address } from "../router";
 import { now } from "../time/clock";
 import { durationText } from "../time/format";
@@ -33,7 +31,6 @@ function NodeLost({ nodes }: { nodes: Node[] }) {
 export function Banner() {
   // Read while the node answers: afterwards there is no way to learn where the others are.
   const nodes = useQuery<NodeList>("/v1/nodes?role=server", { on: ["node"], every: 3000 });
-  useEffect(() => observeHealth(nodes.data?.items ?? []), [nodes.data]);
   return (
     <div class="banners" role="alert">
       {!reachable.value ? (

@@ -1,19 +1,34 @@
 import { ActionButton } from "../../actions/ActionDialog";
 import { drain, putInUse } from "../../actions/nodes";
 import { useQuery } from "../../api/query";
-import type { Node as ApiNode, NodeDetails, RunRecordList, StartRecord } from "../../api/schema";
+import type { Node as ApiNode, NodeDetails, NodeError, RunRecordList, StartRecord } from "../../api/schema";
 import { Badge } from "../../components/Badge";
+import { PastJobLink } from "../../components/Links";
 import { bytesText, Meter } from "../../components/Meter";
 import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { Relative, Time } from "../../components/Time";
-import { actorText } from "../../components/Words";
+import { actorText, localised } from "../../components/Words";
 import { count, t, word } from "../../i18n/i18n";
-import { nodeApi, url } from "../../urls";
+import { jobId, nodeApi, url } from "../../urls";
 import { Work } from "../overview/Work";
 import { runColumns } from "../Runs";
 import { Muted } from "../Jobs";
 import { ClockOffset, Fault, Lease, live, Load, placeOf, readyIn, roleOf, useSummary } from "./Nodes";
+
+function LastingError({ error: { namespace, job, text, fix, since, more } }: { error: NodeError }) {
+  return (
+    <Notice tone="warn">
+      <div class="spaced">
+        <Time at={since} />
+        {namespace && job && <PastJobLink id={jobId({ namespace, job })} />}
+      </div>
+      <div>{localised(text)}</div>
+      <div>{t("Suggested fix: {fix}", { fix })}</div>
+      {more && <div>{t("Further errors of this kind: {more}", { more })}</div>}
+    </Notice>
+  );
+}
 
 function Bytes({ total, available }: { total: number; available: number }) {
   return <Meter used={total - available} limit={total} text={`${bytesText(total - available)} / ${bytesText(total)}`} />;
@@ -77,6 +92,15 @@ function NodeFacts({ node }: { node: ApiNode }) {
           [t("Region"), placeOf(node)],
           [t("Version"), [node.version, node.os, node.arch].filter(Boolean).join(" · ")],
           [t("Joined"), <Time at={node.joined_at} />],
+          [t("Last crash"), node.crashes && <Time at={node.crashes.at(-1)} />],
+          [
+            t("Certificate expiry"),
+            m?.findings?.expiries?.map(({ subject, until }) => (
+              <div key={subject}>
+                <Time at={until} /> <small>{subject}</small>
+              </div>
+            )),
+          ],
           [t("Labels"), node.labels && <Labels of={node.labels} />],
         ]}
       />
@@ -86,6 +110,9 @@ function NodeFacts({ node }: { node: ApiNode }) {
         </Notice>
       )}
       {m?.backup_error && <Notice tone="warn">{t("The node's last backup failed: {why}", { why: m.backup_error })}</Notice>}
+      {m?.findings?.errors?.map((error, i) => (
+        <LastingError key={i} error={error} />
+      ))}
     </>
   );
 }
