@@ -51,6 +51,7 @@ var chineseWhy = locale{
 	"To resume it: rota resume %s": "恢复该作业：rota resume %s",
 	"An admin can end the binding pause: %s. The job then stays paused. To resume it: rota resume %s": "管理员可以结束强制暂停：%s。之后该作业仍处于暂停状态。恢复该作业：rota resume %s",
 	"This pause ends at %s, but a bulk pause keeps the job paused after that":                         "此暂停将于 %s 结束，但之后该作业仍受批量暂停的限制",
+	"It was due again later, last at %s, but only daily totals are kept of those times":               "此后它还曾到期，最近一次为 %s，但这些时间只保留了每日汇总",
 	"Reason for the pause: %s":                               "暂停原因：%s",
 	"The job is resumed automatically at %s":                 "该作业将于 %s 自动恢复",
 	"An admin can end the pause: %s":                         "管理员可以结束暂停：%s",

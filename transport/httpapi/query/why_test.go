@@ -205,3 +205,21 @@ func TestWhyAtNamesADeletionThatWaitsForARun(t *testing.T) {
 	w.Do(model.OpDeleteJob, fsm.DeleteJob{At: w.now + 1, Job: fsmtest.Key("a")})
 	w.why("a", (w.now + hour).String(), "it was deleted.*The deletion is waiting for run")
 }
+
+func TestAnOldRunDoesNotHideLaterSkips(t *testing.T) {
+	w := newWorld(t, fsmtest.Spec("a", model.Schedule{Every: model.Duration(hour), NotAfter: midnight + 2*hour + 1}))
+	w.run("a", model.AttemptSucceeded, 1)
+	w.skip("a", model.ReasonMissed, 1)
+	w.now += 30 * day
+	w.prune("a")
+	w.why("a", "", "succeeded.*due again later, last at .*T02:00:00Z")
+}
+
+func TestWhyKnowsWhenAPauseEnds(t *testing.T) {
+	w := newWorld(t, hourly("a"))
+	w.Do(model.OpSetPaused, fsm.SetPaused{At: w.now, Job: fsmtest.Key("a"), Paused: true, Until: w.now + 3*hour/2, Reason: "upgrade"})
+	w.why("a", (w.now + hour).Seconds(), "will be skipped")
+	w.why("a", (w.now + 2*hour).Seconds(), "whether it will run")
+	w.Do(model.OpPauseMany, fsm.PauseMany{At: w.now, Paused: true, Binding: true, Until: w.now + day})
+	w.why("a", "", "upgrade.*a bulk pause keeps.*resumed automatically.*binding.*rota resume --all")
+}

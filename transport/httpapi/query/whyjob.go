@@ -152,6 +152,9 @@ func (e *explanation) explainLive() {
 		e.verdict(stateNotDue, "has no runs in its history")
 		e.because(e.causeOfRest())
 	}
+	if sums := e.job.Sums(); since != 0 && sums != nil && sums.Until > since { // a run can outlive later skipped times
+		e.line("It was due again later, last at %s, but only daily totals are kept of those times", sums.Until.Seconds())
+	}
 }
 
 // lastTimeOf returns the job's newest row and its last time. If that row is a range, and the range of another schedule
