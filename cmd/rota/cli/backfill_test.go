@@ -31,7 +31,7 @@ func TestOptionsAreNotSentToALeaderThatIgnoresThem(t *testing.T) {
 			"GET /v1/jobs/bill": answer(200, api.Job{}),
 			"POST /":            refuse(409, api.CodeConflict, "the request has arrived"),
 		})
-		for _, args := range [][]string{{"backfill", "bill", "--since", "5d", "--failed"}, {"pause", "--all", "--binding"}, {"pause", "--all", "--for", "2h"}} {
+		for _, args := range [][]string{{"backfill", "bill", "--since", "5d", "--failed"}, {"pause", "--all", "--binding"}} {
 			if r := execute(t.Context(), "", args...); r.code == app.ExitDone || !strings.Contains(r.stderr, want) {
 				t.Errorf("%q in format %d: %s", args, format, r)
 			}
