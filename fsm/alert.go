@@ -127,8 +127,8 @@ func chooseIncident(c *change, r *model.Receiver, a *model.Alert, at model.Time)
 	if !model.ReceiverKindOf(r.Spec.Kind).Incidents {
 		return ""
 	}
-	if a.Job == "" {
-		return model.IncidentOf(a.Name, a.Subject) // one of the cluster is not to hide among those of jobs
+	if a.IsCondition() {
+		return a.Condition().Incident() // the leader has already grouped the conditions
 	}
 	if at >= r.Burst.Since.Add(max(r.Spec.Window(), model.BurstFor)) && r.Open < MaxOpenAlerts {
 		r.Burst = model.Burst{Since: at}
@@ -190,8 +190,8 @@ func resolveAlerts(c *change, key model.JobKey, chosen func(*model.Alert) bool, 
 	}
 }
 
-// NoteConditions opens the alerts of problems that the cluster has, and closes those of problems that are over.
-// An alert that is open already, or closed, stays so.
+// NoteConditions records the problems that have lasted and opens their alerts, and does the reverse for problems that
+// have ended. Repeating it changes nothing.
 type NoteConditions struct {
 	At      model.Time        `codec:"at"`
 	Raised  []model.Condition `codec:"r,omitempty"`
@@ -214,6 +214,12 @@ func applyNoteConditions(c *change, cmd *NoteConditions) (any, error) {
 }
 
 func noteConditions(c *change, cleared, raised []model.Condition, at model.Time) {
+	for i := range cleared {
+		endProblem(c, cleared[i].Key(), at)
+	}
+	for i := range raised {
+		recordProblem(c, &raised[i], at)
+	}
 	for r := range c.Receivers() {
 		key := r.Spec.Key()
 		for i := range cleared {
@@ -240,8 +246,13 @@ func clearCondition(c *change, r *model.ReceiverSpec, cond *model.Condition, at 
 	if kind.Incidents && kind.RepeatEvery == 0 && isLost(a) && !slices.ContainsFunc(slices.Collect(c.ConditionAlerts(r.Key())), isLost) {
 		resolved = append(resolved, noLeaderOver(a.Since))
 	}
-	if len(resolved) > 0 && (kind.Incidents || slices.Contains(r.On, model.EventRecovered)) {
-		queueFor(c, r.Key(), &model.Notification{Event: ConditionEvent(r.Namespace, cond, at, resolved...)})
+	ended, wanted := *cond, slices.Contains(r.On, model.EventRecovered)
+	ended.Job, ended.Problem = a.Job, a.Problem // the recovery must name the same job and node as the alert
+	if spec := c.currentSpec(a.JobKey()); spec != nil {
+		wanted = r.Gets(spec, model.EventRecovered)
+	}
+	if len(resolved) > 0 && (kind.Incidents || wanted) {
+		queueFor(c, r.Key(), &model.Notification{Event: ConditionEvent(r.Namespace, &ended, at, resolved...)})
 	}
 }
 
@@ -251,17 +262,30 @@ func noLeaderOver(since model.Time) model.Resolved {
 
 // Unannounced reports whether a condition that is raised would open an alert of a receiver.
 func (v *View) Unannounced(r *model.Receiver, cond *model.Condition) bool {
-	return r.Spec.Watches(cond) && r.Open < MaxOpenAlerts && v.ConditionAlert(r.Spec.Key(), cond) == nil
+	return v.watches(&r.Spec, cond) && r.Open < MaxOpenAlerts && v.ConditionAlert(r.Spec.Key(), cond) == nil
+}
+
+// watches reports whether a receiver gets a condition. If the condition names a job, that job's receiver blocks apply.
+func (v *View) watches(r *model.ReceiverSpec, cond *model.Condition) bool {
+	if cond.Job == "" || cond.Namespace != r.Namespace {
+		return r.Watches(cond)
+	}
+	key := model.JobKey{Namespace: cond.Namespace, Name: cond.Job}
+	if job := v.Job(key); job == nil || !v.Version(key, job.Version).Mentions(r.Name) {
+		return r.Watches(cond)
+	}
+	return r.Gets(v.currentSpec(key), cond.Event)
 }
 
 // ConditionEvent returns the event of a condition for the receivers of a namespace: that it holds, or with
 // resolved that it is over.
 func ConditionEvent(namespace string, cond *model.Condition, at model.Time, resolved ...model.Resolved) model.Event {
 	e := model.Event{Name: cond.Event, OccurredAt: at, Namespace: namespace, Subject: cond.Subject, Reason: model.Clip(cond.Text, model.MaxErrorText), Resolves: resolved}
+	e.Job, e.Problem = cond.Job, cond.Problem
 	if len(resolved) > 0 {
 		e.Name = model.EventRecovered
 	}
-	identifyEvent(&e, model.IncidentOf(cond.Event, cond.Subject), rowkey.Time(at))
+	identifyEvent(&e, cond.Incident(), rowkey.Time(at))
 	return e
 }
 
@@ -284,7 +308,7 @@ func notifyOutage(c *change, o *model.Outage) {
 
 // ConditionAlert returns a receiver's alert of a condition, or nil.
 func (v *View) ConditionAlert(receiver model.JobKey, cond *model.Condition) *model.Alert {
-	e := model.Event{Namespace: receiver.Namespace, Name: cond.Event, Subject: cond.Subject}
+	e := model.Event{Namespace: receiver.Namespace, Name: cond.Event, Subject: cond.Subject, Problem: cond.Problem}
 	return get[model.Alert](v, tableAlerts, alertKey(&model.Alert{Event: e, Receiver: receiver.Name}))
 }
 
@@ -298,9 +322,14 @@ func (v *View) AlertsOf(receiver model.JobKey) iter.Seq[*model.Alert] {
 	return scan[model.Alert](v, tableAlerts, byIncident, rowkey.Job(receiver))
 }
 
-// alertKey orders alerts by job, those of the cluster first, and then by receiver.
+// alertKey orders alerts by job and then by receiver. The alerts of conditions come first. They are not stored under a
+// job even if they name one, because the success or deletion of that job does not end them.
 func alertKey(a *model.Alert) []byte {
-	return rowkey.AppendText(rowkey.AppendText(rowkey.AppendText(rowkey.Job(a.JobKey()), a.Receiver), a.Name), a.Subject)
+	job, subject := a.JobKey(), a.Subject
+	if a.Problem != nil {
+		job.Name, subject = "", a.Condition().Incident()
+	}
+	return rowkey.AppendText(rowkey.AppendText(rowkey.AppendText(rowkey.Job(job), a.Receiver), a.Name), subject)
 }
 
 func incidentKey(a *model.Alert) []byte {

@@ -37,7 +37,12 @@ func (a *author) alerting(v *View) (model.Opcode, any) {
 		return model.OpNoteLateRuns, late
 	case n < 7:
 		condition := func() []model.Condition {
-			return []model.Condition{{Event: model.ClusterEvents()[a.rng.IntN(3)], Subject: authorNodes[a.rng.IntN(2)], Text: "so it is"}}
+			cond := model.Condition{Event: model.ClusterEvents()[a.rng.IntN(3)], Subject: authorNodes[a.rng.IntN(2)], Text: "so it is"}
+			if job := firstOf(v.Jobs(model.JobKey{})); job != nil && cond.Event == model.EventNoLeader && v.supports(model.FeatureProblems) {
+				cond.Event, cond.Namespace, cond.Job = model.EventProblem, job.Namespace, job.Name
+				cond.Problem = &model.ProblemDetails{Kind: model.ProblemNoSecret, Namespace: job.Namespace}
+			}
+			return []model.Condition{cond}
 		}
 		return model.OpNoteConditions, NoteConditions{a.now, condition(), condition()}
 	case n < 10:
@@ -101,7 +106,7 @@ func (a *audit) receivers() {
 	}
 	for alert := range scan[model.Alert](a.v, tableAlerts, indexID, nil) {
 		count(alert.ReceiverKey(), 0, 0, 1)
-		a.require(alert.Job == "" || a.jobs[alert.JobKey()] != nil, "job %s is gone and has an alert", alert.JobKey())
+		a.require(alert.IsCondition() || a.jobs[alert.JobKey()] != nil, "job %s is gone and has an alert", alert.JobKey())
 		a.require(alert.HeldBy == "" || a.v.Silence(alert.HeldBy) != nil, "silence %s is gone and holds an alert", alert.HeldBy)
 		a.require(!alert.Unannounced || alert.Incident == "", "the alert of %s has an incident and was not reported", alert.JobKey())
 	}

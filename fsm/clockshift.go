@@ -37,6 +37,7 @@ func shiftTimes(c *change, now model.Time, by model.Duration) {
 	shiftHandoverPause(c, by)
 	shiftDeliveries(c, by)
 	shiftSilences(c, by)
+	shiftProblems(c, by)
 	for _, old := range slices.Collect(c.WatchedJobs()) {
 		w := *old
 		shift(by, &w.Since)

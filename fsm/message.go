@@ -71,7 +71,7 @@ func mergeInto(c *change, n *model.Notification) {
 	waiting := 0
 	for other := range scan[model.Notification](&c.View, tableNotifications, byLane, laneKey(n)) {
 		waiting++
-		if other.Name == n.Name && other.Incident == n.Incident && slices.EqualFunc(other.Resolves, n.Resolves, sameEnd) {
+		if other.Name == n.Name && other.Incident == n.Incident && sameProblem(&other.Event, &n.Event) && slices.EqualFunc(other.Resolves, n.Resolves, sameEnd) {
 			equal = other
 		}
 	}

@@ -73,15 +73,17 @@ func queueReminder(c *change, a *model.Alert, at model.Time) {
 // needsReminder is false if the receiver no longer gets the event, or if a message about the alert is still waiting. It
 // is also false for a paused job that the receiver knows about, because such a job cannot recover.
 func needsReminder(c *change, r *model.ReceiverSpec, a *model.Alert) bool {
-	if a.Job == "" && !r.Watches(&model.Condition{Event: a.Name, Subject: a.Subject, Namespace: r.Namespace}) {
+	if a.IsCondition() && !c.watches(r, a.Condition()) {
 		return false
 	}
-	if a.Job != "" && (!r.Gets(c.currentSpec(a.JobKey()), a.Name) || c.Job(a.JobKey()).Paused && !a.Unannounced) {
+	if !a.IsCondition() && (!r.Gets(c.currentSpec(a.JobKey()), a.Name) || c.Job(a.JobKey()).Paused && !a.Unannounced) {
 		return false
 	}
 	waiting := slices.Collect(scan[model.Notification](&c.View, tableNotifications, byLane, laneKey(&model.Notification{Event: a.Event, Receiver: a.Receiver})))
 	c.chargeReads(len(waiting))
-	isCurrent := func(n *model.Notification) bool { return n.Name == a.Name && n.Since == a.Since }
+	isCurrent := func(n *model.Notification) bool {
+		return n.Name == a.Name && n.Since == a.Since && sameProblem(&n.Event, &a.Event)
+	}
 	return a.Unannounced || !slices.ContainsFunc(waiting, isCurrent)
 }
 

@@ -47,6 +47,7 @@ func (s *restoration) take(table table, obj any) error {
 		}
 	case *signOut: // restoreSignOuts keeps those of this cluster
 	case *model.ClusterEvent, *eventCursor: // restoreClusterEvents keeps those of this cluster
+	case *model.Condition: // finish keeps the problems of this cluster, and the leader ends those that are over
 	case *model.JobMark: // events since the backup may have had their runs
 	case *model.Executor: // a cluster calls only executors that have registered with it
 	case *model.ScaleEvent, *model.Quarantine, *StagedPiece:
@@ -133,6 +134,9 @@ func (s *restoration) finish() {
 	s.restoreTokens(settings)
 	s.putSettings(settings)
 	s.restoreNodes()
+	for cond := range s.own.Problems() {
+		s.put(tableProblems, new(*cond))
+	}
 	s.restoreSignOuts()
 	s.restoreSecrets()
 	s.restoreExecutors()

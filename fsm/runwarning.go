@@ -17,7 +17,7 @@ func isRunWarning(kind string, e *model.Event) bool {
 	return (e.Name == model.EventLate || e.Name == model.EventSlow) && e.RunID != "" && !model.ReceiverKindOf(kind).Incidents
 }
 
-func isHeldWarning(a *model.Alert) bool { return a.Job != "" && a.Subject != "" }
+func isHeldWarning(a *model.Alert) bool { return !a.IsCondition() && a.Subject != "" }
 
 // warningApplies reports whether the run of a warning is still active.
 func (v *View) warningApplies(e *model.Event) bool {

@@ -54,6 +54,7 @@ const (
 	tableExecutorApps   // namespace, name: an application whose executors may register
 	tableExecutors      // app, address: a registered executor
 	tableJobGenerations // app: the jobIds that have changed
+	tableProblems       // kind, namespace, subject: a problem that has lasted and not ended
 
 	tableCount
 )
@@ -99,6 +100,8 @@ const (
 	byDue = "due"
 	// byUsesJobs lists the versions that call, wait for or notify a job.
 	byUsesJobs = "uses jobs"
+	// byTrouble lists the counts of the jobs that are failing or have missed a time.
+	byTrouble = "trouble"
 	// bySlow orders the runs that are to be noted as slow.
 	bySlow = "slow"
 	// byKept lists the notifications that have failed or were dropped.
@@ -174,7 +177,7 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 	tasksLayout(),
 	shardsLayout(),
 	tableOf(tableNodes, "nodes", nodeIndexes()...),
-	tableOf(tableStats, "stats", storage.IndexOf(indexID, func(s *model.JobStats) []byte { return rowkey.Job(s.JobKey()) })),
+	tableOf(tableStats, "stats", storage.IndexOf(indexID, func(s *model.JobStats) []byte { return rowkey.Job(s.JobKey()) }), storage.IndexOf(byTrouble, troubleKey)),
 	tableOf(tableSettings, "settings", storage.IndexOf(indexID, func(*model.Settings) []byte { return rowkey.Text("settings") })),
 	tableOf(tablePools, "pools", storage.IndexOf(indexID, func(p *model.Pool) []byte { return rowkey.Text(p.Name) })),
 	tableOf(tableScaling, "scaling", storage.IndexOf(indexID, func(e *model.ScaleEvent) []byte { return rowkey.Number(e.Index) })),
@@ -203,6 +206,7 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 		storage.IndexOf(byIncident, func(a *model.Alert) []byte { return append(incidentKey(a), alertKey(a)...) }),
 		storage.IndexOf(bySilence, heldAlertKey),
 		storage.IndexOf(byDue, reminderKey)),
+	tableOf(tableProblems, "problems", storage.IndexOf(indexID, func(c *model.Condition) []byte { return problemKey(c.Key()) })),
 	tableOf(tableCalendars, "calendars", storage.IndexOf(indexID, func(c *model.WorkCalendar) []byte { return rowkey.Job(c.Key()) })),
 	tableOf(tableDefaults, "defaults", storage.IndexOf(indexID, func(d *model.NamespaceDefaults) []byte { return rowkey.Text(d.Namespace) })),
 	tableOf(tableWatches, "watches", storage.IndexOf(indexID, func(w *model.Watch) []byte { return rowkey.Job(w.JobKey()) })),

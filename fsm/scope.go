@@ -80,6 +80,11 @@ func (v *View) Visible(row any) any {
 		if namespace = row.Namespace; row.Node != "" || namespace == model.AllNamespaces {
 			return row
 		}
+	case *model.Condition:
+		if row.Namespace == "" {
+			return row
+		}
+		namespace = row.Namespace
 	case *model.StoredSecret:
 		namespace = row.Namespace
 	case *model.NamespaceDefaults:

@@ -217,7 +217,7 @@ func withdrawRecovery(c *change, problem *model.Notification) {
 	for old := range scan[model.Notification](&c.View, tableNotifications, byLane, laneKey(problem)) {
 		c.chargeReads(1)
 		// A merged recovery may also stand for a problem that was sent.
-		if old.Seq < problem.Seq || old.Repeats > 0 || !slices.ContainsFunc(old.Resolves, isProblem) {
+		if old.Seq < problem.Seq || old.Repeats > 0 || !sameProblem(&old.Event, &problem.Event) || !slices.ContainsFunc(old.Resolves, isProblem) {
 			continue
 		}
 		n := *old
@@ -242,7 +242,7 @@ func isSilenceable(kind string, e *model.Event) bool {
 func (v *View) covers(s *model.Silence, e *model.Event) bool {
 	switch {
 	case e.Job == "":
-		return s.Node != "" && s.Node == e.Subject && model.IsNodeEvent(e.Name)
+		return s.Node != "" && s.Node == e.Condition().Node()
 	case len(s.Labels) == 0:
 		return s.Namespace == e.Namespace && s.Job == e.Job
 	}
@@ -259,8 +259,8 @@ func suppress(c *change, kind string, e *model.Event, at model.Time) *model.Sile
 	var found *model.Silence
 	if e.Job != "" {
 		found = c.SilenceOfJob(e.JobKey(), at)
-	} else if model.IsNodeEvent(e.Name) {
-		found = c.SilenceOfNode(e.Subject, at)
+	} else if node := e.Condition().Node(); node != "" {
+		found = c.SilenceOfNode(node, at)
 	}
 	if found != nil {
 		s := *found

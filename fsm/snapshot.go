@@ -80,6 +80,7 @@ var rowTypes = []rowType{
 	{132, tableJobGenerations, func() any { return new(model.JobGenerations) }},
 	{140, tableClusterEvents, func() any { return new(model.ClusterEvent) }},
 	{141, tableEventCursor, func() any { return new(eventCursor) }},
+	{150, tableProblems, func() any { return new(model.Condition) }},
 }
 
 type snapshot struct {

@@ -69,6 +69,7 @@ func TestSnapshotRoundTrip(t *testing.T) {
 	l.must(model.OpEndSessions, EndSessions{At: l.now, Name: "ci"})
 	l.quota(model.QuotaLimits{MaxWeight: new(100)})
 	l.declareApp("app", 1)
+	l.must(model.OpNoteConditions, NoteConditions{At: l.now, Raised: []model.Condition{{Event: model.EventDiskFull, Subject: "n1"}}})
 	l.putRow(tableJobGenerations, &model.JobGenerations{App: key("app"), Changed: []model.JobGeneration{{Key: 1 << 63, Generation: 1}}})
 	snap, err := l.store.Snapshot()
 	if err != nil {

@@ -73,6 +73,20 @@ groups:
           summary: "Notifications do not reach {{ or $labels.receiver \"the target of a notify block\" }}."
           runbook: "Run rota health for the error, and fix the service or its address. Pending notifications are then sent."
 
+      # The kinds that have their own rules are left out.
+      - alert: RotaProblem
+        expr: |
+          max by (job, namespace, kind) (rota_problems_alerting{
+            kind!~"no_leader|node_lost|voter_lost|node_faulty|clock_off|disk_full|receiver_failing|notify_failing|job_missed|run_slow"
+          }) > 0
+        for: 2m
+        keep_firing_for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "rota has found a problem of the kind {{ $labels.kind }} in {{ or $labels.namespace \"the cluster\" }}."
+          runbook: "Run rota health for its subject, its cause and a fix."
+
   # With many jobs, a series covers a group of jobs and has no label rota_job.
   - name: rota-jobs
     rules:

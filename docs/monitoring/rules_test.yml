@@ -196,3 +196,16 @@ tests:
       - { eval_time: 1m45s, expr: *ever }
       - { eval_time: 2m, expr: *names, exp_samples: [{ labels: '{alertname="RotaJobSlow"}', value: 2 }] }
       - { eval_time: 5m, expr: *firing }
+
+  - name: a problem across a change of leader, but none that is intended or has its own rule
+    interval: 1m
+    input_series:
+      - { series: 'rota_problems_alerting{job="rota", instance="a", namespace="web", kind="no_secret"}', values: 0 1x3 stale }
+      - { series: 'rota_problems_alerting{job="rota", instance="b", namespace="web", kind="no_secret"}', values: _x5 1 1 0x3 }
+      - { series: 'rota_problems_alerting{job="rota", instance="a", namespace="web", kind="approval"}', values: 0x10 }
+      - { series: 'rota_problems_alerting{job="rota", instance="a", kind="node_lost"}', values: 1x10 }
+    promql_expr_test:
+      - { eval_time: 2m45s, expr: *ever }
+      - { eval_time: 3m, expr: *names, exp_samples: &problem [{ labels: '{alertname="RotaProblem"}', value: 1 }] }
+      - { eval_time: 6m, expr: *names, exp_samples: *problem }
+      - { eval_time: 9m, expr: *firing }

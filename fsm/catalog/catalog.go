@@ -11,8 +11,16 @@ type Catalog struct {
 	pages tree[page]
 	runs  tree[Run]
 	// scope is set by Within. It is a pointer, so that Catalog stays comparable.
-	scope *model.Scope
+	scope    *model.Scope
+	revision Revision
 }
+
+// Revision identifies one state of the jobs and of the objects that they need: nodes, secrets, executor apps and the
+// limits of pools and quotas. Runs do not change it, so a result that is derived from these rows can be cached by it.
+type Revision struct{ identity *byte }
+
+// Revision returns the revision of the catalog's state. It is never the zero value.
+func (c *Catalog) Revision() Revision { return c.revision }
 
 // Within returns the catalog without the jobs of namespaces outside the scope.
 func (c *Catalog) Within(scope model.Scope) *Catalog {
@@ -35,13 +43,16 @@ type Writer struct {
 
 // NewWriter returns the writer of an empty catalog.
 func NewWriter() *Writer {
-	return &Writer{draft: Catalog{newTree(lessJob), newTree(lessPage), newTree(lessRun), nil}, fresh: map[model.JobKey]*Job{}}
+	return &Writer{draft: Catalog{jobs: newTree(lessJob), pages: newTree(lessPage), runs: newTree(lessRun)}, fresh: map[model.JobKey]*Job{}}
 }
 
 // Publish returns the catalog as it is now, in constant time.
 func (w *Writer) Publish() *Catalog {
 	if w.published == nil {
-		w.published = &Catalog{clone(w.draft.jobs), clone(w.draft.pages), clone(w.draft.runs), nil}
+		if w.draft.revision == (Revision{}) {
+			w.draft.revision = Revision{new(byte)}
+		}
+		w.published = &Catalog{jobs: clone(w.draft.jobs), pages: clone(w.draft.pages), runs: clone(w.draft.runs), revision: w.draft.revision}
 		clear(w.fresh)
 	}
 	return w.published
@@ -58,6 +69,9 @@ func (w *Writer) Update(before, after any) {
 	row := after
 	if row == nil {
 		row = before
+	}
+	if endsRevision(before, row) {
+		w.draft.revision, w.published = Revision{}, nil
 	}
 	switch row := row.(type) {
 	case *ledger.Page:
@@ -76,4 +90,16 @@ func (w *Writer) Update(before, after any) {
 		return
 	}
 	w.published = nil
+}
+
+// endsRevision reports whether the change of a row starts a new [Revision]. For a removal, both arguments are the old row.
+func endsRevision(before, row any) bool {
+	switch row := row.(type) {
+	case *model.Job, *model.JobVersion, *model.Node, *model.StoredSecret, *model.ExecutorApp, *model.Quota:
+		return true
+	case *model.Pool:
+		old, _ := before.(*model.Pool)
+		return old == nil || old == row || old.Limit != row.Limit
+	}
+	return false
 }

@@ -29,6 +29,9 @@ const (
 	EventReceiverFailing = "receiver_failing"
 )
 
+// EventProblem reports a lasting problem of a job or of the cluster that has no event of its own.
+const EventProblem = "problem"
+
 // Events that cannot be listed in the attribute "on".
 const (
 	EventTest      = "test"
@@ -48,7 +51,7 @@ const (
 
 // JobEvents returns the events of jobs that a receiver can get.
 func JobEvents() []string {
-	return slices.Concat(EventNames, []string{EventRecovered, EventLate, EventStart, EventApproval})
+	return slices.Concat(EventNames, []string{EventRecovered, EventLate, EventStart, EventApproval, EventProblem})
 }
 
 // ClusterEvents returns the events of the cluster.
@@ -125,17 +128,30 @@ const (
 	BurstFor       = Duration(60e9)
 )
 
-// Condition is a problem of the cluster.
+// Condition is a problem that the leader has found. The state holds the conditions that have lasted and not ended.
 type Condition struct {
-	// Event is one of ClusterEvents.
+	// Event is the result of EventOfProblem.
 	Event string `codec:"e"`
-	// Subject is the name of the affected node or the key of the affected receiver. It is empty if the problem concerns
-	// the whole cluster.
+	// Subject names the affected node, receiver, job or other object. It is empty if the problem concerns the whole
+	// cluster.
 	Subject string `codec:"s,omitempty"`
-	// Namespace is the namespace of the failing receiver.
+	// Namespace is the namespace of the subject, if it has one.
 	Namespace string `codec:"ns,omitempty"`
 	// Text is a human-readable description that names the subject.
 	Text string `codec:"t,omitempty"`
+
+	// The remaining fields require FeatureProblems.
+
+	// Problem is set unless Event is one of ClusterEvents.
+	Problem *ProblemDetails `codec:"p,omitempty"`
+	// Job is one of the affected jobs. Its receiver blocks and silences apply to the alert.
+	Job string `codec:"j,omitempty"`
+	// Since is the time at which the problem began.
+	Since Time `codec:"si,omitempty"`
+	// RecordedAt is set by Apply.
+	RecordedAt Time `codec:"ra,omitempty"`
+	// Group is the subject of the condition that represents this one in alerts and in the history, if there is one.
+	Group string `codec:"g,omitempty"`
 }
 
 // WorkersSubject, followed by a region, is the subject of a condition about many workers of that region. No node can

@@ -371,4 +371,6 @@ const (
 	FeatureScaleErrorCodes Feature = 9
 	// FeatureCauseJobs records the names of the deleted jobs in a cause of the kind no_upstream.
 	FeatureCauseJobs Feature = 9
+	// FeatureProblems records lasting problems, and sends the event problem for those that have no event of their own.
+	FeatureProblems Feature = 9
 )

@@ -112,8 +112,8 @@ type Event struct {
 	*EventAttempt `codec:"a,omitempty"`
 	// Tail is the end of that attempt's output.
 	Tail []byte `codec:"t,omitempty" json:"-"`
-	// Subject is the node or the receiver that an event of the cluster concerns. Such an event has no job, and its
-	// reason is a complete sentence.
+	// Subject is the node, receiver or other object that an event of the cluster or the event problem concerns. The
+	// reason of such an event is a complete sentence.
 	Subject string `codec:"su,omitempty" json:"subject,omitempty"`
 	// Cause explains why a time was missed or a run is late. It is set only for receivers.
 	Cause string `codec:"ca,omitempty" json:"cause,omitempty"`
@@ -124,6 +124,9 @@ type Event struct {
 	Resolves []Resolved `codec:"rs,omitempty" json:"resolves,omitempty"`
 	// Reminder is true if an earlier event is reported because its problem has outlasted a silence or a repeat interval.
 	Reminder bool `codec:"rm,omitempty" json:"reminder,omitempty"`
+	// Problem describes the problem if the event is problem, or the recovery from it. If several jobs are affected, job is
+	// one of them.
+	Problem *ProblemDetails `codec:"pb,omitempty" json:"problem,omitempty"`
 }
 
 // EventAttempt describes the attempt that an event concerns.

@@ -1,17 +1,19 @@
 package model
 
 import (
+	"bytes"
 	"reflect"
 	"slices"
 	"strings"
 	"unique"
 )
 
-// Outline is the summary of a job that a forecast needs for all jobs at once. It is derived from the spec and is not
+// Outline is the summary of a job that forecasts and health checks need for all jobs at once. It is derived from the spec and is not
 // replicated. Its parts are interned, so equal parts share memory and are cheap to use as map keys.
 type Outline struct {
 	Schedules Timetable
 	Needs     Needs
+	Uses      Uses
 	// Expected is the job's expected duration.
 	Expected Duration
 	// HasTimeout is true if the job has a timeout, or if all of its tasks have one.
@@ -20,15 +22,18 @@ type Outline struct {
 	MaySkip bool
 	// UsesJobs is true if the job calls, waits for or notifies a job.
 	UsesJobs bool
+	// Paused is true if the job's file declares it as paused.
+	Paused bool
 }
 
-func outlineOf(s *JobSpec) Outline {
-	o := Outline{Expected: s.ExpectedDuration, HasTimeout: true, UsesJobs: len(s.Links()) > len(s.After)}
+func outlineOf(s *JobSpec, encoded []byte) Outline {
+	o := Outline{Expected: s.ExpectedDuration, HasTimeout: true, UsesJobs: len(s.Links()) > len(s.After), Paused: s.Paused}
+	o.Needs, o.Uses = needsOf(s), usesOf(s, encoded)
 	for i := 0; i < len(s.Tasks) && s.Timeout == 0 && o.HasTimeout; i++ {
 		o.HasTimeout = s.Tasks[i].Timeout != 0
 	}
 	if len(s.Schedules) > 0 {
-		o.Schedules, o.Needs = timetableOf(s), needsOf(s)
+		o.Schedules = timetableOf(s)
 		o.MaySkip = slices.ContainsFunc(s.Schedules, Schedule.MaySkip)
 	}
 	return o
@@ -139,6 +144,46 @@ func (n Needs) Decode() JobNeeds {
 		return JobNeeds{Tasks: []TaskNeeds{{Weight: DefaultWeight}}}
 	}
 	return decodeInterned[JobNeeds](n.text)
+}
+
+// Uses holds the names of the objects that a job uses, in encoded form. The zero value has none.
+type Uses struct{ text unique.Handle[string] }
+
+// JobUses is the decoded form of Uses.
+type JobUses struct {
+	Secrets   []string `codec:"s,omitempty"`
+	Apps      []string `codec:"a,omitempty"`
+	Calendars []string `codec:"c,omitempty"`
+	// Until is the latest not_after, if all of the job's schedules have one.
+	Until Time `codec:"u,omitempty"`
+}
+
+func usesOf(s *JobSpec, encoded []byte) Uses {
+	u, endless := JobUses{Apps: s.Apps()}, false
+	if bytes.Contains(encoded, []byte(secretRoot)) { // both texts and the Reads of expressions have this prefix
+		u.Secrets = s.Secrets()
+	}
+	for i := range s.Schedules {
+		if name := s.Schedules[i].CalendarName(); name != "" {
+			u.Calendars = append(u.Calendars, name)
+		}
+		u.Until, endless = max(u.Until, s.Schedules[i].NotAfter), endless || s.Schedules[i].NotAfter == 0
+	}
+	if endless {
+		u.Until = 0
+	}
+	if len(u.Secrets)+len(u.Apps)+len(u.Calendars) == 0 && u.Until == 0 {
+		return Uses{}
+	}
+	return Uses{unique.Make(string(Marshal(u)))}
+}
+
+// Decode returns the names.
+func (u Uses) Decode() JobUses {
+	if u == (Uses{}) {
+		return JobUses{}
+	}
+	return decodeInterned[JobUses](u.text)
 }
 
 func decodeInterned[T any](text unique.Handle[string]) (v T) {

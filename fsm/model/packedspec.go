@@ -32,7 +32,7 @@ const maxUnindexedTasks = 16
 // Pack encodes a spec. The result shares no memory with the spec.
 func (p *PackedSpec) Pack(s *JobSpec) {
 	p.bytes, p.history, p.labels = Marshal(s), s.History, labelSetOf(s.Labels)
-	p.outline = outlineOf(s)
+	p.outline = outlineOf(s, p.bytes)
 }
 
 // Decoded reports whether the decoded spec is currently cached.

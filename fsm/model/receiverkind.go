@@ -45,7 +45,7 @@ func makeReceiverKinds() []ReceiverKind {
 	url := []string{"url"}
 	grouped := func(more ...string) []string { return append([]string{"group_for", "quiet"}, more...) }
 	usual := slices.Concat([]string{EventFailure, EventRecovered, EventMissed, EventSlow, EventLate, EventLost}, defaultClusterEvents())
-	problems := slices.Concat(usual, fleetEvents(), []string{EventRetry})
+	problems := slices.Concat(usual, fleetEvents(), []string{EventRetry, EventProblem})
 	pings := []string{EventStart, EventSuccess, EventFailure, EventMissed}
 	return []ReceiverKind{
 		{Name: ReceiverSlack, Required: url, Optional: grouped("mention"), GroupFor: minute, MinGroupFor: second, Default: usual},

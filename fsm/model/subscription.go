@@ -23,6 +23,10 @@ type Subscription struct {
 // MuteAll stands for every event in a job's mute.
 const MuteAll = "all"
 
+func (s Subscription) namesProblem() bool {
+	return slices.Contains(s.Add, EventProblem) || slices.Contains(s.Mute, EventProblem)
+}
+
 // subscription returns the job's block for a receiver; an empty one if it has none.
 func (s *JobSpec) subscription(receiver string) Subscription {
 	for _, sub := range s.Receivers {
@@ -42,10 +46,18 @@ func (r *ReceiverSpec) Gets(job *JobSpec, event string) bool {
 }
 
 // wants reports whether the receiver's on covers an event of a job. The default of on is stored and cannot grow, so a
-// receiver that has all default events also gets approval.
+// receiver that has all default events also gets approval, and a receiver that has exactly the default also gets problem.
 func (r *ReceiverSpec) wants(event string) bool {
+	if event == EventProblem && r.HasDefaultEvents() {
+		return true
+	}
 	lacks := func(name string) bool { return !slices.Contains(r.On, name) }
 	return !lacks(event) || event == EventApproval && !slices.ContainsFunc(ReceiverKindOf(r.Kind).Default, lacks)
+}
+
+// HasDefaultEvents reports whether the receiver's on is the default of its kind.
+func (r *ReceiverSpec) HasDefaultEvents() bool {
+	return slices.Equal(r.On, ReceiverKindOf(r.Kind).Default)
 }
 
 // FailuresFor returns how many consecutive runs of a job must fail before the receiver is notified.
@@ -53,9 +65,13 @@ func (r *ReceiverSpec) FailuresFor(job *JobSpec) int {
 	return cmp.Or(job.subscription(r.Name).AfterFailures, r.AfterFailures, 1)
 }
 
-// Watches reports whether the receiver is notified of a condition of the cluster. A failing receiver is reported to the
+// Watches reports whether the receiver is notified of a condition without a job. A failing receiver is reported to the
 // other receivers of its namespace and to those of the default namespace.
 func (r *ReceiverSpec) Watches(c *Condition) bool {
+	if p := c.Problem; p != nil {
+		concerned := p.Namespace == "" || p.Namespace == r.Namespace || p.Namespace == AllNamespaces && r.Namespace == DefaultNamespace
+		return concerned && r.Gets(&JobSpec{}, c.Event)
+	}
 	if c.Event == EventReceiverFailing {
 		concerned := r.Namespace == c.Namespace || r.Namespace == DefaultNamespace
 		if !concerned || r.Key().String() == c.Subject {
@@ -75,6 +91,9 @@ func (s *Settings) CheckReceiver(r *ReceiverSpec) error {
 	}
 	if err := s.CheckFeature(FeaturePipelines); err != nil && slices.Contains(r.On, EventApproval) {
 		return fmt.Errorf("receiver %s cannot use the event %s: %w", r.Key(), EventApproval, err)
+	}
+	if err := s.CheckFeature(FeatureProblems); err != nil && slices.Contains(r.On, EventProblem) {
+		return fmt.Errorf("receiver %s cannot use the event %s: %w", r.Key(), EventProblem, err)
 	}
 	return s.checkReceiverOptions(r)
 }

@@ -115,15 +115,10 @@ func (v *JobVersion) Mentions(text string) bool {
 	return bytes.Contains(v.Content.encoded(), []byte(text))
 }
 
-// Secrets returns the names of the secrets that the version refers to, sorted. It decodes only specs that may have some.
-func (v *JobVersion) Secrets() []string {
-	if !v.Mentions(secretRoot) { // both texts and the Reads of expressions have this prefix
-		return nil
-	}
-	return v.Spec().Secrets()
-}
+// Secrets returns the names of the secrets that the version refers to, sorted. It does not decode the spec.
+func (v *JobVersion) Secrets() []string { return v.Outline().Uses.Decode().Secrets }
 
-// UsesSecret reports whether Secrets has the name. It decodes only specs that mention the name.
+// UsesSecret reports whether Secrets has the name.
 func (v *JobVersion) UsesSecret(name string) bool {
 	return v.Mentions(name) && slices.Contains(v.Secrets(), name)
 }

@@ -2,7 +2,7 @@
 // notifications, and package send delivers them.
 //
 // The leader runs five loops. The courier delivers to notify blocks. The dispatcher delivers to receivers, and handles
-// grouping, quiet hours and the heartbeat. The watcher detects late runs and problems of the cluster. Two timers
+// grouping, quiet hours and the heartbeat. The watcher reports late runs and the problems that last. Two timers
 // advance silences and request reminders. A further loop runs on every server, and reports when there is no leader.
 //
 // # Guarantees

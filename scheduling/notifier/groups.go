@@ -28,7 +28,7 @@ func workerNamed(v *fsm.View, name string) *model.Node {
 func groupWorkers(v *fsm.View, receivers []*model.Receiver, all []model.Condition, now model.Time) (grouped []model.Condition) {
 	byEvent := map[string]map[string][]model.Condition{}
 	for _, cond := range all {
-		n := workerNamed(v, cond.Subject)
+		n := workerNamed(v, cond.Node())
 		if n == nil {
 			grouped = append(grouped, cond)
 			continue

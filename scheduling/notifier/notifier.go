@@ -42,7 +42,7 @@ type Config struct {
 	Exec func(ctx context.Context, c model.Program) error
 	// Secret opens a secret that the cluster keeps. Its error says what to do.
 	Secret func(v *fsm.View, namespace, name string) (string, error)
-	// Conditions returns the problems that nodes have now, and the names of the nodes that report to the leader.
+	// Conditions returns the current problems that are due for an alert, and the names of the nodes that report to the leader.
 	Conditions func(ctx context.Context) (found []model.Condition, reporting map[string]bool)
 	// Node is the name of this node, Address the URL of its web page without the path.
 	Node    string

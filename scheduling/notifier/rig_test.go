@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"slices"
 	"sync"
 	"syscall"
 	"testing"
@@ -21,6 +22,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/notifier/send"
+	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -47,6 +49,7 @@ type rig struct {
 	exec   func(context.Context, model.Program) error
 	// conditions are the problems that nodes have.
 	conditions []model.Condition
+	cache      query.HealthCache
 	// elect changes the leader in a test that uses withWorkers.
 	elect func()
 }
@@ -114,7 +117,7 @@ func (r *rig) notifier() *Notifier {
 		Conditions: func(context.Context) ([]model.Condition, map[string]bool) {
 			r.mu.Lock()
 			defer r.mu.Unlock()
-			return r.conditions, map[string]bool{"n1": true}
+			return append(r.failingReceivers(), r.conditions...), map[string]bool{"n1": true}
 		},
 		Store: r.store, Propose: r.propose, Now: r.now, Wall: time.Now, Dial: r.net.dial,
 		Exec: func(ctx context.Context, c model.Program) error { return r.exec(ctx, c) },
@@ -128,6 +131,18 @@ func (r *rig) notifier() *Notifier {
 	})
 	r.t.Cleanup(n.sender.Close)
 	return n
+}
+
+// failingReceivers returns the conditions that the health checks find for the receivers.
+func (r *rig) failingReceivers() []model.Condition {
+	v := r.store.Read()
+	for receiver := range v.Receivers() {
+		if receiver.Failures > 0 {
+			found, _ := (&query.Health{View: v, Now: r.now(), Cache: &r.cache}).Conditions()
+			return slices.DeleteFunc(found, func(c model.Condition) bool { return c.Event != model.EventReceiverFailing })
+		}
+	}
+	return nil
 }
 
 // lead runs a Notifier until the returned function is called.

@@ -32,19 +32,19 @@ func (p workerProblems) hasLasted(t topic) bool {
 func (p workerProblems) update(v *fsm.View, lasting []model.Condition, holding map[topic]time.Time) []model.Condition {
 	now := time.Now()
 	for _, cond := range lasting {
-		if workerNamed(v, cond.Subject) != nil {
-			p[topic{cond.Event, cond.Subject}] = workerProblem{text: cond.Text, seen: now}
+		if workerNamed(v, cond.Node()) != nil {
+			p[cond.Key()] = workerProblem{text: cond.Text, seen: now}
 		}
 	}
 	var earlier []model.Condition
 	for t, problem := range p {
 		_, holds := holding[t]
-		_, lost := holding[topic{model.EventNodeLost, t.subject}]
+		_, lost := holding[topic{Kind: model.EventNodeLost, Subject: t.Subject}]
 		switch {
 		case holds:
 		case lost && !problem.over:
 			p[t] = workerProblem{text: problem.text, seen: now}
-			earlier = append(earlier, model.Condition{Event: t.event, Subject: t.subject, Text: problem.text + " (last report before the worker became unreachable)"})
+			earlier = append(earlier, model.Condition{Event: t.Kind, Subject: t.Subject, Text: problem.text + " (last report before the worker became unreachable)"})
 		case now.Sub(problem.seen) >= time.Duration(model.ConditionFor):
 			delete(p, t)
 		default:

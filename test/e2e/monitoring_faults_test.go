@@ -158,11 +158,13 @@ func (w *watched) breakWork() {
 		w.receiverDown.Store(true)
 		runJob(t, w.Client(0), "announce")
 	})
+	w.caused = append(w.caused, `alertname="RotaProblem", kind="job_failing"`)
 	w.fault(`alertname="RotaJobNoSuccess", rota_job="report"`, func() { w.write(filepath.Join(w.dir, "broken"), 0) })
 	w.fault(`alertname="RotaClockOff"`, func() {
 		outputOf(t, w.Cluster, "clock", "set", "--yes", time.Now().Add(6*time.Second).UTC().Format(time.RFC3339))
 	})
 	w.fault(`alertname="RotaJobSlow", rota_job="export"`, func() { runJob(t, w.Client(0), "export") })
+	w.caused = append(w.caused, `alertname="RotaProblem", kind="no_node"`)
 	w.fault(`alertname="RotaJobMissed", rota_job="train"`, func() { apply(t, w.Cluster, unplaceable) })
 	alerts := slices.Clone(w.caused)
 	w.caused = append(w.caused, `alertname="RotaJobNoSuccess", rota_job="train"`) // which follows in time
@@ -208,6 +210,7 @@ func (w *watched) ageBackup() {
 
 // breakBackups puts a file in the place of a node's folder of backups.
 func (w *watched) breakBackups(n *cluster.Node) {
+	w.caused = append(w.caused, `alertname="RotaProblem", kind="backup"`)
 	w.must(os.RemoveAll(filepath.Join(w.dir, n.Name)))
 	w.write(filepath.Join(w.dir, n.Name), 0)
 }

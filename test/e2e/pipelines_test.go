@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -134,6 +135,7 @@ func TestExamplePipelines(t *testing.T) {
 			for _, file := range files {
 				rest = append(rest, pipelineScenes[filepath.Base(file)](b))
 			}
+			wantNoNewAlert(t, b.c)
 			leader := b.c.Leader()
 			leader.Kill()
 			b.c.Leader()
@@ -240,4 +242,21 @@ func (b *pipelineBench) task(run, name string) api.Task {
 	awaitSuccess(b.t, b.c, run)
 	tasks := waitRun(b.t, b.c.Client(0), run).Tasks
 	return tasks[slices.IndexFunc(tasks, func(t api.Task) bool { return t.Name == name })]
+}
+
+// wantNoNewAlert fails the test if the cluster has a problem that would cause the event problem. It skips the checks
+// that the load of other tests can trip.
+func wantNoNewAlert(t *testing.T, c *cluster.Cluster) {
+	t.Helper()
+	health, err := c.Client(0).ClusterHealth(t.Context(), api.HealthQuery{Skip: []string{api.CheckLogWrite, api.CheckElections}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range health.Findings {
+		for _, p := range f.Problems {
+			if p.NeedsAlert(model.At(time.Now())) && model.EventOfProblem(p.Kind) == model.EventProblem {
+				t.Errorf("false alarm: %+v", p)
+			}
+		}
+	}
 }

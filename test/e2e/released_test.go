@@ -106,6 +106,7 @@ func testUpgrade(t *testing.T, r release) {
 	e.workMixed()
 	e.reload(e.last)
 	e.waitFormat(fsm.Format)
+	wantNoNewAlert(t, e.c)
 	if got := e.notes.lines(); len(got) != 1 {
 		t.Errorf("the job did not outlive its agent, or was started again: %q", got)
 	}

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -23,7 +24,8 @@ type alerted struct {
 
 func newAlerted(t *testing.T, opts Options) *alerted {
 	a := &alerted{Cluster: NewCluster(t, opts)}
-	a.Wait("the newest format", time.Minute, func() bool { return a.freshest().Read().Settings().Format == fsm.Format })
+	format := cmp.Or(opts.Formats["n1"], fsm.Format)
+	a.Wait("the newest format", time.Minute, func() bool { return a.settings().Format == format })
 	specs := []model.ReceiverSpec{
 		{Name: "chat", Kind: model.ReceiverSlack, GroupFor: fsm.Duration(time.Second)},
 		{Name: "pager", Kind: model.ReceiverPagerDuty, GroupFor: fsm.Duration(5 * time.Second), RoutingKey: sendtest.Token},

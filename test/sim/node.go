@@ -227,6 +227,10 @@ func (n *Node) drop() {
 	cancel()
 	n.die()
 	_ = n.running().Stop(ctx) // it could do nothing
+	// Stop has removed the file by which the next agent recognizes a crash.
+	if err := os.WriteFile(filepath.Join(n.dir, "agent.running"), nil, 0o600); err != nil {
+		n.cluster.t.Error(err)
+	}
 	n.agent, n.worker = nil, nil
 }
 

@@ -25,6 +25,9 @@ type Why struct {
 	// Untranslated lists the lines that end with the English text of a cause although another language was requested. A
 	// client can describe these causes from their fields. It is omitted if the language is English.
 	Untranslated []LineCause `json:"untranslated,omitempty"`
+	// Problems lists the current problems of the job, as the health check reports them. It is set only in the explanation
+	// of a job without a time.
+	Problems []Problem `json:"problems,omitempty"`
 }
 
 // LineCause is the cause that one line of an explanation describes.

@@ -62,7 +62,7 @@ func TestHealthPutsCausesFirst(t *testing.T) {
 	w.wantHealth("", api.HealthDown, "unreachable: n9")
 	w.outside.Store("it waits for 2 more")
 	w.wantHealth("", api.HealthDown, "has not joined a cluster yet: it waits for 2 more")
-	for _, bad := range []string{"skip=leader", "overdue=0s", "overdue=x"} {
+	for _, bad := range []string{"skip=leader", "overdue=0s", "overdue=x", "limit=1001"} {
 		wantError(t, w.call("GET", "/v1/health?"+bad, nil), 400, api.CodeBadRequest, bad)
 	}
 }
@@ -80,7 +80,7 @@ func TestHealthFindsAStalledRun(t *testing.T) {
 	w.api.wire()
 	w.api.cfg.Waiting = func(*fsm.View) func(*model.Shard) string { return (*model.Shard).Name }
 	w.api.wire()
-	w.wantHealth("", api.HealthDegraded, "job a has been waiting for 6m0s: task second")
+	w.wantHealth("", api.HealthDegraded, "job a has been waiting for 6m0s to start task second: task second")
 	w.wantHealth("overdue=7m", api.HealthOK, "")
 }
 

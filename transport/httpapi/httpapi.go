@@ -79,7 +79,7 @@ func (a *API) wire() {
 	a.cluster = &cluster.API{Pipeline: p, Cluster: cfg.Cluster, Backups: cfg.Backups}
 	a.events = &events.API{Pipeline: p}
 	a.health = &health.API{Pipeline: p, Cluster: cfg.Cluster, Compiler: cfg.Jobs}
-	a.history = &history.API{Pipeline: p}
+	a.history = &history.API{Pipeline: p, ProblemsOf: a.health.ProblemsOf}
 	a.jobs = &jobs.API{Pipeline: p, Compiler: cfg.Jobs}
 	a.logs = &logs.API{Pipeline: p, NodeID: cfg.NodeID, Logs: cfg.Logs, Log: cfg.Log, Workers: cfg.Workers, Copies: cfg.Copies}
 	a.nodes = &nodes.API{Pipeline: p, Cluster: cfg.Cluster, Version: cfg.Version}
@@ -114,7 +114,7 @@ func (a *API) Refusals() map[string]uint64 { return a.pipeline.Refusals() }
 // less than a second on a LAN.
 func (a *API) Health(ctx context.Context) *query.Health { return a.health.Health(ctx) }
 
-// Conditions returns the node problems that receivers can be notified of, and the names of the
+// Conditions returns the problems that receivers can be notified of, and the names of the
 // nodes that report to the leader. On the leader it queries no other node.
 func (a *API) Conditions(ctx context.Context) ([]model.Condition, map[string]bool) {
 	return a.health.Conditions(ctx)

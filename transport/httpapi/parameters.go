@@ -82,6 +82,7 @@ var parameters = map[string]parameter{
 	"limit:due":       {0, "The maximum number of jobs and groups to return, up to 10,000. Defaults to 100."},
 	"limit:log":       {int64(0), "Return a part of the output with at most this many bytes of each stream, up to 1,048,576. The default size of a part is 65,536."},
 	"limit:row":       {0, "The maximum number of rows to return, up to 1,000. Defaults to 100."},
+	"limit:health":    {0, "The maximum number of problems that each check lists, up to 1,000. Defaults to 5."},
 	"limit:top":       {0, "The maximum number of running shards, and of waiting shards, to return, up to 1,000. Defaults to 100."},
 	"lines":           {int64(0), "Begin this many lines before the end of each stream."},
 	"log_level":       {oneOf(api.LogLevels()), "The lowest level of the messages to send. Defaults to info."},

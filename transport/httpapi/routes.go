@@ -61,7 +61,8 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", "/v1/version", auth.Viewers, a.nodes.GetVersion,
 			about{"Get the version of rota that the node runs", "", none(), jsonBody[api.Version]()}},
 		{"GET", "/v1/health", auth.Viewers, a.health.ClusterHealth,
-			about{"Check the health of the cluster and its jobs. This also works without a leader", "namespace:all job label q skip overdue lang:health", none(), jsonBody[api.ClusterHealth]()}},
+			about{"Check the health of the cluster and its jobs. This also works without a leader", "namespace:all job label q skip overdue limit:health lang:health",
+				none(), jsonBody[api.ClusterHealth]()}},
 		{"GET", "/v1/top", auth.Viewers, p.Read(a.health.Top),
 			about{"List the running and waiting shards, and the load of the nodes", readParameters + "namespace:all job label q node:top limit:top", none(), jsonBody[api.Top]()}},
 		{"GET", "/v1/tasks/ready", auth.Viewers, p.Read(a.health.ReadyTasks),
@@ -133,7 +134,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 
 		{"GET", "/v1/fires", auth.Viewers, p.Read(a.history.ListFires),
 			about{"List the outcomes of scheduled times, newest first", listParameters + selectParameters + "from to outcome reason", none(), jsonBody[api.List[model.Fire]]()}},
-		{"GET", "/v1/jobs/{name}/why", auth.Viewers, p.Question(history.WhyJob),
+		{"GET", "/v1/jobs/{name}/why", auth.Viewers, p.Question(a.history.WhyJob),
 			about{"Explain why a job did not run, is waiting or failed", "consistent namespace at tz:asker lang:why", none(), jsonBody[api.Why]()}},
 		{"GET", "/v1/runs/{id}/why", auth.Viewers, p.Question(history.WhyRun),
 			about{"Explain why a run is waiting, was placed on its nodes, or failed", "consistent tz:asker lang:why", none(), jsonBody[api.Why]()}},

@@ -78,6 +78,7 @@ func (b *Batch) page(path string) string {
 // pathOf returns the path of the page that shows most of an event.
 func pathOf(e *model.Event) string {
 	switch {
+	case e.Problem != nil: // the overview lists the problems
 	case e.RunID != "":
 		return "runs/" + url.PathEscape(e.RunID)
 	case e.Job != "":
@@ -105,11 +106,14 @@ func conditionOf(e *model.Event) string {
 }
 
 func isAboutNode(e *model.Event) bool {
-	return e.Job == "" && e.Subject != "" && conditionOf(e) != model.EventReceiverFailing
+	return e.Job == "" && e.Problem == nil && e.Subject != "" && conditionOf(e) != model.EventReceiverFailing
 }
 
 // topicOf names what an event is about: a job, or one condition of the cluster. A recovery has the topic of its problems.
 func topicOf(e *model.Event) string {
+	if e.Problem != nil {
+		return e.Condition().Incident()
+	}
 	if e.Job != "" {
 		return e.JobKey().String()
 	}

@@ -14,6 +14,7 @@ var chinese = map[string]string{
 	"has a wrong clock": "时钟不准", "nodes have a wrong clock": "个节点时钟不准",
 	"cannot scale": "无法伸缩", "clusters cannot scale": "个集群无法伸缩",
 	"is failing": "持续发送失败", "receivers are failing": "个接收方持续发送失败",
+	"needs attention": "需要关注", "problems need attention": "个问题需要关注", "a group of %d jobs": "%d 个作业",
 	"lost an attempt": "丢失了一次尝试", "jobs lost attempts": "个作业丢失了尝试",
 	"is late": "启动延迟", "jobs are late": "个作业启动延迟",
 	"is slow": "运行缓慢", "jobs are slow": "个作业运行缓慢",

@@ -90,6 +90,9 @@ func (en *entry) headline() string {
 	case en.times > 1:
 		what = en.sprintf("%s %d times", what, en.times)
 	}
+	if e.Problem != nil {
+		what += " (" + e.Problem.Kind + ")"
+	}
 	text := en.nameOf(e) + " " + what + en.onNode(en.node)
 	switch {
 	case !en.overtaken && e.Reminder:
@@ -176,7 +179,7 @@ func groupTitle(entries []*entry) string {
 // plural words entries of one event, after their number.
 func plural(same []*entry) string {
 	p, _ := phraseOf(same[0].latest.Name)
-	if p.event == model.EventRecovered && slices.ContainsFunc(same, func(en *entry) bool { return en.latest.Job == "" }) {
+	if p.event == model.EventRecovered && slices.ContainsFunc(same, func(en *entry) bool { return en.latest.IsCondition() }) {
 		return same[0].tr("problems are over")
 	}
 	return same[0].tr(p.many)

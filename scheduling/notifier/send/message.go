@@ -80,6 +80,9 @@ func (b *Batch) message() ([]byte, error) {
 }
 
 func linkOf(e *model.Event) string {
+	if e.Problem != nil {
+		return "/v1/health"
+	}
 	if e.Job == "" {
 		return "/v1/nodes"
 	}

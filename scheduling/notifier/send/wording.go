@@ -24,6 +24,7 @@ var phrases = []phrase{
 	{model.EventClockOff, "has a wrong clock", "nodes have a wrong clock"},
 	{model.EventScalingStuck, "cannot scale", "clusters cannot scale"},
 	{model.EventReceiverFailing, "is failing", "receivers are failing"},
+	{model.EventProblem, "needs attention", "problems need attention"},
 	{model.EventLost, "lost an attempt", "jobs lost attempts"},
 	{model.EventLate, "is late", "jobs are late"},
 	{model.EventSlow, "is slow", "jobs are slow"},
@@ -93,11 +94,7 @@ func (b *Batch) single(en *entry) *note {
 		}
 	}
 	fact("Reason", en.reasonOf(e))
-	if model.IsWorkersSubject(e.Subject) && model.IsProblem(e.Name) {
-		fact("Next", en.tr(workersAdvice))
-	} else {
-		fact("Next", en.tr(advice[e.Name]))
-	}
+	fact("Next", en.adviceFor(e))
 	if a := e.EventAttempt; a != nil {
 		if !strings.Contains(e.Reason, a.Error) {
 			fact("Error", a.Error)
@@ -123,6 +120,18 @@ func (b *Batch) single(en *entry) *note {
 		fact("Time", en.timeOf(e.OccurredAt))
 	}
 	return n
+}
+
+func (l locale) adviceFor(e *model.Event) string {
+	switch {
+	case !model.IsProblem(e.Name):
+		return ""
+	case e.Problem != nil:
+		return e.Problem.Fix
+	case model.IsWorkersSubject(e.Subject):
+		return l.tr(workersAdvice)
+	}
+	return l.tr(advice[e.Name])
 }
 
 // asksForApproval reports whether an event names a task that waits for a decision.
@@ -152,8 +161,13 @@ func decisionCommand(verb string, e *model.Event) string {
 // nameOf returns what people call the job or the subject of an event.
 func (l locale) nameOf(e *model.Event) string {
 	switch {
+	case e.Problem != nil && e.Problem.Affected != nil && e.Problem.Affected.Count > 1:
+		return l.sprintf("a group of %d jobs", e.Problem.Affected.Count)
 	case e.Job != "":
 		return e.JobKey().String()
+	case e.Problem != nil && e.Problem.Node != "":
+		return l.sprintf("node %s", e.Problem.Node)
+	case e.Problem != nil:
 	case isAboutNode(e) && model.IsWorkersSubject(e.Subject):
 		return l.sprintf("the group %s", e.Subject)
 	case isAboutNode(e):

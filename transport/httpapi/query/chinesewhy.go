@@ -157,8 +157,6 @@ var chineseWhy = locale{
 	"%s was sent to executor %s, which is no longer registered; without a result, the attempt will count as lost": "%s 已发往执行器 %s，但该执行器已不再注册；若收不到结果，本次尝试将记为丢失",
 	"%s is being stopped on executor %s":                                                                          "%s 正在执行器 %s 上被停止",
 	"%s is running on executor %s of app %s, with the logId %d":                                                   "%[1]s 正在应用 %[3]s 的执行器 %[2]s 上运行，logId 为 %[4]d",
-	"It cannot run at present: executor app %s is not declared":                                                   "目前无法运行：未声明执行器应用 %s",
-	"It cannot run at present: no executor of app %s is registered":                                               "目前无法运行：应用 %s 没有已注册的执行器",
 
 	"%s is running on %s": "%s 正在节点 %s 上运行",
 	"%s, although it was killed: the kernel cannot end %s. Check that node for a hung disk or mount": "%s，虽已被强制终止，但内核无法结束 %s。请检查该节点上是否有无响应的磁盘或挂载点",

@@ -2,7 +2,6 @@ package query
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
@@ -11,8 +10,12 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// maxProblems is how many a finding lists.
-const maxProblems = 5
+const (
+	// maxProblems is the default of Health.Limit.
+	maxProblems = 5
+	// MaxListedProblems is the value of Health.Limit for readers that need all problems.
+	MaxListedProblems = 10_000
+)
 
 // Health is what the health of a cluster is judged by.
 type Health struct {
@@ -38,6 +41,14 @@ type Health struct {
 	Overdue time.Duration
 	// Language is "zh" for results in Simplified Chinese. Any other value means English.
 	Language string
+	// Limit is the number of problems that each finding lists. The default is five.
+	Limit int
+	// Cache keeps results for later checks. It may be nil.
+	Cache *HealthCache
+
+	// forAlerts is true while conditions are computed. Alerts need no information, group workers themselves, and must not
+	// quote output.
+	forAlerts bool
 }
 
 // Peer is a member of Raft's configuration, which a node knows before it has any state.
@@ -60,62 +71,48 @@ type PeerBackups struct {
 
 // Check makes the checks for which there are facts.
 func (h *Health) Check() api.ClusterHealth {
-	answer := api.ClusterHealth{Status: api.HealthOK, Node: h.Self, Leader: h.Leader, Quorum: h.quorum()}
-	current := !h.Behind
-	measured := current && len(h.measuredServers()) > 0
-	recorded := h.View.Settings().Supports(model.FeatureRaftTimings)
-	for _, c := range []struct {
-		name     string
-		possible bool
-		check    func() api.Finding
-	}{
-		{api.CheckLeader, true, h.checkLeader},
-		{api.CheckNodes, measured, h.checkNodes},
-		{api.CheckStarts, measured, h.checkStarts},
-		{api.CheckQuorum, measured, h.checkQuorum},
-		{api.CheckRegions, measured && h.usesRegions(), h.checkRegions},
-		{api.CheckState, measured, h.checkState},
-		{api.CheckClocks, measured, h.checkClocksAndZones},
-		{api.CheckDisks, measured, h.checkDisks},
-		{api.CheckCopies, measured && h.View.Settings().Supports(model.FeatureOutputCopies), h.checkCopies},
-		{api.CheckLogWrite, measured, h.checkLogWrite},
-		{api.CheckElections, current && recorded, h.checkElections},
-		{api.CheckTimings, measured && recorded, h.checkTimings},
-		{api.CheckBackups, measured, h.checkBackups},
-		{api.CheckUpgrade, measured && h.upgradePending(), h.checkUpgrade},
-		{api.CheckPauses, current, h.checkPauses},
-		{api.CheckQuotas, current && first(h.View.Quotas()) != nil, h.checkQuotas},
-		{api.CheckFailing, current, h.checkFailing},
-		{api.CheckMissed, current, h.checkMissed},
-		{api.CheckWaiting, current, h.checkWaiting},
-		{api.CheckReceivers, current, h.checkReceivers},
-		{api.CheckCalendars, current && first(h.View.Calendars()) != nil, h.checkCalendars},
-		{api.CheckExecutors, current && first(h.View.ExecutorApps()) != nil, h.checkExecutors},
-		{api.CheckScaling, current && h.View.Settings().Autoscale.On(), h.checkScaling},
-		{api.CheckOutage, measured, h.checkOutage},
-	} {
-		if c.possible && !slices.Contains(h.Skip, c.name) {
-			f := c.check()
-			f.Check, f.Problems = c.name, f.Problems[:min(len(f.Problems), maxProblems)]
-			answer.Findings = append(answer.Findings, f)
+	result := api.ClusterHealth{Status: api.HealthOK, Node: h.Self, Leader: h.Leader, Quorum: h.quorum()}
+	for _, c := range h.checks() {
+		result.Findings = append(result.Findings, h.run(c))
+	}
+	h.summarise(&result)
+	return result
+}
+
+// ProblemsOf returns the problems that affect a job, the most severe first.
+func (h *Health) ProblemsOf(job model.JobKey) (found []api.Problem) {
+	one := *h
+	one.Jobs = model.Selector{Namespace: job.Namespace, Name: job.Name}
+	for _, c := range one.checks() {
+		if !c.ofJobs {
+			continue
+		}
+		for _, p := range one.run(c).Problems {
+			if p.Job == job.Name {
+				found = append(found, p)
+			}
 		}
 	}
-	h.summarise(&answer)
-	return answer
+	sortBySeverity(found)
+	return found
 }
 
 // summarise sorts the worst finding first, and derives the status and the summary from that finding.
 func (h *Health) summarise(result *api.ClusterHealth) {
-	order := []string{api.HealthDown, api.HealthDegraded, api.HealthInfo, api.HealthOK}
+	order := append(model.Severities(), api.HealthOK)
 	slices.SortStableFunc(result.Findings, func(a, b api.Finding) int {
-		return cmp.Compare(slices.Index(order, a.Status), slices.Index(order, b.Status))
+		return cmp.Compare(slices.Index(order, a.Severity()), slices.Index(order, b.Severity()))
 	})
 	worst := result.Findings[0]
 	if worst.Count == 0 {
 		result.Summary = h.text("%s is the leader", result.Leader) + h.text("; ") + h.describeQuorum(result.Quorum)
 		return
 	}
-	if result.Summary = worst.Text; worst.Status != api.HealthInfo { // information does not make the cluster unhealthy
+	result.Summary = worst.Text
+	if worst.Severity() == model.SeverityWarning {
+		result.Summary = h.text("warning: %s", worst.Text)
+	}
+	if worst.Status != api.HealthInfo { // information does not make the cluster unhealthy
 		result.Status = worst.Status
 	}
 	joint := h.text("; also: ")
@@ -124,27 +121,6 @@ func (h *Health) summarise(result *api.ClusterHealth) {
 			result.Summary, joint = result.Summary+joint+f.Check, h.text(", ")
 		}
 	}
-}
-
-// wording holds the messages of a check, already translated.
-type wording struct {
-	// ok is the message if there are no problems. If there are several, many is the format for their number and the
-	// message of the first problem.
-	ok, many, advice string
-	// status is that of a finding with problems. The default is api.HealthDegraded.
-	status string
-}
-
-// finding returns the result of a check that has found count problems, of which the first are given.
-func (w wording) finding(problems []api.Problem, count int) api.Finding {
-	if count == 0 {
-		return api.Finding{Status: api.HealthOK, Text: w.ok}
-	}
-	f := api.Finding{Status: cmp.Or(w.status, api.HealthDegraded), Text: problems[0].Text, Advice: w.advice, Count: count, Problems: problems}
-	if count > 1 {
-		f.Text = fmt.Sprintf(cmp.Or(w.many, "%d; %s"), count, f.Text)
-	}
-	return f
 }
 
 // age returns how long ago a time was, in whole seconds.

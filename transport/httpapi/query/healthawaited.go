@@ -3,6 +3,7 @@ package query
 import (
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -24,7 +25,16 @@ func (h *Health) awaitedNodes() (found []api.Problem) {
 		if len(jobs) > 1 {
 			text += h.text(" (%d jobs in total; see rota nodes %s)", len(jobs), n.Name)
 		}
-		found = append(found, api.Problem{Node: n.Name, Text: text})
+		if h.forAlerts {
+			text = alertOfAwaitedNode(n)
+		}
+		i := slices.IndexFunc(h.Nodes, func(member api.Node) bool { return member.ID == n.ID })
+		switch lost := i >= 0 && h.Nodes[i].Unreachable(); {
+		case !lost:
+			found = append(found, api.Problem{Kind: model.ProblemNodeAwaited, Node: n.Name, Text: text})
+		case !h.forAlerts: // the node has its own alert
+			found = append(found, api.Problem{Node: n.Name, Text: text})
+		}
 	}
 	return found
 }

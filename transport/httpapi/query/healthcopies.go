@@ -3,6 +3,7 @@ package query
 import (
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -12,7 +13,8 @@ const copiesOverdue = time.Minute
 // checkCopies finds the nodes whose output is not being copied, and the servers that cannot use the output store.
 func (h *Health) checkCopies() api.Finding {
 	return wording{
-		ok: h.text("job output is being copied"), many: h.format("%d nodes have problems with copies of output; %s"),
+		kind: model.ProblemOutputCopies,
+		ok:   h.text("job output is being copied"), many: h.format("%d nodes have problems with copies of output; %s"),
 		advice: h.text("jobs are not affected, and copying is retried; check the servers' disks and their copies_max_size, copies_rate and output_store settings"),
 	}.ofNodes(h.measured(), func(n *api.Node) string {
 		c := n.Measured.Copies

@@ -39,10 +39,11 @@ func (w wording) ofNodes(nodes []api.Node, problem func(*api.Node) string) api.F
 // checkNodes leaves out nodes that were taken out of use: they may be switched off.
 func (h *Health) checkNodes() api.Finding {
 	var all, workers api.NodeTotals
-	unused, runsJobs := "", false
+	unused, runsJobs, lastChange := "", false, model.Time(0)
 	for i := range h.Nodes {
 		n := &h.Nodes[i]
 		countNode(&all, n)
+		lastChange = max(lastChange, n.StatusSetAt, n.JoinedAt)
 		runsJobs = runsJobs || n.Status == model.NodeReady && !n.NoJobs
 		if n.Worker {
 			countNode(&workers, n)
@@ -54,7 +55,8 @@ func (h *Health) checkNodes() api.Finding {
 		unused += h.text("; workers: %s", h.describeTotals(&workers))
 	}
 	w := wording{
-		ok: h.text("%d ready%s", all.Ready, unused), many: h.format("%d nodes are unhealthy; %s"),
+		kind: model.EventNodeLost,
+		ok:   h.text("%d ready%s", all.Ready, unused), many: h.format("%d nodes are unhealthy; %s"),
 		advice: h.text("run rota doctor on the node's machine; if the machine is permanently gone, run rota node remove NAME"),
 	}
 	if workers.Unreachable > 0 {
@@ -65,8 +67,9 @@ func (h *Health) checkNodes() api.Finding {
 		w.advice = h.text("bring the node back; if its machine is off, run: rota node confirm-dead %s", awaited[0].Node)
 	}
 	f := w.finding(h.nodeProblems(awaited))
-	if f.Count == 0 && !runsJobs {
-		return wording{advice: h.text("run rota nodes to see the status of each node and who set it")}.finding([]api.Problem{{Text: h.text("no node is ready for work") + unused}}, 1)
+	if f.Count == 0 && !runsJobs && len(h.Nodes) > 0 {
+		p := api.Problem{Kind: model.ProblemNoReadyNode, Text: h.text("no node is ready for work") + unused, Since: lastChange, OverdueAt: lastChange.Add(intendedFor)}
+		return wording{advice: h.text("run rota nodes to see the status of each node and who set it")}.finding([]api.Problem{p}, 1)
 	}
 	return f
 }
@@ -94,25 +97,28 @@ func (h *Health) describeTotals(t *api.NodeTotals) string {
 	return text
 }
 
-func (h *Health) nodeProblem(n *api.Node) string {
-	contact := ""
-	if n.LastContact != 0 {
-		contact = h.text(", last heartbeat %s ago", h.age(n.LastContact))
-	}
-	return h.describeNodeProblem(n, contact)
-}
-
-// describeNodeProblem returns the problem of a node, or "". contact describes its last heartbeat.
-func (h *Health) describeNodeProblem(n *api.Node, contact string) string {
+// nodeProblem returns the problem of a node, if it has one.
+func (h *Health) nodeProblem(n *api.Node) (api.Problem, bool) {
+	p := api.Problem{Node: n.Name, Since: n.LastContact}
 	switch {
 	case n.Status == model.NodeDown:
-		return h.text("node %s is down", n.Name) + contact
+		p.Text = h.text("node %s is down", n.Name) + h.describeContact(n)
 	case n.Status == model.NodeSuspect:
-		return h.text("node %s is unreachable", n.Name) + contact
+		p.Text = h.text("node %s is unreachable", n.Name) + h.describeContact(n)
 	case len(n.Namesakes) > 0:
-		return h.text("the name of node %s is also used at %s", n.Name, strings.Join(n.Namesakes, ", "))
+		p.Kind, p.Since, p.Text = model.ProblemNameConflict, 0, h.text("the name of node %s is also used at %s", n.Name, strings.Join(n.Namesakes, ", "))
 	}
-	return ""
+	return p, p.Text != ""
+}
+
+func (h *Health) describeContact(n *api.Node) string {
+	switch {
+	case n.LastContact == 0:
+		return ""
+	case h.forAlerts:
+		return alertOfContact(n)
+	}
+	return h.text(", last heartbeat %s ago", h.age(n.LastContact))
 }
 
 // checkStarts finds the nodes in use whose probes fail, also those that may not be marked as faulty.
@@ -126,7 +132,8 @@ func (h *Health) checkStarts() api.Finding {
 		ok += h.text("; quarantined tasks: %d (see rota nodes)", tasks)
 	}
 	return wording{
-		ok: ok, many: h.format("%d nodes cannot start work; %s"), advice: h.text("see rota nodes NAME for the error and fix the machine; the node returns to service after a successful probe"),
+		kind: model.EventNodeFaulty,
+		ok:   ok, many: h.format("%d nodes cannot start work; %s"), advice: h.text("see rota nodes NAME for the error and fix the machine; the node returns to service after a successful probe"),
 	}.ofNodes(h.Nodes, func(n *api.Node) string {
 		switch {
 		case !n.StartsFail():
@@ -140,7 +147,8 @@ func (h *Health) checkStarts() api.Finding {
 
 func (h *Health) checkState() api.Finding {
 	return wording{
-		ok: h.text("no replica is known to differ"), many: h.format("%d nodes report a difference; %s"), advice: h.text("see that node's log for instructions"),
+		kind: model.ProblemStateDiffers,
+		ok:   h.text("no replica is known to differ"), many: h.format("%d nodes report a difference; %s"), advice: h.text("see that node's log for instructions"),
 	}.ofNodes(h.measuredServers(), func(n *api.Node) string {
 		if !n.Measured.StateDiffers {
 			return ""
@@ -166,11 +174,12 @@ func (h *Health) checkClocks() api.Finding {
 	}
 	if max(reference, -reference) > model.ClockWrong {
 		text := h.text("cluster time, which schedules follow, is %s the clocks of most nodes", h.aheadOrBehind(-reference))
-		return wording{advice: h.text("see rota clock, and correct the time with rota clock set")}.finding([]api.Problem{{Text: text}}, 1)
+		return wording{kind: model.EventClockOff, advice: h.text("see rota clock, and correct the time with rota clock set")}.finding([]api.Problem{{Text: text}}, 1)
 	}
 	spread := time.Duration(slices.Max(offsets) - slices.Min(offsets))
 	return wording{
-		ok: h.text("within %dms of each other", spread.Milliseconds()+1), many: h.format("%d clocks are out of sync; %s"), advice: h.text("check time synchronization (NTP) on the node's machine"),
+		kind: model.EventClockOff,
+		ok:   h.text("within %dms of each other", spread.Milliseconds()+1), many: h.format("%d clocks are out of sync; %s"), advice: h.text("check time synchronization (NTP) on the node's machine"),
 	}.ofNodes(nodes, func(n *api.Node) string {
 		off := n.Measured.ClockOffset - reference
 		if max(off, -off) <= model.ClocksAgree {
@@ -190,7 +199,8 @@ func (h *Health) aheadOrBehind(ahead model.Duration) string {
 
 func (h *Health) checkDisks() api.Finding {
 	return wording{
-		ok: h.text("no disk is nearly full"), many: h.format("%d disks are nearly full; %s"), advice: h.text("free up space on the file system of the node's data directory; the node stops when it is full"),
+		kind: model.EventDiskFull,
+		ok:   h.text("no disk is nearly full"), many: h.format("%d disks are nearly full; %s"), advice: h.text("free up space on the file system of the node's data directory; the node stops when it is full"),
 	}.ofNodes(h.measured(), func(n *api.Node) string {
 		m := n.Measured
 		if !m.DiskNearlyFull && !m.OutputCut {
@@ -209,7 +219,10 @@ func (h *Health) checkDisks() api.Finding {
 }
 
 func (h *Health) checkBackups() api.Finding {
-	f := wording{many: h.format("%d nodes cannot write backups; %s"), advice: h.text("check the directory in the node's backup block; the node retries automatically")}.
+	f := wording{
+		kind: model.ProblemBackup, many: h.format("%d nodes cannot write backups; %s"),
+		advice: h.text("check the directory in the node's backup block; the node retries automatically"),
+	}.
 		ofNodes(h.measuredServers(), func(n *api.Node) string {
 			if n.Measured.BackupError == "" {
 				return ""

@@ -45,19 +45,19 @@ func (h *Health) describeQuorum(q api.Quorum) string {
 }
 
 func (h *Health) checkLeader() api.Finding {
-	f := api.Finding{Status: api.HealthDegraded, Count: 1, Advice: h.text("try again in a moment, or query another node with --addr")}
+	p := api.Problem{Kind: model.ProblemNodeBehind, Node: h.Self, Fix: h.text("try again in a moment, or query another node with --addr")}
 	switch {
 	case h.Leader == "":
-		f.Status = api.HealthDown
-		f.Text, f.Advice = h.whyNoLeader()
+		p = api.Problem{Kind: model.EventNoLeader, Severity: model.SeverityDown, Since: h.Now.Add(-model.Duration(h.Leaderless))}
+		p.Text, p.Fix = h.whyNoLeader()
 	case h.Behind:
-		f.Text = h.text("node %s has not caught up with leader %s since it started, so the other checks were skipped", h.Self, h.Leader)
+		p.Text = h.text("node %s has not caught up with leader %s since it started, so the other checks were skipped", h.Self, h.Leader)
 	case len(h.measuredServers()) == 0:
-		f.Text = h.text("node %s is not receiving node status from leader %s", h.Self, h.Leader)
+		p.Text = h.text("node %s is not receiving node status from leader %s", h.Self, h.Leader)
 	default:
 		return api.Finding{Status: api.HealthOK, Text: h.text("%s is the leader", h.Leader)}
 	}
-	return f
+	return wording{}.finding([]api.Problem{p}, 1)
 }
 
 func (h *Health) whyNoLeader() (text, advice string) {
@@ -79,10 +79,26 @@ func (h *Health) checkQuorum() api.Finding {
 	f := api.Finding{Status: api.HealthOK, Text: h.describeQuorum(q)}
 	if lost := h.lostVoters(); len(lost) > 0 {
 		f.Status, f.Count, f.Text = api.HealthDegraded, len(lost), f.Text+h.text("; unreachable: %s", strings.Join(lost, ", "))
+		f.Problems = []api.Problem{h.quorumProblem(lost, f.Text)}
 	} else if q.MayFail == 0 {
 		f.Status = api.HealthInfo
 	}
 	return f
+}
+
+// quorumProblem describes the loss of some voters. A voter that was taken out of use causes no node_lost, so it needs
+// an alert of its own if it stays off.
+func (h *Health) quorumProblem(lost []string, text string) api.Problem {
+	p := api.Problem{
+		Kind: model.ProblemVoterLost, Severity: model.SeverityDegraded, Text: text,
+		Fix: h.text("start the unreachable servers; if a server is permanently gone, run rota node remove NAME"),
+	}
+	for i := range h.Nodes {
+		if n := &h.Nodes[i]; slices.Contains(lost, n.Name) && n.Status.Drains() {
+			p.Kind, p.Node, p.OverdueAt = model.ProblemVoterOff, n.Name, n.StatusSetAt.Add(intendedFor)
+		}
+	}
+	return p
 }
 
 func (h *Health) checkOutage() api.Finding {

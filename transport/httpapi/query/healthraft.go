@@ -15,7 +15,7 @@ func (h *Health) checkLogWrite() api.Finding {
 		ok = h.text("writes to the log take at most %s", brief(slowest))
 	}
 	advice := h.text("move the node's data_dir to a local SSD, or stop other programs that write to that disk")
-	return wording{ok: ok, many: h.format("%d disks are slow; %s"), advice: advice}.ofNodes(nodes, func(n *api.Node) string {
+	return wording{kind: model.ProblemSlowDisk, ok: ok, many: h.format("%d disks are slow; %s"), advice: advice}.ofNodes(nodes, func(n *api.Node) string {
 		if n.Measured.LogWrite < model.SlowLogWrite {
 			return ""
 		}
@@ -42,7 +42,7 @@ func (h *Health) checkElections() api.Finding {
 	}
 	text := h.text("repeated elections: the leader was lost %d times in the last 10 minutes, most recently %s ago", len(recent), latest)
 	advice := h.text("look for restarts, overloaded machines and packet loss between the voters; to tolerate longer pauses: rota settings raft-timeout 2s")
-	return wording{advice: advice}.finding([]api.Problem{{Text: text, Since: recent[0].At}}, 1)
+	return wording{kind: model.ProblemElections, advice: advice}.finding([]api.Problem{{Text: text, Since: recent[0].At}}, 1)
 }
 
 // checkTimings reports Raft's timings, and the current measurements of the voters.

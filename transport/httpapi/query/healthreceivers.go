@@ -17,16 +17,19 @@ const undeliveredFor = 48 * time.Hour
 func (h *Health) checkReceivers() api.Finding {
 	found := h.failingReceivers()
 	var lost *model.Notification
-	chosen, named := jobChooser(h.View, h.Jobs), map[[2]string]bool{}
+	chosen, named := jobChooser(h.View, h.Jobs), map[[3]string]bool{}
 	for n := range h.View.Notifications(0) {
-		switch block := [2]string{n.Kind, n.To}; {
+		switch block := [3]string{n.Namespace, n.Kind, n.To}; {
 		case n.LastError == "" || n.Job == "" || !chosen(n.JobKey()):
 		case n.Status != model.NotificationPending:
 			lost = n
 		case n.Receiver == "" && !named[block]:
 			named[block] = true
-			found = append(found, api.Problem{Namespace: n.Namespace, Job: n.Job, RunID: n.RunID, Since: n.FirstTryAt,
-				Text: h.text("notifications of job %s to %s %s are failing: %s", n.JobKey(), n.Kind, n.To, n.LastError)})
+			found = append(found, api.Problem{
+				Kind: model.ProblemNotifyFailing, Subject: n.Kind + " " + n.To, Namespace: n.Namespace, Job: n.Job, RunID: n.RunID,
+				Since: n.FirstTryAt, OverdueAt: n.FirstTryAt.Add(model.ReceiverFailingFor),
+				Text: h.text("notifications of job %s to %s %s are failing: %s", n.JobKey(), n.Kind, n.To, n.LastError),
+			})
 		}
 	}
 	f := wording{ok: h.text("no receiver is failing"), many: h.format("%d receivers are failing; %s"), advice: h.text("see rota notifications and rota receivers")}.finding(found, len(found))
@@ -41,11 +44,29 @@ func (h *Health) failingReceivers() (found []api.Problem) {
 		switch namespace := r.Spec.Namespace; {
 		case namespace != cmp.Or(h.Jobs.Namespace, namespace):
 		case r.Withheld != "":
-			found = append(found, api.Problem{Namespace: namespace, Since: r.SentAt, Text: h.text("the heartbeat is withheld: %s", r.Withheld)})
+			found = append(found, api.Problem{
+				Kind: model.ProblemHeartbeatWithheld, Namespace: namespace, Since: r.SentAt, Text: h.text("the heartbeat is withheld: %s", r.Withheld),
+			})
 		case r.Failures > 0:
-			found = append(found, api.Problem{Namespace: namespace, Since: r.FailingSince,
-				Text: h.text("receiver %s (%s, %s) is failing: %s", r.Spec.Key(), r.Spec.Kind, r.Spec.Destination(), r.LastError)})
+			found = append(found, h.describeFailingReceiver(r))
 		}
 	}
 	return found
+}
+
+func (h *Health) describeFailingReceiver(r *model.Receiver) api.Problem {
+	p := api.Problem{
+		Kind: model.EventReceiverFailing, Subject: r.Spec.Key().String(), Namespace: r.Spec.Namespace,
+		Since: r.FailingSince, OverdueAt: r.FailingSince.Add(model.ReceiverFailingFor),
+		Text: h.text("receiver %s (%s, %s) is failing: %s", r.Spec.Key(), r.Spec.Kind, r.Spec.Destination(), r.LastError),
+	}
+	// Time without tries, as in quiet hours, does not count. A dropped message is not tried again, so that failure lasts
+	// until another message is delivered.
+	if r.Omitted == 0 && r.RestsUntil < min(h.Now, p.OverdueAt) {
+		p.OverdueAt = p.OverdueAt.Add(model.Duration(h.Now.Sub(max(r.RestsUntil, r.FailingSince))))
+	}
+	if h.forAlerts {
+		p.Text = alertOfReceiver(r)
+	}
+	return p
 }

@@ -12,7 +12,7 @@ const failedScalingFor = model.Duration(time.Hour)
 
 // checkScaling finds machines that have not joined, and a provider that has failed.
 func (h *Health) checkScaling() api.Finding {
-	w := wording{ok: h.text("no machine is missing and no request has failed"), advice: h.text("run rota autoscale to list the requests")}
+	w := wording{kind: model.EventScalingStuck, ok: h.text("no machine is missing and no request has failed"), advice: h.text("run rota autoscale to list the requests")}
 	text := ""
 	switch missing := h.View.MissingMachines(); {
 	case !h.View.Settings().Autoscale.On():

@@ -17,7 +17,10 @@ func (h *Health) upgradePending() bool {
 
 // checkUpgrade reports what keeps the log format from rising. A hold is deliberate, so its status is info.
 func (h *Health) checkUpgrade() api.Finding {
-	failed := wording{many: h.format("%d nodes cannot write a backup; %s"), advice: h.text("fix that directory, or run rota leader transfer; the leader tries again every 30s")}.
+	failed := wording{
+		kind: model.ProblemUpgrade, many: h.format("%d nodes cannot write a backup; %s"),
+		advice: h.text("fix that directory, or run rota leader transfer; the leader tries again every 30s"),
+	}.
 		ofNodes(h.measuredServers(), func(n *api.Node) string {
 			if n.Measured.UpgradeError == "" {
 				return ""

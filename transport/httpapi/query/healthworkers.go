@@ -55,13 +55,16 @@ func (h *Health) nodeProblems(found []api.Problem) (_ []api.Problem, count int) 
 		reported[p.Node] = true
 	}
 	for i := range h.Nodes {
-		if n := &h.Nodes[i]; !n.Worker && !reported[n.Name] {
-			if text := h.nodeProblem(n); text != "" {
-				found = append(found, api.Problem{Node: n.Name, Text: text})
+		if n := &h.Nodes[i]; h.forAlerts || !n.Worker && !reported[n.Name] {
+			if p, has := h.nodeProblem(n); has {
+				found = append(found, p)
 			}
 		}
 	}
 	count = len(found)
+	if h.forAlerts {
+		return found, count
+	}
 	for _, region := range h.lostWorkers() {
 		before := count
 		for _, name := range region.Names {
@@ -70,9 +73,9 @@ func (h *Health) nodeProblems(found []api.Problem) (_ []api.Problem, count int) 
 			}
 		}
 		if count > before {
-			problem := api.Problem{Text: h.describeLostWorkers(region)}
+			problem := api.Problem{Subject: model.WorkersSubject + region.Regions[0], Text: h.describeLostWorkers(region)}
 			if len(region.Names) == 1 {
-				problem.Node = region.Names[0]
+				problem.Node, problem.Subject = region.Names[0], ""
 			}
 			found = append(found, problem)
 		}

@@ -17,6 +17,7 @@ type locale map[string]string
 // chinese holds all Simplified Chinese messages. They use the terms of package glossary.
 var chinese = func() locale {
 	all := maps.Clone(chineseHealth)
+	maps.Copy(all, chineseProblems)
 	maps.Copy(all, chineseWhy)
 	return all
 }()

@@ -29,7 +29,7 @@ func messageLiterals(t *testing.T) map[string]bool {
 	health, _ := filepath.Glob("health*.go")
 	why, _ := filepath.Glob("why*.go")
 	literals := map[string]bool{}
-	for _, name := range slices.Concat(health, why, []string{"waits.go"}) {
+	for _, name := range slices.Concat(health, why, []string{"waits.go", "problems.go"}) {
 		if strings.HasSuffix(name, "_test.go") {
 			continue
 		}
@@ -65,7 +65,7 @@ func TestEveryMessageIsTranslated(t *testing.T) {
 		hasWords := regexp.MustCompile(`[a-z]{2}`).MatchString(text)
 		switch {
 		case hasWords && localized && chinese[text] == "":
-			t.Errorf("%q has no translation in chinesehealth.go or chinesewhy.go", text)
+			t.Errorf("%q has no translation in the files chinese*.go", text)
 		case hasWords && !localized && strings.Contains(text, " ") && !slices.Contains(notMessages, text):
 			t.Errorf("%q is always in English: pass it to the text method", text)
 		}

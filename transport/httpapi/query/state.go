@@ -8,6 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // State is what a question is answered from. It is for one goroutine.
@@ -21,6 +22,8 @@ type State struct {
 	Waiting func(*model.Shard) string
 	// Observe asks the nodes about running shards, and returns each result at the index of its shard. It may be nil.
 	Observe func([]*model.Shard) []Observation
+	// ProblemsOf returns the current problems of a job in the state's language. It may be nil.
+	ProblemsOf func(model.JobKey) []api.Problem
 	// NoLeaderSince is unset while the answering node knows a leader.
 	NoLeaderSince model.Time
 	// Language is "zh" for explanations in Simplified Chinese. Any other value means English.

@@ -69,6 +69,9 @@ func (e *explanation) waits(r *model.Run) {
 		cause := e.WaitCause(s)
 		cause.Text = s.Name() + ": " + cause.Text
 		e.because(cause)
+		if s.Wait.Is(model.WaitPoll) {
+			e.lastOutput(s.LastAttempt())
+		}
 		e.otherRun(cause)
 		e.pausedCall(s)
 	}

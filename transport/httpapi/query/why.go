@@ -176,12 +176,7 @@ func (e *explanation) suggest(format string, args ...any) {
 }
 
 // argument returns how commands name the job.
-func (e *explanation) argument() string {
-	if e.job.Key.Namespace == model.DefaultNamespace {
-		return e.job.Key.Name
-	}
-	return e.job.Key.Name + " --namespace " + e.job.Key.Namespace
-}
+func (e *explanation) argument() string { return argumentOf(e.job.Key) }
 
 // when writes a time in UTC, as causes have it, and what other clocks showed.
 func (e *explanation) when(t model.Time) string {

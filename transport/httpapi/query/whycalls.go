@@ -27,20 +27,3 @@ func (e *explanation) calls(r *model.Run) {
 		e.detail("%d attempts are running in all. To see them: rota status %s", chosen.total, r.ID)
 	}
 }
-
-// missingExecutors describes the apps of a job that its next run could not call.
-func (e *explanation) missingExecutors() {
-	if e.job.Version == nil || !e.job.Version.Mentions(model.DriverXXLJob) {
-		return
-	}
-	spec := e.job.Version.Spec()
-	apps := spec.Apps()
-	for _, name := range apps[:min(len(apps), model.MaxCauseItems)] {
-		switch app := (model.JobKey{Namespace: spec.Namespace, Name: name}); {
-		case e.ExecutorApp(app) == nil:
-			e.line("It cannot run at present: executor app %s is not declared", app)
-		case e.CountExecutors(app) == 0:
-			e.line("It cannot run at present: no executor of app %s is registered", app)
-		}
-	}
-}

@@ -17,6 +17,7 @@ func (s *State) WhyJob(j *catalog.Job, asker *time.Location) api.Why {
 	e := s.explanationOf(j, asker)
 	e.leaderless()
 	e.explainJob()
+	e.problems()
 	e.blockedBackfills()
 	e.delayedRuns()
 	e.receivers(s.Now.Add(-model.Day))
@@ -27,7 +28,6 @@ func (s *State) WhyJob(j *catalog.Job, asker *time.Location) api.Why {
 		}
 		e.troubleBefore()
 		e.next()
-		e.missingExecutors()
 		e.watched()
 	}
 	return e.finish()
@@ -289,6 +289,9 @@ func (e *explanation) watched() {
 		return
 	}
 	for _, t := range w.Rules.Triggers {
+		if e.triggerFails(t) {
+			continue
+		}
 		var nodes, due []string
 		for _, m := range w.Marks {
 			if n := e.Node(m.Node); n != nil && (n.Removed() || !n.Accepts(w.Namespace)) {

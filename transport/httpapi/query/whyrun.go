@@ -243,10 +243,15 @@ func (e *explanation) failedRun(r *model.Run, s *model.Shard, successor string) 
 }
 
 func (e *explanation) lastOutput(a *model.Attempt) {
-	if tail := bytes.TrimSpace(a.Tail); len(tail) > 0 {
-		line := tail[bytes.LastIndexAny(tail, "\r\n")+1:]
-		e.quoteOutput(e.text("Last output: %s", model.ClipWhole(strings.ToValidUTF8(string(line), "?"), maxOutput)))
+	if line := lastLine(a); line != "" {
+		e.quoteOutput(e.text("Last output: %s", line))
 	}
+}
+
+// lastLine returns the start of the last line that an attempt printed, or "".
+func lastLine(a *model.Attempt) string {
+	tail := bytes.TrimSpace(a.Tail)
+	return model.ClipWhole(strings.ToValidUTF8(string(tail[bytes.LastIndexAny(tail, "\r\n")+1:]), "?"), maxOutput)
 }
 
 // slow returns by what a run takes too long, or nil.

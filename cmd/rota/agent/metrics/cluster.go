@@ -11,7 +11,9 @@ import (
 
 // exportHealth adds the answer of rota health. A check for which there are no facts has no series.
 func exportHealth(p Page, h *query.Health) {
+	h.Limit = query.MaxListedProblems
 	answer := h.Check()
+	exportProblems(p, answer.Findings, h.Now)
 	levels := map[string]float64{api.HealthDegraded: 1, api.HealthDown: 2}
 	p.Gauge("rota_health_status", "The verdict of rota health: 0 ok, 1 degraded, 2 down.", levels[answer.Status])
 	problems := p.Gauges("rota_health_problems", "Problems that a check of rota health has found.", "check")
@@ -22,6 +24,28 @@ func exportHealth(p Page, h *query.Health) {
 	p.Gauge("rota_voters", "Nodes that vote.", float64(q.Voters))
 	p.Gauge("rota_voters_reachable", "Voters that are in reach.", float64(q.Reachable))
 	p.Gauge("rota_voters_needed", "Voters that make a quorum.", float64(q.Needed))
+}
+
+// exportProblems counts the problems of all checks.
+func exportProblems(p Page, findings []api.Finding, now model.Time) {
+	all, alerting := map[[3]string]float64{}, map[[3]string]float64{}
+	for _, f := range findings {
+		for i := range f.Problems {
+			problem := &f.Problems[i]
+			labels := [3]string{problem.Kind, problem.Severity, problem.Namespace}
+			all[labels]++
+			if problem.NeedsAlert(now) && problem.SilencedUntil == 0 {
+				alerting[labels]++
+			}
+		}
+	}
+	names := []string{"kind", "severity", "namespace"}
+	current := p.Gauges("rota_problems", "Problems that rota health lists.", names...)
+	due := p.Gauges("rota_problems_alerting", "Problems that need an alert, because they are neither intended nor silenced.", names...)
+	for labels, n := range all {
+		current(n, labels[:]...)
+		due(alerting[labels], labels[:]...)
+	}
 }
 
 // exportNodes adds the status of each node. A machine that was wiped may be there twice under its name.

@@ -34,4 +34,6 @@ type API struct {
 	*pipeline.Pipeline
 	Cluster  Cluster
 	Compiler Compiler
+
+	cache query.HealthCache
 }

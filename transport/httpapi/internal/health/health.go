@@ -8,11 +8,13 @@ import (
 	"sync"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
@@ -46,27 +48,38 @@ func (a *API) Health(ctx context.Context) *query.Health {
 	return h
 }
 
-// Conditions returns the problems of nodes that receivers can get, and the names of the nodes that report to the
-// leader. On the leader it asks no other node.
+// Conditions is described at [query.Health.Conditions]. On the leader it asks no other node.
 func (a *API) Conditions(ctx context.Context) ([]model.Condition, map[string]bool) {
-	c := a.Lookup.NodeStates(ctx)
-	v := a.Store.Read()
-	h := query.Health{View: v, Now: a.Clock(), Nodes: c.Members(v)}
+	nodes, h := a.Lookup.NodeStates(ctx), new(query.Health)
+	a.addState(h, a.Store.Read(), &nodes)
 	return h.Conditions()
+}
+
+// ProblemsOf returns the problems of a job in the given state.
+func (a *API) ProblemsOf(ctx context.Context, s *query.State, job model.JobKey) []api.Problem {
+	nodes, h := a.Lookup.NodeStates(ctx), &query.Health{Overdue: api.DefaultOverdue, Language: s.Language}
+	a.addState(h, s.View, &nodes)
+	return h.ProblemsOf(job)
+}
+
+// addState adds the facts that need no survey of the other servers.
+func (a *API) addState(h *query.Health, v *fsm.View, nodes *lookup.NodeStates) {
+	waiting := sync.OnceValue(func() func(*model.Shard) string { return a.Lookup.WaitingIn(v) })
+	h.View, h.Now, h.Self, h.Nodes = v, a.Clock(), a.NodeName, nodes.Members(v)
+	h.Waiting = func(s *model.Shard) string { return waiting()(s) }
+	h.CalendarWarning, h.Cache = a.Compiler.CalendarWarning, &a.cache
 }
 
 // gatherHealth adds the facts to a question.
 func (a *API) gatherHealth(ctx context.Context, scope model.Scope, h *query.Health) {
 	short, cancel := context.WithTimeout(ctx, healthReplayWait)
 	defer cancel()
-	h.CalendarWarning = a.Compiler.CalendarWarning
 	h.Behind = a.Cluster.Replayed(short) != nil
 	var asking sync.WaitGroup
 	asking.Go(func() { h.Peers = a.Cluster.Survey(ctx) })
 	c := a.Lookup.NodeStates(ctx)
 	asking.Wait()
-	h.View, h.Now, h.Self = a.Store.Read().Within(scope), a.Clock(), a.NodeName
-	h.Nodes, h.Waiting = c.Members(h.View), a.Lookup.WaitingIn(h.View)
+	a.addState(h, a.Store.Read().Within(scope), &c)
 	if leader, known := a.Cluster.Leader(); known {
 		h.Leader = leader.Name
 	} else if lost := a.Cluster.NoLeader(); !lost.Since.IsZero() {
@@ -84,6 +97,7 @@ func healthQueryOf(q url.Values) (h query.Health, err error) {
 	skip, badSkip := decode.ChoicesOf(q, "skip", api.OptionalChecks()...)
 	_, badLanguage := decode.ChoiceOf(q, "lang", "en", "zh")
 	jobs, badJobs := decode.ClusterSelectorOf(q)
-	h.Skip, h.Language, h.Jobs = skip, q.Get("lang"), jobs
-	return h, cmp.Or(badSkip, badLanguage, badJobs)
+	limit, badLimit := decode.NumberOf(q, "limit", 0, api.MaxHealthLimit)
+	h.Skip, h.Language, h.Jobs, h.Limit = skip, q.Get("lang"), jobs, int(limit)
+	return h, cmp.Or(badSkip, badLanguage, badJobs, badLimit)
 }

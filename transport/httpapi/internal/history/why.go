@@ -4,13 +4,15 @@ import (
 	"cmp"
 	"net/http"
 
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // WhyJob serves GET /v1/jobs/{name}/why.
-func WhyJob(r *http.Request, s *query.State) (any, error) {
+func (a *API) WhyJob(r *http.Request, s *query.State) (any, error) {
 	job, notFound := lookup.KnownJob(r, s)
 	zone, err := decode.AskerZone(r.URL.Query().Get("tz"))
 	_, badLanguage := decode.ChoiceOf(r.URL.Query(), "lang", "en", "zh")
@@ -21,6 +23,7 @@ func WhyJob(r *http.Request, s *query.State) (any, error) {
 	if at := r.URL.Query().Get("at"); at != "" {
 		return s.WhyAt(job, at, zone)
 	}
+	s.ProblemsOf = func(key model.JobKey) []api.Problem { return a.ProblemsOf(r.Context(), s, key) }
 	return s.WhyJob(job, zone), nil
 }
 

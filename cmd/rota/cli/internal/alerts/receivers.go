@@ -2,7 +2,6 @@ package alerts
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -54,7 +53,7 @@ func eventsOf(spec *model.ReceiverSpec) string {
 	switch {
 	case spec.IsHeartbeat():
 		return "every " + spec.Every.String()
-	case slices.Equal(spec.On, model.ReceiverKindOf(spec.Kind).Default):
+	case spec.HasDefaultEvents():
 		return "default"
 	case len(spec.On) == 0:
 		return "set by jobs"

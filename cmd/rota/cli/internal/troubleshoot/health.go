@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -26,14 +28,15 @@ func unhealthyError(status string) error {
 	return app.SilentError{Code: code, Text: "the cluster is " + status}
 }
 
-const healthHelp = `Check the cluster: its leader, quorum, nodes, replicas, clocks, disks and backups. Also check
-for failing jobs, missed scheduled times, bulk pauses, overdue runs, blocked backfill queues
-and failing receivers. Jobs in all namespaces are checked unless you set --namespace. A paused
-job is not reported as failing or missed.
+const healthHelp = `List the problems of the cluster and of its jobs. The checks cover the leader, quorum, nodes,
+clocks, disks, backups and receivers; jobs that fail, miss their times or cannot be triggered;
+and runs that wait or run for too long. They also warn about anything that a job's next run
+would lack, such as a secret or a matching node, and about certificates and tokens that expire.
+Jobs in all namespaces are checked unless you set --namespace.
 
 The first line is the overall status and its cause, in the format of a Nagios plugin. Checks
 that found problems come next, followed by the others. The exit code is 0 (ok), 1 (degraded)
-or 2 (down: there is no leader, or no agent responds).`
+or 2 (down: there is no leader, or no agent responds). Warnings do not change it.`
 
 func healthCommand(a *app.App) *cobra.Command {
 	q, timeout := api.HealthQuery{Overdue: api.DefaultOverdue}, 5*time.Second
@@ -45,11 +48,15 @@ func healthCommand(a *app.App) *cobra.Command {
 	cmd.Flags().StringSliceVar(&q.Skip, "skip", nil, "`CHECKS` to skip: "+checks)
 	cmd.Flags().Var((*input.DurationFlag)(&q.Overdue), "overdue", "how long a run may wait before it is reported")
 	cmd.Flags().Var((*input.DurationFlag)(&timeout), "timeout", "how long to wait for an agent")
+	cmd.Flags().IntVar(&q.Limit, "limit", 0, "how many problems to list for each check, up to 1000 (default 5)")
 	cmd.PreRunE = func(cmd *cobra.Command, _ []string) error {
 		for _, name := range q.Skip {
 			if !slices.Contains(api.OptionalChecks(), name) {
 				return app.Usagef(cmd, "--skip %q: must be one or more of %s", name, checks)
 			}
+		}
+		if q.Limit < 0 || q.Limit > api.MaxHealthLimit {
+			return app.Usagef(cmd, "--limit %d: must be from 1 to %d", q.Limit, api.MaxHealthLimit)
 		}
 		if q.Overdue <= 0 || timeout <= 0 {
 			return app.Usagef(cmd, "--overdue and --timeout require a positive duration such as 30s")
@@ -107,7 +114,7 @@ func askHealth(ctx context.Context, client *api.Client, q api.HealthQuery, timeo
 }
 
 var healthStyles = map[string]render.Style{
-	api.HealthOK: render.Good, api.HealthInfo: render.Busy, api.HealthDegraded: render.Warn, api.HealthDown: render.Bad,
+	api.HealthOK: render.Good, api.HealthInfo: render.Busy, model.SeverityWarning: render.Warn, api.HealthDegraded: render.Warn, api.HealthDown: render.Bad,
 }
 
 // writeHealth writes the verdict, a line for each check, and then more of each problem. It cuts no line: the
@@ -119,20 +126,32 @@ func writeHealth(w *app.Output, h *api.ClusterHealth) {
 	}
 	fmt.Fprintf(&checks, "%s: %s\n", paint(strings.ToUpper(h.Status), h.Status), render.Clean(h.Summary))
 	for _, f := range h.Findings {
-		fmt.Fprintf(&checks, "%s  %-9s  %s\n", paint(render.Pad(f.Status, len(api.HealthDegraded)), f.Status), render.Clean(f.Check), render.Clean(f.Text))
-		if f.Advice != "" {
-			fmt.Fprintf(&details, "\n%s: %s\n", paint(f.Check, f.Status), render.Clean(f.Advice))
-		}
-		if len(f.Problems) < 2 {
+		severity := f.Severity()
+		fmt.Fprintf(&checks, "%s  %-9s  %s\n", paint(render.Pad(severity, len(api.HealthDegraded)), severity), render.Clean(f.Check), render.Clean(f.Text))
+		if f.Advice == "" {
 			continue
 		}
-		for _, p := range f.Problems {
-			fmt.Fprintf(&details, "  %s\n", render.Clean(p.Text))
-		}
-		if more := f.Count - len(f.Problems); more > 0 {
-			fmt.Fprintf(&details, "  and %d more\n", more)
+		fmt.Fprintf(&details, "\n%s: %s\n", paint(f.Check, severity), render.Clean(f.Advice))
+		if len(f.Problems)+f.Omitted > 1 {
+			writeProblems(&details, &f)
 		}
 	}
 	// To Nagios, performance data begins behind a bar.
 	w.WriteString(strings.ReplaceAll(checks.String()+details.String(), "|", "¦"))
+}
+
+// writeProblems lists the problems of a finding, with the severities and fixes that differ from those of the first.
+func writeProblems(w io.Writer, f *api.Finding) {
+	for _, p := range f.Problems {
+		if p.Severity != f.Problems[0].Severity {
+			p.Text = p.Severity + ": " + p.Text
+		}
+		fmt.Fprintf(w, "  %s\n", render.Clean(p.Text))
+		if p.Fix != "" && p.Fix != f.Advice {
+			fmt.Fprintf(w, "    %s\n", render.Clean(p.Fix))
+		}
+	}
+	if more := max(f.Count-len(f.Problems), f.Omitted); more > 0 {
+		fmt.Fprintf(w, "  and %d more\n", more)
+	}
 }

@@ -1,0 +1,93 @@
+package notifier
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+func missingSecret(name string, jobs ...string) model.Condition {
+	return model.Condition{
+		Event: model.EventProblem, Namespace: "default", Subject: name, Job: jobs[0], Text: "secret " + name + " does not exist",
+		Problem: &model.ProblemDetails{
+			Kind: model.ProblemNoSecret, Namespace: "default", Severity: model.SeverityWarning, Fix: "store it",
+			Affected: &model.AffectedJobs{Count: len(jobs), Names: jobs},
+		},
+	}
+}
+
+func TestAProblemAlertsOnceAndRecoversOnce(t *testing.T) {
+	bubble(t, func(r *rig) {
+		chat, pager := r.service("chat", model.ReceiverSlack, nil), r.service("pager", model.ReceiverPagerDuty, nil)
+		explicit := r.service("explicit", model.ReceiverSlack, func(s *model.ReceiverSpec) {
+			s.On = append([]string{model.EventRetry}, model.ReceiverKindOf(s.Kind).Default...)
+		})
+		foreign := r.service("foreign", model.ReceiverSlack, func(s *model.ReceiverSpec) { s.Namespace = "team" })
+		r.job("a")
+		r.job("b")
+		stop := r.lead()
+		r.hold(25*time.Second, missingSecret("pw", "a"))
+		r.wantTexts(chat)
+		r.hold(10*time.Second, missingSecret("pw", "a"))
+		stop()
+		defer r.lead()()
+		r.finish("a", model.AttemptSucceeded) // neither its success nor its deletion ends the problem of job b
+		r.apply(model.OpDeleteJob, fsm.DeleteJob{At: r.now(), Job: model.JobKey{Namespace: "default", Name: "a"}})
+		index := r.store.Index()
+		r.hold(10*time.Minute, missingSecret("pw", "b"))
+		r.wantTexts(chat, "a needs attention (no_secret)")
+		if len(pager.Open()) != 1 || r.store.Index() != index {
+			t.Errorf("incidents %q and %d new log entries, want one incident and no entry", pager.Open(), r.store.Index()-index)
+		}
+		r.hold(10 * time.Minute)
+		r.wantTexts(chat, "Next: store it", "this problem has ended: secret pw does not exist")
+		r.wantTexts(explicit)
+		r.wantTexts(foreign)
+		if len(pager.Open()) != 0 {
+			t.Errorf("open incidents: %q", pager.Open())
+		}
+	})
+}
+
+func TestTheSilenceOfOneJobDoesNotHideOtherJobs(t *testing.T) {
+	bubble(t, func(r *rig) {
+		chat := r.service("chat", model.ReceiverSlack, nil)
+		r.job("a")
+		r.job("b")
+		defer r.lead()()
+		r.silence(model.SilenceScope{Namespace: "default", Job: "a"}, 10*time.Minute)
+		both := []model.Condition{missingSecret("own", "a"), missingSecret("shared", "a", "b")}
+		r.hold(9*time.Minute, both...)
+		r.wantTexts(chat, "a group of 2 jobs needs attention")
+		r.hold(2*time.Minute, both...)
+		r.wantTexts(chat, "secret shared", "secret own")
+	})
+}
+
+func TestManyProblemsShareOneAlert(t *testing.T) {
+	bubble(t, func(r *rig) {
+		chat := r.service("chat", model.ReceiverSlack, func(s *model.ReceiverSpec) { s.GroupFor = model.Duration(time.Second) })
+		var all []model.Condition
+		for i := range 1001 {
+			all = append(all, missingSecret(fmt.Sprint("s", i), fmt.Sprint("j", i)))
+		}
+		stop := r.lead()
+		r.hold(10*time.Second, all[:2]...)
+		r.hold(40*time.Second, all[:900]...)
+		stop()
+		defer r.lead()()
+		r.hold(40*time.Second, all[:1000]...)
+		r.hold(11*time.Minute, all[999])
+		r.wantTexts(chat, "a group of 900 jobs")
+		r.hold(time.Minute, all[999:]...) // the old group must not hide a new problem
+		r.hold(time.Minute, all[1000])
+		r.wantTexts(chat, "900 jobs", "secret s1000", "a group of 900 jobs recovered")
+		if left := slices.Collect(r.store.Read().Problems()); len(left) != 1 {
+			t.Errorf("%d problems are recorded, want 1", len(left))
+		}
+	})
+}

@@ -1,0 +1,181 @@
+// Package needs finds out what the next runs of all jobs depend on, and which of those things the cluster lacks.
+//
+// A survey visits every job, but does not depend on the time or on runs. A [Cache] therefore repeats it only after a
+// job, a node, a secret or a limit has changed. Jobs with equal requirements are checked once, and only the specs of
+// jobs that refer to other jobs are decoded.
+package needs
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// Survey describes the jobs of all namespaces. It must not be modified. A job is active unless it is paused, in shadow
+// mode or deleted.
+type Survey struct {
+	// Unmet lists the needs of active jobs that the cluster does not meet, ordered by their keys.
+	Unmet []*Unmet
+	// Apps and Calendars hold the sorted names of the active jobs that use each executor app and calendar.
+	Apps, Calendars map[model.JobKey][]string
+	// Paused lists the jobs that a user has paused individually.
+	Paused []*model.Job
+	// Endings lists the active jobs whose schedules all have an end.
+	Endings []Ending
+}
+
+// Unmet is one thing that some jobs of a namespace need and do not get.
+type Unmet struct {
+	model.ProblemKey
+	// Jobs holds the sorted names of the jobs.
+	Jobs []string
+	// Detail explains a broken link in English.
+	Detail string
+	// Weight is the largest weight that exceeds the Limit of a pool or a quota.
+	Weight, Limit int
+	// Node is a suitable node that is out of use, if there is one. Of several, it was the last to be in use.
+	Node *model.Node
+}
+
+// Ending is the end of the schedules of some jobs of a namespace.
+type Ending struct {
+	Namespace string
+	Jobs      []string
+	At        model.Time
+}
+
+// Cache holds the latest survey. The zero value is ready to use, and it is safe for concurrent use.
+type Cache struct {
+	mu       sync.Mutex
+	revision catalog.Revision
+	survey   *Survey
+}
+
+// Survey returns the survey of a state, including the namespaces that the view hides.
+func (c *Cache) Survey(v *fsm.View) *Survey {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if revision := v.Catalog().Revision(); revision != c.revision {
+		c.revision, c.survey = revision, newSurvey(v.Whole())
+	}
+	return c.survey
+}
+
+// surveyor builds a Survey.
+type surveyor struct {
+	*Survey
+	view  *fsm.View
+	nodes []*model.Node
+	unmet map[model.ProblemKey]*Unmet
+}
+
+// class identifies the jobs of a namespace that share a part of their outlines.
+type class[T comparable] struct {
+	namespace string
+	part      T
+}
+
+func newSurvey(v *fsm.View) *Survey {
+	s := &surveyor{
+		Survey: &Survey{Apps: map[model.JobKey][]string{}, Calendars: map[model.JobKey][]string{}},
+		view:   v, nodes: slices.Collect(v.Nodes()), unmet: map[model.ProblemKey]*Unmet{},
+	}
+	byNeeds, byUses := map[class[model.Needs]][]string{}, map[class[model.Uses]][]string{}
+	for j := range v.Catalog().Jobs(model.Selector{}, model.JobKey{}) {
+		if j.Row == nil || j.Row.Deleting {
+			continue
+		}
+		outline := j.Version.Outline()
+		if j.Row.Paused && j.Row.PauseID == 0 && !outline.Paused {
+			s.Paused = append(s.Paused, j.Row)
+		}
+		if j.Row.Idle() {
+			s.checkFollowers(j.Key)
+			continue
+		}
+		needs := class[model.Needs]{j.Key.Namespace, outline.Needs}
+		byNeeds[needs] = append(byNeeds[needs], j.Key.Name)
+		if uses := (class[model.Uses]{j.Key.Namespace, outline.Uses}); uses.part != (model.Uses{}) {
+			byUses[uses] = append(byUses[uses], j.Key.Name)
+		}
+		if outline.UsesJobs {
+			s.checkLinks(j.Version)
+		}
+	}
+	for c, jobs := range byNeeds {
+		s.checkPlacement(c.namespace, c.part.Decode(), jobs)
+	}
+	for c, jobs := range byUses {
+		s.checkUses(c.namespace, c.part.Decode(), jobs)
+	}
+	s.checkWatchers()
+	s.sort()
+	return s.Survey
+}
+
+// add records that some jobs lack something, and returns the record.
+func (s *surveyor) add(kind, namespace, subject string, jobs ...string) *Unmet {
+	key := model.ProblemKey{Kind: kind, Namespace: namespace, Subject: subject}
+	if s.unmet[key] == nil {
+		s.unmet[key] = &Unmet{ProblemKey: key}
+	}
+	u := s.unmet[key]
+	u.Jobs = append(u.Jobs, jobs...)
+	return u
+}
+
+func (s *surveyor) checkUses(namespace string, uses model.JobUses, jobs []string) {
+	for _, name := range uses.Secrets {
+		if s.view.Secret(namespace, name) == nil {
+			s.add(model.ProblemNoSecret, namespace, name, jobs...)
+		}
+	}
+	for _, name := range uses.Apps {
+		key := model.JobKey{Namespace: namespace, Name: name}
+		s.Apps[key] = append(s.Apps[key], jobs...)
+		if s.view.ExecutorApp(key) == nil {
+			s.add(model.ProblemNoApp, namespace, name, jobs...)
+		}
+	}
+	for _, name := range uses.Calendars {
+		key := model.JobKey{Namespace: namespace, Name: name}
+		s.Calendars[key] = append(s.Calendars[key], jobs...)
+	}
+	if uses.Until != 0 {
+		s.Endings = append(s.Endings, Ending{namespace, jobs, uses.Until})
+	}
+}
+
+func (s *surveyor) sort() {
+	distinct := func(names []string) []string {
+		slices.Sort(names)
+		return slices.Compact(names)
+	}
+	s.Unmet = slices.SortedFunc(maps.Values(s.unmet), func(a, b *Unmet) int {
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Subject, b.Subject))
+	})
+	for _, u := range s.Unmet {
+		u.Jobs = distinct(u.Jobs)
+	}
+	for _, users := range []map[model.JobKey][]string{s.Apps, s.Calendars} {
+		for key, jobs := range users {
+			users[key] = distinct(jobs)
+		}
+	}
+	slices.SortFunc(s.Endings, func(a, b Ending) int {
+		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Jobs[0], b.Jobs[0]))
+	})
+}
+
+// activeJob returns a job, or nil if it is not active.
+func (s *surveyor) activeJob(key model.JobKey) *catalog.Job {
+	if j := s.view.Catalog().Job(key); j != nil && j.Row != nil && !j.Row.Idle() && !j.Row.Deleting {
+		return j
+	}
+	return nil
+}
