@@ -1,12 +1,12 @@
-// One case for each job that fails or has missed a time: since when, how often, why, and what to do.
+// The problems that a person should act on: since when, why, and what to do.
 
 import { useState } from "preact/hooks";
 import { ActionButton } from "../../actions/ActionDialog";
 import { pause } from "../../actions/jobs";
 import { retry } from "../../actions/runs";
 import { mute, unmute } from "../../actions/silences";
-import { useQuery } from "../../api/query";
-import type { FireList, Job, JobList, LogLines, Run, RunRecord } from "../../api/schema";
+import { useQuery, type Answer } from "../../api/query";
+import type { ClusterHealth, FireList, Job, JobList, LogLines, Problem, Run, RunRecord } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { JobLink } from "../../components/Links";
 import { Await, Card, Empty } from "../../components/Page";
@@ -15,8 +15,11 @@ import { Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
 import { jobApi, jobId, ledgerPage, runApi, runPage, url } from "../../urls";
 import { JobState, silenceText } from "../Jobs";
+import { jobOf, needsAttention, ProblemCase } from "./ProblemCase";
 
 const maxCases = 8;
+/** The number of problems that the overview requests for each check. */
+export const maxProblems = 8 * maxCases;
 
 // eslint-disable-next-line no-control-regex -- colours begin with an escape
 const withoutColours = (text: string) => text.replace(/\x1b\[[\d;]*[A-Za-z]/g, "");
@@ -113,19 +116,35 @@ function Case({ job }: { job: Job }) {
   );
 }
 
-export function Attention() {
+const isJobResult = ({ kind }: Problem) => kind === "job_failing" || kind === "job_missed";
+
+/** A job that has both failed and missed a time is one case. Results come last, after their possible causes. */
+const keyOf = (p: Problem) =>
+  (isJobResult(p) ? ["result", jobOf(p)] : ["problem", p.kind, p.namespace, p.subject, p.run_id, p.cause?.task]).join(" ");
+
+/** Rows that changed places with each failure would be clicked by mistake. */
+const inFixedOrder = (problems: Problem[]) => problems.sort((a, b) => keyOf(a).localeCompare(keyOf(b)));
+
+/** Takes problems from each check in turn, so that many problems of one check do not hide the others. */
+function casesOf(health?: ClusterHealth): Problem[] {
+  const ranked = (health?.findings ?? []).flatMap(({ problems = [] }) =>
+    problems.filter(needsAttention).map((problem, rank) => ({ problem, rank })),
+  );
+  return [...new Map(ranked.sort((a, b) => a.rank - b.rank).map(({ problem }) => [keyOf(problem), problem])).values()];
+}
+
+export function Attention({ health }: { health: Answer<ClusterHealth> }) {
   const [showMuted, setShowMuted] = useState(false);
+  const [showAll, setShowAll] = useState(false);
   const state = "failing,missed";
-  const address = url("/v1/jobs", { namespace: "*", state, sort: "-last_end", per_page: 8 * maxCases });
-  const answer = useQuery<JobList>(address, { on: ["run", "fire", "job", "audit"] });
-  const all = answer.data?.items.filter((job) => !job.paused) ?? [];
-  const loud = all.filter((job) => !job.silence);
-  const muted = all.filter((job) => job.silence);
-  // The newest cases, in the order of their names: rows that changed places with each failure would be hit by mistake.
-  const byName = (jobs: Job[]) => jobs.sort((a, b) => jobId(a).localeCompare(jobId(b)));
-  // Muted jobs come first, so that they appear next to the button that shows them.
-  const cases = [...(showMuted ? byName(muted) : []), ...byName(loud.slice(0, maxCases))];
-  const total = answer.data?.total ?? 0;
+  const address = url("/v1/jobs", { namespace: "*", state, sort: "-last_end", per_page: maxProblems });
+  const details = useQuery<JobList>(address, { on: ["run", "fire", "job", "audit"] }).data;
+  const all = casesOf(health.data);
+  const loud = all.filter((problem) => !problem.silenced_until);
+  const muted = all.filter((problem) => problem.silenced_until);
+  const shown = loud.slice(0, showAll ? undefined : maxCases);
+  // Muted problems come first, so that they appear next to the button that shows them.
+  const cases = [...(showMuted ? inFixedOrder(muted) : []), ...inFixedOrder(shown)];
   const actions = (
     <>
       {muted.length > 0 && (
@@ -133,28 +152,22 @@ export function Attention() {
           {showMuted ? t("Hide muted") : t("Show {n} muted", { n: muted.length })}
         </button>
       )}
-      {total > 0 && <a href={url("/ui/jobs", { state })}>{t("All {n}", { n: total })}</a>}
+      {loud.length > shown.length && (
+        <button class="link" onClick={() => setShowAll(true)}>
+          {t("Show {n} more", { n: loud.length - shown.length })}
+        </button>
+      )}
+      {all.some(isJobResult) && <a href={url("/ui/jobs", { state })}>{t("All failing jobs")}</a>}
     </>
   );
+  const row = (problem: Problem) => {
+    const job = isJobResult(problem) && details?.items.find((item) => jobId(item) === jobOf(problem));
+    return job ? <Case key={keyOf(problem)} job={job} /> : <ProblemCase key={keyOf(problem)} problem={problem} />;
+  };
+  const empty = muted.length > 0 ? t("All current problems are muted.") : t("Nothing needs attention.");
   return (
     <Card title={t("Needs attention")} actions={actions} class="attention">
-      <Await of={answer}>
-        {() =>
-          cases.length === 0 ? (
-            <Empty>
-              {total > 0
-                ? t("All recent problems belong to paused or muted jobs.")
-                : t("No job is failing or has missed a scheduled time.")}
-            </Empty>
-          ) : (
-            <ul class="list">
-              {cases.map((job) => (
-                <Case key={jobId(job)} job={job} />
-              ))}
-            </ul>
-          )
-        }
-      </Await>
+      <Await of={health}>{() => (cases.length === 0 ? <Empty>{empty}</Empty> : <ul class="list">{cases.map(row)}</ul>)}</Await>
     </Card>
   );
 }

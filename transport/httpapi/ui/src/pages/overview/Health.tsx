@@ -1,11 +1,12 @@
 import { computed } from "@preact/signals";
-import { useQuery } from "../../api/query";
+import type { Answer } from "../../api/query";
 import type { ClusterHealth, Finding } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Await, Card } from "../../components/Page";
-import { localised, Words } from "../../components/Words";
-import { language, t, word, type Text } from "../../i18n/i18n";
+import { localised } from "../../components/Words";
+import { t, word, type Text } from "../../i18n/i18n";
 import { status } from "../../live/live";
+import { needsAttention, ProblemText } from "./ProblemCase";
 
 const advice = computed(() => status.value.advice);
 
@@ -20,39 +21,34 @@ const checkLabels: Partial<Record<string, Text>> = {
   upgrade: "node versions",
   pauses: "bulk pauses",
   waiting: "run queue",
+  failing: "job results",
+  missed: "scheduled times",
+  needs: "needs of jobs",
+  expiry: "certificates and tokens",
   scaling: "autoscaling",
 };
 
 const checkName = (check: string) => (checkLabels[check] ? t(checkLabels[check]) : word(check));
 
-/** The text of a finding. A Chinese text omits the cause of its first problem, so the cause is described here. */
-function Result({ finding: { text, problems } }: { finding: Finding }) {
-  const cause = language.value === "zh" ? problems?.[0]?.cause : undefined;
-  return cause ? <Words cause={cause} frame={(why) => `${localised(text)}：${why}`} /> : <>{localised(text)}</>;
-}
+/** A check needs no text if it has passed, or if its problems are shown under Needs attention. */
+const needsText = ({ status, problems = [] }: Finding) => status !== "ok" && !problems.some(needsAttention);
 
-/** The results of `rota health`. Failing jobs have their own card. */
-export function Health() {
-  const answer = useQuery<ClusterHealth>(`/v1/health?skip=failing,missed&lang=${language.value}`, {
-    on: ["node", "leader", "notification"],
-    every: 5000,
-  });
+/** The results of `rota health`. */
+export function Health({ answer }: { answer: Answer<ClusterHealth> }) {
   return (
     <Card title={t("Cluster")} actions={answer.data && <Badge state={answer.data.status} />}>
       <Await of={answer}>
         {({ findings }) => (
           <ul class="list health">
-            {findings
-              .filter((finding) => finding.status !== "ok")
-              .map((finding) => (
-                <li key={finding.check}>
-                  <Badge state={finding.status}>{checkName(finding.check)}</Badge>
-                  <div>
-                    <Result finding={finding} />
-                    {finding.advice && <p class="muted">{localised(finding.advice)}</p>}
-                  </div>
-                </li>
-              ))}
+            {findings.filter(needsText).map((finding) => (
+              <li key={finding.check}>
+                <Badge state={finding.status}>{checkName(finding.check)}</Badge>
+                <div>
+                  <ProblemText text={finding.text} problem={finding.problems?.[0]} />
+                  {finding.advice && <p class="muted">{localised(finding.advice)}</p>}
+                </div>
+              </li>
+            ))}
             {advice.value && (
               <li>
                 <Badge state="degraded">{t("access")}</Badge>
@@ -61,10 +57,10 @@ export function Health() {
             )}
             <li class="fine">
               {findings
-                .filter((finding) => finding.status === "ok")
+                .filter((finding) => !needsText(finding))
                 .map((finding) => (
                   <span key={finding.check} title={localised(finding.text)}>
-                    <Badge state="ok">{checkName(finding.check)}</Badge>
+                    <Badge state={finding.status}>{checkName(finding.check)}</Badge>
                   </span>
                 ))}
             </li>

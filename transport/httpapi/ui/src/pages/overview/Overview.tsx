@@ -1,32 +1,32 @@
 import { useQuery } from "../../api/query";
-import type { Summary } from "../../api/schema";
+import type { ClusterHealth, Summary, Top } from "../../api/schema";
 import { Choice } from "../../components/Choice";
 import { Failure, Notice, Page } from "../../components/Page";
 import type { Tone } from "../../components/states";
 import { Time } from "../../components/Time";
 import { actorText } from "../../components/Words";
-import { count, t } from "../../i18n/i18n";
+import { count, language, t } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
 import { durationText } from "../../time/format";
 import { parseDuration } from "../../time/wallclock";
 import { url } from "../../urls";
 import { NoJobs } from "../Jobs";
 import { Activity } from "./Activity";
-import { Attention } from "./Attention";
+import { Attention, maxProblems } from "./Attention";
 import { Health } from "./Health";
 import { Next } from "./Next";
-import { Work } from "./Work";
+import { CurrentTasks, useTop } from "./Work";
 
 const windows = ["1h", "12h", "24h"];
 
-function Tiles({ summary: s }: { summary?: Summary }) {
+function Tiles({ summary: s, top }: { summary?: Summary; top?: Top }) {
   const jobs = (state: string, title: string, tone: Tone) => ({ title, to: url("/ui/jobs", { state }), n: s?.jobs[state], tone });
   const tiles: { title: string; to: string; n?: number; tone: Tone; text?: string }[] = [
-    { title: t("Running"), to: "/ui/runs?state=running", n: s?.running, tone: "busy" },
+    { title: t("Running tasks"), to: "/ui/runs?state=running", n: top?.running_total, tone: "busy" },
     jobs("failing", t("Failing"), "bad"),
     jobs("missed", t("Missed"), "bad"),
     jobs("late", t("Late"), "warn"),
-    { title: t("Waiting"), to: "/ui/runs?state=pending&to=-1s", n: s?.waiting, tone: "warn" },
+    { title: t("Waiting tasks"), to: "/ui/runs?state=pending,running&to=-1s", n: top?.waiting_total, tone: "warn" },
     {
       title: t("Nodes ready"),
       to: "/ui/nodes",
@@ -53,6 +53,11 @@ export function Overview() {
     on: ["run", "fire", "job", "node"],
     every: 5000,
   });
+  const health = useQuery<ClusterHealth>(url("/v1/health", { limit: maxProblems, lang: language.value }), {
+    on: ["run", "fire", "job", "audit", "node", "leader", "notification"],
+    every: 5000,
+  });
+  const top = useTop();
   const jobs = summary.data?.jobs;
   const choice = (
     <Choice
@@ -73,19 +78,25 @@ export function Overview() {
       {summary.data?.pauses.map((pause) => (
         <Notice key={pause.id} tone="warn">
           <a href="/ui/jobs?state=paused">{t("A bulk pause is active.")}</a>{" "}
-          {[pause.namespace, ...(pause.labels ?? []), actorText(pause.by)].filter(Boolean).join(" · ")}{" "}
+          {[pause.namespace, ...(pause.labels ?? []), actorText(pause.by), pause.reason].filter(Boolean).join(" · ")}{" "}
           <Time at={pause.paused_at} />
+          {pause.until && (
+            <>
+              {" "}
+              – <Time at={pause.until} />
+            </>
+          )}
         </Notice>
       ))}
-      <Tiles summary={summary.data} />
+      <Tiles summary={summary.data} top={top.data} />
       <Activity summary={summary.data} window={window} />
       <div class="columns uneven">
         <div class="stack">
-          <Attention />
-          <Work />
+          <Attention health={health} />
+          <CurrentTasks answer={top} />
         </div>
         <div class="stack">
-          <Health />
+          <Health answer={health} />
           <Next />
         </div>
       </div>

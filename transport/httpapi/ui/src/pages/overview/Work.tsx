@@ -1,4 +1,4 @@
-import { useQuery } from "../../api/query";
+import { useQuery, type Answer } from "../../api/query";
 import type { Top, TopShard } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { JobName, NodeLinks } from "../../components/Links";
@@ -30,9 +30,13 @@ const columns = (): Column<Row>[] => [
   },
 ];
 
-/** What waits and what runs: in the cluster, or on one node. */
-export function Work({ node }: { node?: string }) {
-  const answer = useQuery<Top>(url("/v1/top", { node, limit: node ? 1000 : 100 }), { on: ["run"], every: 2000 });
+/** Reads the tasks that wait and run, in the cluster or on one node. */
+export const useTop = (node?: string) =>
+  useQuery<Top>(url("/v1/top", { node, limit: node ? 1000 : 100 }), { on: ["run"], every: 2000 });
+
+export const Work = ({ node }: { node: string }) => <CurrentTasks answer={useTop(node)} />;
+
+export function CurrentTasks({ answer }: { answer: Answer<Top> }) {
   const top = answer.data;
   const rows = top && [
     ...top.waiting.map((row) => ({ ...row, state: "waiting" })),
