@@ -19,5 +19,8 @@ func checkCertificates(_ context.Context, m *machine) []Finding {
 			found = append(found, ok("%s is valid until %s", c.Subject, c.Until.Seconds()))
 		}
 	}
+	if len(found) == 0 {
+		return []Finding{ok("the settings name no certificate files")}
+	}
 	return found
 }

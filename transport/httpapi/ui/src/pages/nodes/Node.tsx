@@ -16,10 +16,11 @@ import { runColumns } from "../Runs";
 import { Muted } from "../Jobs";
 import { ClockOffset, Fault, Lease, live, Load, placeOf, readyIn, roleOf, useSummary } from "./Nodes";
 
-function LastingError({ error: { namespace, job, text, fix, since, more } }: { error: NodeError }) {
+function LastingError({ error: { kind, namespace, job, text, fix, since, more } }: { error: NodeError }) {
   return (
     <Notice tone="warn">
       <div class="spaced">
+        <strong>{word(kind)}</strong>
         <Time at={since} />
         {namespace && job && <PastJobLink id={jobId({ namespace, job })} />}
       </div>
