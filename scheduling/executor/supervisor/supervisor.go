@@ -346,9 +346,7 @@ func (s *supervisor) attend(ch *child, ses *session) (handover bool) {
 			switch {
 			case !stopped.IsZero():
 			case fault != "":
-				s.Logger.Error("the settings cannot be used; the agent keeps its previous settings; fix them and reload again", "error", fault)
-				s.state(Ready, "the last reload was refused: "+fault)
-				ses.send(reply{Notice: noticeRefused, Text: fault}, nil)
+				s.refuseReload(ses, fault)
 			default:
 				s.Logger.Info("handing over to the program on disk", "program", s.Program)
 				handover = true
@@ -364,4 +362,11 @@ func (s *supervisor) attend(ch *child, ses *session) (handover bool) {
 			ch.kill()
 		}
 	}
+}
+
+// refuseReload reports a refused reload to the log, the service manager and the agent.
+func (s *supervisor) refuseReload(ses *session, fault string) {
+	s.Logger.Error("the settings cannot be used; the agent keeps its previous settings; fix them and reload again", "error", fault)
+	s.state(Ready, "the last reload was refused: "+fault)
+	ses.send(reply{Notice: noticeRefused, Text: fault}, nil)
 }
