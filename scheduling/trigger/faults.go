@@ -2,6 +2,7 @@ package trigger
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -32,6 +33,9 @@ type faults struct {
 	// hadDirectory is true once the watched directory has been seen, and vanished while it is missing after that.
 	// A poll that hangs may set them late.
 	hadDirectory, vanished atomic.Bool
+	// memory is the file that records hadDirectory, or "". remembered is the value that it has recorded.
+	memory     string
+	remembered bool
 }
 
 // set sets the trigger's error, or clears it if cause is nil.
@@ -65,6 +69,7 @@ func (f *faults) look(ctx context.Context, src source, logged string) (*sighting
 
 // update takes the results of a poll and of its report.
 func (f *faults) update(lookErr, reportErr error) {
+	f.remember()
 	if reportErr == nil || f.InContact == nil || !f.InContact() {
 		f.refusedSince = time.Time{}
 	} else if f.refusedSince.IsZero() {
@@ -100,5 +105,30 @@ func (f *faults) checkingDirectory(as asOwner) asOwner {
 			}
 			f.vanished.Store(f.hadDirectory.Load() && errors.Is(err, fs.ErrNotExist))
 		})
+	}
+}
+
+// memoryOf returns the file in MemoryDir for a trigger, or "".
+func (w *Watcher) memoryOf(key watchKey) string {
+	if w.MemoryDir == "" {
+		return ""
+	}
+	return fmt.Sprintf("%s/%x", w.MemoryDir, sha256.Sum256(fmt.Appendf(nil, "%s %d %s", key.job, key.epoch, key.trigger)))
+}
+
+func (f *faults) recall() {
+	_, err := os.Stat(f.memory)
+	f.remembered = err == nil
+	f.hadDirectory.Store(f.remembered)
+}
+
+// remember records a change of hadDirectory. If that fails, the next poll tries again.
+func (f *faults) remember() {
+	switch had := f.hadDirectory.Load(); {
+	case f.memory == "" || had == f.remembered:
+	case had:
+		f.remembered = os.MkdirAll(f.MemoryDir, 0o700) == nil && os.WriteFile(f.memory, nil, 0o600) == nil
+	default:
+		f.remembered = os.Remove(f.memory) != nil
 	}
 }

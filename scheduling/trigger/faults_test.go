@@ -26,7 +26,9 @@ func TestLastingErrorsOfAPath(t *testing.T) {
 		state.Put(1, spec)
 		var situation atomic.Value
 		w, responds := faultyWatcher(state, &situation)
-		go func() { _ = w.Run(t.Context()) }()
+		w.MemoryDir = t.TempDir()
+		first, stop := context.WithCancel(t.Context())
+		go func() { _ = w.Run(first) }()
 		expect := func(name, want string, err error) {
 			t.Helper()
 			situation.Store(name)
@@ -39,6 +41,10 @@ func TestLastingErrorsOfAPath(t *testing.T) {
 		expect("not created yet", "", nil)
 		expect("created", "", os.Mkdir(dir, 0o700))
 		expect("removed", "no longer exists", os.Remove(dir))
+		stop()
+		synctest.Wait()
+		go func() { _ = w.Run(t.Context()) }()
+		expect("restarted", "no longer exists", nil)
 		expect("created again", "", os.Mkdir(dir, 0o700))
 		expect("no leader", "", nil)
 		expect("refused", "cannot submit", nil)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"log/slog"
+	"os"
 	"slices"
 	"sync"
 	"time"
@@ -44,6 +45,9 @@ type Watcher struct {
 	Errors *nodeerrors.Board
 	// InContact reports whether the node is in contact with a leader. Only then is a failed report an error.
 	InContact func() bool
+	// MemoryDir holds an empty file for each watched directory that has existed, so that its absence is also an error
+	// after a restart. It is optional.
+	MemoryDir string
 }
 
 // watchKey names a trigger under the rules of one epoch.
@@ -71,7 +75,12 @@ func (w *Watcher) Run(ctx context.Context) error {
 			if running[key] == nil {
 				one, stop := context.WithCancel(ctx)
 				running[key] = stop
-				loops.Go(func() { w.watch(one, key, t) })
+				loops.Go(func() {
+					w.watch(one, key, t)
+					if ctx.Err() == nil && w.MemoryDir != "" { // the trigger is gone
+						_ = os.Remove(w.memoryOf(key)) // it may not exist
+					}
+				})
 			}
 		}
 		tick.Sleep(ctx, lookEvery/5) // many jobs may be applied in a row
@@ -128,7 +137,8 @@ type source interface {
 
 // watch keeps the log's mark of one trigger up to date.
 func (w *Watcher) watch(ctx context.Context, key watchKey, t model.Trigger) {
-	faults := &faults{Watcher: w, job: key.job, trigger: t}
+	faults := &faults{Watcher: w, job: key.job, trigger: t, memory: w.memoryOf(key)}
+	faults.recall()
 	defer faults.clear()
 	var src source = &bootSource{w.Boot, time.Duration(t.Delay)}
 	if t.Kind == model.TriggerPath {

@@ -2,6 +2,7 @@ package agent
 
 import (
 	"context"
+	"path/filepath"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -17,7 +18,7 @@ const pathTrigger = "/v1/internal/trigger"
 func (r *runner) watchTriggers(ctx context.Context, node string, lease *executor.Lease, report func(context.Context, model.NoteTrigger) error) error {
 	w := trigger.Watcher{
 		State: r.state, NodeID: node, Boot: r.seams.Boot, Report: report, Logger: r.log.Slog(),
-		JobUser: r.cfg.JobUser, As: proc.NewInspector().As, Errors: r.nodeErrors,
+		JobUser: r.cfg.JobUser, As: proc.NewInspector().As, Errors: r.nodeErrors, MemoryDir: filepath.Join(r.cfg.DataDir, "watched"),
 		InContact: func() bool {
 			_, _, ok := lease.Check(r.seams.Mono(), r.state.Read().Index())
 			return ok
