@@ -104,7 +104,7 @@ var allowed = map[string][]string{
 	"transport/dirtree":                {},
 	"transport/dnsname":                {},
 	"transport/tick":                   {},
-	"transport/httpapi/internal/needs": {"fsm", "fsm/catalog", "fsm/model", "scheduling/placement", "scheduling/trigger"},
+	"transport/httpapi/internal/needs": {"fsm", "fsm/catalog", "fsm/model", "scheduling/match", "scheduling/placement", "scheduling/trigger"},
 	"transport/httpapi/query":          {"transport/httpapi/internal/needs", "transport/httpapi/ui/glossary", "scheduling/cron", "scheduling/cronspec", "transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger"},
 	"transport/httpapi/ui":             {"transport/httpapi/internal/respond"},
 	"transport/httpapi/ui/glossary":    {},

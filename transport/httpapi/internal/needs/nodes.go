@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/match"
 	"github.com/rota-scheduler/rota/scheduling/placement"
 	"github.com/rota-scheduler/rota/scheduling/trigger"
 )
@@ -37,31 +38,40 @@ func (s *surveyor) checkPlacement(namespace string, job model.JobNeeds, jobs []s
 		if !placeable { // the other tasks usually lack the same node
 			continue
 		}
-		if outOfUse, ok := s.findNode(placement.Suits(&job, task)); !ok {
-			s.add(model.ProblemNoNode, namespace, requirements(&job, task), jobs...).Node = outOfUse
+		constraints := slices.Concat(job.Constraints, task.Constraints)
+		if outOfUse, ok := s.findNode(constraints, placement.Suits(&job, task)); !ok {
+			u := s.add(model.ProblemNoNode, namespace, requirements(&job, task), jobs...)
+			u.Node, u.Unscalable = outOfUse, slices.ContainsFunc(constraints, namesNodes)
 			placeable = false
 		}
 	}
 }
 
 // checkWatchers checks that a node watches the triggers of each job. Unlike tasks, triggers never leave the job's
-// preferred region; checkPlacement covers their other requirements.
+// preferred region.
 func (s *surveyor) checkWatchers() {
 	for w := range s.view.WatchedJobs() {
-		if w.Rules.Region == "" || s.activeJob(w.JobKey()) == nil {
+		if s.activeJob(w.JobKey()) == nil {
 			continue
 		}
 		watches := func(n *model.Node) bool { return n.Accepts(w.Namespace) && trigger.Watches(n, &w.Rules) }
-		if outOfUse, ok := s.findNode(watches); !ok {
+		if outOfUse, ok := s.findNode(w.Rules.Constraints, watches); !ok {
 			job := model.JobNeeds{Namespace: w.Namespace, Region: w.Rules.Region, Constraints: w.Rules.Constraints}
-			s.add(model.ProblemNoNode, w.Namespace, requirements(&job, &model.TaskNeeds{}), w.JobKey().Name).Node = outOfUse
+			u := s.add(model.ProblemNoNode, w.Namespace, requirements(&job, &model.TaskNeeds{}), w.JobKey().Name)
+			u.Node, u.Unscalable = outOfUse, true
 		}
 	}
 }
 
 // findNode reports whether a suitable node is in use. If none is, it returns the suitable member that was in use last.
-func (s *surveyor) findNode(suits func(*model.Node) bool) (outOfUse *model.Node, ok bool) {
-	for _, n := range s.nodes {
+func (s *surveyor) findNode(constraints []model.Constraint, suits func(*model.Node) bool) (outOfUse *model.Node, ok bool) {
+	candidates := s.nodes
+	for i := range constraints {
+		if nodes := s.nodesWith(&constraints[i]); len(nodes) < len(candidates) {
+			candidates = nodes
+		}
+	}
+	for _, n := range candidates {
 		switch {
 		case n.Status == model.NodeLeft || !suits(n):
 		case n.Status == model.NodeReady:
@@ -71,6 +81,53 @@ func (s *surveyor) findNode(suits func(*model.Node) bool) (outOfUse *model.Node,
 		}
 	}
 	return outOfUse, len(s.nodes) == 0 // a new cluster has yet to register its nodes
+}
+
+// nodesWith returns at least the nodes that meet a constraint. Without it, jobs that are pinned to thousands of different
+// nodes would each be compared with all nodes.
+func (s *surveyor) nodesWith(c *model.Constraint) []*model.Node {
+	if c.Test() == model.OpNotEqual { // most nodes meet it
+		return s.nodes
+	}
+	key := string(model.Marshal(c))
+	nodes, known := s.byConstraint[key]
+	if known {
+		return nodes
+	}
+	switch c.Test() {
+	case model.OpEqual:
+		nodes = s.index(c.Attribute)[c.Value]
+	case model.OpIn:
+		for _, value := range c.Values {
+			nodes = append(nodes, s.index(c.Attribute)[value]...)
+		}
+	default:
+		rule, err := match.Compile(c)
+		for _, n := range s.nodes {
+			if err == nil && rule.Holds(n) {
+				nodes = append(nodes, n)
+			}
+		}
+	}
+	s.byConstraint[key] = nodes
+	return nodes
+}
+
+// index returns the nodes for each value of an attribute.
+func (s *surveyor) index(attribute string) map[string][]*model.Node {
+	if s.byAttribute[attribute] == nil {
+		index := map[string][]*model.Node{}
+		for _, n := range s.nodes {
+			value := n.Attribute(attribute)
+			index[value] = append(index[value], n)
+		}
+		s.byAttribute[attribute] = index
+	}
+	return s.byAttribute[attribute]
+}
+
+func namesNodes(c model.Constraint) bool {
+	return c.Attribute == "name" && (c.Test() == model.OpEqual || c.Test() == model.OpIn)
 }
 
 // requirements lists the requirements of a task in the terms of a job file.

@@ -40,6 +40,8 @@ type Unmet struct {
 	Weight, Limit int
 	// Node is a suitable node that is out of use, if there is one. Of several, it was the last to be in use.
 	Node *model.Node
+	// Unscalable is true if the autoscaler cannot help: a job names its node, or needs the node to watch its triggers.
+	Unscalable bool
 }
 
 // Ending is the end of the schedules of some jobs of a namespace.
@@ -72,6 +74,10 @@ type surveyor struct {
 	view  *fsm.View
 	nodes []*model.Node
 	unmet map[model.ProblemKey]*Unmet
+	// byAttribute indexes the nodes by the attributes that constraints test, and byConstraint holds the nodes that meet each
+	// constraint. Both are filled on demand.
+	byAttribute  map[string]map[string][]*model.Node
+	byConstraint map[string][]*model.Node
 }
 
 // class identifies the jobs of a namespace that share a part of their outlines.
@@ -84,6 +90,7 @@ func newSurvey(v *fsm.View) *Survey {
 	s := &surveyor{
 		Survey: &Survey{Apps: map[model.JobKey][]string{}, Calendars: map[model.JobKey][]string{}},
 		view:   v, nodes: slices.Collect(v.Nodes()), unmet: map[model.ProblemKey]*Unmet{},
+		byAttribute: map[string]map[string][]*model.Node{}, byConstraint: map[string][]*model.Node{},
 	}
 	byNeeds, byUses := map[class[model.Needs]][]string{}, map[class[model.Uses]][]string{}
 	for j := range v.Catalog().Jobs(model.Selector{}, model.JobKey{}) {
