@@ -17,6 +17,10 @@ func (n *Notifier) shown(spec *model.ReceiverSpec, items []*model.Notification) 
 		if spec.NoOutput || version == nil { // without its version, the secrets of a job are not known
 			shown[i].Tail = nil
 		}
+		// To programs, the recovery of a job means that a run has succeeded. Incident services match it by its job.
+		if item.Problem != nil && item.Name == model.EventRecovered && !model.ReceiverKindOf(spec.Kind).Incidents {
+			shown[i].Job = ""
+		}
 		if spec.NoOutput {
 			omitQuotedOutput(&shown[i].Event, version)
 		}

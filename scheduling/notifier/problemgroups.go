@@ -101,7 +101,7 @@ func (c *problemClass) conditions(v *fsm.View, now model.Time) (reported, joined
 		case lasted:
 			member := model.Condition{
 				Subject: s.Subject, Namespace: s.Namespace, Since: s.Since, Group: c.open,
-				Problem: &model.ProblemDetails{Kind: s.Problem.Kind, Namespace: s.Problem.Namespace},
+				Problem: &model.ProblemDetails{Kind: s.Problem.Kind, Namespace: s.Problem.Namespace, Node: s.Problem.Node},
 			}
 			if len(c.groups[c.open]) == 0 { // it must be recorded no later than its group, which is found through it
 				reported = append(reported, member)

@@ -44,7 +44,7 @@ func TestAProblemAlertsOnceAndRecoversOnce(t *testing.T) {
 			t.Errorf("incidents %q and %d new log entries, want one incident and no entry", pager.Open(), r.store.Index()-index)
 		}
 		r.hold(10 * time.Minute)
-		r.wantTexts(chat, "Next: store it", "this problem has ended: secret pw does not exist")
+		r.wantTexts(chat, "Next: store it", "this no longer applies: secret pw does not exist")
 		r.wantTexts(explicit)
 		r.wantTexts(foreign)
 		if len(pager.Open()) != 0 {
@@ -61,7 +61,9 @@ func TestTheSilenceOfOneJobDoesNotHideOtherJobs(t *testing.T) {
 		defer r.lead()()
 		r.silence(model.SilenceScope{Namespace: "default", Job: "a"}, 10*time.Minute)
 		both := []model.Condition{missingSecret("own", "a"), missingSecret("shared", "a", "b")}
-		r.hold(9*time.Minute, both...)
+		r.hold(time.Minute, missingSecret("shared", "a"))
+		r.wantTexts(chat)
+		r.hold(8*time.Minute, both...)
 		r.wantTexts(chat, "a group of 2 jobs needs attention")
 		r.hold(2*time.Minute, both...)
 		r.wantTexts(chat, "secret shared", "secret own")
@@ -85,9 +87,37 @@ func TestManyProblemsShareOneAlert(t *testing.T) {
 		r.wantTexts(chat, "a group of 900 jobs")
 		r.hold(time.Minute, all[999:]...) // the old group must not hide a new problem
 		r.hold(time.Minute, all[1000])
-		r.wantTexts(chat, "900 jobs", "secret s1000", "a group of 900 jobs recovered")
+		r.wantTexts(chat, "900 jobs", "secret s1000", "a group of 900 jobs no longer has")
 		if left := slices.Collect(r.store.Read().Problems()); len(left) != 1 {
 			t.Errorf("%d problems are recorded, want 1", len(left))
 		}
+	})
+}
+
+func TestTheEndOfAProblemIsNotTheRecoveryOfAJob(t *testing.T) {
+	bubble(t, func(r *rig) {
+		cond := missingSecret("pw", "a")
+		ended := &model.Notification{Event: fsm.ConditionEvent("default", &cond, r.now(), model.Resolved{Event: cond.Event})}
+		for kind, job := range map[string]string{model.ReceiverWebhook: "", model.ReceiverCommand: "", model.ReceiverAlertmanager: "a"} {
+			if got := r.notifier().shown(&model.ReceiverSpec{Kind: kind}, []*model.Notification{ended})[0].Job; got != job {
+				t.Errorf("%s gets the job %q, want %q", kind, got, job)
+			}
+		}
+	})
+}
+
+func TestAGroupStaysOpenWhileItsNodeIsLost(t *testing.T) {
+	bubble(t, func(r *rig) {
+		chat := r.service("chat", model.ReceiverSlack, nil)
+		var all []model.Condition
+		for i := range maxSeparate + 1 {
+			all = append(all, missingSecret(fmt.Sprint("s", i), fmt.Sprint("j", i)))
+			all[i].Problem.Node = "n1"
+		}
+		defer r.lead()()
+		r.hold(3*time.Minute, all...)
+		r.hold(3*time.Minute, model.Condition{Event: model.EventNodeLost, Subject: "n1"})
+		r.hold(3*time.Minute, all...)
+		r.wantTexts(chat, "6 jobs needs attention", "rota: node n1 is lost", "rota: node n1 recovered")
 	})
 }

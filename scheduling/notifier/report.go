@@ -1,6 +1,9 @@
 package notifier
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -26,47 +29,40 @@ func (r *report) raise(cond model.Condition) {
 	}
 	cond.Text = model.ClipWhole(cond.Text, model.MaxErrorText)
 	var jobs []string
-	if p := cond.Problem; p != nil && p.Affected != nil {
-		jobs, cond.Problem = p.Affected.Limited(maxJobsTried).Names, new(*p)
-		cond.Problem.Affected = p.Affected.Limited(model.MaxCauseItems)
+	if cond.Job != "" {
+		affected := cmp.Or(cond.Problem.Affected, &model.AffectedJobs{Count: 1, Names: []string{cond.Job}})
+		jobs, cond.Problem = affected.Limited(maxJobsTried).Names, new(*cond.Problem)
+		cond.Problem.Affected = affected.Limited(model.MaxCauseItems)
 	}
-	if r.findReceiver(&cond, jobs) || records && r.Problem(cond.Key()) == nil {
-		r.cmd.Raised = append(r.cmd.Raised, cond)
+	switch {
+	case cond.Event != "" && slices.ContainsFunc(r.receivers, func(to *model.Receiver) bool { return r.address(&cond, to, jobs) }):
+	case !records || r.Problem(cond.Key()) != nil:
+		return
+	case cond.Problem != nil: // only record it; an alert that one job's silence holds would hide the jobs that follow
+		cond.Event = ""
 	}
+	r.cmd.Raised = append(r.cmd.Raised, cond)
 }
 
-// findReceiver reports whether some receiver has yet to get a condition. If the condition affects several jobs, it
-// chooses a job for which that receiver gets it, so that the silence or the mute of one job does not hide the others.
-func (r *report) findReceiver(cond *model.Condition, jobs []string) bool {
-	if cond.Event == "" {
+// address reports whether a receiver has yet to get a condition. If the condition affects jobs, it sets Job to one that
+// is neither silenced nor muted for this receiver, and reports false if there is none.
+func (r *report) address(cond *model.Condition, to *model.Receiver, jobs []string) bool {
+	if len(jobs) == 0 {
+		return r.Unannounced(to, cond)
+	}
+	mayWatch := to.Spec.Namespace == cond.Namespace && (to.Jobs > 0 || to.Spec.Watches(cond))
+	if !mayWatch || r.ConditionAlert(to.Spec.Key(), cond) != nil {
 		return false
 	}
-	for _, receiver := range r.receivers {
-		if len(jobs) > 1 && r.mayGet(receiver, cond) {
-			r.chooseJob(receiver, cond, jobs)
-		}
-		if r.Unannounced(receiver, cond) {
+	other := *cond
+	for _, job := range jobs {
+		other.Job = job
+		if r.SilenceOfJob(model.JobKey{Namespace: cond.Namespace, Name: job}, r.cmd.At) == nil && r.Unannounced(to, &other) {
+			cond.Job = job
 			return true
 		}
 	}
 	return false
-}
-
-// mayGet reports whether the choice of a job can decide if a receiver gets a condition.
-func (r *report) mayGet(receiver *model.Receiver, cond *model.Condition) bool {
-	spec := &receiver.Spec
-	return spec.Namespace == cond.Namespace && (receiver.Jobs > 0 || spec.Watches(cond)) && r.ConditionAlert(spec.Key(), cond) == nil
-}
-
-func (r *report) chooseJob(receiver *model.Receiver, cond *model.Condition, jobs []string) {
-	other := *cond
-	for _, job := range jobs {
-		other.Job = job
-		if r.Unannounced(receiver, &other) && r.SilenceOfJob(model.JobKey{Namespace: cond.Namespace, Name: job}, r.cmd.At) == nil {
-			cond.Job = job
-			return
-		}
-	}
 }
 
 // reported yields the recorded problems, and then the conditions of all open alerts. An alert has no record if an older

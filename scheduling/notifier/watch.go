@@ -107,6 +107,11 @@ func silentForLong(v *fsm.View, cond *model.Condition) bool {
 
 // clear adds the reported conditions that are over.
 func (w *watcher) clear(r *report, reporting map[string]bool) {
+	for member := range r.Problems() {
+		if member.Group != "" && w.isUnknown(member) {
+			w.holding[topic{Kind: member.Problem.Kind, Namespace: member.Problem.Namespace, Subject: member.Group}] = time.Now()
+		}
+	}
 	over := map[topic]time.Time{}
 	for cond := range r.reported {
 		t := cond.Key()
@@ -119,7 +124,7 @@ func (w *watcher) clear(r *report, reporting map[string]bool) {
 			continue
 		}
 		if lasts(over, w.over, t, model.ConditionFor) && len(r.cmd.Cleared) < maxNoted {
-			ended := model.Condition{Event: cond.Event, Subject: cond.Subject, Problem: cond.Problem, Text: endOf(cond, reporting[cond.Subject])}
+			ended := model.Condition{Event: model.EventOfProblem(t.Kind), Subject: cond.Subject, Problem: cond.Problem, Text: endOf(cond, reporting[cond.Subject])}
 			r.cmd.Cleared = append(r.cmd.Cleared, ended)
 		}
 	}
@@ -155,7 +160,7 @@ func hasStuckNotification(v *fsm.View, receivers []*model.Receiver, subject stri
 func endOf(cond *model.Condition, reports bool) string {
 	switch {
 	case cond.Problem != nil:
-		return "this problem has ended: " + cond.Text
+		return "this no longer applies: " + cond.Text
 	case cond.Event == model.EventReceiverFailing:
 		return "receiver " + cond.Subject + " no longer fails"
 	case cond.Event == model.EventScalingStuck:

@@ -82,7 +82,7 @@ func TestAProblemOutlivesItsLeader(t *testing.T) {
 			t.Errorf("the problem began at %s, and now at %s", since, now)
 		}
 		a.Apply(manualJob("train", func(*model.Task) {}))
-		a.expect(50*time.Second, 0, "train recovered")
+		a.expect(50*time.Second, 0, "train no longer has the problem")
 	})
 }
 
@@ -96,6 +96,6 @@ func TestACrashLoopIsReported(t *testing.T) {
 			a.Run(14 * time.Second)
 		}
 		a.expect(0, 1, "the agent of node "+n.Name+" has crashed")
-		a.expect(6*time.Minute, 0, "node "+n.Name+" recovered")
+		a.expect(6*time.Minute, 0, "node "+n.Name+" no longer has the problem")
 	})
 }

@@ -15,6 +15,8 @@ var chinese = map[string]string{
 	"cannot scale": "无法伸缩", "clusters cannot scale": "个集群无法伸缩",
 	"is failing": "持续发送失败", "receivers are failing": "个接收方持续发送失败",
 	"needs attention": "需要关注", "problems need attention": "个问题需要关注", "a group of %d jobs": "%d 个作业",
+	"problem needs attention": "个问题需要关注", "problem is over": "个问题已结束",
+	"no longer has the problem %s": "的问题 %s 已结束", "%s, which no longer applies": "%s，该问题现已结束",
 	"lost an attempt": "丢失了一次尝试", "jobs lost attempts": "个作业丢失了尝试",
 	"is late": "启动延迟", "jobs are late": "个作业启动延迟",
 	"is slow": "运行缓慢", "jobs are slow": "个作业运行缓慢",

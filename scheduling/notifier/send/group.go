@@ -90,7 +90,9 @@ func (en *entry) headline() string {
 	case en.times > 1:
 		what = en.sprintf("%s %d times", what, en.times)
 	}
-	if e.Problem != nil {
+	if e.Problem != nil && e.Name == model.EventRecovered {
+		what = en.sprintf("no longer has the problem %s", e.Problem.Kind)
+	} else if e.Problem != nil {
 		what += " (" + e.Problem.Kind + ")"
 	}
 	text := en.nameOf(e) + " " + what + en.onNode(en.node)
@@ -99,6 +101,8 @@ func (en *entry) headline() string {
 		return en.sprintf("%s (still unresolved)", text)
 	case !en.overtaken:
 		return text
+	case e.Name == model.EventProblem:
+		return en.sprintf("%s, which no longer applies", text)
 	case model.IsProblem(e.Name):
 		return en.sprintf("%s, and has recovered since", text)
 	}
@@ -214,7 +218,13 @@ func tally(entries []*entry) string {
 		same := named(entries, event)
 		p, _ := phraseOf(event)
 		what := plural(same)
-		if len(same) == 1 {
+		switch {
+		case len(same) > 1:
+		case event == model.EventProblem:
+			what = en.tr("problem needs attention")
+		case en.latest.Problem != nil:
+			what = en.tr("problem is over")
+		default:
 			kind, _, _ := strings.Cut(strings.TrimPrefix(locale{}.nameOf(en.latest), "the "), " ")
 			if en.latest.Job != "" {
 				kind = "job"

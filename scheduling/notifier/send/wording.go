@@ -165,6 +165,8 @@ func (l locale) nameOf(e *model.Event) string {
 		return l.sprintf("a group of %d jobs", e.Problem.Affected.Count)
 	case e.Job != "":
 		return e.JobKey().String()
+	case e.Problem != nil && e.Problem.Affected != nil && len(e.Problem.Affected.Names) > 0:
+		return model.JobKey{Namespace: e.Namespace, Name: e.Problem.Affected.Names[0]}.String()
 	case e.Problem != nil && e.Problem.Node != "":
 		return l.sprintf("node %s", e.Problem.Node)
 	case e.Problem != nil:
