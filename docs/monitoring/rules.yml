@@ -73,7 +73,7 @@ groups:
           summary: "Notifications do not reach {{ or $labels.receiver \"the target of a notify block\" }}."
           runbook: "Run rota health for the error, and fix the service or its address. Pending notifications are then sent."
 
-      # The kinds that have their own rules are left out.
+      # The kinds that other rules fully cover are left out.
       - alert: RotaProblem
         expr: |
           max by (job, namespace, kind) (rota_problems_alerting{

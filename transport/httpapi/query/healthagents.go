@@ -106,7 +106,7 @@ func (h *Health) describeNodeError(e *sharedError) api.Problem {
 	if len(e.nodes) > 1 {
 		p.Text += h.text("; this also fails on %s", model.Few(e.nodes[1:], namedNodes))
 	}
-	if e.More > 0 {
+	if e.More > 0 && !h.forAlerts { // it counts the errors of all namespaces
 		p.Text += h.text("; the node has %d more errors of this kind", e.More)
 	}
 	if e.Kind == model.NodeErrorWorkerRefused { // it names a join token

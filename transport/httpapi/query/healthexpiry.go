@@ -60,13 +60,13 @@ func (h *Health) addCertificates(c *collector) {
 // addTokens reports the tokens that work depends on, unless they have been replaced or expired long ago.
 func (h *Health) addTokens(c *collector) {
 	var due []*model.Token
-	newest := map[string]*model.Token{}
+	longest := map[string]*model.Token{}
 	for t := range h.View.Whole().Tokens() {
 		if t.RevokedAt != 0 {
 			continue
 		}
-		if other := newest[purposeOf(t)]; other == nil || t.CreatedAt > other.CreatedAt {
-			newest[purposeOf(t)] = t
+		if other := longest[purposeOf(t)]; other == nil || outlives(t, other) {
+			longest[purposeOf(t)] = t
 		}
 		if t.ExpiresAt != 0 && h.Now >= warningFrom(t.CreatedAt, t.ExpiresAt) && h.Now < t.ExpiresAt.Add(warnAhead) {
 			due = append(due, t)
@@ -75,7 +75,7 @@ func (h *Health) addTokens(c *collector) {
 	for _, t := range due {
 		since := warningFrom(t.CreatedAt, t.ExpiresAt)
 		p, needed := h.describeToken(t)
-		if !needed || isReplacedBy(t, newest[purposeOf(t)]) {
+		if !needed || isReplacedBy(t, longest[purposeOf(t)]) {
 			continue
 		}
 		p.Kind, p.Subject, p.Since = model.ProblemToken, t.Name, since
@@ -101,9 +101,16 @@ func purposeOf(t *model.Token) string {
 	return t.Name
 }
 
-// isReplacedBy reports whether a token has not been used since a newer token with the same purpose was created.
-func isReplacedBy(t, newest *model.Token) bool {
-	return newest != t && t.LastUsedAt <= newest.CreatedAt
+func outlives(t, other *model.Token) bool {
+	return other.ExpiresAt != 0 && (t.ExpiresAt == 0 || t.ExpiresAt > other.ExpiresAt)
+}
+
+func isLongLived(t *model.Token) bool { return t.ExpiresAt > t.CreatedAt.Add(warnAhead) }
+
+// isReplacedBy reports whether another token with the same purpose outlives a token, which is either short-lived or has
+// not been used since the other was created.
+func isReplacedBy(t, other *model.Token) bool {
+	return outlives(other, t) && (!isLongLived(t) || t.LastUsedAt <= other.CreatedAt)
 }
 
 // describeToken names a token, and reports whether work that the reader has asked about depends on it. A worker needs
@@ -119,8 +126,8 @@ func (h *Health) describeToken(t *model.Token) (p api.Problem, needed bool) {
 		scaling := &h.View.Settings().Autoscale
 		p.Text, needed = h.text("the autoscaler's join token %s", t.Name), scaling.On() && slices.Contains(scaling.WorkerTokens, t.Name)
 	} else {
-		longLived, inUse := t.ExpiresAt > t.CreatedAt.Add(warnAhead), t.LastUsedAt > t.ExpiresAt.Add(-2*warnAhead)
-		p.Text, needed = h.text("the token %s, which was last used at %s,", t.Name, t.LastUsedAt.Seconds()), longLived && inUse
+		inUse := t.LastUsedAt > t.ExpiresAt.Add(-2*warnAhead)
+		p.Text, needed = h.text("the token %s, which was last used at %s,", t.Name, t.LastUsedAt.Seconds()), isLongLived(t) && inUse
 	}
 	return p, needed && h.shows(p.Namespace)
 }

@@ -60,7 +60,7 @@ func (h *Health) judgeUnmet(p *api.Problem, u *needs.Unmet, timetables *cronspec
 		p.Since, p.OverdueAt = pause.At, pauseOverdueAt(pause, overdueAt)
 		return h.onceOverdue(model.SeverityDegraded, p.OverdueAt)
 	case u.Kind != model.ProblemNoNode:
-	case h.View.Settings().Autoscale.On() && (u.Node == nil || u.Node.Status == model.NodeStandby): // the autoscaler may provide a node
+	case h.View.Settings().Autoscale.On() && !u.Unscalable && (u.Node == nil || u.Node.Status == model.NodeStandby): // the autoscaler may provide a node
 		return model.SeverityInfo
 	case u.Node != nil: // a drain is intended, and a lost or faulty node has its own alert
 		p.Since, p.OverdueAt = u.Node.StatusSetAt, u.Node.StatusSetAt.Add(intendedFor)

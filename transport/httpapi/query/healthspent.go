@@ -11,10 +11,11 @@ import (
 // checkTime reports wrong clocks, or else spent times. Times must not be released while cluster time is wrong.
 func (h *Health) checkTime() api.Finding {
 	clocks := h.checkClocks()
-	if clocks.Count > 0 {
-		return clocks
-	}
-	if spent := h.atMostEvery(time.Minute, model.ProblemSpentTimes, h.checkSpentTimes); spent.Count > 0 {
+	spent := h.atMostEvery(time.Minute, model.ProblemSpentTimes, h.checkSpentTimes)
+	switch {
+	case h.forAlerts: // a wrong clock must not end the alert about spent times
+		clocks.Problems = append(clocks.Problems, spent.Problems...)
+	case clocks.Count == 0 && spent.Count > 0:
 		return spent
 	}
 	return clocks

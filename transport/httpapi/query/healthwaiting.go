@@ -119,8 +119,10 @@ func (h *Health) addStalled(runs *shortlist[waitingRun], before model.Time) {
 // isBlocked reports whether a shard has been queued for longer than its job's late_after, while its run has made no
 // progress. Shards that take turns on the available nodes are not blocked, however long the last of them waits.
 func (h *Health) isBlocked(r *model.Run, s *model.Shard, since model.Time) bool {
-	before := h.Now.Add(-cmp.Or(h.View.Spec(r).LateAfter, model.Duration(h.Overdue)))
-	if max(since, s.NotBefore) >= before {
+	lateAfter := h.View.Spec(r).LateAfter
+	before := h.Now.Add(-cmp.Or(lateAfter, model.Duration(h.Overdue)))
+	expected := lateAfter == 0 && h.Now < r.SlowAt
+	if expected || max(since, s.NotBefore) >= before {
 		return false
 	}
 	for other := range h.View.Shards(r.ID) {

@@ -1,6 +1,7 @@
 package query
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -166,6 +167,9 @@ func TestNodesPoolsAndQuotasAreCheckedInAdvance(t *testing.T) {
 	c.want(6*model.Day, "info job_paused big")
 	c.want(model.Day, "warning job_paused big")
 	c.job("big", func(s *model.JobSpec, _ *model.Task) { s.Paused = true })
+	if r, _ := c.Entry(model.OpSetPaused, fsm.SetPaused{At: c.now, Job: fsmtest.Key("big"), Paused: true, Until: c.now + 1}); !errors.Is(r.Err, model.ErrConflict) {
+		t.Errorf("a time limit for a job that its file has paused: %v", r.Err)
+	}
 	c.want(30 * model.Day)
 }
 
@@ -207,7 +211,7 @@ func TestExpiriesAreReportedAhead(t *testing.T) {
 		c := newClinic(t)
 		c.job("hooked", nil)
 		put := func(token model.Token) {
-			token.ID, token.Digest, token.ExpiresAt = token.Name, make([]byte, 32), c.now.Add(lifetime)
+			token.ID, token.Digest, token.ExpiresAt = token.Name, make([]byte, 32), model.Earliest(token.ExpiresAt, c.now.Add(lifetime))
 			c.Do(model.OpPutToken, fsm.PutToken{At: c.now, Token: token})
 		}
 		put(model.Token{Name: "hook", Role: model.RoleCaller, Job: new(fsmtest.Key("hooked"))})
@@ -215,7 +219,9 @@ func TestExpiriesAreReportedAhead(t *testing.T) {
 		put(model.Token{Name: "unused", Role: model.RoleViewer})
 		c.Do(model.OpNoteTokenUse, fsm.NoteTokenUse{At: c.now, IDs: []string{"hook", "enrolled"}})
 		c.findings.Expiries = []model.Validity{{Subject: "c.pem", From: c.now, Until: c.now.Add(lifetime)}}
-		c.want(lifetime - ahead - 1)
+		c.now++
+		put(model.Token{Name: "trial", Role: model.RoleCaller, Job: new(fsmtest.Key("hooked")), ExpiresAt: c.now.Add(anHour)})
+		c.want(lifetime - ahead - 2)
 		c.want(1, "warning certificate c.pem", "warning token hook")
 		c.want(ahead, "degraded certificate c.pem", "degraded token hook")
 		c.scope = model.Scope{"other"}
@@ -294,5 +300,27 @@ func TestRunsDoNotRepeatTheSurvey(t *testing.T) {
 	c.run("a", "r")(model.AttemptSucceeded, "")
 	if c.health().survey() != before {
 		t.Error("a run has invalidated the survey")
+	}
+}
+
+// BenchmarkSurveyOfPinnedJobs has five jobs for each node. Its time must grow linearly.
+func BenchmarkSurveyOfPinnedJobs(b *testing.B) {
+	for _, nodes := range []int{300, 3000} {
+		s := fsmtest.New(b)
+		for i := range 5 * nodes {
+			name, spec := fmt.Sprint("w", i%nodes), fsmtest.Spec(fmt.Sprint("j", i))
+			if i < nodes {
+				s.Register(1, name, 1, 10)
+			}
+			spec.Tasks[0].Weight, spec.Constraints = 1+i/nodes, []model.Constraint{{Attribute: "name", Value: name}}
+			s.Put(1, spec)
+		}
+		b.Run(fmt.Sprint(nodes), func(b *testing.B) {
+			for b.Loop() {
+				if unmet := (&Health{View: s.Store.Read()}).survey().Unmet; len(unmet) > 0 {
+					b.Fatal(unmet[0])
+				}
+			}
+		})
 	}
 }
