@@ -154,6 +154,7 @@ func TestSpecOfAPrunedVersion(t *testing.T) {
 	l := newLab(t)
 	l.node("n1", 1)
 	s := spec("j", 1)
+	s.History.Age = model.Day // otherwise the newest runs keep their versions
 	l.put(s)
 	run := l.fired("j", on("n1"))
 	l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
