@@ -87,8 +87,11 @@ func sortOut(v *fsm.View, list []sighting, now model.Time) *problemClass {
 // that have not lasted yet count toward the limit, so that the first problems of a burst do not get separate alerts.
 func (c *problemClass) conditions(v *fsm.View, now model.Time) (reported, joined []model.Condition) {
 	reported = c.separate
-	if c.open == "" && c.recent+len(c.unrecorded) > maxSeparate {
+	switch many := c.recent+len(c.unrecorded) > maxSeparate; {
+	case many && c.open == "":
 		c.open = model.GroupSubject + strconv.FormatUint(v.Index(), 10)
+	case !many && len(c.unrecorded) > 0 && c.unrecorded[0].Problem.Affected != nil:
+		c.open = "" // the subject of such a problem is its cause, so a few new subjects are new causes
 	}
 	lasted := slices.ContainsFunc(c.unrecorded, func(s sighting) bool { return s.lasted })
 	for _, s := range c.unrecorded {

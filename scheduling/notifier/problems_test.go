@@ -83,7 +83,7 @@ func TestManyProblemsShareOneAlert(t *testing.T) {
 		stop()
 		defer r.lead()()
 		r.hold(40*time.Second, all[:1000]...)
-		r.hold(11*time.Minute, all[999])
+		r.hold(time.Minute, all[999])
 		r.wantTexts(chat, "a group of 900 jobs")
 		r.hold(time.Minute, all[999:]...) // the old group must not hide a new problem
 		r.hold(time.Minute, all[1000])
@@ -91,6 +91,22 @@ func TestManyProblemsShareOneAlert(t *testing.T) {
 		if left := slices.Collect(r.store.Read().Problems()); len(left) != 1 {
 			t.Errorf("%d problems are recorded, want 1", len(left))
 		}
+	})
+}
+
+func TestAGroupOfBlockedRunsAcceptsMembersOnlyForAWhile(t *testing.T) {
+	bubble(t, func(r *rig) {
+		chat := r.service("chat", model.ReceiverSlack, nil)
+		var all []model.Condition
+		for i := range 8 {
+			job, details := fmt.Sprint("j", i), &model.ProblemDetails{Kind: model.ProblemRunBlocked, Namespace: "default"}
+			all = append(all, model.Condition{Event: model.EventProblem, Namespace: "default", Subject: job, Job: job, Problem: details})
+		}
+		defer r.lead()()
+		r.hold(9*time.Minute, all[:6]...)
+		r.hold(11*time.Minute, all[:7]...)
+		r.hold(time.Minute, all...)
+		r.wantTexts(chat, "a group of 6 jobs", "j7 needs attention")
 	})
 }
 

@@ -13,6 +13,16 @@ var alertMutants = []mutant{
 		test:  "TestBurstSharesAnIncident", in: "./fsm",
 	},
 	{
+		name: "problem-unrecorded", promise: "P10", breaks: "the members of a group are forgotten, so one cause alerts repeatedly",
+		edits: []edit{{"fsm/problem.go", "	c.put(tableProblems, &cond)\n	recordProblemEvent", "	recordProblemEvent"}},
+		test:  "TestManyProblemsShareOneAlert", in: "./scheduling/notifier",
+	},
+	{
+		name: "intended-state-alerts", promise: "P10", breaks: "planned maintenance alerts before it is overdue",
+		edits: []edit{{"transport/httpapi/query/conditions.go", "case !p.NeedsAlert(h.Now):", "case false:"}},
+		test:  "TestNoFalseAlarms", in: "./test/sim",
+	},
+	{
 		name: "heartbeat-blind", promise: "P2", breaks: "the heartbeat goes on while due times get no outcome",
 		edits: []edit{{"scheduling/notifier/heartbeat.go", ", withheld: unaccounted(v, now)}", "}"}},
 		test:  "TestHeartbeatStopsWhenTimesAreNotAccountedFor", in: "./scheduling/notifier",
