@@ -13,10 +13,10 @@ var chineseProblems = locale{
 	"; the pause ends at %s":        "；暂停将于 %s 结束",
 	"; reason: %s":                  "；原因：%s",
 	"job %s was paused by %s at %s": "作业 %s 被 %s 于 %s 暂停",
-	`run "rota resume %s"; if the pause is permanent, set paused = true in the job's file`: "请执行 rota resume %s；如需长期暂停，请在作业文件中设置 paused = true",
-	"%s will not be scheduled after %s":                                                    "%s 在 %s 之后不再按计划运行",
-	"to continue the schedule, change or remove its not_after":                             "如需继续，请修改或删除该计划的 not_after",
-	"no job is paused by a user, and no schedule ends soon":                                "没有被用户暂停的作业，也没有即将结束的计划",
+	`run "rota resume %s"; if the pause is permanent, set paused = true in the job's file`:               "请执行 rota resume %s；如需长期暂停，请在作业文件中设置 paused = true",
+	"%s will not be scheduled after %s":                                                                  "%s 在 %s 之后不再按计划运行",
+	"to continue the schedule, change or remove its not_after; otherwise delete the job after that time": "如需继续，请修改或删除该计划的 not_after；否则请在该时间之后删除作业",
+	"no job is paused by a user, and no schedule ends soon":                                              "没有被用户暂停的作业，也没有即将结束的计划",
 
 	// The needs of jobs.
 	"receiver %s": "通知接收方 %s",

@@ -200,7 +200,8 @@ func (h *Health) aheadOrBehind(ahead model.Duration) string {
 func (h *Health) checkDisks() api.Finding {
 	return wording{
 		kind: model.EventDiskFull,
-		ok:   h.text("no disk is nearly full"), many: h.format("%d disks are nearly full; %s"), advice: h.text("free up space on the file system of the node's data directory; the node stops when it is full"),
+		ok:   h.text("no disk is nearly full"), many: h.format("%d disks are nearly full; %s"),
+		advice: h.text("free up space on the file system of the node's data directory; the node stops when it is full"),
 	}.ofNodes(h.measured(), func(n *api.Node) string {
 		m := n.Measured
 		if !m.DiskNearlyFull && !m.OutputCut {

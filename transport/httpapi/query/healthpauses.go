@@ -73,15 +73,16 @@ func (h *Health) checkSchedules() api.Finding {
 		})
 	}
 	for _, e := range survey.Endings {
-		if h.Now < e.At.Add(-warnAhead) || h.Now > e.At.Add(warnAhead) {
+		since := warningFrom(e.From, e.At)
+		if h.Now < since || h.Now > e.At.Add(warnAhead) {
 			continue
 		}
 		if jobs := h.affected(e.Namespace, e.Jobs); jobs != nil {
-			c.add(model.SeverityInfo, func() api.Problem {
+			c.add(model.SeverityWarning, func() api.Problem {
 				return api.Problem{
-					Kind: model.ProblemScheduleEnds, Namespace: e.Namespace, Subject: jobs.Names[0], Affected: jobs,
+					Kind: model.ProblemScheduleEnds, Namespace: e.Namespace, Subject: e.At.Seconds(), Affected: jobs, Since: since,
 					Text: h.text("%s will not be scheduled after %s", h.nameJobs(e.Namespace, jobs), e.At.Seconds()),
-					Fix:  h.text("to continue the schedule, change or remove its not_after"),
+					Fix:  h.text("to continue the schedule, change or remove its not_after; otherwise delete the job after that time"),
 				}
 			})
 		}

@@ -232,6 +232,17 @@ func TestExpiriesAreReportedAhead(t *testing.T) {
 	}
 }
 
+func TestTheEndOfAScheduleIsReportedAhead(t *testing.T) {
+	c := newClinic(t)
+	c.job("campaign", func(s *model.JobSpec, _ *model.Task) {
+		s.Schedules = []model.Schedule{{Every: anHour, NotAfter: c.now.Add(4 * model.Day)}}
+	})
+	c.want(3*model.Day - 1)
+	c.want(1, "warning schedule_ends 2027-01-05T00:00:00Z")
+	c.want(15*model.Day, "warning schedule_ends 2027-01-05T00:00:00Z")
+	c.want(1)
+}
+
 func TestErrorsOfNodesAreProblems(t *testing.T) {
 	c := newClinic(t)
 	c.crashes = []model.Time{c.now - 28e9, c.now - 14e9}

@@ -13,7 +13,7 @@ const maxProblemLines = 3
 // explainedKinds lists the problems that other parts of an explanation describe in more detail.
 var explainedKinds = []string{
 	model.ProblemJobFailing, model.ProblemJobMissed, model.ProblemJobPaused, model.ProblemRunWaiting, model.ProblemBackfillBlocked,
-	model.ProblemNotifyFailing, model.ProblemScheduleEnds,
+	model.ProblemNotifyFailing,
 }
 
 // problems adds the job's current problems.

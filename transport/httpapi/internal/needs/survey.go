@@ -48,7 +48,8 @@ type Unmet struct {
 type Ending struct {
 	Namespace string
 	Jobs      []string
-	At        model.Time
+	// At is the end, and From is the creation of the oldest of the jobs.
+	From, At model.Time
 }
 
 // Cache holds the latest survey. The zero value is ready to use, and it is safe for concurrent use.
@@ -154,7 +155,11 @@ func (s *surveyor) checkUses(namespace string, uses model.JobUses, jobs []string
 		s.Calendars[key] = append(s.Calendars[key], jobs...)
 	}
 	if uses.Until != 0 {
-		s.Endings = append(s.Endings, Ending{namespace, jobs, uses.Until})
+		ending := Ending{Namespace: namespace, Jobs: jobs, From: uses.Until, At: uses.Until}
+		for _, name := range jobs {
+			ending.From = min(ending.From, s.view.Job(model.JobKey{Namespace: namespace, Name: name}).CreatedAt)
+		}
+		s.Endings = append(s.Endings, ending)
 	}
 }
 
