@@ -12,7 +12,7 @@ const (
 	NodeErrorReload = "reload"
 	// NodeErrorSchedule means that the leader cannot work out when a job is due.
 	NodeErrorSchedule = "schedule"
-	// NodeErrorCallRefused means that calls to a job are refused because the caller's token has expired.
+	// NodeErrorCallRefused means that calls to a job are refused because of their token or their parameters.
 	NodeErrorCallRefused = "call_refused"
 	// NodeErrorWorkerRefused means that a worker is refused because its join token has expired.
 	NodeErrorWorkerRefused = "worker_refused"

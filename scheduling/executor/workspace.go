@@ -157,6 +157,9 @@ func (e *Executor) sweepWorkDirs(ctx context.Context) error {
 	return nil
 }
 
+// CheckWorkspaces returns the error with which the workspace directory would be refused. It is safe for concurrent use.
+func (e *Executor) CheckWorkspaces() error { return e.workDirs.Check() }
+
 // sweepWorkDirsOnce reports whether only workspaces that the log names are left.
 func (e *Executor) sweepWorkDirsOnce(ctx context.Context) (settled bool) {
 	settled = true

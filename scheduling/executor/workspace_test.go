@@ -249,7 +249,7 @@ func TestADirectoryOfOthersIsLeftAlone(t *testing.T) {
 		d := &workdir.Dir{Path: filepath.Join(t.TempDir(), "work"), NodeID: self, NodeName: self}
 		must(t, os.MkdirAll(d.Path+"/run-1", 0o700), prepare(d.Path))
 		err := d.Sweep(context.Background(), func() func(string) bool { return func(string) bool { return false } })
-		if err == nil || !strings.Contains(err.Error(), want) || modeOf(d.Path+"/run-1") == 0 || d.Create("run-2", -1, -1) == nil {
+		if err == nil || !strings.Contains(err.Error(), want) || modeOf(d.Path+"/run-1") == 0 || d.Check() == nil || d.Create("run-2", -1, -1) == nil {
 			t.Errorf("error %v, want %q", err, want)
 		}
 	}

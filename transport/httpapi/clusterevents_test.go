@@ -33,10 +33,10 @@ func TestClusterEventsAreFilteredAndPaged(t *testing.T) {
 	wantError(t, w.as("viewer", "GET", "/v1/cluster-events?kinds=typo", nil), 400, api.CodeBadRequest)
 }
 
-func TestOnlyCallsThatAnExpiredTokenAllowedAreNoted(t *testing.T) {
+func TestOnlyCallsThatATokenAllowedAreNoted(t *testing.T) {
 	w, _ := secured(t)
 	var noted []string
-	w.api.cfg.CallRefused = func(token *model.Token, job model.JobKey) { noted = append(noted, token.Name+" "+job.Name) }
+	w.api.cfg.CallRefused = func(token *model.Token, job model.JobKey, _ int) { noted = append(noted, token.Name+" "+job.Name) }
 	w.api.cfg.Clock = func() model.Time { return start + 2 }
 	w.api.wire()
 	w.token(model.Token{Name: "hook", Role: model.RoleCaller, Job: &model.JobKey{Namespace: "default", Name: "a"}, ExpiresAt: start + 1})
@@ -44,7 +44,10 @@ func TestOnlyCallsThatAnExpiredTokenAllowedAreNoted(t *testing.T) {
 		wantError(t, w.as("hook", "POST", path, nil), 401, api.CodeUnauthorized)
 	}
 	wantError(t, w.as("hook", "GET", "/v1/whoami", nil), 401, api.CodeUnauthorized)
-	if want := []string{"hook a"}; !slices.Equal(noted, want) {
+	w.token(model.Token{Name: "live", Role: model.RoleCaller, Job: &model.JobKey{Namespace: "default", Name: "a"}})
+	wantError(t, w.as("live", "POST", "/v1/jobs/a/call?day=1", nil), 400, api.CodeBadRequest)
+	wantError(t, w.as("live", "POST", "/v1/jobs/b/call", nil), 403, api.CodeForbidden)
+	if want := []string{"hook a", "live a"}; !slices.Equal(noted, want) {
 		t.Errorf("noted %q, want %q", noted, want)
 	}
 }

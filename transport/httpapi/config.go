@@ -74,8 +74,9 @@ type Config struct {
 	SignIn SignIn
 	// TokenUsed is called for each request that this node accepts with a token. It must not block, and may be nil.
 	TokenUsed func(*model.Token)
-	// CallRefused is called when a call to a job is refused only because its token is no longer valid. It may be nil.
-	CallRefused func(*model.Token, model.JobKey)
+	// CallRefused is called when a call to a job is refused although the caller has, or had, the right to it. token is
+	// nil if the caller has used none. The field may be nil.
+	CallRefused func(token *model.Token, job model.JobKey, status int)
 	// Security is about the key file; nil: there is none.
 	Security Security
 	// Advice returns what an operator should do about the cluster, for answers to people; empty:

@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io/fs"
@@ -43,10 +44,11 @@ func (r *runner) errorChecks() []errorCheck {
 	}
 	const fixDirectory = "check the directory's permissions, and that its file system is mounted for writing"
 	output, workspaces := r.cfg.OutputDir(), r.cfg.Workspaces()
+	checkWorkspaces := func() error { return cmp.Or(writable(workspaces)(), r.executor.CheckWorkspaces()) }
 	return append(checks,
 		errorCheck{model.NodeErrorSetting, "job_user", userCheckEvery, r.cfg.CheckJobUser, "tasks that name no user cannot start", "create the user, or correct job_user and reload the agent"},
 		errorCheck{model.NodeErrorStorage, output, machineCheckEvery, writable(output), "the output of jobs cannot be stored in " + output, fixDirectory},
-		errorCheck{model.NodeErrorStorage, workspaces, machineCheckEvery, writable(workspaces), "workspaces cannot be created in " + workspaces, fixDirectory},
+		errorCheck{model.NodeErrorStorage, workspaces, machineCheckEvery, checkWorkspaces, "workspaces cannot be created in " + workspaces, fixDirectory},
 	)
 }
 
@@ -83,8 +85,8 @@ func (r *runner) startErrorChecks(run func(string, func(context.Context) error),
 	}
 }
 
-func (a *Agent) tokenRefusals() tokenuse.Refusals {
-	return tokenuse.Refusals{Store: a.store, Now: a.clock.Now, Errors: a.nodeErrors}
+func (a *Agent) tokenRefusals() *tokenuse.Refusals {
+	return &tokenuse.Refusals{Store: a.store, Now: a.clock.Now, Errors: a.nodeErrors}
 }
 
 // findings returns the lasting errors and the certificates of this server for a heartbeat.

@@ -53,6 +53,20 @@ func FilesName(attempt string) string {
 	return fmt.Sprintf("%s%.8x", filesPrefix, sha256.Sum256([]byte(attempt)))
 }
 
+// Check returns the error with which the directory would be refused. A missing directory passes, because it is created
+// when it is first needed.
+func (d *Dir) Check() error {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	root, err := d.open()
+	if errors.Is(err, os.ErrNotExist) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	return root.Close()
+}
+
 // open opens the directory. It refuses one that another user could change, or that has the files of another node or
 // program, because the node deletes the entries that it does not know. d.mu must be held.
 func (d *Dir) open() (*os.Root, error) {

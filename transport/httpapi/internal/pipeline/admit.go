@@ -22,8 +22,11 @@ func (a *Pipeline) Admitted(need auth.Role, h respond.Handler) respond.Handler {
 		admitted, err := a.Guard.Admit(r, need)
 		if r = cmp.Or(admitted, r); err == nil {
 			err = a.serveWithinLimits(w, r, h)
+			a.noteRefusedCall(r, need, auth.CallerOf(r), err)
 		} else {
-			a.noteRefusedCall(r, need, err)
+			if lapsed, ok := errors.AsType[*auth.LapsedError](err); ok {
+				a.noteRefusedCall(r, need, lapsed.Caller, err)
+			}
 			err = a.Guard.OfferLogin(w, r, err)
 		}
 		if err != nil {
@@ -33,15 +36,15 @@ func (a *Pipeline) Admitted(need auth.Role, h respond.Handler) respond.Handler {
 	}
 }
 
-// noteRefusedCall reports a call to a job that its token would allow if the token were still valid.
-func (a *Pipeline) noteRefusedCall(r *http.Request, need auth.Role, refusal error) {
-	lapsed, ok := errors.AsType[*auth.LapsedError](refusal)
-	if !ok || need != auth.Callers || a.cfg.CallRefused == nil {
+// noteRefusedCall reports the refusal of a call to a job, if the caller has or had the right to that job.
+func (a *Pipeline) noteRefusedCall(r *http.Request, need auth.Role, caller *auth.Caller, refusal error) {
+	if refusal == nil || need != auth.Callers || a.cfg.CallRefused == nil {
 		return
 	}
+	status, _, known := respond.AnswerOf(refusal)
 	job, err := decode.JobKeyOf(r)
-	if err == nil && lapsed.Caller.MayCall(r, job) == nil {
-		a.cfg.CallRefused(lapsed.Caller.UsedToken(), job)
+	if known && status < http.StatusInternalServerError && err == nil && caller.MayCall(r, job) == nil {
+		a.cfg.CallRefused(caller.UsedToken(), job, status)
 	}
 }
 

@@ -53,7 +53,7 @@ type Config struct {
 	SignIn   auth.SignIn
 
 	TokenUsed   func(*model.Token)
-	CallRefused func(*model.Token, model.JobKey)
+	CallRefused func(token *model.Token, job model.JobKey, status int)
 
 	Forward, ForwardBundled, ForwardNode http.Handler
 

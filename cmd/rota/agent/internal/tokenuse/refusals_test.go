@@ -11,7 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
 )
 
-func TestRefusalsOfExpiredTokens(t *testing.T) {
+func TestRefusals(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		now := func() model.Time { return model.At(time.Now()) }
 		s, spec := fsmtest.New(t), fsmtest.Spec("a")
@@ -23,7 +23,8 @@ func TestRefusalsOfExpiredTokens(t *testing.T) {
 			s.Do(model.OpPutToken, fsm.PutToken{At: now(), Token: *token})
 		}
 		r := Refusals{Store: s.Store, Now: now, Errors: nodeerrors.NewBoard(now)}
-		call := func() { r.Call(&hook, spec.Key()) }
+		call := func() { r.Call(s.Store.Read().Token("h"), spec.Key(), 401) }
+		invalid := func() { r.Call(nil, spec.Key(), 400) }
 		for _, step := range []struct {
 			name string
 			do   func()
@@ -34,13 +35,19 @@ func TestRefusalsOfExpiredTokens(t *testing.T) {
 			{"wrong secret", func() { r.Worker("w1", "e", "guess") }, 0},
 			{"refused worker", func() { r.Worker("w1", "e", "secret") }, 1},
 			{"worker joins", func() { s.Enroll(now(), "w1", model.Format, "*") }, 0},
-			{"no call trigger", func() { r.Call(&hook, fsmtest.Key("plain")) }, 0},
+			{"no call trigger", func() { r.Call(&hook, fsmtest.Key("plain"), 401) }, 0},
 			{"refused call", call, 1},
 			{"successful call", func() { s.Do(model.OpStartRun, fsm.StartRun{At: now(), ID: "r", Job: spec.Key(), Call: true}) }, 0},
 			{"second refused call", call, 1},
 			{"a day later", func() { <-time.After(24 * time.Hour) }, 0},
 			{"third refused call", call, 1},
 			{"revoked", func() { s.Do(model.OpDeleteToken, fsm.DeleteToken{At: now(), Name: "hook"}) }, 0},
+			{"the revoked caller goes on", call, 1},
+			{"another successful call", func() { s.Do(model.OpStartRun, fsm.StartRun{At: now(), ID: "r2", Job: spec.Key(), Call: true}) }, 0},
+			{"first invalid call", invalid, 0},
+			{"second invalid call", invalid, 0},
+			{"overlap", func() { r.Call(nil, spec.Key(), 409) }, 0},
+			{"third invalid call", invalid, 1},
 		} {
 			step.do()
 			if got := r.Errors.Current(0); len(got) != step.want {
