@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/scheduling/expr"
@@ -61,12 +62,40 @@ func (s *state) problemsOfWait(spec *model.JobSpec, task *model.Task, other *mod
 			failure = describeMissingRun(other, table, runTime, t, due)
 		}
 	}
-	// A condition that depends on earlier tasks may skip this task at exactly the times at which it would fail.
-	guarded := len(task.DependsOn) > 0 && slices.ContainsFunc(spec.Tasks, func(t model.Task) bool { return t.When != "" })
-	if failure != "" && len(own) > 0 && !(guarded && someSucceed) && s.dependsOnSchedules(spec, source, past) {
+	if failure != "" && len(own) > 0 && !(isGuarded(spec, task) && someSucceed) && s.dependsOnSchedules(spec, source, past) {
 		found = append(found, failure)
 	}
 	return append(found, beyondHistory(task, other, longest.From, longest.To)...)
+}
+
+// isGuarded reports whether a condition that depends on earlier tasks may skip a task at exactly the times at which it
+// would fail.
+func isGuarded(spec *model.JobSpec, task *model.Task) bool {
+	return len(task.DependsOn) > 0 && slices.ContainsFunc(spec.Tasks, func(t model.Task) bool { return t.When != "" })
+}
+
+// UnscheduledWait describes the first of the next few runs of a job in which a task waits for a time that the other job's
+// schedules do not have. It returns "" if there is none.
+func UnscheduledWait(v *fsm.View, spec *model.JobSpec, task *model.Task, other *model.JobSpec, now model.Time) string {
+	const maxRuns, ahead = 8, 14 * model.Day
+	s := newState(v, &model.Edit{})
+	source := s.origin(other)
+	table, own := cronspec.Of(source), cronspec.Of(s.origin(spec))
+	var runs []cronspec.Due
+	for due := own.NextRun(now); due.Time != 0 && due.Time < now.Add(ahead) && len(runs) < maxRuns; due = own.NextRun(due.Time) {
+		runs = append(runs, due)
+	}
+	for runTime, t := range awaitedTimes(spec, task, table, runs) {
+		due := table.ForRunTime(t)
+		if t <= now || due.Runs() || awaited.BeforeStart(other, t) {
+			continue
+		}
+		if isGuarded(spec, task) || !s.dependsOnSchedules(spec, source, table) {
+			break
+		}
+		return describeMissingRun(other, table, runTime, t, due)
+	}
+	return ""
 }
 
 // inHistory returns a past time of a job, unless it has no run because the job did not exist or was in shadow mode.

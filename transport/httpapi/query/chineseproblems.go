@@ -38,6 +38,12 @@ var chineseProblems = locale{
 	`start running it with "rota shadow release %s"`:                                              "请执行 rota shadow release %s 使其正式运行",
 	"%s cannot proceed, because %s":                                                               "%s 无法继续，因为%s",
 	`run "rota resume %s", or pause the jobs that need it`:                                        "请执行 rota resume %s，或暂停需要它的作业",
+	"%s will wait for a run of job %s that is not scheduled":                                      "%s 将等待作业 %s 的一次运行，但该运行不在计划中",
+	"align the schedules of the jobs":                                                             "请对齐这些作业的计划",
+	"job %s no longer has a schedule, but is needed by %s":                                        "作业 %s 已没有计划，但%s 需要它",
+	"give that job a schedule again; if it is started by hand now, run it once":                   "请重新为该作业设置计划；如果已改为手动启动，请运行一次",
+	"%s will never be due again, because its blackouts or its calendar skip all of its times":     "%s 不会再运行，因为禁止时段或日历跳过了它的所有计划时间",
+	"correct the schedule; to disable the job, set paused = true instead":                         "请修正计划；如需停用作业，请改用 paused = true",
 
 	// Certificates and tokens.
 	"no certificate or token expires soon":          "没有即将过期的证书或令牌",

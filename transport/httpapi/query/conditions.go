@@ -33,7 +33,7 @@ func (h *Health) cache() *HealthCache {
 	return h.Cache
 }
 
-func (h *Health) survey() *needs.Survey { return h.cache().needs.Survey(h.View) }
+func (h *Health) survey() *needs.Survey { return h.cache().needs.Survey(h.View, h.Now) }
 
 // atMostEvery returns the result of find. For alerts, it reuses a result that is younger than the interval.
 func (h *Health) atMostEvery(interval time.Duration, name string, find func() api.Finding) api.Finding {

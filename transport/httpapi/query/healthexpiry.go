@@ -60,14 +60,12 @@ func (h *Health) addCertificates(c *collector) {
 // addTokens reports the tokens that work depends on, unless they have been replaced or expired long ago.
 func (h *Health) addTokens(c *collector) {
 	var due []*model.Token
-	longest := map[string]*model.Token{}
+	byPurpose := map[string][]*model.Token{}
 	for t := range h.View.Whole().Tokens() {
 		if t.RevokedAt != 0 {
 			continue
 		}
-		if other := longest[purposeOf(t)]; other == nil || outlives(t, other) {
-			longest[purposeOf(t)] = t
-		}
+		byPurpose[purposeOf(t)] = append(byPurpose[purposeOf(t)], t)
 		if t.ExpiresAt != 0 && h.Now >= warningFrom(t.CreatedAt, t.ExpiresAt) && h.Now < t.ExpiresAt.Add(warnAhead) {
 			due = append(due, t)
 		}
@@ -75,7 +73,7 @@ func (h *Health) addTokens(c *collector) {
 	for _, t := range due {
 		since := warningFrom(t.CreatedAt, t.ExpiresAt)
 		p, needed := h.describeToken(t)
-		if !needed || isReplacedBy(t, longest[purposeOf(t)]) {
+		if !needed || slices.ContainsFunc(byPurpose[purposeOf(t)], func(other *model.Token) bool { return isReplacedBy(t, other) }) {
 			continue
 		}
 		p.Kind, p.Subject, p.Since = model.ProblemToken, t.Name, since
@@ -101,16 +99,14 @@ func purposeOf(t *model.Token) string {
 	return t.Name
 }
 
-func outlives(t, other *model.Token) bool {
-	return other.ExpiresAt != 0 && (t.ExpiresAt == 0 || t.ExpiresAt > other.ExpiresAt)
-}
-
 func isLongLived(t *model.Token) bool { return t.ExpiresAt > t.CreatedAt.Add(warnAhead) }
 
-// isReplacedBy reports whether another token with the same purpose outlives a token, which is either short-lived or has
-// not been used since the other was created.
+// isReplacedBy reports whether another token with the same purpose makes the expiry of a token harmless. The other must
+// last longer, and must be newer than the token's last use, unless the token was issued for at most a day.
 func isReplacedBy(t, other *model.Token) bool {
-	return outlives(other, t) && (!isLongLived(t) || t.LastUsedAt <= other.CreatedAt)
+	lastsLonger := other.ExpiresAt == 0 || other.ExpiresAt > t.ExpiresAt
+	temporary := t.ExpiresAt <= t.CreatedAt.Add(model.Day)
+	return lastsLonger && (temporary || other.CreatedAt >= max(t.CreatedAt, t.LastUsedAt))
 }
 
 // describeToken names a token, and reports whether work that the reader has asked about depends on it. A worker needs

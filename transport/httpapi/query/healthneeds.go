@@ -18,7 +18,7 @@ func (h *Health) checkNeeds() api.Finding {
 	var timetables cronspec.Cache
 	for _, u := range h.survey().Unmet {
 		jobs := h.affected(u.Namespace, u.Jobs)
-		if jobs == nil {
+		if jobs == nil || u.Kind == model.ProblemUpstreamUnscheduled && h.runsWithoutSchedule(u) {
 			continue
 		}
 		p := api.Problem{Kind: u.Kind, Namespace: u.Namespace, Subject: u.Subject, Affected: jobs}
@@ -60,13 +60,32 @@ func (h *Health) judgeUnmet(p *api.Problem, u *needs.Unmet, timetables *cronspec
 		p.Since, p.OverdueAt = pause.At, pauseOverdueAt(pause, overdueAt)
 		return h.onceOverdue(model.SeverityDegraded, p.OverdueAt)
 	case u.Kind != model.ProblemNoNode:
-	case h.View.Settings().Autoscale.On() && !u.Unscalable && (u.Node == nil || u.Node.Status == model.NodeStandby): // the autoscaler may provide a node
+	case autoscalerMayMeet(&h.View.Whole().Settings().Autoscale, u):
 		return model.SeverityInfo
 	case u.Node != nil: // a drain is intended, and a lost or faulty node has its own alert
 		p.Since, p.OverdueAt = u.Node.StatusSetAt, u.Node.StatusSetAt.Add(intendedFor)
 		return h.onceOverdue(model.SeverityWarning, p.OverdueAt)
 	}
 	return model.SeverityWarning
+}
+
+// autoscalerMayMeet reports whether the autoscaler may provide a missing node once a run waits for it.
+func autoscalerMayMeet(a *model.Autoscale, u *needs.Unmet) bool {
+	switch {
+	case !a.On() || u.Watched:
+		return false
+	case a.Provider == model.ProviderStandby:
+		return u.Node != nil && u.Node.Status == model.NodeStandby && !a.Ignores(u.Node)
+	}
+	return u.Node == nil && !u.Pinned
+}
+
+// runsWithoutSchedule reports whether the removal of a job's schedules seems intended, because the job has run since
+// or the edit is old.
+func (h *Health) runsWithoutSchedule(u *needs.Unmet) bool {
+	j := h.View.Catalog().Job(model.JobKey{Namespace: u.Namespace, Name: u.Subject})
+	latest := first(h.View.RunsBack(j.Key))
+	return h.Now > j.Version.CreatedAt.Add(warnAhead) || latest != nil && latest.Version == j.Row.Version
 }
 
 // describeUnmet describes an unmet need. jobs names the jobs that have it.
@@ -86,6 +105,13 @@ func (h *Health) describeUnmet(u *needs.Unmet, jobs string) (text, fix string) {
 	case model.ProblemBrokenLink:
 		text = h.text("%s cannot use job %s", jobs, subject)
 		return text + h.text(": ") + u.Detail, h.text(`change the reference, or restore the other job with "rota rollback %s"`, argumentOf(subject))
+	case model.ProblemUnscheduledWait:
+		return h.text("%s will wait for a run of job %s that is not scheduled", jobs, subject) + h.text(": ") + u.Detail, h.text("align the schedules of the jobs")
+	case model.ProblemUpstreamUnscheduled:
+		return h.text("job %s no longer has a schedule, but is needed by %s", subject, jobs), h.text("give that job a schedule again; if it is started by hand now, run it once")
+	case model.ProblemNeverDue:
+		return h.text("%s will never be due again, because its blackouts or its calendar skip all of its times", jobs),
+			h.text("correct the schedule; to disable the job, set paused = true instead")
 	case model.ProblemUpstreamIdle:
 		return h.describeIdleUpstream(h.View.Job(subject), jobs)
 	}

@@ -237,10 +237,56 @@ func TestTheEndOfAScheduleIsReportedAhead(t *testing.T) {
 	c.job("campaign", func(s *model.JobSpec, _ *model.Task) {
 		s.Schedules = []model.Schedule{{Every: anHour, NotAfter: c.now.Add(4 * model.Day)}}
 	})
+	c.Do(model.OpPutSecret, fsm.PutSecret{At: c.now, Namespace: "default", Name: "pw", Sealed: []byte("x")})
+	c.job("same-end", func(s *model.JobSpec, t *model.Task) {
+		s.Schedules, t.Env = []model.Schedule{{Every: anHour, NotAfter: c.now.Add(4 * model.Day)}}, map[string]string{"P": "${secrets.pw}"}
+	})
 	c.want(3*model.Day - 1)
 	c.want(1, "warning schedule_ends 2027-01-05T00:00:00Z")
 	c.want(15*model.Day, "warning schedule_ends 2027-01-05T00:00:00Z")
 	c.want(1)
+}
+
+func TestSchedulesThatCannotWork(t *testing.T) {
+	c := newClinic(t)
+	upstream := func(schedules ...model.Schedule) {
+		c.job("up", func(s *model.JobSpec, _ *model.Task) { s.Schedules = schedules })
+	}
+	upstream(model.Schedule{Every: anHour, Blackout: []model.Blackout{{Cron: "0 * * * *", Duration: anHour}}})
+	c.want(0, "warning never_due up")
+	upstream(model.Schedule{Every: anHour})
+	c.job("down", func(s *model.JobSpec, _ *model.Task) { s.After = []string{"up"} })
+	c.job("waits", func(s *model.JobSpec, t *model.Task) {
+		s.Schedules = []model.Schedule{{Every: anHour}}
+		t.Driver, t.Command, t.Timeout, t.Other = model.DriverWait, "", anHour, &model.OtherJob{Job: "up"}
+	})
+	c.want(0)
+	upstream(model.Schedule{Every: 2 * anHour})
+	c.want(0, "warning unscheduled_wait up")
+	upstream()
+	if p := c.want(0, "warning upstream_unscheduled up")[0]; p.Affected.Count != 2 {
+		t.Errorf("affected: %+v", p.Affected)
+	}
+	c.run("up", "by-hand")
+	c.want(0)
+}
+
+func TestStandbyNodesMeetOnlyTheNeedsOfTasks(t *testing.T) {
+	c := newClinic(t)
+	c.Do(model.OpPutSettings, fsm.PutSettings{At: c.now, Settings: model.ClusterSettings{Autoscale: model.Autoscale{Provider: model.ProviderStandby, Min: 1, Max: 5}}})
+	pin := func(s *model.JobSpec, t *model.Task) {
+		s.Constraints, t.Weight = []model.Constraint{{Attribute: "name", Value: "n2"}}, 2
+	}
+	c.job("weekly", pin)
+	c.want(0, "warning no_node name = n2, weight = 2")
+	c.Register(c.now, "n2", 1, 10)
+	c.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: c.now, ID: "n2", Status: model.NodeStandby})
+	c.want(7*model.Day, "info no_node name = n2, weight = 2")
+	c.job("weekly", func(s *model.JobSpec, t *model.Task) {
+		pin(s, t)
+		s.Triggers = []model.Trigger{{Kind: model.TriggerPath, Path: "/in"}}
+	})
+	c.want(0, "warning no_node name = n2, weight = 2")
 }
 
 func TestErrorsOfNodesAreProblems(t *testing.T) {

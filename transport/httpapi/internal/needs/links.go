@@ -10,15 +10,17 @@ import (
 
 // checkFollowers records the active jobs that cannot start because they run after an idle job. Apply itself reports the
 // followers of a deleted job as stalled.
-func (s *surveyor) checkFollowers(idle model.JobKey) {
-	isActive := func(name string) bool { return s.activeJob(model.JobKey{Namespace: idle.Namespace, Name: name}) != nil }
+func (s *surveyor) checkFollowers(kind string, idle model.JobKey) {
+	isActive := func(name string) bool {
+		return name != idle.Name && s.activeJob(model.JobKey{Namespace: idle.Namespace, Name: name}) != nil
+	}
 	for f := range s.view.Followers(idle) {
 		follower := s.activeJob(f.JobKey())
 		if follower == nil {
 			continue
 		}
 		if spec := follower.Version.Spec(); spec.AfterWhen != model.AfterAny || !slices.ContainsFunc(spec.After, isActive) {
-			s.add(model.ProblemUpstreamIdle, idle.Namespace, idle.Name, f.Job)
+			s.add(kind, idle.Namespace, idle.Name, f.Job)
 		}
 	}
 }
@@ -40,6 +42,8 @@ func (s *surveyor) checkLinks(version *model.JobVersion) {
 			broken("will fail: " + err.Error())
 		} else if target.Row.Idle() && link.Task != nil {
 			s.add(model.ProblemUpstreamIdle, version.Namespace, link.To.Name, version.Name)
+		} else if link.Kind == model.LinkWait {
+			s.checkWait(version, link.Task, target)
 		}
 	}
 }

@@ -41,7 +41,10 @@ func (s *surveyor) checkPlacement(namespace string, job model.JobNeeds, jobs []s
 		constraints := slices.Concat(job.Constraints, task.Constraints)
 		if outOfUse, ok := s.findNode(constraints, placement.Suits(&job, task)); !ok {
 			u := s.add(model.ProblemNoNode, namespace, requirements(&job, task), jobs...)
-			u.Node, u.Unscalable = outOfUse, slices.ContainsFunc(constraints, namesNodes)
+			u.Node, u.Pinned = outOfUse, slices.ContainsFunc(constraints, namesNodes)
+			for _, name := range jobs {
+				s.unplaced[model.JobKey{Namespace: namespace, Name: name}] = u
+			}
 			placeable = false
 		}
 	}
@@ -56,14 +59,19 @@ func (s *surveyor) checkWatchers() {
 		}
 		watches := func(n *model.Node) bool { return n.Accepts(w.Namespace) && trigger.Watches(n, &w.Rules) }
 		if outOfUse, ok := s.findNode(w.Rules.Constraints, watches); !ok {
-			job := model.JobNeeds{Namespace: w.Namespace, Region: w.Rules.Region, Constraints: w.Rules.Constraints}
-			u := s.add(model.ProblemNoNode, w.Namespace, requirements(&job, &model.TaskNeeds{}), w.JobKey().Name)
-			u.Node, u.Unscalable = outOfUse, true
+			u := s.unplaced[w.JobKey()]
+			if u == nil {
+				job := model.JobNeeds{Namespace: w.Namespace, Region: w.Rules.Region, Constraints: w.Rules.Constraints}
+				u = s.add(model.ProblemNoNode, w.Namespace, requirements(&job, &model.TaskNeeds{}), w.JobKey().Name)
+				u.Node = outOfUse
+			}
+			u.Watched = true
 		}
 	}
 }
 
-// findNode reports whether a suitable node is in use. If none is, it returns the suitable member that was in use last.
+// findNode reports whether a suitable node is in use. If none is, it returns a suitable node on standby, or else the
+// suitable node that was in use last.
 func (s *surveyor) findNode(constraints []model.Constraint, suits func(*model.Node) bool) (outOfUse *model.Node, ok bool) {
 	candidates := s.nodes
 	for i := range constraints {
@@ -76,7 +84,8 @@ func (s *surveyor) findNode(constraints []model.Constraint, suits func(*model.No
 		case n.Status == model.NodeLeft || !suits(n):
 		case n.Status == model.NodeReady:
 			return nil, true
-		case outOfUse == nil || n.StatusSetAt > outOfUse.StatusSetAt:
+		case outOfUse != nil && outOfUse.Status == model.NodeStandby:
+		case outOfUse == nil || n.Status == model.NodeStandby || n.StatusSetAt > outOfUse.StatusSetAt:
 			outOfUse = n
 		}
 	}

@@ -1,7 +1,7 @@
 // Package needs finds out what the next runs of all jobs depend on, and which of those things the cluster lacks.
 //
-// A survey visits every job, but does not depend on the time or on runs. A [Cache] therefore repeats it only after a
-// job, a node, a secret or a limit has changed. Jobs with equal requirements are checked once, and only the specs of
+// A survey visits every job, but does not depend on runs. A [Cache] therefore repeats it only after a job, a node, a
+// secret or a limit has changed, and once an hour. Jobs with equal requirements are checked once, and only the specs of
 // jobs that refer to other jobs are decoded.
 package needs
 
@@ -26,7 +26,7 @@ type Survey struct {
 	// Paused lists the jobs that a user has paused individually.
 	Paused []*model.Job
 	// Endings lists the active jobs whose schedules all have an end.
-	Endings []Ending
+	Endings []*Ending
 }
 
 // Unmet is one thing that some jobs of a namespace need and do not get.
@@ -34,14 +34,14 @@ type Unmet struct {
 	model.ProblemKey
 	// Jobs holds the sorted names of the jobs.
 	Jobs []string
-	// Detail explains a broken link in English.
+	// Detail explains a broken link or wait in English.
 	Detail string
 	// Weight is the largest weight that exceeds the Limit of a pool or a quota.
 	Weight, Limit int
-	// Node is a suitable node that is out of use, if there is one. Of several, it was the last to be in use.
+	// Node is a suitable node that is out of use, if there is one.
 	Node *model.Node
-	// Unscalable is true if the autoscaler cannot help: a job names its node, or needs the node to watch its triggers.
-	Unscalable bool
+	// Pinned is true if the jobs name their nodes. Watched is true if one of them needs the node for its triggers.
+	Pinned, Watched bool
 }
 
 // Ending is the end of the schedules of some jobs of a namespace.
@@ -54,17 +54,21 @@ type Ending struct {
 
 // Cache holds the latest survey. The zero value is ready to use, and it is safe for concurrent use.
 type Cache struct {
-	mu       sync.Mutex
-	revision catalog.Revision
-	survey   *Survey
+	mu          sync.Mutex
+	revision    catalog.Revision
+	survey      *Survey
+	predictions *predictions
 }
 
 // Survey returns the survey of a state, including the namespaces that the view hides.
-func (c *Cache) Survey(v *fsm.View) *Survey {
+func (c *Cache) Survey(v *fsm.View, now model.Time) *Survey {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if c.predictions == nil || now.Sub(c.predictions.at).Abs() >= predictionsLast {
+		c.predictions, c.revision = newPredictions(now), catalog.Revision{}
+	}
 	if revision := v.Catalog().Revision(); revision != c.revision {
-		c.revision, c.survey = revision, newSurvey(v.Whole())
+		c.revision, c.survey = revision, newSurvey(v.Whole(), now, c.predictions)
 	}
 	return c.survey
 }
@@ -72,9 +76,14 @@ func (c *Cache) Survey(v *fsm.View) *Survey {
 // surveyor builds a Survey.
 type surveyor struct {
 	*Survey
-	view  *fsm.View
-	nodes []*model.Node
-	unmet map[model.ProblemKey]*Unmet
+	*predictions
+	now     model.Time
+	endings map[class[model.Time]]*Ending
+	// unplaced holds the missing node of each job that lacks one.
+	unplaced map[model.JobKey]*Unmet
+	view     *fsm.View
+	nodes    []*model.Node
+	unmet    map[model.ProblemKey]*Unmet
 	// byAttribute indexes the nodes by the attributes that constraints test, and byConstraint holds the nodes that meet each
 	// constraint. Both are filled on demand.
 	byAttribute  map[string]map[string][]*model.Node
@@ -87,10 +96,11 @@ type class[T comparable] struct {
 	part      T
 }
 
-func newSurvey(v *fsm.View) *Survey {
+func newSurvey(v *fsm.View, now model.Time, p *predictions) *Survey {
 	s := &surveyor{
 		Survey: &Survey{Apps: map[model.JobKey][]string{}, Calendars: map[model.JobKey][]string{}},
 		view:   v, nodes: slices.Collect(v.Nodes()), unmet: map[model.ProblemKey]*Unmet{},
+		predictions: p, now: now, endings: map[class[model.Time]]*Ending{}, unplaced: map[model.JobKey]*Unmet{},
 		byAttribute: map[string]map[string][]*model.Node{}, byConstraint: map[string][]*model.Node{},
 	}
 	byNeeds, byUses := map[class[model.Needs]][]string{}, map[class[model.Uses]][]string{}
@@ -103,13 +113,19 @@ func newSurvey(v *fsm.View) *Survey {
 			s.Paused = append(s.Paused, j.Row)
 		}
 		if j.Row.Idle() {
-			s.checkFollowers(j.Key)
+			s.checkFollowers(model.ProblemUpstreamIdle, j.Key)
 			continue
 		}
 		needs := class[model.Needs]{j.Key.Namespace, outline.Needs}
 		byNeeds[needs] = append(byNeeds[needs], j.Key.Name)
 		if uses := (class[model.Uses]{j.Key.Namespace, outline.Uses}); uses.part != (model.Uses{}) {
 			byUses[uses] = append(byUses[uses], j.Key.Name)
+		}
+		if outline.MaySkip && s.isNeverDue(j.Version) {
+			s.add(model.ProblemNeverDue, j.Key.Namespace, j.Key.Name, j.Key.Name)
+		}
+		if s.hasLostSchedule(j) {
+			s.checkFollowers(model.ProblemUpstreamUnscheduled, j.Key)
 		}
 		if outline.UsesJobs {
 			s.checkLinks(j.Version)
@@ -155,11 +171,7 @@ func (s *surveyor) checkUses(namespace string, uses model.JobUses, jobs []string
 		s.Calendars[key] = append(s.Calendars[key], jobs...)
 	}
 	if uses.Until != 0 {
-		ending := Ending{Namespace: namespace, Jobs: jobs, From: uses.Until, At: uses.Until}
-		for _, name := range jobs {
-			ending.From = min(ending.From, s.view.Job(model.JobKey{Namespace: namespace, Name: name}).CreatedAt)
-		}
-		s.Endings = append(s.Endings, ending)
+		s.addEnding(namespace, uses.Until, jobs)
 	}
 }
 
@@ -179,8 +191,11 @@ func (s *surveyor) sort() {
 			users[key] = distinct(jobs)
 		}
 	}
-	slices.SortFunc(s.Endings, func(a, b Ending) int {
-		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Jobs[0], b.Jobs[0]))
+	for _, e := range s.Endings {
+		slices.Sort(e.Jobs)
+	}
+	slices.SortFunc(s.Endings, func(a, b *Ending) int {
+		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Namespace, b.Namespace))
 	})
 }
 
