@@ -80,6 +80,7 @@ var chineseProblems = locale{
 	"task %s of job %s has been running since %s, although the job usually takes %s": "作业 %[2]s 的任务 %[1]s 自 %[3]s 起一直在运行，而该作业通常只需 %[4]s",
 
 	// Explanations.
+	"Trigger %s cannot start runs from unreachable nodes: %s": "触发器 %s 无法从失联的节点启动运行：%s",
 	"Note: %s":      "提示：%s",
 	"Warning: %s":   "提醒：%s",
 	"Problem: %s":   "问题：%s",

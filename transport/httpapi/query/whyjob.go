@@ -292,24 +292,31 @@ func (e *explanation) watched() {
 		if e.triggerFails(t) {
 			continue
 		}
-		var nodes, due []string
+		var nodes, lost, due []string
 		for _, m := range w.Marks {
-			if n := e.Node(m.Node); n != nil && (n.Removed() || !n.Accepts(w.Namespace)) {
+			n := e.Node(m.Node)
+			if m.Trigger != t.String() || n != nil && (n.Removed() || !n.Accepts(w.Namespace)) {
 				continue
 			}
-			if m.Trigger == t.String() && m.Seen == model.SeenNothing {
+			switch {
+			case n != nil && (n.Revoked != nil || n.Gone()):
+				lost = append(lost, n.Name)
+			case m.Seen == model.SeenNothing:
 				nodes = append(nodes, e.NodeName(m.Node)+e.text(" (no matching file)"))
-			} else if m.Trigger == t.String() && m.Seen != "" {
+			case m.Seen != "":
 				nodes = append(nodes, e.NodeName(m.Node))
 			}
-			if m.Trigger == t.String() && m.Due {
+			if m.Due {
 				due = append(due, e.NodeName(m.Node))
 			}
 		}
 		slices.Sort(nodes)
+		if len(lost) > 0 {
+			e.line("Trigger %s cannot start runs from unreachable nodes: %s", t, e.someNodes(lost))
+		}
 		if len(nodes) > 0 {
 			e.detail("Trigger %s is watched on %s.", t, e.someNodes(nodes))
-		} else {
+		} else if len(lost) == 0 {
 			e.line("No node has reported on trigger %s: either its delay has not passed, no node matches the job's region and constraints, or watching failed (see the logs of the nodes)", t)
 		}
 		if len(due) > 0 {

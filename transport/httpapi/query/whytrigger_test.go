@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -31,6 +32,8 @@ func TestWhyOfATrigger(t *testing.T) {
 		})
 	}
 	w.whySays("j", "for the path trigger on n1", "is watched on n1 (no matching file)", "An event of this trigger on n1 is waiting")
+	w.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now, ID: "n1", Status: model.NodeDown})
+	w.whySays("j", "cannot start runs from unreachable nodes: n1")
 }
 
 // TestNextIsOnAnAllowedDay: the world begins on Friday, 2024-10-04.
