@@ -79,8 +79,8 @@ type problemKind struct {
 }
 
 var problemKinds = func() map[string]problemKind {
-	// A problem that is defined by a duration or by repetition has already lasted.
-	covered, lasted, transient := problemKind{covered: true}, problemKind{delay: 8e9}, problemKind{delay: 300e9}
+	// A problem that is defined by a duration or by repetition has already lasted, so two checks in a row suffice.
+	covered, lasted, transient := problemKind{covered: true}, problemKind{delay: 10e9}, problemKind{delay: 300e9}
 	return map[string]problemKind{
 		ProblemNodeBehind: covered, ProblemVoterLost: covered, ProblemJobFailing: covered, ProblemJobMissed: covered,
 		ProblemRunWaiting: covered, ProblemRunSlow: covered,

@@ -140,7 +140,9 @@ func (s *rewriteScene) receiveAlert(_ http.ResponseWriter, r *http.Request) {
 func (s *rewriteScene) apply(namespace string, job *writtenJob, due time.Time) {
 	ctx, source := s.t.Context(), []byte(job.hcl(due.UTC().Format(time.RFC3339)))
 	s.must(s.admin.PutSecret(ctx, namespace, "key", "the-key"))
-	receiver := fmt.Sprintf("receiver \"webhook\" \"hook\" {\nurl = \"http://%s/%s\"\ngroup_for = \"1s\"\n}", alertAddress, namespace)
+	// The event problem is left out, because the leader samples problems, and these last about as long as its interval.
+	const events = `["failure", "recovered", "missed", "slow", "late", "lost", "approval"]`
+	receiver := fmt.Sprintf("receiver \"webhook\" \"hook\" {\nurl = \"http://%s/%s\"\ngroup_for = \"1s\"\non = %s\n}", alertAddress, namespace, events)
 	s.must(s.admin.PutFile(ctx, "receiver.hcl", []byte(receiver), namespace, false))
 	if !job.asJSON {
 		s.must(s.admin.PutFile(ctx, "job.hcl", source, namespace, false))

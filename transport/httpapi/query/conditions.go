@@ -35,12 +35,18 @@ func (h *Health) cache() *HealthCache {
 
 func (h *Health) survey() *needs.Survey { return h.cache().needs.Survey(h.View, h.Now) }
 
+// manyProblems is the number of problems from which a check is too expensive to repeat more than once a minute.
+const manyProblems = 1000
+
 // atMostEvery returns the result of find. For alerts, it reuses a result that is younger than the interval.
 func (h *Health) atMostEvery(interval time.Duration, name string, find func() api.Finding) api.Finding {
 	if !h.forAlerts {
 		return find()
 	}
 	recent, known := h.Cache.recent[name]
+	if interval != always && len(recent.Problems) > manyProblems {
+		interval = max(interval, time.Minute)
+	}
 	if !known || h.Now.Sub(recent.at).Abs() >= interval {
 		recent = recentFinding{find(), h.Now}
 		h.Cache.recent[name] = recent
@@ -49,7 +55,7 @@ func (h *Health) atMostEvery(interval time.Duration, name string, find func() ap
 }
 
 // Conditions returns the problems that are due for an alert once they have lasted, and the names of the nodes that report
-// to the leader. It needs only View, Nodes and Now. With a Cache, the problems of jobs may be a few seconds old.
+// to the leader. It needs only View, Nodes and Now. With a Cache, the problems of jobs may be up to a minute old.
 func (h *Health) Conditions() (found []model.Condition, reporting map[string]bool) {
 	all := &Health{
 		View: h.View, Now: h.Now, Nodes: h.Nodes, Waiting: h.Waiting, CalendarWarning: h.CalendarWarning, Cache: h.Cache,

@@ -27,7 +27,7 @@ func (h *Health) checkReceivers() api.Finding {
 			named[block] = true
 			found = append(found, api.Problem{
 				Kind: model.ProblemNotifyFailing, Subject: n.Kind + " " + n.To, Namespace: n.Namespace, Job: n.Job, RunID: n.RunID,
-				Since: n.FirstTryAt, OverdueAt: n.FirstTryAt.Add(model.ReceiverFailingFor),
+				Since: n.FirstTryAt, OverdueAt: cmp.Or(n.FirstTryAt, n.OccurredAt).Add(model.ReceiverFailingFor),
 				Text: h.text("notifications of job %s to %s %s are failing: %s", n.JobKey(), n.Kind, n.To, n.LastError),
 			})
 		}
