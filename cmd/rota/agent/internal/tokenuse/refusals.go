@@ -42,7 +42,8 @@ type streak struct {
 func (r *Refusals) Call(token *model.Token, job model.JobKey, status int) {
 	v := r.Store.Read()
 	e := model.NodeError{Kind: model.NodeErrorCallRefused, Namespace: job.Namespace, Job: job.Name, Fix: "create a new token, and give it to the caller"}
-	callable, checked, cause := hasCallTrigger(v, job), v.Index(), ""
+	callable, checked := hasCallTrigger(v, job), v.Index()
+	var cause string
 	switch {
 	case v.Job(job) == nil:
 		return
