@@ -98,7 +98,7 @@ func TestDemo(t *testing.T) {
 	tab.SetViewport(1280, 720, false)
 	for _, v := range []view{
 		{"timeline", "/ui/timeline?" + period, "sales-report"},
-		{"overview", "/ui/?window=1h", "refresh-dashboards"},
+		{"overview", "/ui/?window=1h", "renew-certificates"},
 		{"pipeline", "/ui/runs/" + report, "summarize"},
 		{"job-form", "/ui/edit?job=default/backup-database", `job "backup-database"`},
 	} {
