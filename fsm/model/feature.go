@@ -373,4 +373,20 @@ const (
 	FeatureCauseJobs Feature = 9
 	// FeatureProblems records lasting problems, and sends the event problem for those that have no event of their own.
 	FeatureProblems Feature = 9
+	// FeatureExpectedBody allows expected_body in a task of the http driver.
+	FeatureExpectedBody Feature = 9
+	// FeatureMarkDone lets a retry mark tasks as done by hand.
+	FeatureMarkDone Feature = 9
+	// FeatureMaxFailures allows max_failures in a shards block.
+	FeatureMaxFailures Feature = 9
+	// FeatureShardedCalls allows shards in a task of the job driver.
+	FeatureShardedCalls Feature = 9
+	// FeatureRepeat allows the repeat trigger.
+	FeatureRepeat Feature = 9
+	// FeatureScheduleParams allows params in a schedule.
+	FeatureScheduleParams Feature = 9
+	// FeatureLastSuccess records the times of a job's successes, and allows run.last_success.
+	FeatureLastSuccess Feature = 9
+	// FeatureOverlapBy allows overlap_by in a job.
+	FeatureOverlapBy Feature = 9
 )
