@@ -39,6 +39,9 @@ type BackfillTime struct {
 	Jitter model.Duration `codec:"ji,omitempty"`
 	// Moved is the amount by which the schedule's calendar has moved Time.
 	Moved model.Duration `codec:"md,omitempty"`
+	// Schedules and ScheduleDigest are as in [model.Backfill].
+	Schedules      model.ScheduleSet `codec:"sc,omitempty"`
+	ScheduleDigest string            `codec:"sd,omitempty"`
 }
 
 // CancelBackfills takes the times of a job out of the queue that have no run yet. Its answer is how many.
@@ -119,17 +122,28 @@ func BackfillObstacle(spec *model.JobSpec) string {
 	return ""
 }
 
+const requestAgain = `drop the queue with "rota backfill %s --cancel", and repeat the request`
+
+// ScheduleObstacle explains why a queued time cannot get the parameters of a version's schedules; "" if it can.
+func ScheduleObstacle(b *model.Backfill, spec *model.JobSpec) string {
+	if digest := spec.ScheduleDigest(); digest == "" || digest == b.ScheduleDigest {
+		return ""
+	}
+	return fmt.Sprintf("the schedules have changed since the request, so the params of each time must be determined again: "+requestAgain, b.Job)
+}
+
 // obstacleFor is like BackfillObstacle for one queued time, which may have parameters of its own.
 func obstacleFor(b *model.Backfill, version *model.JobVersion) string {
-	const fix = `drop the queue with "rota backfill %s --cancel", and repeat the request`
-	switch {
+	switch why := ScheduleObstacle(b, version.Spec()); {
+	case why != "":
+		return why
 	case b.Given == nil:
 		return BackfillObstacle(version.Spec())
 	case !b.Given.Trusted && b.Given.Version != version.Version:
-		return fmt.Sprintf("the job has changed since an operator gave the params, so they must be checked again: "+fix, b.Job)
+		return fmt.Sprintf("the job has changed since an operator gave the params, so they must be checked again: "+requestAgain, b.Job)
 	}
 	if _, err := version.Spec().ResolveLoggedParams(b.Given.Params); err != nil {
-		return fmt.Sprintf("the given params do not fit version %d of the job: "+fix, version.Version, b.Job)
+		return fmt.Sprintf("the given params do not fit version %d of the job: "+requestAgain, version.Version, b.Job)
 	}
 	return ""
 }
@@ -209,6 +223,7 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 	b := &model.Backfill{
 		Namespace: key.Namespace, Job: key.Name, Time: t.Time, Trigger: cmd.Trigger,
 		Queued: true, Parallel: max(cmd.Parallel, 1), By: c.actor.String(), RequestedAt: cmd.At, Given: cmd.Given,
+		Schedules: t.Schedules, ScheduleDigest: t.ScheduleDigest,
 	}
 	if c.supports(model.FeatureDayBeforeJitter) {
 		b.Jitter = t.Jitter
@@ -259,8 +274,9 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 		}
 		origin := model.Origin{Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter, Moved: b.Moved}
 		run := c.newRun(c.Job(key), version.Spec(), origin, followRunID(key, c.index, b.RunID+b.Time.String(), at), at)
+		useScheduleParams(run, version.Spec(), b.Schedules)
 		if b.Given != nil {
-			run.Params, _ = version.Spec().ResolveLoggedParams(b.Given.Params) // obstacleFor has checked them
+			run.Params, _ = version.Spec().ResolveLoggedParams(version.Spec().WithScheduleParams(b.Given.Params, b.Schedules)) // obstacleFor has checked them
 			run.Defaulted, run.ParamsGiven, run.ParamsTrusted = defaulted(version.Spec(), b.Given.Params), true, b.Given.Trusted
 		}
 		run.Overlap, run.Opened = model.OverlapAllow, !exclusive

@@ -51,6 +51,8 @@ type FireDecision struct {
 	Move bool `codec:"mv,omitempty"`
 	// Moved is the amount by which the schedule's calendar has moved Instant.
 	Moved model.Duration `codec:"md,omitempty"`
+	// Schedules selects the schedules whose parameters the run gets.
+	Schedules model.ScheduleSet `codec:"sc,omitempty"`
 }
 
 // FireRunID returns the identity of the run that a fire makes: a function of the
@@ -220,6 +222,7 @@ func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at 
 		origin.Moved = d.Moved
 	}
 	run := c.newRun(c.Job(d.Job), spec, origin, FireRunID(d.Job, c.index, d.Instant), at)
+	useScheduleParams(run, spec, d.Schedules)
 	run.NotBefore, run.Overlap = max(d.Instant, d.NotBefore), spec.OverlapOf(sched)
 	if run.NotBefore > d.Instant && run.OverlapPolicy().Skips {
 		// Runs that make up for missed fire times are committed together. They run one after
@@ -246,6 +249,14 @@ func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at 
 		return err
 	}
 	return nil
+}
+
+// useScheduleParams gives the parameters of some schedules to a new run that has only defaults so far.
+func useScheduleParams(run *model.Run, spec *model.JobSpec, set model.ScheduleSet) {
+	if set != 0 {
+		run.Params, _ = spec.ResolveLoggedParams(spec.WithScheduleParams(nil, set)) // they were validated with the job
+		run.ParamsTrusted = true
+	}
 }
 
 // decideOutcome gives a run's fire its outcome, once.

@@ -36,6 +36,8 @@ type StartRun struct {
 	Trusted   bool       `codec:"tr,omitempty"`
 	// Moved is the amount by which a calendar has moved Time, if that is one of the job's scheduled times.
 	Moved model.Duration `codec:"md,omitempty"`
+	// Schedules selects the schedules of Version whose parameters the run gets. It is set only together with RetryOf.
+	Schedules model.ScheduleSet `codec:"sc,omitempty"`
 }
 
 // CancelRun asks for the end of a run.
@@ -67,7 +69,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		return nil, err
 	}
 	spec := c.Version(cmd.Job, job.Version).Spec()
-	params, err := spec.ResolveLoggedParams(cmd.Params)
+	params, err := spec.ResolveLoggedParams(spec.WithScheduleParams(cmd.Params, cmd.Schedules))
 	if err != nil {
 		return nil, err
 	}
@@ -107,6 +109,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 // noteGivenParams records who has chosen the parameters of a new run. A retry takes that from the run that it repeats.
 func (v *View) noteGivenParams(run *model.Run, cmd *StartRun) {
 	if len(cmd.Params) == 0 || !v.supports(model.FeaturePipelines) {
+		run.ParamsTrusted = cmd.Schedules != 0
 		return
 	}
 	run.ParamsTrusted = cmd.Trusted

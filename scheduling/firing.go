@@ -215,6 +215,9 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 			Skip: d.skip, Until: d.until, Count: d.count, NotBefore: d.notBefore, Cause: d.block.Cause(d.instant, d.skip),
 			Jitter: due.Jitter(), Moved: due.Moved(),
 		}
+		if d.skip == "" {
+			decisions[i].Schedules = d.table.SchedulesAt(d.instant)
+		}
 		start := max(d.instant, d.notBefore)
 		first := i == 0 || shared[i-1].instant < d.instant
 		if first && d.skip == "" && start <= p.now.Add(model.Duration(f.Timing.Horizon+gather)) {
@@ -241,7 +244,7 @@ func (f *firer) evaluate(p *firePlan, cur *model.Cursor) (*decidedSchedule, erro
 	if err != nil {
 		return nil, err
 	}
-	decided := &decidedSchedule{cur: cur, version: version, block: s.Block, instants: instants}
+	decided := &decidedSchedule{cur: cur, version: version, table: table, block: s.Block, instants: instants}
 	return decided, decided.followRules(p.view, s.Schedule)
 }
 

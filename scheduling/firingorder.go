@@ -17,6 +17,7 @@ const maxJobInstants = 2 * maxMissedRows
 type decidedSchedule struct {
 	cur      *model.Cursor
 	version  *model.JobVersion
+	table    cronspec.Timetable
 	block    *cronspec.Block
 	instants []due
 	// move, if set, must be committed instead of the instants.

@@ -45,6 +45,9 @@ type Backfill struct {
 	HadParams bool `codec:"hp,omitempty" json:"-"`
 	// Moved is the amount by which the schedule's calendar has moved Time.
 	Moved Duration `codec:"md,omitempty" json:"-"`
+	// Schedules selects the schedules whose parameters the run gets. It is valid for the versions that have ScheduleDigest.
+	Schedules      ScheduleSet `codec:"sc,omitempty" json:"-"`
+	ScheduleDigest string      `codec:"sd,omitempty" json:"-"`
 }
 
 // BackfillParams are the parameters that a backfill request gives to each of its runs.

@@ -41,7 +41,7 @@ func (s *JobSpec) CheckCarriedParams(old *JobSpec, run *Run, carried map[string]
 				return !old.mayComeFromOperator(name, given)
 			}
 			p := old.Param(name) // a default that differs from this one is that of a still earlier version
-			return p != nil && p.Default != nil && *p.Default == value
+			return p != nil && p.Default != nil && *p.Default == value || old.SchedulesSet(name, value)
 		})
 	}
 	return s.checkCode(untrusted)

@@ -51,6 +51,7 @@ var specFeatures = []struct {
 	name    string // the part in the terms of a job file, for errors
 	usedBy  func(*JobSpec) bool
 }{
+	{FeatureScheduleParams, "params in a schedule", (*JobSpec).HasScheduleParams},
 	{FeatureProblems, "the event problem", func(s *JobSpec) bool { return slices.ContainsFunc(s.Receivers, Subscription.namesProblem) }},
 	{FeatureAncestorsFirst, "the output of a task that is not in depends_on", (*JobSpec).needsAncestorsFirst},
 	{FeatureOriginalTime, OriginalTimeReference, func(s *JobSpec) bool {

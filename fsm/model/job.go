@@ -256,6 +256,8 @@ type Schedule struct {
 	// Pins are the times that do not follow the calendar because it changed too late for them. The leader computes
 	// them whenever the schedule is applied; clients neither send nor receive them.
 	Pins []Pin `codec:"pi,omitempty" json:"-"`
+	// Params holds values of the job's parameters that replace their defaults in the runs of this schedule.
+	Params map[string]string `codec:"pa,omitempty" json:"params,omitempty"`
 }
 
 // Blackout is a window in which scheduled times are skipped. Set either from and to, or cron and duration.
@@ -506,6 +508,9 @@ func (s *Schedule) Describe() string {
 	}
 	if s.Otherwise != "" && s.Otherwise != OtherwiseSkip {
 		text += " or the " + s.Otherwise
+	}
+	if len(s.Params) > 0 {
+		text += " with " + describeParams(s.Params)
 	}
 	return text
 }

@@ -81,7 +81,7 @@ func (s *JobSpec) checkPlace(t *Task, at *place, given map[string]string) error 
 			continue
 		}
 		why := at.refuses(p, given[name], direct)
-		if why == "" {
+		if why == "" || s.SchedulesSet(name, given[name]) { // like a default, that value is the author's
 			continue
 		}
 		becomes := "becomes"

@@ -1,6 +1,8 @@
 package model
 
 import (
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/input"
@@ -69,6 +71,9 @@ func (s *JobSpec) NormaliseNames() {
 	normalise := func(name *string) { *name = input.Name(*name) }
 	s.eachName(normalise)
 	s.Placing.eachText(normalise)
+	for i := range s.Schedules {
+		s.Schedules[i].Params = normalKeys(s.Schedules[i].Params)
+	}
 	for i := range s.Notify {
 		s.Notify[i].normaliseSecrets()
 		s.Notify[i].Params = normalParams(s.Notify[i].Params)
@@ -89,6 +94,18 @@ func (s *JobSpec) NormaliseNames() {
 			break
 		}
 	}
+}
+
+// normalKeys returns a map whose keys are in their canonical form.
+func normalKeys(values map[string]string) map[string]string {
+	if len(values) == 0 {
+		return nil
+	}
+	normal := make(map[string]string, len(values))
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		normal[input.Name(name)] = values[name]
+	}
+	return normal
 }
 
 // normaliseSecrets normalises the names of secrets in a notify block.

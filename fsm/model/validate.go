@@ -103,6 +103,7 @@ func (s *JobSpec) validate(v *validator, bytes int) []*FieldError {
 		v.between("priority", int64(*s.Priority), 0, MaxPriority)
 	}
 	v.params(s)
+	v.scheduleParams(s)
 	v.after(s)
 	v.triggers(s)
 	v.notify(s)

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
@@ -178,14 +179,28 @@ func (v *validator) param(path string, p *Param) {
 		}
 	}
 	if p.Default != nil {
-		check := p.checkChoice
-		if v.parses {
-			check = p.Check
-		}
-		if err := check(*p.Default); err != nil {
+		if err := v.checkValue(p, *p.Default); err != nil {
 			v.add(path+" default", "%s", err)
 		}
 	}
+}
+
+// checkValue checks a value that the job itself gives to a parameter.
+func (v *validator) checkValue(p *Param, value string) error {
+	if v.parses {
+		return p.Check(value)
+	}
+	return p.checkChoice(value)
+}
+
+// unknownParam reports a name that is not a parameter of the job. element is as in [FieldError].
+func (v *validator) unknownParam(path string, element int, s *JobSpec, name string) {
+	names := make([]string, len(s.Params))
+	for i := range s.Params {
+		names[i] = s.Params[i].Name
+	}
+	name = Abridged(name, MaxNameLength)
+	v.addTitled("Unknown param", path, element, "the job has no param %q.%s To declare it, add a block param %[1]q", name, input.Suggest(name, names))
 }
 
 // checkForm reports whether s has the parameter's type.

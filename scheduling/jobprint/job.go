@@ -114,6 +114,7 @@ func (p *printer) schedule(s *model.Schedule, jobZone string) {
 	p.duration("start_deadline", s.StartDeadline)
 	p.Text("dst_gap", s.DSTGap)
 	p.Text("dst_repeat", s.DSTRepeat)
+	p.table("params", s.Params, plain)
 	for _, b := range s.Blackout {
 		p.Block("blackout", func() {
 			p.time("from", b.From)

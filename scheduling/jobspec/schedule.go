@@ -18,7 +18,7 @@ var scheduleSchema = &hcl.BodySchema{
 		{Name: "overlap"}, {Name: "misfire"}, {Name: "misfire_limit"}, {Name: "start_deadline"},
 		{Name: "jitter"}, {Name: "not_before"}, {Name: "not_after"},
 		{Name: "dst_gap"}, {Name: "dst_repeat"},
-		{Name: "from"}, {Name: "day_match"}, {Name: "only_on"}, {Name: "otherwise"},
+		{Name: "from"}, {Name: "day_match"}, {Name: "only_on"}, {Name: "otherwise"}, {Name: "params"},
 	},
 	Blocks: []hcl.BlockHeaderSchema{{Type: "blackout"}},
 }
@@ -53,6 +53,7 @@ func (j *jobBlock) decodeSchedule(block *hcl.Block) {
 		Misfire:       s.word("misfire"),
 		MisfireLimit:  int(s.count("misfire_limit", model.MaxMisfireLimit)),
 		StartDeadline: s.duration("start_deadline"),
+		Params:        s.table("params"),
 	}
 	for _, inner := range s.blocks {
 		schedule.Blackout = append(schedule.Blackout, s.decodeBlackout(inner))

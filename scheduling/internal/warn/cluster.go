@@ -1,10 +1,12 @@
 package warn
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/scheduling/placement"
 	"github.com/rota-scheduler/rota/scheduling/trigger"
 )
@@ -24,7 +26,7 @@ func (w *warnings) ofCluster(s *state) {
 func (w *warnings) ofJobs(s *state) {
 	for i := range s.Jobs {
 		job := &s.Jobs[i]
-		for _, text := range job.Spec.Warnings() {
+		for _, text := range cronspec.Warnings(&job.Spec, s.At) {
 			w.addf("%s", text)
 		}
 		if s.changes(job.Spec.Key()) && len(job.Next) > 0 && !slices.ContainsFunc(job.Next, func(t model.Time) bool { return t != 0 }) {
@@ -37,11 +39,11 @@ func (w *warnings) ofJobs(s *state) {
 func (w *warnings) ofBackfills(v *fsm.View, jobs []model.PutJob) {
 	for i := range jobs {
 		spec := &jobs[i].Spec
-		if why := fsm.BackfillObstacle(spec); why != "" {
-			for range v.QueuedBackfills(spec.Key()) {
+		for b := range v.QueuedBackfills(spec.Key()) {
+			if why := cmp.Or(fsm.BackfillObstacle(spec), fsm.ScheduleObstacle(b, spec)); why != "" {
 				w.addf("job %s: its backfill queue is blocked, because %s", spec.Key(), why)
-				break
 			}
+			break
 		}
 	}
 }

@@ -177,7 +177,10 @@ func awaitedTimes(spec *model.JobSpec, task *model.Task, table cronspec.Timetabl
 			return
 		}
 		run := &model.Run{Namespace: spec.Namespace, Job: spec.Name}
-		run.Params, _ = spec.ResolveLoggedParams(nil)
+		var own cronspec.Timetable
+		if spec.HasScheduleParams() {
+			own = cronspec.Of(spec)
+		}
 		run.Trigger = model.TriggerSchedule
 		scope := expr.Scope{
 			Run: run, Zone: zone, Params: spec.Params,
@@ -186,6 +189,7 @@ func awaitedTimes(spec *model.JobSpec, task *model.Task, table cronspec.Timetabl
 		}
 		for _, due := range runs {
 			run.ScheduledAt, run.Jitter, run.Moved = due.Time, due.Jitter(), due.Moved()
+			run.Params, _ = spec.ResolveLoggedParams(spec.WithScheduleParams(nil, own.SchedulesAt(due.Time)))
 			inputs := expr.NewEvaluator(task, scope)
 			if met, err := inputs.Condition(); !met && err == nil {
 				continue

@@ -104,6 +104,7 @@ func (s *State) finish(p *PastTimes, params map[string]string) {
 		p.Note = cmp.Or(p.Note, "the job is paused: they run once it is resumed")
 	}
 	s.noteMoves(p)
+	s.noteSchedules(p)
 }
 
 // noteMoves records how far a calendar has moved each time. The schedule that made the time due decides if it is still

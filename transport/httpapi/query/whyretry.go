@@ -53,6 +53,7 @@ func (e *explanation) changedDefault(r *model.Run, now *model.JobSpec) {
 	for i := range now.Params {
 		p := &now.Params[i]
 		value, kept := values[p.Name]
+		kept = kept && !now.SchedulesSet(p.Name, value)
 		if _, isGiven := given[p.Name]; kept && !isGiven && p.Default != nil && *p.Default != value {
 			e.line("Run %s keeps the old default of param %q, even with --update; only a new run gets the current default", r.ID, p.Name)
 			if r.Caller == nil {

@@ -120,6 +120,12 @@ func (a *API) proposeRun(r *http.Request, request runRequest, params paramSource
 		if cmd.Time != 0 {
 			cmd.Moved = a.Lookup.State(v).Moved(key, cmd.Time)
 		}
+		if cmd.RetryOf != "" {
+			cmd.Schedules, err = a.Lookup.State(v).SchedulesOfRetry(v.Run(cmd.RetryOf))
+			if err != nil {
+				return "", 0, err
+			}
+		}
 		_, index, err := a.Propose(r, model.OpStartRun, cmd)
 		if job := a.Store.Read().Job(key); !errors.Is(err, model.ErrConflict) || job != nil && job.Version == cmd.Version {
 			return id, index, err

@@ -3,6 +3,7 @@ package jobfiles
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -66,7 +67,7 @@ const maxWarnings = 20
 func warningsOf(put api.PutJobs) []string {
 	all := put.DeclarationWarnings()
 	for i := range put.Jobs {
-		all = append(all, put.Jobs[i].Warnings()...)
+		all = append(all, cronspec.Warnings(&put.Jobs[i], model.At(time.Now()))...)
 	}
 	if more := len(all) - maxWarnings; more > 0 {
 		all = append(all[:maxWarnings], fmt.Sprintf("and %d more", more))
