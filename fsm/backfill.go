@@ -276,13 +276,14 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 		run := c.newRun(c.Job(key), version.Spec(), origin, followRunID(key, c.index, b.RunID+b.Time.String(), at), at)
 		useScheduleParams(run, version.Spec(), b.Schedules)
 		if b.Given != nil {
-			run.Params, _ = version.Spec().ResolveLoggedParams(version.Spec().WithScheduleParams(b.Given.Params, b.Schedules)) // obstacleFor has checked them
+			params, _ := version.Spec().ResolveLoggedParams(version.Spec().WithScheduleParams(b.Given.Params, b.Schedules)) // obstacleFor has checked them
+			giveParams(run, version.Spec(), params, nil)
 			run.Defaulted, run.ParamsGiven, run.ParamsTrusted = defaulted(version.Spec(), b.Given.Params), true, b.Given.Trusted
 		}
 		run.Overlap, run.Opened = model.OverlapAllow, !exclusive
 		if exclusive { // behind all that is active: it is neither skipped, nor does it end another
 			run.Overlap = model.OverlapQueue
-			for r := range c.ActiveRuns(key) {
+			for r := range c.rivalsOf(run) {
 				run.Condition = append(run.Condition, r.ID)
 			}
 			c.chargeReads(len(run.Condition))

@@ -31,26 +31,36 @@ func (v *View) WhyCallWaits(caller *model.Run, task string, job *model.Job, chil
 	case child != nil:
 		return v.whyResumeWaits(job, child)
 	}
-	limit, waiting := MaxActiveRuns, 0
-	if v.currentSpec(key).Exclusive() {
-		limit = MaxQueuedRuns
-	}
-	for range v.waitingRuns(key) {
-		if waiting++; waiting == MaxQueuedRuns {
-			break
-		}
-	}
-	if v.activeRunCount(key) >= limit || waiting == MaxQueuedRuns {
+	if v.tooBusyForCall(key) {
 		return "that job has too many runs that are waiting"
 	}
 	return ""
+}
+
+// tooBusyForCall reports whether a job might refuse another run, whatever its parameters are.
+func (v *View) tooBusyForCall(key model.JobKey) bool {
+	spec := v.currentSpec(key)
+	maxActive, waiting, room := MaxActiveRuns, v.waitingRuns(key), MaxQueuedRuns
+	switch grouped := v.counted(tableRuns, groupedCount, groupKey(key, spec.OverlapGroupOf(nil).Names())); {
+	case grouped == v.activeRunCount(key) && model.OverlapPolicyOf(spec.Overlap()).Exclusive:
+		waiting, room = v.unopenedRuns(key), MaxQueuedRuns-1 // they may all be in one group, behind its running run
+	case spec.Exclusive():
+		maxActive = MaxQueuedRuns
+	}
+	for range waiting {
+		room--
+		if room == 0 {
+			return true
+		}
+	}
+	return v.activeRunCount(key) >= maxActive
 }
 
 func (v *View) whyResumeWaits(job *model.Job, child *model.Run) string {
 	if job.Paused {
 		return "that job is paused"
 	}
-	for other := range v.ActiveRuns(job.Key()) {
+	for other := range v.rivalsOf(child) {
 		if !child.OverlapPolicy().Exclusive {
 			break
 		}
@@ -106,7 +116,7 @@ func startChild(c *change, run *model.Run, s *model.Shard, job *model.Job, d *Wa
 	origin := model.Origin{Trigger: model.TriggerJob, UpstreamRunID: run.ID, UpstreamAt: run.WorkTime()}
 	id := followRunID(job.Key(), run.CreateIndex, run.ID+"/"+s.Task+"/"+strconv.Itoa(s.Current.Number), at)
 	child := c.newRun(job, spec, origin, id, at)
-	child.SetParams(params, d.Masked)
+	giveParams(child, spec, params, d.Masked)
 	child.Defaulted, child.Caller = defaulted(spec, d.Params), &model.Caller{Task: s.Task, Depth: run.CallDepth() + 1}
 	if child.OverlapPolicy().Exclusive { // it is neither skipped, nor does it end another run
 		child.Overlap = model.OverlapQueue

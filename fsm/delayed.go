@@ -79,7 +79,7 @@ func wakeDelayed(c *change, run *model.Run, at model.Time) {
 	}
 	r := *run
 	r.WakeAt, r.CreateIndex = 0, 0 // the order of a job's runs is that of their admission
-	full := r.OverlapPolicy().Exclusive && c.activeRunCount(r.JobKey()) >= MaxQueuedRuns
+	full := r.OverlapPolicy().Exclusive && c.rivalCount(r.JobKey(), r.OverlapGroup) >= MaxQueuedRuns
 	if full || admitRequestedRun(c, job, &r) != nil {
 		r = *run
 		r.WakeAt = at.Add(fullQueuePause)

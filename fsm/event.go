@@ -181,7 +181,7 @@ func blockerOf(c *change, f *model.Fire, skipped *model.Run) *model.Run {
 		}
 	}
 	for r := range c.ActiveRuns(f.JobKey()) {
-		if skipped == nil || r.ID != skipped.ID {
+		if skipped == nil || r.ID != skipped.ID && r.OverlapGroup.Conflicts(skipped.OverlapGroup) {
 			return r
 		}
 	}

@@ -135,7 +135,7 @@ func decideFire(c *change, d *FireDecision, at model.Time) error {
 // reasonToSkip returns the reason why a decision creates no run, or "".
 func reasonToSkip(c *change, job *model.Job, spec *model.JobSpec, d *FireDecision, at model.Time) string {
 	reason := c.ReasonToSkip(job, d.Instant, d.Skip)
-	if reason == "" && queueFull(c, d.Job, model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[d.Schedule])), at) {
+	if reason == "" && queueFull(c, d.Job, spec.ScheduledGroup(d.Schedules), model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[d.Schedule])), at) {
 		return model.ReasonOverlap
 	}
 	return reason
@@ -254,7 +254,8 @@ func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at 
 // useScheduleParams gives the parameters of some schedules to a new run that has only defaults so far.
 func useScheduleParams(run *model.Run, spec *model.JobSpec, set model.ScheduleSet) {
 	if set != 0 {
-		run.Params, _ = spec.ResolveLoggedParams(spec.WithScheduleParams(nil, set)) // they were validated with the job
+		params, _ := spec.ResolveLoggedParams(spec.WithScheduleParams(nil, set)) // they were validated with the job
+		giveParams(run, spec, params, nil)
 		run.ParamsTrusted = true
 	}
 }

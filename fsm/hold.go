@@ -107,7 +107,9 @@ func overtakeHeld(c *change, key model.JobKey) {
 		r.Condition = slices.DeleteFunc(slices.Clone(r.Condition), isHeld)
 		c.putRun(&r)
 		for _, other := range held {
-			putBehind(c, c.Run(other.ID), r.ID)
+			if other.OverlapGroup.Conflicts(r.OverlapGroup) {
+				putBehind(c, c.Run(other.ID), r.ID)
+			}
 		}
 	}
 }

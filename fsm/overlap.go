@@ -16,8 +16,8 @@ const MaxQueuedRuns = 100
 // queueFull reports whether a job has as many runs waiting as are kept. Under queue and
 // replace each active run but one waits; under allow, those that a schedule or other jobs have
 // made, that are due, and that nothing has begun of.
-func queueFull(c *change, job model.JobKey, policy *model.OverlapPolicy, at model.Time) bool {
-	runs := c.ActiveRuns(job)
+func queueFull(c *change, job model.JobKey, group model.OverlapGroup, policy *model.OverlapPolicy, at model.Time) bool {
+	runs := c.Rivals(job, group)
 	switch {
 	case c.overWaitingQuota(job, policy):
 		return true
@@ -61,7 +61,7 @@ func (v *View) ConditionMet(r *model.Run) bool {
 	return true
 }
 
-// condition is every run of the job that is active at this point of the log, so
+// condition returns the rivals of a run at this point of the log, so
 // that of two runs the later always waits for the earlier.
 //
 // One that may start only later than this one, since a blackout holds it up, comes behind
@@ -72,7 +72,7 @@ func condition(c *change, run *model.Run) []string {
 	}
 	var ids []string
 	var later []*model.Run
-	for other := range c.ActiveRuns(run.JobKey()) {
+	for other := range c.rivalsOf(run) {
 		if c.supports(model.FeatureQueueInTimeOrder) && other.NotBefore > run.NotBefore && c.waitsUnplaced(other) {
 			later = append(later, other)
 		} else {

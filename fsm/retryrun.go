@@ -115,7 +115,7 @@ func clearWay(c *change, run *model.Run) (armed []*model.Shard, behind []*model.
 		return nil, nil, nil
 	}
 	parked := c.parkedRuns(run.JobKey())
-	for other := range c.ActiveRuns(run.JobKey()) {
+	for other := range c.rivalsOf(run) {
 		switch gate := c.yieldingGate(other, run); {
 		case gate != nil && gate.State == model.ShardPending, other.Held && parked != nil:
 			behind = append(behind, other)

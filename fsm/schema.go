@@ -126,6 +126,9 @@ const (
 	// byDelayed lists a job's delayed runs by their time, and delayedCount counts those of each namespace.
 	byDelayed    = "delayed"
 	delayedCount = "delayed count"
+	// byGroup lists a job's active runs by their overlap group, and groupedCount counts them by the names of that group.
+	byGroup      = "group"
+	groupedCount = "grouped count"
 	// byWorkspace lists the runs whose workspace a node must keep.
 	byWorkspace = "workspace"
 	// byUnevaluated lists the shards whose wait needs an evaluation by the leader, and byFollowing those whose wait
@@ -244,8 +247,8 @@ func numbered(tables []*storage.Layout) (_ []*storage.Layout, byTable [tableCoun
 func primaryOf(t table) memstore.Index { return layoutOf[t].Indexes[0].Number }
 
 func runsLayout() *storage.Layout {
-	l := tableOf(tableRuns, "runs", slices.Concat(runIndexes(), runCounts(), delayedRunIndexes(), workspaceIndexes())...)
-	l = storage.OfJob(l, (*model.Run).JobKey, byJob, byActive, byWaiting, byEnded, byUnopened, byDelayed)
+	l := tableOf(tableRuns, "runs", slices.Concat(runIndexes(), runCounts(), delayedRunIndexes(), overlapGroupIndexes(), workspaceIndexes())...)
+	l = storage.OfJob(l, (*model.Run).JobKey, byJob, byActive, byWaiting, byEnded, byUnopened, byDelayed, byGroup)
 	return storage.WithSameKey(l, func(a, b *model.Run) bool { return a.ID == b.ID })
 }
 

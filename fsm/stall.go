@@ -71,8 +71,10 @@ func countDueFire(c *change, stats *model.JobStats, f *model.Fire, at model.Time
 	}
 	policy := model.OverlapPolicyOf(model.OverlapAllow)
 	if version := c.Version(f.JobKey(), f.Version); version != nil && stats.TimesDue > 0 { // the first time needs no spec
-		spec := version.Spec()
-		policy = model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[f.Schedule]))
+		// With overlap_by, a fire that runs may belong to another group than the earlier ones.
+		if spec := version.Spec(); len(spec.OverlapBy) == 0 || f.Outcome != model.OutcomeRan {
+			policy = model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[f.Schedule]))
+		}
 	}
 	if countDue(c, stats, policy.Skips || policy.Replaces, at) && !policy.Skips { // else notifyBlocked has alerted
 		notifyStall(c, f.JobKey(), stats.Stall, policy.Replaces, at)
@@ -96,8 +98,10 @@ func countDueEvent(c *change, key model.JobKey, at model.Time) {
 	if job := c.Job(key); job == nil || job.Idle() || job.Deleting || !c.supports(model.FeatureStalls) {
 		return
 	}
-	stats, policy := c.statsFor(key), model.OverlapPolicyOf(c.currentSpec(key).OverlapIn(c.Settings().Format))
-	stalled := countDue(c, stats, policy.Replaces, at) // under forbid, the event waits or its caller is told
+	spec := c.currentSpec(key)
+	stats, policy := c.statsFor(key), model.OverlapPolicyOf(spec.OverlapIn(c.Settings().Format))
+	// Under forbid, the event waits or its caller is refused. With overlap_by, it may belong to another group.
+	stalled := countDue(c, stats, policy.Replaces && len(spec.OverlapBy) == 0, at)
 	if c.putStats(stats); stalled {
 		notifyStall(c, key, stats.Stall, policy.Replaces || policy.Skips, at)
 	}

@@ -78,7 +78,7 @@ func applyStartRun(c *change, cmd *StartRun) (any, error) {
 		return nil, err
 	}
 	run := c.newRun(job, spec, origin, cmd.ID, cmd.At)
-	run.SetParams(params, c.maskedParamsOf(cmd))
+	giveParams(run, spec, params, c.maskedParamsOf(cmd))
 	if c.supports(model.FeatureDefaultedParams) {
 		run.Defaulted = defaulted(spec, cmd.Params)
 	}
@@ -228,7 +228,14 @@ func (v *View) newRun(job *model.Job, spec *model.JobSpec, origin model.Origin, 
 	run := &model.Run{ID: id, Namespace: job.Namespace, Job: job.Name, Version: job.Version, CreatedAt: at, Overlap: spec.OverlapIn(v.Settings().Format)}
 	run.SetOrigin(origin)
 	run.Params, _ = spec.ResolveLoggedParams(nil)
+	run.OverlapGroup = spec.OverlapGroupOf(run.Params)
 	return run
+}
+
+// giveParams replaces the parameters of a run that has not been admitted yet.
+func giveParams(run *model.Run, spec *model.JobSpec, params map[string]string, masked *model.MaskedParams) {
+	run.OverlapGroup = spec.OverlapGroupOf(params)
+	run.SetParams(params, masked)
 }
 
 // admitEventRun applies the overlap policy to a run that no schedule has started. With an error, which wraps
@@ -241,7 +248,7 @@ func admitEventRun(c *change, run *model.Run) error {
 	if run.OverlapPolicy().Exclusive {
 		return makeWay(c, run)
 	}
-	if limited && queueFull(c, run.JobKey(), run.OverlapPolicy(), run.CreatedAt) {
+	if limited && queueFull(c, run.JobKey(), run.OverlapGroup, run.OverlapPolicy(), run.CreatedAt) {
 		return fmt.Errorf("job %s has more than %d runs that wait for a node: %w", run.JobKey(), MaxQueuedRuns, model.ErrOverlap)
 	}
 	run.Opened = true
@@ -271,14 +278,12 @@ func forgetRefused(c *change, run *model.Run) (last model.AttemptRef) {
 func makeWay(c *change, run *model.Run) error {
 	var active []string
 	var armed []*model.Shard
-	var behind []*model.Run
-	var parked []*model.Run
-	if !run.Held {
-		parked = c.parkedRuns(run.JobKey())
-	}
+	var behind, held []*model.Run
+	parked := !run.Held && c.parkedRuns(run.JobKey()) != nil
 	first := true
-	for other := range c.ActiveRuns(run.JobKey()) {
-		if other.Held && parked != nil {
+	for other := range c.rivalsOf(run) {
+		if other.Held && parked {
+			held = append(held, other)
 			continue
 		}
 		active = append(active, other.ID)
@@ -306,7 +311,7 @@ func makeWay(c *change, run *model.Run) error {
 		run.WaitsFor = append(run.WaitsFor, gate.RunID)
 		retract(c, gate, model.WhyManual)
 	}
-	for _, other := range slices.Concat(behind, parked) {
+	for _, other := range slices.Concat(behind, held) {
 		putBehind(c, other, run.ID)
 	}
 	return nil
@@ -371,7 +376,7 @@ func queueManual(c *change, manual *model.Run, at model.Time) {
 	m := *manual
 	m.Condition, m.WaitsFor = nil, nil
 	aheadOfOlder := c.waitedForByOlder(manual)
-	for other := range c.ActiveRuns(m.JobKey()) {
+	for other := range c.rivalsOf(manual) {
 		if other.ID == m.ID || other.CreateIndex > m.CreateIndex && !aheadOfOlder[other.ID] {
 			continue
 		}
@@ -393,7 +398,7 @@ func (v *View) waitedForByOlder(run *model.Run) map[string]bool {
 		return nil
 	}
 	var older []string
-	for other := range v.ActiveRuns(run.JobKey()) {
+	for other := range v.rivalsOf(run) {
 		if other.ID != run.ID && other.CreateIndex <= run.CreateIndex {
 			older = append(older, other.ID)
 		}

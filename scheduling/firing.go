@@ -258,8 +258,8 @@ func (p *firePlan) placeGate(version *model.JobVersion, sched *model.Schedule, s
 	if app := gate.App(); app != "" && p.view.CountExecutors(model.JobKey{Namespace: job.Namespace, Name: app}) == 0 {
 		return nil
 	}
-	if gate.Shards.ForEachNode() || gate.When != "" || gate.OnlyWaits() {
-		return nil // the placing loop places these gates, once their nodes or their conditions are known
+	if gate.Shards.ForEachNode() || gate.When != "" || gate.OnlyWaits() || len(spec.OverlapBy) > 0 {
+		return nil // the placing loop places these gates, once their nodes, their conditions or their rivals are known
 	}
 	req := &placement.Request{
 		Ref: model.AttemptRef{Task: gate.Name}, Job: job, Version: version.Version, Rules: p.rules.Of(p.view, job, version.Version, gate.Name),

@@ -52,6 +52,7 @@ var specFeatures = []struct {
 	usedBy  func(*JobSpec) bool
 }{
 	{FeatureScheduleParams, "params in a schedule", (*JobSpec).HasScheduleParams},
+	{FeatureOverlapBy, "overlap_by", func(s *JobSpec) bool { return len(s.OverlapBy) > 0 }},
 	{FeatureProblems, "the event problem", func(s *JobSpec) bool { return slices.ContainsFunc(s.Receivers, Subscription.namesProblem) }},
 	{FeatureAncestorsFirst, "the output of a task that is not in depends_on", (*JobSpec).needsAncestorsFirst},
 	{FeatureOriginalTime, OriginalTimeReference, func(s *JobSpec) bool {

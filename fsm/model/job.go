@@ -166,6 +166,8 @@ type JobSpec struct {
 	OutputFrom string `codec:"of,omitempty" json:"output_from,omitempty"`
 	// Files lists the files that are provided to every task that starts a process.
 	Files []File `codec:"fi,omitempty" json:"files,omitempty"`
+	// OverlapBy names parameters. The overlap policy then applies only among runs that have the same values for them.
+	OverlapBy []string `codec:"ob,omitempty" json:"overlap_by,omitempty"`
 	// Placing applies to every task.
 	Placing
 }

@@ -3,6 +3,7 @@ package model
 import (
 	"cmp"
 	"slices"
+	"strings"
 )
 
 // Names of the overlap policies.
@@ -102,4 +103,59 @@ func (s *JobSpec) OverlapIn(format int) string {
 func (s *JobSpec) Exclusive() bool {
 	return OverlapPolicyOf(s.Overlap()).Exclusive ||
 		slices.ContainsFunc(s.Schedules, func(sched Schedule) bool { return OverlapPolicyOf(s.OverlapOf(&sched)).Exclusive })
+}
+
+// OverlapGroup identifies the runs of a job among which the overlap policy applies. It consists of the names in
+// overlap_by, "=", and a digest of their values. It is empty for a job without overlap_by.
+type OverlapGroup string
+
+// OverlapGroupOf returns the group of a run with the given parameters.
+func (s *JobSpec) OverlapGroupOf(params map[string]string) OverlapGroup {
+	if len(s.OverlapBy) == 0 {
+		return ""
+	}
+	names := slices.Sorted(slices.Values(s.OverlapBy))
+	values := make([]string, len(names))
+	for i, name := range names {
+		values[i] = params[name]
+	}
+	return OverlapGroup(strings.Join(names, ",") + "=" + digestOf(values))
+}
+
+// ScheduledGroup returns the group of a run that has the parameters of some schedules.
+func (s *JobSpec) ScheduledGroup(set ScheduleSet) OverlapGroup {
+	if len(s.OverlapBy) == 0 {
+		return ""
+	}
+	params, _ := s.ResolveLoggedParams(s.WithScheduleParams(nil, set)) // they were validated with the job
+	return s.OverlapGroupOf(params)
+}
+
+// Names returns the part of the group that is the same for all runs of one version.
+func (g OverlapGroup) Names() string {
+	names, _, _ := strings.Cut(string(g), "=")
+	return names
+}
+
+// Conflicts reports whether the overlap policy applies between runs of two groups. If overlap_by has changed between the
+// runs, their values cannot be compared, and the policy applies.
+func (g OverlapGroup) Conflicts(other OverlapGroup) bool {
+	return g == other || g.Names() != other.Names()
+}
+
+func (v *validator) overlapBy(s *JobSpec) {
+	if len(s.OverlapBy) > MaxParams {
+		v.add("overlap_by", "at most %d names are allowed, found %d", MaxParams, len(s.OverlapBy))
+		return
+	}
+	for i, name := range s.OverlapBy {
+		if s.Param(name) == nil {
+			v.unknownParam("overlap_by", i+1, s, name)
+		} else if slices.Contains(s.OverlapBy[:i], name) {
+			v.addTitled("", "overlap_by", i+1, "param %q is named twice: remove one of the two", name)
+		}
+	}
+	if len(s.OverlapBy) > 0 && !s.Exclusive() {
+		v.add("overlap_by", `it has no effect, because the job's runs may always overlap: set overlap to "forbid", "queue" or "replace"`)
+	}
 }

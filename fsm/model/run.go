@@ -200,6 +200,8 @@ type Run struct {
 	Moved Duration `codec:"mv,omitempty" json:"-"`
 	// HasSensitive is set if values of the run may come from a sensitive task, of its own job or of another one.
 	HasSensitive bool `codec:"hs,omitempty" json:"-"`
+	// OverlapGroup is fixed when the run is created.
+	OverlapGroup OverlapGroup `codec:"og,omitempty" json:"-"`
 }
 
 // Delayed reports whether the run was requested for a later time that has not come yet.

@@ -104,6 +104,7 @@ func (s *JobSpec) validate(v *validator, bytes int) []*FieldError {
 	}
 	v.params(s)
 	v.scheduleParams(s)
+	v.overlapBy(s)
 	v.after(s)
 	v.triggers(s)
 	v.notify(s)

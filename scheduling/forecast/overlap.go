@@ -102,23 +102,52 @@ func (f *forecaster) overlap(e *entry) finding {
 		return finding{}
 	}
 	// Earlier runs may have had a longer timeout. Only jobs that get this far are worth decoding.
-	usual = min(usual, f.longestRun(e.job.Version))
-	e.usual = usual
-	found := f.playRuns(s, runEnds, usual)
-	if found.at >= runEnds {
+	e.usual = min(usual, f.longestRun(e.job.Version))
+	laneAt := f.lanesOf(e, usual)
+	found := f.playRuns(s, laneAt, e.usual)
+	run = laneAt(found.at).run
+	if run != nil && found.at >= f.endOf(run, usual) {
 		run = nil
 	}
-	found.cause = overlapCause(run, usual)
+	found.cause = overlapCause(run, e.usual)
 	return found
 }
 
+// lane holds the state of one overlap group: its oldest running run, if any, and the time until which it is busy.
+type lane struct {
+	run  *model.Run
+	busy model.Time
+}
+
+// lanesOf returns a function that finds the lane of each time of a job. usual is the duration of its earlier runs.
+func (f *forecaster) lanesOf(e *entry, usual model.Duration) func(model.Time) *lane {
+	spec, lanes := e.job.Version.Spec(), map[model.OverlapGroup]*lane{}
+	return func(t model.Time) *lane {
+		var group model.OverlapGroup
+		if len(spec.OverlapBy) > 0 {
+			group = spec.ScheduledGroup(e.series.table.SchedulesAt(t))
+		}
+		if lanes[group] == nil {
+			lanes[group] = &lane{}
+			for r := range f.view.Rivals(e.job.Key, group) {
+				if r.State == model.RunRunning {
+					lanes[group] = &lane{r, f.endOf(r, usual)}
+					break
+				}
+			}
+		}
+		return lanes[group]
+	}
+}
+
 // playRuns counts the times that find the job busy. Where it cannot visit all, it extrapolates.
-func (f *forecaster) playRuns(s *series, busy model.Time, usual model.Duration) finding {
+func (f *forecaster) playRuns(s *series, laneAt func(model.Time) *lane, usual model.Duration) finding {
 	found, visited := finding{rank: rankEstimated}, 0
 	for due := range s.times() {
 		t, policy, deadline := due.Time, overlapOf(due.Block), due.Block.Spec.StartDeadline
+		l := laneAt(t)
 		if visited >= 2 && (visited == cronspec.MaxVisited || !f.overlaps.Spend(len(s.table))) {
-			if busy >= t || usual > s.shortestGap(&f.overlaps) {
+			if l.busy >= t || usual > s.shortestGap(&f.overlaps) {
 				found.affected = found.affected * s.Count / visited
 			}
 			break
@@ -127,18 +156,18 @@ func (f *forecaster) playRuns(s *series, busy model.Time, usual model.Duration) 
 		if due.Skip() != "" {
 			continue
 		}
-		if busy <= t || !policy.Exclusive {
-			busy = max(busy, t.Add(usual))
+		if l.busy <= t || !policy.Exclusive {
+			l.busy = max(l.busy, t.Add(usual))
 			continue
 		}
 		verdict := model.VerdictWaits
 		switch {
 		case policy.Replaces:
-			verdict, busy = model.VerdictReplaces, t.Add(usual)
-		case policy.Skips, deadline > 0 && busy > t.Add(deadline):
+			verdict, l.busy = model.VerdictReplaces, t.Add(usual)
+		case policy.Skips, deadline > 0 && l.busy > t.Add(deadline):
 			verdict = model.VerdictSkipped
-		case busy < s.to:
-			busy = busy.Add(usual)
+		case l.busy < s.to:
+			l.busy = l.busy.Add(usual)
 		}
 		if found.affected++; found.affected == 1 {
 			found.verdict, found.at = verdict, t

@@ -49,6 +49,7 @@ func (p *printer) jobAttributes(s *model.JobSpec) {
 	p.Flag("paused", s.Paused)
 	p.Text("timezone", s.Timezone)
 	p.Text("overlap", s.RunOverlap)
+	p.List("overlap_by", s.OverlapBy)
 	p.duration("timeout", s.Timeout)
 	p.duration("expected_duration", s.ExpectedDuration)
 	p.duration("late_after", s.LateAfter)

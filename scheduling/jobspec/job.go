@@ -13,7 +13,7 @@ var jobSchema = &hcl.BodySchema{
 	Attributes: []hcl.AttributeSchema{
 		{Name: "description"}, {Name: "labels"}, {Name: "namespace"}, {Name: "timeout"}, {Name: "after"}, {Name: "expected_duration"},
 		{Name: "priority"}, {Name: "region"}, {Name: "region_policy"}, {Name: "overlap"}, {Name: "late_after"}, {Name: "paused"},
-		{Name: "placement"},
+		{Name: "placement"}, {Name: "overlap_by"},
 		{Name: "after_when"}, {Name: "after_timezone"},
 		{Name: "timezone"}, {Name: "workspace"}, {Name: "output_from"}, {Name: "env"}, {Name: "shell"}, {Name: "copy_output"},
 	},
@@ -69,6 +69,7 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 		Paused:           j.flag("paused"),
 		Priority:         j.priority(),
 		RunOverlap:       j.word("overlap"),
+		OverlapBy:        j.texts("overlap_by", false),
 
 		Timezone:   j.text("timezone"),
 		Workspace:  j.flag("workspace"),
@@ -85,6 +86,9 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 	}
 	if j.failed["after"] || j.failed["after_when"] { // what these lack follows from that
 		j.fail("after_when", "after_timezone")
+	}
+	if j.failed["overlap"] {
+		j.fail("overlap_by")
 	}
 	j.failIfIncomplete("task", "param")
 	j.decodeBlocks()

@@ -171,7 +171,7 @@ func (a *API) awaitRelease(r *http.Request, id string) error {
 // overlapping is the error for a run that could not start because of another one, which it
 // names.
 func overlapping(v *fsm.View, refused *model.Run) error {
-	for other := range v.ActiveRuns(refused.JobKey()) {
+	for other := range v.Rivals(refused.JobKey(), refused.OverlapGroup) {
 		if other.Opened {
 			return fmt.Errorf("job %s, run %s: %w", refused.JobKey(), other.ID, model.ErrOverlap)
 		}

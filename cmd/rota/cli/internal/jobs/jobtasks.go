@@ -15,6 +15,9 @@ import (
 // writeSpec writes the parts of "rota job" that come from the job's definition. line writes one field of the header.
 func writeSpec(w *app.Output, spec *model.JobSpec, line func(name, text string)) {
 	line("Time zone", spec.Timezone)
+	if len(spec.OverlapBy) > 0 {
+		line("Overlap", spec.Overlap()+", among runs with the same "+strings.Join(spec.OverlapBy, " and "))
+	}
 	if spec.Workspace {
 		line("Workspace", "the tasks of a run share a directory on one node")
 	}
