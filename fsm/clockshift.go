@@ -191,6 +191,7 @@ func rewindJobs(c *change, to model.Time) {
 	}
 	for _, old := range slices.Collect(c.AllStats()) {
 		rewindSums(c, old, to)
+		rewindLastSuccess(c, old.JobKey(), to)
 	}
 	for _, old := range slices.Collect(scan[model.Cursor](&c.View, tableCursors, indexID, nil)) {
 		rewindCursor(c, old, to)

@@ -103,6 +103,7 @@ func removeJob(c *change, job *model.Job) {
 	}
 	old := c.statsFor(key)
 	stats := &model.JobStats{Namespace: key.Namespace, Job: key.Name, Fires: old.Fires, Backfills: old.Backfills, Sums: old.Sums}
+	stats.SucceededFor, stats.SucceededBefore = old.SucceededFor, old.SucceededBefore
 	for f := range c.firesBetween(key, job.DeletedAt+1, job.DeletedAt.Add(committedAhead)-1) {
 		if f.StartedAt == 0 && f.Reason != model.ReasonLost {
 			c.deleteFire(f) // committed ahead, and never due

@@ -27,6 +27,7 @@ func recencyAt(r *model.Run, at model.Time) model.Time { return min(r.Recency(),
 
 // countEnd records the end of a run in a copy of its job's counts.
 func countEnd(c *change, stats *model.JobStats, r *model.Run) {
+	noteLastSuccess(c, stats, r)
 	stale := c.isStale(r)
 	if c.supports(model.FeatureLastRunTimes) && (r.LateResult == nil || !c.overtaken(r)) {
 		stats.LastEndedAt = r.EndedAt

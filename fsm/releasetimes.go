@@ -68,6 +68,7 @@ func releaseJob(c *change, item SpentJob, now model.Time) bool {
 	rewindJob(c, job, now)
 	if stats := c.Stats(item.Job); stats != nil {
 		rewindSums(c, stats, now)
+		rewindLastSuccess(c, item.Job, now)
 		rewindProblems(c, item.Job, now)
 	}
 	for cursor := range c.Cursors(item.Job) {

@@ -168,6 +168,7 @@ func reopen(c *change, r *model.Run, plan *retryPlan, at model.Time) {
 	if plan.updates {
 		spec := c.Spec(r)
 		r.RemovedAttempts, r.Gate = max(r.RemovedAttempts, removeOtherTasks(c, r.ID, spec)), spec.Gate().Name
+		setLastSuccess(c, r)
 	}
 	reactivate(c, r, at)
 	r.TasksDone, r.TasksFailed = r.TasksTotal, 0

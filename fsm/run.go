@@ -24,6 +24,7 @@ func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.Attemp
 		inheritTimes(c, run)
 	}
 	run.HasSensitive = spec.HasSensitive() || run.Masked != nil && c.hasSensitive(cmp.Or(run.RetryOf, run.UpstreamRunID))
+	setLastSuccess(c, run)
 	expectStart(c, run, spec)
 	c.putRun(run)
 	if len(run.WaitsFor) == 0 {

@@ -72,14 +72,14 @@ func arm(c *change, p *Placement, at model.Time) error {
 		return model.ErrStale
 	}
 	run := c.Run(p.RunID)
-	if run.Cancelling || c.WaitsForResume(run) || len(run.WaitsFor) > 0 || c.awaitsDeletion(run) {
+	if c.holdsBack(run, old) {
 		return model.ErrStale
 	}
-	if c.TakesSharedRoom(old.Namespace, old.Pools) && !c.ConditionMet(run) {
-		return model.ErrStale
+	if !refreshLastSuccess(c, run, old, at) {
+		return nil
 	}
 	if len(run.Condition) > 0 && !run.Opened {
-		shrinkCondition(c, run)
+		shrinkCondition(c, c.Run(run.ID))
 	}
 	if old.InWorkspace {
 		bindWorkspace(c, c.Run(run.ID), p.Node)
@@ -93,6 +93,17 @@ func arm(c *change, p *Placement, at model.Time) error {
 	s.Current.Call = newCall(c, &s)
 	c.putShard(&s)
 	return nil
+}
+
+// holdsBack reports whether the state of a run keeps one of its shards from being armed.
+func (v *View) holdsBack(run *model.Run, s *model.Shard) bool {
+	return run.Cancelling || v.WaitsForResume(run) || len(run.WaitsFor) > 0 || v.awaitsDeletion(run) || v.WaitsBeforePlacement(run, s)
+}
+
+// WaitsBeforePlacement reports whether a pending shard must stay off the nodes until earlier runs of its job have ended.
+// That is the case if it would take room that they may need, or if their results decide its run.last_success.
+func (v *View) WaitsBeforePlacement(run *model.Run, s *model.Shard) bool {
+	return (run.ReadsLastSuccess || v.TakesSharedRoom(s.Namespace, s.Pools)) && !v.ConditionMet(run)
 }
 
 // takesShard reports whether a node is ready in the given incarnation and may run the shard's job. n may be nil.

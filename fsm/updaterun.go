@@ -68,7 +68,7 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 		return nil, err
 	}
 	voidChangedTasks(c, run, old.Spec(), spec, stand)
-	r.TasksDone, r.TasksFailed = 0, 0
+	setLastSuccess(c, &r)
 	if r.Opened && stand[r.Gate] < begun {
 		r.Gate = spec.Gate().Name
 	}
@@ -76,14 +76,20 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 		r.Deadline = movedLimit(r.Deadline, old.Spec().Timeout, spec.Timeout, cmd.At)
 		r.SlowAt = movedLimit(r.SlowAt, old.Spec().ExpectedDuration, spec.ExpectedDuration, cmd.At)
 	}
-	c.putRun(&r)
-	ended := replaceTasks(c, &r, stand, cmd.At)
-	spreadRelays(c, &r)
-	tasksEnded(c, &r, ended, cmd.At) // each end reaches the new graph
-	if run := c.Run(r.ID); run != nil && !run.State.Ended() {
-		admitRun(c, run, cmd.At)
-	}
+	decideTasksAgain(c, r, stand, cmd.At)
 	return nil, nil
+}
+
+// decideTasksAgain puts a run, discards all decisions about its tasks that have not begun, and releases those that are ready.
+func decideTasksAgain(c *change, r model.Run, stand map[string]progress, at model.Time) {
+	r.TasksDone, r.TasksFailed = 0, 0
+	c.putRun(&r)
+	ended := replaceTasks(c, &r, stand, at)
+	spreadRelays(c, &r)
+	tasksEnded(c, &r, ended, at) // each end reaches the new graph
+	if run := c.Run(r.ID); run != nil && !run.State.Ended() {
+		admitRun(c, run, at)
+	}
 }
 
 // moveToVersion gives a copy of a run another version of its job, with the parameters of that version.

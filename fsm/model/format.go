@@ -53,11 +53,10 @@ var specFeatures = []struct {
 }{
 	{FeatureScheduleParams, "params in a schedule", (*JobSpec).HasScheduleParams},
 	{FeatureOverlapBy, "overlap_by", func(s *JobSpec) bool { return len(s.OverlapBy) > 0 }},
+	{FeatureLastSuccess, LastSuccessReference, func(s *JobSpec) bool { return s.reads(LastSuccessReference) }},
 	{FeatureProblems, "the event problem", func(s *JobSpec) bool { return slices.ContainsFunc(s.Receivers, Subscription.namesProblem) }},
 	{FeatureAncestorsFirst, "the output of a task that is not in depends_on", (*JobSpec).needsAncestorsFirst},
-	{FeatureOriginalTime, OriginalTimeReference, func(s *JobSpec) bool {
-		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return slices.Contains(t.References(), OriginalTimeReference) })
-	}},
+	{FeatureOriginalTime, OriginalTimeReference, func(s *JobSpec) bool { return s.reads(OriginalTimeReference) }},
 	{FeatureFreeText, "free_text", func(s *JobSpec) bool { return slices.ContainsFunc(s.Params, func(p Param) bool { return p.FreeText }) }},
 	{FeatureSensitiveTasks, "sensitive", (*JobSpec).HasSensitive},
 	{FeatureResponseItems, "items_from with a task of the http driver", (*JobSpec).listsResponse},

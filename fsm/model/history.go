@@ -117,6 +117,9 @@ type JobStats struct {
 	Use []TaskUse `codec:"us,omitempty" json:"use,omitempty"`
 	// Turns counts the job's calls to each executor app. The map is replaced, never changed.
 	Turns map[string]uint64 `codec:"tu,omitempty" json:"-"`
+	// SucceededFor is the latest run.time of a successful run, and SucceededBefore the latest one before that.
+	SucceededFor    Time `codec:"sf,omitempty" json:"-"`
+	SucceededBefore Time `codec:"sb,omitempty" json:"-"`
 }
 
 // JobKey returns the name of the job.

@@ -170,8 +170,11 @@ func (r *Run) OriginalTime() Time { return r.RunTime().Add(-r.Moved) }
 
 // TimeValue returns the value of a reference to a time in the job's zone, and reports whether name is such a reference.
 func (r *Run) TimeValue(name string) (Time, bool) {
-	if name == OriginalTimeReference {
+	switch name {
+	case OriginalTimeReference:
 		return r.OriginalTime(), true
+	case LastSuccessReference:
+		return r.LastSuccess, true
 	}
 	return r.RunTime(), name == RunTimeReference
 }

@@ -24,11 +24,14 @@ type Outline struct {
 	UsesJobs bool
 	// Paused is true if the job's file declares it as paused.
 	Paused bool
+	// ReadsLastSuccess is true if a task refers to run.last_success.
+	ReadsLastSuccess bool
 }
 
 func outlineOf(s *JobSpec, encoded []byte) Outline {
 	o := Outline{Expected: s.ExpectedDuration, HasTimeout: true, UsesJobs: len(s.Links()) > len(s.After), Paused: s.Paused}
 	o.Needs, o.Uses = needsOf(s), usesOf(s, encoded)
+	o.ReadsLastSuccess = bytes.Contains(encoded, []byte(LastSuccessReference)) && s.reads(LastSuccessReference)
 	for i := 0; i < len(s.Tasks) && s.Timeout == 0 && o.HasTimeout; i++ {
 		o.HasTimeout = s.Tasks[i].Timeout != 0
 	}

@@ -145,17 +145,18 @@ func (r *Run) Value(name string) (string, bool) {
 const (
 	RunTimeReference      = "run.time"
 	OriginalTimeReference = "run.original_time"
+	LastSuccessReference  = "run.last_success"
 	WorkspaceReference    = "run.workspace"
 )
 
 // IsTimeReference reports whether a reference is to a time, which is formatted in the job's zone.
 func IsTimeReference(name string) bool {
-	return name == RunTimeReference || name == OriginalTimeReference
+	return name == RunTimeReference || name == OriginalTimeReference || name == LastSuccessReference
 }
 
 // fixedReferences are the names that every attempt has a value for.
 var fixedReferences = []string{
-	"run.id", "run.job", "run.namespace", "run.version", RunTimeReference, OriginalTimeReference, "run.scheduled_at",
+	"run.id", "run.job", "run.namespace", "run.version", RunTimeReference, OriginalTimeReference, LastSuccessReference, "run.scheduled_at",
 	"run.trigger", "run.upstream_id", "run.upstream_day", "run.attempt", WorkspaceReference,
 	"shard.index", "shard.count", "shard.start", "shard.end", "shard.items", "shard.item", "shard.name",
 	"node.name", "node.id", "node.region", "node.zone",
@@ -251,4 +252,9 @@ func LastLine(output string) string {
 	}
 	output = strings.TrimRight(output, "\r\n\t ")
 	return output[strings.LastIndexByte(output, '\n')+1:]
+}
+
+// reads reports whether a task of the job has the given reference.
+func (s *JobSpec) reads(name string) bool {
+	return slices.ContainsFunc(s.Tasks, func(t Task) bool { return slices.Contains(t.References(), name) })
 }

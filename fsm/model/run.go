@@ -202,6 +202,11 @@ type Run struct {
 	HasSensitive bool `codec:"hs,omitempty" json:"-"`
 	// OverlapGroup is fixed when the run is created.
 	OverlapGroup OverlapGroup `codec:"og,omitempty" json:"-"`
+	// LastSuccess is the value of run.last_success. It is set only if the job reads that value, and it can change until
+	// the run starts.
+	LastSuccess Time `codec:"ls,omitempty" json:"last_success,omitzero"`
+	// ReadsLastSuccess is set if LastSuccess has been determined, even if it is empty.
+	ReadsLastSuccess bool `codec:"rl,omitempty" json:"-"`
 }
 
 // Delayed reports whether the run was requested for a later time that has not come yet.

@@ -13,6 +13,10 @@ import (
 // apply reports them, but does not fail because of them.
 func (s *JobSpec) Warnings() []string {
 	found := StrictWarnings("job "+s.Key().String(), s)
+	if len(s.OverlapBy) > 0 && s.reads(LastSuccessReference) {
+		found = append(found, fmt.Sprintf("job %s: run.last_success is that of the whole job, not of each %s: an incremental load needs a job for each value",
+			s.Key(), strings.Join(s.OverlapBy, " and ")))
+	}
 	for i := range s.Schedules {
 		for _, text := range s.Schedules[i].warnings() {
 			found = append(found, fmt.Sprintf("job %s: %s", s.Key(), text))

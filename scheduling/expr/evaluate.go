@@ -171,6 +171,9 @@ func (e *Evaluator) Reference(name string, secret func(name string) (string, err
 // plain returns the text of a reference that is no expression.
 func (e *Evaluator) plain(name string) (string, error) {
 	if t, ok := e.scope.Run.TimeValue(name); ok {
+		if t == 0 && name == model.LastSuccessReference {
+			return "", nil
+		}
 		return FormatTime(t, e.scope.Zone), nil
 	}
 	if text, ok := e.scope.Run.Value(name); ok {

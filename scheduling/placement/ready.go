@@ -15,8 +15,7 @@ const (
 	// firesRetract: fires that are committed already come after its run, once their nodes
 	// have given them back.
 	firesRetract
-	// runsBefore: earlier runs of its job have to end first. A shard that takes nothing of
-	// a pool waits for them on its node instead.
+	// runsBefore: earlier runs of its job have to end first. Most shards wait for them on their nodes instead.
 	runsBefore
 	// jobPaused: its run is held until the job is resumed, or waits for the end of a binding pause.
 	jobPaused
@@ -36,8 +35,7 @@ func readiness(v *fsm.View, run *model.Run, s *model.Shard, now model.Time) (sta
 		return start, jobPaused
 	case len(run.WaitsFor) > 0:
 		return start, firesRetract
-	case v.TakesSharedRoom(s.Namespace, s.Pools) && !v.ConditionMet(run):
-		// On its node it would hold what it takes of pools, which those runs may need to end.
+	case v.WaitsBeforePlacement(run, s):
 		return start, runsBefore
 	case v.LacksExecutor(s):
 		return start, noExecutor

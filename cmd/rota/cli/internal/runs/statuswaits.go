@@ -38,6 +38,9 @@ func runTimeText(r *api.Run) string {
 	if r.OriginalTime != 0 {
 		text += ", moved by a calendar from run.original_time " + timeInZone(r.OriginalTime, r.Timezone)
 	}
+	if r.LastSuccess != 0 {
+		text += "; run.last_success is " + timeInZone(r.LastSuccess, r.Timezone)
+	}
 	return text
 }
 
