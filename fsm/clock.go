@@ -98,6 +98,7 @@ func applySetClock(c *change, cmd *SetClock) (any, error) {
 	if by < 0 {
 		rewindJobs(c, to)
 	}
+	syncAllRepeats(c, to)
 	return next, nil
 }
 

@@ -24,8 +24,14 @@ func delayedRunIndexes() []*storage.Index {
 			}
 			return rowkey.AppendText(rowkey.Fire(r.JobKey(), r.NotBefore), r.ID)
 		}),
+		storage.IndexOf(byRepeat, func(r *model.Run) []byte {
+			if !isNextRepeat(r) {
+				return nil
+			}
+			return rowkey.AppendText(rowkey.Job(r.JobKey()), r.ID)
+		}),
 		storage.CountOf(delayedCount, func(r *model.Run) []byte {
-			if !r.Delayed() {
+			if !r.Delayed() || isNextRepeat(r) {
 				return nil
 			}
 			return rowkey.Text(r.Namespace)
@@ -49,6 +55,9 @@ func DelayCause(r *model.Run) *model.Cause {
 		return nil
 	}
 	text := "it was requested for " + r.NotBefore.Seconds()
+	if isNextRepeat(r) {
+		text = "the delay of its job's repeat trigger ends at " + r.NotBefore.Seconds()
+	}
 	if r.WakeAt != r.NotBefore {
 		text += fmt.Sprintf(", and waits for a place in its job's queue of %d runs", MaxQueuedRuns)
 	}
@@ -75,6 +84,10 @@ func wakeDelayed(c *change, run *model.Run, at model.Time) {
 	job := c.Job(run.JobKey())
 	if job.Deleting {
 		cancelRun(c, run, "job deleted", at)
+		return
+	}
+	if isNextRepeat(run) && c.hasActiveRuns(job.Key()) { // the delay begins again when those runs have ended
+		c.deleteRun(run.ID)
 		return
 	}
 	r := *run

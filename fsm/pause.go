@@ -106,6 +106,7 @@ func pauseJob(c *change, old *model.Job, pause *model.Pause, at model.Time) {
 	}
 	c.putJob(&job)
 	pauseRuns(c, job.Key(), at)
+	syncRepeat(c, job.Key(), at)
 }
 
 func resumeJob(c *change, old *model.Job, at model.Time) {
@@ -121,6 +122,7 @@ func resumeJob(c *change, old *model.Job, at model.Time) {
 		startTriggered(c, &job, at)
 		startBackfills(c, job.Key(), at)
 	}
+	syncRepeat(c, job.Key(), at)
 }
 
 // CurrentPause returns the pause that applies to a job: its bulk pause, or its individual pause, whose ID is 0. If the

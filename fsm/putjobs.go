@@ -163,6 +163,7 @@ func putJob(c *change, p *model.PutJob, version *model.JobVersion, at model.Time
 	if c.supports(model.FeatureBackfillsResume) {
 		startBackfills(c, key, at) // the version before may have had a param without a default
 	}
+	syncRepeat(c, key, at)
 	return result
 }
 

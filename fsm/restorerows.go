@@ -156,6 +156,7 @@ func (s *restoration) finish() {
 			startIfDue(s.change, key, "", s.cmd.At)
 		}
 	}
+	syncAllRepeats(s.change, s.cmd.At)
 	s.result.Runs = count(s.AllRuns(""))
 }
 

@@ -250,6 +250,7 @@ func afterRun(c *change, key model.JobKey, ended *model.Run, at model.Time) {
 	}
 	startTriggered(c, job, at)
 	startBackfills(c, key, at)
+	syncRepeat(c, key, at)
 }
 
 // boundRuns counts a run that has ended, and forgets the oldest ones that are too many

@@ -126,6 +126,8 @@ const (
 	// byDelayed lists a job's delayed runs by their time, and delayedCount counts those of each namespace.
 	byDelayed    = "delayed"
 	delayedCount = "delayed count"
+	// byRepeat lists the versions that have a repeat trigger, and the delayed runs of that trigger.
+	byRepeat = "repeat"
 	// byGroup lists a job's active runs by their overlap group, and groupedCount counts them by the names of that group.
 	byGroup      = "group"
 	groupedCount = "grouped count"
@@ -158,12 +160,8 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 		storage.IndexOf(byDue, func(j *model.DeletedJob) []byte { return rowkey.Timed(j.DeletedAt, rowkey.Job(j.Key())) })),
 	storage.OfJob(tableOf(tableVersions, "versions",
 		storage.IndexOf(indexID, func(v *model.JobVersion) []byte { return rowkey.Version(v.JobKey(), v.Version) }),
-		storage.IndexOf(byUsesJobs, func(v *model.JobVersion) []byte {
-			if !v.Outline().UsesJobs {
-				return nil
-			}
-			return rowkey.Version(v.JobKey(), v.Version)
-		})),
+		versionIndex(byUsesJobs, func(v *model.JobVersion) bool { return v.Outline().UsesJobs }),
+		versionIndex(byRepeat, func(v *model.JobVersion) bool { return v.Outline().Repeat != 0 })),
 		(*model.JobVersion).JobKey, indexID),
 	storage.OfJob(tableOf(tableCursors, "cursors",
 		storage.IndexOf(indexID, func(c *model.Cursor) []byte { return rowkey.Cursor(c.JobKey(), c.Schedule) }),
@@ -246,9 +244,19 @@ func numbered(tables []*storage.Layout) (_ []*storage.Layout, byTable [tableCoun
 // primaryOf returns the number of a table's primary index.
 func primaryOf(t table) memstore.Index { return layoutOf[t].Indexes[0].Number }
 
+// versionIndex returns an index of the versions for which listed is true.
+func versionIndex(name string, listed func(*model.JobVersion) bool) *storage.Index {
+	return storage.IndexOf(name, func(v *model.JobVersion) []byte {
+		if !listed(v) {
+			return nil
+		}
+		return rowkey.Version(v.JobKey(), v.Version)
+	})
+}
+
 func runsLayout() *storage.Layout {
 	l := tableOf(tableRuns, "runs", slices.Concat(runIndexes(), runCounts(), delayedRunIndexes(), overlapGroupIndexes(), workspaceIndexes())...)
-	l = storage.OfJob(l, (*model.Run).JobKey, byJob, byActive, byWaiting, byEnded, byUnopened, byDelayed, byGroup)
+	l = storage.OfJob(l, (*model.Run).JobKey, byJob, byActive, byWaiting, byEnded, byUnopened, byDelayed, byRepeat, byGroup)
 	return storage.WithSameKey(l, func(a, b *model.Run) bool { return a.ID == b.ID })
 }
 
@@ -299,7 +307,7 @@ func runIndexes() []*storage.Index {
 		storage.SubsetOf(byEnded, ofJob, func(r *model.Run) bool { return r.State.Ended() }),
 		storage.SubsetOf(byUnopened, ofJob, func(r *model.Run) bool { return r.IsActive() && (!r.Opened || len(r.WaitsFor) > 0) }),
 		storage.SubsetOf(byWaiting, ofJob, func(r *model.Run) bool {
-			return r.State == model.RunPending && !r.OverlapPolicy().Exclusive && !r.ByHand()
+			return r.State == model.RunPending && !r.OverlapPolicy().Exclusive && !r.ByHand() && !r.Delayed()
 		}),
 		storage.IndexOf(bySeries, func(r *model.Run) []byte {
 			if r.Series == "" {

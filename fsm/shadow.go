@@ -20,6 +20,7 @@ func applyReleaseJob(c *change, cmd *ReleaseJob) (any, error) {
 	job := *old
 	job.Shadow, job.ReleasedAt = false, cmd.At
 	c.putJob(&job)
+	syncRepeat(c, cmd.Job, cmd.At)
 	return nil, nil
 }
 

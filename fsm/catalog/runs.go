@@ -155,7 +155,7 @@ func (c *Catalog) walkRuns(state int, q *RunQuery, chosen func(owner) bool, yiel
 	if chosen == nil || !q.hasState(states[state]) {
 		return true
 	}
-	if state == delayedState && (q.SkipDelayed || len(q.Triggers) > 0 && !slices.Contains(q.Triggers, model.TriggerDelayed)) {
+	if state == delayedState && (q.SkipDelayed || len(q.Triggers) > 0 && !slices.ContainsFunc(q.Triggers, model.BeginsDelayed)) {
 		return true
 	}
 	after := cmp.Or(q.After, &model.Run{CreateIndex: math.MaxUint64})

@@ -54,6 +54,7 @@ var specFeatures = []struct {
 	{FeatureScheduleParams, "params in a schedule", (*JobSpec).HasScheduleParams},
 	{FeatureOverlapBy, "overlap_by", func(s *JobSpec) bool { return len(s.OverlapBy) > 0 }},
 	{FeatureLastSuccess, LastSuccessReference, func(s *JobSpec) bool { return s.reads(LastSuccessReference) }},
+	{FeatureRepeat, `trigger "repeat"`, func(s *JobSpec) bool { return s.RepeatDelay() != 0 }},
 	{FeatureProblems, "the event problem", func(s *JobSpec) bool { return slices.ContainsFunc(s.Receivers, Subscription.namesProblem) }},
 	{FeatureAncestorsFirst, "the output of a task that is not in depends_on", (*JobSpec).needsAncestorsFirst},
 	{FeatureOriginalTime, OriginalTimeReference, func(s *JobSpec) bool { return s.reads(OriginalTimeReference) }},

@@ -99,6 +99,7 @@ var originTable = [...]originRules{
 	{trigger: TriggerCall, onPause: PauseHolds, requested: true},
 	{trigger: TriggerJob, onPause: PauseHolds, requested: true},
 	{trigger: TriggerDelayed, onPause: PauseHolds, requested: true},
+	{trigger: TriggerRepeat, onPause: PauseHolds},
 }
 
 // Triggers returns all values of a run's Trigger.

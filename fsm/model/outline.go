@@ -26,10 +26,12 @@ type Outline struct {
 	Paused bool
 	// ReadsLastSuccess is true if a task refers to run.last_success.
 	ReadsLastSuccess bool
+	// Repeat is the delay of the repeat trigger, or 0.
+	Repeat Duration
 }
 
 func outlineOf(s *JobSpec, encoded []byte) Outline {
-	o := Outline{Expected: s.ExpectedDuration, HasTimeout: true, UsesJobs: len(s.Links()) > len(s.After), Paused: s.Paused}
+	o := Outline{Expected: s.ExpectedDuration, HasTimeout: true, UsesJobs: len(s.Links()) > len(s.After), Paused: s.Paused, Repeat: s.RepeatDelay()}
 	o.Needs, o.Uses = needsOf(s), usesOf(s, encoded)
 	o.ReadsLastSuccess = bytes.Contains(encoded, []byte(LastSuccessReference)) && s.reads(LastSuccessReference)
 	for i := 0; i < len(s.Tasks) && s.Timeout == 0 && o.HasTimeout; i++ {

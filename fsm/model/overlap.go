@@ -81,13 +81,16 @@ func (p *OverlapPolicy) strictness() int {
 }
 
 // Overlap returns the policy for runs that no schedule starts. That is the job's own policy, or otherwise the strictest
-// policy of its schedules. A job with neither allows any number of runs.
+// policy of its schedules. A repeat trigger counts as forbid. A job with none of these allows any number of runs.
 func (s *JobSpec) Overlap() string { return s.OverlapIn(Format) }
 
 // OverlapIn is like Overlap for a log format. Without [FeatureStrictestOverlap], the last exclusive policy applies.
 func (s *JobSpec) OverlapIn(format int) string {
 	if s.RunOverlap != "" {
 		return s.RunOverlap
+	}
+	if s.RepeatDelay() != 0 {
+		return OverlapForbid
 	}
 	chosen := OverlapPolicyOf(OverlapAllow)
 	for i := range s.Schedules {

@@ -36,6 +36,8 @@ const (
 	TriggerJob = "job"
 	// TriggerDelayed means that the run was requested for a later time.
 	TriggerDelayed = "delayed"
+	// TriggerRepeat is also the kind of a trigger block. It means that the delay after the previous run has passed.
+	TriggerRepeat = "repeat"
 )
 
 // RunStates returns all states of a run.
@@ -58,7 +60,7 @@ type Run struct {
 	// Reason explains the state, such as why the run failed or was cancelled.
 	Reason string `codec:"r,omitempty" json:"reason,omitempty"`
 	// Trigger is the way in which the run was started: schedule, manual, after, notify, heal, backfill, boot, path,
-	// call, job or delayed.
+	// call, job, delayed or repeat.
 	Trigger string `codec:"t" json:"trigger"`
 	// ScheduledAt is the scheduled time of the run's fire, or null if the run has no fire.
 	ScheduledAt Time `codec:"sa,omitempty" json:"scheduled_at"`
@@ -212,6 +214,9 @@ type Run struct {
 // Delayed reports whether the run was requested for a later time that has not come yet.
 func (r *Run) Delayed() bool { return r.WakeAt != 0 }
 
+// BeginsDelayed reports whether the runs of a trigger are created as delayed runs.
+func BeginsDelayed(trigger string) bool { return trigger == TriggerDelayed || trigger == TriggerRepeat }
+
 // IsActive reports whether the run has not ended and is not delayed. Only such runs count for the overlap policy.
 func (r *Run) IsActive() bool { return !r.State.Ended() && !r.Delayed() }
 
@@ -248,7 +253,7 @@ const MaxRunNodes = 256
 
 // DueAt returns when the run was to start: at its fire time, at the end of its delay, or when it was made.
 func (r *Run) DueAt() Time {
-	if r.Trigger == TriggerDelayed {
+	if BeginsDelayed(r.Trigger) {
 		return cmp.Or(r.NotBefore, r.CreatedAt)
 	}
 	return cmp.Or(r.ScheduledAt, r.CreatedAt)

@@ -14,18 +14,22 @@ const (
 	MaxTriggers     = 16
 	MaxTriggerPath  = 4096
 	MaxTriggerDelay = Day
+	// MinRepeatDelay is the shortest delay of a repeat trigger. The longest is MaxDelay.
+	MinRepeatDelay = Duration(1e9)
 	// MaxWatchedJobs is the maximum number of jobs with a boot or path trigger in a cluster.
 	MaxWatchedJobs = 10_000
 )
 
 // Trigger is an event that starts a run of a job.
 type Trigger struct {
-	// Kind is the kind of event: boot (a node has booted), path (a file has changed) or call (an HTTP request).
+	// Kind is the kind of event: boot (a node has booted), path (a file has changed), call (an HTTP request) or repeat (the
+	// previous run has ended).
 	Kind string `codec:"k" json:"kind"`
 	// Path is the file, the directory, or the pattern of names in a directory to watch. It is required for the kind
 	// path.
 	Path string `codec:"p,omitempty" json:"path,omitempty"`
-	// Delay is the time from the boot, or from the last change of the path, to the start of the run. The maximum is 24h.
+	// Delay is the time from the event to the start of the run. For boot and path it is at most 24h. For repeat it is
+	// required, and is from 1s to 366 days.
 	Delay Duration `codec:"d,omitempty" json:"delay,omitempty"`
 	// Params lists the parameters that a call may set.
 	Params []string `codec:"pa,omitempty" json:"params,omitempty"`
@@ -35,14 +39,26 @@ type Trigger struct {
 func (t Trigger) String() string { return strings.TrimSuffix(t.Kind+" "+t.Path, " ") }
 
 // Watched reports whether nodes watch for the event.
-func (t Trigger) Watched() bool { return t.Kind != TriggerCall }
+func (t Trigger) Watched() bool { return t.Kind == TriggerBoot || t.Kind == TriggerPath }
 
 // TriggerNames returns the names of the job's triggers.
 func (s *JobSpec) TriggerNames() (names []string) {
 	for _, t := range s.Triggers {
-		names = append(names, t.String())
+		name := t.String()
+		if t.Kind == TriggerRepeat {
+			name += " " + t.Delay.String()
+		}
+		names = append(names, name)
 	}
 	return names
+}
+
+// RepeatDelay returns the delay of the job's repeat trigger, or 0 if it has none.
+func (s *JobSpec) RepeatDelay() Duration {
+	if i := slices.IndexFunc(s.Triggers, func(t Trigger) bool { return t.Kind == TriggerRepeat }); i >= 0 {
+		return s.Triggers[i].Delay
+	}
+	return 0
 }
 
 // CallTrigger returns the job's call trigger, or nil.
@@ -192,14 +208,11 @@ func (v *validator) triggers(s *JobSpec) {
 		if slices.ContainsFunc(s.Triggers[:i], func(other Trigger) bool { return other.String() == t.String() }) {
 			v.add(at, "the job already has this trigger")
 		}
-		if kinds := []string{TriggerBoot, TriggerPath, TriggerCall}; !slices.Contains(kinds, t.Kind) {
-			v.addTitled("Unknown kind of trigger", at, 0, `there is no trigger %q.%s The kinds are "boot", "path" and "call"`, t.Kind, input.Suggest(t.Kind, kinds))
+		if kinds := []string{TriggerBoot, TriggerPath, TriggerCall, TriggerRepeat}; !slices.Contains(kinds, t.Kind) {
+			v.addTitled("Unknown kind of trigger", at, 0, `there is no trigger %q.%s The kinds are "boot", "path", "call" and "repeat"`, t.Kind, input.Suggest(t.Kind, kinds))
 			continue
 		}
-		if t.Delay < 0 || t.Delay > MaxTriggerDelay {
-			v.add(at+" delay", "%s is outside 0s to %s", t.Delay, MaxTriggerDelay)
-		}
-		v.onlyFor(at+" delay", t.Delay != 0 && !t.Watched(), TriggerBoot+`" and "`+TriggerPath)
+		v.triggerDelay(at+" delay", t)
 		v.onlyFor(at+" path", t.Path != "" && t.Kind != TriggerPath, TriggerPath)
 		v.onlyFor(at+" params", len(t.Params) > 0 && t.Kind != TriggerCall, TriggerCall)
 		switch t.Kind {
@@ -208,6 +221,17 @@ func (v *validator) triggers(s *JobSpec) {
 		case TriggerCall:
 			v.callParams(at+" params", s, t.Params)
 		}
+	}
+}
+
+func (v *validator) triggerDelay(at string, t Trigger) {
+	switch {
+	case t.Kind == TriggerCall:
+		v.onlyFor(at, t.Delay != 0, `boot", "path" and "repeat`)
+	case t.Kind == TriggerRepeat && (t.Delay < MinRepeatDelay || t.Delay > MaxDelay):
+		v.add(at, `a "repeat" trigger needs a delay from %s to %d days, such as delay = "10m"`, MinRepeatDelay, MaxDelay/Day)
+	case t.Watched() && (t.Delay < 0 || t.Delay > MaxTriggerDelay):
+		v.add(at, "%s is outside 0s to %s", t.Delay, MaxTriggerDelay)
 	}
 }
 

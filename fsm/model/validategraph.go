@@ -132,6 +132,7 @@ func (v *validator) paramName(path, name string) {
 
 func (v *validator) params(s *JobSpec) {
 	v.between("param", int64(len(s.Params)), 0, MaxParams)
+	startsByItself := len(s.Schedules)+len(s.After) > 0 || slices.ContainsFunc(s.Triggers, func(t Trigger) bool { return t.Kind != TriggerCall })
 	seen := map[string]bool{}
 	for i := range s.Params {
 		p := &s.Params[i]
@@ -143,8 +144,8 @@ func (v *validator) params(s *JobSpec) {
 		}
 		seen[variable] = true
 		v.param(path, p)
-		if p.Default == nil && (len(s.Schedules) > 0 || len(s.After) > 0 || slices.ContainsFunc(s.Triggers, Trigger.Watched)) {
-			v.add(path+" default", "a job that starts by itself (schedule, after, a boot or a path) needs a default for each param")
+		if p.Default == nil && startsByItself {
+			v.add(path+" default", "a job that starts by itself (schedule, after, repeat, a boot or a path) needs a default for each param")
 		}
 	}
 }

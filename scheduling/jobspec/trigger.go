@@ -11,7 +11,7 @@ var triggerSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "pa
 func (j *jobBlock) decodeTrigger(block *hcl.Block) {
 	f := j.child(block, triggerSchema)
 	t := model.Trigger{Kind: block.Labels[0], Path: f.text("path"), Delay: f.duration("delay"), Params: f.texts("params", false)}
-	f.failIfIncomplete("path", "params")
+	f.failIfIncomplete("path", "params", "delay")
 	j.spec.Triggers = append(j.spec.Triggers, t)
 	j.triggers = append(j.triggers, f)
 }

@@ -26,7 +26,12 @@ func (w *warnings) ofDeletion(s *state, key model.JobKey) {
 			}
 			return fmt.Sprintf("%s (%s)", r.ID, r.State)
 		}),
-		describe("discards its delayed", "run", v.DelayedRuns(key), func(r *model.Run) string { return r.ID + " (for " + r.NotBefore.Seconds() + ")" }),
+		describe("discards its delayed", "run", v.DelayedRuns(key), func(r *model.Run) string {
+			if r.Trigger == model.TriggerRepeat { // nobody has requested it
+				return ""
+			}
+			return r.ID + " (for " + r.NotBefore.Seconds() + ")"
+		}),
 		describe("discards its queued backfill", "time", v.QueuedBackfills(key), func(b *model.Backfill) string { return b.Time.Seconds() }),
 	}
 	spec, follows := v.Version(key, job.Version).Spec(), slices.Collect(v.Followers(key))

@@ -77,7 +77,8 @@ var chineseProblems = locale{
 	"task %s of job %s has been polling without success since %s":                       "作业 %[2]s 的任务 %[1]s 自 %[3]s 起轮询一直未成功",
 	", and times out at %s":       "，将于 %s 超时",
 	"; the last poll printed: %s": "；最近一次轮询的输出：%s",
-	"task %s of job %s has been running since %s, although the job usually takes %s": "作业 %[2]s 的任务 %[1]s 自 %[3]s 起一直在运行，而该作业通常只需 %[4]s",
+	"task %s of job %s has been running since %s, and the job does not repeat until it ends": "作业 %[2]s 的任务 %[1]s 自 %[3]s 起一直在运行，在它结束之前作业不会重复运行",
+	"task %s of job %s has been running since %s, although the job usually takes %s":         "作业 %[2]s 的任务 %[1]s 自 %[3]s 起一直在运行，而该作业通常只需 %[4]s",
 
 	// Explanations.
 	"Trigger %s cannot start runs from unreachable nodes: %s": "触发器 %s 无法从失联的节点启动运行：%s",

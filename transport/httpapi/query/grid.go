@@ -27,7 +27,7 @@ func (s *State) latest(j *catalog.Job, n int) (items []record) {
 		}
 		switch {
 		case r.ScheduledAt != 0 || r.Delayed():
-		case r.Trigger == model.TriggerDelayed: // it may have been cancelled before its time
+		case model.BeginsDelayed(r.Trigger): // it may have been cancelled before its time
 			items = append(items, record{due: model.Earliest(r.DueAt(), r.EndedAt), run: r})
 		default:
 			items = append(items, record{due: r.CreatedAt, run: r})

@@ -156,16 +156,24 @@ func (h *Health) addLongTask(c *collector, s *model.Shard) bool {
 		return false
 	}
 	at, version := h.unusualAt(s.JobKey(), since), h.View.Version(s.JobKey(), s.Version)
-	if at == 0 || h.Now < at || version == nil {
+	if version == nil {
 		return false
 	}
-	stats := h.View.Stats(s.JobKey())
-	if outline := version.Outline(); outline.HasTimeout || outline.Expected != 0 || stats.Stall != nil {
+	outline, stats := version.Outline(), cmp.Or(h.View.Stats(s.JobKey()), &model.JobStats{})
+	unknown := at == 0
+	if unknown && outline.Repeat != 0 { // such a job is never due again, so it cannot be found to be stalled
+		at = since.Add(max(min(unusualFactor*outline.Repeat, intendedFor), unusualFactor*stats.LastTook))
+	}
+	hasLimit := outline.HasTimeout || outline.Expected != 0
+	if at == 0 || h.Now < at || hasLimit || stats.Stall != nil {
 		return false
 	}
 	c.add(model.SeverityWarning, func() api.Problem {
 		p := h.problemOfRun(model.ProblemLongTask, h.View.Run(s.RunID), since)
 		p.Text = h.text("task %s of job %s has been running since %s, although the job usually takes %s", s.Task, s.JobKey(), since.Seconds(), lasted(0, model.Time(stats.UsualTook)))
+		if unknown {
+			p.Text = h.text("task %s of job %s has been running since %s, and the job does not repeat until it ends", s.Task, s.JobKey(), since.Seconds())
+		}
 		return p
 	})
 	return true

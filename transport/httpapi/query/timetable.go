@@ -130,10 +130,15 @@ func (s *State) NextOnAllowedDay(spec *model.JobSpec) (next model.Time, hasCalen
 	return cronspec.Of(spec).NextRun(s.Now).Time, true
 }
 
-// NextRun returns the next time at which a schedule starts a job unless it is paused or in shadow mode, or 0 if there
-// is none. The time is in the past if no leader has decided it yet. version must be the job's current version.
+// NextRun returns the next time at which a schedule or a repeat trigger starts a job unless it is paused or in shadow
+// mode, or 0 if there is none. The time is in the past if no leader has decided it yet. version must be the current one.
 // afterSpent is true if an earlier time would run had it not been spent while cluster time was ahead.
 func (s *State) NextRun(job *model.Job, version *model.JobVersion) (next model.Time, afterSpent bool) {
+	if version.Outline().Repeat != 0 {
+		if run := s.NextRepeat(job.Key()); run != nil {
+			next = run.NotBefore
+		}
+	}
 	for run := range s.ActiveRuns(job.Key()) { // these are committed ahead of their times
 		if run.Trigger == model.TriggerSchedule && run.ScheduledAt > s.Now && !run.Cancelling && run.Version == job.Version {
 			next = model.Earliest(next, run.ScheduledAt)

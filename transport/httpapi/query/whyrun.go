@@ -100,6 +100,8 @@ func (e *explanation) nameRun(r *model.Run) string {
 		return e.text("run %s, a retry of run %s for %s", r.ID, r.RetryOf, e.when(r.Recency()))
 	case r.ScheduledAt != 0:
 		return e.text("run %s, due at %s", r.ID, e.when(r.ScheduledAt))
+	case r.Trigger == model.TriggerRepeat:
+		return e.text("run %s, due at %s", r.ID, e.when(r.DueAt()))
 	case r.For != 0:
 		return e.text("run %s, a %s for %s", r.ID, e.word(r.Trigger), e.when(r.For))
 	case r.Origin != "":
