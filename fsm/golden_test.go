@@ -270,7 +270,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Shards]():       {"NoItems", "ItemsFormat", "Names", "AbsentNodes", "PerExecutor"},
 	reflect.TypeFor[model.Shard]():        {"Label", "Deferred", "FailedStarts", "Offered", "Wait", "PollUntil", "Opener", "InWorkspace", "App", "Executor"},
 	reflect.TypeFor[model.Attempt]():      {"Awaited", "Void", "Late", "ReplacedUpTo", "WasIdle", "Call"},
-	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "MaxParallel", "Deferred", "Masked", "Decided", "Placeholder", "UpdateChild", "LessTrusted", "Child", "Approval", "IdleAlerted", "Executors", "Relays", "ResultRelays"},
+	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "MaxParallel", "Deferred", "Masked", "Decided", "Placeholder", "UpdateChild", "LessTrusted", "Child", "Approval", "IdleAlerted", "Executors", "Relays", "ResultRelays", "MarkedDone"},
 	reflect.TypeFor[model.Notify]():       {"Task", "Job", "Params", "ParamsFrom"},
 	reflect.TypeFor[model.Autoscale]():    {"Hours", "MaxPerHour", "JoinWithin", "WorkerTokens"},
 	reflect.TypeFor[Cut]():                {"LeftOut"},
@@ -280,6 +280,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Message]():            {"Refused", "Split", "Rejoin"},
 	reflect.TypeFor[Follow]():             {"Days"},
 
+	reflect.TypeFor[RetryRunWith]():            {"MarkDone"},
 	reflect.TypeFor[RegisterNode]():            {"Crashed"},
 	reflect.TypeFor[model.WorkerDescription](): {"Crashed"},
 	reflect.TypeFor[RevokeLeases]():            {"At"},

@@ -152,6 +152,7 @@ func (o *orderSearch) explore(steps []model.AttemptRef) {
 	}
 	if len(next) == 0 {
 		o.checkEnd(v, atStop, steps)
+		o.checkMark(l, steps)
 	} else if atStop == nil && v.Run("r").StartedAt != 0 && slices.ContainsFunc(o.tasks, func(t scriptedTask) bool { return t.cleanup }) {
 		next = append(next, model.AttemptRef{})
 	}
@@ -192,6 +193,46 @@ func (o *orderSearch) checkEnd(v *View, atStop map[string]string, steps []model.
 	if !maps.Equal(got, want) || !run.State.Ended() || succeeds != (run.State == model.RunSucceeded) {
 		o.t.Fatalf("the run is %s with %v, want %v\ntasks: %+v\nsteps: %v", run.State, got, want, o.tasks, steps)
 	}
+}
+
+// checkMark marks one unsuccessful task of an ended run as done. That must be refused exactly if an ancestor has not
+// succeeded either. Otherwise the run must end as if the task had succeeded by itself.
+func (o *orderSearch) checkMark(l *lab, steps []model.AttemptRef) {
+	states, reopened := finalStates(l.view()), map[string]bool{}
+	var failed []int
+	followsReopened := func(t scriptedTask) bool {
+		return slices.ContainsFunc(t.dependsOn, func(d string) bool { return reopened[d] })
+	}
+	for i, t := range o.tasks {
+		reopened[t.name] = model.TaskState(states[t.name]).Failed() || followsReopened(t)
+		if states[t.name] == "failed" {
+			failed = append(failed, i)
+		}
+	}
+	if len(failed) == 0 {
+		return
+	}
+	after := &orderSearch{t: o.t, tasks: slices.Clone(o.tasks)}
+	marked := &after.tasks[failed[o.ends%len(failed)]]
+	err := l.markDone("r", marked.name)
+	if followsReopened(*marked) != (err != nil) {
+		o.t.Fatalf("marking task %s: %v\ntasks: %+v\nsteps: %v", marked.name, err, o.tasks, steps)
+	}
+	if err != nil {
+		return
+	}
+	marked.when, marked.exits = "", [][]int{{0, 0}}
+	for {
+		live := slices.DeleteFunc(slices.Collect(l.view().Shards("r")), func(s *model.Shard) bool { return s.State.Ended() })
+		if len(live) == 0 {
+			break
+		}
+		for _, s := range live {
+			o.checkAncestors(l.view(), s.Task, s.Task, steps)
+		}
+		o.end(l, live[o.ends%len(live)]) // by the old script, the marked task would fail again
+	}
+	after.checkEnd(l.view(), nil, steps)
 }
 
 // finalStates returns the states of the tasks that have ended, or that have a failed shard.

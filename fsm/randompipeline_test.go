@@ -61,6 +61,13 @@ func (a *author) pipelineCommand(v *View) (model.Opcode, any) {
 	if tasks := slices.Collect(v.Tasks(r.ID)); a.rng.IntN(2) == 0 {
 		cmd.From = []string{tasks[a.rng.IntN(len(tasks))].Name}
 	}
+	if a.rng.IntN(3) == 0 {
+		for rt := range v.Tasks(r.ID) {
+			if rt.State == model.TaskFailed || rt.State.Failed() && a.rng.IntN(3) == 0 {
+				cmd.MarkDone = append(cmd.MarkDone, rt.Name)
+			}
+		}
+	}
 	return model.OpRetryRunWith, cmd
 }
 

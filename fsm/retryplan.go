@@ -19,6 +19,8 @@ type retryPlan struct {
 	// updates is set if the retry was asked to use the job's current version.
 	updates bool
 	from    []string
+	// marks names the tasks that the retry was asked to mark as done.
+	marks []string
 	// lessTrusted is set if the author of the old version may have lacked rights that the new version uses.
 	lessTrusted bool
 	// newWorkspace says why the workspace is discarded; it is empty if it is not.
@@ -32,12 +34,21 @@ type retryStep struct {
 	action, reason string
 	// hangs counts the dependencies that run again, except for renewed approvals, which renewals counts.
 	hangs, renewals int
-	changed         bool
+	// marked counts the dependencies in hangs that are marked as done. The task does not have to wait for them.
+	marked int
+	// keepsMark is set if the task keeps the mark of an earlier retry.
+	keepsMark bool
+	changed   bool
 	// waits is set if the task is reopened. A task that will be skipped also waits for the dependencies that run again.
 	waits bool
 }
 
-func (s *retryStep) runs() bool { return s.action != model.RetryKeeps && s.action != model.RetrySkips }
+func (s *retryStep) runs() bool {
+	return s.action != model.RetryKeeps && s.action != model.RetrySkips && s.action != model.RetryMarks
+}
+
+// hasOptions reports whether the command asks for more than a plain retry.
+func (p *retryPlan) hasOptions() bool { return p.updates || len(p.from) > 0 || len(p.marks) > 0 }
 
 // PlanRetry returns the plan of a command, or the error with which it would be refused. It does not check the
 // overlap policy, which depends on the moment.
@@ -69,15 +80,15 @@ func (v *View) planRetry(run *model.Run, cmd *RetryRunWith) (*retryPlan, error) 
 		return nil, err
 	}
 	old := v.Version(run.JobKey(), run.Version)
-	p := &retryPlan{run: new(*run), old: old, now: old, updates: cmd.Version != 0, from: cmd.From}
-	if p.updates || len(p.from) > 0 {
+	p := &retryPlan{run: new(*run), old: old, now: old, updates: cmd.Version != 0, from: cmd.From, marks: cmd.MarkDone}
+	if p.hasOptions() {
 		if err := v.planOptions(p, cmd.Version); err != nil {
 			return nil, err
 		}
 	}
 	v.planWorkspace(p)
 	v.planSteps(p)
-	return p, cmp.Or(p.checkChosenTasks(), v.checkKeptOutputs(p), v.checkRetryWorkspace(p))
+	return p, cmp.Or(v.checkMarks(p), p.checkChosenTasks(), p.checkMarkedOutputs(), v.checkKeptOutputs(p), v.checkRetryWorkspace(p))
 }
 
 // checkChosenTasks refuses a command that names a task which would not run.
@@ -95,6 +106,9 @@ func (v *View) planOptions(p *retryPlan, version uint64) error {
 	if err := v.Settings().CheckFeature(model.FeaturePipelines); err != nil {
 		return err
 	}
+	if err := v.Settings().CheckFeature(model.FeatureMarkDone); err != nil && len(p.marks) > 0 {
+		return err
+	}
 	key := p.run.JobKey()
 	if p.updates && v.Job(key).Version != version {
 		return fmt.Errorf("%w: job %s is no longer at version %d: read it again and repeat the change", model.ErrConflict, key, version)
@@ -107,7 +121,7 @@ func (v *View) planOptions(p *retryPlan, version uint64) error {
 		}
 	}
 	tasks := model.NewGraph(p.now.Spec()).Tasks
-	for _, name := range p.from {
+	for _, name := range slices.Concat(p.from, p.marks) {
 		if tasks[name] == nil {
 			return fmt.Errorf("%w: version %d of job %s has no task %q; it has %s",
 				model.ErrInvalid, p.now.Version, key, model.Clip(name, model.MaxNameLength), few(slices.Sorted(maps.Keys(tasks))))
@@ -141,21 +155,14 @@ func (v *View) planSteps(p *retryPlan) {
 	if p.now != p.old {
 		before = model.NewGraph(p.old.Spec()).Tasks
 	}
-	skipped, again, from := map[string]bool{}, map[string]bool{}, map[string]bool{}
-	for _, name := range p.from {
-		from[name] = true
-	}
+	skipped, again, from, marks := map[string]bool{}, map[string]bool{}, setOfNames(p.from), setOfNames(p.marks)
 	outdated, renewed := v.approvalsToRenew(p), map[string]bool{}
 	p.run.Renewed = nil
 	for _, t := range model.InOrder(p.now.Spec()) {
 		step, rt := retryStep{task: t}, v.Task(p.run.ID, t.Name)
 		skip := false
 		for _, d := range t.DependsOn {
-			if again[d] && renewed[d] {
-				step.renewals++
-			} else if again[d] {
-				step.hangs++
-			}
+			step.countDependency(again[d], renewed[d], marks[d])
 			skip = skip || skipped[d] && t.BlockedBy(model.TaskSkipped)
 		}
 		was := cmp.Or(before[t.Name], t)
@@ -169,7 +176,40 @@ func (v *View) planSteps(p *retryPlan) {
 		skipped[t.Name] = step.action == model.RetrySkips || step.action == model.RetryKeeps && rt.State == model.TaskSkipped
 		step.waits = step.runs() || step.hangs > 0 && v.supports(model.FeatureAncestorsFirst)
 		again[t.Name] = step.waits
+		step.planMark(rt, marks[t.Name])
 		p.steps = append(p.steps, step)
+	}
+}
+
+func setOfNames(names []string) map[string]bool {
+	set := make(map[string]bool, len(names))
+	for _, name := range names {
+		set[name] = true
+	}
+	return set
+}
+
+// countDependency counts one dependency of the step's task. again is set if the retry replaces its result.
+func (s *retryStep) countDependency(again, renewed, marked bool) {
+	switch {
+	case !again:
+	case renewed:
+		s.renewals++
+	case marked:
+		s.hangs++
+		s.marked++
+	default:
+		s.hangs++
+	}
+}
+
+// planMark replaces the action of a task that would run, if the command marks that task as done.
+func (s *retryStep) planMark(rt *model.RunTask, named bool) {
+	switch {
+	case named && s.runs():
+		s.action, s.reason, s.waits = model.RetryMarks, "it was named with --mark-done", false
+	case s.action == model.RetryKeeps && rt.MarkedDone != nil:
+		s.reason, s.keepsMark = "it was marked as done", true
 	}
 }
 
@@ -180,7 +220,7 @@ func (p *retryPlan) skipByRunIf(step *retryStep, blocked bool) {
 	case !step.runs():
 	case blocked:
 		step.action, step.reason = model.RetrySkips, "a task that it depends on was skipped"
-	case step.hangs == 0 && step.task.Condition() == model.RunIfAnyFailed && (p.updates || len(p.from) > 0):
+	case step.hangs == step.marked && step.task.Condition() == model.RunIfAnyFailed && p.hasOptions():
 		step.action, step.reason = model.RetrySkips, reasonNothingFailed
 	}
 }
@@ -209,6 +249,8 @@ func (p *retryPlan) actionFor(step *retryStep, was *model.Task, rt *model.RunTas
 		return model.RetryRepeats, "it was named with --from-task"
 	case step.hangs > 0 && rt.State == model.TaskUpstreamFailed:
 		return model.RetryRepeats, "it has not run yet"
+	case step.marked > 0:
+		return model.RetryRepeats, "a task before it is marked as done"
 	case step.hangs > 0:
 		return model.RetryRepeats, "a task before it runs again"
 	case otherKind && (rt.State != model.TaskSucceeded || t.IsApproval()):

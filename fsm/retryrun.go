@@ -3,6 +3,7 @@ package fsm
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -22,12 +23,17 @@ type RetryRunWith struct {
 	// it. From names tasks that run again although they have succeeded.
 	Version uint64   `codec:"v,omitempty"`
 	From    []string `codec:"f,omitempty"`
+	// MarkDone names tasks that succeed without running.
+	MarkDone []string `codec:"md,omitempty"`
 }
 
 // details describes the options of a retry for the audit log.
 func (cmd *RetryRunWith) details() (text string) {
 	if cmd.Version != 0 {
 		text = fmt.Sprintf(": version %d", cmd.Version)
+	}
+	if len(cmd.MarkDone) > 0 {
+		text += ", marked as done: " + strings.Join(cmd.MarkDone, " ")
 	}
 	if len(cmd.From) > 0 {
 		text += ", from task " + few(cmd.From)
@@ -68,7 +74,8 @@ func retryRun(c *change, run *model.Run, cmd *RetryRunWith) error {
 	r.Retries = cmd.Number
 	reopen(c, &r, plan, cmd.At)
 	spreadRelays(c, &r)
-	if r.TasksDone == r.TasksTotal { // it was cancelled when all was done already
+	announceMarks(c, &r, plan, cmd.At)
+	if r.TasksDone == r.TasksTotal { // its last tasks were marked, or it was cancelled after they had ended
 		endRun(c, &r, cmd.At)
 		return nil
 	}
@@ -179,11 +186,13 @@ func reopen(c *change, r *model.Run, plan *retryPlan, at model.Time) {
 		}
 		switch {
 		case step.action == model.RetryKeeps:
+		case step.action == model.RetryMarks:
+			markDone(c, rt, at)
 		case !step.waits:
 			skipTask(c, rt, step.reason, at)
 		default:
 			r.TasksDone--
-			again := redone(c, rt, step.hangs+step.renewals, step.action != model.RetryContinues)
+			again := redone(c, rt, step.hangs-step.marked+step.renewals, step.action != model.RetryContinues)
 			if plan.updates { // shards that have succeeded show that the condition was met
 				again.Decided, again.UpdateChild = again.Done > 0, again.Child != ""
 			}

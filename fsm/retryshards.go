@@ -58,6 +58,9 @@ func applyRetryShards(c *change, cmd *RetryShards) (any, error) {
 
 // failedShards returns the indexes that a command chooses, in their order.
 func (v *View) failedShards(rt *model.RunTask, cmd *RetryShards) ([]int, error) {
+	if rt.MarkedDone != nil {
+		return nil, fmt.Errorf("%w: task %s was marked as done: a retry with --from-task %[2]s runs it again", model.ErrConflict, rt.Name)
+	}
 	failed := func(s *model.Shard) bool {
 		return s.State == model.ShardFailed && s.Index < rt.Made && s.ModifyIndex <= cmd.Seen
 	}

@@ -14,6 +14,8 @@ const (
 	RetryAdds = "add"
 	// RetryRemoves means that this version no longer has the task.
 	RetryRemoves = "remove"
+	// RetryMarks means that the task succeeds without running, because a person has done its work.
+	RetryMarks = "mark_done"
 )
 
 // RetryPlan describes the effect that a retry of a run would have.
@@ -35,7 +37,7 @@ type RetryPlan struct {
 type TaskRetry struct {
 	// Name is the name of the task.
 	Name string `json:"name"`
-	// Action is the effect on the task: keep, skip, continue, repeat, add or remove.
+	// Action is the effect on the task: keep, skip, continue, repeat, add, remove or mark_done.
 	Action string `json:"action"`
 	// Reason explains the action.
 	Reason string `json:"reason,omitempty"`

@@ -95,10 +95,21 @@ type RunTask struct {
 	Child string `codec:"ch,omitempty" json:"child_run_id,omitempty"`
 	// Approval is the decision on a task with the approval driver.
 	Approval *Approval `codec:"ap,omitempty" json:"approval,omitempty"`
+	// MarkedDone is set if a retry has marked the task as done. The task has then succeeded, although its shards and
+	// their counts keep their earlier results.
+	MarkedDone *DoneMark `codec:"md,omitempty" json:"marked_done,omitempty"`
 	// IdleAlerted is set once an attempt has caused the task's only alert for its idle_timeout.
 	IdleAlerted bool `codec:"ia,omitempty" json:"-"`
 	// Relays describes the values of less trusted jobs that the task or its ancestors have received.
 	Relays Relay `codec:"rl,omitempty" json:"-"`
 	// ResultRelays describes those values in the result of a call. It is a part of Relays only if the job reads the result.
 	ResultRelays Relay `codec:"rr,omitempty" json:"-"`
+}
+
+// DoneMark records that a person has marked a task as done.
+type DoneMark struct {
+	// By identifies who marked the task.
+	By string `codec:"b,omitempty" json:"by,omitempty"`
+	// At is the time at which the task was marked.
+	At Time `codec:"a" json:"at"`
 }

@@ -135,7 +135,7 @@ var fieldEnums = map[string][]string{
 	"model.Task.on_idle":         model.Choices("on_idle"),
 	"model.Task.on_node_loss":    model.Choices("on_node_loss"),
 	"model.Task.run_if":          model.Choices("run_if"),
-	"model.TaskRetry.action":     {model.RetryKeeps, model.RetrySkips, model.RetryContinues, model.RetryRepeats, model.RetryAdds, model.RetryRemoves},
+	"model.TaskRetry.action":     {model.RetryKeeps, model.RetrySkips, model.RetryContinues, model.RetryRepeats, model.RetryAdds, model.RetryRemoves, model.RetryMarks},
 	"model.Token.role":           tokenRoles,
 	"model.Trigger.kind":         {model.TriggerBoot, model.TriggerPath, model.TriggerCall},
 	"model.Wait.kind":            {model.WaitCondition, model.WaitPoll, model.WaitRetry, model.WaitChild, model.WaitRun, model.WaitApproval},
