@@ -86,9 +86,12 @@ type RetryRun struct {
 	// FromTasks names at most 100 tasks that run again even if they have succeeded, with all tasks that follow them. It
 	// cannot be combined with latest.
 	FromTasks []string `json:"from_tasks,omitempty"`
+	// MarkDone names at most 100 tasks that succeed without running, because a person has done their work. The request
+	// is refused if that would pass an approval, or if their output is needed. It cannot be combined with latest.
+	MarkDone []string `json:"mark_done,omitempty"`
 }
 
-// MaxFromTasks is the maximum length of RetryRun.FromTasks.
+// MaxFromTasks is the maximum length of RetryRun.FromTasks and of RetryRun.MarkDone.
 const MaxFromTasks = 100
 
 // RetryRunWith is like [Client.RetryRun] with options.

@@ -196,6 +196,25 @@ func TestRetryWithTheCurrentVersion(t *testing.T) {
 	}
 }
 
+func TestMarkDone(t *testing.T) {
+	w, _ := secured(t)
+	w.putJob(spec("a"), 0)
+	run := answer[api.Run](t, w.as("operator", "POST", "/v1/jobs/a/run", nil), http.StatusCreated).ID
+	w.must(model.OpCancelRun, &fsm.CancelRun{At: start, ID: run})
+	path, body := "/v1/runs/"+run+"/retry", api.RetryRun{MarkDone: []string{"main", "main"}}
+	wantError(t, w.as("viewer", "POST", path, body), http.StatusForbidden, api.CodeForbidden)
+	for _, bad := range []api.RetryRun{{Latest: true, MarkDone: body.MarkDone}, {MarkDone: make([]string, api.MaxFromTasks+1)}} {
+		wantError(t, w.as("operator", "POST", path, bad), http.StatusBadRequest, api.CodeBadRequest, "mark_done")
+	}
+	got := answer[api.Run](t, w.as("operator", "POST", path, body), http.StatusOK)
+	if mark := got.Tasks[0].MarkedDone; got.State != model.RunSucceeded || mark == nil || !strings.Contains(mark.By, "operator") {
+		t.Errorf("got %+v with the mark %+v", got, mark)
+	}
+	if audit := answer[json.RawMessage](t, w.as("admin", "GET", "/v1/audit", nil), http.StatusOK); !strings.Contains(string(audit), `marked as done: main"`) {
+		t.Errorf("the audit log is %s", audit)
+	}
+}
+
 // A value that was data in the run's version must not become code through a retry.
 func TestRetryWithUpdateChecksParams(t *testing.T) {
 	w, _ := secured(t)

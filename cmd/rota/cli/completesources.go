@@ -42,7 +42,7 @@ func flagSources() map[string]source {
 		"--tz": zoneNames, "--timezone": zoneNames, "--log-level": oneOf(api.LogLevels()...),
 		"--prune-kinds": oneOf(jobfiles.PruneKinds()...),
 		"--job":         fromCluster(jobNames), "--param": fromCluster(paramAssignments), "--label": fromCluster(jobLabels),
-		"--task": fromCluster(taskNames), "--from-task": fromCluster(taskNames), "job --version": fromCluster(jobVersions),
+		"--task": fromCluster(taskNames), "--from-task": fromCluster(taskNames), "--mark-done": fromCluster(taskNames), "job --version": fromCluster(jobVersions),
 		"--node": nodeNames(), "--without": nodeNames(), "--region": regionNames(),
 		"--zone":        nodeValues(func(n *api.Node) []string { return []string{n.Zone} }),
 		"nodes --label": nodeValues(func(n *api.Node) []string { return labelPairs(n.Labels) }),

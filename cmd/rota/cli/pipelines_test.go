@@ -107,12 +107,31 @@ func TestARetryWarnsOfAnEmptyWorkspace(t *testing.T) {
 	}
 }
 
+func TestMarkDoneNeedsANewAgent(t *testing.T) {
+	requests := servePipelines(t, model.FeatureMarkDone.Format()-1)
+	if got := execute(t.Context(), "", "retry", waitingID, "--mark-done", "a"); !strings.Contains(got.stderr, "does not support --mark-done") || len(requests) != 0 {
+		t.Errorf("got %v", got)
+	}
+}
+
+func TestGoldenMarkedTask(t *testing.T) {
+	run := pipelineRun()
+	failed := model.Attempt{Number: 1, StartedAt: at(-time.Hour), EndedAt: at(-time.Hour), ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}, Tail: []byte("old")}
+	run.Tasks = []api.Task{{
+		RunTask: model.RunTask{Name: "migrate", State: model.TaskSucceeded, Shards: 1, Failed: 1, Reason: "marked as done by ada", MarkedDone: &model.DoneMark{By: "ada", At: at(-time.Minute)}},
+		Items:   []api.Shard{{Shard: model.Shard{Task: "migrate", State: model.ShardFailed, Current: failed}}},
+	}}
+	serve(t, map[string]http.HandlerFunc{"GET /v1/runs/{id}": answer(200, run)})
+	golden(t, "status with a marked task", execute(t.Context(), "", "status", waitingID).String())
+}
+
 func TestPipelineRequests(t *testing.T) {
 	for _, c := range []struct{ args, request, output string }{
 		{"run nightly --time 2026-03-01", `run {"time":"2026-03-01"}`, waitingID},
 		{"run nightly --in 2h", `run {"at":"2h0m0s"}`, "will start at"},
 		{"run nightly --at 2030-01-01T00:00:00Z", `run {"at":"2030-01-01T00:00:00Z"}`, "rota cancel"},
 		{"retry " + waitingID + " --dry-run", "plan {}", "--from-task fetch would repeat it"},
+		{"retry " + waitingID + " --dry-run --mark-done a --mark-done b", `plan {"mark_done":["a","b"]}`, "would continue"},
 		{"approve " + waitingID + " --comment ok", `approve {"comment":"ok","attempt":3}`, "Approved task sign-off"},
 		{"reject " + waitingID + " sign-off", `reject {"attempt":3}`, "Rejected task sign-off"},
 		{"backfill nightly --from 2h --param a=1", `backfill {"params":{"a":"1"}}`, "Queued"},
@@ -135,6 +154,7 @@ func TestPipelineFlagsAreChecked(t *testing.T) {
 	for _, args := range []string{
 		"run nightly --time soon", "run nightly --time=", "run nightly --at 18:00 --in 1h", "run nightly --in 0s", "run nightly --at=",
 		"retry R --update --latest", "retry R --dry-run --task a", "retry R --from-task a --shard 1", "retry R --dry-run --wait", "retry R --from-task=",
+		"retry R --mark-done a --latest", "retry R --mark-done a --task b", "retry R --mark-done=",
 		"backfill nightly --param a=1", "backfill nightly --from 2h --param a", "approve",
 	} {
 		if got := execute(t.Context(), "", strings.Fields(args)...); got.code != app.ExitUsage || len(requests) != 0 {

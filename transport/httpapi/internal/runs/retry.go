@@ -29,7 +29,7 @@ func (a *API) RetryRun(w http.ResponseWriter, r *http.Request) error {
 	}
 	return a.serveRetry(w, r, &struct{}{}, func(v *fsm.View, run *model.Run) (model.Opcode, any, error) {
 		cmd := a.retryCommand(v, run, body)
-		if !body.Update && len(body.FromTasks) == 0 {
+		if !hasTaskOptions(body) {
 			return model.OpRetryRun, &cmd.RetryRun, nil
 		}
 		_, err := checkRetry(auth.CallerOf(r), v, run, cmd)
@@ -65,21 +65,32 @@ func retryOptionsOf(r *http.Request) (*api.RetryRun, error) {
 	switch err := decode.Body(r, &body); {
 	case err != nil:
 		return nil, err
-	case body.Latest && (body.Update || len(body.FromTasks) > 0):
-		return nil, respond.BadRequest("latest starts a new run from the beginning, so it cannot be combined with update or from_tasks")
+	case body.Latest && hasTaskOptions(&body):
+		return nil, respond.BadRequest("latest starts a new run from the beginning, so it cannot be combined with update, from_tasks or mark_done")
 	case len(body.FromTasks) > api.MaxFromTasks:
 		return nil, respond.BadRequest("from_tasks has %d names, and at most %d are allowed; the tasks that follow a named task run again too", len(body.FromTasks), api.MaxFromTasks)
+	case len(body.MarkDone) > api.MaxFromTasks:
+		return nil, respond.BadRequest("mark_done has %d names, and at most %d are allowed", len(body.MarkDone), api.MaxFromTasks)
 	}
-	for i, name := range body.FromTasks {
-		body.FromTasks[i] = input.Name(name)
-	}
-	slices.Sort(body.FromTasks)
-	body.FromTasks = slices.Compact(body.FromTasks)
+	body.FromTasks, body.MarkDone = normalNames(body.FromTasks), normalNames(body.MarkDone)
 	return &body, nil
 }
 
+func hasTaskOptions(body *api.RetryRun) bool {
+	return body.Update || len(body.FromTasks) > 0 || len(body.MarkDone) > 0
+}
+
+// normalNames normalizes and sorts names in place, and removes duplicates.
+func normalNames(names []string) []string {
+	for i, name := range names {
+		names[i] = input.Name(name)
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
 func (a *API) retryCommand(v *fsm.View, run *model.Run, body *api.RetryRun) *fsm.RetryRunWith {
-	cmd := &fsm.RetryRunWith{RetryRun: fsm.RetryRun{At: a.Clock(), ID: run.ID, Number: run.Retries + 1}, From: body.FromTasks}
+	cmd := &fsm.RetryRunWith{RetryRun: fsm.RetryRun{At: a.Clock(), ID: run.ID, Number: run.Retries + 1}, From: body.FromTasks, MarkDone: body.MarkDone}
 	if body.Update {
 		cmd.Version = v.Job(run.JobKey()).Version
 	}

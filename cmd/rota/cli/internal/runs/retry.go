@@ -31,6 +31,10 @@ called also continues with its current version. To use a parameter's new default
 
 --from-task also repeats a task that succeeded, and every task that follows it.
 
+--mark-done lets a task succeed without running, after you have done its work by hand.
+The run records who marked it. It is refused if it would pass an approval, if the
+task's output is needed, or if a task before it has to run again.
+
 --dry-run lists what would be kept and what would run, and changes nothing.
 
 --task retries only the failed shards of one task, even while the run is active, and
@@ -60,14 +64,13 @@ func retryCommand(a *app.App) *cobra.Command {
 		Long:  retryHelp,
 		Example: `  rota retry 01MATG4P
   rota apply etl.hcl && rota retry 01MATG4P --update --dry-run
-  rota retry 01MATG4P --update --from-task transform`,
+  rota retry 01MATG4P --update --from-task transform
+  rota retry 01MATG4P --mark-done migrate`,
 		Args:    cobra.ExactArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return o.check(cmd) },
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-			if o.plansTasks() {
-				if err := app.NeedsPipelines(cmd.Context(), client, "--update, --from-task and --dry-run"); err != nil {
-					return err
-				}
+			if err := o.checkAgent(cmd.Context(), client); err != nil {
+				return err
 			}
 			if o.dryRun {
 				return showRetryPlan(a, cmd, client, args[0], o.RetryRun)
@@ -82,6 +85,7 @@ func retryCommand(a *app.App) *cobra.Command {
 	flags := cmd.Flags()
 	flags.BoolVar(&o.Update, "update", false, "continue with the job's current version")
 	flags.StringArrayVar(&o.FromTasks, "from-task", nil, "also repeat this `TASK` and the tasks that follow it; may be repeated")
+	flags.StringArrayVar(&o.MarkDone, "mark-done", nil, "let this `TASK` succeed without running, because its work was done by hand; may be repeated")
 	flags.BoolVar(&o.dryRun, "dry-run", false, "list the tasks that would be kept and the tasks that would run, and change nothing")
 	flags.BoolVar(&o.Latest, "latest", false, "start a new run of the job's current version instead")
 	flags.StringVar(&o.only.task, "task", "", "only the failed shards of this `TASK`")
@@ -90,8 +94,21 @@ func retryCommand(a *app.App) *cobra.Command {
 	return cmd
 }
 
-// plansTasks reports whether one of --update, --from-task and --dry-run is given.
-func (o *retryOptions) plansTasks() bool { return o.Update || len(o.FromTasks) > 0 || o.dryRun }
+// plansTasks reports whether one of --update, --from-task, --mark-done and --dry-run is given.
+func (o *retryOptions) plansTasks() bool {
+	return o.Update || len(o.FromTasks) > 0 || len(o.MarkDone) > 0 || o.dryRun
+}
+
+// checkAgent refuses flags that the agent is too old for.
+func (o *retryOptions) checkAgent(ctx context.Context, client *api.Client) error {
+	switch {
+	case len(o.MarkDone) > 0:
+		return app.NeedsFeature(ctx, client, model.FeatureMarkDone, "--mark-done")
+	case o.plansTasks():
+		return app.NeedsPipelines(ctx, client, "--update, --from-task and --dry-run")
+	}
+	return nil
+}
 
 func (o *retryOptions) choosesShards() bool { return o.only.task != "" || len(o.only.shards) > 0 }
 
@@ -100,13 +117,15 @@ func (o *retryOptions) check(cmd *cobra.Command) error {
 	case o.Latest && o.choosesShards():
 		return errors.New("--latest repeats the whole run, so it cannot be combined with --task or --shard")
 	case o.Latest && o.plansTasks():
-		return app.Usagef(cmd, "--latest starts a new run from the beginning, so it cannot be combined with --update, --from-task or --dry-run")
+		return app.Usagef(cmd, "--latest starts a new run from the beginning, so it cannot be combined with --update, --from-task, --mark-done or --dry-run")
 	case o.choosesShards() && o.plansTasks():
-		return app.Usagef(cmd, "--task and --shard retry only failed shards, so they cannot be combined with --update, --from-task or --dry-run")
+		return app.Usagef(cmd, "--task and --shard retry only failed shards, so they cannot be combined with --update, --from-task, --mark-done or --dry-run")
 	case o.dryRun && (o.watch.wait || o.watch.follow):
 		return app.Usagef(cmd, "--dry-run starts nothing, so it cannot be combined with --wait or --follow")
 	case slices.Contains(o.FromTasks, ""):
 		return app.Usagef(cmd, "--from-task requires the name of a task")
+	case slices.Contains(o.MarkDone, ""):
+		return app.Usagef(cmd, "--mark-done requires the name of a task")
 	}
 	return nil
 }
@@ -125,6 +144,9 @@ func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.W
 	default:
 		run, err = client.RetryRun(ctx, id)
 	}
+	if len(o.MarkDone) > 0 && run.State == model.RunSucceeded {
+		return run, "resumed and has succeeded", err
+	}
 	if err != nil || o.Update {
 		return run, fmt.Sprintf("resumed with version %d", run.Version), err
 	}
@@ -134,7 +156,7 @@ func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.W
 	return run, "resumed", nil
 }
 
-// retryTasks retries a run with --update or --from-task, and warns if the run loses the files of its earlier tasks.
+// retryTasks retries a run with options for its tasks, and warns if the run loses the files of its earlier tasks.
 func (o *retryOptions) retryTasks(ctx context.Context, client *api.Client, notes io.Writer, id string) (api.Run, error) {
 	plan, _ := client.PlanRetry(ctx, id, o.RetryRun) // the retry itself reports any error
 	run, err := client.RetryRunWith(ctx, id, o.RetryRun)
@@ -189,7 +211,7 @@ func (c *shardChoice) retry(ctx context.Context, client *api.Client, notes io.Wr
 	if err != nil {
 		return run, err
 	}
-	task, err := chooseTask(&run, c.task, "failed shards", func(t *api.Task) bool { return t.Failed > 0 })
+	task, err := chooseTask(&run, c.task, "failed shards", func(t *api.Task) bool { return t.Failed > 0 && t.MarkedDone == nil })
 	if err != nil {
 		return run, err
 	}

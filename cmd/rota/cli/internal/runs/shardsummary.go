@@ -40,7 +40,7 @@ func (s *runStatus) writeSummaries(out *app.Output) {
 			continue
 		}
 		line("List", fmt.Sprintf("rota shards %s %s --state failed", s.run.ID, task.Name))
-		if !s.run.Cancelling {
+		if !s.run.Cancelling && task.MarkedDone == nil {
 			line("Retry", fmt.Sprintf("rota retry %s --task %s", s.run.ID, task.Name))
 		}
 	}

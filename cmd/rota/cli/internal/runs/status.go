@@ -198,7 +198,7 @@ func (s *runStatus) attempts() *render.Table {
 	}}
 	for i := range s.run.Tasks {
 		task := &s.run.Tasks[i]
-		if len(task.Items) == 0 || notRunThisTime(task) && !skippedItself(task) {
+		if len(task.Items) == 0 && task.MarkedDone == nil || notRunThisTime(task) && !skippedItself(task) {
 			t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(task.State),
 				render.Text(""), render.Text(""), render.Text(""), render.Text(""), render.Text(s.taskReason(task)))
 		}
@@ -208,17 +208,27 @@ func (s *runStatus) attempts() *render.Table {
 		}
 		if isLarge(task) {
 			s.addProgress(t, task)
+			s.addMark(t, task)
 			continue
 		}
 		for j := range task.Items {
 			s.addShard(t, &task.Items[j])
 		}
+		s.addMark(t, task)
 		if unlisted := task.Shards - len(task.Items); unlisted > 0 && task.State == model.TaskRunning {
 			t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(model.ShardPending), render.Text(""),
 				render.Text(""), render.Text(""), render.Text(""), render.Text(fmt.Sprintf("shards waiting for their turn: %d of %d", unlisted, task.Shards)))
 		}
 	}
 	return t
+}
+
+// addMark adds a row that shows who marked a task as done, and when.
+func (s *runStatus) addMark(t *render.Table, task *api.Task) {
+	if mark := task.MarkedDone; mark != nil {
+		t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(task.State), render.Text(""),
+			app.TimeCell(mark.At, s.now), render.Text(""), render.Text(""), render.Text(task.Reason))
+	}
 }
 
 // notRunThisTime: what the task has shards of is from before the run was taken up

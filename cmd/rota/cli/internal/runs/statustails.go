@@ -17,13 +17,16 @@ const (
 	shownTails = 5
 )
 
-// writeTails shows the end of the output of each shard that failed.
+// writeTails shows the end of the output of each failed shard, unless its task was marked as done.
 func (s *runStatus) writeTails(out *app.Output) {
-	shown := 0
+	shown, marked := 0, map[string]bool{}
+	for i := range s.run.Tasks {
+		marked[s.run.Tasks[i].Name] = s.run.Tasks[i].MarkedDone != nil
+	}
 	for _, shard := range shardsOf(s.run) {
 		last := lastWritten(shard)
 		text := strings.TrimRight(render.Printed(last.Tail), "\n")
-		if shard.State != model.ShardFailed || text == "" {
+		if shard.State != model.ShardFailed || text == "" || marked[shard.Task] {
 			continue
 		}
 		shown++
