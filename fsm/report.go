@@ -359,6 +359,9 @@ func boundResult(c *change, r model.ExitResult) model.ExitResult {
 	if !c.supports(model.FeaturePipelines) {
 		r.HTTPStatus = 0
 	}
+	if !c.supports(model.FeatureExpectedBody) {
+		r.BodyMismatch = false
+	}
 	if !c.supports(model.FeatureIdleTimeout) {
 		r.IdleTimeout = 0
 	}

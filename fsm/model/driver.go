@@ -71,6 +71,7 @@ var drivers = [...]struct {
 	{Driver: Driver{Name: DriverHTTP, Request: true, Remote: true}, attributes: []attribute{
 		{"method", "HTTP.Method", 0}, {"url", "HTTP.URL", TakesSecrets}, {"query", "HTTP.Query", TakesSecrets},
 		{"headers", "HTTP.Headers", TakesSecrets}, {"body", "HTTP.Body", TakesSecrets}, {"expected_status", "HTTP.ExpectedStatus", TakesSingleValue},
+		{"expected_body", "HTTP.ExpectedBody", 0},
 	}},
 	{Driver: Driver{Name: DriverXXLJob, Handler: true, Remote: true, ServersOnly: true}, attributes: []attribute{
 		{"app", "Handler.App", 0}, {"handler", "Handler.Name", 0}, {"params", "Handler.Params", TakesReferences}, {"routing", "Handler.Routing", 0},

@@ -75,6 +75,9 @@ type ExitResult struct {
 	Signal string `codec:"g,omitempty" json:"signal,omitempty"`
 	// OOM is true if the kernel killed a process of the attempt because it ran out of memory.
 	OOM bool `codec:"om,omitempty" json:"oom,omitempty"`
+	// BodyMismatch is true if a response had an expected status, but did not match expected_body. It is recorded only
+	// for tasks with poll or exit_codes.
+	BodyMismatch bool `codec:"bm,omitempty" json:"body_mismatch,omitempty"`
 	// OutputError explains why the output could not be stored on the node.
 	OutputError string `codec:"oe,omitempty" json:"output_error,omitempty"`
 	// Note holds further information about the attempt, such as processes or files that it left behind.

@@ -59,6 +59,9 @@ var specFeatures = []struct {
 	{FeatureAncestorsFirst, "the output of a task that is not in depends_on", (*JobSpec).needsAncestorsFirst},
 	{FeatureOriginalTime, OriginalTimeReference, func(s *JobSpec) bool { return s.reads(OriginalTimeReference) }},
 	{FeatureFreeText, "free_text", func(s *JobSpec) bool { return slices.ContainsFunc(s.Params, func(p Param) bool { return p.FreeText }) }},
+	{FeatureExpectedBody, "expected_body", func(s *JobSpec) bool {
+		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.HTTP != nil && t.HTTP.ExpectedBody != "" })
+	}},
 	{FeatureSensitiveTasks, "sensitive", (*JobSpec).HasSensitive},
 	{FeatureResponseItems, "items_from with a task of the http driver", (*JobSpec).listsResponse},
 	{FeatureURLEncoding, "query or urlencode", (*JobSpec).usesURLEncoding},

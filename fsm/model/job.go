@@ -423,6 +423,8 @@ type HTTPCall struct {
 	// ExpectedStatus lists the statuses that count as a success, as codes ("204"), classes ("2xx") or ranges
 	// ("200-204"). Defaults to "2xx".
 	ExpectedStatus []string `codec:"e,omitempty" json:"expected_status,omitempty"`
+	// ExpectedBody is a regular expression in RE2 syntax. If it is set, it must match a part of the response's body.
+	ExpectedBody string `codec:"eb,omitempty" json:"expected_body,omitempty"`
 }
 
 // Policies for a shard whose node is lost.

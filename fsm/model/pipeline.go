@@ -95,6 +95,8 @@ func (t *Task) MeaningOf(r *ExitResult) CodeMeaning {
 		return CodeSkips
 	case slices.Contains(codes.NoRetry, code):
 		return CodeFailsForGood
+	case r.BodyMismatch && t.Poll != nil:
+		return CodeNotYet
 	}
 	return CodeFails
 }

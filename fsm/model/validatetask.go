@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -189,6 +190,11 @@ func (v *validator) call(path string, t *Task) {
 	if !methodForm().MatchString(t.HTTP.Method) {
 		v.add(path+" method", "%q: use a method such as GET or POST", t.HTTP.Method)
 	}
+	if v.parses {
+		if problem := ExpectedBodyProblem(t.HTTP.ExpectedBody); problem != "" {
+			v.add(path+" expected_body", "%s", problem)
+		}
+	}
 	for _, e := range t.HTTP.ExpectedStatus {
 		low, high, isRange := strings.Cut(e, "-")
 		switch {
@@ -198,6 +204,17 @@ func (v *validator) call(path string, t *Task) {
 			v.add(path+" expected_status", "%q: the range is empty: write %q", e, high+"-"+low)
 		}
 	}
+}
+
+// ExpectedBodyProblem returns why a pattern cannot be an expected_body, or "". Apply must not call it.
+func ExpectedBodyProblem(pattern string) string {
+	if len(pattern) > 1024 {
+		return "the pattern is longer than 1024 bytes: match a shorter part of the response"
+	}
+	if _, err := regexp.Compile(pattern); err != nil {
+		return err.Error() + `: use RE2 syntax, and write \\ before a special character to match the character itself`
+	}
+	return ""
 }
 
 // webURL reports whether a text is the URL of a web server, as far as it may be read.

@@ -25,7 +25,7 @@ const defaultCallTimeout = 5 * time.Minute
 func (e *Executor) startCall(ctx context.Context, ref model.AttemptRef, a *attempt, task *model.Task, shownURL string, confidential bool, expiry int64) {
 	call := httpcall.Call{
 		Method: task.HTTP.Method, URL: expr.RequestURL(task.HTTP), ShownURL: shownURL, Headers: task.HTTP.Headers, Body: []byte(task.HTTP.Body), Confidential: confidential,
-		ExpectedStatus: task.HTTP.ExpectedStatus, Timeout: time.Duration(task.Timeout), Keep: model.MaxItemBytes,
+		ExpectedStatus: task.HTTP.ExpectedStatus, ExpectedBody: task.HTTP.ExpectedBody, Timeout: time.Duration(task.Timeout), Keep: model.MaxItemBytes,
 	}
 	if written, err := url.Parse(call.URL); task.Sensitive && shownURL == "" && err == nil {
 		call.ShownURL = written.Redacted() // errors would otherwise name the target of a redirect, which is a part of the response

@@ -110,7 +110,7 @@ func applyExitCodes(r *fsm.Report, task *model.Task, answer *httpcall.Result) {
 	if answer != nil && !answer.Incomplete {
 		failed := model.ExitResult{Outcome: model.AttemptFailed, ExitCode: -1, HTTPStatus: answer.Status}
 		if r.Outcome == model.AttemptFailed {
-			r.HTTPStatus = answer.Status
+			r.HTTPStatus, r.BodyMismatch = answer.Status, answer.BodyMismatch
 		} else if r.Outcome == model.AttemptSucceeded && task.MeaningOf(&failed) != model.CodeFails { // such as not_yet = [202]
 			r.ExitResult, r.Error = failed, "status "+strconv.Itoa(answer.Status)
 		}

@@ -135,3 +135,17 @@ func TestASecretChosenByAnExpressionIsMasked(t *testing.T) {
 		})
 	}
 }
+
+func TestTheMeaningOfAnUnexpectedBody(t *testing.T) {
+	for want, task := range map[model.CodeMeaning]model.Task{
+		model.CodeNotYet: {Poll: &model.Poll{}},
+		model.CodeSkips:  {Poll: &model.Poll{}, ExitCodes: &model.ExitCodes{Skip: []int{204}}},
+		model.CodeFails:  {ExitCodes: &model.ExitCodes{Skip: []int{410}}},
+	} {
+		r := &fsm.Report{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: -1}}
+		applyExitCodes(r, &task, &httpcall.Result{Status: 204, BodyMismatch: true})
+		if got := task.MeaningOf(&r.ExitResult); got != want {
+			t.Errorf("the meaning is %d, want %d", got, want)
+		}
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"regexp"
 	"strings"
 	"time"
 
@@ -31,6 +32,8 @@ type Call struct {
 	// ExpectedStatus lists what counts as success: "204", "2xx", "200-299".
 	// Empty means any of 2xx.
 	ExpectedStatus []string
+	// ExpectedBody, if set, is a regular expression that must match a part of the response's body.
+	ExpectedBody string
 	// Timeout bounds the whole call, redirects and body included; 0 means that
 	// only the context does.
 	Timeout time.Duration
@@ -44,6 +47,9 @@ type Call struct {
 func (c Call) Check() error {
 	if _, err := parseStatuses(c.ExpectedStatus); err != nil {
 		return err
+	}
+	if _, err := regexp.Compile(c.ExpectedBody); err != nil {
+		return fmt.Errorf("%w: expected_body: %w", ErrInvalid, err)
 	}
 	if c.Timeout < 0 {
 		return fmt.Errorf("%w: negative timeout %s", ErrInvalid, c.Timeout)
@@ -108,8 +114,8 @@ type Outcome string
 
 // The outcomes.
 const (
-	Succeeded   Outcome = "succeeded"    // an expected status
-	Failed      Outcome = "failed"       // another status, or no answer
+	Succeeded   Outcome = "succeeded"    // an expected status and body
+	Failed      Outcome = "failed"       // another status or body, or no response
 	Timeout     Outcome = "timeout"      // the timeout ended it; it may have been acted upon
 	Cancelled   Outcome = "cancelled"    // the context ended it; it may have been acted upon
 	StartFailed Outcome = "start_failed" // nothing was sent
@@ -125,6 +131,8 @@ type Result struct {
 	Error string
 	// Incomplete means that the body broke off, so Status does not show whether the server finished its work.
 	Incomplete bool
+	// BodyMismatch means that the call failed only because the body does not match Call.ExpectedBody.
+	BodyMismatch bool
 	// Body and Tail are the end of the body; see Call.Keep and TailBytes. Cut means that Body lacks the beginning.
 	Body, Tail []byte
 	Cut        bool

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"net/http"
 	"net/url"
@@ -123,7 +122,7 @@ func (c *Client) Do(ctx context.Context, call Call) Result {
 func answered(ctx context.Context, call Call, resp *http.Response, expected statusSet) Result {
 	at := resp.Request.URL // the last one, where there were redirects
 	body := bodyWriter{output: call.Output, keep: max(call.Keep, MaxBody)}
-	size, err := io.Copy(&body, resp.Body)
+	size, matched, err := copyAndMatch(ctx, &body, resp.Body, call.ExpectedBody)
 	r := Result{Outcome: Succeeded}
 	if err != nil {
 		r = broken(ctx, call, at, fmt.Errorf("the response broke off after %d bytes (%w): check the log of the server, and the timeouts of any proxy", size, err))
@@ -137,6 +136,10 @@ func answered(ctx context.Context, call Call, resp *http.Response, expected stat
 		if to, err := resp.Location(); err == nil && r.Status/100 == 3 && call.ShownURL == "" {
 			r.Error += fmt.Sprintf("; it redirects to %s. If that is the right URL, name it in the job", to.Redacted())
 		}
+	}
+	if r.Outcome == Succeeded && !matched { // the error does not quote the body, which may be sensitive
+		r.Outcome, r.BodyMismatch = Failed, true
+		r.Error = fmt.Sprintf("HTTP %d from %s: the response does not match expected_body", r.Status, call.name(at))
 	}
 	return r
 }

@@ -67,6 +67,33 @@ func TestOutcomes(t *testing.T) {
 	}
 }
 
+func TestExpectedBody(t *testing.T) {
+	body := "first " + strings.Repeat("é", MaxBody) + " last"
+	s, c := serve(t, func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case "/broken":
+			w.Header().Set("Content-Length", fmt.Sprint(len(body)+1))
+		case "/missing":
+			w.WriteHeader(http.StatusNotFound)
+		}
+		fmt.Fprint(w, body)
+	})
+	const mismatch = "HTTP 200 from hidden: the response does not match expected_body"
+	for _, tt := range []struct{ path, pattern, want string }{
+		{"/", "first", ""}, {"/", "^first é+ last$", ""}, {"/", "^last", mismatch},
+		{"/missing", "other", "expected 2xx"}, {"/broken", "first", "broke off"}, {"/broken", "last$", "broke off"}, {"/broken", "other", "broke off"},
+	} {
+		var output strings.Builder
+		r := c.Do(t.Context(), Call{URL: s.URL + tt.path, ShownURL: "hidden", ExpectedBody: tt.pattern, Output: func(p []byte) { output.Write(p) }})
+		if (r.Outcome == Succeeded) != (tt.want == "") || !strings.Contains(r.Error, tt.want) || r.BodyMismatch != (tt.want == mismatch) {
+			t.Errorf("%+v: %s with %q", tt, r.Outcome, r.Error)
+		}
+		if output.String() != body || r.BodyBytes != int64(len(body)) {
+			t.Errorf("%+v: %d bytes were passed on, and %d counted", tt, output.Len(), r.BodyBytes)
+		}
+	}
+}
+
 func TestRequestAsGiven(t *testing.T) {
 	got := make(chan string, 1)
 	s, c := serve(t, func(w http.ResponseWriter, r *http.Request) {
@@ -247,6 +274,7 @@ func TestBadCalls(t *testing.T) {
 		"header name":  {URL: good.URL, Headers: map[string]string{"a b": "c"}},
 		"header value": {URL: good.URL, Headers: map[string]string{"a": "b\r\nc: d"}},
 		"status":       {URL: good.URL, ExpectedStatus: []string{"ok"}},
+		"pattern":      {URL: good.URL, ExpectedBody: "("},
 		"status 6xx":   {URL: good.URL, ExpectedStatus: []string{"6xx"}},
 		"status 99":    {URL: good.URL, ExpectedStatus: []string{"99"}},
 		"empty range":  {URL: good.URL, ExpectedStatus: []string{"299-200"}},

@@ -94,8 +94,9 @@ func readRequest(job *draft.Job, task *draft.Task, params *tree.Node) {
 	if params.Bool(false, "ssl_cert_bypass") && strings.HasPrefix(strings.ToLower(task.URL), "https:") {
 		job.Notef(draft.Paused, "Cronicle did not verify the server's certificate, and rota does: add its CA to the node's trust store, or send the request with curl")
 	}
-	if params.Skip("success_match", "error_match") {
-		job.Notef(draft.Partial, "the response is not compared with success_match and error_match: add a task that checks tasks.main.body")
+	job.ExpectBody(task, "success_match", params.String("success_match"))
+	if params.Skip("error_match") {
+		job.Notef(draft.Partial, "the response is not compared with error_match: describe a good response in expected_body, or add a task that checks tasks.main.body")
 	}
 	if !params.Bool(false, "follow") { // a redirect was then a success
 		task.ExpectedStatus = []string{"2xx", "3xx"}

@@ -180,9 +180,7 @@ func readHTTP(job *draft.Job, task *draft.Task, config *tree.Node) {
 		job.Notef(draft.Paused, "the request had its own TLS settings, and the http driver uses only the node's trust store: "+
 			"add the server's CA to that store, or send the request with curl")
 	}
-	if config.Skip("expectBody") {
-		job.Notef(draft.Partial, "the response is not compared with expectBody: add a task that checks tasks.main.body")
-	}
+	job.ExpectBody(task, "expectBody", config.String("expectBody"))
 	parseList := func(text string) (list []string, err error) {
 		err = json.Unmarshal([]byte(text), &list)
 		return list, err

@@ -112,6 +112,7 @@ func (w *writer) task(t *Task) {
 	hclwriter.WriteMap(&w.Writer, "headers", t.Headers, Text.expression)
 	w.Text("body", t.Body)
 	w.List("expected_status", t.ExpectedStatus)
+	w.Text("expected_body", t.ExpectedBody)
 	w.Text("user", t.User)
 	w.Text("dir", t.Dir)
 	if t.NoWorkspace {

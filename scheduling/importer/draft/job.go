@@ -109,6 +109,7 @@ type Task struct {
 	URL, Method, Body      string
 	Headers                map[string]Text
 	ExpectedStatus         []string
+	ExpectedBody           string
 	Timeout, KillGrace     time.Duration
 	OnNodeLoss             string
 	Idempotent             bool
@@ -205,4 +206,14 @@ func (t *Task) Retry(retries int, pause time.Duration) {
 		t.Backoff = max(pause, time.Second)
 		t.MaxBackoff = t.Backoff
 	}
+}
+
+// ExpectBody sets the pattern that the response to a task's request must match. If rota cannot use the pattern, it adds
+// a note that names the source's setting.
+func (j *Job) ExpectBody(t *Task, setting, pattern string) {
+	if model.ExpectedBodyProblem(pattern) != "" {
+		j.Notef(Partial, "the response is not compared with %s, which is too long or is not in RE2 syntax: rewrite it as expected_body", setting)
+		return
+	}
+	t.ExpectedBody = pattern
 }

@@ -187,5 +187,7 @@ job "search" {
     driver = "http"
     url    = "https://example.com/${urlencode(run.job)}"
     query  = { "team[]" = "R&D", limit = 10, since = run.time, key = secret("key") }
+
+    expected_body = "^\\{\"ok\": *true|\\$${x}"
   }
 }

@@ -46,3 +46,17 @@ job "a" {
     url    = "http://127.0.0.1/"
   }
 }
+job "pattern" {
+  task "t" {
+    driver        = "http"
+    url           = "http://127.0.0.1/"
+    expected_body = "ok ("
+  }
+}
+job "secret-pattern" {
+  task "t" {
+    driver        = "http"
+    url           = "http://127.0.0.1/"
+    expected_body = secret("s")
+  }
+}

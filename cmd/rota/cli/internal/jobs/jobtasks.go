@@ -126,6 +126,9 @@ func taskSettings(task *model.Task, add func(name, value string)) {
 	if p := task.Poll; p != nil {
 		add("poll", fmt.Sprintf("every %s for up to %s, not_yet: %s", p.Every, p.Timeout, numbersText(task.NotYetCodes())))
 	}
+	if task.HTTP != nil {
+		add("expected_body", task.HTTP.ExpectedBody)
+	}
 	if codes := task.ExitCodes; codes != nil {
 		add("exit_codes success", numbersText(codes.Success))
 		add("exit_codes skip", numbersText(codes.Skip))
