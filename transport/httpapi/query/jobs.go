@@ -79,10 +79,15 @@ func newestBy(jobs []*catalog.Job, timeOf func(*model.JobStats) model.Time) []*c
 // ByNext returns the first n of some jobs by when they are due next. Those that are paused, or never due, come last.
 func (s *State) ByNext(jobs []*catalog.Job, n int) (sorted []*catalog.Job) {
 	left := make(map[model.JobKey]*catalog.Job, len(jobs))
-	for _, j := range jobs {
-		left[j.Key] = j
-	}
 	times, settled := map[*catalog.Job]model.Time{}, 0
+	for _, j := range jobs {
+		if j.Version.Outline().Repeat != 0 && s.NextRepeat(j.Key) != nil {
+			sorted = append(sorted, j)
+			times[j], _ = s.NextRun(j.Row, j.Version)
+		} else {
+			left[j.Key] = j
+		}
+	}
 	for key, due := range s.dueNext {
 		if settled == n || len(left) == 0 {
 			break
