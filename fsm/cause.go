@@ -214,7 +214,11 @@ func causeOfFailure(c *change, r *model.Run) *model.Cause {
 		return &model.Cause{Kind: model.CauseCancelled, By: r.CancelledBy, Text: r.Reason + model.By(r.CancelledBy)}
 	}
 	if s := c.Culprit(r); s != nil {
-		return c.causeOfShard(s).Bounded()
+		cause := c.causeOfShard(s)
+		if version := c.Version(r.JobKey(), r.Version); version != nil {
+			cause.Text += noteOnHalt(version.Task(s.Task), c.Task(r.ID, s.Task))
+		}
+		return cause.Bounded()
 	}
 	if r.LateResult != nil && r.Reason != "" { // it was not resumed
 		return (&model.Cause{Kind: model.CauseNodeLost, Text: r.Reason}).Bounded()

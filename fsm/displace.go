@@ -104,6 +104,9 @@ func unstarted(c *change, held *model.Shard, reason string, at model.Time) {
 		return
 	}
 	if run.Opened {
+		if rt := c.Task(s.RunID, s.Task); c.isHalted(run, rt) {
+			endHalted(c, *rt, at)
+		}
 		return
 	}
 	switch why {

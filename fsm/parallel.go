@@ -75,23 +75,29 @@ func deferSurplus(c *change, rt *model.RunTask, limit int) {
 	rt.Deferred = slices.Clone(rt.Deferred)
 	for _, old := range slices.Backward(slices.Collect(c.ShardsOfTask(rt.RunID, rt.Name))) {
 		if surplus > 0 && old.State == model.ShardPending && !old.Deferred {
-			s := *old
-			s.Deferred = true
-			c.putShard(&s)
-			rt.Deferred = append(rt.Deferred, s.Index)
+			deferShard(c, rt, *old)
 			surplus--
 		}
 	}
-	slices.Sort(rt.Deferred)
 }
 
-// requeue puts a shard that has left its node and is pending again. It is deferred if max_parallel was lowered meanwhile.
+// deferShard puts a pending shard as deferred. The caller puts the task, which must have its own copy of Deferred.
+func deferShard(c *change, rt *model.RunTask, s model.Shard) {
+	place, _ := slices.BinarySearch(rt.Deferred, s.Index)
+	s.Deferred, rt.Deferred = true, slices.Insert(rt.Deferred, place, s.Index)
+	c.putShard(&s)
+}
+
+// requeue puts a shard that has left its node and is pending again. It is deferred if max_parallel was lowered or its
+// task was halted in the meantime.
 func requeue(c *change, s *model.Shard) {
 	if run := c.Run(s.RunID); c.supports(model.FeatureDeferredShards) && !run.Cancelling {
-		if rt := *c.Task(s.RunID, s.Task); rt.Live-len(rt.Deferred) > parallelOf(c.taskOf(run, s.Task), &rt) {
-			place, _ := slices.BinarySearch(rt.Deferred, s.Index)
-			s.Deferred, rt.Deferred = true, slices.Insert(slices.Clip(rt.Deferred), place, s.Index)
+		rt := *c.Task(s.RunID, s.Task)
+		if rt.Live-len(rt.Deferred) > parallelOf(c.taskOf(run, s.Task), &rt) || c.isHalted(run, &rt) && !mayHaveBegun(s) {
+			s.Deferred, rt.Deferred = true, slices.Clone(rt.Deferred)
+			deferShard(c, &rt, *s)
 			c.putTask(&rt)
+			return
 		}
 	}
 	c.putShard(s)

@@ -29,6 +29,8 @@ func countEnded(c *change, old, s *model.Shard, r *Report, at model.Time) {
 	}
 	if rt := recount(c, old, r); rt.State.Failed() && rt.Failed == 0 && rt.Cancelled == 0 {
 		continueRun(c, rt, wasOpened, r.EndedAt, at)
+	} else if run := c.Run(s.RunID); rt.Live > 0 && c.taskOf(run, rt.Name).Shards.HaltsAt(rt.Failed+1) {
+		fitParallel(c, run, new(*rt), at)
 	}
 	c.noteCorrected(s.RunID)
 }
@@ -157,6 +159,11 @@ func resumeRun(c *change, run *model.Run, old *model.RunTask, wasOpened bool, ar
 		reactivate(c, &r, at)
 		r.Deadline, r.SlowAt, r.Slow = run.Deadline, run.SlowAt, run.Slow // unlike a retry, it gets no extra time
 		r.Resumed++
+	}
+	if old.Made < old.Shards && c.supports(model.FeatureMaxFailures) {
+		for s := range c.ShardsOfTask(r.ID, old.Name) {
+			discardIfOutdated(c, old, s)
+		}
 	}
 	rt := *old
 	rt.State, rt.Again, rt.Deferred, rt.Unmet, rt.EndedAt = model.TaskWaiting, againChosen, nil, 0, 0

@@ -227,14 +227,7 @@ func redone(c *change, old *model.RunTask, hangs int, whole bool) *model.RunTask
 	done := 0
 	for s := range c.ShardsOfTask(old.RunID, old.Name) {
 		rt.Base = max(rt.Base, s.HighestAttempt())
-		if old.Again == againAll && s.Index >= old.Made && s.State == model.ShardSucceeded {
-			// It was to be done over, and its turn never came.
-			stale := *s
-			stale.State = model.ShardCancelled
-			c.putShard(&stale)
-			continue
-		}
-		if s.State == model.ShardSucceeded {
+		if !discardIfOutdated(c, old, s) && s.State == model.ShardSucceeded {
 			done++
 		}
 	}
@@ -247,4 +240,15 @@ func redone(c *change, old *model.RunTask, hangs int, whole bool) *model.RunTask
 		voidTask(c, old, "the task is run again from the beginning")
 	}
 	return &rt
+}
+
+// discardIfOutdated discards the result of a shard that its task was to repeat but has not reached, and reports whether it did.
+func discardIfOutdated(c *change, rt *model.RunTask, old *model.Shard) bool {
+	if rt.Again != againAll || old.Index < rt.Made || old.State != model.ShardSucceeded {
+		return false
+	}
+	s := *old
+	s.State = model.ShardCancelled
+	c.putShard(&s)
+	return true
 }

@@ -29,6 +29,9 @@ func applyRetryShards(c *change, cmd *RetryShards) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := c.checkNotHalted(run, rt, len(chosen)); err != nil {
+		return nil, err
+	}
 	if run.Stopping() || len(run.WaitsFor) > 0 || rt.State.Ended() && rt.Made < rt.Shards {
 		return nil, fmt.Errorf("%w: run %s was stopped, or has not begun: retry all of it once it has ended", model.ErrConflict, run.ID)
 	}

@@ -52,13 +52,27 @@ func shardEnded(c *change, s *model.Shard, at model.Time) {
 	if run.Opened && !run.Cancelling && (rt.Made < rt.Shards || len(rt.Deferred) > 0) {
 		makeShards(c, run, c.taskOf(run, s.Task), &rt, at)
 	}
+	settleTask(c, run, &rt, s, at)
+}
+
+// settleTask puts a task after the end of the given shard, and ends or halts it if necessary.
+func settleTask(c *change, run *model.Run, rt *model.RunTask, ended *model.Shard, at model.Time) {
 	if rt.Live == 0 {
-		endTaskWith(c, &rt, s, at)
+		endTaskWith(c, rt, ended, at)
+		if rt.Failed > 0 && !run.Cancelling {
+			rt.Reason += noteOnHalt(c.taskOf(run, rt.Name), rt)
+		}
 	}
-	c.putTask(&rt)
-	if rt.Live == 0 {
-		notifyTask(c, run, &rt)
-		tasksEnded(c, run, []*model.RunTask{&rt}, at)
+	c.putTask(rt)
+	switch {
+	case rt.Live == 0:
+		notifyTask(c, run, rt)
+		tasksEnded(c, run, []*model.RunTask{rt}, at)
+	case !c.isHalted(run, rt):
+	case ended.State == model.ShardFailed && !c.taskOf(run, rt.Name).Shards.HaltsAt(rt.Failed-1):
+		haltTask(c, *rt, at)
+	default:
+		endHalted(c, *rt, at)
 	}
 }
 
@@ -239,6 +253,9 @@ func (v *View) tooManyShards(rt *model.RunTask) string {
 // makeShards puts up the next shards of a task, as many as may be live at a time;
 // the caller puts the task. Before the run is opened that is its gate alone.
 func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at model.Time) {
+	if t.Shards.HaltsAt(rt.Failed) {
+		return
+	}
 	limit, end := parallelOf(t, rt), rt.Shards
 	uncut := c.uncut(t, rt)
 	if !run.Opened || uncut {

@@ -77,6 +77,7 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 		r.SlowAt = movedLimit(r.SlowAt, old.Spec().ExpectedDuration, spec.ExpectedDuration, cmd.At)
 	}
 	decideTasksAgain(c, r, stand, cmd.At)
+	haltTasks(c, r.ID, spec, cmd.At)
 	return nil, nil
 }
 
@@ -248,12 +249,12 @@ func whyNotTasks(old, now *model.JobVersion, stand map[string]progress) string {
 	return ""
 }
 
-// contentOfTask encodes a task without max_parallel, which may change at any time.
+// contentOfTask encodes a task without max_parallel and max_failures, which may change at any time.
 func contentOfTask(t *model.Task) []byte {
 	content := *t
 	if t.Shards != nil {
 		cut := *t.Shards
-		cut.MaxParallel, content.Shards = 0, &cut
+		cut.MaxParallel, cut.MaxFailures, content.Shards = 0, nil, &cut
 	}
 	return model.Marshal(&content)
 }

@@ -55,6 +55,9 @@ var specFeatures = []struct {
 	{FeatureOverlapBy, "overlap_by", func(s *JobSpec) bool { return len(s.OverlapBy) > 0 }},
 	{FeatureLastSuccess, LastSuccessReference, func(s *JobSpec) bool { return s.reads(LastSuccessReference) }},
 	{FeatureRepeat, `trigger "repeat"`, func(s *JobSpec) bool { return s.RepeatDelay() != 0 }},
+	{FeatureMaxFailures, "max_failures", func(s *JobSpec) bool {
+		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.Shards.LimitsFailures() })
+	}},
 	{FeatureProblems, "the event problem", func(s *JobSpec) bool { return slices.ContainsFunc(s.Receivers, Subscription.namesProblem) }},
 	{FeatureAncestorsFirst, "the output of a task that is not in depends_on", (*JobSpec).needsAncestorsFirst},
 	{FeatureOriginalTime, OriginalTimeReference, func(s *JobSpec) bool { return s.reads(OriginalTimeReference) }},

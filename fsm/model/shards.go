@@ -16,7 +16,7 @@ type Shards struct {
 	// PerNode creates one shard on each node that is available when the task becomes ready to run.
 	PerNode bool `codec:"n,omitempty" json:"per_node,omitempty"`
 	// PerExecutor creates one shard for each executor that is registered when a task of the xxl-job driver becomes ready
-	// to run. It can be combined only with max_parallel.
+	// to run. It can be combined only with max_parallel and max_failures.
 	PerExecutor bool `codec:"pe,omitempty" json:"per_executor,omitempty"`
 	// Range holds the start and the end of a range of integers to divide among the shards. The end is not included.
 	Range *[2]int64 `codec:"r,omitempty" json:"range,omitempty"`
@@ -35,6 +35,9 @@ type Shards struct {
 	Names []string `codec:"na,omitempty" json:"names,omitempty"`
 	// AbsentNodes determines how per_node treats unavailable nodes: skip (the default), fail or wait.
 	AbsentNodes string `codec:"an,omitempty" json:"absent_nodes,omitempty"`
+	// MaxFailures is the number of shards that may fail before the task stops starting further shards. By default all
+	// shards start. The task fails if any shard has failed, whatever this value is.
+	MaxFailures *int `codec:"mf,omitempty" json:"max_failures,omitempty"`
 }
 
 // Formats of a list of items.
@@ -71,6 +74,12 @@ func (s *Shards) Empty() bool {
 
 // ForEachNode reports whether the task has a shard for each node. s may be nil.
 func (s *Shards) ForEachNode() bool { return s != nil && s.PerNode && !s.Empty() }
+
+// LimitsFailures reports whether the task has max_failures. s may be nil.
+func (s *Shards) LimitsFailures() bool { return s != nil && s.MaxFailures != nil }
+
+// HaltsAt reports whether the given number of failed shards keeps further shards from starting. s may be nil.
+func (s *Shards) HaltsAt(failed int) bool { return s.LimitsFailures() && failed > *s.MaxFailures }
 
 // SkipsAbsent reports whether unavailable nodes get no shard.
 func (s *Shards) SkipsAbsent() bool { return s.AbsentNodes == "" || s.AbsentNodes == AbsentSkip }

@@ -16,6 +16,9 @@ func (v *validator) shards(path string, t *Task) {
 	}
 	v.between(path+" count", int64(s.Count), 0, MaxShards)
 	v.between(path+" max_parallel", int64(s.MaxParallel), 0, MaxShards)
+	if s.MaxFailures != nil {
+		v.between(path+" max_failures", int64(*s.MaxFailures), 0, MaxShards)
+	}
 	v.shardPieces(path, s)
 	if r := s.Range; r != nil && (r[0] > r[1] || r[0] < -maxRangeEnd || r[1] > maxRangeEnd) {
 		v.add(path+" range", "[%d, %d]: the start must not be above the end; the end is not part of the range", r[0], r[1])
@@ -40,7 +43,7 @@ func (v *validator) shardPieces(path string, s *Shards) {
 	}
 	switch {
 	case s.PerExecutor && (sources > 0 || s.Count != 0 || len(s.Names) > 0):
-		v.add(path, "a broadcast has one shard for each executor, so its shards block can set only max_parallel")
+		v.add(path, "a broadcast has one shard for each executor, so its shards block can set only max_parallel and max_failures")
 	case s.PerExecutor:
 	case s.Count != 0 && s.PerNode:
 		v.add(path, "count and per_node cannot be combined")

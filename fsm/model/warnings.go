@@ -24,7 +24,7 @@ func (s *JobSpec) Warnings() []string {
 	}
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
-		for _, text := range slices.Concat(t.programWarnings(), s.scriptWarnings(t), t.loginWarnings()) {
+		for _, text := range slices.Concat(t.programWarnings(), s.scriptWarnings(t), t.loginWarnings(), t.shardWarnings()) {
 			found = append(found, fmt.Sprintf("job %s, task %q: %s", s.Key(), t.Name, text))
 		}
 	}
@@ -37,6 +37,14 @@ func (s *JobSpec) Warnings() []string {
 		}
 	}
 	return found
+}
+
+func (t *Task) shardWarnings() []string {
+	s := t.Shards
+	if s.LimitsFailures() && s.MaxParallel == 0 && len(t.Pools) == 0 && (s.PerNode || t.CallsJob()) {
+		return []string{"its shards start together, so max_failures cannot stop them: set max_parallel"}
+	}
+	return nil
 }
 
 // programWarnings warns of what only a shell would understand, where none reads it.

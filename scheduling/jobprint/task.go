@@ -109,7 +109,7 @@ func (p *printer) taskBlocks(t *model.Task) {
 			p.numbers("no_retry", codes.NoRetry)
 		})
 	}
-	if t.Shards != nil && (!t.Shards.PerExecutor || t.Shards.MaxParallel > 0) {
+	if t.Shards != nil && (!t.Shards.PerExecutor || t.Shards.MaxParallel > 0 || t.Shards.LimitsFailures()) {
 		p.Block("shards", func() { p.shards(t.Shards) })
 	}
 	p.placing(&t.Placing)
@@ -141,4 +141,7 @@ func (p *printer) shards(s *model.Shards) {
 	p.Text("items_from", s.ItemsFrom)
 	p.Text("items_format", s.ItemsFormat)
 	p.Number("max_parallel", s.MaxParallel)
+	if s.LimitsFailures() {
+		p.Set("max_failures", strconv.Itoa(*s.MaxFailures))
+	}
 }

@@ -12,7 +12,7 @@ import (
 
 var shardsSchema = &hcl.BodySchema{
 	Attributes: []hcl.AttributeSchema{
-		{Name: "count"}, {Name: "per_node"}, {Name: "absent_nodes"}, {Name: "names"}, {Name: "max_parallel"},
+		{Name: "count"}, {Name: "per_node"}, {Name: "absent_nodes"}, {Name: "names"}, {Name: "max_parallel"}, {Name: "max_failures"},
 		{Name: "range"}, {Name: "items"}, {Name: "items_from"}, {Name: "items_file"}, {Name: "items_command"}, {Name: "items_format"},
 	},
 }
@@ -33,6 +33,9 @@ func (f *taskBlock) decodeShards(block *hcl.Block, task *model.Task) {
 		ItemsFrom:   s.text("items_from"),
 		ItemsFormat: s.word("items_format"),
 		MaxParallel: int(s.count("max_parallel", model.MaxShards)),
+	}
+	if n, given := s.between("max_failures", 0, model.MaxShards); given {
+		task.Shards.MaxFailures = new(int(n))
 	}
 	if len(task.Shards.Items) == 0 && !s.failed["items"] {
 		_, task.Shards.NoItems = s.value("items")
