@@ -28,14 +28,18 @@ func (v *View) predictCalls(p *retryPlan, at model.Time) {
 			step.reason += "; it needs job " + step.task.Other.Job + ", which is missing or is being deleted"
 			continue
 		}
-		rt := v.Task(p.run.ID, step.task.Name)
+		rt := v.FirstOpenCall(p.run.ID, step.task.Name)
 		if !step.task.CallsJob() || rt == nil || rt.Child == "" {
 			continue
 		}
 		if predicted++; predicted > maxPredictedCalls {
 			continue
 		}
-		step.reason += "; " + v.predictCall(p, step, *rt, job, at)
+		step.reason += "; "
+		if rt.Shards > 1 {
+			step.reason += "for its first unfinished call, "
+		}
+		step.reason += v.predictCall(p, step, *rt, job, at)
 	}
 }
 
@@ -133,7 +137,7 @@ func (v *View) CheckWrittenCall(spec *model.JobSpec, t *model.Task) error {
 // update. If so, err is why that run cannot continue with the current version of its job, or nil. t is the task in the
 // caller's current version.
 func (v *View) CheckCallUpdate(caller *model.Run, t *model.Task, at model.Time) (resumes bool, err error) {
-	stored := v.Task(caller.ID, t.Name)
+	stored := v.FirstOpenCall(caller.ID, t.Name)
 	if stored == nil || v.Spec(caller) == nil {
 		return false, nil
 	}

@@ -13,7 +13,7 @@ import (
 // ChildToResume returns the earlier child of a task if a call with the given params continues that run instead of
 // starting a new one; otherwise nil.
 func (v *View) ChildToResume(s *model.Shard, params map[string]string) *model.Run {
-	if last := v.Run(v.Task(s.RunID, s.Task).Child); last == nil || !maps.Equal(last.GivenParams(), params) {
+	if last := v.Run(v.CallOf(s).Child); last == nil || !maps.Equal(last.GivenParams(), params) {
 		return nil
 	}
 	return v.earlierChild(s)
@@ -21,7 +21,7 @@ func (v *View) ChildToResume(s *model.Shard, params map[string]string) *model.Ru
 
 // earlierChild returns the run that a call continues if its parameters have not changed, or nil.
 func (v *View) earlierChild(s *model.Shard) *model.Run {
-	return v.chooseChild(v.Run(s.RunID), v.Task(s.RunID, s.Task), s.Wait.Job)
+	return v.chooseChild(v.Run(s.RunID), v.CallOf(s), s.Wait.Job)
 }
 
 // chooseChild is earlierChild for a task that calls the given job. The run and the task may be those of a retry plan.

@@ -97,7 +97,11 @@ func callChild(c *change, run *model.Run, old *model.Shard, d *WaitDecision, at 
 	s := *old
 	s.Wait = new(*old.Wait)
 	s.Wait.Evaluated, s.Wait.RunID = true, child.ID
-	rt.Child, rt.UpdateChild = child.ID, false
+	if rt.Placeholder {
+		rt.Child, rt.UpdateChild = child.ID, false
+	} else {
+		s.Child, s.Known = child.ID, true
+	}
 	c.putShard(&s)
 	c.putTask(&rt)
 	return nil
@@ -113,11 +117,17 @@ func startChild(c *change, run *model.Run, s *model.Shard, job *model.Job, d *Wa
 	if run.CallDepth() >= model.MaxCallDepth {
 		return nil, fmt.Errorf("job %s was not started: %s", job.Name, tooDeep)
 	}
-	origin := model.Origin{Trigger: model.TriggerJob, UpstreamRunID: run.ID, UpstreamAt: run.WorkTime()}
-	id := followRunID(job.Key(), run.CreateIndex, run.ID+"/"+s.Task+"/"+strconv.Itoa(s.Current.Number), at)
-	child := c.newRun(job, spec, origin, id, at)
+	origin := model.Origin{Trigger: model.TriggerJob, UpstreamRunID: run.ID, UpstreamAt: run.WorkTime(), Node: s.NodeID}
+	if run.BoundByCall() {
+		origin.Node = cmp.Or(s.NodeID, run.Origin)
+	}
+	call := run.ID + "/" + s.Task + "/" + strconv.Itoa(s.Current.Number)
+	if rt := c.Task(run.ID, s.Task); !rt.Placeholder {
+		call += fmt.Sprintf("/%d/%d", s.Index, c.index)
+	}
+	child := c.newRun(job, spec, origin, followRunID(job.Key(), run.CreateIndex, call, at), at)
 	giveParams(child, spec, params, d.Masked)
-	child.Defaulted, child.Caller = defaulted(spec, d.Params), &model.Caller{Task: s.Task, Depth: run.CallDepth() + 1}
+	child.Defaulted, child.Caller = defaulted(spec, d.Params), &model.Caller{Task: s.Task, Shard: s.Index, Depth: run.CallDepth() + 1}
 	if child.OverlapPolicy().Exclusive { // it is neither skipped, nor does it end another run
 		child.Overlap = model.OverlapQueue
 	}
@@ -170,8 +180,13 @@ func abortChildren(c *change, run string, at model.Time) {
 		return
 	}
 	for _, rt := range slices.Collect(c.Tasks(run)) {
-		if rt.Child != "" && !rt.State.Ended() && c.RunActive(rt.Child) {
-			_, _ = applyAbortRun(c, &CancelRun{At: at, ID: rt.Child}) // it refuses only runs that are not active
+		if rt.State.Ended() {
+			continue
+		}
+		for _, call := range slices.Collect(c.openCalls(rt)) {
+			if !call.State.Ended() && c.RunActive(call.Child) {
+				_, _ = applyAbortRun(c, &CancelRun{At: at, ID: call.Child}) // it refuses only runs that are not active
+			}
 		}
 	}
 }
@@ -219,6 +234,9 @@ func failCall(c *change, run *model.Run, s *model.Shard, outcome, reason string,
 
 // takeResult copies the output of a child's task output_from into the task that has called it.
 func takeResult(c *change, run *model.Run, s *model.Shard, child *model.Run) {
+	if s.Child != "" { // a task with shards has no output
+		return
+	}
 	rt, spec := *c.Task(run.ID, s.Task), c.Spec(child)
 	rt.Output, rt.Masked, rt.LessTrusted = "", nil, false
 	switch {
@@ -246,10 +264,7 @@ func takeResult(c *change, run *model.Run, s *model.Shard, child *model.Run) {
 // neededByCaller reports whether an ended run must stay in the history, because the task that called it has not yet
 // taken its result or would resume it in a retry.
 func (v *View) neededByCaller(r *model.Run) bool {
-	if r.Caller == nil || v.Run(r.UpstreamRunID) == nil {
-		return false
-	}
-	rt := v.Task(r.UpstreamRunID, r.Caller.Task)
+	rt := v.CallBehind(r)
 	if rt == nil || rt.State == model.TaskSucceeded {
 		return false
 	}

@@ -16,7 +16,7 @@ func (c *change) isHalted(run *model.Run, rt *model.RunTask) bool {
 }
 
 // mayHaveBegun reports whether a live shard may have had an effect. Such a shard continues, including its retries.
-func mayHaveBegun(s *model.Shard) bool { return s.Known || s.Maybe }
+func mayHaveBegun(s *model.Shard) bool { return s.Known || s.Maybe || s.Tries > 0 }
 
 // haltTask holds back the shards of a task that has just been halted.
 func haltTask(c *change, rt model.RunTask, at model.Time) {

@@ -154,32 +154,40 @@ type approvalSearch struct {
 }
 
 // whyCallIsNotMarked returns why the job that a task calls forbids a mark, or "". run is nil if the task's job has not
-// been started. If the task has no called run, every approval of the called job counts as not given.
+// been started. If a shard of the task has no called run, every approval of the called job counts as not given.
 func (s *approvalSearch) whyCallIsNotMarked(run *model.Run, t *model.Task) string {
 	if !t.CallsJob() {
 		return ""
 	}
-	key, child := model.JobKey{Namespace: s.namespace, Name: t.Other.Job}, s.calledRun(run, t)
-	switch {
-	case child != nil && !child.State.Ended():
-		return "the called run " + child.ID + " is active: wait for it, or cancel it"
-	case child != nil && s.v.Spec(child) != nil:
-		return s.searchJob(child, s.v.Spec(child))
-	case s.searched[key.Name] || s.v.Job(key) == nil:
+	children, complete := s.calledRuns(run, t)
+	for _, child := range children {
+		if !child.State.Ended() {
+			return "the called run " + child.ID + " is active: wait for it, or cancel it"
+		}
+		if why := s.searchJob(child, s.v.Spec(child)); why != "" {
+			return why
+		}
+	}
+	key := model.JobKey{Namespace: s.namespace, Name: t.Other.Job}
+	if complete || s.searched[key.Name] || s.v.Job(key) == nil {
 		return ""
 	}
 	s.searched[key.Name] = true
 	return s.searchJob(nil, s.v.currentSpec(key))
 }
 
-func (s *approvalSearch) calledRun(run *model.Run, t *model.Task) *model.Run {
+// calledRuns returns the runs of a task's unsuccessful calls, and reports whether each unsuccessful shard has one.
+func (s *approvalSearch) calledRuns(run *model.Run, t *model.Task) (children []*model.Run, complete bool) {
 	if run == nil || s.v.Task(run.ID, t.Name) == nil {
-		return nil
+		return nil, false
 	}
-	if child := s.v.Run(s.v.Task(run.ID, t.Name).Child); child != nil && child.Job == t.Other.Job {
-		return child
+	rt := s.v.Task(run.ID, t.Name)
+	for call := range s.v.openCalls(rt) {
+		if child := s.v.Run(call.Child); child != nil && child.Job == t.Other.Job && s.v.Spec(child) != nil {
+			children = append(children, child)
+		}
 	}
-	return nil
+	return children, len(children) > 0 && len(children) >= rt.Shards-rt.Done && (rt.Child != "" || rt.Made == rt.Shards)
 }
 
 // searchJob searches the tasks that an ended run has not completed, or all tasks of a job if run is nil.

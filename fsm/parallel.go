@@ -54,7 +54,11 @@ func parallelOf(t *model.Task, rt *model.RunTask) int {
 	if t.Shards == nil {
 		return model.MaxLiveShards
 	}
-	return min(cmp.Or(rt.MaxParallel, t.Shards.MaxParallel, model.MaxLiveShards), model.MaxLiveShards)
+	limit := cmp.Or(rt.MaxParallel, t.Shards.MaxParallel)
+	if limit == 0 && t.CallsJob() {
+		return defaultParallelCalls
+	}
+	return min(cmp.Or(limit, model.MaxLiveShards), model.MaxLiveShards)
 }
 
 // fitParallel puts a task, with as many shards waiting for a node as its max_parallel allows.
@@ -74,7 +78,7 @@ func deferSurplus(c *change, rt *model.RunTask, limit int) {
 	}
 	rt.Deferred = slices.Clone(rt.Deferred)
 	for _, old := range slices.Backward(slices.Collect(c.ShardsOfTask(rt.RunID, rt.Name))) {
-		if surplus > 0 && old.State == model.ShardPending && !old.Deferred {
+		if surplus > 0 && old.State == model.ShardPending && !old.Deferred && !old.Wait.HasChild() {
 			deferShard(c, rt, *old)
 			surplus--
 		}
@@ -85,6 +89,7 @@ func deferSurplus(c *change, rt *model.RunTask, limit int) {
 func deferShard(c *change, rt *model.RunTask, s model.Shard) {
 	place, _ := slices.BinarySearch(rt.Deferred, s.Index)
 	s.Deferred, rt.Deferred = true, slices.Insert(rt.Deferred, place, s.Index)
+	suspendCall(&s)
 	c.putShard(&s)
 }
 
@@ -104,11 +109,11 @@ func requeue(c *change, s *model.Shard) {
 }
 
 // admitDeferred lets deferred shards wait for a node, from that place in the queue, up to the limit.
-func admitDeferred(c *change, rt *model.RunTask, limit int, line model.Time) {
-	for len(rt.Deferred) > 0 && rt.Live-len(rt.Deferred) < limit {
+func admitDeferred(c *change, t *model.Task, rt *model.RunTask, line, at model.Time) {
+	for len(rt.Deferred) > 0 && rt.Live-len(rt.Deferred) < parallelOf(t, rt) {
 		s := *c.Shard(rt.RunID, rt.Name, rt.Deferred[0])
 		s.Deferred, s.Line = false, max(s.Line, line)
-		c.putShard(&s)
+		admitShard(c, t, rt, &s, at)
 		if rt.Deferred = rt.Deferred[1:]; len(rt.Deferred) == 0 {
 			rt.Deferred = nil
 		}

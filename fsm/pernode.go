@@ -85,7 +85,7 @@ func cutForNodes(c *change, cut *Cut, at model.Time) error {
 		first.Among = rt.Nodes
 	}
 	first.Label = c.labelOf(t, &first)
-	c.putShard(&first)
+	admitShard(c, t, &rt, &first, at)
 	if run.Opened {
 		makeShards(c, run, t, &rt, at)
 	}

@@ -80,10 +80,16 @@ func dropPlaceholder(c *change, rt *model.RunTask) {
 func beginWait(c *change, run *model.Run, old *model.Shard, at model.Time) {
 	t, rt := c.taskOf(run, old.Task), *c.Task(run.ID, old.Task)
 	s := *old
+	if t.CallsPerShard() && !rt.Placeholder { // its next try is due
+		s.NotBefore = 0
+		admitShard(c, t, &rt, &s, at)
+		c.putTask(&rt)
+		return
+	}
 	s.State, s.Why, s.Reason, s.NotBefore, s.Wait = model.ShardPending, "", "", 0, nil
 	s.Current, s.Opener, s.InWorkspace, s.NodeID = model.Attempt{Number: old.HighestAttempt()}, false, false, ""
 	switch {
-	case isUndecided(t, &rt) || !t.OnlyWaits():
+	case isUndecided(t, &rt) || !t.OnlyWaits() || t.CallsPerShard():
 		s.Wait = &model.Wait{Kind: model.WaitCondition}
 		rt.State, rt.StartedAt = model.TaskPending, 0
 	case c.lacksWorkspace(run, t):

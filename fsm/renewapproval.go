@@ -31,7 +31,7 @@ func (v *View) outdatedApprovals(run *model.Run, old, now *model.JobSpec) map[st
 		case changed != "":
 			outdated[t.Name] = "task " + changed + ", which it guards, has changed"
 		}
-		if taskChanged(was, t, contextChanged) || run.State.Ended() && v.updatesChild(rt) {
+		if taskChanged(was, t, contextChanged) || run.State.Ended() && was.CallsJob() && v.updatesChild(rt) {
 			changed = t.Name
 		}
 		for _, d := range t.DependsOn {
@@ -63,12 +63,14 @@ func contextOfTasks(s *model.JobSpec) []byte {
 
 // updatesChild reports whether a retry with an update gives another version to the job that a task has called.
 func (v *View) updatesChild(rt *model.RunTask) bool {
-	child := v.Run(rt.Child)
-	if child == nil || !rt.State.Failed() {
-		return false
+	for call := range v.openCalls(rt) {
+		if child := v.Run(call.Child); child != nil && call.State.Failed() {
+			if job := v.Job(child.JobKey()); job != nil && job.Version != child.Version {
+				return true
+			}
+		}
 	}
-	job := v.Job(child.JobKey())
-	return job != nil && job.Version != child.Version
+	return false
 }
 
 // renewApprovals prepares the update of an active run: it adds the outdated approvals to r, and marks them in stand as

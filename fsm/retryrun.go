@@ -194,7 +194,8 @@ func reopen(c *change, r *model.Run, plan *retryPlan, at model.Time) {
 			r.TasksDone--
 			again := redone(c, rt, step.hangs-step.marked+step.renewals, step.action != model.RetryContinues)
 			if plan.updates { // shards that have succeeded show that the condition was met
-				again.Decided, again.UpdateChild = again.Done > 0, again.Child != ""
+				continuesCalls := step.task.CallsPerShard() && again.Again == againRest && !again.Placeholder
+				again.Decided, again.UpdateChild = again.Done > 0 || continuesCalls, again.Child != "" || continuesCalls
 			}
 			c.putTask(again)
 		}
@@ -244,11 +245,11 @@ func redone(c *change, old *model.RunTask, hangs int, whole bool) *model.RunTask
 
 // discardIfOutdated discards the result of a shard that its task was to repeat but has not reached, and reports whether it did.
 func discardIfOutdated(c *change, rt *model.RunTask, old *model.Shard) bool {
-	if rt.Again != againAll || old.Index < rt.Made || old.State != model.ShardSucceeded {
+	if rt.Again != againAll || old.Index < rt.Made || old.State != model.ShardSucceeded && old.Child == "" {
 		return false
 	}
 	s := *old
-	s.State = model.ShardCancelled
+	s.State, s.Child = model.ShardCancelled, ""
 	c.putShard(&s)
 	return true
 }

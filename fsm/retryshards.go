@@ -174,7 +174,7 @@ func deferFailed(c *change, run *model.Run, rt *model.RunTask, indexes []int) {
 	for _, i := range indexes {
 		s := *c.Shard(rt.RunID, rt.Name, i)
 		rt.Bytes = max(0, rt.Bytes-sizeOfShard(&s))
-		if s.Current.Node != "" {
+		if s.Current.Node != "" || t.CallsPerShard() && s.Current.WasMade() {
 			endAttempt(&s)
 		}
 		s.State, s.Reason, s.Deferred = model.ShardPending, "", true

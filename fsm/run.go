@@ -264,27 +264,42 @@ func boundRuns(c *change, key model.JobKey, ended *model.Run) {
 	c.putStats(stats)
 }
 
+// manySpared is the number of runs that are kept for their callers from which trimRuns no longer visits them after every run.
+const manySpared = 200
+
 // trimRuns removes a job's oldest ended runs until the rest is within its limits, and counts that in stats, which the
 // caller puts. It keeps the run that has ended last, which is an old run after a retry. Runs that their
 // callers still need are kept in addition to the limit.
 func trimRuns(c *change, stats *model.JobStats, keep string) {
 	key := stats.JobKey()
-	limit := c.historyOf(key).KeepRuns()
-	withinLimits := func() bool { return stats.Runs <= limit && stats.Bytes <= model.MaxHistoryBytes }
+	limit, spared := c.historyOf(key).KeepRuns(), 0
+	withinLimits := func() bool { return stats.Runs <= limit+spared && stats.Bytes <= model.MaxHistoryBytes }
+	if stats.Spared > 0 && stats.Runs > limit && stats.Runs <= limit+stats.Spared+stats.Spared/8 {
+		return
+	}
+	stats.Spared = 0
 	if withinLimits() {
 		return
 	}
 	for old := range c.endedRuns(key) {
-		if withinLimits() || old.ID != keep && c.yieldJob(backlogTrim, key) {
+		if withinLimits() {
+			break
+		}
+		if old.ID != keep && c.yieldJob(backlogTrim, key) {
 			return
 		}
 		if c.neededByCaller(old) {
-			limit++
-			c.chargeReads(readsPerWrite)
+			spared++
+			if spared < manySpared || !c.supports(model.FeatureShardedCalls) { // or the backlog might never get past them
+				c.chargeReads(readsPerWrite)
+			}
 		} else if old.ID != keep {
 			dropEndedRun(c, old)
 			dropRunOf(stats, old)
 		}
+	}
+	if spared >= manySpared && c.supports(model.FeatureShardedCalls) {
+		stats.Spared = spared
 	}
 }
 

@@ -128,7 +128,7 @@ func releaseTask(c *change, run *model.Run, t *model.Task, at model.Time) *model
 	if state, reason := applyRunIf(c, run, t, &rt); state != "" {
 		return endUnreleased(c, &rt, state, reason, at)
 	}
-	if t.OnlyWaits() || isUndecided(t, &rt) {
+	if needsPlaceholder(run, t, &rt) {
 		makePlaceholder(c, run, t, &rt, at)
 		return nil
 	}
@@ -187,7 +187,7 @@ func cutTask(c *change, run *model.Run, t *model.Task, rt *model.RunTask) (why s
 		return ""
 	}
 	if s.Empty() {
-		if t.Name != run.Gate { // a gate has one shard, without a process: a node decides whether the run happens (rule 25)
+		if t.Name != run.Gate || t.CallsJob() { // a gate has one shard, without a process: a node decides whether the run happens (rule 25)
 			rt.Shards = 0
 		}
 		return ""
@@ -263,7 +263,7 @@ func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at 
 	}
 	spec := c.Spec(run)
 	line := c.placeInLine(run, spec, at)
-	admitDeferred(c, rt, limit, line)
+	admitDeferred(c, t, rt, line, at)
 	for rt.Made < end && rt.Live < limit {
 		if rt.Live > 0 && c.yieldID(backlogRun, run.ID) { // a task without a live shard would end
 			return
@@ -282,16 +282,11 @@ func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at 
 		if rt.Shards > 1 {
 			s.Count = rt.Shards
 		}
-		if rt.Again != "" {
-			if old := c.Shard(run.ID, t.Name, i); old != nil {
-				if rt.Again == againRest && old.State == model.ShardSucceeded {
-					continue // it is counted already
-				}
-				s.Current, s.Past = old.Current, old.Past
-				if s.Current.WasMade() {
-					endAttempt(s)
-				}
-			}
+		if t.CallsJob() { // an attempt without a node may reuse the number of an opener
+			s.Current.Number = 0
+		}
+		if rt.Again != "" && !takeOver(s, c.Shard(run.ID, t.Name, i), rt.Again) {
+			continue // it is counted already
 		}
 		s.State, s.Uncut = model.ShardPending, uncut
 		if run.Opened && i < len(rt.Nodes) {
@@ -300,9 +295,28 @@ func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at 
 			s.NodeID = run.Origin
 		}
 		s.Label = c.labelOf(t, s)
-		c.putShard(s)
+		admitShard(c, t, rt, s, at)
 		rt.Live++
 	}
+}
+
+// takeOver gives a new shard the history of the shard that it repeats, which may be nil. It reports false if that shard
+// need not be repeated.
+func takeOver(s, old *model.Shard, again string) bool {
+	if old == nil {
+		return true
+	}
+	if again == againRest {
+		if old.State == model.ShardSucceeded {
+			return false
+		}
+		s.Child = old.Child
+	}
+	s.Current, s.Past = old.Current, old.Past
+	if s.Current.WasMade() {
+		endAttempt(s)
+	}
+	return true
 }
 
 // placeInLine returns the place in the queue of a shard of the run that is made now.

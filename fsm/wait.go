@@ -244,7 +244,7 @@ func (v *View) RunFor(job model.JobKey, t model.Time) *model.Run {
 // causeOfFailedWait returns why a shard has failed whose last attempt was on no node.
 func (v *View) causeOfFailedWait(s *model.Shard) *model.Cause {
 	cause := &model.Cause{Kind: model.CauseOtherJob, Task: s.Task, Text: s.Name() + ": " + s.Reason}
-	rt := v.Task(s.RunID, s.Task)
+	rt := v.CallOf(s)
 	if rt.Child != "" {
 		cause.Runs = []string{rt.Child}
 	}

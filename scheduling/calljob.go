@@ -16,7 +16,7 @@ func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.
 	if job.Shadow {
 		return decision(s, fsm.WaitFail, `job %s is in shadow mode, so no other job can start it: run "rota shadow release %[1]s"`, job.Name)
 	}
-	rt := v.Task(run.ID, s.Task)
+	rt := v.CallOf(s)
 	if rt.Child == "" && f.callWaits(run, s.Task, job) { // this saves the evaluation for as long as the job is busy
 		return nil
 	}
@@ -24,6 +24,7 @@ func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.
 	if err != nil {
 		return decision(s, fsm.WaitFail, "%s", err)
 	}
+	in.shard = s
 	spec := v.Version(job.Key(), job.Version).Spec()
 	params, err := in.params(spec)
 	child := v.ChildToResume(s, params)

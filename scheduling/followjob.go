@@ -111,7 +111,7 @@ func (f *jobFollower) withCallers(id string) []*model.Run {
 	r := f.view.Run(id)
 	chain := []*model.Run{r}
 	for len(chain) <= model.MaxCallDepth && r.Caller != nil && f.view.RunActive(r.UpstreamRunID) {
-		if call := f.view.Task(r.UpstreamRunID, r.Caller.Task); call == nil || call.Child != r.ID || call.State.Ended() {
+		if call := f.view.CallBehind(r); call == nil || call.Child != r.ID || call.State.Ended() {
 			break
 		}
 		r = f.view.Run(r.UpstreamRunID)

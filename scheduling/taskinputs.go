@@ -1,8 +1,10 @@
 package scheduling
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -20,6 +22,8 @@ type taskInputs struct {
 	view    *fsm.View
 	task    *model.Task
 	secrets []string
+	// shard is set for a call.
+	shard *model.Shard
 }
 
 // newTaskInputs returns the inputs of a task of an active run.
@@ -31,14 +35,18 @@ func newTaskInputs(v *fsm.View, run *model.Run, task string) (*taskInputs, error
 	if err != nil {
 		return nil, fmt.Errorf("the leader lacks the job's time zone: %w", err)
 	}
-	in.scope = expr.Scope{Run: run, Zone: zone, Params: spec.Params, Value: in.output, Mask: in.mask}
+	in.scope = expr.Scope{Run: run, Zone: zone, Params: spec.Params, Value: in.value, Mask: in.mask}
 	in.Evaluator = expr.NewEvaluator(in.task, in.scope)
 	return in, nil
 }
 
-// output returns the value of a reference to another task. Validation allows no other references here.
-func (in *taskInputs) output(name string) (string, error) {
+// value returns the value of a reference to another task, or to the shard of a call and its node. Validation allows no
+// other references here.
+func (in *taskInputs) value(name string) (string, error) {
 	task, ok := model.TaskReference(name)
+	if !ok && in.shard != nil && in.task.CallsPerShard() {
+		return in.ofShard(name)
+	}
 	if !ok {
 		return "", fmt.Errorf("${%s} has no value before the task has a node", name)
 	}
@@ -49,6 +57,27 @@ func (in *taskInputs) output(name string) (string, error) {
 		return in.view.WholeOutput(in.scope.Run.ID, task)
 	}
 	return in.view.Output(in.scope.Run.ID, task)
+}
+
+func (in *taskInputs) ofShard(name string) (string, error) {
+	s, slice := in.shard, in.view.Slice(in.shard)
+	if source := in.view.Task(s.RunID, in.task.Shards.ItemsFrom); source != nil {
+		in.secrets = append(in.secrets, source.Masked.SecretsIn(slice.Items)...)
+	}
+	if text, ok := slice.Value(name); ok {
+		return text, nil
+	}
+	node := in.view.Node(s.NodeID)
+	switch {
+	case name == "shard.name" && len(slice.Items) == 1 && !in.task.Shards.PerNode && s.Label != in.task.Shards.LabelOf(slice):
+		return slice.Items[0], nil // the label masks a secret
+	case name == "shard.name":
+		return cmp.Or(s.Label, strconv.Itoa(s.Index)), nil
+	case node == nil:
+		return "", fmt.Errorf("${%s}: the node has left the cluster", name)
+	}
+	text, _ := node.Value(name)
+	return text, nil
 }
 
 func (in *taskInputs) secretSet() *mask.Set {

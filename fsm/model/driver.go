@@ -118,6 +118,12 @@ func (t *Task) OnlyWaits() bool { return t.DriverKind().WaitsFor != "" }
 // CallsJob reports whether the task starts a run of another job and waits for it.
 func (t *Task) CallsJob() bool { return t.DriverKind().WaitsFor == WaitChild }
 
+// CallsPerShard reports whether each shard of the task starts its own run of another job.
+func (t *Task) CallsPerShard() bool { return t.Shards != nil && t.CallsJob() }
+
+// CallsPerNode reports whether the task starts a run of another job for each node, and binds that run to the node.
+func (t *Task) CallsPerNode() bool { return t.CallsPerShard() && t.Shards.PerNode }
+
 // AwaitsRun reports whether the task waits for a run that it does not start.
 func (t *Task) AwaitsRun() bool { return t.DriverKind().WaitsFor == WaitRun }
 

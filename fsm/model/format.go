@@ -58,6 +58,9 @@ var specFeatures = []struct {
 	{FeatureMaxFailures, "max_failures", func(s *JobSpec) bool {
 		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.Shards.LimitsFailures() })
 	}},
+	{FeatureShardedCalls, "shards in a task of the job driver", func(s *JobSpec) bool {
+		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.CallsPerShard() })
+	}},
 	{FeatureProblems, "the event problem", func(s *JobSpec) bool { return slices.ContainsFunc(s.Receivers, Subscription.namesProblem) }},
 	{FeatureAncestorsFirst, "the output of a task that is not in depends_on", (*JobSpec).needsAncestorsFirst},
 	{FeatureOriginalTime, OriginalTimeReference, func(s *JobSpec) bool { return s.reads(OriginalTimeReference) }},

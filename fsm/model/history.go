@@ -120,6 +120,8 @@ type JobStats struct {
 	// SucceededFor is the latest run.time of a successful run, and SucceededBefore the latest one before that.
 	SucceededFor    Time `codec:"sf,omitempty" json:"-"`
 	SucceededBefore Time `codec:"sb,omitempty" json:"-"`
+	// Spared is the number of ended runs that were last found to be kept for their callers. It is set only if they are many.
+	Spared int `codec:"sp,omitempty" json:"-"`
 }
 
 // JobKey returns the name of the job.

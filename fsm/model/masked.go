@@ -21,6 +21,20 @@ type MaskedOutput struct {
 	ItemSecrets   []string `codec:"is,omitempty" json:"item_secrets,omitempty"`
 }
 
+// SecretsIn returns the secrets that occur in some of the items. m may be nil.
+func (m *MaskedOutput) SecretsIn(items []string) (secrets []string) {
+	if m == nil {
+		return nil
+	}
+	text := strings.Join(items, "\x00")
+	for _, secret := range m.ItemSecrets {
+		if strings.Contains(text, secret) {
+			secrets = append(secrets, secret)
+		}
+	}
+	return secrets
+}
+
 // ShownOutput returns the task's output with its secrets masked.
 func (t *RunTask) ShownOutput() string {
 	if t.Masked != nil {

@@ -21,7 +21,7 @@ type Origin struct {
 	UpstreamRunID string
 	UpstreamAt    Time
 	UpstreamDay   string
-	// Node is the ID of the node whose boot or path started the run.
+	// Node is the ID of the node whose boot or path started the run, or for which it was called.
 	Node string
 	// RetryOf is the run that this run repeats with a newer version of the job, and Series is its SeriesKey.
 	RetryOf, Series string

@@ -126,14 +126,14 @@ func needsOf(s *JobSpec) Needs {
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
 		driver := ""
-		if kind := t.DriverKind(); kind.Image || kind.ServersOnly || kind.WaitsFor != "" {
+		if kind := t.DriverKind(); kind.Image || kind.ServersOnly || kind.WaitsFor != "" && !t.CallsPerNode() {
 			driver = t.Driver
 		}
 		asks := t.Load() > DefaultWeight || driver != "" || len(t.Constraints)+len(t.Pools) > 0
 		plain = plain && !asks
 		if task := (TaskNeeds{i, t.Load(), t.Constraints, t.Pools, driver}); n.Tasks[0].Weight == 0 && len(t.DependsOn) == 0 {
 			n.Tasks[0] = task
-		} else if (asks || gateWaits) && !t.OnlyWaits() {
+		} else if (asks || gateWaits) && !task.OnlyWaits() {
 			n.Tasks = append(n.Tasks, task)
 		}
 	}

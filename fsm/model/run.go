@@ -159,7 +159,7 @@ type Run struct {
 	// UpstreamDay is the day, such as 2026-03-01, for which the preceding jobs succeeded. It is set if the job's
 	// after_when is same_day.
 	UpstreamDay string `codec:"ud,omitempty" json:"upstream_day,omitempty"`
-	// Origin is the ID of the node whose boot or path trigger started the run.
+	// Origin is the ID of the node whose boot or path trigger started the run, or for which a per_node task called it.
 	Origin string `codec:"or,omitempty" json:"origin,omitempty"`
 	// LateResult is a note that is set if a node reported a result after its attempt had been marked as lost.
 	LateResult *LateNote `codec:"lr,omitempty" json:"late_result,omitempty"`

@@ -91,7 +91,7 @@ type RunTask struct {
 	UpdateChild bool `codec:"uc,omitempty" json:"-"`
 	// LessTrusted is set if Output comes from a job whose author may have fewer rights than the author of this job.
 	LessTrusted bool `codec:"lt,omitempty" json:"-"`
-	// Child is the ID of the run that a task with the job driver has started.
+	// Child is the ID of the run that a task with the job driver has started. If the task has shards, each has its own.
 	Child string `codec:"ch,omitempty" json:"child_run_id,omitempty"`
 	// Approval is the decision on a task with the approval driver.
 	Approval *Approval `codec:"ap,omitempty" json:"approval,omitempty"`

@@ -180,6 +180,8 @@ type Shard struct {
 	// App is the executor app that the shard's attempts call, and Executor the executor that a broadcast has given it.
 	App      string `codec:"ap,omitempty" json:"-"`
 	Executor string `codec:"ex,omitempty" json:"-"`
+	// Child is the ID of the run that the shard has called. It is set only if a task of the job driver has shards.
+	Child string `codec:"ch,omitempty" json:"child_run_id,omitempty"`
 }
 
 // Ref returns a reference to the shard's current attempt.

@@ -81,6 +81,9 @@ func (s *Shards) LimitsFailures() bool { return s != nil && s.MaxFailures != nil
 // HaltsAt reports whether the given number of failed shards keeps further shards from starting. s may be nil.
 func (s *Shards) HaltsAt(failed int) bool { return s.LimitsFailures() && failed > *s.MaxFailures }
 
+// WaitsForAbsent reports whether a shard waits for its unavailable node. s may be nil.
+func (s *Shards) WaitsForAbsent() bool { return s != nil && s.AbsentNodes == AbsentWait }
+
 // SkipsAbsent reports whether unavailable nodes get no shard.
 func (s *Shards) SkipsAbsent() bool { return s.AbsentNodes == "" || s.AbsentNodes == AbsentSkip }
 

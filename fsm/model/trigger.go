@@ -116,8 +116,11 @@ func (s *JobSpec) WatchRules() *WatchRules {
 	return &WatchRules{Triggers: watched, Region: s.Region, Constraints: slices.Concat(s.Constraints, s.Gate().Constraints)}
 }
 
-// StaysAtOrigin reports whether a task runs on the node whose event started the run.
+// StaysAtOrigin reports whether a task runs on the node whose event started the run, or for which the run was called.
 func (t *Task) StaysAtOrigin(run *Run) bool {
+	if run.BoundByCall() {
+		return t.Handler == nil && !t.Shards.ForEachNode() && !t.OnlyWaits()
+	}
 	return run.Origin != "" && t.Shards == nil && t.Handler == nil && (t.Name == run.Gate || len(t.Constraints) == 0)
 }
 

@@ -94,6 +94,8 @@ func (v *validator) referencesFit(path, field string, names []string, s *JobSpec
 	for _, name := range names {
 		_, secret := SecretReference(name)
 		switch {
+		case field == "params" && t.CallsPerShard() && strings.HasPrefix(name, "shard."):
+		case field == "params" && t.CallsPerNode() && strings.HasPrefix(name, "node."):
 		case slices.Contains(leaderFields, field) && (field != "params" || t.Handler == nil) && (secret || isOfAttempt(name)):
 			v.add(path, "${%s}: %s is evaluated before the task has a node, so it can use only params, outputs and values of the whole run, such as run.time", name, field)
 		case secret && v.enters && !slices.Contains(secretFields, field):

@@ -164,9 +164,9 @@ func (t *Task) fieldsOfProcesses() []string {
 // fieldsOfNodes returns the attributes that the task sets and that have an effect only on a node.
 func (t *Task) fieldsOfNodes() []string {
 	return append(t.fieldsOfProcesses(), namesInUse([]fieldUse{
-		{"shards", t.Shards != nil}, {"weight", t.Weight != 0}, {"pools", len(t.Pools) > 0}, {"kill_grace", t.Grace != 0},
+		{"shards", t.Shards != nil && !t.CallsJob()}, {"weight", t.Weight != 0}, {"pools", len(t.Pools) > 0}, {"kill_grace", t.Grace != 0},
 		{"output_limit", t.OutputLimit != 0}, {"idempotent", t.Idempotent}, {"max_per_node", t.MaxPerNode != 0},
-		{"constraint", len(t.Constraints) > 0}, {"affinity", len(t.Affinities) > 0}, {"spread", len(t.Spreads) > 0}, {"placement", t.Strategy != ""},
+		{"constraint", len(t.Constraints) > 0 && !t.CallsPerNode()}, {"affinity", len(t.Affinities) > 0}, {"spread", len(t.Spreads) > 0}, {"placement", t.Strategy != ""},
 	})...)
 }
 

@@ -71,6 +71,8 @@ type Caller struct {
 	Task string `codec:"t" json:"task"`
 	// Depth is the nesting depth of the call. It is 1 if the calling run was not itself called.
 	Depth int `codec:"d" json:"depth"`
+	// Shard is the number of the calling shard, counted from 0.
+	Shard int `codec:"s,omitempty" json:"shard,omitempty"`
 }
 
 // MaxCallDepth is how many levels of jobs may call each other below the first job.
@@ -83,6 +85,9 @@ func (r *Run) CallDepth() int {
 	}
 	return r.Caller.Depth
 }
+
+// BoundByCall reports whether the run was called for one node, which is its Origin.
+func (r *Run) BoundByCall() bool { return r.Origin != "" && r.Trigger == TriggerJob }
 
 // Limits of delayed runs.
 const (

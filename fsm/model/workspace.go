@@ -26,7 +26,7 @@ func (w *Workspace) InUse() bool { return w != nil && w.Used }
 // UsesWorkspace reports whether a task needs the workspace of its run: it starts a process in it, or calls a job that
 // may share it.
 func (s *JobSpec) UsesWorkspace(t *Task) bool {
-	return s.Workspace && !t.NoWorkspace && (t.DriverKind().Process || t.CallsJob())
+	return s.Workspace && !t.NoWorkspace && (t.DriverKind().Process || t.CallsJob() && t.Shards == nil)
 }
 
 // WorkspaceUser returns the user of the processes that share the job's workspace. ok is false if there is no such process.

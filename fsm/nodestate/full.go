@@ -4,7 +4,6 @@ import (
 	"context"
 	"iter"
 	"slices"
-	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -132,12 +131,7 @@ func (v *fullView) Share(s *model.Shard) *Share {
 	if source.Masked == nil {
 		return share
 	}
-	items := strings.Join(share.Items, "\x00")
-	for _, secret := range source.Masked.ItemSecrets {
-		if strings.Contains(items, secret) {
-			share.Secrets = append(share.Secrets, secret)
-		}
-	}
+	share.Secrets = source.Masked.SecretsIn(share.Items)
 	return share
 }
 

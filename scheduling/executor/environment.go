@@ -45,7 +45,7 @@ func keptVariables(task *model.Task) (names []string) {
 
 // environment returns an attempt's complete environment, sorted. The task's own
 // variables win over the agent's, and ours over both.
-func (e *Executor) environment(sc *scope, task *model.Task) ([]string, error) {
+func (e *Executor) environment(sc *scope, task *model.Task) []string {
 	const usualRotaVariables = 17
 	env := make(map[string]string, len(e.inherited)+len(task.Env)+usualRotaVariables)
 	if task.Container == nil { // an image has its own environment
@@ -76,33 +76,30 @@ func (e *Executor) environment(sc *scope, task *model.Task) ([]string, error) {
 	for name, value := range run.ExactParams() {
 		env[model.ParamVariable(name)] = value
 	}
-	if err := sc.shardEnvironment(env, task); err != nil {
-		return nil, err
-	}
-	return environ(env), nil
+	sc.shardEnvironment(env, task)
+	return environ(env)
 }
 
 // shardEnvironment adds which slice of its task an attempt has to do.
-func (sc *scope) shardEnvironment(env map[string]string, task *model.Task) error {
+func (sc *scope) shardEnvironment(env map[string]string, task *model.Task) {
 	env["ROTA_SHARD_INDEX"] = strconv.Itoa(sc.slice.Index)
 	env["ROTA_SHARD_COUNT"] = strconv.Itoa(sc.slice.Count)
 	if task.Shards == nil {
-		return nil
+		return
 	}
 	env["ROTA_SHARD_START"] = strconv.FormatInt(sc.slice.Start, 10)
 	env["ROTA_SHARD_END"] = strconv.FormatInt(sc.slice.End, 10)
 	env["ROTA_SHARD_NAME"] = strings.ReplaceAll(sc.shardName(), "\x00", "") // an item may hold what a variable cannot
 	if sc.slice.Items == nil {
-		return nil
+		return
 	}
 	if one := sc.slice.Items; len(one) == 1 && !strings.Contains(one[0], "\x00") {
 		env["ROTA_SHARD_ITEM"] = one[0]
 	}
-	items, err := sc.items()
-	if env[itemsVariable] = items; !fitsVariable(items) {
+	env[itemsVariable] = sc.slice.ItemsJSON()
+	if !fitsVariable(env[itemsVariable]) {
 		env[itemsVariable] = itemsTooLong
 	}
-	return err
 }
 
 // environ writes an environment as the kernel takes it, sorted.

@@ -2,7 +2,6 @@ package executor
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -62,35 +61,14 @@ func (sc *scope) value(name string) (string, error) {
 			return "", fmt.Errorf("${%s}: the task has no workspace", name)
 		}
 		return sc.work.inTask, nil
-	case "node.id":
-		return sc.node.ID, nil
-	case "node.name":
-		return sc.node.Name, nil
-	case "node.region":
-		return sc.node.Region, nil
-	case "node.zone":
-		return sc.node.Zone, nil
-	}
-	return sc.ofShard(name)
-}
-
-// ofShard returns the value of a reference to the shard; others go on to named.
-func (sc *scope) ofShard(name string) (string, error) {
-	switch name {
-	case "shard.index":
-		return strconv.Itoa(sc.slice.Index), nil
-	case "shard.count":
-		return strconv.Itoa(sc.slice.Count), nil
-	case "shard.start":
-		return strconv.FormatInt(sc.slice.Start, 10), nil
-	case "shard.end":
-		return strconv.FormatInt(sc.slice.End, 10), nil
-	case "shard.items":
-		return sc.items()
-	case "shard.item":
-		return strings.Join(sc.slice.Items, ""), nil // there is one: that was checked
 	case "shard.name":
 		return sc.shardName(), nil
+	}
+	if value, ok := sc.slice.Value(name); ok {
+		return value, nil
+	}
+	if value, ok := sc.node.Value(name); ok {
+		return value, nil
 	}
 	return sc.named(name)
 }
@@ -108,9 +86,6 @@ func (sc *scope) shardName() string {
 
 // named returns the value of a reference whose name holds another.
 func (sc *scope) named(name string) (string, error) {
-	if key, ok := strings.CutPrefix(name, "node.labels."); ok {
-		return sc.node.Labels[key], nil
-	}
 	if _, ok := model.ParamReference(name); ok {
 		return "", fmt.Errorf("${%s}: the run has no such param", name)
 	}
@@ -135,19 +110,6 @@ func (sc *scope) receive(v *nodestate.Value) (string, error) {
 		return "", errors.New(v.Error)
 	}
 	return v.Text, nil
-}
-
-// items returns the shard's items as a JSON array.
-func (sc *scope) items() (string, error) {
-	list := sc.slice.Items
-	if list == nil {
-		list = []string{}
-	}
-	b, err := json.Marshal(list)
-	if err != nil {
-		return "", fmt.Errorf("writing the shard's items: %w", err)
-	}
-	return string(b), nil
 }
 
 // expand returns the task with every reference in its texts replaced. The error says which text is at fault.

@@ -106,8 +106,7 @@ func (e *Executor) completeRequest(req *proc.StartRequest, sc *scope, written *m
 	if sc.slice.Items == nil {
 		return nil
 	}
-	items, _ := sc.items() // prepare has checked it
-	return e.giveItems(req, items)
+	return e.giveItems(req, sc.slice.ItemsJSON())
 }
 
 // prepare replaces what the task's texts refer to, and gathers its environment.
@@ -135,10 +134,7 @@ func (e *Executor) prepare(sc *scope, definition *nodestate.Definition) (*model.
 			return nil, nil, err
 		}
 	}
-	env, err := e.environment(sc, task)
-	if err != nil {
-		return nil, nil, err
-	}
+	env := e.environment(sc, task)
 	if err := checkExecStrings("variable", env); err != nil {
 		return nil, nil, err
 	}

@@ -57,7 +57,7 @@ func longestPath(tasks []model.Task) (longest model.Duration) {
 // longestTask returns the duration of a task whose attempts all reach their timeout. A task that polls, or whose
 // shards take turns, has no such bound.
 func longestTask(t *model.Task) model.Duration {
-	if t.Poll != nil || t.Shards != nil && (t.Shards.MaxParallel > 0 || t.MaxPerNode > 0) {
+	if t.Poll != nil || t.Shards != nil && (t.Shards.MaxParallel > 0 || t.MaxPerNode > 0 || t.CallsJob()) {
 		return unlimited
 	}
 	timeout := min(t.Timeout, unlimited)

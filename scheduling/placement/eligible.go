@@ -107,7 +107,7 @@ func (c *Cluster) taskWarnings(book *RuleBook, spec *model.JobSpec) (found []str
 	var inWorkspace *model.Task
 	for i := range spec.Tasks {
 		task := &spec.Tasks[i]
-		if task.OnlyWaits() {
+		if task.OnlyWaits() && !task.CallsPerNode() {
 			continue
 		}
 		if spec.UsesWorkspace(task) {

@@ -74,9 +74,14 @@ func (c *Cluster) orphaned(run *model.Run, s *model.Shard, rules *Rules) string 
 	}
 	n := c.view.Node(s.NodeID)
 	if n != nil && c.byID[n.ID] == nil && n.Status != model.NodeLeft && c.view.Settings().Supports(model.FeatureAbsentNodes) {
-		if rule, _ := c.shardsOf(s); rule != nil && rule.AbsentNodes == model.AbsentWait {
+		rule, _ := c.shardsOf(s)
+		if run != nil && run.BoundByCall() && !rule.ForEachNode() {
+			rule = c.view.BindingRule(run)
+		}
+		if rule.WaitsForAbsent() {
 			return ""
-		} else if why := c.away(n); rule != nil && why != "" {
+		}
+		if why := c.away(n); rule != nil && why != "" {
 			return fmt.Sprintf("its node %s is %s", n.Name, why)
 		}
 	}

@@ -121,7 +121,7 @@ func (c *Cluster) workspaceLost(run *model.Run, s *model.Shard, rules *Rules) st
 		why = "has left the cluster"
 	case !mayEverTake(n, rules, s.Weight):
 		why = "does not meet the requirements of the run's tasks: " + whyNever(n, rules, s.Weight)
-	case c.byID[n.ID] != nil:
+	case c.byID[n.ID] != nil, c.view.BindingRule(run).WaitsForAbsent():
 		return ""
 	case n.Status.Drains() && !n.FinishesWorkspaces(c.now):
 		why = "was drained, and the deadline of the drain has passed"

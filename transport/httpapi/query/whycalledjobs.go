@@ -41,7 +41,7 @@ func (e *explanation) examineCall(r *model.Run, spec *model.JobSpec, t *model.Ta
 	if t.Other == nil {
 		return nil
 	}
-	rt := e.Task(r.ID, t.Name)
+	rt := e.FirstOpenCall(r.ID, t.Name)
 	if rt == nil || rt.State != model.TaskFailed && rt.State != model.TaskCancelled {
 		return nil
 	}

@@ -96,7 +96,7 @@ func (e *explanation) outputHint(r *model.Run) string {
 // hasOnlyWaited reports whether no task of a run has been on a node or has called a job.
 func (e *explanation) hasOnlyWaited(r *model.Run) bool {
 	for s := range e.Shards(r.ID) {
-		if s.LastAttempt().Node != "" || e.Task(r.ID, s.Task).Child != "" {
+		if s.LastAttempt().Node != "" || e.CallOf(s).Child != "" {
 			return false
 		}
 	}

@@ -104,7 +104,7 @@ func (e *explanation) nameRun(r *model.Run) string {
 		return e.text("run %s, due at %s", r.ID, e.when(r.DueAt()))
 	case r.For != 0:
 		return e.text("run %s, a %s for %s", r.ID, e.word(r.Trigger), e.when(r.For))
-	case r.Origin != "":
+	case r.Origin != "" && r.Caller == nil:
 		return e.text("run %s, for the %s trigger on %s at %s", r.ID, e.word(r.Trigger), e.NodeName(r.Origin), e.when(r.CreatedAt))
 	case r.Caller != nil:
 		return e.text("run %s, called by task %s of run %s at %s", r.ID, r.Caller.Task, r.UpstreamRunID, e.when(r.CreatedAt))

@@ -168,7 +168,7 @@ func checkHasLog(v *fsm.View, s *model.Shard) error {
 	if spec == nil || spec.Task(s.Task) == nil || !spec.Task(s.Task).OnlyWaits() {
 		return nil
 	}
-	if child := v.Task(s.RunID, s.Task).Child; child != "" {
+	if child := v.CallOf(s).Child; child != "" {
 		return fmt.Errorf("output of task %s of run %s: %w: the task calls another job; see the output of run %s", s.Task, s.RunID, model.ErrNotFound, child)
 	}
 	return fmt.Errorf("output of task %s of run %s: %w: the %s driver writes no output", s.Task, s.RunID, model.ErrNotFound, spec.Task(s.Task).Driver)
