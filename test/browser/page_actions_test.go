@@ -302,7 +302,7 @@ func testApply(t *testing.T, s *site) {
 	if r := s.CLI(s.node, "validate", s.file(wrong)); !strings.HasPrefix(place, "edited.hcl:2:") || !strings.Contains(r.Stderr, strings.TrimPrefix(place, "edited")) {
 		t.Errorf("the page has the error at %s, rota validate says %s", place, r.Stderr)
 	}
-	tab.WaitText(".cm-problem", "comand")
+	tab.WaitText(".cm-lintRange-error", "comand")
 	tab.WaitFor("Save is off", `document.querySelector(".save").ariaDisabled == "true"`)
 
 	// A range that a float cannot hold goes through the page unharmed.

@@ -21,8 +21,8 @@ const pageRoot = ".."
 
 // Budgets in bytes, gzipped.
 const (
-	firstLoadBudget = 64_000
-	totalBudget     = 230_000
+	firstLoadBudget = 75_000
+	totalBudget     = 275_000
 )
 
 // need skips the test if something is missing.

@@ -1,5 +1,3 @@
-// This filter has its own module so that it is not part of the first load.
-
 import { t } from "../i18n/i18n";
 import { navigate, param, replaceParams, visit } from "../router";
 import { clusterTime } from "../time/clock";

@@ -13,6 +13,7 @@ import { path } from "../router";
 import { Banner } from "./Banner";
 import type * as Later from "./later";
 import { Header } from "./Header";
+import { Help } from "./Help";
 import { Navigation } from "./Navigation";
 import { Palette } from "./Palette";
 import { overlay } from "./shortcuts";
@@ -41,14 +42,14 @@ const pages = new Map<string, () => JSX.Element>([
 
 const later = signal<typeof Later | "failed" | undefined>(undefined);
 
-function whenLoaded(view: (loaded: typeof Later) => JSX.Element, meanwhile = <Loading />): JSX.Element {
+function whenLoaded(view: (loaded: typeof Later) => JSX.Element): JSX.Element {
   if (later.value === "failed") return <Notice tone="bad">{t("This part of the page could not be loaded. Reload it.")}</Notice>;
   if (later.value) return view(later.value);
   import("./later").then(
     (loaded) => (later.value = loaded),
     () => (later.value = "failed"),
   );
-  return meanwhile;
+  return <Loading />;
 }
 
 function partsOf(address: string): string[] {
@@ -96,7 +97,7 @@ export function App() {
         <View key={partsOf(path.value)[0]} />
       </main>
       {overlay.value === "palette" && <Palette />}
-      {overlay.value === "help" && whenLoaded(({ Help }) => <Help />, <></>)}
+      {overlay.value === "help" && <Help />}
       <ActionDialog />
       <Toasts />
     </>

@@ -18,5 +18,3 @@ export { Nodes } from "../pages/nodes/Nodes";
 export { Pools } from "../pages/Pools";
 export { Run } from "../pages/run/Run";
 export { Runs } from "../pages/Runs";
-export { AccountDialog } from "./AccountDialog";
-export { Help } from "./Help";

@@ -2,8 +2,9 @@
 
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { HighlightStyle, indentOnInput, syntaxHighlighting } from "@codemirror/language";
-import { EditorState, StateEffect, StateField, Transaction, type Text } from "@codemirror/state";
-import { Decoration, EditorView, highlightSpecialChars, keymap, lineNumbers, type DecorationSet } from "@codemirror/view";
+import { setDiagnostics } from "@codemirror/lint";
+import { EditorState, Transaction, type Text } from "@codemirror/state";
+import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import type { Diagnostic } from "../../api/schema";
 import { hcl } from "./hcl";
@@ -22,7 +23,10 @@ const looks = EditorView.theme({
   ".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "1.6" },
   ".cm-content": { caretColor: "var(--text)", padding: "8px 0" },
   ".cm-gutters": { background: "none", color: "var(--muted)", border: "none", padding: "0 8px" },
-  ".cm-problem": {
+  ".cm-tooltip": { background: "var(--surface)", border: "1px solid var(--border)", maxWidth: "480px" },
+  // Its own underline is a data: image, which the content security policy forbids.
+  ".cm-lintRange-error": {
+    backgroundImage: "none",
     backgroundColor: "var(--bad-soft)",
     textDecoration: "underline wavy var(--bad)",
     textUnderlineOffset: "3px",
@@ -36,15 +40,6 @@ const replaceSelection = EditorView.domEventHandlers({
     view.dispatch(view.state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
     return true;
   },
-});
-
-const setProblems = StateEffect.define<DecorationSet>();
-
-/** The underlined problems, which move with the text. CodeMirror's lint package would add 9 KB for the same result. */
-const problems = StateField.define<DecorationSet>({
-  create: () => Decoration.none,
-  update: (marks, { effects, changes }) => effects.find((effect) => effect.is(setProblems))?.value ?? marks.map(changes),
-  provide: (field) => EditorView.decorations.from(field),
 });
 
 const isTyped = (change: Transaction) => change.docChanged && !change.annotation(Transaction.remote);
@@ -65,7 +60,7 @@ export class CodeView {
     const extensions = [
       [hcl, syntaxHighlighting(colours), looks, lineNumbers(), highlightSpecialChars(), EditorView.lineWrapping],
       [history(), indentOnInput(), keymap.of([...defaultKeymap, ...historyKeymap]), EditorState.readOnly.of(!onChange)],
-      [replaceSelection, problems],
+      replaceSelection,
       EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
       EditorView.updateListener.of((update) => update.transactions.some(isTyped) && onChange?.(update.state.doc.toString())),
     ];
@@ -84,13 +79,13 @@ export class CodeView {
     const { state } = this.view;
     const marks = diagnostics
       .filter(({ line }) => line > 0)
-      .flatMap((diagnostic) => {
+      .map((diagnostic) => {
         const from = positionOf(state.doc, diagnostic);
         const length = /^("[^"]*"?|[\p{L}\d_.-]+|.)/u.exec(state.sliceDoc(from, state.doc.lineAt(from).to))?.[0].length ?? 0;
-        const title = [diagnostic.summary, diagnostic.detail].filter(Boolean).join(": ");
-        return length > 0 ? [Decoration.mark({ class: "cm-problem", attributes: { title } }).range(from, from + length)] : [];
+        const message = [diagnostic.summary, diagnostic.detail].filter(Boolean).join(": ");
+        return { from, to: from + length, severity: "error" as const, message };
       });
-    this.view.dispatch({ effects: setProblems.of(Decoration.set(marks, true)) });
+    this.view.dispatch(setDiagnostics(state, marks));
   }
 
   reveal(place: { line: number; column: number }): void {
