@@ -24,6 +24,7 @@ func TestCarriedOverOrMarked(t *testing.T) {
 		category = `global/categories/0 - {"items": [{"id": "c", %s}]}` + "\n" +
 			`global/schedule/0 - {"items": [{"category": "c", "plugin": "shellplug", "params": {"script": "x"}}]}`
 		docker = "job \"a\" {\ntype = \"batch\"\ntask \"t\" {\ndriver = \"docker\"\nuser = \"app\"\nconfig {\nimage = \"i:1\"\n%s\n}\n}\n}"
+		timer  = "# /a/x.timer\n[Timer]\n%s\n# /a/x.service\n[Service]\nExecStart=/bin/x\n"
 		dkron  = `{"name": "a", "executor": "shell", "executor_config": {"command": "x"}, %s}`
 	)
 	for _, c := range []struct{ format, text, want string }{
@@ -35,6 +36,10 @@ func TestCarriedOverOrMarked(t *testing.T) {
 		{Crontab, "@daily tar cf /b/$(date +%F).tar /etc", "the format of date ends the command"},
 		{Crontab, "@daily -q true", "left out"},
 		{Systemd, "# /a/x.timer\n[Timer]\n# /b/x.timer\n[Timer]\n", "another unit named x.timer"},
+		{Systemd, fmt.Sprintf(timer, "OnBootSec=1min\nOnUnitInactiveSec=1h\nOnUnitInactiveSec=10min"), `trigger "repeat" { delay = "10m" } trigger "boot" { delay = "1m" }`},
+		{Systemd, fmt.Sprintf(timer, "OnActiveSec=1\nOnUnitInactiveSec=1h\nRandomizedDelaySec=5"), "does not apply to the repeat trigger"},
+		{Systemd, fmt.Sprintf(timer, "OnUnitInactiveSec=1h"), "the timer waited until something else"},
+		{Systemd, fmt.Sprintf(timer, "OnUnitInactiveSec=infinity"), "OnUnitInactiveSec=infinity was not converted"},
 		{"kubernetes", cronJob("suspend: {{ .Values.off }},", "command: [x]"), "line 3: {{ … }} is a template"},
 		{"kubernetes", "a: b\n{{- if .Values.on }}\n", "line 2: {{ … }} is a template"},
 		{"kubernetes", cronJob("", "command: [x, '{{ .Values.a }}']"), `args = ["{{ .Values.a }}"]`},

@@ -3,6 +3,7 @@ package systemd
 import (
 	"cmp"
 	"path"
+	"slices"
 	"strings"
 	"time"
 
@@ -110,7 +111,9 @@ func (r *reader) timer() {
 	if jitter > maxJitter {
 		r.job.Notef(draft.Partial, "the random delay was reduced to 24h, which is the longest jitter")
 	}
-	for _, s := range t.list("OnCalendar", "OnBootSec", "OnStartupSec", "OnActiveSec", "OnUnitActiveSec", "OnUnitInactiveSec") {
+	timers := t.list("OnCalendar", "OnBootSec", "OnStartupSec", "OnActiveSec", "OnUnitActiveSec", "OnUnitInactiveSec")
+	r.repeat(timers, jitter)
+	for _, s := range timers {
 		schedule := draft.Schedule{Timezone: "UTC"}
 		switch s.key {
 		case "OnCalendar":
@@ -118,7 +121,9 @@ func (r *reader) timer() {
 			if schedule, err = dialect.OnCalendar(r.specify(t, s, s.value), func(own string) string { return r.job.Zone(own, r.opt) }); err != nil {
 				s.note(r.job, draft.LeftOut, "OnCalendar=%s is invalid or not supported: %v", s.value, err)
 			}
-		case "OnUnitActiveSec", "OnUnitInactiveSec":
+		case "OnUnitInactiveSec":
+			continue
+		case "OnUnitActiveSec":
 			schedule.Every = max(r.duration(s), time.Second).Truncate(time.Second)
 			s.note(r.job, draft.Partial, "%s counted from the previous run, whereas the job runs at fixed intervals: check that the times suit the job", s.key)
 		default:
@@ -130,6 +135,34 @@ func (r *reader) timer() {
 		}
 		schedule.Misfire, schedule.Jitter = misfire, min(jitter, maxJitter)
 		r.job.Schedules = append(r.job.Schedules, schedule)
+	}
+}
+
+// repeat converts OnUnitInactiveSec, which counts from the end of the previous run. Of several delays, the shortest
+// always elapses first.
+func (r *reader) repeat(timers []setting, jitter time.Duration) {
+	var delays []time.Duration
+	for _, s := range timers {
+		if s.key != "OnUnitInactiveSec" {
+			continue
+		}
+		if delay := r.duration(s); delay > 0 && delay <= time.Duration(model.MaxDelay) {
+			delays = append(delays, max(delay, time.Second).Truncate(time.Second))
+		} else {
+			s.note(r.job, draft.Partial, "OnUnitInactiveSec=%s was not converted: add a repeat trigger with a delay from 1s to 366 days", s.value)
+		}
+	}
+	if len(delays) == 0 {
+		return
+	}
+	r.job.Triggers = append(r.job.Triggers, draft.Trigger{Kind: model.TriggerRepeat, Delay: slices.Min(delays)})
+	if len(delays) == len(timers) {
+		r.job.Notef(draft.Partial, "the timer waited until something else had started the service, whereas the job first runs when it is applied: check that this suits the job")
+	} else {
+		r.job.Notef(draft.Remark, "the repeat trigger also starts a first run when the job is applied")
+	}
+	if jitter > 0 {
+		r.job.Notef(draft.Partial, "the random delay does not apply to the repeat trigger")
 	}
 }
 
