@@ -98,7 +98,8 @@ func TestDemo(t *testing.T) {
 	tab.SetViewport(1280, 720, false)
 	for _, v := range []view{
 		{"timeline", "/ui/timeline?" + period, "sales-report"},
-		{"overview", "/ui/?window=1h", "renew-certificates"},
+		// "Due next" lists seven of the eight scheduled jobs, so it always has this job, but rarely the nightly one.
+		{"overview", "/ui/?window=1h", "send-emails"},
 		{"pipeline", "/ui/runs/" + report, "summarize"},
 		{"job-form", "/ui/edit?job=default/backup-database", `job "backup-database"`},
 	} {
