@@ -28,7 +28,7 @@ func TestActions(t *testing.T) {
 	s := startSite(t, cluster.Options{})
 	for name, test := range map[string]func(*testing.T, *site){
 		"stuck": testStuck, "retry": testRetry, "bulk": testBulk, "pause": testTimedPause, "drain": testDrain, "rollback": testRollback, "apply": testApply, "text": testTextStaysText,
-		"last words": testLastWords, "slow": testSlow, "moving in": testMovingIn, "pipeline": testPipeline,
+		"last words": testLastWords, "slow": testSlow, "moving in": testMovingIn, "pipeline": testPipeline, "mark done": testMarkDone, "run controls": testRunControls,
 		"run options": testRunOptions, "backfill": testBackfill, "ledger": testLedger, "task retries": testTaskRetries, "open cluster": testOpenCluster,
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -43,6 +43,7 @@ func TestForm(t *testing.T) {
 	s.fixByForm(tab)
 	s.editJobFromGit(tab)
 	s.editJobWithVariables(tab)
+	s.placeByForm(tab)
 }
 
 // awkward would end the string, the heredoc or the block if it were not escaped.
@@ -175,4 +176,34 @@ func (s *site) editJobWithVariables(tab *Tab) {
 	s.show(tab, "/ui/apply?job=web/greet")
 	tab.WaitText(".cm-content", `["hello"]`)
 	tab.WaitText(".plan[aria-busy=false]", "Nothing would change")
+}
+
+func (s *site) placeByForm(tab *Tab) {
+	s.show(tab, "/ui/edit?job=web/greet")
+	for range 3 {
+		tab.ClickText("button", "Add a node rule")
+	}
+	tab.WaitText(".plan", "Correct the marked fields")
+	tab.WaitFor("a node is suggested", `document.querySelector("[name=node-values]").list.options.length == 1`)
+	fillIn(tab, `[aria-label="Node rule 2"] [name=node-values]`, "db1, db2")
+	pickOption(tab, `[aria-label="Node rule 3"] [name=node-attribute]`, "label.")
+	fillIn(tab, "[name=node-label]", "disk")
+	fillIn(tab, `[aria-label="Node rule 3"] [name=node-values]`, "ssd")
+	tab.Click(`[aria-label="Remove Node rule 1"]`)
+	tab.WaitFor("the rules have moved up", `document.querySelector("[name=node-values]").value == "db1, db2"`)
+	tab.ClickText("button", "Add a task")
+	pickOption(tab, `[aria-label="Task 2"] [name=driver]`, "http")
+	fillIn(tab, "[name=url]", "http://127.0.0.1:1/")
+	fillIn(tab, "[name=expected-body]", "(")
+	tab.WaitText(`[aria-label="Task 2"] .notice`, "RE2")
+	fillIn(tab, "[name=expected-body]", awkward)
+	tab.ClickText("label", "Share a workspace")
+	tab.WaitText(".plan[aria-busy=false] .changes", "workspace")
+	keepPictures(tab, "form-nodes")
+	saveForm(tab)
+	spec := decoded[api.Job](s.t, s.rota("job", "web/greet", "-o", "json")).Spec
+	got := fmt.Sprint(&spec.Constraints[0], &spec.Constraints[1], spec.Workspace)
+	if got != "name in db1, db2 label.disk = ssd true" || spec.Tasks[1].HTTP.ExpectedBody != awkward {
+		s.t.Errorf("the form has saved %s and %+v", got, spec.Tasks[1].HTTP)
+	}
 }

@@ -2,7 +2,10 @@ package browser
 
 import (
 	"fmt"
+	"strings"
 	"testing"
+
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 const pipelineFile = `job "checks" {
@@ -71,4 +74,71 @@ func testPipeline(t *testing.T, s *site) {
 	confirm(tab, "Reject")
 	tab.WaitText(".heading .badge", "failed")
 	tab.WaitText("main summary", "rejected")
+}
+
+func testMarkDone(t *testing.T, s *site) {
+	s.await(`"format": (9|\d\d)`, "settings", "-o", "json")
+	s.apply(`job "schema" {
+		task "migrate" { command = "false" }
+		task "restart" {
+			depends_on = ["migrate"]
+			command    = "true"
+		}
+	}`)
+	tab := s.tab(t, "/ui/runs/"+s.start("schema"))
+	tab.WaitText(".heading .badge", "failed")
+	openAction(tab, "Retry")
+	tab.Click("dialog [value=restart]")
+	tab.WaitText(".preview", "cannot be marked as done")
+	tab.Click("dialog [value=restart]")
+	tab.Click("dialog [value=migrate]")
+	tab.WaitText(".preview .facts", "Marked as done")
+	keepPictures(tab, "mark-done")
+	submit(tab)
+	tab.WaitText(".heading .badge", "succeeded")
+	tab.WaitText("main .notice", "Marked as done by")
+	tab.WaitText(".attempts", "Marked as done")
+	keepPictures(tab, "marked")
+}
+
+const controlsFile = `job "load" {
+	overlap_by = ["mode"]
+	param "mode" { default = "delta" }
+	schedule {
+		cron   = "0 3 * * SUN"
+		params = { mode = "full" }
+	}
+	trigger "repeat" { delay = "10m" }
+	constraint {
+		attribute = "name"
+		operator  = "!="
+		value     = "other"
+	}
+	task "main" {
+		command = "echo"
+		args    = [run.last_success]
+	}
+}`
+
+// testRunControls checks that the pages show settings which the form cannot edit, and that the form keeps them.
+func testRunControls(t *testing.T, s *site) {
+	s.await(`"format": (9|\d\d)`, "settings", "-o", "json")
+	s.apply(controlsFile)
+	s.await("succeeded", "runs", "load")
+	tab := s.tab(t, "/ui/jobs/default/load/schedule")
+	for _, text := range []string{"(UTC) [mode=full]", "after each run", "Next repeat", "Overlap applies per", "Parameters"} {
+		tab.WaitText("main", text)
+	}
+	keepPictures(tab, "controls")
+	s.show(tab, "/ui/runs/"+s.start("load"))
+	tab.WaitText(".facts", "run.last_success")
+	s.show(tab, "/ui/edit?job=default/load")
+	tab.WaitText(`[aria-label="Node rule 1"]`, "only be edited as HCL")
+	tab.WaitText(`[aria-label="Parameter 1"]`, "only be renamed as HCL")
+	tab.ClickText(".checks label", "Sat")
+	tab.WaitText(".plan[aria-busy=false] .changes", "SAT")
+	saveForm(tab)
+	if diff := decoded[api.JobDiff](t, s.rota("diff", "load", "-o", "json")); len(diff.Changes) != 1 || !strings.HasSuffix(diff.Changes[0].Path, "cron") {
+		t.Errorf("the form has changed %+v", diff.Changes)
+	}
 }

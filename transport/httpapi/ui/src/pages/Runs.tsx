@@ -30,7 +30,7 @@ export const runColumns = (): Column<RunRecord>[] => [
     title: t("Due"),
     width: timeWidth,
     cell: (run) => (
-      <Time at={run.for ?? run.scheduled_at ?? (run.trigger === "delayed" ? run.not_before : run.created_at)} job={jobId(run)} />
+      <Time at={run.for ?? run.scheduled_at ?? (beginsDelayed(run) ? run.not_before : run.created_at)} job={jobId(run)} />
     ),
   },
   { title: t("Duration"), width: 90, show: "minor", cell: (run) => <Elapsed from={run.started_at} to={run.ended_at} /> },
@@ -69,7 +69,20 @@ export function Runs() {
           name="trigger"
           label={t("Trigger")}
           all={t("Any trigger")}
-          words={["schedule", "manual", "after", "notify", "boot", "path", "call", "job", "delayed", "heal", "backfill"]}
+          words={[
+            "schedule",
+            "manual",
+            "after",
+            "notify",
+            "boot",
+            "path",
+            "call",
+            "job",
+            "delayed",
+            "repeat",
+            "heal",
+            "backfill",
+          ]}
         />
         <RangeFilter />
       </Filters>
@@ -84,3 +97,6 @@ export function Runs() {
     </Page>
   );
 }
+
+/** Whether a run is due at `not_before` instead of at its creation. */
+export const beginsDelayed = ({ trigger }: { trigger: string }) => trigger === "delayed" || trigger === "repeat";

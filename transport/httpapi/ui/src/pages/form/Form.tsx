@@ -14,6 +14,7 @@ import type { JobSpec } from "./draft";
 import { Alerts } from "./Alerts";
 import { Duration, Input, invalidInputs, Item, Select, type SectionProps } from "./fields";
 import { Params } from "./Params";
+import { Placement } from "./Placement";
 import { Review, useReview } from "./Review";
 import { browserZone, newSchedule, Schedules, useInheritedZone } from "./Schedules";
 import { blockAt, isBlank, withWholeLines, withZones } from "./spec";
@@ -131,6 +132,7 @@ function Fields({ job, original, reload }: { job: string; original: Draft; reloa
           <General {...section} isNew={base === 0} />
           <Schedules {...section} inherited={inherited} />
           <Tasks {...section} />
+          <Placement {...section} />
           <Params {...section} />
           <Alerts {...section} />
         </div>

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { useQuery } from "../../api/query";
 import type { CronTimes, NamespaceDefaultsList } from "../../api/schema";
-import { Card, Empty } from "../../components/Page";
+import { Card, Empty, Labels } from "../../components/Page";
 import { language, t } from "../../i18n/i18n";
 import { dateText, dayTimeText } from "../../time/format";
 import { knownZone } from "../../time/wallclock";
@@ -128,6 +128,11 @@ export function Schedules({ spec, change, problemsOf, inherited }: SectionProps 
             zone={zoneOf(schedule)}
             change={(edit) => change({ schedules: replaceAt(schedules, i, edit) })}
           />
+          {schedule.params && (
+            <div class="wide">
+              {t("Parameters")} <Labels of={schedule.params} />
+            </div>
+          )}
           {schedule.cron && <Preview spec={spec} schedule={schedule} zone={zoneOf(schedule)} />}
         </Item>
       ))}

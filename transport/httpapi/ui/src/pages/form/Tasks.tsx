@@ -100,6 +100,15 @@ function Work({ task, change }: TaskProps) {
           value={http.body}
           onChange={(body) => change({ http: { ...http, body } })}
         />
+        <Input
+          label={t("Expected response")}
+          name="expected-body"
+          wide
+          rows={http.expected_body?.includes("\n") ? 1 : undefined}
+          hint={t("Optional. A regular expression that must match a part of the response's body.")}
+          value={http.expected_body}
+          onChange={(pattern) => change({ http: { ...http, expected_body: pattern || undefined } })}
+        />
       </>
     );
   }

@@ -13,6 +13,7 @@ type Draft<T> = T extends string
         : { [Field in keyof T]?: Draft<T[Field]> }
       : T;
 
+export type Constraint = Draft<api.Constraint>;
 export type JobSpec = Draft<api.JobSpec>;
 export type Param = Draft<api.Param>;
 export type Schedule = Draft<api.Schedule>;

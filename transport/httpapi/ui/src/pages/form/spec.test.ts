@@ -2,6 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cronOf, parseSchedule } from "./repeat";
 import {
+  acceptedValues,
+  accepting,
   blockAt,
   escapeText,
   hasReferences,
@@ -93,4 +95,12 @@ void test("only a schedule with an empty zone and nothing to inherit gets the br
     );
   assert.deepEqual(zones(), ["Asia/Tokyo", undefined, "UTC"]);
   assert.deepEqual(zones("Europe/Berlin"), ["", undefined, "UTC"]);
+});
+
+void test("only a constraint that a list can express is edited", () => {
+  assert.deepEqual(acceptedValues(accepting(" a，b, ")), ["a", "b"]);
+  assert.deepEqual(acceptedValues(accepting("")), []);
+  assert.equal(accepting("a,").value, "a");
+  for (const rule of [{ operator: "!=", value: "a" }, { value: "a,b" }, { value: " a" }, {}])
+    assert.equal(acceptedValues(rule), undefined);
 });

@@ -1,7 +1,7 @@
 // The form edits a job's spec, and the node turns the spec into HCL. Every change here keeps the attributes that the
 // form does not show.
 
-import type { JobSpec, Subscription, TaskSpec } from "./draft";
+import type { Constraint, JobSpec, Subscription, TaskSpec } from "./draft";
 
 /** Whether a string of a task refers to its run, a secret or an expression. In such strings "$${" is a plain "${". */
 export const hasReferences = (stored: string) => /(?<!\$)\$\{/.test(stored);
@@ -117,6 +117,31 @@ export function withWholeLines(spec: JobSpec, original?: JobSpec): JobSpec {
     capabilities(driver).script && command?.includes("\n") && !unchanged.has(command) ? command.replace(/\n?$/, "\n") : command;
   return { ...spec, tasks: spec.tasks?.map((task) => ({ ...task, command: whole(task) })) };
 }
+
+const splitList = (text: string) =>
+  text
+    .split(/[,，]/)
+    .map((value) => value.trim())
+    .filter(Boolean);
+
+/** The values that a constraint accepts, or undefined if a list with commas cannot express the constraint. */
+export function acceptedValues({ operator = "=", value = "", values = [] }: Constraint): string[] | undefined {
+  if (operator !== "=" && operator !== "in") return undefined;
+  const all = operator === "in" ? values : [value];
+  return all.every((one) => splitList(one)[0] === one) ? all : undefined;
+}
+
+/** The change that makes a constraint accept the values of a list with commas. */
+export function accepting(typed: string): Constraint {
+  const values = splitList(typed);
+  return values.length === 1
+    ? { operator: undefined, value: values[0], values: undefined }
+    : { operator: "in", value: undefined, values };
+}
+
+/** Whether overlap_by or a schedule names a parameter. The form does not edit these settings. */
+export const isParamNamed = ({ overlap_by: names = [], schedules = [] }: JobSpec, name = "") =>
+  names.includes(name) || schedules.some(({ params = {} }) => Object.hasOwn(params, name));
 
 /** Whether a receiver with the events `on` gets an event of a job. */
 export function receives({ add = [], mute = [] }: Subscription, on: string[], event: string): boolean {

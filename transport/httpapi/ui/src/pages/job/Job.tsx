@@ -68,9 +68,10 @@ function JobFacts({ id, job }: Required<TabProps>) {
       rows={[
         [t("Schedule"), (job.schedules.length > 0 || !(job.after ?? job.triggers)) && <ScheduleWords job={job} />],
         [t("Triggers"), job.triggers?.map(triggerText).join(" · ")],
+        [t("Overlap applies per"), job.spec?.overlap_by?.join(", ")],
         [t("Next"), next],
         [
-          t("Delayed run"),
+          job.next_delayed?.trigger === "repeat" ? t("Next repeat") : t("Delayed run"),
           job.next_delayed && (
             <a href={runPage(job.next_delayed.id)}>
               <Time at={job.next_delayed.not_before} job={id} />

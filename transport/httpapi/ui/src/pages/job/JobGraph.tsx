@@ -25,6 +25,7 @@ export function graphTaskOf(task: Task): GraphTask {
   const cause = task.items?.find((shard) => shard.wait)?.waiting_cause;
   if (wait) return { name, depends_on, state: "waiting", detail: word(wait), note: cause && causeSentence(cause) };
   if (state === "skipped") return { name, depends_on, state, detail: reason, note: reason };
+  if (task.marked_done) return { name, depends_on, state, detail: t("Marked as done") };
   const took = start && end ? durationText(millis(end) - millis(start)) : undefined;
   return { name, depends_on, state, detail: shards > 1 ? `${count(done)} / ${count(shards)}` : took };
 }

@@ -2,7 +2,7 @@ import { useQuery } from "../../api/query";
 import type { Calendar, CalendarDay, ClockShift, CronTimes, Schedule as Block } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Icon } from "../../components/Icon";
-import { Await, Card, Empty, Facts, Notice } from "../../components/Page";
+import { Await, Card, Empty, Facts, Labels, Notice } from "../../components/Page";
 import { Time } from "../../components/Time";
 import { language, t, word } from "../../i18n/i18n";
 import { numberParam, param, replaceParams, withParams } from "../../router";
@@ -44,6 +44,7 @@ function BlockFacts({ id, block }: { id: JobId; block: Block }) {
         ],
         [t("Specific times"), block.at?.length],
         [t("Time zone"), block.timezone ?? "UTC"],
+        [t("Parameters"), block.params && <Labels of={block.params} />],
         [t("Jitter"), settingText(block.jitter)],
         [t("Overlap"), block.overlap && word(block.overlap)],
         [t("Start deadline"), settingText(block.start_deadline)],

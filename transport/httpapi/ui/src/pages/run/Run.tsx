@@ -9,14 +9,14 @@ import { PastJobLink, NodeLinks, RunLink } from "../../components/Links";
 import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page";
 import { lookOf } from "../../components/states";
 import { Elapsed, Time } from "../../components/Time";
-import { startedLate, Words } from "../../components/Words";
+import { actorText, startedLate, Words } from "../../components/Words";
 import { Graph } from "../../graph/Graph";
 import { count, language, t, word } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
 import { zoneFor } from "../../time/zone";
 import { jobId, jobLabel, jobPage, runApi } from "../../urls";
 import { graphTaskOf } from "../job/JobGraph";
-import { RunState } from "../Runs";
+import { beginsDelayed, RunState } from "../Runs";
 import { triesOf } from "./attempts";
 import { AttemptTable } from "./AttemptTable";
 import { Logs, shownTries } from "./Logs";
@@ -25,7 +25,7 @@ import { waitingShard, Waits } from "./Waits";
 
 function RunFacts({ run }: { run: ApiRun }) {
   const job = jobId(run);
-  const due = run.for ?? run.scheduled_at ?? (run.trigger === "delayed" && run.not_before);
+  const due = run.for ?? run.scheduled_at ?? (beginsDelayed(run) && run.not_before);
   return (
     <Facts
       rows={[
@@ -35,6 +35,7 @@ function RunFacts({ run }: { run: ApiRun }) {
         [run.caller ? t("Called by") : t("Upstream run"), run.upstream_run_id && <RunLink id={run.upstream_run_id} />],
         [t("Due"), due && <Time at={due} job={job} />],
         [t("Time (run.time)"), run.run_time && <Time at={run.run_time} job={job} />],
+        [t("Previous success (run.last_success)"), run.last_success && <Time at={run.last_success} job={job} />],
         [t("Started"), <Time at={run.started_at} job={job} />],
         [t("Duration"), <Elapsed from={run.started_at} to={run.ended_at} />],
         [t("Tasks finished"), run.tasks_total > 1 && `${count(run.tasks_done)} / ${count(run.tasks_total)}`],
@@ -70,6 +71,23 @@ function Trouble({ run }: { run: ApiRun }) {
   );
 }
 
+/** Shows who marked which tasks as done, and when. */
+function Marks({ run }: { run: ApiRun }) {
+  const marked = run.tasks?.filter((task) => task.marked_done) ?? [];
+  if (marked.length === 0) return null;
+  return (
+    <Notice tone="info">
+      {marked.map(({ name, marked_done: mark }) => (
+        <p key={name} class="spaced">
+          <strong>{name}</strong>
+          <span>{mark?.by ? t("Marked as done by {name}", { name: actorText(mark.by) }) : t("Marked as done")}</span>
+          <Time at={mark?.at} job={jobId(run)} />
+        </p>
+      ))}
+    </Notice>
+  );
+}
+
 function Details({ run }: { run: ApiRun }) {
   const tries = useMemo(() => triesOf(run), [run]);
   const shown = shownTries(tries);
@@ -89,6 +107,7 @@ function Details({ run }: { run: ApiRun }) {
           {t("Late result: {text}", { text: run.late_result.text })}
         </Notice>
       )}
+      <Marks run={run} />
       <Trouble run={run} />
       <Waits run={run} />
       <Card title={t("Tasks")} actions={choice} class="attempts">

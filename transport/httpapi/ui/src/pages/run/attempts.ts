@@ -73,11 +73,16 @@ export function triesOf({ tasks = [] }: Run): Try[] {
         why: t("no shard: the node was unreachable or faulty when the task started"),
       };
     });
-    const whole: Try = { key: task.name, name: task.name, task, state: task.state, why: task.reason ?? "" };
+    const why = task.marked_done ? t("Marked as done") : (task.reason ?? "");
+    const whole: Try = { key: task.name, name: task.name, task, state: task.state, why };
     if (!task.items?.length) return [whole];
     // The shards of a task that was skipped as a whole are from before a retry.
     const skippedSince = task.state === "skipped" && !task.skipped;
-    return [...task.items.flatMap((shard) => triesOfShard(task, shard)), ...leftOut, ...(skippedSince ? [whole] : [])];
+    return [
+      ...task.items.flatMap((shard) => triesOfShard(task, shard)),
+      ...leftOut,
+      ...(skippedSince || task.marked_done ? [whole] : []),
+    ];
   });
 }
 
@@ -86,7 +91,7 @@ export const hasLog = ({ attempt }: Try) => !!(attempt?.started_at && attempt.no
 /** The attempt that a person came for: the last of a shard that failed, or else one that runs, or else the latest. */
 export function mostTelling(tries: Try[]): Try | undefined {
   const logged = tries.filter(hasLog);
-  const failed = logged.find(({ shard }) => shard?.state === "failed")?.shard;
+  const failed = logged.find(({ shard, task }) => shard?.state === "failed" && !task.marked_done)?.shard;
   return logged.findLast(({ shard }) => shard === failed) ?? logged.find(({ state }) => state === "running") ?? logged.at(-1);
 }
 

@@ -1,7 +1,7 @@
 // The ways to continue one run. Where the API can plan a retry, the dialog shows which tasks are kept and which run.
 
 import { field, type Action, type Target } from "../../actions/ActionDialog";
-import { Field, listField, Select } from "../../actions/fields";
+import { Check, Field, listField, Select } from "../../actions/fields";
 import { Preview } from "../../actions/Preview";
 import { isActive, retry, runTarget } from "../../actions/runs";
 import { ApiError, send } from "../../api/client";
@@ -22,11 +22,32 @@ function Plan({ plan }: { plan: RetryPlan }) {
     <Facts
       rows={[
         [t("Kept"), named("keep")],
+        [t("Marked as done"), named("mark_done")],
         [t("Will run"), named("continue", "repeat", "add")],
         [t("Skipped or removed"), named("skip", "remove")],
         [t("New workspace"), plan.new_workspace],
       ]}
     />
+  );
+}
+
+/** Offers the tasks that have not succeeded, beginning with those that failed. */
+function MarkDone({ run: { tasks = [] } }: { run: Run }) {
+  const offered = ["failed", "cancelled", "upstream_failed"].flatMap((state) =>
+    tasks.filter((task) => task.state === state && task.wait_driver !== "approval"),
+  );
+  if (offered.length === 0) return null;
+  const label = t("Mark as done, if you have done the work by hand");
+  return (
+    <div class="field" role="group" aria-label={label}>
+      {label}
+      <div class="spaced">
+        {offered.slice(0, maxNamed).map(({ name }) => (
+          <Check key={name} name="done" value={name} label={name} />
+        ))}
+        {offered.length > maxNamed && t("and {n} more", { n: offered.length - maxNamed })}
+      </div>
+    </div>
   );
 }
 
@@ -38,7 +59,11 @@ const versionChange = (run: Run) => (
 export function retryRun(run: Run, update: boolean): Action {
   const plain = retry(update && !run.current_version ? [] : [run]);
   const succeeded = run.tasks?.filter(({ state }) => state === "succeeded") ?? [];
-  const optionsOf = (form: FormData) => ({ update, from_tasks: [field(form, "from")].filter(Boolean) });
+  const optionsOf = (form: FormData) => ({
+    update,
+    from_tasks: [field(form, "from")].filter(Boolean),
+    mark_done: form.has("done") ? form.getAll("done") : undefined, // an older leader refuses the field
+  });
   const dryRun = async (form: FormData) => <Plan plan={await send("POST", runApi(run.id, "/retry/plan"), optionsOf(form))} />;
   const perform = (form: FormData) => send("POST", runApi(run.id, "/retry"), optionsOf(form));
   return {
@@ -54,6 +79,7 @@ export function retryRun(run: Run, update: boolean): Action {
             options={[["", t("(none)")], ...succeeded.map(({ name }) => [name, name] as const)]}
           />
         )}
+        <MarkDone run={run} />
         <Preview dryRun={dryRun} />
       </>
     ),
@@ -71,7 +97,7 @@ export const updateRun = (run: Run): Action => ({
 
 /** Retries the failed shards of one task, also while the run is active. */
 export function retryTask(run: Run): Action {
-  const failed = run.tasks?.filter((task) => task.failed > 0) ?? [];
+  const failed = run.tasks?.filter((task) => task.failed > 0 && !task.marked_done) ?? [];
   const perform: Target["perform"] = async (form) => {
     const task = field(form, "task");
     const items = failed.find(({ name }) => name === task)?.items;
