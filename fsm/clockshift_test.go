@@ -13,6 +13,7 @@ var timesThatStay = map[string]string{
 	"Job.DeletedAt":  "history",
 	"Job.RestoredAt": "rewindJobs limits it", "Job.ReleasedAt": "rewindJobs limits it",
 	"JobStats.MissedAt": "a due time", "JobStats.Stall.Until": "never set",
+	"JobStats.SucceededFor": "a run.time", "JobStats.SucceededBefore": "a run.time",
 	"Backfill.Time": "a due time", "Backfill.Row": "a due time",
 	"Follow.Days.For": "a due time",
 }

@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -69,6 +70,9 @@ var mixerSteps = []mixerStep{
 
 func (m *mixer) try(cmd StartRun) {
 	cmd.At, cmd.ID, cmd.Job = m.now, fmt.Sprint("r", m.index), key("j")
+	if len(m.spec.Params) > 0 && !cmd.Call {
+		cmd.Params = map[string]string{"customer": fmt.Sprint(m.rng.IntN(2))}
+	}
 	m.apply(model.OpStartRun, cmd)
 }
 
@@ -227,7 +231,7 @@ func (m *mixer) check(step string) {
 	}
 	m.checkRecovered()
 	clear(m.before)
-	running := 0
+	running := map[string]int{}
 	for run := range v.ActiveRuns(key("j")) {
 		m.before[run.ID] = run
 		byPerson := (run.Trigger == model.TriggerManual || run.IsRetry()) && len(v.Settings().Pauses) == 0
@@ -237,11 +241,13 @@ func (m *mixer) check(step string) {
 			}
 		}
 		if slices.ContainsFunc(slices.Collect(v.Shards(run.ID)), func(s *model.Shard) bool { return s.State == model.ShardRunning }) {
-			running++
+			running[run.Params["customer"]]++
 		}
 	}
-	if running > 1 && m.spec.RunOverlap != model.OverlapAllow {
-		m.t.Errorf("%d runs are running at once", running)
+	for customer, n := range running {
+		if n > 1 && m.spec.RunOverlap != model.OverlapAllow {
+			m.t.Errorf("%d runs for %q are running at once", n, customer)
+		}
 	}
 }
 
@@ -259,7 +265,7 @@ func (m *mixer) checkAccepted(step string, was, now *model.Run) {
 	case was.Stopping() || !now.Stopping(), step == "cancel", step == "rare":
 	case step == "replace":
 		by := m.before[strings.TrimPrefix(now.Reason, "replaced by run ")]
-		if by == nil || now.For != 0 || by.UpstreamDay != now.UpstreamDay || now.Origin != "" && by.Origin != now.Origin {
+		if by == nil || !maps.Equal(by.Params, now.Params) || now.For != 0 || by.UpstreamDay != now.UpstreamDay || now.Origin != "" && by.Origin != now.Origin {
 			m.t.Errorf("the work of run %+v is lost: %s", model.OriginOf(now), now.Reason)
 		}
 	case len(was.WaitsFor) == 0: // otherwise its request was still waiting for a response
@@ -300,6 +306,19 @@ func (m *mixer) checkHang() {
 	}
 }
 
+// addControls gives some of the jobs a repeat trigger, overlap_by or run.last_success.
+func (m *mixer) addControls(seed int) {
+	if seed%5 < 2 {
+		m.spec.Triggers = append(m.spec.Triggers, model.Trigger{Kind: model.TriggerRepeat, Delay: model.Duration(2 * second)})
+	}
+	if seed%5%2 == 1 && m.spec.RunOverlap != model.OverlapAllow {
+		m.spec.Params, m.spec.OverlapBy = []model.Param{{Name: "customer", Default: new("0")}}, []string{"customer"}
+	}
+	if seed%7 < 2 {
+		m.spec.Tasks[0] = incremental("a")
+	}
+}
+
 func (m *mixer) draw() mixerStep {
 	total := 0
 	for _, step := range mixerSteps {
@@ -326,6 +345,7 @@ func TestFeaturesInCombination(t *testing.T) {
 		m := &mixer{originLab: l, rng: rand.New(rand.NewPCG(uint64(seed), 2)), before: map[string]*model.Run{}}
 		m.spec.Tasks = []model.Task{task("a"), task("b"), ifStopped(task("c", "a"), model.RunIfAllDone)}[:1+seed/8%2*2]
 		m.spec.History.Runs, m.spec.Labels = 1000, map[string]string{"bound": "yes"}
+		m.addControls(seed)
 		m.applyChange("")
 		m.putReceivers(receiver("hook", model.ReceiverWebhook))
 		if seed%3 == 2 {
@@ -344,7 +364,7 @@ func TestFeaturesInCombination(t *testing.T) {
 		}
 		m.checkHang()
 		m.settle(model.AttemptSucceeded)
-		if run := m.newest(); run != nil || t.Failed() {
+		if run := m.newest(); run != nil && !isNextRepeat(run) || t.Failed() {
 			t.Fatalf("seed %d: at the end, this run is still active: %+v", seed, run)
 		}
 	}

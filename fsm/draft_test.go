@@ -202,7 +202,7 @@ func TestFamiliesLeadTheirIndexes(t *testing.T) {
 		tableVersions:  &model.JobVersion{Namespace: "ns", Name: "j", Version: 3},
 		tableCursors:   &model.Cursor{Namespace: "ns", Job: "j", Schedule: 2},
 		tableFires:     &model.Fire{Namespace: "ns", Job: "j", ScheduledAt: 5},
-		tableRuns:      &model.Run{ID: "r", Namespace: "ns", Job: "j", CreateIndex: 4, State: model.RunPending, Overlap: model.OverlapAllow},
+		tableRuns:      &model.Run{ID: "r", Namespace: "ns", Job: "j", CreateIndex: 4, State: model.RunPending, Overlap: model.OverlapAllow, OverlapGroup: "g"},
 		tableTasks:     &model.RunTask{RunID: "r", Name: "t"},
 		tableShards:    &model.Shard{RunID: "r", Task: "t", Index: 1},
 		tableBackfills: &model.Backfill{Namespace: "ns", Job: "j", Time: 5, Queued: true},
@@ -225,8 +225,8 @@ func TestFamiliesLeadTheirIndexes(t *testing.T) {
 			if index == byEnded {
 				obj = &model.Run{ID: "r", Namespace: "ns", Job: "j", State: model.RunFailed}
 			}
-			if index == byDelayed {
-				obj = &model.Run{ID: "r", Namespace: "ns", Job: "j", State: model.RunPending, WakeAt: 5}
+			if index == byDelayed || index == byRepeat {
+				obj = &model.Run{ID: "r", Namespace: "ns", Job: "j", State: model.RunPending, WakeAt: 5, Trigger: model.TriggerRepeat}
 			}
 			if got := l.FamilyIn(index, l.Index(index).Key(obj)); !bytes.Equal(got, l.Family(obj)) {
 				t.Errorf("index %s of %s: a scan looks in the family %q, what is written stands in %q", index, l.Name, got, l.Family(obj))

@@ -20,6 +20,8 @@ type scriptedTask struct {
 	cleanup   bool
 	attempts  int
 	exits     [][]int // for each shard, the exit code of each attempt
+	rolling   bool    // max_parallel = 1 and max_failures = 0
+	calls     bool    // each shard calls a job, whose task has the exit codes
 }
 
 const exitSkip = 3
@@ -61,7 +63,7 @@ func resultByTheManual(t scriptedTask) string {
 		if last < 0 {
 			return "failed"
 		}
-		if codes[last] == 0 {
+		if codes[last] == 0 || t.calls { // a run whose task is skipped succeeds
 			result = "succeeded"
 		}
 	}
@@ -86,6 +88,7 @@ func randomScript(rng *rand.Rand) (tasks []scriptedTask) {
 		for range 1 + rng.IntN(4)/3 {
 			t.exits = append(t.exits, []int{exit(), exit()})
 		}
+		t.rolling, t.calls = rng.IntN(2) == 0, rng.IntN(4) == 0
 		tasks = append(tasks, t)
 	}
 	return tasks
@@ -108,6 +111,12 @@ func newOrderSearch(t *testing.T, tasks []scriptedTask, rng *rand.Rand) *orderSe
 		task := process(script.name, script.dependsOn...)
 		task.RunIf, task.RunIfStopped, task.Timeout, task.Retry.Attempts = script.runIf, script.cleanup, model.Day, script.attempts
 		task.ExitCodes, task.Shards = &model.ExitCodes{Skip: []int{exitSkip}}, &model.Shards{Count: len(script.exits)}
+		if script.rolling {
+			task.Shards.MaxParallel, task.Shards.MaxFailures = 1, new(0)
+		}
+		if script.calls {
+			task.Driver, task.Command, task.ExitCodes, task.Other = model.DriverJob, "", nil, &model.OtherJob{Job: "called"}
+		}
 		if script.when != "" {
 			task = withWhen(task)
 		}
@@ -126,6 +135,9 @@ func (o *orderSearch) script(name string) scriptedTask {
 func (o *orderSearch) explore(steps []model.AttemptRef) {
 	l := newLab(o.t)
 	l.node("n1", 1)
+	called := process("main")
+	called.ExitCodes = &model.ExitCodes{Skip: []int{exitSkip}}
+	l.put(spec("called", 0, called))
 	l.put(o.job)
 	l.took(l.start("j", "r"))
 	var atStop map[string]string
@@ -164,8 +176,21 @@ func (o *orderSearch) explore(steps []model.AttemptRef) {
 // end decides the condition of a shard, or runs its next attempt.
 func (o *orderSearch) end(l *lab, s *model.Shard) {
 	script := o.script(s.Task)
+	if script.rolling && s.Index > 0 && resultByTheManual(scriptedTask{attempts: script.attempts, exits: script.exits[:s.Index]}) == "failed" {
+		o.t.Fatalf("%s starts after a failed shard\ntasks: %+v", s.Ref(), o.tasks)
+	}
+	if s.Wait.Is(model.WaitRetry) {
+		l.now = max(l.now, s.Wait.Until)
+		s = l.decideShard(s, WaitExpire)
+	}
+	if s.Wait.Is(model.WaitChild) {
+		s = l.decideShard(s, WaitCall)
+		l.exit(s.Child, "main", "n1", script.exits[s.Index][s.Tries])
+		l.decideShard(s, WaitCollect)
+		return
+	}
 	if s.Wait != nil {
-		l.took(l.decideWait("r", s.Task, map[string]WaitAction{"true": WaitRelease, "false": WaitSkip, "error": WaitFail}[script.when]))
+		l.took(l.decideWait("r", s.Task, map[string]WaitAction{"": WaitRelease, "true": WaitRelease, "false": WaitSkip, "error": WaitFail}[script.when]))
 		return
 	}
 	result := model.ExitResult{Outcome: model.AttemptSucceeded}
@@ -253,7 +278,7 @@ func progressOfRun(v *View) string {
 	var b strings.Builder
 	fmt.Fprint(&b, v.Run("r").State, v.Run("r").TasksDone, v.Run("r").TasksFailed)
 	for rt := range v.Tasks("r") {
-		fmt.Fprintln(&b, rt.State, rt.Unmet, rt.Upstream, rt.Decided)
+		fmt.Fprintln(&b, rt.State, rt.Unmet, rt.Upstream, rt.Decided, rt.Placeholder)
 	}
 	for s := range v.Shards("r") {
 		fmt.Fprintln(&b, s.Task, s.State, s.Tries, s.Opener, s.Wait == nil)

@@ -62,6 +62,7 @@ func invariants(v *View) []string {
 	}
 	for _, j := range a.jobs {
 		a.job(j)
+		a.repeats(j)
 	}
 	return a.problems
 }
@@ -197,12 +198,44 @@ func (a *audit) lines() {
 		}
 		ahead := a.v.waitedFor([]string{r.ID})
 		for other := range a.v.ActiveRuns(r.JobKey()) {
-			if other.ID == r.ID || other.Overlap == model.OverlapAllow || len(other.WaitsFor) > 0 || ahead[other.ID] {
+			if other.ID == r.ID || other.Overlap == model.OverlapAllow || len(other.WaitsFor) > 0 || ahead[other.ID] || a.independent(r, other) {
 				continue
 			}
 			a.require(a.v.waitedFor([]string{other.ID})[r.ID], "runs %s and %s (%s) of %s do not wait for each other", r.ID, other.ID, other.State, r.Job)
 		}
 	}
+}
+
+// independent reports whether overlap_by separates two runs. The random jobs use it only with the parameter "customer".
+func (a *audit) independent(r, other *model.Run) bool {
+	return r.OverlapGroup != "" && other.OverlapGroup != "" && r.Params["customer"] != other.Params["customer"]
+}
+
+// repeats checks that a repeating job has an active run or one delayed run of its current version.
+func (a *audit) repeats(j *model.Job) {
+	next := slices.DeleteFunc(slices.Collect(a.v.DelayedRuns(j.Key())), func(r *model.Run) bool { return r.Trigger != model.TriggerRepeat })
+	switch {
+	case j.Deleting:
+	case j.Paused || j.Shadow || a.v.currentSpec(j.Key()).RepeatDelay() == 0:
+		a.require(len(next) == 0, "job %s must not repeat", j.Name)
+	case len(next) == 0:
+		a.require(a.v.hasActiveRuns(j.Key()), "job %s will never repeat", j.Name)
+	default:
+		a.require(len(next) == 1 && next[0].Version == j.Version, "job %s has %d repeats, the first of version %d", j.Name, len(next), next[0].Version)
+	}
+}
+
+// halted checks that no further shard can start once a task has too many failures, and reports whether it has.
+func (a *audit) halted(r *model.Run, task *model.RunTask, rule *model.Shards) bool {
+	if rule == nil || rule.MaxFailures == nil || task.Failed <= *rule.MaxFailures {
+		return false
+	}
+	a.require(task.Live > len(task.Deferred), "run %s: nothing will end the halted task %s", r.ID, task.Name)
+	for s := range a.v.ShardsOfTask(r.ID, task.Name) {
+		canStart := s.State == model.ShardArmed || s.State == model.ShardPending && !s.Deferred
+		a.require(!canStart || s.Known || s.Maybe || s.Tries > 0, "%s can start in a halted task", s.Ref())
+	}
+	return true
 }
 
 // run: counters are the sums of what they count, and an active run has
@@ -262,7 +295,7 @@ func (a *audit) task(r *model.Run, task *model.RunTask, open int) {
 		a.deferred(r, task)
 		admitted, limit := open-len(task.Deferred), parallelOf(s, task)
 		if r.Opened && !r.Cancelling && !r.State.Ended() && (task.State == model.TaskPending || task.State == model.TaskRunning) {
-			a.require(task.Made == task.Shards && len(task.Deferred) == 0 || admitted >= limit || a.v.uncut(s, task),
+			a.require(a.halted(r, task, s.Shards) || task.Made == task.Shards && len(task.Deferred) == 0 || admitted >= limit || a.v.uncut(s, task),
 				"run %s: task %s holds shards back: %d of %d made, %d live", r.ID, task.Name, task.Made, task.Shards, open)
 		}
 	}

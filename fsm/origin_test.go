@@ -81,6 +81,11 @@ var waitingRunOf = map[string]func(l *originLab){
 		l.request(StartRun{NotBefore: l.now + second})
 		l.wake(l.newest())
 	},
+	"`repeat`": func(l *originLab) {
+		l.spec.Triggers = append(l.spec.Triggers, model.Trigger{Kind: model.TriggerRepeat, Delay: model.Day})
+		l.put(l.spec)
+		l.wake(l.newest())
+	},
 	"a retry of a `schedule` run": func(l *originLab) {
 		failed := l.fireIsDue()
 		work(l.lab, failed.ID, map[string]bool{"main/0": true})
@@ -177,7 +182,7 @@ var operations = map[string]func(l *originLab, run *model.Run) string{
 	"update": func(l *originLab, run *model.Run) string {
 		l.now = max(l.now, run.ScheduledAt) // before that, the apply itself decides the time again
 		l.applyChange("new")
-		l.must(model.OpUpdateRun, UpdateRun{l.now, run.ID, 2})
+		l.must(model.OpUpdateRun, UpdateRun{l.now, run.ID, run.Version + 1})
 		return l.fateOf(run)
 	},
 	"apply, rollback": func(l *originLab, run *model.Run) string {

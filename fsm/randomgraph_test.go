@@ -58,6 +58,9 @@ func randomTask(rng *rand.Rand, number int, before []model.Task) model.Task {
 	if t.RunIf != "" && rng.IntN(2) == 0 {
 		t.RunIfStopped, t.Timeout = true, model.Duration(minute)
 	}
+	if t.Shards != nil && rng.IntN(2) == 0 {
+		t.Shards.MaxFailures = new(rng.IntN(2))
+	}
 	t.Weight = rng.IntN(3)
 	return t
 }
@@ -72,6 +75,10 @@ func changedGraph(rng *rand.Rand, old model.JobSpec) model.JobSpec {
 		switch {
 		case whole && rng.IntN(5) > 0:
 			s.Tasks = append(s.Tasks, *t)
+			if t.Shards != nil && rng.IntN(4) == 0 {
+				rule := *t.Shards
+				rule.MaxFailures, s.Tasks[len(s.Tasks)-1].Shards = new(rng.IntN(3)), &rule
+			}
 		case n == 0 || rng.IntN(3) > 0:
 			s.Tasks = append(s.Tasks, randomTask(rng, n, s.Tasks))
 		}

@@ -19,8 +19,11 @@ func randomPipeline(rng *rand.Rand, old model.JobSpec) model.JobSpec {
 		}
 		other := []model.Task{*t, process(t.Name), polling(t.Name), approval(t.Name), calling(t.Name, "called"), awaiting(t.Name, "called")}[rng.IntN(6)]
 		other.DependsOn, other.RunIf = t.DependsOn, t.RunIf
+		if t.Shards != nil && rng.IntN(3) == 0 {
+			other = model.Task{Name: t.Name, Driver: model.DriverJob, DependsOn: t.DependsOn, RunIf: t.RunIf, Other: &model.OtherJob{Job: "called"}, Shards: t.Shards}
+		}
 		if *t = other; rng.IntN(3) == 0 {
-			t.When = "true"
+			t.When = []string{"true", "${run.last_success}"}[rng.IntN(2)]
 		}
 		if t.RunIf == "" && len(t.DependsOn) > 0 && rng.IntN(3) == 0 {
 			t.RunIf = model.RunIfNoneFailed

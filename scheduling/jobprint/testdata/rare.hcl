@@ -191,3 +191,22 @@ job "search" {
     expected_body = "^\\{\"ok\": *true|\\$${x}"
   }
 }
+
+job "controls" {
+  overlap_by = ["mode"]
+  param "mode" { default = "quick" }
+  schedule {
+    cron   = "@weekly"
+    params = { mode = "$${full}" }
+  }
+  trigger "repeat" { delay = "2d" }
+  task "each" {
+    driver = "job"
+    job    = "steps"
+    params = { host = node.name, since = run.last_success }
+    shards {
+      per_node     = true
+      max_failures = 0
+    }
+  }
+}
