@@ -52,7 +52,7 @@ func TestLastSuccessIsFixedWhenTheRunStarts(t *testing.T) {
 		l.now = first.ScheduledAt + 7*second
 		next := l.fired("a", on("n1"))
 		l.took(l.report(l.gate(first), ReportEnded, model.AttemptSucceeded))
-		if l.gate(next).State == model.ShardRetracting {
+		if overlap == model.OverlapAllow { // it was armed ahead, and is now being retracted
 			l.took(l.report(l.gate(next), ReportNever, ""))
 		}
 		l.took(l.arm(l.gate(next), "n1"))

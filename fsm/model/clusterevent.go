@@ -55,7 +55,7 @@ type ClusterEvent struct {
 	Seq uint64 `codec:"q" json:"seq"`
 	// At is the cluster time of the event.
 	At Time `codec:"at" json:"at"`
-	// Kind says what happened.
+	// Kind is the kind of the event.
 	Kind string `codec:"k" json:"kind"`
 	// Node is the name of the node that the event concerns, if any.
 	Node string `codec:"n,omitempty" json:"node,omitempty"`

@@ -66,7 +66,7 @@ const (
 
 // Validity is the period in which something on a node is valid that rota does not renew, such as a certificate.
 type Validity struct {
-	// Kind says what expires.
+	// Kind is the kind of the item that expires.
 	Kind string `json:"kind"`
 	// Subject identifies it, for example by its file.
 	Subject string `json:"subject"`

@@ -95,7 +95,10 @@ func (v *validator) referencesFit(path, field string, names []string, s *JobSpec
 		_, secret := SecretReference(name)
 		switch {
 		case field == "params" && t.CallsPerShard() && strings.HasPrefix(name, "shard."):
-		case field == "params" && t.CallsPerNode() && strings.HasPrefix(name, "node."):
+		case field == "params" && t.CallsPerShard() && strings.HasPrefix(name, "node."):
+			if !t.CallsPerNode() {
+				v.add(path, "${%s}: this call has no node: set per_node = true in shards, or use the reference in the called job", name)
+			}
 		case slices.Contains(leaderFields, field) && (field != "params" || t.Handler == nil) && (secret || isOfAttempt(name)):
 			v.add(path, "${%s}: %s is evaluated before the task has a node, so it can use only params, outputs and values of the whole run, such as run.time", name, field)
 		case secret && v.enters && !slices.Contains(secretFields, field):

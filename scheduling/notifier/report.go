@@ -44,8 +44,8 @@ func (r *report) raise(cond model.Condition) {
 	r.cmd.Raised = append(r.cmd.Raised, cond)
 }
 
-// address reports whether a receiver has yet to get a condition. If the condition affects jobs, it sets Job to one that
-// is neither silenced nor muted for this receiver, and reports false if there is none.
+// address reports whether a receiver has yet to get a condition. If the condition affects jobs, it sets Job to a job
+// that is neither silenced nor muted for this receiver, and reports false if there is none.
 func (r *report) address(cond *model.Condition, to *model.Receiver, jobs []string) bool {
 	if len(jobs) == 0 {
 		return r.Unannounced(to, cond)

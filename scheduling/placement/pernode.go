@@ -2,6 +2,8 @@ package placement
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -43,7 +45,15 @@ func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
 	if working == 0 {
 		return fsm.Cut{}
 	}
+	c.orderForRolling(cut.Nodes, rule)
 	return cut
+}
+
+// orderForRolling sorts the nodes of a task with max_failures by name, so that users can tell which one is next.
+func (c *Cluster) orderForRolling(ids []string, rule *model.Shards) {
+	if rule.LimitsFailures() {
+		slices.SortFunc(ids, func(a, b string) int { return strings.Compare(c.view.NodeName(a), c.view.NodeName(b)) })
+	}
 }
 
 func (c *Cluster) lastContact(n *model.Node) time.Duration {

@@ -31,6 +31,8 @@ type pipelineBench struct {
 	t   *testing.T
 	c   *cluster.Cluster
 	dir string
+	// hosts has the names of the nodes that run jobs.
+	hosts []string
 }
 
 // A pipelineScene starts an example and returns once it is midway. The function that it returns finishes and checks it.
@@ -118,6 +120,39 @@ var pipelineScenes = map[string]pipelineScene{
 		id := b.start("compact", "--param", "full=true", "--in", "1s")
 		return b.midway("compact", func() { b.wantOutput(id, "compact", "compacted shop.orders --full", "compacted shop.customers --full") })
 	},
+	"incremental-load.hcl": func(b *pipelineBench) func() {
+		b.rota("backfill", "sync-customers", "--from", "2026-03-06T00:00:00Z", "--to", "2026-03-10T00:00:00Z")
+		return b.midway("sync-customers", func() {
+			since := []string{"1970-01-01", "2026-03-06 02:00:00", "1970-01-01", "2026-03-08 02:00:00"} // March 8 is a Sunday
+			for i, run := range b.backfilled("sync-customers", len(since)) {
+				b.wantOutput(run.ID, "load", fmt.Sprintf("loaded from %s to 2026-03-%02dT02:00:00Z", since[i], 6+i))
+			}
+		})
+	},
+	"rolling-upgrade.hcl": rollingUpgrade,
+}
+
+func rollingUpgrade(b *pipelineBench) func() {
+	broken := filepath.Join(b.dir, "broken-"+b.hosts[1])
+	b.write(broken, "")
+	id := b.start("rolling-upgrade", "--param", "flags="+b.dir)
+	return b.midway("upgrade-host", func() {
+		if run := waitRun(b.t, b.c.Client(0), id); run.State != model.RunFailed || len(b.runs("upgrade-host")) != 2 {
+			b.t.Fatalf("the upgrade has not stopped at the second host: %s", b.c.DescribeRun(id))
+		}
+		if err := os.Remove(broken); err != nil {
+			b.t.Fatal(err)
+		}
+		b.rota("retry", id)
+		shards := b.task(id, "hosts").Items
+		for i, host := range b.hosts {
+			b.wantOutput(shards[i].Child, "stop", "stopped the shop on "+host)
+			b.wantOutput(shards[i].Child, "check", "the shop works on "+host)
+		}
+		if len(b.runs("upgrade-host")) != len(b.hosts) || b.task(shards[1].Child, "install").Items[0].Current.Number != 1 {
+			b.t.Errorf("the retry has repeated work: %s", b.c.DescribeRun(shards[1].Child))
+		}
+	})
 }
 
 // TestExamplePipelines runs all examples at once on three servers, and kills the leader when each of them is midway.
@@ -150,7 +185,7 @@ func TestExamplePipelines(t *testing.T) {
 }
 
 func newPipelineBench(t *testing.T, onWorkers bool) *pipelineBench {
-	b := &pipelineBench{t: t, dir: t.TempDir()}
+	b := &pipelineBench{t: t, dir: t.TempDir(), hosts: []string{"n1", "n2", "n3"}}
 	b.write(filepath.Join(b.dir, "sleep"), fmt.Sprintf(heldSleep, b.dir))
 	opts := cluster.Options{KeyFile: cluster.NewKeyFile(t), Env: []string{"PATH=" + b.dir + ":" + os.Getenv("PATH")}}
 	if onWorkers {
@@ -160,8 +195,10 @@ func newPipelineBench(t *testing.T, onWorkers bool) *pipelineBench {
 	awaitFormat(t, b.c.Nodes[0])
 	if onWorkers {
 		token := b.c.JoinToken("edge", "--namespace", "default")
-		b.c.StartWorker("w1", token)
-		b.c.StartWorker("w2", token)
+		b.hosts = []string{"w1", "w2", "w3"}
+		for _, name := range b.hosts {
+			b.c.StartWorker(name, token)
+		}
 	}
 	b.rota("apply", pipelineExamples)
 	return b

@@ -98,4 +98,28 @@ var pipelineMutants = []mutant{
 		edits:   []edit{{"scheduling/notifier/output.go", `omitQuotedOutput(&shown[i].Event, version)`, ``}},
 		test:    "^TestValuesOfARun$", in: "./test/e2e",
 	},
+	{
+		name: "halt-ignored", breaks: "a task creates further shards after too many have failed.",
+		promise: "max_failures stops a rolling change.",
+		edits:   []edit{{"fsm/runtask.go", `if t.Shards.HaltsAt(rt.Failed) {`, `if false {`}},
+		test:    "^TestAHaltRetractsArmedShardsAndLetsRunningShardsEnd$", in: "./fsm",
+	},
+	{
+		name: "outdated-call-counts", breaks: "a repeated task takes the result of a call from before the retry.",
+		promise: "a success means that the work was done (P14).",
+		edits:   []edit{{"fsm/retryrun.go", `s.State, s.Child = model.ShardCancelled, ""`, `s.State = model.ShardCancelled`}},
+		test:    "^TestARepeatedTaskDoesNotTakeTheResultsOfItsEarlierCalls$", in: "./fsm",
+	},
+	{
+		name: "repeat-lost", breaks: "a job no longer repeats after a restore.",
+		promise: "a repeating job always has a next run.",
+		edits:   []edit{{"fsm/restorerows.go", `syncAllRepeats(s.change, s.cmd.At)`, ``}},
+		test:    "^TestTheNextRepeat$", in: "./fsm",
+	},
+	{
+		name: "last-success-early", breaks: "a queued run is armed before its predecessor has a result.",
+		promise: "run.last_success is fixed when the run starts (rule 39).",
+		edits:   []edit{{"fsm/shard.go", `run.ReadsLastSuccess || v.Takes`, `v.Takes`}},
+		test:    "^TestLastSuccessIsFixedWhenTheRunStarts$", in: "./fsm",
+	},
 }

@@ -42,7 +42,26 @@ func TestPredictionsComeTrue(t *testing.T) {
 		for _, check := range checks {
 			check()
 		}
+		for i := range s.specs[:6] {
+			s.checkParams(&s.specs[i])
+		}
 	})
+}
+
+// checkParams backfills a job's times, and compares the parameters of those runs with those of the scheduled runs.
+func (s *predictionScene) checkParams(spec *model.JobSpec) {
+	if s.freshest().Read().Job(spec.Key()).Idle() {
+		return
+	}
+	period := api.Period{From: model.At(windowStart).Seconds(), To: model.At(windowEnd.Add(time.Minute)).Seconds()}
+	s.must(s.client.Backfill(s.t.Context(), spec.Key(), true, api.BackfillOptions{Period: period, Parallel: 50}))
+	s.Run(2 * time.Second)
+	v := s.freshest().Read()
+	for _, f := range s.ledgerOf(spec.Key()).with("") {
+		params := v.Run(f.RunID).Params
+		s.same("the winning schedule", spec.Name, fmt.Sprint("s", f.Schedule), params["first"])
+		s.same("backfill: params", spec.Name, v.Run(v.Backfill(spec.Key(), f.ScheduledAt).RunID).Params, params)
+	}
 }
 
 // Cluster time is set past all times of the jobs, and then back before them.

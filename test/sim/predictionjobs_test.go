@@ -30,8 +30,11 @@ func randomTimedJob(rng *rand.Rand, name string) model.JobSpec {
 		Namespace: model.DefaultNamespace, Name: name,
 		Tasks: []model.Task{{Name: "t", Driver: model.DriverNoop}},
 	}
-	for range 1 + rng.IntN(3) {
-		spec.Schedules = append(spec.Schedules, randomSchedule(rng))
+	spec.Params = []model.Param{{Name: "first", Default: new("")}}
+	for i := range 1 + rng.IntN(3) {
+		s, own := randomSchedule(rng), fmt.Sprint("s", i)
+		s.Params = map[string]string{"first": own, own: "due"}
+		spec.Schedules, spec.Params = append(spec.Schedules, s), append(spec.Params, model.Param{Name: own, Default: new("")})
 	}
 	return spec
 }

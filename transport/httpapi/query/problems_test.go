@@ -349,6 +349,16 @@ func TestATaskThatTakesFarLongerThanUsual(t *testing.T) {
 	c.want(anHour, "warning long_task monthly")
 }
 
+func TestARepeatingJobThatHangsInItsFirstRun(t *testing.T) {
+	c := newClinic(t)
+	c.job("mirror", func(s *model.JobSpec, _ *model.Task) {
+		s.Schedules, s.Triggers = nil, []model.Trigger{{Kind: model.TriggerRepeat, Delay: anHour / 6}}
+	})
+	c.run("mirror", "hangs")
+	c.want(anHour)
+	c.want(anHour, "warning long_task mirror")
+}
+
 func TestRunsDoNotRepeatTheSurvey(t *testing.T) {
 	c := newClinic(t)
 	c.Do(model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "db", Limit: 1}}})

@@ -49,6 +49,14 @@ func (p *pastSchedules) at(t model.Time, then *model.JobVersion) (set model.Sche
 	return set, old != 0 || !then.Spec().HasScheduleParams()
 }
 
+// versionOfRow returns the version that has decided a row of the ledger, or nil if either is no longer kept.
+func (s *State) versionOfRow(job model.JobKey, row model.Time) *model.JobVersion {
+	if f := s.Fire(job, row); f != nil {
+		return s.Version(job, f.Version)
+	}
+	return nil
+}
+
 // noteSchedules records whose parameters each time gets, and leaves out the times for which that is unknown.
 func (s *State) noteSchedules(p *PastTimes) {
 	current := s.LatestVersion(p.JobKey)
@@ -57,11 +65,7 @@ func (s *State) noteSchedules(p *PastTimes) {
 	}
 	past, digest, kept := newPastSchedules(current), current.Spec().ScheduleDigest(), p.Times[:0]
 	for _, t := range p.Times {
-		var then *model.JobVersion
-		if f := s.Fire(p.JobKey, cmp.Or(t.Row, t.Time)); f != nil {
-			then = s.Version(p.JobKey, f.Version)
-		}
-		set, known := past.at(t.Time, then)
+		set, known := past.at(t.Time, s.versionOfRow(p.JobKey, cmp.Or(t.Row, t.Time)))
 		if !known {
 			p.LeftOut++
 			p.Note = "the schedules have changed, so the params of some times are unknown: see rota backfill"
@@ -82,7 +86,12 @@ func (s *State) SchedulesOfRetry(run *model.Run) (model.ScheduleSet, error) {
 	if !current.Spec().HasScheduleParams() {
 		return 0, nil
 	}
-	set, known := newPastSchedules(current).at(run.FireTime(), s.Version(run.JobKey(), run.Version))
+	row := run.FireTime()
+	if b := s.Backfill(run.JobKey(), run.For); b != nil {
+		row = cmp.Or(b.Row, row)
+	}
+	then := cmp.Or(s.versionOfRow(run.JobKey(), row), s.Version(run.JobKey(), run.Version))
+	set, known := newPastSchedules(current).at(run.FireTime(), then)
 	if !known {
 		return 0, fmt.Errorf(`%w: the schedules of job %s have changed, so the params for %s are unknown: "rota retry %s --update" keeps the run's own params`,
 			model.ErrConflict, run.JobKey(), run.FireTime().Seconds(), run.ID)
