@@ -146,7 +146,7 @@ func TestParseItems(t *testing.T) {
 		`["\ud83d\ude00"]`:                 {"\U0001F600"},
 		`[null, {"a" : [1, 2]}]`:           {"null", `{"a":[1,2]}`},
 	} {
-		got, err := parseItems([]byte(in))
+		got, err := expr.ParseList([]byte(in), model.ItemsJSON)
 		if err != nil || cmp.Diff(want, got) != "" {
 			t.Errorf("%s: %q, %v", in, got, err)
 		}
@@ -162,7 +162,7 @@ func TestParseItems(t *testing.T) {
 		`loading` + "\n[]":   "expected one JSON array",
 		"[" + strings.Repeat("1,", model.MaxItems) + "1]": "10001 items",
 	} {
-		if _, err := parseItems([]byte(in)); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := expr.ParseList([]byte(in), model.ItemsJSON); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%.40s: %v, want %q", in, err, want)
 		}
 	}
@@ -181,7 +181,7 @@ func TestParseList(t *testing.T) {
 		{model.ItemsLines, strings.Repeat("x\n", model.MaxItems+1), "10001 items, at most 10000"},
 		{model.ItemsJSON, "a\nb", "expected one JSON array"},
 	} {
-		if got, err := parseList([]byte(c.in), c.format); !strings.Contains(fmt.Sprintf("%q %v", got, err), c.want) || (err == nil) != (c.want[0] == '[') {
+		if got, err := expr.ParseList([]byte(c.in), c.format); !strings.Contains(fmt.Sprintf("%q %v", got, err), c.want) || (err == nil) != (c.want[0] == '[') {
 			t.Errorf("%s of %.20q: %.5q, %v; want %s", c.format, c.in, got, err, c.want)
 		}
 	}
@@ -191,7 +191,7 @@ func FuzzParseList(f *testing.F) {
 	f.Add([]byte("\uFEFFa\r\nb"))
 	f.Add([]byte(` ["a", {"b": 1}]`))
 	f.Fuzz(func(t *testing.T, in []byte) {
-		items, _ := parseList(in, model.ItemsAuto)
+		items, _ := expr.ParseList(in, model.ItemsAuto)
 		if len(items) > model.MaxItems || slices.ContainsFunc(items, func(item string) bool { return !utf8.ValidString(item) }) {
 			t.Errorf("%q", items)
 		}
