@@ -39,7 +39,8 @@ var allowed = map[string][]string{
 	"cmd/rota/cli/internal/jobs":         cliGroup,
 	"cmd/rota/cli/internal/operations":   cliGroup,
 	"cmd/rota/cli/internal/resources":    cliGroup,
-	"cmd/rota/cli/internal/runs":         cliGroup,
+	"cmd/rota/cli/internal/runs":         append([]string{"cmd/rota/cli/internal/try"}, cliGroup...),
+	"cmd/rota/cli/internal/try":          append([]string{"cmd/rota/cli/dev", "scheduling/expr"}, cliGroup...),
 	"cmd/rota/cli/internal/troubleshoot": cliGroup,
 	"cmd/rota/cli/dev":                   append([]string{"transport/dirtree", "scheduling/executor/proc/cgroup"}, cli...),
 	"cmd/rota/cli/jobfile":               cli,
@@ -134,7 +135,7 @@ var allowed = map[string][]string{
 	"transport/httpapi/internal/logs":      append([]string{"transport/httpapi/internal/linematch"}, httpHandlers...),
 	"transport/httpapi/internal/linematch": {},
 	"transport/httpapi/internal/nodes":     httpHandlers,
-	"transport/httpapi/internal/runs":      append([]string{"scheduling/cron"}, httpHandlers...),
+	"transport/httpapi/internal/runs":      append([]string{"scheduling/cron", "scheduling/expr"}, httpHandlers...),
 	"transport/httpapi/internal/schedule":  httpHandlers,
 	"transport/httpapi/internal/security":  httpHandlers,
 

@@ -13,14 +13,25 @@ func TestTutorial(t *testing.T) {
 	t.Parallel()
 	b := &pipelineBench{t: t, c: cluster.Start(t, cluster.Options{Nodes: 1}), dir: t.TempDir()}
 	awaitFormat(t, b.c.Nodes[0])
-	apply(t, b.c, example(t, "tutorial.md", `task "greet"`))
-	b.wantOutput(b.start("sales", "--time", "2026-03-02"), "greet", "working on 2026-03-01")
+	try := func(job, want string, flags ...string) {
+		t.Helper()
+		file := filepath.Join(b.dir, "sales.hcl")
+		b.write(file, job)
+		r := cluster.StartProgram(t, nil, append([]string{"try", file, "--time", "2026-03-02"}, flags...)...).Wait()
+		if r.Code != 0 || !strings.Contains(r.Stdout+r.Stderr, want) {
+			t.Errorf("rota try %v lacks %q: %+v", flags, want, r)
+		}
+	}
+	try(example(t, "tutorial.md", `task "greet"`), "working on 2026-03-01")
 
 	for day, rows := range map[string]string{"01": "tea,3\ncoffee,4\n", "02": "tea,9\n", "03": ""} {
 		b.write(filepath.Join(b.dir, "sales-2026-03-"+day+".csv"), rows)
 	}
 	job := strings.ReplaceAll(example(t, "tutorial.md", `task "arrived"`), "/tmp", b.dir)
+	try(job, "test -e "+b.dir+"/sales-2026-03-01.csv", "--dry-run")
+	try(job, "==> fetch")
 	job = strings.TrimSuffix(job, "}\n") + example(t, "tutorial.md", `task "publish"`) + "}\n"
+	try(job, "its condition is false", "--stub", `sum={"rows": 0}`)
 	apply(t, b.c, job)
 	id := b.start("sales", "--time", "2026-03-02")
 	waitRun(t, b.c.Client(0), id)

@@ -46,7 +46,7 @@ func flagSources() map[string]source {
 		"--node": nodeNames(), "--without": nodeNames(), "--region": regionNames(),
 		"--zone":        nodeValues(func(n *api.Node) []string { return []string{n.Zone} }),
 		"nodes --label": nodeValues(func(n *api.Node) []string { return labelPairs(n.Labels) }),
-		"token --label": nil, "agent --label": nil, "agent --region": nil, "agent --zone": nil,
+		"token --label": nil, "agent --label": nil, "agent --region": nil, "agent --zone": nil, "try --param": nil,
 
 		"audit --principal":         fromCluster(tokenNames),
 		"autoscale --worker-tokens": fromCluster(tokenNames),

@@ -103,7 +103,7 @@ machine, run "rota dev".`,
 	for _, cmd := range root.Commands() {
 		interruptible(cmd)
 	}
-	root.AddCommand(clustersetup.DevCommand(a)) // it and the agent have more to end
+	root.AddCommand(clustersetup.DevCommand(a), runs.TryCommand(a)) // like the agent, they must stop their processes
 	if o.Agent != nil {
 		root.AddCommand(o.Agent)
 	}

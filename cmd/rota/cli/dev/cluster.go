@@ -66,11 +66,11 @@ type cluster struct {
 const keyFile = "secrets.key"
 
 // newCluster makes the key, and the members with their ports and logs, in dir.
-func newCluster(dir string, nodes int) (*cluster, error) {
+func newCluster(dir string, nodes, firstPort int) (*cluster, error) {
 	if err := clusterkey.Create(filepath.Join(dir, keyFile)); err != nil {
 		return nil, fmt.Errorf("creating the key for secrets: %w", err)
 	}
-	blocks, err := claimPorts(nodes)
+	blocks, err := claimPorts(nodes, firstPort)
 	if err != nil {
 		return nil, err
 	}
@@ -102,13 +102,18 @@ func (c *cluster) close() error {
 // maxFounders is the most that --bootstrap-expect takes; others join.
 const maxFounders = 5
 
-// agentCommand makes the command line of a member's agent.
-func (c *cluster) agentCommand(program string, m *member) *exec.Cmd {
-	args := []string{
+// agentArgs returns the arguments that give a member's agent its name, its directory and its ports.
+func (c *cluster) agentArgs(m *member) []string {
+	return []string{
 		"agent", "--name", m.name, "--data-dir", filepath.Join(c.dir, m.name), "--bind", loopback,
 		"--http-port", strconv.Itoa(m.ports.http), "--rpc-port", strconv.Itoa(m.ports.rpc),
-		"--gossip-port", strconv.Itoa(m.ports.gossip), "--key-file", clusterkey.None, "--dev-key-file", filepath.Join(c.dir, keyFile),
+		"--gossip-port", strconv.Itoa(m.ports.gossip),
 	}
+}
+
+// agentCommand makes the command line of a member's agent.
+func (c *cluster) agentCommand(program string, m *member) *exec.Cmd {
+	args := append(c.agentArgs(m), "--key-file", clusterkey.None, "--dev-key-file", filepath.Join(c.dir, keyFile))
 	if slices.Index(c.members, m) < maxFounders {
 		args = append(args, "--bootstrap-expect", strconv.Itoa(min(len(c.members), maxFounders)))
 	}

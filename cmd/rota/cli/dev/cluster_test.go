@@ -20,7 +20,7 @@ import (
 func startCluster(t *testing.T, role string, nodes int, stopWithin time.Duration) (c *cluster, formed chan struct{}, notices chan string, stop func(), ended chan error) {
 	t.Helper()
 	t.Setenv(roleVariable, role)
-	c, err := newCluster(t.TempDir(), nodes)
+	c, err := newCluster(t.TempDir(), nodes, firstBlock)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -145,7 +145,7 @@ func TestLargeCluster(t *testing.T) {
 func TestPortsAreClaimed(t *testing.T) {
 	seen := map[int]bool{}
 	for range 3 {
-		all, err := claimPorts(3)
+		all, err := claimPorts(3, firstBlock)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -163,7 +163,7 @@ func TestPortsAreClaimed(t *testing.T) {
 
 // TestPortsInUseAreAvoided: a block with any port taken is left alone.
 func TestPortsInUseAreAvoided(t *testing.T) {
-	first, err := claimPorts(1)
+	first, err := claimPorts(1, firstBlock)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -173,7 +173,7 @@ func TestPortsInUseAreAvoided(t *testing.T) {
 	}
 	defer busy.Close()
 	releasePorts(first)
-	second, err := claimPorts(1)
+	second, err := claimPorts(1, firstBlock)
 	if err != nil {
 		t.Fatal(err)
 	}

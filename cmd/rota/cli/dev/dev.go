@@ -28,13 +28,8 @@ var errTime = errors.New("the time is over")
 // run is the command from the first process to the last. It returns when the
 // agents have been stopped and the folder is gone.
 func run(ctx context.Context, o options) (err error) {
-	ctx, cancel := signal.NotifyContext(ctx, syscall.SIGHUP)
-	defer cancel()
-	// A pipe whose reader is gone must be an error, and not the end on the spot.
-	pipe := make(chan os.Signal, 1)
-	signal.Notify(pipe, syscall.SIGPIPE)
-	defer signal.Stop(pipe)
-
+	ctx, restoreSignals := catchHangup(ctx)
+	defer restoreSignals()
 	dir, err := os.MkdirTemp("", "rota-dev-")
 	if err != nil {
 		return fmt.Errorf("creating a directory for the nodes: %w", err)
@@ -49,13 +44,25 @@ func run(ctx context.Context, o options) (err error) {
 	if err := os.Chmod(dir, 0o711); err != nil { //nolint:gosec // tasks of other users must reach their workspaces
 		return fmt.Errorf("creating a directory for the nodes: %w", err)
 	}
-	c, err := newCluster(dir, o.nodes)
+	c, err := newCluster(dir, o.nodes, firstBlock)
 	if err != nil {
 		return err
 	}
 	c.command = func(m *member) *exec.Cmd { return c.agentCommand(o.program, m) }
 	defer func() { err = errors.Join(err, c.close()) }()
 	return newSession(o, c).run(ctx)
+}
+
+// catchHangup lets a command clean up when its terminal or its pipe is closed: SIGHUP cancels the context, and a write to
+// a closed pipe returns an error.
+func catchHangup(ctx context.Context) (_ context.Context, restore func()) {
+	ctx, cancel := signal.NotifyContext(ctx, syscall.SIGHUP)
+	pipe := make(chan os.Signal, 1)
+	signal.Notify(pipe, syscall.SIGPIPE)
+	return ctx, func() {
+		signal.Stop(pipe)
+		cancel()
+	}
 }
 
 // session joins a cluster to a display.

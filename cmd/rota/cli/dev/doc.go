@@ -1,4 +1,5 @@
-// Package dev implements "rota dev", which runs a temporary cluster on one machine.
+// Package dev implements "rota dev", which runs a temporary cluster on one machine. [WithPrivateNode] runs the node of
+// "rota try" in the same way, but secures it and never restarts it.
 //
 // It starts one agent for each node on the loopback interface, with its data in a temporary directory. When there is
 // a leader, it applies the job files or the jobs of the demo. It shows the runs as a table that is redrawn in place on

@@ -30,13 +30,13 @@ type ports struct {
 	claim             net.Listener
 }
 
-// claimPorts finds n blocks of free ports. The caller releases them.
-func claimPorts(n int) ([]ports, error) {
+// claimPorts finds n blocks of free ports, beginning at the port first. The caller releases them.
+func claimPorts(n, first int) ([]ports, error) {
 	var all []ports
-	for base := firstBlock; len(all) < n; base += blockSize {
+	for base := first; len(all) < n; base += blockSize {
 		if base > lastBlock {
 			releasePorts(all)
-			return nil, fmt.Errorf("%w: tried ports %d to %d", errNoPorts, firstBlock, lastBlock)
+			return nil, fmt.Errorf("%w: tried ports %d to %d", errNoPorts, first, lastBlock)
 		}
 		claim, err := net.Listen("tcp", hostPort(base+claimOffset))
 		if err != nil {

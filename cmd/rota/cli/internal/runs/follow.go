@@ -78,12 +78,14 @@ type follower struct {
 	query  api.LogQuery // the parts that are the same for all attempts
 	// raw: a terminal gets the output as it is, as everything else does.
 	raw bool
+	// standalone is set if no other command can reach the cluster. The follower then also prints called runs and polls.
+	standalone bool
 	// want chooses the attempts; nil means all.
 	want  func(attempt) bool
 	shown map[model.AttemptRef]bool
 	// announced are the attempts of which a note says when the next one starts.
 	announced map[model.AttemptRef]bool
-	// questioned holds the approvals whose messages have been printed.
+	// questioned holds the approvals and polls that a note has described.
 	questioned map[model.AttemptRef]bool
 	// explained holds the reported reasons for waiting.
 	explained map[taskTry][]string
@@ -118,6 +120,10 @@ type attempt struct {
 	whyEnded  string // empty for a poll, which is expected to be repeated
 	// truncated: its node has kept the end of its output alone.
 	truncated bool
+	// prefix precedes the name of the task in a title.
+	prefix string
+	// calledRun is the ID of the run whose output is printed in place of the attempt's.
+	calledRun string
 }
 
 // newAttempt returns the attempt of that number of a shard.
@@ -143,6 +149,11 @@ func (f *follower) reset() {
 // follow prints until the run has ended, and returns it.
 func (f *follower) follow(ctx context.Context, id string) (api.Run, error) {
 	f.reset()
+	return f.followFurther(ctx, id)
+}
+
+// followFurther is like follow, but omits the attempts that have already been printed.
+func (f *follower) followFurther(ctx context.Context, id string) (api.Run, error) {
 	start := followStart{query: f.query, began: f.now()}
 	read := api.Read{Wait: blockFor}
 	for first := true; ; first = false {
@@ -150,7 +161,7 @@ func (f *follower) follow(ctx context.Context, id string) (api.Run, error) {
 		if err != nil {
 			return run, err
 		}
-		shownBefore, attempts := len(f.shown), startedAttempts(&run)
+		shownBefore, attempts := len(f.shown), f.attemptsOf(&run)
 		for i, a := range attempts {
 			if f.shown[a.ref] || (f.want != nil && !f.want(a)) {
 				continue
@@ -159,12 +170,16 @@ func (f *follower) follow(ctx context.Context, id string) (api.Run, error) {
 			if i > 0 {
 				f.noteRestart(attempts[i-1], a)
 			}
-			if err := f.print(ctx, a, needsHeader(&run), start.queryFor(a, first, f.now())); err != nil {
+			if err := f.print(ctx, a, needsHeader(&run) || a.prefix != "", start.queryFor(a, first, f.now())); err != nil {
 				return run, err
 			}
 		}
 		f.announceRetries(&run)
-		f.noteWaits(&run)
+		if f.standalone {
+			f.notePolls(&run)
+		} else {
+			f.noteWaits(&run)
+		}
 		if run.State.Ended() {
 			return run, nil
 		}
@@ -187,6 +202,9 @@ func (f *follower) print(ctx context.Context, a attempt, header bool, q api.LogQ
 			return err
 		}
 	}
+	if a.calledRun != "" {
+		return f.printCall(ctx, a.calledRun)
+	}
 	if a.unstarted != "" {
 		_, err := fmt.Fprintf(f.notes, "%s %s\n", a.title(), render.Clean(a.unstarted))
 		return err
@@ -194,6 +212,9 @@ func (f *follower) print(ctx context.Context, a attempt, header bool, q api.LogQ
 	q.Task, q.Shard, q.Attempt = a.ref.Task, a.ref.Shard, a.ref.Attempt
 	out := &checkedWriter{w: f.out}
 	err := f.stream(ctx, out, a, q)
+	if out.midLine && header && f.standalone {
+		fmt.Fprintln(out) // the next header begins a line
+	}
 	if out.err != nil {
 		return out.err
 	}
@@ -342,7 +363,7 @@ func (f *follower) waitsForStart(nodeID string, err error) bool {
 }
 
 func (a attempt) title() string {
-	text := fmt.Sprintf("%s, shard %s, attempt %d", a.ref.Task, shardTitle(a.ref.Shard, a.label), a.ref.Attempt)
+	text := fmt.Sprintf("%s, shard %s, attempt %d", a.prefix+a.ref.Task, shardTitle(a.ref.Shard, a.label), a.ref.Attempt)
 	if a.node != "" {
 		text += ", on " + a.node
 	}
@@ -354,9 +375,14 @@ type checkedWriter struct {
 	lines, bytes int64
 	w            io.Writer
 	err          error
+	// midLine is true if the last byte was not a line break.
+	midLine bool
 }
 
 func (c *checkedWriter) Write(p []byte) (int, error) {
+	if len(p) > 0 {
+		c.midLine = p[len(p)-1] != '\n'
+	}
 	c.bytes += int64(len(p))
 	c.lines += int64(bytes.Count(p, []byte("\n")))
 	n, err := c.w.Write(p)

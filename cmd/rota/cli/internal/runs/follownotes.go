@@ -39,9 +39,8 @@ func (f *follower) noteWaits(run *api.Run) {
 			continue
 		}
 		shard, note := &task.Items[0], ""
-		callEnded := task.State.Ended() || shard.Wait.Is(model.WaitRetry)
 		switch {
-		case shard.Wait.HasChild() || task.Child != "" && callEnded: // until it calls again, a task names its earlier run
+		case calledRun(task, shard) != "":
 			note = fmt.Sprintf(`Task %s has called run %s; "rota logs %[2]s" prints its output.`, task.Name, task.Child)
 		case shard.Wait.Is(model.WaitApproval):
 			f.noteQuestion(shard)
@@ -69,7 +68,7 @@ func (f *follower) noteRestart(before, next attempt) {
 	sameShard := before.ref.Task == next.ref.Task && before.ref.Shard == next.ref.Shard
 	if sameShard && f.shown[before.ref] && !f.announced[before.ref] && before.unstarted == "" && before.whyEnded != "" && !f.quiet {
 		f.announced[before.ref] = true // it also precedes each later poll, because earlier polls are not kept
-		fmt.Fprintf(f.notes, "%s has ended: %s; attempt %d follows.\n", attempt{ref: before.ref}.title(), render.Clean(before.whyEnded), next.ref.Attempt)
+		fmt.Fprintf(f.notes, "%s has ended: %s; attempt %d follows.\n", attempt{ref: before.ref, prefix: before.prefix}.title(), render.Clean(before.whyEnded), next.ref.Attempt)
 	}
 }
 
