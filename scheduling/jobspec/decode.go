@@ -36,9 +36,9 @@ type Options struct {
 	Go func(func())
 }
 
-// Decode parses all objects in the sources, in order. The sources share their variables and local values. If the
-// diagnostics include an error, no content is returned. The problems of all sources are reported together, up to about
-// a hundred.
+// Decode parses all objects in the sources, in order. The sources share their variables, local values and task
+// templates. If the diagnostics include an error, no content is returned. The problems of all sources are reported
+// together, up to about a hundred.
 func Decode(sources []Source, opt Options) (Content, hcl.Diagnostics) {
 	return decode(sources, opt, maxWork)
 }
@@ -114,6 +114,9 @@ func (d *decoder) decode(sources []Source, inputs []Input) {
 	}
 	d.variables(inputs)
 	d.localValues()
+	for _, f := range d.files {
+		d.guard(f.src, func() { d.env.declareTemplates(f.src.Bytes, f.body, true) })
+	}
 	if shared {
 		d.readAll()
 	} else {
@@ -167,7 +170,7 @@ func (d *decoder) refuseAll(summary, detail string) {
 }
 
 // declarations are the blocks of a file that are no jobs.
-var declarations = []string{"variable", "locals"}
+var declarations = []string{"variable", "locals", templateBlock}
 
 var fileSchema = &hcl.BodySchema{
 	Blocks: []hcl.BlockHeaderSchema{
@@ -175,7 +178,7 @@ var fileSchema = &hcl.BodySchema{
 		{Type: "pool", LabelNames: []string{"name"}},
 		{Type: "calendar", LabelNames: []string{"name"}}, {Type: appBlock, LabelNames: []string{"name"}},
 		{Type: receiverBlock, LabelNames: []string{"kind", "name"}}, {Type: heartbeatBlock, LabelNames: []string{"kind"}},
-		{Type: "variable", LabelNames: []string{"name"}}, {Type: "locals"},
+		{Type: "variable", LabelNames: []string{"name"}}, {Type: "locals"}, {Type: templateBlock, LabelNames: []string{"name"}},
 		{Type: defaultsBlock}, {Type: namespaceBlock, LabelNames: []string{"name"}},
 	},
 }
@@ -261,6 +264,8 @@ func (d *decoder) reportNoJobs(at hcl.Range, where string) {
 func (d *decoder) job(file *fields, block *hcl.Block, defaults *fileDefaults) {
 	shared := len(d.env.marks.values) // the later ones belong to this job alone
 	defer func() { d.env.marks.values = slices.Delete(d.env.marks.values, shared, len(d.env.marks.values)) }()
+	file, forget := d.enterJob(file, block)
+	defer forget()
 	j := decodeJob(file, block, d.namespace)
 	if !defaults.Empty() {
 		defaults.Fill(&j.spec)
@@ -272,6 +277,7 @@ func (d *decoder) job(file *fields, block *hcl.Block, defaults *fileDefaults) {
 	}
 	d.content.Jobs = append(d.content.Jobs, j.spec)
 	source := sourceOf(file.src, block)
+	source.Text = j.withTemplates(source.Text)
 	if source.Text != "" && defaults.text != "" {
 		source.Text = defaults.text + "\n" + source.Text
 	}

@@ -21,7 +21,7 @@
 // Each file passes through these stages. A file with an error does not proceed to the next stage, but the other files
 // do, so one call reports as many problems as possible.
 //
-//	limits -> lexical guard -> HCL syntax -> variables -> local values
+//	limits -> lexical guard -> HCL syntax -> variables -> local values -> task templates
 //	-> blocks and attributes -> validation
 //
 // # References and defaults

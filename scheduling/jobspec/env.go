@@ -29,8 +29,10 @@ type env struct {
 	localBlocks map[string]*hclsyntax.Attribute
 	// deferredLocals are the local values that contain deferred values.
 	deferredLocals map[string]bool
-	marks          marks
-	written        *written
+	// templates are the shared task templates, and those of the current job.
+	templates map[string]*taskTemplate
+	marks     marks
+	written   *written
 	// include is that of Options, and lastIncluded the exact text that the function file has returned last.
 	include      func(source, path string) ([]byte, error)
 	lastIncluded string
@@ -38,7 +40,7 @@ type env struct {
 
 func newEnv(report *reporter, work int) *env {
 	e := &env{
-		report: report, meter: newMeter(work),
+		report: report, meter: newMeter(work), templates: map[string]*taskTemplate{},
 		vars: map[string]cty.Value{}, locals: map[string]cty.Value{},
 		failedVars: map[string]bool{}, failedLocals: map[string]bool{}, deferredLocals: map[string]bool{},
 		localBlocks: map[string]*hclsyntax.Attribute{}, written: &written{forms: map[string][]string{}},

@@ -27,6 +27,8 @@ type fields struct {
 	refs   *runRefs // of a task or a notify block; else nil
 	attrs  hcl.Attributes
 	blocks hcl.Blocks
+	// template is the content of the template that a task uses, or nil. Its header spans the whole template.
+	template *fields
 	// failed names the attributes that were reported; "" is the block itself.
 	// What is derived from them must not be reported again.
 	failed map[string]bool
@@ -84,6 +86,9 @@ func (f *fields) withoutNotYet(kind string, body *hclsyntax.Body) *hclsyntax.Bod
 
 // child opens a block within the block.
 func (f *fields) child(block *hcl.Block, schema *hcl.BodySchema) *fields {
+	if f.inTemplate(block.DefRange) {
+		return f.template.child(block, schema)
+	}
 	body, ok := block.Body.(*hclsyntax.Body)
 	if !ok { // only HCL's JSON syntax has other bodies, and it is not read here
 		body = &hclsyntax.Body{SrcRange: block.DefRange}
@@ -191,6 +196,7 @@ func (f *fields) errorf(name, summary, format string, args ...any) {
 }
 
 func (f *fields) errorAt(name string, at hcl.Range, summary, format string, args ...any) {
+	defer f.nameTask(len(f.report.diags))
 	f.fail(name)
 	f.report.errorf(at, summary, format, args...)
 }

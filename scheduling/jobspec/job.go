@@ -21,7 +21,7 @@ var jobSchema = &hcl.BodySchema{
 		{Type: "history"}, {Type: "schedule"}, {Type: "task", LabelNames: []string{"name"}}, {Type: "param", LabelNames: []string{"name"}},
 		{Type: "notify", LabelNames: []string{"kind"}}, {Type: "constraint"}, {Type: "affinity"}, {Type: "spread"},
 		{Type: receiverBlock, LabelNames: []string{"name"}}, {Type: "trigger", LabelNames: []string{"kind"}},
-		{Type: "file", LabelNames: []string{"name"}},
+		{Type: "file", LabelNames: []string{"name"}}, {Type: "locals"}, {Type: templateBlock, LabelNames: []string{"name"}},
 	},
 }
 
@@ -41,6 +41,8 @@ type jobBlock struct {
 	receivers []*fields    // as spec.Receivers
 	triggers  []*fields    // as spec.Triggers
 	placing   placingBlocks
+	// templates are the templates from outside the job that its tasks use.
+	templates []*taskTemplate
 	// taskEnv, taskShell and noOutputCopy are the job's defaults for its tasks.
 	noOutputCopy bool
 	taskEnv      map[string]string
@@ -105,6 +107,7 @@ func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
 func (j *jobBlock) decodeBlocks() {
 	for _, inner := range j.blocks {
 		switch inner.Type {
+		case "locals", templateBlock: // see enterJob
 		case "history":
 			j.decodeHistory(inner)
 		case "schedule":

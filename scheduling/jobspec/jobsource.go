@@ -2,6 +2,7 @@ package jobspec
 
 import (
 	"bytes"
+	"maps"
 	"slices"
 	"strings"
 
@@ -48,12 +49,28 @@ func MaskSource(text string, spec *model.JobSpec) string {
 		return ""
 	}
 	values, lists := secretRanges(body)
+	if len(values) > 0 && hasReuse(body) && computesSecret(body) {
+		return ""
+	}
 	text = maskComments(replaceRanges(text, append(values, lists...), ` "`+model.RedactedSecret+`"`), secrets)
 	shown := string(model.Marshal(spec.Redacted()))
 	if slices.ContainsFunc(secrets, func(s string) bool { return strings.Contains(text, s) && !strings.Contains(shown, s) }) {
 		return ""
 	}
 	return text
+}
+
+// hasReuse reports whether a source has local values or templates. The parts of a secret can then be anywhere in it.
+func hasReuse(body *hclsyntax.Body) bool {
+	return slices.ContainsFunc(body.Blocks, func(b *hclsyntax.Block) bool { return slices.Contains(declarations, b.Type) || hasReuse(b.Body) })
+}
+
+// computesSecret reports whether an attribute named secret refers to a local value or an iterator.
+func computesSecret(body *hclsyntax.Body) bool {
+	if a := body.Attributes["secret"]; a != nil && slices.ContainsFunc(a.Expr.Variables(), func(t hcl.Traversal) bool { return t.RootName() != "var" }) {
+		return true
+	}
+	return slices.ContainsFunc(body.Blocks, func(b *hclsyntax.Block) bool { return computesSecret(b.Body) })
 }
 
 // secretLines returns the lines of the secrets that a spec has in plain text.
@@ -70,7 +87,7 @@ func secretLines(spec *model.JobSpec) (lines []string) {
 	return lines
 }
 
-// parseJobSource returns nil unless the text is the block of a job of that name, after the defaults of its file at most.
+// parseJobSource returns nil unless the text is the block of a job of that name, after at most defaults and templates.
 func parseJobSource(text, name string) *hclsyntax.Body {
 	defer func() { _ = recover() }() // a fault in the HCL library
 	file, diags := Parse(Source{Bytes: []byte(text)})
@@ -78,7 +95,7 @@ func parseJobSource(text, name string) *hclsyntax.Body {
 		return nil
 	}
 	body := file.Body.(*hclsyntax.Body)
-	blocks := body.Blocks
+	blocks := slices.DeleteFunc(slices.Clone(body.Blocks), func(b *hclsyntax.Block) bool { return b.Type == templateBlock })
 	if len(blocks) == 2 && blocks[0].Type == defaultsBlock {
 		blocks = blocks[1:]
 	}
@@ -153,7 +170,11 @@ func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 		return false, false
 	}
 	values, lists := secretRanges(body)
-	if len(lists) > 0 || usesDeclarations(body) {
+	own := hclsyntax.Attributes{}
+	for _, locals := range blocksOf(blocksOf(body, "job")[0].Body, "locals") {
+		maps.Copy(own, locals.Body.Attributes)
+	}
+	if len(lists) > 0 || usesDeclarations(body, own) {
 		return true, false
 	}
 	text = replaceRanges(text, values, ` "any"`) // the mask itself is refused as a secret
@@ -177,14 +198,18 @@ func CheckSource(text string, spec *model.JobSpec) (plausible, verified bool) {
 	return bytes.Equal(model.Marshal(got), model.Marshal(spec)), false
 }
 
-// usesDeclarations reports whether a body refers to variables, local values or files.
-func usesDeclarations(body *hclsyntax.Body) bool {
+// usesDeclarations reports whether a body refers to variables, files, or local values other than the job's own.
+func usesDeclarations(body *hclsyntax.Body, own hclsyntax.Attributes) bool {
+	isOutside := func(t hcl.Traversal) bool {
+		name, _ := secondName(t)
+		return t.RootName() == "var" || t.RootName() == "local" && own[name] == nil
+	}
 	for _, a := range body.Attributes {
-		if slices.ContainsFunc(a.Expr.Variables(), func(t hcl.Traversal) bool { return t.RootName() == "var" || t.RootName() == "local" }) || readsFile(a.Expr) {
+		if slices.ContainsFunc(a.Expr.Variables(), isOutside) || readsFile(a.Expr) {
 			return true
 		}
 	}
-	return slices.ContainsFunc(body.Blocks, func(b *hclsyntax.Block) bool { return usesDeclarations(b.Body) })
+	return slices.ContainsFunc(body.Blocks, func(b *hclsyntax.Block) bool { return usesDeclarations(b.Body, own) })
 }
 
 func readsFile(source hclsyntax.Expression) (found bool) {

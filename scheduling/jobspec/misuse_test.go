@@ -35,6 +35,7 @@ var misused = map[string]struct {
 	"affinity":       {affinitySchema, "job", `affinity`, map[string]string{"attribute": `"region"`, "value": `"x"`}},
 	"spread":         {spreadSchema, "job", `spread`, map[string]string{"attribute": `"region"`}},
 	"task":           {taskSchema, "job", `task "t"`, map[string]string{"command": `"/bin/true"`}},
+	"task_template":  {&hcl.BodySchema{}, "", `task_template "x"`, nil}, // its attributes are a task's
 	"retry":          {retrySchema, "task", `retry`, map[string]string{"attempts": "2"}},
 	"poll":           {pollSchema, "task", `poll`, map[string]string{"every": `"1m"`, "timeout": `"1h"`}},
 	"exit_codes":     {exitCodesSchema, "task", `exit_codes`, map[string]string{"skip": "[3]"}},

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 )
@@ -18,11 +19,14 @@ type reporter struct {
 	dropped int
 	// detach makes add drop all references to syntax trees, so that a problem does not keep a tree in memory.
 	detach bool
+	// distinct makes add drop repeated problems, which each use of a template would cause.
+	distinct bool
 }
 
 func (r *reporter) add(diags ...*hcl.Diagnostic) {
 	for _, d := range diags {
 		switch {
+		case r.distinct && r.has(d):
 		case len(r.diags) >= maxDiagnostics:
 			r.dropped++
 		case r.detach:
@@ -31,6 +35,12 @@ func (r *reporter) add(diags ...*hcl.Diagnostic) {
 			r.diags = append(r.diags, explain(d))
 		}
 	}
+}
+
+func (r *reporter) has(d *hcl.Diagnostic) bool {
+	return slices.ContainsFunc(r.diags, func(known *hcl.Diagnostic) bool {
+		return subject(known) == subject(d) && (known.Detail == d.Detail || strings.HasPrefix(known.Detail, d.Detail+usedBy))
+	})
 }
 
 func detached(d *hcl.Diagnostic) *hcl.Diagnostic {

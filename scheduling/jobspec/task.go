@@ -17,7 +17,7 @@ var taskSchema = &hcl.BodySchema{
 		{Name: "idempotent"}, {Name: "stop_after"}, {Name: "on_node_loss"}, {Name: "run_if"}, {Name: "run_if_stopped"},
 		{Name: "user"}, {Name: "umask"}, {Name: "isolation"}, {Name: "no_new_privs"}, {Name: "private_tmp"}, {Name: "cpu"}, {Name: "memory"}, {Name: "pids"},
 		{Name: "placement"}, {Name: "copy_output"}, {Name: "sensitive"}, {Name: "idle_timeout"}, {Name: "on_idle"},
-		{Name: "when"}, {Name: "workspace"},
+		{Name: "when"}, {Name: "workspace"}, {Name: "use"},
 	}),
 	Blocks: []hcl.BlockHeaderSchema{
 		{Type: "constraint"}, {Type: "affinity"}, {Type: "spread"}, {Type: "retry"}, {Type: "shards"}, {Type: "notify", LabelNames: []string{"kind"}},
@@ -46,6 +46,8 @@ type taskBlock struct {
 func (j *jobBlock) decodeTask(block *hcl.Block) {
 	f := &taskBlock{fields: j.child(block, taskSchema), placing: placingBlocks{}}
 	f.refs = &runRefs{texts: runTexts, escape: model.EscapeText}
+	defer f.nameTask(len(f.report.diags))
+	j.useTemplate(f.fields)
 	task := f.attributes(block.Labels[0])
 	f.decodePipeline(&task)
 	j.inherit(f, &task)
@@ -68,7 +70,7 @@ func (f *taskBlock) attributes(name string) model.Task {
 		Name:        name,
 		Command:     f.text("command"),
 		Args:        f.texts("args", true),
-		Env:         f.table("env"),
+		Env:         f.mergedEnv(),
 		Dir:         f.text("dir"),
 		Timeout:     f.duration("timeout"),
 		Grace:       f.duration("kill_grace"),

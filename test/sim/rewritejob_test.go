@@ -14,6 +14,8 @@ type writtenJob struct {
 	tasks  []writtenTask
 	// conditional writes values as the results of conditionals, and asJSON applies the job as JSON.
 	conditional, asJSON bool
+	// templates moves the work and the settings of each task into a template.
+	templates bool
 }
 
 type writtenTask struct {
@@ -62,6 +64,7 @@ var rewrites = map[string]func(*writtenJob){
 	"noop":        (*writtenJob).insertNoops,
 	"reordered":   (*writtenJob).reorder,
 	"conditional": func(j *writtenJob) { j.conditional = true },
+	"templates":   func(j *writtenJob) { j.templates = true },
 	"json":        func(j *writtenJob) { j.asJSON = true },
 }
 
@@ -129,6 +132,9 @@ func (j *writtenJob) hcl(at string) string {
 				args = append(args, j.value(arg))
 			}
 			work = "command = \"/bin/work\"\nargs = [" + strings.Join(args, ", ") + "]"
+		}
+		if j.templates {
+			lines = append(lines, fmt.Sprintf("use = %q\n}\ntask_template %[1]q {", t.name))
 		}
 		lines = append(lines, work, strings.Join(t.settings, "\n"), "}")
 	}
