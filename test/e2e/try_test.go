@@ -18,7 +18,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// tryCommand returns a "rota try" that reads its jobs from stdin. The test fails if it leaves a process or a file behind.
+// tryCommand returns a "rota try" that reads its jobs from stdin. It must leave no process or file behind.
 func tryCommand(t *testing.T, jobs string, args ...string) *exec.Cmd {
 	t.Helper()
 	temp, err := os.MkdirTemp("", "try-") // other users cannot enter the parent of t.TempDir

@@ -53,8 +53,8 @@ func run(ctx context.Context, o options) (err error) {
 	return newSession(o, c).run(ctx)
 }
 
-// catchHangup lets a command clean up when its terminal or its pipe is closed: SIGHUP cancels the context, and a write to
-// a closed pipe returns an error.
+// catchHangup lets a command clean up when its terminal or its pipe is closed: SIGHUP cancels the context, and a write
+// to a closed pipe returns an error.
 func catchHangup(ctx context.Context) (_ context.Context, restore func()) {
 	ctx, cancel := signal.NotifyContext(ctx, syscall.SIGHUP)
 	pipe := make(chan os.Signal, 1)

@@ -10,7 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// attemptsOf returns the attempts of a run that have output. If the follower prints called runs, each call is among them.
+// attemptsOf returns the attempts of a run that have output. For a standalone follower, they include the calls.
 func (f *follower) attemptsOf(run *api.Run) (all []attempt) {
 	if !f.standalone {
 		return startedAttempts(run)

@@ -48,7 +48,7 @@ func (t *Trial) rewriteTask(written *model.Task) model.Task {
 	return task
 }
 
-// failsInCalledJob reports whether --fail names a task of a called job. Waiting before a call is retried is then useless.
+// failsInCalledJob reports whether --fail names a task of a called job. The backoff of a call is then useless.
 func (t *Trial) failsInCalledJob() bool {
 	for task, s := range t.stubs {
 		if s.fails && t.jobs[0].Task(task.Name) != task {

@@ -65,7 +65,7 @@ func (t *Trial) findTask(name string) (*model.Task, error) {
 	return nil, fmt.Errorf("there is no such task; the files have %s.%s", describe.Few(names), input.Suggest(name, names))
 }
 
-// replace returns a task that has the same place in the graph, the same condition and the same shards as the given task,
+// replace returns a task that has the same place in the graph, condition and shards as the given task,
 // but only produces the stub's result. It has no retries, polls or special exit codes.
 func (s *stub) replace(task *model.Task) model.Task {
 	out := model.Task{
