@@ -144,7 +144,7 @@ func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
 			item.NodeName = node.Name
 		}
 		shards[s.Task] = append(shards[s.Task], item)
-		if s.State == model.ShardRunning {
+		if s.State == model.ShardRunning || s.Child != "" && s.Wait.HasChild() {
 			running[s.Task]++
 		}
 	}

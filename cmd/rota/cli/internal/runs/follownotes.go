@@ -35,23 +35,26 @@ func (f *follower) announceRetries(run *api.Run) {
 func (f *follower) noteWaits(run *api.Run) {
 	for i := range run.Tasks {
 		task := &run.Tasks[i]
-		if task.WaitDriver == "" || len(task.Items) == 0 {
-			continue
+		for k := 0; task.WaitDriver != "" && k < len(task.Items); k++ {
+			f.noteWait(task, &task.Items[k])
 		}
-		shard, note := &task.Items[0], ""
-		switch {
-		case calledRun(task, shard) != "":
-			note = fmt.Sprintf(`Task %s has called run %s; "rota logs %[2]s" prints its output.`, task.Name, task.Child)
-		case shard.Wait.Is(model.WaitApproval):
-			f.noteQuestion(shard)
-			note = fmt.Sprintf(`Task %s waits for approval; decide with "rota approve %s %[1]s" or "rota reject %[2]s %[1]s".`, task.Name, run.ID)
-		case shard.Wait.Is(model.WaitRun) && shard.Wait.Time != 0:
-			note = fmt.Sprintf("Task %s: %s", task.Name, describe.Sentence(shard.Waiting))
-		}
-		if ref := shard.Ref(); note != "" && !f.announced[ref] && (f.want == nil || f.want(attempt{ref: ref})) {
-			f.announced[ref] = true
-			fmt.Fprintln(f.notes, render.Clean(note))
-		}
+	}
+}
+
+func (f *follower) noteWait(task *api.Task, shard *api.Shard) {
+	note := ""
+	switch child := calledRun(task, shard); {
+	case child != "":
+		note = fmt.Sprintf(`Task %s has called run %s; "rota logs %[2]s" prints its output.`, strings.TrimPrefix(shard.Name(), "task "), child)
+	case shard.Wait.Is(model.WaitApproval):
+		f.noteQuestion(shard)
+		note = fmt.Sprintf(`Task %s waits for approval; decide with "rota approve %s %[1]s" or "rota reject %[2]s %[1]s".`, task.Name, shard.RunID)
+	case shard.Wait.Is(model.WaitRun) && shard.Wait.Time != 0:
+		note = fmt.Sprintf("Task %s: %s", task.Name, describe.Sentence(shard.Waiting))
+	}
+	if ref := shard.Ref(); note != "" && !f.announced[ref] && (f.want == nil || f.want(attempt{ref: ref})) {
+		f.announced[ref] = true
+		fmt.Fprintln(f.notes, render.Clean(note))
 	}
 }
 

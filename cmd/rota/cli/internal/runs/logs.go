@@ -212,7 +212,7 @@ func (o *logOptions) print(ctx context.Context, f *follower, run *api.Run) error
 func checkHasOutput(run *api.Run, name string) error {
 	for i := range run.Tasks {
 		switch t := &run.Tasks[i]; {
-		case t.Name != name || t.WaitDriver == "":
+		case t.Name != name || t.WaitDriver == "", t.Child == "" && firstChild(t) != "": // a note names the run of each shard
 		case t.Child != "":
 			return fmt.Errorf(`task %s calls another job, and has no output of its own; "rota logs %s" prints the output of that run`, name, t.Child)
 		default:
@@ -222,9 +222,17 @@ func checkHasOutput(run *api.Run, name string) error {
 	return nil
 }
 
+// firstChild returns the ID of the first run that a task has called, or "".
+func firstChild(t *api.Task) string {
+	if i := slices.IndexFunc(t.Items, func(s api.Shard) bool { return s.Child != "" }); i >= 0 {
+		return t.Items[i].Child
+	}
+	return t.Child
+}
+
 // hasNote reports whether a task has a note in place of output: its question, or the run that it calls or waits for.
 func hasNote(t *api.Task) bool {
-	return t.Child != "" || waitsForApproval(t) || len(t.Items) > 0 && t.Items[0].Wait.Is(model.WaitRun)
+	return firstChild(t) != "" || waitsForApproval(t) || len(t.Items) > 0 && t.Items[0].Wait.Is(model.WaitRun)
 }
 
 // noOutput returns the error for a run in which no selected attempt has output.

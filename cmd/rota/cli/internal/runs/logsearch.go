@@ -150,8 +150,8 @@ func (s *logSearch) start(ctx context.Context, runs []string, ofJob bool, queue 
 		if err != nil {
 			return err
 		}
-		if i := slices.IndexFunc(run.Tasks, func(t api.Task) bool { return t.Child != "" }); i >= 0 && s.task == "" {
-			s.called = run.Tasks[i].Child
+		if i := slices.IndexFunc(run.Tasks, func(t api.Task) bool { return firstChild(&t) != "" }); i >= 0 && s.task == "" {
+			s.called = firstChild(&run.Tasks[i])
 		}
 		attempts := slices.DeleteFunc(startedAttempts(&run), func(a attempt) bool { return !s.wants(a) || a.unstarted != "" })
 		for _, a := range attempts {

@@ -253,7 +253,7 @@ func (s *runStatus) addProgress(t *render.Table, task *api.Task) {
 	listed := 0
 	for _, state := range []model.ShardState{model.ShardFailed, model.ShardRunning, model.ShardRetracting} {
 		for j := range task.Items {
-			if shard := &task.Items[j]; shard.State == state && listed < listedShards {
+			if shard := &task.Items[j]; (shard.State == state || state == model.ShardRunning && shard.Wait.HasChild()) && listed < listedShards {
 				listed++
 				s.addShard(t, shard)
 			}

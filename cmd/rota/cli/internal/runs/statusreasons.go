@@ -54,6 +54,8 @@ func (s *runStatus) shardReason(shard *api.Shard) string {
 		return shard.Reason
 	case shard.Current.Error != "":
 		return shard.Current.Error
+	case shard.Child != "":
+		return "called run " + shard.Child
 	case shard.Current.Node == "" && s.childOf(shard.Task) != "":
 		return "called run " + s.childOf(shard.Task)
 	}
