@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -173,6 +174,34 @@ func TestJobsRunOnWorkers(t *testing.T) {
 	for _, w := range []*cluster.Node{w1, w2} {
 		w.Stop()
 		checkNoSecretOnDisk(t, w)
+	}
+}
+
+func TestAWorkerPollsForAnExpectedBody(t *testing.T) {
+	t.Parallel()
+	c := cluster.Start(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t)})
+	c.StartWorker("w1", c.JoinToken("edge", "--namespace", "default", "--label", "site=edge"))
+	var calls atomic.Int32
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "step ", calls.Add(1)) }))
+	defer server.Close()
+	job := `job "export" {
+		` + onEdge + `
+		task "wait" {
+			driver        = "http"
+			url           = "` + server.URL + `"
+			expected_body = "step [2-9]"
+			poll {
+				every   = "10s"
+				timeout = "1m"
+			}
+		}
+	}`
+	if r := c.StartCLI(c.Nodes[0], job, "apply", "-").Wait(); r.Code != 0 {
+		t.Fatalf("%+v", r)
+	}
+	ask(t, c, c.Nodes[0], "run", "--wait", "export")
+	if calls.Load() != 2 {
+		t.Errorf("the task has sent %d requests, want 2", calls.Load())
 	}
 }
 
