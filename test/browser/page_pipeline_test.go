@@ -118,20 +118,48 @@ const controlsFile = `job "load" {
 		command = "echo"
 		args    = [run.last_success]
 	}
+	task "hosts" {
+		driver = "job"
+		job    = "load-host"
+		params = { step = "${params.mode}-${shard.item}" }
+		shards {
+			items        = ["a", "b", "c"]
+			max_parallel = 1
+			max_failures = 0
+		}
+	}
+}
+job "load-host" {
+	param "step" { pattern = "[a-z-]+" }
+	task "main" {
+		driver  = "shell"
+		command = "test $ROTA_PARAM_STEP != full-b"
+	}
+}
+job "sweep" {
+	trigger "repeat" { delay = "1m" }
+	task "main" { driver = "noop" }
 }`
 
 // testRunControls checks that the pages show settings which the form cannot edit, and that the form keeps them.
 func testRunControls(t *testing.T, s *site) {
 	s.await(`"format": (9|\d\d)`, "settings", "-o", "json")
 	s.apply(controlsFile)
+	defer s.rota("pause", "load")
+	defer s.rota("pause", "sweep")
 	s.await("succeeded", "runs", "load")
 	tab := s.tab(t, "/ui/jobs/default/load/schedule")
-	for _, text := range []string{"(UTC) [mode=full]", "after each run", "Next repeat", "Overlap applies per", "Parameters"} {
+	for _, text := range []string{"(UTC) [mode=full]", "after each run", "Next repeat", "Overlap applies per", "Parameters", "hosts: 0"} {
 		tab.WaitText("main", text)
 	}
 	keepPictures(tab, "controls")
-	s.show(tab, "/ui/runs/"+s.start("load"))
+	s.show(tab, "/ui/runs/"+strings.TrimSpace(s.rota("run", "load", "--param", "mode=full", "--quiet")))
 	tab.WaitText(".facts", "run.last_success")
+	tab.WaitText(".attempts", "not started: 1")
+	tab.WaitFor("each started shard links to its own run", `new Set([...document.querySelectorAll(".attempts a.mono")].map(a => a.href)).size == 2`)
+	keepPictures(tab, "halted")
+	s.show(tab, "/ui/")
+	tab.WaitText(".next", "after each run")
 	s.show(tab, "/ui/edit?job=default/load")
 	tab.WaitText(`[aria-label="Node rule 1"]`, "only be edited as HCL")
 	tab.WaitText(`[aria-label="Parameter 1"]`, "only be renamed as HCL")

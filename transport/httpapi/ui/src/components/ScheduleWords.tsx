@@ -31,12 +31,13 @@ export function scheduleText({ schedules, after = [], triggers = [] }: Pick<Job,
 export function ScheduleWords({ job }: { job: Job }) {
   const [only = "", second] = job.schedules;
   const [times, params] = splitParams(only);
+  const triggers = only ? [] : job.triggers; // a job that only repeats is also due at a time
   const [, expr, zone = "UTC"] = /^(?!every |at )(.+?)(?: ([A-Z][A-Za-z]+\/[A-Z]\S+|UTC))?$/.exec(times) ?? [];
   const address = expr && !second ? url("/v1/cron", { expr, n: 1, lang: language.value }) : null;
   const words = useQuery<CronTimes>(address, { every: hour }).data?.words;
   return (
     <Words
-      text={words ? `${words} (${zoneLabel(zone)})${params}` : scheduleText({ schedules: job.schedules })}
+      text={words ? `${words} (${zoneLabel(zone)})${params}` : scheduleText({ schedules: job.schedules, triggers })}
       job={jobId(job)}
     />
   );

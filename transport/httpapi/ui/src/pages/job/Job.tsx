@@ -58,6 +58,9 @@ function JobFacts({ id, job }: Required<TabProps>) {
       <Time at={job.next} job={id} /> · <Relative at={job.next} job={id} />
     </>
   );
+  const failureLimits = job.spec?.tasks.flatMap(({ name, shards }) =>
+    typeof shards?.max_failures === "number" ? `${name}: ${shards.max_failures}` : [],
+  );
   const paused = job.paused && (
     <>
       <Time at={job.paused_at} job={id} /> {actorText(job.pause?.by)}
@@ -69,6 +72,7 @@ function JobFacts({ id, job }: Required<TabProps>) {
         [t("Schedule"), (job.schedules.length > 0 || !(job.after ?? job.triggers)) && <ScheduleWords job={job} />],
         [t("Triggers"), job.triggers?.map(triggerText).join(" · ")],
         [t("Overlap applies per"), job.spec?.overlap_by?.join(", ")],
+        [t("Limit of failed shards"), failureLimits?.slice(0, 10).join(", ")],
         [t("Next"), next],
         [
           job.next_delayed?.trigger === "repeat" ? t("Next repeat") : t("Delayed run"),

@@ -102,7 +102,7 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
       cell: (one) => {
         const progress = one.attempt === one.shard?.attempt && !one.shard?.waiting && one.shard?.progress;
         if (progress) return <TaskProgress progress={progress} />;
-        const child = one.attempt === one.shard?.attempt && one.task.child_run_id;
+        const child = one.attempt === one.shard?.attempt && (one.shard?.child_run_id ?? one.task.child_run_id);
         const why = whyOf(one);
         return (
           <>

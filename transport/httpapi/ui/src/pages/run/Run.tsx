@@ -159,7 +159,7 @@ export function Run({ id }: { id: string }) {
         )
       }
     >
-      <Await of={answer}>{(data) => <Details run={data} />}</Await>
+      <Await of={answer}>{(data) => <Details key={language.value} run={data} />}</Await>
       {answer.error?.status === 404 && (
         <p>
           {t("Only the latest runs of a job are kept, and a skipped time has no run. The ledger still shows the outcome.")}{" "}

@@ -78,10 +78,13 @@ export function triesOf({ tasks = [] }: Run): Try[] {
     if (!task.items?.length) return [whole];
     // The shards of a task that was skipped as a whole are from before a retry.
     const skippedSince = task.state === "skipped" && !task.skipped;
+    // Shards that max_failures has kept from starting have no rows of their own.
+    const unmade = task.state === "failed" ? task.shards - task.items.length : 0;
+    const rest: Try[] = unmade > 0 ? [{ ...whole, why: t("Shards that were not started: {n}", { n: unmade }) }] : [];
     return [
       ...task.items.flatMap((shard) => triesOfShard(task, shard)),
       ...leftOut,
-      ...(skippedSince || task.marked_done ? [whole] : []),
+      ...(skippedSince || task.marked_done ? [whole] : rest),
     ];
   });
 }

@@ -42,8 +42,13 @@ function MarkDone({ run: { tasks = [] } }: { run: Run }) {
     <div class="field" role="group" aria-label={label}>
       {label}
       <div class="spaced">
-        {offered.slice(0, maxNamed).map(({ name }) => (
-          <Check key={name} name="done" value={name} label={name} />
+        {offered.slice(0, maxNamed).map(({ name, shards }) => (
+          <Check
+            key={name}
+            name="done"
+            value={name}
+            label={shards > 1 ? t("{task} (all {n} shards)", { task: name, n: shards }) : name}
+          />
         ))}
         {offered.length > maxNamed && t("and {n} more", { n: offered.length - maxNamed })}
       </div>
