@@ -210,6 +210,9 @@ func TestMarkDone(t *testing.T) {
 	if mark := got.Tasks[0].MarkedDone; got.State != model.RunSucceeded || mark == nil || !strings.Contains(mark.By, "operator") {
 		t.Errorf("got %+v with the mark %+v", got, mark)
 	}
+	if why := answer[json.RawMessage](t, w.as("viewer", "GET", "/v1/runs/"+run+"/why", nil), http.StatusOK); !strings.Contains(string(why), "marked as done: main") {
+		t.Errorf("the explanation is %s", why)
+	}
 	if audit := answer[json.RawMessage](t, w.as("admin", "GET", "/v1/audit", nil), http.StatusOK); !strings.Contains(string(audit), `marked as done: main"`) {
 		t.Errorf("the audit log is %s", audit)
 	}

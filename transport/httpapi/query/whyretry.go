@@ -123,3 +123,17 @@ func (e *explanation) refusalText(err error) string {
 	}
 	return reason
 }
+
+// markedTasks names the tasks that count as a success only because a person has marked them.
+func (e *explanation) markedTasks(r *model.Run) {
+	const maxNamed = 5
+	var names []string
+	for rt := range e.Tasks(r.ID) {
+		if rt.MarkedDone != nil {
+			names = append(names, rt.Name)
+		}
+	}
+	if len(names) > 0 {
+		e.line("Tasks that were marked as done: %s.", model.Few(names, maxNamed))
+	}
+}

@@ -79,6 +79,7 @@ func (e *explanation) explainRun(r *model.Run) {
 		e.line("Late result: %s", r.LateResult.Text)
 	}
 	e.skippedTasks(r)
+	e.markedTasks(r)
 	e.causeLine(e.text("Slow"), e.slow(r))
 	e.lateStart(r.DueAt(), r.StartedAt, r.Cause, r.Nodes)
 	e.places(r)
