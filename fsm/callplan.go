@@ -20,7 +20,7 @@ func (v *View) predictCalls(p *retryPlan, at model.Time) {
 	predicted := 0
 	for i := range p.steps {
 		step := &p.steps[i]
-		if !step.runs() || step.task.Other == nil {
+		if !step.runs() || step.task.Other == nil || step.marksShards {
 			continue
 		}
 		job := v.Job(model.JobKey{Namespace: p.run.Namespace, Name: step.task.Other.Job})

@@ -246,7 +246,11 @@ func (o *orderSearch) checkMark(l *lab, steps []model.AttemptRef) {
 	if err != nil {
 		return
 	}
-	marked.when, marked.exits = "", [][]int{{0, 0}}
+	var remaining [][]int
+	if marked.rolling && marked.when != "error" && resultByTheManual(scriptedTask{attempts: marked.attempts, exits: marked.exits[:1]}) == "failed" {
+		remaining = marked.exits[1:]
+	}
+	marked.when, marked.exits = "", append([][]int{{0, 0}}, remaining...)
 	for {
 		live := slices.DeleteFunc(slices.Collect(l.view().Shards("r")), func(s *model.Shard) bool { return s.State.Ended() })
 		if len(live) == 0 {
@@ -255,7 +259,11 @@ func (o *orderSearch) checkMark(l *lab, steps []model.AttemptRef) {
 		for _, s := range live {
 			o.checkAncestors(l.view(), s.Task, s.Task, steps)
 		}
-		o.end(l, live[o.ends%len(live)]) // by the old script, the marked task would fail again
+		if s := live[o.ends%len(live)]; s.Task == marked.name && s.Index > 0 && len(remaining) > 0 {
+			after.end(l, s)
+		} else {
+			o.end(l, s) // by the old script, the marked task would fail again
+		}
 	}
 	after.checkEnd(l.view(), nil, steps)
 }

@@ -13,9 +13,9 @@ func rolling(parallel, failures int) model.Task {
 	return t
 }
 
-func haltLab(t *testing.T, roll model.Task) *lab {
+func haltLab(t *testing.T, tasks ...model.Task) *lab {
 	l := labWithNodes(t)
-	l.put(spec("j", 0, roll))
+	l.put(spec("j", 0, tasks...))
 	l.took(l.start("j", "m1"))
 	t.Cleanup(func() { checkInvariants(t, l.view()) })
 	return l
@@ -65,4 +65,11 @@ func TestALateSuccessContinuesAHaltedTaskWithAllItsRemainingShards(t *testing.T)
 	l.wantWork(nil, model.RunFailed)
 	l.took(l.report(lost, ReportEnded, model.AttemptSucceeded))
 	l.wantWork(nil, model.RunSucceeded, "roll/1", "roll/2", "roll/3")
+}
+
+func TestAMarkOnAHaltedTaskCoversOnlyItsFailedShards(t *testing.T) {
+	l := haltLab(t, rolling(1, 0), task("announce", "roll"))
+	l.wantWork(map[string]bool{"roll/1": true}, model.RunFailed, "roll/0", "roll/1")
+	l.took(l.markDone("m1", "roll"))
+	l.wantWork(nil, model.RunSucceeded, "roll/2", "roll/3", "announce/0")
 }

@@ -29,6 +29,18 @@ func markDone(c *change, old *model.RunTask, at model.Time) {
 	c.putTask(&rt)
 }
 
+// markFailedShards lets the failed shards of a task succeed without running.
+func markFailedShards(c *change, rt *model.RunTask, at model.Time) {
+	voidTask(c, rt, reasonMarked)
+	for old := range c.ShardsOfTask(rt.RunID, rt.Name) {
+		if old.State == model.ShardFailed && old.Index < rt.Made {
+			s := *old
+			s.State, s.Reason = model.ShardSucceeded, "marked as done"+model.By(c.actor.String())+" at "+at.Seconds()
+			c.putShard(&s)
+		}
+	}
+}
+
 // announceMarks sends the success events of the tasks that a retry has marked. r is the reopened run.
 func announceMarks(c *change, r *model.Run, p *retryPlan, at model.Time) {
 	if len(p.marks) == 0 {
@@ -90,7 +102,9 @@ func (p *retryPlan) whyNotMarked(step *retryStep, ancestor *model.Task) string {
 	switch {
 	case slices.Contains(p.from, step.task.Name):
 		return "it is also named with --from-task"
-	case step.action != model.RetryMarks:
+	case step.marksShards && step.action != model.RetryContinues:
+		return "max_failures has stopped it, and the retry starts it from the beginning: " + step.reason
+	case step.action != model.RetryMarks && !step.marksShards:
 		return "the retry would not run it: " + step.reason
 	case step.task.IsApproval():
 		return "it is an approval: retry the run, and then approve the task"
@@ -156,6 +170,9 @@ type approvalSearch struct {
 // whyCallIsNotMarked returns why the job that a task calls forbids a mark, or "". run is nil if the task's job has not
 // been started. If a shard of the task has no called run, every approval of the called job counts as not given.
 func (s *approvalSearch) whyCallIsNotMarked(run *model.Run, t *model.Task) string {
+	if s.awaitsApproval(t) {
+		return "it waits for the approval " + t.Other.Task + " of job " + t.Other.Job + ": give that approval, and then retry the run"
+	}
 	if !t.CallsJob() {
 		return ""
 	}
@@ -174,6 +191,14 @@ func (s *approvalSearch) whyCallIsNotMarked(run *model.Run, t *model.Task) strin
 	}
 	s.searched[key.Name] = true
 	return s.searchJob(nil, s.v.currentSpec(key))
+}
+
+func (s *approvalSearch) awaitsApproval(t *model.Task) bool {
+	if !t.AwaitsRun() || t.Other.Task == "" {
+		return false
+	}
+	other := s.v.LatestVersion(model.JobKey{Namespace: s.namespace, Name: t.Other.Job})
+	return other != nil && other.Task(t.Other.Task).IsApproval()
 }
 
 // calledRuns returns the runs of a task's unsuccessful calls, and reports whether each unsuccessful shard has one.

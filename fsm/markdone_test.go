@@ -177,3 +177,12 @@ func TestMarkDoneNeedsItsFormat(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+func TestAWaitForAnApprovalCannotBeMarked(t *testing.T) {
+	wait := awaiting("approved", "other")
+	wait.Other.Task = "ok"
+	l := pipelineLab(t, spec("j", 0, wait), spec("other", 0, approval("ok")))
+	l.open("r")
+	l.expire("r", "approved")
+	l.wantRefusal(l.markDone("r", "approved"), "waits for the approval ok")
+}

@@ -27,10 +27,17 @@ func countEnded(c *change, old, s *model.Shard, r *Report, at model.Time) {
 	if !wasOpened {
 		openLate(c, c.Run(s.RunID), r.StartedAt)
 	}
-	if rt := recount(c, old, r); rt.State.Failed() && rt.Failed == 0 && rt.Cancelled == 0 {
+	rt, run := recount(c, old, r), c.Run(s.RunID)
+	wasHalted := c.Spec(run) != nil && c.taskOf(run, rt.Name).Shards.HaltsAt(rt.Failed+1)
+	switch {
+	case rt.State.Failed() && rt.Failed == 0 && rt.Cancelled == 0:
 		continueRun(c, rt, wasOpened, r.EndedAt, at)
-	} else if run := c.Run(s.RunID); rt.Live > 0 && c.taskOf(run, rt.Name).Shards.HaltsAt(rt.Failed+1) {
+	case wasHalted && rt.Live > 0:
 		fitParallel(c, run, new(*rt), at)
+	case wasHalted && rt.State.Failed() && rt.Failed == 0:
+		stopped := *rt
+		stopped.Reason = "max_failures stopped the task before its lost shard reported a success; rota retry continues it"
+		c.putTask(&stopped)
 	}
 	c.noteCorrected(s.RunID)
 }

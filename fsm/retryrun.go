@@ -192,6 +192,9 @@ func reopen(c *change, r *model.Run, plan *retryPlan, at model.Time) {
 			skipTask(c, rt, step.reason, at)
 		default:
 			r.TasksDone--
+			if step.marksShards {
+				markFailedShards(c, rt, at)
+			}
 			again := redone(c, rt, step.hangs-step.marked+step.renewals, step.action != model.RetryContinues)
 			if plan.updates { // shards that have succeeded show that the condition was met
 				continuesCalls := step.task.CallsPerShard() && again.Again == againRest && !again.Placeholder

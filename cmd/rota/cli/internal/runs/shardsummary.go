@@ -40,7 +40,11 @@ func (s *runStatus) writeSummaries(out *app.Output) {
 			continue
 		}
 		line("List", fmt.Sprintf("rota shards %s %s --state failed", s.run.ID, task.Name))
-		if !s.run.Cancelling && task.MarkedDone == nil {
+		switch {
+		case s.run.Cancelling || task.MarkedDone != nil:
+		case task.State.Ended() && task.Done+task.Failed+task.Skipped < task.Shards: // max_failures has stopped it
+			line("Retry", "rota retry "+s.run.ID)
+		default:
 			line("Retry", fmt.Sprintf("rota retry %s --task %s", s.run.ID, task.Name))
 		}
 	}
