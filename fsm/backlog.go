@@ -28,6 +28,8 @@ const (
 	backlogTrim = "trim"
 	// backlogRun releases the tasks of an active run and creates their shards, or cancels them.
 	backlogRun = "run"
+	// backlogAbort aborts the runs that an aborted run has called.
+	backlogAbort = "abort"
 	// backlogPurge removes the tasks and shards of a run whose own row is already gone.
 	backlogPurge = "purge"
 	// backlogNode retracts what is armed on a node that is not ready, or starts the triggers that waited for a node.
@@ -135,6 +137,10 @@ func continueItem(c *change, item *BacklogItem, at model.Time) error {
 		continueTrim(c, item.Job)
 	case backlogRun:
 		continueRunWork(c, item.ID, at)
+	case backlogAbort:
+		if isAborted(c.Run(item.ID)) {
+			abortChildren(c, item.ID, at)
+		}
 	case backlogPurge:
 		purgeRun(c, item.ID)
 	case backlogNode:

@@ -170,6 +170,11 @@ func stopChild(c *change, old *model.Shard, why string, at model.Time) {
 		reason = "task " + s.Task + " of run " + s.RunID + ", which called it, has timed out"
 	}
 	if child := c.Run(s.Wait.RunID); child != nil && !child.State.Ended() {
+		if c.Run(s.RunID).Cleanup == model.CleanupOff && child.Cleanup == "" && c.supports(model.FeatureShardedCalls) {
+			// Its cleanup must not start before abortChildren reaches it, which may be in a later entry.
+			child = new(*child)
+			child.Cleanup = model.CleanupOff
+		}
 		cancelRun(c, child, reason, at)
 	}
 }
@@ -179,16 +184,28 @@ func abortChildren(c *change, run string, at model.Time) {
 	if !c.supports(model.FeaturePipelines) {
 		return
 	}
+	divided := c.supports(model.FeatureShardedCalls)
 	for _, rt := range slices.Collect(c.Tasks(run)) {
 		if rt.State.Ended() {
 			continue
 		}
 		for _, call := range slices.Collect(c.openCalls(rt)) {
-			if !call.State.Ended() && c.RunActive(call.Child) {
+			switch {
+			case call.State.Ended() || !c.RunActive(call.Child):
+			case divided && c.yieldID(backlogAbort, run):
+				return
+			case divided && isAborted(c.Run(call.Child)):
+				abortChildren(c, call.Child, at)
+			default:
 				_, _ = applyAbortRun(c, &CancelRun{At: at, ID: call.Child}) // it refuses only runs that are not active
 			}
 		}
 	}
+}
+
+// isAborted reports whether a run is being stopped without a cleanup. r may be nil.
+func isAborted(r *model.Run) bool {
+	return r != nil && r.Cancelling && (r.Cleanup == model.CleanupOff || r.Cleanup == model.CleanupFailed)
 }
 
 // MustCollect reports whether WaitCollect has something to do for a shard that has a child.

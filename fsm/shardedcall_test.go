@@ -3,6 +3,7 @@ package fsm
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -107,5 +108,25 @@ func TestTheWorkOfCallsIsLinear(t *testing.T) {
 		if few, many := cost(300), cost(3000); many > 13*few {
 			t.Errorf("exit code %d: 300 calls touch %d rows, and 3,000 calls touch %d", exit, few, many)
 		}
+	}
+}
+
+func TestAbortingManyCallsKeepsToTheBudget(t *testing.T) {
+	l := shardedCallLab(t, model.Shards{Count: 50}, process("a"), process("b", "a"), ifStopped(process("c", "b"), model.RunIfAllDone))
+	for _, s := range slices.Collect(l.view().FollowingWaits()) {
+		l.exit(l.decideShard(s, WaitCall).Child, "a", "n1", 0)
+	}
+	l.setBudget(20)
+	before := l.work().Writes
+	l.must(model.OpAbortRun, CancelRun{l.now, "r"})
+	if writes := l.work().Writes - before; writes > 100 {
+		t.Errorf("the entry has written %d rows", writes)
+	}
+	if slices.ContainsFunc(slices.Collect(l.view().Pending()), func(s *model.Shard) bool { return s.Task == "c" }) {
+		t.Error("a cleanup can start")
+	}
+	l.finishBacklog()
+	if l.view().hasActiveRuns(key("steps")) {
+		t.Error("a called run is still active")
 	}
 }

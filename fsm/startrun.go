@@ -319,6 +319,9 @@ func makeWay(c *change, run *model.Run) error {
 
 // waitingManual returns the manual run that waits for the given run, if any.
 func waitingManual(c *change, job model.JobKey, runID string) *model.Run {
+	if run := c.Run(runID); run != nil && run.ScheduledAt == 0 {
+		return nil // only fires are waited for, and with overlap_by the search could be long
+	}
 	for r := range c.unopenedRuns(job) {
 		if slices.Contains(r.WaitsFor, runID) {
 			return r
