@@ -22,16 +22,17 @@ func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
 	rule, rank := c.shardsOf(s)
 	skips := rule == nil || rule.SkipsAbsent()
 	mayWait := skips && s.Line > model.PlaceInLine(c.now.Add(-model.Duration(leftOutAfter)), rank)
+	anyVersion, calls := rules.inAnyFormat(), c.callsJob(s)
 	for n := range c.view.Nodes() {
-		byPerson := n.Status.Drains() && n.StatusLife == 0
-		if n.Status == model.NodeLeft || byPerson || !mayEverTake(n, rules, s.Weight) {
+		if isOutOfService(n) || !mayEverTake(n, anyVersion, s.Weight) {
 			continue
 		}
 		if len(cut.Nodes) == model.MaxShards {
 			cut.LeftOut = append(cut.LeftOut, n.Name)
 			continue
 		}
-		switch works := n.Status == model.NodeReady && c.lastContact(n) < leftOutAfter && !c.clockIsOff(n); {
+		upToDate := calls || rules == nil || n.Understands(rules.kind.format) // the node of a call runs only the called job
+		switch works := upToDate && c.isAvailable(n); {
 		case works && mayWait && c.facts.Suspect != nil && c.facts.Suspect(n.ID):
 			return fsm.Cut{}
 		case works:
@@ -47,6 +48,30 @@ func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
 	}
 	c.orderForRolling(cut.Nodes, rule)
 	return cut
+}
+
+func isOutOfService(n *model.Node) bool {
+	return n.Status == model.NodeLeft || n.Status.Drains() && n.StatusLife == 0
+}
+
+func (c *Cluster) isAvailable(n *model.Node) bool {
+	return n.Status == model.NodeReady && c.lastContact(n) < leftOutAfter && !c.clockIsOff(n)
+}
+
+// inAnyFormat returns rules that also admit the workers that are too old for the job. A per_node task treats those as
+// absent, so that they are not omitted silently. r may be nil.
+func (r *Rules) inAnyFormat() *Rules {
+	if r == nil {
+		return nil
+	}
+	relaxed := *r
+	relaxed.kind.format = model.BaseFormat
+	return &relaxed
+}
+
+func (c *Cluster) callsJob(s *model.Shard) bool {
+	version := c.view.Version(s.JobKey(), s.Version)
+	return version != nil && version.Task(s.Task) != nil && version.Task(s.Task).CallsJob()
 }
 
 // orderForRolling sorts the nodes of a task with max_failures by name, so that users can tell which one is next.
@@ -98,6 +123,8 @@ func (c *Cluster) orphaned(run *model.Run, s *model.Shard, rules *Rules) string 
 	switch {
 	case n == nil || n.Gone():
 		return "its node has left the cluster"
+	case rules != nil && !n.Understands(rules.kind.format):
+		return "its node " + n.Name + " must be upgraded to run this job"
 	case !mayEverTake(n, rules, s.Weight):
 		return "its node no longer meets the task's requirements"
 	}

@@ -204,7 +204,7 @@ func (s *runStatus) attempts() *render.Table {
 		}
 		if len(task.LeftOut) > 0 {
 			t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(model.ShardSkipped), render.Text(describe.Few(task.LeftOut)),
-				render.Text(""), render.Text(""), render.Text(""), render.Text("no shard: the node was unreachable or faulty when the task started"))
+				render.Text(""), render.Text(""), render.Text(""), render.Text("no shard: the node was unreachable, faulty or outdated when the task started"))
 		}
 		if isLarge(task) {
 			s.addProgress(t, task)
