@@ -53,7 +53,7 @@ var specFeatures = []struct {
 }{
 	{FeatureScheduleParams, "params in a schedule", (*JobSpec).HasScheduleParams},
 	{FeatureOverlapBy, "overlap_by", func(s *JobSpec) bool { return len(s.OverlapBy) > 0 }},
-	{FeatureLastSuccess, LastSuccessReference, func(s *JobSpec) bool { return s.reads(LastSuccessReference) }},
+	{FeatureLastSuccess, LastSuccessReference, (*JobSpec).ReadsLastSuccess},
 	{FeatureRepeat, `trigger "repeat"`, func(s *JobSpec) bool { return s.RepeatDelay() != 0 }},
 	{FeatureMaxFailures, "max_failures", func(s *JobSpec) bool {
 		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.Shards.LimitsFailures() })

@@ -33,7 +33,7 @@ type Outline struct {
 func outlineOf(s *JobSpec, encoded []byte) Outline {
 	o := Outline{Expected: s.ExpectedDuration, HasTimeout: true, UsesJobs: len(s.Links()) > len(s.After), Paused: s.Paused, Repeat: s.RepeatDelay()}
 	o.Needs, o.Uses = needsOf(s), usesOf(s, encoded)
-	o.ReadsLastSuccess = bytes.Contains(encoded, []byte(LastSuccessReference)) && s.reads(LastSuccessReference)
+	o.ReadsLastSuccess = bytes.Contains(encoded, []byte(LastSuccessReference)) && s.ReadsLastSuccess()
 	for i := 0; i < len(s.Tasks) && s.Timeout == 0 && o.HasTimeout; i++ {
 		o.HasTimeout = s.Tasks[i].Timeout != 0
 	}

@@ -258,3 +258,6 @@ func LastLine(output string) string {
 func (s *JobSpec) reads(name string) bool {
 	return slices.ContainsFunc(s.Tasks, func(t Task) bool { return slices.Contains(t.References(), name) })
 }
+
+// ReadsLastSuccess reports whether a task of the job refers to run.last_success.
+func (s *JobSpec) ReadsLastSuccess() bool { return s.reads(LastSuccessReference) }

@@ -13,7 +13,7 @@ import (
 // apply reports them, but does not fail because of them.
 func (s *JobSpec) Warnings() []string {
 	found := StrictWarnings("job "+s.Key().String(), s)
-	if len(s.OverlapBy) > 0 && s.reads(LastSuccessReference) {
+	if len(s.OverlapBy) > 0 && s.ReadsLastSuccess() {
 		found = append(found, fmt.Sprintf("job %s: run.last_success is that of the whole job, not of each %s: an incremental load needs a job for each value",
 			s.Key(), strings.Join(s.OverlapBy, " and ")))
 	}

@@ -40,6 +40,9 @@ func ParseTime(text string, zone *time.Location) (time.Time, error) {
 			return input.LocalTime(wall, zone), nil
 		}
 	}
+	if text == "" {
+		return time.Time{}, errors.New(`it is empty: compare a value such as run.last_success with "" first`)
+	}
 	return time.Time{}, errors.New(`it is not a time: use a form such as "2026-03-01" or "2026-03-01T07:30:00+09:00"`)
 }
 
