@@ -35,6 +35,9 @@ type Trigger struct {
 	Params []string `codec:"pa,omitempty" json:"params,omitempty"`
 }
 
+// TriggerKinds returns the kinds of trigger blocks.
+func TriggerKinds() []string { return []string{TriggerBoot, TriggerPath, TriggerCall, TriggerRepeat} }
+
 // String returns a name for the trigger that is unique within its job.
 func (t Trigger) String() string { return strings.TrimSuffix(t.Kind+" "+t.Path, " ") }
 
@@ -211,7 +214,7 @@ func (v *validator) triggers(s *JobSpec) {
 		if slices.ContainsFunc(s.Triggers[:i], func(other Trigger) bool { return other.String() == t.String() }) {
 			v.add(at, "the job already has this trigger")
 		}
-		if kinds := []string{TriggerBoot, TriggerPath, TriggerCall, TriggerRepeat}; !slices.Contains(kinds, t.Kind) {
+		if kinds := TriggerKinds(); !slices.Contains(kinds, t.Kind) {
 			v.addTitled("Unknown kind of trigger", at, 0, `there is no trigger %q.%s The kinds are "boot", "path", "call" and "repeat"`, t.Kind, input.Suggest(t.Kind, kinds))
 			continue
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
 // future forecasts a range that begins now or later.
@@ -19,7 +20,7 @@ func (f *forecaster) future(r model.Range) {
 	countDelayed, delayed := f.delayedRuns(r), 0
 	for j := range f.listed.Jobs(f.query.Jobs, model.JobKey{}) {
 		delayed += countDelayed(j.Key)
-		if s := f.unspentSeriesOf(j, r); s != nil {
+		if s := f.withRepeat(f.unspentSeriesOf(j, r), j, r); s != nil {
 			e := &entry{job: j, count: s.Count, series: s, usual: f.usual(j)}
 			e.finding = f.classify(e, room)
 			entries = append(entries, e)
@@ -51,12 +52,29 @@ func (f *forecaster) unspentSeriesOf(j *catalog.Job, r model.Range) *series {
 	return f.seriesOf(j, r)
 }
 
+// withRepeat adds the pending run of a job's repeat trigger to its series, which may be nil.
+func (f *forecaster) withRepeat(s *series, j *catalog.Job, r model.Range) *series {
+	if j.Row == nil || j.Version.Outline().Repeat == 0 || j.Row.Idle() {
+		return s
+	}
+	f.note("a job with a repeat trigger is listed only with its next run, which is known once the previous run has ended")
+	run := f.view.NextRepeat(j.Key)
+	if run == nil {
+		return s
+	}
+	table, _ := cronspec.NewTimetable(j.Key, []model.Schedule{{At: []model.Time{run.RunTime()}, Overlap: model.OverlapQueue}})
+	if s != nil {
+		table = slices.Concat(s.table, table)
+	}
+	return f.newSeries(table, r)
+}
+
 // delayedRuns returns a function that counts the delayed runs of a job that are due in a range.
 func (f *forecaster) delayedRuns(r model.Range) func(model.JobKey) int {
 	count := func(runs iter.Seq[*model.Run]) map[model.JobKey]int {
 		counts := map[model.JobKey]int{}
 		for run := range runs {
-			if r.From <= run.NotBefore && run.NotBefore < r.To {
+			if run.Trigger != model.TriggerRepeat && r.From <= run.NotBefore && run.NotBefore < r.To {
 				counts[run.JobKey()]++
 			}
 		}

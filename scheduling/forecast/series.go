@@ -35,14 +35,20 @@ func (f *forecaster) seriesOf(j *catalog.Job, r model.Range) *series {
 		return s
 	}
 	table, shared := f.timetables.Of(j.Version)
+	s = f.newSeries(table, r)
+	if shared {
+		f.series[key] = s
+	}
+	return s
+}
+
+// newSeries returns nil if the timetable has no time in the range.
+func (f *forecaster) newSeries(table cronspec.Timetable, r model.Range) (s *series) {
 	if first := table.First(r); first.Time != 0 {
 		s = &series{Tally: table.Tally(model.Range{From: first.Time, To: r.To}, &f.calendar), table: table, first: first, to: r.To}
 		if s.Inexact {
 			f.note("a time at which several schedules of a job are due may be counted more than once: choose a shorter range")
 		}
-	}
-	if shared {
-		f.series[key] = s
 	}
 	return s
 }

@@ -137,7 +137,7 @@ var fieldEnums = map[string][]string{
 	"model.Task.run_if":          model.Choices("run_if"),
 	"model.TaskRetry.action":     {model.RetryKeeps, model.RetrySkips, model.RetryContinues, model.RetryRepeats, model.RetryAdds, model.RetryRemoves, model.RetryMarks},
 	"model.Token.role":           tokenRoles,
-	"model.Trigger.kind":         {model.TriggerBoot, model.TriggerPath, model.TriggerCall},
+	"model.Trigger.kind":         model.TriggerKinds(),
 	"model.Wait.kind":            {model.WaitCondition, model.WaitPoll, model.WaitRetry, model.WaitChild, model.WaitRun, model.WaitApproval},
 	"model.WorkCalendar.weekend": append(model.Weekdays(), model.NoWeekend),
 }

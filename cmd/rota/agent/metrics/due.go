@@ -30,13 +30,30 @@ func (d *dueTimes) of(j *catalog.Job, active bool) (next model.Time, overdue tim
 		return 0, 0
 	}
 	table, _ := d.timetables.Of(j.Version)
-	spent := d.spent(j)
+	spent, delay := d.spent(j), j.Version.Outline().Repeat
 	runAfter := func(t model.Time) model.Time {
 		if t == 0 {
 			return 0
 		}
-		return table.NextRun(t, spent...).Time
+		due := table.NextRun(t, spent...).Time
+		if delay != 0 {
+			return model.Earliest(due, t.Add(delay))
+		}
+		return due
 	}
+	next, overdue = d.by(runAfter, j, active)
+	if delay == 0 {
+		return next, overdue
+	}
+	next = table.NextRun(d.now, spent...).Time
+	if run := d.view.NextRepeat(j.Key); run != nil {
+		next = model.Earliest(next, run.NotBefore)
+	}
+	return next, overdue
+}
+
+// by computes the results of [dueTimes.of] from a function that returns the first due time after a given time.
+func (d *dueTimes) by(runAfter func(model.Time) model.Time, j *catalog.Job, active bool) (next model.Time, overdue time.Duration) {
 	since := d.countsFrom(j)
 	first := runAfter(since)
 	if first == 0 || first > d.now { // the usual case
@@ -85,7 +102,7 @@ func (d *dueTimes) rescheduledAt(j *catalog.Job) model.Time {
 		if older == nil {
 			return 0
 		}
-		if older.Outline().Schedules != newer.Outline().Schedules {
+		if older.Outline().Schedules != newer.Outline().Schedules || older.Outline().Repeat != newer.Outline().Repeat {
 			return newer.CreatedAt
 		}
 		newer = older
