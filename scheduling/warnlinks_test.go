@@ -266,3 +266,12 @@ func TestAWaitForATimeInShadowModeSaysThatItMayHaveRun(t *testing.T) {
 		w.wantEnd("r", model.RunFailed, "then retry this run")
 	})
 }
+
+func TestWarningOfShardsThatShareALastSuccess(t *testing.T) {
+	caller, called := specOf("caller"), specOf("called")
+	called.Tasks[0] = model.Task{Name: "main", Driver: model.DriverExec, Command: "/load", Args: []string{"${run.last_success}"}}
+	caller.Tasks[0] = model.Task{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "called"}}
+	wantWarning(t, caller, called, "")
+	caller.Tasks[0].Shards = &model.Shards{Count: 2}
+	wantWarning(t, caller, called, "one run.last_success for all shards")
+}

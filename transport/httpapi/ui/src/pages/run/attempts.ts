@@ -56,7 +56,9 @@ function triesOfShard(task: Task, shard: Shard): Try[] {
     };
   });
   const lastRowSaysIt = tries.at(-1)?.state === state;
-  if (lastRowSaysIt || (shard.state !== "pending" && shard.state !== "skipped" && tries.length > 0)) return tries;
+  // A shard succeeds after a failed attempt if it is marked as done.
+  const needsOwnRow = tries.length === 0 || ["pending", "skipped", "succeeded"].includes(shard.state);
+  if (lastRowSaysIt || !needsOwnRow) return tries;
   const why = shard.waiting ?? shard.reason ?? "";
   return [...tries, { key: `${task.name} ${shard.shard}`, name, task, shard, state, why, cause: shard.waiting_cause }];
 }
@@ -70,7 +72,7 @@ export function triesOf({ tasks = [] }: Run): Try[] {
         name,
         task,
         state: "skipped",
-        why: t("no shard: the node was unreachable or faulty when the task started"),
+        why: t("no shard: the node was unreachable, faulty or outdated when the task started"),
       };
     });
     const why = task.marked_done ? t("Marked as done") : (task.reason ?? "");

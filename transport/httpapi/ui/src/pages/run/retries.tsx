@@ -32,7 +32,7 @@ function Plan({ plan }: { plan: RetryPlan }) {
 }
 
 /** Offers the tasks that have not succeeded, beginning with those that failed. */
-function MarkDone({ run: { tasks = [] } }: { run: Run }) {
+function MarkDone({ run: { tasks = [], cancelling } }: { run: Run }) {
   const offered = ["failed", "cancelled", "upstream_failed"].flatMap((state) =>
     tasks.filter((task) => task.state === state && task.wait_driver !== "approval"),
   );
@@ -42,12 +42,18 @@ function MarkDone({ run: { tasks = [] } }: { run: Run }) {
     <div class="field" role="group" aria-label={label}>
       {label}
       <div class="spaced">
-        {offered.slice(0, maxNamed).map(({ name, shards }) => (
+        {offered.slice(0, maxNamed).map(({ name, shards, state }) => (
           <Check
             key={name}
             name="done"
             value={name}
-            label={shards > 1 ? t("{task} (all {n} shards)", { task: name, n: shards }) : name}
+            label={
+              shards <= 1
+                ? name
+                : state === "failed" && !cancelling
+                  ? t("{task} (its failed shards)", { task: name })
+                  : t("{task} (all {n} shards)", { task: name, n: shards })
+            }
           />
         ))}
         {offered.length > maxNamed && t("and {n} more", { n: offered.length - maxNamed })}
