@@ -36,8 +36,10 @@ func (v *View) predictCalls(p *retryPlan, at model.Time) {
 			continue
 		}
 		step.reason += "; "
-		if rt.Shards > 1 {
+		if rt.Shards > 1 && step.action == model.RetryContinues {
 			step.reason += "for its first unfinished call, "
+		} else if rt.Shards > 1 {
+			step.reason += "for every shard, including those that have succeeded, "
 		}
 		step.reason += v.predictCall(p, step, *rt, job, at)
 	}

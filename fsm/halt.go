@@ -80,7 +80,7 @@ func (v *View) checkNotHalted(run *model.Run, rt *model.RunTask, retried int) er
 	}
 	switch t := v.TaskSpec(run, rt.Name); {
 	case noteOnHalt(t, rt) != "":
-		return fmt.Errorf(`%w: max_failures has stopped task %s: once the run has ended, "rota retry %s" continues with the failed and the remaining shards`,
+		return fmt.Errorf(`%w: max_failures has stopped task %s: "rota retry %s" continues an ended run with the failed and the remaining shards`,
 			model.ErrConflict, rt.Name, run.ID)
 	case t.Shards.HaltsAt(rt.Failed - retried):
 		return fmt.Errorf("%w: task %s would still have more failed shards than max_failures allows: omit --shard to retry all of them", model.ErrConflict, rt.Name)

@@ -28,6 +28,9 @@ func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.
 	spec := v.Version(job.Key(), job.Version).Spec()
 	params, err := in.params(spec)
 	child := v.ChildToResume(s, params)
+	if why := f.rules.WhyNotCalled(v, s); why != "" && (child == nil || child.State.Ended() && child.State != model.RunSucceeded) {
+		return decision(s, fsm.WaitFail, "%s: retry with --mark-done %s to go on without it, or with --from-task %[2]s to choose all nodes again", why, s.Task)
+	}
 	waits := v.WhyCallWaits(run, s.Task, job, child) != ""
 	// An active child is checked too, unless the call waits, because it may fail before the decision is applied.
 	if err == nil && child != nil && (child.State.Ended() || !waits) && rt.UpdateChild && child.Version != job.Version {

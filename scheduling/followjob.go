@@ -8,6 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/scheduling/internal/awaited"
+	"github.com/rota-scheduler/rota/scheduling/placement"
 )
 
 // jobFollower decides about the tasks of the drivers job and wait, in one state. It reads everything that a decision
@@ -15,6 +16,7 @@ import (
 type jobFollower struct {
 	view      *fsm.View
 	schedules *schedules
+	rules     *placement.RuleBook
 	// runs caches the newest run of each awaited job for each run.time.
 	runs map[model.JobKey]map[model.Time]*model.Run
 	// busy lists the jobs that cannot take another child.

@@ -120,13 +120,35 @@ func (c *Cluster) orphaned(run *model.Run, s *model.Shard, rules *Rules) string 
 			return fmt.Sprintf("its node %s is %s", n.Name, why)
 		}
 	}
+	return whyUnfit(n, run, s, rules)
+}
+
+// whyUnfit returns why the node to which a shard is bound will never run it, or "". n, run and rules may be nil.
+func whyUnfit(n *model.Node, run *model.Run, s *model.Shard, rules *Rules) string {
 	switch {
 	case n == nil || n.Gone():
 		return "its node has left the cluster"
 	case rules != nil && !n.Understands(rules.kind.format):
 		return "its node " + n.Name + " must be upgraded to run this job"
+	case run != nil && run.BoundByCall() && !mayEverTake(n, rules, s.Weight):
+		return "the run was called for node " + n.Name + ", which cannot run this task: " + whyNever(n, rules, s.Weight)
 	case !mayEverTake(n, rules, s.Weight):
 		return "its node no longer meets the task's requirements"
+	}
+	return ""
+}
+
+// WhyNotCalled returns why a shard of a per_node task may not call its job for its node any more, or "". The node was
+// chosen when the task began, and the job or the node may have changed since.
+func (b *RuleBook) WhyNotCalled(v *fsm.View, s *model.Shard) string {
+	if s.NodeID == "" {
+		return ""
+	}
+	switch n, rules := v.Node(s.NodeID), b.OfShard(v, s).inAnyFormat(); {
+	case n == nil || n.Status == model.NodeLeft:
+		return "its node has left the cluster"
+	case !mayEverTake(n, rules, s.Weight):
+		return "node " + n.Name + " no longer meets the task's requirements (" + whyNever(n, rules, s.Weight) + ")"
 	}
 	return ""
 }

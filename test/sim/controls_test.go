@@ -142,3 +142,44 @@ func TestARunThatIsCalledForANodeFollowsAbsentNodes(t *testing.T) {
 		})
 	}
 }
+
+func TestAnUpdatedRunDoesNotCallItsJobForAnExcludedNode(t *testing.T) {
+	withScene(t, func(s *predictionScene) {
+		exclude := func(node string) {
+			s.applyText(fmt.Sprintf(`job "steps" {
+				task "t" { command = "/upgrade" }
+			}
+			job "roll" {
+				constraint {
+					attribute = "name"
+					operator  = "!="
+					value     = %q
+				}
+				task "hosts" {
+					driver = "job"
+					job    = "steps"
+					shards {
+						per_node     = true
+						max_parallel = 1
+						max_failures = 0
+					}
+				}
+			}`, node))
+		}
+		exclude("none")
+		s.startManual("roll", "r")
+		s.Run(time.Second)
+		exclude("n2")
+		s.Propose(model.OpUpdateRun, func(now model.Time) any { return fsm.UpdateRun{At: now, ID: "r", Version: 2} })
+		s.Run(10 * time.Second)
+		s.wantState("r", model.RunFailed)
+		s.must(s.client.RetryRunWith(s.t.Context(), "r", api.RetryRun{MarkDone: []string{"hosts"}}))
+		s.Run(10 * time.Second)
+		s.wantState("r", model.RunSucceeded)
+		var nodes []string
+		for _, run := range s.runsOfJob("steps") {
+			nodes = append(nodes, run.Nodes...)
+		}
+		s.same("the nodes", "steps", []string{"n1", "n3"}, nodes)
+	})
+}
