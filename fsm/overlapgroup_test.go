@@ -28,7 +28,7 @@ func TestOverlapAppliesOnlyAmongEqualValues(t *testing.T) {
 	for i := range 3 * MaxQueuedRuns {
 		before := l.work().Reads
 		l.took(l.startFor(fmt.Sprint(i)))
-		costs = append(costs, int(l.work().Reads-before))
+		costs = append(costs, l.work().Reads-before)
 	}
 	if last := costs[len(costs)-1]; last > costs[10] {
 		t.Errorf("a request reads %d rows beside 10 runs, and %d beside 300", costs[10], last)

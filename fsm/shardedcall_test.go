@@ -103,7 +103,7 @@ func TestTheWorkOfCallsIsLinear(t *testing.T) {
 			if rt := l.view().Task("r", "each"); rt.Done+rt.Failed != calls {
 				t.Fatalf("the task is %+v", rt)
 			}
-			return int(l.work().Reads + l.work().Writes)
+			return l.work().Reads + l.work().Writes
 		}
 		if few, many := cost(300), cost(3000); many > 13*few {
 			t.Errorf("exit code %d: 300 calls touch %d rows, and 3,000 calls touch %d", exit, few, many)

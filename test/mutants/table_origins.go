@@ -9,7 +9,7 @@ var originMutants = []mutant{
 	},
 	{
 		name: "pause-lets-runs-start", promise: "P4", breaks: "a waiting run starts although its job is paused",
-		edits: []edit{{"fsm/shard.go", "c.WaitsForResume(run) || ", ""}},
+		edits: []edit{{"fsm/shard.go", "v.WaitsForResume(run) || ", ""}},
 		test:  "TestFeaturesInCombination", in: "./fsm",
 	},
 	{

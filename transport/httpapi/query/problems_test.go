@@ -354,7 +354,9 @@ func TestARepeatingJobThatHangsInItsFirstRun(t *testing.T) {
 	c.job("mirror", func(s *model.JobSpec, _ *model.Task) {
 		s.Schedules, s.Triggers = nil, []model.Trigger{{Kind: model.TriggerRepeat, Delay: anHour / 6}}
 	})
-	c.run("mirror", "hangs")
+	id := c.Store.Read().NextRepeat(fsmtest.Key("mirror")).ID
+	c.Do(model.OpTimeoutRuns, fsm.TimeoutRuns{At: c.now, IDs: []string{id}})
+	c.start(id, "main", 0)
 	c.want(anHour)
 	c.want(anHour, "warning long_task mirror")
 }
