@@ -17,6 +17,10 @@ func (s *JobSpec) Warnings() []string {
 		found = append(found, fmt.Sprintf("job %s: run.last_success is that of the whole job, not of each %s: an incremental load needs a job for each value",
 			s.Key(), strings.Join(s.OverlapBy, " and ")))
 	}
+	if s.RepeatDelay() != 0 && slices.ContainsFunc(s.Schedules, func(sched Schedule) bool { return sched.Overlap == "" && s.RunOverlap == "" }) {
+		found = append(found, fmt.Sprintf(`job %s: a scheduled time is skipped while a run of the repeat trigger is active: `+
+			`set overlap = "queue" to run it afterwards, or "forbid" if that is intended`, s.Key()))
+	}
 	for i := range s.Schedules {
 		for _, text := range s.Schedules[i].warnings() {
 			found = append(found, fmt.Sprintf("job %s: %s", s.Key(), text))

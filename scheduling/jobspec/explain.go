@@ -57,6 +57,10 @@ var ofOthers = map[string]map[string]string{
 	},
 	"task": {
 		"cmd": "command", "environment": "env", "retries": asRetry, "max_retries": asRetry, "trigger_rule": "run_if",
+		"max_failures": "max_failures in the task's shards block", "extends": "use",
+	},
+	"trigger": {
+		"every": "delay", "interval": "delay", "after": "delay",
 	},
 }
 
@@ -78,7 +82,7 @@ var ofNomad = map[string]map[string]string{
 	"task": {
 		"config":       "not needed: put command and args directly in the task",
 		"resources":    `cpu and memory in the task: cpu = 0.5 for half a core (Nomad counts MHz), and memory = "256MiB" (Nomad writes 256)`,
-		"template":     noFiles,
+		"template":     noFiles + `. For a task_template, write use = "NAME"`,
 		"artifact":     noFiles,
 		"meta":         "env, or labels in the job",
 		"restart":      asRetry,

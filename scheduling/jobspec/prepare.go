@@ -281,6 +281,10 @@ func (p *preparer) reference(n *hclsyntax.ScopeTraversalExpr) hclsyntax.Expressi
 		return p.variable(n, p.env.deferredLocals[name])
 	case slices.Contains(runRoots, root):
 		return p.runReference(n)
+	case root == "locals":
+		stop(n.SrcRange, "Unknown variable", `There is no "locals" here. Write local.NAME, without the "s".`)
+	case root == "task_template":
+		stop(n.SrcRange, "Unknown variable", `A template is not a value. Write its name in quotes: use = "NAME".`)
 	case root == "each":
 		stop(n.SrcRange, "Unknown variable", `"each" is not available here. In the content of a dynamic block, use the block's name instead: dynamic "task" provides task.key and task.value.`)
 	}

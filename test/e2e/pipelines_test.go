@@ -145,6 +145,9 @@ func rollingUpgrade(b *pipelineBench) func() {
 		}
 		b.rota("retry", id)
 		shards := b.task(id, "hosts").Items
+		if logs := ask(b.t, b.c, b.c.Nodes[0], "logs", id, "hosts", "--shard", b.hosts[1]); !strings.Contains(logs.Stderr, shards[1].Child) {
+			b.t.Errorf("rota logs does not name the called run: %+v", logs)
+		}
 		for i, host := range b.hosts {
 			b.wantOutput(shards[i].Child, "stop", "stopped the shop on "+host)
 			b.wantOutput(shards[i].Child, "check", "the shop works on "+host)

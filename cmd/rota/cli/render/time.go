@@ -137,7 +137,7 @@ func Took(started, ended model.Time, now time.Time) string {
 	case ended == 0:
 		return Span(max(0, now.Sub(started.Time())).Truncate(time.Second))
 	default:
-		return Span(ended.Sub(started))
+		return Span(max(0, ended.Sub(started))) // reports of parallel tasks can arrive out of order
 	}
 }
 

@@ -52,7 +52,7 @@ func (f *follower) noteWait(task *api.Task, shard *api.Shard) {
 	case shard.Wait.Is(model.WaitRun) && shard.Wait.Time != 0:
 		note = fmt.Sprintf("Task %s: %s", task.Name, describe.Sentence(shard.Waiting))
 	}
-	if ref := shard.Ref(); note != "" && !f.announced[ref] && (f.want == nil || f.want(attempt{ref: ref})) {
+	if ref := shard.Ref(); note != "" && !f.announced[ref] && (f.want == nil || f.want(attempt{ref: ref, label: shard.Label})) {
 		f.announced[ref] = true
 		fmt.Fprintln(f.notes, render.Clean(note))
 	}

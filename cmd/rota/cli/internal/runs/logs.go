@@ -194,7 +194,7 @@ func (o *logOptions) print(ctx context.Context, f *follower, run *api.Run) error
 	f.reset()
 	defer f.noteWaits(run)
 	attempts := o.choose(startedAttempts(run))
-	if len(attempts) == 0 && slices.ContainsFunc(run.Tasks, func(t api.Task) bool { return o.task == "" && hasNote(&t) }) {
+	if len(attempts) == 0 && slices.ContainsFunc(run.Tasks, func(t api.Task) bool { return o.wantsNote(&t) }) {
 		return nil
 	}
 	if len(attempts) == 0 {
@@ -220,6 +220,12 @@ func checkHasOutput(run *api.Run, name string) error {
 		}
 	}
 	return nil
+}
+
+// wantsNote reports whether the options select a note of a task.
+func (o *logOptions) wantsNote(t *api.Task) bool {
+	selected := func(s api.Shard) bool { return s.Child != "" && o.wants(attempt{ref: s.Ref(), label: s.Label}) }
+	return o.task == "" && hasNote(t) || slices.ContainsFunc(t.Items, selected)
 }
 
 // firstChild returns the ID of the first run that a task has called, or "".
