@@ -70,7 +70,7 @@ func WithPrivateNode(ctx context.Context, capacity int, use func(context.Context
 	case err = <-used:
 	case <-ctx.Done():
 		select {
-		case <-used:
+		case err = <-used:
 		case <-time.After(time.Second):
 		}
 	}
