@@ -59,9 +59,13 @@ func endHalted(c *change, rt model.RunTask, at model.Time) {
 
 func shardsLeft(rt *model.RunTask) int { return rt.Shards - rt.Done - rt.Failed - rt.Skipped }
 
-// stoppedMidway reports whether a task with max_failures has failed before all of its shards had a result. rt may be nil.
+// stoppedMidway reports whether a task with max_failures has begun, and has ended before all of its shards had a result.
+// rt may be nil.
 func stoppedMidway(t *model.Task, rt *model.RunTask) bool {
-	return rt != nil && t.Shards.LimitsFailures() && rt.State == model.TaskFailed && rt.Made > 0 && shardsLeft(rt) > 0
+	if rt == nil || !t.Shards.LimitsFailures() || !rt.State.Failed() {
+		return false
+	}
+	return (rt.Made > 0 || rt.Again == againRest) && shardsLeft(rt) > 0
 }
 
 // noteOnHalt returns the text that is added to the failure of an ended task if max_failures has held shards back, or "".

@@ -73,3 +73,27 @@ func TestAMarkOnAHaltedTaskCoversOnlyItsFailedShards(t *testing.T) {
 	l.took(l.markDone("m1", "roll"))
 	l.wantWork(nil, model.RunSucceeded, "roll/2", "roll/3", "announce/0")
 }
+
+func TestAMarkOnACancelledRollingChangeCoversOnlyTheInterruptedShard(t *testing.T) {
+	l := haltLab(t, rolling(1, 0))
+	l.end("roll", 0, model.AttemptSucceeded)
+	l.must(model.OpCancelRun, CancelRun{l.now, "m1"})
+	l.wantRefusal(l.markDone("m1", "roll"), "a plain retry runs the remaining shards")
+	l.took(l.retry("m1", 1))
+	l.took(l.report(l.armedShard("m1", "roll", 1), ReportStarted, ""))
+	l.must(model.OpCancelRun, CancelRun{l.now, "m1"})
+	l.end("roll", 1, model.AttemptCancelled)
+	l.took(l.markDone("m1", "roll"))
+	l.wantWork(nil, model.RunSucceeded, "roll/2", "roll/3")
+}
+
+func TestALostGateIsNotMarkedForAnotherNode(t *testing.T) {
+	l, roll := labWithNodes(t), rolling(1, 0)
+	roll.Shards.Count, roll.Shards.PerNode = 0, true
+	l.put(spec("j", 1, roll))
+	run := l.fired("j", nil)
+	l.now = run.ScheduledAt
+	l.took(l.cut(l.gate(run), "n1", "n2"))
+	l.took(l.displace(l.armed(run.ID, "roll", "n2"), DisplaceLose))
+	l.wantRefusal(l.markDone(run.ID, "roll"), "no shard is known to have started")
+}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -29,15 +30,32 @@ func markDone(c *change, old *model.RunTask, at model.Time) {
 	c.putTask(&rt)
 }
 
-// markFailedShards lets the failed shards of a task succeed without running.
-func markFailedShards(c *change, rt *model.RunTask, at model.Time) {
+// unfinishedShards returns the shards of an ended task that have failed, or that the stop of the run has interrupted.
+func (v *View) unfinishedShards(rt *model.RunTask) []*model.Shard {
+	run := v.Run(rt.RunID)
+	if rt.Placeholder || !run.Opened { // its shard does not stand for a known item or node
+		return nil
+	}
+	return slices.DeleteFunc(slices.Collect(v.ShardsOfTask(rt.RunID, rt.Name)), func(s *model.Shard) bool {
+		interrupted := s.State == model.ShardCancelled && run.Cancelling && mayHaveBegun(s)
+		return s.Index >= rt.Made || s.State != model.ShardFailed && !interrupted
+	})
+}
+
+func namesOfShards(shards []*model.Shard) (names []string) {
+	for _, s := range shards {
+		names = append(names, cmp.Or(s.Label, strconv.Itoa(s.Index)))
+	}
+	return names
+}
+
+// markShards lets some shards of a task succeed without running.
+func markShards(c *change, rt *model.RunTask, shards []*model.Shard, at model.Time) {
 	voidTask(c, rt, reasonMarked)
-	for old := range c.ShardsOfTask(rt.RunID, rt.Name) {
-		if old.State == model.ShardFailed && old.Index < rt.Made {
-			s := *old
-			s.State, s.Reason = model.ShardSucceeded, "marked as done"+model.By(c.actor.String())+" at "+at.Seconds()
-			c.putShard(&s)
-		}
+	for _, planned := range shards {
+		s := *c.Shard(rt.RunID, rt.Name, planned.Index)
+		s.State, s.Reason = model.ShardSucceeded, "marked as done"+model.By(c.actor.String())+" at "+at.Seconds()
+		c.putShard(&s)
 	}
 }
 
@@ -78,7 +96,7 @@ func (v *View) checkMarks(p *retryPlan) error {
 		if !slices.Contains(p.marks, t.Name) {
 			continue
 		}
-		if why := cmp.Or(p.whyNotMarked(&step, ancestor), search.whyCallIsNotMarked(p.run, t)); why != "" {
+		if why := cmp.Or(p.whyNotMarked(&step, ancestor), search.whyStepIsNotMarked(p.run, &step)); why != "" {
 			return p.errNotMarked(t.Name, why)
 		}
 	}
@@ -103,13 +121,17 @@ func (p *retryPlan) whyNotMarked(step *retryStep, ancestor *model.Task) string {
 	case slices.Contains(p.from, step.task.Name):
 		return "it is also named with --from-task"
 	case step.marksShards && step.action != model.RetryContinues:
-		return "max_failures has stopped it, and the retry starts it from the beginning: " + step.reason
+		return "it has stopped midway, and the retry starts it from the beginning: " + step.reason
+	case step.marksShards && len(step.markedShards) == 0:
+		return "it has max_failures, and no shard is known to have started without success: a plain retry runs the remaining shards"
 	case step.action != model.RetryMarks && !step.marksShards:
 		return "the retry would not run it: " + step.reason
 	case step.task.IsApproval():
 		return "it is an approval: retry the run, and then approve the task"
 	case ancestor.IsApproval():
 		return "it needs the approval " + ancestor.Name + ": retry the run, which asks for that approval"
+	case ancestor != nil && slices.Contains(p.marks, ancestor.Name):
+		return "the remaining shards of task " + ancestor.Name + ", which comes before it, must run first"
 	case ancestor != nil:
 		return "the retry reopens task " + ancestor.Name + ", which comes before it: if that task is done too, add --mark-done " + ancestor.Name
 	}
@@ -167,6 +189,26 @@ type approvalSearch struct {
 	tasks    int
 }
 
+// whyStepIsNotMarked is like whyCallIsNotMarked, but ignores the shards that the retry still runs.
+func (s *approvalSearch) whyStepIsNotMarked(run *model.Run, step *retryStep) string {
+	if !step.marksShards || !step.task.CallsJob() {
+		return s.whyCallIsNotMarked(run, step.task)
+	}
+	var children []*model.Run
+	for _, shard := range step.markedShards {
+		children = s.appendCalled(children, shard.Child, step.task)
+	}
+	return s.searchCalls(step.task, children, len(children) == len(step.markedShards))
+}
+
+// appendCalled appends a run that a task has called, if that run can still be searched.
+func (s *approvalSearch) appendCalled(children []*model.Run, id string, t *model.Task) []*model.Run {
+	if child := s.v.Run(id); child != nil && child.Job == t.Other.Job && s.v.Spec(child) != nil {
+		return append(children, child)
+	}
+	return children
+}
+
 // whyCallIsNotMarked returns why the job that a task calls forbids a mark, or "". run is nil if the task's job has not
 // been started. If a shard of the task has no called run, every approval of the called job counts as not given.
 func (s *approvalSearch) whyCallIsNotMarked(run *model.Run, t *model.Task) string {
@@ -177,6 +219,11 @@ func (s *approvalSearch) whyCallIsNotMarked(run *model.Run, t *model.Task) strin
 		return ""
 	}
 	children, complete := s.calledRuns(run, t)
+	return s.searchCalls(t, children, complete)
+}
+
+// searchCalls searches the runs that a task has called. Unless they are complete, it also searches the whole called job.
+func (s *approvalSearch) searchCalls(t *model.Task, children []*model.Run, complete bool) string {
 	for _, child := range children {
 		if !child.State.Ended() {
 			return "the called run " + child.ID + " is active: wait for it, or cancel it"
@@ -208,9 +255,7 @@ func (s *approvalSearch) calledRuns(run *model.Run, t *model.Task) (children []*
 	}
 	rt := s.v.Task(run.ID, t.Name)
 	for call := range s.v.openCalls(rt) {
-		if child := s.v.Run(call.Child); child != nil && child.Job == t.Other.Job && s.v.Spec(child) != nil {
-			children = append(children, child)
-		}
+		children = s.appendCalled(children, call.Child, t)
 	}
 	return children, len(children) > 0 && len(children) >= rt.Shards-rt.Done && (rt.Child != "" || rt.Made == rt.Shards)
 }

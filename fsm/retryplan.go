@@ -38,10 +38,11 @@ type retryStep struct {
 	marked int
 	// keepsMark is set if the task keeps the mark of an earlier retry.
 	keepsMark bool
-	// marksShards is set if the task was named with --mark-done after max_failures had stopped it. Only its failed shards
-	// are marked, and it continues with the others.
-	marksShards bool
-	changed     bool
+	// marksShards is set if the task was named with --mark-done after it had stopped midway. Only markedShards are
+	// marked, and it continues with the others.
+	marksShards  bool
+	markedShards []*model.Shard
+	changed      bool
 	// waits is set if the task is reopened. A task that will be skipped also waits for the dependencies that run again.
 	waits bool
 }
@@ -179,7 +180,7 @@ func (v *View) planSteps(p *retryPlan) {
 		skipped[t.Name] = step.action == model.RetrySkips || step.action == model.RetryKeeps && rt.State == model.TaskSkipped
 		step.waits = step.runs() || step.hangs > 0 && v.supports(model.FeatureAncestorsFirst)
 		again[t.Name] = step.waits
-		step.planMark(was, rt, marks[t.Name])
+		v.planMark(&step, was, rt, marks[t.Name])
 		marks[t.Name] = step.action == model.RetryMarks
 		p.steps = append(p.steps, step)
 	}
@@ -208,12 +209,12 @@ func (s *retryStep) countDependency(again, renewed, marked bool) {
 }
 
 // planMark replaces the action of a task that would run, if the command marks that task as done.
-func (s *retryStep) planMark(was *model.Task, rt *model.RunTask, named bool) {
+func (v *View) planMark(s *retryStep, was *model.Task, rt *model.RunTask, named bool) {
 	switch {
 	case named && s.runs() && stoppedMidway(was, rt):
-		s.marksShards = true
+		s.marksShards, s.markedShards = true, v.unfinishedShards(rt)
 		if s.action == model.RetryContinues {
-			s.reason = "its failed shards are marked as done, and the remaining shards run"
+			s.reason = "these shards are marked as done, and the remaining shards run: " + few(namesOfShards(s.markedShards))
 		}
 	case named && s.runs():
 		s.action, s.reason, s.waits = model.RetryMarks, "it was named with --mark-done", false

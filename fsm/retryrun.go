@@ -193,7 +193,7 @@ func reopen(c *change, r *model.Run, plan *retryPlan, at model.Time) {
 		default:
 			r.TasksDone--
 			if step.marksShards {
-				markFailedShards(c, rt, at)
+				markShards(c, rt, step.markedShards, at)
 			}
 			again := redone(c, rt, step.hangs-step.marked+step.renewals, step.action != model.RetryContinues)
 			if plan.updates { // shards that have succeeded show that the condition was met

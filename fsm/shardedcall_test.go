@@ -81,13 +81,17 @@ func TestARepeatedTaskDoesNotTakeTheResultsOfItsEarlierCalls(t *testing.T) {
 }
 
 func TestMarkingACallCannotPassTheApprovalOfALaterShard(t *testing.T) {
-	l := shardedCallLab(t, model.Shards{Count: 2, MaxParallel: 1, MaxFailures: new(0)}, process("a"), approval("ok", "a"), process("b", "ok"))
+	l := shardedCallLab(t, model.Shards{Count: 3, MaxParallel: 1, MaxFailures: new(0)}, process("a"), approval("ok", "a"), process("b", "ok"))
 	s := l.decideShard(l.view().Shard("r", "each", 0), WaitCall)
 	l.exit(s.Child, "a", "n1", 0)
 	l.took(l.decideWait(s.Child, "ok", WaitEvaluated))
 	l.took(l.answer(s.Child, "ok", true))
 	l.exit(s.Child, "b", "n1", 1)
 	l.decideShard(s, WaitCollect)
+	l.took(l.markDone("r", "each"))
+	next := l.decideShard(l.view().Shard("r", "each", 1), WaitCall)
+	l.exit(next.Child, "a", "n1", 1)
+	l.decideShard(next, WaitCollect)
 	l.wantRefusal(l.markDone("r", "each"), "needs the approval ok")
 }
 

@@ -32,9 +32,9 @@ called also continues with its current version. To use a parameter's new default
 --from-task also repeats a task that succeeded, and every task that follows it.
 
 --mark-done lets a task succeed without running, after you have done its work by hand.
-If max_failures has stopped the task, only its failed shards are marked, and the others
-run. A mark is refused if it would pass an approval, if the task's output is needed, or
-if a task before it has to run again.
+The mark covers all shards, except that a task with max_failures that has stopped midway
+continues with its remaining shards. A mark is refused if it would pass an approval, if
+the task's output is needed, or if a task before it has to run again.
 
 --dry-run lists what would be kept and what would run, and changes nothing.
 

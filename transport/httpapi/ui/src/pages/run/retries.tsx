@@ -52,7 +52,7 @@ function MarkDone({ run: { tasks = [], cancelling } }: { run: Run }) {
                 ? name
                 : state === "failed" && !cancelling
                   ? t("{task} (its failed shards)", { task: name })
-                  : t("{task} (all {n} shards)", { task: name, n: shards })
+                  : t("{task} (all {n} shards; with max_failures, only those that started)", { task: name, n: shards })
             }
           />
         ))}
