@@ -189,6 +189,8 @@ func endWait(c *change, old *model.Shard, outcome, reason string, at model.Time)
 		state = model.ShardSucceeded
 	case model.AttemptCancelled:
 		state = model.ShardCancelled
+	case model.AttemptSkipped:
+		state = model.ShardSkipped
 	}
 	finishShard(c, s, state, c.clip(reason, model.MaxErrorText), at)
 }

@@ -16,7 +16,7 @@ type WaitAction string
 const (
 	// WaitExpire: the time Until has come.
 	WaitExpire WaitAction = "expire"
-	// WaitRelease and WaitSkip: the condition is true, or false.
+	// WaitRelease and WaitSkip: the condition is true, or false. WaitSkip also skips the call for an excluded node.
 	WaitRelease WaitAction = "release"
 	WaitSkip    WaitAction = "skip"
 	// WaitEvaluated: Time is the time of the awaited run, or Text the message of the approval.
@@ -155,6 +155,8 @@ func decideOutcomeOfWait(c *change, run *model.Run, old *model.Shard, d *WaitDec
 		}
 	case d.Action == WaitSucceed && w.Kind == model.WaitRun:
 		endWait(c, old, model.AttemptSucceeded, d.Text, at)
+	case d.Action == WaitSkip && w.Kind == model.WaitChild && old.NodeID != "" && !w.HasChild():
+		endWait(c, old, model.AttemptSkipped, d.Text, at)
 	case d.Action == WaitFail && w.Kind == model.WaitCondition:
 		endWait(c, old, model.AttemptStartFailed, d.Text, at)
 	case d.Action == WaitFail && old.Current.WasMade() && !w.HasChild():

@@ -28,8 +28,8 @@ func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.
 	spec := v.Version(job.Key(), job.Version).Spec()
 	params, err := in.params(spec)
 	child := v.ChildToResume(s, params)
-	if why := f.rules.WhyNotCalled(v, s); why != "" && (child == nil || child.State.Ended() && child.State != model.RunSucceeded) {
-		return decision(s, fsm.WaitFail, "%s: retry with --mark-done %s to go on without it, or with --from-task %[2]s to choose all nodes again", why, s.Task)
+	if d := f.checkNode(s, child); d != nil {
+		return d
 	}
 	waits := v.WhyCallWaits(run, s.Task, job, child) != ""
 	// An active child is checked too, unless the call waits, because it may fail before the decision is applied.
@@ -47,6 +47,21 @@ func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.
 	d := decision(s, fsm.WaitCall, "")
 	d.Params, d.Masked, d.Version = params, model.MaskParams(params, in.secretSet()), job.Version
 	return d
+}
+
+// checkNode returns the decision about a call whose node may no longer be used, or nil. child is the run that the call
+// continues, or nil. A node on which the job has already begun is never skipped, because it may be half changed.
+func (f *jobFollower) checkNode(s *model.Shard, child *model.Run) *fsm.WaitDecision {
+	why, excluded := f.rules.WhyNotCalled(f.view, s)
+	switch {
+	case why == "", child != nil && (!child.State.Ended() || child.State == model.RunSucceeded):
+		return nil
+	case excluded && s.Child == "":
+		return decision(s, fsm.WaitSkip, "%s", why)
+	case excluded && child != nil:
+		return decision(s, fsm.WaitFail, `%s, but its run is unfinished: "rota retry %s" completes that run; then retry this run`, why, child.ID)
+	}
+	return decision(s, fsm.WaitFail, "%s: a retry with --mark-done %s gives up all failed shards, and --from-task %[2]s repeats the task on all nodes", why, s.Task)
 }
 
 // callWaits reports whether a run cannot start a new child of a job now. A busy job is examined once in each pass.

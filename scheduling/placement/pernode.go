@@ -31,7 +31,7 @@ func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
 			cut.LeftOut = append(cut.LeftOut, n.Name)
 			continue
 		}
-		upToDate := calls || rules == nil || n.Understands(rules.kind.format) // the node of a call runs only the called job
+		upToDate := calls || !isOutdated(n, rules) // the node of a call runs only the called job
 		switch works := upToDate && c.isAvailable(n); {
 		case works && mayWait && c.facts.Suspect != nil && c.facts.Suspect(n.ID):
 			return fsm.Cut{}
@@ -48,6 +48,10 @@ func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
 	}
 	c.orderForRolling(cut.Nodes, rule)
 	return cut
+}
+
+func isOutdated(n *model.Node, rules *Rules) bool {
+	return rules != nil && !n.Understands(rules.kind.format)
 }
 
 func isOutOfService(n *model.Node) bool {
@@ -108,7 +112,8 @@ func (c *Cluster) orphaned(run *model.Run, s *model.Shard, rules *Rules) string 
 		return ""
 	}
 	n := c.view.Node(s.NodeID)
-	if n != nil && c.byID[n.ID] == nil && n.Status != model.NodeLeft && c.view.Settings().Supports(model.FeatureAbsentNodes) {
+	absent := n != nil && (c.byID[n.ID] == nil || isOutdated(n, rules))
+	if absent && n.Status != model.NodeLeft && c.view.Settings().Supports(model.FeatureAbsentNodes) {
 		rule, _ := c.shardsOf(s)
 		if run != nil && run.BoundByCall() && !rule.ForEachNode() {
 			rule = c.view.BindingRule(run)
@@ -128,7 +133,7 @@ func whyUnfit(n *model.Node, run *model.Run, s *model.Shard, rules *Rules) strin
 	switch {
 	case n == nil || n.Gone():
 		return "its node has left the cluster"
-	case rules != nil && !n.Understands(rules.kind.format):
+	case isOutdated(n, rules):
 		return "its node " + n.Name + " must be upgraded to run this job"
 	case run != nil && run.BoundByCall() && !mayEverTake(n, rules, s.Weight):
 		return "the run was called for node " + n.Name + ", which cannot run this task: " + whyNever(n, rules, s.Weight)
@@ -139,18 +144,18 @@ func whyUnfit(n *model.Node, run *model.Run, s *model.Shard, rules *Rules) strin
 }
 
 // WhyNotCalled returns why a shard of a per_node task may not call its job for its node any more, or "". The node was
-// chosen when the task began, and the job or the node may have changed since.
-func (b *RuleBook) WhyNotCalled(v *fsm.View, s *model.Shard) string {
+// chosen when the task began, and the job or the node may have changed since. excluded is set if the node is still a member.
+func (b *RuleBook) WhyNotCalled(v *fsm.View, s *model.Shard) (why string, excluded bool) {
 	if s.NodeID == "" {
-		return ""
+		return "", false
 	}
 	switch n, rules := v.Node(s.NodeID), b.OfShard(v, s).inAnyFormat(); {
 	case n == nil || n.Status == model.NodeLeft:
-		return "its node has left the cluster"
+		return "its node has left the cluster", false
 	case !mayEverTake(n, rules, s.Weight):
-		return "node " + n.Name + " no longer meets the task's requirements (" + whyNever(n, rules, s.Weight) + ")"
+		return "node " + n.Name + " no longer meets the task's requirements (" + whyNever(n, rules, s.Weight) + ")", true
 	}
-	return ""
+	return "", false
 }
 
 // away returns why a node has not been able to work for model.AbsentAfter, in words that follow "the node is"; "" if that is not so.

@@ -172,11 +172,6 @@ func TestAnUpdatedRunDoesNotCallItsJobForAnExcludedNode(t *testing.T) {
 		exclude("n2")
 		s.Propose(model.OpUpdateRun, func(now model.Time) any { return fsm.UpdateRun{At: now, ID: "r", Version: 2} })
 		s.Run(10 * time.Second)
-		s.wantState("r", model.RunFailed)
-		s.Propose(model.OpRetryRunWith, func(now model.Time) any {
-			return fsm.RetryRunWith{RetryRun: fsm.RetryRun{At: now, ID: "r", Number: 1}, MarkDone: []string{"hosts"}}
-		})
-		s.Run(10 * time.Second)
 		s.wantState("r", model.RunSucceeded)
 		var nodes []string
 		for _, run := range s.runsOfJob("steps") {
