@@ -59,7 +59,7 @@ func (f *forecaster) withRepeat(s *series, j *catalog.Job, r model.Range) *serie
 	}
 	f.note("a job with a repeat trigger is listed only with its next run, which is known once the previous run has ended")
 	run := f.view.NextRepeat(j.Key)
-	if run == nil {
+	if run == nil || s != nil && s.table.NextRun(r.From-1).Time <= run.NotBefore && s.Skipped < s.Count { // an earlier run restarts the delay
 		return s
 	}
 	table, _ := cronspec.NewTimetable(j.Key, []model.Schedule{{At: []model.Time{run.RunTime()}, Overlap: model.OverlapQueue}})

@@ -28,7 +28,7 @@ func (p *pastSchedules) in(version *model.JobVersion, t model.Time) model.Schedu
 }
 
 // at returns the schedules for a time, and reports whether they are known. then is the version that had the time due,
-// or nil. If the times have been edited since, a schedule stands in for an old one that had the same parameters.
+// or nil. If the times have been edited since, a schedule stands in for an old schedule with the same parameters.
 func (p *pastSchedules) at(t model.Time, then *model.JobVersion) (set model.ScheduleSet, known bool) {
 	now := p.current.Spec()
 	set = p.in(p.current, t)

@@ -45,6 +45,9 @@ func (d *dueTimes) of(j *catalog.Job, active bool) (next model.Time, overdue tim
 	if delay == 0 {
 		return next, overdue
 	}
+	if firstRun := j.Stats == nil || j.Stats.LastEndedAt == 0; firstRun && j.Version.Outline().Expected == 0 {
+		overdue = 0 // the delay says nothing about the duration of a run
+	}
 	next = table.NextRun(d.now, spent...).Time
 	if run := d.view.NextRepeat(j.Key); run != nil {
 		next = model.Earliest(next, run.NotBefore)
