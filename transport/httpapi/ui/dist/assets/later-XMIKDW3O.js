@@ -792,8 +792,8 @@ Cron`),d],[o(`Every
 跳过或移除`),n("skip","remove")],[o(`New workspace
 新工作区`),e.new_workspace]]})}function um({run:{tasks:e=[],cancelling:n}}){let r=["failed","cancelled","upstream_failed"].flatMap(a=>e.filter(i=>i.state===a&&i.wait_driver!=="approval"));if(r.length===0)return null;let s=o(`Mark as done, if you have done the work by hand
 将已手动处理的任务标记为完成`);return t("div",{class:"field",role:"group","aria-label":s,children:[s,t("div",{class:"spaced",children:[r.slice(0,Qt).map(({name:a,shards:i,state:l})=>t(Se,{name:"done",value:a,label:i<=1?a:l==="failed"&&!n?o(`{task} (its failed shards)
-{task}（失败的分片）`,{task:a}):o(`{task} (all {n} shards)
-{task}（全部 {n} 个分片）`,{task:a,n:i})},a)),r.length>Qt&&o(`and {n} more
+{task}（失败的分片）`,{task:a}):o(`{task} (all {n} shards; with max_failures, only those that started)
+{task}（全部 {n} 个分片；设置了 max_failures 时仅限已启动的分片）`,{task:a,n:i})},a)),r.length>Qt&&o(`and {n} more
 另有 {n} 项`,{n:r.length-Qt})]})]})}var Ya=e=>t("p",{children:o(`The run continues with version {to} instead of {from}.
 此运行将使用版本 {to} 继续，而不是版本 {from}。`,{to:e.current_version??0,from:e.version})});function cr(e,n){let r=kn(n&&!e.current_version?[]:[e]),s=e.tasks?.filter(({state:c})=>c==="succeeded")??[],a=c=>({update:n,from_tasks:[U(c,"from")].filter(Boolean),mark_done:c.has("done")?c.getAll("done"):void 0}),i=async c=>t(pm,{plan:await E("POST",Te(e.id,"/retry/plan"),a(c))}),l=c=>E("POST",Te(e.id,"/retry"),a(c));return{...r,verb:n?o(`Retry with the current version
 用当前版本重试`):r.verb,body:t(b,{children:[n?Ya(e):r.body,s.length>0&&t(ne,{name:"from",label:o(`Also repeat a successful task and all tasks after it
