@@ -28,7 +28,7 @@ func (s *JobSpec) Warnings() []string {
 	}
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
-		for _, text := range slices.Concat(t.programWarnings(), s.scriptWarnings(t), t.loginWarnings(), t.shardWarnings()) {
+		for _, text := range slices.Concat(t.programWarnings(), s.scriptWarnings(t), t.loginWarnings(), t.shardWarnings(), t.skippedLoadWarnings()) {
 			found = append(found, fmt.Sprintf("job %s, task %q: %s", s.Key(), t.Name, text))
 		}
 	}
@@ -41,6 +41,15 @@ func (s *JobSpec) Warnings() []string {
 		}
 	}
 	return found
+}
+
+// skippedLoadWarnings warns about an incremental load that its own exit code or another task's output can skip.
+func (t *Task) skippedLoadWarnings() []string {
+	maySkip := t.ExitCodes != nil && len(t.ExitCodes.Skip) > 0 || slices.ContainsFunc(t.ReferencesIn(t.When), t.isOutput)
+	if maySkip && slices.Contains(t.References(), LastSuccessReference) {
+		return []string{"run.last_success advances even if this task is skipped: skip it only if there is nothing to load, and otherwise let it fail or poll"}
+	}
+	return nil
 }
 
 func (t *Task) shardWarnings() []string {

@@ -102,3 +102,12 @@ func TestPastedCode(t *testing.T) {
 		}
 	}
 }
+
+func TestWarningOfALoadThatCanBeSkipped(t *testing.T) {
+	for when, want := range map[string]int{"": 0, "${params.incremental}": 0, "${tasks.ready.output}": 1} {
+		s := JobSpec{Name: "j", Tasks: []Task{{Name: "load", Command: "/load", Args: []string{"${run.last_success}"}, When: when}}}
+		if got := s.Warnings(); len(got) != want {
+			t.Errorf("when = %q has the warnings %q", when, got)
+		}
+	}
+}
