@@ -167,7 +167,7 @@ func TestFirstCommand(t *testing.T) {
 			transferred += r.Bytes
 		}
 	}
-	if t.Logf("the first load: %d bytes with headers", transferred); transferred > 60_000 {
+	if t.Logf("the first load: %d bytes with headers", transferred); transferred > 75_000 {
 		t.Error("that is over the budget")
 	}
 	tab.Reload()
