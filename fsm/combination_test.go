@@ -187,6 +187,8 @@ func (m *mixer) stepOf(s *model.Shard, outcome string) bool {
 	run := m.view().Run(s.RunID)
 	free := m.view().ConditionMet(run)
 	switch {
+	case s.State == model.ShardPending && run.ReadsLastSuccess && !free: // it is not placed, so the leader decides
+		return run.OverlapPolicy().Skips && !run.Held && run.NotBefore <= m.now && m.displace(s, DisplaceSkip) == nil
 	case s.State == model.ShardPending:
 		node := "n1"
 		if s.NodeID != "" {

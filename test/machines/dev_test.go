@@ -7,7 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/test/guest"
 )
 
-// TestDev runs "rota dev --demo" in each kind of cgroup that a shell can be in.
+// TestDev runs "rota try" and "rota dev --demo" in each kind of cgroup that a shell can be in.
 func TestDev(t *testing.T) {
 	long(t)
 	const delegated = "systemd-run --scope -p Delegate=yes "
@@ -28,6 +28,12 @@ func TestDev(t *testing.T) {
 			{"delegated scope", g.Shell, delegated, "out of memory (limit 24 MiB)"},
 		} {
 			t.Run(c.name, func(t *testing.T) {
+				tried := "succeeded" // rota try ignores a limit that it cannot enforce
+				if c.prefix == delegated {
+					tried = c.limit
+				}
+				wantText(t, "rota try", c.shell.Run(t, c.prefix+"rota try /srv/jobs.hcl above-memory 2>&1 || true"), tried)
+				c.shell.Run(t, "! pgrep --exact rota && ! ls -d /tmp/rota-*")
 				pid := c.shell.Run(t, c.prefix+"rota dev --demo >dev.log 2>&1 & echo $!")
 				defer func() {
 					log := c.shell.Run(t, "kill "+pid+" || true; tail --pid "+pid+" -f /dev/null; cat dev.log")

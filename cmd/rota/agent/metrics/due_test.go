@@ -40,6 +40,11 @@ func TestTwoPeriods(t *testing.T) {
 		l.now = at("03-02 02:00")
 		l.end(l.start(l.request("a")), time.Nanosecond, model.AttemptFailed)
 	}
+	repeatDaily := func(l *lab) {
+		spec := fsmtest.Spec("a")
+		spec.Triggers = []model.Trigger{{Kind: model.TriggerRepeat, Delay: model.Day}}
+		l.put(spec)
+	}
 	type steps = []func(*lab)
 	daily, everyHour := schedules{{Cron: "0 2 * * *"}}, schedules{{Cron: "0 * * * *"}}
 	for name, c := range map[string]struct {
@@ -74,6 +79,8 @@ func TestTwoPeriods(t *testing.T) {
 		"failed since":   {everyHour, steps{apply("03-02 00:40", "0 * * * *", 3*time.Hour), fail, hang}, "03-02 02:00"},
 		"paused":         {daily, steps{pause("03-02 01:00", true)}, ""},
 		"no schedule":    {nil, nil, ""},
+		"repeat":         {nil, steps{repeatDaily, succeed("03-02 01:00", 0)}, "03-04 01:00"},
+		"first repeat":   {nil, steps{repeatDaily, hang}, ""},
 		"once":           {schedules{{At: []model.Time{at("03-03 00:00")}}}, nil, ""},
 	} {
 		for mode, settings := range map[string]Settings{"by job": byJob, "grouped": {}} {
