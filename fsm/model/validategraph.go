@@ -26,7 +26,7 @@ func (v *validator) graph(s *JobSpec) {
 	shards, formats := 0, map[string]string{}
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
-		shards += t.Shards.known()
+		shards += t.Shards.KnownCount()
 		if t.RunIfStopped {
 			v.runIfStopped(t, byName)
 		}

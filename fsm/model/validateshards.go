@@ -69,7 +69,7 @@ func (v *validator) shardItems(path string, s *Shards) {
 
 // shardNames checks that there is a name for each shard, which means that one and no other.
 func (v *validator) shardNames(path string, s *Shards) {
-	switch n := s.known(); {
+	switch n := s.KnownCount(); {
 	case s.PerNode || s.ItemsFrom != "":
 		v.add(path, "these shards are known only when the job runs: each is named after its node or its item")
 	case len(s.Names) > MaxShards:
@@ -95,9 +95,8 @@ func (v *validator) shardNames(path string, s *Shards) {
 	}
 }
 
-// known returns how many shards a task surely has, whatever lists and nodes there are
-// when it runs.
-func (s *Shards) known() int {
+// KnownCount returns the number of shards of a task, or 1 if that depends on the lists or the nodes of a run. s may be nil.
+func (s *Shards) KnownCount() int {
 	switch {
 	case s == nil, s.PerNode, s.PerExecutor, s.ItemsFrom != "":
 		return 1

@@ -128,10 +128,7 @@ func (p *prediction) addShards(task *model.Task, step Step) (err error) {
 		p.slice, step.Notes = nil, append(step.Notes, "for each shard")
 		return p.addWork(task, step)
 	}
-	count := shards.Pieces()
-	if whole := shards.Slice(0, 1, nil); shards.Divides() {
-		count = model.PiecesOf(whole.End-whole.Start, cmp.Or(count, len(whole.Items)))
-	}
+	count := shards.KnownCount()
 	for i := range min(count, maxShards) {
 		p.slice = new(shards.Slice(i, count, nil))
 		p.shardName = cmp.Or(shards.LabelOf(*p.slice), strconv.Itoa(i))
