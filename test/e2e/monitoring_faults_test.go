@@ -180,6 +180,8 @@ func (w *watched) breakWork() {
 	w.write(filepath.Join(w.dir, "done"), 0)
 	w.must(errors.Join(os.Remove(filler), os.Remove(filepath.Join(w.dir, "broken"))))
 	outputOf(t, w.Cluster, "pause", "train")
+	// Setting the clock back leaves a few seconds of spent times, which a periodic check may find.
+	w.caused = append(w.caused, `alertname="RotaProblem", kind="spent_times"`)
 	outputOf(t, w.Cluster, "clock", "set", "--yes")
 	w.await("the alerts to resolve", `absent(ALERTS{alertname!~"RotaJobMissed|RotaReceiverFailing"})`) // these two take longer
 }
