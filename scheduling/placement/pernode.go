@@ -85,6 +85,23 @@ func (c *Cluster) orderForRolling(ids []string, rule *model.Shards) {
 	}
 }
 
+// gateNodes returns the nodes on which the gate of a per_node task may start, and nil for any other shard. A rolling task
+// starts on the first of its nodes that is available, because a node must open the run even if an earlier node is absent.
+func (c *Cluster) gateNodes(s *model.Shard, rules *Rules) []string {
+	if len(s.Among) == 0 {
+		return nil
+	}
+	if rule, _ := c.shardsOf(s); !rule.LimitsFailures() {
+		return s.Among
+	}
+	for _, id := range s.Among {
+		if n := c.view.Node(id); n != nil && c.isAvailable(n) && mayEverTake(n, rules, s.Weight) {
+			return []string{id}
+		}
+	}
+	return s.Among
+}
+
 func (c *Cluster) lastContact(n *model.Node) time.Duration {
 	if c.facts.LastContact == nil {
 		return 0

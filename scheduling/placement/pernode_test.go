@@ -1,7 +1,9 @@
 package placement
 
 import (
+	"slices"
 	"testing"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -25,6 +27,38 @@ func TestAnOlderWorkerIsNotOmittedSilently(t *testing.T) {
 		cut := NewCluster(v, Facts{Ready: allReady}, noon).cutFor(first, NewRuleBook().OfShard(v, first))
 		if len(cut.Nodes) != c.nodes || len(cut.LeftOut) != 2-c.nodes {
 			t.Errorf("%+v: the task has the nodes %v, and leaves out %v", c, cut.Nodes, cut.LeftOut)
+		}
+	}
+}
+
+func TestARollingTaskStartsOnItsFirstAvailableNode(t *testing.T) {
+	all := []string{"a", "b", "c"}
+	for name, c := range map[string]struct {
+		maxFailures  *int
+		absent, want []string
+	}{
+		"rolling":           {new(0), nil, all[:1]},
+		"first node absent": {new(0), all[:1], all[1:2]},
+		"all nodes absent":  {new(0), all, all},
+		"not rolling":       {nil, nil, all},
+	} {
+		s := fsmtest.New(t)
+		for _, node := range all {
+			s.Enroll(noon, node, model.Format, "web")
+		}
+		spec := specIn("web", "each", nil)
+		spec.Tasks[0].Shards = &model.Shards{PerNode: true, AbsentNodes: model.AbsentFail, MaxFailures: c.maxFailures}
+		s.Put(noon, spec)
+		facts := Facts{Ready: allReady, LastContact: func(node string) time.Duration {
+			if slices.Contains(c.absent, node) {
+				return leftOutAfter
+			}
+			return 0
+		}}
+		v, gate := s.Store.Read(), &model.Shard{Namespace: "web", Job: "each", Version: 1, Task: spec.Tasks[0].Name, Weight: 1, Among: all}
+		request := NewCluster(v, facts, noon).requestFor(v, &model.Run{}, gate, NewRuleBook().OfShard(v, gate), noon)
+		if !slices.Equal(request.Among, c.want) {
+			t.Errorf("%s: the task may start on %v, want %v", name, request.Among, c.want)
 		}
 	}
 }

@@ -219,7 +219,7 @@ func (c *Cluster) parts(best *choice, r *Request) string {
 func (c *Cluster) requestFor(v *fsm.View, run *model.Run, s *model.Shard, rules *Rules, start model.Time) *Request {
 	r := &Request{
 		Ref: s.Ref(), Job: s.JobKey(), Version: s.Version, Rules: rules, Weight: s.Weight, Line: s.Line,
-		Pools: PoolsWithQuota(v, s.Namespace, s.Weight, s.Pools), Start: start, Only: s.NodeID, Among: s.Among,
+		Pools: PoolsWithQuota(v, s.Namespace, s.Weight, s.Pools), Start: start, Only: s.NodeID, Among: c.gateNodes(s, rules),
 	}
 	if n := len(s.Past); n > 0 && s.Past[n-1].Outcome != model.AttemptNever && s.Past[n-1].Outcome != model.AttemptNotYet {
 		r.Avoid = s.Past[n-1].Node
