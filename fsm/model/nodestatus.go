@@ -28,6 +28,9 @@ type nodeStatus struct {
 	gone bool
 }
 
+// To add a status, add a row, and make setStatus in fsm/node.go refuse it until the cluster supports its [Feature].
+// Decide how it affects health in transport/httpapi/query/healthnodes.go. The web UI needs a color in
+// components/states.ts and a translation in glossary/zh.json.
 var nodeStatuses = [...]nodeStatus{
 	{name: NodeReady},
 	{name: NodeDraining, drains: true},

@@ -14,8 +14,7 @@ const (
 	OverlapReplace = "replace"
 )
 
-// OverlapPolicy determines how a run treats earlier runs of its job that are still active. To add a policy that
-// combines these properties, add a row to the table below.
+// OverlapPolicy determines how a run treats earlier runs of its job that are still active.
 type OverlapPolicy struct {
 	Name string
 	// Exclusive is true if the run waits until the earlier runs have ended.
@@ -27,6 +26,8 @@ type OverlapPolicy struct {
 	Replaces bool
 }
 
+// To add a policy, add a row, a [Feature] with a row in specFeatures, and a translation in
+// transport/httpapi/ui/glossary/zh.json. Handle a new property in the executor's reconcileGate.
 var overlapPolicies = [...]OverlapPolicy{
 	{Name: OverlapAllow},
 	{Name: OverlapForbid, Exclusive: true, Skips: true},

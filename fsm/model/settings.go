@@ -41,6 +41,11 @@ type Settings struct {
 	SlowDisks []SlowDisk `codec:"sd,omitempty" json:"-"`
 }
 
+// To add a setting of the cluster, check its bounds in ValidateLogged. In transport/httpapi/internal/cluster, refuse it
+// until the cluster supports its Feature (settings.go), and add a row to omitted.go so that older clients keep it. For
+// a setting of the autoscaler, check the feature in AdmitAutoscale, which both routes call. The command line shows and
+// changes settings in cmd/rota/cli/internal/operations.
+
 // ClusterSettings holds the settings that an operator can change for the whole cluster.
 type ClusterSettings struct {
 	// RegionLatency declares round-trip times between regions, which are used instead of the measured times.

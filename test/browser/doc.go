@@ -21,4 +21,13 @@
 //   - Selectors match only visible elements. They search open shadow roots if the document has no match.
 //
 // The methods of [Tab] call Fatal, so they must be called from the goroutine of the tab's test.
+//
+// # Running the tests
+//
+// "make browser" runs the tests at full size, which takes over an hour, and also fails if a measured time exceeds its
+// limit. ROTA_SOAK=1m shortens the soak test. After a change to the web UI, review the screenshots of every view:
+//
+//	ROTA_PICTURES=DIR go test -run TestViews/pictures ./test/browser
+//
+// With the same variable, TestActions and TestSettings write pictures of dialogs.
 package browser

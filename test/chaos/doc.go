@@ -21,4 +21,17 @@
 //
 // The tests need root, the ip command and TUN devices. A scenario that needs more, such as a loop device, mkfs.ext4 or
 // an older version of rota, names the missing requirement when it is skipped.
+//
+// Set ROTA_NO_NETNS=1 on a host where root cannot create network namespaces. To run one scenario:
+//
+//	CHAOS=1s CHAOS_ONLY='^hung-disk$' go test -count=1 -v ./test/chaos
+//	CHAOS=1s CHAOS_ONLY=region-b-lost CHAOS_OUTAGE=10m go test -count=1 -v -timeout 1h ./test/chaos
+//
+// # Faults that are not covered
+//
+//   - The loss of a disk's write cache, and clock steps. The simulator covers both.
+//   - A disk that returns wrong data while an agent runs. Log entries and votes have checksums.
+//   - Reads from a hung disk. The test freezes the file system, which still serves reads.
+//   - Less than a twentieth of a core for each node. Leaders then change faster than work completes.
+//   - More than fifteen nodes, and mixed versions that are far apart.
 package chaos

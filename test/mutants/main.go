@@ -9,6 +9,9 @@
 //
 // With -sim, it also runs N random schedules in the simulator for each mutant, and prints how many of them detect a
 // violation. That number does not affect the exit code.
+//
+// These rules of the model have no mutant: LapseFirst, SingleAttempt, CancelWaits, CancelFinal, ReplacerWanted,
+// GateFirst, FreshRun and OneLine.
 package main
 
 import (

@@ -26,4 +26,14 @@
 // A failed schedule is reduced to the steps that are needed for the failure, and is printed with each node's view of
 // the affected key. After the fix, add it to testdata/schedules. Steps have exact virtual times, but goroutine
 // scheduling and Raft's timeouts are random, so a schedule may need several runs to fail again.
+//
+//	make sim ROTA_SIM_SEEDS=5000                                         more random schedules
+//	ROTA_SIM_SEED=4711 go test -run TestRandomSchedules ./test/sim       the schedule of one seed
+//	ROTA_SIM_FILE=steps.txt go test -run TestKeptSchedules ./test/sim    a schedule that a failed test printed
+//	go test -race -short -timeout 1h ./test/sim                          all scenes under the race detector
+//
+// # Limits
+//
+// Between regions, the simulator models delay, jitter and TCP retransmissions, but not lost gossip packets or limited
+// bandwidth. The interval between the supervisor's last check and the exec is tested only with real processes.
 package sim

@@ -11,6 +11,11 @@ import (
 
 // commandGroups assigns each top-level command to a task. The help text, docs/cli.md and the man page list the groups
 // and their commands in this order.
+//
+// To add a command, list it here and in Commands of its package, and give it an Example. Name its arguments as other
+// commands do (JOB, RUN, TASK, NODE, FILE), because completion is derived from these names; completesources.go has the
+// other values. Format times with App.FormatTime or app.TimeCell. If the command reads or changes the local machine,
+// add it to localCommands in cmd/rota/dist/advice_test.go, so that the test does not run it.
 var commandGroups = []struct {
 	title string
 	names []string

@@ -18,4 +18,11 @@
 // response omits the gauges of jobs and reports that they are missing.
 //
 // An event that occurs during a change of leader may not be counted by any node. Gauges are not affected.
+//
+// # New metrics
+//
+// To add a metric, use cluster.go for the cluster, state.go for the state of jobs, tally.go for their events, or
+// cmd/rota/agent/metrics.go for the node. Do not use the labels job and instance, which Prometheus sets. A metric of
+// jobs must also make sense for a group, and must not decode specs. If it deserves an alert, add a rule to
+// docs/monitoring and a fault to test/e2e/monitoring_faults_test.go.
 package metrics

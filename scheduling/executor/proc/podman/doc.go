@@ -28,6 +28,7 @@
 // The containers in a user's named networks share a DNS server and, if podman is rootless, a process that connects them
 // to the outside. These helpers start in the cgroup of the first attempt that needs them. When that attempt ends, the
 // monitor moves them to its own cgroup, and podman stops them after the last container.
+// Named networks are tested with netavark 1.4 and slirp4netns under systemd.
 //
 // # Signals and failures
 //
