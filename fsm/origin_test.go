@@ -3,7 +3,6 @@ package fsm
 import (
 	"cmp"
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 
@@ -53,7 +52,7 @@ func (l *originLab) runPast(trigger string, t model.Time) {
 	l.must(model.OpQueueBackfills, QueueBackfills{At: l.now, Trigger: trigger, Jobs: []BackfillJob{{Job: key("j"), Times: []BackfillTime{{Time: t}}}}})
 }
 
-// waitingRunOf creates a waiting run for each row of the manual's table.
+// waitingRunOf creates a waiting run for each row of fatesByOrigin.
 var waitingRunOf = map[string]func(l *originLab){
 	"`schedule`, not yet due": func(l *originLab) { l.fired("j", nil) },
 	"`schedule`":              func(l *originLab) { l.fireIsDue() },
@@ -93,7 +92,7 @@ var waitingRunOf = map[string]func(l *originLab){
 	},
 }
 
-// fateOf describes what has become of a waiting run, in the words of the manual.
+// fateOf describes what has become of a waiting run, in the words of fatesByOrigin.
 func (l *originLab) fateOf(was *model.Run) string {
 	if run := l.view().Run(was.ID); run != nil && run.Delayed() {
 		l.wake(run)
@@ -163,7 +162,7 @@ func (l *originLab) retryAndDescribe(run *model.Run) string {
 	return "same time"
 }
 
-// operations has each column of the manual's table. A function returns the word for its cell.
+// operations has everything that can be done to a waiting run. Each function returns the run's fate.
 var operations = map[string]func(l *originLab, run *model.Run) string{
 	"pause": func(l *originLab, run *model.Run) string {
 		l.pause("j", true)
@@ -225,48 +224,70 @@ var operations = map[string]func(l *originLab, run *model.Run) string{
 	},
 }
 
-// originTable returns the rows of the manual's table, starting with its header.
-func originTable(t *testing.T) (rows [][]string) {
-	page, err := os.ReadFile("../docs/runs.md")
-	if err != nil {
-		t.Fatal(err)
+// originFates describes what the operations do to a waiting run of one origin.
+type originFates struct{ pause, replace, retry, apply, restore string }
+
+// byOperation returns the fate for each key of operations, including those that treat all origins alike.
+func (f originFates) byOperation() map[string]string {
+	return map[string]string{
+		"pause": f.pause, "replace": f.replace, "retry": f.retry, "apply, rollback": f.apply, "restore": f.restore,
+		"update": "updated", "delete": "cancelled", "clock change": "kept",
 	}
-	_, rest, _ := strings.Cut(string(page), "| origin |")
-	table, _, _ := strings.Cut("| origin |"+rest, "\n\n")
-	for line := range strings.Lines(table) {
-		if !strings.HasPrefix(line, "|---") {
-			rows = append(rows, strings.Split(strings.Trim(line, "| \n"), " | "))
-		}
-	}
-	return rows
 }
 
-// TestTheTableOfOrigins plays every cell of the table in docs/runs.md, under each overlap policy.
+// fatesByOrigin specifies what happens to a waiting run; docs/runs.md has a summary. The fates are:
+//
+//   - kept: the run starts as it would have, with its version of the job.
+//   - held: it waits until the job is resumed.
+//   - skipped: it is removed, and its time is recorded as skipped.
+//   - cancelled: it ends with a cause.
+//   - decided again: it is removed, and the new version's schedule decides whether its time is due.
+//   - updated: it moves to the current version, and keeps its origin.
+//   - same time, same day, same node: a retry keeps the trigger and the time, and also the day or the node.
+var fatesByOrigin = map[string]originFates{
+	"`schedule`, not yet due":     {"skipped", "skipped", "refused", "decided again", "skipped"},
+	"`schedule`":                  {"skipped", "skipped", "same time", "kept", "skipped"},
+	"`heal`":                      {"held", "kept", "same time", "kept", "cancelled"},
+	"`backfill`":                  {"held", "kept", "same time", "kept", "cancelled"},
+	"`after`":                     {"held", "cancelled", "same time", "kept", "cancelled"},
+	"`after` with `same_day`":     {"held", "kept", "same day", "kept", "cancelled"},
+	"`notify`":                    {"held", "cancelled", "same time", "kept", "cancelled"},
+	"`manual`":                    {"kept", "cancelled", "same time", "kept", "cancelled"},
+	"`call`":                      {"held", "cancelled", "same time", "kept", "cancelled"},
+	"`path`":                      {"held", "kept", "same node", "kept", "cancelled"},
+	"`boot`":                      {"held", "kept", "same node", "kept", "cancelled"},
+	"`job`":                       {"held", "kept", "same time", "kept", "cancelled"},
+	"`delayed`, not yet due":      {"held", "kept", "refused", "kept", "kept"},
+	"`delayed`":                   {"held", "cancelled", "same time", "kept", "cancelled"},
+	"`repeat`":                    {"held", "cancelled", "same time", "kept", "cancelled"},
+	"a retry of a `schedule` run": {"kept", "kept", "same time", "kept", "cancelled"},
+}
+
+// TestTheTableOfOrigins applies every operation to a waiting run of every origin, under each overlap policy.
 func TestTheTableOfOrigins(t *testing.T) {
-	rows := originTable(t)
-	if len(rows)-1 != len(waitingRunOf) || len(rows[0])-1 != len(operations) {
-		t.Fatalf("the manual has %d origins and %d operations, the test %d and %d", len(rows)-1, len(rows[0])-1, len(waitingRunOf), len(operations))
+	if len(fatesByOrigin) != len(waitingRunOf) {
+		t.Fatalf("the table has %d origins, but the test can create %d", len(fatesByOrigin), len(waitingRunOf))
 	}
 	for _, trigger := range model.Triggers() {
 		if waitingRunOf["`"+trigger+"`"] == nil {
 			t.Errorf("the table has no row for the trigger %s", trigger)
 		}
 	}
-	for _, row := range rows[1:] {
-		for i, column := range rows[0][1:] {
+	for origin, fates := range fatesByOrigin {
+		for name, operation := range operations {
 			for _, overlap := range model.OverlapPolicies() {
-				if column == "replace" && overlap != model.OverlapReplace {
+				if name == "replace" && overlap != model.OverlapReplace {
 					continue
 				}
-				t.Run(row[0]+"/"+column+"/"+overlap, func(t *testing.T) {
+				t.Run(origin+"/"+name+"/"+overlap, func(t *testing.T) {
 					afterWhen := ""
-					if strings.Contains(row[0], model.AfterSameDay) {
+					if strings.Contains(origin, model.AfterSameDay) {
 						afterWhen = model.AfterSameDay
 					}
 					l := newOriginLab(t, overlap, afterWhen)
-					waitingRunOf[row[0]](l)
-					if got, want := operations[column](l, l.newest()), row[i+1]; got != want {
-						t.Errorf("the run is %q; the manual says %q", got, want)
+					waitingRunOf[origin](l)
+					if got, want := operation(l, l.newest()), fates.byOperation()[name]; got != want {
+						t.Errorf("the run is %q, want %q", got, want)
 					}
 				})
 			}
