@@ -240,6 +240,13 @@ fuzz: ## run every fuzz target for FUZZTIME each (default 30s)
 bench: ## measure whole clusters beside the previous release; BENCH selects tests
 	ROTA_BENCH=full $(GO) test -count=1 -v -timeout 4h -run '$(BENCH)' $(TESTFLAGS) ./test/bench
 
+# The network namespace has only loopback. The PID namespace ends the processes that a killed Nomad agent leaves behind.
+.PHONY: bench-peers
+bench-peers: build ## measure rota beside Nomad; needs root and nomad; BENCH selects measurements
+	@[ "$$(id -u)" = 0 ] || { echo "make bench-peers creates namespaces, so run it as root" >&2; exit 1; }
+	ROTA_BENCH=peers ROTA_BIN=$(CURDIR)/bin/rota $(GO) test -count=1 -v -timeout 2h -run '^TestPeers$$/($(BENCH))' \
+	  -exec 'unshare --net --pid --mount-proc --kill-child' $(TESTFLAGS) ./test/bench
+
 .PHONY: microbench
 microbench: ## growth with size, COUNT times for benchstat; ROTA_BENCH=million adds the largest
 	$(GO) test -run '^$$' -bench '$(BENCH)' -count $(COUNT) -benchtime $(BENCHTIME) -timeout 6h ./fsm ./scheduling ./scheduling/placement ./scheduling/cron ./scheduling/jobspec

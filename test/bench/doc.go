@@ -8,6 +8,8 @@
 // previous release. An ordinary test run measures only this tree, at a size that shows that the tests work. No test
 // fails because of a time.
 //
+// `make bench-peers` runs TestPeers, whose reference is Nomad.
+//
 // CI passes -short, which leaves three measurements: TestTriggers exercises the code that most others share, and
 // TestSimulatedWorkers and TestWeek check behavior that needs their fixtures. Any behavior that another measurement
 // checks must also have a test that CI runs, for example in test/e2e/bulk_test.go. After you change this package, run

@@ -25,6 +25,7 @@ const tolerance = 1.05
 type unit struct {
 	symbol         string
 	higherIsBetter bool
+	integer        bool
 }
 
 var (
@@ -34,6 +35,7 @@ var (
 	mebibytes    = unit{symbol: " MiB"}
 	ofCore       = unit{symbol: "% of a core"}
 	count        = unit{}
+	whole        = unit{integer: true}
 	factor       = unit{symbol: " ×"}
 	eachSecond   = unit{symbol: "/s", higherIsBetter: true}
 	ofFloor      = unit{symbol: "%", higherIsBetter: true}
@@ -42,7 +44,7 @@ var (
 // format returns a value with at least three significant digits, and its unit.
 func (u unit) format(value float64) string {
 	decimals := 0
-	if size := math.Abs(value); size > 0 && size < 100 {
+	if size := math.Abs(value); size > 0 && size < 100 && !u.integer {
 		decimals = 2 - int(math.Floor(math.Log10(size)))
 	}
 	return strconv.FormatFloat(value, 'f', decimals, 64) + u.symbol
@@ -52,7 +54,7 @@ func (u unit) format(value float64) string {
 type figure struct {
 	name   string
 	unit   unit
-	values [2][]float64 // indexed by build
+	values [2][]float64 // indexed by build, or by peer
 }
 
 // ratios returns the value of the current build divided by that of the previous release, for each round, in
@@ -109,14 +111,14 @@ type table struct {
 	figures []*figure
 }
 
-func (tb *table) add(b build, name string, value float64, u unit) {
+func (tb *table) add(column int, name string, value float64, u unit) {
 	tb.mu.Lock()
 	defer tb.mu.Unlock()
 	i := slices.IndexFunc(tb.figures, func(f *figure) bool { return f.name == name })
 	if i < 0 {
 		i, tb.figures = len(tb.figures), append(tb.figures, &figure{name: name, unit: u})
 	}
-	tb.figures[i].values[b] = append(tb.figures[i].values[b], value)
+	tb.figures[i].values[column] = append(tb.figures[i].values[column], value)
 }
 
 func (tb *table) write(out io.Writer) error {
@@ -130,6 +132,26 @@ func (tb *table) write(out io.Writer) error {
 	return w.Flush()
 }
 
+// writeRounds writes the value of every round, under the given headings.
+func (tb *table) writeRounds(out io.Writer, headings ...string) error {
+	tb.mu.Lock()
+	defer tb.mu.Unlock()
+	w := tabwriter.NewWriter(out, 0, 0, 3, ' ', 0)
+	fmt.Fprintf(w, "\nFIGURE, IN EACH ROUND\t%s\n", strings.Join(headings, "\t"))
+	for _, f := range tb.figures {
+		cells := []string{f.name}
+		for _, values := range f.values {
+			var rounds []string
+			for _, value := range values {
+				rounds = append(rounds, f.unit.format(value))
+			}
+			cells = append(cells, strings.Join(rounds, ", "))
+		}
+		fmt.Fprintln(w, strings.Join(cells, "\t"))
+	}
+	return w.Flush()
+}
+
 // results has the figures of all tests. TestMain prints it.
 var results table
 
@@ -137,7 +159,7 @@ var results table
 func (b build) record(t *testing.T, name string, value float64, u unit) {
 	t.Helper()
 	t.Logf("%s: %s: %s", b, name, u.format(value))
-	results.add(b, name, value, u)
+	results.add(int(b), name, value, u)
 }
 
 func (b build) recordTime(t *testing.T, name string, d time.Duration) {

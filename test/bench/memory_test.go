@@ -19,9 +19,14 @@ type memory struct {
 	resident float64
 }
 
-func memoryOf(t *testing.T, n *cluster.Node) (m memory) {
+func memoryOf(t *testing.T, n *cluster.Node) memory {
 	t.Helper()
-	for _, pid := range []int{n.PID(), n.AgentPID()} {
+	return memoryOfProcesses(t, n.PID(), n.AgentPID())
+}
+
+func memoryOfProcesses(t *testing.T, pids ...int) (m memory) {
+	t.Helper()
+	for _, pid := range pids {
 		status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 		if err != nil {
 			t.Fatal(err)

@@ -30,6 +30,7 @@ var allowed = []allowance{
 	{"test/sim", "the test runs without -race"},
 	{"test/e2e", "make e2e runs it"},
 	{"test/bench", "make bench runs it"},
+	{"test/bench", "make bench-peers runs it"},
 	{"scheduling/executor/proc/cgroup", "make machines runs it"},
 	{"test/machines", "make machines runs it"},
 }
