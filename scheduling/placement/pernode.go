@@ -87,6 +87,7 @@ func (c *Cluster) orderForRolling(ids []string, rule *model.Shards) {
 
 // gateNodes returns the nodes on which the gate of a per_node task may start, and nil for any other shard. A rolling task
 // starts on the first of its nodes that is available, because a node must open the run even if an earlier node is absent.
+// The run waits while that node has no room, as it does for each later node.
 func (c *Cluster) gateNodes(s *model.Shard, rules *Rules) []string {
 	if len(s.Among) == 0 {
 		return nil

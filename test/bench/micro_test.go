@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// microbenchmarks are the Go benchmarks that docs/performance.md quotes and that the previous release also has.
+// microbenchmarks are the Go benchmarks that are compared with the previous release.
 var microbenchmarks = []struct{ pkg, pattern string }{
 	{"fsm", "^BenchmarkLife$"},
 	{"scheduling/cron", "^BenchmarkNext$"},

@@ -178,7 +178,7 @@ func (tr *trial) throughput() {
 	}
 	running.Wait()
 	starts := tr.starts.await("many", clients*runsEach)
-	tr.record("triggered runs", float64(len(starts))/starts[len(starts)-1].at.Sub(began).Seconds(), eachSecond)
+	tr.record(fmt.Sprintf("starts of %d triggered runs", clients*runsEach), float64(len(starts))/starts[len(starts)-1].at.Sub(began).Seconds(), eachSecond)
 }
 
 // dueAtOnce measures how late jobs start that are all due in the same second.
