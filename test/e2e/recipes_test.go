@@ -1,9 +1,7 @@
 package e2e
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
@@ -76,9 +74,9 @@ func (b *recipeBench) backup() {
 	b.apply("backup-shop")
 
 	b.write(b.path("pg_dump.broken"), "n2")
-	b.wantFailure(b.start("backup-shop", "--time", "2026-03-02"))
-	if _, err := os.Stat(b.path("shop-2026-03-02.sql.gz")); !errors.Is(err, fs.ErrNotExist) {
-		b.t.Errorf("the failed dump has left a backup: %v", err)
+	b.wantFailure(b.start("backup-shop"))
+	if files := b.shell("ls"); strings.Contains(files, ".sql.gz") {
+		b.t.Errorf("the failed dump has left a backup:\n%s", files)
 	}
 	cluster.Eventually(b.t, settleWithin, "the alert", func() error {
 		if got := strings.Join(slack.Texts(), "\n"); !strings.Contains(got, "backup-shop failed") {
@@ -88,8 +86,8 @@ func (b *recipeBench) backup() {
 	})
 
 	b.write(b.path("pg_dump.broken"), "")
-	awaitSuccess(b.t, b.c, b.start("backup-shop", "--time", "2026-03-03"))
-	if got := b.shell("gzip -dc shop-2026-03-03.sql.gz"); got != "shop\n" {
+	awaitSuccess(b.t, b.c, b.start("backup-shop"))
+	if got := b.shell("gzip -dc shop-20*.sql.gz"); got != "shop\n" {
 		b.t.Errorf("the backup contains %q", got)
 	}
 }
