@@ -44,12 +44,13 @@ func (l *Leader) followZones(ctx context.Context) error {
 // evaluate the cursors that are known to be correct.
 func cursorMoves(ctx context.Context, v *fsm.View, known map[*model.Cursor]bool) (moves []fsm.FireDecision, correct map[*model.Cursor]bool) {
 	correct = make(map[*model.Cursor]bool, len(known))
+	decoded := map[model.Timetable][]model.Schedule{}
 	for cur := range v.Due() {
 		if ctx.Err() != nil {
 			return nil, nil
 		}
 		if !known[cur] {
-			if move, needed := checkCursor(v, cur); needed {
+			if move, needed := checkCursor(v, cur, decoded); needed {
 				moves = append(moves, move)
 				continue
 			}
@@ -59,13 +60,18 @@ func cursorMoves(ctx context.Context, v *fsm.View, known map[*model.Cursor]bool)
 	return moves, correct
 }
 
-// checkCursor reports whether a cursor needs a move. It decodes no spec.
-func checkCursor(v *fsm.View, cur *model.Cursor) (move fsm.FireDecision, needed bool) {
+// checkCursor reports whether a cursor needs a move. It decodes no spec, and caches the schedules in decoded, because
+// many jobs share them.
+func checkCursor(v *fsm.View, cur *model.Cursor, decoded map[model.Timetable][]model.Schedule) (move fsm.FireDecision, needed bool) {
 	version, job := v.Version(cur.JobKey(), cur.Version), v.Job(cur.JobKey())
 	if version == nil || job == nil || job.Deleting || cur.Rewound {
 		return move, false
 	}
-	block := &version.Outline().Schedules.Decode()[cur.Schedule]
+	timetable := version.Outline().Schedules
+	if decoded[timetable] == nil {
+		decoded[timetable] = timetable.Decode()
+	}
+	block := &decoded[timetable][cur.Schedule]
 	if block.Timezone == "" {
 		return move, false
 	}
