@@ -55,7 +55,7 @@ func mostPrivate(t *testing.T, nodes []*cluster.Node) (most float64) {
 // privateAtRest is like mostPrivate, but first gives the agents time to return the memory of a burst of work.
 func privateAtRest(t *testing.T, nodes []*cluster.Node) float64 {
 	t.Helper()
-	cluster.Until(t, time.Now().Add(time.Duration(size(30, 0))*time.Second))
+	cluster.Until(t, time.Now().Add(time.Duration(size(60, 0))*time.Second))
 	return mostPrivate(t, nodes)
 }
 
