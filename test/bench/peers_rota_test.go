@@ -9,7 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// rotaCluster is a scheduler. Apart from its capacity, it has the default settings.
+// rotaCluster is a scheduler. Apart from its capacity and the overlap policy of its jobs, it has the default settings.
 type rotaCluster struct {
 	t       *testing.T
 	c       *cluster.Cluster
