@@ -155,8 +155,12 @@ func (c *readerCase) logReadings() []reading {
 	onlyWaited := c.name == "run-overdue" || c.began && c.ended() && slices.Contains([]string{"wait", "approval"}, c.driver.name)
 	shows := !onlyWaited && (attempted || c.asks || c.task == "upstream_failed")
 	whole := reading{command: "logs RUN", plain: true, codes: exitsWithZeroIf(shows), table: []string{
-		c.logText(), onlyIf(!shows, "^Error: .*"+c.run), onlyIf(onlyWaited, "write no output"), "!attempt 2,",
+		c.logText(), onlyIf(onlyWaited, "write no output"), "!attempt 2,",
 	}}
+	// The pattern is not forbidden otherwise, because the output of a task can contain errors of its own.
+	if !shows {
+		whole.table = append(whole.table, "^Error: .*"+c.run)
+	}
 	part := reading{
 		command: "logs RUN main --shard 0 --attempt 1 --lines 5 --since 1h --raw", plain: true,
 		codes: exitsWithZeroIf(attempted && c.driver.waitsFor == ""),
