@@ -15,7 +15,7 @@ var importMutants = []mutant{
 	{
 		name: "trigger-forgotten", promise: "P1", breaks: "a change during a run never gets its own",
 		edits: []edit{{"fsm/run.go", "	startTriggered(c, job, at)\n", ""}},
-		test:  "TestTriggersAtRandom", in: "./fsm",
+		test:  "TestChangesDuringARunMakeOneMore", in: "./fsm",
 	},
 	{
 		name: "boot-at-apply", promise: "P4", breaks: "applying a job runs it for the boot before",
