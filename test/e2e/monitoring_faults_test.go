@@ -19,6 +19,7 @@ import (
 )
 
 // watchedJobs are healthy until the file "broken" is in their folder. The last three never succeed, and need not.
+// The period of "steady" is longer than the step by which the test sets the clock, so that step cannot make it overdue.
 const watchedJobs = `
 receiver "webhook" "ops" {
   url       = %[2]q
@@ -53,7 +54,7 @@ job "announce" {
 }
 job "steady" {
   schedule {
-    every   = "5s"
+    every   = "10s"
     overlap = "allow"
   }
   task "t" { driver = "noop" }
@@ -227,12 +228,15 @@ func (w *watched) mendBackups(n *cluster.Node) {
 // loseNodes kills a follower, which comes back without its folder of backups, and the leader.
 func (w *watched) loseNodes() {
 	leader, lost := w.Leader(), w.Followers()[0]
-	w.awaitFiring(w.fault(`alertname="RotaNodeLost", node="`+lost.Name+`"`, lost.Kill))
+	nodeLost := w.fault(`alertname="RotaNodeLost", node="`+lost.Name+`"`, lost.Kill)
+	// Runs that were assigned to the node wait for it, which can take longer than the scaled rule allows.
+	w.caused = append(w.caused, `alertname="RotaJobNoSuccess"`)
+	w.awaitFiring(nodeLost)
 	noLeader := w.fault(`alertname="RotaNoLeader"`, leader.Kill)
 	w.awaitFiring(noLeader)
 	w.await("the last node to report the outage", `rota_health_status == 2 and rota_voters_reachable == 1`)
-	// The outage is a fault of the other killed node too, and of the jobs that should have run.
-	w.caused = append(w.caused, `alertname="RotaNodeLost", node="`+leader.Name+`"`, `alertname="RotaJobNoSuccess"`)
+	// The outage is a fault of the other killed node too.
+	w.caused = append(w.caused, `alertname="RotaNodeLost", node="`+leader.Name+`"`)
 
 	w.awaitFiring(w.fault(`alertname="RotaBackupTooOld", instance="`+instanceOf(w.Cluster, lost)+`"`, func() {
 		w.breakBackups(lost)
