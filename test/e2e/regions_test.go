@@ -120,9 +120,24 @@ func inOrder(t *testing.T, client *api.Client) error {
 	return nil
 }
 
+// awaitUsable returns when the leader places work on a node and considers it healthy. A new leader places nothing
+// on a node until it has received a heartbeat from it.
+func awaitUsable(t *testing.T, c *cluster.Cluster, node string) {
+	t.Helper()
+	client := c.Leader().Client()
+	waitRun(t, client, runJob(t, client, "require-"+nodeNamed(t, c, node).Region))
+	cluster.Eventually(t, settleWithin, node+" to be healthy", func() error {
+		if got := nodeNamed(t, c, node); got.Status != fsm.NodeReady {
+			return fmt.Errorf("it is %s", got.Status)
+		}
+		return nil
+	})
+}
+
 // wantOn runs a job and checks where it ran, and the reason.
 func wantOn(t *testing.T, c *cluster.Cluster, job, node, why string) {
 	t.Helper()
+	awaitUsable(t, c, node)
 	client := c.Leader().Client()
 	shard := onlyShard(t, waitRun(t, client, runJob(t, client, job)))
 	placed := shard.Current.Placed
