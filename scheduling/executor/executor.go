@@ -208,6 +208,7 @@ func (e *Executor) Run(ctx context.Context) error {
 	}
 	e.adoptItemFiles()
 	e.adoptionOnce.Do(func() { close(e.adoptionDone) })
+	defer e.removeEndedItemFiles()
 	defer e.starts.Wait()
 	g, ctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return e.reconcileLoop(ctx) })

@@ -161,3 +161,19 @@ func (e *Executor) adoptItemFiles() {
 	e.mu.Unlock()
 	e.items.adopt(ids)
 }
+
+// removeEndedItemFiles runs when the executor stops. It removes the files that the reconciler has not removed yet, because
+// there may be no next agent to remove them.
+func (e *Executor) removeEndedItemFiles() {
+	var ids []string
+	e.mu.Lock()
+	for ref, a := range e.attempts {
+		if a.state == ended || a.state == tombstoned {
+			ids = append(ids, ref.String())
+		}
+	}
+	e.mu.Unlock()
+	for _, id := range ids {
+		e.items.remove(id)
+	}
+}

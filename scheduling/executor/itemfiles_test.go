@@ -40,6 +40,24 @@ func TestLongItemsAreInAFile(t *testing.T) {
 	})
 }
 
+func TestAStoppingAgentKeepsOnlyTheItemFilesOfRunningAttempts(t *testing.T) {
+	root := t.TempDir()
+	bubble(t, func(r *rig) {
+		r.items.root = root
+		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{{Name: "t", Command: "x", Shards: &model.Shards{Count: 2, Items: []string{"a", "b"}}}}}, nil)
+		ended, running := itemsFileOf(r.request("t", 0).Env), itemsFileOf(r.request("t", 1).Env)
+		r.listen(true, false) // the result does not reach the log
+		r.procs.end(model.AttemptRef{RunID: "run", Task: "t", Attempt: 1}, model.AttemptSucceeded)
+		r.end()
+		if _, err := os.Stat(ended); err == nil {
+			t.Error("the file of the ended attempt remains")
+		}
+		if _, err := os.Stat(running); err != nil {
+			t.Errorf("the file of the running attempt: %v", err)
+		}
+	})
+}
+
 func TestANewAgentKeepsOnlyTheItemFilesOfItsAttempts(t *testing.T) {
 	root := t.TempDir()
 	give := func(node, attempt string) string {
