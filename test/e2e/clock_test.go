@@ -83,9 +83,7 @@ func TestClockCanBeSetRightAfterAnElection(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
 	for range 3 {
-		if _, err := c.Client(0).TransferLeader(t.Context()); err != nil {
-			t.Fatal(err)
-		}
+		transferLeader(t, c.Client(0))
 		if _, err := c.Client(0).SetClock(t.Context(), api.SetClock{DryRun: true}); err != nil {
 			t.Fatal(err)
 		}

@@ -71,10 +71,35 @@ func oneTask(name string, task fsm.Task) fsm.JobSpec {
 	return fsm.JobSpec{Namespace: fsm.DefaultNamespace, Name: name, Tasks: []fsm.Task{task}}
 }
 
+// withLeader repeats a request while it is refused for lack of a leader, which means that it has changed nothing. A stall
+// of the disk can cause an election at any time.
+func withLeader[T any](t *testing.T, request func() (T, error)) (result T, err error) {
+	t.Helper()
+	cluster.Eventually(t, settleWithin, "a leader", func() error {
+		if result, err = request(); api.ErrorCode(err) == api.CodeNoLeader {
+			return err
+		}
+		return nil
+	})
+	return result, err
+}
+
+// transferLeader makes another server the leader. It repeats the request, because a transfer fails if it takes longer than
+// an election timeout.
+func transferLeader(t *testing.T, client *api.Client) {
+	t.Helper()
+	cluster.Eventually(t, settleWithin, "a transfer", func() error {
+		_, err := client.TransferLeader(t.Context())
+		return err
+	})
+}
+
 // runJob starts a run and returns its id.
 func runJob(t *testing.T, client *api.Client, job string) string {
 	t.Helper()
-	run, err := client.RunJob(t.Context(), fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: job}, "")
+	run, err := withLeader(t, func() (api.Run, error) {
+		return client.RunJob(t.Context(), fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: job}, "")
+	})
 	if err != nil {
 		t.Fatalf("starting %s: %v", job, err)
 	}

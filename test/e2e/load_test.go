@@ -83,7 +83,7 @@ func startLoadWith(t *testing.T, c *cluster.Cluster, n int, schedule fsm.Schedul
 // put applies jobs and fails the test if they are refused.
 func put(t *testing.T, client *api.Client, specs ...fsm.JobSpec) {
 	t.Helper()
-	if _, err := client.PutJobs(t.Context(), specs, false); err != nil {
+	if _, err := withLeader(t, func() (any, error) { return client.PutJobs(t.Context(), specs, false) }); err != nil {
 		t.Fatalf("applying %d jobs: %v", len(specs), err)
 	}
 }

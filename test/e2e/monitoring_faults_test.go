@@ -112,7 +112,7 @@ func TestAlertsUnderFaults(t *testing.T) {
 	t.Parallel()
 	w := startWatched(t)
 	w.await("the first scrapes", `count(up == 1) == 3 and on () sum(rota_job_runs_total{result="succeeded"}) > 0`)
-	outputOf(t, w.Cluster, "leader", "transfer")
+	transferLeader(t, w.Client(0))
 	w.await("the counts of two leaders", `count(rota_job_runs_total{rota_job="report", result="succeeded"} > 0) >= 2`)
 
 	w.breakWork()

@@ -185,12 +185,15 @@ func (e *estate) reloadWith(n *cluster.Node, program string) {
 // they come to the same state, and write what both know.
 func (e *estate) workMixed() {
 	e.t.Helper()
-	if e.c.Leader() == e.last {
-		e.rota(0, "leader", "transfer")
-	}
-	if e.c.Leader() == e.last {
-		e.t.Fatalf("%s leads still", e.last.Name)
-	}
+	// A transfer fails if it takes longer than an election timeout.
+	cluster.Eventually(e.t, settleWithin, "a leader with the new program", func() error {
+		if e.c.Leader() != e.last {
+			return nil
+		}
+		r := e.c.CLIOf(e.released, e.last, "leader", "transfer")
+		return fmt.Errorf("%s was still the leader; the transfer exited with %d: %s", e.last.Name, r.Code, r.Stderr)
+	})
+	e.c.WaitReady()
 	e.rota(0, "run", "slices", "--wait")
 	e.rota(0, "run", "placed", "--wait")
 	e.rota(1, "run", "failing", "--wait")
