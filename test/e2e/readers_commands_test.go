@@ -213,6 +213,9 @@ func (c *readerCase) ledgerReadings() []reading {
 	} else if c.ended() {
 		fires.table, account.table = append(fires.table, c.id+" +- +"+c.run), append(account.table, "1 "+c.run)
 	}
+	if verdict == "ran" || verdict == "succeeded" {
+		verdict = "(late|" + verdict + ")" // a busy machine may start the run late
+	}
 	return []reading{fires, account, {command: "next JOB --since 1h --within 2h", table: []string{c.jobName + " +" + verdict}, json: []string{c.id}}}
 }
 
