@@ -50,6 +50,13 @@ var releasedFeatures = map[int][]string{
 		"MarkRows", "Workers", "Pipelines", "Silences", "RefusedMessages", "ReceiverOptions", "RestoreShiftsAlerts",
 		"IdleTimeout", "OutputCopies", "SourceCommits", "NewJobsOnly", "Handlers", "RangePerSchedule",
 	},
+	9: {
+		"ReleaseTimes", "LocalTimes", "URLEncoding", "AncestorsFirst", "ConditionsFirst", "PollDeadlines",
+		"RenewedApprovals", "StrictestOverlap", "CallsBeyondQuota", "OriginalTime", "RelayedOutputs", "TimedPauses",
+		"FreeText", "LongParams", "NewestRuns", "SensitiveTasks", "ResponseItems", "ClusterEvents", "ScaleErrorCodes",
+		"CauseJobs", "Problems", "ExpectedBody", "MarkDone", "MaxFailures", "ShardedCalls", "Repeat", "ScheduleParams",
+		"LastSuccess", "OverlapBy",
+	},
 }
 
 // declaredFeatures returns the format of each constant in feature.go, by its name without the prefix "Feature".

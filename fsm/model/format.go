@@ -13,7 +13,7 @@ const (
 	// BaseFormat is the format that a new cluster writes until its leader knows the versions of all members.
 	BaseFormat = 1
 	// Format is the newest format that this program knows.
-	Format = 9
+	Format = 10
 )
 
 // Names of whole formats, for tests and outside callers. To gate a behavior, use a [Feature].
@@ -31,7 +31,7 @@ const (
 )
 
 // lastOpcodes holds the newest opcode of each format, from BaseFormat on.
-var lastOpcodes = [...]Opcode{OpRetryRun, 27, 49, 79, 99, 119, 139, 239, 299}
+var lastOpcodes = [...]Opcode{OpRetryRun, 27, 49, 79, 99, 119, 139, 239, 299, 399}
 
 // FormatOf returns the log format that a command belongs to. An opcode that this
 // program does not know belongs to the format after its newest one.

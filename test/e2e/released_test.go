@@ -48,6 +48,10 @@ var releases = []release{
 		Release: "6d4aea95bd4defc32e2854ce5461f969636149f0", format: 8, routes: routesInOpenAPI, extended: true,
 		configSource: "cmd/rota/agent/internal/config/file.go", configBlocks: backupAndFenceBlocks + oidcAndOutputStoreBlocks,
 	},
+	{
+		Release: "85ed6209f2c8ecf60f8cbfdd15cadcc3e92ca142", format: 9, routes: routesInOpenAPI, extended: true,
+		configSource: "cmd/rota/agent/internal/config/file.go", configBlocks: backupAndFenceBlocks + oidcAndOutputStoreBlocks,
+	},
 }
 
 const backupAndFenceBlocks = `
