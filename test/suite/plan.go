@@ -57,6 +57,7 @@ var (
 		"TestContainer", "TestContainerThatCannotStart", "TestContainerThatRanUnrecorded", "TestContainerIsFenced",
 		"TestContainerEndedWhileItStarts", "TestContainerSlowPull", "TestContainerLimits", "TestContainerDiesWithItsMonitor",
 		"TestContainerDiesWithTheSupervisor", "TestContainerPullUsesProxy", "TestAContainerReportsProgressAndIsStoppedWhenIdle",
+		"TestContainerTermSparesTheCommandsOfItsHandler",
 	}
 	// randomSchedules are the tests of the simulator that also run with the race detector, which makes
 	// them several times slower. They inject most kinds of faults that the other scenarios do.

@@ -42,7 +42,8 @@
 // Each attempt has its own session and process group, and a marker in its environment (ROTA_MARK). To kill an attempt,
 // the Manager sends SIGTERM and SIGCONT to all its processes, waits for the grace period, and then sends SIGKILL until
 // none remain. This covers the session, all descendants, and daemons that have left both through a double fork. This
-// process adopts such daemons as their subreaper, and assigns them to attempts by session or marker.
+// process adopts such daemons as their subreaper, and assigns them to attempts by session or marker. Only processes that
+// exist before the first signal get SIGTERM, so the commands that a signal handler starts can use the grace period.
 //
 // An attempt that has ended must have no live processes. When the main process exits, the remaining processes are
 // therefore killed in the same way before the result is reported, as systemd does with KillMode=control-group.

@@ -47,13 +47,14 @@ func (a *attempt) dueLocked(now time.Time, end bool) (sig unix.Signal, due bool)
 	return 0, false
 }
 
-// signal reaches everything of the attempt: the process group, in one stroke
-// that no fork escapes, and whatever has left it, which is found before the
-// first death cuts a line of descent; then what only the control group knows of.
-// Nothing gets a SIGTERM twice: to some programs the second one means hurry. The
-// main process is not reaped yet, so the process group's number is its own.
+// signal sends a signal to every process of the attempt. The main process has not been reaped yet, so the number of its
+// process group cannot have been reused.
 //
-// The init of an isolated attempt forwards a SIGTERM, and its death ends all.
+// All recipients are listed before the first signal is sent. A later list would include the commands that a SIGTERM
+// handler has started, and would miss processes whose parents have died. The process group is signaled first and in one
+// call, so that no fork escapes. No process gets SIGTERM twice, because some programs then skip their cleanup.
+//
+// The init of an isolated attempt forwards SIGTERM in one call, and its death kills all other processes.
 func (a *attempt) signal(sig unix.Signal) error {
 	if sig == unix.SIGKILL {
 		a.noteKill()
@@ -74,8 +75,8 @@ func (a *attempt) signal(sig unix.Signal) error {
 		sigs = append(sigs, unix.SIGCONT) // the stopped ones could not hear it
 	}
 	members, err := a.orphan.members(&a.identity, a.loginProcesses()...)
-	signalled := func(pid int) bool {
-		return slices.ContainsFunc(members, func(p procStat) bool { return p.pid == pid })
+	if sig != unix.SIGKILL {
+		members = append(members, a.onlyInCgroup(members)...)
 	}
 	if sig == unix.SIGKILL {
 		_ = a.signalMain(sig) // first, so that it cannot see a child die and then exit with 0
@@ -89,10 +90,30 @@ func (a *attempt) signal(sig unix.Signal) error {
 			signalProcess(p, sigs...)
 		}
 	}
-	if sig != unix.SIGKILL {
-		a.group.Signal(signalled, sigs...)
-	}
 	return err
+}
+
+// onlyInCgroup returns the processes in the attempt's cgroup that are not among the known ones.
+func (a *attempt) onlyInCgroup(known []procStat) (found []procStat) {
+	seen := make(map[int]bool, len(known))
+	for _, p := range known {
+		seen[p.pid] = true
+	}
+	for _, pid := range a.group.Members() {
+		if seen[pid] {
+			continue
+		}
+		seen[pid] = true
+		if p, ok := readStat(pid); ok {
+			found = append(found, p)
+		}
+	}
+	if len(found) == 0 {
+		return nil
+	}
+	// A process outside the cgroup may have been given one of these PIDs before it was read.
+	current := a.group.Members()
+	return slices.DeleteFunc(found, func(p procStat) bool { return !slices.Contains(current, p.pid) })
 }
 
 // signalMain reaches the process that was forked, and never another one.

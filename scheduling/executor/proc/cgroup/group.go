@@ -119,7 +119,8 @@ func (g *Group) Members() []int {
 	return members(g.dirs[0])
 }
 
-// Signal sends signals to everything in the group but the pids to skip.
+// Signal sends signals to the processes in the group for which skip returns false. It lists them before it sends the
+// first signal, so it spares processes that are started in response.
 func (g *Group) Signal(skip func(pid int) bool, sigs ...unix.Signal) {
 	if g != nil && len(g.dirs) > 0 {
 		signal(g.dirs[0], skip, sigs...)
