@@ -20,9 +20,14 @@ import (
 // by a round trip.
 const fileName = "clock.json"
 
-// clockKept is by how much cluster time may move against the monotonic clock
-// before the file is written again.
-const clockKept = time.Millisecond
+const (
+	// tolerance is how far a restored clock may be ahead of cluster time, and by how much it may underestimate the latest
+	// possible time. It is a fifth of the skew that is allowed between nodes, and above the noise of a busy node's samples.
+	tolerance = int64(10 * time.Millisecond)
+	// Other changes are written once per refreshInterval, unless they are smaller than negligible.
+	refreshInterval = int64(time.Minute)
+	negligible      = int64(time.Millisecond)
+)
 
 // savedClock is what the file holds. An offset from the monotonic clock is good
 // for as long as the machine is up.
@@ -31,6 +36,18 @@ type savedClock struct {
 	Offset int64  `json:"offset"`          // cluster time less mono, in nanoseconds
 	Doubt  int64  `json:"doubt,omitempty"` // how much later it may be, in nanoseconds
 	At     int64  `json:"at,omitempty"`    // mono when the file was written
+}
+
+// needsUpdate reports whether the file must be replaced with next. A file that is late, but whose doubt covers the
+// difference, can neither start a job early nor miss a deadline, so its update is not urgent.
+func (s savedClock) needsUpdate(next savedClock) bool {
+	ahead := s.Offset - next.Offset
+	underestimated := next.Offset + next.Doubt - (s.Offset + s.Doubt)
+	if ahead >= tolerance || underestimated >= tolerance {
+		return true
+	}
+	changed := max(ahead, -ahead, underestimated, -underestimated) >= negligible
+	return changed && next.At-s.At >= refreshInterval
 }
 
 // Keeper keeps cluster time in the data dir.
@@ -69,15 +86,14 @@ func (k *Keeper) Restore() {
 	}
 }
 
-// Save keeps cluster time, if it has moved. There is no fsync: the file need
-// survive the process, not the machine. Only the heartbeat calls it.
+// Save writes cluster time to the file if the stored time is no longer accurate enough. It does not sync the file, which
+// is valid only until the machine restarts. It is not safe for concurrent use.
 func (k *Keeper) Save() {
 	offset, doubt := k.clock.Offset()
-	still := doubt == k.saved.Doubt && time.Duration(offset-k.saved.Offset).Abs() < clockKept
-	if still || k.saved.Boot == "" {
+	next := savedClock{k.saved.Boot, offset, doubt, k.clock.Mono()}
+	if k.saved.Boot == "" || !k.saved.needsUpdate(next) {
 		return
 	}
-	next := savedClock{k.saved.Boot, offset, doubt, k.clock.Mono()}
 	data, err := json.Marshal(next)
 	if err == nil {
 		err = atomicfile.Write(k.path, data, atomicfile.Options{Perm: 0o600, NoSync: true, SingleWriter: true})

@@ -1,7 +1,10 @@
 package clockfile
 
 import (
+	"bytes"
 	"log/slog"
+	"math/rand/v2"
+	"os"
 	"testing"
 	"time"
 
@@ -65,5 +68,55 @@ func TestAnOldFileDoesNotOutweighASlowSample(t *testing.T) {
 	clock.Sample(leader, mono-int64(400*time.Millisecond), mono)
 	if ahead := clock.Now().Sub(leader); ahead > 50*time.Millisecond {
 		t.Errorf("the clock is %s ahead of the leader", ahead)
+	}
+}
+
+func TestTheFileIsWrittenRarelyAndStaysAccurate(t *testing.T) {
+	const minutes, interval = 10, 500 * time.Millisecond
+	for name, tt := range map[string]struct {
+		delay, jitter time.Duration // of each direction
+		drift         time.Duration // of the leader's time in each interval
+		maxPerMinute  int
+	}{
+		"a busy node":           {jitter: 6 * time.Millisecond, maxPerMinute: 2},
+		"a distant node":        {delay: 70 * time.Millisecond, jitter: 4 * time.Millisecond, maxPerMinute: 2},
+		"a leader that hurries": {drift: 250 * time.Microsecond, maxPerMinute: 4},
+		"a leader that slows":   {drift: -250 * time.Microsecond, maxPerMinute: 4},
+	} {
+		t.Run(name, func(t *testing.T) {
+			mono, offset, dir := int64(1e12), int64(1_700_000_000e9), t.TempDir()
+			start := func() *Keeper {
+				k := NewKeeper(scheduling.NewClock(time.Now, func() int64 { return mono }), dir, slog.New(slog.DiscardHandler))
+				k.Restore()
+				return k
+			}
+			random := rand.New(rand.NewPCG(1, 2))
+			travel := func() { mono += int64(tt.delay) + random.Int64N(int64(tt.jitter)+1) }
+			k, writes := start(), 0
+			var previous []byte
+			for range minutes * time.Minute / interval {
+				sent := mono
+				travel()
+				leader := model.Time(mono + offset)
+				travel()
+				k.clock.Sample(leader, sent, mono)
+				k.Save()
+				data, err := os.ReadFile(k.path)
+				if err != nil {
+					t.Fatal(err)
+				}
+				if !bytes.Equal(data, previous) {
+					writes++
+				}
+				restored := start().clock
+				if early, short := restored.Now().Sub(k.clock.Now()), k.clock.Latest().Sub(restored.Latest()); max(early, short) > 10*time.Millisecond {
+					t.Fatalf("a restored clock is %s ahead, and underestimates the latest time by %s", early, short)
+				}
+				previous, mono, offset = data, sent+int64(interval), offset+int64(tt.drift)
+			}
+			if writes > minutes*tt.maxPerMinute {
+				t.Errorf("the file was written %d times in %d minutes", writes, minutes)
+			}
+		})
 	}
 }
