@@ -91,6 +91,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/security":       {"cmd/rota/agent/internal/datadir", "fsm", "fsm/model", "membership", "transport", "transport/clusterkey", "transport/tick"},
 	"cmd/rota/agent/internal/startcheck":     {"cmd/rota/agent/internal/datadir", "transport/tick"},
 	"cmd/rota/agent/internal/supervision":    {"cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/internal/systemd", "scheduling", "scheduling/executor/proc", "scheduling/executor/supervisor", "transport/dirtree"},
+	"cmd/rota/agent/internal/leadercall":     {"fsm/model", "transport", "transport/api"},
 	"cmd/rota/agent/internal/relay":          {"scheduling/nodeerrors", "cmd/rota/agent/internal/wire", "fsm", "fsm/input", "fsm/memstore", "fsm/model", "fsm/nodestate", "transport", "transport/clusterkey", "transport/tick"},
 	"cmd/rota/agent/internal/uplink":         {"cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/wire", "fsm/model", "fsm/nodestate", "transport", "transport/atomicfile", "transport/clusterkey", "transport/tick"},
 	"cmd/rota/agent/internal/wire":           {"fsm/model", "fsm/nodestate", "transport/tick"},

@@ -34,4 +34,10 @@ var raftMutants = []mutant{
 		edits:   []edit{{raftnodeDir + "/overlap.go", "recent = time.Since(p.heard) < slack", "recent = slack > 0"}},
 		test:    "^TestALeaderStepsDownAfterTheLeaseInForce$", in: "./" + raftnodeDir,
 	},
+	{
+		name: "calls-outlive-leader", breaks: "a call to the leader continues after another leader has been elected.",
+		promise: "a silent leader delays work only until the election.",
+		edits:   []edit{{"cmd/rota/agent/internal/leadercall/tracker.go", "func() { cancel(ErrReplaced) }", "func() {}"}},
+		test:    "^TestReportsDoNotWaitForASilentLeader$", in: "./test/sim",
+	},
 }

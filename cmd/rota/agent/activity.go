@@ -59,10 +59,10 @@ func (a attemptObserver) Progress(ctx context.Context, attempts []model.AttemptR
 	}
 	ctx, cancel := context.WithTimeout(ctx, a.raft.Extend(loadsTimeout))
 	defer cancel()
-	err := a.callLeader(ctx, pathProgress, attempts, &found, func() error {
+	err := a.callLeaderOnce(ctx, leaderRequest{path: pathProgress, in: attempts, out: &found, local: func(context.Context) error {
 		found = a.progress.Of(attempts, a.clock.Mono())
 		return nil
-	})
+	}})
 	if err != nil || len(found) != len(attempts) {
 		return nil
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/leadercall"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
@@ -187,7 +188,7 @@ func start(ctx context.Context, cfg config.Config, seams Seams) (*Agent, error) 
 	a.cluster = &cluster{
 		timing: *seams.Timing, pace: seams.Pace, logger: a.log.Slog(), started: time.Now(), store: fsm.NewStore(a.fail),
 		clock: scheduling.NewClock(seams.Wall, seams.Mono), lease: executor.NewLease(seams.Timing.Lease),
-		leases: scheduling.NewLeases(seams.Mono, *seams.Timing),
+		leases: scheduling.NewLeases(seams.Mono, *seams.Timing), leaders: leadercall.NewTracker(),
 	}
 	a.clock.CorrectBy(func() model.Duration { return a.store.Clock().Correction })
 	a.nodeErrors, a.certificates = nodeerrors.NewBoard(a.clock.Uncorrected().Now), cfg.Certificates()

@@ -18,7 +18,9 @@ func (a *Agent) streamAudit(ctx context.Context) error {
 }
 
 func (s *nodeService) sendTokenUse(ctx context.Context, ids []string) error {
-	return s.callLeader(ctx, pathTokenUse, ids, nil, func() error { return s.takeTokenUse(ctx, ids) })
+	return s.callLeader(ctx, leaderRequest{path: pathTokenUse, in: ids, local: func(ctx context.Context) error {
+		return s.takeTokenUse(ctx, ids)
+	}})
 }
 
 // takeTokenUse is the leader's side of a report that tokens were used.

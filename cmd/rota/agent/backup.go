@@ -4,13 +4,11 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/restore"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -51,21 +49,18 @@ func (b *backups) freshIndex(ctx context.Context) (uint64, error) {
 	if b.IsLeader() {
 		return b.ReadIndex(ctx)
 	}
-	leader, ok := b.Leader()
-	if !ok || leader.ID == b.self.ID {
-		return 0, transport.ErrNoLeader
-	}
 	ctx, cancel := context.WithTimeout(ctx, freshIndexTimeout*b.pace)
 	defer cancel()
-	addr := transport.IdentifiedAddr(leader.ID, leader.HTTP)
+	var result api.List[json.RawMessage]
+	request := leaderRequest{path: pathIndex, out: &result.Index, local: func(ctx context.Context) (err error) {
+		result.Index, err = b.ReadIndex(ctx)
+		return err
+	}}
 	if !b.store.Read().Settings().Supports(model.FeatureReadIndexRoute) {
-		var list api.List[json.RawMessage]
-		err := b.caller.Call(ctx, addr, http.MethodGet, pathFresh, nil, &list)
-		return list.Index, unlessTimedOut(ctx, err)
+		request.path, request.out = pathFresh, &result
 	}
-	var index uint64
-	err := b.caller.Call(ctx, addr, http.MethodGet, pathIndex, nil, &index)
-	return index, unlessTimedOut(ctx, err)
+	err := b.callLeader(ctx, request)
+	return result.Index, unlessTimedOut(ctx, err)
 }
 
 // freshIndexTimeout bounds the wait for the leader's response. A frozen leader keeps its connections open.

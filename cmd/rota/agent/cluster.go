@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
-	"net/http"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -16,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/handover"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/leadercall"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
@@ -45,6 +45,7 @@ type cluster struct {
 	raft     *raftnode.Node
 	gossip   *membership.Gossip
 	caller   *transport.Caller
+	leaders  *leadercall.Tracker
 	proposer *proposer.Proposer
 	clock    *scheduling.Clock
 	lease    *executor.Lease    // of this node
@@ -82,6 +83,11 @@ func (c *cluster) IsLeader() bool { return c.leading.Load() != 0 && c.raft.IsLea
 // Leader returns who leads, if that is known.
 func (c *cluster) Leader() (api.Leader, bool) {
 	id, _ := c.raft.Leader()
+	return c.describeLeader(id)
+}
+
+// describeLeader returns the name and the address of the leader with the given ID, if they are known.
+func (c *cluster) describeLeader(id string) (api.Leader, bool) {
 	if id == "" {
 		return api.Leader{}, false
 	}
@@ -257,23 +263,6 @@ func (c *cluster) Namesakes() map[string][]string {
 		}
 	}
 	return others
-}
-
-// callLeader posts to the leader, or calls local if that is this node.
-func (c *cluster) callLeader(ctx context.Context, path string, in, out any, local func() error) error {
-	return c.callLeaderWith(ctx, c.caller, path, in, out, local)
-}
-
-// callLeaderWith is callLeader over the connections of another caller.
-func (c *cluster) callLeaderWith(ctx context.Context, caller *transport.Caller, path string, in, out any, local func() error) error {
-	if c.IsLeader() {
-		return local()
-	}
-	leader, ok := c.Leader()
-	if !ok || leader.ID == c.self.ID {
-		return transport.ErrNoLeader
-	}
-	return caller.Call(ctx, transport.IdentifiedAddr(leader.ID, leader.HTTP), http.MethodPost, path, in, out)
 }
 
 // isMember reports whether a node of the cluster is at that IP. None is known before gossip has begun.

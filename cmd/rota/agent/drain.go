@@ -30,7 +30,9 @@ type drainRequest struct {
 
 func (a *Agent) askToDrain(ctx context.Context) (final bool, err error) {
 	request := drainRequest{Node: a.self.ID, Incarnation: a.self.Incarnation}
-	err = a.callLeader(ctx, pathDrain, request, nil, func() error { return a.nodes.answerDrain(ctx, request) })
+	err = a.callLeader(ctx, leaderRequest{path: pathDrain, in: request, local: func(ctx context.Context) error {
+		return a.nodes.answerDrain(ctx, request)
+	}})
 	refused, ok := errors.AsType[*transport.APIError](err)
 	return errors.Is(err, model.ErrFormat) || ok && refused.Status == http.StatusConflict, err
 }

@@ -147,11 +147,12 @@ func (h *heartbeats) send(ctx context.Context) error {
 	hb.Progress = h.executor.TakeProgress()
 	sent := h.clock.Mono()
 	var answer heartbeatAnswer
-	if err := h.callLeader(ctx, pathHeartbeat, hb, &answer, func() error {
-		var err error
+	// After a change of leader, run sends a new heartbeat. Repeating this one would spoil the sample of the clock.
+	err := h.callLeaderOnce(ctx, leaderRequest{path: pathHeartbeat, in: hb, out: &answer, local: func(context.Context) (err error) {
 		answer, err = h.nodes.answerHeartbeat(hb)
 		return err
-	}); err != nil {
+	}})
+	if err != nil {
 		return err
 	}
 	received := h.clock.Mono()

@@ -3,14 +3,12 @@ package agent
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/singleflight"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport"
 )
 
 // loadsTimeout bounds asking the leader for what it knows of the nodes.
@@ -48,7 +46,11 @@ func fromLeader[T any](ctx context.Context, c *cluster, path string, cache *tabl
 	return cache.get(ctx, tableSource{leader.ID, c.store.Clock().Correction}, func(ctx context.Context) (found map[string]T) {
 		ctx, cancel := context.WithTimeout(ctx, c.raft.Extend(loadsTimeout))
 		defer cancel()
-		if c.caller.Call(ctx, transport.IdentifiedAddr(leader.ID, leader.HTTP), http.MethodGet, path, nil, &found) != nil {
+		err := c.callLeaderOnce(ctx, leaderRequest{path: path, out: &found, local: func(context.Context) error {
+			found = local()
+			return nil
+		}})
+		if err != nil {
 			return nil
 		}
 		return found

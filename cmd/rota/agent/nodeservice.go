@@ -212,7 +212,9 @@ func (s *nodeService) checkFormat(n model.Node, hold int) error {
 func (s *nodeService) sendReports(ctx context.Context, reports []fsm.Report) error {
 	batch := fsm.ReportAttempts{Node: s.self.ID, Incarnation: s.self.Incarnation, Reports: reports}
 	failpoint.Hit(failpoint.ReportDecided)
-	err := s.callLeader(ctx, pathReports, batch, nil, func() error { return s.takeReports(ctx, batch) })
+	err := s.callLeader(ctx, leaderRequest{path: pathReports, in: batch, local: func(ctx context.Context) error {
+		return s.takeReports(ctx, batch)
+	}})
 	failpoint.Hit(failpoint.ReportLogged)
 	return err
 }

@@ -217,8 +217,8 @@ func (a *Agent) openRaft() error {
 	a.raft, err = raftnode.Open(raftnode.Config{
 		ID: a.self.ID, DataDir: a.cfg.RaftDir(), FSM: a.store, Logger: a.logger, Library: a.log, OnFatal: a.fail,
 		Stores: a.seams.Stores, Timings: a.seams.RaftTimings, StallTimeout: a.seams.StallTimeout,
-		AgreedTimings: a.store.RaftTimings,
-		Transport:     raftnode.NewTransport(a.stream, a.identity, a.log, 0),
+		AgreedTimings: a.store.RaftTimings, OnLeader: a.leaders.SetLeader,
+		Transport: raftnode.NewTransport(a.stream, a.identity, a.log, 0),
 	})
 	if err != nil {
 		return err

@@ -41,37 +41,46 @@ func (c *relayCalls) close() {
 }
 
 func (c *relayCalls) Register(ctx context.Context, r relay.Registration) (result relay.Registered, err error) {
-	err = c.callLeaderWith(ctx, c.requests, pathWorkerRegister, r, &result, func() (err error) {
+	err = c.callLeader(ctx, leaderRequest{caller: c.requests, path: pathWorkerRegister, in: r, out: &result, local: func(ctx context.Context) (err error) {
 		result, err = c.registerWorker(ctx, r)
 		return err
-	})
+	}})
 	return result, err
 }
 
+// Heartbeats makes a single call. The relay repeats a failed batch itself, with new holding times (rule W5).
 func (c *relayCalls) Heartbeats(ctx context.Context, batch []relay.Heartbeat) (grants relay.Grants, err error) {
-	err = c.callLeaderWith(ctx, c.heartbeats, pathWorkerHeartbeats, batch, &grants, func() (err error) {
+	err = c.callLeaderOnce(ctx, leaderRequest{caller: c.heartbeats, path: pathWorkerHeartbeats, in: batch, out: &grants, local: func(context.Context) (err error) {
 		grants, err = c.grantWorkers(batch)
 		return err
-	})
+	}})
 	return grants, err
 }
 
 func (c *relayCalls) Report(ctx context.Context, batch fsm.ReportAttempts) error {
-	return c.callLeaderWith(ctx, c.requests, pathReports, batch, nil, func() error { return c.takeReports(ctx, batch) })
+	return c.callLeader(ctx, leaderRequest{caller: c.requests, path: pathReports, in: batch, local: func(ctx context.Context) error {
+		return c.takeReports(ctx, batch)
+	}})
 }
 
 func (c *relayCalls) NoteTrigger(ctx context.Context, note model.NoteTrigger) error {
-	return c.callLeaderWith(ctx, c.requests, pathTrigger, note, nil, func() error { return c.takeTrigger(ctx, note) })
+	return c.callLeader(ctx, leaderRequest{caller: c.requests, path: pathTrigger, in: note, local: func(ctx context.Context) error {
+		return c.takeTrigger(ctx, note)
+	}})
 }
 
 func (c *relayCalls) Drain(ctx context.Context, node string, incarnation uint64) error {
 	r := drainRequest{Node: node, Incarnation: incarnation}
-	return c.callLeaderWith(ctx, c.requests, pathDrain, r, nil, func() error { return c.answerDrain(ctx, r) })
+	return c.callLeader(ctx, leaderRequest{caller: c.requests, path: pathDrain, in: r, local: func(ctx context.Context) error {
+		return c.answerDrain(ctx, r)
+	}})
 }
 
 func (c *relayCalls) Leave(ctx context.Context, node string, incarnation uint64) error {
 	r := drainRequest{Node: node, Incarnation: incarnation}
-	return c.callLeaderWith(ctx, c.requests, pathWorkerLeave, r, nil, func() error { return c.removeWorker(ctx, r) })
+	return c.callLeader(ctx, leaderRequest{caller: c.requests, path: pathWorkerLeave, in: r, local: func(ctx context.Context) error {
+		return c.removeWorker(ctx, r)
+	}})
 }
 
 func timeSince(clock *scheduling.Clock, mono int64) time.Duration {

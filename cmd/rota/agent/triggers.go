@@ -34,7 +34,9 @@ func machineBoot() (string, time.Duration, error) {
 }
 
 func (s *nodeService) sendTrigger(ctx context.Context, note model.NoteTrigger) error {
-	return s.callLeader(ctx, pathTrigger, note, nil, func() error { return s.takeTrigger(ctx, note) })
+	return s.callLeader(ctx, leaderRequest{path: pathTrigger, in: note, local: func(ctx context.Context) error {
+		return s.takeTrigger(ctx, note)
+	}})
 }
 
 // takeTrigger is the leader's side of a report on a trigger.

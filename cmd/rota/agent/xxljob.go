@@ -29,10 +29,10 @@ func (a *Agent) serveExecutors(ctx context.Context) error {
 }
 
 func (s *nodeService) sendExecutorRequest(ctx context.Context, req *xxladmin.Request) (resp xxladmin.Response, err error) {
-	err = s.callLeader(ctx, pathExecutors, req, &resp, func() (err error) {
+	err = s.callLeader(ctx, leaderRequest{path: pathExecutors, in: req, out: &resp, local: func(ctx context.Context) (err error) {
 		resp, err = s.takeExecutorRequest(ctx, req)
 		return err
-	})
+	}})
 	return resp, err
 }
 

@@ -64,6 +64,9 @@ type Config struct {
 	// OnFatal is called at most once, on a goroutine of its own, when the node
 	// cannot go on. It must end the process; it may call Shutdown.
 	OnFatal func(error)
+	// OnLeader, if not nil, is called with the leader's ID whenever that may have changed. The ID is empty if no leader is
+	// known. Calls do not overlap, and must not block.
+	OnLeader func(id string)
 }
 
 // Stores are the three stores of raft. They are not closed by the node.

@@ -25,6 +25,18 @@ func (n *Node) watchLeaders() {
 	n.raft.RegisterObserver(raft.NewObserver(nil, false, n.noteLeader))
 	id, _ := n.Leader()
 	n.lastLeader.CompareAndSwap(none, &lastLeader{id: id, term: n.raft.CurrentTerm()})
+	n.reportLeader()
+}
+
+// reportLeader calls Config.OnLeader. It reads the leader itself, because Raft's observations can overtake each other.
+func (n *Node) reportLeader() {
+	if n.onLeader == nil {
+		return
+	}
+	n.onLeaderMu.Lock()
+	defer n.onLeaderMu.Unlock()
+	id, _ := n.Leader()
+	n.onLeader(id)
 }
 
 // noteLeader is a filter of raft's observations that passes none: unlike a channel it is never late.
@@ -38,6 +50,7 @@ func (n *Node) noteLeader(o *raft.Observation) bool {
 		last.id = n.lastLeader.Load().id
 	}
 	n.lastLeader.Store(&last)
+	n.reportLeader()
 	return false
 }
 

@@ -60,6 +60,8 @@ type Node struct {
 	transferSince atomic.Int64
 
 	lastLeader atomic.Pointer[lastLeader] // never nil
+	onLeader   func(id string)            // may be nil
+	onLeaderMu sync.Mutex                 // serializes the calls of onLeader
 
 	shutdown    sync.Once
 	shutdownErr error
@@ -85,6 +87,7 @@ func open(cfg Config) (*Node, error) {
 		leadership:  newLeadership(),
 		calls:       newCalls(),
 		logger:      cfg.Logger,
+		onLeader:    cfg.OnLeader,
 		transport:   cfg.Transport,
 		closeStores: func() error { return nil },
 		opened:      time.Now(),

@@ -1,0 +1,62 @@
+package sim
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// silenceLeaderDuringChain runs two tasks in sequence on a node, and freezes the leader just before the first one ends.
+// The tasks must take a second. It calls observe every 10 ms, and returns the time at which the second task started.
+func (c *Cluster) silenceLeaderDuringChain(on *Node, observe func()) time.Time {
+	c.t.Helper()
+	job := manualJob("chain", func(*model.Task) {})
+	next := job.Tasks[0]
+	next.Name, next.DependsOn = "next", []string{job.Tasks[0].Name}
+	job.Tasks = append(job.Tasks, next)
+	job.Constraints = []model.Constraint{{Attribute: "name", Value: on.Name}}
+	c.Apply(job)
+	c.startManual("chain", "run")
+	c.Wait("the first task starts", 5*time.Second, func() bool { return len(c.Record.Starts()) == 1 })
+	c.Run(time.Until(c.Record.Starts()[0].Begin.Add(990 * time.Millisecond)))
+	old := c.Leader()
+	old.Freeze()
+	defer old.Thaw()
+	for frozen := time.Now(); len(c.Record.Starts()) < 2; {
+		if time.Since(frozen) > time.Minute {
+			c.t.Fatal("the second task does not start")
+		}
+		c.Run(10 * time.Millisecond)
+		observe()
+	}
+	return c.Record.Starts()[1].Begin
+}
+
+func TestReportsDoNotWaitForASilentLeader(t *testing.T) {
+	for name, workers := range map[string]int{"server": 0, "worker": 1} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				options := taking(time.Second)
+				options.Workers = workers
+				c := NewCluster(t, options)
+				c.Run(10 * time.Second)
+				node, followers := c.followers()[0], c.followers()
+				if workers > 0 {
+					node = c.workers[0]
+					c.followingPrimary(node)
+				}
+				var elected time.Time
+				started := c.silenceLeaderDuringChain(node, func() {
+					if elected.IsZero() && (followers[0].agent.IsLeader() || followers[1].agent.IsLeader()) {
+						elected = time.Now()
+					}
+				})
+				if delay := started.Sub(elected); delay > 1500*time.Millisecond {
+					t.Errorf("the second task started %s after the election", delay)
+				}
+			})
+		})
+	}
+}
