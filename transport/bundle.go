@@ -67,16 +67,17 @@ func (f *Forwarder) attemptBundled(w http.ResponseWriter, r *http.Request, t *tr
 	if b == nil {
 		return errUnbundled
 	}
+	t.started.Store(true) // even if this request is cancelled, it may go out with the others
 	var answer *message
 	select {
 	case answer = <-answered:
 		f.bundles.leave(b)
 	case <-r.Context().Done():
 		f.bundles.leave(b)
-		t.started.Store(true) // it may still go out with the others
 		return r.Context().Err()
 	}
 	if answer == nil && errors.Is(b.err, errUnbundled) {
+		t.started.Store(false)
 		return b.err
 	}
 	f.tries.Add(1)

@@ -43,6 +43,12 @@ type ForwarderConfig struct {
 	// Lost reports whether that node is already known not to answer. The request then fails at once with
 	// ErrUnreachable. nil: none is.
 	Lost func(node string) bool
+	// Tenure returns a context that ends when Resolve names another node instead of the given one. A request whose
+	// response has not begun is then cancelled and sent to that node, if it is a read or was not delivered. It may be nil.
+	Tenure func(node string) context.Context
+	// Responds reports whether a node whose tenure has ended still responds. If not, the writes that were delivered to it
+	// fail with model.ErrUnknownFate. It must limit its own duration, and is required if Tenure is set.
+	Responds func(ctx context.Context, node string) bool
 	// Wait is how long a request waits for a node that is known and can be
 	// reached. Default 5 s.
 	Wait time.Duration
@@ -83,6 +89,9 @@ func NewForwarder(cfg ForwarderConfig) *Forwarder {
 			if answer.StatusCode == http.StatusMisdirectedRequest {
 				return ErrMisdirected
 			}
+			if tryOf(answer.Request).decided.Swap(true) {
+				return errReplaced
+			}
 			return nil
 		},
 		ErrorHandler: func(_ http.ResponseWriter, r *http.Request, err error) { tryOf(r).err = err },
@@ -104,6 +113,8 @@ type try struct {
 	delivery
 	err   error
 	spent bool // some of the body is gone
+	// decided is set by whichever comes first: the start of the response, or the cancellation for a replaced node.
+	decided atomic.Bool
 }
 
 type tryKey struct{}
@@ -165,12 +176,13 @@ func (f *Forwarder) forward(w http.ResponseWriter, r *http.Request, attempt func
 			return
 		}
 		t := &try{addr: addr, hops: hops}
-		f.unlessGone(r, t, attempt)
+		f.unlessGone(r, t, func(r *http.Request, t *try) { f.unlessReplaced(r, t, attempt) })
 		if t.err == nil {
 			return
 		}
 		last = fmt.Errorf("%w: %s: %w", t.fate(), addr, t.err)
-		if errors.Is(t.err, errGone) && gone == "" { // to find that out has taken the whole wait
+		// It can take the whole wait to find that out.
+		if (errors.Is(t.err, errGone) || errors.Is(t.err, errReplaced)) && gone == "" {
 			deadline, gone = time.Now().Add(f.cfg.Wait), addr
 		}
 		if !f.again(r, t, &retries) || time.Now().After(deadline) || !pause(r.Context()) {
@@ -213,6 +225,35 @@ func (f *Forwarder) unlessGone(r *http.Request, t *try, attempt func(*http.Reque
 	}
 }
 
+// errReplaced ends a try whose node has been replaced.
+var errReplaced = errors.New("another node has taken over")
+
+// unlessReplaced makes a try with a request that is cancelled when the tenure of the try's node ends. A write that may have
+// arrived cannot be repeated, so it keeps waiting if the node responds, as a leader does that has handed over.
+func (f *Forwarder) unlessReplaced(r *http.Request, t *try, attempt func(*http.Request, *try)) {
+	if f.cfg.Tenure == nil {
+		attempt(r, t)
+		return
+	}
+	ctx, cancel := context.WithCancelCause(r.Context())
+	defer cancel(nil)
+	node, _ := splitAddr(t.addr)
+	read := isRead(r)
+	stop := context.AfterFunc(f.cfg.Tenure(node), func() {
+		if !read && t.started.Load() && f.cfg.Responds(ctx, node) {
+			return
+		}
+		if !t.decided.Swap(true) {
+			cancel(errReplaced)
+		}
+	})
+	defer stop()
+	attempt(r.WithContext(ctx), t)
+	if t.err != nil && errors.Is(context.Cause(ctx), errReplaced) {
+		t.err = errReplaced
+	}
+}
+
 // attempt proxies once; t.err says what went wrong before the answer began.
 func (f *Forwarder) attempt(w http.ResponseWriter, r *http.Request, t *try, body io.ReadCloser) {
 	f.tries.Add(1)
@@ -234,8 +275,10 @@ func (f *Forwarder) again(r *http.Request, t *try, retries *int) bool {
 		return true
 	}
 	*retries++
-	return *retries == 1 && (r.Method == http.MethodGet || r.Method == http.MethodHead)
+	return *retries == 1 && isRead(r)
 }
+
+func isRead(r *http.Request) bool { return r.Method == http.MethodGet || r.Method == http.MethodHead }
 
 // resolve waits for an address until the deadline, then returns last.
 func (f *Forwarder) resolve(r *http.Request, deadline time.Time, last error) (string, error) {

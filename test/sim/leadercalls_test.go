@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // silenceLeaderDuringChain runs two tasks in sequence on a node, and freezes the leader just before the first one ends.
@@ -59,4 +60,31 @@ func TestReportsDoNotWaitForASilentLeader(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestAForwardedWriteDoesNotWaitForASilentLeader(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := NewCluster(t, Options{})
+		c.Run(10 * time.Second)
+		clients := newClients(c)
+		defer clients.close()
+		followers, old := c.followers(), c.Leader()
+		client := clients.apis[followers[0].Name]
+		if _, err := client.PutSettings(t.Context(), api.PutSettings{}); err != nil { // opens the connection to the leader
+			t.Fatal(err)
+		}
+		old.Freeze()
+		defer old.Thaw()
+		result := make(chan error, 1)
+		go func() {
+			_, err := client.PutSettings(t.Context(), api.PutSettings{})
+			result <- err
+		}()
+		c.Wait("the election", time.Minute, func() bool { return followers[0].agent.IsLeader() || followers[1].agent.IsLeader() })
+		elected := time.Now()
+		err := <-result
+		if delay := time.Since(elected); api.ErrorCode(err) != api.CodeUnknownFate || delay > 750*time.Millisecond {
+			t.Errorf("%s after the election: %v", delay, err)
+		}
+	})
 }

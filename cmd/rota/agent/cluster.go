@@ -11,6 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 	autopilot "github.com/hashicorp/raft-autopilot"
+	"golang.org/x/sync/singleflight"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/handover"
@@ -62,6 +63,8 @@ type cluster struct {
 	progressFull transport.Repeats
 	// leaderHasProgress is HasProgress of the leader's latest response to a heartbeat.
 	leaderHasProgress atomic.Bool
+	// probes merges the concurrent calls of responds for one node.
+	probes singleflight.Group
 	// incarnations records what this node has seen of the other nodes' processes.
 	incarnations *peers.Incarnations
 

@@ -2,6 +2,7 @@ package agent
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"time"
 
@@ -63,4 +64,22 @@ func (c *cluster) leaderAddr(id string) (addr string, ok bool) {
 	}
 	leader, ok := c.describeLeader(id)
 	return transport.IdentifiedAddr(leader.ID, leader.HTTP), ok
+}
+
+// formerLeaderTimeout is how long a former leader has to show that it still responds.
+const formerLeaderTimeout = 500 * time.Millisecond
+
+// responds reports whether a former leader may still respond to the requests that it has received. It returns false only
+// if the node leaves a new request unanswered.
+func (c *cluster) responds(ctx context.Context, node string) bool {
+	m, known := c.member(node)
+	if !known {
+		return true
+	}
+	_, err, _ := c.probes.Do(node, func() (any, error) {
+		ctx, cancel := context.WithTimeout(ctx, c.raft.Extend(formerLeaderTimeout*c.pace))
+		defer cancel()
+		return nil, c.call(ctx, m, http.MethodGet, pathStats, nil, nil)
+	})
+	return !errors.Is(err, context.DeadlineExceeded)
 }

@@ -45,11 +45,9 @@ func (a *Agent) openWeb(l net.Listener) {
 func (a *Agent) handler() http.Handler {
 	link := a.security.Link()
 	toLeader := transport.NewForwarder(transport.ForwarderConfig{
-		Resolve: func(*http.Request) (string, bool) {
-			l, ok := a.Leader()
-			// A node that was elected while the request waited serves it itself.
-			return transport.IdentifiedAddr(l.ID, l.HTTP), ok && (l.ID != a.self.ID || a.IsLeader())
-		},
+		// A node that was elected while the request waited serves it itself.
+		Resolve: func(*http.Request) (string, bool) { return a.leaderAddr(a.leaders.Leader()) },
+		Tenure:  a.leaders.Tenure, Responds: a.responds,
 		Gone: a.deposedAndSilent, OnError: httpapi.ForwardError, Link: link, Dial: a.seams.Dial, Cluster: a.identity.ClusterID, Logger: a.logger,
 	})
 	toNode := transport.NewForwarder(transport.ForwarderConfig{
