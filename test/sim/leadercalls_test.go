@@ -88,3 +88,36 @@ func TestAForwardedWriteDoesNotWaitForASilentLeader(t *testing.T) {
 		}
 	})
 }
+
+func TestAWorkerRepeatsItsReportsWhenItLeavesASilentLeader(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		options := taking(time.Second)
+		options.Workers = 1
+		c := NewCluster(t, options)
+		c.Run(10 * time.Second)
+		w := c.workers[0]
+		primary := func() string {
+			name, _ := w.worker.Servers()
+			return name
+		}
+		c.Wait("the worker's primary leads", 10*time.Minute, func() bool {
+			if primary() == c.Leader().Name {
+				return true
+			}
+			w.Crash()
+			w.Start()
+			c.Run(10 * time.Second)
+			return false
+		})
+		old := primary()
+		var switched time.Time
+		started := c.silenceLeaderDuringChain(w, func() {
+			if switched.IsZero() && primary() != old {
+				switched = time.Now()
+			}
+		})
+		if delay := started.Sub(switched); delay > 500*time.Millisecond {
+			t.Errorf("the second task started %s after the worker had changed its primary", delay)
+		}
+	})
+}

@@ -17,7 +17,10 @@ var errTooManyCalls = errors.New("too many requests wait for the server")
 // ErrRequestRefused means that repeating a request would fail again.
 var ErrRequestRefused = errors.New("the server has refused the request")
 
-// Call asks the leader for an operation, through the primary. After an error the operation may have taken effect.
+var errSessionEnded = errors.New("the session has ended")
+
+// Call asks the leader for an operation, through the primary. If the primary's session ends first, Call repeats the request
+// once through the new primary, so the operation must be safe to repeat. After an error it may have taken effect.
 func (u *Uplink) Call(ctx context.Context, operation wire.Operation, body any) error {
 	return u.Query(ctx, operation, body, nil)
 }
@@ -28,6 +31,14 @@ func (u *Uplink) Query(ctx context.Context, operation wire.Operation, body, into
 	if err != nil {
 		return err
 	}
+	err = u.queryPrimary(ctx, operation, data, into)
+	if errors.Is(err, errSessionEnded) && ctx.Err() == nil {
+		err = u.queryPrimary(ctx, operation, data, into)
+	}
+	return err
+}
+
+func (u *Uplink) queryPrimary(ctx context.Context, operation wire.Operation, data []byte, into any) error {
 	s, number, result, err := u.beginCall()
 	if err != nil {
 		return err
@@ -37,11 +48,11 @@ func (u *Uplink) Query(ctx context.Context, operation wire.Operation, body, into
 	select {
 	case <-ctx.Done():
 		return ctx.Err()
-	case <-s.conn.Closed():
+	case <-s.ended:
 		if s.refused.Load() {
 			return fmt.Errorf("%w: server %s no longer accepts this worker", ErrRequestRefused, s.server.ServerName)
 		}
-		return fmt.Errorf("the session with server %s has ended", s.server.ServerName)
+		return fmt.Errorf("server %s: %w", s.server.ServerName, errSessionEnded)
 	case response := <-result:
 		switch {
 		case response.Refused:

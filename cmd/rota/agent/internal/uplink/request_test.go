@@ -38,3 +38,31 @@ func TestALeaveSucceedsOnlyIfTheServerConfirmsIt(t *testing.T) {
 		u.readers.Wait()
 	}
 }
+
+func TestARequestIsRepeatedThroughTheNewPrimary(t *testing.T) {
+	u := New(Config{Slice: nodestate.NewSlice("w"), Mono: func() int64 { return 0 }, Logger: slog.New(slog.DiscardHandler)})
+	defer u.readers.Wait()
+	connect := func(id string, onRequest func(*session, *wire.Conn, wire.Request)) *wire.Conn {
+		near, far := net.Pipe()
+		s, server := &session{conn: wire.NewConn(near, time.Hour), server: wire.Welcome{ServerID: id}}, wire.NewConn(far, time.Hour)
+		u.adopt(s)
+		go func() {
+			for m, err := server.Receive(maxMessage); err == nil; m, err = server.Receive(maxMessage) {
+				var request wire.Request
+				if m.Kind == wire.KindRequest && m.Decode(&request) == nil {
+					onRequest(s, server, request)
+				}
+			}
+		}()
+		return server
+	}
+	silent := connect("silent", func(s *session, _ *wire.Conn, _ wire.Request) { u.drop(s, errPrimarySilent) })
+	defer silent.Close()
+	standby := connect("standby", func(_ *session, c *wire.Conn, r wire.Request) {
+		c.Send(wire.KindResponse, wire.Response{Number: r.Number})
+	})
+	defer standby.Close()
+	if err := u.Call(t.Context(), wire.OpReport, nil); err != nil {
+		t.Error(err)
+	}
+}

@@ -22,6 +22,8 @@ type session struct {
 	// refused is true once the server has ended the session with a final refusal.
 	refused atomic.Bool
 	tunnels wire.Tunnels
+	// ended is closed once the session has ended and is neither the primary nor the standby.
+	ended chan struct{}
 
 	// The mutex of the Uplink guards the following fields.
 
@@ -72,6 +74,7 @@ func (u *Uplink) serve(s *session) {
 		}
 	}
 	u.drop(s, err)
+	close(s.ended)
 }
 
 func (u *Uplink) handle(s *session, m wire.Message) error {

@@ -162,7 +162,7 @@ func (u *Uplink) adopt(s *session) bool {
 		s.conn.Close()
 		return false
 	}
-	u.welcomed, s.calls = true, map[uint64]chan wire.Response{}
+	u.welcomed, s.calls, s.ended = true, map[uint64]chan wire.Response{}, make(chan struct{})
 	if u.standby = s; u.primary == nil {
 		u.promote()
 	}
