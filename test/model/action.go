@@ -77,6 +77,12 @@ const (
 	clearRevocation
 	nonVoterConfirms
 	oldResponseConfirms
+	updateJob
+	serversReboot
+	sampleClock
+	recordRestart
+	adoptTime
+	adoptEarlierTime
 
 	// The remaining kinds occur only in scenes with a worker.
 	networkDelay
@@ -197,6 +203,12 @@ var kinds = [kindCount]kindInfo{
 	clearRevocation:     {normal, 1, "the log clears the revocation of {node}"},
 	nonVoterConfirms:    {fault, 0, "A NODE WITHOUT A VOTE CONFIRMS {node} as the leader"},
 	oldResponseConfirms: {fault, 0, "AN OLD RESPONSE CONFIRMS {node} as the leader"},
+	updateJob:           {fault, 7, "AN UPDATE pins or unpins the task"},
+	serversReboot:       {fault, 0, "ALL SERVERS REBOOT"},
+	sampleClock:         {normal, 0, "server {node} takes cluster time from {other}"},
+	recordRestart:       {normal, 1, "{node} records that cluster time restarts"},
+	adoptTime:           {normal, 1, "{node} takes its time from wall clocks that are right"},
+	adoptEarlierTime:    {fault, 1, "{node} TAKES ITS TIME FROM WALL CLOCKS THAT ARE BEHIND"},
 
 	networkDelay:   {fault, 9, "A TICK PASSES WHILE HEARTBEATS ARE ON THE NETWORK"},
 	relayApplies:   {normal, 2, "{relay} applies the log"},

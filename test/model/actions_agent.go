@@ -47,7 +47,7 @@ func (st *step) kill(x, i int, current bool) {
 func (st *step) judge(x, i int) {
 	s, e := st.state, &st.state.Exec[x]
 	v := &e.View.Shards[i]
-	clock := s.Now + st.Offset[x]
+	clock := s.Now + st.Offset[x] - e.Behind
 	decide := func(k Kind, state LocalState) {
 		st.do(of(k, x, i), func(n *State) { n.Exec[x].Local[i] = Local{State: state, Attempt: v.Attempt} })
 	}
@@ -57,7 +57,7 @@ func (st *step) judge(x, i int) {
 	holds := st.conditionHolds(s, x, v.Condition)
 	if v.State == armed && mine && due && !late && holds && st.leased(s, x) {
 		st.do(of(decideStart, x, i), func(n *State) {
-			n.Exec[x].Local[i] = Local{decided, v.Attempt, st.expiry(e, i, v, x)}
+			n.Exec[x].Local[i] = Local{State: decided, Attempt: v.Attempt, Expiry: st.expiry(e, i, v, x), Pinned: v.Pinned}
 		})
 	}
 	if mine && due && !holds && st.Overlap == Forbid && (v.Maybe == 0 || !st.on(MaybeWaits)) {

@@ -45,6 +45,7 @@ func (st *step) answerBeat(x int) {
 	leader := to == s.Leader
 	answer := Action{Kind: beatAnswer, Node: uint8(x), Other: to, Shard: none}
 	switch {
+	case leader && !s.hasTime():
 	case leader && st.Registration && s.Registered[x] != e.Life:
 		if leads(s) {
 			st.do(on(register, x), func(n *State) {
@@ -95,6 +96,7 @@ func (st *step) grant(n *State, x int) {
 func (st *step) answered(n *State, x int, proof, floor uint8) {
 	b := &n.Exec[x].Beat
 	b.State, b.Proof, b.Floor = beatAnswered, proof, floor
+	b.Behind = n.Clocks[b.To].Behind
 	if !st.on(AgeFromSend) {
 		b.AnsweredAt = n.Now
 	}
@@ -114,7 +116,9 @@ func (st *step) renew(n *State, x int) {
 		}
 		base = min(base, proof)
 	}
-	e.LeaseBase = max(e.LeaseBase, base)
+	if base > e.LeaseBase {
+		e.LeaseBase, e.Behind = base, e.Beat.Behind
+	}
 	if st.on(Floor) {
 		e.LeaseFloor = max(e.LeaseFloor, e.Beat.Floor)
 	} else if e.LeaseLost == 1 {
@@ -124,9 +128,9 @@ func (st *step) renew(n *State, x int) {
 	if e.SupervisorUp == 0 || base <= e.Contact {
 		return
 	}
-	if st.fenced() && st.on(Latch) && n.Now >= e.Contact+st.StopAfter {
+	if st.fenced() && st.on(Latch) {
 		for i := range e.Local {
-			if e.Local[i].State == live {
+			if e.Local[i].State == live && n.Now >= st.lapse(e, i) {
 				e.Local[i].State = killed
 			}
 		}

@@ -25,7 +25,10 @@ func (st *step) leader() {
 }
 
 // clock is the leader's.
-func (st *step) clock() uint8 { return st.state.Now + st.Offset[st.state.Leader] }
+func (st *step) clock() uint8 {
+	s := st.state
+	return s.Now + st.Offset[s.Leader] - s.Clocks[s.Leader].Behind
+}
 
 // enter appends the decision in flight. The node's next lease needs it applied.
 func (st *step) enter(n *State) {
@@ -94,6 +97,9 @@ func (st *step) armOn(kind Kind, i int, condition uint8) {
 		if s.Answering[x] == 0 || (lapsed && !st.LateArming) || s.Log.Drained&bit(x) != 0 || (st.FirstOnA && kind == arm && x != nodeA) {
 			continue
 		}
+		if st.RearmOnB && kind == rearm && x != nodeB {
+			continue
+		}
 		a := of(kind, x, i)
 		if lapsed {
 			a.Kind = armLate
@@ -108,6 +114,7 @@ func (st *step) armOn(kind Kind, i int, condition uint8) {
 func (st *step) arm(n *State, x, i int, condition uint8) {
 	v := &n.Log.Shards[i]
 	v.State, v.Node, v.Life, v.Condition = armed, uint8(x), n.Answering[x], condition
+	v.Pinned = n.Log.Pinned
 	if clock := st.clock(); (st.ArmedDue || i == second) && clock > st.due(i) {
 		v.ArmedAt = clock
 	}
@@ -124,22 +131,23 @@ func (st *step) displace(i int) {
 	answered := s.Answered[v.Node]
 	silent := s.Now >= answered+st.Lease
 	timed := st.fenced() || !st.on(WaitForProof)
-	fenced := (timed && s.Now > answered+st.StopAfter+st.Grace) || v.Life <= s.Proven[v.Node]
+	fenced := (timed && s.Now > answered+st.leaderLimit(i)+st.Grace) || v.Life <= s.Proven[v.Node]
 	dead, note := st.dead(v)
 	propose := func(k Kind, e Entry) {
 		a := of(k, int(v.Node), i)
 		a.Entry = e
 		st.do(a, func(n *State) { n.Proposal = Proposal{e, uint8(i), v.Attempt} })
 	}
-	due := max(st.due(i), v.ArmedAt)
+	due := max(st.due(i), v.ArmedAt) + s.Clocks[s.Leader].Behind
+	movable := v.State != running && (v.BeforeRestart == 0 || !st.on(RestartNoMove))
 	ahead := st.Offset[s.Leader] + st.Skew
-	move := v.State != running && silent && (due >= answered+st.Lease+ahead || !st.on(MaybeStarted))
+	move := movable && silent && (due >= answered+st.Lease+ahead || !st.on(MaybeStarted))
 	if st.on(SkewDead) {
 		note += ahead
 	} else {
 		note += st.Offset[s.Leader]
 	}
-	move = move || (v.State != running && dead && due > note)
+	move = move || (movable && dead && due > note)
 	switch {
 	case move:
 		propose(decideMove, leaderMoves)

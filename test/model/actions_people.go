@@ -11,6 +11,7 @@ func (st *step) people() {
 	entry(pauseJob, &s.Left.Pause, func(n *State) { n.Left.Pause--; st.pause(&n.Log) })
 	entry(applyVersion, &s.Left.Version, func(n *State) { n.Left.Version--; st.newVersion(&n.Log, st.clock()) })
 	entry(deleteJob, &s.Left.Delete, func(n *State) { n.Left.Delete--; st.remove(&n.Log) })
+	st.update()
 	st.manual()
 	for x := range executors {
 		if s.Left.Drain > 0 && s.Log.Drained == 0 {

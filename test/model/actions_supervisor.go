@@ -28,7 +28,7 @@ func (st *step) process(x, i int) {
 	if s.Left.Failure > 0 {
 		st.do(of(exitFail, x, i), func(n *State) { n.Left.Failure--; n.Exec[x].Local[i].State = killed })
 	}
-	if st.fenced() && s.Now >= e.Contact+st.StopAfter {
+	if st.fenced() && s.Now >= st.lapse(e, i) {
 		st.do(of(fenceKill, x, i), end(killed))
 	}
 }
@@ -56,10 +56,11 @@ func (st *step) starts(x, i int) {
 // checkStart refuses a start that comes too late.
 func (st *step) checkStart(n *State, x, i int, attempt, expiry uint8) {
 	l := &n.Exec[x].Local[i]
-	*l = Local{}
-	if !st.on(Token) || n.Now < expiry {
-		*l = Local{checked, attempt, expiry}
+	if st.on(Token) && n.Now >= expiry {
+		*l = Local{}
+		return
 	}
+	l.State, l.Attempt, l.Expiry = checked, attempt, expiry
 }
 
 // fork looks at the expiry once more, takes the contact that comes with the start,
@@ -75,5 +76,8 @@ func (st *step) fork(n *State, x, i int) {
 		e.Contact = l.Expiry - st.Lease
 	}
 	l.State = live
+	if st.limitGrows() {
+		l.StartedAt = n.Now
+	}
 	n.Started |= bit(runOf(i))
 }

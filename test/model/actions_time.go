@@ -30,9 +30,9 @@ func (st *step) fenceOverdue() bool {
 		if e.SupervisorUp == 0 || e.Frozen == 1 {
 			continue
 		}
-		overdue := s.Now >= e.Contact+st.StopAfter+st.Grace && (e.ThawedAt == 0 || s.Now >= e.ThawedAt+st.Grace)
+		noticed := e.ThawedAt == 0 || s.Now >= e.ThawedAt+st.Grace
 		for i := range e.Local {
-			if overdue && e.Local[i].State == live {
+			if noticed && e.Local[i].State == live && s.Now >= st.lapse(e, i)+st.Grace {
 				return true
 			}
 		}
@@ -49,6 +49,7 @@ func (st *step) eagerBeat(n *State, x int) {
 		return
 	}
 	e.LeaseBase, n.Answered[x] = n.Now, n.Now
+	e.Behind = n.Clocks[n.Leader].Behind
 	if e.SupervisorUp == 1 {
 		e.Contact = n.Now
 	}
@@ -76,7 +77,7 @@ func (st *step) network() {
 // elections offers new leaders, and deposed ones the insight.
 func (st *step) elections() {
 	s := st.state
-	healthy := leads(s)
+	healthy := hasQuorum(s)
 	for _, k := range st.Candidates {
 		if !s.up(k) || k == s.Leader || k == s.Deposed || !s.Cut.majority(k) || (healthy && s.Left.Election == 0) {
 			continue
@@ -100,7 +101,7 @@ func (st *step) elections() {
 // takeOver makes k the leader. Its barrier has passed; every node counts as
 // answered now, unless the log has revoked its lease, and as not answered by this leader.
 func (st *step) takeOver(n *State, k uint8) {
-	if old := n.Leader; old != nobody && (old == nodeC || n.Exec[old].AgentUp == 1) {
+	if old := n.Leader; old != nobody && n.hasTime() && (old == nodeC || n.Exec[old].AgentUp == 1) {
 		n.Deposed, n.DeposedProof = old, n.Now
 		n.DeposedFloor, n.DeposedKnows = [executors]uint8{n.Head, n.Head}, [executors]uint8{}
 		if st.Registration {
@@ -119,7 +120,7 @@ func (st *step) takeOver(n *State, k uint8) {
 			n.DeposedProof = min(n.DeposedProof, n.CutAt)
 		}
 	}
-	n.Leader, n.Proposal = k, Proposal{}
+	n.Leader, n.Proposal, n.Restart = k, Proposal{}, restartIdle
 	for x := range n.Exec {
 		n.Answered[x], n.Floor[x], n.Answering[x] = cmp.Or(n.Revoked[x], n.Now), n.Head, 0
 	}

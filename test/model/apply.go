@@ -101,7 +101,10 @@ func (m *Model) finish(l *Log, shard int, state ShardState) {
 }
 
 // unbind takes the attempt from its node.
-func (v *Shard) unbind() { v.Node, v.Life, v.Why, v.ArmedAt = 0, 0, whyNone, 0 }
+func (v *Shard) unbind() {
+	v.Node, v.Life, v.Why, v.ArmedAt = 0, 0, whyNone, 0
+	v.Pinned, v.BeforeRestart = 0, 0
+}
 
 // again makes a shard pending for its next attempt.
 func (v *Shard) again() {

@@ -80,6 +80,13 @@ type Config struct {
 	Waits bool
 
 	Lease, StopAfter, Grace, Skew uint8
+	// MaxStopAfter, if set, lets the limit grow with the age of an attempt, from StopAfter to this upper bound.
+	MaxStopAfter uint8
+	// Pinned gives the first version of the job a lower bound that equals the upper bound.
+	Pinned bool
+	// ClockBack is how far the wall clocks may be behind after the servers have rebooted. It must be less than From.
+	// A scene with a reboot has no start deadline, and node A never leads in it.
+	ClockBack uint8
 	// Offset is how far each node's clock is ahead; at most Skew apart.
 	Offset      [nodes]uint8
 	FirstLeader uint8
@@ -97,6 +104,11 @@ type Config struct {
 	AtomicBeats bool
 	// EagerBeats: heartbeats succeed by themselves while the link is whole.
 	EagerBeats bool
+	// Prompt lists the kinds of steps that are taken as soon as they are possible, before any other step. A scene that
+	// spans many ticks uses it to leave out the races that other scenes cover.
+	Prompt []Kind
+	// RearmOnB places every later attempt on B.
+	RearmOnB bool
 	// ArmedDue: an attempt armed after its instant is due when it was armed.
 	ArmedDue bool
 	// Registration: a new incarnation gets a lease once the log knows of it, and
@@ -144,6 +156,9 @@ func (m *Model) bounded(shard int, v *Shard) bool { return shard < m.Fires && v.
 
 func (m *Model) initial() State {
 	s := State{Now: max(1, m.From), Leader: m.FirstLeader, Deposed: nobody, Left: m.Budget}
+	if m.Pinned {
+		s.Log.Pinned = 1
+	}
 	for x := range s.Exec {
 		e := &s.Exec[x]
 		e.AgentUp, e.SupervisorUp, e.Life = 1, 1, 1

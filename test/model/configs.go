@@ -30,7 +30,7 @@ func (l *list) add(name string, change func(c *Config)) {
 // may be lost or late at will; with "e:" they succeed by themselves while the link
 // is whole. "m:" is a small window around one race; "q:", "r:", "g:", "o:", "i:", "w:" and
 // "l:" are about queues, replacing, graphs, operators, idempotent tasks, the wire and lost nodes;
-// "k:" is about workers; "all-" is for random schedules.
+// "s:" is about the silence that an attempt outlasts; "k:" is about workers; "all-" is for random schedules.
 func Configs() []Config {
 	var l list
 	l.faults()
@@ -47,6 +47,7 @@ func Configs() []Config {
 	l.operating()
 	l.wire()
 	l.lostNodes()
+	l.outages()
 	l.workerSlices()
 	l.workerLeases()
 	l.workerIdentities()

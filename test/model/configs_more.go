@@ -202,4 +202,11 @@ func (l *list) everything() {
 	})
 	l.add("all-idempotent", func(c *Config) { more(c); c.Idempotent = true })
 	l.add("all-wait", func(c *Config) { more(c); c.Waits = true })
+	outage := func(c *Config) { more(c); c.StopAfter, c.MaxStopAfter, c.Budget.Update = 3, 7, 2 }
+	l.add("all-outage", func(c *Config) { outage(c); c.Overlap, c.Offset, c.Budget.Pause = Queue, fastA, 0 })
+	reboot := func(c *Config) {
+		outage(c)
+		c.From, c.ClockBack, c.Deadline, c.Budget.Reboot, c.Candidates = 4, 3, noDeadline, 2, []uint8{nodeB, nodeC}
+	}
+	l.add("all-reboot", func(c *Config) { reboot(c); c.Budget.Pause = 0 })
 }

@@ -45,6 +45,7 @@
 //   - state.go defines a state, and normalise.go removes its irrelevant parts.
 //   - apply.go, manual.go and operate.go define the effects of log entries.
 //   - lostnode.go covers revoked leases, late results, and tasks that wait for their node.
+//   - outage.go defines the limit that grows with an attempt's age, and clockrestart.go a cluster time that goes back.
 //   - actions_*.go define the steps, grouped by actor: time and faults, connections, heartbeats, supervisors, agents,
 //     the leader and users.
 //   - worker_*.go define the states, steps and invariants of the scenes in which node A is a worker.
@@ -72,10 +73,28 @@
 //     random schedules do neither.
 //   - States are distinguished by a 64-bit hash.
 //
-// The model does not cover clocks that run at different rates or differ by more than the skew, an agent that replays an
-// older prefix of the log after a restart, a supervisor that is stopped while its agent runs, the interval between the
-// last check and the exec, retries with backoff, catch-up runs, the effect of capacity on placement, resuming a job, or
-// more than one job.
+// The model does not cover clocks that run at different rates or differ by more than the skew (except after a restart
+// of cluster time), an agent that replays an older prefix of the log after a restart, a supervisor that is stopped
+// while its agent runs, the interval between the last check and the exec, retries with backoff, catch-up runs, the
+// effect of capacity on placement, resuming a job, or more than one job.
+//
+// # Outages
+//
+// In the scenes "s:", "all-outage" and "all-reboot", stop_after is the age of an attempt at the last contact, within a
+// lower and an upper bound (rules 19 and 27). The invariant KilledEarly states that no shorter silence kills it. The
+// scenes "s:" span up to 11 ticks, so they take the steps of a start at once (Config.Prompt) and place every
+// replacement on B. The random schedules do neither.
+//
+// When all servers reboot, the executors stand for workers that keep running, and cluster time may go back. The leader
+// that takes its time from wall clocks follows these rules:
+//
+//   - It commits a record of the restart before it adopts the time (RestartFirst).
+//   - It adopts the time only after all earlier leases have expired (RestartWaits).
+//   - An attempt that was armed before the record waits for its upper bound (ClockRestart), and is not moved by rule 16
+//     or 17 (RestartNoMove).
+//   - No later leader continues from a sample of cluster time that is older than the record (RestartSamples).
+//
+// These scenes have no start deadline, and a node takes cluster time only from a response that extends its lease.
 //
 // # Workers
 //

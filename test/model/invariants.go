@@ -15,6 +15,7 @@ const (
 	PauseBroken   Broken = "a fire started after the pause was answered"
 	ForNothing    Broken = "a run was cancelled for one that is being taken back"
 	Repeated      Broken = "work that is known to have succeeded runs again"
+	KilledEarly   Broken = "a process is killed during a silence that it should outlast"
 	TwoLeases     Broken = "two hosts hold the lease of one worker"
 	LeaseLapsed   Broken = "a worker lost its lease although one of its relays works"
 	MissedEarly   Broken = "a fire is missed before its deadline although the network is fast"
@@ -37,6 +38,9 @@ func (m *Model) Check(p, s *State) Broken {
 	}
 	if repeats(p, s) {
 		return Repeated
+	}
+	if m.killedEarly(p, s) {
+		return KilledEarly
 	}
 	for x := range executors {
 		for i := range shards {

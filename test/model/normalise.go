@@ -22,7 +22,7 @@ func (m *Model) normalise(s *State) {
 
 // forgetAges keeps instants of the past no more exact than any patience asks.
 func (m *Model) forgetAges(s *State) {
-	oldest := m.StopAfter + m.Grace + 2
+	oldest := m.upperBound() + m.Grace + 2
 	clamp := func(t *uint8) {
 		if *t != 0 && s.Now > oldest && *t < s.Now-oldest {
 			*t = s.Now - oldest
@@ -46,6 +46,9 @@ func forgetLocals(e *Executor) {
 		l := &e.Local[i]
 		if l.State != decided && l.State != sent && l.State != checked {
 			l.Expiry = 0
+			if l.State != live {
+				l.Pinned, l.StartedAt = 0, 0
+			}
 		}
 		if l.State == unknown {
 			l.Attempt = 0
@@ -60,6 +63,9 @@ func (m *Model) steady(s *State, node int) {
 	e.View, e.Applied = s.Log, s.Head
 	e.LeaseFloor, s.Floor[node] = 0, 0
 	s.Answered[node], s.Answering[node] = s.Now, e.Life
+	if s.Leader != nobody && s.hasTime() {
+		e.Behind = s.Clocks[s.Leader].Behind
+	}
 }
 
 // rankIndexes renumbers the log's indexes: only their order matters.

@@ -95,6 +95,21 @@ const (
 	OwnResultFirst
 	// WaitForProof: an attempt that lost contact never kills is replaced while it runs.
 	WaitForProof
+	// AgeFromEarliest: the leader ignores the skew, underestimates the age of an attempt, and replaces it while it runs.
+	AgeFromEarliest
+	// StoredBounds: an update unpins a running task, and the leader waits less than the supervisor.
+	StoredBounds
+	// ClockRestart: after cluster time has gone back, the leader underestimates the age of an earlier attempt.
+	ClockRestart
+	// RestartFirst: a leader adopts a time that went back, and its successor inherits that time without a record.
+	RestartFirst
+	// RestartNoMove: after cluster time has gone back, an attempt that has started seems not yet due, and is moved.
+	RestartNoMove
+	// RestartSamples: a leader continues from a sample that is older than the latest record, so cluster time goes back
+	// without a new record.
+	RestartSamples
+	// RestartWaits: a node whose lease is from before the restart starts a new attempt early, by the old time.
+	RestartWaits
 	// WholeSlice (W1): a worker sees a run before the run that blocks it, and starts both at the same time.
 	WholeSlice
 	// NoOlderSlice (W2): a lagging relay shows an attempt as armed after it has ended, and the worker starts it again.
@@ -130,6 +145,7 @@ var ruleNames = [ruleCount]string{
 	"StartRecord", "OrphansDie", "RebootMaybe", "OneDecider", "MaybeWaits", "AskBack", "CancelWaits", "CancelFinal",
 	"ReplacerWanted", "GateFirst", "FreshRun", "OneLine", "ProvenLife", "ProvenHost",
 	"VotersOnly", "FreshCheck", "ClearFirst", "LateCounts", "LateAsksBack", "OwnResultFirst", "WaitForProof",
+	"AgeFromEarliest", "StoredBounds", "ClockRestart", "RestartFirst", "RestartNoMove", "RestartSamples", "RestartWaits",
 	"WholeSlice", "NoOlderSlice", "DeltasFirst", "LeaderGrants", "LeaseFromSend", "HeldNarrowsSample", "HeldNotInLease",
 	"Standby", "LaggingRelayStops", "SessionIdentity", "OneHost", "EmptyBeforeHost", "HostReports",
 }

@@ -88,6 +88,10 @@ type Shard struct {
 	Lost, Late uint8
 	// Settled is set once the log has received that success while no replacement was armed. Only an invariant reads it.
 	Settled uint8
+	// Pinned stands for the bounds that were stored at arming: if it is set, the lower bound equals the upper bound.
+	Pinned uint8
+	// BeforeRestart is set if the attempt was armed before the latest restart of cluster time.
+	BeforeRestart uint8
 }
 
 // Log is what the replicated log adds up to.
@@ -96,6 +100,7 @@ type Log struct {
 	Paused   uint8
 	Deleting uint8
 	Drained  uint8 // a set of nodes
+	Pinned   uint8 // the current version of the job constrains its task to one node
 }
 
 // LocalState is where an attempt stands on a node.
@@ -132,6 +137,8 @@ func (s LocalState) over() bool {
 type Local struct {
 	State           LocalState
 	Attempt, Expiry uint8
+	// Pinned stands for the bounds in the start request. StartedAt is the time of the fork, if the limit depends on it.
+	Pinned, StartedAt uint8
 }
 
 // Heartbeat is one exchange of a node with a leader.
@@ -139,6 +146,7 @@ type Heartbeat struct {
 	State                    uint8 // beatNone, beatSent, beatAnswered
 	SentAt, To               uint8
 	Floor, Proof, AnsweredAt uint8 // of the answer
+	Behind                   uint8 // of the cluster time in the response
 }
 
 const (
@@ -169,6 +177,7 @@ type Executor struct {
 	StaleAttempt, StaleExpiry     uint8
 	ThawedAt                      uint8
 	ListenerClosed                uint8
+	Behind                        uint8 // ticks by which its cluster time is behind the original one
 	Local                         [shards]Local
 	View                          Log // what the agent has applied
 }
@@ -187,6 +196,7 @@ type Budget struct {
 	AgentCrash, Election, Partition, Reset, Freeze, SupervisorDeath, PowerCut uint8
 	ListenerClose, Failure, Handover, Fence                                   uint8
 	Pause, Manual, Drain, Version, Delete                                     uint8
+	Update, Reboot                                                            uint8
 }
 
 // State is the whole system at one moment. It must stay comparable and without
@@ -218,6 +228,8 @@ type State struct {
 	// DeposedRevoked is the set of nodes that had no lease by the log when the deposed leader lost its office.
 	Revoked        [executors]uint8
 	DeposedRevoked uint8
+	Clocks         [nodes]ServerClock
+	Restart        RestartPhase
 	PauseAnswered  uint8
 	Started        uint8 // the runs that ever had a process
 	Left           Budget

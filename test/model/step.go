@@ -1,5 +1,7 @@
 package model
 
+import "slices"
+
 // step offers every step that is possible in one state.
 type step struct {
 	*Model
@@ -11,6 +13,23 @@ type step struct {
 // Steps calls emit with every step that is possible in s and changes it. The state
 // given to emit is only valid during the call.
 func (m *Model) Steps(s *State, emit func(a *Action, next *State)) {
+	if len(m.Prompt) == 0 || !m.promptStep(s, emit) {
+		m.allSteps(s, emit)
+	}
+}
+
+// promptStep calls emit with the first possible step that the scene takes at once, and reports whether there is one.
+func (m *Model) promptStep(s *State, emit func(a *Action, next *State)) (found bool) {
+	m.allSteps(s, func(a *Action, next *State) {
+		if !found && slices.Contains(m.Prompt, a.Kind) {
+			found = true
+			emit(a, next)
+		}
+	})
+	return found
+}
+
+func (m *Model) allSteps(s *State, emit func(a *Action, next *State)) {
 	st := step{Model: m, state: s, emit: emit}
 	st.time()
 	st.network()
@@ -19,6 +38,7 @@ func (m *Model) Steps(s *State, emit func(a *Action, next *State)) {
 		st.hostFaults(x)
 	}
 	st.elections()
+	st.serverClocks()
 	st.falseQuorum()
 	st.connections()
 	for x := range m.real() {
@@ -69,8 +89,11 @@ func (s *State) up(node uint8) bool {
 	return e.AgentUp == 1 && e.Frozen == 0
 }
 
-// leads reports whether there is a leader that can get entries into the log.
-func leads(s *State) bool {
+// leads reports whether there is a leader that has cluster time and can get entries into the log.
+func leads(s *State) bool { return hasQuorum(s) && s.hasTime() }
+
+// hasQuorum reports whether there is a leader that a majority follows.
+func hasQuorum(s *State) bool {
 	return s.Leader != nobody && s.up(s.Leader) && s.Cut.majority(s.Leader)
 }
 

@@ -64,6 +64,9 @@ func (v *Shard) details() string {
 	if v.State.held() {
 		fmt.Fprintf(&b, " on %s (life %d)", nodeName(v.Node), v.Life)
 	}
+	if v.BeforeRestart == 1 {
+		b.WriteString(", armed before the restart of cluster time")
+	}
 	if v.Condition != 0 {
 		fmt.Fprintf(&b, ", after %s", setText(v.Condition))
 	}
