@@ -26,6 +26,10 @@ func shiftTimes(c *change, now model.Time, by model.Duration) {
 		n := *old
 		shift(by, &n.StatusSetAt, &n.EvictAt, &n.JoinedAt, &n.DeadAt)
 		shiftFault(&n, by)
+		if n.Revoked != nil {
+			n.Revoked = new(*n.Revoked)
+			shift(by, &n.Revoked.Since)
+		}
 		n.Crashes = slices.Clone(n.Crashes)
 		for i := range n.Crashes {
 			shift(by, &n.Crashes[i])

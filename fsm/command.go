@@ -143,6 +143,7 @@ var dispatch = makeDispatch(
 	def(model.OpDecideApproval, "decide_approval", applyDecideApproval),
 	def(model.OpRetryRunWith, "retry_run_with", applyRetryRunWith),
 	def(model.OpReleaseTimes, "release_times", applyReleaseTimes),
+	def(model.OpNoteClockRestart, "note_clock_restart", applyNoteClockRestart),
 )
 
 func makeDispatch(defs ...opDef) map[model.Opcode]opDef {

@@ -73,6 +73,8 @@ var commandTypes = map[model.Opcode]func() any{
 	model.OpCancelBackfills: func() any { return new(CancelBackfills) },
 	model.OpPauseMany:       func() any { return new(PauseMany) },
 
+	model.OpNoteClockRestart: func() any { return new(NoteClockRestart) },
+
 	model.OpApplyDeclared:  func() any { return new(model.ApplyDeclared) },
 	model.OpDeleteCalendar: func() any { return new(DeleteCalendar) },
 	model.OpReleaseJob:     func() any { return new(ReleaseJob) },
@@ -239,7 +241,7 @@ var movedFields = map[reflect.Type]map[string]string{
 // never change. TestYoungerFields pins each by itself.
 var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Task]():    {"NoNewPrivs", "NoOutputCopy", "PrivateTmp", "Container", "RunIfStopped", "Exprs", "When", "Poll", "ExitCodes", "Shell", "Files", "NoWorkspace", "IdleTimeout", "OnIdle", "Other", "Message", "Handler", "Sensitive"},
-	reflect.TypeFor[model.Node]():    {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker", "Enrollment", "NoJobs", "Crashes"},
+	reflect.TypeFor[model.Node]():    {"Podman", "Fault", "RecoveredAt", "Relapses", "Revoked", "Worker", "Enrollment", "NoJobs", "Crashes", "StopAfterGrows"},
 	reflect.TypeFor[RestoreBackup](): {"Pin"},
 	reflect.TypeFor[model.Fire]():    {"Own", "Cause", "StartedAt", "EndedAt", "Result", "Failure", "Healed", "HealedBy", "HealResult"},
 	reflect.TypeFor[model.Run](): {
@@ -254,7 +256,7 @@ var youngerFields = map[reflect.Type][]string{
 	},
 	reflect.TypeFor[model.Workspace]():    {"Expired"},
 	reflect.TypeFor[model.History]():      {"Outcomes"},
-	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks"},
+	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks", "ClockRestarts"},
 	reflect.TypeFor[FireDecision]():       {"Cause", "Jitter", "Local", "Move", "Moved", "Schedules"},
 	reflect.TypeFor[model.Cursor]():       {"Local"},
 	reflect.TypeFor[Report]():             {"NoRoom", "Fault", "Elsewhere", "Used", "Masked", "Final", "Executor", "Generation"},
@@ -273,7 +275,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[NotifyStats]():        {"Merged", "Withdrawn", "Receivers", "ForReceivers"},
 	reflect.TypeFor[model.Shards]():       {"NoItems", "ItemsFormat", "Names", "AbsentNodes", "PerExecutor", "MaxFailures"},
 	reflect.TypeFor[model.Shard]():        {"Label", "Deferred", "FailedStarts", "Offered", "Wait", "PollUntil", "Opener", "InWorkspace", "App", "Executor", "Child"},
-	reflect.TypeFor[model.Attempt]():      {"Awaited", "Void", "Late", "ReplacedUpTo", "WasIdle", "Call"},
+	reflect.TypeFor[model.Attempt]():      {"Awaited", "Void", "Late", "ReplacedUpTo", "WasIdle", "Call", "StopAfterLower", "StopAfterUpper", "ClockRestarts"},
 	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "MaxParallel", "Deferred", "Masked", "Decided", "Placeholder", "UpdateChild", "LessTrusted", "Child", "Approval", "IdleAlerted", "Executors", "Relays", "ResultRelays", "MarkedDone"},
 	reflect.TypeFor[model.Notify]():       {"Task", "Job", "Params", "ParamsFrom"},
 	reflect.TypeFor[model.Autoscale]():    {"Hours", "MaxPerHour", "JoinWithin", "WorkerTokens"},
@@ -286,9 +288,11 @@ var youngerFields = map[reflect.Type][]string{
 
 	reflect.TypeFor[RetryRunWith]():            {"MarkDone"},
 	reflect.TypeFor[RegisterNode]():            {"Crashed"},
-	reflect.TypeFor[model.WorkerDescription](): {"Crashed"},
+	reflect.TypeFor[model.WorkerDescription](): {"Crashed", "StopAfterGrows"},
 	reflect.TypeFor[RevokeLeases]():            {"At"},
-	reflect.TypeFor[SilentNode]():              {"Stopped"},
+	reflect.TypeFor[SilentNode]():              {"Stopped", "Wait"},
+	reflect.TypeFor[model.Revocation]():        {"Since", "Wait"},
+	reflect.TypeFor[model.Defaults]():          {"StopAfter"},
 	reflect.TypeFor[RaiseFormat]():             {"At"},
 
 	reflect.TypeFor[BackfillTime]():          {"Jitter", "Moved", "Schedules", "ScheduleDigest"},

@@ -53,6 +53,7 @@ func applyRegisterNode(c *change, cmd *RegisterNode) (any, error) {
 	n.DeadLife, n.DeadAt, n.DeadBy = 0, 0, ""
 	n.Fault, n.RecoveredAt, n.Relapses = nil, 0, 0
 	n.Revoked = nil
+	n.StopAfterGrows = n.StopAfterGrows && c.supports(model.FeatureGrowingStopAfter)
 	if old != nil {
 		n.Fault, n.RecoveredAt, n.Relapses = old.Fault, old.RecoveredAt, old.Relapses
 		if old.Status != model.NodeLeft || !c.supports(model.FeatureRejoinTime) { // one that had left joins anew

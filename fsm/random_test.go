@@ -305,12 +305,16 @@ func (a *author) nodeEvent(v *View) (model.Opcode, any) {
 		if n.Status == model.NodeReady && v.Index()%2 == 0 && v.supports(model.FeatureClusterEvents) {
 			return model.OpNoteLeader, NoteLeader{At: a.now, Term: v.Index() / 100, Name: n.ID}
 		}
+		if n.Status == model.NodeReady && v.Index()%3 == 0 && v.supports(model.FeatureGrowingStopAfter) {
+			return model.OpNoteClockRestart, NoteClockRestart{}
+		}
 		return model.OpSetNodeStatus, SetNodeStatus{a.now, n.ID, model.NodeReady, "author", 0}
 	case 5:
 		statuses := []model.NodeStatus{model.NodeDraining, model.NodeStandby, model.NodeReady}
 		return model.OpDrainNode, DrainNode{a.now, n.ID, statuses[a.rng.IntN(3)], "author", a.now + second, n.Incarnation * uint64(a.rng.IntN(2))}
 	}
 	next := model.Node{ID: n.ID, Name: n.Name, Incarnation: n.Incarnation + uint64(a.rng.IntN(2)), Capacity: a.rng.IntN(200), Labels: map[string]string{"x": "y", "a": "b"}}
+	next.Format, next.StopAfterGrows = v.Settings().Format, v.Index()%4 != 0
 	if a.rng.IntN(5) == 0 {
 		next.Name = authorNodes[a.rng.IntN(3)]
 	}

@@ -20,6 +20,9 @@ type SilentNode struct {
 	Silent model.Duration `codec:"s"`
 	// Stopped is true if the node's agent has announced that it stops.
 	Stopped bool `codec:"st,omitempty"`
+	// Wait is the length of the silence after which the leader replaces the last of the node's attempts, apart from
+	// those that wait for the node without a limit.
+	Wait model.Duration `codec:"w,omitempty"`
 }
 
 func applyRevokeLeases(c *change, cmd *RevokeLeases) (any, error) {
@@ -32,8 +35,23 @@ func applyRevokeLeases(c *change, cmd *RevokeLeases) (any, error) {
 		}
 		n := *old
 		n.Revoked = &model.Revocation{Index: c.index, Silent: max(silent.Silent, 0)}
+		if c.supports(model.FeatureGrowingStopAfter) {
+			n.Revoked.Since, n.Revoked.Wait = cmd.At.Add(-n.Revoked.Silent), silent.Wait
+		}
 		c.putNode(&n)
 		recordAbsence(c, old, silent.Stopped, cmd.At)
 	}
 	return results, nil
+}
+
+// WorkReplacedBy returns the time by which the leader will have replaced the attempts of the named nodes, if they stay
+// silent. It returns 0 if no such attempt waits for a time, or if the log does not show that time yet.
+func WorkReplacedBy(v *View, names ...string) (latest model.Time) {
+	for _, name := range names {
+		n := v.NodeByName(name)
+		if n != nil && n.Revoked != nil && n.Revoked.Wait != 0 && v.HoldsAny(n.ID) {
+			latest = max(latest, n.Revoked.Since.Add(n.Revoked.Wait))
+		}
+	}
+	return latest
 }

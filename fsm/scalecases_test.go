@@ -475,6 +475,7 @@ func clusterCases() []scaleCase {
 		})},
 		{op: model.OpNoteElection, name: "one", state: noJobs, command: fixed(NoteElection{model.Election{Term: 1}})},
 		{op: model.OpNoteLeader, name: "one", state: noJobs, command: fixed(NoteLeader{At: later, Term: 1, Name: "n1"})},
+		{op: model.OpNoteClockRestart, name: "one", state: noJobs, command: fixed(NoteClockRestart{})},
 		{op: model.OpNoteSlowDisk, name: "one", state: noJobs, command: fixed(NoteSlowDisk{model.SlowDisk{Node: "n1", From: later}})},
 		{op: model.OpPauseHandover, name: "one", state: inRegion, command: fixed(PauseHandover{Region: "a"})},
 	}

@@ -122,7 +122,7 @@ func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 			continue // its run is gone, and it with it by the next look
 		}
 		task := v.Spec(run).Task(s.Task)
-		early := max(s.Current.ArmedAt, run.StartFrom(s)).Add(-model.Duration(l.Timing.Skew))
+		early := l.Timing.earliestStart(run, s)
 		dead := s.Current.Incarnation <= n.DeadLife // rule 31
 		switch {
 		case l.awaitsHandOver(task, s, quiet):
@@ -130,7 +130,7 @@ func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 			out.move = append(out.move, s.Ref())
 		case dead:
 			out.lose = append(out.lose, s.Ref())
-		case l.mayReplace(task, s, quiet):
+		case l.mayReplace(v, s, instant(answered), quiet):
 			out.lose = append(out.lose, s.Ref())
 		case s.State == model.ShardRunning:
 		case mono >= lapse && early >= instant(lapse),
@@ -147,20 +147,8 @@ func (l *Leader) awaitsHandOver(task *model.Task, s *model.Shard, quiet time.Dur
 }
 
 // mayReplace reports whether a node has been silent for so long that an attempt which may run there can be replaced.
-func (l *Leader) mayReplace(task *model.Task, s *model.Shard, quiet time.Duration) bool {
-	return quiet >= l.Timing.fenceAfter(task) && !task.WaitsForNode() || mayDouble(task) && quiet >= l.restartAfter(s)
-}
-
-// mayDouble reports whether a second attempt may run beside one that may be alive. One
-// that takes of a pool must not: both would be at work in it.
-func mayDouble(task *model.Task) bool { return task.Idempotent && len(task.Pools) == 0 }
-
-// restartAfter is how long work that may run twice is waited for. What is known to
-// run cannot start once more; what is only armed can, for as long as its node may
-// believe in its lease.
-func (l *Leader) restartAfter(s *model.Shard) time.Duration {
-	if s.State == model.ShardRunning {
-		return l.Timing.idempotentAfter()
-	}
-	return l.Timing.leaseExpiry()
+// contact is the latest cluster time at which the silence can have begun.
+func (l *Leader) mayReplace(v *fsm.View, s *model.Shard, contact model.Time, quiet time.Duration) bool {
+	wait, limited := l.Timing.LossWait(v, s, contact)
+	return limited && quiet >= wait
 }

@@ -28,7 +28,9 @@ func (l *Leader) revokeSilent(ctx context.Context, v *fsm.View) {
 		}
 		l.Leases.Hold(n.ID)
 		// Measure after the hold: a response that was sent just before it counts.
-		cmd.Nodes = append(cmd.Nodes, fsm.SilentNode{ID: n.ID, Silent: model.Duration(l.lastContact(n.ID)), Stopped: l.Leases.hasRetired(n)})
+		silent := model.Duration(l.lastContact(n.ID))
+		wait := model.Duration(l.Timing.longestLossWait(v, n.ID, cmd.At.Add(-silent)))
+		cmd.Nodes = append(cmd.Nodes, fsm.SilentNode{ID: n.ID, Silent: silent, Stopped: l.Leases.hasRetired(n), Wait: wait})
 	}
 	if len(cmd.Nodes) == 0 {
 		return

@@ -1,6 +1,7 @@
 package scheduling
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 	"time"
@@ -24,8 +25,7 @@ type Timing struct {
 	Margin time.Duration
 	// Skew bounds the difference of any two corrected clocks.
 	Skew time.Duration
-	// StopAfter is how long a node's processes outlive its contact with the
-	// leader where their task says nothing else.
+	// StopAfter is the least time for which a process continues without contact if its task sets no stop_after.
 	StopAfter time.Duration
 	// Misfire: an instant decided later than this counts as missed by the
 	// cluster, and the job's misfire policy speaks.
@@ -56,30 +56,20 @@ func (t Timing) leaseExpiry() time.Duration { return t.Lease + t.Margin }
 // elsewhere: long enough for an agent that crashed to be back.
 func (t Timing) idempotentAfter() time.Duration { return t.Lease * 2 / 3 }
 
-// fenceAfter is how long after the last answer the processes of a task are surely
-// dead: its node's own supervisor has killed them. By default 40.5 s: StopAfter, ten
-// seconds of kill_grace, and Margin.
-func (t Timing) fenceAfter(task *model.Task) time.Duration {
-	stopAfter := t.StopAfter
-	if task.StopAfter != 0 {
-		stopAfter = time.Duration(task.StopAfter)
-	}
-	return stopAfter + time.Duration(task.KillGrace()) + t.Margin
-}
-
 // goneAfter is how long after the last answer the log records a node as down, by default five minutes.
-// It gets no shards of per_node tasks any more, and those that it has fail. It is ready again with its
-// next heartbeat.
+// It then gets no shards of per_node tasks, and pending shards no longer wait for it. The attempts that it holds are not
+// affected. It is ready again with its next heartbeat.
 func (t Timing) goneAfter() time.Duration { return 600 * t.Heartbeat }
 
-// Fence returns how long after its last contact a node has surely ended whatever it may run of
-// the cluster's jobs, and the job that takes longest, if one takes longer than others. No time is
-// long enough for the job that UnfencedJob returns.
+// Fence returns how long after its last contact a node has certainly stopped every attempt, however old, including
+// attempts that the view does not show. job names the job that needs that long, if it needs longer than the default.
+// No time is long enough for the job that UnfencedJob returns.
 func (t Timing) Fence(v *fsm.View) (longest time.Duration, job string) {
-	longest = t.fenceAfter(&model.Task{})
+	longest = t.stoppedAfter(&model.Task{}, model.LongestDefaultStopAfter)
 	for spec := range runnableSpecs(v) {
 		for i := range spec.Tasks {
-			if wait := t.fenceAfter(&spec.Tasks[i]); wait > longest {
+			task := &spec.Tasks[i]
+			if wait := t.stoppedAfter(task, cmp.Or(task.StopAfter, model.LongestDefaultStopAfter)); wait > longest {
 				longest, job = wait, spec.Key().String()
 			}
 		}

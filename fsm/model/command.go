@@ -118,6 +118,8 @@ const (
 	OpReleaseTimes Opcode = 240 // POST /v1/clock/release
 
 	OpNoteLeader Opcode = 285 // a new leader, once in its term
+
+	OpNoteClockRestart Opcode = 300 // a leader, before it takes cluster time from wall clocks
 )
 
 // MaxCommandBytes is the maximum size of one log entry. A follower must be able to receive that much within an election

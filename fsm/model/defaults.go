@@ -16,6 +16,9 @@ type Defaults struct {
 	Overlap string `codec:"o,omitempty" json:"overlap,omitempty"`
 	// Retry is the default retry policy of the tasks that can be retried.
 	Retry Retry `codec:"r" json:"retry,omitzero"`
+	// StopAfter is the default stop_after of the tasks that start a process or a container, unless they have
+	// on_node_loss = "wait".
+	StopAfter Duration `codec:"sa,omitempty" json:"stop_after,omitempty"`
 	// Notify lists the default notify blocks for jobs that have none outside their tasks.
 	Notify []Notify `codec:"n,omitempty" json:"notify,omitempty"`
 }
@@ -30,7 +33,7 @@ type NamespaceDefaults struct {
 
 // Empty reports whether no default is set.
 func (d *Defaults) Empty() bool {
-	return d.Timezone == "" && d.User == "" && d.Overlap == "" && d.Retry == Retry{} && len(d.Notify) == 0
+	return d.Timezone == "" && d.User == "" && d.Overlap == "" && d.Retry == Retry{} && d.StopAfter == 0 && len(d.Notify) == 0
 }
 
 // Fill sets the job's unset fields to the defaults. It does not modify the job's existing slices, which may be shared.
@@ -56,6 +59,9 @@ func (d *Defaults) Fill(s *JobSpec) {
 		t := &s.Tasks[i]
 		if t.DriverKind().Process {
 			t.User = cmp.Or(t.User, d.User)
+		}
+		if t.HasDefaultStopAfter() {
+			t.StopAfter = d.StopAfter
 		}
 		if !t.DriverKind().Instant && !t.OnlyWaits() {
 			t.Retry = cmp.Or(t.Retry, d.Retry)

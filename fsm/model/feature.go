@@ -390,3 +390,12 @@ const (
 	// FeatureOverlapBy allows overlap_by in a job.
 	FeatureOverlapBy Feature = 9
 )
+
+// Features of log format 10.
+const (
+	// FeatureGrowingStopAfter lets a task that sets no stop_after continue without contact for as long as it has been
+	// running. It also records when a silent node was last in contact, and when cluster time was restarted.
+	FeatureGrowingStopAfter Feature = 10
+	// FeatureDefaultStopAfter allows stop_after in the defaults of a namespace.
+	FeatureDefaultStopAfter Feature = 10
+)

@@ -325,7 +325,8 @@ type Task struct {
 	// per_node tasks) or wait.
 	OnNodeLoss string `codec:"nl,omitempty" json:"on_node_loss,omitempty"`
 	// StopAfter is the time for which a process may continue after its node loses contact with the leader, from 5s to
-	// 24h. Defaults to 30s.
+	// 24h. By default it is the time for which the process has been running, but at least 30s and at most 10m, and 10m
+	// for a task that is constrained to one node by name.
 	StopAfter Duration `codec:"sa,omitempty" json:"stop_after,omitempty"`
 	// User is the user that runs the process, as "name", "uid" or "uid:gid". Defaults to the node's job_user, or the
 	// agent's user.

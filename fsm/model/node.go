@@ -41,6 +41,9 @@ type Node struct {
 	Isolation string `codec:"is,omitempty" json:"isolation,omitempty"`
 	// Podman is true if the node can run tasks with the podman driver.
 	Podman bool `codec:"pm,omitempty" json:"podman,omitempty"`
+	// StopAfterGrows is true if tasks on the node continue without contact for as long as they have been running. It is
+	// omitted if the node's agent or supervisor is too old for that, in which case the default stop_after is 30s.
+	StopAfterGrows bool `codec:"sg,omitempty" json:"stop_after_grows,omitempty"`
 	// Key identifies the keys in the node's key file. Several keys are joined by plus signs, with the key in use first.
 	// It is omitted if the node has no key file.
 	Key string `codec:"ky,omitempty" json:"key,omitempty"`
@@ -86,6 +89,10 @@ type Revocation struct {
 	Index uint64 `codec:"i"`
 	// Silent is how long before that entry a leader last granted the node a lease, at least.
 	Silent Duration `codec:"s"`
+	// Since is the cluster time at which the silence began, and Wait is how long after that the leader replaces the last
+	// of the node's attempts. Both serve only to inform users, and are 0 before [FeatureGrowingStopAfter].
+	Since Time     `codec:"si,omitempty"`
+	Wait  Duration `codec:"w,omitempty"`
 }
 
 // RegisteredAt returns a log index at which the given incarnation of the node is registered and may get a lease. It

@@ -39,6 +39,8 @@ type Settings struct {
 	Elections []Election `codec:"el,omitempty" json:"-"`
 	// SlowDisks are the latest periods in which the disk of a node was slow, the oldest first.
 	SlowDisks []SlowDisk `codec:"sd,omitempty" json:"-"`
+	// ClockRestarts counts how often a leader has taken cluster time from wall clocks, because no server had kept it.
+	ClockRestarts uint32 `codec:"cr,omitempty" json:"-"`
 }
 
 // To add a setting of the cluster, check its bounds in ValidateLogged. In transport/httpapi/internal/cluster, refuse it

@@ -101,6 +101,12 @@ type Attempt struct {
 	ReplacedUpTo int `codec:"ru,omitempty" json:"-"`
 	// Call describes the call of a handler. It is set only for the xxl-job driver.
 	Call *HandlerCall `codec:"hc,omitempty" json:"call,omitempty"`
+	// StopAfterLower and StopAfterUpper override the bounds of the attempt's stop_after. Read them with
+	// [Attempt.StopAfterRange].
+	StopAfterLower Duration `codec:"sl,omitempty" json:"-"`
+	StopAfterUpper Duration `codec:"su,omitempty" json:"-"`
+	// ClockRestarts is the value of Settings.ClockRestarts when the attempt was armed, if its stop_after can grow.
+	ClockRestarts uint32 `codec:"cr,omitempty" json:"-"`
 }
 
 // Shard is one part of a task in a run, and the unit of placement.

@@ -115,6 +115,8 @@ type WorkerDescription struct {
 	Limits    string `codec:"li,omitempty" json:"limits,omitempty"`
 	Isolation string `codec:"is,omitempty" json:"isolation,omitempty"`
 	Podman    bool   `codec:"pm,omitempty" json:"podman,omitempty"`
+	// StopAfterGrows has the same meaning as in Node.
+	StopAfterGrows bool `codec:"sg,omitempty" json:"stop_after_grows,omitempty"`
 	// Crashed is true if the previous agent of the node ended without an orderly stop.
 	Crashed bool `codec:"cr,omitempty" json:"crashed,omitempty"`
 }

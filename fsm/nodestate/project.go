@@ -66,5 +66,8 @@ func shardForWorker(s *model.Shard, node string) *model.Shard {
 }
 
 func attemptForWorker(a *model.Attempt) model.Attempt {
-	return model.Attempt{Number: a.Number, Node: a.Node, Incarnation: a.Incarnation, Fence: a.Fence, ArmedAt: a.ArmedAt, Awaited: a.Awaited}
+	return model.Attempt{
+		Number: a.Number, Node: a.Node, Incarnation: a.Incarnation, Fence: a.Fence, ArmedAt: a.ArmedAt, Awaited: a.Awaited,
+		StopAfterLower: a.StopAfterLower, StopAfterUpper: a.StopAfterUpper,
+	}
 }

@@ -58,6 +58,7 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 		return
 	}
 	req := e.requestOf(task)
+	req.StopAfter, req.StopAfterUpper = time.Duration(cmp.Or(s.Current.StopAfterLower, task.StopAfter)), time.Duration(s.Current.StopAfterUpper)
 	req.ID, req.Env, req.Expiry, req.ContactBase, req.OutputDir, req.Secrets = ref.String(), env, expiry, base, a.dir, secrets
 	if len(secrets) > 0 || task.Sensitive {
 		req.KeepExact = keepExact(definition)
@@ -83,7 +84,7 @@ func (e *Executor) requestOf(task *model.Task) proc.StartRequest {
 		Isolation: task.Isolation, NoNewPrivs: task.NoNewPrivs, PrivateTmp: task.PrivateTmp,
 		User: cmp.Or(task.User, e.cfg.JobUser), Umask: umask(task.Umask), CPU: task.CPU, Memory: task.Memory, Pids: int64(task.Pids),
 		Argv: task.Argv(), Dir: task.Dir, KeepEnv: keptVariables(task), OutputLimit: task.OutputLimit,
-		Timeout: time.Duration(task.Timeout), Grace: time.Duration(task.KillGrace()), StopAfter: time.Duration(task.StopAfter),
+		Timeout: time.Duration(task.Timeout), Grace: time.Duration(task.KillGrace()),
 		IdleTimeout: time.Duration(task.IdleTimeout), IdleAlert: task.AlertsWhenIdle(), Sensitive: task.Sensitive,
 	}
 }

@@ -13,6 +13,7 @@ func (p *printer) defaults(d *model.Defaults) {
 		p.Text("timezone", d.Timezone)
 		p.Text("user", d.User)
 		p.Text("overlap", d.Overlap)
+		p.duration("stop_after", d.StopAfter)
 		p.retry(d.Retry)
 		for i := range d.Notify {
 			p.notify(&d.Notify[i])

@@ -15,7 +15,7 @@ const (
 )
 
 var defaultsSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{{Name: "timezone"}, {Name: "user"}, {Name: "overlap"}},
+	Attributes: []hcl.AttributeSchema{{Name: "timezone"}, {Name: "user"}, {Name: "overlap"}, {Name: "stop_after"}},
 	Blocks:     []hcl.BlockHeaderSchema{{Type: "retry"}, {Type: "notify", LabelNames: []string{"kind"}}},
 }
 
@@ -55,7 +55,7 @@ func defaultsIn(parent *fields) (found fileDefaults) {
 
 func decodeDefaults(parent *fields, block *hcl.Block) (_ model.Defaults, ok bool) {
 	f := parent.child(block, defaultsSchema)
-	d := model.Defaults{Timezone: f.text("timezone"), User: f.text("user"), Overlap: f.word("overlap")}
+	d := model.Defaults{Timezone: f.text("timezone"), User: f.text("user"), Overlap: f.word("overlap"), StopAfter: f.duration("stop_after")}
 	owners := map[string]*fields{}
 	for _, inner := range f.blocks {
 		switch first := owners["retry"]; {
@@ -123,6 +123,9 @@ func inheritedBy(written, stored *model.JobSpec) *model.Defaults {
 	for i := range min(len(written.Tasks), len(stored.Tasks)) {
 		if written.Tasks[i].User == "" {
 			d.User = cmp.Or(d.User, stored.Tasks[i].User)
+		}
+		if written.Tasks[i].StopAfter == 0 {
+			d.StopAfter = cmp.Or(d.StopAfter, stored.Tasks[i].StopAfter)
 		}
 		if written.Tasks[i].Retry == (model.Retry{}) {
 			d.Retry = cmp.Or(d.Retry, stored.Tasks[i].Retry)

@@ -51,6 +51,7 @@ func groupWorkers(v *fsm.View, receivers []*model.Receiver, all []model.Conditio
 
 // grouper chooses the subjects under which the workers with one event are reported.
 type grouper struct {
+	view  *fsm.View
 	event string
 	// affected has the conditions of the workers by region, and totals the number of workers in each region.
 	affected map[string][]model.Condition
@@ -61,7 +62,7 @@ type grouper struct {
 }
 
 func newGrouper(v *fsm.View, receivers []*model.Receiver, event string, affected map[string][]model.Condition) *grouper {
-	g := &grouper{event: event, affected: affected, totals: map[string]int{}, open: map[string]bool{}, openIn: map[string]int{}}
+	g := &grouper{view: v, event: event, affected: affected, totals: map[string]int{}, open: map[string]bool{}, openIn: map[string]int{}}
 	for _, r := range receivers {
 		for a := range v.ConditionAlerts(r.Spec.Key()) {
 			if a.Name == event && (model.IsWorkersSubject(a.Subject) || workerNamed(v, a.Subject) != nil) {
@@ -130,5 +131,9 @@ func (g *grouper) merge(subject string, regions []string) model.Condition {
 			group.Names = append(group.Names, cond.Subject)
 		}
 	}
-	return model.Condition{Event: g.event, Subject: subject, Text: group.String()}
+	text := group.String()
+	if by := fsm.WorkReplacedBy(g.view, group.Names...); by != 0 && g.event == model.EventNodeLost {
+		text += "; their running work will be replaced by " + by.Seconds() + "; for each machine that is off, skip the wait with: rota node confirm-dead NODE"
+	}
+	return model.Condition{Event: g.event, Subject: subject, Text: text}
 }

@@ -41,7 +41,7 @@ var lostNodeMutants = []mutant{
 	{
 		name: "wait-replaced", breaks: "a task that lost contact never kills is replaced after a timeout.",
 		promise: "one attempt at a time (P3, rule 34).",
-		edits:   []edit{{"scheduling/reassign.go", ` && !task.WaitsForNode()`, ``}},
+		edits:   []edit{{"scheduling/losswait.go", `case task.WaitsForNode():`, `case false:`}},
 		test:    "^TestATaskThatWaitsForItsNode$", in: "./scheduling",
 	},
 	{

@@ -278,10 +278,8 @@ func (s *Supervisor) setFence(p *process) {
 	if p.req.ContactBase == 0 {
 		return // as in the real supervisor, no lapse of contact ends it
 	}
-	patience := s.stopAfter
-	if p.req.StopAfter != 0 {
-		patience = p.req.StopAfter
-	}
+	patience := cmp.Or(p.req.StopAfter, s.stopAfter)
+	patience = max(patience, min(time.Duration(s.contact-p.status.StartedMono), p.req.StopAfterUpper))
 	if p.fence != nil {
 		p.fence.Stop()
 	}

@@ -47,6 +47,8 @@ type Seams struct {
 	Isolation string
 	// Podman: the process manager can run containers.
 	Podman bool
+	// FixedStopAfter is true if the process manager is too old to let stop_after grow with the age of an attempt.
+	FixedStopAfter bool
 	// ItemsDir is where the items of shards are written for their processes; /dev/shm if empty.
 	ItemsDir string
 	// Format is the log format that the node announces; model.Format if zero.
@@ -99,6 +101,11 @@ type Seams struct {
 	AuditOutput io.Writer
 	// ReloadError returns why the latest reload was refused, if it was. It is nil without a supervisor.
 	ReloadError func() error
+}
+
+// stopAfterGrows returns what the node announces as model.Node.StopAfterGrows.
+func (s *Seams) stopAfterGrows() bool {
+	return !s.FixedStopAfter && model.FeatureGrowingStopAfter.InFormat(s.Format)
 }
 
 // complete fills in the real things.

@@ -71,12 +71,24 @@ func (b *bootstrapper) mustJoin() (string, error) {
 }
 
 // resumeTime gives a new leader cluster time, if it has had none since its machine booted.
-func (b *bootstrapper) resumeTime(ctx context.Context) {
+func (b *bootstrapper) resumeTime(ctx context.Context) error {
 	if b.clock.Sampled() || b.store.Index() == 0 { // in a new cluster, the founders have chosen the time
-		return
+		return nil
 	}
 	voters := slices.DeleteFunc(slices.Clone(b.raft.Servers()), func(s raft.Server) bool { return s.Suffrage != raft.Voter })
-	b.initialTime.Resume(ctx, voters, b.store.Read().TimeReached())
+	return b.initialTime.Resume(ctx, voters, b.store.Read().TimeReached(), b.noteClockRestart)
+}
+
+// noteClockRestart records in the log that cluster time may go back (rule 19). It bypasses the proposer, which accepts
+// no commands until the leader has a time.
+func (b *bootstrapper) noteClockRestart(ctx context.Context) error {
+	if !b.store.Read().Settings().Supports(model.FeatureGrowingStopAfter) {
+		return nil
+	}
+	entry := fsm.Encode(model.OpNoteClockRestart, fsm.NoteClockRestart{})
+	fsm.Stamp(entry, b.store.Clock())
+	_, err := b.proposer.Apply(ctx, entry)
+	return err
 }
 
 // nameCluster, on the leader, puts the cluster's name into the log once every member knows that

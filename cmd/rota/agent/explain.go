@@ -40,13 +40,27 @@ func (c *cluster) waiting(v *fsm.View) func(s *model.Shard) string {
 			return fmt.Sprintf("node %s is unreachable, and the task is waiting for it (on_node_loss = \"wait\"); "+
 				"if the machine is off, run: rota node confirm-dead %s", n.Name, n.Name)
 		}
-		return outOfReach(n.Name)
+		return outOfReach(n.Name, c.replacedAt(v, n, s))
 	}
 }
 
-// outOfReach says what an attempt on a silent node waits for: up to the stop_after of its task,
-// unless a person knows better.
-func outOfReach(node string) string {
-	return fmt.Sprintf("node %s is unreachable; its attempts are marked as lost once they must have stopped; "+
-		"if the machine is off, skip the wait with: rota node confirm-dead %s", node, node)
+// replacedAt returns when the leader will replace an attempt on a silent node, or 0 if the log does not show that yet.
+func (c *cluster) replacedAt(v *fsm.View, n *model.Node, s *model.Shard) model.Time {
+	if n.Revoked == nil || n.Revoked.Since == 0 {
+		return 0
+	}
+	wait, limited := c.timing.LossWait(v, s, n.Revoked.Since)
+	if !limited {
+		return 0
+	}
+	return n.Revoked.Since.Add(model.Duration(wait))
+}
+
+// outOfReach explains what an attempt on a silent node waits for. until is 0 if the end of the wait is not known.
+func outOfReach(node string, until model.Time) string {
+	wait := "its attempts are marked as lost once they must have stopped"
+	if until != 0 {
+		wait = "the attempt may still be running, so it is not replaced until " + until.Seconds()
+	}
+	return fmt.Sprintf("node %s is unreachable; %s; if the machine is off, skip the wait with: rota node confirm-dead %s", node, wait, node)
 }

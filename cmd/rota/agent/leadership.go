@@ -57,14 +57,15 @@ const termRetry = 200 * time.Millisecond
 // cannot go on.
 func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	replaced := a.store.Replaced()
-	if _, err := a.raft.Barrier(ctx); err != nil {
-		if ctx.Err() == nil {
-			log.Warn("the leadership cannot be taken up yet; trying again", "error", err)
-		}
+	_, err := a.raft.Barrier(ctx)
+	if err == nil {
+		err = a.bootstrapper.resumeTime(ctx)
+	}
+	if ctx.Err() != nil {
 		return
 	}
-	a.bootstrapper.resumeTime(ctx)
-	if ctx.Err() != nil {
+	if err != nil {
+		log.Warn("the leadership cannot be taken up yet; trying again", "error", err)
 		return
 	}
 	a.clock.Lead() // before this clock's time enters the log or the response to a heartbeat

@@ -57,7 +57,7 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 	version.SupervisorProtocol = client.Host().Version
 	seams := Seams{
 		Build: version, Logger: logger.With("node", cfg.Name), KeepProcesses: true, AuditOutput: stderr, ReloadError: client.ReloadError,
-		Limits: client.Host().Limits, Isolation: client.Host().Isolation, Podman: client.Host().Podman,
+		Limits: client.Host().Limits, Isolation: client.Host().Isolation, Podman: client.Host().Podman, FixedStopAfter: client.Host().HasFixedStopAfter(),
 		Processes: func(onEnd func(proc.Result)) (Processes, error) {
 			client.Deliver(onEnd)
 			return client, nil

@@ -115,8 +115,10 @@ func (s *nodeService) grantWorkers(batch []relay.Heartbeat) (relay.Grants, error
 		if row == nil || !row.Worker || row.Removed() || row.Incarnation != hb.Incarnation {
 			continue // its relay ends the session once it has applied the same entries
 		}
-		if row.Gone() || row.Revoked != nil {
-			s.registrar.See(*row, false)
+		if row.Gone() || row.Revoked != nil || hb.StopAfterGrows && !row.StopAfterGrows {
+			described := *row
+			described.StopAfterGrows = hb.StopAfterGrows
+			s.registrar.See(described, false)
 		}
 		if hb.Load != nil {
 			hb.Load.ClockOffset = model.Duration(hb.Offset)

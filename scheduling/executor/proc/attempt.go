@@ -26,8 +26,10 @@ type attempt struct {
 	grace  time.Duration
 	dir    string
 	fenced bool // a lapse of contact ends it
-	// stopAfter is the lapse, counted from the newest contact.
-	stopAfter time.Duration
+	// stopAfter bounds how long the attempt continues after the last contact. Its age counts from the monotonic time
+	// admitted.
+	stopAfter model.StopAfterRange
+	admitted  int64
 	note      []byte
 	// keepsExact is true if dir may hold an exact file.
 	keepsExact bool

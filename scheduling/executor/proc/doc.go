@@ -60,8 +60,8 @@
 // forks run on threads that live as long as the Manager. The kernel clears the signal for set-uid programs. The next
 // [New] on the same directory kills any survivors before it accepts work.
 //
-// Contact lapses when Options.StopAfter has passed since the latest contact. Every attempt that was started under
-// contact is then killed, even if contact is restored in the meantime.
+// An attempt that was started under contact is killed when its stop_after has passed since the latest contact, even if
+// contact is restored in the meantime. That time can grow with the attempt's age: see StartRequest.StopAfterUpper.
 //
 // # Limits and users
 //

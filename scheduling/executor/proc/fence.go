@@ -3,6 +3,8 @@ package proc
 import (
 	"context"
 	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Contact implements Processes.
@@ -33,12 +35,16 @@ func (m *Manager) rearmLocked() {
 	}
 }
 
-// fenceLocked condemns every fenced attempt whose contact has lapsed, and returns a
-// time before which none does, 0 if there is none to come.
+// lapse returns the monotonic time at which the attempt is killed if no contact follows the given one (rule 27).
+func (a *attempt) lapse(contact int64) int64 {
+	return contact + int64(a.stopAfter.ForAge(model.Duration(contact-a.admitted)))
+}
+
+// fenceLocked kills every fenced attempt whose contact has lapsed. It returns a time before which no other attempt
+// lapses, or 0 if there is none.
 //
-// Contact only moves on: nothing lapses before the lapse that was found last, or that
-// of an attempt which came since. Until then no attempt is checked: there may be
-// thousands, and each start asks.
+// Contact never decreases, and a later contact only postpones a lapse, so no attempt can expire before the cached
+// deadline. Until then the attempts are not checked, because there may be thousands and every start calls this.
 func (m *Manager) fenceLocked(now int64) (next int64) {
 	if m.contact == 0 || now < m.lapse {
 		return m.lapse
@@ -47,7 +53,7 @@ func (m *Manager) fenceLocked(now int64) (next int64) {
 		if !a.fenced {
 			continue
 		}
-		lapse := m.contact + int64(a.stopAfter)
+		lapse := a.lapse(m.contact)
 		switch {
 		case now >= lapse:
 			a.kill(ReasonFenced)

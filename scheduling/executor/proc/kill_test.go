@@ -285,6 +285,38 @@ func TestEarliestLapse(t *testing.T) {
 	}
 }
 
+func TestStopAfterGrowsWithAge(t *testing.T) {
+	const lower, upper = time.Hour, 4 * time.Hour
+	for name, tt := range map[string]struct {
+		age, silence time.Duration
+		killed       bool
+	}{
+		"young, within the lower bound":    {0, lower - time.Minute, false},
+		"young, beyond the lower bound":    {0, lower, true},
+		"old, within its age":              {2 * time.Hour, 2*time.Hour - time.Minute, false},
+		"old, beyond its age":              {2 * time.Hour, 2 * time.Hour, true},
+		"very old, beyond the upper bound": {2 * upper, upper, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			h := newHarness(t, Options{})
+			req := shell("a", "exec sleep 300")
+			req.ContactBase, req.StopAfter, req.StopAfterUpper = Mono(), lower, upper
+			h.start(req)
+			h.mu.Lock()
+			contact := h.attempts["a"].admitted + int64(tt.age)
+			h.contact, h.lapse = contact, 0
+			h.fenceLocked(contact + int64(tt.silence))
+			h.mu.Unlock()
+			if err := h.Kill(ctx, "a", ReasonCancelled); err != nil { // the first reason stays
+				t.Fatal(err)
+			}
+			if r := h.result(); (r.Reason == ReasonFenced) != tt.killed {
+				t.Errorf("the reason is %q, want fenced = %t", r.Reason, tt.killed)
+			}
+		})
+	}
+}
+
 func TestLapseIsLatched(t *testing.T) {
 	h := newHarness(t, Options{StopAfter: time.Hour})
 	req := shell("a", "exec sleep 300")

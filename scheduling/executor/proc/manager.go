@@ -262,7 +262,7 @@ func (m *Manager) insertLocked(a *attempt) error {
 	}
 	m.attempts[a.id] = a
 	if a.fenced {
-		m.lapse = min(m.lapse, m.contact+int64(a.stopAfter))
+		m.lapse = min(m.lapse, a.lapse(m.contact))
 	}
 	return nil
 }

@@ -1,11 +1,14 @@
 package proc
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"syscall"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Start implements Processes.
@@ -42,12 +45,10 @@ func (m *Manager) Launch(ctx context.Context, req StartRequest, done func(error)
 // admit takes the ID, or refuses. From here on a kill or a lapse of contact
 // finds the attempt.
 func (m *Manager) admit(req StartRequest) (*attempt, error) {
-	if req.StopAfter == 0 {
-		req.StopAfter = m.stopAfter
-	}
+	stopAfter := model.StopAfterRange{Lower: model.Duration(cmp.Or(req.StopAfter, m.stopAfter)), Upper: model.Duration(req.StopAfterUpper)}
 	a := &attempt{
 		id: req.ID, state: Starting, grace: req.Grace, dir: req.OutputDir,
-		fenced: req.ContactBase != 0, stopAfter: req.StopAfter, orphan: m.orphans,
+		fenced: req.ContactBase != 0, stopAfter: stopAfter, orphan: m.orphans,
 		log: m.log, chatty: &m.chatty, container: req.Container != nil, killTimeout: m.killTimeout,
 		out: newOutput(req.OutputDir, req.OutputLimit, m.room),
 	}
@@ -58,9 +59,10 @@ func (m *Manager) admit(req StartRequest) (*attempt, error) {
 	if expired(req, now) {
 		return nil, ErrExpired
 	}
+	a.admitted = now
 	if a.fenced {
 		m.renewLocked(now, req.ContactBase)
-		if now >= req.ContactBase+int64(a.stopAfter) {
+		if now >= a.lapse(req.ContactBase) {
 			return nil, fmt.Errorf("%w: its contact has lapsed", ErrExpired)
 		}
 	}

@@ -113,9 +113,11 @@ type StartRequest struct {
 	// ContactBase is the contact under which the start was decided, and counts
 	// as a renewal. 0 means that no lapse of contact ends this attempt.
 	ContactBase int64 `json:"contact_base,omitempty"`
-	// StopAfter is how long the attempt outlives its contact; 0 means
-	// Options.StopAfter.
+	// StopAfter is the least time for which the attempt continues after the last contact; 0 means Options.StopAfter.
 	StopAfter time.Duration `json:"stop_after,omitempty"`
+	// StopAfterUpper, if it is above StopAfter, lets that time grow with the attempt's age at the last contact, up to
+	// this bound.
+	StopAfterUpper time.Duration `json:"stop_after_upper,omitempty"`
 	// OutputDir holds the output, one absolute path for each attempt, created
 	// with the first byte. Empty means that only the tail is kept.
 	OutputDir string `json:"output_dir,omitempty"`
@@ -225,7 +227,7 @@ func (r StartRequest) withDefaults() (StartRequest, error) {
 	switch {
 	case len(r.Argv) == 0 || r.Argv[0] == "":
 		return r, fmt.Errorf("%w: attempt %s: argv is empty", ErrInvalid, r.ID)
-	case min(r.Timeout, r.IdleTimeout, r.Grace, r.StopAfter) < 0 || r.OutputLimit < 0:
+	case min(r.Timeout, r.IdleTimeout, r.Grace, r.StopAfter, r.StopAfterUpper) < 0 || r.OutputLimit < 0:
 		return r, fmt.Errorf("%w: attempt %s: timeouts, grace, stop_after and output limit must not be negative", ErrInvalid, r.ID)
 	case r.Isolation != "" && r.Isolation != IsolationPidns:
 		return r, fmt.Errorf("%w: attempt %s: isolation %q is not known", ErrInvalid, r.ID, r.Isolation)

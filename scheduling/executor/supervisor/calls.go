@@ -83,6 +83,7 @@ func (c *Client) checkKnown(req proc.StartRequest) error {
 		{"containers", req.Container != nil, 7},
 		{"idle_timeout", req.IdleTimeout != 0, activityVersion},
 		{"sensitive", req.Sensitive, 9},
+		{"a growing stop_after", req.StopAfterUpper != 0, growingStopAfterVersion},
 	} {
 		if f.asked && c.host.Version < f.since {
 			return fmt.Errorf("%w: attempt %s: the supervisor is older than this agent and does not know %s: restart the service", proc.ErrInvalid, req.ID, f.name)

@@ -14,6 +14,11 @@ var chineseHealth = locale{
 	"%d nodes are unhealthy; %s":                                                 "%d 个节点异常；%s",
 	"bring the node back; if its machine is off, run: rota node confirm-dead %s": "请恢复该节点；如果机器已关机，请执行 rota node confirm-dead %s",
 
+	"; its running work will be replaced by %s; if its machine is off, skip the wait with: rota node confirm-dead %s": "" +
+		"；其上运行的任务最迟将于 %s 重新安排；如果机器已关机，可执行 rota node confirm-dead %s 跳过等待",
+	"; their running work will be replaced by %s; for each machine that is off, skip the wait with: rota node confirm-dead NODE": "" +
+		"；其上运行的任务最迟将于 %s 重新安排；对每台已关机的机器，可执行 rota node confirm-dead NODE 跳过等待",
+
 	// Copies of output.
 	"job output is being copied":                       "作业输出正在正常复制",
 	"%d nodes have problems with copies of output; %s": "%d 个节点的输出副本有问题；%s",

@@ -3,6 +3,7 @@ package query
 import (
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -37,4 +38,17 @@ func (h *Health) awaitedNodes() (found []api.Problem) {
 		}
 	}
 	return found
+}
+
+// describeLossWait says when the work of silent nodes will be replaced, and how to end that wait. The result continues a
+// sentence, and is empty if no work waits for a time.
+func (h *Health) describeLossWait(nodes ...string) string {
+	by := fsm.WorkReplacedBy(h.View, nodes...)
+	switch {
+	case by == 0:
+		return ""
+	case len(nodes) == 1:
+		return h.text("; its running work will be replaced by %s; if its machine is off, skip the wait with: rota node confirm-dead %s", by.Seconds(), nodes[0])
+	}
+	return h.text("; their running work will be replaced by %s; for each machine that is off, skip the wait with: rota node confirm-dead NODE", by.Seconds())
 }

@@ -102,9 +102,9 @@ func (h *Health) nodeProblem(n *api.Node) (api.Problem, bool) {
 	p := api.Problem{Node: n.Name, Since: n.LastContact}
 	switch {
 	case n.Status == model.NodeDown:
-		p.Text = h.text("node %s is down", n.Name) + h.describeContact(n)
+		p.Text = h.text("node %s is down", n.Name) + h.describeContact(n) + h.describeLossWait(n.Name)
 	case n.Status == model.NodeSuspect:
-		p.Text = h.text("node %s is unreachable", n.Name) + h.describeContact(n)
+		p.Text = h.text("node %s is unreachable", n.Name) + h.describeContact(n) + h.describeLossWait(n.Name)
 	case len(n.Namesakes) > 0:
 		p.Kind, p.Since, p.Text = model.ProblemNameConflict, 0, h.text("the name of node %s is also used at %s", n.Name, strings.Join(n.Namesakes, ", "))
 	}

@@ -73,7 +73,7 @@ func (h *Health) nodeProblems(found []api.Problem) (_ []api.Problem, count int) 
 			}
 		}
 		if count > before {
-			problem := api.Problem{Subject: model.WorkersSubject + region.Regions[0], Text: h.describeLostWorkers(region)}
+			problem := api.Problem{Subject: model.WorkersSubject + region.Regions[0], Text: h.describeLostWorkers(region) + h.describeLossWait(region.Names...)}
 			if len(region.Names) == 1 {
 				problem.Node, problem.Subject = region.Names[0], ""
 			}

@@ -337,6 +337,11 @@ func (a *API) checkDeclared(v *fsm.View, put *api.PutJobs) error {
 			return fmt.Errorf("calendars, defaults of namespaces and shadow mode: %w", err)
 		}
 	}
+	if slices.ContainsFunc(put.Defaults, func(d model.NamespaceDefaults) bool { return d.StopAfter != 0 }) {
+		if err := v.Settings().CheckFeature(model.FeatureDefaultStopAfter); err != nil {
+			return fmt.Errorf("stop_after in the defaults of a namespace: %w", err)
+		}
+	}
 	var wrong []api.Diagnostic
 	note := func(what string, err error) {
 		if err != nil && len(wrong) < maxDiagnostics {

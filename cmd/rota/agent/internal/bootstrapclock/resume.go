@@ -23,30 +23,37 @@ const (
 // another voter's cluster time if it can, and otherwise chooses among the voters' wall clocks. reached is a time that
 // the cluster is known to have passed.
 //
-// Resume returns after about confirmWait at the latest. If ctx ends first, it leaves the clock without a sample.
-func (b *Chooser) Resume(ctx context.Context, voters []raft.Server, reached model.Time) {
+// A time from wall clocks may be earlier than cluster time was, so Resume calls record before it uses one. The order
+// matters: other servers can take the time from this one as soon as it has a sample.
+//
+// Resume returns after about confirmWait at the latest. If it fails, it leaves the clock without a sample.
+func (b *Chooser) Resume(ctx context.Context, voters []raft.Server, reached model.Time, record func(context.Context) error) error {
 	clock := b.cfg.Clock
 	start := clock.Mono()
 	for first := true; !clock.Sampled(); first = false {
 		peers := b.askClocks(ctx, voters, Reading.hasClusterTime)
-		if ctx.Err() != nil {
-			return
+		if err := ctx.Err(); err != nil {
+			return err
 		}
 		if i := slices.IndexFunc(peers, peerClock.hasClusterTime); i >= 0 {
 			clock.NoteLeaderDoubt(int64(peers[i].Doubt))
 			clock.Sample(peers[i].ClusterTime, peers[i].sent, peers[i].received)
-			return
+			return nil
 		}
 		choice := b.survey(peers, len(voters)).choose(reached)
 		if time.Duration(clock.Mono()-start) >= choice.wait {
+			if err := record(ctx); err != nil {
+				return err
+			}
 			b.begin(choice)
-			return
+			return nil
 		}
 		if first {
 			b.cfg.Logger.Info("waiting for NTP or the other servers to confirm the time before leading", "at_most", confirmWait)
 		}
 		tick.Sleep(ctx, syncPoll)
 	}
+	return nil
 }
 
 // begin continues cluster time from the chosen clock.

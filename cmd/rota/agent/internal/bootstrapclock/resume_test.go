@@ -1,10 +1,18 @@
 package bootstrapclock
 
 import (
+	"context"
+	"errors"
+	"log/slog"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	"github.com/hashicorp/raft"
+
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/scheduling"
 )
 
 func TestTimeToResumeWith(t *testing.T) {
@@ -39,4 +47,21 @@ func TestTimeToResumeWith(t *testing.T) {
 			t.Errorf("%s: got %+v, want %+v", name, got, tt.want)
 		}
 	}
+}
+
+func TestResumeRecordsTheRestartFirst(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		began := time.Now()
+		clock := scheduling.NewClock(time.Now, func() int64 { return int64(time.Since(began)) + 1 })
+		chooser := NewChooser(Config{
+			NodeID: "n1", Clock: clock, Wall: time.Now, Logger: slog.New(slog.DiscardHandler),
+			Member: func(string) (membership.Member, bool) { return membership.Member{}, false },
+		})
+		for _, want := range []error{model.ErrUnknownFate, nil} {
+			err := chooser.Resume(t.Context(), []raft.Server{{ID: "n1"}}, 0, func(context.Context) error { return want })
+			if !errors.Is(err, want) || clock.Sampled() != (want == nil) {
+				t.Errorf("the record returned %v: Resume returned %v, and Sampled is %t", want, err, clock.Sampled())
+			}
+		}
+	})
 }

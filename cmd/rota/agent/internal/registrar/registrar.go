@@ -55,6 +55,7 @@ func (r *Registrar) See(n model.Node, crashed bool) {
 	}
 	n.Podman = n.Podman && v.Settings().Supports(model.FeatureContainers) // likewise
 	n.NoJobs = n.NoJobs && v.Settings().Supports(model.FeatureWorkers)
+	n.StopAfterGrows = n.StopAfterGrows && v.Settings().Supports(model.FeatureGrowingStopAfter)
 	if known := v.Node(n.ID); known != nil && sameNode(known, &n) || v.Settings().CheckName(n.Name) != nil {
 		return
 	}
@@ -75,7 +76,7 @@ func (r *Registrar) See(n model.Node, crashed bool) {
 func sameNode(a, b *model.Node) bool {
 	return a.Name == b.Name && a.Incarnation == b.Incarnation && a.HTTPAddr == b.HTTPAddr && a.RaftAddr == b.RaftAddr &&
 		a.Region == b.Region && a.Zone == b.Zone && a.Capacity == b.Capacity && a.OS == b.OS && a.Arch == b.Arch && a.Version == b.Version &&
-		a.Format == b.Format && a.Limits == b.Limits && a.Isolation == b.Isolation && a.Podman == b.Podman &&
+		a.Format == b.Format && a.Limits == b.Limits && a.Isolation == b.Isolation && a.Podman == b.Podman && a.StopAfterGrows == b.StopAfterGrows &&
 		a.Worker == b.Worker && a.NoJobs == b.NoJobs && a.Key == b.Key && maps.Equal(a.Labels, b.Labels) && !a.Gone() && a.Revoked == nil
 }
 

@@ -27,6 +27,9 @@ const (
 type Heartbeat struct {
 	Node        string `json:"n"`
 	Incarnation uint64 `json:"i"`
+	// StopAfterGrows repeats what the worker said when it connected, because the log could not record that if the
+	// cluster had an older format then.
+	StopAfterGrows bool `json:"g,omitempty"`
 	wire.Heartbeat
 }
 
@@ -139,7 +142,7 @@ func (b *batcher) forward(ctx context.Context, batch []waiting) {
 	defer cancel()
 	heartbeats := make([]Heartbeat, len(batch))
 	for i, w := range batch {
-		heartbeats[i] = Heartbeat{w.session.node, w.session.worker.Incarnation, w.heartbeat}
+		heartbeats[i] = Heartbeat{w.session.node, w.session.worker.Incarnation, w.session.worker.StopAfterGrows, w.heartbeat}
 	}
 	sent := b.cfg.Mono()
 	grants, err := b.cfg.Leader.Heartbeats(ctx, heartbeats)

@@ -82,7 +82,7 @@ func waitHint(jobs []model.JobSpec) string {
 		for j := range jobs[i].Tasks {
 			t := &jobs[i].Tasks[j]
 			node := jobs[i].PinnedNode(t)
-			if node == "" || t.OnNodeLoss != "" || t.Idempotent || t.StopAfter != 0 || !t.DriverKind().Process {
+			if node == "" || t.OnNodeLoss != "" || t.Idempotent || !t.HasDefaultStopAfter() {
 				continue
 			}
 			if count++; count == 1 {
@@ -93,7 +93,7 @@ func waitHint(jobs []model.JobSpec) string {
 	if count == 0 {
 		return ""
 	}
-	hint := first + `, and is killed if that node loses contact with the cluster for 30s. ` +
+	hint := first + `, and is killed if that node loses contact with the cluster for 10 minutes. ` +
 		`Set on_node_loss = "wait" to let it finish, or "restart" to keep the default and hide this hint.`
 	if count > 1 {
 		hint += " The same applies to " + jobfile.Count(count-1, "other task") + "."

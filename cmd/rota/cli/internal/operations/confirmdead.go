@@ -15,8 +15,9 @@ func confirmDeadCommand(a *app.App) *cobra.Command {
 before you run the command.
 
 Work that was running on a lost node normally restarts elsewhere only when it is certain to have
-stopped: after 40.5 seconds, or later if its task has a longer stop_after. This command restarts
-the work immediately. If the machine is in fact still running, the work runs twice.
+stopped. By default that takes about as long as the work had been running, from 40 seconds to just
+over 10 minutes. This command restarts the work immediately. If the machine is in fact still
+running, the work runs twice.
 
 The command is refused while any node can reach the lost node.`,
 		Example: `  rota node confirm-dead n3`,

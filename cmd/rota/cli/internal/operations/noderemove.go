@@ -13,9 +13,9 @@ func nodeRemoveCommand(a *app.App) *cobra.Command {
 		Short: "Remove a permanently lost server, or revoke a worker's access",
 		Long: `Remove a node whose machine is permanently gone. The node loses its vote within seconds and is
 listed as left. Work that may still be running on it restarts elsewhere once its supervisor is
-certain to have stopped it: 40.5 seconds after the last contact, or later if the task has a
-longer stop_after. If the machine is off, "rota node confirm-dead NODE" skips the wait. A task
-with on_node_loss = "wait" does not restart elsewhere until you run that command.
+certain to have stopped it, by default from 40 seconds to just over 10 minutes after the last
+contact. If the machine is off, "rota node confirm-dead NODE" skips the wait. A task with
+on_node_loss = "wait" does not restart elsewhere until you run that command.
 
 A server that is still reachable cannot be removed. Run "rota node drain NODE --wait", stop its
 agent, and then remove it. A server also cannot be removed if the remaining live voters would

@@ -33,17 +33,23 @@ job file. To remove them, apply namespace "NAME" {}.`,
 
 func defaultsTable(all []model.NamespaceDefaults, _ time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "NAMESPACE"}, {Title: "TIMEZONE"}, {Title: "USER"}, {Title: "OVERLAP"}, {Title: "RETRY"}, {Title: "NOTIFY", Flexible: true},
+		{Title: "NAMESPACE"}, {Title: "TIMEZONE"}, {Title: "USER"}, {Title: "OVERLAP"}, {Title: "RETRY"}, {Title: "STOP AFTER"},
+		{Title: "NOTIFY", Flexible: true},
 	}}
 	for i := range all {
 		d, retry, notify := &all[i], "", []string(nil)
 		if d.Retry.Attempts > 0 {
 			retry = jobfile.Count(d.Retry.Attempts, "attempt")
 		}
+		stopAfter := ""
+		if d.StopAfter != 0 {
+			stopAfter = d.StopAfter.String()
+		}
 		for _, n := range d.Notify {
 			notify = append(notify, n.Kind+" on "+strings.Join(n.On, ", "))
 		}
-		t.Add(render.Text(d.Namespace), render.Text(d.Timezone), render.Text(d.User), render.Text(d.Overlap), render.Text(retry), render.Text(strings.Join(notify, "; ")))
+		t.Add(render.Text(d.Namespace), render.Text(d.Timezone), render.Text(d.User), render.Text(d.Overlap), render.Text(retry),
+			render.Text(stopAfter), render.Text(strings.Join(notify, "; ")))
 	}
 	return t
 }
