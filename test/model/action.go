@@ -83,6 +83,11 @@ const (
 	recordRestart
 	adoptTime
 	adoptEarlierTime
+	sendClaim
+	takeClaim
+	loseClaim
+	decideMoveUnclaimed
+	decideMoveEarly
 
 	// The remaining kinds occur only in scenes with a worker.
 	networkDelay
@@ -209,6 +214,11 @@ var kinds = [kindCount]kindInfo{
 	recordRestart:       {normal, 1, "{node} records that cluster time restarts"},
 	adoptTime:           {normal, 1, "{node} takes its time from wall clocks that are right"},
 	adoptEarlierTime:    {fault, 1, "{node} TAKES ITS TIME FROM WALL CLOCKS THAT ARE BEHIND"},
+	sendClaim:           {normal, 5, "agent {node} claims {run}"},
+	takeClaim:           {normal, 3, "the claim of {node} for {run} reaches the log"},
+	loseClaim:           {fault, 0, "THE CLAIM OF {node} FOR {RUN} IS LOST"},
+	decideMoveUnclaimed: {normal, 7, "leader decides to move the unclaimed {run} from {node}"},
+	decideMoveEarly:     {fault, 7, "LEADER DECIDES TO MOVE THE UNCLAIMED {RUN} from {node}, which has a lease"},
 
 	networkDelay:   {fault, 9, "A TICK PASSES WHILE HEARTBEATS ARE ON THE NETWORK"},
 	relayApplies:   {normal, 2, "{relay} applies the log"},

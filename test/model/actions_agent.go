@@ -23,6 +23,7 @@ func (st *step) agent(x int) {
 		}
 		free := l.State == unknown || (l.Attempt != v.Attempt && l.State.over())
 		if free && v.State != running {
+			st.sendClaim(x, i)
 			st.judge(x, i)
 		}
 		if e.Report.Entry == noEntry {
@@ -55,23 +56,32 @@ func (st *step) judge(x, i int) {
 	due := clock >= st.due(i)
 	late := st.bounded(i, v) && clock > st.due(i)+st.Deadline
 	holds := st.conditionHolds(s, x, v.Condition)
-	if v.State == armed && mine && due && !late && holds && st.leased(s, x) {
+	mayStart := v.State == armed && mine && !st.awaitsClaim(v, ClaimFirst)
+	mayDrop := mine && !st.awaitsClaim(v, ClaimDecisions)
+	if mayStart && due && !late && holds && st.leased(s, x) {
 		st.do(of(decideStart, x, i), func(n *State) {
 			n.Exec[x].Local[i] = Local{State: decided, Attempt: v.Attempt, Expiry: st.expiry(e, i, v, x), Pinned: v.Pinned}
 		})
 	}
-	if mine && due && !holds && st.Overlap == Forbid && (v.Maybe == 0 || !st.on(MaybeWaits)) {
+	if mayDrop && due && !holds && st.Overlap == Forbid && (v.Maybe == 0 || !st.on(MaybeWaits)) {
 		decide(decideSkip, skipped)
 	}
-	if mine && late {
+	if mayDrop && late {
 		decide(decideMissed, missed)
 	}
-	if v.State == retracting || (v.Life < e.Life && st.on(IncarnationTie)) {
-		if v.Life < e.BootLife && st.on(RebootMaybe) {
-			decide(decideLost, killed)
-		} else {
-			decide(decideNever, never)
-		}
+	st.renounce(x, i, decide)
+}
+
+// renounce offers to return an attempt that is being retracted, or that was armed for an earlier incarnation.
+func (st *step) renounce(x, i int, decide func(Kind, LocalState)) {
+	e := &st.state.Exec[x]
+	v := &e.View.Shards[i]
+	switch {
+	case v.State != retracting && (v.Life >= e.Life || !st.on(IncarnationTie)):
+	case v.Life < e.BootLife && st.on(RebootMaybe):
+		st.judgeAfterReboot(x, i, decide)
+	default:
+		decide(decideNever, never)
 	}
 }
 

@@ -157,6 +157,7 @@ func (st *step) cutPower(n *State, x int) {
 	e := &n.Exec[x]
 	e.Local = [shards]Local{}
 	e.BootLife = e.Life + 1
+	forgetClaims(e)
 }
 
 // fence offers to end a machine of which the leader has not heard for a lease, and to prove it

@@ -71,7 +71,7 @@ func (st *step) answerBeat(x int) {
 // holds reports whether a decision to take work from node x is under way.
 func (st *step) holds(x int) bool {
 	s := st.state
-	return st.on(Hold) && s.Proposal.Entry != noEntry && int(s.Log.Shards[s.Proposal.Shard].Node) == x
+	return st.on(Hold) && s.Proposal.needsHold() && int(s.Log.Shards[s.Proposal.Shard].Node) == x
 }
 
 // grant is the leader's answer.

@@ -15,6 +15,8 @@ func (st *step) leader() {
 			st.commitFire(i)
 		case v.State == pending:
 			st.place(i)
+		case v.Mark == unclaimed && s.Proposal.Entry == noEntry:
+			st.moveUnclaimed(i)
 		case v.State.held() && s.Proposal.Entry == noEntry:
 			st.displace(i)
 		}
@@ -114,7 +116,7 @@ func (st *step) armOn(kind Kind, i int, condition uint8) {
 func (st *step) arm(n *State, x, i int, condition uint8) {
 	v := &n.Log.Shards[i]
 	v.State, v.Node, v.Life, v.Condition = armed, uint8(x), n.Answering[x], condition
-	v.Pinned = n.Log.Pinned
+	v.Pinned, v.Mark = n.Log.Pinned, st.markFor(i)
 	if clock := st.clock(); (st.ArmedDue || i == second) && clock > st.due(i) {
 		v.ArmedAt = clock
 	}

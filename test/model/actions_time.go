@@ -45,7 +45,7 @@ func (st *step) eagerBeat(n *State, x int) {
 	e := &n.Exec[x]
 	if e.AgentUp == 0 || e.Frozen == 1 || e.LeaseLost == 1 || e.Beat.State != beatNone || !leads(n) ||
 		!n.hears(uint8(x), n.Leader) || n.Answering[x] != e.Life || n.Notes[n.Leader][x].ClosedAt != 0 ||
-		(st.on(Hold) && n.Proposal.Entry != noEntry) || n.Now >= e.Contact+st.StopAfter || st.mustClear(n, x) {
+		(st.on(Hold) && n.Proposal.needsHold()) || n.Now >= e.Contact+st.StopAfter || st.mustClear(n, x) {
 		return
 	}
 	e.LeaseBase, n.Answered[x] = n.Now, n.Now

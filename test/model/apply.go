@@ -17,10 +17,12 @@ const (
 	leaderLoses // it may have, and surely runs no more
 	leaderSkips
 	leaderMisses
+	leaderMovesUnclaimed
 )
 
 var entryNames = []string{
 	"nothing", "started", "ended", "killed", "never", "skipped", "missed", "cancelled", "move", "lose", "skip", "miss",
+	"move unclaimed",
 }
 
 func (e Entry) String() string { return entryNames[e] }
@@ -60,8 +62,8 @@ func (m *Model) apply(l *Log, e Entry, shard int, attempt uint8) bool {
 		if e == leaderLoses && m.LateResults {
 			v.Lost = attempt + 1
 		}
-	case reportNever, leaderMoves:
-		if atRest {
+	case reportNever, leaderMoves, leaderMovesUnclaimed:
+		if atRest || m.claimedMeanwhile(e, v) {
 			return false
 		}
 		m.release(l, shard)
@@ -103,7 +105,7 @@ func (m *Model) finish(l *Log, shard int, state ShardState) {
 // unbind takes the attempt from its node.
 func (v *Shard) unbind() {
 	v.Node, v.Life, v.Why, v.ArmedAt = 0, 0, whyNone, 0
-	v.Pinned, v.BeforeRestart = 0, 0
+	v.Pinned, v.BeforeRestart, v.Mark = 0, 0, unmarked
 }
 
 // again makes a shard pending for its next attempt.

@@ -124,6 +124,11 @@ type Config struct {
 	// LateResults: a node reports the success of an attempt that the log has marked as lost.
 	LateResults bool
 
+	// Claims selects the attempts that need a claim.
+	Claims Claims
+	// AnonymousClaims lets a claim clear the mark of its shard for any attempt, node and incarnation.
+	AnonymousClaims bool
+
 	// ManualWhilePaused: a manual run may be asked for although the job is paused.
 	ManualWhilePaused bool
 

@@ -30,7 +30,8 @@ func (l *list) add(name string, change func(c *Config)) {
 // may be lost or late at will; with "e:" they succeed by themselves while the link
 // is whole. "m:" is a small window around one race; "q:", "r:", "g:", "o:", "i:", "w:" and
 // "l:" are about queues, replacing, graphs, operators, idempotent tasks, the wire and lost nodes;
-// "s:" is about the silence that an attempt outlasts; "k:" is about workers; "all-" is for random schedules.
+// "s:" is about the silence that an attempt outlasts, and "c:" about claims;
+// "k:" is about workers; "all-" is for random schedules.
 func Configs() []Config {
 	var l list
 	l.faults()
@@ -48,6 +49,7 @@ func Configs() []Config {
 	l.wire()
 	l.lostNodes()
 	l.outages()
+	l.claims()
 	l.workerSlices()
 	l.workerLeases()
 	l.workerIdentities()

@@ -209,4 +209,9 @@ func (l *list) everything() {
 		c.From, c.ClockBack, c.Deadline, c.Budget.Reboot, c.Candidates = 4, 3, noDeadline, 2, []uint8{nodeB, nodeC}
 	}
 	l.add("all-reboot", func(c *Config) { reboot(c); c.Budget.Pause = 0 })
+	claims := func(c *Config) { c.Claims, c.Budget.EarlyMove = ClaimAhead, 3 }
+	l.add("all-claim", func(c *Config) { outage(c); claims(c); c.Offset = fastA })
+	l.add("all-claim-queue", func(c *Config) { outage(c); claims(c); c.Overlap, c.Claims, c.Budget.Pause = Queue, ClaimAlways, 0 })
+	l.add("all-claim-graph", func(c *Config) { outage(c); claims(c); c.Overlap, c.Second = Replace, SecondRoot })
+	l.add("all-claim-reboot", func(c *Config) { reboot(c); claims(c); c.Budget.Pause = 0 })
 }

@@ -46,6 +46,7 @@
 //   - apply.go, manual.go and operate.go define the effects of log entries.
 //   - lostnode.go covers revoked leases, late results, and tasks that wait for their node.
 //   - outage.go defines the limit that grows with an attempt's age, and clockrestart.go a cluster time that goes back.
+//   - claim.go defines claims and the move of unclaimed attempts.
 //   - actions_*.go define the steps, grouped by actor: time and faults, connections, heartbeats, supervisors, agents,
 //     the leader and users.
 //   - worker_*.go define the states, steps and invariants of the scenes in which node A is a worker.
@@ -95,6 +96,20 @@
 //   - No later leader continues from a sample of cluster time that is older than the record (RestartSamples).
 //
 // These scenes have no start deadline, and a node takes cluster time only from a response that extends its lease.
+//
+// # Claims
+//
+// In the scenes "c:" and "all-claim*", a node claims an attempt before it starts, skips or misses it (rule 40). A claim
+// can be delayed, lost or repeated, and can outlive its agent; each node has at most one in flight. The leader may move
+// an unclaimed attempt at any time, without a hold or a floor. The invariant LostUnclaimed states that such an attempt
+// never counts as lost or as possibly started.
+//
+// After a power cut, a node's applied log may lack claims that it showed before. The node therefore trusts the mark
+// only once it has passed the floor (ClaimFloor). This is the only replay of an older log that the model covers.
+// The scene "c:power-elect" adds an election; it is too large for the tests, so only the check command searches it.
+//
+// The scene "c:anonymous" shows that safety does not depend on the attempt, node and incarnation that a claim names.
+// They only keep a stale claim from clearing the mark of a replacement. The recovery of a cluster is not modeled.
 //
 // # Workers
 //

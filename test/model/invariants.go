@@ -16,6 +16,7 @@ const (
 	ForNothing    Broken = "a run was cancelled for one that is being taken back"
 	Repeated      Broken = "work that is known to have succeeded runs again"
 	KilledEarly   Broken = "a process is killed during a silence that it should outlast"
+	LostUnclaimed Broken = "an attempt that was never claimed counts as lost or as possibly started"
 	TwoLeases     Broken = "two hosts hold the lease of one worker"
 	LeaseLapsed   Broken = "a worker lost its lease although one of its relays works"
 	MissedEarly   Broken = "a fire is missed before its deadline although the network is fast"
@@ -41,6 +42,9 @@ func (m *Model) Check(p, s *State) Broken {
 	}
 	if m.killedEarly(p, s) {
 		return KilledEarly
+	}
+	if losesUnclaimed(p, s) {
+		return LostUnclaimed
 	}
 	for x := range executors {
 		for i := range shards {

@@ -110,6 +110,14 @@ const (
 	RestartSamples
 	// RestartWaits: a node whose lease is from before the restart starts a new attempt early, by the old time.
 	RestartWaits
+	// ClaimFirst: a node starts an attempt whose claim is still on its way, and the leader moves it as unclaimed.
+	ClaimFirst
+	// ClaimDecisions: a run starts because the node has skipped or missed an unclaimed run, which then moves and starts.
+	ClaimDecisions
+	// ClaimRecheck: a claim overtakes the decision to move, and both the attempt and its replacement start.
+	ClaimRecheck
+	// ClaimFloor: after a power cut, a node whose applied log lacks the claim reports that the attempt never started.
+	ClaimFloor
 	// WholeSlice (W1): a worker sees a run before the run that blocks it, and starts both at the same time.
 	WholeSlice
 	// NoOlderSlice (W2): a lagging relay shows an attempt as armed after it has ended, and the worker starts it again.
@@ -146,6 +154,7 @@ var ruleNames = [ruleCount]string{
 	"ReplacerWanted", "GateFirst", "FreshRun", "OneLine", "ProvenLife", "ProvenHost",
 	"VotersOnly", "FreshCheck", "ClearFirst", "LateCounts", "LateAsksBack", "OwnResultFirst", "WaitForProof",
 	"AgeFromEarliest", "StoredBounds", "ClockRestart", "RestartFirst", "RestartNoMove", "RestartSamples", "RestartWaits",
+	"ClaimFirst", "ClaimDecisions", "ClaimRecheck", "ClaimFloor",
 	"WholeSlice", "NoOlderSlice", "DeltasFirst", "LeaderGrants", "LeaseFromSend", "HeldNarrowsSample", "HeldNotInLease",
 	"Standby", "LaggingRelayStops", "SessionIdentity", "OneHost", "EmptyBeforeHost", "HostReports",
 }
@@ -164,6 +173,9 @@ func ParseRule(name string) (Rule, error) {
 
 // RuleSet is a set of rules.
 type RuleSet uint64
+
+// This declaration does not compile if there are more rules than a RuleSet can hold.
+const _ RuleSet = 1 << (ruleCount - 1)
 
 // Add returns the set with a rule more.
 func (s RuleSet) Add(r Rule) RuleSet { return s | 1<<r }

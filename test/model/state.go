@@ -92,6 +92,7 @@ type Shard struct {
 	Pinned uint8
 	// BeforeRestart is set if the attempt was armed before the latest restart of cluster time.
 	BeforeRestart uint8
+	Mark          Mark
 }
 
 // Log is what the replicated log adds up to.
@@ -173,6 +174,7 @@ type Executor struct {
 	Applied                       uint8 // log index
 	Beat                          Heartbeat
 	Report                        Message
+	Claim                         Claim
 	StaleShard                    uint8 // 1 + the shard of an unread message of a dead agent
 	StaleAttempt, StaleExpiry     uint8
 	ThawedAt                      uint8
@@ -196,7 +198,7 @@ type Budget struct {
 	AgentCrash, Election, Partition, Reset, Freeze, SupervisorDeath, PowerCut uint8
 	ListenerClose, Failure, Handover, Fence                                   uint8
 	Pause, Manual, Drain, Version, Delete                                     uint8
-	Update, Reboot                                                            uint8
+	Update, Reboot, EarlyMove                                                 uint8
 }
 
 // State is the whole system at one moment. It must stay comparable and without

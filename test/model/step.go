@@ -46,6 +46,7 @@ func (m *Model) allSteps(s *State, emit func(a *Action, next *State)) {
 	}
 	for x := range executors {
 		st.reports(x)
+		st.deliverClaim(x)
 	}
 	for x := range executors {
 		st.supervisor(x)

@@ -64,6 +64,9 @@ func (v *Shard) details() string {
 	if v.State.held() {
 		fmt.Fprintf(&b, " on %s (life %d)", nodeName(v.Node), v.Life)
 	}
+	if v.Mark == unclaimed {
+		b.WriteString(", unclaimed")
+	}
 	if v.BeforeRestart == 1 {
 		b.WriteString(", armed before the restart of cluster time")
 	}
