@@ -34,7 +34,7 @@ var ErrEntryFull = errors.New("the log entry has used its budget; propose the co
 func isFrequent(op model.Opcode) bool {
 	switch op {
 	case model.OpStartRun, model.OpCancelRun, model.OpDecideFires, model.OpArmShards, model.OpReportAttempts, model.OpDecideWaits,
-		model.OpChangeExecutors, model.OpRecordCallbacks:
+		model.OpChangeExecutors, model.OpRecordCallbacks, model.OpClaimAttempts:
 		return true
 	}
 	return false

@@ -144,6 +144,7 @@ var dispatch = makeDispatch(
 	def(model.OpRetryRunWith, "retry_run_with", applyRetryRunWith),
 	def(model.OpReleaseTimes, "release_times", applyReleaseTimes),
 	def(model.OpNoteClockRestart, "note_clock_restart", applyNoteClockRestart),
+	def(model.OpClaimAttempts, "claim_attempts", applyClaimAttempts),
 )
 
 func makeDispatch(defs ...opDef) map[model.Opcode]opDef {

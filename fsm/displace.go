@@ -13,6 +13,8 @@ type DisplaceKind string
 const (
 	// DisplaceMove: the attempts provably never started there.
 	DisplaceMove DisplaceKind = "move"
+	// DisplaceUnclaimed moves attempts that their node has not claimed. Apply refuses those that it has claimed since.
+	DisplaceUnclaimed DisplaceKind = "unclaimed"
 	// DisplaceLose: they may have started, and by now must have been fenced.
 	DisplaceLose DisplaceKind = "lose"
 	// DisplaceSkip and DisplaceMiss are the leader's decisions on fires that sit
@@ -22,6 +24,10 @@ const (
 	// DisplaceStrand: the shards are bound to a node that will not be back.
 	DisplaceStrand DisplaceKind = "strand"
 )
+
+func (k DisplaceKind) takesFromNode() bool {
+	return k == DisplaceMove || k == DisplaceUnclaimed || k == DisplaceLose
+}
 
 // DisplaceShards takes attempts from a node that cannot speak for itself, or
 // decides fires that no node holds.
@@ -41,15 +47,15 @@ func applyDisplaceShards(c *change, cmd *DisplaceShards) (any, error) {
 			continue
 		}
 		s := c.Shard(ref.RunID, ref.Task, ref.Shard)
-		if s == nil || s.Current.Number != ref.Attempt {
+		if s == nil || s.Current.Number != ref.Attempt || cmd.Kind == DisplaceUnclaimed && !s.Current.Unclaimed {
 			results[i] = model.ErrStale
 			continue
 		}
-		if (cmd.Kind == DisplaceMove || cmd.Kind == DisplaceLose) && s.State.Held() && !c.Run(s.RunID).Cause.Is(model.CauseDiskFull) {
+		if cmd.Kind.takesFromNode() && s.State.Held() && !c.Run(s.RunID).Cause.Is(model.CauseDiskFull) {
 			noteWait(c, s.RunID, &model.Cause{Kind: model.CauseNodeLost, Node: c.NodeName(s.Current.Node), Text: c.text(textUnassigned, cmd.Reason)})
 		}
 		switch cmd.Kind {
-		case DisplaceMove:
+		case DisplaceMove, DisplaceUnclaimed:
 			results[i] = releaseAttempt(c, s, cmd.At)
 		case DisplaceLose:
 			results[i] = loseAttempt(c, s, model.AttemptLost, cmd.Reason, cmd.At)

@@ -74,6 +74,7 @@ var commandTypes = map[model.Opcode]func() any{
 	model.OpPauseMany:       func() any { return new(PauseMany) },
 
 	model.OpNoteClockRestart: func() any { return new(NoteClockRestart) },
+	model.OpClaimAttempts:    func() any { return new(ClaimAttempts) },
 
 	model.OpApplyDeclared:  func() any { return new(model.ApplyDeclared) },
 	model.OpDeleteCalendar: func() any { return new(DeleteCalendar) },
@@ -275,7 +276,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[NotifyStats]():        {"Merged", "Withdrawn", "Receivers", "ForReceivers"},
 	reflect.TypeFor[model.Shards]():       {"NoItems", "ItemsFormat", "Names", "AbsentNodes", "PerExecutor", "MaxFailures"},
 	reflect.TypeFor[model.Shard]():        {"Label", "Deferred", "FailedStarts", "Offered", "Wait", "PollUntil", "Opener", "InWorkspace", "App", "Executor", "Child"},
-	reflect.TypeFor[model.Attempt]():      {"Awaited", "Void", "Late", "ReplacedUpTo", "WasIdle", "Call", "StopAfterLower", "StopAfterUpper", "ClockRestarts"},
+	reflect.TypeFor[model.Attempt]():      {"Awaited", "Void", "Late", "ReplacedUpTo", "WasIdle", "Call", "StopAfterLower", "StopAfterUpper", "ClockRestarts", "Unclaimed"},
 	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "MaxParallel", "Deferred", "Masked", "Decided", "Placeholder", "UpdateChild", "LessTrusted", "Child", "Approval", "IdleAlerted", "Executors", "Relays", "ResultRelays", "MarkedDone"},
 	reflect.TypeFor[model.Notify]():       {"Task", "Job", "Params", "ParamsFrom"},
 	reflect.TypeFor[model.Autoscale]():    {"Hours", "MaxPerHour", "JoinWithin", "WorkerTokens"},

@@ -91,6 +91,7 @@ func arm(c *change, p *Placement, at model.Time) error {
 		Fence: nextFence(c, old), ArmedAt: at, Placed: c.clip(p.Reason, model.MaxErrorText),
 	}
 	s.Current.Call = newCall(c, &s)
+	s.Current.Unclaimed = needsClaim(c, run, &s, node)
 	setStopAfter(c, run, &s, node)
 	c.putShard(&s)
 	return nil

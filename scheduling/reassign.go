@@ -42,7 +42,7 @@ func (l *Leader) reassign(ctx context.Context) error {
 }
 
 // reassignFrom decides, with the node held without a lease, what has surely not
-// started there and what has surely ended there (rules 5, 16, 17, 19).
+// started there and what has surely ended there (rules 5, 16, 17, 19, 40).
 func (l *Leader) reassignFrom(ctx context.Context, v *fsm.View, n *model.Node) {
 	if l.classify(v, n).empty() {
 		return
@@ -54,7 +54,7 @@ func (l *Leader) reassignFrom(ctx context.Context, v *fsm.View, n *model.Node) {
 	for _, d := range []struct {
 		kind  fsm.DisplaceKind
 		items []model.AttemptRef
-	}{{fsm.DisplaceMove, out.move}, {fsm.DisplaceLose, out.lose}} {
+	}{{fsm.DisplaceMove, out.move}, {fsm.DisplaceUnclaimed, out.unclaimed}, {fsm.DisplaceLose, out.lose}} {
 		if len(d.items) == 0 {
 			continue
 		}
@@ -84,11 +84,11 @@ func (l *Leader) displace(ctx context.Context, kind fsm.DisplaceKind, items []mo
 
 // nodeVerdict is what the leader may conclude about a node's attempts.
 type nodeVerdict struct {
-	move, lose []model.AttemptRef
-	reason     string
+	move, unclaimed, lose []model.AttemptRef
+	reason                string
 }
 
-func (v nodeVerdict) empty() bool { return len(v.move)+len(v.lose) == 0 }
+func (v nodeVerdict) empty() bool { return len(v.move)+len(v.unclaimed)+len(v.lose) == 0 }
 
 // classify sorts what a node holds: attempts that never started there, attempts
 // that surely run no more or may run twice, and the rest, which must wait.
@@ -123,18 +123,21 @@ func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 		}
 		task := v.Spec(run).Task(s.Task)
 		early := l.Timing.earliestStart(run, s)
-		dead := s.Current.Incarnation <= n.DeadLife // rule 31
+		dead := s.Current.Incarnation <= n.DeadLife                       // rule 31
+		agentGone := refused && s.Current.Incarnation <= note.Incarnation // rule 17
+		unstarted := s.State != model.ShardRunning
 		switch {
 		case l.awaitsHandOver(task, s, quiet):
-		case dead && s.State != model.ShardRunning && early > n.DeadAt:
+		case unstarted && s.Current.Unclaimed && (mono >= lapse || agentGone || dead):
+			out.unclaimed = append(out.unclaimed, s.Ref())
+		case dead && unstarted && early > n.DeadAt:
 			out.move = append(out.move, s.Ref())
 		case dead:
 			out.lose = append(out.lose, s.Ref())
 		case l.mayReplace(v, s, instant(answered), quiet):
 			out.lose = append(out.lose, s.Ref())
-		case s.State == model.ShardRunning:
-		case mono >= lapse && early >= instant(lapse),
-			refused && s.Current.Incarnation <= note.Incarnation && early > instant(note.At):
+		case !unstarted:
+		case mono >= lapse && early >= instant(lapse), agentGone && early > instant(note.At):
 			out.move = append(out.move, s.Ref())
 		}
 	}

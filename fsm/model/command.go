@@ -120,6 +120,7 @@ const (
 	OpNoteLeader Opcode = 285 // a new leader, once in its term
 
 	OpNoteClockRestart Opcode = 300 // a leader, before it takes cluster time from wall clocks
+	OpClaimAttempts    Opcode = 301 // nodes, through the leader
 )
 
 // MaxCommandBytes is the maximum size of one log entry. A follower must be able to receive that much within an election

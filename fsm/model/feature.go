@@ -398,4 +398,7 @@ const (
 	FeatureGrowingStopAfter Feature = 10
 	// FeatureDefaultStopAfter allows stop_after in the defaults of a namespace.
 	FeatureDefaultStopAfter Feature = 10
+	// FeatureClaims makes a node claim an attempt that was armed ahead of its time, and lets the leader move an attempt
+	// that is unclaimed.
+	FeatureClaims Feature = 10
 )

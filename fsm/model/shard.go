@@ -107,6 +107,9 @@ type Attempt struct {
 	StopAfterUpper Duration `codec:"su,omitempty" json:"-"`
 	// ClockRestarts is the value of Settings.ClockRestarts when the attempt was armed, if its stop_after can grow.
 	ClockRestarts uint32 `codec:"cr,omitempty" json:"-"`
+	// Unclaimed is true until the node has claimed the attempt. Such an attempt has not started, and its node has decided
+	// nothing about it (rule 40).
+	Unclaimed bool `codec:"uc,omitempty" json:"-"`
 }
 
 // Shard is one part of a task in a run, and the unit of placement.
@@ -230,6 +233,13 @@ func (r *Run) StartFrom(s *Shard) Time {
 	}
 	return max(s.NotBefore, r.NotBefore)
 }
+
+// BoundsStart reports whether the run's start deadline applies to the next start of one of its shards. It does not apply
+// to work that may have started (rule 20).
+func (r *Run) BoundsStart(s *Shard) bool { return r.StartDeadline != 0 && !r.Opened && !s.Maybe }
+
+// AwaitsClaim reports whether the shard's node has to claim the current attempt before it can start it (rule 40).
+func (s *Shard) AwaitsClaim() bool { return s.State == ShardArmed && s.Current.Unclaimed }
 
 // MayGoTo reports whether the shard can be placed on the node, because it is not bound to another node.
 func (s *Shard) MayGoTo(node string) bool {

@@ -68,6 +68,6 @@ func shardForWorker(s *model.Shard, node string) *model.Shard {
 func attemptForWorker(a *model.Attempt) model.Attempt {
 	return model.Attempt{
 		Number: a.Number, Node: a.Node, Incarnation: a.Incarnation, Fence: a.Fence, ArmedAt: a.ArmedAt, Awaited: a.Awaited,
-		StopAfterLower: a.StopAfterLower, StopAfterUpper: a.StopAfterUpper,
+		StopAfterLower: a.StopAfterLower, StopAfterUpper: a.StopAfterUpper, Unclaimed: a.Unclaimed,
 	}
 }

@@ -75,6 +75,9 @@ type Config struct {
 	// Report hands reports to the leader. An error means that they are to be
 	// sent again, and so does a log that does not show them.
 	Report func(ctx context.Context, reports []fsm.Report) error
+	// Claim asks the leader to record that this incarnation is about to start attempts (rule 40). It is repeated like
+	// Report. It may be nil only if the node does not announce model.FeatureClaims.
+	Claim  func(ctx context.Context, attempts []model.AttemptRef) error
 	Logger *slog.Logger
 }
 
@@ -96,6 +99,7 @@ type Executor struct {
 	ahead map[*model.Shard]model.Time
 	round uint64
 
+	claims      claims
 	unforgotten unforgotten
 	inherited   map[string]string // environment that every process begins with
 	homes       proc.Homes
@@ -189,8 +193,8 @@ func New(cfg Config) *Executor {
 		cfg.State = nodestate.Full{Store: cfg.Store, NodeID: cfg.NodeID, OpenSecret: cfg.Secret}
 	}
 	return &Executor{
-		adoptionDone: make(chan struct{}),
-		cfg:          cfg, attempts: map[model.AttemptRef]*attempt{}, calls: httpcall.New(), commands: map[string]chan proc.Result{},
+		adoptionDone: make(chan struct{}), claims: claims{added: make(chan struct{}, 1)},
+		cfg: cfg, attempts: map[model.AttemptRef]*attempt{}, calls: httpcall.New(), commands: map[string]chan proc.Result{},
 		unforgotten: unforgotten{ids: map[string]struct{}{}}, inherited: inheritedEnvironment(), homes: proc.NewHomes(),
 		items: newItemFiles(cfg.ItemsDir, cfg.OutputDir), users: proc.NewInspector(), recorders: proc.NewRecorders(cfg.OutputDir),
 		workDirs: &workdir.Dir{Path: cfg.WorkspaceDir, NodeID: cfg.NodeID, NodeName: cfg.NodeName}, workDirsChanged: make(chan struct{}, 1),
@@ -213,6 +217,9 @@ func (e *Executor) Run(ctx context.Context) error {
 	g, ctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return e.reconcileLoop(ctx) })
 	g.Go(func() error { return e.report(ctx) })
+	if e.cfg.Claim != nil {
+		g.Go(func() error { return e.claimLoop(ctx) })
+	}
 	g.Go(func() error { return e.sweep(ctx) })
 	g.Go(func() error { return e.sweepWorkDirs(ctx) })
 	g.Go(func() error { return e.probeLoop(ctx) })

@@ -1,6 +1,7 @@
 package executor
 
 import (
+	"math"
 	"sync"
 	"time"
 
@@ -74,6 +75,12 @@ func (l *Lease) Behind(now int64, applied uint64) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.base != 0 && !l.dropped && now < l.base+int64(l.length) && applied < l.floor
+}
+
+// valid reports whether the lease lasts beyond the monotonic time now, whatever its floor.
+func (l *Lease) valid(now int64) bool {
+	_, _, ok := l.Check(now, math.MaxUint64)
+	return ok
 }
 
 // Dropped reports whether the lease was given up.

@@ -25,6 +25,8 @@ type reconciliation struct {
 	leaseless bool
 	// ahead counts what waits for its time.
 	ahead int
+	// unclaimed lists the attempts that this agent has yet to claim.
+	unclaimed []unclaimedAttempt
 }
 
 func (rc *reconciliation) wakeAt(t model.Time) {
@@ -47,6 +49,7 @@ func (e *Executor) reconcile(ctx context.Context, v nodestate.View) reconciliati
 	rc.now = e.now(&rc)
 	e.round++
 	for s := range snapshot.Held() {
+		e.noteUnclaimed(snapshot, s, &rc)
 		if e.stillAhead(s, &rc) {
 			continue // most of what a node holds
 		}
@@ -69,6 +72,7 @@ func (e *Executor) reconcile(ctx context.Context, v nodestate.View) reconciliati
 			e.reconcileKnown(ctx, s, a, &rc)
 		}
 	}
+	e.planClaims(&rc)
 	if len(e.ahead) > rc.ahead+maxStaleAhead {
 		clear(e.ahead) // of objects that the log has replaced
 	}
@@ -109,6 +113,8 @@ func (e *Executor) reconcileNew(ctx context.Context, snapshot, watch nodestate.V
 		return // armed for a life of this agent that has not begun: impossible here
 	case e.owesResult(s):
 		return // the log retracts this replacement once it has the result (rule 33)
+	case s.Current.Unclaimed:
+		return // another start could rest on any decision, so none is made while the leader may move the attempt (rule 40)
 	case !run.Opened:
 		e.reconcileGate(ctx, snapshot, watch, run, s, rc)
 	case !e.conditionMet(snapshot, run):
@@ -125,9 +131,9 @@ const bootTolerance = model.Duration(time.Second)
 
 // beforeBoot reports whether an attempt could have started before this machine did.
 // Start records survive the death of processes, not that of the machine: without
-// one, such an attempt may have started all the same.
+// one, such an attempt may have started all the same, unless it was never claimed.
 func (e *Executor) beforeBoot(run *model.Run, s *model.Shard, rc *reconciliation) bool {
-	if s.Current.Incarnation >= e.cfg.Incarnation {
+	if s.Current.Incarnation >= e.cfg.Incarnation || s.Current.Unclaimed {
 		return false
 	}
 	uptime := e.cfg.Clock.Mono() // first, so that a delay here makes the boot seem later, which is the safe side
@@ -193,7 +199,7 @@ func (e *Executor) endedHere(v nodestate.View, run *nodestate.Blocker) bool {
 
 // tryStart starts an attempt if the lease and this node's room allow it.
 func (e *Executor) tryStart(ctx context.Context, v nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) {
-	bounded := run.StartDeadline != 0 && !run.Opened && !s.Maybe
+	bounded := run.BoundsStart(s)
 	if bounded {
 		rc.wakeAt(run.StartDeadline + 1)
 	}

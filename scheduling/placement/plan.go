@@ -146,7 +146,7 @@ func (p *Plan) settle(v *fsm.View, run *model.Run, s *model.Shard, now model.Tim
 		p.Skip = append(p.Skip, s.Ref())
 		return true
 	}
-	if run.StartDeadline != 0 && !run.Opened && !s.Maybe {
+	if run.BoundsStart(s) {
 		p.Wake = model.Earliest(p.Wake, run.StartDeadline+1)
 	}
 	return false

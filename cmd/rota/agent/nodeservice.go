@@ -58,6 +58,7 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 	post(mux, pathReports, func(ctx context.Context, batch fsm.ReportAttempts) (any, error) {
 		return done, s.takeReports(ctx, batch)
 	})
+	post(mux, pathClaims, func(ctx context.Context, claims []fsm.Claim) (any, error) { return done, s.takeClaims(ctx, claims) })
 	post(mux, pathTrigger, func(ctx context.Context, n model.NoteTrigger) (any, error) { return done, s.takeTrigger(ctx, n) })
 	post(mux, pathTokenUse, func(ctx context.Context, ids []string) (any, error) { return done, s.takeTokenUse(ctx, ids) })
 	post(mux, pathExecutors, func(ctx context.Context, r xxladmin.Request) (any, error) { return s.takeExecutorRequest(ctx, &r) })

@@ -99,7 +99,10 @@ func (a *Agent) openParts(ctx context.Context, clock *clockfile.Keeper) (err err
 	a.makeParts()
 	a.state = nodestate.Full{Store: a.store, NodeID: a.self.ID, OpenSecret: a.security.OpenSecret}
 	handlers := &executor.Handlers{Store: a.store, Token: a.security.AppToken}
-	if err := a.openExecutor(ctx, &a.self, executor.Config{Clock: a.clock.Uncorrected(), Lease: a.lease, Report: a.nodes.sendReports, Handlers: handlers, KeptRuns: a.keptRuns}); err != nil {
+	cfg := executor.Config{
+		Clock: a.clock.Uncorrected(), Lease: a.lease, Report: a.nodes.sendReports, Claim: a.nodes.sendClaims, Handlers: handlers, KeptRuns: a.keptRuns,
+	}
+	if err := a.openExecutor(ctx, &a.self, cfg); err != nil {
 		return err
 	}
 	a.heartbeats = &heartbeats{

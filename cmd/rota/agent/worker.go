@@ -96,7 +96,8 @@ func (w *Worker) open(ctx context.Context) (err error) {
 		return err
 	}
 	w.newSender(nil, w.sendToRelay)
-	if err := w.openExecutor(ctx, &w.self, executor.Config{Clock: w.clock.Uncorrected(), Lease: w.lease, Report: w.sendReports, KeptRuns: w.keptRuns}); err != nil {
+	cfg := executor.Config{Clock: w.clock.Uncorrected(), Lease: w.lease, Report: w.sendReports, Claim: w.sendClaims, KeptRuns: w.keptRuns}
+	if err := w.openExecutor(ctx, &w.self, cfg); err != nil {
 		return err
 	}
 	w.heartbeats = &workerHeartbeats{Worker: w, kept: kept, keeper: leaseKeeper{lease: w.lease, clock: w.clock, processes: w.processes, logger: w.logger}}

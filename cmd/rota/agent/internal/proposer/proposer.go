@@ -39,7 +39,8 @@ type Proposer struct {
 	// allowed refuses a command that other nodes could not apply.
 	allowed func(model.Opcode) error
 	store   *fsm.Store
-	queue   chan *proposal
+	// urgent has the claims, which precede the commands in queue: a start waits for each of them (rule 40).
+	queue, urgent chan *proposal
 }
 
 type proposal struct {
@@ -60,7 +61,10 @@ type outcome struct {
 func New(
 	store *fsm.Store, leads func() bool, allowed func(model.Opcode) error, apply func(context.Context, []byte) (raftnode.Applied, error),
 ) *Proposer {
-	return &Proposer{store: store, apply: apply, leads: leads, allowed: allowed, queue: make(chan *proposal, maxQueued)}
+	return &Proposer{
+		store: store, apply: apply, leads: leads, allowed: allowed,
+		queue: make(chan *proposal, maxQueued), urgent: make(chan *proposal, maxQueued),
+	}
 }
 
 // Propose commits a command, and returns the answer to it and the index from which this node's store
@@ -91,8 +95,12 @@ func (p *Proposer) propose(ctx context.Context, op model.Opcode, command any) (a
 		return nil, 0, err
 	}
 	prop := &proposal{ctx: ctx, entry: entry, client: httpapi.ActorOf(ctx) != nil, done: make(chan outcome, 1)}
+	queue := p.queue
+	if op == model.OpClaimAttempts {
+		queue = p.urgent
+	}
 	select {
-	case p.queue <- prop:
+	case queue <- prop:
 	case <-ctx.Done():
 		return nil, 0, fmt.Errorf("%w: %w", transport.ErrNoLeader, ctx.Err())
 	}
@@ -162,12 +170,15 @@ func (p *Proposer) Run(ctx context.Context) error {
 	return nil
 }
 
-// commitRest writes the commands for which an entry had no budget left, in their order and before any newer command.
+// commitRest writes the commands for which an entry had no budget left, in their order and before any newer command
+// except claims.
 // fitted is how many commands that entry applied. It limits the next entry, so that few commands are written many times.
 func (p *Proposer) commitRest(ctx context.Context, rest []*proposal, fitted int) {
 	for len(rest) > 0 && ctx.Err() == nil {
 		size := min(len(rest), 2*max(fitted, 1))
-		next := batch{proposals: rest[:size]}
+		var next batch
+		next.take(p.urgent)
+		next.proposals = append(next.proposals, rest[:size]...)
 		live := next.live()
 		if rest = rest[size:]; len(live) == 0 {
 			continue
@@ -183,6 +194,8 @@ func (p *Proposer) drain() {
 	for {
 		select {
 		case prop := <-p.queue:
+			prop.done <- outcome{err: transport.ErrNoLeader}
+		case prop := <-p.urgent:
 			prop.done <- outcome{err: transport.ErrNoLeader}
 		default:
 			return
@@ -227,6 +240,8 @@ func (p *Proposer) gather(ctx context.Context, b *batch, crowded bool, clients *
 		case <-ctx.Done():
 		case prop := <-p.queue:
 			b.add(prop)
+		case prop := <-p.urgent:
+			b.add(prop)
 		}
 	}
 	switch expected := clients.Size(); {
@@ -256,9 +271,15 @@ func (p *Proposer) await(ctx context.Context, b *batch, clients int, delay time.
 
 // takeQueued adds what is queued by now.
 func (p *Proposer) takeQueued(b *batch) {
+	b.take(p.urgent)
+	b.take(p.queue)
+}
+
+// take adds the commands of a queue until the queue is empty or the batch is full.
+func (b *batch) take(queue <-chan *proposal) {
 	for !b.full() {
 		select {
-		case prop := <-p.queue:
+		case prop := <-queue:
 			b.add(prop)
 		default:
 			return

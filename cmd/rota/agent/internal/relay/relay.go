@@ -25,6 +25,7 @@ type Leader interface {
 	// Heartbeats returns a grant for each heartbeat.
 	Heartbeats(ctx context.Context, batch []Heartbeat) (Grants, error)
 	Report(ctx context.Context, reports fsm.ReportAttempts) error
+	Claim(ctx context.Context, claims []fsm.Claim) error
 	NoteTrigger(ctx context.Context, note model.NoteTrigger) error
 	// Drain keeps new work off an incarnation of a node. Leave removes the node.
 	Drain(ctx context.Context, node string, incarnation uint64) error
@@ -61,6 +62,7 @@ type Relay struct {
 	cancel context.CancelFunc
 
 	batcher  *batcher
+	claims   *claimBatcher
 	follower *follower
 	// budgets limits what workers write to the log, and copyBudgets their copies of output.
 	budgets, copyBudgets budgets
@@ -76,6 +78,7 @@ type Relay struct {
 // New returns a relay. It serves workers only while Run is running.
 func New(cfg Config) *Relay {
 	r := &Relay{cfg: cfg, batcher: newBatcher(&cfg), follower: newFollower(&cfg), sessions: map[string][]*session{}}
+	r.claims = &claimBatcher{cfg: &cfg, wake: make(chan struct{}, 1)}
 	r.refusals = rate.NewLimiter(1, 20)
 	r.ctx, r.cancel = context.WithCancel(context.Background())
 	return r
@@ -86,6 +89,7 @@ func (r *Relay) Run(ctx context.Context) error {
 	defer r.Close()
 	g, ctx := errgroup.WithContext(ctx)
 	g.Go(func() error { r.batcher.run(ctx); return nil })
+	g.Go(func() error { r.claims.run(ctx); return nil })
 	g.Go(func() error { r.follower.run(ctx); return nil })
 	return g.Wait()
 }

@@ -30,8 +30,12 @@ const (
 
 // startRequest handles a request without delaying the session's heartbeats.
 func (s *session) startRequest(request wire.Request) {
+	slots := s.requests
+	if request.Operation == wire.OpClaim {
+		slots = s.claims
+	}
 	select {
-	case s.requests <- struct{}{}:
+	case slots <- struct{}{}:
 	default:
 		s.conn.Send(wire.KindResponse, wire.Response{Number: request.Number, Error: "too many requests are in progress"})
 		return
@@ -42,7 +46,7 @@ func (s *session) startRequest(request wire.Request) {
 		if response.Body, err = s.respond(&request); err != nil {
 			response.Error, response.Refused = model.ClipWhole(trimKind(err), model.MaxErrorText), isRefusal(err)
 		}
-		<-s.requests
+		<-slots
 		s.conn.Send(wire.KindResponse, response)
 	})
 }
@@ -59,6 +63,9 @@ func isRefusal(err error) bool {
 func (s *session) respond(request *wire.Request) ([]byte, error) {
 	if refusal := s.checkAccess(s.relay.cfg.Store.Read().Node(s.node)); refusal != nil {
 		return nil, fmt.Errorf("%w: %w", model.ErrConflict, refusal)
+	}
+	if request.Operation == wire.OpClaim {
+		return nil, s.forwardClaims(request.Body)
 	}
 	if request.Operation == wire.OpCopyOutput && s.relay.cfg.CopyOutput != nil {
 		return s.copyOutput(request.Body)

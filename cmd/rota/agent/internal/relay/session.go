@@ -33,10 +33,10 @@ type session struct {
 
 	// heartbeats counts those that wait for the leader.
 	heartbeats atomic.Int32
-	// requests has a slot for each request in progress.
-	requests chan struct{}
-	running  sync.WaitGroup
-	ending   sync.Once
+	// claims has a slot for each request of wire.OpClaim that is in progress, and requests one for each other request.
+	requests, claims chan struct{}
+	running          sync.WaitGroup
+	ending           sync.Once
 
 	subscription subscription
 	queries      queries
@@ -45,7 +45,10 @@ type session struct {
 
 // ServeWorker implements transport.WorkerHandler.
 func (r *Relay) ServeWorker(conn *tls.Conn, admitted func()) {
-	s := &session{relay: r, conn: wire.NewConn(conn, wire.IdleIntervals*r.cfg.Interval), remote: conn.RemoteAddr(), requests: make(chan struct{}, maxRequests)}
+	s := &session{
+		relay: r, conn: wire.NewConn(conn, wire.IdleIntervals*r.cfg.Interval), remote: conn.RemoteAddr(),
+		requests: make(chan struct{}, maxRequests), claims: make(chan struct{}, wire.MaxClaimRequests),
+	}
 	defer s.conn.Close()
 	defer context.AfterFunc(r.ctx, s.conn.Close)()
 	hello, err := s.readHello(conn)

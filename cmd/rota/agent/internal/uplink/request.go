@@ -39,11 +39,20 @@ func (u *Uplink) Query(ctx context.Context, operation wire.Operation, body, into
 }
 
 func (u *Uplink) queryPrimary(ctx context.Context, operation wire.Operation, data []byte, into any) error {
-	s, number, result, err := u.beginCall()
+	limit := maxCalls
+	if operation == wire.OpClaim {
+		limit += wire.MaxClaimRequests
+	}
+	s, number, result, err := u.beginCall(limit)
 	if err != nil {
 		return err
 	}
-	s.conn.SendBulk(wire.KindRequest, wire.Request{Number: number, Operation: operation, Body: data}, nil)
+	request := wire.Request{Number: number, Operation: operation, Body: data}
+	if operation == wire.OpClaim {
+		s.conn.Send(wire.KindRequest, request)
+	} else {
+		s.conn.SendBulk(wire.KindRequest, request, nil)
+	}
 	// The call keeps its place until the response arrives, even if ctx ends. That limits what is queued on a slow link.
 	select {
 	case <-ctx.Done():
@@ -66,13 +75,13 @@ func (u *Uplink) queryPrimary(ctx context.Context, operation wire.Operation, dat
 	}
 }
 
-func (u *Uplink) beginCall() (s *session, number uint64, result chan wire.Response, err error) {
+func (u *Uplink) beginCall(limit int) (s *session, number uint64, result chan wire.Response, err error) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	switch {
 	case u.primary == nil:
 		return nil, 0, nil, ErrNoSession
-	case len(u.primary.calls) >= maxCalls:
+	case len(u.primary.calls) >= limit:
 		return nil, 0, nil, errTooManyCalls
 	}
 	u.requests++

@@ -131,12 +131,17 @@ const (
 	OpTrigger Operation = "trigger" // model.NoteTrigger
 	OpDrain   Operation = "drain"   // none
 	OpLeave   Operation = "leave"   // none
+	// OpClaim has a []model.AttemptRef. It has slots of its own, so that it never waits for other requests.
+	OpClaim Operation = "claim"
 	// OpCopyOutput has an outputcopy.Request, and its response an outputcopy.Response. The relay handles it without the leader.
 	OpCopyOutput Operation = "copy_output"
 	// OpKeptRuns has a []model.RunRef. Its response has those runs whose output stays regardless of its age. The relay
 	// handles it without the leader.
 	OpKeptRuns Operation = "kept_runs"
 )
+
+// MaxClaimRequests is how many requests of OpClaim may be in progress in a session, in addition to other requests.
+const MaxClaimRequests = 2
 
 // MaxKeptRuns is the maximum number of runs in a request of OpKeptRuns.
 const MaxKeptRuns = 500
