@@ -8,8 +8,9 @@ import (
 
 // BeginCluster makes the state one of a new cluster, whose only server is the given node. All jobs, runs and history
 // stay. The other servers are marked as left, while workers keep their enrollment. The attempts of all other nodes,
-// including workers, are marked as lost: the caller has made sure that none of them still runs. The node's agent must
-// be stopped, and the whole log must have been applied.
+// including workers, are marked as lost: the caller has made sure that none of them still runs. That includes unclaimed
+// attempts, because this log may lack their claims. The node's agent must be stopped, and the whole log must have
+// been applied.
 //
 // The lost nodes may have applied entries that this one never had. So the index leaves room for
 // them, as after a restore: no fence and no ID of a run that they gave comes again.
@@ -27,7 +28,7 @@ func (s *Store) BeginCluster(cluster, node string, at model.Time) {
 	c.putSettings(&settings)
 	for _, n := range slices.Collect(c.Nodes()) {
 		if n.ID == node {
-			continue
+			continue // it cannot have acted on a claim that its own log lacks
 		}
 		lost := DisplaceShards{At: at, Kind: DisplaceLose, Reason: c.text(textLostInRecovery, n.Name)}
 		for s := range c.HeldBy(n.ID) {

@@ -88,7 +88,7 @@ func arm(c *change, p *Placement, at model.Time) error {
 	s.State, s.Reason = model.ShardArmed, ""
 	s.Current = model.Attempt{
 		Number: p.Attempt + 1, Node: p.Node, Incarnation: p.Incarnation,
-		Fence: nextFence(c, old), ArmedAt: at, Placed: c.clip(p.Reason, model.MaxErrorText),
+		Fence: nextFence(c, old), ArmedAt: at, Placed: c.clip(p.Reason, model.MaxErrorText), ClockRestarts: c.Settings().ClockRestarts,
 	}
 	s.Current.Call = newCall(c, &s)
 	s.Current.Unclaimed = needsClaim(c, run, &s, node)

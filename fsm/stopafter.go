@@ -12,7 +12,7 @@ func setStopAfter(c *change, run *model.Run, s *model.Shard, node *model.Node) {
 	if !task.HasDefaultStopAfter() {
 		return
 	}
-	s.Current.StopAfterUpper, s.Current.ClockRestarts = model.LongestDefaultStopAfter, c.Settings().ClockRestarts
+	s.Current.StopAfterUpper = model.LongestDefaultStopAfter
 	if c.Spec(run).PinnedNode(task) != "" { // no other node could replace it
 		s.Current.StopAfterLower = model.LongestDefaultStopAfter
 	}

@@ -63,6 +63,8 @@ type Clock struct {
 	leaderDoubt int64
 	// source and rtt are the Source and the round trip of the last sample. source is 0 if it is unknown.
 	source, rtt int64
+	// restarts is the value of model.Settings.ClockRestarts to which this clock's time belongs.
+	restarts uint32
 }
 
 // NewClock returns a clock over a wall clock and a monotonic one (nanoseconds).
@@ -129,9 +131,43 @@ func (c *Clock) Sample(leader model.Time, sent, received int64) {
 // precise than the previous one from the same source, unless the two contradict each other. A busy leader delays requests
 // more than responses, and a new leader continues from its last sample, so such errors would add up over elections.
 func (c *Clock) SampleOf(source int64, leader model.Time, sent, received int64) {
-	rtt := received - sent
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	c.sample(source, leader, sent, received)
+}
+
+// SampleAfter is like SampleOf, but also takes the leader's Restarts.
+func (c *Clock) SampleAfter(restarts uint32, source int64, leader model.Time, sent, received int64) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.setRestarts(restarts)
+	c.sample(source, leader, sent, received)
+}
+
+// Restarts returns how often cluster time had been restarted from wall clocks when this clock got its time. Times with
+// different counts are unrelated.
+func (c *Clock) Restarts() uint32 {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.restarts
+}
+
+// SetRestarts changes the result of Restarts. If the count differs, the clock no longer counts as sampled. It does
+// nothing while the clock leads.
+func (c *Clock) SetRestarts(restarts uint32) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.setRestarts(restarts)
+}
+
+func (c *Clock) setRestarts(restarts uint32) {
+	if !c.leading && restarts != c.restarts {
+		c.restarts, c.sampled, c.source = restarts, 0, 0
+	}
+}
+
+func (c *Clock) sample(source int64, leader model.Time, sent, received int64) {
+	rtt := received - sent
 	slow := c.sampled != 0 && rtt > maxSampleRTT+c.doubt+(received-c.sampled)/sampleAging
 	delay := c.base + (received - c.at) - int64(leader) // of the response, according to this clock
 	ahead := delay > rtt+maxSampleRTT/2
@@ -192,7 +228,8 @@ func (c *Clock) RestoreAt(offset, doubt, saved int64) {
 	c.base, c.sampled, c.doubt = c.at+offset, max(min(saved, c.at), 1), max(doubt, 0)
 }
 
-// Sampled reports whether this clock has had cluster time since its machine booted.
+// Sampled reports whether this clock has had cluster time since its machine booted, and since cluster time was last
+// restarted.
 func (c *Clock) Sampled() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -26,8 +26,12 @@ func (t Timing) fenceAfter(task *model.Task) time.Duration {
 	return t.stoppedAfter(task, cmp.Or(task.StopAfter, model.Duration(t.StopAfter)))
 }
 
-// earliestStart returns a cluster time before which the current attempt of a shard cannot have started.
-func (t Timing) earliestStart(run *model.Run, s *model.Shard) model.Time {
+// earliestStart returns a cluster time before which the current attempt of a shard cannot have started. If
+// cluster time may have gone back since the attempt was armed, it returns 0, which precedes every time.
+func (t Timing) earliestStart(v *fsm.View, run *model.Run, s *model.Shard) model.Time {
+	if s.Current.PredatesClock(v.Settings()) {
+		return 0
+	}
 	return max(s.Current.ArmedAt, run.StartFrom(s)).Add(-model.Duration(t.Skew))
 }
 
@@ -48,10 +52,8 @@ func (t Timing) LossWait(v *fsm.View, s *model.Shard, contact model.Time) (wait 
 		return 0, false
 	}
 	bounds := s.Current.StopAfterRange(task, model.Duration(t.StopAfter))
-	if s.Current.ClockRestarts != v.Settings().ClockRestarts { // cluster time may have gone back, so the age is unknown
-		return t.stoppedAfter(task, bounds.Upper), true
-	}
-	return t.stoppedAfter(task, bounds.ForAge(model.Duration(contact-t.earliestStart(run, s)))), true
+	age := model.Duration(contact - t.earliestStart(v, run, s))
+	return t.stoppedAfter(task, bounds.ForAge(age)), true
 }
 
 // longestLossWait returns the longest limited LossWait of the attempts that a node holds, or 0 if there is none.

@@ -122,7 +122,7 @@ func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 			continue // its run is gone, and it with it by the next look
 		}
 		task := v.Spec(run).Task(s.Task)
-		early := l.Timing.earliestStart(run, s)
+		early := l.Timing.earliestStart(v, run, s)
 		dead := s.Current.Incarnation <= n.DeadLife                       // rule 31
 		agentGone := refused && s.Current.Incarnation <= note.Incarnation // rule 17
 		unstarted := s.State != model.ShardRunning

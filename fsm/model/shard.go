@@ -105,7 +105,7 @@ type Attempt struct {
 	// [Attempt.StopAfterRange].
 	StopAfterLower Duration `codec:"sl,omitempty" json:"-"`
 	StopAfterUpper Duration `codec:"su,omitempty" json:"-"`
-	// ClockRestarts is the value of Settings.ClockRestarts when the attempt was armed, if its stop_after can grow.
+	// ClockRestarts is the value of Settings.ClockRestarts when the attempt was armed.
 	ClockRestarts uint32 `codec:"cr,omitempty" json:"-"`
 	// Unclaimed is true until the node has claimed the attempt. Such an attempt has not started, and its node has decided
 	// nothing about it (rule 40).
@@ -248,6 +248,10 @@ func (s *Shard) MayGoTo(node string) bool {
 
 // IsBound reports whether the shard is bound to one node, or will be once it starts.
 func (s *Shard) IsBound() bool { return s.NodeID != "" || len(s.Among) > 0 }
+
+// PredatesClock reports whether cluster time has been restarted since the attempt was armed. It may have gone back, so it
+// no longer shows whether the attempt was due, or how long it has been running.
+func (a *Attempt) PredatesClock(s *Settings) bool { return a.ClockRestarts != s.ClockRestarts }
 
 // WasMade reports whether the attempt was placed on a node, or has begun to wait without one.
 func (a *Attempt) WasMade() bool { return a.Node != "" || a.StartedAt != 0 }

@@ -7,7 +7,7 @@ import "github.com/rota-scheduler/rota/fsm/model"
 // shard of it.
 
 func settingsForWorker(s *model.Settings) *model.Settings {
-	out := &model.Settings{Format: s.Format}
+	out := &model.Settings{Format: s.Format, ClockRestarts: s.ClockRestarts}
 	if s.Clock != nil {
 		out.Clock = &model.Clock{Correction: s.Clock.Correction, Changes: s.Clock.Changes}
 	}
@@ -68,6 +68,6 @@ func shardForWorker(s *model.Shard, node string) *model.Shard {
 func attemptForWorker(a *model.Attempt) model.Attempt {
 	return model.Attempt{
 		Number: a.Number, Node: a.Node, Incarnation: a.Incarnation, Fence: a.Fence, ArmedAt: a.ArmedAt, Awaited: a.Awaited,
-		StopAfterLower: a.StopAfterLower, StopAfterUpper: a.StopAfterUpper, Unclaimed: a.Unclaimed,
+		StopAfterLower: a.StopAfterLower, StopAfterUpper: a.StopAfterUpper, Unclaimed: a.Unclaimed, ClockRestarts: a.ClockRestarts,
 	}
 }

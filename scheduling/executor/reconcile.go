@@ -105,7 +105,7 @@ func (e *Executor) reconcileNew(ctx context.Context, snapshot, watch nodestate.V
 		e.adoptCall(ctx, snapshot, s, nil, rc)
 	case s.State == model.ShardRunning:
 		e.queueReport(ref, ended, fsm.Report{AttemptRef: ref, Kind: fsm.ReportKilled, EndedAt: e.cfg.Clock.Now(), Error: "its process is gone from its node"})
-	case e.beforeBoot(run, s, rc):
+	case e.beforeBoot(snapshot, run, s, rc):
 		e.queueReport(ref, ended, fsm.Report{AttemptRef: ref, Kind: fsm.ReportKilled, EndedAt: e.cfg.Clock.Now(), Error: "its machine was restarted; it may have started before"})
 	case s.State == model.ShardRetracting, s.Current.Incarnation < e.cfg.Incarnation, e.cfg.Lease.Dropped():
 		e.tombstone(ctx, fsm.Report{AttemptRef: ref, Kind: fsm.ReportNever}, rc)
@@ -132,9 +132,12 @@ const bootTolerance = model.Duration(time.Second)
 // beforeBoot reports whether an attempt could have started before this machine did.
 // Start records survive the death of processes, not that of the machine: without
 // one, such an attempt may have started all the same, unless it was never claimed.
-func (e *Executor) beforeBoot(run *model.Run, s *model.Shard, rc *reconciliation) bool {
+func (e *Executor) beforeBoot(v nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) bool {
 	if s.Current.Incarnation >= e.cfg.Incarnation || s.Current.Unclaimed {
 		return false
+	}
+	if s.Current.PredatesClock(v.Settings()) {
+		return true
 	}
 	uptime := e.cfg.Clock.Mono() // first, so that a delay here makes the boot seem later, which is the safe side
 	boot := e.now(rc) - model.Time(uptime)

@@ -11,18 +11,18 @@ var outageMutants = []mutant{
 	{
 		name: "age-ignored-by-leader", breaks: "the leader replaces an old task as early as a young one.",
 		promise: "one attempt at a time (P3, rule 19).",
-		edits:   []edit{{"scheduling/losswait.go", `model.Duration(contact-t.earliestStart(run, s))`, `0`}},
+		edits:   []edit{{"scheduling/losswait.go", `bounds.ForAge(age)`, `bounds.ForAge(age*0)`}},
 		test:    "^TestTheWaitFollowsTheAge$/^old$", in: "./test/sim",
 	},
 	{
 		name: "bounds-not-stored", breaks: "the leader derives the bounds of stop_after from the run's current version.",
 		promise: "one attempt at a time (P3, rule 19).",
 		edits: []edit{{
-			"scheduling/losswait.go", `	if s.Current.ClockRestarts != `,
+			"scheduling/losswait.go", `	age := `,
 			`	if v.Spec(run).PinnedNode(task) == "" {
 		bounds.Lower = model.Duration(t.StopAfter)
 	}
-	if s.Current.ClockRestarts != `,
+	age := `,
 		}},
 		test: "^TestAnUpdateKeepsTheWaitOfAPinnedTask$", in: "./test/sim",
 	},

@@ -70,8 +70,10 @@ func (b *bootstrapper) mustJoin() (string, error) {
 		b.cfg.DataDir, clustermark.Path(b.cfg.File)), nil
 }
 
-// resumeTime gives a new leader cluster time, if it has had none since its machine booted.
+// resumeTime gives a new leader cluster time, if it has had none since its machine booted or since another leader
+// restarted it.
 func (b *bootstrapper) resumeTime(ctx context.Context) error {
+	b.clock.SetRestarts(b.store.Read().Settings().ClockRestarts)
 	if b.clock.Sampled() || b.store.Index() == 0 { // in a new cluster, the founders have chosen the time
 		return nil
 	}
@@ -87,8 +89,11 @@ func (b *bootstrapper) noteClockRestart(ctx context.Context) error {
 	}
 	entry := fsm.Encode(model.OpNoteClockRestart, fsm.NoteClockRestart{})
 	fsm.Stamp(entry, b.store.Clock())
-	_, err := b.proposer.Apply(ctx, entry)
-	return err
+	if _, err := b.proposer.Apply(ctx, entry); err != nil {
+		return err
+	}
+	b.clock.SetRestarts(b.store.Read().Settings().ClockRestarts)
+	return nil
 }
 
 // nameCluster, on the leader, puts the cluster's name into the log once every member knows that

@@ -51,6 +51,8 @@ type heartbeatAnswer struct {
 	Now model.Time `json:"now"`
 	// Source identifies the clock that Now was read from. It is 0 if the leader is an older version.
 	Source int64 `json:"source,omitempty"`
+	// Restarts is the result of Clock.Restarts on the leader.
+	Restarts uint32 `json:"restarts,omitempty"`
 	// Doubt is by how many nanoseconds nodes that still have the time of an earlier leader may be ahead of Now.
 	Doubt int64 `json:"doubt,omitempty"`
 	model.Grant
@@ -157,7 +159,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	}
 	received := h.clock.Mono()
 	h.clock.NoteLeaderDoubt(answer.Doubt) // first, because this node may become the leader between the two calls
-	h.clock.SampleOf(answer.Source, answer.Now, sent, received)
+	h.clock.SampleAfter(answer.Restarts, answer.Source, answer.Now, sent, received)
 	h.unhealthy.Store(&unhealthy{nodes: answer.Unhealthy, at: received})
 	h.leaderHasProgress.Store(answer.HasProgress)
 	h.kept.Save()

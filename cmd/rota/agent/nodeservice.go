@@ -143,7 +143,7 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 	registered := s.store.Read().Node(hb.Node.ID).RegisteredAt(hb.Node.Incarnation)
 	grant := s.grant(hb.Node.ID, hb.Node.Incarnation, registered, &wire.Heartbeat{Applied: hb.Applied, Offset: hb.Offset, Stopping: hb.Stopping})
 	answer := heartbeatAnswer{Now: s.clock.Uncorrected().Now(), Grant: grant, HasProgress: s.progress.InUse(s.clock.Mono())}
-	answer.Source = s.clock.Source()
+	answer.Source, answer.Restarts = s.clock.Source(), s.clock.Restarts()
 	_, answer.Doubt = s.clock.Offset()
 	if term := s.term.Load(); term != nil && !hb.Stopping {
 		answer.Unhealthy = term.RecentlyUnhealthy()

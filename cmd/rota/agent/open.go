@@ -139,7 +139,8 @@ func (a *Agent) makeParts() {
 	a.registrar = registrar.New(a.store, a.clock.Now, a.logger, a.proposer.Propose)
 	a.bootstrapper = &bootstrapper{cluster: a.cluster, cfg: &a.cfg, fail: a.fail, initialTime: bootstrapclock.NewChooser(bootstrapclock.Config{
 		NodeID: a.self.ID, Clock: a.clock, Wall: a.seams.Wall, Synchronised: a.seams.Synchronised, Machine: a.seams.Machine,
-		Loopback: net.ParseIP(a.cfg.Advertise).IsLoopback(), HasState: a.hasState, Member: a.member, Call: a.call, Logger: a.logger,
+		LeaseExpiry: a.timing.Lease + a.timing.Margin,
+		Loopback:    net.ParseIP(a.cfg.Advertise).IsLoopback(), HasState: a.hasState, Member: a.member, Call: a.call, Logger: a.logger,
 	})}
 	a.comparer = a.newComparer()
 	a.handover = handover.New(handover.Config{

@@ -52,6 +52,8 @@ type Config struct {
 	Synchronised func() bool
 	// Machine identifies the machine that the wall clock belongs to.
 	Machine string
+	// LeaseExpiry is how long after an election the leases of earlier leaders have certainly expired.
+	LeaseExpiry time.Duration
 	// Loopback is true if this node, and therefore every other node, has a loopback address.
 	Loopback bool
 	// HasState reports whether this node already has Raft state.
@@ -79,13 +81,13 @@ type Reading struct {
 	ClusterTime model.Time `json:"cluster_time,omitzero"`
 	// Doubt is the amount by which other nodes may be ahead of ClusterTime.
 	Doubt model.Duration `json:"doubt,omitempty"`
+	// Restarts is the number of restarts of cluster time that precede ClusterTime.
+	Restarts uint32 `json:"restarts,omitempty"`
 }
-
-func (r Reading) hasClusterTime() bool { return r.ClusterTime != 0 }
 
 // Read returns the current reading of this node's clocks.
 func (b *Chooser) Read() Reading {
-	c := Reading{Now: model.At(b.cfg.Wall()), Machine: b.cfg.Machine}
+	c := Reading{Now: model.At(b.cfg.Wall()), Machine: b.cfg.Machine, Restarts: b.cfg.Clock.Restarts()}
 	c.Synchronised = b.cfg.Synchronised != nil && b.cfg.Synchronised()
 	if b.cfg.Clock.Sampled() {
 		_, doubt := b.cfg.Clock.Offset()

@@ -24,31 +24,33 @@ const (
 // the cluster is known to have passed.
 //
 // A time from wall clocks may be earlier than cluster time was, so Resume calls record before it uses one. The order
-// matters: other servers can take the time from this one as soon as it has a sample.
+// matters: other servers can take the time from this one as soon as it has a sample. Resume also waits until no node
+// can start work by the old time.
 //
 // Resume returns after about confirmWait at the latest. If it fails, it leaves the clock without a sample.
 func (b *Chooser) Resume(ctx context.Context, voters []raft.Server, reached model.Time, record func(context.Context) error) error {
 	clock := b.cfg.Clock
-	start := clock.Mono()
+	start, restarts := clock.Mono(), clock.Restarts()
+	isCurrent := func(r Reading) bool { return r.ClusterTime != 0 && r.Restarts == restarts }
 	for first := true; !clock.Sampled(); first = false {
-		peers := b.askClocks(ctx, voters, Reading.hasClusterTime)
+		peers := b.askClocks(ctx, voters, isCurrent)
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		if i := slices.IndexFunc(peers, peerClock.hasClusterTime); i >= 0 {
+		if i := slices.IndexFunc(peers, func(c peerClock) bool { return isCurrent(c.Reading) }); i >= 0 {
 			clock.NoteLeaderDoubt(int64(peers[i].Doubt))
 			clock.Sample(peers[i].ClusterTime, peers[i].sent, peers[i].received)
 			return nil
 		}
 		choice := b.survey(peers, len(voters)).choose(reached)
-		if time.Duration(clock.Mono()-start) >= choice.wait {
+		if time.Duration(clock.Mono()-start) >= max(choice.wait, b.cfg.LeaseExpiry) {
 			if err := record(ctx); err != nil {
 				return err
 			}
 			b.begin(choice)
 			return nil
 		}
-		if first {
+		if first && choice.wait > 0 {
 			b.cfg.Logger.Info("waiting for NTP or the other servers to confirm the time before leading", "at_most", confirmWait)
 		}
 		tick.Sleep(ctx, syncPoll)

@@ -36,6 +36,8 @@ type savedClock struct {
 	Offset int64  `json:"offset"`          // cluster time less mono, in nanoseconds
 	Doubt  int64  `json:"doubt,omitempty"` // how much later it may be, in nanoseconds
 	At     int64  `json:"at,omitempty"`    // mono when the file was written
+	// Restarts is the result of Clock.Restarts.
+	Restarts uint32 `json:"restarts,omitempty"`
 }
 
 // needsUpdate reports whether the file must be replaced with next. A file that is late, but whose doubt covers the
@@ -43,7 +45,7 @@ type savedClock struct {
 func (s savedClock) needsUpdate(next savedClock) bool {
 	ahead := s.Offset - next.Offset
 	underestimated := next.Offset + next.Doubt - (s.Offset + s.Doubt)
-	if ahead >= tolerance || underestimated >= tolerance {
+	if ahead >= tolerance || underestimated >= tolerance || s.Restarts != next.Restarts {
 		return true
 	}
 	changed := max(ahead, -ahead, underestimated, -underestimated) >= negligible
@@ -81,6 +83,7 @@ func (k *Keeper) Restore() {
 	case err != nil:
 		k.logger.Warn("the kept cluster time cannot be read; it will come from the leader", "error", err)
 	case saved.Boot == boot:
+		k.clock.SetRestarts(saved.Restarts)
 		k.clock.RestoreAt(saved.Offset, saved.Doubt, saved.At)
 		k.saved = saved
 	}
@@ -89,9 +92,10 @@ func (k *Keeper) Restore() {
 // Save writes cluster time to the file if the stored time is no longer accurate enough. It does not sync the file, which
 // is valid only until the machine restarts. It is not safe for concurrent use.
 func (k *Keeper) Save() {
+	restarts, sampled := k.clock.Restarts(), k.clock.Sampled() // first, so that an old time never gets a new count
 	offset, doubt := k.clock.Offset()
-	next := savedClock{k.saved.Boot, offset, doubt, k.clock.Mono()}
-	if k.saved.Boot == "" || !k.saved.needsUpdate(next) {
+	next := savedClock{k.saved.Boot, offset, doubt, k.clock.Mono(), restarts}
+	if k.saved.Boot == "" || !sampled || !k.saved.needsUpdate(next) {
 		return
 	}
 	data, err := json.Marshal(next)
