@@ -499,6 +499,12 @@ func (a *author) command(v *View, s *model.Shard, event string) (model.Opcode, a
 		}
 		return model.OpArmShards, ArmShards{a.now, []Placement{{AttemptRef: ref, Node: node.ID, Incarnation: node.Incarnation}}}
 	case "move", "lose", "strand":
+		if event == "move" && s.Current.Unclaimed && a.rng.IntN(2) == 0 {
+			return model.OpClaimAttempts, ClaimAttempts{[]Claim{{ref, s.Current.Node, s.Current.Incarnation}}}
+		}
+		if event == "move" && v.supports(model.FeatureClaims) && a.rng.IntN(2) == 0 {
+			event = string(DisplaceUnclaimed)
+		}
 		return model.OpDisplaceShards, DisplaceShards{a.now, DisplaceKind(event), []model.AttemptRef{ref}, "silent"}
 	case "evict":
 		return model.OpEvictShards, EvictShards{a.now, []model.AttemptRef{ref}}

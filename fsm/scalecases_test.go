@@ -258,6 +258,21 @@ func attemptCases() []scaleCase {
 			s.armAll("n1")
 		})},
 		{op: model.OpReportAttempts, name: "receivers", state: watchedRuns.then((*scaledLab).startAll), command: fail, repeat: true},
+		{op: model.OpClaimAttempts, name: "many jobs", state: noJobs.then(func(s *scaledLab) {
+			n := *s.store.Read().Node("n1")
+			n.Format = model.Format
+			s.must(model.OpRegisterNode, RegisterNode{At: s.now, Node: n})
+			s.putJobs(s.of(requestJobs), scheduled)
+			for cmd := s.decisions(itemsPerCommand); cmd != nil; cmd = s.decisions(itemsPerCommand) {
+				s.must(model.OpDecideFires, cmd)
+			}
+		}), command: func(s *scaledLab) any {
+			var cmd ClaimAttempts
+			for _, ref := range s.heldAttempts() {
+				cmd.Claims = append(cmd.Claims, Claim{ref, "n1", 1})
+			}
+			return cmd
+		}},
 		{op: model.OpDisplaceShards, name: "lost node", state: runningRun, repeat: true, command: func(s *scaledLab) any {
 			if items := s.heldAttempts(); len(items) > 0 {
 				return DisplaceShards{At: s.now, Kind: DisplaceLose, Items: items[:min(len(items), itemsPerCommand)]}

@@ -1,6 +1,6 @@
 package main
 
-// outageMutants break the rules by which tasks survive an outage.
+// outageMutants break the rules by which tasks survive an outage, and by which due work leaves a failed node.
 var outageMutants = []mutant{
 	{
 		name: "age-ignored-by-node", breaks: "a supervisor kills an old task as early as a young one.",
@@ -46,5 +46,77 @@ var outageMutants = []mutant{
 			`b.begin(choice); if err := record(ctx); err != nil {`,
 		}},
 		test: "^TestResumeRecordsTheRestartFirst$", in: "./cmd/rota/agent/internal/bootstrapclock",
+	},
+	{
+		name: "clock-restart-moves", breaks: "an attempt that has started is moved because cluster time has gone back.",
+		promise: "one attempt at a time (P3, rule 16).",
+		edits:   []edit{{"scheduling/reassign.go", `l.Timing.earliestStart(v, run, s)`, `max(s.Current.ArmedAt, run.StartFrom(s))`}},
+		test:    "^TestAStartedAttemptIsNotMovedAfterTimeWentBack$", in: "./test/sim",
+	},
+	{
+		name: "clock-restart-old-sample", breaks: "a leader continues from a time that a restart has replaced.",
+		promise: "one attempt at a time (P3, rule 0).",
+		edits:   []edit{{"cmd/rota/agent/internal/bootstrapclock/resume.go", ` && r.Restarts == restarts`, ` && restarts > 0`}},
+		test:    "^TestResumeContinuesOnlyTheLatestTime$", in: "./cmd/rota/agent/internal/bootstrapclock",
+	},
+	{
+		name: "clock-restart-under-lease", breaks: "cluster time is restarted while a node may have a lease.",
+		promise: "one attempt at a time (P3, rule 0).",
+		edits:   []edit{{"cmd/rota/agent/internal/bootstrapclock/resume.go", `max(choice.wait, b.cfg.LeaseExpiry)`, `choice.wait`}},
+		test:    "^TestResumeContinuesOnlyTheLatestTime$", in: "./cmd/rota/agent/internal/bootstrapclock",
+	},
+	{
+		name: "claim-not-awaited", breaks: "a node starts an attempt that the log shows as unclaimed.",
+		promise: "one attempt at a time (P3, rule 40).",
+		edits:   []edit{{"scheduling/executor/reconcile.go", `case s.Current.Unclaimed:`, `case false:`}},
+		test:    "^TestNothingIsDecidedBeforeTheClaim$/^started$", in: "./scheduling/executor",
+	},
+	{
+		name: "claim-only-for-starts", breaks: "a node skips an attempt that the log shows as unclaimed.",
+		promise: "runs of a job do not overlap (rules 23 and 40).",
+		edits:   []edit{{"scheduling/executor/reconcile.go", `case s.Current.Unclaimed:`, `case s.Current.Unclaimed && e.conditionMet(snapshot, run):`}},
+		test:    "^TestNothingIsDecidedBeforeTheClaim$/^skipped$", in: "./scheduling/executor",
+	},
+	{
+		name: "claim-not-rechecked", breaks: "the leader moves an attempt whose claim has overtaken its decision.",
+		promise: "one attempt at a time (P3, rule 40).",
+		edits:   []edit{{"fsm/displace.go", ` || cmd.Kind == DisplaceUnclaimed && !s.Current.Unclaimed`, ``}},
+		test:    "^TestTheLogOrdersAClaimAndAMove$", in: "./fsm",
+	},
+	{
+		name: "claim-by-anyone", breaks: "a claim counts for the attempt of another node.",
+		promise: "a worker speaks only for itself (rules 40 and W7).",
+		edits:   []edit{{"fsm/claim.go", ` && s.Current.Node == c.Node`, ``}},
+		test:    "^TestTheLogOrdersAClaimAndAMove$", in: "./fsm",
+	},
+	{
+		name: "claim-of-old-node", breaks: "an attempt is marked as unclaimed on a node that starts it without a claim.",
+		promise: "one attempt at a time (P3, rule 40).",
+		edits:   []edit{{"fsm/claim.go", `InFormat(node.Format)`, `InFormat(max(node.Format, model.Format))`}},
+		test:    "^TestWhichAttemptsNeedAClaim$", in: "./fsm",
+	},
+	{
+		name: "unclaimed-waits", breaks: "the leader waits for an unclaimed attempt as if it may have started.",
+		promise: "due work leaves a dead machine within seconds (P5, rule 40).",
+		edits:   []edit{{"scheduling/reassign.go", `unstarted && s.Current.Unclaimed &&`, `false &&`}},
+		test:    "^TestDueWorkLeavesAFailedNode$/^a_worker", in: "./test/sim",
+	},
+	{
+		name: "unclaimed-maybe-started", breaks: "after a reboot, an unclaimed attempt counts as possibly started.",
+		promise: "work that never started is not reported as lost (rules 13 and 40).",
+		edits:   []edit{{"scheduling/executor/reconcile.go", ` || s.Current.Unclaimed {`, ` {`}},
+		test:    "^TestWhatAnEarlierAgentMayHaveStarted$", in: "./scheduling/executor",
+	},
+	{
+		name: "claim-behind-reports", breaks: "a claim waits for the commands that were queued before it.",
+		promise: "a healthy cluster is punctual (rule 40).",
+		edits:   []edit{{"cmd/rota/agent/internal/proposer/proposer.go", `op == model.OpClaimAttempts`, `false`}},
+		test:    "^TestAClaimOvertakesQueuedCommands$", in: "./cmd/rota/agent/internal/proposer",
+	},
+	{
+		name: "recovery-trusts-mark", breaks: "a recovered cluster treats an unclaimed attempt as never started.",
+		promise: "work that may have started is never skipped (rules 20 and 40).",
+		edits:   []edit{{"fsm/begincluster.go", `Kind: DisplaceLose`, `Kind: DisplaceUnclaimed`}},
+		test:    "^TestARecoveredClusterTrustsNoMark$", in: "./fsm",
 	},
 }

@@ -49,16 +49,55 @@ func TestTimeToResumeWith(t *testing.T) {
 	}
 }
 
+const leaseExpiry = 3500 * time.Millisecond
+
+var twoVoters = []raft.Server{{ID: "n1"}, {ID: "n2"}}
+
+// newResumer returns the chooser of n1. The other voter has a correct wall clock, and a cluster time that is an hour
+// behind it and follows the given number of restarts.
+func newResumer(peerRestarts uint32) (*Chooser, *scheduling.Clock) {
+	began := time.Now()
+	clock := scheduling.NewClock(time.Now, func() int64 { return int64(time.Since(began)) + 1 })
+	return NewChooser(Config{
+		NodeID: "n1", Clock: clock, Wall: time.Now, LeaseExpiry: leaseExpiry, Logger: slog.New(slog.DiscardHandler),
+		Member: func(id string) (m membership.Member, ok bool) {
+			m.ID = id
+			return m, true
+		},
+		Call: func(_ context.Context, _ membership.Member, _, _ string, _, out any) error {
+			*out.(*Reading) = Reading{Now: model.At(time.Now()), ClusterTime: model.At(time.Now().Add(-time.Hour)), Restarts: peerRestarts}
+			return nil
+		},
+	}), clock
+}
+
+func TestResumeContinuesOnlyTheLatestTime(t *testing.T) {
+	for peerRestarts, continues := range map[uint32]bool{1: false, 2: true} {
+		synctest.Test(t, func(t *testing.T) {
+			chooser, clock := newResumer(peerRestarts)
+			clock.SampleAfter(1, 0, model.At(time.Now().Add(time.Hour)), clock.Mono(), clock.Mono())
+			clock.SetRestarts(2)
+			began, recorded := time.Now(), false
+			err := chooser.Resume(t.Context(), twoVoters, 0, func(context.Context) error {
+				if waited := time.Since(began); waited < leaseExpiry {
+					t.Errorf("the time was restarted after %s, when a node could still have a lease", waited)
+				}
+				recorded = true
+				return nil
+			})
+			want := map[bool]time.Duration{true: -time.Hour}[continues]
+			if off := time.Until(clock.Now().Time()); err != nil || off != want || recorded == continues {
+				t.Errorf("the peer has seen %d restarts: the clock is off by %s, recorded is %t, and the error is %v", peerRestarts, off, recorded, err)
+			}
+		})
+	}
+}
+
 func TestResumeRecordsTheRestartFirst(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		began := time.Now()
-		clock := scheduling.NewClock(time.Now, func() int64 { return int64(time.Since(began)) + 1 })
-		chooser := NewChooser(Config{
-			NodeID: "n1", Clock: clock, Wall: time.Now, Logger: slog.New(slog.DiscardHandler),
-			Member: func(string) (membership.Member, bool) { return membership.Member{}, false },
-		})
+		chooser, clock := newResumer(1)
 		for _, want := range []error{model.ErrUnknownFate, nil} {
-			err := chooser.Resume(t.Context(), []raft.Server{{ID: "n1"}}, 0, func(context.Context) error { return want })
+			err := chooser.Resume(t.Context(), twoVoters, 0, func(context.Context) error { return want })
 			if !errors.Is(err, want) || clock.Sampled() != (want == nil) {
 				t.Errorf("the record returned %v: Resume returned %v, and Sampled is %t", want, err, clock.Sampled())
 			}

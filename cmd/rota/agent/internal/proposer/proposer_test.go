@@ -419,3 +419,25 @@ func TestCommandsBeyondTheBudgetFollow(t *testing.T) {
 		}
 	})
 }
+
+func TestAClaimOvertakesQueuedCommands(t *testing.T) {
+	onBench(t, func(t *testing.T, b *bench) {
+		b.propose(t.Context(), model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
+		b.release <- nil
+		for i := range 2 * maxBatch {
+			b.register(t.Context(), fmt.Sprint("n", i))
+		}
+		claimed := b.propose(t.Context(), model.OpClaimAttempts, fsm.ClaimAttempts{})
+		b.release <- nil // the entry that was already in progress
+		b.release <- nil
+		synctest.Wait()
+		select {
+		case a := <-claimed:
+			if a.err != nil {
+				t.Error(a.err)
+			}
+		default:
+			t.Error("the claim waits behind other commands")
+		}
+	})
+}

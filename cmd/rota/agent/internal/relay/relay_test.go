@@ -45,6 +45,7 @@ type scene struct {
 	leading  bool
 	received []Heartbeat
 	reports  []fsm.ReportAttempts
+	claims   [][]fsm.Claim
 }
 
 func must[T any](value T, err error) T {

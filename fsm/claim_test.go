@@ -1,0 +1,101 @@
+package fsm
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// claimLab has two nodes that know the given log format.
+func claimLab(t *testing.T, format int) *lab {
+	l := newLab(t)
+	for _, id := range []string{"n1", "n2"} {
+		l.must(model.OpRegisterNode, RegisterNode{At: l.now, Node: model.Node{ID: id, Name: id, Incarnation: 1, Capacity: 100, Format: format}})
+	}
+	return l
+}
+
+func (l *lab) claim(s *model.Shard) error {
+	l.t.Helper()
+	return l.one(model.OpClaimAttempts, ClaimAttempts{Claims: []Claim{{s.Ref(), s.Current.Node, s.Current.Incarnation}}})
+}
+
+func TestWhichAttemptsNeedAClaim(t *testing.T) {
+	for name, tt := range map[string]struct {
+		change func(*model.JobSpec)
+		format int
+		armed  model.Time
+		want   bool
+	}{
+		"armed ahead":     {want: true},
+		"an older node":   {format: 9},
+		"armed when due":  {armed: 10 * second},
+		"idempotent":      {change: func(s *model.JobSpec) { s.Tasks[0].Idempotent = true }},
+		"pinned":          {change: func(s *model.JobSpec) { s.Constraints = []model.Constraint{{Attribute: "name", Value: "n1"}} }},
+		"short deadline":  {change: func(s *model.JobSpec) { s.Schedules[0].StartDeadline = model.Duration(5 * second) }},
+		"longer deadline": {change: func(s *model.JobSpec) { s.Schedules[0].StartDeadline = model.Duration(6 * second) }, want: true},
+		"an http task": {want: true, change: func(s *model.JobSpec) {
+			s.Tasks[0] = model.Task{Name: "main", Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: "http://127.0.0.1/", Method: "POST"}}
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if tt.format == 0 {
+				tt.format = model.Format
+			}
+			l, job := claimLab(t, tt.format), spec("j", 1, model.Task{Name: "main", Driver: model.DriverExec, Command: "/bin/work"})
+			if tt.change != nil {
+				tt.change(&job)
+			}
+			l.put(job)
+			l.now += tt.armed
+			if s := l.gate(l.fired("j", on("n1"))); s.State != model.ShardArmed || s.Current.Unclaimed != tt.want {
+				t.Errorf("the shard is %s with Unclaimed = %t, want %t", s.State, s.Current.Unclaimed, tt.want)
+			}
+		})
+	}
+}
+
+func TestTheLogOrdersAClaimAndAMove(t *testing.T) {
+	l := claimLab(t, model.Format)
+	l.put(spec("j", 1))
+	run := l.fired("j", on("n1"))
+	moved := l.gate(run)
+	l.took(l.displace(moved, DisplaceUnclaimed))
+	if s := l.gate(run); s.State != model.ShardPending || s.Maybe {
+		t.Fatalf("after the move, the shard is %s with Maybe = %t", s.State, s.Maybe)
+	}
+	l.took(l.arm(l.gate(run), "n2"))
+	otherNode, otherLife := *l.gate(run), *l.gate(run)
+	otherNode.Current.Node, otherLife.Current.Incarnation = "n1", 2
+	for name, s := range map[string]*model.Shard{"the moved attempt": moved, "another node": &otherNode, "another incarnation": &otherLife} {
+		if err := l.claim(s); !errors.Is(err, model.ErrStale) || !l.gate(run).Current.Unclaimed {
+			t.Errorf("a claim of %s: %v", name, err)
+		}
+	}
+	l.took(l.claim(l.gate(run)))
+	if err := l.displace(l.gate(run), DisplaceUnclaimed); !errors.Is(err, model.ErrStale) || l.gate(run).State != model.ShardArmed {
+		t.Errorf("a move after the claim: %v, and the shard is %s", err, l.gate(run).State)
+	}
+}
+
+func TestAPauseEndsWithTheMoveOfAnUnclaimedAttempt(t *testing.T) {
+	l := claimLab(t, model.Format)
+	l.put(spec("j", 1))
+	run := l.fired("j", on("n1"))
+	l.pause("j", true)
+	l.took(l.displace(l.gate(run), DisplaceUnclaimed))
+	if f := l.view().Fire(key("j"), run.ScheduledAt); f.Outcome != model.OutcomeSkipped || f.Reason != model.ReasonPaused {
+		t.Errorf("the outcome is %q with the reason %q", f.Outcome, f.Reason)
+	}
+}
+
+func TestARecoveredClusterTrustsNoMark(t *testing.T) {
+	l := claimLab(t, model.Format)
+	l.put(spec("j", 1))
+	run := l.fired("j", on("n2"))
+	l.store.BeginCluster("new", "n1", l.now)
+	if s := l.store.Read().Shard(run.ID, run.Gate, 0); s.State != model.ShardPending || !s.Maybe {
+		t.Errorf("the shard is %s with Maybe = %t, although the log may lack its claim", s.State, s.Maybe)
+	}
+}
