@@ -16,7 +16,7 @@ func (c *Cluster) armOnce(change func(*model.Task)) (*Node, time.Time) {
 	c.t.Helper()
 	due := time.Now().Add(8 * time.Second)
 	spec := manualJob("once", change)
-	spec.Schedules = []model.Schedule{{At: model.At(due)}}
+	spec.Schedules = []model.Schedule{{At: []model.Time{model.At(due)}}}
 	c.Apply(spec)
 	var holder *Node
 	c.Wait("the run is armed", 5*time.Second, func() bool {
@@ -65,13 +65,16 @@ func TestDueWorkLeavesAFailedNode(t *testing.T) {
 	}
 }
 
-// applySpreadJobs applies twenty jobs that are each due every ten seconds, half a second apart.
+// applySpreadJobs applies twenty jobs that are each due every ten seconds, half a second apart, for 80 s.
 func (c *Cluster) applySpreadJobs() {
 	var specs []model.JobSpec
 	for i := range 20 {
 		spec := plainJob(fmt.Sprint("spread-", i))
-		from := model.At(time.Now().Add(time.Second + time.Duration(i)*500*time.Millisecond))
-		spec.Schedules = []model.Schedule{{Every: model.Duration(10 * time.Second), From: from}}
+		var times []model.Time
+		for at := time.Second + time.Duration(i)*500*time.Millisecond; at < 80*time.Second; at += 10 * time.Second {
+			times = append(times, model.At(time.Now().Add(at)))
+		}
+		spec.Schedules = []model.Schedule{{At: times}}
 		specs = append(specs, spec)
 	}
 	c.Apply(specs...)

@@ -111,13 +111,13 @@ func TestRecoveryWaitsForTheFence(t *testing.T) {
 			err := r.awaitFence(ctx, n, began)
 			return time.Since(began), err
 		}
-		if took, err := wait(t.Context(), &recovery{}); took != 40500*time.Millisecond || err != nil {
+		if took, err := wait(t.Context(), &recovery{}); took != 10*time.Minute+12210*time.Millisecond || err != nil {
 			t.Errorf("waited %s, %v", took, err)
 		}
 		n.store.Apply(&raft.Log{Index: 1, Type: raft.LogCommand, Data: fsm.Encode(model.OpPutJobs, model.PutJobs{At: model.At(time.Now()), Jobs: []model.PutJob{{Spec: model.JobSpec{
 			Namespace: model.DefaultNamespace, Name: "long", Tasks: []model.Task{{Name: "t", Driver: model.DriverExec, Command: "x", StopAfter: model.Duration(time.Hour)}},
 		}}}})})
-		if took, err := wait(t.Context(), &recovery{}); took != time.Hour+10500*time.Millisecond || err != nil {
+		if took, err := wait(t.Context(), &recovery{}); took != time.Hour+21210*time.Millisecond || err != nil {
 			t.Errorf("with a job that may go on for an hour: waited %s, %v", took, err)
 		}
 		if took, err := wait(t.Context(), &recovery{othersOff: true}); took != 0 || err != nil {
