@@ -85,6 +85,48 @@ func TestDefaultsOfAFile(t *testing.T) {
 	}
 }
 
+func TestDefaultStopAfter(t *testing.T) {
+	content, diags := Decode([]Source{{Name: "a.hcl", Bytes: []byte(`
+defaults { stop_after = "30s" }
+job "j" {
+  task "process" { command = "x" }
+  task "container" {
+    driver = "podman"
+    image  = "registry.example/x:1"
+  }
+  task "own" {
+    command    = "x"
+    stop_after = "1h"
+  }
+  task "waits" {
+    command      = "x"
+    on_node_loss = "wait"
+  }
+  task "call" {
+    driver = "http"
+    url    = "http://127.0.0.1/"
+  }
+}`)}}, Options{})
+	if diags.HasErrors() {
+		t.Fatal(diags)
+	}
+	job, got := &content.Jobs[0], map[string]string{}
+	for _, task := range job.Tasks {
+		if task.StopAfter != 0 {
+			got[task.Name] = task.StopAfter.String()
+		}
+	}
+	if diff := cmp.Diff(map[string]string{"process": "30s", "container": "30s", "own": "1h"}, got); diff != "" {
+		t.Error(diff)
+	}
+	if _, verified := CheckSource(content.Sources[0].Text, job); !verified {
+		t.Error("the source is not verified")
+	}
+	if _, diags := Decode([]Source{{Name: "a.hcl", Bytes: []byte(`defaults { stop_after = "1s" }`)}}, Options{}); !diags.HasErrors() {
+		t.Error("a default below the minimum was accepted")
+	}
+}
+
 func TestDefaultOverlapLeavesThatOfASchedule(t *testing.T) {
 	job := &model.JobSpec{Schedules: []model.Schedule{{Overlap: model.OverlapForbid}, {}}}
 	(&model.Defaults{Overlap: model.OverlapAllow}).Fill(job)

@@ -98,12 +98,18 @@ func (c *Command) Stderr() string { return c.stderr.String() }
 // Wait returns when the command has ended.
 func (c *Command) Wait() Result {
 	c.t.Helper()
-	timer := time.NewTimer(commandTimeout)
+	return c.WaitWithin(commandTimeout)
+}
+
+// WaitWithin is Wait for a command that may take up to the given time.
+func (c *Command) WaitWithin(limit time.Duration) Result {
+	c.t.Helper()
+	timer := time.NewTimer(limit)
 	defer timer.Stop()
 	select {
 	case <-c.ended:
 	case <-timer.C:
-		c.t.Fatalf("%v has not ended within %s; it printed:\n%s%s", c.cmd.Args, commandTimeout, c.stdout.String(), c.stderr.String())
+		c.t.Fatalf("%v has not ended within %s; it printed:\n%s%s", c.cmd.Args, limit, c.stdout.String(), c.stderr.String())
 	}
 	code, ok := exitCode(c.err)
 	if !ok {

@@ -42,8 +42,9 @@ func recoverFrom(t *testing.T, c *cluster.Cluster, survivor *cluster.Node, flags
 			args = append(args, "--lost", n.Name)
 		}
 	}
-	if r := ask(t, c, survivor, args...); !strings.Contains(r.Stdout, "The workers (1) stay enrolled") {
-		t.Errorf("the output does not mention the worker:\n%s", r.Stdout)
+	r := c.StartCLI(survivor, "", args...).WaitWithin(time.Duration(model.LongestDefaultStopAfter) + time.Minute)
+	if r.Code != 0 || !strings.Contains(r.Stdout, "The workers (1) stay enrolled") {
+		t.Fatalf("the recovery has failed, or its output does not mention the worker: %+v", r)
 	}
 	survivor.Start()
 	cluster.Eventually(t, settleWithin, "a leader of the new cluster", func() error {

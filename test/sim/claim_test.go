@@ -93,28 +93,21 @@ func (c *Cluster) worstStart(keep func(Start, *model.Shard) bool) (late time.Dur
 	return late, repeated
 }
 
-func TestASilentLeaderRarelyDelaysARunForLong(t *testing.T) {
-	if testing.Short() {
-		t.Skip("too slow for -short; make test-system runs it")
-	}
-	const faults, required = 20, 15
-	random, harmless := rand.New(rand.NewPCG(1, 2)), 0
-	for range faults {
+// TestASilentLeaderDelaysOnlyClaimedRuns cuts the leader off at moments at which no run is between its claim and its end.
+func TestASilentLeaderDelaysOnlyClaimedRuns(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 6 {
 		synctest.Test(t, func(t *testing.T) {
 			c := NewCluster(t, Options{})
-			c.Net.Latency(time.Millisecond)
 			c.applySpreadJobs()
-			c.Run(10*time.Second + time.Duration(random.Int64N(int64(10*time.Second))))
+			afterStart := time.Duration(30+random.IntN(350)) * time.Millisecond
+			c.Run(10*time.Second + time.Duration(random.IntN(20))*500*time.Millisecond + afterStart)
 			c.isolate(c.Leader())
 			c.Run(50 * time.Second)
-			if late, repeated := c.worstStart(func(Start, *model.Shard) bool { return true }); late <= 6*time.Second && !repeated {
-				harmless++
+			if late, repeated := c.worstStart(func(Start, *model.Shard) bool { return true }); late > 6*time.Second || repeated {
+				t.Errorf("after a fault %s after a start, a run was %s late, and repeated is %t", afterStart, late, repeated)
 			}
 		})
-	}
-	t.Logf("%d of %d faults were harmless", harmless, faults)
-	if harmless < required {
-		t.Errorf("want at least %d", required)
 	}
 }
 

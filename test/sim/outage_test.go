@@ -240,3 +240,18 @@ func TestAWorkerThatWasUpgradedFirstLetsStopAfterGrow(t *testing.T) {
 		c.CheckHashes()
 	})
 }
+
+// TestTheAlertSaysWhenWorkIsReplaced covers the alert of one worker, and that of a group of workers.
+func TestTheAlertSaysWhenWorkIsReplaced(t *testing.T) {
+	for workers, command := range map[int]string{1: "rota node confirm-dead w1", 6: "rota node confirm-dead NODE"} {
+		synctest.Test(t, func(t *testing.T) {
+			a := newAlerted(t, Options{Workers: workers, Work: endlessWork})
+			a.startEndless(manualJob("each", func(task *model.Task) { task.Shards = &model.Shards{PerNode: true} }))
+			a.Run(time.Minute)
+			for _, n := range a.workers {
+				a.isolate(n)
+			}
+			a.expect(45*time.Second, 1, "running work will be replaced by ", command)
+		})
+	}
+}

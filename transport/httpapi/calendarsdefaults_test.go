@@ -156,3 +156,15 @@ func TestWhatOlderNodesWouldLeaveOut(t *testing.T) {
 		wantError(t, w.call("PUT", "/v1/jobs", body), 409, api.CodeUpgrading, "log format 6")
 	}
 }
+
+func TestADefaultStopAfterWaitsForTheUpgrade(t *testing.T) {
+	w := newWorld(t)
+	put := api.PutJobs{Defaults: []model.NamespaceDefaults{{Defaults: model.Defaults{StopAfter: model.MinStopAfter}}}}
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FeatureDefaultStopAfter.Format() - 1})
+	wantError(t, w.call("PUT", "/v1/jobs", put), 409, api.CodeUpgrading, "stop_after in the defaults")
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+	answer[api.PutAnswer](t, w.call("PUT", "/v1/jobs", put), 200)
+	if d := w.store.Read().Defaults(model.DefaultNamespace); d == nil || d.StopAfter != model.MinStopAfter {
+		t.Errorf("the stored defaults are %+v", d)
+	}
+}

@@ -2,7 +2,8 @@
 
 namespace "ops" {
   defaults {
-    timezone = "Asia/Shanghai"
+    timezone   = "Asia/Shanghai"
+    stop_after = "45s"
     retry { attempts = 2 }
     notify "webhook" {
       on     = ["failure"]

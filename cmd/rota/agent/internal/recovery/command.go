@@ -52,7 +52,7 @@ that machine too, and pass the line that it prints with --survivor.
 Jobs, runs and history are kept. The other survivors join the new cluster as new nodes after
 "rota recover --start-over --yes" has moved their old state aside. Workers stay enrolled and
 reconnect. The command waits until the jobs on workers and on other servers are certain to have
-stopped.
+stopped, which takes at least 10 minutes.
 
 Recovery is refused while a leader is known or a majority is available, after another node has
 been recovered, and if the data directory is in use, damaged, or was written by a newer version.
