@@ -45,7 +45,8 @@ type Options struct {
 	// on: they start without. It excludes KeyFile.
 	KeyLater string
 	// Network is where the agents are, each in a namespace of its own; default
-	// loopback addresses of this process's namespace.
+	// loopback addresses of this process's namespace. The servers take the first
+	// namespaces, and [Cluster.StartWorkerIn] can use the others.
 	Network *Network
 }
 
@@ -82,7 +83,7 @@ func New(t testing.TB, opts Options) *Cluster {
 		c.ips = loopback(opts.Nodes)
 		c.ports = claimPorts(t, c.ips)
 	} else { // where nobody else takes a port
-		c.ips = opts.Network.addresses()
+		c.ips = opts.Network.addresses()[:opts.Nodes]
 		c.ports = ports{firstPort, firstPort + 1, firstPort + 2}
 	}
 	if opts.Join == nil {

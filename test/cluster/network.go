@@ -247,6 +247,15 @@ func (n *Network) toAll(i int, do func(from, to netip.Addr)) {
 	}
 }
 
+// Isolate separates node i from all other nodes. Unlike after [Network.Cut], it still reaches the test's own process.
+func (n *Network) Isolate(i int) {
+	for j := range n.namespaces {
+		if j != i {
+			n.CutPair(i, j)
+		}
+	}
+}
+
 // CutPair separates two nodes from each other.
 func (n *Network) CutPair(i, j int) {
 	n.CutOneWay(i, j)

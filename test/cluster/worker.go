@@ -69,6 +69,17 @@ func (c *Cluster) StartWorker(name, tokenFile string, args ...string) *Node {
 	return n
 }
 
+// StartWorkerIn is like [Cluster.StartWorker], but the worker runs in namespace i of the cluster's [Network].
+func (c *Cluster) StartWorkerIn(i int, name, tokenFile string, args ...string) *Node {
+	c.t.Helper()
+	inNamespace := newSpawnerIn(c.t, c.opts.Network.namespaces[i]) // created first, so that it outlives the worker
+	n := c.NewWorker(name, tokenFile, args...)
+	n.spawner, n.IP = inNamespace, c.opts.Network.Address(i).String()
+	n.Start()
+	c.WaitWorkers(n)
+	return n
+}
+
 // WaitWorkers returns when the workers are ready and hold a lease.
 func (c *Cluster) WaitWorkers(workers ...*Node) {
 	c.t.Helper()
