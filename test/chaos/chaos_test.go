@@ -23,7 +23,12 @@ type scenario struct {
 
 func scenarios() []scenario {
 	return []scenario{
+		{"outage-short", true, shortOutage}, // first, because it takes the longest of the selected ones
+		{"outages-1m", false, outages(time.Minute)},
+		{"outages-5m", false, outages(5 * time.Minute)},
 		{"kill-leader", true, killLeader},
+		{"failover-silent", false, silentLeader},
+		{"failover-killed", false, killedLeader},
 		{"kill-follower", false, killFollower},
 		{"kill-agents", false, killAgents},
 		{"kill-all", false, killAll},

@@ -27,6 +27,24 @@
 //	CHAOS=1s CHAOS_ONLY='^hung-disk$' go test -count=1 -v ./test/chaos
 //	CHAOS=1s CHAOS_ONLY=region-b-lost CHAOS_OUTAGE=10m go test -count=1 -v -timeout 1h ./test/chaos
 //
+// # Outages
+//
+// The scenarios outage-short, outages-1m and outages-5m replace the load with long-running tasks of three ages, which
+// have default settings. They cut all links, separate the servers, cut off a worker, or let a machine fail. A task that
+// is 15 s older than the outage is long must continue, unless its machine fails. A task that loses contact and is younger
+// than the outage is long must be replaced once, after it has ended. To run one kind of outage:
+//
+//	CHAOS=1s CHAOS_ONLY=outages-5m go test -count=1 -v -timeout 1h -run TestChaos/outages-5m/all-links ./test/chaos
+//
+// # Failover
+//
+// Two scenarios measure how the failure of the leader delays twenty short jobs that are spread over ten seconds. They
+// need a quiet machine. In failover-silent, at least 15 of 20 network cuts must delay no run by more than 6 s and repeat
+// none. In failover-killed, no kill may delay a run on another server by more than 1 s. CHAOS_FAULTS sets the number of
+// faults, CHAOS_CLUSTERS the number of clusters that run at once, and ROTA_BIN another program to measure:
+//
+//	CHAOS=1s CHAOS_SEED=1 CHAOS_ONLY=failover-silent go test -count=1 -v -timeout 1h ./test/chaos
+//
 // # Faults that are not covered
 //
 //   - The loss of a disk's write cache, and clock steps. The simulator covers both.

@@ -217,7 +217,8 @@ func (w *world) judgeWrites(cut time.Time, writes []*write) {
 	}
 }
 
-// longRun is a run with the default stop_after and kill_grace that outlasts the scenario.
+// longRun is a run with the default stop_after and kill_grace that outlasts the scenario. It must start just before
+// the fault, because the default stop_after grows with its age and would then exceed restartWithin.
 type longRun struct {
 	records *cluster.Records
 	job     model.JobKey
