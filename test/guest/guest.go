@@ -134,6 +134,19 @@ func (g *Guest) CutPower() {
 	<-g.off
 }
 
+// Disconnect drops all packets to and from the guest, which is not notified. Its [Shell] must not be used until
+// [Guest.Reconnect].
+func (g *Guest) Disconnect(t *testing.T) {
+	t.Helper()
+	runOnHost(t, "ip", "link", "set", g.Name, "nomaster")
+}
+
+// Reconnect undoes [Guest.Disconnect].
+func (g *Guest) Reconnect(t *testing.T) {
+	t.Helper()
+	runOnHost(t, "ip", "link", "set", g.Name, "master", bridge)
+}
+
 // Reboot shuts the guest down in an orderly way, and boots it again.
 func (g *Guest) Reboot(t *testing.T) {
 	t.Helper()
