@@ -49,7 +49,8 @@ func applyClaimAttempts(c *change, cmd *ClaimAttempts) (any, error) {
 }
 
 // needsClaim reports whether a newly armed attempt must be claimed. A claim costs a log entry and depends on a leader, so
-// it is required only where it lets the attempt start sooner on another node.
+// it is required only where it lets the attempt start sooner on another node, or lets a per_node task leave out a node
+// that has failed unnoticed.
 func needsClaim(c *change, run *model.Run, s *model.Shard, node *model.Node) bool {
 	if !c.supports(model.FeatureClaims) || !model.FeatureClaims.InFormat(node.Format) {
 		return false
@@ -57,11 +58,15 @@ func needsClaim(c *change, run *model.Run, s *model.Shard, node *model.Node) boo
 	due := run.StartFrom(s)
 	immediate := due.Sub(s.Current.ArmedAt) < MinClaimLead
 	shortDeadline := run.BoundsStart(s) && run.StartDeadline.Sub(due) <= shortStartDeadline
-	if immediate || shortDeadline {
+	if shortDeadline {
 		return false
 	}
 	task := c.taskOf(run, s.Task)
-	return !task.MayRunTwice() && !hasOnlyOneNode(c, run, s, task)
+	hasOtherNodes := len(s.Among) > 1 && skipsAbsentNodes(task) && MayCutAgain(&c.View, s)
+	if hasOtherNodes || c.shardToLeaveOut(s) != nil {
+		return true
+	}
+	return !immediate && !task.MayRunTwice() && !hasOnlyOneNode(c, run, s, task)
 }
 
 // hasOnlyOneNode reports whether no other node could take a shard.

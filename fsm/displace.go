@@ -23,6 +23,9 @@ const (
 	DisplaceMiss DisplaceKind = "miss"
 	// DisplaceStrand: the shards are bound to a node that will not be back.
 	DisplaceStrand DisplaceKind = "strand"
+	// DisplaceLeaveOut leaves the absent nodes of the shards out of their per_node tasks. Apply refuses the shards for which
+	// [MayLeaveOut] is false.
+	DisplaceLeaveOut DisplaceKind = "leave_out"
 )
 
 func (k DisplaceKind) takesFromNode() bool {
@@ -65,6 +68,8 @@ func applyDisplaceShards(c *change, cmd *DisplaceShards) (any, error) {
 			results[i] = skipPending(c, s, model.ReasonMissed, cmd.At)
 		case DisplaceStrand:
 			results[i] = strand(c, s, cmd.Reason, cmd.At)
+		case DisplaceLeaveOut:
+			results[i] = leaveOut(c, s, cmd.Reason, cmd.At)
 		default:
 			results[i] = fmt.Errorf("%w: displacement %q", model.ErrInvalid, cmd.Kind)
 		}

@@ -11,6 +11,12 @@ func (v *View) uncut(t *model.Task, rt *model.RunTask) bool {
 	return t.Shards.ForEachNode() && len(rt.Nodes) == 0 && v.supports(model.FeatureLeaderCutsPerNodeTasks)
 }
 
+// MayCutAgain reports whether a pending shard is the gate of a per_node task that can still be cut for other nodes, because
+// nothing of it can have started.
+func MayCutAgain(v *View, s *model.Shard) bool {
+	return len(s.Among) > 0 && !mayHaveBegun(s) && v.supports(model.FeatureLateAbsence)
+}
+
 // readyNodes is used only before FeatureLeaderCutsPerNodeTasks, when every node accepts every job.
 func (v *View) readyNodes() []string {
 	var ids []string
@@ -29,7 +35,7 @@ type CutTasks struct {
 	Cuts []Cut      `codec:"c"`
 }
 
-// Cut is about the first shard of a task, which waits for it.
+// Cut refers to the first shard of a task. That shard is waiting for the cut, or [MayCutAgain] is true for it.
 type Cut struct {
 	model.AttemptRef `codec:"r"`
 	// Nodes are the IDs of the nodes, each once, at least one.
@@ -44,7 +50,7 @@ func applyCutTasks(c *change, cmd *CutTasks) (any, error) {
 
 func cutForNodes(c *change, cut *Cut, at model.Time) error {
 	old := c.Shard(cut.RunID, cut.Task, cut.Shard)
-	if old == nil || !old.Uncut || old.State != model.ShardPending || old.Current.Number != cut.Attempt {
+	if old == nil || !old.Uncut && !MayCutAgain(&c.View, old) || old.State != model.ShardPending || old.Current.Number != cut.Attempt {
 		return model.ErrStale
 	}
 	seen := map[string]bool{}
@@ -75,6 +81,9 @@ func cutForNodes(c *change, cut *Cut, at model.Time) error {
 	}
 	removeSurplus(c, &rt)
 	first := *old
+	if !first.Uncut {
+		first.Count = 0
+	}
 	first.Uncut = false
 	if rt.Shards > 1 {
 		first.Count = rt.Shards
@@ -115,8 +124,9 @@ func bindGate(c *change, run *model.Run) {
 // leaveNode decides about a shard of a per_node task whose node is away. Its part of a range or a list goes to another
 // node, unless the task wants each node.
 func leaveNode(c *change, old *model.Shard, t *model.Task, reason string, at model.Time) {
+	ranNowhere := c.supports(model.FeatureLateAbsence) && !mayHaveBegun(old) && c.isLastChance(c.Task(old.RunID, old.Task))
 	switch {
-	case t.OnNodeLoss == model.OnLossSkip:
+	case t.OnNodeLoss == model.OnLossSkip && !ranNowhere:
 		finishShard(c, old, model.ShardSkipped, reason, at)
 	case t.Shards.Divides() && t.Shards.SkipsAbsent():
 		s := *old

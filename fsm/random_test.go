@@ -505,6 +505,9 @@ func (a *author) command(v *View, s *model.Shard, event string) (model.Opcode, a
 		if event == "move" && v.supports(model.FeatureClaims) && a.rng.IntN(2) == 0 {
 			event = string(DisplaceUnclaimed)
 		}
+		if event == "strand" && MayLeaveOut(v, s) && a.rng.IntN(2) == 0 {
+			event = string(DisplaceLeaveOut)
+		}
 		return model.OpDisplaceShards, DisplaceShards{a.now, DisplaceKind(event), []model.AttemptRef{ref}, "silent"}
 	case "evict":
 		return model.OpEvictShards, EvictShards{a.now, []model.AttemptRef{ref}}

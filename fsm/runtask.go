@@ -78,6 +78,7 @@ func settleTask(c *change, run *model.Run, rt *model.RunTask, ended *model.Shard
 
 // endTaskWith gives a task its final state when its last live shard has ended.
 func endTaskWith(c *change, rt *model.RunTask, last *model.Shard, at model.Time) {
+	last = decidingShard(c, rt, last)
 	switch endTask(rt, at); {
 	case rt.State != model.TaskSucceeded:
 	case rt.Made < rt.Shards && c.supports(model.FeatureCancelIncompleteTasks):
@@ -295,6 +296,7 @@ func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at 
 			s.NodeID = run.Origin
 		}
 		s.Label = c.labelOf(t, s)
+		includeAgain(c, rt, s)
 		admitShard(c, t, rt, s, at)
 		rt.Live++
 	}

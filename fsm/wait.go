@@ -23,6 +23,8 @@ const (
 	WaitEvaluated WaitAction = "evaluated"
 	// WaitCall: start or resume the run of the called job, with Params.
 	WaitCall WaitAction = "call"
+	// WaitLeaveOut leaves the node of a call out of its per_node task, because it has left the cluster.
+	WaitLeaveOut WaitAction = "leave_out"
 	// WaitCollect: the called run has ended, or must be stopped.
 	WaitCollect WaitAction = "collect"
 	// WaitSucceed and WaitFail end the task for the reason Text.
@@ -157,6 +159,8 @@ func decideOutcomeOfWait(c *change, run *model.Run, old *model.Shard, d *WaitDec
 		endWait(c, old, model.AttemptSucceeded, d.Text, at)
 	case d.Action == WaitSkip && w.Kind == model.WaitChild && old.NodeID != "" && !w.HasChild():
 		endWait(c, old, model.AttemptSkipped, d.Text, at)
+	case d.Action == WaitLeaveOut && w.Kind == model.WaitChild && !w.HasChild():
+		return leaveOut(c, old, d.Text, at)
 	case d.Action == WaitFail && w.Kind == model.WaitCondition:
 		endWait(c, old, model.AttemptStartFailed, d.Text, at)
 	case d.Action == WaitFail && old.Current.WasMade() && !w.HasChild():

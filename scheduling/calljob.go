@@ -58,6 +58,8 @@ func (f *jobFollower) checkNode(s *model.Shard, child *model.Run) *fsm.WaitDecis
 		return nil
 	case excluded && s.Child == "":
 		return decision(s, fsm.WaitSkip, "%s", why)
+	case !excluded && fsm.MayLeaveOut(f.view, s):
+		return decision(s, fsm.WaitLeaveOut, "%s", why)
 	case excluded && child != nil:
 		return decision(s, fsm.WaitFail, `%s, but its run is unfinished: "rota retry %s" completes that run; then retry this run`, why, child.ID)
 	}

@@ -124,6 +124,9 @@ func (l *Leader) commitPlan(ctx context.Context, p *placement.Plan) {
 	displace(fsm.DisplaceSkip, p.Skip, "")
 	l.explainMisses(ctx, p.Miss)
 	displace(fsm.DisplaceMiss, p.Miss, "")
+	for why, items := range p.LeftOut { // first, because the other shards of a called run may be in Orphaned
+		displace(fsm.DisplaceLeaveOut, items, why)
+	}
 	for why, items := range p.Orphaned {
 		displace(fsm.DisplaceStrand, items, why)
 	}

@@ -52,7 +52,7 @@ func TestBoundShards(t *testing.T) {
 		w.register("n2", 1, 100)
 		w.open("n1")
 		defer w.lead(w.leader().place, w.beating("n1"))()
-		w.sharded("each", model.Shards{PerNode: true}, 1)
+		w.sharded("each", model.Shards{PerNode: true, AbsentNodes: model.AbsentFail}, 1)
 		w.after(10 * time.Second)
 		for i, want := range []model.ShardState{model.ShardArmed, model.ShardPending} {
 			if s := w.store.Read().Shard("each-1", "main", i); s.State != want || (i == 0) != (s.Current.Node == "n1") {

@@ -401,4 +401,7 @@ const (
 	// FeatureClaims makes a node claim an attempt that was armed ahead of its time, and lets the leader move an attempt
 	// that is unclaimed.
 	FeatureClaims Feature = 10
+	// FeatureLateAbsence treats a node that becomes absent before its shard of a per_node task has started as if it had
+	// been absent when the task was cut.
+	FeatureLateAbsence Feature = 10
 )

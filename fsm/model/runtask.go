@@ -75,7 +75,8 @@ type RunTask struct {
 	Bytes int `codec:"by,omitempty" json:"-"`
 	// Skipped is the number of shards that were skipped.
 	Skipped int `codec:"sk,omitempty" json:"skipped,omitempty"`
-	// LeftOut lists the nodes for which a per_node task has no shard, because they were unavailable.
+	// LeftOut lists the nodes that a per_node task has skipped because they were unavailable. A node that became
+	// unavailable after the task had begun also has a shard, which was skipped or moved to another node.
 	LeftOut []string `codec:"lo,omitempty" json:"left_out,omitempty"`
 	// MaxParallel overrides the task's max_parallel for this run, if it is set.
 	MaxParallel int `codec:"mp,omitempty" json:"max_parallel,omitempty"`

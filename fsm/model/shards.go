@@ -52,7 +52,7 @@ const (
 
 // Policies of a per_node task for nodes that are unreachable or faulty when the task begins.
 const (
-	// AbsentSkip creates no shard for such a node.
+	// AbsentSkip creates no shard for such a node. It also skips a shard whose node becomes absent before it has started.
 	AbsentSkip = "skip"
 	// AbsentFail creates a shard that fails once the node has been absent for AbsentAfter.
 	AbsentFail = "fail"

@@ -14,6 +14,10 @@ import (
 // is silent for less.
 const leftOutAfter = 5 * time.Second
 
+// restartTime is how long a shard that has not started waits for an absent node before that node is left out. It lets an
+// agent stop and start again without losing its shard.
+const restartTime = 10 * time.Second
+
 // cutFor returns the nodes that the per_node task of a shard is cut for; none while no node that may take it can work.
 // Nodes that have left, or that a person has taken out of use, never count. A node that is only suspect holds up the
 // cut until it is back or left out, for at most leftOutAfter past the shard's time.
@@ -48,6 +52,31 @@ func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
 	}
 	c.orderForRolling(cut.Nodes, rule)
 	return cut
+}
+
+// mustCutAgain reports whether a shard is an unstarted gate that none of the nodes of its cut can take. Its task then waits
+// for any node, as it did before the cut.
+func (c *Cluster) mustCutAgain(s *model.Shard, rules *Rules) bool {
+	return fsm.MayCutAgain(c.view, s) && c.firstAvailable(s, rules) == ""
+}
+
+// whyLeftOut returns why the node of a shard is to be left out of its per_node task, or "" if it is not.
+func (c *Cluster) whyLeftOut(s *model.Shard) string {
+	if s.NodeID == "" || c.byID[s.NodeID] != nil || !fsm.MayLeaveOut(c.view, s) {
+		return ""
+	}
+	n := c.view.Node(s.NodeID)
+	if n == nil || n.Status == model.NodeLeft {
+		return "its node has left the cluster"
+	}
+	why := c.awayFor(n, restartTime)
+	if isOutOfService(n) {
+		why = "set to " + string(n.Status)
+	}
+	if why == "" {
+		return ""
+	}
+	return fmt.Sprintf("its node %s is %s", n.Name, why)
 }
 
 func isOutdated(n *model.Node, rules *Rules) bool {
@@ -95,12 +124,20 @@ func (c *Cluster) gateNodes(s *model.Shard, rules *Rules) []string {
 	if rule, _ := c.shardsOf(s); !rule.LimitsFailures() {
 		return s.Among
 	}
-	for _, id := range s.Among {
-		if n := c.view.Node(id); n != nil && c.isAvailable(n) && mayEverTake(n, rules, s.Weight) {
-			return []string{id}
-		}
+	if id := c.firstAvailable(s, rules); id != "" {
+		return []string{id}
 	}
 	return s.Among
+}
+
+// firstAvailable returns the ID of the first node of its cut that can take a gate, or "".
+func (c *Cluster) firstAvailable(s *model.Shard, rules *Rules) string {
+	for _, id := range s.Among {
+		if n := c.view.Node(id); n != nil && c.isAvailable(n) && mayEverTake(n, rules, s.Weight) {
+			return id
+		}
+	}
+	return ""
 }
 
 func (c *Cluster) lastContact(n *model.Node) time.Duration {
@@ -139,7 +176,7 @@ func (c *Cluster) orphaned(run *model.Run, s *model.Shard, rules *Rules) string 
 		if rule.WaitsForAbsent() {
 			return ""
 		}
-		if why := c.away(n); rule != nil && why != "" {
+		if why := c.awayFor(n, time.Duration(model.AbsentAfter)); rule != nil && why != "" {
 			return fmt.Sprintf("its node %s is %s", n.Name, why)
 		}
 	}
@@ -176,12 +213,12 @@ func (b *RuleBook) WhyNotCalled(v *fsm.View, s *model.Shard) (why string, exclud
 	return "", false
 }
 
-// away returns why a node has not been able to work for model.AbsentAfter, in words that follow "the node is"; "" if that is not so.
-func (c *Cluster) away(n *model.Node) string {
+// awayFor returns why a node has been unable to work for the given time, in words that follow "the node is", or "".
+func (c *Cluster) awayFor(n *model.Node, d time.Duration) string {
 	switch {
-	case n.Gone(), c.lastContact(n) >= time.Duration(model.AbsentAfter):
+	case n.Gone(), c.lastContact(n) >= d:
 		return "unreachable"
-	case n.Status != model.NodeReady && n.StatusSetAt.Add(model.AbsentAfter) <= c.now:
+	case n.Status != model.NodeReady && n.StatusSetAt.Add(model.Duration(d)) <= c.now:
 		return "set to " + string(n.Status)
 	case c.clockIsOff(n):
 		return "unavailable because its clock is out of sync"

@@ -18,6 +18,8 @@ type Plan struct {
 	Cuts []fsm.Cut
 	// Orphaned are shards that are bound to a node that will never take them, by why.
 	Orphaned map[string][]model.AttemptRef
+	// LeftOut lists the shards whose absent nodes are to be left out of their per_node tasks, by reason.
+	LeftOut map[string][]model.AttemptRef
 	// Wake is when to plan again if nothing changes; 0 if there is no such time.
 	Wake model.Time
 	// Waiting: a shard found no place.
@@ -28,7 +30,7 @@ type Plan struct {
 
 // Empty reports whether there is nothing to put into the log.
 func (p *Plan) Empty() bool {
-	return len(p.Placements)+len(p.Skip)+len(p.Miss)+len(p.Cuts)+len(p.Orphaned) == 0
+	return len(p.Placements)+len(p.Skip)+len(p.Miss)+len(p.Cuts)+len(p.Orphaned)+len(p.LeftOut) == 0
 }
 
 // Planner plans for what waits for a place.
@@ -42,7 +44,7 @@ type Planner struct {
 // the cluster what it can. What is read through v wakes who watches it, so everything else
 // is read through snapshot, a later or equal state.
 func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
-	p := &Plan{Orphaned: map[string][]model.AttemptRef{}}
+	p := &Plan{Orphaned: map[string][]model.AttemptRef{}, LeftOut: map[string][]model.AttemptRef{}}
 	now := cluster.now
 	full, quarantined := noRoom{}, map[ruleKey]noRoom{} // other tasks with its rules may go where such a one may not
 	var run *model.Run                                  // that of the shard before: they come run by run
@@ -63,14 +65,19 @@ func (pl *Planner) Plan(v, snapshot *fsm.View, cluster *Cluster) *Plan {
 			p.Waiting = true
 			continue
 		}
-		if p.strand(s, cluster.orphaned(run, s, rules)) {
+		absence := cluster.whyLeftOut(s)
+		if absence == "" && p.strand(s, cluster.orphaned(run, s, rules)) {
 			continue
 		}
 		start, ready := p.startOf(snapshot, run, s, now, pl.Horizon)
 		if !ready || p.strand(s, cluster.workspaceLost(run, s, rules)) { // the node may return before the shard is due
 			continue
 		}
-		if s.Uncut {
+		if absence != "" {
+			p.leaveOut(s, absence, start <= now)
+			continue
+		}
+		if s.Uncut || cluster.mustCutAgain(s, rules) {
 			p.cut(cluster.cutFor(s, rules))
 			continue
 		}
@@ -100,6 +107,15 @@ func (p *Plan) strand(s *model.Shard, why string) bool {
 		p.Orphaned[why] = append(p.Orphaned[why], s.Ref())
 	}
 	return why != ""
+}
+
+// leaveOut leaves out the node of a shard that is due. Until then, the node may return.
+func (p *Plan) leaveOut(s *model.Shard, why string, due bool) {
+	if !due {
+		p.Waiting = true
+		return
+	}
+	p.LeftOut[why] = append(p.LeftOut[why], s.Ref())
 }
 
 // cut has a task cut for some nodes. What would make the entry too large is left to the

@@ -122,4 +122,46 @@ var pipelineMutants = []mutant{
 		edits:   []edit{{"fsm/shard.go", `run.ReadsLastSuccess || v.Takes`, `v.Takes`}},
 		test:    "^TestLastSuccessIsFixedWhenTheRunStarts$", in: "./fsm",
 	},
+	{
+		name: "absent-node-fails", breaks: "a node that becomes absent after the cut fails its task.",
+		promise: "a per_node shard that never started follows absent_nodes.",
+		edits:   []edit{{"scheduling/placement/plan.go", `absence := cluster.whyLeftOut(s)`, `absence := ""`}},
+		test:    "^TestANodeThatBecomesAbsentAfterTheCutIsLeftOut$", in: "./scheduling",
+	},
+	{
+		name: "per-node-unclaimed", breaks: "a shard on a node that has just failed counts as started.",
+		promise: "a per_node shard that never started follows absent_nodes.",
+		edits:   []edit{{"fsm/claim.go", `hasOtherNodes || c.shardToLeaveOut(s) != nil`, `hasOtherNodes`}},
+		test:    "^TestANodeThatBecomesAbsentAfterTheCutIsLeftOut$", in: "./scheduling",
+	},
+	{
+		name: "restart-left-out", breaks: "a short restart of an agent loses its shard.",
+		promise: "a per_node shard that never started follows absent_nodes.",
+		edits:   []edit{{"scheduling/placement/pernode.go", `c.awayFor(n, restartTime)`, `c.awayFor(n, 0)`}},
+		test:    "^TestAShortRestartKeepsTheShard$", in: "./scheduling",
+	},
+	{
+		name: "gate-keeps-its-cut", breaks: "a run waits for the drained nodes of its cut.",
+		promise: "a per_node shard that never started follows absent_nodes.",
+		edits:   []edit{{"scheduling/placement/plan.go", `s.Uncut || cluster.mustCutAgain(s, rules)`, `s.Uncut`}},
+		test:    "^TestAGateWithoutNodesIsCutAgain$", in: "./scheduling",
+	},
+	{
+		name: "retried-shard-left-out", breaks: "a retry leaves out a node on which the shard has failed.",
+		promise: "a success means that the work was done (P14).",
+		edits:   []edit{{"fsm/leaveout.go", ` || v.ranEarlier(run, rt, s)`, ``}},
+		test:    "^TestAShardThatMayHaveStartedIsNotLeftOut$", in: "./fsm",
+	},
+	{
+		name: "started-call-left-out", breaks: "a called run that may have started is left out.",
+		promise: "a success means that the work was done (P14).",
+		edits:   []edit{{"fsm/leaveout.go", `(own.RunID == s.RunID || v.isGateOfUntouchedRun(s))`, `true`}},
+		test:    "^TestAShardThatMayHaveStartedIsNotLeftOut$", in: "./fsm",
+	},
+	{
+		name: "all-nodes-left-out", breaks: "a task succeeds although it ran on no node.",
+		promise: "a success means that the work was done (P14).",
+		edits:   []edit{{"fsm/leaveout.go", `rt.Skipped < rt.Shards-1`, `true`}},
+		test:    "^TestATaskThatRanNowhereFails$", in: "./fsm",
+	},
 }

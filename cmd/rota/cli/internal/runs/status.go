@@ -202,8 +202,8 @@ func (s *runStatus) attempts() *render.Table {
 			t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(task.State),
 				render.Text(""), render.Text(""), render.Text(""), render.Text(""), render.Text(s.taskReason(task)))
 		}
-		if len(task.LeftOut) > 0 {
-			t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(model.ShardSkipped), render.Text(describe.Few(task.LeftOut)),
+		if nodes := leftOutWithoutRow(task); len(nodes) > 0 {
+			t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(model.ShardSkipped), render.Text(describe.Few(nodes)),
 				render.Text(""), render.Text(""), render.Text(""), render.Text("no shard: the node was unreachable, faulty or outdated when the task started"))
 		}
 		if isLarge(task) {
@@ -221,6 +221,16 @@ func (s *runStatus) attempts() *render.Table {
 		}
 	}
 	return t
+}
+
+// leftOutWithoutRow returns the nodes that a task has left out, except those whose skipped shard has its own row.
+func leftOutWithoutRow(task *api.Task) []string {
+	if isLarge(task) {
+		return task.LeftOut
+	}
+	return slices.DeleteFunc(slices.Clone(task.LeftOut), func(node string) bool {
+		return slices.ContainsFunc(task.Items, func(s api.Shard) bool { return s.Label == node && s.State == model.ShardSkipped })
+	})
 }
 
 // addMark adds a row that shows who marked a task as done, and when.
