@@ -65,7 +65,10 @@ function triesOfShard(task: Task, shard: Shard): Try[] {
 
 export function triesOf({ tasks = [] }: Run): Try[] {
   return tasks.flatMap((task) => {
-    const leftOut = (task.left_out ?? []).map((node): Try => {
+    // A node that was left out after its shard had been created is shown by the row of that shard.
+    const skipped = new Set(task.items?.filter(({ state }) => state === "skipped").map(({ name }) => name));
+    const withoutShard = (task.left_out ?? []).filter((node) => !skipped.has(node));
+    const leftOut = withoutShard.map((node): Try => {
       const name = `${task.name}/${node}`;
       return {
         key: name,
