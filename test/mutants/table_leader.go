@@ -33,7 +33,7 @@ var leaderMutants = []mutant{
 	{
 		name: "skew", breaks: "clocks of two nodes are taken for equal when work is moved.",
 		promise: "one attempt at a time (rules 16, 17).",
-		edits:   []edit{{"scheduling/reassign.go", `.Add(-model.Duration(l.Timing.Skew))`, ``}},
+		edits:   []edit{{"scheduling/losswait.go", `.Add(-model.Duration(t.Skew))`, ``}},
 		test:    "^(TestASilentNode|TestANodeThatIsKnownDead)$", in: "./scheduling",
 	},
 	{
@@ -63,7 +63,7 @@ var leaderMutants = []mutant{
 	{
 		name: "fence-wait", breaks: "what ran on a lost node is started elsewhere at once.",
 		promise: "one attempt at a time (rule 19).",
-		edits:   []edit{{"scheduling/timing.go", `stopAfter + time.Duration(task.KillGrace()) + t.Margin`, `min(stopAfter, t.idempotentAfter())`}},
+		edits:   []edit{{"scheduling/losswait.go", `time.Duration(stopAfter+task.KillGrace()) + drift + t.Margin`, `drift + t.idempotentAfter()`}},
 		test:    "^TestASilentNode$", in: "./scheduling",
 	},
 	{
@@ -87,7 +87,7 @@ var leaderMutants = []mutant{
 	{
 		name: "rebooted-leader-clock", breaks: "a leader that has rebooted makes its own wall clock cluster time.",
 		promise: "no job starts early (rule 0).",
-		edits:   []edit{{"cmd/rota/agent/leadership.go", "	a.bootstrapper.resumeTime(ctx)\n", ""}},
+		edits:   []edit{{"cmd/rota/agent/leadership.go", `err = a.bootstrapper.resumeTime(ctx)`, ``}},
 		test:    "^TestOneWrongClockAfterAPowerCut$", in: "./test/sim",
 	},
 	{

@@ -42,7 +42,7 @@ var startMutants = []mutant{
 		promise: "never past its deadline (P4, rule 8).",
 		edits: []edit{
 			{"scheduling/executor/reconcile.go", `> run.StartDeadline`, `> run.StartDeadline.Add(model.Duration(time.Hour))`},
-			{"scheduling/executor/reconcile.go", `bounded := run.StartDeadline != 0 && !run.Opened && !s.Maybe`, `bounded := false`},
+			{"scheduling/executor/reconcile.go", `bounded := run.BoundsStart(s)`, `bounded := false`},
 		},
 		test: "^(TestDeadline|TestExpiryIsTheEarlierOfLeaseAndDeadline)$", in: "./scheduling/executor",
 	},

@@ -84,13 +84,7 @@ var stateMutants = []mutant{
 	{
 		name: "barrier", breaks: "a new leader does not wait until it has applied what was committed before it.",
 		promise: "nothing acknowledged is lost, one attempt at a time (rule 4).",
-		edits: []edit{{"cmd/rota/agent/leadership.go", `	if _, err := a.raft.Barrier(ctx); err != nil {
-		if ctx.Err() == nil {
-			log.Warn("the leadership cannot be taken up yet; trying again", "error", err)
-		}
-		return
-	}
-`, ``}},
+		edits: []edit{{"cmd/rota/agent/leadership.go", `_, err := a.raft.Barrier(ctx)`, `var err error`}},
 		test: "^TestALeaderHasAppliedWhatWasCommitted$", in: "./test/sim",
 	},
 	{

@@ -31,6 +31,9 @@ func (c *Cluster) wantOneSuccess() {
 	c.CheckHashes()
 }
 
+// shortStopAfter replaces the ten minutes that a pinned task has by default.
+const shortStopAfter = model.Duration(30 * time.Second)
+
 func taking(d time.Duration) Options {
 	return Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: d} }}
 }
@@ -42,7 +45,7 @@ func TestASuccessDuringACutIsNotRepeated(t *testing.T) {
 			t.Run(policy+"/"+meanwhile, func(t *testing.T) {
 				synctest.Test(t, func(t *testing.T) {
 					c := NewCluster(t, taking(8*time.Second))
-					node := c.runPinned(func(task *model.Task) { task.OnNodeLoss = policy })
+					node := c.runPinned(func(task *model.Task) { task.OnNodeLoss, task.StopAfter = policy, shortStopAfter })
 					c.isolate(node)
 					c.Run(50 * time.Second)
 					if c.freshest().Read().Shard("run", "t", 0).Losses != 1 {
@@ -84,7 +87,7 @@ func TestATaskThatWaitsOutlivesTheLossOfContact(t *testing.T) {
 func TestLostWorkRestartsAlthoughTheLeaderKeepsChanging(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, taking(time.Hour))
-		node := c.runPinned(func(*model.Task) {})
+		node := c.runPinned(func(task *model.Task) { task.StopAfter = shortStopAfter })
 		node.Kill()
 		died, clients := time.Now(), newClients(c)
 		defer clients.close()

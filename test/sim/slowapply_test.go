@@ -13,7 +13,8 @@ import (
 )
 
 // TestSlowApplyCostsNoLease makes one large entry take minutes to apply, half of it before the commit and half during
-// it (P12). Running jobs are not killed, a fire that a node already holds starts on time, and the leader stays.
+// it (P12). Running jobs are not killed, a fire that a node already holds and need not claim starts on time, and
+// the leader stays.
 func TestSlowApplyCostsNoLease(t *testing.T) {
 	const stall = 2 * time.Minute // longer than stop_after, and than the wait for a lost node
 	for name, slow := range map[string]func(*Cluster) []*Node{
@@ -27,7 +28,7 @@ func TestSlowApplyCostsNoLease(t *testing.T) {
 				c.startManual("long", "r")
 				c.Run(5 * time.Second)
 				due := time.Now().Truncate(time.Second).Add(5 * time.Second) // after a lease from now has lapsed
-				held := manualJob("held", func(*model.Task) {})
+				held := manualJob("held", func(task *model.Task) { task.Idempotent = true })
 				held.Schedules = []model.Schedule{{At: []model.Time{model.At(due)}}}
 				c.Apply(held)
 				c.Run(100 * time.Millisecond)

@@ -48,23 +48,27 @@ func (c *Cluster) followingPrimary(w *Node) *Node {
 
 func (c *Cluster) longStarts() []Start { return c.startsOf("long")[""] }
 
-// TestAWorkerOutlastsItsRelay checks rule W6: no fire is late, and the running job is not killed.
+// TestAWorkerOutlastsItsRelay checks rule W6: the running job is not killed, and no fire is late except while its claim
+// waits for the switch to the standby.
 func TestAWorkerOutlastsItsRelay(t *testing.T) {
-	for name, fault := range map[string]func(c *Cluster, w, relay *Node){
-		"killed":        func(_ *Cluster, _, relay *Node) { relay.Kill() },
-		"without power": func(_ *Cluster, _, relay *Node) { relay.LosePower(0) },
-		"cut from the other servers": func(c *Cluster, w, relay *Node) {
+	for name, tt := range map[string]struct {
+		fault    func(c *Cluster, w, relay *Node)
+		switches time.Duration
+	}{
+		"killed":        {func(_ *Cluster, _, relay *Node) { relay.Kill() }, 0},
+		"without power": {func(_ *Cluster, _, relay *Node) { relay.LosePower(0) }, 3 * time.Second},
+		"cut from the other servers": {func(c *Cluster, w, relay *Node) {
 			c.isolate(relay)
 			c.Net.Mend(w.IP, relay.IP)
-		},
-		"with a hung disk": func(_ *Cluster, _, relay *Node) { relay.hung.Shut() },
+		}, 3 * time.Second},
+		"with a hung disk": {func(_ *Cluster, _, relay *Node) { relay.hung.Shut() }, 6 * time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c, w := busyWorker(t, "")
 				relay := c.followingPrimary(w)
 				from := time.Now()
-				fault(c, w, relay)
+				tt.fault(c, w, relay)
 				c.Run(50 * time.Second)
 				relay.hung.Open()
 				verdict := c.Check("tick", from, time.Now().Add(-time.Second), CheckOptions{})
@@ -73,7 +77,7 @@ func TestAWorkerOutlastsItsRelay(t *testing.T) {
 					t.Errorf("only %d fires have run", len(verdict.Late))
 				}
 				for at, late := range verdict.Late {
-					if late > 100*time.Millisecond {
+					if late > max(from.Add(tt.switches).Sub(at.Time()), 0)+100*time.Millisecond {
 						t.Errorf("the fire of %s was %s late", at, late)
 					}
 				}

@@ -159,7 +159,7 @@ func TestWhatOlderNodesWouldLeaveOut(t *testing.T) {
 
 func TestADefaultStopAfterWaitsForTheUpgrade(t *testing.T) {
 	w := newWorld(t)
-	put := api.PutJobs{Defaults: []model.NamespaceDefaults{{Defaults: model.Defaults{StopAfter: model.MinStopAfter}}}}
+	put := api.PutJobs{Jobs: []model.JobSpec{}, Defaults: []model.NamespaceDefaults{{Defaults: model.Defaults{StopAfter: model.MinStopAfter}}}}
 	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FeatureDefaultStopAfter.Format() - 1})
 	wantError(t, w.call("PUT", "/v1/jobs", put), 409, api.CodeUpgrading, "stop_after in the defaults")
 	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
