@@ -116,11 +116,15 @@ job "j" {
 			got[task.Name] = task.StopAfter.String()
 		}
 	}
-	if diff := cmp.Diff(map[string]string{"process": "30s", "container": "30s", "own": "1h"}, got); diff != "" {
+	if diff := cmp.Diff(map[string]string{"process": "30s", "container": "30s", "own": "1h0m0s"}, got); diff != "" {
 		t.Error(diff)
 	}
 	if _, verified := CheckSource(content.Sources[0].Text, job); !verified {
-		t.Error("the source is not verified")
+		t.Errorf("the source is not verified:\n%s", content.Sources[0].Text)
+	}
+	written := MaskSource(strings.TrimPrefix(content.Sources[0].Text, `defaults { stop_after = "30s" }`), job)
+	if plausible, _ := CheckSource(written, job.Redacted()); !plausible {
+		t.Errorf("the job could not have inherited stop_after from its namespace:\n%s", written)
 	}
 	if _, diags := Decode([]Source{{Name: "a.hcl", Bytes: []byte(`defaults { stop_after = "1s" }`)}}, Options{}); !diags.HasErrors() {
 		t.Error("a default below the minimum was accepted")

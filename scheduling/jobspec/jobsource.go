@@ -24,6 +24,9 @@ func sourceOf(src []byte, block *hcl.Block) model.JobSource {
 	if end-start > model.MaxSourceText || !bytes.HasPrefix(src[start:], []byte(block.Type)) {
 		return source // too large, or made by a dynamic block
 	}
+	if src[body.SrcRange.Start.Byte] != '{' { // the body of a block on one line excludes its braces
+		end += bytes.IndexByte(src[end:], '}') + 1
+	}
 	for {
 		above, found := bytes.CutSuffix(bytes.TrimRight(src[:start], " \t"), []byte("\n"))
 		line := bytes.TrimLeft(above[bytes.LastIndexByte(above, '\n')+1:], " \t\uFEFF")
