@@ -15,6 +15,9 @@ const (
 	// shortStartDeadline is the longest start deadline that a move to another node would miss anyway. An election could
 	// delay a claim past such a deadline.
 	shortStartDeadline = 5 * time.Second
+	// maxClaimsAtOnce is the largest number of shards of a per_node task that start together and are claimed. Each comes
+	// from another node, so the claims of 2,000 would delay the last start by half.
+	maxClaimsAtOnce = 200
 )
 
 // Claim names an attempt that an incarnation of a node is about to start.
@@ -62,11 +65,20 @@ func needsClaim(c *change, run *model.Run, s *model.Shard, node *model.Node) boo
 		return false
 	}
 	task := c.taskOf(run, s.Task)
-	hasOtherNodes := len(s.Among) > 1 && skipsAbsentNodes(task) && MayCutAgain(&c.View, s)
-	if hasOtherNodes || c.shardToLeaveOut(s) != nil {
-		return true
+	return claimsForLeavingOut(c, s, task) || !immediate && !task.MayRunTwice() && !hasOnlyOneNode(c, run, s, task)
+}
+
+// claimsForLeavingOut reports whether a shard needs a claim so that its node can be left out if it has just failed.
+func claimsForLeavingOut(c *change, s *model.Shard, task *model.Task) bool {
+	if len(s.Among) > 1 {
+		return skipsAbsentNodes(task) && MayCutAgain(&c.View, s)
 	}
-	return !immediate && !task.MayRunTwice() && !hasOnlyOneNode(c, run, s, task)
+	own := c.shardToLeaveOut(s)
+	if own == nil {
+		return false
+	}
+	rt := c.Task(own.RunID, own.Task)
+	return min(len(rt.Nodes), parallelOf(c.taskOf(c.Run(own.RunID), own.Task), rt)) <= maxClaimsAtOnce
 }
 
 // hasOnlyOneNode reports whether no other node could take a shard.

@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"errors"
+	"fmt"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -97,5 +98,22 @@ func TestARecoveredClusterTrustsNoMark(t *testing.T) {
 	l.store.BeginCluster("new", "n1", l.now)
 	if s := l.store.Read().Shard(run.ID, run.Gate, 0); s.State != model.ShardPending || !s.Maybe {
 		t.Errorf("the shard is %s with Maybe = %t, although the log may lack its claim", s.State, s.Maybe)
+	}
+}
+
+func TestOnlyASmallPerNodeTaskClaimsItsShards(t *testing.T) {
+	for nodes, want := range map[int]bool{maxClaimsAtOnce: true, maxClaimsAtOnce + 1: false} {
+		l, ids := newLab(t), listOf(nodes, func(i int) string { return fmt.Sprint("n", i) })
+		for _, id := range ids {
+			l.must(model.OpRegisterNode, RegisterNode{At: l.now, Node: model.Node{ID: id, Name: id, Incarnation: 1, Capacity: 100, Format: model.Format}})
+		}
+		l.put(spec("j", 0, sharded("main", model.Shards{PerNode: true})))
+		l.took(l.start("j", "r"))
+		shard := func(index int) *model.Shard { return l.view().Shard("r", "main", index) }
+		l.took(l.cut(shard(0), ids...))
+		l.took(l.arm(shard(1), shard(1).NodeID))
+		if got := shard(1).Current.Unclaimed; got != want {
+			t.Errorf("with %d nodes, Unclaimed is %t", nodes, got)
+		}
 	}
 }

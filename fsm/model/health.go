@@ -10,8 +10,8 @@ const (
 	// HealthSuspect means that some heartbeats are missing, or that gossip reports the node as failed. The node gets
 	// only work that no other node can take.
 	HealthSuspect Health = "suspect"
-	// HealthDown means that the node's agent is known to be dead, or that the node has been unreachable for so long
-	// that its supervisor has killed its attempts.
+	// HealthDown means that the node's agent is known to be dead, or that the node has been unreachable for about
+	// 40 s. Its attempts may still be running.
 	HealthDown Health = "down"
 )
 

@@ -22,6 +22,8 @@ const (
 	maxClaimLead = time.Second
 	// leadPerClaim extends the lead when many attempts are due together, because their entry takes longer to apply.
 	leadPerClaim = 500 * time.Microsecond
+	// claimBatchWindow is how much later than the first attempt of a call the others may be due.
+	claimBatchWindow = 200 * time.Millisecond
 	// assumedCommitTime is used until a claim has been measured.
 	assumedCommitTime = 125 * time.Millisecond
 	// recentClaims is how many measurements decide the lead.
@@ -99,7 +101,7 @@ func (c *claims) plan(unclaimed []unclaimedAttempt, now model.Time, mono int64) 
 	isTime := slices.ContainsFunc(waiting, func(a unclaimedAttempt) bool { return a.due.Sub(now) <= lead })
 	for _, a := range waiting {
 		switch left := a.due.Sub(now); {
-		case isTime && left <= lead+lead/2:
+		case isTime && left <= min(lead+claimBatchWindow, maxClaimLead):
 			c.open[a.ref] = &openClaim{decidedAt: mono}
 			tick.Wake(c.added)
 		case left > 2*maxClaimLead: // its lead is not known yet

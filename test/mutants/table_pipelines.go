@@ -131,7 +131,7 @@ var pipelineMutants = []mutant{
 	{
 		name: "per-node-unclaimed", breaks: "a shard on a node that has just failed counts as started.",
 		promise: "a per_node shard that never started follows absent_nodes.",
-		edits:   []edit{{"fsm/claim.go", `hasOtherNodes || c.shardToLeaveOut(s) != nil`, `hasOtherNodes`}},
+		edits:   []edit{{"fsm/claim.go", `own := c.shardToLeaveOut(s)`, `var own *model.Shard`}},
 		test:    "^TestANodeThatBecomesAbsentAfterTheCutIsLeftOut$", in: "./scheduling",
 	},
 	{
