@@ -84,8 +84,8 @@ var stateMutants = []mutant{
 	{
 		name: "barrier", breaks: "a new leader does not wait until it has applied what was committed before it.",
 		promise: "nothing acknowledged is lost, one attempt at a time (rule 4).",
-		edits: []edit{{"cmd/rota/agent/leadership.go", `_, err := a.raft.Barrier(ctx)`, `var err error`}},
-		test: "^TestALeaderHasAppliedWhatWasCommitted$", in: "./test/sim",
+		edits:   []edit{{"cmd/rota/agent/leadership.go", `_, err := a.raft.Barrier(ctx)`, `var err error`}},
+		test:    "^TestALeaderHasAppliedWhatWasCommitted$", in: "./test/sim",
 	},
 	{
 		name: "wrong-node", breaks: "a node answers for the one that was at its address before.",
