@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -42,7 +43,11 @@ func TestTryUpgrade(t *testing.T) {
 	e.reloadWith(e.last, trial)
 	e.expect(0, "is held by n1, n2, n3", "health", "--skip", "failing,missed,waiting,receivers,pauses")
 	e.expect(0, fmt.Sprintf("HOLDS FORMAT %d", r.format), "nodes")
-	e.expect(1, "held by n1, n2, n3", "clock", "release")
+	newer := filepath.Join(t.TempDir(), "defaults.hcl")
+	if err := os.WriteFile(newer, []byte("namespace \"trial\" {\n  defaults { stop_after = \"30s\" }\n}\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	e.expect(1, "held by n1, n2, n3", "apply", newer)
 	underNewSupervisor := e.startTrial(e.out, notes)
 	e.expect(0, "", "run", "slices", "--wait")
 	e.expect(1, "", "run", "failing", "--wait")
