@@ -90,12 +90,28 @@ type nodeVerdict struct {
 
 func (v nodeVerdict) empty() bool { return len(v.move)+len(v.unclaimed)+len(v.lose) == 0 }
 
-// classify sorts what a node holds: attempts that never started there, attempts
-// that surely run no more or may run twice, and the rest, which must wait.
-func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
+// nodeFailure is what the leader knows about a node that may have failed. Each cluster time in it is the latest time
+// that the node's clock can have shown at that moment.
+type nodeFailure struct {
+	node *model.Node
+	// quiet is how long ago the leader last responded to the node, and lastContact is the time of that response.
+	quiet       time.Duration
+	lastContact model.Time
+	// leaseEnd is when the node's lease expires or expired.
+	leaseEnd     model.Time
+	leaseExpired bool
+	// refused is set if the node's agent is known to have exited. The refusal was observed at refusedAt, and applies
+	// to the incarnations up to refusedIncarnation.
+	refused            bool
+	refusedAt          model.Time
+	refusedIncarnation uint64
+}
+
+// failureOf returns the evidence that a node has failed. It returns false if there is too little to act on.
+func (l *Leader) failureOf(v *fsm.View, n *model.Node) (nodeFailure, bool) {
 	answered, ok := l.Leases.Contact(n.ID)
 	if !ok {
-		return nodeVerdict{}
+		return nodeFailure{}, false
 	}
 	if fresh := v.Node(n.ID); fresh != nil {
 		n = fresh // its times are of the clock that v shows
@@ -105,17 +121,36 @@ func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 	quiet := time.Duration(mono - answered)
 	note, refused := l.refusal(n.ID)
 	if quiet < l.Timing.idempotentAfter() && !refused && n.DeadLife == 0 {
-		return nodeVerdict{}
-	}
-	out := nodeVerdict{reason: fmt.Sprintf("node %s is not responding", n.Name)}
-	if refused {
-		out.reason = fmt.Sprintf("the agent on node %s is gone", n.Name)
-	}
-	if n.DeadLife >= n.Incarnation {
-		out.reason = fmt.Sprintf("node %s was confirmed dead by %s", n.Name, n.DeadBy)
+		return nodeFailure{}, false
 	}
 	instant := func(at int64) model.Time { return latest - model.Time(mono-at) }
 	lapse := answered + int64(l.Timing.leaseExpiry())
+	return nodeFailure{
+		node: n, quiet: quiet, lastContact: instant(answered), leaseEnd: instant(lapse), leaseExpired: mono >= lapse,
+		refused: refused, refusedAt: instant(note.At), refusedIncarnation: note.Incarnation,
+	}, true
+}
+
+// reason describes the failure to users.
+func (f nodeFailure) reason() string {
+	switch n := f.node; {
+	case n.DeadLife >= n.Incarnation:
+		return fmt.Sprintf("node %s was confirmed dead by %s", n.Name, n.DeadBy)
+	case f.refused:
+		return fmt.Sprintf("the agent on node %s is gone", n.Name)
+	default:
+		return fmt.Sprintf("node %s is not responding", n.Name)
+	}
+}
+
+// classify sorts what a node holds: attempts that never started there, attempts
+// that surely run no more or may run twice, and the rest, which must wait.
+func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
+	f, failed := l.failureOf(v, n)
+	if !failed {
+		return nodeVerdict{}
+	}
+	out := nodeVerdict{reason: f.reason()}
 	for s := range v.HeldBy(n.ID) {
 		run := v.Run(s.RunID)
 		if run == nil || v.Spec(run) == nil {
@@ -123,21 +158,19 @@ func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 		}
 		task := v.Spec(run).Task(s.Task)
 		early := l.Timing.earliestStart(v, run, s)
-		dead := s.Current.Incarnation <= n.DeadLife                       // rule 31
-		agentGone := refused && s.Current.Incarnation <= note.Incarnation // rule 17
+		dead := s.Current.Incarnation <= f.node.DeadLife                        // rule 31
+		agentGone := f.refused && s.Current.Incarnation <= f.refusedIncarnation // rule 17
 		unstarted := s.State != model.ShardRunning
 		switch {
-		case l.awaitsHandOver(task, s, quiet):
-		case unstarted && s.Current.Unclaimed && (mono >= lapse || agentGone || dead):
+		case l.awaitsHandOver(task, s, f.quiet):
+		case unstarted && s.Current.Unclaimed && (f.leaseExpired || agentGone || dead):
 			out.unclaimed = append(out.unclaimed, s.Ref())
-		case dead && unstarted && early > n.DeadAt:
+		case dead && unstarted && early > f.node.DeadAt:
 			out.move = append(out.move, s.Ref())
-		case dead:
-			out.lose = append(out.lose, s.Ref())
-		case l.mayReplace(v, s, instant(answered), quiet):
+		case dead, l.mayReplace(v, s, f):
 			out.lose = append(out.lose, s.Ref())
 		case !unstarted:
-		case mono >= lapse && early >= instant(lapse), agentGone && early > instant(note.At):
+		case f.leaseExpired && early >= f.leaseEnd, agentGone && early > f.refusedAt:
 			out.move = append(out.move, s.Ref())
 		}
 	}
@@ -150,8 +183,7 @@ func (l *Leader) awaitsHandOver(task *model.Task, s *model.Shard, quiet time.Dur
 }
 
 // mayReplace reports whether a node has been silent for so long that an attempt which may run there can be replaced.
-// contact is the latest cluster time at which the silence can have begun.
-func (l *Leader) mayReplace(v *fsm.View, s *model.Shard, contact model.Time, quiet time.Duration) bool {
-	wait, limited := l.Timing.LossWait(v, s, contact)
-	return limited && quiet >= wait
+func (l *Leader) mayReplace(v *fsm.View, s *model.Shard, f nodeFailure) bool {
+	wait, limited := l.Timing.LossWait(v, s, f.lastContact)
+	return limited && f.quiet >= wait
 }

@@ -57,8 +57,7 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 		e.startHandler(ctx, s, a, task, expiry)
 		return
 	}
-	req := e.requestOf(task)
-	req.StopAfter, req.StopAfterUpper = time.Duration(cmp.Or(s.Current.StopAfterLower, task.StopAfter)), time.Duration(s.Current.StopAfterUpper)
+	req := e.requestOf(task, &s.Current)
 	req.ID, req.Env, req.Expiry, req.ContactBase, req.OutputDir, req.Secrets = ref.String(), env, expiry, base, a.dir, secrets
 	if len(secrets) > 0 || task.Sensitive {
 		req.KeepExact = keepExact(definition)
@@ -78,14 +77,15 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 	})
 }
 
-// requestOf returns the parts of a request that follow from the expanded task.
-func (e *Executor) requestOf(task *model.Task) proc.StartRequest {
+// requestOf returns the parts of a request that follow from the expanded task and its attempt.
+func (e *Executor) requestOf(task *model.Task, current *model.Attempt) proc.StartRequest {
 	return proc.StartRequest{
 		Isolation: task.Isolation, NoNewPrivs: task.NoNewPrivs, PrivateTmp: task.PrivateTmp,
 		User: cmp.Or(task.User, e.cfg.JobUser), Umask: umask(task.Umask), CPU: task.CPU, Memory: task.Memory, Pids: int64(task.Pids),
 		Argv: task.Argv(), Dir: task.Dir, KeepEnv: keptVariables(task), OutputLimit: task.OutputLimit,
 		Timeout: time.Duration(task.Timeout), Grace: time.Duration(task.KillGrace()),
 		IdleTimeout: time.Duration(task.IdleTimeout), IdleAlert: task.AlertsWhenIdle(), Sensitive: task.Sensitive,
+		StopAfter: time.Duration(cmp.Or(current.StopAfterLower, task.StopAfter)), StopAfterUpper: time.Duration(current.StopAfterUpper),
 	}
 }
 

@@ -27,7 +27,7 @@ var leaderMutants = []mutant{
 	{
 		name: "moved-unproven", breaks: "what was due before a silent node's lease has lapsed is moved as if it had not started.",
 		promise: "one attempt at a time (rule 16).",
-		edits:   []edit{{"scheduling/reassign.go", ` && early >= instant(lapse)`, ``}},
+		edits:   []edit{{"scheduling/reassign.go", ` && early >= f.leaseEnd`, ``}},
 		test:    "^TestASilentNode$", in: "./scheduling",
 	},
 	{
@@ -39,13 +39,13 @@ var leaderMutants = []mutant{
 	{
 		name: "refused-at", breaks: "the note of a refused connection covers what was due before the refusal.",
 		promise: "one attempt at a time (rule 17).",
-		edits:   []edit{{"scheduling/reassign.go", ` && early > instant(note.At)`, ``}},
+		edits:   []edit{{"scheduling/reassign.go", ` && early > f.refusedAt`, ``}},
 		test:    "^TestANodeThatIsKnownDead$", in: "./scheduling",
 	},
 	{
 		name: "note-incarnation", breaks: "the note of a refused connection covers attempts of a newer life of the agent.",
 		promise: "one attempt at a time (rule 17).",
-		edits:   []edit{{"scheduling/reassign.go", ` && s.Current.Incarnation <= note.Incarnation`, ``}},
+		edits:   []edit{{"scheduling/reassign.go", ` && s.Current.Incarnation <= f.refusedIncarnation`, ``}},
 		test:    "^TestANodeThatIsKnownDead$", in: "./scheduling",
 	},
 	{
@@ -57,7 +57,7 @@ var leaderMutants = []mutant{
 	{
 		name: "proven-life", breaks: "the proof that a machine was ended covers what it has started since.",
 		promise: "one attempt at a time (rule 31).",
-		edits:   []edit{{"scheduling/reassign.go", `s.Current.Incarnation <= n.DeadLife`, `n.DeadLife != 0`}},
+		edits:   []edit{{"scheduling/reassign.go", `s.Current.Incarnation <= f.node.DeadLife`, `f.node.DeadLife != 0`}},
 		test:    "^TestAProofIsOfOneLife$", in: "./scheduling",
 	},
 	{
