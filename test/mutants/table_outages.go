@@ -5,7 +5,7 @@ var outageMutants = []mutant{
 	{
 		name: "age-ignored-by-node", breaks: "a supervisor kills an old task as early as a young one.",
 		promise: "a task survives an outage that is shorter than its age (P16, rule 27).",
-		edits:   []edit{{"scheduling/executor/proc/fence.go", `model.Duration(contact-a.admitted)`, `0`}},
+		edits:   []edit{{"scheduling/executor/proc/fence.go", `model.Duration(contact-a.admitted)`, `model.Duration(0)`}},
 		test:    "^TestStopAfterGrowsWithAge$", in: "./scheduling/executor/proc",
 	},
 	{
