@@ -114,7 +114,7 @@ func causeOfOverlap(c *change, f *model.Fire, run *model.Run) *model.Cause {
 		unknown := &model.Cause{Kind: model.CauseOverlap, Text: c.text(textEndNotLearned)}
 		return cmp.Or(c.outageIn(f.ScheduledAt, f.ScheduledAt), unknown)
 	}
-	cause := blockedBy(blocker, c.supports(model.FeaturePlainCauses))
+	cause := c.blockedBy(blocker, c.supports(model.FeaturePlainCauses))
 	if run == nil {
 		cause.Kind, cause.Text = model.CauseQueueFull, c.text(textQueueFull, MaxQueuedRuns, cause.Text)
 	}
@@ -133,7 +133,32 @@ func (v *View) activeAt(ids []string, t model.Time) *model.Run {
 
 // InTheWay returns the cause for a run that waits or is skipped because of r, another run of its job. It always uses
 // the current wording, so Apply must not call it.
+func (v *View) InTheWay(r *model.Run) *model.Cause { return v.blockedBy(r, true) }
+
+// InTheWay is like [View.InTheWay], but does not know whether the node of r is reachable.
+//
+// Deprecated: Use [View.InTheWay].
 func InTheWay(r *model.Run) *model.Cause { return blockedBy(r, true) }
+
+func (v *View) blockedBy(r *model.Run, currentWording bool) *model.Cause {
+	cause := blockedBy(r, currentWording)
+	if n := v.silentStarter(r); n != nil && v.supports(model.FeatureClaims) {
+		cause.Text = fmt.Sprintf("blocked by run %s, which may have started on node %s; that node is unreachable", r.ID, n.Name)
+	}
+	return cause
+}
+
+// silentStarter returns the unreachable node that may have started a run without reporting that, or nil.
+func (v *View) silentStarter(r *model.Run) *model.Node {
+	gate := v.Shard(r.ID, r.Gate, 0)
+	if r.StartedAt != 0 || gate == nil || !gate.State.Held() || gate.Current.Unclaimed || gate.Opener {
+		return nil
+	}
+	if n := v.Node(gate.Current.Node); n != nil && n.Revoked != nil {
+		return n
+	}
+	return nil
+}
 
 func blockedBy(r *model.Run, currentWording bool) *model.Cause {
 	cause := &model.Cause{Kind: model.CauseOverlap, Runs: []string{r.ID}, From: cmp.Or(r.StartedAt, r.DueAt())}
@@ -185,7 +210,7 @@ func (v *View) causeOfDelay(run *model.Run, until model.Time) *model.Cause {
 		return stop
 	}
 	if blocker := v.activeAt(run.Condition, until.Add(-model.LateAfter)); blocker != nil {
-		return blockedBy(blocker, v.supports(model.FeaturePlainCauses))
+		return v.blockedBy(blocker, v.supports(model.FeaturePlainCauses))
 	}
 	return run.Cause
 }

@@ -3,6 +3,7 @@ package fsm
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -114,6 +115,26 @@ func TestOnlyASmallPerNodeTaskClaimsItsShards(t *testing.T) {
 		l.took(l.arm(shard(1), shard(1).NodeID))
 		if got := shard(1).Current.Unclaimed; got != want {
 			t.Errorf("with %d nodes, Unclaimed is %t", nodes, got)
+		}
+	}
+}
+
+func TestASkippedTimeSaysThatItsBlockerMayHaveStarted(t *testing.T) {
+	for _, claimed := range []bool{false, true} {
+		l := claimLab(t, model.Format)
+		l.put(spec("j", 1))
+		blocker := l.fired("j", on("n1"))
+		if claimed {
+			l.took(l.claim(l.gate(blocker)))
+		}
+		l.took(l.one(model.OpRevokeLeases, RevokeLeases{At: l.now, Nodes: []SilentNode{{ID: "n1"}}}))
+		next := l.fired("j", on("n2"))
+		l.took(l.claim(l.gate(next)))
+		skipped := Report{AttemptRef: l.gate(next).Ref(), Kind: ReportSkipped}
+		l.took(l.one(model.OpReportAttempts, ReportAttempts{At: next.ScheduledAt, Node: "n2", Incarnation: 1, Reports: []Report{skipped}}))
+		cause := l.view().Fire(key("j"), next.ScheduledAt).Cause
+		if !cause.Is(model.CauseOverlap) || strings.Contains(cause.Text, "may have started on node n1") != claimed {
+			t.Errorf("claimed = %t: the cause is %q", claimed, cause)
 		}
 	}
 }

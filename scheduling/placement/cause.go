@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -24,7 +23,7 @@ func (e *Explainer) Cause(run *model.Run, s *model.Shard) *model.Cause {
 		return &cause
 	}
 	for blocker := range e.view.Blockers(run) {
-		return fsm.InTheWay(blocker)
+		return e.view.InTheWay(blocker)
 	}
 	if s.State.Held() {
 		return e.causeOnNode(s)

@@ -40,7 +40,8 @@ func (c *cluster) waiting(v *fsm.View) func(s *model.Shard) string {
 			return fmt.Sprintf("node %s is unreachable, and the task is waiting for it (on_node_loss = \"wait\"); "+
 				"if the machine is off, run: rota node confirm-dead %s", n.Name, n.Name)
 		}
-		return outOfReach(n.Name, c.replacedAt(v, n, s))
+		run := v.Run(s.RunID)
+		return outOfReach(n.Name, c.replacedAt(v, n, s), run != nil && run.Cancelling)
 	}
 }
 
@@ -57,9 +58,14 @@ func (c *cluster) replacedAt(v *fsm.View, n *model.Node, s *model.Shard) model.T
 }
 
 // outOfReach explains what an attempt on a silent node waits for. until is 0 if the end of the wait is not known.
-func outOfReach(node string, until model.Time) string {
-	wait := "its attempts are marked as lost once they must have stopped"
-	if until != 0 {
+func outOfReach(node string, until model.Time, cancelled bool) string {
+	var wait string
+	switch {
+	case until == 0:
+		wait = "its attempts are marked as lost once they must have stopped"
+	case cancelled:
+		wait = "the attempt may still be running, so the run does not end until " + until.Seconds()
+	default:
 		wait = "the attempt may still be running, so it is not replaced until " + until.Seconds()
 	}
 	return fmt.Sprintf("node %s is unreachable; %s; if the machine is off, skip the wait with: rota node confirm-dead %s", node, wait, node)

@@ -118,8 +118,14 @@ func (e *explanation) nameRun(r *model.Run) string {
 // causeOfWait returns why a run that is due has not started. The leader's note has the kind; who is in the way may
 // have changed since.
 func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
+	if r.Cancelling {
+		return e.heldUp(r)
+	}
 	if r.Delayed() {
 		return fsm.DelayCause(r)
+	}
+	if cause := e.causeOnLostNode(r); cause != nil {
+		return cause
 	}
 	if cause := e.BindingPauseCause(r); cause != nil {
 		e.suggestUnbinding(r.Held)
@@ -133,12 +139,37 @@ func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
 		return e.causef(causeWaiting, "it is catching up on a missed time and will not start before %s; %s", r.NotBefore.Seconds(), r.Cause)
 	}
 	if other := first(e.Blockers(r)); other != nil {
-		return fsm.InTheWay(other)
+		return e.InTheWay(other)
 	}
 	if noted := r.Cause; noted == nil || slices.ContainsFunc(noted.Runs, func(id string) bool { return !e.RunActive(id) }) {
 		return cmp.Or(e.heldUp(r), noted)
 	}
 	return r.Cause
+}
+
+// causeOnLostNode returns the cause for a run that is assigned to an unreachable node, or nil. Unlike the leader's note,
+// it says how long the run waits for the node.
+func (e *explanation) causeOnLostNode(r *model.Run) *model.Cause {
+	if e.Waiting == nil {
+		return nil
+	}
+	for s := range e.Shards(r.ID) {
+		if !s.State.Held() {
+			continue
+		}
+		wait := e.Waiting(s)
+		if wait == "" {
+			continue
+		}
+		node := e.NodeName(s.Current.Node)
+		if noted := r.Cause; noted != nil && noted.Node == node && !noted.Is(model.CauseNodeLost) {
+			cause := *noted // the leader knows more about the node, for example that its disk is full
+			cause.Text += "; " + wait
+			return &cause
+		}
+		return &model.Cause{Kind: model.CauseNodeLost, Task: s.Task, Node: node, Text: s.Name() + ": " + wait}
+	}
+	return nil
 }
 
 // heldUp returns what the first shard of a run that does not get on waits for, or nil.
@@ -175,7 +206,7 @@ func (e *explanation) blockedShard(r *model.Run) *model.Cause {
 
 // blocker follows a cause to the run that was in the way.
 func (e *explanation) blocker(cause *model.Cause) {
-	if r, _ := e.followCause(cause); r != nil && !r.State.Ended() && !cause.Is(model.CauseReplaced) {
+	if r, _ := e.followCause(cause); r != nil && !r.State.Ended() && !r.Cancelling && !cause.Is(model.CauseReplaced) {
 		e.suggest("To stop that run: rota cancel %s", r.ID)
 	}
 }
