@@ -40,6 +40,27 @@ func (h *Health) awaitedNodes() (found []api.Problem) {
 	return found
 }
 
+// describeUnusedLossWait is describeLossWait for the silent nodes that are not reported as lost, because they were removed
+// or taken out of use.
+func (h *Health) describeUnusedLossWait() string {
+	lost := map[string]bool{}
+	for i := range h.Nodes {
+		if n := &h.Nodes[i]; n.Unreachable() {
+			lost[n.ID] = true
+		}
+	}
+	var names []string
+	for n := range h.View.RevokedNodes() {
+		if !lost[n.ID] && fsm.WorkReplacedBy(h.View, n.Name) != 0 {
+			names = append(names, n.Name)
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return h.text("; unreachable: %s", model.Few(names, namedNodes)) + h.describeLossWait(names...)
+}
+
 // describeLossWait says when the work of silent nodes will be replaced, and how to end that wait. The result continues a
 // sentence, and is empty if no work waits for a time.
 func (h *Health) describeLossWait(nodes ...string) string {

@@ -31,3 +31,14 @@ func TestHealthNamesARemovedNodeThatAJobWaitsFor(t *testing.T) {
 		}
 	}
 }
+
+func TestHealthSaysWhenTheWorkOfARemovedNodeIsReplaced(t *testing.T) {
+	w, _ := runningWorld(t, model.DriverExec)
+	w.Do(model.OpRevokeLeases, fsm.RevokeLeases{At: w.now, Nodes: []fsm.SilentNode{{ID: "n1", Wait: model.Duration(hour / 6)}}})
+	w.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now, ID: "n1", Status: model.NodeLeft})
+	h := Health{View: w.Store.Read(), Now: w.now, Leader: "n2", Nodes: []api.Node{{Node: model.Node{Name: "n2", Status: model.NodeReady}}}}
+	f := h.checkNodes()
+	same(t, "status", f.Status, api.HealthOK)
+	same(t, "text", f.Text, "1 ready; unreachable: n1; its running work will be replaced by "+(w.now+hour/6).Seconds()+
+		"; if its machine is off, skip the wait with: rota node confirm-dead n1")
+}
