@@ -308,7 +308,8 @@ func (s *runStatus) addShard(t *render.Table, shard *api.Shard) {
 	if !current.WasMade() {
 		// The number of a shard without an attempt is that of the last one.
 		cancelledInWait := shard.State == model.ShardCancelled && shard.LastAttempt().Outcome != model.AttemptCancelled
-		if len(shard.Past) > 0 && shard.State.Ended() && !cancelledInWait {
+		leftOut := shard.State == model.ShardSkipped && shard.LastAttempt().Outcome == model.AttemptNever
+		if len(shard.Past) > 0 && shard.State.Ended() && !cancelledInWait && !leftOut {
 			return
 		}
 		current.Number = 0

@@ -1,9 +1,11 @@
 package runs
 
 import (
+	"regexp"
 	"testing"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -21,5 +23,20 @@ func TestWaitsForNamesWhatStillBlocksARun(t *testing.T) {
 		if got := waitsFor(&run, time.UTC); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
+	}
+}
+
+func TestStatusExplainsANodeThatWasLeftOutAfterItsAssignment(t *testing.T) {
+	run := retrying(time.Unix(1_700_000_000, 0))
+	task := &run.Tasks[0]
+	shard := &task.Items[0]
+	task.LeftOut = []string{"w1"}
+	shard.State, shard.Label, shard.Reason, shard.Waiting = model.ShardSkipped, "w1", "its node w1 is unreachable", ""
+	shard.Current = model.Attempt{Number: 1}
+	shard.Past = []model.Attempt{{Number: 1, Node: "w1", ExitResult: model.ExitResult{Outcome: model.AttemptNever}}}
+	var out app.Output
+	(&runStatus{run: run}).write(&out)
+	if !regexp.MustCompile(`\(w1\) .*skipped .*its node w1 is unreachable\n`).MatchString(out.String()) {
+		t.Error(out.String())
 	}
 }
