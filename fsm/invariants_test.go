@@ -303,7 +303,10 @@ func (a *audit) task(r *model.Run, task *model.RunTask, open int) {
 	for i := range task.Nodes {
 		s := a.v.Shard(r.ID, task.Name, i)
 		if s != nil && r.Opened && i < task.Made && s.Version == r.Version {
-			a.require(s.NodeID == task.Nodes[i] || s.NodeID == "" && moves, "run %s: shard %d of task %s is bound to %q, not %q", r.ID, i, task.Name, s.NodeID, task.Nodes[i])
+			// A call of another job moves to another node of its task, and any other shard loses its binding.
+			spec := a.v.TaskSpec(r, task.Name)
+			moved := moves && (s.NodeID == "" || (spec == nil || spec.CallsJob()) && slices.Contains(task.Nodes, s.NodeID))
+			a.require(s.NodeID == task.Nodes[i] || moved, "run %s: shard %d of task %s is bound to %q, not %q", r.ID, i, task.Name, s.NodeID, task.Nodes[i])
 			a.require(!s.State.Held() || s.MayGoTo(s.Current.Node), "%s is on %s, bound to %s", s.Ref(), s.Current.Node, s.NodeID)
 		}
 	}

@@ -411,14 +411,15 @@ func TestCut(t *testing.T) {
 			t.Errorf("cut for %v: %v", nodes, err)
 		}
 	}
-	l.took(l.cut(l.gate(run), "n1", "n2"))
-	if err := l.cut(l.gate(run), "n3"); !errors.Is(err, model.ErrStale) {
-		t.Errorf("cut a second time: %v", err)
-	}
+	l.took(l.cut(l.gate(run), "n3"))
+	l.took(l.cut(l.gate(run), "n1", "n2")) // a gate that has not begun can be cut again
 	if err := l.arm(l.gate(run), "n3"); !errors.Is(err, model.ErrStale) {
 		t.Errorf("the gate goes to a node that has no shard: %v", err)
 	}
 	l.took(l.arm(l.gate(run), "n2"))
+	if err := l.cut(l.gate(run), "n3"); !errors.Is(err, model.ErrStale) {
+		t.Errorf("cut after the gate was armed: %v", err)
+	}
 	l.took(l.report(l.gate(run), ReportStarted, ""))
 	if s := l.view().Shard(run.ID, "a", 1); s == nil || s.NodeID != "n1" {
 		t.Errorf("the other shard is %+v", s)
