@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -99,8 +100,7 @@ func (g *Guest) qemuArguments(clockAddr string) []string {
 	if g.OwnPace {
 		processor += " -icount shift=0 -rtc clock=vm" // one instruction for each nanosecond
 	}
-	if kvm, err := os.OpenFile("/dev/kvm", os.O_RDWR, 0); err == nil {
-		kvm.Close()
+	if hasHardwareKVM() {
 		processor = "-accel kvm -cpu host"
 	}
 	identity := fmt.Sprintf(" systemd.hostname=%s systemd.machine_id=%032x guest.address=%s/24 guest.clock=%s", g.Name, g.number, g.IP, clockAddr)
@@ -112,6 +112,19 @@ func (g *Guest) qemuArguments(clockAddr string) []string {
 		"-netdev", "tap,id=net,script=no,downscript=no,ifname="+g.Name,
 		"-device", "virtio-net-pci,netdev=net,romfile=,mac="+macAddress(g.number),
 	)
+}
+
+// hasHardwareKVM reports whether KVM is available and uses the processor's virtualization extensions. Without them, a
+// host can still offer /dev/kvm through a paravirtual backend such as PVM, under which Debian's kernel does not boot.
+func hasHardwareKVM() bool {
+	kvm, err := os.OpenFile("/dev/kvm", os.O_RDWR, 0)
+	if err != nil {
+		return false
+	}
+	kvm.Close()
+	cpuinfo, err := os.ReadFile("/proc/cpuinfo")
+	flags := strings.Fields(string(cpuinfo))
+	return err == nil && (slices.Contains(flags, "vmx") || slices.Contains(flags, "svm"))
 }
 
 func (g *Guest) isOn() bool {
