@@ -142,14 +142,14 @@ func InTheWay(r *model.Run) *model.Cause { return blockedBy(r, true) }
 
 func (v *View) blockedBy(r *model.Run, currentWording bool) *model.Cause {
 	cause := blockedBy(r, currentWording)
-	if n := v.silentStarter(r); n != nil && v.supports(model.FeatureClaims) {
+	if n := v.nodeThatMayHaveStarted(r); n != nil && v.supports(model.FeatureClaims) {
 		cause.Text = fmt.Sprintf("blocked by run %s, which may have started on node %s; that node is unreachable", r.ID, n.Name)
 	}
 	return cause
 }
 
-// silentStarter returns the unreachable node that may have started a run without reporting that, or nil.
-func (v *View) silentStarter(r *model.Run) *model.Node {
+// nodeThatMayHaveStarted returns the unreachable node that may have started a run without reporting that, or nil.
+func (v *View) nodeThatMayHaveStarted(r *model.Run) *model.Node {
 	gate := v.Shard(r.ID, r.Gate, 0)
 	if r.StartedAt != 0 || gate == nil || !gate.State.Held() || gate.Current.Unclaimed || gate.Opener {
 		return nil

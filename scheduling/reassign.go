@@ -90,8 +90,8 @@ type nodeVerdict struct {
 
 func (v nodeVerdict) empty() bool { return len(v.move)+len(v.unclaimed)+len(v.lose) == 0 }
 
-// nodeFailure is what the leader knows about a node that may have failed. Each cluster time in it is the latest time
-// that the node's clock can have shown at that moment.
+// nodeFailure holds the leader's evidence that a node has failed. Its cluster times are upper bounds, because the node's
+// clock may be ahead of the leader's.
 type nodeFailure struct {
 	node *model.Node
 	// quiet is how long ago the leader last responded to the node, and lastContact is the time of that response.
@@ -143,8 +143,8 @@ func (f nodeFailure) reason() string {
 	}
 }
 
-// classify sorts what a node holds: attempts that never started there, attempts
-// that surely run no more or may run twice, and the rest, which must wait.
+// classify decides which attempts of a failed node to move because they never started, and which to mark as lost because
+// they have stopped or may run twice. All other attempts must wait.
 func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 	f, failed := l.failureOf(v, n)
 	if !failed {

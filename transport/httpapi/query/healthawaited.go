@@ -40,9 +40,9 @@ func (h *Health) awaitedNodes() (found []api.Problem) {
 	return found
 }
 
-// describeUnusedLossWait is describeLossWait for the silent nodes that are not reported as lost, because they were removed
-// or taken out of use.
-func (h *Health) describeUnusedLossWait() string {
+// describeUnreportedLossWait is describeLossWait for the silent nodes that are not reported as lost, because they were
+// removed or taken out of use.
+func (h *Health) describeUnreportedLossWait() string {
 	lost := map[string]bool{}
 	for i := range h.Nodes {
 		if n := &h.Nodes[i]; n.Unreachable() {

@@ -54,7 +54,7 @@ func (h *Health) checkNodes() api.Finding {
 	if workers.Nodes > 0 {
 		unused += h.text("; workers: %s", h.describeTotals(&workers))
 	}
-	unused += h.describeUnusedLossWait()
+	unused += h.describeUnreportedLossWait()
 	w := wording{
 		kind: model.EventNodeLost,
 		ok:   h.text("%d ready%s", all.Ready, unused), many: h.format("%d nodes are unhealthy; %s"),
