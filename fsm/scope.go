@@ -23,10 +23,15 @@ func (v *View) Within(scope model.Scope) *View {
 
 // Within returns the changes as a view with that scope shows them. It reuses c.Rows.
 func (c Changes) Within(scope model.Scope) Changes {
-	if scope == nil {
+	return c.Through(func(v *View) *View { return v.Within(scope) })
+}
+
+// Through returns the changes as they are shown by the view that limit returns for c.View. It reuses c.Rows.
+func (c Changes) Through(limit func(*View) *View) Changes {
+	c.View = limit(c.View)
+	if c.View.whole == nil {
 		return c
 	}
-	c.View = c.View.Within(scope)
 	for i := range c.Rows {
 		c.Rows[i].Row = c.View.Visible(c.Rows[i].Row)
 	}
@@ -34,7 +39,7 @@ func (c Changes) Within(scope model.Scope) Changes {
 	return c
 }
 
-// Whole returns the view that [View.Within] was called on, or v if it is not limited.
+// Whole returns the view that [View.Within] or [View.WithoutAdminText] was called on, or v if it is not limited.
 func (v *View) Whole() *View {
 	if v.whole != nil {
 		return v.whole
@@ -53,6 +58,9 @@ func (v *View) Scope() model.Scope {
 // Visible returns a row of the state as this view shows it, or nil if the view hides it. Rows of an unlisted type are
 // hidden, so that a new table does not become readable by accident.
 func (v *View) Visible(row any) any {
+	if v.hidesAdminText {
+		row = withoutAdminText(row)
+	}
 	if v.scope == nil {
 		return row
 	}
@@ -159,7 +167,7 @@ func (v *View) conditionFor(namespace string, cond *model.Condition) *model.Cond
 // visibleRows wraps the consumer of a scan so that it gets only the rows that the view shows.
 func visibleRows[T any](v *View, yield func(*T) bool) func(any) bool {
 	return func(row any) bool {
-		if v.scope == nil {
+		if v.whole == nil {
 			return yield(row.(*T))
 		}
 		shown, ok := v.Visible(row).(*T)

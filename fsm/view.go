@@ -27,6 +27,8 @@ type View struct {
 	// scope and whole are set by Within. scope is a pointer, so that View stays comparable.
 	scope *model.Scope
 	whole *View
+	// hidesAdminText is set by WithoutAdminText, which also sets whole.
+	hidesAdminText bool
 }
 
 // Catalog returns the indexes across jobs of a view from Read or Watch. What is read there is not watched.

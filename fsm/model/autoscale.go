@@ -33,10 +33,10 @@ type Autoscale struct {
 	// DrainFor is the time for which attempts may continue on a node that is being removed. Defaults to 10m.
 	DrainFor Duration `codec:"df,omitempty" json:"drain_for,omitempty"`
 	// Command holds the program and its arguments. It is required for the exec provider, and not allowed for other
-	// providers.
+	// providers. Only admins can read it.
 	Command []string `codec:"c,omitempty" json:"command,omitempty"`
 	// URL is the URL that the webhook provider calls. It is required for that provider, and not allowed for other
-	// providers.
+	// providers. Only admins can read it.
 	URL string `codec:"u,omitempty" json:"url,omitempty"`
 	// Timeout is the time limit for one call of the provider. Defaults to 1m.
 	Timeout Duration `codec:"to,omitempty" json:"timeout,omitempty"`

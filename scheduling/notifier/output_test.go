@@ -3,6 +3,7 @@ package notifier
 import (
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -34,5 +35,18 @@ func TestSecretSavedWithAByteOrderMark(t *testing.T) {
 		if err := r.notifier().Test(r.t.Context(), &chat.spec); err != nil {
 			t.Error(err)
 		}
+	})
+}
+
+func TestStoredAlertsLeaveWithoutAdminText(t *testing.T) {
+	bubble(t, func(r *rig) {
+		chat := r.service("chat", model.ReceiverSlack, nil)
+		r.apply(model.OpNoteConditions, fsm.NoteConditions{At: r.now(), Raised: []model.Condition{{
+			Event: model.EventProblem, Subject: "n1", Text: "the latest backup on node n1 failed: Pa55word",
+			Problem: &model.ProblemDetails{Kind: model.ProblemBackup, Severity: model.SeverityDegraded},
+		}}})
+		defer r.lead()()
+		synctest.Wait()
+		r.wantTexts(chat, "the latest backup on node n1 failed: the details are shown only to admins")
 	})
 }

@@ -13,6 +13,14 @@ import (
 // Scope returns the namespaces that the caller may read.
 func (c *Caller) Scope() model.Scope { return c.token.ReadScope() }
 
+// View returns a state as the caller may see it.
+func (c *Caller) View(v *fsm.View) *fsm.View {
+	if !c.IsAdmin() {
+		v = v.WithoutAdminText()
+	}
+	return v.Within(c.Scope())
+}
+
 // UsedToken returns the token that gives the caller its rights, or nil.
 func (c *Caller) UsedToken() *model.Token { return c.token }
 

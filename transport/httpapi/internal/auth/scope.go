@@ -30,7 +30,7 @@ func (a *Guard) OfRun(h respond.Handler) respond.Handler {
 		if c.role >= Admins {
 			return h(w, r)
 		}
-		v := a.Store.Read().Within(c.Scope())
+		v := c.View(a.Store.Read())
 		id, err := lookup.FindRun(v, r.PathValue("id"))
 		if err != nil {
 			return err

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
-	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -53,7 +53,7 @@ func (a *API) Events(w http.ResponseWriter, r *http.Request) error {
 	if r.Method == http.MethodHead {
 		return nil
 	}
-	s := &eventStream{w: w, ctl: http.NewResponseController(w), filter: filter, scope: v.Scope(), next: v.Index() + 1}
+	s := &eventStream{w: w, ctl: http.NewResponseController(w), filter: filter, caller: auth.CallerOf(r), next: v.Index() + 1}
 	if resumed {
 		s.next = min(s.next, since)
 	} else {
@@ -88,7 +88,7 @@ func (a *API) stream(ctx context.Context, s *eventStream) {
 		poll = time.Tick(leaderPoll)
 	}
 	for {
-		c := a.Store.ChangesFrom(s.next).Within(s.scope)
+		c := a.Store.ChangesFrom(s.next).Through(s.caller.View)
 		s.advance(c)
 		if poll != nil {
 			s.sendLeader(a.Lookup.Cluster.Leader())
@@ -120,7 +120,7 @@ type eventStream struct {
 	w      http.ResponseWriter
 	ctl    *http.ResponseController
 	filter eventFilter
-	scope  model.Scope
+	caller *auth.Caller
 	// next is the first index that the client has not heard of. shown is the state before it, if that is known.
 	next  uint64
 	shown *fsm.View
@@ -169,7 +169,7 @@ func (s *eventStream) send(events ...api.Event) {
 	for i := 0; i < len(events) && s.err == nil; i++ {
 		var data []byte
 		data, s.err = json.Marshal(&events[i])
-		s.write(fmt.Appendf(nil, "id: %d\ndata: %s\n\n", events[i].Index, s.scope.HideHolders(string(data))))
+		s.write(fmt.Appendf(nil, "id: %d\ndata: %s\n\n", events[i].Index, s.caller.Scope().HideHolders(string(data))))
 	}
 }
 

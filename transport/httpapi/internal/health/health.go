@@ -29,14 +29,14 @@ func (a *API) ClusterHealth(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	scope := auth.CallerOf(r).Scope()
-	a.gatherHealth(r.Context(), scope, &h)
+	caller := auth.CallerOf(r)
+	a.gatherHealth(r.Context(), caller.View, &h)
 	respond.SetIndex(w, h.View.Index())
 	body, err := respond.EncodeJSON(h.Check())
 	if err != nil {
 		return err
 	}
-	respond.SendJSON(w, http.StatusOK, []byte(scope.HideHolders(string(body))))
+	respond.SendJSON(w, http.StatusOK, []byte(caller.Scope().HideHolders(string(body))))
 	return nil
 }
 
@@ -44,14 +44,15 @@ func (a *API) ClusterHealth(w http.ResponseWriter, r *http.Request) error {
 // may be called concurrently.
 func (a *API) Health(ctx context.Context) *query.Health {
 	h := &query.Health{Overdue: api.DefaultOverdue}
-	a.gatherHealth(ctx, nil, h)
+	a.gatherHealth(ctx, (*fsm.View).Whole, h)
 	return h
 }
 
-// Conditions is described at [query.Health.Conditions]. On the leader it asks no other node.
+// Conditions is described at [query.Health.Conditions]. On the leader it asks no other node. The receivers of all
+// namespaces get conditions, so they contain no admin text.
 func (a *API) Conditions(ctx context.Context) ([]model.Condition, map[string]bool) {
 	nodes, h := a.Lookup.NodeStates(ctx), new(query.Health)
-	a.addState(h, a.Store.Read(), &nodes)
+	a.addState(h, a.Store.Read().WithoutAdminText(), &nodes)
 	return h.Conditions()
 }
 
@@ -70,8 +71,8 @@ func (a *API) addState(h *query.Health, v *fsm.View, nodes *lookup.NodeStates) {
 	h.CalendarWarning, h.Cache = a.Compiler.CalendarWarning, &a.cache
 }
 
-// gatherHealth adds the facts to a question.
-func (a *API) gatherHealth(ctx context.Context, scope model.Scope, h *query.Health) {
+// gatherHealth adds the facts to a question. limit returns a state as the reader may see it.
+func (a *API) gatherHealth(ctx context.Context, limit func(*fsm.View) *fsm.View, h *query.Health) {
 	short, cancel := context.WithTimeout(ctx, healthReplayWait)
 	defer cancel()
 	h.Behind = a.Cluster.Replayed(short) != nil
@@ -79,7 +80,7 @@ func (a *API) gatherHealth(ctx context.Context, scope model.Scope, h *query.Heal
 	asking.Go(func() { h.Peers = a.Cluster.Survey(ctx) })
 	c := a.Lookup.NodeStates(ctx)
 	asking.Wait()
-	a.addState(h, a.Store.Read().Within(scope), &c)
+	a.addState(h, limit(a.Store.Read()), &c)
 	if leader, known := a.Cluster.Leader(); known {
 		h.Leader = leader.Name
 	} else if lost := a.Cluster.NoLeader(); !lost.Since.IsZero() {

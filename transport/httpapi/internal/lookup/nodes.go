@@ -71,7 +71,7 @@ func (c *NodeStates) NodeOf(v *fsm.View, node *model.Node) api.Node {
 		Silence: v.SilenceOfNode(node.Name, c.Now),
 	}
 	if load, known := c.loads[node.ID]; known {
-		load.Findings = load.Findings.Within(v.Scope())
+		load = v.VisibleLoad(load)
 		row.Measured, row.ClockOffset = &load, &load.ClockOffset
 	}
 	row.Status = statusNow(node.Status, model.Health(row.Health))

@@ -103,5 +103,5 @@ func (a *Pipeline) Take(r *http.Request, slots limits.Slots) (release func(), er
 // View returns the current state as the caller of a request may see it. A handler must use it, and not the store,
 // for everything that it looks up or returns before it has checked the caller's right to a namespace.
 func (a *Pipeline) View(r *http.Request) *fsm.View {
-	return a.Store.Read().Within(auth.CallerOf(r).Scope())
+	return auth.CallerOf(r).View(a.Store.Read())
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
-	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
@@ -140,9 +139,9 @@ func blockOf(q url.Values) (block, error) {
 
 // compute reads, and with a block waits until there is news or the time is up.
 func (a *Pipeline) compute(r *http.Request, read Reader, b block) (Reply, uint64, error) {
-	scope := auth.CallerOf(r).Scope()
+	caller := auth.CallerOf(r)
 	if b.wait == 0 {
-		v := a.views(scope)
+		v := a.views(caller)
 		result, err := read(v)
 		return result, v.Index(), err
 	}
@@ -155,24 +154,24 @@ func (a *Pipeline) compute(r *http.Request, read Reader, b block) (Reply, uint64
 	defer cancel()
 	timed, stop := context.WithTimeout(ctx, b.wait)
 	defer stop()
-	result, index, err := a.await(timed, scope, read, b.index)
+	result, index, err := a.await(timed, caller, read, b.index)
 	if cause := context.Cause(ctx); errors.As(cause, new(*respond.Error)) {
 		err = cause // the caller has lost its access
 	}
 	return result, index, err
 }
 
-func (a *Pipeline) views(scope model.Scope) Views {
+func (a *Pipeline) views(caller *auth.Caller) Views {
 	watch := a.Store.Watch()
-	return Views{watch.Within(scope), a.Store.Read().Within(scope)}
+	return Views{caller.View(watch), caller.View(a.Store.Read())}
 }
 
 // await reads until the answer is newer than after, or ctx ends.
-func (a *Pipeline) await(ctx context.Context, scope model.Scope, read Reader, after uint64) (Reply, uint64, error) {
+func (a *Pipeline) await(ctx context.Context, caller *auth.Caller, read Reader, after uint64) (Reply, uint64, error) {
 	// woken: there may be news, though no row says so.
 	woken := false
 	for {
-		v := a.views(scope)
+		v := a.views(caller)
 		result, err := read(v)
 		if err != nil || woken || result.Newest > after || ctx.Err() != nil {
 			return result, v.Index(), err

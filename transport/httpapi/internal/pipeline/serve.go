@@ -65,7 +65,7 @@ func (a *Pipeline) Handle(h respond.Handler) http.Handler {
 
 // fail answers a failure, unless an answer has begun: then it is cut off.
 func (a *Pipeline) fail(w http.ResponseWriter, r *http.Request, err error) {
-	err = a.explainUpgrading(r.Context(), a.outside(err))
+	err = a.explainUpgrading(r, a.outside(err))
 	status, _, known := respond.AnswerOf(err)
 	level := slog.LevelDebug
 	if !known {

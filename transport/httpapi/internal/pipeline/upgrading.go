@@ -1,7 +1,6 @@
 package pipeline
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"net/http"
@@ -15,13 +14,13 @@ import (
 
 // explainUpgrading adds the cause to the refusal of a new feature, if that cause is a format hold or a failed backup.
 // The usual advice, to upgrade the remaining nodes, would not help then.
-func (a *Pipeline) explainUpgrading(ctx context.Context, err error) error {
+func (a *Pipeline) explainUpgrading(r *http.Request, err error) error {
 	if !errors.Is(err, model.ErrFormat) {
 		return err
 	}
-	v := a.Store.Read()
+	v := a.View(r)
 	var holding, causes []string
-	states := a.Lookup.NodeStates(ctx)
+	states := a.Lookup.NodeStates(r.Context())
 	for _, n := range states.Members(v) {
 		if n.Measured == nil {
 			continue
