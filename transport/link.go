@@ -28,7 +28,7 @@ type Link struct {
 	client  *tls.Config
 	people  atomic.Pointer[tls.Config]
 	workers atomic.Pointer[workerAccess]
-	browser *tls.Config // an owner's own certificate; nil: none
+	own     *ownCertificate // nil without http_cert
 	secured atomic.Bool
 	strict  atomic.Bool
 	settled atomic.Bool
@@ -38,12 +38,12 @@ type Link struct {
 	called chan struct{}
 }
 
-// NewLink returns a keyed link. browser, if not nil, is what browsers are shown.
+// NewLink returns a keyed link. browser, if not nil, is presented to the clients that may be able to verify it.
 func NewLink(ring *clusterkey.Ring, browser *tls.Certificate) *Link {
 	// No HTTP/2: a stream of events takes a connection of its own, as in plain.
 	l := &Link{ring: ring, node: ring.Server(protocol), client: ring.Client(protocol), called: make(chan struct{}, 1)}
 	if browser != nil {
-		l.browser = &tls.Config{MinVersion: tls.VersionTLS12, Certificates: []tls.Certificate{*browser}, NextProtos: []string{protocol}}
+		l.own = newOwnCertificate(browser)
 	}
 	return l
 }
@@ -112,8 +112,8 @@ func (l *Link) server(workers WorkerHandler) *tls.Config {
 				return l.forWorker(hello, workers), nil
 			case hello.ServerName == clusterkey.NodeName:
 				return l.node, nil
-			case hello.ServerName != clusterkey.PublicName && l.browser != nil:
-				return l.browser, nil
+			case hello.ServerName != clusterkey.PublicName && l.own != nil && l.own.maySuit(hello):
+				return l.own.config, nil
 			case people != nil:
 				return people, nil
 			}

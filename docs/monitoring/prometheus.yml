@@ -13,6 +13,7 @@ scrape_configs:
     scheme: https
     tls_config:
       ca_file: rota.pem
+      server_name: localhost # selects the cluster's certificate if http_cert is set
     authorization:
       credentials_file: rota.token
     # List the address of each server, not a load balancer.

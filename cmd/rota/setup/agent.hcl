@@ -73,7 +73,7 @@ data_dir = "/var/lib/rota"
 # key_file = "/etc/rota/cluster.key"
 
 # The certificate and private key, as PEM files, that are presented to browsers instead of the
-# cluster's own certificate.
+# cluster's own certificate. Names that it does not cover still get the cluster's certificate.
 # http_cert = "/etc/rota/http.pem"
 # http_key  = "/etc/rota/http-key.pem"
 
