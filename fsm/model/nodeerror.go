@@ -28,7 +28,7 @@ const (
 	NodeErrorFence = "fence"
 )
 
-// NodeErrorKinds returns all kinds of lasting errors.
+// NodeErrorKinds returns the kinds of lasting errors, except for [ProblemUpgrade], which other problems have too.
 func NodeErrorKinds() []string {
 	return []string{
 		NodeErrorPathTrigger, NodeErrorBootTrigger, NodeErrorReload, NodeErrorSchedule, NodeErrorCallRefused, NodeErrorWorkerRefused,

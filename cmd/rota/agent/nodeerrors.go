@@ -61,6 +61,7 @@ func (a *Agent) serverErrorChecks() []errorCheck {
 			"the command of the fence block cannot be run", "install the command, or correct the block and reload the agent"},
 		errorCheck{model.NodeErrorKeyFile, "", machineCheckEvery, a.security.CheckKeys,
 			"the key file lacks a key", `add the missing key to the key file and reload the agent; "rota secret list" shows the key of each secret`},
+		a.oldServersCheck(),
 	)
 }
 
