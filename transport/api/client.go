@@ -88,11 +88,12 @@ func NewClientOver(addr string, dial func(ctx context.Context, network, addr str
 		return nil, err
 	}
 	transport := &http.Transport{
-		Proxy:               http.ProxyFromEnvironment,
-		DialContext:         dial,
-		MaxIdleConnsPerHost: 16,
-		IdleConnTimeout:     30 * time.Second,
-		TLSHandshakeTimeout: dialTimeout,
+		Proxy:                  proxyFromEnvironment,
+		OnProxyConnectResponse: checkTunnel,
+		DialContext:            dial,
+		MaxIdleConnsPerHost:    16,
+		IdleConnTimeout:        30 * time.Second,
+		TLSHandshakeTimeout:    dialTimeout,
 	}
 	// Agents forward by themselves and never redirect; following one could
 	// send a write twice.
@@ -285,6 +286,7 @@ func (c *Client) sendToOne(ctx context.Context, r request) (*http.Response, erro
 	if resp.StatusCode/100 != 2 {
 		defer resp.Body.Close()
 		err := statusError(resp)
+		c.mentionProxy(req, err)
 		if ErrorCode(err) == CodeTLSRequired && c.secrets.forgetPlain(base.Host) && r.stream == nil {
 			err = errPlain // it did nothing but refuse
 		}

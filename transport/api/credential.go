@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"slices"
 	"sync"
 
 	"github.com/rota-scheduler/rota/fsm/input"
@@ -106,6 +107,9 @@ func (c *Client) do(req *http.Request, agent *url.URL) (*http.Response, error) {
 	}
 	req.Header.Set("User-Agent", program)
 	resp, err := c.roundTrip(req, agent)
+	if failure := c.proxyFailure(req, err); failure != nil {
+		return nil, &noAnswer{agent.Host, failure}
+	}
 	if s.authorization == "" || !errors.Is(err, http.ErrSchemeMismatch) {
 		return resp, explainTLS(agent, err)
 	}
@@ -145,6 +149,9 @@ func explainTLS(agent *url.URL, err error) error {
 	}
 	if errors.Is(err, clusterkey.ErrOtherCluster) {
 		return &noAnswer{agent.Host, fmt.Errorf("%w: see $ROTA_TOKEN and $ROTA_ADDR; the address of a proxy must begin with https://", clusterkey.ErrOtherCluster)}
+	}
+	if errors.Is(err, clusterkey.ErrNotReady) {
+		return &noAnswer{agent.Host, fmt.Errorf(`%w; start the other servers, or run "rota health" as root on that server`, clusterkey.ErrNotReady)}
 	}
 	if helloRefused(err) {
 		return &noAnswer{agent.Host, fmt.Errorf("%w (%s): begin the address of a proxy with https://, and use a token or \"rota login\", "+
@@ -187,8 +194,9 @@ func unsent(err error) bool {
 	_, record := errors.AsType[tls.RecordHeaderError](err)
 	_, other := errors.AsType[*clusterkey.OtherKeyError](err)
 	_, invalid := errors.AsType[*tls.CertificateVerificationError](err)
-	return record || other || invalid || errors.Is(err, clusterkey.ErrNotNode) || errors.Is(err, clusterkey.ErrOtherCluster) || errors.Is(err, errKeyUnknown) ||
-		errors.Is(err, errHelloRefused) || errors.Is(err, http.ErrSchemeMismatch)
+	_, proxy := errors.AsType[*proxyError](err)
+	ofHandshake := []error{clusterkey.ErrNotNode, clusterkey.ErrOtherCluster, clusterkey.ErrNotReady, errKeyUnknown, errHelloRefused, http.ErrSchemeMismatch}
+	return record || other || invalid || proxy || slices.ContainsFunc(ofHandshake, func(target error) bool { return errors.Is(err, target) })
 }
 
 // ready asks an agent whether it can take part.

@@ -82,6 +82,14 @@ func TestTokenGoesToItsClusterAlone(t *testing.T) {
 	if _, err := clientWith(t, addr, api.Credential{Token: token}).Version(t.Context()); !errors.Is(err, clusterkey.ErrOtherCluster) || len(*seen) > 0 {
 		t.Errorf("another cluster: %v; it saw %q", err, *seen)
 	}
+	ring, err := clusterkey.Parse([]byte(clusterkey.NewLine()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	addr, seen = securedAgent(t, ring.People())
+	if _, err := clientWith(t, addr, api.Credential{Token: token}).Version(t.Context()); !errors.Is(err, clusterkey.ErrNotReady) || len(*seen) > 0 {
+		t.Errorf("a server that has not had a leader: %v; it saw %q", err, *seen)
+	}
 	addr, seen = securedAgent(t, nil)
 	if _, err := clientWith(t, addr, api.Credential{Token: token}).Version(t.Context()); err == nil || !strings.Contains(err.Error(), "does not use TLS") || len(*seen) > 0 {
 		t.Errorf("an agent in plain: %v; it saw %q", err, *seen)

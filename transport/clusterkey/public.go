@@ -115,6 +115,10 @@ const PublicName = "people.rota"
 // ErrOtherCluster: the token was made for another cluster, or somebody sits in between.
 var ErrOtherCluster = errors.New("the token belongs to another cluster, not to the one at this address")
 
+// ErrNotReady means that a server has presented its key file's key, because it does not know the cluster's key.
+var ErrNotReady = errors.New("the server cannot accept tokens yet: it has not had a leader since it started, " +
+	"its cluster is not secured, or its key file lacks a key")
+
 // Pinned returns how a person with a token calls a node: what answers must have the key that the
 // pin names.
 func Pinned(pin string) *tls.Config {
@@ -123,10 +127,15 @@ func Pinned(pin string) *tls.Config {
 		// What this leaves out is of no use here: the very key is compared.
 		InsecureSkipVerify: true,
 		VerifyConnection: func(state tls.ConnectionState) error {
-			if got, err := pinOf(state.PeerCertificates[0].PublicKey); err != nil || got != pin {
-				return ErrOtherCluster
+			presented := state.PeerCertificates[0]
+			got, err := pinOf(presented.PublicKey)
+			switch {
+			case err == nil && got == pin:
+				return nil
+			case presented.Subject.CommonName == NodeName:
+				return ErrNotReady
 			}
-			return nil
+			return ErrOtherCluster
 		},
 	}
 }

@@ -111,6 +111,7 @@ func (m *machine) ask(ctx context.Context, addrs string, own bool) error {
 		return err
 	}
 	defer client.Close()
+	client.IgnoreProxy()
 	if err := client.SetCredential(api.Credential{Keys: m.keys}); err != nil {
 		return err
 	}
@@ -225,7 +226,7 @@ func answersHealth(ctx context.Context, addr string) bool {
 	if err != nil {
 		return false
 	}
-	resp, err := http.DefaultClient.Do(req)
+	resp, err := (&http.Transport{DisableKeepAlives: true}).RoundTrip(req) // without a proxy
 	if err != nil {
 		return false
 	}

@@ -117,6 +117,8 @@ func checkServers(_ context.Context, m *machine) (found []Finding) {
 		case errors.Is(s.handshakeErr, clusterkey.ErrOtherCluster):
 			found = append(found, problem("correct join in "+m.file+"; or, to join that cluster, use one of its tokens and an empty data directory",
 				"%s belongs to another cluster: its TLS key is not the one that this worker expects", s.addr))
+		case errors.Is(s.handshakeErr, clusterkey.ErrNotReady):
+			found = append(found, problem("run rota health on that server", "%s: %v", s.addr, clusterkey.ErrNotReady))
 		case s.handshakeErr != nil:
 			found = append(found, problem("join must name the HTTP port (7700 by default) of a server in a secured cluster, and no proxy may terminate TLS",
 				"the TLS handshake with %s failed: %v", s.addr, s.handshakeErr))

@@ -144,7 +144,7 @@ func (a *App) inContext(err error) error {
 		return noTokenError{err}
 	}
 	if a.used.name == "" || code != api.CodeUnauthorized && code != api.CodeForbidden &&
-		!errors.Is(err, api.ErrNoServer) && !errors.Is(err, clusterkey.ErrOtherCluster) {
+		!errors.Is(err, api.ErrNoServer) && !errors.Is(err, clusterkey.ErrOtherCluster) && !errors.Is(err, clusterkey.ErrNotReady) {
 		return err
 	}
 	return fmt.Errorf("context %s: %w", a.used.name, err)
