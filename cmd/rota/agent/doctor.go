@@ -12,6 +12,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/transport"
@@ -35,6 +36,10 @@ func LinkOf(dataDir string, keys *clusterkey.Ring) (*transport.Link, error) {
 	}
 	return link, nil
 }
+
+// RaftDamage returns the reason for which an agent would refuse its Raft data as corrupt, or "". The agent must not be
+// running.
+func RaftDamage(cfg *Config) (string, error) { return raftnode.Damage((*config.Config)(cfg).RaftDir()) }
 
 // OIDCOf returns the OIDC provider of a configuration, or nil if it has none. It reads the files that the oidc block names.
 func OIDCOf(cfg *Config) (*httpapi.OIDC, error) {

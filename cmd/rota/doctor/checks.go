@@ -31,6 +31,7 @@ func checks() []check {
 		{"disk", true, checkDisk},
 		{"disk-speed", true, checkDiskSpeed},
 		{"raft", true, checkRaft},
+		{"raft-data", true, checkRaftData},
 		{"format-hold", true, checkFormatHold},
 		{"start", true, checkStart},
 		{"limits", false, checkLimits},

@@ -119,7 +119,7 @@ func TestHealthyMachine(t *testing.T) {
 		seen[f.Check] = true
 	}
 	for _, c := range checks() {
-		if !seen[c.name] && c.name != "service" && c.name != "raft" { // these need a running agent
+		if !seen[c.name] && c.name != "service" && c.name != "raft" && c.name != "raft-data" { // these need an agent that runs, or has run
 			t.Errorf("%s says nothing", c.name)
 		}
 		if len(c.name) > nameWidth {

@@ -39,8 +39,9 @@ func checkKey(ctx context.Context, m *machine) []Finding {
 	if m.keys == nil {
 		return []Finding{warn("rota secure --help", "there is no key file: anyone who reaches the ports can run programs here")}
 	}
-	if who := otherReaders(path); who != "" {
-		return []Finding{warn("chown root: "+path+" && chmod 0600 "+path, "%s: %s can read it, which gives admin access to the cluster", path, who)}
+	uid, gid := m.agentAccount()
+	if who := otherReaders(path, uid, gid); who != "" {
+		return []Finding{warn("chown "+userName(uid)+": "+path+" && chmod 0600 "+path, "%s: %s can read it, which gives admin access to the cluster", path, who)}
 	}
 	if m.isAlone() {
 		return []Finding{ok("%s, %s", m.keys.IDs(), path)}
@@ -125,29 +126,50 @@ func (m *machine) keyFault(p peer, path string, err error) Finding {
 	return fail("rota secure, on "+anyNode, "%s", strings.ReplaceAll(err.Error(), p.gossip, "that node"))
 }
 
-// otherReaders names who besides root and this user can read the key file; empty: nobody.
-func otherReaders(path string) string {
+// agentAccount returns the IDs of the agent's user and group: those of the unit's user, or else of the data directory.
+// If neither is known, the agent is assumed to run as the current user.
+func (m *machine) agentAccount() (uid, gid string) {
+	if name := m.unit["User"]; name != "" {
+		if u, err := user.Lookup(name); err == nil {
+			return u.Uid, u.Gid
+		}
+	}
+	if info, err := os.Stat(m.cfg.DataDir); err == nil {
+		return ownerOf(info)
+	}
+	return strconv.Itoa(os.Geteuid()), "0"
+}
+
+func ownerOf(info fs.FileInfo) (uid, gid string) {
+	st, known := info.Sys().(*syscall.Stat_t)
+	if !known {
+		return "0", "0"
+	}
+	return strconv.Itoa(int(st.Uid)), strconv.Itoa(int(st.Gid))
+}
+
+// otherReaders names who can read the key file besides root and the agent's user and group, or returns "".
+func otherReaders(path, agentUID, agentGID string) string {
 	info, err := os.Stat(path)
 	if err != nil {
 		return ""
 	}
-	st, known := info.Sys().(*syscall.Stat_t)
-	if !known {
+	uid, gid := ownerOf(info)
+	if uid != "0" && uid != agentUID {
+		return "user " + userName(uid)
+	}
+	if info.Mode().Perm()&0o040 == 0 || gid == "0" || gid == agentGID && agentUID != "0" {
 		return ""
 	}
-	if st.Uid != 0 && int(st.Uid) != os.Geteuid() {
-		id := strconv.Itoa(int(st.Uid))
-		if u, err := user.LookupId(id); err == nil {
-			id = u.Username
-		}
-		return "user " + id
+	if g, err := user.LookupGroupId(gid); err == nil {
+		gid = g.Name
 	}
-	if info.Mode().Perm()&0o040 != 0 && st.Gid != 0 {
-		id := strconv.Itoa(int(st.Gid))
-		if g, err := user.LookupGroupId(id); err == nil {
-			id = g.Name
-		}
-		return "group " + id
+	return "group " + gid
+}
+
+func userName(uid string) string {
+	if u, err := user.LookupId(uid); err == nil {
+		return u.Username
 	}
-	return ""
+	return uid
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -12,6 +13,25 @@ func raftChecks() []string { return []string{api.CheckTimings, api.CheckElection
 
 // notAboutRaft returns checks that doctor skips. They are expensive, and every version of the agent knows their names.
 func notAboutRaft() []string { return []string{api.CheckFailing, api.CheckMissed, api.CheckWaiting} }
+
+// checkRaftData finds the damage that keeps a stopped agent from starting. A running agent has checked its data itself.
+func checkRaftData(_ context.Context, m *machine) []Finding {
+	if m.running || m.id == "" {
+		return nil
+	}
+	damage, err := agent.RaftDamage(&m.cfg)
+	if started, _ := agent.Runs(m.cfg.DataDir); started {
+		return nil
+	}
+	switch {
+	case err != nil:
+		return []Finding{skip("the Raft data cannot be examined: %v", err)}
+	case damage != "":
+		return []Finding{fail("check the disk, move "+m.cfg.DataDir+" away, and start the agent, which then joins as a new node; "+
+			"if this was the only server, restore a backup", "%s", damage)}
+	}
+	return []Finding{ok("the Raft log is intact")}
+}
 
 // checkRaft reports Raft's timings, and warns of repeated elections and of disks that the running agents find slow. It
 // has no findings if no agent has reported these.

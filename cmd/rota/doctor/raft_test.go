@@ -1,6 +1,10 @@
 package doctor
 
 import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -21,4 +25,23 @@ func TestRaftRepeatsTheClustersFindings(t *testing.T) {
 	if got := checkRaft(t.Context(), &machine{}); got != nil {
 		t.Errorf("without a cluster: %v", got)
 	}
+}
+
+func TestCorruptRaftLog(t *testing.T) {
+	dir := t.TempDir()
+	log := filepath.Join(dir, "raft", "raft.db")
+	if err := errors.Join(
+		os.WriteFile(filepath.Join(dir, "node-id"), []byte("33333333-3333-4333-8333-333333333333\n"), 0o600), os.Mkdir(filepath.Dir(log), 0o700),
+	); err != nil {
+		t.Fatal(err)
+	}
+	file := settings(t, ports(t, "127.0.0.1"), fmt.Sprintf("data_dir = %q", dir))
+	want(t, look(t, file, healthy()), "raft-data", OK)
+	if entries, _ := os.ReadDir(filepath.Dir(log)); len(entries) > 0 {
+		t.Errorf("the check has created %v", entries)
+	}
+	if err := os.WriteFile(log, make([]byte, 20_000), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	want(t, look(t, file, healthy()), "raft-data", Fail, "raft data is corrupt: "+log, "move "+dir+" away")
 }

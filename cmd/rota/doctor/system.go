@@ -65,7 +65,7 @@ func showService(ctx context.Context) (map[string]string, error) {
 	if _, err := os.Stat("/run/systemd/system"); err != nil {
 		return nil, nil //nolint:nilerr // systemd does not run here, which is no fault
 	}
-	out, err := exec.CommandContext(ctx, "systemctl", "show", unit, "--property=LoadState,Delegate,KillMode,LimitNOFILE,ExecStart,ExecStopPost,TimeoutStopUSec").Output()
+	out, err := exec.CommandContext(ctx, "systemctl", "show", unit, "--property=LoadState,Delegate,KillMode,LimitNOFILE,ExecStart,ExecStopPost,TimeoutStopUSec,User").Output()
 	if err != nil {
 		return nil, fmt.Errorf("querying systemd for %s: %w", unit, err)
 	}
