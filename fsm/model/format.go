@@ -134,6 +134,17 @@ func (s *Settings) CheckSpec(spec *JobSpec) error {
 	return fmt.Errorf("job %s cannot use %s: %w", spec.Key(), strings.Join(names, " and "), s.requireFormat(need))
 }
 
+// UnsupportedRemovals names the parts of a job that are in before but not in after, and that need a newer log format
+// than that of s.
+func (s *Settings) UnsupportedRemovals(before, after *JobSpec) (names []string) {
+	for _, part := range specFeatures {
+		if !s.Supports(part.feature) && part.usedBy(before) && !part.usedBy(after) {
+			names = append(names, part.name)
+		}
+	}
+	return names
+}
+
 // CheckFormat refuses a command that the cluster may not write yet. Pass only the opcode that is being proposed or
 // applied; for anything else use [Settings.CheckFeature].
 func (s *Settings) CheckFormat(op Opcode) error { return s.requireFormat(FormatOf(op)) }

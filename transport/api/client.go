@@ -193,7 +193,10 @@ func (c *Client) call(ctx context.Context, r request, out any) (uint64, error) {
 	if out == nil {
 		_, err = io.Copy(io.Discard, io.LimitReader(resp.Body, maxAnswer))
 	} else {
-		err = json.NewDecoder(io.LimitReader(resp.Body, maxAnswer)).Decode(out)
+		err = decodeResponse(ctx, json.NewDecoder(io.LimitReader(resp.Body, maxAnswer)), out)
+	}
+	if errors.Is(err, ErrUnknownFields) {
+		return 0, err
 	}
 	if err != nil {
 		return 0, c.broken(r, fmt.Errorf("reading the response: %w", err))

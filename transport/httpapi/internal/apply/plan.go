@@ -28,7 +28,7 @@ func (a *API) PlanJobs(w http.ResponseWriter, r *http.Request) error {
 func (a *API) plan(w http.ResponseWriter, r *http.Request, put api.PutJobs, withBody bool) error {
 	bare := put
 	bare.Sources = nil
-	command, tried, err := a.applyPut(w, r, &bare, true)
+	command, tried, err := a.applyPut(w, r, &bare, &model.Settings{Format: model.Format}, true)
 	if err != nil {
 		return err
 	}

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"mime"
 	"net/http"
 	"net/url"
 	"slices"
@@ -47,7 +46,7 @@ func (a *API) put(w http.ResponseWriter, r *http.Request, dry bool) error {
 	put.Shadow = put.Shadow || shadow
 	a.dropUnchanged(r, &put)
 	return withFreshPins(func() error {
-		_, answer, err := a.applyPut(w, r, &put, dry)
+		_, answer, err := a.applyPut(w, r, &put, authorOf(r), dry)
 		if err != nil {
 			return err
 		}
@@ -203,8 +202,12 @@ func (a *API) commitPut(r *http.Request, jobs *model.PutJobs, put *api.PutJobs, 
 }
 
 // applyPut prepares and commits a request. It sets the index of the response, and returns the command and the body.
-func (a *API) applyPut(w http.ResponseWriter, r *http.Request, put *api.PutJobs, dry bool) (*prepared, api.PutAnswer, error) {
+// author supports the features that are known to the program that has produced put.
+func (a *API) applyPut(w http.ResponseWriter, r *http.Request, put *api.PutJobs, author *model.Settings, dry bool) (*prepared, api.PutAnswer, error) {
 	jobs, err := a.preparePut(r, put)
+	if err == nil {
+		err = checkNothingDropped(a.View(r), author, jobs)
+	}
 	if err != nil {
 		return nil, api.PutAnswer{}, err
 	}
@@ -238,7 +241,7 @@ func (a *API) bodyOf(r *http.Request) (put api.PutJobs, err error) {
 	if err != nil {
 		return put, decode.BodyError(err)
 	}
-	if kind, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err == nil && kind == "application/json" {
+	if decode.IsJSON(r) {
 		return bodyOfJSON(body, ns)
 	}
 	var diagnostics []api.Diagnostic

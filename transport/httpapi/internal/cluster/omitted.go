@@ -5,11 +5,11 @@ import (
 	"encoding/json"
 	"net/http"
 	"reflect"
-	"strconv"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 )
 
 // laterSettings maps the JSON name of each setting that the first release did not have to the feature that added it.
@@ -45,7 +45,7 @@ func withOmitted(r *http.Request, body []byte, put *api.PutSettings, current *mo
 	given := fieldsOf(body)
 	scaling := fieldsOf(given["autoscale"])
 	client, declared := clientVersion(r, given, scaling)
-	sendsAll := declared || isRota(r) || put.IfIndex != 0
+	sendsAll := declared || decode.IsRota(r) || put.IfIndex != 0
 	isUnknown := func(name string) bool { return !client.Supports(laterSettings[name]) }
 
 	next := put.ClusterSettings
@@ -64,17 +64,14 @@ func withOmitted(r *http.Request, body []byte, put *api.PutSettings, current *mo
 	return next
 }
 
-// isRota reports whether the request is from rota's own client, which has named itself since the second release.
-func isRota(r *http.Request) bool { return r.UserAgent() == "rota" }
-
 // clientVersion returns settings that support the features that the client knows. If the client has not declared its
 // log format, that is inferred from the fields that it has sent.
 func clientVersion(r *http.Request, sent ...jsonFields) (client model.Settings, declared bool) {
-	if format, err := strconv.Atoi(r.Header.Get(api.HeaderClientFormat)); err == nil {
+	if format, ok := decode.ClientFormat(r); ok {
 		return model.Settings{Format: format}, true
 	}
 	var newest model.Feature
-	if isRota(r) {
+	if decode.IsRota(r) {
 		newest = model.FeatureScalingLimits
 	}
 	for _, fields := range sent {

@@ -62,14 +62,15 @@ func exportCommand(a *app.App) *cobra.Command {
 
 // readExport reads the job that args names or, without one, all objects of a namespace or of api.AllNamespaces.
 func readExport(ctx context.Context, a *app.App, client *api.Client, namespace string, args []string) (*export.Content, error) {
-	stored, err := readDeclarations(ctx, client, func(kind string) bool {
+	complete := api.RequireKnownFields(ctx)
+	stored, err := readDeclarations(complete, client, func(kind string) bool {
 		return kind == pruneDefaults || len(args) == 0 && (kind != prunePools || namespace == api.AllNamespaces)
 	})
 	if err != nil {
 		return nil, err
 	}
 	if len(args) > 0 {
-		job, err := client.Job(ctx, a.JobKey(args[0]), 0)
+		job, err := client.Job(complete, a.JobKey(args[0]), 0)
 		if err != nil {
 			return nil, err
 		}
@@ -79,7 +80,7 @@ func readExport(ctx context.Context, a *app.App, client *api.Client, namespace s
 	if err != nil {
 		return nil, err
 	}
-	jobs, err := readJobs(ctx, client, keys)
+	jobs, err := readJobs(complete, client, keys)
 	if namespace != api.AllNamespaces {
 		stored.Receivers = slices.DeleteFunc(stored.Receivers, func(r model.ReceiverSpec) bool { return r.Namespace != namespace || r.IsHeartbeat() })
 		stored.Calendars = slices.DeleteFunc(stored.Calendars, func(c model.WorkCalendar) bool { return c.Namespace != namespace })

@@ -1,6 +1,7 @@
 package jobs
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -25,7 +26,11 @@ func jobCommand(a *app.App) *cobra.Command {
   rota job web/backup --version 3`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-			job, err := client.Job(cmd.Context(), a.JobKey(args[0]), version)
+			job, err := client.Job(api.RequireKnownFields(cmd.Context()), a.JobKey(args[0]), version)
+			if errors.Is(err, api.ErrUnknownFields) { // a script may apply the printed spec
+				app.Warn(cmd.ErrOrStderr(), []string{err.Error()})
+				job, err = client.Job(cmd.Context(), a.JobKey(args[0]), version)
+			}
 			if err != nil {
 				return err
 			}

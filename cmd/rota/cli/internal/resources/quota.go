@@ -123,7 +123,7 @@ stop running work or delete jobs.`,
 
 // currentLimits returns the limits that the leader has for a namespace. They are empty if it has no quota.
 func currentLimits(cmd *cobra.Command, client *api.Client, namespace string) (model.QuotaLimits, error) {
-	list, err := app.Collect(0, app.Pages(cmd.Context(), client.Quotas, api.Read{Consistent: true}))
+	list, err := app.Collect(0, app.Pages(api.RequireKnownFields(cmd.Context()), client.Quotas, api.Read{Consistent: true}))
 	for i := range list.Items {
 		if list.Items[i].Namespace == namespace {
 			return list.Items[i].QuotaLimits, nil
