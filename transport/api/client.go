@@ -88,7 +88,7 @@ func NewClientOver(addr string, dial func(ctx context.Context, network, addr str
 		return nil, err
 	}
 	transport := &http.Transport{
-		Proxy:                  proxyFromEnvironment,
+		Proxy:                  proxyFromEnvironment(),
 		OnProxyConnectResponse: checkTunnel,
 		DialContext:            dial,
 		MaxIdleConnsPerHost:    16,

@@ -9,15 +9,21 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+
+	"golang.org/x/net/http/httpproxy"
 )
 
-// proxyFromEnvironment is like http.ProxyFromEnvironment, but never chooses a proxy for an address of this machine.
-func proxyFromEnvironment(req *http.Request) (*url.URL, error) {
-	proxy, err := http.ProxyFromEnvironment(req)
-	if proxy != nil && isOwnAddress(req.URL.Hostname()) {
-		return nil, nil
+// proxyFromEnvironment returns a function like http.ProxyFromEnvironment that never chooses a proxy for an address of
+// this machine.
+func proxyFromEnvironment() func(*http.Request) (*url.URL, error) {
+	proxyFor := httpproxy.FromEnvironment().ProxyFunc()
+	return func(req *http.Request) (*url.URL, error) {
+		proxy, err := proxyFor(req.URL)
+		if proxy != nil && isOwnAddress(req.URL.Hostname()) {
+			return nil, nil
+		}
+		return proxy, err
 	}
-	return proxy, err
 }
 
 func isOwnAddress(host string) bool {

@@ -1,46 +1,78 @@
-package api
+package api_test
 
 import (
+	"context"
+	"errors"
+	"net"
 	"net/http"
 	"net/http/httptest"
-	"net/url"
 	"strings"
 	"testing"
+
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
-func TestAFailingProxyIsNamed(t *testing.T) {
-	refusing := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) }))
-	defer refusing.Close()
-	stopped := httptest.NewServer(nil)
-	stopped.Close()
-	for _, c := range []struct {
-		proxy      *httptest.Server
-		addr, want string
-	}{
-		{refusing, "https://127.0.0.2:1", "the proxy refused the connection with status 403; $HTTPS_PROXY"},
-		{refusing, "https://127.0.0.2:1,https://127.0.0.3:1", "the proxy refused the connection with status 403; $HTTPS_PROXY"},
-		{refusing, "http://127.0.0.2:1", "403 Forbidden; $HTTP_PROXY"},
-		{stopped, "https://127.0.0.2:1", "the proxy is unreachable: the connection was refused; $HTTPS_PROXY"},
-	} {
-		client, err := NewClient(c.addr)
-		if err != nil {
-			t.Fatal(err)
+var errDirect = errors.New("a direct connection")
+
+// writeThrough sends a write with the proxy in the environment. A direct connection fails with errDirect.
+func writeThrough(t *testing.T, proxy, addr string, prepare ...func(*api.Client)) error {
+	t.Helper()
+	for name, value := range map[string]string{"HTTP_PROXY": "http://ann:Pa55word@" + proxy, "HTTPS_PROXY": "http://ann:Pa55word@" + proxy, "NO_PROXY": "none.example"} {
+		t.Setenv(name, value)
+	}
+	client, err := api.NewClientOver(addr, func(ctx context.Context, network, to string) (net.Conn, error) {
+		if to != proxy {
+			return nil, errDirect
 		}
-		host := c.proxy.Listener.Addr().String()
-		client.http.Transport.(*http.Transport).Proxy = http.ProxyURL(&url.URL{Scheme: "http", Host: host, User: url.UserPassword("ann", "Pa55word")})
-		_, err = client.ResumeAutoscale(t.Context())
-		client.Close()
-		want := c.want + " sends requests to the proxy " + host + ": to connect directly, add 127.0.0.2 to $NO_PROXY"
-		if err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "Pa55word") || ErrorCode(err) == CodeUnknownFate {
+		return new(net.Dialer).DialContext(ctx, network, to)
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer client.Close()
+	for _, p := range prepare {
+		p(client)
+	}
+	_, err = client.ResumeAutoscale(t.Context())
+	return err
+}
+
+func refusingProxy(t *testing.T) string {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusForbidden) }))
+	t.Cleanup(server.Close)
+	return server.Listener.Addr().String()
+}
+
+func TestAFailingProxyIsNamed(t *testing.T) {
+	refusing, stopped := refusingProxy(t), httptest.NewServer(nil)
+	stopped.Close()
+	for _, c := range []struct{ proxy, addr, want string }{
+		{refusing, "https://n1.example", "the proxy refused the connection with status 403; $HTTPS_PROXY"},
+		{refusing, "https://n1.example,https://n2.example", "the proxy refused the connection with status 403; $HTTPS_PROXY"},
+		{refusing, "http://n1.example", "403 Forbidden; $HTTP_PROXY"},
+		{stopped.Listener.Addr().String(), "https://n1.example", "the proxy is unreachable: the connection was refused; $HTTPS_PROXY"},
+	} {
+		err := writeThrough(t, c.proxy, c.addr)
+		want := c.want + " sends requests to the proxy " + c.proxy + ": to connect directly, add n1.example to $NO_PROXY"
+		if err == nil || !strings.Contains(err.Error(), want) || strings.Contains(err.Error(), "Pa55word") || api.ErrorCode(err) == api.CodeUnknownFate {
 			t.Errorf("%s: got %v, want %s", c.addr, err, want)
 		}
 	}
 }
 
-func TestOwnAddresses(t *testing.T) {
-	for host, want := range map[string]bool{"127.0.0.1": true, "233.252.0.1": false, "rota.example": false} {
-		if isOwnAddress(host) != want {
-			t.Errorf("isOwnAddress(%s) is not %t", host, want)
+func TestDirectConnectionsDespiteAProxy(t *testing.T) {
+	proxy := refusingProxy(t)
+	if err := writeThrough(t, proxy, "n1.example", (*api.Client).IgnoreProxy); !errors.Is(err, errDirect) {
+		t.Errorf("with IgnoreProxy: %v", err)
+	}
+	own, err := net.InterfaceAddrs()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, addr := range own {
+		ip, _, _ := net.ParseCIDR(addr.String())
+		if err := writeThrough(t, proxy, ip.String()); !errors.Is(err, errDirect) {
+			t.Errorf("this machine's address %s: %v", ip, err)
 		}
 	}
 }
