@@ -27,6 +27,9 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
+      - name: Allow user namespaces without root
+        # Ubuntu 24.04 restricts them with AppArmor. The tests of isolated tasks and rootless containers need them.
+        run: sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run .ci/run as root
         # Ubuntu ships Chromium only as a snap, so the tests use the runner's Chrome.
         run: |
