@@ -239,10 +239,16 @@ func (t *try) addRecipients(c *smtp.Client) error {
 	return nil
 }
 
+// passwordsDisabled matches the replies with which Microsoft 365 refuses even a correct password.
+var passwordsDisabled = lazyregexp.New(`(?i)^5\.7\.(139|30)\b.*(SmtpClientAuthentication|basic authentication|security defaults|did not meet the criteria)`)
+
 func (t *try) mailError(what string, err error, advice string) error {
 	text := err.Error()
 	if reply, ok := errors.AsType[*textproto.Error](err); ok {
 		text = fmt.Sprintf("%d %s", reply.Code, reply.Msg)
+		if passwordsDisabled().MatchString(reply.Msg) {
+			advice = "Microsoft 365 does not accept passwords for SMTP by default: send through a relay or a connector, without username and password"
+		}
 	}
 	return fmt.Errorf("%s: %s; %s", what, shown([]byte(t.hide(model.Clip(text, maxAnswer)))), advice)
 }

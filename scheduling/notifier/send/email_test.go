@@ -9,6 +9,7 @@ import (
 	"io"
 	"net"
 	"net/http/httptest"
+	"net/textproto"
 	"slices"
 	"strings"
 	"testing"
@@ -148,6 +149,21 @@ func TestAMailServerThatStalls(t *testing.T) {
 			fails(t, err, "canceled")
 		case err != nil:
 			t.Errorf("the mail was taken: %v", err)
+		}
+	}
+}
+
+func TestDisabledPasswordsAreNotBlamedOnThePassword(t *testing.T) {
+	attempt := &try{spec: &model.ReceiverSpec{}}
+	for reply, disabled := range map[string]bool{
+		"5.7.139 Authentication unsuccessful, SmtpClientAuthentication is disabled for the Tenant.": true,
+		"5.7.30 Basic authentication is not supported for Client Submission.":                       true,
+		"5.7.139 Authentication unsuccessful, the user credentials were incorrect.":                 false,
+		"5.7.8 Error: authentication failed":                                                        false,
+	} {
+		got := attempt.mailError("the login was refused", &textproto.Error{Code: 535, Msg: reply}, "check the password").Error()
+		if strings.Contains(got, "through a relay") != disabled || strings.Contains(got, "check the password") == disabled {
+			t.Errorf("%s: %s", reply, got)
 		}
 	}
 }
