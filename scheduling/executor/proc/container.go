@@ -3,6 +3,7 @@ package proc
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"golang.org/x/sys/unix"
@@ -52,6 +53,7 @@ func (m *Manager) containerGroup(req *StartRequest) (*cgroup.Group, error) {
 // is never killed: it has to remove the container, and each of its waits is bounded.
 func (a *attempt) signalContainer(sig unix.Signal) {
 	if sig == unix.SIGKILL {
+		a.killer.Monitor = a.pid
 		a.killer.Kill(a.group)
 	}
 	_ = a.signalMain(unix.SIGTERM) // ESRCH: it is over
@@ -82,7 +84,7 @@ func RootlessProblems(user, path string) []RootlessProblem {
 	}
 	host, account := podman.ThisHost(path), podman.Account{Name: id.name, Home: id.home, UID: id.uid}
 	problems := host.Problems(account)
-	if p := host.DNSProblem(account); p != nil {
+	if p := host.DNSProblem(account); p != nil && !slices.ContainsFunc(problems, func(other RootlessProblem) bool { return other.Fix == p.Fix }) {
 		problems = append(problems, *p)
 	}
 	return problems

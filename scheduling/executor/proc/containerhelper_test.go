@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"golang.org/x/sys/unix"
 
@@ -58,5 +59,41 @@ func TestAFailedContainerNamesWhatItsUserLacks(t *testing.T) {
 	r := h.run(req)
 	if r.Outcome != model.AttemptStartFailed || !strings.Contains(r.Error, "user 54321 does not own its home directory /,") {
 		t.Errorf("%s: %s", r.Outcome, r.Error)
+	}
+}
+
+// pastaPodman stands in for podman 5, whose shared pasta runs in a PID namespace of its own. The command that is
+// appended stands in for the container.
+const pastaPodman = `#!/bin/sh
+[ "$2" = start ] || exit 0
+dir=${0%/*}
+mkdir "$dir/rootless-netns"
+cp /bin/sleep "$dir/rootless-netns/pasta"
+helper=$(unshare --pid sh -c '"$0" 1000 >/dev/null 2>&1 & echo $!' "$dir/rootless-netns/pasta")
+until grep -q ^pasta "/proc/$helper/comm"; do :; done
+echo "$helper" >"$dir/pasta.pid"
+`
+
+func TestAKillSparesTheSharedPasta(t *testing.T) {
+	if os.Geteuid() != 0 {
+		t.Skip("needs root")
+	}
+	for name, container := range map[string]string{
+		"a running container":   `exec unshare --pid --fork sleep 1000`,
+		"before it has started": `exec sleep 1000`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			h, req, dir := fakePodman(t, pastaPodman+container)
+			req.Grace = 50 * time.Millisecond
+			h.start(req)
+			helper := pidFrom(t, filepath.Join(dir, "pasta.pid"))
+			if err := h.Kill(t.Context(), req.ID, "cancelled"); err != nil {
+				t.Fatal(err)
+			}
+			if r := h.result(); !isAlive(helper) {
+				t.Fatalf("pasta was killed: %+v: %s", r.ExitResult, r.Tail)
+			}
+			_ = unix.Kill(helper, unix.SIGKILL)
+		})
 	}
 }

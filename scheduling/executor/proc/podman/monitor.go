@@ -52,6 +52,7 @@ func Main() int {
 	runtime.LockOSThread() // groups and the parent-death signal are a thread's
 	m := &monitor{
 		name:     "rota-" + strings.ToLower(rand.Text()),
+		killer:   Killer{Monitor: os.Getpid()},
 		children: make(chan os.Signal, 1), term: make(chan os.Signal, 1), orphaned: make(chan struct{}),
 	}
 	signal.Notify(m.children, unix.SIGCHLD)
@@ -189,7 +190,7 @@ func (m *monitor) start() (syscall.WaitStatus, error) {
 		case m.isOrphaned():
 			m.killer.Kill(m.group)
 		case m.stopped && !asked: // not the init, which would send a second one
-			heard, asked = signalInside(m.group, false, unix.SIGTERM, unix.SIGCONT), true
+			heard, asked = m.killer.signalInside(m.group, false, unix.SIGTERM, unix.SIGCONT), true
 		case m.stopped && !heard: // the program was yet to start
 			m.killer.killInside(m.group)
 		}

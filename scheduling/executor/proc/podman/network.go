@@ -34,7 +34,7 @@ func (m *monitor) checkDNS(host Host) error {
 // attempt, the other containers would lose their network. It must be called after podman start has exited.
 func (m *monitor) releaseHelpers() {
 	for _, pid := range m.group.Members() {
-		if !isSharedHelper(strconv.Itoa(pid)) {
+		if !m.killer.isSharedHelper(pid) {
 			continue
 		}
 		if err := m.Group.Release(pid); err != nil && unix.Kill(pid, 0) == nil {
@@ -45,12 +45,13 @@ func (m *monitor) releaseHelpers() {
 
 // isSharedHelper reports whether a process is such a helper. A process of the container can take a helper's name, but it
 // is not a child of the monitor.
-func isSharedHelper(pid string) bool {
-	status, _ := os.ReadFile("/proc/" + pid + "/status")
-	line, _ := os.ReadFile("/proc/" + pid + "/cmdline")
-	if !strings.Contains(string(status), "\nPPid:\t"+strconv.Itoa(os.Getpid())+"\n") {
+func (k *Killer) isSharedHelper(pid int) bool {
+	dir := "/proc/" + strconv.Itoa(pid)
+	status, _ := os.ReadFile(dir + "/status")
+	if k.Monitor == 0 || !strings.Contains(string(status), "\nPPid:\t"+strconv.Itoa(k.Monitor)+"\n") {
 		return false
 	}
+	line, _ := os.ReadFile(dir + "/cmdline")
 	args := strings.Split(string(line), "\x00")
 	switch name, _, _ := strings.Cut(path.Base(args[0]), "."); name { // such as pasta.avx2
 	case "aardvark-dns", "dnsmasq":
