@@ -54,3 +54,6 @@ func (w *writer) container(c *Container) {
 	}
 	hclwriter.WriteList(&w.Writer, "volumes", append(volumes, c.Mounts...), Text.expression)
 }
+
+// RegistryLogin says how to replace the credentials of a registry. Podman's default file does not survive a reboot.
+const RegistryLogin = `run "podman login --authfile ~/.config/containers/auth.json REGISTRY" on the nodes, as the task's user`

@@ -79,7 +79,7 @@ func (r *reader) commonTask() draft.Task {
 func (r *reader) podFeatures() {
 	pod := r.pod
 	if pod.Skip("imagePullSecrets") {
-		r.note(pod, draft.Paused, `the pod had credentials for its registry: run "podman login" on the nodes`)
+		r.note(pod, draft.Paused, `the pod had credentials for its registry: `+draft.RegistryLogin)
 	}
 	account := cmp.Or(pod.String("serviceAccountName", "serviceAccount"), "default")
 	if pod.Bool(true, "automountServiceAccountToken") && account != "default" {

@@ -63,7 +63,7 @@ func (t *taskReader) containerFeatures() {
 		t.note(config, draft.Paused, "the container was in the network %s: create it with podman on the nodes, and set network", mode)
 	}
 	if config.Skip("auth") {
-		t.note(config, draft.Paused, `the task had credentials for its registry: run "podman login" on the nodes`)
+		t.note(config, draft.Paused, `the task had credentials for its registry: `+draft.RegistryLogin)
 	}
 	for _, key := range strings.Fields("privileged cap_add devices group_add extra_hosts dns_servers dns_search_domains pid_mode ipc_mode sysctl runtime load volume_driver") {
 		if config.Skip(key) {

@@ -90,7 +90,20 @@ func (h Host) Problems(a Account) (problems []Problem) {
 			symptoms: []string{"slirp4netns", "pasta"},
 		})
 	}
+	if h.exists("/run/systemd/system") && h.lacksLingering(a) {
+		problems = append(problems, Problem{
+			Text: fmt.Sprintf("user %s does not linger, so the directory /run/user/%d, which podman may need, exists only while the user is logged in", a.Name, a.UID),
+			Fix:  enableLinger + a.Name, symptoms: []string{"/run/user/"},
+		})
+	}
 	return problems
+}
+
+const enableLinger = "loginctl enable-linger "
+
+func (h Host) lacksLingering(a Account) bool {
+	_, err := h.stat("/var/lib/systemd/linger/" + a.Name)
+	return os.IsNotExist(err)
 }
 
 func (h Host) ownsHome(a Account) bool {
@@ -144,7 +157,7 @@ func (h Host) DNSProblem(a Account) *Problem {
 	}
 	return &Problem{
 		Text: fmt.Sprintf("user %s has no systemd instance, which podman needs for DNS in named networks", a.Name),
-		Fix:  "loginctl enable-linger " + a.Name,
+		Fix:  enableLinger + a.Name,
 	}
 }
 

@@ -19,6 +19,7 @@ func readyHost(changes map[string]string) Host {
 	for _, set := range []map[string]string{{
 		"etc/subuid": "bob:100000:65536\nann:165536:65536\n", "etc/subgid": "# comment\n1000:165536:65536",
 		"bin/newuidmap": "x", "bin/pasta": "x", "bin/systemd-run": "x", "run/systemd/system": "x", "run/user/1000/systemd/private": "x",
+		"var/lib/systemd/linger/ann": "x",
 	}, changes} {
 		for name, content := range set {
 			if files[name] = (&fstest.MapFile{Data: []byte(content)}); content == "" {
@@ -42,6 +43,9 @@ func TestProblemsOfRootlessPodman(t *testing.T) {
 		{map[string]string{"bin/newuidmap": ""}, `exec: "newuidmap"`, "newuidmap is not installed"},
 		{map[string]string{"proc/sys/user/max_user_namespaces": "0\n"}, "cannot re-exec process", "user namespaces are disabled"},
 		{map[string]string{"bin/pasta": ""}, "could not find pasta", "neither slirp4netns nor pasta"},
+		{map[string]string{"var/lib/systemd/linger/ann": ""}, "mkdir /run/user/1000: permission denied", "loginctl enable-linger ann"},
+		{map[string]string{"var/lib/systemd/linger/ann": ""}, "image not known", ""},
+		{map[string]string{"var/lib/systemd/linger/ann": "", "run/systemd/system": ""}, "mkdir /run/user/1000: permission denied", ""},
 	} {
 		host := readyHost(c.changes)
 		if got := host.Explain(ann, c.podmanError); !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
