@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -49,7 +50,7 @@ type discovered struct {
 // New returns a Provider for a valid configuration. It does not contact the provider.
 func New(cfg Config) *Provider {
 	transport := &http.Transport{
-		Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true,
+		Proxy: http.ProxyFromEnvironment, OnProxyConnectResponse: checkTunnel, DisableKeepAlives: true,
 		TLSClientConfig: &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: cfg.Roots},
 	}
 	if cfg.Proxy != nil {
@@ -59,6 +60,15 @@ func New(cfg Config) *Provider {
 		cfg: cfg, exchanges: limits.NewSlots(maxExchanges),
 		client: &http.Client{Transport: guardedTransport{transport}, Timeout: requestTimeout},
 	}
+}
+
+// checkTunnel names a proxy that refuses to connect, which net/http would report only by its status text.
+func checkTunnel(_ context.Context, proxy *url.URL, _ *http.Request, resp *http.Response) error {
+	if resp.StatusCode == http.StatusOK {
+		return nil
+	}
+	return fmt.Errorf("the proxy %s refused the connection with status %d: check the settings proxy and no_proxy or, without them, $HTTPS_PROXY and $NO_PROXY",
+		proxy.Host, resp.StatusCode)
 }
 
 // guardedTransport refuses unencrypted requests to other machines, and bounds responses.

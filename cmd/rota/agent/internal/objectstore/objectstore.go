@@ -74,6 +74,12 @@ func New(s Settings) (*Store, error) {
 		store.prefix += "/"
 	}
 	store.transport = &http.Transport{
+		OnProxyConnectResponse: func(_ context.Context, proxy *url.URL, _ *http.Request, resp *http.Response) error {
+			if resp.StatusCode == http.StatusOK {
+				return nil
+			}
+			return fmt.Errorf("the proxy %s refused the connection with status %d: check the settings proxy and no_proxy", proxy.Host, resp.StatusCode)
+		},
 		Proxy: s.Proxy, DialContext: (&net.Dialer{Timeout: 10 * time.Second}).DialContext, TLSHandshakeTimeout: 10 * time.Second,
 		ResponseHeaderTimeout: time.Minute, IdleConnTimeout: time.Minute, MaxIdleConnsPerHost: 16, DisableCompression: true,
 	}
