@@ -24,6 +24,9 @@ type Config struct {
 	AdvertisePort int
 	Attributes    Attributes // HTTPAddr and RaftAddr are required
 	Join          []string   // what CheckJoin takes (default port: BindPort); itself may be among them
+	// Servers returns the gossip addresses of the cluster's other servers, by their IDs. Those that gossip has not seen are
+	// contacted in addition to Join. It may be nil.
+	Servers func() map[string]string
 	// Resolver looks up the names in Join; nil: this machine's.
 	Resolver dnsname.Resolver
 	// MustJoin explains why BootstrapExpect is 0 although the node's settings have another value. It is usually empty.

@@ -196,6 +196,14 @@ func waitFor(t *testing.T, what string, ok func() bool) {
 	}
 }
 
+func TestServersAreFoundWithoutASeed(t *testing.T) {
+	a, b := node(t, "a", 31), node(t, "b", 32)
+	a.Join, b.Join = []string{"127.0.0.33"}, []string{"127.0.0.33"}
+	a.Servers = func() map[string]string { return map[string]string{b.NodeID: fmt.Sprintf("127.0.0.32:%d", testPort)} }
+	first, second := launch(t, a), launch(t, b)
+	waitFor(t, "both members", func() bool { return len(first.Members()) == 2 && len(second.Members()) == 2 })
+}
+
 func TestWipedNodeReplacesItsOldIdentity(t *testing.T) {
 	a, b := launch(t, node(t, "a", 31)), node(t, "b", 32)
 	old := launch(t, b)

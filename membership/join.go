@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// maxRejoinFailed bounds how many failed members a round looks for.
+// maxRejoinFailed is the number of failed members, and of unseen servers, that one round contacts.
 const maxRejoinFailed = 3
 
 // joinLoop joins until it has reached somebody, with a growing wait, and from
@@ -55,9 +55,8 @@ func jitter(d time.Duration) time.Duration {
 	return d/2 + rand.N(d/2+1)
 }
 
-// joinRound contacts the seeds that are not live members, and a few failed
-// members: after a partition the seeds alone may all sit on one side, or be
-// gone. It reports whether the node has company.
+// joinRound contacts the seeds that are not live members, and a few failed members and unseen servers, because the
+// seeds may all be gone, or be on one side of a partition. It reports whether the node has company.
 func (g *Gossip) joinRound() bool {
 	members := g.Members()
 	live := make(map[string]bool)
@@ -84,20 +83,39 @@ func (g *Gossip) joinRound() bool {
 	}
 	company, unnamed := g.contactNamed(named, live, company)
 	seeds := slices.Concat(g.seeds, named)
+	tried := func(addr string) bool { return live[addr] || slices.Contains(seeds, addr) }
+	company = g.contactSome(slices.DeleteFunc(g.unseenServers(), tried)) || company
 	g.noteRefusal(company, append(refused, unnamed...))
-	rand.Shuffle(len(failed), func(i, j int) { failed[i], failed[j] = failed[j], failed[i] })
-	failed = slices.DeleteFunc(failed, func(addr string) bool {
-		return live[addr] || slices.Contains(seeds, addr)
-	})
-	for _, addr := range failed[:min(len(failed), maxRejoinFailed)] {
-		g.contact(addr)
-	}
+	g.contactSome(slices.DeleteFunc(failed, tried))
 	if first := g.setJoined(company, seeds); first && g.cfg.OnMisplaced != nil {
 		if err := g.misplaced(seeds); err != nil {
 			g.cfg.OnMisplaced(err)
 		}
 	}
 	return company
+}
+
+// unseenServers returns the addresses of the cluster's servers that are not members.
+func (g *Gossip) unseenServers() (addrs []string) {
+	if g.cfg.Servers == nil {
+		return nil
+	}
+	for id, addr := range g.cfg.Servers() {
+		if _, seen := g.Member(id); !seen && addr != g.addr {
+			addrs = append(addrs, addr)
+		}
+	}
+	slices.Sort(addrs)
+	return addrs
+}
+
+// contactSome contacts a few random addresses of a list, and reports whether any of them responded.
+func (g *Gossip) contactSome(addrs []string) (reached bool) {
+	rand.Shuffle(len(addrs), func(i, j int) { addrs[i], addrs[j] = addrs[j], addrs[i] })
+	for _, addr := range addrs[:min(len(addrs), maxRejoinFailed)] {
+		reached = g.contact(addr) || reached
+	}
+	return reached
 }
 
 // contactNamed contacts the seeds that DNS names, in any order, until the node has company, and then a

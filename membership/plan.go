@@ -39,6 +39,8 @@ type planInput struct {
 	minFormat int
 	// nameOf returns the name of a server that gossip does not know; nil means none.
 	nameOf func(raft.ServerID) string
+	// silence returns for how long a server is known not to have responded to Raft.
+	silence func(raft.ServerID) time.Duration
 }
 
 // nextChange returns the most urgent step, and false when there is none. One
@@ -97,6 +99,8 @@ func (in planInput) goneForGood(s raft.Server) (reason string, gone bool) {
 		return "it was given up", true
 	case known && m.Status == StatusLeft:
 		return "it left", true
+	case in.responds(s.ID):
+		return "", false
 	case known && m.Status == StatusReplaced && in.hasNewHeir(m):
 		return "its place was taken by a node with a new identity", true
 	}
@@ -150,9 +154,15 @@ func (in planInput) longDead(s raft.Server) (reason string, dead bool) {
 	} else if !unseen {
 		return "", false
 	}
-	away := in.now.Sub(since)
-	return fmt.Sprintf("dead for %s", away.Round(time.Second)), away >= in.removeDeadAfter
+	away := min(in.now.Sub(since), in.silence(s.ID))
+	return fmt.Sprintf("dead for %s", away.Round(time.Second)), away >= in.removeDeadAfter && !in.responds(s.ID)
 }
+
+// silentAfter is how long a server must have ignored Raft before gossip's opinion of it counts.
+const silentAfter = 2 * time.Second
+
+// responds reports whether a server responds to Raft. Such a server is alive, even if gossip has lost it.
+func (in planInput) responds(id raft.ServerID) bool { return in.silence(id) < silentAfter }
 
 // spare reports whether the cluster can do without a dead server. Below the
 // least number of voters it cannot: a dead voter that returns with its disk may

@@ -1,6 +1,7 @@
 package membership
 
 import (
+	stdcmp "cmp"
 	"fmt"
 	"strings"
 	"testing"
@@ -60,16 +61,22 @@ func TestNextChange(t *testing.T) {
 		servers []raft.Server
 		members []Member
 		unseen  map[raft.ServerID]time.Time
-		want    string // kind and number, "" for nothing to do
+		silence time.Duration // of Raft; 0 for a day
+		want    string        // kind and number, "" for nothing to do
 	}{
-		"in step":                            {servers: voters(1, 2, 3), members: []Member{ok(1), ok(2), ok(3)}},
-		"a new member has no vote":           {servers: voters(1), members: []Member{ok(1), ok(2)}, want: "add as non-voter 2 Nonvoter"},
-		"a failed stranger is not added":     {servers: voters(1), members: []Member{ok(1), at(2, StatusFailed, fresh)}},
-		"left":                               {servers: voters(1, 2, 3), members: []Member{ok(1), ok(2), at(3, StatusLeft, 0)}, want: "remove 3 Voter"},
-		"left, the last but one":             {servers: voters(1, 2), members: []Member{ok(1), at(2, StatusLeft, 0)}, want: "remove 2 Voter"},
-		"left, but no majority would remain": {servers: voters(1, 2, 3, 4), members: []Member{ok(1), at(2, StatusLeft, 0), at(3, StatusFailed, 0), at(4, StatusFailed, 0)}},
-		"dead for a while":                   {servers: voters(1, 2, 3, 4), members: []Member{ok(1), ok(2), ok(3), at(4, StatusFailed, fresh)}},
-		"dead for long":                      {servers: voters(1, 2, 3, 4), members: []Member{ok(1), ok(2), ok(3), at(4, StatusFailed, old)}, want: "remove 4 Voter"},
+		"in step":                              {servers: voters(1, 2, 3), members: []Member{ok(1), ok(2), ok(3)}},
+		"a new member has no vote":             {servers: voters(1), members: []Member{ok(1), ok(2)}, want: "add as non-voter 2 Nonvoter"},
+		"a failed stranger is not added":       {servers: voters(1), members: []Member{ok(1), at(2, StatusFailed, fresh)}},
+		"left":                                 {servers: voters(1, 2, 3), members: []Member{ok(1), ok(2), at(3, StatusLeft, 0)}, want: "remove 3 Voter"},
+		"left, the last but one":               {servers: voters(1, 2), members: []Member{ok(1), at(2, StatusLeft, 0)}, want: "remove 2 Voter"},
+		"left, but no majority would remain":   {servers: voters(1, 2, 3, 4), members: []Member{ok(1), at(2, StatusLeft, 0), at(3, StatusFailed, 0), at(4, StatusFailed, 0)}},
+		"dead for a while":                     {servers: voters(1, 2, 3, 4), members: []Member{ok(1), ok(2), ok(3), at(4, StatusFailed, fresh)}},
+		"dead for long":                        {servers: voters(1, 2, 3, 4), members: []Member{ok(1), ok(2), ok(3), at(4, StatusFailed, old)}, want: "remove 4 Voter"},
+		"lost by gossip, but responds to Raft": {servers: voters(1, 2, 3, 4), members: []Member{ok(1), ok(2), ok(3), at(4, StatusFailed, old)}, silence: time.Millisecond},
+		"lost by gossip, and reloading":        {servers: voters(1, 2, 3, 4), members: []Member{ok(1), ok(2), ok(4)}, unseen: gone3(old), silence: time.Minute},
+		"lost by gossip, and a namesake joins": {
+			servers: voters(1, 2, 3), members: []Member{ok(1), ok(2), came(named(4, "n3"), 0)}, unseen: gone3(old), silence: time.Millisecond,
+		},
 		"dead for long, one of three voters": {servers: voters(1, 2, 3), members: []Member{ok(1), ok(2), at(3, StatusFailed, old)}},
 		"dead for long, a non-voter": {
 			servers: append(voters(1, 2, 3), server(4, raft.Nonvoter)),
@@ -139,7 +146,8 @@ func TestNextChange(t *testing.T) {
 			c, found := nextChange(planInput{
 				local: raft.ServerID(uid(1)), servers: tc.servers, members: tc.members, unseen: tc.unseen,
 				now: now, removeDeadAfter: 10 * time.Minute, minVoters: 3,
-				nameOf: func(id raft.ServerID) string { return "n" + strings.TrimLeft(string(id[len(id)-12:]), "0") },
+				silence: func(raft.ServerID) time.Duration { return stdcmp.Or(tc.silence, 24*time.Hour) },
+				nameOf:  func(id raft.ServerID) string { return "n" + strings.TrimLeft(string(id[len(id)-12:]), "0") },
 			})
 			got := ""
 			if found {

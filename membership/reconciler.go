@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"maps"
+	"math"
 	"strconv"
 	"sync/atomic"
 	"time"
@@ -55,6 +56,9 @@ type ReconcilerConfig struct {
 	NameOf func(id raft.ServerID) string
 	// RegionOf is like NameOf, for the server's region.
 	RegionOf func(id raft.ServerID) string
+	// LastResponse returns when a server last responded to this leader's Raft, or the zero time. A server that responds
+	// is not removed as dead. It may be nil.
+	LastResponse func(id raft.ServerID) time.Time
 	// LeaderRegion returns the preferred region of the leader, in which a voter is kept if possible. nil or an empty
 	// result means that there is no preference.
 	LeaderRegion func() string
@@ -110,6 +114,7 @@ type Reconciler struct {
 	config configLock                  // shared with autopilot
 	unseen map[raft.ServerID]time.Time // used by Run alone
 	heldUp map[string]bool             // newcomers of which the log says why they wait; as unseen
+	began  time.Time                   // when Run was called
 	// state is autopilot's latest view of the servers, or nil unless Run is running.
 	state atomic.Pointer[autopilot.State]
 }
@@ -130,7 +135,7 @@ func NewReconciler(cfg ReconcilerConfig) (*Reconciler, error) {
 // except for a change to which Raft has not responded two seconds later. Calls must not overlap, but a later leadership
 // may call Run again.
 func (r *Reconciler) Run(ctx context.Context) error {
-	r.unseen = make(map[raft.ServerID]time.Time)
+	r.unseen, r.began = make(map[raft.ServerID]time.Time), time.Now()
 	pilot := r.newAutopilot(ctx)
 	pilot.Start(ctx)
 	defer func() {
@@ -179,6 +184,7 @@ func (r *Reconciler) pass(ctx context.Context, members []Member) error {
 			minVoters:       r.cfg.MinVoters,
 			minFormat:       r.cfg.MinFormat(),
 			nameOf:          r.cfg.NameOf,
+			silence:         r.silence,
 		}
 		next, ok := nextChange(in)
 		if !ok {
@@ -190,6 +196,15 @@ func (r *Reconciler) pass(ctx context.Context, members []Member) error {
 		}
 	}
 	return nil
+}
+
+// silence returns for how long a server has not responded to Raft. It counts from the start of this leadership at the
+// earliest, because the server may have responded to the previous leader.
+func (r *Reconciler) silence(id raft.ServerID) time.Duration {
+	if r.cfg.LastResponse == nil {
+		return math.MaxInt64
+	}
+	return min(time.Since(r.cfg.LastResponse(id)), time.Since(r.began))
 }
 
 // explain logs once of each newcomer that it waits for its name.

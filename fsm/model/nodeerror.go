@@ -26,13 +26,15 @@ const (
 	NodeErrorStorage = "storage"
 	// NodeErrorFence means that the leader cannot fence a lost node.
 	NodeErrorFence = "fence"
+	// NodeErrorGossip means that a server's gossip does not reach other servers, although they are running.
+	NodeErrorGossip = "gossip"
 )
 
 // NodeErrorKinds returns the kinds of lasting errors, except for [ProblemUpgrade], which other problems have too.
 func NodeErrorKinds() []string {
 	return []string{
 		NodeErrorPathTrigger, NodeErrorBootTrigger, NodeErrorReload, NodeErrorSchedule, NodeErrorCallRefused, NodeErrorWorkerRefused,
-		NodeErrorSnapshot, NodeErrorSetting, NodeErrorKeyFile, NodeErrorStorage, NodeErrorFence,
+		NodeErrorSnapshot, NodeErrorSetting, NodeErrorKeyFile, NodeErrorStorage, NodeErrorFence, NodeErrorGossip,
 	}
 }
 

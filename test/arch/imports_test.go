@@ -88,6 +88,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/registrar":      {"fsm", "fsm/model"},
 	"cmd/rota/agent/internal/replicas":       {"cmd/rota/agent/internal/fanout", "cmd/rota/agent/internal/recovery", "fsm", "fsm/model", "membership", "transport"},
 	"cmd/rota/agent/internal/restore":        {"cmd/rota/agent/internal/proposer", "fsm", "fsm/model", "scheduling", "transport", "transport/httpapi", "transport/tick"},
+	"cmd/rota/agent/internal/roster":         {"membership", "transport/atomicfile", "transport/tick"},
 	"cmd/rota/agent/internal/security":       {"cmd/rota/agent/internal/datadir", "fsm", "fsm/model", "membership", "transport", "transport/clusterkey", "transport/tick"},
 	"cmd/rota/agent/internal/startcheck":     {"cmd/rota/agent/internal/datadir", "transport/tick"},
 	"cmd/rota/agent/internal/supervision":    {"cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/internal/systemd", "scheduling", "scheduling/executor/proc", "scheduling/executor/supervisor", "transport/dirtree"},

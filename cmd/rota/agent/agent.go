@@ -22,6 +22,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/relay"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/roster"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
@@ -158,6 +159,7 @@ type Agent struct {
 	reconciler   *membership.Reconciler
 	registrar    *registrar.Registrar
 	peers        *peers.Watcher
+	roster       *roster.Roster
 	relay        *relay.Relay
 	relayCalls   *relayCalls
 	// executorSocket is nil unless XXL-JOB executors may register with this server.
@@ -220,6 +222,7 @@ func (a *Agent) startLoops() {
 	run("heartbeat", a.heartbeats.run)
 	run("revocations", func(ctx context.Context) error { return a.leases.WatchRevocations(ctx, a.store) })
 	run("peers", a.peers.Run)
+	run("list of servers", func(ctx context.Context) error { return a.roster.Run(ctx, a.gossip, reconcileEvery*a.pace) })
 	run("bootstrap", a.bootstrapper.run)
 	run("http server", a.watchHTTP)
 	if a.seams.Stores == nil { // a simulation has no disk

@@ -26,6 +26,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/restore"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/roster"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
@@ -241,11 +242,12 @@ func (a *Agent) openGossip() error {
 	if mustJoin != "" {
 		said.BootstrapExpect = 0
 	}
+	a.roster = roster.Open(roster.Config{Self: a.self.ID, GossipPort: a.cfg.GossipPort, DataDir: a.cfg.DataDir, Servers: a.raft.Servers, Logger: a.logger})
 	a.gossip, err = membership.Start(membership.Config{
 		NodeID: a.self.ID, Name: a.self.Name, Incarnation: a.self.Incarnation,
 		BindAddr: a.cfg.Bind, BindPort: a.cfg.GossipPort,
 		AdvertiseAddr: a.cfg.Advertise, AdvertisePort: a.cfg.GossipPort,
-		Join: a.cfg.Join, Transport: a.seams.Gossip, Timing: a.seams.GossipTiming, Logger: a.logger, Library: a.log,
+		Join: a.cfg.Join, Servers: a.roster.Addresses, Transport: a.seams.Gossip, Timing: a.seams.GossipTiming, Logger: a.logger, Library: a.log,
 		Keys: a.security.GossipKeys(), Prober: transport.Prober{Link: a.security.Link(), Dial: a.seams.Dial},
 		Attributes: said, MustJoin: mustJoin, Alone: a.identity.Alone(), OnMisplaced: a.bootstrapper.misplaced,
 		Runs:      func(id string) bool { return id == a.self.ID || a.incarnations.Connected(id) },
@@ -265,6 +267,10 @@ func (a *Agent) openGossip() error {
 		},
 		Pace: a.pace, Members: a.gossip, Incarnations: a.incarnations, Died: a.raft.PeerDied,
 	})
+	return a.openReconciler()
+}
+
+func (a *Agent) openReconciler() (err error) {
 	a.reconciler, err = membership.NewReconciler(membership.ReconcilerConfig{
 		Raft: a.raft.Raft(), LocalID: raft.ServerID(a.self.ID), Members: a.gossip, Stats: a.fetchStats, Logger: a.logger, Library: a.log,
 		MinFormat: func() int { return a.store.Read().Settings().Format },
@@ -277,7 +283,7 @@ func (a *Agent) openGossip() error {
 			n := a.store.Read().Node(string(id))
 			return n != nil && n.Status == model.NodeLeft
 		},
-		NameOf: a.nameOf, RegionOf: a.regionOf,
+		NameOf: a.nameOf, RegionOf: a.regionOf, LastResponse: a.raft.LastResponse,
 		LeaderRegion: func() string { return a.store.Read().Settings().LeaderRegion },
 	})
 	return err

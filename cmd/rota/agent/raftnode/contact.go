@@ -88,6 +88,16 @@ func (c *contacts) accepted(id raft.ServerID, term, checks uint64) {
 	}
 }
 
+// LastResponse returns when a server last accepted this node as its leader. It returns the zero time if that is unknown.
+func (n *Node) LastResponse(id raft.ServerID) time.Time {
+	n.contacts.mu.Lock()
+	defer n.contacts.mu.Unlock()
+	if p := n.contacts.peers[id]; p != nil && p.accepted {
+		return p.heard
+	}
+	return time.Time{}
+}
+
 // hasQuorum reports whether a majority of the voters has accepted a request of the term that was sent after the check
 // began. This node counts if it is a voter.
 func (c *contacts) hasQuorum(servers []raft.Server, self raft.ServerID, term, check uint64) bool {
