@@ -20,6 +20,8 @@ type Security struct {
 	Certificate string `json:"certificate,omitempty"`
 	// Nodes lists the nodes that have not left the cluster, with their keys.
 	Nodes []NodeKey `json:"nodes"`
+	// Keys lists the keys with which the stored data is encrypted.
+	Keys []KeyUse `json:"keys,omitempty"`
 	// Callers lists the clients that have made requests without a credential since the node that they called got a key
 	// file, most recent first.
 	Callers []Caller `json:"callers"`
@@ -40,6 +42,18 @@ type NodeKey struct {
 	Key string `json:"key"`
 	// Status is the status of the node.
 	Status model.NodeStatus `json:"status"`
+}
+
+// KeyUse describes the stored data that is encrypted with one key of the key file.
+type KeyUse struct {
+	// Key identifies the key by four digits.
+	Key string `json:"key"`
+	// Secrets is true if the key encrypts at least one secret.
+	Secrets bool `json:"secrets"`
+	// Certificate is true if the key encrypts the private key of the cluster's certificate, which tokens and workers need.
+	Certificate bool `json:"certificate"`
+	// Missing is true if the node that responded cannot decrypt that data.
+	Missing bool `json:"missing"`
 }
 
 // Caller is a client that makes requests to a node without a credential.

@@ -15,7 +15,11 @@ import (
 )
 
 // Ring holds the keys of a file.
-type Ring struct{ keys []*key }
+type Ring struct {
+	keys []*key
+	// retired holds keys that were deleted from the file. They only decrypt.
+	retired []*key
+}
 
 // key is what one line opens.
 type key struct {

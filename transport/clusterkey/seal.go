@@ -5,6 +5,7 @@ import (
 	"crypto/cipher"
 	"errors"
 	"fmt"
+	"slices"
 )
 
 // ErrSealed: a value cannot be opened: it was sealed with a key that the file no longer has, for
@@ -49,7 +50,7 @@ func (r *Ring) Open(purpose string, sealed []byte) ([]byte, error) {
 	if len(sealed) < idSize {
 		return nil, ErrSealed
 	}
-	for _, k := range r.keys {
+	for _, k := range slices.Concat(r.keys, r.retired) {
 		if k.id != string(sealed[:idSize]) {
 			continue
 		}

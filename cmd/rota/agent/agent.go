@@ -244,6 +244,7 @@ func (a *Agent) startLoops() {
 		run("audit log", a.streamAudit)
 	}
 	run("security", a.security.Follow)
+	run("record of keys", a.security.RecordKeys)
 	run("watch of the leader", func(ctx context.Context) error {
 		return a.newNotifier(a.logger).WatchLeader(ctx, leadership{a.cluster})
 	})

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/keyrecord"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
@@ -40,6 +41,13 @@ func LinkOf(dataDir string, keys *clusterkey.Ring) (*transport.Link, error) {
 // RaftDamage returns the reason for which an agent would refuse its Raft data as corrupt, or "". The agent must not be
 // running.
 func RaftDamage(cfg *Config) (string, error) { return raftnode.Damage((*config.Config)(cfg).RaftDir()) }
+
+// MissingKeys returns the IDs of the keys that the data in a directory needed when its agent last ran, and that an agent
+// with the given key file would lack.
+func MissingKeys(dataDir string, keys *clusterkey.Ring) ([]string, error) {
+	record, err := keyrecord.Read(dataDir)
+	return record.Missing(keys), err
+}
 
 // OIDCOf returns the OIDC provider of a configuration, or nil if it has none. It reads the files that the oidc block names.
 func OIDCOf(cfg *Config) (*httpapi.OIDC, error) {

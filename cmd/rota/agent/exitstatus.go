@@ -5,6 +5,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/keyrecord"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/uplink"
@@ -33,7 +34,7 @@ func withStatus(err error) error {
 		datadir.ErrInUse, supervision.ErrOtherSupervisor, supervisor.ErrTooOld, proc.ErrLocked, proc.ErrUnsupported,
 		membership.ErrIdentityLost, membership.ErrIdentityCorrupt, membership.ErrOtherCluster, transport.ErrCopied, identity.ErrOldCopy, datadir.ErrNoKey,
 		raftnode.ErrCorrupt, raftnode.ErrLocked, model.ErrUnknownOpcode, replicas.ErrStateDiffers,
-		datadir.ErrOtherRole, uplink.ErrRefused, uplink.ErrIdentityCorrupt,
+		datadir.ErrOtherRole, keyrecord.ErrDropped, uplink.ErrRefused, uplink.ErrIdentityCorrupt,
 	} {
 		if errors.Is(err, lasting) {
 			return &statusError{err, supervisor.StatusRefused}

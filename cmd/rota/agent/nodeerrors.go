@@ -62,7 +62,7 @@ func (a *Agent) serverErrorChecks() []errorCheck {
 		errorCheck{model.NodeErrorGossip, "", memoryCheckEvery, (&gossipCheck{cluster: a.cluster}).check,
 			"gossip is split", `run "rota doctor" on these servers, and check that their gossip ports are open for TCP and UDP`},
 		errorCheck{model.NodeErrorKeyFile, "", machineCheckEvery, a.security.CheckKeys,
-			"the key file lacks a key", `add the missing key to the key file and reload the agent; "rota secret list" shows the key of each secret`},
+			"the key file lacks a key", `add that key's line to the key file, from another server or from the copy that you keep with your backups, and reload the agent; see "rota key status"`},
 		a.oldServersCheck(),
 	)
 }

@@ -39,6 +39,9 @@ func checkKey(ctx context.Context, m *machine) []Finding {
 	if m.keys == nil {
 		return []Finding{warn("rota secure --help", "there is no key file: anyone who reaches the ports can run programs here")}
 	}
+	if found := missingKeys(m, path); len(found) > 0 {
+		return found
+	}
 	uid, gid := m.agentAccount()
 	if who := otherReaders(path, uid, gid); who != "" {
 		return []Finding{warn("chown "+userName(uid)+": "+path+" && chmod 0600 "+path, "%s: %s can read it, which gives admin access to the cluster", path, who)}
@@ -47,6 +50,23 @@ func checkKey(ctx context.Context, m *machine) []Finding {
 		return []Finding{ok("%s, %s", m.keys.IDs(), path)}
 	}
 	return []Finding{ok("%s, %s; no responding node has a different key", m.keys.IDs(), path)}
+}
+
+// missingKeys reports the keys that the node's stored data needs, and that its key file lacks.
+func missingKeys(m *machine, path string) []Finding {
+	missing, err := agent.MissingKeys(m.cfg.DataDir, m.keys)
+	if err != nil {
+		return []Finding{skip("%v", err)}
+	}
+	if len(missing) == 0 {
+		return nil
+	}
+	ids := strings.Join(missing, ", ")
+	cure := "add the line of key " + ids + " to " + path + ", from another server or from the copy that you keep with your backups"
+	if !m.running && len(m.peers) > 0 {
+		return []Finding{warn(cure, "%s lacks key %s, which secrets or tokens needed when this node last ran; that is fine if the key was replaced since", path, ids)}
+	}
+	return []Finding{fail(cure, "%s lacks key %s, which secrets or tokens need", path, ids)}
 }
 
 func keyCure(m *machine, path string) string {

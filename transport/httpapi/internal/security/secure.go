@@ -37,6 +37,16 @@ func (a *API) dev() bool {
 	return ok && node.Dev()
 }
 
+// keyUses returns the keys that the stored data needs. A [Security] reports them with an optional method.
+func (a *API) keyUses(v *fsm.View) []api.KeyUse {
+	if node, ok := a.Security.(interface {
+		KeyUses(*fsm.View) []api.KeyUse
+	}); ok {
+		return node.KeyUses(v)
+	}
+	return nil
+}
+
 // GetSecurity serves GET /v1/secure.
 func (a *API) GetSecurity(w http.ResponseWriter, r *http.Request) error {
 	return respond.JSON(w, http.StatusOK, a.security(r.Context()))
@@ -59,7 +69,7 @@ func (a *API) security(ctx context.Context) api.Security {
 	if a.Security == nil {
 		return s
 	}
-	s.Certificate, s.Dev = string(a.Security.Certificate()), a.dev()
+	s.Certificate, s.Keys, s.Dev = string(a.Security.Certificate()), a.keyUses(v), a.dev()
 	if !s.Secured {
 		callers, unheard := a.Security.Callers(ctx)
 		s.Callers, s.Unheard = append(s.Callers, callers...), unheard

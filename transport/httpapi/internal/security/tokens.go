@@ -51,6 +51,12 @@ func (a *API) CreateToken(w http.ResponseWriter, r *http.Request) error {
 	if pin == "" {
 		return errNoPin
 	}
+	for _, use := range a.keyUses(a.Store.Read()) {
+		if use.Certificate && use.Missing {
+			return fmt.Errorf("%w: the token would not work, because the key file of %s lacks key %s: add that key's line to the file, and reload the agent",
+				model.ErrConflict, a.NodeName, use.Key)
+		}
+	}
 	value, index, err := a.Propose(r, model.OpPutToken, &fsm.PutToken{At: now, Token: token})
 	if err != nil {
 		return err

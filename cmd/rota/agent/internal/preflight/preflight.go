@@ -1,20 +1,20 @@
 package preflight
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"net"
 	"net/netip"
 	"os"
-	"path/filepath"
 	"strconv"
-	"strings"
 	"syscall"
 
 	"github.com/prometheus/procfs"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/keyrecord"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
@@ -24,7 +24,7 @@ import (
 
 // Check verifies, before an agent makes room for this program, that it can run with the settings: once
 // that agent is gone, a new one that fails takes the jobs with it.
-func Check(cfg config.Config, dataDir string, stderr *logging.Writer) error {
+func Check(ctx context.Context, cfg config.Config, dataDir string, stderr *logging.Writer) error {
 	if cfg.Dev {
 		return nil
 	}
@@ -43,7 +43,7 @@ func Check(cfg config.Config, dataDir string, stderr *logging.Writer) error {
 		return err
 	}
 	if err == nil {
-		err = checkReloadedKeys(&cfg, dataDir)
+		err = checkReloadedKeys(ctx, &cfg, dataDir)
 	}
 	if err == nil {
 		_, err = cfg.SignIn()
@@ -60,8 +60,8 @@ func Check(cfg config.Config, dataDir string, stderr *logging.Writer) error {
 	return err
 }
 
-// checkReloadedKeys refuses a key file that would cut the node off: keys are replaced one after the other.
-func checkReloadedKeys(c *config.Config, dataDir string) error {
+// checkReloadedKeys refuses a key file that would cut the node off, or make its data unreadable.
+func checkReloadedKeys(ctx context.Context, c *config.Config, dataDir string) error {
 	keys, _, err := c.Keys()
 	if err != nil {
 		return err
@@ -70,14 +70,13 @@ func checkReloadedKeys(c *config.Config, dataDir string) error {
 	if err != nil || !secured {
 		return err
 	}
-	used, err := os.ReadFile(filepath.Join(dataDir, datadir.SecuredFile))
+	record, err := keyrecord.Read(dataDir)
 	if err != nil {
-		return fmt.Errorf("reading which key this node uses: %w", err)
+		return err
 	}
-	if id := strings.TrimSpace(string(used)); id != "" && !keys.Has(id) {
+	if err := record.CheckReload(ctx, dataDir, keys); err != nil {
 		path, _ := clusterkey.Path(c.KeyFile)
-		return fmt.Errorf("%w: the key that this node uses, %s, is no longer in %s, so the other nodes would reject it: "+
-			"copy the file from another node. To replace a key see \"rota keygen --help\"", config.ErrBadConfig, id, path)
+		return fmt.Errorf("%w: %s: %w", config.ErrBadConfig, path, err)
 	}
 	return nil
 }

@@ -61,7 +61,7 @@ func TestKeysOfAReload(t *testing.T) {
 			t.Fatal(err)
 		}
 		cfg := config.Config{KeyFile: path}
-		if err := checkReloadedKeys(&cfg, dir); errors.Is(err, config.ErrBadConfig) != refused {
+		if err := checkReloadedKeys(t.Context(), &cfg, dir); errors.Is(err, config.ErrBadConfig) != refused {
 			t.Errorf("refused %v: %v", refused, err)
 		}
 	}

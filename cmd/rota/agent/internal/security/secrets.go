@@ -102,25 +102,3 @@ func (s *Manager) tendSecrets(ctx context.Context, v *fsm.View, was int) (lost i
 	}
 	return lost, group.Wait()
 }
-
-// CheckKeys returns an error if this node's key file cannot open a secret, or the key that clients expect. The error
-// names no secret, because all namespaces can see it.
-func (s *Manager) CheckKeys() error {
-	keys := s.cfg.Keys
-	if keys == nil || !s.cfg.Replayed() { // old entries may be sealed with a key that has been retired since
-		return nil
-	}
-	v := s.cfg.Store.Read()
-	if logged := &v.Settings().Security; logged.Pin != "" && !keys.Fresh(logged.PublicKey) && s.OpensPin(logged) == "" {
-		return errors.New("tokens do not work on the node")
-	}
-	for secret := range v.Secrets() {
-		if keys.Fresh(secret.Sealed) {
-			continue
-		}
-		if _, err := keys.Open(model.SecretPurpose(secret.Namespace, secret.Name), secret.Sealed); err != nil {
-			return errors.New("some secrets cannot be decrypted, so the tasks and receivers that use them fail")
-		}
-	}
-	return nil
-}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/keyrecord"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -63,6 +64,8 @@ type Manager struct {
 	cfg    Config
 	link   *transport.Link // nil without keys
 	keyIDs string          // empty without keys
+	// record is the content of the data directory's record of keys. After OpenLink, only RecordKeys uses it.
+	record keyrecord.Record
 }
 
 // New returns a Manager. The caller must call OpenLink before the node makes or accepts connections.
@@ -79,8 +82,11 @@ func (s *Manager) OpenLink(isNew bool, certificate *tls.Certificate) error {
 	if err != nil || keys == nil {
 		return err
 	}
-	s.link = transport.NewLink(keys, certificate)
 	s.keyIDs = keys.IDs()
+	if err := s.openRecord(); err != nil {
+		return err
+	}
+	s.link = transport.NewLink(keys, certificate)
 	if !secured && !isNew {
 		return nil
 	}

@@ -12,12 +12,13 @@ import (
 
 func keyCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
-		Use:     "key",
-		Short:   "Print public information derived from the cluster's key",
-		Example: `  rota key cert > rota.pem`,
-		Args:    cobra.NoArgs,
+		Use:   "key",
+		Short: "Show public information about the cluster's key",
+		Example: `  rota key status
+  rota key cert > rota.pem`,
+		Args: cobra.NoArgs,
 	}
-	cmd.AddCommand(&cobra.Command{
+	cmd.AddCommand(keyStatusCommand(a), &cobra.Command{
 		Use:   "cert",
 		Short: "Print the cluster's CA certificate",
 		Long: `Print the certificate that other programs use to verify the cluster. The certificate is not

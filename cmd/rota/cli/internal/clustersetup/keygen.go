@@ -21,12 +21,14 @@ func keygenCommand(a *app.App) *cobra.Command {
 its agent. Any user who can read the file has full access to the cluster. An existing file is
 never changed.
 
-To rotate the key, perform each of these steps on every machine, and reload all agents after
-each step:
+To replace the key, perform each of these steps on every server, and reload all servers after
+each step. A server refuses the reload if another server has missed the previous step.
 
   1. Append the same new key to the file. "rota keygen --print" prints a new key.
   2. Move the new line to the top of the file.
-  3. Delete the old line.`,
+  3. Delete the old line. Keep a copy of it for as long as you keep older backups.
+
+"rota key status" shows whether the replacement is complete.`,
 		Example: `  sudo rota keygen
   rota keygen --key-file cluster.key`,
 		Args: cobra.NoArgs,
