@@ -23,7 +23,7 @@ var allowed = map[string][]string{
 	"cmd/rota":           {"cmd/rota/cli", "cmd/rota/agent", "cmd/rota/setup", "cmd/rota/doctor", "cmd/rota/internal/platform"},
 	"cmd/rota/dist":      {"cmd/rota/cli", "cmd/rota/agent", "cmd/rota/setup", "cmd/rota/doctor", "transport/api"},
 	"cmd/rota/dist/pack": {},
-	"cmd/rota/setup":     {"cmd/rota/internal/clustermark", "transport/clusterkey", "membership", "fsm/input", "fsm/model", "transport/atomicfile"},
+	"cmd/rota/setup":     {"cmd/rota/internal/clustermark", "scheduling/jobspec", "transport/clusterkey", "membership", "fsm/input", "fsm/model", "transport/atomicfile"},
 	"cmd/rota/doctor": { // it looks at a machine with the eyes of the agent
 		"cmd/rota/agent/...", "cmd/rota/setup", "cmd/rota/formathold", "cmd/rota/cli/render", "transport/...", "scheduling/...", "membership", "fsm", "fsm/input", "fsm/model",
 		"cmd/rota/internal/clustermark",
@@ -233,7 +233,7 @@ var importers = []string{"scheduling/importer/...", "scheduling/jobspec", "sched
 var kept = map[string][]string{
 	"github.com/hashicorp/raft":              {"fsm/...", "transport", "membership", "cmd/rota/agent/..."},
 	"github.com/adhocore/gronx":              {"scheduling/..."},
-	"github.com/hashicorp/hcl/v2":            {"scheduling/jobspec", "scheduling/expr", "scheduling/importer/nomad", "cmd/rota/agent/internal/config", "cmd/rota/cli/..."},
+	"github.com/hashicorp/hcl/v2":            {"scheduling/jobspec", "scheduling/expr", "scheduling/importer/nomad", "cmd/rota/agent/internal/config", "cmd/rota/cli/...", "cmd/rota/setup"},
 	"github.com/getkin/kin-openapi":          {"transport/openapitest"},
 	"github.com/evanw/esbuild":               {"transport/httpapi/ui/build"},
 	"github.com/prometheus":                  {"cmd/rota/agent/metrics", "cmd/rota/agent/internal/ports", "cmd/rota/agent/internal/preflight"},

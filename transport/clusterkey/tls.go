@@ -22,7 +22,7 @@ type OtherKeyError struct {
 }
 
 func (e *OtherKeyError) Error() string {
-	return fmt.Sprintf("it has another key (%s, here %s): copy the key file of one node to all, and reload them", e.Theirs, e.Ours)
+	return fmt.Sprintf("it has another key (%s, here %s): copy the key file of one node to all, and restart their agents", e.Theirs, e.Ours)
 }
 
 // ErrNotNode means that the other side presents a certificate that was not derived from a key file.

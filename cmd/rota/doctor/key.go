@@ -14,6 +14,7 @@ import (
 	"syscall"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/setup"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
@@ -92,7 +93,7 @@ func (m *machine) copyKey(path string) string {
 }
 
 func copyFrom(host, path string) string {
-	return fmt.Sprintf("scp -p root@%s:%s %s", host, clusterkey.DefaultPath, path)
+	return fmt.Sprintf("scp -p %s %s", setup.RemotePath(host, clusterkey.DefaultPath), path)
 }
 
 // otherKeys asks each machine of the cluster why this one could not join, as far as that is a matter of keys.
@@ -123,7 +124,9 @@ func otherKeys(ctx context.Context, m *machine) []Finding {
 	}
 	for i, f := range found {
 		found[i].Text = strings.Join(who[f], ", ") + ": " + f.Text
-		found[i].Cure = strings.ReplaceAll(f.Cure, anyNode, hosts[f])
+		found[i].Cure = strings.NewReplacer(
+			setup.RemotePath(anyNode, clusterkey.DefaultPath), setup.RemotePath(hosts[f], clusterkey.DefaultPath), anyNode, hosts[f],
+		).Replace(f.Cure)
 	}
 	return found
 }
@@ -136,7 +139,7 @@ func (m *machine) keyFault(p peer, path string, err error) Finding {
 	other, isOther := errors.AsType[*clusterkey.OtherKeyError](err)
 	switch {
 	case isOther && m.isAdmitted():
-		return warn(fmt.Sprintf("scp -p %s root@%s:%s, and systemctl reload rota there", path, anyNode, clusterkey.DefaultPath),
+		return warn(fmt.Sprintf("scp -p %s %s, and systemctl restart rota there", path, setup.RemotePath(anyNode, clusterkey.DefaultPath)),
 			"a different key is in use there: %s, while the cluster's key is %s", other.Theirs, other.Ours)
 	case isOther:
 		return fail(copyFrom(anyNode, path)+", unless this machine has the correct key", "a different key is in use there: %s, while this machine has %s", other.Theirs, other.Ours)

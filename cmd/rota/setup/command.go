@@ -36,6 +36,7 @@ type options struct {
 	open           bool
 	force          bool
 	worker, noJobs bool
+	noJobsGiven    bool
 	tokenFile      string // "-" is stdin
 	stdin          io.Reader
 }
@@ -57,10 +58,12 @@ A machine that joins an existing cluster needs a copy of the cluster's key and t
 any node.
 
 A worker only runs jobs. It needs the addresses of servers and a join token, but no key. The
-token is stored next to the configuration file.
+token is stored next to the configuration file. Without --name, a worker uses the host name that
+it has when it starts, so the files can be part of a machine image.
 
-An existing configuration file is left unchanged if it has the same settings. Otherwise it is
-replaced only with --force.`,
+An existing configuration file is changed only with --force. The command then keeps the settings
+that its flags do not concern, such as data_dir and labels, and lists each change. If a server
+becomes a worker or a worker a server, all other settings are removed, and listed too.`,
 		Example: `  # Create a cluster of three machines.
   rota init --machines 192.0.2.11,192.0.2.12,192.0.2.13
 
@@ -75,7 +78,7 @@ replaced only with --force.`,
 			if err != nil {
 				return err
 			}
-			o.stdin = cmd.InOrStdin()
+			o.stdin, o.noJobsGiven = cmd.InOrStdin(), cmd.Flags().Changed("no-jobs")
 			var q *questions
 			if interactive(cmd.InOrStdin()) {
 				q = &questions{ctx: cmd.Context(), in: bufio.NewReader(cmd.InOrStdin()), out: cmd.ErrOrStderr()}
@@ -98,7 +101,7 @@ func (o *options) addFlags(cmd *cobra.Command) {
 	f.StringVar(&o.file, "config", DefaultFile, "`FILE` to write the settings to")
 	f.StringVar(&o.keyFile, "key-file", "", "`FILE` of the cluster's key (default: $"+clusterkey.PathVariable+", then "+clusterkey.DefaultPath+")")
 	f.BoolVar(&o.open, "open", false, "create a cluster without a key: anyone who can reach its ports can run programs on it")
-	f.BoolVar(&o.force, "force", false, "replace a configuration file that has different settings, and keep the old file as FILE.old")
+	f.BoolVar(&o.force, "force", false, "change a configuration file that has different settings, and keep the old file as FILE.old")
 	f.BoolVar(&o.worker, "worker", false, "set up this machine as a worker of the servers in --join")
 	f.StringVar(&o.tokenFile, "token-file", "", "`FILE` with the worker's join token, or - for standard input")
 	f.BoolVar(&o.noJobs, "no-jobs", false, "run no jobs on this server")
@@ -156,8 +159,7 @@ func (o *options) run(ctx context.Context, out io.Writer, h host) error {
 	if err != nil {
 		return err
 	}
-	old, err := p.before(o.force)
-	if err != nil {
+	if err := p.checkChanges(o.force); err != nil {
 		return err
 	}
 	// The key comes first: an agent that starts in between must not make an open cluster.
@@ -165,7 +167,7 @@ func (o *options) run(ctx context.Context, out io.Writer, h host) error {
 	if err != nil {
 		return err
 	}
-	written, err := p.writeSettings(old)
+	written, err := p.writeSettings()
 	if err != nil {
 		return err
 	}

@@ -35,34 +35,63 @@ type plan struct {
 	others             []string
 	noJobs             bool
 	tokenFile          string // set only for a worker
+	old                existing
 	wasMember          bool   // its mark keeps the machine from creating a cluster
 }
 
-// namedPlan returns a plan with the validated name, region and zone of the node.
-func (o *options) namedPlan(h host) (*plan, error) {
-	p := &plan{name: cmp.Or(o.name, h.name), region: o.region, zone: o.zone, file: o.file, noJobs: o.noJobs}
+// newPlan returns a plan with the existing settings, and with the options that need no other information.
+func (o *options) newPlan() (*plan, error) {
+	old, err := readExisting(o.file)
+	if err != nil {
+		return nil, err
+	}
+	noJobs := o.noJobs || !o.noJobsGiven && old.isTrue("no_jobs")
+	return &plan{name: o.name, region: o.region, zone: o.zone, file: o.file, noJobs: noJobs, old: old}, nil
+}
+
+// checkNames normalizes and validates the name, region and zone of the node.
+func (p *plan) checkNames() error {
 	if isLocalhost(p.name) {
-		return nil, fmt.Errorf("%w: the host name is %s, but node names must be unique in a cluster: choose a name with --name", ErrUsage, p.name)
+		return fmt.Errorf("%w: the host name is %s, but node names must be unique in a cluster: choose a name with --name", ErrUsage, p.name)
 	}
 	for flag, text := range map[string]*string{"--name": &p.name, "--region": &p.region, "--zone": &p.zone} {
 		if *text = input.Name(*text); *text == "" {
 			continue
 		}
 		if err := input.CheckName(*text, maxName); err != nil {
-			return nil, fmt.Errorf("%w: %s %q: %w", ErrUsage, flag, *text, err)
+			return fmt.Errorf("%w: %s %q: %w", ErrUsage, flag, *text, err)
 		}
 	}
-	return p, nil
+	return nil
+}
+
+// identify sets the name and the address of a server. The existing settings supply them if they belong to this machine,
+// and not to one from which it was copied.
+func (o *options) identify(ctx context.Context, p *plan, h host) (ownAddress, error) {
+	own, err := o.own(ctx, h, net.ParseIP(p.old.address()))
+	if err == nil && own.ip.Equal(net.ParseIP(p.old.address())) {
+		p.name = cmp.Or(p.name, p.old.textOf("name"))
+	}
+	p.name = cmp.Or(p.name, h.name)
+	if err := cmp.Or(p.checkNames(), err); err != nil {
+		return ownAddress{}, err
+	}
+	p.setAddress(own, h)
+	return own, nil
 }
 
 // plan works out what the options mean for a server on this machine. It changes nothing.
 func (o *options) plan(ctx context.Context, h host) (*plan, error) {
-	p, err := o.namedPlan(h)
+	p, err := o.newPlan()
 	if err != nil {
 		return nil, err
 	}
 	if !o.open {
-		p.keyFile, _ = clusterkey.Path(o.keyFile)
+		var named bool
+		p.keyFile, named = clusterkey.Path(o.keyFile)
+		if kept := p.old.textOf("key_file"); !named && kept != "" && kept != clusterkey.None {
+			p.keyFile = kept
+		}
 	}
 	for _, file := range []*string{&p.file, &p.keyFile} { // the agent may start in another folder
 		if abs, err := filepath.Abs(*file); err == nil && *file != "" {
@@ -76,11 +105,10 @@ func (o *options) plan(ctx context.Context, h host) (*plan, error) {
 	if err := membership.CheckJoin(p.join); err != nil { // the agent would not start
 		return nil, fmt.Errorf("%w: %w", ErrUsage, err)
 	}
-	own, err := o.own(ctx, h)
+	own, err := o.identify(ctx, p, h)
 	if err != nil {
 		return nil, err
 	}
-	p.setAddress(own, h)
 	if len(o.machines) == 0 {
 		return p, nil
 	}
@@ -102,8 +130,8 @@ type ownAddress struct {
 	listed string // as it stands in --machines
 }
 
-// own finds this machine among those of --machines, or its address.
-func (o *options) own(ctx context.Context, h host) (ownAddress, error) {
+// own finds this machine among those of --machines, or its address. previous is the address in the existing settings, or nil.
+func (o *options) own(ctx context.Context, h host, previous net.IP) (ownAddress, error) {
 	var given net.IP
 	if o.address != "" {
 		if given = net.ParseIP(o.address); given == nil || given.IsUnspecified() {
@@ -131,6 +159,9 @@ func (o *options) own(ctx context.Context, h host) (ownAddress, error) {
 	}
 	if given == nil && len(h.addresses) == 1 {
 		found.ip = h.addresses[0]
+	}
+	if found.ip == nil && h.has(previous) {
+		found.ip = previous
 	}
 	if found.ip == nil {
 		return ownAddress{}, fmt.Errorf("%w: this machine has %s: set --address to the address at which other nodes reach it", ErrUsage, h)

@@ -64,7 +64,7 @@ func TestPlan(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			text := string(p.settings())
+			text := string(p.settings().text)
 			for line := range strings.SplitSeq(c.want, "|") {
 				if !strings.Contains(text, "\n"+line+"\n") {
 					t.Errorf("no line %s in\n%s", line, text)

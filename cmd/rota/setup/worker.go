@@ -2,6 +2,7 @@ package setup
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -63,16 +64,22 @@ func (o *options) checkRole() error {
 
 // setUpWorker writes the token and the settings of a worker, and prints the remaining steps.
 func (o *options) setUpWorker(out io.Writer, h host) error {
-	p, err := o.namedPlan(h)
+	p, err := o.newPlan()
 	if err != nil {
+		return err
+	}
+	// Older versions stored the host name. It stays, so that repeating the command changes nothing.
+	if p.name == "" && !o.force && p.old.textOf("name") == input.Name(h.name) {
+		p.name = h.name
+	}
+	if err := p.checkNames(); err != nil {
 		return err
 	}
 	if p.file, err = filepath.Abs(p.file); err != nil {
 		return err
 	}
 	p.join, p.tokenFile = o.join, filepath.Join(filepath.Dir(p.file), tokenName)
-	old, err := p.before(o.force)
-	if err != nil {
+	if err := p.checkChanges(o.force); err != nil {
 		return err
 	}
 	token, err := o.token(p.tokenFile)
@@ -82,11 +89,11 @@ func (o *options) setUpWorker(out io.Writer, h host) error {
 	if err := writeToken(p.tokenFile, token); err != nil {
 		return err
 	}
-	written, err := p.writeSettings(old)
+	written, err := p.writeSettings()
 	if err != nil {
 		return err
 	}
-	return p.explainWorker(out, written)
+	return p.explainWorker(out, h, written)
 }
 
 // token returns the token of --token-file, or without that flag the token that is already stored.
@@ -160,12 +167,17 @@ func writeToken(path string, token []byte) error {
 	return nil
 }
 
-func (p *plan) explainWorker(out io.Writer, written bool) error {
+func (p *plan) explainWorker(out io.Writer, h host, written bool) error {
 	var b strings.Builder
+	name := cmp.Or(p.name, h.name)
 	if written {
-		fmt.Fprintf(&b, "Wrote %s: this is worker %s.\n", p.file, p.name)
+		fmt.Fprintf(&b, "Wrote %s: this is worker %s.\n", p.file, name)
+		p.explainChanges(&b)
 	} else {
-		fmt.Fprintf(&b, "%s is unchanged: this is worker %s.\n", p.file, p.name)
+		fmt.Fprintf(&b, "%s is unchanged: this is worker %s.\n", p.file, name)
+	}
+	if isLocalhost(name) {
+		fmt.Fprintf(&b, "The host name is %s, but node names must be unique in a cluster: change it before the worker starts, or choose a name with --name.\n", name)
 	}
 	fmt.Fprintf(&b, "Its join token is in %s, which only its owner can read.\n", p.tokenFile)
 	key := filepath.Join(filepath.Dir(p.file), filepath.Base(clusterkey.DefaultPath))

@@ -87,7 +87,7 @@ func TestInitWorkerRefusals(t *testing.T) {
 func TestInitServerWithoutJobs(t *testing.T) {
 	o := options{machines: []string{"192.0.2.11"}, noJobs: true}
 	p, err := o.plan(t.Context(), machineAt("192.0.2.11"))
-	if err != nil || !strings.Contains(string(p.settings()), "\nno_jobs = true\n") || !strings.Contains(p.flags(), "--no-jobs") {
+	if err != nil || !strings.Contains(string(p.settings().text), "\nno_jobs = true\n") || !strings.Contains(p.flags(), "--no-jobs") {
 		t.Errorf("plan %+v, error %v", p, err)
 	}
 }

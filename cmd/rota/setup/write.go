@@ -1,20 +1,15 @@
 package setup
 
 import (
-	"bytes"
 	"cmp"
-	_ "embed" // the settings explained
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"net"
 	"os"
-	"os/user"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"syscall"
 
@@ -23,92 +18,10 @@ import (
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
-// Settings is the configuration file with every setting explained, and next to none in force.
-//
-//go:embed agent.hcl
-var Settings []byte
-
-// jobUser is as whom tasks run that name no user, where there is such a user.
-const jobUser = "rota"
-
-// settings returns the configuration file of the plan.
-func (p *plan) settings() []byte {
-	text := Settings
-	set := func(name, value string) {
-		line := regexp.MustCompile(`(?m)^(# )?` + name + ` *=.*$`)
-		at := line.FindIndex(text) // a test sees to it that each is there
-		text = bytes.Join([][]byte{text[:at[0]], []byte(name + " = " + value), text[at[1]:]}, nil)
-	}
-	setText := func(name, value string) {
-		if value != "" {
-			set(name, strconv.Quote(value))
-		}
-	}
-	setText("name", p.name)
-	setText("bind", p.bind)
-	setText("advertise", p.advertise)
-	setText("region", p.region)
-	setText("zone", p.zone)
-	quoted := make([]string, len(p.join))
-	for i, m := range p.join {
-		quoted[i] = strconv.Quote(m)
-	}
-	set("join", "["+strings.Join(quoted, ", ")+"]")
-	if p.expect > 0 {
-		set("bootstrap_expect", strconv.Itoa(p.expect))
-	}
-	if _, err := user.Lookup(jobUser); err != nil { // only packages make that user
-		line := []byte("\njob_user = ")
-		text = bytes.Replace(text, line, append([]byte("\n# "), line[1:]...), 1)
-	}
-	if p.noJobs {
-		set("no_jobs", "true")
-	}
-	if p.tokenFile != "" {
-		set("worker", "true")
-		setText("token_file", p.tokenFile)
-		return text
-	}
-	if p.keyFile != clusterkey.DefaultPath {
-		setText("key_file", cmp.Or(p.keyFile, clusterkey.None))
-	}
-	return text
-}
-
-// before returns the existing configuration file, or nil if there is none or it is this version's template. Unless force
-// is set, it refuses a file whose settings are neither those of the plan nor those of the template.
-func (p *plan) before(force bool) ([]byte, error) {
-	old, err := os.ReadFile(p.file)
-	switch {
-	case errors.Is(err, fs.ErrNotExist), err == nil && bytes.Equal(old, Settings):
-		return nil, nil
-	case err != nil:
-		return nil, fmt.Errorf("reading the settings: %w", err)
-	case !force && !sameSettings(old, p.settings()) && !sameSettings(old, Settings):
-		return nil, fmt.Errorf("%w: %s already exists with different settings: edit it, or replace it with --force", ErrUsage, p.file)
-	}
-	return old, nil
-}
-
-// sameSettings reports whether two configuration files are equal apart from comment lines, blank lines and the order of
-// their lines. Those differ between the templates of two versions.
-func sameSettings(a, b []byte) bool { return slices.Equal(settingLines(a), settingLines(b)) }
-
-func settingLines(text []byte) (lines []string) {
-	for line := range strings.Lines(string(text)) {
-		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
-			lines = append(lines, line)
-		}
-	}
-	slices.Sort(lines)
-	return lines
-}
-
 // writeSettings writes the configuration file in place of the old one, and reports whether that
 // changed anything.
-func (p *plan) writeSettings(old []byte) (changed bool, err error) {
-	text := p.settings()
-	if sameSettings(old, text) {
+func (p *plan) writeSettings() (changed bool, err error) {
+	if len(p.changes()) == 0 {
 		return false, nil
 	}
 	if err := os.MkdirAll(filepath.Dir(p.file), 0o755); err != nil {
@@ -118,12 +31,12 @@ func (p *plan) writeSettings(old []byte) (changed bool, err error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return false, fmt.Errorf("checking the old settings: %w", rights(err))
 	}
-	if old != nil {
-		if err := replace(p.file+".old", old, was); err != nil {
+	if p.old.raw != nil {
+		if err := replace(p.file+".old", p.old.raw, was); err != nil {
 			return false, fmt.Errorf("saving a copy of the old settings: %w", rights(err))
 		}
 	}
-	if err := replace(p.file, text, was); err != nil {
+	if err := replace(p.file, p.settings().text, was); err != nil {
 		return false, fmt.Errorf("writing the settings: %w", rights(err))
 	}
 	return true, nil
@@ -173,13 +86,22 @@ func (p *plan) writeKey() (made bool, err error) {
 		if host, _, err := net.SplitHostPort(from); err == nil { // the port is that of gossip
 			from = host
 		}
-		return false, fmt.Errorf(`%w: it needs the cluster's key. On %s, which has the key, run "scp -p %s root@%s:%s", and then run this command again`,
-			ErrUsage, from, p.keyFile, p.address(), p.keyFile)
+		return false, fmt.Errorf(`%w: it needs the cluster's key. On %s, which has the key, run "scp -p %s %s", and then run this command again`,
+			ErrUsage, from, p.keyFile, RemotePath(p.address(), p.keyFile))
 	}
 	if err := clusterkey.Create(p.keyFile); err != nil {
 		return false, fmt.Errorf("creating the key file: %w", rights(err))
 	}
 	return true, nil
+}
+
+// RemotePath returns how a shell command names a file on another machine for scp. An IPv6 address needs brackets, and
+// those need quotes.
+func RemotePath(host, path string) string {
+	if strings.Contains(host, ":") {
+		return "'root@[" + host + "]:" + path + "'"
+	}
+	return "root@" + host + ":" + path
 }
 
 // address is where the others reach this machine.
@@ -200,6 +122,7 @@ func (p *plan) explain(out io.Writer, madeKey, written bool) error {
 	var b strings.Builder
 	if written {
 		fmt.Fprintf(&b, "Wrote %s: this is node %s at %s.\n", p.file, p.name, p.address())
+		p.explainChanges(&b)
 	} else {
 		fmt.Fprintf(&b, "%s is unchanged: this is node %s at %s.\n", p.file, p.name, p.address())
 	}
@@ -230,7 +153,7 @@ func (p *plan) explainOthers(b *strings.Builder) {
 	for _, m := range p.others {
 		b.WriteString("\n")
 		if p.keyFile != "" {
-			fmt.Fprintf(b, "  scp -p %s root@%s:%s\n", p.keyFile, m, p.keyFile)
+			fmt.Fprintf(b, "  scp -p %s %s\n", p.keyFile, RemotePath(m, p.keyFile))
 		}
 		fmt.Fprintf(b, "  ssh root@%s '%s'\n", m, command)
 	}
