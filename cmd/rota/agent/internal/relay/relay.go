@@ -69,6 +69,7 @@ type Relay struct {
 	repeats              transport.Repeats
 	refusals             *rate.Limiter
 	streams              streams
+	serverList           serverList
 
 	mu sync.Mutex
 	// sessions has the admitted sessions of each worker, the oldest first.

@@ -132,7 +132,10 @@ func (s *scene) connectAs(key *clusterkey.WorkerKey, d model.WorkerDescription) 
 	go func() {
 		defer c.Close()
 		for m, err := c.Receive(1 << 20); err == nil; m, err = c.Receive(1 << 20) {
-			into := map[wire.Kind]any{wire.KindUpdate: new(wire.Update), wire.KindGrant: new(wire.Grant), wire.KindResponse: new(wire.Response), wire.KindRefusal: new(wire.Refusal)}[m.Kind]
+			into := map[wire.Kind]any{
+				wire.KindUpdate: new(wire.Update), wire.KindGrant: new(wire.Grant), wire.KindResponse: new(wire.Response), wire.KindRefusal: new(wire.Refusal),
+				wire.KindServers: new(wire.Servers),
+			}[m.Kind]
 			if into != nil && m.Decode(into) == nil {
 				c.mu.Lock()
 				c.messages[m.Kind] = append(c.messages[m.Kind], into)
@@ -318,6 +321,31 @@ func TestOnlyTheRegisteredProcessHasASession(t *testing.T) {
 		s.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: 3, ID: key.ID(), Status: model.NodeLeft})
 		if refusals := take[wire.Refusal](original, wire.KindRefusal); len(refusals) != 1 || !refusals[0].Final || !refusals[0].KillJobs || s.relay.Connected(key.ID()) {
 			t.Errorf("a removed worker: refusals = %+v, connected = %t", refusals, s.relay.Connected(key.ID()))
+		}
+	})
+}
+
+func TestAWorkerLearnsOfAChangeOfTheServers(t *testing.T) {
+	play(t, func(s *scene) {
+		c := s.connect("a")
+		lists := func() (addresses []string) {
+			pass(interval)
+			c.Send(wire.KindPing, struct{}{})
+			for _, list := range take[wire.Servers](c, wire.KindServers) {
+				addresses = append(addresses, strings.Join(list.Addresses, ","))
+			}
+			return addresses
+		}
+		s.Do(model.OpRegisterNode, fsm.RegisterNode{At: 3, Node: model.Node{ID: "s2", Name: "s2", HTTPAddr: "192.0.2.2:7700"}})
+		if got := lists(); !slices.Equal(got, []string{"192.0.2.2:7700"}) {
+			t.Errorf("after a server joined: %q", got)
+		}
+		if got := lists(); got != nil {
+			t.Errorf("without a change: %q", got)
+		}
+		s.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: 4, ID: "s2", Status: model.NodeLeft})
+		if got := lists(); !slices.Equal(got, []string{""}) {
+			t.Errorf("after it left: %q", got)
 		}
 	})
 }

@@ -31,6 +31,8 @@ type session struct {
 	node   string
 	worker model.WorkerDescription
 
+	// servers is the list that the worker was last sent.
+	servers *wire.Servers
 	// heartbeats counts those that wait for the leader.
 	heartbeats atomic.Int32
 	// claims has a slot for each request of wire.OpClaim that is in progress, and requests one for each other request.
@@ -68,7 +70,7 @@ func (r *Relay) ServeWorker(conn *tls.Conn, admitted func()) {
 	r.add(s)
 	defer r.remove(s)
 	defer r.follower.drop(s)
-	s.conn.Send(wire.KindWelcome, r.welcome(hello))
+	s.conn.Send(wire.KindWelcome, s.welcome(hello))
 	if err := s.serve(); errors.Is(err, wire.ErrProtocol) {
 		s.refuse(&wire.Refusal{Reason: err.Error()})
 	}
@@ -97,15 +99,13 @@ func (s *session) readHello(conn *tls.Conn) (*wire.Hello, error) {
 	return &hello, err
 }
 
-func (r *Relay) welcome(hello *wire.Hello) wire.Welcome {
-	v := r.cfg.Store.Read()
-	w := wire.Welcome{Version: min(hello.Version, wire.Version), ServerID: r.cfg.Self.ID, ServerName: r.cfg.Self.Name, Cluster: v.Settings().Cluster}
-	for server := range v.Servers() {
-		if server.Status != model.NodeLeft {
-			w.Servers = append(w.Servers, server.HTTPAddr)
-		}
+func (s *session) welcome(hello *wire.Hello) wire.Welcome {
+	cfg := &s.relay.cfg
+	s.servers = s.relay.servers(0)
+	return wire.Welcome{
+		Version: min(hello.Version, wire.Version), ServerID: cfg.Self.ID, ServerName: cfg.Self.Name, Cluster: cfg.Store.Read().Settings().Cluster,
+		Servers: s.servers.Addresses, ServersIndex: s.servers.Index,
 	}
-	return w
 }
 
 // refuse tells the worker why the session ends, and closes the connection. It waits briefly for the worker.
@@ -126,6 +126,7 @@ func (s *session) serve() error {
 		if err != nil {
 			return err
 		}
+		s.sendServers()
 	}
 }
 

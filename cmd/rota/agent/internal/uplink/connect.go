@@ -171,7 +171,7 @@ func (u *Uplink) open(ctx context.Context, addr string, connected func()) (*sess
 		s.conn.Close()
 		return nil, cmp.Or(err, ctx.Err())
 	}
-	if err := u.cfg.Identity.setMembership(Membership{Pin: pin, Cluster: s.server.Cluster, Servers: s.server.Servers}); err != nil {
+	if err := u.cfg.Identity.setMembership(Membership{Pin: pin, Cluster: s.server.Cluster, Servers: s.server.Servers}, s.server.ServersIndex); err != nil {
 		u.warn("the worker's membership was not saved; it needs its token again at the next start", addr, err)
 	}
 	if known.Cluster != "" && known.Cluster != s.server.Cluster {

@@ -31,7 +31,7 @@ type Membership struct {
 	// Pin identifies the key of the cluster's servers, and Cluster is the cluster's ID.
 	Pin     string `json:"pin,omitempty"`
 	Cluster string `json:"cluster,omitempty"`
-	// Servers are the addresses of the servers, as of the latest session.
+	// Servers are the addresses of the servers.
 	Servers []string `json:"servers,omitempty"`
 }
 
@@ -43,6 +43,8 @@ type Identity struct {
 	path string
 	mu   sync.Mutex
 	file identityFile
+	// serversIndex is the log index of the list of servers, or 0 if it is unknown.
+	serversIndex uint64
 	// refusalMu serializes the changes of datadir.RefusalFile.
 	refusalMu sync.Mutex
 }
@@ -106,11 +108,16 @@ func (id *Identity) Membership() Membership {
 	return id.file.Membership
 }
 
-// setMembership records the membership. After an error it is known until the agent ends.
-func (id *Identity) setMembership(m Membership) error {
+// setMembership records the membership, whose list of servers has the given log index. It keeps a newer list of the same
+// cluster. After an error, the membership is known until the agent ends.
+func (id *Identity) setMembership(m Membership, index uint64) error {
 	id.mu.Lock()
 	defer id.mu.Unlock()
 	old := id.file.Membership
+	if old.Cluster == m.Cluster && index != 0 && index < id.serversIndex {
+		return nil
+	}
+	id.serversIndex = index
 	if old.Pin == m.Pin && old.Cluster == m.Cluster && slices.Equal(old.Servers, m.Servers) {
 		return nil
 	}

@@ -108,8 +108,24 @@ func (u *Uplink) handle(s *session, m wire.Message) error {
 		return s.tunnels.Deliver(chunk)
 	case wire.KindActivityQuery:
 		return u.startQuery(s, m)
+	case wire.KindServers:
+		return u.takeServers(s, m)
 	case wire.KindRefusal:
 		return refusalIn(m)
+	}
+	return nil
+}
+
+// takeServers stores a changed list of the servers.
+func (u *Uplink) takeServers(s *session, m wire.Message) error {
+	var servers wire.Servers
+	if err := m.Decode(&servers); err != nil {
+		return err
+	}
+	known := u.cfg.Identity.Membership()
+	known.Servers = servers.Addresses
+	if err := u.cfg.Identity.setMembership(known, servers.Index); err != nil {
+		u.warn("cannot save the list of servers; the next start uses the previous list", s.addr, err)
 	}
 	return nil
 }

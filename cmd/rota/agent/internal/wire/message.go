@@ -33,6 +33,7 @@ const (
 	KindActivityQuery  Kind = 12
 	KindActivityResult Kind = 13
 	KindChunk          Kind = 14
+	KindServers        Kind = 15
 )
 
 // Sessions that are otherwise idle exchange pings. Both numbers count heartbeat intervals.
@@ -69,6 +70,16 @@ type Welcome struct {
 	Cluster    string `codec:"c"`
 	// Servers are the HTTP addresses of all servers.
 	Servers []string `codec:"s"`
+	// ServersIndex is like Servers.Index. It is 0 if the server is an older version.
+	ServersIndex uint64 `codec:"si,omitempty"`
+}
+
+// Servers reports a change of the servers to a connected worker. Older workers ignore it.
+type Servers struct {
+	// Addresses are the HTTP addresses of all servers.
+	Addresses []string `codec:"a"`
+	// Index is a log index at which the list was current. It orders the lists that two servers send.
+	Index uint64 `codec:"i"`
 }
 
 // Refusal ends a session, or refuses to open one.
