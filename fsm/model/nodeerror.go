@@ -14,7 +14,7 @@ const (
 	NodeErrorSchedule = "schedule"
 	// NodeErrorCallRefused means that calls to a job are refused because of their token or their parameters.
 	NodeErrorCallRefused = "call_refused"
-	// NodeErrorWorkerRefused means that a worker is refused because its join token has expired.
+	// NodeErrorWorkerRefused means that a worker is refused, for example because its join token has expired.
 	NodeErrorWorkerRefused = "worker_refused"
 	// NodeErrorSnapshot means that the node cannot write snapshots of the state.
 	NodeErrorSnapshot = "snapshot"

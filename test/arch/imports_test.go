@@ -61,7 +61,7 @@ var allowed = map[string][]string{
 
 	"cmd/rota/agent/internal/auditlog":       {"fsm", "fsm/model", "transport/atomicfile", "transport/tick"},
 	"cmd/rota/agent/internal/xxladmin":       {"fsm", "fsm/model", "scheduling/executor/xxljob", "transport", "transport/tick"},
-	"cmd/rota/agent/internal/tokenuse":       {"scheduling/nodeerrors", "fsm", "fsm/model", "transport/tick"},
+	"cmd/rota/agent/internal/tokenuse":       {"cmd/rota/agent/internal/wire", "scheduling/nodeerrors", "fsm", "fsm/model", "transport/tick"},
 	"cmd/rota/agent/internal/autobackup":     {"cmd/rota/agent/internal/config", "cmd/rota/agent/metrics", "cmd/rota/backupfile", "fsm", "fsm/model", "transport/httpapi/query", "transport/tick"},
 	"cmd/rota/agent/internal/bootstrapclock": {"cmd/rota/agent/internal/fanout", "fsm/model", "membership", "scheduling", "transport/tick"},
 	"cmd/rota/agent/internal/clockfile":      {"scheduling", "scheduling/executor/proc", "transport/atomicfile"},

@@ -79,7 +79,10 @@ func (s *nodeService) checkRegistration(r *relay.Registration) *wire.Refusal {
 	// The name passes to a reinstalled machine only after its predecessor has lost its lease and its work.
 	holder := v.NodeByName(r.Worker.Name)
 	if holder != nil && holder.Worker && !holder.Removed() && (s.hasLease(holder.ID) || v.HoldsAny(holder.ID)) {
-		return &wire.Refusal{Reason: "the name " + holder.Name + " belongs to another worker that may be running: start this one with another --name, unless it replaces that worker"}
+		return &wire.Refusal{
+			Reason:  "the name " + holder.Name + " belongs to another worker that may be running: start this one with another --name, unless it replaces that worker",
+			Lasting: s.hasLease(holder.ID) && r.Waited > s.timing.Lease+s.timing.Margin, // a predecessor's lease would have expired
+		}
 	}
 	if refusal := checkWorkerName(v, r, token.Name); refusal != nil {
 		return refusal

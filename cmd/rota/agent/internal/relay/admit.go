@@ -65,9 +65,6 @@ func (r *Relay) admit(node string, hello *wire.Hello) *wire.Refusal {
 		return &wire.Refusal{Reason: fmt.Sprintf("server %s could not register the worker: %v", r.cfg.Self.Name, err)}
 	}
 	if result.Refusal != nil {
-		if r.cfg.Refused != nil && v.Node(node) == nil {
-			r.cfg.Refused(hello.Worker.Name, hello.TokenID, hello.TokenSecret)
-		}
 		return result.Refusal
 	}
 	for advanced := r.cfg.Store.Advanced(); r.cfg.Store.Index() < result.Index; advanced = r.cfg.Store.Advanced() {
@@ -85,7 +82,7 @@ func checkVersion(hello *wire.Hello) *wire.Refusal {
 	case hello.Version < wire.MinVersion:
 		return final("the worker's version of rota is too old for this cluster: upgrade the worker")
 	case hello.MinVersion > wire.Version:
-		return &wire.Refusal{Reason: "the worker's version of rota is too new for this server: upgrade the servers first"}
+		return &wire.Refusal{Reason: "the worker's version of rota is too new for this server: upgrade the servers first", Lasting: true}
 	}
 	return nil
 }
@@ -134,5 +131,5 @@ func CheckReturning(row *model.Node, d *model.WorkerDescription) *wire.Refusal {
 
 // RefusalOf returns the refusal for an error of the worker's registration. It is final unless the cluster is full.
 func RefusalOf(err error) *wire.Refusal {
-	return &wire.Refusal{Reason: trimKind(err), Final: !errors.Is(err, model.ErrTooManyWorkers)}
+	return &wire.Refusal{Reason: trimKind(err), Final: !errors.Is(err, model.ErrTooManyWorkers), Lasting: true}
 }

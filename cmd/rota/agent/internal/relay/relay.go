@@ -39,8 +39,9 @@ type Config struct {
 	Leader Leader
 	// CopyOutput handles a worker's copy of output, whose body it reads with decode, and returns the response. It may be nil.
 	CopyOutput func(ctx context.Context, worker string, decode func(into any) error) ([]byte, error)
-	// Refused is called with the name and the token of each new worker that the leader refuses. It may be nil.
-	Refused func(name, tokenID, secret string)
+	// Refused is called for each worker that is refused for a reason that needs a person. Only the worker's ID has been
+	// verified. It may be nil.
+	Refused func(id string, remote net.Addr, hello *wire.Hello, refusal *wire.Refusal)
 	// Source computes slices from Store.
 	Source nodestate.Source
 	// Ready returns nil once the replica is not older than it was when this agent started. It may wait for that.

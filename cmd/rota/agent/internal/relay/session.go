@@ -63,6 +63,9 @@ func (r *Relay) ServeWorker(conn *tls.Conn, admitted func()) {
 		return
 	}
 	if refusal := r.admit(s.node, hello); refusal != nil {
+		if r.cfg.Refused != nil && (refusal.Final || refusal.Lasting) {
+			r.cfg.Refused(s.node, s.remote, hello, refusal)
+		}
 		s.refuse(refusal)
 		return
 	}

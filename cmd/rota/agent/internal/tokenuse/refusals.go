@@ -2,10 +2,12 @@ package tokenuse
 
 import (
 	"fmt"
+	"net"
 	"net/http"
 	"sync"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
@@ -14,6 +16,8 @@ import (
 const (
 	// refusalLasts is how long the latest refusal is reported at most.
 	refusalLasts = 24 * time.Hour
+	// retriesWithin is the time within which a worker that keeps trying is refused again.
+	retriesWithin = 30 * time.Second
 	// repeatedCalls is the number of consecutive refused calls that are no longer taken for a mistyped command.
 	repeatedCalls = 3
 	// maxStreaks bounds the jobs whose refused calls are counted.
@@ -112,19 +116,30 @@ func hasCallTrigger(v *fsm.View, key model.JobKey) bool {
 	return job != nil && !job.Deleting && v.Version(key, job.Version).Spec().CallTrigger() != nil
 }
 
-// Worker notes that a new worker was refused. It does nothing unless the worker has presented a genuine, expired join
-// token. The error ends when a worker of that name joins.
-func (r *Refusals) Worker(name, tokenID, secret string) {
-	token, at := r.Store.Read().Token(tokenID), r.Now()
-	if !r.hasExpired(token) || token.Role != model.RoleWorker || !token.HasSecret(secret) {
+// Worker notes that a worker was refused. It ignores strangers, and workers whose access someone has revoked. The error
+// ends when the worker has joined, or when a worker that kept trying has stopped doing so.
+func (r *Refusals) Worker(id string, remote net.Addr, hello *wire.Hello, refusal *wire.Refusal) {
+	v, name := r.Store.Read(), model.Clip(hello.Worker.Name, model.MaxNameLength)
+	host, _, _ := net.SplitHostPort(remote.String()) // the host stays empty on a network without ports
+	e := model.NodeError{
+		Kind: model.NodeErrorWorkerRefused, Subject: name,
+		Text: fmt.Sprintf("worker %s at %s is refused: %s", name, host, refusal.Reason), Fix: `run "rota doctor" on that machine`,
+	}
+	var token *model.Token
+	if row := v.Node(id); row != nil {
+		if row.Removed() && row.StatusSetBy != "" { // a worker whose name was taken has no such author
+			return
+		}
+	} else if token = v.Token(hello.TokenID); token == nil || token.Role != model.RoleWorker || token.RevokedAt != 0 || !token.HasSecret(hello.TokenSecret) {
 		return
 	}
-	r.report(token, model.NodeError{
-		Kind: model.NodeErrorWorkerRefused,
-		Text: "new workers are refused because " + describeExpiry(token), Fix: "create a new join token, and start worker " + name + " with it",
-	}, func(v *fsm.View) bool {
-		worker := v.NodeByName(name)
-		return worker != nil && worker.JoinedAt >= at
+	if r.hasExpired(token) {
+		e.Text, e.Fix = "new workers are refused because "+describeExpiry(token), "create a new join token, and start worker "+name+" with it"
+	}
+	at, seen, final := r.Now(), time.Now(), refusal.Final
+	r.report(token, e, func(v *fsm.View) bool {
+		joined := func(n *model.Node) bool { return n != nil && n.JoinedAt >= at }
+		return joined(v.Node(id)) || joined(v.NodeByName(name)) || !final && time.Since(seen) > retriesWithin
 	})
 }
 

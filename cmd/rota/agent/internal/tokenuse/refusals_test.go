@@ -1,10 +1,12 @@
 package tokenuse
 
 import (
+	"net"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -24,17 +26,32 @@ func TestRefusals(t *testing.T) {
 		}
 		r := Refusals{Store: s.Store, Now: now, Errors: nodeerrors.NewBoard(now)}
 		call := func() { r.Call(s.Store.Read().Token("h"), spec.Key(), 401) }
+		worker := func(id, secret string, final bool) func() {
+			hello := &wire.Hello{Worker: model.WorkerDescription{Name: id}, TokenID: "e", TokenSecret: secret}
+			return func() { r.Worker(id, &net.TCPAddr{}, hello, &wire.Refusal{Final: final}) }
+		}
 		invalid := func() { r.Call(nil, spec.Key(), 400) }
 		for _, step := range []struct {
 			name string
 			do   func()
 			want int
 		}{
-			{"valid token", func() { r.Worker("w1", "e", "secret") }, 0},
-			{"unused expired tokens", func() { <-time.After(time.Second) }, 0},
-			{"wrong secret", func() { r.Worker("w1", "e", "guess") }, 0},
-			{"refused worker", func() { r.Worker("w1", "e", "secret") }, 1},
+			{"a name that is taken", worker("clone", "secret", false), 1},
+			{"that worker has given up", func() { <-time.After(2 * retriesWithin) }, 0},
+			{"wrong secret", worker("w1", "guess", true), 0},
+			{"refused worker", worker("w1", "secret", true), 1},
 			{"worker joins", func() { s.Enroll(now(), "w1", model.Format, "*") }, 0},
+			{"a removed worker", func() {
+				s.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: now(), ID: "w1", Status: model.NodeLeft, By: "ann"})
+				<-time.After(time.Second)
+				worker("w1", "", true)()
+			}, 0},
+			{"a copy of an enrolled worker", func() {
+				s.Enroll(now(), "w2", model.Format, "*")
+				<-time.After(time.Second)
+				worker("w2", "", true)()
+			}, 1},
+			{"the next day", func() { <-time.After(refusalLasts) }, 0},
 			{"no call trigger", func() { r.Call(&hook, fsmtest.Key("plain"), 401) }, 0},
 			{"refused call", call, 1},
 			{"successful call", func() { s.Do(model.OpStartRun, fsm.StartRun{At: now(), ID: "r", Job: spec.Key(), Call: true}) }, 0},

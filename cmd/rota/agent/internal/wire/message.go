@@ -89,6 +89,8 @@ type Refusal struct {
 	Final bool `codec:"f,omitempty" json:"final,omitempty"`
 	// KillJobs is true if the cluster no longer counts this process as the worker, so that its jobs must not continue.
 	KillJobs bool `codec:"k,omitempty" json:"kill_jobs,omitempty"`
+	// Lasting is true if the worker keeps trying, but needs a person to get in. It is not sent to the worker.
+	Lasting bool `codec:"-" json:"lasting,omitempty"`
 }
 
 func (r *Refusal) Error() string { return r.Reason }
