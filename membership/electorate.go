@@ -24,7 +24,7 @@ func (c candidate) votes() bool { return c.rank != rankStandby && c.rank != rank
 //
 // The number of voters is odd, because an even number survives no more failures and needs one more acknowledgement:
 // five of five or more servers (or maxVoters), and three of three or four. Of two servers both vote, so that an
-// acknowledged write is on both disks. Fewer servers vote if only that lets the quorum survive the loss of any region.
+// acknowledged write is on both disks, unless one of them is retiring. Fewer servers vote if only that lets the quorum survive the loss of any region.
 //
 // A voter loses its vote only if a stable non-voter can take it, or if there are too many voters. A failure therefore
 // never reduces the number of voters. Votes move between healthy servers only if the move improves the arrangement,
@@ -33,13 +33,20 @@ type electorate struct {
 	maxVoters    int
 	leaderRegion string // the preferred region of the leader, or empty
 	servers      []candidate
+	retiring     raft.ServerID // a server that should give up its vote, or empty
 }
 
 // nextChanges returns the promotions that fill vacancies and at most one demotion. If neither is needed, it returns at
 // most one promotion that improves the arrangement; a later call then demotes the voter that has become redundant.
 func (e electorate) nextChanges() autopilot.RaftChanges {
-	size := e.size()
 	var changes autopilot.RaftChanges
+	if server, retires := e.retiringFollower(); retires {
+		if server.votes() {
+			changes.Demotions = []raft.ServerID{server.id}
+		}
+		return changes
+	}
+	size := e.size()
 	for i, server := range e.order(e.servers, size) {
 		switch {
 		case i < size && !server.votes():
@@ -57,6 +64,15 @@ func (e electorate) nextChanges() autopilot.RaftChanges {
 		changes.Promotions = e.improvement(size)
 	}
 	return changes
+}
+
+// retiringFollower returns the retiring server if the only other server is the leader.
+func (e electorate) retiringFollower() (candidate, bool) {
+	found := e.where(func(c candidate) bool { return c.id == e.retiring && c.rank != rankLeader })
+	if len(e.servers) != 2 || len(found) == 0 {
+		return candidate{}, false
+	}
+	return found[0], true
 }
 
 // size returns how many servers should vote. Failed servers count until they are removed, so the outage of a region

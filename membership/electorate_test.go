@@ -103,6 +103,18 @@ func TestVotersAreSpreadOverRegions(t *testing.T) {
 	}
 }
 
+func TestOneOfTwoServersRetires(t *testing.T) {
+	for from, want := range map[string]string{
+		"aL aV": "aL aN", "aL aN": "aL aN", "aN aL": "aV aL", "aL aV aV": "aL aV aV",
+	} {
+		e := parseElectorate(from, "")
+		e.retiring = "1"
+		if converge(t, e); e.String() != want {
+			t.Errorf("%s became %s, want %s", from, e, want)
+		}
+	}
+}
+
 // Autopilot would apply the demotion first, and leave two voters.
 func TestOneOfThreeVotersIsDemotedOnlyAfterThePromotion(t *testing.T) {
 	changes := parseElectorate("aL aV ad aN", "").nextChanges()

@@ -19,6 +19,7 @@ type promoter struct {
 	maxVoters    int
 	regionOf     func(raft.ServerID) string
 	leaderRegion func() string
+	retiring     func() raft.ServerID // may be nil
 	// counted holds the voters that the latest decision assumed. Autopilot decides and acts in one goroutine.
 	counted []raft.ServerID
 }
@@ -27,6 +28,9 @@ type promoter struct {
 func (p *promoter) CalculatePromotionsAndDemotions(c *autopilot.Config, s *autopilot.State) autopilot.RaftChanges {
 	p.counted = s.Voters
 	e := electorate{maxVoters: p.maxVoters, leaderRegion: p.leaderRegion(), servers: p.candidates(c, s, time.Now())}
+	if p.retiring != nil {
+		e.retiring = p.retiring()
+	}
 	return e.nextChanges()
 }
 

@@ -62,6 +62,8 @@ type ReconcilerConfig struct {
 	// LeaderRegion returns the preferred region of the leader, in which a voter is kept if possible. nil or an empty
 	// result means that there is no preference.
 	LeaderRegion func() string
+	// Retiring returns the one of two servers that should give up its vote, or "". It may be nil.
+	Retiring func() raft.ServerID
 	// MinFormat returns the log format that the cluster writes: a member that
 	// does not know it is kept out. nil means any.
 	MinFormat func() int
@@ -262,7 +264,7 @@ func (r *Reconciler) apply(ctx context.Context, c change) error {
 
 // newPromoter returns autopilot's promoter and the guardedRaft that checks its decisions.
 func (r *Reconciler) newPromoter(ctx context.Context) (*promoter, guardedRaft) {
-	p := &promoter{maxVoters: r.cfg.MaxVoters, regionOf: r.regionOf, leaderRegion: r.cfg.LeaderRegion}
+	p := &promoter{maxVoters: r.cfg.MaxVoters, regionOf: r.regionOf, leaderRegion: r.cfg.LeaderRegion, retiring: r.cfg.Retiring}
 	return p, guardedRaft{boundedRaft{r.cfg.Raft, ctx.Done()}, r.config, func() []raft.ServerID { return p.counted }}
 }
 

@@ -129,6 +129,11 @@ type Node struct {
 	Leader bool `json:"leader"`
 	// Voter is true if the node votes in Raft.
 	Voter bool `json:"voter"`
+	// NeededForQuorum is true if the node is running, and the cluster would lose its quorum without it.
+	NeededForQuorum bool `json:"needed_for_quorum,omitempty"`
+	// AwaitingVotes is true while a node that was taken out of service is needed for the quorum, and the leader is about to
+	// change which servers vote. The drain waits for that.
+	AwaitingVotes bool `json:"awaiting_votes,omitempty"`
 	// SetStatus is the status that was last set for the node. It differs from status while a node that is in use is
 	// suspect or down.
 	SetStatus model.NodeStatus `json:"set_status"`

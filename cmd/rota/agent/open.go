@@ -145,7 +145,7 @@ func (a *Agent) makeParts() {
 	})}
 	a.comparer = a.newComparer()
 	a.handover = handover.New(handover.Config{
-		Region: a.self.Region, Store: a.store, Raft: a.raft, Now: a.clock.Now, Ready: a.leases.Ready, Propose: a.propose, Pace: a.pace, Logger: a.logger,
+		NodeID: a.self.ID, Region: a.self.Region, Store: a.store, Raft: a.raft, Now: a.clock.Now, Ready: a.leases.Ready, Propose: a.propose, Pace: a.pace, Logger: a.logger,
 		Successors: func() []membership.Successor { return a.reconciler.Successors() },
 	})
 	a.backups = &backups{cluster: a.cluster, version: a.seams.Build.Version, Restorer: restore.New(restore.Config{
@@ -284,6 +284,12 @@ func (a *Agent) openReconciler() (err error) {
 			return n != nil && n.Status == model.NodeLeft
 		},
 		NameOf: a.nameOf, RegionOf: a.regionOf, LastResponse: a.raft.LastResponse,
+		Retiring: func() raft.ServerID {
+			if n := model.RetiringVoter(a.store.Read().Servers()); n != nil {
+				return raft.ServerID(n.ID)
+			}
+			return ""
+		},
 		LeaderRegion: func() string { return a.store.Read().Settings().LeaderRegion },
 	})
 	return err

@@ -36,7 +36,7 @@ type plan struct {
 	noJobs             bool
 	tokenFile          string // set only for a worker
 	old                existing
-	wasMember          bool   // its mark keeps the machine from creating a cluster
+	wasMember          bool // its mark keeps the machine from creating a cluster
 }
 
 // newPlan returns a plan with the existing settings, and with the options that need no other information.

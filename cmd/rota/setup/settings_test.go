@@ -80,10 +80,10 @@ func TestInitNamesWhatItChanges(t *testing.T) {
 		at   string
 		want string
 	}{
-		"a new cluster": {usedServer, options{machines: []string{"192.0.2.11", "192.0.2.13"}}, "192.0.2.13", "sets bootstrap_expect = 2\n"},
-		"jobs again":        {usedServer, options{join: join, noJobsGiven: true}, "192.0.2.13", "removes bootstrap_expect, no_jobs\n"},
-		"a copied machine":  {usedServer, options{join: join}, "192.0.2.14", "sets bind = \"192.0.2.14\"\n  sets name = \"box\"\n  removes advertise, bootstrap_expect\n"},
-		"server to worker":  {usedServer, options{join: join, worker: true}, "192.0.2.13", "removes advertise, bind, bootstrap_expect, key_file, labels, name, no_jobs, proxy, region, backup\n"},
+		"a new cluster":      {usedServer, options{machines: []string{"192.0.2.11", "192.0.2.13"}}, "192.0.2.13", "sets bootstrap_expect = 2\n"},
+		"jobs again":         {usedServer, options{join: join, noJobsGiven: true}, "192.0.2.13", "removes bootstrap_expect, no_jobs\n"},
+		"a copied machine":   {usedServer, options{join: join}, "192.0.2.14", "sets bind = \"192.0.2.14\"\n  sets name = \"box\"\n  removes advertise, bootstrap_expect\n"},
+		"server to worker":   {usedServer, options{join: join, worker: true}, "192.0.2.13", "removes advertise, bind, bootstrap_expect, key_file, labels, name, no_jobs, proxy, region, backup\n"},
 		"a file with a typo": {usedServer + "}", options{join: join, open: true}, "192.0.2.13", "replaces all settings"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -86,6 +86,8 @@ func (c *NodeStates) NodeOf(v *fsm.View, node *model.Node) api.Node {
 			row.Armed++
 		}
 	}
+	row.NeededForQuorum = c.neededForQuorum(node)
+	row.AwaitingVotes = row.NeededForQuorum && node.Status.Drains() && c.votesAreMoving(v, node)
 	row.CopyingOutput = row.Health == string(model.HealthOK) && node.AwaitsCopies(row.Measured)
 	row.WorkspaceRuns = v.Whole().AwaitedWorkspaceRuns(node, c.Now)
 	for range v.QuarantinesOn(node.ID, c.Now) {
@@ -120,29 +122,6 @@ func statusNow(set model.NodeStatus, health model.Health) model.NodeStatus {
 		return model.NodeDown
 	}
 	return model.NodeSuspect
-}
-
-// MayRemove refuses a node that is in contact, and one without which no majority of the
-// voters would be left.
-func (c *NodeStates) MayRemove(node *model.Node) error {
-	if c.gossip[node.ID] == model.GossipAlive || c.health[node.ID] == "" {
-		return fmt.Errorf("%w: node %s is still reachable, and only a node that is gone can be removed: "+
-			"drain it (rota node drain %s --wait), stop its agent permanently, and try again a few seconds later", model.ErrConflict, node.Name, node.Name)
-	}
-	if !c.voters[node.ID] {
-		return nil
-	}
-	left, alive := len(c.voters)-1, 0
-	for id := range c.voters {
-		if id != node.ID && (id == c.leader || c.gossip[id] == model.GossipAlive) {
-			alive++
-		}
-	}
-	if alive <= left/2 {
-		return fmt.Errorf("%w: without node %s the cluster would have %d voters, of which %d are reachable, which is not a majority: "+
-			"bring another voter back first", model.ErrConflict, node.Name, left, alive)
-	}
-	return nil
 }
 
 // FindNode returns the node with the given name or ID.

@@ -31,8 +31,7 @@ func (a *API) RemoveNode(w http.ResponseWriter, r *http.Request) error {
 		// Removing a worker revokes its access, so the worker must not be able to prevent it by staying in contact or
 		// by registering again.
 		if !node.Worker {
-			states := a.Lookup.NodeStates(r.Context())
-			if err := states.MayRemove(node); err != nil {
+			if err := a.awaitRemovable(r.Context(), node); err != nil {
 				return err
 			}
 			command.Seen = node.ModifyIndex
@@ -47,17 +46,31 @@ func (a *API) RemoveNode(w http.ResponseWriter, r *http.Request) error {
 	return a.answerNode(w, r, node, index)
 }
 
-// How long a removal waits for the reconciler to take the node out of Raft, and how often it looks.
 const (
-	votelessWait = 5 * time.Second
-	votelessPoll = 50 * time.Millisecond
+	// exitWait is how long a removal waits for the leader to notice that a drained server has just been stopped.
+	exitWait = 3 * time.Second
+	// votelessWait is how long a removal waits for the reconciler to take the node out of Raft.
+	votelessWait = 10 * time.Second
+	removalPoll  = 50 * time.Millisecond
 )
+
+// awaitRemovable returns nil if a server may be removed.
+func (a *API) awaitRemovable(ctx context.Context, node *model.Node) error {
+	ctx, cancel := context.WithTimeout(ctx, exitWait)
+	defer cancel()
+	for {
+		states := a.Lookup.LocalNodeStates()
+		if !node.Status.Drains() || !states.IsReachable(node) || !tick.Sleep(ctx, removalPoll) {
+			return states.MayRemove(node)
+		}
+	}
+}
 
 // awaitVoteless returns once a node is no voter, or after a while.
 func (a *API) awaitVoteless(ctx context.Context, id string) {
 	ctx, cancel := context.WithTimeout(ctx, votelessWait)
 	defer cancel()
 	for ctx.Err() == nil && a.Cluster.Voters()[id] {
-		tick.Sleep(ctx, votelessPoll)
+		tick.Sleep(ctx, removalPoll)
 	}
 }

@@ -35,7 +35,8 @@ type Raft interface {
 
 // Config holds the dependencies of a Mover.
 type Config struct {
-	// Region is this node's region.
+	// NodeID and Region are those of this node.
+	NodeID string
 	Region string
 	Store  *fsm.Store
 	Raft   Raft
@@ -56,14 +57,27 @@ type Mover struct{ cfg Config }
 // New returns a Mover.
 func New(cfg Config) *Mover { return &Mover{cfg} }
 
-// Run hands the leadership to the preferred region whenever that is due. It runs on the leader until ctx ends.
+// Run hands the leadership over if this node is retiring, or if a move to the preferred region is due. It runs on the leader until ctx ends.
 func (m *Mover) Run(ctx context.Context) error {
 	for tick.Wait(ctx, checkEvery*m.cfg.Pace) {
+		if err := m.handOverIfRetiring(ctx); err != nil && ctx.Err() == nil {
+			m.cfg.Logger.Warn("cannot hand the leadership of this drained server to the other server; trying again", "error", err)
+		}
 		if err := m.handOverIfDue(ctx); err != nil && ctx.Err() == nil {
 			m.cfg.Logger.Warn("the leadership was not handed to the preferred region", "error", err)
 		}
 	}
 	return nil
+}
+
+// handOverIfRetiring gives up the leadership, because only a follower can give up its vote.
+func (m *Mover) handOverIfRetiring(ctx context.Context) error {
+	retiring, successors := model.RetiringVoter(m.cfg.Store.Read().Servers()), m.cfg.Successors()
+	if retiring == nil || retiring.ID != m.cfg.NodeID || len(successors) != 1 {
+		return nil
+	}
+	m.cfg.Logger.Info("handing the leadership to the other server, because this one is being drained")
+	return m.cfg.Raft.TransferLeadershipTo(ctx, successors[0].Server)
 }
 
 func (m *Mover) handOverIfDue(ctx context.Context) error {

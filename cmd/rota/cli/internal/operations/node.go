@@ -67,7 +67,11 @@ over its call.
 drain, maintenance and standby have the same effect on jobs. With each of them, --wait also
 waits until the jobs' output has been copied to another server. Only drain prepares a server for
 removal, because it also moves the copies that the server holds to other servers. The autoscaler
-can activate nodes that are on standby.`,
+can activate nodes that are on standby.
+
+The command warns if stopping the node would cost the cluster its quorum. In a cluster of two
+servers, drain moves the leadership and the only vote to the other server, and --wait waits for
+that.`,
 		Example: fmt.Sprintf("  rota node %s n2 --wait\n  rota node %[1]s n2 --deadline 10m", verb),
 		Args:    cobra.ExactArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
@@ -102,6 +106,9 @@ func setNodeStatus(a *app.App, cmd *cobra.Command, client *api.Client, name stri
 			return err
 		}
 	}
+	if node.SetStatus != model.NodeReady {
+		app.Warn(cmd.ErrOrStderr(), quorumWarnings(&node))
+	}
 	if held := node.Running + node.Armed; held > 0 && node.SetStatus != model.NodeReady {
 		return a.Say(cmd, node, "Node %s is %s, and still has %s.", node.Name, node.SetStatus, jobfile.Count(held, "attempt"))
 	}
@@ -118,19 +125,37 @@ func setNodeStatus(a *app.App, cmd *cobra.Command, client *api.Client, name stri
 	return a.Say(cmd, node, "%s", line)
 }
 
-// emptyWait is how long one look for an empty node blocks.
-const emptyWait = 10 * time.Second
+// quorumWarnings returns a warning if a node must not be stopped.
+func quorumWarnings(node *api.Node) []string {
+	if !node.NeededForQuorum {
+		return nil
+	}
+	text := "if you stop node " + node.Name + " now, the cluster loses its quorum and starts no jobs until the node is back"
+	if node.AwaitingVotes {
+		return []string{text + "; the votes are about to change, and --wait waits for that"}
+	}
+	return []string{text + `; to avoid that, first start or add another server, or use "rota node drain" if there are exactly two`}
+}
 
-// waitEmpty returns the node once it has no attempt and no workspace of an active run, and has copied its output. While
-// the agent cannot answer, because it is replaced say, it tries again, up to app.RetryTimeout.
+const (
+	// emptyWait is how long one request for an empty node blocks.
+	emptyWait = 10 * time.Second
+	// votesWait is how long a drain waits for a change of the votes. A new server gets its vote after about ten seconds.
+	votesWait = time.Minute
+)
+
+// waitEmpty returns the node once it has no attempt and no workspace of an active run, has copied its output, and
+// awaits no change of the votes. While the agent does not respond, for example during a reload, it tries again for up to
+// app.RetryTimeout.
 func waitEmpty(cmd *cobra.Command, client *api.Client, node api.Node) (api.Node, error) {
 	ctx := cmd.Context()
 	progress, stop := app.StartProgress(cmd, drainProgress(&node))
 	defer stop()
 	var after uint64
 	heard, page := time.Now(), api.Page{PerPage: app.PageSize}
-	for node.Running+node.Armed+node.WorkspaceRuns > 0 || node.CopyingOutput {
-		if node.Running+node.Armed+node.WorkspaceRuns == 0 { // copies are not in the log, so their end wakes no blocking query
+	votesEnd := time.Now().Add(votesWait)
+	for node.Running+node.Armed+node.WorkspaceRuns > 0 || node.CopyingOutput || node.AwaitingVotes && time.Now().Before(votesEnd) {
+		if node.Running+node.Armed+node.WorkspaceRuns == 0 { // copies and votes are not in the state, so they wake no blocking query
 			after = 0
 			tick.Sleep(ctx, app.PollInterval)
 		}
@@ -166,6 +191,9 @@ func drainProgress(node *api.Node) string {
 	}
 	if node.CopyingOutput {
 		text += ", copying output"
+	}
+	if node.AwaitingVotes {
+		text += ", moving votes"
 	}
 	return text
 }

@@ -1,6 +1,8 @@
 package operations
 
 import (
+	"fmt"
+
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
@@ -17,10 +19,10 @@ certain to have stopped it, by default from 40 seconds to just over 10 minutes a
 contact. If the machine is off, "rota node confirm-dead NODE" skips the wait. A task with
 on_node_loss = "wait" does not restart elsewhere until you run that command.
 
-A server that is still reachable cannot be removed. Run "rota node drain NODE --wait", stop its
-agent, and then remove it. A server also cannot be removed if the remaining live voters would
-not be a majority. Removing a node twice has no further effect. If the machine returns with its
-disk, it rejoins automatically.
+A server that is still reachable cannot be removed. Run "rota node drain NODE --wait", then run
+"systemctl disable --now rota" on its machine, and then remove it. A server also cannot be
+removed if the remaining live voters would not be a majority. Removing a node twice has no
+further effect. If the server's agent starts again with its disk, it rejoins automatically.
 
 A worker is removed immediately, even if it is reachable: it loses its access, and its
 supervisor stops its jobs. To let the jobs finish, drain it first. With a valid join token, the
@@ -32,6 +34,9 @@ cluster has forgotten it. If you no longer trust the machine, also revoke the to
 			node, err := client.RemoveNode(cmd.Context(), args[0], api.RemoveNode{By: app.LocalUser()})
 			if err != nil {
 				return err
+			}
+			if !node.Worker {
+				fmt.Fprintln(cmd.ErrOrStderr(), `Unless you have done so, run "systemctl disable --now rota" on the machine: a removed server rejoins when its agent starts.`)
 			}
 			if node.Voter {
 				return a.Say(cmd, node, "Node %s is marked as left. It still counts as a voter: rota nodes shows when it has lost its vote.", node.Name)
