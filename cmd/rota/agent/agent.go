@@ -169,6 +169,8 @@ type Agent struct {
 	web            web
 	// foundingTerm is the Raft term in which this agent was the first leader of its cluster. Only tuneRaft uses it.
 	foundingTerm uint64
+	// startedEmpty is true if the node had no Raft state when this agent started.
+	startedEmpty bool
 	// certificates holds the validity of the certificate files as they were at the start.
 	certificates []model.Validity
 }

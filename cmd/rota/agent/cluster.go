@@ -75,6 +75,8 @@ type cluster struct {
 	term atomic.Pointer[scheduling.Leader]
 	// leading is the epoch of the term that this node serves; 0: none.
 	leading atomic.Uint64
+	// founding is set while this node leads a cluster that is being set up.
+	founding atomic.Pointer[founding]
 	// unhealthy is the leader's latest account of the nodes' health.
 	unhealthy atomic.Pointer[unhealthy]
 }

@@ -76,6 +76,7 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	// sees: by that, an idle cluster would grant no lease.
 	barrier := a.store.Index()
 	log.Info("leading", "barrier", barrier)
+	a.noteFounding()
 	a.leading.Store(epoch)
 	defer a.leading.Store(0)
 	g, gctx := errgroup.WithContext(ctx)

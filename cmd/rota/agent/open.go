@@ -51,6 +51,7 @@ func (a *Agent) open(ctx context.Context) error {
 		return fmt.Errorf("looking for the state of this node: %w", err)
 	}
 	isNew := err != nil
+	a.startedEmpty = isNew
 	kept, err := membership.LoadIdentity(a.cfg.DataDir, !isNew)
 	if err != nil {
 		return err
