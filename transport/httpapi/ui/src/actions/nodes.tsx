@@ -27,6 +27,9 @@ export const drain = (nodes: Node[], ready = Infinity): Action => ({
       {nodes.filter((node) => node.status === "ready" && !node.no_jobs).length >= ready && (
         <Notice tone="warn">{t("No node would be left to run tasks, so no job could start.")}</Notice>
       )}
+      {nodes.some((node) => node.needed_for_quorum) && (
+        <Notice tone="warn">{t("If you stop this node now, the cluster loses its quorum and starts no jobs.")}</Notice>
+      )}
       <Field
         name="deadline"
         label={t("Deadline")}
