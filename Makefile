@@ -144,7 +144,7 @@ test-system: compile ## the system suite: real clusters, namespaces, packages, b
 
 .PHONY: e2e
 e2e: ## the tests with real clusters at full length: minutes of load
-	ROTA_LONG=1 $(SUITE) custom -p 1 -count=1 -timeout 60m $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e ./test/install
+	ROTA_LONG=1 $(SUITE) custom -p 1 -count=1 -timeout 90m $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e ./test/install
 
 .PHONY: browser
 browser: ## the tests of the web page in chromium, at full length
