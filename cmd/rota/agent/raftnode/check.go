@@ -33,7 +33,7 @@ func Damage(dir string) (reason string, err error) {
 }
 
 func openAndClose(dir string) error {
-	o, err := openOffline(dir, slog.New(slog.DiscardHandler), nil)
+	o, err := openOrCreateOffline(dir, slog.New(slog.DiscardHandler), nil)
 	if err != nil {
 		return err
 	}

@@ -47,11 +47,11 @@ func OpenOffline(dir string, logger *slog.Logger, library hclog.Logger) (*Offlin
 	if _, err := os.Stat(filepath.Join(dir, boltName)); err != nil {
 		return nil, fmt.Errorf("raft log: %w", err)
 	}
-	return openOffline(dir, logger, library)
+	return openOrCreateOffline(dir, logger, library)
 }
 
-// openOffline is like OpenOffline, but creates the state if there is none.
-func openOffline(dir string, logger *slog.Logger, library hclog.Logger) (*Offline, error) {
+// openOrCreateOffline is like OpenOffline, but creates the state if there is none.
+func openOrCreateOffline(dir string, logger *slog.Logger, library hclog.Logger) (*Offline, error) {
 	closeStores, stores, err := openStores(dir, &Config{Library: library})
 	if err != nil {
 		return nil, err
