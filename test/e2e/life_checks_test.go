@@ -185,9 +185,14 @@ func (l *clusterLife) checkScheduledTimes(until model.Time) error {
 	})
 }
 
-// health runs rota health without the check that reports the intended bulk pause.
+// health runs rota health without the checks that rightly report what the test has done: the bulk pause, and repeated
+// elections after several outages.
 func (l *clusterLife) health() cluster.Result {
-	return l.servers[0].Run("", "health", "--skip", "pauses")
+	skip := "pauses"
+	if l.outages >= 2 {
+		skip += ",elections"
+	}
+	return l.servers[0].Run("", "health", "--skip", skip)
 }
 
 func (l *clusterLife) checkHealth() error {

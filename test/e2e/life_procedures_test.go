@@ -94,6 +94,7 @@ func (l *clusterLife) reloadAll() {
 // restartAll stops every node or cuts its power, and starts the nodes in a random order.
 func (l *clusterLife) restartAll() {
 	nodes, stop := l.nodes(), []func(*cluster.Node){(*cluster.Node).Stop, (*cluster.Node).Kill}[l.random.IntN(2)]
+	l.outages++
 	for _, m := range slices.Backward(nodes) {
 		stop(m.Node)
 	}
@@ -144,6 +145,7 @@ func (l *clusterLife) saveBackup() string {
 func (l *clusterLife) failServer() *cluster.Machine {
 	m := l.takeServer()
 	m.Kill()
+	l.outages++
 	cluster.Eventually(l.t, settleWithin, "a problem in rota health", func() error {
 		if r := l.health(); r.Code == 0 {
 			return errOf(r)

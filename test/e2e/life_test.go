@@ -103,6 +103,8 @@ type clusterLife struct {
 	records          *cluster.Records
 	// checkedUntil is the time up to which the scheduled times have been checked, and restoredAt that of the latest restore.
 	checkedUntil, restoredAt model.Time
+	// outages counts the failures and full restarts, each of which may cause an election.
+	outages int
 	// broken holds the names of the checks that have failed. They are not repeated, so that others can fail later.
 	broken map[string]bool
 }

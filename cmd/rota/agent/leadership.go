@@ -115,9 +115,10 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 func (a *Agent) tuneRaft(ctx context.Context, barrier uint64, log *slog.Logger) {
 	cfg := rafttuner.Config{Store: a.store, Now: a.clock.Now, Voters: a.Voters, Loads: a.heardLoads, Propose: a.propose, Pace: a.pace, Logger: log}
 	// The first leader of a cluster has replaced no other. A restore restarts serve in the same term.
+	// With fewer than three voters, every reload causes an election, so elections indicate no fault.
 	if term := a.raft.UnplannedTerm(); barrier == 0 {
 		a.foundingTerm = term
-	} else if term != a.foundingTerm {
+	} else if term != a.foundingTerm && len(a.Voters()) >= 3 {
 		cfg.UnplannedTerm = term
 	}
 	rafttuner.Run(ctx, cfg)
