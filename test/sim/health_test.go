@@ -1,11 +1,14 @@
 package sim
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -31,5 +34,35 @@ func TestHealthOfClocks(t *testing.T) {
 			n.StepClock(time.Minute)
 		}
 		want(api.HealthDegraded, "cluster time, which schedules follow, is 1m0s behind")
+	})
+}
+
+// TestSplitGossipIsAProblemAndRemovesNoServer blocks only the gossip of one server, for longer than remove-dead-after.
+func TestSplitGossipIsAProblemAndRemovesNoServer(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := NewCluster(t, Options{Nodes: 4})
+		clients := newClients(c)
+		defer clients.close()
+		leader, lost := c.Leader(), c.Nodes()[0]
+		if lost == leader {
+			lost = c.Nodes()[1]
+		}
+		findings := func() string {
+			h, err := clients.apis[leader.Name].ClusterHealth(t.Context(), api.HealthQuery{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			return fmt.Sprint(h.Findings)
+		}
+		c.Net.gossip.Isolate(lost.IP)
+		c.Propose(model.OpPutSettings, func(now fsm.Time) any {
+			return fsm.PutSettings{At: now, Settings: model.ClusterSettings{RemoveDeadAfter: model.Duration(20 * time.Second)}}
+		})
+		c.Run(time.Minute)
+		if got := findings(); !strings.Contains(got, "gossip is split") || len(leader.agent.Servers()) != 4 {
+			t.Errorf("Raft has %d servers, and health says: %s", len(leader.agent.Servers()), got)
+		}
+		c.Net.Heal()
+		c.Wait("the end of the problem", time.Minute, func() bool { return !strings.Contains(findings(), "gossip") })
 	})
 }

@@ -235,6 +235,7 @@ func (a *Agent) startLoops() {
 		run("certificates", a.warnOfCertificates)
 		a.startErrorChecks(run, a.serverErrorChecks())
 	}
+	a.startErrorChecks(run, []errorCheck{a.splitGossipCheck()})
 	run("copies of output", a.sendCopies)
 	if a.archiver != nil {
 		run("output store", a.archiver.Run)

@@ -20,6 +20,14 @@ type gossipCheck struct {
 	missing map[string]time.Time
 }
 
+// splitGossipCheck returns the check for the lasting error of split gossip.
+func (c *cluster) splitGossipCheck() errorCheck {
+	return errorCheck{
+		kind: model.NodeErrorGossip, every: memoryCheckEvery * c.pace, check: (&gossipCheck{cluster: c}).check,
+		text: "gossip is split", fix: `run "rota doctor" on these servers, and check that their gossip ports are open for TCP and UDP`,
+	}
+}
+
 // check returns an error that names the servers which have been missing for a while. Calls must not overlap.
 func (c *gossipCheck) check() error {
 	before := c.missing

@@ -59,8 +59,6 @@ func (a *Agent) serverErrorChecks() []errorCheck {
 			"snapshots cannot be written, so the Raft log keeps growing", "check the free space and the permissions of " + a.cfg.RaftDir()},
 		errorCheck{model.NodeErrorSetting, "fence", machineCheckEvery, a.cfg.CheckFenceCommand,
 			"the command of the fence block cannot be run", "install the command, or correct the block and reload the agent"},
-		errorCheck{model.NodeErrorGossip, "", memoryCheckEvery, (&gossipCheck{cluster: a.cluster}).check,
-			"gossip is split", `run "rota doctor" on these servers, and check that their gossip ports are open for TCP and UDP`},
 		errorCheck{model.NodeErrorKeyFile, "", machineCheckEvery, a.security.CheckKeys,
 			"the key file lacks a key", `add that key's line to the key file, from another server or from the copy that you keep with your backups, and reload the agent; see "rota key status"`},
 		a.oldServersCheck(),
