@@ -23,3 +23,18 @@ func TestRemoveNeedsAMajority(t *testing.T) {
 		}
 	}
 }
+
+func TestNeededForQuorum(t *testing.T) {
+	for _, tc := range []struct {
+		voters, down string
+		want         bool
+	}{{"a", "", true}, {"ab", "", true}, {"abc", "", false}, {"abc", "c", true}, {"abc", "a", false}, {"bc", "", false}, {"abcde", "e", false}} {
+		c := NodeStates{voters: map[string]bool{}, gossip: map[string]model.Gossip{}, health: map[string]model.Health{tc.down: model.HealthDown}}
+		for _, id := range tc.voters {
+			c.voters[string(id)], c.gossip[string(id)] = true, model.GossipAlive
+		}
+		if got := c.neededForQuorum(&model.Node{ID: "a"}); got != tc.want {
+			t.Errorf("%+v: got %t", tc, got)
+		}
+	}
+}

@@ -7,10 +7,10 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// otherReachableVoters counts the voters, apart from one node, that the leader is in contact with.
+// otherReachableVoters counts the voters, apart from one node, that both the leader and gossip are in contact with.
 func (c *NodeStates) otherReachableVoters(node *model.Node) (count int) {
 	for id := range c.voters {
-		if id != node.ID && c.health[id] == "" {
+		if id != node.ID && c.health[id] == "" && (id == c.leader || c.gossip[id] == model.GossipAlive) {
 			count++
 		}
 	}
