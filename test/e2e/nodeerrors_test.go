@@ -63,3 +63,26 @@ func TestExpiredCertificateIsReported(t *testing.T) {
 	awaitPrinted(t, c, file+": it expired at", true, "nodes", c.Nodes[0].Name)
 	awaitLog(t, "it expired at 2020-02-01", c.Nodes...)
 }
+
+func TestWorkerWithATakenNameIsAProblem(t *testing.T) {
+	t.Parallel()
+	c := cluster.Start(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t)})
+	token := c.JoinToken("farm", "--namespace", "*")
+	c.StartWorker("image", token)
+	clone := c.NewWorker("image", token)
+	clone.Start()
+	health := func(code int, text string) {
+		t.Helper()
+		cluster.Eventually(t, settleWithin, "the health", func() error {
+			if r := c.CLI(c.Nodes[0], "health"); r.Code != code || !strings.Contains(r.Stdout, text) {
+				return errOf(r)
+			}
+			return nil
+		})
+	}
+	health(1, "the name image belongs to another worker")
+	clone.Stop()
+	clone.With("--name", "web2")
+	clone.Start()
+	health(0, "OK")
+}

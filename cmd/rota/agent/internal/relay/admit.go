@@ -94,7 +94,7 @@ func checkCluster(settings *model.Settings, hello *wire.Hello) *wire.Refusal {
 	case !settings.Secured:
 		return &wire.Refusal{Reason: `workers require a secured cluster: run "rota secure"`}
 	case hello.Cluster != "" && hello.Cluster != settings.Cluster && hello.Cluster != settings.RecoveredFrom:
-		return &wire.Refusal{Reason: "the worker has enrolled in another cluster: correct its --join, or empty its data directory so that it enrolls in this cluster"}
+		return &wire.Refusal{Reason: "the worker has enrolled in another cluster: correct its --join, or empty its data directory so that it enrolls in this cluster", Lasting: true}
 	}
 	return nil
 }
