@@ -34,12 +34,14 @@ const (
 	backlogPurge = "purge"
 	// backlogNode retracts what is armed on a node that is not ready, or starts the triggers that waited for a node.
 	backlogNode = "node"
+	// backlogThrottled creates the shards that have waited for the shard budget of a namespace.
+	backlogThrottled = "throttled"
 )
 
 // BacklogItem is one piece of postponed work.
 type BacklogItem struct {
 	Kind string `codec:"k"`
-	// Job or ID is the subject. ID is that of a run or a node.
+	// Job or ID is the subject. ID identifies a run, a node or a namespace.
 	Job model.JobKey `codec:"j"`
 	ID  string       `codec:"id,omitempty"`
 	// Index is that of the entry that postponed the work. The oldest item is continued first.
@@ -145,6 +147,8 @@ func continueItem(c *change, item *BacklogItem, at model.Time) error {
 		purgeRun(c, item.ID)
 	case backlogNode:
 		followNodeStatus(c, item.ID, at)
+	case backlogThrottled:
+		continueThrottled(c, item.ID, at)
 	default:
 		return fmt.Errorf("%w: backlog item of kind %q; install the version of rota that wrote it", ErrMalformed, item.Kind)
 	}

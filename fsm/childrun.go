@@ -28,6 +28,8 @@ func (v *View) WhyCallWaits(caller *model.Run, task string, job *model.Job, chil
 		return ""
 	case !v.supports(model.FeatureCallsBeyondQuota) && v.checkWaitingQuota(key.Namespace) != nil:
 		return "the namespace has reached its quota of waiting runs"
+	case v.CallExceedsBudget(caller, job.Name):
+		return v.describeFullBudget(caller)
 	case child != nil:
 		return v.whyResumeWaits(job, child)
 	}
@@ -128,6 +130,9 @@ func startChild(c *change, run *model.Run, s *model.Shard, job *model.Job, d *Wa
 	child := c.newRun(job, spec, origin, followRunID(job.Key(), run.CreateIndex, call, at), at)
 	giveParams(child, spec, params, d.Masked)
 	child.Defaulted, child.Caller = defaulted(spec, d.Params), &model.Caller{Task: s.Task, Shard: s.Index, Depth: run.CallDepth() + 1}
+	if c.supports(model.FeatureShardBudget) {
+		child.Caller.Root = rootOf(run)
+	}
 	if child.OverlapPolicy().Exclusive { // it is neither skipped, nor does it end another run
 		child.Overlap = model.OverlapQueue
 	}

@@ -58,7 +58,7 @@ func fillTasks(c *change, run *model.Run, at model.Time) {
 			return
 		}
 		rt := *old
-		if makeShards(c, run, c.taskOf(run, rt.Name), &rt, at); rt.Made != old.Made {
+		if makeShards(c, run, c.taskOf(run, rt.Name), &rt, at); rt.Made != old.Made || rt.ThrottledIn != old.ThrottledIn {
 			c.putTask(&rt)
 		}
 	}

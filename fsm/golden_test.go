@@ -277,7 +277,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Shards]():       {"NoItems", "ItemsFormat", "Names", "AbsentNodes", "PerExecutor", "MaxFailures"},
 	reflect.TypeFor[model.Shard]():        {"Label", "Deferred", "FailedStarts", "Offered", "Wait", "PollUntil", "Opener", "InWorkspace", "App", "Executor", "Child"},
 	reflect.TypeFor[model.Attempt]():      {"Awaited", "Void", "Late", "ReplacedUpTo", "WasIdle", "Call", "StopAfterLower", "StopAfterUpper", "ClockRestarts", "Unclaimed"},
-	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "MaxParallel", "Deferred", "Masked", "Decided", "Placeholder", "UpdateChild", "LessTrusted", "Child", "Approval", "IdleAlerted", "Executors", "Relays", "ResultRelays", "MarkedDone"},
+	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "MaxParallel", "Deferred", "Masked", "Decided", "Placeholder", "UpdateChild", "LessTrusted", "Child", "Approval", "IdleAlerted", "Executors", "Relays", "ResultRelays", "MarkedDone", "ThrottledIn"},
 	reflect.TypeFor[model.Notify]():       {"Task", "Job", "Params", "ParamsFrom"},
 	reflect.TypeFor[model.Autoscale]():    {"Hours", "MaxPerHour", "JoinWithin", "WorkerTokens"},
 	reflect.TypeFor[Cut]():                {"LeftOut"},
@@ -315,7 +315,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Expr]():            {"Format"},
 	reflect.TypeFor[model.Param]():           {"FreeText"},
 	reflect.TypeFor[WaitDecision]():          {"Gate"},
-	reflect.TypeFor[model.Caller]():          {"Shard"},
+	reflect.TypeFor[model.Caller]():          {"Shard", "Root", "Reserved"},
 }
 
 // TestYoungerFields pins the bytes of a value that has nothing but one such field.

@@ -24,6 +24,7 @@ func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.Attemp
 		inheritTimes(c, run)
 	}
 	run.HasSensitive = spec.HasSensitive() || run.Masked != nil && c.hasSensitive(cmp.Or(run.RetryOf, run.UpstreamRunID))
+	reserveShards(run, spec)
 	setLastSuccess(c, run)
 	expectStart(c, run, spec)
 	c.putRun(run)
@@ -269,12 +270,13 @@ const manySpared = 200
 
 // trimRuns removes a job's oldest ended runs until the rest is within its limits, and counts that in stats, which the
 // caller puts. It keeps the run that has ended last, which is an old run after a retry. Runs that their
-// callers still need are kept in addition to the limit.
+// callers still need are kept in addition to the limit, as far as dropSpared allows.
 func trimRuns(c *change, stats *model.JobStats, keep string) {
 	key := stats.JobKey()
 	limit, spared := c.historyOf(key).KeepRuns(), 0
 	withinLimits := func() bool { return stats.Runs <= limit+spared && stats.Bytes <= model.MaxHistoryBytes }
-	if stats.Spared > 0 && stats.Runs > limit && stats.Runs <= limit+stats.Spared+stats.Spared/8 {
+	tooLarge := stats.Bytes > model.MaxHistoryBytes+model.MaxHistoryBytes/8 && c.supports(model.FeatureShardBudget)
+	if stats.Spared > 0 && stats.Runs > limit && stats.Runs <= limit+stats.Spared+stats.Spared/8 && !tooLarge {
 		return
 	}
 	stats.Spared = 0
@@ -298,9 +300,39 @@ func trimRuns(c *change, stats *model.JobStats, keep string) {
 			dropRunOf(stats, old)
 		}
 	}
+	if c.supports(model.FeatureShardBudget) {
+		spared = dropSpared(c, stats, spared, keep)
+	}
 	if spared >= manySpared && c.supports(model.FeatureShardedCalls) {
 		stats.Spared = spared
 	}
+}
+
+// maxSpared is the number of ended runs that a job keeps for their callers. It suffices for all calls of one task.
+const maxSpared = model.MaxShards
+
+// dropSpared removes the oldest of the runs that trimRuns has spared while they are too many or too large, and returns
+// how many are left. Nested calls that fail could otherwise keep millions of runs. If the caller of a removed run is
+// retried, it starts a new run.
+func dropSpared(c *change, stats *model.JobStats, spared int, keep string) int {
+	withinLimits := func() bool { return spared == 0 || spared <= maxSpared && stats.Bytes <= model.MaxHistoryBytes }
+	if withinLimits() {
+		return spared
+	}
+	for old := range c.endedRuns(stats.JobKey()) {
+		if withinLimits() {
+			break
+		}
+		if c.yieldJob(backlogTrim, stats.JobKey()) {
+			return 0 // so that the backlog does not skip its turn
+		}
+		if old.ID != keep && c.neededByCaller(old) {
+			dropEndedRun(c, old)
+			dropRunOf(stats, old)
+			spared--
+		}
+	}
+	return spared
 }
 
 // continueTrim is trimRuns for the backlog.

@@ -52,6 +52,9 @@ func shardEnded(c *change, s *model.Shard, at model.Time) {
 	if run.Opened && !run.Cancelling && (rt.Made < rt.Shards || len(rt.Deferred) > 0) {
 		makeShards(c, run, c.taskOf(run, s.Task), &rt, at)
 	}
+	if s.Count > 1 {
+		wakeThrottled(c, s.Namespace)
+	}
 	settleTask(c, run, &rt, s, at)
 }
 
@@ -254,6 +257,7 @@ func (v *View) tooManyShards(rt *model.RunTask) string {
 // makeShards puts up the next shards of a task, as many as may be live at a time;
 // the caller puts the task. Before the run is opened that is its gate alone.
 func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at model.Time) {
+	rt.ThrottledIn = ""
 	if t.Shards.HaltsAt(rt.Failed) {
 		return
 	}
@@ -266,7 +270,7 @@ func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at 
 	line := c.placeInLine(run, spec, at)
 	admitDeferred(c, t, rt, line, at)
 	for rt.Made < end && rt.Live < limit {
-		if rt.Live > 0 && c.yieldID(backlogRun, run.ID) { // a task without a live shard would end
+		if rt.Live > 0 && postponeShards(c, run, rt) { // a task without a live shard would end
 			return
 		}
 		i := rt.Made
@@ -300,6 +304,15 @@ func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at 
 		admitShard(c, t, rt, s, at)
 		rt.Live++
 	}
+}
+
+// postponeShards reports whether a task must create its next shard later, and arranges for that. The caller puts the task.
+func postponeShards(c *change, run *model.Run, rt *model.RunTask) bool {
+	if c.tooManyLive(run.Namespace) {
+		rt.ThrottledIn = run.Namespace
+		return true
+	}
+	return c.yieldID(backlogRun, run.ID)
 }
 
 // takeOver gives a new shard the history of the shard that it repeats, which may be nil. It reports false if that shard

@@ -137,6 +137,16 @@ const (
 	// depends on the state of a job.
 	byUnevaluated = "unevaluated"
 	byFollowing   = "following"
+	// reservedInNamespace, reservedBelowRun and reservedByJob add up the shards that active called runs have reserved at
+	// each depth: in a namespace, below a root, and for one job below a root.
+	reservedInNamespace = "reserved in namespace"
+	reservedBelowRun    = "reserved below run"
+	reservedByJob       = "reserved by job"
+	// liveCount counts the live shards of a namespace's sharded tasks. byThrottled lists the tasks that wait for it to
+	// fall, and throttledCount counts them.
+	liveCount      = "live count"
+	byThrottled    = "throttled"
+	throttledCount = "throttled count"
 	// workerCount counts the workers, under workerCountKey.
 	workerCount = "worker count"
 	// executorCount counts all executors, under executorCountKey, and appCount those of each app.
@@ -255,13 +265,14 @@ func versionIndex(name string, listed func(*model.JobVersion) bool) *storage.Ind
 }
 
 func runsLayout() *storage.Layout {
-	l := tableOf(tableRuns, "runs", slices.Concat(runIndexes(), runCounts(), delayedRunIndexes(), overlapGroupIndexes(), workspaceIndexes())...)
+	l := tableOf(tableRuns, "runs", slices.Concat(runIndexes(), runCounts(), reservationCounts(), delayedRunIndexes(), overlapGroupIndexes(), workspaceIndexes())...)
 	l = storage.OfJob(l, (*model.Run).JobKey, byJob, byActive, byWaiting, byEnded, byUnopened, byDelayed, byRepeat, byGroup)
 	return storage.WithSameKey(l, func(a, b *model.Run) bool { return a.ID == b.ID })
 }
 
 func tasksLayout() *storage.Layout {
-	l := tableOf(tableTasks, "tasks", storage.IndexOf(indexID, func(t *model.RunTask) []byte { return rowkey.Task(t.RunID, t.Name) }))
+	primary := storage.IndexOf(indexID, func(t *model.RunTask) []byte { return rowkey.Task(t.RunID, t.Name) })
+	l := tableOf(tableTasks, "tasks", append([]*storage.Index{primary}, throttledTaskIndexes()...)...)
 	l = storage.OfRun(l, func(t *model.RunTask) string { return t.RunID }, indexID)
 	return storage.WithSameKey(l, func(a, b *model.RunTask) bool { return a.RunID == b.RunID && a.Name == b.Name })
 }
@@ -394,6 +405,7 @@ func shardIndexes() []*storage.Index {
 			}
 			return rowkey.Text(s.Namespace)
 		}, func(s *model.Shard) int { return s.Weight }),
+		liveShardCount(),
 	}
 }
 

@@ -108,6 +108,7 @@ func (v *View) moveToVersion(r *model.Run, version *model.JobVersion) error {
 	r.SetParams(params, r.Masked)
 	r.Defaulted, r.HasSensitive = defaulted(spec, given), r.HasSensitive || spec.HasSensitive()
 	r.Version, r.TasksTotal = version.Version, len(spec.Tasks)
+	reserveShards(r, spec)
 	return nil
 }
 

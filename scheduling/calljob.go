@@ -68,7 +68,10 @@ func (f *jobFollower) checkNode(s *model.Shard, child *model.Run) *fsm.WaitDecis
 
 // callWaits reports whether a run cannot start a new child of a job now. A busy job is examined once in each pass.
 func (f *jobFollower) callWaits(run *model.Run, task string, job *model.Job) bool {
-	if !f.view.ConditionMet(run) || slices.Contains(f.busy, job) {
+	if slices.Contains(f.busy, job) {
+		return true
+	}
+	if !f.view.ConditionMet(run) || f.view.CallExceedsBudget(run, job.Name) { // other runs can still call the job
 		return true
 	}
 	if f.view.WhyCallWaits(run, task, job, nil) == "" {

@@ -404,4 +404,7 @@ const (
 	// FeatureLateAbsence treats a node that becomes absent before its shard of a per_node task has started as if it had
 	// been absent when the task was cut.
 	FeatureLateAbsence Feature = 10
+	// FeatureShardBudget bounds the shards of called runs, the live shards of a namespace, and the ended runs that are kept
+	// for their callers.
+	FeatureShardBudget Feature = 10
 )

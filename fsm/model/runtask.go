@@ -105,7 +105,12 @@ type RunTask struct {
 	Relays Relay `codec:"rl,omitempty" json:"-"`
 	// ResultRelays describes those values in the result of a call. It is a part of Relays only if the job reads the result.
 	ResultRelays Relay `codec:"rr,omitempty" json:"-"`
+	// ThrottledIn is the namespace of the run if the shard budget has kept the task from creating its next shard.
+	ThrottledIn string `codec:"th,omitempty" json:"-"`
 }
+
+// Throttled reports whether the task waits for the shard budget of its namespace before it creates further shards.
+func (t *RunTask) Throttled() bool { return t.ThrottledIn != "" && t.Live > 0 && t.Made < t.Shards }
 
 // DoneMark records that a person has marked a task as done.
 type DoneMark struct {

@@ -73,6 +73,10 @@ type Caller struct {
 	Depth int `codec:"d" json:"depth"`
 	// Shard is the number of the calling shard, counted from 0.
 	Shard int `codec:"s,omitempty" json:"shard,omitempty"`
+	// Root is the ID of the run at the top of the chain of callers. Reserved is the number of shards that the run takes
+	// from the shard budget while it is active. Neither is set in a run from before FeatureShardBudget.
+	Root     string `codec:"ro,omitempty" json:"-"`
+	Reserved int    `codec:"re,omitempty" json:"-"`
 }
 
 // MaxCallDepth is how many levels of jobs may call each other below the first job.

@@ -98,7 +98,8 @@ type Task struct {
 	DependsOn []string `json:"depends_on,omitempty"`
 	// WaitDriver is the task's driver if that is job, wait or approval. Such a task needs no node and has no log.
 	WaitDriver string `json:"wait_driver,omitempty"`
-	// Waiting explains what a task in the state waiting is waiting for. It is omitted if the request has brief.
+	// Waiting explains what a task in the state waiting is waiting for, or why some shards of a task wait for the
+	// shard budget. It is omitted if the request has brief.
 	Waiting string `json:"waiting,omitempty"`
 	// AskedAgain is true for an approval that has to be given again, because an update of the run has changed its
 	// question or a task after it.

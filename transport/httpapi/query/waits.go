@@ -80,6 +80,43 @@ func (e *explanation) waits(r *model.Run) {
 	}
 }
 
+// BudgetCause explains why some shards of a task wait for the shard budget. It returns nil if none does.
+func BudgetCause(v *fsm.View, r *model.Run, rt *model.RunTask) *model.Cause {
+	if r.Cancelling || rt.Live == 0 || rt.Shards == 1 { // a single call has the budget in its own cause
+		return nil
+	}
+	if t := v.TaskSpec(r, rt.Name); t.CallsJob() && v.CallExceedsBudget(r, t.Other.Job) {
+		for s := range v.ShardsOfTask(r.ID, rt.Name) {
+			if s.Wait.Is(model.WaitChild) && !s.Wait.HasChild() {
+				return v.WaitCause(s)
+			}
+		}
+	}
+	return fsm.ThrottleCause(rt)
+}
+
+// shardBudget explains the first task of a run that waits for the shard budget.
+func (e *explanation) shardBudget(r *model.Run) {
+	for rt := range e.Tasks(r.ID) {
+		if cause := BudgetCause(e.View, r, rt); cause != nil && !e.showsWaitingCall(rt) {
+			cause.Text = rt.Name + ": " + cause.Text
+			e.causeLine(e.text("Blocked"), cause)
+			return
+		}
+	}
+}
+
+// showsWaitingCall reports whether the shard that waits lists for a task is a call that has not been made. Its cause
+// already names the budget.
+func (e *explanation) showsWaitingCall(rt *model.RunTask) bool {
+	for s := range e.ShardsOfTask(rt.RunID, rt.Name) {
+		if s.Wait != nil {
+			return s.Wait.Is(model.WaitChild) && !s.Wait.HasChild() && !rt.Throttled()
+		}
+	}
+	return false
+}
+
 // otherRun explains the run that a task has called or waits for. Its suggestion is taken over if there is none yet,
 // since the called run may need an approval.
 func (e *explanation) otherRun(cause *model.Cause) {

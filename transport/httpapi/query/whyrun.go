@@ -65,6 +65,7 @@ func (e *explanation) explainRun(r *model.Run) {
 		}
 		e.causeLine(e.text("Blocked"), e.heldUp(r))
 		e.waits(r)
+		e.shardBudget(r)
 		e.running(r)
 		e.heldTasks(r)
 	case r.StartedAt == 0:

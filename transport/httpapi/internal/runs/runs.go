@@ -191,6 +191,8 @@ func explainTasks(v *fsm.View, run *api.Run) {
 	for i := range run.Tasks {
 		if t := &run.Tasks[i]; t.State == model.TaskWaiting {
 			waiting[t.Name] = t
+		} else {
+			t.Waiting = query.BudgetCause(v, &run.Run, &t.RunTask).String()
 		}
 	}
 	waits := query.NewTaskWaits(v, &run.Run, spec)

@@ -216,8 +216,9 @@ func (s *runStatus) attempts() *render.Table {
 		}
 		s.addMark(t, task)
 		if unlisted := task.Shards - len(task.Items); unlisted > 0 && task.State == model.TaskRunning {
+			why := cmp.Or(task.Waiting, fmt.Sprintf("shards waiting for their turn: %d of %d", unlisted, task.Shards))
 			t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(model.ShardPending), render.Text(""),
-				render.Text(""), render.Text(""), render.Text(""), render.Text(fmt.Sprintf("shards waiting for their turn: %d of %d", unlisted, task.Shards)))
+				render.Text(""), render.Text(""), render.Text(""), render.Text(why))
 		}
 	}
 	return t
@@ -284,6 +285,9 @@ func shardProgress(task *api.Task) string {
 	}
 	if task.MaxParallel > 0 && !task.State.Ended() {
 		text += fmt.Sprintf("; at most %d at once", task.MaxParallel)
+	}
+	if task.Waiting != "" && task.State != model.TaskWaiting {
+		text += "; " + task.Waiting
 	}
 	return text
 }
