@@ -21,6 +21,35 @@ type jobFollower struct {
 	runs map[model.JobKey]map[model.Time]*model.Run
 	// busy lists the jobs that cannot take another child.
 	busy []*model.Job
+	// decided counts the decisions for each namespace, and called the calls of each job among them.
+	decided map[string]int
+	called  map[model.JobKey]int
+}
+
+func newJobFollower(v *fsm.View, compiled *schedules, rules *placement.RuleBook) *jobFollower {
+	return &jobFollower{
+		view: v, schedules: compiled, rules: rules,
+		runs: map[model.JobKey]map[model.Time]*model.Run{}, decided: map[string]int{}, called: map[model.JobKey]int{},
+	}
+}
+
+// decideFairly is decide with limits that keep thousands of older calls from filling every log entry while later ones
+// wait. A namespace gets at most half of an entry, and a job no more calls than it can queue.
+func (f *jobFollower) decideFairly(s *model.Shard) *fsm.WaitDecision {
+	job := model.JobKey{Namespace: s.Namespace, Name: s.Wait.Job}
+	isNewCall := s.Wait.Kind == model.WaitChild && !s.Wait.HasChild()
+	if f.decided[s.Namespace] == maxWaitDecisions/2 || isNewCall && f.called[job] == fsm.MaxQueuedRuns {
+		return nil
+	}
+	d := f.decide(s)
+	if d == nil {
+		return nil
+	}
+	f.decided[s.Namespace]++
+	if d.Action == fsm.WaitCall {
+		f.called[job]++
+	}
+	return d
 }
 
 // decide returns nil if the shard must go on waiting.

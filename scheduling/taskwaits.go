@@ -61,8 +61,7 @@ func (l *Leader) followJobs(ctx context.Context) error {
 	compiled := newSchedules()
 	for ctx.Err() == nil {
 		v := l.Store.Watch()
-		follower := &jobFollower{view: v, schedules: compiled, rules: l.rules, runs: map[model.JobKey]map[model.Time]*model.Run{}}
-		finished, took := l.decideWaits(ctx, v, v.FollowingWaits(), follower.decide)
+		finished, took := l.decideWaits(ctx, v, v.FollowingWaits(), newJobFollower(v, compiled, l.rules).decideFairly)
 		l.throttle(ctx, finished, min(9*took, time.Second))
 	}
 	return nil

@@ -201,3 +201,55 @@ func TestAWaitThatCouldNeverEndFails(t *testing.T) {
 		w.wantEnd("ahead", model.RunFailed, "is queued behind this run")
 	})
 }
+
+// The calls of the first run come first in the queue, and have used up that run's budget.
+func TestAFullShardBudgetDoesNotHoldUpTheCallsOfOtherRuns(t *testing.T) {
+	bubble(t, func(w *world) {
+		defer w.pipelines()()
+		called, caller := specOf("called"), specOf("caller")
+		called.RunOverlap, caller.RunOverlap = model.OverlapAllow, model.OverlapAllow
+		called.Tasks[0].DependsOn, called.Tasks[0].Shards = []string{"ok"}, &model.Shards{Count: model.MaxShards}
+		called.Tasks = append(called.Tasks, model.Task{Name: "ok", Driver: model.DriverApproval, Timeout: model.Duration(time.Hour)})
+		caller.Tasks[0] = model.Task{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "called"}, Shards: &model.Shards{Count: 3}}
+		w.put(called, caller)
+		for _, id := range []string{"first", "second"} {
+			w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: id, Job: key("caller")})
+			w.after(time.Minute)
+		}
+		var callers []string
+		for r := range w.store.Read().ActiveRuns(key("called")) {
+			callers = append(callers, r.UpstreamRunID)
+		}
+		if want := []string{"first", "second"}; !slices.Equal(callers, want) {
+			t.Errorf("the active runs were called by %v, want %v", callers, want)
+		}
+	})
+}
+
+func TestThousandsOfCallsLeaveRoomForLaterCalls(t *testing.T) {
+	bubble(t, func(w *world) {
+		many, one, called := specOf("many"), specOf("one"), specOf("called")
+		called.RunOverlap = model.OverlapAllow
+		many.Tasks[0] = model.Task{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "called"}, Shards: &model.Shards{Count: 2000, MaxParallel: 2000}}
+		one.Tasks[0] = model.Task{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "other"}}
+		w.put(called, specOf("other"), many, one)
+		l := w.leader()
+		defer w.nodes()()
+		defer w.firing()()
+		defer w.lead(l.evaluateWaits)()
+		for _, job := range []string{"many", "one"} {
+			w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: job, Job: key(job)})
+			w.after(time.Second)
+		}
+		v, calls := w.store.Read(), map[string]int{}
+		follower := newJobFollower(v, newSchedules(), l.rules)
+		for s := range v.FollowingWaits() {
+			if follower.decideFairly(s) != nil {
+				calls[s.RunID]++
+			}
+		}
+		if calls["many"] != fsm.MaxQueuedRuns || calls["one"] != 1 {
+			t.Errorf("one pass proposes the calls %v", calls)
+		}
+	})
+}
