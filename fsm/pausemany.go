@@ -72,16 +72,24 @@ func applyPauseMany(c *change, cmd *PauseMany) (any, error) {
 	return progress, nil
 }
 
-// indexIn returns the index of the pause that has the command's scope, or -1.
-func (cmd *PauseMany) indexIn(pauses []model.Pause) int {
+// indexOfScope returns the index of the pause that has a scope, or -1.
+func indexOfScope(pauses []model.Pause, scope model.PauseScope) int {
 	return slices.IndexFunc(pauses, func(p model.Pause) bool {
-		return p.Namespace == cmd.Scope.Namespace && slices.Equal(p.Labels, cmd.Scope.Labels)
+		return p.Namespace == scope.Namespace && slices.Equal(p.Labels, scope.Labels)
 	})
+}
+
+// nextPauseID returns the ID of a pause that is appended to a list.
+func nextPauseID(pauses []model.Pause) int {
+	if len(pauses) == 0 {
+		return 1
+	}
+	return pauses[len(pauses)-1].ID + 1
 }
 
 // isOutdatedResume reports whether the command is the automatic resume of a pause that has since ended or changed.
 func (cmd *PauseMany) isOutdatedResume(pauses []model.Pause) bool {
-	i := cmd.indexIn(pauses)
+	i := indexOfScope(pauses, cmd.Scope)
 	return !cmd.Paused && cmd.Until != 0 && (i < 0 || pauses[i].Until != cmd.Until)
 }
 
@@ -97,9 +105,9 @@ func (cmd *PauseMany) errInterrupted() error {
 func notePause(c *change, cmd *PauseMany) (*model.Pause, error) {
 	s := *c.Settings()
 	s.Pauses = slices.Clone(s.Pauses)
-	i := cmd.indexIn(s.Pauses)
+	i := indexOfScope(s.Pauses, cmd.Scope)
 	binds := cmd.Binding && cmd.Paused && c.supports(model.FeatureBindingPauses)
-	request := model.Pause{PauseScope: cmd.Scope, ID: 1, By: c.actor.String(), At: cmd.At, Binding: binds, Until: cmd.Until, Reason: cmd.Reason}
+	request := model.Pause{PauseScope: cmd.Scope, ID: nextPauseID(s.Pauses), By: c.actor.String(), At: cmd.At, Binding: binds, Until: cmd.Until, Reason: cmd.Reason}
 	switch {
 	case i >= 0:
 		if changed, err := changePause(&s.Pauses[i], cmd, request); !changed {
@@ -113,9 +121,6 @@ func notePause(c *change, cmd *PauseMany) (*model.Pause, error) {
 		return nil, fmt.Errorf("%w: at most %d bulk pauses can be active; %s", model.ErrConflict, model.MaxPauses, listPauses(s.Pauses, cmd.Scope))
 	default:
 		i = len(s.Pauses)
-		if i > 0 {
-			request.ID += s.Pauses[i-1].ID
-		}
 		s.Pauses = append(s.Pauses, request)
 	}
 	c.putSettings(&s)

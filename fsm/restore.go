@@ -71,8 +71,27 @@ func (s *Store) TryRestore(at model.Time, opt model.RestoreOptions, r io.Reader)
 		}
 	}()
 	v := s.Read()
+	if _, refusal := v.mayRestore(opt.Force); refusal != nil {
+		return nil, withResumedJobs(refusal, v, at, r)
+	}
 	_, result, err = restoredState(v, v.index+1, &RestoreBackup{At: at, RestoreOptions: opt}, nil, r)
 	return result, err
+}
+
+// withResumedJobs adds the jobs that a restore would resume to its refusal, so that an operator learns of them before
+// forcing it.
+func withResumedJobs(refusal error, v *View, at model.Time, r io.Reader) error {
+	cmd := &RestoreBackup{At: at, RestoreOptions: model.RestoreOptions{NoHistory: true}} // the history would only take memory
+	_, result, err := buildRestored(v, v.index+1, cmd, nil, r)
+	if err != nil || result.ResumedTotal == 0 {
+		return refusal
+	}
+	advice := `to keep them from running, run "rota pause --all" before the restore`
+	if !v.supports(model.FeatureRestoreKeepsPauses) {
+		advice = "to keep them from running, pause them after the restore, before you make the nodes ready"
+	}
+	const named = 20
+	return fmt.Errorf("%w. These jobs are paused, deleted or in shadow mode now, and would run again: %s; %s", refusal, result.ResumedNames(named), advice)
 }
 
 // restoredState makes the state that a backup becomes in the cluster of v. It is a function of
@@ -82,6 +101,15 @@ func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor
 	if err != nil {
 		return nil, nil, err
 	}
+	next, result, err := buildRestored(v, index, cmd, actor, r)
+	if err == nil {
+		result.Replaced = replaced
+	}
+	return next, result, err
+}
+
+// buildRestored is restoredState without the check that the cluster may be replaced.
+func buildRestored(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor, r io.Reader) (*state, *model.RestoreResult, error) {
 	s := &restoration{own: v, cmd: cmd, next: newState(), named: map[string]bool{}, shared: sharedStrings{}}
 	b, err := readBackup(r, s.take)
 	if err != nil {
@@ -92,7 +120,7 @@ func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor
 	}
 	s.next.db.Compact()
 	s.next.finishLoading()
-	s.result.BackupHeader, s.result.Replaced = b.BackupHeader, replaced
+	s.result.BackupHeader = b.BackupHeader
 	next := max(index, b.Index) + restoreGap
 	s.change = s.next.change(next)
 	s.actor, s.atomic = actor, true

@@ -151,6 +151,10 @@ func (s *restoration) finish() {
 	if s.supports(model.FeatureOriginRules) && !model.FeatureOriginRules.InFormat(s.result.Format) {
 		upgradeState(s.change)
 	}
+	if s.supports(model.FeatureRestoreKeepsPauses) { // before anything below can start a run
+		s.keepPauses()
+	}
+	s.noteResumed()
 	if s.cmd.CatchUp && s.supports(model.FeatureRestoreDropsSuccesses) {
 		for _, key := range s.NotedFollowers() {
 			startIfDue(s.change, key, "", s.cmd.At)

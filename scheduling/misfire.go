@@ -78,8 +78,8 @@ func (s *decider) decideRestored(first, until model.Time) ([]due, error) {
 	return s.oneRow(first, until, model.ReasonRestored)
 }
 
-// oneRow skips the times in [first, until] by one row. A pause that holds them all comes before other reasons than
-// the calendar.
+// oneRow skips the times in [first, until] by one row. A pause that includes them all takes precedence, except over
+// the calendar and a restore. The times that a restore skips may have run, whereas heal runs paused times by default.
 func (s *decider) oneRow(first, until model.Time, reason string) ([]due, error) {
 	row := due{instant: first, skip: reason}
 	last := first
@@ -93,7 +93,7 @@ func (s *decider) oneRow(first, until model.Time, reason string) ([]due, error) 
 		}
 		row.until, row.count = last, more+1
 	}
-	if reason != model.ReasonCalendar && s.paused(first) && s.paused(last) {
+	if reason != model.ReasonCalendar && reason != model.ReasonRestored && s.paused(first) && s.paused(last) {
 		row.skip = model.ReasonPaused
 	}
 	var err error

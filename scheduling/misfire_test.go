@@ -252,7 +252,7 @@ func TestRestoredGap(t *testing.T) {
 	}{
 		{"an hour", model.Job{RestoredAt: restored}, epoch + 60e9, epoch + 3600e9, epoch + 3660e9, 60, model.ReasonRestored},
 		{"one instant", model.Job{RestoredAt: restored}, epoch + 3600e9, 0, epoch + 3660e9, 0, model.ReasonRestored},
-		{"paused", model.Job{RestoredAt: restored, Paused: true}, epoch + 60e9, epoch + 3600e9, epoch + 3660e9, 60, model.ReasonPaused},
+		{"paused", model.Job{RestoredAt: restored, Paused: true}, epoch + 60e9, epoch + 3600e9, epoch + 3660e9, 60, model.ReasonRestored},
 		{"after it", model.Job{RestoredAt: restored}, epoch + 3660e9, 0, epoch + 3720e9, 0, ""},
 	} {
 		table := decider{Block: &cronspec.Block{Spec: s, Schedule: compiled(t, s)}, job: &tt.job}

@@ -46,6 +46,24 @@ type RestoreResult struct {
 	// RestoredTokens is the number of tokens in the backup that are valid in this cluster. This can include tokens that
 	// were revoked after the backup was made.
 	RestoredTokens int `json:"restored_tokens,omitempty"`
+	// KeptPauses lists the bulk pauses that the cluster had before the restore. They also apply to the restored jobs.
+	KeptPauses []Pause `json:"kept_pauses,omitempty"`
+	// Resumed lists up to 1,000 jobs that were paused, deleted or in shadow mode before the restore, and can now run.
+	Resumed []JobKey `json:"resumed_jobs,omitempty"`
+	// ResumedTotal is the number of such jobs, including those that resumed_jobs omits.
+	ResumedTotal int `json:"resumed_total,omitempty"`
 	// Backup describes how the connections of the backup's cluster were secured.
 	Backup Security `json:"-"`
+}
+
+// MaxNamedResumed is the maximum length of RestoreResult.Resumed.
+const MaxNamedResumed = 1000
+
+// ResumedNames returns the names of at most limit resumed jobs, followed by the number of the others.
+func (r *RestoreResult) ResumedNames(limit int) string {
+	names := make([]string, r.ResumedTotal)
+	for i := range min(len(r.Resumed), len(names)) {
+		names[i] = r.Resumed[i].String()
+	}
+	return Few(names, min(limit, len(r.Resumed)))
 }

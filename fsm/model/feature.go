@@ -407,4 +407,9 @@ const (
 	// FeatureShardBudget bounds the shards of called runs, the live shards of a namespace, and the ended runs that are kept
 	// for their callers.
 	FeatureShardBudget Feature = 10
+	// FeatureRestoreKeepsPauses keeps the bulk pauses of a cluster when a backup is restored into it.
+	FeatureRestoreKeepsPauses Feature = 10
+	// FeatureRestoredMayHaveRun says in the cause of a time that a restore has skipped that it may have run, and sends no
+	// event for such a time if its job is paused.
+	FeatureRestoredMayHaveRun Feature = 10
 )

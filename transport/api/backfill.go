@@ -48,7 +48,7 @@ type BackfilledJob struct {
 	First model.Time `json:"first"`
 	// Last is the job's latest scheduled time in the range, whether or not it was queued.
 	Last model.Time `json:"last"`
-	// Note explains why some of the times cannot run, either now or at all.
+	// Note explains why some of the times cannot run, either now or at all, or warns that they may have run.
 	Note string `json:"note,omitempty"`
 	// Excluded counts the times that a backfill does not run because the job's schedules exclude them. They are not
 	// included in left_out.

@@ -50,7 +50,10 @@ func TestBackupCommands(t *testing.T) {
 			if body, err := io.ReadAll(r.Body); string(body) != backup {
 				t.Errorf("%d bytes came, %v", len(body), err)
 			}
-			answer(200, model.RestoreResult{Jobs: 4, Runs: 9, Ended: 1})(w, r)
+			answer(200, model.RestoreResult{
+				Jobs: 4, Runs: 9, Ended: 1, Resumed: []model.JobKey{{Namespace: "web", Name: "a"}}, ResumedTotal: 3,
+				KeptPauses: []model.Pause{{PauseScope: model.PauseScope{Namespace: "db"}}},
+			})(w, r)
 		},
 	})
 	if err := os.WriteFile(file+".half", []byte(half), 0o600); err != nil {
@@ -74,6 +77,8 @@ func TestBackupCommands(t *testing.T) {
 		{args: "backup inspect " + file + ".none", code: 1, says: "no such file"},
 		{args: "backup restore --force --catch-up --no-history " + file, says: "Restored 4 jobs and 9 runs", asked: "catch_up=true&force=true&no_history=true"},
 		{args: "backup restore -", stdin: backup, says: "cancelled 1 run that"},
+		{args: "backup restore " + file, says: "can now run again: web/a and 2 more"},
+		{args: "backup restore " + file, says: "rota resume --namespace db\nRestored 4 jobs"},
 		{args: "backup restore " + file, says: "had queued are cancelled: list them with rota backfill JOB, and request them again with rota backfill JOB --again"},
 		{args: "backup restore --no-history " + file, says: "had queued are dropped", asked: "no_history=true"},
 		{args: "backup restore " + file + ".half", code: 2, says: "truncated"},

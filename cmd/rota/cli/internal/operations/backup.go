@@ -184,16 +184,18 @@ func backupRestoreCommand(a *app.App) *cobra.Command {
 		Use:   "restore FILE",
 		Short: "Restore a backup into a new cluster",
 		Long: `Restore a backup, or standard input if FILE is "-", into a new cluster. This restores jobs,
-pauses, pools, settings, runs and their history. The new cluster keeps its own nodes.
+pauses, pools, settings, runs and their history. The new cluster keeps its own nodes and bulk
+pauses, so "rota pause --all" beforehand keeps the restored jobs from running.
 
 Runs that were active when the backup was made end as cancelled, and pending notifications are
-not sent. Scheduled times since the backup are skipped with the reason "restored". With
---catch-up, each job's misfire policy decides instead. Times that backfill or heal had queued
-are cancelled. "rota backfill --again" requests them again, together with the finished times
-of its period.
+not sent. Scheduled times since the backup are skipped with the reason "restored", because
+they may have run. With --catch-up, each job's misfire policy decides instead. Times that
+backfill or heal had queued are cancelled. "rota backfill --again" requests them again,
+together with the finished times of its period.
 
 The restore is refused if the cluster has jobs. --force replaces those jobs and all their
-history. Drain the cluster's nodes first, so that nothing is running on them.`,
+history. Drain the cluster's nodes first, so that nothing is running on them. Both the
+refusal and the result name the jobs that are paused or deleted now and would run again.`,
 		Example: `  rota backup restore cluster.backup
   rota backup restore cluster.backup --catch-up`,
 		Args: cobra.ExactArgs(1),
@@ -207,7 +209,7 @@ history. Drain the cluster's nodes first, so that nothing is running on them.`,
 			if err != nil {
 				return err
 			}
-			text := fmt.Sprintf("Restored %s and %s as of %s.", jobfile.Count(r.Jobs, "job"), jobfile.Count(r.Runs, "run"), a.FormatTime(r.CreatedAt))
+			text := pausesNote(&r) + fmt.Sprintf("Restored %s and %s as of %s.", jobfile.Count(r.Jobs, "job"), jobfile.Count(r.Runs, "run"), a.FormatTime(r.CreatedAt))
 			if r.Ended > 0 {
 				text += fmt.Sprintf(" The restore has cancelled %s that had not ended: see rota runs --state cancelled.", jobfile.Count(r.Ended, "run"))
 			}
@@ -234,10 +236,22 @@ history. Drain the cluster's nodes first, so that nothing is running on them.`,
 	return cmd
 }
 
+// pausesNote returns lines that name the jobs which a restore has resumed, and the bulk pauses that it has kept.
+func pausesNote(r *model.RestoreResult) (text string) {
+	if r.ResumedTotal > 0 {
+		text = fmt.Sprintf("These jobs were paused, deleted or in shadow mode, and can now run again: %s. To stop one: rota pause JOB.\n", r.ResumedNames(model.MaxNamedResumed))
+	}
+	for _, p := range r.KeptPauses {
+		text += fmt.Sprintf("The pause %s also applies to the restored jobs. To end it: rota resume %[1]s\n", p.PauseScope)
+	}
+	return text
+}
+
 // queuedTimesNote explains what a restore has done to the queues of backfill and heal. The response does not say
 // whether the backup had any queued times.
 func queuedTimesNote(opt model.RestoreOptions) string {
-	const again = "rota backfill JOB --again --from TIME --to TIME, which also repeats the finished times of that period"
+	const again = "rota backfill JOB --again --from TIME --to TIME, which also repeats the finished times of that period. " +
+		"First check whether they ran after the backup was made"
 	if opt.NoHistory {
 		return "Any times that backfill or heal had queued are dropped: request them again with " + again + "."
 	}
