@@ -69,7 +69,11 @@ func causeOfSkip(c *change, f *model.Fire, run *model.Run, at model.Time) *model
 		return cause.Bounded()
 	case model.ReasonRestored:
 		until := cmp.Or(job.RestoredAt, at)
-		return &model.Cause{Kind: model.CauseRestored, Until: until, Text: "the cluster was restored at " + until.Seconds() + " from a backup that does not have this time"}
+		text := "the cluster was restored at " + until.Seconds() + " from a backup that does not have this time"
+		if c.supports(model.FeatureRestoredMayHaveRun) {
+			text += ", so it may have run before the restore"
+		}
+		return &model.Cause{Kind: model.CauseRestored, Until: until, Text: text}
 	case model.ReasonOverlap:
 		return causeOfOverlap(c, f, run)
 	case model.ReasonShadow:

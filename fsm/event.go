@@ -210,6 +210,13 @@ func notifyPassed(c *change, f *model.Fire, at model.Time) {
 	}
 }
 
+// notifyRestored is notifyPassed for a time that a restore has skipped. Nobody expects a run of a paused job.
+func notifyRestored(c *change, f *model.Fire, at model.Time) {
+	if job := c.Job(f.JobKey()); job == nil || !job.Paused || !c.supports(model.FeatureRestoredMayHaveRun) {
+		notifyPassed(c, f, at)
+	}
+}
+
 func (v *View) missedEvent(f *model.Fire, at model.Time) *model.Event {
 	e := &model.Event{
 		Name: model.EventMissed, OccurredAt: at, Namespace: f.Namespace, Job: f.Job, Version: f.Version,

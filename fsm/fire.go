@@ -296,7 +296,7 @@ func settleFire(c *change, f *model.Fire, run *model.Run, at model.Time) {
 			notifyMissed(c, f, nil, at)
 		}
 	case model.ReasonRestored:
-		notifyPassed(c, f, at)
+		notifyRestored(c, f, at)
 	}
 	if f.Outcome == model.OutcomeRan {
 		stats.Ran++

@@ -91,6 +91,12 @@ func (f *Fire) Late() bool { return f.StartedAt > f.ScheduledAt.Add(LateAfter) }
 // it was decided at its first occurrence.
 func (f *Fire) Healable() bool { return f.Outcome == OutcomeSkipped && !f.Cause.Is(CauseRepeated) }
 
+// MayHaveRun reports whether a restore has skipped the fire's times, so that they may have run after the backup was made.
+// f may be nil.
+func (f *Fire) MayHaveRun() bool {
+	return f != nil && f.Outcome == OutcomeSkipped && f.Reason == ReasonRestored
+}
+
 // Cursor records how far the leader has decided one schedule of a job.
 type Cursor struct {
 	Namespace string `codec:"ns" json:"namespace"`

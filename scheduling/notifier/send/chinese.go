@@ -61,12 +61,12 @@ var chinese = map[string]string{
 	"Message": "说明", "To approve": "批准命令", "To reject": "拒绝命令", "Times out": "超时时间",
 
 	// Reasons.
-	"exit code %s":                           "退出码 %s",
-	"another run was still active":           "另一次运行尚未结束",
-	"it could not start in time":             "未能及时启动",
-	"its node was lost":                      "所在节点已失联",
-	"a later fire time took its place":       "已被更晚的计划时间取代",
-	"the cluster was restored from a backup": "集群已从备份恢复",
+	"exit code %s":                     "退出码 %s",
+	"another run was still active":     "另一次运行尚未结束",
+	"it could not start in time":       "未能及时启动",
+	"its node was lost":                "所在节点已失联",
+	"a later fire time took its place": "已被更晚的计划时间取代",
+	"the cluster was restored from a backup, so it may have run before the restore": "集群已从备份恢复，在此之前可能已运行",
 
 	// Advice.
 	workersAdvice:                      "运行 rota nodes --attention 列出这些工作节点，并查找共同原因",

@@ -200,7 +200,7 @@ func (l locale) reasonOf(e *model.Event) string {
 	case model.ReasonSuperseded:
 		return l.tr("a later fire time took its place")
 	case model.ReasonRestored:
-		return l.tr("the cluster was restored from a backup")
+		return l.tr("the cluster was restored from a backup, so it may have run before the restore")
 	}
 	return e.Reason
 }

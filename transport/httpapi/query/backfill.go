@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -105,6 +106,14 @@ func (s *State) finish(p *PastTimes, params map[string]string) {
 	}
 	s.noteMoves(p)
 	s.noteSchedules(p)
+	s.noteRestored(p)
+}
+
+// noteRestored warns if a restore has skipped some of the times.
+func (s *State) noteRestored(p *PastTimes) {
+	if slices.ContainsFunc(p.Times, func(t fsm.BackfillTime) bool { return s.Fire(p.JobKey, t.Row).MayHaveRun() }) {
+		p.Note = strings.TrimSuffix("times that a restore skipped may have run before it: check that before you repeat them; "+p.Note, "; ")
+	}
 }
 
 // noteMoves records how far a calendar has moved each time. The schedule that made the time due decides if it is still

@@ -95,7 +95,11 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 		}
 		return
 	}
-	e.verdict(f.Outcome, "did not run for %s: skipped (%s)", e.when(at), e.word(f.Reason))
+	if f.MayHaveRun() {
+		e.verdict(f.Outcome, "may have run for %s: a restore has skipped that time", e.when(at))
+	} else {
+		e.verdict(f.Outcome, "did not run for %s: skipped (%s)", e.when(at), e.word(f.Reason))
+	}
 	e.because(f.Cause)
 	e.blocker(f.Cause)
 	if f.Cause != nil && blamesCluster(f.Cause) {
@@ -109,14 +113,22 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 	if b := e.Backfill(e.job.Key, at); b != nil {
 		e.madeUp(b)
 	} else if heal := f.HealCommand(e.argument(), at, at); heal != "" && e.job.Row != nil && at <= e.Now {
-		if count <= 1 {
-			e.suggest("To run it now: %s", heal)
-			return
-		}
-		if count <= model.MaxBackfills { // a dry run, because the skips may be intended, or another cluster may have run them
+		if count > 1 && count <= model.MaxBackfills { // a dry run, because the skips may be intended, or another cluster may have run them
 			e.detail("To see which of them can still be run: %s --dry-run", f.HealCommand(e.argument(), from, until))
 		}
-		e.suggest("To run only this time now: %s", heal)
+		e.suggestHeal(f, heal, count)
+	}
+}
+
+// suggestHeal names the command that runs one of count skipped times.
+func (e *explanation) suggestHeal(f *model.Fire, command string, count int) {
+	switch {
+	case f.MayHaveRun():
+		e.suggest("First check whether it ran before the restore. If it did not: %s", command)
+	case count <= 1:
+		e.suggest("To run it now: %s", command)
+	default:
+		e.suggest("To run only this time now: %s", command)
 	}
 }
 
@@ -166,7 +178,7 @@ func (e *explanation) madeUp(b *model.Backfill) {
 	case b.Queued:
 		how = e.text("it is queued")
 	case b.RunID == "":
-		how = e.text("it was still queued in the backup from which the cluster was restored")
+		how = e.text("it was still queued in the backup from which the cluster was restored, and may have run since")
 	}
 	e.line("A %s was requested%s at %s: %s", e.word(b.Trigger), e.by(b.By), b.RequestedAt.Seconds(), how)
 	if b.Queued {

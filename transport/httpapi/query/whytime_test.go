@@ -28,3 +28,22 @@ func TestWhyCoversAllAdjacentSkips(t *testing.T) {
 		t.Errorf("the suggested command queues %+v, %v; want 4 times", jobs, err)
 	}
 }
+
+func TestTimesThatARestoreSkippedMayHaveRun(t *testing.T) {
+	w := newWorld(t, hourly("a"))
+	w.skip("a", model.ReasonRestored, 2)
+	for _, at := range []string{"", (midnight + hour).Seconds()} {
+		w.why("a", at, "may have run for .*so it may have run before the restore.*First check whether it ran before the restore. If it did not: rota heal a")
+	}
+	healed, err := w.state().ToHeal(model.Selector{}, model.Range{}, []string{model.ReasonRestored})
+	if err != nil {
+		t.Fatal(err)
+	}
+	again, err := w.state().ToBackfill(healed[0].JobKey, model.Range{From: midnight + hour, To: w.now}, 1, true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, p := range append(healed, again) {
+		same(t, "the note", p.Note, "times that a restore skipped may have run before it: check that before you repeat them")
+	}
+}

@@ -95,7 +95,11 @@ func accountLines(a *app.App, t *api.Account) []string {
 func skippedOf(t *api.Tally) (sum int, reasons string) {
 	var parts []string
 	for _, reason := range slices.Sorted(maps.Keys(t.Skipped)) {
-		sum, parts = sum+t.Skipped[reason], append(parts, fmt.Sprint(t.Skipped[reason], " ", reason))
+		part := fmt.Sprint(t.Skipped[reason], " ", reason)
+		if reason == model.ReasonRestored {
+			part += " (may have run)"
+		}
+		sum, parts = sum+t.Skipped[reason], append(parts, part)
 	}
 	return sum, strings.Join(parts, ", ")
 }

@@ -84,6 +84,8 @@ func firesTable(fires []model.Fire, now time.Time, one bool) *render.Table {
 // fireResult shows how the run of a fire ended, or the one that has healed it.
 func fireResult(f *model.Fire) render.Cell {
 	switch {
+	case f.HealedBy == "" && f.MayHaveRun():
+		return render.Cell{Text: "may have run", Style: render.Warn}
 	case f.HealedBy == "":
 		return render.State(f.Result)
 	case f.Until > f.ScheduledAt:

@@ -3,9 +3,10 @@
 import { ApiError, send } from "../api/client";
 import { ownNamespace } from "../api/identity";
 import type { Backfilled, BackfilledJob, Fire, Job } from "../api/schema";
+import { reasonText } from "../components/Badge";
 import { millis, Time } from "../components/Time";
 import { localised } from "../components/Words";
-import { t, word } from "../i18n/i18n";
+import { t } from "../i18n/i18n";
 import { timeText } from "../time/format";
 import { utcText } from "../time/wallclock";
 import { zoneFor } from "../time/zone";
@@ -140,7 +141,7 @@ export function healPeriod(filter: Params & { namespace: string; job: string }, 
           label={t("Reason")}
           options={[
             ["", t("Any reason except calendar, shadow and restored")],
-            ...skipReasons.map((reason) => [reason, word(reason)] as const),
+            ...skipReasons.map((reason) => [reason, reasonText(reason)] as const),
           ]}
         />
         <Preview dryRun={async (form) => summaryOf([await request(form, true)])} />
@@ -171,6 +172,11 @@ export function heal(fires: Fire[]): Action {
     body: (
       <>
         <p>{t("Runs the current version once for each time that was skipped, oldest first.")}</p>
+        {skipped.some((fire) => fire.reason === "restored") && (
+          <p>
+            <strong>{t("Times that a restore skipped may have run. Check that before you run them.")}</strong>
+          </p>
+        )}
         {skipped.length > maxListed ? (
           <p>{t("Up to {n} runs will be queued.", { n })}</p>
         ) : (

@@ -14,9 +14,12 @@ export function Badge({ state, children }: { state: string; children?: Component
   );
 }
 
+/** The reason why a time was skipped. A time that a restore has skipped may have run before the restore. */
+export const reasonText = (reason: string) => (reason === "restored" ? `${word(reason)}, ${word("may_have_run")}` : word(reason));
+
 /** The state of a due time, with the reason if it was skipped. */
 export function Outcome({ state, reason }: { state: string; reason?: string }) {
   const outcome = outcomeOf(state, reason);
   if (!reason || !outcome.startsWith("skipped")) return <Badge state={outcome} />;
-  return <Badge state={outcome}>{`${word("skipped")}: ${word(reason)}`}</Badge>;
+  return <Badge state={outcome}>{`${word("skipped")}: ${reasonText(reason)}`}</Badge>;
 }

@@ -28,7 +28,7 @@ const sentences: Record<string, (c: Cause) => string> = {
   calendar: (c) => "日历排除了这一天" + detail(c),
   shadow: () => "作业处于影子模式，不启动运行",
   changed: (c) => `作业${opt`于 ${c.from} `}应用了新版本${by(c)}`,
-  restored: (c) => `集群${opt`于 ${c.until} `}从备份恢复`,
+  restored: (c) => `集群${opt`于 ${c.until} `}从备份恢复，在此之前可能已运行`,
   no_leader: (c) => "集群没有主节点" + detail(c),
   behind: () => "主节点未能及时调度",
   clock_set: (c) => `集群时间被调整${period(c)}${by(c)}`,

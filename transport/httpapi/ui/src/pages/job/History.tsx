@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { useQuery } from "../../api/query";
 import type { Grid, GridColumn, Why } from "../../api/schema";
-import { Outcome } from "../../components/Badge";
+import { Outcome, reasonText } from "../../components/Badge";
 import { Choice } from "../../components/Choice";
 import { Explanation } from "../../components/Explanation";
 import { Icon } from "../../components/Icon";
@@ -49,7 +49,7 @@ function summaryOf(id: JobId, column: GridColumn): string {
   const parts = [
     timeText(millis(due), zoneFor(id)),
     word(state || "undecided"),
-    reason && word(reason),
+    reason && reasonText(reason),
     times > 1 && `×${times}`,
   ];
   return [...parts, durationOf(column) > 0 && durationText(durationOf(column)), cause && causeText(cause, id)]
