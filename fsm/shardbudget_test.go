@@ -112,6 +112,29 @@ func TestResumedCallsReserveTheShardsOfTheirNewVersion(t *testing.T) {
 	}
 }
 
+func TestReservationsLastAsLongAsTheirRuns(t *testing.T) {
+	for name, c := range map[string]struct {
+		event func(*lab)
+		want  int
+	}{
+		"a restart":  {(*lab).restart, maxReservedBelowRun},
+		"a pause":    {func(l *lab) { l.pause("mid", true) }, maxReservedBelowRun},
+		"a cancel":   {func(l *lab) { l.must(model.OpCancelRun, CancelRun{l.now, "r"}) }, 0},
+		"a deletion": {func(l *lab) { l.must(model.OpDeleteJob, DeleteJob{At: l.now, Job: key("j")}) }, 0},
+		"a restore":  {func(l *lab) { l.mustRestore(l.backedUp(), model.RestoreOptions{Force: true}) }, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := nestedCallLab(t)
+			l.wantAdmitted("r", 2)
+			c.event(l)
+			l.finishBacklog()
+			if got := l.view().counted(tableRuns, reservedInNamespace, depthKey(model.DefaultNamespace, 1)); got != c.want {
+				t.Errorf("%d shards are reserved, want %d", got, c.want)
+			}
+		})
+	}
+}
+
 func TestExpectedShards(t *testing.T) {
 	for want, rules := range map[int][]*model.Shards{
 		1:             {nil, {NoItems: true}},
