@@ -178,12 +178,7 @@ func backupTable(info *fsm.BackupInfo, now time.Time) *render.Table {
 	return t
 }
 
-func backupRestoreCommand(a *app.App) *cobra.Command {
-	var opt model.RestoreOptions
-	cmd := &cobra.Command{
-		Use:   "restore FILE",
-		Short: "Restore a backup into a new cluster",
-		Long: `Restore a backup, or standard input if FILE is "-", into a new cluster. This restores jobs,
+const restoreHelp = `Restore a backup, or standard input if FILE is "-", into a new cluster. This restores jobs,
 pauses, pools, settings, runs and their history. The new cluster keeps its own nodes and bulk
 pauses, so "rota pause --all" beforehand keeps the restored jobs from running.
 
@@ -195,7 +190,14 @@ together with the finished times of its period.
 
 The restore is refused if the cluster has jobs. --force replaces those jobs and all their
 history. Drain the cluster's nodes first, so that nothing is running on them. Both the
-refusal and the result name the jobs that are paused or deleted now and would run again.`,
+refusal and the result name the jobs that are paused or deleted now and would run again.`
+
+func backupRestoreCommand(a *app.App) *cobra.Command {
+	var opt model.RestoreOptions
+	cmd := &cobra.Command{
+		Use:   "restore FILE",
+		Short: "Restore a backup into a new cluster",
+		Long:  restoreHelp,
 		Example: `  rota backup restore cluster.backup
   rota backup restore cluster.backup --catch-up`,
 		Args: cobra.ExactArgs(1),
@@ -239,7 +241,8 @@ refusal and the result name the jobs that are paused or deleted now and would ru
 // pausesNote returns lines that name the jobs which a restore has resumed, and the bulk pauses that it has kept.
 func pausesNote(r *model.RestoreResult) (text string) {
 	if r.ResumedTotal > 0 {
-		text = fmt.Sprintf("These jobs were paused, deleted or in shadow mode, and can now run again: %s. To stop one: rota pause JOB.\n", r.ResumedNames(model.MaxNamedResumed))
+		text = fmt.Sprintf("These jobs were paused, deleted or in shadow mode, and can now run again: %s. To stop one: rota pause JOB.\n",
+			r.ResumedNames(model.MaxNamedResumed))
 	}
 	for _, p := range r.KeptPauses {
 		text += fmt.Sprintf("The pause %s also applies to the restored jobs. To end it: rota resume %[1]s\n", p.PauseScope)
