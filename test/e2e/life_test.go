@@ -41,7 +41,7 @@ var procedures = []procedure{
 // ROTA_LIFE_SEED repeats one sequence. ROTA_LIFE_STEPS replaces the random order by a list such as "add,rotate".
 func TestLifeOfACluster(t *testing.T) {
 	t.Parallel()
-	seeds := []uint64{1}
+	seeds := []uint64{162} // it replaces the key of a single server, and restarts the cluster after a server has moved
 	if text := os.Getenv("ROTA_LIFE_SEED"); text != "" {
 		seed, err := strconv.ParseUint(text, 10, 64)
 		if err != nil {
