@@ -64,6 +64,11 @@ func (v *View) Visible(row any) any {
 	if v.scope == nil {
 		return row
 	}
+	return v.withinScope(row)
+}
+
+// withinScope returns the part of a row that belongs to the view's namespaces, or nil.
+func (v *View) withinScope(row any) any {
 	var namespace string
 	switch row := row.(type) {
 	case *model.Pool, *model.ScaleEvent, *NotifyStats, *auditPage: // the rows of a page are filtered by Audit
