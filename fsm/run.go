@@ -313,7 +313,7 @@ const maxSpared = model.MaxShards
 
 // dropSpared removes the oldest of the runs that trimRuns has spared while they are too many or too large, and returns
 // how many are left. Nested calls that fail could otherwise keep millions of runs. If the caller of a removed run is
-// retried, it starts a new run.
+// retried, it starts a new run. A run that has succeeded therefore stays until its caller has taken the result.
 func dropSpared(c *change, stats *model.JobStats, spared int, keep string) int {
 	withinLimits := func() bool { return spared == 0 || spared <= maxSpared && stats.Bytes <= model.MaxHistoryBytes }
 	if withinLimits() {
@@ -326,7 +326,7 @@ func dropSpared(c *change, stats *model.JobStats, spared int, keep string) int {
 		if c.yieldJob(backlogTrim, stats.JobKey()) {
 			return 0 // so that the backlog does not skip its turn
 		}
-		if old.ID != keep && c.neededByCaller(old) {
+		if old.ID != keep && old.State != model.RunSucceeded && c.neededByCaller(old) {
 			dropEndedRun(c, old)
 			dropRunOf(stats, old)
 			spared--

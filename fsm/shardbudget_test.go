@@ -173,18 +173,20 @@ func TestTasksWaitWhileTheirNamespaceHasTooManyLiveShards(t *testing.T) {
 	wantLive(9, false)
 }
 
-func TestFailedRunsThatAreKeptForTheirCallersAreBounded(t *testing.T) {
+func TestOnlyFailedRunsThatAreKeptForTheirCallersAreBounded(t *testing.T) {
 	const calls = 8
-	l := pipelineLab(t, jobWithShards("j", calling("each", "mid"), calls, calls), jobWithShards("mid", process("a"), 1, 1))
-	l.beginCalls("r")
-	children := l.wantAdmitted("r", calls)
-	for _, child := range children {
-		rt := *l.view().Task(child, "a")
-		rt.Bytes = model.MaxHistoryBytes / 4 // as if the run had many ended shards
-		l.putRow(tableTasks, &rt)
-		l.exit(child, "a", "n1", 1)
-	}
-	if kept := len(l.runsOf("mid")); kept != 3 || l.view().Run(children[calls-1]) == nil {
-		t.Errorf("%d runs are kept, want the 3 that fit", kept)
+	for exitCode, want := range []int{0: calls, 1: 3} {
+		l := pipelineLab(t, jobWithShards("j", calling("each", "mid"), calls, calls), jobWithShards("mid", process("a"), 1, 1))
+		l.beginCalls("r")
+		children := l.wantAdmitted("r", calls)
+		for _, child := range children {
+			rt := *l.view().Task(child, "a")
+			rt.Bytes = model.MaxHistoryBytes / 4 // as if the run had many ended shards
+			l.putRow(tableTasks, &rt)
+			l.exit(child, "a", "n1", exitCode)
+		}
+		if kept := len(l.runsOf("mid")); kept != want || l.view().Run(children[calls-1]) == nil {
+			t.Errorf("exit code %d: %d runs are kept, want %d", exitCode, kept, want)
+		}
 	}
 }
