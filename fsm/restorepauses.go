@@ -44,6 +44,9 @@ func (s *restoration) keepPauses() {
 // keepPaused pauses a restored job that a kept bulk pause includes. If the job was also paused by name in this cluster, it
 // keeps that pause too, because it would otherwise start unannounced at the end of the bulk pause.
 func (s *restoration) keepPaused(job *model.Job, bulk *model.Pause) {
+	if job.Paused && job.PauseID == 0 && job.PausedUntil == 0 {
+		return // the backup's own pause has no end, and must not get one
+	}
 	if !job.Paused {
 		pauseJob(s.change, job, bulk, s.cmd.At)
 	}

@@ -55,6 +55,16 @@ func TestARestoreKeepsBulkPauses(t *testing.T) {
 	}
 }
 
+func TestARestoreGivesAnIndefinitePauseNoEnd(t *testing.T) {
+	l, data := backupLab(t, func(l *lab) { l.pause("b", true) })
+	l.must(model.OpSetPaused, SetPaused{At: l.now, Job: key("b"), Paused: true, Until: l.now + minute})
+	l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true})
+	l.mustRestore(data, model.RestoreOptions{Force: true})
+	if job := l.view().Job(key("b")); !job.Paused || job.PausedUntil != 0 {
+		t.Errorf("paused: %t, until %s", job.Paused, job.PausedUntil)
+	}
+}
+
 func TestARestoreNamesTheJobsThatItResumes(t *testing.T) {
 	l, data := backupLab(t, func(*lab) {})
 	l.pause("b", true)
