@@ -91,10 +91,21 @@ func TestOldKeyDoesNotRevealTheNewOne(t *testing.T) {
 	a, b, _ := newLines()
 	dir := t.TempDir()
 	for _, file := range [][]string{{a}, {a, b}, {b, a}} {
-		start(t, dir, b, file...)
+		start(t, dir, a, file...)
 		if record := must(Read(dir)); record.Complete(ring(a)).Opens(ring(b).ID()) {
 			t.Fatalf("after a start with %s", ring(file...).IDs())
 		}
+	}
+}
+
+func TestKeyOfARestoredBackupCountsAsOld(t *testing.T) {
+	old, current, _ := newLines()
+	dir := t.TempDir()
+	start(t, dir, old, current)
+	start(t, dir, old, current, old)
+	record := must(Read(dir))
+	if record.Complete(ring(old)).Opens(ring(current).ID()) || len(record.Missing(ring(current))) > 0 {
+		t.Errorf("the record is %+v", record)
 	}
 }
 
@@ -148,7 +159,7 @@ func TestCheckReload(t *testing.T) {
 		"the other is cut off already": {[]string{a, b}, []string{c}, []string{b, a}, a, ""},
 		"without step 2":               {[]string{a, b}, []string{a, b}, []string{b}, a, "which loses no data"},
 		"a different file":             {[]string{a}, []string{b}, []string{b}, a, "a copy of their file, restart"},
-		"the key of a restored backup": {[]string{a, b}, []string{a, b}, []string{a}, b, "rota key status"},
+		"a newer key that data needs":  {[]string{a, b}, []string{a, b}, []string{a}, b, "rota key status"},
 		"a key that was missing":       {[]string{a}, []string{a}, []string{a, b}, c, ""},
 	} {
 		t.Run(name, func(t *testing.T) {

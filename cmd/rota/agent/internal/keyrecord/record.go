@@ -94,7 +94,11 @@ func (r *Record) Updated(keys *clusterkey.Ring, needed []string) (Record, error)
 	next := Record{InFile: strings.Split(keys.IDs(), "+"), Needed: needed}
 	next.Keys = slices.DeleteFunc(slices.Clone(r.Keys), func(e entry) bool { return !keys.Has(e.ID) && !slices.Contains(needed, e.ID) })
 	for _, id := range next.InFile {
-		if !slices.ContainsFunc(next.Keys, func(e entry) bool { return e.ID == id }) {
+		switch {
+		case slices.ContainsFunc(next.Keys, func(e entry) bool { return e.ID == id }):
+		case slices.Contains(r.Needed, id): // it belongs to a restored backup
+			next.Keys = slices.Insert(next.Keys, 0, entry{ID: id})
+		default:
 			next.Keys = append(next.Keys, entry{ID: id})
 		}
 	}
