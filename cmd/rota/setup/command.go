@@ -62,8 +62,9 @@ token is stored next to the configuration file. Without --name, a worker uses th
 it has when it starts, so the files can be part of a machine image.
 
 An existing configuration file is changed only with --force. The command then keeps the settings
-that its flags do not concern, such as data_dir and labels, and lists each change. If a server
-becomes a worker or a worker a server, all other settings are removed, and listed too.`,
+that its flags do not concern, such as data_dir and labels, and lists each change. A worker keeps
+its name only with --name. If a server becomes a worker or a worker a server, all other settings
+are removed, and listed too.`,
 		Example: `  # Create a cluster of three machines.
   rota init --machines 192.0.2.11,192.0.2.12,192.0.2.13
 

@@ -71,7 +71,7 @@ can activate nodes that are on standby.
 
 The command warns if stopping the node would cost the cluster its quorum. In a cluster of two
 servers, drain moves the leadership and the only vote to the other server, and --wait waits for
-that.`,
+that. Until the node is ready again, a write may then be on only one disk.`,
 		Example: fmt.Sprintf("  rota node %s n2 --wait\n  rota node %[1]s n2 --deadline 10m", verb),
 		Args:    cobra.ExactArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
