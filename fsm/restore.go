@@ -87,6 +87,9 @@ func withResumedJobs(refusal error, v *View, at model.Time, r io.Reader) error {
 		return refusal
 	}
 	advice := `to keep them from running, run "rota pause --all" before the restore`
+	if len(result.KeptPauses) > 0 {
+		advice = "a bulk pause holds back those that it includes, so delete or pause them after the restore, before you end it"
+	}
 	if !v.supports(model.FeatureRestoreKeepsPauses) {
 		advice = "to keep them from running, pause them after the restore, before you make the nodes ready"
 	}

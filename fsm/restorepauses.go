@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -10,7 +11,7 @@ import (
 // running. The pauses of single jobs belong to those jobs, and come from the backup.
 
 // keepPauses adds the bulk pauses of this cluster to those of the backup, and pauses the restored jobs that they include.
-// If both have a pause with the same scope, it gets the terms that it has in this cluster.
+// If both have a pause with the same scope, it gets the stricter terms of the two.
 func (s *restoration) keepPauses() {
 	settings := *s.Settings()
 	settings.Pauses = slices.Clone(settings.Pauses)
@@ -20,7 +21,7 @@ func (s *restoration) keepPauses() {
 			continue
 		}
 		if i := indexOfScope(settings.Pauses, p.PauseScope); i >= 0 {
-			p.ID = settings.Pauses[i].ID // the jobs of the backup refer to it
+			p = mergePauses(settings.Pauses[i], p)
 			settings.Pauses[i] = p
 		} else {
 			p.ID = nextPauseID(settings.Pauses)
@@ -41,6 +42,20 @@ func (s *restoration) keepPauses() {
 	}
 }
 
+// mergePauses returns a pause that is as binding and lasts as long as both a pause of the backup and this cluster's pause
+// of the same scope. It has the ID of the backup's pause, to which the restored jobs refer.
+func mergePauses(restored, own model.Pause) model.Pause {
+	own.ID = restored.ID
+	if restored.Ending {
+		return own
+	}
+	own.Binding, own.Reason = own.Binding || restored.Binding, cmp.Or(own.Reason, restored.Reason)
+	if own.Until != 0 && (restored.Until == 0 || restored.Until > own.Until) {
+		own.Until = restored.Until
+	}
+	return own
+}
+
 // keepPaused pauses a restored job that a kept bulk pause includes. If the job was also paused by name in this cluster, it
 // keeps that pause too, because it would otherwise start unannounced at the end of the bulk pause.
 func (s *restoration) keepPaused(job *model.Job, bulk *model.Pause) {
@@ -56,12 +71,16 @@ func (s *restoration) keepPaused(job *model.Job, bulk *model.Pause) {
 	}
 }
 
-// noteResumed records the jobs that can run after the restore, although this cluster had stopped them.
+// noteResumed records the jobs that can run after the restore, although this cluster had stopped them. That includes jobs
+// which this cluster had deleted or put in shadow mode, and which only a kept bulk pause holds back.
 func (s *restoration) noteResumed() {
 	for job := range s.Jobs(model.JobKey{}) {
 		own := s.own.Job(job.Key())
-		wasStopped := own != nil && (own.Idle() || own.Deleting) || own == nil && s.own.DeletedJob(job.Key()) != nil
-		if job.Idle() || !wasStopped {
+		wasDeleted := own != nil && own.Deleting || own == nil && s.own.DeletedJob(job.Key()) != nil
+		wasRetired := wasDeleted || own != nil && own.Shadow
+		isHeld := !job.Shadow && slices.ContainsFunc(s.result.KeptPauses, func(p model.Pause) bool { return job.Paused && p.ID == job.PauseID })
+		resumes := !job.Idle() && (wasRetired || own != nil && own.Paused) || isHeld && wasRetired
+		if !resumes {
 			continue
 		}
 		s.result.ResumedTotal++

@@ -44,7 +44,7 @@ func TestARestoreKeepsBulkPauses(t *testing.T) {
 			l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true, Binding: true})
 
 			r := l.mustRestore(data, model.RestoreOptions{Force: true})
-			if len(r.KeptPauses) != 1 || r.ResumedTotal != 0 {
+			if len(r.KeptPauses) != 1 || r.ResumedNames(10) != "c" {
 				t.Errorf("the result is %+v", r)
 			}
 			l.wantPaused("a", "b", "c")
@@ -52,6 +52,18 @@ func TestARestoreKeepsBulkPauses(t *testing.T) {
 			l.must(model.OpPauseMany, PauseMany{At: l.now, Binding: true})
 			l.wantPaused("b")
 		})
+	}
+}
+
+func TestARestoreDoesNotWeakenAPauseOfTheBackup(t *testing.T) {
+	_, data := backupLab(t, func(l *lab) {
+		l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true, Binding: true, Reason: "migration"})
+	})
+	l := labWithNodes(t)
+	l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true, Until: l.now + minute})
+	l.mustRestore(data, model.RestoreOptions{})
+	if p := l.view().Settings().Pauses; len(p) != 1 || !p[0].Binding || p[0].Until != 0 || p[0].Reason != "migration" {
+		t.Errorf("the pauses are %+v", p)
 	}
 }
 

@@ -48,7 +48,8 @@ type RestoreResult struct {
 	RestoredTokens int `json:"restored_tokens,omitempty"`
 	// KeptPauses lists the bulk pauses that the cluster had before the restore. They also apply to the restored jobs.
 	KeptPauses []Pause `json:"kept_pauses,omitempty"`
-	// Resumed lists up to 1,000 jobs that were paused, deleted or in shadow mode before the restore, and can now run.
+	// Resumed lists up to 1,000 jobs that were paused, deleted or in shadow mode before the restore, and can now run
+	// or are held back only by one of kept_pauses.
 	Resumed []JobKey `json:"resumed_jobs,omitempty"`
 	// ResumedTotal is the number of such jobs, including those that resumed_jobs omits.
 	ResumedTotal int `json:"resumed_total,omitempty"`

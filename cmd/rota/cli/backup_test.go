@@ -77,7 +77,7 @@ func TestBackupCommands(t *testing.T) {
 		{args: "backup inspect " + file + ".none", code: 1, says: "no such file"},
 		{args: "backup restore --force --catch-up --no-history " + file, says: "Restored 4 jobs and 9 runs", asked: "catch_up=true&force=true&no_history=true"},
 		{args: "backup restore -", stdin: backup, says: "cancelled 1 run that"},
-		{args: "backup restore " + file, says: "can now run again: web/a and 2 more"},
+		{args: "backup restore " + file, says: "includes them: web/a and 2 more"},
 		{args: "backup restore " + file, says: "rota resume --namespace db\nRestored 4 jobs"},
 		{args: "backup restore " + file, says: "had queued are cancelled: list them with rota backfill JOB, and request them again with rota backfill JOB --again"},
 		{args: "backup restore --no-history " + file, says: "had queued are dropped", asked: "no_history=true"},

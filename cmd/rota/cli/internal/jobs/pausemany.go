@@ -41,6 +41,8 @@ func pauseMany(a *app.App, cmd *cobra.Command, client *api.Client, scope model.P
 	lines := []string{fmt.Sprintf("Paused %s (%s): they will start no more runs automatically.", jobfile.Count(change.Changed, "job"), scope)}
 	if change.Changed == 0 && change.Unchanged > 0 {
 		lines[0] = fmt.Sprintf("The pause %s is already active, and has paused %s.", scope, jobfile.Count(change.Unchanged, "job"))
+	} else if change.Changed+change.Held == 0 && scope.Namespace == "" && len(scope.Labels) == 0 {
+		lines[0] = fmt.Sprintf("There are no jobs to pause. The pause %s is active, and affects jobs that are applied or restored later.", scope)
 	} else if change.Changed+change.Held == 0 {
 		lines[0] = fmt.Sprintf("No jobs were paused (%s): check the flags. The pause is active, and also affects jobs that are applied later.", scope)
 	}

@@ -180,7 +180,8 @@ func backupTable(info *fsm.BackupInfo, now time.Time) *render.Table {
 
 const restoreHelp = `Restore a backup, or standard input if FILE is "-", into a new cluster. This restores jobs,
 pauses, pools, settings, runs and their history. The new cluster keeps its own nodes and bulk
-pauses, so "rota pause --all" beforehand keeps the restored jobs from running.
+pauses, so "rota pause --all" beforehand keeps the restored jobs from running. It also keeps its
+own secrets and tokens, and gets only those from the backup that it does not know.
 
 Runs that were active when the backup was made end as cancelled, and pending notifications are
 not sent. Scheduled times since the backup are skipped with the reason "restored", because
@@ -228,6 +229,7 @@ func backupRestoreCommand(a *app.App) *cobra.Command {
 			if info != nil && info.Workers > 0 && !madeByCluster(cmd.Context(), client, info) {
 				text += fmt.Sprintf(" The backup's cluster had workers (%d). A new cluster refuses them until you empty their data directories and they enroll again with a join token.", info.Workers)
 			}
+			app.Warn(cmd.ErrOrStderr(), missingKeyWarnings(cmd.Context(), client))
 			return a.Say(cmd, r, "%s", text)
 		}),
 	}
@@ -238,14 +240,33 @@ func backupRestoreCommand(a *app.App) *cobra.Command {
 	return cmd
 }
 
+// missingKeyWarnings returns a warning for each key that restored secrets need, and that the cluster lacks.
+func missingKeyWarnings(ctx context.Context, client *api.Client) (warnings []string) {
+	security, _ := client.Security(ctx) // the restore has succeeded anyway, and health reports a missing key too
+	for _, use := range security.Keys {
+		if use.Missing {
+			warnings = append(warnings, "some restored secrets cannot be decrypted without key "+use.Key+
+				": append that line of the backup's key file to the key file on all servers, and reload them")
+		}
+	}
+	return warnings
+}
+
 // pausesNote returns lines that name the jobs which a restore has resumed, and the bulk pauses that it has kept.
 func pausesNote(r *model.RestoreResult) (text string) {
 	if r.ResumedTotal > 0 {
-		text = fmt.Sprintf("These jobs were paused, deleted or in shadow mode, and can now run again: %s. To stop one: rota pause JOB.\n",
+		text = fmt.Sprintf("These jobs were paused, deleted or in shadow mode, and run again unless a bulk pause includes them: %s. To stop one: rota pause JOB.\n",
 			r.ResumedNames(model.MaxNamedResumed))
 	}
 	for _, p := range r.KeptPauses {
-		text += fmt.Sprintf("The pause %s also applies to the restored jobs. To end it: rota resume %[1]s\n", p.PauseScope)
+		kind := "pause"
+		if p.Binding {
+			kind = "binding pause"
+		}
+		if p.Reason != "" {
+			kind += fmt.Sprintf(" for %q", render.Clean(p.Reason))
+		}
+		text += fmt.Sprintf("The %s (%s) applies to the restored jobs. To end it: rota resume %[2]s\n", kind, p.PauseScope)
 	}
 	return text
 }
