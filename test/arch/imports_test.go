@@ -81,7 +81,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/outputcopy":     {"fsm", "fsm/model", "scheduling/executor/proc", "transport/atomicfile", "transport/tick", "transport/dirtree"},
 	"cmd/rota/agent/internal/peers":          {"membership", "scheduling", "transport"},
 	"cmd/rota/agent/internal/ports":          {},
-	"cmd/rota/agent/internal/preflight":      {"cmd/rota/agent/internal/keyrecord", "cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/internal/ports", "cmd/rota/agent/internal/supervision", "cmd/rota/formathold", "transport/clusterkey"},
+	"cmd/rota/agent/internal/preflight":      {"cmd/rota/agent/internal/keyrecord", "cmd/rota/agent/internal/roster", "cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/internal/ports", "cmd/rota/agent/internal/supervision", "cmd/rota/formathold", "transport/clusterkey"},
 	"cmd/rota/agent/internal/proposer":       {"cmd/rota/agent/raftnode", "fsm", "fsm/model", "transport", "transport/httpapi"},
 	"cmd/rota/agent/internal/rafttuner":      {"fsm", "fsm/model", "transport/tick"},
 	"cmd/rota/agent/internal/recovery":       {"cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/raftnode", "cmd/rota/cli/render", "fsm", "fsm/model", "membership", "scheduling", "scheduling/executor/proc", "transport", "transport/clusterkey", "transport/tick"},

@@ -17,6 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/keyrecord"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/roster"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
 	"github.com/rota-scheduler/rota/cmd/rota/formathold"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -44,6 +45,9 @@ func Check(ctx context.Context, cfg config.Config, dataDir string, stderr *loggi
 	}
 	if err == nil {
 		err = checkReloadedKeys(ctx, &cfg, dataDir)
+	}
+	if err == nil {
+		err = checkName(cfg.Name, dataDir)
 	}
 	if err == nil {
 		_, err = cfg.SignIn()
@@ -77,6 +81,18 @@ func checkReloadedKeys(ctx context.Context, c *config.Config, dataDir string) er
 	if err := record.CheckReload(ctx, dataDir, keys); err != nil {
 		path, _ := clusterkey.Path(c.KeyFile)
 		return fmt.Errorf("%w: %s: %w", config.ErrBadConfig, path, err)
+	}
+	return nil
+}
+
+// checkName refuses the name of another server, under which the cluster would no longer accept this one.
+func checkName(name, dataDir string) error {
+	servers, _ := roster.Read(dataDir)
+	for _, s := range servers {
+		if s.Name == name {
+			return fmt.Errorf("%w: the name %s belongs to the server at %s: restore this server's own name; a replacement needs an empty data directory",
+				config.ErrBadConfig, name, s.Gossip)
+		}
 	}
 	return nil
 }

@@ -66,3 +66,13 @@ func TestKeysOfAReload(t *testing.T) {
 		}
 	}
 }
+
+func TestNameOfAnotherServerIsRefused(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "servers.json"), []byte(`[{"id":"x","name":"n3","gossip":"192.0.2.13:7702"}]`), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if checkName("n2", dir) != nil || checkName("n3", dir) == nil {
+		t.Error("want only the name n3 to be refused")
+	}
+}
