@@ -217,7 +217,7 @@ func (r *Reconciler) explain(in planInput) {
 			continue
 		}
 		if heldUp[m.ID] = true; !r.heldUp[m.ID] {
-			r.log.Warn("a new node waits for the name of one that is away: give it another --name, unless it is to take that one's place",
+			r.log.Warn(`a new node waits for the name of a server that is down: if it replaces that server, run "rota node remove NAME"; otherwise give it another --name`,
 				"name", m.Name, "id", m.ID, "address", m.Addr, "until", "the other was dead for "+in.removeDeadAfter.String())
 		}
 	}

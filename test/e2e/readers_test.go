@@ -176,7 +176,7 @@ const notReaders = `apply, run, pause, resume, delete, rollback, cancel, update,
 	settings, settings latency, settings leader-region, settings raft-timeout, settings remove-dead-after, settings token-rate,
 	autoscale, autoscale off, autoscale resume, autoscale set, clock, clock release, clock set, upgrade, upgrade hold, upgrade release,
 	backup, backup inspect, backup restore, backup save, context, context delete, context set, context use,
-	token, token create, token list, token revoke, key, key cert`
+	token, token create, token list, token revoke, key, key cert, key status`
 
 // shadowReader reads only jobs in shadow mode, which have no runs.
 const shadowReader = "shadow compare"

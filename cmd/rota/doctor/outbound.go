@@ -88,6 +88,8 @@ func (m *machine) unreached(t *tried) Finding {
 	n := m.nodeAt(t.http)
 	isDown := n != nil && !isLive(n)
 	switch {
+	case n == nil && m.isAdmitted() && t.where(transport.ReachOpen) == "":
+		return warn("remove it from join in "+m.file+", unless it is still going to join", "%s does not respond, and is not a member of the cluster", t.name)
 	case t.all(transport.ReachRefused):
 		return warn("systemctl start rota, on "+t.name, "%s is reachable, but no agent is running on it", t.name)
 	case t.all(transport.ReachSilent) && isDown:

@@ -134,7 +134,11 @@ func quorumWarnings(node *api.Node) []string {
 	if node.AwaitingVotes {
 		return []string{text + "; the votes are about to change, and --wait waits for that"}
 	}
-	return []string{text + `; to avoid that, first start or add another server, or use "rota node drain" if there are exactly two`}
+	text += "; to avoid that, first start the servers that are down, remove those that are gone, or add another"
+	if node.SetStatus != model.NodeDraining {
+		text += `. With exactly two servers, "rota node drain" moves the vote to the other one`
+	}
+	return []string{text}
 }
 
 const (
