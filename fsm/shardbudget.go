@@ -145,7 +145,8 @@ func wakeThrottled(c *change, namespace string) {
 func continueThrottled(c *change, namespace string, at model.Time) {
 	var tasks []*model.RunTask
 	for rt := range scan[model.RunTask](&c.View, tableTasks, byThrottled, rowkey.Text(namespace)) {
-		if tasks = append(tasks, rt); len(tasks) == maxWrites {
+		tasks = append(tasks, rt)
+		if len(tasks) == maxWrites {
 			break
 		}
 	}

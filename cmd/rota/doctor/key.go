@@ -63,11 +63,11 @@ func missingKeys(m *machine, path string) []Finding {
 		return nil
 	}
 	ids := strings.Join(missing, ", ")
-	cure := "add the line of key " + ids + " to " + path + ", from another server or from the copy that you keep with your backups"
+	fix := "add the line of key " + ids + " to " + path + ", from another server or from the copy that you keep with your backups"
 	if !m.running && len(m.peers) > 0 {
-		return []Finding{warn(cure, "%s lacks key %s, which secrets or tokens needed when this node last ran; that is fine if the key was replaced since", path, ids)}
+		return []Finding{warn(fix, "%s lacks key %s, which secrets or tokens needed when this node last ran; that is fine if the key was replaced since", path, ids)}
 	}
-	return []Finding{fail(cure, "%s lacks key %s, which secrets or tokens need", path, ids)}
+	return []Finding{fail(fix, "%s lacks key %s, which secrets or tokens need", path, ids)}
 }
 
 func keyCure(m *machine, path string) string {

@@ -76,7 +76,7 @@ echo "$helper" >"$dir/pasta.pid"
 
 func TestAKillSparesTheSharedPasta(t *testing.T) {
 	if os.Geteuid() != 0 {
-		t.Skip("needs root")
+		t.Skip("needs root to create a PID namespace")
 	}
 	for name, container := range map[string]string{
 		"a running container":   `exec unshare --pid --fork sleep 1000`,

@@ -130,8 +130,11 @@ func (r *Refusals) Worker(id string, remote net.Addr, hello *wire.Hello, refusal
 		if row.Removed() && row.StatusSetBy != "" { // a worker whose name was taken has no such author
 			return
 		}
-	} else if token = v.Token(hello.TokenID); token == nil || token.Role != model.RoleWorker || token.RevokedAt != 0 || !token.HasSecret(hello.TokenSecret) {
-		return
+	} else {
+		token = v.Token(hello.TokenID)
+		if !isGenuineJoinToken(token, hello.TokenSecret) {
+			return
+		}
 	}
 	if r.hasExpired(token) {
 		e.Text, e.Fix = "new workers are refused because "+describeExpiry(token), "create a new join token, and start worker "+name+" with it"
@@ -141,6 +144,11 @@ func (r *Refusals) Worker(id string, remote net.Addr, hello *wire.Hello, refusal
 		joined := func(n *model.Node) bool { return n != nil && n.JoinedAt >= at }
 		return joined(v.Node(id)) || joined(v.NodeByName(name)) || !final && time.Since(seen) > retriesWithin
 	})
+}
+
+// isGenuineJoinToken reports whether a token, which may be nil or expired, is an unrevoked join token with that secret.
+func isGenuineJoinToken(t *model.Token, secret string) bool {
+	return t != nil && t.Role == model.RoleWorker && t.RevokedAt == 0 && t.HasSecret(secret)
 }
 
 // report sets an error. It lasts until fixed returns true, or until the token, which may be nil, is revoked or removed.
