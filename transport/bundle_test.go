@@ -13,17 +13,25 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/pipetest"
 )
 
 // bundleLeader serves h, also in bundles, which it counts.
 func bundleLeader(t *testing.T, link *Link, h http.HandlerFunc) (addr string, bundles *atomic.Int64) {
 	t.Helper()
 	bundles = new(atomic.Int64)
-	_, addr = serveHTTP(t, HTTPConfig{Link: link, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	_, addr = serveHTTP(t, HTTPConfig{Link: link, Handler: withBundles(t, bundles, h)})
+	return addr, bundles
+}
+
+// withBundles returns a handler that passes both single and bundled requests to h, and counts the bundles.
+func withBundles(t *testing.T, bundles *atomic.Int64, h http.HandlerFunc) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != BundlePath {
 			h(w, r)
 			return
@@ -32,8 +40,7 @@ func bundleLeader(t *testing.T, link *Link, h http.HandlerFunc) (addr string, bu
 		if err := new(BundleServer).Serve(w, r, h); err != nil {
 			t.Error(err)
 		}
-	})})
-	return addr, bundles
+	})
 }
 
 // bundling is a Forwarder whose failures are answered with status 503, and kept.
@@ -42,12 +49,14 @@ type bundling struct {
 	errs chan error
 }
 
-func newBundling(t *testing.T, link *Link, resolve func(*http.Request) (string, bool)) bundling {
+func newBundling(t *testing.T, cfg ForwarderConfig) bundling {
 	errs := make(chan error, 8)
-	f := NewForwarder(ForwarderConfig{Resolve: resolve, Link: link, Logger: testLogger(), OnError: func(w http.ResponseWriter, _ *http.Request, err error) {
+	cfg.Logger = testLogger()
+	cfg.OnError = func(w http.ResponseWriter, _ *http.Request, err error) {
 		w.WriteHeader(http.StatusServiceUnavailable)
 		errs <- err
-	}})
+	}
+	f := NewForwarder(cfg)
 	t.Cleanup(f.Close)
 	return bundling{f, errs}
 }
@@ -74,7 +83,7 @@ func TestBundledIsLikeProxied(t *testing.T) {
 		fmt.Fprintln(w, r.Method, r.Host, r.URL, r.ContentLength, string(body), r.Header, FromNode(r))
 	})
 	for credential, link := range map[bool]*Link{false: NewLink(ring, nil), true: securedLink(ring)} {
-		f := newBundling(t, link, fixed(IdentifiedAddr("n1", leader)))
+		f := newBundling(t, ForwarderConfig{Link: link, Resolve: fixed(IdentifiedAddr("n1", leader))})
 		var seen []string
 		for _, h := range []http.Handler{f, f.Bundled()} {
 			w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodPut, "/v1/a%2Fb?q=%20", strings.NewReader("body"))
@@ -91,42 +100,47 @@ func TestBundledIsLikeProxied(t *testing.T) {
 	}
 }
 
-// Each caller gets its own answer, whatever the others of its bundle do.
+// Each caller gets its own response, even if another request of its bundle hangs or panics. The test runs in virtual
+// time, because the grouping of requests depends on when they arrive.
 func TestRequestsOfABundleAreIndependent(t *testing.T) {
-	const callers = 2*maxBundled + 1
-	hung, release := make(chan struct{}), make(chan struct{})
-	leader, bundles := bundleLeader(t, nil, func(w http.ResponseWriter, r *http.Request) {
-		switch r.URL.Path {
-		case "/slow":
-			close(hung)
-			<-release
-		case "/panic":
-			panic(http.ErrAbortHandler)
-		}
-		echoBody(w, r)
-	})
-	f := newBundling(t, nil, fixed(leader))
-	f.bundles.crowd.Note(callers + 2)
-	slow := make(chan string)
-	go func() { slow <- f.post(t.Context(), "/slow", "slow").Body.String() }()
-	var wg sync.WaitGroup
-	wg.Go(func() { f.post(t.Context(), "/panic", "") })
-	for i := range callers {
-		wg.Go(func() {
-			if got := f.post(t.Context(), "/", fmt.Sprint(i)).Body.String(); got != fmt.Sprint(i) {
-				t.Errorf("caller %d got %q", i, got)
+	synctest.Test(t, func(t *testing.T) {
+		const callers = 2*maxBundled + 1
+		var bundles atomic.Int64
+		network, release := pipetest.Network{}, make(chan struct{})
+		leader := network.Serve(withBundles(t, &bundles, func(w http.ResponseWriter, r *http.Request) {
+			switch r.URL.Path {
+			case "/slow":
+				<-release
+			case "/panic":
+				panic(http.ErrAbortHandler)
 			}
-		})
-	}
-	wg.Wait()
-	<-hung
-	close(release)
-	if got, err := <-slow, receive(t, "error", f.errs); got != "slow" || !errors.Is(err, model.ErrUnknownFate) {
-		t.Errorf("the slow one got %q, the broken one %v", got, err)
-	}
-	if n := bundles.Load(); n > callers/2 || f.Tries() != callers+2 {
-		t.Errorf("%d bundles for %d requests", n, f.Tries())
-	}
+			echoBody(w, r)
+		}))
+		defer leader.Close()
+		f := newBundling(t, ForwarderConfig{Resolve: fixed(leader.Listener.Addr().String()), Dial: network.Dial})
+		f.bundles.crowd.Note(callers + 2)
+
+		slow := make(chan string)
+		go func() { slow <- f.post(t.Context(), "/slow", "slow").Body.String() }()
+		var wg sync.WaitGroup
+		wg.Go(func() { f.post(t.Context(), "/panic", "") })
+		synctest.Wait() // both are in the first bundle, which the other callers now fill
+		for i := range callers {
+			wg.Go(func() {
+				if got := f.post(t.Context(), "/", fmt.Sprint(i)).Body.String(); got != fmt.Sprint(i) {
+					t.Errorf("caller %d got %q", i, got)
+				}
+			})
+		}
+		wg.Wait()
+		close(release)
+		if got, err := <-slow, receive(t, "error", f.errs); got != "slow" || !errors.Is(err, model.ErrUnknownFate) {
+			t.Errorf("the slow request got %q, and the one that panicked got %v", got, err)
+		}
+		if bundles.Load() != 3 || f.Tries() != callers+2 {
+			t.Errorf("%d bundles for %d requests, want 3 for %d", bundles.Load(), f.Tries(), callers+2)
+		}
+	})
 }
 
 func TestAnOlderLeaderGetsNoBundles(t *testing.T) {
@@ -139,7 +153,7 @@ func TestAnOlderLeaderGetsNoBundles(t *testing.T) {
 		}
 		echoBody(w, r)
 	})})
-	f := newBundling(t, nil, fixed(leader))
+	f := newBundling(t, ForwarderConfig{Resolve: fixed(leader)})
 	for _, body := range []string{"a", "", strings.Repeat("b", maxBundledBody+1)} {
 		if w := f.post(t.Context(), "/", body); w.Code != http.StatusOK || w.Body.String() != body {
 			t.Errorf("%.10q: status %d, %.10q", body, w.Code, w.Body)
@@ -155,10 +169,10 @@ func TestFatesOfABundle(t *testing.T) {
 	leader, _ := bundleLeader(t, nil, echoBody)
 	drop, dropped := dropper(t)
 	addrs := []string{deadAddr(t), leader, drop, leader}
-	f := newBundling(t, nil, func(*http.Request) (addr string, ok bool) {
+	f := newBundling(t, ForwarderConfig{Resolve: func(*http.Request) (addr string, ok bool) {
 		addr, addrs = addrs[0], addrs[1:]
 		return addr, true
-	})
+	}})
 	if got := f.post(t.Context(), "/", "a").Body.String(); got != "a" {
 		t.Errorf("after a dead leader: %q", got)
 	}
@@ -176,7 +190,7 @@ func TestABundleEndsWithItsLastCaller(t *testing.T) {
 		<-r.Context().Done()
 		close(ended)
 	})
-	f := newBundling(t, nil, fixed(leader))
+	f := newBundling(t, ForwarderConfig{Resolve: fixed(leader)})
 	f.post(ctx, "/", "")
 	closes(t, "the request at the leader", ended)
 	if err := receive(t, "error", f.errs); !errors.Is(err, model.ErrUnknownFate) {
