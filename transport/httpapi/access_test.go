@@ -203,8 +203,8 @@ func TestOpenClusterHoldsTokens(t *testing.T) {
 	w, access := secured(t)
 	access.required.Store(false)
 	wantError(t, w.as("viewer", "POST", "/v1/jobs/a/run", nil), 403, api.CodeForbidden, "token viewer is a viewer", "an operator or an admin")
-	wantError(t, w.as("operator", "PUT", "/v1/jobs", "a"), 403, api.CodeForbidden, "--as USER")
-	if rec := w.call("PUT", "/v1/jobs", "a"); rec.Code != 200 {
+	wantError(t, w.as("operator", "PUT", "/v1/jobs", jobFile("a")), 403, api.CodeForbidden, "--as USER")
+	if rec := w.call("PUT", "/v1/jobs", jobFile("a")); rec.Code != 200 {
 		t.Errorf("without a credential: %d %s", rec.Code, rec.Body)
 	}
 }

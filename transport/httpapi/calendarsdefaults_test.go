@@ -4,23 +4,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
-
-func (fakeCompiler) CheckCalendar(c *model.WorkCalendar) error { return c.Validate() }
-
-func (fakeCompiler) CheckDefaults(*model.Defaults) error { return nil }
-
-func (fakeCompiler) CalendarWarning(c *model.WorkCalendar, _ time.Time) string {
-	if len(c.Workdays) > 0 {
-		return "calendar " + c.Name + " lacks a year"
-	}
-	return ""
-}
 
 func calendarWith(holiday string) []model.WorkCalendar {
 	return []model.WorkCalendar{{Name: "cn", Holidays: []model.DaySpan{{From: holiday}}}}
@@ -72,11 +60,12 @@ func TestJobsFollowTheirCalendar(t *testing.T) {
 	want("a", 2, "2027-10-01")
 	wantError(t, w.as("applier", "DELETE", "/v1/calendars/cn", nil), 409, api.CodeConflict, "named by the jobs a")
 
+	const warning = "calendar cn lists no days of 2026"
 	next.Calendars[0].Workdays = []model.DaySpan{{From: "2027-10-09"}}
-	if got := w.put("admin", "", next).Warnings; !slices.Equal(got, []string{"calendar cn lacks a year"}) {
+	if got := w.put("admin", "", next).Warnings; len(got) != 1 || !strings.HasPrefix(got[0], warning) {
 		t.Errorf("warnings: %q", got)
 	}
-	if rec := w.as("viewer", "GET", "/v1/health", nil); !strings.Contains(rec.Body.String(), "calendar cn lacks a year") {
+	if rec := w.as("viewer", "GET", "/v1/health", nil); !strings.Contains(rec.Body.String(), warning) {
 		t.Errorf("health: %s", rec.Body)
 	}
 }

@@ -7,14 +7,11 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/apply"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/cluster"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/health"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/jobs"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/nodes"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/schedule"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/security"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
@@ -25,9 +22,9 @@ type Config struct {
 	Store    *fsm.Store
 	Cluster  Cluster
 	Proposer Proposer
-	Jobs     JobCompiler
-	// Review returns the consequences of an edit, given the state before it. If it is nil, responses have only the
-	// warnings of Jobs.
+	// Deprecated: Jobs is ignored. The API parses and checks job files itself.
+	Jobs JobCompiler
+	// Review returns the consequences of an edit, given the state before it. The default is scheduling.Review.
 	Review func(before *fsm.View, edit *model.Edit) ([]model.TimeChange, []string)
 	// Deprecated: Schedule is ignored. The API compiles schedules itself.
 	Schedule query.Compiler
@@ -99,18 +96,3 @@ type Cluster interface {
 	nodes.Cluster
 	security.Cluster
 }
-
-// JobCompiler parses job files and evaluates schedules. Each consumer declares the methods that it
-// needs. All methods must be safe for concurrent use.
-type JobCompiler interface {
-	apply.Parser
-	apply.Validator
-	apply.Times
-	health.Compiler
-	jobs.Compiler
-	schedule.Compiler
-}
-
-// Pinner is an optional interface of a [JobCompiler]. Without it, a change of a calendar can repeat or lose a time
-// that a schedule has moved.
-type Pinner = apply.Pinner

@@ -8,7 +8,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -106,7 +105,6 @@ func TestIsolatedViewerPlansOnlyItsNamespaces(t *testing.T) {
 
 func TestDeletionsAreReviewedOnlyInVisibleNamespaces(t *testing.T) {
 	w, foreign := newTwoTeams(t), model.JobKey{Namespace: "zqteam", Name: "zqjob"}
-	w.review = scheduling.Review
 	w.must(model.OpSetPaused, fsm.SetPaused{At: start, Job: foreign, Paused: true})
 	put := api.PutJobs{Jobs: []model.JobSpec{}, Deleting: []model.JobKey{foreign, foreign, key("missing")}}
 	for caller, want := range map[string]int{"admin": 1, "reader": 0} {

@@ -121,47 +121,6 @@ func (c fakeCluster) RTT() api.RTT {
 	return api.RTT{Nodes: []string{"n1"}, Milliseconds: [][]*float64{{nil}}, Regions: []api.RegionRTT{}}
 }
 
-// fakeCompiler reads a file of one job name a line.
-type fakeCompiler struct{ JobCompiler }
-
-func (fakeCompiler) Parse(_ *fsm.View, name string, body []byte, ns string) (api.PutJobs, []api.Diagnostic) {
-	var specs []model.JobSpec
-	for i, line := range strings.Fields(string(body)) {
-		if line == "bad" {
-			return api.PutJobs{}, []api.Diagnostic{{Summary: "no such thing", Detail: "want another", File: name, Line: i + 1, Column: 1}}
-		}
-		s := spec(line)
-		s.Namespace = ns
-		specs = append(specs, s)
-	}
-	return api.PutJobs{Jobs: specs}, nil
-}
-
-func (fakeCompiler) Check(s *model.JobSpec) []*model.FieldError {
-	if len(s.Constraints) > 0 && s.Constraints[0].Value == "(" {
-		return []*model.FieldError{{Path: "constraint[0] value", Message: "no regular expression"}}
-	}
-	return nil
-}
-
-func (fakeCompiler) Warnings(_ *fsm.View, jobs []model.PutJob, _ []model.PoolResult) []string {
-	if len(jobs) > 0 && jobs[0].Spec.Description == "warn" {
-		return []string{"no node can take it"}
-	}
-	return nil
-}
-
-func (fakeCompiler) FirstInstants(s *model.JobSpec, after model.Time) ([]model.Time, error) {
-	var next []model.Time
-	for _, sched := range s.Schedules {
-		if sched.Cron == "never" {
-			return nil, errors.New(`schedule[0] cron "never": want five fields`)
-		}
-		next = append(next, after.Add(sched.Every))
-	}
-	return next, nil
-}
-
 // fakeLogs holds one log; with follow it goes on until closed.
 type fakeLogs struct {
 	text   string

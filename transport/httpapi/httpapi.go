@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/alerts"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/apply"
@@ -55,6 +56,9 @@ type API struct {
 
 // New returns the API of a node.
 func New(cfg Config) *API {
+	if cfg.Review == nil {
+		cfg.Review = scheduling.Review
+	}
 	a := &API{cfg: cfg, limits: limits.Default()}
 	a.openAPI = sync.OnceValues(func() ([]byte, error) { return newDocument(cfg.Version.Version, a.table()) })
 	a.wire()
@@ -75,16 +79,16 @@ func (a *API) wire() {
 	a.pipeline = p
 	a.alerts = &alerts.API{Pipeline: p, Tester: cfg.TestReceiver}
 	a.executors = &executors.API{Pipeline: p}
-	a.apply = &apply.API{Pipeline: p, Parser: cfg.Jobs, Validator: cfg.Jobs, Times: cfg.Jobs, Review: cfg.Review}
+	a.apply = &apply.API{Pipeline: p, Review: cfg.Review}
 	a.cluster = &cluster.API{Pipeline: p, Cluster: cfg.Cluster, Backups: cfg.Backups}
 	a.events = &events.API{Pipeline: p}
-	a.health = &health.API{Pipeline: p, Cluster: cfg.Cluster, Compiler: cfg.Jobs}
+	a.health = &health.API{Pipeline: p, Cluster: cfg.Cluster}
 	a.history = &history.API{Pipeline: p, ProblemsOf: a.health.ProblemsOf}
-	a.jobs = &jobs.API{Pipeline: p, Compiler: cfg.Jobs}
+	a.jobs = &jobs.API{Pipeline: p}
 	a.logs = &logs.API{Pipeline: p, NodeID: cfg.NodeID, Logs: cfg.Logs, Log: cfg.Log, Workers: cfg.Workers, Copies: cfg.Copies}
 	a.nodes = &nodes.API{Pipeline: p, Cluster: cfg.Cluster, Version: cfg.Version}
 	a.runs = &runs.API{Pipeline: p}
-	a.schedule = &schedule.API{Pipeline: p, Compiler: cfg.Jobs}
+	a.schedule = &schedule.API{Pipeline: p}
 	a.security = &security.API{Pipeline: p, Cluster: cfg.Cluster, Security: cfg.Security}
 	a.signIn = cfg.SignIn.handlers(p)
 	p.Mount(a.routes())

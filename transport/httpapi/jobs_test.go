@@ -56,14 +56,14 @@ func TestPutJobs(t *testing.T) {
 
 func TestPutJobFile(t *testing.T) {
 	w := newWorld(t)
-	answer[api.List[model.PutResult]](t, w.call("PUT", "/v1/jobs?namespace=team", "x y"), 200)
+	answer[api.List[model.PutResult]](t, w.call("PUT", "/v1/jobs?namespace=team", jobFile("x", "y")), 200)
 	if w.store.Read().Job(model.JobKey{Namespace: "team", Name: "y"}) == nil {
 		t.Error("the job of the file is not there")
 	}
-	rec := w.call("PUT", "/v1/jobs", "x bad", FilenameHeader, "night%20jobs.hcl")
-	wantError(t, rec, 422, api.CodeInvalid, "night jobs.hcl:2,1", "no such thing", "want another")
+	rec := w.call("PUT", "/v1/jobs", jobFile("x")+`jbo "y" {}`, FilenameHeader, "night%20jobs.hcl")
+	wantError(t, rec, 422, api.CodeInvalid, "night jobs.hcl:4,1", "Unsupported block type", `"job"`)
 	e := answer[api.Error](t, rec, 422)
-	if len(e.Error.Diagnostics) != 1 || e.Error.Diagnostics[0].Line != 2 {
+	if len(e.Error.Diagnostics) != 1 || e.Error.Diagnostics[0].Line != 4 {
 		t.Errorf("diagnostics %+v", e.Error.Diagnostics)
 	}
 }
@@ -320,8 +320,8 @@ func TestDeleteWaitsForRetraction(t *testing.T) {
 	wantError(t, w.call("DELETE", "/v1/jobs/a?wait=1ms", nil), 504, api.CodeTimeout, run, "being deleted")
 	done := w.background("DELETE", "/v1/jobs/a")
 	w.blocked(1)
-	wantError(t, w.call("PUT", "/v1/jobs", "a"), 409, api.CodeDeleting, "wait")
-	wantError(t, w.call("PUT", "/v1/jobs?dry_run", "a"), 409, api.CodeDeleting, "wait")
+	wantError(t, w.call("PUT", "/v1/jobs", jobFile("a")), 409, api.CodeDeleting, "wait")
+	wantError(t, w.call("PUT", "/v1/jobs?dry_run", jobFile("a")), 409, api.CodeDeleting, "wait")
 	w.report(run, fsm.Report{Kind: fsm.ReportNever})
 	if rec := within(t, "delete answers", done); rec.Code != 200 || strings.TrimSpace(rec.Body.String()) != "{}" {
 		t.Errorf("%d %s", rec.Code, rec.Body)

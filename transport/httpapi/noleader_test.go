@@ -28,7 +28,7 @@ func TestWithoutLeader(t *testing.T) {
 	if got, want := w.call("GET", "/v1/jobs", nil).Header().Get(api.HeaderNoLeader), start.String(); got != want {
 		t.Errorf("no leader since %q, want %q", got, want)
 	}
-	wantError(t, w.call("PUT", "/v1/jobs", "x a"), 503, api.CodeNoLeader, "at the moment", "logs of the agents", "rota recover")
+	wantError(t, w.call("PUT", "/v1/jobs", jobFile("a")), 503, api.CodeNoLeader, "at the moment", "logs of the agents", "rota recover")
 
 	w.outside.Store("restart it with --bootstrap-expect 1")
 	w.replaying.Store(true)

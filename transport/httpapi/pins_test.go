@@ -2,36 +2,40 @@ package httpapi
 
 import (
 	"slices"
+	"strings"
 	"testing"
-	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// PinMovedTimes pins one time of a job that is described as "pinned". Its basis is out of date unless the job is at
-// version 1.
-func (fakeCompiler) PinMovedTimes(_ *fsm.View, job *model.PutJob, _ model.Time) ([]string, error) {
-	if job.Spec.Description != "pinned" {
-		return nil, nil
-	}
-	job.Spec.Schedules[0].Pins, job.Basis = []model.Pin{{Original: 2, Due: 1}}, &model.PinBasis{Version: 1}
-	return []string{"a time is pinned"}, nil
+// payday returns a job that runs on Monday, 2 March, or on the workday before it, and a calendar with one holiday.
+func payday(holiday string) api.PutJobs {
+	job := spec("a")
+	job.Schedules = []model.Schedule{{Cron: "0 9 2 * *", OnlyOn: "cn.workdays", Otherwise: model.OtherwisePrevious}}
+	return api.PutJobs{Calendars: calendarWith(holiday), Jobs: []model.JobSpec{job}}
 }
 
 func TestApplyPinsMovedTimes(t *testing.T) {
 	w, _ := secured(t)
-	job := onWorkdays("a")
-	w.put("admin", "", api.PutJobs{Calendars: calendarWith("2026-10-01"), Jobs: []model.JobSpec{job}})
-	job.Description = "pinned"
-	body := api.PutJobs{Jobs: []model.JobSpec{job}}
-	if dry := w.put("admin", "?dry_run=true", body); len(dry.Upcoming) != 1 || !slices.Contains(dry.Warnings, "a time is pinned") {
+	w.put("admin", "", payday("2026-10-01"))
+	body := payday("2026-03-02")
+	warnsOfPin := func(warning string) bool { return strings.Contains(warning, "which has passed, so it runs at") }
+	if dry := w.put("admin", "?dry_run=true", body); len(dry.Upcoming) != 1 || !slices.ContainsFunc(dry.Warnings, warnsOfPin) {
 		t.Errorf("the dry run reports %+v", dry)
 	}
-	if done := w.put("admin", "", body); !w.current("a").Spec().HasPins() || !slices.Contains(done.Warnings, "a time is pinned") {
+	if done := w.put("admin", "", body); !w.current("a").Spec().HasPins() || !slices.ContainsFunc(done.Warnings, warnsOfPin) {
 		t.Errorf("the apply reports %+v", done)
 	}
-	body.Jobs[0].ExpectedDuration = model.Duration(time.Hour)
-	wantError(t, w.as("admin", "PUT", "/v1/jobs", body), 409, api.CodeConflict, "repeat the request")
+}
+
+func TestApplyGivesUpOnPinsThatAreAlwaysStale(t *testing.T) {
+	w, _ := secured(t)
+	w.put("admin", "", payday("2026-10-01"))
+	w.beforePropose = func() { // someone else edits the job first
+		edited := *w.current("a").Spec()
+		edited.Description += "x"
+		w.must(model.OpPutJobs, &model.PutJobs{At: start, Jobs: []model.PutJob{{Spec: edited, Next: []model.Time{start.Add(model.Day)}}}})
+	}
+	wantError(t, w.as("admin", "PUT", "/v1/jobs", payday("2026-03-02")), 409, api.CodeConflict, "repeat the request")
 }

@@ -13,7 +13,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/events"
 )
@@ -377,7 +376,6 @@ func TestAFailedBackfillIsNotRepeatedWithoutItsParams(t *testing.T) {
 
 func TestApplyWarnsOfACallThatWouldBeRefused(t *testing.T) {
 	w, caller := pipelineWorld(t), spec("caller")
-	w.review = scheduling.Review
 	for value, warned := range map[string]bool{"two words": true, "${run.id}": false} {
 		caller.Tasks[0] = model.Task{Name: "main", Driver: model.DriverJob, Other: &model.OtherJob{Job: "a", Params: map[string]string{"p": value}}}
 		got := w.put("", "", api.PutJobs{Jobs: []model.JobSpec{shellJob("", "echo ${params.p}", "d"), caller}}).Warnings

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"encoding/json"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -69,11 +70,14 @@ func TestPutIsCheckedAgainstPools(t *testing.T) {
 // TestWarnings: what could not run as things are is applied, and said.
 func TestWarnings(t *testing.T) {
 	w := newWorld(t)
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+	w.node(1)
 	s := spec("a")
-	s.Description = "warn"
+	s.Tasks[0] = model.Task{Name: "main", Driver: model.DriverShell, Command: "true"}
+	s.Constraints = []model.Constraint{{Attribute: "zone", Value: "nowhere"}}
 	for _, path := range []string{"/v1/jobs?dry_run=true", "/v1/jobs"} {
 		rec := w.call("PUT", path, api.PutJobs{Jobs: []model.JobSpec{s}})
-		if got := answer[api.PutAnswer](t, rec, 200); len(got.Warnings) != 1 {
+		if got := answer[api.PutAnswer](t, rec, 200); len(got.Warnings) != 1 || !strings.Contains(got.Warnings[0], "no node meets its constraints") {
 			t.Errorf("%s: %+v", path, got)
 		}
 		var raw map[string]json.RawMessage

@@ -12,10 +12,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-func (fakeCompiler) CheckReceiver(spec *model.ReceiverSpec) []*model.FieldError {
-	return spec.Validate()
-}
-
 func receivers(specs ...model.ReceiverSpec) api.PutJobs {
 	return api.PutJobs{Jobs: []model.JobSpec{}, Receivers: specs}
 }

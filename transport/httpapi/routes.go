@@ -125,7 +125,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", "/v1/jobs/{name}/times", auth.Viewers, p.Question(schedule.GetDueTimes),
 			about{"List the scheduled times of a job in a time range. The range defaults to the next 24 hours",
 				"consistent namespace version schedule from to n", none(), jsonBody[api.DueTimes]()}},
-		{"GET", "/v1/jobs/{name}/calendar", auth.Viewers, p.Question(a.schedule.GetCalendar),
+		{"GET", "/v1/jobs/{name}/calendar", auth.Viewers, p.Question(schedule.GetCalendar),
 			about{"Get a year of a job's scheduled times by day, with daylight saving changes", "consistent namespace year tz:days", none(), jsonBody[model.Calendar]()}},
 		{"GET", "/v1/timezones", auth.Viewers, p.Question(schedule.GetTimezones),
 			about{"Get the time zones of the given jobs", "consistent jobs", none(), jsonBody[api.Timezones]()}},

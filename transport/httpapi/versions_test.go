@@ -10,48 +10,14 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/forecast"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
 	"github.com/rota-scheduler/rota/transport/api"
 )
-
-func (c fakeCompiler) ParseFiles(*fsm.View, *api.PlanRequest, string) (api.PutJobs, []api.Diagnostic) {
-	return api.PutJobs{Jobs: []model.JobSpec{spec("told", "other")}}, nil
-}
-
-func (fakeCompiler) NextTimes(s *model.JobSpec, after time.Time, n int) ([]time.Time, error) {
-	return jobspec.Upcoming(s, after, n)
-}
-
-func (fakeCompiler) MaskSource(text string, s *model.JobSpec) string {
-	return jobspec.MaskSource(text, s)
-}
-
-func (fakeCompiler) CheckSource(text string, s *model.JobSpec) (plausible, verified bool) {
-	return jobspec.CheckSource(text, s)
-}
-
-func (fakeCompiler) Cron(q api.CronQuery) (api.CronTimes, error) {
-	return api.CronTimes{Times: []api.CronTime{{Time: q.After}}}, nil
-}
-
-func (fakeCompiler) Import(*api.ImportRequest) (*model.Imported, error) {
-	return &model.Imported{Parts: []string{""}, Notes: []model.ImportNote{{File: "a", Level: "partial"}}}, nil
-}
-
-func (fakeCompiler) Forecast(v *fsm.View, q model.ForecastQuery) (*model.Forecast, error) {
-	return forecast.Make(v, q)
-}
-
-func (fakeCompiler) Calendar(job model.JobKey, schedules []model.Schedule, year int, zone *time.Location) (*model.Calendar, error) {
-	return forecast.Calendar(job, schedules, year, zone)
-}
 
 // changeAndRollBack gives the job "told" more versions, and adds one that is due.
 func changeAndRollBack(succeed func(method, path string, body any) *httptest.ResponseRecorder) {
 	due := spec("due")
 	due.Schedules = []model.Schedule{{Every: model.Duration(time.Minute)}}
-	succeed("POST", "/v1/plan?with_body", api.PlanRequest{Files: []api.JobFile{{}}})
+	succeed("POST", "/v1/plan?with_body", api.PlanRequest{Files: []api.JobFile{{Text: jobFile("told")}}})
 	succeed("POST", "/v1/dry-run", api.PutJobs{Jobs: []model.JobSpec{due}})
 	succeed("POST", "/v1/print", api.PrintJob{Job: due})
 	succeed("PUT", "/v1/jobs", api.PutJobs{Jobs: []model.JobSpec{spec("told", "other"), due}})

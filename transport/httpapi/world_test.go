@@ -31,8 +31,6 @@ var start = model.At(time.Date(2026, 3, 1, 2, 0, 0, 0, time.UTC))
 
 // world is a node: a real store, driven by real commands, and fakes around it.
 type world struct {
-	// review replaces the warnings of the fake compiler.
-	review func(*fsm.View, *model.Edit) ([]model.TimeChange, []string)
 	t      testing.TB
 	store  *fsm.Store
 	api    *API
@@ -52,6 +50,8 @@ type world struct {
 	log        fakeLog
 	// loads, if set, replaces the measurements that the leader has received.
 	loads map[string]api.NodeLoad
+	// beforePropose, if set, is called before each proposal of the API.
+	beforePropose func()
 	// lenient: requests may be accepted that the OpenAPI document does not allow.
 	lenient bool
 }
@@ -62,14 +62,8 @@ func newWorld(t testing.TB) *world {
 	w.leader.Store(true)
 	w.caughtUp.Store(true)
 	w.api = New(Config{
-		Store: w.store, Cluster: fakeCluster{w}, Proposer: w, Jobs: fakeCompiler{}, Logs: &w.logs, Log: &w.log,
+		Store: w.store, Cluster: fakeCluster{w}, Proposer: w, Logs: &w.logs, Log: &w.log,
 		Forward: nowhere{}, ForwardNode: nowhere{},
-		Review: func(v *fsm.View, edit *model.Edit) ([]model.TimeChange, []string) {
-			if w.review != nil {
-				return w.review(v, edit)
-			}
-			return nil, fakeCompiler{}.Warnings(v, edit.Jobs, nil)
-		},
 		Clock:  func() model.Time { return start },
 		NodeID: "id-1", NodeName: "n1", Version: api.Version{Version: "1.2.3", Go: "go1"},
 		Logger: slog.New(slog.DiscardHandler),
@@ -101,6 +95,9 @@ func (w *world) Propose(ctx context.Context, op model.Opcode, command any) (any,
 	if err := w.proposeErr.Load(); err != nil {
 		return nil, 0, *err
 	}
+	if w.beforePropose != nil {
+		w.beforePropose()
+	}
 	return w.applyBy(ActorOf(ctx), op, command)
 }
 
@@ -131,6 +128,14 @@ func spec(name string, tasks ...string) model.JobSpec {
 		s.Tasks = append(s.Tasks, model.Task{Name: t, Driver: model.DriverNoop})
 	}
 	return s
+}
+
+// jobFile returns a job file that declares the named jobs in three lines each.
+func jobFile(names ...string) (text string) {
+	for _, name := range names {
+		text += fmt.Sprintf("job %q {\n  task \"main\" { driver = \"noop\" }\n}\n", name)
+	}
+	return text
 }
 
 // putJob applies a job; every gives it a schedule.

@@ -15,7 +15,7 @@
 //   - Code that connects most of the components: heartbeats, the handlers for
 //     requests from other nodes (nodeservice.go) and the bootstrap.
 //   - Adapters that implement one package's interface with another package, such
-//     as compiler.go and output.go.
+//     as output.go.
 //   - The `rota agent` command, and forwarders for exported names (exports.go).
 //
 // # States of a node

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -68,9 +69,9 @@ func dependents(v *fsm.View, put *api.PutJobs) (found []*model.JobVersion) {
 }
 
 // declaredWarnings returns what is hardly meant about the calendars, the defaults and the shadow mode of a request.
-func (a *API) declaredWarnings(v *fsm.View, put *api.PutJobs, jobs *model.PutJobs, results model.ApplyResult) (found []string) {
+func declaredWarnings(v *fsm.View, put *api.PutJobs, jobs *model.PutJobs, results model.ApplyResult) (found []string) {
 	for _, c := range calendarsOf(put, jobs) {
-		if text := a.Validator.CalendarWarning(c, jobs.At.Time()); text != "" {
+		if text := cronspec.CalendarWarning(c, jobs.At.Time()); text != "" {
 			found = append(found, text)
 		}
 	}

@@ -6,6 +6,8 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/jobspec"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -31,15 +33,11 @@ type prepared struct {
 }
 
 // pinMovedTimes adds the pins to the jobs of a command, and returns by how many bytes that enlarges it at most.
-func (a *API) pinMovedTimes(command *prepared) (added int, err error) {
-	pinner, ok := a.Times.(Pinner)
-	if !ok {
-		return 0, nil
-	}
+func pinMovedTimes(command *prepared) (added int, err error) {
 	const framing = 8 // of one more field in an entry
 	for i := range command.Jobs {
 		job := &command.Jobs[i]
-		warnings, err := pinner.PinMovedTimes(command.before, job, command.At)
+		warnings, err := scheduling.PinMovedTimes(command.before, job, command.At)
 		if err != nil {
 			return 0, err
 		}
@@ -72,7 +70,7 @@ func withFreshPins(apply func() error) error {
 
 // pinnedTimes returns the next times of the jobs that have pins or spent times. A client cannot compute them, because it
 // receives neither.
-func (a *API) pinnedTimes(command *prepared) (all []api.JobTimes) {
+func pinnedTimes(command *prepared) (all []api.JobTimes) {
 	for i := range command.Jobs {
 		spec, after := &command.Jobs[i].Spec, command.At
 		if job := command.before.Job(spec.Key()); job != nil {
@@ -81,7 +79,7 @@ func (a *API) pinnedTimes(command *prepared) (all []api.JobTimes) {
 		if !spec.HasPins() && after == command.At {
 			continue
 		}
-		if next, err := a.Times.NextTimes(spec, after.Time(), api.PlanTimes); err == nil { // the job was compiled before
+		if next, err := jobspec.Upcoming(spec, after.Time(), api.PlanTimes); err == nil { // the job was compiled before
 			all = append(all, api.JobTimes{Job: spec.Key(), Next: next})
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/jobspec"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/api/jobdiff"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
@@ -33,7 +34,7 @@ func (a *API) plan(w http.ResponseWriter, r *http.Request, put api.PutJobs, with
 		return err
 	}
 	v := a.Store.Read()
-	planner := jobdiff.Planner{Now: command.At.Time(), NextTimes: a.Times.NextTimes, Current: func(key model.JobKey) (*model.JobSpec, error) {
+	planner := jobdiff.Planner{Now: command.At.Time(), NextTimes: jobspec.Upcoming, Current: func(key model.JobKey) (*model.JobSpec, error) {
 		if job := v.Job(key); job != nil {
 			return v.Version(key, job.Version).Spec(), nil
 		}
@@ -64,7 +65,7 @@ func (a *API) filesOf(r *http.Request) (api.PutJobs, error) {
 	}
 	var put api.PutJobs
 	var diagnostics []api.Diagnostic
-	if err := a.Parsing(r, func() { put, diagnostics = a.Parser.ParseFiles(a.View(r), &files, ns) }); err != nil {
+	if err := a.Parsing(r, func() { put, diagnostics = parseFiles(a.View(r), &files, ns) }); err != nil {
 		return put, err
 	}
 	if put.Jobs == nil {

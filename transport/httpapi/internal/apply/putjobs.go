@@ -13,6 +13,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/scheduling/jobspec"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
@@ -66,7 +69,7 @@ func (a *API) preparePut(r *http.Request, sent *api.PutJobs) (*prepared, error) 
 		return nil, err
 	}
 	put := new(withStoredSecrets(v, *sent, readOnly))
-	if err := cmp.Or(a.checkReceivers(put.Receivers), a.checkDeclared(v, put), checkApps(v, put.Apps)); err != nil {
+	if err := cmp.Or(checkReceivers(put.Receivers), checkDeclared(v, put), checkApps(v, put.Apps)); err != nil {
 		return nil, err
 	}
 	jobs, err := withDefaults(caller, v, put)
@@ -143,7 +146,7 @@ func (a *API) commandFor(r *http.Request, v *fsm.View, put *api.PutJobs) (*prepa
 	if room < 0 {
 		return nil, fmt.Errorf("%w: %w", model.ErrTooLarge, put.CheckSize())
 	}
-	pins, err := a.pinMovedTimes(command)
+	pins, err := pinMovedTimes(command)
 	if err != nil {
 		return nil, err
 	}
@@ -156,7 +159,7 @@ func (a *API) commandFor(r *http.Request, v *fsm.View, put *api.PutJobs) (*prepa
 		if !v.Settings().Supports(model.FeatureSourceCommits) {
 			sources = model.WithoutCommits(sources)
 		}
-		a.attachSources(command.Jobs, sources, room-actorRoom)
+		attachSources(command.Jobs, sources, room-actorRoom)
 	}
 	return command, nil
 }
@@ -165,11 +168,11 @@ func (a *API) commandFor(r *http.Request, v *fsm.View, put *api.PutJobs) (*prepa
 const actorRoom = 4 * fsm.MaxActorText
 
 // attachSources gives the jobs their sources, masked, within so many bytes.
-func (a *API) attachSources(jobs []model.PutJob, sources []model.JobSource, room int) {
+func attachSources(jobs []model.PutJob, sources []model.JobSource, room int) {
 	sources = model.FitSources(sources, room)
 	for i := range sources {
 		if s := &sources[i]; s.Text != "" {
-			s.Text = a.Parser.MaskSource(s.Text, &jobs[i].Spec)
+			s.Text = jobspec.MaskSource(s.Text, &jobs[i].Spec)
 		}
 	}
 	for i, s := range model.FitSources(sources, room) { // a mask may be longer than its secret
@@ -219,12 +222,12 @@ func (a *API) applyPut(w http.ResponseWriter, r *http.Request, put *api.PutJobs,
 	v := a.Store.Read()
 	answer := api.PutAnswer{Pools: results.Pools, Receivers: results.Receivers, Declared: results.Declared}
 	if dry {
-		answer.Completed, answer.Upcoming = completedSpecs(put.Jobs, jobs.PutJobs), a.pinnedTimes(jobs)
+		answer.Completed, answer.Upcoming = completedSpecs(put.Jobs, jobs.PutJobs), pinnedTimes(jobs)
 	}
 	answer.Items, answer.Index = results.Jobs, index
 	answer.TimeChanges, answer.Warnings = a.review(jobs, results)
 	answer.Warnings = slices.Concat(answer.Warnings, receiverWarnings(v, put.Receivers), unwatched(v, put, results.Jobs),
-		a.declaredWarnings(v, put, jobs.PutJobs, results), quotaWarnings(v, jobs.Jobs))
+		declaredWarnings(v, put, jobs.PutJobs, results), quotaWarnings(v, jobs.Jobs))
 	if jobs.readOnly {
 		hideSecretChanges(v, put, &answer)
 	}
@@ -245,7 +248,7 @@ func (a *API) bodyOf(r *http.Request) (put api.PutJobs, err error) {
 		return bodyOfJSON(body, ns)
 	}
 	var diagnostics []api.Diagnostic
-	if err := a.Parsing(r, func() { put, diagnostics = a.Parser.Parse(a.View(r), filenameOf(r), body, ns) }); err != nil {
+	if err := a.Parsing(r, func() { put, diagnostics = parseFile(a.View(r), filenameOf(r), body, ns) }); err != nil {
 		return put, err
 	}
 	if r.Header.Get(api.HeaderFilename) == "" {
@@ -312,7 +315,7 @@ func (a *API) compile(r *http.Request, specs []model.JobSpec, logBytes int) (*mo
 		}
 		errs := spec.ValidateWithin(logBytes)
 		if len(errs) == 0 {
-			errs = a.Validator.Check(spec)
+			errs = jobspec.CheckJob(spec)
 		}
 		for _, e := range errs[:min(len(errs), maxDiagnostics)] {
 			wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf("job %s: %s", spec.Key(), e)})
@@ -320,7 +323,7 @@ func (a *API) compile(r *http.Request, specs []model.JobSpec, logBytes int) (*mo
 		if len(errs) > 0 {
 			continue
 		}
-		next, err := a.Times.FirstInstants(spec, command.At)
+		next, err := scheduling.FirstInstants(spec, command.At)
 		if err != nil {
 			wrong = append(wrong, api.Diagnostic{Summary: err.Error()}) // it names the job
 			continue
@@ -334,7 +337,7 @@ func (a *API) compile(r *http.Request, specs []model.JobSpec, logBytes int) (*mo
 }
 
 // checkDeclared checks the calendars and the defaults of a request.
-func (a *API) checkDeclared(v *fsm.View, put *api.PutJobs) error {
+func checkDeclared(v *fsm.View, put *api.PutJobs) error {
 	if len(put.Calendars)+len(put.Defaults) > 0 || put.Shadow {
 		if err := v.Settings().CheckFeature(model.FeatureDeclarations); err != nil {
 			return fmt.Errorf("calendars, defaults of namespaces and shadow mode: %w", err)
@@ -352,11 +355,11 @@ func (a *API) checkDeclared(v *fsm.View, put *api.PutJobs) error {
 		}
 	}
 	for i := range put.Calendars {
-		note("", a.Validator.CheckCalendar(&put.Calendars[i])) // it names the calendar
+		note("", cronspec.CheckCalendar(&put.Calendars[i])) // it names the calendar
 	}
 	for i := range put.Defaults {
 		d := &put.Defaults[i]
-		note("defaults of namespace "+d.Namespace+": ", cmp.Or(model.CheckName(d.Namespace), a.Validator.CheckDefaults(&d.Defaults)))
+		note("defaults of namespace "+d.Namespace+": ", cmp.Or(model.CheckName(d.Namespace), jobspec.CheckDefaults(&d.Defaults)))
 	}
 	return respond.Refused(wrong)
 }

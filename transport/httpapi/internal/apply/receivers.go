@@ -5,15 +5,16 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/jobspec"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // checkReceivers refuses receivers that are about to enter the cluster and break a rule.
-func (a *API) checkReceivers(specs []model.ReceiverSpec) error {
+func checkReceivers(specs []model.ReceiverSpec) error {
 	var wrong []api.Diagnostic
 	for i := range specs {
-		for _, e := range a.Validator.CheckReceiver(&specs[i]) {
+		for _, e := range jobspec.CheckReceiver(&specs[i]) {
 			wrong = append(wrong, api.Diagnostic{Summary: fmt.Sprintf("receiver %s: %s", specs[i].Key(), e)})
 		}
 	}

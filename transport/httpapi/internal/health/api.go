@@ -4,9 +4,7 @@ package health
 
 import (
 	"context"
-	"time"
 
-	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/query"
@@ -22,18 +20,10 @@ type Cluster interface {
 	Survey(ctx context.Context) []query.Peer
 }
 
-// Compiler warns about calendars that are about to run out. Its methods must be safe for concurrent
-// use.
-type Compiler interface {
-	// CalendarWarning is described at apply.Validator.
-	CalendarWarning(c *model.WorkCalendar, now time.Time) string
-}
-
 // API holds the handlers of this package and their dependencies.
 type API struct {
 	*pipeline.Pipeline
-	Cluster  Cluster
-	Compiler Compiler
+	Cluster Cluster
 
 	cache query.HealthCache
 }

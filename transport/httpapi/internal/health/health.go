@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
@@ -68,7 +69,7 @@ func (a *API) addState(h *query.Health, v *fsm.View, nodes *lookup.NodeStates) {
 	waiting := sync.OnceValue(func() func(*model.Shard) string { return a.Lookup.WaitingIn(v) })
 	h.View, h.Now, h.Self, h.Nodes = v, a.Clock(), a.NodeName, nodes.Members(v)
 	h.Waiting = func(s *model.Shard) string { return waiting()(s) }
-	h.CalendarWarning, h.Cache = a.Compiler.CalendarWarning, &a.cache
+	h.CalendarWarning, h.Cache = cronspec.CalendarWarning, &a.cache
 }
 
 // gatherHealth adds the facts to a question. limit returns a state as the reader may see it.

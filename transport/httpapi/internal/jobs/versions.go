@@ -12,6 +12,7 @@ import (
 	"github.com/aymanbagabas/go-udiff"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/jobspec"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/api/jobdiff"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
@@ -60,7 +61,7 @@ func (a *API) GetSource(r *http.Request) (pipeline.Reader, error) {
 		if err != nil {
 			return nil, err
 		}
-		source, ok := a.appliedBlock(v)
+		source, ok := appliedBlock(v)
 		if !ok || form != 0 {
 			source, err = printedSpec(v)
 		}
@@ -71,10 +72,10 @@ func (a *API) GetSource(r *http.Request) (pipeline.Reader, error) {
 
 // appliedBlock returns the block of a version, if it has one that its spec does not contradict. That is
 // checked here: an apply of thousands of jobs would take seconds for it.
-func (a *API) appliedBlock(v *model.JobVersion) (source api.VersionSource, ok bool) {
+func appliedBlock(v *model.JobVersion) (source api.VersionSource, ok bool) {
 	if v.Source != nil && v.Source.Text != "" {
 		source = api.VersionSource{Form: api.FormBlock, Text: v.Source.Text}
-		ok, source.Verified = a.Compiler.CheckSource(source.Text, v.Spec())
+		ok, source.Verified = jobspec.CheckSource(source.Text, v.Spec())
 	}
 	return source, ok
 }
@@ -116,8 +117,8 @@ func (a *API) GetDiff(r *http.Request) (pipeline.Reader, error) {
 // unifiedDiff compares the blocks of two versions. It compares their specs if one has no block, or if the
 // blocks are equal: then the change came from a variable.
 func (a *API) unifiedDiff(before, after *model.JobVersion) (text string, verified bool, err error) {
-	old, hasOld := a.appliedBlock(before)
-	now, hasNew := a.appliedBlock(after)
+	old, hasOld := appliedBlock(before)
+	now, hasNew := appliedBlock(after)
 	if !hasOld || !hasNew || old.Text == now.Text {
 		if old, err = printedSpec(before); err == nil {
 			now, err = printedSpec(after)

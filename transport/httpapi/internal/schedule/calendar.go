@@ -11,6 +11,9 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/scheduling/forecast"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
@@ -73,7 +76,7 @@ func GetDueTimes(r *http.Request, s *query.State) (any, error) {
 }
 
 // GetCalendar serves GET /v1/jobs/{name}/calendar.
-func (a *API) GetCalendar(r *http.Request, s *query.State) (any, error) {
+func GetCalendar(r *http.Request, s *query.State) (any, error) {
 	job, err := lookup.KnownJob(r, s)
 	if err != nil {
 		return nil, err
@@ -91,7 +94,7 @@ func (a *API) GetCalendar(r *http.Request, s *query.State) (any, error) {
 	if err != nil || year < model.MinCalendarYear || year > model.MaxCalendarYear {
 		return nil, respond.BadRequest("year=%.64s: use one from %d to %d", q.Get("year"), model.MinCalendarYear, model.MaxCalendarYear)
 	}
-	return a.Compiler.Calendar(job.Key, job.Version.Outline().Schedules.Decode(), year, zone)
+	return forecast.Calendar(job.Key, job.Version.Outline().Schedules.Decode(), year, zone)
 }
 
 // How many times of a cron expression are answered.
@@ -106,12 +109,18 @@ func (a *API) GetCron(w http.ResponseWriter, r *http.Request) error {
 	if err := cmp.Or(badTime, badNumber, badLanguage); err != nil {
 		return err
 	}
-	answer, err := a.Compiler.Cron(api.CronQuery{
-		Expr: q.Get("expr"), Timezone: q.Get("tz"), Language: q.Get("lang"), After: cmp.Or(after, now).Time(), Count: int(n),
-		Job: model.JobKey{Namespace: input.Name(cmp.Or(q.Get("namespace"), model.DefaultNamespace)), Name: input.Name(q.Get("job"))},
-	})
+	job := model.JobKey{Namespace: input.Name(cmp.Or(q.Get("namespace"), model.DefaultNamespace)), Name: input.Name(q.Get("job"))}
+	expr, err := cron.ParseFor(q.Get("expr"), cronspec.Seed(job))
 	if err != nil {
 		return respond.BadRequest("%s", err)
 	}
-	return respond.JSON(w, http.StatusOK, answer)
+	zone, err := cron.LoadZone(q.Get("tz"))
+	if err != nil {
+		return respond.BadRequest("tz: %s", err)
+	}
+	times := api.CronTimes{Words: expr.Words(q.Get("lang")), Timezone: zone.String(), Times: []api.CronTime{}}
+	for _, t := range expr.Occurrences(zone, cmp.Or(after, now).Time(), int(n)) {
+		times.Times = append(times.Times, api.CronTime{Time: t.Time, Offset: t.Time.Format("-07:00"), DST: t.DST})
+	}
+	return respond.JSON(w, http.StatusOK, times)
 }

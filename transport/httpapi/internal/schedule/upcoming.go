@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/forecast"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
@@ -45,7 +46,7 @@ func (a *API) GetUpcoming(r *http.Request) (pipeline.Reader, error) {
 		case <-r.Context().Done():
 			return pipeline.Reply{}, r.Context().Err()
 		}
-		answer, err := a.Compiler.Forecast(v.Now, q)
+		answer, err := forecast.Make(v.Now, q)
 		return pipeline.Reply{Body: answer}, err
 	}, err
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
@@ -16,7 +17,7 @@ func (a *API) ListCalendars(r *http.Request) (pipeline.Reader, error) {
 		Key:        func(c *model.WorkCalendar) []string { return []string{c.Namespace, c.Name} },
 		Namespaced: true,
 		Item: func(_ *fsm.View, c *model.WorkCalendar) (api.ListedCalendar, uint64) {
-			return api.ListedCalendar{WorkCalendar: *c, Warning: a.Compiler.CalendarWarning(c, a.Clock().Time())}, 0
+			return api.ListedCalendar{WorkCalendar: *c, Warning: cronspec.CalendarWarning(c, a.Clock().Time())}, 0
 		},
 	}.Read(r)
 }

@@ -1,4 +1,4 @@
-package agent
+package apply
 
 import (
 	"fmt"
@@ -15,7 +15,15 @@ func TestServerAcceptsAJobWithTheMostTasks(t *testing.T) {
 	for i := range model.MaxTasks {
 		text = fmt.Appendf(text, "task \"t%d\" {\ncommand = \"x\"\nargs = [%s]\n}\n", i, args)
 	}
-	if _, problems := (compiler{}).Parse(fsm.NewStore(nil).Read(), "a.hcl", append(text, '}'), ""); len(problems) > 0 {
+	if _, problems := parseFile(fsm.NewStore(nil).Read(), "a.hcl", append(text, '}'), ""); len(problems) > 0 {
 		t.Errorf("%+v", problems)
+	}
+}
+
+// TestVariablesOfARequest: a request has no flags that could give them values.
+func TestVariablesOfARequest(t *testing.T) {
+	_, problems := parseFile(nil, "j", []byte(`variable "v" {}`), "")
+	if len(problems) != 1 || !strings.Contains(problems[0].Detail, "a request cannot give it a value") {
+		t.Errorf("got %+v", problems)
 	}
 }
