@@ -27,7 +27,7 @@ type OverlapPolicy struct {
 }
 
 // To add a policy, add a row, a [Feature] with a row in specFeatures, and a translation in
-// transport/httpapi/ui/glossary/zh.json. Handle a new property in the executor's reconcileGate.
+// transport/api/glossary/zh.json. Handle a new property in the executor's reconcileGate.
 var overlapPolicies = [...]OverlapPolicy{
 	{Name: OverlapAllow},
 	{Name: OverlapForbid, Exclusive: true, Skips: true},

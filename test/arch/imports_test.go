@@ -102,6 +102,7 @@ var allowed = map[string][]string{
 	"transport/httpapi":                {"scheduling", "transport", "transport/api", "transport/httpapi/internal/...", "transport/httpapi/query", "transport/httpapi/ui", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"},
 	"transport":                        {"transport/api", "transport/clusterkey", "transport/tick", "fsm/model"},
 	"transport/api":                    {"fsm/model", "transport/clusterkey", "transport/dnsname", "transport/tick", "fsm/input"}, // so that a client links no Raft
+	"transport/api/glossary":           {},
 	"transport/api/jobdiff":            {"transport/api", "fsm/model"},
 	"transport/atomicfile":             {},
 	"transport/clusterkey":             {"fsm/input"},
@@ -109,9 +110,9 @@ var allowed = map[string][]string{
 	"transport/dnsname":                {},
 	"transport/tick":                   {},
 	"transport/httpapi/internal/needs": {"scheduling/cronspec", "scheduling/forecast", "fsm", "fsm/catalog", "fsm/model", "scheduling/match", "scheduling/placement", "scheduling/trigger"},
-	"transport/httpapi/query":          {"transport/httpapi/internal/needs", "transport/httpapi/ui/glossary", "scheduling/cron", "scheduling/cronspec", "transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger"},
+	"transport/httpapi/query":          {"transport/httpapi/internal/needs", "transport/api/glossary", "scheduling/cron", "scheduling/cronspec", "transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger"},
 	"transport/httpapi/ui":             {"transport/httpapi/internal/respond"},
-	"transport/httpapi/ui/glossary":    {},
+	"transport/httpapi/ui/glossary":    {"transport/api/glossary"},
 	"transport/httpapi/ui/build":       {"transport/httpapi"},
 	// For tests of several packages.
 	"transport/dirtree/mounttest": {},

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/httpapi/ui/glossary"
+	"github.com/rota-scheduler/rota/transport/api/glossary"
 )
 
 // locale maps English format strings to their translations. The nil locale is English.

@@ -10,12 +10,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/transport/httpapi/ui/glossary"
+	"github.com/rota-scheduler/rota/transport/api/glossary"
 )
 
 // The type checker finds a text that has no translation. These tests find what it cannot.
 
-const wordsFile = "glossary/zh.json"
+const wordsFile = "../../api/glossary/zh.json"
 
 // sources returns the files below a folder whose paths match, as one text.
 func sources(t *testing.T, dir, pattern string) string {

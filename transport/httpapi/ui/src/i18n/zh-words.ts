@@ -1,4 +1,4 @@
-import glossary from "../../glossary/zh.json";
+import glossary from "../../../../api/glossary/zh.json";
 
 export { describeCause } from "./zh-causes";
 
