@@ -8,7 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
+	"github.com/rota-scheduler/rota/scheduling/report"
 )
 
 // TestCalendarEditsAtRandom checks that each original scheduled time has one outcome across calendar edits, and that
@@ -125,7 +125,7 @@ func (e *editor) put(s model.Schedule) {
 }
 
 func (e *editor) backfill() {
-	state := &query.State{View: e.store.Read(), Now: e.now()}
+	state := &report.State{View: e.store.Read(), Now: e.now()}
 	past, err := state.ToBackfill(key("pay"), model.Range{From: epoch, To: e.now()}, 1, false)
 	if err != nil {
 		e.t.Fatal(err)

@@ -78,9 +78,9 @@ type problemKind struct {
 	delay Duration
 }
 
-// To add a kind of problem, add a row, and detect it in a check of transport/httpapi/query/healthchecks.go. Give it a
+// To add a kind of problem, add a row, and detect it in a check of scheduling/report/healthchecks.go. Give it a
 // subject that stays the same while it lasts, and set OverdueAt if it can be intended. If detecting it takes a pass
-// over all jobs, extend transport/httpapi/internal/needs. Describe it in docs/problems.md.
+// over all jobs, extend scheduling/report/internal/needs. Describe it in docs/problems.md.
 var problemKinds = func() map[string]problemKind {
 	// A problem that is defined by a duration or by repetition has already lasted, so two checks in a row suffice.
 	covered, lasted, transient := problemKind{covered: true}, problemKind{delay: 10e9}, problemKind{delay: 300e9}

@@ -22,7 +22,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/notifier/send"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
+	health "github.com/rota-scheduler/rota/scheduling/report"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -49,7 +49,7 @@ type rig struct {
 	exec   func(context.Context, model.Program) error
 	// conditions are the problems that nodes have.
 	conditions []model.Condition
-	cache      query.HealthCache
+	cache      health.HealthCache
 	// elect changes the leader in a test that uses withWorkers.
 	elect func()
 }
@@ -138,7 +138,7 @@ func (r *rig) failingReceivers() []model.Condition {
 	v := r.store.Read()
 	for receiver := range v.Receivers() {
 		if receiver.Failures > 0 {
-			found, _ := (&query.Health{View: v, Now: r.now(), Cache: &r.cache}).Conditions()
+			found, _ := (&health.Health{View: v, Now: r.now(), Cache: &r.cache}).Conditions()
 			return slices.DeleteFunc(found, func(c model.Condition) bool { return c.Event != model.EventReceiverFailing })
 		}
 	}

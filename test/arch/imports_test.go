@@ -56,13 +56,13 @@ var allowed = map[string][]string{
 	"cmd/rota/agent": {
 		"cmd/rota/agent/...", "transport/...", "scheduling/...", "membership/...", "fsm", "fsm/model", "fsm/nodestate", "fsm/input", "cmd/rota/backupfile", "cmd/rota/internal/clustermark",
 	},
-	"cmd/rota/agent/metrics":  {"scheduling/notifier", "transport/api", "transport/httpapi/query", "scheduling/cron", "scheduling/cronspec", "fsm", "fsm/model", "fsm/catalog", "transport/tick"},
+	"cmd/rota/agent/metrics":  {"scheduling/notifier", "transport/api", "scheduling/report", "scheduling/cron", "scheduling/cronspec", "fsm", "fsm/model", "fsm/catalog", "transport/tick"},
 	"cmd/rota/agent/raftnode": {"transport/...", "fsm", "fsm/model"},
 
 	"cmd/rota/agent/internal/auditlog":       {"fsm", "fsm/model", "transport/atomicfile", "transport/tick"},
 	"cmd/rota/agent/internal/xxladmin":       {"fsm", "fsm/model", "scheduling/executor/xxljob", "transport", "transport/tick"},
 	"cmd/rota/agent/internal/tokenuse":       {"cmd/rota/agent/internal/wire", "scheduling/nodeerrors", "fsm", "fsm/model", "transport/tick"},
-	"cmd/rota/agent/internal/autobackup":     {"cmd/rota/agent/internal/config", "cmd/rota/agent/metrics", "cmd/rota/backupfile", "fsm", "fsm/model", "transport/httpapi/query", "transport/tick"},
+	"cmd/rota/agent/internal/autobackup":     {"cmd/rota/agent/internal/config", "cmd/rota/agent/metrics", "cmd/rota/backupfile", "fsm", "fsm/model", "scheduling/report", "transport/tick"},
 	"cmd/rota/agent/internal/bootstrapclock": {"cmd/rota/agent/internal/fanout", "fsm/model", "membership", "scheduling", "transport/tick"},
 	"cmd/rota/agent/internal/clockfile":      {"scheduling", "scheduling/executor/proc", "transport/atomicfile"},
 	"cmd/rota/agent/internal/config":         {"cmd/rota/agent/internal/meminfo", "cmd/rota/agent/internal/objectstore", "cmd/rota/agent/metrics", "fsm", "fsm/input", "fsm/model", "membership", "scheduling/executor/proc", "scheduling/jobspec", "transport/api", "transport/clusterkey", "transport/httpapi", "transport/atomicfile"},
@@ -99,21 +99,20 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/wire":           {"fsm/model", "fsm/nodestate", "transport/tick"},
 	"cmd/rota/agent/internal/systemd":        {"scheduling/executor/supervisor"},
 
-	"transport/httpapi":                {"scheduling", "transport", "transport/api", "transport/httpapi/internal/...", "transport/httpapi/query", "transport/httpapi/ui", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"},
-	"transport":                        {"transport/api", "transport/clusterkey", "transport/tick", "fsm/model"},
-	"transport/api":                    {"fsm/model", "transport/clusterkey", "transport/dnsname", "transport/tick", "fsm/input"}, // so that a client links no Raft
-	"transport/api/glossary":           {},
-	"transport/api/jobdiff":            {"transport/api", "fsm/model"},
-	"transport/atomicfile":             {},
-	"transport/clusterkey":             {"fsm/input"},
-	"transport/dirtree":                {},
-	"transport/dnsname":                {},
-	"transport/tick":                   {},
-	"transport/httpapi/internal/needs": {"scheduling/cronspec", "scheduling/forecast", "fsm", "fsm/catalog", "fsm/model", "scheduling/match", "scheduling/placement", "scheduling/trigger"},
-	"transport/httpapi/query":          {"transport/httpapi/internal/needs", "transport/api/glossary", "scheduling/cron", "scheduling/cronspec", "transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger"},
-	"transport/httpapi/ui":             {"transport/httpapi/internal/respond"},
-	"transport/httpapi/ui/glossary":    {"transport/api/glossary"},
-	"transport/httpapi/ui/build":       {"transport/httpapi"},
+	"transport/httpapi":             {"scheduling", "transport", "transport/api", "transport/httpapi/internal/...", "scheduling/report", "transport/httpapi/ui", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"},
+	"transport":                     {"transport/api", "transport/clusterkey", "transport/tick", "fsm/model"},
+	"transport/api":                 {"fsm/model", "transport/clusterkey", "transport/dnsname", "transport/tick", "fsm/input"}, // so that a client links no Raft
+	"transport/api/glossary":        {},
+	"transport/api/jobdiff":         {"transport/api", "fsm/model"},
+	"transport/atomicfile":          {},
+	"transport/clusterkey":          {"fsm/input"},
+	"transport/dirtree":             {},
+	"transport/dnsname":             {},
+	"transport/tick":                {},
+	"transport/httpapi/query":       {"scheduling/report/...", "transport/api", "fsm", "fsm/catalog", "fsm/model"},
+	"transport/httpapi/ui":          {"transport/httpapi/internal/respond"},
+	"transport/httpapi/ui/glossary": {"transport/api/glossary"},
+	"transport/httpapi/ui/build":    {"transport/httpapi"},
 	// For tests of several packages.
 	"transport/dirtree/mounttest": {},
 	"transport/pipetest":          {},
@@ -123,7 +122,7 @@ var allowed = map[string][]string{
 	"transport/httpapi/internal/limits":    {},
 	"transport/httpapi/internal/respond":   {"fsm/input", "transport/httpapi/internal/limits", "transport", "transport/api", "fsm/model"},
 	"transport/httpapi/internal/decode":    {"scheduling/cron", "transport/httpapi/internal/respond", "transport/api", "fsm/model", "fsm/input", "fsm/catalog"},
-	"transport/httpapi/internal/lookup":    {"transport/httpapi/internal/decode", "transport/httpapi/internal/respond", "transport/api/...", "transport/httpapi/query", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
+	"transport/httpapi/internal/lookup":    {"transport/httpapi/internal/decode", "transport/httpapi/internal/respond", "transport/api/...", "scheduling/report", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
 	"transport/httpapi/internal/auth":      {"fsm/input", "transport/httpapi/internal/decode", "transport/httpapi/internal/limits", "transport/httpapi/internal/lookup", "transport/httpapi/internal/respond", "transport", "transport/api", "transport/clusterkey", "fsm", "fsm/model"},
 	"transport/httpapi/internal/oidc":      {"transport/httpapi/internal/limits", "transport/api", "fsm/model"},
 	"transport/httpapi/internal/signin":    append([]string{"transport/httpapi/internal/oidc"}, httpHandlers...),
@@ -175,6 +174,9 @@ var allowed = map[string][]string{
 	"scheduling/notifier/send":                   {"fsm/model", "fsm/mask", "scheduling/cron", "fsm/input"},
 	"scheduling/notifier/send/sendtest":          {"fsm/model"},
 
+	"scheduling/report":                {"scheduling/report/internal/needs", "transport/api/glossary", "scheduling/cron", "scheduling/cronspec", "transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger"},
+	"scheduling/report/internal/needs": {"scheduling/cronspec", "scheduling/forecast", "fsm", "fsm/catalog", "fsm/model", "scheduling/match", "scheduling/placement", "scheduling/trigger"},
+
 	"scheduling/internal/autoscale": {"fsm", "fsm/model", "scheduling/cron", "scheduling/placement", "transport/tick"},
 
 	"scheduling/importer":            importers,
@@ -224,7 +226,7 @@ var cliGroup = append([]string{"cmd/rota/cli/internal/app", "cmd/rota/cli/intern
 var httpHandlers = []string{
 	"transport/tick", "transport/httpapi/internal/limits", "transport/httpapi/internal/respond", "transport/httpapi/internal/decode",
 	"transport/httpapi/internal/lookup", "transport/httpapi/internal/auth", "transport/httpapi/internal/pipeline",
-	"transport", "transport/api/...", "transport/clusterkey", "transport/httpapi/query", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/mask",
+	"transport", "transport/api/...", "transport/clusterkey", "scheduling/report", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/mask",
 }
 
 // importers is what the readers of other schedulers' files may use.

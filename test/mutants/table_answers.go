@@ -30,7 +30,7 @@ var answerMutants = []mutant{
 	{
 		name: "dropped-uncounted", promise: "P2", breaks: "a row that leaves the ledger is in no sum",
 		edits: []edit{{"fsm/prune.go", "stats.Sums = stats", "_ = stats"}},
-		test:  "TestAccountBalances", in: "./transport/httpapi/query",
+		test:  "TestAccountBalances", in: "./scheduling/report",
 	},
 	{
 		name: "healed-twice", promise: "P2", breaks: "a second heal runs a time again",

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/cluster"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/health"
@@ -13,7 +14,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/nodes"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/security"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // Config is what the API needs from the node. Every field is required but
@@ -27,7 +27,7 @@ type Config struct {
 	// Review returns the consequences of an edit, given the state before it. The default is scheduling.Review.
 	Review func(before *fsm.View, edit *model.Edit) ([]model.TimeChange, []string)
 	// Deprecated: Schedule is ignored. The API compiles schedules itself.
-	Schedule query.Compiler
+	Schedule report.Compiler
 	Logs     LogSource
 	Log      AgentLog
 	// Workers reaches the logs of workers. If it is nil, all workers count as unreachable.

@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // Sets of values that several fields or parameters share.
@@ -68,7 +68,7 @@ var fieldEnums = map[string][]string{
 	"api.Task.wait_driver":    slices.DeleteFunc(model.Drivers(), func(name string) bool { return !(&model.Task{Driver: name}).OnlyWaits() }),
 	"api.TimelineItems.state": fireStates,
 	"api.VersionSource.form":  sourceForms,
-	"api.Why.state":           slices.Concat(fireStates, query.WhyStates()),
+	"api.Why.state":           slices.Concat(fireStates, report.WhyStates()),
 
 	"model.Actor.kind":          actorKinds,
 	"model.Autoscale.provider":  {model.ProviderStandby, model.ProviderExec, model.ProviderWebhook},

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/alerts"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/apply"
@@ -26,7 +27,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/schedule"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/security"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/signin"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // API is the handler of all paths. Create it with [New].
@@ -116,7 +116,7 @@ func (a *API) Refusals() map[string]uint64 { return a.pipeline.Refusals() }
 
 // Health returns the facts that GET /v1/health is based on. It queries the other nodes and takes
 // less than a second on a LAN.
-func (a *API) Health(ctx context.Context) *query.Health { return a.health.Health(ctx) }
+func (a *API) Health(ctx context.Context) *report.Health { return a.health.Health(ctx) }
 
 // Conditions returns the problems that receivers can be notified of, and the names of the
 // nodes that report to the leader. On the leader it queries no other node.

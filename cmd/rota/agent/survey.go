@@ -11,8 +11,8 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // pathBackups is where a node reports on the backups that it writes by itself.
@@ -20,7 +20,7 @@ const pathBackups = "/v1/internal/backups"
 
 // Survey asks each member of Raft's configuration for its backups, and so finds out which are in reach. It does
 // not wait for those that the leader has lost.
-func (c *cluster) Survey(ctx context.Context) []query.Peer {
+func (c *cluster) Survey(ctx context.Context) []report.Peer {
 	ctx, cancel := context.WithTimeout(ctx, c.raft.Extend(loadsTimeout))
 	defer cancel()
 	var lost map[string]model.Health
@@ -28,16 +28,16 @@ func (c *cluster) Survey(ctx context.Context) []query.Peer {
 		lost = c.Health()
 	}
 	servers := c.raft.Servers()
-	peers := make([]query.Peer, len(servers))
-	for i, a := range fanout.Ask(c.membersOf(servers), func(m membership.Member) (*query.PeerBackups, error) {
+	peers := make([]report.Peer, len(servers))
+	for i, a := range fanout.Ask(c.membersOf(servers), func(m membership.Member) (*report.PeerBackups, error) {
 		if m.HTTPAddr == "" || lost[m.ID] != "" {
 			return nil, nil
 		}
-		return fetch[*query.PeerBackups](ctx, c, m, pathBackups)
+		return fetch[*report.PeerBackups](ctx, c, m, pathBackups)
 	}) {
 		refusal, refused := errors.AsType[*transport.APIError](a.Err)
 		older := refused && refusal.Status == http.StatusNotFound
-		peers[i] = query.Peer{
+		peers[i] = report.Peer{
 			ID: a.Node.ID, Name: a.Node.Name, Voter: servers[i].Suffrage == raft.Voter,
 			Reachable: a.Value != nil || older || a.Node.ID == c.self.ID, Backups: a.Value,
 		}

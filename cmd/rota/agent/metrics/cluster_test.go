@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 func TestReceivers(t *testing.T) {
@@ -44,10 +44,10 @@ func TestHealthByRole(t *testing.T) {
 	l := newLab(t)
 	n := l.node(byJob)
 	wiped := api.Node{Node: model.Node{Name: "n2", Status: model.NodeDown}}
-	n.cfg.Health = func(context.Context) *query.Health {
-		return &query.Health{
+	n.cfg.Health = func(context.Context) *report.Health {
+		return &report.Health{
 			View: l.Store.Read(), Leaderless: time.Minute, Nodes: []api.Node{wiped, wiped},
-			Peers: []query.Peer{{Voter: true, Reachable: true}, {Voter: true}, {Voter: true}},
+			Peers: []report.Peer{{Voter: true, Reachable: true}, {Voter: true}, {Voter: true}},
 		}
 	}
 	n.scrape().lacks(t, "rota_health_status")

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 func TestWorkersAreSummarized(t *testing.T) {
@@ -22,7 +22,7 @@ func TestWorkersAreSummarized(t *testing.T) {
 	}
 	l := newLab(t)
 	n := l.node(byJob)
-	n.cfg.Health = func(context.Context) *query.Health { return &query.Health{View: l.Store.Read(), Nodes: nodes} }
+	n.cfg.Health = func(context.Context) *report.Health { return &report.Health{View: l.Store.Read(), Nodes: nodes} }
 	n.leading.Store(true)
 	p := n.scrape()
 	p.want(t, 1500, "rota_workers", `region="east"`, `status="ready"`)

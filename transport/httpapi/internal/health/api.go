@@ -5,9 +5,9 @@ package health
 import (
 	"context"
 
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // Cluster reports whether the cluster has a leader and which peers are reachable. Its methods must be
@@ -17,7 +17,7 @@ type Cluster interface {
 	// Replayed is described at pipeline.Cluster.
 	Replayed(ctx context.Context) error
 	// Survey asks the members of Raft's configuration. It takes half a second at most, and needs no leader.
-	Survey(ctx context.Context) []query.Peer
+	Survey(ctx context.Context) []report.Peer
 }
 
 // API holds the handlers of this package and their dependencies.
@@ -25,5 +25,5 @@ type API struct {
 	*pipeline.Pipeline
 	Cluster Cluster
 
-	cache query.HealthCache
+	cache report.HealthCache
 }

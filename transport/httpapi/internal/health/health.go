@@ -12,12 +12,12 @@ import (
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // healthReplayWait is how long a check waits for a node that has just started.
@@ -43,29 +43,29 @@ func (a *API) ClusterHealth(w http.ResponseWriter, r *http.Request) error {
 
 // Health returns what GET /v1/health goes by. It asks the other nodes, takes less than a second on a LAN, and
 // may be called concurrently.
-func (a *API) Health(ctx context.Context) *query.Health {
-	h := &query.Health{Overdue: api.DefaultOverdue}
+func (a *API) Health(ctx context.Context) *report.Health {
+	h := &report.Health{Overdue: api.DefaultOverdue}
 	a.gatherHealth(ctx, (*fsm.View).Whole, h)
 	return h
 }
 
-// Conditions is described at [query.Health.Conditions]. On the leader it asks no other node. The receivers of all
+// Conditions is described at [report.Health.Conditions]. On the leader it asks no other node. The receivers of all
 // namespaces get conditions, so they contain no admin text.
 func (a *API) Conditions(ctx context.Context) ([]model.Condition, map[string]bool) {
-	nodes, h := a.Lookup.NodeStates(ctx), new(query.Health)
+	nodes, h := a.Lookup.NodeStates(ctx), new(report.Health)
 	a.addState(h, a.Store.Read().WithoutAdminText(), &nodes)
 	return h.Conditions()
 }
 
 // ProblemsOf returns the problems of a job in the given state.
-func (a *API) ProblemsOf(ctx context.Context, s *query.State, job model.JobKey) []api.Problem {
-	nodes, h := a.Lookup.NodeStates(ctx), &query.Health{Overdue: api.DefaultOverdue, Language: s.Language}
+func (a *API) ProblemsOf(ctx context.Context, s *report.State, job model.JobKey) []api.Problem {
+	nodes, h := a.Lookup.NodeStates(ctx), &report.Health{Overdue: api.DefaultOverdue, Language: s.Language}
 	a.addState(h, s.View, &nodes)
 	return h.ProblemsOf(job)
 }
 
 // addState adds the facts that need no survey of the other servers.
-func (a *API) addState(h *query.Health, v *fsm.View, nodes *lookup.NodeStates) {
+func (a *API) addState(h *report.Health, v *fsm.View, nodes *lookup.NodeStates) {
 	waiting := sync.OnceValue(func() func(*model.Shard) string { return a.Lookup.WaitingIn(v) })
 	h.View, h.Now, h.Self, h.Nodes = v, a.Clock(), a.NodeName, nodes.Members(v)
 	h.Waiting = func(s *model.Shard) string { return waiting()(s) }
@@ -73,7 +73,7 @@ func (a *API) addState(h *query.Health, v *fsm.View, nodes *lookup.NodeStates) {
 }
 
 // gatherHealth adds the facts to a question. limit returns a state as the reader may see it.
-func (a *API) gatherHealth(ctx context.Context, limit func(*fsm.View) *fsm.View, h *query.Health) {
+func (a *API) gatherHealth(ctx context.Context, limit func(*fsm.View) *fsm.View, h *report.Health) {
 	short, cancel := context.WithTimeout(ctx, healthReplayWait)
 	defer cancel()
 	h.Behind = a.Cluster.Replayed(short) != nil
@@ -89,7 +89,7 @@ func (a *API) gatherHealth(ctx context.Context, limit func(*fsm.View) *fsm.View,
 	}
 }
 
-func healthQueryOf(q url.Values) (h query.Health, err error) {
+func healthQueryOf(q url.Values) (h report.Health, err error) {
 	h.Overdue = api.DefaultOverdue
 	if text := q.Get("overdue"); text != "" {
 		if h.Overdue, err = input.Duration(text); err != nil || h.Overdue <= 0 {

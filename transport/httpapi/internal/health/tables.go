@@ -11,11 +11,11 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // TableRows is how many workers, jobs and runs the page without scripts shows.
@@ -97,8 +97,8 @@ func (a *API) readTables(r *http.Request) *tables {
 	s := a.Lookup.State(v)
 	t.Index, t.Now = v.Index(), s.Now
 	t.Nodes, t.Runs = group.NodesOf(v), lookup.NewestRuns(v, catalog.RunQuery{}, TableRows)
-	t.Summary = query.SummariseNodes(t.Nodes)
-	t.Nodes = query.LimitWorkers(t.Nodes, TableRows, urgency)
+	t.Summary = report.SummariseNodes(t.Nodes)
+	t.Nodes = report.LimitWorkers(t.Nodes, TableRows, urgency)
 	for job := range s.JobsIn(model.Selector{}, nil, model.JobKey{}) {
 		t.Jobs = append(t.Jobs, lookup.JobOf(s, job.Row))
 		if len(t.Jobs) == TableRows {

@@ -7,11 +7,11 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // Top serves GET /v1/top.
@@ -21,7 +21,7 @@ func (a *API) Top(r *http.Request) (pipeline.Reader, error) {
 	limit, badLimit := decode.NumberOf(q, "limit", api.DefaultTopRows, api.MaxTopRows)
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		lookup.WatchRuns(v.Watch, model.JobKey{})
-		t := query.Top{View: v.Now, Now: a.Clock(), Waiting: a.Lookup.WaitingIn(v.Now), Jobs: jobs, Limit: int(limit)}
+		t := report.Top{View: v.Now, Now: a.Clock(), Waiting: a.Lookup.WaitingIn(v.Now), Jobs: jobs, Limit: int(limit)}
 		if name := input.Name(q.Get("node")); name != "" {
 			node, err := lookup.FindNode(v.Now, name)
 			if err != nil {
@@ -37,9 +37,9 @@ func (a *API) Top(r *http.Request) (pipeline.Reader, error) {
 		}
 		a.Lookup.FillProgress(r.Context(), &targets)
 		top.Nodes = slices.DeleteFunc(c.Members(v.Now), func(n api.Node) bool { return t.NodeID != "" && n.ID != t.NodeID })
-		if workers := query.SummariseNodes(top.Nodes).Workers; workers.Nodes > 0 && t.NodeID == "" {
+		if workers := report.SummariseNodes(top.Nodes).Workers; workers.Nodes > 0 && t.NodeID == "" {
 			top.Workers = &workers
-			top.Nodes = query.LimitWorkers(top.Nodes, api.MaxListedWorkers, func(n *api.Node) int { return n.Load })
+			top.Nodes = report.LimitWorkers(top.Nodes, api.MaxListedWorkers, func(n *api.Node) int { return n.Load })
 		}
 		return pipeline.Reply{Body: top}, nil
 	}, cmp.Or(badJobs, badLimit)
@@ -51,7 +51,7 @@ func (a *API) ReadyTasks(r *http.Request) (pipeline.Reader, error) {
 	limit, badLimit := decode.NumberOf(r.URL.Query(), "limit", api.DefaultTopRows, api.MaxTopRows)
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		lookup.WatchRuns(v.Watch, model.JobKey{})
-		t := query.Top{View: v.Now, Now: a.Clock(), Waiting: a.Lookup.WaitingIn(v.Now), Jobs: jobs, Limit: int(limit)}
+		t := report.Top{View: v.Now, Now: a.Clock(), Waiting: a.Lookup.WaitingIn(v.Now), Jobs: jobs, Limit: int(limit)}
 		return pipeline.Reply{Body: t.Ready()}, nil
 	}, cmp.Or(err, badLimit)
 }

@@ -3,13 +3,13 @@ package history
 import (
 	"net/http"
 
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // GetAccount serves GET /v1/account.
-func (a *API) GetAccount(r *http.Request, s *query.State) (any, error) {
+func (a *API) GetAccount(r *http.Request, s *report.State) (any, error) {
 	jobs, past, err := a.Lookup.PastOf(r, s)
 	if err != nil {
 		return nil, err
@@ -18,7 +18,7 @@ func (a *API) GetAccount(r *http.Request, s *query.State) (any, error) {
 }
 
 // ListAccounts serves GET /v1/account/jobs.
-func (a *API) ListAccounts(r *http.Request, s *query.State) (any, error) {
+func (a *API) ListAccounts(r *http.Request, s *report.State) (any, error) {
 	jobs, past, err := a.Lookup.PastOf(r, s)
 	if err != nil {
 		return nil, err

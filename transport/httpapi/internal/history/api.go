@@ -6,14 +6,14 @@ import (
 	"context"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // API holds the handlers of this package and their dependencies.
 type API struct {
 	*pipeline.Pipeline
 	// ProblemsOf returns the current problems of a job.
-	ProblemsOf func(context.Context, *query.State, model.JobKey) []api.Problem
+	ProblemsOf func(context.Context, *report.State, model.JobKey) []api.Problem
 }

@@ -10,12 +10,12 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // backfillBatch bounds the times of one entry of the log.
@@ -26,7 +26,7 @@ const unqueueWait = 5 * time.Second
 
 // backfillRequest is what heal and backfill share.
 type backfillRequest struct {
-	state   *query.State
+	state   *report.State
 	jobs    model.Selector
 	command fsm.QueueBackfills
 	answer  api.Backfilled
@@ -79,7 +79,7 @@ func (a *API) Backfill(w http.ResponseWriter, r *http.Request, key model.JobKey)
 		return err
 	}
 	req.command.Again, req.command.Failed = again || failed, failed
-	var job *query.PastTimes
+	var job *report.PastTimes
 	switch {
 	case again && failed:
 		err = respond.BadRequest("again repeats every time, and failed only the failed times: give one of them")
@@ -96,7 +96,7 @@ func (a *API) Backfill(w http.ResponseWriter, r *http.Request, key model.JobKey)
 		return respond.BadRequest("the params take %d bytes for each of %d times, and at most %d bytes are allowed in all: ask for a shorter period",
 			size, len(job.Times), model.MaxBackfillParamBytes)
 	}
-	return a.queueBackfills(w, r, req, []*query.PastTimes{job})
+	return a.queueBackfills(w, r, req, []*report.PastTimes{job})
 }
 
 // giveParams checks the parameters in the request's body against the job and the caller, and adds them to the command.
@@ -126,7 +126,7 @@ func (req *backfillRequest) giveParams(r *http.Request, key model.JobKey) (map[s
 }
 
 // queueBackfills proposes the times of some jobs, a batch at a time, and answers.
-func (a *API) queueBackfills(w http.ResponseWriter, r *http.Request, req *backfillRequest, jobs []*query.PastTimes) error {
+func (a *API) queueBackfills(w http.ResponseWriter, r *http.Request, req *backfillRequest, jobs []*report.PastTimes) error {
 	queued := map[model.JobKey]int{}
 	for _, batch := range batchesOf(jobs) {
 		req.command.Jobs = batch
@@ -160,7 +160,7 @@ func (a *API) queueBatch(r *http.Request, req *backfillRequest) (counts []int, e
 	return counts, err
 }
 
-func batchesOf(jobs []*query.PastTimes) (batches [][]fsm.BackfillJob) {
+func batchesOf(jobs []*report.PastTimes) (batches [][]fsm.BackfillJob) {
 	room := 0
 	for _, j := range jobs {
 		for times := range slices.Chunk(j.Times, backfillBatch) {
@@ -175,7 +175,7 @@ func batchesOf(jobs []*query.PastTimes) (batches [][]fsm.BackfillJob) {
 }
 
 // ListBackfills serves GET /v1/jobs/{name}/backfill, the oldest time first.
-func ListBackfills(r *http.Request, s *query.State) (any, error) {
+func ListBackfills(r *http.Request, s *report.State) (any, error) {
 	job, notFound := lookup.KnownJob(r, s)
 	p, err := decode.PageOf(r.URL.Query(), 1)
 	if err := cmp.Or(notFound, err); err != nil {

@@ -7,10 +7,10 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // Bounds of the answers that are drawn.
@@ -21,7 +21,7 @@ const (
 )
 
 // GetSummary serves GET /v1/summary.
-func (a *API) GetSummary(r *http.Request, s *query.State) (any, error) {
+func (a *API) GetSummary(r *http.Request, s *report.State) (any, error) {
 	q := r.URL.Query()
 	jobs, err := decode.SelectorOf(q)
 	if err != nil {
@@ -44,7 +44,7 @@ func (a *API) GetSummary(r *http.Request, s *query.State) (any, error) {
 }
 
 // GetTimeline serves GET /v1/timeline.
-func GetTimeline(r *http.Request, s *query.State) (any, error) {
+func GetTimeline(r *http.Request, s *report.State) (any, error) {
 	q := r.URL.Query()
 	jobs, badJobs := decode.SelectorOf(q)
 	times, badRange := decode.RangeOf(q, s.Now, input.Past)
@@ -57,14 +57,14 @@ func GetTimeline(r *http.Request, s *query.State) (any, error) {
 	}
 	times.To = cmp.Or(times.To, max(s.Now, times.From+1))
 	times.From = cmp.Or(times.From, times.To.Add(-model.Day))
-	return s.Timeline(query.TimelineQuery{
+	return s.Timeline(report.TimelineQuery{
 		Jobs: jobs, Range: times, Group: cmp.Or(q.Get("group"), "job"), Offset: int(offset), Limit: int(limit),
 		Bins: int(max(bins, 1)), OnlyBins: onlyBins,
 	})
 }
 
 // GetGrid serves GET /v1/jobs/{name}/grid.
-func GetGrid(r *http.Request, s *query.State) (any, error) {
+func GetGrid(r *http.Request, s *report.State) (any, error) {
 	job, notFound := lookup.KnownJob(r, s)
 	columns, err := decode.NumberOf(r.URL.Query(), "runs", 50, maxGridColumns)
 	if err := cmp.Or(notFound, err); err != nil {

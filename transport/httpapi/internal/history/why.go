@@ -5,14 +5,14 @@ import (
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // WhyJob serves GET /v1/jobs/{name}/why.
-func (a *API) WhyJob(r *http.Request, s *query.State) (any, error) {
+func (a *API) WhyJob(r *http.Request, s *report.State) (any, error) {
 	job, notFound := lookup.KnownJob(r, s)
 	zone, err := decode.AskerZone(r.URL.Query().Get("tz"))
 	_, badLanguage := decode.ChoiceOf(r.URL.Query(), "lang", "en", "zh")
@@ -28,7 +28,7 @@ func (a *API) WhyJob(r *http.Request, s *query.State) (any, error) {
 }
 
 // WhyRun serves GET /v1/runs/{id}/why.
-func WhyRun(r *http.Request, s *query.State) (any, error) {
+func WhyRun(r *http.Request, s *report.State) (any, error) {
 	id, notFound := lookup.FindRun(s.View, r.PathValue("id"))
 	zone, err := decode.AskerZone(r.URL.Query().Get("tz"))
 	_, badLanguage := decode.ChoiceOf(r.URL.Query(), "lang", "en", "zh")

@@ -10,11 +10,11 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // jobListing is what a list of jobs asks for.
@@ -46,7 +46,7 @@ func jobListingOf(q url.Values) (jobListing, error) {
 }
 
 // find returns the jobs of the page and one more, and for a page without a token how many there are in all.
-func (l *jobListing) find(s *query.State) (jobs []*catalog.Job, total *int) {
+func (l *jobListing) find(s *report.State) (jobs []*catalog.Job, total *int) {
 	if l.order == "name" && l.page.After != nil {
 		for j := range s.JobsIn(l.jobs, l.states, l.page.AfterJob()) {
 			if jobs = append(jobs, j); len(jobs) > l.page.Size {
@@ -64,7 +64,7 @@ func (l *jobListing) find(s *query.State) (jobs []*catalog.Job, total *int) {
 	case "next":
 		jobs = s.ByNext(jobs, end)
 	case "-last_end":
-		jobs = query.ByLastEnd(jobs)
+		jobs = report.ByLastEnd(jobs)
 	}
 	return jobs[min(l.offset, end):end], total
 }

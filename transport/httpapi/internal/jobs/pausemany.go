@@ -10,11 +10,11 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // maxScopeBytes bounds the labels of a pause, which are stored.
@@ -125,7 +125,7 @@ func (a *API) awaitStill(r *http.Request, jobs model.Selector, wait time.Duratio
 }
 
 // countPausedWith counts the jobs that the pause of a scope has paused.
-func countPausedWith(s *query.State, scope model.PauseScope) (n int) {
+func countPausedWith(s *report.State, scope model.PauseScope) (n int) {
 	for _, p := range s.Settings().Pauses {
 		if p.Namespace != scope.Namespace || !slices.Equal(p.Labels, scope.Labels) {
 			continue
@@ -139,7 +139,7 @@ func countPausedWith(s *query.State, scope model.PauseScope) (n int) {
 	return n
 }
 
-func countHeld(s *query.State, jobs model.Selector) (n int) {
+func countHeld(s *report.State, jobs model.Selector) (n int) {
 	for run := range s.Catalog().Runs(catalog.RunQuery{Jobs: jobs, States: []model.RunState{model.RunPending}}) {
 		if s.WaitsForResume(run.Row) {
 			n++
@@ -149,7 +149,7 @@ func countHeld(s *query.State, jobs model.Selector) (n int) {
 }
 
 // skippedByPause counts the fires that waited in one state and are skipped for a pause in the other.
-func skippedByPause(before, after *query.State, jobs model.Selector) (n int, first model.Time) {
+func skippedByPause(before, after *report.State, jobs model.Selector) (n int, first model.Time) {
 	for run := range before.Catalog().Runs(catalog.RunQuery{Jobs: jobs, States: []model.RunState{model.RunPending}, Range: model.Range{To: before.Now}}) {
 		if f := after.Fire(run.Row.JobKey(), run.Row.ScheduledAt); f != nil && f.Reason == model.ReasonPaused {
 			n, first = n+1, model.Earliest(first, f.ScheduledAt)

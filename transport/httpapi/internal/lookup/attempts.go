@@ -7,7 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
+	"github.com/rota-scheduler/rota/scheduling/report"
 )
 
 // Attempts reports what is known about running attempts outside the replicated state. It authorizes nothing, so pass
@@ -52,16 +52,16 @@ func (a *Reader) FillProgress(ctx context.Context, t *ProgressTargets) {
 	}
 }
 
-// Observer returns the function for query.State.Observe, or nil if nodes cannot be asked.
-func (a *Reader) Observer(ctx context.Context, v *fsm.View) func([]*model.Shard) []query.Observation {
+// Observer returns the function for report.State.Observe, or nil if nodes cannot be asked.
+func (a *Reader) Observer(ctx context.Context, v *fsm.View) func([]*model.Shard) []report.Observation {
 	if a.Attempts == nil {
 		return nil
 	}
 	deadline := sync.OnceValue(func() time.Time { return time.Now().Add(activityTimeout) })
-	return func(shards []*model.Shard) []query.Observation {
+	return func(shards []*model.Shard) []report.Observation {
 		ctx, cancel := context.WithDeadline(ctx, deadline())
 		defer cancel()
-		found := make([]query.Observation, len(shards))
+		found := make([]report.Observation, len(shards))
 		var asking sync.WaitGroup
 		for i, s := range shards {
 			node := v.Node(s.Current.Node)

@@ -3,12 +3,12 @@ package lookup
 import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // JobOf gathers what there is to see of a job.
-func JobOf(s *query.State, job *model.Job) api.Job {
+func JobOf(s *report.State, job *model.Job) api.Job {
 	v, now, key := s.View, s.Now, job.Key()
 	row := api.Job{Job: *job, Schedules: []string{}, Stats: v.Stats(key), Silence: v.SilenceOfJob(key, now)}
 	if job.Paused {

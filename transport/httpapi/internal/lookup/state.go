@@ -10,14 +10,14 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
-// State returns what package query answers from.
-func (a *Reader) State(v *fsm.View) *query.State {
-	s := &query.State{View: v, Now: a.Clock()}
+// State returns what package report answers from.
+func (a *Reader) State(v *fsm.View) *report.State {
+	s := &report.State{View: v, Now: a.Clock()}
 	if since := a.Cluster.NoLeader().Since; !since.IsZero() {
 		s.NoLeaderSince = s.Now.Add(-model.Duration(time.Since(since)))
 	}
@@ -29,7 +29,7 @@ func (a *Reader) State(v *fsm.View) *query.State {
 }
 
 // KnownJob returns the job of a path, which may be deleted.
-func KnownJob(r *http.Request, s *query.State) (*catalog.Job, error) {
+func KnownJob(r *http.Request, s *report.State) (*catalog.Job, error) {
 	key, err := decode.JobKeyOf(r)
 	if err != nil {
 		return nil, err
@@ -54,7 +54,7 @@ func (a *Reader) CheckNamed(v *fsm.View, s model.Selector) (err error) {
 }
 
 // PastOf reads the jobs and the range of a question about the past.
-func (a *Reader) PastOf(r *http.Request, s *query.State) (jobs model.Selector, past model.Range, err error) {
+func (a *Reader) PastOf(r *http.Request, s *report.State) (jobs model.Selector, past model.Range, err error) {
 	if jobs, err = decode.SelectorOf(r.URL.Query()); err != nil {
 		return jobs, past, err
 	}

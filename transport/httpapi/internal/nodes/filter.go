@@ -9,12 +9,12 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // filter is a parsed [api.NodeFilter].
@@ -80,6 +80,6 @@ func (a *API) SummariseNodes(r *http.Request) (pipeline.Reader, error) {
 				rows = append(rows, row)
 			}
 		}
-		return pipeline.Reply{Body: query.SummariseNodes(rows)}, nil
+		return pipeline.Reply{Body: report.SummariseNodes(rows)}, nil
 	}, err
 }

@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // Views is what a read sees. Watch remembers what is read through it, for
@@ -212,7 +212,7 @@ func awaitChange(ctx context.Context, v *fsm.View, limit time.Duration) bool {
 }
 
 // Question makes the handler of a GET whose answer changes with time, so that there is nothing to watch.
-func (a *Pipeline) Question(answer func(r *http.Request, s *query.State) (any, error)) respond.Handler {
+func (a *Pipeline) Question(answer func(r *http.Request, s *report.State) (any, error)) respond.Handler {
 	return a.Read(func(r *http.Request) (Reader, error) {
 		return func(v Views) (Reply, error) {
 			s := a.Lookup.State(v.Now)

@@ -9,11 +9,11 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // GetRun serves GET /v1/runs/{id}. Everything in a run is dated. With brief its
@@ -98,7 +98,7 @@ func (a *API) explain(v *fsm.View, run *api.Run) {
 			if s := &items[i].Shard; s.Wait != nil {
 				items[i].WaitingCause = v.WaitCause(s)
 			} else {
-				items[i].WaitingCause = query.CauseOfWaiting(&run.Run, waiting(s))
+				items[i].WaitingCause = report.CauseOfWaiting(&run.Run, waiting(s))
 			}
 			items[i].Waiting = items[i].WaitingCause.String()
 		}
@@ -192,10 +192,10 @@ func explainTasks(v *fsm.View, run *api.Run) {
 		if t := &run.Tasks[i]; t.State == model.TaskWaiting {
 			waiting[t.Name] = t
 		} else {
-			t.Waiting = query.BudgetCause(v, &run.Run, &t.RunTask).String()
+			t.Waiting = report.BudgetCause(v, &run.Run, &t.RunTask).String()
 		}
 	}
-	waits := query.NewTaskWaits(v, &run.Run, spec)
+	waits := report.NewTaskWaits(v, &run.Run, spec)
 	for i := range spec.Tasks {
 		if t := waiting[spec.Tasks[i].Name]; t != nil {
 			t.Waiting = waits.Reason(&spec.Tasks[i])

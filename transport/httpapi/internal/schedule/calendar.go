@@ -14,18 +14,18 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/scheduling/forecast"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
-	"github.com/rota-scheduler/rota/transport/httpapi/query"
 )
 
 // maxZoneJobs bounds the jobs of GET /v1/timezones.
 const maxZoneJobs = 200
 
 // GetTimezones serves GET /v1/timezones.
-func GetTimezones(r *http.Request, s *query.State) (any, error) {
+func GetTimezones(r *http.Request, s *report.State) (any, error) {
 	names := strings.FieldsFunc(strings.Join(r.URL.Query()["jobs"], ","), func(c rune) bool { return c == ',' })
 	if len(names) > maxZoneJobs {
 		return nil, respond.BadRequest("jobs: %d were given, at most %d are allowed", len(names), maxZoneJobs)
@@ -37,7 +37,7 @@ func GetTimezones(r *http.Request, s *query.State) (any, error) {
 			return nil, err
 		}
 		job := s.Catalog().Job(key)
-		answer.Zones[name] = cmp.Or(query.ZoneOf(job), time.UTC).String()
+		answer.Zones[name] = cmp.Or(report.ZoneOf(job), time.UTC).String()
 		if job != nil && (job.Row == nil || job.Row.Deleting) {
 			answer.Deleted = append(answer.Deleted, name)
 		}
@@ -46,7 +46,7 @@ func GetTimezones(r *http.Request, s *query.State) (any, error) {
 }
 
 // GetDueTimes serves GET /v1/jobs/{name}/times.
-func GetDueTimes(r *http.Request, s *query.State) (any, error) {
+func GetDueTimes(r *http.Request, s *report.State) (any, error) {
 	q := r.URL.Query()
 	key, badKey := decode.JobKeyOf(r)
 	times, badRange := decode.RangeOf(q, s.Now, input.Future)
@@ -76,7 +76,7 @@ func GetDueTimes(r *http.Request, s *query.State) (any, error) {
 }
 
 // GetCalendar serves GET /v1/jobs/{name}/calendar.
-func GetCalendar(r *http.Request, s *query.State) (any, error) {
+func GetCalendar(r *http.Request, s *report.State) (any, error) {
 	job, err := lookup.KnownJob(r, s)
 	if err != nil {
 		return nil, err
@@ -84,7 +84,7 @@ func GetCalendar(r *http.Request, s *query.State) (any, error) {
 	if job.Row == nil {
 		return nil, fmt.Errorf("job %s: %w", job.Key, model.ErrNotFound)
 	}
-	q, zone := r.URL.Query(), cmp.Or(query.ZoneOf(job), time.UTC)
+	q, zone := r.URL.Query(), cmp.Or(report.ZoneOf(job), time.UTC)
 	if q.Get("tz") != "" {
 		if zone, err = decode.AskerZone(q.Get("tz")); err != nil {
 			return nil, err

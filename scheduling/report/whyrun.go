@@ -1,0 +1,393 @@
+package report
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const (
+	// maxShards bounds the shards of a run that are asked what they wait for, maxPlaces those whose node is explained.
+	maxShards = 100
+	maxPlaces = 3
+	// maxOutput bounds the line of output that is shown, in bytes.
+	maxOutput = 200
+	// A run is slow that takes slowFactor times the median of at least usualRuns, and a second more.
+	slowFactor = 2
+	usualRuns  = 3
+)
+
+// WhyRun explains a run that is kept.
+func (s *State) WhyRun(r *model.Run, asker *time.Location) api.Why {
+	e := s.explanationOf(s.Catalog().Job(r.JobKey()), asker)
+	if !r.State.Ended() {
+		e.leaderless()
+	}
+	e.explainRun(r)
+	e.receivers(r.CreatedAt)
+	return e.finish()
+}
+
+func (e *explanation) explainRun(r *model.Run) {
+	if e.answer.State == "" {
+		e.answer.RunID, e.answer.ScheduledAt = r.ID, r.FireTime()
+	}
+	state, name := string(r.State), e.nameRun(r)
+	switch {
+	case r.State == model.RunPending && r.DueAt() > e.Now:
+		e.verdict(state, "starts in %s: %s", lasted(e.Now, r.DueAt()), name)
+		if r.Delayed() {
+			e.because(fsm.DelayCause(r))
+			e.suggest("To cancel it: rota cancel %s", r.ID)
+		}
+	case r.State == model.RunPending:
+		e.verdict(state, "has been waiting for %s: %s", lasted(r.DueAt(), e.Now), name)
+		cause := e.causeOfWait(r)
+		e.because(cause)
+		e.blocker(cause)
+		if cause == nil {
+			e.waits(r) // the condition of its first task
+		}
+		if blamesCluster(cause) {
+			e.addTroubles(e.troubles(r.DueAt(), e.Now, nil), nil)
+		}
+	case r.State == model.RunRunning:
+		e.verdict(state, "has been running for %s: %s", lasted(r.StartedAt, e.Now), name)
+		if r.Cleanup == model.CleanupRunning && !r.Cancelling {
+			e.line("It was stopped (%s%s), and is running its cleanup tasks", r.Reason, e.by(r.CancelledBy))
+			e.suggest("To stop the cleanup: rota cancel --force %s", r.ID)
+		}
+		e.causeLine(e.text("Blocked"), e.heldUp(r))
+		e.waits(r)
+		e.shardBudget(r)
+		e.running(r)
+		e.heldTasks(r)
+	case r.StartedAt == 0:
+		e.verdict(state, "%s before any start was reported: %s", e.pastOf(state), name)
+		e.failure(r)
+		e.causeLine(e.text("Before that, it was waiting"), r.Cause)
+	default:
+		e.verdict(state, "%s after %s: %s", e.pastOf(state), lasted(r.StartedAt, r.EndedAt), name)
+		e.failure(r)
+	}
+	if r.LateResult != nil {
+		e.line("Late result: %s", r.LateResult.Text)
+	}
+	e.skippedTasks(r)
+	e.markedTasks(r)
+	e.causeLine(e.text("Slow"), e.slow(r))
+	e.lateStart(r.DueAt(), r.StartedAt, r.Cause, r.Nodes)
+	e.places(r)
+	if r.StartedAt != 0 && r.StartedAt < r.EndedBefore && r.Retries > 0 {
+		e.detail("The run was retried, and its duration is measured from its first start.")
+	}
+}
+
+func (e *explanation) pastOf(state string) string {
+	if state == string(model.RunCancelled) {
+		return e.text("was cancelled")
+	}
+	return e.word(state)
+}
+
+func (e *explanation) nameRun(r *model.Run) string {
+	switch {
+	case r.RetryOf != "":
+		return e.text("run %s, a retry of run %s for %s", r.ID, r.RetryOf, e.when(r.Recency()))
+	case r.ScheduledAt != 0:
+		return e.text("run %s, due at %s", r.ID, e.when(r.ScheduledAt))
+	case r.Trigger == model.TriggerRepeat:
+		return e.text("run %s, due at %s", r.ID, e.when(r.DueAt()))
+	case r.For != 0:
+		return e.text("run %s, a %s for %s", r.ID, e.word(r.Trigger), e.when(r.For))
+	case r.Origin != "" && r.Caller == nil:
+		return e.text("run %s, for the %s trigger on %s at %s", r.ID, e.word(r.Trigger), e.NodeName(r.Origin), e.when(r.CreatedAt))
+	case r.Caller != nil:
+		return e.text("run %s, called by task %s of run %s at %s", r.ID, r.Caller.Task, r.UpstreamRunID, e.when(r.CreatedAt))
+	case r.UpstreamRunID != "":
+		return e.text("run %s, after run %s at %s", r.ID, r.UpstreamRunID, e.when(r.CreatedAt))
+	}
+	return e.text("run %s, requested at %s", r.ID, e.when(r.CreatedAt))
+}
+
+// causeOfWait returns why a run that is due has not started. The leader's note has the kind; who is in the way may
+// have changed since.
+func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
+	if r.Cancelling {
+		return e.heldUp(r)
+	}
+	if r.Delayed() {
+		return fsm.DelayCause(r)
+	}
+	if cause := e.causeOnLostNode(r); cause != nil {
+		return cause
+	}
+	if cause := e.BindingPauseCause(r); cause != nil {
+		e.suggestUnbinding(r.Held)
+		return cause
+	}
+	if r.Held {
+		e.suggest("To start it: rota resume %s", e.argument())
+		return e.PauseCause(e.Job(r.JobKey())) // the pause that is stored in the run may have ended
+	}
+	if r.NotBefore > e.Now {
+		return e.causef(causeWaiting, "it is catching up on a missed time and will not start before %s; %s", r.NotBefore.Seconds(), r.Cause)
+	}
+	if other := first(e.Blockers(r)); other != nil {
+		return e.InTheWay(other)
+	}
+	if noted := r.Cause; noted == nil || slices.ContainsFunc(noted.Runs, func(id string) bool { return !e.RunActive(id) }) {
+		return cmp.Or(e.heldUp(r), noted)
+	}
+	return r.Cause
+}
+
+// causeOnLostNode returns the cause for a run that is assigned to an unreachable node, or nil. Unlike the leader's note,
+// it says how long the run waits for the node.
+func (e *explanation) causeOnLostNode(r *model.Run) *model.Cause {
+	if e.Waiting == nil {
+		return nil
+	}
+	for s := range e.Shards(r.ID) {
+		if !s.State.Held() {
+			continue
+		}
+		wait := e.Waiting(s)
+		if wait == "" {
+			continue
+		}
+		node := e.NodeName(s.Current.Node)
+		if noted := r.Cause; noted != nil && noted.Node == node && !noted.Is(model.CauseNodeLost) {
+			cause := *noted // the leader knows more about the node, for example that its disk is full
+			cause.Text += "; " + wait
+			return &cause
+		}
+		return &model.Cause{Kind: model.CauseNodeLost, Task: s.Task, Node: node, Text: s.Name() + ": " + wait}
+	}
+	return nil
+}
+
+// heldUp returns what the first shard of a run that does not get on waits for, or nil.
+func (e *explanation) heldUp(r *model.Run) *model.Cause {
+	if r.Cancelling {
+		cause := e.causef(model.CauseCancelled, "it is being stopped: %s%s", r.Reason, e.by(r.CancelledBy))
+		if blocked := e.blockedShard(r); blocked != nil {
+			cause.Text += "; " + blocked.Text
+		}
+		return cause
+	}
+	return e.blockedShard(r)
+}
+
+// blockedShard explains the first shard of a run that makes no progress, or returns nil.
+func (e *explanation) blockedShard(r *model.Run) *model.Cause {
+	asked := 0
+	for s := range e.Shards(r.ID) {
+		if s.State.Ended() || s.Wait != nil { // see waits
+			continue
+		}
+		if s.NotBefore > e.Now && len(s.Past) > 0 {
+			return e.causef(causeRetry, "%s failed (%s) and will be retried at %s", e.shardName(s), e.whyEnded(&s.Past[len(s.Past)-1]), s.NotBefore.Seconds())
+		}
+		if asked++; asked > maxShards || e.Waiting == nil {
+			break
+		}
+		if why := e.Waiting(s); why != "" {
+			return &model.Cause{Kind: causeWaiting, Text: s.Name() + ": " + why}
+		}
+	}
+	return nil
+}
+
+// blocker follows a cause to the run that was in the way.
+func (e *explanation) blocker(cause *model.Cause) {
+	if r, _ := e.followCause(cause); r != nil && !r.State.Ended() && !r.Cancelling && !cause.Is(model.CauseReplaced) {
+		e.suggest("To stop that run: rota cancel %s", r.ID)
+	}
+}
+
+// followCause adds the indented explanation of the first run that a cause names. It returns that run with its
+// explanation, or nil if it adds nothing.
+func (e *explanation) followCause(cause *model.Cause) (*model.Run, *explanation) {
+	if cause == nil || len(cause.Runs) == 0 || e.depth > 0 || e.Run(cause.Runs[0]) == nil {
+		return nil, nil
+	}
+	r := e.Run(cause.Runs[0])
+	chain := e.about(e.Catalog().Job(r.JobKey()))
+	chain.explainRun(r)
+	e.include(chain, "  ")
+	return r, chain
+}
+
+// failure explains a run that has ended without success.
+func (e *explanation) failure(r *model.Run) {
+	s := e.Culprit(r)
+	switch {
+	case r.State == model.RunSucceeded:
+	case r.Failure != nil:
+		e.because(r.Failure)
+		e.otherRun(r.Failure)
+	case s != nil: // from before causes were kept
+		e.line("Cause: %s: %s", e.shardName(s), s.Reason)
+	case r.Reason != "":
+		e.line("Cause: %s", r.Reason)
+	}
+	successor, did := e.SuccessorOf(r)
+	if successor != "" && r.State != model.RunSucceeded {
+		e.line("It has been repeated by run %s, which %s", successor, e.word(did))
+		if e.Run(successor) != nil {
+			e.suggest("To see that run: rota status %s", successor)
+		}
+	}
+	if r.State == model.RunCancelled && r.Failure.Is(model.CauseRestored) && successor == "" {
+		e.line("It may have done more work after the backup was saved, and a retry would repeat that work")
+		e.suggestRetry(r)
+	}
+	if r.State == model.RunFailed {
+		e.failedRun(r, s, successor)
+	}
+}
+
+// failedRun adds the history and the next step for a failed run. s is the shard that caused the failure, or nil.
+func (e *explanation) failedRun(r *model.Run, s *model.Shard, successor string) {
+	stats, v := e.job.Stats, e.Version(r.JobKey(), r.Version)
+	if stats != nil && v != nil && stats.LastSuccessAt != 0 && stats.LastSuccessAt < v.CreatedAt {
+		e.causeLine(e.text("Changed"), e.applied(v, e.text(", after the last success")))
+		e.suggest("To see the changes: rota diff %s", e.argument())
+	}
+	if s != nil {
+		e.lastOutput(s.LastAttempt())
+	}
+	if stats != nil && stats.FailedInRow > 1 && stats.FailingSince != 0 && r.EndedAt >= stats.FailingSince {
+		e.detail("%d runs in a row have failed since %s.", stats.FailedInRow, stats.FailingSince.Seconds())
+	}
+	if successor != "" { // a retry would be refused
+		e.suggest("To see its output: rota logs %s", r.ID)
+		return
+	}
+	if r.LateResult != nil && !r.LateResult.Counted {
+		e.detail("A retry repeats the work whose late result did not count.")
+	}
+	e.suggestRetry(r)
+}
+
+func (e *explanation) lastOutput(a *model.Attempt) {
+	if line := lastLine(a); line != "" {
+		e.quoteOutput(e.text("Last output: %s", line))
+	}
+}
+
+// lastLine returns the start of the last line that an attempt printed, or "".
+func lastLine(a *model.Attempt) string {
+	tail := bytes.TrimSpace(a.Tail)
+	return model.ClipWhole(strings.ToValidUTF8(string(tail[bytes.LastIndexAny(tail, "\r\n")+1:]), "?"), maxOutput)
+}
+
+// slow returns by what a run takes too long, or nil.
+func (e *explanation) slow(r *model.Run) *model.Cause {
+	if r.StartedAt == 0 || r.Retries > 0 || r.Failure.Is(model.CauseRestored) { // its duration says nothing about its work
+		return nil
+	}
+	var usual []model.Time
+	for _, it := range e.latest(e.job, lookBack) {
+		if c := e.describe(it); c.State == string(model.RunSucceeded) && c.RunID != r.ID && c.StartedAt != 0 {
+			usual = append(usual, c.EndedAt-c.StartedAt)
+		}
+	}
+	slices.Sort(usual)
+	stats := e.job.Stats
+	switch end := cmp.Or(r.EndedAt, e.Now); {
+	case r.SlowAt != 0 && end > r.SlowAt:
+		return e.causef(causeSlow, "its expected_duration is %s%s", lasted(r.StartedAt, r.SlowAt), e.longestTask(r))
+	case len(usual) >= usualRuns && end-r.StartedAt > (slowFactor*usual[len(usual)/2]).Add(model.LateAfter):
+		return e.causef(causeSlow, "it usually takes %s%s", lasted(0, usual[len(usual)/2]), e.longestTask(r))
+	case stats != nil && stats.Averaged > usualRuns && end-r.StartedAt > model.Time(slowFactor*stats.UsualTook+model.LateAfter):
+		return e.causef(causeSlow, "its long-term average is %s%s", lasted(0, model.Time(stats.UsualTook)), e.longestTask(r))
+	}
+	return nil
+}
+
+func (e *explanation) longestTask(r *model.Run) (text string) {
+	var longest model.Time
+	for t := range e.Tasks(r.ID) {
+		if took := cmp.Or(t.EndedAt, e.Now) - t.StartedAt; t.StartedAt != 0 && took > longest {
+			longest, text = took, e.text("; task %s has taken %s", t.Name, lasted(0, took))
+		}
+	}
+	return text
+}
+
+// lateStart explains a late start on the nodes with the given names.
+func (e *explanation) lateStart(due, started model.Time, cause *model.Cause, nodes []string) {
+	if started <= due.Add(model.LateAfter) {
+		return
+	}
+	var troubles []*model.Cause
+	if blamesCluster(cause) {
+		troubles = e.troubles(due, started, nodes)
+	}
+	if len(troubles) > 0 && (cause == nil || cause.Is(model.CauseNodeLate)) {
+		cause = troubles[0] // it says more
+	}
+	unknown := e.causef(model.CauseNodeLate, "no cause was recorded; its node may have been busy")
+	label := e.text("Started %s late", lasted(due, started))
+	// Such a cause describes the nodes as they were during the wait, so mark it as past.
+	if lackedANode(cause) {
+		label += e.text(", when a node became available. Until then")
+	}
+	e.causeLine(label, cmp.Or(cause, unknown))
+	e.addTroubles(troubles, cause)
+}
+
+// lackedANode reports whether a run waited because no reachable node could take it. CauseNodeLost is also recorded
+// for an ordinary failover; in that case the cause has no list of nodes.
+func lackedANode(cause *model.Cause) bool {
+	return cause.Is(model.CauseNoNode) || cause.Is(model.CauseConstraint) || cause.Is(model.CauseNodeLost) && len(cause.Nodes) > 0
+}
+
+// places adds why shards are on their nodes, and what happened to them there. Those that are done come last.
+func (e *explanation) places(r *model.Run) {
+	var open, done []*model.Shard
+	for s := range e.Shards(r.ID) {
+		plain := s.State == model.ShardSucceeded && len(s.Past) == 0 && s.Current.OutputError == ""
+		switch {
+		case s.LastAttempt().Node == "", s.Opener && !slices.ContainsFunc(s.Past, func(a model.Attempt) bool { return model.IsFailure(a.Outcome) }):
+		case plain && len(done) < maxPlaces:
+			done = append(done, s)
+		case !plain && len(open) < maxPlaces:
+			open = append(open, s)
+		}
+	}
+	for _, s := range append(open, done...)[:min(len(open)+len(done), maxPlaces)] {
+		a := s.LastAttempt()
+		if n := len(s.Past); n > 0 && model.IsFailure(s.Past[n-1].Outcome) && s.NotBefore <= e.Now {
+			before := &s.Past[n-1]
+			e.line("Attempt %d of %s ended on %s at %s (%s): %s", before.Number, e.shardName(s), e.NodeName(before.Node), before.EndedAt.Seconds(), e.word(before.Outcome), e.whyEnded(before))
+		}
+		if a.OutputError != "" {
+			e.detail("The output of %s was not stored on %s: %s.", e.shardName(s), e.NodeName(a.Node), a.OutputError)
+		}
+		if a.Call != nil && a.Note != "" { // the handler may still be running
+			e.line("%s: %s", e.shardName(s), a.Note)
+		}
+		e.place(s)
+	}
+}
+
+// place adds why the last attempt of a shard is on its node.
+func (e *explanation) place(s *model.Shard) {
+	a := s.LastAttempt()
+	switch node := e.NodeName(a.Node); {
+	case s.NodeID != a.Node || s.InWorkspace:
+		e.detail("The node for %s is %s, %s.", e.shardName(s), node, a.Placed)
+	case s.Count > 1 && s.Label == node: // the shard of a per_node task is named after its node
+	default:
+		e.detail("The only possible node for %s is %s.", e.shardName(s), node)
+	}
+}

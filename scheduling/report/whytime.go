@@ -1,0 +1,332 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"iter"
+	"slices"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// WhyAt explains what a job did at a time, which is written as for input.Time: in the zone that the job names, or
+// else in the asker's. The error wraps model.ErrInvalid.
+func (s *State) WhyAt(j *catalog.Job, text string, asker *time.Location) (api.Why, error) {
+	e := s.explanationOf(j, asker)
+	now := s.Now.Time().In(cmp.Or(e.zone, asker))
+	at, err := input.Time(text, now, input.Past)
+	if err != nil {
+		return api.Why{}, fmt.Errorf("%w: at: %w", model.ErrInvalid, err)
+	}
+	e.leaderless()
+	if wall, ok := input.WallTime(text, now, input.Past); ok && !input.SameClock(at, time.UTC).Equal(wall) {
+		start, end := at.ZoneBounds() // it lies on either side of the gap
+		if input.SameClock(at, time.UTC).Before(wall) {
+			start = end
+		}
+		at = start
+		e.line("There was no %s in %s: daylight saving time moved the clocks forward to %s", wall.Format("2006-01-02 15:04"), at.Location(), at.Format("15:04"))
+	}
+	e.explainTime(e.around(at), at.Location())
+	return e.finish(), nil
+}
+
+// around returns the times that a person means by one: its minute or second, and what jitter makes of it.
+func (e *explanation) around(at time.Time) model.Range {
+	exact := time.Second
+	if at.Second() == 0 && at.Nanosecond() == 0 {
+		exact = time.Minute
+	}
+	from := max(model.At(at), 1)
+	return model.Range{From: from, To: from.Add(max(model.Duration(exact), jitterOf(e.job.Version)+1))}
+}
+
+func (e *explanation) explainTime(r model.Range, zone *time.Location) {
+	for f := range e.rows(e.job.Key, r) {
+		if times, _ := e.timesOf(f, r, 1); len(times) > 0 || e.ScheduleOf(f) == nil {
+			at := append(times, r.From)[0]
+			e.explainFire(cmp.Or(e.Fire(e.job.Key, at), f), at)
+			return
+		}
+	}
+	for run := range e.RunsBack(e.job.Key) {
+		if r.Has(run.FireTime()) || run.FireTime() == 0 && r.Has(run.CreatedAt) {
+			e.explainRun(run)
+			return
+		}
+	}
+	b := first(e.Backfills(e.job.Key, r.From))
+	requested := b != nil && r.Has(b.Time)
+	if requested {
+		e.suggestRepeat(b.Time) // the first suggestion is the one that is shown
+	}
+	e.explainNoRow(r, zone)
+	if requested {
+		e.madeUp(b)
+	}
+	for _, f := range []*model.Fire{first(e.FiresBack(e.job.Key, r.From)), first(e.FiresFrom(e.job.Key, r.From))} {
+		if f != nil {
+			e.detail("Due at %s: %s.", e.when(f.ScheduledAt), e.word(e.stateOf(f)))
+		}
+	}
+}
+
+// explainFire explains one of the times of a row.
+func (e *explanation) explainFire(f *model.Fire, at model.Time) {
+	if run := e.Run(f.RunID); run != nil {
+		e.explainRun(run)
+		return
+	}
+	e.answer.ScheduledAt = cmp.Or(e.answer.ScheduledAt, at)
+	if f.Outcome == model.OutcomeRan {
+		e.answer.RunID = f.RunID
+		e.verdict(e.stateOf(f), "%s for %s: run %s, which is no longer kept", e.pastOf(e.stateOf(f)), e.when(at), f.RunID)
+		e.because(f.Failure)
+		e.lateStart(f.ScheduledAt, f.StartedAt, f.Cause, nil)
+		if b := e.Backfill(e.job.Key, at); b != nil {
+			e.madeUp(b)
+		} else {
+			e.suggestRepeat(at)
+		}
+		return
+	}
+	if f.MayHaveRun() {
+		e.verdict(f.Outcome, "may have run for %s: a restore has skipped that time", e.when(at))
+	} else {
+		e.verdict(f.Outcome, "did not run for %s: skipped (%s)", e.when(at), e.word(f.Reason))
+	}
+	e.because(f.Cause)
+	e.blocker(f.Cause)
+	if f.Cause != nil && blamesCluster(f.Cause) {
+		e.addTroubles(e.troubles(at, at, nil), nil)
+	}
+	e.ruleOfSkip(f)
+	from, until, count := e.skippedWith(f)
+	if count > 1 {
+		e.detail("All %d scheduled times from %s to %s were skipped.", count, from.Seconds(), until.Seconds())
+	}
+	if b := e.Backfill(e.job.Key, at); b != nil {
+		e.madeUp(b)
+	} else if heal := f.HealCommand(e.argument(), at, at); heal != "" && e.job.Row != nil && at <= e.Now {
+		if count > 1 && count <= model.MaxBackfills { // a dry run, because the skips may be intended, or another cluster may have run them
+			e.detail("To see which of them can still be run: %s --dry-run", f.HealCommand(e.argument(), from, until))
+		}
+		e.suggestHeal(f, heal, count)
+	}
+}
+
+// suggestHeal names the command that runs one of count skipped times.
+func (e *explanation) suggestHeal(f *model.Fire, command string, count int) {
+	switch {
+	case f.MayHaveRun():
+		e.suggest("First check whether it ran before the restore. If it did not: %s", command)
+	case count <= 1:
+		e.suggest("To run it now: %s", command)
+	default:
+		e.suggest("To run only this time now: %s", command)
+	}
+}
+
+// maxAdjacent limits the rows that skippedWith reads in each direction.
+const maxAdjacent = 1000
+
+// skippedWith returns the first and the last time, and the number of times, of a skipped row together with the
+// adjacent rows that were skipped for the same reason. It leaves out adjacent rows that are not due yet.
+func (e *explanation) skippedWith(f *model.Fire) (from, until model.Time, count int) {
+	from, until, count = f.ScheduledAt, f.Last(), f.Times()
+	counted := func(row *model.Fire) bool { return row.Until == 0 || row.Count > 0 || e.ScheduleOf(row) != nil }
+	if !counted(f) {
+		return from, until, count
+	}
+	count = e.ownTimes(f, model.Range{})
+	for _, rows := range []iter.Seq[*model.Fire]{e.FiresBack(e.job.Key, f.ScheduledAt-1), e.FiresFrom(e.job.Key, f.ScheduledAt+1)} {
+		read := 0
+		for row := range rows {
+			same := row.Outcome == f.Outcome && row.Reason == f.Reason && row.Healable() == f.Healable()
+			if read++; !same || !counted(row) || row.ScheduledAt > e.Now || read > maxAdjacent {
+				break
+			}
+			from, until, count = min(from, row.ScheduledAt), max(until, row.Last()), count+e.ownTimes(row, model.Range{})
+		}
+	}
+	return from, until, count
+}
+
+// ruleOfSkip adds what in the job file has turned the cause into a skip.
+func (e *explanation) ruleOfSkip(f *model.Fire) {
+	switch s := e.ScheduleOf(f); {
+	case s == nil:
+	case f.Cause == nil:
+		e.detail("The cause was not recorded, because some nodes were running an older version of rota.")
+	case f.Reason == model.ReasonOverlap:
+		e.detail("The schedule has overlap = %q.", e.Version(e.job.Key, f.Version).Spec().OverlapOf(s))
+	case f.Reason == model.ReasonMissed && s.StartDeadline > 0:
+		e.detail("The schedule has start_deadline = %q.", s.StartDeadline.String())
+	case f.Cause.Is(model.CauseNoLeader) || f.Cause.Is(model.CauseBehind) || f.Cause.Is(model.CauseClockSet):
+		e.detail("The schedule has misfire = %q.", cmp.Or(s.Misfire, model.MisfireLast))
+	}
+}
+
+func (e *explanation) madeUp(b *model.Backfill) {
+	how := e.text("run %s, %s", b.RunID, cmp.Or(e.word(string(b.Result)), e.text("which has not ended")))
+	switch {
+	case b.Queued:
+		how = e.text("it is queued")
+	case b.RunID == "":
+		how = e.text("it was still queued in the backup from which the cluster was restored, and may have run since")
+	}
+	e.line("A %s was requested%s at %s: %s", e.word(b.Trigger), e.by(b.By), b.RequestedAt.Seconds(), how)
+	if b.Queued {
+		e.blockedBackfills()
+	}
+	e.suggestRepeat(b.Time)
+}
+
+// suggestRepeat names the command that repeats a time, if its latest run has failed.
+func (e *explanation) suggestRepeat(at model.Time) {
+	if e.job.Row != nil && e.LastRunFailed(e.job.Key, at) {
+		e.suggest("To run it again: rota backfill %s --failed --from %s --to %s", e.argument(), at.Seconds(), at.Add(model.Duration(time.Second)).Seconds())
+	}
+}
+
+// blockedBackfills reports why the queued times of the job cannot start, if that is so.
+func (e *explanation) blockedBackfills() {
+	if why := e.BackfillsBlocked(e.job.Key); why != "" {
+		e.line("The backfill queue is blocked, because %s", why)
+	}
+}
+
+// explainNoRow explains times that have no row in the ledger. zone is the one in which they were asked for.
+func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
+	tenures := e.tenures(e.job)
+	i := slices.IndexFunc(tenures, func(t tenure) bool { return t.Has(r.From) })
+	if i < 0 {
+		e.explainNoVersion(r.From, tenures)
+		return
+	}
+	due := timetable(tenures[i].version).First(within(r, tenures[i].Range)).Time
+	for j := i + 1; due == 0 && j < len(tenures) && tenures[j].From < r.To; j++ { // the job was updated within the range
+		due = timetable(tenures[j].version).First(within(r, tenures[j].Range)).Time
+		if due != 0 {
+			i = j
+		}
+	}
+	if t := timetable(tenures[i].version).First(r).Time; due == 0 && t > r.From { // the job was changed or deleted before t
+		e.explainNoRow(model.Range{From: t, To: t + 1}, zone)
+		return
+	}
+	e.answer.ScheduledAt = due
+	switch cur := first(e.Cursors(e.job.Key)); {
+	case due == 0:
+		e.verdict(stateNotDue, "is not due at %s", e.when(r.From))
+		e.because(e.causeNotDue(tenures, i, r, zone))
+	case due > e.Now:
+		e.explainComing(timetable(tenures[i].version).At(due))
+	case cur != nil && cur.Next != 0 && cur.Next <= due:
+		e.verdict(stateDue, "was due at %s, but no leader has processed that time yet", e.when(due))
+	default:
+		e.notKept(due)
+	}
+}
+
+// explainComing predicts the outcome of a future time.
+func (e *explanation) explainComing(due cronspec.Due) {
+	reason := due.Skip()
+	if e.job.Row != nil {
+		job := *e.job.Row
+		job.Paused = e.StillPausedAt(&job, due.Time)
+		reason = e.ReasonToSkip(&job, due.Time, reason)
+	}
+	if reason == "" {
+		e.verdict(stateDue, "is due at %s, in %s", e.when(due.Time), lasted(e.Now, due.Time))
+		e.suggest("To check whether it will run: rota next %s --from %s", e.argument(), due.Time.Seconds())
+		return
+	}
+	e.verdict(stateDue, "is due at %s, and will be skipped", e.when(due.Time))
+	switch reason {
+	case model.ReasonPaused:
+		e.because(e.PauseCause(e.job.Row))
+	case model.ReasonShadow:
+		e.because(e.causef(model.CauseShadow, "it was applied with --shadow at %s", e.job.Row.CreatedAt.Seconds()))
+	case model.ReasonCalendar:
+		e.because(e.causef(model.CauseCalendar, "its schedule (%s) excludes that day", schedulesOf(e.job.Version.Spec())))
+	case model.ReasonBlackout:
+		e.because(due.Block.Cause(due.Time, reason))
+	default:
+		e.next()
+	}
+}
+
+func (e *explanation) notKept(at model.Time) {
+	e.verdict(stateUnknown, "has no stored outcome for %s", e.when(at))
+	if sums := e.job.Sums(); sums.Covers(at) {
+		e.line("Only daily totals are kept up to %s. To see them: rota account %s", sums.Until.Seconds(), e.argument())
+	}
+	e.suggest(`To keep outcomes for longer: history { outcomes = "400d" }`)
+}
+
+// explainNoVersion explains a time for which no version of the job is known.
+func (e *explanation) explainNoVersion(at model.Time, tenures []tenure) {
+	next := slices.IndexFunc(tenures, func(t tenure) bool { return t.From > at })
+	switch {
+	case e.job.Deleted != nil && at > e.job.Deleted.DeletedAt:
+		e.deleted(&e.job.Deleted.Job)
+	case e.job.Row != nil && e.job.Row.DeletedAt != 0 && at > e.job.Row.DeletedAt:
+		e.deleted(e.job.Row)
+	case next > 0 && tenures[next-1].version.DeletedAt != 0, next == 0 && tenures[0].version.Version == 1:
+		e.verdict(stateNotDue, "did not exist at %s", e.when(at))
+		e.because(e.applied(tenures[next].version, ""))
+		e.suggest("To run it for earlier times: rota backfill %s --from %s (it leaves out times that the schedule excludes)", e.argument(), at.Seconds())
+	default:
+		e.notKept(at)
+	}
+}
+
+// causeNotDue returns why the version of tenures[then] has no time in a range where a person expects one.
+func (e *explanation) causeNotDue(tenures []tenure, then int, r model.Range, zone *time.Location) *model.Cause {
+	v := tenures[then].version
+	schedules := schedulesOf(v.Spec())
+	if timetable(v, runInGap).First(r).Time != 0 {
+		return e.causef(causeDSTGap, `daylight saving time skipped the time of its schedule (%s), which has dst_gap = "skip"`, schedules)
+	}
+	if timetable(v, unmoved).First(r).Time != 0 {
+		return e.causef(model.CauseCalendar, "its schedule (%s) moves that day's runs to another day", schedules)
+	}
+	for i := len(tenures) - 2; i >= 0; i-- {
+		old, next := tenures[i].version, tenures[i+1].version
+		if t := timetable(old).First(r).Time; t != 0 && t >= tenures[i+1].From && timetable(next).At(t).Time == 0 {
+			return e.scheduleChanged(old, next)
+		}
+	}
+	own := cmp.Or(e.zone, time.UTC)
+	for _, meant := range []*time.Location{zone, e.asker} {
+		there := input.SameClock(r.From.Time().In(meant), own)
+		if timetable(v).First(model.Range{From: model.At(there), To: model.At(there) + r.To - r.From}).Time != 0 {
+			e.suggest("To use another time zone, set timezone in the schedule.")
+			return e.causef(causeZone, "its schedule (%s) uses the time zone %s, where %s corresponds to %s", schedules, own, there.Format("15:04"), there.In(meant).Format(e.format("15:04 at -07:00")))
+		}
+	}
+	for i := then + 1; i < len(tenures); i++ {
+		if later := tenures[i].version; timetable(later).First(r).Time != 0 {
+			e.suggest("To see the changes: rota diff %s %d %d", e.argument(), v.Version, later.Version)
+			return e.causef(causeSchedule, "its schedule (%s) did not include that time; version %d does, but was applied later, at %s",
+				schedules, later.Version, later.CreatedAt.Seconds())
+		}
+	}
+	return e.causef(causeSchedule, "its schedule (%s) does not include that time", schedules)
+}
+
+// scheduleChanged returns the cause that one version replaced the schedules of another.
+func (e *explanation) scheduleChanged(old, next *model.JobVersion) *model.Cause {
+	e.suggest("To see the changes: rota diff %s %d %d", e.argument(), old.Version, next.Version)
+	from, to := schedulesOf(old.Spec()), schedulesOf(next.Spec())
+	if from == to { // the descriptions omit some attributes
+		return e.applied(next, "")
+	}
+	return e.applied(next, e.text("; the schedule changed from %s to %s", from, to))
+}

@@ -1,0 +1,49 @@
+package report
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/cron/zonetest"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+func TestHealthReportsDifferingZones(t *testing.T) {
+	h := Health{Now: midnight, View: newWorld(t, hourly("a")).Store.Read()}
+	for _, c := range []struct{ node, release, status, text string }{
+		{"a", "2026b", api.HealthOK, "of each other"},
+		{"older", "", api.HealthOK, "of each other"},
+		{"b", "2026b", api.HealthOK, "of each other"},
+		{"c", "built in", api.HealthInfo, "time zone rules differ (a, b: 2026b; c: built in)"},
+	} {
+		h.Nodes = append(h.Nodes, api.Node{Node: model.Node{Name: c.node}, Measured: &api.NodeLoad{TimeZones: c.release}})
+		if f := h.checkClocksAndZones(); f.Status != c.status || !strings.HasSuffix(f.Text, c.text) {
+			t.Errorf("with node %s: got %+v, want %s and %q", c.node, f, c.status, c.text)
+		}
+	}
+}
+
+func TestAMovedTimeIsMadeUpForOnce(t *testing.T) {
+	setOffset := zonetest.Install(t)
+	w, job, nine := newWorld(t, hourly("other")), fsmtest.Key("a"), midnight+9*hour
+	spec := fsmtest.Spec("a", model.Schedule{Cron: "0 9 * * *", Timezone: zonetest.Name})
+	w.PutJobs(model.PutJobs{At: w.now, Jobs: []model.PutJob{{Spec: spec, Next: []model.Time{nine}}}})
+	w.now += 12 * hour
+	w.Do(model.OpDecideFires, fsm.DecideFires{At: w.now, Decisions: []fsm.FireDecision{{Job: job, Version: 1, Instant: nine, Next: nine + day, Skip: model.ReasonMissed}}})
+	setOffset(-time.Hour)
+	r := model.Range{From: midnight, To: w.now}
+	healed, err := w.state().ToHeal(model.Selector{}, r, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	same(t, "healed hours", w.queue(model.TriggerHeal, healed[0]), []int{9})
+	filled, err := w.state().ToBackfill(job, r, 1, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	same(t, "backfilled and omitted times", []int{len(filled.Times), filled.LeftOut}, []int{0, 1})
+}
