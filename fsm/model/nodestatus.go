@@ -29,7 +29,7 @@ type nodeStatus struct {
 }
 
 // To add a status, add a row, and make setStatus in fsm/node.go refuse it until the cluster supports its [Feature].
-// Decide how it affects health in scheduling/report/healthnodes.go. The web UI needs a color in
+// Decide how it affects health in scheduling/report/health/nodes.go. The web UI needs a color in
 // components/states.ts and a translation in transport/api/glossary/zh.json.
 var nodeStatuses = [...]nodeStatus{
 	{name: NodeReady},

@@ -78,7 +78,7 @@ type problemKind struct {
 	delay Duration
 }
 
-// To add a kind of problem, add a row, and detect it in a check of scheduling/report/healthchecks.go. Give it a
+// To add a kind of problem, add a row, and detect it in a check of scheduling/report/health/checks.go. Give it a
 // subject that stays the same while it lasts, and set OverdueAt if it can be intended. If detecting it takes a pass
 // over all jobs, extend scheduling/report/internal/needs. Describe it in docs/problems.md.
 var problemKinds = func() map[string]problemKind {

@@ -22,7 +22,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/notifier/send"
-	health "github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -49,7 +49,7 @@ type rig struct {
 	exec   func(context.Context, model.Program) error
 	// conditions are the problems that nodes have.
 	conditions []model.Condition
-	cache      health.HealthCache
+	cache      health.Cache
 	// elect changes the leader in a test that uses withWorkers.
 	elect func()
 }

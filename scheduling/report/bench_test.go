@@ -13,7 +13,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // BenchmarkQuestions asks states with ten outcomes for each job. The floor is one pass over the rows of the ledger,
@@ -40,12 +39,7 @@ func BenchmarkQuestions(b *testing.B) {
 func questions(s *State) map[string]func() {
 	all, team, day := model.Selector{Namespace: model.DefaultNamespace}, model.Selector{Labels: []string{"team=t7"}}, model.Range{From: s.Now.Add(-model.Day), To: s.Now}
 	missed := func(c model.Class) bool { return c.Reason() == model.ReasonMissed }
-	health := &Health{View: s.View, Now: s.Now, Cache: new(HealthCache), Nodes: []api.Node{{Measured: &api.NodeLoad{}}}}
 	return map[string]func(){
-		"conditions": func() { // all checks, as the leader makes them once a minute
-			clear(health.Cache.recent)
-			health.Conditions()
-		},
 		"floor": func() {
 			for j := range s.Jobs(model.JobKey{}) {
 				_ = slices.Collect(s.Fires(j.Key()))

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -15,10 +16,10 @@ func SummariseNodes(nodes []api.Node) api.NodeSummary {
 	for i := range nodes {
 		n := &nodes[i]
 		if !n.Worker {
-			countNode(&s.Servers, n)
+			scan.CountNode(&s.Servers, n)
 			continue
 		}
-		if countNode(&s.Workers, n); n.Status == model.NodeLeft {
+		if scan.CountNode(&s.Workers, n); n.Status == model.NodeLeft {
 			continue
 		}
 		regions.add(n.Region, n)
@@ -32,29 +33,6 @@ func SummariseNodes(nodes []api.Node) api.NodeSummary {
 	return s
 }
 
-func countNode(g *api.NodeTotals, n *api.Node) {
-	switch {
-	case n.Status == model.NodeLeft:
-		g.Left++
-		return
-	case n.Status == model.NodeReady:
-		g.Ready++
-		g.Load += n.Load
-		if !n.NoJobs {
-			g.ReadyForJobs++
-			g.Capacity += n.Capacity
-		}
-	case n.Unreachable():
-		g.Unreachable++
-	case n.Status == model.NodeFaulty:
-		g.Faulty++
-	default:
-		g.OutOfUse++
-	}
-	g.Nodes++
-	g.Running += n.Running
-}
-
 // nodeGroups holds groups by name.
 type nodeGroups map[string]*api.NodeTotals
 
@@ -62,7 +40,7 @@ func (groups nodeGroups) add(name string, n *api.Node) {
 	if groups[name] == nil {
 		groups[name] = &api.NodeTotals{Name: name}
 	}
-	countNode(groups[name], n)
+	scan.CountNode(groups[name], n)
 }
 
 func (groups nodeGroups) largest() []api.NodeTotals {

@@ -8,6 +8,8 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/waits"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -28,7 +30,7 @@ type unstarted struct {
 
 // Ready returns what could start now, and what the other tasks wait for. Fires whose time has not come are left out.
 func (t *Top) Ready() api.Ready {
-	out, chosen, shards := api.Ready{Time: t.Now, Items: []api.ReadyTask{}}, jobChooser(t.View, t.Jobs), t.unstartedShards()
+	out, chosen, shards := api.Ready{Time: t.Now, Items: []api.ReadyTask{}}, scan.JobChooser(t.View, t.Jobs), t.unstartedShards()
 	for r := range t.View.AllActiveRuns() {
 		if out.Truncated = len(out.Items) >= maxReadyTasks; out.Truncated {
 			break
@@ -79,7 +81,7 @@ func (t *Top) delayedRows(chosen func(model.JobKey) bool) (rows []api.ReadyTask)
 // unstartedShards returns them by run and task.
 func (t *Top) unstartedShards() map[[2]string]unstarted {
 	all := map[[2]string]unstarted{}
-	for _, shards := range []iter.Seq[*model.Shard]{t.View.Held(), t.View.Pending(), waitingShards(t.View)} {
+	for _, shards := range []iter.Seq[*model.Shard]{t.View.Held(), t.View.Pending(), waits.Shards(t.View)} {
 		for s := range shards {
 			if s.State == model.ShardRunning {
 				continue

@@ -1,11 +1,13 @@
 package report
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -15,8 +17,9 @@ func TestSpentTimesAreShownUntilTheyAreReleased(t *testing.T) {
 	w.run("a", model.AttemptSucceeded, 1)
 	w.now = midnight + hour + hour/2
 	problems := func() int {
-		h := Health{View: w.Store.Read(), Now: w.now, Nodes: []api.Node{{Measured: &api.NodeLoad{}}}}
-		return h.checkTime().Count
+		h := health.Health{View: w.Store.Read(), Now: w.now, Nodes: []api.Node{{Measured: &api.NodeLoad{}}}}
+		findings := h.Check().Findings
+		return findings[slices.IndexFunc(findings, func(f api.Finding) bool { return f.Check == api.CheckClocks })].Count
 	}
 	same(t, "the problems in health", problems(), 1)
 	spec := hourly("a")

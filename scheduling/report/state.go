@@ -73,10 +73,3 @@ func (s *State) stateOf(f *model.Fire) string {
 	}
 	return f.Outcome
 }
-
-func first[T any](rows iter.Seq[*T]) *T {
-	for row := range rows {
-		return row
-	}
-	return nil
-}

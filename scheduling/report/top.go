@@ -6,6 +6,8 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/waits"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -28,17 +30,17 @@ type Top struct {
 // Shards returns the answer without its nodes.
 func (t *Top) Shards() api.Top {
 	top := api.Top{Time: t.Now, Running: []api.TopShard{}, Waiting: []api.TopShard{}}
-	sources := []iter.Seq[*model.Shard]{t.View.Pending(), t.View.Held(), waitingShards(t.View)}
+	sources := []iter.Seq[*model.Shard]{t.View.Pending(), t.View.Held(), waits.Shards(t.View)}
 	if t.NodeID != "" {
 		sources = []iter.Seq[*model.Shard]{t.View.HeldBy(t.NodeID)}
 	}
-	chosen, running, unstarted := jobChooser(t.View, t.Jobs), shortlist[*model.Shard]{size: t.Limit}, 0
+	chosen, running, unstarted := scan.JobChooser(t.View, t.Jobs), scan.Shortlist[*model.Shard]{Size: t.Limit}, 0
 	for _, shards := range sources {
 		for s := range shards {
 			switch {
 			case !chosen(s.JobKey()):
 			case s.State == model.ShardRunning:
-				running.add(s.Current.StartedAt, s)
+				running.Add(s.Current.StartedAt, s)
 			case unstarted == maxTopWaiting:
 				top.Truncated = true
 			default:
@@ -50,10 +52,10 @@ func (t *Top) Shards() api.Top {
 			}
 		}
 	}
-	for since, s := range running.all() {
+	for since, s := range running.All() {
 		top.Running = append(top.Running, t.row(s, since, CauseOfWaiting(t.View.Run(s.RunID), t.Waiting(s))))
 	}
-	top.RunningTotal = running.total
+	top.RunningTotal = running.Total
 	return top
 }
 
@@ -72,11 +74,11 @@ func (t *Top) addWaiting(top *api.Top, s *model.Shard) {
 		top.Waiting = append(top.Waiting, row)
 		return
 	}
-	since := queuedSince(t.View, r, s)
+	since := waits.QueuedSince(t.View, r, s)
 	if s.NotBefore > t.Now { // the backoff of a retry
 		since = cmp.Or(s.LastAttempt().EndedAt, t.Now)
 	}
-	top.Waiting = append(top.Waiting, t.row(s, since, shardWaitsFor(t.View, r, s, t.Waiting)))
+	top.Waiting = append(top.Waiting, t.row(s, since, waits.CauseOfShard(t.View, r, s, t.Waiting)))
 }
 
 func (t *Top) row(s *model.Shard, since model.Time, cause *model.Cause) api.TopShard {
@@ -88,53 +90,9 @@ func (t *Top) row(s *model.Shard, since model.Time, cause *model.Cause) api.TopS
 	return row
 }
 
-// queuedSince returns from when a shard could have started. It decodes the spec.
-func queuedSince(v *fsm.View, r *model.Run, s *model.Shard) model.Time {
-	return max(s.Line.Add(model.HeadStart*model.Duration(v.Priority(v.Spec(r)))), s.LastAttempt().EndedAt) // a loss keeps its place in the queue
-}
-
-// shardWaitsFor returns the cause that keeps a shard of a run from starting, or nil if none is known. The shard may be nil.
-func shardWaitsFor(v *fsm.View, r *model.Run, s *model.Shard, waiting func(*model.Shard) string) *model.Cause {
-	var cause *model.Cause
-	if s != nil {
-		cause = CauseOfWaiting(r, waiting(s))
-	}
-	if r.Opened {
-		return cause
-	}
-	for _, id := range r.Condition {
-		if v.RunActive(id) {
-			return &model.Cause{Kind: model.CauseOverlap, Runs: []string{id}, Text: "waiting for run " + id + " of the same job to end"}
-		}
-	}
-	return cmp.Or(cause, fsm.DelayCause(r), r.Cause)
-}
-
 // CauseOfWaiting converts the message that explains why a shard of a run is waiting into a cause. It returns nil for an
 // empty message. The result has the kind and data of the cause that the leader recorded for the run if both describe
 // the same obstacle, and otherwise the kind "waiting".
 func CauseOfWaiting(r *model.Run, message string) *model.Cause {
-	if message == "" {
-		return nil
-	}
-	if r.Cause == nil || model.WithoutHolders(r.Cause.Text) != model.WithoutHolders(message) {
-		return &model.Cause{Kind: causeWaiting, Text: message}
-	}
-	cause := *r.Cause
-	if cause.Text != message { // other runs now hold the pool or the node
-		cause.Text, cause.Runs = message, nil
-	}
-	return &cause
-}
-
-// jobChooser returns the test of whether a selector chooses a job.
-func jobChooser(v *fsm.View, s model.Selector) func(model.JobKey) bool {
-	return func(k model.JobKey) bool {
-		one := s
-		one.Namespace, one.Name = cmp.Or(s.Namespace, k.Namespace), cmp.Or(s.Name, k.Name)
-		if named := one.Namespace == k.Namespace && one.Name == k.Name; !named || s.Text == "" && len(s.Labels) == 0 {
-			return named
-		}
-		return first(v.Catalog().Jobs(one, model.JobKey{})) != nil
-	}
+	return waits.CauseOfMessage(r, message)
 }

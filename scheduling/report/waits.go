@@ -2,31 +2,13 @@ package report
 
 import (
 	"cmp"
-	"iter"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/transport/api"
 )
-
-// waitingShards yields each shard that waits without a node once.
-func waitingShards(v *fsm.View) iter.Seq[*model.Shard] {
-	return func(yield func(*model.Shard) bool) {
-		for s := range v.TimedWaits() {
-			if !yield(s) {
-				return
-			}
-		}
-		for _, shards := range []iter.Seq[*model.Shard]{v.UnevaluatedWaits(), v.FollowingWaits()} {
-			for s := range shards {
-				if s.Wait.Until == 0 && !yield(s) {
-					return
-				}
-			}
-		}
-	}
-}
 
 // kindOfWait returns the value of ReadyTask.WaitsFor for a wait.
 func kindOfWait(w *model.Wait) string {
@@ -163,7 +145,7 @@ func (e *explanation) delayedRuns() {
 	for range e.DelayedRuns(e.job.Key) {
 		count++
 	}
-	switch next := first(e.DelayedRuns(e.job.Key)); {
+	switch next := scan.First(e.DelayedRuns(e.job.Key)); {
 	case count == 1 && next.ID != e.answer.RunID:
 		e.detail("Run %s is delayed until %s.", next.ID, e.when(next.WakeAt))
 	case count > 1:

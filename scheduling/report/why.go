@@ -2,7 +2,6 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -10,6 +9,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/waits"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -21,7 +22,7 @@ const (
 	causeSchedule = "schedule"
 	causeSlow     = "slow"
 	causeRetry    = "retry"
-	causeWaiting  = "waiting"
+	causeWaiting  = waits.CauseWaiting
 	causeReceiver = "receiver"
 	causeDeleted  = "deleted"
 )
@@ -46,8 +47,6 @@ const (
 	maxLines = 10
 	// maxChain bounds how far causes are followed to other jobs and runs.
 	maxChain = 3
-	// lookBack is how many outcomes are searched for what went wrong before, and for what is usual.
-	lookBack = 200
 )
 
 // explanation is an answer that is being written. Its lines are what happened and why; details and the suggestion
@@ -64,16 +63,20 @@ type explanation struct {
 	depth         int
 	// locale translates the messages. localized holds the causes whose texts are in that language; every link of a chain
 	// shares it.
-	locale
+	locale    translation.Locale
 	localized map[*model.Cause]bool
 }
 
 func (s *State) explanationOf(j *catalog.Job, asker *time.Location) *explanation {
 	return &explanation{
 		State: s, answer: api.Why{Job: j.Key}, job: j, zone: ZoneOf(j), asker: asker,
-		locale: localeOf(s.Language), localized: map[*model.Cause]bool{},
+		locale: translation.LocaleOf(s.Language), localized: map[*model.Cause]bool{},
 	}
 }
+
+func (e *explanation) text(format string, args ...any) string { return e.locale.Text(format, args...) }
+
+func (e *explanation) word(english string) string { return e.locale.Word(english) }
 
 // ZoneOf returns the zone that a job names: the first zone of its schedules that this machine knows, or else its own
 // timezone. It is nil if there is none, or the job is nil.
@@ -176,7 +179,7 @@ func (e *explanation) suggest(format string, args ...any) {
 }
 
 // argument returns how commands name the job.
-func (e *explanation) argument() string { return argumentOf(e.job.Key) }
+func (e *explanation) argument() string { return translation.ArgumentOf(e.job.Key) }
 
 // when writes a time in UTC, as causes have it, and what other clocks showed.
 func (e *explanation) when(t model.Time) string {
@@ -194,20 +197,6 @@ func (e *explanation) when(t model.Time) string {
 		return t.Seconds()
 	}
 	return t.Seconds() + " (" + strings.Join(others, ", ") + ")"
-}
-
-// lasted returns the duration between two times, rounded for display.
-func lasted(from, until model.Time) durationText {
-	d := max(until.Sub(from), 0)
-	switch {
-	case d < time.Second:
-		return durationText(d.Round(time.Millisecond).String())
-	case d < 10*time.Second:
-		return durationText(d.Round(100 * time.Millisecond).String())
-	case d > 48*time.Hour:
-		return durationText(fmt.Sprintf("%dd%dh", d/(24*time.Hour), d/time.Hour%24))
-	}
-	return durationText(d.Round(time.Second).String())
 }
 
 // finish puts the lines together.
@@ -234,7 +223,7 @@ func (e *explanation) finish() api.Why {
 func (e *explanation) leaderless() {
 	if since := e.NoLeaderSince; since != 0 {
 		e.causeLine(e.text(`No runs can start, and running tasks are killed after their stop_after unless they have on_node_loss = "wait"`),
-			e.describeCause(model.Cause{Kind: model.CauseNoLeader, From: since}, "this node has had no leader since %s (%s)", since.Seconds(), lasted(since, e.Now)))
+			e.describeCause(model.Cause{Kind: model.CauseNoLeader, From: since}, "this node has had no leader since %s (%s)", since.Seconds(), translation.Lasted(since, e.Now)))
 		e.suggest("To see which nodes are unreachable: rota health")
 	}
 }

@@ -1,16 +1,19 @@
 package report
 
-import "github.com/rota-scheduler/rota/fsm/model"
+import (
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
+)
 
 // calls describes the oldest running attempts of a run that call handlers.
 func (e *explanation) calls(r *model.Run) {
-	chosen := shortlist[*model.Shard]{size: maxObserved}
+	chosen := scan.Shortlist[*model.Shard]{Size: maxObserved}
 	for s := range e.Shards(r.ID) {
 		if s.State == model.ShardRunning && s.Current.Call.WasSent() {
-			chosen.add(s.Current.StartedAt, s)
+			chosen.Add(s.Current.StartedAt, s)
 		}
 	}
-	for _, s := range chosen.all() {
+	for _, s := range chosen.All() {
 		call := s.Current.Call
 		switch name := e.shardName(s); {
 		case call.HasResult():
@@ -23,7 +26,7 @@ func (e *explanation) calls(r *model.Run) {
 			e.line("%s is running on executor %s of app %s, with the logId %d", name, call.Executor, call.App, call.LogID)
 		}
 	}
-	if chosen.total > maxObserved && e.depth == 0 {
-		e.detail("%d attempts are running in all. To see them: rota status %s", chosen.total, r.ID)
+	if chosen.Total > maxObserved && e.depth == 0 {
+		e.detail("%d attempts are running in all. To see them: rota status %s", chosen.Total, r.ID)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 )
 
 // Kinds of causes that are found in the cluster's records of its own troubles.
@@ -24,7 +25,7 @@ func (e *explanation) troubles(from, until model.Time, nodes []string) (causes [
 		name := e.NodeName(d.Node)
 		if d.From.Add(-slowDiskLag) <= until && (d.Until == 0 || d.Until >= from) && (d.Voter || slices.Contains(nodes, name)) {
 			causes = append(causes, e.describeCause(model.Cause{Kind: causeSlowDisk, Node: name, From: d.From, Until: d.Until},
-				"the disk of node %s was slow: a write to the log took %s", name, brief(d.LogWrite)))
+				"the disk of node %s was slow: a write to the log took %s", name, translation.Brief(d.LogWrite)))
 			break
 		}
 	}
@@ -49,7 +50,7 @@ func (e *explanation) addTroubles(causes []*model.Cause, shown *model.Cause) {
 			e.causeLine(e.text("Around that time"), cause)
 		}
 	}
-	e.detail("Current Raft timings: %s.", describeTimings(e.locale, e.Settings()))
+	e.detail("Current Raft timings: %s.", translation.DescribeTimings(e.locale, e.Settings()))
 	e.suggest("To check whether the problem persists: rota health")
 }
 

@@ -9,6 +9,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -61,7 +63,7 @@ func (e *explanation) deleted(job *model.Job) {
 	e.verdict(stateDeleted, "no longer runs")
 	e.because(e.describeCause(model.Cause{Kind: causeDeleted, By: job.DeletedBy, From: job.DeletedAt},
 		"it was deleted%s at %s", e.by(job.DeletedBy), job.DeletedAt.Seconds()))
-	if r := first(e.ActiveRuns(job.Key())); r != nil {
+	if r := scan.First(e.ActiveRuns(job.Key())); r != nil {
 		e.causeLine(e.text("The deletion is waiting for run %s", r.ID), e.heldUp(r))
 	} else if e.job.Version != nil {
 		e.suggest("To restore the job: rota rollback %s", e.argument())
@@ -146,8 +148,8 @@ func (e *explanation) explainLive() {
 		e.explainRun(latest[0].run)
 	case len(latest) > 0:
 		e.explainFire(e.lastTimeOf(latest[0].fire))
-	case first(e.DelayedRuns(e.job.Key)) != nil:
-		e.explainRun(first(e.DelayedRuns(e.job.Key)))
+	case scan.First(e.DelayedRuns(e.job.Key)) != nil:
+		e.explainRun(scan.First(e.DelayedRuns(e.job.Key)))
 	case e.answer.State == "":
 		e.verdict(stateNotDue, "has no runs in its history")
 		e.because(e.causeOfRest())
@@ -180,7 +182,7 @@ func (e *explanation) passedBy(since model.Time) {
 	if before := e.Version(e.job.Key, v.Version-1); before != nil && since < v.CreatedAt {
 		expected = cmp.Or(expected, timetable(before).Last(r))
 	}
-	if at := (model.Range{From: expected, To: expected + 1}); expected != 0 && first(e.rows(e.job.Key, at)) == nil {
+	if at := (model.Range{From: expected, To: expected + 1}); expected != 0 && scan.First(e.rows(e.job.Key, at)) == nil {
 		e.explainNoRow(at, time.UTC)
 	}
 }
@@ -241,7 +243,7 @@ func (e *explanation) troubleBefore() {
 	if e.troubled() {
 		return
 	}
-	for _, it := range e.latest(e.job, lookBack) {
+	for _, it := range e.latest(e.job, scan.LookBack) {
 		c := e.describe(it)
 		if !slices.Contains([]string{model.OutcomeSkipped, string(model.RunFailed), string(model.RunCancelled)}, c.State) ||
 			c.Cause == nil || it.fire != nil && model.SkipKindOf(it.fire.Reason).Routine() {
@@ -265,7 +267,7 @@ func (e *explanation) next() {
 	}
 	switch spec := e.job.Version.Spec(); {
 	case next > e.Now:
-		e.detail("Next due at %s, in %s.", e.when(next), lasted(e.Now, next))
+		e.detail("Next due at %s, in %s.", e.when(next), translation.Lasted(e.Now, next))
 	case next == 0 && len(spec.Schedules) > 0:
 		e.detail("Its schedule (%s) will not be due again.", schedulesOf(spec))
 	}

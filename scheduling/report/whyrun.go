@@ -1,14 +1,14 @@
 package report
 
 import (
-	"bytes"
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -16,8 +16,6 @@ const (
 	// maxShards bounds the shards of a run that are asked what they wait for, maxPlaces those whose node is explained.
 	maxShards = 100
 	maxPlaces = 3
-	// maxOutput bounds the line of output that is shown, in bytes.
-	maxOutput = 200
 	// A run is slow that takes slowFactor times the median of at least usualRuns, and a second more.
 	slowFactor = 2
 	usualRuns  = 3
@@ -41,13 +39,13 @@ func (e *explanation) explainRun(r *model.Run) {
 	state, name := string(r.State), e.nameRun(r)
 	switch {
 	case r.State == model.RunPending && r.DueAt() > e.Now:
-		e.verdict(state, "starts in %s: %s", lasted(e.Now, r.DueAt()), name)
+		e.verdict(state, "starts in %s: %s", translation.Lasted(e.Now, r.DueAt()), name)
 		if r.Delayed() {
 			e.because(fsm.DelayCause(r))
 			e.suggest("To cancel it: rota cancel %s", r.ID)
 		}
 	case r.State == model.RunPending:
-		e.verdict(state, "has been waiting for %s: %s", lasted(r.DueAt(), e.Now), name)
+		e.verdict(state, "has been waiting for %s: %s", translation.Lasted(r.DueAt(), e.Now), name)
 		cause := e.causeOfWait(r)
 		e.because(cause)
 		e.blocker(cause)
@@ -58,7 +56,7 @@ func (e *explanation) explainRun(r *model.Run) {
 			e.addTroubles(e.troubles(r.DueAt(), e.Now, nil), nil)
 		}
 	case r.State == model.RunRunning:
-		e.verdict(state, "has been running for %s: %s", lasted(r.StartedAt, e.Now), name)
+		e.verdict(state, "has been running for %s: %s", translation.Lasted(r.StartedAt, e.Now), name)
 		if r.Cleanup == model.CleanupRunning && !r.Cancelling {
 			e.line("It was stopped (%s%s), and is running its cleanup tasks", r.Reason, e.by(r.CancelledBy))
 			e.suggest("To stop the cleanup: rota cancel --force %s", r.ID)
@@ -73,7 +71,7 @@ func (e *explanation) explainRun(r *model.Run) {
 		e.failure(r)
 		e.causeLine(e.text("Before that, it was waiting"), r.Cause)
 	default:
-		e.verdict(state, "%s after %s: %s", e.pastOf(state), lasted(r.StartedAt, r.EndedAt), name)
+		e.verdict(state, "%s after %s: %s", e.pastOf(state), translation.Lasted(r.StartedAt, r.EndedAt), name)
 		e.failure(r)
 	}
 	if r.LateResult != nil {
@@ -139,7 +137,7 @@ func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
 	if r.NotBefore > e.Now {
 		return e.causef(causeWaiting, "it is catching up on a missed time and will not start before %s; %s", r.NotBefore.Seconds(), r.Cause)
 	}
-	if other := first(e.Blockers(r)); other != nil {
+	if other := scan.First(e.Blockers(r)); other != nil {
 		return e.InTheWay(other)
 	}
 	if noted := r.Cause; noted == nil || slices.ContainsFunc(noted.Runs, func(id string) bool { return !e.RunActive(id) }) {
@@ -278,15 +276,9 @@ func (e *explanation) failedRun(r *model.Run, s *model.Shard, successor string) 
 }
 
 func (e *explanation) lastOutput(a *model.Attempt) {
-	if line := lastLine(a); line != "" {
+	if line := translation.LastLine(a); line != "" {
 		e.quoteOutput(e.text("Last output: %s", line))
 	}
-}
-
-// lastLine returns the start of the last line that an attempt printed, or "".
-func lastLine(a *model.Attempt) string {
-	tail := bytes.TrimSpace(a.Tail)
-	return model.ClipWhole(strings.ToValidUTF8(string(tail[bytes.LastIndexAny(tail, "\r\n")+1:]), "?"), maxOutput)
 }
 
 // slow returns by what a run takes too long, or nil.
@@ -295,7 +287,7 @@ func (e *explanation) slow(r *model.Run) *model.Cause {
 		return nil
 	}
 	var usual []model.Time
-	for _, it := range e.latest(e.job, lookBack) {
+	for _, it := range e.latest(e.job, scan.LookBack) {
 		if c := e.describe(it); c.State == string(model.RunSucceeded) && c.RunID != r.ID && c.StartedAt != 0 {
 			usual = append(usual, c.EndedAt-c.StartedAt)
 		}
@@ -304,11 +296,11 @@ func (e *explanation) slow(r *model.Run) *model.Cause {
 	stats := e.job.Stats
 	switch end := cmp.Or(r.EndedAt, e.Now); {
 	case r.SlowAt != 0 && end > r.SlowAt:
-		return e.causef(causeSlow, "its expected_duration is %s%s", lasted(r.StartedAt, r.SlowAt), e.longestTask(r))
+		return e.causef(causeSlow, "its expected_duration is %s%s", translation.Lasted(r.StartedAt, r.SlowAt), e.longestTask(r))
 	case len(usual) >= usualRuns && end-r.StartedAt > (slowFactor*usual[len(usual)/2]).Add(model.LateAfter):
-		return e.causef(causeSlow, "it usually takes %s%s", lasted(0, usual[len(usual)/2]), e.longestTask(r))
+		return e.causef(causeSlow, "it usually takes %s%s", translation.Lasted(0, usual[len(usual)/2]), e.longestTask(r))
 	case stats != nil && stats.Averaged > usualRuns && end-r.StartedAt > model.Time(slowFactor*stats.UsualTook+model.LateAfter):
-		return e.causef(causeSlow, "its long-term average is %s%s", lasted(0, model.Time(stats.UsualTook)), e.longestTask(r))
+		return e.causef(causeSlow, "its long-term average is %s%s", translation.Lasted(0, model.Time(stats.UsualTook)), e.longestTask(r))
 	}
 	return nil
 }
@@ -317,7 +309,7 @@ func (e *explanation) longestTask(r *model.Run) (text string) {
 	var longest model.Time
 	for t := range e.Tasks(r.ID) {
 		if took := cmp.Or(t.EndedAt, e.Now) - t.StartedAt; t.StartedAt != 0 && took > longest {
-			longest, text = took, e.text("; task %s has taken %s", t.Name, lasted(0, took))
+			longest, text = took, e.text("; task %s has taken %s", t.Name, translation.Lasted(0, took))
 		}
 	}
 	return text
@@ -336,7 +328,7 @@ func (e *explanation) lateStart(due, started model.Time, cause *model.Cause, nod
 		cause = troubles[0] // it says more
 	}
 	unknown := e.causef(model.CauseNodeLate, "no cause was recorded; its node may have been busy")
-	label := e.text("Started %s late", lasted(due, started))
+	label := e.text("Started %s late", translation.Lasted(due, started))
 	// Such a cause describes the nodes as they were during the wait, so mark it as past.
 	if lackedANode(cause) {
 		label += e.text(", when a node became available. Until then")

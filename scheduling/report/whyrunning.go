@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 )
 
 const (
@@ -48,23 +50,23 @@ func (e *explanation) observedShards(r *model.Run, spec *model.JobSpec) (shards 
 			tasks[t.Name] = t
 		}
 	}
-	chosen := shortlist[*model.Shard]{size: maxObserved}
+	chosen := scan.Shortlist[*model.Shard]{Size: maxObserved}
 	if e.depth > 0 {
-		chosen.size = 1
+		chosen.Size = 1
 	}
 	for s := range e.Shards(r.ID) {
 		switch {
 		case s.State != model.ShardRunning || s.Opener || tasks[s.Task] == nil:
 		case s.Current.WasIdle:
-			chosen.add(0, s)
+			chosen.Add(0, s)
 		default:
-			chosen.add(s.Current.StartedAt, s)
+			chosen.Add(s.Current.StartedAt, s)
 		}
 	}
-	for _, s := range chosen.all() {
+	for _, s := range chosen.All() {
 		shards = append(shards, s)
 	}
-	return shards, tasks, chosen.total
+	return shards, tasks, chosen.Total
 }
 
 func (e *explanation) observation(s *model.Shard, task *model.Task, o *Observation) {
@@ -76,7 +78,7 @@ func (e *explanation) observation(s *model.Shard, task *model.Task, o *Observati
 	if o.Progress != nil {
 		where += e.text(" (%s)", o.Progress)
 	}
-	silent := lasted(0, model.Time(o.Silent))
+	silent := translation.Lasted(0, model.Time(o.Silent))
 	switch {
 	case o.Unkillable != "":
 		e.line("%s, although it was killed: the kernel cannot end %s. Check that node for a hung disk or mount", where, o.Unkillable)

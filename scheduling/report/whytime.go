@@ -11,6 +11,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -60,7 +62,7 @@ func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 			return
 		}
 	}
-	b := first(e.Backfills(e.job.Key, r.From))
+	b := scan.First(e.Backfills(e.job.Key, r.From))
 	requested := b != nil && r.Has(b.Time)
 	if requested {
 		e.suggestRepeat(b.Time) // the first suggestion is the one that is shown
@@ -69,7 +71,7 @@ func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 	if requested {
 		e.madeUp(b)
 	}
-	for _, f := range []*model.Fire{first(e.FiresBack(e.job.Key, r.From)), first(e.FiresFrom(e.job.Key, r.From))} {
+	for _, f := range []*model.Fire{scan.First(e.FiresBack(e.job.Key, r.From)), scan.First(e.FiresFrom(e.job.Key, r.From))} {
 		if f != nil {
 			e.detail("Due at %s: %s.", e.when(f.ScheduledAt), e.word(e.stateOf(f)))
 		}
@@ -221,7 +223,7 @@ func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
 		return
 	}
 	e.answer.ScheduledAt = due
-	switch cur := first(e.Cursors(e.job.Key)); {
+	switch cur := scan.First(e.Cursors(e.job.Key)); {
 	case due == 0:
 		e.verdict(stateNotDue, "is not due at %s", e.when(r.From))
 		e.because(e.causeNotDue(tenures, i, r, zone))
@@ -243,7 +245,7 @@ func (e *explanation) explainComing(due cronspec.Due) {
 		reason = e.ReasonToSkip(&job, due.Time, reason)
 	}
 	if reason == "" {
-		e.verdict(stateDue, "is due at %s, in %s", e.when(due.Time), lasted(e.Now, due.Time))
+		e.verdict(stateDue, "is due at %s, in %s", e.when(due.Time), translation.Lasted(e.Now, due.Time))
 		e.suggest("To check whether it will run: rota next %s --from %s", e.argument(), due.Time.Seconds())
 		return
 	}
@@ -308,7 +310,7 @@ func (e *explanation) causeNotDue(tenures []tenure, then int, r model.Range, zon
 		there := input.SameClock(r.From.Time().In(meant), own)
 		if timetable(v).First(model.Range{From: model.At(there), To: model.At(there) + r.To - r.From}).Time != 0 {
 			e.suggest("To use another time zone, set timezone in the schedule.")
-			return e.causef(causeZone, "its schedule (%s) uses the time zone %s, where %s corresponds to %s", schedules, own, there.Format("15:04"), there.In(meant).Format(e.format("15:04 at -07:00")))
+			return e.causef(causeZone, "its schedule (%s) uses the time zone %s, where %s corresponds to %s", schedules, own, there.Format("15:04"), there.In(meant).Format(e.locale.Format("15:04 at -07:00")))
 		}
 	}
 	for i := then + 1; i < len(tenures); i++ {

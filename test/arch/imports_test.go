@@ -56,13 +56,13 @@ var allowed = map[string][]string{
 	"cmd/rota/agent": {
 		"cmd/rota/agent/...", "transport/...", "scheduling/...", "membership/...", "fsm", "fsm/model", "fsm/nodestate", "fsm/input", "cmd/rota/backupfile", "cmd/rota/internal/clustermark",
 	},
-	"cmd/rota/agent/metrics":  {"scheduling/notifier", "transport/api", "scheduling/report", "scheduling/cron", "scheduling/cronspec", "fsm", "fsm/model", "fsm/catalog", "transport/tick"},
+	"cmd/rota/agent/metrics":  {"scheduling/notifier", "transport/api", "scheduling/report/health", "scheduling/cron", "scheduling/cronspec", "fsm", "fsm/model", "fsm/catalog", "transport/tick"},
 	"cmd/rota/agent/raftnode": {"transport/...", "fsm", "fsm/model"},
 
 	"cmd/rota/agent/internal/auditlog":       {"fsm", "fsm/model", "transport/atomicfile", "transport/tick"},
 	"cmd/rota/agent/internal/xxladmin":       {"fsm", "fsm/model", "scheduling/executor/xxljob", "transport", "transport/tick"},
 	"cmd/rota/agent/internal/tokenuse":       {"cmd/rota/agent/internal/wire", "scheduling/nodeerrors", "fsm", "fsm/model", "transport/tick"},
-	"cmd/rota/agent/internal/autobackup":     {"cmd/rota/agent/internal/config", "cmd/rota/agent/metrics", "cmd/rota/backupfile", "fsm", "fsm/model", "scheduling/report", "transport/tick"},
+	"cmd/rota/agent/internal/autobackup":     {"cmd/rota/agent/internal/config", "cmd/rota/agent/metrics", "cmd/rota/backupfile", "fsm", "fsm/model", "scheduling/report/health", "transport/tick"},
 	"cmd/rota/agent/internal/bootstrapclock": {"cmd/rota/agent/internal/fanout", "fsm/model", "membership", "scheduling", "transport/tick"},
 	"cmd/rota/agent/internal/clockfile":      {"scheduling", "scheduling/executor/proc", "transport/atomicfile"},
 	"cmd/rota/agent/internal/config":         {"cmd/rota/agent/internal/meminfo", "cmd/rota/agent/internal/objectstore", "cmd/rota/agent/metrics", "fsm", "fsm/input", "fsm/model", "membership", "scheduling/executor/proc", "scheduling/jobspec", "transport/api", "transport/clusterkey", "transport/httpapi", "transport/atomicfile"},
@@ -99,7 +99,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/wire":           {"fsm/model", "fsm/nodestate", "transport/tick"},
 	"cmd/rota/agent/internal/systemd":        {"scheduling/executor/supervisor"},
 
-	"transport/httpapi":             {"scheduling", "transport", "transport/api", "transport/httpapi/internal/...", "scheduling/report", "transport/httpapi/ui", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"},
+	"transport/httpapi":             {"scheduling", "transport", "transport/api", "transport/httpapi/internal/...", "scheduling/report", "scheduling/report/health", "transport/httpapi/ui", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"},
 	"transport":                     {"transport/api", "transport/clusterkey", "transport/tick", "fsm/model"},
 	"transport/api":                 {"fsm/model", "transport/clusterkey", "transport/dnsname", "transport/tick", "fsm/input"}, // so that a client links no Raft
 	"transport/api/glossary":        {},
@@ -132,7 +132,7 @@ var allowed = map[string][]string{
 	"transport/httpapi/internal/cluster":   append([]string{"scheduling/cron"}, httpHandlers...),
 	"transport/httpapi/internal/executors": httpHandlers,
 	"transport/httpapi/internal/events":    httpHandlers,
-	"transport/httpapi/internal/health":    append([]string{"scheduling/cronspec"}, httpHandlers...),
+	"transport/httpapi/internal/overview":  append([]string{"scheduling/cronspec"}, httpHandlers...),
 	"transport/httpapi/internal/history":   httpHandlers,
 	"transport/httpapi/internal/jobs":      append([]string{"scheduling/jobspec"}, httpHandlers...),
 	"transport/httpapi/internal/logs":      append([]string{"transport/httpapi/internal/linematch"}, httpHandlers...),
@@ -174,8 +174,12 @@ var allowed = map[string][]string{
 	"scheduling/notifier/send":                   {"fsm/model", "fsm/mask", "scheduling/cron", "fsm/input"},
 	"scheduling/notifier/send/sendtest":          {"fsm/model"},
 
-	"scheduling/report":                {"scheduling/report/internal/needs", "transport/api/glossary", "scheduling/cron", "scheduling/cronspec", "transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger"},
-	"scheduling/report/internal/needs": {"scheduling/cronspec", "scheduling/forecast", "fsm", "fsm/catalog", "fsm/model", "scheduling/match", "scheduling/placement", "scheduling/trigger"},
+	"scheduling/report":                      {"scheduling/report/internal/...", "scheduling/cron", "scheduling/cronspec", "transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger"},
+	"scheduling/report/health":               {"scheduling/report/internal/...", "scheduling/cronspec", "transport/api", "fsm", "fsm/model", "fsm/catalog"},
+	"scheduling/report/internal/scan":        {"transport/api", "fsm", "fsm/model"},
+	"scheduling/report/internal/translation": {"transport/api/glossary", "fsm/model"},
+	"scheduling/report/internal/waits":       {"fsm", "fsm/model"},
+	"scheduling/report/internal/needs":       {"scheduling/cronspec", "scheduling/forecast", "fsm", "fsm/catalog", "fsm/model", "scheduling/match", "scheduling/placement", "scheduling/trigger"},
 
 	"scheduling/internal/autoscale": {"fsm", "fsm/model", "scheduling/cron", "scheduling/placement", "transport/tick"},
 
@@ -226,7 +230,7 @@ var cliGroup = append([]string{"cmd/rota/cli/internal/app", "cmd/rota/cli/intern
 var httpHandlers = []string{
 	"transport/tick", "transport/httpapi/internal/limits", "transport/httpapi/internal/respond", "transport/httpapi/internal/decode",
 	"transport/httpapi/internal/lookup", "transport/httpapi/internal/auth", "transport/httpapi/internal/pipeline",
-	"transport", "transport/api/...", "transport/clusterkey", "scheduling/report", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/mask",
+	"transport", "transport/api/...", "transport/clusterkey", "scheduling/report", "scheduling/report/health", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/mask",
 }
 
 // importers is what the readers of other schedulers' files may use.

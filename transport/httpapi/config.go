@@ -9,9 +9,9 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/cluster"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/health"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/nodes"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/overview"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/security"
 )
@@ -92,7 +92,7 @@ type Cluster interface {
 	pipeline.Cluster
 	lookup.Cluster
 	cluster.Cluster
-	health.Cluster
+	overview.Cluster
 	nodes.Cluster
 	security.Cluster
 }

@@ -12,7 +12,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -99,9 +99,9 @@ func (c fakeCluster) Contacts(context.Context) map[string]api.NodeContact {
 	return map[string]api.NodeContact{"id-3": {LastContact: start - 60e9, LeaseUntil: start - 57e9, AppliedIndex: 2}}
 }
 
-func (c fakeCluster) Survey(context.Context) (peers []report.Peer) {
+func (c fakeCluster) Survey(context.Context) (peers []health.Peer) {
 	for id := range c.Voters() {
-		peers = append(peers, report.Peer{ID: id, Name: strings.Replace(id, "id-", "n", 1), Voter: true, Reachable: id == "id-1"})
+		peers = append(peers, health.Peer{ID: id, Name: strings.Replace(id, "id-", "n", 1), Voter: true, Reachable: id == "id-1"})
 	}
 	return peers
 }

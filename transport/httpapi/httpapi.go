@@ -7,7 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
-	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/alerts"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/apply"
@@ -15,13 +15,13 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/cluster"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/events"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/executors"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/health"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/history"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/jobs"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/nodes"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/overview"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/runs"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/schedule"
@@ -43,7 +43,7 @@ type API struct {
 	cluster   *cluster.API
 	events    *events.API
 	executors *executors.API
-	health    *health.API
+	overview  *overview.API
 	history   *history.API
 	jobs      *jobs.API
 	logs      *logs.API
@@ -82,8 +82,8 @@ func (a *API) wire() {
 	a.apply = &apply.API{Pipeline: p, Review: cfg.Review}
 	a.cluster = &cluster.API{Pipeline: p, Cluster: cfg.Cluster, Backups: cfg.Backups}
 	a.events = &events.API{Pipeline: p}
-	a.health = &health.API{Pipeline: p, Cluster: cfg.Cluster}
-	a.history = &history.API{Pipeline: p, ProblemsOf: a.health.ProblemsOf}
+	a.overview = &overview.API{Pipeline: p, Cluster: cfg.Cluster}
+	a.history = &history.API{Pipeline: p, ProblemsOf: a.overview.ProblemsOf}
 	a.jobs = &jobs.API{Pipeline: p}
 	a.logs = &logs.API{Pipeline: p, NodeID: cfg.NodeID, Logs: cfg.Logs, Log: cfg.Log, Workers: cfg.Workers, Copies: cfg.Copies}
 	a.nodes = &nodes.API{Pipeline: p, Cluster: cfg.Cluster, Version: cfg.Version}
@@ -116,10 +116,10 @@ func (a *API) Refusals() map[string]uint64 { return a.pipeline.Refusals() }
 
 // Health returns the facts that GET /v1/health is based on. It queries the other nodes and takes
 // less than a second on a LAN.
-func (a *API) Health(ctx context.Context) *report.Health { return a.health.Health(ctx) }
+func (a *API) Health(ctx context.Context) *health.Health { return a.overview.Health(ctx) }
 
 // Conditions returns the problems that receivers can be notified of, and the names of the
 // nodes that report to the leader. On the leader it queries no other node.
 func (a *API) Conditions(ctx context.Context) ([]model.Condition, map[string]bool) {
-	return a.health.Conditions(ctx)
+	return a.overview.Conditions(ctx)
 }

@@ -12,7 +12,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/health"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/overview"
 )
 
 func TestRootSendsBrowsersToThePage(t *testing.T) {
@@ -54,7 +54,7 @@ func TestTables(t *testing.T) {
 	w := ledgerWorld(t)
 	w.api.cfg.Advice = func() string { return "secure <it>" }
 	w.api.wire()
-	for i := range health.TableRows {
+	for i := range overview.TableRows {
 		s := spec(fmt.Sprint("z", i))
 		w.putJob(s, time.Hour)
 		w.manual(s.Name, i)
@@ -72,7 +72,7 @@ func TestTables(t *testing.T) {
 			t.Errorf("the page lacks %s", want)
 		}
 	}
-	if rows := strings.Count(page, `<th scope="row">`); rows != 2+2*health.TableRows || strings.Contains(page, "<script") || strings.Contains(page, "<th>") {
+	if rows := strings.Count(page, `<th scope="row">`); rows != 2+2*overview.TableRows || strings.Contains(page, "<script") || strings.Contains(page, "<th>") {
 		t.Errorf("%d rows in %s", rows, page)
 	}
 	style := sha256.Sum256([]byte(regexp.MustCompile(`(?s)<style>(.*)</style>`).FindStringSubmatch(page)[1]))

@@ -11,7 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
-	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport"
 )
 
@@ -20,7 +20,7 @@ const pathBackups = "/v1/internal/backups"
 
 // Survey asks each member of Raft's configuration for its backups, and so finds out which are in reach. It does
 // not wait for those that the leader has lost.
-func (c *cluster) Survey(ctx context.Context) []report.Peer {
+func (c *cluster) Survey(ctx context.Context) []health.Peer {
 	ctx, cancel := context.WithTimeout(ctx, c.raft.Extend(loadsTimeout))
 	defer cancel()
 	var lost map[string]model.Health
@@ -28,16 +28,16 @@ func (c *cluster) Survey(ctx context.Context) []report.Peer {
 		lost = c.Health()
 	}
 	servers := c.raft.Servers()
-	peers := make([]report.Peer, len(servers))
-	for i, a := range fanout.Ask(c.membersOf(servers), func(m membership.Member) (*report.PeerBackups, error) {
+	peers := make([]health.Peer, len(servers))
+	for i, a := range fanout.Ask(c.membersOf(servers), func(m membership.Member) (*health.PeerBackups, error) {
 		if m.HTTPAddr == "" || lost[m.ID] != "" {
 			return nil, nil
 		}
-		return fetch[*report.PeerBackups](ctx, c, m, pathBackups)
+		return fetch[*health.PeerBackups](ctx, c, m, pathBackups)
 	}) {
 		refusal, refused := errors.AsType[*transport.APIError](a.Err)
 		older := refused && refusal.Status == http.StatusNotFound
-		peers[i] = report.Peer{
+		peers[i] = health.Peer{
 			ID: a.Node.ID, Name: a.Node.Name, Voter: servers[i].Suffrage == raft.Voter,
 			Reachable: a.Value != nil || older || a.Node.ID == c.self.ID, Backups: a.Value,
 		}

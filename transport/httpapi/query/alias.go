@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -17,18 +18,18 @@ import (
 type (
 	// Compiler is [report.Compiler].
 	Compiler = report.Compiler
-	// Health is [report.Health].
-	Health = report.Health
-	// HealthCache is [report.HealthCache].
-	HealthCache = report.HealthCache
+	// Health is [health.Health].
+	Health = health.Health
+	// HealthCache is [health.Cache].
+	HealthCache = health.Cache
 	// Observation is [report.Observation].
 	Observation = report.Observation
 	// PastTimes is [report.PastTimes].
 	PastTimes = report.PastTimes
-	// Peer is [report.Peer].
-	Peer = report.Peer
-	// PeerBackups is [report.PeerBackups].
-	PeerBackups = report.PeerBackups
+	// Peer is [health.Peer].
+	Peer = health.Peer
+	// PeerBackups is [health.PeerBackups].
+	PeerBackups = health.PeerBackups
 	// Schedule is [report.Schedule].
 	Schedule = report.Schedule
 	// State is [report.State].
@@ -41,8 +42,8 @@ type (
 	Top = report.Top
 )
 
-// MaxListedProblems is [report.MaxListedProblems].
-const MaxListedProblems = report.MaxListedProblems
+// MaxListedProblems is [health.MaxListedProblems].
+const MaxListedProblems = health.MaxListedProblems
 
 // ByLastEnd calls [report.ByLastEnd].
 func ByLastEnd(jobs []*catalog.Job) []*catalog.Job { return report.ByLastEnd(jobs) }

@@ -97,7 +97,7 @@ func TestWordsOfTheAPIAreTranslated(t *testing.T) {
 
 // TestSentencesUseTheGlossary checks the translations of the web UI, of the server and of notifications.
 func TestSentencesUseTheGlossary(t *testing.T) {
-	texts := sources(t, "src/i18n/zh", `\.json$`) + sources(t, "../../../scheduling/report", `chinese[a-z]*\.go$`) + sources(t, "../../../scheduling/notifier/send", `chinese\.go$`)
+	texts := sources(t, "src/i18n/zh", `\.json$`) + sources(t, "../../../scheduling/report/internal/translation", `chinese[a-z]*\.go$`) + sources(t, "../../../scheduling/notifier/send", `chinese\.go$`)
 	pairs := regexp.MustCompile(`"([^"\n]+)": +"((?:[^"\\]|\\.)+)"`).FindAllStringSubmatch(texts, -1)
 	notProse := regexp.MustCompile(`\{\w+\}|rota (settings )?[\w-]+|--\w+`)
 	for _, term := range []string{"leader", "worker", "receiver", "provider", "namespace", "shard", "executor", "token", "quorum"} {

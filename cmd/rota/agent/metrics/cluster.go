@@ -5,13 +5,13 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/notifier"
-	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // exportHealth adds the answer of rota health. A check for which there are no facts has no series.
-func exportHealth(p Page, h *report.Health) {
-	h.Limit = report.MaxListedProblems
+func exportHealth(p Page, h *health.Health) {
+	h.Limit = health.MaxListedProblems
 	answer := h.Check()
 	exportProblems(p, answer.Findings, h.Now)
 	levels := map[string]float64{api.HealthDegraded: 1, api.HealthDown: 2}
@@ -73,7 +73,7 @@ func exportStarts(p Page, nodes []api.Node) {
 }
 
 // exportWarnings adds the findings that need attention although they leave the cluster healthy.
-func exportWarnings(p Page, h *report.Health) {
+func exportWarnings(p Page, h *health.Health) {
 	critical := p.Gauges("rota_region_critical", "1 if losing the region would lose the quorum.", "region")
 	for region, is := range h.CriticalRegions() {
 		critical(Bool(is), region)

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -44,10 +44,10 @@ func TestHealthByRole(t *testing.T) {
 	l := newLab(t)
 	n := l.node(byJob)
 	wiped := api.Node{Node: model.Node{Name: "n2", Status: model.NodeDown}}
-	n.cfg.Health = func(context.Context) *report.Health {
-		return &report.Health{
+	n.cfg.Health = func(context.Context) *health.Health {
+		return &health.Health{
 			View: l.Store.Read(), Leaderless: time.Minute, Nodes: []api.Node{wiped, wiped},
-			Peers: []report.Peer{{Voter: true, Reachable: true}, {Voter: true}, {Voter: true}},
+			Peers: []health.Peer{{Voter: true, Reachable: true}, {Voter: true}, {Voter: true}},
 		}
 	}
 	n.scrape().lacks(t, "rota_health_status")

@@ -12,7 +12,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 )
 
 // Bounds of a scrape. Prometheus waits for 10 s by default.
@@ -36,7 +36,7 @@ type Config struct {
 	Now  func() model.Time
 	Role func() Role
 	// Health gathers the facts of health, and returns by the end of ctx.
-	Health func(ctx context.Context) *report.Health
+	Health func(ctx context.Context) *health.Health
 	// Node adds the metrics of the node itself, and returns by the end of ctx.
 	Node   func(ctx context.Context, p Page)
 	Logger *slog.Logger

@@ -20,7 +20,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
-	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -122,8 +122,8 @@ func newNode(tb testing.TB, store *fsm.Store, now func() model.Time, s Settings)
 	n.Exporter = New(Config{
 		Settings: s, Store: store, Now: now, Node: func(context.Context, Page) {},
 		Role: func() Role { return Role{Leader: n.leading.Load(), Voter: true, KnowsLeader: true} },
-		Health: func(context.Context) *report.Health {
-			return &report.Health{CalendarWarning: cronspec.CalendarWarning, View: store.Read(), Now: now(), Self: "n1", Leader: "n1", Overdue: time.Hour, Waiting: func(*model.Shard) string { return "" }}
+		Health: func(context.Context) *health.Health {
+			return &health.Health{CalendarWarning: cronspec.CalendarWarning, View: store.Read(), Now: now(), Self: "n1", Leader: "n1", Overdue: time.Hour, Waiting: func(*model.Shard) string { return "" }}
 		},
 		Logger: slog.New(slog.NewTextHandler(failer{tb}, nil)),
 	})

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -22,7 +22,7 @@ func TestWorkersAreSummarized(t *testing.T) {
 	}
 	l := newLab(t)
 	n := l.node(byJob)
-	n.cfg.Health = func(context.Context) *report.Health { return &report.Health{View: l.Store.Read(), Nodes: nodes} }
+	n.cfg.Health = func(context.Context) *health.Health { return &health.Health{View: l.Store.Read(), Nodes: nodes} }
 	n.leading.Store(true)
 	p := n.scrape()
 	p.want(t, 1500, "rota_workers", `region="east"`, `status="ready"`)

@@ -15,7 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/backupfile"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
@@ -161,10 +161,10 @@ func (b *Writer) Problem() string {
 }
 
 // Report returns what a check of health wants to know.
-func (b *Writer) Report() report.PeerBackups {
+func (b *Writer) Report() health.PeerBackups {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return report.PeerBackups{Configured: b.cfg.Every != 0, Last: model.At(b.last)}
+	return health.PeerBackups{Configured: b.cfg.Every != 0, Last: model.At(b.last)}
 }
 
 // Expose adds the figures of this node's own backups, if it is to write any.

@@ -1,0 +1,183 @@
+package health
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/waits"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const (
+	// maxWaitsSeen bounds the waiting shards that are examined.
+	maxWaitsSeen = 50_000
+	// A task takes unusually long after unusualFactor times the usual duration of its job's runs, but not before
+	// minUnusual. The usual duration is known after minSuccesses successes.
+	unusualFactor = 10
+	minUnusual    = model.Duration(time.Hour)
+	minSuccesses  = 3
+)
+
+// checkRuns reports the tasks that wait for an approval, a poll or another job's run, and the runs that take too long.
+func (h *Health) checkRuns() api.Finding {
+	c, chosen, seen := h.collector(), scan.JobChooser(h.View, h.Jobs), 0
+	tasks, runs := map[[2]string]bool{}, map[string]bool{}
+	examine := func(s *model.Shard) {
+		task := [2]string{s.RunID, s.Task}
+		if !tasks[task] && chosen(s.JobKey()) && (h.addWait(c, s) || h.addLongTask(c, s)) {
+			tasks[task], runs[s.RunID] = true, true
+		}
+	}
+	for s := range waits.Shards(h.View) {
+		seen++
+		if seen > maxWaitsSeen {
+			break
+		}
+		examine(s)
+	}
+	for s := range h.View.Held() {
+		examine(s)
+	}
+	for entry := range h.View.Catalog().Runs(catalog.RunQuery{Jobs: h.Jobs, States: []model.RunState{model.RunRunning}}) {
+		if r := entry.Row; r.Slow && !runs[r.ID] {
+			c.add(model.SeverityWarning, func() api.Problem {
+				p := h.problemOfRun(model.ProblemRunSlow, r, r.StartedAt)
+				p.Text = h.text("a run of job %s started at %s, and has exceeded its expected_duration", r.JobKey(), r.StartedAt.Seconds())
+				return p
+			})
+		}
+	}
+	return c.finding(h.text("no run is slow, or waits for an approval, a poll or another job"))
+}
+
+func (h *Health) problemOfRun(kind string, r *model.Run, since model.Time) api.Problem {
+	return api.Problem{
+		Kind: kind, Namespace: r.Namespace, Job: r.Job, RunID: r.ID, Since: since,
+		Fix: h.text(`see "rota why %s"; if the job needs this long, give it a longer expected_duration`, r.ID),
+	}
+}
+
+// intendedWait is a wait that a job asks for. deadline is unset if it has no timeout.
+type intendedWait struct {
+	kind            string
+	since, deadline model.Time
+}
+
+// intendedWaitOf returns the wait of a shard; since is unset if there is none. A poll also waits while it checks.
+func (h *Health) intendedWaitOf(s *model.Shard) intendedWait {
+	switch {
+	case s.Wait.Is(model.WaitApproval):
+		return intendedWait{model.ProblemApproval, s.Current.StartedAt, s.Wait.Until}
+	case s.Wait.Is(model.WaitRun):
+		return intendedWait{model.ProblemAwaitedRun, s.Current.StartedAt, s.Wait.Until}
+	case s.PollUntil != 0:
+		if task := h.View.Spec(h.View.Run(s.RunID)).Task(s.Task); task != nil && task.Poll != nil {
+			return intendedWait{model.ProblemPoll, s.PollUntil.Add(-task.Poll.Timeout), s.PollUntil}
+		}
+	}
+	return intendedWait{}
+}
+
+// waitOverdueAt returns the time at which a wait of a job without an expected_duration becomes overdue.
+func (h *Health) waitOverdueAt(job model.JobKey, w intendedWait) (at model.Time) {
+	if w.deadline != 0 {
+		at = lastQuarter(w.since, w.deadline)
+	}
+	if w.deadline == 0 || w.kind == model.ProblemApproval {
+		at = model.Earliest(at, w.since.Add(intendedFor))
+	}
+	if w.kind != model.ProblemApproval { // people are too irregular
+		at = model.Earliest(at, h.unusualAt(job, w.since))
+	}
+	if stats := h.View.Stats(job); stats != nil {
+		at = max(at, w.since.Add(2*stats.UsualTook))
+	}
+	return at
+}
+
+// unusualAt returns the time from which a task of a job has taken unusually long. It is unset if that is unknown.
+func (h *Health) unusualAt(job model.JobKey, startedAt model.Time) model.Time {
+	stats := h.View.Stats(job)
+	if stats == nil || stats.Averaged < minSuccesses {
+		return 0
+	}
+	return startedAt.Add(max(unusualFactor*max(stats.UsualTook, stats.LastTook), minUnusual))
+}
+
+// addWait adds the intended wait of a shard, and reports whether it has one.
+func (h *Health) addWait(c *collector, s *model.Shard) bool {
+	w := h.intendedWaitOf(s)
+	if w.since == 0 {
+		return false
+	}
+	r := h.View.Run(s.RunID)
+	overdueAt, severity := r.SlowAt, model.SeverityDegraded
+	if !r.Slow {
+		overdueAt = cmp.Or(overdueAt, h.waitOverdueAt(s.JobKey(), w))
+		severity = h.onceOverdue(severity, overdueAt)
+	}
+	c.add(severity, func() api.Problem {
+		p := h.problemOfRun(w.kind, r, w.since)
+		p.OverdueAt, p.Cause, p.Text = overdueAt, h.View.WaitCause(s), h.describeWait(s, w)
+		if w.kind == model.ProblemApproval {
+			p.Fix = h.text(`run "rota approve %s %s" or "rota reject %[1]s %[2]s"`, r.ID, s.Task)
+		}
+		return p
+	})
+	return true
+}
+
+func (h *Health) describeWait(s *model.Shard, w intendedWait) (text string) {
+	switch w.kind {
+	case model.ProblemApproval:
+		text = h.text("task %s of job %s has been waiting for approval since %s", s.Task, s.JobKey(), w.since.Seconds())
+	case model.ProblemAwaitedRun:
+		text = h.text("task %s of job %s has been waiting for a run of job %s since %s", s.Task, s.JobKey(), s.Wait.Job, w.since.Seconds())
+	default:
+		text = h.text("task %s of job %s has been polling without success since %s", s.Task, s.JobKey(), w.since.Seconds())
+	}
+	if w.deadline != 0 {
+		text += h.text(", and times out at %s", w.deadline.Seconds())
+	}
+	if w.kind == model.ProblemPoll && len(s.Past) > 0 && !h.forAlerts {
+		if line := translation.LastLine(&s.Past[len(s.Past)-1]); line != "" {
+			text += h.text("; the last poll printed: %s", line)
+		}
+	}
+	return text
+}
+
+// addLongTask adds a running shard that has taken unusually long, and reports whether it has. It leaves out the jobs that
+// set their own limits, and those that are already reported as stalled.
+func (h *Health) addLongTask(c *collector, s *model.Shard) bool {
+	since := s.Current.StartedAt
+	if s.State != model.ShardRunning || h.Now < since.Add(minUnusual) {
+		return false
+	}
+	at, version := h.unusualAt(s.JobKey(), since), h.View.Version(s.JobKey(), s.Version)
+	if version == nil {
+		return false
+	}
+	outline, stats := version.Outline(), cmp.Or(h.View.Stats(s.JobKey()), &model.JobStats{})
+	unknown := at == 0
+	if unknown && outline.Repeat != 0 { // such a job is never due again, so it cannot be found to be stalled
+		at = since.Add(max(min(unusualFactor*outline.Repeat, intendedFor), unusualFactor*stats.LastTook))
+	}
+	hasLimit := outline.HasTimeout || outline.Expected != 0
+	if at == 0 || h.Now < at || hasLimit || stats.Stall != nil {
+		return false
+	}
+	c.add(model.SeverityWarning, func() api.Problem {
+		p := h.problemOfRun(model.ProblemLongTask, h.View.Run(s.RunID), since)
+		p.Text = h.text("task %s of job %s has been running since %s, although the job usually takes %s", s.Task, s.JobKey(), since.Seconds(), translation.Lasted(0, model.Time(stats.UsualTook)))
+		if unknown {
+			p.Text = h.text("task %s of job %s has been running since %s, and the job does not repeat until it ends", s.Task, s.JobKey(), since.Seconds())
+		}
+		return p
+	})
+	return true
+}
