@@ -50,6 +50,8 @@ type rig struct {
 	// conditions are the problems that nodes have.
 	conditions []model.Condition
 	cache      health.Cache
+	// monitor, if set, replaces those conditions.
+	monitor *health.Monitor
 	// elect changes the leader in a test that uses withWorkers.
 	elect func()
 }
@@ -114,7 +116,10 @@ func (r *rig) set(refuse, lose bool) {
 func (r *rig) notifier() *Notifier {
 	n := New(Config{
 		Node: "n1", Address: func() string { return "http://n1:7700" },
-		Conditions: func(context.Context) ([]model.Condition, map[string]bool) {
+		Conditions: func(ctx context.Context) ([]model.Condition, map[string]bool) {
+			if r.monitor != nil {
+				return r.monitor.Conditions(ctx)
+			}
 			r.mu.Lock()
 			defer r.mu.Unlock()
 			return append(r.failingReceivers(), r.conditions...), map[string]bool{"n1": true}

@@ -122,7 +122,7 @@ var allowed = map[string][]string{
 	"transport/httpapi/internal/limits":    {},
 	"transport/httpapi/internal/respond":   {"fsm/input", "transport/httpapi/internal/limits", "transport", "transport/api", "fsm/model"},
 	"transport/httpapi/internal/decode":    {"scheduling/cron", "transport/httpapi/internal/respond", "transport/api", "fsm/model", "fsm/input", "fsm/catalog"},
-	"transport/httpapi/internal/lookup":    {"transport/httpapi/internal/decode", "transport/httpapi/internal/respond", "transport/api/...", "scheduling/report", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
+	"transport/httpapi/internal/lookup":    {"transport/httpapi/internal/decode", "transport/httpapi/internal/respond", "transport/api/...", "scheduling/report", "scheduling/report/health", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
 	"transport/httpapi/internal/auth":      {"fsm/input", "transport/httpapi/internal/decode", "transport/httpapi/internal/limits", "transport/httpapi/internal/lookup", "transport/httpapi/internal/respond", "transport", "transport/api", "transport/clusterkey", "fsm", "fsm/model"},
 	"transport/httpapi/internal/oidc":      {"transport/httpapi/internal/limits", "transport/api", "fsm/model"},
 	"transport/httpapi/internal/signin":    append([]string{"transport/httpapi/internal/oidc"}, httpHandlers...),
@@ -132,7 +132,7 @@ var allowed = map[string][]string{
 	"transport/httpapi/internal/cluster":   append([]string{"scheduling/cron"}, httpHandlers...),
 	"transport/httpapi/internal/executors": httpHandlers,
 	"transport/httpapi/internal/events":    httpHandlers,
-	"transport/httpapi/internal/overview":  append([]string{"scheduling/cronspec"}, httpHandlers...),
+	"transport/httpapi/internal/overview":  httpHandlers,
 	"transport/httpapi/internal/history":   httpHandlers,
 	"transport/httpapi/internal/jobs":      append([]string{"scheduling/jobspec"}, httpHandlers...),
 	"transport/httpapi/internal/logs":      append([]string{"transport/httpapi/internal/linematch"}, httpHandlers...),
@@ -349,17 +349,32 @@ func TestImports(t *testing.T) {
 // TestClientsLinkNoRaft: a Go program that talks to a cluster, or reads job files, links nothing
 // of what replicates the state.
 func TestClientsLinkNoRaft(t *testing.T) {
-	cmd := exec.CommandContext(t.Context(), "go", "list", "-deps", "./transport/api", "./scheduling/jobspec", "./scheduling/cron")
+	for _, dependency := range dependencies(t, "./transport/api", "./scheduling/jobspec", "./scheduling/cron") {
+		if strings.HasPrefix(dependency, "github.com/hashicorp/raft") || dependency == path.Join(module, "fsm") {
+			t.Errorf("a client links %s", dependency)
+		}
+	}
+}
+
+// The notifier and the metrics must work without an HTTP server.
+func TestSchedulingAndMetricsLinkNoHTTPAPI(t *testing.T) {
+	for _, dependency := range dependencies(t, "./scheduling/...", "./cmd/rota/agent/metrics") {
+		if matches([]string{"transport/httpapi/..."}, within(dependency)) {
+			t.Errorf("scheduling or the metrics link %s", within(dependency))
+		}
+	}
+}
+
+// dependencies lists the packages that the given ones link, including themselves.
+func dependencies(t *testing.T, patterns ...string) []string {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), "go", append([]string{"list", "-deps"}, patterns...)...)
 	cmd.Dir = root
 	out, err := cmd.Output()
 	if err != nil {
 		t.Fatalf("go list: %v", err)
 	}
-	for dependency := range strings.FieldsSeq(string(out)) {
-		if strings.HasPrefix(dependency, "github.com/hashicorp/raft") || dependency == path.Join(module, "fsm") {
-			t.Errorf("a client links %s", dependency)
-		}
-	}
+	return strings.Fields(string(out))
 }
 
 // TestImportsAreFound: the rules notice what they are for.

@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/alerts"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
@@ -17,7 +18,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/security"
 )
 
-// The packages below internal/ declare these types, next to the code that uses them.
+// Other packages declare these types, next to the code that uses them.
 type (
 	// Access reports whether the cluster is secured and recognizes the key file's credential.
 	Access = auth.Access
@@ -26,7 +27,7 @@ type (
 	// Proposer writes commands to the log.
 	Proposer = pipeline.Proposer
 	// NoLeader describes since when, and why, a node knows no leader.
-	NoLeader = lookup.NoLeader
+	NoLeader = health.NoLeader
 	// Backups creates and restores backups.
 	Backups = cluster.Backups
 	// ReceiverTester sends a test message to a receiver.

@@ -7,11 +7,10 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/cluster"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/nodes"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/overview"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/security"
 )
@@ -48,8 +47,11 @@ type Config struct {
 	// Clock returns cluster time; it is put into commands.
 	Clock func() model.Time
 	// Waiting says what a shard that does not get on waits for; empty if it does
-	// get on, or nobody knows. It may be nil.
+	// get on, or nobody knows. It may be nil, and is not used if Monitor is set.
 	Waiting func(v *fsm.View) func(s *model.Shard) string
+	// Monitor provides the health of the cluster. The default is a new one with this Config's Store, Cluster, Clock,
+	// NodeName and Waiting.
+	Monitor *health.Monitor
 	// NodeID and NodeName are this node's.
 	NodeID, NodeName string
 	// Version is the program's.
@@ -90,9 +92,8 @@ type Config struct {
 // All methods must be safe for concurrent use.
 type Cluster interface {
 	pipeline.Cluster
-	lookup.Cluster
+	health.Cluster
 	cluster.Cluster
-	overview.Cluster
 	nodes.Cluster
 	security.Cluster
 }

@@ -69,12 +69,16 @@ func New(cfg Config) *API {
 // it uses.
 func (a *API) wire() {
 	cfg := &a.cfg
+	monitor := cfg.Monitor
+	if monitor == nil {
+		monitor = &health.Monitor{Store: cfg.Store, Cluster: cfg.Cluster, Clock: cfg.Clock, NodeName: cfg.NodeName, Waiting: cfg.Waiting}
+	}
 	p := pipeline.New(pipeline.Config{
 		Store: cfg.Store, Cluster: cfg.Cluster, Proposer: cfg.Proposer, Clock: cfg.Clock, Logger: cfg.Logger,
 		NodeName: cfg.NodeName, Advice: cfg.Advice, Access: cfg.Access, Origins: cfg.Origins, SignIn: cfg.SignIn.guardConfig(),
 		Forward: cfg.Forward, ForwardBundled: cfg.ForwardBundled, ForwardNode: cfg.ForwardNode,
 		Limits: a.limits, TokenUsed: cfg.TokenUsed, CallRefused: cfg.CallRefused,
-		Lookup: &lookup.Reader{Cluster: cfg.Cluster, Clock: cfg.Clock, Waiting: cfg.Waiting, Attempts: cfg.Attempts},
+		Lookup: &lookup.Reader{Monitor: monitor, Attempts: cfg.Attempts},
 	})
 	a.pipeline = p
 	a.alerts = &alerts.API{Pipeline: p, Tester: cfg.TestReceiver}
@@ -82,8 +86,8 @@ func (a *API) wire() {
 	a.apply = &apply.API{Pipeline: p, Review: cfg.Review}
 	a.cluster = &cluster.API{Pipeline: p, Cluster: cfg.Cluster, Backups: cfg.Backups}
 	a.events = &events.API{Pipeline: p}
-	a.overview = &overview.API{Pipeline: p, Cluster: cfg.Cluster}
-	a.history = &history.API{Pipeline: p, ProblemsOf: a.overview.ProblemsOf}
+	a.overview = &overview.API{Pipeline: p}
+	a.history = &history.API{Pipeline: p}
 	a.jobs = &jobs.API{Pipeline: p}
 	a.logs = &logs.API{Pipeline: p, NodeID: cfg.NodeID, Logs: cfg.Logs, Log: cfg.Log, Workers: cfg.Workers, Copies: cfg.Copies}
 	a.nodes = &nodes.API{Pipeline: p, Cluster: cfg.Cluster, Version: cfg.Version}
@@ -114,12 +118,10 @@ func (a *API) Refuse(w http.ResponseWriter, r *http.Request, err error) {
 // by error code.
 func (a *API) Refusals() map[string]uint64 { return a.pipeline.Refusals() }
 
-// Health returns the facts that GET /v1/health is based on. It queries the other nodes and takes
-// less than a second on a LAN.
-func (a *API) Health(ctx context.Context) *health.Health { return a.overview.Health(ctx) }
+// Health calls [health.Monitor.Health] of the API's monitor.
+func (a *API) Health(ctx context.Context) *health.Health { return a.pipeline.Lookup.Health(ctx) }
 
-// Conditions returns the problems that receivers can be notified of, and the names of the
-// nodes that report to the leader. On the leader it queries no other node.
+// Conditions calls [health.Monitor.Conditions] of the API's monitor.
 func (a *API) Conditions(ctx context.Context) ([]model.Condition, map[string]bool) {
-	return a.overview.Conditions(ctx)
+	return a.pipeline.Lookup.Conditions(ctx)
 }

@@ -32,6 +32,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -155,6 +156,7 @@ type Agent struct {
 	nodes        *nodeService
 	comparer     *replicas.Comparer
 	backups      *backups
+	monitor      *health.Monitor
 	autoBackup   *autobackup.Writer
 	reconciler   *membership.Reconciler
 	registrar    *registrar.Registrar

@@ -27,9 +27,9 @@ import (
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
@@ -136,15 +136,15 @@ func hasStopped(m membership.Member) bool {
 }
 
 // NoLeader returns since when this node has known no leader, and why if it is in no cluster.
-func (c *cluster) NoLeader() httpapi.NoLeader {
+func (c *cluster) NoLeader() health.NoLeader {
 	if id, _ := c.raft.Leader(); id != "" {
-		return httpapi.NoLeader{}
+		return health.NoLeader{}
 	}
 	since := c.raft.Raft().LastContact()
 	if since.IsZero() {
 		since = c.started
 	}
-	return httpapi.NoLeader{Since: since, Outside: c.gossip.Outside()}
+	return health.NoLeader{Since: since, Outside: c.gossip.Outside()}
 }
 
 // ReadIndex returns an index from which a read sees every acknowledged write.

@@ -8,7 +8,6 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
-	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/httpapi"
 )
 
@@ -17,7 +16,7 @@ func (a *Agent) newMetrics() *metrics.Exporter {
 	node := &nodeMetrics{a}
 	return metrics.New(metrics.Config{
 		Settings: a.cfg.Metrics, Store: a.store, Now: a.clock.Now, Role: node.role, Node: node.expose, Logger: a.logger,
-		Health: func(ctx context.Context) *health.Health { return a.web.api.Health(ctx) }, ScopeOf: httpapi.ScopeOf,
+		Health: a.monitor.Health, ScopeOf: httpapi.ScopeOf,
 	})
 }
 

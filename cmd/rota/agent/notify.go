@@ -20,12 +20,10 @@ import (
 func (a *Agent) newNotifier(log *slog.Logger) *notifier.Notifier {
 	return notifier.New(notifier.Config{
 		Store: a.store, Propose: a.proposer.Propose, Now: a.clock.Now, Wall: a.seams.Wall,
-		Exec:   a.executor.RunCommand,
-		Secret: a.security.OpenSecret,
-		Conditions: func(ctx context.Context) ([]model.Condition, map[string]bool) {
-			return a.web.api.Conditions(ctx)
-		},
-		Node: a.self.Name,
+		Exec:       a.executor.RunCommand,
+		Secret:     a.security.OpenSecret,
+		Conditions: a.monitor.Conditions,
+		Node:       a.self.Name,
 		Address: func() string {
 			if a.security.Link().Secured() {
 				return "https://" + a.self.HTTPAddr

@@ -34,6 +34,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling/executor"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport"
 )
 
@@ -80,6 +81,7 @@ func (a *Agent) open(ctx context.Context) error {
 	if err := a.openParts(ctx, clock); err != nil {
 		return errors.Join(err, http.Close())
 	}
+	a.monitor = &health.Monitor{Store: a.store, Cluster: a.cluster, Clock: a.clock.Now, NodeName: a.self.Name, Waiting: a.waiting}
 	a.openWeb(http)
 	return nil
 }

@@ -28,8 +28,8 @@ func messageLiterals(t *testing.T) map[string]bool {
 	health, _ := filepath.Glob("../../health/*.go")
 	why, _ := filepath.Glob("../../why*.go")
 	literals := map[string]bool{}
-	// The conditions of alerts are always in English.
-	health = slices.DeleteFunc(health, func(name string) bool { return filepath.Base(name) == "conditions.go" })
+	englishOnly := []string{"conditions.go", "nodevotes.go"} // the texts of alerts and of errors
+	health = slices.DeleteFunc(health, func(name string) bool { return slices.Contains(englishOnly, filepath.Base(name)) })
 	for _, name := range slices.Concat(health, why, []string{"../../waits.go", "values.go"}) {
 		if strings.HasSuffix(name, "_test.go") {
 			continue

@@ -6,14 +6,14 @@ import (
 	"context"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
 
 // Cluster controls cluster time and the autoscaler. Its methods must be safe for concurrent use.
 type Cluster interface {
-	lookup.Cluster
+	health.Cluster
 	// SetClock is called on the leader. It returns the log index of the change, or 0 for a dry
 	// run. An error is like those of Proposer.
 	SetClock(ctx context.Context, s api.SetClock) (change api.ClockChange, index uint64, err error)

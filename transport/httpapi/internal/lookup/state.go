@@ -64,21 +64,3 @@ func (a *Reader) PastOf(r *http.Request, s *report.State) (jobs model.Selector, 
 	past.To = min(past.End(), s.Now)
 	return jobs, past, cmp.Or(err, a.CheckNamed(s.View, jobs))
 }
-
-// NoLeader is what a node knows of the leader's absence.
-type NoLeader struct {
-	// Since is when the node last heard from a leader, or when it started. What it
-	// shows is as old as that.
-	Since time.Time
-	// Outside says what a node waits for, or needs, that is in no cluster yet.
-	Outside string
-}
-
-// WaitingIn returns what explains the wait of a shard; never nil.
-func (a *Reader) WaitingIn(v *fsm.View) func(*model.Shard) string {
-	if a.Waiting == nil {
-		return func(*model.Shard) string { return "" }
-	}
-	waiting := a.Waiting(v.Whole()) // the work of other namespaces takes room too
-	return func(s *model.Shard) string { return v.Scope().HideHolders(waiting(s)) }
-}

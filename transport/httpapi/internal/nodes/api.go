@@ -6,14 +6,14 @@ import (
 	"context"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
 
 // Cluster manages the members of the Raft group. Its methods must be safe for concurrent use.
 type Cluster interface {
-	lookup.Cluster
+	health.Cluster
 	// CaughtUp reports whether this node has applied, or will in a moment, what it
 	// knows to be committed, and has heard from a leader not long ago.
 	CaughtUp() bool

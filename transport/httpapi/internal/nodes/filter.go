@@ -10,9 +10,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -43,7 +43,7 @@ func filterOf(q url.Values) (*filter, error) {
 }
 
 // matches applies all conditions except attention, which needs the node's full row.
-func (f *filter) matches(n *model.Node, states *lookup.NodeStates) bool {
+func (f *filter) matches(n *model.Node, states *health.NodeStates) bool {
 	status, health := states.StatusOf(n)
 	return (f.role == "" || n.Worker == (f.role == api.NodeRoleWorker)) &&
 		(f.region == "" || n.Region == f.region) &&

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
@@ -23,8 +24,8 @@ type Cluster interface {
 	// IsLeader reports whether this node takes writes: it leads, and has applied
 	// everything that was committed before its term.
 	IsLeader() bool
-	// NoLeader is described at lookup.Cluster.
-	NoLeader() lookup.NoLeader
+	// NoLeader is described at health.Cluster.
+	NoLeader() health.NoLeader
 	// ReadIndex is called on the leader. It returns an index such that a replica
 	// which has applied it shows every write that was acknowledged before the
 	// call: it notes the commit index and then has a quorum confirm that this

@@ -3,13 +3,13 @@
 package security
 
 import (
-	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
 
 // Cluster reports the current leader. Its methods must be safe for concurrent use.
 type Cluster interface {
-	lookup.Cluster
+	health.Cluster
 	// IsLeader is described at pipeline.Cluster.
 	IsLeader() bool
 }
