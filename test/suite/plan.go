@@ -25,7 +25,6 @@ var (
 	// computing are the packages of longComputations.
 	computing = []string{
 		"./cmd/rota/cli", "./scheduling/cron", "./scheduling", "./transport/httpapi", "./cmd/rota/agent/raftnode", "./membership", "./scheduling/executor",
-		"./cmd/rota/agent",
 	}
 	// notUnit are all packages whose tests are not unit tests.
 	notUnit = slices.Concat(system, virtual, cross)
@@ -50,7 +49,7 @@ var (
 	longComputations = []string{
 		"TestFilesTooLargeForOneApply", "TestPutJobsRefuses", "TestBitFlips", "TestTableIsBoundedAndForgets",
 		"TestMovesAgreeWithAWalkOverTheDays", "TestCalendarEditsAtRandom", "TestTwoYearsOfDaylightSaving", "TestASliceDecidesLikeTheFullStore",
-		"TestLargeResponseTakesConstantMemory", "TestServerAcceptsAJobWithTheMostTasks",
+		"TestLargeResponseTakesConstantMemory",
 	}
 	// podmanTests start real containers. The quick suite leaves them to the race suite.
 	podmanTests = []string{
