@@ -51,15 +51,15 @@ BUILDFLAGS         := -trimpath -gcflags=all=-dwarf=false
 export CGO_ENABLED := $(if $(filter -race,$(TESTFLAGS)),1,0)
 export GOFLAGS     := $(BUILDFLAGS) $(filter-out $(BUILDFLAGS),$(shell $(GO) env GOFLAGS))
 
-##@ Work
+##@ Build and run
 
 .PHONY: help
-help: ## show this list
+help: ## show this list of targets
 	@awk 'BEGIN {FS = ":.*## "} /^##@/ {printf "\n%s\n", substr($$0, 5)} \
 	  /^[a-z0-9-]+:.*## / {printf "  %-12s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: demo
-demo: build ## run three servers with example jobs until Ctrl-C
+demo: build ## run three servers with example jobs until you press Ctrl-C
 	@exec bin/rota dev --demo
 
 # The suites depend on "compile", which only fills the build cache. Their concurrent stages would
@@ -91,11 +91,11 @@ build compile:
 	}
 
 .PHONY: env
-env: ## print the settings with which a plain go command shares these builds: eval "$(make env)"
+env: ## print the settings that let go commands reuse the builds of make; use as eval "$(make env)"
 	@echo "export CGO_ENABLED=$$CGO_ENABLED GOFLAGS='$$GOFLAGS'"
 
 .PHONY: ui
-ui: $(NPM_STAMP) ## bundle the web page into transport/httpapi/ui/dist, which is committed
+ui: $(NPM_STAMP) ## bundle the web UI into transport/httpapi/ui/dist; commit the result
 	cd $(UI) && $(GO) run ./build
 
 %/node_modules/.package-lock.json: %/package-lock.json
@@ -108,30 +108,30 @@ dist: ## build the files of a release in dist/: packages, images, clients, compo
 	  IMAGE='$(IMAGE)' DIST='$(DIST)' TZDATA='$(TZDATA)' cmd/rota/dist/build.sh
 
 .PHONY: screenshots
-screenshots: ## photograph the web UI of rota dev --demo into docs/images; needs chromium
+screenshots: ## take the screenshots in docs/images from rota dev --demo; needs Chromium
 	ROTA_SCREENSHOTS=$(CURDIR)/docs/images $(GO) test -count=1 -v -run '^TestDemo$$' ./test/browser
 
 .PHONY: golden
-golden: ## write the golden files and docs/cli.md anew; look at the diff before committing it
+golden: ## regenerate the golden files and docs/cli.md; review the diff before you commit it
 	@for pkg in $$(grep -rl --exclude-dir=node_modules --include='*_test.go' 'flag.Bool("update"' . | xargs -n1 dirname | sort -u); do
 	  $(GO) test "$$pkg" -update
 	done
 
 .PHONY: clean
-clean: ## remove what the other targets made
+clean: ## remove bin, dist and cover.out
 	rm -rf bin dist cover.out
 
-##@ Checks
+##@ Test and check
 
 SUITE = test/suite/delegate.sh $(GO) run ./test/suite $(SUITEFLAGS)
 
 # test/suite/plan.go lists the stages of each suite.
 .PHONY: test
-test: compile ## the quick suite: unit tests, short model and simulator, one real cluster; needs no root
+test: compile ## run the unit tests, short runs of the model and the simulator, and one real cluster; needs no root
 	@$(SUITE) quick -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
 .PHONY: test-race
-test-race: ## the tests with concurrency, under the race detector; needs gcc
+test-race: ## run the concurrent tests under the race detector; needs gcc
 	$(SUITE) race -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
 .PHONY: test-cross
@@ -139,36 +139,36 @@ test-cross: ## type-check and vet the clients for macOS and Windows
 	$(SUITE) cross -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
 .PHONY: test-system
-test-system: compile ## the system suite: real clusters, namespaces, packages, browser, one guest; run make deps first
+test-system: compile ## test real clusters, network faults, packages, the browser and one virtual machine; run make deps first
 	$(SUITE) system -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
 .PHONY: e2e
-e2e: ## the tests with real clusters at full length: minutes of load
+e2e: ## run the tests of real clusters at full size, which takes much longer than make test-system
 	ROTA_LONG=1 $(SUITE) custom -p 1 -count=1 -timeout 90m $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e ./test/install
 
 .PHONY: browser
-browser: ## the tests of the web page in chromium, at full length
+browser: ## run the tests of the web UI in Chromium at full size
 	ROTA_LONG=1 $(SUITE) custom -count=1 -timeout 120m $(TESTFLAGS) ./test/browser
 
 .PHONY: machines
-machines: ## install the package on booted Debian machines under QEMU; run make deps first
+machines: ## test the package on Debian virtual machines under QEMU; run make deps first
 	$(SUITE) custom -count=1 -timeout 4h $(TESTFLAGS) ./test/machines
 
 .PHONY: model
-model: ## search the model of the protocol, then leave out each of its rules in turn
+model: ## check the model of the protocol, and check that it fails without each of its rules
 	$(GO) run ./test/model/check -seconds 6
 	$(GO) test -count=1 -v -run TestEachRuleIsNeeded ./test/model
 
 .PHONY: sim
-sim: ## the simulator's long scenes, and thousands of random schedules
+sim: ## run the long scenarios of the simulator, and 2,000 random schedules of faults
 	ROTA_SIM=long ROTA_SIM_SEEDS=$${ROTA_SIM_SEEDS:-2000} $(GO) test -count=1 -timeout 120m $(TESTFLAGS) ./test/sim
 
 .PHONY: mutants
-mutants: ## break the program on purpose, one promise at a time; a test must notice each
+mutants: ## insert deliberate bugs one at a time, and check that a test catches each
 	GOGC=400 $(GO) run ./test/mutants $(MUTANTS)
 
 .PHONY: failpoints
-failpoints: ## a hundred kills of agents at chosen places, several minutes
+failpoints: ## kill agents at chosen points in the code, and check that they recover; takes several minutes
 	$(GO) test -count=1 -timeout 60m -run '$(KILLS)' $(TESTFLAGS) ./test/e2e
 
 # An older program, for the scenario of an upgrade: how many commits back.
@@ -176,7 +176,7 @@ CHAOS       ?= 30m
 CHAOS_BACK  ?= 20
 
 .PHONY: chaos
-chaos: ## break real clusters in every way for CHAOS (30m); CHAOS_SEED=n repeats an order
+chaos: ## inject faults into real clusters for CHAOS (default 30m); set CHAOS_SEED to repeat a run
 	old=$$(mktemp -d)
 	trap 'rm -rf "$$old"' EXIT
 	if git rev-parse -q --verify HEAD~$(CHAOS_BACK) >/dev/null; then
@@ -187,13 +187,13 @@ chaos: ## break real clusters in every way for CHAOS (30m); CHAOS_SEED=n repeats
 	CHAOS=$(CHAOS) $(GO) test -count=1 -v -timeout 12h $(TESTFLAGS) ./test/chaos
 
 .PHONY: cover
-cover: ## coverage of everything but the tests that start processes, in cover.out
+cover: ## write the test coverage to cover.out, excluding the suites that start processes
 	$(GO) test -short -coverpkg=./... -coverprofile=cover.out $$($(GO) list ./... | grep -vE '/test/(e2e|chaos|bench|install|browser|machines)$$')
 	$(GO) tool cover -func=cover.out | tail -1
 
 # golangci-lint includes go vet and staticcheck; see .golangci.yml.
 .PHONY: lint
-lint: ## gofmt, golangci-lint, actionlint and go mod tidy; with npm also tsc, eslint and prettier
+lint: ## run gofmt, golangci-lint, actionlint and go mod tidy; also tsc, eslint and prettier if npm is installed
 	@echo "== gofmt"
 	unformatted=$$(find . -name node_modules -prune -o -name '*.go' -type f -exec gofmt -l {} +)
 	if [ -n "$$unformatted" ]; then echo "not formatted, run gofmt -w:"; echo "$$unformatted"; exit 1; fi
@@ -208,12 +208,12 @@ lint: ## gofmt, golangci-lint, actionlint and go mod tidy; with npm also tsc, es
 	  $(MAKE) --no-print-directory -s $(NPM_STAMP)
 	  (cd $(UI) && npm run --silent lint)
 	else
-	  echo "== npm is not installed: the web page's tsc, eslint and prettier are skipped"
+	  echo "== npm is not installed: skipping tsc, eslint and prettier for the web UI"
 	fi
 
 # It exits with 3 for a finding, and with 1 for whatever else went wrong.
 .PHONY: vuln
-vuln: ## look for known vulnerabilities that the code reaches; VULNDB is where they are listed
+vuln: ## check the code for known vulnerabilities, using the database at VULNDB
 	@echo "== govulncheck"
 	dir=$$(mktemp -d)
 	trap 'rm -rf "$$dir"' EXIT
@@ -222,7 +222,7 @@ vuln: ## look for known vulnerabilities that the code reaches; VULNDB is where t
 	timeout 5m "$$dir/govulncheck" -db "$(VULNDB)" ./... 2>"$$dir/errors" || status=$$?
 	cat "$$dir/errors" >&2
 	if [ $$status = 124 ] || grep -q '^govulncheck: fetching vulnerabilities' "$$dir/errors"; then
-	  echo "NOT CHECKED for known vulnerabilities: $(VULNDB) cannot be reached from here. VULNDB= names a copy." >&2
+	  echo "NOT CHECKED for known vulnerabilities: $(VULNDB) cannot be reached from here. Set VULNDB to a local copy." >&2
 	  exit 0
 	fi
 	exit $$status
@@ -237,22 +237,22 @@ fuzz: ## run every fuzz target for FUZZTIME each (default 30s)
 	done
 
 .PHONY: bench
-bench: ## measure whole clusters beside the previous release; BENCH selects tests
+bench: ## measure whole clusters and compare them with the previous release; BENCH selects tests
 	ROTA_BENCH=full $(GO) test -count=1 -v -timeout 4h -run '$(BENCH)' $(TESTFLAGS) ./test/bench
 
 # The network namespace has only loopback. The PID namespace ends the processes that a killed Nomad agent leaves behind.
 .PHONY: bench-peers
-bench-peers: build ## measure rota beside Nomad; needs root and nomad; BENCH selects measurements
+bench-peers: build ## compare rota with Nomad; needs root and nomad; BENCH selects measurements
 	@[ "$$(id -u)" = 0 ] || { echo "make bench-peers creates namespaces, so run it as root" >&2; exit 1; }
 	ROTA_BENCH=peers ROTA_BIN=$(CURDIR)/bin/rota $(GO) test -count=1 -v -timeout 2h -run '^TestPeers$$/($(BENCH))' \
 	  -exec 'unshare --net --pid --mount-proc --kill-child' $(TESTFLAGS) ./test/bench
 
 .PHONY: microbench
-microbench: ## growth with size, COUNT times for benchstat; ROTA_BENCH=million adds the largest
+microbench: ## run the Go benchmarks COUNT times, for benchstat; ROTA_BENCH=million adds the largest sizes
 	$(GO) test -run '^$$' -bench '$(BENCH)' -count $(COUNT) -benchtime $(BENCHTIME) -timeout 6h ./fsm ./scheduling ./scheduling/placement ./scheduling/cron ./scheduling/jobspec
 
 .PHONY: deps
-deps: ## fetch Go modules and npm packages; as root, also install the Debian packages that tests use
+deps: ## download Go modules and npm packages; as root, also install the programs that the tests need
 	@$(GO) mod download
 	# Some tests make network namespaces, install packages, play an Ansible role, run the manual's
 	# scripts, drive a browser and run Prometheus and nginx: a bare machine may lack the tools.
@@ -278,7 +278,7 @@ deps: ## fetch Go modules and npm packages; as root, also install the Debian pac
 	    printf '#!/bin/sh\nexit 101\n' >$$policy && chmod +x $$policy
 	  fi
 	  if [ -n "$$tools$$servers" ]; then
-	    apt-get update -qq && apt-get install -y -qq --no-install-recommends $$tools $$servers || echo "these could not all be installed:$$tools$$servers"
+	    apt-get update -qq && apt-get install -y -qq --no-install-recommends $$tools $$servers || echo "some of these packages could not be installed:$$tools$$servers"
 	  fi
 	  for name in $$servers; do
 	    update-rc.d $$name disable || true
@@ -292,12 +292,12 @@ deps: ## fetch Go modules and npm packages; as root, also install the Debian pac
 	    micromamba create -q -y -p /usr/local/lib/rota-$$package -c conda-forge --override-channels $$package &&
 	      ln -sf /usr/local/lib/rota-$$package/bin/$$program /usr/local/bin/$$program || true
 	  fi
-	  type $$program >/dev/null 2>&1 || echo "no $$program: the tests that need it are skipped; install $$package, or install micromamba and run make deps as root"
+	  type $$program >/dev/null 2>&1 || echo "$$program is not installed: the tests that need it are skipped; install $$package, or install micromamba and run make deps as root"
 	done
-	type "$$chromium" >/dev/null 2>&1 || echo "no chromium: the tests of the web page in a browser are left out"
-	type prometheus promtool >/dev/null 2>&1 || echo "no prometheus: the tests of the alert rules are left out"
+	type "$$chromium" >/dev/null 2>&1 || echo "chromium is not installed: the browser tests of the web UI are skipped"
+	type prometheus promtool >/dev/null 2>&1 || echo "prometheus is not installed: the tests of the alert rules are skipped"
 	if command -v npm >/dev/null; then
 	  $(MAKE) --no-print-directory -s $(NPM_STAMP) $(XXL_STAMP)
 	else
-	  echo "no npm: the XXL-JOB executor, the web page's unit tests, its budget, axe, and the comparison of its bundle with its sources are left out"
+	  echo "npm is not installed: the tests that need it are skipped (the XXL-JOB executor, and the web UI's unit tests, size budget, accessibility and bundle)"
 	fi
