@@ -213,7 +213,7 @@ func (g *Gossip) RunBootstrap(ctx context.Context, hasState func() bool, found f
 			g.logDecision(decision, err)
 		} else if time.Since(at) >= bootstrapRemind {
 			at = time.Now()
-			g.log.Warn("this node is in no cluster yet", "reason", said)
+			g.log.Warn("this node is in no cluster yet; still waiting to create or join one", "reason", said)
 		}
 		if decision.Action == BootstrapFound {
 			if err := found(decision.Configuration); err != nil {
@@ -248,12 +248,12 @@ func (g *Gossip) Outside() string {
 
 func (g *Gossip) logDecision(d BootstrapDecision, err error) {
 	if err != nil {
-		g.log.Error("the cluster cannot be founded", "error", err)
+		g.log.Error("cannot create the cluster; waiting until the cause is fixed", "error", err)
 		return
 	}
 	if d.Stuck {
-		g.log.Warn("this node is in no cluster", "reason", d.Reason)
+		g.log.Warn("this node is in no cluster, and cannot create or join one until the cause is fixed", "reason", d.Reason)
 		return
 	}
-	g.log.Info("bootstrap", "action", string(d.Action), "reason", d.Reason)
+	g.log.Info("decided how this node enters a cluster", "action", string(d.Action), "reason", d.Reason)
 }

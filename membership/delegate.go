@@ -99,7 +99,7 @@ func (d *delegate) NotifyUpdate(n *memberlist.Node) { d.record(n) }
 func (d *delegate) record(n *memberlist.Node) {
 	said, err := decodeMeta(n.Meta)
 	if err != nil { // NotifyAlive has refused it before
-		d.log.Warn("ignoring a node with unreadable metadata", "peer", n.Name, "error", err)
+		d.log.Warn("ignoring a node whose gossip metadata cannot be read; check that it runs a compatible version of rota", "peer", n.Name, "error", err)
 		return
 	}
 	d.table.alive(n, said, time.Now())
@@ -125,14 +125,14 @@ func (d *delegate) NotifyConflict(existing, other *memberlist.Node) {
 		return // old news of where it was
 	case d.runs != nil && !d.runs(other.Name):
 		if d.table.follow(other, said, time.Now()); m.Addr != other.Address() {
-			d.log.Info("a node has moved", "name", said.Name, "id", other.Name, "from", m.Addr, "to", other.Address())
+			d.log.Info("a node has a new address", "name", said.Name, "id", other.Name, "from", m.Addr, "to", other.Address())
 		}
 		return
 	}
 	if !d.lasts(existing.Name, time.Now()) || !d.shouldLogClash(existing.Name, time.Now()) {
 		return
 	}
-	d.log.Error("one node id at two addresses: either the node has just moved, or a data directory was copied; a copy must be emptied before it starts",
+	d.log.Error("two addresses use the same node ID; unless the node has just moved, its data directory was copied: stop the copy, and empty its data directory",
 		"id", existing.Name, "known", existing.Address(), "other", other.Address())
 }
 

@@ -217,7 +217,7 @@ func (g *Gossip) announce(change func(*meta), wait time.Duration) error {
 		return err
 	}
 	if err := g.list.UpdateNode(wait); err != nil {
-		g.log.Debug("metadata still on its way", "reason", err)
+		g.log.Debug("this node's gossip metadata has not been broadcast yet; it stays queued", "reason", err)
 	}
 	return nil
 }

@@ -183,7 +183,7 @@ func withEarlier(addrs, earlier []netip.AddrPort) []netip.AddrPort {
 func (n *names) explain(l *lookup) {
 	if text := l.err.Error(); text != l.logged || time.Since(l.loggedAt) > logNameAgain {
 		l.logged, l.loggedAt = text, time.Now()
-		n.log.Warn("a name of the join list, or a host behind it, leads nowhere yet; trying on: correct --join or what DNS says, or give IP addresses",
+		n.log.Warn("cannot resolve a name in the join list; trying again; if this persists, correct --join or the DNS records, or use IP addresses",
 			"name", l.host, "error", text)
 	}
 }

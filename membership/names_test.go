@@ -72,7 +72,7 @@ func TestNameThatLeadsNowhere(t *testing.T) {
 	}
 	cancel()
 	<-done
-	if text := logs.String(); strings.Count(text, "leads nowhere") != 1 || !strings.Contains(text, "name=none.test") {
+	if text := logs.String(); strings.Count(text, "cannot resolve a name") != 1 || !strings.Contains(text, "name=none.test") {
 		t.Errorf("log: %s", text)
 	}
 }

@@ -74,7 +74,7 @@ func (d *delegate) refuseStranger(n *memberlist.Node) error {
 	m := Member{ID: n.Name, Name: said.Name, Addr: n.Address(), Attributes: said.Attributes}
 	d.strangers.note(m)
 	if d.shouldLogClash(said.Cluster, time.Now()) {
-		d.log.Warn("a node of another cluster is kept out; if it is not meant to be near, correct the --join that names it, or the one on its side",
+		d.log.Warn("ignoring a node of another cluster; if this is unexpected, correct --join on that node, or on the nodes that list its address",
 			"name", m.Name, "address", m.Addr, "its_cluster", m.Cluster, "cluster", own.Cluster)
 	}
 	return otherCluster(own.Cluster, m)

@@ -45,7 +45,7 @@ func (g *Gossip) explain(seeds []string) (first string) {
 		first = cmp.Or(first, err.Error())
 		if g.explained[seed] != err.Error() {
 			g.explained[seed] = err.Error()
-			g.log.Warn("cannot join", "peer", seed, "error", err)
+			g.log.Warn("cannot join the cluster through a peer; trying again", "peer", seed, "error", err)
 		}
 	}
 	return first

@@ -148,7 +148,7 @@ func (r *Reconciler) Run(ctx context.Context) error {
 	for {
 		members, changed := r.cfg.Members.Watch()
 		if err := r.pass(ctx, members); err != nil && ctx.Err() == nil {
-			r.log.Warn("raft configuration not reconciled; trying again", "error", err)
+			r.log.Warn("cannot update the servers of the Raft configuration; trying again", "error", err)
 			changed = nil // at the next tick, not at once
 		}
 		select {

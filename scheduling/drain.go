@@ -35,6 +35,7 @@ func (l *Leader) evict(ctx context.Context, v *fsm.View, n *model.Node) {
 	if len(items) == 0 {
 		return
 	}
-	l.Logger.Info("ending what still runs on a node", "peer", n.Name, "status", n.Status, "attempts", len(items))
-	l.commit(ctx, model.OpEvictShards, fsm.EvictShards{At: l.Clock.Now(), Items: items}, "work was not ended; trying again", "peer", n.Name)
+	l.Logger.Info("the drain of a node has reached its deadline; stopping the attempts that still run there", "peer", n.Name, "status", n.Status, "attempts", len(items))
+	l.commit(ctx, model.OpEvictShards, fsm.EvictShards{At: l.Clock.Now(), Items: items},
+		"cannot stop the attempts of a node whose drain has reached its deadline; trying again", "peer", n.Name)
 }

@@ -60,9 +60,9 @@ func (l *Leader) clearFaults(ctx context.Context) {
 		case n.Fault == nil:
 			continue
 		case n.Status == model.NodeFaulty && !v.MayBeFaulty(-restored):
-			l.Logger.Warn("a faulty node is in use again: other nodes have gone, and most would be faulty", "peer", n.Name)
+			l.Logger.Warn(`a faulty node gets work again, because too few other nodes are left; check it with "rota doctor"`, "peer", n.Name)
 		case probe != nil && probe.Error == "" && now >= n.Fault.NotBefore:
-			l.Logger.Info("starts work on a node again", "peer", n.Name)
+			l.Logger.Info("a node can start processes again; clearing its fault", "peer", n.Name)
 		default:
 			continue
 		}
@@ -70,7 +70,7 @@ func (l *Leader) clearFaults(ctx context.Context) {
 			restored++
 		}
 		decisions.start(func() {
-			l.commit(ctx, model.OpClearFault, fsm.ClearFault{At: now, ID: n.ID, Fault: n.Fault.Index}, "a node's fault was not cleared; trying again", "peer", n.Name)
+			l.commit(ctx, model.OpClearFault, fsm.ClearFault{At: now, ID: n.ID, Fault: n.Fault.Index}, "cannot clear the fault of a node; trying again", "peer", n.Name)
 		})
 	}
 }
@@ -88,10 +88,11 @@ func (l *Leader) markFaults(ctx context.Context, after string) (resumeAfter stri
 		}
 		if worked := startsElsewhere(v, n.Fault); len(worked) > 0 {
 			marked++
-			l.Logger.Warn("node is faulty: its starts fail, and those of others work", "peer", n.Name, "reason", n.Fault.Reason, "probe", probe.Error)
+			l.Logger.Warn("node is faulty: it cannot start tasks that other nodes can; it gets no work until a trial start succeeds",
+				"peer", n.Name, "reason", n.Fault.Reason, "probe", probe.Error)
 			cmd := fsm.MarkFaulty{At: l.Clock.NowIn(v), ID: n.ID, Fault: probe.Fault, ProbeError: probe.Error, Worked: worked}
 			decisions.start(func() {
-				l.commit(ctx, model.OpMarkFaulty, cmd, "a node was not marked as faulty; trying again", "peer", n.Name)
+				l.commit(ctx, model.OpMarkFaulty, cmd, "cannot mark a node as faulty; trying again", "peer", n.Name)
 			})
 		}
 		if searches++; searches == maxProofSearches {

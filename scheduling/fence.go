@@ -45,7 +45,7 @@ func (l *Leader) fence(ctx context.Context) error {
 			next[n.ID] = l.Clock.Mono() + int64(pause)*int64(l.Timing.Heartbeat)
 			if err != nil && ctx.Err() == nil && said[n.ID] != err.Error() {
 				said[n.ID] = err.Error()
-				l.Logger.Log(ctx, level, "a lost node was not fenced, so its work waits until it has surely ended by itself; trying again", "peer", n.Name, "error", err)
+				l.Logger.Log(ctx, level, "a lost node was not fenced, so its attempts are replaced only after their stop_after time has passed; trying again", "peer", n.Name, "error", err)
 			}
 		}
 	}
@@ -116,7 +116,7 @@ func (l *Leader) fenceNode(ctx context.Context, n *model.Node, life uint64) erro
 	if err := l.Verify(ctx); err != nil { // a leader that was deposed must not end what works
 		return fmt.Errorf("this node may lead no more: %w", err)
 	}
-	l.Logger.Warn("fencing a lost node", "peer", n.Name)
+	l.Logger.Warn("fencing a lost node: running the fence command, so that its attempts can be replaced sooner", "peer", n.Name)
 	began := l.Clock.Mono()
 	if err := l.Fence(ctx, n); err != nil {
 		return err
@@ -128,6 +128,6 @@ func (l *Leader) fenceNode(ctx context.Context, n *model.Node, life uint64) erro
 	if _, _, err := l.Proposer.Propose(ctx, model.OpConfirmDead, fsm.ConfirmDead{At: at, ID: n.ID, Life: life, By: "its fence"}); err != nil {
 		return err
 	}
-	l.Logger.Warn("a lost node was fenced; its work goes elsewhere", "peer", n.Name)
+	l.Logger.Warn("a lost node was fenced; its attempts are replaced on other nodes", "peer", n.Name)
 	return nil
 }

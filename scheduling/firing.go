@@ -193,7 +193,7 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 		s, err := f.evaluate(p, cur)
 		switch {
 		case err != nil:
-			f.Logger.Error("schedule cannot be evaluated; it does not fire", "job", key, "schedule", cur.Schedule, "error", err)
+			f.Logger.Error("schedule cannot be evaluated; it starts no runs until the cause is fixed", "job", key, "schedule", cur.Schedule, "error", err)
 			f.reportSchedule(cur, err)
 			f.broken[keyOf(cur)] = p.now.Add(model.Duration(brokenPause))
 		case s != nil && s.move != nil:
@@ -306,7 +306,7 @@ func hasActive(v *fsm.View, job model.JobKey) bool {
 // propose commits decisions, and remembers those that were refused for now.
 func (f *firer) propose(ctx context.Context, decisions []fsm.FireDecision) {
 	now := f.Clock.Now()
-	value, ok := f.commit(ctx, model.OpDecideFires, fsm.DecideFires{At: now, Decisions: decisions}, "fires were not committed; trying again", "fires", len(decisions))
+	value, ok := f.commit(ctx, model.OpDecideFires, fsm.DecideFires{At: now, Decisions: decisions}, "cannot record the runs that are due; trying again", "fires", len(decisions))
 	if !ok {
 		return
 	}
@@ -315,7 +315,7 @@ func (f *firer) propose(ctx context.Context, decisions []fsm.FireDecision) {
 			continue
 		}
 		d := &decisions[i]
-		f.Logger.Debug("fire refused", "job", d.Job, "instant", d.Instant, "error", err)
+		f.Logger.Debug("the decision about a scheduled time was refused, because the state has changed", "job", d.Job, "instant", d.Instant, "error", err)
 		f.later[scheduleKey{d.Job, d.Version, d.Schedule}] = now.Add(model.Duration(retryPause))
 	}
 }

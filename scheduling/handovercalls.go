@@ -19,8 +19,9 @@ func (l *Leader) handOverCalls(ctx context.Context) {
 			continue
 		}
 		if items := l.successors(v, n, "taken over from node "+n.Name+", which "+why); len(items) > 0 {
-			l.Logger.Info("handing calls over to other servers", "peer", n.Name, "attempts", len(items), "reason", why)
-			l.commit(ctx, model.OpHandOverCalls, fsm.HandOverCalls{At: l.Clock.Now(), From: n.ID, Items: items}, "calls were not handed over; trying again", "peer", n.Name)
+			l.Logger.Info("transferring a server's calls of XXL-JOB executors to other servers", "peer", n.Name, "attempts", len(items), "reason", why)
+			l.commit(ctx, model.OpHandOverCalls, fsm.HandOverCalls{At: l.Clock.Now(), From: n.ID, Items: items},
+				"cannot transfer a server's calls of XXL-JOB executors; trying again", "peer", n.Name)
 		}
 	}
 }

@@ -126,7 +126,7 @@ func (l *Leader) markGone(ctx context.Context, n *model.Node) {
 	if status == "" {
 		return
 	}
-	l.Logger.Warn("node is gone", "peer", n.Name, "status", status, "silent", l.lastContact(n.ID))
+	l.Logger.Warn("a node has left or has been unreachable for a long time; changing its status, so that it gets no work", "peer", n.Name, "status", status, "silent", l.lastContact(n.ID))
 	l.commit(ctx, model.OpSetNodeStatus, fsm.SetNodeStatus{At: l.Clock.Now(), ID: n.ID, Status: status, By: "cluster", Seen: n.ModifyIndex},
-		"a node's status was not changed; trying again", "peer", n.Name)
+		"cannot change the status of a node; trying again", "peer", n.Name)
 }

@@ -38,7 +38,7 @@ func (l *Leader) nextPauseEnd(v *fsm.View) (end model.Time, resume func(context.
 func (l *Leader) endOwnPause(ctx context.Context, job *model.Job) {
 	l.Logger.Info("ending a timed pause", "job", job.Key(), "until", job.PausedUntil)
 	cmd := fsm.SetPaused{At: l.Clock.Now(), Job: job.Key(), Until: job.PausedUntil}
-	l.commit(ctx, model.OpSetPaused, cmd, "a timed pause was not ended; trying again", "job", job.Key())
+	l.commit(ctx, model.OpSetPaused, cmd, "cannot end a pause whose time has passed; trying again", "job", job.Key())
 }
 
 // endBulkPause resumes the jobs of a pause. The pause stays in the settings until the last command, so the work is
@@ -48,7 +48,7 @@ func (l *Leader) endBulkPause(ctx context.Context, p *model.Pause) {
 	cmd := fsm.PauseMany{Scope: p.PauseScope, Binding: p.Binding, Until: p.Until}
 	for {
 		cmd.At = l.Clock.Now()
-		value, _ := l.commit(ctx, model.OpPauseMany, cmd, "a timed pause was not ended; trying again", "jobs", p.String())
+		value, _ := l.commit(ctx, model.OpPauseMany, cmd, "cannot end a pause whose time has passed; trying again", "jobs", p.String())
 		progress, _ := value.(fsm.PauseProgress)
 		if progress.Next == (model.JobKey{}) {
 			return

@@ -113,7 +113,7 @@ func (l *Leader) commitPlan(ctx context.Context, p *placement.Plan) {
 	now := l.Clock.Now()
 	refused := false
 	commit := func(op model.Opcode, command any) {
-		value, _ := l.commit(ctx, op, command, "placement was not committed; trying again")
+		value, _ := l.commit(ctx, op, command, "cannot record the assignment of work to nodes; trying again")
 		refused = refused || slices.ContainsFunc(itemErrors(value), func(err error) bool { return err != nil && !errors.Is(err, fsm.ErrEntryFull) })
 	}
 	displace := func(kind fsm.DisplaceKind, items []model.AttemptRef, reason string) {

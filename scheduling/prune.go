@@ -102,7 +102,7 @@ func (l *Leader) forgetDeleted(ctx context.Context, keep int) {
 		jobs = append(jobs, job.Key())
 	}
 	if excess := len(jobs) - keep; excess > 0 {
-		l.Logger.Warn("too many deleted jobs have a history; that of the oldest is dropped", "jobs", excess, "kept", keep)
+		l.Logger.Warn("too many deleted jobs still have a history; removing the history of the oldest ones", "jobs", excess, "kept", keep)
 		l.pruneJobs(ctx, jobs[:excess], true)
 	}
 }
@@ -114,7 +114,7 @@ func (l *Leader) pruneJobs(ctx context.Context, jobs []model.JobKey, forget bool
 		if forget {
 			cmd.Jobs, cmd.Forget = nil, cmd.Jobs
 		}
-		value, _ := l.commit(ctx, model.OpPruneHistory, cmd, "history was not pruned; trying again in a minute")
+		value, _ := l.commit(ctx, model.OpPruneHistory, cmd, "cannot remove old runs from the history; trying again in a minute")
 		done, ok := value.(int)
 		if !ok {
 			return
@@ -144,7 +144,7 @@ func (l *Leader) countRows(ctx context.Context) {
 		}
 	}
 	for some := range slices.Chunk(counts, pruneBatch) {
-		l.commit(ctx, model.OpPruneHistory, fsm.PruneHistory{At: l.Clock.Now(), Counts: some}, "rows of the ledger were not counted; trying again in a minute")
+		l.commit(ctx, model.OpPruneHistory, fsm.PruneHistory{At: l.Clock.Now(), Counts: some}, "cannot record the number of skipped times in the history; trying again in a minute")
 	}
 }
 
@@ -186,13 +186,13 @@ func (l *Leader) forgetNodes(ctx context.Context, rows *nodeRows) {
 	for _, n := range gone {
 		if !named[n.ID] && len(forget.IDs) < pruneBatch {
 			forget.IDs = append(forget.IDs, n.ID)
-			l.Logger.Info("forgetting a node that has been gone for long", "peer", n.Name, "id", n.ID, "status", n.Status, "since", n.StatusSetAt)
+			l.Logger.Info("removing the record of a node that has been gone for a long time", "peer", n.Name, "id", n.ID, "status", n.Status, "since", n.StatusSetAt)
 		}
 	}
 	if len(forget.IDs) == 0 {
 		return
 	}
-	l.commit(ctx, model.OpForgetNodes, forget, "nodes were not forgotten; trying again in an hour", "nodes", len(forget.IDs))
+	l.commit(ctx, model.OpForgetNodes, forget, "cannot remove the records of nodes that are gone; trying again in an hour", "nodes", len(forget.IDs))
 }
 
 // forgetLeftWorkers makes room for enrollments while the cluster knows more than keep workers. It forgets no more than
@@ -229,8 +229,8 @@ func (l *Leader) forgetLeftWorkers(ctx context.Context, keep int) (foundNone boo
 	}
 	ids := slices.Concat(removed, stopped)
 	for some := range slices.Chunk(ids[:min(excess, len(ids))], pruneBatch) {
-		l.Logger.Warn("the number of workers is near its limit; forgetting workers that have left", "workers", len(some), "limit", model.MaxWorkers)
-		l.commit(ctx, model.OpForgetNodes, fsm.ForgetNodes{IDs: some}, "workers were not forgotten; trying again in a minute")
+		l.Logger.Warn("the number of workers is near its limit; removing the records of workers that have left", "workers", len(some), "limit", model.MaxWorkers)
+		l.commit(ctx, model.OpForgetNodes, fsm.ForgetNodes{IDs: some}, "cannot remove the records of workers that have left; trying again in a minute")
 	}
 	return len(ids) == 0
 }

@@ -18,7 +18,8 @@ func (l *Leader) dateSuccesses(ctx context.Context) error {
 	for ctx.Err() == nil {
 		v := l.Store.Watch()
 		if dates := l.datesOf(v); len(dates) > 0 {
-			l.commit(ctx, model.OpDateSuccesses, fsm.DateSuccesses{At: l.Clock.Now(), Dates: dates}, "successes were not dated; trying again")
+			l.commit(ctx, model.OpDateSuccesses, fsm.DateSuccesses{At: l.Clock.Now(), Dates: dates},
+				"cannot record the dates of successful runs, which dependent jobs wait for; trying again")
 		} else {
 			l.wait(ctx, v, 0)
 		}
@@ -32,7 +33,7 @@ func (l *Leader) datesOf(v *fsm.View) (dates []fsm.Date) {
 		zone, err := cron.LoadZone(name)
 		l.reportAfterZone(v.Job(f.JobKey()), err)
 		if err != nil { // it was known where the job was applied
-			l.Logger.Error("this node lacks the after_timezone of a job, which waits until that is mended", "job", f.JobKey(), "error", err)
+			l.Logger.Error("cannot load the after_timezone of a job, so the job waits; install that time zone on this node, or change the job", "job", f.JobKey(), "error", err)
 			continue
 		}
 		for _, s := range f.Days {

@@ -57,7 +57,7 @@ func (l *Leader) SetClockTo(ctx context.Context, cmd fsm.SetClock, to model.Time
 		return model.Clock{}, 0, err
 	}
 	clock, _ := value.(model.Clock)
-	l.Logger.Warn("cluster time was set", "from", clock.From, "to", clock.To, "by", clock.SetBy)
+	l.Logger.Warn("cluster time was set by an operator", "from", clock.From, "to", clock.To, "by", clock.SetBy)
 	return clock, index, nil
 }
 
@@ -71,7 +71,7 @@ func (l *Leader) giveUpTerm(ctx context.Context) {
 		if _, open := l.Leases.Contact(l.Self); err == nil || !open {
 			return
 		}
-		l.Logger.Error("nobody knows whether cluster time was set, and the leadership was not handed on: nothing starts until another node leads", "error", err)
+		l.Logger.Error("cannot determine whether cluster time was set, and cannot transfer the leadership; no work starts until another node leads; trying again", "error", err)
 		tick.Sleep(final, l.Timing.Heartbeat)
 	}
 }

@@ -93,7 +93,7 @@ func (l *Leader) decideWaits(ctx context.Context, v *fsm.View, shards iter.Seq[*
 
 func (l *Leader) commitWaits(ctx context.Context, decisions []fsm.WaitDecision) {
 	cmd := fsm.DecideWaits{At: l.Clock.Now(), Decisions: decisions}
-	value, _ := l.commit(ctx, model.OpDecideWaits, cmd, "decisions about waiting tasks were not committed; trying again", "tasks", len(decisions))
+	value, _ := l.commit(ctx, model.OpDecideWaits, cmd, "cannot record which waiting tasks can continue; trying again", "tasks", len(decisions))
 	if slices.ContainsFunc(itemErrors(value), func(err error) bool { return err != nil && !errors.Is(err, fsm.ErrEntryFull) }) {
 		tick.Sleep(ctx, retryPause) // the state has moved on: do not spin on it
 	}

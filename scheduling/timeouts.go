@@ -13,7 +13,7 @@ const maxTimedRuns = 500
 // timeout ends the runs whose job bounds them and whose time is up.
 func (l *Leader) timeout(ctx context.Context) error {
 	return l.atTheirTime(ctx, l.overdueRuns, func(ids []string) {
-		l.commit(ctx, model.OpTimeoutRuns, fsm.TimeoutRuns{At: l.Clock.Now(), IDs: ids}, "runs were not timed out; trying again", "runs", len(ids))
+		l.commit(ctx, model.OpTimeoutRuns, fsm.TimeoutRuns{At: l.Clock.Now(), IDs: ids}, "cannot stop runs that have exceeded their timeout; trying again", "runs", len(ids))
 	})
 }
 
@@ -21,7 +21,7 @@ func (l *Leader) timeout(ctx context.Context) error {
 // those who want to be notified.
 func (l *Leader) noteSlow(ctx context.Context) error {
 	return l.atTheirTime(ctx, l.slowRuns, func(ids []string) {
-		l.commit(ctx, model.OpNoteSlowRuns, fsm.NoteSlowRuns{At: l.Clock.Now(), IDs: ids}, "slow runs were not noted; trying again", "runs", len(ids))
+		l.commit(ctx, model.OpNoteSlowRuns, fsm.NoteSlowRuns{At: l.Clock.Now(), IDs: ids}, "cannot record that runs have exceeded their expected_duration; trying again", "runs", len(ids))
 	})
 }
 

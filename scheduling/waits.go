@@ -86,7 +86,7 @@ func (l *Leader) noteWaits(ctx context.Context, v *fsm.View, runs []*model.Run, 
 		}
 	}
 	if len(note.Waits) > 0 {
-		l.commit(ctx, model.OpNoteWaits, note, "what runs wait for was not noted", "runs", len(note.Waits))
+		l.commit(ctx, model.OpNoteWaits, note, "cannot record why runs are waiting; trying again", "runs", len(note.Waits))
 	}
 }
 

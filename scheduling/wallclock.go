@@ -136,9 +136,10 @@ func (l *Leader) warnOfTime(said bool) bool {
 	off := agreed && offset.Abs() > time.Duration(model.ClockWrong)
 	switch {
 	case off && !said:
-		l.Logger.Warn("cluster time is far from the wall clocks of most nodes, and jobs start by it; see rota clock, and put it right with rota clock set", "clocks_ahead_by", offset)
+		l.Logger.Warn(`cluster time is far from the wall clocks of most nodes, so jobs may start at the wrong time; check "rota clock", and fix it with "rota clock set"`,
+			"clocks_ahead_by", offset)
 	case said && !off:
-		l.Logger.Info("cluster time is that of most nodes again", "clocks_ahead_by", offset)
+		l.Logger.Info("cluster time agrees with the wall clocks of most nodes again", "clocks_ahead_by", offset)
 	}
 	return off
 }
@@ -157,9 +158,9 @@ func (l *Leader) watchClock(ctx context.Context) error {
 		case since == 0:
 			since = now
 		case now-since >= clockOffHeartbeats*int64(l.Timing.Heartbeat):
-			l.Logger.Warn("this node's wall clock is far from the others'; handing the leadership on", "offset", l.Clock.WallOffset())
+			l.Logger.Warn("this node's wall clock differs from those of the other nodes; transferring the leadership", "offset", l.Clock.WallOffset())
 			if err := l.StepDown(ctx); err != nil {
-				l.Logger.Warn("the leadership was not handed on; trying again", "error", err)
+				l.Logger.Warn("cannot transfer the leadership; trying again", "error", err)
 			}
 			since = now
 		}

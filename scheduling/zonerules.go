@@ -87,7 +87,7 @@ func checkCursor(v *fsm.View, cur *model.Cursor, decoded map[model.Timetable][]m
 func (l *Leader) commitMoves(ctx context.Context, moves []fsm.FireDecision) bool {
 	complete := true
 	for part := range slices.Chunk(moves, maxDecisions) {
-		value, ok := l.commit(ctx, model.OpDecideFires, fsm.DecideFires{At: l.Clock.Now(), Decisions: part}, "schedules were not adapted to the time zone rules; trying again")
+		value, ok := l.commit(ctx, model.OpDecideFires, fsm.DecideFires{At: l.Clock.Now(), Decisions: part}, "cannot adapt schedules to the changed time zone rules; trying again")
 		if !ok {
 			return false
 		}

@@ -42,7 +42,7 @@ func (l *limitListener) Accept() (net.Conn, error) {
 			return &countedConn{Conn: c, set: l.set}, nil
 		}
 		if _, fresh := l.refused.Pass(remoteHost(c), time.Now()); fresh {
-			l.logger.Warn("connection refused: too many", "remote", c.RemoteAddr(), "open", l.set.len())
+			l.logger.Warn("connection refused: too many connections are open; new ones are accepted when others close", "remote", c.RemoteAddr(), "open", l.set.len())
 		}
 		l.refuser.refuse(c)
 	}

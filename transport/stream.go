@@ -114,7 +114,7 @@ func (s *StreamLayer) serve() {
 		if s.ctx.Err() != nil {
 			return
 		}
-		s.cfg.Logger.Warn("raft connection could not be accepted", "error", err)
+		s.cfg.Logger.Warn("cannot accept a Raft connection; trying again", "error", err)
 		select {
 		case <-s.ctx.Done():
 			return
@@ -164,7 +164,7 @@ func (s *StreamLayer) refuse(conn net.Conn, err error) {
 		if errors.Is(err, io.EOF) { // it has given up, or only looks whether the port is open, as "rota doctor" does
 			level = slog.LevelDebug
 		}
-		s.cfg.Logger.Log(s.ctx, level, "raft connection refused", "remote", conn.RemoteAddr(), "error", err)
+		s.cfg.Logger.Log(s.ctx, level, "raft connection refused: closing an incoming connection to the Raft port", "remote", conn.RemoteAddr(), "error", err)
 	}
 	conn.Close()
 }

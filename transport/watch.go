@@ -202,7 +202,7 @@ func (w *watch) run(ctx context.Context) {
 			w.closed = time.Time{}
 			w.emit(ctx, PeerRefused, err)
 		}
-		w.cfg.Logger.Debug("peer cannot be watched", "peer", w.addr, "error", err)
+		w.cfg.Logger.Debug("cannot open the connection that detects the failure of a peer", "peer", w.addr, "error", err)
 		if !tick.Sleep(ctx, backoff/2+rand.N(backoff/2+1)) {
 			return
 		}

@@ -44,7 +44,7 @@ func (e *Executor) forget(ctx context.Context, ended []string, rc *reconciliatio
 		}
 		u.notBefore = now + int64(forgetAgain)
 		if ctx.Err() == nil {
-			e.cfg.Logger.Warn("cannot forget ended attempts; trying again", "attempts", len(u.ids), "after", forgetAgain, "error", err)
+			e.cfg.Logger.Warn("cannot remove ended attempts from the supervisor's records; trying again", "attempts", len(u.ids), "after", forgetAgain, "error", err)
 		}
 	}
 	rc.wakeAt(rc.now.Add(model.Duration(u.notBefore - now)))

@@ -138,7 +138,7 @@ func (e *Executor) giveItems(req *proc.StartRequest, items string) error {
 		return fmt.Errorf("the shard's items are too long for %s, and cannot be written to a file: %w", itemsVariable, err)
 	}
 	if err != nil && e.cfg.ItemsDir != "" {
-		e.cfg.Logger.Warn("the attempt gets no "+itemsFileVariable, "attempt", req.ID, "error", err)
+		e.cfg.Logger.Warn("cannot write the items of a shard to a file; the attempt runs without "+itemsFileVariable, "attempt", req.ID, "error", err)
 	}
 	return nil
 }
@@ -147,7 +147,7 @@ func fitsVariable(items string) bool { return len(itemsVariable)+len("=")+len(it
 
 func (e *Executor) sweepItemFiles() {
 	if err := e.mounts.Report(e.cfg.Logger, e.items.retryMounted()); err != nil {
-		e.cfg.Logger.Warn("cannot remove old item files", "error", err)
+		e.cfg.Logger.Warn("cannot remove the item files of ended shards; trying again later", "dir", e.cfg.ItemsDir, "error", err)
 	}
 }
 

@@ -40,7 +40,7 @@ func (e *Executor) sweep(ctx context.Context) error {
 		case wanted := <-e.wanted:
 			removed := e.sweepOnce(ctx, wanted, time.Now())
 			if removed.Removed > 0 {
-				e.cfg.Logger.Info("old output was removed early: the disk wants room", "dir", e.cfg.OutputDir, "attempts", removed.Removed, "bytes", removed.RemovedBytes)
+				e.cfg.Logger.Info("removed old job output early, because disk space is low", "dir", e.cfg.OutputDir, "attempts", removed.Removed, "bytes", removed.RemovedBytes)
 			}
 		}
 	}
@@ -64,7 +64,7 @@ func (e *Executor) sweepOnce(ctx context.Context, wanted room, now time.Time) pr
 		Exempt: func(dirs []string) []string { return e.exemptDirs(ctx, dirs) },
 	})
 	if err := e.mounts.Report(e.cfg.Logger, err); err != nil && ctx.Err() == nil {
-		e.cfg.Logger.Warn("cannot remove old output", "dir", e.cfg.OutputDir, "error", err)
+		e.cfg.Logger.Warn("cannot remove old job output; trying again later", "dir", e.cfg.OutputDir, "error", err)
 	}
 	return removed
 }

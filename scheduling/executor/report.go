@@ -126,7 +126,7 @@ func (e *Executor) sendReports(ctx context.Context) bool {
 	defer cancel()
 	if err := e.cfg.Report(ctx, reports); err != nil {
 		if ctx.Err() == nil {
-			e.cfg.Logger.Debug("reports were not taken; they go out again", "reports", len(reports), "error", err)
+			e.cfg.Logger.Debug("the leader did not accept reports about attempts; sending them again", "reports", len(reports), "error", err)
 		}
 		return false
 	}

@@ -166,7 +166,8 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 		return
 	}
 	if ctx.Err() == nil && !errors.Is(err, proc.ErrExpired) {
-		e.cfg.Logger.Warn("start refused", "attempt", ref, "error", mask.New(a.secrets).Error(err))
+		e.cfg.Logger.Warn("cannot start an attempt; it fails if its settings are invalid, and is otherwise tried again here or on another node",
+			"attempt", ref, "error", mask.New(a.secrets).Error(err))
 	}
 	if errors.Is(err, proc.ErrInvalid) {
 		e.failStart(ref, err)
@@ -204,7 +205,7 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 // only when the agent is stopping or has lost its supervisor.
 func (e *Executor) adoptRepeated(ctx context.Context, ref model.AttemptRef, a *attempt) {
 	if err := e.adopt(ctx); err != nil && ctx.Err() == nil {
-		e.cfg.Logger.Error("cannot learn the outcome of an attempt", "attempt", ref, "error", err)
+		e.cfg.Logger.Error("cannot get the state of an attempt from the supervisor; the next agent will ask for it again", "attempt", ref, "error", err)
 	}
 	e.mu.Lock()
 	defer e.mu.Unlock()

@@ -329,5 +329,5 @@ func (d *dispatcher) logFailure(m *message, out *fsm.Message) {
 	if m.receiver.Failures > 0 {
 		level = slog.LevelDebug // that of the first is enough for people
 	}
-	log.Log(context.Background(), level, "a message was not delivered; trying again")
+	log.Log(context.Background(), level, "cannot deliver a message to a receiver; trying again")
 }

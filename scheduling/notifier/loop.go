@@ -65,7 +65,7 @@ func (n *Notifier) commit(ctx context.Context, op model.Opcode, command any, clo
 			clockSet()
 			continue
 		case ctx.Err() == nil:
-			n.cfg.Logger.Warn("deliveries were not recorded; trying again", "opcode", op, "error", err)
+			n.cfg.Logger.Warn("cannot record the state of notifications in the Raft log; trying again", "opcode", op, "error", err)
 		}
 		tick.Sleep(ctx, recordPause)
 	}

@@ -155,7 +155,7 @@ func (a *absence) sendDue(ctx context.Context, item func(*model.ReceiverSpec) *m
 				d.refusals = model.RefusalsWithoutDetails // it has no output
 			}
 			d.next = time.Now().Add(max(pauseAfter(d.failures, 0), leastPause(d.spec, err)))
-			a.cfg.Logger.Warn("a message was not delivered; trying again", "receiver", d.spec.Key(), "event", b.Items[0].Name, "try", d.failures, "error", err)
+			a.cfg.Logger.Warn("cannot deliver a message to a receiver; trying again", "receiver", d.spec.Key(), "event", b.Items[0].Name, "try", d.failures, "error", err)
 			return nil
 		})
 	}

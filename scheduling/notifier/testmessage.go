@@ -28,7 +28,7 @@ func (n *Notifier) Test(ctx context.Context, spec *model.ReceiverSpec) error {
 	}
 	cmd := &fsm.RecordMessages{At: n.cfg.Now(), Messages: []fsm.Message{{Receiver: spec.Key()}}}
 	if _, _, err := n.cfg.Propose(ctx, model.OpRecordMessages, cmd); err != nil && ctx.Err() == nil {
-		n.cfg.Logger.Warn("a test message was delivered, and not recorded", "receiver", spec.Key(), "error", err)
+		n.cfg.Logger.Warn("a test message was delivered, but the delivery cannot be recorded; the receiver's status stays as it was", "receiver", spec.Key(), "error", err)
 	}
 	return nil
 }

@@ -161,7 +161,7 @@ func (w *Watcher) watch(ctx context.Context, key watchKey, t model.Trigger) {
 			problem = ""
 		case err.Error() != problem:
 			problem = err.Error()
-			w.Logger.Warn("trigger cannot be watched; it starts nothing on this node meanwhile", "job", key.job, "trigger", key.trigger, "error", err)
+			w.Logger.Warn("cannot watch a job's trigger; it starts no runs on this node until the cause is fixed", "job", key.job, "trigger", key.trigger, "error", err)
 		}
 		var reportErr error
 		if s != nil {
@@ -196,7 +196,7 @@ func (w *Watcher) report(ctx context.Context, key watchKey, logged string, s *si
 	}
 	err := w.Report(ctx, note)
 	if err != nil {
-		w.Logger.Debug("trigger was not reported; trying again", "job", key.job, "trigger", key.trigger, "error", err)
+		w.Logger.Debug("cannot report a trigger to the leader; trying again", "job", key.job, "trigger", key.trigger, "error", err)
 	}
 	return err
 }

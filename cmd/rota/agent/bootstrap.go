@@ -48,7 +48,7 @@ func (b *bootstrapper) run(ctx context.Context) error {
 func (b *bootstrapper) bootstrap(c raft.Configuration) error {
 	ctx, cancel := context.WithTimeout(context.Background(), bootstrapTimeout)
 	defer cancel()
-	b.logger.Info("founding a cluster", "voters", len(c.Servers))
+	b.logger.Info("founding a cluster: this node creates the first Raft configuration", "voters", len(c.Servers))
 	err := b.raft.Bootstrap(ctx, c.Servers)
 	if err != nil && !errors.Is(err, raft.ErrCantBootstrap) { // another voter was first, and has given this one the log
 		return err
@@ -107,7 +107,7 @@ func (b *bootstrapper) nameCluster(ctx context.Context) error {
 		}
 		if settings.CheckFormat(model.OpNameCluster) == nil {
 			if err := b.proposeName(ctx); err != nil && ctx.Err() == nil {
-				b.logger.Warn("the cluster has no name yet; trying again", "error", err)
+				b.logger.Warn("cannot record the name of the new cluster; trying again", "error", err)
 			}
 		}
 		wait, cancel := context.WithTimeout(ctx, nameRetry*b.pace)
@@ -137,7 +137,7 @@ func (b *bootstrapper) followCluster(ctx context.Context) error {
 			if err := clustermark.Record(b.cfg.File, name); err != nil {
 				b.logger.Warn("cannot record that this machine belongs to a cluster; if its data directory goes missing, it may create a new cluster", "error", err)
 			}
-			b.logger.Info("this node belongs to a cluster", "cluster", name)
+			b.logger.Info("this node is a member of a cluster", "cluster", name)
 			return b.gossip.UpdateMeta(ctx, func(said *membership.Attributes) { said.Cluster = name })
 		}
 		if v.Wait(ctx) != nil {
@@ -153,5 +153,5 @@ func (b *bootstrapper) misplaced(err error) {
 		b.fail(err)
 		return
 	}
-	b.logger.Warn("nodes of the cluster from before the recovery still run: stop them and have them join as new ones", "error", err)
+	b.logger.Warn("nodes of the cluster from before the recovery still run; stop them, and add them to this cluster as new nodes", "error", err)
 }

@@ -47,7 +47,7 @@ func (r *runner) Drain(ctx context.Context, limit time.Duration) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	r.log.Slog().Info("draining before the stop", "limit", limit)
+	r.log.Slog().Info("draining this node before it stops: waiting for its running attempts to end", "limit", limit)
 	drained := make(chan struct{})
 	go func() {
 		defer close(drained)
@@ -81,18 +81,18 @@ func (r *runner) untilEmpty(ctx context.Context) {
 			ran = time.Now()
 		}
 		if time.Since(ran) > settleTimeout {
-			r.log.Slog().Warn("nothing runs here any more, and the cluster does not take note of that; stopping all the same", "attempts", held)
+			r.log.Slog().Warn("all attempts on this node have ended, but the cluster has not confirmed their results; stopping anyway", "attempts", held)
 			return
 		}
 		select {
 		case <-ctx.Done():
-			r.log.Slog().Warn("the time to drain is over; what still runs is ended", "attempts", held)
+			r.log.Slog().Warn("the drain has timed out; stopping the attempts that are still running", "attempts", held)
 			return
 		case <-time.After(drainPoll):
 		}
 	}
 	r.flushCopies(ctx)
-	r.log.Slog().Info("drained")
+	r.log.Slog().Info("this node is drained: it has no more running attempts")
 }
 
 // askForNoWork tries until the leader has taken note, has refused, or ctx ends; or,

@@ -30,7 +30,7 @@ func (a *Agent) noteLeader(ctx context.Context) {
 // markRunning makes the next agent report a crash, unless markStopped is called first.
 func (r *runner) markRunning() {
 	if err := datadir.MarkRunning(r.cfg.DataDir); err != nil {
-		r.log.Slog().Warn("a crash of this agent would be recorded as an orderly restart", "error", err)
+		r.log.Slog().Warn("cannot mark the agent as running in the data directory; if it crashes, the crash will be recorded as a normal restart", "dir", r.cfg.DataDir, "error", err)
 		return
 	}
 	r.marked.Store(true)
@@ -43,6 +43,6 @@ func (r *runner) markStopped() {
 		return
 	}
 	if err := within(time.Second, func() error { return datadir.MarkStopped(r.cfg.DataDir) }); err != nil {
-		r.log.Slog().Warn("this stop may be recorded as a crash", "error", err)
+		r.log.Slog().Warn("cannot mark the agent as stopped in the data directory; this stop may be recorded as a crash", "dir", r.cfg.DataDir, "error", err)
 	}
 }

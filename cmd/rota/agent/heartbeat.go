@@ -103,12 +103,12 @@ func (h *heartbeats) run(ctx context.Context) error {
 		case reason != "":
 			if reason != refused {
 				refused = reason
-				h.logger.Error("the leader gives this node no work", "reason", refused)
+				h.logger.Error("the leader refuses this node's heartbeats; the node gets no work until the cause is fixed", "reason", refused)
 			}
 		default:
 			pause /= heartbeatRetries
 			if ctx.Err() == nil && !errors.Is(err, transport.ErrNoLeader) {
-				h.logger.Debug("heartbeat failed", "error", err)
+				h.logger.Debug("cannot send a heartbeat to the leader; trying again", "error", err)
 			}
 		}
 		select {

@@ -46,7 +46,7 @@ func (a *Agent) leadTerm(ctx context.Context, term raftnode.Term) {
 		case <-time.After(termRetry):
 		}
 	}
-	log.Info("no longer leading")
+	log.Info("this node is no longer leading the cluster")
 }
 
 // termRetry is the pause before a term that broke off, while raft goes on
@@ -65,7 +65,7 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 		return
 	}
 	if err != nil {
-		log.Warn("the leadership cannot be taken up yet; trying again", "error", err)
+		log.Warn("this node was elected, but cannot start working as the leader yet; trying again", "error", err)
 		return
 	}
 	a.clock.Lead() // before this clock's time enters the log or the response to a heartbeat
@@ -75,7 +75,7 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	// last command before it. Raft's own index also counts entries that no store
 	// sees: by that, an idle cluster would grant no lease.
 	barrier := a.store.Index()
-	log.Info("leading", "barrier", barrier)
+	log.Info("this node is now leading the cluster", "barrier", barrier)
 	a.noteFounding()
 	a.leading.Store(epoch)
 	defer a.leading.Store(0)
@@ -104,9 +104,9 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	g.Go(func() error { return leader.Run(gctx, barrier) })
 	g.Go(func() error { return a.newNotifier(log).Run(gctx) })
 	if err := g.Wait(); err != nil && !errors.Is(err, context.Canceled) {
-		log.Error("a leader's loop failed; giving the leadership up", "error", err)
+		log.Error("one of the leader's background tasks failed; transferring the leadership to another server", "error", err)
 		if err := a.raft.TransferLeadership(ctx); err != nil && ctx.Err() == nil {
-			log.Error("leadership could not be handed on", "error", err)
+			log.Error("cannot transfer the leadership; this node stays the leader and restarts its background tasks", "error", err)
 		}
 	}
 }

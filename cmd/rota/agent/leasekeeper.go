@@ -80,9 +80,9 @@ func (k *leaseKeeper) warnOfClock() {
 		return
 	}
 	if off {
-		k.logger.Warn("this machine's wall clock is not cluster time; see to its time synchronisation", "offset", offset)
+		k.logger.Warn("this machine's wall clock is not cluster time, which jobs continue to follow; check the machine's time synchronization", "offset", offset)
 	} else {
-		k.logger.Info("this machine's wall clock is cluster time again", "offset", offset)
+		k.logger.Info("this machine's wall clock agrees with cluster time again", "offset", offset)
 	}
 }
 

@@ -38,6 +38,6 @@ func (c *cluster) noteOutage(ctx context.Context, log *slog.Logger) {
 	entry := fsm.Encode(model.OpNoteOutage, fsm.NoteOutage{Outage: o})
 	fsm.Stamp(entry, c.store.Clock())
 	if _, err := c.apply(ctx, entry); err != nil && ctx.Err() == nil {
-		log.Warn("the time without a leader was not noted", "from", o.From, "error", err)
+		log.Warn(`cannot record the period without a leader; "rota why" will not name it as the cause of late or missed runs`, "from", o.From, "error", err)
 	}
 }

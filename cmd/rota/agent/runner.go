@@ -195,7 +195,7 @@ func (r *runner) Wait(ctx context.Context) error {
 	final := context.WithoutCancel(ctx)
 	select {
 	case <-ctx.Done():
-		r.log.Slog().Info("stopping")
+		r.log.Slog().Info("stopping the agent")
 		return r.Stop(final)
 	case cause := <-r.fatal:
 		return r.stopFailed(final, cause)

@@ -20,7 +20,7 @@ func (r *runner) serveStartChecks(ctx context.Context) (stop func()) {
 	go func() {
 		defer close(stopped)
 		if err := startcheck.Serve(ctx, r.cfg.DataDir, r.executor.TryStart); err != nil {
-			r.log.Slog().Warn("rota doctor cannot request trial starts from this agent", "error", err)
+			r.log.Slog().Warn(`cannot listen for requests of "rota doctor", so it cannot test whether this agent can start processes`, "dir", r.cfg.DataDir, "error", err)
 		}
 	}()
 	return func() {

@@ -65,7 +65,7 @@ func (a *Agent) shutdown(ctx context.Context) error {
 	}
 	if a.reconciler != nil && a.raft.IsLeader() && a.hasPeers() {
 		if err := a.handover.StepDown(ctx); err != nil {
-			a.logger.Warn("leadership was not handed on; the others elect a leader", "error", err)
+			a.logger.Warn("cannot transfer the leadership before stopping; the other servers will elect a leader", "error", err)
 		}
 	}
 	keep := a.keep.Load()

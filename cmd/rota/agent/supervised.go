@@ -38,7 +38,7 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 	client, err := supervisor.Connect(cmd.Context(), supervisor.Options{
 		Logger: logger, StopLimit: supervisor.DefaultStopLimit + cfg.Drain,
 		OnLost: func(err error) {
-			logger.Error("ending at once", "error", err)
+			logger.Error("lost the connection to the supervisor; the agent exits immediately", "error", err)
 			stderr.End()
 			os.Exit(1)
 		},
@@ -143,12 +143,12 @@ func serve(ctx context.Context, cfg config.Config, client *supervisor.Client, se
 	r.markStopped()
 	stopStartChecks() // a trial that a stop interrupts would look like a fault
 	if order == supervisor.Stop {
-		r.log.Slog().Info("stopping")
+		r.log.Slog().Info("stopping the agent at the request of the supervisor")
 		if fault := r.Drain(final, cfg.Drain); fault != nil {
 			return r.stopFailed(final, fault)
 		}
 		return r.StopAll(final)
 	}
-	r.log.Slog().Info("stopping; the processes stay for the next agent")
+	r.log.Slog().Info("stopping the agent; the supervisor keeps the job processes running for the next agent")
 	return r.Stop(final)
 }

@@ -175,7 +175,7 @@ func (w *Worker) Servers() (primary, standby string) { return w.uplink.Servers()
 func (w *Worker) sendReports(ctx context.Context, reports []fsm.Report) error {
 	err := w.uplink.Call(ctx, wire.OpReport, reports)
 	if errors.Is(err, uplink.ErrRequestRefused) {
-		w.logger.Warn("reports were refused", "error", err)
+		w.logger.Warn("a server refused this worker's reports about its attempts; trying again", "error", err)
 	}
 	return err
 }

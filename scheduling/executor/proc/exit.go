@@ -307,7 +307,8 @@ func (m *Manager) publish(of []*attempt, results []*Result) {
 		recs[i] = record{Op: opEnd, ID: a.id, Dir: a.dir, Result: results[i]}
 	}
 	if err := m.journal.append(recs...); err != nil {
-		m.log.Error("results are only in memory", "attempt", of[0].id, "attempts", len(of), "error", err)
+		m.log.Error("cannot write results to the supervisor's journal; they are still reported, but are lost if the supervisor crashes first",
+			"path", m.journal.path, "attempt", of[0].id, "attempts", len(of), "error", err)
 	}
 	for i, a := range of {
 		a.end(results[i])

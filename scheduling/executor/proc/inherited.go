@@ -113,7 +113,7 @@ func (m *Manager) resetOOMScore(pid int) {
 	}
 	err := os.WriteFile(path, []byte("0"), 0)
 	if err != nil && !errors.Is(err, os.ErrNotExist) && !errors.Is(err, unix.ESRCH) {
-		m.log.Warn("the kernel spares a job when memory runs out, as it does rota", "pid", pid, "error", err)
+		m.log.Warn("cannot reset the OOM score of a job's process; if memory runs out, the kernel will protect that process as it protects rota", "pid", pid, "error", err)
 		return
 	}
 	threads, _ := filepath.Glob(filepath.Join(of, "task", "*", "children")) // fails for a bad pattern alone

@@ -31,7 +31,7 @@ func (m *Manager) group(req *StartRequest) (*cgroup.Group, error) {
 	limits := req.limits()
 	g, err := m.groups.New(req.ID, limits)
 	if err != nil && limits.None() {
-		m.log.Warn("attempt runs without a cgroup", "attempt", req.ID, "error", err)
+		m.log.Warn("cannot create a cgroup for an attempt; it runs without one, because it has no resource limits", "attempt", req.ID, "error", err)
 		return nil, nil
 	}
 	return g, err

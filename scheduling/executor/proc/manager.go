@@ -173,7 +173,7 @@ func (m *Manager) open(ctx context.Context, dir string) (err error) {
 	}
 	m.oom = &oomKills{count: m.groups.SharedOOMKills, counted: m.groups.SharedOOMKills()}
 	if skipped > 0 {
-		m.log.Warn("journal has unreadable records", "path", m.journal.path, "records", skipped)
+		m.log.Warn("skipping unreadable records in the supervisor's journal; a crash may have cut them off", "path", m.journal.path, "records", skipped)
 	}
 	return m.recover(ctx, records)
 }
@@ -181,12 +181,12 @@ func (m *Manager) open(ctx context.Context, dir string) (err error) {
 func (m *Manager) release() {
 	if m.groups != nil {
 		if err := m.groups.Close(); err != nil {
-			m.log.Warn("closing the cgroups", "error", err)
+			m.log.Warn("cannot remove the supervisor's cgroups; the next start removes them", "error", err)
 		}
 	}
 	if m.journal != nil {
 		if err := m.journal.close(); err != nil {
-			m.log.Warn("closing the journal", "error", err)
+			m.log.Warn("cannot close the supervisor's journal; stopping anyway", "path", m.journal.path, "error", err)
 		}
 	}
 	if m.ends != nil {

@@ -121,7 +121,7 @@ func (c *Client) greet(ctx context.Context) error {
 	}
 	c.host = *r.Host
 	if c.o.StopLimit > DefaultStopLimit && c.host.Version < stopLimitVersion {
-		c.o.Logger.Warn("the supervisor is older than this agent: a stop may take as long as the settings said when it was started; restart the service to change that",
+		c.o.Logger.Warn("the supervisor is older than this agent, and keeps the time limit for stopping that it started with; restart the service to apply the new limit",
 			"wanted", c.o.StopLimit)
 	}
 	return nil
@@ -240,7 +240,7 @@ func (c *Client) catchUp() {
 		}
 		list, err := c.List(ctx)
 		if err != nil {
-			c.o.Logger.Warn("cannot list what has ended", "error", err)
+			c.o.Logger.Warn("cannot get the list of ended attempts from the supervisor; their results may be reported late", "error", err)
 		}
 		for _, st := range list {
 			if st.Result != nil {

@@ -82,7 +82,7 @@ func (s *session) hello(_ context.Context, req request) (reply, error) {
 	s.mu.Lock()
 	s.greeted, s.limit = true, max(req.Limit, 0)
 	s.mu.Unlock()
-	s.log.Debug("agent connected", "agent_protocol", req.Version)
+	s.log.Debug("the agent has connected to the supervisor", "agent_protocol", req.Version)
 	host := s.host
 	return reply{Host: &host}, nil
 }

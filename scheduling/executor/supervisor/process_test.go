@@ -340,7 +340,7 @@ func TestProgramIsMissing(t *testing.T) {
 	w.signal(syscall.SIGHUP)
 	eventually(t, "it is missed", func() bool {
 		log, _ := os.ReadFile(w.path("log"))
-		return strings.Contains(string(log), "no agent; trying again")
+		return strings.Contains(string(log), "cannot start the agent")
 	})
 	w.install()
 	w.agent(2)

@@ -73,7 +73,7 @@ func (s *session) end() {
 	if !waitFor(&s.handled, drainTimeout) {
 		s.cancel()
 		if !waitFor(&s.handled, drainTimeout) {
-			s.log.Error("requests of an agent that has ended hang; going on without them")
+			s.log.Error("some requests of the previous agent are still blocked; continuing without waiting for them")
 		}
 	}
 	s.cancel()
@@ -104,7 +104,7 @@ func (s *session) read() {
 		var req request
 		if err := frames.read(&req); err != nil {
 			if errors.Is(err, ErrProtocol) {
-				s.log.Error("the agent sends what is no request; giving it up", "error", err)
+				s.log.Error("closing the connection to the agent: invalid request; the agent will be restarted", "error", err)
 			} else if !errors.Is(err, io.EOF) && !errors.Is(err, net.ErrClosed) {
 				s.log.Debug("the agent's socket has closed", "error", err)
 			}
@@ -178,7 +178,7 @@ func (s *session) noticeWritten() {
 func (s *session) send(r reply, written func()) {
 	frame, err := encodeFrame(r, maxReply)
 	if err != nil {
-		s.log.Error("cannot encode a reply", "error", err)
+		s.log.Error("cannot encode a response to the agent; sending an error instead", "error", err)
 		r = reply{ID: r.ID, Code: codeFailed, Text: err.Error()}
 		if r.ID == 0 {
 			r = reply{Notice: noticeMissed}

@@ -168,7 +168,7 @@ func (s *supervisor) runAgents() error {
 			}
 			return nil
 		case err != nil:
-			s.Logger.Error("no agent; trying again", "program", s.Program, "error", err)
+			s.Logger.Error("cannot start the agent; trying again", "program", s.Program, "error", err)
 		case end.refused && s.awaitReload():
 			pause = 0
 			continue
@@ -180,7 +180,7 @@ func (s *supervisor) runAgents() error {
 		default:
 			s.Logger.Error("the agent has ended; starting it again", "how", end.how, "after", time.Since(began).Round(time.Millisecond))
 			if s.everReady.Load() { // a reload that led to this is over; a first start is not
-				s.state(Ready, "the agent fails and is started again; its log says why")
+				s.state(Ready, "the agent has failed and is being restarted; its log says why")
 			}
 		}
 		if time.Since(began) >= longLife {
@@ -314,7 +314,7 @@ func (s *supervisor) attend(ch *child, ses *session) (handover bool) {
 	var stopped time.Time // zero until it is ordered to stop
 	stop := func() {
 		if stopped.IsZero() {
-			s.Logger.Info("stopping")
+			s.Logger.Info("stopping the agent and the supervisor")
 			s.state(Stopping, "stopping")
 			stopped = time.Now()
 			s.stopping.Store(true)
@@ -333,7 +333,7 @@ func (s *supervisor) attend(ch *child, ses *session) (handover bool) {
 			switch {
 			case sig != syscall.SIGHUP:
 				if s.terms++; s.terms > 1 {
-					s.Logger.Warn("stopping at once")
+					s.Logger.Warn("received a second signal to stop; killing the agent and all jobs immediately")
 					ch.kill()
 				}
 				stop()
@@ -348,7 +348,7 @@ func (s *supervisor) attend(ch *child, ses *session) (handover bool) {
 			case fault != "":
 				s.refuseReload(ses, fault)
 			default:
-				s.Logger.Info("handing over to the program on disk", "program", s.Program)
+				s.Logger.Info("reloading: handing over to a new agent, which is started from the program on disk", "program", s.Program)
 				handover = true
 				ses.order(noticeHandover)
 				limit.Reset(handoverLimit)
@@ -358,7 +358,7 @@ func (s *supervisor) attend(ch *child, ses *session) (handover bool) {
 				limit.Reset(left) // it has said so only since
 				continue
 			}
-			s.Logger.Error("the agent takes too long to end; killing it")
+			s.Logger.Error("the agent did not exit in time; killing it")
 			ch.kill()
 		}
 	}

@@ -86,7 +86,7 @@ func (l *Scaler) Run(ctx context.Context) error {
 		case s.Autoscale.On():
 			before := hindrance
 			if hindrance = l.startScaling(ctx, v, samples); hindrance != "" && hindrance != before {
-				l.Logger.Warn("the size of the cluster is not changed as its load asks", "reason", hindrance)
+				l.Logger.Warn("the autoscaler cannot adapt the size of the cluster to its load; it keeps checking", "reason", hindrance)
 			}
 		}
 	}
@@ -188,7 +188,7 @@ func (l *Scaler) startScaling(ctx context.Context, v *fsm.View, samples []LoadSa
 	if len(p.Steps) == 0 {
 		return p.hindrance
 	}
-	l.Logger.Info("changing the size of the cluster", "kind", p.Kind, "nodes", p.Nodes, "want", p.Want, "reason", p.Reason)
+	l.Logger.Info("the autoscaler is changing the size of the cluster", "kind", p.Kind, "nodes", p.Nodes, "want", p.Want, "reason", p.Reason)
 	l.Commit(ctx, model.OpStartScaling, fsm.StartScaling{Event: p.ScaleEvent, Settings: settings.ModifyIndex}, "the decision was not recorded; deciding again")
 	return ""
 }

@@ -74,7 +74,8 @@ func (l *Scaler) advance(ctx context.Context, v *fsm.View, e *model.ScaleEvent, 
 			err = fmt.Errorf("%w, then: %w", errNoAnswer, err)
 		}
 		to.Error, to.ErrorCode = err.Error(), errorCode(err)
-		l.Logger.Warn("a step of changing the size of the cluster failed", "request", from.Request, "peer", from.Name, "tries", to.Tries, "error", err)
+		l.Logger.Warn(`the autoscaler failed to add or remove a machine; "rota autoscale" shows whether it tries again`,
+			"request", from.Request, "peer", from.Name, "tries", to.Tries, "error", err)
 		if to.Tries >= maxScaleTries || isFinal(err) {
 			to.State = model.ScaleFailed
 			if !l.giveBack(ctx, v, e, &from) {
@@ -160,7 +161,7 @@ func (l *Scaler) grow(ctx context.Context, v *fsm.View, step *model.ScaleStep) (
 	s := v.Settings().Autoscale.WithDefaults()
 	switch {
 	case step.State == model.ScaleJoining && l.Clock.NowIn(v) > step.Since.Add(s.JoinWithin):
-		l.Logger.Error("a machine that was asked for has not joined; no more are bought until it does, or until: rota autoscale resume", "request", step.Request)
+		l.Logger.Error(`a requested machine has not joined in time; scale-out is suspended until it joins, or until you run "rota autoscale resume"`, "request", step.Request)
 		return model.ScaleMissing, nil
 	case step.State == model.ScaleJoining:
 		return step.State, nil
@@ -307,7 +308,7 @@ func (l *Scaler) giveBack(ctx context.Context, v *fsm.View, e *model.ScaleEvent,
 	}
 	err := l.setStatus(ctx, n.ID, model.NodeReady)
 	if err != nil && ctx.Err() == nil {
-		l.Logger.Warn("a node that could not be given up still drains; trying again", "peer", n.Name, "error", err)
+		l.Logger.Warn("the autoscaler cannot end the drain of a node that it failed to remove; trying again", "peer", n.Name, "error", err)
 	}
 	return err == nil
 }

@@ -75,9 +75,9 @@ func (n *Node) PeerDied(ctx context.Context, peer string) {
 	if refused := n.raft.CurrentTerm() > last.term; !refused && !n.undecidedAfter(ctx, half, last) {
 		return
 	}
-	n.logger.Info("the leader's agent is gone; asking for votes", "leader", peer, "turn", turn)
+	n.logger.Info("the leader's agent has exited; starting an election", "leader", peer, "turn", turn)
 	if err := n.stand(); err != nil {
-		n.logger.Warn("the election waits for raft's timeout", "error", err)
+		n.logger.Warn("cannot start an election immediately; it will start after the Raft timeout", "error", err)
 	}
 }
 

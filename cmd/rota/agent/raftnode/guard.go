@@ -185,7 +185,7 @@ func (g *guard) fail(err error) {
 	if !first {
 		return
 	}
-	g.logger.Error("raft node cannot continue", "error", err)
+	g.logger.Error("Raft cannot continue on this node; stopping the agent", "error", err)
 	go g.onFatal(err)
 }
 
@@ -210,7 +210,7 @@ func (g *guard) noteSnapshot() {
 	n := g.installs
 	g.mu.Unlock()
 	if n >= 3 {
-		g.logger.Warn("snapshots arrive but the log does not advance", "snapshots", n)
+		g.logger.Warn("this node keeps receiving Raft snapshots without catching up with the log; check the speed of its disk and network", "snapshots", n)
 	}
 }
 

@@ -70,7 +70,7 @@ func (n *Node) boundReplay(fsm *timedFSM) (stop func()) {
 		fsm.boundReplay(ctx, func(ctx context.Context) bool {
 			err := n.Snapshot(ctx)
 			if err != nil && ctx.Err() == nil && !errors.Is(err, raft.ErrNothingNewToSnapshot) {
-				n.logger.Warn("no snapshot was made: a start of this node takes longer; trying again", "in", replayRetry, "error", err)
+				n.logger.Warn("cannot take a Raft snapshot, which would make this node's next start faster; trying again", "in", replayRetry, "error", err)
 			}
 			return err == nil
 		})

@@ -67,7 +67,7 @@ type Tree struct {
 func Open(ctx context.Context, dir string, log *slog.Logger) (*Tree, error) {
 	found, err := findMounts()
 	if err != nil {
-		log.Warn("no control groups", "error", err)
+		log.Warn("cannot find the cgroup mounts; jobs run without cgroups, so their resource limits cannot be enforced", "error", err)
 		found = mounts{}
 	}
 	return open(ctx, dir, found, log)
@@ -84,7 +84,7 @@ func open(ctx context.Context, dir string, found mounts, log *slog.Logger) (*Tre
 	}
 	t := &Tree{log: log, at: places, v1: make(map[string]Passage)}
 	for _, dir := range left {
-		log.Warn("a cgroup from an earlier start cannot be removed yet", "cgroup", dir, "pids", members(dir))
+		log.Warn("cannot remove a cgroup of an earlier supervisor, because its processes cannot be killed yet; trying again later", "cgroup", dir, "pids", members(dir))
 		t.stuck = append(t.stuck, &Group{fd: -1, dirs: []string{dir}})
 	}
 	var reasons []string
@@ -146,7 +146,7 @@ func (t *Tree) describe(reasons []string) {
 		reasons = []string{"the host offers no other controllers to this process"}
 	}
 	t.caps.Reason = strings.ReplaceAll(strings.Join(reasons, "; "), "\n", "; ")
-	t.log.Warn("not every limit can be enforced, and without tracking a daemon that hides can outlive its attempt",
+	t.log.Warn("this node cannot enforce all resource limits; if tracking is none, a daemon that a task starts can also outlive its attempt",
 		"limits", t.caps.String(), "tracking", t.caps.Tracking, "reason", t.caps.Reason)
 }
 

@@ -41,7 +41,7 @@ func newSites(origins []string, log *slog.Logger) *sites {
 	s := &sites{protection: http.NewCrossOriginProtection(), names: map[string]bool{}}
 	for _, origin := range origins {
 		if err := CheckOrigin(origin); err != nil {
-			log.Warn("an origin is left out", "error", err)
+			log.Warn("ignoring an invalid entry of the origins setting", "origin", origin, "error", err)
 			continue
 		}
 		for _, whole := range originsOf(origin) {

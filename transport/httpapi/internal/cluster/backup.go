@@ -70,7 +70,7 @@ func (a *API) GetBackup(w http.ResponseWriter, r *http.Request) error {
 		return nil
 	}
 	if err := v.WriteBackup(w, header); err != nil {
-		a.Logger.Debug("a backup was not taken to its end", "error", err)
+		a.Logger.Debug("the download of a backup was interrupted", "error", err)
 		pipeline.Cut(r)
 	}
 	return nil

@@ -182,6 +182,6 @@ func (u *unreadLines) copyTo(ctx context.Context, w http.ResponseWriter, report 
 
 func reportDropped(report *slog.Logger, dropped int) {
 	if dropped > 0 {
-		report.Warn("lines of the log are missing here: their reader was too slow", "lines", dropped)
+		report.Warn("lines of the log are missing here: they were dropped, because this client read them too slowly", "lines", dropped)
 	}
 }

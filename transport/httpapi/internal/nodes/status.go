@@ -67,7 +67,7 @@ func (a *API) notTransferred(err error) error {
 	if _, _, known := respond.AnswerOf(err); known {
 		return fmt.Errorf("transferring the leadership: %w", err)
 	}
-	a.Logger.Warn("the leadership was not transferred", "error", err)
+	a.Logger.Warn("cannot transfer the leadership as requested; the request fails", "error", err)
 	if len(a.Cluster.Voters()) == 1 {
 		return respond.NewError(http.StatusConflict, api.CodeConflict,
 			"no other node has a vote, so none can become the leader; GET /v1/nodes shows the voters, and a new node gets a vote after about ten seconds")

@@ -58,7 +58,7 @@ func (a *Pipeline) PassTo(w http.ResponseWriter, r *http.Request, limit limits.S
 		return Ended(ctx, r, to.err)
 	}
 	if to.err != nil {
-		a.Logger.Debug("the node that holds a log cannot be asked", "peer", node.Name, "path", held.Path, "error", to.err)
+		a.Logger.Debug("cannot reach the node that has the output of an attempt", "peer", node.Name, "path", held.Path, "error", to.err)
 		return ErrNodeGone
 	}
 	return missErrors[answer.status]

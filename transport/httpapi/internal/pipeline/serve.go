@@ -46,7 +46,7 @@ func (a *Pipeline) recovered(w *respond.TrackedWriter, r *http.Request) {
 	if err, ok := p.(error); ok && errors.Is(err, http.ErrAbortHandler) {
 		panic(p)
 	}
-	a.Logger.Error("a handler of the API panicked", "method", r.Method, "path", r.URL.Path,
+	a.Logger.Error("an API handler panicked, so the request fails; please report this bug", "method", r.Method, "path", r.URL.Path,
 		"panic", p, "stack", string(debug.Stack()))
 	if w.Written {
 		panic(http.ErrAbortHandler) // the client must not take half an answer for a whole one
@@ -71,7 +71,7 @@ func (a *Pipeline) fail(w http.ResponseWriter, r *http.Request, err error) {
 	if !known {
 		level = slog.LevelError
 	}
-	a.Logger.Log(r.Context(), level, "a request of the API failed",
+	a.Logger.Log(r.Context(), level, "an API request failed; the client gets an error",
 		"method", r.Method, "path", r.URL.Path, "status", status, "error", err)
 	if t, ok := w.(*respond.TrackedWriter); ok && t.Written {
 		panic(http.ErrAbortHandler)

@@ -92,7 +92,7 @@ func (s *Stream) write(cluster string, rows []*model.AuditRow) {
 	out := json.NewEncoder(s.Out)
 	for _, row := range rows {
 		if err := out.Encode(line{"audit", cluster, row}); err != nil {
-			s.Logger.Warn("an audit row was not written to the log", "seq", row.Seq, "error", err)
+			s.Logger.Warn(`cannot write an audit record to the agent's log; "rota audit" still lists it`, "seq", row.Seq, "error", err)
 		}
 	}
 }
@@ -104,7 +104,7 @@ func (s *Stream) load() (at position) {
 		err = json.Unmarshal(data, &at)
 	}
 	if err != nil && !os.IsNotExist(err) {
-		s.Logger.Warn("the position of the audit log cannot be read; all rows are written again", "error", err)
+		s.Logger.Warn("cannot read which audit records were already logged; logging all of them again", "error", err)
 		return position{}
 	}
 	return at
@@ -113,6 +113,6 @@ func (s *Stream) load() (at position) {
 func (s *Stream) save(at position) {
 	data := fmt.Appendf(nil, "{\"cluster\":%q,\"index\":%d}\n", at.Cluster, at.Index)
 	if err := atomicfile.Write(filepath.Join(s.DataDir, positionFile), data, atomicfile.Options{Perm: 0o600, NoSync: true, SingleWriter: true}); err != nil {
-		s.Logger.Warn("the position of the audit log was not saved; rows may be repeated after a restart", "error", err)
+		s.Logger.Warn("cannot save which audit records were logged; some may be logged again after a restart", "error", err)
 	}
 }

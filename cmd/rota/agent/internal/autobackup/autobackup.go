@@ -95,7 +95,7 @@ func (b *Writer) Run(ctx context.Context) error {
 			return nil
 		}
 		if err := b.once(ctx); err != nil && ctx.Err() == nil {
-			b.logger.Error("no backup was written; trying again", "dir", b.cfg.Dir, "error", err)
+			b.logger.Error("cannot write the automatic backup; trying again", "dir", b.cfg.Dir, "error", err)
 		}
 		if !tick.Sleep(ctx, backupPause) {
 			return nil

@@ -114,7 +114,7 @@ func (b *Chooser) Choose(ctx context.Context, voters []raft.Server) {
 	}
 	ahead := aheadOf(own.Synchronised, others)
 	if ahead != 0 {
-		b.cfg.Logger.Warn("this machine's wall clock is far from those of the other founders: the cluster begins with their time; see to the time synchronisation of this machine",
+		b.cfg.Logger.Warn("this machine's clock differs from those of the other servers, so the new cluster uses their time; check this machine's time synchronization",
 			"others_ahead_by", ahead, "synchronised", own.Synchronised)
 	}
 	b.cfg.Clock.Begin(ahead)
@@ -123,14 +123,14 @@ func (b *Chooser) Choose(ctx context.Context, voters []raft.Server) {
 // awaitSync returns once this machine's clock is synchronised, this node is in a cluster after
 // all, or enough time has passed.
 func (b *Chooser) awaitSync(ctx context.Context) {
-	b.cfg.Logger.Info("waiting for this machine's clock to be synchronised before the cluster is founded", "at_most", syncWait)
+	b.cfg.Logger.Info("waiting for this machine's clock to be synchronized before creating the cluster", "at_most", syncWait)
 	limited, cancel := context.WithTimeout(ctx, syncWait)
 	defer cancel()
 	for !b.cfg.Synchronised() && !b.cfg.HasState() {
 		if !tick.Sleep(limited, syncPoll) {
 			if ctx.Err() == nil {
-				b.cfg.Logger.Warn("founding the cluster although the kernel does not call this machine's clock synchronised: see timedatectl, or chronyc tracking and ntpq -p; " +
-					"if its time is right (a virtual machine may get it from its host), there is nothing to do; if not, correct it, then see rota clock")
+				b.cfg.Logger.Warn("creating the cluster although this machine's clock is not synchronized; check the clock with timedatectl, chronyc tracking or ntpq -p; " +
+					`if its time is wrong, correct it and run "rota clock"; a virtual machine may get the right time from its host`)
 			}
 			return
 		}

@@ -69,7 +69,7 @@ func NewKeeper(clock *scheduling.Clock, dataDir string, logger *slog.Logger) *Ke
 func (k *Keeper) Restore() {
 	boot, err := proc.BootID()
 	if err != nil {
-		k.logger.Warn("cluster time is not kept over restarts", "error", err)
+		k.logger.Warn("cannot identify this boot of the machine, so cluster time is not saved; after a restart, this node gets it from the leader", "error", err)
 		return
 	}
 	k.saved.Boot = boot
@@ -81,7 +81,7 @@ func (k *Keeper) Restore() {
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 	case err != nil:
-		k.logger.Warn("the kept cluster time cannot be read; it will come from the leader", "error", err)
+		k.logger.Warn("cannot read the saved cluster time; this node will get it from the leader", "file", k.path, "error", err)
 	case saved.Boot == boot:
 		k.clock.SetRestarts(saved.Restarts)
 		k.clock.RestoreAt(saved.Offset, saved.Doubt, saved.At)
@@ -103,7 +103,7 @@ func (k *Keeper) Save() {
 		err = atomicfile.Write(k.path, data, atomicfile.Options{Perm: 0o600, NoSync: true, SingleWriter: true})
 	}
 	if err != nil {
-		k.logger.Warn("cluster time could not be kept for a restart", "error", err)
+		k.logger.Warn("cannot save cluster time; after a restart, this node gets it from the leader", "file", k.path, "error", err)
 	}
 	k.saved = next // a disk that fails is not tried at every heartbeat
 }

@@ -245,13 +245,13 @@ func (c *Config) Warn(logger *slog.Logger) {
 		logger.Warn("the command of the fence block cannot be run: no lost node will be fenced while this node leads", "error", err)
 	}
 	if err := c.CheckJobUser(); err != nil {
-		logger.Warn("tasks that name no user cannot start on this node: see to the setting job_user", "error", err)
+		logger.Warn("tasks without a user cannot start on this node; fix the job_user setting", "error", err)
 	}
 	if c.Region == "" {
 		return
 	}
 	if err := model.CheckName(c.Region); err != nil {
-		logger.Warn("no job can have this node's region as its region, only a constraint can: start all nodes of the region with a --region that is a name",
+		logger.Warn("this node's region is not a valid name, so jobs can select it only with a constraint; restart the region's nodes with a valid --region",
 			"region", c.Region, "error", err)
 	}
 }

@@ -38,7 +38,7 @@ func AwaitRoom(ctx context.Context, dir string, client *supervisor.Client, logge
 		err := tryRoom(dir)
 		switch now := time.Now(); {
 		case !proc.IsFull(err) && !said.IsZero():
-			logger.Info("there is room again; starting", "dir", dir)
+			logger.Info("there is room again in the data directory; starting the agent", "dir", dir)
 			return 0
 		case !proc.IsFull(err):
 			return 0 // the start says more of another error
@@ -100,6 +100,6 @@ func sweepOutput(ctx context.Context, root string, client proc.Processes, logger
 		Live: func(dir string) bool { return listed[dir] },
 	})
 	if removed.Removed > 0 || err != nil {
-		logger.Warn("old output was removed, as the disk is full", "dir", root, "attempts", removed.Removed, "bytes", removed.RemovedBytes, "error", err)
+		logger.Warn("removed old job output because the disk is full", "dir", root, "attempts", removed.Removed, "bytes", removed.RemovedBytes, "error", err)
 	}
 }

@@ -111,7 +111,7 @@ func (d *Watcher) fullWorkspaceDisk() *proc.Disk {
 		return nil
 	}
 	if changed {
-		d.logger.Warn("the disk of the workspaces is nearly full. Make room, or give workspace_dir a larger disk", "dir", d.workspaceDir, "used", partInUse(used))
+		d.logger.Warn("the disk of the workspaces is nearly full. Free some space, or move workspace_dir to a larger disk", "dir", d.workspaceDir, "used", partInUse(used))
 	}
 	return &disk
 }

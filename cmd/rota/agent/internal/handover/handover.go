@@ -64,7 +64,7 @@ func (m *Mover) Run(ctx context.Context) error {
 			m.cfg.Logger.Warn("cannot hand the leadership of this drained server to the other server; trying again", "error", err)
 		}
 		if err := m.handOverIfDue(ctx); err != nil && ctx.Err() == nil {
-			m.cfg.Logger.Warn("the leadership was not handed to the preferred region", "error", err)
+			m.cfg.Logger.Warn("cannot transfer the leadership to the preferred region; trying again later", "error", err)
 		}
 	}
 	return nil
@@ -163,6 +163,6 @@ func (m *Mover) endManualPause(ctx context.Context) {
 	}
 	end := fsm.PauseHandover{Region: settings.LeaderRegion, Pause: *settings.HandoverPause, End: true}
 	if _, _, err := m.cfg.Propose(ctx, model.OpPauseHandover, end); err != nil {
-		m.cfg.Logger.Warn("automatic handovers to the preferred region stay paused", "region", end.Region, "error", err)
+		m.cfg.Logger.Warn("cannot resume automatic transfers of the leadership to the preferred region; they resume when the pause expires", "region", end.Region, "error", err)
 	}
 }

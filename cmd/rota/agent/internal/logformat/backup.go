@@ -64,7 +64,7 @@ func (f *Tracker) writeBackup(v *fsm.View) (path string, err error) {
 		return "", err
 	}
 	if err := series.Prune(keptBackups, now.Time()); err != nil {
-		f.cfg.Logger.Warn("backups of earlier upgrades were not removed", "error", err)
+		f.cfg.Logger.Warn("cannot remove the backups of earlier upgrades; trying again at the next upgrade", "dir", f.cfg.BackupDir, "error", err)
 	}
 	return path, nil
 }

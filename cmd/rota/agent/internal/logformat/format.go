@@ -93,11 +93,11 @@ func (f *Tracker) propose(ctx context.Context, from, to int) {
 	}
 	if _, _, err := f.cfg.Propose(ctx, model.OpRaiseFormat, cmd); err != nil {
 		if ctx.Err() == nil {
-			f.cfg.Logger.Warn("the log format was not raised; trying again", "error", err)
+			f.cfg.Logger.Warn("cannot raise the cluster's log format; trying again", "error", err)
 		}
 		return
 	}
-	f.cfg.Logger.Info("log format raised: every node knows it", "from", from, "to", to)
+	f.cfg.Logger.Info("log format raised, because all nodes support the new format", "from", from, "to", to)
 }
 
 // common returns the newest log format that every member knows, at most want,

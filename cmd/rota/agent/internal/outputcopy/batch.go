@@ -115,7 +115,7 @@ func (s *Sender) list(t *transfer) {
 	}
 	var err error
 	if t.files, err = proc.OpenLogs(s.dirOf(t)).Files(); err != nil {
-		s.cfg.Logger.Warn("cannot read output, so it is not copied", "attempt", t.name.AttemptRef, "error", err)
+		s.cfg.Logger.Warn("cannot read the output of an attempt, so it is not copied to another server", "attempt", t.name.AttemptRef, "error", err)
 	}
 	t.files = t.files[max(len(t.files)-maxFiles, 0):]
 	for _, f := range t.files {
@@ -150,7 +150,7 @@ func (s *Sender) fill(t *transfer, room int) Offer {
 			break
 		}
 		if err != nil {
-			s.cfg.Logger.Warn("cannot read output, so it is not copied", "attempt", t.name.AttemptRef, "error", err)
+			s.cfg.Logger.Warn("cannot read the output of an attempt, so it is not copied to another server", "attempt", t.name.AttemptRef, "error", err)
 			return Offer{Name: t.name} // an empty offer is done
 		}
 		f.Offset, f.Data, room = from, buf, room-n

@@ -115,7 +115,7 @@ func (h *Holder) remove(c *storedCopy) bool {
 	cost := c.cost()
 	if err := h.removeDir(c.dir); err != nil {
 		if err := h.mounts.Report(h.cfg.Logger, err); err != nil {
-			h.cfg.Logger.Warn("cannot remove an old copy of output", "error", err)
+			h.cfg.Logger.Warn("cannot remove an old copy of job output; trying again later", "dir", c.dir, "error", err)
 		}
 		return false
 	}

@@ -143,7 +143,7 @@ func (p *Watcher) follow(ctx context.Context, id, addr string) {
 			}
 		}
 		p.mu.Unlock()
-		p.logger.Debug("peer", "id", id, "addr", addr, "event", ev.Kind, "incarnation", ev.Incarnation)
+		p.logger.Debug("the connection to a peer has changed", "id", id, "addr", addr, "event", ev.Kind, "incarnation", ev.Incarnation)
 	}
 	p.incarnations.note(id, transport.PeerEvent{Kind: transport.PeerClosed}) // no watcher is left
 }

@@ -73,7 +73,7 @@ func (c *Config) setTimings(ctx context.Context, s *model.Settings, next model.M
 func (c *Config) propose(ctx context.Context, op model.Opcode, command any) bool {
 	_, _, err := c.Propose(ctx, op, command)
 	if err != nil && ctx.Err() == nil {
-		c.Logger.Debug("a measurement was not recorded in the log", "opcode", op, "error", err)
+		c.Logger.Debug("cannot record a measurement for the Raft timings", "opcode", op, "error", err)
 	}
 	return err == nil
 }

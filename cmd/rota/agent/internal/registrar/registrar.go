@@ -103,7 +103,7 @@ func (r *Registrar) register(ctx context.Context, cmd fsm.RegisterNode) {
 	ctx, cancel := context.WithTimeout(ctx, registerTimeout)
 	defer cancel()
 	if _, _, err := r.propose(ctx, model.OpRegisterNode, cmd); err != nil {
-		r.logger.Warn("node was not registered; its next heartbeat tries again", "peer", n.Name, "error", err)
+		r.logger.Warn("cannot register a node; trying again at its next heartbeat", "peer", n.Name, "error", err)
 	} else {
 		r.logger.Info("node registered", "peer", n.Name, "id", n.ID, "incarnation", n.Incarnation, "http", n.HTTPAddr)
 	}

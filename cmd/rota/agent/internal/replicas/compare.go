@@ -85,7 +85,7 @@ func (c *Comparer) Run(ctx context.Context) error {
 		}
 		index, err := c.once(ctx)
 		if err != nil && ctx.Err() == nil {
-			c.cfg.Logger.Warn("the states of the nodes were not compared; trying again later", "error", err)
+			c.cfg.Logger.Warn("cannot compare the replicated state of the servers; trying again later", "error", err)
 		}
 		compared = index
 	}
@@ -200,7 +200,7 @@ func (c *Comparer) sendVerdict(ctx context.Context, nodes []membership.Member, v
 		return struct{}{}, c.cfg.Call(ctx, m, http.MethodPost, VerdictPath, v, nil)
 	}) {
 		if a.Err != nil && !errors.Is(a.Err, context.Canceled) && !v.agree() {
-			c.cfg.Logger.Warn("a node was not notified that states differ", "peer", a.Node.Name, "error", a.Err)
+			c.cfg.Logger.Warn("cannot notify a server that the replicated states differ; trying again at the next comparison", "peer", a.Node.Name, "error", a.Err)
 		}
 	}
 	c.TakeVerdict(v)

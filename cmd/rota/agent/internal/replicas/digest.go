@@ -70,7 +70,7 @@ func throttled(ctx context.Context) func() error {
 func (c *Comparer) TakeVerdict(v Verdict) {
 	if v.agree() {
 		if c.differs.Swap(false) {
-			c.cfg.Logger.Info("the states of the nodes are equal again", "index", v.Index)
+			c.cfg.Logger.Info("the replicated state is the same on all servers again", "index", v.Index)
 		}
 		return
 	}
@@ -80,12 +80,12 @@ func (c *Comparer) TakeVerdict(v Verdict) {
 		return
 	}
 	if v.Stop != "" {
-		c.cfg.Logger.Warn("the state of a node differs from that of most others; it stops", "groups", groups)
+		c.cfg.Logger.Warn("the replicated state of one server differs from that of the majority; that server stops and must be replaced", "groups", groups)
 		return
 	}
 	c.differs.Store(true)
-	c.cfg.Logger.Error("the states of the nodes differ, and none can be given up: save a backup of each node "+
-		"(rota --addr NODE backup save --stale FILE), look which one is right, and replace the others", "groups", groups)
+	c.cfg.Logger.Error("the replicated states of the servers differ, and no server can be stopped safely; save a backup of each server "+
+		"(rota --addr NODE backup save --stale FILE), find out which one is correct, and replace the other servers", "groups", groups)
 }
 
 // quarantineFile, in the folder of the raft state, keeps a node with a wrong state from starting.
@@ -99,7 +99,7 @@ func (c *Comparer) quarantine(groups string) error {
 		return err // a simulation's state is in memory
 	}
 	if failed := os.WriteFile(filepath.Join(c.cfg.RaftDir, quarantineFile), []byte(groups), 0o600); failed != nil {
-		c.cfg.Logger.Error("the next start will not know that the state of this node is wrong", "error", failed)
+		c.cfg.Logger.Error("cannot record that this server's replicated state is wrong; do not start it again with this Raft directory", "dir", c.cfg.RaftDir, "error", failed)
 	}
 	return err
 }

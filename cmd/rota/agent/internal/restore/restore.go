@@ -140,7 +140,7 @@ func (b *Restorer) DropStaged(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, dropTimeout)
 	defer cancel()
 	if _, _, err := b.cfg.Proposer.Propose(ctx, model.OpStageBackup, fsm.StageBackup{}); err != nil && ctx.Err() == nil {
-		b.cfg.Logger.Warn("what a restore has left in memory stays there until the leader changes or a backup is restored", "error", err)
+		b.cfg.Logger.Warn("cannot discard the data of an unfinished restore; it stays in memory until the leader changes or a backup is restored", "error", err)
 	}
 }
 

@@ -113,7 +113,7 @@ func (r *Roster) Run(ctx context.Context, gossip membership.MemberSource, interv
 		members, changed := gossip.Watch()
 		err := r.save(members)
 		if err != nil && !failing {
-			r.cfg.Logger.Warn("cannot save the list of servers; trying again", "error", err)
+			r.cfg.Logger.Warn("cannot save the list of servers in the data directory; trying again", "error", err)
 		}
 		failing = err != nil
 		select {

@@ -65,7 +65,7 @@ func (s *Manager) RecordKeys(ctx context.Context) error {
 			err = s.recordNeeded(needed)
 		}
 		if err != nil && !failing {
-			s.cfg.Logger.Warn("cannot update the record of needed keys; trying again", "error", err)
+			s.cfg.Logger.Warn("cannot record in the data directory which cluster keys its data needs; trying again", "error", err)
 		}
 		failing = err != nil
 		if replayed && !failing {

@@ -98,7 +98,7 @@ func (s *Manager) tendSecrets(ctx context.Context, v *fsm.View, was int) (lost i
 		})
 	}
 	if lost > was {
-		s.cfg.Logger.Error("secrets cannot be opened with the key file of this node: add the key that they are sealed with, which \"rota secret list\" names, or put them again", "secrets", lost)
+		s.cfg.Logger.Error(`this node's key file cannot decrypt some secrets; add the key that "rota secret list" shows for them, or store them again`, "secrets", lost)
 	}
 	return lost, group.Wait()
 }

@@ -129,7 +129,7 @@ func (s *Manager) Follow(ctx context.Context) error {
 			case err == nil:
 				shown = settings.Pin
 			case replayed:
-				s.cfg.Logger.Error("tokens do not work on this node", "error", err)
+				s.cfg.Logger.Error("cannot decrypt the TLS key for clients, so this node cannot accept tokens", "error", err)
 			default: // an entry that this node has yet to apply may have it sealed with the key file's keys
 				again = time.Second * s.cfg.Pace
 			}
@@ -220,7 +220,7 @@ func (s *Manager) secure(ctx context.Context, why string) error {
 	}
 	s.link.RefusePlain()
 	s.cfg.ClosePlain()
-	s.cfg.Logger.Info("plain connections are refused from now on")
+	s.cfg.Logger.Info("connections without TLS are refused from now on")
 	return nil
 }
 
@@ -241,7 +241,7 @@ func (s *Manager) Tend(ctx context.Context) error {
 			var sealing error
 			lost, sealing = s.tendSecrets(ctx, v, lost)
 			if err = errors.Join(err, sealing); err != nil && ctx.Err() == nil {
-				s.cfg.Logger.Warn("the cluster's security is not settled yet; trying again", "error", err)
+				s.cfg.Logger.Warn("cannot update the cluster's TLS key, security mode or encrypted secrets; trying again", "error", err)
 			}
 		}
 		wait, cancel := context.WithTimeout(ctx, tendEvery*s.cfg.Pace)

@@ -33,6 +33,7 @@ func WarnOfHost(h supervisor.Host, logger *slog.Logger) {
 		logger.Warn("the supervisor is older than this agent: until the service is restarted, which ends this node's jobs, "+
 			"its newer features are unavailable and tasks stop after 30s without contact", "supervisor_protocol", h.Version)
 	case h.Version < supervisor.Version:
-		logger.Warn("the supervisor is older than this agent: what is new in it works once the service is restarted, which ends this node's jobs", "supervisor_protocol", h.Version)
+		logger.Warn("the supervisor is older than this agent: its newer features are unavailable until the service is restarted, which ends this node's jobs",
+			"supervisor_protocol", h.Version)
 	}
 }

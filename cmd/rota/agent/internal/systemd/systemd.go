@@ -68,7 +68,7 @@ func (m *Notifier) run() {
 
 func (m *Notifier) send(state string) {
 	if err := m.notify(state); err != nil {
-		m.logger.Warn("cannot notify systemd of the state of this service", "error", err)
+		m.logger.Warn(`cannot notify systemd of the state of this service; "systemctl status" may be out of date`, "error", err)
 	}
 }
 

@@ -92,7 +92,7 @@ func (u *Uplink) awaitLoss(ctx context.Context, timeout <-chan time.Time) bool {
 func (u *Uplink) candidates(ctx context.Context) []string {
 	joined, err := u.cfg.Resolve(ctx)
 	if err != nil && u.sessionCount() == 0 {
-		u.warn("a name in --join cannot be resolved", "", err)
+		u.warn("cannot resolve a name in --join; trying again", "", err)
 	}
 	learned := slices.DeleteFunc(slices.Clone(u.cfg.Identity.Membership().Servers), func(addr string) bool { return slices.Contains(joined, addr) })
 	for _, list := range [][]string{joined, learned} {
@@ -172,7 +172,7 @@ func (u *Uplink) open(ctx context.Context, addr string, connected func()) (*sess
 		return nil, cmp.Or(err, ctx.Err())
 	}
 	if err := u.cfg.Identity.setMembership(Membership{Pin: pin, Cluster: s.server.Cluster, Servers: s.server.Servers}, s.server.ServersIndex); err != nil {
-		u.warn("the worker's membership was not saved; it needs its token again at the next start", addr, err)
+		u.warn("cannot save this worker's membership in the cluster; it will need its join token again at the next start", addr, err)
 	}
 	if known.Cluster != "" && known.Cluster != s.server.Cluster {
 		s.conn.Close()

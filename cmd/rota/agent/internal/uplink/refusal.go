@@ -29,7 +29,7 @@ func (u *Uplink) saveRefusal(refusal *wire.Refusal) {
 		return
 	}
 	if err := atomicfile.Write(filepath.Join(dir, datadir.RefusalFile), []byte(refusal.Reason), atomicfile.Options{Perm: 0o600, SingleWriter: true}); err != nil {
-		u.warn("the reason of the cluster's refusal was not saved", "", err)
+		u.warn(`cannot save why the cluster refused this worker; "rota doctor" will not show the reason`, "", err)
 	}
 }
 
@@ -40,6 +40,6 @@ func (u *Uplink) clearRefusal() {
 	id.refusalMu.Lock()
 	defer id.refusalMu.Unlock()
 	if err := os.Remove(filepath.Join(filepath.Dir(id.path), datadir.RefusalFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		u.warn("the reason of an earlier refusal was not deleted", "", err)
+		u.warn(`cannot delete the record of an earlier refusal; "rota doctor" may still report that the cluster refuses this worker`, "", err)
 	}
 }

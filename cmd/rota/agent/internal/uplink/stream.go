@@ -49,7 +49,7 @@ func (u *Uplink) startStream(s *session, m wire.Message) error {
 		case request.Tunnel:
 			u.serveTunnel(ctx, s, request.ID)
 		default:
-			u.warn("cannot open a connection for a log", s.addr, err)
+			u.warn("cannot open a connection to send a log to a server; the request for that log fails", s.addr, err)
 		}
 	})
 	return nil

@@ -195,7 +195,7 @@ func (u *Uplink) dropLocked(s *session, cause error) {
 		u.standby = nil
 	case u.primary:
 		if !u.closed {
-			u.cfg.Logger.Warn("lost the session with a server", "server", s.server.ServerName, "error", cause)
+			u.cfg.Logger.Warn("this worker has lost its connection to a server; reconnecting", "server", s.server.ServerName, "error", cause)
 		}
 		u.promote()
 	default:
