@@ -187,10 +187,13 @@ func compareDeclarations(t *testing.T, old, now map[string]*types.Package) map[s
 	}
 	moves, moved := typeMoves{}, map[string]bool{}
 	for _, pair := range pairs {
-		if name, ok := pair[0].(*types.TypeName); ok && !name.IsAlias() {
-			if target, ok := types.Unalias(pair[1].Type()).(*types.Named); ok && qualified(target.Obj()) != qualified(name) {
-				moves[qualified(name)], moved[name.Name()] = qualified(target.Obj()), true
-			}
+		before, after := namedBy(pair[0]), namedBy(pair[1])
+		if before == nil || after == nil || qualified(before) == qualified(after) {
+			continue
+		}
+		// Programs could name an internal type only by its alias, so such a type may move too.
+		if before == pair[0] || strings.Contains(qualified(before), "/internal/") {
+			moves[qualified(before)], moved[before.Name()] = qualified(after), true
 		}
 	}
 	for _, pair := range pairs {
@@ -202,6 +205,15 @@ func compareDeclarations(t *testing.T, old, now map[string]*types.Package) map[s
 		}
 	}
 	return moved
+}
+
+// namedBy returns the defined type that a type declaration or an alias stands for, or nil for any other declaration.
+func namedBy(o types.Object) *types.TypeName {
+	_, isType := o.(*types.TypeName)
+	if named, ok := types.Unalias(o.Type()).(*types.Named); ok && isType {
+		return named.Obj()
+	}
+	return nil
 }
 
 func qualified(o types.Object) string {
