@@ -91,7 +91,7 @@ build compile:
 	}
 
 .PHONY: env
-env: ## print the settings that let go commands reuse the builds of make; use as eval "$(make env)"
+env: ## print CGO_ENABLED and GOFLAGS, with which go commands reuse the builds of make; use as eval "$(make env)"
 	@echo "export CGO_ENABLED=$$CGO_ENABLED GOFLAGS='$$GOFLAGS'"
 
 .PHONY: ui
@@ -112,7 +112,7 @@ screenshots: ## take the screenshots in docs/images from rota dev --demo; needs 
 	ROTA_SCREENSHOTS=$(CURDIR)/docs/images $(GO) test -count=1 -v -run '^TestDemo$$' ./test/browser
 
 .PHONY: golden
-golden: ## regenerate the golden files and docs/cli.md; review the diff before you commit it
+golden: ## regenerate the expected outputs of tests and docs/cli.md; review the diff before you commit it
 	@for pkg in $$(grep -rl --exclude-dir=node_modules --include='*_test.go' 'flag.Bool("update"' . | xargs -n1 dirname | sort -u); do
 	  $(GO) test "$$pkg" -update
 	done
@@ -127,7 +127,7 @@ SUITE = test/suite/delegate.sh $(GO) run ./test/suite $(SUITEFLAGS)
 
 # test/suite/plan.go lists the stages of each suite.
 .PHONY: test
-test: compile ## run the unit tests, short runs of the model and the simulator, and one real cluster; needs no root
+test: compile ## run the unit tests, short simulations and one real cluster; needs no root
 	@$(SUITE) quick -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
 .PHONY: test-race
@@ -143,11 +143,11 @@ test-system: compile ## test real clusters, network faults, packages, the browse
 	$(SUITE) system -timeout $(TESTTIMEOUT) $(TESTFLAGS)
 
 .PHONY: e2e
-e2e: ## run the tests of real clusters at full size, which takes much longer than make test-system
+e2e: ## run the tests of real clusters with the large sizes that make test-system omits; takes up to 90 minutes
 	ROTA_LONG=1 $(SUITE) custom -p 1 -count=1 -timeout 90m $(TESTFLAGS) -skip '$(KILLS)' ./test/e2e ./test/install
 
 .PHONY: browser
-browser: ## run the tests of the web UI in Chromium at full size
+browser: ## run the tests of the web UI in Chromium, with the large sizes that make test-system omits
 	ROTA_LONG=1 $(SUITE) custom -count=1 -timeout 120m $(TESTFLAGS) ./test/browser
 
 .PHONY: machines
@@ -155,12 +155,12 @@ machines: ## test the package on Debian virtual machines under QEMU; run make de
 	$(SUITE) custom -count=1 -timeout 4h $(TESTFLAGS) ./test/machines
 
 .PHONY: model
-model: ## check the model of the protocol, and check that it fails without each of its rules
+model: ## check the formal model of the protocol, and check that it fails without each of its rules
 	$(GO) run ./test/model/check -seconds 6
 	$(GO) test -count=1 -v -run TestEachRuleIsNeeded ./test/model
 
 .PHONY: sim
-sim: ## run the long scenarios of the simulator, and 2,000 random schedules of faults
+sim: ## simulate clusters in virtual time: the long scenarios, and 2,000 random sequences of faults
 	ROTA_SIM=long ROTA_SIM_SEEDS=$${ROTA_SIM_SEEDS:-2000} $(GO) test -count=1 -timeout 120m $(TESTFLAGS) ./test/sim
 
 .PHONY: mutants
@@ -213,7 +213,7 @@ lint: ## run gofmt, golangci-lint, actionlint and go mod tidy; also tsc, eslint 
 
 # It exits with 3 for a finding, and with 1 for whatever else went wrong.
 .PHONY: vuln
-vuln: ## check the code for known vulnerabilities, using the database at VULNDB
+vuln: ## check the code for known vulnerabilities, using the database at VULNDB (default https://vuln.go.dev)
 	@echo "== govulncheck"
 	dir=$$(mktemp -d)
 	trap 'rm -rf "$$dir"' EXIT
@@ -237,18 +237,18 @@ fuzz: ## run every fuzz target for FUZZTIME each (default 30s)
 	done
 
 .PHONY: bench
-bench: ## measure whole clusters and compare them with the previous release; BENCH selects tests
+bench: ## measure whole clusters and compare them with the previous release; BENCH=REGEXP selects tests
 	ROTA_BENCH=full $(GO) test -count=1 -v -timeout 4h -run '$(BENCH)' $(TESTFLAGS) ./test/bench
 
 # The network namespace has only loopback. The PID namespace ends the processes that a killed Nomad agent leaves behind.
 .PHONY: bench-peers
-bench-peers: build ## compare rota with Nomad; needs root and nomad; BENCH selects measurements
+bench-peers: build ## compare rota with Nomad; needs root and nomad; BENCH=REGEXP selects measurements
 	@[ "$$(id -u)" = 0 ] || { echo "make bench-peers creates namespaces, so run it as root" >&2; exit 1; }
 	ROTA_BENCH=peers ROTA_BIN=$(CURDIR)/bin/rota $(GO) test -count=1 -v -timeout 2h -run '^TestPeers$$/($(BENCH))' \
 	  -exec 'unshare --net --pid --mount-proc --kill-child' $(TESTFLAGS) ./test/bench
 
 .PHONY: microbench
-microbench: ## run the Go benchmarks COUNT times, for benchstat; ROTA_BENCH=million adds the largest sizes
+microbench: ## run the Go benchmarks COUNT times (default 6), for benchstat; ROTA_BENCH=million adds the largest sizes
 	$(GO) test -run '^$$' -bench '$(BENCH)' -count $(COUNT) -benchtime $(BENCHTIME) -timeout 6h ./fsm ./scheduling ./scheduling/placement ./scheduling/cron ./scheduling/jobspec
 
 .PHONY: deps

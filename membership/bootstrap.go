@@ -142,11 +142,11 @@ func agree(in BootstrapInput, candidates []Member, view string) BootstrapDecisio
 	}
 	founders := candidates[:expect]
 	if !slices.ContainsFunc(founders, func(m Member) bool { return m.ID == in.Self.ID }) {
-		return BootstrapDecision{Action: BootstrapJoin, View: view, Reason: "others found the cluster"}
+		return BootstrapDecision{Action: BootstrapJoin, View: view, Reason: "other servers are creating the cluster"}
 	}
 	return BootstrapDecision{
 		Action: BootstrapFound, View: view, Configuration: votersOf(founders),
-		Reason: "all expected members agree; the cluster begins once the clock of this machine is synchronised, or after 10 s",
+		Reason: "all expected members agree; the cluster begins once the clock of this machine is synchronized, or after 10 s",
 	}
 }
 
@@ -255,5 +255,10 @@ func (g *Gossip) logDecision(d BootstrapDecision, err error) {
 		g.log.Warn("this node is in no cluster, and cannot create or join one until the cause is fixed", "reason", d.Reason)
 		return
 	}
-	g.log.Info("decided how this node enters a cluster", "action", string(d.Action), "reason", d.Reason)
+	message := map[BootstrapAction]string{
+		BootstrapWait:  "waiting for the other servers before creating a cluster",
+		BootstrapFound: "preparing to create a cluster",
+		BootstrapJoin:  "this node does not create a cluster; it joins an existing one as soon as it can",
+	}[d.Action]
+	g.log.Info(message, "action", string(d.Action), "reason", d.Reason)
 }

@@ -257,7 +257,7 @@ func (r *Reconciler) apply(ctx context.Context, c change) error {
 	if err := done.Error(); err != nil {
 		return fmt.Errorf("%s server %s (%s), because %s: %w", c.kind, s.ID, s.Address, c.reason, err)
 	}
-	r.log.Info("raft configuration changed", "change", string(c.kind), "server", string(s.ID),
+	r.log.Info("changed the servers or the voters of the Raft group", "change", string(c.kind), "server", string(s.ID),
 		"address", string(s.Address), "reason", c.reason)
 	return nil
 }

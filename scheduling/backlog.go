@@ -12,7 +12,8 @@ import (
 func (l *Leader) continueBacklog(ctx context.Context) error {
 	for ctx.Err() == nil {
 		if v := l.Store.Watch(); hasBacklog(v) {
-			l.commit(ctx, model.OpContinueBacklog, fsm.ContinueBacklog{At: l.Clock.Now()}, "cannot continue a change that is too large for one Raft log entry; trying again")
+			l.commit(ctx, model.OpContinueBacklog, fsm.ContinueBacklog{At: l.Clock.Now()},
+				"cannot record the next part of a large change, such as the cancellation of many shards; trying again")
 		} else {
 			l.wait(ctx, v, 0)
 		}

@@ -45,7 +45,7 @@ func (l *Leader) fence(ctx context.Context) error {
 			next[n.ID] = l.Clock.Mono() + int64(pause)*int64(l.Timing.Heartbeat)
 			if err != nil && ctx.Err() == nil && said[n.ID] != err.Error() {
 				said[n.ID] = err.Error()
-				l.Logger.Log(ctx, level, "a lost node was not fenced, so its attempts are replaced only after their stop_after time has passed; trying again", "peer", n.Name, "error", err)
+				l.Logger.Log(ctx, level, "a lost node was not fenced; trying again; without fencing, its attempts are replaced after their stop_after time", "peer", n.Name, "error", err)
 			}
 		}
 	}

@@ -315,7 +315,7 @@ func (f *firer) propose(ctx context.Context, decisions []fsm.FireDecision) {
 			continue
 		}
 		d := &decisions[i]
-		f.Logger.Debug("the decision about a scheduled time was refused, because the state has changed", "job", d.Job, "instant", d.Instant, "error", err)
+		f.Logger.Debug("cannot record the outcome of a job's scheduled time; deciding again from the current state", "job", d.Job, "instant", d.Instant, "error", err)
 		f.later[scheduleKey{d.Job, d.Version, d.Schedule}] = now.Add(model.Duration(retryPause))
 	}
 }

@@ -124,7 +124,7 @@ func (l *Leader) verify(ctx context.Context) error {
 		if err := l.Verify(ctx); err == nil {
 			l.Leases.Verified(before)
 		} else if ctx.Err() == nil {
-			l.Logger.Warn("quorum check failed; nodes cannot start new work until the leader reaches a majority of the servers again", "error", err)
+			l.Logger.Warn("quorum check failed: the leader cannot reach a majority of the servers; if this continues, nodes start no new work; check the other servers", "error", err)
 		}
 		select {
 		case <-ctx.Done():

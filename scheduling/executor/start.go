@@ -166,7 +166,7 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 		return
 	}
 	if ctx.Err() == nil && !errors.Is(err, proc.ErrExpired) {
-		e.cfg.Logger.Warn("cannot start an attempt; it fails if its settings are invalid, and is otherwise tried again here or on another node",
+		e.cfg.Logger.Warn("cannot start an attempt; it fails if its settings are invalid, and is otherwise tried again if it is still needed",
 			"attempt", ref, "error", mask.New(a.secrets).Error(err))
 	}
 	if errors.Is(err, proc.ErrInvalid) {

@@ -127,7 +127,7 @@ func (c *courier) deliveryOf(o outcome, now model.Time) fsm.Delivery {
 	if r := c.receivers[receiverOf(o.n)]; r != nil && r.failed {
 		level = slog.LevelDebug // that of the first is enough for people
 	}
-	log.Log(context.Background(), level, "a notification was not delivered; trying again", "at", next)
+	log.Log(context.Background(), level, "cannot deliver a notification; trying again", "at", next)
 	d.Next = next
 	return d
 }

@@ -318,7 +318,7 @@ func leastPause(spec *model.ReceiverSpec, failure error) time.Duration {
 func (d *dispatcher) logFailure(m *message, out *fsm.Message) {
 	log := d.cfg.Logger.With("receiver", out.Receiver, "to", m.receiver.Spec.Destination(), "notifications", len(out.Seqs), "try", out.Try, "error", m.err)
 	if out.Refused {
-		log.Warn("a receiver refused the content of a message; it is shortened or dropped", "earlier_refusals", m.items[0].Refusals)
+		log.Warn("a receiver refused the content of a notification; sending a shorter one, or dropping it after repeated refusals", "earlier_refusals", m.items[0].Refusals)
 		return
 	}
 	level := slog.LevelWarn

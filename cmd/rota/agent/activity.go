@@ -36,7 +36,7 @@ func (c *cluster) noteProgress(v *fsm.View, node string, all []model.AttemptProg
 			continue
 		}
 		if _, fresh := c.progressFull.Pass("", time.Now()); fresh {
-			c.logger.Warn("too many attempts report progress; the progress of the others is not shown", "limit", load.MaxProgress)
+			c.logger.Warn("too many attempts on this node report progress; the progress of those beyond the limit is not shown", "limit", load.MaxProgress)
 		}
 	}
 }
@@ -82,7 +82,7 @@ func (a attemptObserver) Activity(ctx context.Context, node *model.Node, ref mod
 	}
 	switch {
 	case err != nil:
-		a.logger.Debug("cannot query the activity of an attempt", "peer", node.Name, "attempt", ref, "error", err)
+		a.logger.Debug("cannot get the progress and the latest output of a running attempt from its node", "peer", node.Name, "attempt", ref, "error", err)
 		return model.Activity{}, errNoResponse
 	case result.Error != "":
 		return model.Activity{}, errors.New(result.Error)

@@ -48,7 +48,7 @@ func (b *bootstrapper) run(ctx context.Context) error {
 func (b *bootstrapper) bootstrap(c raft.Configuration) error {
 	ctx, cancel := context.WithTimeout(context.Background(), bootstrapTimeout)
 	defer cancel()
-	b.logger.Info("founding a cluster: this node creates the first Raft configuration", "voters", len(c.Servers))
+	b.logger.Info("founding a cluster: the servers that --bootstrap-expect requires have found each other", "voters", len(c.Servers))
 	err := b.raft.Bootstrap(ctx, c.Servers)
 	if err != nil && !errors.Is(err, raft.ErrCantBootstrap) { // another voter was first, and has given this one the log
 		return err

@@ -67,7 +67,7 @@ func (r *runner) Drain(ctx context.Context, limit time.Duration) error {
 // or when ctx ends.
 func (r *runner) untilEmpty(ctx context.Context) {
 	if err := r.askForNoWork(ctx); err != nil {
-		r.log.Slog().Warn("the cluster may still assign work to this node; stopping anyway", "error", err)
+		r.log.Slog().Warn("cannot ask the leader to drain this node, so it may still get work; stopping anyway", "error", err)
 		return
 	}
 	ran := time.Now() // when work was last seen to run here

@@ -103,7 +103,7 @@ func (h *heartbeats) run(ctx context.Context) error {
 		case reason != "":
 			if reason != refused {
 				refused = reason
-				h.logger.Error("the leader refuses this node's heartbeats; the node gets no work until the cause is fixed", "reason", refused)
+				h.logger.Error("this node is not accepted by the cluster, and gets no work until the cause is fixed", "reason", refused)
 			}
 		default:
 			pause /= heartbeatRetries

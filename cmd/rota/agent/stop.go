@@ -161,7 +161,7 @@ func (a *Agent) retract(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, a.raft.Extend(retractTimeout))
 	defer cancel()
 	if err := a.heartbeats.send(ctx); err != nil {
-		a.logger.Debug("the leader was not notified of the stop", "error", err)
+		a.logger.Debug("cannot notify the leader that this agent is stopping; stopping anyway", "error", err)
 	}
 	a.executor.Retract(ctx)
 }

@@ -89,7 +89,7 @@ func loadMachine(cfg *config.Config, seams *Seams) (err error) {
 	}
 	if !cfg.Dev {
 		if err := cfg.SyncFiles(); err != nil {
-			seams.Logger.Warn("cannot flush the settings and keys to disk; run sync after changing them", "error", err)
+			seams.Logger.Warn("cannot flush the configuration and key files to disk, so a power failure may lose recent changes to them; run sync", "error", err)
 		}
 		seams.Synchronised = bootstrapclock.KernelSynchronised
 		seams.Machine, _ = proc.BootID() // an empty ID matches no other machine

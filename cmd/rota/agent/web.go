@@ -76,7 +76,7 @@ func misdirected(log *slog.Logger) func(http.ResponseWriter, *http.Request, erro
 	var seen transport.Repeats
 	return func(w http.ResponseWriter, r *http.Request, err error) {
 		if _, fresh := seen.Pass(err.Error(), time.Now()); fresh {
-			log.Warn("request refused", "remote", r.RemoteAddr, "path", r.URL.Path, "error", err)
+			log.Warn("request refused: it was meant for another node or cluster", "remote", r.RemoteAddr, "path", r.URL.Path, "error", err)
 		}
 		httpapi.WriteError(w, r, err)
 	}

@@ -189,7 +189,8 @@ func (l *Scaler) startScaling(ctx context.Context, v *fsm.View, samples []LoadSa
 		return p.hindrance
 	}
 	l.Logger.Info("the autoscaler is changing the size of the cluster", "kind", p.Kind, "nodes", p.Nodes, "want", p.Want, "reason", p.Reason)
-	l.Commit(ctx, model.OpStartScaling, fsm.StartScaling{Event: p.ScaleEvent, Settings: settings.ModifyIndex}, "the decision was not recorded; deciding again")
+	l.Commit(ctx, model.OpStartScaling, fsm.StartScaling{Event: p.ScaleEvent, Settings: settings.ModifyIndex},
+		"cannot record the autoscaler's decision; deciding again")
 	return ""
 }
 

@@ -108,7 +108,7 @@ func (l *Scaler) recordStep(ctx context.Context, e *model.ScaleEvent, i int, to 
 	}
 	from := &e.Steps[i]
 	_, ok = l.Commit(ctx, model.OpAdvanceScaling, fsm.AdvanceScaling{At: l.Clock.Now(), Index: e.Index, Step: i, From: from.State, Tries: from.Tries, To: to},
-		"a step was not recorded; it is taken again", "request", from.Request)
+		"cannot record the progress of adding or removing a machine; repeating the step", "request", from.Request)
 	return ok
 }
 

@@ -114,7 +114,7 @@ func open(cfg Config) (*Node, error) {
 	}
 	n.retime()
 	t := n.Timings()
-	cfg.Logger.Info("raft timings chosen", "fsync_p99", n.fsyncP99, "slow_above", SlowDisk,
+	cfg.Logger.Info("chose the initial Raft timeouts from the measured speed of the disk", "fsync_p99", n.fsyncP99, "slow_above", SlowDisk,
 		"heartbeat", t.Heartbeat, "election", t.Election, "lease", t.LeaderLease, "stall_timeout", cfg.StallTimeout)
 	ctx, cancel := context.WithCancel(context.Background())
 	n.stopLoops = cancel

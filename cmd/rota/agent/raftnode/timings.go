@@ -79,7 +79,7 @@ func (n *Node) retime() {
 	if t != n.Timings() {
 		n.inForce.Store(&t)
 		n.pacer.retime(t)
-		n.logger.Debug("raft timings changed", "heartbeat", t.Heartbeat, "election", t.Election, "lease", t.LeaderLease)
+		n.logger.Debug("applied new Raft timeouts on this node", "heartbeat", t.Heartbeat, "election", t.Election, "lease", t.LeaderLease)
 	}
 }
 

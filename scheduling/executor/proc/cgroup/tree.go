@@ -67,7 +67,7 @@ type Tree struct {
 func Open(ctx context.Context, dir string, log *slog.Logger) (*Tree, error) {
 	found, err := findMounts()
 	if err != nil {
-		log.Warn("cannot find the cgroup mounts; jobs run without cgroups, so their resource limits cannot be enforced", "error", err)
+		log.Warn("cannot find the cgroup mounts; tasks with resource limits cannot start on this node", "error", err)
 		found = mounts{}
 	}
 	return open(ctx, dir, found, log)
@@ -146,7 +146,7 @@ func (t *Tree) describe(reasons []string) {
 		reasons = []string{"the host offers no other controllers to this process"}
 	}
 	t.caps.Reason = strings.ReplaceAll(strings.Join(reasons, "; "), "\n", "; ")
-	t.log.Warn("this node cannot enforce all resource limits; if tracking is none, a daemon that a task starts can also outlive its attempt",
+	t.log.Warn("this node lacks some cgroup features: tasks that need a missing limit cannot start here, and if tracking is none, a task's daemons can outlive it",
 		"limits", t.caps.String(), "tracking", t.caps.Tracking, "reason", t.caps.Reason)
 }
 

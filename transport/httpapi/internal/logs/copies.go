@@ -96,7 +96,7 @@ func (a *API) serveCopy(w http.ResponseWriter, r *http.Request, ref model.Attemp
 	defer cancel()
 	found, err := a.Copies.Open(ctx, ref, runIndex)
 	if err != nil {
-		a.Logger.Debug("no copy of output can be read", "attempt", ref, "error", err)
+		a.Logger.Debug("cannot read any copy of an attempt's output", "attempt", ref, "error", err)
 		return pipeline.Ended(ctx, r, err)
 	}
 	defer found.Release()

@@ -66,7 +66,7 @@ func (a *API) openWorker(ctx context.Context, worker string) (*workerSource, err
 	case errors.Is(err, ErrTooManyLogs):
 		return nil, err
 	case err != nil:
-		a.Logger.Debug("cannot read the log of a worker", "peer", a.Store.Read().NodeName(worker), "error", err)
+		a.Logger.Debug("cannot connect to a worker to read its job output or its agent's log", "peer", a.Store.Read().NodeName(worker), "error", err)
 		return nil, pipeline.ErrNodeGone
 	}
 	return &workerSource{conn: conn}, nil

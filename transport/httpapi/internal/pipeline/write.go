@@ -95,7 +95,7 @@ func (w *forwardWriter) catchUp() {
 	ctx, cancel := context.WithTimeout(w.ctx, ownWrites)
 	defer cancel()
 	if err := w.api.cfg.Cluster.WaitApplied(ctx, index); err != nil {
-		w.api.Logger.Debug("this replica is behind a response that it is forwarding", "index", index, "error", err)
+		w.api.Logger.Debug("this server has not yet applied a change that it forwarded to the leader; responding anyway", "index", index, "error", err)
 	}
 }
 

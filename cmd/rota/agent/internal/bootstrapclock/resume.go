@@ -65,7 +65,8 @@ func (b *Chooser) begin(c choice) {
 	case c.wait == confirmWait:
 		b.cfg.Logger.Warn("neither NTP nor a majority of the servers confirms the time; check it with rota clock", "cluster_time", b.cfg.Clock.Now())
 	case c.ahead != 0:
-		b.cfg.Logger.Warn("cluster time continues from the clocks of other servers; check the time synchronization of this machine", "others_ahead_by", c.ahead)
+		b.cfg.Logger.Warn("this machine's clock disagrees with those of the other servers, so cluster time follows theirs; check the time synchronization of this machine",
+			"others_ahead_by", c.ahead)
 	}
 }
 

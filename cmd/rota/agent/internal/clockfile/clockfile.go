@@ -69,7 +69,7 @@ func NewKeeper(clock *scheduling.Clock, dataDir string, logger *slog.Logger) *Ke
 func (k *Keeper) Restore() {
 	boot, err := proc.BootID()
 	if err != nil {
-		k.logger.Warn("cannot identify this boot of the machine, so cluster time is not saved; after a restart, this node gets it from the leader", "error", err)
+		k.logger.Warn("cannot read the machine's boot ID, so cluster time is not saved; after a restart, this node gets it from the leader", "error", err)
 		return
 	}
 	k.saved.Boot = boot

@@ -128,7 +128,7 @@ func (d *Watcher) tendOutput(now time.Time, output proc.Disk) {
 		return
 	}
 	if d.output {
-		d.logger.Warn("job output is no longer stored, because the remaining disk space is reserved for the cluster's log. Free some space, or move the data directory to a larger disk",
+		d.logger.Warn("job output is no longer stored, except for the last 4 KiB of each attempt; free some disk space, or move the data directory to a larger disk",
 			"dir", d.outputDir, "free_bytes", output.FreeBytes, "free_inodes", output.FreeInodes)
 	} else {
 		d.logger.Info("output of jobs is stored again", "dir", d.outputDir)

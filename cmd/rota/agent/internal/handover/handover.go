@@ -97,7 +97,7 @@ func (m *Mover) handOverIfDue(ctx context.Context) error {
 	if err := m.pause(ctx, settings.LeaderRegion, length, false); err != nil {
 		return err
 	}
-	m.cfg.Logger.Info("handing the leadership to the preferred region", "region", settings.LeaderRegion,
+	m.cfg.Logger.Info("transferring the leadership to a server in the preferred region; if that fails, the transfer is repeated later", "region", settings.LeaderRegion,
 		"peer", m.cfg.Store.Read().NodeName(string(voter.ID)), "next_try_after", length)
 	return m.cfg.Raft.TransferLeadershipTo(ctx, voter)
 }
@@ -163,6 +163,7 @@ func (m *Mover) endManualPause(ctx context.Context) {
 	}
 	end := fsm.PauseHandover{Region: settings.LeaderRegion, Pause: *settings.HandoverPause, End: true}
 	if _, _, err := m.cfg.Propose(ctx, model.OpPauseHandover, end); err != nil {
-		m.cfg.Logger.Warn("cannot resume automatic transfers of the leadership to the preferred region; they resume when the pause expires", "region", end.Region, "error", err)
+		m.cfg.Logger.Warn("cannot end the pause that an earlier manual transfer of the leadership began; automatic transfers to the preferred region resume when it expires",
+			"region", end.Region, "error", err)
 	}
 }

@@ -74,7 +74,8 @@ func (f *Tracker) Raise(ctx context.Context) error {
 		if names := strings.Join(older, ", "); names != said {
 			said = names
 			if names != "" {
-				f.cfg.Logger.Info("some nodes run an older version or hold the log format; new features are refused until they are upgraded and released", "nodes", names)
+				f.cfg.Logger.Info(`some nodes run an older version or hold the log format; new features are refused until you upgrade them, or run "rota upgrade release" on them`,
+					"nodes", names)
 			}
 		}
 		select {

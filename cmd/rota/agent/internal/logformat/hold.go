@@ -78,7 +78,7 @@ func (h *Hold) refresh() {
 	}
 	if h.problem != err.Error() {
 		h.problem = err.Error()
-		h.logger.Error("the next agent will not start until the format hold is fixed", "error", err)
+		h.logger.Error("cannot read the hold of the log format; the next agent will not start until the file is fixed", "file", formathold.Path(h.dataDir), "error", err)
 	}
 }
 
@@ -86,7 +86,7 @@ func (h *Hold) set(format int) {
 	switch previous := int(h.format.Swap(int64(format))); {
 	case format == previous:
 	case format == 0:
-		h.logger.Info("the format hold was released", "format", h.known)
+		h.logger.Info("this node no longer holds the log format back; it now offers the newest format that it supports", "format", h.known)
 	default:
 		h.logger.Warn(`this node holds the log format: it keeps its cluster from using a newer format, and cannot join a cluster that uses one; "rota upgrade release" ends the hold`,
 			"format", format, "file", formathold.Path(h.dataDir))

@@ -181,7 +181,7 @@ func (w *Writer) reportMissing(lines int) bool {
 		return true
 	}
 	var text bytes.Buffer
-	slog.New(slog.NewTextHandler(&text, nil)).Warn("lines of the log are missing here: they were dropped, because the reader of standard error was too slow", "lines", lines)
+	slog.New(slog.NewTextHandler(&text, nil)).Warn("lines of the log are missing here: they were dropped, because standard error was blocked or could not be written", "lines", lines)
 	_, err := w.out.Write(w.format(text.Bytes()))
 	return err == nil
 }

@@ -72,7 +72,7 @@ func TestLogOutlivesAHungReader(t *testing.T) {
 	missing := 0
 	for i := 0; i < lines; {
 		line := strings.TrimSpace(next())
-		if _, count, ok := strings.Cut(line, "level=WARN msg=\"lines of the log are missing here: they were dropped, because the reader of standard error was too slow\" lines="); ok {
+		if _, count, ok := strings.Cut(line, "level=WARN msg=\"lines of the log are missing here: they were dropped, because standard error was blocked or could not be written\" lines="); ok {
 			n, err := strconv.Atoi(count)
 			if err != nil {
 				t.Fatal(err)

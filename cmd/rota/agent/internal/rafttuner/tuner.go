@@ -64,7 +64,7 @@ func (c *Config) setTimings(ctx context.Context, s *model.Settings, next model.M
 		cmd.Previous = s.MeasuredTimings.Since
 	}
 	if c.propose(ctx, model.OpSetRaftTimings, cmd) {
-		c.Logger.Info("automatic raft timings changed", "heartbeat", next.Heartbeat, "election", next.Election,
+		c.Logger.Info("adjusted the cluster's Raft timeouts to the measured speed of the network and the disks", "heartbeat", next.Heartbeat, "election", next.Election,
 			"round_trip", next.RoundTrip, "log_write", next.LogWrite)
 	}
 }
@@ -73,7 +73,7 @@ func (c *Config) setTimings(ctx context.Context, s *model.Settings, next model.M
 func (c *Config) propose(ctx context.Context, op model.Opcode, command any) bool {
 	_, _, err := c.Propose(ctx, op, command)
 	if err != nil && ctx.Err() == nil {
-		c.Logger.Debug("cannot record a measurement for the Raft timings", "opcode", op, "error", err)
+		c.Logger.Debug("cannot record the measured network and disk speeds from which the Raft timeouts are derived", "opcode", op, "error", err)
 	}
 	return err == nil
 }

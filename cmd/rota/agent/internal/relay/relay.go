@@ -148,6 +148,7 @@ func (r *Relay) ForeignWorker(remote net.Addr) {
 func (r *Relay) logRefusal(name string, remote net.Addr, refusal *wire.Refusal) {
 	reason := model.ClipWhole(refusal.Reason, model.MaxErrorText)
 	if held, ok := r.repeats.Pass(reason, time.Now()); ok && r.refusals.Allow() {
-		r.cfg.Logger.Warn("refused a worker's connection; the worker gets no work", "worker", model.Clip(name, model.MaxNameLength), "remote", remote, "reason", reason, "repeats", held)
+		r.cfg.Logger.Warn("refused a worker's connection; the worker tries again unless the refusal is final",
+			"final", refusal.Final, "worker", model.Clip(name, model.MaxNameLength), "remote", remote, "reason", reason, "repeats", held)
 	}
 }

@@ -46,7 +46,7 @@ func (s *session) forwardReports(ctx context.Context, reports []fsm.Report) (ref
 	}
 	if refusal != nil {
 		if _, ok := s.relay.repeats.Pass(s.node, time.Now()); ok {
-			s.relay.cfg.Logger.Warn("refused a worker's report; if that recurs, remove the worker", "worker", s.worker.Name, "remote", s.remote, "error", refusal)
+			s.relay.cfg.Logger.Warn("refused a worker's invalid report about its attempts; if this recurs, remove the worker", "worker", s.worker.Name, "remote", s.remote, "error", refusal)
 		}
 	}
 	if len(own.Reports) > 0 {

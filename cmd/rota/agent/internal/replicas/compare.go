@@ -128,7 +128,7 @@ func (c *Comparer) collectDigests(ctx context.Context, nodes []membership.Member
 	digests := map[string]string{}
 	for _, a := range fanout.Ask(nodes, func(m membership.Member) (Digest, error) { return c.digestOf(ctx, m, index) }) {
 		if a.Err != nil {
-			c.cfg.Logger.Debug("a node did not take part in the comparison of states", "peer", a.Node.Name, "error", a.Err)
+			c.cfg.Logger.Debug("cannot get the checksum of a server's replicated state; comparing the other servers without it", "peer", a.Node.Name, "error", a.Err)
 			continue
 		}
 		digests[a.Node.ID] = a.Value.Hash

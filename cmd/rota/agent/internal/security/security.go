@@ -257,7 +257,7 @@ func (s *Manager) Tend(ctx context.Context) error {
 func (s *Manager) markSecured(ctx context.Context, led time.Duration) error {
 	_, _, err := s.cfg.Propose(ctx, model.OpSecureCluster, fsm.SecureCluster{At: s.cfg.Now(), By: s.cfg.NodeName, Key: s.keyIDs})
 	if errors.Is(err, model.ErrConflict) && led < reportKeysWithin*s.cfg.Pace {
-		s.cfg.Logger.Debug("waiting for the other servers to report their keys")
+		s.cfg.Logger.Debug("waiting for all servers to confirm that they have the cluster key, before marking the cluster as secured")
 		return nil
 	}
 	return err

@@ -148,7 +148,7 @@ func (u *Uplink) try(ctx context.Context, addr string, connected func()) bool {
 	case u.sessionCount() == 0:
 		u.warn("cannot connect to a server; trying again", addr, err)
 	default:
-		u.cfg.Logger.Debug("cannot connect to a standby server", "server", addr, "error", err)
+		u.cfg.Logger.Debug("this worker cannot open its standby connection to a second server; trying again", "server", addr, "error", err)
 	}
 	return false
 }
@@ -172,7 +172,7 @@ func (u *Uplink) open(ctx context.Context, addr string, connected func()) (*sess
 		return nil, cmp.Or(err, ctx.Err())
 	}
 	if err := u.cfg.Identity.setMembership(Membership{Pin: pin, Cluster: s.server.Cluster, Servers: s.server.Servers}, s.server.ServersIndex); err != nil {
-		u.warn("cannot save this worker's membership in the cluster; it will need its join token again at the next start", addr, err)
+		u.warn("cannot save this worker's membership; if it has just joined, it will need its join token again at the next start", addr, err)
 	}
 	if known.Cluster != "" && known.Cluster != s.server.Cluster {
 		s.conn.Close()

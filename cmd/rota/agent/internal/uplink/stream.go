@@ -49,7 +49,7 @@ func (u *Uplink) startStream(s *session, m wire.Message) error {
 		case request.Tunnel:
 			u.serveTunnel(ctx, s, request.ID)
 		default:
-			u.warn("cannot open a connection to send a log to a server; the request for that log fails", s.addr, err)
+			u.warn("cannot connect to a server that has requested job output or this agent's log; that request fails", s.addr, err)
 		}
 	})
 	return nil

@@ -155,7 +155,8 @@ func (r *Registry) Run(ctx context.Context) error {
 			_ = v.Wait(ctx) // its error is that of ctx
 		}
 		for batch := range slices.Chunk(r.expired(), maxItems) {
-			r.cfg.Logger.Warn("removing executors that have not renewed their registration", "executors", len(batch), "app", batch[0].App, "first", batch[0].Address)
+			r.cfg.Logger.Warn("removing XXL-JOB executors that have not renewed their registration; they get no calls until they register again",
+				"executors", len(batch), "app", batch[0].App, "first", batch[0].Address)
 			_, _, _ = r.cfg.Propose(ctx, model.OpChangeExecutors, fsm.ChangeExecutors{At: r.cfg.Now(), Changes: batch}) // the next round repeats it
 		}
 		if !tick.Wait(ctx, expireEvery) {
