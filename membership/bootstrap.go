@@ -213,7 +213,7 @@ func (g *Gossip) RunBootstrap(ctx context.Context, hasState func() bool, found f
 			g.logDecision(decision, err)
 		} else if time.Since(at) >= bootstrapRemind {
 			at = time.Now()
-			g.log.Warn("this node is in no cluster yet; still waiting to create or join one", "reason", said)
+			g.log.Warn("this node has not created or joined a cluster yet; still waiting", "reason", said)
 		}
 		if decision.Action == BootstrapFound {
 			if err := found(decision.Configuration); err != nil {
@@ -252,7 +252,7 @@ func (g *Gossip) logDecision(d BootstrapDecision, err error) {
 		return
 	}
 	if d.Stuck {
-		g.log.Warn("this node is in no cluster, and cannot create or join one until the cause is fixed", "reason", d.Reason)
+		g.log.Warn("this node cannot create or join a cluster until the cause is fixed", "reason", d.Reason)
 		return
 	}
 	message := map[BootstrapAction]string{

@@ -105,7 +105,7 @@ func (c *coordinates) NotifyPingComplete(other *memberlist.Node, rtt time.Durati
 		_, err = c.client.Update(other.Name, said.Coordinate, rtt)
 	}
 	if err != nil {
-		c.log.Debug("ignoring a peer's invalid network coordinate", "peer", other.Name, "rtt", rtt, "error", err)
+		c.log.Debug("ignoring a server's invalid data for estimating round-trip times", "peer", other.Name, "rtt", rtt, "error", err)
 		return
 	}
 	c.mu.Lock()

@@ -99,7 +99,7 @@ func (d *delegate) NotifyUpdate(n *memberlist.Node) { d.record(n) }
 func (d *delegate) record(n *memberlist.Node) {
 	said, err := decodeMeta(n.Meta)
 	if err != nil { // NotifyAlive has refused it before
-		d.log.Warn("ignoring a node whose gossip metadata cannot be read; check that it runs a compatible version of rota", "peer", n.Name, "error", err)
+		d.log.Warn("ignoring a node whose description of itself cannot be read; check that it runs a compatible version of rota", "peer", n.Name, "error", err)
 		return
 	}
 	d.table.alive(n, said, time.Now())

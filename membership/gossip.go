@@ -217,7 +217,7 @@ func (g *Gossip) announce(change func(*meta), wait time.Duration) error {
 		return err
 	}
 	if err := g.list.UpdateNode(wait); err != nil {
-		g.log.Debug("this node's gossip metadata has not been broadcast yet; it stays queued", "reason", err)
+		g.log.Debug("this node's updated details have not been announced to the other servers yet; they stay queued", "reason", err)
 	}
 	return nil
 }
@@ -306,6 +306,6 @@ func (g *Gossip) logConflict(c Conflict) {
 	for _, m := range c.Members {
 		who = append(who, m.ID+"@"+m.Addr)
 	}
-	g.log.Error("several live nodes have the same name: give each its own --name and restart it; the newcomer stays out of Raft until then",
+	g.log.Error("several live nodes have the same name: give each its own --name and restart it; until then, the newer node cannot join the cluster",
 		"name", c.Name, "nodes", who)
 }

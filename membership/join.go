@@ -171,7 +171,7 @@ func (g *Gossip) setJoined(company bool, seeds []string) (first bool) {
 	defer g.joinMu.Unlock()
 	first = answered && !g.answered || tried && !g.tried
 	if company && !g.joined {
-		g.log.Info("joined gossip: this node has found its peers", "members", len(g.Members()))
+		g.log.Info("joined gossip: this node has found other servers on the gossip port", "members", len(g.Members()))
 	} else if !company && first && g.refused() == "" {
 		g.log.Warn("no peer in the join list has responded yet; still trying", "join", seeds)
 	}

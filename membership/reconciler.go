@@ -148,7 +148,7 @@ func (r *Reconciler) Run(ctx context.Context) error {
 	for {
 		members, changed := r.cfg.Members.Watch()
 		if err := r.pass(ctx, members); err != nil && ctx.Err() == nil {
-			r.log.Warn("cannot update the servers of the Raft configuration; trying again", "error", err)
+			r.log.Warn("cannot add or remove a server, or change which servers vote; trying again", "error", err)
 			changed = nil // at the next tick, not at once
 		}
 		select {
@@ -257,7 +257,7 @@ func (r *Reconciler) apply(ctx context.Context, c change) error {
 	if err := done.Error(); err != nil {
 		return fmt.Errorf("%s server %s (%s), because %s: %w", c.kind, s.ID, s.Address, c.reason, err)
 	}
-	r.log.Info("changed the servers or the voters of the Raft group", "change", string(c.kind), "server", string(s.ID),
+	r.log.Info("added or removed a server, or changed which servers vote", "change", string(c.kind), "server", string(s.ID),
 		"address", string(s.Address), "reason", c.reason)
 	return nil
 }

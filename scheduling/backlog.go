@@ -13,7 +13,7 @@ func (l *Leader) continueBacklog(ctx context.Context) error {
 	for ctx.Err() == nil {
 		if v := l.Store.Watch(); hasBacklog(v) {
 			l.commit(ctx, model.OpContinueBacklog, fsm.ContinueBacklog{At: l.Clock.Now()},
-				"cannot record the next part of a large change, such as the cancellation of many shards; trying again")
+				"a large change, such as the cancellation of many shards, is only partly recorded; trying again to record the rest")
 		} else {
 			l.wait(ctx, v, 0)
 		}

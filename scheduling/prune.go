@@ -102,7 +102,7 @@ func (l *Leader) forgetDeleted(ctx context.Context, keep int) {
 		jobs = append(jobs, job.Key())
 	}
 	if excess := len(jobs) - keep; excess > 0 {
-		l.Logger.Warn("too many deleted jobs still have a history; removing the history of the oldest ones", "jobs", excess, "kept", keep)
+		l.Logger.Warn("too many deleted jobs are kept; permanently removing the versions and outcomes of the oldest ones", "jobs", excess, "kept", keep)
 		l.pruneJobs(ctx, jobs[:excess], true)
 	}
 }
@@ -144,7 +144,8 @@ func (l *Leader) countRows(ctx context.Context) {
 		}
 	}
 	for some := range slices.Chunk(counts, pruneBatch) {
-		l.commit(ctx, model.OpPruneHistory, fsm.PruneHistory{At: l.Clock.Now(), Counts: some}, "cannot record the number of skipped times in the history; trying again in a minute")
+		l.commit(ctx, model.OpPruneHistory, fsm.PruneHistory{At: l.Clock.Now(), Counts: some},
+			`cannot record how many scheduled times some jobs have skipped, so "rota fires" may show wrong counts; trying again in a minute`)
 	}
 }
 

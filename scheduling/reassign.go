@@ -58,7 +58,8 @@ func (l *Leader) reassignFrom(ctx context.Context, v *fsm.View, n *model.Node) {
 		if len(d.items) == 0 {
 			continue
 		}
-		l.Logger.Warn("taking work from a node: its attempts are moved to other nodes or marked as lost", "peer", n.Name, "kind", d.kind, "attempts", len(d.items), "reason", out.reason)
+		l.Logger.Warn("taking work from a node: the leader withdraws its attempts, which move to other nodes or are marked as lost",
+			"peer", n.Name, "kind", d.kind, "attempts", len(d.items), "reason", out.reason)
 		at, err := l.displace(ctx, d.kind, d.items, out.reason)
 		index = max(index, at)
 		known = known && !errors.Is(err, model.ErrUnknownFate)

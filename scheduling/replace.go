@@ -21,7 +21,8 @@ func (l *Leader) replace(ctx context.Context) error {
 		due, wake := l.replacing(v)
 		for _, id := range due {
 			for again := true; again; {
-				value, _ := l.commit(ctx, model.OpReplaceRuns, fsm.ReplaceRuns{At: l.Clock.Now(), By: id}, "cannot cancel the runs that a newer run replaces; trying again", "run", id)
+				value, _ := l.commit(ctx, model.OpReplaceRuns, fsm.ReplaceRuns{At: l.Clock.Now(), By: id},
+					"cannot cancel the older runs that this run replaces because of its overlap policy; trying again", "run", id)
 				again, _ = value.(bool)
 			}
 		}

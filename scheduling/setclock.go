@@ -71,7 +71,7 @@ func (l *Leader) giveUpTerm(ctx context.Context) {
 		if _, open := l.Leases.Contact(l.Self); err == nil || !open {
 			return
 		}
-		l.Logger.Error("cannot determine whether cluster time was set, and cannot transfer the leadership; no work starts until another node leads; trying again", "error", err)
+		l.Logger.Error(`cannot tell whether "rota clock set" took effect, and cannot transfer the leadership; no work starts until another server leads; trying again`, "error", err)
 		tick.Sleep(final, l.Timing.Heartbeat)
 	}
 }

@@ -196,7 +196,7 @@ func (e *Executor) sendClaims(ctx context.Context, refs []model.AttemptRef) {
 	call, cancel := context.WithTimeout(ctx, reportTimeout)
 	defer cancel()
 	if err := e.cfg.Claim(call, refs); err != nil && ctx.Err() == nil {
-		e.cfg.Logger.Debug("cannot get the leader's permission to start attempts; trying again", "attempts", len(refs), "error", err)
+		e.cfg.Logger.Debug("cannot claim the attempts that are about to start; they wait until the leader confirms the claim; trying again", "attempts", len(refs), "error", err)
 		e.claims.markUnsent(refs)
 		tick.Sleep(ctx, retryClaim)
 	}

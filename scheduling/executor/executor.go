@@ -243,7 +243,7 @@ func (e *Executor) adopt(ctx context.Context) error {
 		}
 		ref, err := fsm.ParseAttemptRef(st.ID)
 		if err != nil {
-			e.cfg.Logger.Warn("ignoring a process of the supervisor: its ID is not a valid attempt ID", "id", st.ID)
+			e.cfg.Logger.Warn("the supervisor lists a job process whose attempt ID is invalid; the agent ignores that process", "id", st.ID)
 			continue
 		}
 		e.adoptOne(ref, &st)

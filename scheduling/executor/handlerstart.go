@@ -207,7 +207,8 @@ func (e *Executor) sendCall(ctx context.Context, s *model.Shard, a *attempt, to 
 		return false
 	}
 	if call.unconfirmed = err != nil; call.unconfirmed && ctx.Err() == nil {
-		e.cfg.Logger.Warn("an XXL-JOB executor did not confirm a call; waiting for its result without sending the call again", "attempt", ref, "executor", executor, "error", err)
+		e.cfg.Logger.Warn("an XXL-JOB executor did not confirm a call, so its handler may or may not be running; waiting for a result without sending the call again",
+			"attempt", ref, "executor", executor, "error", err)
 	}
 	e.mu.Lock()
 	call.log.Executor, call.generation, call.followed = executor, to.Generation, true

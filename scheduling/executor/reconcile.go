@@ -248,7 +248,8 @@ func (e *Executor) tombstone(ctx context.Context, report fsm.Report, rc *reconci
 	}
 	if err != nil {
 		if ctx.Err() == nil {
-			e.cfg.Logger.Error("cannot record in the supervisor's journal that an attempt will not start here; trying again", "attempt", ref, "decision", kind, "error", err)
+			e.cfg.Logger.Error("cannot save in the data directory that this node has given up an attempt before starting it; trying to save it again",
+				"attempt", ref, "decision", kind, "error", err)
 			rc.wakeAt(e.now(rc).Add(model.Duration(time.Second)))
 		}
 		return

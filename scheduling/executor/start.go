@@ -166,8 +166,11 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 		return
 	}
 	if ctx.Err() == nil && !errors.Is(err, proc.ErrExpired) {
-		e.cfg.Logger.Warn("cannot start an attempt; it fails if its settings are invalid, and is otherwise tried again if it is still needed",
-			"attempt", ref, "error", mask.New(a.secrets).Error(err))
+		message := "cannot start an attempt on this node; it is tried again if it is still needed"
+		if errors.Is(err, proc.ErrInvalid) {
+			message = "cannot start an attempt because of its task's definition; the attempt fails"
+		}
+		e.cfg.Logger.Warn(message, "attempt", ref, "error", mask.New(a.secrets).Error(err))
 	}
 	if errors.Is(err, proc.ErrInvalid) {
 		e.failStart(ref, err)
@@ -205,7 +208,7 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 // only when the agent is stopping or has lost its supervisor.
 func (e *Executor) adoptRepeated(ctx context.Context, ref model.AttemptRef, a *attempt) {
 	if err := e.adopt(ctx); err != nil && ctx.Err() == nil {
-		e.cfg.Logger.Error("cannot get the state of an attempt from the supervisor; the next agent will ask for it again", "attempt", ref, "error", err)
+		e.cfg.Logger.Error("cannot get the state of an attempt from the supervisor; its result may stay unknown until this node's agent restarts", "attempt", ref, "error", err)
 	}
 	e.mu.Lock()
 	defer e.mu.Unlock()

@@ -40,7 +40,7 @@ func (d *dispatcher) beginHeartbeat(ctx context.Context, v *fsm.View, r *model.R
 	case r.Withheld:
 		return now.Add(every)
 	default:
-		d.cfg.Logger.Warn(`not sending the heartbeat to a receiver, because a scheduled time is overdue; check "rota health"`, "receiver", key, "why", m.withheld)
+		d.cfg.Logger.Warn(`scheduling is stuck: a due time has neither run nor been skipped, so a receiver's heartbeat is withheld; check "rota health"`, "receiver", key, "why", m.withheld)
 	}
 	d.start(ctx, m)
 	return 0

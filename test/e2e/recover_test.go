@@ -59,7 +59,7 @@ job "tick" {
 	n.Start()
 	firesAgain(t, n, old)
 	cluster.Eventually(t, settleWithin, "the old node to be told apart", func() error {
-		if log := n.Log(); !strings.Contains(log, "nodes of the cluster from before the recovery still run") {
+		if log := n.Log(); !strings.Contains(log, "nodes of the old cluster") {
 			return errors.New("the new cluster has not met it")
 		}
 		return nil

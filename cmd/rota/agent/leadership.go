@@ -104,9 +104,9 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	g.Go(func() error { return leader.Run(gctx, barrier) })
 	g.Go(func() error { return a.newNotifier(log).Run(gctx) })
 	if err := g.Wait(); err != nil && !errors.Is(err, context.Canceled) {
-		log.Error("one of the leader's background tasks failed; transferring the leadership to another server", "error", err)
+		log.Error("scheduling has stopped because of an internal error of the leader; transferring the leadership to another server", "error", err)
 		if err := a.raft.TransferLeadership(ctx); err != nil && ctx.Err() == nil {
-			log.Error("cannot transfer the leadership; this node stays the leader and restarts its background tasks", "error", err)
+			log.Error("cannot transfer the leadership after an internal error; this node stays the leader and resumes scheduling", "error", err)
 		}
 	}
 }

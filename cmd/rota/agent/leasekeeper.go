@@ -63,7 +63,7 @@ func (k *leaseKeeper) askProcesses(ctx context.Context, base int64) error {
 	}
 	if silent := err != nil; k.silent.Swap(silent) != silent {
 		if silent {
-			k.logger.Error("the supervisor does not answer, so heartbeats are suspended until it does", "error", err)
+			k.logger.Error("the supervisor does not answer; until it does, this node stops reporting to the leader, and may count as lost", "error", err)
 		} else {
 			k.logger.Info("the supervisor is responding again")
 		}
@@ -80,7 +80,7 @@ func (k *leaseKeeper) warnOfClock() {
 		return
 	}
 	if off {
-		k.logger.Warn("this machine's wall clock is not cluster time, which jobs continue to follow; check the machine's time synchronization", "offset", offset)
+		k.logger.Warn("this machine's wall clock is not cluster time; jobs still follow cluster time; check the machine's time synchronization", "offset", offset)
 	} else {
 		k.logger.Info("this machine's wall clock agrees with cluster time again", "offset", offset)
 	}

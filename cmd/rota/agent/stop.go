@@ -122,7 +122,7 @@ func (r *runner) stopWork(steps *stopSteps, keep bool, flush time.Duration) {
 	ctx, cancel := context.WithTimeout(steps.ctx, flush)
 	defer cancel()
 	if r.executor.Flush(ctx); !keep && flush > 0 && ctx.Err() != nil {
-		r.log.Slog().Warn("stopping before the cluster has confirmed all results; start this node again soon, or its runs count as lost and may be repeated")
+		r.log.Slog().Warn("stopping before the cluster has confirmed all results; start this node again soon, or those attempts count as lost and their tasks may run again")
 	}
 	if !keep && flush > 0 {
 		r.flushCopies(ctx)

@@ -307,7 +307,7 @@ func (m *Manager) publish(of []*attempt, results []*Result) {
 		recs[i] = record{Op: opEnd, ID: a.id, Dir: a.dir, Result: results[i]}
 	}
 	if err := m.journal.append(recs...); err != nil {
-		m.log.Error("cannot write results to the supervisor's journal; they are still reported, but are lost if the supervisor crashes first",
+		m.log.Error("cannot write the results of attempts to the supervisor's journal; the results are lost if the supervisor crashes before they are reported",
 			"path", m.journal.path, "attempt", of[0].id, "attempts", len(of), "error", err)
 	}
 	for i, a := range of {

@@ -121,7 +121,7 @@ func (l *launch) fork() {
 // settle answers with the outcome of a fork.
 func (l *launch) settle(r forkReply) {
 	if r.stray != nil {
-		l.m.log.Warn("cannot move the thread that started an attempt out of the attempt's cgroup; the start continues", "attempt", l.a.id, "error", r.stray)
+		l.m.log.Warn("a thread of rota remains in an attempt's cgroup, and may count toward its resource limits; the attempt starts anyway", "attempt", l.a.id, "error", r.stray)
 	}
 	switch {
 	case r.refused != nil:

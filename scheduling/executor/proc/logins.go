@@ -94,7 +94,7 @@ func (m *Manager) assignLogin(group cgroup.Ref) bool {
 	a.logins = append(slices.DeleteFunc(a.logins, func(old cgroup.Ref) bool { return !old.Exists() }), group)
 	a.mu.Unlock()
 	if err := m.journal.append(record{Op: opLogin, ID: a.id, Mark: m.mark(a.id), Group: group}); err != nil {
-		m.log.Warn("cannot record a task's login session in the journal; its processes would survive a crash of the supervisor", "attempt", a.id, "error", err)
+		m.log.Warn("cannot record that a task has opened a login session, as su does; if the supervisor crashes, the session's processes will not be killed", "attempt", a.id, "error", err)
 	}
 	return true
 }

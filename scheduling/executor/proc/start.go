@@ -82,7 +82,7 @@ func (m *Manager) retract(a *attempt) {
 	if err := m.journal.append(record{Op: opForget, ID: a.id}); err != nil {
 		// A successor would list it as killed, which is safe: it says more than
 		// what happened, not less.
-		m.log.Warn("cannot remove an attempt that never started from the journal; after a restart of the supervisor, it may be listed as killed", "attempt", a.id, "error", err)
+		m.log.Warn("cannot delete the supervisor's record of an attempt that never started; after a restart of the service, it may be listed as killed", "attempt", a.id, "error", err)
 	}
 	m.remove(a)
 	m.running.Done()

@@ -73,7 +73,7 @@ func (s *session) end() {
 	if !waitFor(&s.handled, drainTimeout) {
 		s.cancel()
 		if !waitFor(&s.handled, drainTimeout) {
-			s.log.Error("some requests of the previous agent are still blocked; continuing without waiting for them")
+			s.log.Error("the supervisor is still stuck on requests of the previous agent process; it serves the next agent without waiting for them")
 		}
 	}
 	s.cancel()
@@ -106,7 +106,7 @@ func (s *session) read() {
 			if errors.Is(err, ErrProtocol) {
 				s.log.Error("closing the connection to the agent: invalid request; the agent will be restarted", "error", err)
 			} else if !errors.Is(err, io.EOF) && !errors.Is(err, net.ErrClosed) {
-				s.log.Debug("the agent's socket has closed", "error", err)
+				s.log.Debug("the supervisor's connection to the agent has closed", "error", err)
 			}
 			return
 		}

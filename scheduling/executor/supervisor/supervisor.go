@@ -200,7 +200,7 @@ func (s *supervisor) awaitReload() (again bool) {
 	if !s.busy() {
 		return false
 	}
-	s.Logger.Error("the agent refuses to run; waiting for the running jobs to end; send SIGHUP to try again")
+	s.Logger.Error("the agent refuses to run because of the error above; the service stops when its running jobs have ended, unless you fix the error and reload it (SIGHUP)")
 	s.state(Ready, "the agent refuses to run; see the log, fix the cause and reload")
 	tick := time.NewTicker(reloadPoll)
 	defer tick.Stop()

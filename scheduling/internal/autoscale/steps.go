@@ -161,7 +161,8 @@ func (l *Scaler) grow(ctx context.Context, v *fsm.View, step *model.ScaleStep) (
 	s := v.Settings().Autoscale.WithDefaults()
 	switch {
 	case step.State == model.ScaleJoining && l.Clock.NowIn(v) > step.Since.Add(s.JoinWithin):
-		l.Logger.Error(`a requested machine has not joined in time; scale-out is suspended until it joins, or until you run "rota autoscale resume"`, "request", step.Request)
+		l.Logger.Error(`a requested machine has not joined in time; scale-out is suspended until it joins, or until you stop the machine and run "rota autoscale resume"`,
+			"request", step.Request)
 		return model.ScaleMissing, nil
 	case step.State == model.ScaleJoining:
 		return step.State, nil

@@ -164,7 +164,7 @@ func (a *announcer) tell(s raft.Server, c committed) {
 	delete(a.busy, s.ID)
 	if err != nil {
 		a.behind[s.ID] = time.Now().Add(behindPause)
-		a.logger.Debug("cannot notify a follower of a commit; it will learn of it with the next entries", "peer", s.ID, "index", c.index, "error", err)
+		a.logger.Debug("cannot notify another server that a change is committed; it will learn of that with the next change", "peer", s.ID, "index", c.index, "error", err)
 		return
 	}
 	a.againIfNewer(c)

@@ -146,7 +146,7 @@ func (t *Tree) describe(reasons []string) {
 		reasons = []string{"the host offers no other controllers to this process"}
 	}
 	t.caps.Reason = strings.ReplaceAll(strings.Join(reasons, "; "), "\n", "; ")
-	t.log.Warn("this node lacks some cgroup features: tasks that need a missing limit cannot start here, and if tracking is none, a task's daemons can outlive it",
+	t.log.Warn("cgroups are restricted here: tasks with an unsupported cpu, memory or pids limit cannot start, and if the field tracking is none, daemons can outlive their task",
 		"limits", t.caps.String(), "tracking", t.caps.Tracking, "reason", t.caps.Reason)
 }
 

@@ -63,7 +63,8 @@ func (b *Chooser) begin(c choice) {
 	b.cfg.Clock.Begin(c.ahead)
 	switch {
 	case c.wait == confirmWait:
-		b.cfg.Logger.Warn("neither NTP nor a majority of the servers confirms the time; check it with rota clock", "cluster_time", b.cfg.Clock.Now())
+		b.cfg.Logger.Warn(`neither NTP nor a majority of the servers confirms the time; leading anyway, so jobs may start at the wrong time; check "rota clock"`,
+			"cluster_time", b.cfg.Clock.Now())
 	case c.ahead != 0:
 		b.cfg.Logger.Warn("this machine's clock disagrees with those of the other servers, so cluster time follows theirs; check the time synchronization of this machine",
 			"others_ahead_by", c.ahead)

@@ -163,7 +163,7 @@ func (m *Mover) endManualPause(ctx context.Context) {
 	}
 	end := fsm.PauseHandover{Region: settings.LeaderRegion, Pause: *settings.HandoverPause, End: true}
 	if _, _, err := m.cfg.Propose(ctx, model.OpPauseHandover, end); err != nil {
-		m.cfg.Logger.Warn("cannot end the pause that an earlier manual transfer of the leadership began; automatic transfers to the preferred region resume when it expires",
+		m.cfg.Logger.Warn(`cannot end the delay that follows "rota leader transfer"; the leadership returns to the preferred region only when that delay has passed`,
 			"region", end.Region, "error", err)
 	}
 }

@@ -208,7 +208,7 @@ func (s *Sender) settle(ctx context.Context, response *Response, err error) time
 	s.lastError = err
 	const warnAtFailure = 5 // a restart or an election is over before that
 	if s.failures == warnAtFailure && ctx.Err() == nil {
-		s.cfg.Logger.Warn("cannot copy output to a server; retrying", "attempts", len(s.queue), "error", err)
+		s.cfg.Logger.Warn("cannot copy the output of some attempts to a server; trying again", "attempts", len(s.queue), "error", err)
 	}
 	return min(gatherFor<<min(s.failures-1, 8), maxPause)
 }

@@ -129,7 +129,7 @@ func (s *Manager) Follow(ctx context.Context) error {
 			case err == nil:
 				shown = settings.Pin
 			case replayed:
-				s.cfg.Logger.Error("cannot decrypt the TLS key for clients, so this node cannot accept tokens", "error", err)
+				s.cfg.Logger.Error("this node's key file cannot decrypt the key of the cluster's own certificate, so this node cannot accept tokens", "error", err)
 			default: // an entry that this node has yet to apply may have it sealed with the key file's keys
 				again = time.Second * s.cfg.Pace
 			}
@@ -241,7 +241,7 @@ func (s *Manager) Tend(ctx context.Context) error {
 			var sealing error
 			lost, sealing = s.tendSecrets(ctx, v, lost)
 			if err = errors.Join(err, sealing); err != nil && ctx.Err() == nil {
-				s.cfg.Logger.Warn("cannot update the cluster's TLS key, security mode or encrypted secrets; trying again", "error", err)
+				s.cfg.Logger.Warn("cannot finish securing the cluster or replacing its key; trying again; keep all keys in the key file meanwhile", "error", err)
 			}
 		}
 		wait, cancel := context.WithTimeout(ctx, tendEvery*s.cfg.Pace)
@@ -257,7 +257,7 @@ func (s *Manager) Tend(ctx context.Context) error {
 func (s *Manager) markSecured(ctx context.Context, led time.Duration) error {
 	_, _, err := s.cfg.Propose(ctx, model.OpSecureCluster, fsm.SecureCluster{At: s.cfg.Now(), By: s.cfg.NodeName, Key: s.keyIDs})
 	if errors.Is(err, model.ErrConflict) && led < reportKeysWithin*s.cfg.Pace {
-		s.cfg.Logger.Debug("waiting for all servers to confirm that they have the cluster key, before marking the cluster as secured")
+		s.cfg.Logger.Debug("waiting for all servers to confirm that they have the key file, before marking the cluster as secured")
 		return nil
 	}
 	return err

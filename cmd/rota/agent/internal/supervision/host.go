@@ -28,7 +28,7 @@ func CheckHost(h supervisor.Host, cfg *config.Config) error {
 func WarnOfHost(h supervisor.Host, logger *slog.Logger) {
 	switch {
 	case h.Version < supervisor.ReserveVersion:
-		logger.Warn("the supervisor is older than this agent: output of jobs may fill the disk until the service is restarted", "supervisor_protocol", h.Version)
+		logger.Warn("the supervisor is older than this agent: output of jobs may fill the disk until the service is restarted, which ends this node's jobs", "supervisor_protocol", h.Version)
 	case h.HasFixedStopAfter():
 		logger.Warn("the supervisor is older than this agent: until the service is restarted, which ends this node's jobs, "+
 			"its newer features are unavailable and tasks stop after 30s without contact", "supervisor_protocol", h.Version)

@@ -172,7 +172,7 @@ func (u *Uplink) open(ctx context.Context, addr string, connected func()) (*sess
 		return nil, cmp.Or(err, ctx.Err())
 	}
 	if err := u.cfg.Identity.setMembership(Membership{Pin: pin, Cluster: s.server.Cluster, Servers: s.server.Servers}, s.server.ServersIndex); err != nil {
-		u.warn("cannot save this worker's membership; if it has just joined, it will need its join token again at the next start", addr, err)
+		u.warn("cannot save this worker's enrollment in its data directory; if it has just enrolled, it will need its join token again at the next start", addr, err)
 	}
 	if known.Cluster != "" && known.Cluster != s.server.Cluster {
 		s.conn.Close()

@@ -138,7 +138,7 @@ func (u *Uplink) install(s *session, update *wire.Update) error {
 		return nil
 	}
 	if err := u.cfg.Slice.Install(update); err != nil {
-		u.cfg.Logger.Error("a server has sent invalid state to this worker; switching to another server", "server", s.server.ServerName, "error", err)
+		u.cfg.Logger.Error("a server has sent this worker invalid data about its work; switching to another server", "server", s.server.ServerName, "error", err)
 		return err
 	}
 	return nil
