@@ -298,10 +298,7 @@ func (p *Proposer) commit(ctx context.Context, batch []*proposal) (raftnode.Appl
 		entry = fsm.Encode(model.OpBatch, fsm.Batch{Commands: commands})
 	}
 	applied, err := p.apply(ctx, entry)
-	switch {
-	case errors.Is(err, model.ErrUnknownFate):
-		err = UnknownFate(err)
-	case err != nil:
+	if err != nil && !errors.Is(err, model.ErrUnknownFate) {
 		err = fmt.Errorf("%w: %w", transport.ErrNoLeader, err)
 	}
 	return applied, err

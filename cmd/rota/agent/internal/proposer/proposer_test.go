@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -277,6 +278,9 @@ func TestFates(t *testing.T) {
 				unknown := errors.Is(a.err, model.ErrUnknownFate)
 				if a.err == nil || unknown != tt.unknown || errors.Is(a.err, transport.ErrNoLeader) == tt.unknown {
 					t.Errorf("%v", a.err)
+				}
+				if strings.Count(a.err.Error(), model.ErrUnknownFate.Error()) > 1 {
+					t.Errorf("the error repeats itself: %v", a.err)
 				}
 				if !errors.Is(a.err, disk) {
 					t.Errorf("the cause is lost: %v", a.err)
