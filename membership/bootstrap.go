@@ -257,7 +257,7 @@ func (g *Gossip) logDecision(d BootstrapDecision, err error) {
 	}
 	message := map[BootstrapAction]string{
 		BootstrapWait:  "waiting for the other servers before creating a cluster",
-		BootstrapFound: "preparing to create a cluster",
+		BootstrapFound: "all servers that --bootstrap-expect requires are present and have no cluster; preparing to create one",
 		BootstrapJoin:  "this node does not create a cluster; it joins an existing one as soon as it can",
 	}[d.Action]
 	g.log.Info(message, "action", string(d.Action), "reason", d.Reason)

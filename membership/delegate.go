@@ -132,7 +132,7 @@ func (d *delegate) NotifyConflict(existing, other *memberlist.Node) {
 	if !d.lasts(existing.Name, time.Now()) || !d.shouldLogClash(existing.Name, time.Now()) {
 		return
 	}
-	d.log.Error("two addresses use the same node ID; unless the node has just moved, its data directory was copied: stop the copy, and empty its data directory",
+	d.log.Error("two addresses use the same node ID; unless the node has just moved, its data directory was copied: find out which is the copy, stop it, and empty its directory",
 		"id", existing.Name, "known", existing.Address(), "other", other.Address())
 }
 

@@ -217,7 +217,7 @@ func (g *Gossip) announce(change func(*meta), wait time.Duration) error {
 		return err
 	}
 	if err := g.list.UpdateNode(wait); err != nil {
-		g.log.Debug("this node's updated details have not been announced to the other servers yet; they stay queued", "reason", err)
+		g.log.Debug("the other servers have not received this server's latest gossip announcement yet; it will be sent again", "reason", err)
 	}
 	return nil
 }

@@ -28,7 +28,7 @@ func (n *Notifier) keepTime(ctx context.Context, op model.Opcode, next func(v *f
 			tick.Sleep(ctx, min(rescanPause, n.until(due)))
 		default:
 			if _, _, err := n.cfg.Propose(ctx, op, command); err != nil {
-				n.cfg.Logger.Debug("cannot record a change to silences or to reminders of alerts", "opcode", op, "error", err)
+				n.cfg.Logger.Debug("cannot record that a silence has expired or that an alert is due again; trying again", "opcode", op, "error", err)
 				tick.Sleep(ctx, recordPause)
 			}
 		}

@@ -153,5 +153,5 @@ func (b *bootstrapper) misplaced(err error) {
 		b.fail(err)
 		return
 	}
-	b.logger.Warn(`nodes of the old cluster, which "rota recover" has replaced, are still running; stop them, and add them to this cluster as new nodes`, "error", err)
+	b.logger.Warn(`nodes of the old cluster, which "rota recover" has replaced, are still running; stop them, and run "rota recover --start-over" on each`, "error", err)
 }

@@ -31,7 +31,8 @@ func (m *Manager) recover(ctx context.Context, records []record) error {
 		a.end(m.restartedResult(rec))
 		err := m.journal.append(record{Op: opEnd, ID: id, Dir: rec.Dir, Result: a.result})
 		if IsFull(err) { // the next New says the same of it
-			m.log.Warn("cannot save that an attempt was cut off when the previous supervisor stopped, because the disk is full; trying again at the next start", "attempt", id, "error", err)
+			m.log.Warn("the disk is full, so the supervisor cannot save that its last stop interrupted an attempt; free some space; it saves that when the service next starts",
+				"attempt", id, "error", err)
 		} else if err != nil {
 			return err
 		}
@@ -111,7 +112,7 @@ func (m *Manager) describeOutput(dir string, r *Result) {
 			r.Tail = append(r.Tail, tail.Data...)
 		}
 		if err != nil {
-			m.log.Warn("cannot read the output of an attempt that was cut off when the previous supervisor stopped; its result is reported without that output",
+			m.log.Warn("cannot read the output of an attempt that the supervisor's last stop interrupted; its result is reported without that output",
 				"attempt", r.ID, "error", err)
 		}
 		r.OutputBytes += end

@@ -121,7 +121,7 @@ func (c *Client) greet(ctx context.Context) error {
 	}
 	c.host = *r.Host
 	if c.o.StopLimit > DefaultStopLimit && c.host.Version < stopLimitVersion {
-		c.o.Logger.Warn("the supervisor is older than this agent: when the service stops, it may kill jobs before the --drain time has passed; to fix that, restart the service, which ends its jobs",
+		c.o.Logger.Warn("the supervisor is older than this agent, so a stop may kill jobs before the --drain time has passed; to fix that, restart the service, which ends its jobs",
 			"wanted", c.o.StopLimit)
 	}
 	return nil

@@ -104,7 +104,7 @@ func (s *session) read() {
 		var req request
 		if err := frames.read(&req); err != nil {
 			if errors.Is(err, ErrProtocol) {
-				s.log.Error("closing the connection to the agent: invalid request; the agent will be restarted", "error", err)
+				s.log.Error("the supervisor got an invalid request from the agent, and closes its connection; the agent restarts, and jobs keep running", "error", err)
 			} else if !errors.Is(err, io.EOF) && !errors.Is(err, net.ErrClosed) {
 				s.log.Debug("the supervisor's connection to the agent has closed", "error", err)
 			}
