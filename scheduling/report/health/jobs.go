@@ -148,7 +148,8 @@ func (h *Health) unrepairedRun(job model.JobKey) *model.Run {
 		if successor, _ := h.View.SuccessorOf(r); successor == "" || h.View.RunActive(successor) {
 			return r
 		}
-		if repaired++; repaired == scan.LookBack {
+		repaired++
+		if repaired == scan.LookBack {
 			break
 		}
 	}

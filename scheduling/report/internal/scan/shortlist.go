@@ -24,10 +24,12 @@ type shortlisted[T any] struct {
 
 // Add adds an item with its time.
 func (l *Shortlist[T]) Add(at model.Time, item T) {
-	if l.Total++; l.Size == 0 || l.full && at >= l.items[l.Size-1].at {
+	l.Total++
+	if l.Size == 0 || l.full && at >= l.items[l.Size-1].at {
 		return
 	}
-	if l.items = append(l.items, shortlisted[T]{at, item}); len(l.items) == 2*l.Size {
+	l.items = append(l.items, shortlisted[T]{at, item})
+	if len(l.items) == 2*l.Size {
 		l.trim()
 	}
 }

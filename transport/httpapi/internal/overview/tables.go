@@ -90,7 +90,8 @@ func (a *API) readTables(r *http.Request) *tables {
 	t := &tables{Style: template.CSS(tablesCSS), Node: a.NodeName, Rows: TableRows} //nolint:gosec // the style is embedded
 	atOnce, cancel := context.WithTimeout(r.Context(), 0)
 	defer cancel()
-	if t.Replayed = a.Lookup.Cluster.Replayed(atOnce) == nil; !t.Replayed {
+	t.Replayed = a.Lookup.Cluster.Replayed(atOnce) == nil
+	if !t.Replayed {
 		return t
 	}
 	v, group := a.View(r), a.Lookup.LocalNodeStates()
