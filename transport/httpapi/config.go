@@ -46,8 +46,8 @@ type Config struct {
 	ForwardNode http.Handler
 	// Clock returns cluster time; it is put into commands.
 	Clock func() model.Time
-	// Waiting says what a shard that does not get on waits for; empty if it does
-	// get on, or nobody knows. It may be nil, and is not used if Monitor is set.
+	// Waiting returns a function that explains why a shard is blocked, or returns "" if no reason is known. It may be
+	// nil, and is not used if Monitor is set.
 	Waiting func(v *fsm.View) func(s *model.Shard) string
 	// Monitor provides the health of the cluster. The default is a new one with this Config's Store, Cluster, Clock,
 	// NodeName and Waiting.

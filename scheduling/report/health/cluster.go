@@ -11,11 +11,10 @@ import (
 // Cluster reports what this node knows about the other nodes. Its methods must be safe for concurrent
 // use.
 type Cluster interface {
-	// Leader returns who leads, if that is known; this node only once IsLeader
-	// holds, or a write would be forwarded to itself for ever. HTTP is "ip:port".
+	// Leader returns the leader, if one is known. It returns this node only once the node accepts writes, because a
+	// write would otherwise be forwarded to this node forever. HTTP is "ip:port".
 	Leader() (api.Leader, bool)
-	// NoLeader says since when this node has known no leader, and why if it is in no
-	// cluster. It is the zero value while one is known.
+	// NoLeader returns the zero value while a leader is known.
 	NoLeader() NoLeader
 	// Voters holds the IDs of the nodes that vote.
 	Voters() map[string]bool
@@ -39,11 +38,10 @@ type Cluster interface {
 	Replayed(ctx context.Context) error
 }
 
-// NoLeader is what a node knows of the leader's absence.
+// NoLeader describes a period in which a node knows no leader.
 type NoLeader struct {
-	// Since is when the node last heard from a leader, or when it started. What it
-	// shows is as old as that.
+	// Since is when the node last heard from a leader, or when it started. Its state may be that old.
 	Since time.Time
-	// Outside says what a node waits for, or needs, that is in no cluster yet.
+	// Outside explains why the node has not joined a cluster yet. It is empty for a member.
 	Outside string
 }

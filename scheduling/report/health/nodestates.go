@@ -11,7 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// NodeStates is what this node knows about all nodes at one moment, in addition to the replicated state.
+// NodeStates is a snapshot of the information about nodes that is not replicated, such as their votes and load.
 type NodeStates struct {
 	leader   string
 	voters   map[string]bool
@@ -109,9 +109,8 @@ func withJob(jobs []string, s *model.Shard) []string {
 	return append(jobs, name)
 }
 
-// statusNow is what a node is right now. That a node in use is out of reach comes
-// before what was said of it; one that was taken out of use may well be switched
-// off.
+// statusNow returns the status to report for a node. For a node that is in use, being unreachable takes precedence over
+// the status that was set. A node that is out of use keeps its status, because it may have been switched off.
 func statusNow(set model.NodeStatus, health model.Health) model.NodeStatus {
 	switch {
 	case health == model.HealthOK, set != model.NodeReady && set != model.NodeDraining && set != model.NodeFaulty:

@@ -15,7 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// State returns what package report answers from.
+// State returns the input for the reports of package report.
 func (a *Reader) State(v *fsm.View) *report.State {
 	s := &report.State{View: v, Now: a.Clock()}
 	if since := a.Cluster.NoLeader().Since; !since.IsZero() {
