@@ -55,10 +55,18 @@ type classedRow struct {
 	class auditClass
 }
 
-// record notes who has made the change that was just applied, if it has changed anything.
-func (c *change) record(name string, command any) {
+// record adds the command that was just applied to the audit log, if it has changed anything.
+func (c *change) record(name string, command, answer any) {
+	if c.draft.PendingWrites() == 0 {
+		return
+	}
+	objects, action, isBulk := changedObjects(command, answer)
+	if isBulk && c.supports(model.FeatureAuditedObjects) {
+		c.recordObjects(name, objects, action)
+		return
+	}
 	about := subjectOf(&c.View, command)
-	if about == "" || c.draft.PendingWrites() == 0 {
+	if about == "" {
 		return
 	}
 	row := &model.AuditRow{Index: c.index, Actor: *c.actor, Command: name, Subject: model.Clip(about, maxAuditSubject)}

@@ -68,10 +68,10 @@ func TestAuditWithinAScope(t *testing.T) {
 	l.must(model.OpPauseMany, PauseMany{At: l.now, Scope: model.PauseScope{Namespace: "other"}, Paused: true})
 	l.must(model.OpPauseMany, PauseMany{At: l.now, Paused: true})
 	want := []string{
-		"8 ann pause_many: jobs --all: pause",
-		"6 ann cancel_run: job a: run r2",
-		"5 ann start_run: job a: run r2",
-		"2 ann put_jobs: objects of several namespaces",
+		"9 ann pause_many: jobs --all: pause",
+		"7 ann cancel_run: job a: run r2",
+		"6 ann start_run: job a: run r2",
+		"2 ann put_jobs: job a",
 	}
 	if diff := cmp.Diff(want, auditOf(l.view().Within(model.Scope{model.DefaultNamespace}))); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

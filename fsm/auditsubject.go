@@ -15,7 +15,8 @@ const auditNames = 5
 func few(names []string) string { return model.Few(names, auditNames) }
 
 // subjectOf names the object that an applied command has changed, for the audit log. It returns "" for commands that
-// users do not issue.
+// users do not issue. It abbreviates a command for many objects, which changedObjects handles from
+// FeatureAuditedObjects on.
 func subjectOf(v *View, command any) string {
 	switch cmd := command.(type) {
 	case *model.PutJobs:

@@ -51,7 +51,7 @@ func def[C any](op model.Opcode, name string, apply func(*change, *C) (any, erro
 		}
 		answer, err := apply(c, &cmd)
 		if err == nil && c.actor != nil {
-			c.record(name, &cmd)
+			c.record(name, &cmd, answer)
 		}
 		return answer, err
 	}}

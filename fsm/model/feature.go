@@ -412,4 +412,6 @@ const (
 	// FeatureRestoredMayHaveRun says in the cause of a time that a restore has skipped that it may have run, and sends no
 	// event for such a time if its job is paused.
 	FeatureRestoredMayHaveRun Feature = 10
+	// FeatureAuditedObjects makes the audit log name every object that a command has changed, and no others.
+	FeatureAuditedObjects Feature = 10
 )

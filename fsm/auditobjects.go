@@ -1,0 +1,93 @@
+package fsm
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// auditedObject is one of the objects that a command has changed.
+type auditedObject struct {
+	// namespace is empty for an object of the whole cluster.
+	namespace string
+	// name begins with the kind of the object, as in "job default/backup".
+	name string
+}
+
+// changedObjects returns the objects that a command for many objects has changed, and a text that follows their names.
+// isBulk is false for all other commands.
+func changedObjects(command, answer any) (objects []auditedObject, action string, isBulk bool) {
+	switch answer := answer.(type) {
+	case []model.PutResult:
+		return appliedObjects(model.ApplyResult{Jobs: answer}), "", true
+	case model.ApplyResult:
+		return appliedObjects(answer), "", true
+	}
+	cmd, isBackfill := command.(*QueueBackfills)
+	if !isBackfill {
+		return nil, "", false
+	}
+	queued, _ := answer.([]int)
+	for i, times := range queued {
+		// A request that queues nothing is recorded only because it has started a job's earlier times.
+		if times > 0 || slices.Max(queued) == 0 {
+			objects = append(objects, auditedJob(cmd.Jobs[i].Job))
+		}
+	}
+	return objects, ": " + cmd.Trigger, true
+}
+
+func auditedJob(key model.JobKey) auditedObject {
+	return auditedObject{key.Namespace, "job " + key.String()}
+}
+
+// appliedObjects returns the objects that an apply has created or changed.
+func appliedObjects(result model.ApplyResult) (objects []auditedObject) {
+	for _, r := range result.Declared {
+		if r.Changed {
+			objects = append(objects, auditedObject{r.Namespace, r.String()})
+		}
+	}
+	for _, r := range result.Receivers {
+		if r.Changed {
+			objects = append(objects, auditedObject{r.Namespace, "receiver " + model.JobKey{Namespace: r.Namespace, Name: r.Name}.String()})
+		}
+	}
+	for _, r := range result.Pools {
+		if r.Changed {
+			objects = append(objects, auditedObject{"", "pool " + r.Name})
+		}
+	}
+	for _, r := range result.Jobs {
+		if r.Changed {
+			objects = append(objects, auditedJob(r.Job))
+		}
+	}
+	return objects
+}
+
+// recordObjects adds as many rows as it takes to name every object in full. Each row is about one namespace, so that
+// an isolated caller can read all changes to its own objects.
+func (c *change) recordObjects(command string, objects []auditedObject, action string) {
+	slices.SortStableFunc(objects, func(a, b auditedObject) int { return strings.Compare(a.namespace, b.namespace) })
+	for len(objects) > 0 {
+		subject, named := joinObjects(objects, maxAuditSubject-len(action))
+		c.addAudit(&model.AuditRow{Index: c.index, Actor: *c.actor, Command: command, Subject: subject + action, Namespaces: objects[0].namespace})
+		objects = objects[named:]
+	}
+}
+
+// joinObjects names the first object, and the following ones of its namespace that fit into maxBytes. It returns the
+// number of objects that it has named.
+func joinObjects(objects []auditedObject, maxBytes int) (subject string, named int) {
+	subject, named = objects[0].name, 1
+	for _, next := range objects[1:min(len(objects), auditNames)] {
+		longer := subject + ", " + next.name
+		if next.namespace != objects[0].namespace || len(longer) > maxBytes {
+			break
+		}
+		subject, named = longer, named+1
+	}
+	return subject, named
+}
