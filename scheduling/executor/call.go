@@ -48,6 +48,9 @@ func (e *Executor) startCall(ctx context.Context, ref model.AttemptRef, a *attem
 		}
 		e.started(ctx, ref, a, nil)
 		output := e.recorders.New(a.dir, task.OutputLimit, a.secrets)
+		if a.packed {
+			output.Pack()
+		}
 		if task.Sensitive {
 			output.Hide()
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
+	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/internal/workdir"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/xxljob"
@@ -66,7 +67,7 @@ type Config struct {
 	WorkspaceDir string
 	// KeptRuns returns those of the runs whose output is exempt from OutputMaxAge. If it is nil, none are.
 	KeptRuns func(context.Context, []model.RunRef) ([]model.RunRef, error)
-	// OutputMaxAge and OutputMaxBytes bound what is kept there.
+	// OutputMaxAge and OutputMaxBytes bound the output that is kept. OutputMaxBytes is allocated space.
 	OutputMaxAge   time.Duration
 	OutputMaxBytes int64
 	// OutputEnded, which may be nil, is called for an attempt that has printed and has ended after running for the given
@@ -93,6 +94,9 @@ type Executor struct {
 	observe chan struct{}
 	// wanted, of one, is how much room old output is to make.
 	wanted chan room
+	// sweeper removes old output. opened, of one, tells the sweep loop that an attempt may have new output.
+	sweeper *outputfs.Sweeper
+	opened  chan struct{}
 
 	// ahead is when what is armed ahead of its time is due. round counts the reconciles.
 	// Only the reconciler uses them.
@@ -154,6 +158,8 @@ type attempt struct {
 	weight int
 	// dir is the attempt's output folder; empty if only the log can say it.
 	dir string
+	// packed is true if the attempt was started with its output in a pack.
+	packed bool
 	// report is what the leader must hear, nil if the log shows it already.
 	report *fsm.Report
 	// startedAt is what was reported as the start; 0: nothing was.
@@ -200,6 +206,7 @@ func New(cfg Config) *Executor {
 		workDirs: &workdir.Dir{Path: cfg.WorkspaceDir, NodeID: cfg.NodeID, NodeName: cfg.NodeName}, workDirsChanged: make(chan struct{}, 1),
 		observe: make(chan struct{}, 1), progress: map[model.AttemptRef]*trackedProgress{}, adopting: map[*attempt]model.AttemptRef{},
 		ahead: map[*model.Shard]model.Time{}, wake: make(chan struct{}), send: make(chan struct{}, 1), wanted: make(chan room, 1),
+		sweeper: outputfs.NewSweeper(cfg.OutputDir), opened: make(chan struct{}, 1),
 	}
 }
 
@@ -260,6 +267,7 @@ func (e *Executor) adoptOne(ref model.AttemptRef, st *proc.Status) {
 	known := e.attempts[ref] != nil // it ended since the list was made, say
 	e.mu.Unlock()
 	if known {
+		e.watchOutput(st.OutputDir)
 		return
 	}
 	a := e.adopted(ref, st)
@@ -268,6 +276,7 @@ func (e *Executor) adoptOne(ref model.AttemptRef, st *proc.Status) {
 	if e.attempts[ref] == nil {
 		e.attempts[ref] = a
 	}
+	e.watchOutput(st.OutputDir)
 }
 
 // adopted returns an attempt as the process manager has it.

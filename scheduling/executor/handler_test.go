@@ -459,6 +459,20 @@ func TestAdoptedCallDoesNotKillALaterRun(t *testing.T) {
 	})
 }
 
+func TestShortLogOfAHandlerTakesOneFile(t *testing.T) {
+	withExecutor(t, func(r *handlerRig) {
+		ref := r.call(model.Task{})
+		r.executor.Print("one")
+		r.pass(2 * maxLogPoll)
+		r.callBack(ref, 200, "done")
+		r.pass(2 * settleEvery)
+		files, _ := filepath.Glob(filepath.Join(r.cfg.OutputDir, "*", "*"))
+		if got := r.read(ref); got != "one\ndone\n" || len(files) != 1 || !strings.HasSuffix(files[0], proc.PackSuffix) {
+			t.Errorf("the output is %q, in %q", got, files)
+		}
+	})
+}
+
 func TestMissingLogOfARunningHandlerIsExplained(t *testing.T) {
 	withExecutor(t, func(r *handlerRig) {
 		ref := r.call(model.Task{})

@@ -90,7 +90,11 @@ func (e *Executor) adoptCall(ctx context.Context, v nodestate.View, s *model.Sha
 	}
 	call.began, call.adopted, call.followed = e.cfg.Clock.Mono()-int64(rc.now-startedAt), true, true
 	call.mayBeKilled = s.Why == model.WhyCancel || s.Why == model.WhyDrain || call.task.Timeout > 0 && rc.now >= startedAt.Add(call.task.Timeout)
-	a := &attempt{state: live, call: call, weight: s.Weight, dir: e.runOutputDir(run, s.Ref()), heldRound: e.round}
+	dir, packed := e.newOutputDir(v, run, s.Ref())
+	if packed { // the call may have begun before the cluster was upgraded
+		dir = RunAttempt{s.Ref(), run.CreateIndex}.Dir(e.cfg.OutputDir)
+	}
+	a := &attempt{state: live, call: call, weight: s.Weight, dir: dir, heldRound: e.round}
 	e.mu.Lock()
 	if known != nil && call.log.Executor == "" {
 		call.log.Executor, call.generation = known.call.log.Executor, known.call.generation
@@ -103,6 +107,7 @@ func (e *Executor) adoptCall(ctx context.Context, v nodestate.View, s *model.Sha
 	e.attempts[s.Ref()] = a
 	e.busy += a.weight
 	e.mu.Unlock()
+	e.watchOutput(dir)
 	e.reconcileKnown(ctx, s, a, rc)
 	e.starts.Go(func() { e.followCall(ctx, s.Ref(), a, call) })
 }

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/xxljob"
-	"github.com/rota-scheduler/rota/transport/dirtree"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
@@ -23,9 +23,6 @@ const (
 	lastLogDelay = 100 * time.Millisecond
 	// lastLogTimeout bounds the copying of the log after the handler has ended.
 	lastLogTimeout = 10 * time.Second
-	// positionFile, in the output directory, holds the number of the last line that was copied, and the offset in the
-	// output at which that line ends.
-	positionFile = "log-position"
 )
 
 // copyLog stores the new lines of the handler's log, and reports whether there were any.
@@ -86,9 +83,10 @@ func (f *follower) recorder() *proc.Recorder {
 	return f.output
 }
 
+// savePosition stores the number of the last line that was copied, and the offset in the output at which that line ends.
 func (f *follower) savePosition() {
 	// If this fails, the next agent estimates the position.
-	_ = os.WriteFile(filepath.Join(f.dir, positionFile), fmt.Appendln(nil, f.log.Line(), f.copied), 0o600)
+	_ = os.WriteFile(filepath.Join(f.dir, outputfs.PositionFile), fmt.Appendln(nil, f.log.Line(), f.copied), 0o600)
 }
 
 // resumeLog continues the copy that an earlier agent has left on this node, if there is one.
@@ -101,7 +99,7 @@ func (f *follower) resumeLog() {
 
 	var line int
 	var end int64
-	position, _ := os.ReadFile(filepath.Join(f.dir, positionFile)) // a missing file fails to parse
+	position, _ := os.ReadFile(filepath.Join(f.dir, outputfs.PositionFile)) // a missing file fails to parse
 	if _, err := fmt.Sscan(string(position), &line, &end); err == nil && end <= start+int64(len(text)) {
 		text = text[:max(0, end-start)]
 		f.log.Resume(line, false)
@@ -110,7 +108,7 @@ func (f *follower) resumeLog() {
 	}
 
 	// The text is recorded again, so that the recorder has its tail and counts it against the limit.
-	_ = dirtree.Remove(f.dir) // any remaining file makes the recorder report an error
+	_ = outputfs.Remove(f.dir) // any remaining file makes the recorder report an error
 	f.recorder().StartAt(start)
 	f.recordLines(text)
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/internal/workdir"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/dirtree/mounttest"
@@ -29,6 +30,7 @@ func TestAMountedShareOutlivesItsDirectory(t *testing.T) {
 					r := newRig(t)
 					r.cfg.Logger = slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelWarn}))
 					r.workDirs.Path, r.items.root, r.cfg.OutputDir, r.cfg.OutputMaxBytes = dir+"/work", dir+"/items", dir+"/output", 1
+					r.sweeper = outputfs.NewSweeper(r.cfg.OutputDir)
 					must(t, r.workDirs.Create("run-old.1", -1, -1))
 					mounttest.Write(t, dir+"/share"+segment, mountPoint(r)+segment)
 					mounttest.Bind(t, dir+"/share", mountPoint(r))

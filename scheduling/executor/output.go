@@ -4,144 +4,71 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
+	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
-const (
-	// firstSweep comes soon after the start, when there are other things to do;
-	// the next ones are as far apart as a look at every file may cost.
-	firstSweep = time.Minute
-	sweepEvery = 10 * time.Minute
-)
+// FeaturePackedOutput lets nodes store output in a form that earlier versions can neither read nor remove. Until the
+// cluster supports it, an upgrade may still be reverted.
+const FeaturePackedOutput model.Feature = 10
 
-// sweep removes old output and leftover item files.
-func (e *Executor) sweep(ctx context.Context) error {
-	next := time.NewTimer(firstSweep)
-	defer next.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case now := <-next.C:
-			e.sweepOnce(ctx, room{}, now)
-			e.sweepItemFiles()
-			next.Reset(sweepEvery)
-		case wanted := <-e.wanted:
-			removed := e.sweepOnce(ctx, wanted, time.Now())
-			if removed.Removed > 0 {
-				e.cfg.Logger.Info("removed old job output early, because disk space is low", "dir", e.cfg.OutputDir, "attempts", removed.Removed, "bytes", removed.RemovedBytes)
-			}
-		}
+// newOutputDir returns the output directory of an attempt that has not printed anything yet, and whether its output may
+// be packed.
+func (e *Executor) newOutputDir(v nodestate.View, run *model.Run, ref model.AttemptRef) (dir string, packed bool) {
+	a := outputfs.Attempt{AttemptRef: ref, RunIndex: run.CreateIndex}
+	if !v.Settings().Supports(FeaturePackedOutput) {
+		return a.NestedDir(e.cfg.OutputDir), false
 	}
+	return a.Dir(e.cfg.OutputDir), true
 }
 
-// room is how much old output is to make free.
-type room struct{ bytes, inodes int64 }
-
-// MakeRoom has the oldest output go until that much is free, soon. It does not block.
-func (e *Executor) MakeRoom(bytes, inodes int64) {
-	select {
-	case e.wanted <- room{bytes, inodes}:
-	default: // it is asked for already
-	}
-}
-
-func (e *Executor) sweepOnce(ctx context.Context, wanted room, now time.Time) proc.SweepReport {
-	removed, err := proc.Sweep(ctx, proc.SweepOptions{
-		Root: e.cfg.OutputDir, OlderThan: e.cfg.OutputMaxAge, MaxBytes: e.cfg.OutputMaxBytes,
-		FreeBytes: wanted.bytes, FreeInodes: wanted.inodes, Live: e.liveDirs(), Now: now,
-		Exempt: func(dirs []string) []string { return e.exemptDirs(ctx, dirs) },
-	})
-	if err := e.mounts.Report(e.cfg.Logger, err); err != nil && ctx.Err() == nil {
-		e.cfg.Logger.Warn("cannot remove old job output; trying again later", "dir", e.cfg.OutputDir, "error", err)
-	}
-	return removed
-}
-
-// exemptDirs returns the output directories that stay regardless of their age. While that cannot be determined, all do.
-func (e *Executor) exemptDirs(ctx context.Context, dirs []string) (exempt []string) {
-	if e.cfg.KeptRuns == nil {
-		return nil
-	}
-	byRun := map[model.RunRef][]string{}
-	for _, dir := range dirs {
-		if run, ok := runOfOutputDir(dir); ok {
-			byRun[run] = append(byRun[run], dir)
-		}
-	}
-	kept, err := e.cfg.KeptRuns(ctx, slices.Collect(maps.Keys(byRun)))
-	if err != nil {
-		e.cfg.Logger.Debug("cannot determine which old output is needed; keeping it until the next sweep", "error", err)
-		return dirs
-	}
-	for _, run := range kept {
-		exempt = append(exempt, byRun[run]...)
-	}
-	return exempt
-}
-
-// runOfOutputDir returns the run of a directory that runOutputDir has named.
-func runOfOutputDir(dir string) (run model.RunRef, ok bool) {
-	id, suffix, _ := strings.Cut(filepath.Base(filepath.Join(dir, "..", "..", "..")), ".")
-	index, err := strconv.ParseUint(suffix, 10, 64)
-	return model.RunRef{ID: id, CreateIndex: index}, err == nil
-}
-
-// liveDirs returns a test for the folders that must stay.
-func (e *Executor) liveDirs() func(dir string) bool {
-	dirs := map[string]bool{}
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	for _, a := range e.attempts {
-		if a.state == starting || a.state == live || a.uncollected {
-			dirs[a.dir] = true
-		}
-	}
-	return func(dir string) bool { return dirs[dir] }
-}
-
-// runOutputDir returns the output folder of an attempt of a run. The index at which
-// the run was made is part of its name: a run that was started with an idempotency key
-// has the ID of an earlier one that had the same key and was forgotten, and must not be
-// taken for it.
-func (e *Executor) runOutputDir(run *model.Run, ref model.AttemptRef) string {
-	return e.attemptDir(run.ID+"."+strconv.FormatUint(run.CreateIndex, 10), ref)
-}
-
-func (e *Executor) attemptDir(run string, ref model.AttemptRef) string {
-	return filepath.Join(e.cfg.OutputDir, run, ref.Task, strconv.Itoa(ref.Shard), strconv.Itoa(ref.Attempt))
-}
-
-// outputDir returns the folder that holds, or would hold, the output of an attempt.
-func (e *Executor) outputDir(ref model.AttemptRef) string {
-	e.mu.Lock()
-	if a := e.attempts[ref]; a != nil && a.dir != "" {
-		defer e.mu.Unlock()
-		return a.dir
-	}
-	e.mu.Unlock()
-	old := e.attemptDir(ref.RunID, ref) // as earlier versions named it
-	run := e.cfg.State.Read().Run(ref.RunID)
-	if run == nil {
-		return old
-	}
-	dir := e.runOutputDir(run, ref)
-	if _, err := os.Stat(dir); err == nil {
+// runOutputDir returns the output directory of an attempt of a particular run, whichever version has started it.
+func (e *Executor) runOutputDir(a RunAttempt) string {
+	dir := e.knownOutputDir(a.AttemptRef)
+	if known, ok := e.runAttemptOf(dir); ok && known == a {
 		return dir
 	}
-	if info, err := os.Stat(old); err == nil && info.ModTime().After(run.CreatedAt.Time().Add(-clockTolerance)) {
-		return old
+	return a.Dir(e.cfg.OutputDir)
+}
+
+// knownOutputDir returns the output directory of an attempt that the executor holds, or "".
+func (e *Executor) knownOutputDir(ref model.AttemptRef) string {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if a := e.attempts[ref]; a != nil {
+		return a.dir
+	}
+	return ""
+}
+
+// earliestOutputDir returns the directory that the earliest versions used. Its name lacks the index of the run.
+func (e *Executor) earliestOutputDir(ref model.AttemptRef) string {
+	return filepath.Join(e.cfg.OutputDir, ref.RunID, ref.Task, strconv.Itoa(ref.Shard), strconv.Itoa(ref.Attempt))
+}
+
+// outputDir returns the directory that holds, or would hold, the output of an attempt.
+func (e *Executor) outputDir(ref model.AttemptRef) string {
+	if dir := e.knownOutputDir(ref); dir != "" {
+		return dir
+	}
+	earliest := e.earliestOutputDir(ref)
+	run := e.cfg.State.Read().Run(ref.RunID)
+	if run == nil {
+		return earliest
+	}
+	dir := RunAttempt{ref, run.CreateIndex}.Dir(e.cfg.OutputDir)
+	info, err := os.Stat(earliest)
+	if err == nil && info.ModTime().After(run.CreatedAt.Time().Add(-clockTolerance)) && isEmpty(proc.OpenLogs(dir)) {
+		return earliest
 	}
 	return dir
 }
@@ -185,7 +112,7 @@ func (e *Executor) Stored(ref model.AttemptRef) (proc.Logs, error) {
 // StoredOfRun is like Stored for a run that the node's state may no longer contain. createIndex is the CreateIndex of
 // that run.
 func (e *Executor) StoredOfRun(ref model.AttemptRef, createIndex uint64) (proc.Logs, error) {
-	return e.storedIn(e.runOutputDir(&model.Run{ID: ref.RunID, CreateIndex: createIndex}, ref), ref)
+	return e.storedIn(e.runOutputDir(RunAttempt{ref, createIndex}), ref)
 }
 
 // Adopted returns a channel that is closed once Run has taken over the attempts of an earlier agent. Until then,

@@ -1,13 +1,14 @@
 package executor
 
 import (
-	"path/filepath"
-	"strconv"
-	"strings"
+	"context"
+	"iter"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -18,12 +19,27 @@ type RunAttempt struct {
 	RunIndex uint64 `json:"run_index"`
 }
 
+// Dir returns the attempt's output directory below a root, as [proc.OpenLogs] takes it. It looks on the disk for output
+// that an earlier version has stored.
+func (a RunAttempt) Dir(root string) string { return outputfs.Attempt(a).Locate(root) }
+
+// OutputSince yields the attempts whose output below a root was created or touched at or after a time. It reads the
+// whole tree, ignores errors, and may yield an attempt twice.
+func OutputSince(ctx context.Context, root string, since time.Time) iter.Seq[RunAttempt] {
+	return func(yield func(RunAttempt) bool) {
+		for a := range outputfs.ModifiedSince(ctx, root, since) {
+			if !yield(RunAttempt(a)) {
+				return
+			}
+		}
+	}
+}
+
 // runAttemptOf returns the attempt whose output directory is dir. ok is false for a directory of an early version,
 // whose name has no index.
-func runAttemptOf(ref model.AttemptRef, dir string) (attempt RunAttempt, ok bool) {
-	run := filepath.Base(filepath.Dir(filepath.Dir(filepath.Dir(dir))))
-	index, err := strconv.ParseUint(strings.TrimPrefix(run, ref.RunID+"."), 10, 64)
-	return RunAttempt{ref, index}, err == nil
+func (e *Executor) runAttemptOf(dir string) (attempt RunAttempt, ok bool) {
+	parsed, ok := outputfs.ParseDir(e.cfg.OutputDir, dir)
+	return RunAttempt(parsed), ok
 }
 
 // announceOutput passes an attempt that has ended to Config.OutputEnded, if it has output that may be copied.
@@ -34,7 +50,7 @@ func (e *Executor) announceOutput(r *fsm.Report) {
 	if d := e.definitionOf(r.AttemptRef); d != nil && (d.Task.NoOutputCopy || !d.Task.StoresOutput()) {
 		return
 	}
-	if attempt, ok := runAttemptOf(r.AttemptRef, e.outputDir(r.AttemptRef)); ok {
+	if attempt, ok := e.runAttemptOf(e.outputDir(r.AttemptRef)); ok {
 		e.cfg.OutputEnded(attempt, r.EndedAt.Sub(r.StartedAt))
 	}
 }
@@ -43,11 +59,11 @@ func (e *Executor) announceOutput(r *fsm.Report) {
 func (e *Executor) LiveAttempts() (running []RunAttempt) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	for ref, a := range e.attempts {
+	for _, a := range e.attempts {
 		if a.state != live || a.cancel != nil { // HTTP responses are not copied
 			continue
 		}
-		if attempt, ok := runAttemptOf(ref, a.dir); ok {
+		if attempt, ok := e.runAttemptOf(a.dir); ok {
 			running = append(running, attempt)
 		}
 	}
@@ -56,7 +72,7 @@ func (e *Executor) LiveAttempts() (running []RunAttempt) {
 
 // MaskedOutput returns the output of an attempt with its secrets masked. The output may be empty.
 func (e *Executor) MaskedOutput(a RunAttempt) proc.Logs {
-	return e.masked(proc.OpenLogs(e.runOutputDir(&model.Run{ID: a.RunID, CreateIndex: a.RunIndex}, a.AttemptRef)), a.AttemptRef)
+	return e.masked(proc.OpenLogs(e.runOutputDir(a)), a.AttemptRef)
 }
 
 func (e *Executor) masked(logs proc.Logs, ref model.AttemptRef) proc.Logs {

@@ -2,6 +2,7 @@ package executor
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -73,7 +74,7 @@ func TestOutputOfAnEarlierVersion(t *testing.T) {
 		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{{Name: "t", Driver: model.DriverNoop}}}, nil)
 		ref := model.AttemptRef{RunID: "run", Task: "t", Attempt: 1}
 		r.after(time.Second)
-		dir := r.attemptDir(ref.RunID, ref)
+		dir := r.earliestOutputDir(ref)
 		r.print(dir, "kept")
 		if got := r.read(ref); got != "kept" {
 			t.Errorf("got %q", got)
@@ -85,6 +86,35 @@ func TestOutputOfAnEarlierVersion(t *testing.T) {
 		if got := r.read(ref); got == "kept" {
 			t.Error("the output of an earlier run counts as this one's")
 		}
+	})
+}
+
+func TestOutputInTheNestedLayoutIsRead(t *testing.T) {
+	bubble(t, func(r *rig) {
+		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{{Name: "t", Driver: model.DriverNoop}}}, nil)
+		ref := model.AttemptRef{RunID: "run", Task: "t", Attempt: 1}
+		r.after(time.Second)
+		index := r.store.Read().Run("run").CreateIndex
+		r.print(filepath.Join(r.cfg.OutputDir, fmt.Sprint("run.", index), "t", "0", "1"), "kept")
+		if _, err := r.StoredOfRun(ref, index); err != nil || r.read(ref) != "kept" {
+			t.Errorf("got %q, %v", r.read(ref), err)
+		}
+	})
+}
+
+// While a hold keeps the log format, the previous version may return, and must find all output.
+func TestOutputKeepsItsLayoutUntilTheUpgradeIsFinal(t *testing.T) {
+	bubbleOf(t, FeaturePackedOutput.Format()-1, func(r *rig) {
+		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{{Name: "t", Command: "x"}}}, nil)
+		ref, request := model.AttemptRef{RunID: "run", Task: "t", Attempt: 1}, r.request("t", 0)
+		index := r.store.Read().Run("run").CreateIndex
+		follower, err := r.StoredOfRun(ref, index)
+		want := filepath.Join(r.cfg.OutputDir, fmt.Sprint("run.", index), "t", "0", "1")
+		if request.PackOutput || request.OutputDir != want || err != nil || follower.Dir != want {
+			t.Errorf("the output is written to %s, packed: %v, and read from %s: %v", request.OutputDir, request.PackOutput, follower.Dir, err)
+		}
+		r.procs.end(ref, model.AttemptSucceeded)
+		r.after(time.Second)
 	})
 }
 

@@ -22,19 +22,13 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 	definition := v.Definition(s)
 	task := definition.Task
 	ref := s.Ref()
-	a := &attempt{state: starting, weight: s.Weight, alone: run.TasksTotal == 1 && s.Count <= 1 && !s.Opener, dir: e.runOutputDir(run, ref)}
 	work := e.workDirOf(run, s, definition)
-	if work != nil {
-		a.workDir = work.name
-	}
-	e.mu.Lock()
-	e.attempts[ref] = a
-	e.busy += s.Weight
-	e.mu.Unlock()
+	a := e.admit(v, run, s, work)
 	if s.Opener || task.DriverKind().Instant || task.Shards.Empty() {
 		e.endNoop(ref)
 		return
 	}
+	e.watchOutput(a.dir)
 	sc := e.scopeOf(v, run, s)
 	sc.work = work
 	written := task
@@ -58,7 +52,8 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 		return
 	}
 	req := e.requestOf(task, &s.Current)
-	req.ID, req.Env, req.Expiry, req.ContactBase, req.OutputDir, req.Secrets = ref.String(), env, expiry, base, a.dir, secrets
+	req.ID, req.Env, req.Expiry, req.ContactBase, req.Secrets = ref.String(), env, expiry, base, secrets
+	req.OutputDir, req.PackOutput = a.dir, a.packed
 	if len(secrets) > 0 || task.Sensitive {
 		req.KeepExact = keepExact(definition)
 	}
@@ -75,6 +70,20 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 		}
 		e.started(ctx, ref, a, e.cfg.Processes.Start(ctx, req))
 	})
+}
+
+// admit records an attempt that is about to start. work may be nil.
+func (e *Executor) admit(v nodestate.View, run *model.Run, s *model.Shard, work *workDir) *attempt {
+	a := &attempt{state: starting, weight: s.Weight, alone: run.TasksTotal == 1 && s.Count <= 1 && !s.Opener}
+	a.dir, a.packed = e.newOutputDir(v, run, s.Ref())
+	if work != nil {
+		a.workDir = work.name
+	}
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	e.attempts[s.Ref()] = a
+	e.busy += s.Weight
+	return a
 }
 
 // requestOf returns the parts of a request that follow from the expanded task and its attempt.

@@ -77,7 +77,7 @@ func TestSearchSpeed(t *testing.T) {
 	if r := c.CLI(node, "run", "--wait", "log"); r.Code != 0 {
 		t.Fatalf("%+v", r)
 	}
-	files, _ := filepath.Glob(filepath.Join(node.Dir, "output", "*", "t", "0", "1", "stdout.*[0-9]"))
+	files, _ := filepath.Glob(filepath.Join(node.Dir, "output", "*", "*.0.1.t", "stdout.*[0-9]"))
 	for _, search := range [][]string{{"connection refused"}, {"ERROR"}, {"-i", "error"}, {"refused|timed out|panic"}, {`refused by [0-9.]+`}, {`[0-9]{7}`}} {
 		flags, pattern := search[:len(search)-1], search[len(search)-1]
 		var ours, theirs []time.Duration

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -65,7 +66,10 @@ func copiesOn(nodes ...*cluster.Node) map[string]string {
 // holdersOf returns the servers that have a copy of a run's output.
 func holdersOf(run string, nodes ...*cluster.Node) (holders []*cluster.Node) {
 	for _, n := range nodes {
-		if found, _ := filepath.Glob(filepath.Join(n.Dir, "copies", "*", run+".*", "stdout.*")); len(found) > 0 {
+		copies := filepath.Join(n.Dir, "copies", "*", run+".*")
+		segments, _ := filepath.Glob(filepath.Join(copies, "stdout.*"))
+		packs, _ := filepath.Glob(copies + proc.PackSuffix)
+		if len(segments)+len(packs) > 0 {
 			holders = append(holders, n)
 		}
 	}

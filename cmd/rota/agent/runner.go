@@ -78,8 +78,8 @@ func (r *runner) init(n node, cfg config.Config, seams Seams) {
 
 // makeRoom has old copies and old output removed, because the disk is nearly full.
 func (r *runner) makeRoom(bytes, inodes int64) {
-	if r.holder != nil {
-		r.holder.MakeRoom()
+	if r.holder != nil && r.holder.MakeRoom() {
+		return // the watcher asks again if the copies were not enough
 	}
 	r.executor.MakeRoom(bytes, inodes)
 }

@@ -199,7 +199,7 @@ func dirBytes(t testing.TB, dir string) (n int64) {
 		t.Fatal(err)
 	}
 	for _, e := range entries {
-		if info, err := e.Info(); err == nil && !strings.HasSuffix(e.Name(), marksSuffix) {
+		if info, err := e.Info(); err == nil && !strings.HasSuffix(e.Name(), ".times") {
 			n += info.Size()
 		}
 	}

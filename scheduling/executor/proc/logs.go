@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 )
 
@@ -35,8 +33,8 @@ type Logs struct {
 	overlay *overlay // set by Masked
 }
 
-// OpenLogs returns the logs in an attempt's OutputDir. The directory need not
-// exist: an attempt that has printed nothing has none.
+// OpenLogs returns the logs of an attempt's OutputDir. The directory need not exist: short output may be in a pack (see
+// [PackSuffix]), and an attempt that has printed nothing has neither.
 func OpenLogs(dir string) Logs { return Logs{Dir: dir} }
 
 // segments lists a stream's files in the order of the stream. It omits empty files: a file is created before its first
@@ -46,15 +44,6 @@ func (l Logs) segments(s Stream) ([]OutputFile, error) {
 	files = slices.DeleteFunc(files, func(f OutputFile) bool { return f.Size == 0 })
 	slices.SortFunc(files, func(a, b OutputFile) int { return cmp.Compare(a.Start, b.Start) })
 	return files, err
-}
-
-func parseSegment(name string) (Stream, int64, bool) {
-	stream, digits, ok := strings.Cut(name, ".")
-	if !ok || stream != string(Stdout) && stream != string(Stderr) {
-		return "", 0, false
-	}
-	start, err := strconv.ParseInt(digits, 10, 64)
-	return Stream(stream), start, err == nil && start >= 0 && name == segmentName(Stream(stream), start)
 }
 
 // Size returns the offsets of the first byte that is still stored and of the

@@ -8,20 +8,16 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"syscall"
 
 	"github.com/rota-scheduler/rota/fsm/mask"
+	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
 )
-
-// exactFile is the file in an output directory that holds an [Exact].
-const exactFile = "exact.json"
-
-// maskedFile is an empty file in an output directory whose segments were masked as they were written.
-const maskedFile = "masked"
 
 // markMasked spares readers from masking the output again. They do so if the file cannot be created.
 func (o *output) markMasked() {
 	if o.masking != nil {
-		_ = os.WriteFile(filepath.Join(o.dir, maskedFile), nil, 0o640)
+		_ = os.WriteFile(filepath.Join(o.dir, outputfs.MaskedFile), nil, 0o640)
 	}
 }
 
@@ -109,12 +105,15 @@ func (m *masking) storeExact(dir string) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(dir, exactFile), encoded, 0o600)
+	if err := os.MkdirAll(dir, 0o750); err != nil { // packed output has no directory
+		return err
+	}
+	return os.WriteFile(filepath.Join(dir, outputfs.ExactFile), encoded, 0o600)
 }
 
 // Exact returns the unmasked end of the standard output. It returns nil if the stored stream is itself exact.
 func (l Logs) Exact() (*Exact, error) {
-	encoded, err := os.ReadFile(filepath.Join(l.Dir, exactFile))
+	encoded, err := os.ReadFile(filepath.Join(l.Dir, outputfs.ExactFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
@@ -134,19 +133,30 @@ func (e *Exact) Tail(n int) Chunk {
 	return Chunk{Offset: e.Offset + int64(skip), Data: e.Data[skip:]}
 }
 
-// removeExact deletes the exact file of an output directory. If that fails, the file is removed with the directory.
-func removeExact(dir string) { _ = os.Remove(filepath.Join(dir, exactFile)) }
+// removeExact deletes the exact file of an output directory, and the directory if it held nothing else. If that fails,
+// they are removed with the output.
+func removeExact(dir string) {
+	if os.Remove(filepath.Join(dir, outputfs.ExactFile)) == nil {
+		_ = syscall.Rmdir(dir)
+	}
+}
 
 // Masked returns logs whose reads overwrite the secrets of the set with asterisks. It protects output that was stored
 // unmasked, by a supervisor older than protocol version 8. growing reports whether the attempt may still print.
 func (l Logs) Masked(set *mask.Set, growing func() bool) Logs {
-	if set == nil {
-		return l
-	}
-	if _, err := os.Stat(filepath.Join(l.Dir, maskedFile)); err != nil {
+	if set != nil && !l.storedMasked() {
 		l.overlay = &overlay{set, growing}
 	}
 	return l
+}
+
+// storedMasked reports whether the output is known to have been masked as it was written.
+func (l Logs) storedMasked() bool {
+	if pack, _ := outputfs.ReadPack(l.Dir); pack != nil {
+		return pack.Masked
+	}
+	_, err := os.Stat(filepath.Join(l.Dir, outputfs.MaskedFile))
+	return err == nil
 }
 
 type overlay struct {

@@ -1,6 +1,7 @@
 package proc
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -8,6 +9,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
 )
 
 // Stream names one of the two outputs of a program.
@@ -23,8 +26,10 @@ const (
 // last limit*(n-1)/n bytes at least are kept.
 const segmentsPerAttempt = 8
 
-// segmentName is the file of the bytes of a stream from start on.
-func segmentName(s Stream, start int64) string { return fmt.Sprintf("%s.%020d", s, start) }
+// segmentName returns the name of the file that holds the bytes of a stream from start on.
+func segmentName(s Stream, start int64) string {
+	return outputfs.Segment{Stream: string(s), Start: start}.Name()
+}
 
 // output stores what an attempt prints, bounded at all times, and keeps the
 // tail of it in memory. One lock for both streams: they meet in the tail and in
@@ -40,6 +45,8 @@ type output struct {
 
 	mu        sync.Mutex
 	out, errs streamFiles
+	// pack holds the segments while the output is short. It is nil if they are files in dir.
+	pack      *outputfs.Writer
 	total     int64 // bytes after masking
 	truncated bool
 	err       error // the files are given up; the tail goes on
@@ -49,15 +56,19 @@ type output struct {
 	unstored atomic.Pointer[string]
 }
 
-// streamFiles are the segments of one stream, oldest first; the last one is
-// open for writing.
+// streamFiles are the segments of one stream, oldest first. The last one is being written if room is not 0.
 type streamFiles struct {
 	name   Stream
 	starts []int64
-	f      *os.File
-	room   int64 // what fits into f
-	end    int64 // bytes of the stream so far
+	f      *os.File // nil while the output is a pack
+	room   int64    // what fits into the last segment
+	end    int64    // bytes of the stream so far
 	marker marker
+}
+
+// current returns the last segment.
+func (s *streamFiles) current() outputfs.Segment {
+	return outputfs.Segment{Stream: string(s.name), Start: s.starts[len(s.starts)-1]}
 }
 
 func newOutput(dir string, limit int64, room *room) *output {
@@ -112,17 +123,23 @@ func (o *output) miss(s *streamFiles, n int64, err error) {
 		o.closeFiles()
 		return
 	}
-	if s.f != nil {
-		s.f.Close() // what it says of a full disk is known already
-		// An empty segment would count against the limit, and displace one that has output.
-		if last := len(s.starts) - 1; s.starts[last] == s.end && os.Remove(s.f.Name()) == nil {
-			s.starts = s.starts[:last]
-		}
-		s.f = nil
-	}
+	o.endSegment(s)
 	o.left += n
 	s.end += n
-	s.room = 0
+}
+
+// endSegment stops writing to a stream's last segment after a failure.
+func (o *output) endSegment(s *streamFiles) {
+	// An empty segment would count against the limit, and displace one that has output.
+	discard := s.room > 0 && s.current().Start == s.end
+	if s.f != nil {
+		s.f.Close() // the failure has been recorded already
+		discard = discard && os.Remove(s.f.Name()) == nil
+	}
+	if discard {
+		s.starts = s.starts[:len(s.starts)-1]
+	}
+	s.f, s.room = nil, 0
 }
 
 // store returns how many bytes it has stored.
@@ -145,16 +162,27 @@ func (o *output) store(s *streamFiles, p []byte) (stored int, err error) {
 }
 
 func (o *output) append(s *streamFiles, p []byte) (int, error) {
+	if o.pack != nil && !o.pack.Fits(len(p)+maxMarkLine) {
+		if err := o.unpack(); err != nil {
+			return 0, err
+		}
+	}
 	if err := o.room.take(int64(len(p)), 0); err != nil {
 		return 0, err
 	}
 	defer o.room.done(int64(len(p)), 0)
-	o.mark(s, time.Now())
-	return s.f.Write(p)
+	now := time.Now()
+	o.mark(s, now)
+	if o.pack == nil {
+		return s.f.Write(p)
+	}
+	if err := o.pack.Append(s.current(), p, now); err != nil {
+		return 0, err
+	}
+	return len(p), nil
 }
 
-// A new file takes an inode and a block, and so may each of the folders above it, down
-// from that of the run.
+// A new file takes an inode and a block, and so may each directory above it. The layout of older agents has four.
 const (
 	newInodes = 5
 	newBytes  = newInodes * 4096
@@ -178,20 +206,28 @@ func (o *output) nextSegment(s *streamFiles) error {
 		return err
 	}
 	defer o.room.done(newBytes, newInodes)
+	if o.pack != nil {
+		o.pack.Masked = o.masking != nil
+	} else if err := o.createSegment(s); err != nil {
+		return err
+	}
+	s.starts, s.room = append(s.starts, s.end), o.segment
+	return nil
+}
+
+// createSegment creates the file of a stream's next segment, and the directory if it is missing.
+func (o *output) createSegment(s *streamFiles) error {
 	path := filepath.Join(o.dir, segmentName(s.name, s.end))
 	f, err := createExclusive(path)
 	if errors.Is(err, os.ErrNotExist) {
-		if err = os.MkdirAll(o.dir, 0o750); err == nil {
+		err = os.MkdirAll(o.dir, 0o750)
+		if err == nil {
 			o.markMasked()
 			f, err = createExclusive(path)
 		}
 	}
-	if err != nil {
-		return err
-	}
-	s.f, s.room = f, o.segment
-	s.starts = append(s.starts, s.end)
-	return nil
+	s.f = f
+	return err
 }
 
 func createExclusive(path string) (*os.File, error) {
@@ -201,6 +237,11 @@ func createExclusive(path string) (*os.File, error) {
 // dropOldest removes the oldest segment of the stream that has more of them,
 // which is never the one that is being written: there are eight.
 func (o *output) dropOldest() error {
+	if o.pack != nil { // a pack only grows
+		if err := o.unpack(); err != nil {
+			return err
+		}
+	}
 	s := &o.out
 	if len(o.errs.starts) > len(s.starts) {
 		s = &o.errs
@@ -208,7 +249,7 @@ func (o *output) dropOldest() error {
 	o.truncated = true
 	o.activity.noteDropped()
 	path := filepath.Join(o.dir, segmentName(s.name, s.starts[0]))
-	_ = os.Remove(path + marksSuffix) // most have none
+	_ = os.Remove(path + outputfs.TimesSuffix) // most have none
 	err := os.Remove(path)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
@@ -218,15 +259,18 @@ func (o *output) dropOldest() error {
 }
 
 func (o *output) closeFiles() {
+	var err error
+	if o.pack != nil {
+		err = o.pack.Close()
+	}
 	for _, s := range []*streamFiles{&o.out, &o.errs} {
-		if s.f == nil {
-			continue
+		if s.f != nil {
+			err = cmp.Or(err, s.f.Close())
+			s.f = nil
 		}
-		if err := s.f.Close(); err != nil && o.err == nil {
-			o.err = err // some file systems report a full disk here
-			o.truncated = true
-		}
-		s.f = nil
+	}
+	if err != nil && o.err == nil { // some file systems report a full disk here
+		o.err, o.truncated = err, true
 	}
 }
 

@@ -1,14 +1,18 @@
 package proc
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
+
+	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
 )
 
 // OutputFile is a file of an output directory that may leave the node: a segment of a stream, or the times of a segment.
@@ -27,28 +31,55 @@ type OutputFile struct {
 // end returns the offset in the stream at which a segment ends.
 func (f OutputFile) end() int64 { return f.Start + f.Size }
 
-// ParseOutputFile returns the fields that follow from a file's name. ok is false for any other file.
-func ParseOutputFile(name string) (f OutputFile, ok bool) {
-	segment, times := strings.CutSuffix(name, marksSuffix)
-	f.Name, f.Times = name, times
-	f.Stream, f.Start, ok = parseSegment(segment)
-	return f, ok
+func (f OutputFile) segment() outputfs.Segment {
+	return outputfs.Segment{Stream: string(f.Stream), Start: f.Start, Times: f.Times}
 }
 
-// Files lists the files of the output, ordered by name. The list is empty if the directory does not exist.
+// ParseOutputFile returns the fields that follow from a file's name. ok is false for any other file.
+func ParseOutputFile(name string) (f OutputFile, ok bool) {
+	s, ok := outputfs.ParseSegment(name)
+	return OutputFile{Name: name, Stream: Stream(s.Stream), Start: s.Start, Times: s.Times}, ok
+}
+
+// Files lists the files of the output, ordered by name, whether they are in a directory or in a pack. The list is empty
+// if there is neither.
 func (l Logs) Files() ([]OutputFile, error) {
 	return l.list(func(OutputFile) bool { return true })
 }
 
-func (l Logs) list(wanted func(OutputFile) bool) ([]OutputFile, error) {
-	entries, err := os.ReadDir(l.Dir)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
+// list prefers the pack. A pack may replace the directory while that is being listed, so it looks for one again afterwards.
+func (l Logs) list(wanted func(OutputFile) bool) (files []OutputFile, err error) {
+	pack, err := outputfs.ReadPack(l.Dir)
+	if pack == nil && err == nil {
+		files, err = listDir(l.Dir, wanted)
+		pack, _ = outputfs.ReadPack(l.Dir)
+	}
+	if pack != nil {
+		return listPack(pack, wanted), nil
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read output: %w", err)
 	}
-	var files []OutputFile
+	return files, nil
+}
+
+func listPack(pack *outputfs.Pack, wanted func(OutputFile) bool) (files []OutputFile) {
+	for _, packed := range pack.Files {
+		f, _ := ParseOutputFile(packed.Name())
+		f.Size, f.Modified = int64(len(packed.Data)), packed.Modified
+		if wanted(f) {
+			files = append(files, f)
+		}
+	}
+	slices.SortFunc(files, func(a, b OutputFile) int { return strings.Compare(a.Name, b.Name) })
+	return files
+}
+
+func listDir(dir string, wanted func(OutputFile) bool) (files []OutputFile, err error) {
+	entries, err := os.ReadDir(dir)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
 	for _, e := range entries {
 		f, ok := ParseOutputFile(e.Name())
 		if !ok || !wanted(f) {
@@ -59,13 +90,50 @@ func (l Logs) list(wanted func(OutputFile) bool) ([]OutputFile, error) {
 			files = append(files, f)
 		}
 	}
-	return files, nil
+	return files, err
+}
+
+// openFile is a file of the output in either form. It stays readable when the output changes form.
+type openFile interface {
+	io.ReaderAt
+	io.Closer
+}
+
+// packedFile is an openFile whose content has been read from a pack.
+type packedFile struct{ *bytes.Reader }
+
+func (packedFile) Close() error { return nil }
+
+// open opens a file of the output. The error wraps fs.ErrNotExist if there is no such file.
+func (l Logs) open(s outputfs.Segment) (openFile, error) {
+	path := filepath.Join(l.Dir, s.Name())
+	pack, err := outputfs.ReadPack(l.Dir)
+	if pack == nil && err == nil {
+		var file *os.File
+		file, err = os.Open(path)
+		if err == nil {
+			return file, nil
+		}
+		pack, _ = outputfs.ReadPack(l.Dir) // it may just have replaced the directory
+	}
+	if pack == nil {
+		return nil, err
+	}
+	packed := pack.File(s)
+	if packed == nil {
+		return nil, &fs.PathError{Op: "open", Path: path, Err: fs.ErrNotExist}
+	}
+	return packedFile{bytes.NewReader(packed.Data)}, nil
 }
 
 // ReadFile reads from a file that Files has listed, at an offset within that file. It masks secrets as Read does. It
 // reads less than len(buf) only at the end of the file. The error wraps fs.ErrNotExist if the file was removed.
 func (l Logs) ReadFile(f OutputFile, offset int64, buf []byte) (int, error) {
-	file, err := os.Open(filepath.Join(l.Dir, f.Name))
+	segment, ok := outputfs.ParseSegment(f.Name)
+	if !ok {
+		return 0, fmt.Errorf("read output: %q: %w", f.Name, fs.ErrNotExist)
+	}
+	file, err := l.open(segment)
 	if err != nil {
 		return 0, fmt.Errorf("read output: %w", err)
 	}

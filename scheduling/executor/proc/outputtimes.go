@@ -3,16 +3,18 @@ package proc
 import (
 	"bytes"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"time"
+
+	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
 )
 
 // A segment may have a file of marks beside it, a line each: an offset, and when the bytes before it had been
 // printed. Those behind the last mark go by the segment's modification time. So a program that prints
 // all at once costs no second file.
 const (
-	marksSuffix = ".times"
 	// markEvery is the longest time of printing that shares a mark.
 	markEvery = 100 * time.Millisecond
 	// A segment has freeMarks and one more for each bytesPerMark of it, but no more than maxMarks. Where they run
@@ -39,21 +41,28 @@ func (o *output) mark(s *streamFiles, now time.Time) {
 		*m = marker{first: now}
 	}
 	if now.Sub(m.first) >= markEvery && m.count < min(freeMarks+(s.end-start)/bytesPerMark, maxMarks) {
-		o.storeMark(segmentName(s.name, start), Mark{s.end, m.last})
+		o.storeMark(s.current(), Mark{s.end, m.last})
 		m.first, m.count = now, m.count+1
 	}
 	m.last = now
 }
 
 // storeMark leaves out a mark that cannot be stored: its bytes then go by the next.
-func (o *output) storeMark(segment string, m Mark) {
+func (o *output) storeMark(segment outputfs.Segment, m Mark) {
 	const block = 4096
 	if o.room.take(block, 1) != nil {
 		return
 	}
 	defer o.room.done(block, 1)
-	if f, err := os.OpenFile(filepath.Join(o.dir, segment+marksSuffix), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o640); err == nil {
-		fmt.Fprintf(f, "%d %d\n", m.End, m.Time.UnixMilli())
+	segment.Times = true
+	line := fmt.Appendf(nil, "%d %d\n", m.End, m.Time.UnixMilli())
+	if o.pack != nil {
+		_ = o.pack.Append(segment, line, m.Time)
+		return
+	}
+	f, err := os.OpenFile(filepath.Join(o.dir, segment.Name()), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o640)
+	if err == nil {
+		_, _ = f.Write(line)
 		f.Close()
 	}
 }
@@ -73,7 +82,7 @@ func (l Logs) Marks(s Stream, from, to int64) ([]Mark, error) {
 		if last.End <= from || seg.Start >= to {
 			continue
 		}
-		text, _ := os.ReadFile(filepath.Join(l.Dir, seg.Name+marksSuffix)) // most have none
+		text := l.timesOf(seg)
 		for line := range bytes.Lines(text[:bytes.LastIndexByte(text, '\n')+1]) {
 			var end, milli int64
 			if _, err := fmt.Sscan(string(line), &end, &milli); err == nil && end <= last.End {
@@ -83,4 +92,17 @@ func (l Logs) Marks(s Stream, from, to int64) ([]Mark, error) {
 		marks = append(marks, last)
 	}
 	return marks, err
+}
+
+// timesOf returns the file of marks of a segment, or as much of it as can be read. Most segments have none.
+func (l Logs) timesOf(segment OutputFile) []byte {
+	times := segment.segment()
+	times.Times = true
+	file, err := l.open(times)
+	if err != nil {
+		return nil
+	}
+	defer file.Close()
+	text, _ := io.ReadAll(io.NewSectionReader(file, 0, maxMarks*maxMarkLine))
+	return text
 }

@@ -23,6 +23,9 @@ func (r *Recorders) New(dir string, limit int64, secrets []string) *Recorder {
 // Hide makes the recorder store a notice instead of the output. Call it before the first write.
 func (r *Recorder) Hide() { r.out.masking = newMasking(&StartRequest{Sensitive: true}) }
 
+// Pack has the effect of [StartRequest.PackOutput]. Call it before the first write.
+func (r *Recorder) Pack() { r.out.beginPack() }
+
 // Write appends text to standard output. A failure to store it is reported by Unstored and Finish.
 func (r *Recorder) Write(text string) { r.WriteBytes([]byte(text)) }
 

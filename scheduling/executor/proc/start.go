@@ -53,6 +53,9 @@ func (m *Manager) admit(req StartRequest) (*attempt, error) {
 		out: newOutput(req.OutputDir, req.OutputLimit, m.room),
 	}
 	a.out.masking, a.keepsExact = newMasking(&req), req.KeepExact > 0 && req.OutputDir != ""
+	if req.PackOutput {
+		a.out.beginPack()
+	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	now := Mono()

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
-	"path/filepath"
 	"slices"
 )
 
@@ -15,7 +13,7 @@ import (
 type StreamReader struct {
 	logs   Logs
 	stream Stream
-	file   *os.File
+	file   openFile
 	// open is the segment of file, with its size when it was opened.
 	open OutputFile
 }
@@ -60,7 +58,7 @@ func (r *StreamReader) seek(offset int64) error {
 			return io.EOF
 		}
 		r.open = segments[i]
-		r.file, err = os.Open(filepath.Join(r.logs.Dir, r.open.Name))
+		r.file, err = r.logs.open(r.open.segment())
 		if !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}

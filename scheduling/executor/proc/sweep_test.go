@@ -14,18 +14,23 @@ import (
 func TestSweep(t *testing.T) {
 	now := time.Date(2026, 1, 10, 0, 0, 0, 0, time.UTC)
 	live := func(dir string) bool { return filepath.Base(dir) == "live" }
+	all := []string{"job/day1", "job/day5", "job/day9", "live"}
+	sample := filepath.Join(t.TempDir(), "a")
+	write(t, filepath.Join(sample, "file"), 1)
+	dirSize := allocated(t, sample)
+	one := dirSize + 2*allocated(t, filepath.Join(sample, "file")) // the space of one attempt
 	tests := []struct {
 		name string
 		opts SweepOptions
 		kept []string
 		rep  SweepReport
 	}{
-		{"nothing asked", SweepOptions{}, []string{"job/day1", "job/day5", "job/day9", "live"}, SweepReport{KeptBytes: 400}},
-		{"by age", SweepOptions{OlderThan: 5 * 24 * time.Hour}, []string{"job/day9", "live"}, SweepReport{Removed: 2, RemovedBytes: 200, KeptBytes: 200}},
-		{"by size", SweepOptions{MaxBytes: 250}, []string{"job/day9", "live"}, SweepReport{Removed: 2, RemovedBytes: 200, KeptBytes: 200}},
-		{"for want of room", SweepOptions{FreeBytes: 101}, []string{"job/day9", "live"}, SweepReport{Removed: 2, RemovedBytes: 200, KeptBytes: 200}},
-		{"for want of inodes", SweepOptions{FreeInodes: 1}, []string{"job/day5", "job/day9", "live"}, SweepReport{Removed: 1, RemovedBytes: 100, KeptBytes: 300}},
-		{"never the live one", SweepOptions{MaxBytes: 1}, []string{"live"}, SweepReport{Removed: 3, RemovedBytes: 300, KeptBytes: 100}},
+		{"nothing asked", SweepOptions{}, all, SweepReport{KeptBytes: 4*one + 2*dirSize}},
+		{"by age", SweepOptions{OlderThan: 5 * 24 * time.Hour}, all[2:], SweepReport{2, 2 * one, 2*one + 2*dirSize}},
+		{"by size", SweepOptions{MaxBytes: 2*one + 2*dirSize}, all[2:], SweepReport{2, 2 * one, 2*one + 2*dirSize}},
+		{"for want of room", SweepOptions{FreeBytes: one + 1}, all[2:], SweepReport{2, 2 * one, 2*one + 2*dirSize}},
+		{"for want of inodes", SweepOptions{FreeInodes: 3}, all[1:], SweepReport{1, one, 3*one + 2*dirSize}},
+		{"never the live one", SweepOptions{MaxBytes: 1}, all[3:], SweepReport{3, 3*one + dirSize, one}},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
@@ -44,7 +49,7 @@ func TestSweep(t *testing.T) {
 				t.Errorf("report (-want +got):\n%s", diff)
 			}
 			var kept []string
-			for _, dir := range []string{"job/day1", "job/day5", "job/day9", "live"} {
+			for _, dir := range all {
 				if _, err := os.Stat(filepath.Join(root, dir)); err == nil {
 					kept = append(kept, dir)
 				}
@@ -57,6 +62,15 @@ func TestSweep(t *testing.T) {
 			}
 		})
 	}
+}
+
+func allocated(t *testing.T, path string) int64 {
+	t.Helper()
+	info, err := os.Lstat(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return AllocatedBytes(info)
 }
 
 func write(t *testing.T, path string, day int) {

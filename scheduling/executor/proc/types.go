@@ -121,6 +121,8 @@ type StartRequest struct {
 	// OutputDir holds the output, one absolute path for each attempt, created
 	// with the first byte. Empty means that only the tail is kept.
 	OutputDir string `json:"output_dir,omitempty"`
+	// PackOutput keeps short output in one file beside OutputDir, which then is not created; see [PackSuffix].
+	PackOutput bool `json:"pack_output,omitempty"`
 	// OutputLimit is the most bytes OutputDir holds, both streams together; 0
 	// means DefaultOutputLimit.
 	OutputLimit int64 `json:"output_limit,omitempty"`

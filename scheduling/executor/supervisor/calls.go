@@ -70,7 +70,7 @@ func checkText(req proc.StartRequest) error {
 
 // checkKnown refuses a request that has a field which this supervisor would ignore. Secrets are an exception, because
 // refusing them would stop jobs that ran before the upgrade. The agent masks that output when it is read. KeepEnv and
-// OptionalDir are exceptions for the same reason.
+// OptionalDir are exceptions for the same reason. So is PackOutput: the agent packs that output when the attempt has ended.
 func (c *Client) checkKnown(req proc.StartRequest) error {
 	for _, f := range []struct {
 		name  string

@@ -11,7 +11,7 @@ import (
 // is missing, 6 knows no_new_privs and private_tmp, 7 knows containers, and measures what an attempt has used,
 // 8 masks secrets in the output, and has idle timeouts, progress reports and the activity of attempts,
 // 9 knows keep_env, optional_dir and sensitive, names processes that cannot be killed, and reports a refused reload,
-// 10 knows stop_after_upper.
+// 10 knows stop_after_upper and pack_output.
 // Raise Version with every addition, and oldestSupervisor only when an agent
 // cannot do without one.
 const (

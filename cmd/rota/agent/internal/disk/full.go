@@ -86,6 +86,10 @@ func sweepOutput(ctx context.Context, root string, client proc.Processes, logger
 	if err != nil {
 		return
 	}
+	bytes, inodes := disk.Wanted()
+	if bytes == 0 && inodes == 0 {
+		return // a quota is used up, or the output is on another disk
+	}
 	list, err := client.List(ctx)
 	if err != nil {
 		return // without the list nothing is known to be old
@@ -94,7 +98,6 @@ func sweepOutput(ctx context.Context, root string, client proc.Processes, logger
 	for _, st := range list {
 		listed[st.OutputDir] = true
 	}
-	bytes, inodes := disk.Wanted()
 	removed, err := proc.Sweep(ctx, proc.SweepOptions{
 		Root: root, FreeBytes: bytes, FreeInodes: inodes, Now: time.Now(),
 		Live: func(dir string) bool { return listed[dir] },

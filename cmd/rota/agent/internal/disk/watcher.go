@@ -18,8 +18,7 @@ import (
 const (
 	// diskEvery is how often the free room is looked at.
 	diskEvery = time.Second
-	// roomEvery is how far apart removals of old output are: each looks at every file, and
-	// some file systems show the room only later.
+	// roomEvery is the least time between two requests to remove old output. Some file systems report freed space late.
 	roomEvery = 3 * time.Second
 	// NearlyFull is the part in use from which a disk is warned of, notFull that below
 	// which it is well again.

@@ -73,16 +73,27 @@ func writeArchive(w io.Writer, c *storedCopy) error {
 		if err := archive.WriteHeader(header(c.files[name])); err != nil {
 			return err
 		}
-		file, err := os.Open(filepath.Join(c.dir, name))
-		if err != nil {
-			return err
-		}
-		_, err = io.CopyN(archive, file, c.files[name].Size)
-		if err := errors.Join(err, file.Close()); err != nil {
+		if err := c.copyFile(archive, c.files[name]); err != nil {
 			return err
 		}
 	}
 	return archive.Close()
+}
+
+func (c *storedCopy) copyFile(w io.Writer, f proc.OutputFile) error {
+	if f.Size <= smallCopy || c.packed { // a small file may have moved into a pack since it was listed
+		content, err := c.read(f)
+		if err == nil {
+			_, err = w.Write(content)
+		}
+		return err
+	}
+	file, err := os.Open(filepath.Join(c.dir, f.Name))
+	if err != nil {
+		return err
+	}
+	_, err = io.CopyN(w, file, f.Size)
+	return errors.Join(err, file.Close())
 }
 
 // snapshot lists a copy while no request is changing it.
@@ -107,10 +118,15 @@ func (h *Holder) removeUnchanged(ctx context.Context, snapshot *storedCopy) erro
 	if err != nil || c.state() != snapshot.state() || !maps.Equal(c.sizes(), snapshot.sizes()) {
 		return err
 	}
-	if c.name = snapshot.name; h.remove(c) {
+	c.name = snapshot.name
+	if h.remove(c) {
 		return nil
 	}
-	return c.mark(fetchedMarker, &c.fetchedAt)
+	before := c.bytes
+	err = c.mark(fetchedMarker, &c.fetchedAt)
+	err = errors.Join(err, c.reload())
+	h.account(c.name, c.bytes-before, c.modified())
+	return err
 }
 
 // Fetch downloads an attempt's output into the holder, unless the holder already has as much or the store has nothing.
@@ -175,9 +191,9 @@ func (h *Holder) unpack(ctx context.Context, name Name, state State, archive io.
 	if err := h.checkDisk(size); err != nil {
 		return err
 	}
-	c := &storedCopy{name: name, dir: filepath.Join(h.cfg.Dir, downloadDir, name.String()), exists: true, files: map[string]proc.OutputFile{}}
+	c := &storedCopy{name: name, dir: filepath.Join(h.cfg.Dir, downloadDir, name.String()), files: map[string]proc.OutputFile{}}
 	defer h.removeDir(c.dir) //nolint:errcheck // the next start removes it
-	if err := errors.Join(makeDir(c.dir), c.mark(fetchedMarker, &c.fetchedAt)); err != nil {
+	if err := c.mark(fetchedMarker, &c.fetchedAt); err != nil {
 		return fmt.Errorf("storing a download: %s", err.Error()) // not wrapped: it must not look like a missing object
 	}
 	err := c.extract(tar.NewReader(archive))
@@ -185,6 +201,9 @@ func (h *Holder) unpack(ctx context.Context, name Name, state State, archive io.
 		err = c.mark(partialMarker, &c.partialAt)
 	} else if err == nil {
 		err = c.markComplete()
+	}
+	if err == nil {
+		err = c.reload()
 	}
 	if err == nil {
 		err = h.replace(ctx, c)
@@ -206,7 +225,7 @@ func (c *storedCopy) extract(archive *tar.Reader) error {
 			return err
 		}
 		f, ok := proc.ParseOutputFile(entry.Name)
-		if !ok || entry.Typeflag != tar.TypeReg || len(c.files) > 2*maxFiles || c.cost()+entry.Size > model.MaxOutputLimit+2*maxTimes {
+		if !ok || entry.Typeflag != tar.TypeReg || len(c.files) > 2*maxFiles || c.size()+entry.Size > model.MaxOutputLimit+2*maxTimes {
 			return fmt.Errorf("unexpected file %.64q", entry.Name)
 		}
 		path := filepath.Join(c.dir, f.Name)
@@ -238,7 +257,8 @@ func (h *Holder) replace(ctx context.Context, download *storedCopy) error {
 	if err := os.Rename(download.dir, old.dir); err != nil {
 		return err
 	}
-	if h.account(download.name, download.cost()-old.cost(), download.modified()); h.used > h.highWater() {
+	h.account(download.name, download.bytes-old.bytes, download.modified())
+	if h.used > h.highWater() {
 		tick.Wake(h.crowded)
 	}
 	return nil

@@ -2,6 +2,7 @@ package outputcopy
 
 import (
 	"errors"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -11,29 +12,58 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
-// storedCopy is the directory of one copy. It has the layout of the attempt's own output directory, and marker files.
-// The holder's lock guards changes.
+// storedCopy is one copy. It is a directory with the files of the attempt's own output and marker files, or a pack if
+// it is small and complete. The holder's lock guards changes.
 type storedCopy struct {
-	name   Name
-	dir    string
-	exists bool
-	files  map[string]proc.OutputFile
+	name Name
+	dir  string
+	// hasDir and packed say whether the directory and the pack exist. If both do, the files are those of the pack.
+	hasDir, packed bool
+	files          map[string]proc.OutputFile
+	// bytes and inodes are what the copy took on the disk when it was read.
+	bytes, inodes int64
 	// partialAt and fetchedAt are the modification times of the markers, or zero.
 	partialAt, fetchedAt time.Time
 	// completeMarker is the name of the file that records the size, or empty.
 	completeMarker string
 }
 
-// readCopy lists a copy's directory, which need not exist.
+// readCopy lists a copy, which need not exist.
 func readCopy(dir string) (*storedCopy, error) {
 	c := &storedCopy{dir: dir, files: map[string]proc.OutputFile{}}
-	entries, err := os.ReadDir(dir)
-	c.exists = err == nil
+	if err := ignoreMissing(c.readDir()); err != nil {
+		return c, err
+	}
+	// The pack is read last, because it may replace the directory at any time.
+	if info, err := os.Lstat(dir + proc.PackSuffix); err == nil {
+		c.packed, c.partialAt, c.completeMarker = true, time.Time{}, ""
+		c.count(info)
+		files, _ := proc.OpenLogs(dir).Files() // an unreadable copy counts as missing
+		clear(c.files)
+		for _, f := range files {
+			c.files[f.Name] = f
+		}
+	}
+	return c, nil
+}
+
+func (c *storedCopy) readDir() error {
+	info, err := os.Lstat(c.dir)
+	if err != nil {
+		return err
+	}
+	entries, err := os.ReadDir(c.dir)
+	if err != nil {
+		return err
+	}
+	c.hasDir = true
+	c.count(info)
 	for _, e := range entries {
 		info, err := e.Info()
 		if err != nil {
 			continue // it has just been removed
 		}
+		c.count(info)
 		f, isOutput := proc.ParseOutputFile(e.Name())
 		switch {
 		case isOutput:
@@ -47,7 +77,32 @@ func readCopy(dir string) (*storedCopy, error) {
 			c.completeMarker = e.Name()
 		}
 	}
-	return c, ignoreMissing(err)
+	return nil
+}
+
+func (c *storedCopy) count(info fs.FileInfo) {
+	c.bytes += proc.AllocatedBytes(info)
+	c.inodes++
+}
+
+// reload reads the copy again after a change.
+func (c *storedCopy) reload() error {
+	current, err := readCopy(c.dir)
+	if err == nil {
+		current.name = c.name
+		*c = *current
+	}
+	return err
+}
+
+func (c *storedCopy) exists() bool { return c.hasDir || c.packed }
+
+// size returns the total length of the files.
+func (c *storedCopy) size() (bytes int64) {
+	for _, f := range c.files {
+		bytes += f.Size
+	}
+	return bytes
 }
 
 func (c *storedCopy) state() State {
@@ -62,10 +117,7 @@ func (c *storedCopy) state() State {
 
 // markerOfSize returns the name of the marker that a complete copy with these files has, or "" if it has none.
 func (c *storedCopy) markerOfSize() string {
-	var size int64
-	for _, f := range c.files {
-		size += f.Size
-	}
+	size := c.size()
 	if size <= smallCopy {
 		return ""
 	}
@@ -100,18 +152,6 @@ func (c *storedCopy) sizes() map[string]int64 {
 	return sizes
 }
 
-// cost returns about how much of the disk the copy takes.
-func (c *storedCopy) cost() int64 {
-	if !c.exists {
-		return 0
-	}
-	bytes := int64(block)
-	for _, f := range c.files {
-		bytes += (f.Size + block - 1) / block * block
-	}
-	return bytes
-}
-
 // modified returns when the attempt last printed, or when the copy was fetched.
 func (c *storedCopy) modified() time.Time {
 	last := c.fetchedAt
@@ -123,13 +163,16 @@ func (c *storedCopy) modified() time.Time {
 	return last
 }
 
-// update applies an offer. A small copy that arrives whole never gets a marker, which keeps it cheap.
-func (c *storedCopy) update(o *Offer) error {
-	if !c.exists {
-		if err := makeDir(c.dir); err != nil {
+// update applies an offer. A small copy that arrives whole never gets a marker, and no directory if mayPack is true.
+func (c *storedCopy) update(o *Offer, mayPack bool) error {
+	if mayPack || c.packed {
+		packed, err := c.pack(o)
+		if packed {
 			return err
 		}
-		c.exists = true
+	}
+	if err := errors.Join(c.discardPack(), c.ensureDir()); err != nil {
+		return err
 	}
 	if !o.Complete || o.missing(c.sizes()) > c.fitting(o) {
 		if err := c.mark(partialMarker, &c.partialAt); err != nil {
@@ -148,6 +191,15 @@ func (c *storedCopy) update(o *Offer) error {
 		return c.markComplete()
 	}
 	return nil
+}
+
+func (c *storedCopy) ensureDir() error {
+	if c.hasDir {
+		return nil
+	}
+	err := makeDir(c.dir)
+	c.hasDir = err == nil
+	return err
 }
 
 // fitting returns how many bytes of an offer continue the files of the copy.
@@ -191,15 +243,24 @@ func (c *storedCopy) extend(offered *File) error {
 		return err
 	}
 	n, err := file.Write(offered.Data)
-	f, _ := proc.ParseOutputFile(offered.Name)
-	// Retention goes by this time, so it must not lie in the future.
-	f.Size, f.Modified = offered.Offset+int64(n), time.UnixMilli(min(max(offered.Modified, 1), time.Now().UnixMilli()))
+	f := offered.stored(offered.Offset + int64(n))
 	c.files[f.Name] = f
 	return errors.Join(err, file.Close(), os.Chtimes(path, time.Time{}, f.Modified))
 }
 
+// stored describes the holder's file once it has so many bytes of the offered one.
+func (f *File) stored(size int64) proc.OutputFile {
+	file, _ := proc.ParseOutputFile(f.Name)
+	// Retention goes by this time, so it must not lie in the future.
+	file.Size, file.Modified = size, time.UnixMilli(min(max(f.Modified, 1), time.Now().UnixMilli()))
+	return file
+}
+
 // mark creates a marker, or renews its modification time.
 func (c *storedCopy) mark(marker string, at *time.Time) error {
+	if err := c.ensureDir(); err != nil {
+		return err
+	}
 	*at = time.Now()
 	return os.WriteFile(filepath.Join(c.dir, marker), nil, 0o640)
 }

@@ -17,6 +17,6 @@
 // # Failures
 //
 // A sender retries until a holder has the output or the node's own retention removes it. After a restart it finds the
-// unfinished work by the modification times of the output directories. A holder keeps a copy until the object store has
+// unfinished work by the modification times of the output. A holder keeps a copy until the object store has
 // accepted it, within the holder's budget. Both report their backlog in the node's heartbeat.
 package outputcopy

@@ -36,7 +36,7 @@ const (
 	fetchedMarker = "fetched"
 	// downloadDir is the directory for downloads in progress.
 	downloadDir = "downloads"
-	// block is the space that a file or a directory takes at least.
+	// block is what the rate limit charges for each copy in addition to its data.
 	block = 4 << 10
 	// maxRateWait is how long a request may wait for the rate limit before its data is refused.
 	maxRateWait = time.Second
@@ -56,12 +56,15 @@ const (
 type HolderConfig struct {
 	// Dir is the root of the copies. It is created when the first copy arrives.
 	Dir string
-	// MaxAge and MaxBytes limit the copies that are kept, and Rate the bytes per second that are accepted.
+	// MaxAge and MaxBytes, which is allocated space, limit the copies that are kept, and
+	// Rate the bytes per second that are accepted.
 	MaxAge   time.Duration
 	MaxBytes int64
 	Rate     int64
 	// Exempt reports whether the copies of a run stay regardless of MaxAge. It may be nil.
 	Exempt func(model.RunRef) bool
+	// MayPack reports whether a small copy may be stored as a pack, which earlier versions cannot read. Nil means true.
+	MayPack func() bool
 	// Archived is true if an archiver moves the copies to an object store.
 	Archived bool
 	// ReadDisk measures the file system. It is proc.ReadDisk if nil.
@@ -76,6 +79,8 @@ type Holder struct {
 	crowded   chan struct{} // room is needed
 	completed chan struct{} // there is a new copy for the archiver
 	mounts    dirtree.Reporter
+	// askedForRoom is the time of the last call of MakeRoom.
+	askedForRoom time.Time
 
 	// turn is a lock that a request can stop waiting for. It guards the files and the fields below.
 	turn    chan struct{}
@@ -89,7 +94,8 @@ type Holder struct {
 
 // bucket summarizes the copies in one directory.
 type bucket struct {
-	bytes int64
+	// bytes is the allocated space. It includes dirBytes, which is that of the directory itself.
+	bytes, dirBytes int64
 	// oldest is no later than the last modification of any copy.
 	oldest time.Time
 	// recheck is the earliest time at which a bucket with exempt copies is searched for expired copies again.
@@ -245,10 +251,11 @@ func (h *Holder) receive(o *Offer, accept bool) (Receipt, error) {
 	case c.state() == Missing && o.Complete && (o.Recheck && o.modified().Before(h.keepsFrom) || h.expired(o.Name, o.modified(), time.Now())):
 		return Receipt{Done: true}, nil // retention would remove it next
 	}
-	if accept && (c.exists || o.carried() > 0) {
-		before := c.cost()
-		err = c.update(o)
-		h.account(o.Name, c.cost()-before, c.modified())
+	if accept && (c.exists() || o.carried() > 0) {
+		before := c.bytes
+		err = c.update(o, h.cfg.MayPack == nil || h.cfg.MayPack())
+		err = errors.Join(err, c.reload())
+		h.account(o.Name, c.bytes-before, c.modified())
 	}
 	have := c.sizes()
 	done := o.missing(have) == 0 && (c.state() == Complete || !o.Complete)
@@ -261,7 +268,7 @@ func (h *Holder) receive(o *Offer, accept bool) (Receipt, error) {
 	return Receipt{Done: done, Have: have}, err
 }
 
-// account adds bytes to the summary of a copy's bucket.
+// account adds bytes to the summary of a copy's bucket, and any growth of the bucket's directory.
 func (h *Holder) account(n Name, bytes int64, modified time.Time) {
 	b := h.buckets[n.RunIndex>>bucketBits]
 	if b == nil {
@@ -270,6 +277,11 @@ func (h *Holder) account(n Name, bytes int64, modified time.Time) {
 	}
 	if modified.Before(b.oldest) {
 		b.oldest = modified
+	}
+	if info, err := os.Lstat(h.bucketDir(n.RunIndex >> bucketBits)); err == nil {
+		allocated := proc.AllocatedBytes(info)
+		bytes += allocated - b.dirBytes
+		b.dirBytes = allocated
 	}
 	b.bytes += bytes
 	h.used += bytes

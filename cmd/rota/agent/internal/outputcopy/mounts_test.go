@@ -10,7 +10,7 @@ import (
 func TestRetentionStopsAtAMountedBucket(t *testing.T) {
 	mounttest.Run(t, func(dir string) {
 		h := newHolder(t, 1<<20)
-		c := &storedCopy{dir: filepath.Join(h.bucketDir(0), "copy"), exists: true}
+		c := &storedCopy{dir: filepath.Join(h.bucketDir(0), "copy"), hasDir: true}
 		mounttest.Write(t, dir+"/copy/data")
 		mounttest.Bind(t, dir, h.bucketDir(0))
 		defer mounttest.Unmount(t, h.bucketDir(0))

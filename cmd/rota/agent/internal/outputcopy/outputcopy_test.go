@@ -108,12 +108,20 @@ func flush(t *testing.T, s *Sender) {
 	}
 }
 
+// contents returns the files of a copy in either form, and its markers.
 func contents(dir string) map[string]string {
 	files := map[string]string{}
 	entries, _ := os.ReadDir(dir)
 	for _, e := range entries {
 		text, _ := os.ReadFile(filepath.Join(dir, e.Name()))
 		files[e.Name()] = string(text)
+	}
+	logs := proc.OpenLogs(dir)
+	listed, _ := logs.Files()
+	for _, f := range listed {
+		text := make([]byte, f.Size)
+		n, _ := logs.ReadFile(f, 0, text)
+		files[f.Name] = string(text[:n])
 	}
 	return files
 }
@@ -311,11 +319,12 @@ func TestExemptCopiesOutliveTheAgeLimit(t *testing.T) {
 }
 
 func TestOldCopyDoesNotEvictItself(t *testing.T) {
-	h := newHolder(t, 20*2*block)
+	h := newHolder(t, 1<<30)
 	for i := 1; i < 20; i++ {
 		put(t, h, nameOf(i), true, "text", time.Duration(20-i)*time.Minute)
 	}
 	put(t, h, nameOf(0), false, "arriving", 30*time.Minute)
+	h.cfg.MaxBytes = h.used
 	if h.sweep(t.Context(), time.Now()); h.State(nameOf(0)) != Partial || h.State(nameOf(1)) != Missing {
 		t.Errorf("the arriving copy is %v, and the oldest other one %v", h.State(nameOf(0)), h.State(nameOf(1)))
 	}
@@ -348,7 +357,7 @@ func TestHandover(t *testing.T) {
 }
 
 func TestRetention(t *testing.T) {
-	h := newHolder(t, 20*2*block)
+	h := newHolder(t, 1<<30)
 	put(t, h, nameOf(0), true, "expired", 59*time.Minute)
 	put(t, h, nameOf(1), true, "being read", 59*time.Minute)
 	_, _, release, err := h.Open(t.Context(), nameOf(1))
@@ -363,6 +372,7 @@ func TestRetention(t *testing.T) {
 	for i := 1; i < 20; i++ {
 		put(t, h, nameOf(i*700), true, "text", time.Duration(20-i)*time.Minute)
 	}
+	h.cfg.MaxBytes = h.used
 	if r := put(t, h, nameOf(99_999), true, "over the budget", 0); r.Receipts[0].Done || r.Pause == 0 {
 		t.Errorf("a full holder responds %+v", r)
 	}
@@ -374,7 +384,7 @@ func TestRetention(t *testing.T) {
 		t.Errorf("a restarted holder counts %d bytes, not %d", restarted.used, h.used)
 	}
 	h.sweep(t.Context(), time.Now())
-	for i, want := range map[int]State{700: Missing, 1400: Missing, 2100: Complete, 19 * 700: Complete} {
+	for i, want := range map[int]State{700: Missing, 1400: Missing, 3500: Complete, 19 * 700: Complete} {
 		if got := h.State(nameOf(i)); got != want {
 			t.Errorf("copy %d is %v, want %v", i, got, want)
 		}

@@ -9,9 +9,11 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/dirtree"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -29,8 +31,22 @@ const sweepPause = 250 * time.Millisecond
 func (h *Holder) highWater() int64 { return h.cfg.MaxBytes / 20 * 19 }
 func (h *Holder) lowWater() int64  { return h.cfg.MaxBytes / 10 * 9 }
 
-// MakeRoom has old copies removed soon if the disk is short of room. It does not block.
-func (h *Holder) MakeRoom() { tick.Wake(h.crowded) }
+// MakeRoom has old copies removed soon if the disk is short of room. It does not block, and calls must not overlap.
+//
+// It returns true at the beginning of a shortage if there are copies. The caller should then wait before it removes
+// anything else, because both would free the whole amount.
+func (h *Holder) MakeRoom() (mayBeEnough bool) {
+	tick.Wake(h.crowded)
+	isNewShortage := time.Since(h.askedForRoom) > sweepEvery
+	h.askedForRoom = time.Now()
+	select {
+	case h.turn <- struct{}{}:
+		defer h.unlock()
+		return isNewShortage && h.used > 0
+	default: // a copy is being stored, read or removed
+		return isNewShortage
+	}
+}
 
 // Run counts the existing copies, and then removes old ones as needed until ctx ends.
 func (h *Holder) Run(ctx context.Context) error {
@@ -52,8 +68,9 @@ func (h *Holder) Run(ctx context.Context) error {
 
 func (h *Holder) bucketIDs(ctx context.Context) iter.Seq[uint64] {
 	return func(yield func(uint64) bool) {
-		for name := range subdirs(ctx, h.cfg.Dir) {
-			if id, err := strconv.ParseUint(name, 10, 64); err == nil && !yield(id) {
+		for entry := range entries(ctx, h.cfg.Dir) {
+			id, err := strconv.ParseUint(entry.Name(), 10, 64)
+			if err == nil && entry.IsDir() && !yield(id) {
 				return
 			}
 		}
@@ -62,12 +79,16 @@ func (h *Holder) bucketIDs(ctx context.Context) iter.Seq[uint64] {
 
 // list returns the copies of a bucket, the oldest first.
 func (h *Holder) list(ctx context.Context, id uint64) (copies []*storedCopy) {
-	for text := range subdirs(ctx, h.bucketDir(id)) {
+	seen := map[Name]bool{} // a copy may have both a directory and a pack
+	for entry := range entries(ctx, h.bucketDir(id)) {
+		text, isPack := strings.CutSuffix(entry.Name(), proc.PackSuffix)
 		name, ok := ParseName(text)
-		if !ok || name.RunIndex>>bucketBits != id {
+		if !ok || name.RunIndex>>bucketBits != id || seen[name] || entry.IsDir() == isPack {
 			continue
 		}
-		if c, err := readCopy(filepath.Join(h.bucketDir(id), text)); err == nil && c.exists {
+		seen[name] = true
+		c, err := readCopy(h.dirOf(name))
+		if err == nil && c.exists() {
 			c.name = name
 			copies = append(copies, c)
 		}
@@ -89,8 +110,8 @@ func (h *Holder) withBucket(ctx context.Context, id uint64, change func([]*store
 		delete(h.buckets, id)
 	}
 	for _, c := range copies {
-		if c.exists {
-			h.account(c.name, c.cost(), c.modified())
+		if c.exists() {
+			h.account(c.name, c.bytes, c.modified())
 		}
 	}
 	if h.buckets[id] == nil {
@@ -98,13 +119,13 @@ func (h *Holder) withBucket(ctx context.Context, id uint64, change func([]*store
 	}
 }
 
-// removeDir removes a directory without crossing any mount point below the holder's directory.
+// removeDir removes a directory and its pack, without crossing any mount point below the holder's directory.
 func (h *Holder) removeDir(dir string) error {
 	relative, err := filepath.Rel(h.cfg.Dir, dir)
 	if err != nil {
 		return err
 	}
-	return dirtree.RemoveIn(context.Background(), h.cfg.Dir, relative)
+	return dirtree.RemoveIn(context.Background(), h.cfg.Dir, relative, relative+proc.PackSuffix)
 }
 
 // remove deletes a copy unless it is being read, and reports whether it has. The lock is held.
@@ -112,15 +133,14 @@ func (h *Holder) remove(c *storedCopy) bool {
 	if h.readers[c.name] > 0 {
 		return false
 	}
-	cost := c.cost()
 	if err := h.removeDir(c.dir); err != nil {
 		if err := h.mounts.Report(h.cfg.Logger, err); err != nil {
 			h.cfg.Logger.Warn("cannot remove an old copy of job output; trying again later", "dir", c.dir, "error", err)
 		}
 		return false
 	}
-	h.account(c.name, -cost, c.modified())
-	c.exists = false
+	h.account(c.name, -c.bytes, c.modified())
+	c.hasDir, c.packed = false, false
 	return true
 }
 
@@ -209,8 +229,8 @@ func (e *eviction) evict(copies []*storedCopy, newest time.Time) (hasExempt bool
 		expired := e.expired(c.name, c.modified(), e.now)
 		hasExempt = hasExempt || !expired && !c.modified().After(e.expiry)
 		needed := e.needsRoom() && !c.modified().After(newest)
-		if cost := c.cost(); (expired || needed) && !c.arriving(e.now) && e.remove(c) {
-			e.bytes, e.inodes = e.bytes-cost, e.inodes-int64(len(c.files)+1)
+		if (expired || needed) && !c.arriving(e.now) && e.remove(c) {
+			e.bytes, e.inodes = e.bytes-c.bytes, e.inodes-c.inodes
 		}
 	}
 	return hasExempt

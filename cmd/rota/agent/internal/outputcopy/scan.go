@@ -5,11 +5,10 @@ import (
 	"encoding/json"
 	"iter"
 	"os"
-	"path/filepath"
-	"strconv"
-	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/scheduling/executor"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
 
@@ -66,50 +65,41 @@ func (w *watermark) store() {
 }
 
 // attemptDir returns the directory in which the executor stores an attempt's output.
-func attemptDir(root string, n Name) string {
-	return filepath.Join(root, n.RunID+"."+strconv.FormatUint(n.RunIndex, 10), n.Task, strconv.Itoa(n.Shard), strconv.Itoa(n.Attempt))
+func attemptDir(root string, n Name) string { return executor.RunAttempt(n).Dir(root) }
+
+// touch sets the modification time of an output directory or its pack, so that a scan finds it. A silent attempt has
+// neither.
+func touch(dir string) {
+	for _, path := range []string{dir + proc.PackSuffix, dir} {
+		_ = os.Chtimes(path, time.Time{}, time.Now())
+	}
 }
 
-// touch sets the modification time of a directory, so that a scan finds it. A silent attempt has no directory.
-func touch(dir string) { _ = os.Chtimes(dir, time.Time{}, time.Now()) }
-
-// scanOutput yields a transfer for each attempt whose directory was modified at or after since.
+// scanOutput yields a transfer for each attempt whose directory or pack was modified at or after since.
 func scanOutput(ctx context.Context, root string, since time.Time, recheck bool) iter.Seq[*transfer] {
 	return func(yield func(*transfer) bool) {
-		for run := range subdirs(ctx, root) {
-			for task := range subdirs(ctx, root, run) {
-				for shard := range subdirs(ctx, root, run, task) {
-					for attempt := range subdirs(ctx, root, run, task, shard) {
-						name, ok := ParseName(strings.Join([]string{run, shard, attempt, task}, "."))
-						if ok && modifiedSince(attemptDir(root, name), since) && !yield(&transfer{name: name, recheck: recheck, since: since.Add(watermarkSlack)}) {
-							return
-						}
-					}
-				}
+		for attempt := range executor.OutputSince(ctx, root, since) {
+			if !yield(&transfer{name: Name(attempt), recheck: recheck, since: since.Add(watermarkSlack)}) {
+				return
 			}
 		}
 	}
 }
 
-func modifiedSince(path string, since time.Time) bool {
-	info, err := os.Stat(path)
-	return err == nil && !info.ModTime().Before(since)
-}
-
-// subdirs yields the names of the directories in a directory, without holding them all in memory. It ignores errors:
-// retention removes directories at any time.
-func subdirs(ctx context.Context, path ...string) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		dir, err := os.Open(filepath.Join(path...))
+// entries yields the entries of a directory, without holding them all in memory. It ignores errors, because retention
+// removes directories at any time.
+func entries(ctx context.Context, path string) iter.Seq[os.DirEntry] {
+	return func(yield func(os.DirEntry) bool) {
+		dir, err := os.Open(path)
 		if err != nil {
 			return
 		}
 		defer dir.Close()
 		for err == nil && ctx.Err() == nil {
-			var entries []os.DirEntry
-			entries, err = dir.ReadDir(1024)
-			for _, e := range entries {
-				if e.IsDir() && !yield(e.Name()) {
+			var batch []os.DirEntry
+			batch, err = dir.ReadDir(1024)
+			for _, entry := range batch {
+				if !yield(entry) {
 					return
 				}
 			}

@@ -1,0 +1,66 @@
+package proc
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
+)
+
+// PackSuffix follows the path of an output directory in the path of its pack. A pack is a single file that holds the
+// files of short output in place of the directory. [Logs] reads either form.
+const PackSuffix = outputfs.PackSuffix
+
+// maxMarkLine is more than the length of a line in a file of marks.
+const maxMarkLine = 48
+
+// beginPack makes the output begin as a pack. It must be called before the first write.
+func (o *output) beginPack() {
+	if o.dir != "" {
+		o.pack = &outputfs.Writer{Dir: o.dir}
+	}
+}
+
+// unpack moves the output from its pack to its directory, and opens the segments that are not full.
+func (o *output) unpack() error {
+	const bytes, inodes = outputfs.MaxPack + newBytes, newInodes + 2*segmentsPerAttempt
+	if err := o.room.take(bytes, inodes); err != nil {
+		return err
+	}
+	defer o.room.done(bytes, inodes)
+	if err := o.pack.Unpack(); err != nil {
+		return err
+	}
+	o.pack = nil
+	for _, s := range []*streamFiles{&o.out, &o.errs} {
+		if s.room == 0 {
+			continue
+		}
+		file, err := os.OpenFile(filepath.Join(o.dir, s.current().Name()), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o640)
+		if err != nil {
+			o.endSegment(&o.out)
+			o.endSegment(&o.errs)
+			return err
+		}
+		s.f = file
+	}
+	return nil
+}
+
+// WritePack stores finished output as the pack of an output directory, and removes the files that it replaces from that
+// directory. data has the content of each file by name. It returns an error if they exceed about 32 KiB in total.
+func WritePack(dir string, files []OutputFile, data map[string][]byte) error {
+	var pack outputfs.Pack
+	for _, f := range files {
+		pack.Files = append(pack.Files, outputfs.File{Segment: f.segment(), Data: data[f.Name], Modified: f.Modified})
+	}
+	if err := pack.Write(dir); err != nil {
+		return fmt.Errorf("pack output: %w", err)
+	}
+	return nil
+}
+
+// AllocatedBytes returns the space that a file or a directory takes on its file system, as the limits on output count it.
+func AllocatedBytes(info fs.FileInfo) int64 { return outputfs.Allocated(info) }
