@@ -3,9 +3,13 @@ package fsm
 import (
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
+
+// maxWholeSubject is the length up to which a subject cannot be the result of cutting a longer one.
+const maxWholeSubject = maxAuditSubject - utf8.UTFMax
 
 // auditedObject is one of the objects that a command has changed.
 type auditedObject struct {
@@ -72,7 +76,7 @@ func appliedObjects(result model.ApplyResult) (objects []auditedObject) {
 func (c *change) recordObjects(command string, objects []auditedObject, action string) {
 	slices.SortStableFunc(objects, func(a, b auditedObject) int { return strings.Compare(a.namespace, b.namespace) })
 	for len(objects) > 0 {
-		subject, named := joinObjects(objects, maxAuditSubject-len(action))
+		subject, named := joinObjects(objects, maxWholeSubject-len(action))
 		c.addAudit(&model.AuditRow{Index: c.index, Actor: *c.actor, Command: command, Subject: subject + action, Namespaces: objects[0].namespace})
 		objects = objects[named:]
 	}
@@ -90,4 +94,15 @@ func joinObjects(objects []auditedObject, maxBytes int) (subject string, named i
 		subject, named = longer, named+1
 	}
 	return subject, named
+}
+
+// bulkCommands are the names of the commands that changedObjects handles.
+var bulkCommands = []string{"put_jobs", "apply_file", "apply_receivers", "apply_declared", "queue_backfills"}
+
+// IsAbbreviated reports whether the subject of a row omits some objects of its change. Only rows from before
+// FeatureAuditedObjects do: their subject ends with a text such as "and 3 more", was cut, or is withheld from the view.
+func IsAbbreviated(row *model.AuditRow) bool {
+	names, _, _ := strings.Cut(row.Subject, ":")
+	omitsNames := strings.HasSuffix(names, " more") && strings.Contains(names, " and ")
+	return slices.Contains(bulkCommands, row.Command) && (omitsNames || len(row.Subject) > maxWholeSubject || row.Subject == withheldSubject)
 }

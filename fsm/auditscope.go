@@ -120,6 +120,9 @@ func joinNamespaces(namespaces []string) string {
 	return strings.Join(namespaces, ",")
 }
 
+// withheldSubject replaces a subject that may name objects outside the view's scope.
+const withheldSubject = "objects of several namespaces"
+
 // visibleAuditRow returns a row that affects the view's scope, or nil. If the change also affected other namespaces,
 // its subject is withheld, because it may name their jobs.
 func (v *View) visibleAuditRow(row *model.AuditRow) any {
@@ -132,6 +135,6 @@ func (v *View) visibleAuditRow(row *model.AuditRow) any {
 		return row
 	}
 	partial := *row
-	partial.Namespaces, partial.Subject = strings.Join(own, ","), "objects of several namespaces"
+	partial.Namespaces, partial.Subject = strings.Join(own, ","), withheldSubject
 	return &partial
 }

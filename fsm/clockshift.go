@@ -190,11 +190,13 @@ func shiftAttempt(a *model.Attempt, by model.Duration) {
 // rewindJobs has every schedule go on from a cluster time that was set back. Only the leader
 // can tell what is due next: a cursor that is rewound stands on that time until it has.
 func rewindJobs(c *change, to model.Time) {
+	rewindLosses(c, to)
 	for _, old := range slices.Collect(c.Jobs(model.JobKey{})) {
 		rewindJob(c, old, to)
 	}
 	for _, old := range slices.Collect(c.AllStats()) {
 		rewindSums(c, old, to)
+		rewindRemoved(c, old, to)
 		rewindLastSuccess(c, old.JobKey(), to)
 	}
 	for _, old := range slices.Collect(scan[model.Cursor](&c.View, tableCursors, indexID, nil)) {

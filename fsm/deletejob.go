@@ -78,13 +78,7 @@ func (v *View) DeletedJobs() iter.Seq[*model.DeletedJob] {
 // removeJob removes a job that is being deleted and has no active run. Its outcomes and versions stay.
 func removeJob(c *change, job *model.Job) {
 	key := job.Key()
-	for r := range c.Runs(key) {
-		if c.yieldJob(backlogDelete, key) {
-			return
-		}
-		dropEndedRun(c, r)
-	}
-	if !unqueueBackfills(c, key, backlogDelete) {
+	if !removeRuns(c, key) || !unqueueBackfills(c, key, backlogDelete) {
 		return
 	}
 	version := c.Version(key, job.Version)
@@ -104,6 +98,7 @@ func removeJob(c *change, job *model.Job) {
 	old := c.statsFor(key)
 	stats := &model.JobStats{Namespace: key.Namespace, Job: key.Name, Fires: old.Fires, Backfills: old.Backfills, Sums: old.Sums}
 	stats.SucceededFor, stats.SucceededBefore = old.SucceededFor, old.SucceededBefore
+	stats.Removed, stats.BackfillsRemovedUntil = old.Removed, old.BackfillsRemovedUntil
 	for f := range c.firesBetween(key, job.DeletedAt+1, job.DeletedAt.Add(committedAhead)-1) {
 		if f.StartedAt == 0 && f.Reason != model.ReasonLost {
 			c.deleteFire(f) // committed ahead, and never due
@@ -115,6 +110,22 @@ func removeJob(c *change, job *model.Job) {
 	last := version.Copy()
 	last.DeletedAt, last.DeletedBy = job.DeletedAt, job.DeletedBy
 	c.putVersion(last)
+}
+
+// removeRuns removes the runs of a job that is being deleted. It reports false if it has left some to the backlog.
+func removeRuns(c *change, key model.JobKey) (finished bool) {
+	stats := c.statsFor(key)
+	if c.supports(model.FeatureRemovedHistory) {
+		defer c.putStats(stats)
+	}
+	for r := range c.Runs(key) {
+		if c.yieldJob(backlogDelete, key) {
+			return false
+		}
+		dropEndedRun(c, r)
+		noteRemovedRun(c, stats, r)
+	}
+	return true
 }
 
 // reviveJob gives a new job the history of a deleted one of its name, and returns the last version of that.
@@ -163,5 +174,6 @@ func forgetJob(c *change, key model.JobKey) {
 	if deleted != nil {
 		c.remove(tableDeleted, deleted)
 	}
+	noteForgottenJob(c, stats)
 	c.deleteStats(key)
 }

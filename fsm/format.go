@@ -28,10 +28,14 @@ func applyRaiseFormat(c *change, cmd *RaiseFormat) (any, error) {
 	if cmd.Format > s.Format {
 		upgrade := !s.Supports(model.FeatureOriginRules) && model.FeatureOriginRules.InFormat(cmd.Format)
 		moveMarks := !s.Supports(model.FeatureMarkRows) && model.FeatureMarkRows.InFormat(cmd.Format)
+		recordRemovals := !s.Supports(model.FeatureRemovedHistory)
 		raised := model.ClusterEvent{At: cmd.At, Kind: model.ClusterEventFormatRaised, From: strconv.Itoa(s.Format), To: strconv.Itoa(cmd.Format)}
 		s.Format, c.format = cmd.Format, cmd.Format
 		c.putSettings(&s)
 		recordClusterEvent(c, raised)
+		if recordRemovals {
+			changeLosses(c, func(l *model.HistoryLosses) { l.Unrecorded = cmd.At })
+		}
 		if moveMarks {
 			moveMarksToRows(c)
 		}

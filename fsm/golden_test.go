@@ -253,11 +253,11 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Job](): {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt", "NamedPauseBy", "NamedPauseAt", "PausedUntil", "PauseReason"},
 	reflect.TypeFor[model.JobStats](): {
 		"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use", "FailedFor", "TimesDue", "DueSince", "LastTook", "Stall", "UsualTook", "Averaged", "Turns",
-		"SucceededFor", "SucceededBefore", "Spared",
+		"SucceededFor", "SucceededBefore", "Spared", "Removed", "BackfillsRemovedUntil",
 	},
 	reflect.TypeFor[model.Workspace]():    {"Expired"},
 	reflect.TypeFor[model.History]():      {"Outcomes"},
-	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks", "ClockRestarts"},
+	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks", "ClockRestarts", "Losses"},
 	reflect.TypeFor[FireDecision]():       {"Cause", "Jitter", "Local", "Move", "Moved", "Schedules"},
 	reflect.TypeFor[model.Cursor]():       {"Local"},
 	reflect.TypeFor[Report]():             {"NoRoom", "Fault", "Elsewhere", "Used", "Masked", "Final", "Executor", "Generation"},

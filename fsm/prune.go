@@ -49,8 +49,7 @@ func pruneJob(c *change, key model.JobKey, now model.Time, history model.History
 		switch {
 		case !c.Outlived(r.EndedAt, now, history.KeepFor()):
 		case !exempt.keepsRun(r):
-			dropEndedRun(c, r)
-			dropRunOf(stats, r)
+			removeFromHistory(c, stats, r)
 		case exempt.workspaceExpired(r):
 			expireWorkspace(c, c.Run(r.ID)) // dropping an earlier run may have changed this one
 		}
@@ -63,6 +62,7 @@ func pruneJob(c *change, key model.JobKey, now model.Time, history model.History
 		if c.backfillExpired(b, now, history) && !exempt.hasRun(b.RunID) {
 			c.remove(tableBackfills, b)
 			stats.Backfills--
+			noteRemovedBackfill(c, stats, b)
 		}
 	}
 	if stats.Runs+stats.Fires+stats.Backfills != before {
@@ -113,7 +113,8 @@ func (v *View) backfillExpired(b *model.Backfill, now model.Time, h model.Histor
 	return !b.Queued && v.Outlived(max(b.RequestedAt, b.EndedAt), now, h.KeepOutcomesFor()) && !v.RunActive(b.RunID) && v.Fire(b.JobKey(), b.Row) == nil
 }
 
-// pruneDeleted drops the versions of a deleted job with its last outcomes, and the rest with its sums.
+// pruneDeleted removes the versions of a deleted job with its last outcomes. The job stays known for as long as its sums
+// are kept, so that lists can report that its runs and outcomes are missing.
 func pruneDeleted(c *change, job *model.DeletedJob, now model.Time, forget bool) {
 	history := job.History
 	if forget {
@@ -136,7 +137,8 @@ func (v *View) deletedExpired(job *model.DeletedJob, now model.Time) (versions, 
 	if !v.Outlived(job.DeletedAt, now, keep) || stats.Fires > 0 {
 		return false, false
 	}
-	return v.Version(job.Key(), job.Version) != nil, stats.Sums == nil || v.Outlived(job.DeletedAt, now, keep+model.KeptSumDays*model.Day)
+	hadHistory := stats.Sums != nil || len(stats.Removed) > 0
+	return v.Version(job.Key(), job.Version) != nil, !hadHistory || v.Outlived(job.DeletedAt, now, keep+model.KeptSumDays*model.Day)
 }
 
 // Prunable reports whether PruneHistory would find something of the job that stats are of. It looks at the

@@ -133,6 +133,7 @@ func (s *restoration) finish() {
 	}
 	s.restoreTokens(settings)
 	s.putSettings(settings)
+	s.noteRestore()
 	s.restoreNodes()
 	for cond := range s.own.Problems() {
 		s.put(tableProblems, new(*cond))

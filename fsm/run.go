@@ -296,8 +296,7 @@ func trimRuns(c *change, stats *model.JobStats, keep string) {
 				c.chargeReads(readsPerWrite)
 			}
 		} else if old.ID != keep {
-			dropEndedRun(c, old)
-			dropRunOf(stats, old)
+			removeFromHistory(c, stats, old)
 		}
 	}
 	if c.supports(model.FeatureShardBudget) {
@@ -327,8 +326,7 @@ func dropSpared(c *change, stats *model.JobStats, spared int, keep string) int {
 			return 0 // so that the backlog does not skip its turn
 		}
 		if old.ID != keep && old.State != model.RunSucceeded && c.neededByCaller(old) {
-			dropEndedRun(c, old)
-			dropRunOf(stats, old)
+			removeFromHistory(c, stats, old)
 			spared--
 		}
 	}

@@ -414,4 +414,6 @@ const (
 	FeatureRestoredMayHaveRun Feature = 10
 	// FeatureAuditedObjects makes the audit log name every object that a command has changed, and no others.
 	FeatureAuditedObjects Feature = 10
+	// FeatureRemovedHistory records what has been removed from the history, so that a list can say that it is incomplete.
+	FeatureRemovedHistory Feature = 10
 )

@@ -122,6 +122,33 @@ type JobStats struct {
 	SucceededBefore Time `codec:"sb,omitempty" json:"-"`
 	// Spared is the number of ended runs that were last found to be kept for their callers. It is set only if they are many.
 	Spared int `codec:"sp,omitempty" json:"-"`
+	// Removed describes the ended runs that are no longer stored. The slice is replaced, never changed.
+	Removed []RemovedRuns `codec:"rm,omitempty" json:"-"`
+	// BackfillsRemovedUntil is the latest time at which a backfill request that is no longer stored was made or ended.
+	BackfillsRemovedUntil Time `codec:"br,omitempty" json:"-"`
+}
+
+// RemovedRuns describes the runs of one job, state and trigger that have been removed from the history.
+type RemovedRuns struct {
+	State   RunState `codec:"s"`
+	Trigger string   `codec:"t"`
+	// From is the earliest time at which one of the runs was created or due, and Until is the latest time at which one
+	// ended.
+	From  Time `codec:"f"`
+	Until Time `codec:"u"`
+}
+
+// HistoryLosses holds the times up to which history may be missing although no job records that. A zero field means
+// that there is no such loss.
+type HistoryLosses struct {
+	// Unrecorded is the time of the upgrade to FeatureRemovedHistory. Earlier removals were not recorded.
+	Unrecorded Time `codec:"u,omitempty"`
+	// Restored is the time of the latest restore, which discarded the runs that the backup did not have.
+	Restored Time `codec:"r,omitempty"`
+	// RestoredEmpty is the time of the latest restore without history, which also discarded all outcomes.
+	RestoredEmpty Time `codec:"e,omitempty"`
+	// Forgotten is the latest time of a run or an outcome of a deleted job of which nothing is left.
+	Forgotten Time `codec:"f,omitempty"`
 }
 
 // JobKey returns the name of the job.

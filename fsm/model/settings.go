@@ -41,6 +41,8 @@ type Settings struct {
 	SlowDisks []SlowDisk `codec:"sd,omitempty" json:"-"`
 	// ClockRestarts counts how often a leader has taken cluster time from wall clocks, because no server had kept it.
 	ClockRestarts uint32 `codec:"cr,omitempty" json:"-"`
+	// Losses is nil until the cluster has lost history that no job records.
+	Losses *HistoryLosses `codec:"hl,omitempty" json:"-"`
 }
 
 // To add a setting of the cluster, check its bounds in ValidateLogged. In transport/httpapi/internal/cluster, refuse it
