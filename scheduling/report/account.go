@@ -81,7 +81,7 @@ func (s *State) Account(jobs model.Selector, r model.Range) api.Account {
 			unaccounted, budget, a.Checked = unaccounted+n, budget-cost, a.Checked+1
 		}
 	}
-	a.Tally = c.tally(unaccounted)
+	a.Tally, a.Incomplete = c.tally(unaccounted), s.missingTotals(jobs, a.Range)
 	return a
 }
 
@@ -100,7 +100,10 @@ func (s *State) JobAccounts(jobs model.Selector, r model.Range, after model.JobK
 			s.countRow(c, f, r)
 		}
 		unaccounted, since := s.unaccounted(j, r)
-		all = append(all, api.JobAccount{JobKey: j.Key, Deleted: j.Row == nil, Range: r, Tally: c.tally(unaccounted), FirstUnaccounted: since})
+		all = append(all, api.JobAccount{
+			JobKey: j.Key, Deleted: j.Row == nil, Range: r, Tally: c.tally(unaccounted), FirstUnaccounted: since,
+			Incomplete: s.missingTotals(selectorOf(j.Key), r),
+		})
 	}
 	return all, false
 }
@@ -152,7 +155,7 @@ func (s *State) unaccounted(j *catalog.Job, r model.Range) (n int, first model.T
 	parts := []model.Range{r}
 	if sums := j.Sums(); sums != nil {
 		parts = []model.Range{within(r, model.Range{To: sums.From}), within(r, model.Range{From: sums.Until + 1})}
-		if sums.From.Add(model.KeptSumDays*model.Day) <= sums.Until { // what is older is forgotten on purpose
+		if totalsRemovedUntil(j) != 0 {
 			parts = parts[1:]
 		}
 	}

@@ -52,7 +52,8 @@ func (s *State) Grid(j *catalog.Job, n int) api.Grid {
 		}
 	}
 	cells := 0
-	for _, it := range s.latest(j, n) {
+	records := s.latest(j, n)
+	for _, it := range records {
 		column := s.describe(it)
 		for t := range s.Tasks(column.RunID) {
 			place := placeOf(t.Name)
@@ -64,5 +65,10 @@ func (s *State) Grid(j *catalog.Job, n int) api.Grid {
 			break
 		}
 	}
+	var shown model.Range
+	if len(grid.Columns) > 0 && (len(records) == n || cells >= maxCells) {
+		shown.From = grid.Columns[len(grid.Columns)-1].Due
+	}
+	grid.Incomplete = s.missingItems(selectorOf(j.Key), shown)
 	return grid
 }

@@ -29,7 +29,8 @@ type State struct {
 	// Language is "zh" for explanations in Simplified Chinese. Any other value means English.
 	Language string
 
-	timetables cronspec.Cache
+	timetables  cronspec.Cache
+	knownLosses *model.HistoryLosses
 }
 
 // Known returns a job, which may be deleted. The error wraps model.ErrNotFound.

@@ -40,7 +40,7 @@ func (s *State) Summary(jobs model.Selector, window model.Duration) api.Summary 
 	for _, j := range troubled[:min(len(troubled), maxAttention)] {
 		sum.Attention = append(sum.Attention, s.WhyJob(j, time.UTC))
 	}
-	sum.Bins = newBins(summaryBins)
+	sum.Bins, sum.Incomplete = newBins(summaryBins), s.missingItems(jobs, sum.Range)
 	for it := range s.items(jobs, sum.Range, true) {
 		it.countIn(&sum.Bins, sum.Range)
 	}

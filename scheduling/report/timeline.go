@@ -110,7 +110,7 @@ func (t *timeline) rowsOfJobs(jobs iter.Seq[*catalog.Job]) {
 func (t *timeline) rowOfAll(jobs iter.Seq[*catalog.Job]) {
 	row, found := api.TimelineRow{Key: "all"}, false
 	for j := range jobs {
-		row.KeptFrom, found = max(row.KeptFrom, firesKeptFrom(j)), true
+		row.KeptFrom, found = max(row.KeptFrom, t.itemsKeptFrom(j)), true
 	}
 	if found && t.countRow() {
 		t.answer.Rows = append(t.answer.Rows, row)
@@ -145,15 +145,21 @@ func (t *timeline) rowsOfGroups(jobs []*catalog.Job, keyOf func(*catalog.Job) st
 
 func (t *timeline) assign(j *catalog.Job, row int) {
 	t.byJob[j.ID] = row
-	t.answer.Rows[row].KeptFrom = max(t.answer.Rows[row].KeptFrom, firesKeptFrom(j))
+	t.answer.Rows[row].KeptFrom = max(t.answer.Rows[row].KeptFrom, t.itemsKeptFrom(j))
 }
 
-// firesKeptFrom returns from when on a job has all its fires; unset if it has lost none.
-func firesKeptFrom(j *catalog.Job) model.Time {
-	if sums := j.Sums(); sums != nil {
-		return sums.Until + 1
+// itemsKeptFrom returns the time from which none of a job's fires and runs are missing, or 0 if none are.
+func (t *timeline) itemsKeptFrom(j *catalog.Job) model.Time {
+	return t.keptFrom(j, t.itemsRemovedUntil(j, model.Range{}))
+}
+
+// keptFrom returns the time that follows both a job's removed records and the latest restore of the job, or 0.
+func (t *timeline) keptFrom(j *catalog.Job, removedUntil model.Time) model.Time {
+	until := max(removedUntil, restoredAt(j, t.losses().Restored))
+	if until == 0 {
+		return 0
 	}
-	return 0
+	return until + 1
 }
 
 // rowsOfNodes makes a row for each node. Only runs know their nodes, and they are kept for less long than fires.
@@ -165,30 +171,11 @@ func (t *timeline) rowsOfNodes(jobs iter.Seq[*catalog.Job]) {
 	t.byNode = t.addRows(names)
 	var keptFrom model.Time
 	for j := range jobs {
-		keptFrom = max(keptFrom, t.runsKeptFrom(j))
+		keptFrom = max(keptFrom, t.keptFrom(j, t.runsRemovedUntil(j, &catalog.RunQuery{})))
 	}
 	for i := range t.answer.Rows {
 		t.answer.Rows[i].KeptFrom = keptFrom
 	}
-}
-
-// runsKeptFrom returns from when on a job surely has all its runs; unset if it has lost none.
-func (s *State) runsKeptFrom(j *catalog.Job) model.Time {
-	if j.Row == nil {
-		return j.Deleted.DeletedAt
-	}
-	history := j.Version.History()
-	if j.Stats != nil && j.Stats.Runs >= history.KeepRuns() {
-		for r := range s.Runs(j.Key) {
-			if !r.Delayed() {
-				return model.Earliest(r.DueAt(), r.EndedAt) // a run may be cancelled before its time
-			}
-		}
-	}
-	if oldest := s.Now.Add(-history.KeepFor()); j.Row.CreatedAt < oldest {
-		return oldest
-	}
-	return 0
 }
 
 // addItems finds the items of the rows, in the cheapest way that their kind allows.

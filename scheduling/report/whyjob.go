@@ -152,7 +152,9 @@ func (e *explanation) explainLive() {
 		e.explainRun(scan.First(e.DelayedRuns(e.job.Key)))
 	case e.answer.State == "":
 		e.verdict(stateNotDue, "has no runs in its history")
-		e.because(e.causeOfRest())
+		missing := e.MissingRuns(catalog.RunQuery{Jobs: selectorOf(e.job.Key), Triggers: unscheduled})
+		e.because(e.causeOfRest(missing))
+		e.mayLackRuns(missing)
 	}
 	if sums := e.job.Sums(); since != 0 && sums != nil && sums.Until > since { // a run can outlive later skipped times
 		e.line("It was due again later, last at %s, but only daily totals are kept of those times", sums.Until.Seconds())
@@ -187,12 +189,13 @@ func (e *explanation) passedBy(since model.Time) {
 	}
 }
 
-// causeOfRest returns why nothing has started the job.
-func (e *explanation) causeOfRest() *model.Cause {
+// causeOfRest returns why nothing has started the job. missing describes the runs that it may have had.
+func (e *explanation) causeOfRest(missing *api.Incomplete) *model.Cause {
 	spec := e.job.Version.Spec()
 	if len(spec.Schedules) == 0 {
 		e.suggest("To start it: rota run %s", e.argument())
-		if names := spec.TriggerNames(); len(names) > 0 {
+		names := spec.TriggerNames()
+		if len(names) > 0 && missing == nil {
 			return e.causef(causeSchedule, "it has no schedule, and no trigger (%s) has started it", strings.Join(names, "; "))
 		}
 		return e.causef(causeSchedule, "it has no schedule")

@@ -225,14 +225,34 @@ func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
 	e.answer.ScheduledAt = due
 	switch cur := scan.First(e.Cursors(e.job.Key)); {
 	case due == 0:
-		e.verdict(stateNotDue, "is not due at %s", e.when(r.From))
-		e.because(e.causeNotDue(tenures, i, r, zone))
+		e.explainNotDue(tenures, i, r, zone)
 	case due > e.Now:
 		e.explainComing(timetable(tenures[i].version).At(due))
 	case cur != nil && cur.Next != 0 && cur.Next <= due:
 		e.verdict(stateDue, "was due at %s, but no leader has processed that time yet", e.when(due))
 	default:
 		e.notKept(due)
+	}
+}
+
+// explainNotDue explains a range in which the version of tenures[then] has no scheduled time. A run that something else
+// has started in that range may have been removed, and a job without a schedule has no other runs.
+func (e *explanation) explainNotDue(tenures []tenure, then int, r model.Range, zone *time.Location) {
+	missing := e.MissingRuns(catalog.RunQuery{Jobs: selectorOf(e.job.Key), Range: r, Triggers: unscheduled})
+	if missing != nil && len(tenures[then].version.Spec().Schedules) == 0 {
+		e.verdict(stateUnknown, "has no stored run for %s", e.when(r.From))
+	} else {
+		e.verdict(stateNotDue, "is not due at %s", e.when(r.From))
+		e.because(e.causeNotDue(tenures, then, r, zone))
+	}
+	e.mayLackRuns(missing)
+}
+
+// mayLackRuns adds that runs without a scheduled time may be missing from the explanation, unless missing is nil.
+func (e *explanation) mayLackRuns(missing *api.Incomplete) {
+	if missing != nil {
+		e.answer.Incomplete = missing
+		e.line("Runs that no schedule started may be missing from the history before %s", missing.CompleteFrom.Seconds())
 	}
 }
 
@@ -266,6 +286,7 @@ func (e *explanation) explainComing(due cronspec.Due) {
 
 func (e *explanation) notKept(at model.Time) {
 	e.verdict(stateUnknown, "has no stored outcome for %s", e.when(at))
+	e.answer.Incomplete = e.missingItems(selectorOf(e.job.Key), model.Range{From: at, To: at + 1})
 	if sums := e.job.Sums(); sums.Covers(at) {
 		e.line("Only daily totals are kept up to %s. To see them: rota account %s", sums.Until.Seconds(), e.argument())
 	}

@@ -65,6 +65,8 @@ type Account struct {
 	// Checked is the number of jobs whose recorded fires were compared with their schedules. GET /v1/account/jobs makes
 	// this comparison for every job.
 	Checked int `json:"checked"`
+	// Incomplete is set if the range includes days whose totals are no longer kept.
+	Incomplete *Incomplete `json:"incomplete,omitempty"`
 }
 
 // JobAccount counts the scheduled times of one job in a time range by their outcomes.
@@ -76,6 +78,8 @@ type JobAccount struct {
 	Tally
 	// FirstUnaccounted is the earliest scheduled time for which no outcome is recorded, if there is one.
 	FirstUnaccounted model.Time `json:"first_unaccounted,omitzero"`
+	// Incomplete is set if the range includes days whose totals are no longer kept.
+	Incomplete *Incomplete `json:"incomplete,omitempty"`
 }
 
 // Account summarizes the outcomes of the scheduled times in a period.

@@ -55,6 +55,8 @@ type Summary struct {
 	Attention []Why `json:"attention"`
 	// Pauses lists the active bulk pauses.
 	Pauses []model.Pause `json:"pauses"`
+	// Incomplete is set if fires or runs of the window may be missing from bins.
+	Incomplete *Incomplete `json:"incomplete,omitempty"`
 }
 
 // Bins counts fires, and runs without a fire, by the time at which they were due. Each list divides the time range into
@@ -135,6 +137,8 @@ type Grid struct {
 	Tasks []string `json:"tasks"`
 	// Columns lists the fires, and the runs without a fire, newest first.
 	Columns []GridColumn `json:"columns"`
+	// Incomplete is set if fires or runs may be missing from columns.
+	Incomplete *Incomplete `json:"incomplete,omitempty"`
 }
 
 // GridColumn is one column of a grid: a fire, or a run without a fire.

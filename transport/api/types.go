@@ -14,6 +14,8 @@ type List[T any] struct {
 	NextPageToken string `json:"next_page_token,omitempty"`
 	// Index is a log index. The response includes all changes up to this index.
 	Index uint64 `json:"index"`
+	// Incomplete is set in a list of the past if records may be missing from this page or an earlier one.
+	Incomplete *Incomplete `json:"incomplete,omitempty"`
 }
 
 // Job is a job with a summary of its definition and of its recent runs.

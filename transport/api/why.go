@@ -28,6 +28,8 @@ type Why struct {
 	// Problems lists the current problems of the job, as the health check reports them. It is set only in the explanation
 	// of a job without a time.
 	Problems []Problem `json:"problems,omitempty"`
+	// Incomplete is set if a record that could change the explanation may be missing. One of the lines then says so.
+	Incomplete *Incomplete `json:"incomplete,omitempty"`
 }
 
 // LineCause is the cause that one line of an explanation describes.

@@ -45,7 +45,7 @@ func TestEventsFiltered(t *testing.T) {
 		"run=" + strings.ToLower(run):          "fire a ran, run a succeeded",
 		"kinds=node,fire&job=told":             "node n1 ready, fire told skipped missed",
 		"kinds=notification&job=a":             "",
-		"kinds=pool,audit,notification,leader": "pool, audit, notification, leader n1",
+		"kinds=pool,audit,notification,leader": "pool, audit, audit, notification, leader n1",
 	} {
 		if got := w.pastEvents("index=1&" + query); got != want {
 			t.Errorf("?%s: %s; want %s", query, got, want)

@@ -99,3 +99,12 @@ func ListOf[T any](rows []T, p Page, index uint64, key func(*T) []string) api.Li
 	}
 	return list
 }
+
+// Reach returns the earliest time that a page covers, in a list that has the newest item first and is limited to the
+// times since from. The last page covers all of those times.
+func Reach[T any](list api.List[T], from model.Time, timeOf func(*T) model.Time) model.Time {
+	if list.NextPageToken == "" {
+		return from
+	}
+	return max(from, timeOf(&list.Items[len(list.Items)-1]))
+}

@@ -196,7 +196,9 @@ func ListBackfills(r *http.Request, s *report.State) (any, error) {
 			break
 		}
 	}
-	return decode.ListOf(rows, p, s.Index(), func(b *api.BackfillState) []string { return []string{strconv.FormatInt(int64(b.Time), 10)} }), nil
+	list := decode.ListOf(rows, p, s.Index(), func(b *api.BackfillState) []string { return []string{strconv.FormatInt(int64(b.Time), 10)} })
+	list.Incomplete = s.MissingBackfills(job.Key)
+	return list, nil
 }
 
 // CancelBackfills serves DELETE /v1/jobs/{name}/backfill.

@@ -47,9 +47,13 @@ func (a *API) firesOf(q url.Values, jobs model.Selector) (pipeline.Reader, error
 		if err := a.Lookup.CheckNamed(v.Now, jobs); err != nil {
 			return pipeline.Reply{}, err
 		}
-		return pipeline.Reply{Body: decode.ListOf(decode.Values(newestFires(v.Now, chosen, p.Size+1)), p, v.Index(), func(f *model.Fire) []string {
+		list := decode.ListOf(decode.Values(newestFires(v.Now, chosen, p.Size+1)), p, v.Index(), func(f *model.Fire) []string {
 			return []string{strconv.FormatInt(int64(f.ScheduledAt), 10), f.Namespace, f.Job}[:parts]
-		})}, nil
+		})
+		covered := chosen
+		covered.From = decode.Reach(list, chosen.From, func(f *model.Fire) model.Time { return f.ScheduledAt })
+		list.Incomplete = a.Lookup.State(v.Now).MissingFires(covered)
+		return pipeline.Reply{Body: list}, nil
 	}, cmp.Or(badPage, badQuery)
 }
 

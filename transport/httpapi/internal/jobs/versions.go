@@ -36,7 +36,7 @@ func readHistory(r *http.Request, answer func(h *lookup.JobHistory, index uint64
 // ListVersions serves GET /v1/jobs/{name}/versions.
 func (a *API) ListVersions(r *http.Request) (pipeline.Reader, error) {
 	return readHistory(r, func(h *lookup.JobHistory, index uint64) (_ any, err error) {
-		list := api.List[api.JobVersion]{Index: index}
+		list := api.List[api.JobVersion]{Index: index, Incomplete: missingVersions(h.Versions)}
 		for i, v := range slices.Backward(h.Versions) {
 			row := h.Row(v)
 			if row.Summary, err = h.Summary(i); err != nil {
@@ -46,6 +46,18 @@ func (a *API) ListVersions(r *http.Request) (pipeline.Reader, error) {
 		}
 		return list, nil
 	})
+}
+
+// missingVersions reports from when a job's versions, oldest first, have no gap. It returns nil if none is missing.
+func missingVersions(versions []*model.JobVersion) *api.Incomplete {
+	first := len(versions) - 1
+	for first > 0 && versions[first-1].Version+1 == versions[first].Version {
+		first--
+	}
+	if versions[first].Version == 1 {
+		return nil
+	}
+	return &api.Incomplete{CompleteFrom: versions[first].CreatedAt, Reason: api.IncompleteRemoved}
 }
 
 // GetSource serves GET /v1/jobs/{name}/source.

@@ -6,7 +6,9 @@ import (
 	"net/http"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
@@ -48,7 +50,8 @@ func (a *API) ListOutages(*http.Request) (pipeline.Reader, error) {
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		outages := append([]model.Outage{}, v.Watch.Settings().Outages...)
 		slices.Reverse(outages)
-		return pipeline.Reply{Body: api.List[model.Outage]{Items: outages, Index: v.Index()}}, nil
+		missing := report.MissingUntil(fsm.OutagesRemovedUntil(v.Now), 0, api.IncompleteRemoved)
+		return pipeline.Reply{Body: api.List[model.Outage]{Items: outages, Index: v.Index(), Incomplete: missing}}, nil
 	}, nil
 }
 

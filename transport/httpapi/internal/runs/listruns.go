@@ -59,6 +59,9 @@ func (a *API) ListRuns(r *http.Request) (pipeline.Reader, error) {
 			run := &list.Items[i]
 			run.Cause = cmp.Or(fsm.DelayCause(run), run.Cause)
 		}
+		covered := chosen
+		covered.From = decode.Reach(list, chosen.From, func(run *model.Run) model.Time { return run.CreatedAt })
+		list.Incomplete = a.Lookup.State(v.Now).MissingRuns(covered)
 		return pipeline.Reply{Body: list, Newest: newest}, nil
 	}, cmp.Or(badPage, badQuery)
 }

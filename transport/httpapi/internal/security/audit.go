@@ -6,7 +6,10 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
@@ -18,17 +21,23 @@ func (a *API) ListAudit(r *http.Request) (pipeline.Reader, error) {
 	since, badSince := decode.SinceOf(q, a.Clock())
 	principal, subject := q.Get("principal"), q.Get("subject")
 	kind := strings.ReplaceAll(principal, " ", "_") // as people read it
-	matches := func(row *model.AuditRow) bool {
-		return row.Seq < before && row.At >= since && strings.Contains(row.Subject, subject) &&
-			(principal == "" || row.Name == principal || row.Kind == kind)
+	ofRequest := func(row *model.AuditRow) bool {
+		return row.At >= since && (principal == "" || row.Name == principal || row.Kind == kind)
 	}
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		var rows []model.AuditRow
+		var abbreviatedUntil model.Time
 		for row := range v.Watch.Audit() {
 			if len(rows) > p.Size {
 				break
 			}
-			if matches(row) {
+			switch {
+			case !ofRequest(row):
+			case !strings.Contains(row.Subject, subject):
+				if fsm.IsAbbreviated(row) {
+					abbreviatedUntil = max(abbreviatedUntil, row.At)
+				}
+			case row.Seq < before:
 				rows = append(rows, *row)
 			}
 		}
@@ -37,6 +46,12 @@ func (a *API) ListAudit(r *http.Request) (pipeline.Reader, error) {
 			newest = rows[0].Index
 		}
 		list := decode.ListOf(rows, p, v.Index(), func(row *model.AuditRow) []string { return []string{strconv.FormatUint(row.Seq, 10)} })
+		until, reason := fsm.AuditRemovedUntil(v.Now), api.IncompleteRemoved
+		if abbreviatedUntil > until {
+			until, reason = abbreviatedUntil, api.IncompleteAbbreviated
+		}
+		reach := decode.Reach(list, since, func(row *model.AuditRow) model.Time { return row.At })
+		list.Incomplete = report.MissingUntil(until, reach, reason)
 		return pipeline.Reply{Body: list, Newest: newest, Dated: true}, nil
 	}, cmp.Or(badPage, badSince)
 }

@@ -255,7 +255,8 @@ used the key file or no credential.`,
 		Args:    cobra.NoArgs,
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return cliflag.CheckLimit(cmd, limit) },
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-			return app.Listing[model.AuditRow]{Limit: limit, Table: auditTable, Empty: "No changes match.", Fetch: app.PagesOf(cmd.Context(), client.Audit, filter, api.Read{})}.Show(a, cmd)
+			fetch := app.PagesOf(cmd.Context(), client.Audit, filter, api.Read{})
+			return app.Listing[model.AuditRow]{Limit: limit, Table: auditTable, Empty: "No changes match.", Records: "changes", Fetch: fetch}.Show(a, cmd)
 		}),
 	}
 	cliflag.Limit(cmd, &limit, cliflag.HistoryLimit)

@@ -42,7 +42,7 @@ for its receiver's quiet hours to end, or for earlier notifications.`,
 			}
 			defer noteSilences(a, cmd, client)
 			return app.Listing[model.Notification]{
-				Limit: limit, Table: notificationsTable, Empty: "No notifications match. Delivered notifications are not kept.",
+				Limit: limit, Table: notificationsTable, Empty: "No notifications match. Delivered notifications are not kept.", Records: "notifications",
 				Fetch: app.PagesOf(cmd.Context(), client.Notifications, filter, api.Read{}),
 			}.Show(a, cmd)
 		}),

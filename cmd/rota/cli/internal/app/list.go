@@ -23,6 +23,8 @@ type Listing[T any] struct {
 	Table func(items []T, now time.Time) *render.Table
 	// Empty is printed apart from the table if there is nothing to list.
 	Empty string
+	// Records names the items of a list of the past in the note that says that some may be missing, such as "runs".
+	Records string
 }
 
 // Show fetches the items and prints them.
@@ -31,9 +33,14 @@ func (l Listing[T]) Show(a *App, cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	if len(list.Items) == 0 && !a.JSON() {
+	switch {
+	case len(list.Items) > 0 || a.JSON():
+	case list.Incomplete != nil:
+		fmt.Fprintf(cmd.ErrOrStderr(), "None of the stored %s match.\n", l.Records)
+	default:
 		fmt.Fprintln(cmd.ErrOrStderr(), l.Empty)
 	}
+	defer a.NoteIncomplete(cmd.ErrOrStderr(), l.Records, list.Incomplete)
 	defer noteRest(cmd, list)
 	return a.ShowTable(cmd, list, func() *render.Table { return l.Table(list.Items, a.Now()) })
 }
@@ -55,7 +62,7 @@ func Collect[T any](limit int, fetch func(api.Page) (api.List[T], error)) (api.L
 		}
 		all.Items = append(all.Items, list.Items...)
 		all.Index = cmp.Or(all.Index, list.Index)
-		all.NextPageToken = list.NextPageToken
+		all.NextPageToken, all.Incomplete = list.NextPageToken, cmp.Or(list.Incomplete, all.Incomplete)
 		if list.NextPageToken == "" || (limit > 0 && len(all.Items) >= limit) {
 			return all, nil
 		}

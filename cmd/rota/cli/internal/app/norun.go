@@ -3,6 +3,7 @@ package app
 import (
 	"errors"
 	"fmt"
+	"unicode"
 
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -20,7 +21,11 @@ func (e *NoRunError) Error() string { return e.Text }
 
 // NoSuchRun returns the error for a name that is neither a run nor a job.
 func (a *App) NoSuchRun(name string, cause error) error {
-	return &NoRunError{Cause: cause, Text: fmt.Sprintf("no run or job named %q exists in namespace %s; list them with \"rota runs\" and \"rota jobs\"", name, a.JobKey(name).Namespace)}
+	text := fmt.Sprintf(`no run or job named %q was found in namespace %s; list them with "rota runs" and "rota jobs"`, name, a.JobKey(name).Namespace)
+	if api.IsRunID(name) && unicode.IsDigit(rune(name[0])) { // every ID begins with a digit, and few names of jobs do
+		text += `. The run may no longer be kept; "rota fires" keeps the outcomes of scheduled runs for longer`
+	}
+	return &NoRunError{Cause: cause, Text: text}
 }
 
 // IsNoRun reports whether an agent has answered that a text names no run. Of several runs that

@@ -41,6 +41,7 @@ secrets masked. If the block was not stored, the job is printed as JSON.`,
 			if err != nil {
 				return err
 			}
+			defer a.NoteIncomplete(cmd.ErrOrStderr(), "versions", list.Incomplete)
 			return a.ShowTable(cmd, list, func() *render.Table { return historyTable(a, list.Items) })
 		}),
 	}

@@ -106,7 +106,7 @@ states.` + queueHelp,
 			key := a.JobKey(args[0])
 			switch {
 			case !cliflag.AnyBesides(cmd):
-				return app.Listing[api.BackfillState]{Table: backfillsTable, Empty: "No past times have been requested. Use --from to request some.",
+				return app.Listing[api.BackfillState]{Table: backfillsTable, Records: "requests", Empty: "No past times have been requested. Use --from to request some.",
 					Fetch: func(page api.Page) (api.List[api.BackfillState], error) {
 						return client.BackfillStates(cmd.Context(), key, page)
 					},

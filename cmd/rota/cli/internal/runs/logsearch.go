@@ -105,7 +105,7 @@ func searchLogs(a *app.App, cmd *cobra.Command, client *api.Client, o *logOption
 }
 
 // runsToSearch returns the IDs of the named run, or of the newest runs of the named job, the oldest first. It prints a
-// note if it leaves out older runs.
+// note if it leaves out older runs, or if some of them are no longer kept.
 func runsToSearch(ctx context.Context, a *app.App, client *api.Client, notes io.Writer, o *logOptions, name string) (ids []string, ofJob bool, err error) {
 	run, err := findRun(ctx, a, client, io.Discard, name, true)
 	if err != nil {
@@ -132,6 +132,8 @@ func runsToSearch(ctx context.Context, a *app.App, client *api.Client, notes io.
 		if len(ids) > o.runs {
 			fmt.Fprintf(notes, "Older runs of job %s are not searched, because the limit is %d; --runs accepts up to %d.\n", run.Job, o.runs, maxSearchRuns)
 			ids, page.Token = ids[:o.runs], ""
+		} else if page.Token == "" && list.Incomplete != nil && list.Incomplete.CompleteFrom > since {
+			a.NoteIncomplete(notes, "runs", list.Incomplete)
 		}
 		if page.Token == "" {
 			slices.Reverse(ids)

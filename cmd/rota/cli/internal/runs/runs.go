@@ -52,7 +52,8 @@ from the run's first start, so it includes any wait for "rota retry".`,
 		if err := cliflag.CheckFilters(cmd, client, "limit", "state", "failed"); err != nil {
 			return err
 		}
-		return app.Listing[model.Run]{Limit: limit, Table: runsTable, Empty: "No runs match.", Fetch: app.PagesOf(cmd.Context(), client.FindRuns, query, api.Read{})}.Show(a, cmd)
+		fetch := app.PagesOf(cmd.Context(), client.FindRuns, query, api.Read{})
+		return app.Listing[model.Run]{Limit: limit, Table: runsTable, Empty: "No runs match.", Records: "runs", Fetch: fetch}.Show(a, cmd)
 	})
 	cliflag.Period(a, cmd, &query.Period, input.Past)
 	cmd.Flags().StringVar(&query.By, "by", "", "time to which --from and --to apply: scheduled (default), started or ended")

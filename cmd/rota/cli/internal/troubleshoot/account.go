@@ -44,10 +44,11 @@ and --csv compare every job.`,
 			return app.Usagef(cmd, "--csv cannot be combined with --output json")
 		}
 		total, err := client.Account(cmd.Context(), selection(args), period)
-		switch {
-		case err != nil:
+		if err != nil {
 			return err
-		case byJob || asCSV:
+		}
+		defer a.NoteIncomplete(cmd.ErrOrStderr(), "daily totals", total.Incomplete)
+		if byJob || asCSV {
 			return showAccounts(a, cmd, client, selection(args), &total, asCSV)
 		}
 		return cmp.Or(a.SayLines(cmd, total, accountLines(a, &total)), unbalanced(total.Unaccounted))

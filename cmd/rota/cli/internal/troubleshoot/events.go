@@ -38,7 +38,7 @@ made, see "rota audit".`,
 				filter.Namespace = a.Namespace
 			}
 			fetch := app.PagesOf(cmd.Context(), client.ClusterEvents, filter, api.Read{})
-			return app.Listing[model.ClusterEvent]{Limit: limit, Table: eventsTable, Empty: "No events match.", Fetch: fetch}.Show(a, cmd)
+			return app.Listing[model.ClusterEvent]{Limit: limit, Table: eventsTable, Empty: "No events match.", Records: "events", Fetch: fetch}.Show(a, cmd)
 		}),
 	}
 	cliflag.Limit(cmd, &limit, cliflag.HistoryLimit)

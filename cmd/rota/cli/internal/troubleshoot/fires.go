@@ -40,7 +40,7 @@ Without JOB, the list covers all jobs of the namespace, including deleted jobs. 
 		filter.Selection = selection(args)
 		one := len(args) == 1 && a.Namespace != api.AllNamespaces
 		l := app.Listing[model.Fire]{
-			Limit: limit, Empty: "No scheduled times match.",
+			Limit: limit, Empty: "No scheduled times match.", Records: "outcomes",
 			Table: func(fires []model.Fire, now time.Time) *render.Table { return firesTable(fires, now, one) },
 			Fetch: app.PagesOf(cmd.Context(), client.FindFires, filter, api.Read{}),
 		}

@@ -2,9 +2,11 @@
 
 import { useCallback, useRef, useState } from "preact/hooks";
 import { listOf, useQuery, type Answer, type Freshness } from "../api/query";
+import type { Incomplete as Missing } from "../api/schema";
 import { t } from "../i18n/i18n";
 import { numberParam, param, withParams } from "../router";
 import { url, type Params } from "../urls";
+import { Incomplete } from "./Incomplete";
 import { Failure } from "./Page";
 import type { Selection } from "./selection";
 import { Table, type Column } from "./Table";
@@ -13,7 +15,7 @@ const step = 200;
 /** The list grows as it is scrolled, up to this. Then a link leads on. */
 const maxSize = 2000;
 
-export interface PagedList<T> extends Answer<{ items: T[]; next_page_token?: string }> {
+export interface PagedList<T> extends Answer<{ items: T[]; next_page_token?: string; incomplete?: Missing }> {
   rows: T[] | undefined;
   outdated: boolean;
   /** The parameter of the address that holds the token of the page. */
@@ -67,13 +69,19 @@ interface TableProps<T> {
   empty: string;
 }
 
+/** The text for a table without rows. It does not claim that there are none if some may be missing. */
+function emptyText({ data, error }: PagedList<unknown>, empty: string): string | false {
+  return !error && (data?.incomplete ? t("None of the stored records match.") : empty);
+}
+
 /** A paged list in any order, with its failure and the links to its other pages. */
 export function PagedTable<T>({ list, empty, ...table }: TableProps<T>) {
   const next = list.data?.next_page_token;
   return (
     <>
       <Failure of={list} />
-      <Table {...table} tall rows={list.rows} outdated={list.outdated} onRange={list.onRange} empty={!list.error && empty} />
+      <Incomplete of={list.data} />
+      <Table {...table} tall rows={list.rows} outdated={list.outdated} onRange={list.onRange} empty={emptyText(list, empty)} />
       {(next ?? param(list.pageParam)) && (
         <div class="card-foot">
           {param(list.pageParam) && <a href={withParams({ [list.pageParam]: null })}>{t("First page")}</a>}
@@ -89,7 +97,8 @@ export function HistoryTable<T>({ list, empty, ...table }: TableProps<T> & { sel
   return (
     <>
       <Failure of={list} />
-      <Table {...table} main rows={list.rows} outdated={list.outdated} onRange={list.onRange} empty={!list.error && empty} />
+      <Incomplete of={list.data} />
+      <Table {...table} main rows={list.rows} outdated={list.outdated} onRange={list.onRange} empty={emptyText(list, empty)} />
       <Pager list={list} />
     </>
   );

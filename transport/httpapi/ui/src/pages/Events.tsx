@@ -2,6 +2,7 @@ import { useQuery } from "../api/query";
 import type { ClusterEvent, ClusterEventList, NodeList, NotificationList, Outage, OutageList } from "../api/schema";
 import { Badge } from "../components/Badge";
 import { Filters, WordFilter } from "../components/Filters";
+import { Incomplete } from "../components/Incomplete";
 import { PastJobLink, NodeLinks, RunLink } from "../components/Links";
 import { Failure, Page } from "../components/Page";
 import { Table, timeWidth, type Column } from "../components/Table";
@@ -83,6 +84,9 @@ export function Events() {
   const workers = useQuery<NodeList>(`/v1/nodes?role=worker&state=${notReady}&per_page=1000`, { on: ["node"] });
   const notifications = useQuery<NotificationList>("/v1/notifications?namespace=*&per_page=1000", { on: ["notification"] });
   const answers = [history, outages, nodes, workers, notifications];
+  const [shortest] = [history.data, outages.data, notifications.data].sort(
+    (a, b) => millis(b?.incomplete?.complete_from) - millis(a?.incomplete?.complete_from),
+  );
   const all = [
     ...(history.data?.items.map(ofClusterEvent) ?? []),
     ...observed.value,
@@ -108,6 +112,7 @@ export function Events() {
         <span class="muted">{t("Delivered notifications and earlier drains appear only if this tab has seen them.")}</span>
       </Filters>
       <Failure of={answers.find(({ error }) => error) ?? {}} />
+      <Incomplete of={shortest} />
       <Table
         main
         label={t("Events")}

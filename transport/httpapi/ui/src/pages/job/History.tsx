@@ -7,6 +7,7 @@ import { Outcome, reasonText } from "../../components/Badge";
 import { Choice } from "../../components/Choice";
 import { Explanation } from "../../components/Explanation";
 import { Icon } from "../../components/Icon";
+import { Incomplete } from "../../components/Incomplete";
 import { Await, Card, Empty } from "../../components/Page";
 import { lookOf, outcomeOf } from "../../components/states";
 import { Table, timeWidth, type Column } from "../../components/Table";
@@ -202,11 +203,14 @@ export function History({ id }: TabProps) {
   );
   return (
     <>
+      <Incomplete of={answer.data} />
       <Card title={t("Recent due times")} actions={actions}>
         <Await of={answer}>
           {(grid) =>
             grid.columns.length === 0 ? (
-              <Empty>{t("The job has not been due and has not run yet.")}</Empty>
+              <Empty>
+                {grid.incomplete ? t("No runs of this job are stored.") : t("The job has not been due and has not run yet.")}
+              </Empty>
             ) : (
               <Cells id={id} grid={grid} />
             )

@@ -4,6 +4,7 @@ import { useQuery } from "../../api/query";
 import type { JobDiff, JobVersion, JobVersionList } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Changes } from "../../components/Changes";
+import { Incomplete } from "../../components/Incomplete";
 import { Await, Card, Empty, Notice } from "../../components/Page";
 import { Table, timeWidth, type Column } from "../../components/Table";
 import { Time } from "../../components/Time";
@@ -155,6 +156,7 @@ export function Versions({ id, job }: TabProps) {
     <Await of={answer}>
       {({ items }) => (
         <>
+          <Incomplete of={answer.data} />
           <Table
             label={t("Versions")}
             columns={columns(id)}

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { asApiError, get } from "../../api/client";
 import type { Fire, FireList } from "../../api/schema";
 import { Icon } from "../../components/Icon";
+import { incompleteText } from "../../components/Incomplete";
 import { toast } from "../../components/Toasts";
 import { t } from "../../i18n/i18n";
 import { url, type Params } from "../../urls";
@@ -28,10 +29,12 @@ const rowOf = (fire: Fire) => [...fields.map((name) => ({ count: 1, ...fire })[n
 async function download(filter: Params): Promise<void> {
   const rows: ReturnType<typeof rowOf>[] = [];
   let token: string | undefined;
+  let missing: FireList["incomplete"];
   do {
     const page: FireList = await get(url("/v1/fires", { ...filter, per_page: 10_000, page_token: token }));
     rows.push(...page.items.map(rowOf));
     token = page.next_page_token;
+    missing = page.incomplete ?? missing;
   } while (token && rows.length < maxExported);
   const link = document.createElement("a");
   link.href = URL.createObjectURL(new Blob([csvOf([[...fields, "cause"], ...rows])], { type: "text/csv" }));
@@ -39,6 +42,7 @@ async function download(filter: Params): Promise<void> {
   link.click();
   URL.revokeObjectURL(link.href);
   if (token) toast(t("The file contains the newest {n} rows. Choose a shorter period to export the others.", { n: rows.length }));
+  if (missing) toast(incompleteText(missing));
 }
 
 /** Saves the rows of a filter as CSV, with times in UTC. */

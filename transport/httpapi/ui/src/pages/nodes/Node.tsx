@@ -3,6 +3,7 @@ import { drain, putInUse } from "../../actions/nodes";
 import { useQuery } from "../../api/query";
 import type { Node as ApiNode, NodeDetails, NodeError, RunRecordList, StartRecord } from "../../api/schema";
 import { Badge } from "../../components/Badge";
+import { Incomplete } from "../../components/Incomplete";
 import { PastJobLink } from "../../components/Links";
 import { bytesText, Meter } from "../../components/Meter";
 import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page";
@@ -122,9 +123,16 @@ function LatestRuns({ node }: { node: string }) {
   const runs = useQuery<RunRecordList>(url("/v1/runs", { namespace: "*", node, per_page: 50 }), { on: ["run"] });
   return (
     <Card title={t("Latest runs")} actions={<a href={url("/ui/runs", { node })}>{t("All")}</a>}>
+      <Incomplete of={runs.data} />
       <Await of={runs}>
-        {({ items }) => (
-          <Table label={t("Latest runs")} columns={runColumns()} rows={items} keyOf={({ id }) => id} empty={t("None yet.")} />
+        {({ items, incomplete }) => (
+          <Table
+            label={t("Latest runs")}
+            columns={runColumns()}
+            rows={items}
+            keyOf={({ id }) => id}
+            empty={incomplete ? t("None of the stored records match.") : t("None yet.")}
+          />
         )}
       </Await>
     </Card>

@@ -2,6 +2,7 @@ import { useQuery } from "../../api/query";
 import type { Forecast, Summary } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Icon } from "../../components/Icon";
+import { Incomplete } from "../../components/Incomplete";
 import { JobLink } from "../../components/Links";
 import { Card, Failure } from "../../components/Page";
 import { isPlanned } from "../../components/states";
@@ -65,6 +66,7 @@ export function Activity({ summary, window }: { summary?: Summary; window: strin
   return (
     <Card title={t("Past and next {duration}", { duration: durationText(length) })} actions={table} class="activity">
       <Failure of={future} />
+      <Incomplete of={summary} />
       <Plot
         label={t("Chart of all jobs over time. The table shows the same data.")}
         lanes={lanes}

@@ -1,0 +1,23 @@
+package api
+
+import "github.com/rota-scheduler/rota/fsm/model"
+
+// Incomplete reports that a response about the past may lack records that match the request.
+type Incomplete struct {
+	// CompleteFrom is the time from which no record is missing. A run counts at the time at which it ended.
+	CompleteFrom model.Time `json:"complete_from"`
+	// Reason explains why earlier records may be missing. It is removed if they are no longer kept, restored if a backup
+	// has replaced them, and abbreviated if older entries of the audit log do not name all of their objects.
+	Reason string `json:"reason"`
+	// Job identifies the selected job whose records were removed last. It is omitted if no single job is known.
+	Job *model.JobKey `json:"job,omitempty"`
+	// Jobs is the number of selected jobs whose records were removed, including job.
+	Jobs int `json:"jobs,omitempty"`
+}
+
+// Values of Incomplete.Reason.
+const (
+	IncompleteRemoved     = "removed"
+	IncompleteRestored    = "restored"
+	IncompleteAbbreviated = "abbreviated"
+)
