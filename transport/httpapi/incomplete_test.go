@@ -36,6 +36,8 @@ func TestAPageIsIncompleteOnlyIfItReachesRemovedRuns(t *testing.T) {
 	w.wantIncomplete("/v1/runs?state=failed", "")
 	missing := answer[api.List[any]](t, w.call("GET", "/v1/runs", nil), 200).Incomplete
 	w.wantIncomplete("/v1/runs?from="+missing.CompleteFrom.Seconds(), "")
+	w.must(model.OpDeleteJob, &fsm.DeleteJob{At: start.Add(model.Duration(time.Hour)), Job: key("a")})
+	w.wantIncomplete("/v1/runs?job=a&from="+missing.CompleteFrom.Seconds(), api.IncompleteRemoved)
 }
 
 func TestListsWithALimitReportWhenTheyAreFull(t *testing.T) {

@@ -40,7 +40,7 @@ func (a *API) ListRuns(r *http.Request) (pipeline.Reader, error) {
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		key := lookup.OneJob(chosen.Jobs)
 		lookup.WatchRuns(v.Watch, key)
-		if key != (model.JobKey{}) && v.Watch.Job(key) == nil {
+		if key != (model.JobKey{}) && v.Watch.Job(key) == nil && v.Watch.DeletedJob(key) == nil {
 			return pipeline.Reply{}, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
 		}
 		chosen.Node = v.Now.NodeName(chosen.Node)
