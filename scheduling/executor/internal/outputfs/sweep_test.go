@@ -115,6 +115,21 @@ func TestLaterSweepsDoNotScan(t *testing.T) {
 	wantExactCount(t, root, sweep(t, s, Limits{Now: limits.Now.Add(rescanEvery)}))
 }
 
+func TestSettleCountsTheDirectoriesOfTheNestedLayout(t *testing.T) {
+	root := t.TempDir()
+	s := NewSweeper(root)
+	sweep(t, s, Limits{})
+	retry := attempt(1)
+	retry.Attempt++
+	for _, a := range []Attempt{attempt(0), attempt(1), retry} {
+		writeUnpacked(t, a.NestedDir(root), epoch)
+		s.Open(a.NestedDir(root))
+		settle(t, s)
+	}
+	wantExactCount(t, root, sweep(t, s, Limits{}))
+	wantExactCount(t, root, sweep(t, s, Limits{FreeInodes: 1}))
+}
+
 func TestOpenOutputIsCountedOnceAndStays(t *testing.T) {
 	s, root := filled(t)
 	s.Open(attempt(0).Dir(root))

@@ -94,9 +94,28 @@ func (s *Sweeper) Settle(ctx context.Context, dirs []string, final func(Attempt)
 		name, err := filepath.Rel(s.root, dir)
 		if err == nil && filepath.IsLocal(name) && u.inodes > 0 {
 			s.add(newEntry(name, u))
+			s.countParents(name)
 		}
 	}
 	return true
+}
+
+// countParents counts the directories of the nested layout that exist only for one attempt. A directory that concurrent
+// attempts share is not counted until the next scan.
+func (s *Sweeper) countParents(name string) {
+	for parent := filepath.Dir(name); parent != "." && !isBucket(parent); parent = filepath.Dir(parent) {
+		dir, err := os.Open(filepath.Join(s.root, parent))
+		if err != nil {
+			return
+		}
+		names, _ := dir.Readdirnames(2)
+		info, err := dir.Stat()
+		dir.Close()
+		if err != nil || len(names) != 1 {
+			return
+		}
+		s.bytes += Allocated(info)
+	}
 }
 
 // mayRepack is false for the nested layout, in which readers look only for a directory.
