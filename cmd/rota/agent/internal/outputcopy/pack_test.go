@@ -66,6 +66,9 @@ func TestDamagedPackIsReplaced(t *testing.T) {
 	}
 	put(t, h, nameOf(1), false, "who", 0)
 	wantCopy(t, h, nameOf(1), map[string]string{segment("stdout", 0): "who", partialMarker: ""})
+	if got := h.State(nameOf(1)); got != Partial {
+		t.Errorf("the new copy is %v", got)
+	}
 }
 
 func TestPackedAndNestedOutputIsCopied(t *testing.T) {
