@@ -112,14 +112,14 @@ job_user = "rota"
 # zone   = "a"
 # labels = { rack = "a4", disk = "ssd" }
 
-# The maximum age and total size of the job output on this node. The oldest output is removed first,
+# The maximum age and disk space of the job output on this node. The oldest output is removed first,
 # and the output of running jobs is never removed. Unless output_max_age is set, the output of each
 # job's newest five runs stays regardless of its age.
 # output_max_age  = "168h"
 # output_max_size = "10GiB"
 
 # A server holds copies of other nodes' output, so that it can be read after such a node is lost.
-# These settings limit the total size of the copies, and how much is accepted per second.
+# These settings limit the disk space of the copies, and how much is accepted per second.
 # copies_max_size = "10GiB"
 # copies_rate     = "16MiB"
 
