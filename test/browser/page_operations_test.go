@@ -128,6 +128,9 @@ func testLedger(t *testing.T, s *site) {
 	tab.ClickText(".tabs a", "Ledger")
 	tab.WaitText("tbody a.name", "deleted")
 	keepPictures(tab, "deleted-ledger")
+	s.show(tab, "/ui/runs?q=busy")
+	tab.WaitText("main .notice", "may be missing: job busy no longer keeps them")
+	tab.WaitText("main", "None of the stored records match")
 }
 
 const longTaskName = "reconcile-the-invoices-of-all-subsidiaries"
