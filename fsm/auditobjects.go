@@ -33,9 +33,10 @@ func changedObjects(command, answer any) (objects []auditedObject, action string
 		return nil, "", false
 	}
 	queued, _ := answer.([]int)
+	// A request that adds no times can still change the state, by starting times that were already queued.
+	addsTimes := slices.ContainsFunc(queued, func(times int) bool { return times > 0 })
 	for i, times := range queued {
-		// A request that queues nothing is recorded only because it has started a job's earlier times.
-		if times > 0 || slices.Max(queued) == 0 {
+		if times > 0 || !addsTimes {
 			objects = append(objects, auditedJob(cmd.Jobs[i].Job))
 		}
 	}

@@ -78,7 +78,7 @@ func changeLosses(c *change, edit func(*model.HistoryLosses)) {
 func rewindLosses(c *change, to model.Time) {
 	changeLosses(c, func(l *model.HistoryLosses) {
 		l.Unrecorded, l.Forgotten = min(l.Unrecorded, to), min(l.Forgotten, to)
-		l.Restored, l.RestoredEmpty = min(l.Restored, to), min(l.RestoredEmpty, to)
+		l.RestoredFrom, l.RestoredAt, l.Moved = min(l.RestoredFrom, to), min(l.RestoredAt, to), min(l.Moved, to)
 	})
 }
 
@@ -97,16 +97,24 @@ func rewindRemoved(c *change, old *model.JobStats, to model.Time) {
 	c.putStats(stats)
 }
 
-// noteRestore records that a restore has replaced the history.
+// noteRestore records that the history is now that of the backup, with the losses that it already had.
 func (s *restoration) noteRestore() {
+	backup, now := cmp.Or(s.settings, &model.Settings{}), s.cmd.At
+	earlier := cmp.Or(backup.Losses, &model.HistoryLosses{})
 	changeLosses(s.change, func(l *model.HistoryLosses) {
-		if s.settings != nil && s.settings.Losses != nil {
-			l.RestoredEmpty = max(l.RestoredEmpty, min(s.settings.Losses.RestoredEmpty, s.cmd.At))
-			l.Forgotten = max(l.Forgotten, min(s.settings.Losses.Forgotten, s.cmd.At))
+		l.RestoredFrom, l.RestoredAt = min(s.result.CreatedAt, now), now
+		if earlier.RestoredAt != 0 {
+			l.RestoredFrom = min(l.RestoredFrom, earlier.RestoredFrom)
 		}
-		l.Restored = s.cmd.At
 		if s.cmd.NoHistory {
-			l.RestoredEmpty = s.cmd.At
+			l.RestoredFrom = 0
+		}
+		if backup.Cluster != s.own.Settings().Cluster {
+			l.Moved = now
+		}
+		l.Forgotten, l.Unrecorded = min(earlier.Forgotten, now), min(earlier.Unrecorded, now)
+		if !model.FeatureRemovedHistory.InFormat(s.result.Format) {
+			l.Unrecorded = now
 		}
 	})
 }
@@ -167,4 +175,13 @@ func NotificationsRemovedUntil(v *View) model.Time {
 		return 0
 	}
 	return firstOf(scan[model.Notification](v.Whole(), tableNotifications, byKept, nil)).OccurredAt
+}
+
+// ScaleEventsRemovedUntil returns the time up to which decisions of the autoscaler may have been removed, or 0.
+func ScaleEventsRemovedUntil(v *View) model.Time {
+	events := slices.Collect(v.scaleEvents())
+	if len(events) < maxScaleEvents {
+		return 0
+	}
+	return events[len(events)-maxScaleEvents].At
 }

@@ -105,13 +105,22 @@ func TestUpgradesAndRestoresRecordTheirLosses(t *testing.T) {
 	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.Format, At: start})
 	backup := l.backedUp()
 	l.now += minute
+	check := func(what string, want model.HistoryLosses) {
+		t.Helper()
+		if diff := cmp.Diff(want, l.losses()); diff != "" {
+			t.Errorf("after %s (-want +got):\n%s", what, diff)
+		}
+	}
 	l.mustRestore(backup, model.RestoreOptions{NoHistory: true})
+	check("a restore without history", model.HistoryLosses{Unrecorded: start, RestoredAt: l.now})
 	l.now += minute
 	l.mustRestore(backup, model.RestoreOptions{})
-	want := model.HistoryLosses{Unrecorded: start, RestoredEmpty: start + minute, Restored: start + 2*minute}
-	if diff := cmp.Diff(want, l.losses()); diff != "" {
-		t.Errorf("(-want +got):\n%s", diff)
-	}
+	check("a restore", model.HistoryLosses{Unrecorded: start, RestoredFrom: start, RestoredAt: l.now})
+	l.now += minute
+	backup = l.backedUp()
+	l.must(model.OpNameCluster, NameCluster{Cluster: "another"})
+	l.mustRestore(backup, model.RestoreOptions{})
+	check("a restore of a restored cluster", model.HistoryLosses{Unrecorded: start, RestoredFrom: start, RestoredAt: l.now, Moved: l.now})
 }
 
 func TestAnExpiredBackfillRequestIsRecorded(t *testing.T) {

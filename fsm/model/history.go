@@ -143,10 +143,13 @@ type RemovedRuns struct {
 type HistoryLosses struct {
 	// Unrecorded is the time of the upgrade to FeatureRemovedHistory. Earlier removals were not recorded.
 	Unrecorded Time `codec:"u,omitempty"`
-	// Restored is the time of the latest restore, which discarded the runs that the backup did not have.
-	Restored Time `codec:"r,omitempty"`
-	// RestoredEmpty is the time of the latest restore without history, which also discarded all outcomes.
-	RestoredEmpty Time `codec:"e,omitempty"`
+	// RestoredFrom and RestoredAt span the periods that restores have discarded, each from the time of its backup to its
+	// own time. RestoredFrom is 0 after a restore without history.
+	RestoredFrom Time `codec:"rf,omitempty"`
+	RestoredAt   Time `codec:"ra,omitempty"`
+	// Moved is the time of the latest restore of another cluster's backup. This cluster does not have the events of the
+	// other one, or the part of its audit log that followed the backup.
+	Moved Time `codec:"m,omitempty"`
 	// Forgotten is the latest time of a run or an outcome of a deleted job of which nothing is left.
 	Forgotten Time `codec:"f,omitempty"`
 }

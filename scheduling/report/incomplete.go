@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -14,26 +15,86 @@ import (
 
 // This file decides whether a response about the past is incomplete. Where it cannot know, it assumes that it is.
 
+// reapplyWithin is the time after a restore in which a new job may be one that the restore has discarded.
+const reapplyWithin = 30 * model.Day
+
 // MissingRuns reports whether runs that match a query may be missing. It returns nil if none are.
 func (s *State) MissingRuns(q catalog.RunQuery) *api.Incomplete {
-	return s.missing(q.Jobs, q.From, s.losses().Restored, func(j *catalog.Job) model.Time { return s.runsRemovedUntil(j, &q) })
+	if len(q.States) > 0 && !slices.ContainsFunc(q.States, model.RunState.Ended) {
+		return nil
+	}
+	return s.missing(q.Jobs, q.Range, func(j *catalog.Job) model.Time { return s.runsRemovedUntil(j, &q) })
 }
 
 // MissingFires reports whether rows of the ledger that match a query may be missing. It returns nil if none are.
 func (s *State) MissingFires(q catalog.FireQuery) *api.Incomplete {
-	return s.missing(q.Jobs, q.From, s.losses().RestoredEmpty, func(j *catalog.Job) model.Time { return firesRemovedUntil(j, &q) })
+	return s.missing(q.Jobs, q.Range, func(j *catalog.Job) model.Time { return firesRemovedUntil(j, &q) })
 }
 
 // MissingBackfills reports whether backfill requests of a job may be missing. It returns nil if none are.
 func (s *State) MissingBackfills(key model.JobKey) *api.Incomplete {
-	return s.missing(selectorOf(key), 0, s.losses().RestoredEmpty, func(j *catalog.Job) model.Time {
+	return s.missing(selectorOf(key), model.Range{}, func(j *catalog.Job) model.Time {
 		return cmp.Or(j.Stats, &model.JobStats{}).BackfillsRemovedUntil
 	})
 }
 
-// MissingUntil describes a list that begins at from, and whose records up to until may be missing for the given reason.
+// MissingVersions reports whether versions of a job may be missing. It returns nil if none are.
+func (s *State) MissingVersions(key model.JobKey) *api.Incomplete {
+	return s.missing(selectorOf(key), model.Range{}, func(*catalog.Job) (until model.Time) {
+		var previous uint64
+		for v := range s.Versions(key) {
+			if v.Version != previous+1 {
+				until = v.CreatedAt
+			}
+			previous = v.Version
+		}
+		return until
+	})
+}
+
+// MissingNotifications reports whether failed or dropped notifications since from may be missing. It returns nil if
+// none are.
+func (s *State) MissingNotifications(from model.Time) *api.Incomplete {
+	return missingRows(from, fsm.NotificationsRemovedUntil(s.View), s.losses().RestoredAt)
+}
+
+// MissingEvents reports whether events of the cluster since from may be missing. Unless namespace is empty, it
+// considers only that namespace. It returns nil if none are missing.
+func (s *State) MissingEvents(from model.Time, namespace string) *api.Incomplete {
+	return missingRows(from, fsm.ClusterEventsRemovedUntil(s.View, namespace), s.losses().Moved)
+}
+
+// MissingOutages reports whether periods without a leader may be missing. It returns nil if none are.
+func (s *State) MissingOutages() *api.Incomplete {
+	return missingRows(0, fsm.OutagesRemovedUntil(s.View), s.losses().Moved)
+}
+
+// MissingScaleEvents reports whether decisions of the autoscaler may be missing. It returns nil if none are.
+func (s *State) MissingScaleEvents() *api.Incomplete {
+	return missingRows(0, fsm.ScaleEventsRemovedUntil(s.View), 0)
+}
+
+// MissingAudit reports whether rows of the audit log since from may be missing. abbreviated is the time of the newest
+// row that a search could not check; see [fsm.IsAbbreviated]. It returns nil if none are missing.
+func (s *State) MissingAudit(from, abbreviated model.Time) *api.Incomplete {
+	removed, restored := fsm.AuditRemovedUntil(s.View), s.losses().Moved
+	if abbreviated > max(removed, restored) {
+		return missingUntil(abbreviated, from, api.IncompleteAbbreviated)
+	}
+	return missingRows(from, removed, restored)
+}
+
+// missingRows reports the later of two losses of a list that begins at from.
+func missingRows(from, removed, restored model.Time) *api.Incomplete {
+	if restored > removed {
+		return missingUntil(restored, from, api.IncompleteRestored)
+	}
+	return missingUntil(removed, from, api.IncompleteRemoved)
+}
+
+// missingUntil describes a list that begins at from, and whose records up to until may be missing for the given reason.
 // It returns nil if until is 0 or before from.
-func MissingUntil(until, from model.Time, reason string) *api.Incomplete {
+func missingUntil(until, from model.Time, reason string) *api.Incomplete {
 	if until == 0 || until < from {
 		return nil
 	}
@@ -43,23 +104,23 @@ func MissingUntil(until, from model.Time, reason string) *api.Incomplete {
 
 // missingItems is like MissingRuns for the fires of a range, together with the runs that have no fire.
 func (s *State) missingItems(jobs model.Selector, r model.Range) *api.Incomplete {
-	return s.missing(jobs, r.From, s.losses().Restored, func(j *catalog.Job) model.Time { return s.itemsRemovedUntil(j, r) })
+	return s.missing(jobs, r, func(j *catalog.Job) model.Time { return s.itemsRemovedUntil(j, r) })
 }
 
 // missingTotals is like MissingFires for a count, which also has the daily totals of removed rows.
 func (s *State) missingTotals(jobs model.Selector, r model.Range) *api.Incomplete {
-	return s.missing(jobs, r.From, s.losses().RestoredEmpty, totalsRemovedUntil)
+	return s.missing(jobs, r, totalsRemovedUntil)
 }
 
-// missing combines the losses of the selected jobs with those of the cluster. restored is the time of the latest restore
-// that affects the records, and removedUntil returns the latest time of a job's removed records, or 0.
-func (s *State) missing(jobs model.Selector, from, restored model.Time, removedUntil func(*catalog.Job) model.Time) *api.Incomplete {
+// missing combines the losses of the selected jobs with those of the cluster. removedUntil returns the latest time of a
+// job's removed records, or 0.
+func (s *State) missing(jobs model.Selector, r model.Range, removedUntil func(*catalog.Job) model.Time) *api.Incomplete {
 	var until model.Time
 	var last *catalog.Job
 	affected := 0
 	for j := range s.Catalog().Jobs(jobs, model.JobKey{}) {
 		t := removedUntil(j)
-		if t == 0 || t < from {
+		if t == 0 || t < r.From {
 			continue
 		}
 		affected++
@@ -67,17 +128,15 @@ func (s *State) missing(jobs model.Selector, from, restored model.Time, removedU
 			until, last = t, j
 		}
 	}
-	forgotten := s.losses().Forgotten
-	if named := s.Catalog().Job(model.JobKey{Namespace: jobs.Namespace, Name: jobs.Name}); named != nil {
-		forgotten, restored = 0, restoredAt(named, restored)
+	named := s.Catalog().Job(model.JobKey{Namespace: jobs.Namespace, Name: jobs.Name})
+	restored, forgotten := s.restoredAt(named, r), s.losses().Forgotten
+	if named != nil {
+		forgotten = 0
 	}
-	switch {
-	case restored > max(until, forgotten):
-		return MissingUntil(min(restored, s.Now), from, api.IncompleteRestored)
-	case forgotten > until:
-		return MissingUntil(min(forgotten, s.Now), from, api.IncompleteRemoved)
+	if max(restored, forgotten) > until {
+		return missingRows(r.From, min(forgotten, s.Now), min(restored, s.Now))
 	}
-	result := MissingUntil(min(until, s.Now), from, api.IncompleteRemoved)
+	result := missingUntil(min(until, s.Now), r.From, api.IncompleteRemoved)
 	if result != nil {
 		result.Job, result.Jobs = &last.Key, affected
 	}
@@ -107,17 +166,20 @@ func createdAt(j *catalog.Job) model.Time {
 	return j.Row.CreatedAt
 }
 
-// restoredAt returns the time of a restore, or 0 if the job was created after it.
-func restoredAt(j *catalog.Job, restore model.Time) model.Time {
-	if restore == 0 || createdAt(j) > restore {
+// restoredAt returns the time of the latest restore if restores may have discarded a job's records in a range, and
+// otherwise 0. A nil job stands for all jobs.
+func (s *State) restoredAt(j *catalog.Job, r model.Range) model.Time {
+	losses := s.losses()
+	isNew := j != nil && losses.RestoredAt != 0 && createdAt(j) > losses.RestoredAt.Add(reapplyWithin)
+	if isNew || losses.RestoredAt < r.From || losses.RestoredFrom >= r.End() {
 		return 0
 	}
-	return restore
+	return losses.RestoredAt
 }
 
 // runsRemovedUntil returns the latest end of a job's removed runs that may match a query, or 0.
 func (s *State) runsRemovedUntil(j *catalog.Job, q *catalog.RunQuery) (until model.Time) {
-	if j.Stats == nil || len(q.States) > 0 && !slices.ContainsFunc(q.States, model.RunState.Ended) {
+	if j.Stats == nil {
 		return 0
 	}
 	for _, removed := range j.Stats.Removed {
@@ -125,10 +187,11 @@ func (s *State) runsRemovedUntil(j *catalog.Job, q *catalog.RunQuery) (until mod
 			until = max(until, removed.Until)
 		}
 	}
-	if upgraded := s.losses().Unrecorded; upgraded > until && createdAt(j) < min(upgraded, q.End()) {
-		until = max(until, min(s.estimateRemovedUntil(j), upgraded))
+	upgraded := s.losses().Unrecorded
+	if upgraded <= until || upgraded < q.From {
+		return until
 	}
-	return until
+	return max(until, min(s.estimateRemovedUntil(j, min(upgraded, q.End())), upgraded))
 }
 
 // allows reports whether a filter is empty or includes a value.
@@ -136,21 +199,28 @@ func allows[T comparable](filter []T, value T) bool {
 	return len(filter) == 0 || slices.Contains(filter, value)
 }
 
-// estimateRemovedUntil derives from a job's limits up to when its runs may have been removed, or returns 0. It is for
-// the time in which removals were not recorded.
-func (s *State) estimateRemovedUntil(j *catalog.Job) model.Time {
-	if j.Row == nil {
+// estimateRemovedUntil derives up to when a job's runs may have been removed from the limits of its versions that were
+// applied before a time. It returns 0 if none were removed. It is for the time in which removals were not recorded.
+func (s *State) estimateRemovedUntil(j *catalog.Job, before model.Time) (until model.Time) {
+	if j.Row == nil && j.Deleted.CreatedAt < before {
 		return j.Deleted.DeletedAt
 	}
-	history := j.Version.History()
-	if j.Stats.Runs >= history.KeepRuns() || j.Stats.Bytes > model.MaxHistoryBytes/2 {
-		return firstEnd(s.Runs(j.Key))
+	for v := range s.Versions(j.Key) {
+		if v.CreatedAt >= before && createdAt(j) >= before {
+			break
+		}
+		history := v.History()
+		oldest := s.Now.Add(-history.KeepFor())
+		switch {
+		case v.DeletedAt != 0:
+			until = max(until, v.DeletedAt)
+		case j.Stats.Runs >= history.KeepRuns() || j.Stats.Bytes > model.MaxHistoryBytes/2:
+			until = max(until, firstEnd(s.Runs(j.Key)))
+		case createdAt(j) < oldest && j.Stats.Runs >= history.KeepNewest():
+			until = max(until, oldest)
+		}
 	}
-	oldest := s.Now.Add(-history.KeepFor())
-	if j.Row.CreatedAt < oldest && j.Stats.Runs >= history.KeepNewest() {
-		return oldest
-	}
-	return 0
+	return until
 }
 
 // firstEnd returns the end of the first run that has one, or 0.

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"bytes"
 	"strings"
 	"testing"
 	"time"
@@ -72,6 +73,9 @@ func TestRunsRemovedBeforeAnUpgradeAreEstimated(t *testing.T) {
 	w.run("a", model.AttemptSucceeded, 0)
 	failures := catalog.RunQuery{States: []model.RunState{model.RunFailed}}
 	same(t, "in the old format", w.state().MissingRuns(failures), removedOf("a", midnight+2*hour))
+	w.Put(w.now, hourly("a"))
+	same(t, "with a higher limit", w.state().MissingRuns(failures), removedOf("a", midnight+2*hour))
+	w.Put(w.now, keepingOneRun(hourly("a")))
 	w.Do(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format, At: w.now + oneSecond})
 	w.run("a", model.AttemptSucceeded, 0)
 	w.run("a", model.AttemptSucceeded, 0)
@@ -129,5 +133,41 @@ func TestWhyDoesNotDenyARemovedRun(t *testing.T) {
 	timeline, err := s.Timeline(TimelineQuery{Range: model.Range{From: midnight, To: s.Now}, Group: "job", Limit: 1, Bins: 1})
 	if err != nil || timeline.Rows[0].KeptFrom != ranAt+1 {
 		t.Errorf("the timeline is %+v, %v; want it kept from %d", timeline.Rows, err, ranAt+1)
+	}
+}
+
+func TestARestoreMakesItsPeriodIncomplete(t *testing.T) {
+	w := newWorld(t, fsmtest.Spec("kept"))
+	w.now += hour
+	var backup bytes.Buffer
+	if err := w.Store.Read().WriteBackup(&backup, model.BackupHeader{CreatedAt: w.now}); err != nil {
+		t.Fatal(err)
+	}
+	w.Put(w.now, hourly("discarded"))
+	w.run("discarded", model.AttemptFailed, 0)
+	ranAt := w.now
+	w.now += hour
+	w.Do(model.OpStageBackup, fsm.StageBackup{ID: "r", Data: backup.Bytes()})
+	w.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now, ID: "n1", Status: model.NodeDraining})
+	w.Do(model.OpRestoreBackup, fsm.RestoreBackup{At: w.now, ID: "r", Pieces: 1, RestoreOptions: model.RestoreOptions{Force: true}})
+	want := &api.Incomplete{CompleteFrom: w.now + oneSecond, Reason: api.IncompleteRestored}
+	w.Put(w.now+hour, hourly("discarded"))
+	w.now += 60 * day
+	w.Put(w.now, fsmtest.Spec("new"))
+
+	s, discarded := w.state(), fsmtest.Key("discarded")
+	same(t, "the runs of a job that was applied again", s.MissingRuns(catalog.RunQuery{Jobs: selectorOf(discarded)}), want)
+	same(t, "outcomes", s.MissingFires(catalog.FireQuery{}), want)
+	same(t, "the account", s.Account(model.Selector{}, model.Range{}).Incomplete, want)
+	same(t, "backfills", s.MissingBackfills(fsmtest.Key("kept")), want)
+	same(t, "versions", s.MissingVersions(fsmtest.Key("kept")), want)
+	same(t, "notifications", s.MissingNotifications(0), want)
+	same(t, "the audit log, which a restore keeps", s.MissingAudit(0, 0), nil)
+	same(t, "runs before the backup", s.MissingRuns(catalog.RunQuery{Range: model.Range{To: midnight + hour}}), nil)
+	same(t, "active runs", s.MissingRuns(catalog.RunQuery{States: []model.RunState{model.RunRunning}}), nil)
+	same(t, "a much later job", s.MissingRuns(catalog.RunQuery{Jobs: selectorOf(fsmtest.Key("new"))}), nil)
+	why, err := s.WhyAt(s.Catalog().Job(discarded), ranAt.Seconds(), time.UTC)
+	if err != nil || why.State != stateUnknown || why.Incomplete == nil || strings.Contains(strings.Join(why.Lines, " "), "backfill") {
+		t.Errorf("at the time of a discarded run: %+v, %v", why, err)
 	}
 }

@@ -155,7 +155,7 @@ func (t *timeline) itemsKeptFrom(j *catalog.Job) model.Time {
 
 // keptFrom returns the time that follows both a job's removed records and the latest restore of the job, or 0.
 func (t *timeline) keptFrom(j *catalog.Job, removedUntil model.Time) model.Time {
-	until := max(removedUntil, restoredAt(j, t.losses().Restored))
+	until := max(removedUntil, t.restoredAt(j, t.Range))
 	if until == 0 {
 		return 0
 	}

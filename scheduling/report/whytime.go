@@ -301,6 +301,10 @@ func (e *explanation) explainNoVersion(at model.Time, tenures []tenure) {
 		e.deleted(&e.job.Deleted.Job)
 	case e.job.Row != nil && e.job.Row.DeletedAt != 0 && at > e.job.Row.DeletedAt:
 		e.deleted(e.job.Row)
+	case e.mayHaveBeenDiscarded(at):
+		e.verdict(stateUnknown, "has no stored outcome for %s", e.when(at))
+		e.answer.Incomplete = e.missingItems(selectorOf(e.job.Key), model.Range{From: at, To: at + 1})
+		e.line("A backup without this job was restored at %s, so it may have existed and run before that", e.losses().RestoredAt.Seconds())
 	case next > 0 && tenures[next-1].version.DeletedAt != 0, next == 0 && tenures[0].version.Version == 1:
 		e.verdict(stateNotDue, "did not exist at %s", e.when(at))
 		e.because(e.applied(tenures[next].version, ""))
@@ -308,6 +312,12 @@ func (e *explanation) explainNoVersion(at model.Time, tenures []tenure) {
 	default:
 		e.notKept(at)
 	}
+}
+
+// mayHaveBeenDiscarded reports whether the job was applied after a restore that has discarded the given time.
+func (e *explanation) mayHaveBeenDiscarded(at model.Time) bool {
+	restored := e.restoredAt(e.job, model.Range{From: at, To: at + 1})
+	return restored != 0 && createdAt(e.job) >= restored
 }
 
 // causeNotDue returns why the version of tenures[then] has no time in a range where a person expects one.

@@ -308,6 +308,8 @@ type Autoscale struct {
 	Events []model.ScaleEvent `json:"events"`
 	// Index is a log index. The response includes all changes up to this index.
 	Index uint64 `json:"index"`
+	// Incomplete is set if older decisions are no longer kept.
+	Incomplete *Incomplete `json:"incomplete,omitempty"`
 }
 
 // ScalePlan describes the decision that the autoscaler would make if the current load lasted for a whole window.

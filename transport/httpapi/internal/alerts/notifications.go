@@ -7,8 +7,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report"
-	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
@@ -42,7 +40,7 @@ func (a *API) ListNotifications(r *http.Request) (pipeline.Reader, error) {
 		list := decode.ListOf(rows, p, v.Index(), func(n *model.Notification) []string { return []string{strconv.FormatUint(n.Seq, 10)} })
 		if status != model.NotificationPending {
 			reach := decode.Reach(list, 0, func(n *model.Notification) model.Time { return n.OccurredAt })
-			list.Incomplete = report.MissingUntil(fsm.NotificationsRemovedUntil(v.Now), reach, api.IncompleteRemoved)
+			list.Incomplete = a.Lookup.State(v.Now).MissingNotifications(reach)
 		}
 		return pipeline.Reply{Newest: changed, Body: list}, nil
 	}, cmp.Or(badNamespace, badPage, badStatus)

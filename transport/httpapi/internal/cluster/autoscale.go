@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
@@ -27,7 +28,8 @@ func (a *API) GetAutoscale(*http.Request) (pipeline.Reader, error) {
 func autoscaleOf(v *fsm.View, index uint64) api.Autoscale {
 	events := decode.Values(slices.Collect(v.ScaleEvents()))
 	slices.Reverse(events)
-	return api.Autoscale{Settings: v.Settings().Autoscale.WithDefaults(), Events: events, Index: index}
+	missing := (&report.State{View: v}).MissingScaleEvents()
+	return api.Autoscale{Settings: v.Settings().Autoscale.WithDefaults(), Events: events, Index: index, Incomplete: missing}
 }
 
 // ResumeAutoscale serves POST /v1/autoscale/resume.

@@ -9,10 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report"
-	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
@@ -60,7 +57,7 @@ func (a *API) ListHistory(r *http.Request) (pipeline.Reader, error) {
 		}
 		list := decode.ListOf(rows, page, v.Index(), func(e *model.ClusterEvent) []string { return []string{strconv.FormatUint(e.Seq, 10)} })
 		reach := decode.Reach(list, filter.since, func(e *model.ClusterEvent) model.Time { return e.At })
-		list.Incomplete = report.MissingUntil(fsm.ClusterEventsRemovedUntil(v.Now, filter.namespace), reach, api.IncompleteRemoved)
+		list.Incomplete = a.Lookup.State(v.Now).MissingEvents(reach, filter.namespace)
 		return pipeline.Reply{Body: list, Newest: newest, Dated: true}, nil
 	}, cmp.Or(badPage, badFilter)
 }

@@ -21,22 +21,22 @@ import (
 )
 
 // readHistory makes the reader of a route about the versions of a job.
-func readHistory(r *http.Request, answer func(h *lookup.JobHistory, index uint64) (any, error)) (pipeline.Reader, error) {
+func readHistory(r *http.Request, answer func(h *lookup.JobHistory, v pipeline.Views) (any, error)) (pipeline.Reader, error) {
 	key, err := decode.JobKeyOf(r)
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		h, err := lookup.JobHistoryOf(v.Watch, key)
 		if err != nil {
 			return pipeline.Reply{}, err
 		}
-		body, err := answer(h, v.Index())
+		body, err := answer(h, v)
 		return pipeline.Reply{Body: body, Newest: h.Job.ModifyIndex}, err
 	}, err
 }
 
 // ListVersions serves GET /v1/jobs/{name}/versions.
 func (a *API) ListVersions(r *http.Request) (pipeline.Reader, error) {
-	return readHistory(r, func(h *lookup.JobHistory, index uint64) (_ any, err error) {
-		list := api.List[api.JobVersion]{Index: index, Incomplete: missingVersions(h.Versions)}
+	return readHistory(r, func(h *lookup.JobHistory, views pipeline.Views) (_ any, err error) {
+		list := api.List[api.JobVersion]{Index: views.Index(), Incomplete: a.Lookup.State(views.Now).MissingVersions(h.Job.Key())}
 		for i, v := range slices.Backward(h.Versions) {
 			row := h.Row(v)
 			if row.Summary, err = h.Summary(i); err != nil {
@@ -48,18 +48,6 @@ func (a *API) ListVersions(r *http.Request) (pipeline.Reader, error) {
 	})
 }
 
-// missingVersions reports from when a job's versions, oldest first, have no gap. It returns nil if none is missing.
-func missingVersions(versions []*model.JobVersion) *api.Incomplete {
-	first := len(versions) - 1
-	for first > 0 && versions[first-1].Version+1 == versions[first].Version {
-		first--
-	}
-	if versions[first].Version == 1 {
-		return nil
-	}
-	return &api.Incomplete{CompleteFrom: versions[first].CreatedAt, Reason: api.IncompleteRemoved}
-}
-
 // GetSource serves GET /v1/jobs/{name}/source.
 func (a *API) GetSource(r *http.Request) (pipeline.Reader, error) {
 	q := r.URL.Query()
@@ -68,7 +56,7 @@ func (a *API) GetSource(r *http.Request) (pipeline.Reader, error) {
 	if err := cmp.Or(badNumber, badForm); err != nil {
 		return nil, err
 	}
-	return readHistory(r, func(h *lookup.JobHistory, _ uint64) (any, error) {
+	return readHistory(r, func(h *lookup.JobHistory, _ pipeline.Views) (any, error) {
 		v, err := h.Version(uint64(n))
 		if err != nil {
 			return nil, err
@@ -108,7 +96,7 @@ func (a *API) GetDiff(r *http.Request) (pipeline.Reader, error) {
 	if err := cmp.Or(badFrom, badTo); err != nil {
 		return nil, err
 	}
-	return readHistory(r, func(h *lookup.JobHistory, _ uint64) (any, error) {
+	return readHistory(r, func(h *lookup.JobHistory, _ pipeline.Views) (any, error) {
 		after, err := h.Version(uint64(to))
 		if err != nil {
 			return nil, err

@@ -6,9 +6,7 @@ import (
 	"net/http"
 	"slices"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
@@ -50,7 +48,7 @@ func (a *API) ListOutages(*http.Request) (pipeline.Reader, error) {
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		outages := append([]model.Outage{}, v.Watch.Settings().Outages...)
 		slices.Reverse(outages)
-		missing := report.MissingUntil(fsm.OutagesRemovedUntil(v.Now), 0, api.IncompleteRemoved)
+		missing := a.Lookup.State(v.Now).MissingOutages()
 		return pipeline.Reply{Body: api.List[model.Outage]{Items: outages, Index: v.Index(), Incomplete: missing}}, nil
 	}, nil
 }

@@ -8,8 +8,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report"
-	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
@@ -46,12 +44,8 @@ func (a *API) ListAudit(r *http.Request) (pipeline.Reader, error) {
 			newest = rows[0].Index
 		}
 		list := decode.ListOf(rows, p, v.Index(), func(row *model.AuditRow) []string { return []string{strconv.FormatUint(row.Seq, 10)} })
-		until, reason := fsm.AuditRemovedUntil(v.Now), api.IncompleteRemoved
-		if abbreviatedUntil > until {
-			until, reason = abbreviatedUntil, api.IncompleteAbbreviated
-		}
 		reach := decode.Reach(list, since, func(row *model.AuditRow) model.Time { return row.At })
-		list.Incomplete = report.MissingUntil(until, reach, reason)
+		list.Incomplete = a.Lookup.State(v.Now).MissingAudit(reach, abbreviatedUntil)
 		return pipeline.Reply{Body: list, Newest: newest, Dated: true}, nil
 	}, cmp.Or(badPage, badSince)
 }

@@ -40,6 +40,7 @@ func autoscaleCommand(a *app.App) *cobra.Command {
 			if slices.ContainsFunc(s.Events, func(e model.ScaleEvent) bool { return len(e.Missing()) > 0 }) {
 				defer noteWorkerTokens(cmd, client, s.Settings.WorkerTokens)
 			}
+			defer a.NoteIncomplete(cmd.ErrOrStderr(), "decisions", s.Incomplete)
 			return a.Show(cmd, s, func(w *app.Output) { writeScaling(a, w, &s) })
 		}),
 	}

@@ -37,6 +37,8 @@ func findRun(ctx context.Context, a *app.App, client *api.Client, notes io.Write
 		return run, err
 	}
 	switch _, err := client.Job(ctx, a.JobKey(name), 0); {
+	case api.ErrorCode(err) == api.CodeNotFound && list.Incomplete != nil:
+		return run, &app.NoRunError{Cause: notFound, Text: fmt.Sprintf(`job %s was deleted, and its runs are no longer kept; "rota why %s" shows when`, a.JobKey(name), name)}
 	case api.ErrorCode(err) == api.CodeNotFound:
 		return run, a.NoSuchRun(name, notFound)
 	case err != nil:

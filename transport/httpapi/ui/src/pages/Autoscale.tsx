@@ -2,6 +2,7 @@ import { useQuery } from "../api/query";
 import type { Autoscale as Answer, AutoscaleSettings, NodeSummary, ScaleEvent, ScaleHours } from "../api/schema";
 import { Badge } from "../components/Badge";
 import { Meter } from "../components/Meter";
+import { Incomplete } from "../components/Incomplete";
 import { Await, Card, Empty, Facts, Notice, Page } from "../components/Page";
 import { Table, timeWidth, type Column } from "../components/Table";
 import { Time } from "../components/Time";
@@ -87,6 +88,7 @@ export function Autoscale() {
         {({ settings, events }) => (
           <>
             <Missing events={events} />
+            <Incomplete of={answer.data} />
             <Settings settings={settings} />
             <Card title={t("Decisions")}>
               {settings.provider || events.length > 0 ? (
