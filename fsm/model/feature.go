@@ -416,4 +416,7 @@ const (
 	FeatureAuditedObjects Feature = 10
 	// FeatureRemovedHistory records what has been removed from the history, so that a list can say that it is incomplete.
 	FeatureRemovedHistory Feature = 10
+	// FeaturePackedOutput lets nodes store output in a form that earlier versions can neither read nor remove. Until the
+	// cluster supports it, an upgrade may still be reverted.
+	FeaturePackedOutput Feature = 10
 )

@@ -17,15 +17,11 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
-// FeaturePackedOutput lets nodes store output in a form that earlier versions can neither read nor remove. Until the
-// cluster supports it, an upgrade may still be reverted.
-const FeaturePackedOutput model.Feature = 10
-
 // newOutputDir returns the output directory of an attempt that has not printed anything yet, and whether its output may
 // be packed.
 func (e *Executor) newOutputDir(v nodestate.View, run *model.Run, ref model.AttemptRef) (dir string, packed bool) {
 	a := outputfs.Attempt{AttemptRef: ref, RunIndex: run.CreateIndex}
-	if !v.Settings().Supports(FeaturePackedOutput) {
+	if !v.Settings().Supports(model.FeaturePackedOutput) {
 		return a.NestedDir(e.cfg.OutputDir), false
 	}
 	return a.Dir(e.cfg.OutputDir), true

@@ -104,7 +104,7 @@ func TestOutputInTheNestedLayoutIsRead(t *testing.T) {
 
 // While a hold keeps the log format, the previous version may return, and must find all output.
 func TestOutputKeepsItsLayoutUntilTheUpgradeIsFinal(t *testing.T) {
-	bubbleOf(t, FeaturePackedOutput.Format()-1, func(r *rig) {
+	bubbleOf(t, model.FeaturePackedOutput.Format()-1, func(r *rig) {
 		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{{Name: "t", Command: "x"}}}, nil)
 		ref, request := model.AttemptRef{RunID: "run", Task: "t", Attempt: 1}, r.request("t", 0)
 		index := r.store.Read().Run("run").CreateIndex
