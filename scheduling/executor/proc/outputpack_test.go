@@ -176,3 +176,19 @@ func TestPackContinuesOnceThereIsRoom(t *testing.T) {
 		t.Errorf("%s; files (-want +got):\n%s", r.OutputError, diff)
 	}
 }
+
+func TestOutputSurvivesTheDeletionOfItsOpenPack(t *testing.T) {
+	o := newOutput(filepath.Join(t.TempDir(), "a"), DefaultOutputLimit, &room{})
+	o.beginPack()
+	first, rest := "first\n", strings.Repeat("more\n", 10_000)
+	o.write(&o.out, []byte(first))
+	if err := os.Remove(o.dir + PackSuffix); err != nil {
+		t.Fatal(err)
+	}
+	o.write(&o.out, []byte(rest))
+	o.finish(&Result{})
+	chunk, err := OpenLogs(o.dir).Range(Stdout, 0, 1<<20)
+	if err != nil || string(chunk.Data) != first+rest {
+		t.Errorf("%d of %d bytes are stored: %v", len(chunk.Data), len(first+rest), err)
+	}
+}

@@ -74,6 +74,10 @@ func ReadPack(dir string) (*Pack, error) {
 		return nil, err
 	}
 	defer file.Close()
+	return readPack(file)
+}
+
+func readPack(file *os.File) (*Pack, error) {
 	info, err := file.Stat()
 	if err != nil {
 		return nil, err

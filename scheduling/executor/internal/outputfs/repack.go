@@ -9,25 +9,25 @@ import (
 )
 
 // Write stores finished output as a pack, and removes the directory that the pack replaces, if there is one. The
-// directory remains if it has files of others. The pack is not synced.
+// directory remains if it has files of others. The pack is synced only if it replaces a directory.
 func (p *Pack) Write(dir string) error {
 	var modified time.Time
 	for _, f := range p.Files {
 		modified = later(modified, f.Modified)
 	}
-	return p.write(dir, modified, false)
+	return p.write(dir, modified)
 }
 
-func (p *Pack) write(dir string, modified time.Time, sync bool) error {
+func (p *Pack) write(dir string, modified time.Time) error {
 	encoded := p.encode()
 	if len(encoded) > MaxPack || len(p.Files) > maxPackedFiles {
 		return fmt.Errorf("the output of %s is too large for a pack: %d bytes in %d files", dir, len(encoded), len(p.Files))
 	}
 	if _, err := os.Lstat(dir); err != nil { // there is nothing that an incomplete pack could hide
-		return writeFile(dir+PackSuffix, encoded, modified, sync)
+		return writeFile(dir+PackSuffix, encoded, modified, false)
 	}
 	pending := filepath.Join(dir, pendingPack)
-	err := writeFile(pending, encoded, modified, sync)
+	err := writeFile(pending, encoded, modified, true)
 	if err == nil {
 		err = os.Rename(pending, dir+PackSuffix)
 	}
@@ -77,7 +77,7 @@ func repack(dir string) error {
 		pack.Files = append(pack.Files, File{Segment: segment, Data: data, Modified: f.ModTime()})
 		modified = later(modified, f.ModTime())
 	}
-	return pack.write(dir, modified, true)
+	return pack.write(dir, modified)
 }
 
 func later(a, b time.Time) time.Time {

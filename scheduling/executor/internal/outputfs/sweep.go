@@ -89,12 +89,17 @@ func (p *pass) needsRoom() bool {
 	return overLimit || p.freed.bytes < p.FreeBytes || p.freed.inodes < p.FreeInodes
 }
 
-// recheckSpared removes the next spared attempts that are no longer exempt. It returns false if that is unknown.
+// recheckSpared removes the next spared attempts that are no longer exempt. It returns false if that is unknown. If room is
+// needed, it checks all of them, because makeRoom would otherwise remove output that is still exempt.
 func (p *pass) recheckSpared(ctx context.Context) bool {
+	batch := recheckBatch
+	if p.needsRoom() {
+		p.nextSpared, batch = 0, len(p.spared)
+	}
 	if p.nextSpared >= len(p.spared) {
 		p.nextSpared = 0
 	}
-	from, to := p.nextSpared, min(p.nextSpared+recheckBatch, len(p.spared))
+	from, to := p.nextSpared, min(p.nextSpared+batch, len(p.spared))
 	staying, ok := p.removeUnlessExempt(ctx, p.spared[from:to])
 	if ok {
 		p.spared = slices.Replace(p.spared, from, to, staying...)

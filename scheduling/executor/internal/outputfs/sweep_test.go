@@ -202,3 +202,24 @@ func TestSettlePacksShortOutputOfFinalAttempts(t *testing.T) {
 		t.Errorf("the pack has the time %v instead of that of its directory", u.modified)
 	}
 }
+
+func TestExemptOutputOutlastsOutputThatIsNoLongerExempt(t *testing.T) {
+	const n = recheckBatch + 2
+	root, lastExempt := t.TempDir(), uint64(n)
+	for i := range n {
+		writePacked(t, attempt(i).Dir(root), minute(i))
+	}
+	limits := Limits{MaxAge: time.Hour, Now: minute(2 * n), Exempt: func(dirs []string) ([]string, bool) {
+		return slices.DeleteFunc(dirs, func(dir string) bool {
+			a, _ := ParseDir(root, dir)
+			return a.RunIndex > lastExempt
+		}), true
+	}}
+	s := NewSweeper(root)
+	limits.MaxBytes = sweep(t, s, limits).KeptBytes - 1
+	lastExempt = attempt(n - 2).RunIndex
+	sweep(t, s, limits)
+	if kept := remaining(root, n); !slices.Equal(kept, span(0, n-1)) {
+		t.Errorf("%d attempts remain, from %d to %d; want all but the last", len(kept), kept[0], kept[len(kept)-1])
+	}
+}

@@ -61,9 +61,9 @@ func (w *Writer) create(now time.Time) (err error) {
 	return err
 }
 
-// createFile opens a file for writing. It creates the parent directories only if they are missing.
+// createFile opens a file for reading and writing. It creates the parent directories only if they are missing.
 func createFile(path string, flags int) (*os.File, error) {
-	flags |= os.O_WRONLY | os.O_CREATE
+	flags |= os.O_RDWR | os.O_CREATE
 	file, err := os.OpenFile(path, flags, 0o640)
 	if !errors.Is(err, fs.ErrNotExist) {
 		return file, err
@@ -89,9 +89,14 @@ func (w *Writer) Unpack() error {
 }
 
 func (w *Writer) writeDir() error {
-	pack, err := ReadPack(w.Dir)
-	if err != nil {
-		return err
+	var pack *Pack
+	if w.file != nil {
+		// The open file still has the output if someone has deleted the pack, so the offsets of later output stay true.
+		var err error
+		pack, err = readPack(w.file)
+		if err != nil {
+			return err
+		}
 	}
 	if err := os.MkdirAll(w.Dir, 0o750); err != nil {
 		return err

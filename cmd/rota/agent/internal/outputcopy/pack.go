@@ -28,6 +28,11 @@ func (c *storedCopy) pack(o *Offer) (packed bool, err error) {
 		}
 		files[f.Name], data[f.Name], list = f, content, append(list, f)
 	}
+	for name := range c.files {
+		if _, offered := files[name]; !offered {
+			return false, nil // the node has lost a file, for example in a power cut, so this copy of it must stay
+		}
+	}
 	if err := proc.WritePack(c.dir, list, data); err != nil {
 		return true, err
 	}

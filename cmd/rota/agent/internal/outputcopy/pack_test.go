@@ -101,3 +101,18 @@ func TestCopiesMakeRoomFirst(t *testing.T) {
 		t.Errorf("MakeRoom returns %v and then %v", first, second)
 	}
 }
+
+// A power loss can take a whole stream from the node's output after the stream was copied.
+func TestAnOfferThatLacksAStreamDoesNotRemoveItsCopy(t *testing.T) {
+	for _, wasComplete := range []bool{false, true} {
+		h, trace := newHolder(t, 1<<30), strings.Repeat("x", smallCopy+1)
+		stderr := File{Name: segment("stderr", 0), Size: int64(len(trace)), Data: []byte(trace), Modified: time.Now().UnixMilli()}
+		if _, err := h.Receive(t.Context(), &Request{Offers: []Offer{{Name: nameOf(1), Complete: wasComplete, Files: []File{stderr}}}}); err != nil {
+			t.Fatal(err)
+		}
+		put(t, h, nameOf(1), true, "starting\n", 0)
+		if got := contents(h.dirOf(nameOf(1))); got[stderr.Name] != trace || got[segment("stdout", 0)] != "starting\n" {
+			t.Errorf("the copy, which was complete: %v, now has %.40q", wasComplete, got)
+		}
+	}
+}
