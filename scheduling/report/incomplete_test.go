@@ -138,7 +138,7 @@ func TestWhyDoesNotDenyARemovedRun(t *testing.T) {
 
 func TestARestoreMakesItsPeriodIncomplete(t *testing.T) {
 	w := newWorld(t, fsmtest.Spec("kept"))
-	w.now += hour
+	w.runByHand("kept", "r1")
 	var backup bytes.Buffer
 	if err := w.Store.Read().WriteBackup(&backup, model.BackupHeader{CreatedAt: w.now}); err != nil {
 		t.Fatal(err)
@@ -166,6 +166,7 @@ func TestARestoreMakesItsPeriodIncomplete(t *testing.T) {
 	same(t, "runs before the backup", s.MissingRuns(catalog.RunQuery{Range: model.Range{To: midnight + hour}}), nil)
 	same(t, "active runs", s.MissingRuns(catalog.RunQuery{States: []model.RunState{model.RunRunning}}), nil)
 	same(t, "a much later job", s.MissingRuns(catalog.RunQuery{Jobs: selectorOf(fsmtest.Key("new"))}), nil)
+	same(t, "the latest run before the restore", s.WhyJob(s.Catalog().Job(fsmtest.Key("kept")), time.UTC).Incomplete, want)
 	why, err := s.WhyAt(s.Catalog().Job(discarded), ranAt.Seconds(), time.UTC)
 	if err != nil || why.State != stateUnknown || why.Incomplete == nil || strings.Contains(strings.Join(why.Lines, " "), "backfill") {
 		t.Errorf("at the time of a discarded run: %+v, %v", why, err)

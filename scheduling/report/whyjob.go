@@ -156,6 +156,11 @@ func (e *explanation) explainLive() {
 		e.because(e.causeOfRest(missing))
 		e.mayLackRuns(missing)
 	}
+	restored := e.restoredAt(e.job, model.Range{From: since})
+	if since != 0 && restored != 0 {
+		e.answer.Incomplete = missingUntil(restored, since, api.IncompleteRestored)
+		e.line("A backup was restored at %s, so later runs may be missing from the history", restored.Seconds())
+	}
 	if sums := e.job.Sums(); since != 0 && sums != nil && sums.Until > since { // a run can outlive later skipped times
 		e.line("It was due again later, last at %s, but only daily totals are kept of those times", sums.Until.Seconds())
 	}

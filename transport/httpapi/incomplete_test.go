@@ -72,8 +72,10 @@ func TestTheAuditLogFindsAJobOfALargeApply(t *testing.T) {
 	answer[any](t, w.call("PUT", "/v1/jobs", put), 200)
 	put.Jobs[6].Description = "changed"
 	answer[any](t, w.call("PUT", "/v1/jobs", put), 200)
-	list := answer[api.List[model.AuditRow]](t, w.call("GET", "/v1/audit?subject=payroll", nil), 200)
-	if len(list.Items) != 2 || list.Items[0].Subject != "job payroll" || list.Incomplete != nil {
-		t.Errorf("the changes of the job are %+v", list)
+	for _, subject := range []string{"payroll", "default/payroll"} {
+		list := answer[api.List[model.AuditRow]](t, w.call("GET", "/v1/audit?subject="+subject, nil), 200)
+		if len(list.Items) != 2 || list.Items[0].Subject != "job payroll" || list.Incomplete != nil {
+			t.Errorf("the changes of %s are %+v", subject, list)
+		}
 	}
 }

@@ -203,6 +203,7 @@ var chineseWhy = Locale{
 	"has no stored run for %s":                                                                 "没有保存 %s 的运行",
 	"Runs that no schedule started may be missing from the history before %s":                  "%s 之前不是由计划启动的运行可能已不在历史记录中",
 	"A backup without this job was restored at %s, so it may have existed and run before that": "%s 恢复了一份不含该作业的备份，因此它此前可能已存在并运行过",
+	"A backup was restored at %s, so later runs may be missing from the history":               "%s 恢复过备份，因此更晚的运行可能已不在历史记录中",
 	"Only daily totals are kept up to %s. To see them: rota account %s":                        "%s 之前只保留每日汇总。查看汇总：rota account %s",
 	`To keep outcomes for longer: history { outcomes = "400d" }`:                               `延长结果的保留时间：history { outcomes = "400d" }`,
 	"did not exist at %s":                                                                      "在 %s 尚不存在",

@@ -31,7 +31,7 @@ func (a *API) ListAudit(r *http.Request) (pipeline.Reader, error) {
 			}
 			switch {
 			case !ofRequest(row):
-			case !strings.Contains(row.Subject, subject):
+			case !hasSubject(row, subject):
 				if fsm.IsAbbreviated(row) {
 					abbreviatedUntil = max(abbreviatedUntil, row.At)
 				}
@@ -48,4 +48,11 @@ func (a *API) ListAudit(r *http.Request) (pipeline.Reader, error) {
 		list.Incomplete = a.Lookup.State(v.Now).MissingAudit(reach, abbreviatedUntil)
 		return pipeline.Reply{Body: list, Newest: newest, Dated: true}, nil
 	}, cmp.Or(badPage, badSince)
+}
+
+// hasSubject reports whether the subject of a row contains a text. Subjects omit the default namespace from the names of
+// jobs, but a search may include it.
+func hasSubject(row *model.AuditRow, text string) bool {
+	name, isDefault := strings.CutPrefix(text, model.DefaultNamespace+"/")
+	return strings.Contains(row.Subject, text) || isDefault && row.Namespaces == model.DefaultNamespace && strings.Contains(row.Subject, " "+name)
 }

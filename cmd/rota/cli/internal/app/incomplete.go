@@ -20,7 +20,7 @@ func whyMissing(records string, missing *api.Incomplete) string {
 	case missing.Reason == api.IncompleteRestored:
 		return "a backup was restored at that time"
 	case missing.Reason == api.IncompleteAbbreviated:
-		return "an older version of rota recorded only the first objects of each change"
+		return "older entries name only the first objects of each change"
 	case missing.Job == nil:
 		return fmt.Sprintf("older %s are no longer kept", records)
 	case missing.Jobs > 1:
