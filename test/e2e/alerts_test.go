@@ -78,7 +78,7 @@ func TestAlertsOfABurst(t *testing.T) {
 
 	rota("", "receivers", 0, `ops +dingtalk .* 500 .* ok`)
 	rota("", "receivers -o json", 0, `"secret": "\(redacted\)"`)
-	rota("", "audit", 0, "receiver ops")
+	rota("", "audit --limit 0", 0, "receiver ops")
 	rota("", "receivers delete ops", 0, "Deleted")
 	for _, n := range c.Nodes {
 		printed.WriteString(n.Log())
