@@ -24,8 +24,8 @@ func noteRemovedRun(c *change, stats *model.JobStats, r *model.Run) {
 	if !c.supports(model.FeatureRemovedHistory) {
 		return
 	}
-	until := r.EndedAt
-	if clock := c.Settings().Clock; clock != nil && r.ModifyIndex < clock.Index {
+	until, clock := r.EndedAt, c.Settings().Clock
+	if clock != nil && r.ModifyIndex < clock.Index {
 		until = min(until, clock.To) // the run ended before cluster time was set, and possibly in what is now the future
 	}
 	next := model.RemovedRuns{State: r.State, Trigger: r.Trigger, From: min(r.CreatedAt, r.DueAt(), until), Until: until}

@@ -176,7 +176,8 @@ func (p *pass) makeRoom(ctx context.Context) {
 			})
 			tried = len(p.spared)
 		default:
-			if e := p.pop(); !p.remove(e) {
+			e := p.pop()
+			if !p.remove(e) {
 				p.spared = append(p.spared, e)
 				tried++
 			}
