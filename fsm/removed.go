@@ -9,7 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// This file records what leaves the history, so that a list of the past can say from when it is complete. No command
+// This file records removals from the history, so that a list can report the time from which it is complete. No command
 // depends on these records, except that they keep a deleted job known.
 
 // removeFromHistory removes an ended run, and counts that in stats, which the caller puts.
@@ -119,8 +119,8 @@ func (s *restoration) noteRestore() {
 	})
 }
 
-// The lists below are limited by count. One that is full is assumed to have lost rows, because a restore renumbers the
-// rows, and so the number of removed rows is not known.
+// Each of the lists below has a maximum length. A full list is assumed to have lost rows, because the state does not
+// reliably record how many rows were removed.
 
 // AuditRemovedUntil returns the time up to which rows may have been removed from the audit log, or 0.
 func AuditRemovedUntil(v *View) (until model.Time) {

@@ -414,7 +414,7 @@ const (
 	FeatureRestoredMayHaveRun Feature = 10
 	// FeatureAuditedObjects makes the audit log name every object that a command has changed, and no others.
 	FeatureAuditedObjects Feature = 10
-	// FeatureRemovedHistory records what has been removed from the history, so that a list can say that it is incomplete.
+	// FeatureRemovedHistory records removals from the history, so that a list can report that it is incomplete.
 	FeatureRemovedHistory Feature = 10
 	// FeaturePackedOutput lets nodes store output in a form that earlier versions can neither read nor remove. Until the
 	// cluster supports it, an upgrade may still be reverted.

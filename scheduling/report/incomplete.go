@@ -13,9 +13,10 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// This file decides whether a response about the past is incomplete. Where it cannot know, it assumes that it is.
+// This file decides whether a response about the past is incomplete. In case of doubt, it reports it as incomplete.
 
-// reapplyWithin is the time after a restore in which a new job may be one that the restore has discarded.
+// reapplyWithin is the period after a restore during which a new job is assumed to have existed before the restore. The
+// restore may have discarded such a job together with its history.
 const reapplyWithin = 30 * model.Day
 
 // MissingRuns reports whether runs that match a query may be missing. It returns nil if none are.
@@ -143,7 +144,7 @@ func (s *State) missing(jobs model.Selector, r model.Range, removedUntil func(*c
 	return result
 }
 
-// losses returns those of the cluster. While the log format records no removals, all of them count as unrecorded.
+// losses returns the cluster's losses of history. Before FeatureRemovedHistory, every removal counts as unrecorded.
 func (s *State) losses() model.HistoryLosses {
 	if s.knownLosses == nil {
 		settings := s.Settings()
@@ -199,8 +200,8 @@ func allows[T comparable](filter []T, value T) bool {
 	return len(filter) == 0 || slices.Contains(filter, value)
 }
 
-// estimateRemovedUntil derives up to when a job's runs may have been removed from the limits of its versions that were
-// applied before a time. It returns 0 if none were removed. It is for the time in which removals were not recorded.
+// estimateRemovedUntil estimates the latest end of a job's runs whose removal was not recorded, or returns 0. It uses
+// the history limits of the versions that were applied before the given time.
 func (s *State) estimateRemovedUntil(j *catalog.Job, before model.Time) (until model.Time) {
 	if j.Row == nil && j.Deleted.CreatedAt < before {
 		return j.Deleted.DeletedAt

@@ -130,7 +130,7 @@ func (o *output) miss(s *streamFiles, n int64, err error) {
 
 // endSegment stops writing to a stream's last segment after a failure.
 func (o *output) endSegment(s *streamFiles) {
-	// An empty segment would count against the limit, and displace one that has output.
+	// An empty segment would count against the limit, and cause a segment with output to be removed.
 	discard := s.room > 0 && s.current().Start == s.end
 	if s.f != nil {
 		s.f.Close() // the failure has been recorded already

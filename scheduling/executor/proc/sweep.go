@@ -29,7 +29,7 @@ type SweepOptions struct {
 	Now time.Time
 }
 
-// SweepReport says what a sweep did. Bytes are allocated space, including that of directories.
+// SweepReport is the result of a sweep. Its sizes are allocated disk space, including directories.
 type SweepReport struct {
 	Removed      int   `json:"removed"` // attempts
 	RemovedBytes int64 `json:"removed_bytes"`

@@ -35,7 +35,7 @@ const (
 	PackSuffix = "@rota.pack"
 	// MaxPack is the largest size of a pack in bytes. Each read decodes the whole pack.
 	MaxPack = 32 << 10
-	// maxPackedFiles and maxStart are more than any attempt needs. They bound what a damaged pack can claim.
+	// maxPackedFiles and maxStart are more than any attempt needs. They limit the values accepted from a damaged pack.
 	maxPackedFiles = 64
 	maxStart       = 1 << 62
 )

@@ -19,7 +19,7 @@ const (
 	maxMounts = 1000
 )
 
-// scan replaces the index with one that it reads from the disk.
+// scan rebuilds the index from the files on disk.
 func (p *pass) scan(ctx context.Context) {
 	p.wasSpared = make(map[string]bool, len(p.spared))
 	for _, e := range p.spared {

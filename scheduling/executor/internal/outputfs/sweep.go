@@ -18,7 +18,7 @@ const (
 	maxErrors = 32
 )
 
-// Limits say which output may stay. Sizes are allocated space, including that of directories.
+// Limits determine which output is kept. Sizes are allocated space, including that of directories.
 type Limits struct {
 	// MaxAge and MaxBytes do not apply if they are 0.
 	MaxAge   time.Duration
@@ -33,9 +33,9 @@ type Limits struct {
 	Now  time.Time
 }
 
-// Report says what a sweep has done.
+// Report is the result of a sweep.
 type Report struct {
-	// Removed is a number of attempts.
+	// Removed is the number of attempts whose output was removed.
 	Removed                 int
 	RemovedBytes, KeptBytes int64
 }
@@ -129,7 +129,7 @@ func (p *pass) removeExpired(ctx context.Context) {
 	}
 }
 
-// removeUnlessExempt removes those of some attempts that are too old and not exempt, and returns the others. It removes
+// removeUnlessExempt removes the candidates that are too old and not exempt, and returns the others. It removes
 // nothing if ok is false.
 func (p *pass) removeUnlessExempt(ctx context.Context, candidates []entry) (staying []entry, ok bool) {
 	var dirs []string

@@ -124,7 +124,7 @@ func (s *Sweeper) mayRepack(dir string, final func(Attempt) bool) bool {
 	return ok && dir == a.Dir(s.root) && final(a)
 }
 
-// unindexedBytes returns the size of what the index does not count: the open attempts, the root and the buckets.
+// unindexedBytes returns the disk usage that the index does not include: the open attempts, the root and the buckets.
 func (s *Sweeper) unindexedBytes(maxBytes int64) (bytes int64) {
 	if info, err := os.Stat(s.root); err == nil {
 		bytes = Allocated(info)

@@ -12,7 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/dirtree"
 )
 
-// usage is what some files take on their file system.
+// usage is the disk usage of a set of files.
 type usage struct {
 	bytes, inodes int64
 	// modified is the latest modification of any regular file among them.
@@ -40,7 +40,7 @@ func (u *usage) add(info fs.FileInfo) {
 	}
 }
 
-// measure returns what the output of an attempt takes in both forms. It ignores what it cannot read.
+// measure returns the disk usage of an attempt's pack and directory. It skips files that it cannot read.
 func measure(dir string) (u usage, hasDir bool) {
 	if info, err := os.Lstat(dir + PackSuffix); err == nil && info.Mode().IsRegular() {
 		u.add(info)
@@ -84,7 +84,7 @@ func removeDir(dir string) error {
 }
 
 // remove deletes rota's files in the directory root/name, and then that directory if it is empty. It deletes the pack
-// last, so that an incomplete directory never becomes visible. It returns what it has freed.
+// last, so that an incomplete directory never becomes visible. It returns the space that was freed.
 func remove(root, name string, withPack bool) (freed usage, err error) {
 	dir := filepath.Join(root, name)
 	var files []fs.FileInfo

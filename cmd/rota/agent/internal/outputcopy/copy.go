@@ -17,10 +17,10 @@ import (
 type storedCopy struct {
 	name Name
 	dir  string
-	// hasDir and packed say whether the directory and the pack exist. If both do, the files are those of the pack.
+	// hasDir and packed report whether the directory and the pack exist. If both exist, the pack takes precedence.
 	hasDir, packed bool
 	files          map[string]proc.OutputFile
-	// bytes and inodes are what the copy took on the disk when it was read.
+	// bytes and inodes are the disk usage of the copy when it was read.
 	bytes, inodes int64
 	// partialAt and fetchedAt are the modification times of the markers, or zero.
 	partialAt, fetchedAt time.Time

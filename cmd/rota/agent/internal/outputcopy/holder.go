@@ -36,7 +36,7 @@ const (
 	fetchedMarker = "fetched"
 	// downloadDir is the directory for downloads in progress.
 	downloadDir = "downloads"
-	// block is what the rate limit charges for each copy in addition to its data.
+	// block is the number of bytes that each copy counts against the rate limit, in addition to its data.
 	block = 4 << 10
 	// maxRateWait is how long a request may wait for the rate limit before its data is refused.
 	maxRateWait = time.Second

@@ -23,7 +23,7 @@ type Listing[T any] struct {
 	Table func(items []T, now time.Time) *render.Table
 	// Empty is printed apart from the table if there is nothing to list.
 	Empty string
-	// Records names the items of a list of the past in the note that says that some may be missing, such as "runs".
+	// Records is the plural name of the items, such as "runs". It is used in the note about an incomplete list.
 	Records string
 }
 
