@@ -120,12 +120,24 @@ func inOrder(t *testing.T, client *api.Client) error {
 	return nil
 }
 
+// startNoop starts a job that may run twice, and returns the ID of a run. It repeats a request that fails, because a
+// leader steps down if a busy machine suspends it for the length of its lease.
+func startNoop(t *testing.T, client *api.Client, job string) (id string) {
+	t.Helper()
+	cluster.Eventually(t, settleWithin, "a run of "+job, func() error {
+		run, err := client.RunJob(t.Context(), fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: job}, "")
+		id = run.ID
+		return err
+	})
+	return id
+}
+
 // awaitUsable returns when the leader places work on a node and considers it healthy. A new leader places nothing
 // on a node until it has received a heartbeat from it.
 func awaitUsable(t *testing.T, c *cluster.Cluster, node string) {
 	t.Helper()
 	client := c.Leader().Client()
-	waitRun(t, client, runJob(t, client, "require-"+nodeNamed(t, c, node).Region))
+	waitRun(t, client, startNoop(t, client, "require-"+nodeNamed(t, c, node).Region))
 	cluster.Eventually(t, settleWithin, node+" to be healthy", func() error {
 		if got := nodeNamed(t, c, node); got.Status != fsm.NodeReady {
 			return fmt.Errorf("it is %s", got.Status)
@@ -139,7 +151,7 @@ func wantOn(t *testing.T, c *cluster.Cluster, job, node, why string) {
 	t.Helper()
 	awaitUsable(t, c, node)
 	client := c.Leader().Client()
-	shard := onlyShard(t, waitRun(t, client, runJob(t, client, job)))
+	shard := onlyShard(t, waitRun(t, client, startNoop(t, client, job)))
 	placed := shard.Current.Placed
 	t.Logf("%s ran on %s: %s", job, shard.NodeName, placed)
 	if shard.NodeName != node || !strings.Contains(placed, why) {
