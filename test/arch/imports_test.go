@@ -103,6 +103,7 @@ var allowed = map[string][]string{
 	"transport":                     {"transport/api", "transport/clusterkey", "transport/tick", "fsm/model"},
 	"transport/api":                 {"fsm/model", "transport/clusterkey", "transport/dnsname", "transport/tick", "fsm/input"}, // so that a client links no Raft
 	"transport/api/glossary":        {},
+	"transport/boltfile":            {},
 	"transport/api/jobdiff":         {"transport/api", "fsm/model"},
 	"transport/atomicfile":          {},
 	"transport/clusterkey":          {"fsm/input"},

@@ -13,6 +13,9 @@ import (
 	"testing/synctest"
 
 	"github.com/hashicorp/raft"
+	"go.etcd.io/bbolt"
+
+	"github.com/rota-scheduler/rota/transport/boltfile"
 )
 
 // usedDir returns a directory with a log that is large enough to have branch
@@ -91,28 +94,29 @@ func TestCorruptFile(t *testing.T) {
 // usedPages returns the pages that the file's tree reaches; the rest is free.
 func usedPages(t *testing.T, path string) []int {
 	t.Helper()
-	f, err := os.Open(path)
+	db, err := bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: true, PreLoadFreelist: true})
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer f.Close()
-	info, err := f.Stat()
-	if err != nil {
-		t.Fatal(err)
-	}
-	meta, err := readBoltMeta(f, info.Size())
-	if err != nil {
-		t.Fatal(err)
-	}
-	c := &boltChecker{file: f, size: info.Size(), meta: meta, seen: map[uint64]struct{}{}}
-	if err := c.page(meta.root, nil, nil, 0); err != nil {
-		t.Fatal(err)
-	}
+	defer db.Close()
 	pages := []int{0, 1}
-	for id := range c.seen {
-		pages = append(pages, int(id))
+	err = db.View(func(tx *bbolt.Tx) error {
+		for id := 2; ; id++ {
+			page, err := tx.Page(id)
+			if page == nil {
+				return err
+			}
+			if page.Type == "branch" || page.Type == "leaf" {
+				for i := range page.OverflowCount + 1 {
+					pages = append(pages, id+i)
+				}
+				id += page.OverflowCount
+			}
+		}
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
-	slices.Sort(pages)
 	return pages
 }
 
@@ -184,7 +188,7 @@ func entries(t *testing.T, path string) []byte {
 // readAll opens a file as Open does and returns its entries, one after the
 // other.
 func readAll(path string) ([]byte, error) {
-	if err := checkBolt(path); err != nil {
+	if err := boltfile.Check(path); err != nil {
 		return nil, err
 	}
 	bolt, err := openBolt(path)

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/boltfile"
 )
 
 const (
@@ -148,7 +149,7 @@ func (n *Node) start(cfg Config, stores *Stores) (err error) {
 		return corruptError(cfg.DataDir, err)
 	}
 	if cfg.Stores == nil {
-		releaseMapping(filepath.Join(cfg.DataDir, boltName))
+		boltfile.ReleaseMapping(filepath.Join(cfg.DataDir, boltName))
 	}
 	cache := &logCache{LogStore: log}
 	n.snapshots = &guardedSnapshots{SnapshotStore: stores.Snapshots, guard: n.guard, log: log, cache: cache}

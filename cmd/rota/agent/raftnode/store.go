@@ -15,6 +15,7 @@ import (
 	bolterrors "go.etcd.io/bbolt/errors"
 
 	"github.com/rota-scheduler/rota/transport/atomicfile"
+	"github.com/rota-scheduler/rota/transport/boltfile"
 	"github.com/rota-scheduler/rota/transport/dirtree"
 )
 
@@ -97,7 +98,7 @@ func openBoltDir(dir string) (*raftboltdb.BoltStore, error) {
 	if err != nil {
 		return nil, fmt.Errorf("raft log: %w", err)
 	}
-	if err := checkBolt(path); err != nil {
+	if err := boltfile.Check(path); err != nil {
 		return nil, corruptError(path, err)
 	}
 	return openBolt(path)

@@ -1,4 +1,6 @@
-package raftnode
+// Package boltfile has helpers for the bbolt files of the Raft log and the archive. They read a file without bbolt, and
+// never change it.
+package boltfile
 
 import (
 	"bytes"
@@ -34,11 +36,11 @@ const (
 
 var byteOrder = binary.NativeEndian
 
-// checkBolt reads a bbolt file and checks everything that bbolt itself takes
+// Check reads a bbolt file and checks everything that bbolt itself takes
 // for granted: bbolt walks the tree on a goroutine of its own when it opens a
 // file, where a panic or a fault in the mapped memory cannot be recovered.
 // It looks at the newest valid state only, as bbolt does.
-func checkBolt(path string) error {
+func Check(path string) error {
 	f, err := os.Open(path)
 	if err != nil {
 		return err

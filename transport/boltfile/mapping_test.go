@@ -1,4 +1,4 @@
-package raftnode
+package boltfile
 
 import (
 	"bytes"
@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/hashicorp/raft"
+	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 )
 
 // residentKiB returns how much of a mapping is in the memory of this process.
@@ -27,13 +28,13 @@ func residentKiB(t *testing.T, m mapping) (kib int) {
 }
 
 func TestMappingOfTheLogIsReleased(t *testing.T) {
-	dir := t.TempDir()
-	store, err := openBoltDir(dir)
+	path := filepath.Join(t.TempDir(), "raft.db")
+	store, err := raftboltdb.NewBoltStore(path)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer store.Close()
-	entry, path := raft.Log{Index: 1, Data: bytes.Repeat([]byte("entry"), 1<<18)}, filepath.Join(dir, boltName)
+	entry := raft.Log{Index: 1, Data: bytes.Repeat([]byte("entry"), 1<<18)}
 	if err := store.StoreLog(&entry); err != nil {
 		t.Fatal(err)
 	}
@@ -46,7 +47,7 @@ func TestMappingOfTheLogIsReleased(t *testing.T) {
 		if len(found) != 1 || residentKiB(t, found[0]) < 1024 {
 			t.Fatalf("the log is not resident after it was read: %v", found)
 		}
-		if releaseMapping(path); residentKiB(t, found[0]) != 0 {
+		if ReleaseMapping(path); residentKiB(t, found[0]) != 0 {
 			t.Error("the log is still resident")
 		}
 	}

@@ -1,4 +1,4 @@
-package raftnode
+package boltfile
 
 import (
 	"fmt"
@@ -8,10 +8,10 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// releaseMapping gives back the memory that reading a file through its mapping has taken. bbolt maps the log, and
+// ReleaseMapping gives back the memory that reading a file through its mapping has taken. bbolt maps the log, and
 // the check at the start reads all of it: up to hundreds of megabytes, which would stay resident though nothing
 // reads them again. What is needed later is read anew. Where this cannot be done, nothing is lost but memory.
-func releaseMapping(path string) {
+func ReleaseMapping(path string) {
 	for _, m := range sharedMappings(path) {
 		_, _, _ = unix.Syscall(unix.SYS_MADVISE, m.start, m.end-m.start, unix.MADV_DONTNEED)
 	}
