@@ -194,6 +194,11 @@ func (v *View) Awaited(spec *model.JobSpec) (jobs []string, day string) {
 func startFollower(c *change, job *model.Job, spec *model.JobSpec, upstream *Success, at model.Time) bool {
 	origin := model.Origin{Trigger: model.TriggerAfter, UpstreamRunID: upstream.RunID, UpstreamAt: upstream.For, UpstreamDay: upstream.Day}
 	run := c.newRun(job, spec, origin, followRunID(job.Key(), c.index, upstream.RunID, at), at)
+	if before := c.Run(upstream.RunID); before != nil {
+		c.setStarter(run, jobAsStarter(before.Job))
+	} else if len(spec.After) == 1 { // the run has left memory while this job was busy
+		c.setStarter(run, jobAsStarter(spec.After[0]))
+	}
 	if admitEventRun(c, run) != nil {
 		if c.supports(model.FeatureDeferredFollowers) {
 			return false

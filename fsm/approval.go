@@ -52,6 +52,7 @@ func applyDecideApproval(c *change, cmd *DecideApproval) (any, error) {
 	outcome, reason := model.AttemptFailed, verdictOf(cmd.Approve)+model.By(rt.Approval.By)
 	if cmd.Approve {
 		outcome = model.AttemptSucceeded
+		noteApprover(c, run)
 	}
 	if rt.Approval.Comment != "" {
 		reason += ": " + rt.Approval.Comment

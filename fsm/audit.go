@@ -87,13 +87,14 @@ func (c *change) addAudit(row *model.AuditRow) {
 	c.draft.audit = append(c.draft.audit, classedRow{row, class})
 }
 
-// commitAudit numbers the rows of an entry and adds them. They replace the oldest rows of their class.
-func commitAudit(db *memstore.DB, rows []classedRow) {
+// commitAudit numbers the rows of an entry, from firstSeq at the lowest, and adds them. They replace the oldest rows of
+// their class, which it returns.
+func commitAudit(db *memstore.DB, rows []classedRow, firstSeq uint64) (replaced []*model.AuditRow) {
 	if len(rows) == 0 {
-		return
+		return nil
 	}
 	var newest [auditClasses]*auditPage
-	var seq uint64
+	seq := max(firstSeq, 1) - 1
 	for class := range auditClasses {
 		if newest[class] = newestPage(db.Draft(), class); newest[class] != nil {
 			seq = max(seq, newest[class].lastSeq())
@@ -108,9 +109,29 @@ func commitAudit(db *memstore.DB, rows []classedRow) {
 	for class := range auditClasses {
 		if len(byClass[class]) > 0 {
 			last := appendPages(db, cmp.Or(newest[class], &auditPage{Last: class.first()}), byClass[class])
+			replaced = append(replaced, rowsBeyondLimit(db.Draft(), class, last, len(byClass[class]))...)
 			dropOldPages(db, class, last)
 		}
 	}
+	return replaced
+}
+
+// rowsBeyondLimit returns the rows that the newest rows of a class, which number added, have pushed beyond MaxAuditRows.
+// last is Last of the newest page.
+func rowsBeyondLimit(s *memstore.Snapshot, class auditClass, last uint64, added int) (rows []*model.AuditRow) {
+	for _, row := range s.Ascend(primaryOf(tableAudit), nil, rowkey.Number(class.first())) {
+		page := row.(*auditPage)
+		for i, row := range page.Rows {
+			newer := int(last-page.Last) + len(page.Rows) - 1 - i //nolint:gosec // both pages have the same class
+			if newer < MaxAuditRows {
+				return rows
+			}
+			if newer-added < MaxAuditRows {
+				rows = append(rows, row)
+			}
+		}
+	}
+	return rows
 }
 
 func (p *auditPage) lastSeq() uint64 {

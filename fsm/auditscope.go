@@ -24,7 +24,7 @@ func classOf(row *model.AuditRow) auditClass {
 		return auditRuns
 	case row.Command == registerWorkerName:
 		return auditWorkers
-	case row.Namespaces == "" || row.Command == "put_quota" || row.Command == "delete_quota":
+	case row.Namespaces == "" || slices.Contains([]string{"put_quota", "delete_quota", "erase_history"}, row.Command):
 		return auditCluster
 	}
 	return auditJobs
@@ -48,6 +48,8 @@ func namespacesOf(v *View, command any) []string {
 		return strings.Fields(cmd.Scope.Namespace) // none for a node
 	case *ExpireSilence:
 		return strings.Fields(v.scopeOfSilence(cmd.ID).Namespace)
+	case *EraseHistory:
+		return []string{cmd.Job.Namespace}
 	case *PauseMany:
 		return []string{cmp.Or(cmd.Scope.Namespace, model.AllNamespaces)}
 	}

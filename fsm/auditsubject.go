@@ -49,6 +49,8 @@ func subjectOf(v *View, command any) string {
 		return cmd.subject()
 	case *CancelBackfills:
 		return "job " + cmd.Job.String()
+	case *EraseHistory:
+		return cmd.subject()
 	case *DeletePool:
 		return "pool " + cmd.Name
 	}

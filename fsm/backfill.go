@@ -274,6 +274,7 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 		}
 		origin := model.Origin{Trigger: b.Trigger, For: b.Time, Jitter: b.Jitter, Moved: b.Moved}
 		run := c.newRun(c.Job(key), version.Spec(), origin, followRunID(key, c.index, b.RunID+b.Time.String(), at), at)
+		c.setStarter(run, b.By)
 		useScheduleParams(run, version.Spec(), b.Schedules)
 		if b.Given != nil {
 			params, _ := version.Spec().ResolveLoggedParams(version.Spec().WithScheduleParams(b.Given.Params, b.Schedules)) // obstacleFor has checked them

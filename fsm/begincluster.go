@@ -21,10 +21,15 @@ func (s *Store) BeginCluster(cluster, node string, at model.Time) {
 	c := st.change(index)
 	c.atomic = true
 	settings := *c.Settings()
+	if old := settings.Archive; old != nil {
+		settings.Archive = withAncestors(old, model.LogRange{Cluster: settings.Cluster, After: old.Since, Last: st.index.Load()})
+		settings.Archive.Since = st.index.Load()
+	}
 	settings.RecoveredFrom, settings.Cluster = settings.Cluster, cluster
 	// The format must allow the new name. Raising it further is left to the leader, which respects holds and writes a backup.
 	settings.Format, settings.ModifyIndex = max(settings.Format, model.FeatureClusterName.Format()), index
 	settings.MeasuredTimings, settings.Elections, settings.SlowDisks = nil, nil, nil // they describe the lost voters
+	beginArchive(&settings, index)
 	c.putSettings(&settings)
 	for _, n := range slices.Collect(c.Nodes()) {
 		if n.ID == node {

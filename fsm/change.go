@@ -15,6 +15,10 @@ type draft struct {
 	marked bool
 	// audit has the rows that the entry adds to it.
 	audit []classedRow
+	// firstAuditSeq is the lowest sequence number that those rows may get.
+	firstAuditSeq uint64
+	// records has the rows that the entry moves to the archive.
+	records []Record
 	// budget is that of each command: maxWrites, except in tests.
 	budget int
 	// spent is the cost of the entry's commands so far, and rare counts the commands among them that are not frequent.
@@ -28,14 +32,17 @@ func newDraft(base *memstore.Snapshot) *draft {
 // written reports whether the entry has written to the table.
 func (d *draft) written(t table) bool { return d.Written(storage.Table(t)) }
 
-// commit writes the entry's rows and audit rows to the database, calls changed for each, and empties the draft.
-func (d *draft) commit(db *memstore.DB, changed func(before, after any)) {
+// commit writes the entry's rows and audit rows to the database, calls changed for each, and empties the draft except for
+// its records, to which it adds the audit rows that have left memory.
+func (d *draft) commit(db *memstore.DB, index uint64, changed func(before, after any)) {
 	d.Commit(db, changed)
-	commitAudit(db, d.audit)
+	for _, row := range commitAudit(db, d.audit, d.firstAuditSeq) {
+		d.records = append(d.records, Record{Index: index, Audit: row})
+	}
 	for _, row := range d.audit {
 		changed(nil, row.AuditRow)
 	}
-	d.audit, d.spent, d.rare = nil, 0, 0
+	d.audit, d.firstAuditSeq, d.spent, d.rare = nil, 0, 0, 0
 }
 
 // change is one command's transaction: the reads of View, and the writes, which go

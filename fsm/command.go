@@ -145,6 +145,7 @@ var dispatch = makeDispatch(
 	def(model.OpReleaseTimes, "release_times", applyReleaseTimes),
 	def(model.OpNoteClockRestart, "note_clock_restart", applyNoteClockRestart),
 	def(model.OpClaimAttempts, "claim_attempts", applyClaimAttempts),
+	def(model.OpEraseHistory, "erase_history", applyEraseHistory),
 )
 
 func makeDispatch(defs ...opDef) map[model.Opcode]opDef {

@@ -99,6 +99,7 @@ func removeJob(c *change, job *model.Job) {
 	stats := &model.JobStats{Namespace: key.Namespace, Job: key.Name, Fires: old.Fires, Backfills: old.Backfills, Sums: old.Sums}
 	stats.SucceededFor, stats.SucceededBefore = old.SucceededFor, old.SucceededBefore
 	stats.Removed, stats.BackfillsRemovedUntil = old.Removed, old.BackfillsRemovedUntil
+	stats.DiscardedUntil, stats.OtherSums = old.DiscardedUntil, old.OtherSums
 	for f := range c.firesBetween(key, job.DeletedAt+1, job.DeletedAt.Add(committedAhead)-1) {
 		if f.StartedAt == 0 && f.Reason != model.ReasonLost {
 			c.deleteFire(f) // committed ahead, and never due
@@ -112,7 +113,7 @@ func removeJob(c *change, job *model.Job) {
 	c.putVersion(last)
 }
 
-// removeRuns removes the runs of a job that is being deleted. It reports false if it has left some to the backlog.
+// removeRuns archives the runs of a job that is being deleted. It reports false if it has left some to the backlog.
 func removeRuns(c *change, key model.JobKey) (finished bool) {
 	stats := c.statsFor(key)
 	if c.supports(model.FeatureRemovedHistory) {
@@ -122,6 +123,7 @@ func removeRuns(c *change, key model.JobKey) (finished bool) {
 		if c.yieldJob(backlogDelete, key) {
 			return false
 		}
+		archiveRun(c, stats, r, 0)
 		dropEndedRun(c, r)
 		noteRemovedRun(c, stats, r)
 	}

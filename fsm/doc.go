@@ -15,7 +15,8 @@
 //   - Nodes and capacity: node.go, worker.go, revoke.go, pool.go, quota.go and autoscale.go.
 //   - Alerts: event.go, alert.go, notification.go, receiver.go and silence.go.
 //   - Access: token.go, scope.go, secret.go and audit.go.
-//   - The cluster: settings.go, format.go, clock.go, prune.go, backup.go and restore.go.
+//   - The past: prune.go, removed.go, archive.go, archivedview.go, erase.go and starter.go.
+//   - The cluster: settings.go, format.go, clock.go, backup.go and restore.go.
 //
 // # Guarantees
 //

@@ -36,7 +36,7 @@ func (m *draftModel) begin() {
 }
 
 func (m *draftModel) commit() {
-	m.st.draft.commit(m.st.db, func(_, _ any) {})
+	m.st.draft.commit(m.st.db, 0, func(_, _ any) {})
 	m.st.db.Commit()
 }
 

@@ -31,6 +31,7 @@ func applyRaiseFormat(c *change, cmd *RaiseFormat) (any, error) {
 		recordRemovals := !s.Supports(model.FeatureRemovedHistory)
 		raised := model.ClusterEvent{At: cmd.At, Kind: model.ClusterEventFormatRaised, From: strconv.Itoa(s.Format), To: strconv.Itoa(cmd.Format)}
 		s.Format, c.format = cmd.Format, cmd.Format
+		beginArchive(&s, c.index)
 		c.putSettings(&s)
 		recordClusterEvent(c, raised)
 		if recordRemovals {

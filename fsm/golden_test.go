@@ -75,6 +75,7 @@ var commandTypes = map[model.Opcode]func() any{
 
 	model.OpNoteClockRestart: func() any { return new(NoteClockRestart) },
 	model.OpClaimAttempts:    func() any { return new(ClaimAttempts) },
+	model.OpEraseHistory:     func() any { return new(EraseHistory) },
 
 	model.OpApplyDeclared:  func() any { return new(model.ApplyDeclared) },
 	model.OpDeleteCalendar: func() any { return new(DeleteCalendar) },
@@ -248,16 +249,16 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Run](): {
 		"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup", "CleanupCheck", "CleanupIdle", "Series", "RepeatedBy", "Masked",
 		"ParamsTrusted", "ParamsGiven", "TimeOffset", "WakeAt", "Caller", "Workspace", "RemovedAttempts", "Premature", "Renewed", "Moved", "HasSensitive",
-		"OverlapGroup", "LastSuccess", "ReadsLastSuccess",
+		"OverlapGroup", "LastSuccess", "ReadsLastSuccess", "StartedBy", "ApprovedBy", "RetryWait",
 	},
 	reflect.TypeFor[model.Job](): {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt", "NamedPauseBy", "NamedPauseAt", "PausedUntil", "PauseReason"},
 	reflect.TypeFor[model.JobStats](): {
 		"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use", "FailedFor", "TimesDue", "DueSince", "LastTook", "Stall", "UsualTook", "Averaged", "Turns",
-		"SucceededFor", "SucceededBefore", "Spared", "Removed", "BackfillsRemovedUntil",
+		"SucceededFor", "SucceededBefore", "Spared", "Removed", "BackfillsRemovedUntil", "DiscardedUntil", "OtherSums",
 	},
 	reflect.TypeFor[model.Workspace]():    {"Expired"},
-	reflect.TypeFor[model.History]():      {"Outcomes"},
-	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks", "ClockRestarts", "Losses"},
+	reflect.TypeFor[model.History]():      {"Outcomes", "Archive"},
+	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks", "ClockRestarts", "Losses", "Archive"},
 	reflect.TypeFor[FireDecision]():       {"Cause", "Jitter", "Local", "Move", "Moved", "Schedules"},
 	reflect.TypeFor[model.Cursor]():       {"Local"},
 	reflect.TypeFor[Report]():             {"NoRoom", "Fault", "Elsewhere", "Used", "Masked", "Final", "Executor", "Generation"},
@@ -277,7 +278,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Shards]():       {"NoItems", "ItemsFormat", "Names", "AbsentNodes", "PerExecutor", "MaxFailures"},
 	reflect.TypeFor[model.Shard]():        {"Label", "Deferred", "FailedStarts", "Offered", "Wait", "PollUntil", "Opener", "InWorkspace", "App", "Executor", "Child"},
 	reflect.TypeFor[model.Attempt]():      {"Awaited", "Void", "Late", "ReplacedUpTo", "WasIdle", "Call", "StopAfterLower", "StopAfterUpper", "ClockRestarts", "Unclaimed"},
-	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "MaxParallel", "Deferred", "Masked", "Decided", "Placeholder", "UpdateChild", "LessTrusted", "Child", "Approval", "IdleAlerted", "Executors", "Relays", "ResultRelays", "MarkedDone", "ThrottledIn"},
+	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "MaxParallel", "Deferred", "Masked", "Decided", "Placeholder", "UpdateChild", "LessTrusted", "Child", "Approval", "IdleAlerted", "Executors", "Relays", "ResultRelays", "MarkedDone", "ThrottledIn", "TookOffset"},
 	reflect.TypeFor[model.Notify]():       {"Task", "Job", "Params", "ParamsFrom"},
 	reflect.TypeFor[model.Autoscale]():    {"Hours", "MaxPerHour", "JoinWithin", "WorkerTokens"},
 	reflect.TypeFor[Cut]():                {"LeftOut"},
@@ -293,7 +294,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[RevokeLeases]():            {"At"},
 	reflect.TypeFor[SilentNode]():              {"Stopped", "Wait"},
 	reflect.TypeFor[model.Revocation]():        {"Since", "Wait"},
-	reflect.TypeFor[model.Defaults]():          {"StopAfter"},
+	reflect.TypeFor[model.Defaults]():          {"StopAfter", "History"},
 	reflect.TypeFor[RaiseFormat]():             {"At"},
 
 	reflect.TypeFor[BackfillTime]():          {"Jitter", "Moved", "Schedules", "ScheduleDigest"},
@@ -400,7 +401,7 @@ func fill(v reflect.Value, n *int) {
 	case reflect.Struct:
 		for i := range v.NumField() {
 			name, moved := v.Type().Field(i).Name, movedFields[v.Type()]
-			if !slices.Contains(youngerFields[v.Type()], name) && moved[name] == "" {
+			if !slices.Contains(youngerFields[v.Type()], name) && moved[name] == "" && v.Type().Field(i).Tag.Get("codec") != "-" {
 				fill(v.Field(i), n)
 			}
 			for field, predecessor := range moved {

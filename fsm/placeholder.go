@@ -91,7 +91,7 @@ func beginWait(c *change, run *model.Run, old *model.Shard, at model.Time) {
 	switch {
 	case isUndecided(t, &rt) || !t.OnlyWaits() || t.CallsPerShard():
 		s.Wait = &model.Wait{Kind: model.WaitCondition}
-		rt.State, rt.StartedAt = model.TaskPending, 0
+		rt.State, rt.StartedAt, rt.TookOffset = model.TaskPending, 0, 0
 	case c.lacksWorkspace(run, t):
 		s.Opener, s.InWorkspace, s.NodeID = true, true, run.Origin
 	default:
@@ -101,7 +101,7 @@ func beginWait(c *change, run *model.Run, old *model.Shard, at model.Time) {
 		s.Current.StartedAt, s.Known = at, true
 		s.Wait = newWait(t, at)
 		if rt.State != model.TaskRunning {
-			rt.State, rt.StartedAt = model.TaskRunning, at
+			c.startTask(&rt, at)
 		}
 	}
 	c.putShard(&s)

@@ -49,7 +49,7 @@ func pruneJob(c *change, key model.JobKey, now model.Time, history model.History
 		switch {
 		case !c.Outlived(r.EndedAt, now, history.KeepFor()):
 		case !exempt.keepsRun(r):
-			removeFromHistory(c, stats, r)
+			removeFromHistory(c, stats, r, now)
 		case exempt.workspaceExpired(r):
 			expireWorkspace(c, c.Run(r.ID)) // dropping an earlier run may have changed this one
 		}
@@ -89,12 +89,13 @@ func pruneFires(c *change, stats *model.JobStats, keep model.Duration, exempt *e
 	}
 }
 
-// dropFire removes a decided row of the ledger, and counts it in the sums of stats, which the caller puts. One from
-// before cluster time was set back is not counted: its time is still to come.
+// dropFire moves a decided row of the ledger to the archive, and counts it in the sums of stats, which the caller puts. A
+// row from before cluster time was set back is neither archived nor counted, because its time is still to come.
 func dropFire(c *change, f *model.Fire, stats *model.JobStats, now model.Time) {
 	c.deleteFire(f)
 	stats.Fires--
 	if c.supports(model.FeatureOutcomeSums) && f.Last() <= now.Add(committedAhead) {
+		archiveFire(c, stats, f, now)
 		stats.Sums = stats.Sums.With(f)
 	}
 }

@@ -12,14 +12,21 @@ import (
 // This file records removals from the history, so that a list can report the time from which it is complete. No command
 // depends on these records, except that they keep a deleted job known.
 
-// removeFromHistory removes an ended run, and counts that in stats, which the caller puts.
-func removeFromHistory(c *change, stats *model.JobStats, r *model.Run) {
+// removeFromHistory moves an ended run to the archive, and counts that in stats, which the caller puts. now is 0 unless
+// the run is removed because of its age.
+func removeFromHistory(c *change, stats *model.JobStats, r *model.Run, now model.Time) {
+	archiveRun(c, stats, r, now)
+	discardRun(c, stats, r)
+}
+
+// discardRun is like removeFromHistory, but does not archive the run.
+func discardRun(c *change, stats *model.JobStats, r *model.Run) {
 	dropEndedRun(c, r)
 	dropRunOf(stats, r)
 	noteRemovedRun(c, stats, r)
 }
 
-// noteRemovedRun adds a run to stats.Removed.
+// noteRemovedRun adds a run to stats.Removed, and to stats.OtherSums unless an outcome stands for it.
 func noteRemovedRun(c *change, stats *model.JobStats, r *model.Run) {
 	if !c.supports(model.FeatureRemovedHistory) {
 		return
@@ -27,6 +34,9 @@ func noteRemovedRun(c *change, stats *model.JobStats, r *model.Run) {
 	until, clock := r.EndedAt, c.Settings().Clock
 	if clock != nil && r.ModifyIndex < clock.Index {
 		until = min(until, clock.To) // the run ended before cluster time was set, and possibly in what is now the future
+	}
+	if r.Trigger != model.TriggerSchedule && r.DueAt() <= until {
+		stats.OtherSums = stats.OtherSums.WithRun(r)
 	}
 	next := model.RemovedRuns{State: r.State, Trigger: r.Trigger, From: min(r.CreatedAt, r.DueAt(), until), Until: until}
 	i := slices.IndexFunc(stats.Removed, func(old model.RemovedRuns) bool { return old.State == r.State && old.Trigger == r.Trigger })
@@ -85,11 +95,15 @@ func rewindLosses(c *change, to model.Time) {
 // rewindRemoved is like rewindLosses for the records of one job.
 func rewindRemoved(c *change, old *model.JobStats, to model.Time) {
 	isLater := func(r model.RemovedRuns) bool { return r.Until > to }
-	if old.BackfillsRemovedUntil <= to && !slices.ContainsFunc(old.Removed, isLater) {
+	if max(old.BackfillsRemovedUntil, old.DiscardedUntil) <= to && !slices.ContainsFunc(old.Removed, isLater) {
 		return
 	}
 	stats := c.statsFor(old.JobKey())
 	stats.BackfillsRemovedUntil, stats.Removed = min(old.BackfillsRemovedUntil, to), slices.Clone(old.Removed)
+	stats.DiscardedUntil = min(old.DiscardedUntil, to)
+	if old.OtherSums != nil && old.OtherSums.Until >= to {
+		stats.OtherSums = old.OtherSums.Before(to)
+	}
 	for i := range stats.Removed {
 		r := &stats.Removed[i]
 		r.From, r.Until = min(r.From, to), min(r.Until, to)

@@ -181,7 +181,7 @@ func markStarted(c *change, old *model.Shard, at model.Time) *model.Shard {
 	c.putShard(&s)
 	rt := *c.Task(s.RunID, s.Task)
 	if rt.State == model.TaskPending {
-		rt.State, rt.StartedAt = model.TaskRunning, at
+		c.startTask(&rt, at)
 		c.putTask(&rt)
 	}
 	if run := c.Run(s.RunID); run.Held {

@@ -43,20 +43,22 @@ func (s *Store) restoreBackup(st *state, entry uint64, e opened) Result {
 		return s.fail(st.base+entry, fmt.Errorf("%w: restore_backup: %w", ErrMalformed, err))
 	}
 	v := st.view()
-	var next *state
-	var result *model.RestoreResult
+	var restored *restoration
 	data, err := v.stagedBackup(cmd.ID, cmd.Pieces)
 	if err = cmp.Or(v.checkStamp(e.stamp), err); err == nil {
-		next, result, err = restoredState(v, st.base+entry, &cmd, e.actor, data)
+		restored, err = restoredState(v, st.base+entry, &cmd, e.actor, data)
 	}
 	if err != nil {
+		st.archive(v.index, st.base+entry, nil)
 		st.index.Store(st.base + entry)
 		return Result{Err: err}
 	}
-	next.base = next.index.Load() - entry
+	next := restored.next
+	next.base, next.archiver = next.index.Load()-entry, s.archiver
+	next.archive(v.index, next.index.Load(), append(replacedRecords(v, st.base+entry, cmd.At), restored.records...))
 	s.state.Store(next)
 	st.abandon()
-	return Result{Value: result}
+	return Result{Value: new(restored.result)}
 }
 
 // TryRestore returns what restoring a backup would answer now, and changes nothing. Any
@@ -74,18 +76,22 @@ func (s *Store) TryRestore(at model.Time, opt model.RestoreOptions, r io.Reader)
 	if _, refusal := v.mayRestore(opt.Force); refusal != nil {
 		return nil, withResumedJobs(refusal, v, at, r)
 	}
-	_, result, err = restoredState(v, v.index+1, &RestoreBackup{At: at, RestoreOptions: opt}, nil, r)
-	return result, err
+	restored, err := restoredState(v, v.index+1, &RestoreBackup{At: at, RestoreOptions: opt}, nil, r)
+	if err != nil {
+		return nil, err
+	}
+	return new(restored.result), nil
 }
 
 // withResumedJobs adds the jobs that a restore would resume to its refusal, so that an operator learns of them before
 // forcing it.
 func withResumedJobs(refusal error, v *View, at model.Time, r io.Reader) error {
 	cmd := &RestoreBackup{At: at, RestoreOptions: model.RestoreOptions{NoHistory: true}} // the history would only take memory
-	_, result, err := buildRestored(v, v.index+1, cmd, nil, r)
-	if err != nil || result.ResumedTotal == 0 {
+	restored, err := buildRestored(v, v.index+1, cmd, nil, r)
+	if err != nil || restored.result.ResumedTotal == 0 {
 		return refusal
 	}
+	result := &restored.result
 	advice := `to keep them from running, run "rota pause --all" before the restore`
 	if len(result.KeptPauses) > 0 {
 		advice = "a bulk pause holds back those that it includes, so delete or pause them after the restore, before you end it"
@@ -99,27 +105,27 @@ func withResumedJobs(refusal error, v *View, at model.Time, r io.Reader) error {
 
 // restoredState makes the state that a backup becomes in the cluster of v. It is a function of
 // its arguments alone, so that every node comes to the same. index is that of the entry.
-func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor, r io.Reader) (*state, *model.RestoreResult, error) {
+func restoredState(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor, r io.Reader) (*restoration, error) {
 	replaced, err := v.mayRestore(cmd.Force)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	next, result, err := buildRestored(v, index, cmd, actor, r)
+	restored, err := buildRestored(v, index, cmd, actor, r)
 	if err == nil {
-		result.Replaced = replaced
+		restored.result.Replaced = replaced
 	}
-	return next, result, err
+	return restored, err
 }
 
 // buildRestored is restoredState without the check that the cluster may be replaced.
-func buildRestored(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor, r io.Reader) (*state, *model.RestoreResult, error) {
+func buildRestored(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor, r io.Reader) (*restoration, error) {
 	s := &restoration{own: v, cmd: cmd, next: newState(), named: map[string]bool{}, shared: sharedStrings{}}
 	b, err := readBackup(r, s.take)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	if own := v.Settings().Format; b.Format > own {
-		return nil, nil, fmt.Errorf("%w: the backup has log format %d, this cluster writes %d", model.ErrFormat, b.Format, own)
+		return nil, fmt.Errorf("%w: the backup has log format %d, this cluster writes %d", model.ErrFormat, b.Format, own)
 	}
 	s.next.db.Compact()
 	s.next.finishLoading()
@@ -128,9 +134,9 @@ func buildRestored(v *View, index uint64, cmd *RestoreBackup, actor *model.Actor
 	s.change = s.next.change(next)
 	s.actor, s.atomic = actor, true
 	s.finish()
-	s.next.commit(next)
+	s.records = s.next.commit(next)
 	s.next.ring.restartAfter(next)
-	return s.next, &s.result, nil
+	return s, nil
 }
 
 // mayRestore refuses what would lose something without being asked to, and returns how many

@@ -16,6 +16,8 @@ type restoration struct {
 	cmd     *RestoreBackup
 	next    *state
 	result  model.RestoreResult
+	// records are the rows of the backup that did not fit into memory.
+	records []Record
 
 	settings *model.Settings
 	nodes    []*model.Node
@@ -81,7 +83,7 @@ func (s *restoration) adapt(obj any) {
 		s.note(row)
 	case *model.JobStats:
 		if s.cmd.NoHistory {
-			row.Runs, row.Fires, row.Bytes, row.Backfills, row.Sums = 0, 0, 0, 0, nil
+			row.Runs, row.Fires, row.Bytes, row.Backfills, row.Sums, row.OtherSums = 0, 0, 0, 0, nil, nil
 		}
 		row.TimesDue, row.DueSince = 0, 0 // runs may have succeeded since
 	case *model.Backfill:
@@ -132,6 +134,7 @@ func (s *restoration) finish() {
 		s.result.Backup = s.settings.Security
 	}
 	s.restoreTokens(settings)
+	s.inheritArchive(settings)
 	s.putSettings(settings)
 	s.noteRestore()
 	s.restoreNodes()
@@ -316,18 +319,33 @@ func (s *restoration) restoreExecutors() {
 // restoreAudit keeps who has changed what, here and in the cluster of the backup, and adds who
 // restores it.
 func (s *restoration) restoreAudit() {
+	if s.isOwnPast() { // this cluster has the rows of the backup, in memory or in the archive
+		for page := range scan[auditPage](s.own, tableAudit, indexID, nil) {
+			s.put(tableAudit, page)
+		}
+	} else {
+		s.mergeAuditOfBackup()
+	}
+	if s.actor != nil {
+		s.addAudit(&model.AuditRow{Index: s.index, Actor: *s.actor, Command: "restore_backup", Subject: "backup of " + s.result.CreatedAt.String()})
+	}
+}
+
+func (s *restoration) mergeAuditOfBackup() {
 	own := slices.Collect(s.own.Audit())
 	slices.Reverse(own)
 	rows := mergeAudit(own, s.audit)
 	if !s.supports(model.FeatureAuditClasses) {
 		rows = rows[max(0, len(rows)-MaxAuditRows):]
 	}
+	if s.own.Settings().Archive != nil { // the new numbers must follow those in the archives of both clusters
+		for _, row := range slices.Concat(own, s.audit) {
+			s.draft.firstAuditSeq = max(s.draft.firstAuditSeq, row.Seq+restoreGap)
+		}
+	}
 	for _, row := range rows {
 		next := *row
 		s.addAudit(&next)
-	}
-	if s.actor != nil {
-		s.addAudit(&model.AuditRow{Index: s.index, Actor: *s.actor, Command: "restore_backup", Subject: "backup of " + s.result.CreatedAt.String()})
 	}
 }
 

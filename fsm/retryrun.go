@@ -177,6 +177,7 @@ func reopen(c *change, r *model.Run, plan *retryPlan, at model.Time) {
 		r.RemovedAttempts, r.Gate = max(r.RemovedAttempts, removeOtherTasks(c, r.ID, spec)), spec.Gate().Name
 		setLastSuccess(c, r)
 	}
+	r.RetryWait += c.retryWait(r.StartedAt, r.EndedAt, at)
 	reactivate(c, r, at)
 	r.TasksDone, r.TasksFailed = r.TasksTotal, 0
 	for _, step := range plan.steps {
@@ -196,6 +197,9 @@ func reopen(c *change, r *model.Run, plan *retryPlan, at model.Time) {
 				markShards(c, rt, step.markedShards, at)
 			}
 			again := redone(c, rt, step.hangs-step.marked+step.renewals, step.action != model.RetryContinues)
+			if again.StartedAt != 0 {
+				again.TookOffset = rt.TookOffset - c.retryWait(rt.StartedAt, rt.EndedAt, at)
+			}
 			if plan.updates { // shards that have succeeded show that the condition was met
 				continuesCalls := step.task.CallsPerShard() && again.Again == againRest && !again.Placeholder
 				again.Decided, again.UpdateChild = again.Done > 0 || continuesCalls, again.Child != "" || continuesCalls

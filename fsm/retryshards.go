@@ -105,9 +105,11 @@ func retryEnded(c *change, run *model.Run, old *model.RunTask, chosen []int, at 
 			return err
 		}
 		r.Retries++
+		r.RetryWait += c.retryWait(r.StartedAt, r.EndedAt, at)
 		reactivate(c, &r, at)
 	}
 	rt := *old
+	rt.TookOffset -= c.retryWait(rt.StartedAt, rt.EndedAt, at)
 	rt.State, rt.Again, rt.Deferred, rt.Unmet, rt.EndedAt = model.TaskWaiting, againChosen, chosen, 0, 0
 	c.putTask(&rt)
 	r.TasksDone, r.TasksFailed = r.TasksDone-1, r.TasksFailed-1

@@ -296,7 +296,7 @@ func trimRuns(c *change, stats *model.JobStats, keep string) {
 				c.chargeReads(readsPerWrite)
 			}
 		} else if old.ID != keep {
-			removeFromHistory(c, stats, old)
+			removeFromHistory(c, stats, old, 0)
 		}
 	}
 	if c.supports(model.FeatureShardBudget) {
@@ -326,7 +326,7 @@ func dropSpared(c *change, stats *model.JobStats, spared int, keep string) int {
 			return 0 // so that the backlog does not skip its turn
 		}
 		if old.ID != keep && old.State != model.RunSucceeded && c.neededByCaller(old) {
-			removeFromHistory(c, stats, old)
+			removeFromHistory(c, stats, old, 0)
 			spared--
 		}
 	}

@@ -101,6 +101,9 @@ func jobCases() []scaleCase {
 			s.must(model.OpStartRun, StartRun{At: s.now, ID: "x", Job: key("a"), RetryOf: numberedName("r", 0)})
 			s.endAll(model.AttemptSucceeded)
 		})},
+		{op: model.OpEraseHistory, name: "runs", command: fixed(EraseHistory{At: later, Job: key("a")}), state: longHistory.then(func(s *scaledLab) {
+			s.must(model.OpNameCluster, NameCluster{Cluster: "c"})
+		})},
 		{op: model.OpPruneHistory, name: "ledger", state: longLedger, command: prune, repeat: true},
 		{op: model.OpPruneHistory, name: "largest run", state: failedRun, command: fixed(PruneHistory{At: later.Add(30 * model.Day), Jobs: []model.JobKey{key("a")}})},
 		{op: model.OpQueueBackfills, name: "full queue", state: queuedBackfills, indivisible: boundedInput, command: func(s *scaledLab) any {

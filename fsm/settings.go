@@ -43,6 +43,7 @@ func applyNameCluster(c *change, cmd *NameCluster) (any, error) {
 	s := *c.Settings()
 	if s.Cluster == "" {
 		s.Cluster = cmd.Cluster
+		beginArchive(&s, c.index)
 		c.putSettings(&s)
 	}
 	return s.Cluster, nil

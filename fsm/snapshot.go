@@ -86,10 +86,15 @@ var rowTypes = []rowType{
 type snapshot struct {
 	view *View
 	base uint64
+	// archiver may be nil.
+	archiver Archiver
 }
 
 // Persist writes the snapshot. It runs beside Apply.
 func (s *snapshot) Persist(sink raft.SnapshotSink) error {
+	if s.archiver != nil {
+		s.archiver.Sync()
+	}
 	w := bufio.NewWriterSize(sink, 1<<16)
 	err := writeState(w, s.view, snapshotHeader{snapshotVersion, s.view.index, s.base})
 	if err == nil {

@@ -30,6 +30,8 @@ type Store struct {
 	advanced atomic.Pointer[chan struct{}]
 	// stall is the function that StallApply has set, or nil.
 	stall atomic.Pointer[func()]
+	// archiver may be nil.
+	archiver Archiver
 }
 
 // state is one life of the database: a restore replaces it whole.
@@ -58,6 +60,8 @@ type state struct {
 	fires fireLoader
 	// abandoned is closed when a restore has replaced this state.
 	abandoned chan struct{}
+	// archiver is that of the store. It is nil while a restored backup is built.
+	archiver Archiver
 }
 
 // NewStore returns an empty store. fatal is called, from Apply and at most once,
@@ -152,18 +156,19 @@ func (st *state) abandon() {
 // Larger entries pin a view first. That is not done for every entry, because a view makes the commit copy tree nodes.
 const smallCommit = 256
 
-// commit puts the draft of the entry with that index into the database, and shows it to readers.
-func (st *state) commit(index uint64) { st.commitStalled(index, func() {}) }
+// commit puts the draft of the entry with that index into the database, and shows it to readers. It returns the records
+// that it has passed to the archiver, if there is one.
+func (st *state) commit(index uint64) []Record { return st.commitStalled(index, func() {}) }
 
 // commitStalled is commit, but calls stall before it writes the rows of a large entry.
-func (st *state) commitStalled(index uint64, stall func()) {
+func (st *state) commitStalled(index uint64, stall func()) []Record {
 	set := st.draft.written(tableSettings)
 	st.mu.Lock()
 	defer st.mu.Unlock()
 	if st.draft.EntryWrites() > smallCommit {
 		st.writePinned(index, stall)
 	} else {
-		st.draft.commit(st.db, func(before, after any) {
+		st.draft.commit(st.db, index, func(before, after any) {
 			st.cataloger.Update(before, after)
 			st.ring.record(index, before, after)
 		})
@@ -172,8 +177,12 @@ func (st *state) commitStalled(index uint64, stall func()) {
 	if set {
 		st.readSettings()
 	}
+	records := st.draft.records
+	st.draft.records = nil
+	st.archive(st.index.Load(), index, records)
 	st.index.Store(index)
 	st.ring.announce()
+	return records
 }
 
 // writePinned writes the draft to the database while readers get the state before it. The caller holds st.mu, which is
@@ -186,7 +195,7 @@ func (st *state) writePinned(index uint64, stall func()) {
 		st.pinned = nil
 	}()
 	stall()
-	st.draft.commit(st.db, func(before, after any) {
+	st.draft.commit(st.db, index, func(before, after any) {
 		st.cataloger.Update(before, after)
 		st.mu.Lock()
 		defer st.mu.Unlock()
@@ -307,11 +316,13 @@ func execute(c *change, command []byte) (any, error) {
 		return nil, err
 	}
 	c.actor = e.actor
+	earlierRecords := len(c.draft.records)
 	value, err := d.apply(c, e.body)
 	finishHolds(c)
 	c.chargeEntry(e.op)
 	if err != nil {
 		c.draft.Drop()
+		c.draft.records = c.draft.records[:earlierRecords]
 		return nil, err
 	}
 	c.draft.Keep()
@@ -338,7 +349,7 @@ func (s *Store) Snapshot() (raft.FSMSnapshot, error) {
 		return nil, s.fault
 	}
 	st := s.state.Load()
-	return &snapshot{st.view(), st.base}, nil
+	return &snapshot{st.view(), st.base, s.archiver}, nil
 }
 
 // Restore replaces the whole state. Readers of the old one are woken.
@@ -349,6 +360,7 @@ func (s *Store) Restore(r io.ReadCloser) error {
 		return fmt.Errorf("restoring a snapshot: %w", err)
 	}
 	st.ring.restartAfter(st.index.Load())
+	st.archiver = s.archiver
 	old := s.state.Swap(st)
 	old.abandon()
 	s.announceAdvance()

@@ -98,6 +98,7 @@ func startTriggered(c *change, job *model.Job, at model.Time) {
 		}
 		id := followRunID(job.Key(), c.index, m.Node+" "+m.Trigger+" "+m.RunID, at)
 		run := c.newRun(job, spec, model.Origin{Trigger: m.Kind(), Node: m.Node}, id, at)
+		c.setStarter(run, "node "+c.NodeName(m.Node))
 		if admitEventRun(c, run) != nil {
 			return
 		}

@@ -46,6 +46,11 @@ func NewWriter() *Writer {
 	return &Writer{draft: Catalog{jobs: newTree(lessJob), pages: newTree(lessPage), runs: newTree(lessRun)}, fresh: map[model.JobKey]*Job{}}
 }
 
+// Fork returns, in constant time, the writer of a copy of a catalog. Any goroutine may call it.
+func Fork(c *Catalog) *Writer {
+	return &Writer{draft: Catalog{jobs: fork(c.jobs), pages: fork(c.pages), runs: fork(c.runs)}, fresh: map[model.JobKey]*Job{}}
+}
+
 // Publish returns the catalog as it is now, in constant time.
 func (w *Writer) Publish() *Catalog {
 	if w.published == nil {

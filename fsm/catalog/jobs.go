@@ -53,6 +53,14 @@ func (j *Job) Sums() *model.Sums {
 	return j.Stats.Sums
 }
 
+// OtherSums returns the counts of the removed runs that no schedule started, or nil if there are none.
+func (j *Job) OtherSums() *model.Sums {
+	if j.Stats == nil {
+		return nil
+	}
+	return j.Stats.OtherSums
+}
+
 // CompareKeys orders jobs by namespace and name.
 func CompareKeys(a, b model.JobKey) int {
 	if a.Namespace != b.Namespace {
@@ -125,6 +133,12 @@ func (c *Catalog) Jobs(s model.Selector, after model.JobKey) iter.Seq[*Job] {
 			return !c.shows(j.Key.Namespace) || !j.matches(&s) || j.Key == after || yield(j)
 		})
 	}
+}
+
+// Selects reports whether a selector chooses a job that has no labels.
+func Selects(s model.Selector, key model.JobKey) bool {
+	s.Text = strings.ToLower(s.Text)
+	return (s.Namespace == "" || s.Namespace == key.Namespace) && (&Job{Key: key, Deleted: &model.DeletedJob{}}).matches(&s)
 }
 
 func (j *Job) matches(s *model.Selector) bool {

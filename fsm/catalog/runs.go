@@ -96,6 +96,10 @@ type RunQuery struct {
 	Node string
 	// Reason is the kind of the cause of its wait or its failure, or a part of their texts or of its reason.
 	Reason string
+	// StartedBy is who or what has started the run. It need not say that a name is unverified.
+	StartedBy string
+	// Params holds values that the run's parameters must have, as people see them.
+	Params map[string]string
 	// After is the last run of the page before. Only CreateIndex and ID count.
 	After *model.Run
 }
@@ -115,7 +119,17 @@ func (q *RunQuery) matches(r Run, node uint64) bool {
 		(len(q.Triggers) == 0 || slices.Contains(q.Triggers, r.Trigger())) &&
 		(q.Node == "" || r.nodes&node != 0 && slices.Contains(r.Row.Nodes, q.Node)) &&
 		(q.Reason == "" || r.explained && q.explains(r.Row)) &&
+		(q.StartedBy == "" && len(q.Params) == 0 || q.wasRequestedAs(r.Row)) &&
 		(q.After == nil || r.created < q.After.CreateIndex || CompareRuns(q.After, r.Row) < 0)
+}
+
+func (q *RunQuery) wasRequestedAs(r *model.Run) bool {
+	for name, want := range q.Params {
+		if value, ok := r.Params[name]; !ok || value != want {
+			return false
+		}
+	}
+	return q.StartedBy == "" || q.StartedBy == r.StartedBy || q.StartedBy == r.StarterName()
 }
 
 func (q *RunQuery) explains(r *model.Run) bool {

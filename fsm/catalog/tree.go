@@ -31,6 +31,12 @@ func newTree[E any](less func(a, b E) bool) tree[E] {
 // clone copies a tree in constant time.
 func clone[E any](t tree[E]) tree[E] { return t.(*btree.BTreeG[E]).Copy() }
 
+// fork is like clone, for a tree that other goroutines read. Copy writes to its receiver.
+func fork[E any](t tree[E]) tree[E] {
+	own := *t.(*btree.BTreeG[E])
+	return own.Copy()
+}
+
 func compact[E any](t tree[E], less func(a, b E) bool) tree[E] {
 	full := newTree(less)
 	for entry := range memstore.Interleaved(t.Items()) {

@@ -116,6 +116,18 @@ func (db *DB) Snapshot() *Snapshot {
 // Abandon wakes every watch, now and later: another DB has taken the place of this one.
 func (db *DB) Abandon() { db.published.history.abandon() }
 
+// Fork returns, in constant time, a database that begins with the rows of the snapshot. Its writes change no other
+// database. Any goroutine may call it.
+func (s *Snapshot) Fork() *DB {
+	db := New(len(s.trees))
+	for i, shared := range s.trees {
+		own := *shared // Copy writes to its receiver
+		db.draft.trees[i], db.stale[i] = own.Copy(), true
+	}
+	db.draft.commit++
+	return db
+}
+
 // Get returns the row of a key, or nil.
 func (s *Snapshot) Get(i Index, key []byte) any {
 	row, _ := s.trees[i].Get(Frozen(key))

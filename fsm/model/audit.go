@@ -15,6 +15,8 @@ type AuditRow struct {
 	Subject string `codec:"su,omitempty" json:"subject,omitempty"`
 	// Namespaces lists the namespaces that the change affected, separated by commas. "*" means all. It is absent for a change to the cluster itself.
 	Namespaces string `codec:"ns,omitempty" json:"namespaces,omitempty"`
+	// Archived is true if the entry was read from the archive.
+	Archived bool `codec:"-" json:"archived,omitempty"`
 }
 
 // Actor identifies who requested a change. Changes that the scheduler makes by itself have no actor.
@@ -41,13 +43,16 @@ const (
 	ActorAnonymous = "anonymous"
 )
 
+// Unverified follows the name of an actor that has supplied the name itself.
+const Unverified = " (unverified)"
+
 // String returns the actor's name for use in a sentence, or "" if the actor is nil.
 func (a *Actor) String() string {
 	switch {
 	case a == nil:
 		return ""
 	case a.Claimed && a.Name != "":
-		return a.Name + " (unverified)"
+		return a.Name + Unverified
 	case a.Name == "" && a.Kind == ActorKeyFile:
 		return "a holder of the key file"
 	}

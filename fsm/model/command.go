@@ -121,6 +121,7 @@ const (
 
 	OpNoteClockRestart Opcode = 300 // a leader, before it takes cluster time from wall clocks
 	OpClaimAttempts    Opcode = 301 // nodes, through the leader
+	OpEraseHistory     Opcode = 302 // rota erase
 )
 
 // MaxCommandBytes is the maximum size of one log entry. A follower must be able to receive that much within an election

@@ -19,6 +19,8 @@ type Defaults struct {
 	// StopAfter is the default stop_after of the tasks that start a process or a container, unless they have
 	// on_node_loss = "wait".
 	StopAfter Duration `codec:"sa,omitempty" json:"stop_after,omitempty"`
+	// History holds the default limits of the jobs' history. A job's own history block overrides them one by one.
+	History History `codec:"h,omitempty" json:"history,omitzero"`
 	// Notify lists the default notify blocks for jobs that have none outside their tasks.
 	Notify []Notify `codec:"n,omitempty" json:"notify,omitempty"`
 }
@@ -33,12 +35,13 @@ type NamespaceDefaults struct {
 
 // Empty reports whether no default is set.
 func (d *Defaults) Empty() bool {
-	return d.Timezone == "" && d.User == "" && d.Overlap == "" && d.Retry == Retry{} && d.StopAfter == 0 && len(d.Notify) == 0
+	return d.Timezone == "" && d.User == "" && d.Overlap == "" && d.Retry == Retry{} && d.StopAfter == 0 && d.History == History{} && len(d.Notify) == 0
 }
 
 // Fill sets the job's unset fields to the defaults. It does not modify the job's existing slices, which may be shared.
 func (d *Defaults) Fill(s *JobSpec) {
 	s.Schedules, s.Tasks = slices.Clone(s.Schedules), slices.Clone(s.Tasks)
+	s.History = s.History.Or(d.History)
 	// A policy of the job would come before those of its schedules, for runs that none of them starts.
 	if !slices.ContainsFunc(s.Schedules, func(own Schedule) bool { return own.Overlap != "" }) {
 		s.RunOverlap = cmp.Or(s.RunOverlap, d.Overlap)

@@ -419,4 +419,9 @@ const (
 	// FeaturePackedOutput lets nodes store output in a form that earlier versions can neither read nor remove. Until the
 	// cluster supports it, an upgrade may still be reverted.
 	FeaturePackedOutput Feature = 10
+	// FeatureArchive passes the runs, outcomes and audit rows that leave memory to the archive. It allows archive in a
+	// history block, and a history block in defaults.
+	FeatureArchive Feature = 10
+	// FeatureRunStarters records who has started and approved a run, and for how long it was ended before a retry.
+	FeatureRunStarters Feature = 10
 )

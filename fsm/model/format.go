@@ -51,6 +51,7 @@ var specFeatures = []struct {
 	name    string // the part in the terms of a job file, for errors
 	usedBy  func(*JobSpec) bool
 }{
+	{FeatureArchive, "archive in the history block", func(s *JobSpec) bool { return s.History.Archive != nil }},
 	{FeatureScheduleParams, "params in a schedule", (*JobSpec).HasScheduleParams},
 	{FeatureOverlapBy, "overlap_by", func(s *JobSpec) bool { return len(s.OverlapBy) > 0 }},
 	{FeatureLastSuccess, LastSuccessReference, (*JobSpec).ReadsLastSuccess},

@@ -4,13 +4,31 @@ import "cmp"
 
 // History limits how much of a job's history is kept.
 type History struct {
-	// Runs is the number of ended runs to keep, at most 10,000. Defaults to 100.
+	// Runs is the number of ended runs to keep in memory, at most 10,000. Defaults to 100.
 	Runs int `codec:"r,omitempty" json:"runs,omitempty"`
-	// Age is the maximum time for which ended runs are kept. By default, the newest five runs are kept regardless of
-	// their age, and the others for 7 days.
+	// Age is the maximum time for which ended runs can be read, from memory or from the archive. By default, runs stay in
+	// memory for 7 days, the newest five stay regardless of their age, and the archive has no limit for the job.
 	Age Duration `codec:"a,omitempty" json:"age,omitempty"`
-	// Outcomes is the time for which the outcomes of scheduled times are kept, if they should outlive the runs.
+	// Outcomes is the time for which the outcomes of scheduled times are kept in memory, if they should outlive the runs.
 	Outcomes Duration `codec:"o,omitempty" json:"outcomes,omitempty"`
+	// Archive is false if the job's runs and outcomes are discarded when they leave memory. Defaults to true.
+	Archive *bool `codec:"ar,omitempty" json:"archive,omitempty"`
+}
+
+// Or returns the limits with each unset value taken from defaults.
+func (h History) Or(defaults History) History {
+	return History{cmp.Or(h.Runs, defaults.Runs), cmp.Or(h.Age, defaults.Age), cmp.Or(h.Outcomes, defaults.Outcomes), cmp.Or(h.Archive, defaults.Archive)}
+}
+
+// IsArchived reports whether runs and outcomes go to the archive when they leave memory.
+func (h History) IsArchived() bool { return h.Archive == nil || *h.Archive }
+
+// OutcomeAge returns the maximum age of an archived outcome, or 0 if the job has no limit. Age is the one of a run.
+func (h History) OutcomeAge() Duration {
+	if h.Age == 0 {
+		return 0
+	}
+	return max(h.Age, h.Outcomes)
 }
 
 // Limits of a job's history.
@@ -126,6 +144,10 @@ type JobStats struct {
 	Removed []RemovedRuns `codec:"rm,omitempty" json:"-"`
 	// BackfillsRemovedUntil is the latest time at which a backfill request that is no longer stored was made or ended.
 	BackfillsRemovedUntil Time `codec:"br,omitempty" json:"-"`
+	// DiscardedUntil is the latest time of a run or an outcome that has left memory without going to the archive.
+	DiscardedUntil Time `codec:"du,omitempty" json:"-"`
+	// OtherSums counts the removed runs that no schedule started, as Sums counts the removed outcomes.
+	OtherSums *Sums `codec:"os,omitempty" json:"-"`
 }
 
 // RemovedRuns describes the runs of one job, state and trigger that have been removed from the history.

@@ -28,13 +28,16 @@ const (
 	NodeErrorFence = "fence"
 	// NodeErrorGossip means that a server's gossip does not reach other servers, although they are running.
 	NodeErrorGossip = "gossip"
+	// NodeErrorArchiveGap means that a server lacks archived records, and no other server could supply them. Unlike the
+	// other kinds, it is only a warning.
+	NodeErrorArchiveGap = "archive_gap"
 )
 
 // NodeErrorKinds returns the kinds of lasting errors, except for [ProblemUpgrade], which other problems have too.
 func NodeErrorKinds() []string {
 	return []string{
 		NodeErrorPathTrigger, NodeErrorBootTrigger, NodeErrorReload, NodeErrorSchedule, NodeErrorCallRefused, NodeErrorWorkerRefused,
-		NodeErrorSnapshot, NodeErrorSetting, NodeErrorKeyFile, NodeErrorStorage, NodeErrorFence, NodeErrorGossip,
+		NodeErrorSnapshot, NodeErrorSetting, NodeErrorKeyFile, NodeErrorStorage, NodeErrorFence, NodeErrorGossip, NodeErrorArchiveGap,
 	}
 }
 

@@ -1,6 +1,9 @@
 package model
 
-import "cmp"
+import (
+	"cmp"
+	"strings"
+)
 
 // RunState is the state of a run.
 type RunState string
@@ -209,6 +212,37 @@ type Run struct {
 	LastSuccess Time `codec:"ls,omitempty" json:"last_success,omitzero"`
 	// ReadsLastSuccess is set if LastSuccess has been determined, even if it is empty.
 	ReadsLastSuccess bool `codec:"rl,omitempty" json:"-"`
+	// StartedBy identifies who or what started the run: a person, a token, "job NAME" or "node NAME". It is omitted if the
+	// job's own schedule or repeat trigger did, and for runs from before log format 10.
+	StartedBy string `codec:"sb,omitempty" json:"started_by,omitempty"`
+	// ApprovedBy lists the first 16 people and tokens that have approved a task of the run.
+	ApprovedBy []string `codec:"ab,omitempty" json:"approved_by,omitempty"`
+	// RetryWait is the total time between the ends of the run and its retries.
+	RetryWait Duration `codec:"rw,omitempty" json:"retry_wait,omitempty"`
+	// Archived is true if the run was read from the archive. Such a run cannot be retried.
+	Archived bool `codec:"-" json:"archived,omitempty"`
+}
+
+// StarterName returns StartedBy without the note that the name is unverified. If the job has started the run by itself,
+// it returns the trigger.
+func (r *Run) StarterName() string {
+	if r.StartedBy == "" && (r.Trigger == TriggerSchedule || r.Trigger == TriggerRepeat) {
+		return r.Trigger
+	}
+	return strings.TrimSuffix(r.StartedBy, Unverified)
+}
+
+// MaxRunApprovers is the maximum number of approvers that a run lists.
+const MaxRunApprovers = 16
+
+// Took returns the duration of an ended run without its RetryWait. ok is false if it never started.
+func (r *Run) Took() (took Duration, ok bool) { return activeTime(r.StartedAt, r.EndedAt, r.RetryWait) }
+
+func activeTime(started, ended Time, retryWait Duration) (took Duration, ok bool) {
+	if started == 0 || ended == 0 {
+		return 0, false
+	}
+	return max(Duration(ended-started)-retryWait, 0), true
 }
 
 // Delayed reports whether the run was requested for a later time that has not come yet.

@@ -107,6 +107,14 @@ type RunTask struct {
 	ResultRelays Relay `codec:"rr,omitempty" json:"-"`
 	// ThrottledIn is the namespace of the run if the shard budget has kept the task from creating its next shard.
 	ThrottledIn string `codec:"th,omitempty" json:"-"`
+	// TookOffset corrects the time from StartedAt to EndedAt after a retry that has kept some shards. It subtracts the time
+	// for which the task stood failed, and adds the time by which StartedAt has moved.
+	TookOffset Duration `codec:"tk,omitempty" json:"-"`
+}
+
+// Took returns the duration of an ended task without the time for which it stood failed. ok is false if it never started.
+func (t *RunTask) Took() (took Duration, ok bool) {
+	return activeTime(t.StartedAt, t.EndedAt, -t.TookOffset)
 }
 
 // Throttled reports whether the task waits for the shard budget of its namespace before it creates further shards.

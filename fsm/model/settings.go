@@ -43,6 +43,8 @@ type Settings struct {
 	ClockRestarts uint32 `codec:"cr,omitempty" json:"-"`
 	// Losses is nil until the cluster has lost history that no job records.
 	Losses *HistoryLosses `codec:"hl,omitempty" json:"-"`
+	// Archive is nil until the cluster has a UUID and supports FeatureArchive.
+	Archive *Archive `codec:"ar,omitempty" json:"-"`
 }
 
 // To add a setting of the cluster, check its bounds in ValidateLogged. In transport/httpapi/internal/cluster, refuse it

@@ -101,6 +101,16 @@ func (s *Sums) With(f *Fire) *Sums {
 	return &next
 }
 
+// Class returns the class of the outcome that would stand for the run.
+func (r *Run) Class() Class { return r.asFire().Class() }
+
+func (r *Run) asFire() *Fire {
+	return &Fire{ScheduledAt: r.DueAt(), Outcome: OutcomeRan, Result: r.State}
+}
+
+// WithRun returns the sums with an ended run added.
+func (s *Sums) WithRun(r *Run) *Sums { return s.With(r.asFire()) }
+
 func (s *Sums) add(day int32, class Class, n int) {
 	if n == 0 {
 		return

@@ -82,6 +82,11 @@ func (e *Executor) Output(ctx context.Context, ref model.AttemptRef, stream stri
 	if err != nil {
 		return nil, err
 	}
+	return e.OutputIn(ctx, files, ref, stream, follow, tail)
+}
+
+// OutputIn is like Output for the files that Stored or StoredOfRun has returned.
+func (e *Executor) OutputIn(ctx context.Context, files proc.Logs, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
 	streams := []proc.Stream{proc.Stdout, proc.Stderr}
 	switch stream {
 	case "stdout":

@@ -15,6 +15,7 @@ func (p *printer) defaults(d *model.Defaults) {
 		p.Text("overlap", d.Overlap)
 		p.duration("stop_after", d.StopAfter)
 		p.retry(d.Retry)
+		p.history(d.History)
 		for i := range d.Notify {
 			p.notify(&d.Notify[i])
 		}

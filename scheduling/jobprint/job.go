@@ -33,13 +33,21 @@ func (p *printer) job(s *model.JobSpec) {
 			p.Number("after_failures", r.AfterFailures)
 		})
 	}
-	if s.History != (model.History{}) {
-		p.Block("history", func() {
-			p.Number("runs", s.History.Runs)
-			p.duration("age", s.History.Age)
-			p.duration("outcomes", s.History.Outcomes)
-		})
+	p.history(s.History)
+}
+
+func (p *printer) history(h model.History) {
+	if h == (model.History{}) {
+		return
 	}
+	p.Block("history", func() {
+		p.Number("runs", h.Runs)
+		p.duration("age", h.Age)
+		p.duration("outcomes", h.Outcomes)
+		if h.Archive != nil {
+			p.Set("archive", strconv.FormatBool(*h.Archive))
+		}
+	})
 }
 
 func (p *printer) jobAttributes(s *model.JobSpec) {

@@ -16,7 +16,7 @@ const (
 
 var defaultsSchema = &hcl.BodySchema{
 	Attributes: []hcl.AttributeSchema{{Name: "timezone"}, {Name: "user"}, {Name: "overlap"}, {Name: "stop_after"}},
-	Blocks:     []hcl.BlockHeaderSchema{{Type: "retry"}, {Type: "notify", LabelNames: []string{"kind"}}},
+	Blocks:     []hcl.BlockHeaderSchema{{Type: "retry"}, {Type: "history"}, {Type: "notify", LabelNames: []string{"kind"}}},
 }
 
 var namespaceSchema = &hcl.BodySchema{Blocks: []hcl.BlockHeaderSchema{{Type: defaultsBlock}}}
@@ -58,12 +58,15 @@ func decodeDefaults(parent *fields, block *hcl.Block) (_ model.Defaults, ok bool
 	d := model.Defaults{Timezone: f.text("timezone"), User: f.text("user"), Overlap: f.word("overlap"), StopAfter: f.duration("stop_after")}
 	owners := map[string]*fields{}
 	for _, inner := range f.blocks {
-		switch first := owners["retry"]; {
+		switch first := owners[inner.Type]; {
 		case inner.Type == "notify":
 			n, at := decodeNotify(f, inner)
 			owners[notifyPath(len(d.Notify))], d.Notify = at, append(d.Notify, n)
 		case first != nil:
-			f.errorAt("", inner.DefRange, "Duplicate retry block", "Defaults have at most one retry block. The first is at %s.", place(first.header))
+			f.errorAt("", inner.DefRange, "Duplicate "+inner.Type+" block", "Defaults have at most one %s block. The first is at %s.", inner.Type, place(first.header))
+		case inner.Type == "history":
+			owners["history"] = f.child(inner, historySchema)
+			d.History = owners["history"].historyLimits()
 		default:
 			owners["retry"] = f.child(inner, retrySchema)
 			d.Retry = owners["retry"].retryPolicy()
@@ -105,7 +108,7 @@ func (d *decoder) addDefaults(row model.NamespaceDefaults, at hcl.Range) {
 
 // inheritedBy returns the defaults that would make of a job, as written, the one that is stored, if any can.
 func inheritedBy(written, stored *model.JobSpec) *model.Defaults {
-	d := &model.Defaults{Overlap: stored.RunOverlap, Notify: stored.NotifyOf(false)}
+	d := &model.Defaults{Overlap: stored.RunOverlap, History: stored.History, Notify: stored.NotifyOf(false)}
 	if written.AfterTimezone == "" {
 		d.Timezone = stored.AfterTimezone
 	}

@@ -26,7 +26,7 @@ var jobSchema = &hcl.BodySchema{
 }
 
 var historySchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{{Name: "runs"}, {Name: "age"}, {Name: "outcomes"}},
+	Attributes: []hcl.AttributeSchema{{Name: "runs"}, {Name: "age"}, {Name: "outcomes"}, {Name: "archive"}},
 }
 
 // jobBlock is a job while it is read: the spec, and where its parts stand.
@@ -135,10 +135,14 @@ func (j *jobBlock) decodeHistory(block *hcl.Block) {
 	if history == nil {
 		return
 	}
-	j.history = history
-	j.spec.History = model.History{
-		Runs:     int(j.history.count("runs", model.MaxHistoryRuns)),
-		Age:      j.history.duration("age"),
-		Outcomes: j.history.duration("outcomes"),
+	j.history, j.spec.History = history, history.historyLimits()
+}
+
+// historyLimits reads a history block.
+func (f *fields) historyLimits() model.History {
+	h := model.History{Runs: int(f.count("runs", model.MaxHistoryRuns)), Age: f.duration("age"), Outcomes: f.duration("outcomes")}
+	if f.has("archive") {
+		h.Archive = new(f.flag("archive"))
 	}
+	return h
 }

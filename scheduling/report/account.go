@@ -2,7 +2,6 @@ package report
 
 import (
 	"cmp"
-	"iter"
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -72,16 +71,23 @@ func (s *State) Account(jobs model.Selector, r model.Range) api.Account {
 		}
 	}
 	c.add(class, plain)
+	var others api.RunCounts
+	for run := range s.Catalog().Runs(catalog.RunQuery{Jobs: jobs, Range: a.Range, Triggers: unscheduled, SkipDelayed: true}) {
+		others.Add(run.State(), 1)
+	}
+	removed := s.newRemovedCounter(a.Range)
 	behind, budget, unaccounted := s.behind(), checkBudget, 0
 	for _, j := range chosen {
 		a.Jobs++
-		j.Sums().Count(a.From, a.To, c.add)
+		removed.add(j, c, &others)
 		if cost := costOf(j); cost <= budget || behind[j.ID] {
 			n, _ := s.unaccounted(j, a.Range)
 			unaccounted, budget, a.Checked = unaccounted+n, budget-cost, a.Checked+1
 		}
 	}
-	a.Tally, a.Incomplete = c.tally(unaccounted), s.missingTotals(jobs, a.Range)
+	unread := removed.finish()
+	a.Tally, a.Incomplete = c.tally(unaccounted), cmp.Or(unread, s.missingTotals(jobs, a.Range))
+	a.OtherRuns = others
 	return a
 }
 
@@ -94,16 +100,23 @@ func (s *State) JobAccounts(jobs model.Selector, r model.Range, after model.JobK
 			return all, true
 		}
 		budget -= costOf(j)
-		c := counts{}
-		j.Sums().Count(r.From, r.To, c.add)
+		c, others, removed := counts{}, api.RunCounts{}, s.newRemovedCounter(r)
+		removed.add(j, c, &others)
+		unread := removed.finish()
+		for run := range s.Runs(j.Key) {
+			if run.Trigger != model.TriggerSchedule && !run.Delayed() && r.Has(run.DueAt()) {
+				others.Add(run.State, 1)
+			}
+		}
 		for f := range s.rows(j.Key, r) {
 			s.countRow(c, f, r)
 		}
 		unaccounted, since := s.unaccounted(j, r)
 		all = append(all, api.JobAccount{
 			JobKey: j.Key, Deleted: j.Row == nil, Range: r, Tally: c.tally(unaccounted), FirstUnaccounted: since,
-			Incomplete: s.missingTotals(selectorOf(j.Key), r),
+			Incomplete: cmp.Or(unread, s.missingTotals(selectorOf(j.Key), r)),
 		})
+		all[len(all)-1].OtherRuns = others
 	}
 	return all, false
 }
@@ -128,26 +141,6 @@ func (s *State) behind() map[catalog.ID]bool {
 	return jobs
 }
 
-// countable ends a range now, and widens it where it would cut a day of which some job has only the sum.
-func (s *State) countable(jobs iter.Seq[*catalog.Job], asked model.Range) (r model.Range, widenedBy *model.JobKey) {
-	const day = model.Time(model.Day)
-	asked.To = min(asked.End(), s.Now)
-	r = asked
-	for j := range jobs {
-		sums := j.Sums()
-		if sums.Covers(r.From) && r.From != sums.From {
-			r.From -= r.From % day
-		}
-		if sums.Covers(r.To) && r.To != sums.From {
-			r.To = min((r.To+day-1)/day*day, s.Now)
-		}
-		if r != asked && widenedBy == nil {
-			widenedBy = &j.Key
-		}
-	}
-	return r, widenedBy
-}
-
 // unaccounted counts the times in a range that the kept versions of a job had due and that nothing stands for,
 // and returns the first. What lies between the first and the last time of its sums is taken as counted there.
 func (s *State) unaccounted(j *catalog.Job, r model.Range) (n int, first model.Time) {
@@ -155,7 +148,7 @@ func (s *State) unaccounted(j *catalog.Job, r model.Range) (n int, first model.T
 	parts := []model.Range{r}
 	if sums := j.Sums(); sums != nil {
 		parts = []model.Range{within(r, model.Range{To: sums.From}), within(r, model.Range{From: sums.Until + 1})}
-		if totalsRemovedUntil(j) != 0 {
+		if totalsRemovedUntil(sums) != 0 {
 			parts = parts[1:]
 		}
 	}

@@ -39,6 +39,7 @@ func (s *State) latest(j *catalog.Job, n int) (items []record) {
 
 // Grid returns the states of a job's tasks in its latest n due times and runs.
 func (s *State) Grid(j *catalog.Job, n int) api.Grid {
+	s = s.withLatest(j, n)
 	grid, places := api.Grid{Tasks: []string{}, Columns: []api.GridColumn{}}, map[string]int{}
 	placeOf := func(task string) int {
 		if _, known := places[task]; !known {

@@ -21,15 +21,72 @@ const reapplyWithin = 30 * model.Day
 
 // MissingRuns reports whether runs that match a query may be missing. It returns nil if none are.
 func (s *State) MissingRuns(q catalog.RunQuery) *api.Incomplete {
-	if len(q.States) > 0 && !slices.ContainsFunc(q.States, model.RunState.Ended) {
+	if !mayHaveEnded(q.States) {
 		return nil
 	}
-	return s.missing(q.Jobs, q.Range, func(j *catalog.Job) model.Time { return s.runsRemovedUntil(j, &q) })
+	removedUntil := func(j *catalog.Job) model.Time { return s.runsRemovedUntil(j, &q) }
+	if s.archiveHasReplacedRuns(q.Jobs) {
+		return s.explainLoss(s.missingBesidesRestore(q.Jobs, q.Range, removedUntil, 0))
+	}
+	return s.explainLoss(s.missing(q.Jobs, q.Range, removedUntil))
+}
+
+// mayHaveEnded reports whether a filter of states allows an ended run.
+func mayHaveEnded(states []model.RunState) bool {
+	return len(states) == 0 || slices.ContainsFunc(states, model.RunState.Ended)
+}
+
+// archiveHasReplacedRuns reports whether a backup was restored, and the archive has all the runs that this has removed.
+func (s *State) archiveHasReplacedRuns(jobs model.Selector) bool {
+	replacedFrom := max(s.losses().RestoredFrom, 1)
+	if s.losses().RestoredAt == 0 || s.archiveLostUntil() >= replacedFrom {
+		return false
+	}
+	for j := range s.Catalog().Jobs(jobs, model.JobKey{}) {
+		if runs, _ := s.lostUntil(j); runs >= replacedFrom || j.Version != nil && !j.Version.History().IsArchived() {
+			return false
+		}
+	}
+	return true
+}
+
+// archiveLostUntil returns the time up to which the archive may lack the records of any job, or 0.
+func (s *State) archiveLostUntil() model.Time {
+	if s.archived() == nil {
+		return math.MaxInt64
+	}
+	loss := s.archived().Loss()
+	return max(loss.Expired, loss.Gap, s.losses().Moved)
+}
+
+// lostUntil returns the times up to which the archive may lack runs and outcomes that a job has recorded as removed.
+func (s *State) lostUntil(j *catalog.Job) (runs, fires model.Time) {
+	lost := s.archiveLostUntil()
+	if s.archived() == nil {
+		return lost, lost
+	}
+	if j.Stats != nil {
+		lost = max(lost, j.Stats.DiscardedUntil)
+	}
+	runs, fires = s.archived().HiddenUntil(j.Key)
+	return max(runs, lost), max(fires, lost, s.losses().Unrecorded)
+}
+
+// explainLoss changes the reason for removed records if they may be missing only from this server's archive.
+func (s *State) explainLoss(missing *api.Incomplete) *api.Incomplete {
+	if missing == nil || missing.Reason != api.IncompleteRemoved || s.archived() == nil {
+		return missing
+	}
+	until := missing.CompleteFrom.Add(-model.Duration(time.Second))
+	if loss := s.archived().Loss(); loss.Gap >= until && loss.Expired < until {
+		missing.Reason = api.IncompleteGap
+	}
+	return missing
 }
 
 // MissingFires reports whether rows of the ledger that match a query may be missing. It returns nil if none are.
 func (s *State) MissingFires(q catalog.FireQuery) *api.Incomplete {
-	return s.missing(q.Jobs, q.Range, func(j *catalog.Job) model.Time { return firesRemovedUntil(j, &q) })
+	return s.explainLoss(s.missing(q.Jobs, q.Range, func(j *catalog.Job) model.Time { return s.firesRemovedUntil(j, &q) }))
 }
 
 // MissingBackfills reports whether backfill requests of a job may be missing. It returns nil if none are.
@@ -78,11 +135,11 @@ func (s *State) MissingScaleEvents() *api.Incomplete {
 // MissingAudit reports whether rows of the audit log since from may be missing. abbreviated is the time of the newest
 // row that a search could not check; see [fsm.IsAbbreviated]. It returns nil if none are missing.
 func (s *State) MissingAudit(from, abbreviated model.Time) *api.Incomplete {
-	removed, restored := fsm.AuditRemovedUntil(s.View), s.losses().Moved
+	removed, restored := min(fsm.AuditRemovedUntil(s.View), max(s.archiveLostUntil(), s.losses().Unrecorded)), s.losses().Moved
 	if abbreviated > max(removed, restored) {
 		return missingUntil(abbreviated, from, api.IncompleteAbbreviated)
 	}
-	return missingRows(from, removed, restored)
+	return s.explainLoss(missingRows(from, removed, restored))
 }
 
 // missingRows reports the later of two losses of a list that begins at from.
@@ -105,17 +162,33 @@ func missingUntil(until, from model.Time, reason string) *api.Incomplete {
 
 // missingItems is like MissingRuns for the fires of a range, together with the runs that have no fire.
 func (s *State) missingItems(jobs model.Selector, r model.Range) *api.Incomplete {
-	return s.missing(jobs, r, func(j *catalog.Job) model.Time { return s.itemsRemovedUntil(j, r) })
+	return s.explainLoss(s.missing(jobs, r, func(j *catalog.Job) model.Time { return s.itemsRemovedUntil(j, r) }))
 }
 
 // missingTotals is like MissingFires for a count, which also has the daily totals of removed rows.
 func (s *State) missingTotals(jobs model.Selector, r model.Range) *api.Incomplete {
-	return s.missing(jobs, r, totalsRemovedUntil)
+	return s.missing(jobs, r, func(j *catalog.Job) model.Time {
+		until := max(totalsRemovedUntil(j.Sums()), totalsRemovedUntil(j.OtherSums()))
+		if j.Version != nil && len(j.Version.Outline().Schedules.Decode()) == 0 { // it has nothing but runs to count
+			until = max(until, s.unrecordedUntil(j, r))
+		}
+		return until
+	})
 }
 
 // missing combines the losses of the selected jobs with those of the cluster. removedUntil returns the latest time of a
 // job's removed records, or 0.
 func (s *State) missing(jobs model.Selector, r model.Range, removedUntil func(*catalog.Job) model.Time) *api.Incomplete {
+	return s.missingBesidesRestore(jobs, r, removedUntil, s.restoredAt(s.namedJob(jobs), r))
+}
+
+// namedJob returns the job that a selector names, or nil.
+func (s *State) namedJob(jobs model.Selector) *catalog.Job {
+	return s.Catalog().Job(model.JobKey{Namespace: jobs.Namespace, Name: jobs.Name})
+}
+
+// missingBesidesRestore is like missing, given the time of a restore that has discarded records, or 0.
+func (s *State) missingBesidesRestore(jobs model.Selector, r model.Range, removedUntil func(*catalog.Job) model.Time, restored model.Time) *api.Incomplete {
 	var until model.Time
 	var last *catalog.Job
 	affected := 0
@@ -129,9 +202,8 @@ func (s *State) missing(jobs model.Selector, r model.Range, removedUntil func(*c
 			until, last = t, j
 		}
 	}
-	named := s.Catalog().Job(model.JobKey{Namespace: jobs.Namespace, Name: jobs.Name})
-	restored, forgotten := s.restoredAt(named, r), s.losses().Forgotten
-	if named != nil {
+	forgotten := s.losses().Forgotten
+	if s.namedJob(jobs) != nil {
 		forgotten = 0
 	}
 	if max(restored, forgotten) > until {
@@ -178,21 +250,34 @@ func (s *State) restoredAt(j *catalog.Job, r model.Range) model.Time {
 	return losses.RestoredAt
 }
 
-// runsRemovedUntil returns the latest end of a job's removed runs that may match a query, or 0.
+// runsRemovedUntil returns the latest end of a job's runs that may match a query, and are neither in memory nor in the
+// archive, or 0.
 func (s *State) runsRemovedUntil(j *catalog.Job, q *catalog.RunQuery) (until model.Time) {
 	if j.Stats == nil {
 		return 0
 	}
-	for _, removed := range j.Stats.Removed {
-		if removed.From < q.End() && allows(q.States, removed.State) && allows(q.Triggers, removed.Trigger) {
-			until = max(until, removed.Until)
+	if runsLeftUntil(j) >= max(q.From, 1) {
+		lost, _ := s.lostUntil(j)
+		for _, removed := range j.Stats.Removed {
+			if removed.From < q.End() && removed.From <= lost && allows(q.States, removed.State) && allows(q.Triggers, removed.Trigger) {
+				until = max(until, min(removed.Until, lost))
+			}
 		}
 	}
-	upgraded := s.losses().Unrecorded
-	if upgraded <= until || upgraded < q.From {
+	if s.losses().Unrecorded <= until {
 		return until
 	}
-	return max(until, min(s.estimateRemovedUntil(j, min(upgraded, q.End())), upgraded))
+	return max(until, s.unrecordedUntil(j, q.Range))
+}
+
+// unrecordedUntil estimates the latest end of a job's runs in a range that were removed before that was recorded, or
+// returns 0.
+func (s *State) unrecordedUntil(j *catalog.Job, r model.Range) model.Time {
+	upgraded := s.losses().Unrecorded
+	if j.Stats == nil || upgraded == 0 || upgraded < r.From {
+		return 0
+	}
+	return min(s.estimateRemovedUntil(j, min(upgraded, r.End())), upgraded)
 }
 
 // allows reports whether a filter is empty or includes a value.
@@ -234,21 +319,24 @@ func firstEnd(runs iter.Seq[*model.Run]) model.Time {
 	return 0
 }
 
-// firesRemovedUntil returns the latest time of a job's removed rows if some of them may match a query, and otherwise 0.
-func firesRemovedUntil(j *catalog.Job, q *catalog.FireQuery) model.Time {
+// firesRemovedUntil is like runsRemovedUntil for the rows of the ledger.
+func (s *State) firesRemovedUntil(j *catalog.Job, q *catalog.FireQuery) model.Time {
 	sums, matches := j.Sums(), false
+	if sums == nil {
+		return 0
+	}
+	_, lost := s.lostUntil(j)
 	sums.Count(q.From, q.End(), func(class model.Class, _ int) {
 		matches = matches || class != model.ClassHealed && (q.Class == nil || q.Class(class))
 	})
-	if matches {
-		return sums.Until
+	if matches && sums.From <= lost {
+		return min(sums.Until, lost)
 	}
-	return totalsRemovedUntil(j)
+	return min(totalsRemovedUntil(sums), lost)
 }
 
-// totalsRemovedUntil returns the time up to which a job's daily totals may have been removed, or 0.
-func totalsRemovedUntil(j *catalog.Job) model.Time {
-	sums := j.Sums()
+// totalsRemovedUntil returns the time up to which some daily totals may have been removed, or 0. sums may be nil.
+func totalsRemovedUntil(sums *model.Sums) model.Time {
 	if sums == nil || sums.From.Add(model.KeptSumDays*model.Day) > sums.Until {
 		return 0
 	}
@@ -260,5 +348,5 @@ var unscheduled = slices.DeleteFunc(model.Triggers(), func(trigger string) bool 
 
 // itemsRemovedUntil returns the latest time of a job's removed rows and removed runs without a row in a range, or 0.
 func (s *State) itemsRemovedUntil(j *catalog.Job, r model.Range) model.Time {
-	return max(firesRemovedUntil(j, &catalog.FireQuery{Range: r}), s.runsRemovedUntil(j, &catalog.RunQuery{Range: r, Triggers: unscheduled}))
+	return max(s.firesRemovedUntil(j, &catalog.FireQuery{Range: r}), s.runsRemovedUntil(j, &catalog.RunQuery{Range: r, Triggers: unscheduled}))
 }

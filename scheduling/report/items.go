@@ -7,6 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/ledger"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/archive"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -17,9 +18,20 @@ type item struct {
 	failed, skipped, many bool
 	// active is set for a run that is pending or running.
 	asPlanned, active bool
-	// fire is set unless run is.
+	// An item in memory has either fire or run.
 	fire ledger.Entry
 	run  *model.Run
+	// archived is set for an item of the archive. Once its row has been read, either loaded or run is set.
+	archived *archive.Entry
+	loaded   *model.Fire
+}
+
+// row returns the row of an item that is not a run.
+func (it item) row() *model.Fire {
+	if it.archived != nil {
+		return it.loaded
+	}
+	return it.fire.Row()
 }
 
 // items yields the runs that were active in a range. With fires, those stand for the runs that were due in it.
@@ -43,7 +55,8 @@ func (s *State) itemsAmong(rows iter.Seq[catalog.Fire], runs iter.Seq[catalog.Ru
 			asPlanned := model.SkipKindOf(f.Class.Reason()).Routine()
 			// A row of an old log format has no result even after its run has ended, so the run itself decides.
 			active := f.Class.Outcome() != model.OutcomeSkipped && f.Class.Result() == "" && s.RunActive(f.Entry.Row().RunID)
-			if !yield(item{f.Job, f.At, f.Class.Result() == model.RunFailed, f.Class.Outcome() == model.OutcomeSkipped, f.Many, asPlanned, active, f.Entry, nil}) {
+			failed, skipped := f.Class.Result() == model.RunFailed, f.Class.Outcome() == model.OutcomeSkipped
+			if !yield(item{job: f.Job, due: f.At, failed: failed, skipped: skipped, many: f.Many, asPlanned: asPlanned, active: active, fire: f.Entry}) {
 				return
 			}
 		}
@@ -60,7 +73,10 @@ func (s *State) itemsAmong(rows iter.Seq[catalog.Fire], runs iter.Seq[catalog.Ru
 }
 
 func (it item) jobKey() model.JobKey {
-	if it.run == nil {
+	switch {
+	case it.archived != nil:
+		return it.archived.Job
+	case it.run == nil:
 		return it.fire.JobKey()
 	}
 	return it.run.JobKey()
@@ -77,7 +93,7 @@ func (it item) record() record {
 	if it.run != nil {
 		return record{due: it.due, run: it.run}
 	}
-	return record{due: it.due, fire: it.fire.Row()}
+	return record{due: it.due, fire: it.row()}
 }
 
 // describe returns what is shown of a record.
@@ -104,7 +120,7 @@ func (it item) countIn(bins *api.Bins, r model.Range) {
 		it.add(bins, int(first), 1)
 		return
 	}
-	f := it.fire.Row()
+	f := it.row()
 	step := max((f.Last()-f.ScheduledAt)/model.Time(max(f.Times()-1, 1)), 1)
 	before := func(t model.Time) int { return min(int(max(t-f.ScheduledAt+step-1, 0)/step), f.Times()) }
 	for i := first; i <= (min(f.Last(), r.To-1)-r.From)/width; i++ {

@@ -7,6 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/archive"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -26,11 +27,14 @@ type State struct {
 	ProblemsOf func(model.JobKey) []api.Problem
 	// NoLeaderSince is unset while the answering node knows a leader.
 	NoLeaderSince model.Time
+	// Archive has the records that have left memory. It may be nil.
+	Archive *archive.Archive
 	// Language is "zh" for explanations in Simplified Chinese. Any other value means English.
 	Language string
 
 	timetables  cronspec.Cache
 	knownLosses *model.HistoryLosses
+	reader      *archive.Reader
 }
 
 // Known returns a job, which may be deleted. The error wraps model.ErrNotFound.

@@ -40,10 +40,13 @@ func (s *State) Summary(jobs model.Selector, window model.Duration) api.Summary 
 	for _, j := range troubled[:min(len(troubled), maxAttention)] {
 		sum.Attention = append(sum.Attention, s.WhyJob(j, time.UTC))
 	}
-	sum.Bins, sum.Incomplete = newBins(summaryBins), s.missingItems(jobs, sum.Range)
+	sum.Bins = newBins(summaryBins)
 	for it := range s.items(jobs, sum.Range, true) {
 		it.countIn(&sum.Bins, sum.Range)
 	}
+	read := s.forDrawing(jobs, sum.Range)
+	read.eachArchivedItem(jobs, sum.Range, func(it item) { it.countIn(&sum.Bins, sum.Range) })
+	sum.Incomplete = s.explainOmission(read, read.missingItems(jobs, sum.Range))
 	return sum
 }
 

@@ -54,7 +54,10 @@ type placed struct {
 
 // Timeline returns what happened in a range, row by row. The error wraps model.ErrInvalid.
 func (s *State) Timeline(q TimelineQuery) (api.Timeline, error) {
-	t := &timeline{State: s, TimelineQuery: q, answer: api.Timeline{Range: q.Range, Rows: []api.TimelineRow{}}, byJob: map[catalog.ID]int{}}
+	if q.Group == "node" { // the index of the archive does not have the nodes of a run
+		s = s.inMemory()
+	}
+	t := &timeline{State: s.forDrawing(q.Jobs, q.Range), TimelineQuery: q, answer: api.Timeline{Range: q.Range, Rows: []api.TimelineRow{}}, byJob: map[catalog.ID]int{}}
 	if err := t.makeRows(); err != nil {
 		return api.Timeline{}, err
 	}
@@ -62,6 +65,7 @@ func (s *State) Timeline(q TimelineQuery) (api.Timeline, error) {
 		t.answer.Rows[i].Bins = new(newBins(min(q.Bins, maxBins/len(t.answer.Rows))))
 	}
 	t.addItems()
+	t.addArchivedItems()
 	if t.hasItems() {
 		t.listItems()
 	}
@@ -195,6 +199,19 @@ func (t *timeline) addItems() {
 	}
 }
 
+func (t *timeline) addArchivedItems() {
+	t.eachArchivedItem(t.TimelineQuery.Jobs, t.Range, func(it item) {
+		row, shown := t.byJob[it.job]
+		if !shown && (t.Group != "all" || len(t.answer.Rows) == 0) {
+			return
+		}
+		if t.hasItems() {
+			it.archived = new(it.archived.Clone())
+		}
+		t.add(row, it)
+	})
+}
+
 func (t *timeline) addByJob(items iter.Seq[item]) {
 	for it := range items {
 		if row, shown := t.byJob[it.job]; shown {
@@ -247,6 +264,7 @@ func (t *timeline) listItems() {
 	for i := range t.answer.Rows {
 		t.answer.Rows[i].Bins = nil
 	}
+	t.kept = t.loadItems(t.kept)
 	slices.SortStableFunc(t.kept, func(a, b placed) int {
 		return cmp.Or(a.row-b.row, cmp.Compare(a.due, b.due), catalog.CompareKeys(a.jobKey(), b.jobKey()))
 	})

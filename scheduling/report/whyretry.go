@@ -16,6 +16,10 @@ func (e *explanation) suggestRetry(r *model.Run) {
 	if job == nil {
 		return
 	}
+	if r.Archived {
+		e.suggestNewRun(r)
+		return
+	}
 	changed := job.Version != r.Version && e.Settings().Supports(model.FeaturePipelines)
 	if changed {
 		e.line("The job has changed since: the run has version %d, and the current version is %d", r.Version, job.Version)

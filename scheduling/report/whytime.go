@@ -49,6 +49,7 @@ func (e *explanation) around(at time.Time) model.Range {
 }
 
 func (e *explanation) explainTime(r model.Range, zone *time.Location) {
+	e.loadFiresAround(r)
 	for f := range e.rows(e.job.Key, r) {
 		if times, _ := e.timesOf(f, r, 1); len(times) > 0 || e.ScheduleOf(f) == nil {
 			at := append(times, r.From)[0]
@@ -56,11 +57,9 @@ func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 			return
 		}
 	}
-	for run := range e.RunsBack(e.job.Key) {
-		if r.Has(run.FireTime()) || run.FireTime() == 0 && r.Has(run.CreatedAt) {
-			e.explainRun(run)
-			return
-		}
+	if run := e.runIn(r); run != nil {
+		e.explainRun(run)
+		return
 	}
 	b := scan.First(e.Backfills(e.job.Key, r.From))
 	requested := b != nil && r.Has(b.Time)
@@ -78,8 +77,19 @@ func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 	}
 }
 
+// runIn returns the job's newest run for a time in a range, or nil.
+func (e *explanation) runIn(r model.Range) *model.Run {
+	for run := range e.RunsBack(e.job.Key) {
+		if r.Has(run.FireTime()) || run.FireTime() == 0 && r.Has(run.CreatedAt) {
+			return run
+		}
+	}
+	return e.archivedRunIn(r)
+}
+
 // explainFire explains one of the times of a row.
 func (e *explanation) explainFire(f *model.Fire, at model.Time) {
+	e.State = e.WithRun(f.RunID)
 	if run := e.Run(f.RunID); run != nil {
 		e.explainRun(run)
 		return
@@ -114,6 +124,8 @@ func (e *explanation) explainFire(f *model.Fire, at model.Time) {
 	}
 	if b := e.Backfill(e.job.Key, at); b != nil {
 		e.madeUp(b)
+	} else if f.Archived {
+		e.suggestBackfill(f, at)
 	} else if heal := f.HealCommand(e.argument(), at, at); heal != "" && e.job.Row != nil && at <= e.Now {
 		if count > 1 && count <= model.MaxBackfills { // a dry run, because the skips may be intended, or another cluster may have run them
 			e.detail("To see which of them can still be run: %s --dry-run", f.HealCommand(e.argument(), from, until))
@@ -287,10 +299,16 @@ func (e *explanation) explainComing(due cronspec.Due) {
 func (e *explanation) notKept(at model.Time) {
 	e.verdict(stateUnknown, "has no stored outcome for %s", e.when(at))
 	e.answer.Incomplete = e.missingItems(selectorOf(e.job.Key), model.Range{From: at, To: at + 1})
+	if e.answer.Incomplete == nil && e.archived() != nil { // the job's versions of that time are gone
+		e.line("No outcome or run was recorded for that time, so the job was probably not due")
+		return
+	}
 	if sums := e.job.Sums(); sums.Covers(at) {
 		e.line("Only daily totals are kept up to %s. To see them: rota account %s", sums.Until.Seconds(), e.argument())
 	}
-	e.suggest(`To keep outcomes for longer: history { outcomes = "400d" }`)
+	if e.archived() == nil {
+		e.suggest(`To keep outcomes for longer: history { outcomes = "400d" }`)
+	}
 }
 
 // explainNoVersion explains a time for which no version of the job is known.

@@ -54,7 +54,7 @@ var allowed = map[string][]string{
 	"cmd/rota/formathold":                {"transport/atomicfile", "fsm/input"},
 	"cmd/rota/backupfile":                {"fsm", "transport/atomicfile"},
 	"cmd/rota/agent": {
-		"cmd/rota/agent/...", "transport/...", "scheduling/...", "membership/...", "fsm", "fsm/model", "fsm/nodestate", "fsm/input", "cmd/rota/backupfile", "cmd/rota/internal/clustermark",
+		"cmd/rota/agent/...", "transport/...", "scheduling/...", "membership/...", "fsm", "fsm/model", "fsm/nodestate", "fsm/input", "fsm/mask", "cmd/rota/backupfile", "cmd/rota/internal/clustermark",
 	},
 	"cmd/rota/agent/metrics":  {"scheduling/notifier", "transport/api", "scheduling/report/health", "scheduling/cron", "scheduling/cronspec", "fsm", "fsm/model", "fsm/catalog", "transport/tick"},
 	"cmd/rota/agent/raftnode": {"transport/...", "fsm", "fsm/model"},
@@ -65,7 +65,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/autobackup":     {"cmd/rota/agent/internal/config", "cmd/rota/agent/metrics", "cmd/rota/backupfile", "fsm", "fsm/model", "scheduling/report/health", "transport/tick"},
 	"cmd/rota/agent/internal/bootstrapclock": {"cmd/rota/agent/internal/fanout", "fsm/model", "membership", "scheduling", "transport/tick"},
 	"cmd/rota/agent/internal/clockfile":      {"scheduling", "scheduling/executor/proc", "transport/atomicfile"},
-	"cmd/rota/agent/internal/config":         {"cmd/rota/agent/internal/meminfo", "cmd/rota/agent/internal/objectstore", "cmd/rota/agent/metrics", "fsm", "fsm/input", "fsm/model", "membership", "scheduling/executor/proc", "scheduling/jobspec", "transport/api", "transport/clusterkey", "transport/httpapi", "transport/atomicfile"},
+	"cmd/rota/agent/internal/config":         {"scheduling/archive", "cmd/rota/agent/internal/meminfo", "cmd/rota/agent/internal/objectstore", "cmd/rota/agent/metrics", "fsm", "fsm/input", "fsm/model", "membership", "scheduling/executor/proc", "scheduling/jobspec", "transport/api", "transport/clusterkey", "transport/httpapi", "transport/atomicfile"},
 	"cmd/rota/agent/internal/datadir":        {"transport/atomicfile", "transport/clusterkey", "transport/tick"},
 	"cmd/rota/agent/internal/disk":           {"cmd/rota/agent/metrics", "fsm/model", "scheduling/executor/proc", "scheduling/executor/supervisor", "transport/tick", "transport/dirtree"},
 	"cmd/rota/agent/internal/fanout":         {"membership"},
@@ -84,7 +84,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/preflight":      {"cmd/rota/agent/internal/keyrecord", "cmd/rota/agent/internal/roster", "cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/internal/ports", "cmd/rota/agent/internal/supervision", "cmd/rota/formathold", "transport/clusterkey"},
 	"cmd/rota/agent/internal/proposer":       {"cmd/rota/agent/raftnode", "fsm", "fsm/model", "transport", "transport/httpapi"},
 	"cmd/rota/agent/internal/rafttuner":      {"fsm", "fsm/model", "transport/tick"},
-	"cmd/rota/agent/internal/recovery":       {"cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/raftnode", "cmd/rota/cli/render", "fsm", "fsm/model", "membership", "scheduling", "scheduling/executor/proc", "transport", "transport/clusterkey", "transport/tick"},
+	"cmd/rota/agent/internal/recovery":       {"scheduling/archive", "cmd/rota/agent/internal/config", "cmd/rota/agent/internal/datadir", "cmd/rota/agent/internal/logging", "cmd/rota/agent/raftnode", "cmd/rota/cli/render", "fsm", "fsm/model", "membership", "scheduling", "scheduling/executor/proc", "transport", "transport/clusterkey", "transport/tick"},
 	"cmd/rota/agent/internal/registrar":      {"fsm", "fsm/model"},
 	"cmd/rota/agent/internal/replicas":       {"cmd/rota/agent/internal/fanout", "cmd/rota/agent/internal/recovery", "fsm", "fsm/model", "membership", "transport"},
 	"cmd/rota/agent/internal/restore":        {"cmd/rota/agent/internal/proposer", "fsm", "fsm/model", "scheduling", "transport", "transport/httpapi", "transport/tick"},
@@ -99,7 +99,7 @@ var allowed = map[string][]string{
 	"cmd/rota/agent/internal/wire":           {"fsm/model", "fsm/nodestate", "transport/tick"},
 	"cmd/rota/agent/internal/systemd":        {"scheduling/executor/supervisor"},
 
-	"transport/httpapi":             {"scheduling", "transport", "transport/api", "transport/httpapi/internal/...", "scheduling/report", "scheduling/report/health", "transport/httpapi/ui", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"},
+	"transport/httpapi":             {"scheduling", "scheduling/archive", "transport", "transport/api", "transport/httpapi/internal/...", "scheduling/report", "scheduling/report/health", "transport/httpapi/ui", "transport/clusterkey", "fsm", "fsm/model", "fsm/input"},
 	"transport":                     {"transport/api", "transport/clusterkey", "transport/tick", "fsm/model"},
 	"transport/api":                 {"fsm/model", "transport/clusterkey", "transport/dnsname", "transport/tick", "fsm/input"}, // so that a client links no Raft
 	"transport/api/glossary":        {},
@@ -122,8 +122,8 @@ var allowed = map[string][]string{
 
 	"transport/httpapi/internal/limits":    {},
 	"transport/httpapi/internal/respond":   {"fsm/input", "transport/httpapi/internal/limits", "transport", "transport/api", "fsm/model"},
-	"transport/httpapi/internal/decode":    {"scheduling/cron", "transport/httpapi/internal/respond", "transport/api", "fsm/model", "fsm/input", "fsm/catalog"},
-	"transport/httpapi/internal/lookup":    {"transport/httpapi/internal/decode", "transport/httpapi/internal/respond", "transport/api/...", "scheduling/report", "scheduling/report/health", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
+	"transport/httpapi/internal/decode":    {"scheduling/report", "scheduling/cron", "transport/httpapi/internal/respond", "transport/api", "fsm/model", "fsm/input", "fsm/catalog"},
+	"transport/httpapi/internal/lookup":    {"scheduling/archive", "transport/httpapi/internal/decode", "transport/httpapi/internal/respond", "transport/api/...", "scheduling/report", "scheduling/report/health", "fsm", "fsm/model", "fsm/input", "fsm/catalog"},
 	"transport/httpapi/internal/auth":      {"fsm/input", "transport/httpapi/internal/decode", "transport/httpapi/internal/limits", "transport/httpapi/internal/lookup", "transport/httpapi/internal/respond", "transport", "transport/api", "transport/clusterkey", "fsm", "fsm/model"},
 	"transport/httpapi/internal/oidc":      {"transport/httpapi/internal/limits", "transport/api", "fsm/model"},
 	"transport/httpapi/internal/signin":    append([]string{"transport/httpapi/internal/oidc"}, httpHandlers...),
@@ -176,7 +176,9 @@ var allowed = map[string][]string{
 	"scheduling/notifier/send":                   {"fsm/model", "fsm/mask", "scheduling/cron", "fsm/input"},
 	"scheduling/notifier/send/sendtest":          {"fsm/model"},
 
-	"scheduling/report":                      {"scheduling/report/internal/...", "scheduling/cron", "scheduling/cronspec", "transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger"},
+	"scheduling/archive": {"fsm", "fsm/model", "fsm/catalog", "transport/atomicfile", "transport/boltfile", "transport/tick"},
+
+	"scheduling/report":                      {"scheduling/archive", "scheduling/report/internal/...", "scheduling/cron", "scheduling/cronspec", "transport/api", "fsm", "fsm/model", "fsm/input", "fsm/catalog", "fsm/ledger"},
 	"scheduling/report/health":               {"scheduling/report/internal/...", "scheduling/cronspec", "transport/api", "fsm", "fsm/model", "fsm/catalog"},
 	"scheduling/report/internal/scan":        {"transport/api", "fsm", "fsm/model"},
 	"scheduling/report/internal/translation": {"transport/api/glossary", "fsm/model"},

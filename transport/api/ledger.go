@@ -51,6 +51,35 @@ type Tally struct {
 	Waiting int `json:"waiting"`
 	// Unaccounted is the number of scheduled times for which neither a fire nor a daily total is recorded.
 	Unaccounted int `json:"unaccounted"`
+	// OtherRuns counts the runs that no schedule started, by the time at which they were requested. The other fields do
+	// not include them.
+	OtherRuns RunCounts `json:"other_runs,omitzero"`
+}
+
+// RunCounts counts runs by their results.
+type RunCounts struct {
+	// Runs is the total number, which includes the runs that have not ended.
+	Runs int `json:"runs"`
+	// Succeeded is the number of runs that succeeded.
+	Succeeded int `json:"succeeded"`
+	// Failed is the number of runs that failed.
+	Failed int `json:"failed"`
+	// Cancelled is the number of runs that were cancelled.
+	Cancelled int `json:"cancelled"`
+}
+
+// Add counts n runs in a state.
+func (c *RunCounts) Add(state model.RunState, n int) {
+	c.Runs += n
+	switch state {
+	case model.RunSucceeded:
+		c.Succeeded += n
+	case model.RunFailed:
+		c.Failed += n
+	case model.RunCancelled:
+		c.Cancelled += n
+	case model.RunPending, model.RunRunning:
+	}
 }
 
 // Account counts the scheduled times of the selected jobs in a time range by their outcomes.

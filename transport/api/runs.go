@@ -46,11 +46,19 @@ type RunQuery struct {
 	Node string
 	// Reason matches the cause of a wait or a failure, either by its kind or by a part of its message.
 	Reason string
+	// StartedBy selects the runs that a person, a token, "job NAME" or "node NAME" has started.
+	StartedBy string
+	// Params selects the runs whose parameters have these values. Each has the form NAME=VALUE.
+	Params []string
 }
 
 // FindRuns is like Runs, but has more filters.
 func (c *Client) FindRuns(ctx context.Context, f RunQuery, page Page, opt Read) (List[model.Run], error) {
-	q := f.query("from", f.From, "to", f.To, "by", f.By, "state", strings.Join(f.States, ","), "trigger", strings.Join(f.Triggers, ","), "node", f.Node, "reason", f.Reason)
+	q := f.query("from", f.From, "to", f.To, "by", f.By, "state", strings.Join(f.States, ","), "trigger", strings.Join(f.Triggers, ","), "node", f.Node, "reason", f.Reason,
+		"started_by", f.StartedBy)
+	for _, param := range f.Params {
+		q.Add("param", param)
+	}
 	return readList[model.Run](ctx, c, "/v1/runs", q, page, opt)
 }
 

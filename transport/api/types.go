@@ -281,6 +281,8 @@ type NodeStatus struct {
 type RemoveNode struct {
 	// By is the name to record as the author of the change. Defaults to "operator".
 	By string `json:"by,omitempty"`
+	// Force removes a server even if it may be the only one that has a part of the archive.
+	Force bool `json:"force,omitempty"`
 }
 
 // ConfirmDead is the optional body of a request to confirm that a node's machine is off.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/archive"
 	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -35,6 +36,8 @@ type Config struct {
 	Attempts Attempts
 	// Copies finds the output of attempts whose nodes no longer have it. It may be nil.
 	Copies Copies
+	// Archive has the runs, outcomes and audit rows that have left Store. It may be nil.
+	Archive *archive.Archive
 	// Forward passes a request to the leader. Where it is a
 	// transport.Forwarder, its OnError must be [ForwardError].
 	Forward http.Handler

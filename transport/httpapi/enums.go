@@ -52,7 +52,7 @@ var fieldEnums = map[string][]string{
 	"api.ImportRequest.cron":        {"debian", "cronie"},
 	"api.ImportRequest.format":      {"cronicle", "crontab", "dkron", "kubernetes", "nomad", "systemd", "xxl-job"},
 	"api.ImportRequest.kind":        {"user", "system", "anacron"},
-	"api.Incomplete.reason":         {api.IncompleteRemoved, api.IncompleteRestored, api.IncompleteAbbreviated},
+	"api.Incomplete.reason":         {api.IncompleteRemoved, api.IncompleteRestored, api.IncompleteAbbreviated, api.IncompleteGap, api.IncompleteArchived},
 	"api.Job.after_when":            {model.AfterAll, model.AfterAny, model.AfterSameDay},
 	"api.LogChunk.stream":           logStreams,
 	"api.LogLine.stream":            logStreams,

@@ -78,7 +78,7 @@ func (a *API) wire() {
 		NodeName: cfg.NodeName, Advice: cfg.Advice, Access: cfg.Access, Origins: cfg.Origins, SignIn: cfg.SignIn.guardConfig(),
 		Forward: cfg.Forward, ForwardBundled: cfg.ForwardBundled, ForwardNode: cfg.ForwardNode,
 		Limits: a.limits, TokenUsed: cfg.TokenUsed, CallRefused: cfg.CallRefused,
-		Lookup: &lookup.Reader{Monitor: monitor, Attempts: cfg.Attempts},
+		Lookup: &lookup.Reader{Monitor: monitor, Attempts: cfg.Attempts, Archive: cfg.Archive},
 	})
 	a.pipeline = p
 	a.alerts = &alerts.API{Pipeline: p, Tester: cfg.TestReceiver}

@@ -100,6 +100,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		}
 		return rec
 	}
+	w.must(model.OpNameCluster, &fsm.NameCluster{Cluster: "c"})
 	called := spec("called")
 	called.Triggers = []model.Trigger{{Kind: model.TriggerCall}}
 	backup := succeed("GET", api.BackupPath+"?stale", nil).Body.String()
@@ -131,6 +132,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		{"PUT", "/v1/clock", api.SetClock{Time: start, DryRun: true}},
 		{"POST", "/v1/leader/transfer", nil},
 		{"POST", "/v1/heal?from=-1h", nil},
+		{"POST", "/v1/erase", api.Erase{Namespace: "default", Job: "told", DryRun: true}},
 		{"POST", "/v1/jobs/told/backfill?from=-3h", nil},
 		{"DELETE", "/v1/jobs/told/backfill", nil},
 		{"POST", "/v1/pause?namespace=*&label=team", nil},

@@ -97,6 +97,8 @@ type Seams struct {
 	Hardware string
 	// NoDiskWatch keeps a simulated worker from measuring the disk.
 	NoDiskWatch bool
+	// ArchiveRoom replaces the check that the disk has room for the archive.
+	ArchiveRoom func() error
 	// Load replaces measuring the load of the machine.
 	Load func(mono int64) model.NodeLoad
 	// AuditOutput gets the rows of the audit if Config.AuditLog is set.
@@ -167,6 +169,7 @@ type Agent struct {
 	// executorSocket is nil unless XXL-JOB executors may register with this server.
 	executorSocket net.Listener
 	copies         *copyService
+	history        *archiveService
 	stream         *transport.StreamLayer
 	web            web
 	// foundingTerm is the Raft term in which this agent was the first leader of its cluster. Only tuneRaft uses it.
@@ -242,6 +245,8 @@ func (a *Agent) startLoops() {
 	if a.archiver != nil {
 		run("output store", a.archiver.Run)
 	}
+	run("archive", a.history.Run)
+	a.startErrorChecks(run, a.archiveChecks())
 	run("backups", a.autoBackup.Run)
 	run("triggers", func(ctx context.Context) error { return a.watchTriggers(ctx, a.self.ID, a.lease, a.nodes.sendTrigger) })
 	run("token use", a.web.tokenUse.Run)

@@ -39,6 +39,7 @@ type nodeService struct {
 	// activity handles a query for an attempt of this server or of one of its workers.
 	activity    func(context.Context, activityQuery) (wire.ActivityResult, error)
 	copies      *copyService
+	history     *archiveService
 	executors   *xxladmin.Registry
 	enrollments registrar.EnrollmentLimiter
 }
@@ -88,6 +89,7 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 	get(mux, pathWorkerConnected, func(r *http.Request) (any, error) { return s.hasSession(r.FormValue("node")), nil })
 	s.serveWorkers(mux)
 	s.copies.serve(mux)
+	s.history.serve(mux)
 	mux.HandleFunc("POST "+transport.DialBackPath, s.dialBack())
 	return mux
 }

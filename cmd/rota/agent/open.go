@@ -97,6 +97,7 @@ func (a *Agent) openParts(ctx context.Context, clock *clockfile.Keeper) (err err
 	if err := a.openCopies(); err != nil {
 		return err
 	}
+	a.openArchive()
 	if err := a.openRaft(); err != nil {
 		return err
 	}
@@ -163,7 +164,7 @@ func (a *Agent) makeParts() {
 	a.nodes = &nodeService{cluster: a.cluster, registrar: a.registrar, comparer: a.comparer, bootstrapper: a.bootstrapper, anonymous: a.anonymous, dial: a.seams.Dial}
 	a.openRelay()
 	a.nodes.hasSession, a.nodes.activity = a.relay.Connected, attemptObserver{a}.serve
-	a.nodes.copies, a.nodes.executors = a.copies, a.newRegistry()
+	a.nodes.copies, a.nodes.history, a.nodes.executors = a.copies, a.history, a.newRegistry()
 }
 
 func (a *Agent) newComparer() *replicas.Comparer {

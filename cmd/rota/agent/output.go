@@ -26,6 +26,8 @@ type logs struct {
 	runIndex uint64
 	// copied replaces the executor for the copy of one attempt's output, which is read only by offset.
 	copied *proc.Logs
+	// archived finds the output of a run that has left a server's memory. It is nil on a worker.
+	archived func(model.AttemptRef) (files proc.Logs, ok bool, err error)
 }
 
 func (l logs) stored(ref model.AttemptRef) (proc.Logs, error) {
@@ -34,6 +36,11 @@ func (l logs) stored(ref model.AttemptRef) (proc.Logs, error) {
 	}
 	if l.runIndex != 0 {
 		return l.executor.StoredOfRun(ref, l.runIndex)
+	}
+	if l.archived != nil {
+		if files, ok, err := l.archived(ref); ok {
+			return files, err
+		}
 	}
 	return l.executor.Stored(ref)
 }
@@ -46,8 +53,11 @@ var (
 )
 
 func (l logs) Open(ctx context.Context, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
-	r, err := l.executor.Output(ctx, ref, stream, follow, tail)
-	return r, noLog(err)
+	files, err := l.stored(ref)
+	if err != nil {
+		return nil, noLog(err)
+	}
+	return l.executor.OutputIn(ctx, files, ref, stream, follow, tail)
 }
 
 // Unstored implements httpapi.UnstoredSource.

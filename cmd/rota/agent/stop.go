@@ -15,6 +15,7 @@ const (
 	flushTimeout     = 2 * time.Second
 	serverTimeout    = 3 * time.Second
 	raftStopTimeout  = 5 * time.Second
+	archiveTimeout   = 2 * time.Second
 	leaveTimeout     = 5 * time.Second
 	// failedTimeout bounds the whole stop of a node that cannot go on.
 	failedTimeout = 2 * time.Second
@@ -90,8 +91,20 @@ func (a *Agent) shutdown(ctx context.Context) error {
 	if a.raft != nil {
 		steps.run("stopping Raft", raftStopTimeout, a.raft.Shutdown)
 	}
+	if a.history != nil {
+		a.closeArchive(ctx)
+	}
 	steps.add(a.release())
 	return steps.err
+}
+
+// closeArchive writes the queue of the archive. That may fail, because the next agent gets the same records from the log.
+func (a *Agent) closeArchive(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, archiveTimeout)
+	defer cancel()
+	if err := a.history.close(ctx); err != nil {
+		a.logger.Debug("stopping without writing the queue of the archive", "error", err)
+	}
 }
 
 // stopSteps collects the errors of the steps of a stop. No step keeps the next from being taken.

@@ -58,8 +58,8 @@ func (a *Agent) handler() http.Handler {
 	a.web.tokenUse = tokenuse.New(a.store, a.clock.Now, a.nodes.sendTokenUse)
 	a.web.api = httpapi.New(httpapi.Config{
 		Access: link, Security: &apiSecurity{a.security, a.cluster, a.anonymous}, Origins: a.cfg.Origins, SignIn: a.web.signIn, Advice: a.security.Advice,
-		Store: a.store, Cluster: a.cluster, Proposer: a.proposer, Logs: logs{executor: a.executor}, Log: a.log, Backups: a.backups,
-		Forward: toLeader, ForwardBundled: toLeader.Bundled(), ForwardNode: toNode, Clock: a.clock.Now, Monitor: a.monitor,
+		Store: a.store, Cluster: a.cluster, Proposer: a.proposer, Logs: logs{executor: a.executor, archived: a.archivedOutput}, Log: a.log, Backups: a.backups,
+		Forward: toLeader, ForwardBundled: toLeader.Bundled(), ForwardNode: toNode, Clock: a.clock.Now, Monitor: a.monitor, Archive: a.history.Archive,
 		NodeID: a.self.ID, NodeName: a.self.Name, Version: a.seams.Build, TestReceiver: a.newNotifier(a.logger).Test,
 		Metrics: a.web.metrics, TokenUsed: a.web.tokenUse.Used, Workers: workerStreams{a}, Attempts: attemptObserver{a}, Copies: a.copies,
 		Peers: transport.ServePeerWatch(transport.PeerWatchConfig{

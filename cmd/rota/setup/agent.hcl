@@ -118,6 +118,11 @@ job_user = "rota"
 # output_max_age  = "168h"
 # output_max_size = "10GiB"
 
+# A server keeps past runs in its archive, in the directory "history" below data_dir.
+# Give all servers the same limits. The oldest runs are deleted first.
+# history_max_age  = "400d"
+# history_max_size = "10GiB"
+
 # A server holds copies of other nodes' output, so that it can be read after such a node is lost.
 # These settings limit the disk space of the copies, and how much is accepted per second.
 # copies_max_size = "10GiB"

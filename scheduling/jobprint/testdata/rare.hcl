@@ -5,6 +5,10 @@ namespace "ops" {
     timezone   = "Asia/Shanghai"
     stop_after = "45s"
     retry { attempts = 2 }
+    history {
+      age     = "90d"
+      archive = false
+    }
     notify "webhook" {
       on     = ["failure"]
       url    = "https://hooks.example.com/${secret("path")}/$${secrets.text}"
@@ -168,6 +172,7 @@ job "measured" {
   placement = "least_loaded"
   history {
     outcomes = "400d"
+    archive  = true
   }
   task "main" { command = "/bin/true" }
 }

@@ -91,7 +91,11 @@ func (h *Health) addNodeErrors(c *collector, wanted func(*model.NodeError) bool)
 		}
 	}
 	for _, e := range all {
-		c.add(model.SeverityDegraded, func() api.Problem { return h.describeNodeError(e) })
+		severity := model.SeverityDegraded
+		if e.Kind == model.NodeErrorArchiveGap {
+			severity = model.SeverityWarning
+		}
+		c.add(severity, func() api.Problem { return h.describeNodeError(e) })
 	}
 }
 

@@ -47,6 +47,9 @@ func checkNothingDropped(v *fsm.View, author *model.Settings, command *prepared)
 		if stored != nil && stored.StopAfter != 0 && d.StopAfter == 0 && !author.Supports(model.FeatureDefaultStopAfter) {
 			return droppedError("the defaults of namespace "+d.Namespace, "stop_after")
 		}
+		if stored != nil && stored.History != (model.History{}) && d.History == (model.History{}) && !author.Supports(model.FeatureArchive) {
+			return droppedError("the defaults of namespace "+d.Namespace, "history")
+		}
 	}
 	return nil
 }

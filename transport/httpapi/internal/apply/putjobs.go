@@ -348,6 +348,11 @@ func checkDeclared(v *fsm.View, put *api.PutJobs) error {
 			return fmt.Errorf("stop_after in the defaults of a namespace: %w", err)
 		}
 	}
+	if slices.ContainsFunc(put.Defaults, func(d model.NamespaceDefaults) bool { return d.History != model.History{} }) {
+		if err := v.Settings().CheckFeature(model.FeatureArchive); err != nil {
+			return fmt.Errorf("history in the defaults of a namespace: %w", err)
+		}
+	}
 	var wrong []api.Diagnostic
 	note := func(what string, err error) {
 		if err != nil && len(wrong) < maxDiagnostics {

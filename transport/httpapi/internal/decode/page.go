@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -96,6 +97,15 @@ func ListOf[T any](rows []T, p Page, index uint64, key func(*T) []string) api.Li
 	}
 	if list.Items == nil {
 		list.Items = []T{}
+	}
+	return list
+}
+
+// ListOfPage makes the response for a page of the past. key returns the key of an item or of a position.
+func ListOfPage[T any](page report.Page[T], index uint64, key func(*T) []string) api.List[T] {
+	list := api.List[T]{Items: Values(page.Items), Index: index, Incomplete: page.Incomplete}
+	if page.Next != nil {
+		list.NextPageToken = PageToken(key(page.Next)...)
 	}
 	return list
 }

@@ -44,15 +44,13 @@ func (a *API) firesOf(q url.Values, jobs model.Selector) (pipeline.Reader, error
 	chosen, badQuery := a.fireQueryOf(q, jobs, p)
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		watchFires(v.Watch, key)
-		if err := a.Lookup.CheckNamed(v.Now, jobs); err != nil {
+		state := a.Lookup.State(v.Now)
+		if err := lookup.CheckListed(state, jobs); err != nil {
 			return pipeline.Reply{}, err
 		}
-		list := decode.ListOf(decode.Values(newestFires(v.Now, chosen, p.Size+1)), p, v.Index(), func(f *model.Fire) []string {
+		list := decode.ListOfPage(state.FirePage(chosen, newestFires(v.Now, chosen, p.Size+1), p.Size), v.Index(), func(f *model.Fire) []string {
 			return []string{strconv.FormatInt(int64(f.ScheduledAt), 10), f.Namespace, f.Job}[:parts]
 		})
-		covered := chosen
-		covered.From = decode.Reach(list, chosen.From, func(f *model.Fire) model.Time { return f.ScheduledAt })
-		list.Incomplete = a.Lookup.State(v.Now).MissingFires(covered)
 		return pipeline.Reply{Body: list}, nil
 	}, cmp.Or(badPage, badQuery)
 }

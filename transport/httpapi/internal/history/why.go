@@ -2,6 +2,7 @@ package history
 
 import (
 	"cmp"
+	"fmt"
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -29,12 +30,16 @@ func (a *API) WhyJob(r *http.Request, s *report.State) (any, error) {
 
 // WhyRun serves GET /v1/runs/{id}/why.
 func WhyRun(r *http.Request, s *report.State) (any, error) {
-	id, notFound := lookup.FindRun(s.View, r.PathValue("id"))
+	run, notFound := lookup.FindAnyRun(s, r.PathValue("id"))
 	zone, err := decode.AskerZone(r.URL.Query().Get("tz"))
 	_, badLanguage := decode.ChoiceOf(r.URL.Query(), "lang", "en", "zh")
 	if err := cmp.Or(notFound, err, badLanguage); err != nil {
 		return nil, err
 	}
 	s.Language = r.URL.Query().Get("lang")
-	return s.WhyRun(s.Run(id), zone), nil
+	s = s.WithRun(run.ID)
+	if s.Run(run.ID) == nil { // its file has just been found to be damaged
+		return nil, fmt.Errorf("run %s: %w", run.ID, model.ErrNotFound)
+	}
+	return s.WhyRun(s.Run(run.ID), zone), nil
 }

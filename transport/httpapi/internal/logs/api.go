@@ -17,6 +17,8 @@ type API struct {
 	Workers Workers
 	// Copies finds the copies of output. It may be nil.
 	Copies Copies
+
+	archived archivedView
 }
 
 // sender responds to one request with the output from one source.

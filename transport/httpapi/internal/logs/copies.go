@@ -52,13 +52,14 @@ func hasResult(attempt *model.Attempt) bool {
 // serveWithoutNode responds from a copy, or else with the replicated end of the output. The attempt's node has failed
 // with cause.
 func (a *API) serveWithoutNode(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, attempt *model.Attempt, l logQuery, cause error) error {
-	run := a.Store.Read().Run(ref.RunID)
+	v := a.viewOf(ref.RunID)
+	run := v.Run(ref.RunID)
 	// A client that follows a running attempt keeps asking, because the node may return with the rest.
 	waits := attempt.EndedAt == 0 && (l.follow || errors.Is(cause, model.ErrNotFound))
 	if a.Copies == nil || run == nil || waits || hasResult(attempt) && len(attempt.Tail) == 0 {
 		return a.serveTail(w, r, attempt, l, cause)
 	}
-	if task := a.Store.Read().TaskSpec(run, ref.Task); task != nil && task.NoOutputCopy {
+	if task := v.TaskSpec(run, ref.Task); task != nil && task.NoOutputCopy {
 		cause = errors.Join(cause, errOptedOut) // an earlier version of an updated run may still have made a copy
 	}
 	server := a.Store.Read().Node(a.Copies.Locate(r.Context(), ref, run.CreateIndex))
@@ -101,7 +102,7 @@ func (a *API) serveCopy(w http.ResponseWriter, r *http.Request, ref model.Attemp
 	}
 	defer found.Release()
 	fromCopy := sender{API: a, source: newLocalSource(found.Output), copy: &found}
-	if attempt, err := findAttempt(a.Store.Read(), ref); err == nil && hasResult(attempt) {
+	if attempt, err := findAttempt(a.viewOf(ref.RunID), ref); err == nil && hasResult(attempt) {
 		parts, err := fromCopy.readParts(ref, &logQuery{stream: StreamBoth}, 0)
 		if err != nil || parts[0].Size+parts[1].Size < int64(len(attempt.Tail)) || found.Partial && (tailIsWhole(attempt) || l.wantsOnlyEnd(attempt)) {
 			return model.ErrNotFound // the replicated end serves the client better

@@ -40,12 +40,13 @@ func (a *API) RunLogs(w http.ResponseWriter, r *http.Request) error {
 	if err := a.Replayed(r.Context()); err != nil {
 		return err
 	}
-	id, err := lookup.FindRun(a.View(r), r.PathValue("id"))
+	run, err := lookup.FindAnyRun(a.Lookup.State(a.View(r)), r.PathValue("id"))
 	if err != nil {
 		return err
 	}
+	id := run.ID
 	if l.task == "" {
-		if l.task, err = onlyTask(a.Store.Read(), id); err != nil {
+		if l.task, err = onlyTask(a.viewOf(id), id); err != nil {
 			return err
 		}
 	}
@@ -96,7 +97,7 @@ const endLag = 2 * time.Second
 // as it is then.
 func (a *API) endOf(r *http.Request, ref model.AttemptRef, attempt *model.Attempt) *model.Attempt {
 	_, _ = a.Holds(r, endLag, func(v *fsm.View) bool {
-		now, err := findAttempt(v, ref)
+		now, err := findAttempt(a.withRun(v, ref.RunID), ref)
 		if err == nil {
 			attempt = now
 		}
@@ -122,7 +123,7 @@ func onlyTask(v *fsm.View, run string) (string, error) {
 // the start.
 func (a *API) startedAttempt(r *http.Request, ref model.AttemptRef, follow bool) (attempt *model.Attempt, err error) {
 	_, waitErr := a.Holds(r, decode.MaxWait, func(v *fsm.View) bool {
-		attempt, err = findAttempt(v, ref)
+		attempt, err = findAttempt(a.withRun(v, ref.RunID), ref)
 		return !follow || !errors.Is(err, errNotStarted) || !v.RunActive(ref.RunID)
 	})
 	return attempt, cmp.Or(waitErr, err)
@@ -315,7 +316,7 @@ var errHandedOver = fmt.Errorf("%w: another agent follows the handler now", mode
 // callHasMore reports whether an attempt whose output has ended on this node is a call with more of a log (rule 38).
 // Either another agent follows it, or an agent that was still adopting it has copied lines beyond the offsets in sent.
 func (s sender) callHasMore(r *http.Request, ref model.AttemptRef, sent []StreamStart) bool {
-	attempt, err := findAttempt(s.Store.Read(), ref)
+	attempt, err := findAttempt(s.viewOf(ref.RunID), ref)
 	if err != nil || s.copy != nil || attempt.Call == nil {
 		return false
 	}
@@ -329,7 +330,7 @@ func (s sender) callHasMore(r *http.Request, ref model.AttemptRef, sent []Stream
 }
 
 func (a *API) hasEnded(ref model.AttemptRef) bool {
-	attempt, err := findAttempt(a.Store.Read(), ref)
+	attempt, err := findAttempt(a.viewOf(ref.RunID), ref)
 	return err != nil || attempt.EndedAt != 0
 }
 

@@ -15,7 +15,7 @@ import (
 // missing returns why this node could not store all the output of an attempt; "" if it
 // could. With follow it waits a moment for the end to show here.
 func (s sender) missing(r *http.Request, ref model.AttemptRef, follow bool) string {
-	attempt, err := findAttempt(s.Store.Read(), ref)
+	attempt, err := findAttempt(s.viewOf(ref.RunID), ref)
 	if s.copy != nil && s.copy.Partial {
 		return whyPartial(attempt)
 	}

@@ -74,7 +74,7 @@ func (a *API) openWorker(ctx context.Context, worker string) (*workerSource, err
 
 // forwardToWorker is forwardLog for an attempt on a worker.
 func (a *API) forwardToWorker(w http.ResponseWriter, r *http.Request, ref model.AttemptRef, l logQuery, worker string) error {
-	run := a.Store.Read().Run(ref.RunID)
+	run := a.viewOf(ref.RunID).Run(ref.RunID)
 	if run == nil {
 		return model.ErrNotFound
 	}

@@ -3,6 +3,7 @@
 package lookup
 
 import (
+	"github.com/rota-scheduler/rota/scheduling/archive"
 	"github.com/rota-scheduler/rota/scheduling/report/health"
 )
 
@@ -11,4 +12,6 @@ type Reader struct {
 	*health.Monitor
 	// Attempts may be nil.
 	Attempts Attempts
+	// Archive may be nil.
+	Archive *archive.Archive
 }

@@ -1,12 +1,14 @@
 package lookup
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -45,7 +47,7 @@ func FindRun(v *fsm.View, text string) (string, error) {
 			break
 		}
 		if found != "" {
-			return "", respond.BadRequest("run %s is ambiguous: it matches both %s and %s; give more of the ID", prefix, found, run.ID)
+			return "", errAmbiguous(prefix, found, run.ID)
 		}
 		found = run.ID
 	}
@@ -53,4 +55,28 @@ func FindRun(v *fsm.View, text string) (string, error) {
 		return "", fmt.Errorf("run %.40q: %w", text, model.ErrNotFound)
 	}
 	return found, nil
+}
+
+func errAmbiguous(prefix, first, second string) error {
+	return respond.BadRequest("run %s is ambiguous: it matches both %s and %s; give more of the ID", prefix, first, second)
+}
+
+// FindAnyRun is like FindRun, but searches the archive if memory has no such run. An archived run has no tasks in the
+// state; see [report.State.WithRun].
+func FindAnyRun(s *report.State, text string) (*model.Run, error) {
+	id, err := FindRun(s.View, text)
+	if !errors.Is(err, model.ErrNotFound) {
+		return s.Run(id), err
+	}
+	prefix := strings.ToUpper(text)
+	switch runs := s.ArchivedRuns(prefix); {
+	case len(runs) == 1 || len(runs) > 1 && runs[0].ID == prefix:
+		return runs[0], nil
+	case len(runs) > 1:
+		return nil, errAmbiguous(prefix, runs[0].ID, runs[1].ID)
+	}
+	if until := s.ArchiveGapUntil(); until != 0 {
+		err = fmt.Errorf("%w; this server's archive is incomplete before %s, so another server may have the run", err, until.Seconds())
+	}
+	return nil, err
 }

@@ -17,7 +17,7 @@ import (
 
 // State returns the input for the reports of package report.
 func (a *Reader) State(v *fsm.View) *report.State {
-	s := &report.State{View: v, Now: a.Clock()}
+	s := &report.State{View: v, Now: a.Clock(), Archive: a.Archive}
 	if since := a.Cluster.NoLeader().Since; !since.IsZero() {
 		s.NoLeaderSince = s.Now.Add(-model.Duration(time.Since(since)))
 	}
@@ -51,6 +51,14 @@ func (a *Reader) CheckNamed(v *fsm.View, s model.Selector) (err error) {
 		_, err = a.State(v).Known(key)
 	}
 	return err
+}
+
+// CheckListed is like CheckNamed for a list that reads the archive, which may still know a job.
+func CheckListed(state *report.State, s model.Selector) error {
+	if key := OneJob(s); key != (model.JobKey{}) {
+		return state.CheckHistory(key)
+	}
+	return nil
 }
 
 // PastOf reads the jobs and the range of a question about the past.

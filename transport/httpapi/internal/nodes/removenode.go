@@ -34,6 +34,11 @@ func (a *API) RemoveNode(w http.ResponseWriter, r *http.Request) error {
 			if err := a.awaitRemovable(r.Context(), node); err != nil {
 				return err
 			}
+			if a.Lookup.Archive != nil && !body.Force {
+				if err := a.Lookup.Archive.CheckRemoval(r.Context(), node.ID); err != nil {
+					return err
+				}
+			}
 			command.Seen = node.ModifyIndex
 		} else if command.By == model.ByAutoscaler { // that name would let the worker keep its access
 			command.By += " (API)"

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/url"
 	"strconv"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -14,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 func (a *API) runQueryOf(q url.Values, p decode.Page) (catalog.RunQuery, error) {
@@ -23,6 +25,15 @@ func (a *API) runQueryOf(q url.Values, p decode.Page) (catalog.RunQuery, error) 
 	states, badState := decode.ChoicesOf(q, "state", model.RunStates()...)
 	triggers, badTrigger := decode.ChoicesOf(q, "trigger", model.Triggers()...)
 	chosen := catalog.RunQuery{Jobs: jobs, Range: times, By: catalog.RunTime(by), States: states, Triggers: triggers, Node: q.Get("node"), Reason: q.Get("reason")}
+	chosen.StartedBy, chosen.Params = q.Get("started_by"), map[string]string{}
+	for _, pair := range q["param"] {
+		name, value, ok := strings.Cut(pair, "=")
+		name = input.Name(name)
+		if _, twice := chosen.Params[name]; !ok || name == "" || twice {
+			return chosen, respond.BadRequest("param=%.64q: use the form NAME=VALUE, and each name only once", pair)
+		}
+		chosen.Params[name] = value
+	}
 	if p.After != nil {
 		index, err := strconv.ParseUint(p.After[0], 10, 64)
 		if err != nil {
@@ -40,28 +51,31 @@ func (a *API) ListRuns(r *http.Request) (pipeline.Reader, error) {
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		key := lookup.OneJob(chosen.Jobs)
 		lookup.WatchRuns(v.Watch, key)
-		if key != (model.JobKey{}) && v.Watch.Job(key) == nil && v.Watch.DeletedJob(key) == nil {
-			return pipeline.Reply{}, fmt.Errorf("job %s: %w", key, model.ErrNotFound)
+		if key != (model.JobKey{}) {
+			v.Watch.Job(key) // so that its deletion ends a wait
+		}
+		state := a.Lookup.State(v.Now)
+		if err := lookup.CheckListed(state, chosen.Jobs); err != nil {
+			return pipeline.Reply{}, err
 		}
 		chosen.Node = v.Now.NodeName(chosen.Node)
-		runs := lookup.NewestRuns(v.Now, chosen, p.Size+1)
-		if len(runs) == 0 && chosen.Node != "" && v.Now.NodeByName(chosen.Node) == nil {
+		memory := lookup.NewestRuns(v.Now, chosen, p.Size+1)
+		page := state.RunPage(chosen, memory, p.Size)
+		isFirstAndEmpty := len(page.Items) == 0 && page.Next == nil && p.After == nil
+		if isFirstAndEmpty && chosen.Node != "" && v.Now.NodeByName(chosen.Node) == nil {
 			return pipeline.Reply{}, fmt.Errorf("node %.64s: %w", chosen.Node, model.ErrNotFound)
 		}
 		var newest uint64
-		for _, run := range runs {
+		for _, run := range memory {
 			newest = max(newest, run.ModifyIndex)
 		}
-		list := decode.ListOf(decode.Values(runs), p, v.Index(), func(run *model.Run) []string {
+		list := decode.ListOfPage(page, v.Index(), func(run *model.Run) []string {
 			return []string{strconv.FormatUint(run.CreateIndex, 10), run.ID}
 		})
 		for i := range list.Items {
 			run := &list.Items[i]
 			run.Cause = cmp.Or(fsm.DelayCause(run), run.Cause)
 		}
-		covered := chosen
-		covered.From = decode.Reach(list, chosen.From, func(run *model.Run) model.Time { return run.CreatedAt })
-		list.Incomplete = a.Lookup.State(v.Now).MissingRuns(covered)
 		return pipeline.Reply{Body: list, Newest: newest}, nil
 	}, cmp.Or(badPage, badQuery)
 }

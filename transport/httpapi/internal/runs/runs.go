@@ -25,11 +25,16 @@ func (a *API) GetRun(r *http.Request) (pipeline.Reader, error) {
 	if err := cmp.Or(badBrief, badOutput); err != nil {
 		return nil, err
 	}
-	id, err := lookup.FindRun(a.View(r), r.PathValue("id"))
+	found, err := lookup.FindAnyRun(a.Lookup.State(a.View(r)), r.PathValue("id"))
 	if err != nil {
 		return nil, err
 	}
+	id := found.ID
 	return func(v pipeline.Views) (pipeline.Reply, error) {
+		if v.Watch.Run(id) == nil {
+			v.Now = a.Lookup.State(v.Now).WithRun(id).View
+			v.Watch = v.Now
+		}
 		run := v.Watch.Run(id)
 		if run == nil {
 			return pipeline.Reply{}, fmt.Errorf("run %s: %w", id, model.ErrNotFound)

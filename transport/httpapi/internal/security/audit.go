@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
@@ -19,33 +20,20 @@ func (a *API) ListAudit(r *http.Request) (pipeline.Reader, error) {
 	since, badSince := decode.SinceOf(q, a.Clock())
 	principal, subject := q.Get("principal"), q.Get("subject")
 	kind := strings.ReplaceAll(principal, " ", "_") // as people read it
-	ofRequest := func(row *model.AuditRow) bool {
-		return row.At >= since && (principal == "" || row.Name == principal || row.Kind == kind)
-	}
+	chosen := report.AuditQuery{Since: since, Before: before, Matches: func(row *model.AuditRow) (matches, unknown bool) {
+		if principal != "" && row.Name != principal && row.Kind != kind {
+			return false, false
+		}
+		matches = hasSubject(row, subject)
+		return matches, !matches && fsm.IsAbbreviated(row)
+	}}
 	return func(v pipeline.Views) (pipeline.Reply, error) {
-		var rows []model.AuditRow
-		var abbreviatedUntil model.Time
-		for row := range v.Watch.Audit() {
-			if len(rows) > p.Size {
-				break
-			}
-			switch {
-			case !ofRequest(row):
-			case !hasSubject(row, subject):
-				if fsm.IsAbbreviated(row) {
-					abbreviatedUntil = max(abbreviatedUntil, row.At)
-				}
-			case row.Seq < before:
-				rows = append(rows, *row)
-			}
-		}
+		page := a.Lookup.State(v.Watch).AuditPage(chosen, p.Size)
 		newest := uint64(0)
-		if len(rows) > 0 {
-			newest = rows[0].Index
+		if len(page.Items) > 0 {
+			newest = page.Items[0].Index
 		}
-		list := decode.ListOf(rows, p, v.Index(), func(row *model.AuditRow) []string { return []string{strconv.FormatUint(row.Seq, 10)} })
-		reach := decode.Reach(list, since, func(row *model.AuditRow) model.Time { return row.At })
-		list.Incomplete = a.Lookup.State(v.Now).MissingAudit(reach, abbreviatedUntil)
+		list := decode.ListOfPage(page, v.Index(), func(row *model.AuditRow) []string { return []string{strconv.FormatUint(row.Seq, 10)} })
 		return pipeline.Reply{Body: list, Newest: newest, Dated: true}, nil
 	}, cmp.Or(badPage, badSince)
 }

@@ -67,6 +67,9 @@ type Config struct {
 	// CopiesMaxSize limits the copies of output that a server holds, in bytes, and CopiesRate the bytes per second that it
 	// accepts. Zero means the default.
 	CopiesMaxSize, CopiesRate int64
+	// HistoryMaxAge and HistoryMaxSize, in bytes, limit a server's archive. Zero means the default.
+	HistoryMaxAge  time.Duration
+	HistoryMaxSize int64
 	// OutputStore is nil if copies stay on the servers.
 	OutputStore *OutputStoreConfig
 	// LeaveOnStop: stopping this agent takes it out of the cluster.

@@ -26,6 +26,7 @@ func (c *Config) completeOutput() error {
 	}
 	c.OutputMaxSize = cmp.Or(c.OutputMaxSize, defaultOutputSize)
 	c.CopiesMaxSize, c.CopiesRate = cmp.Or(c.CopiesMaxSize, defaultCopiesSize), cmp.Or(c.CopiesRate, defaultCopiesRate)
+	c.completeHistory()
 	return c.CheckOutputBounds()
 }
 
@@ -38,7 +39,7 @@ func (c *Config) CheckOutputBounds() error {
 	if c.OutputMaxSize < minOutputSize {
 		return c.blameFile(fmt.Errorf("%w: --output-max-size %d bytes is too small: use %d or more, such as 10GiB", ErrBadConfig, c.OutputMaxSize, minOutputSize))
 	}
-	return c.blameFile(c.checkCopiesBounds())
+	return c.blameFile(cmp.Or(c.checkCopiesBounds(), c.checkHistoryBounds()))
 }
 
 // KeepsNewestOutput reports whether the output of each job's newest runs is exempt from OutputMaxAge.

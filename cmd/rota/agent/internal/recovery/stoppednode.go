@@ -34,6 +34,7 @@ type stoppedNode struct {
 	id       string
 	state    *raftnode.Offline
 	store    *fsm.Store
+	replayed replayedRecords
 	position raftnode.Position
 	link     *transport.Link // nil: plain
 	unlock   []func() error
@@ -104,6 +105,7 @@ func (n *stoppedNode) read(logger *slog.Logger) (err error) {
 	}
 	var fault error
 	n.store = fsm.NewStore(func(err error) { fault = err })
+	n.store.SetArchiver(&n.replayed)
 	n.position, err = n.state.Replay(n.store)
 	err = cmp.Or(err, fault)
 	if err != nil {
@@ -137,6 +139,7 @@ func (n *stoppedNode) beginCluster(now time.Time) (string, error) {
 		}
 	}
 	n.store.BeginCluster(cluster, n.id, model.At(now))
+	n.writeArchive(now)
 	if err := n.state.BeginAnew(n.store, n.position, self); err != nil {
 		return "", err
 	}

@@ -21,6 +21,10 @@ func whyMissing(records string, missing *api.Incomplete) string {
 		return "a backup was restored at that time"
 	case missing.Reason == api.IncompleteAbbreviated:
 		return "older entries name only the first objects of each change"
+	case missing.Reason == api.IncompleteGap:
+		return `this server's archive has a gap: try another server with --addr, and see "rota health"`
+	case missing.Reason == api.IncompleteArchived:
+		return "--limit 0 does not read the archive without a time range: add one, such as --since 30d"
 	case missing.Job == nil:
 		return fmt.Sprintf("older %s are no longer kept", records)
 	case missing.Jobs > 1:

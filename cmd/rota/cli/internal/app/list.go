@@ -13,7 +13,10 @@ import (
 )
 
 // PageSize is how many items are fetched at a time.
-const PageSize = 1000
+const PageSize = api.BulkPageSize
+
+// ArchivePageSize replaces PageSize if the number of items is limited, so that the list includes the archive.
+const ArchivePageSize = PageSize - 1
 
 // Listing is what a command that lists something asks for and prints.
 type Listing[T any] struct {
@@ -48,22 +51,33 @@ func (l Listing[T]) Show(a *App, cmd *cobra.Command) error {
 // Collect gathers a listing page by page: the first limit items, all if that is
 // 0. Where the limit cut it, the list keeps the token of the rest.
 func Collect[T any](limit int, fetch func(api.Page) (api.List[T], error)) (api.List[T], error) {
+	items := []T{}
+	all, err := EachPage(limit, fetch, func(page []T) error {
+		items = append(items, page...)
+		return nil
+	})
+	all.Items = items
+	return all, err
+}
+
+// EachPage is like Collect, but passes the items to take instead of returning them.
+func EachPage[T any](limit int, fetch func(api.Page) (api.List[T], error), take func([]T) error) (api.List[T], error) {
 	var all api.List[T]
-	all.Items = []T{}
-	page := api.Page{}
-	for {
-		page.PerPage = PageSize
+	for page, taken := (api.Page{PerPage: PageSize}), 0; ; {
 		if limit > 0 {
-			page.PerPage = min(PageSize, limit-len(all.Items))
+			page.PerPage = min(ArchivePageSize, limit-taken)
 		}
 		list, err := fetch(page)
+		if err == nil {
+			err = take(list.Items)
+		}
 		if err != nil {
 			return all, err
 		}
-		all.Items = append(all.Items, list.Items...)
+		taken += len(list.Items)
 		all.Index = cmp.Or(all.Index, list.Index)
 		all.NextPageToken, all.Incomplete = list.NextPageToken, cmp.Or(list.Incomplete, all.Incomplete)
-		if list.NextPageToken == "" || (limit > 0 && len(all.Items) >= limit) {
+		if list.NextPageToken == "" || (limit > 0 && taken >= limit) {
 			return all, nil
 		}
 		if list.NextPageToken == page.Token {

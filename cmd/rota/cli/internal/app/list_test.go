@@ -21,7 +21,7 @@ func TestCollect(t *testing.T) {
 	}{
 		{0, api.List[int]{Items: []int{1, 2, 3, 4}, Index: 9}, []int{PageSize, PageSize, PageSize}},
 		{3, api.List[int]{Items: []int{1, 2, 3}, NextPageToken: "c", Index: 9}, []int{3, 1}},
-		{PageSize + 1, api.List[int]{Items: []int{1, 2, 3, 4}, Index: 9}, []int{PageSize, PageSize - 1, PageSize - 2}},
+		{PageSize + 1, api.List[int]{Items: []int{1, 2, 3, 4}, Index: 9}, []int{ArchivePageSize, PageSize - 1, PageSize - 2}},
 	}
 	for _, tt := range tests {
 		var asked []int

@@ -3,6 +3,7 @@ package app
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"unicode"
 
 	"github.com/rota-scheduler/rota/transport/api"
@@ -23,7 +24,10 @@ func (e *NoRunError) Error() string { return e.Text }
 func (a *App) NoSuchRun(name string, cause error) error {
 	text := fmt.Sprintf(`no run or job named %q was found in namespace %s; list them with "rota runs" and "rota jobs"`, name, a.JobKey(name).Namespace)
 	if api.IsRunID(name) && unicode.IsDigit(rune(name[0])) { // every ID begins with a digit, and few names of jobs do
-		text += `. The run may no longer be kept; "rota fires" keeps the outcomes of scheduled runs for longer`
+		text += ". The run may no longer be kept"
+		if _, gap, found := strings.Cut(cause.Error(), "; "); found && api.ErrorCode(cause) == api.CodeNotFound {
+			text += ": " + gap
+		}
 	}
 	return &NoRunError{Cause: cause, Text: text}
 }

@@ -10,7 +10,8 @@ import (
 )
 
 func nodeRemoveCommand(a *app.App) *cobra.Command {
-	return &cobra.Command{
+	var force bool
+	cmd := &cobra.Command{
 		Use:   "remove NODE",
 		Short: "Remove a permanently lost server, or revoke a worker's access",
 		Long: `Remove a node whose machine is permanently gone. The node loses its vote within seconds and is
@@ -31,7 +32,7 @@ cluster has forgotten it. If you no longer trust the machine, also revoke the to
 		Example: `  rota node remove n3`,
 		Args:    cobra.ExactArgs(1),
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-			node, err := client.RemoveNode(cmd.Context(), args[0], api.RemoveNode{By: app.LocalUser()})
+			node, err := client.RemoveNode(cmd.Context(), args[0], api.RemoveNode{By: app.LocalUser(), Force: force})
 			if err != nil {
 				return err
 			}
@@ -48,4 +49,6 @@ cluster has forgotten it. If you no longer trust the machine, also revoke the to
 			return a.Say(cmd, node, "Node %s is removed.", node.Name)
 		}),
 	}
+	cmd.Flags().BoolVar(&force, "force", false, "remove a server even if it may be the only one that has a part of the archive")
+	return cmd
 }

@@ -34,7 +34,7 @@ job file. To remove them, apply namespace "NAME" {}.`,
 func defaultsTable(all []model.NamespaceDefaults, _ time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
 		{Title: "NAMESPACE"}, {Title: "TIMEZONE"}, {Title: "USER"}, {Title: "OVERLAP"}, {Title: "RETRY"}, {Title: "STOP AFTER"},
-		{Title: "NOTIFY", Flexible: true},
+		{Title: "HISTORY"}, {Title: "NOTIFY", Flexible: true},
 	}}
 	for i := range all {
 		d, retry, notify := &all[i], "", []string(nil)
@@ -49,7 +49,24 @@ func defaultsTable(all []model.NamespaceDefaults, _ time.Time) *render.Table {
 			notify = append(notify, n.Kind+" on "+strings.Join(n.On, ", "))
 		}
 		t.Add(render.Text(d.Namespace), render.Text(d.Timezone), render.Text(d.User), render.Text(d.Overlap), render.Text(retry),
-			render.Text(stopAfter), render.Text(strings.Join(notify, "; ")))
+			render.Text(stopAfter), render.Text(describeHistory(d.History)), render.Text(strings.Join(notify, "; ")))
 	}
 	return t
+}
+
+func describeHistory(h model.History) string {
+	var parts []string
+	if h.Runs != 0 {
+		parts = append(parts, jobfile.Count(h.Runs, "run"))
+	}
+	if h.Age != 0 {
+		parts = append(parts, "age "+h.Age.String())
+	}
+	if h.Outcomes != 0 {
+		parts = append(parts, "outcomes "+h.Outcomes.String())
+	}
+	if !h.IsArchived() {
+		parts = append(parts, "no archive")
+	}
+	return strings.Join(parts, ", ")
 }

@@ -12,6 +12,6 @@ import (
 func Commands(a *app.App) []*cobra.Command {
 	return []*cobra.Command{
 		runCommand(a), statusCommand(a), logsCommand(a), runsCommand(a), shardsCommand(a), cancelCommand(a),
-		retryCommand(a), updateCommand(a), approveCommand(a), rejectCommand(a), backfillCommand(a), healCommand(a),
+		retryCommand(a), updateCommand(a), approveCommand(a), rejectCommand(a), backfillCommand(a), healCommand(a), eraseCommand(a),
 	}
 }

@@ -118,7 +118,7 @@ func runsToSearch(ctx context.Context, a *app.App, client *api.Client, notes io.
 		return []string{run.ID}, false, checkHasOutput(&run, o.task)
 	}
 	since := o.sinceTime(a.Now())
-	for page := (api.Page{PerPage: app.PageSize}); ; {
+	for page := (api.Page{PerPage: app.ArchivePageSize}); ; {
 		list, err := client.Runs(ctx, api.RunFilter{Namespace: run.Namespace, Job: run.Job}, page, api.Read{})
 		if err != nil {
 			return nil, true, err
@@ -129,6 +129,9 @@ func runsToSearch(ctx context.Context, a *app.App, client *api.Client, notes io.
 			}
 		}
 		page.Token = list.NextPageToken
+		if n := len(list.Items); n > 0 && list.Items[n-1].Archived && list.Items[n-1].EndedAt < since { // the archive may have millions more
+			page.Token = ""
+		}
 		if len(ids) > o.runs {
 			fmt.Fprintf(notes, "Older runs of job %s are not searched, because the limit is %d; --runs accepts up to %d.\n", run.Job, o.runs, maxSearchRuns)
 			ids, page.Token = ids[:o.runs], ""

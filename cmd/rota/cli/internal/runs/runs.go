@@ -26,7 +26,7 @@ var States = []string{
 func runsCommand(a *app.App) *cobra.Command {
 	var limit int
 	var state string
-	var failed bool
+	var failed, asCSV bool
 	var query api.RunQuery
 	cmd := &cobra.Command{
 		Use:   "runs [JOB]",
@@ -34,13 +34,23 @@ func runsCommand(a *app.App) *cobra.Command {
 		Long: `List runs, newest first, with the reason why a run failed, is waiting or was late. Use
 --namespace '*' for all namespaces.
 
+The list includes the archive of past runs. Only "--limit 0" without a time range omits it.
+
 TASKS shows how many of the run's tasks have ended, whether or not they succeeded. TOOK counts
 from the run's first start, so it includes any wait for "rota retry".`,
 		Example: `  rota runs backup
   rota runs --failed --since 24h
-  rota runs --node n2 --state running`,
+  rota runs --node n2 --state running
+  rota runs billing --started-by ann --param customer=acme
+  rota runs --from 2026-01-01 --to 2026-04-01 --csv`,
 		Args: cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
+			if asCSV && a.JSON() {
+				return app.Usagef(cmd, "--csv cannot be combined with --output json")
+			}
+			if _, err := paramsOf(query.Params); err != nil {
+				return app.Usagef(cmd, "%w", err)
+			}
 			return cmp.Or(cliflag.CheckLimit(cmd, limit), cliflag.CheckChoice(cmd, "state", States))
 		},
 	}
@@ -49,21 +59,39 @@ from the run's first start, so it includes any wait for "rota retry".`,
 		if query.Selection, query.States = selection(args), strings.Fields(state); failed {
 			query.States = append(query.States, string(model.RunFailed))
 		}
-		if err := cliflag.CheckFilters(cmd, client, "limit", "state", "failed"); err != nil {
+		if err := checkRunFilters(cmd, client, &query); err != nil {
 			return err
 		}
 		fetch := app.PagesOf(cmd.Context(), client.FindRuns, query, api.Read{})
+		if asCSV {
+			return exportRuns(a, cmd, limit, fetch)
+		}
 		return app.Listing[model.Run]{Limit: limit, Table: runsTable, Empty: "No runs match.", Records: "runs", Fetch: fetch}.Show(a, cmd)
 	})
+	addRunFilters(a, cmd, &query)
+	cmd.Flags().BoolVar(&failed, "failed", false, "same as --state failed")
+	cmd.Flags().StringVar(&state, "state", "", "only runs in this state: "+strings.Join(States, ", "))
+	cmd.Flags().BoolVar(&asCSV, "csv", false, "print the runs as CSV; all of them, unless --limit is given")
+	cliflag.Limit(cmd, &limit, cliflag.HistoryLimit)
+	return cmd
+}
+
+func addRunFilters(a *app.App, cmd *cobra.Command, query *api.RunQuery) {
 	cliflag.Period(a, cmd, &query.Period, input.Past)
 	cmd.Flags().StringVar(&query.By, "by", "", "time to which --from and --to apply: scheduled (default), started or ended")
-	cmd.Flags().BoolVar(&failed, "failed", false, "same as --state failed")
+	cmd.Flags().StringVar(&query.StartedBy, "started-by", "", `only runs that were started by this `+"`NAME`"+`: a person, a token, "job JOB" or "node NODE"`)
+	cmd.Flags().StringArrayVar(&query.Params, "param", nil, "only runs whose parameter has this value, as `NAME=VALUE`; may be repeated")
 	cmd.Flags().StringVar(&query.Node, "node", "", "only runs that started an attempt on this `NODE`")
 	cmd.Flags().StringVar(&query.Reason, "reason", "", "only runs whose reason contains `TEXT`, or whose cause is of this kind")
 	cmd.Flags().StringSliceVar(&query.Triggers, "trigger", nil, "only runs with these triggers: "+strings.Join(model.Triggers(), ", "))
-	cliflag.Limit(cmd, &limit, cliflag.HistoryLimit)
-	cmd.Flags().StringVar(&state, "state", "", "only runs in this state: "+strings.Join(States, ", "))
-	return cmd
+}
+
+// checkRunFilters refuses an agent that would ignore a filter.
+func checkRunFilters(cmd *cobra.Command, client *api.Client, query *api.RunQuery) error {
+	if query.StartedBy != "" || len(query.Params) > 0 {
+		return app.NeedsFeature(cmd.Context(), client, model.FeatureRunStarters, "--started-by and --param")
+	}
+	return cliflag.CheckFilters(cmd, client, "limit", "state", "failed", "csv")
 }
 
 func runsTable(runs []model.Run, now time.Time) *render.Table {

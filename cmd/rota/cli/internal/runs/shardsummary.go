@@ -41,7 +41,7 @@ func (s *runStatus) writeSummaries(out *app.Output) {
 		}
 		line("List", fmt.Sprintf("rota shards %s %s --state failed", s.run.ID, task.Name))
 		switch {
-		case s.run.Cancelling || task.MarkedDone != nil:
+		case s.run.Cancelling || s.run.Archived || task.MarkedDone != nil:
 		case task.State.Ended() && task.Done+task.Failed+task.Skipped < task.Shards: // max_failures has stopped it
 			line("Retry", "rota retry "+s.run.ID)
 		default:

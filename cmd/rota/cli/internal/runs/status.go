@@ -112,7 +112,8 @@ func (s *runStatus) writeHead(out *app.Output) {
 	if r.LateResult != nil {
 		line("Note", render.Clean(r.LateResult.Text))
 	}
-	line("Trigger", triggerText(r))
+	line("Trigger", render.Clean(triggerText(r)))
+	line("Approved", render.Clean(strings.TrimPrefix(model.By(strings.Join(r.ApprovedBy, ", ")), " ")))
 	line("run.time", runTimeText(s.run))
 	line("Params", paramsText(r.Params))
 	line("Workspace", workspaceText(s.run))
@@ -136,6 +137,9 @@ func (s *runStatus) writeHead(out *app.Output) {
 	}
 	if r.Retries > 0 {
 		line("Retries", fmt.Sprint(r.Retries))
+	}
+	if r.Archived {
+		line("Archived", "yes, so it cannot be retried")
 	}
 }
 

@@ -26,6 +26,9 @@ func triggerText(r *model.Run) string {
 	if r.RetryOf != "" {
 		text += ", a retry of run " + r.RetryOf
 	}
+	if r.StartedBy != "" {
+		text += ", started by " + r.StartedBy
+	}
 	return text
 }
 

@@ -28,8 +28,8 @@ func accountCommand(a *app.App) *cobra.Command {
 		Use:   "account [JOB]",
 		Short: "Count scheduled times that ran or were skipped, by reason",
 		Long: `Count the scheduled times of the jobs in the namespace, including deleted jobs: how many ran,
-and how many were skipped for each reason. Use --namespace '*' for all namespaces. Without
---since, the command covers all retained history.
+and how many were skipped for each reason. Runs that no schedule started are counted separately.
+Use --namespace '*' for all namespaces. Without --since, the command covers all retained history.
 
 The command compares the ledger with the schedules. A scheduled time that is missing from the
 ledger is reported as unaccounted for, and the exit code is 1. In a large cluster, only --by-job
@@ -80,10 +80,14 @@ func accountLines(a *app.App, t *api.Account) []string {
 		reasons += fmt.Sprintf("; %d of them healed", t.Healed)
 	}
 	from := cmp.Or(a.FormatTime(t.From), "the beginning")
-	lines := []string{
-		fmt.Sprintf("%s, %d unaccounted for", sum, t.Unaccounted), ran, "Skipped:  " + cmp.Or(reasons, "none"),
-		fmt.Sprintf("Covers %s from %s to %s.", jobfile.Count(t.Jobs, "job"), from, a.FormatTime(t.To)),
+	lines := []string{fmt.Sprintf("%s, %d unaccounted for", sum, t.Unaccounted), ran, "Skipped:  " + cmp.Or(reasons, "none")}
+	if t.Due == 0 && t.OtherRuns.Runs > 0 {
+		lines = []string{"No scheduled time was due."}
 	}
+	if t.OtherRuns.Runs > 0 {
+		lines = append(lines, otherRunsLine(t.OtherRuns))
+	}
+	lines = append(lines, fmt.Sprintf("Covers %s from %s to %s.", jobfile.Count(t.Jobs, "job"), from, a.FormatTime(t.To)))
 	if t.WidenedBy != nil {
 		lines = append(lines, fmt.Sprintf("The range was widened to whole days in UTC, because job %s has only daily totals for that period.", t.WidenedBy))
 	}
@@ -91,6 +95,14 @@ func accountLines(a *app.App, t *api.Account) []string {
 		lines = append(lines, fmt.Sprintf("The ledger was compared with the schedules of %s; --by-job compares all jobs.", jobfile.Count(t.Checked, "job")))
 	}
 	return lines
+}
+
+func otherRunsLine(c api.RunCounts) string {
+	line := fmt.Sprintf("Other:    %s that no schedule started: %d succeeded, %d failed, %d cancelled", jobfile.Count(c.Runs, "run"), c.Succeeded, c.Failed, c.Cancelled)
+	if active := c.Runs - c.Succeeded - c.Failed - c.Cancelled; active > 0 {
+		line += fmt.Sprintf(", %d active", active)
+	}
+	return line
 }
 
 func skippedOf(t *api.Tally) (sum int, reasons string) {
@@ -138,6 +150,9 @@ func accountsTable(a *app.App, accounts []api.JobAccount) *render.Table {
 		for _, n := range []int{j.Due, j.Ran, j.Failed, skipped, j.Healed, j.Waiting, j.Unaccounted} {
 			row = append(row, render.Text(strconv.Itoa(n)))
 		}
+		if other := j.OtherRuns; other.Runs > 0 {
+			note = fmt.Sprintf("%s (%d failed); %s", jobfile.Count(other.Runs, "other run"), other.Failed, note)
+		}
 		if j.Deleted {
 			note = "deleted; " + note
 		}
@@ -156,7 +171,7 @@ func writeAccounts(w io.Writer, accounts []api.JobAccount) error {
 	for _, reason := range model.SkipReasons() {
 		header = append(header, "skipped_"+reason)
 	}
-	rows := [][]string{header}
+	rows := [][]string{append(header, "other_runs", "other_succeeded", "other_failed", "other_cancelled")}
 	for i := range accounts {
 		j := &accounts[i]
 		skipped, _ := skippedOf(&j.Tally)
@@ -166,6 +181,9 @@ func writeAccounts(w io.Writer, accounts []api.JobAccount) error {
 		}
 		for _, reason := range model.SkipReasons() {
 			row = append(row, strconv.Itoa(j.Skipped[reason]))
+		}
+		for _, n := range []int{j.OtherRuns.Runs, j.OtherRuns.Succeeded, j.OtherRuns.Failed, j.OtherRuns.Cancelled} {
+			row = append(row, strconv.Itoa(n))
 		}
 		rows = append(rows, row)
 	}

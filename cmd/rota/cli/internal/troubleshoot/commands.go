@@ -12,6 +12,6 @@ import (
 func Commands(a *app.App) []*cobra.Command {
 	return []*cobra.Command{
 		whyCommand(a), healthCommand(a), topCommand(a), nextCommand(a), readyCommand(a), firesCommand(a),
-		accountCommand(a), eventsCommand(a), monitorCommand(a),
+		accountCommand(a), trendCommand(a), eventsCommand(a), monitorCommand(a),
 	}
 }

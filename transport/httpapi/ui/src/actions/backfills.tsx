@@ -164,7 +164,7 @@ function healRow({ namespace, job, reason, scheduled_at: from, until }: Fire, dr
 
 /** Heals rows of the ledger. */
 export function heal(fires: Fire[]): Action {
-  const skipped = fires.filter((fire) => fire.outcome === "skipped" && (fire.healed ?? 0) < (fire.count ?? 1));
+  const skipped = fires.filter((fire) => !fire.archived && fire.outcome === "skipped" && (fire.healed ?? 0) < (fire.count ?? 1));
   const n = skipped.reduce((sum, fire) => sum + (fire.count ?? 1) - (fire.healed ?? 0), 0);
   return {
     verb: t("Run skipped times"),

@@ -18,7 +18,7 @@ export const deleteJobs = (jobs: Job[]): Action => ({
     <>
       <p>
         {t(
-          "Active runs are cancelled, and all runs are removed. The ledger and the versions are kept, so you can restore the job.",
+          "Active runs are cancelled, and all runs move to the archive. The ledger and the versions are kept, so you can restore the job.",
         )}
       </p>
       <Consequences dryRun="/v1/dry-run" body={{ deleting: deletable(jobs) }} />

@@ -21,7 +21,7 @@ export const retry = (runs: RunRecord[]): Action => ({
   icon: "retry",
   body: <p>{t("Tasks that did not succeed run again, followed by the tasks that depend on them.")}</p>,
   targets: each(
-    runs.filter((run) => run.state === "failed" || run.state === "cancelled"),
+    runs.filter((run) => !run.archived && (run.state === "failed" || run.state === "cancelled")),
     "/retry",
   ),
 });

@@ -13,6 +13,8 @@ export function incompleteText({ complete_from: from, reason, job, jobs = 0 }: M
   if (reason === "abbreviated") {
     return t("Changes before {time} may be missing, because older entries name only their first objects.", { time });
   }
+  if (reason === "gap") return t("Records before {time} may be missing, because this server's archive has a gap.", { time });
+  if (reason === "archived") return t("Records before {time} are archived. Choose a shorter period to include them.", { time });
   if (!job) return t("Records before {time} may be missing, because they are no longer kept.", { time });
   const values = { time, job: jobLabel(jobId(job)), jobs };
   return jobs > 1

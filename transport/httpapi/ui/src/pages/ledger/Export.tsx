@@ -9,6 +9,8 @@ import { url, type Params } from "../../urls";
 import { csvOf } from "./csv";
 
 const maxExported = 100_000;
+/** A larger page would omit the archive unless the filter has a time range. */
+const pageSize = 999;
 const fields = [
   "scheduled_at",
   "until",
@@ -31,7 +33,7 @@ async function download(filter: Params): Promise<void> {
   let token: string | undefined;
   let missing: FireList["incomplete"];
   do {
-    const page: FireList = await get(url("/v1/fires", { ...filter, per_page: 10_000, page_token: token }));
+    const page: FireList = await get(url("/v1/fires", { ...filter, per_page: pageSize, page_token: token }));
     rows.push(...page.items.map(rowOf));
     token = page.next_page_token;
     missing = page.incomplete ?? missing;

@@ -32,6 +32,8 @@ function RunFacts({ run }: { run: ApiRun }) {
         [t("Run"), <span class="mono">{run.id}</span>],
         [t("Version"), <a href={jobPage(job, "source", { version: run.version })}>{run.version}</a>],
         [t("Trigger"), word(run.trigger)],
+        [t("Started by"), run.started_by],
+        [t("Approved by"), run.approved_by?.join(", ")],
         [run.caller ? t("Called by") : t("Upstream run"), run.upstream_run_id && <RunLink id={run.upstream_run_id} />],
         [t("Due"), due && <Time at={due} job={job} />],
         [t("Time (run.time)"), run.run_time && <Time at={run.run_time} job={job} />],
@@ -41,6 +43,7 @@ function RunFacts({ run }: { run: ApiRun }) {
         [t("Tasks finished"), run.tasks_total > 1 && `${count(run.tasks_done)} / ${count(run.tasks_total)}`],
         [t("Workspace"), run.workspace_node && <NodeLinks names={[run.workspace_node]} />],
         [t("Parameters"), run.params && <Labels of={run.params} />],
+        [t("Archived"), run.archived && t("The run can be read, but not retried.")],
       ]}
     />
   );
@@ -148,7 +151,8 @@ export function Run({ id }: { id: string }) {
       zone={zoneFor(run && jobId(run))}
       aside={run && <RunState run={run} />}
       actions={
-        run && (
+        run &&
+        !run.archived && (
           <>
             <ActionButton primary action={retryRun(run, false)} shortcut="r" />
             <ActionButton action={retryRun(run, true)} />
@@ -162,7 +166,7 @@ export function Run({ id }: { id: string }) {
       <Await of={answer}>{(data) => <Details key={language.value} run={data} />}</Await>
       {answer.error?.status === 404 && (
         <p>
-          {t("Only the latest runs of a job are kept, and a skipped time has no run. The ledger still shows the outcome.")}{" "}
+          {t("A skipped time has no run, and an old run may no longer be kept. The ledger may still show the outcome.")}{" "}
           <a href="/ui/ledger">{t("Ledger")}</a>
         </p>
       )}

@@ -1,0 +1,131 @@
+package agent
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm/mask"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/archive"
+	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/transport"
+)
+
+// pathArchive is where a server reports what its archive holds (GET), and sends records (POST).
+const pathArchive = "/v1/internal/archive"
+
+// maxArchiveResponse allows for a chunk with the largest run.
+const maxArchiveResponse = 1 << 30
+
+// archiveService connects a server's archive to the other servers.
+type archiveService struct {
+	*archive.Archive
+	cluster *cluster
+	// calls has connections of its own, so that fetching cannot delay a heartbeat.
+	calls *transport.Caller
+}
+
+// openArchive must be called before Raft applies an entry.
+func (a *Agent) openArchive() {
+	s := &archiveService{cluster: a.cluster}
+	s.calls = transport.NewCaller(transport.CallerConfig{Link: a.security.Link(), Dial: a.seams.Dial, Cluster: a.identity.ClusterID, MaxBodyBytes: maxArchiveResponse})
+	cfg := archive.Config{
+		Dir: a.cfg.HistoryDir(), Store: a.store, Now: a.clock.Now, Logger: a.logger, MaxAge: a.cfg.HistoryMaxAge, MaxSize: a.cfg.HistoryMaxSize,
+		Peers: s.peers, CheckRoom: a.seams.ArchiveRoom, NoSync: a.seams.Stores != nil,
+	}
+	if cfg.CheckRoom == nil && a.seams.Stores == nil { // a simulation has no disk
+		cfg.CheckRoom = a.checkArchiveRoom
+	}
+	s.Archive = archive.Open(cfg)
+	a.history = s
+}
+
+// checkArchiveRoom keeps the archive out of the space that is reserved for the Raft log.
+func (a *Agent) checkArchiveRoom() error {
+	disk, err := proc.ReadDisk(a.cfg.HistoryDir())
+	if err != nil {
+		disk, err = proc.ReadDisk(a.cfg.DataDir)
+	}
+	if err == nil && disk.Full() {
+		return errors.New("the remaining disk space is reserved for the Raft log")
+	}
+	return nil
+}
+
+func (s *archiveService) peers() (peers []archive.Peer) {
+	for _, m := range s.cluster.others() {
+		addr := transport.IdentifiedAddr(m.ID, m.HTTPAddr)
+		peers = append(peers, archive.Peer{
+			ID: m.ID,
+			Holdings: func(ctx context.Context) (h archive.Holdings, err error) {
+				err = s.calls.Call(ctx, addr, http.MethodGet, pathArchive, nil, &h)
+				return h, err
+			},
+			Export: func(ctx context.Context, r archive.Request) (c archive.Chunk, err error) {
+				err = s.calls.Call(ctx, addr, http.MethodPost, pathArchive, r, &c)
+				return c, err
+			},
+		})
+	}
+	return peers
+}
+
+func (s *archiveService) serve(mux *http.ServeMux) {
+	get(mux, pathArchive, func(*http.Request) (any, error) { return s.Holdings(), nil })
+	post(mux, pathArchive, func(ctx context.Context, r archive.Request) (any, error) { return s.Export(ctx, r) })
+}
+
+func (s *archiveService) close(ctx context.Context) error {
+	s.calls.Close()
+	return s.Close(ctx)
+}
+
+// archiveChecks returns the checks for the lasting errors of the archive.
+func (a *Agent) archiveChecks() []errorCheck {
+	dir := a.cfg.HistoryDir()
+	checkGaps := func() error {
+		if until := a.history.UnfilledUntil(); until != 0 {
+			return fmt.Errorf("runs that ended before %s may be missing", until.Seconds())
+		}
+		return nil
+	}
+	return []errorCheck{
+		{
+			model.NodeErrorStorage, dir, memoryCheckEvery, a.history.Err,
+			"the archive of past runs cannot be kept in " + dir, "jobs are not affected; check the free space, the permissions and the file system of that directory",
+		},
+		{
+			model.NodeErrorArchiveGap, "", memoryCheckEvery, checkGaps,
+			"the archive has a gap that no other server could fill", "start any server that is down, or copy the files of " + dir + " back from a backup and restart the agent",
+		},
+	}
+}
+
+// archivedOutput returns the output of an attempt whose run is in the archive. ok is false if it is not.
+//
+// A supervisor from before output was masked has stored it unmasked, and the executor masks such output with the secrets
+// of the run. An archived run no longer has them, so all secrets of its namespace are masked instead.
+func (a *Agent) archivedOutput(ref model.AttemptRef) (files proc.Logs, ok bool, err error) {
+	v := a.store.Read()
+	if v.Run(ref.RunID) != nil {
+		return files, false, nil
+	}
+	runs := (&report.State{View: v, Now: a.clock.Now(), Archive: a.history.Archive}).ArchivedRuns(ref.RunID)
+	if len(runs) == 0 || runs[0].ID != ref.RunID {
+		return files, false, nil
+	}
+	files, err = a.executor.StoredOfRun(ref, runs[0].CreateIndex)
+	var values []string
+	for secret := range v.Secrets() {
+		if secret.Namespace != runs[0].Namespace {
+			continue
+		}
+		if value, err := a.security.OpenSecret(v, secret.Namespace, secret.Name); err == nil {
+			values = append(values, value)
+		}
+	}
+	return files.Masked(mask.New(values), func() bool { return false }), true, err
+}

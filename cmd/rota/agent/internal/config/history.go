@@ -1,0 +1,37 @@
+package config
+
+import (
+	"cmp"
+	"fmt"
+	"path/filepath"
+	"time"
+
+	"github.com/rota-scheduler/rota/scheduling/archive"
+)
+
+// The lowest limits of the archive. Below them, a file would be removed soon after it was written.
+const (
+	minHistoryAge  = time.Hour
+	minHistorySize = 16 << 20
+)
+
+// HistoryDirIn returns the directory of the archive in a data directory.
+func HistoryDirIn(dataDir string) string { return filepath.Join(dataDir, "history") }
+
+// HistoryDir is the directory of a server's archive.
+func (c *Config) HistoryDir() string { return HistoryDirIn(c.DataDir) }
+
+func (c *Config) completeHistory() {
+	c.HistoryMaxAge, c.HistoryMaxSize = cmp.Or(c.HistoryMaxAge, archive.DefaultMaxAge), cmp.Or(c.HistoryMaxSize, archive.DefaultMaxSize)
+}
+
+func (c *Config) checkHistoryBounds() error {
+	const advice = "; to keep jobs out of the archive, give them history { archive = false }"
+	if c.HistoryMaxAge < minHistoryAge {
+		return fmt.Errorf("%w: --history-max-age %s is too short: use 1h or more, such as 400d"+advice, ErrBadConfig, c.HistoryMaxAge)
+	}
+	if c.HistoryMaxSize < minHistorySize {
+		return fmt.Errorf("%w: --history-max-size %d bytes is too small: use 16MiB or more, such as 10GiB"+advice, ErrBadConfig, c.HistoryMaxSize)
+	}
+	return nil
+}

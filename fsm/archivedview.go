@@ -1,0 +1,57 @@
+package fsm
+
+import (
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// WithRecords returns a disposable copy of a view that also has the runs and outcomes of some records, so that code
+// that reads the state can explain them. The copy hides the same rows as v, and is not watched. A job that the state no
+// longer knows appears as deleted.
+//
+// A run is left out if the view or an earlier record has one with the same ID, and likewise an outcome.
+func WithRecords(v *View, records []Record) *View {
+	whole := v.Whole()
+	db, cataloger := whole.rows.Fork(), catalog.Fork(whole.catalog)
+	c := &change{View: View{rows: whole.rows, index: whole.index, known: whole.known, draft: newDraft(whole.rows)}}
+	for i := range records {
+		switch r := &records[i]; {
+		case r.Run != nil && c.Run(r.Run.ID) == nil:
+			putRecordedRun(c, r)
+		case r.Fire != nil && c.Fire(r.Fire.JobKey(), r.Fire.ScheduledAt) == nil:
+			knowJob(c, r.Fire.JobKey(), r.Fire.Version, r.Fire.Last())
+			c.putFire(r.Fire)
+		}
+	}
+	c.draft.Commit(db, cataloger.Update)
+	db.Commit()
+	fork := &View{rows: db.Snapshot(), index: whole.index, known: whole.known, catalog: cataloger.Publish()}
+	if v.hidesAdminText {
+		fork = fork.WithoutAdminText()
+	}
+	return fork.Within(v.Scope())
+}
+
+func putRecordedRun(c *change, r *Record) {
+	knowJob(c, r.Run.JobKey(), r.Run.Version, r.Run.EndedAt)
+	c.deleteRun(r.Run.ID) // the backlog may not have removed its shards yet
+	c.put(tableRuns, r.Run)
+	for _, t := range r.Tasks {
+		c.putTask(t)
+	}
+	for _, s := range r.Shards {
+		c.put(tableShards, s)
+	}
+	// After a restore, or after a deleted job was forgotten, another version may have the same number.
+	if kept := c.Version(r.Run.JobKey(), r.Run.Version); r.Version != nil && (kept == nil || kept.CreatedAt != r.Version.CreatedAt) {
+		c.putVersion(r.Version)
+	}
+}
+
+// knowJob adds a deleted job, unless the state knows one of that name.
+func knowJob(c *change, key model.JobKey, version uint64, at model.Time) {
+	if c.Job(key) == nil && c.DeletedJob(key) == nil {
+		c.put(tableDeleted, &model.DeletedJob{Job: model.Job{Namespace: key.Namespace, Name: key.Name, Version: version, DeletedAt: at}})
+		c.putStats(c.statsFor(key))
+	}
+}

@@ -1,0 +1,47 @@
+package model
+
+// Archive is the replicated part of the archive. The records themselves are in the files of each server. A value is
+// replaced, never changed.
+type Archive struct {
+	// Since is the log index after which the entries of this cluster add records.
+	Since uint64 `codec:"s"`
+	// Ancestors lists the parts of other clusters' logs whose records are the past of this cluster, oldest first.
+	Ancestors []LogRange `codec:"a,omitempty"`
+	// Erasures lists the latest erasures, oldest first.
+	Erasures []Erasure `codec:"e,omitempty"`
+}
+
+// LogRange is the part of one cluster's log after the index After, up to and including the index Last.
+type LogRange struct {
+	Cluster string `codec:"c"`
+	After   uint64 `codec:"a"`
+	Last    uint64 `codec:"l"`
+	// FromBackup is set if this cluster was restored from a backup of that cluster. Its servers then have the records
+	// only if an admin has copied the files.
+	FromBackup bool `codec:"b,omitempty"`
+}
+
+// Erasure records that an admin has erased the past of a run, a job or a namespace.
+type Erasure struct {
+	// Job has no name if the whole namespace was erased.
+	Job JobKey `codec:"j"`
+	// RunID is set if only that run was erased.
+	RunID string `codec:"r,omitempty"`
+	// Index and At are those of the command. It erases the runs that had ended by Index, and the archived outcomes that
+	// were due up to At.
+	Index uint64 `codec:"i"`
+	At    Time   `codec:"t"`
+}
+
+// Includes reports whether the erasure applies to a job.
+func (e *Erasure) Includes(job JobKey) bool {
+	return e.Job.Namespace == job.Namespace && (e.Job.Name == "" || e.Job.Name == job.Name)
+}
+
+// ErasesRun reports whether the erasure applies to a run of a job that it includes.
+func (e *Erasure) ErasesRun(id string, modifyIndex uint64) bool {
+	return modifyIndex <= e.Index && (e.RunID == "" || e.RunID == id)
+}
+
+// ErasesFire reports whether the erasure applies to an outcome of a job that it includes.
+func (e *Erasure) ErasesFire(scheduledAt Time) bool { return e.RunID == "" && scheduledAt <= e.At }

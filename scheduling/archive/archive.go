@@ -1,0 +1,173 @@
+package archive
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// Default limits of the files of one server.
+const (
+	DefaultMaxAge  = 400 * 24 * time.Hour
+	DefaultMaxSize = 10 << 30
+)
+
+// Config describes the archive of one server. Dir, Store, Now and Logger are required.
+type Config struct {
+	Dir   string
+	Store *fsm.Store
+	// Now returns cluster time.
+	Now    func() model.Time
+	Logger *slog.Logger
+	// MaxAge and MaxSize, in bytes, limit the files. Zero means the default.
+	MaxAge  time.Duration
+	MaxSize int64
+	// CheckRoom returns an error if nothing more should be written to the disk.
+	CheckRoom func() error
+	// Peers returns the other servers of the cluster.
+	Peers func() []Peer
+	// NoSync omits fsync. It is for tests.
+	NoSync bool
+}
+
+// Archive holds the records of one server. It is safe for concurrent use.
+type Archive struct {
+	cfg   Config
+	codec *codec
+
+	// writing is held while a file is changed, replaced or removed. It is taken before mu.
+	writing sync.Mutex
+
+	// mu guards the following fields. Apply takes it, so it is never held during I/O.
+	mu sync.Mutex
+	// segments is ordered by cluster and first index. The slice is replaced, never changed.
+	segments []segment
+	queue    queue
+	expired  expiry
+	// retired holds the files that have left segments. They stay open for the readers that still use them.
+	retired []retiredFile
+	// The errors are those of opening the files, of the latest write of the queue, and of the latest erasure.
+	openErr, writeErr, eraseErr error
+	fetches                     fetchState
+
+	// wake and stop are for the writer, which closes stopped when it returns.
+	wake, stop, stopped chan struct{}
+}
+
+// Open opens the files of an archive, and makes it the archiver of the store. Its time does not depend on the size of the
+// files. It never fails: [Archive.Err] reports what could not be opened. The caller must call Close, and should call Run.
+func Open(cfg Config) *Archive {
+	cfg.MaxAge, cfg.MaxSize = cmp.Or(cfg.MaxAge, DefaultMaxAge), cmp.Or(cfg.MaxSize, DefaultMaxSize)
+	a := &Archive{cfg: cfg, codec: newCodec(), wake: make(chan struct{}, 1), stop: make(chan struct{}), stopped: make(chan struct{})}
+	a.queue.written = make(chan struct{})
+	a.expired = a.loadExpiry()
+	a.openErr = a.openFiles()
+	cfg.Store.SetArchiver(a)
+	go a.writeQueue()
+	return a
+}
+
+func (a *Archive) openFiles() error {
+	entries, err := os.ReadDir(a.cfg.Dir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	var errs []error
+	for _, entry := range entries {
+		path := filepath.Join(a.cfg.Dir, entry.Name())
+		switch filepath.Ext(path) {
+		case tempSuffix:
+			_ = os.Remove(path) // it only takes space
+		case fileSuffix:
+			s, err := a.openFile(path)
+			switch {
+			case errors.Is(err, errDamaged):
+				a.moveAside(path, err)
+			case err != nil:
+				errs = append(errs, fmt.Errorf("%s: %w", path, err))
+			default:
+				a.replace(nil, &s)
+			}
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// replace removes the segment of a file, unless old is nil, and adds a segment, unless next is nil.
+func (a *Archive) replace(old *file, next *segment) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	segments := slices.DeleteFunc(slices.Clone(a.segments), func(s segment) bool { return s.file == old })
+	if len(segments) < len(a.segments) && (next == nil || next.file != old) {
+		a.retired = append(a.retired, retiredFile{old, time.Now()})
+	}
+	if next != nil {
+		segments = append(segments, *next)
+	}
+	slices.SortStableFunc(segments, func(x, y segment) int {
+		return cmp.Or(cmp.Compare(x.Cluster, y.Cluster), cmp.Compare(x.After, y.After))
+	})
+	a.segments = segments
+}
+
+// current returns the segments whose files are not known to be damaged.
+func (a *Archive) current() []segment {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.currentLocked()
+}
+
+func (a *Archive) currentLocked() []segment {
+	return slices.DeleteFunc(slices.Clone(a.segments), func(s segment) bool { return s.damage.Load() != nil })
+}
+
+// Run fills gaps, and removes expired and erased records, until ctx ends. It returns nil.
+func (a *Archive) Run(ctx context.Context) error {
+	var loops sync.WaitGroup
+	loops.Go(func() { a.fillGaps(ctx) })
+	loops.Go(func() { a.verifyFiles(ctx) })
+	a.maintain(ctx)
+	loops.Wait()
+	return nil
+}
+
+// Err returns why files of the archive cannot be opened or written, or nil.
+func (a *Archive) Err() error {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return cmp.Or(a.writeErr, a.eraseErr, a.openErr)
+}
+
+// Close writes the queue unless ctx has ended, and closes the files. Run must have returned. If the disk does not
+// respond before ctx ends, Close returns the error of ctx, and the files stay open until it responds.
+func (a *Archive) Close(ctx context.Context) error {
+	if ctx.Err() == nil {
+		a.sync(ctx)
+	}
+	close(a.stop)
+	select {
+	case <-a.stopped:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+func (a *Archive) closeFiles() {
+	for _, s := range a.current() {
+		a.replace(s.file, nil)
+	}
+	a.setAsideDamaged()
+	a.closeRetired(0)
+}

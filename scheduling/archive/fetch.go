@@ -1,0 +1,199 @@
+package archive
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/tick"
+)
+
+const (
+	// askAgainEvery is the pause after the other servers could not fill a gap.
+	askAgainEvery   = 30 * time.Second
+	holdingsTimeout = 3 * time.Second
+	chunkTimeout    = 2 * time.Minute
+)
+
+// Peer is another server. Its functions call the methods of the same name there.
+type Peer struct {
+	ID       string
+	Holdings func(context.Context) (Holdings, error)
+	Export   func(context.Context, Request) (Chunk, error)
+}
+
+// fetchState is what this server has learned from the others.
+type fetchState struct {
+	// holdings has the latest response of each server by its ID, also of those that no longer respond.
+	holdings map[string]Holdings
+	// unfilled has the gaps that were left after the latest attempt to fill them.
+	unfilled []model.LogRange
+}
+
+// wanted returns the gaps whose records have not reached the age limit, oldest first.
+func (a *Archive) wanted() []gap {
+	now := a.cfg.Now()
+	return slices.DeleteFunc(a.contentsAt(a.cfg.Store.Read()).gaps(now), func(g gap) bool { return g.until.Add(model.Duration(a.cfg.MaxAge)) < now })
+}
+
+func rangesOfGaps(gaps []gap) []model.LogRange {
+	ranges := make([]model.LogRange, len(gaps))
+	for i := range gaps {
+		ranges[i] = gaps[i].LogRange
+	}
+	return ranges
+}
+
+// fillGaps fetches missing records from the other servers until ctx ends.
+func (a *Archive) fillGaps(ctx context.Context) {
+	var unfilled []model.LogRange
+	var askAt time.Time
+	for tick.Wait(ctx, maintainEvery) {
+		gaps := rangesOfGaps(a.wanted())
+		if len(gaps) == 0 || len(subtract(gaps, unfilled)) == 0 && time.Now().Before(askAt) {
+			continue
+		}
+		if a.checkRoom() == nil {
+			a.fill(ctx, gaps)
+		}
+		unfilled, askAt = common(gaps, rangesOfGaps(a.wanted())), time.Now().Add(askAgainEvery)
+		a.mu.Lock()
+		a.fetches.unfilled = unfilled
+		a.mu.Unlock()
+	}
+}
+
+// fill fetches the parts of some gaps that other servers have. A part that they have expired counts as expired here too.
+func (a *Archive) fill(ctx context.Context, gaps []model.LogRange) {
+	peers, holdings := a.survey(ctx)
+	var held []model.LogRange
+	for _, peer := range peers {
+		held = append(held, holdings[peer.ID].Ranges...)
+		for _, part := range common(gaps, holdings[peer.ID].Ranges) {
+			if err := a.fetch(ctx, peer, part); err != nil && ctx.Err() == nil {
+				a.cfg.Logger.Warn("cannot fetch a part of the archive; trying again later", "peer", a.cfg.Store.Read().NodeName(peer.ID), "error", err)
+				break
+			}
+		}
+		gaps = common(gaps, rangesOfGaps(a.wanted()))
+	}
+	a.writing.Lock()
+	defer a.writing.Unlock()
+	for _, h := range holdings {
+		for _, expired := range h.Expired.Ranges {
+			for _, g := range gaps {
+				part := intersect(g, expired)
+				if !isEmpty(part) && !overlaps(held, part) {
+					a.noteExpired(part, h.Expired.Until)
+				}
+			}
+		}
+	}
+}
+
+// survey asks the other servers what they have, and returns those that have responded.
+func (a *Archive) survey(ctx context.Context) (peers []Peer, holdings map[string]Holdings) {
+	if a.cfg.Peers == nil {
+		return nil, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, holdingsTimeout)
+	defer cancel()
+	var asking sync.WaitGroup
+	var mu sync.Mutex
+	holdings = map[string]Holdings{}
+	for _, peer := range a.cfg.Peers() {
+		asking.Go(func() {
+			h, err := peer.Holdings(ctx)
+			mu.Lock()
+			defer mu.Unlock()
+			if err == nil {
+				peers, holdings[peer.ID] = append(peers, peer), h
+			}
+		})
+	}
+	asking.Wait()
+	v := a.cfg.Store.Read()
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	known := maps.Clone(holdings)
+	for id, h := range a.fetches.holdings {
+		if _, responded := known[id]; !responded && v.Node(id) != nil {
+			known[id] = h
+		}
+	}
+	a.fetches.holdings = known
+	return peers, holdings
+}
+
+// fetch copies a range that a peer has.
+func (a *Archive) fetch(ctx context.Context, peer Peer, r model.LogRange) error {
+	request := Request{Range: r}
+	for !isEmpty(request.Range) {
+		call, cancel := context.WithTimeout(ctx, chunkTimeout)
+		chunk, err := peer.Export(call, request)
+		cancel()
+		if err != nil {
+			return err
+		}
+		b, err := a.batchOf(request.Range, &chunk)
+		if err == nil {
+			err = a.store(b)
+		}
+		if err != nil {
+			return err
+		}
+		request.Range.After, request.Resume = chunk.Last, chunk.Resume
+	}
+	return nil
+}
+
+// required returns the gaps that some server should be able to fill.
+func (a *Archive) required() []gap {
+	return slices.DeleteFunc(a.wanted(), func(g gap) bool { return g.FromBackup })
+}
+
+// UnfilledUntil returns the time up to which records are missing that no other server could supply, or 0.
+func (a *Archive) UnfilledUntil() (until model.Time) {
+	a.mu.Lock()
+	unfilled := a.fetches.unfilled
+	a.mu.Unlock()
+	if len(unfilled) == 0 {
+		return 0
+	}
+	for _, g := range a.required() {
+		if overlaps(unfilled, g.LogRange) {
+			until = max(until, g.until)
+		}
+	}
+	return until
+}
+
+// CheckRemoval returns an error that wraps model.ErrConflict if the server with the given ID may be the only one that has
+// some records. It asks the other servers only if this one has a gap.
+func (a *Archive) CheckRemoval(ctx context.Context, id string) error {
+	gaps := rangesOfGaps(a.required())
+	if len(gaps) == 0 {
+		return nil
+	}
+	_, holdings := a.survey(ctx)
+	for peer, h := range holdings {
+		if peer != id {
+			gaps = subtract(gaps, slices.Concat(h.Ranges, h.Expired.Ranges))
+		}
+	}
+	a.mu.Lock()
+	last, known := a.fetches.holdings[id]
+	a.mu.Unlock()
+	if known {
+		gaps = common(gaps, last.Ranges)
+	}
+	if len(gaps) == 0 {
+		return nil
+	}
+	return fmt.Errorf("%w: server %s may be the only one that has a part of the archive of past runs: start it, wait until "+
+		`"rota health" reports no gap in the archive, and stop it again; to give up those runs, use --force`, model.ErrConflict, a.cfg.Store.Read().NodeName(id))
+}

@@ -1,0 +1,159 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/archive"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
+)
+
+// archived returns the reader of the archive, or nil if the state has none.
+func (s *State) archived() *archive.Reader {
+	if s.reader == nil {
+		s.reader = s.Archive.Read(s.View, s.Now)
+	}
+	return s.reader
+}
+
+// inMemory returns the state without its archive.
+func (s *State) inMemory() *State {
+	memory := *s
+	memory.Archive, memory.reader = nil, nil
+	return &memory
+}
+
+// withRecords returns a state in which some archived records are in memory.
+func (s *State) withRecords(records []fsm.Record) *State {
+	if len(records) == 0 {
+		return s
+	}
+	extended := *s
+	extended.View = fsm.WithRecords(s.View, records)
+	return &extended
+}
+
+// archivedJobs returns the selected jobs that may have archived records since a time. leftUntil returns the latest time of
+// a job's records that have left memory, or 0. Most jobs have none in a recent period, so their indexes are not searched.
+func (s *State) archivedJobs(jobs model.Selector, since model.Time, leftUntil func(*catalog.Job) model.Time) (keys []model.JobKey) {
+	if s.archived() == nil {
+		return nil
+	}
+	if jobs.Namespace != "" && jobs.Name != "" && jobs.Text == "" && len(jobs.Labels) == 0 {
+		return []model.JobKey{{Namespace: jobs.Namespace, Name: jobs.Name}}
+	}
+	// A restore discards what the jobs have recorded, and so does the end of a deleted job's history.
+	unrecorded := max(s.losses().RestoredAt, s.losses().Forgotten)
+	if unrecorded != 0 && unrecorded >= since {
+		selected := map[model.JobKey]bool{}
+		for j := range s.Catalog().Jobs(jobs, model.JobKey{}) {
+			selected[j.Key] = true
+		}
+		return slices.DeleteFunc(s.archived().Jobs(), func(key model.JobKey) bool {
+			return !selected[key] && (s.Catalog().Job(key) != nil || !catalog.Selects(jobs, key))
+		})
+	}
+	for j := range s.Catalog().Jobs(jobs, model.JobKey{}) {
+		if until := leftUntil(j); until != 0 && until >= since {
+			keys = append(keys, j.Key)
+		}
+	}
+	return keys
+}
+
+// runsLeftUntil and firesLeftUntil are for archivedJobs.
+func runsLeftUntil(j *catalog.Job) (until model.Time) {
+	for _, removed := range cmp.Or(j.Stats, &model.JobStats{}).Removed {
+		until = max(until, removed.Until)
+	}
+	return until
+}
+
+func firesLeftUntil(j *catalog.Job) model.Time { return cmp.Or(j.Sums(), &model.Sums{}).Until }
+
+// CheckHistory returns an error that wraps model.ErrNotFound unless the state or the archive knows a job. A restore can
+// remove a job whose runs are still archived.
+func (s *State) CheckHistory(key model.JobKey) error {
+	_, err := s.Known(key)
+	if err != nil && s.archived() != nil && slices.Contains(s.archived().Jobs(), key) {
+		return nil
+	}
+	return err
+}
+
+// ArchivedRuns returns at most two archived runs whose IDs begin with a prefix, without their tasks.
+func (s *State) ArchivedRuns(prefix string) (runs []*model.Run) {
+	if s.archived() == nil {
+		return nil
+	}
+	for _, record := range s.archived().Load(s.archived().Find(prefix), false) {
+		if record.Run != nil {
+			runs = append(runs, record.Run)
+		}
+	}
+	return runs
+}
+
+// ArchiveGapUntil returns the time up to which this server lacks archived records that it should have, or 0.
+func (s *State) ArchiveGapUntil() model.Time {
+	if s.archived() == nil {
+		return 0
+	}
+	return s.archived().Loss().Gap
+}
+
+// WithRun returns a state that has the run with the given ID, if memory or the archive has it. Otherwise it returns s.
+func (s *State) WithRun(id string) *State {
+	if id == "" || s.Run(id) != nil || s.archived() == nil {
+		return s
+	}
+	found := slices.DeleteFunc(s.archived().Find(id), func(e archive.Entry) bool { return e.RunID != id })
+	return s.withRecords(s.archived().Load(found, true))
+}
+
+// RepeatCommand returns the command that does the work of an archived run again, with the job's current version.
+func RepeatCommand(r *model.Run) string {
+	var params string
+	given := r.GivenParams()
+	for _, name := range slices.Sorted(maps.Keys(given)) {
+		params += " --param " + shellWord(name+"="+given[name])
+	}
+	job := translation.ArgumentOf(r.JobKey())
+	switch at := r.FireTime(); {
+	case at != 0:
+		return fmt.Sprintf("rota backfill %s --again --from %s --to %s", job, at.Seconds(), at.Add(model.Duration(time.Second)).Seconds()) + params
+	case r.RunTime() != r.CreatedAt.WholeSeconds():
+		return fmt.Sprintf("rota run %s --time %s", job, r.RunTime().Seconds()) + params
+	}
+	return "rota run " + job + params
+}
+
+var plainWord = lazyregexp.New(`^[\w=.,:/@+-]+$`)
+
+// shellWord quotes a text for a POSIX shell, unless that is unnecessary.
+func shellWord(text string) string {
+	if plainWord().MatchString(text) {
+		return text
+	}
+	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
+}
+
+// ErasableRuns counts the ended runs of some jobs, in memory and in the archive.
+func (s *State) ErasableRuns(jobs model.Selector) int {
+	n := s.CountRuns(jobs, model.RunSucceeded, model.RunFailed, model.RunCancelled)
+	if keys := s.archivedJobs(jobs, 0, runsLeftUntil); len(keys) > 0 {
+		s.archived().ScanRuns(keys, model.Range{}, model.Range{}, nil, func(*archive.Entry) bool {
+			n++
+			return true
+		})
+	}
+	return n
+}

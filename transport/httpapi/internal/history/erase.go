@@ -1,0 +1,77 @@
+package history
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// Erase serves POST /v1/erase.
+func (a *API) Erase(w http.ResponseWriter, r *http.Request) error {
+	var body api.Erase
+	if err := decode.Body(r, &body); err != nil {
+		return err
+	}
+	s := a.Lookup.State(a.View(r))
+	if err := s.Settings().CheckFeature(model.FeatureArchive); err != nil {
+		return err
+	}
+	erased, err := targetOf(s, body)
+	if err != nil {
+		return err
+	}
+	command := &fsm.EraseHistory{At: a.Clock(), Job: model.JobKey{Namespace: erased.Namespace, Name: erased.Job}, RunID: erased.Run}
+	if body.DryRun {
+		if _, _, err := a.Try(model.OpEraseHistory, command); err != nil {
+			return err
+		}
+		return respond.JSON(w, http.StatusOK, erased)
+	}
+	for more := true; more; {
+		value, index, err := a.Propose(r, model.OpEraseHistory, command)
+		if err != nil {
+			return err
+		}
+		result, _ := value.(fsm.Erased)
+		erased.Kept, command.Continue, more = result.Kept, result.Index, result.More
+		respond.SetIndex(w, index)
+	}
+	return respond.JSON(w, http.StatusOK, erased)
+}
+
+// targetOf checks a request, and describes what it erases.
+func targetOf(s *report.State, body api.Erase) (api.Erased, error) {
+	if (body.Run == "") == (body.Namespace == "") || body.Run != "" && body.Job != "" {
+		return api.Erased{}, respond.BadRequest("set either run, or namespace with or without job")
+	}
+	if body.Run != "" {
+		run, err := lookup.FindAnyRun(s, body.Run)
+		if err != nil {
+			return api.Erased{}, err
+		}
+		return api.Erased{Run: run.ID, Namespace: run.Namespace, Job: run.Job, Runs: 1, DryRun: body.DryRun}, nil
+	}
+	jobs := model.Selector{Namespace: input.Name(body.Namespace), Name: input.Name(body.Job)}
+	if err := model.CheckName(jobs.Namespace); err != nil {
+		return api.Erased{}, fmt.Errorf("namespace: %w", err)
+	}
+	erased := api.Erased{Namespace: jobs.Namespace, Job: jobs.Name, Runs: s.ErasableRuns(jobs), DryRun: body.DryRun}
+	var unknown error
+	if erased.Runs == 0 {
+		unknown = fmt.Errorf("jobs or runs in namespace %s: %w", jobs.Namespace, model.ErrNotFound)
+		for range s.Catalog().Jobs(model.Selector{Namespace: jobs.Namespace}, model.JobKey{}) {
+			unknown = nil
+			break
+		}
+	}
+	return erased, cmp.Or(lookup.CheckListed(s, jobs), unknown)
+}

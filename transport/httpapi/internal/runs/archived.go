@@ -1,0 +1,33 @@
+package runs
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+)
+
+// Change returns the handler of a route that changes a run. It runs on the leader, checks the caller's rights, and
+// explains why an archived run cannot be changed.
+func (a *API) Change(h respond.Handler) respond.Handler {
+	guarded := a.Guard.OfRun(h)
+	return a.Write(func(w http.ResponseWriter, r *http.Request) error {
+		err := guarded(w, r)
+		if !errors.Is(err, model.ErrNotFound) {
+			return err
+		}
+		v := a.View(r)
+		run, _ := lookup.FindAnyRun(a.Lookup.State(v), r.PathValue("id"))
+		switch {
+		case run == nil || !run.Archived:
+			return err
+		case v.Job(run.JobKey()) == nil:
+			return fmt.Errorf("%w: run %s is archived, and its job %s has been deleted", model.ErrConflict, run.ID, run.JobKey())
+		}
+		return fmt.Errorf("%w: run %s has ended and is archived, so it cannot be retried or changed. To do its work again: %s", model.ErrConflict, run.ID, report.RepeatCommand(run))
+	})
+}
