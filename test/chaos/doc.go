@@ -12,6 +12,7 @@
 //   - Every acknowledged change is present, and no attempt of a job started after its pause or deletion was
 //     acknowledged.
 //   - The responses to clients that change and read the same jobs through all nodes are linearizable (package check).
+//   - Every server lists each archived run exactly once, or reports that it may not.
 //   - Replicas at the same index have the same hash.
 //   - Within 10 s after the last fault is removed, the nodes agree on one leader and one state, and fires are on time.
 //     No run stays active without a process.

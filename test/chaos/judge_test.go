@@ -57,6 +57,7 @@ func (w *world) judge() {
 	w.judgeSkips(evidence.Fires)
 	w.lateness(evidence.Records)
 	w.judgeStates()
+	w.judgeArchives()
 }
 
 func compareKeys(a, b fsm.JobKey) int { return strings.Compare(a.Name, b.Name) }

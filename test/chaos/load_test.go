@@ -78,6 +78,8 @@ type load struct {
 	records *cluster.Records
 	kinds   map[fsm.JobKey]kind
 	since   map[fsm.JobKey]fsm.Time
+	// brief has the records of briefJob, which is not among the kinds.
+	brief *cluster.Records
 }
 
 // startLoad applies the jobs.
@@ -85,7 +87,8 @@ func startLoad(t *testing.T, c *cluster.Cluster) *load {
 	t.Helper()
 	l := &load{records: cluster.NewRecords(t), kinds: map[fsm.JobKey]kind{}, since: map[fsm.JobKey]fsm.Time{}}
 	l.records.StandApart(c)
-	var specs []fsm.JobSpec
+	l.brief = cluster.NewRecords(t)
+	specs := []fsm.JobSpec{briefJob(l.brief)}
 	for _, k := range kinds() {
 		for i := range k.count {
 			spec := everySecond(fmt.Sprintf("%s-%d", k.name, i), l.records)

@@ -9,7 +9,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // oldVariable names an older program.
@@ -26,6 +29,10 @@ func upgrade(t *testing.T, r *rand.Rand) {
 	if old == "" {
 		t.Skipf("left out: %s names no older program; make chaos builds one", oldVariable)
 	}
+	upgradeFrom(t, r, old)
+}
+
+func upgradeFrom(t *testing.T, r *rand.Rand, old string) {
 	program := filepath.Join(t.TempDir(), "rota")
 	cluster.Install(t, old, program)
 	w := newWorld(t, r, cluster.Options{Program: program})
@@ -40,6 +47,15 @@ func upgrade(t *testing.T, r *rand.Rand) {
 	for _, n := range order {
 		w.reload(n, "new", cluster.Binary(t), program)
 	}
+	cluster.Eventually(t, patience, "the newest log format", func() error {
+		settings, err := w.c.Leader().Client().Settings(t.Context(), api.Read{})
+		if err == nil && settings.Format < fsm.Format {
+			return fmt.Errorf("it is %d", settings.Format)
+		}
+		return err
+	})
+	w.archivedFrom = model.At(time.Now().Add(time.Second))
+	w.wait(mixedFor)
 	w.judge()
 }
 

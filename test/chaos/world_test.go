@@ -42,6 +42,8 @@ type world struct {
 	callers *callers
 	states  map[uint64]seenState
 	stood   []standstill
+	// archivedFrom is a time by which an upgraded cluster had an archive, or 0.
+	archivedFrom fsm.Time
 }
 
 // seenState is the first state that was seen at an index, and whose it was.

@@ -15,7 +15,8 @@
 // # Scenes and schedules
 //
 // A scene is a separate test that injects faults at chosen times. A [Schedule] is a list of steps, one per line. [Play]
-// runs a schedule, removes all faults, gives the cluster ten seconds to recover, and calls [check.Check].
+// runs a schedule, removes all faults, gives the cluster ten seconds to recover, and calls [check.Check]. It also checks
+// that every server lists each archived run once (archive.go).
 //
 // [Generate] creates a schedule from a seed. Its faults include crashes of agents and nodes, power loss, frozen agents
 // and supervisors, partitions in one or both directions, flapping and slow links, slow and hung disks, clock steps and

@@ -25,7 +25,7 @@ func (p *player) evidence(r *check.Recovery, quiet time.Time) check.Evidence {
 		Skew:  p.c.Timing.Skew + time.Duration(time.Since(p.began).Seconds()*float64(drift)),
 		Calls: p.clients.history(), Hashes: p.hashes, Recovery: r, Timeline: p.c.Trace.timeline(p.c),
 	}
-	p.c.gatherState(&e, func(fsm.JobKey) bool { return true })
+	p.c.gatherState(&e, func(job fsm.JobKey) bool { return job.Name != brief })
 	for _, job := range e.Jobs {
 		e.Due = append(e.Due, p.due(job.Key, e.Calls, quiet)...)
 	}

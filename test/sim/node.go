@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strconv"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -33,6 +34,7 @@ type Node struct {
 	snaps    *raft.InmemSnapshotStore
 	super    *Supervisor
 	offset   atomic.Int64 // of the wall clock, in nanoseconds
+	full     atomic.Bool  // the disk has no room for the archive
 	slow     atomic.Int64 // what each write takes, in nanoseconds
 	hung     gate         // shut while the disk hangs
 	ice      gate         // shut while the agent is frozen
@@ -91,6 +93,7 @@ func (n *Node) Start() {
 	}
 	seams.Synchronised, seams.Machine, seams.Pace, seams.CompareEvery = synchronised, n.Name, f, c.opts.CompareEvery
 	seams.Stores, seams.RaftTimings, seams.StallTimeout = &stores, &raftTimings, c.opts.StallTimeout*f
+	seams.ArchiveRoom = n.checkRoom
 	a, err := agent.Start(context.Background(), agent.Config{
 		Name: n.Name, DataDir: n.dir, Bind: n.IP, HTTPPort: 7700, RPCPort: 7701, GossipPort: 7702,
 		Join: join, BootstrapExpect: n.expects(), Capacity: c.opts.Capacity, Region: c.opts.Regions[n.Name], NoJobs: len(c.workers) > 0,
@@ -116,6 +119,13 @@ func (n *Node) seams() agent.Seams {
 			return n.super.Open(onEnd), nil
 		},
 	}
+}
+
+func (n *Node) checkRoom() error {
+	if n.full.Load() {
+		return syscall.ENOSPC
+	}
+	return nil
 }
 
 // expects is how many nodes the agent founds a cluster with.

@@ -58,6 +58,7 @@ func Play(t *testing.T, s Schedule) *check.Verdict {
 	p.clients = newClients(p.c)
 	defer p.clients.close()
 	p.c.Wait("the newest log format", 30*time.Second, func() bool { return p.c.freshest().Read().Settings().Format == fsm.Format })
+	p.c.Apply(briefJob())
 	p.c.nextSecond(0) // so that steps can aim at instants
 	p.began = time.Now()
 	p.applyProbe()
@@ -72,6 +73,7 @@ func Play(t *testing.T, s Schedule) *check.Verdict {
 	evidence := p.finish()
 	verdict := check.Check(evidence)
 	p.checkLedger()
+	p.c.checkArchives()
 	verdict.Violations = slices.Concat(verdict.Violations, p.c.checkWaits(evidence.Skew), p.c.checkWorkspacesRemoved())
 	return verdict
 }
@@ -205,7 +207,7 @@ func (p *player) sample() {
 }
 
 // finish ends every fault, gives the cluster the time that it has to recover,
-// has every job but the probe end, and gathers the evidence.
+// has every job but the probe and the brief job end, and gathers the evidence.
 func (p *player) finish() check.Evidence {
 	p.tend()
 	p.heal()
@@ -348,11 +350,11 @@ func busy(v *fsm.View, job fsm.JobKey) bool {
 	return false
 }
 
-// pauseAll pauses every job but the probe that fits, so that its runs come to their ends.
+// pauseAll pauses every job but the probe and the brief job that fits, so that its runs come to their ends.
 func (p *player) pauseAll(fits func(*fsm.JobSpec) bool) {
 	v := p.c.freshest().Read()
 	for job := range v.Jobs(fsm.JobKey{}) {
-		if job.Name == probe || job.Deleting || !fits(v.Version(job.Key(), job.Version).Spec()) {
+		if job.Name == probe || job.Name == brief || job.Deleting || !fits(v.Version(job.Key(), job.Version).Spec()) {
 			continue
 		}
 		for try := range 6 {
@@ -365,7 +367,7 @@ func (p *player) pauseAll(fits func(*fsm.JobSpec) bool) {
 	}
 }
 
-// awaitEnds waits until nothing but the probe is active, and returns what does
+// awaitEnds waits until nothing but those two jobs is active, and returns what does
 // not end.
 func (p *player) awaitEnds() []string {
 	// A drain that was asked for before the last fault ended may have come after the word
@@ -380,7 +382,7 @@ func (p *player) awaitEnds() []string {
 		var active []string
 		v := p.c.freshest().Read()
 		for r := range v.AllActiveRuns() {
-			if held := r.Held && v.Job(r.JobKey()).Paused; r.Job != probe && !held {
+			if held := r.Held && v.Job(r.JobKey()).Paused; r.Job != probe && r.Job != brief && !held {
 				active = append(active, fmt.Sprintf("run %s of %s (%s)", r.ID, r.Job, r.State))
 			}
 		}

@@ -1,0 +1,139 @@
+package e2e
+
+import (
+	"encoding/csv"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/test/cluster"
+)
+
+const archivedJobs = `
+job "sync" {
+  history { runs = 1 }
+  param "customer" { default = "nobody" }
+  task "pull" {
+    driver  = "shell"
+    env     = { KEY = secret("key") }
+    command = "echo first line $KEY; seq 5000; echo $KEY; [ $ROTA_PARAM_CUSTOMER = nobody ]"
+  }
+}`
+
+// past runs commands against one node.
+type past struct {
+	t *testing.T
+	c *cluster.Cluster
+	n *cluster.Node
+}
+
+// expect waits until a command has an exit code, and its output matches a pattern. It returns the standard output.
+func (p past) expect(code int, pattern string, args ...string) (stdout string) {
+	p.t.Helper()
+	cluster.Eventually(p.t, settleWithin, "rota "+strings.Join(args, " "), func() error {
+		r := p.c.CLI(p.n, args...)
+		stdout = r.Stdout
+		if output := r.Stdout + r.Stderr; r.Code != code || !regexp.MustCompile("(?s)"+pattern).MatchString(output) || strings.Contains(output, "hunter2") {
+			return fmt.Errorf("exit code %d, want %d and %s:\n%.2000s", r.Code, code, pattern, output)
+		}
+		return nil
+	})
+	return stdout
+}
+
+// startWithPast starts a cluster with a failed run in its archive, and returns the ID of that run.
+func startWithPast(t *testing.T, opts cluster.Options) (past, string) {
+	c := cluster.Start(t, opts)
+	p := past{t, c, c.Nodes[0]}
+	clusterOf(t, c)
+	if r := c.StartCLI(p.n, "hunter2-value", "secret", "put", "key").Wait(); r.Code != 0 {
+		t.Fatalf("%+v", r)
+	}
+	apply(t, c, archivedJobs)
+	id := strings.TrimSpace(p.expect(0, "", "run", "sync", "-q", "--param", "customer=acme"))
+	waitRun(t, c.Client(0), id)
+	p.expect(0, "", "run", "sync", "--wait")
+	p.expect(0, "Archived", "status", id)
+	return p, id
+}
+
+func TestAnArchivedRunIsReadLikeAnyOther(t *testing.T) {
+	t.Parallel()
+	p, id := startWithPast(t, cluster.Options{KeyFile: cluster.NewKeyFile(t)})
+	p.c.Nodes[1].Restart() // it now reads from its file, and the others from their queues
+	p.c.WaitReady()
+	for _, n := range p.c.Nodes {
+		p.n = n
+		p.expect(0, "^RUN.*\n"+id+"[^\n]*failed[^\n]*\n$", "runs", "--failed", "--since", "24h")
+		p.expect(0, "started by .*exit code 1", "status", id[:20])
+		p.expect(0, `^first line \(redacted\)\n1\n.*5000\n`, "logs", id)
+		p.expect(0, "failed", "shards", id, "pull")
+		p.expect(0, "exit code 1.*rota run sync --param customer=acme", "why", id)
+	}
+	p.expect(1, "archived.*rota run sync --param customer=acme", "retry", id)
+	p.expect(0, "does not read the archive", "runs", "-n", "0")
+	p.expect(0, "2 runs that no schedule started: 1 succeeded, 1 failed", "account", "sync")
+	p.expect(0, "pull.* 1 +0 ", "trend", "sync", "pull")
+
+	p.expect(0, "", "delete", "sync")
+	rows, err := csv.NewReader(strings.NewReader(p.expect(0, id, "runs", "sync", "--param", "customer=acme", "--csv"))).ReadAll()
+	if err != nil || len(rows) != 2 || rows[1][14] != `{"customer":"acme"}` {
+		t.Fatalf("%q, %v", rows, err)
+	}
+	p.expect(0, id, "runs", "--started-by", rows[1][6])
+	p.expect(0, "No runs match", "runs", "--started-by", "somebody else")
+
+	token := strings.TrimSpace(p.expect(0, "", "token", "create", "team", "--role", "operator", "--namespace", "team", "--isolated"))
+	for _, args := range [][]string{{"status", id}, {"logs", id}, {"why", id}, {"retry", id}, {"erase", id}, {"runs", "--namespace", "*", "--since", "1d"}} {
+		r := p.c.StartCLIWith(p.n, []string{"ROTA_KEY_FILE=", "ROTA_TOKEN=" + token}, "", args...).Wait()
+		if output := r.Stdout + r.Stderr; strings.Contains(output, "sync") || r.Stdout != "" && args[0] != "runs" || strings.Contains(output, "401") {
+			t.Errorf("rota %s with an isolated token: %+v", args, r)
+		}
+	}
+
+	p.expect(0, "would erase run "+id, "erase", id)
+	p.expect(0, "Archived", "status", id)
+	p.expect(0, "Erased 2 runs", "erase", "--job", "sync", "--yes")
+	for _, n := range p.c.Nodes {
+		p.n = n
+		p.expect(1, "no run or job", "logs", id)
+		p.expect(0, "may be incomplete", "runs", "sync")
+	}
+	p.expect(0, "erase_history +job sync", "audit")
+}
+
+func TestTheArchiveOutlivesItsCluster(t *testing.T) {
+	t.Parallel()
+	keyFile := cluster.NewKeyFile(t)
+	old, id := startWithPast(t, cluster.Options{KeyFile: keyFile})
+	for _, n := range old.c.Nodes {
+		n.Kill() // the run is only in its log
+	}
+	old.expect(0, "", "recover", "--data-dir", old.n.Dir, "--lost", "n2", "--lost", "n3", "--yes", "--others-are-off")
+	old.n.Start()
+	old.expect(0, "^RUN.*\n"+id+"[^\n]*\n$", "runs", "--failed")
+	backup := filepath.Join(t.TempDir(), "backup")
+	old.expect(0, "", "backup", "save", backup)
+	old.n.Stop()
+
+	c := cluster.New(t, cluster.Options{KeyFile: keyFile})
+	if err := os.CopyFS(filepath.Join(c.Nodes[0].Dir, "history"), os.DirFS(filepath.Join(old.n.Dir, "history"))); err != nil {
+		t.Fatal(err)
+	}
+	for _, n := range c.Nodes {
+		n.Start()
+	}
+	c.WaitReady()
+	clusterOf(t, c)
+	p := past{t, c, c.Nodes[0]}
+	p.expect(0, "No runs match", "runs", "--since", "1d")
+	p.expect(0, "", "backup", "restore", backup)
+	for _, n := range c.Nodes {
+		p.n = n
+		p.expect(0, "Archived", "status", id)
+	}
+	p.expect(0, "^OK[^\n]*\n", "health")
+}
