@@ -9,6 +9,8 @@ type Archive struct {
 	Ancestors []LogRange `codec:"a,omitempty"`
 	// Erasures lists the latest erasures, oldest first.
 	Erasures []Erasure `codec:"e,omitempty"`
+	// LacksReplaced is set once a restore has discarded runs that were not archived, or the record of their removal.
+	LacksReplaced bool `codec:"l,omitempty"`
 }
 
 // LogRange is the part of one cluster's log after the index After, up to and including the index Last.

@@ -28,8 +28,8 @@ const (
 	NodeErrorFence = "fence"
 	// NodeErrorGossip means that a server's gossip does not reach other servers, although they are running.
 	NodeErrorGossip = "gossip"
-	// NodeErrorArchiveGap means that a server lacks archived records, and no other server could supply them. Unlike the
-	// other kinds, it is only a warning.
+	// NodeErrorArchiveGap means that a server lacks archived records, and is trying to fetch them. Unlike the other
+	// kinds, it is only a warning.
 	NodeErrorArchiveGap = "archive_gap"
 )
 

@@ -18,7 +18,8 @@
 //	blocks    block number: compressed records, in the order of the log (block.go)
 //	index     type, job, kind, order, ID and log index: a summary of a record, and its place (entry.go)
 //	ids       run ID and log index: the beginning of the run's key in index
-//	hours     type, kind of time and hour: the lowest and highest order of the records with a time in that hour
+//	bounds    type, kind of time and hour: the lowest and highest order of the records with a time in that hour;
+//	          the same for the runs of each node and each starter
 //	jobs      hash of a job's name: the name
 //	versions  job, number and creation time of a version: its task graph
 //

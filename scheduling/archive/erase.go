@@ -57,8 +57,11 @@ func isErased(e *Entry, ofJob []model.Erasure) bool {
 func (a *Archive) applyErasures(ctx context.Context) error {
 	v := a.cfg.Store.Read()
 	x, lineage := erasuresOf(v.Settings()), lineageOf(v)
+	a.writing.Lock() // a write that has begun may not know the latest erasure
+	segments := a.current()
+	a.writing.Unlock()
 	var errs []error
-	for _, s := range a.current() {
+	for _, s := range segments {
 		obeyed := max(s.Erased, s.erased)
 		if obeyed >= x.latest || !isOfLineage(&s, lineage) {
 			continue
@@ -112,9 +115,9 @@ func (a *Archive) rewrite(ctx context.Context, old segment, x *erasures) error {
 	defer a.writing.Unlock()
 	segments := a.current()
 	i := slices.IndexFunc(segments, func(s segment) bool { return s.file == old.file })
-	if i < 0 || segments[i].Partial { // the rest of a large entry would go into the copy without its beginning
+	if i < 0 {
 		next.discard()
-		return errBusy
+		return errFileGone
 	}
 	err = a.copyRecords(ctx, &segments[i], &next, x)
 	if err == nil {
@@ -128,7 +131,7 @@ func (a *Archive) rewrite(ctx context.Context, old segment, x *erasures) error {
 	return nil
 }
 
-var errBusy = errors.New("the file is being changed")
+var errFileGone = errors.New("the file has left the archive")
 
 // copyRecords appends the records that a copy lacks.
 func (a *Archive) copyRecords(ctx context.Context, from, to *segment, x *erasures) error {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"sort"
 
@@ -31,7 +32,8 @@ type Request struct {
 
 // Position is a place within the records of one log entry, which may be too many for one chunk.
 type Position struct {
-	// Erased identifies the version of the file.
+	// File and Erased identify the file and its version.
+	File   string `json:"file"`
 	Erased uint64 `json:"erased"`
 	Block  uint64 `json:"block"`
 	Piece  uint64 `json:"piece"`
@@ -86,7 +88,7 @@ func (a *Archive) Export(ctx context.Context, r Request) (Chunk, error) {
 		a.sync(ctx)
 	}
 	s := find()
-	if s == nil || r.Resume != nil && (r.Resume.Erased != s.Erased || r.Resume.Block > s.Blocks) {
+	if s == nil || r.Resume != nil && (r.Resume.File != filepath.Base(s.path) || r.Resume.Erased != s.Erased || r.Resume.Block > s.Blocks) {
 		return Chunk{}, fmt.Errorf("the archived records after index %d: %w", r.Range.After, model.ErrNotFound)
 	}
 	b, resume, err := a.readBatch(s, intersect(r.Range, s.LogRange), r.Resume)
@@ -111,7 +113,7 @@ func (a *Archive) readBatch(s *segment, r model.LogRange, resume *Position) (b *
 		}
 		for size := 0; err == nil && at.Block <= s.Blocks; {
 			var record fsm.Record
-			after := Position{Erased: s.Erased}
+			after := Position{File: filepath.Base(s.path), Erased: s.Erased}
 			record, after.Block, after.Piece, err = blocks.record(at.Block, at.Piece, true)
 			if err != nil || record.Index > r.Last {
 				break
@@ -139,7 +141,7 @@ func seekIndex(blocks *blockReader, s *segment, index uint64) (*Position, error)
 		failure = cmp.Or(failure, err)
 		return last >= index
 	})
-	at := &Position{Erased: s.Erased, Block: uint64(before) + 1} //nolint:gosec // it is not negative
+	at := &Position{Block: uint64(before) + 1} //nolint:gosec // it is not negative
 	if failure != nil || at.Block > s.Blocks {
 		return at, failure
 	}

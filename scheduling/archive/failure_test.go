@@ -2,6 +2,7 @@ package archive
 
 import (
 	"context"
+	"encoding/binary"
 	"errors"
 	"math/rand/v2"
 	"os"
@@ -124,13 +125,13 @@ func TestAFullDiskLeavesAGapThatIsFilled(t *testing.T) {
 		}
 		full.Store(false)
 		ctx, cancel := context.WithCancel(t.Context())
-		go s.Run(ctx) //nolint:errcheck // it returns nil
-		time.Sleep(3 * maintainEvery)
+		go s.Run(ctx)                 //nolint:errcheck // it returns nil
+		time.Sleep(3 * maintainEvery) //nolint:forbidigo // virtual time
 		if s.Err() != nil || s.UnfilledUntil() == 0 {
 			t.Errorf("without other servers: error %v, unfilled until %s", s.Err(), s.UnfilledUntil())
 		}
 		peers.Store(&[]Peer{other.peer("other")})
-		time.Sleep(2 * askAgainEvery)
+		time.Sleep(2 * askAgainEvery) //nolint:forbidigo // virtual time
 		s.wantRuns(records)
 		if s.UnfilledUntil() != 0 {
 			t.Error("a filled gap is still reported")
@@ -225,4 +226,88 @@ func TestFilesFromSeveralServersAndClustersMayBeMixed(t *testing.T) {
 	if files := s.current(); len(files) != 1 || files[0].Cluster != "other" {
 		t.Errorf("expiry has left %+v, want only the file of the other cluster", files)
 	}
+}
+
+// bigEntry returns the records of one log entry that need several chunks.
+func bigEntry(index uint64) (records []fsm.Record) {
+	for i := range uint64(20) {
+		r := runAt(10+i, jobs[0], model.RunSucceeded)
+		r.Index, r.Run.Bytes = index, 1<<20
+		records = append(records, r)
+	}
+	return records
+}
+
+func TestALargeEntryBeginsAgainIfItsFileIsGone(t *testing.T) {
+	for name, interrupt := range map[string]func(*server){
+		"damaged": func(s *server) {
+			s.current()[0].damage.Store(new(errDamaged))
+			s.setAsideDamaged()
+		},
+		"rewritten": func(s *server) {
+			if err := s.rewrite(t.Context(), s.current()[0], erasuresOf(&model.Settings{})); err != nil {
+				t.Error(err)
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			old, s, records := newServer(t, nil), newServer(t, nil), bigEntry(100)
+			old.write(records...)
+			s.skipTo(100)
+			peer, calls := old.peer("old"), 0
+			peer.Export = func(ctx context.Context, r Request) (Chunk, error) {
+				calls++
+				if calls == 2 {
+					interrupt(s)
+				}
+				return old.Export(ctx, r)
+			}
+			s.fillFrom(peer)
+			s.fillFrom(peer)
+			s.wantRuns(records)
+		})
+	}
+}
+
+// bbolt would loop over as many pages as the header of its list of free pages claims.
+func TestALargeFileIsCheckedBeforeItIsWritten(t *testing.T) {
+	s, rng := newServer(t, nil), rand.NewChaCha8([32]byte{})
+	var records []fsm.Record
+	for i := range uint64(2 * checkAtOpenBytes / 4096) {
+		r := runAt(10+i, jobs[0], model.RunSucceeded)
+		r.Shards[0].Current.Tail = make([]byte, 4096)
+		_, _ = rng.Read(r.Shards[0].Current.Tail)
+		records = append(records, r)
+	}
+	s.write(records...)
+	path := s.current()[0].path
+	s.close(context.Background())
+	data, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, meta := range []int{0, os.Getpagesize()} {
+		freelist := int(binary.NativeEndian.Uint64(data[meta+48:]))
+		binary.NativeEndian.PutUint32(data[freelist*os.Getpagesize()+12:], 1<<16)
+	}
+	writeFile(t, path, data)
+	s.open()
+	s.write(runAt(5000, jobs[0], model.RunSucceeded))
+	s.setAsideDamaged()
+	if got, loss := s.runs(); len(got) != 1 || loss.Gap == 0 || len(s.damagedFiles()) != 1 {
+		t.Errorf("%d runs, loss %+v, damaged files %v", len(got), loss, s.damagedFiles())
+	}
+}
+
+func TestAnExpiryIsNotAdoptedWhileAServerIsDown(t *testing.T) {
+	holder, short, s := newServer(t, nil), newServer(t, nil), newServer(t, nil)
+	records := []fsm.Record{runAt(7, jobs[0], model.RunFailed)}
+	holder.write(records...)
+	short.skipTo(7)
+	short.noteExpired(model.LogRange{Cluster: cluster, Last: 7}, timeOf(7))
+	s.skipTo(7)
+	down := Peer{ID: "holder", Holdings: func(context.Context) (Holdings, error) { return Holdings{}, os.ErrClosed }}
+	s.fillFrom(down, short.peer("short"))
+	s.fillFrom(holder.peer("holder"), short.peer("short"))
+	s.wantRuns(records)
 }

@@ -30,7 +30,7 @@ type Peer struct {
 type fetchState struct {
 	// holdings has the latest response of each server by its ID, also of those that no longer respond.
 	holdings map[string]Holdings
-	// unfilled has the gaps that were left after the latest attempt to fill them.
+	// unfilled has the gaps that fillGaps has last seen. Some may have been filled since.
 	unfilled []model.LogRange
 }
 
@@ -54,6 +54,9 @@ func (a *Archive) fillGaps(ctx context.Context) {
 	var askAt time.Time
 	for tick.Wait(ctx, maintainEvery) {
 		gaps := rangesOfGaps(a.wanted())
+		a.mu.Lock()
+		a.fetches.unfilled = gaps
+		a.mu.Unlock()
 		if len(gaps) == 0 || len(subtract(gaps, unfilled)) == 0 && time.Now().Before(askAt) {
 			continue
 		}
@@ -61,15 +64,14 @@ func (a *Archive) fillGaps(ctx context.Context) {
 			a.fill(ctx, gaps)
 		}
 		unfilled, askAt = common(gaps, rangesOfGaps(a.wanted())), time.Now().Add(askAgainEvery)
-		a.mu.Lock()
-		a.fetches.unfilled = unfilled
-		a.mu.Unlock()
 	}
 }
 
-// fill fetches the parts of some gaps that other servers have. A part that they have expired counts as expired here too.
+// fill fetches the parts of some gaps that other servers have. A part that one of them has expired counts as expired here
+// too, unless another may still have it.
 func (a *Archive) fill(ctx context.Context, gaps []model.LogRange) {
-	peers, holdings := a.survey(ctx)
+	asked := a.peers()
+	peers, holdings := a.survey(ctx, asked)
 	var held []model.LogRange
 	for _, peer := range peers {
 		held = append(held, holdings[peer.ID].Ranges...)
@@ -84,10 +86,12 @@ func (a *Archive) fill(ctx context.Context, gaps []model.LogRange) {
 	a.writing.Lock()
 	defer a.writing.Unlock()
 	for _, h := range holdings {
+		if len(peers) < len(asked) && h.Expired.Until.Add(model.Duration(a.cfg.MaxAge)) > a.cfg.Now() {
+			continue
+		}
 		for _, expired := range h.Expired.Ranges {
-			for _, g := range gaps {
-				part := intersect(g, expired)
-				if !isEmpty(part) && !overlaps(held, part) {
+			for _, part := range common(gaps, []model.LogRange{expired}) {
+				if !overlaps(common(gaps, held), model.LogRange{Cluster: part.Cluster, Last: part.Last}) {
 					a.noteExpired(part, h.Expired.Until)
 				}
 			}
@@ -95,17 +99,21 @@ func (a *Archive) fill(ctx context.Context, gaps []model.LogRange) {
 	}
 }
 
-// survey asks the other servers what they have, and returns those that have responded.
-func (a *Archive) survey(ctx context.Context) (peers []Peer, holdings map[string]Holdings) {
+func (a *Archive) peers() []Peer {
 	if a.cfg.Peers == nil {
-		return nil, nil
+		return nil
 	}
+	return a.cfg.Peers()
+}
+
+// survey asks some servers what they have, and returns those that have responded.
+func (a *Archive) survey(ctx context.Context, asked []Peer) (peers []Peer, holdings map[string]Holdings) {
 	ctx, cancel := context.WithTimeout(ctx, holdingsTimeout)
 	defer cancel()
 	var asking sync.WaitGroup
 	var mu sync.Mutex
 	holdings = map[string]Holdings{}
-	for _, peer := range a.cfg.Peers() {
+	for _, peer := range asked {
 		asking.Go(func() {
 			h, err := peer.Holdings(ctx)
 			mu.Lock()
@@ -141,6 +149,7 @@ func (a *Archive) fetch(ctx context.Context, peer Peer, r model.LogRange) error 
 		}
 		b, err := a.batchOf(request.Range, &chunk)
 		if err == nil {
+			b.continues = request.Resume != nil
 			err = a.store(b)
 		}
 		if err != nil {
@@ -156,7 +165,7 @@ func (a *Archive) required() []gap {
 	return slices.DeleteFunc(a.wanted(), func(g gap) bool { return g.FromBackup })
 }
 
-// UnfilledUntil returns the time up to which records are missing that no other server could supply, or 0.
+// UnfilledUntil returns the time up to which records are missing that this server is trying to fetch, or 0.
 func (a *Archive) UnfilledUntil() (until model.Time) {
 	a.mu.Lock()
 	unfilled := a.fetches.unfilled
@@ -175,11 +184,11 @@ func (a *Archive) UnfilledUntil() (until model.Time) {
 // CheckRemoval returns an error that wraps model.ErrConflict if the server with the given ID may be the only one that has
 // some records. It asks the other servers only if this one has a gap.
 func (a *Archive) CheckRemoval(ctx context.Context, id string) error {
-	gaps := rangesOfGaps(a.required())
+	gaps := rangesOfGaps(a.wanted())
 	if len(gaps) == 0 {
 		return nil
 	}
-	_, holdings := a.survey(ctx)
+	_, holdings := a.survey(ctx, a.peers())
 	for peer, h := range holdings {
 		if peer != id {
 			gaps = subtract(gaps, slices.Concat(h.Ranges, h.Expired.Ranges))
@@ -188,10 +197,10 @@ func (a *Archive) CheckRemoval(ctx context.Context, id string) error {
 	a.mu.Lock()
 	last, known := a.fetches.holdings[id]
 	a.mu.Unlock()
-	if known {
-		gaps = common(gaps, last.Ranges)
+	if !known {
+		last.Ranges = rangesOfGaps(a.required())
 	}
-	if len(gaps) == 0 {
+	if len(common(gaps, last.Ranges)) == 0 {
 		return nil
 	}
 	return fmt.Errorf("%w: server %s may be the only one that has a part of the archive of past runs: start it, wait until "+

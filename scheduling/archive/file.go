@@ -46,12 +46,12 @@ const (
 	blocksBucket   = "blocks"
 	indexBucket    = "index"
 	idsBucket      = "ids"
-	hoursBucket    = "hours"
+	boundsBucket   = "bounds"
 	jobsBucket     = "jobs"
 	versionsBucket = "versions"
 )
 
-var bucketNames = []string{metaBucket, blocksBucket, indexBucket, idsBucket, hoursBucket, jobsBucket, versionsBucket}
+var bucketNames = []string{metaBucket, blocksBucket, indexBucket, idsBucket, boundsBucket, jobsBucket, versionsBucket}
 
 var errDamaged = errors.New("the file is damaged")
 
@@ -108,6 +108,8 @@ type file struct {
 	damage atomic.Pointer[error]
 	// locked is set if a panic may have left a lock of db held, so that closing it would never return.
 	locked atomic.Bool
+	// checked is set once the tree is known to be sound. bbolt can exhaust the memory if it writes to one that is not.
+	checked atomic.Bool
 	// erased is like meta.Erased, for erasures that did not require a change of the file. Only maintain uses it.
 	erased uint64
 }
@@ -154,6 +156,13 @@ func (f *file) guardLocks(run func() error) error {
 		returned = true
 		return err
 	})
+}
+
+// checkTree checks the structure of the file, which must not be written meanwhile.
+func (f *file) checkTree() error {
+	err := f.guard(func() error { return asDamage(boltfile.Check(f.path)) })
+	f.checked.Store(err == nil)
+	return err
 }
 
 // begin starts a read transaction, which the caller must roll back.
@@ -212,7 +221,7 @@ func (a *Archive) openFile(path string) (s segment, err error) {
 	}
 	s = segment{file: &file{path: path}, size: info.Size()}
 	if s.size <= checkAtOpenBytes {
-		err = asDamage(boltfile.Check(path))
+		err = s.checkTree()
 	}
 	if err == nil {
 		err = a.openDB(s.file)
@@ -253,6 +262,7 @@ func (a *Archive) createFile(m meta) (segment, error) {
 		return segment{}, err
 	}
 	s := segment{file: &file{path: empty.Name()}, meta: m}
+	s.checked.Store(true)
 	err = errors.Join(empty.Close(), a.openDB(s.file))
 	if err == nil {
 		err = s.db.Update(func(tx *bbolt.Tx) error {

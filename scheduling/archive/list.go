@@ -17,7 +17,8 @@ const maxRejected = 20_000
 // It leaves out the runs with a CreateIndex below lowest. If the search has ended early, rest is the After with which it
 // continues.
 func (r *Reader) Runs(jobs []model.JobKey, q *catalog.RunQuery, lowest uint64, n int) (runs []*model.Run, rest *model.Run) {
-	chosen := &query{typ: runRecord, jobs: jobs, marks: marksOfQuery(q), orders: bounds{Low: lowest}}
+	chosen := &query{typ: runRecord, jobs: jobs, orders: bounds{Low: lowest}}
+	chosen.requireMarks(q)
 	chosen.times[q.By] = q.Range
 	chosen.kind = func(k kind) bool { return allows(q.States, k.class().Result()) && allows(q.Triggers, k.trigger()) }
 	var after *Entry
@@ -37,20 +38,23 @@ func (r *Reader) Runs(jobs []model.JobKey, q *catalog.RunQuery, lowest uint64, n
 	return runs, rest
 }
 
-func marksOfQuery(q *catalog.RunQuery) (m marks) {
-	if q.Node != "" {
-		m |= markOf(nodeMark, q.Node)
+// requireMarks restricts a query to the runs that have the marks and the names of a filter.
+func (q *query) requireMarks(filter *catalog.RunQuery) {
+	requireName := func(mark, name string) {
+		q.marks, q.names = q.marks|markOf(mark, name), append(q.names, nameKey(mark, name))
 	}
-	if q.StartedBy != "" {
-		m |= markOf(starterMark, strings.TrimSuffix(q.StartedBy, model.Unverified))
+	if filter.Node != "" {
+		requireName(nodeMark, filter.Node)
 	}
-	if q.Reason != "" {
-		m |= markOf(explainedMark)
+	if filter.StartedBy != "" {
+		requireName(starterMark, strings.TrimSuffix(filter.StartedBy, model.Unverified))
 	}
-	for name, value := range q.Params {
-		m |= markOf(paramMark, name, value)
+	if filter.Reason != "" {
+		q.marks |= markOf(explainedMark)
 	}
-	return m
+	for name, value := range filter.Params {
+		q.marks |= markOf(paramMark, name, value)
+	}
 }
 
 // Fires returns the first n outcomes of some jobs that match a query, in the order of [catalog.CompareFires]. It ignores

@@ -109,7 +109,7 @@ func (a *Archive) maintain(ctx context.Context) {
 		switch {
 		case err == nil:
 			erased = latest
-		case ctx.Err() != nil, errors.Is(err, errBusy):
+		case ctx.Err() != nil, errors.Is(err, errFileGone):
 			continue
 		default:
 			retryAt = time.Now().Add(retryErasureEvery)
@@ -137,7 +137,7 @@ func (a *Archive) expire(byAge bool) (tooOld bool) {
 	v, now := a.cfg.Store.Read(), a.cfg.Now()
 	lineage := lineageOf(v)
 	segments := slices.DeleteFunc(a.current(), func(s segment) bool { return !isOfLineage(&s, lineage) })
-	newest := func(s segment) model.Time { return cmp.Or(s.Newest, s.Updated) }
+	newest := func(s segment) model.Time { return max(cmp.Or(s.Newest, s.Updated), s.Opened) } // a row can leave memory very late
 	slices.SortStableFunc(segments, func(x, y segment) int { return cmp.Compare(newest(x), newest(y)) })
 	var size int64
 	for i := range segments {
@@ -226,7 +226,7 @@ func (a *Archive) verify(ctx context.Context, f *file) {
 	a.writing.Lock()
 	inUse := slices.ContainsFunc(a.current(), func(s segment) bool { return s.file == f })
 	if inUse {
-		_ = f.guard(func() error { return asDamage(boltfile.Check(f.path)) })
+		_ = f.checkTree()
 	}
 	a.writing.Unlock()
 	if !inUse {

@@ -11,7 +11,10 @@ import (
 
 func maskedRun(r *model.Run) *model.Run {
 	masked := *r
-	masked.Masked, masked.OverlapGroup = nil, ""
+	masked.OverlapGroup = ""
+	if r.Masked != nil {
+		masked.Masked = &model.MaskedParams{Shown: r.Masked.Shown}
+	}
 	return &masked
 }
 

@@ -34,6 +34,8 @@ type batch struct {
 	bytes   int
 	// partial is set if records also has some of the records of the entry after Last.
 	partial bool
+	// continues is set if records lacks the first records of the entry after After, which a partial batch has had.
+	continues bool
 }
 
 // queue holds the batches that have not been written.

@@ -69,7 +69,7 @@ func TestTheAgeLimitRemovesOneFileAtATime(t *testing.T) {
 			wait    time.Duration
 			removed int
 		}{{maxExpireEvery - time.Minute, 0}, {2 * time.Minute, 1}, {3 * maxExpireEvery, 2}} {
-			time.Sleep(step.wait)
+			time.Sleep(step.wait) //nolint:forbidigo // virtual time
 			if got := files - len(s.current()); got != step.removed {
 				t.Errorf("%d of %d files were removed, want %d", got, files, step.removed)
 			}
@@ -195,5 +195,13 @@ func TestEveryHiddenTextIsClassified(t *testing.T) {
 				t.Errorf("%s is hidden from the API: remove it in mask.go, or list it as harmless", name)
 			}
 		}
+	}
+}
+
+func TestAnOldRowDoesNotExpireANewFile(t *testing.T) {
+	s := newServer(t, nil)
+	s.write(fsm.Record{Index: 9, Audit: &model.AuditRow{Seq: 1, Actor: model.Actor{At: s.now.Add(-500 * model.Day)}}})
+	if s.expire(true) || len(s.current()) != 1 {
+		t.Errorf("the newest file has expired: %+v", s.expired)
 	}
 }

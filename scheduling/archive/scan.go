@@ -3,6 +3,7 @@ package archive
 import (
 	"bytes"
 	"encoding/binary"
+	"errors"
 	"math"
 	"slices"
 	"sort"
@@ -23,6 +24,8 @@ type query struct {
 	// kind may be nil.
 	kind  func(kind) bool
 	marks marks
+	// names has a nameKey for each name that a run must have.
+	names [][]byte
 	// orders may be narrowed during a scan.
 	orders bounds
 }
@@ -127,28 +130,33 @@ func closeSources(sources []source) {
 	}
 }
 
-// narrow limits the orders of a source to the hours of the query's times.
+// narrow limits the orders of a source to those of the query's names, and of the hours of its times.
 func (src *source) narrow(q *query) error {
 	src.index = src.tx.Bucket([]byte(indexBucket))
+	var errs []error
 	for by, r := range q.times {
-		if r == (model.Range{}) || q.typ == fireRecord {
-			continue
+		if r != (model.Range{}) && q.typ != fireRecord {
+			errs = append(errs, src.narrowTo(hourKey(q.typ, by, r.From), hourKey(q.typ, by, r.End()-1)))
 		}
-		var found bounds
-		first, last := hourKey(q.typ, by, r.From), hourKey(q.typ, by, r.End()-1)
-		err := eachWithPrefix(src.tx, hoursBucket, first[:2], first, func(key, value []byte) bool {
-			within := bytes.Compare(key, last) <= 0
-			if within {
-				found = found.union(boundsIn(value))
-			}
-			return within
-		})
-		if err != nil {
-			return err
-		}
-		src.orders = src.orders.intersect(found)
 	}
-	return nil
+	for _, key := range q.names {
+		errs = append(errs, src.narrowTo(key, key))
+	}
+	return errors.Join(errs...)
+}
+
+// narrowTo limits the orders of a source to those that an inclusive range of keys in boundsBucket has.
+func (src *source) narrowTo(first, last []byte) error {
+	var found bounds
+	err := eachWithPrefix(src.tx, boundsBucket, nil, first, func(key, value []byte) bool {
+		within := bytes.Compare(key, last) <= 0
+		if within {
+			found = found.union(boundsIn(value))
+		}
+		return within
+	})
+	src.orders = src.orders.intersect(found)
+	return err
 }
 
 // stream yields one job's entries of one kind in one source, or its queued entries, the newest first.

@@ -52,10 +52,11 @@ func (b *batch) within(part model.LogRange) *batch {
 	after := func(index uint64) int {
 		return sort.Search(len(b.records), func(i int) bool { return b.records[i].Index > index })
 	}
+	inner := &batch{LogRange: part, at: b.at, records: b.records[after(part.After):after(part.Last)], continues: b.continues && part.After == b.After}
 	if part.Last == b.Last {
-		return &batch{LogRange: part, at: b.at, records: b.records[after(part.After):], partial: b.partial}
+		inner.records, inner.partial = b.records[after(part.After):], b.partial
 	}
-	return &batch{LogRange: part, at: b.at, records: b.records[after(part.After):after(part.Last)]}
+	return inner
 }
 
 // split yields consecutive pieces of a batch that each fit into a transaction.
@@ -76,7 +77,7 @@ func (b *batch) split() iter.Seq[*batch] {
 			if !yield(&piece) {
 				return
 			}
-			rest.After, rest.records = piece.Last, rest.records[n:]
+			rest.After, rest.records, rest.continues = piece.Last, rest.records[n:], piece.partial
 		}
 	}
 }
@@ -88,6 +89,8 @@ func (a *Archive) checkRoom() error {
 	return a.cfg.CheckRoom()
 }
 
+var errRestartEntry = errors.New("the file with the first records of a large log entry was removed or replaced")
+
 // storePiece appends a batch to the file that ends where it begins, or to a new file.
 func (a *Archive) storePiece(b *batch) error {
 	if err := a.checkRoom(); err != nil {
@@ -96,6 +99,9 @@ func (a *Archive) storePiece(b *batch) error {
 	erasures := erasuresOf(a.cfg.Store.Settings())
 	segments := a.current()
 	i := slices.IndexFunc(segments, func(s segment) bool { return s.Cluster == b.Cluster && s.Last == b.After && !a.isClosed(&s) })
+	if b.continues && (i < 0 || !segments[i].Partial) {
+		return errRestartEntry
+	}
 	if i >= 0 {
 		s := &segments[i]
 		if err := a.appendTo(s, b, erasures); err != nil {
@@ -122,7 +128,7 @@ func (a *Archive) storePiece(b *batch) error {
 
 // appendTo writes a batch in one transaction, except for its erased records, and updates s.
 func (a *Archive) appendTo(s *segment, b *batch, erasures *erasures) error {
-	w := &writer{codec: a.codec, meta: s.meta, values: map[string][]keyValue{}, hours: map[string]bounds{}, seen: map[string]bool{}}
+	w := &writer{codec: a.codec, meta: s.meta, values: map[string][]keyValue{}, bounds: map[string]bounds{}, seen: map[string]bool{}}
 	now := a.cfg.Now()
 	for i := range b.records {
 		if e := entryOf(&b.records[i]); !erasures.include(&e) {
@@ -132,9 +138,15 @@ func (a *Archive) appendTo(s *segment, b *batch, erasures *erasures) error {
 	}
 	w.closeBlock()
 	w.meta.Last, w.meta.Partial, w.meta.Updated, w.meta.Began = b.Last, b.partial, now, cmp.Or(w.meta.Began, w.meta.Newest)
-	err := s.guardLocks(func() error {
-		return s.db.Update(func(tx *bbolt.Tx) error { return cmp.Or(checkMeta(tx, &s.meta), w.commit(tx)) })
-	})
+	var err error
+	if !s.checked.Load() {
+		err = s.checkTree()
+	}
+	if err == nil {
+		err = s.guardLocks(func() error {
+			return s.db.Update(func(tx *bbolt.Tx) error { return cmp.Or(checkMeta(tx, &s.meta), w.commit(tx)) })
+		})
+	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", s.path, err)
 	}
@@ -163,9 +175,9 @@ type writer struct {
 	// block has the pieces of the next block, which number pieces. The last one has the log index last.
 	block        []byte
 	pieces, last uint64
-	// values holds the new values by bucket, and hours the additions to hoursBucket.
+	// values holds the new values by bucket, and bounds the additions to boundsBucket.
 	values map[string][]keyValue
-	hours  map[string]bounds
+	bounds map[string]bounds
 	// seen has the keys of the jobs and versions that the records refer to. The file may have them already.
 	seen     map[string]bool
 	versions []keyedVersion
@@ -211,13 +223,23 @@ func (w *writer) add(r *fsm.Record, e *Entry) {
 	w.meta.Orders[e.typ] = w.meta.Orders[e.typ].union(own)
 	for by, t := range e.Times {
 		if t != 0 && e.typ != fireRecord {
-			hour := string(hourKey(e.typ, by, t))
-			w.hours[hour] = w.hours[hour].union(own)
+			w.extend(hourKey(e.typ, by, t), own)
+		}
+	}
+	if e.typ == runRecord {
+		w.extend(nameKey(starterMark, r.Run.StarterName()), own)
+		for _, node := range r.Run.Nodes {
+			w.extend(nameKey(nodeMark, node), own)
 		}
 	}
 }
 
-// hourKey returns the key in hoursBucket for one of the times of an entry.
+func (w *writer) extend(key []byte, b bounds) { w.bounds[string(key)] = w.bounds[string(key)].union(b) }
+
+// nameKey returns the key in boundsBucket for the runs of a node or a starter. It begins with a letter, unlike an hourKey.
+func nameKey(mark, name string) []byte { return []byte(mark + "\x00" + name + "\x00") }
+
+// hourKey returns the key in boundsBucket for one of the times of an entry.
 func hourKey(typ recordType, by int, t model.Time) []byte {
 	return withNumber([]byte{byte(typ), byte(by)}, orderOfTime(t)/uint64(time.Hour))
 }
@@ -262,15 +284,15 @@ func (w *writer) commit(tx *bbolt.Tx) error {
 			w.put(versionsBucket, v.key, w.codec.pack(nil, model.Marshal(graphOf(v.version))))
 		}
 	}
-	for hour, b := range w.hours {
-		if sealed := tx.Bucket([]byte(hoursBucket)).Get([]byte(hour)); sealed != nil {
-			old, err := unseal([]byte(hour), sealed)
+	for key, b := range w.bounds {
+		if sealed := tx.Bucket([]byte(boundsBucket)).Get([]byte(key)); sealed != nil {
+			old, err := unseal([]byte(key), sealed)
 			if err != nil {
 				return err
 			}
 			b = b.union(boundsIn(old))
 		}
-		w.put(hoursBucket, []byte(hour), withNumber(withNumber(nil, b.Low), b.High))
+		w.put(boundsBucket, []byte(key), withNumber(withNumber(nil, b.Low), b.High))
 	}
 	for _, name := range slices.Sorted(maps.Keys(w.values)) {
 		bucket, values := tx.Bucket([]byte(name)), w.values[name]

@@ -99,7 +99,8 @@ func (a *Agent) archiveChecks() []errorCheck {
 		},
 		{
 			model.NodeErrorArchiveGap, "", memoryCheckEvery, checkGaps,
-			"the archive has a gap that no other server could fill", "start any server that is down, or copy the files of " + dir + " back from a backup and restart the agent",
+			"the archive has a gap", "wait while the server fetches the records; if the warning stays, start any server that is down, or copy the files of " + dir +
+				" back from a backup and restart the agent",
 		},
 	}
 }

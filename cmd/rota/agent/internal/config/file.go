@@ -16,7 +16,6 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/fsm/input"
-	"github.com/rota-scheduler/rota/scheduling/archive"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
 )
 
@@ -98,9 +97,7 @@ func (c *Config) AddFlags(f *pflag.FlagSet) {
 	c.CopiesMaxSize, c.CopiesRate = defaultCopiesSize, defaultCopiesRate
 	f.Var((*sizeFlag)(&c.CopiesMaxSize), "copies-max-size", "maximum size of this server's copies of other nodes' output; the oldest copies are deleted first")
 	f.Var((*sizeFlag)(&c.CopiesRate), "copies-rate", "maximum size of the output copies that this server accepts per second")
-	c.HistoryMaxAge, c.HistoryMaxSize = archive.DefaultMaxAge, archive.DefaultMaxSize
-	f.Var((*input.DurationFlag)(&c.HistoryMaxAge), "history-max-age", "how long this server keeps past runs in its archive")
-	f.Var((*sizeFlag)(&c.HistoryMaxSize), "history-max-size", "maximum size of this server's archive of past runs; the oldest runs are deleted first")
+	c.addHistoryFlags(f)
 	f.BoolVar(&c.LeaveOnStop, "leave-on-stop", false, "leave the cluster permanently when the agent is stopped")
 	f.Var((*input.DurationFlag)(&c.Drain), "drain", "on shutdown, accept no new work and wait up to this `DURATION` for running work")
 	f.StringVar(&c.KeyFile, "key-file", "", KeyFileUsage)

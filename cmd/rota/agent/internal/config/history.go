@@ -6,6 +6,9 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/spf13/pflag"
+
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/scheduling/archive"
 )
 
@@ -20,6 +23,12 @@ func HistoryDirIn(dataDir string) string { return filepath.Join(dataDir, "histor
 
 // HistoryDir is the directory of a server's archive.
 func (c *Config) HistoryDir() string { return HistoryDirIn(c.DataDir) }
+
+func (c *Config) addHistoryFlags(f *pflag.FlagSet) {
+	c.HistoryMaxAge, c.HistoryMaxSize = archive.DefaultMaxAge, archive.DefaultMaxSize
+	f.Var((*input.DurationFlag)(&c.HistoryMaxAge), "history-max-age", "how long this server keeps past runs in its archive")
+	f.Var((*sizeFlag)(&c.HistoryMaxSize), "history-max-size", "maximum size of this server's archive of past runs; the oldest runs are deleted first")
+}
 
 func (c *Config) completeHistory() {
 	c.HistoryMaxAge, c.HistoryMaxSize = cmp.Or(c.HistoryMaxAge, archive.DefaultMaxAge), cmp.Or(c.HistoryMaxSize, archive.DefaultMaxSize)
