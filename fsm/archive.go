@@ -40,6 +40,13 @@ func (s *Store) SetArchiver(a Archiver) {
 	s.state.Load().archiver = a
 }
 
+// SyncArchive calls Sync of the archiver, if there is one.
+func (s *Store) SyncArchive() {
+	if s.archiver != nil {
+		s.archiver.Sync()
+	}
+}
+
 // archive passes the records of the entries after the index after to the archiver. It uses the committed settings.
 func (st *state) archive(after, last uint64, records []Record) {
 	settings := st.settings.Load()
@@ -151,8 +158,26 @@ func (s *restoration) inheritArchive(settings *model.Settings) {
 		ancestors[i].FromBackup = true
 	}
 	settings.Archive = withAncestors(settings.Archive, ancestors...)
-	if len(backup.Erasures) > 0 && len(settings.Archive.Erasures) == 0 { // a copied file may predate them
-		settings.Archive.Erasures = backup.Erasures
+	erasures := slices.Concat(backup.Erasures, settings.Archive.Erasures) // a copied file may predate those of the backup
+	slices.SortStableFunc(erasures, func(a, b model.Erasure) int { return cmp.Compare(a.Index, b.Index) })
+	erasures = slices.Compact(erasures)
+	settings.Archive.Erasures = erasures[max(0, len(erasures)-maxErasures):]
+}
+
+// noteUnarchived records whether the restore discards runs that the archive does not get. The restored jobs cannot tell.
+func (s *restoration) noteUnarchived() {
+	settings := *s.Settings()
+	if settings.Archive == nil {
+		return
+	}
+	from := max(cmp.Or(settings.Losses, &model.HistoryLosses{}).RestoredFrom, 1)
+	for stats := range s.own.AllStats() {
+		if stats.DiscardedUntil >= from || !s.own.historyOf(stats.JobKey()).IsArchived() {
+			settings.Archive = new(*settings.Archive)
+			settings.Archive.LacksReplaced = true
+			s.putSettings(&settings)
+			return
+		}
 	}
 }
 

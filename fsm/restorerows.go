@@ -137,6 +137,7 @@ func (s *restoration) finish() {
 	s.inheritArchive(settings)
 	s.putSettings(settings)
 	s.noteRestore()
+	s.noteUnarchived()
 	s.restoreNodes()
 	for cond := range s.own.Problems() {
 		s.put(tableProblems, new(*cond))

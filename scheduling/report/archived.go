@@ -119,21 +119,22 @@ func (s *State) WithRun(id string) *State {
 	return s.withRecords(s.archived().Load(found, true))
 }
 
-// RepeatCommand returns the command that does the work of an archived run again, with the job's current version.
-func RepeatCommand(r *model.Run) string {
+// RepeatCommand returns the command that runs the job's current version with the time and the parameters of an archived
+// run. A parameter that contained a secret has a placeholder, which a shell refuses.
+func (s *State) RepeatCommand(r *model.Run) string {
 	var params string
-	given := r.GivenParams()
-	for _, name := range slices.Sorted(maps.Keys(given)) {
-		params += " --param " + shellWord(name+"="+given[name])
+	for _, name := range slices.Sorted(maps.Keys(r.Params)) {
+		if r.Masked != nil && r.Masked.Shown[name] != "" {
+			params += " --param " + shellWord(name) + "=<secret value>"
+		} else {
+			params += " --param " + shellWord(name+"="+r.Params[name])
+		}
 	}
-	job := translation.ArgumentOf(r.JobKey())
-	switch at := r.FireTime(); {
-	case at != 0:
+	job, at := translation.ArgumentOf(r.JobKey()), r.FireTime()
+	if j := s.Catalog().Job(r.JobKey()); at != 0 && j != nil && j.Version != nil && timetable(j.Version).At(at).Time == at {
 		return fmt.Sprintf("rota backfill %s --again --from %s --to %s", job, at.Seconds(), at.Add(model.Duration(time.Second)).Seconds()) + params
-	case r.RunTime() != r.CreatedAt.WholeSeconds():
-		return fmt.Sprintf("rota run %s --time %s", job, r.RunTime().Seconds()) + params
 	}
-	return "rota run " + job + params
+	return fmt.Sprintf("rota run %s --time %s", job, r.RunTime().Seconds()) + params
 }
 
 var plainWord = lazyregexp.New(`^[\w=.,:/@+-]+$`)

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"log/slog"
@@ -203,6 +204,33 @@ func TestListsSayWhatTheArchiveLacks(t *testing.T) {
 	}
 }
 
+func TestARestoreThatDiscardsUnarchivedRunsIsReported(t *testing.T) {
+	for _, job := range []string{"a", "later"} {
+		for _, archived := range []bool{true, false} {
+			w := newArchivingWorld(t, model.History{Runs: 1})
+			w.run("a", model.AttemptSucceeded, 1)
+			var backup bytes.Buffer
+			if err := w.Store.Read().WriteBackup(&backup, model.BackupHeader{CreatedAt: w.now}); err != nil {
+				t.Fatal(err)
+			}
+			spec := hourly(job)
+			spec.History.Archive = &archived
+			w.Put(w.now+hour/10, spec)
+			for range 3 {
+				w.run(job, model.AttemptFailed, 1)
+			}
+			w.now += hour
+			w.Do(model.OpStageBackup, fsm.StageBackup{ID: "r", Data: backup.Bytes()})
+			w.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now, ID: "n1", Status: model.NodeDraining})
+			w.Do(model.OpRestoreBackup, fsm.RestoreBackup{At: w.now, ID: "r", Pieces: 1, RestoreOptions: model.RestoreOptions{Force: true}})
+			runs, missing := allRuns(w.state(), catalog.RunQuery{States: []model.RunState{model.RunFailed}}, 100)
+			if (len(runs) == 3) != archived || (missing == nil) != archived {
+				t.Errorf("job %s, archived %t: %d of 3 runs, incomplete: %+v", job, archived, len(runs), missing)
+			}
+		}
+	}
+}
+
 func TestTrend(t *testing.T) {
 	w := newArchivingWorld(t, model.History{Runs: 2})
 	for _, seconds := range []model.Time{10, 40, 20, 30} {
@@ -242,8 +270,13 @@ func TestTheDaysOfATrendFollowDaylightSavingTime(t *testing.T) {
 }
 
 func TestRepeatCommand(t *testing.T) {
+	s := newWorld(t, hourly("a")).state()
 	manual := model.Run{Namespace: "web", Job: "a", Trigger: model.TriggerManual, CreatedAt: midnight, Params: map[string]string{"x": "it's $HOME", "y": "1"}, Defaulted: []string{"y"}}
-	same(t, "a manual run", RepeatCommand(&manual), `rota run a --namespace web --param 'x=it'\''s $HOME'`)
+	same(t, "a manual run", s.RepeatCommand(&manual), `rota run a --namespace web --time 2024-10-04T00:00:00Z --param 'x=it'\''s $HOME' --param y=1`)
+	manual.Masked = &model.MaskedParams{Shown: map[string]string{"x": "it's $HOME"}}
+	same(t, "a masked parameter", s.RepeatCommand(&manual), "rota run a --namespace web --time 2024-10-04T00:00:00Z --param x=<secret value> --param y=1")
 	scheduled := model.Run{Namespace: "default", Job: "a", Trigger: model.TriggerSchedule, ScheduledAt: midnight}
-	same(t, "a scheduled run", RepeatCommand(&scheduled), "rota backfill a --again --from 2024-10-04T00:00:00Z --to 2024-10-04T00:00:01Z")
+	same(t, "a scheduled run", s.RepeatCommand(&scheduled), "rota backfill a --again --from 2024-10-04T00:00:00Z --to 2024-10-04T00:00:01Z")
+	scheduled.ScheduledAt += hour / 2
+	same(t, "a time of an earlier schedule", s.RepeatCommand(&scheduled), "rota run a --time 2024-10-04T00:30:00Z")
 }

@@ -39,11 +39,11 @@ func mayHaveEnded(states []model.RunState) bool {
 // archiveHasReplacedRuns reports whether a backup was restored, and the archive has all the runs that this has removed.
 func (s *State) archiveHasReplacedRuns(jobs model.Selector) bool {
 	replacedFrom := max(s.losses().RestoredFrom, 1)
-	if s.losses().RestoredAt == 0 || s.archiveLostUntil() >= replacedFrom {
+	if s.losses().RestoredAt == 0 || s.archiveLostUntil() >= replacedFrom || s.Settings().Archive.LacksReplaced {
 		return false
 	}
 	for j := range s.Catalog().Jobs(jobs, model.JobKey{}) {
-		if runs, _ := s.lostUntil(j); runs >= replacedFrom || j.Version != nil && !j.Version.History().IsArchived() {
+		if runs, _ := s.lostUntil(j); runs >= replacedFrom {
 			return false
 		}
 	}

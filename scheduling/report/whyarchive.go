@@ -59,11 +59,11 @@ func (e *explanation) suggestBackfill(f *model.Fire, at model.Time) {
 	case f.HealedBy != "":
 		e.line("A heal has started run %s for the skipped times", f.HealedBy)
 	case e.job.Row != nil && f.Healable():
-		e.suggestHeal(f, RepeatCommand(&model.Run{Namespace: f.Namespace, Job: f.Job, ScheduledAt: at}), 1)
+		e.suggestHeal(f, e.RepeatCommand(&model.Run{Namespace: f.Namespace, Job: f.Job, ScheduledAt: at}), 1)
 	}
 }
 
 // suggestNewRun is suggestRetry for an archived run.
 func (e *explanation) suggestNewRun(r *model.Run) {
-	e.suggest("%sThe run is archived, and cannot be retried. To do its work again: %s", e.outputHint(r), RepeatCommand(r))
+	e.suggest("%sThe run is archived, and cannot be retried. To do its work again: %s", e.outputHint(r), e.RepeatCommand(r))
 }

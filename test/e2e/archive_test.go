@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/test/cluster"
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 const archivedJobs = `
@@ -71,12 +72,18 @@ func TestAnArchivedRunIsReadLikeAnyOther(t *testing.T) {
 		p.expect(0, "started by .*exit code 1", "status", id[:20])
 		p.expect(0, `^first line \(redacted\)\n1\n.*5000\n`, "logs", id)
 		p.expect(0, "failed", "shards", id, "pull")
-		p.expect(0, "exit code 1.*rota run sync --param customer=acme", "why", id)
+		p.expect(0, "exit code 1.*rota run sync --time [^ ]+ --param customer=acme", "why", id)
 	}
-	p.expect(1, "archived.*rota run sync --param customer=acme", "retry", id)
+	p.expect(1, "archived.*rota run sync --time [^ ]+ --param customer=acme", "retry", id)
 	p.expect(0, "does not read the archive", "runs", "-n", "0")
 	p.expect(0, "2 runs that no schedule started: 1 succeeded, 1 failed", "account", "sync")
 	p.expect(0, "pull.* 1 +0 ", "trend", "sync", "pull")
+	// IDs begin with the time, and this prefix changes only every 17 minutes.
+	if prefix := id[:api.MinRunID]; strings.Contains(p.expect(0, "", "runs", "-n", "1"), "\n"+prefix) {
+		for _, command := range []string{"status", "retry", "erase"} {
+			p.expect(2, "ambiguous", command, prefix)
+		}
+	}
 
 	p.expect(0, "", "delete", "sync")
 	rows, err := csv.NewReader(strings.NewReader(p.expect(0, id, "runs", "sync", "--param", "customer=acme", "--csv"))).ReadAll()
@@ -116,8 +123,12 @@ func TestTheArchiveOutlivesItsCluster(t *testing.T) {
 	old.n.Start()
 	old.expect(0, "^RUN.*\n"+id+"[^\n]*\n$", "runs", "--failed")
 	backup := filepath.Join(t.TempDir(), "backup")
+	queued := strings.TrimSpace(old.expect(0, "", "run", "sync", "-q"))
+	waitRun(t, old.n.Client(), queued)
+	old.expect(0, "", "delete", "sync")
+	old.expect(0, "Archived", "status", queued)
 	old.expect(0, "", "backup", "save", backup)
-	old.n.Stop()
+	old.n.Kill()
 
 	c := cluster.New(t, cluster.Options{KeyFile: keyFile})
 	if err := os.CopyFS(filepath.Join(c.Nodes[0].Dir, "history"), os.DirFS(filepath.Join(old.n.Dir, "history"))); err != nil {
@@ -134,6 +145,7 @@ func TestTheArchiveOutlivesItsCluster(t *testing.T) {
 	for _, n := range c.Nodes {
 		p.n = n
 		p.expect(0, "Archived", "status", id)
+		p.expect(0, "Archived", "status", queued)
 	}
 	p.expect(0, "^OK[^\n]*\n", "health")
 }

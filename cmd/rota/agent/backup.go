@@ -40,6 +40,7 @@ func (b *backups) Backup(ctx context.Context, stale bool) (*fsm.View, model.Back
 		}
 	}
 	v := b.store.Read()
+	b.store.SyncArchive() // a copy of this server's archive must have the runs that the backup lacks
 	// The time comes after the state: what is due later had surely not started in it.
 	return v, model.BackupHeader{CreatedAt: b.clock.Now(), Node: b.self.Name, RotaVersion: b.version}, nil
 }

@@ -3,6 +3,7 @@ package lookup
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -61,15 +62,19 @@ func errAmbiguous(prefix, first, second string) error {
 	return respond.BadRequest("run %s is ambiguous: it matches both %s and %s; give more of the ID", prefix, first, second)
 }
 
-// FindAnyRun is like FindRun, but searches the archive if memory has no such run. An archived run has no tasks in the
-// state; see [report.State.WithRun].
+// FindAnyRun is like FindRun, but also searches the archive. An archived run has no tasks in the state; see
+// [report.State.WithRun].
 func FindAnyRun(s *report.State, text string) (*model.Run, error) {
+	prefix := strings.ToUpper(text)
 	id, err := FindRun(s.View, text)
-	if !errors.Is(err, model.ErrNotFound) {
+	if err == nil && id == prefix || err != nil && !errors.Is(err, model.ErrNotFound) {
 		return s.Run(id), err
 	}
-	prefix := strings.ToUpper(text)
-	switch runs := s.ArchivedRuns(prefix); {
+	runs := slices.DeleteFunc(s.ArchivedRuns(prefix), func(r *model.Run) bool { return r.ID == id })
+	if err == nil {
+		runs = append(runs, s.Run(id))
+	}
+	switch {
 	case len(runs) == 1 || len(runs) > 1 && runs[0].ID == prefix:
 		return runs[0], nil
 	case len(runs) > 1:

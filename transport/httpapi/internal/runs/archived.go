@@ -6,7 +6,7 @@ import (
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -16,18 +16,16 @@ import (
 func (a *API) Change(h respond.Handler) respond.Handler {
 	guarded := a.Guard.OfRun(h)
 	return a.Write(func(w http.ResponseWriter, r *http.Request) error {
-		err := guarded(w, r)
-		if !errors.Is(err, model.ErrNotFound) {
-			return err
-		}
-		v := a.View(r)
-		run, _ := lookup.FindAnyRun(a.Lookup.State(v), r.PathValue("id"))
+		s := a.Lookup.State(a.View(r))
+		run, err := lookup.FindAnyRun(s, r.PathValue("id"))
 		switch {
+		case err != nil && !errors.Is(err, model.ErrNotFound) && api.IsRunID(r.PathValue("id")):
+			return err // the prefix is ambiguous, which the handler would not notice
 		case run == nil || !run.Archived:
-			return err
-		case v.Job(run.JobKey()) == nil:
+			return guarded(w, r)
+		case s.Job(run.JobKey()) == nil:
 			return fmt.Errorf("%w: run %s is archived, and its job %s has been deleted", model.ErrConflict, run.ID, run.JobKey())
 		}
-		return fmt.Errorf("%w: run %s has ended and is archived, so it cannot be retried or changed. To do its work again: %s", model.ErrConflict, run.ID, report.RepeatCommand(run))
+		return fmt.Errorf("%w: run %s has ended and is archived, so it cannot be retried or changed. To do its work again: %s", model.ErrConflict, run.ID, s.RepeatCommand(run))
 	})
 }

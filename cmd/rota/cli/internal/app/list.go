@@ -90,7 +90,7 @@ func EachPage[T any](limit int, fetch func(api.Page) (api.List[T], error), take 
 // noteRest says, apart from the listing itself, that it does not end here.
 func noteRest[T any](cmd *cobra.Command, list api.List[T]) {
 	if list.NextPageToken != "" {
-		fmt.Fprintf(cmd.ErrOrStderr(), "Showing the first %d; use --limit 0 to show all.\n", len(list.Items))
+		fmt.Fprintf(cmd.ErrOrStderr(), "Showing the first %d; use a higher --limit to show more.\n", len(list.Items))
 	}
 }
 

@@ -53,7 +53,7 @@ Warnings list the runs and the pause that the deletion ends, and the jobs that r
 				app.Warn(cmd.ErrOrStderr(), preview.Warnings)
 			}
 			return a.Say(cmd, deleted{key, true, preview.Warnings},
-				"Deleted %s: it will start no more runs. Any active runs are cancelled, and its past runs and queued times are removed.", key)
+				"Deleted %s: it will start no more runs. Any active runs are cancelled, and its queued times are removed. Archived runs stay until they expire or are erased.", key)
 		}),
 	}
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "show the warnings without deleting the job")
