@@ -26,6 +26,6 @@ func (a *API) Change(h respond.Handler) respond.Handler {
 		case s.Job(run.JobKey()) == nil:
 			return fmt.Errorf("%w: run %s is archived, and its job %s has been deleted", model.ErrConflict, run.ID, run.JobKey())
 		}
-		return fmt.Errorf("%w: run %s has ended and is archived, so it cannot be retried or changed. To do its work again: %s", model.ErrConflict, run.ID, s.RepeatCommand(run))
+		return fmt.Errorf(`%w: run %s has ended and is archived, so it cannot be retried or changed; to do its work again, run "%s"`, model.ErrConflict, run.ID, s.RepeatCommand(run))
 	})
 }
