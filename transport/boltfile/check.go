@@ -10,6 +10,7 @@ import (
 	"hash/fnv"
 	"io"
 	"os"
+	"slices"
 )
 
 // The layout of a bbolt file, as far as a check of its tree needs it. All
@@ -54,7 +55,7 @@ func Check(path string) error {
 	if err != nil {
 		return err
 	}
-	c := &boltChecker{file: f, size: info.Size(), meta: meta, seen: make(map[uint64]struct{})}
+	c := &boltChecker{file: f, size: info.Size(), meta: meta, seen: make([]bool, info.Size()/meta.pageSize+1)}
 	if meta.freelist != boltNoFreelist {
 		if err := c.freelist(); err != nil {
 			return err
@@ -116,15 +117,21 @@ type boltChecker struct {
 	file io.ReaderAt
 	size int64
 	meta boltMeta
-	seen map[uint64]struct{} // pages reached, each allowed once
+	seen []bool // pages reached, each allowed once
+	// levels has buffers for each depth of the tree, so that a large file causes no garbage.
+	levels [boltMaxDepth + 2]struct {
+		data []byte
+		keys [][]byte
+	}
+	header [boltHeaderSize]byte
 }
 
-// load reads a page with its overflow and marks it as reached.
-func (c *boltChecker) load(id uint64) (flags uint16, count int, data []byte, err error) {
+// load reads a page with its overflow and marks it as reached. The data is valid until the next call for that depth.
+func (c *boltChecker) load(id uint64, depth int) (flags uint16, count int, data []byte, err error) {
 	if id < 2 || id >= c.meta.pages || int64(id) > c.size/c.meta.pageSize {
 		return 0, 0, nil, fmt.Errorf("page %d is out of bounds", id)
 	}
-	var h [boltHeaderSize]byte
+	h := &c.header
 	off := int64(id) * c.meta.pageSize
 	if _, err := c.file.ReadAt(h[:], off); err != nil {
 		return 0, 0, nil, fmt.Errorf("page %d: %w", id, err)
@@ -138,12 +145,12 @@ func (c *boltChecker) load(id uint64) (flags uint16, count int, data []byte, err
 		return 0, 0, nil, fmt.Errorf("page %d ends after the file", id)
 	}
 	for i := id; i < id+uint64(span); i++ {
-		if _, dup := c.seen[i]; dup {
+		if c.seen[i] {
 			return 0, 0, nil, fmt.Errorf("page %d is referenced twice", i)
 		}
-		c.seen[i] = struct{}{}
+		c.seen[i] = true
 	}
-	data = make([]byte, span*c.meta.pageSize)
+	data = resize(&c.levels[depth].data, int(span*c.meta.pageSize))
 	if _, err := c.file.ReadAt(data, off); err != nil {
 		return 0, 0, nil, fmt.Errorf("page %d: %w", id, err)
 	}
@@ -151,7 +158,7 @@ func (c *boltChecker) load(id uint64) (flags uint16, count int, data []byte, err
 }
 
 func (c *boltChecker) freelist() error {
-	flags, _, _, err := c.load(c.meta.freelist)
+	flags, _, _, err := c.load(c.meta.freelist, 0)
 	if err == nil && flags != boltFreelist {
 		err = fmt.Errorf("page %d is no free list", c.meta.freelist)
 	}
@@ -163,7 +170,7 @@ func (c *boltChecker) page(id uint64, low, high []byte, depth int) error {
 	if depth > boltMaxDepth {
 		return fmt.Errorf("page %d: tree is too deep", id)
 	}
-	flags, count, data, err := c.load(id)
+	flags, count, data, err := c.load(id, depth)
 	if err != nil {
 		return err
 	}
@@ -181,7 +188,7 @@ func (c *boltChecker) branch(id uint64, count int, data, low, high []byte, depth
 	if count == 0 {
 		return fmt.Errorf("branch page %d is empty", id)
 	}
-	keys := make([][]byte, count)
+	keys := resize(&c.levels[depth].keys, count)
 	for i := range count {
 		e, err := element(data, i)
 		if err != nil {
@@ -208,7 +215,7 @@ func (c *boltChecker) branch(id uint64, count int, data, low, high []byte, depth
 }
 
 func (c *boltChecker) leaf(id uint64, count int, data, low, high []byte, depth int) error {
-	keys := make([][]byte, count)
+	keys := resize(&c.levels[depth].keys, count)
 	for i := range count {
 		e, err := element(data, i)
 		if err != nil {
@@ -244,10 +251,16 @@ func (c *boltChecker) bucket(value []byte, depth int) error {
 		return c.page(root, nil, nil, depth)
 	}
 	inline := value[boltBucketSize:]
-	if len(inline) < boltHeaderSize || byteOrder.Uint64(inline) != 0 || byteOrder.Uint16(inline[8:]) != boltLeafPage {
+	if depth > boltMaxDepth || len(inline) < boltHeaderSize || byteOrder.Uint64(inline) != 0 || byteOrder.Uint16(inline[8:]) != boltLeafPage {
 		return errors.New("inline page is damaged")
 	}
 	return c.leaf(0, int(byteOrder.Uint16(inline[10:])), inline[boltHeaderSize:], nil, nil, depth)
+}
+
+// resize gives a buffer a length, and returns it.
+func resize[T any](buffer *[]T, n int) []T {
+	*buffer = slices.Grow((*buffer)[:0], n)[:n]
+	return *buffer
 }
 
 func element(data []byte, i int) ([]byte, error) {
