@@ -171,13 +171,14 @@ func (s *restoration) noteUnarchived() {
 		return
 	}
 	from := max(cmp.Or(settings.Losses, &model.HistoryLosses{}).RestoredFrom, 1)
+	lacks := cmp.Or(s.own.Settings().Losses, &model.HistoryLosses{}).Forgotten >= from
 	for stats := range s.own.AllStats() {
-		if stats.DiscardedUntil >= from || !s.own.historyOf(stats.JobKey()).IsArchived() {
-			settings.Archive = new(*settings.Archive)
-			settings.Archive.LacksReplaced = true
-			s.putSettings(&settings)
-			return
-		}
+		lacks = lacks || stats.DiscardedUntil >= from || !s.own.historyOf(stats.JobKey()).IsArchived()
+	}
+	if lacks {
+		settings.Archive = new(*settings.Archive)
+		settings.Archive.LacksReplaced = true
+		s.putSettings(&settings)
 	}
 }
 

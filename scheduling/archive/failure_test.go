@@ -308,6 +308,9 @@ func TestAnExpiryIsNotAdoptedWhileAServerIsDown(t *testing.T) {
 	s.skipTo(7)
 	down := Peer{ID: "holder", Holdings: func(context.Context) (Holdings, error) { return Holdings{}, os.ErrClosed }}
 	s.fillFrom(down, short.peer("short"))
+	if err := s.CheckRemoval(t.Context(), "holder"); !errors.Is(err, model.ErrConflict) {
+		t.Errorf("removing the holder: %v", err)
+	}
 	s.fillFrom(holder.peer("holder"), short.peer("short"))
 	s.wantRuns(records)
 }

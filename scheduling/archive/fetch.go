@@ -36,8 +36,11 @@ type fetchState struct {
 
 // wanted returns the gaps whose records have not reached the age limit, oldest first.
 func (a *Archive) wanted() []gap {
-	now := a.cfg.Now()
-	return slices.DeleteFunc(a.contentsAt(a.cfg.Store.Read()).gaps(now), func(g gap) bool { return g.until.Add(model.Duration(a.cfg.MaxAge)) < now })
+	return slices.DeleteFunc(a.contentsAt(a.cfg.Store.Read()).gaps(a.cfg.Now()), func(g gap) bool { return a.isTooOld(g.until) })
+}
+
+func (a *Archive) isTooOld(t model.Time) bool {
+	return t.Add(model.Duration(a.cfg.MaxAge)) < a.cfg.Now()
 }
 
 func rangesOfGaps(gaps []gap) []model.LogRange {
@@ -86,7 +89,7 @@ func (a *Archive) fill(ctx context.Context, gaps []model.LogRange) {
 	a.writing.Lock()
 	defer a.writing.Unlock()
 	for _, h := range holdings {
-		if len(peers) < len(asked) && h.Expired.Until.Add(model.Duration(a.cfg.MaxAge)) > a.cfg.Now() {
+		if len(peers) < len(asked) && !a.isTooOld(h.Expired.Until) {
 			continue
 		}
 		for _, expired := range h.Expired.Ranges {
@@ -160,9 +163,16 @@ func (a *Archive) fetch(ctx context.Context, peer Peer, r model.LogRange) error 
 	return nil
 }
 
-// required returns the gaps that some server should be able to fill.
+// required returns the gaps that some server should be able to fill. The files of a restored backup's cluster are optional,
+// unless a server is known to have them.
 func (a *Archive) required() []gap {
-	return slices.DeleteFunc(a.wanted(), func(g gap) bool { return g.FromBackup })
+	var held []model.LogRange
+	a.mu.Lock()
+	for _, h := range a.fetches.holdings {
+		held = append(held, h.Ranges...)
+	}
+	a.mu.Unlock()
+	return slices.DeleteFunc(a.wanted(), func(g gap) bool { return g.FromBackup && !overlaps(held, g.LogRange) })
 }
 
 // UnfilledUntil returns the time up to which records are missing that this server is trying to fetch, or 0.
@@ -191,7 +201,10 @@ func (a *Archive) CheckRemoval(ctx context.Context, id string) error {
 	_, holdings := a.survey(ctx, a.peers())
 	for peer, h := range holdings {
 		if peer != id {
-			gaps = subtract(gaps, slices.Concat(h.Ranges, h.Expired.Ranges))
+			gaps = subtract(gaps, h.Ranges)
+		}
+		if a.isTooOld(h.Expired.Until) {
+			gaps = subtract(gaps, h.Expired.Ranges)
 		}
 	}
 	a.mu.Lock()

@@ -122,16 +122,19 @@ func (s *State) WithRun(id string) *State {
 // RepeatCommand returns the command that runs the job's current version with the time and the parameters of an archived
 // run. A parameter that contained a secret has a placeholder, which a shell refuses.
 func (s *State) RepeatCommand(r *model.Run) string {
+	current := cmp.Or(s.Catalog().Job(r.JobKey()), &catalog.Job{}).Version
 	var params string
 	for _, name := range slices.Sorted(maps.Keys(r.Params)) {
-		if r.Masked != nil && r.Masked.Shown[name] != "" {
+		switch {
+		case current != nil && !slices.ContainsFunc(current.Spec().Params, func(p model.Param) bool { return p.Name == name }):
+		case r.Masked != nil && r.Masked.Shown[name] != "":
 			params += " --param " + shellWord(name) + "=<secret value>"
-		} else {
+		default:
 			params += " --param " + shellWord(name+"="+r.Params[name])
 		}
 	}
 	job, at := translation.ArgumentOf(r.JobKey()), r.FireTime()
-	if j := s.Catalog().Job(r.JobKey()); at != 0 && j != nil && j.Version != nil && timetable(j.Version).At(at).Time == at {
+	if at != 0 && current != nil && timetable(current).At(at).Time == at {
 		return fmt.Sprintf("rota backfill %s --again --from %s --to %s", job, at.Seconds(), at.Add(model.Duration(time.Second)).Seconds()) + params
 	}
 	return fmt.Sprintf("rota run %s --time %s", job, r.RunTime().Seconds()) + params

@@ -55,8 +55,12 @@ func (a *Agent) checkArchiveRoom() error {
 	return nil
 }
 
+// peers includes the servers that are down, because they may have records that the others lack.
 func (s *archiveService) peers() (peers []archive.Peer) {
-	for _, m := range s.cluster.others() {
+	for m := range s.cluster.store.Read().Servers() {
+		if m.ID == s.cluster.self.ID || m.Status == model.NodeLeft {
+			continue
+		}
 		addr := transport.IdentifiedAddr(m.ID, m.HTTPAddr)
 		peers = append(peers, archive.Peer{
 			ID: m.ID,

@@ -40,9 +40,10 @@ func (b *backups) Backup(ctx context.Context, stale bool) (*fsm.View, model.Back
 		}
 	}
 	v := b.store.Read()
-	b.store.SyncArchive() // a copy of this server's archive must have the runs that the backup lacks
 	// The time comes after the state: what is due later had surely not started in it.
-	return v, model.BackupHeader{CreatedAt: b.clock.Now(), Node: b.self.Name, RotaVersion: b.version}, nil
+	header := model.BackupHeader{CreatedAt: b.clock.Now(), Node: b.self.Name, RotaVersion: b.version}
+	b.store.SyncArchive() // a copy of this server's archive must have the runs that the backup lacks
+	return v, header, nil
 }
 
 // freshIndex returns an index that has every write which was acknowledged before the call.
