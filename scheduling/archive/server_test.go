@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
+	"sync"
 	"testing"
 	"time"
 
@@ -34,6 +35,8 @@ type server struct {
 	*Archive
 	t   *testing.T
 	cfg Config
+	// mu guards now against the writer, which starts by itself for a large batch.
+	mu  sync.Mutex
 	now model.Time
 }
 
@@ -46,7 +49,7 @@ func (noArchiver) Sync()                            {}
 func newServer(t *testing.T, edit func(*Config)) *server {
 	s := &server{t: t, now: epoch}
 	s.cfg = Config{
-		Dir: t.TempDir(), Store: fsm.NewStore(func(err error) { t.Error(err) }), Now: func() model.Time { return s.now }, Logger: slog.New(slog.DiscardHandler), NoSync: true,
+		Dir: t.TempDir(), Store: fsm.NewStore(func(err error) { t.Error(err) }), Now: s.clock, Logger: slog.New(slog.DiscardHandler), NoSync: true,
 	}
 	if edit != nil {
 		edit(&s.cfg)
@@ -56,6 +59,12 @@ func newServer(t *testing.T, edit func(*Config)) *server {
 	s.open()
 	t.Cleanup(func() { s.close(context.Background()) })
 	return s
+}
+
+func (s *server) clock() model.Time {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.now
 }
 
 func (s *server) open() {
@@ -85,6 +94,8 @@ func (s *server) apply(index uint64, op model.Opcode, command any) {
 // skipTo advances the state without the archive, as an installed snapshot does.
 func (s *server) skipTo(index uint64) {
 	s.apply(index, model.OpNameCluster, fsm.NameCluster{})
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	s.now = max(s.now, timeOf(index)+minute)
 }
 
