@@ -129,6 +129,9 @@ func testLedger(t *testing.T, s *site) {
 	tab.WaitText("tbody a.name", "deleted")
 	keepPictures(tab, "deleted-ledger")
 	s.show(tab, "/ui/runs?q=busy")
+	tab.WaitText("tbody", "succeeded") // from the archive
+	s.rota("erase", "--job", "busy", "--yes")
+	s.show(tab, "/ui/runs?q=bus")
 	tab.WaitText("main .notice", "may be missing: job busy no longer keeps them")
 	tab.WaitText("main", "None of the stored records match")
 }

@@ -198,6 +198,8 @@ func (c *readerCase) jobReadings() []reading {
 		{command: "diff JOB 1 2", table: []string{"draft"}, json: []string{"draft"}},
 		{command: "export JOB", table: []string{`task "main"`}, json: []string{c.jobName}},
 		{command: "plan -"},
+		{command: "trend JOB --since 2d --by-task"},
+		{command: "erase RUN", codes: []int{0, 1}, table: []string{"would erase run|still active"}},
 	}
 }
 

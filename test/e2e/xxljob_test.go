@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"crypto/rand"
 	"fmt"
 	"os"
 	"os/exec"
@@ -133,7 +134,9 @@ func TestHandlersOfARealExecutor(t *testing.T) {
 	leader, node, dir := c.Leader(), c.Followers()[0], t.TempDir()
 	awaitFormat(t, node)
 	rota := matchingCLI(t, c, node)
-	start := func(job string) string { return rota("", "run -o json "+job, `"id": "(\w+)"`)[1] }
+	start := func(job string) string { // rota repeats a command that an election has interrupted
+		return rota("", "run -o json --idempotency-key "+rand.Text()+" "+job, `"id": "(\w+)"`)[1]
+	}
 	release := func(job string) {
 		if err := os.WriteFile(filepath.Join(dir, job), nil, 0o600); err != nil {
 			t.Fatal(err)
