@@ -66,7 +66,7 @@ func lineageOf(v *fsm.View) []model.LogRange {
 	return append(slices.Clone(settings.Archive.Ancestors), model.LogRange{Cluster: settings.Cluster, After: settings.Archive.Since, Last: v.Index()})
 }
 
-// contents is what the archive holds of a lineage at one moment.
+// contents is a snapshot of the files and queued batches that belong to a lineage.
 type contents struct {
 	lineage []model.LogRange
 	// The ranges of segments are cut to the lineage and do not overlap, even if an admin has copied files from several

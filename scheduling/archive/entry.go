@@ -127,7 +127,7 @@ func (e *Entry) Class() model.Class { return e.kind.class() }
 // IsPlain reports whether the entry is a run, or an outcome of a single time that was not healed.
 func (e *Entry) IsPlain() bool { return e.typ == runRecord || e.kind&(manyFlag|healedFlag) == 0 }
 
-// Took returns what [model.Run.Took] returns for the run.
+// Took returns the duration of the run, as defined by [model.Run.Took].
 func (e *Entry) Took() (took model.Duration, ok bool) {
 	r := model.Run{StartedAt: e.Times[catalog.Started], EndedAt: e.Times[catalog.Ended], RetryWait: e.retryWait}
 	return r.Took()

@@ -191,8 +191,8 @@ func (a *Archive) UnfilledUntil() (until model.Time) {
 	return until
 }
 
-// CheckRemoval returns an error that wraps model.ErrConflict if the server with the given ID may be the only one that has
-// some records. It asks the other servers only if this one has a gap.
+// CheckRemoval returns an error that wraps model.ErrConflict if the server with the given ID may hold the only copy of
+// some records. It contacts the other servers only if the local archive has a gap.
 func (a *Archive) CheckRemoval(ctx context.Context, id string) error {
 	gaps := rangesOfGaps(a.wanted())
 	if len(gaps) == 0 {
@@ -216,6 +216,6 @@ func (a *Archive) CheckRemoval(ctx context.Context, id string) error {
 	if len(common(gaps, last.Ranges)) == 0 {
 		return nil
 	}
-	return fmt.Errorf("%w: server %s may be the only one that has a part of the archive of past runs: start it, wait until "+
+	return fmt.Errorf("%w: server %s may hold the only copy of some archived runs: start it, wait until "+
 		`"rota health" reports no gap in the archive, and stop it again; to give up those runs, use --force`, model.ErrConflict, a.cfg.Store.Read().NodeName(id))
 }

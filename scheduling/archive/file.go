@@ -108,7 +108,7 @@ type file struct {
 	damage atomic.Pointer[error]
 	// locked is set if a panic may have left a lock of db held, so that closing it would never return.
 	locked atomic.Bool
-	// checked is set once the tree is known to be sound. bbolt can exhaust the memory if it writes to one that is not.
+	// checked is set after the tree has been verified. Writing to a damaged tree can make bbolt run out of memory.
 	checked atomic.Bool
 	// erased is like meta.Erased, for erasures that did not require a change of the file. Only maintain uses it.
 	erased uint64

@@ -176,7 +176,7 @@ func TestOnlyMaskedValuesAreWritten(t *testing.T) {
 	}
 }
 
-// A field that the API does not show may hold a secret. Whoever adds one must decide whether mask.go removes it.
+// Fields that the API hides may contain secrets, so each of them must be listed here as removed by mask.go or as safe.
 func TestEveryHiddenTextIsClassified(t *testing.T) {
 	removed := []string{"Run.Masked", "Run.OverlapGroup", "RunTask.Items", "RunTask.Masked", "Shard.Offered", "HandlerCall.Result"}
 	harmless := []string{

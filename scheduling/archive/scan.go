@@ -263,7 +263,7 @@ func (r *Reader) streamsOf(sources []source, q *query, job model.JobKey) (stream
 }
 
 // scan calls yield for the matching entries until it returns false: job by job, and the newest first for each job. An
-// entry is valid only during the call. Of several versions of a record, it uses the latest one that has a matching kind.
+// entry is valid only during the call. If a record has several versions, scan uses the latest version of a matching kind.
 func (r *Reader) scan(q *query, yield func(*Entry) bool) {
 	if q.typ == fireRecord {
 		q.orders.High = min(q.orders.High, orderOfTime(q.times[catalog.Scheduled].End()))

@@ -367,8 +367,8 @@ func (p *player) pauseAll(fits func(*fsm.JobSpec) bool) {
 	}
 }
 
-// awaitEnds waits until nothing but those two jobs is active, and returns what does
-// not end.
+// awaitEnds waits until all runs have ended, except held runs and those of the jobs probe and brief. It returns a
+// description of each run that is still active at the deadline.
 func (p *player) awaitEnds() []string {
 	// A drain that was asked for before the last fault ended may have come after the word
 	// that ended it. A task with a shard for each node waits for that node.

@@ -281,7 +281,7 @@ type NodeStatus struct {
 type RemoveNode struct {
 	// By is the name to record as the author of the change. Defaults to "operator".
 	By string `json:"by,omitempty"`
-	// Force removes a server even if it may be the only one that has a part of the archive.
+	// Force removes a server even if it may hold the only copy of some archived runs.
 	Force bool `json:"force,omitempty"`
 }
 

@@ -14,7 +14,7 @@ import (
 // archiveTimeout limits how long a recovery waits for the archive.
 const archiveTimeout = time.Minute
 
-// replayedRecords holds what the replay of a stopped node's log passes to the archive. The end of that log may not be
+// replayedRecords collects the archive records from the replay of a stopped node's log. The end of that log may not be
 // committed, so the records are written only if the node becomes a new cluster.
 type replayedRecords struct {
 	parts   []model.LogRange

@@ -49,6 +49,6 @@ cluster has forgotten it. If you no longer trust the machine, also revoke the to
 			return a.Say(cmd, node, "Node %s is removed.", node.Name)
 		}),
 	}
-	cmd.Flags().BoolVar(&force, "force", false, "remove a server even if it may be the only one that has a part of the archive")
+	cmd.Flags().BoolVar(&force, "force", false, "remove a server even if it may hold the only copy of some archived runs")
 	return cmd
 }
