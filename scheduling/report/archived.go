@@ -5,12 +5,11 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
-	"github.com/rota-scheduler/rota/fsm/lazyregexp"
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/archive"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
@@ -128,9 +127,9 @@ func (s *State) RepeatCommand(r *model.Run) string {
 		switch {
 		case current != nil && !slices.ContainsFunc(current.Spec().Params, func(p model.Param) bool { return p.Name == name }):
 		case r.Masked != nil && r.Masked.Shown[name] != "":
-			params += " --param " + shellWord(name) + "=<secret value>"
+			params += " --param " + input.ShellWords(name) + "=<secret value>"
 		default:
-			params += " --param " + shellWord(name+"="+r.Params[name])
+			params += " --param " + input.ShellWords(name+"="+r.Params[name])
 		}
 	}
 	job, at := translation.ArgumentOf(r.JobKey()), r.FireTime()
@@ -138,16 +137,6 @@ func (s *State) RepeatCommand(r *model.Run) string {
 		return fmt.Sprintf("rota backfill %s --again --from %s --to %s", job, at.Seconds(), at.Add(model.Duration(time.Second)).Seconds()) + params
 	}
 	return fmt.Sprintf("rota run %s --time %s", job, r.RunTime().Seconds()) + params
-}
-
-var plainWord = lazyregexp.New(`^[\w=.,:/@+-]+$`)
-
-// shellWord quotes a text for a POSIX shell, unless that is unnecessary.
-func shellWord(text string) string {
-	if plainWord().MatchString(text) {
-		return text
-	}
-	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
 }
 
 // ErasableRuns counts the ended runs of some jobs, in memory and in the archive.

@@ -6,10 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm/lazyregexp"
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/expr"
-	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 )
 
 // Lines returns a heading and the indented work of the step. The lines may contain control characters.
@@ -51,10 +50,10 @@ func (w *stepWriter) addWork(task *model.Task) {
 	case driver.Image:
 		w.add("image: ", task.Container.Image)
 		w.add("entrypoint: ", task.Command)
-		w.add("args: ", shellWords(task.Args))
-		w.add("volumes: ", shellWords(task.Container.Volumes))
+		w.add("args: ", input.ShellWords(task.Args...))
+		w.add("volumes: ", input.ShellWords(task.Container.Volumes...))
 	case driver.Process:
-		w.add("", shellWords(task.Argv()))
+		w.add("", input.ShellWords(task.Argv()...))
 	case driver.Request:
 		w.add("", cmp.Or(task.HTTP.Method, "GET")+" "+expr.RequestURL(task.HTTP))
 		w.addPairs("header: ", task.HTTP.Headers)
@@ -75,17 +74,4 @@ func (w *stepWriter) addWork(task *model.Task) {
 	}
 	w.add("dir: ", task.Dir)
 	w.addPairs("env: ", task.Env)
-}
-
-var plainWord = lazyregexp.New(`^[\pL\pN_@%+=:,./-]+$`)
-
-// shellWords joins words so that a shell would split them in the same way.
-func shellWords(words []string) string {
-	words = slices.Clone(words)
-	for i, word := range words {
-		if !plainWord().MatchString(word) {
-			words[i] = draft.ShellQuote(word)
-		}
-	}
-	return strings.Join(words, " ")
 }
