@@ -1,9 +1,11 @@
 package fsm
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -89,7 +91,7 @@ func raiseAlert(c *change, r *model.ReceiverSpec, e *model.Event) {
 	switch silence := suppress(c, r.Kind, e, e.OccurredAt); {
 	case silence != nil:
 		a.HeldBy, a.Unsent = silence.ID, a.Unsent+1
-	case r.RepeatInterval > 0 && !a.Unannounced && old.HeldBy == "" && e.OccurredAt < a.LastNotified().Add(r.RepeatInterval):
+	case !a.Unannounced && old.HeldBy == "" && c.isTooSoon(r, old, e):
 		a.Unsent++
 	default:
 		send = true
@@ -97,7 +99,7 @@ func raiseAlert(c *change, r *model.ReceiverSpec, e *model.Event) {
 	announce, repeats := send && a.Unannounced, a.Unsent
 	if send {
 		a.Unannounced, a.Unsent, a.NotifiedAt = false, 0, 0
-		if r.RepeatInterval > 0 {
+		if r.RepeatInterval > 0 || c.getsRarerRepeats(r) {
 			a.NotifiedAt = e.OccurredAt
 		}
 	}
@@ -121,6 +123,24 @@ func raiseAlert(c *change, r *model.ReceiverSpec, e *model.Event) {
 	}
 }
 
+// maxRepeatPause is the longest time for which a receiver without a repeat interval is spared the repeats of an alert.
+const maxRepeatPause = model.Duration(4 * time.Hour)
+
+func (v *View) getsRarerRepeats(r *model.ReceiverSpec) bool {
+	return model.ReceiverKindOf(r.Kind).ForPeople && v.supports(model.FeatureRarerRepeats)
+}
+
+// isTooSoon reports whether an event repeats an alert too soon after its last notification. Without a repeat interval,
+// people get the next one when the alert is twice as old. A time that is missed for a new reason is not a repeat.
+func (v *View) isTooSoon(r *model.ReceiverSpec, a *model.Alert, e *model.Event) bool {
+	if r.RepeatInterval > 0 {
+		return e.OccurredAt < a.LastNotified().Add(r.RepeatInterval)
+	}
+	isRepeat := e.Name != model.EventMissed || e.Reason == a.Reason
+	pause := min(model.Duration(a.LastNotified()-a.Since), maxRepeatPause)
+	return v.getsRarerRepeats(r) && isRepeat && pause > 0 && e.OccurredAt < a.LastNotified().Add(pause)
+}
+
 // chooseIncident returns the incident of an alert that is first reported at the given time: its own, or that of the burst that it comes in. It counts
 // the alert in r.
 func chooseIncident(c *change, r *model.Receiver, a *model.Alert, at model.Time) string {
@@ -134,6 +154,9 @@ func chooseIncident(c *change, r *model.Receiver, a *model.Alert, at model.Time)
 		r.Burst = model.Burst{Since: at}
 	}
 	if r.Burst.Alerts++; r.Burst.Alerts <= model.BurstIncidents && r.Open < MaxOpenAlerts {
+		if a.Group != nil {
+			return model.IncidentOf(a.Name, a.Job+"/"+a.Group.ID)
+		}
 		return model.IncidentOf(a.Name, a.Job)
 	}
 	if r.Burst.Incident == "" {
@@ -157,22 +180,38 @@ func closeAlert(c *change, a *model.Alert) []model.Resolved {
 	return []model.Resolved{resolved}
 }
 
-// recoverJob closes the alerts of a job that a success of the given recency resolves. No success resolves the alert
-// about an upstream job that is still missing.
-func recoverJob(c *change, key model.JobKey, recency model.Time, describe func(e *model.Event)) {
-	resolveAlerts(c, key, func(a *model.Alert) bool {
-		orphaned := a.Reason == model.CauseNoUpstream && c.Job(key) != nil && c.missingUpstream(key, 0) != nil
-		return a.For <= recency && !orphaned
-	}, describe)
-}
-
-// resolveAlerts closes the chosen alerts of a job, and queues the event recovered for their receivers. A service that
-// keeps incidents always gets it. Others do if they get that event of this job, unless the job is gone.
-func resolveAlerts(c *change, key model.JobKey, chosen func(*model.Alert) bool, describe func(e *model.Event)) {
+// recoverJob closes the alerts without a group that a successful run resolves. No success resolves the alert about an
+// upstream job that is still missing.
+func recoverJob(c *change, r *model.Run, at model.Time) {
 	if c.notifyStats().Receivers == 0 {
 		return
 	}
-	alerts := slices.Collect(scan[model.Alert](&c.View, tableAlerts, indexID, rowkey.Job(key)))
+	key, stats := r.JobKey(), cmp.Or(c.Stats(r.JobKey()), &model.JobStats{})
+	t, stillMissed := &model.Trouble{FailedInRow: stats.FailedInRow}, false
+	if c.supports(model.FeatureTroubles) {
+		t = new(stats.TroubleOf(model.ParamGroup{}))
+		left := troubleAfterSuccess(stats, t, r)
+		if left == t {
+			return
+		}
+		stillMissed = left.MissedAt != 0
+	} else if c.isStale(r) {
+		return
+	}
+	resolveAlerts(c, key, "", func(a *model.Alert) bool {
+		orphaned := a.Reason == model.CauseNoUpstream && c.Job(key) != nil && c.missingUpstream(key, 0) != nil
+		return a.For <= r.Recency() && !orphaned && (a.Name != model.EventMissed || !stillMissed)
+	}, describeRecovery(r, t, at))
+}
+
+// resolveAlerts closes the chosen alerts of one group of a job, and queues the event recovered for their receivers. A
+// service that keeps incidents always gets it. Others do if they get that event of this job, unless the alerts are
+// closed because the job is deleted.
+func resolveAlerts(c *change, key model.JobKey, group string, chosen func(*model.Alert) bool, describe func(e *model.Event)) {
+	if c.notifyStats().Receivers == 0 {
+		return
+	}
+	alerts := slices.Collect(scan[model.Alert](&c.View, tableAlerts, byGroup, groupKey(key, group)))
 	alerts = slices.DeleteFunc(alerts, func(a *model.Alert) bool { return !chosen(a) })
 	var resolved []model.Resolved
 	for i, a := range alerts { // those of one receiver stand together
@@ -180,10 +219,11 @@ func resolveAlerts(c *change, key model.JobKey, chosen func(*model.Alert) bool, 
 		if len(resolved) == 0 || i+1 < len(alerts) && alerts[i+1].Receiver == a.Receiver {
 			continue
 		}
-		r, spec := c.Receiver(a.ReceiverKey()), c.currentSpec(key)
-		if model.ReceiverKindOf(r.Spec.Kind).Incidents || spec != nil && r.Spec.Gets(spec, model.EventRecovered) {
-			n := &model.Notification{Event: model.Event{Name: model.EventRecovered, Resolves: resolved}}
-			describe(&n.Event)
+		n := &model.Notification{Event: model.Event{Name: model.EventRecovered, Resolves: resolved}}
+		describe(&n.Event)
+		r, job := c.Receiver(a.ReceiverKey()), c.Job(key)
+		deleted := job == nil || job.Deleting && n.Closed
+		if model.ReceiverKindOf(r.Spec.Kind).Incidents || !deleted && r.Spec.Gets(c.currentSpec(key), model.EventRecovered) {
 			queueFor(c, a.ReceiverKey(), n)
 		}
 		resolved = nil
@@ -283,7 +323,7 @@ func ConditionEvent(namespace string, cond *model.Condition, at model.Time, reso
 	e := model.Event{Name: cond.Event, OccurredAt: at, Namespace: namespace, Subject: cond.Subject, Reason: model.Clip(cond.Text, model.MaxErrorText), Resolves: resolved}
 	e.Job, e.Problem = cond.Job, cond.Problem
 	if len(resolved) > 0 {
-		e.Name = model.EventRecovered
+		e.Name, e.Closed = model.EventRecovered, cond.Closed
 	}
 	identifyEvent(&e, cond.Incident(), rowkey.Time(at))
 	return e
@@ -329,7 +369,16 @@ func alertKey(a *model.Alert) []byte {
 	if a.Problem != nil {
 		job.Name, subject = "", a.Condition().Incident()
 	}
-	return rowkey.AppendText(rowkey.AppendText(rowkey.AppendText(rowkey.Job(job), a.Receiver), a.Name), subject)
+	key := rowkey.AppendText(rowkey.AppendText(rowkey.AppendText(rowkey.Job(job), a.Receiver), a.Name), subject)
+	return rowkey.AppendText(key, a.GroupID())
+}
+
+// groupedAlertKey is the key of the index byGroup, which lists the alerts of each group of a job.
+func groupedAlertKey(a *model.Alert) []byte {
+	if a.IsCondition() {
+		return nil
+	}
+	return append(groupKey(a.JobKey(), a.GroupID()), alertKey(a)...)
 }
 
 func incidentKey(a *model.Alert) []byte {

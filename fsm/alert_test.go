@@ -200,6 +200,10 @@ func TestMissedForEveryReasonAgainstTheOwnersWill(t *testing.T) {
 		l.put(spec("a", 1))
 		next := l.view().cursor(key("a"), 0).Next
 		l.took(l.one(model.OpDecideFires, DecideFires{l.now, []FireDecision{{Job: key("a"), Version: 1, Instant: next, Next: next + second, Skip: reason}}}))
+		l.now = next
+		if got := l.view().Stats(key("a")).MissedAt != 0; got != missed {
+			t.Errorf("%s: the job counts as having missed a time: %v", reason, got)
+		}
 		l.runTo("a", model.AttemptSucceeded)
 		if !missed {
 			l.wantEvents("ops")

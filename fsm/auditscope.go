@@ -77,6 +77,8 @@ func namespaceOf(v *View, command any) string {
 		return cmd.Job.Namespace
 	case *StartRun:
 		return cmd.Job.Namespace
+	case *DismissFailures:
+		return cmd.Job.Namespace
 	case *CancelBackfills:
 		return cmd.Job.Namespace
 	case *CancelRun:

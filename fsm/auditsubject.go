@@ -51,6 +51,8 @@ func subjectOf(v *View, command any) string {
 		return "job " + cmd.Job.String()
 	case *EraseHistory:
 		return cmd.subject()
+	case *DismissFailures:
+		return cmd.subject()
 	case *DeletePool:
 		return "pool " + cmd.Name
 	}

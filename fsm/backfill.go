@@ -23,6 +23,8 @@ type QueueBackfills struct {
 	Failed bool `codec:"f,omitempty"`
 	// Given are the parameters of the runs, if there is only one job. It requires FeaturePipelines.
 	Given *model.BackfillParams `codec:"g,omitempty"`
+	// Undone limits Again to the times for which [UndoneAs] returns a way. It requires FeatureHealUndone.
+	Undone bool `codec:"u,omitempty"`
 }
 
 // BackfillJob is the times of one job.
@@ -82,13 +84,23 @@ func (v *View) JobsWithQueuedBackfills() iter.Seq[model.JobKey] {
 // does not need that run to be kept.
 func (v *View) LastRunFailed(k model.JobKey, t model.Time) bool {
 	f, b := v.Fire(k, t), v.Backfill(k, t)
+	return !v.isUnderWay(f, b) && lastResult(f, b) == model.RunFailed
+}
+
+// isUnderWay reports whether a run for a time is queued or active, given its row and its request. Both may be nil.
+func (v *View) isUnderWay(f *model.Fire, b *model.Backfill) bool {
+	return f != nil && v.RunActive(f.RunID) || b != nil && (b.Queued || v.RunActive(b.RunID))
+}
+
+// lastResult returns how the latest run for a time has ended, given its row and its request. Both may be nil.
+func lastResult(f *model.Fire, b *model.Backfill) model.RunState {
 	switch {
-	case f != nil && v.RunActive(f.RunID), b != nil && (b.Queued || v.RunActive(b.RunID)):
-		return false
 	case b != nil && b.Result != "" && (f == nil || b.EndedAt == 0 || b.EndedAt >= f.EndedAt):
-		return b.Result == model.RunFailed
+		return b.Result
+	case f != nil:
+		return f.Result
 	}
-	return f != nil && f.Result == model.RunFailed
+	return ""
 }
 
 // BackfillsBlocked explains why the queued times of a job cannot start, and how to continue. It returns "" if none
@@ -153,6 +165,9 @@ func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
 		return nil, fmt.Errorf("%w: %.20s with parallel %d: use 1 to %d", model.ErrInvalid, cmd.Trigger, cmd.Parallel, model.MaxParallel)
 	}
 	if err := c.Settings().CheckFormat(model.OpQueueBackfills); err != nil {
+		return nil, err
+	}
+	if err := c.Settings().CheckFeature(model.FeatureHealUndone); err != nil && cmd.Undone {
 		return nil, err
 	}
 	queued := make([]int, len(cmd.Jobs))
@@ -240,8 +255,11 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 		return false
 	case cmd.Failed && c.supports(model.FeatureFailedBackfills) && !c.LastRunFailed(key, t.Time):
 		return false
+	case cmd.Undone && UndoneAs(&c.View, f, c.Backfill(key, t.Time)) == "":
+		return false
 	case f != nil && f.Healable() && f.Covers(t.Time):
 		b.Row = f.ScheduledAt
+	case cmd.Undone:
 	case cmd.Trigger == model.TriggerHeal, !cmd.Again && (f != nil || stats.Sums.Covers(t.Time)):
 		return false
 	}

@@ -87,6 +87,10 @@ func shiftJobs(c *change, by model.Duration) {
 		stats := *old
 		shift(by, &stats.FailingSince, &stats.LastEndedAt, &stats.LastSuccessAt, &stats.DueSince)
 		shift(back, &stats.FailedFor)
+		changeTroubles(&stats, func(t *model.Trouble) {
+			shift(by, &t.FailingSince)
+			shift(back, &t.FailedFor)
+		})
 		if old.Stall != nil {
 			stats.Stall = new(*old.Stall)
 			shift(by, &stats.Stall.From)

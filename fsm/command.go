@@ -146,6 +146,7 @@ var dispatch = makeDispatch(
 	def(model.OpNoteClockRestart, "note_clock_restart", applyNoteClockRestart),
 	def(model.OpClaimAttempts, "claim_attempts", applyClaimAttempts),
 	def(model.OpEraseHistory, "erase_history", applyEraseHistory),
+	def(model.OpDismissFailures, "dismiss_failures", applyDismissFailures),
 )
 
 func makeDispatch(defs ...opDef) map[model.Opcode]opDef {

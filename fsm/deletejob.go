@@ -33,6 +33,7 @@ func applyDeleteJob(c *change, cmd *DeleteJob) (any, error) {
 		}
 	}
 	c.putJob(&job)
+	announceDeletion(c, &job)
 	continueDelete(c, cmd.Job, cmd.At)
 	return nil, nil
 }
@@ -78,7 +79,7 @@ func (v *View) DeletedJobs() iter.Seq[*model.DeletedJob] {
 // removeJob removes a job that is being deleted and has no active run. Its outcomes and versions stay.
 func removeJob(c *change, job *model.Job) {
 	key := job.Key()
-	if !removeRuns(c, key) || !unqueueBackfills(c, key, backlogDelete) {
+	if !removeRuns(c, key) || !unqueueBackfills(c, key, backlogDelete) || !closeGroups(c, job) {
 		return
 	}
 	version := c.Version(key, job.Version)
@@ -111,6 +112,14 @@ func removeJob(c *change, job *model.Job) {
 	last := version.Copy()
 	last.DeletedAt, last.DeletedBy = job.DeletedAt, job.DeletedBy
 	c.putVersion(last)
+}
+
+// closeGroups closes the alerts of the groups of a job that is being deleted. It reports false if it has left some to the
+// backlog.
+func closeGroups(c *change, job *model.Job) (finished bool) {
+	isGroup := func(t *model.Trouble) bool { return t.Group.ID != "" }
+	mustStop := func() bool { return c.yieldJob(backlogDelete, job.Key()) }
+	return closeTroubles(c, job.Key(), isGroup, mustStop, reasonJobDeleted, job.DeletedAt)
 }
 
 // removeRuns archives the runs of a job that is being deleted. It reports false if it has left some to the backlog.

@@ -43,6 +43,9 @@ func (v *View) describeAttempt(e *model.Event, s *model.Shard, a *model.Attempt)
 // identifyEvent derives an event's ID from its name, its job and what it is about.
 func identifyEvent(e *model.Event, about string, numbers ...[]byte) {
 	h := sha256.New()
+	if e.Name == model.EventRecovered && e.Group != nil { // one run can end the troubles of several groups
+		about += "/" + e.Group.ID
+	}
 	for _, part := range append([][]byte{rowkey.Text(e.Name), rowkey.Job(e.JobKey()), rowkey.Text(about)}, numbers...) {
 		h.Write(part)
 	}
@@ -60,31 +63,41 @@ func (v *View) wanted(spec *model.JobSpec, event string) bool {
 // notifyEnd sends the events for a run that has succeeded or failed. It must be called before the job's counts
 // include the run.
 func notifyEnd(c *change, r *model.Run, at model.Time) {
-	stale, failures := c.isStale(r), 0
-	if stats := c.Stats(r.JobKey()); stats != nil && !stale {
-		failures = stats.FailedInRow
-	}
-	name := model.EventFailure
+	stats, stale := c.Stats(r.JobKey()), c.isStale(r)
 	switch r.State {
-	case model.RunSucceeded:
-		name = model.EventSuccess
 	case model.RunCancelled:
+		reportCancelled(c, r, at)
+		return
+	case model.RunSucceeded:
+		recoverJob(c, r, at)
+		recoverGroups(c, r, at)
+	}
+	name, spec := model.EventFailure, c.Spec(r)
+	if r.State == model.RunSucceeded {
+		name = model.EventSuccess
+	}
+	if !c.wanted(spec, name) {
 		return
 	}
-	if name == model.EventSuccess && !stale {
-		recoverJob(c, r.JobKey(), r.Recency(), func(e *model.Event) {
-			e.OccurredAt, e.FailedInRow = at, failures
-			describeRun(e, r)
-		})
+	e := c.outcomeEvent(r, name, at)
+	switch {
+	case c.supports(model.FeatureTroubles) && r.State == model.RunSucceeded:
+		e.SetTrouble(&model.Trouble{Group: spec.GroupOfRun(r)})
+	case stale || stats == nil && !c.supports(model.FeatureTroubles):
+		e.FailedInRow = failedInRow(0, r)
+	case c.supports(model.FeatureTroubles):
+		t := c.troubleAfterFailure(stats, r)
+		e.FailedInRow = t.FailedInRow
+		e.SetTrouble(&t)
+	default:
+		e.FailedInRow = failedInRow(stats.FailedInRow, r)
 	}
-	if spec := c.Spec(r); c.wanted(spec, name) {
-		enqueue(c, spec, c.outcomeEvent(r, name, failedInRow(failures, r), at))
-	}
+	enqueue(c, spec, e)
 }
 
 // outcomeEvent returns the event for the success or failure of a run. A failure names the first attempt that caused it.
-func (v *View) outcomeEvent(r *model.Run, name string, failedInRow int, at model.Time) *model.Event {
-	e := &model.Event{Name: name, OccurredAt: at, FailedInRow: failedInRow}
+func (v *View) outcomeEvent(r *model.Run, name string, at model.Time) *model.Event {
+	e := &model.Event{Name: name, OccurredAt: at}
 	describeRun(e, r)
 	if s := v.Culprit(r); r.State == model.RunFailed && s != nil {
 		v.describeAttempt(e, s, s.LastAttempt())
@@ -95,10 +108,27 @@ func (v *View) outcomeEvent(r *model.Run, name string, failedInRow int, at model
 	return e
 }
 
+// reasonJobDeleted is the reason of the events that close the alerts of a deleted job.
+const reasonJobDeleted = "the job was deleted"
+
+// announceDeletion sends the event deleted for a job whose deletion has begun.
+func announceDeletion(c *change, job *model.Job) {
+	if !c.subscribed(job.Key(), model.EventDeleted) {
+		return
+	}
+	e := &model.Event{Name: model.EventDeleted, OccurredAt: job.DeletedAt, Namespace: job.Namespace, Job: job.Name, Version: job.Version}
+	e.Reason = reasonJobDeleted + model.By(job.DeletedBy)
+	if len(c.currentSpec(job.Key()).Schedules) > 0 {
+		e.Reason += ", so its scheduled times no longer run"
+	}
+	identifyEvent(e, model.EventDeleted, rowkey.Number(job.CreateIndex))
+	notifyReceivers(c, e)
+}
+
 // notifyDeleted ends the incidents of a job that is gone, and reports the followers that cannot run without it.
 func notifyDeleted(c *change, job *model.Job) {
-	recoverJob(c, job.Key(), endOfTime, func(e *model.Event) {
-		e.OccurredAt, e.Reason = job.DeletedAt, "the job was deleted"
+	resolveAlerts(c, job.Key(), "", func(*model.Alert) bool { return true }, func(e *model.Event) {
+		e.OccurredAt, e.Reason, e.Closed = job.DeletedAt, reasonJobDeleted, c.supports(model.FeatureClosedAlerts)
 		e.Namespace, e.Job, e.Version = job.Namespace, job.Name, job.Version
 		identifyEvent(e, "deleted", rowkey.Number(job.CreateIndex))
 	})
@@ -146,89 +176,6 @@ func notifyAttempt(c *change, event string, s *model.Shard, a *model.Attempt, re
 	enqueueFor(c, spec, s.Task, e)
 }
 
-// notifyBlocked notifies of a fire that was skipped because of another run: once for
-// each run that is in the way, however many fires it keeps from running. Under replace a
-// later run takes the place of an earlier one, as the owner wants it.
-func notifyBlocked(c *change, f *model.Fire, skipped *model.Run, at model.Time) {
-	version := c.Version(f.JobKey(), f.Version)
-	if !c.supports(model.FeatureSkippedFireEvents) || version == nil || !c.wanted(version.Spec(), model.EventMissed) {
-		return
-	}
-	if spec := version.Spec(); model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[f.Schedule])).Replaces {
-		return
-	}
-	blocker := blockerOf(c, f, skipped)
-	if blocker == nil {
-		notifyMissed(c, f, nil, at)
-		return
-	}
-	if blocker.Blocked {
-		return
-	}
-	r := *blocker
-	r.Blocked = true
-	c.putRun(&r)
-	notifyMissed(c, f, &r, at)
-}
-
-// blockerOf returns the run that kept a fire from running; nil if it is forgotten.
-func blockerOf(c *change, f *model.Fire, skipped *model.Run) *model.Run {
-	if skipped != nil {
-		for _, id := range skipped.Condition {
-			if r := c.Run(id); r != nil && r.Opened && (r.EndedAt == 0 || r.EndedAt >= f.ScheduledAt) {
-				return r
-			}
-		}
-	}
-	for r := range c.ActiveRuns(f.JobKey()) {
-		if skipped == nil || r.ID != skipped.ID && r.OverlapGroup.Conflicts(skipped.OverlapGroup) {
-			return r
-		}
-	}
-	return nil
-}
-
-// notifyMissed notifies of a fire time for which nothing ran against the owner's will.
-// blocker is the run that was in the way, if one was.
-func notifyMissed(c *change, f *model.Fire, blocker *model.Run, at model.Time) {
-	version := c.Version(f.JobKey(), f.Version)
-	if c.Job(f.JobKey()) == nil || version == nil || !c.wanted(version.Spec(), model.EventMissed) {
-		return
-	}
-	e := c.missedEvent(f, at)
-	if blocker != nil {
-		e.BlockedBy = blocker.ID
-	}
-	enqueue(c, version.Spec(), e)
-}
-
-// notifyPassed notifies receivers of a time that has passed while the cluster was out: a later one ran in its
-// place, or a backup lacks it.
-func notifyPassed(c *change, f *model.Fire, at model.Time) {
-	if c.subscribed(f.JobKey(), model.EventMissed) {
-		notifyReceivers(c, c.missedEvent(f, at))
-	}
-}
-
-// notifyRestored is notifyPassed for a time that a restore has skipped. Nobody expects a run of a paused job.
-func notifyRestored(c *change, f *model.Fire, at model.Time) {
-	if job := c.Job(f.JobKey()); job == nil || !job.Paused || !c.supports(model.FeatureRestoredMayHaveRun) {
-		notifyPassed(c, f, at)
-	}
-}
-
-func (v *View) missedEvent(f *model.Fire, at model.Time) *model.Event {
-	e := &model.Event{
-		Name: model.EventMissed, OccurredAt: at, Namespace: f.Namespace, Job: f.Job, Version: f.Version,
-		ScheduledAt: f.ScheduledAt, Until: f.Until, Count: f.Count, Reason: f.Reason, Cause: f.Cause.String(),
-	}
-	if f.Reason == model.ReasonRestored && f.Outcome == model.OutcomeRan && v.supports(model.FeatureOriginRules) {
-		e.Cause = "" // the fire's cause says why its run had waited
-	}
-	identifyEvent(e, "fire", rowkey.Number(v.Job(f.JobKey()).CreateIndex), rowkey.Time(f.ScheduledAt))
-	return e
-}
-
 // enqueue makes a notification of the event for each notify block and each receiver that gets it.
 func enqueue(c *change, spec *model.JobSpec, e *model.Event) {
 	enqueueFor(c, spec, "", e)
@@ -238,6 +185,7 @@ func enqueue(c *change, spec *model.JobSpec, e *model.Event) {
 // enqueueFor makes a notification of the event for each notify block of a task that gets it; "" means those of the job.
 func enqueueFor(c *change, spec *model.JobSpec, task string, e *model.Event) {
 	forBlocks := *e
+	forBlocks.Group, forBlocks.UndoneFrom = nil, 0
 	forBlocks.Cause, forBlocks.FailedInRow = "", 0 // nodes of older formats make the same rows
 	for i := range spec.Notify {
 		if n := &spec.Notify[i]; n.Task == task && slices.Contains(n.On, e.Name) && suppress(c, n.Kind, e, e.OccurredAt) == nil {

@@ -124,8 +124,8 @@ func decideFire(c *change, d *FireDecision, at model.Time) error {
 			return nil
 		}
 		settleFire(c, f, nil, at)
-		if skip == model.ReasonSuperseded && !f.Cause.Is(model.CauseRepeated) {
-			notifyPassed(c, f, at)
+		if skip == model.ReasonSuperseded {
+			reportMissed(c, f, nil, at)
 		}
 		return nil
 	}
@@ -280,23 +280,20 @@ func decideOutcome(c *change, run *model.Run, outcome, reason string, at model.T
 // settleFire puts and counts an outcome, drops the oldest ones past the limit, and notifies of a
 // fire that came to nothing. run is the one that it had; nil if it had none.
 func settleFire(c *change, f *model.Fire, run *model.Run, at model.Time) {
-	job := f.JobKey()
-	stats := c.statsFor(job)
 	if c.supports(model.FeatureCauses) {
-		describeFire(c, f, run, stats, at)
+		describeFire(c, f, run, at)
 	}
 	c.putFire(f)
-	switch f.Reason {
-	case model.ReasonMissed:
-		notifyMissed(c, f, nil, at)
-	case model.ReasonOverlap:
-		notifyBlocked(c, f, run, at)
-	case model.ReasonLost:
-		if c.supports(model.FeatureSkippedFireEvents) {
-			notifyMissed(c, f, nil, at)
-		}
-	case model.ReasonRestored:
-		notifyRestored(c, f, at)
+	if f.Reason != model.ReasonSuperseded { // an update or a deletion also supersedes times, so decideFire reports those
+		reportMissed(c, f, run, at)
+	}
+	job := f.JobKey()
+	stats := c.statsFor(job)
+	if f.Outcome == model.OutcomeRan && c.supports(model.FeatureCauses) {
+		stats.Late = f.Late()
+	}
+	if f.Reason == model.ReasonMissed && c.supports(model.FeatureCauses) && !c.supports(model.FeatureTroubles) {
+		stats.MissedAt = f.Last()
 	}
 	if f.Outcome == model.OutcomeRan {
 		stats.Ran++
@@ -312,17 +309,13 @@ func settleFire(c *change, f *model.Fire, run *model.Run, at model.Time) {
 	c.putStats(stats)
 }
 
-// describeFire adds the cause to an outcome that is being decided, and notes it in the job's counts.
-func describeFire(c *change, f *model.Fire, run *model.Run, stats *model.JobStats, at model.Time) {
+// describeFire adds the cause to an outcome that is being decided.
+func describeFire(c *change, f *model.Fire, run *model.Run, at model.Time) {
 	switch {
 	case f.Outcome == model.OutcomeRan:
 		f.StartedAt, f.Cause = run.StartedAt, run.Cause
-		stats.Late = f.Late()
 	case f.Cause == nil:
 		f.Cause = causeOfSkip(c, f, run, at)
-	}
-	if f.Reason == model.ReasonMissed {
-		stats.MissedAt = f.Last()
 	}
 }
 

@@ -76,6 +76,7 @@ var commandTypes = map[model.Opcode]func() any{
 	model.OpNoteClockRestart: func() any { return new(NoteClockRestart) },
 	model.OpClaimAttempts:    func() any { return new(ClaimAttempts) },
 	model.OpEraseHistory:     func() any { return new(EraseHistory) },
+	model.OpDismissFailures:  func() any { return new(DismissFailures) },
 
 	model.OpApplyDeclared:  func() any { return new(model.ApplyDeclared) },
 	model.OpDeleteCalendar: func() any { return new(DeleteCalendar) },
@@ -254,7 +255,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Job](): {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt", "NamedPauseBy", "NamedPauseAt", "PausedUntil", "PauseReason"},
 	reflect.TypeFor[model.JobStats](): {
 		"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use", "FailedFor", "TimesDue", "DueSince", "LastTook", "Stall", "UsualTook", "Averaged", "Turns",
-		"SucceededFor", "SucceededBefore", "Spared", "Removed", "BackfillsRemovedUntil", "DiscardedUntil", "OtherSums",
+		"SucceededFor", "SucceededBefore", "Spared", "Removed", "BackfillsRemovedUntil", "DiscardedUntil", "OtherSums", "Troubled",
 	},
 	reflect.TypeFor[model.Workspace]():    {"Expired"},
 	reflect.TypeFor[model.History]():      {"Outcomes", "Archive"},
@@ -271,8 +272,8 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[StartRun]():           {"Call", "Notified", "Upstream", "UpstreamAt", "RetryOf", "Masked", "Time", "NotBefore", "Trusted", "Moved", "Schedules"},
 	reflect.TypeFor[model.Token]():        {"Job", "Isolated", "Rate", "LastUsedAt", "Place"},
 	reflect.TypeFor[model.Schedule]():     {"From", "DayMatch", "OnlyOn", "Otherwise", "Calendar", "Pins", "Params"},
-	reflect.TypeFor[model.Event]():        {"Subject", "Cause", "FailedInRow", "Resolves", "Reminder", "Problem"},
-	reflect.TypeFor[model.Condition]():    {"Problem", "Job", "Since", "RecordedAt", "Group"},
+	reflect.TypeFor[model.Event]():        {"Subject", "Cause", "FailedInRow", "Resolves", "Reminder", "Problem", "Group", "Closed", "UndoneFrom"},
+	reflect.TypeFor[model.Condition]():    {"Problem", "Job", "Since", "RecordedAt", "Group", "Closed"},
 	reflect.TypeFor[model.Notification](): {"Receiver", "Repeats", "Incident", "Since", "Start", "Refusals", "Part", "Announces"},
 	reflect.TypeFor[NotifyStats]():        {"Merged", "Withdrawn", "Receivers", "ForReceivers"},
 	reflect.TypeFor[model.Shards]():       {"NoItems", "ItemsFormat", "Names", "AbsentNodes", "PerExecutor", "MaxFailures"},
@@ -299,7 +300,7 @@ var youngerFields = map[reflect.Type][]string{
 
 	reflect.TypeFor[BackfillTime]():          {"Jitter", "Moved", "Schedules", "ScheduleDigest"},
 	reflect.TypeFor[model.Backfill]():        {"Jitter", "Given", "HadParams", "Moved", "Schedules", "ScheduleDigest"},
-	reflect.TypeFor[QueueBackfills]():        {"Failed", "Given"},
+	reflect.TypeFor[QueueBackfills]():        {"Failed", "Given", "Undone"},
 	reflect.TypeFor[model.JobStart]():        {"Secrets"},
 	reflect.TypeFor[model.OfferedResult]():   {"Masked"},
 	reflect.TypeFor[model.ClusterSettings](): {"LeaderRegion", "RaftTimeout", "TokenRate"},

@@ -48,6 +48,7 @@ func invariants(v *View) []string {
 	a.faults()
 	a.notifications()
 	a.receivers()
+	a.troubles()
 	a.pools()
 	a.catalog()
 	a.ledger()

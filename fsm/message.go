@@ -220,7 +220,7 @@ func (v *View) NotificationsFor(receiver model.JobKey) iter.Seq[*model.Notificat
 	return scan[model.Notification](v, tableNotifications, byReceiver, rowkey.Job(receiver))
 }
 
-// laneKey is what the notifications share that a receiver has to get in their order: job, or subject.
+// laneKey is the same for the notifications of one receiver that concern the same job and group, or the same subject.
 func laneKey(n *model.Notification) []byte {
-	return rowkey.AppendText(rowkey.AppendText(rowkey.Job(n.ReceiverKey()), n.Job), n.Subject)
+	return rowkey.AppendText(rowkey.AppendText(rowkey.AppendText(rowkey.Job(n.ReceiverKey()), n.Job), n.Subject), n.GroupID())
 }

@@ -569,6 +569,9 @@ func (a *author) command(v *View, s *model.Shard, event string) (model.Opcode, a
 		if v.Settings().Archive != nil && a.rng.IntN(4) == 0 {
 			return model.OpEraseHistory, EraseHistory{At: a.now, Job: job}
 		}
+		if v.Settings().Supports(model.FeatureTroubles) && a.rng.IntN(4) == 0 {
+			return model.OpDismissFailures, DismissFailures{At: a.now, Job: job}
+		}
 		return model.OpPruneHistory, PruneHistory{At: a.now, Jobs: []model.JobKey{job}}
 	case "replace":
 		for r := range v.Replacing() {

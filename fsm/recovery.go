@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -18,6 +19,10 @@ func (v *View) isStale(r *model.Run) bool {
 	case r.State != model.RunSucceeded:
 		return r.LateResult != nil && v.overtaken(r)
 	}
+	isNewer := func(t *model.Trouble) bool { return r.Recency() < t.FailedFor && t.Group.Includes(r.Params) }
+	if len(stats.Troubled) > 0 {
+		return slices.ContainsFunc(stats.Troubled, isNewer) || !endsStall(stats, r)
+	}
 	return r.Recency() < stats.FailedFor || !endsStall(stats, r)
 }
 
@@ -32,17 +37,18 @@ func countEnd(c *change, stats *model.JobStats, r *model.Run) {
 	if c.supports(model.FeatureLastRunTimes) && (r.LateResult == nil || !c.overtaken(r)) {
 		stats.LastEndedAt = r.EndedAt
 	}
+	if c.supports(model.FeatureTroubles) {
+		countTroubles(c, stats, r, stale)
+	} else if !stale {
+		countFailuresOfJob(c, stats, r)
+	}
 	if stale {
 		return
 	}
-	if c.supports(model.FeatureConsecutiveFailures) {
-		stats.FailedInRow = failedInRow(stats.FailedInRow, r)
-	}
 	if c.supports(model.FeatureLastRunTimes) {
-		noteEnd(stats, r)
+		noteSuccessTime(stats, r)
 	}
 	if c.supports(model.FeatureNewerSuccess) {
-		noteRecency(stats, r)
 		noteProgress(stats, r)
 	}
 	if c.supports(model.FeatureUsualDuration) && r.State == model.RunSucceeded && r.Retries == 0 && r.StartedAt != 0 {
@@ -60,15 +66,36 @@ func noteDuration(stats *model.JobStats, took model.Duration) {
 	stats.UsualTook += (took - stats.UsualTook) / model.Duration(stats.Averaged)
 }
 
-// noteEnd records when a job last succeeded, and since when it has been failing.
-func noteEnd(stats *model.JobStats, r *model.Run) {
+// noteSuccessTime records when a job last succeeded.
+func noteSuccessTime(stats *model.JobStats, r *model.Run) {
 	switch {
-	case r.State == model.RunFailed:
+	case r.State != model.RunSucceeded:
+	case r.LateResult != nil:
+		stats.LastSuccessAt = max(stats.LastSuccessAt, r.EndedAt)
+	default:
+		stats.LastSuccessAt = r.EndedAt
+	}
+}
+
+// countFailuresOfJob is countTroubles for the log formats that know only the job as a whole.
+func countFailuresOfJob(c *change, stats *model.JobStats, r *model.Run) {
+	if c.supports(model.FeatureConsecutiveFailures) {
+		stats.FailedInRow = failedInRow(stats.FailedInRow, r)
+	}
+	if c.supports(model.FeatureLastRunTimes) {
+		noteFailingSince(stats, r)
+	}
+	if c.supports(model.FeatureNewerSuccess) {
+		noteRecency(stats, r)
+	}
+}
+
+// noteFailingSince records since when a job has been failing.
+func noteFailingSince(stats *model.JobStats, r *model.Run) {
+	if r.State == model.RunFailed {
 		stats.FailingSince = cmp.Or(stats.FailingSince, r.EndedAt)
-	case r.State == model.RunSucceeded && r.LateResult != nil:
-		stats.LastSuccessAt, stats.FailingSince = max(stats.LastSuccessAt, r.EndedAt), 0
-	case r.State == model.RunSucceeded:
-		stats.LastSuccessAt, stats.FailingSince = r.EndedAt, 0
+	} else if r.State == model.RunSucceeded {
+		stats.FailingSince = 0
 	}
 }
 
@@ -97,7 +124,11 @@ func (v *View) recencyOfProblem(e *model.Event) model.Time {
 	if !v.supports(model.FeatureNewerSuccess) {
 		return 0
 	}
-	if run := v.Run(cmp.Or(e.RunID, e.BlockedBy)); run != nil {
+	id := e.RunID
+	if !v.supports(model.FeatureTroubles) { // the success of the blocking run used to resolve the times that it had blocked
+		id = cmp.Or(id, e.BlockedBy)
+	}
+	if run := v.Run(id); run != nil {
 		return recencyAt(run, e.OccurredAt)
 	}
 	return min(max(e.ScheduledAt, e.Until), e.OccurredAt)
@@ -124,7 +155,7 @@ func recountFailures(c *change, key model.JobKey) (unnoticed *model.Run) {
 		if uncounted {
 			stats.FailedInRow, unnoticed = stats.FailedInRow+1, r
 		}
-		noteEnd(stats, r)
+		noteFailingSince(stats, r)
 		noteRecency(stats, r)
 	}
 	if success != nil {

@@ -123,6 +123,10 @@ func TestAHungJobThatLosesWorkIsStalled(t *testing.T) {
 		l.wantEvents("chat", "missed a")
 		l.succeedActive("a")
 		l.wantFailing("a", false)
+		if overlap == model.OverlapForbid { // the run that hung is older than the times that it has blocked
+			l.wantEvents("chat")
+			l.took(l.report(l.gate(l.fireNow()), ReportEnded, model.AttemptSucceeded))
+		}
 		l.wantEvents("chat", "recovered a")
 	}
 }

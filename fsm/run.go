@@ -98,12 +98,15 @@ func openRun(c *change, run *model.Run, at model.Time) {
 	releaseReady(c, &r, at)
 }
 
-// noteStart records the start time in r, and the cause if the start is late. run is the stored row, and r its copy. The
-// job no longer counts as having missed its time.
+// noteStart records the start time in r, and the cause if the start is late. run is the stored row, and r its copy. In
+// older log formats, the job no longer counts as having missed its time.
 func noteStart(c *change, r, run *model.Run, at model.Time) {
 	r.StartedAt, r.Cause = at, nil
 	if at > r.DueAt().Add(model.LateAfter) {
 		r.Cause = c.causeOfDelay(run, at)
+	}
+	if c.supports(model.FeatureTroubles) {
+		return
 	}
 	if old := c.Stats(r.JobKey()); old != nil && old.MissedAt != 0 && !c.startsBefore(run, old.MissedAt, at) {
 		stats := c.statsFor(r.JobKey())

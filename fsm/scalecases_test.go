@@ -379,6 +379,8 @@ func alertCases() []scaleCase {
 		{op: model.OpApplyReceivers, name: "all changed", state: fullTables, indivisible: allOrNothing, command: func(s *scaledLab) any {
 			return model.ApplyReceivers{Receivers: s.receivers("https://hooks.example/2")}
 		}},
+		{op: model.OpDismissFailures, name: "groups", state: failingGroups, command: fixed(DismissFailures{At: later, Job: key("a")})},
+		{op: model.OpDeleteJob, name: "failing groups", state: failingGroups, command: fixed(DeleteJob{At: later, Job: key("a")})},
 		{op: model.OpDeleteReceiver, name: "full queue", state: failingJobs, indivisible: boundedInput, command: fixed(DeleteReceiver{Receiver: key("hook")})},
 		{op: model.OpRecordMessages, name: "full queue", state: failingJobs, indivisible: boundedInput, command: func(s *scaledLab) any {
 			m := Message{Receiver: key("hook"), Try: 1}

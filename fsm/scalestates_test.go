@@ -238,6 +238,15 @@ var (
 		s.endAll(model.AttemptSucceeded)
 	}}
 	longLedger = ledgerOf(model.MaxOutcomes)
+	// failingGroups has the most groups of one job, each with an open incident.
+	failingGroups = &scaleState{func(s *scaledLab) {
+		s.putReceivers(pager())
+		s.put(byCustomer(model.OverlapForbid, "customer"))
+		for i := range s.of(model.MaxTroubledGroups) {
+			s.took(s.startFor(fmt.Sprint(i)))
+			s.endAll(model.AttemptFailed)
+		}
+	}}
 	// longSeries has the most runs of a history, each of which has repeated the one before it and failed.
 	longSeries = &scaleState{func(s *scaledLab) {
 		job := overlapping()

@@ -39,7 +39,7 @@ const (
 	tableDeleted        // namespace, name: a job that is gone, and whose history is kept
 	tableBackfills      // job, time: a past time that the job was asked to run for
 	tableReceivers      // namespace, name: where events go, and how the deliveries stand
-	tableAlerts         // job, receiver, event, subject: a problem that is not over
+	tableAlerts         // job, receiver, event, subject, group: a problem that is not over
 	tableCalendars      // namespace, name: working days and days off
 	tableDefaults       // namespace: what its jobs get when they are applied
 	tableWatches        // job: its boot and path triggers
@@ -129,6 +129,7 @@ const (
 	// byRepeat lists the versions that have a repeat trigger, and the delayed runs of that trigger.
 	byRepeat = "repeat"
 	// byGroup lists a job's active runs by their overlap group, and groupedCount counts them by the names of that group.
+	// For alerts, see groupedAlertKey.
 	byGroup      = "group"
 	groupedCount = "grouped count"
 	// byWorkspace lists the runs whose workspace a node must keep.
@@ -216,6 +217,7 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 		storage.IndexOf(indexID, alertKey),
 		storage.IndexOf(byIncident, func(a *model.Alert) []byte { return append(incidentKey(a), alertKey(a)...) }),
 		storage.IndexOf(bySilence, heldAlertKey),
+		storage.IndexOf(byGroup, groupedAlertKey),
 		storage.IndexOf(byDue, reminderKey)),
 	tableOf(tableProblems, "problems", storage.IndexOf(indexID, func(c *model.Condition) []byte { return problemKey(c.Key()) })),
 	tableOf(tableCalendars, "calendars", storage.IndexOf(indexID, func(c *model.WorkCalendar) []byte { return rowkey.Job(c.Key()) })),

@@ -205,7 +205,7 @@ func clearOrphans(c *change, applied model.JobKey, created bool) {
 // resolveOrphanAlerts closes the alerts that were only about a missing upstream job.
 func resolveOrphanAlerts(c *change, key model.JobKey, at model.Time) {
 	isOrphanAlert := func(a *model.Alert) bool { return a.Reason == model.CauseNoUpstream && a.For == 0 }
-	resolveAlerts(c, key, isOrphanAlert, func(e *model.Event) {
+	resolveAlerts(c, key, "", isOrphanAlert, func(e *model.Event) {
 		e.OccurredAt, e.Reason = at, "it no longer follows a deleted job"
 		e.Namespace, e.Job, e.Version = key.Namespace, key.Name, c.Job(key).Version
 		identifyEvent(e, model.CauseNoUpstream, rowkey.Number(c.index))

@@ -15,7 +15,9 @@ func upgradeState(c *change) {
 			continue
 		}
 		if r := recountFailures(c, old.JobKey()); r != nil && !c.Job(r.JobKey()).Idle() {
-			notifyReceivers(c, c.outcomeEvent(r, model.EventFailure, c.Stats(r.JobKey()).FailedInRow, r.EndedAt))
+			e := c.outcomeEvent(r, model.EventFailure, r.EndedAt)
+			e.FailedInRow = c.Stats(r.JobKey()).FailedInRow
+			notifyReceivers(c, e)
 		}
 	}
 	for f := range scan[Follow](&c.View, tableFollows, indexID, nil) {

@@ -16,6 +16,8 @@ const (
 	EventRecovered = "recovered"
 	// EventApproval means that a task is waiting for a user to approve or reject it.
 	EventApproval = "approval"
+	// EventDeleted means that a job was deleted, by name or by a prune. No receiver gets it by default.
+	EventDeleted = "deleted"
 )
 
 // Events of the cluster. They have no job.
@@ -51,7 +53,7 @@ const (
 
 // JobEvents returns the events of jobs that a receiver can get.
 func JobEvents() []string {
-	return slices.Concat(EventNames, []string{EventRecovered, EventLate, EventStart, EventApproval, EventProblem})
+	return slices.Concat(EventNames, []string{EventRecovered, EventLate, EventStart, EventApproval, EventProblem, EventDeleted})
 }
 
 // ClusterEvents returns the events of the cluster.
@@ -69,7 +71,7 @@ func defaultClusterEvents() []string {
 // IsProblem reports whether an event indicates a problem.
 func IsProblem(event string) bool {
 	switch event {
-	case EventStart, EventSuccess, EventRecovered, EventApproval, EventTest, EventHeartbeat:
+	case EventStart, EventSuccess, EventRecovered, EventApproval, EventDeleted, EventTest, EventHeartbeat:
 		return false
 	}
 	return true
@@ -152,6 +154,8 @@ type Condition struct {
 	RecordedAt Time `codec:"ra,omitempty"`
 	// Group is the subject of the condition that represents this one in alerts and in the history, if there is one.
 	Group string `codec:"g,omitempty"`
+	// Closed is the [Event.Closed] of a condition that has ended. It requires FeatureClosedAlerts.
+	Closed bool `codec:"cl,omitempty"`
 }
 
 // WorkersSubject, followed by a region, is the subject of a condition about many workers of that region. No node can

@@ -122,6 +122,7 @@ const (
 	OpNoteClockRestart Opcode = 300 // a leader, before it takes cluster time from wall clocks
 	OpClaimAttempts    Opcode = 301 // nodes, through the leader
 	OpEraseHistory     Opcode = 302 // rota erase
+	OpDismissFailures  Opcode = 303 // rota dismiss
 )
 
 // MaxCommandBytes is the maximum size of one log entry. A follower must be able to receive that much within an election

@@ -424,4 +424,15 @@ const (
 	FeatureArchive Feature = 10
 	// FeatureRunStarters records who has started and approved a run, and for how long it was ended before a retry.
 	FeatureRunStarters Feature = 10
+	// FeatureTroubles counts failures and missed times for each [ParamGroup], until a run of that group succeeds. Every
+	// time that causes the event missed counts, and so does the time of a hung run that is cancelled.
+	FeatureTroubles Feature = 10
+	// FeatureRarerRepeats doubles the time between the messages that a chat or a mailbox gets about one alert.
+	FeatureRarerRepeats Feature = 10
+	// FeatureClosedAlerts marks the end of an alert whose problem was not fixed.
+	FeatureClosedAlerts Feature = 10
+	// FeatureDeletedEvent allows the event deleted.
+	FeatureDeletedEvent Feature = 10
+	// FeatureHealUndone lets a heal repeat the times that have failed or were cancelled.
+	FeatureHealUndone Feature = 10
 )

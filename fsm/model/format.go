@@ -52,6 +52,7 @@ var specFeatures = []struct {
 	usedBy  func(*JobSpec) bool
 }{
 	{FeatureArchive, "archive in the history block", func(s *JobSpec) bool { return s.History.Archive != nil }},
+	{FeatureDeletedEvent, "the event deleted", func(s *JobSpec) bool { return s.namesEvent(EventDeleted) }},
 	{FeatureScheduleParams, "params in a schedule", (*JobSpec).HasScheduleParams},
 	{FeatureOverlapBy, "overlap_by", func(s *JobSpec) bool { return len(s.OverlapBy) > 0 }},
 	{FeatureLastSuccess, LastSuccessReference, (*JobSpec).ReadsLastSuccess},
@@ -62,7 +63,7 @@ var specFeatures = []struct {
 	{FeatureShardedCalls, "shards in a task of the job driver", func(s *JobSpec) bool {
 		return slices.ContainsFunc(s.Tasks, func(t Task) bool { return t.CallsPerShard() })
 	}},
-	{FeatureProblems, "the event problem", func(s *JobSpec) bool { return slices.ContainsFunc(s.Receivers, Subscription.namesProblem) }},
+	{FeatureProblems, "the event problem", func(s *JobSpec) bool { return s.namesEvent(EventProblem) }},
 	{FeatureAncestorsFirst, "the output of a task that is not in depends_on", (*JobSpec).needsAncestorsFirst},
 	{FeatureOriginalTime, OriginalTimeReference, func(s *JobSpec) bool { return s.reads(OriginalTimeReference) }},
 	{FeatureFreeText, "free_text", func(s *JobSpec) bool { return slices.ContainsFunc(s.Params, func(p Param) bool { return p.FreeText }) }},

@@ -102,7 +102,8 @@ type JobStats struct {
 	Fires int `codec:"kf" json:"kept_fires"`
 	// Bytes is the approximate memory that the stored runs take on each server, in bytes.
 	Bytes int `codec:"kb,omitempty" json:"kept_bytes,omitempty"`
-	// FailedInRow is the number of runs that have failed since the last success.
+	// FailedInRow is the number of runs that have failed since the last success. If the job has overlap_by, or params in
+	// a schedule, each set of values is counted separately, and this is the highest count.
 	FailedInRow int `codec:"fr,omitempty" json:"failed_in_row,omitempty"`
 	// FailingSince is the time at which the first of these failed runs ended.
 	FailingSince Time `codec:"fs,omitempty" json:"failing_since,omitzero"`
@@ -124,7 +125,7 @@ type JobStats struct {
 	// Stall explains why the job does no work although its runs do not fail. It is omitted if the job is not stalled.
 	Stall *Cause `codec:"sl,omitempty" json:"stall,omitempty"`
 	// MissedAt is the latest scheduled time that was missed. It is omitted once a run for that time or a later time has
-	// started.
+	// succeeded.
 	MissedAt Time `codec:"ma,omitempty" json:"missed_at,omitzero"`
 	// Late is true if the latest fire that ran started late.
 	Late bool `codec:"la,omitempty" json:"late,omitempty"`
@@ -148,6 +149,8 @@ type JobStats struct {
 	DiscardedUntil Time `codec:"du,omitempty" json:"-"`
 	// OtherSums counts the removed runs that no schedule started, as Sums counts the removed outcomes.
 	OtherSums *Sums `codec:"os,omitempty" json:"-"`
+	// Troubled is read with [JobStats.Troubles]. The slice is replaced, never changed.
+	Troubled []*Trouble `codec:"tg,omitempty" json:"-"`
 }
 
 // RemovedRuns describes the runs of one job, state and trigger that have been removed from the history.

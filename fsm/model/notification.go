@@ -127,6 +127,18 @@ type Event struct {
 	// Problem describes the problem if the event is problem, or the recovery from it. If several jobs are affected, job is
 	// one of them.
 	Problem *ProblemDetails `codec:"pb,omitempty" json:"problem,omitempty"`
+	// Group identifies the runs that the event concerns, if the job has overlap_by or params in a schedule. Each group
+	// fails and recovers separately.
+	Group *ParamGroup `codec:"gr,omitempty" json:"group,omitempty"`
+	// Closed is true if the event is recovered, but the problem was not fixed: for example, its job was deleted or its
+	// node was removed.
+	Closed bool `codec:"cl,omitempty" json:"closed,omitempty"`
+	// UndoneFrom is the [Trouble.UndoneFrom] of a failure, a missed time or a recovery. It is set only for receivers.
+	UndoneFrom Time `codec:"uf,omitempty" json:"-"`
+	// Undone counts the job's scheduled times since the problem began that are not done when the message is sent.
+	Undone *Undone `codec:"-" json:"undone,omitempty"`
+	// Fix is the command that makes up the work that is not done.
+	Fix string `codec:"-" json:"fix,omitempty"`
 }
 
 // EventAttempt describes the attempt that an event concerns.
@@ -147,6 +159,22 @@ type EventAttempt struct {
 // EndsIncident reports whether the event is needed to close an incident in a service.
 func (e *Event) EndsIncident() bool {
 	return slices.ContainsFunc(e.Resolves, func(r Resolved) bool { return r.Incident != "" })
+}
+
+// GroupID returns the ID of the event's group, or "" if it has none.
+func (e *Event) GroupID() string {
+	if e.Group == nil {
+		return ""
+	}
+	return e.Group.ID
+}
+
+// SetTrouble makes the event concern the group of a trouble.
+func (e *Event) SetTrouble(t *Trouble) {
+	e.Group, e.UndoneFrom = nil, t.UndoneFrom
+	if t.Group.ID != "" {
+		e.Group = new(t.Group)
+	}
 }
 
 // JobKey returns the name of the event's job.

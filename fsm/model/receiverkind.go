@@ -36,6 +36,8 @@ type ReceiverKind struct {
 	Events, Default []string
 	// Heartbeat is true if the cluster's heartbeat can use this kind.
 	Heartbeat bool
+	// ForPeople is true if people read each message, so that the repeats of an alert should become rarer.
+	ForPeople bool
 }
 
 // To add a kind of receiver, add a row, and refuse it in fsm/receiver.go until the cluster supports its [Feature]. List
@@ -52,12 +54,12 @@ func makeReceiverKinds() []ReceiverKind {
 	problems := slices.Concat(usual, fleetEvents(), []string{EventRetry, EventProblem})
 	pings := []string{EventStart, EventSuccess, EventFailure, EventMissed}
 	return []ReceiverKind{
-		{Name: ReceiverSlack, Required: url, Optional: grouped("mention"), GroupFor: minute, MinGroupFor: second, Default: usual},
-		{Name: ReceiverDingTalk, Required: url, Optional: grouped("secret", "mention"), GroupFor: minute, MinGroupFor: 4 * second, Default: usual},
-		{Name: ReceiverFeishu, Required: url, Optional: grouped("secret", "mention", "plain"), GroupFor: minute, MinGroupFor: second, Default: usual},
-		{Name: ReceiverWeCom, Required: url, Optional: grouped("mention"), GroupFor: minute, MinGroupFor: 4 * second, Default: usual},
+		{Name: ReceiverSlack, Required: url, Optional: grouped("mention"), GroupFor: minute, MinGroupFor: second, Default: usual, ForPeople: true},
+		{Name: ReceiverDingTalk, Required: url, Optional: grouped("secret", "mention"), GroupFor: minute, MinGroupFor: 4 * second, Default: usual, ForPeople: true},
+		{Name: ReceiverFeishu, Required: url, Optional: grouped("secret", "mention", "plain"), GroupFor: minute, MinGroupFor: second, Default: usual, ForPeople: true},
+		{Name: ReceiverWeCom, Required: url, Optional: grouped("mention"), GroupFor: minute, MinGroupFor: 4 * second, Default: usual, ForPeople: true},
 		{Name: ReceiverEmail, Required: []string{"server", "from", "to"}, Optional: grouped("tls", "username", "password"),
-			GroupFor: minute, MinGroupFor: second, Default: usual},
+			GroupFor: minute, MinGroupFor: second, Default: usual, ForPeople: true},
 		{Name: ReceiverPagerDuty, Required: []string{"routing_key"}, Optional: grouped("url"),
 			GroupFor: 10 * second, MinGroupFor: 5 * second, Incidents: true, Events: problems, Default: usual},
 		{Name: ReceiverAlertmanager, Required: url, Optional: []string{"group_for", "headers", "labels"},

@@ -23,8 +23,11 @@ type Subscription struct {
 // MuteAll stands for every event in a job's mute.
 const MuteAll = "all"
 
-func (s Subscription) namesProblem() bool {
-	return slices.Contains(s.Add, EventProblem) || slices.Contains(s.Mute, EventProblem)
+// namesEvent reports whether a receiver block of the job adds or mutes an event.
+func (s *JobSpec) namesEvent(event string) bool {
+	return slices.ContainsFunc(s.Receivers, func(sub Subscription) bool {
+		return slices.Contains(sub.Add, event) || slices.Contains(sub.Mute, event)
+	})
 }
 
 // subscription returns the job's block for a receiver; an empty one if it has none.
@@ -82,6 +85,12 @@ func (r *ReceiverSpec) Watches(c *Condition) bool {
 	return !lacks(c.Event) || slices.Contains(fleetEvents(), c.Event) && !slices.ContainsFunc(defaultClusterEvents(), lacks)
 }
 
+// laterEvents lists the events of jobs that are newer than receivers.
+var laterEvents = []struct {
+	event   string
+	feature Feature
+}{{EventApproval, FeaturePipelines}, {EventProblem, FeatureProblems}, {EventDeleted, FeatureDeletedEvent}}
+
 // CheckReceiver rejects a receiver that the cluster's log format does not support yet.
 func (s *Settings) CheckReceiver(r *ReceiverSpec) error {
 	for _, event := range fleetEvents() {
@@ -89,11 +98,10 @@ func (s *Settings) CheckReceiver(r *ReceiverSpec) error {
 			return fmt.Errorf("receiver %s: %w: %s needs log format %d, the cluster writes %d", r.Key(), ErrFormat, event, FeatureFleetEvents.Format(), s.Format)
 		}
 	}
-	if err := s.CheckFeature(FeaturePipelines); err != nil && slices.Contains(r.On, EventApproval) {
-		return fmt.Errorf("receiver %s cannot use the event %s: %w", r.Key(), EventApproval, err)
-	}
-	if err := s.CheckFeature(FeatureProblems); err != nil && slices.Contains(r.On, EventProblem) {
-		return fmt.Errorf("receiver %s cannot use the event %s: %w", r.Key(), EventProblem, err)
+	for _, later := range laterEvents {
+		if err := s.CheckFeature(later.feature); err != nil && slices.Contains(r.On, later.event) {
+			return fmt.Errorf("receiver %s cannot use the event %s: %w", r.Key(), later.event, err)
+		}
 	}
 	return s.checkReceiverOptions(r)
 }
