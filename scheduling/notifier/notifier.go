@@ -28,7 +28,7 @@ const (
 // DialFunc connects to an address; nil means TCP.
 type DialFunc = send.DialFunc
 
-// Config is what a Notifier needs. All fields but Dial and Proxy are required.
+// Config is what a Notifier needs. All fields but Refresh, Dial and Proxy are required.
 type Config struct {
 	Store *fsm.Store
 	// Propose puts a command into the log and returns what applying it answered.
@@ -44,6 +44,8 @@ type Config struct {
 	Secret func(v *fsm.View, namespace, name string) (string, error)
 	// Conditions returns the current problems that are due for an alert, and the names of the nodes that report to the leader.
 	Conditions func(ctx context.Context) (found []model.Condition, reporting map[string]bool)
+	// Refresh adds to the events of one message what is true at the time of sending.
+	Refresh func(events []*model.Event)
 	// Node is the name of this node, Address the URL of its web page without the path.
 	Node    string
 	Address func() string

@@ -11,7 +11,7 @@ import (
 func (n *Notifier) shown(spec *model.ReceiverSpec, items []*model.Notification) []*model.Notification {
 	shown := make([]*model.Notification, len(items))
 	v := n.cfg.Store.Read()
-	for i, item := range items {
+	for i, item := range n.refreshed(items) {
 		version := v.Version(item.JobKey(), item.Version)
 		shown[i] = n.masked(item)
 		if item.IsCondition() { // an earlier version may have stored the alert
@@ -26,9 +26,24 @@ func (n *Notifier) shown(spec *model.ReceiverSpec, items []*model.Notification) 
 		}
 		if spec.NoOutput {
 			omitQuotedOutput(&shown[i].Event, version)
+			omitPassedParams(&shown[i].Event)
 		}
 	}
 	return shown
+}
+
+// refreshed returns copies of the notifications with the facts of the present.
+func (n *Notifier) refreshed(items []*model.Notification) []*model.Notification {
+	if n.cfg.Refresh == nil {
+		return items
+	}
+	copies, events := make([]*model.Notification, len(items)), make([]*model.Event, len(items))
+	for i, item := range items {
+		copies[i] = new(*item)
+		events[i] = &copies[i].Event
+	}
+	n.cfg.Refresh(events)
+	return copies
 }
 
 // omittedText replaces a message that may quote output.
@@ -51,6 +66,18 @@ func omitQuotedOutput(e *model.Event, version *model.JobVersion) {
 	}
 }
 
+// omitPassedParams removes the values of an event's group if another job may have taken them from its output. An alert
+// that is closed without a run does not say where they came from.
+func omitPassedParams(e *model.Event) {
+	if e.Group != nil && (e.Closed || getsParamsFromOutput(e.Trigger)) {
+		e.Group = &model.ParamGroup{ID: e.Group.ID}
+	}
+}
+
+func getsParamsFromOutput(trigger string) bool {
+	return trigger == model.TriggerJob || trigger == model.TriggerNotify
+}
+
 // quotesCleanup reports whether the reason of a failed run may be that of a cleanup task which quotes output.
 func quotesCleanup(e *model.Event, version *model.JobVersion) bool {
 	if e.Reason == (&model.Attempt{ExitResult: e.ExitResult, Error: e.Error}).Failure() {
@@ -65,11 +92,10 @@ func mayQuoteOutput(t *model.Task, trigger string) bool {
 	if t == nil || t.Handler != nil || t.Other != nil || t.Shards != nil && t.Shards.ItemsFrom != "" {
 		return true
 	}
-	paramsFromOutput := trigger == model.TriggerJob || trigger == model.TriggerNotify
 	return slices.ContainsFunc(t.References(), func(name string) bool {
 		_, isOutput := model.TaskReference(name)
 		_, isParam := model.ParamReference(name)
-		return isOutput || isParam && paramsFromOutput
+		return isOutput || isParam && getsParamsFromOutput(trigger)
 	})
 }
 

@@ -39,7 +39,7 @@ func TestAProblemAlertsOnceAndRecoversOnce(t *testing.T) {
 		r.apply(model.OpDeleteJob, fsm.DeleteJob{At: r.now(), Job: model.JobKey{Namespace: "default", Name: "a"}})
 		index := r.store.Index()
 		r.hold(10*time.Minute, missingSecret("pw", "b"))
-		r.wantTexts(chat, "a needs attention (no_secret)")
+		r.wantTexts(chat, "a needs attention: secret pw does not exist")
 		if len(pager.Open()) != 1 || r.store.Index() != index {
 			t.Errorf("incidents %q and %d new log entries, want one incident and no entry", pager.Open(), r.store.Index()-index)
 		}

@@ -3,6 +3,7 @@ package notifier
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
@@ -124,7 +125,9 @@ func (w *watcher) clear(r *report, reporting map[string]bool) {
 			continue
 		}
 		if lasts(over, w.over, t, model.ConditionFor) && len(r.cmd.Cleared) < maxNoted {
-			ended := model.Condition{Event: model.EventOfProblem(t.Kind), Subject: cond.Subject, Problem: cond.Problem, Text: endOf(cond, reporting[cond.Subject])}
+			ended := model.Condition{Event: model.EventOfProblem(t.Kind), Subject: cond.Subject, Problem: cond.Problem}
+			ended.Text, ended.Closed = endOf(r, cond, reporting[cond.Subject])
+			ended.Closed = ended.Closed && r.Settings().Supports(model.FeatureClosedAlerts)
 			r.cmd.Cleared = append(r.cmd.Cleared, ended)
 		}
 	}
@@ -156,27 +159,34 @@ func hasStuckNotification(v *fsm.View, receivers []*model.Receiver, subject stri
 	return false
 }
 
-// endOf is the sentence for a condition that is over. reports: its node is in touch with the leader.
-func endOf(cond *model.Condition, reports bool) string {
-	switch {
+// endOf describes the end of a condition. closed is true if the problem was not fixed, but no longer concerns the cluster.
+// reports is true if the condition's node is in contact with the leader.
+func endOf(r *report, cond *model.Condition, reports bool) (text string, closed bool) {
+	isSubject := func(receiver *model.Receiver) bool { return receiver.Spec.Key().String() == cond.Subject }
+	switch node := r.NodeByName(cond.Subject); {
 	case cond.Problem != nil:
-		return "this no longer applies: " + cond.Text
+		return "this no longer applies: " + cond.Text, false
+	case cond.Event == model.EventReceiverFailing && !slices.ContainsFunc(r.receivers, isSubject):
+		return "receiver " + cond.Subject + " was deleted", true
 	case cond.Event == model.EventReceiverFailing:
-		return "receiver " + cond.Subject + " no longer fails"
+		return "receiver " + cond.Subject + " no longer fails", false
 	case cond.Event == model.EventScalingStuck:
-		return "autoscaling goes on"
+		return "autoscaling goes on", false
 	case cond.Subject == "":
-		return "cluster time agrees with the clocks of the nodes again"
+		return "cluster time agrees with the clocks of the nodes again", false
 	case model.IsWorkersSubject(cond.Subject):
-		return "the alert " + cond.Event + " for the group " + cond.Subject + " is over; any workers that still have the problem, or are unreachable, are reported separately"
-	case !reports:
-		return "node " + cond.Subject + " was taken out of use"
-	case cond.Event == model.EventClockOff:
-		return "the clock of node " + cond.Subject + " is right again"
-	case cond.Event == model.EventNodeFaulty:
-		return "node " + cond.Subject + " starts work again"
-	case cond.Event == model.EventDiskFull:
-		return "the disk of node " + cond.Subject + " has room again"
+		return "the alert for the group " + cond.Subject + " is over; any workers that still have the problem, or are unreachable, are reported separately", true
+	case node == nil || node.Status == model.NodeLeft:
+		return "node " + cond.Subject + " is no longer a member of the cluster", true
+	case !reports || cond.Event == model.EventNodeFaulty && node.Status.Drains():
+		return "node " + cond.Subject + " was taken out of use", true
 	}
-	return "node " + cond.Subject + " is back"
+	return fmt.Sprintf(cmp.Or(recoveriesOfNodes[cond.Event], "node %s is back"), cond.Subject), false
+}
+
+// recoveriesOfNodes holds the formats of the messages that a node has recovered, by event.
+var recoveriesOfNodes = map[string]string{
+	model.EventClockOff:   "the clock of node %s is right again",
+	model.EventNodeFaulty: "node %s starts work again",
+	model.EventDiskFull:   "the disk of node %s has room again",
 }

@@ -22,8 +22,8 @@ func (a *Agent) newNotifier(log *slog.Logger) *notifier.Notifier {
 		Store: a.store, Propose: a.proposer.Propose, Now: a.clock.Now, Wall: a.seams.Wall,
 		Exec:       a.executor.RunCommand,
 		Secret:     a.security.OpenSecret,
-		Conditions: a.monitor.Conditions,
-		Node:       a.self.Name,
+		Conditions: a.monitor.Conditions, Refresh: a.monitor.Refresh,
+		Node: a.self.Name,
 		Address: func() string {
 			if a.security.Link().Secured() {
 				return "https://" + a.self.HTTPAddr

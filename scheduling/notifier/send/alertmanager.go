@@ -23,7 +23,7 @@ const (
 )
 
 // identityLabels tell alerts apart. A receiver's labels cannot replace them.
-var identityLabels = []string{"alertname", "namespace", "rota_job", "node", "rota_receiver"}
+var identityLabels = []string{"alertname", "namespace", "rota_job", "rota_group", "node", "rota_receiver"}
 
 type alert struct {
 	Labels       map[string]string `json:"labels"`
@@ -112,6 +112,9 @@ func (t *try) labelsOf(e *model.Event, event string) map[string]string {
 		labels["rota_problem"], labels["rota_subject"], labels["rota_job"], labels["node"] = e.Problem.Kind, e.Subject, e.Job, e.Problem.Node
 	case e.Job != "":
 		labels["namespace"], labels["rota_job"] = e.Namespace, e.Job
+		if e.Group != nil {
+			labels["rota_group"] = e.Group.ID
+		}
 	case event == model.EventReceiverFailing:
 		labels["rota_receiver"] = e.Subject
 	default:

@@ -109,13 +109,13 @@ func isAboutNode(e *model.Event) bool {
 	return e.Job == "" && e.Problem == nil && e.Subject != "" && conditionOf(e) != model.EventReceiverFailing
 }
 
-// topicOf names what an event is about: a job, or one condition of the cluster. A recovery has the topic of its problems.
+// topicOf names what an event is about: a job, a group of its runs, or one condition of the cluster. A recovery has the topic of its problems.
 func topicOf(e *model.Event) string {
 	if e.Problem != nil {
 		return e.Condition().Incident()
 	}
 	if e.Job != "" {
-		return e.JobKey().String()
+		return strings.TrimSpace(e.JobKey().String() + " " + e.GroupID())
 	}
 	return conditionOf(e) + " " + e.Subject
 }

@@ -16,7 +16,7 @@ var chinese = map[string]string{
 	"is failing": "持续发送失败", "receivers are failing": "个接收方持续发送失败",
 	"needs attention": "需要关注", "problems need attention": "个问题需要关注", "a group of %d jobs": "%d 个作业",
 	"problem needs attention": "个问题需要关注", "problem is over": "个问题已结束",
-	"no longer has the problem %s": "的问题 %s 已结束", "%s, which no longer applies": "%s，该问题现已结束",
+	"no longer has the problem": "的问题已结束", "%s, which no longer applies": "%s，该问题现已结束",
 	"lost an attempt": "丢失了一次尝试", "jobs lost attempts": "个作业丢失了尝试",
 	"is late": "启动延迟", "jobs are late": "个作业启动延迟",
 	"is slow": "运行缓慢", "jobs are slow": "个作业运行缓慢",
@@ -54,6 +54,18 @@ var chinese = map[string]string{
 	omittedLabel:                  "此前未能发送的通知",
 	detailsRefused:                "服务拒绝了完整消息，因此省略了详情。",
 
+	// Work that is not done, and alerts that end without a recovery.
+	"was deleted": "已删除", "jobs were deleted": "个作业已删除", "failures": "项失败", "further params": "其他参数",
+	"1 scheduled time": "1 个计划时间", "%d scheduled times": "%d 个计划时间", "at least %d scheduled times": "至少 %d 个计划时间",
+	"%d failed": "%d 个失败", "%d cancelled": "%d 个已取消", "%d missed": "%d 个错过", "%s (%s)": "%s（%s）",
+	"Not done": "未完成", fixLabel: "补跑命令", " (next: %s)": "（建议：%s）", " (%d no longer open)": "（其中 %d 个告警已结束）",
+	"alert is closed": "条告警已关闭", "alerts are over": "条告警已结束", "job works again": "个作业已恢复运行",
+	"works again, but has not made up %s":                               "已恢复运行，但尚未补跑 %s",
+	"problems are over, but some work is not done":                      "个问题已结束，但仍有工作未完成",
+	"the alert about %s is closed":                                      "关于 %s 的告警已关闭",
+	"%s, and the alert has been closed since":                           "%s，该告警现已关闭",
+	"%s; a later run has succeeded, but that does not make up the work": "%s；之后的运行已成功，但这些工作尚未补跑",
+	otherGroupsAdvice: "该作业失败的参数组合过多，无法逐一跟踪；请用 rota runs --failed 查找这些运行，并用 rota dismiss 结束此告警",
 	// Labels.
 	"Reason": "原因", "Next": "建议", "Error": "错误", "Task": "任务", "Time": "时间", "In all": "合计",
 	"Scheduled": "计划时间", "Started": "开始时间", "Ended": "结束时间", "Problem since": "问题开始于",

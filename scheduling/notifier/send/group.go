@@ -26,14 +26,16 @@ type entry struct {
 	node string
 	// overtaken: a later item has ended this problem, or has a new problem after this good news.
 	overtaken bool
+	// endedBy is the event that has ended this problem, if any.
+	endedBy *model.Event
 }
 
 // entries returns the entries of the batch: problems that are not over first, then by the order of phrases, then by time.
 func (b *Batch) entries() []*entry {
 	l := localeOf(b.Receiver)
 	var entries []*entry
-	byKey := map[[2]string]*entry{}
-	lastGood, lastBad := map[string]int{}, map[string]int{}
+	byKey, byTopic := map[[2]string]*entry{}, map[string][]*entry{}
+	lastBad := map[string]int{}
 	for i, n := range b.Items {
 		e, topic := &n.Event, topicOf(&n.Event)
 		key := [2]string{topic, e.Name}
@@ -44,7 +46,7 @@ func (b *Batch) entries() []*entry {
 		if en == nil {
 			en = &entry{locale: l, first: i, node: nodeOf(e)}
 			byKey[key] = en
-			entries = append(entries, en)
+			entries, byTopic[topic] = append(entries, en), append(byTopic[topic], en)
 		}
 		en.latest, en.last, en.since = e, i, n.Since
 		en.times += n.Repeats + max(e.Count, 1)
@@ -53,13 +55,16 @@ func (b *Batch) entries() []*entry {
 		}
 		if model.IsProblem(e.Name) {
 			lastBad[topic] = i
-		} else if endsProblems(e.Name) {
-			lastGood[topic] = i
+		}
+		en.endedBy = nil
+		for _, earlier := range byTopic[topic] {
+			if ends(e, earlier.latest) {
+				earlier.endedBy = e
+			}
 		}
 	}
 	for _, en := range entries {
-		good, bad := lastGood[topicOf(en.latest)], lastBad[topicOf(en.latest)]
-		en.overtaken = model.IsProblem(en.latest.Name) && good > en.last || endsProblems(en.latest.Name) && bad > good
+		en.overtaken = en.endedBy != nil || endsProblems(en.latest.Name) && lastBad[topicOf(en.latest)] > en.last
 	}
 	slices.SortStableFunc(entries, func(a, b *entry) int { return cmp.Compare(a.order(), b.order()) })
 	return entries
@@ -67,6 +72,16 @@ func (b *Batch) entries() []*entry {
 
 func endsProblems(event string) bool {
 	return event == model.EventRecovered || event == model.EventSuccess
+}
+
+// ends reports whether an event ends an earlier problem with the same topic. A missed time ends only with the recovery
+// that names it, because the run that was in its way may also succeed.
+func ends(e, earlier *model.Event) bool {
+	if !model.IsProblem(earlier.Name) || !endsProblems(e.Name) {
+		return false
+	}
+	isAlert := earlier.Name == model.EventMissed || earlier.Name == model.EventFailure && e.Name == model.EventRecovered
+	return !isAlert || slices.ContainsFunc(e.Resolves, func(r model.Resolved) bool { return r.Event == earlier.Name })
 }
 
 func (en *entry) isOpen() bool { return model.IsProblem(en.latest.Name) && !en.overtaken }
@@ -79,34 +94,45 @@ func (en *entry) order() int {
 	return place + len(phrases) + 1
 }
 
-// headline names the job or the subject, what happened, and the node.
+// headline names the job or the subject, what happened, the node, and what has happened since.
 func (en *entry) headline() string {
 	e := en.latest
-	p, _ := phraseOf(e.Name)
-	what := en.tr(p.one)
-	switch {
-	case en.times > 1 && e.Name == model.EventMissed:
-		what = en.sprintf("missed %d runs", en.times)
-	case en.times > 1:
-		what = en.sprintf("%s %d times", what, en.times)
+	text := en.nameOf(e) + " " + en.news() + en.onNode(en.node)
+	if e.Closed {
+		text = en.sprintf("the alert about %s is closed", en.nameOf(e))
 	}
-	if e.Problem != nil && e.Name == model.EventRecovered {
-		what = en.sprintf("no longer has the problem %s", e.Problem.Kind)
-	} else if e.Problem != nil {
-		what += " (" + e.Problem.Kind + ")"
-	}
-	text := en.nameOf(e) + " " + what + en.onNode(en.node)
 	switch {
 	case !en.overtaken && e.Reminder:
 		return en.sprintf("%s (still unresolved)", text)
 	case !en.overtaken:
 		return text
+	case en.endedBy == nil:
+		return en.sprintf("%s, but has a problem again", text)
+	case en.endedBy.Closed:
+		return en.sprintf("%s, and the alert has been closed since", text)
 	case e.Name == model.EventProblem:
 		return en.sprintf("%s, which no longer applies", text)
-	case model.IsProblem(e.Name):
-		return en.sprintf("%s, and has recovered since", text)
+	case e.Undone != nil:
+		return en.sprintf("%s; a later run has succeeded, but that does not make up the work", text)
 	}
-	return en.sprintf("%s, but has a problem again", text)
+	return en.sprintf("%s, and has recovered since", text)
+}
+
+// news returns what happened, in the words that follow the name.
+func (en *entry) news() string {
+	e := en.latest
+	p, _ := phraseOf(e.Name)
+	switch {
+	case e.Name == model.EventRecovered && e.Problem != nil:
+		return en.tr("no longer has the problem")
+	case e.Name == model.EventRecovered && e.Undone != nil:
+		return en.sprintf("works again, but has not made up %s", en.countTimes(e.Undone))
+	case en.times > 1 && e.Name == model.EventMissed:
+		return en.sprintf("missed %d runs", en.times)
+	case en.times > 1:
+		return en.sprintf("%s %d times", en.tr(p.one), en.times)
+	}
+	return en.tr(p.one)
 }
 
 func (l locale) onNode(node string) string {
@@ -128,17 +154,43 @@ func (b *Batch) group(entries []*entry) *note {
 	if len(named(entries, worst.latest.Name)) < len(entries) { // else the title has it
 		n.facts = slices.Insert(n.facts, 0, n.labelled("In all", tally(entries)))
 	}
+	if fix := fixOfAll(entries); fix != "" { // facts are dropped from the end if the message is too long
+		n.facts = slices.Insert(n.facts, 0, n.labelled(fixLabel, fix))
+	}
+	advised := map[string]bool{"": true}
 	for _, en := range entries[:len(entries)-n.more] {
-		line := "• " + en.headline()
-		if reason := en.reasonOf(en.latest); reason != "" {
-			line = en.sprintf("%s: %s", line, model.Abridged(oneLine(reason), maxLine/3))
-		}
-		if asksForApproval(en.latest) {
-			line += en.sprintf(" (%s, or rota reject)", decisionCommand("approve", en.latest))
+		line := en.line()
+		if next := en.nextStep(); !advised[next] {
+			advised[next] = true
+			line += en.sprintf(" (next: %s)", next)
 		}
 		n.list = append(n.list, line)
 	}
 	return n
+}
+
+// line returns the line of an entry in the list of a group.
+func (en *entry) line() string {
+	line := "• " + en.headline()
+	if reason := en.reasonOf(en.latest); reason != "" {
+		line = en.sprintf("%s: %s", line, model.Abridged(oneLine(reason), maxLine/3))
+	}
+	if asksForApproval(en.latest) {
+		line += en.sprintf(" (%s, or rota reject)", decisionCommand("approve", en.latest))
+	}
+	return line
+}
+
+// nextStep returns the advice for an entry of a group, unless the command for all entries covers it.
+func (en *entry) nextStep() string {
+	e := en.latest
+	switch {
+	case strings.HasPrefix(e.Fix, "rota retry "):
+		return e.Fix
+	case en.overtaken:
+		return ""
+	}
+	return en.adviceFor(e)
 }
 
 // timeSpan returns the times of the earliest and the latest event. A reminder may be older than the items before it.
@@ -183,23 +235,38 @@ func groupTitle(entries []*entry) string {
 // plural words entries of one event, after their number.
 func plural(same []*entry) string {
 	p, _ := phraseOf(same[0].latest.Name)
-	if p.event == model.EventRecovered && slices.ContainsFunc(same, func(en *entry) bool { return en.latest.IsCondition() }) {
-		return same[0].tr("problems are over")
+	some := func(has func(*model.Event) bool) bool {
+		return slices.ContainsFunc(same, func(en *entry) bool { return has(en.latest) })
+	}
+	switch l := same[0].locale; {
+	case p.event != model.EventRecovered:
+	case some(func(e *model.Event) bool { return e.Closed }):
+		return l.tr("alerts are over")
+	case some(func(e *model.Event) bool { return e.Undone != nil }):
+		return l.tr("problems are over, but some work is not done")
+	case some((*model.Event).IsCondition):
+		return l.tr("problems are over")
+	}
+	if p.event == model.EventFailure && some(func(e *model.Event) bool { return e.Group != nil }) {
+		return same[0].tr("failures") // several of them may be of one job
 	}
 	return same[0].tr(p.many)
 }
 
 // since words how many entries of one event no longer hold.
 func since(same []*entry) string {
-	count := 0
+	count, fixed := 0, true
 	for _, en := range same {
 		if en.overtaken {
 			count++
+			fixed = fixed && en.latest.Undone == nil && (en.endedBy == nil || !en.endedBy.Closed)
 		}
 	}
 	switch {
 	case count == 0:
 		return ""
+	case model.IsProblem(same[0].latest.Name) && !fixed:
+		return same[0].sprintf(" (%d no longer open)", count)
 	case model.IsProblem(same[0].latest.Name):
 		return same[0].sprintf(" (%d recovered since)", count)
 	}
@@ -222,6 +289,10 @@ func tally(entries []*entry) string {
 		case len(same) > 1:
 		case event == model.EventProblem:
 			what = en.tr("problem needs attention")
+		case en.latest.Closed:
+			what = en.tr("alert is closed")
+		case event == model.EventRecovered && en.latest.Undone != nil:
+			what = en.tr("job works again")
 		case en.latest.Problem != nil:
 			what = en.tr("problem is over")
 		default:

@@ -43,6 +43,9 @@ func (b *Batch) shortened() *Batch {
 		n := *item
 		if n.Tail = nil; b.withoutDetails() {
 			n.Reason, n.Cause = "", ""
+			if n.Group != nil {
+				n.Group = &model.ParamGroup{ID: n.Group.ID}
+			}
 			if n.EventAttempt != nil {
 				n.EventAttempt = &model.EventAttempt{
 					Task: n.Task, Shard: n.Shard, Attempt: n.Attempt, Node: n.Node,

@@ -30,6 +30,7 @@ var phrases = []phrase{
 	{model.EventSlow, "is slow", "jobs are slow"},
 	{model.EventRetry, "had to retry", "jobs had to retry"},
 	{model.EventApproval, "waits for approval", "tasks wait for approval"},
+	{model.EventDeleted, "was deleted", "jobs were deleted"},
 	{model.EventRecovered, "recovered", "jobs recovered"},
 	{model.EventSuccess, "succeeded", "jobs succeeded"},
 	{model.EventStart, "started", "jobs started"},
@@ -49,8 +50,9 @@ var advice = map[string]string{
 }
 
 const (
-	workersAdvice = "run rota nodes --attention to list the workers, and look for a cause that they share"
-	omittedLabel  = "Earlier notifications that could not be sent"
+	workersAdvice     = "run rota nodes --attention to list the workers, and look for a cause that they share"
+	otherGroupsAdvice = "the job fails for too many sets of params to follow each one; find the runs with rota runs --failed, and end this alert with rota dismiss"
+	omittedLabel      = "Earlier notifications that could not be sent"
 )
 
 // phraseOf returns the wording of an event, and its place in the order.
@@ -81,6 +83,9 @@ func (b *Batch) note() *note {
 	return n
 }
 
+// maxTitleReason limits the reason in a title, in bytes.
+const maxTitleReason = 100
+
 // single words events of one kind about one job or subject, by the latest.
 func (b *Batch) single(en *entry) *note {
 	e := en.latest
@@ -88,12 +93,17 @@ func (b *Batch) single(en *entry) *note {
 		return b.approvalNote(en)
 	}
 	n := &note{locale: en.locale, title: en.headline(), caption: en.tr("Last lines:"), output: lastLines(e.Tail), link: b.page(pathOf(e)), bad: en.isOpen()}
+	if e.Problem != nil && e.Name != model.EventRecovered && e.Reason != "" { // a pager or a mailbox may show only the title
+		n.title = en.sprintf("%s: %s", n.title, model.Abridged(e.Reason, maxTitleReason))
+	}
 	fact := func(label, value string) {
 		if value != "" {
 			n.facts = append(n.facts, en.labelled(label, value))
 		}
 	}
 	fact("Reason", en.reasonOf(e))
+	fact("Not done", en.describeUndone(e.Undone))
+	fact(fixLabel, e.Fix)
 	fact("Next", en.adviceFor(e))
 	if a := e.EventAttempt; a != nil {
 		if !strings.Contains(e.Reason, a.Error) {
@@ -128,6 +138,8 @@ func (l locale) adviceFor(e *model.Event) string {
 		return ""
 	case e.Problem != nil:
 		return e.Problem.Fix
+	case e.GroupID() == model.OtherGroups:
+		return l.tr(otherGroupsAdvice)
 	case model.IsWorkersSubject(e.Subject):
 		return l.tr(workersAdvice)
 	}
@@ -163,6 +175,8 @@ func (l locale) nameOf(e *model.Event) string {
 	switch {
 	case e.Problem != nil && e.Problem.Affected != nil && e.Problem.Affected.Count > 1:
 		return l.sprintf("a group of %d jobs", e.Problem.Affected.Count)
+	case e.Job != "" && e.Group != nil && e.Group.String() != "":
+		return l.sprintf("%s (%s)", e.JobKey(), model.Abridged(l.tr(e.Group.String()), maxTitleReason))
 	case e.Job != "":
 		return e.JobKey().String()
 	case e.Problem != nil && e.Problem.Affected != nil && len(e.Problem.Affected.Names) > 0:

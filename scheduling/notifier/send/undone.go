@@ -1,0 +1,64 @@
+package send
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// This file words the work that is not done, and the commands that make it up.
+
+// countTimes returns a text such as "3 scheduled times".
+func (l locale) countTimes(u *model.Undone) string {
+	switch {
+	case u.Partial:
+		return l.sprintf("at least %d scheduled times", u.Count())
+	case u.Count() == 1:
+		return l.tr("1 scheduled time")
+	}
+	return l.sprintf("%d scheduled times", u.Count())
+}
+
+// describeUndone returns the number and the period of the times, and what happened to them. It returns "" for nil.
+func (l locale) describeUndone(u *model.Undone) string {
+	if u == nil {
+		return ""
+	}
+	var ways []string
+	add := func(format string, count int) {
+		if count > 0 {
+			ways = append(ways, l.sprintf(format, count))
+		}
+	}
+	add("%d failed", u.Failed)
+	add("%d cancelled", u.Cancelled)
+	add("%d missed", u.Missed)
+	return l.sprintf("%s (%s)", l.countTimes(u)+l.tr(", ")+l.period(u.From, u.Until), strings.Join(ways, l.tr(", ")))
+}
+
+// fixLabel introduces the command that makes up undone work.
+const fixLabel = "To make it up"
+
+// fixOfAll returns one command for the undone times of all entries, or "" if there are none. The entries of a message
+// belong to one namespace.
+func fixOfAll(entries []*entry) string {
+	undone := slices.DeleteFunc(slices.Clone(entries), func(en *entry) bool { return en.latest.Undone == nil })
+	if len(undone) == 0 {
+		return ""
+	}
+	first, all := undone[0].latest, model.Undone{}
+	var jobs []string
+	for _, en := range undone {
+		all.From = model.Earliest(all.From, en.latest.Undone.From)
+		jobs = append(jobs, en.latest.Job)
+	}
+	var selection []string
+	if len(slices.Compact(jobs)) == 1 {
+		selection = append(selection, first.Job)
+	}
+	if first.Namespace != model.DefaultNamespace {
+		selection = append(selection, "--namespace", first.Namespace)
+	}
+	return all.Command(strings.Join(selection, " "))
+}

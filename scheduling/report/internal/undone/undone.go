@@ -1,0 +1,107 @@
+// Package undone finds the scheduled times whose work was left undone by accident. Alerts, health, "rota why" and
+// "rota heal" all use it, and it asks [fsm.UndoneAs] about each time, so they agree with the command that repeats them.
+package undone
+
+import (
+	"cmp"
+	"iter"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// maxRows bounds the rows of the ledger that OfJob reads.
+const maxRows = 2000
+
+// Candidate reports whether a row of the given class can have undone times.
+func Candidate(c model.Class) bool {
+	if kind := model.SkipKindOf(c.Reason()); c.Outcome() == model.OutcomeSkipped {
+		return kind.Owed && !kind.Intended
+	}
+	return c.Result() == model.RunFailed || c.Result() == model.RunCancelled
+}
+
+// AddRow counts the undone times of a row whose class is a Candidate.
+func AddRow(u *model.Undone, v *fsm.View, f *model.Fire) {
+	key, unrequested := f.JobKey(), f.Times()
+	for b := range v.Backfills(key, f.ScheduledAt) {
+		if b.Time > f.Last() {
+			break
+		}
+		if row := RowOf(v, b); row != nil && row.ScheduledAt == f.ScheduledAt {
+			unrequested--
+			addRequest(u, v, b)
+		}
+	}
+	if way := fsm.UndoneAs(v, f, nil); way != "" && unrequested > 0 {
+		u.Add(way, unrequested, f.ScheduledAt, f.Last())
+	}
+}
+
+func addRequest(u *model.Undone, v *fsm.View, b *model.Backfill) {
+	if way := fsm.UndoneAs(v, RowOf(v, b), b); way != "" {
+		u.Add(way, 1, b.Time, b.Time)
+	}
+}
+
+// RowOf returns the row of the ledger that covers the time of a request, or nil.
+func RowOf(v *fsm.View, b *model.Backfill) *model.Fire {
+	return cmp.Or(v.Fire(b.JobKey(), b.Time), v.Fire(b.JobKey(), b.Row))
+}
+
+// OtherRequests yields the requests of a job in a range that no Candidate covers, such as a backfill for a time before the
+// job existed.
+func OtherRequests(v *fsm.View, key model.JobKey, r model.Range) iter.Seq[*model.Backfill] {
+	return func(yield func(*model.Backfill) bool) {
+		for b := range v.Backfills(key, r.From) {
+			if !r.Has(b.Time) {
+				return
+			}
+			if b.Result == "" || b.Result == model.RunSucceeded {
+				continue
+			}
+			if row := RowOf(v, b); (row == nil || !Candidate(row.Class())) && !yield(b) {
+				return
+			}
+		}
+	}
+}
+
+// OfJob counts the undone times of a job from a time until now. It returns nil if there are none.
+func OfJob(v *fsm.View, key model.JobKey, from, now model.Time) *model.Undone {
+	u, read := &model.Undone{}, 0
+	for f := range v.FiresBack(key, now) {
+		read++
+		if f.Last() < from || read > maxRows {
+			break
+		}
+		if Candidate(f.Class()) {
+			AddRow(u, v, f)
+		}
+	}
+	for b := range OtherRequests(v, key, model.Range{From: from, To: now + 1}) {
+		addRequest(u, v, b)
+	}
+	if u.Count() == 0 {
+		return nil
+	}
+	stats := v.Stats(key)
+	if read > maxRows || stats != nil && stats.Sums != nil && stats.Sums.Until >= from {
+		u.Partial, u.From = true, min(u.From, from)
+	}
+	return u
+}
+
+// RepeatedWork returns the number of tasks and shards of a run that have succeeded, and that a new run for the same time
+// would repeat. r may be nil.
+func RepeatedWork(v *fsm.View, r *model.Run) (shards int) {
+	if r == nil {
+		return 0
+	}
+	for s := range v.Shards(r.ID) {
+		if s.State == model.ShardSucceeded && !s.Opener {
+			shards++
+		}
+	}
+	return shards
+}
