@@ -26,9 +26,12 @@ func (s *State) WhyJob(j *catalog.Job, asker *time.Location) api.Why {
 	if j.Row != nil && !j.Row.Paused && !j.Row.Deleting {
 		if j.Stats != nil {
 			e.causeLine(e.text("Stalled"), j.Stats.Stall)
-			e.stillFailing(j.Stats)
 		}
-		e.troubleBefore()
+		if !e.troubledGroups() {
+			e.stillFailing(j.Stats)
+			e.troubleBefore()
+		}
+		e.undoneTimes()
 		e.next()
 		e.watched()
 	}
@@ -37,7 +40,7 @@ func (s *State) WhyJob(j *catalog.Job, asker *time.Location) api.Why {
 
 // stillFailing explains why a job counts as failing although the run that is explained has succeeded.
 func (e *explanation) stillFailing(stats *model.JobStats) {
-	if stats.FailedInRow > 0 && stats.FailedFor != 0 && e.answer.State == string(model.RunSucceeded) {
+	if stats != nil && stats.FailedInRow > 0 && stats.FailedFor != 0 && e.answer.State == string(model.RunSucceeded) {
 		e.line("The job still counts as failing: no run for %s or later has succeeded since the last failure", stats.FailedFor.Seconds())
 	}
 }

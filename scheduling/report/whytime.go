@@ -35,6 +35,7 @@ func (s *State) WhyAt(j *catalog.Job, text string, asker *time.Location) (api.Wh
 		e.line("There was no %s in %s: daylight saving time moved the clocks forward to %s", wall.Format("2006-01-02 15:04"), at.Location(), at.Format("15:04"))
 	}
 	e.explainTime(e.around(at), at.Location())
+	e.cancelledTime(e.answer.ScheduledAt)
 	return e.finish(), nil
 }
 

@@ -58,7 +58,8 @@ type Job struct {
 	Running int `json:"running"`
 	// Waiting counts the runs that are late and have not started.
 	Waiting int `json:"waiting,omitempty"`
-	// LastEnded is the run that ended last. While the job is failing, successes for older times are ignored.
+	// LastEnded is the run that ended last. While the job is failing, successes for older times or with other
+	// params are ignored.
 	LastEnded *model.Run `json:"last_ended,omitempty"`
 	// Stats counts the outcomes of the job's fires.
 	Stats *model.JobStats `json:"stats,omitempty"`

@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
+	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -124,18 +125,60 @@ func (h *Health) describeFailing(j *catalog.Job) api.Problem {
 		}
 		return p
 	}
-	p := api.Problem{Text: h.text("job %s failed", j.Key)}
-	if n := j.Stats.FailedInRow; n > 1 {
-		p.Text += h.text(" %d times in a row", n)
+	t, others := newestTrouble(j.Stats, func(t *model.Trouble) model.Time { return max(t.FailedFor, model.Time(t.FailedInRow)) })
+	p := api.Problem{Text: h.text("job %s failed", h.nameGroup(j.Key, t.Group))}
+	if t.FailedInRow > 1 {
+		p.Text += h.text(" %d times in a row", t.FailedInRow)
 	}
-	if r := h.unrepairedRun(j.Key); r != nil {
+	r := h.View.Run(t.RunID)
+	if t.Group.ID == "" && len(j.Stats.Troubled) <= 1 {
+		r = h.unrepairedRun(j.Key)
+	}
+	if r != nil && r.State == model.RunFailed {
 		p.Text += h.text(", %s ago", h.age(r.EndedAt))
 		if r.For != 0 {
 			p.Text += h.text(", in a run for %s", r.For.Seconds())
 		}
 		p.RunID, p.Cause = r.ID, r.Failure
 	}
+	p.Text += h.countOtherGroups(others)
+	if t.Group.ID != "" {
+		p.Fix = h.text(`a run with the same params must succeed; "rota dismiss %s" lists the failures`, translation.ArgumentOf(j.Key))
+	}
 	return p
+}
+
+// newestTrouble returns the trouble of a job with the latest time, and the number of other troubles that have one. At
+// least one must have a time.
+func newestTrouble(stats *model.JobStats, timeOf func(*model.Trouble) model.Time) (newest *model.Trouble, others int) {
+	for _, t := range stats.Troubles() {
+		if timeOf(t) == 0 {
+			continue
+		}
+		others++
+		if newest == nil || timeOf(t) > timeOf(newest) {
+			newest = t
+		}
+	}
+	return newest, others - 1
+}
+
+// nameGroup returns the name of a job, followed by the params of one of its groups.
+func (h *Health) nameGroup(job model.JobKey, group model.ParamGroup) string {
+	switch group.ID {
+	case "":
+		return job.String()
+	case model.OtherGroups:
+		return h.text("%s (with more than %d sets of params)", job, model.MaxTroubledGroups)
+	}
+	return h.text("%s (%s)", job, group)
+}
+
+func (h *Health) countOtherGroups(others int) string {
+	if others == 0 {
+		return ""
+	}
+	return h.text(" (further sets of params: %d)", others)
 }
 
 // unrepairedRun returns the latest failed run of a job that no other run has repeated successfully, or nil.
@@ -156,20 +199,47 @@ func (h *Health) unrepairedRun(job model.JobKey) *model.Run {
 	return nil
 }
 
+// checkMissed reports the jobs with a time that has caused the event missed, until a later run succeeds. A time that a
+// restore has skipped may have run, so it is only a warning.
 func (h *Health) checkMissed() api.Finding {
-	missed := func(s *model.JobStats) (model.Time, bool) { return s.MissedAt, s.MissedAt != 0 }
+	anyRestored := false
+	found, count := h.troubledJobs(func(s *model.JobStats) (model.Time, bool) {
+		restored := onlyRestored(s)
+		anyRestored = anyRestored || restored
+		return s.MissedAt, s.MissedAt != 0 && !restored
+	}, h.describeMissed)
+	if anyRestored {
+		more, restored := h.troubledJobs(func(s *model.JobStats) (model.Time, bool) { return s.MissedAt, onlyRestored(s) }, h.describeMissed)
+		found, count = append(found, more...), count+restored
+	}
 	return wording{
 		kind: model.ProblemJobMissed,
-		ok:   h.text("no job has missed its latest scheduled time"), many: h.format("%d jobs have missed a scheduled time; %s"),
-		advice: h.text("see rota why JOB; to run the missed times, use rota heal"),
-	}.
-		ofFirst(h.troubledJobs(missed, h.describeMissed))
+		ok:   h.text("no job has missed a scheduled time since its last success"), many: h.format("%d jobs have missed a scheduled time; %s"),
+	}.ofFirst(found, count)
+}
+
+// onlyRestored reports whether a job has missed times, and the latest one of each group was skipped by a restore.
+func onlyRestored(s *model.JobStats) bool {
+	isOther := func(t *model.Trouble) bool { return t.MissedAt != 0 && t.MissedReason != model.ReasonRestored }
+	return s.MissedAt != 0 && len(s.Troubled) > 0 && !slices.ContainsFunc(s.Troubled, isOther)
 }
 
 func (h *Health) describeMissed(j *catalog.Job) api.Problem {
-	p := api.Problem{Text: h.text("job %s missed %s", j.Key, j.Stats.MissedAt.Seconds())}
-	if f := h.View.FireCovering(j.Key, j.Stats.MissedAt); f != nil {
-		p.Cause = f.Cause
+	t, others := newestTrouble(j.Stats, func(t *model.Trouble) model.Time { return t.MissedAt })
+	name, job := h.nameGroup(j.Key, t.Group), translation.ArgumentOf(j.Key)
+	fire := cmp.Or(h.View.FireCovering(j.Key, t.MissedAt), &model.Fire{})
+	from := model.Earliest(t.UndoneFrom, model.Earliest(fire.ScheduledAt, t.MissedAt))
+	p := api.Problem{Text: h.text("job %s missed %s", name, t.MissedAt.Seconds()), Cause: fire.Cause}
+	p.Fix = h.text(`see "rota why %s"; to make up the work, run "%s"`, job, (&model.Undone{From: from}).Command(job))
+	switch {
+	case t.MissedReason == model.UndoneCancelled:
+		p.Text, p.Cause = h.text("job %s has not done its work for %s", name, t.MissedAt.Seconds()), fire.Failure
+	case onlyRestored(j.Stats):
+		p.Text, p.Severity = h.text("job %s may have missed %s", name, t.MissedAt.Seconds()), model.SeverityWarning
+		p.Fix = h.text(`check whether it ran before the restore; "rota why %s" names the command that runs it`, job)
+	case !h.View.Settings().Supports(model.FeatureHealUndone):
+		p.Fix = h.text("see rota why JOB; to run the missed times, use rota heal")
 	}
+	p.Text += h.countOtherGroups(others)
 	return p
 }

@@ -21,6 +21,7 @@ var chinese = func() Locale {
 	all := maps.Clone(chineseHealth)
 	maps.Copy(all, chineseProblems)
 	maps.Copy(all, chineseWhy)
+	maps.Copy(all, chineseUndone)
 	return all
 }()
 

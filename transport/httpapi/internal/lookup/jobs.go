@@ -1,6 +1,9 @@
 package lookup
 
 import (
+	"cmp"
+
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report"
@@ -17,11 +20,22 @@ func JobOf(s *report.State, job *model.Job) api.Job {
 	for run := range v.Runs(key) {
 		addRun(&row, run, now)
 	}
+	row.LastEnded = cmp.Or(failedRunOfGroup(v, row.Stats), row.LastEnded)
 	if version := v.Version(key, job.Version); version != nil {
 		ShowSpec(&row, version.Spec())
 		row.Next, _ = s.NextRun(job, version)
 	}
 	return row
+}
+
+// failedRunOfGroup returns the latest run in memory by which a group of a job is failing, or nil.
+func failedRunOfGroup(v *fsm.View, stats *model.JobStats) (latest *model.Run) {
+	for _, t := range stats.Troubles() {
+		if run := v.Run(t.RunID); t.Group.ID != "" && run != nil && run.State == model.RunFailed && (latest == nil || run.EndedAt > latest.EndedAt) {
+			latest = run
+		}
+	}
+	return latest
 }
 
 // addRun counts one of a job's runs in the job's row.

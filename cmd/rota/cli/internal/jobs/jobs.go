@@ -120,6 +120,9 @@ func endCell(job *api.Job) render.Cell {
 		return render.Text("")
 	}
 	cell := render.State(run.State)
+	if failedInRow(job) > 0 && run.State == model.RunSucceeded { // the failed run of another group has left memory
+		return render.Cell{Text: "failing", Style: render.StateStyle(model.RunFailed)}
+	}
 	if n := failedInRow(job); n > 1 && run.State == model.RunFailed {
 		cell.Text, cell.Short = fmt.Sprintf("%s (%d in a row)", cell.Text, n), cell.Text
 	}

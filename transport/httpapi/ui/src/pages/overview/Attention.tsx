@@ -71,17 +71,20 @@ function Failing({ job, run }: { job: Job; run: RunRecord }) {
 
 function Missed({ job }: { job: Job }) {
   const id = jobId(job);
-  const fires = useQuery<FireList>(jobApi(id, "/fires", { reason: "missed", per_page: 1 }), { on: ["fire"], job: id });
+  const from = job.stats?.missed_at ?? "";
+  const to = new Date(Date.parse(from) + 1).toISOString();
+  const fires = useQuery<FireList>(jobApi(id, "/fires", { from, to, per_page: 1 }), { on: ["fire"], job: id });
+  const fire = fires.data?.items[0];
   return (
     <p class="cause">
-      <Time at={job.stats?.missed_at} job={id} /> <Words cause={fires.data?.items[0]?.cause} job={id} />
+      <Time at={from} job={id} /> <Words cause={fire?.failure ?? fire?.cause} job={id} />
     </p>
   );
 }
 
 function Case({ job }: { job: Job }) {
   const id = jobId(job);
-  const run = job.stats?.failed_in_row ? job.last_ended : undefined;
+  const run = job.stats?.failed_in_row && job.last_ended?.state !== "succeeded" ? job.last_ended : undefined;
   return (
     <li class="case" data-row>
       <div class="case-head">
@@ -95,7 +98,7 @@ function Case({ job }: { job: Job }) {
             </a>
           )}
           {job.stats?.missed_at && (
-            <a class="button" href={ledgerPage(id, { reason: "missed" })}>
+            <a class="button" href={ledgerPage(id, {})}>
               {t("Ledger")}
             </a>
           )}
