@@ -32,43 +32,77 @@ func (s *State) ToHeal(jobs model.Selector, r model.Range, reasons []string) ([]
 	skipped := func(c model.Class) bool {
 		return c.Outcome() == model.OutcomeSkipped && (slices.Contains(reasons, c.Reason()) || len(reasons) == 0 && model.SkipKindOf(c.Reason()).Owed)
 	}
-	byJob, room := map[model.JobKey]*PastTimes{}, maxTimes
-	of := func(key model.JobKey) *PastTimes {
-		if byJob[key] == nil {
-			byJob[key] = &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
-		}
-		return byJob[key]
+	plan, everyRow := pastTimesByJob{}, func(*model.Fire) bool { return true }
+	query := catalog.FireQuery{Jobs: jobs, Range: r, Class: skipped}
+	err := s.eachTimeOfRows(query, everyRow, slices.Contains(reasons, model.ReasonCalendar), plan, func(row *model.Fire, t fsm.BackfillTime) {
+		p := plan.of(row.JobKey())
+		p.Times = append(p.Times, t)
+	})
+	if err != nil {
+		return nil, err
 	}
-	for f := range s.Catalog().Fires(catalog.FireQuery{Jobs: jobs, Range: r, Class: skipped}) {
+	s.noteSums(plan, jobs, r, skipped, "what was skipped then is not healed")
+	return s.finishAll(plan), nil
+}
+
+// pastTimesByJob collects the times of a request for many jobs.
+type pastTimesByJob map[model.JobKey]*PastTimes
+
+func (plan pastTimesByJob) of(key model.JobKey) *PastTimes {
+	if plan[key] == nil {
+		plan[key] = &PastTimes{BackfilledJob: api.BackfilledJob{JobKey: key}}
+	}
+	return plan[key]
+}
+
+// eachTimeOfRows visits the times of the rows that match a query and are chosen. A row has one reason for all its times,
+// so it leaves out the days that a calendar excludes, unless withDaysOff is true. It notes in plan the times that it
+// cannot determine.
+func (s *State) eachTimeOfRows(q catalog.FireQuery, chosen func(*model.Fire) bool, withDaysOff bool, plan pastTimesByJob, visit func(*model.Fire, fsm.BackfillTime)) error {
+	room := maxTimes
+	for f := range s.Catalog().Fires(q) {
 		row := f.Row()
-		times, count := s.timesOf(row, r, room+1)
-		if room -= count; room < 0 {
-			return nil, errTooMany
+		if !chosen(row) {
+			continue
 		}
-		p := of(row.JobKey())
-		unknown, jitter := count-len(times), s.jitterOfRow(row)
-		if row.Until != 0 && !slices.Contains(reasons, model.ReasonCalendar) { // the row has one reason for all its times
-			times = withoutSkips(times, s.timetableOfRow(row), model.ReasonCalendar)
+		times, count := s.timesOf(row, q.Range, room+1)
+		room -= count
+		if room < 0 {
+			return errTooMany
 		}
-		for _, t := range times {
-			p.Times = append(p.Times, fsm.BackfillTime{Time: t, Row: f.At, Jitter: jitter})
-		}
-		if unknown > 0 {
+		if unknown := count - len(times); unknown > 0 {
+			p := plan.of(row.JobKey())
 			p.LeftOut, p.Note = p.LeftOut+unknown, "the version that had some of the times is no longer kept: see rota backfill"
 		}
+		if row.Until != 0 && !withDaysOff {
+			times = withoutSkips(times, s.timetableOfRow(row), model.ReasonCalendar)
+		}
+		jitter := s.jitterOfRow(row)
+		for _, t := range times {
+			visit(row, fsm.BackfillTime{Time: t, Row: f.At, Jitter: jitter})
+		}
 	}
+	return nil
+}
+
+// noteSums adds a note to the jobs for which times of the chosen classes have left the ledger.
+func (s *State) noteSums(plan pastTimesByJob, jobs model.Selector, r model.Range, chosen func(model.Class) bool, consequence string) {
 	for j := range s.Catalog().Jobs(jobs, model.JobKey{}) {
 		j.Sums().Count(r.From, r.To, func(c model.Class, _ int) {
-			if j.Row != nil && skipped(c) {
-				of(j.Key).Note = "up to " + j.Sums().Until.Seconds() + " only daily sums are kept, so what was skipped then is not healed"
+			if j.Row != nil && chosen(c) {
+				plan.of(j.Key).Note = "up to " + j.Sums().Until.Seconds() + " only daily sums are kept, so " + consequence
 			}
 		})
 	}
-	all := slices.SortedFunc(maps.Values(byJob), func(a, b *PastTimes) int { return catalog.CompareKeys(a.JobKey, b.JobKey) })
+}
+
+// finishAll finishes the times of each job, and returns them in the order of the jobs.
+func (s *State) finishAll(plan pastTimesByJob) []*PastTimes {
+	all := slices.SortedFunc(maps.Values(plan), func(a, b *PastTimes) int { return catalog.CompareKeys(a.JobKey, b.JobKey) })
 	for _, p := range all {
 		s.finish(p, nil)
 	}
-	return all, nil
+	return all
 }
 
 // jitterOfRow returns the amount by which jitter has delayed the times of a row. If the row's version is no longer

@@ -35,6 +35,33 @@ type Backfilled struct {
 	LeftOut int `json:"left_out"`
 	// Jobs lists the result for each job.
 	Jobs []BackfilledJob `json:"jobs"`
+	// Times lists the first 1,000 times that a heal with the parameter undone has found, by job and time.
+	Times []UndoneTime `json:"times,omitempty"`
+	// NotIncluded counts the failed and cancelled times in the range that this kind of request does not repeat. A heal
+	// with the parameter undone repeats them.
+	NotIncluded *model.Undone `json:"not_included,omitempty"`
+	// Unscheduled is the number of failed runs in the range that a heal with the parameter undone cannot repeat, because
+	// they have no scheduled time.
+	Unscheduled int `json:"unscheduled,omitempty"`
+}
+
+// MaxUndoneTimes is the maximum length of Backfilled.Times.
+const MaxUndoneTimes = 1000
+
+// UndoneTime is a scheduled time whose work was left undone by accident.
+type UndoneTime struct {
+	model.JobKey
+	// Time is the scheduled time.
+	Time model.Time `json:"time"`
+	// State is failed, cancelled or missed.
+	State string `json:"state"`
+	// RunID is the ID of the latest run for the time. It is omitted if the time was missed.
+	RunID string `json:"run_id,omitempty"`
+	// Cause explains why the run did not succeed, or why the time was missed.
+	Cause *model.Cause `json:"cause,omitempty"`
+	// Succeeded is the number of tasks and shards that have succeeded in that run. A new run repeats them, and a retry
+	// does not. It is omitted if the run has left memory.
+	Succeeded int `json:"succeeded,omitempty"`
 }
 
 // BackfilledJob is the result of a heal or a backfill for one job.
@@ -75,6 +102,13 @@ type Unqueued struct {
 // given, it uses all reasons except calendar, shadow and restored. It is safe to repeat.
 func (c *Client) Heal(ctx context.Context, s Selection, reasons []string, o BackfillOptions) (Backfilled, error) {
 	return write[Backfilled](ctx, c, o.post("/v1/heal", s, "reason", strings.Join(reasons, ",")))
+}
+
+// HealUndone runs the jobs once for each scheduled time that has failed, was cancelled or was missed. If node is not
+// empty, it runs only the times that involve the node with this name. A repeated call starts only the times whose new
+// run has failed too.
+func (c *Client) HealUndone(ctx context.Context, s Selection, node string, o BackfillOptions) (Backfilled, error) {
+	return write[Backfilled](ctx, c, o.post("/v1/heal", s, "undone", "true", "node", node))
 }
 
 // Backfill runs a job once for each past scheduled time that has had no run. If again is true, it also runs the times

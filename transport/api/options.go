@@ -21,6 +21,7 @@ var laterOptions = []struct {
 	{"binding", model.FeatureBindingPauses},
 	{"for", model.FeatureTimedPauses},
 	{"pause_reason", model.FeatureTimedPauses},
+	{"undone", model.FeatureHealUndone},
 }
 
 // CheckOptions returns an error that wraps [model.ErrFormat] if the query of a write has a parameter that the leader of

@@ -93,6 +93,8 @@ var parameters = map[string]parameter{
 	"no_history":      {false, "Do not restore runs, notifications and the outcomes of past fires."},
 	"no_output":       {false, "Omit the output of attempts and tasks."},
 	"node":            {"", "The name or the ID of the node. Defaults to the responding node."},
+	"node:heal":       {"", "With undone, run only for the times that have failed on the node with this name, were stopped there, or were waiting for it or for a run on it."},
+	"undone":          {false, "Run for the times that have failed, were cancelled on request or were missed, instead of the skipped times. It cannot be combined with reason."},
 	"node:history":    {"", "Select only events that name this node."},
 	"node:run":        {"", "Select only runs with an attempt that started on the node with this name or ID."},
 	"node:top":        {"", "Select only the shards on the node with this name or ID."},

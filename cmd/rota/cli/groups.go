@@ -23,7 +23,7 @@ var commandGroups = []struct {
 	{"Everyday commands", []string{"apply", "jobs", "run", "status", "logs"}},
 	{"Job files", []string{"plan", "validate", "try", "fmt", "export", "import", "shadow", "cron"}},
 	{"Jobs", []string{"job", "pause", "resume", "delete", "history", "diff", "rollback"}},
-	{"Runs", []string{"runs", "shards", "cancel", "retry", "update", "approve", "reject", "backfill", "heal", "erase"}},
+	{"Runs", []string{"runs", "shards", "cancel", "retry", "update", "approve", "reject", "backfill", "heal", "dismiss", "erase"}},
 	{"Troubleshooting", []string{"why", "health", "events", "top", "next", "ready", "fires", "account", "trend", "monitor", "doctor"}},
 	{"Alerts", []string{"receivers", "notify", "notifications", "silence"}},
 	{"Shared resources", []string{"secret", "calendars", "executors", "pools", "quotas", "defaults"}},

@@ -55,15 +55,46 @@ func (a *API) Heal(w http.ResponseWriter, r *http.Request) error {
 	if err := cmp.Or(decode.NoBody(r), err); err != nil {
 		return err
 	}
-	reasons, err := decode.ChoicesOf(r.URL.Query(), "reason", model.SkipReasons()...)
-	if err := cmp.Or(err, auth.CallerOf(r).MayChange(cmp.Or(req.jobs.Namespace, decode.EveryNamespace))); err != nil {
+	q := r.URL.Query()
+	reasons, badReason := decode.ChoicesOf(q, "reason", model.SkipReasons()...)
+	undone, badUndone := decode.FlagOf(q, "undone")
+	if err := cmp.Or(badReason, badUndone, auth.CallerOf(r).MayChange(cmp.Or(req.jobs.Namespace, decode.EveryNamespace))); err != nil {
 		return err
 	}
-	jobs, err := req.state.ToHeal(req.jobs, req.answer.Range, reasons)
+	var jobs []*report.PastTimes
+	switch {
+	case undone && len(reasons) > 0:
+		err = respond.BadRequest("undone selects the failed, cancelled and missed times, and reason selects skipped times: give one of them")
+	case undone:
+		jobs, err = req.findUndone(q.Get("node"))
+	case q.Get("node") != "":
+		err = respond.BadRequest("node can be given only together with undone")
+	default:
+		jobs, err = req.state.ToHeal(req.jobs, req.answer.Range, reasons)
+		if len(reasons) == 0 {
+			req.answer.NotIncluded = req.state.CountUndone(req.jobs, req.answer.Range, model.UndoneFailed, model.UndoneCancelled)
+		}
+	}
 	if err != nil {
 		return err
 	}
 	return a.queueBackfills(w, r, req, jobs)
+}
+
+// findUndone returns the times for a heal with the parameter undone, and describes them in the response. node may name a
+// node that has been removed since.
+func (req *backfillRequest) findUndone(node string) (jobs []*report.PastTimes, err error) {
+	s := req.state
+	if err := s.Settings().CheckFeature(model.FeatureHealUndone); err != nil {
+		return nil, err
+	}
+	req.command.Again, req.command.Undone = true, true
+	req.answer.Unscheduled = s.UnscheduledFailures(req.jobs, req.answer.Range, node)
+	jobs, req.answer.Times, err = s.ToMakeUp(req.jobs, req.answer.Range, node)
+	if err == nil && node != "" && len(req.answer.Times)+req.answer.Unscheduled == 0 && s.NodeByName(node) == nil {
+		err = fmt.Errorf(`node %.64q: %w, and no time in the range involves it: "rota nodes" lists the nodes`, node, model.ErrNotFound)
+	}
+	return jobs, err
 }
 
 // Backfill serves POST /v1/jobs/{name}/backfill.
@@ -85,6 +116,7 @@ func (a *API) Backfill(w http.ResponseWriter, r *http.Request, key model.JobKey)
 		err = respond.BadRequest("again repeats every time, and failed only the failed times: give one of them")
 	case failed:
 		job, err = req.state.ToRepeatWith(key, req.answer.Range, req.command.Parallel, params)
+		req.answer.NotIncluded = req.state.CountUndone(model.Selector{Namespace: key.Namespace, Name: key.Name}, req.answer.Range, model.UndoneCancelled)
 	default:
 		job, err = req.state.ToBackfillWith(key, req.answer.Range, req.command.Parallel, again, params)
 	}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -25,48 +24,6 @@ The times are queued in the cluster, oldest first. Each run uses the job's curre
 receives its scheduled time in ROTA_SCHEDULED_AT. Unless the job allows overlap, such a run
 waits for the job's active runs, and counts as an active run for the times that come due in the
 meantime. Pausing the job also pauses its queue.`
-
-func healCommand(a *app.App) *cobra.Command {
-	var options api.BackfillOptions
-	var reasons []string
-	cmd := &cobra.Command{
-		Use:   "heal [JOB] --from TIME",
-		Short: "Run each skipped scheduled time exactly once",
-		Long: `Run the jobs of the namespace once for each scheduled time that was skipped. Use --namespace '*'
-for all namespaces. Without --reason, this includes pauses, blackouts and every other reason
-except "calendar", "shadow" and "restored". A time with the reason "shadow" or "restored" may
-already have run. The ledger links each time to its run, so repeating the command starts
-nothing twice.` + queueHelp,
-		Example: `  rota heal --since 6h --dry-run
-  rota heal backup --from 2026-03-01 --reason missed`,
-		Args: cobra.MaximumNArgs(1),
-	}
-	selection := cliflag.Selection(a, cmd)
-	cmd.RunE = a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-		switch {
-		case options.From == "":
-			return app.Usagef(cmd, "specify the start of the period with --from or --since")
-		case slices.Contains(args, ""):
-			return app.Usagef(cmd, "JOB must not be empty")
-		case cmd.Flags().Changed("reason") && strings.Join(reasons, "") == "":
-			return app.Usagef(cmd, "--reason must not be empty")
-		}
-		_, stop := app.StartProgress(cmd, "Queueing the skipped times")
-		done, err := client.Heal(cmd.Context(), selection(args), reasons, options)
-		stop()
-		if err != nil {
-			return err
-		}
-		err = finishBackfill(a, cmd, client, &done, "they were already requested, or the NOTE column gives the reason")
-		if err == nil && done.Queued+done.LeftOut == 0 && len(reasons) == 0 && !a.JSON() {
-			fmt.Fprintln(cmd.ErrOrStderr(), `Times that were skipped as "calendar", "shadow" or "restored" are included only with --reason. "rota fires" shows the reasons.`)
-		}
-		return err
-	})
-	backfillFlags(a, cmd, &options)
-	cmd.Flags().StringSliceVar(&reasons, "reason", nil, "only times that were skipped for these reasons: "+strings.Join(model.SkipReasons(), ", "))
-	return cmd
-}
 
 func backfillFlags(a *app.App, cmd *cobra.Command, options *api.BackfillOptions) {
 	cliflag.Period(a, cmd, &options.Period, input.Past)
@@ -146,7 +103,9 @@ func backfill(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobK
 		return withParamAdvice(err)
 	}
 	if request.Failed {
-		return finishBackfill(a, cmd, client, &done, "another request has just queued them")
+		err = finishBackfill(a, cmd, client, &done, "another request has just queued them")
+		adviseUndone(a, cmd, api.Selection{Namespace: key.Namespace, Job: key.Name}, done.NotIncluded)
+		return err
 	}
 	return finishBackfill(a, cmd, client, &done, "they are running, have run, or may have run; --failed repeats the failed times, and --again repeats all finished and cancelled times")
 }
@@ -202,6 +161,7 @@ func showBackfilled(a *app.App, cmd *cobra.Command, done *api.Backfilled, leftOu
 				render.Text(a.FormatTime(j.First)), render.Text(a.FormatTime(j.Last)), render.Text(j.Note))
 		}
 		w.Table(t)
+		writeUndoneTimes(a, w, done)
 	})
 }
 

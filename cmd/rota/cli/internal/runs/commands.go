@@ -12,6 +12,7 @@ import (
 func Commands(a *app.App) []*cobra.Command {
 	return []*cobra.Command{
 		runCommand(a), statusCommand(a), logsCommand(a), runsCommand(a), shardsCommand(a), cancelCommand(a),
-		retryCommand(a), updateCommand(a), approveCommand(a), rejectCommand(a), backfillCommand(a), healCommand(a), eraseCommand(a),
+		retryCommand(a), updateCommand(a), approveCommand(a), rejectCommand(a), backfillCommand(a), healCommand(a), dismissCommand(a),
+		eraseCommand(a),
 	}
 }

@@ -1,0 +1,192 @@
+package runs
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const healHelp = `Run the jobs of the namespace once for each scheduled time that was skipped. Use --namespace '*'
+for all namespaces. Without --reason, this includes pauses, blackouts and every other reason
+except "calendar", "shadow" and "restored". A time with the reason "shadow" or "restored" may
+already have run. The ledger links each time to its run, so repeating the command starts
+nothing twice.
+
+After an incident, use --undone. It selects the times that have failed, were cancelled or were
+missed, and leaves out intended skips such as pauses. It only lists them until you add --yes.
+Each time gets a new run, which also repeats the tasks that had succeeded.`
+
+// maxListedTimes is the number of undone times that a preview prints.
+const maxListedTimes = 50
+
+// healFlags holds the flags of "rota heal".
+type healFlags struct {
+	api.BackfillOptions
+	reasons     []string
+	undone, yes bool
+	node        string
+}
+
+func healCommand(a *app.App) *cobra.Command {
+	var flags healFlags
+	cmd := &cobra.Command{
+		Use:   "heal [JOB] --from TIME",
+		Short: "Run the scheduled times that were skipped or left undone",
+		Long:  healHelp + queueHelp,
+		Example: `  rota heal --undone --since 12h
+  rota heal --undone --since 12h --node n3 --yes
+  rota heal --since 6h --dry-run
+  rota heal backup --from 2026-03-01 --reason missed`,
+		Args: cobra.MaximumNArgs(1),
+	}
+	selection := cliflag.Selection(a, cmd)
+	cmd.RunE = a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
+		if err := flags.check(cmd, args); err != nil {
+			return err
+		}
+		if flags.undone {
+			return healUndone(a, cmd, client, selection(args), &flags)
+		}
+		return healSkipped(a, cmd, client, selection(args), &flags)
+	})
+	backfillFlags(a, cmd, &flags.BackfillOptions)
+	cmd.Flags().StringSliceVar(&flags.reasons, "reason", nil, "only times that were skipped for these reasons: "+strings.Join(model.SkipReasons(), ", "))
+	cmd.Flags().BoolVar(&flags.undone, "undone", false, "select the failed, cancelled and missed times, and list them")
+	cmd.Flags().StringVar(&flags.node, "node", "", "with --undone, only times that failed on `NODE`, were stopped there, or were waiting for it")
+	cmd.Flags().BoolVar(&flags.yes, "yes", false, "with --undone, run the times instead of listing them")
+	return cmd
+}
+
+func (f *healFlags) check(cmd *cobra.Command, args []string) error {
+	given := cmd.Flags().Changed
+	switch {
+	case f.From == "":
+		return app.Usagef(cmd, "specify the start of the period with --from or --since")
+	case slices.Contains(args, ""):
+		return app.Usagef(cmd, "JOB must not be empty")
+	case given("reason") && strings.Join(f.reasons, "") == "":
+		return app.Usagef(cmd, "--reason must not be empty")
+	case given("node") && f.node == "":
+		return app.Usagef(cmd, "--node must not be empty")
+	case f.undone && given("reason"):
+		return app.Usagef(cmd, "--undone selects the failed, cancelled and missed times, and --reason selects skipped times: use only one of them")
+	case !f.undone && (given("node") || f.yes):
+		return app.Usagef(cmd, "--node and --yes require --undone")
+	case f.undone && given("wait") && !f.yes && !f.DryRun:
+		return app.Usagef(cmd, "without --yes, --undone only lists the times, so there is nothing to wait for")
+	}
+	return nil
+}
+
+func healSkipped(a *app.App, cmd *cobra.Command, client *api.Client, s api.Selection, flags *healFlags) error {
+	_, stop := app.StartProgress(cmd, "Queueing the skipped times")
+	done, err := client.Heal(cmd.Context(), s, flags.reasons, flags.BackfillOptions)
+	stop()
+	if err != nil {
+		return err
+	}
+	err = finishBackfill(a, cmd, client, &done, "they were already requested, or the NOTE column gives the reason")
+	if err == nil && done.Queued+done.LeftOut == 0 && len(flags.reasons) == 0 && !a.JSON() {
+		fmt.Fprintln(cmd.ErrOrStderr(), `Times that were skipped as "calendar", "shadow" or "restored" are included only with --reason. "rota fires" shows the reasons.`)
+	}
+	adviseUndone(a, cmd, s, done.NotIncluded)
+	return err
+}
+
+func healUndone(a *app.App, cmd *cobra.Command, client *api.Client, s api.Selection, flags *healFlags) error {
+	options := flags.BackfillOptions
+	options.DryRun = options.DryRun || !flags.yes
+	_, stop := app.StartProgress(cmd, "Finding the undone times")
+	done, err := client.HealUndone(cmd.Context(), s, flags.node, options)
+	stop()
+	if err != nil {
+		return err
+	}
+	err = finishBackfill(a, cmd, client, &done, "another request has just queued them, or the NOTE column gives the reason")
+	if a.JSON() {
+		return err
+	}
+	if done.Unscheduled > 0 {
+		fmt.Fprintf(cmd.ErrOrStderr(), "Not included: %s without a scheduled time. \"rota runs --failed\" lists such runs, and \"rota retry RUN\" repeats one.\n",
+			jobfile.Count(done.Unscheduled, "failed run"))
+	}
+	if done.DryRun && done.Queued > 0 {
+		fmt.Fprintln(cmd.ErrOrStderr(), "Nothing was started. To run these times, add --yes.")
+	}
+	return err
+}
+
+// adviseUndone names the failed and cancelled times that a request has not included, if any, and the command for them.
+func adviseUndone(a *app.App, cmd *cobra.Command, s api.Selection, u *model.Undone) {
+	if u == nil || a.JSON() {
+		return
+	}
+	period := a.FormatTime(u.From)
+	if u.Until != u.From {
+		period += " to " + a.FormatTime(u.Until)
+	}
+	var ways []string
+	if u.Failed > 0 {
+		ways = append(ways, fmt.Sprint(u.Failed, " failed"))
+	}
+	if u.Cancelled > 0 {
+		ways = append(ways, fmt.Sprint(u.Cancelled, " cancelled"))
+	}
+	fmt.Fprintf(cmd.ErrOrStderr(), "Not included, and still not done: %s (%s), %s. To make up the work: %s\n",
+		jobfile.Count(u.Count(), "time"), strings.Join(ways, ", "), period, u.Command(selectionFlags(s)))
+}
+
+// selectionFlags returns the arguments that select the same jobs again.
+func selectionFlags(s api.Selection) string {
+	var words []string
+	if s.Job != "" {
+		words = append(words, s.Job)
+	}
+	if s.Namespace != model.DefaultNamespace {
+		words = append(words, "--namespace", s.Namespace)
+	}
+	for _, label := range s.Labels {
+		words = append(words, "--label", label)
+	}
+	if s.Text != "" {
+		words = append(words, "--match", s.Text)
+	}
+	return input.ShellWords(words...)
+}
+
+// writeUndoneTimes lists the first times of a heal with --undone, and warns of the work that new runs would repeat.
+func writeUndoneTimes(a *app.App, w *app.Output, done *api.Backfilled) {
+	if len(done.Times) == 0 || !done.DryRun {
+		return
+	}
+	t := &render.Table{Columns: []render.Column{{Title: "JOB"}, {Title: "TIME"}, {Title: "STATE"}, {Title: "CAUSE", Flexible: true}}}
+	listed := done.Times[:min(len(done.Times), maxListedTimes)]
+	for _, u := range listed {
+		t.Add(render.Text(u.String()), render.Text(a.FormatTime(u.Time)), render.State(u.State), render.Text(u.Cause.String()))
+	}
+	fmt.Fprintln(w)
+	w.Table(t)
+	if more := done.Queued - len(listed); more > 0 {
+		fmt.Fprintf(w, "%d more are not listed; -o json lists up to %d.\n", more, api.MaxUndoneTimes)
+	}
+	partial := slices.DeleteFunc(slices.Clone(done.Times), func(u api.UndoneTime) bool { return u.Succeeded == 0 })
+	if len(partial) > 0 {
+		fmt.Fprintln(w, "\nA new run repeats the tasks and shards that have succeeded. To keep their results, first retry these runs:")
+	}
+	for _, u := range partial[:min(len(partial), maxListedTimes)] {
+		fmt.Fprintf(w, "  rota retry %s    # %s for %s: %d succeeded\n", u.RunID, u.JobKey, a.FormatTime(u.Time), u.Succeeded)
+	}
+	if more := len(partial) - maxListedTimes; more > 0 {
+		fmt.Fprintf(w, "  and %d more\n", more)
+	}
+}
