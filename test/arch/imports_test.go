@@ -172,7 +172,7 @@ var allowed = map[string][]string{
 	"scheduling/cron/zonetest":                   {"scheduling/cron"}, // for tests of several packages
 	"scheduling/cron":                            {"fsm/input"},
 	"scheduling/match":                           {"fsm/model"},
-	"scheduling/notifier":                        {"fsm", "fsm/model", "fsm/catalog", "fsm/mask", "scheduling/cron", "scheduling/notifier/send", "transport/tick"},
+	"scheduling/notifier":                        {"fsm", "fsm/model", "fsm/catalog", "fsm/mask", "scheduling/cron", "scheduling/notifier/send", "scheduling/report/health", "transport/tick"},
 	"scheduling/notifier/send":                   {"fsm/model", "fsm/mask", "scheduling/cron", "fsm/input"},
 	"scheduling/notifier/send/sendtest":          {"fsm/model"},
 
