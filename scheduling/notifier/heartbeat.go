@@ -7,6 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/health"
 )
 
 const (
@@ -16,7 +17,8 @@ const (
 	heartbeatRetry = model.Duration(10e9)
 )
 
-// beginHeartbeat sends the cluster's heartbeat if it is due and deserved, and returns when it is due next.
+// beginHeartbeat sends the cluster's heartbeat if it is due, and returns when it is due next. It withholds the heartbeat
+// while scheduling is stuck or alerts reach nobody, and records the reason only when that changes.
 func (d *dispatcher) beginHeartbeat(ctx context.Context, v *fsm.View, r *model.Receiver, now model.Time) model.Time {
 	key, every := r.Spec.Key(), r.Spec.Every
 	last, known := d.ticked[key]
@@ -34,16 +36,34 @@ func (d *dispatcher) beginHeartbeat(ctx context.Context, v *fsm.View, r *model.R
 	}
 	d.ticked[key] = now
 	m := &message{lane: lane{receiver: key}, receiver: r, withheld: unaccounted(v, now)}
+	warning := `scheduling is stuck: a due time has neither run nor been skipped, so a receiver's heartbeat is withheld; check "rota health"`
+	if m.withheld == "" {
+		m.withheld = undeliverable(v, now)
+		warning = `alerts cannot be delivered, so the heartbeat is withheld; fix the failing receiver that "rota receivers" shows`
+	}
 	switch m.withheld {
 	case "":
 		m.items = []*model.Notification{notice(&r.Spec, model.EventHeartbeat, "every due time has an outcome, or a known wait", now)}
 	case r.Withheld:
 		return now.Add(every)
 	default:
-		d.cfg.Logger.Warn(`scheduling is stuck: a due time has neither run nor been skipped, so a receiver's heartbeat is withheld; check "rota health"`, "receiver", key, "why", m.withheld)
+		d.cfg.Logger.Warn(warning, "receiver", key, "why", m.withheld)
 	}
 	d.start(ctx, m)
 	return 0
+}
+
+// undeliverable explains why alerts reach nobody, or returns "" if they can be delivered. Readers of the default
+// namespace see the text, so it names no receiver of another namespace. It quotes no error, which could change with each try.
+func undeliverable(v *fsm.View, now model.Time) string {
+	r := health.UnreportedReceiver(v, now)
+	switch {
+	case r == nil:
+		return ""
+	case r.Spec.Namespace != model.DefaultNamespace:
+		return "a receiver of another namespace is failing, and no working receiver gets the event receiver_failing for it"
+	}
+	return fmt.Sprintf("receiver %s is failing, and no working receiver gets the event receiver_failing for it", r.Spec.Key())
 }
 
 // unaccounted names a due time that has neither an outcome nor a known wait within its deadline; "" if there is

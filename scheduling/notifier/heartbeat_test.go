@@ -11,7 +11,7 @@ import (
 
 func TestHeartbeatStopsWhenTimesAreNotAccountedFor(t *testing.T) {
 	bubble(t, func(r *rig) {
-		beat := r.service(model.HeartbeatName, model.ReceiverHealthchecks, func(spec *model.ReceiverSpec) { spec.Every = model.Duration(time.Minute) })
+		beat := r.heartbeat()
 		want := func(after time.Duration, pings int, withheld string) {
 			r.t.Helper()
 			before := len(beat.Messages())

@@ -2,8 +2,10 @@ package health
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -58,16 +60,56 @@ func (h *Health) failingReceivers() (found []api.Problem) {
 func (h *Health) describeFailingReceiver(r *model.Receiver) api.Problem {
 	p := api.Problem{
 		Kind: model.EventReceiverFailing, Subject: r.Spec.Key().String(), Namespace: r.Spec.Namespace,
-		Since: r.FailingSince, OverdueAt: r.FailingSince.Add(model.ReceiverFailingFor),
+		Since: r.FailingSince, OverdueAt: failureOverdueAt(r, h.Now),
 		Text: h.text("receiver %s (%s, %s) is failing: %s", r.Spec.Key(), r.Spec.Kind, r.Spec.Destination(), r.LastError),
-	}
-	// Time without tries, as in quiet hours, does not count. A dropped message is not tried again, so that failure lasts
-	// until another message is delivered.
-	if r.Omitted == 0 && r.RestsUntil < min(h.Now, p.OverdueAt) {
-		p.OverdueAt = p.OverdueAt.Add(model.Duration(h.Now.Sub(max(r.RestsUntil, r.FailingSince))))
 	}
 	if h.forAlerts {
 		p.Text = alertOfReceiver(r)
 	}
 	return p
+}
+
+// failureOverdueAt returns the time from which the failure of a receiver needs an alert.
+func failureOverdueAt(r *model.Receiver, now model.Time) model.Time {
+	at := r.FailingSince.Add(model.ReceiverFailingFor)
+	// Time without tries, as in quiet hours, does not count. A dropped message is not tried again, so that failure lasts
+	// until another message is delivered.
+	if r.Omitted == 0 && r.RestsUntil < min(now, at) {
+		return at.Add(model.Duration(now.Sub(max(r.RestsUntil, r.FailingSince))))
+	}
+	return at
+}
+
+// UnreportedReceiver returns a receiver whose alerts reach nobody: its failure needs an alert, and no working receiver
+// gets that alert. It returns nil if there is none. v must show all namespaces.
+//
+// If the default namespace has a receiver that subscribes to alerts, only failures in that namespace count. A team
+// then cannot make the whole cluster look dead by breaking its own receiver.
+func UnreportedReceiver(v *fsm.View, now model.Time) *model.Receiver {
+	var working, failing []*model.Receiver
+	defaultOnly := false
+	for r := range v.Receivers() {
+		// The heartbeat and Healthchecks receivers get only pings, and their services notice when those stop.
+		if r.Spec.IsHeartbeat() || !model.ReceiverKindOf(r.Spec.Kind).Takes(model.EventReceiverFailing) {
+			continue
+		}
+		subscribes := slices.ContainsFunc(r.Spec.On, model.IsProblem)
+		defaultOnly = defaultOnly || subscribes && r.Spec.Namespace == model.DefaultNamespace
+		switch {
+		case r.Failures == 0 || now < failureOverdueAt(r, now):
+			working = append(working, r)
+		case subscribes || r.Jobs > 0: // a job can add alerts to the receiver's events
+			failing = append(failing, r)
+		}
+	}
+	for _, r := range failing {
+		if defaultOnly && r.Spec.Namespace != model.DefaultNamespace {
+			continue
+		}
+		alert := &model.Condition{Event: model.EventReceiverFailing, Subject: r.Spec.Key().String(), Namespace: r.Spec.Namespace}
+		if !slices.ContainsFunc(working, func(other *model.Receiver) bool { return other.Spec.Watches(alert) }) {
+			return r
+		}
+	}
+	return nil
 }
