@@ -14,6 +14,7 @@ func exportHealth(p Page, h *health.Health) {
 	h.Limit = health.MaxListedProblems
 	answer := h.Check()
 	exportProblems(p, answer.Findings, h.Now)
+	exportWorkerProblems(p, answer.Findings, h.Nodes, h.Now)
 	levels := map[string]float64{api.HealthDegraded: 1, api.HealthDown: 2}
 	p.Gauge("rota_health_status", "The verdict of rota health: 0 ok, 1 degraded, 2 down.", levels[answer.Status])
 	problems := p.Gauges("rota_health_problems", "Problems that a check of rota health has found.", "check")
@@ -34,7 +35,7 @@ func exportProblems(p Page, findings []api.Finding, now model.Time) {
 			problem := &f.Problems[i]
 			labels := [3]string{problem.Kind, problem.Severity, problem.Namespace}
 			all[labels]++
-			if problem.NeedsAlert(now) && problem.SilencedUntil == 0 {
+			if isAlerting(problem, now) {
 				alerting[labels]++
 			}
 		}
@@ -46,6 +47,11 @@ func exportProblems(p Page, findings []api.Finding, now model.Time) {
 		current(n, labels[:]...)
 		due(alerting[labels], labels[:]...)
 	}
+}
+
+// isAlerting reports whether a problem needs an alert and is not silenced.
+func isAlerting(problem *api.Problem, now model.Time) bool {
+	return problem.NeedsAlert(now) && problem.SilencedUntil == 0
 }
 
 // exportNodes adds the status of each node. A machine that was wiped may be there twice under its name.

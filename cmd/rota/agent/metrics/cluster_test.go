@@ -63,3 +63,14 @@ func TestHealthByRole(t *testing.T) {
 	p.want(t, 2, "rota_voters_needed")
 	p.lacks(t, "rota_node_status")
 }
+
+// The leader cannot know that a follower is behind, so the follower reports that itself.
+func TestAFollowerReportsThatItIsBehind(t *testing.T) {
+	l := newLab(t)
+	n := l.node(byJob)
+	n.cfg.Role = func() Role { return Role{Voter: true, KnowsLeader: true, Behind: true} }
+	n.cfg.Health = func(context.Context) *health.Health {
+		return &health.Health{View: l.Store.Read(), Self: "n2", Leader: "n1", Behind: true}
+	}
+	n.scrape().want(t, 1, "rota_problems_alerting", `kind="node_behind"`)
+}

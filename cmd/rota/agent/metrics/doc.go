@@ -4,7 +4,7 @@
 //
 // Every node exports the metrics that [Config.Node] adds. The gauges of jobs, nodes and receivers are read from the
 // replicated state, and only the leader exports them. Health checks are exported by the leader, and by any node that
-// knows no leader.
+// knows no leader or has not caught up with it.
 //
 // The counters and histograms of jobs contain only the events that this process observed while it was the leader. A sum
 // over all nodes therefore counts each event once, replaying the log counts nothing, and deleting a job does not lower

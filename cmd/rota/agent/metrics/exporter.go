@@ -26,6 +26,8 @@ const (
 type Role struct {
 	// Leader: it serves a term. Voter: it may be elected. KnowsLeader: it knows who leads.
 	Leader, Voter, KnowsLeader bool
+	// Behind is true if the node has not caught up with the leader since it started.
+	Behind bool
 }
 
 // Config is what an Exporter reads. All fields except ScopeOf are required, and the functions may be called concurrently.
@@ -85,7 +87,7 @@ func (e *Exporter) collect(ctx context.Context, p Page) {
 	p.Gauge("rota_leader", "1 if this node leads.", Bool(role.Leader))
 	p.Gauge("rota_leader_known", "1 if this node knows who leads.", Bool(role.KnowsLeader))
 	e.cfg.Node(ctx, p)
-	if role.Leader || !role.KnowsLeader {
+	if role.Leader || !role.KnowsLeader || role.Behind {
 		h := e.cfg.Health(ctx)
 		exportHealth(p, h)
 		if role.Leader {

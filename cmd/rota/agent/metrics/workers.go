@@ -48,3 +48,35 @@ func exportWorkers(p Page, nodes []api.Node) {
 		tasks(quarantined[region], region)
 	}
 }
+
+// exportWorkerProblems names the workers that have problems, because workers serve no metrics themselves. It leaves out
+// the problems of namespaces, because every reader gets these series.
+func exportWorkerProblems(p Page, findings []api.Finding, nodes []api.Node, now model.Time) {
+	workers := map[string]bool{}
+	for i := range nodes {
+		if nodes[i].Worker {
+			workers[nodes[i].Name] = true
+		}
+	}
+	counts, named := map[[2]string]float64{}, map[string]int{}
+	for _, f := range findings {
+		for i := range f.Problems {
+			problem := &f.Problems[i]
+			if !workers[problem.Node] || problem.Namespace != "" || !isAlerting(problem, now) {
+				continue
+			}
+			labels := [2]string{problem.Node, problem.Kind}
+			if counts[labels] == 0 {
+				if named[problem.Kind] == maxNamedWorkers {
+					continue
+				}
+				named[problem.Kind]++
+			}
+			counts[labels]++
+		}
+	}
+	alerting := p.Gauges("rota_worker_problems_alerting", "Problems of a worker that need an alert and are not silenced.", "node", "kind")
+	for labels, n := range counts {
+		alerting(n, labels[:]...)
+	}
+}

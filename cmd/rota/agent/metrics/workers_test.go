@@ -40,3 +40,31 @@ func TestWorkersAreSummarized(t *testing.T) {
 		t.Errorf("%d series name a worker, want %d", series, maxNamedWorkers)
 	}
 }
+
+func TestProblemsOfWorkersNameTheirNodes(t *testing.T) {
+	const fullDisks = 3 * maxNamedWorkers
+	node := func(name string, worker bool, load model.NodeLoad) api.Node {
+		return api.Node{Node: model.Node{Name: name, Worker: worker, Status: model.NodeReady}, Measured: &load}
+	}
+	nodes := []api.Node{
+		node("server", false, model.NodeLoad{DiskNearlyFull: true}), node("healthy", true, model.NodeLoad{}),
+		node("late", true, model.NodeLoad{ClockOffset: -model.Day}),
+	}
+	for i := range fullDisks {
+		nodes = append(nodes, node(fmt.Sprint("w", i), true, model.NodeLoad{DiskNearlyFull: true}))
+	}
+	l := newLab(t)
+	n := l.node(byJob)
+	n.cfg.Health = func(context.Context) *health.Health {
+		return &health.Health{View: l.Store.Read(), Now: l.now, Nodes: nodes}
+	}
+	n.leading.Store(true)
+	p := n.scrape()
+	const name = "rota_worker_problems_alerting"
+	p.want(t, 1, name, `node="late"`, `kind="clock_off"`)
+	p.want(t, 1, name, `node="w0"`, `kind="disk_full"`)
+	p.want(t, maxNamedWorkers, name, `kind="disk_full"`)
+	p.want(t, fullDisks+1, "rota_problems_alerting", `kind="disk_full"`)
+	p.lacks(t, name, `node="server"`)
+	p.lacks(t, name, `node="healthy"`)
+}
