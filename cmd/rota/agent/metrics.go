@@ -28,7 +28,7 @@ func (m *nodeMetrics) role() metrics.Role {
 		return metrics.Role{Leader: true, Voter: true, KnowsLeader: true}
 	}
 	_, known := m.Leader()
-	return metrics.Role{Voter: m.Voters()[m.self.ID], KnowsLeader: known}
+	return metrics.Role{Voter: m.Voters()[m.self.ID], KnowsLeader: known, Behind: !m.hasReplayed()}
 }
 
 func (m *nodeMetrics) expose(ctx context.Context, p metrics.Page) {
