@@ -32,22 +32,33 @@ groups:
           summary: "Node {{ $labels.node }} cannot start work."
           runbook: "rota nodes NAME shows the reason. Fix the machine, and the node returns to service by itself."
 
+      # Workers serve no metrics, so the leader reports their clocks and disks under the label node.
       - alert: RotaClockOff
-        expr: abs(rota_clock_offset_seconds) > 0.5
+        expr: |
+          abs(rota_clock_offset_seconds) > 0.5
+            or
+          max by (job, node) (rota_worker_problems_alerting{kind="clock_off"}) > 0
         for: 5m
+        keep_firing_for: 1m
         labels:
           severity: warning
         annotations:
-          summary: "The clock of {{ $labels.instance }} is {{ $value | humanizeDuration }} from cluster time."
+          summary: >-
+            The clock of {{ or $labels.node $labels.instance }} is
+            {{ if $labels.node }}out of sync{{ else }}{{ $value | humanizeDuration }} from cluster time{{ end }}.
           runbook: "Run rota clock. If one clock is wrong, fix its time synchronization. If all differ, run rota clock set."
 
       - alert: RotaDiskNearlyFull
-        expr: rota_disk_used_ratio > 0.85 or rota_disk_inodes_used_ratio > 0.85 or rota_output_cut == 1
+        expr: |
+          rota_disk_used_ratio > 0.85 or rota_disk_inodes_used_ratio > 0.85 or rota_output_cut == 1
+            or
+          max by (job, node) (rota_worker_problems_alerting{kind="disk_full"}) > 0
         for: 5m
+        keep_firing_for: 1m
         labels:
           severity: warning
         annotations:
-          summary: "The disk of {{ $labels.instance }} is nearly full. The node stops when it is full."
+          summary: "The disk of {{ or $labels.node $labels.instance }} is nearly full. The node stops when it is full."
           runbook: "Run df and df -i on its data directory and on the subdirectory output. Free some space, or lower output_max_size."
 
       - alert: RotaBackupTooOld
@@ -73,19 +84,36 @@ groups:
           summary: "Notifications do not reach {{ or $labels.receiver \"the target of a notify block\" }}."
           runbook: "Run rota health for the error, and fix the service or its address. Pending notifications are then sent."
 
-      # The kinds that other rules fully cover are left out.
+      # Every kind of problem fires this rule, except while a more specific alert is pending or firing. Two kinds concern
+      # the server that reports them, so they keep the label instance.
       - alert: RotaProblem
         expr: |
-          max by (job, namespace, kind) (rota_problems_alerting{
-            kind!~"no_leader|node_lost|voter_lost|node_faulty|clock_off|disk_full|receiver_failing|notify_failing|job_missed|run_slow"
-          }) > 0
+          (
+            max by (job, namespace, kind) (rota_problems_alerting{kind!~"no_leader|node_behind"})
+              or
+            max by (job, instance, kind) (rota_problems_alerting{kind=~"no_leader|node_behind"})
+          ) > 0
+          unless on (job, kind) (
+            rota_problems_alerting{kind=~"no_leader|node_behind|node_lost|voter_lost"} and on (job) ALERTS{alertname="RotaNodeLost"}
+            or rota_problems_alerting{kind="node_faulty"} and on (job) ALERTS{alertname="RotaNodeFaulty"}
+            or rota_problems_alerting{kind="clock_off"} and on (job) ALERTS{alertname="RotaClockOff"}
+            or rota_problems_alerting{kind="disk_full"} and on (job) ALERTS{alertname="RotaDiskNearlyFull"}
+            or rota_problems_alerting{kind="backup"} and on (job) ALERTS{alertname="RotaBackupTooOld"}
+            or rota_problems_alerting{kind=~"receiver_failing|notify_failing"} and on (job) ALERTS{alertname="RotaReceiverFailing"}
+            or rota_problems_alerting{kind="job_failing"} and on (job) ALERTS{alertname=~"RotaJobFailing|RotaJobNoSuccess"}
+            or rota_problems_alerting{kind="job_missed"} and on (job) ALERTS{alertname="RotaJobMissed"}
+            or rota_problems_alerting{kind="run_slow"} and on (job) ALERTS{alertname="RotaJobSlow"}
+            # Without a leader, the specific alerts lose their series, and this rule must not take their place.
+            or rota_problems_alerting{kind=~"no_leader|receiver_failing|notify_failing|job_failing|job_missed|run_slow"}
+              and on (job) ALERTS{alertname="RotaNoLeader"}
+          )
         for: 2m
         keep_firing_for: 1m
         labels:
           severity: warning
         annotations:
-          summary: "rota has found a problem of the kind {{ $labels.kind }} in {{ or $labels.namespace \"the cluster\" }}."
-          runbook: "Run rota health for its subject, its cause and a fix."
+          summary: "rota has found a problem of the kind {{ $labels.kind }} in {{ or $labels.namespace $labels.instance \"the cluster\" }}."
+          runbook: "Run rota health for its subject, its cause and a fix. If the alert names a server, pass its address with --addr."
 
   # With many jobs, a series covers a group of jobs and has no label rota_job.
   - name: rota-jobs
@@ -98,6 +126,23 @@ groups:
         annotations:
           summary: "{{ or $labels.rota_job \"A job\" }} in {{ $labels.namespace }} has had no success for two periods."
           runbook: "Run rota why JOB and rota logs JOB. For a group, rota health and rota top name the jobs."
+
+      # This also covers a job that has recent successes, or no schedule. RotaJobNoSuccess takes over from it. The last
+      # part leaves out a namespace whose failing jobs are all silenced.
+      - alert: RotaJobFailing
+        expr: |
+          max by (job, namespace, group, rota_job) (rota_job_failing) > 0
+            unless on (job, namespace, group, rota_job)
+          ALERTS{alertname="RotaJobNoSuccess"}
+            unless on (job, namespace)
+          max by (job, namespace) (rota_problems_alerting{kind="job_failing"}) == 0
+        for: 2m
+        keep_firing_for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ or $labels.rota_job \"A job\" }} in {{ $labels.namespace }} is failing."
+          runbook: "Run rota why JOB and rota logs JOB. For a group, rota health names the jobs."
 
       # The counter also catches a miss that a later start cleared between two scrapes.
       - alert: RotaJobMissed

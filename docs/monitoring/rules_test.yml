@@ -81,7 +81,7 @@ tests:
       - { series: 'rota_clock_offset_seconds{job="rota", instance="b"}', values: 0.5x10 }
     promql_expr_test:
       - { eval_time: 5m45s, expr: *ever }
-      - { eval_time: 8m, expr: *firing }
+      - { eval_time: 9m, expr: *firing }
     alert_rule_test:
       - eval_time: 6m
         alertname: RotaClockOff
@@ -89,7 +89,7 @@ tests:
           - exp_labels: { job: rota, instance: a, severity: warning }
             exp_annotations:
               summary: The clock of a is 2s from cluster time.
-              runbook: "Run rota clock. If one clock is wrong, fix its time synchronization. If all differ, run rota clock set."
+              runbook: &clock "Run rota clock. If one clock is wrong, fix its time synchronization. If all differ, run rota clock set."
 
   - name: disk, by bytes, by inodes, and of the output
     interval: 1m
@@ -100,7 +100,37 @@ tests:
     promql_expr_test:
       - { eval_time: 5m45s, expr: *ever }
       - { eval_time: 6m, expr: *names, exp_samples: [{ labels: '{alertname="RotaDiskNearlyFull"}', value: 3 }] }
-      - { eval_time: 8m, expr: *firing }
+      - { eval_time: 9m, expr: *firing }
+
+  - name: the disk and the clock of workers, through a change of the leader
+    interval: 1m
+    input_series:
+      - { series: 'rota_worker_problems_alerting{job="rota", instance="a", node="w1", kind="disk_full"}', values: _ 1x5 stale }
+      - { series: 'rota_worker_problems_alerting{job="rota", instance="b", node="w1", kind="disk_full"}', values: _x7 1 1 stale }
+      - { series: 'rota_worker_problems_alerting{job="rota", instance="a", node="w2", kind="clock_off"}', values: _ 1x7 stale }
+      - { series: 'rota_problems_alerting{job="rota", instance="a", kind="disk_full"}', values: _ 1x7 stale }
+      - { series: 'rota_problems_alerting{job="rota", instance="a", kind="clock_off"}', values: _ 1x7 stale }
+    promql_expr_test:
+      - { eval_time: 5m45s, expr: *ever }
+      - eval_time: 8m
+        expr: *names
+        exp_samples: [{ labels: '{alertname="RotaDiskNearlyFull"}', value: 1 }, { labels: '{alertname="RotaClockOff"}', value: 1 }]
+      - { eval_time: 10m, expr: *firing }
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: RotaDiskNearlyFull
+        exp_alerts:
+          - exp_labels: { job: rota, node: w1, severity: warning }
+            exp_annotations:
+              summary: The disk of w1 is nearly full. The node stops when it is full.
+              runbook: "Run df and df -i on its data directory and on the subdirectory output. Free some space, or lower output_max_size."
+      - eval_time: 6m
+        alertname: RotaClockOff
+        exp_alerts:
+          - exp_labels: { job: rota, node: w2, severity: warning }
+            exp_annotations:
+              summary: The clock of w2 is out of sync.
+              runbook: *clock
 
   - name: backup, every ten minutes and last at the first
     interval: 1m
@@ -166,6 +196,38 @@ tests:
               summary: A job in web has had no success for two periods.
               runbook: *success
 
+  - name: failing despite recent successes, but not briefly, nor while silenced
+    interval: 1m
+    input_series:
+      - { series: 'rota_job_failing{job="rota", instance="a", namespace="web", rota_job="backup"}', values: 0 1x5 0x3 }
+      - { series: 'rota_job_success_overdue_seconds{job="rota", instance="a", namespace="web", rota_job="backup"}', values: 0x10 }
+      - { series: 'rota_job_failing{job="rota", instance="a", namespace="web", rota_job="flaky"}', values: 0 1 0x8 }
+      - { series: 'rota_problems_alerting{job="rota", instance="a", namespace="web", kind="job_failing"}', values: _ 2 1x4 stale }
+      - { series: 'rota_job_failing{job="rota", instance="a", namespace="lab", rota_job="known"}', values: 1x10 }
+      - { series: 'rota_problems_alerting{job="rota", instance="a", namespace="lab", kind="job_failing"}', values: 0x10 }
+    promql_expr_test:
+      - { eval_time: 2m45s, expr: *ever }
+      - { eval_time: 6m, expr: *names, exp_samples: &failing [{ labels: '{alertname="RotaJobFailing"}', value: 1 }] }
+      - { eval_time: 9m, expr: *firing }
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: RotaJobFailing
+        exp_alerts:
+          - exp_labels: { job: rota, namespace: web, rota_job: backup, severity: warning }
+            exp_annotations:
+              summary: backup in web is failing.
+              runbook: Run rota why JOB and rota logs JOB. For a group, rota health names the jobs.
+
+  - name: failing, until it has had no success for two periods
+    interval: 1m
+    input_series:
+      - { series: 'rota_job_failing{job="rota", instance="a", namespace="web", rota_job="report"}', values: 1x10 }
+      - { series: 'rota_job_success_overdue_seconds{job="rota", instance="a", namespace="web", rota_job="report"}', values: 0+60x10 }
+      - { series: 'rota_problems_alerting{job="rota", instance="a", namespace="web", kind="job_failing"}', values: 1x10 }
+    promql_expr_test:
+      - { eval_time: 5m, expr: *names, exp_samples: *failing }
+      - { eval_time: 10m, expr: *names, exp_samples: [{ labels: '{alertname="RotaJobNoSuccess"}', value: 1 }] }
+
   - name: missed, until the job starts again
     interval: 1m
     input_series:
@@ -197,15 +259,31 @@ tests:
       - { eval_time: 2m, expr: *names, exp_samples: [{ labels: '{alertname="RotaJobSlow"}', value: 2 }] }
       - { eval_time: 5m, expr: *firing }
 
-  - name: a problem across a change of leader, but none that is intended or has its own rule
+  - name: a problem across a change of leader, but none that is intended
     interval: 1m
     input_series:
       - { series: 'rota_problems_alerting{job="rota", instance="a", namespace="web", kind="no_secret"}', values: 0 1x3 stale }
       - { series: 'rota_problems_alerting{job="rota", instance="b", namespace="web", kind="no_secret"}', values: _x5 1 1 0x3 }
       - { series: 'rota_problems_alerting{job="rota", instance="a", namespace="web", kind="approval"}', values: 0x10 }
-      - { series: 'rota_problems_alerting{job="rota", instance="a", kind="node_lost"}', values: 1x10 }
     promql_expr_test:
       - { eval_time: 2m45s, expr: *ever }
       - { eval_time: 3m, expr: *names, exp_samples: &problem [{ labels: '{alertname="RotaProblem"}', value: 1 }] }
       - { eval_time: 6m, expr: *names, exp_samples: *problem }
       - { eval_time: 9m, expr: *firing }
+
+  - name: a server that stays behind after its start
+    interval: 1m
+    input_series:
+      - { series: 'rota_problems_alerting{job="rota", instance="b", kind="node_behind"}', values: _ 1x4 stale }
+      - { series: 'rota_problems_alerting{job="rota", instance="c", kind="node_behind"}', values: _ 1 stale }
+    promql_expr_test:
+      - { eval_time: 2m45s, expr: *ever }
+      - { eval_time: 8m, expr: *firing }
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: RotaProblem
+        exp_alerts:
+          - exp_labels: { job: rota, instance: b, kind: node_behind, severity: warning }
+            exp_annotations:
+              summary: rota has found a problem of the kind node_behind in b.
+              runbook: Run rota health for its subject, its cause and a fix. If the alert names a server, pass its address with --addr.

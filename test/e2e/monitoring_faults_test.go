@@ -159,7 +159,8 @@ func (w *watched) breakWork() {
 		w.receiverDown.Store(true)
 		runJob(t, w.Client(0), "announce")
 	})
-	w.caused = append(w.caused, `alertname="RotaProblem", kind="job_failing"`)
+	w.awaitFiring(w.fault(`alertname="RotaJobFailing"`, func() { runJob(t, w.Client(0), "manual") }) + `, rota_job="manual"`)
+	outputOf(t, w.Cluster, "pause", "manual")
 	w.fault(`alertname="RotaJobNoSuccess", rota_job="report"`, func() { w.write(filepath.Join(w.dir, "broken"), 0) })
 	w.fault(`alertname="RotaClockOff"`, func() {
 		outputOf(t, w.Cluster, "clock", "set", "--yes", time.Now().Add(6*time.Second).UTC().Format(time.RFC3339))
