@@ -73,10 +73,24 @@ type PeerBackups struct {
 func (h *Health) Check() api.ClusterHealth {
 	result := api.ClusterHealth{Status: api.HealthOK, Node: h.Self, Leader: h.Leader, Quorum: h.quorum()}
 	for _, c := range h.checks() {
-		result.Findings = append(result.Findings, h.run(c))
+		f := h.run(c)
+		if h.Leader == "" && c.name != api.CheckLeader {
+			h.markOutdated(&f)
+		}
+		result.Findings = append(result.Findings, f)
 	}
 	h.summarise(&result)
 	return result
+}
+
+// markOutdated qualifies a finding of a node that has no leader. Its state ends at its last contact with one, so it cannot
+// tell that nothing is wrong: scheduled times are being missed, or other servers have continued without it.
+func (h *Health) markOutdated(f *api.Finding) {
+	if f.Status == api.HealthOK {
+		f.Status, f.Text = api.HealthInfo, h.text("unknown while this node has no leader")
+		return
+	}
+	f.Text += h.text(" (according to the last state that this node received from a leader)")
 }
 
 // ProblemsOf returns the problems that affect a job, the most severe first.

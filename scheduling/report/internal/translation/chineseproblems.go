@@ -80,6 +80,10 @@ var chineseProblems = Locale{
 	"task %s of job %s has been running since %s, and the job does not repeat until it ends": "作业 %[2]s 的任务 %[1]s 自 %[3]s 起一直在运行，在它结束之前作业不会重复运行",
 	"task %s of job %s has been running since %s, although the job usually takes %s":         "作业 %[2]s 的任务 %[1]s 自 %[3]s 起一直在运行，而该作业通常只需 %[4]s",
 
+	// Findings without a leader.
+	"unknown while this node has no leader":                                "本节点没有主节点期间无法得知",
+	" (according to the last state that this node received from a leader)": "（依据本节点最后从主节点收到的状态）",
+
 	// Explanations.
 	"Trigger %s cannot start runs from unreachable nodes: %s": "触发器 %s 无法从失联的节点启动运行：%s",
 	"Note: %s":      "提示：%s",
