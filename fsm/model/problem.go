@@ -27,6 +27,8 @@ const (
 	ProblemNodeBehind          = "node_behind"
 	ProblemNameConflict        = "name_conflict"
 	ProblemNodeAwaited         = "node_awaited"
+	ProblemNodeOutOfService    = "node_out_of_service"
+	ProblemNodeFailing         = "node_failing"
 	ProblemNoReadyNode         = "no_ready_node"
 	ProblemVoterLost           = "voter_lost"
 	ProblemVoterOff            = "voter_off"
@@ -49,6 +51,7 @@ const (
 	ProblemRunWaiting          = "run_waiting"
 	ProblemRunBlocked          = "run_blocked"
 	ProblemRunSlow             = "run_slow"
+	ProblemShardFailed         = "shard_failed"
 	ProblemLongTask            = "long_task"
 	ProblemApproval            = "approval"
 	ProblemPoll                = "poll"
@@ -86,7 +89,7 @@ var problemKinds = func() map[string]problemKind {
 	covered, lasted, transient := problemKind{covered: true}, problemKind{delay: 10e9}, problemKind{delay: 300e9}
 	return map[string]problemKind{
 		ProblemNodeBehind: covered, ProblemVoterLost: covered, ProblemJobFailing: covered, ProblemJobMissed: covered,
-		ProblemRunWaiting: covered, ProblemRunSlow: covered,
+		ProblemRunWaiting: covered, ProblemRunSlow: covered, ProblemShardFailed: covered,
 		ProblemElections: lasted, ProblemCrashLoop: lasted, ProblemRunBlocked: lasted,
 		ProblemOutputCopies: transient, ProblemSlowDisk: transient, ProblemNoExecutor: transient,
 		ProblemNameConflict: {}, ProblemNodeAwaited: {}, ProblemNoReadyNode: {}, ProblemVoterOff: {}, ProblemStateDiffers: {},
@@ -95,7 +98,7 @@ var problemKinds = func() map[string]problemKind {
 		ProblemAwaitedRun: {}, ProblemBackfillBlocked: {}, ProblemNotifyFailing: {}, ProblemHeartbeatWithheld: {},
 		ProblemCalendarEnds: {}, ProblemNoApp: {}, ProblemNoSecret: {}, ProblemNoNode: {}, ProblemPoolTooSmall: {},
 		ProblemQuotaTooSmall: {}, ProblemBrokenLink: {}, ProblemUpstreamIdle: {}, ProblemUpstreamUnscheduled: {},
-		ProblemUnscheduledWait: {}, ProblemNeverDue: {},
+		ProblemUnscheduledWait: {}, ProblemNeverDue: {}, ProblemNodeOutOfService: {}, ProblemNodeFailing: {},
 	}
 }()
 

@@ -183,6 +183,7 @@ var allowed = map[string][]string{
 	"scheduling/report/internal/scan":        {"transport/api", "fsm", "fsm/model"},
 	"scheduling/report/internal/translation": {"transport/api/glossary", "fsm/model"},
 	"scheduling/report/internal/undone":      {"fsm", "fsm/model"},
+	"scheduling/report/internal/suspects":    {"fsm", "fsm/catalog", "fsm/model"},
 	"scheduling/report/internal/waits":       {"fsm", "fsm/model"},
 	"scheduling/report/internal/needs":       {"scheduling/cronspec", "scheduling/forecast", "fsm", "fsm/catalog", "fsm/model", "scheduling/match", "scheduling/placement", "scheduling/trigger"},
 
