@@ -57,15 +57,7 @@ func (e *explanation) explainRun(r *model.Run) {
 		}
 	case r.State == model.RunRunning:
 		e.verdict(state, "has been running for %s: %s", translation.Lasted(r.StartedAt, e.Now), name)
-		if r.Cleanup == model.CleanupRunning && !r.Cancelling {
-			e.line("It was stopped (%s%s), and is running its cleanup tasks", r.Reason, e.by(r.CancelledBy))
-			e.suggest("To stop the cleanup: rota cancel --force %s", r.ID)
-		}
-		e.causeLine(e.text("Blocked"), e.heldUp(r))
-		e.waits(r)
-		e.shardBudget(r)
-		e.running(r)
-		e.heldTasks(r)
+		e.progressOfRun(r)
 	case r.StartedAt == 0:
 		e.verdict(state, "%s before any start was reported: %s", e.pastOf(state), name)
 		e.failure(r)
@@ -77,6 +69,7 @@ func (e *explanation) explainRun(r *model.Run) {
 	if r.LateResult != nil {
 		e.line("Late result: %s", r.LateResult.Text)
 	}
+	e.omittedNodes(r)
 	e.skippedTasks(r)
 	e.markedTasks(r)
 	e.causeLine(e.text("Slow"), e.slow(r))
@@ -85,6 +78,20 @@ func (e *explanation) explainRun(r *model.Run) {
 	if r.StartedAt != 0 && r.StartedAt < r.EndedBefore && r.Retries > 0 {
 		e.detail("The run was retried, and its duration is measured from its first start.")
 	}
+}
+
+// progressOfRun describes the work of a running run, and what holds it up.
+func (e *explanation) progressOfRun(r *model.Run) {
+	if r.Cleanup == model.CleanupRunning && !r.Cancelling {
+		e.line("It was stopped (%s%s), and is running its cleanup tasks", r.Reason, e.by(r.CancelledBy))
+		e.suggest("To stop the cleanup: rota cancel --force %s", r.ID)
+	}
+	e.causeLine(e.text("Blocked"), e.heldUp(r))
+	e.failedShard(r)
+	e.waits(r)
+	e.shardBudget(r)
+	e.running(r)
+	e.heldTasks(r)
 }
 
 func (e *explanation) pastOf(state string) string {
@@ -254,6 +261,7 @@ func (e *explanation) failure(r *model.Run) {
 
 // failedRun adds the history and the next step for a failed run. s is the shard that caused the failure, or nil.
 func (e *explanation) failedRun(r *model.Run, s *model.Shard, successor string) {
+	e.failingNode(r)
 	stats, v := e.job.Stats, e.Version(r.JobKey(), r.Version)
 	if stats != nil && v != nil && stats.LastSuccessAt != 0 && stats.LastSuccessAt < v.CreatedAt {
 		e.causeLine(e.text("Changed"), e.applied(v, e.text(", after the last success")))

@@ -41,6 +41,30 @@ func (e *explanation) running(r *model.Run) {
 	}
 }
 
+// failedShard describes the first failure in a run that is still running.
+func (e *explanation) failedShard(r *model.Run) {
+	s, task, _ := scan.FailedShard(e.View, r)
+	if s == nil {
+		return
+	}
+	a := s.LastAttempt()
+	name, reason := e.shardName(s), s.Reason
+	if a.Node != "" {
+		name = e.text("%s on %s", name, e.NodeName(a.Node))
+	}
+	if reason == "" || reason == a.WhyEnded() {
+		reason = e.whyEnded(a)
+	}
+	e.line("The run continues, but %s has failed: %s", name, reason)
+	if task.Failed > 1 {
+		e.line("%d of the task's %d shards have failed", task.Failed, task.Shards)
+	}
+	e.lastOutput(a)
+	if task.State == model.TaskRunning {
+		e.suggest("To retry the failed shards now: rota retry %s --task %s", r.ID, s.Task)
+	}
+}
+
 // observedShards chooses the running processes that are most likely to be stuck: first those that have reached their
 // idle_timeout, then the oldest. It also returns the tasks that start processes, and the number of running processes.
 func (e *explanation) observedShards(r *model.Run, spec *model.JobSpec) (shards []*model.Shard, tasks map[string]*model.Task, total int) {

@@ -37,8 +37,33 @@ func (w wording) ofNodes(nodes []api.Node, problem func(*api.Node) string) api.F
 	return w.finding(found, len(found))
 }
 
-// checkNodes leaves out nodes that were taken out of use: they may be switched off.
+// checkNodes reports the nodes that are lost, that fail every job, or that stay out of service.
 func (h *Health) checkNodes() api.Finding {
+	f := h.checkContact()
+	if f.Count > 0 && f.Problems[0].Kind == model.ProblemNoReadyNode { // it covers the nodes that are out of service
+		return f
+	}
+	use := h.atMostEvery(often, model.ProblemNodeOutOfService, func() api.Finding {
+		c := h.collector()
+		h.addFailingNodes(c)
+		h.addNodesOutOfService(c, f.Problems)
+		return c.finding("")
+	})
+	switch {
+	case len(use.Problems) == 0:
+		return f
+	case f.Count == 0 && use.Count == 0: // information adds to the totals instead of replacing them
+		use.Text = f.Text + h.text("; ") + use.Text
+		return use
+	}
+	w := wording{many: h.format("%d nodes are unhealthy; %s")}
+	merged := w.finding(slices.Concat(f.Problems, use.Problems), f.Count+use.Count)
+	merged.Omitted = use.Omitted
+	return merged
+}
+
+// checkContact leaves out nodes that were taken out of use: they may be switched off.
+func (h *Health) checkContact() api.Finding {
 	var all, workers api.NodeTotals
 	unused, runsJobs, lastChange := "", false, model.Time(0)
 	for i := range h.Nodes {

@@ -98,12 +98,17 @@ func (c *clinic) pause(job string, paused bool) {
 
 // start starts the first attempt of a shard, and returns the function that ends it.
 func (c *clinic) start(run, task string, shard int) (end func(outcome, output string)) {
+	return c.startOn("n1", run, task, shard)
+}
+
+// startOn is like start, on the given node.
+func (c *clinic) startOn(node, run, task string, shard int) (end func(outcome, output string)) {
 	ref := model.AttemptRef{RunID: run, Task: task, Shard: shard}
-	c.Do(model.OpArmShards, fsm.ArmShards{At: c.now, Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
+	c.Do(model.OpArmShards, fsm.ArmShards{At: c.now, Placements: []fsm.Placement{{AttemptRef: ref, Node: node, Incarnation: 1}}})
 	ref.Attempt = 1
 	report := fsm.Report{AttemptRef: ref, Kind: fsm.ReportStarted, StartedAt: c.now}
 	send := func() {
-		c.Do(model.OpReportAttempts, fsm.ReportAttempts{At: c.now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{report}})
+		c.Do(model.OpReportAttempts, fsm.ReportAttempts{At: c.now, Node: node, Incarnation: 1, Reports: []fsm.Report{report}})
 	}
 	send()
 	return func(outcome, output string) {
@@ -172,6 +177,7 @@ func TestNodesPoolsAndQuotasAreCheckedInAdvance(t *testing.T) {
 	c.Do(model.OpPutQuota, fsm.PutQuota{At: c.now, Namespace: "default", Limits: model.QuotaLimits{MaxWeight: new(19)}})
 	c.want(0, "warning no_node weight = 20", "warning quota_too_small default")
 	c.pause("big", true)
+	c.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: c.now, ID: "n2", Status: model.NodeStandby})
 	c.want(6*model.Day, "info job_paused big")
 	c.want(model.Day, "warning job_paused big")
 	c.job("big", func(s *model.JobSpec, _ *model.Task) { s.Paused = true })

@@ -15,6 +15,8 @@ import (
 const (
 	// maxWaitsSeen bounds the waiting shards that are examined.
 	maxWaitsSeen = 50_000
+	// maxTasksSeen bounds the tasks and shards of running runs that are searched for failures.
+	maxTasksSeen = 20_000
 	// A task takes unusually long after unusualFactor times the usual duration of its job's runs, but not before
 	// minUnusual. The usual duration is known after minSuccesses successes.
 	unusualFactor = 10
@@ -22,7 +24,8 @@ const (
 	minSuccesses  = 3
 )
 
-// checkRuns reports the tasks that wait for an approval, a poll or another job's run, and the runs that take too long.
+// checkRuns reports the tasks that wait for an approval, a poll or another job's run, and the runs that take too long
+// or have a failed shard.
 func (h *Health) checkRuns() api.Finding {
 	c, chosen, seen := h.collector(), scan.JobChooser(h.View, h.Jobs), 0
 	tasks, runs := map[[2]string]bool{}, map[string]bool{}
@@ -42,7 +45,11 @@ func (h *Health) checkRuns() api.Finding {
 	for s := range h.View.Held() {
 		examine(s)
 	}
+	tasksSeen := 0
 	for entry := range h.View.Catalog().Runs(catalog.RunQuery{Jobs: h.Jobs, States: []model.RunState{model.RunRunning}}) {
+		if tasksSeen < maxTasksSeen {
+			tasksSeen += h.addFailedShard(c, entry.Row)
+		}
 		if r := entry.Row; r.Slow && !runs[r.ID] {
 			c.add(model.SeverityWarning, func() api.Problem {
 				p := h.problemOfRun(model.ProblemRunSlow, r, r.StartedAt)
@@ -52,6 +59,28 @@ func (h *Health) checkRuns() api.Finding {
 		}
 	}
 	return c.finding(h.text("no run is slow, or waits for an approval, a poll or another job"))
+}
+
+// addFailedShard adds a running run that has a failed shard, and returns the number of rows that it has read.
+func (h *Health) addFailedShard(c *collector, r *model.Run) int {
+	s, task, visited := scan.FailedShard(h.View, r)
+	if s == nil {
+		return visited
+	}
+	c.add(model.SeverityWarning, func() api.Problem {
+		a := s.LastAttempt()
+		p := h.problemOfRun(model.ProblemShardFailed, r, a.EndedAt)
+		p.Text = h.text("task %s of job %s has failed, and the rest of the run continues", s.Task, r.JobKey())
+		if task.Shards > 1 {
+			p.Text = h.text("%d of %d shards of task %s of job %s have failed, and the rest of the run continues", task.Failed, task.Shards, s.Task, r.JobKey())
+		}
+		if node := h.View.NodeName(cmp.Or(a.Node, s.NodeID)); node != "" {
+			p.Text += h.text("; a failure occurred on node %s", node)
+		}
+		p.Fix = h.text(`see "rota why %s"`, r.ID)
+		return p
+	})
+	return visited
 }
 
 func (h *Health) problemOfRun(kind string, r *model.Run, since model.Time) api.Problem {

@@ -73,13 +73,7 @@ func (s *surveyor) checkWatchers() {
 // findNode reports whether a suitable node is in use. If none is, it returns a suitable node on standby, or else the
 // suitable node that was in use last.
 func (s *surveyor) findNode(constraints []model.Constraint, suits func(*model.Node) bool) (outOfUse *model.Node, ok bool) {
-	candidates := s.nodes
-	for i := range constraints {
-		if nodes := s.nodesWith(&constraints[i]); len(nodes) < len(candidates) {
-			candidates = nodes
-		}
-	}
-	for _, n := range candidates {
+	for _, n := range s.narrow(s.nodes, constraints) {
 		switch {
 		case n.Status == model.NodeLeft || !suits(n):
 		case n.Status == model.NodeReady:
@@ -90,6 +84,16 @@ func (s *surveyor) findNode(constraints []model.Constraint, suits func(*model.No
 		}
 	}
 	return outOfUse, len(s.nodes) == 0 // a new cluster has yet to register its nodes
+}
+
+// narrow returns the shortest list among the candidates and the nodes of each constraint.
+func (s *surveyor) narrow(candidates []*model.Node, constraints []model.Constraint) []*model.Node {
+	for i := range constraints {
+		if nodes := s.nodesWith(&constraints[i]); len(nodes) < len(candidates) {
+			candidates = nodes
+		}
+	}
+	return candidates
 }
 
 // nodesWith returns at least the nodes that meet a constraint. Without it, jobs that are pinned to thousands of different

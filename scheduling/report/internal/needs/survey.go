@@ -2,7 +2,7 @@
 //
 // A survey visits every job, but does not depend on runs. A [Cache] therefore repeats it only after a job, a node, a
 // secret or a limit has changed, and once an hour. Jobs with equal requirements are checked once, and only the specs of
-// jobs that refer to other jobs are decoded.
+// jobs that refer to other jobs are decoded, and those of jobs with per_node tasks while a node is out of service.
 package needs
 
 import (
@@ -27,6 +27,9 @@ type Survey struct {
 	Paused []*model.Job
 	// Endings lists the active jobs whose schedules all have an end.
 	Endings []*Ending
+	// KeptOff holds, by node ID, the active jobs that would have a shard on a node if it were in service. It covers the nodes
+	// for which [AwaitsReturn] is true.
+	KeptOff map[string][]*PerNodeJobs
 }
 
 // Unmet is one thing that some jobs of a namespace need and do not get.
@@ -104,6 +107,7 @@ func newSurvey(v *fsm.View, now model.Time, p *predictions) *Survey {
 		byAttribute: map[string]map[string][]*model.Node{}, byConstraint: map[string][]*model.Node{},
 	}
 	byNeeds, byUses := map[class[model.Needs]][]string{}, map[class[model.Uses]][]string{}
+	var perNode []*model.JobVersion
 	for j := range v.Catalog().Jobs(model.Selector{}, model.JobKey{}) {
 		if j.Row == nil || j.Row.Deleting {
 			continue
@@ -130,6 +134,9 @@ func newSurvey(v *fsm.View, now model.Time, p *predictions) *Survey {
 		if outline.UsesJobs {
 			s.checkLinks(j.Version)
 		}
+		if outline.PerNode {
+			perNode = append(perNode, j.Version)
+		}
 	}
 	for c, jobs := range byNeeds {
 		s.checkPlacement(c.namespace, c.part.Decode(), jobs)
@@ -138,6 +145,7 @@ func newSurvey(v *fsm.View, now model.Time, p *predictions) *Survey {
 		s.checkUses(c.namespace, c.part.Decode(), jobs)
 	}
 	s.checkWatchers()
+	s.checkPerNodeJobs(perNode)
 	s.sort()
 	return s.Survey
 }

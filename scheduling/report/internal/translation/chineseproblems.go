@@ -80,9 +80,39 @@ var chineseProblems = Locale{
 	"task %s of job %s has been running since %s, and the job does not repeat until it ends": "作业 %[2]s 的任务 %[1]s 自 %[3]s 起一直在运行，在它结束之前作业不会重复运行",
 	"task %s of job %s has been running since %s, although the job usually takes %s":         "作业 %[2]s 的任务 %[1]s 自 %[3]s 起一直在运行，而该作业通常只需 %[4]s",
 
+	"task %s of job %s has failed, and the rest of the run continues":                     "作业 %[2]s 的任务 %[1]s 已失败，该运行的其余部分仍在继续",
+	"%d of %d shards of task %s of job %s have failed, and the rest of the run continues": "作业 %[4]s 的任务 %[3]s 的 %[2]d 个分片中有 %[1]d 个已失败，该运行的其余部分仍在继续",
+	"; a failure occurred on node %s":                                                     "；节点 %s 上发生了失败",
+	`see "rota why %s"`:                                                                   "请查看 rota why %s",
+
+	// Nodes that are out of service.
+	"node %s has been out of service (%s) since %s":        "节点 %s 自 %[3]s 起一直停用（%[2]s）",
+	", so per_node tasks omit it":                          "，因此 per_node 任务会略过它",
+	", so per_node tasks omit it, such as those of job %s": "，因此 per_node 任务会略过它，例如作业 %s 的任务",
+	`when the node is ready for work, run "rota node ready %s"; to keep it in reserve, run "rota node standby %[1]s"`: "节点可以工作后，请执行 rota node ready %s；如需留作备用，请执行 rota node standby %[1]s",
+
+	// Nodes on which every job fails.
+	"several jobs have failed on node %s, and nothing has succeeded there since %s, although other nodes work": "多个作业在节点 %s 上失败，且自 %s 起该节点上没有任何任务成功，而其他节点工作正常",
+	"; the jobs include %s": "；这些作业包括 %s",
+	`take the node out of service with "rota node drain %s", and check its machine, for example its mounts; "rota runs --node %[1]s" lists its runs`: "" +
+		"请执行 rota node drain %s 停用该节点，并检查其机器，例如挂载点；rota runs --node %[1]s 可列出它的运行",
+	"Node %s may be the cause: several jobs have failed there, and nothing has succeeded there since %s. To stop using it: rota node drain %[1]s": "" +
+		"原因可能在节点 %s：多个作业在该节点上失败，且自 %s 起没有任何任务成功。停用该节点：rota node drain %[1]s",
+
 	// Findings without a leader.
 	"unknown while this node has no leader":                                "本节点没有主节点期间无法得知",
 	" (according to the last state that this node received from a leader)": "（依据本节点最后从主节点收到的状态）",
+
+	// Explanations of shards.
+	"Task %s omits %s: %s":                                              "任务 %s 略过了 %s：%s",
+	"the node is out of service (%s)":                                   "该节点已停用（%s）",
+	"the node had a shard in an earlier run, but no longer matches: %s": "该节点在之前的运行中有分片，但现在不再符合要求：%s",
+	"the node was out of service or did not match when the task began":  "任务开始时该节点已停用或不符合要求",
+	"the node was unavailable":                                          "该节点当时不可用",
+	"%s on %s":                                                          "节点 %[2]s 上的%[1]s",
+	"The run continues, but %s has failed: %s":                          "运行仍在继续，但%s 已失败：%s",
+	"%d of the task's %d shards have failed":                            "该任务的 %[2]d 个分片中有 %[1]d 个已失败",
+	"To retry the failed shards now: rota retry %s --task %s":           "立即重试失败的分片：rota retry %s --task %s",
 
 	// Explanations.
 	"Trigger %s cannot start runs from unreachable nodes: %s": "触发器 %s 无法从失联的节点启动运行：%s",

@@ -32,6 +32,7 @@ const healthHelp = `List the problems of the cluster and of its jobs. The checks
 clocks, disks, backups and receivers; jobs that fail, miss their times or cannot be triggered;
 and runs that wait or run for too long. They also warn about anything that a job's next run
 would lack, such as a secret or a matching node, and about certificates and tokens that expire.
+A node is also reported if every job fails on it, or if it stays out of service.
 Jobs in all namespaces are checked unless you set --namespace.
 
 The first line is the overall status and its cause, in the format of a Nagios plugin. Checks
