@@ -109,6 +109,11 @@ type Task struct {
 	AskedAgain bool `json:"asked_again,omitempty"`
 	// Running is the number of shards that are running now.
 	Running int `json:"running"`
+	// Omitted lists the nodes that have no shard of a per_node task although one would be expected, grouped by reason. The
+	// kind is drained for nodes that are out of service, constraint for nodes that had a shard in an earlier run and no
+	// longer match, and no_node if the reason has ended since. It is derived from the current state of the nodes, and is
+	// omitted if the request has brief.
+	Omitted []model.NodeGroup `json:"omitted,omitempty"`
 	// Items lists the shards of the task. It is omitted if the request has brief.
 	Items []Shard `json:"items,omitempty"`
 }

@@ -182,6 +182,9 @@ func runOf(watch, now *fsm.View, run *model.Run, brief bool) (api.Run, uint64) {
 	}
 	if !brief {
 		explainTasks(now, &row)
+		for i := range row.Tasks {
+			row.Tasks[i].Omitted = report.OmittedNodes(now, run, &row.Tasks[i].RunTask)
+		}
 	}
 	return row, newest
 }
