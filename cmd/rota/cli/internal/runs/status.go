@@ -23,6 +23,7 @@ func statusCommand(a *app.App) *cobra.Command {
 		Short: "Show a run's tasks and attempts, and why it is waiting or failed",
 		Long: `Show the attempts of a run, with the node and the result of each. For a task that has not
 started, show what it is waiting for, such as a node, free capacity, an earlier run or a retry.
+For a task with per_node, also show the nodes that have no shard, and why.
 
 Specify a run by its ID or by at least the first six characters of the ID. Specify a job to
 show its newest run.`,
@@ -108,6 +109,7 @@ func (s *runStatus) writeHead(out *app.Output) {
 		state += ": " + render.Clean(reason)
 	}
 	line("State", state)
+	line("Failed", render.Clean(failedShardsText(s.run)))
 	line("Waits", waitsFor(s.run, s.now.Location()))
 	if r.LateResult != nil {
 		line("Note", render.Clean(r.LateResult.Text))
@@ -141,6 +143,17 @@ func (s *runStatus) writeHead(out *app.Output) {
 	if r.Archived {
 		line("Archived", "yes, so it cannot be retried")
 	}
+}
+
+// failedShardsText counts the failed shards of the tasks that are still running. It returns "" if there are none.
+func failedShardsText(run *api.Run) string {
+	var parts []string
+	for i := range run.Tasks {
+		if t := &run.Tasks[i]; t.State == model.TaskRunning && t.Failed > 0 {
+			parts = append(parts, fmt.Sprintf("%d of %d shards of task %s", t.Failed, t.Shards, t.Name))
+		}
+	}
+	return describe.Few(parts)
 }
 
 func paramsText(params map[string]string) string {
@@ -206,10 +219,7 @@ func (s *runStatus) attempts() *render.Table {
 			t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(task.State),
 				render.Text(""), render.Text(""), render.Text(""), render.Text(""), render.Text(s.taskReason(task)))
 		}
-		if nodes := leftOutWithoutRow(task); len(nodes) > 0 {
-			t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(model.ShardSkipped), render.Text(describe.Few(nodes)),
-				render.Text(""), render.Text(""), render.Text(""), render.Text("no shard: the node was unreachable, faulty or outdated when the task started"))
-		}
+		addNodesWithoutShard(t, task)
 		if isLarge(task) {
 			s.addProgress(t, task)
 			s.addMark(t, task)
@@ -226,6 +236,25 @@ func (s *runStatus) attempts() *render.Table {
 		}
 	}
 	return t
+}
+
+// addNodesWithoutShard adds a row for each reason why a per_node task has no shard on some nodes.
+func addNodesWithoutShard(t *render.Table, task *api.Task) {
+	add := func(nodes []string, count int, reason string) {
+		names := nodes[:min(len(nodes), model.MaxCauseItems)]
+		text := strings.Join(names, ", ")
+		if count > len(names) {
+			text += fmt.Sprintf(" and %d more", count-len(names))
+		}
+		t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(model.ShardSkipped), render.Text(text),
+			render.Text(""), render.Text(""), render.Text(""), render.Text("no shard: "+reason))
+	}
+	if nodes := leftOutWithoutRow(task); len(nodes) > 0 {
+		add(nodes, len(nodes), "the node was unreachable, faulty or outdated when the task started")
+	}
+	for _, group := range task.Omitted {
+		add(group.Names, group.Count, group.Reason)
+	}
 }
 
 // leftOutWithoutRow returns the nodes that a task has left out, except those whose skipped shard has its own row.
