@@ -56,6 +56,9 @@ func notifyReceivers(c *change, e *model.Event) {
 		if e.Name == model.EventSuccess && model.ReceiverKindOf(r.Spec.Kind).Latest && c.hidesProblem(r, e) {
 			continue
 		}
+		if e.Name == model.EventLost && c.getsRarerRepeats(&r.Spec) && c.knowsNodeIsLost(r, e.Node) {
+			continue // that alert has announced the loss of the node's work, whose attempts end one by one
+		}
 		stall := e.Name == model.EventSlow && e.RunID == ""
 		if e.Name == model.EventFailure || e.Name == model.EventMissed || stall || model.IsProblem(e.Name) && model.ReceiverKindOf(r.Spec.Kind).Incidents {
 			raiseAlert(c, &r.Spec, e)
@@ -65,6 +68,19 @@ func notifyReceivers(c *change, e *model.Event) {
 			holdWarning(c, r.Spec.Name, e, silence.ID)
 		}
 	}
+}
+
+// knowsNodeIsLost reports whether a receiver has been sent an alert, which is still open, about the loss of a node or of
+// its group of workers.
+func (v *View) knowsNodeIsLost(r *model.Receiver, name string) bool {
+	subjects := []string{name}
+	if node := v.NodeByName(name); node != nil && node.Worker {
+		subjects = append(subjects, model.WorkersSubject+node.Region, model.AllWorkersSubject)
+	}
+	return slices.ContainsFunc(subjects, func(subject string) bool {
+		a := v.ConditionAlert(r.Spec.Key(), &model.Condition{Event: model.EventNodeLost, Subject: subject})
+		return a != nil && !a.Unannounced
+	})
 }
 
 // hidesProblem reports whether the success of an older run would make a service that keeps only the latest state of

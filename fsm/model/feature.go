@@ -427,7 +427,8 @@ const (
 	// FeatureTroubles counts failures and missed times for each [ParamGroup], until a run of that group succeeds. Every
 	// time that causes the event missed counts, and so does the time of a hung run that is cancelled.
 	FeatureTroubles Feature = 10
-	// FeatureRarerRepeats doubles the time between the messages that a chat or a mailbox gets about one alert.
+	// FeatureRarerRepeats doubles the time between the messages that a chat or a mailbox gets about one alert, and
+	// spares them the lost attempts of a node whose loss they know of.
 	FeatureRarerRepeats Feature = 10
 	// FeatureClosedAlerts marks the end of an alert whose problem was not fixed.
 	FeatureClosedAlerts Feature = 10

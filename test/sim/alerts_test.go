@@ -3,6 +3,7 @@ package sim
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"net/http"
 	"slices"
 	"strings"
@@ -31,26 +32,33 @@ func newAlerted(t *testing.T, opts Options) *alerted {
 		{Name: "pager", Kind: model.ReceiverPagerDuty, GroupFor: fsm.Duration(5 * time.Second), RoutingKey: sendtest.Token},
 		{Name: model.HeartbeatName, Kind: model.ReceiverHealthchecks, Every: fsm.Duration(10 * time.Second)},
 	}
-	for i, service := range []**sendtest.Service{&a.chat, &a.pager, &a.beat} {
-		*service = sendtest.New(specs[i].Kind, sendtest.Options{})
-		addr := "10.0.1.1:" + []string{"81", "82", "83"}[i]
-		l, err := a.Net.listen(addr)
+	services := a.addReceivers(specs...)
+	a.chat, a.pager, a.beat = services[0], services[1], services[2]
+	return a
+}
+
+// addReceivers applies the cluster's receivers, and returns their services.
+func (c *Cluster) addReceivers(specs ...model.ReceiverSpec) (services []*sendtest.Service) {
+	for i := range specs {
+		service, addr := sendtest.New(specs[i].Kind, sendtest.Options{}), fmt.Sprint("10.0.1.1:", 81+i)
+		l, err := c.Net.listen(addr)
 		if err != nil {
-			t.Fatal(err)
+			c.t.Fatal(err)
 		}
-		server := &http.Server{Handler: *service, ReadHeaderTimeout: time.Minute}
+		server := &http.Server{Handler: service, ReadHeaderTimeout: time.Minute}
 		go func() { _ = server.Serve(l) }() // it ends by Shutdown
-		t.Cleanup(func() { _ = server.Shutdown(context.Background()) })
-		specs[i].URL = model.Secret("http://" + addr + (*service).Path())
+		c.t.Cleanup(func() { _ = server.Shutdown(context.Background()) })
+		specs[i].URL = model.Secret("http://" + addr + service.Path())
 		specs[i].Complete(fsm.DefaultNamespace)
+		services = append(services, service)
 	}
-	a.Propose(model.OpApplyReceivers, func(now fsm.Time) any {
+	c.Propose(model.OpApplyReceivers, func(now fsm.Time) any {
 		return model.ApplyReceivers{Receivers: specs, File: model.ApplyFile{PutJobs: model.PutJobs{At: now}}}
 	})
-	a.Wait("every node has the receivers", time.Minute, func() bool {
-		return !slices.ContainsFunc(a.nodes, func(n *Node) bool { return n.Store().Read().NotifyStats().Receivers == 0 })
+	c.Wait("every node has the receivers", time.Minute, func() bool {
+		return !slices.ContainsFunc(c.nodes, func(n *Node) bool { return n.Store().Read().NotifyStats().Receivers == 0 })
 	})
-	return a
+	return services
 }
 
 // expect lets time pass. The chat then has one new message for each part, in any order, and the pager so many incidents.

@@ -61,11 +61,11 @@ var chinese = map[string]string{
 	"Not done": "未完成", fixLabel: "补跑命令", " (next: %s)": "（建议：%s）", " (%d no longer open)": "（其中 %d 个告警已结束）",
 	"alert is closed": "条告警已关闭", "alerts are over": "条告警已结束", "job works again": "个作业已恢复运行",
 	"works again, but has not made up %s":                               "已恢复运行，但尚未补跑 %s",
-	"problems are over, but some work is not done":                      "个问题已结束，但仍有工作未完成",
+	"alerts are over, but some work is not done":                        "条告警已结束，但仍有工作未完成",
 	"the alert about %s is closed":                                      "关于 %s 的告警已关闭",
 	"%s, and the alert has been closed since":                           "%s，该告警现已关闭",
 	"%s; a later run has succeeded, but that does not make up the work": "%s；之后的运行已成功，但这些工作尚未补跑",
-	otherGroupsAdvice: "该作业失败的参数组合过多，无法逐一跟踪；请用 rota runs --failed 查找这些运行，并用 rota dismiss 结束此告警",
+	otherGroupsAdvice:                                                   "该作业失败的参数组合过多，无法逐一跟踪；请用 rota runs --failed 查找这些运行，并用 rota dismiss 结束此告警",
 	// Labels.
 	"Reason": "原因", "Next": "建议", "Error": "错误", "Task": "任务", "Time": "时间", "In all": "合计",
 	"Scheduled": "计划时间", "Started": "开始时间", "Ended": "结束时间", "Problem since": "问题开始于",

@@ -243,7 +243,7 @@ func plural(same []*entry) string {
 	case some(func(e *model.Event) bool { return e.Closed }):
 		return l.tr("alerts are over")
 	case some(func(e *model.Event) bool { return e.Undone != nil }):
-		return l.tr("problems are over, but some work is not done")
+		return l.tr("alerts are over, but some work is not done")
 	case some((*model.Event).IsCondition):
 		return l.tr("problems are over")
 	}
