@@ -144,18 +144,18 @@ groups:
           summary: "{{ or $labels.rota_job \"A job\" }} in {{ $labels.namespace }} is failing."
           runbook: "Run rota why JOB and rota logs JOB. For a group, rota health names the jobs."
 
-      # The counter also catches a miss that a later start cleared between two scrapes.
+      # The counter also catches a miss that a later success cleared between two scrapes.
       - alert: RotaJobMissed
         expr: |
           max by (job, namespace, group, rota_job) (rota_job_missed) > 0
             or
-          sum by (job, namespace, group, rota_job) (increase(rota_job_fires_total{reason="missed"}[10m])) > 0
+          sum by (job, namespace, group, rota_job) (increase(rota_job_missed_times_total[10m])) > 0
         keep_firing_for: 1m
         labels:
           severity: warning
         annotations:
           summary: "{{ or $labels.rota_job \"A job\" }} in {{ $labels.namespace }} has missed a scheduled time."
-          runbook: "Run rota why JOB for the cause, and rota heal to run the missed times. For a group, rota account names the jobs."
+          runbook: "Run rota why JOB for the cause, and rota heal --undone to make up the work. For a group, rota account names the jobs."
 
       - alert: RotaJobSlow
         expr: max by (job, namespace, group, rota_job) (rota_job_runs_slow) > 0

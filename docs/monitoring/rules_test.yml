@@ -228,7 +228,7 @@ tests:
       - { eval_time: 5m, expr: *names, exp_samples: *failing }
       - { eval_time: 10m, expr: *names, exp_samples: [{ labels: '{alertname="RotaJobNoSuccess"}', value: 1 }] }
 
-  - name: missed, until the job starts again
+  - name: missed, until the job succeeds again
     interval: 1m
     input_series:
       - { series: 'rota_job_missed{job="rota", instance="a", namespace="web", rota_job="report"}', values: 0 0 1x27 0x3 }
@@ -238,11 +238,11 @@ tests:
       - { eval_time: 29m, expr: *names, exp_samples: *missed }
       - { eval_time: 31m, expr: *firing }
 
-  - name: missed between two scrapes, in a group, but not by a restart or an overlap
+  - name: missed between two scrapes, in a group, but not by a restart or a replaced run
     interval: 1m
     input_series:
-      - { series: 'rota_job_fires_total{job="rota", instance="a", namespace="web", reason="missed"}', values: 7 7 stale 0x20 }
-      - { series: 'rota_job_fires_total{job="rota", instance="b", namespace="web", reason="missed"}', values: 0x4 1x20 }
+      - { series: 'rota_job_missed_times_total{job="rota", instance="a", namespace="web"}', values: 7 7 stale 0x20 }
+      - { series: 'rota_job_missed_times_total{job="rota", instance="b", namespace="web"}', values: 0x4 1x20 }
       - { series: 'rota_job_fires_total{job="rota", instance="b", namespace="web", reason="overlap"}', values: 0+1x25 }
     promql_expr_test:
       - { eval_time: 4m45s, expr: *ever }

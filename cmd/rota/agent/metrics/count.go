@@ -64,7 +64,7 @@ func (e *Exporter) countChanges() (*fsm.View, <-chan struct{}) {
 	for _, change := range changes.Rows {
 		switch row := change.Row.(type) {
 		case *model.Fire:
-			e.tallies.update(jobs.Job(row.JobKey()), func(t *tally) { t.addFire(row) })
+			e.tallies.update(jobs.Job(row.JobKey()), func(t *tally) { t.addFire(row, fsm.IsMissed(changes.View, row)) })
 		case *model.Run:
 			if change.Ended {
 				e.tallies.update(jobs.Job(row.JobKey()), func(t *tally) { t.addRun(row) })

@@ -105,7 +105,7 @@ func exportStates(p Page, states map[series]*state) {
 	count("rota_jobs", "Number of jobs that the series covers.", func(s *state) int { return s.jobs })
 	count("rota_job_paused", "Jobs that are paused.", func(s *state) int { return s.paused })
 	count("rota_job_failing", "Jobs that have failed since their last success.", func(s *state) int { return s.failing })
-	count("rota_job_missed", "Jobs that have missed a fire time, and have not started since.", func(s *state) int { return s.missed })
+	count("rota_job_missed", "Jobs that have missed a fire time, and have not succeeded since.", func(s *state) int { return s.missed })
 	count("rota_job_success_overdue", "Jobs that have had no success for two periods.", func(s *state) int { return s.overdue })
 	gauge("rota_job_success_overdue_seconds", "For how long a job has been beyond two periods without success; of a group the longest.",
 		func(s *state) float64 { return s.overdueFor.Seconds() })

@@ -16,6 +16,7 @@ type tally struct {
 	// jobs is how many the latest scrape has found in the series.
 	jobs               int
 	fires              map[outcome]uint64
+	missed             uint64
 	runs               map[model.RunState]uint64
 	duration, lateness histogram
 	// shown: the counters have been on a page.
@@ -38,7 +39,10 @@ func newTally() *tally {
 	}
 }
 
-func (t *tally) addFire(f *model.Fire) {
+func (t *tally) addFire(f *model.Fire, missed bool) {
+	if missed {
+		t.missed += uint64(max(f.Times(), 0))
+	}
 	t.fires[outcome{f.Outcome, f.Reason}] += uint64(max(f.Times(), 0))
 	if f.StartedAt != 0 {
 		t.lateness.observe(f.StartedAt.Sub(f.ScheduledAt))
@@ -56,6 +60,7 @@ func (t *tally) addRun(r *model.Run) {
 // export adds the counters and histograms. A node that does not lead leaves out the histograms that are empty.
 func (ts *tallies) export(p Page, leader bool) {
 	fires := p.Counters("rota_job_fires_total", "Fire times that got their outcome while this node led.", jobLabels("outcome", "reason")...)
+	missed := p.Counters("rota_job_missed_times_total", "Fire times that counted as missed while this node led, as they do for receivers.", jobLabels()...)
 	runs := p.Counters("rota_job_runs_total", "Runs that ended while this node led.", jobLabels("result")...)
 	duration := prometheus.NewDesc("rota_job_duration_seconds", "From the start of a run to its end.", jobLabels(), nil)
 	lateness := prometheus.NewDesc("rota_job_lateness_seconds", "From a fire time to the start of its run.", jobLabels(), nil)
@@ -63,6 +68,7 @@ func (ts *tallies) export(p Page, leader bool) {
 		for o, n := range t.fires {
 			fires(float64(n)*Bool(t.shown), s.labels(o.name, o.reason)...)
 		}
+		missed(float64(t.missed)*Bool(t.shown), s.labels()...)
 		for result, n := range t.runs {
 			runs(float64(n)*Bool(t.shown), s.labels(string(result))...)
 		}
