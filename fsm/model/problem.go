@@ -52,6 +52,7 @@ const (
 	ProblemRunBlocked          = "run_blocked"
 	ProblemRunSlow             = "run_slow"
 	ProblemShardFailed         = "shard_failed"
+	ProblemWorkUndone          = "work_undone"
 	ProblemLongTask            = "long_task"
 	ProblemApproval            = "approval"
 	ProblemPoll                = "poll"
@@ -89,7 +90,7 @@ var problemKinds = func() map[string]problemKind {
 	covered, lasted, transient := problemKind{covered: true}, problemKind{delay: 10e9}, problemKind{delay: 300e9}
 	return map[string]problemKind{
 		ProblemNodeBehind: covered, ProblemVoterLost: covered, ProblemJobFailing: covered, ProblemJobMissed: covered,
-		ProblemRunWaiting: covered, ProblemRunSlow: covered, ProblemShardFailed: covered,
+		ProblemRunWaiting: covered, ProblemRunSlow: covered, ProblemShardFailed: covered, ProblemWorkUndone: covered,
 		ProblemElections: lasted, ProblemCrashLoop: lasted, ProblemRunBlocked: lasted,
 		ProblemOutputCopies: transient, ProblemSlowDisk: transient, ProblemNoExecutor: transient,
 		ProblemNameConflict: {}, ProblemNodeAwaited: {}, ProblemNoReadyNode: {}, ProblemVoterOff: {}, ProblemStateDiffers: {},

@@ -28,6 +28,9 @@ func (s *State) WhyRun(r *model.Run, asker *time.Location) api.Why {
 		e.leaderless()
 	}
 	e.explainRun(r)
+	if r.State == model.RunCancelled {
+		e.cancelledTime(r.FireTime())
+	}
 	e.receivers(r.CreatedAt)
 	return e.finish()
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/undone"
 )
@@ -54,6 +55,9 @@ func (e *explanation) troubledGroup(t *model.Trouble) {
 	}
 }
 
+// repeatsWork matches a suggestion that already makes up the explained time.
+var repeatsWork = lazyregexp.New(`rota\s(heal|retry|backfill)\s`)
+
 // undoneTimes names the recent scheduled times whose work is not done, and the command that makes them up.
 func (e *explanation) undoneTimes() {
 	from := model.Earliest(e.Now.Add(-undoneFor), e.answer.ScheduledAt)
@@ -61,10 +65,10 @@ func (e *explanation) undoneTimes() {
 		from = model.Earliest(from, t.UndoneFrom)
 	}
 	u := undone.OfJob(e.View, e.job.Key, from, e.Now)
-	if u.Count() == 1 && u.From == e.answer.ScheduledAt && u.Cancelled == 0 && e.suggestion != "" {
-		return // the explanation is about this time, and already has the next step
+	isExplained := u.Count() == 1 && u.From == e.answer.ScheduledAt
+	if !isExplained || !repeatsWork().MatchString(e.suggestion) {
+		e.notDone(u)
 	}
-	e.notDone(u)
 }
 
 // cancelledTime names the command that repeats a time, if its latest run was cancelled.

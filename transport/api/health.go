@@ -39,6 +39,7 @@ const (
 	CheckQuotas    = "quotas"
 	CheckFailing   = "failing"
 	CheckMissed    = "missed"
+	CheckUndone    = "undone"
 	CheckWaiting   = "waiting"
 	CheckReceivers = "receivers"
 	CheckCalendars = "calendars"
@@ -59,7 +60,7 @@ func OptionalChecks() []string {
 		CheckNodes, CheckStarts, CheckQuorum, CheckRegions, CheckState, CheckClocks, CheckDisks, CheckBackups, CheckUpgrade,
 		CheckPauses, CheckFailing, CheckMissed, CheckWaiting, CheckReceivers, CheckCalendars, CheckScaling, CheckOutage,
 		CheckLogWrite, CheckElections, CheckTimings, CheckQuotas, CheckCopies, CheckExecutors,
-		CheckAgents, CheckTriggers, CheckExpiry, CheckNeeds, CheckRuns, CheckSchedules,
+		CheckAgents, CheckTriggers, CheckExpiry, CheckNeeds, CheckRuns, CheckSchedules, CheckUndone,
 	}
 }
 

@@ -132,6 +132,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		{"PUT", "/v1/clock", api.SetClock{Time: start, DryRun: true}},
 		{"POST", "/v1/leader/transfer", nil},
 		{"POST", "/v1/heal?from=-1h", nil},
+		{"POST", "/v1/jobs/told/dismiss", api.Dismiss{DryRun: true}},
 		{"POST", "/v1/erase", api.Erase{Namespace: "default", Job: "told", DryRun: true}},
 		{"POST", "/v1/jobs/told/backfill?from=-3h", nil},
 		{"DELETE", "/v1/jobs/told/backfill", nil},

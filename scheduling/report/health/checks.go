@@ -58,6 +58,7 @@ func (h *Health) checks() []check {
 		{api.CheckNeeds, current, h.checkNeeds, ofJobs, often},
 		{api.CheckFailing, current, h.checkFailing, ofJobs, often},
 		{api.CheckMissed, current, h.checkMissed, ofJobs, often},
+		{api.CheckUndone, current && settings.Supports(model.FeatureHealUndone), h.checkUndone, ofCluster, never},
 		{api.CheckWaiting, current, h.checkWaiting, ofJobs, often},
 		{api.CheckRuns, current, h.checkRuns, ofJobs, often},
 		{api.CheckSchedules, current, h.checkSchedules, ofJobs, often},
