@@ -136,6 +136,7 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 	d.call("GET", "/v1/timeline?group=all&bins", "", "")
 	d.call("PUT", "/v1/jobs", `{"jobs": [{"name": "night", "schedules": [{"cron": "30 2 * * *", "timezone": "Europe/Berlin"}], "tasks": [{"name": "main", "driver": "noop"}]}]}`, asJSON)
 	awaitFormat(t, node)
+	d.call("POST", "/v1/jobs/greet/dismiss", `{"dry_run": true}`, asJSON)
 	d.call("POST", "/v1/erase", `{"namespace": "default", "job": "greet", "dry_run": true}`, asJSON)
 	d.call("PUT", "/v1/jobs", `{"receivers": [{"name": "ops", "kind": "command", "command": "/bin/true"}, {"name": "none", "kind": "command", "command": "/bin/true", "on": []}]}`, asJSON)
 	d.call("PUT", "/v1/jobs", `{"calendars": [{"name": "de", "country": "DE"}], "defaults": [{"namespace": "web", "user": "www"}]}`, asJSON)

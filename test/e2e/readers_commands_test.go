@@ -199,6 +199,7 @@ func (c *readerCase) jobReadings() []reading {
 		{command: "export JOB", table: []string{`task "main"`}, json: []string{c.jobName}},
 		{command: "plan -"},
 		{command: "trend JOB --since 2d --by-task"},
+		{command: "dismiss JOB", codes: []int{0, 1}, table: []string{"no open failure|Nothing was changed|not found"}},
 		{command: "erase RUN", codes: []int{0, 1}, table: []string{"would erase run|still active"}},
 	}
 }

@@ -19,8 +19,23 @@ var originMutants = []mutant{
 	},
 	{
 		name: "old-success-recovers", promise: "P10", breaks: "an old backfill resolves the alert of a newer failure",
-		edits: []edit{{"fsm/recovery.go", "r.Recency() < stats.FailedFor || ", ""}, {"fsm/alert.go", "a.For <= recency && ", ""}},
+		edits: []edit{{"fsm/trouble.go", "r.Recency() < t.FailedFor || ", ""}, {"fsm/alert.go", "a.For <= r.Recency() && ", ""}},
 		test:  "TestFeaturesInCombination", in: "./fsm",
+	},
+	{
+		name: "other-params-recover", promise: "P15", breaks: "the success of one customer resolves the alert for another",
+		edits: []edit{{"fsm/trouble.go", "!t.Group.Includes(r.Params) || t.Group.ID", "t.Group.ID"}},
+		test:  "TestReportsAgreeOnUndoneWork", in: "./test/sim",
+	},
+	{
+		name: "blocker-recovers", promise: "P15", breaks: "the success of an earlier run ends the report of a missed time",
+		edits: []edit{{"fsm/trouble.go", "r.Recency() < t.MissedAt && ", "r.Recency() < 0 && "}},
+		test:  "TestReportsAgreeOnUndoneWork", in: "./test/sim",
+	},
+	{
+		name: "cancelled-time-forgotten", promise: "P15", breaks: "nothing names or repeats the time of a cancelled run",
+		edits: []edit{{"fsm/missed.go", "&& strings.HasPrefix(", "&& !strings.HasPrefix("}},
+		test:  "TestReportsAgreeOnUndoneWork", in: "./test/sim",
 	},
 	{
 		name: "stall-unnoticed", promise: "P10", breaks: "a job whose runs hang counts as healthy",

@@ -40,6 +40,11 @@ func TestRandomSchedules(t *testing.T) { playSeeds(t, Generate, 1) }
 func TestRandomSchedulesWithWorkers(t *testing.T) { playSeeds(t, GenerateWithWorkers, 5) }
 
 func playSeeds(t *testing.T, generate func(seed uint64) Schedule, fewer int) {
+	forEachSeed(t, fewer, func(t *testing.T, seed uint64) { playAndJudge(t, generate(seed)) })
+}
+
+// forEachSeed runs a parallel subtest for each seed that the environment selects. fewer divides their number.
+func forEachSeed(t *testing.T, fewer int, test func(t *testing.T, seed uint64)) {
 	first, count := number(t, "ROTA_SIM_FIRST", 1), max(number(t, "ROTA_SIM_SEEDS", defaultSeeds())/fewer, 1)
 	if one := number(t, "ROTA_SIM_SEED", 0); one != 0 {
 		first, count = one, 1
@@ -48,7 +53,7 @@ func playSeeds(t *testing.T, generate func(seed uint64) Schedule, fewer int) {
 		seed := first + i
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
-			playAndJudge(t, generate(uint64(seed)))
+			test(t, uint64(seed))
 		})
 	}
 }
