@@ -232,6 +232,14 @@ func (v *View) checkBackfillJob(j BackfillJob, given *model.BackfillParams) erro
 	return nil
 }
 
+// selects reports whether a time passes the command's filter by result, if it has one. row covers the time, and may be nil.
+func (cmd *QueueBackfills) selects(v *View, key model.JobKey, t model.Time, row *model.Fire) bool {
+	if cmd.Undone {
+		return UndoneAs(v, row, v.Backfill(key, t)) != ""
+	}
+	return !cmd.Failed || !v.supports(model.FeatureFailedBackfills) || v.LastRunFailed(key, t)
+}
+
 // queueBackfill queues a time unless it has had its run, and reports whether it did.
 func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t BackfillTime) bool {
 	key := stats.JobKey()
@@ -251,11 +259,7 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 		f = c.Fire(key, t.Row)
 	}
 	switch {
-	case t.Time <= 0 || t.Time > cmd.At, f != nil && c.RunActive(f.RunID):
-		return false
-	case cmd.Failed && c.supports(model.FeatureFailedBackfills) && !c.LastRunFailed(key, t.Time):
-		return false
-	case cmd.Undone && UndoneAs(&c.View, f, c.Backfill(key, t.Time)) == "":
+	case t.Time <= 0 || t.Time > cmd.At, f != nil && c.RunActive(f.RunID), !cmd.selects(&c.View, key, t.Time, f):
 		return false
 	case f != nil && f.Healable() && f.Covers(t.Time):
 		b.Row = f.ScheduledAt
