@@ -274,7 +274,11 @@ func queueBackfill(c *change, cmd *QueueBackfills, stats *model.JobStats, t Back
 		return false
 	default:
 		b.RunID, b.Result, b.Healed, b.HadParams = old.RunID, old.Result, old.Healed, old.HadParams
+		if c.supports(model.FeatureHealUndone) {
+			b.EndedAt = old.EndedAt
+		}
 	}
+	b.UnlessDone = (cmd.Undone || cmd.Failed) && c.supports(model.FeatureHealUndone)
 	c.put(tableBackfills, b)
 	return true
 }
@@ -290,6 +294,18 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 	version := c.Version(key, c.Job(key).Version)
 	exclusive := version.Spec().Exclusive()
 	for b := firstOf(c.QueuedBackfills(key)); b != nil; b = firstOf(c.QueuedBackfills(key)) {
+		if b.UnlessDone {
+			row := c.Fire(key, b.Time)
+			if c.RunActive(b.RunID) || row != nil && c.RunActive(row.RunID) {
+				return // an earlier run is being retried, and its end calls this function again
+			}
+			if lastResult(row, b) == model.RunSucceeded {
+				stats := c.statsFor(key)
+				unqueue(c, stats, b)
+				c.putStats(stats)
+				continue
+			}
+		}
 		others := c.counted(tableRuns, backfillCount, rowkey.Job(key))
 		if others >= b.Parallel || others > 0 && (exclusive || c.exhausted()) || obstacleFor(b, version) != "" {
 			return
@@ -327,8 +343,24 @@ func linkBackfill(c *change, old *model.Backfill, run string) {
 	b.Queued, b.RunID, b.Result, b.Given = false, run, "", nil
 	if old.Queued {
 		b.HadParams = old.Given != nil
+		if c.supports(model.FeatureHealUndone) {
+			b.EndedAt = 0
+		}
 	}
 	c.put(tableBackfills, &b)
+}
+
+// withdrawRepeat cancels the run that was to repeat the time of a scheduled run, which has succeeded after all, for example
+// because its node has returned. A run that has started continues.
+func withdrawRepeat(c *change, succeeded *model.Run, at model.Time) {
+	if succeeded.Trigger != model.TriggerSchedule {
+		return
+	}
+	if b := c.Backfill(succeeded.JobKey(), succeeded.FireTime()); b != nil && b.UnlessDone {
+		if repeat := c.Run(b.RunID); repeat != nil && repeat.State == model.RunPending {
+			cancelRun(c, repeat, "run "+succeeded.ID+" has done its work", at)
+		}
+	}
 }
 
 // keepBackfillResult notes how a run for a past time has ended; "" if it goes on again.
@@ -384,14 +416,19 @@ func unqueueBackfills(c *change, key model.JobKey, kind string) (done bool) {
 		if c.yieldJob(kind, key) {
 			return false
 		}
-		if old.RunID == "" {
-			c.remove(tableBackfills, old)
-			stats.Backfills--
-			continue
-		}
-		b := *old // it has run before
-		b.Queued, b.Given = false, nil
-		c.put(tableBackfills, &b)
+		unqueue(c, stats, old)
 	}
 	return true
+}
+
+// unqueue takes a request out of the queue, and counts that in stats, which the caller puts.
+func unqueue(c *change, stats *model.JobStats, old *model.Backfill) {
+	if old.RunID == "" {
+		c.remove(tableBackfills, old)
+		stats.Backfills--
+		return
+	}
+	b := *old // it has run before
+	b.Queued, b.Given = false, nil
+	c.put(tableBackfills, &b)
 }

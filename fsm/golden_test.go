@@ -299,7 +299,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[RaiseFormat]():             {"At"},
 
 	reflect.TypeFor[BackfillTime]():          {"Jitter", "Moved", "Schedules", "ScheduleDigest"},
-	reflect.TypeFor[model.Backfill]():        {"Jitter", "Given", "HadParams", "Moved", "Schedules", "ScheduleDigest"},
+	reflect.TypeFor[model.Backfill]():        {"UnlessDone", "Jitter", "Given", "HadParams", "Moved", "Schedules", "ScheduleDigest"},
 	reflect.TypeFor[QueueBackfills]():        {"Failed", "Given", "Undone"},
 	reflect.TypeFor[model.JobStart]():        {"Secrets"},
 	reflect.TypeFor[model.OfferedResult]():   {"Masked"},

@@ -89,6 +89,9 @@ func (s *restoration) adapt(obj any) {
 	case *model.Backfill:
 		if row.Queued { // it may have run since
 			row.Queued, row.Result = false, model.RunCancelled
+			if s.own.supports(model.FeatureHealUndone) {
+				row.EndedAt = 0 // UndoneAs recognizes such a request by this
+			}
 		}
 	case *Follow:
 		if !s.cmd.CatchUp && s.own.supports(model.FeatureRestoreDropsSuccesses) { // runs may have followed them since

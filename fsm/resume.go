@@ -207,5 +207,6 @@ func succeedLate(c *change, run *model.Run, at model.Time) {
 	stats := c.statsFor(r.JobKey())
 	countEnd(c, stats, &r)
 	c.putStats(stats)
+	withdrawRepeat(c, &r, at)
 	startFollowers(c, &r, at)
 }

@@ -188,6 +188,7 @@ func endRun(c *change, run *model.Run, at model.Time) {
 	notifyEnd(c, &r, at)
 	afterRun(c, r.JobKey(), &r, at)
 	if r.State == model.RunSucceeded {
+		withdrawRepeat(c, &r, at)
 		startFollowers(c, &r, at)
 	}
 }

@@ -1,0 +1,100 @@
+package fsm
+
+import (
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// healUndone requests some times of a job a second later, and returns how many were queued.
+func (l *lab) healUndone(job string, times ...model.Time) int {
+	l.t.Helper()
+	l.now += second
+	request := BackfillJob{Job: key(job), Times: listOf(len(times), func(i int) BackfillTime { return BackfillTime{Time: times[i], Row: times[i]} })}
+	return l.must(model.OpQueueBackfills, QueueBackfills{At: l.now, Trigger: model.TriggerHeal, Again: true, Undone: true, Jobs: []BackfillJob{request}}).([]int)[0]
+}
+
+func (l *lab) failNow() *model.Run {
+	run := l.fireNow()
+	l.took(l.report(l.gate(run), ReportEnded, model.AttemptFailed))
+	return run
+}
+
+func (l *lab) wantUndone(run *model.Run, want string) {
+	l.t.Helper()
+	v := l.view()
+	if got := UndoneAs(v, v.Fire(run.JobKey(), run.ScheduledAt), v.Backfill(run.JobKey(), run.ScheduledAt)); got != want {
+		l.t.Fatalf("the time is undone as %q, want %q", got, want)
+	}
+}
+
+func (l *lab) wantActiveRuns(job string, want int) {
+	l.t.Helper()
+	if got := count(l.view().ActiveRuns(key(job))); got != want {
+		l.t.Fatalf("job %s has %d active runs, want %d", job, got, want)
+	}
+}
+
+func TestAQueuedTimeWaitsForARetry(t *testing.T) {
+	for outcome, want := range map[string]int{model.AttemptSucceeded: 0, model.AttemptFailed: 1} {
+		l := healthLab(t, model.OverlapAllow)
+		first, retried := l.failNow(), l.failNow()
+		l.healUndone("a", first.ScheduledAt, retried.ScheduledAt)
+		heal := firstOf(l.view().ActiveRuns(key("a")))
+		l.took(l.retry(retried.ID, 1))
+		l.took(l.report(l.armed(heal.ID, heal.Gate, "n1"), ReportEnded, model.AttemptSucceeded))
+		l.wantActiveRuns("a", 1)
+		l.endOldest(outcome)
+		l.wantActiveRuns("a", want)
+	}
+}
+
+func TestALateSuccessWithdrawsTheHeal(t *testing.T) {
+	for _, stillQueued := range []bool{true, false} {
+		l := newLossLab(t, onLoss(model.OnLossFail, task("a")), true)
+		l.pause("j", stillQueued)
+		if n := l.healUndone("j", l.run.ScheduledAt); n != 1 {
+			t.Fatalf("%d times were queued", n)
+		}
+		l.took(l.returns(model.AttemptSucceeded))
+		l.pause("j", false)
+		l.wantActiveRuns("j", 0)
+		l.wantUndone(l.run, "")
+	}
+}
+
+func TestACancelledQueueKeepsWhatIsKnownOfATime(t *testing.T) {
+	l := healthLab(t, model.OverlapAllow)
+	run := l.failNow()
+	l.healUndone("a", run.ScheduledAt)
+	l.must(model.OpCancelRun, CancelRun{At: l.now, ID: firstOf(l.view().ActiveRuns(key("a"))).ID})
+	l.pause("a", true)
+	l.healUndone("a", run.ScheduledAt)
+	l.must(model.OpCancelBackfills, CancelBackfills{At: l.now, Job: key("a")})
+	l.wantUndone(run, model.UndoneCancelled)
+	l.took(l.retry(run.ID, 1))
+	l.endOldest(model.AttemptSucceeded)
+	l.wantUndone(run, "")
+}
+
+func TestATimeThatWasQueuedInABackupMayHaveRun(t *testing.T) {
+	l := healthLab(t, model.OverlapAllow)
+	run := l.failNow()
+	l.healUndone("a", run.ScheduledAt)
+	l.endOldest(model.AttemptFailed)
+	l.pause("a", true)
+	l.healUndone("a", run.ScheduledAt)
+	l.mustRestore(l.backedUp(), model.RestoreOptions{Force: true})
+	l.wantUndone(run, "")
+}
+
+func TestCancellingARepeatOfDoneWorkIsNotMissed(t *testing.T) {
+	l := healthLab(t, model.OverlapAllow)
+	run := l.fireNow()
+	l.took(l.report(l.gate(run), ReportEnded, model.AttemptSucceeded))
+	l.now += second
+	l.backfill(QueueBackfills{Trigger: model.TriggerBackfill, Again: true}, run.ScheduledAt)
+	l.now += 20 * minute
+	l.must(model.OpCancelRun, CancelRun{At: l.now, ID: firstOf(l.view().ActiveRuns(key("a"))).ID})
+	l.wantEvents("chat")
+}
