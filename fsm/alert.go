@@ -56,7 +56,8 @@ func notifyReceivers(c *change, e *model.Event) {
 		if e.Name == model.EventSuccess && model.ReceiverKindOf(r.Spec.Kind).Latest && c.hidesProblem(r, e) {
 			continue
 		}
-		if e.Name == model.EventLost && c.getsRarerRepeats(&r.Spec) && c.knowsNodeIsLost(r, e.Node) {
+		isLoss := e.Name == model.EventLost && !model.IsResult(e.Outcome) // with a result, it warns that work may have run twice
+		if isLoss && c.getsRarerRepeats(&r.Spec) && c.knowsNodeIsLost(r, e.Node) {
 			continue // that alert has announced the loss of the node's work, whose attempts end one by one
 		}
 		stall := e.Name == model.EventSlow && e.RunID == ""

@@ -87,9 +87,9 @@ func shiftJobs(c *change, by model.Duration) {
 		stats := *old
 		shift(by, &stats.FailingSince, &stats.LastEndedAt, &stats.LastSuccessAt, &stats.DueSince)
 		shift(back, &stats.FailedFor)
-		changeTroubles(&stats, func(t *model.Trouble) {
+		changeTroubles(c, &stats, func(t *model.Trouble) {
 			shift(by, &t.FailingSince)
-			shift(back, &t.FailedFor)
+			shift(back, &t.FailedFor, &t.MissedFor)
 		})
 		if old.Stall != nil {
 			stats.Stall = new(*old.Stall)

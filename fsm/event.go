@@ -88,7 +88,9 @@ func notifyEnd(c *change, r *model.Run, at model.Time) {
 	case c.supports(model.FeatureTroubles):
 		t := c.troubleAfterFailure(stats, r)
 		e.FailedInRow = t.FailedInRow
-		e.SetTrouble(&t)
+		if !c.awaitsDeletion(r) { // otherwise the run is not counted, and no trouble would close the alert of its group
+			e.SetTrouble(&t)
+		}
 	default:
 		e.FailedInRow = failedInRow(stats.FailedInRow, r)
 	}

@@ -123,9 +123,9 @@ func decideFire(c *change, d *FireDecision, at model.Time) error {
 			keepNestedRange(c, f, at)
 			return nil
 		}
-		settleFire(c, f, nil, at)
+		settleFireOf(c, f, nil, d.Schedules, at)
 		if skip == model.ReasonSuperseded {
-			reportMissed(c, f, nil, at)
+			reportMissed(c, f, nil, d.Schedules, at)
 		}
 		return nil
 	}
@@ -187,13 +187,17 @@ func (v *View) ofOtherSchedule(row, f *model.Fire) bool {
 }
 
 // keepNestedRange stores a range whose whole period another schedule has already skipped. Apply cannot tell whether
-// their times differ, so it leaves the count to the leader, sends no second alert, and does not add to the job's totals.
+// their times differ, so it leaves the count to the leader, and does not add to the job's totals. It sends a second alert
+// only if the schedules may have different params.
 func keepNestedRange(c *change, f *model.Fire, at model.Time) {
 	f.Count = 0
 	if f.Cause == nil {
 		f.Cause = causeOfSkip(c, f, nil, at)
 	}
 	c.putFire(f)
+	if c.supports(model.FeatureTroubles) && c.Version(f.JobKey(), f.Version).Spec().HasScheduleParams() {
+		reportMissed(c, f, nil, 0, at)
+	}
 	stats := c.statsFor(f.JobKey())
 	stats.Fires++
 	dropOldFires(c, f.JobKey(), stats, c.historyOf(f.JobKey()).KeepFires(), at)
@@ -280,12 +284,17 @@ func decideOutcome(c *change, run *model.Run, outcome, reason string, at model.T
 // settleFire puts and counts an outcome, drops the oldest ones past the limit, and notifies of a
 // fire that came to nothing. run is the one that it had; nil if it had none.
 func settleFire(c *change, f *model.Fire, run *model.Run, at model.Time) {
+	settleFireOf(c, f, run, 0, at)
+}
+
+// settleFireOf is settleFire for a time at which the given schedules are due. The set is empty if they are unknown.
+func settleFireOf(c *change, f *model.Fire, run *model.Run, due model.ScheduleSet, at model.Time) {
 	if c.supports(model.FeatureCauses) {
 		describeFire(c, f, run, at)
 	}
 	c.putFire(f)
 	if f.Reason != model.ReasonSuperseded { // an update or a deletion also supersedes times, so decideFire reports those
-		reportMissed(c, f, run, at)
+		reportMissed(c, f, run, due, at)
 	}
 	job := f.JobKey()
 	stats := c.statsFor(job)

@@ -17,6 +17,9 @@ func (a *audit) catalog() {
 	}
 	fires := slices.SortedFunc(scan[model.Fire](a.v, tableFires, indexID, nil), catalog.CompareFires)
 	a.require(reflect.DeepEqual(fires, c.NewestFires(catalog.FireQuery{Range: model.Range{From: math.MinInt64}}, len(fires)+1)), "the catalog has other fires than the store")
+	mishaps := slices.DeleteFunc(fires, func(f *model.Fire) bool { return !f.Class().IsMishap() })
+	indexed := slices.SortedFunc(c.Mishaps(model.Selector{}, math.MinInt64, func(model.JobKey) bool { return true }), catalog.CompareFires)
+	a.require(len(mishaps)+len(indexed) == 0 || reflect.DeepEqual(mishaps, indexed), "the catalog has other mishaps than the store")
 	runs := slices.SortedFunc(a.v.AllRuns(""), catalog.CompareRuns)
 	a.require(slices.Equal(runs, c.NewestRuns(catalog.RunQuery{}, len(runs)+1)), "the catalog has other runs than the store")
 	jobs := len(a.jobs) + count(a.v.DeletedJobs())

@@ -61,17 +61,21 @@ func UndoneAs(v *View, row *model.Fire, b *model.Backfill) string {
 }
 
 // reportMissed records and reports a row that has just been decided, if its times were missed. run is the run that it had,
-// or nil.
-func reportMissed(c *change, f *model.Fire, run *model.Run, at model.Time) {
+// or nil, and due is as for settleFireOf.
+func reportMissed(c *change, f *model.Fire, run *model.Run, due model.ScheduleSet, at model.Time) {
 	olderEvent := f.Reason != model.ReasonOverlap && f.Reason != model.ReasonLost
 	if !IsMissed(&c.View, f) || c.Job(f.JobKey()) == nil || !olderEvent && !c.supports(model.FeatureSkippedFireEvents) {
 		return
 	}
 	version := c.Version(f.JobKey(), f.Version)
 	var group model.ParamGroup
-	if version != nil && run != nil {
+	switch {
+	case version == nil:
+	case run != nil:
 		group = version.Spec().GroupOfRun(run)
-	} else if version != nil {
+	case due != 0:
+		group = version.Spec().GroupOfSchedules(due)
+	default:
 		group = version.Spec().GroupOfSchedule(f.Schedule)
 	}
 	trouble := noteMissed(c, f.JobKey(), group, f.ScheduledAt, f.Last(), f.Reason)
@@ -147,6 +151,9 @@ func reportCancelled(c *change, r *model.Run, at model.Time) {
 	t := r.FireTime()
 	if t == 0 || t > at || r.Reason != reasonCancelled || !c.supports(model.FeatureTroubles) || !c.hasHung(r) {
 		return
+	}
+	if UndoneAs(&c.View, c.Fire(r.JobKey(), t), c.Backfill(r.JobKey(), t)) != model.UndoneCancelled {
+		return // another run has done the work of this time, or is about to
 	}
 	e := &model.Event{Name: model.EventMissed, OccurredAt: at}
 	e.SetTrouble(noteMissed(c, r.JobKey(), c.Spec(r).GroupOfRun(r), t, t, model.UndoneCancelled))

@@ -17,13 +17,30 @@ func (v *View) isStale(r *model.Run) bool {
 	case stats == nil || !v.supports(model.FeatureNewerSuccess):
 		return false
 	case r.State != model.RunSucceeded:
-		return r.LateResult != nil && v.overtaken(r)
+		return r.LateResult != nil && v.overtaken(r) && v.overtakenInGroup(r)
 	}
 	isNewer := func(t *model.Trouble) bool { return r.Recency() < t.FailedFor && t.Group.Includes(r.Params) }
 	if len(stats.Troubled) > 0 {
 		return slices.ContainsFunc(stats.Troubled, isNewer) || !endsStall(stats, r)
 	}
 	return r.Recency() < stats.FailedFor || !endsStall(stats, r)
+}
+
+// overtakenInGroup reports whether one of the runs that have overtaken a late result did the same work.
+func (v *View) overtakenInGroup(r *model.Run) bool {
+	if !v.supports(model.FeatureTroubles) {
+		return true
+	}
+	group := v.Spec(r).GroupOfRun(r)
+	if group.ID == "" {
+		return true
+	}
+	for other := range v.endedRuns(r.JobKey()) {
+		if other.EndedAt > max(r.EndedAt, r.EndedBefore) && group.Includes(other.Params) {
+			return true
+		}
+	}
+	return false
 }
 
 // recencyAt returns the recency of a run, limited to the present: cluster time may have been set back since the run

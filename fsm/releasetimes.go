@@ -95,10 +95,10 @@ func rewindProblems(c *change, job model.JobKey, now model.Time) {
 	if stats.MissedAt >= now {
 		stats.MissedAt = 0
 	}
-	changeTroubles(stats, func(t *model.Trouble) {
-		t.FailedFor = min(t.FailedFor, now)
+	changeTroubles(c, stats, func(t *model.Trouble) {
+		t.FailedFor, t.MissedFor = min(t.FailedFor, now), min(t.MissedFor, now)
 		if t.MissedAt >= now && t.Group.ID == "" { // the alerts of a group need its trouble, which the next success ends
-			t.MissedAt, t.MissedReason = 0, ""
+			t.MissedAt, t.MissedFor, t.MissedReason = 0, 0, ""
 		}
 	})
 	c.putStats(stats)

@@ -28,9 +28,8 @@ func troubleAfterSuccess(stats *model.JobStats, t *model.Trouble, r *model.Run) 
 		return t
 	}
 	left := &model.Trouble{Group: t.Group, UndoneFrom: t.UndoneFrom}
-	beforeClockWasSetBack := t.MissedAt > r.EndedAt.Add(committedAhead)
-	if r.Recency() < t.MissedAt && !beforeClockWasSetBack {
-		left.MissedAt, left.MissedReason = t.MissedAt, t.MissedReason
+	if r.Recency() < t.MissedFor {
+		left.MissedAt, left.MissedFor, left.MissedReason = t.MissedAt, t.MissedFor, t.MissedReason
 	}
 	return left
 }
@@ -127,8 +126,8 @@ func noteMissed(c *change, key model.JobKey, group model.ParamGroup, first, last
 	}
 	stats := c.statsFor(key)
 	t := stats.TroubleOf(group)
-	if last >= t.MissedAt {
-		t.MissedAt, t.MissedReason = last, reason
+	if last >= t.MissedFor {
+		t.MissedAt, t.MissedFor, t.MissedReason = last, last, reason
 	}
 	t.UndoneFrom = model.Earliest(t.UndoneFrom, first)
 	stats.PutTrouble(t)
@@ -137,14 +136,15 @@ func noteMissed(c *change, key model.JobKey, group model.ParamGroup, first, last
 	return &t
 }
 
-// changeTroubles changes each trouble in a copy of a job's counts. The caller changes the fields for the job as a whole,
+// changeTroubles changes each stored trouble of a job in a copy of its counts. The caller changes the fields for the job as a whole,
 // which are all that older log formats have.
-func changeTroubles(stats *model.JobStats, change func(*model.Trouble)) {
-	if len(stats.Troubled) == 0 {
+func changeTroubles(c *change, stats *model.JobStats, change func(*model.Trouble)) {
+	troubles := c.Stats(stats.JobKey()).Troubles()
+	if len(troubles) == 0 || !c.supports(model.FeatureTroubles) {
 		return
 	}
-	changed := make([]*model.Trouble, len(stats.Troubled))
-	for i, t := range stats.Troubled {
+	changed := make([]*model.Trouble, len(troubles))
+	for i, t := range troubles {
 		changed[i] = new(*t)
 		change(changed[i])
 	}

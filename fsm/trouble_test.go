@@ -285,3 +285,67 @@ func TestOnlyReceiversThatAskGetDeleted(t *testing.T) {
 		t.Errorf("the reason is %q", got.Reason)
 	}
 }
+
+func TestASharedTimeIsMissedWithTheParamsOfBothSchedules(t *testing.T) {
+	l := twoModesLab(t, receiver("hook", model.ReceiverWebhook))
+	at := l.view().cursor(key("a"), 0).Next
+	d := FireDecision{Job: key("a"), Version: 1, Instant: at, Next: at + 10*second, Skip: model.ReasonMissed, Schedules: model.ScheduleSet(0).With(0).With(1)}
+	l.took(l.one(model.OpDecideFires, DecideFires{at, []FireDecision{d}}))
+	l.wantGroups("hook", "missed mode=full")
+}
+
+func TestALateSuccessDoesNotEndLaterMisses(t *testing.T) {
+	l := newLossLab(t, onLoss(model.OnLossFail, task("a")), true)
+	for range 30 {
+		cur := l.view().cursor(key("j"), 0)
+		l.now = max(l.now, cur.Next)
+		d := FireDecision{Job: key("j"), Version: cur.Version, Instant: cur.Next, Next: cur.Next + 10*second, Skip: model.ReasonMissed}
+		l.took(l.one(model.OpDecideFires, DecideFires{l.now, []FireDecision{d}}))
+	}
+	l.took(l.returns(model.AttemptSucceeded))
+	if stats := l.view().Stats(key("j")); stats.MissedAt == 0 || stats.FailedInRow != 0 {
+		t.Errorf("the counts are %+v", stats)
+	}
+}
+
+func TestAMissedTimeRecoversAfterTheClockIsSetBack(t *testing.T) {
+	l := twoModesLab(t, receiver("hook", model.ReceiverWebhook))
+	l.decideSchedule(1, model.ReasonMissed)
+	l.setClock(model.Duration(-5*minute), false)
+	l.runWith(model.AttemptSucceeded, "mode=full")
+	l.wantGroups("hook", "missed mode=full", "recovered mode=full")
+}
+
+func TestALateFailureCountsDespiteTheRunsOfOtherGroups(t *testing.T) {
+	s := byCustomer(model.OverlapForbid, "customer")
+	s.Name = "j"
+	l := newLossLab(t, s, true)
+	l.now += second
+	l.must(model.OpStartRun, StartRun{At: l.now, ID: "zeta", Job: key("j"), Params: map[string]string{"customer": "zeta"}})
+	l.took(l.report(l.armed("zeta", "main", "n2"), ReportEnded, model.AttemptSucceeded))
+	l.took(l.returns(model.AttemptFailed))
+	l.wantFailing("j", true)
+}
+
+func TestAFailureDuringTheDeletionLeavesNoAlert(t *testing.T) {
+	l := alertLab(t, pager())
+	s := byCustomer(model.OverlapForbid, "customer")
+	s.Timeout = model.Duration(5 * second)
+	l.put(s)
+	run := l.fireNow()
+	l.took(l.report(l.gate(run), ReportStarted, ""))
+	l.now += 6 * second
+	l.must(model.OpTimeoutRuns, TimeoutRuns{At: l.now, IDs: []string{run.ID}})
+	l.must(model.OpDeleteJob, DeleteJob{At: l.now, Job: key("a")})
+	l.took(l.report(l.gate(run), ReportEnded, model.AttemptCancelled))
+	l.wantGroups("pager", "failure", "closed")
+}
+
+func TestAChatLearnsThatWorkOfALostNodeMayHaveRunTwice(t *testing.T) {
+	l := newLossLab(t, onLoss(model.OnLossRestart, task("a")), true)
+	l.putReceivers(receiver("slack", model.ReceiverSlack))
+	l.must(model.OpNoteConditions, NoteConditions{At: l.now, Raised: []model.Condition{{Event: model.EventNodeLost, Subject: "n1"}}})
+	l.took(l.report(l.armed(l.run.ID, "a", "n2"), ReportStarted, ""))
+	l.took(l.returns(model.AttemptSucceeded))
+	l.wantEvents("slack", "node_lost n1", "lost j")
+}

@@ -215,7 +215,7 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 			Skip: d.skip, Until: d.until, Count: d.count, NotBefore: d.notBefore, Cause: d.block.Cause(d.instant, d.skip),
 			Jitter: due.Jitter(), Moved: due.Moved(),
 		}
-		if d.skip == "" {
+		if d.until == 0 { // a skipped time needs them too, to count for the right group
 			decisions[i].Schedules = d.table.SchedulesAt(d.instant)
 		}
 		start := max(d.instant, d.notBefore)

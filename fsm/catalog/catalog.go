@@ -7,9 +7,10 @@ import (
 
 // Catalog is the indexes of one state.
 type Catalog struct {
-	jobs  tree[*Job]
-	pages tree[page]
-	runs  tree[Run]
+	jobs    tree[*Job]
+	pages   tree[page]
+	mishaps tree[mishap]
+	runs    tree[Run]
 	// scope is set by Within. It is a pointer, so that Catalog stays comparable.
 	scope    *model.Scope
 	revision Revision
@@ -43,12 +44,12 @@ type Writer struct {
 
 // NewWriter returns the writer of an empty catalog.
 func NewWriter() *Writer {
-	return &Writer{draft: Catalog{jobs: newTree(lessJob), pages: newTree(lessPage), runs: newTree(lessRun)}, fresh: map[model.JobKey]*Job{}}
+	return &Writer{draft: Catalog{jobs: newTree(lessJob), pages: newTree(lessPage), mishaps: newTree(lessMishap), runs: newTree(lessRun)}, fresh: map[model.JobKey]*Job{}}
 }
 
 // Fork returns, in constant time, the writer of a copy of a catalog. Any goroutine may call it.
 func Fork(c *Catalog) *Writer {
-	return &Writer{draft: Catalog{jobs: fork(c.jobs), pages: fork(c.pages), runs: fork(c.runs)}, fresh: map[model.JobKey]*Job{}}
+	return &Writer{draft: Catalog{jobs: fork(c.jobs), pages: fork(c.pages), mishaps: fork(c.mishaps), runs: fork(c.runs)}, fresh: map[model.JobKey]*Job{}}
 }
 
 // Publish returns the catalog as it is now, in constant time.
@@ -57,7 +58,7 @@ func (w *Writer) Publish() *Catalog {
 		if w.draft.revision == (Revision{}) {
 			w.draft.revision = Revision{new(byte)}
 		}
-		w.published = &Catalog{jobs: clone(w.draft.jobs), pages: clone(w.draft.pages), runs: clone(w.draft.runs), revision: w.draft.revision}
+		w.published = &Catalog{jobs: clone(w.draft.jobs), pages: clone(w.draft.pages), mishaps: clone(w.draft.mishaps), runs: clone(w.draft.runs), revision: w.draft.revision}
 		clear(w.fresh)
 	}
 	return w.published
@@ -81,6 +82,7 @@ func (w *Writer) Update(before, after any) {
 	switch row := row.(type) {
 	case *ledger.Page:
 		replace(w.draft.pages, before, after, pageOf, lessPage)
+		w.updateMishaps(before, after)
 	case *model.Run:
 		replace(w.draft.runs, before, after, runOf, lessRun)
 	case *model.Job:

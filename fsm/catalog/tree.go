@@ -12,7 +12,7 @@ const degree = 12
 // tree is an ordered set of entries.
 //
 // It is an interface to keep builds short. If [Catalog] named the generic B-tree type, every package that uses the
-// state would compile all methods of that type again, for each of the three kinds of entries.
+// state would compile all methods of that type again, for each kind of entry.
 type tree[E any] interface {
 	Set(entry E) (previous E, replaced bool)
 	Delete(key E) (previous E, deleted bool)

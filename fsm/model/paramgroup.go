@@ -81,6 +81,12 @@ func (s *JobSpec) GroupOfRun(r *Run) ParamGroup {
 	return newParamGroup(append(names, s.OverlapBy...), r.Params)
 }
 
+// GroupOfSchedules returns the group of a run for a time at which the given schedules are due.
+func (s *JobSpec) GroupOfSchedules(set ScheduleSet) ParamGroup {
+	params, _ := s.ResolveLoggedParams(s.WithScheduleParams(nil, set)) // they were validated with the job
+	return newParamGroup(append(s.scheduledNames(), s.OverlapBy...), params)
+}
+
 // GroupOfSchedule returns a group that includes the runs of one of the job's schedules. It leaves out the parameters of
 // other schedules, which a run also gets when they are due together.
 func (s *JobSpec) GroupOfSchedule(schedule int) ParamGroup {

@@ -47,6 +47,16 @@ func (c Class) Reason() string { return partAt(classReasons[:], c>>4) }
 // Result returns the result of the run, or "" if no run has ended.
 func (c Class) Result() RunState { return partAt(classResults[:], c) }
 
+// IsMishap reports whether the fire's run has failed or was cancelled, or the fire was skipped for a reason that is not
+// intended. Only such a fire can have work that is undone by accident.
+func (c Class) IsMishap() bool {
+	if c.Outcome() == OutcomeSkipped {
+		kind := SkipKindOf(c.Reason())
+		return kind.Owed && !kind.Intended
+	}
+	return c.Result() == RunFailed || c.Result() == RunCancelled
+}
+
 // Day is the length of a day in UTC.
 const Day = Duration(24 * 3600 * 1e9)
 

@@ -14,8 +14,10 @@ type Trouble struct {
 	FailingSince Time   `codec:"fs,omitempty"`
 	FailedFor    Time   `codec:"ff,omitempty"`
 	RunID        string `codec:"r,omitempty"`
-	// MissedAt is the latest scheduled time that was missed, and MissedReason the reason of its event.
+	// MissedAt is the latest scheduled time that was missed, and MissedReason the reason of its event. MissedFor is
+	// the least Recency of a success that ends it; unlike MissedAt, it follows cluster time when that is set back.
 	MissedAt     Time   `codec:"ma,omitempty"`
+	MissedFor    Time   `codec:"mf,omitempty"`
 	MissedReason string `codec:"mr,omitempty"`
 	// UndoneFrom is the earliest scheduled time that has failed or was missed since the trouble began.
 	UndoneFrom Time `codec:"uf,omitempty"`
@@ -33,7 +35,7 @@ func (s *JobStats) Troubles() []*Trouble {
 	case len(s.Troubled) > 0 || s.FailedInRow == 0 && s.MissedAt == 0:
 		return s.Troubled
 	}
-	return []*Trouble{{FailedInRow: s.FailedInRow, FailingSince: s.FailingSince, FailedFor: s.FailedFor, MissedAt: s.MissedAt}}
+	return []*Trouble{{FailedInRow: s.FailedInRow, FailingSince: s.FailingSince, FailedFor: s.FailedFor, MissedAt: s.MissedAt, MissedFor: s.MissedAt}}
 }
 
 // SetTroubles stores the troubles that are not over, and derives the fields that describe the job as a whole. It takes
@@ -84,6 +86,8 @@ const (
 	UndoneFailed    = "failed"
 	UndoneCancelled = "cancelled"
 	UndoneMissed    = "missed"
+	// UndoneQueued means that such a time has been requested again, and its run has not ended.
+	UndoneQueued = "queued"
 )
 
 // Undone counts scheduled times whose work has not been done, although nobody has asked to skip them.
@@ -94,6 +98,8 @@ type Undone struct {
 	Cancelled int `json:"cancelled"`
 	// Missed is the number of times that had no run.
 	Missed int `json:"missed"`
+	// Queued is the number of further times that have been requested again, and whose runs have not ended.
+	Queued int `json:"queued,omitempty"`
 	// From is the first of the times.
 	From Time `json:"from"`
 	// Until is the last of the times.
@@ -107,7 +113,7 @@ func (u *Undone) Count() int {
 	if u == nil {
 		return 0
 	}
-	return u.Failed + u.Cancelled + u.Missed
+	return u.Failed + u.Cancelled + u.Missed + u.Queued
 }
 
 // Add counts some times from first to last that are undone in the given way.
@@ -117,11 +123,30 @@ func (u *Undone) Add(way string, count int, first, last Time) {
 		u.Failed += count
 	case UndoneCancelled:
 		u.Cancelled += count
+	case UndoneQueued:
+		u.Queued += count
 	default:
 		u.Missed += count
 	}
 	u.From, u.Until = Earliest(u.From, first), max(u.Until, last)
 }
+
+// Describe lists the numbers that are not zero, as in "1 failed" and "2 missed". sprintf translates and fills in a format.
+func (u *Undone) Describe(sprintf func(format string, args ...any) string) (parts []string) {
+	add := func(format string, count int) {
+		if count > 0 {
+			parts = append(parts, sprintf(format, count))
+		}
+	}
+	add("%d failed", u.Failed)
+	add("%d cancelled", u.Cancelled)
+	add("%d missed", u.Missed)
+	add("%d being made up", u.Queued)
+	return parts
+}
+
+// NeedsRequest reports whether some of the times are not queued yet. u may be nil.
+func (u *Undone) NeedsRequest() bool { return u != nil && u.Count() > u.Queued }
 
 // Command returns the command that previews a run for each of the times. jobs selects their jobs on the command line.
 func (u *Undone) Command(jobs string) string {

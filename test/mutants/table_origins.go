@@ -29,7 +29,7 @@ var originMutants = []mutant{
 	},
 	{
 		name: "blocker-recovers", promise: "P15", breaks: "the success of an earlier run ends the report of a missed time",
-		edits: []edit{{"fsm/trouble.go", "r.Recency() < t.MissedAt && ", "r.Recency() < 0 && "}},
+		edits: []edit{{"fsm/trouble.go", "r.Recency() < t.MissedFor {", "r.Recency() < 0 {"}},
 		test:  "TestReportsAgreeOnUndoneWork", in: "./test/sim",
 	},
 	{
