@@ -67,6 +67,7 @@ func TestWhichFailingReceiversStopTheHeartbeat(t *testing.T) {
 		"the other gets only that alert":    {[]receiver{dead, {name: "spare", on: []string{model.EventReceiverFailing}}}, ""},
 		"the other gets no events":          {[]receiver{dead, {name: "spare", on: []string{}}}, ofOps},
 		"the other gets different events":   {[]receiver{dead, {name: "spare", on: []string{model.EventNodeLost}}}, ofOps},
+		"the other gets failures":           {[]receiver{dead, {name: "spare", on: []string{model.EventFailure}}}, ""},
 		"the other is Healthchecks":         {[]receiver{dead, {name: "spare", kind: model.ReceiverHealthchecks}}, ofOps},
 		"the other belongs to a team":       {[]receiver{dead, {name: "spare", namespace: "team"}}, ofOps},
 		"one that a job adds":               {[]receiver{{name: "ops", on: []string{}, down: true, added: true}}, ofOps},

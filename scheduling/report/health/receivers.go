@@ -81,7 +81,7 @@ func failureOverdueAt(r *model.Receiver, now model.Time) model.Time {
 }
 
 // UnreportedReceiver returns a receiver whose alerts reach nobody: its failure needs an alert, and no working receiver
-// gets that alert. It returns nil if there is none. v must show all namespaces.
+// gets either that alert or the failures of its namespace. It returns nil if there is none. v must show all namespaces.
 //
 // If the default namespace has a receiver that subscribes to alerts, only failures in that namespace count. A team
 // then cannot make the whole cluster look dead by breaking its own receiver.
@@ -107,7 +107,10 @@ func UnreportedReceiver(v *fsm.View, now model.Time) *model.Receiver {
 			continue
 		}
 		alert := &model.Condition{Event: model.EventReceiverFailing, Subject: r.Spec.Key().String(), Namespace: r.Spec.Namespace}
-		if !slices.ContainsFunc(working, func(other *model.Receiver) bool { return other.Spec.Watches(alert) }) {
+		reachesPeople := func(other *model.Receiver) bool {
+			return other.Spec.Watches(alert) || other.Spec.Namespace == r.Spec.Namespace && slices.Contains(other.Spec.On, model.EventFailure)
+		}
+		if !slices.ContainsFunc(working, reachesPeople) {
 			return r
 		}
 	}
