@@ -21,6 +21,8 @@ const (
 	minJobs = 3
 	// maxAge is the age of the oldest failure that counts. The successes that followed an older one may have left the history.
 	maxAge = model.Day
+	// remembered is how long a reported problem lasts without recent failures. The node may get no further work.
+	remembered = 7 * model.Day
 	// sharedWithin is how long before the first failure on a node the failures on other nodes may have the same cause.
 	sharedWithin = model.Duration(10 * time.Minute)
 	// maxFailures bounds the failed runs that are evidence. maxRuns and maxShards bound the search of the runs of each state
@@ -46,8 +48,8 @@ type candidate struct {
 	node *model.Node
 	// failures holds the runs that have failed on the node since its latest known success.
 	failures []*model.Run
-	// reportedSince is the start of the problem that the leader has recorded, or 0. Such a problem lasts until a success,
-	// even after its failures have left the bounds of the search.
+	// reportedSince is the start of the problem that the leader has recorded, or 0. Until it is no longer remembered,
+	// such a problem lasts even after its failures have left the bounds of the search.
 	reportedSince model.Time
 }
 
@@ -69,7 +71,7 @@ type search struct {
 func Find(v *fsm.View, now model.Time) (found []Suspect) {
 	s := &search{view: v.Whole(), failures: map[string][]*model.Run{}, candidates: map[string]*candidate{}, succeeded: map[string]model.Time{}, from: now}
 	s.findFailures(now.Add(-maxAge))
-	s.findCandidates()
+	s.findCandidates(now)
 	for _, state := range []model.RunState{model.RunSucceeded, model.RunRunning, model.RunFailed, model.RunCancelled} {
 		s.findSuccesses(state)
 	}
@@ -106,13 +108,13 @@ func mayBeDueToNode(c *model.Cause) bool {
 	return (c.Is(model.CauseExit) || c.Is(model.CauseTimeout) || c.Is(model.CauseMemory)) && c.Node != "" && c.App == ""
 }
 
-func (s *search) findCandidates() {
+func (s *search) findCandidates(now model.Time) {
 	for n := range s.view.Nodes() {
 		if n.Status != model.NodeReady || n.Fault != nil {
 			continue
 		}
 		c := &candidate{node: n, failures: slices.Clone(s.failures[n.Name])}
-		if record := s.view.Problem(model.ProblemKey{Kind: model.ProblemNodeFailing, Subject: n.Name}); record != nil {
+		if record := s.view.Problem(model.ProblemKey{Kind: model.ProblemNodeFailing, Subject: n.Name}); record != nil && now < record.Since.Add(remembered) {
 			c.reportedSince = record.Since
 		}
 		if c.clearUntil(max(n.StatusSetAt, n.RecoveredAt, n.JoinedAt)) { // it may have been repaired or replaced
