@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -26,30 +27,36 @@ type undoneTime struct {
 // [api.MaxUndoneTimes] of them. If node is not empty, it takes only the times that this node is involved in.
 func (s *State) ToMakeUp(jobs model.Selector, r model.Range, node string) ([]*PastTimes, []api.UndoneTime, error) {
 	plan, found := pastTimesByJob{}, map[model.JobKey]map[model.Time]undoneTime{}
-	err := s.eachUndoneTime(jobs, r, undone.Candidate, plan, func(t undoneTime) {
-		switch {
-		case node != "" && !s.involvesNode(t, node):
-		case t.request != nil && t.request.HadParams:
-			p := plan.of(t.job)
-			p.LeftOut++
-			p.Note = fmt.Sprintf(`the run for %s was given params: repeat it with "rota retry %s"`, t.Time.Seconds(), t.request.RunID)
-		default:
-			p := plan.of(t.job)
-			p.Times = append(p.Times, t.BackfillTime)
-			if found[t.job] == nil {
-				found[t.job] = map[model.Time]undoneTime{}
-			}
-			found[t.job][t.Time] = t
+	err := s.eachUndoneTime(jobs, r, model.Class.IsMishap, plan, func(t undoneTime) {
+		queued := t.way == model.UndoneQueued // Apply leaves it out, and the caller can wait for it
+		if node != "" && !queued && !s.involvesNode(t, node) {
+			return
 		}
+		p := plan.of(t.job)
+		if why := s.reasonToLeaveOut(t); why != "" && !queued {
+			p.LeftOut, p.Note = p.LeftOut+1, why
+			return
+		}
+		p.Times = append(p.Times, t.BackfillTime)
+		if found[t.job] == nil {
+			found[t.job] = map[model.Time]undoneTime{}
+		}
+		found[t.job][t.Time] = t
 	})
 	if err != nil {
 		return nil, nil, err
 	}
-	s.noteSums(plan, jobs, r, undone.Candidate, "earlier times are not included: see rota fires and rota backfill --again")
+	s.noteSums(plan, jobs, r, model.Class.IsMishap, "earlier times are not included: see rota fires and rota backfill --again")
 	all, listed := s.finishAll(plan), []api.UndoneTime{}
 	for _, p := range all {
-		for _, t := range p.Times[:min(len(p.Times), api.MaxUndoneTimes-len(listed))] {
-			listed = append(listed, s.describeUndone(found[p.JobKey][t.Time]))
+		for _, t := range p.Times {
+			if u := found[p.JobKey][t.Time]; u.way != model.UndoneQueued && len(listed) < api.MaxUndoneTimes {
+				listed = append(listed, s.describeUndone(u))
+			}
+		}
+		if restored := s.restoredAt(s.Catalog().Job(p.JobKey), model.Range{From: p.First}); restored != 0 && len(p.Times) > 0 {
+			warning := "a backup was restored at " + restored.Seconds() + `, so earlier times may have been made up after that backup: check "rota runs"`
+			p.Note = strings.TrimSuffix(warning+"; "+p.Note, "; ")
 		}
 	}
 	return all, listed, nil
@@ -59,7 +66,7 @@ func (s *State) ToMakeUp(jobs model.Selector, r model.Range, node string) ([]*Pa
 // are none.
 func (s *State) CountUndone(jobs model.Selector, r model.Range, ways ...string) *model.Undone {
 	u := &model.Undone{}
-	hadRun := func(c model.Class) bool { return c.Outcome() == model.OutcomeRan && undone.Candidate(c) }
+	hadRun := func(c model.Class) bool { return c.Outcome() == model.OutcomeRan && c.IsMishap() }
 	err := s.eachUndoneTime(jobs, r, hadRun, pastTimesByJob{}, func(t undoneTime) {
 		if slices.Contains(ways, t.way) {
 			u.Add(t.way, 1, t.Time, t.Time)
@@ -89,7 +96,7 @@ func (s *State) UnscheduledFailures(jobs model.Selector, r model.Range, node str
 func (s *State) eachUndoneTime(jobs model.Selector, r model.Range, class func(model.Class) bool, plan pastTimesByJob, visit func(undoneTime)) error {
 	check := func(key model.JobKey, t fsm.BackfillTime, row *model.Fire) {
 		request := s.Backfill(key, t.Time)
-		if way := fsm.UndoneAs(s.View, row, request); way != "" {
+		if way := undone.WayOf(s.View, row, request); way != "" {
 			visit(undoneTime{t, key, way, row, request})
 		}
 	}
@@ -134,7 +141,27 @@ func (t undoneTime) latest(v *fsm.View) (runID string, cause *model.Cause) {
 
 func (s *State) describeUndone(t undoneTime) api.UndoneTime {
 	runID, cause := t.latest(s.View)
-	return api.UndoneTime{JobKey: t.job, Time: t.Time, State: t.way, RunID: runID, Cause: cause, Succeeded: undone.RepeatedWork(s.View, s.Run(runID))}
+	return api.UndoneTime{
+		JobKey: t.job, Time: t.Time, State: t.way, RunID: runID, Cause: cause, Succeeded: undone.RepeatedWork(s.View, s.Run(runID)),
+		MayHaveRun: t.way == model.UndoneFailed && (cause.Is(model.CauseNodeLost) || cause.Is(model.CauseResultLost)),
+	}
+}
+
+// reasonToLeaveOut explains why a new run would be wrong for a time, or returns "".
+func (s *State) reasonToLeaveOut(t undoneTime) string {
+	runID, _ := t.latest(s.View)
+	if t.request != nil && t.request.HadParams {
+		return fmt.Sprintf(`the run for %s was given params: repeat it with "rota retry %s"`, t.Time.Seconds(), t.request.RunID)
+	}
+	if run := s.Run(runID); run == nil || run.LateResult == nil || run.LateResult.Counted {
+		return ""
+	}
+	for shard := range s.Shards(runID) {
+		if late := shard.LastAttempt().Late; shard.State == model.ShardFailed && late != nil && late.Outcome == model.AttemptSucceeded {
+			return fmt.Sprintf(`a lost node has reported a success for %s that did not count: see "rota why %s"`, t.Time.Seconds(), runID)
+		}
+	}
+	return ""
 }
 
 // involvesNode reports whether a time has failed on a node, was running there when it was stopped, was waiting for it,

@@ -51,10 +51,12 @@ func TestMakingUpTakesOnlyAccidents(t *testing.T) {
 		return w.Do(model.OpQueueBackfills, cmd)
 	}
 	same(t, "one time of a range", queue(plan[0].Times[2:3]), any([]int{1}))
-	same(t, "the rest of the range", undone.OfJob(w.Store.Read(), fsmtest.Key("a"), midnight, w.now).Missed, 2)
+	left := undone.OfJob(w.Store.Read(), fsmtest.Key("a"), midnight, w.now)
+	same(t, "the rest of the range, and the time that is being made up", []int{left.Missed, left.Queued}, []int{2, 1})
 	others := []fsm.BackfillTime{{Time: midnight + 5*hour}, {Time: midnight + 6*hour}, {Time: midnight + 7*hour}}
 	same(t, "a stale plan", queue(append(plan[0].Times, others...)), any([]int{3}))
 	same(t, "a repeated request", queue(plan[0].Times), any([]int{0}))
-	_, listed = w.toMakeUp(t, "")
+	plan, listed = w.toMakeUp(t, "")
 	same(t, "while they are queued", listed, nil)
+	same(t, "the period to wait for", []model.Time{plan[0].First, plan[0].Last}, []model.Time{midnight + hour, midnight + 4*hour})
 }

@@ -85,16 +85,7 @@ func (e *explanation) notDone(u *model.Undone) {
 	if u == nil {
 		return
 	}
-	var ways []string
-	add := func(count int, text string) {
-		if count > 0 {
-			ways = append(ways, text)
-		}
-	}
-	add(u.Failed, e.text("%d failed", u.Failed))
-	add(u.Cancelled, e.text("%d cancelled", u.Cancelled))
-	add(u.Missed, e.text("%d missed", u.Missed))
-	how := strings.Join(ways, e.text(", "))
+	how := strings.Join(u.Describe(e.text), e.text(", "))
 	switch {
 	case u.Partial:
 		e.line("Not done: at least %d scheduled times from %s to %s (%s)", u.Count(), u.From.Seconds(), u.Until.Seconds(), how)
@@ -103,7 +94,9 @@ func (e *explanation) notDone(u *model.Undone) {
 	default:
 		e.line("Not done: %d scheduled times from %s to %s (%s)", u.Count(), u.From.Seconds(), u.Until.Seconds(), how)
 	}
-	e.suggestMakeUp(u.Command(e.argument()))
+	if u.NeedsRequest() {
+		e.suggestMakeUp(u.Command(e.argument()))
+	}
 }
 
 // suggestMakeUp names a command that makes up work. If the explanation already has a next step, it comes before that.

@@ -62,6 +62,8 @@ type UndoneTime struct {
 	// Succeeded is the number of tasks and shards that have succeeded in that run. A new run repeats them, and a retry
 	// does not. It is omitted if the run has left memory.
 	Succeeded int `json:"succeeded,omitempty"`
+	// MayHaveRun is true if that run has failed because its node or its result was lost, so its work may have been done.
+	MayHaveRun bool `json:"may_have_run,omitempty"`
 }
 
 // BackfilledJob is the result of a heal or a backfill for one job.

@@ -125,6 +125,8 @@ func (en *entry) news() string {
 	switch {
 	case e.Name == model.EventRecovered && e.Problem != nil:
 		return en.tr("no longer has the problem")
+	case e.Name == model.EventRecovered && e.Undone != nil && en.overtaken:
+		return en.tr("works again")
 	case e.Name == model.EventRecovered && e.Undone != nil:
 		return en.sprintf("works again, but has not made up %s", en.countTimes(e.Undone))
 	case en.times > 1 && e.Name == model.EventMissed:
@@ -172,7 +174,7 @@ func (b *Batch) group(entries []*entry) *note {
 // line returns the line of an entry in the list of a group.
 func (en *entry) line() string {
 	line := "• " + en.headline()
-	if reason := en.reasonOf(en.latest); reason != "" {
+	if reason := strings.TrimPrefix(en.reasonOf(en.latest), "this no longer applies: "); reason != "" { // the headline says so
 		line = en.sprintf("%s: %s", line, model.Abridged(oneLine(reason), maxLine/3))
 	}
 	if asksForApproval(en.latest) {

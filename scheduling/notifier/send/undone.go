@@ -7,7 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// This file words the work that is not done, and the commands that make it up.
+// This file describes undone work, and the commands that make it up.
 
 // countTimes returns a text such as "3 scheduled times".
 func (l locale) countTimes(u *model.Undone) string {
@@ -25,16 +25,7 @@ func (l locale) describeUndone(u *model.Undone) string {
 	if u == nil {
 		return ""
 	}
-	var ways []string
-	add := func(format string, count int) {
-		if count > 0 {
-			ways = append(ways, l.sprintf(format, count))
-		}
-	}
-	add("%d failed", u.Failed)
-	add("%d cancelled", u.Cancelled)
-	add("%d missed", u.Missed)
-	return l.sprintf("%s (%s)", l.countTimes(u)+l.tr(", ")+l.period(u.From, u.Until), strings.Join(ways, l.tr(", ")))
+	return l.sprintf("%s (%s)", l.countTimes(u)+l.tr(", ")+l.period(u.From, u.Until), strings.Join(u.Describe(l.sprintf), l.tr(", ")))
 }
 
 // fixLabel introduces the command that makes up undone work.
@@ -43,7 +34,7 @@ const fixLabel = "To make it up"
 // fixOfAll returns one command for the undone times of all entries, or "" if there are none. The entries of a message
 // belong to one namespace.
 func fixOfAll(entries []*entry) string {
-	undone := slices.DeleteFunc(slices.Clone(entries), func(en *entry) bool { return en.latest.Undone == nil })
+	undone := slices.DeleteFunc(slices.Clone(entries), func(en *entry) bool { return !en.latest.Undone.NeedsRequest() })
 	if len(undone) == 0 {
 		return ""
 	}

@@ -74,7 +74,7 @@ func (r *refresher) addUndone(e *model.Event) {
 	switch {
 	case failed != nil && (failed.FireTime() == 0 || e.Undone.Count() == 1 && undone.RepeatedWork(r.View, failed) > 0):
 		e.Fix = "rota retry " + failed.ID
-	case e.Undone != nil:
+	case e.Undone.NeedsRequest():
 		e.Fix = e.Undone.Command(translation.ArgumentOf(e.JobKey()))
 	}
 }

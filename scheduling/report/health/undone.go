@@ -1,46 +1,56 @@
 package health
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/undone"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// maxUndoneRows bounds the rows of the ledger that checkUndone examines.
-const maxUndoneRows = 200
+// checkUndone stops reading the rows of a namespace after maxUndoneRows. After maxAllUndoneRows, it reads only the first rows
+// of each further namespace, so that a large incident hides none.
+const (
+	maxUndoneRows    = 100
+	maxAllUndoneRows = 500
+)
+
+// undoneInNamespace holds the undone times of a namespace, and the number of rows that were read for them.
+type undoneInNamespace struct {
+	model.Undone
+	rows int
+}
 
 // checkUndone counts, for each namespace, the scheduled times of the last day whose work is not done. It is information:
 // the alerts for these times have been sent, and end with the next success of their jobs.
 func (h *Health) checkUndone() api.Finding {
-	day := model.Range{From: h.Now.Add(-model.Day), To: h.Now + 1}
-	rows := h.View.Catalog().NewestFires(catalog.FireQuery{Jobs: h.Jobs, Range: day, Class: undone.Candidate}, maxUndoneRows+1)
-	partial := len(rows) > maxUndoneRows
-	byNamespace := map[string]*model.Undone{}
-	for _, f := range rows[:min(len(rows), maxUndoneRows)] {
-		if job := h.View.Job(f.JobKey()); job == nil || job.Deleting {
-			continue
+	byNamespace, rows := map[string]*undoneInNamespace{}, 0
+	wanted := func(key model.JobKey) bool {
+		if u := byNamespace[key.Namespace]; u != nil && (u.rows >= maxUndoneRows || rows >= maxAllUndoneRows) {
+			u.Partial = true
+			return false
 		}
-		if byNamespace[f.Namespace] == nil {
-			byNamespace[f.Namespace] = &model.Undone{}
-		}
-		undone.AddRow(byNamespace[f.Namespace], h.View, f)
+		job := h.View.Job(key)
+		return job != nil && !job.Deleting
+	}
+	for f := range h.View.Catalog().Mishaps(h.Jobs, h.Now.Add(-model.Day), wanted) {
+		u := cmp.Or(byNamespace[f.Namespace], &undoneInNamespace{})
+		byNamespace[f.Namespace] = u
+		undone.AddRow(&u.Undone, h.View, f)
+		u.rows++
+		rows++
 	}
 	var found []api.Problem
 	for _, namespace := range slices.Sorted(maps.Keys(byNamespace)) {
-		if u := byNamespace[namespace]; u.Count() > 0 {
-			found = append(found, h.describeUndone(namespace, u, partial))
+		if u := byNamespace[namespace]; u.Count() > 0 || u.Partial {
+			found = append(found, h.describeUndone(namespace, &u.Undone))
 		}
 	}
 	ok := h.text("no scheduled time of the last 24 hours is left undone")
-	if partial && len(found) == 0 {
-		return api.Finding{Status: api.HealthInfo, Text: h.text("the latest %d failed or missed times need no further run; earlier ones were not examined", maxUndoneRows)}
-	}
 	f := wording{ok: ok, kind: model.ProblemWorkUndone, severity: model.SeverityInfo}.finding(found, 0)
 	if len(found) > 1 {
 		f.Text += h.text(" (further namespaces: %d)", len(found)-1)
@@ -48,11 +58,15 @@ func (h *Health) checkUndone() api.Finding {
 	return f
 }
 
-func (h *Health) describeUndone(namespace string, u *model.Undone, partial bool) api.Problem {
+func (h *Health) describeUndone(namespace string, u *model.Undone) api.Problem {
 	p := api.Problem{Namespace: namespace, Subject: namespace, Since: u.From}
-	count := h.text("%d", u.Count())
-	if partial {
-		count, u.From = h.text("at least %d", u.Count()), min(u.From, h.Now.Add(-model.Day))
+	count := strings.Join(u.Describe(h.text), h.text(", "))
+	if u.Partial {
+		u.From = model.Earliest(u.From, h.Now.Add(-model.Day))
+		count = h.text("at least %s", count)
+	}
+	if u.Count() == 0 {
+		count = h.text("none of the latest failures, but there are too many to examine all")
 	}
 	p.Text = h.text("scheduled times of the last 24 hours whose work is not done in namespace %s: %s", namespace, count)
 	selection := strings.TrimSpace(translation.ArgumentOf(model.JobKey{Namespace: namespace, Name: h.Jobs.Name}))

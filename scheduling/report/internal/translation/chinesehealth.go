@@ -63,7 +63,7 @@ var chineseHealth = Locale{
 	", %s ago":                                 "，发生在 %s前",
 	", in a run for %s":                        "，该运行对应的时间为 %s",
 	"%d jobs have missed a scheduled time; %s": "%d 个作业错过了计划时间；%s",
-	"see rota why JOB; to run the missed times, use rota heal": "详见 rota why JOB；可用 rota heal 补跑错过的时间",
+	`see "rota why %s"; to run the missed times, use rota heal`: `详见 "rota why %s"；可用 rota heal 补跑错过的时间`,
 	"job %s missed %s":                                    "作业 %s 错过了 %s",
 	"a run of job %s has been waiting for %s":             "作业 %s 的一次运行已等待 %s",
 	"no run has been waiting longer than %s":              "没有等待超过 %s的运行",

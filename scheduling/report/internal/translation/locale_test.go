@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // formatArgument gives the position of the format string for each method that translates it.
@@ -28,6 +30,10 @@ func messageLiterals(t *testing.T) map[string]bool {
 	health, _ := filepath.Glob("../../health/*.go")
 	why, _ := filepath.Glob("../../why*.go")
 	literals := map[string]bool{}
+	(&model.Undone{Failed: 1, Cancelled: 1, Missed: 1, Queued: 1}).Describe(func(format string, _ ...any) string {
+		literals[format] = true
+		return format
+	})
 	englishOnly := []string{"conditions.go", "nodevotes.go"} // the texts of alerts and of errors
 	health = slices.DeleteFunc(health, func(name string) bool { return slices.Contains(englishOnly, filepath.Base(name)) })
 	for _, name := range slices.Concat(health, why, []string{"../../waits.go", "values.go"}) {

@@ -13,15 +13,7 @@ import (
 // maxRows bounds the rows of the ledger that OfJob reads.
 const maxRows = 2000
 
-// Candidate reports whether a row of the given class can have undone times.
-func Candidate(c model.Class) bool {
-	if kind := model.SkipKindOf(c.Reason()); c.Outcome() == model.OutcomeSkipped {
-		return kind.Owed && !kind.Intended
-	}
-	return c.Result() == model.RunFailed || c.Result() == model.RunCancelled
-}
-
-// AddRow counts the undone times of a row whose class is a Candidate.
+// AddRow counts the undone times of a row whose class is a mishap.
 func AddRow(u *model.Undone, v *fsm.View, f *model.Fire) {
 	key, unrequested := f.JobKey(), f.Times()
 	for b := range v.Backfills(key, f.ScheduledAt) {
@@ -39,9 +31,19 @@ func AddRow(u *model.Undone, v *fsm.View, f *model.Fire) {
 }
 
 func addRequest(u *model.Undone, v *fsm.View, b *model.Backfill) {
-	if way := fsm.UndoneAs(v, RowOf(v, b), b); way != "" {
+	if way := WayOf(v, RowOf(v, b), b); way != "" {
 		u.Add(way, 1, b.Time, b.Time)
 	}
+}
+
+// WayOf is like [fsm.UndoneAs], but returns [model.UndoneQueued] for a time that is being made up. A queue can be
+// blocked for long, so such a time must not count as done.
+func WayOf(v *fsm.View, row *model.Fire, b *model.Backfill) string {
+	isRequested := b != nil && (b.Queued || v.RunActive(b.RunID))
+	if isRequested && !b.Healed && (b.UnlessDone || fsm.UndoneAs(v, row, nil) != "") {
+		return model.UndoneQueued
+	}
+	return fsm.UndoneAs(v, row, b)
 }
 
 // RowOf returns the row of the ledger that covers the time of a request, or nil.
@@ -49,7 +51,7 @@ func RowOf(v *fsm.View, b *model.Backfill) *model.Fire {
 	return cmp.Or(v.Fire(b.JobKey(), b.Time), v.Fire(b.JobKey(), b.Row))
 }
 
-// OtherRequests yields the requests of a job in a range that no Candidate covers, such as a backfill for a time before the
+// OtherRequests yields the requests of a job in a range that no mishap covers, such as a backfill for a time before the
 // job existed.
 func OtherRequests(v *fsm.View, key model.JobKey, r model.Range) iter.Seq[*model.Backfill] {
 	return func(yield func(*model.Backfill) bool) {
@@ -57,10 +59,10 @@ func OtherRequests(v *fsm.View, key model.JobKey, r model.Range) iter.Seq[*model
 			if !r.Has(b.Time) {
 				return
 			}
-			if b.Result == "" || b.Result == model.RunSucceeded {
+			if b.Result == "" && !b.UnlessDone || b.Result == model.RunSucceeded {
 				continue
 			}
-			if row := RowOf(v, b); (row == nil || !Candidate(row.Class())) && !yield(b) {
+			if row := RowOf(v, b); (row == nil || !row.Class().IsMishap()) && !yield(b) {
 				return
 			}
 		}
@@ -75,7 +77,7 @@ func OfJob(v *fsm.View, key model.JobKey, from, now model.Time) *model.Undone {
 		if f.Last() < from || read > maxRows {
 			break
 		}
-		if Candidate(f.Class()) {
+		if f.Class().IsMishap() {
 			AddRow(u, v, f)
 		}
 	}

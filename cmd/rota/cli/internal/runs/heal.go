@@ -112,7 +112,7 @@ func healUndone(a *app.App, cmd *cobra.Command, client *api.Client, s api.Select
 	if err != nil {
 		return err
 	}
-	err = finishBackfill(a, cmd, client, &done, "another request has just queued them, or the NOTE column gives the reason")
+	err = finishBackfill(a, cmd, client, &done, "they are already being made up, or the NOTE column gives the reason")
 	if a.JSON() {
 		return err
 	}
@@ -135,15 +135,8 @@ func adviseUndone(a *app.App, cmd *cobra.Command, s api.Selection, u *model.Undo
 	if u.Until != u.From {
 		period += " to " + a.FormatTime(u.Until)
 	}
-	var ways []string
-	if u.Failed > 0 {
-		ways = append(ways, fmt.Sprint(u.Failed, " failed"))
-	}
-	if u.Cancelled > 0 {
-		ways = append(ways, fmt.Sprint(u.Cancelled, " cancelled"))
-	}
 	fmt.Fprintf(cmd.ErrOrStderr(), "Not included, and still not done: %s (%s), %s. To make up the work: %s\n",
-		jobfile.Count(u.Count(), "time"), strings.Join(ways, ", "), period, u.Command(selectionFlags(s)))
+		jobfile.Count(u.Count(), "time"), strings.Join(u.Describe(fmt.Sprintf), ", "), period, u.Command(selectionFlags(s)))
 }
 
 // selectionFlags returns the arguments that select the same jobs again.
@@ -178,6 +171,9 @@ func writeUndoneTimes(a *app.App, w *app.Output, done *api.Backfilled) {
 	w.Table(t)
 	if more := done.Queued - len(listed); more > 0 {
 		fmt.Fprintf(w, "%d more are not listed; -o json lists up to %d.\n", more, api.MaxUndoneTimes)
+	}
+	if i := slices.IndexFunc(done.Times, func(u api.UndoneTime) bool { return u.MayHaveRun }); i >= 0 {
+		fmt.Fprintf(w, "\nRuns that were lost with their node, such as %s, may have done their work. Check that, or wait until the node has returned.\n", done.Times[i].RunID)
 	}
 	partial := slices.DeleteFunc(slices.Clone(done.Times), func(u api.UndoneTime) bool { return u.Succeeded == 0 })
 	if len(partial) > 0 {
