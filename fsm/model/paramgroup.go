@@ -11,7 +11,7 @@ import (
 // another. A job has several groups if it has overlap_by, or params in a schedule. The zero value stands for the job as
 // a whole.
 type ParamGroup struct {
-	// ID is a digest of Params, or OtherGroups.
+	// ID is a digest of the values. It is "*" for the further groups of a job in which too many groups are failing.
 	ID string `codec:"i" json:"id"`
 	// Params holds the values that the runs of the group share. Secrets are masked, and long values are shortened.
 	Params map[string]string `codec:"p,omitempty" json:"params,omitempty"`
@@ -52,7 +52,7 @@ func newParamGroup(names []string, params map[string]string) ParamGroup {
 // scheduledNames returns the names of the parameters that the job's schedules set, possibly with repetitions.
 func (s *JobSpec) scheduledNames() (names []string) {
 	for i := range s.Schedules {
-		names = slices.AppendSeq(names, maps.Keys(s.Schedules[i].Params))
+		names = append(names, slices.Sorted(maps.Keys(s.Schedules[i].Params))...)
 	}
 	return names
 }
@@ -90,7 +90,7 @@ func (s *JobSpec) GroupOfSchedules(set ScheduleSet) ParamGroup {
 // GroupOfSchedule returns a group that includes the runs of one of the job's schedules. It leaves out the parameters of
 // other schedules, which a run also gets when they are due together.
 func (s *JobSpec) GroupOfSchedule(schedule int) ParamGroup {
-	names := slices.Collect(maps.Keys(s.Schedules[schedule].Params))
+	names := slices.Sorted(maps.Keys(s.Schedules[schedule].Params))
 	if len(names) == 0 {
 		names = s.scheduledNames()
 	}
@@ -103,7 +103,7 @@ func (s *JobSpec) GroupOfSchedule(schedule int) ParamGroup {
 
 // HasGroup reports whether the job still distinguishes the runs of a group, which may be that of an earlier version.
 func (s *JobSpec) HasGroup(g ParamGroup) bool {
-	for name, value := range g.Params {
+	for name, value := range g.Params { // order does not matter: all values must match
 		if !slices.Contains(s.OverlapBy, name) && !s.schedulesUse(name, value) {
 			return false
 		}
@@ -126,7 +126,7 @@ func (s *JobSpec) schedulesUse(name, value string) bool {
 
 // Includes reports whether a run with the given parameters does the work of the group.
 func (g ParamGroup) Includes(params map[string]string) bool {
-	for name, value := range g.Params {
+	for name, value := range g.Params { // order does not matter: all values must match
 		if GroupValue(params[name]) != value {
 			return false
 		}
@@ -136,7 +136,7 @@ func (g ParamGroup) Includes(params map[string]string) bool {
 
 // Matches reports whether the group has all of the given values, either whole or as the group stores them.
 func (g ParamGroup) Matches(params map[string]string) bool {
-	for name, value := range params {
+	for name, value := range params { // order does not matter: all values must match
 		if own, ok := g.Params[name]; !ok || own != GroupValue(value) {
 			return false
 		}

@@ -22,6 +22,7 @@ var laterOptions = []struct {
 	{"for", model.FeatureTimedPauses},
 	{"pause_reason", model.FeatureTimedPauses},
 	{"undone", model.FeatureHealUndone},
+	{"node", model.FeatureHealUndone},
 }
 
 // CheckOptions returns an error that wraps [model.ErrFormat] if the query of a write has a parameter that the leader of
