@@ -293,19 +293,7 @@ func startBackfills(c *change, key model.JobKey, at model.Time) {
 	}
 	version := c.Version(key, c.Job(key).Version)
 	exclusive := version.Spec().Exclusive()
-	for b := firstOf(c.QueuedBackfills(key)); b != nil; b = firstOf(c.QueuedBackfills(key)) {
-		if b.UnlessDone {
-			row := c.Fire(key, b.Time)
-			if c.RunActive(b.RunID) || row != nil && c.RunActive(row.RunID) {
-				return // an earlier run is being retried, and its end calls this function again
-			}
-			if lastResult(row, b) == model.RunSucceeded {
-				stats := c.statsFor(key)
-				unqueue(c, stats, b)
-				c.putStats(stats)
-				continue
-			}
-		}
+	for b := c.nextBackfill(key); b != nil; b = c.nextBackfill(key) {
 		others := c.counted(tableRuns, backfillCount, rowkey.Job(key))
 		if others >= b.Parallel || others > 0 && (exclusive || c.exhausted()) || obstacleFor(b, version) != "" {
 			return
@@ -350,22 +338,9 @@ func linkBackfill(c *change, old *model.Backfill, run string) {
 	c.put(tableBackfills, &b)
 }
 
-// withdrawRepeat cancels the run that was to repeat the time of a scheduled run, which has succeeded after all, for example
-// because its node has returned. A run that has started continues.
-func withdrawRepeat(c *change, succeeded *model.Run, at model.Time) {
-	if succeeded.Trigger != model.TriggerSchedule {
-		return
-	}
-	if b := c.Backfill(succeeded.JobKey(), succeeded.FireTime()); b != nil && b.UnlessDone {
-		if repeat := c.Run(b.RunID); repeat != nil && repeat.State == model.RunPending {
-			cancelRun(c, repeat, "run "+succeeded.ID+" has done its work", at)
-		}
-	}
-}
-
 // keepBackfillResult notes how a run for a past time has ended; "" if it goes on again.
 func keepBackfillResult(c *change, r *model.Run, result model.RunState) {
-	old := c.Backfill(r.JobKey(), r.For)
+	old := c.Backfill(r.JobKey(), r.FireTime())
 	if old == nil || old.RunID != r.ID {
 		return
 	}
@@ -416,19 +391,14 @@ func unqueueBackfills(c *change, key model.JobKey, kind string) (done bool) {
 		if c.yieldJob(kind, key) {
 			return false
 		}
-		unqueue(c, stats, old)
+		if old.RunID == "" {
+			c.remove(tableBackfills, old)
+			stats.Backfills--
+			continue
+		}
+		b := *old // it has run before
+		b.Queued, b.Given = false, nil
+		c.put(tableBackfills, &b)
 	}
 	return true
-}
-
-// unqueue takes a request out of the queue, and counts that in stats, which the caller puts.
-func unqueue(c *change, stats *model.JobStats, old *model.Backfill) {
-	if old.RunID == "" {
-		c.remove(tableBackfills, old)
-		stats.Backfills--
-		return
-	}
-	b := *old // it has run before
-	b.Queued, b.Given = false, nil
-	c.put(tableBackfills, &b)
 }

@@ -638,5 +638,7 @@ func (a *author) explainOrBackfill(v *View) (model.Opcode, any) {
 		}
 	}
 	trigger := []string{model.TriggerHeal, model.TriggerBackfill}[a.rng.IntN(2)]
-	return model.OpQueueBackfills, QueueBackfills{At: a.now, Trigger: trigger, Parallel: a.rng.IntN(3), Again: a.rng.IntN(4) == 0, Jobs: []BackfillJob{{job, times}}}
+	cmd := QueueBackfills{At: a.now, Trigger: trigger, Parallel: a.rng.IntN(3), Again: a.rng.IntN(4) == 0, Jobs: []BackfillJob{{job, times}}}
+	cmd.Undone = cmd.Again && trigger == model.TriggerHeal && v.Settings().Supports(model.FeatureHealUndone)
+	return model.OpQueueBackfills, cmd
 }

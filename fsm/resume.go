@@ -203,10 +203,11 @@ func succeedLate(c *change, run *model.Run, at model.Time) {
 	c.putRun(&r)
 	dropItems(c, &r)
 	keepResult(c, &r)
+	repeat := settleRequest(c, &r, at)
 	notifyEnd(c, &r, at)
 	stats := c.statsFor(r.JobKey())
 	countEnd(c, stats, &r)
 	c.putStats(stats)
-	withdrawRepeat(c, &r, at)
 	startFollowers(c, &r, at)
+	withdrawRepeat(c, repeat, &r, at)
 }

@@ -184,12 +184,13 @@ func endRun(c *change, run *model.Run, at model.Time) {
 		dropItems(c, &r)
 	}
 	keepResult(c, &r)
+	repeat := settleRequest(c, &r, at)
 	decideOutcome(c, &r, model.OutcomeRan, "", at)
 	notifyEnd(c, &r, at)
 	afterRun(c, r.JobKey(), &r, at)
 	if r.State == model.RunSucceeded {
-		withdrawRepeat(c, &r, at)
 		startFollowers(c, &r, at)
+		withdrawRepeat(c, repeat, &r, at)
 	}
 }
 

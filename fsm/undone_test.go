@@ -63,6 +63,49 @@ func TestALateSuccessWithdrawsTheHeal(t *testing.T) {
 	}
 }
 
+func TestARetryHoldsOnlyItsOwnTime(t *testing.T) {
+	l := healthLab(t, model.OverlapAllow)
+	retried, other := l.failNow(), l.failNow()
+	l.pause("a", true)
+	l.healUndone("a", retried.ScheduledAt, other.ScheduledAt)
+	l.took(l.retry(retried.ID, 1))
+	l.pause("a", false)
+	l.wantActiveRuns("a", 2)
+}
+
+func TestALateSuccessCountsAfterAFailedHeal(t *testing.T) {
+	for _, healAgain := range []bool{false, true} {
+		l := newLossLab(t, onLoss(model.OnLossFail, task("a")), true)
+		l.healUndone("j", l.run.ScheduledAt)
+		heal := firstOf(l.view().ActiveRuns(key("j")))
+		l.took(l.report(l.armed(heal.ID, "a", "n2"), ReportEnded, model.AttemptFailed))
+		l.pause("j", true)
+		if healAgain {
+			l.healUndone("j", l.run.ScheduledAt)
+		}
+		l.took(l.returns(model.AttemptSucceeded))
+		l.pause("j", false)
+		l.wantActiveRuns("j", 0)
+		l.wantUndone(l.run, "")
+	}
+}
+
+func TestALateSuccessOfAHealWithdrawsTheNextOne(t *testing.T) {
+	l := newLossLab(t, onLoss(model.OnLossFail, task("a")), true)
+	l.healUndone("j", l.run.ScheduledAt)
+	heal := firstOf(l.view().ActiveRuns(key("j")))
+	l.lost = l.armed(heal.ID, "a", "n1")
+	l.took(l.report(l.lost, ReportStarted, ""))
+	l.ended, l.now = l.now+second, l.now+41*second
+	l.took(l.displace(l.lost, DisplaceLose))
+	if n := l.healUndone("j", l.run.ScheduledAt); n != 1 {
+		t.Fatalf("%d times were queued", n)
+	}
+	l.took(l.returns(model.AttemptSucceeded))
+	l.wantActiveRuns("j", 0)
+	l.wantUndone(l.run, "")
+}
+
 func TestACancelledQueueKeepsWhatIsKnownOfATime(t *testing.T) {
 	l := healthLab(t, model.OverlapAllow)
 	run := l.failNow()

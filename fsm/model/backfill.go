@@ -48,8 +48,8 @@ type Backfill struct {
 	// Schedules selects the schedules whose parameters the run gets. It is valid for the versions that have ScheduleDigest.
 	Schedules      ScheduleSet `codec:"sc,omitempty" json:"-"`
 	ScheduleDigest string      `codec:"sd,omitempty" json:"-"`
-	// UnlessDone is set if the time was requested because it had not succeeded. The request is withdrawn if an earlier run
-	// for the time succeeds before its own has started.
+	// UnlessDone is set if the time was requested because it had not succeeded. If an earlier run for the time succeeds
+	// after all, that run becomes the run of the request.
 	UnlessDone bool `codec:"ud,omitempty" json:"-"`
 }
 

@@ -31,7 +31,9 @@ type queueState struct {
 // with the earlier run.
 func (s *queueState) droppedSince(before *queueState) (dropped int) {
 	for t, was := range before.times {
-		if now := s.times[t]; was.Queued && (now == nil || !now.Queued && now.RunID == was.RunID) {
+		now := s.times[t]
+		hasNewResult := now != nil && (now.Queued || now.RunID != was.RunID || now.Result != was.Result)
+		if was.Queued && !hasNewResult {
 			dropped++
 		}
 	}
@@ -70,7 +72,7 @@ func waitForQueue(cmd *cobra.Command, client *api.Client, request *api.Backfille
 		}
 	}
 	if dropped > 0 {
-		return fmt.Errorf(`%s did not run, because the queue was cancelled, the job was deleted, or an earlier run has succeeded since; "rota backfill JOB" lists the results`, jobfile.Count(dropped, "time"))
+		return fmt.Errorf(`%s did not run, because the queue was cancelled or the job was deleted; "rota backfill JOB" lists the results`, jobfile.Count(dropped, "time"))
 	}
 	if failed > 0 {
 		return fmt.Errorf(`%s failed or ended as cancelled; "rota backfill JOB" lists the results`, jobfile.Count(failed, "run"))
