@@ -32,12 +32,19 @@ type queueState struct {
 func (s *queueState) droppedSince(before *queueState) (dropped int) {
 	for t, was := range before.times {
 		now := s.times[t]
-		hasNewResult := now != nil && (now.Queued || now.RunID != was.RunID || now.Result != was.Result)
-		if was.Queued && !hasNewResult {
+		if !was.Queued {
+			continue
+		}
+		if now == nil || !now.Queued && now.RunID == was.RunID && !retrySucceeded(was, now) {
 			dropped++
 		}
 	}
 	return dropped
+}
+
+// retrySucceeded reports whether the earlier run of a time, which had not succeeded, has been retried with success.
+func retrySucceeded(was, now *model.Backfill) bool {
+	return was.Result.Ended() && was.Result != model.RunSucceeded && now.Result == model.RunSucceeded
 }
 
 // waitForQueue waits until all times of a backfill or a heal have run. It returns an error if the latest run of any time
