@@ -1,8 +1,10 @@
 package cgroup
 
 import (
+	"cmp"
 	"errors"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -92,7 +94,8 @@ func signal(dir string, skip func(pid int) bool, sigs ...unix.Signal) {
 		return
 	}
 	still := members(dir)
-	for pid, fd := range fds {
+	for _, pid := range parentsFirst(slices.Collect(maps.Keys(fds))) {
+		fd := fds[pid]
 		if slices.Contains(still, pid) {
 			for _, sig := range sigs {
 				_ = unix.PidfdSendSignal(fd, sig, nil, 0) // it can only be gone by now
@@ -100,6 +103,26 @@ func signal(dir string, skip func(pid int) bool, sigs ...unix.Signal) {
 		}
 		unix.Close(fd)
 	}
+}
+
+// parentsFirst sorts processes so that each comes after its ancestors. A script that sees its child die before it gets its
+// own signal would otherwise continue, or exit without running its handler.
+func parentsFirst(pids []int) []int {
+	parents := make(map[int]int, len(pids))
+	for _, pid := range pids {
+		_, rest, _ := strings.Cut(read("/proc/"+strconv.Itoa(pid)+"/status"), "\nPPid:")
+		line, _, _ := strings.Cut(rest, "\n")
+		parents[pid], _ = strconv.Atoi(strings.TrimSpace(line)) // 0 if the process is gone
+	}
+	depths := make(map[int]int, len(pids))
+	for _, pid := range pids {
+		// The limit matters only if reused PIDs form a cycle.
+		for parent := parents[pid]; parent != 0 && depths[pid] <= len(pids); parent = parents[parent] {
+			depths[pid]++
+		}
+	}
+	slices.SortFunc(pids, func(a, b int) int { return cmp.Compare(depths[a], depths[b]) })
+	return pids
 }
 
 // kill sends SIGKILL to everything in a group. It does not wait. What is forked
