@@ -62,14 +62,14 @@ func (h *Health) describeUndone(namespace string, u *model.Undone) api.Problem {
 	p := api.Problem{Namespace: namespace, Subject: namespace, Since: u.From}
 	count := strings.Join(u.Describe(h.text), h.text(", "))
 	if u.Partial {
-		u.From = model.Earliest(u.From, h.Now.Add(-model.Day))
 		count = h.text("at least %s", count)
 	}
 	if u.Count() == 0 {
 		count = h.text("none of the latest failures, but there are too many to examine all")
 	}
 	p.Text = h.text("scheduled times of the last 24 hours whose work is not done in namespace %s: %s", namespace, count)
-	selection := strings.TrimSpace(translation.ArgumentOf(model.JobKey{Namespace: namespace, Name: h.Jobs.Name}))
-	p.Fix = h.text(`to list them and make up the work, run "%s"`, u.Command(selection))
+	selection := strings.Fields(translation.ArgumentOf(model.JobKey{Namespace: namespace, Name: h.Jobs.Name}))
+	command := slices.Concat([]string{"rota", "heal"}, selection, []string{"--undone", "--since", "24h"})
+	p.Fix = h.text(`to list them and make up the work, run "%s"`, strings.Join(command, " "))
 	return p
 }
