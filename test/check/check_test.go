@@ -83,6 +83,17 @@ func follows(change func(e *Evidence)) func(e *Evidence) {
 	}
 }
 
+func TestFollowedRunModifiedAfterItsEnd(t *testing.T) {
+	e := good()
+	follows(func(e *Evidence) {
+		last := &e.Runs[len(e.Runs)-1]
+		e.Runs[0].ModifyIndex, last.UpstreamRunID, last.CreatedAt = 6, "A", at(2)
+	})(&e)
+	if violations := Check(e).Violations; len(violations) != 0 {
+		t.Errorf("violations = %v, want none", violations)
+	}
+}
+
 func TestGood(t *testing.T) {
 	want := &Verdict{Due: 3, Ran: 2, Skipped: map[string]int{fsm.ReasonOverlap: 1}, Late: []time.Duration{0, 0}}
 	if diff := cmp.Diff(want, Check(good())); diff != "" {
@@ -130,6 +141,10 @@ func TestFinds(t *testing.T) {
 		}, SkippedWanted, "listed: skipped blackout"},
 		"a success that nothing came of": {follows(func(e *Evidence) { e.Runs = e.Runs[:len(e.Runs)-1] }), SuccessLost, "runs [A]"},
 		"a success after the last run":   {follows(func(e *Evidence) { e.Runs[0].ModifyIndex = 6 }), SuccessLost, "runs [A]"},
+		"a second success of the run that was followed": {follows(func(e *Evidence) {
+			last := &e.Runs[len(e.Runs)-1]
+			e.Runs[0].ModifyIndex, last.UpstreamRunID, last.CreatedAt = 6, "A", at(0)
+		}), SuccessLost, "runs [A]"},
 		"a run that was given back": {follows(func(e *Evidence) {
 			last := &e.Runs[len(e.Runs)-1]
 			last.State, last.Reason = fsm.RunCancelled, fsm.ReasonPaused

@@ -11,17 +11,17 @@ import (
 // since their last run of that kind.
 func (c *checker) followers() {
 	for _, f := range c.Followers {
-		taken := uint64(0) // the index of the last run that took the successes before it
+		var last fsm.Run // the last run that took the successes before it
 		for _, r := range c.Runs {
-			if r.JobKey() == f.Job && r.Trigger == fsm.TriggerAfter && r.CreateIndex <= f.Index && !givenBack(r) {
-				taken = max(taken, r.CreateIndex)
+			if r.JobKey() == f.Job && r.Trigger == fsm.TriggerAfter && r.CreateIndex <= f.Index && r.CreateIndex > last.CreateIndex && !givenBack(r) {
+				last = r
 			}
 		}
 		var owed []string
 		for _, name := range f.After {
 			upstream := fsm.JobKey{Namespace: f.Job.Namespace, Name: name}
 			i := slices.IndexFunc(c.Runs, func(r fsm.Run) bool {
-				return r.JobKey() == upstream && r.State == fsm.RunSucceeded && r.EndedAt > f.Since && r.ModifyIndex > taken && r.ModifyIndex <= f.Index
+				return r.JobKey() == upstream && r.State == fsm.RunSucceeded && r.EndedAt > f.Since && !tookSuccess(last, r) && r.ModifyIndex <= f.Index
 			})
 			if i < 0 {
 				owed = nil
@@ -35,6 +35,12 @@ func (c *checker) followers() {
 			})
 		}
 	}
+}
+
+// tookSuccess reports whether a follower's run was created after the success of an upstream run. The indexes alone do
+// not decide this, because the upstream run can be modified after it has ended.
+func tookSuccess(follower, upstream fsm.Run) bool {
+	return upstream.ModifyIndex <= follower.CreateIndex || follower.UpstreamRunID == upstream.ID && upstream.EndedAt <= follower.CreatedAt
 }
 
 // givenBack reports whether a run could not start, and left what it was made for to the
