@@ -21,8 +21,8 @@ func (v *View) troubleAfterFailure(stats *model.JobStats, r *model.Run) model.Tr
 	return t
 }
 
-// troubleAfterSuccess returns what is left of a trouble after a run has succeeded. It returns t itself if the run
-// belongs to another group, or is too old to change anything.
+// troubleAfterSuccess returns the part of a trouble that a successful run does not resolve. It returns t itself if the
+// run belongs to another group, or is too old to change anything.
 func troubleAfterSuccess(stats *model.JobStats, t *model.Trouble, r *model.Run) *model.Trouble {
 	if r.Recency() < t.FailedFor || !t.Group.Includes(r.Params) || t.Group.ID == "" && !endsStall(stats, r) {
 		return t

@@ -28,7 +28,7 @@ const (
 // DialFunc connects to an address; nil means TCP.
 type DialFunc = send.DialFunc
 
-// Config is what a Notifier needs. All fields but Refresh, Dial and Proxy are required.
+// Config configures a Notifier. All fields except Refresh, Dial and Proxy are required.
 type Config struct {
 	Store *fsm.Store
 	// Propose puts a command into the log and returns what applying it answered.

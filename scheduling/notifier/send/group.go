@@ -97,7 +97,7 @@ func (en *entry) order() int {
 // headline names the job or the subject, what happened, the node, and what has happened since.
 func (en *entry) headline() string {
 	e := en.latest
-	text := en.nameOf(e) + " " + en.news() + en.onNode(en.node)
+	text := en.nameOf(e) + " " + en.describeEvent() + en.onNode(en.node)
 	if e.Closed {
 		text = en.sprintf("the alert about %s is closed", en.nameOf(e))
 	}
@@ -118,8 +118,8 @@ func (en *entry) headline() string {
 	return en.sprintf("%s, and has recovered since", text)
 }
 
-// news returns what happened, in the words that follow the name.
-func (en *entry) news() string {
+// describeEvent returns the phrase that follows the name in a message, such as "works again".
+func (en *entry) describeEvent() string {
 	e := en.latest
 	p, _ := phraseOf(e.Name)
 	switch {
