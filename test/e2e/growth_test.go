@@ -16,6 +16,8 @@ import (
 
 const (
 	manyRuns = 2000
+	// warmUpRuns is enough runs for each node to create the resources that it creates only once.
+	warmUpRuns = 100
 	// callers trigger runs at the same time.
 	callers = 8
 	// slack is by how much a count may differ between two idle moments: idle
@@ -24,7 +26,7 @@ const (
 	slack = 50
 )
 
-// TestNoGrowth: 2,000 runs leave no open file and no goroutine behind.
+// TestNoGrowth checks that 2,000 runs leave no open files or goroutines behind, on the leader or on a follower.
 func TestNoGrowth(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{})
 	specs := []fsm.JobSpec{
@@ -32,7 +34,9 @@ func TestNoGrowth(t *testing.T) {
 		{Namespace: fsm.DefaultNamespace, Name: "short", Tasks: []fsm.Task{{Name: "main", Driver: fsm.DriverExec, Command: "/bin/true"}}},
 	}
 	put(t, c.Client(0), specs...)
-	trigger(t, c, specs, 100) // everything that is made once has been made then
+	trigger(t, c, specs, warmUpRuns)
+	fresh := goroutinesByRole(t, c)
+	trigger(t, c, specs, warmUpRuns) // Counting goroutines has restarted two nodes.
 	before := openFiles(t, c)
 	began := time.Now()
 	trigger(t, c, specs, manyRuns)
@@ -46,17 +50,29 @@ func TestNoGrowth(t *testing.T) {
 		return nil
 	})
 	t.Logf("open files: %v before, %v after", before, openFiles(t, c))
-	// Only a node that has done the work can show what it left: compare it with
-	// one that has just come up and done little.
-	worn := goroutines(t, c, c.Nodes[2])
-	c.Nodes[2].Start()
-	c.WaitReady()
-	trigger(t, c, specs, 100)
-	fresh := goroutines(t, c, c.Nodes[2])
-	t.Logf("goroutines of supervisor and agent: %d after %d runs, %d after a restart", worn, manyRuns, fresh)
-	if worn > fresh+slack {
-		t.Errorf("%d goroutines after %d runs, %d after a restart", worn, manyRuns, fresh)
+	worn := goroutinesByRole(t, c)
+	t.Logf("goroutines of supervisor and agent: %v before, %v after", fresh, worn)
+	for role, count := range worn {
+		if count > fresh[role]+slack {
+			t.Errorf("the %s has %d goroutines after %d runs, and had %d before", role, count, manyRuns, fresh[role])
+		}
 	}
+}
+
+// goroutinesByRole counts the goroutines of one follower and of the leader, and restarts both nodes. Only counts of the
+// same role can be compared, because an idle leader has about 40 more goroutines than a follower.
+func goroutinesByRole(t *testing.T, c *cluster.Cluster) map[string]int {
+	t.Helper()
+	countAndRestart := func(n *cluster.Node) int {
+		count := goroutines(t, c, n)
+		n.Start()
+		c.WaitReady()
+		return count
+	}
+	// The follower is first, so that the leader is still the node that led during the runs.
+	follower := countAndRestart(c.Followers()[0])
+	leader := countAndRestart(c.Leader())
+	return map[string]int{"follower": follower, "leader": leader}
 }
 
 // trigger starts n runs, from several callers on every node, and waits for
