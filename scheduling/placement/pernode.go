@@ -28,7 +28,7 @@ func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
 	mayWait := skips && s.Line > model.PlaceInLine(c.now.Add(-model.Duration(leftOutAfter)), rank)
 	anyVersion, calls := rules.inAnyFormat(), c.callsJob(s)
 	for n := range c.view.Nodes() {
-		if isOutOfService(n) || !mayEverTake(n, anyVersion, s.Weight) {
+		if OutOfService(n) || !mayEverTake(n, anyVersion, s.Weight) {
 			continue
 		}
 		if len(cut.Nodes) == model.MaxShards {
@@ -70,7 +70,7 @@ func (c *Cluster) whyLeftOut(s *model.Shard) string {
 		return "its node has left the cluster"
 	}
 	why := c.awayFor(n, restartTime)
-	if isOutOfService(n) {
+	if OutOfService(n) {
 		why = "set to " + string(n.Status)
 	}
 	if why == "" {
@@ -83,7 +83,9 @@ func isOutdated(n *model.Node, rules *Rules) bool {
 	return rules != nil && !n.Understands(rules.kind.format)
 }
 
-func isOutOfService(n *model.Node) bool {
+// OutOfService reports whether a node gets no shards of per_node tasks because of its status. A node whose agent is only
+// restarting is not out of service.
+func OutOfService(n *model.Node) bool {
 	return n.Status == model.NodeLeft || n.Status.Drains() && n.StatusLife == 0
 }
 
