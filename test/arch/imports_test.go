@@ -35,7 +35,7 @@ var allowed = map[string][]string{
 	"cmd/rota/cli/internal/access":       append([]string{"cmd/rota/cli/internal/browserlogin"}, cliGroup...),
 	"cmd/rota/cli/internal/alerts":       cliGroup,
 	"cmd/rota/cli/internal/clustersetup": append([]string{"cmd/rota/cli/dev"}, cliGroup...),
-	"cmd/rota/cli/internal/jobfiles":     append([]string{"cmd/rota/cli/internal/export", "cmd/rota/cli/shadow"}, cliGroup...),
+	"cmd/rota/cli/internal/jobfiles":     append([]string{"cmd/rota/cli/internal/export", "cmd/rota/cli/shadow", "scheduling/lint"}, cliGroup...),
 	"cmd/rota/cli/internal/jobs":         cliGroup,
 	"cmd/rota/cli/internal/operations":   cliGroup,
 	"cmd/rota/cli/internal/resources":    cliGroup,
@@ -145,7 +145,8 @@ var allowed = map[string][]string{
 
 	"scheduling":                                 {"scheduling/nodeerrors", "scheduling/internal/...", "scheduling/trigger", "scheduling/expr", "fsm", "fsm/model", "fsm/mask", "fsm/catalog", "scheduling/cron", "scheduling/cronspec", "scheduling/placement", "transport/tick"},
 	"scheduling/internal/awaited":                {"fsm/model", "scheduling/cronspec", "scheduling/expr"},
-	"scheduling/internal/warn":                   {"fsm", "fsm/catalog", "fsm/input", "fsm/model", "scheduling/cron", "scheduling/cronspec", "scheduling/expr", "scheduling/internal/awaited", "scheduling/placement", "scheduling/trigger"},
+	"scheduling/internal/warn":                   {"fsm", "fsm/catalog", "fsm/input", "fsm/model", "scheduling/cron", "scheduling/cronspec", "scheduling/expr", "scheduling/internal/awaited", "scheduling/lint", "scheduling/placement", "scheduling/trigger"},
+	"scheduling/lint":                            {"fsm/model", "fsm/input"},
 	"scheduling/placement":                       {"fsm", "fsm/model", "scheduling/match"},
 	"scheduling/executor":                        {"fsm", "fsm/nodestate", "fsm/model", "fsm/input", "fsm/mask", "scheduling/executor/proc", "scheduling/executor/httpcall", "scheduling/executor/xxljob", "scheduling/expr", "transport/tick", "transport/dirtree", "scheduling/executor/internal/outputfs", "scheduling/executor/internal/workdir"},
 	"scheduling/executor/internal/outputfs":      {"fsm/model", "transport/dirtree"},

@@ -7,6 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/scheduling/lint"
 	"github.com/rota-scheduler/rota/scheduling/placement"
 	"github.com/rota-scheduler/rota/scheduling/trigger"
 )
@@ -29,7 +30,13 @@ func (w *warnings) ofJobs(s *state) {
 		for _, text := range cronspec.Warnings(&job.Spec, s.At) {
 			w.addf("%s", text)
 		}
-		if s.changes(job.Spec.Key()) && len(job.Next) > 0 && !slices.ContainsFunc(job.Next, func(t model.Time) bool { return t != 0 }) {
+		if !s.changes(job.Spec.Key()) {
+			continue
+		}
+		for _, finding := range lint.Check(&job.Spec) {
+			w.addf("%s", finding)
+		}
+		if len(job.Next) > 0 && !slices.ContainsFunc(job.Next, func(t model.Time) bool { return t != 0 }) {
 			w.addf("job %s: no time of its schedule is still to come: it will not run by itself", job.Spec.Key())
 		}
 	}

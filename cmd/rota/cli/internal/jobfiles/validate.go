@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/scheduling/lint"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -68,6 +69,9 @@ func warningsOf(put api.PutJobs) []string {
 	all := put.DeclarationWarnings()
 	for i := range put.Jobs {
 		all = append(all, cronspec.Warnings(&put.Jobs[i], model.At(time.Now()))...)
+		for _, finding := range lint.Check(&put.Jobs[i]) {
+			all = append(all, finding.String())
+		}
 	}
 	if more := len(all) - maxWarnings; more > 0 {
 		all = append(all[:maxWarnings], fmt.Sprintf("and %d more", more))

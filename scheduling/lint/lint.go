@@ -1,0 +1,54 @@
+// Package lint finds settings of a valid job that probably do not do what the author meant.
+//
+// The checks read only the job, so their result is the same on every machine and at any time. A finding never makes a
+// job invalid. "rota validate" and the editors report all findings. "rota plan" and "rota apply" report them only for
+// jobs that change, so a new check cannot make --fail-on-warning fail for a job that is already applied. That is the
+// difference from [model.JobSpec.Warnings], and the reason why every new check belongs in this package.
+//
+// The package keeps no state, and is safe for concurrent use.
+package lint
+
+import (
+	"fmt"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// A Finding is one probable mistake in a task.
+type Finding struct {
+	Job  model.JobKey
+	Task string
+	// Attribute names the attribute or block of the task that an editor marks. It is empty for the whole task.
+	Attribute string
+	// Text says what happens, and what to write instead.
+	Text string
+}
+
+// String returns the finding as a warning.
+func (f Finding) String() string {
+	return fmt.Sprintf("job %s, task %q: %s", f.Job, f.Task, f.Text)
+}
+
+// Check returns the findings of a valid job, in the order of its tasks.
+func Check(spec *model.JobSpec) []Finding {
+	var found []Finding
+	for i := range spec.Tasks {
+		c := &taskCheck{spec: spec, task: &spec.Tasks[i]}
+		c.checkCommands()
+		c.checkLastSuccess()
+		c.checkDependencies()
+		found = append(found, c.found...)
+	}
+	return found
+}
+
+// taskCheck collects the findings of one task.
+type taskCheck struct {
+	spec  *model.JobSpec
+	task  *model.Task
+	found []Finding
+}
+
+func (c *taskCheck) reportf(attribute, format string, args ...any) {
+	c.found = append(c.found, Finding{Job: c.spec.Key(), Task: c.task.Name, Attribute: attribute, Text: fmt.Sprintf(format, args...)})
+}
