@@ -11,7 +11,7 @@
 //   - Inside a run: run.go, graph.go, runtask.go, shard.go, report.go, retry.go, halt.go, timeouts.go and cause.go.
 //   - Pipelines: wait.go, childrun.go, shardedcall.go, shardbudget.go, approval.go, poll.go, lastsuccess.go and
 //     workspace.go.
-//   - Repeating a run: retryrun.go, retryplan.go, callplan.go and updaterun.go.
+//   - Repeating a run: retryrun.go, retryplan.go, callplan.go, markdone.go, markcalls.go and updaterun.go.
 //   - Nodes and capacity: node.go, worker.go, revoke.go, pool.go, quota.go and autoscale.go.
 //   - Alerts: event.go, alert.go, notification.go, receiver.go and silence.go.
 //   - Access: token.go, scope.go, secret.go and audit.go.

@@ -289,7 +289,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Message]():            {"Refused", "Split", "Rejoin"},
 	reflect.TypeFor[Follow]():             {"Days"},
 
-	reflect.TypeFor[RetryRunWith]():            {"MarkDone"},
+	reflect.TypeFor[RetryRunWith]():            {"MarkDone", "MarkUnstarted"},
 	reflect.TypeFor[RegisterNode]():            {"Crashed"},
 	reflect.TypeFor[model.WorkerDescription](): {"Crashed", "StopAfterGrows"},
 	reflect.TypeFor[RevokeLeases]():            {"At"},

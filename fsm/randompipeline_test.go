@@ -70,6 +70,7 @@ func (a *author) pipelineCommand(v *View) (model.Opcode, any) {
 				cmd.MarkDone = append(cmd.MarkDone, rt.Name)
 			}
 		}
+		cmd.MarkUnstarted = r.Retries%2 == 0 && v.Settings().Supports(model.FeatureMarkUnstarted)
 	}
 	return model.OpRetryRunWith, cmd
 }

@@ -42,7 +42,9 @@ type retryStep struct {
 	// marked, and it continues with the others.
 	marksShards  bool
 	markedShards []*model.Shard
-	changed      bool
+	// unstarted has the steps of called runs that the mark passes although they never ran.
+	unstarted []model.UnstartedStep
+	changed   bool
 	// waits is set if the task is reopened. A task that will be skipped also waits for the dependencies that run again.
 	waits bool
 }
@@ -55,7 +57,8 @@ func (s *retryStep) runs() bool {
 func (p *retryPlan) hasOptions() bool { return p.updates || len(p.from) > 0 || len(p.marks) > 0 }
 
 // PlanRetry returns the plan of a command, or the error with which it would be refused. It does not check the
-// overlap policy, which depends on the moment.
+// overlap policy, which depends on the moment. It refuses to pass steps that never ran in every log format, whereas
+// Apply does so only with [model.FeatureMarkUnstarted].
 func (v *View) PlanRetry(cmd *RetryRunWith) (*model.RetryPlan, error) {
 	run := v.Run(cmd.ID)
 	if run == nil {
@@ -65,10 +68,13 @@ func (v *View) PlanRetry(cmd *RetryRunWith) (*model.RetryPlan, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := v.checkUnstarted(plan, cmd.MarkUnstarted); err != nil {
+		return nil, err
+	}
 	v.predictCalls(plan, cmd.At)
 	out := &model.RetryPlan{RunID: run.ID, FromVersion: run.Version, ToVersion: plan.now.Version, NewWorkspace: plan.whyEmptyWorkspace()}
 	for _, step := range plan.steps {
-		out.Tasks = append(out.Tasks, model.TaskRetry{Name: step.task.Name, Action: step.action, Reason: step.reason, Changed: step.changed})
+		out.Tasks = append(out.Tasks, model.TaskRetry{Name: step.task.Name, Action: step.action, Reason: step.reason, Changed: step.changed, Unstarted: step.unstarted})
 	}
 	for _, rt := range v.removedTasks(run.ID, plan.now) {
 		out.Tasks = append(out.Tasks, model.TaskRetry{Name: rt.Name, Action: model.RetryRemoves, Reason: "the job no longer has it"})
@@ -126,10 +132,15 @@ func (v *View) planOptions(p *retryPlan, version uint64) error {
 	}
 	tasks := model.NewGraph(p.now.Spec()).Tasks
 	for _, name := range slices.Concat(p.from, p.marks) {
-		if tasks[name] == nil {
-			return fmt.Errorf("%w: version %d of job %s has no task %q; it has %s",
-				model.ErrInvalid, p.now.Version, key, model.Clip(name, model.MaxNameLength), few(slices.Sorted(maps.Keys(tasks))))
+		if tasks[name] != nil {
+			continue
 		}
+		hint := ""
+		if slices.Contains(p.marks, name) {
+			hint = v.hintAtCalledStep(p.run, name)
+		}
+		return fmt.Errorf("%w: version %d of job %s has no task %q; it has %s%s",
+			model.ErrInvalid, p.now.Version, key, model.Clip(name, model.MaxNameLength), few(slices.Sorted(maps.Keys(tasks))), hint)
 	}
 	return nil
 }

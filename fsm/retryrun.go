@@ -25,6 +25,9 @@ type RetryRunWith struct {
 	From    []string `codec:"f,omitempty"`
 	// MarkDone names tasks that succeed without running.
 	MarkDone []string `codec:"md,omitempty"`
+	// MarkUnstarted lets MarkDone pass the steps of called runs that never ran. It may be logged only with
+	// [model.FeatureMarkUnstarted].
+	MarkUnstarted bool `codec:"mu,omitempty"`
 }
 
 // details describes the options of a retry for the audit log.
@@ -34,6 +37,9 @@ func (cmd *RetryRunWith) details() (text string) {
 	}
 	if len(cmd.MarkDone) > 0 {
 		text += ", marked as done: " + strings.Join(cmd.MarkDone, " ")
+	}
+	if cmd.MarkUnstarted {
+		text += ", including steps that never ran"
 	}
 	if len(cmd.From) > 0 {
 		text += ", from task " + few(cmd.From)
@@ -63,6 +69,9 @@ func applyRetryRunWith(c *change, cmd *RetryRunWith) (any, error) {
 func retryRun(c *change, run *model.Run, cmd *RetryRunWith) error {
 	plan, err := c.planRetry(run, cmd)
 	if err != nil {
+		return err
+	}
+	if err := c.checkUnstarted(plan, cmd.MarkUnstarted || !c.supports(model.FeatureMarkUnstarted)); err != nil {
 		return err
 	}
 	armed, behind, err := clearWay(c, run)

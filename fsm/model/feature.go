@@ -436,4 +436,7 @@ const (
 	FeatureDeletedEvent Feature = 10
 	// FeatureHealUndone lets a heal repeat the times that have failed or were cancelled.
 	FeatureHealUndone Feature = 10
+	// FeatureMarkUnstarted refuses to mark a call as done if that would pass steps that never ran, unless the retry asks
+	// for that.
+	FeatureMarkUnstarted Feature = 10
 )

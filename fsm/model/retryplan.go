@@ -1,5 +1,7 @@
 package model
 
+import "fmt"
+
 // The actions that a retry can take for a task.
 const (
 	// RetryKeeps means that the task keeps its result.
@@ -43,4 +45,42 @@ type TaskRetry struct {
 	Reason string `json:"reason,omitempty"`
 	// Changed is true if the two versions define the task differently.
 	Changed bool `json:"changed,omitempty"`
+	// Unstarted lists the steps of called runs that marking the task as done would pass, although they never ran.
+	Unstarted []UnstartedStep `json:"unstarted,omitempty"`
+}
+
+// UnstartedStep is a task of a called run that never ran, or of which some shards never ran.
+type UnstartedStep struct {
+	// RunID is the ID of the called run.
+	RunID string `json:"run_id"`
+	// Job is the name of the called job. It is omitted if the run is no longer kept.
+	Job string `json:"job,omitempty"`
+	// For is the name of the shard that has made the call, such as a node or an item.
+	For string `json:"for,omitempty"`
+	// Task is the name of the task. It is omitted if the tasks of the run are unknown, because the run is no longer
+	// kept or there are too many to check.
+	Task string `json:"task,omitempty"`
+	// Shards is the number of shards that never ran. It is omitted if the task did not begin at all.
+	Shards int `json:"shards,omitempty"`
+}
+
+// String describes the step, such as "start in run 01MATG4P (job host, for web2)".
+func (s UnstartedStep) String() string {
+	text := s.Task
+	switch {
+	case s.Task == "":
+		text = "any steps that could not be checked"
+	case s.Shards == 1:
+		text = "1 shard of " + s.Task
+	case s.Shards > 1:
+		text = fmt.Sprintf("%d shards of %s", s.Shards, s.Task)
+	}
+	text += " in run " + s.RunID
+	switch {
+	case s.Job == "":
+		return text + " (no longer kept)"
+	case s.For == "":
+		return fmt.Sprintf("%s (job %s)", text, s.Job)
+	}
+	return fmt.Sprintf("%s (job %s, for %s)", text, s.Job, s.For)
 }

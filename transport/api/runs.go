@@ -97,6 +97,9 @@ type RetryRun struct {
 	// MarkDone names at most 100 tasks that succeed without running, because a person has done their work. The request
 	// is refused if that would pass an approval, or if their output is needed. It cannot be combined with latest.
 	MarkDone []string `json:"mark_done,omitempty"`
+	// MarkUnstarted lets mark_done pass the steps of called runs that never ran. Without it, such a request is refused.
+	// The plan of the retry lists those steps. It requires mark_done.
+	MarkUnstarted bool `json:"mark_unstarted,omitempty"`
 }
 
 // MaxFromTasks is the maximum length of RetryRun.FromTasks and of RetryRun.MarkDone.

@@ -76,6 +76,7 @@ func servePipelines(t *testing.T, format int) <-chan string {
 		"POST /v1/runs/{id}/tasks/sign-off/{do}": record(pipelineRun()),
 		"POST /v1/runs/{id}/retry/plan": record(model.RetryPlan{RunID: waitingID, FromVersion: 1, ToVersion: 2, Tasks: []model.TaskRetry{
 			{Name: "fetch", Action: model.RetryKeeps, Reason: "it succeeded", Changed: true},
+			{Name: "hosts", Action: model.RetryMarks, Unstarted: []model.UnstartedStep{{RunID: "01CHILD", Job: "host", For: "b", Task: "start"}}},
 		}, NewWorkspace: "its node has left"}),
 	})
 	return requests
@@ -111,6 +112,25 @@ func TestMarkDoneNeedsANewAgent(t *testing.T) {
 	requests := servePipelines(t, model.FeatureMarkDone.Format()-1)
 	if got := execute(t.Context(), "", "retry", waitingID, "--mark-done", "a"); !strings.Contains(got.stderr, "does not support --mark-done") || len(requests) != 0 {
 		t.Errorf("got %v", got)
+	}
+}
+
+func TestMarkUnstartedListsTheSteps(t *testing.T) {
+	args := []string{"retry", waitingID, "--mark-done", "hosts", "--mark-unstarted"}
+	const steps = " these steps, which never ran:\n  start in run 01CHILD (job host, for b)\n"
+	requests := servePipelines(t, model.Format)
+	if got := execute(t.Context(), "", append(args, "--dry-run")...); !strings.Contains(got.stdout, "would pass"+steps) {
+		t.Fatalf("the dry run: %v", got)
+	}
+	if request := <-requests; request != `plan {"mark_done":["hosts"],"mark_unstarted":true}` {
+		t.Errorf("sent %s", request)
+	}
+	if got := execute(t.Context(), "", args...); !strings.Contains(got.stderr, "has passed"+steps) {
+		t.Errorf("the retry: %v", got)
+	}
+	requests = servePipelines(t, model.FeatureMarkUnstarted.Format()-1)
+	if got := execute(t.Context(), "", args...); !strings.Contains(got.stderr, "does not support --mark-unstarted") || len(requests) != 0 {
+		t.Errorf("with an old agent: %v", got)
 	}
 }
 
@@ -154,7 +174,7 @@ func TestPipelineFlagsAreChecked(t *testing.T) {
 	for _, args := range []string{
 		"run nightly --time soon", "run nightly --time=", "run nightly --at 18:00 --in 1h", "run nightly --in 0s", "run nightly --at=",
 		"retry R --update --latest", "retry R --dry-run --task a", "retry R --from-task a --shard 1", "retry R --dry-run --wait", "retry R --from-task=",
-		"retry R --mark-done a --latest", "retry R --mark-done a --task b", "retry R --mark-done=",
+		"retry R --mark-done a --latest", "retry R --mark-done a --task b", "retry R --mark-done=", "retry R --mark-unstarted",
 		"backfill nightly --param a=1", "backfill nightly --from 2h --param a", "approve",
 	} {
 		if got := execute(t.Context(), "", strings.Fields(args)...); got.code != app.ExitUsage || len(requests) != 0 {

@@ -33,6 +33,9 @@ func (a *API) RetryRun(w http.ResponseWriter, r *http.Request) error {
 			return model.OpRetryRun, &cmd.RetryRun, nil
 		}
 		_, err := checkRetry(auth.CallerOf(r), v, run, cmd)
+		if !v.Settings().Supports(model.FeatureMarkUnstarted) { // older servers would drop it, and only checkRetry needs it
+			cmd.MarkUnstarted = false
+		}
 		return model.OpRetryRunWith, cmd, err
 	})
 }
@@ -67,6 +70,8 @@ func retryOptionsOf(r *http.Request) (*api.RetryRun, error) {
 		return nil, err
 	case body.Latest && hasTaskOptions(&body):
 		return nil, respond.BadRequest("latest starts a new run from the beginning, so it cannot be combined with update, from_tasks or mark_done")
+	case body.MarkUnstarted && len(body.MarkDone) == 0:
+		return nil, respond.BadRequest("mark_unstarted requires mark_done: name the task that has called the other job")
 	case len(body.FromTasks) > api.MaxFromTasks:
 		return nil, respond.BadRequest("from_tasks has %d names, and at most %d are allowed; the tasks that follow a named task run again too", len(body.FromTasks), api.MaxFromTasks)
 	case len(body.MarkDone) > api.MaxFromTasks:
@@ -90,7 +95,10 @@ func normalNames(names []string) []string {
 }
 
 func (a *API) retryCommand(v *fsm.View, run *model.Run, body *api.RetryRun) *fsm.RetryRunWith {
-	cmd := &fsm.RetryRunWith{RetryRun: fsm.RetryRun{At: a.Clock(), ID: run.ID, Number: run.Retries + 1}, From: body.FromTasks, MarkDone: body.MarkDone}
+	cmd := &fsm.RetryRunWith{
+		RetryRun: fsm.RetryRun{At: a.Clock(), ID: run.ID, Number: run.Retries + 1},
+		From:     body.FromTasks, MarkDone: body.MarkDone, MarkUnstarted: body.MarkUnstarted,
+	}
 	if body.Update {
 		cmd.Version = v.Job(run.JobKey()).Version
 	}

@@ -36,6 +36,10 @@ The mark covers all shards, except that a task with max_failures that has stoppe
 continues with its remaining shards. A mark is refused if it would pass an approval, if
 the task's output is needed, or if a task before it has to run again.
 
+If a job that the run has called has failed, mark the failed step in the called run, and
+then retry the caller. Marking the calling task is refused if that would pass steps that
+never ran. --mark-unstarted allows it, and --dry-run lists those steps.
+
 --dry-run lists what would be kept and what would run, and changes nothing.
 
 --task retries only the failed shards of one task, even while the run is active, and
@@ -87,6 +91,7 @@ func retryCommand(a *app.App) *cobra.Command {
 	flags.BoolVar(&o.Update, "update", false, "continue with the job's current version")
 	flags.StringArrayVar(&o.FromTasks, "from-task", nil, "also repeat this `TASK` and the tasks that follow it; may be repeated")
 	flags.StringArrayVar(&o.MarkDone, "mark-done", nil, "let this `TASK` succeed without running, because its work was done by hand; may be repeated")
+	flags.BoolVar(&o.MarkUnstarted, "mark-unstarted", false, "let --mark-done also pass the steps of called runs that never ran")
 	flags.BoolVar(&o.dryRun, "dry-run", false, "list the tasks that would be kept and the tasks that would run, and change nothing")
 	flags.BoolVar(&o.Latest, "latest", false, "start a new run of the job's current version instead")
 	flags.StringVar(&o.only.task, "task", "", "only the failed shards of this `TASK`")
@@ -103,6 +108,8 @@ func (o *retryOptions) plansTasks() bool {
 // checkAgent refuses flags that the agent is too old for.
 func (o *retryOptions) checkAgent(ctx context.Context, client *api.Client) error {
 	switch {
+	case o.MarkUnstarted:
+		return app.NeedsFeature(ctx, client, model.FeatureMarkUnstarted, "--mark-unstarted")
 	case len(o.MarkDone) > 0:
 		return app.NeedsFeature(ctx, client, model.FeatureMarkDone, "--mark-done")
 	case o.plansTasks():
@@ -127,6 +134,8 @@ func (o *retryOptions) check(cmd *cobra.Command) error {
 		return app.Usagef(cmd, "--from-task requires the name of a task")
 	case slices.Contains(o.MarkDone, ""):
 		return app.Usagef(cmd, "--mark-done requires the name of a task")
+	case o.MarkUnstarted && len(o.MarkDone) == 0:
+		return app.Usagef(cmd, "--mark-unstarted requires --mark-done with the task that has called the other job")
 	}
 	return nil
 }
@@ -165,6 +174,9 @@ func (o *retryOptions) retryTasks(ctx context.Context, client *api.Client, notes
 		fmt.Fprintf(notes, "Warning: the run continues with an empty workspace, because %s. Tasks that are kept do not write their files again.\n",
 			render.Clean(plan.NewWorkspace))
 	}
+	if err == nil {
+		printUnstarted(notes, &plan, "has passed")
+	}
 	for _, note := range renewalNotes(&run) {
 		fmt.Fprintln(notes, note)
 	}
@@ -198,7 +210,20 @@ func showRetryPlan(a *app.App, cmd *cobra.Command, client *api.Client, id string
 			t.Add(render.Text(task.Name), render.Text(task.Action), render.Text(why))
 		}
 		w.Table(t)
+		printUnstarted(w, &plan, "would pass")
 	})
+}
+
+// printUnstarted lists the steps of called runs that the marks of a retry pass although they never ran.
+func printUnstarted(w io.Writer, plan *model.RetryPlan, verb string) {
+	for _, task := range plan.Tasks {
+		if len(task.Unstarted) > 0 {
+			fmt.Fprintf(w, "\nMarking task %s %s these steps, which never ran:\n", render.Clean(task.Name), verb)
+		}
+		for _, step := range task.Unstarted {
+			fmt.Fprintf(w, "  %s\n", render.Clean(step.String()))
+		}
+	}
 }
 
 // shardChoice is what --task and --shard choose.

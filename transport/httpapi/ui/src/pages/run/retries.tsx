@@ -13,16 +13,20 @@ import { runApi } from "../../urls";
 /** The dialog names this many tasks of each kind. */
 const maxNamed = 20;
 
+const few = (names: string[]) => names.slice(0, maxNamed).join(", ") + (names.length > maxNamed ? ", …" : "");
+
 function Plan({ plan }: { plan: RetryPlan }) {
-  const named = (...actions: string[]) => {
-    const names = plan.tasks.filter(({ action }) => actions.includes(action)).map(({ name }) => name);
-    return names.slice(0, maxNamed).join(", ") + (names.length > maxNamed ? ", …" : "");
-  };
+  const named = (...actions: string[]) =>
+    few(plan.tasks.filter(({ action }) => actions.includes(action)).map(({ name }) => name));
+  const unstarted = plan.tasks
+    .flatMap((task) => task.unstarted ?? [])
+    .map((step) => `${step.task ?? "?"} (${step.for ?? step.run_id})`);
   return (
     <Facts
       rows={[
         [t("Kept"), named("keep")],
         [t("Marked as done"), named("mark_done")],
+        [t("Passed without running"), few(unstarted)],
         [t("Will run"), named("continue", "repeat", "add")],
         [t("Skipped or removed"), named("skip", "remove")],
         [t("New workspace"), plan.new_workspace],
@@ -58,6 +62,9 @@ function MarkDone({ run: { tasks = [], cancelling } }: { run: Run }) {
         ))}
         {offered.length > maxNamed && t("and {n} more", { n: offered.length - maxNamed })}
       </div>
+      {offered.some((task) => task.wait_driver === "job") && (
+        <Check name="unstarted" label={t("Also pass the steps of called runs that never ran")} />
+      )}
     </div>
   );
 }
@@ -74,6 +81,7 @@ export function retryRun(run: Run, update: boolean): Action {
     update,
     from_tasks: [field(form, "from")].filter(Boolean),
     mark_done: form.has("done") ? form.getAll("done") : undefined, // an older leader refuses the field
+    mark_unstarted: (form.has("done") && form.has("unstarted")) || undefined,
   });
   const dryRun = async (form: FormData) => <Plan plan={await send("POST", runApi(run.id, "/retry/plan"), optionsOf(form))} />;
   const perform = (form: FormData) => send("POST", runApi(run.id, "/retry"), optionsOf(form));
