@@ -229,10 +229,14 @@ type PutAnswer struct {
 type Called struct {
 	// Job identifies the job.
 	Job model.JobKey `json:"job"`
-	// RunID is the ID of the run.
+	// RunID is the ID of the run. It is empty if the request was ignored.
 	RunID string `json:"run_id"`
 	// Params holds the parameter values that were taken from the request. It is omitted for a repeated request.
 	Params map[string]string `json:"params,omitempty"`
+	// Ignored explains why no run was started. It is set only for a request that tests a webhook.
+	Ignored string `json:"ignored,omitempty"`
+	// Warnings describes probable mistakes, such as a body that sets none of the trigger's parameters.
+	Warnings []string `json:"warnings,omitempty"`
 }
 
 // StartRun is the optional body of a request to start a run.

@@ -98,14 +98,14 @@ func (s *schemas) operation(r *route) object {
 	}
 	sentences := strings.Split(about.summary, ". ")
 	summary, details := sentences[0], sentences[1:]
-	operation := object{
-		"operationId": operationID(r.method, r.path),
-		"summary":     summary,
-		"responses": object{
-			strconv.Itoa(cmp.Or(about.answers.status, http.StatusOK)): s.answer(about.answers),
-			"default": object{"$ref": "#/components/responses/Error"},
-		},
+	responses := object{
+		strconv.Itoa(cmp.Or(about.answers.status, http.StatusOK)): s.answer(about.answers),
+		"default": object{"$ref": "#/components/responses/Error"},
 	}
+	if about.answers.alsoOK {
+		responses[strconv.Itoa(http.StatusOK)] = s.answer(payload{contents: about.answers.contents})
+	}
+	operation := object{"operationId": operationID(r.method, r.path), "summary": summary, "responses": responses}
 	if all := s.parametersOf(r); len(all) > 0 {
 		operation["parameters"] = all
 	}

@@ -10,6 +10,8 @@ import (
 type payload struct {
 	// status is that of an answer, if not 200.
 	status int
+	// alsoOK is set if the same body can also have status 200.
+	alsoOK bool
 	// optional: a request may leave it out.
 	optional bool
 	// headers names those of an answer that few answers have.
@@ -50,6 +52,13 @@ func optional[T any]() payload {
 func created[T any]() payload {
 	p := jsonBody[T]()
 	p.status = http.StatusCreated
+	return p
+}
+
+// createdOrIgnored is like created, for a request that has status 200 if it creates nothing.
+func createdOrIgnored[T any]() payload {
+	p := created[T]()
+	p.alsoOK = true
 	return p
 }
 

@@ -88,8 +88,9 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"POST", "/v1/jobs/{name}/run", auth.Operators, p.WriteOften(auth.OfJob(a.runs.StartRun)),
 			about{"Start a run, now or at a later time", "namespace " + IdempotencyHeader, optional[api.StartRun](), created[api.Run]()}},
 		{"POST", "/v1/jobs/{name}/call", auth.Callers, p.WriteOften(a.runs.CallJob),
-			about{"Start a run through the job's call trigger. The fields of the body, which may be JSON or a form, are the run's parameters", "namespace " + IdempotencyHeader,
-				optional[map[string]any]().or(raw("*/*")), created[api.Called]()}},
+			about{"Start a run through the job's call trigger. The fields of the body, which may be JSON or a form, are the run's parameters. " +
+				"A ping of GitHub or a test delivery of Gitea starts no run, and has status 200", "namespace " + IdempotencyHeader,
+				optional[map[string]any]().or(raw("*/*")), createdOrIgnored[api.Called]()}},
 		{"POST", "/v1/jobs/{name}/release", auth.Operators, p.Write(auth.OfJob(a.jobs.ReleaseJob)),
 			about{"End a job's shadow mode", "namespace", none(), jsonBody[api.Job]()}},
 		{"POST", "/v1/jobs/{name}/dismiss", auth.Operators, p.Write(auth.OfJob(a.jobs.Dismiss)),

@@ -193,8 +193,14 @@ func (c *Caller) claim(name string) {
 	}
 }
 
-// credentialOf returns what a request shows: a bearer's token, or the password of HTTP Basic.
+// gitLabTokenHeader is the header in which GitLab sends the secret token of a webhook.
+const gitLabTokenHeader = "X-Gitlab-Token" //nolint:gosec // the name of a header
+
+// credentialOf returns a request's bearer token or its password of HTTP Basic. A call may instead have GitLab's token.
 func credentialOf(r *http.Request) string {
+	if r.Header.Get("Authorization") == "" && strings.HasSuffix(r.URL.Path, "/call") {
+		return r.Header.Get(gitLabTokenHeader)
+	}
 	if _, password, ok := r.BasicAuth(); ok {
 		return password
 	}
@@ -345,9 +351,10 @@ func (a *Guard) PassedOn(r *http.Request) *http.Request {
 		out.Header.Del("Cookie")
 		out.Header.Set("Authorization", "Bearer "+c.sessionText)
 	}
-	if !a.Access.Secured() && r.Header.Get("Authorization") != "" {
+	if !a.Access.Secured() && r.Header.Get("Authorization")+r.Header.Get(gitLabTokenHeader) != "" {
 		out.Header = r.Header.Clone()
 		out.Header.Del("Authorization")
+		out.Header.Del(gitLabTokenHeader)
 		out.Header.Del(TokenHeader)
 		if c.token != nil {
 			out.Header.Set(TokenHeader, c.token.ID)

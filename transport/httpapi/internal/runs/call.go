@@ -1,19 +1,12 @@
 package runs
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"io"
-	"maps"
 	"net/http"
-	"net/url"
-	"slices"
-	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
-	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
@@ -21,13 +14,14 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// CallJob serves POST /v1/jobs/{name}/call. Its answer has nothing of the run but its ID and what was given: a caller may read nothing.
+// CallJob serves POST /v1/jobs/{name}/call. A caller may not read runs, so the response contains only the run's ID and
+// the values that the request has set.
 func (a *API) CallJob(w http.ResponseWriter, r *http.Request) error {
 	key, err := decode.JobKeyOf(r)
 	if err = cmp.Or(err, auth.CallerOf(r).MayCall(r, key)); err != nil {
 		return err
 	}
-	body, err := io.ReadAll(r.Body)
+	data, err := io.ReadAll(r.Body)
 	if err != nil {
 		return decode.BodyError(err)
 	}
@@ -36,73 +30,49 @@ func (a *API) CallJob(w http.ResponseWriter, r *http.Request) error {
 			return respond.BadRequest("%.64q is in the URL, but a call takes its params from the body, as with curl -d NAME=VALUE", name)
 		}
 	}
-	var given map[string]string
+	body := parseCallBody(data)
+	if isTestDelivery(r.Header, body) {
+		return a.acknowledgeTest(w, key)
+	}
+	called := api.Called{Job: key}
 	run, index, err := a.awaitRun(r, runRequest{StartRun: fsm.StartRun{Job: key, Call: true}}, func(spec *model.JobSpec) (_ map[string]string, err error) {
-		given, err = paramsOfCall(body, spec.CallTrigger().Params)
-		return given, err
+		called.Params, called.Warnings, err = body.params(spec)
+		return called.Params, err
 	})
 	if err != nil {
 		return err
 	}
-	return respond.JSONAt(w, http.StatusCreated, index, api.Called{Job: key, RunID: run.ID, Params: given})
+	called.RunID = run.ID
+	return respond.JSONAt(w, http.StatusCreated, index, called)
 }
 
-// paramsOfCall takes the values of the allowed params from a body. That is {"params": {…}} as for a run, in which
-// nothing else may stand, or what a service sends: an object or a form, of which other fields are passed over.
-func paramsOfCall(body []byte, allowed []string) (map[string]string, error) {
-	fields, err := fieldsOfCall(body, len(allowed) > 0)
-	if err != nil {
-		return nil, err
+// isTestDelivery reports whether a service has sent the request only to test the webhook. GitHub sends the event ping.
+// Gitea sends a push that leaves its branch at the same commit, which no real push does. GitLab repeats a real event.
+func isTestDelivery(header http.Header, body *callBody) bool {
+	if header.Get("X-GitHub-Event") == "ping" {
+		return true
 	}
-	if err := input.CheckJSONSize(fields["params"], &fields); err != nil {
-		return nil, fmt.Errorf("%w: %w", model.ErrTooLarge, err)
-	}
-	isOther := func(name string, _ json.RawMessage) bool { return !slices.Contains(allowed, input.Name(name)) }
-	var own api.StartRun
-	if len(fields) != 1 || json.Unmarshal(fields["params"], &own.Params) != nil {
-		maps.DeleteFunc(fields, func(name string, value json.RawMessage) bool { return isOther(name, nil) || string(value) == "null" })
-		return decode.Params(fields)
-	}
-	for _, name := range slices.Sorted(maps.Keys(own.Params)) {
-		if isOther(name, nil) {
-			return nil, respond.BadRequest("params: a call may not give %.64q; the job's trigger \"call\" allows: %s", name, cmp.Or(strings.Join(allowed, ", "), "none"))
-		}
-	}
-	return decode.Params(own.Params)
+	before, after := body.event["before"], body.event["after"]
+	return header.Get("X-Gitea-Event") == "push" && before != nil && string(before) == string(after)
 }
 
-// fieldsOfCall reads a body by what it is, since curl -d sends JSON as a form. One that is neither is refused only if
-// values are expected of it.
-func fieldsOfCall(body []byte, expected bool) (fields map[string]json.RawMessage, _ error) {
-	body = bytes.TrimSpace(bytes.TrimPrefix(body, []byte("\uFEFF")))
-	var err error
-	if bytes.HasPrefix(body, []byte("{")) || bytes.HasPrefix(body, []byte("[")) {
-		if err := input.CheckJSONSize(body, &fields); err != nil {
-			return nil, fmt.Errorf("%w: %w", model.ErrTooLarge, err)
-		}
-		err = json.Unmarshal(body, &fields)
-	} else {
-		fields, err = fieldsOfForm(body)
+// acknowledgeTest responds to a test delivery without starting a run. It fails if the webhook is set up incorrectly, and
+// warns about a state of the job in which calls are refused.
+func (a *API) acknowledgeTest(w http.ResponseWriter, key model.JobKey) error {
+	v := a.Store.Read()
+	job := v.Job(key)
+	if job == nil || job.Deleting {
+		return fmt.Errorf("job %s: %w", key, model.ErrNotFound)
 	}
-	if err != nil && expected {
-		return nil, respond.BadRequest(`the body is neither a JSON object, such as {"NAME": "VALUE"}, nor a form as curl -d sends it: %s`, err)
+	if err := v.Version(key, job.Version).Spec().CheckCallable(); err != nil {
+		return err
 	}
-	return fields, nil
-}
-
-// maxFormFields bounds the fields of a form.
-const maxFormFields = 10_000
-
-// fieldsOfForm returns the last value of each field of a form, as JSON.
-func fieldsOfForm(body []byte) (map[string]json.RawMessage, error) {
-	if bytes.Count(body, []byte("&")) >= maxFormFields {
-		return nil, fmt.Errorf("the form has more than %d fields", maxFormFields)
+	called := api.Called{Job: key, Ignored: "the request only tests the webhook, so no run was started"}
+	if job.Paused {
+		called.Warnings = append(called.Warnings, "the job is paused, so calls are refused until it is resumed")
 	}
-	form, err := url.ParseQuery(string(body))
-	fields := make(map[string]json.RawMessage, len(form))
-	for name, values := range form {
-		// JSON may take six bytes for one. A value that is cut here is still too long for a parameter.
-		fields[name], _ = json.Marshal(model.ClipWhole(values[len(values)-1], 2*model.MaxRunParamBytes)) // a string can always be encoded
+	if job.Shadow {
+		called.Warnings = append(called.Warnings, "the job is in shadow mode, so calls are refused until it is released")
 	}
-	return fields, err
+	return respond.JSON(w, http.StatusOK, called)
 }

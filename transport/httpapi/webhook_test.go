@@ -1,0 +1,100 @@
+package httpapi
+
+import (
+	"cmp"
+	"net/url"
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+const deployCall = "/v1/jobs/deploy/call"
+
+func payloadForm(event string) string { return "payload=" + url.QueryEscape(event) }
+
+func TestWebhooksSetParams(t *testing.T) {
+	w := callable(t)
+	push := `{"ref": "refs/tags/v2", "before": "00", "after": "a1", "commits": [{"message": "a&b=c; 100%"}]}`
+	large := `{"padding": "` + strings.Repeat("x", 3*model.MaxRunParamBytes) + `", "ref": "refs/tags/v2"}`
+	for name, c := range map[string]struct{ header, event, body, ref string }{
+		"GitHub form":          {"X-GitHub-Event", "push", payloadForm(push), "refs/tags/v2"},
+		"large GitHub form":    {"X-GitHub-Event", "push", payloadForm(large), "refs/tags/v2"},
+		"GitHub JSON":          {"X-GitHub-Event", "push", push, "refs/tags/v2"},
+		"GitLab":               {"X-Gitlab-Event", "Tag Push Hook", push, "refs/tags/v2"},
+		"Gitea form":           {"X-Gitea-Event", "push", payloadForm(push), "refs/tags/v2"},
+		"event without ref":    {"X-GitHub-Event", "issues", payloadForm(`{"action": "opened"}`), ""},
+		"field beside payload": {body: payloadForm(push) + "&ref=v3", ref: "v3"},
+		"payload of text":      {body: "payload=hello&ref=v3", ref: "v3"},
+		"params and comment":   {body: `{"params": {"ref": "v2"}, "comment": "x"}`, ref: "v2"},
+		"unrelated params":     {body: `{"params": {"page": 1}, "ref": "v2"}`, ref: "v2"},
+		"same value twice":     {body: `{"params": {"ref": "v2"}, "ref": "v2"}`, ref: "v2"},
+		"params as a list":     {body: `{"params": ["v2"]}`},
+	} {
+		called := answer[api.Called](t, w.as("hook", "POST", deployCall, c.body, cmp.Or(c.header, "X-Other"), c.event), 201)
+		if got := w.store.Read().Run(called.RunID).Params["ref"]; got != cmp.Or(c.ref, "main") {
+			t.Errorf("%s: ref is %q, want %q", name, got, c.ref)
+		}
+		if warns := len(called.Warnings) > 0; warns != (c.ref == "") {
+			t.Errorf("%s: the warnings are %q", name, called.Warnings)
+		}
+	}
+	for body, says := range map[string]string{
+		`{"params": {"reff": "v2"}, "comment": "x"}`: `may not give "reff"`,
+		`{"params": {"force": "yes"}, "ref": "v2"}`:  `may not give "force"`,
+		`{"params": {"ref": "v1"}, "ref": "v2"}`:     "remove one of them",
+		payloadForm(`{"ref": `):                      "not a valid JSON object",
+	} {
+		wantError(t, w.as("hook", "POST", deployCall, body), 400, api.CodeBadRequest, says)
+	}
+	wantError(t, w.as("hook", "POST", deployCall, payloadForm(`{"code": "x; id"}`)), 403, api.CodeForbidden, `param "code"`)
+}
+
+func TestAParamNamedPayloadReceivesTheField(t *testing.T) {
+	w, s := callable(t), spec("deploy")
+	s.Params = []model.Param{{Name: "payload", Default: new("")}}
+	s.Triggers = []model.Trigger{{Kind: model.TriggerCall, Params: []string{"payload"}}}
+	w.putJob(s, 0)
+	for _, value := range []string{`{"payload": 1}`, `{not JSON`} {
+		if called := answer[api.Called](t, w.as("hook", "POST", deployCall, payloadForm(value)), 201); called.Params["payload"] != value {
+			t.Errorf("%s: the params are %v", value, called.Params)
+		}
+	}
+}
+
+func TestTestDeliveriesStartNoRun(t *testing.T) {
+	w := callable(t)
+	giteaTest := `{"ref": "refs/heads/main", "before": "a1", "after": "a1"}`
+	for _, c := range [][3]string{
+		{"X-GitHub-Event", "ping", `{"hook_id": 1}`},
+		{"X-GitHub-Event", "ping", payloadForm(`{"hook_id": 1}`)},
+		{"X-Gitea-Event", "push", giteaTest},
+		{"X-Gitea-Event", "push", payloadForm(giteaTest)},
+	} {
+		if called := answer[api.Called](t, w.as("hook", "POST", deployCall, c[2], c[0], c[1]), 200); called.RunID != "" || called.Ignored == "" {
+			t.Errorf("%q: the response is %+v", c, called)
+		}
+	}
+	for run := range w.store.Read().Runs(key("deploy")) {
+		t.Errorf("run %s was started", run.ID)
+	}
+	ping := []string{"X-GitHub-Event", "ping"}
+	wantError(t, w.as("hook", "POST", "/v1/jobs/other/call", nil, ping...), 403, api.CodeForbidden)
+	wantError(t, w.as("admin", "POST", "/v1/jobs/none/call", nil, ping...), 404, api.CodeNotFound)
+	w.must(model.OpSetPaused, &fsm.SetPaused{At: start, Job: key("deploy"), Paused: true})
+	if called := answer[api.Called](t, w.as("hook", "POST", deployCall, nil, ping...), 200); len(called.Warnings) != 1 {
+		t.Errorf("the warnings for a paused job are %q", called.Warnings)
+	}
+	w.putJob(spec("deploy"), 0)
+	wantError(t, w.as("hook", "POST", deployCall, nil, ping...), 409, api.CodeConflict, "cannot be called")
+}
+
+func TestGitLabsSecretTokenAuthenticatesOnlyCalls(t *testing.T) {
+	w := callable(t)
+	answer[api.Called](t, w.call("POST", deployCall, nil, "X-Gitlab-Token", tokenText("hook")), 201)
+	answer[api.Called](t, w.as("hook", "POST", deployCall, nil, "X-Gitlab-Token", "for a proxy"), 201)
+	wantError(t, w.call("POST", deployCall, nil, "X-Gitlab-Token", "wrong"), 401, api.CodeUnauthorized)
+	wantError(t, w.call("GET", "/v1/jobs", nil, "X-Gitlab-Token", tokenText("admin")), 401, api.CodeUnauthorized)
+}
