@@ -30,19 +30,21 @@ const exitSkip = 3
 // of the product. The tasks are in topological order. atStop is nil, or has the states that were final when the run was
 // cancelled.
 func statesByTheManual(tasks []scriptedTask, atStop map[string]string) map[string]string {
-	states := map[string]string{}
+	states, followsFailure := map[string]string{}, map[string]bool{} // directly, or with only skipped tasks in between
 	for _, t := range tasks {
 		count := map[string]int{}
 		for _, d := range t.dependsOn {
 			count[states[d]]++
+			followsFailure[t.name] = followsFailure[t.name] || states[d] == "skipped" && followsFailure[d]
 		}
 		failed := count["failed"]+count["upstream_failed"]+count["cancelled"] > 0
+		followsFailure[t.name] = followsFailure[t.name] || failed
 		switch {
 		case atStop[t.name] != "":
 			states[t.name] = atStop[t.name]
 		case atStop != nil && !t.cleanup:
 			states[t.name] = "cancelled"
-		case failed && (t.runIf == "all_success" || t.runIf == "none_failed"):
+		case failed && (t.runIf == "all_success" || t.runIf == "none_failed"), followsFailure[t.name] && t.runIf == "success_or_skipped":
 			states[t.name] = "upstream_failed"
 		case t.runIf == "all_success" && count["skipped"] > 0, t.runIf == "none_failed" && count["succeeded"] == 0,
 			t.runIf == "any_failed" && !failed, t.when == "false":
@@ -82,7 +84,7 @@ func randomScript(rng *rand.Rand) (tasks []scriptedTask) {
 			}
 		}
 		if len(t.dependsOn) > 0 {
-			t.runIf = pick("all_success", "all_success", "none_failed", "all_done", "all_done", "any_failed")
+			t.runIf = pick("all_success", "all_success", "none_failed", "success_or_skipped", "success_or_skipped", "all_done", "all_done", "any_failed")
 			t.cleanup = rng.IntN(2) == 0 && (afterCleanups || t.runIf == "all_done" || t.runIf == "any_failed")
 		}
 		for range 1 + rng.IntN(4)/3 {
@@ -316,6 +318,16 @@ func TestSmallestGraphsThatRanOutOfOrder(t *testing.T) {
 		"a skip beside a failure": {
 			step("config", "all_success", 0), step("lint", "all_success", exitSkip), step("test", "all_success", 1), step("package", "all_success", 0, "lint", "test"),
 			step("deploy", "none_failed", 0, "package", "config"), step("undo", "any_failed", 0, "package"),
+		},
+		"an optional task": {
+			step("stop", "all_success", 0), step("migrate", "all_success", exitSkip, "stop"), step("start", "success_or_skipped", 0, "migrate"),
+		},
+		"only skipped tasks before an optional task": {
+			step("stop", "all_success", exitSkip), step("migrate", "all_success", 0, "stop"), step("start", "success_or_skipped", 0, "migrate"),
+		},
+		"a failure behind two skipped tasks": {
+			step("install", "all_success", 1), step("undo", "any_failed", exitSkip, "install"), step("report", "all_success", 0, "undo"),
+			step("start", "success_or_skipped", 0, "report"),
 		},
 		"a task between two cleanups": {
 			step("open", "all_success", 0), step("dump", "all_success", 0, "open"), step("unmount", "all_done", 0, "dump"),

@@ -26,7 +26,7 @@ func randomPipeline(rng *rand.Rand, old model.JobSpec) model.JobSpec {
 			t.When = []string{"true", "${run.last_success}"}[rng.IntN(2)]
 		}
 		if t.RunIf == "" && len(t.DependsOn) > 0 && rng.IntN(3) == 0 {
-			t.RunIf = model.RunIfNoneFailed
+			t.RunIf = []string{model.RunIfNoneFailed, model.RunIfSuccessOrSkipped}[len(t.DependsOn)%2]
 		}
 		if t.Driver == model.DriverExec {
 			t.ExitCodes = &model.ExitCodes{Skip: []int{2}}

@@ -95,6 +95,9 @@ func applyRunIf(c *change, run *model.Run, t *model.Task, rt *model.RunTask) (st
 		return "", "" // settleEagerly has decided the other cases
 	}
 	d := c.dependenciesOf(run.ID, t)
+	if t.RunIf == model.RunIfSuccessOrSkipped && d.failed == nil && d.skipped != nil {
+		d.failed = failureBehindSkipped(c, run, t)
+	}
 	if renewed := c.renewedBefore(run, t); d.failed == nil && renewed.blocks(t) {
 		d.failed, d.skipped = renewed.failed, cmp.Or(d.skipped, renewed.skipped)
 	}
@@ -108,6 +111,26 @@ func applyRunIf(c *change, run *model.Run, t *model.Task, rt *model.RunTask) (st
 	}
 	c.chargeReads(4 * len(t.DependsOn)) // a lookup costs more than a step of a scan
 	return state, reason
+}
+
+// failureBehindSkipped returns a failed task that is an ancestor of t by way of skipped tasks only, or nil. A task that
+// runs after a failure, such as a rollback, may itself be skipped, and must not hide that failure.
+func failureBehindSkipped(c *change, run *model.Run, t *model.Task) *model.RunTask {
+	seen := map[string]bool{}
+	for queue := []*model.Task{t}; len(queue) > 0; queue = queue[1:] {
+		c.chargeReads(4 * len(queue[0].DependsOn))
+		for _, name := range queue[0].DependsOn {
+			rt := c.Task(run.ID, name)
+			if rt.State.Failed() {
+				return rt
+			}
+			if rt.State == model.TaskSkipped && !seen[name] {
+				seen[name] = true
+				queue = append(queue, c.taskOf(run, name))
+			}
+		}
+	}
+	return nil
 }
 
 // settleEagerly counts an ended dependency as log formats before FeatureAncestorsFirst do: the first dependency that

@@ -23,7 +23,7 @@ var choices = map[string][]string{
 	"pull":          {PullMissing, PullAlways, PullNever},
 	"region_policy": {RegionPrefer, RegionRequire},
 	"routing":       Routings(),
-	"run_if":        {RunIfAllSuccess, RunIfAllDone, RunIfAnyFailed, RunIfNoneFailed},
+	"run_if":        {RunIfAllSuccess, RunIfAllDone, RunIfAnyFailed, RunIfNoneFailed, RunIfSuccessOrSkipped},
 	"type":          {ParamString, ParamNumber, ParamBool},
 }
 

@@ -439,4 +439,6 @@ const (
 	// FeatureMarkUnstarted refuses to mark a call as done if that would pass steps that never ran, unless the retry asks
 	// for that.
 	FeatureMarkUnstarted Feature = 10
+	// FeatureSuccessOrSkipped allows run_if = "success_or_skipped".
+	FeatureSuccessOrSkipped Feature = 10
 )

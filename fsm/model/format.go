@@ -51,6 +51,7 @@ var specFeatures = []struct {
 	name    string // the part in the terms of a job file, for errors
 	usedBy  func(*JobSpec) bool
 }{
+	{FeatureSuccessOrSkipped, `run_if = "success_or_skipped"`, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.passesSkipped) }},
 	{FeatureArchive, "archive in the history block", func(s *JobSpec) bool { return s.History.Archive != nil }},
 	{FeatureDeletedEvent, "the event deleted", func(s *JobSpec) bool { return s.namesEvent(EventDeleted) }},
 	{FeatureScheduleParams, "params in a schedule", (*JobSpec).HasScheduleParams},

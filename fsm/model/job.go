@@ -353,8 +353,8 @@ type Task struct {
 	Container *Container `codec:"ct,omitempty" json:"container,omitempty"`
 	// Handler is the code inside an application that the xxl-job driver runs.
 	Handler *Handler `codec:"hd,omitempty" json:"handler,omitempty"`
-	// RunIf is the condition on the results of the tasks in depends_on: all_success (the default), all_done, any_failed
-	// or none_failed.
+	// RunIf is the condition on the results of the tasks in depends_on: all_success (the default), all_done, any_failed,
+	// none_failed or success_or_skipped.
 	RunIf string `codec:"ri,omitempty" json:"run_if,omitempty"`
 	// RunIfStopped lets the task run even if its run has been cancelled, replaced or timed out.
 	RunIfStopped bool `codec:"rs,omitempty" json:"run_if_stopped,omitempty"`

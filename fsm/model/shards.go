@@ -211,6 +211,9 @@ const (
 	RunIfAnyFailed = "any_failed"
 	// RunIfNoneFailed joins branches: every dependency has succeeded or was skipped, and at least one has succeeded.
 	RunIfNoneFailed = "none_failed"
+	// RunIfSuccessOrSkipped passes over optional tasks: every dependency has succeeded or was skipped, and no task that
+	// is reached through skipped dependencies has failed.
+	RunIfSuccessOrSkipped = "success_or_skipped"
 )
 
 // Condition returns RunIf, which defaults to all_success.
@@ -228,8 +231,10 @@ func (t *Task) BlockedBy(state TaskState) bool {
 
 // StopsAtFailure reports whether the failure of a dependency keeps the task from running.
 func (t *Task) StopsAtFailure() bool {
-	return t.Condition() == RunIfAllSuccess || t.Condition() == RunIfNoneFailed
+	return t.Condition() == RunIfAllSuccess || t.Condition() == RunIfNoneFailed || t.passesSkipped()
 }
+
+func (t Task) passesSkipped() bool { return t.RunIf == RunIfSuccessOrSkipped }
 
 // PiecesOf returns the number of pieces into which n items are divided, which is at most count. Every piece but the
 // last has ceil(n/count) items, and no piece is empty.

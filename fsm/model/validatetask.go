@@ -72,7 +72,7 @@ func (v *validator) task(path string, t *Task) {
 	v.container(path, t)
 	v.handler(path, t)
 	v.choice(path+" run_if", t.RunIf)
-	if (t.RunIf == RunIfAnyFailed || t.RunIf == RunIfNoneFailed) && len(t.DependsOn) == 0 {
+	if (t.RunIf == RunIfAnyFailed || t.RunIf == RunIfNoneFailed || t.passesSkipped()) && len(t.DependsOn) == 0 {
 		v.add(path+" run_if", "%q needs depends_on: without it, no earlier task can fail", t.RunIf)
 	}
 	v.pipelineTask(path, t)

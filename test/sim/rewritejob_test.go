@@ -48,7 +48,7 @@ func randomJob(seed uint64) *writtenJob {
 		for _, earlier := range job.tasks {
 			if rng.IntN(2) == 0 {
 				t.dependsOn = append(t.dependsOn, earlier.name)
-				t.runIf = pick("all_success", "all_success", "none_failed", "all_done", "any_failed")
+				t.runIf = pick("all_success", "all_success", "none_failed", "success_or_skipped", "all_done", "any_failed")
 			}
 		}
 		job.tasks = append(job.tasks, t)

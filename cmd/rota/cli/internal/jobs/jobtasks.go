@@ -120,7 +120,7 @@ func commandLine(task *model.Task) string {
 // taskSettings reports the pipeline settings of a task. The value of a setting that is not used is empty.
 func taskSettings(task *model.Task, add func(name, value string)) {
 	add("when", task.ShownCondition())
-	if task.RunIf == model.RunIfNoneFailed {
+	if task.RunIf == model.RunIfNoneFailed || task.RunIf == model.RunIfSuccessOrSkipped {
 		add("run_if", task.RunIf)
 	}
 	if p := task.Poll; p != nil {
