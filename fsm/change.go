@@ -76,9 +76,13 @@ func (c *change) putJob(j *model.Job) {
 func (c *change) putVersion(v *model.JobVersion) { c.put(tableVersions, v) }
 func (c *change) putCursor(cur *model.Cursor)    { c.put(tableCursors, cur) }
 func (c *change) putFire(f *model.Fire)          { c.put(tableFires, f) }
-func (c *change) putTask(t *model.RunTask)       { c.put(tableTasks, t) }
 func (c *change) putStats(s *model.JobStats)     { c.put(tableStats, s) }
 func (c *change) putSettings(s *model.Settings)  { c.put(tableSettings, s) }
+
+func (c *change) putTask(t *model.RunTask) {
+	noteTaskSuccess(c, t)
+	c.put(tableTasks, t)
+}
 
 func (c *change) putRun(r *model.Run) {
 	r.ModifyIndex = c.index

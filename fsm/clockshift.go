@@ -85,7 +85,7 @@ func shiftJobs(c *change, by model.Duration) {
 	}
 	for old := range c.AllStats() {
 		stats := *old
-		shift(by, &stats.FailingSince, &stats.LastEndedAt, &stats.LastSuccessAt, &stats.DueSince)
+		shift(by, &stats.FailingSince, &stats.LastEndedAt, &stats.LastSuccessAt, &stats.DueSince, &stats.SuccessDroppedAt)
 		shift(back, &stats.FailedFor)
 		changeTroubles(c, &stats, func(t *model.Trouble) {
 			shift(by, &t.FailingSince)

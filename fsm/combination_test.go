@@ -187,7 +187,7 @@ func (m *mixer) stepOf(s *model.Shard, outcome string) bool {
 	run := m.view().Run(s.RunID)
 	free := m.view().ConditionMet(run)
 	switch {
-	case s.State == model.ShardPending && run.ReadsLastSuccess && !free: // it is not placed, so the leader decides
+	case s.State == model.ShardPending && readsSuccesses(run) && !free: // it is not placed, so the leader decides
 		return run.OverlapPolicy().Skips && !run.Held && run.NotBefore <= m.now && m.displace(s, DisplaceSkip) == nil
 	case s.State == model.ShardPending:
 		node := "n1"
@@ -308,7 +308,7 @@ func (m *mixer) checkHang() {
 	}
 }
 
-// addControls gives some of the jobs a repeat trigger, overlap_by or run.last_success.
+// addControls gives some of the jobs a repeat trigger, overlap_by or a last success.
 func (m *mixer) addControls(seed int) {
 	if seed%5 < 2 {
 		m.spec.Triggers = append(m.spec.Triggers, model.Trigger{Kind: model.TriggerRepeat, Delay: model.Duration(2 * second)})
@@ -318,6 +318,8 @@ func (m *mixer) addControls(seed int) {
 	}
 	if seed%7 < 2 {
 		m.spec.Tasks[0] = incremental("a")
+	} else if seed%7 == 2 {
+		m.spec.Tasks[0] = loader("a")
 	}
 }
 

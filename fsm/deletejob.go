@@ -179,6 +179,12 @@ func forgetJob(c *change, key model.JobKey) {
 		c.remove(tableBackfills, b)
 		stats.Backfills--
 	}
+	for s := range scan[taskSuccess](&c.View, tableTaskSuccesses, indexID, rowkey.Job(key)) {
+		if stop() {
+			return
+		}
+		c.remove(tableTaskSuccesses, s)
+	}
 	for v := range c.Versions(key) {
 		c.deleteVersion(v)
 	}

@@ -250,12 +250,12 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Run](): {
 		"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup", "CleanupCheck", "CleanupIdle", "Series", "RepeatedBy", "Masked",
 		"ParamsTrusted", "ParamsGiven", "TimeOffset", "WakeAt", "Caller", "Workspace", "RemovedAttempts", "Premature", "Renewed", "Moved", "HasSensitive",
-		"OverlapGroup", "LastSuccess", "ReadsLastSuccess", "StartedBy", "ApprovedBy", "RetryWait",
+		"OverlapGroup", "LastSuccess", "ReadsLastSuccess", "TaskLastSuccess", "StartedBy", "ApprovedBy", "RetryWait",
 	},
 	reflect.TypeFor[model.Job](): {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt", "NamedPauseBy", "NamedPauseAt", "PausedUntil", "PauseReason"},
 	reflect.TypeFor[model.JobStats](): {
 		"FailingSince", "LastEndedAt", "LastSuccessAt", "MissedAt", "Late", "Backfills", "Sums", "Use", "FailedFor", "TimesDue", "DueSince", "LastTook", "Stall", "UsualTook", "Averaged", "Turns",
-		"SucceededFor", "SucceededBefore", "Spared", "Removed", "BackfillsRemovedUntil", "DiscardedUntil", "OtherSums", "Troubled",
+		"SucceededFor", "SucceededBefore", "Spared", "Removed", "BackfillsRemovedUntil", "DiscardedUntil", "OtherSums", "Troubled", "SuccessDroppedAt",
 	},
 	reflect.TypeFor[model.Workspace]():    {"Expired"},
 	reflect.TypeFor[model.History]():      {"Outcomes", "Archive"},

@@ -87,6 +87,9 @@ func (a *audit) orphans() {
 	for x := range scan[model.JobStats](a.v, tableStats, indexID, nil) {
 		owned(tableStats, x.Namespace, x.Job)
 	}
+	for x := range scan[taskSuccess](a.v, tableTaskSuccesses, indexID, nil) {
+		owned(tableTaskSuccesses, x.Namespace, x.Job)
+	}
 	for _, x := range a.runs {
 		owned(tableRuns, x.Namespace, x.Job)
 	}

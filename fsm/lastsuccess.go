@@ -1,22 +1,47 @@
 package fsm
 
 import (
+	"maps"
 	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// This file implements run.last_success (rule 39). A node reads the value from the run, so Apply must have fixed it before
-// it arms the run's first attempt. If the exact value is no longer known, an earlier one is used: an incremental load then
-// repeats data instead of missing it.
+// This file implements run.last_success and, with tasksuccess.go, run.task_last_success (rule 39). A node reads these values
+// from the run, so Apply must have fixed them before it arms the run's first attempt. If the exact value is no longer known,
+// an earlier one is used: an incremental load then repeats data instead of missing it.
 
 // maxLedgerSearch bounds the rows that the search for one run's last success visits.
 const maxLedgerSearch = 5000
 
-// countsAsLastSuccess reports whether a run has done the work up to its run.time. A run for a future time has not.
+// countsAsLastSuccess reports whether a run has done the work up to its run.time.
 func countsAsLastSuccess(r *model.Run) bool {
-	return r.State == model.RunSucceeded && !r.Premature && r.RunTime() <= r.EndedAt.Add(model.LateAfter)
+	return r.State == model.RunSucceeded && isDueBy(r, r.EndedAt)
+}
+
+// isDueBy reports whether run.time had come when some work of the run ended. Otherwise that work cannot have covered it.
+func isDueBy(r *model.Run, endedAt model.Time) bool {
+	return !r.Premature && r.RunTime() <= endedAt.Add(model.LateAfter)
+}
+
+// readsSuccesses reports whether the results of earlier runs decide a value that the run reads.
+func readsSuccesses(r *model.Run) bool { return r.ReadsLastSuccess || len(r.TaskLastSuccess) > 0 }
+
+// addSuccessTime updates the two latest times of successes.
+func addSuccessTime(latest, before *model.Time, t model.Time) {
+	if t > *latest {
+		*latest, *before = t, *latest
+	} else if t < *latest {
+		*before = max(*before, t)
+	}
+}
+
+// rewindSuccessTimes forgets those of the two latest times of successes that are after to.
+func rewindSuccessTimes(latest, before *model.Time, to model.Time) {
+	for *latest > to {
+		*latest, *before = *before, 0
+	}
 }
 
 // noteLastSuccess records an ended run in a copy of its job's counts.
@@ -24,19 +49,15 @@ func noteLastSuccess(c *change, stats *model.JobStats, r *model.Run) {
 	if !countsAsLastSuccess(r) || !c.supports(model.FeatureLastSuccess) {
 		return
 	}
-	if t := r.RunTime(); t > stats.SucceededFor {
-		stats.SucceededFor, stats.SucceededBefore = t, stats.SucceededFor
-	} else if t < stats.SucceededFor {
-		stats.SucceededBefore = max(stats.SucceededBefore, t)
-	}
+	addSuccessTime(&stats.SucceededFor, &stats.SucceededBefore, r.RunTime())
 	if r.ReadsLastSuccess {
-		rearmFires(c, r)
+		rearmFires(c, r.JobKey(), r.EndedAt)
 	}
 }
 
 // rearmFires retracts the fires that were armed ahead of their time while an overlapping run was still active.
-func rearmFires(c *change, ended *model.Run) {
-	for f := range c.firesBetween(ended.JobKey(), ended.EndedAt, ended.EndedAt.Add(committedAhead)) {
+func rearmFires(c *change, job model.JobKey, at model.Time) {
+	for f := range c.firesBetween(job, at, at.Add(committedAhead)) {
 		if run := c.Run(f.RunID); run != nil && !run.Opened {
 			if gate := c.Shard(run.ID, run.Gate, 0); gate != nil && gate.State == model.ShardArmed {
 				retract(c, gate, model.WhyDrain)
@@ -47,37 +68,40 @@ func rearmFires(c *change, ended *model.Run) {
 
 // rewindLastSuccess forgets the successes for times after a cluster time that was set back.
 func rewindLastSuccess(c *change, key model.JobKey, to model.Time) {
+	rewindTaskSuccesses(c, key, to)
 	stats := c.statsFor(key)
 	if stats.SucceededFor <= to {
 		return
 	}
-	for stats.SucceededFor > to {
-		stats.SucceededFor, stats.SucceededBefore = stats.SucceededBefore, 0
-	}
+	rewindSuccessTimes(&stats.SucceededFor, &stats.SucceededBefore, to)
 	c.putStats(stats)
 }
 
-// setLastSuccess gives run.last_success to a copy of a run, if the run's version is the first of the run to read it.
+// setLastSuccess gives a copy of a run the values that its version is the first of the run to read.
 func setLastSuccess(c *change, r *model.Run) {
+	setTaskLastSuccess(c, r)
 	if !r.ReadsLastSuccess && c.Version(r.JobKey(), r.Version).Outline().ReadsLastSuccess {
 		r.ReadsLastSuccess, r.LastSuccess = true, lastSuccessFor(c, r)
 	}
 }
 
-// refreshLastSuccess updates the value in a run before the given shard is armed, unless a part of the run may have started.
-// Conditions that were evaluated with the old value are evaluated again. In that case the shard is gone, and the result
+// refreshLastSuccess updates the values in a run before the given shard is armed, unless a part of the run may have started.
+// Conditions that were evaluated with an old value are evaluated again. In that case the shard is gone, and the result
 // is false.
 func refreshLastSuccess(c *change, run *model.Run, s *model.Shard, at model.Time) (stays bool) {
-	if !run.ReadsLastSuccess || run.State != model.RunPending || s.Maybe || c.anyBegun(run.ID) {
+	if !readsSuccesses(run) || run.State != model.RunPending || s.Maybe || c.anyBegun(run.ID) {
 		return true
 	}
 	r, spec := *run, c.Spec(run)
-	r.LastSuccess = lastSuccessFor(c, run)
-	if r.LastSuccess == run.LastSuccess {
+	if run.ReadsLastSuccess {
+		r.LastSuccess = lastSuccessFor(c, run)
+	}
+	r.TaskLastSuccess = taskSuccessesFor(c, run, slices.Sorted(maps.Keys(run.TaskLastSuccess)))
+	if r.LastSuccess == run.LastSuccess && maps.Equal(r.TaskLastSuccess, run.TaskLastSuccess) {
 		return true
 	}
 	c.putRun(&r)
-	depends := func(t model.Task) bool { return slices.Contains(t.ReferencesIn(t.When), model.LastSuccessReference) }
+	depends := func(t model.Task) bool { return slices.ContainsFunc(t.ReferencesIn(t.When), model.IsSuccessReference) }
 	if !slices.ContainsFunc(spec.Tasks, depends) {
 		return true
 	}
@@ -85,13 +109,18 @@ func refreshLastSuccess(c *change, run *model.Run, s *model.Shard, at model.Time
 	return false
 }
 
-// lastSuccessFor returns the latest run.time of a success that precedes a run, or 0. A run for the present may follow
+// latestSuccessTime returns the latest run.time that a success may have to precede a run. A run for the present may follow
 // another one within the same second. For any other run, a success with the same time did the same work, and is ignored.
-func lastSuccessFor(c *change, r *model.Run) model.Time {
-	stats, limit := c.Stats(r.JobKey()), r.RunTime()
+func latestSuccessTime(r *model.Run) model.Time {
 	if r.For != 0 || r.UpstreamAt != 0 {
-		limit--
+		return r.RunTime() - 1
 	}
+	return r.RunTime()
+}
+
+// lastSuccessFor returns the latest run.time of a success that precedes a run, or 0.
+func lastSuccessFor(c *change, r *model.Run) model.Time {
+	stats, limit := c.Stats(r.JobKey()), latestSuccessTime(r)
 	if stats == nil {
 		return 0
 	}

@@ -70,13 +70,14 @@ func problemKey(key model.ProblemKey) []byte {
 	return rowkey.AppendText(rowkey.Texts(key.Kind, key.Namespace, 0), key.Subject)
 }
 
-// TroubledJobs yields the counts of the jobs that are failing or have missed a time, including paused and deleted jobs.
+// TroubledJobs yields the counts of the jobs that are failing, have missed a time, or have reached
+// [model.MaxTaskSuccesses]. It includes paused and deleted jobs.
 func (v *View) TroubledJobs() iter.Seq[*model.JobStats] {
 	return scan[model.JobStats](v, tableStats, byTrouble, nil)
 }
 
 func troubleKey(s *model.JobStats) []byte {
-	if !s.Failing() && s.MissedAt == 0 {
+	if !s.Failing() && s.MissedAt == 0 && s.SuccessDroppedAt == 0 {
 		return nil
 	}
 	return rowkey.Job(s.JobKey())

@@ -23,7 +23,7 @@ func randomPipeline(rng *rand.Rand, old model.JobSpec) model.JobSpec {
 			other = model.Task{Name: t.Name, Driver: model.DriverJob, DependsOn: t.DependsOn, RunIf: t.RunIf, Other: &model.OtherJob{Job: "called"}, Shards: t.Shards}
 		}
 		if *t = other; rng.IntN(3) == 0 {
-			t.When = []string{"true", "${run.last_success}"}[rng.IntN(2)]
+			t.When = []string{"true", "${run.last_success}", "${run.task_last_success}"}[rng.IntN(3)]
 		}
 		if t.RunIf == "" && len(t.DependsOn) > 0 && rng.IntN(3) == 0 {
 			t.RunIf = []string{model.RunIfNoneFailed, model.RunIfSuccessOrSkipped}[len(t.DependsOn)%2]

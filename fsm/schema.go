@@ -55,6 +55,7 @@ const (
 	tableExecutors      // app, address: a registered executor
 	tableJobGenerations // app: the jobIds that have changed
 	tableProblems       // kind, namespace, subject: a problem that has lasted and not ended
+	tableTaskSuccesses  // job, task, params: the times of its latest successes
 
 	tableCount
 )
@@ -100,7 +101,7 @@ const (
 	byDue = "due"
 	// byUsesJobs lists the versions that call, wait for or notify a job.
 	byUsesJobs = "uses jobs"
-	// byTrouble lists the counts of the jobs that are failing or have missed a time.
+	// byTrouble lists the counts of the jobs that are failing, have missed a time, or have dropped the success of a task.
 	byTrouble = "trouble"
 	// bySlow orders the runs that are to be noted as slow.
 	bySlow = "slow"
@@ -156,6 +157,9 @@ const (
 	// byCall lists the held shards that call a handler, by app and logId. byLostCall does so for lost calls.
 	byCall     = "call"
 	byLostCall = "lost call"
+	// bySuccessTime orders the successes of a job's tasks by their latest time, and successCount counts those of each job.
+	bySuccessTime = "success time"
+	successCount  = "success count"
 )
 
 var workerCountKey, executorCountKey = rowkey.Text("workers"), rowkey.Text("executors")
@@ -239,6 +243,7 @@ var layouts, layoutOf, indexCount = numbered([]*storage.Layout{
 		storage.CountOf(executorCount, func(*model.Executor) []byte { return executorCountKey }),
 		storage.CountOf(appCount, func(e *model.Executor) []byte { return rowkey.Job(e.Key()) })),
 	tableOf(tableJobGenerations, "job_generations", storage.IndexOf(indexID, func(g *model.JobGenerations) []byte { return rowkey.Job(g.App) })),
+	taskSuccessesLayout(),
 })
 
 func tableOf(t table, name string, indexes ...*storage.Index) *storage.Layout {

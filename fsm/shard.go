@@ -103,9 +103,9 @@ func (v *View) holdsBack(run *model.Run, s *model.Shard) bool {
 }
 
 // WaitsBeforePlacement reports whether a pending shard must stay off the nodes until earlier runs of its job have ended.
-// That is the case if it would take room that they may need, or if their results decide its run.last_success.
+// That is the case if it would take room that they may need, or if their results decide its last success.
 func (v *View) WaitsBeforePlacement(run *model.Run, s *model.Shard) bool {
-	return (run.ReadsLastSuccess || v.TakesSharedRoom(s.Namespace, s.Pools)) && !v.ConditionMet(run)
+	return (readsSuccesses(run) || v.TakesSharedRoom(s.Namespace, s.Pools)) && !v.ConditionMet(run)
 }
 
 // takesShard reports whether a node is ready in the given incarnation and may run the shard's job. n may be nil.

@@ -81,6 +81,7 @@ var rowTypes = []rowType{
 	{140, tableClusterEvents, func() any { return new(model.ClusterEvent) }},
 	{141, tableEventCursor, func() any { return new(eventCursor) }},
 	{150, tableProblems, func() any { return new(model.Condition) }},
+	{160, tableTaskSuccesses, func() any { return new(taskSuccess) }},
 }
 
 type snapshot struct {

@@ -441,4 +441,6 @@ const (
 	FeatureMarkUnstarted Feature = 10
 	// FeatureSuccessOrSkipped allows run_if = "success_or_skipped".
 	FeatureSuccessOrSkipped Feature = 10
+	// FeatureTaskLastSuccess allows run.task_last_success, and records the successes of the tasks that read it.
+	FeatureTaskLastSuccess Feature = 10
 )

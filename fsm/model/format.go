@@ -52,6 +52,7 @@ var specFeatures = []struct {
 	usedBy  func(*JobSpec) bool
 }{
 	{FeatureSuccessOrSkipped, `run_if = "success_or_skipped"`, func(s *JobSpec) bool { return slices.ContainsFunc(s.Tasks, Task.passesSkipped) }},
+	{FeatureTaskLastSuccess, TaskLastSuccessReference, (*JobSpec).ReadsTaskLastSuccess},
 	{FeatureArchive, "archive in the history block", func(s *JobSpec) bool { return s.History.Archive != nil }},
 	{FeatureDeletedEvent, "the event deleted", func(s *JobSpec) bool { return s.namesEvent(EventDeleted) }},
 	{FeatureScheduleParams, "params in a schedule", (*JobSpec).HasScheduleParams},

@@ -139,6 +139,8 @@ type JobStats struct {
 	// SucceededFor is the latest run.time of a successful run, and SucceededBefore the latest one before that.
 	SucceededFor    Time `codec:"sf,omitempty" json:"-"`
 	SucceededBefore Time `codec:"sb,omitempty" json:"-"`
+	// SuccessDroppedAt is when the success of a task was last forgotten because of [MaxTaskSuccesses].
+	SuccessDroppedAt Time `codec:"sd,omitempty" json:"-"`
 	// Spared is the number of ended runs that were last found to be kept for their callers. It is set only if they are many.
 	Spared int `codec:"sp,omitempty" json:"-"`
 	// Removed describes the ended runs that are no longer stored. The slice is replaced, never changed.
@@ -152,6 +154,10 @@ type JobStats struct {
 	// Troubled is read with [JobStats.Troubles]. The slice is replaced, never changed.
 	Troubled []*Trouble `codec:"tg,omitempty" json:"-"`
 }
+
+// MaxTaskSuccesses is the number of combinations of a task and params for which a job keeps run.task_last_success. It
+// suffices for the calls of the largest sharded task.
+const MaxTaskSuccesses = MaxShards
 
 // RemovedRuns describes the runs of one job, state and trigger that have been removed from the history.
 type RemovedRuns struct {

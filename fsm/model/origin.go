@@ -170,6 +170,7 @@ func (r *Run) RunTime() Time { return r.WorkTime().Add(r.TimeOffset).WholeSecond
 func (r *Run) OriginalTime() Time { return r.RunTime().Add(-r.Moved) }
 
 // TimeValue returns the value of a reference to a time in the job's zone, and reports whether name is such a reference.
+// It does not know run.task_last_success, which differs between tasks.
 func (r *Run) TimeValue(name string) (Time, bool) {
 	switch name {
 	case OriginalTimeReference:

@@ -26,6 +26,8 @@ type Outline struct {
 	Paused bool
 	// ReadsLastSuccess is true if a task refers to run.last_success.
 	ReadsLastSuccess bool
+	// ReadsTaskLastSuccess is true if a task refers to run.task_last_success.
+	ReadsTaskLastSuccess bool
 	// PerNode is true if a task has a shard for each node.
 	PerNode bool
 	// Repeat is the delay of the repeat trigger, or 0.
@@ -36,6 +38,7 @@ func outlineOf(s *JobSpec, encoded []byte) Outline {
 	o := Outline{Expected: s.ExpectedDuration, HasTimeout: true, UsesJobs: len(s.Links()) > len(s.After), Paused: s.Paused, Repeat: s.RepeatDelay()}
 	o.Needs, o.Uses = needsOf(s), usesOf(s, encoded)
 	o.ReadsLastSuccess = bytes.Contains(encoded, []byte(LastSuccessReference)) && s.ReadsLastSuccess()
+	o.ReadsTaskLastSuccess = bytes.Contains(encoded, []byte(TaskLastSuccessReference)) && s.ReadsTaskLastSuccess()
 	for i := 0; i < len(s.Tasks) && !o.PerNode; i++ {
 		o.PerNode = s.Tasks[i].Shards.ForEachNode()
 	}

@@ -71,6 +71,7 @@ const (
 	ProblemUpstreamIdle        = "upstream_idle"
 	ProblemUpstreamUnscheduled = "upstream_unscheduled"
 	ProblemUnscheduledWait     = "unscheduled_wait"
+	ProblemSuccessesDropped    = "successes_dropped"
 	ProblemNeverDue            = "never_due"
 )
 
@@ -100,6 +101,7 @@ var problemKinds = func() map[string]problemKind {
 		ProblemCalendarEnds: {}, ProblemNoApp: {}, ProblemNoSecret: {}, ProblemNoNode: {}, ProblemPoolTooSmall: {},
 		ProblemQuotaTooSmall: {}, ProblemBrokenLink: {}, ProblemUpstreamIdle: {}, ProblemUpstreamUnscheduled: {},
 		ProblemUnscheduledWait: {}, ProblemNeverDue: {}, ProblemNodeOutOfService: {}, ProblemNodeFailing: {},
+		ProblemSuccessesDropped: {},
 	}
 }()
 

@@ -143,21 +143,27 @@ func (r *Run) Value(name string) (string, bool) {
 
 // References whose values only a node or the leader can compute.
 const (
-	RunTimeReference      = "run.time"
-	OriginalTimeReference = "run.original_time"
-	LastSuccessReference  = "run.last_success"
-	WorkspaceReference    = "run.workspace"
+	RunTimeReference         = "run.time"
+	OriginalTimeReference    = "run.original_time"
+	LastSuccessReference     = "run.last_success"
+	TaskLastSuccessReference = "run.task_last_success"
+	WorkspaceReference       = "run.workspace"
 )
 
 // IsTimeReference reports whether a reference is to a time, which is formatted in the job's zone.
 func IsTimeReference(name string) bool {
-	return name == RunTimeReference || name == OriginalTimeReference || name == LastSuccessReference
+	return name == RunTimeReference || name == OriginalTimeReference || IsSuccessReference(name)
+}
+
+// IsSuccessReference reports whether a reference is to the time of an earlier success, which is empty if there is none.
+func IsSuccessReference(name string) bool {
+	return name == LastSuccessReference || name == TaskLastSuccessReference
 }
 
 // fixedReferences are the names that every attempt has a value for.
 var fixedReferences = []string{
-	"run.id", "run.job", "run.namespace", "run.version", RunTimeReference, OriginalTimeReference, LastSuccessReference, "run.scheduled_at",
-	"run.trigger", "run.upstream_id", "run.upstream_day", "run.attempt", WorkspaceReference,
+	"run.id", "run.job", "run.namespace", "run.version", RunTimeReference, OriginalTimeReference, LastSuccessReference, TaskLastSuccessReference,
+	"run.scheduled_at", "run.trigger", "run.upstream_id", "run.upstream_day", "run.attempt", WorkspaceReference,
 	"shard.index", "shard.count", "shard.start", "shard.end", "shard.items", "shard.item", "shard.name",
 	"node.name", "node.id", "node.region", "node.zone",
 }
@@ -261,3 +267,6 @@ func (s *JobSpec) reads(name string) bool {
 
 // ReadsLastSuccess reports whether a task of the job refers to run.last_success.
 func (s *JobSpec) ReadsLastSuccess() bool { return s.reads(LastSuccessReference) }
+
+// ReadsTaskLastSuccess reports whether a task of the job refers to run.task_last_success.
+func (s *JobSpec) ReadsTaskLastSuccess() bool { return s.reads(TaskLastSuccessReference) }

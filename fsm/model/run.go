@@ -212,6 +212,11 @@ type Run struct {
 	LastSuccess Time `codec:"ls,omitempty" json:"last_success,omitzero"`
 	// ReadsLastSuccess is set if LastSuccess has been determined, even if it is empty.
 	ReadsLastSuccess bool `codec:"rl,omitempty" json:"-"`
+	// TaskLastSuccess holds the value of run.task_last_success for each task that reads it, or null if that value is
+	// empty. The values can change until the run starts.
+	//
+	// The map is replaced, never changed.
+	TaskLastSuccess map[string]Time `codec:"tls,omitempty" json:"task_last_success,omitempty"`
 	// StartedBy identifies who or what started the run: a person, a token, "job NAME" or "node NAME". It is omitted if the
 	// job's own schedule or repeat trigger did, and for runs from before log format 10.
 	StartedBy string `codec:"sb,omitempty" json:"started_by,omitempty"`

@@ -170,8 +170,12 @@ func (e *Evaluator) Reference(name string, secret func(name string) (string, err
 
 // plain returns the text of a reference that is no expression.
 func (e *Evaluator) plain(name string) (string, error) {
-	if t, ok := e.scope.Run.TimeValue(name); ok {
-		if t == 0 && name == model.LastSuccessReference {
+	if model.IsTimeReference(name) {
+		t, _ := e.scope.Run.TimeValue(name)
+		if name == model.TaskLastSuccessReference {
+			t = e.scope.Run.TaskLastSuccess[e.task.Name]
+		}
+		if t == 0 && model.IsSuccessReference(name) {
 			return "", nil
 		}
 		return FormatTime(t, e.scope.Zone), nil

@@ -119,7 +119,7 @@ var pipelineMutants = []mutant{
 	{
 		name: "last-success-early", breaks: "a queued run is armed before its predecessor has a result.",
 		promise: "run.last_success is fixed when the run starts (rule 39).",
-		edits:   []edit{{"fsm/shard.go", `run.ReadsLastSuccess || v.Takes`, `v.Takes`}},
+		edits:   []edit{{"fsm/shard.go", `readsSuccesses(run) || v.Takes`, `v.Takes`}},
 		test:    "^TestLastSuccessIsFixedWhenTheRunStarts$", in: "./fsm",
 	},
 	{

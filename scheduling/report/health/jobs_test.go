@@ -1,6 +1,7 @@
 package health
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -45,4 +46,28 @@ func TestHealthReportsBlockedBackfillQueues(t *testing.T) {
 
 	w.Put(w.now, fsmtest.Spec("a"))
 	check(model.Selector{}, "a-b")
+}
+
+func TestHealthReportsDroppedTaskSuccessesForAWeek(t *testing.T) {
+	const tasks = 100
+	c := newClinic(t)
+	c.job("load", func(spec *model.JobSpec, _ *model.Task) {
+		spec.Params = []model.Param{{Name: "id"}}
+		for i := range tasks { // a task without items succeeds at once
+			spec.Tasks = append(spec.Tasks, model.Task{
+				Name: "t" + strconv.Itoa(i), Command: "load", Args: []string{"${run.task_last_success}"}, Shards: &model.Shards{NoItems: true},
+			})
+		}
+	})
+	load := func(id string) {
+		c.Do(model.OpStartRun, fsm.StartRun{At: c.now, ID: id, Job: fsmtest.Key("load"), Params: map[string]string{"id": id}})
+		c.start(id, "main", 0)(model.AttemptSucceeded, "")
+	}
+	for i := range model.MaxTaskSuccesses / tasks {
+		load("r" + strconv.Itoa(i))
+	}
+	c.want(0)
+	load("excess")
+	c.want(model.Day, "warning successes_dropped load")
+	c.want(7 * model.Day)
 }

@@ -58,6 +58,7 @@ func (h *Health) checkRuns() api.Finding {
 			})
 		}
 	}
+	h.addDroppedSuccesses(c)
 	return c.finding(h.text("no run is slow, or waits for an approval, a poll or another job"))
 }
 
@@ -209,4 +210,21 @@ func (h *Health) addLongTask(c *collector, s *model.Shard) bool {
 		return p
 	})
 	return true
+}
+
+// addDroppedSuccesses reports the jobs that have recently had to forget a value of run.task_last_success.
+func (h *Health) addDroppedSuccesses(c *collector) {
+	const reportedFor = 7 * model.Day
+	for j := range h.candidateJobs() {
+		if j.Row == nil || j.Stats == nil || j.Stats.SuccessDroppedAt == 0 || h.Now > j.Stats.SuccessDroppedAt.Add(reportedFor) {
+			continue
+		}
+		c.add(model.SeverityWarning, func() api.Problem {
+			return api.Problem{
+				Kind: model.ProblemSuccessesDropped, Namespace: j.Key.Namespace, Job: j.Key.Name,
+				Text: h.text("job %s has more than %d combinations of a task and params, so run.task_last_success is empty for the oldest ones", j.Key, model.MaxTaskSuccesses),
+				Fix:  h.text("remove the params that differ in every run, or divide the work among several jobs"),
+			}
+		})
+	}
 }

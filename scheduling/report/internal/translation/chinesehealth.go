@@ -31,6 +31,10 @@ var chineseHealth = Locale{
 	"some output of node %s was not copied in the last hour, because it is larger than half of a server's copies_max_size": "" +
 		"过去一小时内，节点 %s 的部分输出未被复制，因为其大小超过了服务器 copies_max_size 的一半",
 
+	// Incremental loads.
+	"job %s has more than %d combinations of a task and params, so run.task_last_success is empty for the oldest ones": "作业 %s 的任务与参数组合超过 %d 个，因此最早的组合的 run.task_last_success 为空",
+	"remove the params that differ in every run, or divide the work among several jobs":                                "请删除每次运行都不同的参数，或将工作拆分到多个作业",
+
 	// Pauses, quotas and calendars.
 	"jobs are paused: %s ran rota pause %s, %s ago": "作业已暂停：%[1]s 在 %[3]s前执行了 rota pause %[2]s",
 	"an operator":                                                   "某位操作员",

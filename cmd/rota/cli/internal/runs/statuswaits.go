@@ -4,8 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"time"
 
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
@@ -43,6 +46,17 @@ func runTimeText(r *api.Run) string {
 	}
 	if r.LastSuccess != 0 {
 		text += "; run.last_success is " + timeInZone(r.LastSuccess, r.Timezone)
+	}
+	var tasks []string
+	for _, task := range slices.Sorted(maps.Keys(r.TaskLastSuccess)) {
+		value := "empty"
+		if t := r.TaskLastSuccess[task]; t != 0 {
+			value = timeInZone(t, r.Timezone)
+		}
+		tasks = append(tasks, value+" for "+task)
+	}
+	if len(tasks) > 0 {
+		text += "; run.task_last_success is " + describe.Few(tasks)
 	}
 	return text
 }

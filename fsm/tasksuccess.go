@@ -1,0 +1,218 @@
+package fsm
+
+import (
+	"crypto/sha256"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/internal/rowkey"
+	"github.com/rota-scheduler/rota/fsm/internal/storage"
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// This file records the successes of the tasks that read run.task_last_success. lastsuccess.go decides when a run gets the
+// value. Only a job of model.FeatureTaskLastSuccess can read it, so no other job has such records.
+
+// maxHistorySearch bounds the runs and tasks that the search for the successes before one run visits.
+const maxHistorySearch = 2000
+
+// taskSuccess records the two latest successes of one task with one set of params.
+type taskSuccess struct {
+	Namespace string `codec:"ns"`
+	Job       string `codec:"j"`
+	Task      string `codec:"t"`
+	// Params is the result of paramsDigest.
+	Params []byte `codec:"p"`
+	// For is the latest run.time of a success, and Before the latest one before that. Either may be unset.
+	For    model.Time `codec:"f,omitempty"`
+	Before model.Time `codec:"b,omitempty"`
+}
+
+// JobKey returns the name of the task's job.
+func (s *taskSuccess) JobKey() model.JobKey {
+	return model.JobKey{Namespace: s.Namespace, Name: s.Job}
+}
+
+func (s *taskSuccess) key() []byte {
+	return append(rowkey.AppendText(rowkey.Job(s.JobKey()), s.Task), s.Params...)
+}
+
+func taskSuccessesLayout() *storage.Layout {
+	return tableOf(tableTaskSuccesses, "task_successes",
+		storage.IndexOf(indexID, (*taskSuccess).key),
+		storage.IndexOf(bySuccessTime, func(s *taskSuccess) []byte { return append(rowkey.Fire(s.JobKey(), s.For), s.key()...) }),
+		storage.CountOf(successCount, func(s *taskSuccess) []byte { return rowkey.Job(s.JobKey()) }))
+}
+
+// taskSuccessOf returns a copy of the record for a task and the params with the given digest, and reports whether it exists.
+func (v *View) taskSuccessOf(job model.JobKey, task string, params []byte) (_ taskSuccess, exists bool) {
+	s := taskSuccess{Namespace: job.Namespace, Job: job.Name, Task: task, Params: params}
+	if stored := get[taskSuccess](v, tableTaskSuccesses, s.key()); stored != nil {
+		return *stored, true
+	}
+	return s, false
+}
+
+// paramsDigest identifies the params of a run. It omits empty values, so that a job can gain an optional param without
+// losing its successes. It includes defaults, because another default may select other data.
+func paramsDigest(r *model.Run) []byte {
+	params := map[string]string{}
+	maps.Copy(params, r.ExactParams())
+	maps.DeleteFunc(params, func(_, value string) bool { return value == "" })
+	digest := sha256.Sum256(model.Marshal(params))
+	return digest[:]
+}
+
+// sameParams reports whether two runs have the same paramsDigest, without computing it.
+func sameParams(a, b *model.Run) bool {
+	within := func(some, all map[string]string) bool {
+		// order does not matter: any difference gives the same result
+		for name, value := range some {
+			if all[name] != value {
+				return false
+			}
+		}
+		return true
+	}
+	return within(a.ExactParams(), b.ExactParams()) && within(b.ExactParams(), a.ExactParams())
+}
+
+// loadingTask returns the task whose successes count for a task. That is the task itself, unless it only lists the items of
+// another one: the list must not advance while the work on its items fails.
+func loadingTask(version *model.JobVersion, name string) string {
+	if owner, ok := strings.CutSuffix(name, model.ListSuffix); ok {
+		if t := version.Task(owner); t != nil && t.Shards != nil && t.Shards.ItemsFrom == name {
+			return owner
+		}
+	}
+	return name
+}
+
+// countsAsTaskSuccess reports whether a task has done all of its work up to run.time. It has not if it skipped a shard or a node.
+func countsAsTaskSuccess(r *model.Run, t *model.RunTask) bool {
+	return t != nil && t.State == model.TaskSucceeded && t.Skipped == 0 && len(t.LeftOut) == 0 && isDueBy(r, t.EndedAt)
+}
+
+// noteTaskSuccess records the success of a task that is about to be stored, if its run has a value for that task.
+func noteTaskSuccess(c *change, t *model.RunTask) {
+	if t.State != model.TaskSucceeded {
+		return
+	}
+	run := c.Run(t.RunID)
+	if run == nil {
+		return
+	}
+	if _, reads := run.TaskLastSuccess[t.Name]; !reads || !countsAsTaskSuccess(run, t) {
+		return
+	}
+	job, old := run.JobKey(), c.Task(t.RunID, t.Name)
+	if old != nil && old.State == model.TaskSucceeded || loadingTask(c.Version(job, run.Version), t.Name) != t.Name {
+		return
+	}
+	s, exists := c.taskSuccessOf(job, t.Name, paramsDigest(run))
+	if !exists {
+		makeRoomForTaskSuccess(c, job, t.EndedAt)
+	}
+	addSuccessTime(&s.For, &s.Before, run.RunTime())
+	c.put(tableTaskSuccesses, &s)
+	rearmFires(c, job, t.EndedAt)
+}
+
+// makeRoomForTaskSuccess removes a job's oldest record if the job has reached the limit, and notes that for rota health.
+// It also ensures that the job has counts, because a change of the clock finds the records through them.
+func makeRoomForTaskSuccess(c *change, job model.JobKey, at model.Time) {
+	stats := c.statsFor(job)
+	if c.counted(tableTaskSuccesses, successCount, rowkey.Job(job)) >= model.MaxTaskSuccesses {
+		for oldest := range scan[taskSuccess](&c.View, tableTaskSuccesses, bySuccessTime, rowkey.Job(job)) {
+			c.remove(tableTaskSuccesses, oldest)
+			break
+		}
+		stats.SuccessDroppedAt = at
+	}
+	c.putStats(stats)
+}
+
+// rewindTaskSuccesses forgets the successes for times after a cluster time that was set back. A record stays even if it
+// becomes empty, so that the history is not searched for those successes.
+func rewindTaskSuccesses(c *change, job model.JobKey, to model.Time) {
+	for _, old := range slices.Collect(scanFrom[taskSuccess](&c.View, tableTaskSuccesses, bySuccessTime, rowkey.Job(job), rowkey.Fire(job, to+1))) {
+		s := *old
+		rewindSuccessTimes(&s.For, &s.Before, to)
+		c.put(tableTaskSuccesses, &s)
+	}
+}
+
+// setTaskLastSuccess gives run.task_last_success to a copy of a run that is new or has moved to another version. A task
+// keeps the value that it has, unless the move has changed the params.
+func setTaskLastSuccess(c *change, r *model.Run) {
+	version, kept := c.Version(r.JobKey(), r.Version), r.TaskLastSuccess
+	r.TaskLastSuccess = nil
+	if !version.Outline().ReadsTaskLastSuccess {
+		return
+	}
+	var tasks []string
+	spec := version.Spec()
+	for i := range spec.Tasks {
+		if t := &spec.Tasks[i]; slices.Contains(t.References(), model.TaskLastSuccessReference) {
+			tasks = append(tasks, t.Name, loadingTask(version, t.Name))
+		}
+	}
+	tasks = slices.Compact(tasks)
+	r.TaskLastSuccess = taskSuccessesFor(c, r, tasks)
+	if old := c.Run(r.ID); old == nil || !sameParams(old, r) {
+		return
+	}
+	for _, task := range tasks {
+		if t, ok := kept[task]; ok {
+			r.TaskLastSuccess[task] = t
+		}
+	}
+}
+
+// taskSuccessesFor returns run.task_last_success for some tasks of a run, or nil for no tasks. It searches the history for a
+// task that has no record, or whose recorded successes are later than the run.
+func taskSuccessesFor(c *change, r *model.Run, tasks []string) map[string]model.Time {
+	if len(tasks) == 0 {
+		return nil
+	}
+	version, params, limit := c.Version(r.JobKey(), r.Version), paramsDigest(r), latestSuccessTime(r)
+	found := make(map[string]model.Time, len(tasks))
+	var unknown []string
+	for _, task := range tasks {
+		s, exists := c.taskSuccessOf(r.JobKey(), loadingTask(version, task), params)
+		found[task] = s.For
+		if s.For > limit {
+			found[task] = s.Before
+		}
+		if !exists || s.For > limit && (s.Before == 0 || s.Before > limit) {
+			found[task], unknown = 0, append(unknown, task)
+		}
+	}
+	c.chargeReads(len(tasks))
+	if len(unknown) > 0 {
+		searchTaskSuccesses(c, r, unknown, found)
+	}
+	return found
+}
+
+// searchTaskSuccesses raises the times in found to the successes of the given tasks in the job's ended runs.
+func searchTaskSuccesses(c *change, r *model.Run, tasks []string, found map[string]model.Time) {
+	version, limit, visited := c.Version(r.JobKey(), r.Version), latestSuccessTime(r), 0
+	for other := range c.endedRuns(r.JobKey()) {
+		visited++
+		if visited > maxHistorySearch {
+			break
+		}
+		if other.ID == r.ID || other.RunTime() > limit || !sameParams(other, r) {
+			continue
+		}
+		for _, task := range tasks {
+			if countsAsTaskSuccess(other, c.Task(other.ID, loadingTask(version, task))) {
+				found[task] = max(found[task], other.RunTime())
+			}
+		}
+		visited += len(tasks)
+	}
+	c.chargeReads(visited)
+}
