@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/internal/warn"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
 )
 
@@ -274,4 +275,68 @@ func TestWarningOfShardsThatShareALastSuccess(t *testing.T) {
 	wantWarning(t, caller, called, "")
 	caller.Tasks[0].Shards = &model.Shards{Count: 2}
 	wantWarning(t, caller, called, "one run.last_success for all shards")
+}
+
+// incrementalJob returns the job "called", which has the param "table" and reads the given reference.
+func incrementalJob(reference string) model.JobSpec {
+	s := specOf("called")
+	s.Params = []model.Param{{Name: "table", Default: new("orders")}}
+	s.Tasks[0] = model.Task{Name: "main", Driver: model.DriverExec, Command: "/load", Args: []string{"${" + reference + "}"}}
+	return s
+}
+
+// callerOfTables returns a job with one call of the job "called" for each table.
+func callerOfTables(name string, tables ...string) model.JobSpec {
+	s := specOf(name)
+	s.Tasks = nil
+	for i, table := range tables {
+		other := &model.OtherJob{Job: "called", Params: map[string]string{"table": table}}
+		s.Tasks = append(s.Tasks, model.Task{Name: string(rune('a' + i)), Driver: model.DriverJob, Other: other})
+	}
+	return s
+}
+
+func TestWarningsOfIncrementalLoads(t *testing.T) {
+	ofJob, ofTask := incrementalJob(model.LastSuccessReference), incrementalJob(model.TaskLastSuccessReference)
+	wantWarning(t, callerOfTables("caller", "orders", "customers"), ofJob, `different values of param "table"`)
+	wantWarning(t, callerOfTables("caller", "orders", "orders"), ofJob, "")
+	wantWarning(t, callerOfTables("caller", "orders", "customers"), ofTask, "")
+	wantWarning(t, callerOfTables("caller", "${run.time}"), ofTask, `empty whenever param "table" has a new value`)
+	for table, want := range map[string]string{"orders": "the same params for all shards", "${shard.index}": ""} {
+		sharded := callerOfTables("caller", table)
+		sharded.Tasks[0].Shards = &model.Shards{Count: 2}
+		wantWarning(t, sharded, ofTask, want)
+	}
+
+	changed := incrementalJob(model.TaskLastSuccessReference)
+	changed.Params = append(changed.Params, model.Param{Name: "region", Default: new("")})
+	wantWarning(t, changed, ofTask, "")
+	changed.Params[1].Default = new("eu")
+	wantWarning(t, changed, ofTask, `the default of param "region" changes`)
+}
+
+func TestASharedLastSuccessIsReportedOnlyIfOneOfItsJobsChanges(t *testing.T) {
+	bubble(t, func(w *world) {
+		called, orders, customers := incrementalJob(model.LastSuccessReference), callerOfTables("x", "orders"), callerOfTables("y", "customers")
+		check := func(want int, specs ...model.JobSpec) {
+			t.Helper()
+			edit := new(model.Edit)
+			edit.At = w.now()
+			for _, spec := range specs {
+				stored := w.store.Read().LatestVersion(spec.Key())
+				edit.Jobs = append(edit.Jobs, model.PutJob{Spec: spec})
+				edit.Result.Jobs = append(edit.Result.Jobs, model.PutResult{Job: spec.Key(), Changed: stored == nil || stored.Spec().Timeout != spec.Timeout})
+			}
+			if _, found := warn.Review(w.store.Read(), edit); len(found) != want {
+				t.Errorf("got %q, want %d warnings", found, want)
+			}
+		}
+		w.put(called)
+		w.put(orders)
+		check(1, customers)
+		w.put(customers)
+		check(0, called, orders, customers)
+		called.Timeout = model.Day
+		check(1, called)
+	})
 }

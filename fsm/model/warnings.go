@@ -14,7 +14,7 @@ import (
 func (s *JobSpec) Warnings() []string {
 	found := StrictWarnings("job "+s.Key().String(), s)
 	if len(s.OverlapBy) > 0 && s.ReadsLastSuccess() {
-		found = append(found, fmt.Sprintf("job %s: run.last_success is that of the whole job, not of each %s: an incremental load needs a job for each value",
+		found = append(found, fmt.Sprintf("job %s: run.last_success is that of the whole job, not of each %s: use run.task_last_success",
 			s.Key(), strings.Join(s.OverlapBy, " and ")))
 	}
 	if s.RepeatDelay() != 0 && slices.ContainsFunc(s.Schedules, func(sched Schedule) bool { return sched.Overlap == "" && s.RunOverlap == "" }) {

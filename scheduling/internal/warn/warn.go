@@ -29,7 +29,7 @@ const (
 // Review returns the changes that an edit makes to the times of jobs, and the warnings about it.
 func Review(before *fsm.View, edit *model.Edit) (times []model.TimeChange, found []string) {
 	s := newState(before, edit)
-	var deletions, periods, links warnings
+	var deletions, periods, links, loads warnings
 	cluster := warnings{limit: MaxWarnings}
 	for _, key := range edit.Deleted {
 		deletions.ofDeletion(s, key)
@@ -37,8 +37,9 @@ func Review(before *fsm.View, edit *model.Edit) (times []model.TimeChange, found
 	times = periods.ofTimes(s)
 	links.ofActiveWaits(s)
 	links.ofLinks(s)
+	loads.ofIncrementalLoads(s)
 	cluster.ofCluster(s)
-	return times, slices.Concat(deletions.list(), periods.list(), links.list(), cluster.list())
+	return times, slices.Concat(deletions.list(), periods.list(), links.list(), loads.list(), cluster.list())
 }
 
 // warnings collects the warnings of one check.

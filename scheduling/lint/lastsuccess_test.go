@@ -1,0 +1,49 @@
+package lint
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/scheduling/jobspec"
+)
+
+func TestLastSuccess(t *testing.T) {
+	const (
+		check   = "task \"check\" {\ncommand = \"test\"\nexit_codes { skip = [1] }\n}\n"
+		between = "task \"between\" {\ncommand = \"true\"\ndepends_on = [\"check\"]\n}\n"
+		after   = "task \"after\" {\ncommand = \"true\"\ndepends_on = [\"load\"]\n}\n"
+		mode    = "param \"mode\" {\ndefault = \"a\"\none_of = [\"a\", \"b\"]\n}\n"
+		twice   = "schedule { cron = \"0 1 * * *\" }\nschedule {\ncron = \"0 2 * * *\"\nparams = { mode = \"b\" }\n}\n"
+		last    = "args = [run.last_success]\n"
+		ofTask  = "args = [run.task_last_success]\n"
+	)
+	for name, c := range map[string]struct{ job, load, want string }{
+		"plain":                  {`param "batch" { default = "10" }`, `args = [params.batch, run.last_success]`, ""},
+		"a check skips":          {check, last + `depends_on = ["check"]`, `together with task "check"`},
+		"an earlier check skips": {check + between, last + `depends_on = ["between"]`, `together with task "check"`},
+		"it runs despite a skip": {check, last + "depends_on = [\"check\"]\nrun_if = \"none_failed\"", ""},
+		"a check, new value":     {check, ofTask + `depends_on = ["check"]`, ""},
+		"its condition":          {mode, last + `when = params.mode == "a"`, "the condition skips"},
+		"not the first load":     {"", last + `when = run.last_success != ""`, ""},
+		"already reported":       {"", last + `exit_codes { skip = [1] }`, ""},
+		"another start":          {`param "from" { default = "" }`, `args = [coalesce(params.from, run.last_success, "all")]`, `param "from"`},
+		"another end":            {`param "to" { default = "" }`, `args = [run.last_success, coalesce(params.to, run.time)]`, `param "to"`},
+		"a start for a script":   {`param "since" { default = "" }`, last, `param "since"`},
+		"a range, new value":     {`param "since" { default = "" }`, `args = [coalesce(params.since, run.task_last_success, "all")]`, ""},
+		"schedules with params":  {mode + twice, last, `param "mode"`},
+		"a full load":            {mode + twice, `args = [params.mode == "b" ? "" : run.last_success]`, ""},
+		"files for a later task": {"workspace = true\n" + after, ofTask, `task "after" then fails`},
+		"a later task":           {after, ofTask, ""},
+	} {
+		source := "job \"j\" {\n" + c.job + "\ntask \"load\" {\ncommand = \"load\"\n" + c.load + "\n}\n}\n"
+		content, diags := jobspec.Decode([]jobspec.Source{{Name: "j.hcl", Bytes: []byte(source)}}, jobspec.Options{})
+		if diags.HasErrors() {
+			t.Fatalf("%s: %v", name, diags)
+		}
+		load := &taskCheck{spec: &content.Jobs[0], task: content.Jobs[0].Task("load")}
+		load.checkLastSuccess()
+		if len(load.found) != min(len(c.want), 1) || c.want != "" && !strings.Contains(load.found[0].Text, c.want) {
+			t.Errorf("%s: got %v, want %q", name, load.found, c.want)
+		}
+	}
+}
