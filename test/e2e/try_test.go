@@ -94,6 +94,21 @@ func TestTry(t *testing.T) {
 	}
 }
 
+func TestTryWithALastSuccess(t *testing.T) {
+	t.Parallel()
+	const job = `job "load" {
+  task "load" {
+    when    = run.last_success != ""
+    command = "/bin/echo"
+    args    = ["since", run.last_success, formatdate("DD", run.task_last_success)]
+  }
+}`
+	out, err := tryCommand(t, job, "--last-success", "2026-03-01").CombinedOutput()
+	if want := "since 2026-03-01T00:00:00Z 01"; err != nil || !strings.Contains(string(out), want) {
+		t.Errorf("got %v, want %q in:\n%s", err, want, out)
+	}
+}
+
 // endlessJob ignores SIGTERM and has a detached process. Its first line has the file of its items, followed by the
 // command line of its node.
 const endlessJob = `job "endless" {

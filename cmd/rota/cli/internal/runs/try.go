@@ -60,6 +60,7 @@ func TryCommand(a *app.App) *cobra.Command {
 	flags := cmd.Flags()
 	flags.StringArrayVar(&o.params, "param", nil, "set a parameter of the job, as `NAME=VALUE`; may be repeated")
 	flags.StringVar(&o.Time, "time", "", "set run.time to this `TIME` in the job's zone, such as 2026-03-01 (default: now)")
+	flags.StringVar(&o.LastSuccess, "last-success", "", "set run.last_success and run.task_last_success to this `TIME` (default: empty)")
 	flags.StringArrayVar(&o.Stubs, "stub", nil, "let a task succeed without running it, as `TASK[=OUTPUT]`; may be repeated")
 	flags.StringArrayVar(&o.Failures, "fail", nil, "let a task fail without running it, as `TASK[=OUTPUT]`; may be repeated")
 	flags.BoolVar(&o.dryRun, "dry-run", false, "print the command of each task, and start nothing")

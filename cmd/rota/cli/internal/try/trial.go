@@ -23,9 +23,9 @@ type Options struct {
 	// Job is NAME or NAMESPACE/NAME. If it is empty, the files must have exactly one job that no other job calls.
 	Job    string
 	Params map[string]string
-	// Time is the value of --time, and Now the time from which it counts.
-	Time string
-	Now  time.Time
+	// Time and LastSuccess are the values of --time and --last-success, and Now is the time from which they count.
+	Time, LastSuccess string
+	Now               time.Time
 	// Stubs and Failures are the values of --stub and --fail.
 	Stubs, Failures []string
 }
@@ -77,6 +77,9 @@ func New(files api.PutJobs, o Options) (*Trial, error) {
 	}
 	if err != nil {
 		return nil, fmt.Errorf("--time: %w", err)
+	}
+	if err := t.setLastSuccess(o.LastSuccess, model.At(o.Now)); err != nil {
+		return nil, fmt.Errorf("--last-success: %w", err)
 	}
 	return t, nil
 }

@@ -98,6 +98,8 @@ func TestRefusals(t *testing.T) {
 		`Did you mean "team/load"?`:               {Job: "team/laod"},
 		"use --param first=VALUE":                 {Job: "report"},
 		`--time: "soon" is not a time`:            {Time: "soon"},
+		`--last-success: "soon" is not a time`:    {LastSuccess: "soon"},
+		"is after run.time":                       {Time: "2026-02-01", LastSuccess: "2026-02-02"},
 		`Did you mean "list"?`:                    {Stubs: []string{"lsit=1"}},
 		"write report/send":                       {Failures: []string{"send"}},
 		"already has a --stub":                    {Stubs: []string{"list"}, Failures: []string{"list"}},
@@ -112,5 +114,46 @@ func TestRefusals(t *testing.T) {
 		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%+v: got %v, want %q", o, err, want)
 		}
+	}
+}
+
+func TestLastSuccessIsSetInAllJobs(t *testing.T) {
+	const source = `
+job "outer" {
+  timezone = "Asia/Tokyo"
+  task "load" {
+    when    = run.last_success != ""
+    command = "load"
+    args    = ["at ${run.last_success}", "$${run.last_success}", run.task_last_success == "" ? "run.last_success" : formatdate("DD", run.task_last_success)]
+  }
+  task "call" {
+    driver = "job"
+    job    = "inner"
+  }
+}
+job "inner" {
+  task "load" {
+    command = "load"
+    args    = [run.task_last_success]
+  }
+}`
+	file, err := jobfile.Decode([]jobspec.Source{{Name: "jobs.hcl", Bytes: []byte(source)}}, nil, "team", t.Output())
+	if err != nil {
+		t.Fatal(err)
+	}
+	trial, err := New(file.Body(), Options{LastSuccess: "2026-02-20", Now: time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, step := range trial.Predict() {
+		got = append(got, step.Lines()...)
+	}
+	want := []string{
+		"load", "  load 'at 2026-02-20T00:00:00+09:00' '${run.last_success}' 20",
+		"call", "  calls job inner", "inner/load", "  load 2026-02-19T15:00:00Z",
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
