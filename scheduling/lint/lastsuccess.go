@@ -49,7 +49,7 @@ func (c *taskCheck) skippingTask() *model.Task {
 	}
 	tasks := model.NewGraph(c.spec).Tasks
 	for queue := []*model.Task{c.task}; len(queue) > 0; queue = queue[1:] {
-		if !queue[0].BlockedBy(model.TaskSkipped) {
+		if !followsSkip(queue[0]) {
 			continue
 		}
 		for _, name := range queue[0].DependsOn {
@@ -65,6 +65,11 @@ func (c *taskCheck) skippingTask() *model.Task {
 		}
 	}
 	return nil
+}
+
+// followsSkip reports whether one skipped dependency is enough to skip a task.
+func followsSkip(t *model.Task) bool {
+	return t.BlockedBy(model.TaskSkipped) || t.Condition() == model.RunIfNoneFailed && len(t.DependsOn) == 1
 }
 
 func skipsByExitCode(t *model.Task) bool { return t.ExitCodes != nil && len(t.ExitCodes.Skip) > 0 }
