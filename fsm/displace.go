@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -226,7 +227,7 @@ func strand(c *change, s *model.Shard, reason string, at model.Time) error {
 		return model.ErrStale
 	}
 	run := c.Run(s.RunID)
-	if s.NodeID == "" && !(s.InWorkspace && run.Workspace.InUse()) {
+	if cmp.Or(s.NodeID, AwaitedNode(&c.View, run, s)) == "" && !(s.InWorkspace && run.Workspace.InUse()) {
 		return model.ErrStale
 	}
 	if run.State == model.RunPending && !s.Maybe && !c.isReady(run.Origin) {

@@ -9,8 +9,8 @@
 //   - Jobs: putjobs.go, startcheck.go, deletejob.go, pause.go, shadow.go and calendarsdefaults.go.
 //   - Starting runs: fire.go, startrun.go, after.go, trigger.go, backfill.go, delayed.go, repeat.go and overlap.go.
 //   - Inside a run: run.go, graph.go, runtask.go, shard.go, report.go, retry.go, halt.go, timeouts.go and cause.go.
-//   - Pipelines: wait.go, childrun.go, shardedcall.go, shardbudget.go, approval.go, poll.go, lastsuccess.go,
-//     tasksuccess.go and workspace.go.
+//   - Pipelines: wait.go, childrun.go, shardedcall.go, stepnode.go, shardbudget.go, approval.go, poll.go,
+//     lastsuccess.go, tasksuccess.go and workspace.go.
 //   - Repeating a run: retryrun.go, retryplan.go, callplan.go, markdone.go, markcalls.go and updaterun.go.
 //   - Nodes and capacity: node.go, worker.go, revoke.go, pool.go, quota.go and autoscale.go.
 //   - Alerts: event.go, alert.go, notification.go, receiver.go and silence.go.

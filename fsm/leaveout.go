@@ -34,11 +34,12 @@ func (v *View) isGateOfUntouchedRun(gate *model.Shard) bool {
 // shardToLeaveOut returns the shard of a per_node task that is skipped or moved if the node of s is absent, or nil. That is
 // s itself, or the shard that has called the run of s. The other shards of that run are not examined.
 func (v *View) shardToLeaveOut(s *model.Shard) *model.Shard {
-	if s.NodeID == "" || mayHaveBegun(s) || !v.supports(model.FeatureLateAbsence) {
+	run := v.Run(s.RunID)
+	node := cmp.Or(s.NodeID, AwaitedNode(v, run, s))
+	if node == "" || mayHaveBegun(s) || !v.supports(model.FeatureLateAbsence) {
 		return nil
 	}
-	run := v.Run(s.RunID)
-	if run != nil && run.BoundByCall() && s.NodeID == run.Origin && run.State == model.RunPending && !run.Cancelling {
+	if run != nil && run.BoundByCall() && node == run.Origin && run.State == model.RunPending && !run.Cancelling {
 		s, run = v.shardThatCalled(run), v.Run(run.UpstreamRunID)
 	}
 	if s == nil || run == nil || run.Cancelling || v.Spec(run) == nil {

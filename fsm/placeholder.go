@@ -93,7 +93,7 @@ func beginWait(c *change, run *model.Run, old *model.Shard, at model.Time) {
 		s.Wait = &model.Wait{Kind: model.WaitCondition}
 		rt.State, rt.StartedAt, rt.TookOffset = model.TaskPending, 0, 0
 	case c.lacksWorkspace(run, t):
-		s.Opener, s.InWorkspace, s.NodeID = true, true, run.Origin
+		s.Opener, s.InWorkspace, s.NodeID = true, true, c.nodeOfStep(run, c.Spec(run), t)
 	default:
 		if !old.Opener || !c.supports(model.FeatureConditionsFirst) {
 			s.Current.Number++

@@ -70,7 +70,11 @@ func (a *audit) watches() {
 		job := a.jobs[r.JobKey()]
 		a.require(job == nil || !job.Shadow || r.ByHand(), "run %s of a job in shadow mode", r.ID)
 		for s := range a.v.Shards(r.ID) {
-			a.require(r.Origin == "" || s.NodeID == r.Origin || a.v.Task(r.ID, s.Task).Placeholder, "%s is bound to %q, and its run began on %s", s.Ref(), s.NodeID, r.Origin)
+			if r.Origin == "" || s.NodeID == r.Origin || a.v.Task(r.ID, s.Task).Placeholder {
+				continue
+			}
+			named := r.BoundByCall() && (s.State.Ended() || a.v.Spec(r).PinnedNode(a.v.TaskSpec(r, s.Task)) != "")
+			a.require(named && s.NodeID == "", "%s is bound to %q, and its run began on %s", s.Ref(), s.NodeID, r.Origin)
 		}
 	}
 }

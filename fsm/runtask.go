@@ -296,8 +296,8 @@ func makeShards(c *change, run *model.Run, t *model.Task, rt *model.RunTask, at 
 		s.State, s.Uncut = model.ShardPending, uncut
 		if run.Opened && i < len(rt.Nodes) {
 			s.NodeID = rt.Nodes[i]
-		} else if t.StaysAtOrigin(run) || s.InWorkspace {
-			s.NodeID = run.Origin
+		} else {
+			s.NodeID = c.nodeOfStep(run, spec, t)
 		}
 		s.Label = c.labelOf(t, s)
 		includeAgain(c, rt, s)

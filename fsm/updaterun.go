@@ -48,7 +48,7 @@ func applyUpdateRun(c *change, cmd *UpdateRun) (any, error) {
 	}
 	old, now := c.Version(run.JobKey(), run.Version), c.Version(run.JobKey(), cmd.Version)
 	spec, stand := now.Spec(), c.progressOf(run, old.Spec())
-	if why := cmp.Or(c.whyNotGate(run, spec), whyNotTasks(old, now, stand)); why != "" {
+	if why := cmp.Or(c.whyNotGate(run, spec), whyNotTasks(old, now, stand), c.whyNotSameOrigin(run, old.Spec(), spec, stand)); why != "" {
 		return nil, fmt.Errorf("%w: run %s cannot go on with version %d: %s", model.ErrConflict, run.ID, cmd.Version, why)
 	}
 	if c.supports(model.FeatureTrustedUpdates) {

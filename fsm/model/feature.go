@@ -443,4 +443,7 @@ const (
 	FeatureSuccessOrSkipped Feature = 10
 	// FeatureTaskLastSuccess allows run.task_last_success, and records the successes of the tasks that read it.
 	FeatureTaskLastSuccess Feature = 10
+	// FeatureStepsElsewhere lets a step of a per_node call run on another node that it names. Such a run does not start
+	// while the node for which it was called is absent.
+	FeatureStepsElsewhere Feature = 10
 )

@@ -58,6 +58,20 @@ func (s *JobSpec) PinnedNode(t *Task) string {
 	return ""
 }
 
+// FollowsCall reports whether a task runs on the node for which its run was called, unless it names another node.
+func (t *Task) FollowsCall() bool {
+	return t.Handler == nil && !t.Shards.ForEachNode() && !t.OnlyWaits()
+}
+
+// NodeOfCalledStep returns the name of the node on which a task runs if its job is called for another node, or "" if it
+// names none. A workspace moves only with the whole job, because one task must not take the others along.
+func (s *JobSpec) NodeOfCalledStep(t *Task) string {
+	if s.UsesWorkspace(t) {
+		return s.PinnedNode(&Task{})
+	}
+	return s.PinnedNode(t)
+}
+
 // Affinity is a placement preference. Nodes that match are preferred, or avoided if the weight is negative.
 type Affinity struct {
 	Constraint

@@ -120,9 +120,10 @@ func (s *JobSpec) WatchRules() *WatchRules {
 }
 
 // StaysAtOrigin reports whether a task runs on the node whose event started the run, or for which the run was called.
+// [JobSpec.NodeOfCalledStep] takes precedence in a called run.
 func (t *Task) StaysAtOrigin(run *Run) bool {
 	if run.BoundByCall() {
-		return t.Handler == nil && !t.Shards.ForEachNode() && !t.OnlyWaits()
+		return t.FollowsCall()
 	}
 	return run.Origin != "" && t.Shards == nil && t.Handler == nil && (t.Name == run.Gate || len(t.Constraints) == 0)
 }

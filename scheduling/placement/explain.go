@@ -78,7 +78,8 @@ func (e *Explainer) reserveRoom() {
 }
 
 func (e *Explainer) request(run *model.Run, s *model.Shard, start model.Time) *Request {
-	return e.cluster.requestFor(e.view, run, s, e.rules.OfShard(e.view, s), start)
+	s, rules := e.cluster.withAwaitedNode(run, s, e.rules.OfShard(e.view, s))
+	return e.cluster.requestFor(e.view, run, s, rules, start)
 }
 
 // WhyNot explains why Place found no node; it is "" if there is one.

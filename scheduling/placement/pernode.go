@@ -28,7 +28,7 @@ func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
 	mayWait := skips && s.Line > model.PlaceInLine(c.now.Add(-model.Duration(leftOutAfter)), rank)
 	anyVersion, calls := rules.inAnyFormat(), c.callsJob(s)
 	for n := range c.view.Nodes() {
-		if OutOfService(n) || !mayEverTake(n, anyVersion, s.Weight) {
+		if !getsShard(n, anyVersion, s.Weight) {
 			continue
 		}
 		if len(cut.Nodes) == model.MaxShards {
@@ -52,6 +52,11 @@ func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
 	}
 	c.orderForRolling(cut.Nodes, rule)
 	return cut
+}
+
+// getsShard reports whether a node belongs to a per_node task, whether or not it is available.
+func getsShard(n *model.Node, rules *Rules, weight int) bool {
+	return !OutOfService(n) && mayEverTake(n, rules, weight)
 }
 
 // mustCutAgain reports whether a shard is an unstarted gate that none of the nodes of its cut can take. Its task then waits

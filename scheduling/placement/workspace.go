@@ -119,6 +119,8 @@ func (c *Cluster) workspaceLost(run *model.Run, s *model.Shard, rules *Rules) st
 		return "the node of its workspace has left the cluster"
 	case n.Status == model.NodeLeft:
 		why = "has left the cluster"
+	case !s.MayGoTo(n.ID):
+		why = "is not the node for which the run was called"
 	case !mayEverTake(n, rules, s.Weight):
 		why = "does not meet the requirements of the run's tasks: " + whyNever(n, rules, s.Weight)
 	case c.byID[n.ID] != nil, c.view.BindingRule(run).WaitsForAbsent():

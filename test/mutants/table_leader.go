@@ -126,7 +126,7 @@ var leaderMutants = []mutant{
 		name: "per-node-rules", breaks: "a per_node task has a shard for a node that may not take it.",
 		promise: "every run ends.",
 		edits: []edit{
-			{"scheduling/placement/pernode.go", `!mayEverTake(n, anyVersion, s.Weight)`, `anyVersion == nil`},
+			{"scheduling/placement/pernode.go", `!getsShard(n, anyVersion, s.Weight)`, `OutOfService(n) || anyVersion == nil`},
 			{"scheduling/placement/pernode.go", `	case !mayEverTake(n, rules, s.Weight):
 		return "its node no longer meets the task's requirements"
 `, ``},

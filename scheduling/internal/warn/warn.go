@@ -2,7 +2,7 @@
 //
 // Two mechanisms cover the effects of an edit: times.go compares each job's old and new timetables around the present,
 // and links.go checks the references between jobs as they are afterwards. cluster.go reports what a job needs and the
-// cluster lacks.
+// cluster lacks, and callnodes.go the steps of per_node calls that their nodes cannot run.
 //
 // Plan and apply both examine the state from before the change, so they report the same. The package keeps no state,
 // and is safe for concurrent use. Its time and the number of its warnings are bounded, and it reports either limit.
@@ -29,7 +29,7 @@ const (
 // Review returns the changes that an edit makes to the times of jobs, and the warnings about it.
 func Review(before *fsm.View, edit *model.Edit) (times []model.TimeChange, found []string) {
 	s := newState(before, edit)
-	var deletions, periods, links, loads warnings
+	var deletions, periods, links, loads, calls warnings
 	cluster := warnings{limit: MaxWarnings}
 	for _, key := range edit.Deleted {
 		deletions.ofDeletion(s, key)
@@ -38,8 +38,9 @@ func Review(before *fsm.View, edit *model.Edit) (times []model.TimeChange, found
 	links.ofActiveWaits(s)
 	links.ofLinks(s)
 	loads.ofIncrementalLoads(s)
+	calls.ofCallNodes(s)
 	cluster.ofCluster(s)
-	return times, slices.Concat(deletions.list(), periods.list(), links.list(), loads.list(), cluster.list())
+	return times, slices.Concat(deletions.list(), periods.list(), links.list(), loads.list(), calls.list(), cluster.list())
 }
 
 // warnings collects the warnings of one check.
