@@ -1,6 +1,7 @@
 package input
 
 import (
+	"path"
 	"strings"
 	"unicode"
 )
@@ -18,4 +19,27 @@ func ShellWords(words ...string) string {
 		}
 	}
 	return strings.Join(quoted, " ")
+}
+
+// Shebang returns the interpreter that the #! line of a script names, followed by its arguments. It returns nil if the
+// script has no such line. White space may precede the line. For "#!/usr/bin/env bash" and "#!/usr/bin/env -S bash -e",
+// the interpreter is bash.
+func Shebang(script string) []string {
+	rest, found := strings.CutPrefix(strings.TrimLeft(script, " \t\r\n\uFEFF"), "#!")
+	line, _, _ := strings.Cut(rest, "\n")
+	words := strings.Fields(line)
+	if !found || len(words) == 0 {
+		return nil
+	}
+	if path.Base(words[0]) != "env" {
+		return words
+	}
+	command := words[1:]
+	if len(command) > 0 && command[0] == "-S" {
+		command = command[1:]
+	}
+	if len(command) == 0 || strings.HasPrefix(command[0], "-") || strings.Contains(command[0], "=") {
+		return words // env has more to do than to find the interpreter
+	}
+	return command
 }

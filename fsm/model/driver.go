@@ -23,6 +23,9 @@ const (
 	DefaultDriver = DriverExec
 )
 
+// DefaultShell runs the script of a task that names no shell.
+const DefaultShell = "/bin/sh"
+
 // Driver holds the capabilities of a task driver. Other code asks for these instead of comparing the names of drivers.
 type Driver struct {
 	Name string
@@ -68,7 +71,7 @@ var drivers = [...]struct {
 	{
 		Driver:     Driver{Name: DriverShell, Process: true, Script: true, Shell: true},
 		attributes: []attribute{{"shell", "Shell", 0}},
-		argv:       func(t *Task) []string { return []string{cmp.Or(t.Shell, "/bin/sh"), "-c", t.Command} },
+		argv:       func(t *Task) []string { return []string{cmp.Or(t.Shell, DefaultShell), "-c", t.Command} },
 	},
 	{Driver: Driver{Name: DriverPodman, Process: true, Image: true}, attributes: []attribute{
 		{"image", "Container.Image", TakesReferences}, {"pull", "Container.Pull", 0}, {"container_user", "Container.User", 0},

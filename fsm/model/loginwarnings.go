@@ -24,7 +24,7 @@ func (t *Task) loginWarnings() []string {
 	if driver := t.DriverKind(); !driver.Process || driver.Image {
 		return nil
 	}
-	line, _, _ := strings.Cut(unquoted(t.script()), "<<") // a here-document may be for another machine
+	line, _, _ := strings.Cut(unquoted(t.Script()), "<<") // a here-document may be for another machine
 	if line == "" {
 		words := append([]string{t.Command}, t.Args...)
 		line = strings.Join(slices.DeleteFunc(words, func(word string) bool { return strings.ContainsAny(word, " \n;|&({") }), " ")

@@ -12,15 +12,18 @@ import (
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
-// shells are the programs whose argument behind -c is a script.
+// shells are the programs whose argument after -c is a script.
 var shells = []string{"sh", "bash", "dash", "ash", "zsh", "ksh"}
 
-// script returns what a shell reads of a task, or "".
-func (t *Task) script() string {
+// IsShell reports whether a program is a POSIX shell.
+func IsShell(program string) bool { return slices.Contains(shells, path.Base(program)) }
+
+// Script returns the script of a shell task, or of a task that runs a shell with -c. Otherwise it returns "".
+func (t *Task) Script() string {
 	switch driver := t.DriverKind(); {
 	case driver.Shell:
 		return t.Command
-	case !driver.Process || !slices.Contains(shells, path.Base(t.Command)):
+	case !driver.Process || !IsShell(t.Command):
 		return ""
 	}
 	for i := 0; i+1 < len(t.Args); i++ {
@@ -38,7 +41,7 @@ func (t *Task) script() string {
 
 // scriptWarnings warns of what a shell does not take as it looks.
 func (s *JobSpec) scriptWarnings(t *Task) []string {
-	script := t.script()
+	script := t.Script()
 	var found []string
 	// A text behind << is no code.
 	if sign := foreignSign(unquoted(script)); sign != "" && !strings.Contains(script, "<<") {

@@ -31,11 +31,19 @@ type File struct {
 }
 
 // printer writes the blocks of a job file.
-type printer struct{ hclwriter.Writer }
+type printer struct {
+	hclwriter.Writer
+	draft bool
+}
 
 // HCL returns the file in HCL, formatted as by "rota fmt".
-func (f File) HCL() string {
-	var p printer
+func (f File) HCL() string { return f.hcl(&printer{}) }
+
+// Draft is like HCL, for jobs that a person is writing. It leaves the #! line of a script in effect, which HCL does not,
+// because a stored job ignores that line.
+func (f File) Draft() string { return f.hcl(&printer{draft: true}) }
+
+func (f File) hcl(p *printer) string {
 	f = f.asWritten()
 	for i := range f.Defaults {
 		p.topLevel(header("namespace", f.Defaults[i].Namespace), func() { p.defaults(&f.Defaults[i].Defaults) })

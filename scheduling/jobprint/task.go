@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/internal/hclwriter"
 )
@@ -48,6 +49,9 @@ func (p *printer) work(t *model.Task, refs syntax) {
 		case map[string]string:
 			p.table(a.Name, value, form)
 		}
+	}
+	if !p.draft && t.DriverKind().Shell && t.Shell == "" && input.Shebang(t.Command) != nil {
+		p.Set("shell", `""`) // The stored job ignores its #! line.
 	}
 	p.template("command", t.Command, refs)
 	p.templates("args", t.Args, refs)

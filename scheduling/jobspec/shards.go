@@ -83,6 +83,7 @@ func (j *jobBlock) addListTask(f *taskBlock, task *model.Task) {
 	list.Files = task.Files
 	if list.DriverKind().Shell {
 		list.Shell = cmp.Or(task.Shell, j.taskShell)
+		f.followShebang(list)
 	}
 	list.Timeout, list.Grace, list.Retry, list.Constraints = task.Timeout, task.Grace, task.Retry, task.Constraints
 	list.User, list.Umask, list.Isolation, list.NoNewPrivs, list.PrivateTmp = task.User, task.Umask, task.Isolation, task.NoNewPrivs, task.PrivateTmp

@@ -35,7 +35,7 @@ var allowed = map[string][]string{
 	"cmd/rota/cli/internal/access":       append([]string{"cmd/rota/cli/internal/browserlogin"}, cliGroup...),
 	"cmd/rota/cli/internal/alerts":       cliGroup,
 	"cmd/rota/cli/internal/clustersetup": append([]string{"cmd/rota/cli/dev"}, cliGroup...),
-	"cmd/rota/cli/internal/jobfiles":     append([]string{"cmd/rota/cli/internal/export", "cmd/rota/cli/shadow", "scheduling/lint"}, cliGroup...),
+	"cmd/rota/cli/internal/jobfiles":     append([]string{"cmd/rota/cli/internal/export", "cmd/rota/cli/shadow"}, cliGroup...),
 	"cmd/rota/cli/internal/jobs":         cliGroup,
 	"cmd/rota/cli/internal/operations":   cliGroup,
 	"cmd/rota/cli/internal/resources":    cliGroup,
@@ -129,7 +129,7 @@ var allowed = map[string][]string{
 	"transport/httpapi/internal/signin":    append([]string{"transport/httpapi/internal/oidc"}, httpHandlers...),
 	"transport/httpapi/internal/pipeline":  httpHandlers,
 	"transport/httpapi/internal/alerts":    httpHandlers,
-	"transport/httpapi/internal/apply":     append([]string{"scheduling", "scheduling/cronspec", "scheduling/importer", "scheduling/importer/draft", "scheduling/jobprint", "scheduling/jobspec"}, httpHandlers...),
+	"transport/httpapi/internal/apply":     append([]string{"scheduling", "scheduling/cronspec", "scheduling/importer", "scheduling/importer/draft", "scheduling/jobprint", "scheduling/jobspec", "scheduling/lint"}, httpHandlers...),
 	"transport/httpapi/internal/cluster":   append([]string{"scheduling/cron"}, httpHandlers...),
 	"transport/httpapi/internal/executors": httpHandlers,
 	"transport/httpapi/internal/events":    httpHandlers,
@@ -166,7 +166,7 @@ var allowed = map[string][]string{
 	"scheduling/nodeerrors":                      {"fsm", "fsm/model", "transport/tick"},
 	"scheduling/trigger":                         {"scheduling/nodeerrors", "fsm", "fsm/nodestate", "fsm/model", "scheduling/match", "transport/tick"},
 	"scheduling/provider":                        {"fsm/model"},
-	"scheduling/jobspec":                         {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "scheduling/match", "scheduling/notifier/send", "scheduling/expr"},
+	"scheduling/jobspec":                         {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "scheduling/match", "scheduling/notifier/send", "scheduling/expr", "scheduling/lint"},
 	"scheduling/expr":                            {"fsm/model", "fsm/input", "fsm/mask", "scheduling/cron"},
 	"scheduling/cronspec":                        {"fsm/model", "scheduling/cron", "scheduling/workdays"},
 	"scheduling/workdays":                        {"fsm/model", "fsm/input"},
@@ -192,7 +192,7 @@ var allowed = map[string][]string{
 
 	"scheduling/importer":            importers,
 	"scheduling/importer/draft":      {"fsm/model", "fsm/input", "scheduling/cron", "scheduling/jobspec", "scheduling/internal/hclwriter"},
-	"scheduling/jobprint":            {"fsm/model", "scheduling/expr", "scheduling/jobspec", "scheduling/internal/hclwriter"},
+	"scheduling/jobprint":            {"fsm/input", "fsm/model", "scheduling/expr", "scheduling/jobspec", "scheduling/internal/hclwriter"},
 	"scheduling/internal/hclwriter":  {},
 	"scheduling/importer/dialect":    {"scheduling/importer/draft", "scheduling/cron"},
 	"scheduling/importer/tree":       {"scheduling/importer/draft"},
@@ -227,7 +227,7 @@ const anywhere = "fsm/lazyregexp"
 
 // cli is what the command line may use. It talks HTTP to the cluster; of the rest
 // it needs what checks job files before they are sent.
-var cli = []string{"cmd/rota/cli/contexts", "cmd/rota/cli/jobfile", "cmd/rota/cli/render", "cmd/rota/internal/platform", "cmd/rota/backupfile", "cmd/rota/formathold", "scheduling/importer/...", "scheduling/jobspec", "scheduling/jobprint", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input", "fsm/mask", "transport/tick", "transport/atomicfile"}
+var cli = []string{"cmd/rota/cli/contexts", "cmd/rota/cli/jobfile", "cmd/rota/cli/render", "cmd/rota/internal/platform", "cmd/rota/backupfile", "cmd/rota/formathold", "scheduling/importer/...", "scheduling/jobspec", "scheduling/lint", "scheduling/jobprint", "scheduling/cron", "scheduling/cronspec", "scheduling/workdays", "transport/api/...", "transport/clusterkey", "fsm", "fsm/model", "fsm/input", "fsm/mask", "transport/tick", "transport/atomicfile"}
 
 // cliGroup lists the packages that a group of commands may import. No group imports another.
 var cliGroup = append([]string{"cmd/rota/cli/internal/app", "cmd/rota/cli/internal/cliflag", "cmd/rota/cli/internal/describe"}, cli...)

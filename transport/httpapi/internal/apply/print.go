@@ -29,7 +29,7 @@ func (a *API) PrintJob(w http.ResponseWriter, r *http.Request) error {
 	}
 	var file api.JobFile
 	err := a.Parsing(r, func() {
-		file = api.JobFile{Name: job.Name + ".hcl", Text: jobprint.File{Jobs: []model.JobSpec{*job}}.HCL()}
+		file = api.JobFile{Name: job.Name + ".hcl", Text: jobprint.File{Jobs: []model.JobSpec{*job}}.Draft()}
 	})
 	if err != nil {
 		return err
