@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/lint"
 )
 
 var jobSchema = &hcl.BodySchema{
@@ -43,6 +44,7 @@ type jobBlock struct {
 	placing   placingBlocks
 	// templates are the templates from outside the job that its tasks use.
 	templates []*taskTemplate
+	findings  []lint.Finding
 	// taskEnv, taskShell and noOutputCopy are the job's defaults for its tasks.
 	noOutputCopy bool
 	taskEnv      map[string]string

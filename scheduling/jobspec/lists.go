@@ -125,12 +125,18 @@ func (f *fields) table(name string) map[string]string {
 	table := make(map[string]string, v.LengthInt())
 	for it := v.ElementIterator(); it.Next(); {
 		key, element := it.Element()
+		if element.IsNull() && f.template != nil && name != "env" { // The task drops a key of its template on purpose.
+			continue
+		}
 		s, problem := f.env.written.elementText(element, true)
 		if problem != "" {
 			f.errorAt(name, f.item(name, key.AsString()), wrongType, "Each value of %s must be a string: %s.", name, problem)
 			return nil
 		}
 		table[key.AsString()] = s
+	}
+	if len(table) == 0 {
+		return nil
 	}
 	return table
 }

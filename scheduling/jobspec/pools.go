@@ -6,6 +6,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/lint"
 )
 
 var poolSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "limit", Required: true}}}
@@ -22,6 +23,8 @@ type Content struct {
 	Defaults []model.NamespaceDefaults
 	// Sources holds the file name and the original block of each job; see MaskSource. A job in JSON has no block.
 	Sources []model.JobSource
+	// Findings holds the probable mistakes that only the files show, and that lint.Check therefore cannot find.
+	Findings []lint.Finding
 	// uses are where tasks name pools that stand in none of the files.
 	uses []poolUse
 }

@@ -50,6 +50,7 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 	j.useTemplate(f.fields)
 	task := f.attributes(block.Labels[0])
 	f.decodePipeline(&task)
+	j.noteDroppedKeys(f.fields, task.Name)
 	j.inherit(f, &task)
 	f.decodeBlocks(j, &task)
 	if h := task.Handler; h != nil && h.Routing == model.RoutingBroadcast { // the spec stores this in the shards

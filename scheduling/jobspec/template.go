@@ -1,6 +1,7 @@
 package jobspec
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/lint"
 )
 
 const (
@@ -119,6 +121,39 @@ func (f *fields) mergedEnv() map[string]string {
 	}
 	maps.Copy(merged, own)
 	return merged
+}
+
+// noteDroppedKeys warns about the keys that a task loses because it replaces a map of its template.
+func (j *jobBlock) noteDroppedKeys(f *fields, task string) {
+	for _, name := range [...]string{"headers", "query", "params"} {
+		if f.template == nil || !f.template.has(name) || !f.has(name) || f.inTemplate(f.at(name)) || !f.ok() {
+			continue
+		}
+		own := f.keys(name)
+		dropped := slices.DeleteFunc(f.template.keys(name), func(key string) bool {
+			return slices.ContainsFunc(own, func(kept string) bool { return kept == key || name == "headers" && strings.EqualFold(kept, key) })
+		})
+		if len(dropped) > 0 {
+			j.findings = append(j.findings, lint.Finding{Job: j.spec.Key(), Task: task, Attribute: name, Text: fmt.Sprintf(
+				"%s replaces the whole map of the template, which drops %s: repeat each key in the task, or set it to null if it should be dropped",
+				name, model.Clip(strings.Join(dropped, ", "), 200))})
+		}
+	}
+}
+
+// keys returns the sorted keys of an attribute that is a map. It reports no problems, because the attribute is either
+// read elsewhere or unused.
+func (f *fields) keys(name string) []string {
+	report, refs, failed := *f.report, *f.refs, maps.Clone(f.failed)
+	defer func() {
+		if !f.env.meter.exhausted {
+			*f.report, *f.refs, f.failed = report, refs, failed
+		}
+	}()
+	if v, ok := f.value(name); ok && (v.Type().IsObjectType() || v.Type().IsMapType()) {
+		return sortedKeys(v.AsValueMap())
+	}
+	return nil
 }
 
 // inTemplate reports whether a place is inside the template that the task uses.

@@ -67,3 +67,33 @@ func TestEachUseOfATemplateIsMetered(t *testing.T) {
 		t.Errorf("got %v, want one error", diags)
 	}
 }
+
+func TestDroppedKeysOfATemplate(t *testing.T) {
+	const template = `task_template "api" {
+  driver  = "http"
+  url     = "http://127.0.0.1/"
+  headers = { Authorization = secret("api") }
+  query   = { dry_run = "1", day = params.only_in_other_jobs }
+}
+`
+	for own, want := range map[string]string{
+		`query = { day = "1" }`:                              "query replaces the whole map of the template, which drops dry_run:",
+		"query = null\nheaders = { Accept = \"a\" }":         "headers replaces the whole map of the template, which drops Authorization:",
+		"query = null\nheaders = { authorization = \"a\" }":  "",
+		`query = { day = "1", dry_run = null }`:              "",
+		`query = { day = null, dry_run = null, other = "" }`: "",
+	} {
+		text := template + "job \"j\" {\ntask \"t\" {\nuse = \"api\"\n" + own + "\n}\n}\n"
+		content, diags := Decode([]Source{{Name: "j.hcl", Bytes: []byte(text)}}, Options{})
+		if diags.HasErrors() {
+			t.Fatal(own, diags)
+		}
+		got := ""
+		for _, finding := range content.Findings {
+			got += finding.Text
+		}
+		if _, kept := content.Jobs[0].Tasks[0].HTTP.Query["dry_run"]; kept || (got == "") != (want == "") || !strings.Contains(got, want) {
+			t.Errorf("%s: got %q, want %q; dry_run is kept: %t", own, got, want, kept)
+		}
+	}
+}

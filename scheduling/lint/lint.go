@@ -42,6 +42,29 @@ func Check(spec *model.JobSpec) []Finding {
 	return found
 }
 
+// maxOfChanged bounds the result of OfChanged.
+const maxOfChanged = 20
+
+// OfChanged returns, as warnings, those findings whose jobs an apply creates or updates.
+func OfChanged(findings []Finding, results []model.PutResult) (warnings []string) {
+	if len(findings) == 0 {
+		return nil
+	}
+	changed := make(map[model.JobKey]bool, len(results))
+	for _, result := range results {
+		changed[result.Job] = result.Changed
+	}
+	for _, f := range findings {
+		if changed[f.Job] {
+			warnings = append(warnings, f.String())
+		}
+	}
+	if more := len(warnings) - maxOfChanged; more > 0 {
+		return append(warnings[:maxOfChanged], fmt.Sprintf("and %d more", more))
+	}
+	return warnings
+}
+
 // taskCheck collects the findings of one task.
 type taskCheck struct {
 	spec  *model.JobSpec

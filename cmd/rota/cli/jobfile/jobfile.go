@@ -14,6 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/lint"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -87,6 +88,9 @@ func (f *File) BodyWithSources() api.PutJobs {
 	body.Sources = f.content.Sources
 	return body
 }
+
+// Findings returns the probable mistakes that only the text of the files shows, so that the cluster cannot report them.
+func (f *File) Findings() []lint.Finding { return f.content.Findings }
 
 // UnknownPools returns the pools that tasks name and that stand in none of the
 // files.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/lint"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/api/jobdiff"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
@@ -22,17 +23,18 @@ func (a *API) PlanJobs(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	a.dropUnchanged(r, &put)
+	a.dropUnchanged(r, &put.PutJobs)
 	return withFreshPins(func() error { return a.plan(w, r, put, withBody) })
 }
 
-func (a *API) plan(w http.ResponseWriter, r *http.Request, put api.PutJobs, withBody bool) error {
-	bare := put
+func (a *API) plan(w http.ResponseWriter, r *http.Request, put submission, withBody bool) error {
+	bare := put.PutJobs
 	bare.Sources = nil
 	command, tried, err := a.applyPut(w, r, &bare, &model.Settings{Format: model.Format}, true)
 	if err != nil {
 		return err
 	}
+	tried.Warnings = append(tried.Warnings, lint.OfChanged(put.findings, tried.Items)...)
 	v := a.Store.Read()
 	planner := jobdiff.Planner{Now: command.At.Time(), NextTimes: jobspec.Upcoming, Current: func(key model.JobKey) (*model.JobSpec, error) {
 		if job := v.Job(key); job != nil {
@@ -45,25 +47,25 @@ func (a *API) plan(w http.ResponseWriter, r *http.Request, put api.PutJobs, with
 		return err
 	}
 	if withBody {
-		plan.Apply = &put // it holds nothing but what the caller has sent
+		plan.Apply = &put.PutJobs // it holds nothing but what the caller has sent
 	}
 	return respond.JSON(w, http.StatusOK, plan)
 }
 
 // filesOf reads the job files of a plan.
-func (a *API) filesOf(r *http.Request) (api.PutJobs, error) {
+func (a *API) filesOf(r *http.Request) (submission, error) {
 	var files api.PlanRequest
 	ns, err := decode.NamespaceOf(r.URL.Query())
 	if err = cmp.Or(err, decode.Body(r, &files)); err != nil {
-		return api.PutJobs{}, err
+		return submission{}, err
 	}
 	if _, nameless := files.Variables[""]; nameless || len(files.Files) == 0 {
-		return api.PutJobs{}, respond.BadRequest(`send a body such as {"files": [{"name": "a.hcl", "text": "…"}], "variables": {"NAME": "VALUE"}}`)
+		return submission{}, respond.BadRequest(`send a body such as {"files": [{"name": "a.hcl", "text": "…"}], "variables": {"NAME": "VALUE"}}`)
 	}
 	for i := range files.Files {
 		files.Files[i].Name = cmp.Or(files.Files[i].Name, defaultFilename)
 	}
-	var put api.PutJobs
+	var put submission
 	var diagnostics []api.Diagnostic
 	if err := a.Parsing(r, func() { put, diagnostics = parseFiles(a.View(r), &files, ns) }); err != nil {
 		return put, err

@@ -16,6 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/lint"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
@@ -47,12 +48,13 @@ func (a *API) put(w http.ResponseWriter, r *http.Request, dry bool) error {
 		return respond.BadRequest("the body has no job; send at least one")
 	}
 	put.Shadow = put.Shadow || shadow
-	a.dropUnchanged(r, &put)
+	a.dropUnchanged(r, &put.PutJobs)
 	return withFreshPins(func() error {
-		_, answer, err := a.applyPut(w, r, &put, authorOf(r), dry)
+		_, answer, err := a.applyPut(w, r, &put.PutJobs, authorOf(r), dry)
 		if err != nil {
 			return err
 		}
+		answer.Warnings = append(answer.Warnings, lint.OfChanged(put.findings, answer.Items)...)
 		return respond.JSON(w, http.StatusOK, answer)
 	})
 }
@@ -235,7 +237,7 @@ func (a *API) applyPut(w http.ResponseWriter, r *http.Request, put *api.PutJobs,
 }
 
 // bodyOf reads the body: JSON if it says so, otherwise a job file.
-func (a *API) bodyOf(r *http.Request) (put api.PutJobs, err error) {
+func (a *API) bodyOf(r *http.Request) (put submission, err error) {
 	ns, err := decode.NamespaceOf(r.URL.Query())
 	if err != nil {
 		return put, err
@@ -245,7 +247,8 @@ func (a *API) bodyOf(r *http.Request) (put api.PutJobs, err error) {
 		return put, decode.BodyError(err)
 	}
 	if decode.IsJSON(r) {
-		return bodyOfJSON(body, ns)
+		put.PutJobs, err = bodyOfJSON(body, ns)
+		return put, err
 	}
 	var diagnostics []api.Diagnostic
 	if err := a.Parsing(r, func() { put, diagnostics = parseFile(a.View(r), filenameOf(r), body, ns) }); err != nil {

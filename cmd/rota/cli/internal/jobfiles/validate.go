@@ -40,7 +40,7 @@ including secrets.`,
 					app.Warn(cmd.ErrOrStderr(), []string{warning})
 				}
 			}
-			app.Warn(cmd.ErrOrStderr(), warningsOf(file.Body()))
+			app.Warn(cmd.ErrOrStderr(), warningsOf(file.Body(), file.Findings()))
 			if hint := waitHint(file.Jobs); hint != "" {
 				fmt.Fprintln(cmd.ErrOrStderr(), "hint: "+render.Clean(hint))
 			}
@@ -65,8 +65,11 @@ including secrets.`,
 // maxWarnings bounds what validate prints; the rest are counted.
 const maxWarnings = 20
 
-func warningsOf(put api.PutJobs) []string {
+func warningsOf(put api.PutJobs, ofFiles []lint.Finding) []string {
 	all := put.DeclarationWarnings()
+	for _, finding := range ofFiles {
+		all = append(all, finding.String())
+	}
 	for i := range put.Jobs {
 		all = append(all, cronspec.Warnings(&put.Jobs[i], model.At(time.Now()))...)
 		for _, finding := range lint.Check(&put.Jobs[i]) {

@@ -1,0 +1,49 @@
+package e2e
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/test/cluster"
+)
+
+// The checks of package lint block a change, but never a job that is already applied.
+func TestLintWarnsOnlyAboutChangedJobs(t *testing.T) {
+	t.Parallel()
+	const file = `
+task_template "api" {
+  driver = "http"
+  url    = "http://127.0.0.1:1/orders"
+  query  = { dry_run = "1" }
+}
+job "purge" {
+  task "old" {
+    use   = "api"
+    query = { before = "2020" }
+  }
+  task "logs" {
+    command = "rm"
+    args    = ["/nonexistent/*.log"]
+  }
+}
+`
+	c := cluster.Start(t, cluster.Options{Nodes: 1})
+	node := c.Leader()
+	awaitFormat(t, node)
+	for _, step := range []struct {
+		file, command  string
+		code, warnings int
+	}{
+		{file, "validate -", 0, 2},
+		{file, "apply --fail-on-warning -", 1, 2},
+		{file, "apply -", 0, 2},
+		{file, "plan --fail-on-warning -", 0, 0},
+		{file, "apply --fail-on-warning -", 0, 0},
+		{strings.Replace(file, "2020", "2021", 1), "plan --fail-on-warning -", 1, 2},
+	} {
+		r := c.StartCLIWith(node, nil, step.file, strings.Fields(step.command)...).Wait()
+		if warnings := strings.Count(r.Stderr, "drops dry_run") + strings.Count(r.Stderr, "names of files"); r.Code != step.code || warnings != step.warnings {
+			t.Fatalf("rota %s: want exit code %d and %d warnings, got %+v", step.command, step.code, step.warnings, r)
+		}
+	}
+}
