@@ -17,10 +17,6 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/workdays"
 )
 
-var calendarSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{{Name: "namespace"}, {Name: "country"}, {Name: "weekend"}, {Name: "holidays"}, {Name: "workdays"}, {Name: "files"}},
-}
-
 // maxCalendarFiles bounds the files of one calendar.
 const maxCalendarFiles = 100
 
@@ -39,7 +35,7 @@ func ReadBeside(source, path string) ([]byte, error) {
 
 // calendar reads a calendar block of a file.
 func (d *decoder) calendar(file *fields, block *hcl.Block) {
-	f := file.child(block, calendarSchema)
+	f := file.child(block)
 	c := model.WorkCalendar{
 		Namespace: f.text("namespace"), Name: block.Labels[0], Country: f.text("country"), Weekend: f.weekdays("weekend"),
 		Holidays: f.days("holidays"), Workdays: f.days("workdays"),

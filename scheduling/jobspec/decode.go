@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/joblang"
 )
 
 // MaxJobs is the largest number of jobs in one call.
@@ -172,17 +173,6 @@ func (d *decoder) refuseAll(summary, detail string) {
 // declarations are the blocks of a file that are no jobs.
 var declarations = []string{"variable", "locals", templateBlock}
 
-var fileSchema = &hcl.BodySchema{
-	Blocks: []hcl.BlockHeaderSchema{
-		{Type: "job", LabelNames: []string{"name"}},
-		{Type: "pool", LabelNames: []string{"name"}},
-		{Type: "calendar", LabelNames: []string{"name"}}, {Type: appBlock, LabelNames: []string{"name"}},
-		{Type: receiverBlock, LabelNames: []string{"kind", "name"}}, {Type: heartbeatBlock, LabelNames: []string{"kind"}},
-		{Type: "variable", LabelNames: []string{"name"}}, {Type: "locals"}, {Type: templateBlock, LabelNames: []string{"name"}},
-		{Type: defaultsBlock}, {Type: namespaceBlock, LabelNames: []string{"name"}},
-	},
-}
-
 // guard does one step about one source. A panic below it is a fault in the HCL
 // library; it must not end a server that was sent the text.
 func (d *decoder) guard(src Source, step func()) {
@@ -204,7 +194,7 @@ func (d *decoder) read(f file) {
 		return
 	}
 	start := fileStart(f.src)
-	top := openBody(d.env, d.env.root, f.src.Bytes, "", fileSchema, f.body, start)
+	top := openBody(d.env, d.env.root, f.src.Bytes, joblang.File(), f.body, start)
 	if len(f.body.Blocks) == 0 && top.ok() {
 		d.reportNoJobs(start, "in this file")
 	}

@@ -102,7 +102,7 @@ func TestDecodeBad(t *testing.T) {
 
 // The HCL library walks maps; what a person reads must not change between runs.
 func TestDiagnosticsAreInOrder(t *testing.T) {
-	src := readSource(t, "testdata/bad/not_yet.hcl")
+	src := readSource(t, "testdata/bad/misplaced.hcl")
 	_, first := Decode([]Source{src}, Options{})
 	for range 5 {
 		_, again := Decode([]Source{src}, Options{})

@@ -14,13 +14,6 @@ const (
 	namespaceBlock = "namespace"
 )
 
-var defaultsSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{{Name: "timezone"}, {Name: "user"}, {Name: "overlap"}, {Name: "stop_after"}},
-	Blocks:     []hcl.BlockHeaderSchema{{Type: "retry"}, {Type: "history"}, {Type: "notify", LabelNames: []string{"kind"}}},
-}
-
-var namespaceSchema = &hcl.BodySchema{Blocks: []hcl.BlockHeaderSchema{{Type: defaultsBlock}}}
-
 // fileDefaults is the defaults block of a file; the zero value stands for none.
 type fileDefaults struct {
 	model.Defaults
@@ -54,7 +47,7 @@ func defaultsIn(parent *fields) (found fileDefaults) {
 }
 
 func decodeDefaults(parent *fields, block *hcl.Block) (_ model.Defaults, ok bool) {
-	f := parent.child(block, defaultsSchema)
+	f := parent.child(block)
 	d := model.Defaults{Timezone: f.text("timezone"), User: f.text("user"), Overlap: f.word("overlap"), StopAfter: f.duration("stop_after")}
 	owners := map[string]*fields{}
 	for _, inner := range f.blocks {
@@ -65,10 +58,10 @@ func decodeDefaults(parent *fields, block *hcl.Block) (_ model.Defaults, ok bool
 		case first != nil:
 			f.errorAt("", inner.DefRange, "Duplicate "+inner.Type+" block", "Defaults have at most one %s block. The first is at %s.", inner.Type, place(first.header))
 		case inner.Type == "history":
-			owners["history"] = f.child(inner, historySchema)
+			owners["history"] = f.child(inner)
 			d.History = owners["history"].historyLimits()
 		default:
-			owners["retry"] = f.child(inner, retrySchema)
+			owners["retry"] = f.child(inner)
 			d.Retry = owners["retry"].retryPolicy()
 		}
 	}
@@ -84,7 +77,7 @@ func decodeDefaults(parent *fields, block *hcl.Block) (_ model.Defaults, ok bool
 
 // namespaceDefaults reads a namespace block.
 func (d *decoder) namespaceDefaults(file *fields, block *hcl.Block) {
-	f, name := file.child(block, namespaceSchema), block.Labels[0]
+	f, name := file.child(block), block.Labels[0]
 	if err := model.CheckName(name); err != nil {
 		f.errorAt("", block.DefRange, "Invalid name", "%s", sentence(model.ProblemOf(err)))
 	}

@@ -7,8 +7,7 @@
 //   - Decode returns either all objects of all sources, or no objects and at least one error.
 //   - The returned jobs are valid. Names, graphs and limits have passed model.JobSpec.Validate, and every schedule has
 //     passed cron.Compile, which the scheduler also uses.
-//   - Nothing in a file is ignored. An unknown name is rejected with a suggestion. A name that is reserved for a
-//     feature which this version lacks is also rejected (notyet.go).
+//   - Nothing in a file is ignored. A name that package joblang does not describe is rejected with a suggestion.
 //   - Untrusted input is safe. Sizes, nesting, numbers and the number of problems are bounded before the text reaches
 //     the recursive HCL parser. The evaluation of expressions has a budget, so nested loops and exponentially growing
 //     values result in an error. A panic in the HCL library becomes a diagnostic.

@@ -8,12 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/hashicorp/hcl/v2"
-
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// readReference returns the pages that describe the job language. The last one lists the features that are not built.
+// readReference returns the pages that describe the job language.
 func readReference(t *testing.T) (text string) {
 	t.Helper()
 	for page := range strings.FieldsSeq("schedules triggers tasks drivers xxl-job environment expressions pipelines shards placement lost-nodes alerts alerts-reference jobfile") {
@@ -69,61 +67,6 @@ func TestReferenceExamples(t *testing.T) {
 	}
 	if examples == 0 {
 		t.Fatal("the documents have no example")
-	}
-}
-
-// The reference has a row for every attribute and names every block; what is not
-// built stands in its own section.
-func TestReferenceIsComplete(t *testing.T) {
-	built, missing, found := strings.Cut(readReference(t), "## Not in this version")
-	if !found {
-		t.Fatal("the reference has no section on what is not built")
-	}
-	for _, a := range receiverSchema.Attributes {
-		if !strings.Contains(built, "`"+a.Name+"`") && !strings.Contains(built, "  "+a.Name+" ") && !strings.Contains(built, "`"+a.Name+" = ") {
-			t.Errorf("no word on the attribute %s of receivers", a.Name)
-		}
-	}
-	for _, schema := range []*hcl.BodySchema{fileSchema, jobSchema, scheduleSchema, blackoutSchema, historySchema, taskSchema, retrySchema,
-		paramSchema, shardsSchema, notifySchema, constraintSchema, affinitySchema, spreadSchema, poolSchema, variableSchema, validationSchema, dynamicSchema,
-		quietSchema, subscriptionSchema, triggerSchema, defaultsSchema, calendarSchema, pollSchema, exitCodesSchema, fileBlockSchema, appSchema} {
-		for _, a := range schema.Attributes {
-			if !strings.Contains(built, "| `"+a.Name+"`") && !strings.Contains(built, ", `"+a.Name+"` |") {
-				t.Errorf("no row for the attribute %s", a.Name)
-			}
-		}
-		for _, b := range schema.Blocks {
-			if !strings.Contains(built, "`"+b.Type+"`") && !strings.Contains(built, "`"+b.Type+" ") {
-				t.Errorf("no word on the block %s", b.Type)
-			}
-		}
-	}
-	for _, names := range notYetNames {
-		for _, name := range names {
-			if !strings.Contains(missing, "`"+name+"`") {
-				t.Errorf("%s is not built, and the reference does not say so", name)
-			}
-		}
-	}
-}
-
-// A name cannot be both built and not.
-func TestNotYetIsNotBuilt(t *testing.T) {
-	for kind, schema := range map[string]*hcl.BodySchema{
-		"": fileSchema, "job": jobSchema, "schedule": scheduleSchema,
-		"blackout": blackoutSchema, "history": historySchema, "task": taskSchema, "retry": retrySchema,
-		"param": paramSchema, "shards": shardsSchema, "notify": notifySchema, "constraint": constraintSchema, "affinity": affinitySchema, "spread": spreadSchema,
-	} {
-		for _, a := range schema.Attributes {
-			if isNotYetName(kind, a.Name) {
-				t.Errorf("%s has %s in its schema and in the list of what is not built", kind, a.Name)
-			}
-		}
-		for _, b := range schema.Blocks {
-			if isNotYetName(kind, b.Type) {
-				t.Errorf("%s has %s in its schema and in the list of what is not built", kind, b.Type)
-			}
-		}
 	}
 }
 

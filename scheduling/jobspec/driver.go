@@ -2,22 +2,9 @@ package jobspec
 
 import (
 	"cmp"
-	"slices"
-
-	"github.com/hashicorp/hcl/v2"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
-
-// withDriverAttributes adds the attributes of all drivers to a schema.
-func withDriverAttributes(schema []hcl.AttributeSchema) []hcl.AttributeSchema {
-	for _, a := range model.DriverAttributes() {
-		if attribute := (hcl.AttributeSchema{Name: a.Name}); !slices.Contains(schema, attribute) {
-			schema = append(schema, attribute)
-		}
-	}
-	return schema
-}
 
 // decodeDriver reads the driver and its attributes, and reports the attributes of other drivers.
 func (f *taskBlock) decodeDriver(task *model.Task) {
@@ -55,12 +42,9 @@ func (f *taskBlock) decodeAttribute(a *model.DriverAttribute, task *model.Task) 
 			*field = f.texts(a.Name, true)
 		}
 	case *string:
-		switch {
-		case a.Name == "routing":
-			*field = f.word(a.Name, model.RoutingBroadcast)
-		case model.Choices(a.Name) != nil:
+		if f.lang.Child(a.Name).Values != nil {
 			*field = f.word(a.Name)
-		default:
+		} else {
 			*field = f.text(a.Name)
 		}
 	}

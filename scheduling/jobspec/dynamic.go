@@ -17,16 +17,11 @@ import (
 
 const dynamicType = "dynamic"
 
-var dynamicSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{{Name: "for_each", Required: true}, {Name: "iterator"}, {Name: "labels"}},
-	Blocks:     []hcl.BlockHeaderSchema{{Type: "content"}},
-}
-
 // turnCost is what one turn of a dynamic block costs, beside its text.
 const turnCost = 100
 
 // expand puts what the dynamic blocks of a body make in their places.
-func (f *fields) expand(schema *hcl.BodySchema, body *hclsyntax.Body) *hclsyntax.Body {
+func (f *fields) expand(body *hclsyntax.Body) *hclsyntax.Body {
 	if !slices.ContainsFunc(body.Blocks, func(b *hclsyntax.Block) bool { return b.Type == dynamicType }) {
 		return body
 	}
@@ -37,7 +32,7 @@ func (f *fields) expand(schema *hcl.BodySchema, body *hclsyntax.Body) *hclsyntax
 			expanded.Blocks = append(expanded.Blocks, block)
 			continue
 		}
-		blocks, ok := f.expandOne(schema, block)
+		blocks, ok := f.expandOne(block)
 		if !ok {
 			f.fail("")
 		}
@@ -46,11 +41,11 @@ func (f *fields) expand(schema *hcl.BodySchema, body *hclsyntax.Body) *hclsyntax
 	return &expanded
 }
 
-func (f *fields) expandOne(schema *hcl.BodySchema, block *hclsyntax.Block) (blocks hclsyntax.Blocks, ok bool) {
-	if !f.checkDynamicType(schema, block) {
+func (f *fields) expandOne(block *hclsyntax.Block) (blocks hclsyntax.Blocks, ok bool) {
+	if !f.checkDynamicType(block) {
 		return nil, false
 	}
-	d := openBody(f.env, f.scope, f.src, dynamicType, dynamicSchema, block.Body, block.DefRange())
+	d := openBody(f.env, f.scope, f.src, f.lang.Child(dynamicType), block.Body, block.DefRange())
 	if !d.ok() {
 		return nil, false
 	}
@@ -120,28 +115,23 @@ func (f *fields) turns(block *hclsyntax.Block, content *hclsyntax.Body, name str
 }
 
 // checkDynamicType checks which blocks a dynamic block makes.
-func (f *fields) checkDynamicType(schema *hcl.BodySchema, block *hclsyntax.Block) bool {
+func (f *fields) checkDynamicType(block *hclsyntax.Block) bool {
 	if len(block.Labels) != 1 {
 		f.errorAt("", block.DefRange(), "Missing block type", `A dynamic block names the type of its blocks, as in: dynamic "schedule" {`)
 		return false
 	}
 	var types []string
-	for _, b := range schema.Blocks {
+	for _, b := range f.lang.Schema().Blocks {
 		if b.Type != dynamicType && !slices.Contains(declarations, b.Type) {
 			types = append(types, b.Type)
 		}
 	}
 	kind := block.Labels[0]
-	switch {
-	case slices.Contains(types, kind):
-		return true
-	case isNotYetName(f.kind, kind):
-		f.fail("")
-		f.report.add(notYet(`The block "`+kind+`"`, block.LabelRanges[0]))
-	default:
+	if !slices.Contains(types, kind) {
 		f.errorAt("", block.LabelRanges[0], "Unsupported block type", "A dynamic block cannot make blocks of type %q here.%s", kind, input.Suggest(kind, types))
+		return false
 	}
-	return false
+	return true
 }
 
 // iterator returns the name that the elements have within the content.

@@ -2,13 +2,13 @@ package jobspec
 
 import (
 	"cmp"
-	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
+
+	"github.com/rota-scheduler/rota/scheduling/joblang"
 )
 
 // fields is the content of one block. Its methods read one attribute each; an
@@ -21,7 +21,8 @@ type fields struct {
 	scope  *scope
 	scopes map[*hclsyntax.Body]*scope // of what dynamic blocks made
 	src    []byte
-	kind   string
+	lang   *joblang.Entry
+	kind   string // the type of the block, or "" for a file
 	header hcl.Range
 	labels []hcl.Range
 	refs   *runRefs // of a task or a notify block; else nil
@@ -34,78 +35,49 @@ type fields struct {
 	failed map[string]bool
 }
 
-// openBody checks a body against a schema. kind is the block's type, or "" for a
-// file. What is not built yet is reported and taken out first, so that HCL's own
-// checks see only names that are unknown.
-func openBody(e *env, s *scope, src []byte, kind string, schema *hcl.BodySchema, body *hclsyntax.Body, header hcl.Range) *fields {
-	f := &fields{env: e, report: e.report, scope: s, src: src, kind: kind, header: header}
-	content, diags := f.expand(schema, f.withoutNotYet(kind, body)).Content(schema)
+// openBody checks a body against the description of its block.
+func openBody(e *env, s *scope, src []byte, lang *joblang.Entry, body *hclsyntax.Body, header hcl.Range) *fields {
+	f := &fields{env: e, report: e.report, scope: s, src: src, lang: lang, kind: lang.Name, header: header}
+	content, diags := f.expand(body).Content(lang.Schema())
 	if diags.HasErrors() {
 		f.fail("")
 	}
 	for _, d := range diags {
-		better, meant := explainName(d, src, kind, schema)
+		better, meant := explainName(d, src, lang)
 		f.report.add(better)
 		if meant != "" && content.Attributes[meant] == nil {
 			f.fail(meant) // so that it is not reported as missing, too
 		}
 	}
 	f.attrs, f.blocks = content.Attributes, content.Blocks
-	if kind != "" {
+	if f.kind != "" {
 		f.limitBlocks()
 	}
 	return f
 }
 
-// withoutNotYet reports what is not built yet and returns the rest of the body,
-// which is nearly always the body itself.
-func (f *fields) withoutNotYet(kind string, body *hclsyntax.Body) *hclsyntax.Body {
-	found := false
-	for name, attr := range body.Attributes {
-		if isNotYetName(kind, name) {
-			found = true
-			f.report.add(notYet(fmt.Sprintf("The attribute %q", name), attr.NameRange))
-		}
-	}
-	for _, block := range body.Blocks {
-		if isNotYetName(kind, block.Type) {
-			found = true
-			f.report.add(notYet(fmt.Sprintf("The block %q", block.Type), block.DefRange()))
-		}
-	}
-	if !found {
-		return body
-	}
-	f.fail("")
-	rest := *body
-	rest.Attributes = maps.Clone(body.Attributes)
-	maps.DeleteFunc(rest.Attributes, func(name string, _ *hclsyntax.Attribute) bool { return isNotYetName(kind, name) })
-	rest.Blocks = slices.DeleteFunc(slices.Clone(body.Blocks), func(b *hclsyntax.Block) bool { return isNotYetName(kind, b.Type) })
-	return &rest
-}
-
 // child opens a block within the block.
-func (f *fields) child(block *hcl.Block, schema *hcl.BodySchema) *fields {
+func (f *fields) child(block *hcl.Block) *fields {
 	if f.inTemplate(block.DefRange) {
-		return f.template.child(block, schema)
+		return f.template.child(block)
 	}
 	body, ok := block.Body.(*hclsyntax.Body)
 	if !ok { // only HCL's JSON syntax has other bodies, and it is not read here
 		body = &hclsyntax.Body{SrcRange: block.DefRange}
 	}
 	s := cmp.Or(f.scopes[body], f.scope)
-	child := openBody(f.env, s, f.src, block.Type, schema, body, block.DefRange)
+	child := openBody(f.env, s, f.src, f.lang.Child(block.Type), body, block.DefRange)
 	child.labels = block.LabelRanges
 	return child
 }
 
 // once opens a block of which a job or a task has at most one. It reports any further block, and returns nil for it.
-func (f *fields) once(block *hcl.Block, schema *hcl.BodySchema, first *fields) *fields {
+func (f *fields) once(block *hcl.Block, first *fields) *fields {
 	if first != nil {
 		f.errorAt("", block.DefRange, "Duplicate "+block.Type+" block", "A %s has at most one %s block. The first is at %s.", f.kind, block.Type, place(first.header))
 		return nil
 	}
-	return f.child(block, schema)
+	return f.child(block)
 }
 
 func (f *fields) has(name string) bool { return f.attrs[name] != nil }
@@ -204,7 +176,7 @@ func (f *fields) errorAt(name string, at hcl.Range, summary, format string, args
 // value evaluates an attribute. It returns false if it is absent, null or wrong.
 func (f *fields) value(name string) (cty.Value, bool) {
 	attr := f.attrs[name]
-	if attr == nil {
+	if attr == nil || f.misusedReference(attr) {
 		return cty.NilVal, false
 	}
 	var v cty.Value

@@ -102,6 +102,7 @@ func (d *decoder) bodyOf(s section, parsed *hcl.File, diags hcl.Diagnostics) *hc
 func (d *decoder) syntaxProblems(src Source, diags ...*hcl.Diagnostic) {
 	if hcl.Diagnostics(diags).HasErrors() {
 		hintAtImport(diags, src.Bytes)
+		explainTemplates(diags, src.Bytes)
 	}
 	d.report.add(diags...)
 }

@@ -12,11 +12,9 @@ import (
 // appBlock declares an application whose XXL-JOB executors may register.
 const appBlock = "executor_app"
 
-var appSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "namespace"}, {Name: "token"}, {Name: "networks"}}}
-
 // executorApp reads an executor_app block of a file.
 func (d *decoder) executorApp(file *fields, block *hcl.Block) {
-	f := file.child(block, appSchema)
+	f := file.child(block)
 	f.refs = newSecretRefs([]string{"token"})
 	app := model.ExecutorApp{Namespace: input.Name(cmp.Or(f.text("namespace"), d.namespace)), Name: block.Labels[0], Networks: f.textOrTexts("networks")}
 	if token := f.text("token"); token != "" {

@@ -10,26 +10,6 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/lint"
 )
 
-var jobSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{
-		{Name: "description"}, {Name: "labels"}, {Name: "namespace"}, {Name: "timeout"}, {Name: "after"}, {Name: "expected_duration"},
-		{Name: "priority"}, {Name: "region"}, {Name: "region_policy"}, {Name: "overlap"}, {Name: "late_after"}, {Name: "paused"},
-		{Name: "placement"}, {Name: "overlap_by"},
-		{Name: "after_when"}, {Name: "after_timezone"},
-		{Name: "timezone"}, {Name: "workspace"}, {Name: "output_from"}, {Name: "env"}, {Name: "shell"}, {Name: "copy_output"},
-	},
-	Blocks: []hcl.BlockHeaderSchema{
-		{Type: "history"}, {Type: "schedule"}, {Type: "task", LabelNames: []string{"name"}}, {Type: "param", LabelNames: []string{"name"}},
-		{Type: "notify", LabelNames: []string{"kind"}}, {Type: "constraint"}, {Type: "affinity"}, {Type: "spread"},
-		{Type: receiverBlock, LabelNames: []string{"name"}}, {Type: "trigger", LabelNames: []string{"kind"}},
-		{Type: "file", LabelNames: []string{"name"}}, {Type: "locals"}, {Type: templateBlock, LabelNames: []string{"name"}},
-	},
-}
-
-var historySchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{{Name: "runs"}, {Name: "age"}, {Name: "outcomes"}, {Name: "archive"}},
-}
-
 // jobBlock is a job while it is read: the spec, and where its parts stand.
 type jobBlock struct {
 	*fields
@@ -53,7 +33,7 @@ type jobBlock struct {
 
 // decodeJob reads a job block. What is wrong in it is reported.
 func decodeJob(file *fields, block *hcl.Block, namespace string) *jobBlock {
-	j := &jobBlock{fields: file.child(block, jobSchema), placing: placingBlocks{}}
+	j := &jobBlock{fields: file.child(block), placing: placingBlocks{}}
 	j.spec = model.JobSpec{
 		Namespace:   namespace,
 		Name:        block.Labels[0],
@@ -133,7 +113,7 @@ func (j *jobBlock) decodeBlocks() {
 }
 
 func (j *jobBlock) decodeHistory(block *hcl.Block) {
-	history := j.once(block, historySchema, j.history)
+	history := j.once(block, j.history)
 	if history == nil {
 		return
 	}

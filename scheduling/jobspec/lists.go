@@ -23,7 +23,7 @@ func (f *fields) texts(name string, lenient bool) []string {
 		return []string{v.AsString()}
 	}
 	if !isList(v) {
-		f.errorf(name, wrongType, `%s must be a list of strings, such as ["a", "b"], but this is %s.`, name, typeName(v))
+		f.errorf(name, wrongType, "%s must be a list of strings, but this is %s.%s", name, typeName(v), f.howToWrite(name, v))
 		return nil
 	}
 	if v.LengthInt() == 0 || !f.hasTimeFor(name) {

@@ -6,46 +6,62 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/hashicorp/hcl/v2"
+	"github.com/rota-scheduler/rota/scheduling/joblang"
 )
 
 // misused are the blocks of the job file: where each stands, and what makes it a
 // legal one.
 var misused = map[string]struct {
-	schema *hcl.BodySchema
 	parent string
 	header string
 	legal  map[string]string
 }{
-	"variable":       {variableSchema, "", `variable "v"`, map[string]string{"default": `"x"`}},
-	"validation":     {validationSchema, "variable", `validation`, map[string]string{"condition": "true", "error_message": `"x"`}},
-	"pool":           {poolSchema, "", `pool "p"`, map[string]string{"limit": "1"}},
-	"calendar":       {calendarSchema, "", `calendar "c"`, nil},
-	"executor_app":   {appSchema, "", `executor_app "a"`, map[string]string{"token": `secret("t")`, "networks": `["10.0.0.0/8"]`}},
-	"job":            {jobSchema, "", `job "j"`, nil},
-	"defaults":       {defaultsSchema, "", `defaults`, nil},
-	"namespace":      {namespaceSchema, "", `namespace "n"`, nil},
-	"trigger":        {triggerSchema, "job", `trigger "boot"`, nil},
-	"history":        {historySchema, "job", `history`, nil},
-	"schedule":       {scheduleSchema, "job", `schedule`, map[string]string{"cron": `"@daily"`}},
-	"blackout":       {blackoutSchema, "schedule", `blackout`, map[string]string{"cron": `"@weekly"`, "duration": `"1h"`}},
-	"param":          {paramSchema, "job", `param "p"`, map[string]string{"default": `"x"`}},
-	"notify":         {notifySchema, "job", `notify "webhook"`, map[string]string{"on": `["failure"]`, "url": `"http://host/"`}},
-	"constraint":     {constraintSchema, "job", `constraint`, map[string]string{"attribute": `"region"`, "value": `"x"`}},
-	"affinity":       {affinitySchema, "job", `affinity`, map[string]string{"attribute": `"region"`, "value": `"x"`}},
-	"spread":         {spreadSchema, "job", `spread`, map[string]string{"attribute": `"region"`}},
-	"task":           {taskSchema, "job", `task "t"`, map[string]string{"command": `"/bin/true"`}},
-	"task_template":  {&hcl.BodySchema{}, "", `task_template "x"`, nil}, // its attributes are a task's
-	"retry":          {retrySchema, "task", `retry`, map[string]string{"attempts": "2"}},
-	"poll":           {pollSchema, "task", `poll`, map[string]string{"every": `"1m"`, "timeout": `"1h"`}},
-	"exit_codes":     {exitCodesSchema, "task", `exit_codes`, map[string]string{"skip": "[3]"}},
-	"file":           {fileBlockSchema, "task", `file "f"`, map[string]string{"content": `"x"`}},
-	"shards":         {shardsSchema, "task", `shards`, map[string]string{"count": "2"}},
-	"receiver":       {receiverSchema, "", `receiver "slack" "r"`, map[string]string{"url": `"http://host/"`}},
-	"heartbeat":      {&hcl.BodySchema{}, "", `heartbeat "healthchecks"`, map[string]string{"url": `"http://host/"`}}, // its attributes are a receiver's
-	"quiet":          {quietSchema, "receiver", `quiet`, map[string]string{"from": `"22:00"`, "to": `"07:00"`}},
-	"job's receiver": {subscriptionSchema, "job", `receiver "r"`, map[string]string{"add": `["success"]`}},
-	"dynamic":        {dynamicSchema, "job", `dynamic "param"`, map[string]string{"for_each": `["a"]`, "labels": `["a"]`}},
+	"variable":       {"", `variable "v"`, map[string]string{"default": `"x"`}},
+	"validation":     {"variable", `validation`, map[string]string{"condition": "true", "error_message": `"x"`}},
+	"pool":           {"", `pool "p"`, map[string]string{"limit": "1"}},
+	"calendar":       {"", `calendar "c"`, nil},
+	"executor_app":   {"", `executor_app "a"`, map[string]string{"token": `secret("t")`, "networks": `["10.0.0.0/8"]`}},
+	"job":            {"", `job "j"`, nil},
+	"defaults":       {"", `defaults`, nil},
+	"namespace":      {"", `namespace "n"`, nil},
+	"trigger":        {"job", `trigger "boot"`, nil},
+	"history":        {"job", `history`, nil},
+	"schedule":       {"job", `schedule`, map[string]string{"cron": `"@daily"`}},
+	"blackout":       {"schedule", `blackout`, map[string]string{"cron": `"@weekly"`, "duration": `"1h"`}},
+	"param":          {"job", `param "p"`, map[string]string{"default": `"x"`}},
+	"notify":         {"job", `notify "webhook"`, map[string]string{"on": `["failure"]`, "url": `"http://host/"`}},
+	"constraint":     {"job", `constraint`, map[string]string{"attribute": `"region"`, "value": `"x"`}},
+	"affinity":       {"job", `affinity`, map[string]string{"attribute": `"region"`, "value": `"x"`}},
+	"spread":         {"job", `spread`, map[string]string{"attribute": `"region"`}},
+	"task":           {"job", `task "t"`, map[string]string{"command": `"/bin/true"`}},
+	"task_template":  {"", `task_template "x"`, nil}, // its attributes are a task's
+	"retry":          {"task", `retry`, map[string]string{"attempts": "2"}},
+	"poll":           {"task", `poll`, map[string]string{"every": `"1m"`, "timeout": `"1h"`}},
+	"exit_codes":     {"task", `exit_codes`, map[string]string{"skip": "[3]"}},
+	"file":           {"task", `file "f"`, map[string]string{"content": `"x"`}},
+	"shards":         {"task", `shards`, map[string]string{"count": "2"}},
+	"receiver":       {"", `receiver "slack" "r"`, map[string]string{"url": `"http://host/"`}},
+	"heartbeat":      {"", `heartbeat "healthchecks"`, map[string]string{"url": `"http://host/"`}}, // its attributes are a receiver's
+	"quiet":          {"receiver", `quiet`, map[string]string{"from": `"22:00"`, "to": `"07:00"`}},
+	"job's receiver": {"job", `receiver "r"`, map[string]string{"add": `["success"]`}},
+	"dynamic":        {"job", `dynamic "param"`, map[string]string{"for_each": `["a"]`, "labels": `["a"]`}},
+}
+
+// entryOf returns the description of a kind of block in misused.
+func entryOf(kind string) *joblang.Entry {
+	if kind == "" {
+		return joblang.File()
+	}
+	name, _, _ := strings.Cut(misused[kind].header, " ")
+	return entryOf(misused[kind].parent).Child(name)
+}
+
+// attributesOf returns the attributes of a kind of block, unless it has those of another kind.
+func attributesOf(kind string) []*joblang.Entry {
+	if kind == "task_template" || kind == "heartbeat" {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(entryOf(kind).Children), (*joblang.Entry).IsBlock)
 }
 
 // misuse returns a file with one block of a kind, in which extra stands beside
@@ -112,7 +128,7 @@ func TestMisuse(t *testing.T) {
 	slices.Sort(kinds)
 	for _, kind := range kinds {
 		b := misused[kind]
-		for _, a := range b.schema.Attributes {
+		for _, a := range attributesOf(kind) {
 			value := "{ x = {} }"
 			if kind == "variable" && a.Name == "default" {
 				value = "var.other" // any value would do
@@ -159,12 +175,8 @@ func placeOf(file, text string) (line, column int) {
 
 // TestMisuseIsComplete: every block that a schema names is misused.
 func TestMisuseIsComplete(t *testing.T) {
-	schemas := []*hcl.BodySchema{fileSchema}
-	for _, b := range misused {
-		schemas = append(schemas, b.schema)
-	}
-	for _, schema := range schemas {
-		for _, b := range schema.Blocks {
+	for _, kind := range append(sortedKeys(misused), "") {
+		for _, b := range entryOf(kind).Schema().Blocks {
 			if _, known := misused[b.Type]; !known && b.Type != "locals" && b.Type != "content" {
 				t.Errorf("the block %s is not misused", b.Type)
 			}

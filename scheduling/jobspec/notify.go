@@ -8,15 +8,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-var notifySchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{
-		{Name: "on"}, {Name: "timeout"},
-		{Name: "url"}, {Name: "secret"}, {Name: "secret_file"},
-		{Name: "command"}, {Name: "args"}, {Name: "env"}, {Name: "user"},
-		{Name: "job"}, {Name: "params"}, {Name: "params_from"},
-	},
-}
-
 // decodeNotify reads a notify block of the job, or of a task with its fields and name.
 func (j *jobBlock) decodeNotify(parent *fields, block *hcl.Block, task string) {
 	n, f := decodeNotify(parent, block)
@@ -27,7 +18,7 @@ func (j *jobBlock) decodeNotify(parent *fields, block *hcl.Block, task string) {
 
 // decodeNotify reads a notify block of a job or of defaults.
 func decodeNotify(parent *fields, block *hcl.Block) (model.Notify, *fields) {
-	f := parent.child(block, notifySchema)
+	f := parent.child(block)
 	f.refs = newSecretRefs(model.NotifySecretAttributes())
 	if block.Labels[0] == model.NotifyJob {
 		f.refs = &runRefs{texts: []string{"params"}, onlyPlain: true, escape: model.EscapeText}
@@ -48,7 +39,7 @@ func decodeNotify(parent *fields, block *hcl.Block) (model.Notify, *fields) {
 		ParamsFrom: f.text("params_from"),
 	}
 	if f.failed[""] { // what it lacks may be among what HCL refused
-		for _, attribute := range notifySchema.Attributes {
+		for _, attribute := range f.lang.Children {
 			f.fail(attribute.Name)
 		}
 	}

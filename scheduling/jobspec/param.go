@@ -10,14 +10,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-var paramSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{
-		{Name: "type"}, {Name: "default"}, {Name: "required"}, {Name: "one_of"}, {Name: "pattern"}, {Name: "description"}, {Name: "free_text"},
-	},
-}
-
 func (j *jobBlock) decodeParam(block *hcl.Block) {
-	f := j.child(block, paramSchema)
+	f := j.child(block)
 	name := block.Labels[0]
 	for i := range j.spec.Params {
 		if j.spec.Params[i].Name == name {

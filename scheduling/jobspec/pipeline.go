@@ -12,10 +12,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-var pollSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "every"}, {Name: "timeout"}, {Name: "not_yet"}}}
-
-var exitCodesSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "success"}, {Name: "skip"}, {Name: "no_retry"}}}
-
 // decodePipeline reads the attributes that connect a task with its run.
 func (f *taskBlock) decodePipeline(task *model.Task) {
 	task.When = f.condition()
@@ -38,18 +34,18 @@ func (f *taskBlock) condition() string {
 			return v.AsString()
 		}
 	}
-	f.errorf("when", wrongType, `when must be true or false, but this is %s. Write the condition without quotes, as in when = params.mode == "full".`, typeName(v))
+	f.errorf("when", wrongType, `when must be true or false, but this is %s. Write the condition without quotes, as in when = params.mode == "full". %s`, typeName(v), useRunIf)
 	return ""
 }
 
 func (f *taskBlock) decodePoll(block *hcl.Block, task *model.Task) {
-	if p := f.once(block, pollSchema, f.poll); p != nil {
+	if p := f.once(block, f.poll); p != nil {
 		f.poll, task.Poll = p, &model.Poll{Every: p.duration("every"), Timeout: p.duration("timeout"), NotYet: p.codes("not_yet")}
 	}
 }
 
 func (f *taskBlock) decodeExitCodes(block *hcl.Block, task *model.Task) {
-	if c := f.once(block, exitCodesSchema, f.exitCodes); c != nil {
+	if c := f.once(block, f.exitCodes); c != nil {
 		f.exitCodes, task.ExitCodes = c, &model.ExitCodes{Success: c.codes("success"), Skip: c.codes("skip"), NoRetry: c.codes("no_retry")}
 	}
 }

@@ -12,18 +12,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-var constraintSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{{Name: "attribute", Required: true}, {Name: "operator"}, {Name: "value"}, {Name: "values"}},
-}
-
-var affinitySchema = &hcl.BodySchema{
-	Attributes: append(slices.Clip(constraintSchema.Attributes), hcl.AttributeSchema{Name: "weight"}),
-}
-
-var spreadSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{{Name: "attribute", Required: true}, {Name: "weight"}},
-}
-
 // placingBlocks are the blocks of a job or a task about the nodes that take its
 // work. They have no names: validation counts them.
 type placingBlocks map[string]*fields
@@ -32,15 +20,15 @@ type placingBlocks map[string]*fields
 func (f *fields) decodePlacing(block *hcl.Block, p *model.Placing, at placingBlocks) {
 	switch block.Type {
 	case "constraint":
-		b := f.child(block, constraintSchema)
+		b := f.child(block)
 		at[fmt.Sprintf("constraint[%d]", len(p.Constraints))] = b
 		p.Constraints = append(p.Constraints, b.constraint())
 	case "affinity":
-		b := f.child(block, affinitySchema)
+		b := f.child(block)
 		at[fmt.Sprintf("affinity[%d]", len(p.Affinities))] = b
 		p.Affinities = append(p.Affinities, model.Affinity{Constraint: b.constraint(), Weight: b.points(-model.MaxPreference)})
 	case "spread":
-		b := f.child(block, spreadSchema)
+		b := f.child(block)
 		at[fmt.Sprintf("spread[%d]", len(p.Spreads))] = b
 		p.Spreads = append(p.Spreads, model.Spread{Attribute: b.text("attribute"), Weight: b.points(1)})
 		b.failIfIncomplete("attribute")

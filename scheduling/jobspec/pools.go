@@ -9,8 +9,6 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/lint"
 )
 
-var poolSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "limit", Required: true}}}
-
 // Content holds the objects that job files declare.
 type Content struct {
 	Jobs  []model.JobSpec
@@ -68,7 +66,7 @@ func (u *poolUse) check(report *reporter, limit int, known bool) {
 
 // pool reads a pool block of a file.
 func (d *decoder) pool(file *fields, block *hcl.Block) {
-	f := file.child(block, poolSchema)
+	f := file.child(block)
 	name := block.Labels[0]
 	if err := model.CheckName(name); err != nil {
 		f.errorAt("", block.LabelRanges[0], "Invalid name", "%s", sentence(model.ProblemOf(err)))

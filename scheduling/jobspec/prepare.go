@@ -288,11 +288,8 @@ func (p *preparer) reference(n *hclsyntax.ScopeTraversalExpr) hclsyntax.Expressi
 	case root == "each":
 		stop(n.SrcRange, "Unknown variable", `"each" is not available here. In the content of a dynamic block, use the block's name instead: dynamic "task" provides task.key and task.value.`)
 	}
-	if name, ok := secondName(n.Traversal); ok && root == "secrets" {
-		stop(n.SrcRange, "Unknown variable", "There is no \"secrets\" here. The secret %[1]s is secret(%[1]q).", name)
-	}
-	if name, ok := secondName(n.Traversal); ok && root == "env" {
-		stop(n.SrcRange, "Unknown variable", `There is no "env" here. `+shellHint, name)
+	if name, ok := secondName(n.Traversal); ok && foreignReference(root, name) != "" {
+		stop(n.SrcRange, "Unknown variable", "There is no %q here. %s", root, foreignReference(root, name))
 	}
 	stop(n.SrcRange, "Unknown variable", "There is no variable named %q. "+fmt.Sprintf(p.hint, root), root)
 	return nil

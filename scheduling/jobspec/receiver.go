@@ -3,7 +3,6 @@ package jobspec
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -16,30 +15,6 @@ import (
 
 // Blocks of a file that declare a receiver.
 const receiverBlock, heartbeatBlock = "receiver", "heartbeat"
-
-var quietSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{{Name: "from", Required: true}, {Name: "to", Required: true}, {Name: "days"}, {Name: "timezone"}},
-}
-
-var subscriptionSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "add"}, {Name: "mute"}, {Name: "after_failures"}}}
-
-// receiverSchema has the attributes of all kinds, so that one of another kind is reported as that.
-var receiverSchema = makeReceiverSchema()
-
-func makeReceiverSchema() *hcl.BodySchema {
-	names := map[string]bool{"every": true}
-	for _, kind := range model.ReceiverKinds() {
-		for _, name := range model.ReceiverKindOf(kind).Attributes(false) {
-			names[name] = true
-		}
-	}
-	delete(names, "quiet")
-	schema := &hcl.BodySchema{Blocks: []hcl.BlockHeaderSchema{{Type: "quiet"}}}
-	for _, name := range slices.Sorted(maps.Keys(names)) {
-		schema.Attributes = append(schema.Attributes, hcl.AttributeSchema{Name: name})
-	}
-	return schema
-}
 
 // CheckReceiver returns all errors in a completed receiver, including those in its time zones, template and addresses.
 // It makes no network requests.
@@ -60,7 +35,7 @@ func CheckReceiver(spec *model.ReceiverSpec) []*model.FieldError {
 
 // receiver reads a receiver or a heartbeat block of a file.
 func (d *decoder) receiver(file *fields, block *hcl.Block) {
-	f := file.child(block, receiverSchema)
+	f := file.child(block)
 	f.refs = newSecretRefs(model.ReceiverSecretAttributes())
 	spec := f.receiverAttributes()
 	spec.Kind = block.Labels[0]
@@ -71,7 +46,7 @@ func (d *decoder) receiver(file *fields, block *hcl.Block) {
 	}
 	owners := map[string]*fields{}
 	for i, inner := range f.blocks {
-		q := f.child(inner, quietSchema)
+		q := f.child(inner)
 		spec.Quiet = append(spec.Quiet, model.QuietHours{From: q.text("from"), To: q.text("to"), Days: q.weekdays("days"), Timezone: q.text("timezone")})
 		owners[fmt.Sprintf("quiet[%d]", i)] = q
 	}
@@ -155,7 +130,7 @@ func (d *decoder) addReceiver(spec *model.ReceiverSpec, at hcl.Range) {
 
 // decodeSubscription reads a receiver block of a job.
 func (j *jobBlock) decodeSubscription(block *hcl.Block) {
-	f := j.child(block, subscriptionSchema)
+	f := j.child(block)
 	j.spec.Receivers = append(j.spec.Receivers, model.Subscription{
 		Name: block.Labels[0], Add: f.textOrTexts("add"), Mute: f.textOrTexts("mute"), AfterFailures: int(f.count("after_failures", model.MaxAfterFailures)),
 	})

@@ -3,6 +3,7 @@ package jobspec
 import (
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 
@@ -228,6 +229,9 @@ func (j *jobBlock) suggestReference(name string, tasks map[string]*model.Task) s
 			names = append(names, p.Name)
 		}
 		return input.Suggest(param, names)
+	}
+	if strings.HasPrefix(name, "tasks.") && slices.Contains([]string{".status", ".state", ".result", ".outcome", ".failed"}, path.Ext(name)) {
+		return " " + useRunIf
 	}
 	if other, ok := model.TaskReference(name); ok && tasks[other] == nil {
 		return input.Suggest(other, slices.Sorted(maps.Keys(tasks)))

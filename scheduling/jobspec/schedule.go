@@ -12,21 +12,6 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/cronspec"
 )
 
-var scheduleSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{
-		{Name: "cron"}, {Name: "every"}, {Name: "at"}, {Name: "timezone"},
-		{Name: "overlap"}, {Name: "misfire"}, {Name: "misfire_limit"}, {Name: "start_deadline"},
-		{Name: "jitter"}, {Name: "not_before"}, {Name: "not_after"},
-		{Name: "dst_gap"}, {Name: "dst_repeat"},
-		{Name: "from"}, {Name: "day_match"}, {Name: "only_on"}, {Name: "otherwise"}, {Name: "params"},
-	},
-	Blocks: []hcl.BlockHeaderSchema{{Type: "blackout"}},
-}
-
-var blackoutSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{{Name: "from"}, {Name: "to"}, {Name: "cron"}, {Name: "duration"}},
-}
-
 // scheduleBlock is where a schedule and its blackout blocks stand.
 type scheduleBlock struct {
 	*fields
@@ -34,7 +19,7 @@ type scheduleBlock struct {
 }
 
 func (j *jobBlock) decodeSchedule(block *hcl.Block) {
-	s := &scheduleBlock{fields: j.child(block, scheduleSchema)}
+	s := &scheduleBlock{fields: j.child(block)}
 	schedule := model.Schedule{
 		Cron:          s.expression(),
 		Every:         s.duration("every"),
@@ -47,8 +32,8 @@ func (j *jobBlock) decodeSchedule(block *hcl.Block) {
 		Jitter:        s.durationOrZero("jitter"),
 		NotBefore:     s.instant("not_before"),
 		NotAfter:      s.instant("not_after"),
-		DSTGap:        s.word("dst_gap", string(cron.GapRun), string(cron.GapSkip)),
-		DSTRepeat:     s.word("dst_repeat", string(cron.RepeatOnce), string(cron.RepeatBoth)),
+		DSTGap:        s.word("dst_gap"),
+		DSTRepeat:     s.word("dst_repeat"),
 		Overlap:       s.word("overlap"),
 		Misfire:       s.word("misfire"),
 		MisfireLimit:  int(s.count("misfire_limit", model.MaxMisfireLimit)),
@@ -63,7 +48,7 @@ func (j *jobBlock) decodeSchedule(block *hcl.Block) {
 }
 
 func (s *scheduleBlock) decodeBlackout(block *hcl.Block) model.Blackout {
-	f := s.child(block, blackoutSchema)
+	f := s.child(block)
 	s.blackouts = append(s.blackouts, f)
 	return model.Blackout{
 		From:     f.instant("from"),

@@ -10,15 +10,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-var shardsSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{
-		{Name: "count"}, {Name: "per_node"}, {Name: "absent_nodes"}, {Name: "names"}, {Name: "max_parallel"}, {Name: "max_failures"},
-		{Name: "range"}, {Name: "items"}, {Name: "items_from"}, {Name: "items_file"}, {Name: "items_command"}, {Name: "items_format"},
-	},
-}
-
 func (f *taskBlock) decodeShards(block *hcl.Block, task *model.Task) {
-	s := f.once(block, shardsSchema, f.shards)
+	s := f.once(block, f.shards)
 	if s == nil {
 		return
 	}

@@ -10,25 +10,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-var taskSchema = &hcl.BodySchema{
-	Attributes: withDriverAttributes([]hcl.AttributeSchema{
-		{Name: "max_per_node"}, {Name: "pool"}, {Name: "pools"}, {Name: "driver"}, {Name: "command"}, {Name: "args"}, {Name: "env"}, {Name: "dir"},
-		{Name: "timeout"}, {Name: "kill_grace"}, {Name: "weight"}, {Name: "depends_on"}, {Name: "output_limit"},
-		{Name: "idempotent"}, {Name: "stop_after"}, {Name: "on_node_loss"}, {Name: "run_if"}, {Name: "run_if_stopped"},
-		{Name: "user"}, {Name: "umask"}, {Name: "isolation"}, {Name: "no_new_privs"}, {Name: "private_tmp"}, {Name: "cpu"}, {Name: "memory"}, {Name: "pids"},
-		{Name: "placement"}, {Name: "copy_output"}, {Name: "sensitive"}, {Name: "idle_timeout"}, {Name: "on_idle"},
-		{Name: "when"}, {Name: "workspace"}, {Name: "use"},
-	}),
-	Blocks: []hcl.BlockHeaderSchema{
-		{Type: "constraint"}, {Type: "affinity"}, {Type: "spread"}, {Type: "retry"}, {Type: "shards"}, {Type: "notify", LabelNames: []string{"kind"}},
-		{Type: "poll"}, {Type: "exit_codes"}, {Type: "file", LabelNames: []string{"name"}},
-	},
-}
-
-var retrySchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{{Name: "attempts"}, {Name: "backoff"}, {Name: "max_backoff"}},
-}
-
 // taskBlock is where a task and its blocks stand.
 type taskBlock struct {
 	*fields
@@ -44,10 +25,13 @@ type taskBlock struct {
 }
 
 func (j *jobBlock) decodeTask(block *hcl.Block) {
-	f := &taskBlock{fields: j.child(block, taskSchema), placing: placingBlocks{}}
+	f := &taskBlock{fields: j.child(block), placing: placingBlocks{}}
 	f.refs = &runRefs{texts: runTexts, escape: model.EscapeText}
 	defer f.nameTask(len(f.report.diags))
 	j.useTemplate(f.fields)
+	if !f.has("command") {
+		f.failIfIncomplete("command") // It may be there under another name.
+	}
 	task := f.attributes(block.Labels[0])
 	f.decodePipeline(&task)
 	j.noteDroppedKeys(f.fields, task.Name)
@@ -141,7 +125,7 @@ func (f *taskBlock) memory() int64 {
 }
 
 func (f *taskBlock) decodeRetry(block *hcl.Block, task *model.Task) {
-	r := f.once(block, retrySchema, f.retry)
+	r := f.once(block, f.retry)
 	if r == nil {
 		return
 	}

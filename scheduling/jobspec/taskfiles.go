@@ -104,11 +104,9 @@ func (e *env) readText(source, path string) (string, error) {
 	return strings.ReplaceAll(string(content), "\r\n", "\n"), nil
 }
 
-var fileBlockSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "content", Required: true}}}
-
 // decodeFile reads a file block of a job or a task.
 func (f *fields) decodeFile(block *hcl.Block) model.File {
-	inner := f.child(block, fileBlockSchema)
+	inner := f.child(block)
 	content, given := inner.givenText("content")
 	if !given {
 		if inner.ok() {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/joblang"
 	"github.com/rota-scheduler/rota/scheduling/lint"
 )
 
@@ -48,7 +49,7 @@ func (e *env) declareTemplates(src []byte, body *hclsyntax.Body, shared bool) (n
 		e.report.distinct = true
 		static := *block.Body
 		static.Blocks = slices.DeleteFunc(slices.Clone(static.Blocks), func(b *hclsyntax.Block) bool { return b.Type == dynamicType })
-		if f := openBody(e, e.root, src, "task", taskSchema, &static, block.DefRange()); f.has("use") {
+		if f := openBody(e, e.root, src, joblang.Find("job.task"), &static, block.DefRange()); f.has("use") {
 			f.errorf("use", "Nested task template", "A template cannot use another template. Put the values that they share into a locals block.")
 		}
 	}
@@ -73,7 +74,7 @@ func (j *jobBlock) useTemplate(f *fields) {
 	if t.shared && !slices.Contains(j.templates, t) {
 		j.templates = append(j.templates, t)
 	}
-	f.template = openBody(f.env, f.scope, t.src, f.kind, taskSchema, t.block.Body, t.block.Range())
+	f.template = openBody(f.env, f.scope, t.src, f.lang, t.block.Body, t.block.Range())
 	f.template.refs = f.refs
 	f.fail(sortedKeys(f.template.failed)...)
 	f.inheritAttributes()

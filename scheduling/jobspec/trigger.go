@@ -6,10 +6,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-var triggerSchema = &hcl.BodySchema{Attributes: []hcl.AttributeSchema{{Name: "path"}, {Name: "delay"}, {Name: "params"}}}
-
 func (j *jobBlock) decodeTrigger(block *hcl.Block) {
-	f := j.child(block, triggerSchema)
+	f := j.child(block)
 	t := model.Trigger{Kind: block.Labels[0], Path: f.text("path"), Delay: f.duration("delay"), Params: f.texts("params", false)}
 	f.failIfIncomplete("path", "params", "delay")
 	j.spec.Triggers = append(j.spec.Triggers, t)

@@ -32,7 +32,7 @@ func (f *fields) givenText(name string) (string, bool) {
 		return "", false
 	}
 	if v.Type() != cty.String {
-		f.errorf(name, wrongType, "%s must be a string, but this is %s. Put the value in quotes.", name, typeName(v))
+		f.errorf(name, wrongType, "%s must be a string, but this is %s.%s", name, typeName(v), f.howToWrite(name, v))
 		return "", false
 	}
 	s := v.AsString()
@@ -43,13 +43,13 @@ func (f *fields) givenText(name string) (string, bool) {
 	return s, true
 }
 
-// word reads one of the model's choices for the attribute, or one of the extra words.
-func (f *fields) word(name string, extra ...string) string {
+// word reads one of the values that the description of the attribute lists.
+func (f *fields) word(name string) string {
 	s, ok := f.givenText(name)
 	if !ok {
 		return ""
 	}
-	if accepted := append(model.Choices(name), extra...); !slices.Contains(accepted, s) {
+	if accepted := f.lang.Child(name).Values; !slices.Contains(accepted, s) {
 		f.errorf(name, invalidValue, "%q is not a valid value for %s. Use one of: %s.", s, name, strings.Join(accepted, ", "))
 		return ""
 	}

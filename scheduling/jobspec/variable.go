@@ -13,6 +13,7 @@ import (
 	"github.com/zclconf/go-cty/cty/convert"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/scheduling/joblang"
 )
 
 // maxDeclared bounds the variables, and the local values, of one call.
@@ -27,15 +28,6 @@ type Input struct {
 	Variable string
 	// Optional allows the input to set a variable that no file declares.
 	Optional bool
-}
-
-var variableSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{{Name: "type"}, {Name: "default"}, {Name: "description"}},
-	Blocks:     []hcl.BlockHeaderSchema{{Type: "validation"}},
-}
-
-var validationSchema = &hcl.BodySchema{
-	Attributes: []hcl.AttributeSchema{{Name: "condition", Required: true}, {Name: "error_message", Required: true}},
 }
 
 // variable is a variable block while it is read.
@@ -111,7 +103,7 @@ func (d *decoder) declare(declared map[string]*variable, src Source, block *hcls
 		return
 	}
 	v := &variable{
-		fields: openBody(d.env, d.env.constants(), src.Bytes, "variable", variableSchema, block.Body, block.DefRange()),
+		fields: openBody(d.env, d.env.constants(), src.Bytes, joblang.Find("variable"), block.Body, block.DefRange()),
 		name:   name, kind: cty.DynamicPseudoType,
 	}
 	declared[name] = v
@@ -290,7 +282,7 @@ func (v *variable) convert(value cty.Value, kind cty.Type, at hcl.Range) (conver
 // validate checks the variable's value as its validation blocks say.
 func (v *variable) validate() {
 	for _, block := range v.blocks {
-		f := v.child(block, validationSchema)
+		f := v.child(block)
 		f.scope = &scope{ctx: v.env.root.ctx, only: v.name}
 		if !f.ok() {
 			continue

@@ -1,0 +1,58 @@
+package joblang
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+func TestAttributesOfTheModelAreDescribed(t *testing.T) {
+	for _, a := range model.DriverAttributes() {
+		if e := Find("job.task." + a.Name); e == nil || len(e.OnlyFor) == 0 {
+			t.Errorf("the attribute %s of a driver is not described", a.Name)
+		}
+	}
+	for _, kind := range model.ReceiverKinds() {
+		for _, name := range model.ReceiverKindOf(kind).Attributes(false) {
+			if named(Find("receiver").Accepted(kind), name) == nil {
+				t.Errorf("the attribute %s of a %s receiver is not described", name, kind)
+			}
+		}
+	}
+}
+
+// A name of another tool that is also a name of the same block, or that two entries share, would give no hint or an
+// arbitrary one.
+func TestOtherNamesAreUnambiguous(t *testing.T) {
+	for _, e := range File().descendants() {
+		if !strings.HasSuffix(e.Summary, ".") {
+			t.Errorf("the summary of %s is not a sentence", e.Path())
+		}
+		for _, name := range e.OtherNames {
+			if e.parent.Child(name) != nil || knownAs(e.parent.Children, name) != e || normalName(name) != name {
+				t.Errorf("%s does not lead to %s", name, e.Path())
+			}
+		}
+	}
+}
+
+func TestSearch(t *testing.T) {
+	for query, want := range map[string]string{
+		"retry":          "job.task.retry",
+		"retry.backoff":  "job.task.retry.backoff",
+		"trigger_rule":   "job.task.run_if",
+		"workingDir":     "job.task.dir",
+		"needs":          "job.after job.task.depends_on",
+		"ackoff":         "",
+		"job.task.retry": "job.task.retry",
+	} {
+		var paths []string
+		for _, e := range Search(query) {
+			paths = append(paths, e.Path())
+		}
+		if got := strings.Join(paths, " "); got != want {
+			t.Errorf("%s: got %q, want %q", query, got, want)
+		}
+	}
+}

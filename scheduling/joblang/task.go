@@ -1,0 +1,189 @@
+package joblang
+
+import (
+	"slices"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+// taskContent returns the attributes and blocks of a task or a template.
+func taskContent() []*Entry {
+	return slices.Concat(
+		onPage("tasks.md", slices.Concat(programAttributes(), flowAttributes(), resourceAttributes())...),
+		withDrivers(driverAttributes()),
+		onPage("lost-nodes.md",
+			attr("idempotent", Bool, `true`, "The task can safely run twice at once, so it starts on another node within seconds.").byDefault("false"),
+			attr("stop_after", Duration, `"5m"`, "How long the task continues without contact to the cluster.").
+				byDefault("the task's age, from 30 s to 10 minutes").elsewhere("stop_after_client_disconnect max_client_disconnect"),
+			attr("on_node_loss", String, `"fail"`, "What happens to the task when its node is lost.").byDefault(`"restart"`),
+		),
+		onPage("pipelines.md", attr("workspace", Bool, `false`, "With false, the task does not use the workspace of its job.")),
+		onPage("jobfile.md", attr("copy_output", Bool, `false`, "Whether the output is copied to another server. It overrides the job's value.").byDefault("true")),
+		onPage("placement.md", placementAttribute()),
+		onPage("expressions.md", attr("use", String, `"dbt"`, "The task template whose attributes and blocks the task inherits.").names(templateName).elsewhere("extends")),
+		[]*Entry{retryBlock(), shardsBlock(), pollBlock(), exitCodesBlock(), fileContentBlock(), notifyBlock()},
+		placingBlocks(),
+	)
+}
+
+func taskAdvice() map[string]string {
+	const script = `Write driver = "shell" and the script in command, as in command = "pg_dump app > app.sql". Begin a script of several lines with set -e.`
+	const smallFile = `Use a file block for a small text file, as in file "app.conf" { content = "…" }, and let the command fetch other files.`
+	return map[string]string{
+		"config": "Remove the block, and put its attributes, such as command and args, directly in the task.",
+		"resources": `Put cpu and memory directly in the task: cpu = 0.5 for half a core (Nomad counts MHz), ` +
+			`and memory = "256MiB" (Nomad writes 256).`,
+		"template": smallFile + ` For a task_template, write use = "NAME".`, "artifact": smallFile,
+		"name":              `The name of a task is the label of its block, as in task "NAME" { … }.`,
+		"description":       "Only a job has a description. Write a comment that begins with # instead.",
+		"uses":              `rota has no actions. Run a program with command, a container with driver = "podman", or another job with driver = "job".`,
+		"outputs":           `The last line that a task prints is its output. A later task reads it as tasks.NAME.output.`,
+		"continue_on_error": `List the exit codes to accept, as in exit_codes { success = [1] }. Or give the later tasks run_if = "all_done"; the run then still fails.`,
+		"run":               script, "script": script, "bash_command": script, "for_each": forEach, "on_failure": onFailure, "on_failure_callback": onFailure,
+		"secrets": useSecret, "vault": useSecret, "email": useReceiver, "email_on_failure": useReceiver,
+	}
+}
+
+func programAttributes() []*Entry {
+	return []*Entry{
+		attr("driver", String, `"shell"`, "What the task does: run a program, a script or a container, send a request, or wait.").
+			byDefault(`"exec"`).elsewhere("type executor operator kind"),
+		attr("command", String, `"/usr/local/bin/report"`, `The path of one program or, with driver = "shell", the whole script.`).
+			elsewhere("cmd exec exec_start entrypoint program commands"),
+		attr("args", List, `["--day", "2026-03-01"]`, "The program's arguments. No shell reads them.").elsewhere("arguments argv"),
+		attr("env", Map, `{ LANG = "C.UTF-8" }`, "Environment variables.").elsewhere("environment env_vars meta variables"),
+		attr("dir", String, `"/srv/app"`, `The working directory. "~" is the home directory of the task's user.`).byDefault("/, or the workspace").
+			elsewhere("working_directory working_dir work_dir workdir cwd chdir directory"),
+		attr("sensitive", Bool, `true`, "The output is hidden.").byDefault("false").elsewhere("no_log"),
+		attr("output_limit", Size, `"100MiB"`, "How much of the end of an attempt's output is kept.").byDefault(`"10MiB"`).elsewhere("logs"),
+	}
+}
+
+func flowAttributes() []*Entry {
+	return []*Entry{
+		attr("depends_on", List, `["build"]`, "The tasks that must end first. Tasks that do not depend on each other run at the same time.").names("task").
+			elsewhere("needs after upstream dependencies depends requires lifecycle"),
+		attr("run_if", String, `"all_done"`, "The results that the tasks in depends_on must have.").byDefault(`"all_success"`).elsewhere("trigger_rule always"),
+		attr("when", Bool, `params.mode == "full"`, "The task is skipped unless this condition holds. For the results of other tasks, use run_if.").
+			elsewhere("if condition only_if unless skip_if enabled"),
+		attr("run_if_stopped", Bool, `true`, "The task also runs after a timeout or a cancellation of its run.").byDefault("false").elsewhere("finally cleanup"),
+		attr("timeout", Duration, `"30m"`, "An attempt that takes longer is stopped.").
+			elsewhere("timeout_minutes timeout_seconds execution_timeout active_deadline_seconds max_runtime"),
+		attr("idle_timeout", Duration, `"10m"`, "How long the task may print nothing before it counts as hung.").elsewhere("no_output_timeout"),
+		attr("on_idle", String, `"alert"`, "What happens after idle_timeout.").byDefault(`"stop"`),
+		attr("kill_grace", Duration, `"30s"`, "The time between TERM and KILL when an attempt is stopped.").byDefault(`"10s"`).
+			elsewhere("kill_timeout grace_period termination_grace_period_seconds timeout_stop_sec"),
+	}
+}
+
+func resourceAttributes() []*Entry {
+	return []*Entry{
+		attr("weight", Number, `10`, "How much of a node's capacity an attempt takes.").byDefault(number(model.DefaultWeight)),
+		attr("max_per_node", Number, `1`, "The most attempts of this task on one node at once, across all runs.").elsewhere("distinct_hosts"),
+		attr("pool", String, `"db"`, "A pool from which an attempt takes one unit.").names("pool").elsewhere("lock mutex semaphore resource_group"),
+		attr("pools", Map, `{ db = 2 }`, "The units that an attempt takes from each pool.").elsewhere("pool_slots"),
+		attr("user", String, `"etl"`, "The user of the process: a name, a uid, or uid:gid.").elsewhere("run_as run_as_user become_user"),
+		attr("umask", String, `"077"`, "The mask for the permissions of new files.").byDefault(`"022"`),
+		attr("cpu", Number, `0.5`, "The most processor cores that an attempt can use.").elsewhere("cpus cores cpu_quota"),
+		attr("memory", Size, `"2GiB"`, "The most memory that an attempt can use.").elsewhere("mem memory_max memory_limit"),
+		attr("pids", Number, `500`, "The most processes and threads.").elsewhere("tasks_max pids_limit"),
+		attr("isolation", String, `"pidns"`, "An attempt sees only its own processes, and none of them can outlive it."),
+		attr("no_new_privs", Bool, `true`, "If true, sudo and other set-user-ID programs have no effect.").byDefault("false").elsewhere("no_new_privileges"),
+		attr("private_tmp", Bool, `true`, "If true, each attempt has an empty /tmp and /var/tmp.").byDefault("false"),
+	}
+}
+
+func driverAttributes() []*Entry {
+	return slices.Concat(
+		onPage("tasks.md",
+			attr("shell", String, `"/bin/bash"`, "The program that runs the script.").byDefault(`the job's, that of the script's #! line, or "/bin/sh"`).elsewhere("interpreter"),
+		),
+		onPage("drivers.md",
+			attr("image", String, `"docker.io/library/postgres:17"`, "The image, including its registry.").required().elsewhere("container"),
+			attr("pull", String, `"always"`, "When the image is pulled.").byDefault(`"missing"`).elsewhere("image_pull_policy force_pull"),
+			attr("container_user", String, `"postgres"`, "The user in the container.").byDefault("the image's"),
+			attr("network", String, `"host"`, `"none", "host", or the name of a podman network.`).elsewhere("network_mode"),
+			attr("volumes", List, `["/srv/backup:/backup"]`, "The directories and volumes to mount in the container.").elsewhere("volume mount mounts volume_mount volume_mounts"),
+			attr("method", String, `"POST"`, "The method, in capitals.").byDefault(`"GET"`),
+			attr("url", String, `"https://example.com/hook"`, "The URL of the request.").required().elsewhere("endpoint uri"),
+			attr("query", Map, `{ day = "2026-03-01" }`, "Parameters that are encoded and appended to the URL."),
+			attr("headers", Map, `{ Accept = "application/json" }`, "The headers of the request.").elsewhere("header"),
+			attr("body", String, `jsonencode({ text = "done" })`, "The body of the request.").elsewhere("data payload json"),
+			attr("expected_status", OneOrList, `[200, 404]`, "The statuses that count as a success: codes, classes or ranges.").
+				byDefault(`"2xx"`).elsewhere("expect_code status status_code expect_status"),
+			attr("expected_body", String, `"ok"`, "A regular expression that some part of the response must match.").elsewhere("expect_body response_check"),
+		),
+		onPage("xxl-job.md",
+			attr("app", String, `"billing"`, "The executor_app that has the handler.").required().names("executor_app"),
+			attr("handler", String, `"settleHandler"`, "The name of the handler.").required().elsewhere("executor_handler job_handler"),
+			attr("routing", String, `"failover"`, "How the executor is chosen.").oneOf(append(model.Routings(), model.RoutingBroadcast)...).
+				byDefault(`"round_robin"`).elsewhere("executor_route_strategy"),
+		),
+		onPage("pipelines.md",
+			attr("job", String, `"load"`, "The job to call, or whose run to wait for.").required().names("job").elsewhere("trigger_dag_id external_dag_id"),
+			attr("params", Any, `{ day = "2026-03-01" }`, "The parameters of the called job as a map, or the parameter of a handler as a string.").elsewhere("with conf inputs"),
+			attr("task", String, `"load"`, "The task of the other job to wait for.").byDefault("the whole run").elsewhere("external_task_id"),
+			attr("time", String, `dateadd(run.time, -1, "day")`, "The run.time of the awaited run.").byDefault("run.time").elsewhere("execution_delta"),
+			attr("message", String, `"Deploy to production?"`, "The question for the person who decides.").elsewhere("prompt"),
+		),
+	)
+}
+
+// withDrivers notes the drivers that accept each attribute.
+func withDrivers(entries []*Entry) []*Entry {
+	for _, a := range model.DriverAttributes() {
+		e := named(entries, a.Name)
+		for _, driver := range model.Drivers() {
+			if e != nil && a.AppliesTo(&model.Task{Driver: driver}) {
+				e.OnlyFor = append(e.OnlyFor, driver)
+			}
+		}
+	}
+	return entries
+}
+
+func retryBlock() *Entry {
+	return block("retry", `attempts = 3`, "tasks.md", "Repeats an attempt that fails or times out.",
+		attr("attempts", Number, `3`, "The number of attempts, including the first.").required().
+			elsewhere("retries max_retries max_attempts count limit max times tries backoff_limit"),
+		attr("backoff", Duration, `"1m"`, "The pause before the second attempt. It doubles each time.").byDefault(`"10s"`).
+			elsewhere("delay retry_delay interval wait initial_delay min_backoff"),
+		attr("max_backoff", Duration, `"30m"`, "The longest pause. For a constant pause, set it to backoff.").
+			byDefault(`"10m", or backoff if that is longer`).elsewhere("max_delay max_retry_delay max_interval delay_function exponential"),
+	).elsewhere("restart reschedule restart_policy retry_policy").advise(map[string]string{
+		"mode": "Remove it: the task fails when its attempts are used up.",
+	})
+}
+
+func shardsBlock() *Entry {
+	return block("shards", `items = ["a", "b"]`, "shards.md", "Runs the task several times in parallel: for each item, on each node, or for parts of a range.",
+		attr("count", Number, `8`, "The number of shards.").elsewhere("replicas completions instances"),
+		attr("per_node", Bool, `true`, "If true, there is one shard on each node.").byDefault("false").elsewhere("all_nodes broadcast"),
+		attr("absent_nodes", String, `"fail"`, "What happens to the shard of a node that is unreachable or faulty.").byDefault(`"skip"`),
+		attr("range", List, `[0, 10000]`, "Numbers to divide among the shards. The second number is not included."),
+		attr("items", List, `["a", "b"]`, "A list to divide among the shards. A shard reads its element as shard.item.").elsewhere("for_each values with_items loop list"),
+		attr("items_from", String, `"list"`, "An earlier task whose whole output is the list.").names("task"),
+		attr("items_file", String, `"/srv/customers.txt"`, "A file on the node that contains the list."),
+		attr("items_command", String, `"ls /srv/inbox"`, "A script that prints the list."),
+		attr("items_format", String, `"lines"`, "Whether the list is a JSON array, or has one item on each line.").byDefault(`"json" for items_from, and otherwise "auto"`),
+		attr("names", List, `["east", "west"]`, "A name for each shard.").byDefault("its item, range or node"),
+		attr("max_parallel", Number, `4`, "How many shards run at once.").elsewhere("parallelism concurrency serial parallel"),
+		attr("max_failures", Number, `0`, "When more shards than this have failed, no further shard starts.").elsewhere("fail_fast"),
+	).elsewhere("matrix strategy shard expand")
+}
+
+func pollBlock() *Entry {
+	return block("poll", `every = "1m"; timeout = "2h"`, "pipelines.md", `Repeats the task for as long as its result means "not yet".`,
+		attr("every", Duration, `"1m"`, "The time between polls, at least 10s.").required().elsewhere("interval poke_interval delay"),
+		attr("timeout", Duration, `"2h"`, "The task fails if it is not ready this long after the first poll.").required(),
+		attr("not_yet", List, `[1]`, `The exit codes or HTTP statuses that mean "not yet".`).byDefault("[1], or [404] for http"),
+	).elsewhere("sensor until wait_for")
+}
+
+func exitCodesBlock() *Entry {
+	return block("exit_codes", `success = [24]`, "tasks.md", "Gives exit codes or HTTP statuses a different meaning.",
+		attr("success", List, `[24]`, "These codes count as a success, as 0 always does.").elsewhere("ok success_exit_status success_codes allow_failure ignore_errors"),
+		attr("skip", List, `[99]`, "The task counts as skipped.").elsewhere("skip_on_exit_code"),
+		attr("no_retry", List, `[2]`, "The task fails at once, even if it has attempts left.").elsewhere("fail fatal"),
+	)
+}
