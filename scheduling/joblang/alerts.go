@@ -91,7 +91,7 @@ func subscriptionBlock() *Entry {
 		attr("add", OneOrList, `["success"]`, "Additional events to send for this job.").oneOf(model.JobEvents()...).elsewhere("on"),
 		attr("mute", OneOrList, `["late"]`, `Events not to send. ["all"] mutes everything except add.`).oneOf(append(model.JobEvents(), "all")...),
 		attr("after_failures", Number, `3`, "Overrides the receiver's value."),
-	)
+	).names("receiver")
 }
 
 func notifyBlock() *Entry {

@@ -81,6 +81,7 @@ var references = sync.OnceValue(func() []*Entry {
 		reference("run.time", "The time that the run is for, as an RFC 3339 string in the job's timezone."),
 		reference("run.original_time", "The time that the run is for, before a calendar moved it."),
 		reference("run.last_success", "The time of the job's latest earlier success."),
+		reference("run.task_last_success", "The run.time of the latest earlier run in which this task succeeded with the same params, or empty."),
 		reference("run.scheduled_at", "The scheduled time with its jitter, if the run has one."),
 		reference("run.trigger", "What started the run."),
 		reference("run.upstream_id", "The run that started this run."),

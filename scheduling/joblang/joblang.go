@@ -37,7 +37,8 @@ type Entry struct {
 	Page string `json:"page,omitempty"`
 	// Children are the attributes and blocks inside a block.
 	Children []*Entry `json:"children,omitempty"`
-	// NamesBlock is the type of the blocks whose names are the attribute's values, such as "task" for depends_on.
+	// NamesBlock is the type of the blocks whose names are the attribute's values or the block's label, such as "task"
+	// for depends_on.
 	NamesBlock string `json:"-"`
 
 	labels []string

@@ -1,10 +1,12 @@
-package lint
+package lint_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/lint"
 )
 
 func TestLastSuccess(t *testing.T) {
@@ -41,10 +43,9 @@ func TestLastSuccess(t *testing.T) {
 		if diags.HasErrors() {
 			t.Fatalf("%s: %v", name, diags)
 		}
-		load := &taskCheck{spec: &content.Jobs[0], task: content.Jobs[0].Task("load")}
-		load.checkLastSuccess()
-		if len(load.found) != min(len(c.want), 1) || c.want != "" && !strings.Contains(load.found[0].Text, c.want) {
-			t.Errorf("%s: got %v, want %q", name, load.found, c.want)
+		found := slices.DeleteFunc(lint.Check(&content.Jobs[0]), func(f lint.Finding) bool { return !strings.Contains(f.Text, "last_success") })
+		if len(found) != min(len(c.want), 1) || c.want != "" && !strings.Contains(found[0].Text, c.want) {
+			t.Errorf("%s: got %v, want %q", name, found, c.want)
 		}
 	}
 }
