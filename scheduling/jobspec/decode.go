@@ -154,7 +154,7 @@ func (d *decoder) checkTotal(sources []Source, inputs []Input) bool {
 	}
 	switch {
 	case len(sources) == 0:
-		d.refuseAll("No jobs", "No job file is given.")
+		d.refuseAll(noJobs, "No job file is given.")
 	case len(sources) > MaxFiles, len(inputs) > MaxFiles:
 		d.refuseAll("Too many files", fmt.Sprintf("There are %d files: use at most %d in one call.", max(len(sources), len(inputs)), MaxFiles))
 	case total > MaxTotalBytes:
@@ -184,7 +184,7 @@ func (d *decoder) guard(src Source, step func()) {
 	step()
 }
 
-const unreadable = "Unreadable file"
+const unreadable, noJobs = "Unreadable file", "No jobs"
 
 // read reads the jobs of one source.
 func (d *decoder) read(f file) {
@@ -246,7 +246,7 @@ func (d *decoder) checkJobs(sources []Source) {
 }
 
 func (d *decoder) reportNoJobs(at hcl.Range, where string) {
-	d.report.errorf(at, "No jobs", "There is no job %s, so there is nothing to apply. "+
+	d.report.errorf(at, noJobs, "There is no job %s, so there is nothing to apply. "+
 		`A job is a block that begins with: job "name" {`, where)
 }
 

@@ -107,3 +107,9 @@ func writePlace(w io.Writer, at hcl.Range) error {
 	}
 	return nil
 }
+
+// DependsOnCommand reports whether a problem could be solved by other arguments of the command, without a change to the
+// file: a variable has no value, or the files have no job.
+func DependsOnCommand(d *hcl.Diagnostic) bool {
+	return d.Summary == missingValue || d.Summary == noJobs
+}

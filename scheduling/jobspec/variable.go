@@ -148,7 +148,9 @@ func (d *decoder) collect(values map[string]given, declared map[string]*variable
 	for _, name := range sortedKeys(attrs) {
 		attr := attrs[name]
 		if declared[name] == nil {
-			d.unknownVariable(name, attr.NameRange, declared)
+			if !in.Optional {
+				d.unknownVariable(name, attr.NameRange, declared)
+			}
 			continue
 		}
 		values[name] = given{expr: attr.Expr, at: attr.Expr.Range()}

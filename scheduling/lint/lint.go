@@ -14,8 +14,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// A Finding is one probable mistake in a task.
+// A Finding is one probable mistake.
 type Finding struct {
+	// Job and Task are empty if the mistake is not in a job, or not in a task.
 	Job  model.JobKey
 	Task string
 	// Attribute names the attribute or block of the task that an editor marks. It is empty for the whole task.
@@ -26,6 +27,12 @@ type Finding struct {
 
 // String returns the finding as a warning.
 func (f Finding) String() string {
+	switch {
+	case f.Job.Name == "":
+		return f.Text
+	case f.Task == "":
+		return fmt.Sprintf("job %s: %s", f.Job, f.Text)
+	}
 	return fmt.Sprintf("job %s, task %q: %s", f.Job, f.Task, f.Text)
 }
 

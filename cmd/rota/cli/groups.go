@@ -21,7 +21,7 @@ var commandGroups = []struct {
 	names []string
 }{
 	{"Everyday commands", []string{"apply", "jobs", "run", "status", "logs"}},
-	{"Job files", []string{"plan", "validate", "try", "fmt", "export", "import", "shadow", "cron"}},
+	{"Job files", []string{"plan", "validate", "try", "fmt", "explain", "lsp", "export", "import", "shadow", "cron"}},
 	{"Jobs", []string{"job", "pause", "resume", "delete", "history", "diff", "rollback"}},
 	{"Runs", []string{"runs", "shards", "cancel", "retry", "update", "approve", "reject", "backfill", "heal", "dismiss", "erase"}},
 	{"Troubleshooting", []string{"why", "health", "events", "top", "next", "ready", "fires", "account", "trend", "monitor", "doctor"}},

@@ -143,7 +143,7 @@ func (c *adviceChecker) check(a advice) error {
 }
 
 // localCommands read or change this machine, so they are only parsed.
-var localCommands = []string{"agent", "dev", "try", "init", "doctor", "recover", "keygen", "login", "import", "shadow", "upgrade"}
+var localCommands = []string{"agent", "dev", "try", "init", "doctor", "recover", "keygen", "login", "import", "shadow", "upgrade", "lsp"}
 
 // run returns the usage error that a command reports without the help of a server.
 func (c *adviceChecker) run(args []string) error {

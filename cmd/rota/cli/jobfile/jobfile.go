@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"sync"
 
 	"github.com/hashicorp/hcl/v2"
@@ -143,11 +142,11 @@ func LoadWith(ctx context.Context, vars *Variables, paths []string, namespace st
 	if err != nil {
 		return nil, err
 	}
-	inputs, err := Await(ctx, func() ([]jobspec.Input, error) { return vars.inputs(os.Environ()) })
+	options, err := vars.Options(ctx, namespace)
 	if err != nil {
 		return nil, err
 	}
-	file, err := Decode(sources, inputs, namespace, stderr)
+	file, err := Decode(sources, options.Inputs, namespace, stderr)
 	if err != nil {
 		return nil, err
 	}
@@ -165,7 +164,7 @@ func decodeInParallel(sources []jobspec.Source, options jobspec.Options) (jobspe
 
 // Decode is LoadWith for texts that are at hand.
 func Decode(sources []jobspec.Source, inputs []jobspec.Input, namespace string, stderr io.Writer) (*File, error) {
-	read, options := sources, jobspec.Options{Namespace: namespace, Inputs: inputs, ReadFile: jobspec.ReadBeside, Include: jobspec.ReadBelow}
+	read, options := sources, localOptions(namespace, inputs)
 	content, diags := decodeInParallel(sources, options)
 	for _, input := range inputs {
 		sources = append(sources, input.Source)

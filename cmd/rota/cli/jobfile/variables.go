@@ -1,7 +1,9 @@
 package jobfile
 
 import (
+	"context"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 
@@ -26,6 +28,16 @@ func (v *Variables) AddFlags(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	flags.StringArrayVar(&v.values, "var", nil, "set a variable, as `NAME=VALUE`; may be repeated. $ROTA_VAR_NAME also sets it")
 	flags.StringArrayVar(&v.files, "var-file", nil, "read variables from a `FILE` with one NAME = VALUE on each line; may be repeated")
+}
+
+// Options returns the options for decoding local files with these variables and those of the environment.
+func (v *Variables) Options(ctx context.Context, namespace string) (jobspec.Options, error) {
+	inputs, err := Await(ctx, func() ([]jobspec.Input, error) { return v.inputs(os.Environ()) })
+	return localOptions(namespace, inputs), err
+}
+
+func localOptions(namespace string, inputs []jobspec.Input) jobspec.Options {
+	return jobspec.Options{Namespace: namespace, Inputs: inputs, ReadFile: jobspec.ReadBeside, Include: jobspec.ReadBelow}
 }
 
 // inputs returns the values in the order in which later ones win: those of the

@@ -12,6 +12,6 @@ import (
 func Commands(a *app.App) []*cobra.Command {
 	return []*cobra.Command{
 		applyCommand(a), planCommand(a), validateCommand(a), fmtCommand(a), exportCommand(a), importCommand(a),
-		shadowCommand(a), cronCommand(a),
+		shadowCommand(a), cronCommand(a), explainCommand(a), lspCommand(a),
 	}
 }

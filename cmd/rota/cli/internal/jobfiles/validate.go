@@ -3,7 +3,6 @@ package jobfiles
 import (
 	"fmt"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -11,9 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/scheduling/lint"
-	"github.com/rota-scheduler/rota/transport/api"
 )
 
 func validateCommand(a *app.App) *cobra.Command {
@@ -35,12 +32,7 @@ including secrets.`,
 			}
 			noteUnchecked(cmd, "pool", file.UnknownPools())
 			noteUnchecked(cmd, "calendar", file.UnknownCalendars())
-			for _, c := range file.Calendars() {
-				if warning := cronspec.CalendarWarning(&c, a.Now()); warning != "" {
-					app.Warn(cmd.ErrOrStderr(), []string{warning})
-				}
-			}
-			app.Warn(cmd.ErrOrStderr(), warningsOf(file.Body(), file.Findings()))
+			app.Warn(cmd.ErrOrStderr(), firstWarnings(file.Warnings(a.Now())))
 			if hint := waitHint(file.Jobs); hint != "" {
 				fmt.Fprintln(cmd.ErrOrStderr(), "hint: "+render.Clean(hint))
 			}
@@ -65,21 +57,14 @@ including secrets.`,
 // maxWarnings bounds what validate prints; the rest are counted.
 const maxWarnings = 20
 
-func warningsOf(put api.PutJobs, ofFiles []lint.Finding) []string {
-	all := put.DeclarationWarnings()
-	for _, finding := range ofFiles {
-		all = append(all, finding.String())
+func firstWarnings(findings []lint.Finding) (warnings []string) {
+	for _, finding := range findings[:min(len(findings), maxWarnings)] {
+		warnings = append(warnings, finding.String())
 	}
-	for i := range put.Jobs {
-		all = append(all, cronspec.Warnings(&put.Jobs[i], model.At(time.Now()))...)
-		for _, finding := range lint.Check(&put.Jobs[i]) {
-			all = append(all, finding.String())
-		}
+	if more := len(findings) - maxWarnings; more > 0 {
+		warnings = append(warnings, fmt.Sprintf("and %d more", more))
 	}
-	if more := len(all) - maxWarnings; more > 0 {
-		all = append(all[:maxWarnings], fmt.Sprintf("and %d more", more))
-	}
-	return all
+	return warnings
 }
 
 // waitHint suggests on_node_loss = "wait" for the tasks that only one node may run. It returns "" if there are none.
