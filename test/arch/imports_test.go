@@ -130,7 +130,7 @@ var allowed = map[string][]string{
 	"transport/httpapi/internal/signin":    append([]string{"transport/httpapi/internal/oidc"}, httpHandlers...),
 	"transport/httpapi/internal/pipeline":  httpHandlers,
 	"transport/httpapi/internal/alerts":    httpHandlers,
-	"transport/httpapi/internal/apply":     append([]string{"scheduling", "scheduling/cronspec", "scheduling/importer", "scheduling/importer/draft", "scheduling/jobprint", "scheduling/jobspec", "scheduling/lint"}, httpHandlers...),
+	"transport/httpapi/internal/apply":     append([]string{"scheduling", "scheduling/cronspec", "scheduling/importer", "scheduling/importer/draft", "scheduling/jobedit", "scheduling/joblang", "scheduling/jobprint", "scheduling/jobspec", "scheduling/lint"}, httpHandlers...),
 	"transport/httpapi/internal/cluster":   append([]string{"scheduling/cron"}, httpHandlers...),
 	"transport/httpapi/internal/executors": httpHandlers,
 	"transport/httpapi/internal/events":    httpHandlers,

@@ -128,6 +128,7 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 	d.call("POST", "/v1/jobs/greet/rollback", "{}", asJSON)
 	d.call("POST", "/v1/dry-run", `{"jobs": [{"name": "greet", "tasks": [{"name": "main", "driver": "noop"}]}]}`, asJSON)
 	d.call("POST", "/v1/print", `{"job": {"name": "greet", "tasks": []}}`, asJSON)
+	d.call("POST", "/v1/assist", `{"before": "jo"}`, asJSON)
 	d.call("POST", "/v1/plan?with_body", `{"files": [{"text": "job \"greet\" {\n task \"main\" { driver = \"noop\" }\n}"}]}`, asJSON)
 	d.call("POST", "/v1/import", `{"format": "crontab", "node": "n1", "files": [{"name": "/etc/crontab", "text": "@daily root true\nnonsense"}]}`, asJSON)
 	d.call("GET", "/v1/cron?expr=@daily&tz=Europe/Berlin", "", "")

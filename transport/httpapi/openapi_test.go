@@ -127,6 +127,7 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		{"PUT", "/v1/settings", json.RawMessage(`{"autoscale":{"provider":"standby","min":3,"max":5}}`)},
 		{"POST", "/v1/autoscale/plan", nil},
 		{"POST", "/v1/autoscale/resume", nil},
+		{"POST", "/v1/assist", api.AssistRequest{Before: "jo"}},
 		{"POST", "/v1/import", api.ImportRequest{Format: "dkron", Files: []api.JobFile{{Text: "{}"}}}},
 		{"POST", "/v1/clock/release", api.ReleaseTimes{DryRun: true}},
 		{"PUT", "/v1/clock", api.SetClock{Time: start, DryRun: true}},
