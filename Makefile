@@ -266,6 +266,7 @@ deps: ## download Go modules and npm packages; as root, also install the program
 	  type node npm >/dev/null 2>&1 || tools+=" nodejs npm"
 	  type "$$chromium" >/dev/null 2>&1 || tools+=" chromium"
 	  type certutil >/dev/null 2>&1 || tools+=" libnss3-tools"
+	  type nvim >/dev/null 2>&1 || tools+=" neovim"
 	  [ -n "$$(fc-list :lang=zh-cn 2>/dev/null)" ] || tools+=" fontconfig fonts-noto-cjk"
 	  servers=
 	  for name in prometheus prometheus-alertmanager nginx; do # not where the machine has a service of that name
