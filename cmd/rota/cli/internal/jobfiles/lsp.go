@@ -2,6 +2,7 @@ package jobfiles
 
 import (
 	"io"
+	"log/slog"
 
 	"github.com/spf13/cobra"
 
@@ -29,7 +30,8 @@ server runs nothing and contacts no cluster. docs/editors.md has the settings fo
 			for i := range options.Inputs {
 				options.Inputs[i].Optional = true // A document need not declare the variables of the others.
 			}
-			return lsp.Serve(cmd.Context(), stdio{cmd.InOrStdin(), cmd.OutOrStdout()}, lsp.Options{Decode: options, Log: cmd.ErrOrStderr()})
+			log := slog.NewTextHandler(cmd.ErrOrStderr(), nil)
+			return lsp.Serve(cmd.Context(), stdio{cmd.InOrStdin(), cmd.OutOrStdout()}, lsp.Options{Decode: options, Log: log})
 		},
 	}
 	cmd.Flags().Bool("stdio", true, "has no effect; some editors always pass it")

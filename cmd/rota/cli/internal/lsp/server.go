@@ -10,7 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"log"
+	"log/slog"
 	"sync"
 
 	"github.com/sourcegraph/jsonrpc2"
@@ -29,7 +29,7 @@ type Options struct {
 	// Decode holds the options with which files are checked.
 	Decode jobspec.Options
 	// Log receives problems of the connection.
-	Log io.Writer
+	Log slog.Handler
 }
 
 type server struct {
@@ -55,7 +55,7 @@ func Serve(ctx context.Context, stream io.ReadWriteCloser, options Options) erro
 		TextDocumentCompletion: s.complete, TextDocumentHover: s.hover, TextDocumentFormatting: s.format,
 	}
 	conn := jsonrpc2.NewConn(ctx, jsonrpc2.NewBufferedStream(stream, jsonrpc2.VSCodeObjectCodec{}),
-		jsonrpc2.HandlerWithError(s.handle).SuppressErrClosed(), jsonrpc2.SetLogger(log.New(options.Log, "", 0)))
+		jsonrpc2.HandlerWithError(s.handle).SuppressErrClosed(), jsonrpc2.SetLogger(slog.NewLogLogger(options.Log, slog.LevelError)))
 	// Documents are checked here, beside the goroutine that reads requests, so that a large file does not delay completion.
 	for {
 		select {

@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
+	"log/slog"
 	"net"
 	"net/url"
 	"os"
@@ -38,7 +38,7 @@ func startEditor(t testing.TB, files map[string]string) *editor {
 		e.write(name, text)
 	}
 	own, servers := net.Pipe()
-	go func() { e.ended <- Serve(t.Context(), servers, Options{Log: io.Discard}) }()
+	go func() { e.ended <- Serve(t.Context(), servers, Options{Log: slog.DiscardHandler}) }()
 	receive := func(_ context.Context, _ *jsonrpc2.Conn, request *jsonrpc2.Request) (any, error) {
 		var params protocol.PublishDiagnosticsParams
 		err := json.Unmarshal(*request.Params, &params)
