@@ -7,6 +7,7 @@ import { EditorState, Transaction, type Text } from "@codemirror/state";
 import { EditorView, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import type { Diagnostic } from "../../api/schema";
+import { assist } from "./assist";
 import { hcl } from "./hcl";
 
 const colours = HighlightStyle.define([
@@ -59,6 +60,7 @@ export class CodeView {
   constructor(host: HTMLElement, label: string, doc: string, onChange?: (text: string) => void) {
     const extensions = [
       [hcl, syntaxHighlighting(colours), looks, lineNumbers(), highlightSpecialChars(), EditorView.lineWrapping],
+      assist(onChange !== undefined),
       [history(), indentOnInput(), keymap.of([...defaultKeymap, ...historyKeymap]), EditorState.readOnly.of(!onChange)],
       replaceSelection,
       EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
