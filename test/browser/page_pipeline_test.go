@@ -101,6 +101,26 @@ func testMarkDone(t *testing.T, s *site) {
 	keepPictures(tab, "marked")
 }
 
+func testTaskSuccesses(t *testing.T, s *site) {
+	s.await(`"format": \d\d`, "settings", "-o", "json")
+	s.apply(`job "incremental" {
+		task "orders" {
+			command = "echo"
+			args    = [run.task_last_success]
+		}
+		task "refunds" {
+			depends_on = ["orders"]
+			command    = "false"
+			args       = [run.task_last_success]
+		}
+	}`)
+	s.await(`State\s+failed`, "status", s.start("incremental"))
+	tab := s.tab(t, "/ui/runs/"+s.start("incremental"))
+	tab.WaitText(".facts .tag", "refunds: none yet")
+	tab.WaitText(".facts .tag:has(time)", "orders: ")
+	keepPictures(tab, "task-successes")
+}
+
 const controlsFile = `job "load" {
 	overlap_by = ["mode"]
 	param "mode" { default = "delta" }

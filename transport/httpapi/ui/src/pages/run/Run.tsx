@@ -23,6 +23,23 @@ import { Logs, shownTries } from "./Logs";
 import { retryRun, retryTask, updateRun } from "./retries";
 import { waitingShard, Waits } from "./Waits";
 
+/** The page shows the previous success of at most this many tasks. */
+const maxSuccesses = 20;
+
+function TaskSuccesses({ run }: { run: ApiRun }) {
+  const tasks = Object.entries(run.task_last_success ?? {});
+  return (
+    <span class="spaced">
+      {tasks.slice(0, maxSuccesses).map(([task, at]) => (
+        <span key={task} class="tag">
+          {task}: {at ? <Time at={at} job={jobId(run)} /> : t("none yet")}
+        </span>
+      ))}
+      {tasks.length > maxSuccesses && t("and {n} more", { n: tasks.length - maxSuccesses })}
+    </span>
+  );
+}
+
 function RunFacts({ run }: { run: ApiRun }) {
   const job = jobId(run);
   const due = run.for ?? run.scheduled_at ?? (beginsDelayed(run) && run.not_before);
@@ -38,6 +55,7 @@ function RunFacts({ run }: { run: ApiRun }) {
         [t("Due"), due && <Time at={due} job={job} />],
         [t("Time (run.time)"), run.run_time && <Time at={run.run_time} job={job} />],
         [t("Previous success (run.last_success)"), run.last_success && <Time at={run.last_success} job={job} />],
+        [t("Previous success of each task (run.task_last_success)"), run.task_last_success && <TaskSuccesses run={run} />],
         [t("Started"), <Time at={run.started_at} job={job} />],
         [t("Duration"), <Elapsed from={run.started_at} to={run.ended_at} />],
         [t("Tasks finished"), run.tasks_total > 1 && `${count(run.tasks_done)} / ${count(run.tasks_total)}`],
