@@ -30,7 +30,7 @@ func TestActions(t *testing.T) {
 		"stuck": testStuck, "retry": testRetry, "bulk": testBulk, "pause": testTimedPause, "drain": testDrain, "rollback": testRollback, "apply": testApply, "text": testTextStaysText,
 		"last words": testLastWords, "slow": testSlow, "moving in": testMovingIn, "pipeline": testPipeline, "mark done": testMarkDone, "run controls": testRunControls,
 		"run options": testRunOptions, "backfill": testBackfill, "ledger": testLedger, "task retries": testTaskRetries, "open cluster": testOpenCluster,
-		"task successes": testTaskSuccesses,
+		"mark unstarted": testMarkUnstarted, "task successes": testTaskSuccesses,
 	} {
 		t.Run(name, func(t *testing.T) {
 			own := *s

@@ -101,6 +101,50 @@ func testMarkDone(t *testing.T, s *site) {
 	keepPictures(tab, "marked")
 }
 
+const rolloutFile = `job "rollout" {
+	task "hosts" {
+		driver = "job"
+		job    = "rollout-host"
+		shards { items = ["web1", "web2"] }
+	}
+}
+job "rollout-host" {
+	overlap = "allow"
+	task "upgrade" {
+		command = "false"
+		shards {
+			count        = 3
+			max_parallel = 1
+			max_failures = 0
+		}
+	}
+	task "start" {
+		depends_on = ["upgrade"]
+		command    = "true"
+	}
+}`
+
+// testMarkUnstarted marks a call as done although steps of the called runs never ran.
+func testMarkUnstarted(t *testing.T, s *site) {
+	s.await(`"format": \d\d`, "settings", "-o", "json")
+	s.apply(rolloutFile)
+	tab := s.tab(t, "/ui/runs/"+s.start("rollout"))
+	tab.WaitText(".heading .badge", "failed")
+	openAction(tab, "Retry")
+	tab.WaitText(".preview .facts", "Will run")
+	tab.Click("dialog [value=hosts]")
+	tab.WaitText(".preview .notice", "These steps never ran: start (web1), 2 shards of upgrade (web1)")
+	keepPictures(tab, "unstarted-refused")
+	tab.Click("dialog [name=unstarted]")
+	tab.WaitText(".preview .facts", "Passed without running\nstart (web1), 2 shards of upgrade (web1)")
+	keepPictures(tab, "unstarted")
+	if faults := tab.Axe(); len(faults) > 0 {
+		t.Errorf("violations of accessibility: %q", faults)
+	}
+	submit(tab)
+	tab.WaitText(".heading .badge", "succeeded")
+}
+
 func testTaskSuccesses(t *testing.T, s *site) {
 	s.await(`"format": \d\d`, "settings", "-o", "json")
 	s.apply(`job "incremental" {

@@ -4,9 +4,9 @@ import { field, type Action, type Target } from "../../actions/ActionDialog";
 import { Check, Field, listField, Select } from "../../actions/fields";
 import { Preview } from "../../actions/Preview";
 import { isActive, retry, runTarget } from "../../actions/runs";
-import { ApiError, send } from "../../api/client";
-import type { RetryPlan, Run } from "../../api/schema";
-import { Facts } from "../../components/Page";
+import { ApiError, asApiError, send } from "../../api/client";
+import type { RetryPlan, RetryRun, Run, UnstartedStep } from "../../api/schema";
+import { Facts, Notice } from "../../components/Page";
 import { t } from "../../i18n/i18n";
 import { runApi } from "../../urls";
 
@@ -15,24 +15,51 @@ const maxNamed = 20;
 
 const few = (names: string[]) => names.slice(0, maxNamed).join(", ") + (names.length > maxNamed ? ", …" : "");
 
+function stepText({ task, shards, run_id, for: caller }: UnstartedStep): string {
+  const steps = task && shards ? t("{n} shard of {task}|{n} shards of {task}", { n: shards, task }) : task;
+  return `${steps ?? t("steps that could not be checked")} (${caller ?? run_id})`;
+}
+
+const unstartedSteps = (plan: RetryPlan) => few(plan.tasks.flatMap((task) => task.unstarted ?? []).map(stepText));
+
 function Plan({ plan }: { plan: RetryPlan }) {
   const named = (...actions: string[]) =>
     few(plan.tasks.filter(({ action }) => actions.includes(action)).map(({ name }) => name));
-  const unstarted = plan.tasks
-    .flatMap((task) => task.unstarted ?? [])
-    .map((step) => `${step.task ?? "?"} (${step.for ?? step.run_id})`);
   return (
     <Facts
       rows={[
         [t("Kept"), named("keep")],
         [t("Marked as done"), named("mark_done")],
-        [t("Passed without running"), few(unstarted)],
+        [t("Passed without running"), unstartedSteps(plan)],
         [t("Will run"), named("continue", "repeat", "add")],
         [t("Skipped or removed"), named("skip", "remove")],
         [t("New workspace"), plan.new_workspace],
       ]}
     />
   );
+}
+
+/**
+ * Previews a retry. If it is refused only because of steps that never ran, the preview lists them and refers to the
+ * checkbox, because the server's error refers to commands and flags.
+ */
+async function preview(run: Run, options: RetryRun) {
+  const planOf = (body: RetryRun) => send<RetryPlan>("POST", runApi(run.id, "/retry/plan"), body);
+  try {
+    return <Plan plan={await planOf(options)} />;
+  } catch (refusal) {
+    if (asApiError(refusal).status !== 409 || !options.mark_done || options.mark_unstarted) throw refusal;
+    const steps = await planOf({ ...options, mark_unstarted: true }).then(unstartedSteps, () => "");
+    if (!steps) throw refusal;
+    return (
+      <Notice tone="warn">
+        {t(
+          "These steps never ran: {steps}. To run them, retry each called run, where you can mark the failed step as done, and then retry this run. To pass them without running, select the option above.",
+          { steps },
+        )}
+      </Notice>
+    );
+  }
 }
 
 /** Offers the tasks that have not succeeded, beginning with those that failed. */
@@ -63,7 +90,7 @@ function MarkDone({ run: { tasks = [], cancelling } }: { run: Run }) {
         {offered.length > maxNamed && t("and {n} more", { n: offered.length - maxNamed })}
       </div>
       {offered.some((task) => task.wait_driver === "job") && (
-        <Check name="unstarted" label={t("Also pass the steps of called runs that never ran")} />
+        <Check name="unstarted" label={t("In the called runs, also pass the steps that never ran")} />
       )}
     </div>
   );
@@ -80,10 +107,10 @@ export function retryRun(run: Run, update: boolean): Action {
   const optionsOf = (form: FormData) => ({
     update,
     from_tasks: [field(form, "from")].filter(Boolean),
-    mark_done: form.has("done") ? form.getAll("done") : undefined, // an older leader refuses the field
+    mark_done: form.has("done") ? (form.getAll("done") as string[]) : undefined, // an older leader refuses the field
     mark_unstarted: (form.has("done") && form.has("unstarted")) || undefined,
   });
-  const dryRun = async (form: FormData) => <Plan plan={await send("POST", runApi(run.id, "/retry/plan"), optionsOf(form))} />;
+  const dryRun = (form: FormData) => preview(run, optionsOf(form));
   const perform = (form: FormData) => send("POST", runApi(run.id, "/retry"), optionsOf(form));
   return {
     ...plain,
