@@ -47,3 +47,25 @@ job "purge" {
 		}
 	}
 }
+
+func TestLintDoesNotHideOtherWarnings(t *testing.T) {
+	t.Parallel()
+	const file = `
+dynamic "job" {
+  for_each = range(30)
+  labels   = ["j${job.value}"]
+  content {
+    task "t" {
+      command = "rm"
+      args    = ["/nonexistent/*.log"]
+      env     = job.value == 29 ? { A = secret("missing") } : {}
+    }
+  }
+}
+`
+	c := cluster.Start(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t)})
+	awaitFormat(t, c.Leader())
+	if r := c.StartCLIWith(c.Leader(), nil, file, "plan", "-").Wait(); !strings.Contains(r.Stderr, "secret that is missing") {
+		t.Errorf("%+v", r)
+	}
+}

@@ -30,14 +30,24 @@ func (w *warnings) ofJobs(s *state) {
 		for _, text := range cronspec.Warnings(&job.Spec, s.At) {
 			w.addf("%s", text)
 		}
-		if !s.changes(job.Spec.Key()) {
+		if s.changes(job.Spec.Key()) && len(job.Next) > 0 && !slices.ContainsFunc(job.Next, func(t model.Time) bool { return t != 0 }) {
+			w.addf("job %s: no time of its schedule is still to come: it will not run by itself", job.Spec.Key())
+		}
+	}
+}
+
+// ofMistakes reports the findings of package lint for the jobs that change.
+func (w *warnings) ofMistakes(s *state) {
+	for i := range s.Jobs {
+		spec := &s.Jobs[i].Spec
+		if !s.changes(spec.Key()) {
 			continue
 		}
-		for _, finding := range lint.Check(&job.Spec) {
-			w.addf("%s", finding)
+		if w.outOfTime() {
+			return
 		}
-		if len(job.Next) > 0 && !slices.ContainsFunc(job.Next, func(t model.Time) bool { return t != 0 }) {
-			w.addf("job %s: no time of its schedule is still to come: it will not run by itself", job.Spec.Key())
+		for _, finding := range lint.Check(spec) {
+			w.addf("%s", finding)
 		}
 	}
 }

@@ -19,8 +19,8 @@ import (
 )
 
 const (
-	// MaxWarnings bounds the warnings about the cluster, and maxConsequences those of each other check, which the next
-	// plan does not repeat. The rest are counted.
+	// MaxWarnings bounds the warnings about the cluster and those of package lint. maxConsequences bounds those of each other
+	// check, which the next plan does not repeat. The rest are counted.
 	MaxWarnings, maxConsequences = 20, 1000
 	// maxCheckTime bounds each of the checks that evaluate schedules.
 	maxCheckTime = 2 * time.Second
@@ -30,7 +30,7 @@ const (
 func Review(before *fsm.View, edit *model.Edit) (times []model.TimeChange, found []string) {
 	s := newState(before, edit)
 	var deletions, periods, links, loads, calls warnings
-	cluster := warnings{limit: MaxWarnings}
+	cluster, mistakes := warnings{limit: MaxWarnings}, warnings{limit: MaxWarnings}
 	for _, key := range edit.Deleted {
 		deletions.ofDeletion(s, key)
 	}
@@ -40,7 +40,8 @@ func Review(before *fsm.View, edit *model.Edit) (times []model.TimeChange, found
 	loads.ofIncrementalLoads(s)
 	calls.ofCallNodes(s)
 	cluster.ofCluster(s)
-	return times, slices.Concat(deletions.list(), periods.list(), links.list(), loads.list(), calls.list(), cluster.list())
+	mistakes.ofMistakes(s)
+	return times, slices.Concat(deletions.list(), periods.list(), links.list(), loads.list(), calls.list(), cluster.list(), mistakes.list())
 }
 
 // warnings collects the warnings of one check.
