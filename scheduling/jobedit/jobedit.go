@@ -48,6 +48,13 @@ func Complete(text string, offset int, shared Names) (start int, items []Item, m
 	start = wordStart(text, offset)
 	word := strings.ToLower(text[start:offset])
 	items = slices.DeleteFunc(candidates(text, start, shared), func(item Item) bool { return !strings.Contains(strings.ToLower(item.Label), word) })
+	if rest := strings.TrimLeftFunc(text[offset:], func(r rune) bool { return r == ' ' || !isSeparator(r) }); rest != "" && strings.Contains("=({", rest[:1]) {
+		for i := range items { // The word is being corrected, and already has what follows it.
+			if items[i].Kind != Value && items[i].Kind != Reference {
+				items[i].Insert = items[i].Label
+			}
+		}
+	}
 	return start, items[:min(len(items), maxItems)], len(items) > maxItems
 }
 

@@ -58,9 +58,14 @@ func locate(text string, offset int) *position {
 	if offset-start > maxLexed {
 		return &position{unknown: true}
 	}
-	tokens, _ := hclsyntax.LexConfig([]byte(text[start:offset]), "", hcl.InitialPos) // An incomplete text has errors.
+	// The lexer takes quadratic time for comments that are not closed, so the text gets an end for them.
+	tokens, _ := hclsyntax.LexConfig([]byte(text[start:offset]+" */"), "", hcl.InitialPos) // An incomplete text has errors.
 	for _, token := range tokens {
+		if token.Range.Start.Byte >= offset-start {
+			break
+		}
 		p.read(token)
+		p.unknown = token.Type == hclsyntax.TokenComment && token.Range.End.Byte > offset-start
 	}
 	return p
 }
@@ -79,9 +84,7 @@ func lastHeader(text string) (offset int, blockType string) {
 func (p *position) read(token hclsyntax.Token) {
 	switch token.Type {
 	case hclsyntax.TokenComment:
-		endsLine := bytes.HasSuffix(token.Bytes, []byte("\n"))
-		p.unknown = !endsLine && !bytes.HasPrefix(token.Bytes, []byte("/*"))
-		if endsLine {
+		if bytes.HasSuffix(token.Bytes, []byte("\n")) {
 			p.endLine()
 		}
 	case hclsyntax.TokenNewline:
