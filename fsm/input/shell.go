@@ -2,6 +2,7 @@ package input
 
 import (
 	"path"
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -27,7 +28,8 @@ func ShellWords(words ...string) string {
 func Shebang(script string) []string {
 	rest, found := strings.CutPrefix(strings.TrimLeft(script, " \t\r\n\uFEFF"), "#!")
 	line, _, _ := strings.Cut(rest, "\n")
-	words := strings.Fields(line)
+	line, _, _ = strings.Cut(line, " #")
+	words := slices.DeleteFunc(strings.Fields(line), func(word string) bool { return word == "-" || word == "--" })
 	if !found || len(words) == 0 {
 		return nil
 	}

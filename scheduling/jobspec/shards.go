@@ -76,7 +76,6 @@ func (j *jobBlock) addListTask(f *taskBlock, task *model.Task) {
 	list.Files = task.Files
 	if list.DriverKind().Shell {
 		list.Shell = cmp.Or(task.Shell, j.taskShell)
-		f.followShebang(list)
 	}
 	list.Timeout, list.Grace, list.Retry, list.Constraints = task.Timeout, task.Grace, task.Retry, task.Constraints
 	list.User, list.Umask, list.Isolation, list.NoNewPrivs, list.PrivateTmp = task.User, task.Umask, task.Isolation, task.NoNewPrivs, task.PrivateTmp
@@ -89,6 +88,7 @@ func (j *jobBlock) addListTask(f *taskBlock, task *model.Task) {
 		delete(list.Env, "PATH")
 	}
 	list.Dir = f.dirOfList(task)
+	j.followShebang(f, list)
 	task.DependsOn, task.RunIf, task.When = []string{list.Name}, "", ""
 	task.Shards.ItemsFrom, task.Shards.ItemsFormat = list.Name, cmp.Or(task.Shards.ItemsFormat, model.ItemsAuto)
 	j.spec.Tasks = append(j.spec.Tasks, *list)

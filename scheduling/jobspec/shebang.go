@@ -1,9 +1,8 @@
 package jobspec
 
 import (
+	"crypto/sha256"
 	"fmt"
-	"hash/crc32"
-	"path"
 	"slices"
 	"strings"
 
@@ -14,9 +13,10 @@ import (
 // followShebang makes a shell task run the interpreter of its #! line, unless the task or its job sets shell. Even an
 // empty shell counts, which is how an exported job keeps a line that was ignored when the job was applied.
 //
-// The result uses only attributes that every release understands, so nodes need not know the rule, and a plan shows its
-// effect. Applying the rule to its own result changes nothing.
-func (f *taskBlock) followShebang(task *model.Task) {
+// The result uses only attributes that nodes already understand, so they need not know the rule, and a plan shows its
+// effect. Applying the rule to its own result changes nothing. If the line cannot be followed, the task stays as it is,
+// and package lint warns about it.
+func (j *jobBlock) followShebang(f *taskBlock, task *model.Task) {
 	words := input.Shebang(task.Command)
 	if words == nil || !task.DriverKind().Shell || task.Shell != "" {
 		return
@@ -24,17 +24,20 @@ func (f *taskBlock) followShebang(task *model.Task) {
 	if _, given := f.value("shell"); given {
 		return
 	}
-	script := strings.TrimLeft(task.Command, " \t\r\n\uFEFF")
-	interpreter, options := words[0], slices.DeleteFunc(words[1:], func(word string) bool { return word == "-" || word == "--" })
-	if !model.IsShell(interpreter) || !areSetOptions(options) {
-		task.Command = passToInterpreter(input.Shebang(script), script)
-		return
-	}
-	if interpreter != model.DefaultShell {
-		task.Shell = interpreter
-	}
-	if len(options) > 0 { // The #! line becomes a comment on the same line, so the line numbers stay.
-		task.Command = "set " + strings.Join(options, " ") + " " + script
+	script := task.Command[strings.Index(task.Command, "#!"):]
+	interpreter, options := words[0], words[1:]
+	suitsShell := model.IsShell(interpreter) && areSetOptions(options)
+	references, _ := model.References(script)
+	switch {
+	case len(references) == 0 && (!suitsShell || readsOwnPath(script)): // A file cannot have references.
+		j.runAsFile(task, strings.ReplaceAll(script, "$${", "${"))
+	case suitsShell:
+		if interpreter != model.DefaultShell {
+			task.Shell = interpreter
+		}
+		if len(options) > 0 { // The #! line becomes a comment on the same line, so the line numbers stay.
+			task.Command = "set " + strings.Join(options, " ") + " " + script
+		}
 	}
 }
 
@@ -55,15 +58,19 @@ func areSetOptions(options []string) bool {
 	return true
 }
 
-// passToInterpreter returns shell code that replaces the shell with an interpreter, and gives it the script as a file.
-func passToInterpreter(interpreter []string, script string) string {
-	end := "END_OF_SCRIPT"
-	if strings.Contains(script, end) {
-		end += fmt.Sprintf("_%08X", crc32.ChecksumIEEE([]byte(script)))
+// readsOwnPath reports whether a shell script may need to be a file.
+func readsOwnPath(script string) bool {
+	return slices.ContainsFunc([]string{"$0", "${0", "BASH_SOURCE"}, func(word string) bool { return strings.Contains(script, word) })
+}
+
+// runAsFile stores a script as a file of its task, and makes the task execute that file.
+func (j *jobBlock) runAsFile(task *model.Task, script string) {
+	if task.Dir == "" && len(task.Files)+len(j.blocks.OfType("file")) == 0 && !j.spec.UsesWorkspace(task) {
+		task.Dir = "/" // Otherwise the directory of the file would become the working directory.
 	}
-	file := " /dev/fd/3 3"
-	if name := path.Base(interpreter[0]); strings.HasPrefix(name, "node") || strings.HasPrefix(name, "php") {
-		file = " " // These cannot open a pipe by its name, and read the whole script from standard input instead.
-	}
-	return "exec " + input.ShellWords(interpreter...) + file + "<<'" + end + "'\n" + strings.TrimSuffix(script, "\n") + "\n" + end + "\n"
+	// The name depends on the content, because tasks that share a workspace write their files into one directory.
+	sum := sha256.Sum256([]byte(script))
+	name := fmt.Sprintf(".script-%x", sum[:4])
+	task.Files = append(slices.Clip(task.Files), model.File{Name: name, Content: script})
+	task.Command = `exec "$ROTA_FILES_DIR/` + name + `"`
 }

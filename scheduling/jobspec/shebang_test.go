@@ -2,11 +2,14 @@ package jobspec
 
 import (
 	"fmt"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/lint"
 )
 
 // shellJob decodes a job with one shell task. inJob and inTask are further attributes.
@@ -28,9 +31,11 @@ func TestScriptRunsWithItsInterpreter(t *testing.T) {
 		{script: "\n  #! /usr/bin/env bash\n[[ a == a ]] && echo $LINENO", want: "3"},
 		{script: "#!/usr/bin/env -S bash -eo pipefail\nfalse | cat\necho reached", want: failed},
 		{script: "#!/bin/bash -e\necho $LINENO", want: "2"},
-		{script: "#!/bin/bash --posix\ncat\nshopt -qo posix && echo 'END_OF_SCRIPT'\nEND_OF_SCRIPT() { :; }\nEND_OF_SCRIPT\necho $0", want: "END_OF_SCRIPT\n/dev/fd/3"},
+		{script: "#!/bin/bash --posix\nshopt -qo posix && echo $${PWD}", want: "/"},
+		{script: "#!/bin/bash\nif [[ $${BASH_SOURCE[0]} == \"$0\" ]]; then echo main; fi", want: "main"},
+		{script: "#!/bin/bash -e # strict\nfalse\necho reached", want: failed},
 		{script: "#!/usr/bin/awk -f\nBEGIN { print \"it's $HOME\" }\n", want: "it's $HOME"},
-		{script: "#!/usr/bin/env A=b sh\necho $A", want: "b"},
+		{script: "#!/usr/bin/env -S A=b sh\necho $A", want: "b"},
 		{script: "#!/no/such/interpreter\necho reached", want: failed},
 		{inTask: `shell = "/bin/sh"`, script: "#!/bin/bash -e\nfalse\necho reached", want: "reached"},
 		{inTask: `shell = ""`, script: "#!/bin/bash -e\nfalse\necho reached", want: "reached"},
@@ -38,7 +43,15 @@ func TestScriptRunsWithItsInterpreter(t *testing.T) {
 	} {
 		task := shellJob(t, c.inJob, c.inTask, c.script).Tasks[0]
 		argv := task.Argv()
-		output, err := exec.CommandContext(t.Context(), argv[0], argv[1:]...).Output()
+		cmd, files := exec.CommandContext(t.Context(), argv[0], argv[1:]...), t.TempDir()
+		cmd.Dir, cmd.Env = task.Dir, append(os.Environ(), "ROTA_FILES_DIR="+files)
+		for _, file := range task.Files { // Another process writes it, so that no child of this one can hold it open.
+			write := exec.CommandContext(t.Context(), "sh", "-c", `printf %s "$1" > "$0" && chmod +x "$0"`, filepath.Join(files, file.Name), file.Content)
+			if err := write.Run(); err != nil {
+				t.Fatal(err)
+			}
+		}
+		output, err := cmd.Output()
 		got := strings.TrimSpace(string(output))
 		if err != nil {
 			got += failed
@@ -49,10 +62,12 @@ func TestScriptRunsWithItsInterpreter(t *testing.T) {
 	}
 }
 
-func TestPlainShebangLeavesTheJobUnchanged(t *testing.T) {
-	const script = "#!/bin/sh\necho ${run.id}"
-	if task := shellJob(t, "", "", script).Tasks[0]; task.Shell != "" || task.Command != script {
-		t.Errorf("shell = %q, command = %q", task.Shell, task.Command)
+func TestUntranslatedShebangs(t *testing.T) {
+	for script, warnings := range map[string]int{"#!/bin/sh\necho ${run.id}": 0, "#!/usr/bin/python3\nprint('${run.id}')": 1} {
+		job := shellJob(t, "", "", script)
+		if task, found := job.Tasks[0], lint.Check(job); task.Shell != "" || task.Command != script || len(found) != warnings {
+			t.Errorf("shell = %q, command = %q, warnings %q", task.Shell, task.Command, found)
+		}
 	}
 }
 

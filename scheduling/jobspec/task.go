@@ -45,7 +45,7 @@ func (j *jobBlock) decodeTask(block *hcl.Block) {
 	if f.list != nil {
 		j.addListTask(f, &task)
 	}
-	f.followShebang(&task)
+	j.followShebang(f, &task)
 	j.spec.Tasks = append(j.spec.Tasks, task)
 	j.tasks = append(j.tasks, f)
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -18,9 +19,14 @@ func (c *taskCheck) checkCommands() {
 		return
 	}
 	if script := c.task.Script(); script != "" {
-		c.checkScript(script)
+		c.checkInlineScript(script)
 	} else if !driver.Script {
 		c.checkArguments()
+	}
+	for _, file := range c.task.Files {
+		if words := input.Shebang(file.Content); words != nil && strings.Contains(c.task.Command, file.Name) {
+			c.checkScript(&script{shell: words[0], attribute: "command", code: file.Content, options: words[1:], hasShebang: true, isFile: true})
+		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.task.Env)) {
 		if found := expansionInEnv().FindString(withoutReferences(c.task.Env[name])); found != "" {

@@ -16,10 +16,8 @@ import (
 func commandFindings(task model.Task) string {
 	task.Name = "t"
 	spec := &model.JobSpec{Name: "j", Params: []model.Param{{Name: "day"}}, Tasks: []model.Task{task}}
-	c := &taskCheck{spec: spec, task: &spec.Tasks[0]}
-	c.checkCommands()
 	var texts []string
-	for _, f := range c.found {
+	for _, f := range CheckCommand(spec, &spec.Tasks[0]) {
 		texts = append(texts, f.Text)
 	}
 	return strings.Join(texts, "\n")
@@ -96,8 +94,8 @@ func TestScripts(t *testing.T) {
 		{"", `find . -exec rm {} \;`, ""},
 		{"python3", "print(a | gzip)\nprint([[1]])", ""},
 
-		{"", "pg_dump app | gzip > app.gz", `the pipe into gzip on line 1 of the script succeeds even if the command before it fails: set shell = "/bin/bash", and begin`},
-		{bash, "set -e\ntar c /a | /usr/bin/zstd > a", `fails: begin the script with "set -o pipefail"`},
+		{"", "pg_dump app | gzip > app.gz", `the pipe into gzip on line 1 of the script succeeds even if the command before it fails: set shell = "/bin/bash", and add`},
+		{bash, "set -e\ntar c /a | /usr/bin/zstd > a", `fails: add "set -o pipefail"`},
 		{bash, "set -eo pipefail\npg_dump app | gzip > app.gz", ""},
 		{"", "echo 'select 1' | psql", ""},
 		{"", "ls | wc -l", ""},
@@ -107,7 +105,21 @@ func TestScripts(t *testing.T) {
 		{"", "set +e\ncd /srv/app\nrm -rf cache", ""},
 		{"", "echo start\nexport A=1\nB=2\ncd /a || exit\nload", ""},
 		{"", "load\ncode=$?\nexit $code", ""},
-		{"", "first; second", ""},
+		{"", "cd /srv/cache; rm -rf ./*", "after line 1 (cd /srv/cache)"},
+		{"", "cd /srv/cache\nset -e\nrm -rf ./*", "after line 1"},
+		{"", "for d in a b; do dump $d; done", "(dump $d)"},
+		{"", "if [ -e a ]; then load; else skip; fi", ""},
+		{"", "load; exit", ""},
+		{"", "backup &", "remove the &"},
+		{"", "backup & wait", ""},
+		{"", "echo $(DB_NAME)", "write $DB_NAME"},
+		{"", "deploy $BUILD_NUMBER", "$BUILD_NUMBER is not set"},
+		{"", ". /etc/build.env && deploy $BUILD_NUMBER", ""},
+		{bash, `[[ $${BASH_SOURCE[0]} != "$0" ]] || main ${run.id}`, "$BASH_SOURCE is not the path"},
+		{"", `cd "$(dirname "$0")" && load`, "$0 is not the path"},
+		{"", "set -e #!/bin/sh -e\ndump | gzip", "name /bin/bash in the #! line"},
+		{"", "#!/bin/sh -\nload", ""},
+		{"", "#!/usr/bin/env python3\nprint('${run.id}')", "#!/usr/bin/env python3 has no effect, and /bin/sh runs the script: remove the references"},
 
 		{"", `load "$ROTA_PARAM_DAYS"`, "$ROTA_PARAM_DAYS is not set, so the script reads an empty value: write $ROTA_PARAM_DAY"},
 		{"", `load "$ROTA_PARAM_CUSTOMER"`, `declare param "customer" {}`},
@@ -119,12 +131,13 @@ func TestScripts(t *testing.T) {
 		{"", `ROTA_ADDR=a; rota runs "$ROTA_ADDR"`, ""},
 
 		{"", "if true; then load", "line 1 of the script is not valid"},
-		{"", "#!/bin/bash -e\nload", "the line #!/bin/bash -e has no effect, because /bin/sh runs the script"},
+		{"", "#!/bin/bash -e\nload", "the line #!/bin/bash -e has no effect, and /bin/sh runs the script"},
 		{bash, "#!/usr/bin/env python3\nprint(1)", "remove shell"},
 		{bash, "#!/usr/bin/env bash\nload", ""},
 	} {
 		expectFinding(t, model.Task{Driver: model.DriverShell, Shell: c.shell, Command: c.script}, c.want)
 	}
+	expectFinding(t, model.Task{Command: "./a.sh", Files: []model.File{{Name: "a.sh", Content: "#!/bin/bash\ncd $(dirname $0)\nload"}}}, "after line 2")
 	expectFinding(t, model.Task{Command: "/bin/sh", Args: []string{"-c", "source a"}}, `set command = "bash"`)
 	expectFinding(t, model.Task{Command: "bash", Args: []string{"-e", "-o", "pipefail", "-c", "a | gzip\nb"}}, "")
 	expectFinding(t, model.Task{Driver: model.DriverPodman, Command: "sh", Args: []string{"-c", "source a"}}, "")

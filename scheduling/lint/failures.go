@@ -10,14 +10,14 @@ import (
 // Lists of commands, separated by spaces.
 const (
 	// sinks store or send their input, and succeed even if it is empty or incomplete.
-	sinks = "gzip pigz bzip2 pbzip2 xz zstd lz4 gpg age openssl tee dd split ssh aws gsutil rclone restic borg curl psql mysql mariadb sqlite3 clickhouse-client"
+	sinks = "gzip pigz bzip2 pbzip2 xz zstd lz4 gpg age openssl tee dd split ssh aws gsutil rclone restic borg curl psql mysql mariadb sqlite3 clickhouse-client logger mail mailx"
 	// reliable commands practically never fail, or their failure has no consequence.
-	reliable = "echo printf true : yes date sleep pwd hostname whoami id env uname logger umask ulimit set unset shift trap shopt wait exit return exec"
+	reliable = "echo printf true : yes date sleep pwd hostname whoami id env uname logger umask ulimit set unset shift trap shopt wait exit return exec break continue read"
 )
 
 // checkPipes reports a pipe that hides the failure of the command whose output it stores.
 func (c *taskCheck) checkPipes(s *script) {
-	if slices.Contains(s.options, "pipefail") || strings.Contains(s.code, "PIPESTATUS") {
+	if slices.Contains(slices.Concat(s.options, s.settings), "pipefail") || strings.Contains(s.code, "PIPESTATUS") {
 		return
 	}
 	var pipe *syntax.BinaryCmd
@@ -30,9 +30,9 @@ func (c *taskCheck) checkPipes(s *script) {
 	if pipe == nil {
 		return
 	}
-	fix := `begin the script with "set -o pipefail"`
+	fix := `add "set -o pipefail" before it`
 	if s.isPOSIX() {
-		fix = c.useBash() + ", and " + fix
+		fix = s.useBash() + ", and " + fix
 	}
 	c.reportf(s.attribute, "the pipe into %s on line %d of the script succeeds even if the command before it fails: %s", commandOf(pipe.Y.Cmd), pipe.OpPos.Line(), fix)
 }
@@ -49,22 +49,60 @@ func mayFail(stmt *syntax.Stmt) bool {
 	return !isText && !oneOf(name, reliable)
 }
 
-// checkIgnoredFailures reports a script of several lines that continues after a command has failed. Commands that are
-// joined with a semicolon are not reported, and neither is a script that handles failures in any way.
+// checkIgnoredFailures reports a script that continues after a command has failed. It does not report a script that
+// handles failures in any way.
 func (c *taskCheck) checkIgnoredFailures(s *script) {
 	if slices.ContainsFunc(s.options, mentionsErrexit) || strings.Contains(s.code, "$?") || strings.Contains(s.code, " ERR") {
 		return
 	}
-	stmts := s.file.Stmts
-	for i := 0; i+1 < len(stmts); i++ {
-		stmt := stmts[i]
-		if stmt.Background || stmt.Negated || stmt.Semicolon.IsValid() || !isUnchecked(stmt) {
-			continue
-		}
-		line, _, _ := strings.Cut(sourceOf(s.code, stmt), "\n")
-		c.reportf(s.attribute, `the script continues, and can succeed, after line %d (%s) has failed: begin it with "set -e", or with "set +e" if that is intended`,
+	if stmt, _ := firstUnchecked(s.file.Stmts, true); stmt != nil {
+		line, _, _ := strings.Cut(sourceOf(s.code, stmt.Cmd), "\n")
+		c.reportf(s.attribute, `the script continues, and can succeed, after line %d (%s) has failed: add "set -e" before it, or "set +e" if that is intended`,
 			stmt.Pos().Line(), quote(line))
-		return
+	}
+}
+
+// firstUnchecked returns the first statement whose failure has no effect. lastCounts is true if the result of the last
+// statement is that of the script. done is true if the search ends here, which it also does at "set -e" and "set +e".
+func firstUnchecked(stmts []*syntax.Stmt, lastCounts bool) (_ *syntax.Stmt, done bool) {
+	for i, stmt := range stmts {
+		counts := lastCounts && (i == len(stmts)-1 || isBareExit(stmts[i+1]))
+		var inner []*syntax.Stmt
+		switch cmd := stmt.Cmd.(type) {
+		case *syntax.ForClause:
+			inner, counts = cmd.Do, false
+		case *syntax.WhileClause:
+			inner, counts = cmd.Do, false
+		case *syntax.IfClause:
+			inner = cmd.Then
+		}
+		if found, done := firstUnchecked(inner, counts); done {
+			return found, true
+		}
+		if setsErrexit(stmt) {
+			return nil, true
+		}
+		if !counts && !stmt.Background && !stmt.Negated && isUnchecked(stmt) {
+			return stmt, true
+		}
+	}
+	return nil, false
+}
+
+func isBareExit(stmt *syntax.Stmt) bool { return slices.Equal(wordsOf(stmt.Cmd), []string{"exit"}) }
+
+func setsErrexit(stmt *syntax.Stmt) bool {
+	if list, ok := stmt.Cmd.(*syntax.BinaryCmd); ok {
+		stmt = list.X
+	}
+	return commandOf(stmt.Cmd) == "set" && slices.ContainsFunc(wordsOf(stmt.Cmd), mentionsErrexit)
+}
+
+// checkBackground reports a script that ends while a command that it has started is still running.
+func (c *taskCheck) checkBackground(s *script) {
+	stmts := s.file.Stmts
+	if len(stmts) > 0 && stmts[len(stmts)-1].Background && !strings.Contains(s.code, "wait") {
+		c.reportf(s.attribute, "the script succeeds as soon as it has started its last command with &, and rota then kills that command: remove the &")
 	}
 }
 

@@ -49,6 +49,13 @@ func Check(spec *model.JobSpec) []Finding {
 	return found
 }
 
+// CheckCommand returns the findings about what one task runs. Neither the job nor the task need be valid.
+func CheckCommand(spec *model.JobSpec, task *model.Task) []Finding {
+	c := &taskCheck{spec: spec, task: task}
+	c.checkCommands()
+	return c.found
+}
+
 // maxOfChanged bounds the result of OfChanged.
 const maxOfChanged = 20
 

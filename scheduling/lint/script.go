@@ -19,18 +19,27 @@ type script struct {
 	shell, attribute string
 	code             string
 	file             *syntax.File
-	// options holds the arguments of the shell and of the script's set commands.
-	options []string
+	// options holds the arguments of the shell, and settings those of the script's set commands.
+	options, settings []string
+	// hasShebang is true if the script was written with a #! line, and isFile if it runs as a file.
+	hasShebang, isFile bool
 }
 
-// checkScript checks a script that a shell reads.
-func (c *taskCheck) checkScript(text string) {
+// checkInlineScript checks a script that is an argument of its shell.
+func (c *taskCheck) checkInlineScript(text string) {
 	argv := c.task.Argv()
 	s := &script{shell: argv[0], attribute: "args", code: withoutReferences(text), options: argv[1 : 1+slices.Index(argv[1:], text)]}
 	if c.task.DriverKind().Shell {
-		s.attribute = "command"
+		first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
+		s.attribute, s.hasShebang = "command", strings.Contains(first, "#!")
 	}
-	if !model.IsShell(s.shell) || c.checkShebang(s) || len(s.code) > maxScriptBytes {
+	if model.IsShell(s.shell) && !c.checkShebang(s) {
+		c.checkScript(s)
+	}
+}
+
+func (c *taskCheck) checkScript(s *script) {
+	if !model.IsShell(s.shell) || len(s.code) > maxScriptBytes {
 		return
 	}
 	var err error
@@ -42,14 +51,16 @@ func (c *taskCheck) checkScript(text string) {
 	}
 	syntax.Walk(s.file, func(node syntax.Node) bool {
 		if oneOf(commandOf(node), "set setopt") {
-			s.options = append(s.options, wordsOf(node)[1:]...)
+			s.settings = append(s.settings, wordsOf(node)[1:]...)
 		}
 		return true
 	})
 	c.checkBashFeatures(s)
 	c.checkPipes(s)
 	c.checkIgnoredFailures(s)
+	c.checkBackground(s)
 	c.checkVariables(s)
+	c.checkOwnPath(s)
 }
 
 // checkShebang reports a #! line that has no effect but would change how the script runs. It returns true if it did.
@@ -61,17 +72,26 @@ func (c *taskCheck) checkShebang(s *script) bool {
 	if named := path.Base(words[0]); len(words) == 1 && (named == path.Base(s.shell) || named == "sh") {
 		return false
 	}
-	fix := `use driver = "shell" in an HCL file, and do not set shell`
-	if c.task.Shell != "" {
+	var fix string
+	switch {
+	case c.task.Shell != "":
 		fix = "remove shell from the task and the job, or remove the line"
+	case strings.Contains(s.code, placeholder):
+		fix = "remove the references ${…} from the script, pass their values in env, and read those environment variables in the script"
+	default:
+		fix = `use driver = "shell" in an HCL file, and do not set shell`
 	}
-	c.reportf(s.attribute, "the line #!%s has no effect, because %s runs the script: %s", quote(strings.Join(words, " ")), s.shell, fix)
+	line, _, _ := strings.Cut(strings.TrimSpace(s.code), "\n")
+	c.reportf(s.attribute, "the line %s has no effect, and %s runs the script: %s", quote(line), s.shell, fix)
 	return true
 }
 
 // useBash says how to make bash run the script.
-func (c *taskCheck) useBash() string {
-	if c.task.DriverKind().Shell {
+func (s *script) useBash() string {
+	switch {
+	case s.hasShebang:
+		return "name /bin/bash in the #! line"
+	case s.attribute == "command":
 		return `set shell = "/bin/bash"`
 	}
 	return `set command = "bash"`
@@ -101,7 +121,7 @@ func (c *taskCheck) checkBashFeatures(s *script) {
 		}
 	}
 	if feature != "" {
-		c.reportf(s.attribute, "line %d of the script uses %s, which %s lacks on Debian and Ubuntu: %s", line, feature, s.shell, c.useBash())
+		c.reportf(s.attribute, "line %d of the script uses %s, which %s lacks on Debian and Ubuntu: %s", line, feature, s.shell, s.useBash())
 	}
 }
 

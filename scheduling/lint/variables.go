@@ -19,8 +19,11 @@ const (
 	shardVariables = "ROTA_SHARD_START ROTA_SHARD_END ROTA_SHARD_NAME ROTA_SHARD_ITEM ROTA_SHARD_ITEMS ROTA_SHARD_ITEMS_FILE"
 )
 
-// foreignVariables are set by GitHub Actions. So is every variable of Nomad that begins with NOMAD_META_ or NOMAD_ALLOC_.
-const foreignVariables = "GITHUB_OUTPUT GITHUB_ENV GITHUB_WORKSPACE GITHUB_SHA GITHUB_REF GITHUB_RUN_ID"
+// The names and prefixes of variables that GitHub Actions, Jenkins, Nomad and GitLab set.
+const (
+	foreignVariables = "GITHUB_OUTPUT GITHUB_ENV GITHUB_WORKSPACE GITHUB_SHA GITHUB_REF GITHUB_RUN_ID BUILD_NUMBER BUILD_URL JOB_NAME WORKSPACE"
+	foreignPrefixes  = "NOMAD_META_ NOMAD_ALLOC_ NOMAD_TASK_ NOMAD_JOB_ CI_COMMIT_ CI_PIPELINE_ CI_PROJECT_ CI_JOB_"
+)
 
 // maxUnsetVariables bounds the variables that are reported for one script.
 const maxUnsetVariables = 3
@@ -28,7 +31,10 @@ const maxUnsetVariables = 3
 // checkVariables reports variables that look as if the scheduler set them, but are empty.
 func (c *taskCheck) checkVariables(s *script) {
 	var unset []string
+	readsFile := false
 	syntax.Walk(s.file, func(node syntax.Node) bool {
+		readsFile = readsFile || oneOf(commandOf(node), ". source eval")
+		c.checkSubstitution(s, node)
 		p, ok := node.(*syntax.ParamExp)
 		if !ok || p.Exp != nil && hasFallback(p.Exp.Op) || p.Names != 0 {
 			return true
@@ -39,9 +45,40 @@ func (c *taskCheck) checkVariables(s *script) {
 		return len(unset) < maxUnsetVariables
 	})
 	for _, name := range unset[:min(len(unset), maxUnsetVariables)] {
-		if !strings.Contains(s.code, name+"=") {
+		mayBeSet := strings.Contains(s.code, name+"=") || readsFile && !strings.HasPrefix(name, "ROTA_")
+		if !mayBeSet {
 			c.reportf(s.attribute, "$%s is not set, so the script reads an empty value: %s", quote(name), c.variableFix(name))
 		}
+	}
+}
+
+// checkSubstitution reports $(NAME), which Kubernetes replaces with a variable and a shell with the output of a command.
+func (c *taskCheck) checkSubstitution(s *script, node syntax.Node) {
+	substitution, ok := node.(*syntax.CmdSubst)
+	if !ok || len(substitution.Stmts) != 1 || len(c.found) >= maxUnsetVariables {
+		return
+	}
+	if words := wordsOf(substitution.Stmts[0].Cmd); len(words) == 1 && environmentName().MatchString(words[0]) {
+		c.reportf(s.attribute, "$(%s) runs a command of that name: write $%[1]s for the variable", quote(words[0]))
+	}
+}
+
+// checkOwnPath reports a script that needs its own path, but is not a file.
+func (c *taskCheck) checkOwnPath(s *script) {
+	usesZero := strings.Contains(s.code, "dirname") || strings.Contains(s.code, "flock")
+	if s.isFile || s.attribute != "command" || !usesZero && !strings.Contains(s.code, "BASH_SOURCE") {
+		return
+	}
+	name := ""
+	syntax.Walk(s.file, func(node syntax.Node) bool {
+		if p, ok := node.(*syntax.ParamExp); ok && (variableOf(p) == "BASH_SOURCE" || usesZero && variableOf(p) == "0") {
+			name = variableOf(p)
+		}
+		return name == ""
+	})
+	if name != "" {
+		c.reportf(s.attribute, "$%s is not the path of the script, because the script is not a file: "+
+			"begin it with a #! line, do not set shell, and pass values in env instead of references ${…}", name)
 	}
 }
 
@@ -51,12 +88,12 @@ func hasFallback(op syntax.ParExpOperator) bool {
 }
 
 func isFromScheduler(name string) bool {
-	for _, prefix := range [...]string{"ROTA_", "NOMAD_META_", "NOMAD_ALLOC_"} {
+	for prefix := range strings.FieldsSeq("ROTA_ " + foreignPrefixes) {
 		if strings.HasPrefix(name, prefix) {
 			return true
 		}
 	}
-	return strings.HasPrefix(name, "GITHUB_") && oneOf(name, foreignVariables)
+	return oneOf(name, foreignVariables)
 }
 
 // isSet reports whether the task's process can have a variable.
