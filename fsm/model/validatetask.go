@@ -54,7 +54,8 @@ func (v *validator) task(path string, t *Task) {
 		v.addTitled("Missing command", path+" command", 0, "the %s driver needs a command", t.DriverName())
 	}
 	if v.enters && t.DriverKind().Process && !t.DriverKind().Script && strings.TrimSpace(t.Command) != t.Command {
-		v.add(path+" command", "%q begins or ends with white space, which no program's name does; a heredoc ends with a line break: write the path in quotes", t.Command)
+		v.add(path+" command", "%q begins or ends with white space, which no program's name does; a heredoc ends with a line break: write the path in quotes, "+
+			`or set driver = "shell" for a script`, Clip(t.Command, 64))
 	}
 	if t.DriverKind().Script && len(t.Args) > 0 {
 		v.add(path+" args", "the %s driver takes the whole script in command and no args", t.Driver)

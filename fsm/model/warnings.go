@@ -64,14 +64,8 @@ func (t *Task) shardWarnings() []string {
 func (t *Task) programWarnings() []string {
 	var found []string
 	driver := t.DriverKind()
-	if driver.Process && !driver.Script {
-		cure := `use driver = "` + DriverShell + `"`
-		if driver.Image {
-			cure = `write command = "sh" and args = ["-c", "…"]`
-		}
-		if text := programWarning(t.Command, cure); text != "" {
-			found = append(found, text)
-		}
+	if text := t.CommandLineWarning(); text != "" {
+		found = append(found, text)
 	}
 	if driver.Process && !t.DirInHome() && needsShell(t.Dir) {
 		found = append(found, fmt.Sprintf("dir is not read by a shell, so %q is not expanded: write the full path", t.Dir))
@@ -83,6 +77,22 @@ func (t *Task) programWarnings() []string {
 	}
 	return found
 }
+
+// CommandLineWarning returns a warning if the task's command needs a shell and has none. Otherwise it returns "".
+func (t *Task) CommandLineWarning() string {
+	driver := t.DriverKind()
+	if !driver.Process || driver.Script {
+		return ""
+	}
+	fix := `use driver = "` + DriverShell + `"`
+	if driver.Image {
+		fix = `write command = "sh" and args = ["-c", "…"]`
+	}
+	return expressionName().ReplaceAllLiteralString(programWarning(t.Command, fix), "${…}")
+}
+
+// expressionName matches the reference that stands for a run-time expression, which the author did not write.
+var expressionName = lazyregexp.New(`\$\{expr\.\d+\}`)
 
 // homeOrPath finds paths that people build from variables. Passwords have a $, too, and
 // command lines reach a shell later.

@@ -85,6 +85,11 @@ func (e *Entry) advise(advice map[string]string) *Entry {
 	return e
 }
 
+func (e *Entry) unwrap(names string) *Entry {
+	e.wrappers = strings.Fields(names)
+	return e
+}
+
 // onPage sets the page of the manual for several entries.
 func onPage(page string, entries ...*Entry) []*Entry {
 	for _, e := range entries {

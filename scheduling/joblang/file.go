@@ -63,7 +63,7 @@ func localsBlock() *Entry {
 
 func templateBlock() *Entry {
 	return block(templateName+` "dbt"`, `command = "/usr/local/bin/dbt"`, "expressions.md",
-		"Holds the attributes and blocks that several tasks share. A task selects it with use.", taskContent()...).advise(taskAdvice())
+		"Holds the attributes and blocks that several tasks share. A task selects it with use.", taskContent()...).advise(taskAdvice()).unwrap(taskWrappers)
 }
 
 func dynamicBlock() *Entry {

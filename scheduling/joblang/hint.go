@@ -13,7 +13,10 @@ import (
 func (e *Entry) Hint(name string) (hint string, meant *Entry) {
 	name = normalName(name)
 	if advice := e.advice[name]; advice != "" {
-		return advice, nil
+		return advice, knownAs(e.Children, name)
+	}
+	if e.IsWrapper(name) {
+		return "Remove it, and put its content directly in the " + e.Name + ".", nil
 	}
 	if meant = e.nearest(name); meant == nil {
 		return "", nil
@@ -33,6 +36,9 @@ func (e *Entry) Hint(name string) (hint string, meant *Entry) {
 	}
 	return hint + "." + meant.restriction() + ExampleSentence(example), meant
 }
+
+// IsWrapper reports whether other tools enclose some of a block's content in a further block or map of the given name.
+func (e *Entry) IsWrapper(name string) bool { return slices.Contains(e.wrappers, normalName(name)) }
 
 // nearest returns the entry with the given name, or with that name in other tools, that is closest to a block. It
 // searches the block at any depth, and then the blocks around it.

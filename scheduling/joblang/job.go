@@ -15,24 +15,33 @@ const (
 	onFailure = `To run a task when others have failed, give it depends_on = ["NAME"] and run_if = "any_failed". ` +
 		`To alert a person, declare a receiver beside the job, such as receiver "slack" "ops" { url = secret("slack-url") }; it gets the failures of all jobs.`
 	useReceiver = `Alerts go to a receiver, which you declare beside the job and which gets the failures of all jobs; "rota explain receiver" has an example.`
-	useSecret   = `Store the value with "rota secret put NAME", and pass it to a task with env = { TOKEN = secret("NAME") }.`
+	manyParams  = "Write one param block for each parameter. Its attributes include type, default, required and one_of. For example:\n\n" +
+		"param \"target\" {\n  one_of  = [\"test\", \"prod\"]\n  default = \"test\"\n}"
+	oneNode = "Use a constraint block with the name of the node. For example:\n\nconstraint {\n  attribute = \"name\"\n  value     = \"web-1\"\n}"
+	catchUp = `Use misfire in the schedule block. After an outage, the default misfire = "last" runs only the latest missed time, as catchup = false does, ` +
+		`and misfire = "all" runs each. "rota backfill" runs the times before the job existed.`
+	useSecret = `Store the value with "rota secret put NAME", and pass it to a task with env = { TOKEN = secret("NAME") }.`
 )
 
 func jobBlock() *Entry {
 	blocks := []*Entry{
 		block(`task "main"`, `command = "/usr/local/bin/report"`, "tasks.md", "One step of a job.", taskContent()...).
-			elsewhere("step steps tasks stage container containers").advise(taskAdvice()),
+			elsewhere("step stage container").advise(taskAdvice()).unwrap(taskWrappers),
 		scheduleBlock(), paramBlock(), triggerBlock(), historyBlock(), notifyBlock(), subscriptionBlock(), fileContentBlock(), localsBlock(), templateBlock(),
 	}
 	return block(`job "report"`, `task "main" { command = "/usr/local/bin/report" }`, "jobfile.md", "Work that runs on a schedule, on a trigger or on request.",
 		slices.Concat(jobAttributes(), blocks, placingBlocks())...,
-	).elsewhere("dag workflow pipeline cronjob").advise(map[string]string{
-		"group":    `Remove the group, and put its task blocks directly in the job. "rota import nomad FILE" converts a whole Nomad job.`,
-		"periodic": `Use the schedule block, as in schedule { cron = "0 2 * * *" }. "rota import nomad FILE" converts a whole Nomad job.`,
-		"type":     "Remove it: every job is a batch job.",
-		"name":     `The name of a job is the label of its block, as in job "NAME" { … }. For a longer text, use description.`,
-		"on":       `A job starts by a schedule block, such as schedule { cron = "0 2 * * *" }, by a trigger block, such as trigger "call" {}, or by "rota run".`,
-		"network":  noNetwork, "for_each": forEach, "on_failure": onFailure, "on_failure_callback": onFailure, "secrets": useSecret, "vault": useSecret,
+	).elsewhere("dag workflow pipeline cronjob").unwrap("group steps stages tasks jobs spec job_template containers options triggers").advise(map[string]string{
+		"group":      `Remove the group, and put its task blocks directly in the job. "rota import nomad FILE" converts a whole Nomad job.`,
+		"periodic":   `Use the schedule block, as in schedule { cron = "0 2 * * *" }. "rota import nomad FILE" converts a whole Nomad job.`,
+		"type":       "Remove it: every job is a batch job. To run a task on every node, as sysbatch does, write shards { per_node = true } in it.",
+		"enabled":    "A job is enabled unless it has paused = true. Remove this attribute, or write paused = true in place of enabled = false.",
+		"catchup":    catchUp,
+		"parameters": manyParams, "inputs": manyParams, "params": manyParams, "post": onFailure,
+		"host": oneNode, "node": oneNode, "node_name": oneNode, "hostname": oneNode,
+		"name":    `The name of a job is the label of its block, as in job "NAME" { … }. For a longer text, use description.`,
+		"on":      `A job starts by a schedule block, such as schedule { cron = "0 2 * * *" }, by a trigger block, such as trigger "call" {}, or by "rota run".`,
+		"network": noNetwork, "for_each": forEach, "on_failure": onFailure, "on_failure_callback": onFailure, "secrets": useSecret, "vault": useSecret,
 		"email": useReceiver, "mailto": useReceiver, "email_on_failure": useReceiver, "owner_email": useReceiver,
 	})
 }
@@ -54,8 +63,8 @@ func jobAttributes() []*Entry {
 			elsewhere("depends_on needs parent_job upstream workflow_run dependencies requires"),
 		attr("after_when", String, `"any"`, "Which successes of the jobs in after start a run.").byDefault(`"all"`),
 		attr("after_timezone", String, `"Europe/Berlin"`, `The zone of the days for after_when = "same_day".`).byDefault("the job's timezone, or UTC"),
-		attr("paused", Bool, `true`, "Adding this attribute pauses the job, and removing it resumes the job.").byDefault("false").elsewhere("disabled enabled suspend"),
-		attr("env", Map, `{ LANG = "C.UTF-8" }`, "Environment variables for all tasks of the job.").elsewhere("environment"),
+		attr("paused", Bool, `true`, "Adding this attribute pauses the job, and removing it resumes the job.").byDefault("false").elsewhere("disabled suspend"),
+		attr("env", Map, `{ LANG = "C.UTF-8" }`, "Environment variables for all tasks of the job.").elsewhere("environment variables"),
 		attr("shell", String, `"/bin/bash"`, "The default shell of the job's tasks."),
 		attr("workspace", Bool, `true`, "The tasks of a run share a directory, and run on one node.").byDefault("false").elsewhere("ephemeral_disk artifacts"),
 		attr("copy_output", Bool, `false`, "Whether the output of the tasks is copied to another server.").byDefault("true"),
@@ -75,7 +84,7 @@ func placementAttribute() *Entry {
 
 func scheduleBlock() *Entry {
 	return block("schedule", `cron = "0 2 * * *"`, "schedules.md", "Says when the job is due. A job can have several.",
-		attr("cron", String, `"0 2 * * *"`, "A cron expression with five fields, or with seconds first.").elsewhere("crons expression spec schedule on_calendar"),
+		attr("cron", String, `"0 2 * * *"`, "A cron expression: minute, hour, day of the month, month and day of the week, optionally with seconds first.").elsewhere("crons expression spec schedule on_calendar"),
 		attr("day_match", String, `"both"`, "Whether a day must match either or both of the day fields of cron.").byDefault(`"either"`),
 		attr("every", Duration, `"15m"`, "The period between runs.").elsewhere("interval rate period"),
 		attr("from", String, `"2026-12-21T09:00"`, "The first time of a period."),
@@ -83,9 +92,9 @@ func scheduleBlock() *Entry {
 		attr("timezone", String, `"Europe/Berlin"`, "The IANA name of the schedule's zone.").byDefault("the job's, or UTC").elsewhere("time_zone tz cron_tz"),
 		attr("only_on", String, `"office.workdays"`, "The job runs only on the workdays or the holidays of a calendar.").elsewhere("calendar"),
 		attr("otherwise", String, `"next"`, "What happens to a time on a day that only_on excludes.").byDefault(`"skip"`),
-		attr("overlap", String, `"queue"`, "What happens when a run is due while another run of the job is active.").byDefault(`the job's, or "forbid"`).elsewhere(overlapNames),
+		attr("overlap", String, `"forbid"`, "What happens when a run is due while another run of the job is active.").byDefault(`the job's, or "forbid"`).elsewhere(overlapNames),
 		attr("params", Map, `{ mode = "full" }`, "Values of the job's parameters for the runs of this schedule."),
-		attr("misfire", String, `"all"`, "Which of the times that the cluster missed in an outage are run.").byDefault(`"last"`).elsewhere("catchup catch_up persistent"),
+		attr("misfire", String, `"last"`, "Which of the times that the cluster missed in an outage are run.").byDefault(`"last"`).elsewhere("catchup catch_up persistent"),
 		attr("misfire_limit", Number, `24`, `The most runs that misfire = "all" starts.`).byDefault("10"),
 		attr("start_deadline", Duration, `"10m"`, "A run that has not started this long after its time is skipped as missed.").elsewhere("deadline starting_deadline_seconds"),
 		attr("jitter", Duration, `"5m"`, "Delays the schedule by a fixed amount below this duration.").elsewhere("randomized_delay_sec random_delay splay"),
@@ -99,7 +108,7 @@ func scheduleBlock() *Entry {
 			attr("from", Time, `"2026-12-24T00:00:00Z"`, "The start of a single window.").elsewhere("start"),
 			attr("to", Time, `"2026-12-27T00:00:00Z"`, "The end of a single window, which is not included.").elsewhere("end until"),
 		).elsewhere("exclude except"),
-	).elsewhere("periodic schedules schedule_interval timer")
+	).elsewhere("periodic schedules schedule_interval timer").advise(map[string]string{"catchup": catchUp})
 }
 
 func paramBlock() *Entry {
@@ -120,7 +129,7 @@ func triggerBlock() *Entry {
 		attr("path", String, `"/srv/inbox"`, "A file, a directory, or a pattern for the names in one directory.").onlyFor(model.TriggerPath).elsewhere("paths file glob pattern"),
 		attr("delay", Duration, `"10s"`, "The time between the event and the run.").
 			onlyFor(model.TriggerPath, model.TriggerBoot, model.TriggerRepeat).elsewhere("every interval after debounce"),
-	).kinds(model.TriggerKinds()).elsewhere("triggers webhook watch")
+	).kinds(model.TriggerKinds()).elsewhere("webhook watch")
 }
 
 func fileContentBlock() *Entry {

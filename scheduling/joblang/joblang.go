@@ -48,8 +48,10 @@ type Entry struct {
 	refused bool
 	// advice says what to do about the names of other tools that have no counterpart in a block.
 	advice map[string]string
-	parent *Entry
-	schema *hcl.BodySchema
+	// wrappers are blocks of other tools whose content belongs directly into this block.
+	wrappers []string
+	parent   *Entry
+	schema   *hcl.BodySchema
 }
 
 // Types of entries.
@@ -102,6 +104,12 @@ func (e *Entry) link(parent *Entry) *Entry {
 
 // IsBlock reports whether the entry describes a block.
 func (e *Entry) IsBlock() bool { return e.Type == Block }
+
+// Parent returns the block that contains the entry. It returns nil for the file, a function or a reference.
+func (e *Entry) Parent() *Entry { return e.parent }
+
+// Labels returns the number of labels that a block has.
+func (e *Entry) Labels() int { return len(e.labels) }
 
 // Schema returns the attributes and blocks that a block accepts.
 func (e *Entry) Schema() *hcl.BodySchema { return e.schema }

@@ -26,11 +26,19 @@ func taskContent() []*Entry {
 	)
 }
 
+const (
+	negated  = `Use "when" with the opposite condition: the task runs only if it holds. For example: when = params.mode != "quick"`
+	failFast = "By default, all shards run even if some fail. To start no further shard after a failure, write max_failures = 0 and max_parallel in the shards block."
+)
+
+const taskWrappers = "config executor_config resources limits requests service spec"
+
 func taskAdvice() map[string]string {
 	const script = `Write driver = "shell" and the script in command, as in command = "pg_dump app > app.sql". Begin a script of several lines with set -e.`
 	const smallFile = `Use a file block for a small text file, as in file "app.conf" { content = "…" }, and let the command fetch other files.`
 	return map[string]string{
-		"config": "Remove the block, and put its attributes, such as command and args, directly in the task.",
+		"unless": negated, "skip_if": negated, "fail_fast": failFast,
+		"host": oneNode, "node": oneNode, "node_name": oneNode, "hostname": oneNode, "post": onFailure,
 		"resources": `Put cpu and memory directly in the task: cpu = 0.5 for half a core (Nomad counts MHz), ` +
 			`and memory = "256MiB" (Nomad writes 256).`,
 		"template": smallFile + ` For a task_template, write use = "NAME".`, "artifact": smallFile,
@@ -49,7 +57,7 @@ func programAttributes() []*Entry {
 		attr("driver", String, `"shell"`, "What the task does: run a program, a script or a container, send a request, or wait.").
 			byDefault(`"exec"`).elsewhere("type executor operator kind"),
 		attr("command", String, `"/usr/local/bin/report"`, `The path of one program or, with driver = "shell", the whole script.`).
-			elsewhere("cmd exec exec_start entrypoint program commands"),
+			elsewhere("run script bash_command cmd exec exec_start entrypoint program commands"),
 		attr("args", List, `["--day", "2026-03-01"]`, "The program's arguments. No shell reads them.").elsewhere("arguments argv"),
 		attr("env", Map, `{ LANG = "C.UTF-8" }`, "Environment variables.").elsewhere("environment env_vars meta variables"),
 		attr("dir", String, `"/srv/app"`, `The working directory. "~" is the home directory of the task's user.`).byDefault("/, or the workspace").
@@ -169,7 +177,7 @@ func shardsBlock() *Entry {
 		attr("names", List, `["east", "west"]`, "A name for each shard.").byDefault("its item, range or node"),
 		attr("max_parallel", Number, `4`, "How many shards run at once.").elsewhere("parallelism concurrency serial parallel"),
 		attr("max_failures", Number, `0`, "When more shards than this have failed, no further shard starts.").elsewhere("fail_fast"),
-	).elsewhere("matrix strategy shard expand")
+	).elsewhere("matrix strategy shard expand").advise(map[string]string{"fail_fast": failFast})
 }
 
 func pollBlock() *Entry {

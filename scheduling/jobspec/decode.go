@@ -261,6 +261,9 @@ func (d *decoder) job(file *fields, block *hcl.Block, defaults *fileDefaults) {
 		defaults.Fill(&j.spec)
 	}
 	j.validate()
+	if d.report.diags.HasErrors() {
+		j.reportEarlyWarnings()
+	}
 	d.countTasks(len(j.spec.Tasks), block.DefRange)
 	if !d.claim(j.spec.Key(), block.DefRange) {
 		return

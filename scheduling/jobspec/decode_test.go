@@ -92,7 +92,7 @@ func TestDecodeBad(t *testing.T) {
 			}
 			checkGolden(t, strings.TrimSuffix(path, ".hcl")+".txt", []byte(printed(t, diags, src)))
 			for _, p := range Problems(diags) {
-				if p.Severity != "error" || p.Summary == "" || p.Detail == "" || p.File != src.Name || p.Line == 0 || p.Column == 0 {
+				if p.Summary == "" || p.Detail == "" || p.File != src.Name || p.Line == 0 || p.Column == 0 {
 					t.Errorf("a problem that does not say what and where: %+v", p)
 				}
 			}

@@ -18,7 +18,8 @@
 // # Stages
 //
 // Each file passes through these stages. A file with an error does not proceed to the next stage, but the other files
-// do, so one call reports as many problems as possible.
+// do, so one call reports as many problems as possible. For the same reason, the decoder reads on after the mistakes that
+// users of other tools make; see intent.go and further.go.
 //
 //	limits -> lexical guard -> HCL syntax -> variables -> local values -> task templates
 //	-> blocks and attributes -> validation

@@ -1,7 +1,6 @@
 package jobspec
 
 import (
-	"bytes"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,26 +15,19 @@ import (
 // What the HCL library reports as unknown is often known elsewhere: to a shell, to
 // Terraform or to Nomad. This file adds what to write instead.
 
-// explainTemplates adds a hint to the syntax errors in a line that has ${{, as GitHub Actions writes expressions.
-func explainTemplates(diags hcl.Diagnostics, src []byte) {
-	if !bytes.Contains(src, []byte("${{")) {
-		return
-	}
-	for _, d := range diags[:min(len(diags), maxDiagnostics)] {
-		before := src[:min(subject(d).Start.Byte, len(src))]
-		if bytes.Contains(before[bytes.LastIndexByte(before, '\n')+1:], []byte("${{")) {
-			d.Detail += ` An expression in a string has single braces, as in "${params.NAME}" or "${secret("NAME")}".`
-		}
-	}
-}
-
-// explain completes a diagnostic of the HCL library that names no cure.
+// explain adds the fix to a diagnostic of the HCL library that names none.
 func explain(d *hcl.Diagnostic) *hcl.Diagnostic {
-	if d.Summary != "Invalid template control keyword" {
+	var fix string
+	switch d.Summary {
+	case "Invalid template control keyword":
+		fix = " %{ begins a template directive in a string. For a literal %{, as in the format of curl -w, write %%{."
+	case invalidEscape:
+		fix = ` In quotes, write a backslash as \\, or use a heredoc (<<-EOT), which has no escapes. Unlike in a crontab, % needs no backslash.`
+	default:
 		return d
 	}
 	better := *d
-	better.Detail += " %{ begins a template directive in a string. For a literal %{, as in the format of curl -w, write %%{."
+	better.Detail += fix
 	return &better
 }
 
@@ -108,7 +100,8 @@ func (f *fields) howToWrite(name string, v cty.Value) string {
 	entry := f.lang.Child(name)
 	switch {
 	case name == "command" && isList(v):
-		return ` Put the program in command and its arguments in args, as in command = "ls" and args = ["-l"]. For a script, use driver = "shell".`
+		return ` Put the program in command and its arguments in args, as in command = "ls" and args = ["-l"]. ` +
+			`For several commands, use driver = "shell" and a heredoc (<<-EOT) that begins with set -e.`
 	case name == "args" && v.Type() == cty.String:
 		return ` Write each argument as an element, or use driver = "shell" with the whole command line in command.`
 	case entry.Type == joblang.String && len(entry.Values) > 0:
@@ -119,41 +112,39 @@ func (f *fields) howToWrite(name string, v cty.Value) string {
 	return joblang.ExampleSentence(entry.Example)
 }
 
-// explainName completes a diagnostic about a name that a block does not accept, or accepts only in another form. It adds
-// what to write instead, or the most similar name. meant is the name in this block that the author intended, if any.
-func explainName(d *hcl.Diagnostic, src []byte, block *joblang.Entry) (better *hcl.Diagnostic, meant string) {
-	unknown := d.Summary == "Unsupported argument" || d.Summary == "Unsupported block type"
-	if !unknown || d.Subject == nil || !d.Subject.CanSliceBytes(src) {
-		return explainLabels(d, block), ""
+// reportName reports a name that a block does not accept, or accepts only in another form, with what to write instead.
+// It returns the entry that the author intended, or nil.
+func (f *fields) reportName(name string, at hcl.Range, isBlock bool) (meant *joblang.Entry) {
+	summary, detail := "Unsupported argument", "An argument named %q is not expected here. %s"
+	if isBlock {
+		summary, detail = "Unsupported block type", "Blocks of type %q are not expected here. %s"
 	}
-	name := string(d.Subject.SliceBytes(src))
-	better = new(*d)
-	better.Detail, _, _ = strings.Cut(d.Detail, " Did you mean")
-	if own := block.Child(name); own != nil {
-		form := " It is an attribute, which takes an equals sign."
-		if own.IsBlock() {
-			form = " It is a block, which takes no equals sign."
-		}
-		better.Detail += form + joblang.ExampleSentence(own.Example)
-		return better, name
+	if len(f.report.diags) >= maxDiagnostics { // It is only counted, so the search for a hint would be wasted.
+		f.report.errorf(at, summary, "")
+		return nil
 	}
-	if hint, entry := block.Hint(name); hint != "" {
-		better.Detail += " " + hint
-		if entry != nil && block.Child(entry.Name) == entry {
-			meant = entry.Name
-		}
-		return better, meant
+	hint, meant := hintFor(f.lang, name)
+	f.report.errorf(at, summary, detail, name, hint)
+	return meant
+}
+
+func hintFor(block *joblang.Entry, name string) (hint string, meant *joblang.Entry) {
+	if own := block.Child(name); own != nil && own.IsBlock() {
+		return "It is a block, which takes no equals sign." + joblang.ExampleSentence(own.Example), own
+	} else if own != nil {
+		return "It is an attribute, which takes an equals sign." + joblang.ExampleSentence(own.Example), own
+	}
+	if hint, meant = block.Hint(name); hint != "" {
+		return hint, meant
 	}
 	var known []string
 	for _, child := range block.Children {
 		known = append(known, child.Name)
 	}
-	if meant = input.Nearest(name, known); meant != "" {
-		better.Detail += input.Suggest(name, known)
-	} else {
-		better.Detail += fmt.Sprintf(` "%s" lists what is allowed.`, strings.TrimSpace("rota explain "+block.Path()))
+	if nearest := input.Nearest(name, known); nearest != "" {
+		return fmt.Sprintf("Did you mean %q?", nearest), block.Child(nearest)
 	}
-	return better, meant
+	return fmt.Sprintf(`"%s" lists what is allowed.`, strings.TrimSpace("rota explain "+block.Path())), nil
 }
 
 // explainLabels adds an example to a diagnostic about a missing or an extraneous label.

@@ -30,6 +30,8 @@ type fields struct {
 	blocks hcl.Blocks
 	// template is the content of the template that a task uses, or nil. Its header spans the whole template.
 	template *fields
+	// isElsewhere is true for content that was written in another block, and is only checked.
+	isElsewhere bool
 	// failed names the attributes that were reported; "" is the block itself.
 	// What is derived from them must not be reported again.
 	failed map[string]bool
@@ -38,16 +40,10 @@ type fields struct {
 // openBody checks a body against the description of its block.
 func openBody(e *env, s *scope, src []byte, lang *joblang.Entry, body *hclsyntax.Body, header hcl.Range) *fields {
 	f := &fields{env: e, report: e.report, scope: s, src: src, lang: lang, kind: lang.Name, header: header}
-	content, diags := f.expand(body).Content(lang.Schema())
-	if diags.HasErrors() {
-		f.fail("")
-	}
+	content, diags := f.expand(f.asIntended(body)).Content(lang.Schema())
 	for _, d := range diags {
-		better, meant := explainName(d, src, lang)
-		f.report.add(better)
-		if meant != "" && content.Attributes[meant] == nil {
-			f.fail(meant) // so that it is not reported as missing, too
-		}
+		f.fail("")
+		f.report.add(explainLabels(d, lang))
 	}
 	f.attrs, f.blocks = content.Attributes, content.Blocks
 	if f.kind != "" {
@@ -190,6 +186,7 @@ func (f *fields) value(name string) (cty.Value, bool) {
 		v, ok = f.env.evaluate(attr.Expr, f.scope, nil)
 	}
 	if !ok {
+		f.reportFurtherErrors(attr.Expr)
 		f.fail(name)
 		return cty.NilVal, false
 	}

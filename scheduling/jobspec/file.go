@@ -85,9 +85,14 @@ func (d *decoder) parseChecked(s section) *hclsyntax.Body {
 	return d.bodyOf(s, parsed, diags)
 }
 
-// bodyOf reports the problems of a parsed section, and returns its body, or nil if it has an error.
+// bodyOf reports the problems of a parsed section, and returns its body, or nil if an error makes it unusable.
 func (d *decoder) bodyOf(s section, parsed *hcl.File, diags hcl.Diagnostics) *hclsyntax.Body {
-	if d.syntaxProblems(s.src, diags...); diags.HasErrors() {
+	usable := !diags.HasErrors()
+	if !usable && !d.inSections && parsed != nil {
+		parsed, diags = parseDespiteHabits(s, parsed, diags)
+		usable = parsed != nil
+	}
+	if d.syntaxProblems(s.src, diags...); !usable {
 		return nil
 	}
 	body, ok := parsed.Body.(*hclsyntax.Body)
@@ -102,7 +107,6 @@ func (d *decoder) bodyOf(s section, parsed *hcl.File, diags hcl.Diagnostics) *hc
 func (d *decoder) syntaxProblems(src Source, diags ...*hcl.Diagnostic) {
 	if hcl.Diagnostics(diags).HasErrors() {
 		hintAtImport(diags, src.Bytes)
-		explainTemplates(diags, src.Bytes)
 	}
 	d.report.add(diags...)
 }

@@ -77,7 +77,7 @@ func TestFunctionsAndReferencesAreDescribed(t *testing.T) {
 	}
 }
 
-// Each habit of another tool gets one error, which names what to write.
+// Each habit of another tool gets an error that names what to write.
 func TestHabitsOfOtherTools(t *testing.T) {
 	for _, c := range []struct{ kind, line, want string }{
 		{"task", `needs = ["other"]`, `Use "depends_on": the tasks that must end first`},
@@ -109,8 +109,8 @@ func TestHabitsOfOtherTools(t *testing.T) {
 	} {
 		name, _, _ := strings.Cut(c.line, " ")
 		got := problemsOf(misuse(c.kind, misused[c.kind].header, name, c.line))
-		if !strings.Contains(got, c.want) || strings.Contains(got, "\n") {
-			t.Errorf("%s in a %s: got %q, want one error with %q", c.line, c.kind, got, c.want)
+		if !strings.Contains(got, c.want) {
+			t.Errorf("%s in a %s: got %q, want %q", c.line, c.kind, got, c.want)
 		}
 	}
 	if got := problemsOf(misuse("task", `task "t"`, "command", `run = "make"`)); strings.Contains(got, "needs a command") {

@@ -286,7 +286,8 @@ func (p *preparer) reference(n *hclsyntax.ScopeTraversalExpr) hclsyntax.Expressi
 	case root == "task_template":
 		stop(n.SrcRange, "Unknown variable", `A template is not a value. Write its name in quotes: use = "NAME".`)
 	case root == "each":
-		stop(n.SrcRange, "Unknown variable", `"each" is not available here. In the content of a dynamic block, use the block's name instead: dynamic "task" provides task.key and task.value.`)
+		stop(n.SrcRange, "Unknown variable", `"each" is not available here. In a task with shards, the element is shard.item. `+
+			`In the content of a dynamic block, use the block's name instead: dynamic "task" provides task.key and task.value.`)
 	}
 	if name, ok := secondName(n.Traversal); ok && foreignReference(root, name) != "" {
 		stop(n.SrcRange, "Unknown variable", "There is no %q here. %s", root, foreignReference(root, name))

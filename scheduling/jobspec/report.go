@@ -21,6 +21,8 @@ type reporter struct {
 	detach bool
 	// distinct makes add drop repeated problems, which each use of a template would cause.
 	distinct bool
+	// earlyWarnings counts the diagnostics of reportEarlyWarnings.
+	earlyWarnings int
 }
 
 func (r *reporter) add(diags ...*hcl.Diagnostic) {

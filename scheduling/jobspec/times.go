@@ -28,7 +28,7 @@ func (f *fields) span(name string, zero bool) model.Duration {
 	}
 	if v.Type() == cty.Number {
 		n := usualText(v)
-		f.errorf(name, wrongType, "%s must be a duration, but %s has no unit. Write it in quotes with a unit, such as %q for seconds.", name, n, n+"s")
+		f.errorf(name, wrongType, "%s must be a duration, but %s has no unit. Write it in quotes with a unit, such as %q for seconds or %q for minutes.", name, n, n+"s", n+"m")
 		return 0
 	}
 	if v.Type() != cty.String {
