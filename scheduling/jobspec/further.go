@@ -157,7 +157,9 @@ func literalParts(source hcl.Expression) string {
 
 // asScriptIfMeant returns the task with the shell driver if its command is a command line or a script.
 func asScriptIfMeant(task model.Task) *model.Task {
-	if task.DriverName() == model.DriverExec && len(task.Args) == 0 && strings.ContainsAny(task.Command, " \n") {
+	driver := task.DriverKind()
+	runsProgram := driver.Process && !driver.Script && !driver.Image
+	if runsProgram && len(task.Args) == 0 && strings.ContainsAny(task.Command, " \n") {
 		task.Driver = model.DriverShell
 		if words := input.Shebang(task.Command); words != nil {
 			task.Shell, task.Command = words[0], strings.Join(append([]string{"set"}, words[1:]...), " ")+" "+task.Command

@@ -14,8 +14,8 @@ import (
 // empty shell counts, which is how an exported job keeps a line that was ignored when the job was applied.
 //
 // The result uses only attributes that nodes already understand, so they need not know the rule, and a plan shows its
-// effect. Applying the rule to its own result changes nothing. If the line cannot be followed, the task stays as it is,
-// and package lint warns about it.
+// effect. Applying the rule to its own result changes nothing. If the line of a shell cannot be followed, the task stays
+// as it is, and package lint warns about it.
 func (j *jobBlock) followShebang(f *taskBlock, task *model.Task) {
 	words := input.Shebang(task.Command)
 	if words == nil || !task.DriverKind().Shell || task.Shell != "" {
@@ -38,7 +38,18 @@ func (j *jobBlock) followShebang(f *taskBlock, task *model.Task) {
 		if len(options) > 0 { // The #! line becomes a comment on the same line, so the line numbers stay.
 			task.Command = "set " + strings.Join(options, " ") + " " + script
 		}
+	case !slices.ContainsFunc(words, func(word string) bool { return strings.HasSuffix(word, "sh") }): // /bin/sh could never run it.
+		f.errorf("command", referenceNotAllowed, "A script for %s cannot contain references such as ${%s}. Pass the value in env, as in env = { NAME = %[2]s }, "+
+			"and read that environment variable in the script.", model.Clip(interpreter, 64), exampleOf(references[0]))
 	}
+}
+
+// exampleOf returns a reference as its author wrote it, or any reference if it stands for an expression.
+func exampleOf(reference string) string {
+	if _, isExpression := model.ExprReference(reference); isExpression {
+		return model.RunTimeReference
+	}
+	return reference
 }
 
 // areSetOptions reports whether the command "set" accepts the options of a shell, such as "-eu" or "-o pipefail".

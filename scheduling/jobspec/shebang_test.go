@@ -63,7 +63,7 @@ func TestScriptRunsWithItsInterpreter(t *testing.T) {
 }
 
 func TestUntranslatedShebangs(t *testing.T) {
-	for script, warnings := range map[string]int{"#!/bin/sh\necho ${run.id}": 0, "#!/usr/bin/python3\nprint('${run.id}')": 1} {
+	for script, warnings := range map[string]int{"#!/bin/sh\necho ${run.id}": 0, "#!/bin/bash -l\necho ${run.id}": 1} {
 		job := shellJob(t, "", "", script)
 		if task, found := job.Tasks[0], lint.Check(job); task.Shell != "" || task.Command != script || len(found) != warnings {
 			t.Errorf("shell = %q, command = %q, warnings %q", task.Shell, task.Command, found)
@@ -75,5 +75,12 @@ func TestListCommandHasItsOwnShebang(t *testing.T) {
 	tasks := shellJob(t, "", `shards { items_command = "#!/bin/zsh\nls" }`, "#!/bin/bash\nload").Tasks
 	if tasks[0].Shell != "/bin/zsh" || tasks[1].Shell != "/bin/bash" {
 		t.Errorf("the list runs with %q, and the task with %q", tasks[0].Shell, tasks[1].Shell)
+	}
+}
+
+func TestReferenceInAnotherLanguageIsRefused(t *testing.T) {
+	problems := problemsOf(misuse("task", `task "t"`, "command", `driver = "shell"`, `command = "#!/usr/bin/env python3\nprint('${run.id}')"`))
+	if !strings.Contains(problems, "env = { NAME = run.id }") {
+		t.Errorf("got %q", problems)
 	}
 }
