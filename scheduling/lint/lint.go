@@ -10,6 +10,7 @@ package lint
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -56,27 +57,27 @@ func CheckCommand(spec *model.JobSpec, task *model.Task) []Finding {
 	return c.found
 }
 
-// maxOfChanged bounds the result of OfChanged.
-const maxOfChanged = 20
+// maxTexts bounds the result of Texts.
+const maxTexts = 20
+
+// Texts returns the first findings as warnings, followed by the number of the others.
+func Texts(findings []Finding) (warnings []string) {
+	for _, f := range findings[:min(len(findings), maxTexts)] {
+		warnings = append(warnings, f.String())
+	}
+	if more := len(findings) - maxTexts; more > 0 {
+		warnings = append(warnings, fmt.Sprintf("and %d more", more))
+	}
+	return warnings
+}
 
 // OfChanged returns, as warnings, those findings whose jobs an apply creates or updates.
-func OfChanged(findings []Finding, results []model.PutResult) (warnings []string) {
-	if len(findings) == 0 {
-		return nil
-	}
+func OfChanged(findings []Finding, results []model.PutResult) []string {
 	changed := make(map[model.JobKey]bool, len(results))
 	for _, result := range results {
 		changed[result.Job] = result.Changed
 	}
-	for _, f := range findings {
-		if changed[f.Job] {
-			warnings = append(warnings, f.String())
-		}
-	}
-	if more := len(warnings) - maxOfChanged; more > 0 {
-		return append(warnings[:maxOfChanged], fmt.Sprintf("and %d more", more))
-	}
-	return warnings
+	return Texts(slices.DeleteFunc(slices.Clone(findings), func(f Finding) bool { return !changed[f.Job] }))
 }
 
 // taskCheck collects the findings of one task.

@@ -69,3 +69,27 @@ dynamic "job" {
 		t.Errorf("%+v", r)
 	}
 }
+
+// A node runs a script that has become a file, and "rota try" shows the warnings of its job.
+func TestTryOfScripts(t *testing.T) {
+	t.Parallel()
+	const file = `
+job "j" {
+  task "guarded" {
+    driver  = "shell"
+    command = <<-EOT
+      #!/usr/bin/env bash
+      if [[ "$${BASH_SOURCE[0]}" == "$0" ]]; then echo "main in $PWD."; fi
+    EOT
+  }
+  task "literal" {
+    command = "echo"
+    args    = ["$HOME"]
+  }
+}
+`
+	output, err := tryCommand(t, file).CombinedOutput()
+	if err != nil || !strings.Contains(string(output), "main in /.") || !strings.Contains(string(output), "$HOME is not expanded") {
+		t.Errorf("%v:\n%s", err, output)
+	}
+}

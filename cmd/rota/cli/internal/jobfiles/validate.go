@@ -32,7 +32,7 @@ including secrets.`,
 			}
 			noteUnchecked(cmd, "pool", file.UnknownPools())
 			noteUnchecked(cmd, "calendar", file.UnknownCalendars())
-			app.Warn(cmd.ErrOrStderr(), firstWarnings(file.Warnings(a.Now())))
+			app.Warn(cmd.ErrOrStderr(), lint.Texts(file.Warnings(a.Now())))
 			if hint := waitHint(file.Jobs); hint != "" {
 				fmt.Fprintln(cmd.ErrOrStderr(), "hint: "+render.Clean(hint))
 			}
@@ -52,19 +52,6 @@ including secrets.`,
 	vars.AddFlags(cmd)
 	jobfile.AddRecursiveFlag(cmd)
 	return cmd
-}
-
-// maxWarnings bounds what validate prints; the rest are counted.
-const maxWarnings = 20
-
-func firstWarnings(findings []lint.Finding) (warnings []string) {
-	for _, finding := range findings[:min(len(findings), maxWarnings)] {
-		warnings = append(warnings, finding.String())
-	}
-	if more := len(findings) - maxWarnings; more > 0 {
-		warnings = append(warnings, fmt.Sprintf("and %d more", more))
-	}
-	return warnings
 }
 
 // waitHint suggests on_node_loss = "wait" for the tasks that only one node may run. It returns "" if there are none.

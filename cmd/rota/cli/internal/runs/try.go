@@ -16,6 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/lint"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -104,6 +105,8 @@ func (o *tryOptions) run(a *app.App, cmd *cobra.Command, files []string) error {
 	if err != nil {
 		return app.Usage(cmd, err)
 	}
+	ofOthers := func(f lint.Finding) bool { return f.Job != trial.Job() }
+	app.Warn(cmd.ErrOrStderr(), lint.Texts(slices.DeleteFunc(file.Warnings(o.Now), ofOthers)))
 	if o.dryRun {
 		return showSteps(a, cmd, trial.Predict())
 	}
