@@ -51,7 +51,7 @@ func (s *JobSpec) scriptWarnings(t *Task) []string {
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {
 		if cure := s.pastedCode(t, name); cure != "" {
-			found = append(found, fmt.Sprintf("the value of ${%s} becomes a part of the script, and commands in it are run: %s instead", name, cure))
+			found = append(found, fmt.Sprintf("the value of ${%s} becomes a part of the script, and commands in it are run: %s instead, outside any other quotes", name, cure))
 		}
 	}
 	return found

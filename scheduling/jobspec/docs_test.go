@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/lint"
 )
 
 // readReference returns the pages that describe the job language.
@@ -45,6 +46,27 @@ func pages(t *testing.T) []string {
 	return all
 }
 
+func expectNoFindings(t *testing.T, name string, content *Content) {
+	t.Helper()
+	findings := content.Findings
+	for i := range content.Jobs {
+		findings = append(findings, lint.Check(&content.Jobs[i])...)
+	}
+	if len(findings) > 0 {
+		t.Errorf("%s has the warnings %q", name, findings)
+	}
+}
+
+func TestExampleFilesHaveNoFindings(t *testing.T) {
+	for _, path := range glob(t, "../../docs/examples/*.hcl") {
+		content, diags := Decode([]Source{{Name: path, Bytes: []byte(readPage(t, path))}}, Options{Include: ReadBelow, ReadFile: ReadBeside})
+		if diags.HasErrors() {
+			t.Error(diags)
+		}
+		expectNoFindings(t, path, &content)
+	}
+}
+
 // Every example of a job file can be applied, and is formatted. Blocks of another kind than "hcl" alone,
 // such as the agent's settings, are not job files.
 func TestReferenceExamples(t *testing.T) {
@@ -56,9 +78,11 @@ func TestReferenceExamples(t *testing.T) {
 			var example string
 			example, rest, _ = strings.Cut(rest, "```\n")
 			src := Source{Name: filepath.Base(page), Bytes: []byte(example)}
-			if _, diags := Decode([]Source{src}, Options{}); len(diags) > 0 {
+			content, diags := Decode([]Source{src}, Options{})
+			if len(diags) > 0 {
 				t.Errorf("an example does not decode:\n%s", printed(t, diags, src))
 			}
+			expectNoFindings(t, page, &content)
 			if got, _ := Format(src); string(got) != example {
 				t.Errorf("an example of %s is not formatted; it should be:\n%s", page, got)
 			}

@@ -29,7 +29,7 @@ func (j *jobBlock) followShebang(f *taskBlock, task *model.Task) {
 	suitsShell := model.IsShell(interpreter) && areSetOptions(options)
 	references, _ := model.References(script)
 	switch {
-	case len(references) == 0 && (!suitsShell || readsOwnPath(script)): // A file cannot have references.
+	case len(references) == 0 && (!suitsShell || needsFile(script)): // A file cannot have references.
 		j.runAsFile(task, strings.ReplaceAll(script, "$${", "${"))
 	case suitsShell:
 		if interpreter != model.DefaultShell {
@@ -69,9 +69,11 @@ func areSetOptions(options []string) bool {
 	return true
 }
 
-// readsOwnPath reports whether a shell script may need to be a file.
-func readsOwnPath(script string) bool {
-	return slices.ContainsFunc([]string{"$0", "${0", "BASH_SOURCE"}, func(word string) bool { return strings.Contains(script, word) })
+// needsFile reports whether a shell script may need to be a file. A script that locks $0 does not become one for that
+// reason, because each attempt would lock its own copy.
+func needsFile(script string) bool {
+	readsZero := strings.Contains(script, "$0") || strings.Contains(script, "${0")
+	return strings.Contains(script, "BASH_SOURCE") || readsZero && !strings.Contains(script, "flock")
 }
 
 // runAsFile stores a script as a file of its task, and makes the task execute that file.
@@ -79,8 +81,8 @@ func (j *jobBlock) runAsFile(task *model.Task, script string) {
 	if task.Dir == "" && len(task.Files)+len(j.blocks.OfType("file")) == 0 && !j.spec.UsesWorkspace(task) {
 		task.Dir = "/" // Otherwise the directory of the file would become the working directory.
 	}
-	// The name depends on the content, because tasks that share a workspace write their files into one directory.
-	sum := sha256.Sum256([]byte(script))
+	// Tasks that share a workspace write their files into one directory, even if they belong to different jobs.
+	sum := sha256.Sum256([]byte(j.spec.Name + "/" + task.Name))
 	name := fmt.Sprintf(".script-%x", sum[:4])
 	task.Files = append(slices.Clip(task.Files), model.File{Name: name, Content: script})
 	task.Command = `exec "$ROTA_FILES_DIR/` + name + `"`

@@ -63,7 +63,7 @@ func TestScriptRunsWithItsInterpreter(t *testing.T) {
 }
 
 func TestUntranslatedShebangs(t *testing.T) {
-	for script, warnings := range map[string]int{"#!/bin/sh\necho ${run.id}": 0, "#!/bin/bash -l\necho ${run.id}": 1} {
+	for script, warnings := range map[string]int{"#!/bin/sh\necho ${run.id}": 0, "#!/bin/bash -l\necho ${run.id}": 1, "#!/bin/sh\nflock -n $0 load": 1} {
 		job := shellJob(t, "", "", script)
 		if task, found := job.Tasks[0], lint.Check(job); task.Shell != "" || task.Command != script || len(found) != warnings {
 			t.Errorf("shell = %q, command = %q, warnings %q", task.Shell, task.Command, found)

@@ -110,13 +110,21 @@ func TestScripts(t *testing.T) {
 		{"", "for d in a b; do dump $d; done", "(dump $d)"},
 		{"", "if [ -e a ]; then load; else skip; fi", ""},
 		{"", "load; exit", ""},
+		{"", "main() { push; echo done; }\nmain", "(push)"},
+		{"", "main() { push; echo done; }\nset -e\nmain", ""},
+		{"", "ls | while read h; do push $h; done", "(push $h)"},
+		{"", "cd /srv && push\necho done", "(push)"},
+		{"", "{ push; echo done; } 2>&1", "(push)"},
+		{"", "d=$(push)\necho $d", "(d=$(push))"},
+		{"", "d=$(date)\n. /etc/profile\n[ -e a ] && exit 0\nload || { cleanup; exit 1; }", ""},
+		{"", "set -e\nexec 9<$0\nflock -n 9\nload", `set overlap = "forbid"`},
 		{"", "backup &", "remove the &"},
 		{"", "backup & wait", ""},
 		{"", "echo $(DB_NAME)", "write $DB_NAME"},
 		{"", "deploy $BUILD_NUMBER", "$BUILD_NUMBER is not set"},
 		{"", ". /etc/build.env && deploy $BUILD_NUMBER", ""},
-		{bash, `[[ $${BASH_SOURCE[0]} != "$0" ]] || main ${run.id}`, "$BASH_SOURCE is not the path"},
-		{"", `cd "$(dirname "$0")" && load`, "$0 is not the path"},
+		{bash, `[[ $${BASH_SOURCE[0]} != "$0" ]] || main ${run.id}`, "$BASH_SOURCE is empty"},
+		{"", `cd "$(dirname "$0")" && load`, "the directory of $0"},
 		{"", "set -e #!/bin/sh -e\ndump | gzip", "name /bin/bash in the #! line"},
 		{"", "#!/bin/sh -\nload", ""},
 		{"", "#!/usr/bin/env python3\nprint('${run.id}')", "#!/usr/bin/env python3 has no effect, and /bin/sh runs the script: remove the references"},
@@ -137,7 +145,7 @@ func TestScripts(t *testing.T) {
 	} {
 		expectFinding(t, model.Task{Driver: model.DriverShell, Shell: c.shell, Command: c.script}, c.want)
 	}
-	expectFinding(t, model.Task{Command: "./a.sh", Files: []model.File{{Name: "a.sh", Content: "#!/bin/bash\ncd $(dirname $0)\nload"}}}, "after line 2")
+	expectFinding(t, model.Task{Command: "./a.sh", Files: []model.File{{Name: "a.sh", Content: "#!/bin/bash\ncd /srv\nload"}}}, "after line 2")
 	expectFinding(t, model.Task{Command: "/bin/sh", Args: []string{"-c", "source a"}}, `set command = "bash"`)
 	expectFinding(t, model.Task{Command: "bash", Args: []string{"-e", "-o", "pipefail", "-c", "a | gzip\nb"}}, "")
 	expectFinding(t, model.Task{Driver: model.DriverPodman, Command: "sh", Args: []string{"-c", "source a"}}, "")

@@ -12,7 +12,7 @@ const (
 	// sinks store or send their input, and succeed even if it is empty or incomplete.
 	sinks = "gzip pigz bzip2 pbzip2 xz zstd lz4 gpg age openssl tee dd split ssh aws gsutil rclone restic borg curl psql mysql mariadb sqlite3 clickhouse-client logger mail mailx"
 	// reliable commands practically never fail, or their failure has no consequence.
-	reliable = "echo printf true : yes date sleep pwd hostname whoami id env uname logger umask ulimit set unset shift trap shopt wait exit return exec break continue read"
+	reliable = "echo printf true : yes date sleep pwd hostname whoami id env uname logger umask ulimit set unset shift trap shopt wait exit return exec break continue read . source basename dirname seq expr mktemp"
 )
 
 // checkPipes reports a pipe that hides the failure of the command whose output it stores.
@@ -55,7 +55,13 @@ func (c *taskCheck) checkIgnoredFailures(s *script) {
 	if slices.ContainsFunc(s.options, mentionsErrexit) || strings.Contains(s.code, "$?") || strings.Contains(s.code, " ERR") {
 		return
 	}
-	if stmt, _ := firstUnchecked(s.file.Stmts, true); stmt != nil {
+	stmt, done := firstUnchecked(s.file.Stmts, true)
+	for _, top := range s.file.Stmts {
+		if function, ok := top.Cmd.(*syntax.FuncDecl); ok && !done {
+			stmt, done = firstUnchecked([]*syntax.Stmt{function.Body}, true)
+		}
+	}
+	if stmt != nil {
 		line, _, _ := strings.Cut(sourceOf(s.code, stmt.Cmd), "\n")
 		c.reportf(s.attribute, `the script continues, and can succeed, after line %d (%s) has failed: add "set -e" before it, or "set +e" if that is intended`,
 			stmt.Pos().Line(), quote(line))
@@ -67,26 +73,50 @@ func (c *taskCheck) checkIgnoredFailures(s *script) {
 func firstUnchecked(stmts []*syntax.Stmt, lastCounts bool) (_ *syntax.Stmt, done bool) {
 	for i, stmt := range stmts {
 		counts := lastCounts && (i == len(stmts)-1 || isBareExit(stmts[i+1]))
-		var inner []*syntax.Stmt
-		switch cmd := stmt.Cmd.(type) {
-		case *syntax.ForClause:
-			inner, counts = cmd.Do, false
-		case *syntax.WhileClause:
-			inner, counts = cmd.Do, false
-		case *syntax.IfClause:
-			inner = cmd.Then
-		}
-		if found, done := firstUnchecked(inner, counts); done {
-			return found, true
-		}
 		if setsErrexit(stmt) {
 			return nil, true
 		}
-		if !counts && !stmt.Background && !stmt.Negated && isUnchecked(stmt) {
+		if stmt.Background || stmt.Negated {
+			continue
+		}
+		bodies, isLoop := bodiesOf(stmt.Cmd)
+		for _, body := range bodies {
+			if found, done := firstUnchecked(body, counts && !isLoop); done {
+				return found, true
+			}
+		}
+		if !counts && isUnchecked(stmt) {
 			return stmt, true
 		}
 	}
 	return nil, false
+}
+
+// bodiesOf returns the lists of statements inside a command whose results nothing tests.
+func bodiesOf(command syntax.Command) (bodies [][]*syntax.Stmt, isLoop bool) {
+	switch cmd := command.(type) {
+	case *syntax.ForClause:
+		return [][]*syntax.Stmt{cmd.Do}, true
+	case *syntax.WhileClause:
+		return [][]*syntax.Stmt{cmd.Do}, true
+	case *syntax.IfClause:
+		for branch := cmd; branch != nil; branch = branch.Else {
+			bodies = append(bodies, branch.Then)
+		}
+	case *syntax.CaseClause:
+		for _, item := range cmd.Items {
+			bodies = append(bodies, item.Stmts)
+		}
+	case *syntax.Block:
+		bodies = append(bodies, cmd.Stmts)
+	case *syntax.Subshell:
+		bodies = append(bodies, cmd.Stmts)
+	case *syntax.BinaryCmd:
+		if cmd.Op != syntax.OrStmt {
+			bodies = append(bodies, []*syntax.Stmt{cmd.Y})
+		}
+	}
+	return bodies, false
 }
 
 func isBareExit(stmt *syntax.Stmt) bool { return slices.Equal(wordsOf(stmt.Cmd), []string{"exit"}) }
@@ -116,9 +146,21 @@ func mentionsErrexit(option string) bool {
 func isUnchecked(stmt *syntax.Stmt) bool {
 	switch cmd := stmt.Cmd.(type) {
 	case *syntax.CallExpr:
-		return len(cmd.Args) > 0 && mayFail(stmt)
+		if len(cmd.Args) == 0 {
+			return slices.ContainsFunc(cmd.Assigns, assignsOutput)
+		}
+		return mayFail(stmt)
 	case *syntax.BinaryCmd:
 		return cmd.Op == syntax.Pipe
 	}
 	return false
+}
+
+// assignsOutput reports whether an assignment has the form NAME=$(COMMAND), with a command that can fail.
+func assignsOutput(assignment *syntax.Assign) bool {
+	if assignment.Value == nil || len(assignment.Value.Parts) != 1 {
+		return false
+	}
+	substitution, ok := assignment.Value.Parts[0].(*syntax.CmdSubst)
+	return ok && len(substitution.Stmts) == 1 && commandOf(substitution.Stmts[0].Cmd) != "" && mayFail(substitution.Stmts[0])
 }

@@ -91,6 +91,8 @@ func (s *script) useBash() string {
 	switch {
 	case s.hasShebang:
 		return "name /bin/bash in the #! line"
+	case s.attribute == "command" && strings.Contains(s.code, "BASH_SOURCE"):
+		return "begin the script with #!/bin/bash"
 	case s.attribute == "command":
 		return `set shell = "/bin/bash"`
 	}
@@ -154,7 +156,7 @@ func bashFeature(code string, node syntax.Node) string {
 			return "$'…'"
 		}
 	case *syntax.ParamExp:
-		if name := variableOf(node); node.Exp == nil && oneOf(name, "RANDOM SECONDS EUID PIPESTATUS BASH_SOURCE") && !strings.Contains(code, name+"=") {
+		if name := variableOf(node); node.Exp == nil && oneOf(name, "RANDOM SECONDS EUID PIPESTATUS") && !strings.Contains(code, name+"=") {
 			return "$" + name
 		}
 	case *syntax.WordIter:
