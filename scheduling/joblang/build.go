@@ -80,11 +80,6 @@ func (e *Entry) names(blockType string) *Entry {
 	return e
 }
 
-func (e *Entry) advise(advice map[string]string) *Entry {
-	e.advice = advice
-	return e
-}
-
 func (e *Entry) unwrap(names string) *Entry {
 	e.wrappers = strings.Fields(names)
 	return e

@@ -24,10 +24,7 @@ func fileBlock() *Entry {
 		),
 		receiverBlock(), heartbeatBlock(), variableBlock(), localsBlock(), templateBlock(), defaultsBlock(),
 		block(`namespace "data"`, `defaults { user = "etl" }`, "jobfile.md", "Holds the defaults of all jobs in a namespace.", defaultsBlock()),
-	).advise(map[string]string{
-		"jobs": `Write one block for each job, as in job "NAME" { … }.`,
-		"name": `The name of a job is the label of its block, as in job "NAME" { … }.`,
-	})
+	)
 }
 
 func namespaceAttribute() *Entry {
@@ -63,7 +60,7 @@ func localsBlock() *Entry {
 
 func templateBlock() *Entry {
 	return block(templateName+` "dbt"`, `command = "/usr/local/bin/dbt"`, "expressions.md",
-		"Holds the attributes and blocks that several tasks share. A task selects it with use.", taskContent()...).advise(taskAdvice()).unwrap(taskWrappers)
+		"Holds the attributes and blocks that several tasks share. A task selects it with use.", taskContent()...).unwrap(taskWrappers)
 }
 
 func dynamicBlock() *Entry {
@@ -89,7 +86,7 @@ func defaultsBlock() *Entry {
 func historyBlock() *Entry {
 	return block("history", `runs = 20`, "jobfile.md", "Sets how much of a job's past is kept.",
 		attr("runs", Number, `20`, "How many ended runs stay in memory.").byDefault(number(model.DefaultHistoryRuns)).
-			elsewhere("successful_jobs_history_limit failed_jobs_history_limit keep"),
+			elsewhere("successful_jobs_history_limit failed_jobs_history_limit keep build_discarder num_to_keep"),
 		attr("age", Duration, `"30d"`, "How long runs and outcomes can be read at most.").elsewhere("retention retention_days ttl_seconds_after_finished"),
 		attr("outcomes", Duration, `"30d"`, "How long the outcomes of scheduled times stay in memory."),
 		attr("archive", Bool, `false`, "Whether runs and outcomes go to the archive when they leave memory.").byDefault("true"),

@@ -12,7 +12,7 @@ import (
 // name. meant is the entry that does the job, if there is one. It can belong to another block.
 func (e *Entry) Hint(name string) (hint string, meant *Entry) {
 	name = normalName(name)
-	if advice := e.advice[name]; advice != "" {
+	if advice := e.adviceFor(name); advice != "" {
 		return advice, knownAs(e.Children, name)
 	}
 	if e.IsWrapper(name) {

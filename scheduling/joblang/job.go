@@ -7,49 +7,21 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/cron"
 )
 
-// Advice that several blocks share.
-const (
-	noNetwork = "Remove it: tasks use the network of their node."
-	forEach   = `To repeat a task for each element of a list, write shards { items = ["a", "b"] } in it, and read the element as shard.item. ` +
-		`To generate separate blocks, wrap the block in dynamic "TYPE" { for_each = … }; "rota explain dynamic" has an example.`
-	onFailure = `To run a task when others have failed, give it depends_on = ["NAME"] and run_if = "any_failed". ` +
-		`To alert a person, declare a receiver beside the job, such as receiver "slack" "ops" { url = secret("slack-url") }; it gets the failures of all jobs.`
-	useReceiver = `Alerts go to a receiver, which you declare beside the job and which gets the failures of all jobs; "rota explain receiver" has an example.`
-	manyParams  = "Write one param block for each parameter. Its attributes include type, default, required and one_of. For example:\n\n" +
-		"param \"target\" {\n  one_of  = [\"test\", \"prod\"]\n  default = \"test\"\n}"
-	oneNode = "Use a constraint block with the name of the node. For example:\n\nconstraint {\n  attribute = \"name\"\n  value     = \"web-1\"\n}"
-	catchUp = `Use misfire in the schedule block. After an outage, the default misfire = "last" runs only the latest missed time, as catchup = false does, ` +
-		`and misfire = "all" runs each. "rota backfill" runs the times before the job existed.`
-	useSecret = `Store the value with "rota secret put NAME", and pass it to a task with env = { TOKEN = secret("NAME") }.`
-)
-
 func jobBlock() *Entry {
 	blocks := []*Entry{
 		block(`task "main"`, `command = "/usr/local/bin/report"`, "tasks.md", "One step of a job.", taskContent()...).
-			elsewhere("step stage container").advise(taskAdvice()).unwrap(taskWrappers),
+			elsewhere("step stage container").unwrap(taskWrappers),
 		scheduleBlock(), paramBlock(), triggerBlock(), historyBlock(), notifyBlock(), subscriptionBlock(), fileContentBlock(), localsBlock(), templateBlock(),
 	}
 	return block(`job "report"`, `task "main" { command = "/usr/local/bin/report" }`, "jobfile.md", "Work that runs on a schedule, on a trigger or on request.",
 		slices.Concat(jobAttributes(), blocks, placingBlocks())...,
-	).elsewhere("dag workflow pipeline cronjob").unwrap("group steps stages tasks jobs spec job_template containers options triggers").advise(map[string]string{
-		"group":      `Remove the group, and put its task blocks directly in the job. "rota import nomad FILE" converts a whole Nomad job.`,
-		"periodic":   `Use the schedule block, as in schedule { cron = "0 2 * * *" }. "rota import nomad FILE" converts a whole Nomad job.`,
-		"type":       "Remove it: every job is a batch job. To run a task on every node, as sysbatch does, write shards { per_node = true } in it.",
-		"enabled":    "A job is enabled unless it has paused = true. Remove this attribute, or write paused = true in place of enabled = false.",
-		"catchup":    catchUp,
-		"parameters": manyParams, "inputs": manyParams, "params": manyParams, "post": onFailure,
-		"host": oneNode, "node": oneNode, "node_name": oneNode, "hostname": oneNode,
-		"name":    `The name of a job is the label of its block, as in job "NAME" { … }. For a longer text, use description.`,
-		"on":      `A job starts by a schedule block, such as schedule { cron = "0 2 * * *" }, by a trigger block, such as trigger "call" {}, or by "rota run".`,
-		"network": noNetwork, "for_each": forEach, "on_failure": onFailure, "on_failure_callback": onFailure, "secrets": useSecret, "vault": useSecret,
-		"email": useReceiver, "mailto": useReceiver, "email_on_failure": useReceiver, "owner_email": useReceiver,
-	})
+	).elsewhere("dag workflow pipeline cronjob").unwrap("group steps stages tasks jobs spec job_template template containers options triggers unit service parallel")
 }
 
 func jobAttributes() []*Entry {
 	return []*Entry{
 		attr("description", String, `"Builds the daily report"`, "A text for people.").elsewhere("doc displayname"),
-		attr("labels", Map, `{ team = "data" }`, "A map by which commands can select jobs.").elsewhere("meta metadata tags annotations owner"),
+		attr("labels", Map, `{ team = "data" }`, "A map by which commands can select jobs.").elsewhere("meta metadata annotations owner"),
 		namespaceAttribute(),
 		attr("timezone", String, `"Europe/Berlin"`, "The zone of run.time, and the default for the job's schedules.").
 			byDefault("that of its schedules, or UTC").elsewhere("time_zone tz cron_tz"),
@@ -66,7 +38,7 @@ func jobAttributes() []*Entry {
 		attr("paused", Bool, `true`, "Adding this attribute pauses the job, and removing it resumes the job.").byDefault("false").elsewhere("disabled suspend"),
 		attr("env", Map, `{ LANG = "C.UTF-8" }`, "Environment variables for all tasks of the job.").elsewhere("environment variables"),
 		attr("shell", String, `"/bin/bash"`, "The default shell of the job's tasks."),
-		attr("workspace", Bool, `true`, "The tasks of a run share a directory, and run on one node.").byDefault("false").elsewhere("ephemeral_disk artifacts"),
+		attr("workspace", Bool, `true`, "The tasks of a run share a directory, and run on one node.").byDefault("false").elsewhere("ephemeral_disk"),
 		attr("copy_output", Bool, `false`, "Whether the output of the tasks is copied to another server.").byDefault("true"),
 		attr("output_from", String, `"main"`, "The task whose output is returned to a calling job.").names("task").elsewhere("outputs"),
 		placementAttribute(),
@@ -76,7 +48,7 @@ func jobAttributes() []*Entry {
 	}
 }
 
-const overlapNames = "concurrency concurrency_policy prohibit_overlap max_active_runs allow_overlap singleton"
+const overlapNames = "concurrency concurrency_policy prohibit_overlap max_active_runs singleton disable_concurrent_builds lock flock"
 
 func placementAttribute() *Entry {
 	return attr("placement", String, `"least_loaded"`, "Whether placement also considers the measured load of the nodes.").byDefault(`"weight"`)
@@ -86,7 +58,7 @@ func scheduleBlock() *Entry {
 	return block("schedule", `cron = "0 2 * * *"`, "schedules.md", "Says when the job is due. A job can have several.",
 		attr("cron", String, `"0 2 * * *"`, "A cron expression: minute, hour, day of the month, month and day of the week, optionally with seconds first.").elsewhere("crons expression spec schedule on_calendar"),
 		attr("day_match", String, `"both"`, "Whether a day must match either or both of the day fields of cron.").byDefault(`"either"`),
-		attr("every", Duration, `"15m"`, "The period between runs.").elsewhere("interval rate period"),
+		attr("every", Duration, `"15m"`, "The period between runs.").elsewhere("interval rate period on_unit_active_sec"),
 		attr("from", String, `"2026-12-21T09:00"`, "The first time of a period."),
 		attr("at", OneOrList, `"2026-12-24T18:00:00Z"`, "A single time, or a list of times.").elsewhere("once"),
 		attr("timezone", String, `"Europe/Berlin"`, "The IANA name of the schedule's zone.").byDefault("the job's, or UTC").elsewhere("time_zone tz cron_tz"),
@@ -97,7 +69,7 @@ func scheduleBlock() *Entry {
 		attr("misfire", String, `"last"`, "Which of the times that the cluster missed in an outage are run.").byDefault(`"last"`).elsewhere("catchup catch_up persistent"),
 		attr("misfire_limit", Number, `24`, `The most runs that misfire = "all" starts.`).byDefault("10"),
 		attr("start_deadline", Duration, `"10m"`, "A run that has not started this long after its time is skipped as missed.").elsewhere("deadline starting_deadline_seconds"),
-		attr("jitter", Duration, `"5m"`, "Delays the schedule by a fixed amount below this duration.").elsewhere("randomized_delay_sec random_delay splay"),
+		attr("jitter", Duration, `"5m"`, "Delays the schedule by a fixed amount below this duration.").elsewhere("randomized_delay_sec randomized_delay random_delay splay"),
 		attr("not_before", Time, `"2026-03-01T00:00:00Z"`, "The job is not due before this time.").elsewhere("start_date starts_at start"),
 		attr("not_after", Time, `"2036-03-01T00:00:00Z"`, "The job is not due after this time.").elsewhere("end_date expires_at end until"),
 		attr("dst_gap", String, `"skip"`, "Whether a time that the clock skips in spring runs right after the gap.").oneOf(string(cron.GapRun), string(cron.GapSkip)).byDefault(`"run"`),
@@ -108,7 +80,7 @@ func scheduleBlock() *Entry {
 			attr("from", Time, `"2026-12-24T00:00:00Z"`, "The start of a single window.").elsewhere("start"),
 			attr("to", Time, `"2026-12-27T00:00:00Z"`, "The end of a single window, which is not included.").elsewhere("end until"),
 		).elsewhere("exclude except"),
-	).elsewhere("periodic schedules schedule_interval timer").advise(map[string]string{"catchup": catchUp})
+	).elsewhere("periodic schedules schedule_interval timer")
 }
 
 func paramBlock() *Entry {
@@ -156,8 +128,7 @@ func placingBlocks() []*Entry {
 	const example = `attribute = "label.role"; value = "db"`
 	return []*Entry{
 		block("constraint", example, "placement.md", `Only nodes that match can run the task. For one machine, compare the attribute "name".`, rule()...).
-			elsewhere("runs_on node_selector node nodes node_name host hosts constraints queue node_pool").
-			advise(map[string]string{"distinct_hosts": "To run at most one attempt on each node, write max_per_node = 1 in the task."}),
+			elsewhere("runs_on agent node_selector node nodes node_name host hosts constraints queue node_pool"),
 		block("affinity", example, "placement.md", "Nodes that match are preferred.", rule(weight())...).elsewhere("prefer"),
 		block("spread", `attribute = "zone"`, "placement.md", "The attempts of a task are distributed evenly over the values of an attribute.", attribute(), weight()),
 	}

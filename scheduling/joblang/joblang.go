@@ -46,8 +46,6 @@ type Entry struct {
 	enforced bool
 	// refused is true if no kind of the block accepts the attribute. It is in the schema so that validation can explain that.
 	refused bool
-	// advice says what to do about the names of other tools that have no counterpart in a block.
-	advice map[string]string
 	// wrappers are blocks of other tools whose content belongs directly into this block.
 	wrappers []string
 	parent   *Entry

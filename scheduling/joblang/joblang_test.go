@@ -1,6 +1,7 @@
 package joblang
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -53,6 +54,24 @@ func TestSearch(t *testing.T) {
 		}
 		if got := strings.Join(paths, " "); got != want {
 			t.Errorf("%s: got %q, want %q", query, got, want)
+		}
+	}
+}
+
+func TestAdviceIsReachable(t *testing.T) {
+	blocks := map[string]*Entry{"file": File()}
+	for _, e := range slices.Backward(File().descendants()) {
+		if e.IsBlock() && e.Name != "file" {
+			blocks[e.Name] = e
+		}
+	}
+	for _, a := range slices.Concat(structureAdvice, commandAdvice, timeAdvice, placeAdvice) {
+		for blockType := range strings.FieldsSeq(a.blocks) {
+			for name := range strings.FieldsSeq(a.names) {
+				if block := blocks[blockType]; block == nil || block.Child(name) != nil || block.adviceFor(name) != a.text {
+					t.Errorf("the advice about %s in a %s is never given", name, blockType)
+				}
+			}
 		}
 	}
 }

@@ -26,38 +26,14 @@ func taskContent() []*Entry {
 	)
 }
 
-const (
-	negated  = `Use "when" with the opposite condition: the task runs only if it holds. For example: when = params.mode != "quick"`
-	failFast = "By default, all shards run even if some fail. To start no further shard after a failure, write max_failures = 0 and max_parallel in the shards block."
-)
-
-const taskWrappers = "config executor_config resources limits requests service spec"
-
-func taskAdvice() map[string]string {
-	const script = `Write driver = "shell" and the script in command, as in command = "pg_dump app > app.sql". Begin a script of several lines with set -e.`
-	const smallFile = `Use a file block for a small text file, as in file "app.conf" { content = "…" }, and let the command fetch other files.`
-	return map[string]string{
-		"unless": negated, "skip_if": negated, "fail_fast": failFast,
-		"host": oneNode, "node": oneNode, "node_name": oneNode, "hostname": oneNode, "post": onFailure,
-		"resources": `Put cpu and memory directly in the task: cpu = 0.5 for half a core (Nomad counts MHz), ` +
-			`and memory = "256MiB" (Nomad writes 256).`,
-		"template": smallFile + ` For a task_template, write use = "NAME".`, "artifact": smallFile,
-		"name":              `The name of a task is the label of its block, as in task "NAME" { … }.`,
-		"description":       "Only a job has a description. Write a comment that begins with # instead.",
-		"uses":              `rota has no actions. Run a program with command, a container with driver = "podman", or another job with driver = "job".`,
-		"outputs":           `The last line that a task prints is its output. A later task reads it as tasks.NAME.output.`,
-		"continue_on_error": `List the exit codes to accept, as in exit_codes { success = [1] }. Or give the later tasks run_if = "all_done"; the run then still fails.`,
-		"run":               script, "script": script, "bash_command": script, "for_each": forEach, "on_failure": onFailure, "on_failure_callback": onFailure,
-		"secrets": useSecret, "vault": useSecret, "email": useReceiver, "email_on_failure": useReceiver,
-	}
-}
+const taskWrappers = "config executor_config resources limits requests service spec container security_context"
 
 func programAttributes() []*Entry {
 	return []*Entry{
 		attr("driver", String, `"shell"`, "What the task does: run a program, a script or a container, send a request, or wait.").
 			byDefault(`"exec"`).elsewhere("type executor operator kind"),
 		attr("command", String, `"/usr/local/bin/report"`, `The path of one program or, with driver = "shell", the whole script.`).
-			elsewhere("run script bash_command cmd exec exec_start entrypoint program commands"),
+			elsewhere("run script bash_command sh bash inline cmd exec exec_start entrypoint program commands"),
 		attr("args", List, `["--day", "2026-03-01"]`, "The program's arguments. No shell reads them.").elsewhere("arguments argv"),
 		attr("env", Map, `{ LANG = "C.UTF-8" }`, "Environment variables.").elsewhere("environment env_vars meta variables"),
 		attr("dir", String, `"/srv/app"`, `The working directory. "~" is the home directory of the task's user.`).byDefault("/, or the workspace").
@@ -70,13 +46,13 @@ func programAttributes() []*Entry {
 func flowAttributes() []*Entry {
 	return []*Entry{
 		attr("depends_on", List, `["build"]`, "The tasks that must end first. Tasks that do not depend on each other run at the same time.").names("task").
-			elsewhere("needs after upstream dependencies depends requires lifecycle"),
+			elsewhere("needs after upstream dependencies depends requires upstream_tasks wants"),
 		attr("run_if", String, `"all_done"`, "The results that the tasks in depends_on must have.").byDefault(`"all_success"`).elsewhere("trigger_rule always"),
 		attr("when", Bool, `params.mode == "full"`, "The task is skipped unless this condition holds. For the results of other tasks, use run_if.").
-			elsewhere("if condition only_if unless skip_if enabled"),
+			elsewhere("if condition only_if only rules enabled"),
 		attr("run_if_stopped", Bool, `true`, "The task also runs after a timeout or a cancellation of its run.").byDefault("false").elsewhere("finally cleanup"),
 		attr("timeout", Duration, `"30m"`, "An attempt that takes longer is stopped.").
-			elsewhere("timeout_minutes timeout_seconds execution_timeout active_deadline_seconds max_runtime"),
+			elsewhere("timeout_minutes timeout_seconds execution_timeout timeout_start_sec runtime_max_sec active_deadline_seconds max_runtime"),
 		attr("idle_timeout", Duration, `"10m"`, "How long the task may print nothing before it counts as hung.").elsewhere("no_output_timeout"),
 		attr("on_idle", String, `"alert"`, "What happens after idle_timeout.").byDefault(`"stop"`),
 		attr("kill_grace", Duration, `"30s"`, "The time between TERM and KILL when an attempt is stopped.").byDefault(`"10s"`).
@@ -107,7 +83,7 @@ func driverAttributes() []*Entry {
 			attr("shell", String, `"/bin/bash"`, "The program that runs the script.").byDefault(`the job's, that of the script's #! line, or "/bin/sh"`).elsewhere("interpreter"),
 		),
 		onPage("drivers.md",
-			attr("image", String, `"docker.io/library/postgres:17"`, "The image, including its registry.").required().elsewhere("container"),
+			attr("image", String, `"docker.io/library/postgres:17"`, "The image, including its registry.").required(),
 			attr("pull", String, `"always"`, "When the image is pulled.").byDefault(`"missing"`).elsewhere("image_pull_policy force_pull"),
 			attr("container_user", String, `"postgres"`, "The user in the container.").byDefault("the image's"),
 			attr("network", String, `"host"`, `"none", "host", or the name of a podman network.`).elsewhere("network_mode"),
@@ -155,12 +131,10 @@ func retryBlock() *Entry {
 		attr("attempts", Number, `3`, "The number of attempts, including the first.").required().
 			elsewhere("retries max_retries max_attempts count limit max times tries backoff_limit"),
 		attr("backoff", Duration, `"1m"`, "The pause before the second attempt. It doubles each time.").byDefault(`"10s"`).
-			elsewhere("delay retry_delay interval wait initial_delay min_backoff"),
+			elsewhere("delay retry_delay restart_sec interval wait initial_delay min_backoff"),
 		attr("max_backoff", Duration, `"30m"`, "The longest pause. For a constant pause, set it to backoff.").
-			byDefault(`"10m", or backoff if that is longer`).elsewhere("max_delay max_retry_delay max_interval delay_function exponential"),
-	).elsewhere("restart reschedule restart_policy retry_policy").advise(map[string]string{
-		"mode": "Remove it: the task fails when its attempts are used up.",
-	})
+			byDefault(`"10m", or backoff if that is longer`).elsewhere("max_delay max_retry_delay max_interval delay_function exponential retry_exponential_backoff"),
+	).elsewhere("restart reschedule retry_policy")
 }
 
 func shardsBlock() *Entry {
@@ -177,7 +151,7 @@ func shardsBlock() *Entry {
 		attr("names", List, `["east", "west"]`, "A name for each shard.").byDefault("its item, range or node"),
 		attr("max_parallel", Number, `4`, "How many shards run at once.").elsewhere("parallelism concurrency serial parallel"),
 		attr("max_failures", Number, `0`, "When more shards than this have failed, no further shard starts.").elsewhere("fail_fast"),
-	).elsewhere("matrix strategy shard expand").advise(map[string]string{"fail_fast": failFast})
+	).elsewhere("matrix strategy shard expand")
 }
 
 func pollBlock() *Entry {
@@ -190,7 +164,7 @@ func pollBlock() *Entry {
 
 func exitCodesBlock() *Entry {
 	return block("exit_codes", `success = [24]`, "tasks.md", "Gives exit codes or HTTP statuses a different meaning.",
-		attr("success", List, `[24]`, "These codes count as a success, as 0 always does.").elsewhere("ok success_exit_status success_codes allow_failure ignore_errors"),
+		attr("success", List, `[24]`, "These codes count as a success, as 0 always does.").elsewhere("ok success_exit_status success_codes"),
 		attr("skip", List, `[99]`, "The task counts as skipped.").elsewhere("skip_on_exit_code"),
 		attr("no_retry", List, `[2]`, "The task fails at once, even if it has attempts left.").elsewhere("fail fatal"),
 	)

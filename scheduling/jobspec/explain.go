@@ -9,6 +9,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/joblang"
 )
 
@@ -57,13 +58,15 @@ const useRunIf = `To act on the results of the tasks in depends_on, write run_if
 func foreignReference(root, name string) string {
 	switch root {
 	case "param", "parameters", "inputs", "input":
-		return "The value of a parameter is params." + name + "."
+		return fmt.Sprintf(`The value of a parameter is params.%s. A script reads it as "$%s".`, name, model.ParamVariable(name))
 	case "task", "steps", "needs":
-		return "The output of a task is tasks." + name + ".output."
+		return fmt.Sprintf(`The output of a task is tasks.%s.output. For a script, write env = { OUTPUT = tasks.%[1]s.output }, and read "$OUTPUT".`, name)
 	case "matrix":
 		return `With shards { items = ["a", "b"] } in the task, the element of each shard is shard.item.`
+	case "github":
+		return `rota has no such context. Use run.id or run.time, or declare a param and read it in a script as "$ROTA_PARAM_NAME".`
 	case "secrets", "secret":
-		return fmt.Sprintf("The secret %[1]s is secret(%[1]q).", name)
+		return fmt.Sprintf("The secret %[1]s is secret(%[1]q). For a script, pass it in env.", name)
 	case "env":
 		return fmt.Sprintf(shellHint, name)
 	case "variable", "vars":
@@ -141,10 +144,11 @@ func hintFor(block *joblang.Entry, name string) (hint string, meant *joblang.Ent
 	for _, child := range block.Children {
 		known = append(known, child.Name)
 	}
-	if nearest := input.Nearest(name, known); nearest != "" {
+	const shortName = 4 // Two edits turn such a name into an unrelated one.
+	if nearest := input.Nearest(name, known); nearest != "" && (len(name) > shortName || input.EditDistance(name, nearest, true) == 1) {
 		return fmt.Sprintf("Did you mean %q?", nearest), block.Child(nearest)
 	}
-	return fmt.Sprintf(`"%s" lists what is allowed.`, strings.TrimSpace("rota explain "+block.Path())), nil
+	return fmt.Sprintf(`Remove it, or find its counterpart with "%s".`, strings.TrimSpace("rota explain "+block.Path())), nil
 }
 
 // explainLabels adds an example to a diagnostic about a missing or an extraneous label.

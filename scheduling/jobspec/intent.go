@@ -15,7 +15,7 @@ import (
 // then also report the mistakes in its value or its content. The result is never used, because the file has an error.
 
 // scriptNames are the names that other tools have for a command that a shell reads.
-var scriptNames = []string{"run", "script", "bash_command"}
+var scriptNames = []string{"run", "script", "bash_command", "sh", "bash", "inline"}
 
 // asIntended reports the unknown names of a body, and returns a copy in which they are corrected or left out. It returns
 // the body itself if all names are known.
