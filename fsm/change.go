@@ -57,6 +57,8 @@ type change struct {
 	usage map[model.JobKey]*usageList
 	// changedHolds holds the jobs whose queues finishHolds must reorder.
 	changedHolds map[model.JobKey]bool
+	// failures maps each task that failureBehindSkipped has examined to the failure in or behind it, or to nil.
+	failures map[taskRef]*model.RunTask
 	// charged is the cost of the command beside its writes.
 	charged int
 	// atomic is set for work that must be complete at the end of its entry, whatever it costs.
@@ -81,6 +83,7 @@ func (c *change) putSettings(s *model.Settings)  { c.put(tableSettings, s) }
 
 func (c *change) putTask(t *model.RunTask) {
 	noteTaskSuccess(c, t)
+	forgetFailures(c, t)
 	c.put(tableTasks, t)
 }
 

@@ -113,24 +113,44 @@ func applyRunIf(c *change, run *model.Run, t *model.Task, rt *model.RunTask) (st
 	return state, reason
 }
 
+// taskRef identifies a task of a run.
+type taskRef struct{ run, task string }
+
 // failureBehindSkipped returns a failed task that is an ancestor of t by way of skipped tasks only, or nil. A task that
 // runs after a failure, such as a rollback, may itself be skipped, and must not hide that failure.
+//
+// A command examines each ancestor once, because it may have to decide about thousands of tasks that share them.
 func failureBehindSkipped(c *change, run *model.Run, t *model.Task) *model.RunTask {
-	seen := map[string]bool{}
-	for queue := []*model.Task{t}; len(queue) > 0; queue = queue[1:] {
-		c.chargeReads(4 * len(queue[0].DependsOn))
-		for _, name := range queue[0].DependsOn {
-			rt := c.Task(run.ID, name)
-			if rt.State.Failed() {
-				return rt
+	if c.failures == nil {
+		c.failures = map[taskRef]*model.RunTask{}
+	}
+	c.chargeReads(len(t.DependsOn) / 4) // most of them cost only an access to the map
+	for _, name := range t.DependsOn {
+		ref := taskRef{run.ID, name}
+		failure, known := c.failures[ref]
+		if !known {
+			if rt := c.Task(run.ID, name); rt.State.Failed() {
+				failure = rt
+			} else if rt.State == model.TaskSkipped {
+				failure = failureBehindSkipped(c, run, c.taskOf(run, name))
 			}
-			if rt.State == model.TaskSkipped && !seen[name] {
-				seen[name] = true
-				queue = append(queue, c.taskOf(run, name))
+			c.failures[ref] = failure
+			if len(c.failures)%readsPerWrite == 0 { // chargeReads would round a single lookup down to nothing
+				c.chargeReads(4 * readsPerWrite)
 			}
+		}
+		if failure != nil {
+			return failure
 		}
 	}
 	return nil
+}
+
+// forgetFailures discards the results of failureBehindSkipped if they depend on a task that is about to change.
+func forgetFailures(c *change, t *model.RunTask) {
+	if _, examined := c.failures[taskRef{t.RunID, t.Name}]; examined {
+		c.failures = nil
+	}
 }
 
 // settleEagerly counts an ended dependency as log formats before FeatureAncestorsFirst do: the first dependency that

@@ -242,6 +242,8 @@ func attemptCases() []scaleCase {
 		{op: model.OpReportAttempts, name: "followers", state: manyFollowersWait, command: succeed},
 		{op: model.OpReportAttempts, name: "fan", state: graph(model.MaxRunShards/model.MaxTasks, func(int) int { return 0 }), command: succeed, repeat: true},
 		{op: model.OpReportAttempts, name: "chain fails", state: graph(1, func(i int) int { return i - 1 }), command: fail},
+		{op: model.OpReportAttempts, name: "skipped chain", state: skippedChain, command: skipFirstTask},
+		{op: model.OpReportAttempts, name: "skipped chain after a timeout", state: skippedChain.then(timeOutRun), indivisible: oneRun, command: skipFirstTask},
 		{op: model.OpReportAttempts, name: "dense run", state: denseRun, command: succeed, repeat: true},
 		{op: model.OpReportAttempts, name: "dense run fails", state: denseRun, command: fail, repeat: true},
 		{op: model.OpReportAttempts, name: "late results", state: lostRun(model.MaxRunShards / model.MaxTasks), command: lateResults},
