@@ -250,7 +250,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Run](): {
 		"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup", "CleanupCheck", "CleanupIdle", "Series", "RepeatedBy", "Masked",
 		"ParamsTrusted", "ParamsGiven", "TimeOffset", "WakeAt", "Caller", "Workspace", "RemovedAttempts", "Premature", "Renewed", "Moved", "HasSensitive",
-		"OverlapGroup", "LastSuccess", "ReadsLastSuccess", "TaskLastSuccess", "StartedBy", "ApprovedBy", "RetryWait",
+		"OverlapGroup", "LastSuccess", "ReadsLastSuccess", "TaskLastSuccess", "ParamsChanged", "StartedBy", "ApprovedBy", "RetryWait",
 	},
 	reflect.TypeFor[model.Job](): {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt", "NamedPauseBy", "NamedPauseAt", "PausedUntil", "PauseReason"},
 	reflect.TypeFor[model.JobStats](): {

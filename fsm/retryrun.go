@@ -185,6 +185,10 @@ func reopen(c *change, r *model.Run, plan *retryPlan, at model.Time) {
 		spec := c.Spec(r)
 		r.RemovedAttempts, r.Gate = max(r.RemovedAttempts, removeOtherTasks(c, r.ID, spec)), spec.Gate().Name
 		setLastSuccess(c, r)
+		if stored := *c.Run(r.ID); r.ParamsChanged { // noteTaskSuccess reads the stored run when a task is marked below
+			stored.ParamsChanged = true
+			c.putRun(&stored)
+		}
 	}
 	r.RetryWait += c.retryWait(r.StartedAt, r.EndedAt, at)
 	reactivate(c, r, at)

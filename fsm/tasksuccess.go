@@ -89,9 +89,13 @@ func loadingTask(version *model.JobVersion, name string) string {
 	return name
 }
 
-// countsAsTaskSuccess reports whether a task has done all of its work up to run.time. It has not if it skipped a shard or a node.
+// countsAsTaskSuccess reports whether a task has certainly done all of its work up to run.time, with the run's params.
 func countsAsTaskSuccess(r *model.Run, t *model.RunTask) bool {
-	return t != nil && t.State == model.TaskSucceeded && t.Skipped == 0 && len(t.LeftOut) == 0 && isDueBy(r, t.EndedAt)
+	if t == nil || t.State != model.TaskSucceeded || r.ParamsChanged {
+		return false
+	}
+	isComplete := t.Skipped == 0 && len(t.LeftOut) == 0
+	return isComplete && isDueBy(r, t.EndedAt)
 }
 
 // noteTaskSuccess records the success of a task that is about to be stored, if its run has a value for that task.

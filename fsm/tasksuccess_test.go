@@ -198,6 +198,35 @@ func TestAnUpdatedRunRepeatsATaskWithItsValueUnlessTheParamsChange(t *testing.T)
 	}
 }
 
+func TestARunWhoseParamsHaveChangedIsNoTaskSuccess(t *testing.T) {
+	for name, c := range map[string]struct {
+		failing string
+		marks   []string
+	}{
+		"the task has succeeded before the update": {failing: "after/0"},
+		"a shard has succeeded before the update":  {failing: "main/1"},
+		"the update marks the task as done":        {failing: "main/1", marks: []string{"main"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			main := loader("main")
+			main.Shards = &model.Shards{Count: 2}
+			l := loaderLab(t, main, process("after", "main"))
+			l.load("updated", "", c.failing)
+			job := loaderJob(main, process("after", "main"))
+			job.Params = append(job.Params, model.Param{Name: "region", Default: new("eu")})
+			retry := RetryRun{At: l.now, ID: "updated", Number: 1}
+			l.must(model.OpRetryRunWith, RetryRunWith{RetryRun: retry, Version: l.put(job).Version, MarkDone: c.marks})
+			work(l, "updated", nil)
+			l.wantStates("updated", "succeeded: after=succeeded main=succeeded")
+			l.wantNextLoad(0)
+			if c.failing != "after/0" { // the task has not succeeded with the old params either
+				l.put(loaderJob(main))
+				l.wantNextLoad(0)
+			}
+		})
+	}
+}
+
 func TestALostAttemptIsNoTaskSuccess(t *testing.T) {
 	l := loaderLab(t, loader("main"))
 	first := l.load("first", "", "")

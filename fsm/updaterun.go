@@ -105,7 +105,11 @@ func (v *View) moveToVersion(r *model.Run, version *model.JobVersion) error {
 		_, gained := spec.GainedUser(v.Spec(r))
 		r.ParamsTrusted = !gained && (r.ParamsTrusted || len(given) == 0 && hasOnlyDefaults(r, v.Spec(r)))
 	}
+	before := *r
 	r.SetParams(params, r.Masked)
+	if !sameParams(&before, r) && v.supports(model.FeatureTaskLastSuccess) {
+		r.ParamsChanged = true
+	}
 	r.Defaulted, r.HasSensitive = defaulted(spec, given), r.HasSensitive || spec.HasSensitive()
 	r.Version, r.TasksTotal = version.Version, len(spec.Tasks)
 	reserveShards(r, spec)

@@ -217,6 +217,8 @@ type Run struct {
 	//
 	// The map is replaced, never changed.
 	TaskLastSuccess map[string]Time `codec:"tls,omitempty" json:"task_last_success,omitempty"`
+	// ParamsChanged is set if an update has changed the params, so some tasks may have run with other values.
+	ParamsChanged bool `codec:"pch,omitempty" json:"-"`
 	// StartedBy identifies who or what started the run: a person, a token, "job NAME" or "node NAME". It is omitted if the
 	// job's own schedule or repeat trigger did, and for runs from before log format 10.
 	StartedBy string `codec:"sb,omitempty" json:"started_by,omitempty"`
