@@ -42,6 +42,8 @@ type Cut struct {
 	Nodes []string `codec:"n"`
 	// LeftOut names those that would have a shard if they could work.
 	LeftOut []string `codec:"l,omitempty"`
+	// OmitsDrained is the value of [model.RunTask.OmitsDrained]. It may be set only with [model.FeatureTaskLastSuccess].
+	OmitsDrained bool `codec:"od,omitempty"`
 }
 
 func applyCutTasks(c *change, cmd *CutTasks) (any, error) {
@@ -66,7 +68,7 @@ func cutForNodes(c *change, cut *Cut, at model.Time) error {
 	c.chargeReads(len(cut.Nodes))
 	run, rt := c.Run(cut.RunID), *c.Task(cut.RunID, cut.Task)
 	t := c.taskOf(run, cut.Task)
-	rt.Nodes = cut.Nodes
+	rt.Nodes, rt.OmitsDrained = cut.Nodes, cut.OmitsDrained
 	if c.supports(model.FeatureLeftOutNodes) {
 		rt.LeftOut = cut.LeftOut[:min(len(cut.LeftOut), model.MaxRunNodes)]
 	}

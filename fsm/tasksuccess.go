@@ -94,7 +94,7 @@ func countsAsTaskSuccess(r *model.Run, t *model.RunTask) bool {
 	if t == nil || t.State != model.TaskSucceeded || r.ParamsChanged {
 		return false
 	}
-	isComplete := t.Skipped == 0 && len(t.LeftOut) == 0
+	isComplete := t.Skipped == 0 && len(t.LeftOut) == 0 && !t.OmitsDrained
 	return isComplete && isDueBy(r, t.EndedAt)
 }
 

@@ -78,6 +78,8 @@ type RunTask struct {
 	// LeftOut lists the nodes that a per_node task has skipped because they were unavailable. A node that became
 	// unavailable after the task had begun also has a shard, which was skipped or moved to another node.
 	LeftOut []string `codec:"lo,omitempty" json:"left_out,omitempty"`
+	// OmitsDrained is set if a node has no shard of a per_node task because it was draining or in maintenance.
+	OmitsDrained bool `codec:"od,omitempty" json:"-"`
 	// MaxParallel overrides the task's max_parallel for this run, if it is set.
 	MaxParallel int `codec:"mp,omitempty" json:"max_parallel,omitempty"`
 	// Deferred lists the indexes of the live shards that are deferred, in order.

@@ -51,7 +51,21 @@ func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
 		return fsm.Cut{}
 	}
 	c.orderForRolling(cut.Nodes, rule)
+	if rule != nil && !rule.Divides() { // the other nodes do all the work of a range or a list
+		cut.OmitsDrained = c.view.Settings().Supports(model.FeatureTaskLastSuccess) && c.hasDrainedNode(anyVersion, s.Weight)
+	}
 	return cut
+}
+
+// hasDrainedNode reports whether a node that meets the rules is out of service and expected to return. A node on standby
+// is not: it may never run the task, and would keep run.task_last_success from ever advancing.
+func (c *Cluster) hasDrainedNode(rules *Rules, weight int) bool {
+	for n := range c.view.Nodes() {
+		if OutOfService(n) && n.Status != model.NodeLeft && n.Status != model.NodeStandby && mayEverTake(n, rules, weight) {
+			return true
+		}
+	}
+	return false
 }
 
 // getsShard reports whether a node belongs to a per_node task, whether or not it is available.

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -59,6 +60,36 @@ func TestARollingTaskStartsOnItsFirstAvailableNode(t *testing.T) {
 		request := NewCluster(v, facts, noon).requestFor(v, &model.Run{}, gate, NewRuleBook().OfShard(v, gate), noon)
 		if !slices.Equal(request.Among, c.want) {
 			t.Errorf("%s: the task may start on %v, want %v", name, request.Among, c.want)
+		}
+	}
+}
+
+func TestACutReportsADrainedNode(t *testing.T) {
+	for name, c := range map[string]struct {
+		status    model.NodeStatus
+		namespace string
+		items     []string
+		want      bool
+	}{
+		"ready":             {model.NodeReady, "web", nil, false},
+		"draining":          {model.NodeDraining, "web", nil, true},
+		"maintenance":       {model.NodeMaintenance, "web", nil, true},
+		"standby":           {model.NodeStandby, "web", nil, false},
+		"left":              {model.NodeLeft, "web", nil, false},
+		"an unrelated node": {model.NodeDraining, "db", nil, false},
+		"a list":            {model.NodeDraining, "web", []string{"x", "y"}, false},
+	} {
+		s := fsmtest.New(t)
+		s.Enroll(noon, "a", model.Format, "web")
+		s.Enroll(noon, "b", model.Format, c.namespace)
+		s.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: noon, ID: "b", Status: c.status, By: "test"})
+		spec := specIn("web", "each", nil)
+		spec.Tasks[0].Shards = &model.Shards{PerNode: true, Items: c.items}
+		s.Put(noon, spec)
+		v, first := s.Store.Read(), &model.Shard{Namespace: "web", Job: "each", Version: 1, Task: spec.Tasks[0].Name, Weight: 1}
+		cut := NewCluster(v, Facts{Ready: allReady}, noon).cutFor(first, NewRuleBook().OfShard(v, first))
+		if len(cut.Nodes) == 0 || cut.OmitsDrained != c.want {
+			t.Errorf("%s: the cut is %+v", name, cut)
 		}
 	}
 }
