@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/placement"
 )
 
 // call decides about a task of the job driver that has not started its child yet.
@@ -30,6 +31,9 @@ func (f *jobFollower) call(run *model.Run, s *model.Shard, job *model.Job) *fsm.
 	child := v.ChildToResume(s, params)
 	if d := f.checkNode(s, child); d != nil {
 		return d
+	}
+	if why := f.whySameWork(run, s); why != "" && child == nil {
+		return decision(s, fsm.WaitFail, "job %s was not started: %s", job.Name, why)
 	}
 	waits := v.WhyCallWaits(run, s.Task, job, child) != ""
 	// An active child is checked too, unless the call waits, because it may fail before the decision is applied.
@@ -64,6 +68,27 @@ func (f *jobFollower) checkNode(s *model.Shard, child *model.Run) *fsm.WaitDecis
 		return decision(s, fsm.WaitFail, `%s, but its run is unfinished: "rota retry %s" completes that run; then retry this run`, why, child.ID)
 	}
 	return decision(s, fsm.WaitFail, "%s: a retry with --mark-done %s gives up all failed shards, and --from-task %[2]s repeats the task on all nodes", why, s.Task)
+}
+
+// whySameWork returns why a per_node call would only repeat work on other nodes, or "". Such a call must fail, because its
+// success would claim that the work was done for its node.
+func (f *jobFollower) whySameWork(run *model.Run, s *model.Shard) string {
+	v, t := f.view, f.view.TaskSpec(run, s.Task)
+	if s.NodeID == "" || t == nil || !t.CallsPerNode() {
+		return ""
+	}
+	nodes := placement.SameWorkNodes(t, func(name string) *model.JobSpec {
+		if version := v.LatestVersion(model.JobKey{Namespace: run.Namespace, Name: name}); version != nil {
+			return version.Spec()
+		}
+		return nil
+	})
+	own := v.NodeName(s.NodeID)
+	if !slices.ContainsFunc(nodes, func(name string) bool { return name != own }) {
+		return ""
+	}
+	return fmt.Sprintf("all of its steps are constrained to %s, and nothing tells them that this call is for node %s: "+
+		"remove those constraints, or pass node.name in params", model.Few(nodes, 3), own)
 }
 
 // callWaits reports whether a run cannot start a new child of a job now. A busy job is examined once in each pass.

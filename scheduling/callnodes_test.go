@@ -101,6 +101,9 @@ func TestAStepStaysOffANodeThatDoesNotAcceptIt(t *testing.T) {
 func TestWarningsAboutTheNodesOfCalledSteps(t *testing.T) {
 	notN2 := []model.Constraint{{Attribute: "name", Operator: model.OpNotEqual, Value: "n2"}}
 	type jobs struct{ each, steps, inner *model.JobSpec }
+	pinned := func(host string) func(jobs) {
+		return func(j jobs) { j.each.Tasks[0].Other.Params["host"], j.inner.Tasks[0].Constraints = host, onNode("n1") }
+	}
 	for name, c := range map[string]struct {
 		change func(jobs)
 		// applied is the only job of the edit.
@@ -121,7 +124,14 @@ func TestWarningsAboutTheNodesOfCalledSteps(t *testing.T) {
 			j.steps.Tasks = append(j.steps.Tasks, model.Task{Name: "write", Driver: model.DriverExec, Command: "true"})
 			j.steps.Workspace, j.inner.Workspace, j.inner.Constraints = true, true, onNode("n1")
 		}, "inner", "shares its workspace with job inner"},
-		"the same work": {func(j jobs) { j.each.Tasks[0].Other.Job, j.inner.Constraints = "inner", onNode("n1") }, "each", "the same work"},
+		"the same work": {func(j jobs) {
+			j.each.Tasks[0].Other, j.inner.Constraints = &model.OtherJob{Job: "inner"}, onNode("n1")
+		}, "each", "the same work"},
+		"a constant param":     {pinned("all"), "each", "the same work"},
+		"a param of the run":   {pinned("${run.id}"), "inner", "the same work"},
+		"a param of the shard": {pinned("${shard.name}"), "each", ""},
+		"only the named node":  {func(j jobs) { pinned("all")(j); j.each.Constraints = onNode("n1") }, "each", ""},
+		"only another node":    {func(j jobs) { pinned("all")(j); j.each.Constraints = onNode("n2") }, "each", "the same work"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble(t, func(w *world) {
@@ -130,7 +140,8 @@ func TestWarningsAboutTheNodesOfCalledSteps(t *testing.T) {
 				}
 				each, steps, inner := specOf("each"), specOf("steps"), specOf("inner")
 				each.Tasks[0], steps.Tasks[0] = callOf("steps"), callOf("inner")
-				each.Tasks[0].Shards = &model.Shards{PerNode: true}
+				each.Tasks[0].Shards, each.Tasks[0].Other.Params = &model.Shards{PerNode: true}, map[string]string{"host": "${node.name}"}
+				steps.Params = []model.Param{{Name: "host"}}
 				inner.Tasks[0] = model.Task{Name: "main", Driver: model.DriverExec, Command: "true"}
 				c.change(jobs{&each, &steps, &inner})
 				w.put(inner, steps, each)
@@ -159,4 +170,23 @@ func TestAStepFailsIfItsWorkspaceIsOnAnotherNode(t *testing.T) {
 		s.after(10 * time.Second)
 		s.want("failed: 1 done, 2 failed, left out []")
 	})
+}
+
+func TestACallFailsIfItWouldOnlyRepeatWorkOnAnotherNode(t *testing.T) {
+	for host, want := range map[string][2]string{
+		"all":          {"failed: 1 done, 2 failed, left out []", "n1:main@n1"},
+		"${node.name}": {"succeeded: 3 done, 0 failed, left out []", "n1:main@n1 n2:main@n1 n3:main@n1"},
+	} {
+		withPerNodeJob(t, callingSteps, func(s *perNodeScene) {
+			each, steps := specOf("each"), specOf("steps")
+			each.Tasks[0] = callOf("steps")
+			each.Tasks[0].Shards, each.Tasks[0].Other.Params = &model.Shards{PerNode: true}, map[string]string{"host": host}
+			steps.Params, steps.Constraints = []model.Param{{Name: "host"}}, onNode("n1")
+			s.put(steps, each)
+			s.startJob("each", "r")
+			s.after(10 * time.Second)
+			s.want(want[0])
+			s.wantSteps(want[1])
+		})
+	}
 }

@@ -2,6 +2,9 @@ package placement
 
 import (
 	"iter"
+	"maps"
+	"slices"
+	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -48,4 +51,35 @@ func Requirements(spec *model.JobSpec) iter.Seq2[*model.Task, func(*model.Node) 
 			}
 		}
 	}
+}
+
+// SameWorkNodes returns the sorted names of the nodes on which every call of a per_node task would do the same work, or
+// nil. That is the case if all steps of the called job, including nested ones, name their nodes, and no param tells the
+// calls apart. specOf returns the job with a name, or nil.
+func SameWorkNodes(call *model.Task, specOf func(name string) *model.JobSpec) []string {
+	differs := func(name string) bool { return strings.HasPrefix(name, "node.") || strings.HasPrefix(name, "shard.") }
+	for _, text := range call.Other.Params {
+		if slices.ContainsFunc(call.ReferencesIn(text), differs) {
+			return nil
+		}
+	}
+	nodes, seen := map[string]bool{}, map[string]bool{}
+	for queue := []string{call.Other.Job}; len(queue) > 0; queue = queue[1:] {
+		spec := specOf(queue[0])
+		if spec == nil {
+			return nil
+		}
+		for i := range spec.Tasks {
+			switch t := &spec.Tasks[i]; {
+			case t.CallsJob() && !t.CallsPerNode() && !seen[t.Other.Job]:
+				seen[t.Other.Job], queue = true, append(queue, t.Other.Job)
+			case !t.FollowsCall():
+			case spec.NodeOfCalledStep(t) == "":
+				return nil
+			default:
+				nodes[spec.NodeOfCalledStep(t)] = true
+			}
+		}
+	}
+	return slices.Sorted(maps.Keys(nodes))
 }

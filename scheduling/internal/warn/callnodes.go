@@ -28,7 +28,7 @@ func (w *warnings) ofCallNodes(s *state) {
 			check := callCheck{w: w, s: s, place: placeOf(spec, link), nodes: placement.NodesOfCall(s.before, spec, t), seen: map[calledJob]bool{}}
 			if len(check.nodes) > 0 { // another warning reports a task without nodes
 				check.job(calledJob{key: link.To, changed: s.changes(key)})
-				check.sameWorkEachTime(link, s.changes(key) || s.changes(link.To))
+				check.sameWorkEachTime(link, s.changes(key))
 			}
 		}
 	}
@@ -167,15 +167,16 @@ func (c *callCheck) problemOfWorkspace(spec *model.JobSpec, call *model.Task, ca
 	return fmt.Sprintf("would fail, because it shares its workspace with job %s, which runs on another node: set workspace = false in the step", called.Name)
 }
 
-// sameWorkEachTime reports a called job that runs entirely on one node, and is not told for which node it is called.
+// sameWorkEachTime reports a called job that runs entirely on named nodes, and is not told for which node it is called.
 func (c *callCheck) sameWorkEachTime(link model.Link, changed bool) {
-	called := c.s.spec(link.To)
-	if !changed || called == nil || len(c.nodes) == 1 || len(link.Task.Other.Params) > 0 {
-		return
-	}
-	name := called.PinnedNode(&model.Task{})
-	if name != "" && !slices.ContainsFunc(called.Tasks, func(t model.Task) bool { return t.CallsJob() }) {
-		c.w.addf("%s: job %s is constrained to node %s, so each call would do the same work there: "+
-			"remove that constraint, or pass node.name in params", c.place, called.Name, name)
+	named := placement.SameWorkNodes(link.Task, func(name string) *model.JobSpec {
+		key := model.JobKey{Namespace: link.To.Namespace, Name: name}
+		changed = changed || c.s.changes(key)
+		return c.s.spec(key)
+	})
+	isOnlyNode := len(named) == 1 && len(c.nodes) == 1 && named[0] == c.nodes[0].Name
+	if changed && len(named) > 0 && !isOnlyNode {
+		c.w.addf("%s: all steps of job %s are constrained to %s, so each call would do the same work, and the calls for other nodes will fail: "+
+			"remove those constraints, or pass node.name in params", c.place, link.To.Name, model.Few(named, maxNamedNodes))
 	}
 }
