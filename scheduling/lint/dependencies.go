@@ -3,15 +3,12 @@ package lint
 import (
 	"cmp"
 	"fmt"
+	"math/big"
 	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
-
-// maxPairedTasks is the size of the largest job in which checkSkippedCounterpart looks for pairs. Each pair costs time
-// linear in the size of the job.
-const maxPairedTasks = 500
 
 // undoes maps the verb in the name of a task to the verb of the task whose effect it reverses.
 var undoes = map[string]string{
@@ -37,15 +34,11 @@ func (c *taskCheck) checkNoneFailed() {
 // it reverses, such as "stop", has run. Skipping the rest of a chain is usually intended, so only the names of such a
 // pair show that it is a mistake.
 func (c *taskCheck) checkSkippedCounterpart() {
-	if c.task.When != "" || len(c.task.DependsOn) == 0 || len(c.spec.Tasks) > maxPairedTasks {
+	if c.task.When != "" || len(c.task.DependsOn) == 0 || reversedName(c.task.Name) == "" {
 		return
 	}
-	first := c.spec.Task(reversedName(c.task.Name))
-	if first == nil {
-		return
-	}
-	optional := optionalTasksAfter(c.spec, first)[c.task.Name]
-	if optional == "" {
+	first, optional := c.job.pairs().optionalTaskBefore(c.task.Name)
+	if optional == nil {
 		return
 	}
 	fix := fmt.Sprintf("set run_if = %q", model.RunIfSuccessOrSkipped)
@@ -53,27 +46,70 @@ func (c *taskCheck) checkSkippedCounterpart() {
 		fix = fmt.Sprintf("list %q in depends_on, and set run_if = %q", first.Name, model.RunIfNoneFailed)
 	}
 	c.reportf("depends_on", "if the condition of task %q is false, this task is skipped too although %q has run, and the run succeeds: %s",
-		optional, first.Name, fix)
+		optional.Name, first.Name, fix)
 }
 
-// optionalTasksAfter maps each descendant of a task to a descendant whose false condition skips it, or to "".
-func optionalTasksAfter(spec *model.JobSpec, first *model.Task) map[string]string {
-	skippedWith := map[string]string{first.Name: ""}
-	for _, t := range model.InOrder(spec) {
-		for _, name := range t.DependsOn {
-			optional, follows := skippedWith[name]
-			switch {
-			case !follows:
-			case t.When != "" && t.When != first.When:
-				skippedWith[t.Name] = t.Name
-			case t.BlockedBy(model.TaskSkipped):
-				skippedWith[t.Name] = cmp.Or(skippedWith[t.Name], optional)
-			default:
-				skippedWith[t.Name] = ""
-			}
+// pairGraph relates the tasks of a job to its first tasks, which are those that another task reverses. It examines all
+// of them in one pass, with a bit for each.
+type pairGraph struct {
+	bits  map[string]int
+	nodes map[string]*pairNode
+}
+
+type pairNode struct {
+	task *model.Task
+	deps []*pairNode
+	// after is the set of first tasks among the task and its ancestors. optional has those ancestors that may run while
+	// the task's own condition is false, and skipped also those for which the task is skipped together with an optional one.
+	after, optional, skipped big.Int
+}
+
+func newPairGraph(spec *model.JobSpec) *pairGraph {
+	g := &pairGraph{bits: map[string]int{}, nodes: make(map[string]*pairNode, len(spec.Tasks))}
+	for i := range spec.Tasks {
+		name := reversedName(spec.Tasks[i].Name)
+		if _, known := g.bits[name]; !known && name != "" {
+			g.bits[name] = len(g.bits)
 		}
 	}
-	return skippedWith
+	byCondition := map[string]*big.Int{}
+	for _, t := range model.InOrder(spec) {
+		n := &pairNode{task: t}
+		g.nodes[t.Name] = n
+		for _, name := range t.DependsOn {
+			dep := g.nodes[name]
+			n.deps = append(n.deps, dep)
+			n.after.Or(&n.after, &dep.after)
+			if t.BlockedBy(model.TaskSkipped) {
+				n.skipped.Or(&n.skipped, &dep.skipped)
+			}
+		}
+		same := cmp.Or(byCondition[t.When], new(big.Int))
+		if t.When != "" {
+			n.optional.AndNot(&n.after, same)
+			n.skipped.Or(&n.skipped, &n.optional)
+		}
+		if bit, isFirst := g.bits[t.Name]; isFirst {
+			n.after.SetBit(&n.after, bit, 1)
+			byCondition[t.When] = same.SetBit(same, bit, 1)
+		}
+	}
+	return g
+}
+
+// optionalTaskBefore returns the task that a task reverses, and a task between them whose false condition skips only the
+// later one. Both are nil if there is no such task.
+func (g *pairGraph) optionalTaskBefore(name string) (first, optional *model.Task) {
+	firstName := reversedName(name)
+	n, bit := g.nodes[name], g.bits[firstName]
+	isSkipped := func(n *pairNode) bool { return n.skipped.Bit(bit) == 1 }
+	if !isSkipped(n) {
+		return nil, nil
+	}
+	for n.optional.Bit(bit) == 0 {
+		n = n.deps[slices.IndexFunc(n.deps, isSkipped)]
+	}
+	return g.nodes[firstName].task, n.task
 }
 
 // reversedName returns the name of the task that a task reverses, such as "stop-db" for "start-db", or "".

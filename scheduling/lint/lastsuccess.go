@@ -8,9 +8,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// maxTracedTasks is the size of the largest job whose graph is searched for each incremental load.
-const maxTracedTasks = 1000
-
 // checkLastSuccess finds the incremental loads whose last success advances although they have not loaded the data.
 func (c *taskCheck) checkLastSuccess() {
 	references := c.task.References()
@@ -29,7 +26,7 @@ func (c *taskCheck) checkLastSuccess() {
 	} else if skipping != nil {
 		c.reportf("depends_on", "run.last_success advances even if this task is skipped together with task %q"+advice, skipping.Name)
 	}
-	if param := cmp.Or(c.paramOfRange(), c.paramOfSchedules()); param != "" {
+	if param := cmp.Or(c.paramOfRange(), c.job.paramOfSchedules()); param != "" {
 		c.reportf("", "run.last_success also advances after a run with another value of param %q"+advice, param)
 	}
 }
@@ -41,30 +38,24 @@ func (c *taskCheck) skippingTask() *model.Task {
 	if skipsByExitCode(c.task) || slices.ContainsFunc(c.task.ReferencesIn(c.task.When), isOutput) {
 		return nil
 	}
-	if skipsByCondition(c.task) {
-		return c.task
-	}
-	if len(c.task.DependsOn) == 0 || len(c.spec.Tasks) > maxTracedTasks {
-		return nil
-	}
-	tasks := model.NewGraph(c.spec).Tasks
-	for queue := []*model.Task{c.task}; len(queue) > 0; queue = queue[1:] {
-		if !followsSkip(queue[0]) {
-			continue
-		}
-		for _, name := range queue[0].DependsOn {
-			ancestor := tasks[name]
-			if ancestor == nil { // it has been visited
-				continue
+	return c.job.skippedWith()[c.task.Name]
+}
+
+// skippedWith maps each task that can be skipped to the task whose exit code or condition causes that, which may be the
+// task itself. varies reports whether the condition of a task counts.
+func skippedWith(spec *model.JobSpec, varies func(*model.Task) bool) map[string]*model.Task {
+	causes := map[string]*model.Task{}
+	for _, t := range model.InOrder(spec) {
+		switch {
+		case skipsByExitCode(t) || varies(t):
+			causes[t.Name] = t
+		case followsSkip(t):
+			for _, name := range t.DependsOn {
+				causes[t.Name] = cmp.Or(causes[t.Name], causes[name])
 			}
-			if skipsByExitCode(ancestor) || skipsByCondition(ancestor) {
-				return ancestor
-			}
-			delete(tasks, name)
-			queue = append(queue, ancestor)
 		}
 	}
-	return nil
+	return causes
 }
 
 // followsSkip reports whether one skipped dependency is enough to skip a task.
@@ -105,46 +96,61 @@ func combines(e model.Expr, param string) bool {
 }
 
 // paramOfSchedules returns a param with which the job's schedules select different data, or "".
-func (c *taskCheck) paramOfSchedules() string {
-	for i := 1; i < len(c.spec.Schedules); i++ {
-		if param := SelectingParam(c.spec, c.spec.Schedules[0].Params, c.spec.Schedules[i].Params); param != "" {
+func paramOfSchedules(spec *model.JobSpec) string {
+	selecting := SelectingParam(spec)
+	for i := 1; i < len(spec.Schedules); i++ {
+		if param := selecting(spec.Schedules[0].Params, spec.Schedules[i].Params); param != "" {
 			return param
 		}
 	}
 	return ""
 }
 
-// SelectingParam returns a param with which two runs of a job, given the params a and b, probably load different data, or
-// "". A param that an expression combines with run.last_success does not count, because it selects a mode such as a full load.
-func SelectingParam(spec *model.JobSpec, a, b map[string]string) string {
-	for i := range spec.Params {
-		p := &spec.Params[i]
-		valueIn := func(given map[string]string) string {
-			if value, ok := given[p.Name]; ok || p.Default == nil {
-				return value
-			}
-			return *p.Default
-		}
-		selectsMode := func(t model.Task) bool {
-			return slices.ContainsFunc(t.Exprs, func(e model.Expr) bool { return combines(e, p.Name) })
-		}
-		if valueIn(a) != valueIn(b) && !slices.ContainsFunc(spec.Tasks, selectsMode) {
-			return p.Name
+// SelectingParam returns a function that finds a param with which two runs of a job, given the params a and b, probably load
+// different data. Its result is "" if there is none. A param that an expression combines with run.last_success does not count,
+// because it selects a mode such as a full load.
+func SelectingParam(spec *model.JobSpec) func(a, b map[string]string) string {
+	selecting := slices.Clone(spec.Params)
+	for i := range spec.Tasks {
+		for _, e := range spec.Tasks[i].Exprs {
+			selecting = slices.DeleteFunc(selecting, func(p model.Param) bool { return combines(e, p.Name) })
 		}
 	}
-	return ""
+	return func(a, b map[string]string) string {
+		for i := range selecting {
+			if p := &selecting[i]; valueOf(p, a) != valueOf(p, b) {
+				return p.Name
+			}
+		}
+		return ""
+	}
+}
+
+func valueOf(p *model.Param, given map[string]string) string {
+	if value, ok := given[p.Name]; ok || p.Default == nil {
+		return value
+	}
+	return *p.Default
 }
 
 // consumerOfFiles returns a task that directly follows the checked task in the run's workspace, or nil.
 func (c *taskCheck) consumerOfFiles() *model.Task {
-	if !c.spec.UsesWorkspace(c.task) || strings.HasSuffix(c.task.Name, model.ListSuffix) || len(c.spec.Tasks) > maxTracedTasks {
-		return nil
-	}
-	for i := range c.spec.Tasks {
-		t := &c.spec.Tasks[i]
-		if slices.Contains(t.DependsOn, c.task.Name) && t.StopsAtFailure() && c.spec.UsesWorkspace(t) {
-			return t
-		}
+	if consumers := c.job.consumers()[c.task.Name]; len(consumers) > 0 && !strings.HasSuffix(c.task.Name, model.ListSuffix) {
+		return consumers[0]
 	}
 	return nil
+}
+
+// consumersOf maps each task to the tasks that directly follow it in the run's workspace.
+func consumersOf(spec *model.JobSpec) map[string][]*model.Task {
+	graph, consumers := model.NewGraph(spec), map[string][]*model.Task{}
+	for i := range spec.Tasks {
+		t := &spec.Tasks[i]
+		for _, name := range t.DependsOn {
+			if t.StopsAtFailure() && spec.UsesWorkspace(t) && spec.UsesWorkspace(graph.Tasks[name]) {
+				consumers[name] = append(consumers[name], t)
+			}
+		}
+	}
+	return consumers
 }

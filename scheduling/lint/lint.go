@@ -11,6 +11,7 @@ package lint
 import (
 	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -40,8 +41,9 @@ func (f Finding) String() string {
 // Check returns the findings of a valid job, in the order of its tasks.
 func Check(spec *model.JobSpec) []Finding {
 	var found []Finding
+	job := newJobFacts(spec)
 	for i := range spec.Tasks {
-		c := &taskCheck{spec: spec, task: &spec.Tasks[i]}
+		c := &taskCheck{spec: spec, task: &spec.Tasks[i], job: job}
 		c.checkCommands()
 		c.checkLastSuccess()
 		c.checkDependencies()
@@ -80,10 +82,30 @@ func OfChanged(findings []Finding, results []model.PutResult) []string {
 	return Texts(slices.DeleteFunc(slices.Clone(findings), func(f Finding) bool { return !changed[f.Job] }))
 }
 
+// jobFacts holds what the checks of all tasks share, so that none of them has to search the job. Each fact is computed
+// when it is first needed.
+type jobFacts struct {
+	skippedWith      func() map[string]*model.Task
+	consumers        func() map[string][]*model.Task
+	paramOfSchedules func() string
+	pairs            func() *pairGraph
+}
+
+func newJobFacts(spec *model.JobSpec) *jobFacts {
+	return &jobFacts{
+		skippedWith:      sync.OnceValue(func() map[string]*model.Task { return skippedWith(spec, skipsByCondition) }),
+		consumers:        sync.OnceValue(func() map[string][]*model.Task { return consumersOf(spec) }),
+		paramOfSchedules: sync.OnceValue(func() string { return paramOfSchedules(spec) }),
+		pairs:            sync.OnceValue(func() *pairGraph { return newPairGraph(spec) }),
+	}
+}
+
 // taskCheck collects the findings of one task.
 type taskCheck struct {
-	spec  *model.JobSpec
-	task  *model.Task
+	spec *model.JobSpec
+	task *model.Task
+	// job is nil in CheckCommand.
+	job   *jobFacts
 	found []Finding
 }
 

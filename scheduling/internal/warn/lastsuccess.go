@@ -85,9 +85,9 @@ func (w *warnings) ofSharedLastSuccess(s *state, spec *model.JobSpec, calls []ca
 	if first < 0 {
 		return
 	}
-	a := calls[first]
+	a, selecting := calls[first], lint.SelectingParam(spec)
 	for _, b := range calls {
-		if param := lint.SelectingParam(spec, a.params(), b.params()); param != "" {
+		if param := selecting(a.params(), b.params()); param != "" {
 			w.addf("job %s: task %q of job %s and task %q of job %s call it with different values of param %q, but it has one run.last_success, "+
 				"so a call that has failed would miss data in the next run: use run.task_last_success", spec.Key(), a.task.Name, a.from.Name, b.task.Name, b.from.Name, param)
 			return
