@@ -338,5 +338,17 @@ func TestASharedLastSuccessIsReportedOnlyIfOneOfItsJobsChanges(t *testing.T) {
 		check(0, called, orders, customers)
 		called.Timeout = model.Day
 		check(1, called)
+
+		called, orders = incrementalJob("params.table"), callerOfTables("x", "${run.task_last_success}")
+		called.Tasks[0].ExitCodes = &model.ExitCodes{Skip: []int{1}}
+		w.put(called, orders)
+		check(0, called, orders)
+		orders.Timeout = model.Day
+		check(1, orders)
+		other := specOf("other")
+		orders.Timeout, orders.Tasks = 0, append(orders.Tasks, callOf("other"))
+		w.put(other, orders)
+		other.Timeout = model.Day
+		check(0, other)
 	})
 }

@@ -14,8 +14,8 @@ import (
 func (s *JobSpec) Warnings() []string {
 	found := StrictWarnings("job "+s.Key().String(), s)
 	if len(s.OverlapBy) > 0 && s.ReadsLastSuccess() {
-		found = append(found, fmt.Sprintf("job %s: run.last_success is that of the whole job, not of each %s: use run.task_last_success",
-			s.Key(), strings.Join(s.OverlapBy, " and ")))
+		found = append(found, fmt.Sprintf("job %s: run.last_success is that of the whole job, not of each %s: "+
+			"use run.task_last_success in a task that does the whole load, or that calls a job for it", s.Key(), strings.Join(s.OverlapBy, " and ")))
 	}
 	if s.RepeatDelay() != 0 && slices.ContainsFunc(s.Schedules, func(sched Schedule) bool { return sched.Overlap == "" && s.RunOverlap == "" }) {
 		found = append(found, fmt.Sprintf(`job %s: a scheduled time is skipped while a run of the repeat trigger is active: `+

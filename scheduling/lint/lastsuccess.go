@@ -2,6 +2,7 @@ package lint
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -11,25 +12,44 @@ import (
 // checkLastSuccess finds the incremental loads whose last success advances although they have not loaded the data.
 func (c *taskCheck) checkLastSuccess() {
 	references := c.task.References()
-	if slices.Contains(references, model.TaskLastSuccessReference) {
-		if consumer := c.consumerOfFiles(); consumer != nil {
-			c.reportf("", "run.task_last_success advances when this task succeeds, even if task %q then fails to process its files: "+
-				"do both steps in one task, or move them to another job and pass the value to it in params", consumer.Name)
-		}
-	}
-	if !slices.Contains(references, model.LastSuccessReference) {
+	i := slices.IndexFunc(references, model.IsSuccessReference)
+	if i < 0 {
 		return
 	}
-	const advice = ", so the next run misses data: use run.task_last_success"
-	if skipping := c.skippingTask(); skipping == c.task {
-		c.reportf("when", "run.last_success advances even if the condition skips this task"+advice)
-	} else if skipping != nil {
-		c.reportf("depends_on", "run.last_success advances even if this task is skipped together with task %q"+advice, skipping.Name)
+	if runsOnEachNode(c.task) {
+		c.reportf("shards", "all nodes share %s, so a node that was on standby or joins later misses data: read run.task_last_success "+
+			"in a job that this task calls for each node, with params = { host = node.name }", references[i])
 	}
-	if param := cmp.Or(c.paramOfRange(), c.job.paramOfSchedules()); param != "" {
-		c.reportf("", "run.last_success also advances after a run with another value of param %q"+advice, param)
+	consumer := c.consumer()
+	if consumer != nil && slices.Contains(references, model.TaskLastSuccessReference) {
+		c.reportf("", "run.task_last_success advances even if task %q then fails to process this task's results: "+
+			"use run.last_success, or move both tasks to another job and pass the value to it in params", consumer.Name)
+	}
+	if slices.Contains(references, model.LastSuccessReference) {
+		c.checkSuccessOfJob(consumer)
 	}
 }
+
+// checkSuccessOfJob checks a task that reads run.last_success. If the task has a consumer, run.task_last_success would lose
+// data in another way.
+func (c *taskCheck) checkSuccessOfJob(consumer *model.Task) {
+	advice := "use run.task_last_success"
+	if consumer != nil {
+		advice = fmt.Sprintf("move this task and task %q to another job, and pass run.task_last_success to it in params", consumer.Name)
+	}
+	const loss = ", so the next run misses data: %s"
+	if skipping := c.skippingTask(); skipping == c.task {
+		c.reportf("when", "run.last_success advances even if the condition skips this task"+loss, advice)
+	} else if skipping != nil {
+		c.reportf("depends_on", "run.last_success advances even if this task is skipped together with task %q"+loss, skipping.Name, advice)
+	}
+	if param := cmp.Or(c.paramOfRange(), c.job.paramOfSchedules()); param != "" {
+		c.reportf("", "run.last_success also advances after a run with another value of param %q"+loss, param, advice)
+	}
+}
+
+// runsOnEachNode reports whether a task has work of its own on each node, which no other node does in its place.
+func runsOnEachNode(t *model.Task) bool { return t.Shards.ForEachNode() && !t.Shards.Divides() }
 
 // skippingTask returns a task whose condition or exit code can skip the checked task, or nil. It ignores the causes that
 // [model.JobSpec.Warnings] reports: the task's own exit code, and an output in its own condition.
@@ -131,26 +151,4 @@ func valueOf(p *model.Param, given map[string]string) string {
 		return value
 	}
 	return *p.Default
-}
-
-// consumerOfFiles returns a task that directly follows the checked task in the run's workspace, or nil.
-func (c *taskCheck) consumerOfFiles() *model.Task {
-	if consumers := c.job.consumers()[c.task.Name]; len(consumers) > 0 && !strings.HasSuffix(c.task.Name, model.ListSuffix) {
-		return consumers[0]
-	}
-	return nil
-}
-
-// consumersOf maps each task to the tasks that directly follow it in the run's workspace.
-func consumersOf(spec *model.JobSpec) map[string][]*model.Task {
-	graph, consumers := model.NewGraph(spec), map[string][]*model.Task{}
-	for i := range spec.Tasks {
-		t := &spec.Tasks[i]
-		for _, name := range t.DependsOn {
-			if t.StopsAtFailure() && spec.UsesWorkspace(t) && spec.UsesWorkspace(graph.Tasks[name]) {
-				consumers[name] = append(consumers[name], t)
-			}
-		}
-	}
-	return consumers
 }

@@ -10,6 +10,10 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/lint"
 )
 
+// useTaskLastSuccess is the advice for a job whose runs must not share run.last_success. A task that only begins a load must
+// not read the other value, which would advance even if the rest fails.
+const useTaskLastSuccess = "use run.task_last_success in a task that does the whole load, or that calls a job for it"
+
 // call is a task that calls another job.
 type call struct {
 	from model.JobKey
@@ -61,6 +65,7 @@ func (w *warnings) ofIncrementalLoads(s *state) {
 			w.ofChangedDefaults(s, spec)
 		}
 	}
+	w.ofPassedSuccesses(s)
 }
 
 // storedCalls returns the calls of a job from the jobs that are not part of the edit.
@@ -89,7 +94,8 @@ func (w *warnings) ofSharedLastSuccess(s *state, spec *model.JobSpec, calls []ca
 	for _, b := range calls {
 		if param := selecting(a.params(), b.params()); param != "" {
 			w.addf("job %s: task %q of job %s and task %q of job %s call it with different values of param %q, but it has one run.last_success, "+
-				"so a call that has failed would miss data in the next run: use run.task_last_success", spec.Key(), a.task.Name, a.from.Name, b.task.Name, b.from.Name, param)
+				"so a call that has failed would miss data in the next run: %s",
+				spec.Key(), a.task.Name, a.from.Name, b.task.Name, b.from.Name, param, useTaskLastSuccess)
 			return
 		}
 	}

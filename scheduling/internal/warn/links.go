@@ -104,7 +104,7 @@ func (s *state) problemsOf(spec *model.JobSpec, link model.Link, reads model.Rea
 		return s.problemsOfWait(spec, link.Task, target)
 	case link.Task != nil && link.Task.CallsPerShard() && target.ReadsLastSuccess():
 		return []string{fmt.Sprintf("job %s has one run.last_success for all shards, so a shard that has failed would miss data in the next run: "+
-			"use run.task_last_success there, and pass each shard's item in params", link.To.Name)}
+			"pass each shard's item in params, and in that job %s", link.To.Name, useTaskLastSuccess)}
 	case link.Kind == model.LinkAfter:
 		return s.otherZone(target, spec)
 	}
