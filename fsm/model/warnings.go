@@ -64,7 +64,7 @@ func (t *Task) shardWarnings() []string {
 func (t *Task) programWarnings() []string {
 	var found []string
 	driver := t.DriverKind()
-	if text := t.CommandLineWarning(); text != "" {
+	if text := t.commandLineWarning(); text != "" {
 		found = append(found, text)
 	}
 	if driver.Process && !t.DirInHome() && needsShell(t.Dir) {
@@ -78,8 +78,8 @@ func (t *Task) programWarnings() []string {
 	return found
 }
 
-// CommandLineWarning returns a warning if the task's command needs a shell and has none. Otherwise it returns "".
-func (t *Task) CommandLineWarning() string {
+// commandLineWarning returns a warning if the task's command needs a shell and has none. Otherwise it returns "".
+func (t *Task) commandLineWarning() string {
 	driver := t.DriverKind()
 	if !driver.Process || driver.Script {
 		return ""

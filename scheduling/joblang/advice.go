@@ -47,7 +47,7 @@ var structureAdvice = []advice{
 	{"task", "lifecycle", inOrder + ` A task that must run even after a failure also needs run_if = "all_done".`},
 	{"job", "parallel", "Remove it, and put its tasks directly in the job. " + inOrder},
 	{"job", "type", "Remove it: every job is a batch job. To run a task on every node, as sysbatch does, write shards { per_node = true } in it."},
-	{"job", "parameters parameterized inputs params workflow_dispatch", "Write one param block for each parameter. Its attributes include type (string, number or bool), " +
+	{"job", "parameters parameterized input inputs params workflow_dispatch", "Write one param block for each parameter. Its attributes include type (string, number or bool), " +
 		"default, required and one_of. A script reads it as $ROTA_PARAM_NAME, and any other value as params.NAME. For example:\n\n" +
 		"param \"target\" {\n  one_of  = [\"test\", \"prod\"]\n  default = \"test\"\n}"},
 	{"job task", "for_each", `To repeat a task for each element of a list, write shards { items = ["a", "b"] } in it, and read the element as shard.item. ` +
@@ -63,7 +63,7 @@ var structureAdvice = []advice{
 		`Or give the later tasks run_if = "all_done"; the run then still fails.`},
 	{"task", "outputs output", `The last line that a task prints is its output. A later task reads it with env = { NAME = tasks.TASK.output }.`},
 	{"job task", "artifacts cache", "To pass files to later tasks of a run, write workspace = true in the job. They then share their working directory."},
-	{"job task", "input manual approval", `To wait for a person, add a task with driver = "approval" and a timeout, on which the later tasks depend.`},
+	{"task", "input manual approval", `To wait for a person, add a task with driver = "approval" and a timeout, on which the later tasks depend.`},
 	{"job", "default_args defaults", `Set user and retry in each task, or in a defaults block outside the job, as in defaults { user = "etl" }.`},
 }
 

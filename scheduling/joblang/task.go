@@ -130,7 +130,7 @@ func retryBlock() *Entry {
 	return block("retry", `attempts = 3`, "tasks.md", "Repeats an attempt that fails or times out.",
 		attr("attempts", Number, `3`, "The number of attempts, including the first.").required().
 			elsewhere("retries max_retries max_attempts count limit max times tries backoff_limit"),
-		attr("backoff", Duration, `"1m"`, "The pause before the second attempt. It doubles each time.").byDefault(`"10s"`).
+		attr("backoff", Duration, `"1m"`, "The pause before the second attempt. It doubles each time, and is shortened by up to a quarter at random.").byDefault(`"10s"`).
 			elsewhere("delay retry_delay restart_sec interval wait initial_delay min_backoff"),
 		attr("max_backoff", Duration, `"30m"`, "The longest pause. For a constant pause, set it to backoff.").
 			byDefault(`"10m", or backoff if that is longer`).elsewhere("max_delay max_retry_delay max_interval delay_function exponential retry_exponential_backoff"),

@@ -58,7 +58,7 @@ func expectNoFindings(t *testing.T, name string, content *Content) {
 }
 
 func TestExampleFilesHaveNoFindings(t *testing.T) {
-	for _, path := range glob(t, "../../docs/examples/*.hcl") {
+	for _, path := range append(glob(t, "../../docs/examples/*.hcl"), glob(t, "../../docs/examples/*/*.hcl")...) {
 		content, diags := Decode([]Source{{Name: path, Bytes: []byte(readPage(t, path))}}, Options{Include: ReadBelow, ReadFile: ReadBeside})
 		if diags.HasErrors() {
 			t.Error(diags)

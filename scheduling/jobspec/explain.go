@@ -88,7 +88,7 @@ func (f *fields) misusedReference(attr *hcl.Attribute) bool {
 		switch {
 		case name == "" || f.scope.binds(root):
 		case attr.Name == "attribute" && slices.Contains([]string{"meta", "attr", "node"}, root):
-			f.errorf(attr.Name, referenceNotAllowed, `Name the attribute without ${…}, as in attribute = "label.role" for a label of the node, or attribute = "name" for its name.`)
+			f.errorf(attr.Name, referenceNotAllowed, `Name the attribute without ${…}, as in attribute = "label.role" for a label of the node. The others are "name", "os", "arch", "region", "zone" and "version".`)
 			return true
 		case root == entry.NamesBlock, root == "tasks" && entry.NamesBlock == "task":
 			f.errorAt(attr.Name, reference.SourceRange(), referenceNotAllowed, "%s takes names, not references. Write %q.", attr.Name, name)

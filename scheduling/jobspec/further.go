@@ -9,9 +9,9 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/expr"
 	"github.com/rota-scheduler/rota/scheduling/lint"
 )
 
@@ -104,22 +104,28 @@ func (j *jobBlock) reportEarlyWarnings() {
 			continue
 		}
 		task := j.spec.Tasks[i]
-		isReported := f.failed["command"] && task.Command != ""
 		if task.Command == "" && f.has("command") {
 			guessCommand(&task, f.attrs["command"].Expr)
 		}
-		if text := task.CommandLineWarning(); text != "" && !f.failed["driver"] && !isReported {
-			f.reportEarlyWarning("command", text)
+		if f.failed["driver"] && len(task.Args) == 0 { // A command line may well be right for the intended driver.
+			task.Driver = model.DriverShell
 		}
-		for _, finding := range lint.CheckCommand(&j.spec, asScriptIfMeant(task)) {
-			f.reportEarlyWarning(finding.Attribute, finding.Text)
+		for _, finding := range lint.CheckCommand(&j.spec, &task) {
+			f.reportEarlyWarning(f.at(finding.Attribute), finding.Text)
+		}
+		for _, source := range f.strayScripts {
+			stray := model.Task{Driver: model.DriverShell, Shell: "/bin/bash", Env: task.Env, Shards: task.Shards}
+			guessCommand(&stray, source)
+			for _, finding := range lint.CheckCommand(&j.spec, &stray) {
+				f.reportEarlyWarning(source.Range(), finding.Text)
+			}
 		}
 	}
 }
 
-func (f *fields) reportEarlyWarning(attribute, text string) {
+func (f *fields) reportEarlyWarning(at hcl.Range, text string) {
 	f.report.earlyWarnings++
-	f.report.add(&hcl.Diagnostic{Severity: hcl.DiagWarning, Summary: "Probable mistake", Detail: "In this task, " + text + ".", Subject: f.at(attribute).Ptr()})
+	f.report.add(&hcl.Diagnostic{Severity: hcl.DiagWarning, Summary: "Probable mistake", Detail: "In this task, " + text + ".", Subject: &at})
 }
 
 // guessCommand sets the command of a task from an expression that has an error, or that is a list.
@@ -147,6 +153,8 @@ func literalParts(source hcl.Expression) string {
 		for _, p := range template.Parts {
 			if literal, ok := p.(*hclsyntax.LiteralValueExpr); ok && literal.Val.Type() == cty.String {
 				b.WriteString(model.EscapeText(literal.Val.AsString()))
+			} else if name := referenceIn(p); name != "" {
+				b.WriteString("${" + name + "}")
 			} else {
 				b.WriteString("${" + model.ExprName(0) + "}")
 			}
@@ -155,15 +163,12 @@ func literalParts(source hcl.Expression) string {
 	return b.String()
 }
 
-// asScriptIfMeant returns the task with the shell driver if its command is a command line or a script.
-func asScriptIfMeant(task model.Task) *model.Task {
-	driver := task.DriverKind()
-	runsProgram := driver.Process && !driver.Script && !driver.Image
-	if runsProgram && len(task.Args) == 0 && strings.ContainsAny(task.Command, " \n") {
-		task.Driver = model.DriverShell
-		if words := input.Shebang(task.Command); words != nil {
-			task.Shell, task.Command = words[0], strings.Join(append([]string{"set"}, words[1:]...), " ")+" "+task.Command
+// referenceIn returns the reference to a run that an expression consists of, or "".
+func referenceIn(source hcl.Expression) string {
+	if traversal, ok := source.(*hclsyntax.ScopeTraversalExpr); ok {
+		if name, ok := expr.ReferenceName(traversal.Traversal); ok && model.CheckReference(name) == nil {
+			return name
 		}
 	}
-	return &task
+	return ""
 }

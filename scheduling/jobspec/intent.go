@@ -3,6 +3,7 @@ package jobspec
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -65,6 +66,8 @@ func (f *fields) correctAttribute(corrected *hclsyntax.Body, attr *hclsyntax.Att
 	switch {
 	case isObject && f.lang.IsWrapper(attr.Name):
 		f.correctInto(corrected, bodyOfObject(object))
+	case meant == nil && (strings.HasSuffix(attr.Name, "_script") || strings.HasPrefix(attr.Name, "exec_")):
+		f.strayScripts = append(f.strayScripts, attr.Expr)
 	case meant == nil:
 	case meant.IsBlock():
 		f.fail(meant.Name)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
@@ -288,6 +289,10 @@ func (p *preparer) reference(n *hclsyntax.ScopeTraversalExpr) hclsyntax.Expressi
 	case root == "each":
 		stop(n.SrcRange, "Unknown variable", `"each" is not available here. In a task with shards, the element is shard.item. `+
 			`In the content of a dynamic block, use the block's name instead: dynamic "task" provides task.key and task.value.`)
+	}
+	if strings.HasPrefix(root, "NOMAD_") {
+		stop(n.SrcRange, "Unknown variable", "There is no %s here. Use params.NAME, run.id, node.name or shard.index. "+
+			"A task has no directory of its own, but with workspace = true in the job, run.workspace is one for the run.", root)
 	}
 	if name, ok := secondName(n.Traversal); ok && foreignReference(root, name) != "" {
 		stop(n.SrcRange, "Unknown variable", "There is no %q here. %s", root, foreignReference(root, name))

@@ -92,6 +92,9 @@ func (c *taskCheck) argumentProblem(arg, previous string, programs *programSet) 
 		return ""
 	}
 	if expansion := c.expansionIn(arg); expansion != "" {
+		if name := strings.Trim(expansion, "$()"); strings.HasPrefix(expansion, "$(") && environmentName().MatchString(name) {
+			useShell += ", and write $" + quote(name) + " there"
+		}
 		return quote(expansion) + " is not expanded: use a reference such as params.NAME or run.time, or " + useShell
 	}
 	return ""

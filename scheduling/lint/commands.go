@@ -18,6 +18,9 @@ func (c *taskCheck) checkCommands() {
 	if !driver.Process {
 		return
 	}
+	// A command line without a shell has its own warning. These findings are those that apply once it has one.
+	defer func(written *model.Task) { c.task = written }(c.task)
+	c.task = asScriptIfMeant(c.task)
 	if script := c.task.Script(); script != "" {
 		c.checkInlineScript(script)
 	} else if !driver.Script {
@@ -28,7 +31,35 @@ func (c *taskCheck) checkCommands() {
 			c.checkScript(&script{shell: words[0], attribute: "command", code: file.Content, options: words[1:], hasShebang: true, isFile: true})
 		}
 	}
+	c.checkEnv()
+}
+
+// asScriptIfMeant returns the task with the shell driver if its command is a command line or a script.
+func asScriptIfMeant(task *model.Task) *model.Task {
+	driver := task.DriverKind()
+	runsProgram := driver.Process && !driver.Script && !driver.Image
+	if !runsProgram || len(task.Args) > 0 || !strings.ContainsAny(task.Command, " \n") {
+		return task
+	}
+	meant := *task
+	meant.Driver = model.DriverShell
+	if words := input.Shebang(task.Command); words != nil {
+		meant.Shell, meant.Command = words[0], strings.Join(append([]string{"set"}, words[1:]...), " ")+" "+task.Command
+	}
+	return &meant
+}
+
+// cronVariables says what to write instead of the variables that configure cron.
+var cronVariables = map[string]string{
+	"MAILTO":  `declare a receiver "email" beside the job`,
+	"CRON_TZ": "set timezone in the job",
+}
+
+func (c *taskCheck) checkEnv() {
 	for _, name := range slices.Sorted(maps.Keys(c.task.Env)) {
+		if fix := cronVariables[name]; fix != "" && !strings.Contains(c.task.Command, name) {
+			c.reportf("env", "%s in env only reaches the program, and has no effect on rota: %s", name, fix)
+		}
 		if found := expansionInEnv().FindString(withoutReferences(c.task.Env[name])); found != "" {
 			c.reportf("env", "env is not read by a shell, so %q in %s is not expanded: use a reference such as run.time, or set the variable in a script",
 				strings.TrimSpace(found), name)
@@ -42,14 +73,30 @@ var expansionInEnv = lazyregexp.New(`^\S*\$\{?ROTA_\w+\}?\S*$|^\S*\$\((?:date|ho
 // airflowMacro matches the most common templates of Airflow.
 var airflowMacro = lazyregexp.New(`\{\{\s*(?:(?:(?:prev_|next_|yesterday_)?(?:ds|ts)(?:_nodash)?|execution_date|logical_date|data_interval_(?:start|end))\b|params\.\w|ti\.xcom_pull)[^{}]{0,80}\}\}`)
 
-// checkMacros reports templates of Airflow, which would reach the program as text.
+// hostSpecifier matches the specifier of systemd for the host, as a part of a path.
+var hostSpecifier = lazyregexp.New(`[/_-]%H[./]`)
+
+// checkMacros reports templates of other tools, which would reach the program as text.
 func (c *taskCheck) checkMacros() {
+	var texts []string
 	for _, text := range c.task.Texts() {
+		texts = append(texts, text)
+	}
+	for _, file := range c.task.Files {
+		if input.Shebang(file.Content) != nil { // Other files may be templates that a program fills in.
+			texts = append(texts, file.Content)
+		}
+	}
+	for _, text := range texts {
+		if strings.Count(text, "%") == 1 && hostSpecifier().MatchString(text) && !strings.Contains(text, "date") {
+			c.reportf("", "rota does not replace the %%H of systemd: write ${node.name}")
+			return
+		}
 		if !strings.Contains(text, "{{") {
 			continue
 		}
 		if macro := airflowMacro().FindString(text); macro != "" {
-			c.reportf("", `%q is a template of Airflow, which rota does not replace: write an expression, such as ${formatdate("YYYY-MM-DD", run.time)} or ${params.NAME}`, macro)
+			c.reportf("", `%q is a template of Airflow, which rota does not replace: pass the value in env, as in env = { DAY = formatdate("YYYY-MM-DD", run.time) }, and read that variable`, macro)
 			return
 		}
 	}

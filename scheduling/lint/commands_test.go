@@ -17,7 +17,7 @@ func commandFindings(task model.Task) string {
 	task.Name = "t"
 	spec := &model.JobSpec{Name: "j", Params: []model.Param{{Name: "day"}}, Tasks: []model.Task{task}}
 	var texts []string
-	for _, f := range CheckCommand(spec, &spec.Tasks[0]) {
+	for _, f := range Check(spec) {
 		texts = append(texts, f.Text)
 	}
 	return strings.Join(texts, "\n")
@@ -48,6 +48,10 @@ func TestArgumentsThatNeedAShell(t *testing.T) {
 		"touch·/b/`date +%F`":           "is not expanded",
 		"cat·~/list":                    "write the full path",
 		"find·/tmp·-name·'*.log'":       "remove them",
+		"tar·cf·/b/shop-%H.tgz":         "${node.name}",
+		"purge·$(MAX_AGE)":              "write $MAX_AGE there",
+		"dump | gzip > a.gz":            "pipefail",
+		"date·+%H·--format=%H·%H:%M":    "",
 		"load·--day·{{ ds }}":           "template of Airflow",
 
 		"find·/tmp·-name·*.log·-exec·rm·{}·;":                "",
@@ -56,7 +60,7 @@ func TestArgumentsThatNeedAShell(t *testing.T) {
 		"rsync·-a·host:/srv/*.log·/srv":                      "",
 		"aws·s3·sync·a·s3://b·--exclude·*·--include·*.csv":   "",
 		"gsutil·cp·/srv/*.csv·gs://b":                        "",
-		"sh·-c·rm /tmp/*.log > $LOG":                         "",
+		"sh·-c·rm /tmp/*.log > $HOME":                        "",
 		"timeout·60·bash·-c·rm /tmp/*.log > $LOG":            "",
 		"ssh·db1·pg_dump·$DB·>·/backup/*.sql":                "",
 		"awk·-F·|·{ print $NF }·/etc/passwd":                 "",
@@ -110,6 +114,12 @@ func TestScripts(t *testing.T) {
 		{"", "for d in a b; do dump $d; done", "(dump $d)"},
 		{"", "if [ -e a ]; then load; else skip; fi", ""},
 		{"", "load; exit", ""},
+		{"", "load $day", "write $ROTA_PARAM_DAY"},
+		{"", "load $DAY", "write $ROTA_PARAM_DAY"},
+		{"", "load $TARGET $HOME $PWD $lower", "$TARGET is not set"},
+		{"", "ls | while read -r NAME; do echo $NAME; done", ""},
+		{"", "set -e; : $${MODE:=full}; for X in a; do load $X $MODE $HOME $TMPDIR; done", ""},
+		{"", "export $(cat .env) && load $TARGET", ""},
 		{"", "main() { push; echo done; }\nmain", "(push)"},
 		{"", "main() { push; echo done; }\nset -e\nmain", ""},
 		{"", "ls | while read h; do push $h; done", "(push $h)"},
@@ -146,6 +156,9 @@ func TestScripts(t *testing.T) {
 		expectFinding(t, model.Task{Driver: model.DriverShell, Shell: c.shell, Command: c.script}, c.want)
 	}
 	expectFinding(t, model.Task{Command: "./a.sh", Files: []model.File{{Name: "a.sh", Content: "#!/bin/bash\ncd /srv\nload"}}}, "after line 2")
+	expectFinding(t, model.Task{Command: "./a.py", Files: []model.File{{Name: "a.py", Content: "#!/usr/bin/python3\nprint('{{ ds }}')"}}}, "Airflow")
+	expectFinding(t, model.Task{Command: "load", Env: map[string]string{"CRON_TZ": "UTC"}}, "set timezone")
+	expectFinding(t, model.Task{Command: "bash", Args: []string{"-lc", "load $CONDA_PREFIX"}}, "")
 	expectFinding(t, model.Task{Command: "/bin/sh", Args: []string{"-c", "source a"}}, `set command = "bash"`)
 	expectFinding(t, model.Task{Command: "bash", Args: []string{"-e", "-o", "pipefail", "-c", "a | gzip\nb"}}, "")
 	expectFinding(t, model.Task{Driver: model.DriverPodman, Command: "sh", Args: []string{"-c", "source a"}}, "")

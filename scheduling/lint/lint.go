@@ -11,6 +11,7 @@ package lint
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -52,9 +53,26 @@ func Check(spec *model.JobSpec) []Finding {
 	return found
 }
 
-// CheckCommand returns the findings about what one task runs. Neither the job nor the task need be valid.
+// CheckCommand returns the findings about what one task runs, including those of [model.JobSpec.Warnings]. Neither the
+// job nor the task need be valid.
 func CheckCommand(spec *model.JobSpec, task *model.Task) []Finding {
 	c := &taskCheck{spec: spec, task: task}
+	alone := model.JobSpec{Params: slices.Clip(spec.Params)}
+	references, _ := model.References(task.Command)
+	for _, reference := range references {
+		if name, isParam := model.ParamReference(reference); isParam && alone.Param(name) == nil && len(alone.Params) < model.MaxParams {
+			alone.Params = append(alone.Params, model.Param{Name: name}) // Its block may have an error.
+		}
+	}
+	for _, t := range slices.Compact([]*model.Task{task, asScriptIfMeant(task)}) {
+		alone.Tasks = []model.Task{{Name: "t", Driver: t.Driver, Command: t.Command, Args: t.Args, Env: t.Env, Dir: t.Dir, Exprs: t.Exprs}}
+		for _, warning := range alone.Warnings() {
+			_, text, found := strings.Cut(warning, `task "t": `)
+			if found && !slices.ContainsFunc(c.found, func(f Finding) bool { return f.Text == text }) {
+				c.reportf("command", "%s", text)
+			}
+		}
+	}
 	c.checkCommands()
 	return c.found
 }

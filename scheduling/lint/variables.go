@@ -20,37 +20,59 @@ const (
 	shardVariables = "ROTA_SHARD_START ROTA_SHARD_END ROTA_SHARD_NAME ROTA_SHARD_ITEM ROTA_SHARD_ITEMS ROTA_SHARD_ITEMS_FILE"
 )
 
-// The names and prefixes of variables that GitHub Actions, Jenkins, Nomad and GitLab set.
-const (
-	foreignVariables = "GITHUB_OUTPUT GITHUB_ENV GITHUB_WORKSPACE GITHUB_SHA GITHUB_REF GITHUB_RUN_ID BUILD_NUMBER BUILD_URL JOB_NAME WORKSPACE"
-	foreignPrefixes  = "NOMAD_META_ NOMAD_ALLOC_ NOMAD_TASK_ NOMAD_JOB_ CI_COMMIT_ CI_PIPELINE_ CI_PROJECT_ CI_JOB_"
-)
+// otherVariables are those that a process inherits from its node, and those that shells set.
+const otherVariables = "PATH HOME USER LOGNAME SHELL LANG LC_ALL TZ TMPDIR PWD OLDPWD IFS PPID RANDOM SRANDOM SECONDS LINENO HOSTNAME HOSTTYPE OSTYPE " +
+	"MACHTYPE UID EUID GROUPS OPTARG OPTIND REPLY MAPFILE PIPESTATUS FUNCNAME SHLVL SHELLOPTS DIRSTACK COPROC EPOCHSECONDS EPOCHREALTIME PS4 TERM"
 
 // maxUnsetVariables bounds the variables that are reported for one script.
 const maxUnsetVariables = 3
 
-// checkVariables reports variables that look as if the scheduler set them, but are empty.
+// checkVariables reports the variables that a script reads and that nothing sets. That can be known, because a process
+// inherits only a few variables.
 func (c *taskCheck) checkVariables(s *script) {
-	var unset []string
-	readsFile := false
+	var read []string
+	settled := map[string]bool{}
+	// An image, a login shell and a sourced file can set any variable.
+	isOpen := c.task.DriverKind().Image || c.task.Env["BASH_ENV"] != "" || slices.ContainsFunc(s.options, isLoginOption)
 	syntax.Walk(s.file, func(node syntax.Node) bool {
-		readsFile = readsFile || oneOf(commandOf(node), ". source eval")
+		isOpen = isOpen || setsAnyVariable(node)
 		c.checkSubstitution(s, node)
-		p, ok := node.(*syntax.ParamExp)
-		if !ok || p.Exp != nil && hasFallback(p.Exp.Op) || p.Names != 0 {
-			return true
+		if p, ok := node.(*syntax.ParamExp); ok && (p.Exp != nil && hasFallback(p.Exp.Op) || p.Names != 0) {
+			settled[variableOf(p)] = true
+		} else if ok {
+			read = append(read, variableOf(p))
 		}
-		if name := variableOf(p); isFromScheduler(name) && !slices.Contains(unset, name) && !c.isSet(name) {
-			unset = append(unset, name)
-		}
-		return len(unset) < maxUnsetVariables
+		return true
 	})
-	for _, name := range unset[:min(len(unset), maxUnsetVariables)] {
-		mayBeSet := strings.Contains(s.code, name+"=") || readsFile && !strings.HasPrefix(name, "ROTA_")
-		if !mayBeSet {
+	read = slices.DeleteFunc(read, func(name string) bool { return isOpen && !strings.HasPrefix(name, "ROTA_") || !c.looksUnset(name) })
+	if len(read) == 0 {
+		return
+	}
+	for _, word := range bareWord().FindAllStringSubmatch(s.code, -1) { // The script may assign it, as in "read NAME".
+		settled[word[1]] = true
+	}
+	reported := 0
+	for _, name := range read {
+		if !settled[name] && reported < maxUnsetVariables {
 			c.reportf(s.attribute, "$%s is not set, so the script reads an empty value: %s", quote(name), c.variableFix(name))
+			settled[name], reported = true, reported+1
 		}
 	}
+}
+
+// bareWord matches a name that is not being expanded.
+var bareWord = lazyregexp.New(`\$\{?[#!]?\w+|(\w+)`)
+
+func isLoginOption(option string) bool {
+	return option == "--login" || strings.HasPrefix(option, "-") && !strings.HasPrefix(option, "--") && strings.ContainsAny(option, "li")
+}
+
+// setsAnyVariable reports whether a command can set variables that the script does not name.
+func setsAnyVariable(node syntax.Node) bool {
+	if declaration, ok := node.(*syntax.DeclClause); ok {
+		return slices.ContainsFunc(declaration.Args, func(a *syntax.Assign) bool { return a.Name == nil && a.Value != nil && a.Value.Lit() == "" })
+	}
+	return oneOf(commandOf(node), ". source eval")
 }
 
 // checkSubstitution reports $(NAME), which Kubernetes replaces with a variable and a shell with the output of a command.
@@ -64,56 +86,22 @@ func (c *taskCheck) checkSubstitution(s *script, node syntax.Node) {
 	}
 }
 
-// checkOwnPath reports a script whose use of its own path cannot work.
-func (c *taskCheck) checkOwnPath(s *script) {
-	locks, findsDirectory := strings.Contains(s.code, "flock"), strings.Contains(s.code, "dirname")
-	if s.attribute != "command" || !locks && !findsDirectory && !strings.Contains(s.code, "BASH_SOURCE") {
-		return
-	}
-	name := ""
-	syntax.Walk(s.file, func(node syntax.Node) bool {
-		if p, ok := node.(*syntax.ParamExp); ok && name != "BASH_SOURCE" && oneOf(variableOf(p), "0 BASH_SOURCE") {
-			name = variableOf(p)
-		}
-		return true
-	})
-	hasNeighbors := s.isFile && (len(c.task.Files)+len(c.spec.Files) > 1 || c.spec.UsesWorkspace(c.task))
-	switch {
-	case name == "":
-	case name == "BASH_SOURCE" && !s.isFile:
-		c.reportf(s.attribute, "$BASH_SOURCE is empty, because the script is not a file: "+
-			"begin it with #!/bin/bash, do not set shell, and pass values in env instead of references ${…}")
-	case locks && ownPathLock().MatchString(s.code):
-		c.reportf(s.attribute, `a lock on $%s does not keep the runs of a job apart: remove it, and set overlap = "forbid" in the job`, name)
-	case findsDirectory && !hasNeighbors && ownDirectory().MatchString(s.code):
-		c.reportf(s.attribute, "the directory of $%s is not that of the job file, and has none of its files: set dir, or write the full path", name)
-	}
-}
-
-var (
-	ownPathLock  = lazyregexp.New(`(?:flock\b.*|<\s*"?)\$\{?(?:0|BASH_SOURCE)`)
-	ownDirectory = lazyregexp.New(`dirname\b.*\$\{?(?:0|BASH_SOURCE)`)
-)
-
 // hasFallback reports whether an expansion such as ${NAME:-default} expects that its variable may be unset.
 func hasFallback(op syntax.ParExpOperator) bool {
 	return op >= syntax.AlternateUnset && op <= syntax.AssignUnsetOrNull
 }
 
-func isFromScheduler(name string) bool {
-	for prefix := range strings.FieldsSeq("ROTA_ " + foreignPrefixes) {
-		if strings.HasPrefix(name, prefix) {
-			return true
-		}
+// looksUnset reports whether a name is meant to come from the environment, and is not in that of the task.
+func (c *taskCheck) looksUnset(name string) bool {
+	if _, inEnv := c.task.Env[name]; inEnv || strings.HasPrefix(name, "BASH") || strings.HasPrefix(name, "ZSH_") || strings.Contains(name, placeholder) {
+		return false
 	}
-	return oneOf(name, foreignVariables)
-}
-
-// isSet reports whether the task's process can have a variable.
-func (c *taskCheck) isSet(name string) bool {
-	_, inEnv := c.task.Env[name]
+	if !environmentName().MatchString(name) && !strings.HasPrefix(name, "NOMAD_") && !strings.HasPrefix(name, "ROTA_") && c.spec.Param(name) == nil {
+		return false
+	}
 	isParam := func(p model.Param) bool { return model.ParamVariable(p.Name) == name }
-	return inEnv || oneOf(name, commonVariables) || c.task.Shards != nil && oneOf(name, shardVariables) || slices.ContainsFunc(c.spec.Params, isParam)
+	isSet := oneOf(name, commonVariables) || oneOf(name, otherVariables) || c.task.Shards != nil && oneOf(name, shardVariables)
+	return !isSet && !slices.ContainsFunc(c.spec.Params, isParam)
 }
 
 func (c *taskCheck) variableFix(name string) string {
@@ -126,6 +114,8 @@ func (c *taskCheck) variableFix(name string) string {
 	switch nearest := input.Nearest(name, known); {
 	case oneOf(name, shardVariables):
 		return "it exists only in a task with a shards block"
+	case slices.Contains(known, model.ParamVariable(name)):
+		return "write $" + model.ParamVariable(name)
 	case nearest != "":
 		return "write $" + nearest
 	case isParam:
@@ -133,5 +123,5 @@ func (c *taskCheck) variableFix(name string) string {
 	case name == "GITHUB_OUTPUT":
 		return "print the value as the last line, and read it in a later task as tasks.NAME.output"
 	}
-	return `a parameter is $ROTA_PARAM_NAME, and the time of the run is $ROTA_RUN_TIME; pass any other value in env, as in env = { DAY = formatdate("YYYY-MM-DD", run.time) }`
+	return "set it in env, or use $ROTA_PARAM_NAME for a parameter, $ROTA_RUN_ID or $ROTA_RUN_TIME for the run, and $ROTA_NODE for the node"
 }
