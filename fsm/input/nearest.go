@@ -13,7 +13,8 @@ func Nearest(unknown string, known []string) string {
 	length := utf8.RuneCountInString(unknown)
 	best, distance, exact := "", min(far, length), 0
 	for _, name := range known {
-		if length > maxName || utf8.RuneCountInString(name) > maxName {
+		other := utf8.RuneCountInString(name)
+		if max(length, other) > maxName || max(length-other, other-length) > distance { // Each extra character takes one edit.
 			continue
 		}
 		d, e := EditDistance(strings.ToLower(unknown), strings.ToLower(name), false), EditDistance(unknown, name, false)
