@@ -48,7 +48,7 @@ var structureAdvice = []advice{
 	{"job", "parallel", "Remove it, and put its tasks directly in the job. " + inOrder},
 	{"job", "type", "Remove it: every job is a batch job. To run a task on every node, as sysbatch does, write shards { per_node = true } in it."},
 	{"job", "parameters parameterized input inputs params workflow_dispatch", "Write one param block for each parameter. Its attributes include type (string, number or bool), " +
-		"default, required and one_of. A script reads it as $ROTA_PARAM_NAME, and any other value as params.NAME. For example:\n\n" +
+		"default, required and one_of. In a job with a schedule, each needs a default. A script reads it as $ROTA_PARAM_NAME, and any other value as params.NAME. For example:\n\n" +
 		"param \"target\" {\n  one_of  = [\"test\", \"prod\"]\n  default = \"test\"\n}"},
 	{"job task", "for_each", `To repeat a task for each element of a list, write shards { items = ["a", "b"] } in it, and read the element as shard.item. ` +
 		`To generate separate blocks, wrap the block in dynamic "TYPE" { for_each = … }; "rota explain dynamic" has an example.`},

@@ -56,7 +56,8 @@ func placementAttribute() *Entry {
 
 func scheduleBlock() *Entry {
 	return block("schedule", `cron = "0 2 * * *"`, "schedules.md", "Says when the job is due. A job can have several.",
-		attr("cron", String, `"0 2 * * *"`, "A cron expression: minute, hour, day of the month, month and day of the week, optionally with seconds first.").elsewhere("crons expression spec schedule on_calendar"),
+		attr("cron", String, `"0 2 * * *"`, "A cron expression: minute, hour, day of the month, month and day of the week, optionally with seconds first.").
+			elsewhere("crons expression spec schedule on_calendar"),
 		attr("day_match", String, `"both"`, "Whether a day must match either or both of the day fields of cron.").byDefault(`"either"`),
 		attr("every", Duration, `"15m"`, "The period between runs.").elsewhere("interval rate period on_unit_active_sec"),
 		attr("from", String, `"2026-12-21T09:00"`, "The first time of a period."),

@@ -88,7 +88,8 @@ func (f *fields) misusedReference(attr *hcl.Attribute) bool {
 		switch {
 		case name == "" || f.scope.binds(root):
 		case attr.Name == "attribute" && slices.Contains([]string{"meta", "attr", "node"}, root):
-			f.errorf(attr.Name, referenceNotAllowed, `Name the attribute without ${…}, as in attribute = "label.role" for a label of the node. The others are "name", "os", "arch", "region", "zone" and "version".`)
+			f.errorf(attr.Name, referenceNotAllowed, `Name the attribute without ${…}, as in attribute = "label.role" for a label of the node. `+
+				`The others are "name", "os", "arch", "region", "zone" and "version".`)
 			return true
 		case root == entry.NamesBlock, root == "tasks" && entry.NamesBlock == "task":
 			f.errorAt(attr.Name, reference.SourceRange(), referenceNotAllowed, "%s takes names, not references. Write %q.", attr.Name, name)
@@ -127,6 +128,7 @@ func (f *fields) reportName(name string, at hcl.Range, isBlock bool) (meant *job
 		return nil
 	}
 	hint, meant := hintFor(f.lang, name)
+	f.report.sawUnknownName = true
 	f.report.errorf(at, summary, detail, name, hint)
 	return meant
 }

@@ -96,6 +96,11 @@ const maxEarlyWarnings = 20
 // reportEarlyWarnings reports the warnings about the commands of a job in a call that has errors. Otherwise they would
 // appear only after the errors are fixed.
 func (j *jobBlock) reportEarlyWarnings() {
+	orderIsKnown := !slices.ContainsFunc(j.tasks, func(f *taskBlock) bool { return f.failed["depends_on"] })
+	isWanted := j.report.sawUnknownName && j.report.earlyWarnings < maxEarlyWarnings
+	if hint := lint.OrderHint(&j.spec); hint != "" && orderIsKnown && isWanted {
+		j.reportEarlyWarning(j.header, "In this job, "+hint)
+	}
 	for i, f := range j.tasks {
 		if j.report.earlyWarnings >= maxEarlyWarnings || len(j.report.diags) >= maxDiagnostics/2 {
 			return
@@ -111,13 +116,13 @@ func (j *jobBlock) reportEarlyWarnings() {
 			task.Driver = model.DriverShell
 		}
 		for _, finding := range lint.CheckCommand(&j.spec, &task) {
-			f.reportEarlyWarning(f.at(finding.Attribute), finding.Text)
+			f.reportEarlyWarning(f.at(finding.Attribute), "In this task, "+finding.Text)
 		}
 		for _, source := range f.strayScripts {
 			stray := model.Task{Driver: model.DriverShell, Shell: "/bin/bash", Env: task.Env, Shards: task.Shards}
 			guessCommand(&stray, source)
 			for _, finding := range lint.CheckCommand(&j.spec, &stray) {
-				f.reportEarlyWarning(source.Range(), finding.Text)
+				f.reportEarlyWarning(source.Range(), "In this task, "+finding.Text)
 			}
 		}
 	}
@@ -125,7 +130,7 @@ func (j *jobBlock) reportEarlyWarnings() {
 
 func (f *fields) reportEarlyWarning(at hcl.Range, text string) {
 	f.report.earlyWarnings++
-	f.report.add(&hcl.Diagnostic{Severity: hcl.DiagWarning, Summary: "Probable mistake", Detail: "In this task, " + text + ".", Subject: &at})
+	f.report.add(&hcl.Diagnostic{Severity: hcl.DiagWarning, Summary: "Probable mistake", Detail: text + ".", Subject: &at})
 }
 
 // guessCommand sets the command of a task from an expression that has an error, or that is a list.

@@ -21,6 +21,8 @@ type reporter struct {
 	detach bool
 	// distinct makes add drop repeated problems, which each use of a template would cause.
 	distinct bool
+	// sawUnknownName is true once such a name was reported, which suggests that the author is used to another tool.
+	sawUnknownName bool
 	// earlyWarnings counts the diagnostics of reportEarlyWarnings.
 	earlyWarnings int
 }

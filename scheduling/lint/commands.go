@@ -74,7 +74,7 @@ var expansionInEnv = lazyregexp.New(`^\S*\$\{?ROTA_\w+\}?\S*$|^\S*\$\((?:date|ho
 var airflowMacro = lazyregexp.New(`\{\{\s*(?:(?:(?:prev_|next_|yesterday_)?(?:ds|ts)(?:_nodash)?|execution_date|logical_date|data_interval_(?:start|end))\b|params\.\w|ti\.xcom_pull)[^{}]{0,80}\}\}`)
 
 // hostSpecifier matches the specifier of systemd for the host, as a part of a path.
-var hostSpecifier = lazyregexp.New(`[/_-]%H[./]`)
+var hostSpecifier = lazyregexp.New(`[/_-]%H(?:[./_-]|$)`)
 
 // checkMacros reports templates of other tools, which would reach the program as text.
 func (c *taskCheck) checkMacros() {
@@ -134,10 +134,8 @@ func programName(program string) string {
 
 // oneOf reports whether a list of words, separated by spaces, contains a word.
 func oneOf(word, list string) bool {
-	for listed := range strings.FieldsSeq(list) {
-		if listed == word {
-			return true
-		}
+	if word == "" || strings.Contains(word, " ") {
+		return false
 	}
-	return false
+	return strings.Contains(list, " "+word+" ") || strings.HasPrefix(list, word+" ") || strings.HasSuffix(list, " "+word) || list == word
 }

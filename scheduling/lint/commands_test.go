@@ -114,6 +114,10 @@ func TestScripts(t *testing.T) {
 		{"", "for d in a b; do dump $d; done", "(dump $d)"},
 		{"", "if [ -e a ]; then load; else skip; fi", ""},
 		{"", "load; exit", ""},
+		{"", "load > $WORKSPACE/a", "workspace = true"},
+		{"", "load > $ROTA_WORKSPACE/a", "workspace = true"},
+		{"", "load > $ROTA_OUTPUT", "tasks.NAME.output"},
+		{"", "load > dumps/%H-shop.sql", "${node.name}"},
 		{"", "load $day", "write $ROTA_PARAM_DAY"},
 		{"", "load $DAY", "write $ROTA_PARAM_DAY"},
 		{"", "load $TARGET $HOME $PWD $lower", "$TARGET is not set"},
@@ -197,7 +201,7 @@ func TestVariablesAreThoseOfTheExecutor(t *testing.T) {
 		}
 	}
 	slices.Sort(set)
-	if diff := cmp.Diff(slices.Compact(set), slices.Sorted(strings.FieldsSeq(commonVariables+" "+shardVariables))); diff != "" {
+	if diff := cmp.Diff(slices.Compact(set), slices.Sorted(strings.FieldsSeq(commonVariables+" "+shardVariables+" "+workspaceVariable))); diff != "" {
 		t.Errorf("(-executor +lint):\n%s", diff)
 	}
 }

@@ -12,7 +12,8 @@ const (
 	// sinks store or send their input, and succeed even if it is empty or incomplete.
 	sinks = "gzip pigz bzip2 pbzip2 xz zstd lz4 gpg age openssl tee dd split ssh aws gsutil rclone restic borg curl psql mysql mariadb sqlite3 clickhouse-client logger mail mailx"
 	// reliable commands practically never fail, or their failure has no consequence.
-	reliable = "echo printf true : yes date sleep pwd hostname whoami id env uname logger umask ulimit set unset shift trap shopt wait exit return exec break continue read . source basename dirname seq expr mktemp"
+	reliable = "echo printf true : yes date sleep pwd hostname whoami id env uname logger umask ulimit set unset shift trap shopt wait exit return exec " +
+		"break continue read . source basename dirname seq expr mktemp"
 )
 
 // checkPipes reports a pipe that hides the failure of the command whose output it stores.

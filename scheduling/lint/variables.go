@@ -16,8 +16,9 @@ import (
 // The variables that rota sets, other than those of parameters. A test compares the lists with the executor.
 const (
 	commonVariables = "ROTA_NAMESPACE ROTA_JOB ROTA_RUN_ID ROTA_TASK ROTA_ATTEMPT ROTA_SCHEDULED_AT ROTA_RUN_TIME ROTA_RUN_ORIGINAL_TIME " +
-		"ROTA_NODE ROTA_FENCE ROTA_MARK ROTA_UPSTREAM_RUN_ID ROTA_UPSTREAM_DAY ROTA_SHARD_INDEX ROTA_SHARD_COUNT ROTA_WORKSPACE ROTA_FILES_DIR"
-	shardVariables = "ROTA_SHARD_START ROTA_SHARD_END ROTA_SHARD_NAME ROTA_SHARD_ITEM ROTA_SHARD_ITEMS ROTA_SHARD_ITEMS_FILE"
+		"ROTA_NODE ROTA_FENCE ROTA_MARK ROTA_UPSTREAM_RUN_ID ROTA_UPSTREAM_DAY ROTA_SHARD_INDEX ROTA_SHARD_COUNT ROTA_FILES_DIR"
+	workspaceVariable = "ROTA_WORKSPACE"
+	shardVariables    = "ROTA_SHARD_START ROTA_SHARD_END ROTA_SHARD_NAME ROTA_SHARD_ITEM ROTA_SHARD_ITEMS ROTA_SHARD_ITEMS_FILE"
 )
 
 // otherVariables are those that a process inherits from its node, and those that shells set.
@@ -100,12 +101,13 @@ func (c *taskCheck) looksUnset(name string) bool {
 		return false
 	}
 	isParam := func(p model.Param) bool { return model.ParamVariable(p.Name) == name }
-	isSet := oneOf(name, commonVariables) || oneOf(name, otherVariables) || c.task.Shards != nil && oneOf(name, shardVariables)
+	isSet := oneOf(name, commonVariables) || oneOf(name, otherVariables) || c.task.Shards != nil && oneOf(name, shardVariables) ||
+		name == workspaceVariable && c.spec.UsesWorkspace(c.task)
 	return !isSet && !slices.ContainsFunc(c.spec.Params, isParam)
 }
 
 func (c *taskCheck) variableFix(name string) string {
-	known := slices.AppendSeq(strings.Fields(commonVariables+" "+shardVariables), maps.Keys(c.task.Env))
+	known := slices.AppendSeq(strings.Fields(commonVariables+" "+shardVariables+" "+workspaceVariable), maps.Keys(c.task.Env))
 	for _, p := range c.spec.Params {
 		known = append(known, model.ParamVariable(p.Name))
 	}
@@ -116,12 +118,14 @@ func (c *taskCheck) variableFix(name string) string {
 		return "it exists only in a task with a shards block"
 	case slices.Contains(known, model.ParamVariable(name)):
 		return "write $" + model.ParamVariable(name)
+	case name == "GITHUB_OUTPUT", name == "ROTA_OUTPUT":
+		return "print the value as the last line, and read it in a later task as tasks.NAME.output"
+	case oneOf(name, "WORKSPACE GITHUB_WORKSPACE CI_PROJECT_DIR NOMAD_ALLOC_DIR ROTA_WORKSPACE"):
+		return "set workspace = true in the job; its tasks then share the working directory $ROTA_WORKSPACE"
 	case nearest != "":
 		return "write $" + nearest
 	case isParam:
 		return fmt.Sprintf("declare param %q {} in the job", strings.ToLower(quote(param)))
-	case name == "GITHUB_OUTPUT":
-		return "print the value as the last line, and read it in a later task as tasks.NAME.output"
 	}
 	return "set it in env, or use $ROTA_PARAM_NAME for a parameter, $ROTA_RUN_ID or $ROTA_RUN_TIME for the run, and $ROTA_NODE for the node"
 }

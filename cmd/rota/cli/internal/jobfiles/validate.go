@@ -33,8 +33,10 @@ including secrets.`,
 			noteUnchecked(cmd, "pool", file.UnknownPools())
 			noteUnchecked(cmd, "calendar", file.UnknownCalendars())
 			app.Warn(cmd.ErrOrStderr(), lint.Texts(file.Warnings(a.Now())))
-			if hint := waitHint(file.Jobs); hint != "" {
-				fmt.Fprintln(cmd.ErrOrStderr(), "hint: "+render.Clean(hint))
+			for _, hint := range []string{orderHint(file.Jobs), waitHint(file.Jobs)} {
+				if hint != "" {
+					fmt.Fprintln(cmd.ErrOrStderr(), "hint: "+render.Clean(hint))
+				}
 			}
 			checked := jobfile.Count(len(file.Jobs), "job")
 			if len(file.Receivers) > 0 {
@@ -52,6 +54,16 @@ including secrets.`,
 	vars.AddFlags(cmd)
 	jobfile.AddRecursiveFlag(cmd)
 	return cmd
+}
+
+// orderHint returns the hint about the first job whose tasks have no order, or "".
+func orderHint(jobs []model.JobSpec) string {
+	for i := range jobs {
+		if hint := lint.OrderHint(&jobs[i]); hint != "" {
+			return fmt.Sprintf("job %s: %s", jobs[i].Key(), hint)
+		}
+	}
+	return ""
 }
 
 // waitHint suggests on_node_loss = "wait" for the tasks that only one node may run. It returns "" if there are none.
