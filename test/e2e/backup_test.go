@@ -66,10 +66,17 @@ func TestBackupRestore(t *testing.T) {
 	}
 	ask(t, old, follower, "backup", "save", "--stale", file) // what the last one knows
 	follower.Kill()
+	saved := time.Now()
 
 	c := cluster.Start(t, cluster.Options{})
 	follower = c.Followers()[0]
 	refuseHalf(t, c, follower, file)
+	cluster.Eventually(t, settleWithin, "a time of the job tick that the backup lacks", func() error {
+		if age := time.Since(saved); age < 2*time.Second {
+			return fmt.Errorf("the backup is %s old", age)
+		}
+		return nil
+	})
 	ask(t, c, follower, "backup", "restore", file)
 	if got := ask(t, c, follower, "run", "-q", "--idempotency-key", "k1", "once").Stdout; got != once {
 		t.Errorf("the run of a known idempotency key is %s, was %s", got, once)
