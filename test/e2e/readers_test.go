@@ -169,7 +169,7 @@ func (c *readerCase) followActive() {
 
 // notReaders lists the commands that only change runs or jobs, or that do not concern them.
 const notReaders = `apply, run, pause, resume, delete, rollback, cancel, update, approve, reject, shadow, shadow release,
-	validate, fmt, import, cron, monitor, dev, try, keygen, secure, version, login, logout, whoami, defaults,
+	validate, fmt, explain, lsp, import, cron, monitor, dev, try, keygen, secure, version, login, logout, whoami, defaults,
 	receivers, receivers delete, notify, notify test, silence, silence expire, silence list, secret, secret delete, secret put,
 	calendars delete, calendars show, executors delete, pools delete, quotas delete, quotas set,
 	node, node confirm-dead, node drain, node maintenance, node ready, node remove, node standby, leader, leader transfer,
