@@ -23,10 +23,8 @@ func (l *lab) unstartedOf(run, task string) string {
 	plan, err := l.view().PlanRetry(&RetryRunWith{RetryRun: RetryRun{At: l.now, ID: run}, MarkDone: []string{task}, MarkUnstarted: true})
 	l.took(err)
 	var steps []string
-	for _, planned := range plan.Tasks {
-		for _, step := range planned.Unstarted {
-			steps = append(steps, step.String())
-		}
+	for _, step := range plan.Unstarted[task] {
+		steps = append(steps, step.String())
 	}
 	return strings.Join(steps, "; ")
 }

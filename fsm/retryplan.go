@@ -74,7 +74,14 @@ func (v *View) PlanRetry(cmd *RetryRunWith) (*model.RetryPlan, error) {
 	v.predictCalls(plan, cmd.At)
 	out := &model.RetryPlan{RunID: run.ID, FromVersion: run.Version, ToVersion: plan.now.Version, NewWorkspace: plan.whyEmptyWorkspace()}
 	for _, step := range plan.steps {
-		out.Tasks = append(out.Tasks, model.TaskRetry{Name: step.task.Name, Action: step.action, Reason: step.reason, Changed: step.changed, Unstarted: step.unstarted})
+		out.Tasks = append(out.Tasks, model.TaskRetry{Name: step.task.Name, Action: step.action, Reason: step.reason, Changed: step.changed})
+		if len(step.unstarted) == 0 {
+			continue
+		}
+		if out.Unstarted == nil {
+			out.Unstarted = map[string][]model.UnstartedStep{}
+		}
+		out.Unstarted[step.task.Name] = step.unstarted
 	}
 	for _, rt := range v.removedTasks(run.ID, plan.now) {
 		out.Tasks = append(out.Tasks, model.TaskRetry{Name: rt.Name, Action: model.RetryRemoves, Reason: "the job no longer has it"})

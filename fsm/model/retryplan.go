@@ -33,6 +33,9 @@ type RetryPlan struct {
 	// NewWorkspace explains why the run would continue with an empty workspace. It is omitted if the run keeps its
 	// files.
 	NewWorkspace string `json:"new_workspace,omitempty"`
+	// Unstarted lists, for each task that would be marked as done, the steps of called runs that the mark would pass
+	// although they never ran.
+	Unstarted map[string][]UnstartedStep `json:"unstarted,omitempty"`
 }
 
 // TaskRetry describes the effect that a retry would have on one task.
@@ -45,8 +48,6 @@ type TaskRetry struct {
 	Reason string `json:"reason,omitempty"`
 	// Changed is true if the two versions define the task differently.
 	Changed bool `json:"changed,omitempty"`
-	// Unstarted lists the steps of called runs that marking the task as done would pass, although they never ran.
-	Unstarted []UnstartedStep `json:"unstarted,omitempty"`
 }
 
 // UnstartedStep is a task of a called run that never ran, or of which some shards never ran.

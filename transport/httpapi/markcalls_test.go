@@ -34,7 +34,7 @@ func TestMarkDonePassesUnstartedStepsOnlyOnRequest(t *testing.T) {
 		}
 		body.MarkUnstarted = true
 		plan := answer[model.RetryPlan](t, w.call("POST", path+"/plan", body), http.StatusOK)
-		if got := plan.Tasks[0].Unstarted; len(got) != 1 || got[0] != (model.UnstartedStep{RunID: child, Job: "host", Task: "start"}) {
+		if got := plan.Unstarted[plan.Tasks[0].Name]; len(got) != 1 || got[0] != (model.UnstartedStep{RunID: child, Job: "host", Task: "start"}) {
 			t.Errorf("format %d: the plan lists %v", format, got)
 		}
 		if got := answer[api.Run](t, w.call("POST", path, body), http.StatusOK); got.State != model.RunSucceeded {

@@ -76,8 +76,8 @@ func servePipelines(t *testing.T, format int) <-chan string {
 		"POST /v1/runs/{id}/tasks/sign-off/{do}": record(pipelineRun()),
 		"POST /v1/runs/{id}/retry/plan": record(model.RetryPlan{RunID: waitingID, FromVersion: 1, ToVersion: 2, Tasks: []model.TaskRetry{
 			{Name: "fetch", Action: model.RetryKeeps, Reason: "it succeeded", Changed: true},
-			{Name: "hosts", Action: model.RetryMarks, Unstarted: []model.UnstartedStep{{RunID: "01CHILD", Job: "host", For: "b", Task: "start"}}},
-		}, NewWorkspace: "its node has left"}),
+			{Name: "hosts", Action: model.RetryMarks},
+		}, Unstarted: map[string][]model.UnstartedStep{"hosts": {{RunID: "01CHILD", Job: "host", For: "b", Task: "start"}}}, NewWorkspace: "its node has left"}),
 	})
 	return requests
 }

@@ -217,10 +217,10 @@ func showRetryPlan(a *app.App, cmd *cobra.Command, client *api.Client, id string
 // printUnstarted lists the steps of called runs that the marks of a retry pass although they never ran.
 func printUnstarted(w io.Writer, plan *model.RetryPlan, verb string) {
 	for _, task := range plan.Tasks {
-		if len(task.Unstarted) > 0 {
+		if len(plan.Unstarted[task.Name]) > 0 {
 			fmt.Fprintf(w, "\nMarking task %s %s these steps, which never ran:\n", render.Clean(task.Name), verb)
 		}
-		for _, step := range task.Unstarted {
+		for _, step := range plan.Unstarted[task.Name] {
 			fmt.Fprintf(w, "  %s\n", render.Clean(step.String()))
 		}
 	}

@@ -20,7 +20,12 @@ function stepText({ task, shards, run_id, for: caller }: UnstartedStep): string 
   return `${steps ?? t("steps that could not be checked")} (${caller ?? run_id})`;
 }
 
-const unstartedSteps = (plan: RetryPlan) => few(plan.tasks.flatMap((task) => task.unstarted ?? []).map(stepText));
+const unstartedSteps = (plan: RetryPlan) =>
+  few(
+    Object.values(plan.unstarted ?? {})
+      .flat()
+      .map(stepText),
+  );
 
 function Plan({ plan }: { plan: RetryPlan }) {
   const named = (...actions: string[]) =>

@@ -792,7 +792,7 @@ Cron`),p],[o(`Every
 并排显示此日志`),children:t(pe,{name:"split"})})}];return t(W,{label:o(`Attempts
 尝试`),tall:!0,columns:h,rows:n,onRange:l,keyOf:({key:f})=>f,isCurrent:f=>r.includes(f),empty:""})}var Xt=20,ri=e=>e.slice(0,Xt).join(", ")+(e.length>Xt?", …":"");function vm({task:e,shards:n,run_id:r,for:s}){return`${(e&&n?o(`{n} shard of {task}|{n} shards of {task}
 {task} 的 {n} 个分片`,{n,task:e}):e)??o(`steps that could not be checked
-无法检查的步骤`)} (${s??r})`}var si=e=>ri(e.tasks.flatMap(n=>n.unstarted??[]).map(vm));function km({plan:e}){let n=(...r)=>ri(e.tasks.filter(({action:s})=>r.includes(s)).map(({name:s})=>s));return t(se,{rows:[[o(`Kept
+无法检查的步骤`)} (${s??r})`}var si=e=>ri(Object.values(e.unstarted??{}).flat().map(vm));function km({plan:e}){let n=(...r)=>ri(e.tasks.filter(({action:s})=>r.includes(s)).map(({name:s})=>s));return t(se,{rows:[[o(`Kept
 保留`),n("keep")],[o(`Marked as done
 标记为完成`),n("mark_done")],[o(`Passed without running
 未运行即跳过`),si(e)],[o(`Will run
