@@ -55,7 +55,7 @@ var structureAdvice = []advice{
 	{"task shards", "fail_fast", "By default, all shards run even if some fail. To start no further shard after a failure, write max_failures = 0 and max_parallel in the shards block."},
 	{"task", "unless skip_if except", `Use "when" with the opposite condition: the task runs only if it holds. For example: when = params.mode != "quick"`},
 	{"job task", "on_failure on_failure_callback on_error post", `To run a task when others have failed, give it depends_on = ["NAME"] and run_if = "any_failed", ` +
-		`or run_if = "all_done" to run it in any case. To alert a person, declare a receiver beside the job, ` +
+		`or run_if = "all_done" to run it in any case. A command with arguments needs driver = "shell". To alert a person, declare a receiver beside the job, ` +
 		`such as receiver "slack" "ops" { url = secret("slack-url") }; it gets the failures of all jobs.`},
 	{"job task", "email mailto mail_to email_on_failure owner_email", `Alerts go to a receiver, which you declare beside the job and which gets the failures of all jobs; ` +
 		`"rota explain receiver" has an example.`},
@@ -82,6 +82,7 @@ var commandAdvice = []advice{
 	{"task", "resources", `Put cpu and memory directly in the task: cpu = 0.5 for half a core (Nomad counts MHz), and memory = "256MiB" (Nomad writes 256).`},
 	{"job task", "standard_output standard_error stdout stderr log_file processors", `Remove it: rota keeps the output of each attempt, and "rota logs" shows it.`},
 	{"job task", "restart_policy", "Remove it if a failed task should not be repeated. Otherwise, write retry { attempts = 3 } in the task."},
+	{"job task", "restart reschedule", "Use the retry block in the task. Its attempts include the first, so two restarts are retry { attempts = 3 }."},
 	{"retry", "mode", "Remove it: the task fails when its attempts are used up."},
 }
 

@@ -13,7 +13,7 @@ import (
 func (e *Entry) Hint(name string) (hint string, meant *Entry) {
 	name = normalName(name)
 	if advice := e.adviceFor(name); advice != "" {
-		return advice, knownAs(e.Children, name)
+		return advice, cmp.Or(knownAs(e.Children, name), knownAs(e.Child("task").blocks(), name))
 	}
 	if e.IsWrapper(name) {
 		return "Remove it, and put its content directly in the " + e.Name + ".", nil
@@ -35,6 +35,14 @@ func (e *Entry) Hint(name string) (hint string, meant *Entry) {
 		hint += ": " + strings.ToLower(meant.Summary[:1]) + strings.TrimSuffix(meant.Summary[1:], ".")
 	}
 	return hint + "." + meant.restriction() + ExampleSentence(example), meant
+}
+
+// blocks returns the blocks inside a block. e may be nil.
+func (e *Entry) blocks() []*Entry {
+	if e == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(e.Children), func(child *Entry) bool { return !child.IsBlock() })
 }
 
 // IsWrapper reports whether other tools enclose some of a block's content in a further block or map of the given name.

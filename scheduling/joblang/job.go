@@ -55,7 +55,7 @@ func placementAttribute() *Entry {
 }
 
 func scheduleBlock() *Entry {
-	return block("schedule", `cron = "0 2 * * *"`, "schedules.md", "Says when the job is due. A job can have several.",
+	return block("schedule", `cron = "0 2 * * *"`, "schedules.md", "A job is due at the times of its schedules.",
 		attr("cron", String, `"0 2 * * *"`, "A cron expression: minute, hour, day of the month, month and day of the week, optionally with seconds first.").
 			elsewhere("crons expression spec schedule on_calendar"),
 		attr("day_match", String, `"both"`, "Whether a day must match either or both of the day fields of cron.").byDefault(`"either"`),

@@ -127,7 +127,7 @@ func withDrivers(entries []*Entry) []*Entry {
 }
 
 func retryBlock() *Entry {
-	return block("retry", `attempts = 3`, "tasks.md", "Repeats an attempt that fails or times out.",
+	return block("retry", `attempts = 3`, "tasks.md", "A task that fails or times out is repeated. The number of attempts includes the first.",
 		attr("attempts", Number, `3`, "The number of attempts, including the first.").required().
 			elsewhere("retries max_retries max_attempts count limit max times tries backoff_limit"),
 		attr("backoff", Duration, `"1m"`, "The pause before the second attempt. It doubles each time, and is shortened by up to a quarter at random.").byDefault(`"10s"`).

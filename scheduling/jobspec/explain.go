@@ -135,7 +135,7 @@ func (f *fields) reportName(name string, at hcl.Range, isBlock bool) (meant *job
 
 func hintFor(block *joblang.Entry, name string) (hint string, meant *joblang.Entry) {
 	if own := block.Child(name); own != nil && own.IsBlock() {
-		return "It is a block, which takes no equals sign." + joblang.ExampleSentence(own.Example), own
+		return "It is a block, which takes no equals sign. " + own.Summary + joblang.ExampleSentence(own.Example), own
 	} else if own != nil {
 		return "It is an attribute, which takes an equals sign." + joblang.ExampleSentence(own.Example), own
 	}

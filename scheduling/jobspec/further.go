@@ -118,11 +118,14 @@ func (j *jobBlock) reportEarlyWarnings() {
 		for _, finding := range lint.CheckCommand(&j.spec, &task) {
 			f.reportEarlyWarning(f.at(finding.Attribute), "In this task, "+finding.Text)
 		}
-		for _, source := range f.strayScripts {
+		for _, attr := range f.strayScripts {
 			stray := model.Task{Driver: model.DriverShell, Shell: "/bin/bash", Env: task.Env, Shards: task.Shards}
-			guessCommand(&stray, source)
+			if attr.Name == "python" {
+				stray.Shell = attr.Name
+			}
+			guessCommand(&stray, attr.Expr)
 			for _, finding := range lint.CheckCommand(&j.spec, &stray) {
-				f.reportEarlyWarning(source.Range(), "In this task, "+finding.Text)
+				f.reportEarlyWarning(attr.Expr.Range(), "In this task, "+finding.Text)
 			}
 		}
 	}

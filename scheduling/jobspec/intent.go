@@ -66,8 +66,8 @@ func (f *fields) correctAttribute(corrected *hclsyntax.Body, attr *hclsyntax.Att
 	switch {
 	case isObject && f.lang.IsWrapper(attr.Name):
 		f.correctInto(corrected, bodyOfObject(object))
-	case meant == nil && (strings.HasSuffix(attr.Name, "_script") || strings.HasPrefix(attr.Name, "exec_")):
-		f.strayScripts = append(f.strayScripts, attr.Expr)
+	case meant == nil && (strings.HasSuffix(attr.Name, "_script") || strings.HasPrefix(attr.Name, "exec_") || attr.Name == "python"):
+		f.strayScripts = append(f.strayScripts, attr)
 	case meant == nil:
 	case meant.IsBlock():
 		f.fail(meant.Name)

@@ -18,6 +18,7 @@ func (c *taskCheck) checkCommands() {
 	if !driver.Process {
 		return
 	}
+	c.checkPercents()
 	// A command line without a shell has its own warning. These findings are those that apply once it has one.
 	defer func(written *model.Task) { c.task = written }(c.task)
 	c.task = asScriptIfMeant(c.task)
@@ -51,7 +52,7 @@ func asScriptIfMeant(task *model.Task) *model.Task {
 
 // cronVariables says what to write instead of the variables that configure cron.
 var cronVariables = map[string]string{
-	"MAILTO":  `declare a receiver "email" beside the job`,
+	"MAILTO":  `declare receiver "email" "NAME" beside the job, with server = "HOST:PORT", from and to`,
 	"CRON_TZ": "set timezone in the job",
 }
 
@@ -73,10 +74,29 @@ var expansionInEnv = lazyregexp.New(`^\S*\$\{?ROTA_\w+\}?\S*$|^\S*\$\((?:date|ho
 // airflowMacro matches the most common templates of Airflow.
 var airflowMacro = lazyregexp.New(`\{\{\s*(?:(?:(?:prev_|next_|yesterday_)?(?:ds|ts)(?:_nodash)?|execution_date|logical_date|data_interval_(?:start|end))\b|params\.\w|ti\.xcom_pull)[^{}]{0,80}\}\}`)
 
-// hostSpecifier matches the specifier of systemd for the host, as a part of a path.
-var hostSpecifier = lazyregexp.New(`[/_-]%H(?:[./_-]|$)`)
+var (
+	// specifier matches the most common specifiers of systemd, and formatUser the programs and options that have their own.
+	specifier  = lazyregexp.New(`(?:^|[\s/_=-])(%[Hi])(?:[\s./_-]|$)`)
+	formatUser = lazyregexp.New(`(?i)date|printf|strftime|format|pretty|\bstat\b|\btime\b|\bffmpeg\b`)
+	// escapedPercent matches a format of date in which a backslash of a crontab stays, because it is in quotes.
+	escapedPercent = lazyregexp.New(`\bdate\b[^|;)\n]*(?:['"]\+|\+['"])[^'"\n]*\\%`)
+)
 
-// checkMacros reports templates of other tools, which would reach the program as text.
+// checkPercents reports percent signs that are written as for systemd or cron.
+func (c *taskCheck) checkPercents() {
+	line := strings.Join(append([]string{c.task.Command}, c.task.Args...), " ")
+	if !strings.Contains(line, "%") {
+		return
+	}
+	if found := specifier().FindStringSubmatch(line); found != nil && !formatUser().MatchString(line) {
+		c.reportf("", "rota does not replace the %s of systemd: write ${node.name} for the host, or ${params.NAME} for an instance", found[1])
+	}
+	if escapedPercent().MatchString(line) {
+		c.reportf("command", `unlike cron, rota keeps the backslash of \%% in quotes, so it becomes a part of the date: write %% alone`)
+	}
+}
+
+// checkMacros reports templates of Airflow, which would reach the program as text.
 func (c *taskCheck) checkMacros() {
 	var texts []string
 	for _, text := range c.task.Texts() {
@@ -88,10 +108,6 @@ func (c *taskCheck) checkMacros() {
 		}
 	}
 	for _, text := range texts {
-		if strings.Count(text, "%") == 1 && hostSpecifier().MatchString(text) && !strings.Contains(text, "date") {
-			c.reportf("", "rota does not replace the %%H of systemd: write ${node.name}")
-			return
-		}
 		if !strings.Contains(text, "{{") {
 			continue
 		}
