@@ -221,3 +221,19 @@ func FuzzCommands(f *testing.F) {
 		commandFindings(model.Task{Command: "rm", Args: []string{text, text}, Env: map[string]string{"A": text}})
 	})
 }
+
+func TestInheritedVariablesAreThoseOfTheExecutor(t *testing.T) {
+	source, err := os.ReadFile("../executor/environment.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	names := regexp.MustCompile(`[A-Z_]+`).FindAll(regexp.MustCompile(`var inherited = .*`).Find(source), -1)
+	if len(names) == 0 {
+		t.Fatal("the executor has no list of inherited variables")
+	}
+	for _, name := range names {
+		if !oneOf(string(name), otherVariables) {
+			t.Errorf("a process inherits %s, but a script that reads it gets a warning", name)
+		}
+	}
+}
