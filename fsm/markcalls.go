@@ -64,7 +64,8 @@ func (s *callSurvey) addRun(id string) {
 			s.unstarted = append(s.unstarted, unstarted)
 			continue
 		}
-		if unstarted.Shards = s.v.unstartedShards(rt); unstarted.Shards > 0 {
+		unstarted.Shards = s.v.unstartedShards(rt)
+		if unstarted.Shards > 0 {
 			s.unstarted = append(s.unstarted, unstarted)
 		}
 		if !s.addCalls(rt) {

@@ -18,7 +18,7 @@ func Declared(text string) Names {
 	return names
 }
 
-// A scope holds what can be referred to at an offset.
+// A scope holds the names that are visible at an offset.
 type scope struct {
 	names Names
 	// task and driver are those of the task whose header is the last one before the offset.

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// An advice says what to do about names of other tools that have no direct counterpart, or whose counterpart differs.
+// An advice is the hint for names from other tools that have no exact equivalent in rota.
 type advice struct {
 	// blocks are the types of the blocks in which it applies, and names the names. Both are separated by spaces. The type
 	// of a file is "file".

@@ -18,7 +18,8 @@ func (e *Entry) Hint(name string) (hint string, meant *Entry) {
 	if e.IsWrapper(name) {
 		return "Remove it, and put its content directly in the " + e.Name + ".", nil
 	}
-	if meant = e.nearest(name); meant == nil {
+	meant = e.nearest(name)
+	if meant == nil {
 		return "", nil
 	}
 	hint, example := "Use "+meant.title(), meant.Example

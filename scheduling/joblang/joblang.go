@@ -20,7 +20,7 @@ type Entry struct {
 	Name string `json:"name"`
 	// Type is the kind of an attribute's value, or "block", "function" or "reference".
 	Type string `json:"type"`
-	// Summary says what it means, in one or two sentences.
+	// Summary describes the entry in one or two sentences.
 	Summary string `json:"summary"`
 	// Default is the value, or a description of the value, that applies if the attribute is omitted.
 	Default  string `json:"default,omitempty"`

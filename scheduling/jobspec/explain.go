@@ -53,7 +53,7 @@ func outsideFunction(name string) string {
 
 const useRunIf = `To act on the results of the tasks in depends_on, write run_if = "any_failed" or run_if = "all_done" instead of when.`
 
-// foreignReference says what to write instead of a reference of another tool, or returns "". name is the second word of
+// foreignReference returns the hint for a reference from another tool, or "" if there is none. name is the second word of
 // the reference.
 func foreignReference(root, name string) string {
 	switch root {

@@ -50,7 +50,7 @@ func asScriptIfMeant(task *model.Task) *model.Task {
 	return &meant
 }
 
-// cronVariables says what to write instead of the variables that configure cron.
+// cronVariables maps the variables that configure cron to their replacements in rota.
 var cronVariables = map[string]string{
 	"MAILTO":  `declare receiver "email" "NAME" beside the job, with server = "HOST:PORT", from and to`,
 	"CRON_TZ": "set timezone in the job",

@@ -24,7 +24,7 @@ type Finding struct {
 	Task string
 	// Attribute names the attribute or block of the task that an editor marks. It is empty for the whole task.
 	Attribute string
-	// Text says what happens, and what to write instead.
+	// Text describes the problem and its fix.
 	Text string
 }
 
@@ -100,7 +100,7 @@ func OfChanged(findings []Finding, results []model.PutResult) []string {
 	return Texts(slices.DeleteFunc(slices.Clone(findings), func(f Finding) bool { return !changed[f.Job] }))
 }
 
-// jobFacts holds what the checks of all tasks share, so that none of them has to search the job. Each fact is computed
+// jobFacts caches properties of a job, so that the check of a task need not search the job. Each property is computed
 // when it is first needed.
 type jobFacts struct {
 	skippedWith      func() map[string]*model.Task

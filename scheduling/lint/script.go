@@ -110,7 +110,8 @@ func (c *taskCheck) checkBashFeatures(s *script) {
 	feature, line := "", uint(0)
 	syntax.Walk(s.file, func(node syntax.Node) bool {
 		if feature == "" && node != nil {
-			if feature = bashFeature(s.code, node); feature != "" {
+			feature = bashFeature(s.code, node)
+			if feature != "" {
 				line = node.Pos().Line()
 			}
 		}

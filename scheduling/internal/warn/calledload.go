@@ -60,7 +60,8 @@ func (l *loadSearch) follow(link model.Link, isSuccess func(reference string) bo
 		return "", ""
 	}
 	l.seen[load] = true
-	if why = lint.WhyLoadMayBeSkipped(spec, passed, varying); why != "" && load.changed {
+	why = lint.WhyLoadMayBeSkipped(spec, passed, varying)
+	if why != "" && load.changed {
 		return spec.Name, why
 	}
 	isPassed := func(reference string) bool {

@@ -29,7 +29,7 @@ func (c call) params() map[string]string {
 	return shown
 }
 
-// ofIncrementalLoads reports the changes after which a job's last success is not the one that its author expects. Each
+// ofIncrementalLoads reports changes that make an incremental load start from an unintended time. Each
 // warning involves a job that the edit changes.
 func (w *warnings) ofIncrementalLoads(s *state) {
 	edited, suspects := map[model.JobKey][]call{}, map[model.JobKey]bool{}
