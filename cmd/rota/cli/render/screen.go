@@ -15,6 +15,16 @@ type Screen struct {
 	Width, Height int
 	// Color reports whether it takes colors.
 	Color bool
+	// Wide asks for tables with all their columns and whole texts, whatever the width.
+	Wide bool
+	// Shortened, if not nil, is set to true when a table hides a column or cuts a text to fit the screen.
+	Shortened *bool
+}
+
+func (s Screen) noteShortened() {
+	if s.Shortened != nil {
+		*s.Shortened = true
+	}
 }
 
 // ScreenOf looks at w. It is a terminal only if w is a file that is one, and that interprets escape sequences.

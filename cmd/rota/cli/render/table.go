@@ -4,8 +4,6 @@ import (
 	"bufio"
 	"io"
 	"strings"
-
-	"github.com/mitchellh/go-wordwrap"
 )
 
 // Column is a column of a table.
@@ -25,6 +23,11 @@ type Column struct {
 	Optional int
 	// Fixed keeps the column from being narrowed to make room for other columns.
 	Fixed bool
+	// Name marks a column of names. They are shortened only after IDs, times and optional columns have made room, and in a
+	// way that keeps them distinguishable.
+	Name bool
+	// Wide columns are shown only if the screen is [Screen.Wide].
+	Wide bool
 }
 
 // Cell is one field of a row.
@@ -33,6 +36,10 @@ type Cell struct {
 	Style Style
 	// Short, if set, replaces Text on a terminal that is too narrow even without the optional columns.
 	Short string
+	// Compact, if set, is a shorter form that serves the same purpose as Text. It is the first means of fitting a terminal.
+	Compact string
+	// Full, if set, replaces Text if the screen is [Screen.Wide].
+	Full string
 }
 
 // Table collects rows and writes them aligned.
@@ -47,6 +54,8 @@ const (
 	// other one does: the ID of a run, and most names.
 	narrowest  = 8
 	wideEnough = 26
+	// readableName is the width that names keep until the flexible columns are at their narrowest.
+	readableName = 32
 )
 
 // Add appends a row with one cell for each column. The text is cleaned; an
@@ -81,19 +90,37 @@ func (t *Table) Write(w io.Writer, screen Screen) error {
 
 // Lines returns what Write writes.
 func (t *Table) Lines(screen Screen) []string {
+	if screen.Wide {
+		return t.withTexts(func(c Cell) string { return c.Full }).fit(Screen{Color: screen.Color})
+	}
+	for i := len(t.Columns) - 1; i >= 0; i-- {
+		if t.Columns[i].Wide {
+			t = t.withoutColumn(i)
+		}
+	}
+	return t.fit(screen)
+}
+
+func (t *Table) fit(screen Screen) []string {
 	header := make([]Cell, len(t.Columns))
 	for i, c := range t.Columns {
 		header[i] = Cell{Text: c.Title, Style: Bold}
 	}
 	widths := t.widths(header)
-	if screen.Terminal() {
-		if t.Columns[len(widths)-1].Whole && excess(widths, screen.Width) > 0 {
+	if screen.Terminal() && excess(widths, screen.Width) > 0 {
+		compact := t.compacted()
+		if t.Columns[len(widths)-1].Whole && excess(compact.widths(header), screen.Width) > 0 {
 			return t.linesWithLastBelow(screen)
 		}
-		if smaller := t.reduced(widths, screen.Width); smaller != nil {
-			return smaller.Lines(screen)
+		if compact != t {
+			return compact.fit(screen)
+		}
+		screen.noteShortened()
+		if smaller := t.reduced(widths, screen.Width); smaller != t {
+			return smaller.fit(screen)
 		}
 		t.shrink(widths, screen.Width)
+		t = t.withNamesIn(widths)
 	}
 	lines := make([]string, 0, len(t.rows)+1)
 	lines = append(lines, t.line(header, widths, screen))
@@ -105,16 +132,11 @@ func (t *Table) Lines(screen Screen) []string {
 
 func (t *Table) linesWithLastBelow(screen Screen) []string {
 	last := len(t.Columns) - 1
-	rest := Table{Columns: t.Columns[:last]}
-	for _, row := range t.rows {
-		rest.rows = append(rest.rows, row[:last])
-	}
 	var lines []string
-	for i, line := range rest.Lines(screen) {
-		if lines = append(lines, line); i > 0 && t.rows[i-1][last].Text != "-" {
-			for part := range strings.SplitSeq(wordwrap.WrapString(t.rows[i-1][last].Text, uint(max(screen.Width-len(gap), narrowest))), "\n") {
-				lines = append(lines, gap+part)
-			}
+	for i, line := range t.withoutColumn(last).fit(screen) {
+		lines = append(lines, line)
+		if i > 0 && t.rows[i-1][last].Text != "-" {
+			lines = append(lines, Wrap(t.rows[i-1][last].Text, gap, screen.Width)...)
 		}
 	}
 	return lines
@@ -140,22 +162,27 @@ func (t *Table) widths(header []Cell) []int {
 	return widths
 }
 
-// shrink makes columns narrower until the table fits: first those that a long name has
-// made wider than a third of the screen, so that it does not hide the others; then the
-// flexible ones; then the names again.
+// shrink makes columns narrower until the table fits. Each step is taken only as far as needed. The first keeps one long
+// text from hiding the other columns.
 func (t *Table) shrink(widths []int, limit int) {
-	over := t.narrow(widths, excess(widths, limit), false, max(wideEnough, limit/3))
-	over = t.narrow(widths, over, true, narrowest)
-	t.narrow(widths, over, false, wideEnough)
+	name := func(c Column) bool { return c.Name }
+	flexible := func(c Column) bool { return c.Flexible }
+	plain := func(c Column) bool { return !c.Name && !c.Flexible }
+	over := t.narrow(widths, excess(widths, limit), plain, max(wideEnough, limit/3))
+	over = t.narrow(widths, over, flexible, readable)
+	over = t.narrow(widths, over, name, readableName)
+	over = t.narrow(widths, over, flexible, narrowest)
+	over = t.narrow(widths, over, plain, wideEnough)
+	t.narrow(widths, over, name, readable)
 }
 
-// narrow takes as many cells from the columns, flexible or not, that are wider than
-// least, the widest first. It returns how many it did not find.
-func (t *Table) narrow(widths []int, over int, flexible bool, least int) int {
+// narrow takes up to over cells from the selected columns that are wider than least, the widest first. It returns how
+// many it did not find.
+func (t *Table) narrow(widths []int, over int, selected func(Column) bool, least int) int {
 	for ; over > 0; over-- {
 		widest := -1
 		for i, c := range t.Columns {
-			if c.Flexible == flexible && !c.Fixed && widths[i] > least && (widest < 0 || widths[i] > widths[widest]) {
+			if selected(c) && !c.Fixed && widths[i] > least && (widest < 0 || widths[i] > widths[widest]) {
 				widest = i
 			}
 		}
