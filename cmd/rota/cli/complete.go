@@ -44,6 +44,9 @@ type source func(ctx context.Context, c *completion) []string
 // addCompletions gives a command and its subcommands the completions that argumentSources and flagSources define.
 func addCompletions(a *app.App, cmd *cobra.Command, arguments, flags map[string]source) {
 	path := strings.TrimPrefix(cmd.CommandPath()+" ", cmd.Root().Name()+" ")
+	if path == "job list " || path == "node list " { // they have the flags of "jobs" and "nodes"
+		path = cmd.Parent().Name() + "s "
+	}
 	if cmd.ValidArgsFunction == nil && cmd.ValidArgs == nil {
 		cmd.ValidArgsFunction = func(cmd *cobra.Command, args []string, prefix string) ([]string, cobra.ShellCompDirective) {
 			kinds := app.ArgumentKinds(cmd, len(args))

@@ -55,7 +55,7 @@ func TestCompletionOfNames(t *testing.T) {
 		"token create ":                  ":4",
 		"jobs --namespace ":              "default web :4",
 		"jobs --state paused,fa":         "paused,failing :4",
-		"jobs -o ":                       "table json :4",
+		"jobs -o ":                       "table wide json :4",
 		"jobs --tz UT":                   "UTC :4",
 		"apply a.hcl ":                   ":0",
 		"run --addr 127.0.0.1:1 ":        ":4",

@@ -38,7 +38,7 @@ func argumentSources() map[string]source {
 // flagSources is like argumentSources for the values of flags. A nil source excludes a command from a general entry.
 func flagSources() map[string]source {
 	return map[string]source{
-		"--output": oneOf(app.OutputTable, app.OutputJSON), "--namespace": fromCluster(namespaceNames),
+		"--output": oneOf(app.OutputTable, app.OutputWide, app.OutputJSON), "--namespace": fromCluster(namespaceNames),
 		"--tz": zoneNames, "--timezone": zoneNames, "--log-level": oneOf(api.LogLevels()...),
 		"--prune-kinds": oneOf(jobfiles.PruneKinds()...),
 		"--job":         fromCluster(jobNames), "--param": fromCluster(paramAssignments), "--label": fromCluster(jobLabels),

@@ -14,8 +14,9 @@ import (
 //
 // To add a command, list it here and in Commands of its package, and give it an Example. Name its arguments as other
 // commands do (JOB, RUN, TASK, NODE, FILE), because completion is derived from these names; completesources.go has the
-// other values. Format times with App.FormatTime or app.TimeCell. If the command reads or changes the local machine,
-// add it to localCommands in cmd/rota/dist/advice_test.go, so that the test does not run it.
+// other values. Format times with App.FormatTime or render.TimeCell. Give a list its flags with App.NamespacedList or
+// App.WithWatch, and mark its columns of names. If the command reads or changes the local machine, add it to
+// localCommands in cmd/rota/dist/advice_test.go, so that the test does not run it.
 var commandGroups = []struct {
 	title string
 	names []string
@@ -73,6 +74,7 @@ func Organize(root *cobra.Command) {
 			describeCompletion(cmd)
 		}
 	}
+	wrapHelp(root)
 	defaultUsage := new(cobra.Command).UsageFunc()
 	root.SetUsageFunc(func(cmd *cobra.Command) error {
 		if cmd.HasParent() {

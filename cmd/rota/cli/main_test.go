@@ -34,7 +34,7 @@ var errAgentUsage = errors.New("agent: bad configuration")
 
 // newRoot is the command tree with a clock that stands still.
 func newRoot() *cobra.Command {
-	a := &app.App{Clock: func() time.Time { return present }}
+	a := &app.App{Clock: func() time.Time { return present }, WatchPause: time.Millisecond}
 	agent := &cobra.Command{Use: "agent", Short: "Run a node", RunE: func(*cobra.Command, []string) error {
 		return fmt.Errorf("%w: no data dir", errAgentUsage)
 	}}

@@ -21,10 +21,10 @@ func TestTablesOnANarrowTerminal(t *testing.T) {
 		list          any
 		want          []string
 	}{
-		{"jobs", "/v1/jobs", api.List[api.Job]{Items: someJobs()}, []string{"0 2 * * * ", "2026-03-02T02:00:00+08:00", "running", "failed"}},
+		{"jobs", "/v1/jobs", api.List[api.Job]{Items: someJobs()}, []string{"0 2 * * * ", "Mar 02 02:00", "running", "failed"}},
 		{"jobs", "/v1/jobs", api.List[api.Job]{Items: shadowJobs}, []string{"0 2 * * * ", "shadow", "running", "failed"}},
 		{"token list", "/v1/tokens", api.List[model.Token]{Items: someTokens()}, []string{"expired", "revoked"}},
-		{"runs", "/v1/runs", api.List[model.Run]{Items: someRuns()}, []string{"+08:00"}},
+		{"runs", "/v1/runs", api.List[model.Run]{Items: someRuns()}, []string{"19:57:00"}},
 	} {
 		t.Run(tt.command, func(t *testing.T) {
 			serve(t, map[string]http.HandlerFunc{"GET " + tt.path: answer(http.StatusOK, tt.list)})

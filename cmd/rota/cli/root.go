@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/access"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/alerts"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/clustersetup"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfiles"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobs"
@@ -103,7 +104,8 @@ machine, run "rota dev".`,
 	for _, cmd := range root.Commands() {
 		interruptible(cmd)
 	}
-	root.AddCommand(clustersetup.DevCommand(a), runs.TryCommand(a)) // like the agent, they must stop their processes
+	// Like the agent, these must stop their processes, so they are not made interruptible.
+	root.AddCommand(cliflag.WithFiles(clustersetup.DevCommand(a)), cliflag.WithFiles(runs.TryCommand(a)))
 	if o.Agent != nil {
 		root.AddCommand(o.Agent)
 	}
@@ -111,6 +113,6 @@ machine, run "rota dev".`,
 		_ = root.RegisterFlagCompletionFunc("context", access.CompleteContext) // it fails for a flag that is not there
 		addCompletions(a, root, argumentSources(), flagSources())
 	}
-	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return app.Usage(cmd, flagError(err)) })
+	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return app.Usage(cmd, flagError(cmd, err)) })
 	return root
 }

@@ -49,15 +49,31 @@ func shown(t *testing.T, width uint16, args ...string) string {
 // shownUntil is shown for a command that ends with that exit code.
 func shownUntil(t *testing.T, want int, width uint16, args ...string) string {
 	t.Helper()
+	return onTerminal(t, width, func(terminal io.Writer) {
+		if code := Main(t.Context(), newRoot(), args, strings.NewReader(""), terminal, io.Discard, errAgentUsage); code != want {
+			t.Errorf("rota %s: exit code %d, want %d", strings.Join(args, " "), code, want)
+		}
+	})
+}
+
+// shownWithNotes is like shown, but includes standard error.
+func shownWithNotes(t *testing.T, width uint16, args ...string) string {
+	t.Helper()
+	return onTerminal(t, width, func(terminal io.Writer) {
+		Main(t.Context(), newRoot(), args, strings.NewReader(""), terminal, terminal)
+	})
+}
+
+// onTerminal returns what a function writes to a terminal.
+func onTerminal(t *testing.T, width uint16, write func(terminal io.Writer)) string {
+	t.Helper()
 	ours, commands := openTerminal(t, width)
 	text := make(chan string)
 	go func() {
 		b, _ := io.ReadAll(ours) // ends with an error, once the other end is closed
 		text <- string(b)
 	}()
-	if code := Main(t.Context(), newRoot(), args, strings.NewReader(""), commands, io.Discard, errAgentUsage); code != want {
-		t.Errorf("rota %s: exit code %d, want %d", strings.Join(args, " "), code, want)
-	}
+	write(commands)
 	commands.Close()
 	return strings.ReplaceAll(<-text, "\r\n", "\n")
 }

@@ -10,6 +10,8 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // markUsageErrors, once the tree is whole, makes every complaint about arguments a app.UsageError, and lets
@@ -34,12 +36,19 @@ func markUsageErrors(cmd *cobra.Command) {
 }
 
 // flagError says what a flag takes, in place of the words of the parser that refused a value.
-func flagError(err error) error {
+func flagError(cmd *cobra.Command, err error) error {
+	var unknown *pflag.NotExistError
+	if errors.As(err, &unknown) && unknown.GetSpecifiedShortnames() != "" && unknown.GetSpecifiedName() == "n" {
+		return unknownShortN(cmd)
+	}
 	var bad *pflag.InvalidValueError
 	if !errors.As(err, &bad) {
 		return err
 	}
 	flag := bad.GetFlag()
+	if flag.Shorthand == "n" && looksLikeNamespace(bad.GetValue()) {
+		return fmt.Errorf("-n is short for --%s, and takes a number; to select a namespace, use --namespace %s", flag.Name, bad.GetValue())
+	}
 	switch flag.Value.Type() {
 	case "bool":
 		return fmt.Errorf("--%s takes no value, but got %q", flag.Name, bad.GetValue())
@@ -47,6 +56,22 @@ func flagError(err error) error {
 		return fmt.Errorf("--%s %q: must be a whole number", flag.Name, bad.GetValue())
 	}
 	return fmt.Errorf("--%s: %w", flag.Name, bad.Unwrap())
+}
+
+// unknownShortN names the flags that -n may stand for, in a command that has no -n.
+func unknownShortN(cmd *cobra.Command) error {
+	text := "there is no flag -n; to select a namespace, use --namespace NAME"
+	for _, name := range []string{"lines", "limit"} {
+		if cmd.Flags().Lookup(name) != nil {
+			return fmt.Errorf("%s, and for a number, use --%s", text, name)
+		}
+	}
+	return errors.New(text)
+}
+
+// looksLikeNamespace reports whether a value is more likely a namespace than a mistyped number.
+func looksLikeNamespace(value string) bool {
+	return model.CheckName(input.Name(value)) == nil && strings.TrimLeft(value, "0123456789") == value
 }
 
 // checkHelp makes help refuse what is no command.
@@ -72,7 +97,7 @@ func argumentError(cmd *cobra.Command, args []string, err error) error {
 		return err // it is about the command that was asked for
 	case errors.As(err, new(app.ArgumentAdvice)):
 		return err
-	case cmd.HasSubCommands() && len(args) > 0:
+	case cmd.HasSubCommands() && len(args) > 0 && !app.TakesJob(cmd, 0):
 		return unknownCommand(cmd, args[0])
 	case !strings.Contains(cmd.Use, " ") && len(args) > 0:
 		return fmt.Errorf("%q takes no arguments, but got %q", cmd.CommandPath(), args[0])

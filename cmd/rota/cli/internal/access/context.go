@@ -88,7 +88,9 @@ func listContexts(a *app.App, cmd *cobra.Command) error {
 	}
 	noteAddr(a, cmd)
 	return a.ShowTable(cmd, list, func() *render.Table {
-		t := &render.Table{Columns: []render.Column{{Title: "CURRENT"}, {Title: "CONTEXT"}, {Title: "ADDRESS", Flexible: true}, {Title: "NAMESPACE"}, {Title: "CREDENTIAL", Flexible: true}}}
+		t := &render.Table{Columns: []render.Column{
+			{Title: "CURRENT"}, {Title: "CONTEXT", Name: true}, {Title: "ADDRESS", Flexible: true}, {Title: "NAMESPACE", Name: true}, {Title: "CREDENTIAL", Flexible: true},
+		}}
 		for _, c := range list.Items {
 			mark := " "
 			if c.Current {

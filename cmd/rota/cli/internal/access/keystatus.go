@@ -126,7 +126,7 @@ func (s *keyStatus) judge() (summary string, complete bool) {
 }
 
 func (s *keyStatus) write(w *app.Output) {
-	servers := &render.Table{Columns: []render.Column{{Title: "SERVER"}, {Title: "STATUS"}, {Title: "KEYS"}}}
+	servers := &render.Table{Columns: []render.Column{{Title: "SERVER", Name: true}, {Title: "STATUS"}, {Title: "KEYS"}}}
 	for _, n := range s.Servers {
 		servers.Add(render.Text(n.Name), render.State(n.Status), render.Text(cmp.Or(n.Key, "-")))
 	}

@@ -26,7 +26,7 @@ func tokenCommand(a *app.App) *cobra.Command {
 		Example: `  rota token create grafana --role viewer
   rota token list`,
 	}
-	cmd.AddCommand(createTokenCommand(a), listTokensCommand(a), revokeTokenCommand(a))
+	cmd.AddCommand(createTokenCommand(a), a.WithWatch(listTokensCommand(a)), revokeTokenCommand(a))
 	return cmd
 }
 
@@ -184,6 +184,7 @@ func rightsOf(a *app.App, t *model.Token) string {
 func listTokensCommand(a *app.App) *cobra.Command {
 	return &cobra.Command{
 		Use:     "list",
+		Aliases: []string{"ls"},
 		Short:   "List tokens, including recently revoked tokens",
 		Example: `  rota token list`,
 		Args:    cobra.NoArgs,
@@ -195,7 +196,7 @@ func listTokensCommand(a *app.App) *cobra.Command {
 
 func tokensTable(tokens []model.Token, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "TOKEN"}, {Title: "ROLE"}, {Title: "NAMESPACES", Flexible: true}, {Title: "AS", Flexible: true, Optional: 4},
+		{Title: "TOKEN", Name: true}, {Title: "ROLE"}, {Title: "NAMESPACES", Flexible: true}, {Title: "AS", Flexible: true, Optional: 4},
 		{Title: "CREATED", Optional: 2}, {Title: "BY", Flexible: true, Optional: 1}, {Title: "EXPIRES", Optional: 5},
 		{Title: "STATUS"}, {Title: "LAST USED", Optional: 3},
 	}}
@@ -209,7 +210,7 @@ func tokensTable(tokens []model.Token, now time.Time) *render.Table {
 			status = "revoked"
 		}
 		t.Add(render.Text(tok.Name), render.Text(roleOf(tok)), render.Text(strings.Join(tok.Namespaces, ", ")), render.Text(strings.Join(tok.Users, ", ")),
-			app.TimeCell(tok.CreatedAt, now), render.Text(tok.CreatedBy), app.TimeCell(tok.ExpiresAt, now), render.Text(status), app.TimeCell(tok.LastUsedAt, now))
+			render.TimeCell(tok.CreatedAt, now), render.Text(tok.CreatedBy), render.TimeCell(tok.ExpiresAt, now), render.Text(status), render.TimeCell(tok.LastUsedAt, now))
 	}
 	return t
 }
@@ -263,12 +264,12 @@ used the key file or no credential.`,
 	cmd.Flags().StringVar(&filter.Since, "since", "", "only changes since this `TIME`, as RFC 3339 or a duration such as 2h")
 	cmd.Flags().StringVar(&filter.Principal, "principal", "", "only changes by this token or user, or by a kind of caller: token, key_file, anonymous")
 	cmd.Flags().StringVar(&filter.Subject, "subject", "", "only changes whose subject contains this string, such as a job's name")
-	return cmd
+	return a.WithWatch(cmd)
 }
 
 func auditTable(rows []model.AuditRow, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "WHEN"}, {Title: "WHO", Flexible: true}, {Title: "BY"}, {Title: "FROM"}, {Title: "CHANGE"}, {Title: "SUBJECT", Flexible: true},
+		{Title: "WHEN"}, {Title: "WHO", Flexible: true}, {Title: "BY", Optional: 2}, {Title: "FROM", Optional: 1}, {Title: "CHANGE"}, {Title: "SUBJECT", Whole: true},
 	}}
 	for i := range rows {
 		row := &rows[i]
@@ -276,8 +277,8 @@ func auditTable(rows []model.AuditRow, now time.Time) *render.Table {
 		if row.Claimed {
 			name += " (claimed)"
 		}
-		t.Add(app.TimeCell(row.At, now), render.Text(name), render.Text(strings.ReplaceAll(row.Kind, "_", " ")),
-			render.Text(row.Address), render.Text(row.Command), render.Text(row.Subject))
+		t.Add(render.TimeCell(row.At, now), render.Text(name), render.Text(strings.ReplaceAll(row.Kind, "_", " ")),
+			render.Text(row.Address), render.Text(row.Command), render.TextWithRunIDs(row.Subject))
 	}
 	return t
 }

@@ -30,7 +30,7 @@ func whoamiCommand(a *app.App) *cobra.Command {
 
 func identityTable(a *app.App, id api.Identity) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "NAME"}, {Title: "CREDENTIAL"}, {Title: "ROLE"}, {Title: "NAMESPACES", Flexible: true}, {Title: "AS", Flexible: true}, {Title: "EXPIRES"},
+		{Title: "NAME", Name: true}, {Title: "CREDENTIAL"}, {Title: "ROLE"}, {Title: "NAMESPACES", Flexible: true}, {Title: "AS", Flexible: true}, {Title: "EXPIRES"},
 	}}
 	role := roleOf(&model.Token{Role: id.Role, Job: id.Job, Isolated: id.Isolated, Rate: id.Rate})
 	if id.Job != nil {

@@ -40,35 +40,38 @@ for its receiver's quiet hours to end, or for earlier notifications.`,
 			if len(args) == 1 {
 				filter.Job = args[0]
 			}
+			everywhere := filter
+			everywhere.Namespace = api.AllNamespaces
 			defer noteSilences(a, cmd, client)
 			return app.Listing[model.Notification]{
-				Limit: limit, Table: notificationsTable, Empty: "No notifications match. Delivered notifications are not kept.", Records: "notifications",
-				Fetch: app.PagesOf(cmd.Context(), client.Notifications, filter, api.Read{}),
+				Limit: limit, Table: notificationsTable, Empty: "No notifications match in " + a.Scope() + ". Delivered notifications are not kept.", Records: "notifications",
+				Fetch:     app.PagesOf(cmd.Context(), client.Notifications, filter, api.Read{}),
+				Elsewhere: app.ElsewhereOf(client.Notifications, everywhere, func(n *model.Notification) string { return n.Namespace }),
 			}.Show(a, cmd)
 		}),
 	}
 	cliflag.Limit(cmd, &limit, cliflag.HistoryLimit)
 	cmd.Flags().StringVar(&status, "status", "", "only notifications with this status: "+strings.Join(NotificationStatuses, ", "))
-	return cmd
+	return a.NamespacedList(cmd)
 }
 
 func notificationsTable(list []model.Notification, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "EVENT"}, {Title: "JOB", Flexible: true}, {Title: "RUN"}, {Title: "WHEN"}, {Title: "TO", Flexible: true},
-		{Title: "STATUS"}, {Title: "TRIES", Right: true}, {Title: "NEXT"}, {Title: "ERROR", Whole: true},
+		{Title: "EVENT"}, {Title: "JOB", Name: true}, {Title: "RUN", Optional: 2}, {Title: "WHEN"}, {Title: "TO", Flexible: true},
+		{Title: "STATUS"}, {Title: "TRIES", Right: true, Optional: 1}, {Title: "NEXT", Optional: 3}, {Title: "ERROR", Whole: true},
 	}}
 	for i := range list {
 		n := &list[i]
-		next := render.Time(n.NextAt, now.Location())
+		next := render.TimeCell(n.NextAt, now)
 		if n.Receiver != "" && n.Status == model.NotificationPending && n.NextAt.Time().Before(now) {
-			next = "held" // by quiet hours, or behind others
+			next = render.Text("held") // by quiet hours, or behind others
 		}
 		to := n.Kind + " " + n.To
 		if n.Receiver != "" {
 			to = n.Receiver + " (" + to + ")"
 		}
-		t.Add(render.Text(n.Name), render.Text(aboutOf(n)), render.Text(n.RunID), app.TimeCell(n.OccurredAt, now),
-			render.Text(to), render.State(n.Status), render.Text(fmt.Sprint(n.Tries)), render.Text(next), render.Text(n.LastError))
+		t.Add(render.Text(n.Name), render.Text(aboutOf(n)), render.RunID(n.RunID), render.TimeCell(n.OccurredAt, now),
+			render.Text(to), render.State(n.Status), render.Text(fmt.Sprint(n.Tries)), next, render.Text(n.LastError))
 	}
 	return t
 }

@@ -21,30 +21,31 @@ func receiversCommand(a *app.App) *cobra.Command {
 notifications, its last successful delivery, and any error. The cluster's heartbeat is listed in
 the default namespace. Secrets are not shown. Receivers are declared in job files.`,
 		Example: `  rota receivers
-  rota receivers --namespace '*'`,
+  rota receivers -A`,
 		Args: cobra.NoArgs,
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			defer noteSilences(a, cmd, client)
 			return app.Listing[api.Receiver]{
-				Table: receiversTable,
-				Fetch: app.PagesOf(cmd.Context(), client.Receivers, a.Namespace, api.Read{}),
-				Empty: `There are no receivers in this namespace. Declare a receiver in a job file: receiver "slack" "ops" { url = … }`,
+				Table:     receiversTable,
+				Fetch:     app.PagesOf(cmd.Context(), client.Receivers, a.Namespace, api.Read{}),
+				Empty:     "There are no receivers in " + a.Scope() + `. Declare a receiver in a job file: receiver "slack" "ops" { url = … }`,
+				Elsewhere: app.ElsewhereOf(client.Receivers, api.AllNamespaces, func(r *api.Receiver) string { return r.Spec.Key().Namespace }),
 			}.Show(a, cmd)
 		}),
 	}
 	cmd.AddCommand(deleteReceiverCommand(a))
-	return cmd
+	return a.NamespacedList(cmd)
 }
 
 func receiversTable(list []api.Receiver, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "RECEIVER"}, {Title: "KIND"}, {Title: "TO", Flexible: true}, {Title: "ON", Flexible: true},
-		{Title: "WAITING", Right: true}, {Title: "OPEN", Right: true}, {Title: "LAST SENT"}, {Title: "STATE", Flexible: true},
+		{Title: "RECEIVER", Name: true}, {Title: "KIND"}, {Title: "TO", Flexible: true, Optional: 3}, {Title: "ON", Flexible: true, Optional: 1},
+		{Title: "WAITING", Right: true}, {Title: "OPEN", Right: true, Optional: 2}, {Title: "LAST SENT"}, {Title: "STATE", Flexible: true},
 	}}
 	for i := range list {
 		r := &list[i]
 		t.Add(render.Text(r.Spec.Key().String()), render.Text(r.Spec.Kind), render.Text(r.To), render.Text(eventsOf(&r.Spec)),
-			render.Text(fmt.Sprint(r.Pending)), render.Text(fmt.Sprint(r.Open)), app.TimeCell(r.SentAt, now), receiverState(r))
+			render.Text(fmt.Sprint(r.Pending)), render.Text(fmt.Sprint(r.Open)), render.TimeCell(r.SentAt, now), receiverState(r))
 	}
 	return t
 }

@@ -2,6 +2,7 @@ package alerts
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -122,22 +123,26 @@ func listSilencesCommand(a *app.App) *cobra.Command {
 		Use:   "list",
 		Short: "List the active silences",
 		Long: `List the active silences of the namespace and of nodes. SUPPRESSED counts the notifications
-that each silence has suppressed. --namespace '*' lists the silences of all namespaces.`,
+that each silence has suppressed. -A lists the silences of all namespaces.`,
 		Example: "  rota silence list --ended",
 		Args:    cobra.NoArgs,
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-			return app.Listing[model.Silence]{Table: silencesTable, Empty: "There are no silences in this namespace.", Fetch: func(page api.Page) (api.List[model.Silence], error) {
-				return client.Silences(cmd.Context(), a.Namespace, ended, page, api.Read{})
-			}}.Show(a, cmd)
+			list := func(ctx context.Context, namespace string, page api.Page, read api.Read) (api.List[model.Silence], error) {
+				return client.Silences(ctx, namespace, ended, page, read)
+			}
+			return app.Listing[model.Silence]{
+				Table: silencesTable, Empty: "There are no silences in " + a.Scope() + ".", Fetch: app.PagesOf(cmd.Context(), list, a.Namespace, api.Read{}),
+				Elsewhere: app.ElsewhereOf(list, api.AllNamespaces, func(s *model.Silence) string { return s.Namespace }),
+			}.Show(a, cmd)
 		}),
 	}
 	cmd.Flags().BoolVar(&ended, "ended", false, "also list the silences that ended in the last 24 hours")
-	return cmd
+	return a.NamespacedList(cmd)
 }
 
 func silencesTable(list []model.Silence, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "ID"}, {Title: "SILENCED", Flexible: true}, {Title: "STATE"}, {Title: "END"}, {Title: "SUPPRESSED", Right: true}, {Title: "BY"}, {Title: "REASON", Flexible: true},
+		{Title: "ID"}, {Title: "SILENCED", Name: true}, {Title: "STATE"}, {Title: "END"}, {Title: "SUPPRESSED", Right: true, Optional: 2}, {Title: "BY", Optional: 1}, {Title: "REASON", Flexible: true},
 	}}
 	for i := range list {
 		s := &list[i]
@@ -145,7 +150,7 @@ func silencesTable(list []model.Silence, now time.Time) *render.Table {
 		if s.Ended {
 			state = render.Cell{Text: "ended", Style: render.Dim}
 		}
-		t.Add(render.Text(s.ID), render.Text(s.SilenceScope.String()), state, app.TimeCell(s.EndsAt, now),
+		t.Add(render.Text(s.ID), render.Text(s.SilenceScope.String()), state, render.TimeCell(s.EndsAt, now),
 			render.Text(fmt.Sprint(s.Suppressed)), render.Text(s.By), render.Text(s.Reason))
 	}
 	return t

@@ -32,6 +32,11 @@ type App struct {
 	// Clock and NewClient replace time.Now and api.NewClient in tests. Either may be nil.
 	Clock     func() time.Time
 	NewClient func(addr string) (*api.Client, error)
+	// WatchPause, if positive, replaces the pause between the readings of --watch in tests.
+	WatchPause time.Duration
+
+	// allNamespaces and watching are the values of -A and --watch.
+	allNamespaces, watching bool
 
 	used   used
 	output string
@@ -62,17 +67,17 @@ func (a *App) AddFlags(root *cobra.Command) {
 	flags.StringVar(&a.Addr, "addr", "", "comma-separated addresses of agents (default $"+AddrVariable+", then the context, then this machine's node or "+defaultAddr+")")
 	flags.StringVar(&a.ContextName, "context", "", "`NAME` of the context to use; see \"rota context\" (default $"+ContextVariable+", then the current context)")
 	flags.StringVar(&a.Namespace, "namespace", model.DefaultNamespace, "namespace of the jobs")
-	flags.StringVarP(&a.output, "output", "o", OutputTable, "output format: table or json")
+	flags.StringVarP(&a.output, "output", "o", OutputTable, "output format: table, wide (a table with more columns, and nothing shortened) or json")
 	flags.StringVar(&a.tz, "tz", "", "time `ZONE` in which times are shown and read: an IANA name, UTC or local (default $"+ZoneVariable+", then local)")
 	root.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error { return cmp.Or(a.checkFlags(cmd), a.useZone(cmd)) }
 }
 
 func (a *App) checkFlags(cmd *cobra.Command) error {
-	if a.output != OutputTable && a.output != OutputJSON {
-		return Usage(cmd, fmt.Errorf("--output %q: must be table or json", a.output))
+	if a.output != OutputTable && a.output != OutputWide && a.output != OutputJSON {
+		return Usage(cmd, fmt.Errorf("--output %q: must be table, wide or json", a.output))
 	}
-	if a.Namespace == api.AllNamespaces {
-		return nil
+	if err := a.useAllNamespaces(cmd); err != nil || a.Namespace == api.AllNamespaces {
+		return err
 	}
 	a.Namespace = input.Name(a.Namespace)
 	if err := model.CheckName(a.Namespace); err != nil {

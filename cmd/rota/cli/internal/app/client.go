@@ -58,7 +58,13 @@ func (a *App) WithClient(run func(cmd *cobra.Command, client *api.Client, args [
 		defer client.Close()
 		client.OnNoLeader(a.warnNoLeader(cmd.ErrOrStderr()))
 		client.OnAdvice(a.advise(cmd))
-		return a.inContext(a.withSuggestion(cmd, client, args, func() error { return run(cmd, client, args) }))
+		once := func() error {
+			return a.withSuggestion(cmd, client, args, func() error { return run(cmd, client, args) })
+		}
+		if a.watching {
+			return a.inContext(a.watch(cmd, client, once))
+		}
+		return a.inContext(once())
 	}
 }
 

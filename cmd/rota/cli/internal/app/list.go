@@ -28,6 +28,8 @@ type Listing[T any] struct {
 	Empty string
 	// Records is the plural name of the items, such as "runs". It is used in the note about an incomplete list.
 	Records string
+	// Elsewhere is set for a list that covers a namespace. Empty then names the [App.Scope].
+	Elsewhere Elsewhere
 }
 
 // Show fetches the items and prints them.
@@ -38,10 +40,15 @@ func (l Listing[T]) Show(a *App, cmd *cobra.Command) error {
 	}
 	switch {
 	case len(list.Items) > 0 || a.JSON():
+	case list.Incomplete != nil && l.Elsewhere != nil:
+		fmt.Fprintf(cmd.ErrOrStderr(), "None of the stored %s match in %s.\n", l.Records, a.Scope())
 	case list.Incomplete != nil:
 		fmt.Fprintf(cmd.ErrOrStderr(), "None of the stored %s match.\n", l.Records)
 	default:
 		fmt.Fprintln(cmd.ErrOrStderr(), l.Empty)
+	}
+	if len(list.Items) == 0 {
+		a.NoteElsewhere(cmd, l.Elsewhere)
 	}
 	defer a.NoteIncomplete(cmd.ErrOrStderr(), l.Records, list.Incomplete)
 	defer noteRest(cmd, list)

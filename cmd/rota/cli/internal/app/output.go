@@ -14,11 +14,18 @@ import (
 // Forms of output.
 const (
 	OutputTable = "table"
+	OutputWide  = "wide"
 	OutputJSON  = "json"
 )
 
 // JSON reports whether the user asked for JSON output.
 func (a *App) JSON() bool { return a.output == OutputJSON }
+
+// Wide reports whether the user asked for tables in full.
+func (a *App) Wide() bool { return a.output == OutputWide }
+
+// ShortenedNote follows a table that did not fit the terminal.
+const ShortenedNote = "Shortened to fit the terminal; -o wide shows everything."
 
 // Output collects the text of a command. Writing to it cannot fail, so only [App.Show] handles write errors.
 type Output struct {
@@ -49,15 +56,27 @@ func (o *Output) Facts(format string) func(name, text string) {
 func (a *App) Show(cmd *cobra.Command, v any, text func(*Output)) error {
 	out := cmd.OutOrStdout()
 	if !a.JSON() {
-		w := &Output{Screen: render.ScreenOf(out)}
+		w := &Output{Screen: screenOf(out)}
+		w.Screen.Wide, w.Screen.Shortened = a.Wide(), new(false)
 		text(w)
 		_, err := io.WriteString(out, w.String())
+		if *w.Screen.Shortened {
+			fmt.Fprintln(cmd.ErrOrStderr(), ShortenedNote)
+		}
 		return err
 	}
 	enc := json.NewEncoder(out)
 	enc.SetIndent("", "  ")
 	enc.SetEscapeHTML(false)
 	return enc.Encode(v)
+}
+
+// screenOf is like render.ScreenOf, but also knows the screen for which --watch collects output.
+func screenOf(w io.Writer) render.Screen {
+	if collected, ok := w.(*Output); ok {
+		return collected.Screen
+	}
+	return render.ScreenOf(w)
 }
 
 // ShowTable is like [App.Show] for a table.

@@ -63,8 +63,3 @@ func (a *App) Zone() *time.Location { return a.Now().Location() }
 
 // FormatTime formats a time for a table, a detail view or a message. It returns "" if t is not set.
 func (a *App) FormatTime(t model.Time) string { return render.Time(t, a.Zone()) }
-
-// TimeCell is FormatTime for a table that is given the current time, whose location is the chosen zone.
-func TimeCell(t model.Time, now time.Time) render.Cell {
-	return render.Text(render.Time(t, now.Location()))
-}

@@ -14,7 +14,7 @@ import (
 func Selection(a *app.App, cmd *cobra.Command) func(args []string) api.Selection {
 	var s api.Selection
 	cmd.Flags().StringArrayVarP(&s.Labels, "label", "l", nil, "only jobs with this label: `KEY=VALUE`, or KEY; may be repeated")
-	cmd.Flags().StringVar(&s.Text, "match", "", "only jobs whose name contains `TEXT`")
+	cmd.Flags().StringVar(&s.Text, "match", "", "only jobs whose \"namespace/name\" contains each of these `WORDS`, separated by spaces")
 	return func(args []string) api.Selection {
 		s.Namespace = a.Namespace
 		if len(args) > 0 {
@@ -24,9 +24,9 @@ func Selection(a *app.App, cmd *cobra.Command) func(args []string) api.Selection
 	}
 }
 
-// AnyBesides reports whether one of the command's own flags is given, other than these.
+// AnyBesides reports whether one of the command's own flags is given, other than these, -A and --watch.
 func AnyBesides(cmd *cobra.Command, names ...string) (has bool) {
-	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) { has = has || f.Changed && !slices.Contains(names, f.Name) })
+	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) { has = has || f.Changed && !app.IsListFlag(f) && !slices.Contains(names, f.Name) })
 	return has
 }
 

@@ -1,5 +1,5 @@
 // Package cliflag defines the flags that commands of several groups have, so that they have the same names, help texts
-// and checks everywhere: the selection of jobs, time ranges, and --limit.
+// and checks everywhere: the selection of jobs, time ranges, -f and --limit.
 package cliflag
 
 import (

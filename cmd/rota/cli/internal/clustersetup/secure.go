@@ -44,7 +44,7 @@ jobs are not affected. This cannot be undone.`,
 }
 
 func writeSecurity(a *app.App, w *app.Output, s *api.Security) {
-	nodes := &render.Table{Columns: []render.Column{{Title: "NODE"}, {Title: "STATUS"}, {Title: "KEY"}}}
+	nodes := &render.Table{Columns: []render.Column{{Title: "NODE", Name: true}, {Title: "STATUS"}, {Title: "KEY"}}}
 	for _, n := range s.Nodes {
 		nodes.Add(render.Text(n.Name), render.State(n.Status), render.Text(cmp.Or(n.Key, "-")))
 	}
@@ -60,9 +60,9 @@ func writeSecurity(a *app.App, w *app.Output, s *api.Security) {
 }
 
 func callersTable(a *app.App, callers []api.Caller) *render.Table {
-	t := &render.Table{Columns: []render.Column{{Title: "NODE"}, {Title: "ADDRESS"}, {Title: "CALLS"}, {Title: "LAST"}, {Title: "PROGRAM", Flexible: true}}}
+	t := &render.Table{Columns: []render.Column{{Title: "NODE", Name: true}, {Title: "ADDRESS"}, {Title: "CALLS"}, {Title: "LAST"}, {Title: "PROGRAM", Flexible: true}}}
 	for _, c := range callers {
-		t.Add(render.Text(c.Node), render.Text(c.Address), render.Text(fmt.Sprint(c.Count)), render.Text(a.FormatTime(model.At(c.Last))), render.Text(c.Program))
+		t.Add(render.Text(c.Node), render.Text(c.Address), render.Text(fmt.Sprint(c.Count)), render.TimeCell(model.At(c.Last), a.Now()), render.Text(c.Program))
 	}
 	return t
 }

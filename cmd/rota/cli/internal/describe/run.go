@@ -34,8 +34,8 @@ func Param(value string) string {
 // RunningShards returns the table of the running shards.
 func RunningShards(top *api.Top) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "RUNNING", Right: true}, {Title: "JOB"}, {Title: "TASK", Flexible: true}, {Title: "NODE"},
-		{Title: "ATTEMPT", Right: true}, {Title: "WEIGHT", Right: true}, {Title: "RUN"},
+		{Title: "RUNNING", Right: true}, {Title: "JOB", Name: true}, {Title: "TASK", Name: true}, {Title: "NODE", Name: true},
+		{Title: "ATTEMPT", Right: true, Optional: 2}, {Title: "WEIGHT", Right: true, Optional: 1}, {Title: "RUN"},
 	}}
 	if slices.ContainsFunc(top.Running, func(s api.TopShard) bool { return s.Progress != nil }) {
 		t.Columns = append(t.Columns, render.Column{Title: "PROGRESS", Flexible: true})
@@ -46,7 +46,7 @@ func RunningShards(top *api.Top) *render.Table {
 		if s.Waiting != "" { // its node is out of reach
 			node = render.Cell{Text: s.Node + "?", Style: render.Bad}
 		}
-		cells := append(ShardCells(s, top.Time.Time()), node, render.Text(fmt.Sprint(s.Attempt)), render.Text(fmt.Sprint(s.Weight)), render.Text(s.RunID))
+		cells := append(ShardCells(s, top.Time.Time()), node, render.Text(fmt.Sprint(s.Attempt)), render.Text(fmt.Sprint(s.Weight)), render.RunID(s.RunID))
 		if s.Progress != nil {
 			cells = append(cells, render.Text(s.Progress.String()))
 		}

@@ -3,6 +3,8 @@
 package describe
 
 import (
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -19,6 +21,15 @@ func Sentence(text string) string {
 
 // Few lists names, the first ones if there are many.
 func Few(names []string) string { return model.Few(names, 5) }
+
+// Pairs lists labels or parameters as KEY=VALUE, sorted by key.
+func Pairs(m map[string]string) string {
+	var parts []string
+	for _, k := range slices.Sorted(maps.Keys(m)) {
+		parts = append(parts, k+"="+m[k])
+	}
+	return strings.Join(parts, ", ")
+}
 
 // Joined joins two remarks with a semicolon. Either may be empty.
 func Joined(a, b string) string {

@@ -154,7 +154,7 @@ func checkPools(ctx context.Context, a *app.App, client *api.Client, file *jobfi
 }
 
 func (results applied) table() *render.Table {
-	t := &render.Table{Columns: []render.Column{{Title: "JOB"}, {Title: "RESULT"}, {Title: "VERSION", Right: true}}}
+	t := &render.Table{Columns: []render.Column{{Title: "JOB", Name: true}, {Title: "RESULT"}, {Title: "VERSION", Right: true}}}
 	for _, p := range results.Pools {
 		t.Add(render.Text("pool "+p.Name), resultCell(actionOf(p.Created, p.Changed)), render.Text(""))
 	}

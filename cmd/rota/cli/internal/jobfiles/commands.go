@@ -6,12 +6,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
 )
 
 // Commands returns the top-level commands of this group.
 func Commands(a *app.App) []*cobra.Command {
 	return []*cobra.Command{
-		applyCommand(a), planCommand(a), validateCommand(a), fmtCommand(a), exportCommand(a), importCommand(a),
-		shadowCommand(a), cronCommand(a), explainCommand(a), lspCommand(a),
+		cliflag.WithFiles(applyCommand(a)), cliflag.WithFiles(planCommand(a)), cliflag.WithFiles(validateCommand(a)), cliflag.WithFiles(fmtCommand(a)),
+		exportCommand(a), importCommand(a), shadowCommand(a), cronCommand(a), explainCommand(a), lspCommand(a),
 	}
 }

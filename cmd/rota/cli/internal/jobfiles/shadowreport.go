@@ -73,7 +73,7 @@ func (r compared) sources() (lines []string) {
 
 func (r compared) jobTable() *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "JOB"}, {Title: "RESULT"}, {Title: "BOTH", Right: true}, {Title: "ONLY ROTA", Right: true},
+		{Title: "JOB", Name: true}, {Title: "RESULT"}, {Title: "BOTH", Right: true}, {Title: "ONLY ROTA", Right: true},
 		{Title: "ONLY " + strings.ToUpper(r.scheduler()), Right: true}, {Title: "COMPARED", Whole: true},
 	}}
 	count := func(n int) render.Cell { return render.Text(strconv.Itoa(n)) }
@@ -118,7 +118,7 @@ func (r compared) differences(j *shadow.Result) []string {
 
 func (r compared) otherTable() *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "MACHINE"}, {Title: "USER"}, {Title: "TIMES", Right: true}, {Title: "LAST"}, {Title: "JOB"}, {Title: "COMMAND", Whole: true},
+		{Title: "MACHINE", Name: true}, {Title: "USER"}, {Title: "TIMES", Right: true}, {Title: "LAST"}, {Title: "JOB", Name: true}, {Title: "COMMAND", Whole: true},
 	}}
 	for _, o := range r.Others {
 		job := "none"

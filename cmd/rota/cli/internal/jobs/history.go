@@ -47,7 +47,7 @@ secrets masked. If the block was not stored, the job is printed as JSON.`,
 	}
 	cmd.Flags().BoolVar(&source, "source", false, "print the job's block as it was applied")
 	cmd.Flags().BoolVar(&spec, "spec", false, "print the job as JSON, with its variables filled in")
-	return cmd
+	return a.WithWatch(cmd)
 }
 
 // jobAndVersions checks arguments that are a job and optional versions, and stores the versions.
@@ -73,9 +73,9 @@ func historyTable(a *app.App, versions []api.JobVersion) *render.Table {
 	}
 	t.Columns = append(t.Columns, render.Column{Title: "CHANGE", Whole: true})
 	add := func(version string, at model.Time, by, from, commit string, change render.Cell) {
-		cells := []render.Cell{render.Text(version), render.Text(a.FormatTime(at)), render.Text(by), render.Text(from)}
+		cells := []render.Cell{render.Text(version), render.TimeCell(at, a.Now()), render.Text(by), render.Text(from)}
 		if withCommits {
-			cells = append(cells, render.Text(shortCommit(commit)))
+			cells = append(cells, render.Cell{Text: shortCommit(commit), Full: commit})
 		}
 		t.Add(append(cells, change)...)
 	}

@@ -26,28 +26,31 @@ func jobCommand(a *app.App) *cobra.Command {
   rota job web/backup --version 3`,
 		Args: cobra.ExactArgs(1),
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-			job, err := client.Job(api.RequireKnownFields(cmd.Context()), a.JobKey(args[0]), version)
-			if errors.Is(err, api.ErrUnknownFields) { // a script may apply the printed spec
-				app.Warn(cmd.ErrOrStderr(), []string{err.Error()})
-				job, err = client.Job(cmd.Context(), a.JobKey(args[0]), version)
-			}
-			if err != nil {
-				return err
-			}
-			return a.Show(cmd, job, func(w *app.Output) {
-				writeJob(w, &job, a.Now())
-			})
+			return showJob(a, cmd, client, args[0], version)
 		}),
 	}
 	cmd.Flags().Uint64Var(&version, "version", 0, "show an earlier version (default: the current version)")
+	cmd.AddCommand(jobListCommand(a))
 	return cmd
+}
+
+func showJob(a *app.App, cmd *cobra.Command, client *api.Client, name string, version uint64) error {
+	job, err := client.Job(api.RequireKnownFields(cmd.Context()), a.JobKey(name), version)
+	if errors.Is(err, api.ErrUnknownFields) { // a script may apply the printed spec
+		app.Warn(cmd.ErrOrStderr(), []string{err.Error()})
+		job, err = client.Job(cmd.Context(), a.JobKey(name), version)
+	}
+	if err != nil {
+		return err
+	}
+	return a.Show(cmd, job, func(w *app.Output) { writeJob(w, &job, a.Now()) })
 }
 
 func writeJob(w *app.Output, job *api.Job, now time.Time) {
 	line := w.Facts("%-12s %s\n")
 	line("Job", job.Key().String())
 	line("Description", job.Description)
-	line("Labels", pairs(job.Labels))
+	line("Labels", describe.Pairs(job.Labels))
 	version := fmt.Sprintf("%d, applied %s", job.Version, render.TimeWithAge(job.UpdatedAt, now))
 	if job.CurrentVersion > 0 {
 		version += fmt.Sprintf("; the current version is %d", job.CurrentVersion)
@@ -110,14 +113,6 @@ func statsText(stats *model.JobStats) string {
 	parts := []string{fmt.Sprintf("%d ran", stats.Ran)}
 	for _, reason := range slices.Sorted(maps.Keys(stats.Skipped)) {
 		parts = append(parts, fmt.Sprintf("%d skipped (%s)", stats.Skipped[reason], reason))
-	}
-	return strings.Join(parts, ", ")
-}
-
-func pairs(m map[string]string) string {
-	var parts []string
-	for _, k := range slices.Sorted(maps.Keys(m)) {
-		parts = append(parts, k+"="+m[k])
 	}
 	return strings.Join(parts, ", ")
 }

@@ -1,6 +1,8 @@
 package jobs
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,6 +12,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -22,9 +25,9 @@ func jobsCommand(a *app.App) *cobra.Command {
 		Use:   "jobs",
 		Short: "List jobs with their next run and last result",
 		Long: `List the jobs of the namespace, with the next scheduled time and the last result of each. Use
---namespace '*' for all namespaces. A narrow terminal shows fewer columns; a pipe gets them all.`,
+-A for all namespaces. -o wide adds the labels, the last run that ended, and the jobs that follow.`,
 		Example: `  rota jobs
-  rota jobs --namespace '*' --state failing
+  rota jobs -A --state failing
   rota jobs --label team=data --sort next`,
 		Args:    cobra.NoArgs,
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return cliflag.CheckLimit(cmd, limit) },
@@ -35,32 +38,39 @@ func jobsCommand(a *app.App) *cobra.Command {
 			return err
 		}
 		filter.Selection = selection(nil)
-		empty := `There are no jobs in this namespace. Add jobs with "rota apply FILE".`
+		empty := "There are no jobs in " + a.Scope() + `. Add jobs with "rota apply FILE".`
 		if cliflag.AnyBesides(cmd, "limit", "sort") {
-			empty = "No jobs match."
+			empty = "No jobs match in " + a.Scope() + "."
 		}
-		return app.Listing[api.Job]{Limit: limit, Table: jobsTable, Empty: empty, Fetch: func(page api.Page) (api.List[api.Job], error) {
-			list, err := client.FindJobs(cmd.Context(), filter, page, api.Read{})
+		find := func(ctx context.Context, filter api.JobFilter, page api.Page, read api.Read) (api.List[api.Job], error) {
+			list, err := client.FindJobs(ctx, filter, page, read)
 			return list.List, err
-		}}.Show(a, cmd)
+		}
+		everywhere := filter
+		everywhere.Namespace = api.AllNamespaces
+		return app.Listing[api.Job]{
+			Limit: limit, Table: jobsTable, Empty: empty, Fetch: app.PagesOf(cmd.Context(), find, filter, api.Read{}),
+			Elsewhere: app.ElsewhereOf(find, everywhere, func(job *api.Job) string { return job.Namespace }),
+		}.Show(a, cmd)
 	})
 	cmd.Flags().StringSliceVar(&filter.States, "state", nil, "only jobs in these states: "+strings.Join(api.JobStates(), ", "))
 	cmd.Flags().StringVar(&filter.Sort, "sort", "", "sort order: "+strings.Join(api.JobOrders(), ", "))
 	cliflag.Limit(cmd, &limit, 0)
-	return cmd
+	return a.NamespacedList(cmd)
 }
 
 func jobsTable(jobs []api.Job, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "JOB"}, {Title: "VERSION", Right: true, Optional: 2}, {Title: "SCHEDULE", Flexible: true},
+		{Title: "JOB", Name: true}, {Title: "VERSION", Right: true, Optional: 2}, {Title: "SCHEDULE", Flexible: true},
 		{Title: "NEXT", Fixed: true}, {Title: "NOW"}, {Title: "LAST END"}, {Title: "WHEN", Optional: 3}, {Title: "DESCRIPTION", Flexible: true, Optional: 1},
+		{Title: "LABELS", Wide: true}, {Title: "LAST RUN", Wide: true}, {Title: "FOLLOWED BY", Wide: true},
 	}}
 	if slices.ContainsFunc(jobs, func(job api.Job) bool { return job.Paused }) {
 		t.Columns = append(t.Columns, render.Column{Title: "PAUSE", Whole: true})
 	}
 	for i := range jobs {
 		job := &jobs[i]
-		end := endCell(job)
+		end, last := endCell(job), cmp.Or(lastEnded(job), &model.Run{})
 		if job.Silence != nil {
 			end.Text = strings.TrimPrefix(end.Text+", silenced", ", ")
 			if end.Short != "" {
@@ -69,7 +79,8 @@ func jobsTable(jobs []api.Job, now time.Time) *render.Table {
 		}
 		t.Add(render.Text(job.Key().String()), render.Text(fmt.Sprint(job.Version)),
 			render.Text(startsBy(job)), nextCell(job, now), activeCell(job, now), end,
-			render.Text(endTime(job, now)), render.Text(job.Description), pauseCell(job, now))
+			render.TimeCell(last.EndedAt, now), render.Text(job.Description),
+			render.Text(describe.Pairs(job.Labels)), render.RunID(last.ID), render.Text(strings.Join(job.FollowedBy, ", ")), pauseCell(job, now))
 	}
 	return t
 }
@@ -129,14 +140,6 @@ func endCell(job *api.Job) render.Cell {
 	return cell
 }
 
-func endTime(job *api.Job, now time.Time) string {
-	run := lastEnded(job)
-	if run == nil {
-		return ""
-	}
-	return render.Time(run.EndedAt, now.Location())
-}
-
 // lastEnded returns the run that ended last; nil if none is kept. An agent of the first
 // release names only the newest run.
 func lastEnded(job *api.Job) *model.Run {
@@ -163,6 +166,6 @@ func nextCell(job *api.Job, now time.Time) render.Cell {
 	case job.Shadow:
 		return render.Cell{Text: strings.TrimSuffix("shadow, "+render.Time(job.Next, now.Location()), ", "), Short: "shadow", Style: render.Warn}
 	default:
-		return app.TimeCell(job.Next, now)
+		return render.TimeCell(job.Next, now)
 	}
 }

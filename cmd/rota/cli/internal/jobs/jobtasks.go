@@ -29,7 +29,7 @@ func writeSpec(w *app.Output, spec *model.JobSpec, line func(name, text string))
 		fmt.Fprintln(w)
 	}
 	w.Table(tasksTable(spec))
-	settings, rows := &render.Table{Columns: []render.Column{{Title: "TASK"}, {Title: "SETTING"}, {Title: "VALUE", Whole: true}}}, 0
+	settings, rows := &render.Table{Columns: []render.Column{{Title: "TASK", Name: true}, {Title: "SETTING"}, {Title: "VALUE", Whole: true}}}, 0
 	for i := range spec.Tasks {
 		task := &spec.Tasks[i]
 		taskSettings(task, func(name, value string) {
@@ -48,16 +48,16 @@ func writeSpec(w *app.Output, spec *model.JobSpec, line func(name, text string))
 
 func paramsTable(params []model.Param) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "PARAM"}, {Title: "TYPE"}, {Title: "REQUIRED"}, {Title: "DEFAULT", Flexible: true},
+		{Title: "PARAM", Name: true}, {Title: "TYPE"}, {Title: "REQUIRED"}, {Title: "DEFAULT", Flexible: true},
 		{Title: "ACCEPTS", Flexible: true}, {Title: "DESCRIPTION", Whole: true},
 	}}
 	for _, p := range params {
-		required, value, accepts := "no", "", strings.Join(p.OneOf, ", ")
+		required, value, accepts := "no", render.Cell{}, strings.Join(p.OneOf, ", ")
 		if p.Required {
 			required = "yes"
 		}
 		if p.Default != nil {
-			value = cmp.Or(describe.Param(*p.Default), `""`)
+			value = render.Cell{Text: cmp.Or(describe.Param(*p.Default), `""`), Full: *p.Default}
 		}
 		if p.FreeText {
 			accepts = describe.Joined(accepts, "free text")
@@ -65,14 +65,14 @@ func paramsTable(params []model.Param) *render.Table {
 		if p.Pattern != "" {
 			accepts = describe.Joined(accepts, "pattern "+p.Pattern)
 		}
-		t.Add(render.Text(p.Name), render.Text(cmp.Or(p.Type, "string")), render.Text(required), render.Text(value), render.Text(accepts), render.Text(p.Description))
+		t.Add(render.Text(p.Name), render.Text(cmp.Or(p.Type, "string")), render.Text(required), value, render.Text(accepts), render.Text(p.Description))
 	}
 	return t
 }
 
 func tasksTable(spec *model.JobSpec) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "TASK"}, {Title: "DRIVER"}, {Title: "DEPENDS ON"}, {Title: "TIMEOUT", Right: true},
+		{Title: "TASK", Name: true}, {Title: "DRIVER"}, {Title: "DEPENDS ON", Flexible: true}, {Title: "TIMEOUT", Right: true},
 		{Title: "WEIGHT", Right: true}, {Title: "COMMAND", Flexible: true},
 	}}
 	for i := range spec.Tasks {
@@ -139,7 +139,7 @@ func taskSettings(task *model.Task, add func(name, value string)) {
 		for name, value := range other.Params {
 			params[name] = describe.Param(task.Show(value))
 		}
-		add("params", pairs(params))
+		add("params", describe.Pairs(params))
 		add("time", task.Show(other.Time))
 	}
 	if driver := task.DriverKind(); driver.Process && !driver.Image { // commandLine describes the other drivers

@@ -82,7 +82,7 @@ func resumeMany(a *app.App, cmd *cobra.Command, client *api.Client, scope model.
 	}
 	lines := []string{fmt.Sprintf("Resumed %s.", jobfile.Count(change.Changed, "job"))}
 	if change.Held > 0 {
-		lines = append(lines, fmt.Sprintf(`Still paused, by name or by another pause: %s, see "rota jobs --namespace '*' --state paused".`, jobfile.Count(change.Held, "job")))
+		lines = append(lines, fmt.Sprintf(`Still paused, by name or by another pause: %s, see "rota jobs -A --state paused".`, jobfile.Count(change.Held, "job")))
 	}
 	for _, p := range change.Pauses {
 		lines = append(lines, fmt.Sprintf("The pause %s is still active; it was created%s at %s.%s", p.PauseScope, model.By(p.By), a.FormatTime(p.At), describeTerms(a, &p)))

@@ -349,7 +349,7 @@ func writeScaling(a *app.App, w *app.Output, s *api.Autoscale) {
 	for i := range s.Events {
 		e := &s.Events[i]
 		t.Add(
-			render.Text(a.FormatTime(e.At)), render.Text(fmt.Sprintf("%d to %d", e.Nodes, e.Want)),
+			render.TimeCell(e.At, a.Now()), render.Text(fmt.Sprintf("%d to %d", e.Nodes, e.Want)),
 			render.Text(fmt.Sprintf("%.2f", e.Load)), render.Text(fmt.Sprintf("%d+%d/%d", e.Running, e.Waiting, e.Capacity)),
 			render.Text(describeSteps(e)), render.Text(e.Reason),
 		)

@@ -118,9 +118,9 @@ func writeClock(a *app.App, w *app.Output, c *api.Clock) {
 			a.FormatTime(c.LastSet.From), a.FormatTime(c.LastSet.To))
 	}
 	fmt.Fprintln(w, text+"\n")
-	t := &render.Table{Columns: []render.Column{{Title: "NODE"}, {Title: "CLOCK"}, {Title: "CLUSTER TIME"}}}
+	t := &render.Table{Columns: []render.Column{{Title: "NODE", Name: true}, {Title: "CLOCK"}, {Title: "CLUSTER TIME"}}}
 	for _, n := range c.Nodes {
-		t.Add(render.Text(n.Node), render.Text(a.FormatTime(n.Time)), render.Text(cmp.Or(clockOffset(n.Offset), "the same")))
+		t.Add(render.Text(n.Node), render.TimeCell(n.Time, a.Now()), render.Text(cmp.Or(clockOffset(n.Offset), "the same")))
 	}
 	for _, name := range c.Unknown {
 		t.Add(render.Text(name), render.Text("unknown"), render.Text("no recent reading"))
@@ -194,7 +194,7 @@ func affected(c *api.ClockChange) string {
 }
 
 func clockJobs(a *app.App, c *api.ClockChange) *render.Table {
-	t := &render.Table{Columns: []render.Column{{Title: "JOB"}, {Title: "DUE", Right: true}, {Title: "RUNS", Right: true}, {Title: "DUE TIMES", Flexible: true}}}
+	t := &render.Table{Columns: []render.Column{{Title: "JOB", Name: true}, {Title: "DUE", Right: true}, {Title: "RUNS", Right: true}, {Title: "DUE TIMES", Flexible: true}}}
 	for i := range c.Jobs {
 		j := &c.Jobs[i]
 		t.Add(render.Text(model.JobKey{Namespace: j.Namespace, Name: j.Job}.String()), render.Text(fmt.Sprint(j.DueTimes)),

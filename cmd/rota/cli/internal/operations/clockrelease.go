@@ -55,7 +55,7 @@ func writeReleasedTimes(a *app.App, w *app.Output, r *api.ReleasedTimes) {
 		end += "\n" + previewOnly + "\n"
 	}
 	fmt.Fprintf(w, "Scheduled times that %s released: %d. Of these, %d already ran once.\n\n", verb, r.DueTimes, r.Ran)
-	t := &render.Table{Columns: []render.Column{{Title: "JOB"}, {Title: "DUE", Right: true}, {Title: "RAN", Right: true}, {Title: "DUE TIMES", Flexible: true}}}
+	t := &render.Table{Columns: []render.Column{{Title: "JOB", Name: true}, {Title: "DUE", Right: true}, {Title: "RAN", Right: true}, {Title: "DUE TIMES", Flexible: true}}}
 	for _, j := range r.Jobs {
 		t.Add(render.Text(model.JobKey{Namespace: j.Namespace, Name: j.Job}.String()), render.Text(strconv.Itoa(j.DueTimes)),
 			render.Text(strconv.Itoa(j.Ran)), render.Text(firstTimes(a, j.First, j.DueTimes)))

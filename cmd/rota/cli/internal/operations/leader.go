@@ -20,7 +20,7 @@ func leaderCommand(a *app.App) *cobra.Command {
 				return err
 			}
 			return a.ShowTable(cmd, leader, func() *render.Table {
-				t := &render.Table{Columns: []render.Column{{Title: "LEADER"}, {Title: "HTTP"}, {Title: "ID"}}}
+				t := &render.Table{Columns: []render.Column{{Title: "LEADER", Name: true}, {Title: "HTTP"}, {Title: "ID"}}}
 				t.Add(render.Text(leader.Name), render.Text(leader.HTTP), render.Text(leader.ID))
 				return t
 			})

@@ -20,13 +20,14 @@ import (
 func nodeCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "node",
-		Short: "Drain, reactivate or remove a node",
+		Short: "List nodes, or drain, reactivate or remove a node",
 		Example: `  rota node drain n2 --wait
   rota node ready n2`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	cmd.AddCommand(
+		nodeListCommand(a),
 		nodeOutCommand(a, "drain", "Stop placing work on a node, and let its running work finish", model.NodeDraining),
 		nodeOutCommand(a, "maintenance", "Take a node out of service for maintenance", model.NodeMaintenance),
 		nodeOutCommand(a, "standby", "Take a node out of service and keep it in reserve", model.NodeStandby),

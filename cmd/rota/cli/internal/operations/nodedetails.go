@@ -136,11 +136,13 @@ func faultFacts(n *api.Node, now time.Time) []nodeFact {
 }
 
 func proofTable(f *model.NodeFault, now time.Time) *render.Table {
-	t := &render.Table{Columns: []render.Column{{Title: "START"}, {Title: "NODE"}, {Title: "WHEN"}, {Title: "JOB"}, {Title: "ATTEMPT"}, {Title: "ERROR", Flexible: true}}}
+	t := &render.Table{Columns: []render.Column{
+		{Title: "START"}, {Title: "NODE", Name: true}, {Title: "WHEN", Optional: 1}, {Title: "JOB", Name: true}, {Title: "ATTEMPT"}, {Title: "ERROR", Flexible: true},
+	}}
 	add := func(outcome render.Cell, starts []model.StartRecord) {
 		for i := range starts {
 			s := &starts[i]
-			t.Add(outcome, render.Text(s.Node), app.TimeCell(s.At, now), render.Text(s.JobKey().String()), render.Text(s.String()), render.Text(s.Error))
+			t.Add(outcome, render.Text(s.Node), render.TimeCell(s.At, now), render.Text(s.JobKey().String()), render.TextWithRunIDs(s.String()), render.Text(s.Error))
 		}
 	}
 	add(render.Cell{Text: "failed", Style: render.Bad}, f.Failed)
@@ -149,7 +151,7 @@ func proofTable(f *model.NodeFault, now time.Time) *render.Table {
 }
 
 func quarantinedTable(tasks []api.QuarantinedTask, now time.Time) *render.Table {
-	t := &render.Table{Columns: []render.Column{{Title: "QUARANTINED"}, {Title: "TASK"}, {Title: "LEFT", Right: true}, {Title: "REASON", Flexible: true}}}
+	t := &render.Table{Columns: []render.Column{{Title: "QUARANTINED", Name: true}, {Title: "TASK", Name: true}, {Title: "LEFT", Right: true}, {Title: "REASON", Flexible: true}}}
 	for _, q := range tasks {
 		left := render.Span(max(q.Until.Time().Sub(now), 0).Truncate(time.Second))
 		t.Add(render.Text(model.JobKey{Namespace: q.Namespace, Name: q.Job}.String()), render.Text(q.Task), render.Text(left), render.Text(q.Reason))

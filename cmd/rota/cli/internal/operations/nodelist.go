@@ -112,7 +112,7 @@ func showFleet(a *app.App, cmd *cobra.Command, client *api.Client) ([]api.Node, 
 
 func troubledTable(workers []api.Node, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "NEEDS ATTENTION"}, {Title: "STATUS"}, {Title: "CONTACT", Right: true}, {Title: "DISK", Right: true},
+		{Title: "NEEDS ATTENTION", Name: true}, {Title: "STATUS"}, {Title: "CONTACT", Right: true}, {Title: "DISK", Right: true},
 		{Title: "CLOCK", Right: true}, {Title: "RUNNING", Right: true}, {Title: "PLACE", Flexible: true},
 	}}
 	for i := range workers {

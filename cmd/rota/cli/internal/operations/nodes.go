@@ -27,7 +27,7 @@ func nodesCommand(a *app.App) *cobra.Command {
 the age of the last heartbeat, and LOAD is the weight that running work has reserved. CPU,
 MEMORY and DISK are measured on the machine; DISK refers to the data directory. KEY identifies
 the key that the node uses, and LIMITS lists the task limits that it can enforce. CLOCK shows an
-offset of 100 ms or more from cluster time. -o json has more details.
+offset of 100 ms or more from cluster time. -o wide adds the labels and the ID.
 
 If there are more than 20 workers, the table has only the servers. It is followed by the totals
 of the workers in each region, and by the workers that need attention. --all, any filter and -o
@@ -61,28 +61,37 @@ node, it also shows the reason, the evidence and the latest probe.`,
 	}
 	cmd.Flags().BoolVar(&rtt, "rtt", false, "show the round-trip times between nodes and between regions instead")
 	options.addTo(cmd)
+	return a.WithWatch(cmd)
+}
+
+// nodeListCommand returns "rota node list".
+func nodeListCommand(a *app.App) *cobra.Command {
+	cmd := nodesCommand(a)
+	cmd.Use, cmd.Aliases, cmd.Args = "list", []string{"ls"}, cobra.NoArgs
+	cmd.Short, cmd.Long, cmd.Example = `Same as "rota nodes"`, "", "  rota node list --role worker"
 	return cmd
 }
 
 func nodesTable(nodes []api.Node, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "NODE"}, {Title: "STATUS"}, {Title: "SET BY", Flexible: true}, {Title: "ROLE"}, {Title: "GOSSIP"},
-		{Title: "CONTACT", Right: true}, {Title: "LOAD", Right: true},
-		{Title: "CPU", Right: true}, {Title: "MEMORY", Right: true}, {Title: "DISK", Right: true}, {Title: "CLOCK", Right: true},
-		{Title: "RUNNING", Right: true}, {Title: "ARMED", Right: true}, {Title: "JOBS", Flexible: true}, {Title: "PLACE", Flexible: true},
-		{Title: "LIMITS", Flexible: true},
-		{Title: "HTTP"}, {Title: "VERSION", Flexible: true},
+		{Title: "NODE", Name: true}, {Title: "STATUS"}, {Title: "SET BY", Flexible: true, Optional: 10}, {Title: "ROLE"}, {Title: "GOSSIP"},
+		{Title: "CONTACT", Right: true, Optional: 13}, {Title: "LOAD", Right: true},
+		{Title: "CPU", Right: true, Optional: 9}, {Title: "MEMORY", Right: true, Optional: 8}, {Title: "DISK", Right: true}, {Title: "CLOCK", Right: true, Optional: 11},
+		{Title: "RUNNING", Right: true, Optional: 12}, {Title: "ARMED", Right: true, Optional: 5}, {Title: "JOBS", Flexible: true, Optional: 6}, {Title: "PLACE", Flexible: true, Optional: 7},
+		{Title: "LIMITS", Flexible: true, Optional: 2},
+		{Title: "HTTP", Optional: 3}, {Title: "VERSION", Flexible: true, Optional: 4}, {Title: "LABELS", Wide: true}, {Title: "ID", Wide: true},
 	}}
 	keyed := slices.ContainsFunc(nodes, func(n api.Node) bool { return n.Key != "" })
 	if keyed {
-		t.Columns = append(t.Columns, render.Column{Title: "KEY"})
+		t.Columns = append(t.Columns, render.Column{Title: "KEY", Optional: 1})
 	}
 	for i := range nodes {
 		n := &nodes[i]
 		row := []render.Cell{render.Text(n.Name), {Text: nodeStatus(n, now), Style: render.NodeStyle(n.Status)}, render.Text(setBy(n, now)),
 			render.Text(describe.NodeRole(n)), gossipCell(n), render.Text(lastContact(n, now)), render.Text(describe.NodeLoad(n)),
 			render.Text(describe.CPU(n.Measured)), render.Text(describe.Memory(n.Measured)), diskCell(n.Measured), clockCell(n.Measured), render.Text(fmt.Sprint(n.Running)), render.Text(fmt.Sprint(n.Armed)),
-			render.Text(strings.Join(n.Jobs, ",")), render.Text(strings.Trim(n.Region+"/"+n.Zone, "/")), render.Text(n.Limits), render.Text(n.HTTPAddr), render.Text(n.Version)}
+			render.Text(strings.Join(n.Jobs, ",")), render.Text(strings.Trim(n.Region+"/"+n.Zone, "/")), render.Text(n.Limits), render.Text(n.HTTPAddr), render.Text(n.Version),
+			render.Text(describe.Pairs(n.Labels)), render.Text(n.ID)}
 		if keyed {
 			row = append(row, render.Text(cmp.Or(n.Key, "-")))
 		}

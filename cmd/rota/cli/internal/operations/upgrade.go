@@ -116,7 +116,7 @@ func upgradeStatusOf(format int, nodes []api.Node) *upgradeStatus {
 }
 
 func (s *upgradeStatus) write(w *app.Output) {
-	t := &render.Table{Columns: []render.Column{{Title: "NODE"}, {Title: "VERSION", Flexible: true}, {Title: "FORMAT"}, {Title: "HOLD"}}}
+	t := &render.Table{Columns: []render.Column{{Title: "NODE", Name: true}, {Title: "VERSION", Flexible: true}, {Title: "FORMAT"}, {Title: "HOLD"}}}
 	for _, n := range s.Nodes {
 		hold := "-"
 		if n.Hold != 0 {

@@ -21,10 +21,12 @@ func calendarsCommand(a *app.App) *cobra.Command {
 		Long: `List the calendars of working days, with the last date that their lists of holidays and workdays
 cover. "rota calendars show" lists the days of one calendar.`,
 		Example: `  rota calendars
-  rota calendars --namespace '*'`,
+  rota calendars -A`,
 		Args: cobra.NoArgs,
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-			return app.Listing[api.ListedCalendar]{Table: calendarsTable, Empty: "There are no calendars.", Fetch: func(page api.Page) (api.List[api.ListedCalendar], error) {
+			empty := "There are no calendars in " + a.Scope() + "."
+			elsewhere := app.ElsewhereOf(client.Calendars, api.AllNamespaces, func(c *api.ListedCalendar) string { return c.Key().Namespace })
+			return app.Listing[api.ListedCalendar]{Table: calendarsTable, Empty: empty, Elsewhere: elsewhere, Fetch: func(page api.Page) (api.List[api.ListedCalendar], error) {
 				list, err := client.Calendars(cmd.Context(), a.Namespace, page, api.Read{})
 				for i := range list.Items {
 					if text := list.Items[i].Warning; text != "" {
@@ -48,7 +50,7 @@ cover. "rota calendars show" lists the days of one calendar.`,
 			return a.Say(cmd, deletedCalendar{key, true}, "Deleted calendar %s.", key)
 		}),
 	})
-	return cmd
+	return a.NamespacedList(cmd)
 }
 
 // deletedCalendar is the JSON of a calendar's deletion.
@@ -58,7 +60,7 @@ type deletedCalendar struct {
 }
 
 func calendarsTable(calendars []api.ListedCalendar, _ time.Time) *render.Table {
-	t := &render.Table{Columns: []render.Column{{Title: "CALENDAR"}, {Title: "COUNTRY"}, {Title: "WEEKEND"}, {Title: "HOLIDAYS"}, {Title: "WORKDAYS"}}}
+	t := &render.Table{Columns: []render.Column{{Title: "CALENDAR", Name: true}, {Title: "COUNTRY"}, {Title: "WEEKEND"}, {Title: "HOLIDAYS"}, {Title: "WORKDAYS"}}}
 	for i := range calendars {
 		c := &calendars[i]
 		t.Add(render.Text(c.Key().String()), render.Text(c.Country), render.Text(cmp.Or(strings.Join(c.Weekend, ", "), "sat, sun")),

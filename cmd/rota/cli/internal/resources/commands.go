@@ -12,6 +12,6 @@ import (
 func Commands(a *app.App) []*cobra.Command {
 	return []*cobra.Command{
 		secretCommand(a), calendarsCommand(a), executorsCommand(a), poolsCommand(a), quotasCommand(a),
-		defaultsCommand(a),
+		a.WithWatch(defaultsCommand(a)),
 	}
 }

@@ -33,7 +33,7 @@ job file. To remove them, apply namespace "NAME" {}.`,
 
 func defaultsTable(all []model.NamespaceDefaults, _ time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "NAMESPACE"}, {Title: "TIMEZONE"}, {Title: "USER"}, {Title: "OVERLAP"}, {Title: "RETRY"}, {Title: "STOP AFTER"},
+		{Title: "NAMESPACE", Name: true}, {Title: "TIMEZONE"}, {Title: "USER"}, {Title: "OVERLAP"}, {Title: "RETRY"}, {Title: "STOP AFTER"},
 		{Title: "HISTORY"}, {Title: "NOTIFY", Flexible: true},
 	}}
 	for i := range all {

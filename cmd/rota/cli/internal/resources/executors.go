@@ -2,6 +2,7 @@ package resources
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"strconv"
 	"strings"
@@ -24,10 +25,11 @@ number of attempts that each is running. An executor is removed when it stops, o
 after its last renewal. Apps without an executor are named on standard error.`,
 		Example: `  rota executors
   rota executors billing
-  rota executors --namespace '*'`,
+  rota executors -A`,
 		Args: cobra.MaximumNArgs(1),
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 			key := appKey(a, strings.Join(args, ""))
+			a.Namespace = key.Namespace // APP may name another one
 			apps, err := app.Collect(0, app.PagesOf(cmd.Context(), client.ExecutorApps, key.Namespace, api.Read{}))
 			if err != nil {
 				return err
@@ -36,21 +38,27 @@ after its last renewal. Apps without an executor are named on standard error.`,
 			if !declared && key.Name != "" {
 				return &api.StatusError{Code: api.CodeNotFound, Message: fmt.Sprintf(`there is no executor app %s; "rota executors apps" lists them`, key)}
 			}
-			empty := "No executor is registered."
+			empty := "No executor is registered in " + a.Scope() + "."
 			if !declared {
-				empty = noApps
+				empty = noApps(a)
 			}
 			defer app.Warn(cmd.ErrOrStderr(), notes)
-			return app.Listing[api.ListedExecutor]{Table: executorsTable, Empty: empty, Fetch: func(page api.Page) (api.List[api.ListedExecutor], error) {
-				return client.Executors(cmd.Context(), key.Namespace, key.Name, page, api.Read{})
-			}}.Show(a, cmd)
+			list := func(ctx context.Context, namespace string, page api.Page, read api.Read) (api.List[api.ListedExecutor], error) {
+				return client.Executors(ctx, namespace, key.Name, page, read)
+			}
+			return app.Listing[api.ListedExecutor]{
+				Table: executorsTable, Empty: empty, Fetch: app.PagesOf(cmd.Context(), list, key.Namespace, api.Read{}),
+				Elsewhere: app.ElsewhereOf(list, api.AllNamespaces, func(e *api.ListedExecutor) string { return e.Key().Namespace }),
+			}.Show(a, cmd)
 		}),
 	}
-	cmd.AddCommand(executorAppsCommand(a), deleteAppCommand(a))
-	return cmd
+	cmd.AddCommand(a.NamespacedList(executorAppsCommand(a)), deleteAppCommand(a))
+	return a.NamespacedList(cmd)
 }
 
-const noApps = `There are no executor apps in this namespace. Declare one in a job file: executor_app "NAME" { token = … }`
+func noApps(a *app.App) string {
+	return "There are no executor apps in " + a.Scope() + `. Declare one in a job file: executor_app "NAME" { token = … }`
+}
 
 // appKey reads NAME or NAMESPACE/NAME.
 func appKey(a *app.App, arg string) model.JobKey {
@@ -77,10 +85,10 @@ func appNotes(apps []api.ListedApp, name string) (notes []string, declared bool)
 }
 
 func executorsTable(list []api.ListedExecutor, now time.Time) *render.Table {
-	t := &render.Table{Columns: []render.Column{{Title: "APP"}, {Title: "ADDRESS"}, {Title: "RUNNING", Right: true}, {Title: "REGISTERED"}}}
+	t := &render.Table{Columns: []render.Column{{Title: "APP", Name: true}, {Title: "ADDRESS"}, {Title: "RUNNING", Right: true}, {Title: "REGISTERED"}}}
 	for i := range list {
 		e := &list[i]
-		t.Add(render.Text(e.Key().String()), render.Text(e.Address), render.Text(strconv.Itoa(e.Running)), app.TimeCell(e.RegisteredAt, now))
+		t.Add(render.Text(e.Key().String()), render.Text(e.Address), render.Text(strconv.Itoa(e.Running)), render.TimeCell(e.RegisteredAt, now))
 	}
 	return t
 }
@@ -93,14 +101,17 @@ func executorAppsCommand(a *app.App) *cobra.Command {
 		Example: `  rota executors apps`,
 		Args:    cobra.NoArgs,
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-			return app.Listing[api.ListedApp]{Table: executorAppsTable, Empty: noApps, Fetch: app.PagesOf(cmd.Context(), client.ExecutorApps, a.Namespace, api.Read{})}.Show(a, cmd)
+			return app.Listing[api.ListedApp]{
+				Table: executorAppsTable, Empty: noApps(a), Fetch: app.PagesOf(cmd.Context(), client.ExecutorApps, a.Namespace, api.Read{}),
+				Elsewhere: app.ElsewhereOf(client.ExecutorApps, api.AllNamespaces, func(app *api.ListedApp) string { return app.Namespace }),
+			}.Show(a, cmd)
 		}),
 	}
 }
 
 func executorAppsTable(list []api.ListedApp, _ time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "APP"}, {Title: "EXECUTORS", Right: true}, {Title: "RUNNING", Right: true}, {Title: "TOKEN SECRET"}, {Title: "NETWORKS", Flexible: true},
+		{Title: "APP", Name: true}, {Title: "EXECUTORS", Right: true}, {Title: "RUNNING", Right: true}, {Title: "TOKEN SECRET", Name: true}, {Title: "NETWORKS", Flexible: true},
 	}}
 	for i := range list {
 		app := &list[i]

@@ -25,12 +25,12 @@ it.`,
 		}),
 	}
 	cmd.AddCommand(deletePoolCommand(a))
-	return cmd
+	return a.WithWatch(cmd)
 }
 
 func poolsTable(pools []model.Pool, _ time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "POOL"}, {Title: "USED", Right: true}, {Title: "LIMIT", Right: true}, {Title: "JOBS", Right: true},
+		{Title: "POOL", Name: true}, {Title: "USED", Right: true}, {Title: "LIMIT", Right: true}, {Title: "JOBS", Right: true},
 	}}
 	for i := range pools {
 		p := &pools[i]

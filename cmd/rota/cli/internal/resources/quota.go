@@ -25,12 +25,12 @@ func quotasCommand(a *app.App) *cobra.Command {
 		}),
 	}
 	cmd.AddCommand(setQuotaCommand(a), deleteQuotaCommand(a))
-	return cmd
+	return a.WithWatch(cmd)
 }
 
 func quotasTable(quotas []api.Quota, _ time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "NAMESPACE"}, {Title: "WEIGHT", Right: true}, {Title: "JOBS", Right: true}, {Title: "WAITING", Right: true}, {Title: "MAX PRIORITY", Right: true},
+		{Title: "NAMESPACE", Name: true}, {Title: "WEIGHT", Right: true}, {Title: "JOBS", Right: true}, {Title: "WAITING", Right: true}, {Title: "MAX PRIORITY", Right: true},
 	}}
 	use := func(used int, limit *int) string {
 		if limit == nil {

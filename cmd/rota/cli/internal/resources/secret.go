@@ -23,7 +23,7 @@ func secretCommand(a *app.App) *cobra.Command {
 		Example: `  rota secret put db-password < password.txt
   rota secret list`,
 	}
-	cmd.AddCommand(putSecretCommand(a), listSecretsCommand(a), deleteSecretCommand(a))
+	cmd.AddCommand(putSecretCommand(a), a.NamespacedList(listSecretsCommand(a)), deleteSecretCommand(a))
 	return cmd
 }
 
@@ -81,24 +81,26 @@ func readSecret(cmd *cobra.Command, name string) (string, error) {
 func listSecretsCommand(a *app.App) *cobra.Command {
 	return &cobra.Command{
 		Use:     "list",
+		Aliases: []string{"ls"},
 		Short:   "List the secrets of a namespace, without their values",
 		Example: `  rota secret list --namespace ops`,
 		Args:    cobra.NoArgs,
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
 			return app.Listing[api.Secret]{
-				Table: secretsTable,
-				Fetch: app.PagesOf(cmd.Context(), client.Secrets, a.Namespace, api.Read{}),
-				Empty: "There are no secrets in this namespace.",
+				Table:     secretsTable,
+				Fetch:     app.PagesOf(cmd.Context(), client.Secrets, a.Namespace, api.Read{}),
+				Empty:     "There are no secrets in " + a.Scope() + ".",
+				Elsewhere: app.ElsewhereOf(client.Secrets, api.AllNamespaces, func(s *api.Secret) string { return s.Namespace }),
 			}.Show(a, cmd)
 		}),
 	}
 }
 
 func secretsTable(secrets []api.Secret, now time.Time) *render.Table {
-	t := &render.Table{Columns: []render.Column{{Title: "NAMESPACE"}, {Title: "SECRET"}, {Title: "SET"}, {Title: "BY", Flexible: true}, {Title: "KEY"}}}
+	t := &render.Table{Columns: []render.Column{{Title: "NAMESPACE", Name: true}, {Title: "SECRET", Name: true}, {Title: "SET"}, {Title: "BY", Flexible: true, Optional: 2}, {Title: "KEY", Optional: 1}}}
 	for i := range secrets {
 		s := &secrets[i]
-		t.Add(render.Text(s.Namespace), render.Text(s.Name), app.TimeCell(s.SetAt, now), render.Text(s.SetBy), render.Text(s.Key))
+		t.Add(render.Text(s.Namespace), render.Text(s.Name), render.TimeCell(s.SetAt, now), render.Text(s.SetBy), render.Text(s.Key))
 	}
 	return t
 }

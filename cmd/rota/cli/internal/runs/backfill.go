@@ -68,6 +68,8 @@ states.` + queueHelp,
 						return client.BackfillStates(cmd.Context(), key, page)
 					},
 				}.Show(a, cmd)
+			case a.Watching():
+				return app.Usagef(cmd, "--watch applies to the list of requested times: use it without other flags, or use --wait")
 			case cancel && !cliflag.AnyBesides(cmd, "cancel"):
 				return cancelBackfills(a, cmd, client, key)
 			case cancel || options.From == "" && !failed:
@@ -83,7 +85,7 @@ states.` + queueHelp,
 	cmd.Flags().BoolVar(&failed, "failed", false, "run only the times whose latest run failed")
 	cmd.Flags().StringArrayVar(&params, "param", nil, "set a parameter of the job, as NAME=VALUE; may be repeated")
 	cmd.Flags().BoolVar(&cancel, "cancel", false, "remove the job's queued times, including the times that heal queued")
-	return cmd
+	return a.WithWatch(cmd)
 }
 
 // backfill queues past times of a job. pairs are the values of --param.
@@ -154,11 +156,11 @@ func showBackfilled(a *app.App, cmd *cobra.Command, done *api.Backfilled, leftOu
 			return
 		}
 		t := &render.Table{Columns: []render.Column{
-			{Title: "JOB"}, {Title: "QUEUED", Right: true}, {Title: "LEFT OUT", Right: true}, {Title: "FIRST"}, {Title: "LAST"}, {Title: "NOTE", Whole: true},
+			{Title: "JOB", Name: true}, {Title: "QUEUED", Right: true}, {Title: "LEFT OUT", Right: true}, {Title: "FIRST"}, {Title: "LAST"}, {Title: "NOTE", Whole: true},
 		}}
 		for _, j := range done.Jobs {
 			t.Add(render.Text(j.String()), render.Text(fmt.Sprint(j.Queued)), render.Text(fmt.Sprint(j.LeftOut)),
-				render.Text(a.FormatTime(j.First)), render.Text(a.FormatTime(j.Last)), render.Text(j.Note))
+				render.TimeCell(j.First, a.Now()), render.TimeCell(j.Last, a.Now()), render.Text(j.Note))
 		}
 		w.Table(t)
 		writeUndoneTimes(a, w, done)
@@ -190,7 +192,7 @@ func backfillsTable(times []api.BackfillState, now time.Time) *render.Table {
 		if b.Queued {
 			state = "queued"
 		}
-		cells := []render.Cell{app.TimeCell(b.Time, now), render.State(state), render.Text(b.RunID), render.Text(b.Trigger), app.TimeCell(b.RequestedAt, now), render.Text(b.By)}
+		cells := []render.Cell{render.TimeCell(b.Time, now), render.State(state), render.RunID(b.RunID), render.Text(b.Trigger), render.TimeCell(b.RequestedAt, now), render.Text(b.By)}
 		if i == blocked { // the reason is the same for all queued times
 			cells = append(cells, render.Text(b.Blocked))
 		} else if blocked >= 0 {

@@ -62,7 +62,7 @@ func writeDismissed(a *app.App, w *app.Output, key model.JobKey, done *api.Dismi
 		if g.Group != nil {
 			params = g.Group.String()
 		}
-		t.Add(render.Text(params), render.Text(fmt.Sprint(g.FailedInRow)), render.Text(a.FormatTime(g.FailingSince)), render.Text(g.RunID), render.Text(a.FormatTime(g.MissedAt)))
+		t.Add(render.Text(params), render.Text(fmt.Sprint(g.FailedInRow)), render.TimeCell(g.FailingSince, a.Now()), render.RunID(g.RunID), render.TimeCell(g.MissedAt, a.Now()))
 	}
 	w.Table(t)
 	if done.DryRun {

@@ -31,7 +31,7 @@ func (s *runStatus) writeFailedStarts(w *app.Output) {
 	if len(s.failedStarts) == 0 {
 		return
 	}
-	t := &render.Table{Columns: []render.Column{{Title: "TASK"}, {Title: "NODE"}, {Title: "ATTEMPTS"}, {Title: "ERROR", Flexible: true}}}
+	t := &render.Table{Columns: []render.Column{{Title: "TASK", Name: true}, {Title: "NODE", Name: true}, {Title: "ATTEMPTS"}, {Title: "ERROR", Flexible: true}}}
 	for _, f := range s.failedStarts {
 		var numbers []string
 		for _, n := range slices.Compact(slices.Sorted(slices.Values(f.attempts))) {

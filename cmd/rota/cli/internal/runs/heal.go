@@ -162,10 +162,10 @@ func writeUndoneTimes(a *app.App, w *app.Output, done *api.Backfilled) {
 	if len(done.Times) == 0 || !done.DryRun {
 		return
 	}
-	t := &render.Table{Columns: []render.Column{{Title: "JOB"}, {Title: "TIME"}, {Title: "STATE"}, {Title: "CAUSE", Flexible: true}}}
+	t := &render.Table{Columns: []render.Column{{Title: "JOB", Name: true}, {Title: "TIME"}, {Title: "STATE"}, {Title: "CAUSE", Flexible: true}}}
 	listed := done.Times[:min(len(done.Times), maxListedTimes)]
 	for _, u := range listed {
-		t.Add(render.Text(u.String()), render.Text(a.FormatTime(u.Time)), render.State(u.State), render.Text(u.Cause.String()))
+		t.Add(render.Text(u.String()), render.TimeCell(u.Time, a.Now()), render.State(u.State), render.Text(u.Cause.String()))
 	}
 	fmt.Fprintln(w)
 	w.Table(t)

@@ -40,6 +40,8 @@ type logOptions struct {
 	grep       string
 	ignoreCase bool
 	runs       int
+	failed     bool
+	limit      int
 }
 
 // query returns the parts of a request that are the same for all attempts.
@@ -67,6 +69,9 @@ attempt that has to wait for its turn: it shows everything that it has printed w
 For a task that waits for approval or for another run, the question or that run is printed to
 standard error, after the output so far.
 
+--failed prints only the tasks and shards that failed, each under its name. If you name a job,
+it uses the job's newest failed run. A note on standard error says if --limit left some out.
+
 --grep prints only the lines that match a regular expression (RE2 syntax, similar to grep -E).
 It searches all attempts of a run, or of a job's newest runs, and prefixes each line with the
 attempt that printed it. With -o json, it prints one object for each line.
@@ -93,6 +98,7 @@ func logsCommand(a *app.App) *cobra.Command {
 		Long:  logsHelp,
 		Example: `  rota logs backup -f
   rota logs backup --lines 50
+  rota logs etl --failed
   rota logs 01JB2K7Q load --since 10m
   rota logs backup --grep 'error|timed out' -i --runs 100`,
 		Args:    cobra.RangeArgs(1, 2),
@@ -104,18 +110,7 @@ func logsCommand(a *app.App) *cobra.Command {
 			if o.grep != "" {
 				return searchLogs(a, cmd, client, &o, args[0])
 			}
-			f := &follower{
-				client: client, out: cmd.OutOrStdout(), notes: cmd.ErrOrStderr(),
-				query: o.query(), want: o.wants, task: o.task, raw: o.raw, now: a.Now,
-			}
-			run, err := findRun(cmd.Context(), a, client, cmd.ErrOrStderr(), args[0], true)
-			if err != nil {
-				return err
-			}
-			if err := o.print(cmd.Context(), f, &run); err != nil || !f.incomplete {
-				return err
-			}
-			return errIncomplete
+			return printLogs(a, cmd, client, &o, args[0])
 		}),
 	}
 	flags := cmd.Flags()
@@ -129,8 +124,34 @@ func logsCommand(a *app.App) *cobra.Command {
 	flags.BoolVarP(&o.ignoreCase, "ignore-case", "i", false, "make --grep case-insensitive")
 	flags.IntVar(&o.runs, "runs", defaultSearchRuns, "number of the job's newest runs that --grep searches")
 	flags.BoolVarP(&o.follow, "follow", "f", false, "keep printing output until the run ends")
+	flags.BoolVar(&o.failed, "failed", false, "only the tasks and shards that failed")
+	flags.IntVar(&o.limit, "limit", defaultFailures, "maximum number of failures that --failed prints; 0 prints all")
 	addRawFlag(flags, &o.raw)
 	return cmd
+}
+
+// printLogs prints the output of the run or the job with this name.
+func printLogs(a *app.App, cmd *cobra.Command, client *api.Client, o *logOptions, name string) (err error) {
+	ctx := cmd.Context()
+	f := &follower{
+		client: client, out: cmd.OutOrStdout(), notes: cmd.ErrOrStderr(),
+		query: o.query(), want: o.wants, task: o.task, raw: o.raw, now: a.Now,
+	}
+	var run api.Run
+	printRun := o.print
+	if o.failed {
+		printRun = o.printFailed
+		run, err = findFailedRun(ctx, a, client, f.notes, name)
+	} else {
+		run, err = findRun(ctx, a, client, f.notes, name, true)
+	}
+	if err != nil {
+		return err
+	}
+	if err := printRun(ctx, f, &run); err != nil || !f.incomplete {
+		return err
+	}
+	return errIncomplete
 }
 
 // addRawFlag is for every command that prints what jobs have written.
@@ -149,7 +170,7 @@ func (o *logOptions) check(cmd *cobra.Command) error {
 	case cmd.Flags().Changed("lines") && o.lines < 1:
 		return app.Usagef(cmd, "--lines %d: must be at least 1", o.lines)
 	default:
-		return cmp.Or(cliflag.CheckChoice(cmd, "stream", LogStreams), o.checkSearch(cmd))
+		return cmp.Or(cliflag.CheckChoice(cmd, "stream", LogStreams), o.checkFailed(cmd), o.checkSearch(cmd))
 	}
 }
 

@@ -199,7 +199,7 @@ func showRetryPlan(a *app.App, cmd *cobra.Command, client *api.Client, id string
 			fmt.Fprintf(w, "It would get an empty workspace: %s\n", describe.Sentence(render.Clean(plan.NewWorkspace)))
 		}
 		fmt.Fprintln(w)
-		t := &render.Table{Columns: []render.Column{{Title: "TASK"}, {Title: "ACTION"}, {Title: "WHY", Whole: true}}}
+		t := &render.Table{Columns: []render.Column{{Title: "TASK", Name: true}, {Title: "ACTION"}, {Title: "WHY", Whole: true}}}
 		for _, task := range plan.Tasks {
 			why := task.Reason
 			if task.Changed && task.Action == model.RetryKeeps {

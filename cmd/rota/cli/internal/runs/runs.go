@@ -31,15 +31,15 @@ func runsCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "runs [JOB]",
 		Short: "List runs, newest first",
-		Long: `List runs, newest first, with the reason why a run failed, is waiting or was late. Use
---namespace '*' for all namespaces.
+		Long: `List runs, newest first, with the reason why a run failed, is waiting or was late. Use -A
+for all namespaces. -o wide adds who started each run, its nodes and its job's version.
 
 The list includes the archive of past runs. Only "--limit 0" without a time range omits it.
 
 TASKS shows how many of the run's tasks have ended, whether or not they succeeded. TOOK counts
 from the run's first start, so it includes any wait for "rota retry".`,
 		Example: `  rota runs backup
-  rota runs --failed --since 24h
+  rota runs -A --failed --since 24h
   rota runs --node n2 --state running
   rota runs billing --started-by ann --param customer=acme
   rota runs --from 2026-01-01 --to 2026-04-01 --csv`,
@@ -47,6 +47,9 @@ from the run's first start, so it includes any wait for "rota retry".`,
 		PreRunE: func(cmd *cobra.Command, _ []string) error {
 			if asCSV && a.JSON() {
 				return app.Usagef(cmd, "--csv cannot be combined with --output json")
+			}
+			if asCSV && a.Watching() {
+				return app.Usagef(cmd, "--csv cannot be combined with --watch")
 			}
 			if _, err := paramsOf(query.Params); err != nil {
 				return app.Usagef(cmd, "%w", err)
@@ -62,18 +65,27 @@ from the run's first start, so it includes any wait for "rota retry".`,
 		if err := checkRunFilters(cmd, client, &query); err != nil {
 			return err
 		}
-		fetch := app.PagesOf(cmd.Context(), client.FindRuns, query, api.Read{})
 		if asCSV {
-			return exportRuns(a, cmd, limit, fetch)
+			return exportRuns(a, cmd, limit, app.PagesOf(cmd.Context(), client.FindRuns, query, api.Read{}))
 		}
-		return app.Listing[model.Run]{Limit: limit, Table: runsTable, Empty: "No runs match.", Records: "runs", Fetch: fetch}.Show(a, cmd)
+		return listRuns(a, cmd, client, query, limit)
 	})
 	addRunFilters(a, cmd, &query)
 	cmd.Flags().BoolVar(&failed, "failed", false, "same as --state failed")
 	cmd.Flags().StringVar(&state, "state", "", "only runs in this state: "+strings.Join(States, ", "))
 	cmd.Flags().BoolVar(&asCSV, "csv", false, "print the runs as CSV; all of them, unless --limit is given")
 	cliflag.Limit(cmd, &limit, cliflag.HistoryLimit)
-	return cmd
+	return a.NamespacedList(cmd)
+}
+
+func listRuns(a *app.App, cmd *cobra.Command, client *api.Client, query api.RunQuery, limit int) error {
+	everywhere := query
+	everywhere.Namespace = api.AllNamespaces
+	return app.Listing[model.Run]{
+		Limit: limit, Table: runsTable, Empty: "No runs match in " + a.Scope() + ".", Records: "runs",
+		Fetch:     app.PagesOf(cmd.Context(), client.FindRuns, query, api.Read{}),
+		Elsewhere: app.ElsewhereOf(client.FindRuns, everywhere, func(r *model.Run) string { return r.Namespace }),
+	}.Show(a, cmd)
 }
 
 func addRunFilters(a *app.App, cmd *cobra.Command, query *api.RunQuery) {
@@ -96,16 +108,17 @@ func checkRunFilters(cmd *cobra.Command, client *api.Client, query *api.RunQuery
 
 func runsTable(runs []model.Run, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "RUN"}, {Title: "JOB", Flexible: true}, {Title: "STATE"}, {Title: "TRIGGER", Optional: 4}, {Title: "WHEN"},
+		{Title: "RUN"}, {Title: "JOB", Name: true}, {Title: "STATE"}, {Title: "TRIGGER", Optional: 4}, {Title: "WHEN"},
 		{Title: "LATE", Right: true, Optional: 2}, {Title: "TOOK", Right: true, Optional: 3}, {Title: "TASKS", Right: true, Optional: 1},
-		{Title: "REASON", Whole: true},
+		{Title: "VERSION", Right: true, Wide: true}, {Title: "STARTED BY", Wide: true}, {Title: "NODES", Wide: true}, {Title: "REASON", Whole: true},
 	}}
 	for i := range runs {
 		r := &runs[i]
-		t.Add(render.Text(r.ID), render.Text(r.JobKey().String()), render.State(r.State), render.Text(r.Trigger),
-			app.TimeCell(r.DueAt(), now), render.Text(render.Late(r.ScheduledAt, r.StartedAt)),
+		t.Add(render.RunID(r.ID), render.Text(r.JobKey().String()), render.State(r.State), render.Text(r.Trigger),
+			render.TimeCell(r.DueAt(), now), render.Text(render.Late(r.ScheduledAt, r.StartedAt)),
 			render.Text(render.Took(r.StartedAt, r.EndedAt, now)),
-			render.Text(fmt.Sprintf("%d/%d", r.TasksDone, r.TasksTotal)), render.Text(runReason(r, now.Location())))
+			render.Text(fmt.Sprintf("%d/%d", r.TasksDone, r.TasksTotal)), render.Text(fmt.Sprint(r.Version)), render.Text(r.StartedBy),
+			render.Text(strings.Join(r.Nodes, ",")), render.Text(runReason(r, now.Location())))
 	}
 	return t
 }

@@ -69,7 +69,7 @@ summary. A pending shard that waits for a poll, another run or an approval is sh
 	cmd.Flags().StringVar(&filter.node, "node", "", "only shards that are or were on this `NODE`")
 	cmd.Flags().BoolVar(&filter.slowest, "slowest", false, "sort by duration, longest first")
 	cliflag.Limit(cmd, &limit, cliflag.HistoryLimit)
-	return cmd
+	return a.WithWatch(cmd)
 }
 
 func (f *shardFilter) choose(run *api.Run, now time.Time) (chosen []*api.Shard) {
@@ -107,8 +107,8 @@ func durationOf(s *api.Shard, now time.Time) time.Duration {
 
 func (s *runStatus) shardsTable(shards []*api.Shard, now time.Time) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "TASK"}, {Title: "SHARD", Right: true}, {Title: "NAME"}, {Title: "STATE"}, {Title: "ATTEMPTS", Right: true},
-		{Title: "NODE"}, {Title: "STARTED"}, {Title: "TOOK", Right: true}, {Title: "WHY", Whole: true},
+		{Title: "TASK", Name: true}, {Title: "SHARD", Right: true}, {Title: "NAME", Name: true}, {Title: "STATE"}, {Title: "ATTEMPTS", Right: true, Optional: 2},
+		{Title: "NODE", Name: true}, {Title: "STARTED", Optional: 1}, {Title: "TOOK", Right: true}, {Title: "ENDED", Wide: true}, {Title: "WHY", Whole: true},
 	}}
 	for _, shard := range shards {
 		why := ""
@@ -117,9 +117,9 @@ func (s *runStatus) shardsTable(shards []*api.Shard, now time.Time) *render.Tabl
 		}
 		shard = shownShard(shard)
 		a := &shard.Current
-		t.Add(render.Text(shard.Task), render.Text(strconv.Itoa(shard.Index)), render.Text(render.Cut(shard.Label, labelWidth)), render.State(shard.State),
-			render.Text(strconv.Itoa(a.Number)), render.Text(shard.NodeName), app.TimeCell(a.StartedAt, now),
-			render.Text(render.Took(a.StartedAt, a.EndedAt, now)), render.Text(why))
+		t.Add(render.Text(shard.Task), render.Text(strconv.Itoa(shard.Index)), render.Cell{Text: render.Cut(shard.Label, labelWidth), Full: shard.Label}, render.State(shard.State),
+			render.Text(strconv.Itoa(a.Number)), render.Text(shard.NodeName), render.TimeCell(a.StartedAt, now),
+			render.Text(render.Took(a.StartedAt, a.EndedAt, now)), render.TimeCell(a.EndedAt, now), render.Text(why))
 	}
 	return t
 }

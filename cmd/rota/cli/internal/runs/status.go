@@ -209,8 +209,8 @@ func waitsFor(r *api.Run, zone *time.Location) string {
 // shard that has none.
 func (s *runStatus) attempts() *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "TASK"}, {Title: "SHARD", Right: !s.hasNames()}, {Title: "ATTEMPT", Right: true}, {Title: "STATE"},
-		{Title: "NODE"}, {Title: "STARTED"}, {Title: "TOOK", Right: true}, {Title: "EXIT", Right: true},
+		{Title: "TASK", Name: true}, {Title: "SHARD", Right: !s.hasNames()}, {Title: "ATTEMPT", Right: true}, {Title: "STATE"},
+		{Title: "NODE", Name: true}, {Title: "STARTED", Optional: 1}, {Title: "TOOK", Right: true}, {Title: "EXIT", Right: true},
 		{Title: "WHY", Whole: true},
 	}}
 	for i := range s.run.Tasks {
@@ -271,7 +271,7 @@ func leftOutWithoutRow(task *api.Task) []string {
 func (s *runStatus) addMark(t *render.Table, task *api.Task) {
 	if mark := task.MarkedDone; mark != nil {
 		t.Add(render.Text(task.Name), render.Text(""), render.Text(""), render.State(task.State), render.Text(""),
-			app.TimeCell(mark.At, s.now), render.Text(""), render.Text(""), render.Text(task.Reason))
+			render.TimeCell(mark.At, s.now), render.Text(""), render.Text(""), render.Text(task.Reason))
 	}
 }
 
@@ -292,7 +292,7 @@ func isLarge(task *api.Task) bool {
 // addProgress adds a row for a task of many shards, and some of its shards.
 func (s *runStatus) addProgress(t *render.Table, task *api.Task) {
 	t.Add(render.Text(task.Name), render.Text(fmt.Sprintf("of %d", task.Shards)), render.Text(""), render.State(task.State),
-		render.Text(""), app.TimeCell(task.StartedAt, s.now),
+		render.Text(""), render.TimeCell(task.StartedAt, s.now),
 		render.Text(render.Took(task.StartedAt, task.EndedAt, s.now)), render.Text(""), render.Text(shardProgress(task)))
 	listed := 0
 	for _, state := range []model.ShardState{model.ShardFailed, model.ShardRunning, model.ShardRetracting} {
@@ -373,8 +373,9 @@ func (s *runStatus) addAttempt(t *render.Table, shard *api.Shard, a *model.Attem
 	case a.Outcome == model.AttemptSucceeded || endedWithCode(a):
 		exit = fmt.Sprint(a.ExitCode)
 	}
-	t.Add(render.Text(shard.Task), render.Text(shardTitle(shard.Index, render.Cut(shard.Label, labelWidth))), render.Text(number), render.State(state),
-		render.Text(node), app.TimeCell(a.StartedAt, s.now),
+	title := render.Cell{Text: shardTitle(shard.Index, render.Cut(shard.Label, labelWidth)), Full: shardTitle(shard.Index, shard.Label)}
+	t.Add(render.Text(shard.Task), title, render.Text(number), render.State(state),
+		render.Text(node), render.TimeCell(a.StartedAt, s.now),
 		render.Text(render.Took(a.StartedAt, a.EndedAt, s.now)), render.Text(exit), render.Text(withRemarks(why, a)))
 }
 

@@ -154,7 +154,7 @@ func (o *tryOptions) follow(ctx context.Context, a *app.App, cmd *cobra.Command,
 }
 
 func taskResults(run *api.Run, trial *try.Trial, now time.Time) *render.Table {
-	t := &render.Table{Columns: []render.Column{{Title: "TASK"}, {Title: "STATE"}, {Title: "TOOK", Right: true}, {Title: "WHY", Whole: true}}}
+	t := &render.Table{Columns: []render.Column{{Title: "TASK", Name: true}, {Title: "STATE"}, {Title: "TOOK", Right: true}, {Title: "WHY", Whole: true}}}
 	for i := range run.Tasks {
 		task := &run.Tasks[i]
 		why := task.Reason

@@ -2,6 +2,7 @@ package troubleshoot
 
 import (
 	"cmp"
+	"context"
 	"encoding/csv"
 	"fmt"
 	"io"
@@ -29,13 +30,13 @@ func accountCommand(a *app.App) *cobra.Command {
 		Short: "Count scheduled times that ran or were skipped, by reason",
 		Long: `Count the scheduled times of the jobs in the namespace, including deleted jobs: how many ran,
 and how many were skipped for each reason. Runs that no schedule started are counted separately.
-Use --namespace '*' for all namespaces. Without --since, the command covers all retained history.
+Use -A for all namespaces. Without --since, the command covers all retained history.
 
 The command compares the ledger with the schedules. A scheduled time that is missing from the
 ledger is reported as unaccounted for, and the exit code is 1. In a large cluster, only --by-job
 and --csv compare every job.`,
 		Example: `  rota account --since 24h
-  rota account --namespace '*' --from 2026-03-01 --to 2026-04-01 --csv`,
+  rota account -A --from 2026-03-01 --to 2026-04-01 --csv`,
 		Args: cobra.MaximumNArgs(1),
 	}
 	selection := cliflag.Selection(a, cmd)
@@ -48,6 +49,10 @@ and --csv compare every job.`,
 			return err
 		}
 		defer a.NoteIncomplete(cmd.ErrOrStderr(), "daily totals", total.Incomplete)
+		if total.Jobs == 0 && !a.JSON() {
+			fmt.Fprintf(cmd.ErrOrStderr(), "No jobs match in %s.\n", a.Scope())
+			a.NoteElsewhere(cmd, accountsElsewhere(client, selection(args), period))
+		}
 		if byJob || asCSV {
 			return showAccounts(a, cmd, client, selection(args), &total, asCSV)
 		}
@@ -56,7 +61,15 @@ and --csv compare every job.`,
 	cliflag.Period(a, cmd, &period, input.Past)
 	cmd.Flags().BoolVar(&byJob, "by-job", false, "print one row for each job")
 	cmd.Flags().BoolVar(&asCSV, "csv", false, "print one row for each job, as CSV")
-	return cmd
+	return a.WithAllNamespaces(cmd)
+}
+
+func accountsElsewhere(client *api.Client, jobs api.Selection, period api.Period) app.Elsewhere {
+	jobs.Namespace = api.AllNamespaces
+	list := func(ctx context.Context, jobs api.Selection, page api.Page, _ api.Read) (api.List[api.JobAccount], error) {
+		return client.JobAccounts(ctx, jobs, period, page)
+	}
+	return app.ElsewhereOf(list, jobs, func(j *api.JobAccount) string { return j.Namespace })
 }
 
 func unbalanced(n int) error {
@@ -138,9 +151,10 @@ func showAccounts(a *app.App, cmd *cobra.Command, client *api.Client, jobs api.S
 }
 
 func accountsTable(a *app.App, accounts []api.JobAccount) *render.Table {
-	t := &render.Table{Columns: []render.Column{{Title: "JOB"}}}
+	t := &render.Table{Columns: []render.Column{{Title: "JOB", Name: true}}}
+	optional := map[string]int{"HEALED": 1, "WAITING": 2}
 	for _, title := range []string{"DUE", "RAN", "FAILED", "SKIPPED", "HEALED", "WAITING", "UNACCOUNTED"} {
-		t.Columns = append(t.Columns, render.Column{Title: title, Right: true})
+		t.Columns = append(t.Columns, render.Column{Title: title, Right: true, Optional: optional[title]})
 	}
 	t.Columns = append(t.Columns, render.Column{Title: "NOTE", Whole: true})
 	for i := range accounts {

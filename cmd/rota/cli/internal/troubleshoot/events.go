@@ -38,25 +38,32 @@ made, see "rota audit".`,
 				filter.Namespace = a.Namespace
 			}
 			fetch := app.PagesOf(cmd.Context(), client.ClusterEvents, filter, api.Read{})
-			return app.Listing[model.ClusterEvent]{Limit: limit, Table: eventsTable, Empty: "No events match.", Records: "events", Fetch: fetch}.Show(a, cmd)
+			l := app.Listing[model.ClusterEvent]{Limit: limit, Table: eventsTable, Empty: "No events match.", Records: "events", Fetch: fetch}
+			if filter.Namespace != "" {
+				everywhere := filter
+				everywhere.Namespace = api.AllNamespaces
+				l.Empty = "No events match in " + a.Scope() + "."
+				l.Elsewhere = app.ElsewhereOf(client.ClusterEvents, everywhere, func(e *model.ClusterEvent) string { return e.Namespace })
+			}
+			return l.Show(a, cmd)
 		}),
 	}
 	cliflag.Limit(cmd, &limit, cliflag.HistoryLimit)
 	cmd.Flags().StringVar(&filter.Since, "since", "", "only events since this `TIME`, as RFC 3339 or a duration such as 2h")
 	cmd.Flags().StringSliceVar(&filter.Kinds, "kind", nil, "only events of these `KINDS`, such as leader_elected or problem_started")
 	cmd.Flags().StringVar(&filter.Node, "node", "", "only events that name this `NODE`")
-	return cmd
+	return a.NamespacedList(cmd)
 }
 
 func eventsTable(events []model.ClusterEvent, now time.Time) *render.Table {
-	t := &render.Table{Columns: []render.Column{{Title: "WHEN"}, {Title: "EVENT"}, {Title: "SUBJECT"}, {Title: "DETAILS", Flexible: true}}}
+	t := &render.Table{Columns: []render.Column{{Title: "WHEN"}, {Title: "EVENT"}, {Title: "SUBJECT", Name: true}, {Title: "DETAILS", Whole: true}}}
 	for i := range events {
 		e := &events[i]
 		subject := cmp.Or(e.Node, e.Subject, e.Namespace)
 		if e.Job != "" {
 			subject = model.JobKey{Namespace: e.Namespace, Name: e.Job}.String()
 		}
-		t.Add(app.TimeCell(e.At, now), render.Text(e.Kind), render.Text(subject), render.Text(e.Text))
+		t.Add(render.TimeCell(e.At, now), render.Text(e.Kind), render.Text(subject), render.Text(e.Text))
 	}
 	return t
 }

@@ -3,7 +3,6 @@ package troubleshoot
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -28,8 +27,8 @@ func firesCommand(a *app.App) *cobra.Command {
 its result, or "skipped", with the reason and its cause. Times in the next few seconds are
 committed in advance and shown as "undecided".
 
-Without JOB, the list covers all jobs of the namespace, including deleted jobs. Use --namespace
-'*' for all namespaces.`,
+Without JOB, the list covers all jobs of the namespace, including deleted jobs. Use -A for
+all namespaces.`,
 		Example: `  rota fires backup
   rota fires --since 24h --outcome skipped`,
 		Args:    cobra.MaximumNArgs(1),
@@ -39,10 +38,13 @@ Without JOB, the list covers all jobs of the namespace, including deleted jobs. 
 	cmd.RunE = a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 		filter.Selection = selection(args)
 		one := len(args) == 1 && a.Namespace != api.AllNamespaces
+		everywhere := filter
+		everywhere.Namespace = api.AllNamespaces
 		l := app.Listing[model.Fire]{
-			Limit: limit, Empty: "No scheduled times match.", Records: "outcomes",
-			Table: func(fires []model.Fire, now time.Time) *render.Table { return firesTable(fires, now, one) },
-			Fetch: app.PagesOf(cmd.Context(), client.FindFires, filter, api.Read{}),
+			Limit: limit, Empty: "No scheduled times match in " + a.Scope() + ".", Records: "outcomes",
+			Table:     func(fires []model.Fire, now time.Time) *render.Table { return firesTable(fires, now, one) },
+			Fetch:     app.PagesOf(cmd.Context(), client.FindFires, filter, api.Read{}),
+			Elsewhere: app.ElsewhereOf(client.FindFires, everywhere, func(f *model.Fire) string { return f.Namespace }),
 		}
 		if one && !cliflag.AnyBesides(cmd, "limit") { // which every agent answers
 			l.Empty = "The job has not been due yet."
@@ -54,22 +56,19 @@ Without JOB, the list covers all jobs of the namespace, including deleted jobs. 
 	cliflag.Period(a, cmd, &filter.Period, input.Past)
 	cmd.Flags().StringSliceVar(&filter.Outcomes, "outcome", nil, "only these outcomes: "+strings.Join(api.FireOutcomes(), ", "))
 	cmd.Flags().StringSliceVar(&filter.Reasons, "reason", nil, "only these reasons: "+strings.Join(model.Reasons(), ", "))
-	return cmd
+	return a.NamespacedList(cmd)
 }
 
-// firesTable lists the fires of one job with version and run, and those of several with their jobs.
+// firesTable lists the fires of one job with version and run, and those of several with their jobs. -o wide shows all.
 func firesTable(fires []model.Fire, now time.Time, one bool) *render.Table {
-	t := &render.Table{Columns: []render.Column{{Title: "DUE"}, {Title: "JOB"}, {Title: "OUTCOME"}}}
-	if one {
-		t.Columns = []render.Column{{Title: "DUE"}, {Title: "OUTCOME"}, {Title: "VERSION", Right: true}, {Title: "RUN"}}
-	}
-	t.Columns = append(t.Columns, render.Column{Title: "REASON", Flexible: true}, render.Column{Title: "RESULT"}, render.Column{Title: "CAUSE", Whole: true})
+	t := &render.Table{Columns: []render.Column{
+		{Title: "DUE"}, {Title: "JOB", Name: true, Wide: one}, {Title: "OUTCOME"}, {Title: "VERSION", Right: true, Wide: !one}, {Title: "RUN", Wide: !one},
+		{Title: "REASON", Flexible: true}, {Title: "RESULT"}, {Title: "CAUSE", Whole: true},
+	}}
 	for i := range fires {
 		f := &fires[i]
-		row := []render.Cell{app.TimeCell(f.ScheduledAt, now), render.Text(f.JobKey().String()), render.State(cmp.Or(f.Outcome, api.OutcomeUndecided))}
-		if one {
-			row = append(slices.Delete(row, 1, 2), render.Text(fmt.Sprint(f.Version)), render.Text(cmp.Or(f.RunID, f.HealedBy)))
-		}
+		row := []render.Cell{render.TimeCell(f.ScheduledAt, now), render.Text(f.JobKey().String()), render.State(cmp.Or(f.Outcome, api.OutcomeUndecided)),
+			render.Text(fmt.Sprint(f.Version)), render.RunID(cmp.Or(f.RunID, f.HealedBy))}
 		reason := f.Reason
 		if f.Count > 1 {
 			reason += fmt.Sprintf(", %d times up to %s", f.Count, render.Time(f.Until, now.Location()))

@@ -78,7 +78,7 @@ func healthCommand(a *app.App) *cobra.Command {
 		}
 		return err
 	})
-	return cmd
+	return a.WithAllNamespaces(cmd)
 }
 
 // clusterSelectFlags is cliflag.Selection for commands about the whole cluster: they are about one namespace only

@@ -2,6 +2,7 @@ package troubleshoot
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -31,7 +32,7 @@ if nothing changes. There is one row for each job, with problems first and frequ
 verdict that ends in "?" is an estimate based on the usual duration of runs. For a range in the
 past, the command shows what happened.`,
 		Example: `  rota next --within 8h
-  rota next --namespace '*' --without n2 --from 02:00 --to 04:00
+  rota next -A --without n2 --from 02:00 --to 04:00
   rota next --since 02:00 --within 2h`,
 		Args:    cobra.MaximumNArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return checkNext(cmd, &q) },
@@ -43,6 +44,9 @@ past, the command shows what happened.`,
 		if err != nil {
 			return err
 		}
+		if jobs, _ := dueJobs(&f); len(jobs) == 0 {
+			defer a.NoteElsewhere(cmd, dueElsewhere(client, q))
+		}
 		return a.Show(cmd, f, func(w *app.Output) {
 			w.Lines(forecastLines(a, &f, q.Selection, w.Screen))
 		})
@@ -51,7 +55,29 @@ past, the command shows what happened.`,
 	cmd.Flags().StringVar(&q.Within, "within", "", "`DURATION` of the range (default 1h; for one JOB, a day or until its next scheduled time)")
 	cmd.Flags().StringSliceVar(&q.Without, "without", nil, "predict as if this `NODE` were down; may be repeated")
 	cmd.Flags().IntVarP(&q.Limit, "limit", "n", defaultDueJobs, "show at most this many jobs; 0 shows up to 10,000")
-	return cmd
+	return a.NamespacedList(cmd)
+}
+
+// dueJobs returns the jobs of both parts of a forecast. more is true if the forecast omits some.
+func dueJobs(f *model.Forecast) (jobs []model.DueJob, more bool) {
+	for _, list := range []*model.DueList{f.Past, f.Future} {
+		if list != nil {
+			jobs, more = append(jobs, list.Items...), more || list.Jobs > len(list.Items)
+		}
+	}
+	return jobs, more
+}
+
+func dueElsewhere(client *api.Client, q api.UpcomingQuery) app.Elsewhere {
+	q.Namespace, q.Limit = api.AllNamespaces, app.ElsewherePage
+	return func(ctx context.Context) (namespaces []string, more bool, err error) {
+		f, err := client.Upcoming(ctx, q)
+		jobs, more := dueJobs(&f)
+		for i := range jobs {
+			namespaces = append(namespaces, jobs[i].Job.Namespace)
+		}
+		return namespaces, more, err
+	}
 }
 
 // checkNext checks the flags, and completes the query.
@@ -120,7 +146,7 @@ func dueLines(a *app.App, l *model.DueList, scope string, screen render.Screen) 
 	for _, v := range slices.Sorted(maps.Keys(l.Verdicts)) {
 		verdicts = append(verdicts, fmt.Sprintf("%s: %d", render.Clean(v), l.Verdicts[v]))
 	}
-	t := &render.Table{Columns: []render.Column{{Title: "AT"}, {Title: "JOB"}, {Title: "VERDICT"}, {Title: "TIMES", Right: true}, {Title: "WHY", Whole: true}}}
+	t := &render.Table{Columns: []render.Column{{Title: "AT"}, {Title: "JOB", Name: true}, {Title: "VERDICT"}, {Title: "TIMES", Right: true}, {Title: "WHY", Whole: true}}}
 	for i := range l.Items {
 		j := &l.Items[i]
 		times, verdict := fmt.Sprint(j.Count), render.State(j.Verdict)
@@ -130,7 +156,7 @@ func dueLines(a *app.App, l *model.DueList, scope string, screen render.Screen) 
 		if j.Estimated {
 			verdict.Text += "?"
 		}
-		t.Add(render.Text(a.FormatTime(j.At)), render.Text(j.Job.String()), verdict, render.Text(times), render.Text(dueReason(j)))
+		t.Add(render.TimeCell(j.At, a.Now()), render.Text(j.Job.String()), verdict, render.Text(times), render.Text(dueReason(j)))
 	}
 	title := fmt.Sprintf("%s (%s) due %s from %s", jobfile.Count(l.Jobs, "job"), strings.Join(verdicts, ", "), jobfile.Count(l.Times, "time"), period)
 	lines := append([]string{title}, t.Lines(screen)...)

@@ -1,6 +1,7 @@
 package troubleshoot
 
 import (
+	"context"
 	"fmt"
 	"strconv"
 
@@ -47,16 +48,32 @@ To return a node to service, see "rota node ready".`,
 	jobs := clusterSelectFlags(a, cmd)
 	cmd.Flags().IntVarP(&limit, "limit", "n", api.DefaultTopRows, "maximum number of rows")
 	cmd.RunE = a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-		ready, err := client.ReadyTasks(cmd.Context(), jobs(args), limit)
+		selection := jobs(args)
+		ready, err := client.ReadyTasks(cmd.Context(), selection, limit)
 		if err != nil {
 			return err
+		}
+		if len(ready.Items) == 0 && selection.Namespace != api.AllNamespaces && !a.JSON() {
+			fmt.Fprintf(cmd.ErrOrStderr(), "No waiting tasks match in %s.\n", a.Scope())
+			a.NoteElsewhere(cmd, readyElsewhere(client, selection))
 		}
 		if !a.JSON() {
 			defer fmt.Fprintln(cmd.ErrOrStderr(), readyCounts(&ready))
 		}
 		return a.ShowTable(cmd, ready, func() *render.Table { return readyTable(ready.Items) })
 	})
-	return cmd
+	return a.NamespacedList(cmd)
+}
+
+func readyElsewhere(client *api.Client, jobs api.Selection) app.Elsewhere {
+	jobs.Namespace = api.AllNamespaces
+	return func(ctx context.Context) (namespaces []string, more bool, err error) {
+		ready, err := client.ReadyTasks(ctx, jobs, app.ElsewherePage)
+		for i := range ready.Items {
+			namespaces = append(namespaces, ready.Items[i].Namespace)
+		}
+		return namespaces, ready.Truncated || len(ready.Items) < ready.Ready+ready.Waiting, err
+	}
 }
 
 func readyCounts(r *api.Ready) string {
@@ -72,14 +89,14 @@ func readyCounts(r *api.Ready) string {
 
 func readyTable(tasks []api.ReadyTask) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "JOB"}, {Title: "RUN"}, {Title: "TASK"}, {Title: "SHARDS", Right: true}, {Title: "WAITS FOR"}, {Title: "WHY", Whole: true},
+		{Title: "JOB", Name: true}, {Title: "RUN"}, {Title: "TASK", Name: true}, {Title: "SHARDS", Right: true, Optional: 1}, {Title: "WAITS FOR"}, {Title: "WHY", Whole: true},
 	}}
 	for _, task := range tasks {
 		shards := ""
 		if task.Shards > 0 {
 			shards = strconv.Itoa(task.Shards)
 		}
-		t.Add(render.Text(model.JobKey{Namespace: task.Namespace, Name: task.Job}.String()), render.Text(task.RunID), render.Text(task.Task),
+		t.Add(render.Text(model.JobKey{Namespace: task.Namespace, Name: task.Job}.String()), render.RunID(task.RunID), render.Text(task.Task),
 			render.Text(shards), render.Text(task.WaitsFor), render.Text(task.Reason))
 	}
 	return t

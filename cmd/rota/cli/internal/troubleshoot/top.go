@@ -30,8 +30,8 @@ func topCommand(a *app.App) *cobra.Command {
 		Long: `Show the load and capacity of each node, the running attempts (oldest first), and the work that
 is due but waiting, with the reason. All namespaces are shown unless you set --namespace.
 
-In a terminal, the view refreshes every second until you press Ctrl-C. With a pipe, a file or -o
-json, it is printed once.`,
+In a terminal, the view refreshes every second until you press Ctrl-C. With a pipe, a file, -o
+wide or -o json, it is printed once.`,
 		Example: `  rota top
   rota top --node n2 --once`,
 		Args: cobra.MaximumNArgs(1),
@@ -48,7 +48,7 @@ json, it is printed once.`,
 	cmd.Flags().BoolVar(&once, "once", false, "print once, even in a terminal")
 	cmd.RunE = a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
 		q.Jobs = jobs(args)
-		if out := cmd.OutOrStdout(); !once && !a.JSON() && render.ScreenOf(out).Terminal() {
+		if out := cmd.OutOrStdout(); !once && !a.JSON() && !a.Wide() && render.ScreenOf(out).Terminal() {
 			return watchTop(cmd.Context(), a, out, client, q)
 		}
 		top, err := client.Top(cmd.Context(), q)
@@ -60,7 +60,7 @@ json, it is printed once.`,
 			w.Lines(topLines(&top, "", w.Screen, a.Zone()))
 		})
 	})
-	return cmd
+	return a.WithAllNamespaces(cmd)
 }
 
 // watchTop redraws a terminal until ctx ends. Once there is a picture, a failure is shown above it.
@@ -75,13 +75,26 @@ func watchTop(ctx context.Context, a *app.App, out io.Writer, client *api.Client
 	defer func() { err = errors.Join(err, painter.Close()) }()
 	for err = painter.Open(); err == nil; {
 		screen := render.ScreenOf(out)
-		err = painter.Draw(topLines(&top, topWarning(failure, leaderless.Swap(false)), screen, a.Zone()), screen)
+		err = painter.Draw(topFrame(&top, app.OutOfDate(failure, leaderless.Swap(false)), screen, a.Zone()), screen)
 		if !tick.Sleep(ctx, topEvery) {
 			return err
 		}
 		failure = refreshTop(ctx, client, q, &top)
 	}
 	return err
+}
+
+// topFrame is topLines for the live view. It keeps the last row for the note that a table was shortened.
+func topFrame(top *api.Top, warning string, screen render.Screen, zone *time.Location) []string {
+	screen.Shortened = new(false)
+	if screen.Height > 1 {
+		screen.Height--
+	}
+	lines := topLines(top, warning, screen, zone)
+	if *screen.Shortened {
+		lines = append(lines, render.Paint(render.Cut(app.ShortenedNote, screen.Width), render.Dim, screen.Color))
+	}
+	return lines
 }
 
 // refreshTop leaves top as it is if it fails.
@@ -93,14 +106,4 @@ func refreshTop(ctx context.Context, client *api.Client, q api.TopQuery, top *ap
 		*top = next
 	}
 	return err
-}
-
-func topWarning(failure error, leaderless bool) string {
-	switch {
-	case failure != nil:
-		return "Out of date: " + failure.Error()
-	case leaderless:
-		return "Out of date: the cluster has no leader; see rota health"
-	}
-	return ""
 }

@@ -81,7 +81,7 @@ func topTitle(top *api.Top, zone *time.Location) string {
 
 func topNodes(top *api.Top) *render.Table {
 	t := &render.Table{Columns: []render.Column{
-		{Title: "NODE"}, {Title: "STATUS"}, {Title: "ROLE"}, {Title: "LOAD", Right: true, Min: 7}, {Title: "USED"},
+		{Title: "NODE", Name: true}, {Title: "STATUS"}, {Title: "ROLE"}, {Title: "LOAD", Right: true, Min: 7}, {Title: "USED"},
 		{Title: "RUNNING", Right: true}, {Title: "CPU", Right: true}, {Title: "MEMORY", Right: true},
 	}}
 	for i := range top.Nodes {
@@ -104,7 +104,7 @@ func loadBar(load, capacity int) render.Cell {
 }
 
 func topWaiting(top *api.Top) *render.Table {
-	t := &render.Table{Columns: []render.Column{{Title: "WAITING", Right: true}, {Title: "JOB"}, {Title: "TASK", Flexible: true}, {Title: "REASON", Flexible: true}}}
+	t := &render.Table{Columns: []render.Column{{Title: "WAITING", Right: true}, {Title: "JOB", Name: true}, {Title: "TASK", Name: true}, {Title: "REASON", Flexible: true}}}
 	for i := range top.Waiting {
 		s := &top.Waiting[i]
 		t.Add(append(describe.ShardCells(s, top.Time.Time()), render.Cell{Text: s.Waiting, Style: render.Warn})...)

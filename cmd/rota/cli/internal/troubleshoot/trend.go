@@ -90,7 +90,7 @@ func trendTable(trend *api.Trend, byTask bool) *render.Table {
 		}
 		return t
 	}
-	t.Columns = append([]render.Column{{Title: "TASK", Flexible: true}}, t.Columns...)
+	t.Columns = append([]render.Column{{Title: "TASK", Name: true}}, t.Columns...)
 	for _, task := range trend.Tasks {
 		for i := range task.Days {
 			t.Add(append([]render.Cell{render.Text(task.Name)}, trendCells(&task.Days[i])...)...)
