@@ -228,6 +228,17 @@ func (v *View) causeOfSilence(run *model.Run) *model.Cause {
 	return &model.Cause{Kind: model.CauseBehind, Text: v.text(textAssignedLate)}
 }
 
+// explainFailure records in an ended run why it did not succeed.
+func explainFailure(c *change, r *model.Run) {
+	r.Failure, r.ErrorLine = causeOfFailure(c, r), ""
+	if r.State != model.RunFailed || r.Failure == nil {
+		return
+	}
+	if s := c.Culprit(r); s != nil && s.Task == r.Failure.Task {
+		r.ErrorLine = s.LastAttempt().ErrorLine
+	}
+}
+
 // causeOfFailure returns why a run that has ended did not succeed; nil if it did.
 func causeOfFailure(c *change, r *model.Run) *model.Cause {
 	switch {

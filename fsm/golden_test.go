@@ -250,7 +250,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Run](): {
 		"For", "Jitter", "Cause", "Failure", "CancelledBy", "Nodes", "LateAt", "Origin", "UpstreamAt", "UpstreamDay", "LateResult", "Resumed", "EndedBefore", "StoppedAt", "RetryOf", "Held", "Cleanup", "CleanupCheck", "CleanupIdle", "Series", "RepeatedBy", "Masked",
 		"ParamsTrusted", "ParamsGiven", "TimeOffset", "WakeAt", "Caller", "Workspace", "RemovedAttempts", "Premature", "Renewed", "Moved", "HasSensitive",
-		"OverlapGroup", "LastSuccess", "ReadsLastSuccess", "TaskLastSuccess", "ParamsChanged", "StartedBy", "ApprovedBy", "RetryWait",
+		"OverlapGroup", "LastSuccess", "ReadsLastSuccess", "TaskLastSuccess", "ParamsChanged", "StartedBy", "ApprovedBy", "RetryWait", "ErrorLine",
 	},
 	reflect.TypeFor[model.Job](): {"PausedBy", "PauseID", "DeletedAt", "DeletedBy", "Shadow", "ReleasedAt", "NamedPauseBy", "NamedPauseAt", "PausedUntil", "PauseReason"},
 	reflect.TypeFor[model.JobStats](): {
@@ -262,7 +262,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks", "ClockRestarts", "Losses", "Archive"},
 	reflect.TypeFor[FireDecision]():       {"Cause", "Jitter", "Local", "Move", "Moved", "Schedules"},
 	reflect.TypeFor[model.Cursor]():       {"Local"},
-	reflect.TypeFor[Report]():             {"NoRoom", "Fault", "Elsewhere", "Used", "Masked", "Final", "Executor", "Generation"},
+	reflect.TypeFor[Report]():             {"NoRoom", "Fault", "Elsewhere", "Used", "Masked", "Final", "Executor", "Generation", "ErrorLine"},
 	reflect.TypeFor[model.Placing]():      {"Strategy"},
 	reflect.TypeFor[PruneHistory]():       {"Forget", "Counts"},
 	reflect.TypeFor[model.JobVersion]():   {"By", "DeletedAt", "DeletedBy", "Source", "Precursor"},
@@ -278,7 +278,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[NotifyStats]():        {"Merged", "Withdrawn", "Receivers", "ForReceivers"},
 	reflect.TypeFor[model.Shards]():       {"NoItems", "ItemsFormat", "Names", "AbsentNodes", "PerExecutor", "MaxFailures"},
 	reflect.TypeFor[model.Shard]():        {"Label", "Deferred", "FailedStarts", "Offered", "Wait", "PollUntil", "Opener", "InWorkspace", "App", "Executor", "Child"},
-	reflect.TypeFor[model.Attempt]():      {"Awaited", "Void", "Late", "ReplacedUpTo", "WasIdle", "Call", "StopAfterLower", "StopAfterUpper", "ClockRestarts", "Unclaimed"},
+	reflect.TypeFor[model.Attempt]():      {"Awaited", "Void", "Late", "ReplacedUpTo", "WasIdle", "Call", "StopAfterLower", "StopAfterUpper", "ClockRestarts", "Unclaimed", "ErrorLine"},
 	reflect.TypeFor[model.RunTask]():      {"Skipped", "LeftOut", "OmitsDrained", "MaxParallel", "Deferred", "Masked", "Decided", "Placeholder", "UpdateChild", "LessTrusted", "Child", "Approval", "IdleAlerted", "Executors", "Relays", "ResultRelays", "MarkedDone", "ThrottledIn", "TookOffset"},
 	reflect.TypeFor[model.Notify]():       {"Task", "Job", "Params", "ParamsFrom"},
 	reflect.TypeFor[model.Autoscale]():    {"Hours", "MaxPerHour", "JoinWithin", "WorkerTokens"},

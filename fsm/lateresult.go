@@ -16,7 +16,8 @@ import (
 func applyLateResult(c *change, old *model.Shard, r *Report, at model.Time) {
 	s := editable(old)
 	a := s.Attempt(r.Attempt)
-	a.Awaited, a.Tail, a.Truncated = false, tail(r.Tail), r.Truncated
+	a.Awaited = false
+	keepTail(c, a, r)
 	a.Late = &model.LateResult{
 		ExitResult: boundResult(c, r.ExitResult), Error: c.clip(r.Error, model.MaxErrorText), StartedAt: r.StartedAt, EndedAt: r.EndedAt,
 	}
@@ -131,7 +132,7 @@ func acceptOffer(c *change, s *model.Shard, at model.Time) {
 	countUnreplaced(c, s, &Report{
 		AttemptRef: model.AttemptRef{RunID: s.RunID, Task: s.Task, Shard: s.Index, Attempt: a.Number}, Kind: ReportEnded,
 		StartedAt: a.Late.StartedAt, EndedAt: a.Late.EndedAt, ExitResult: a.Late.ExitResult, Error: a.Late.Error, Tail: a.Tail, Truncated: a.Truncated,
-		Output: offer.Output, Items: offer.Items, Listed: offer.Listed, Unread: offer.Unread, Masked: offer.Masked,
+		Output: offer.Output, Items: offer.Items, Listed: offer.Listed, Unread: offer.Unread, Masked: offer.Masked, ErrorLine: a.ErrorLine,
 	}, at)
 }
 

@@ -53,7 +53,7 @@ func finishLateResults(c *change) {
 	for _, id := range c.late.corrected {
 		if old := c.Run(id); old != nil && (old.State == model.RunFailed || old.State == model.RunCancelled) {
 			run := *old
-			run.Failure = causeOfFailure(c, &run)
+			explainFailure(c, &run)
 			c.putRun(&run)
 			keepResult(c, &run)
 		}

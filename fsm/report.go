@@ -67,6 +67,8 @@ type Report struct {
 	Executor string `codec:"ex,omitempty" json:"executor,omitempty"`
 	// Generation selects the jobId with which the attempt has called Executor.
 	Generation int `codec:"ge,omitempty" json:"generation,omitempty"`
+	// ErrorLine is the last line of error output of an attempt that did not succeed. It requires FeatureErrorLines.
+	ErrorLine string `codec:"erl,omitempty" json:"error_line,omitempty"`
 }
 
 // ReportAttempts carries the reports of one incarnation of one node.
@@ -377,5 +379,14 @@ func (v *View) MaxOutput() int { return v.Settings().MaxOutput() }
 func keepEnd(c *change, a *model.Attempt, r *Report) {
 	dropResult(a)
 	a.ExitResult = boundResult(c, r.ExitResult)
-	a.Error, a.Tail, a.Truncated = c.clip(r.Error, model.MaxErrorText), tail(r.Tail), r.Truncated
+	a.Error = c.clip(r.Error, model.MaxErrorText)
+	keepTail(c, a, r)
+}
+
+// keepTail puts the reported end of the output into an attempt.
+func keepTail(c *change, a *model.Attempt, r *Report) {
+	a.Tail, a.Truncated = tail(r.Tail), r.Truncated
+	if c.supports(model.FeatureErrorLines) {
+		a.ErrorLine = model.ActivityText(r.ErrorLine)
+	}
 }

@@ -173,7 +173,7 @@ func reactivate(c *change, r *model.Run, at model.Time) {
 	stats := c.statsFor(r.JobKey())
 	dropRunOf(stats, r)
 	c.putStats(stats)
-	r.Bytes, r.Failure, r.CancelledBy, r.Blocked, r.Cleanup = 0, nil, "", false, ""
+	r.Bytes, r.Failure, r.ErrorLine, r.CancelledBy, r.Blocked, r.Cleanup = 0, nil, "", "", false, ""
 	adoptTime(c, r)
 	keepResult(c, r)
 }

@@ -177,7 +177,7 @@ func endRun(c *change, run *model.Run, at model.Time) {
 		r.State = model.RunSucceeded
 	}
 	if c.supports(model.FeatureCauses) {
-		r.Failure = causeOfFailure(c, &r)
+		explainFailure(c, &r)
 	}
 	c.putRun(&r)
 	if r.State == model.RunSucceeded {

@@ -157,7 +157,7 @@ func sizeOfShard(s *model.Shard) int {
 }
 
 func sizeOfAttempt(a *model.Attempt) int {
-	return len(a.Tail) + len(a.Error) + len(a.Placed) + len(a.OutputError) + len(a.Note)
+	return len(a.Tail) + len(a.ErrorLine) + len(a.Error) + len(a.Placed) + len(a.OutputError) + len(a.Note)
 }
 
 // endAttempt moves the current attempt into the past, keeping its number, so

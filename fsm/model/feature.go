@@ -446,4 +446,6 @@ const (
 	// FeatureStepsElsewhere lets a step of a per_node call run on another node that it names. Such a run does not start
 	// while the node for which it was called is absent.
 	FeatureStepsElsewhere Feature = 10
+	// FeatureErrorLines records the last line of error output of a failed attempt, and of the run that it has made fail.
+	FeatureErrorLines Feature = 10
 )

@@ -226,6 +226,8 @@ type Run struct {
 	ApprovedBy []string `codec:"ab,omitempty" json:"approved_by,omitempty"`
 	// RetryWait is the total time between the ends of the run and its retries.
 	RetryWait Duration `codec:"rw,omitempty" json:"retry_wait,omitempty"`
+	// ErrorLine is the error_line of the attempt that has made the run fail.
+	ErrorLine string `codec:"el,omitempty" json:"error_line,omitempty"`
 	// Archived is true if the run was read from the archive. Such a run cannot be retried.
 	Archived bool `codec:"-" json:"archived,omitempty"`
 }

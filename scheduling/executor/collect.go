@@ -39,6 +39,7 @@ func (e *Executor) collectEnded() {
 		e.announceOutput(&one.report)
 		set := mask.New(secrets)
 		maskReport(&one.report, set)
+		one.report.ErrorLine = model.ActivityText(one.report.ErrorLine) // shortening it earlier could cut a secret in two
 		if one.report.Masked == nil && v.Settings().Supports(model.FeatureMaskedValues) {
 			one.report.Masked = maskedOutput(&one.report, set)
 		}

@@ -378,6 +378,9 @@ func (e *Executor) endReport(ref model.AttemptRef, r *proc.Result) *fsm.Report {
 	if e.cfg.State.Read().Settings().Supports(model.FeatureResourceUsage) {
 		rep.Used = useOf(r)
 	}
+	if r.Outcome != model.AttemptSucceeded && e.cfg.State.Read().Settings().Supports(model.FeatureErrorLines) {
+		rep.ErrorLine = r.ErrorLine()
+	}
 	if r.Outcome == model.AttemptKilled {
 		rep.Kind, rep.Error = fsm.ReportKilled, "killed on its node: "+whyKilled(r.Reason)
 	}

@@ -80,7 +80,7 @@ func maskReport(r *fsm.Report, set *mask.Set) {
 		return
 	}
 	r.Error, r.Unread, r.OutputError = set.Message(r.Error), set.Message(r.Unread), set.Message(r.OutputError)
-	r.Tail = set.Tail(r.Tail, proc.TailBytes)
+	r.Tail, r.ErrorLine = set.Tail(r.Tail, proc.TailBytes), string(set.Tail([]byte(r.ErrorLine), proc.TailBytes))
 }
 
 // maskedOutput returns how the values that a report passes on are shown, or nil if they contain no secret.

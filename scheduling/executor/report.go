@@ -155,7 +155,7 @@ func (e *Executor) outbox() (reports []fsm.Report, more bool) {
 
 // sizeOf returns about how many bytes a report carries.
 func sizeOf(r *fsm.Report) int {
-	size := len(r.Tail) + len(r.Error) + len(r.Output) + len(r.Unread)
+	size := len(r.Tail) + len(r.ErrorLine) + len(r.Error) + len(r.Output) + len(r.Unread)
 	for _, item := range r.Items {
 		size += len(item)
 	}

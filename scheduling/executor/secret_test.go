@@ -168,6 +168,20 @@ func TestResultOfAnOlderSupervisorIsMasked(t *testing.T) {
 	})
 }
 
+func TestErrorLineIsMaskedBeforeItIsShortened(t *testing.T) {
+	bubble(t, func(r *rig) {
+		ref := r.fire(job{name: "a", task: model.Task{Env: map[string]string{"DB": "${secrets.db}"}}})
+		r.after(2 * time.Second)
+		dots := strings.Repeat(".", model.MaxActivityText-len("(redacted)"))
+		failure := model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}
+		r.procs.endWith(ref, proc.Result{ExitResult: failure, Tail: []byte("later\n"), ErrorTail: []byte(dots + "s3cret-\x1b[0mdefault-db was refused\n")})
+		r.after(time.Second)
+		if got := r.shard(ref.RunID).LastAttempt().ErrorLine; got != dots+"(redacted)" {
+			t.Errorf("the line is %q", got)
+		}
+	})
+}
+
 func shownURL(t *testing.T, sc *scope, url string) string {
 	t.Helper()
 	task := &model.Task{HTTP: &model.HTTPCall{URL: url}}

@@ -53,9 +53,9 @@ type activity struct {
 	printed      int64
 	older, newer checkpoint
 	dropped      bool
-	// tail is the end of both streams after masking.
-	tail     []byte
-	progress progressScanner
+	// tail is the end of both streams after masking, and errorTail that of stderr.
+	tail, errorTail []byte
+	progress        progressScanner
 }
 
 type checkpoint struct {
@@ -101,12 +101,18 @@ func (a *activity) see(s Stream, p []byte) {
 	defer a.mu.Unlock()
 	if s == Stderr {
 		a.progress.scan(p)
+		a.errorTail = appendTail(a.errorTail, p)
 	}
+	a.tail = appendTail(a.tail, p)
+}
+
+// appendTail appends p to a tail, and keeps its last TailBytes bytes.
+func appendTail(tail, p []byte) []byte {
 	p = p[max(len(p)-TailBytes, 0):]
-	if over := len(a.tail) + len(p) - TailBytes; over > 0 {
-		a.tail = append(a.tail[:0], a.tail[over:]...)
+	if over := len(tail) + len(p) - TailBytes; over > 0 {
+		tail = append(tail[:0], tail[over:]...)
 	}
-	a.tail = append(a.tail, p...)
+	return append(tail, p...)
 }
 
 func (a *activity) noteDropped() {
@@ -156,11 +162,33 @@ func (o *output) describe(now time.Time) model.Activity {
 	return found
 }
 
-// lastLine returns the last line that is neither blank nor a progress report.
+// textLines returns the lines of a tail that are neither blank nor progress reports, without terminal sequences.
+func textLines(tail []byte) [][]byte {
+	lines := bytes.FieldsFunc(terminalSequence.ReplaceAll(tail, nil), func(r rune) bool { return r == '\n' || r == '\r' })
+	return slices.DeleteFunc(lines, func(line []byte) bool { return parseProgress(line) != nil || len(bytes.TrimSpace(line)) == 0 })
+}
+
+// lastLine returns the last of the text lines of a tail, or "".
 func lastLine(tail []byte) string {
-	for _, line := range slices.Backward(bytes.FieldsFunc(tail, func(r rune) bool { return r == '\n' || r == '\r' })) {
-		if parseProgress(line) == nil && len(bytes.TrimSpace(line)) > 0 {
-			return string(line)
+	lines := textLines(tail)
+	if len(lines) == 0 {
+		return ""
+	}
+	return string(lines[len(lines)-1])
+}
+
+// ErrorLine returns the line of output that is most likely to explain a failure: the last line of stderr, or of the
+// whole output if stderr has none. It skips indented lines, which are usually the frames of a stack trace. The line must
+// be masked again, because removing a terminal sequence may join the two parts of a secret.
+func (r *Result) ErrorLine() string {
+	for _, tail := range [][]byte{r.ErrorTail, r.Tail} {
+		for _, line := range slices.Backward(textLines(tail)) {
+			if line[0] != ' ' && line[0] != '\t' {
+				return string(line)
+			}
+		}
+		if line := lastLine(tail); line != "" {
+			return line
 		}
 	}
 	return ""

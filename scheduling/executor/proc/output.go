@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
 )
 
@@ -293,6 +294,9 @@ func (o *output) finish(r *Result) {
 	}
 	o.closeFiles()
 	r.Tail, r.OutputBytes, r.Truncated = o.activity.tail, o.total, o.truncated
+	if r.Outcome != model.AttemptSucceeded {
+		r.ErrorTail = o.activity.errorTail
+	}
 	switch why := o.unstored.Load(); {
 	case o.err != nil:
 		r.OutputError = reasonFirst(o.err)

@@ -147,7 +147,7 @@ func (s *session) list(ctx context.Context, req request) (reply, error) {
 func statusSize(st proc.Status) int {
 	n := 256 + len(st.ID) + len(st.OutputDir) + len(st.OutputError) + 4*len(st.Note)/3
 	if r := st.Result; r != nil {
-		n += 256 + len(r.ID) + len(r.Error) + len(r.OutputError) + len(r.Note) + 4*len(r.Tail)/3
+		n += 256 + len(r.ID) + len(r.Error) + len(r.OutputError) + len(r.Note) + 4*(len(r.Tail)+len(r.ErrorTail))/3
 	}
 	return n
 }

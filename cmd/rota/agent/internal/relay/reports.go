@@ -100,6 +100,7 @@ func clipTexts(r *fsm.Report) {
 	for _, text := range []*string{&r.Error, &r.Unread, &r.OutputError, &r.Note} {
 		*text = model.ClipWhole(*text, model.MaxErrorText)
 	}
+	r.ErrorLine = model.ActivityText(r.ErrorLine)
 	r.Tail = r.Tail[max(len(r.Tail)-model.MaxTail, 0):]
 }
 

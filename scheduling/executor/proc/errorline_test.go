@@ -1,0 +1,22 @@
+package proc
+
+import "testing"
+
+func TestErrorLine(t *testing.T) {
+	for script, want := range map[string]string{
+		`echo first >&2; echo second >&2; echo >&2; echo printed later; exit 1`: "second",
+		`echo only stdout; exit 1`: "only stdout",
+		`printf 'Caused by: refused\n\tat Main.run\n\t... 3 more\n' >&2; exit 1`: "Caused by: refused",
+		`echo '  indented' >&2; echo printed later; exit 1`:                      "  indented",
+		`printf '10%%\r\033[31mno space\033[0m\r\n::progress 50\n' >&2; exit 1`:  "no space",
+		`echo refused >&2; head -c 10000 /dev/zero | tr '\0' x; exit 1`:          "refused",
+		`exit 1`: "",
+	} {
+		bothWays(t, func(t *testing.T, h *harness) {
+			r := h.run(shell("a", script))
+			if got := r.ErrorLine(); got != want {
+				t.Errorf("%s: got %q, want %q", script, got, want)
+			}
+		})
+	}
+}
