@@ -120,8 +120,7 @@ func (c *Catalog) Job(key model.JobKey) *Job {
 func (c *Catalog) Jobs(s model.Selector, after model.JobKey) iter.Seq[*Job] {
 	start := model.JobKey{Namespace: s.Namespace, Name: s.Name}
 	start = slices.MaxFunc([]model.JobKey{start, s.First, after}, CompareKeys)
-	s.Text = strings.ToLower(s.Text)
-	namespace := idOf(s.Namespace)
+	namespace, words := idOf(s.Namespace), wordsOf(s.Text)
 	return func(yield func(*Job) bool) {
 		c.jobs.Ascend(&Job{Key: start}, func(j *Job) bool {
 			if s.Namespace != "" && (j.namespace != namespace || s.Name != "" && j.Key.Name != s.Name) {
@@ -130,26 +129,34 @@ func (c *Catalog) Jobs(s model.Selector, after model.JobKey) iter.Seq[*Job] {
 			if s.Last.Namespace != "" && CompareKeys(j.Key, s.Last) > 0 {
 				return false
 			}
-			return !c.shows(j.Key.Namespace) || !j.matches(&s) || j.Key == after || yield(j)
+			return !c.shows(j.Key.Namespace) || !j.matches(&s, words) || j.Key == after || yield(j)
 		})
 	}
 }
 
 // Selects reports whether a selector chooses a job that has no labels.
 func Selects(s model.Selector, key model.JobKey) bool {
-	s.Text = strings.ToLower(s.Text)
-	return (s.Namespace == "" || s.Namespace == key.Namespace) && (&Job{Key: key, Deleted: &model.DeletedJob{}}).matches(&s)
+	job := &Job{Key: key, Deleted: &model.DeletedJob{}}
+	return (s.Namespace == "" || s.Namespace == key.Namespace) && job.matches(&s, wordsOf(s.Text))
 }
 
-func (j *Job) matches(s *model.Selector) bool {
+func wordsOf(text string) []string { return strings.Fields(strings.ToLower(text)) }
+
+// matches reports whether the job has the name and the labels of a selector, and each of the words of its text.
+func (j *Job) matches(s *model.Selector, words []string) bool {
 	if s.Name != "" && j.Key.Name != s.Name || len(s.Labels) > 0 && !j.Labels().Has(s.Labels) {
 		return false
 	}
-	name := j.Key.Name
-	if strings.Contains(s.Text, "/") {
-		name = j.Key.Namespace + "/" + name
+	for _, word := range words {
+		name := j.Key.Name
+		if strings.Contains(word, "/") {
+			name = j.Key.Namespace + "/" + name
+		}
+		if !strings.Contains(strings.ToLower(name), word) {
+			return false
+		}
 	}
-	return s.Text == "" || strings.Contains(strings.ToLower(name), s.Text)
+	return true
 }
 
 // owner names the job of an entry.

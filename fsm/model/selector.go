@@ -10,7 +10,7 @@ import (
 type Selector struct {
 	Namespace string
 	Name      string
-	// Text matches a part of the name or of "namespace/name", ignoring case.
+	// Text holds words that must all occur in the name, ignoring case. A word with a slash must occur in "namespace/name".
 	Text string
 	// Labels have the form "key=value", or "key" to match any value.
 	Labels []string

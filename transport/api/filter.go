@@ -6,7 +6,7 @@ import "net/url"
 type Selection struct {
 	// Namespace is a namespace or AllNamespaces. Empty means the default namespace.
 	Namespace string
-	// Job matches a whole name. Text matches a part of a name, ignoring case.
+	// Job matches a whole name. Text holds words that must all occur in a name, ignoring case.
 	Job, Text string
 	// Labels have the form "key=value", or "key" to match any value.
 	Labels []string

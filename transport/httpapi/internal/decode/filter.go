@@ -13,8 +13,11 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
-// maxLabels bounds the labels of a selector.
-const maxLabels = 32
+// Limits of a selector.
+const (
+	maxLabels = 32
+	maxWords  = 32
+)
 
 // SelectorOf reads the selectParameters.
 func SelectorOf(q url.Values) (model.Selector, error) {
@@ -23,6 +26,9 @@ func SelectorOf(q url.Values) (model.Selector, error) {
 		namespace = ""
 	}
 	s := model.Selector{Namespace: namespace, Name: q.Get("job"), Text: q.Get("q"), Labels: q["label"]}
+	if words := len(strings.Fields(s.Text)); s.Text != "" && (words == 0 || words > maxWords) {
+		return s, respond.BadRequest("q=%.64q: use 1 to %d words", s.Text, maxWords)
+	}
 	if len(s.Labels) > maxLabels {
 		return s, respond.BadRequest("label: %d were given, at most %d are allowed", len(s.Labels), maxLabels)
 	}

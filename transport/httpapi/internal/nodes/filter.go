@@ -19,15 +19,15 @@ import (
 
 // filter is a parsed [api.NodeFilter].
 type filter struct {
-	role, region, text string
-	labels, ids        []string
+	role, region       string
+	words, labels, ids []string
 	statuses           []model.NodeStatus
 	health             []model.Health
 	attention          bool
 }
 
 func filterOf(q url.Values) (*filter, error) {
-	f := &filter{role: q.Get("role"), region: input.Name(q.Get("region")), text: strings.ToLower(input.Name(q.Get("q")))}
+	f := &filter{role: q.Get("role"), region: input.Name(q.Get("region")), words: strings.Fields(strings.ToLower(input.Name(q.Get("q"))))}
 	_, badRole := decode.ChoiceOf(q, "role", api.NodeRoleServer, api.NodeRoleWorker)
 	selector, badLabel := decode.SelectorOf(url.Values{"label": q["label"]})
 	var badStatus, badHealth, badFlag error
@@ -48,7 +48,7 @@ func (f *filter) matches(n *model.Node, states *health.NodeStates) bool {
 	return (f.role == "" || n.Worker == (f.role == api.NodeRoleWorker)) &&
 		(f.region == "" || n.Region == f.region) &&
 		anyOf(f.ids, n.ID) && anyOf(f.statuses, status) && anyOf(f.health, health) &&
-		(f.text == "" || strings.Contains(strings.ToLower(n.Name), f.text)) &&
+		!slices.ContainsFunc(f.words, func(word string) bool { return !strings.Contains(strings.ToLower(n.Name), word) }) &&
 		!slices.ContainsFunc(f.labels, func(label string) bool { return !hasLabel(n, label) })
 }
 
