@@ -96,6 +96,8 @@ type RunQuery struct {
 	Node string
 	// Reason is the kind of the cause of its wait or its failure, or a part of their texts or of its reason.
 	Reason string
+	// FailureGroup selects the failed runs for which [FailureGroup] returns this ID.
+	FailureGroup string
 	// StartedBy is who or what has started the run. It need not say that a name is unverified.
 	StartedBy string
 	// Params holds values that the run's parameters must have, as people see them.
@@ -119,6 +121,7 @@ func (q *RunQuery) matches(r Run, node uint64) bool {
 		(len(q.Triggers) == 0 || slices.Contains(q.Triggers, r.Trigger())) &&
 		(q.Node == "" || r.nodes&node != 0 && slices.Contains(r.Row.Nodes, q.Node)) &&
 		(q.Reason == "" || r.explained && q.explains(r.Row)) &&
+		(q.FailureGroup == "" || r.State() == model.RunFailed && FailureGroup(r.Row) == q.FailureGroup) &&
 		(q.StartedBy == "" && len(q.Params) == 0 || q.wasRequestedAs(r.Row)) &&
 		(q.After == nil || r.created < q.After.CreateIndex || CompareRuns(q.After, r.Row) < 0)
 }

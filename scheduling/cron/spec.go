@@ -181,10 +181,9 @@ func compileSource(spec Spec, zone *time.Location) (source, error) {
 	if err != nil {
 		return nil, attributeError("cron", err)
 	}
-	if spec.DayMatch == MatchBoth {
-		if expr.eitherDay = false; !expr.possible() {
-			return nil, attributeError("day_match", errors.New("no day matches both day fields of the expression"))
-		}
+	expr = expr.WithDayMatch(spec.DayMatch)
+	if spec.DayMatch == MatchBoth && !expr.possible() {
+		return nil, attributeError("day_match", errors.New("no day matches both day fields of the expression"))
 	}
 	return &zonedCron{expr: expr, zone: zone, gap: spec.DSTGap, repeat: spec.DSTRepeat}, nil
 }
@@ -233,4 +232,10 @@ func checkDaylightSaving(spec Spec) error {
 		return attributeError("dst_repeat", errors.New("applies only to cron, and to whole days with from"))
 	}
 	return nil
+}
+
+// WithDayMatch returns the expression with its day fields combined as match says.
+func (e Expr) WithDayMatch(match DayMatch) Expr {
+	e.eitherDay = e.eitherDay && match != MatchBoth
+	return e
 }

@@ -105,6 +105,15 @@ func allFires(s *State, q catalog.FireQuery, size int) (fires []*model.Fire) {
 	}
 }
 
+// checkCountsOfSummary compares the counts of a summary with the lists that the web UI links them to.
+func checkCountsOfSummary(t *testing.T, s *State, jobs model.Selector, sum *api.Summary) {
+	t.Helper()
+	failed, _ := allRuns(s, catalog.RunQuery{Jobs: jobs, Range: sum.Range, By: catalog.Ended, States: []model.RunState{model.RunFailed}}, 50)
+	fires := allFires(s, catalog.FireQuery{Jobs: jobs, Range: sum.Range}, 50)
+	skipped := slices.DeleteFunc(slices.Clone(fires), func(f *model.Fire) bool { return f.Outcome != model.OutcomeSkipped })
+	same(t, "failed runs, due rows and skipped rows", []int{sum.FailedRuns, sum.Due.Rows, sum.Skipped.Rows}, []int{len(failed), len(fires), len(skipped)})
+}
+
 // The reports of a cluster that keeps everything in memory are the oracle for one that archives nearly everything.
 func TestReportsAreTheSameFromMemoryAndFromTheArchive(t *testing.T) {
 	memory, archived := newArchivingWorld(t, model.History{Runs: 10_000}), newArchivingWorld(t, model.History{Runs: 1})
@@ -116,6 +125,7 @@ func TestReportsAreTheSameFromMemoryAndFromTheArchive(t *testing.T) {
 	compare := func(what string, report func(s *State) any) {
 		t.Helper()
 		ignored := cmp.Options{cmpopts.IgnoreFields(model.Run{}, "Archived"), cmpopts.IgnoreFields(model.Fire{}, "Archived"), cmpopts.EquateEmpty()}
+		ignored = append(ignored, cmpopts.IgnoreFields(api.FailedJob{}, "Archived"))
 		if diff := cmp.Diff(report(memory.state()), report(archived.state()), ignored); diff != "" {
 			t.Fatalf("%s (-memory +archive):\n%s", what, diff)
 		}
@@ -137,7 +147,12 @@ func TestReportsAreTheSameFromMemoryAndFromTheArchive(t *testing.T) {
 			accounts, _ := s.JobAccounts(jobs, r, model.JobKey{}, 10)
 			return accounts
 		})
-		compare("summary", func(s *State) any { return s.Summary(jobs, model.Duration(s.Now-r.From)).Bins })
+		compare("summary", func(s *State) any {
+			sum := s.Summary(jobs, model.Duration(s.Now-r.From))
+			checkCountsOfSummary(t, s, jobs, &sum)
+			return []any{sum.Bins, sum.Due, sum.Skipped, sum.FailedRuns}
+		})
+		compare("failures", func(s *State) any { return s.Failures(jobs, r) })
 		for _, onlyBins := range []bool{false, true} {
 			compare("timeline", func(s *State) any {
 				timeline, _ := s.Timeline(TimelineQuery{Jobs: jobs, Range: r, Group: "job", Limit: 10, Bins: 20, OnlyBins: onlyBins})
@@ -146,6 +161,7 @@ func TestReportsAreTheSameFromMemoryAndFromTheArchive(t *testing.T) {
 		}
 	}
 	for _, job := range []model.JobKey{fsmtest.Key("a"), fsmtest.Key("b")} {
+		compare("recent runs", func(s *State) any { return s.RecentRuns(s.Catalog().Job(job), 10) })
 		compare("grid", func(s *State) any { return s.Grid(s.Catalog().Job(job), 25) })
 		compare("trend", func(s *State) any {
 			trend, _ := s.Trend(t.Context(), TrendQuery{Job: job, Zone: time.UTC})

@@ -112,21 +112,25 @@ func newBins(n int) api.Bins {
 	return api.Bins{All: make([]int, n), Failed: make([]int, n), Skipped: make([]int, n)}
 }
 
-// countIn adds the item to the bins of a range. Many times are spread evenly.
-func (it item) countIn(bins *api.Bins, r model.Range) {
+// countIn adds the item to the bins of a range, and returns the number of times that it has added. The times of an item
+// that represents many are spread evenly.
+func (it item) countIn(bins *api.Bins, r model.Range) (times int) {
 	width := (r.To-r.From-1)/model.Time(len(bins.All)) + 1
 	first := max(it.due-r.From, 0) / width
 	if !it.many {
 		it.add(bins, int(first), 1)
-		return
+		return 1
 	}
 	f := it.row()
 	step := max((f.Last()-f.ScheduledAt)/model.Time(max(f.Times()-1, 1)), 1)
 	before := func(t model.Time) int { return min(int(max(t-f.ScheduledAt+step-1, 0)/step), f.Times()) }
 	for i := first; i <= (min(f.Last(), r.To-1)-r.From)/width; i++ {
 		from := r.From + i*width
-		it.add(bins, int(i), before(from+min(width, r.To-from))-before(from))
+		n := before(from+min(width, r.To-from)) - before(from)
+		it.add(bins, int(i), n)
+		times += n
 	}
+	return times
 }
 
 func (it item) add(bins *api.Bins, i, n int) {

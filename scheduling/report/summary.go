@@ -42,12 +42,27 @@ func (s *State) Summary(jobs model.Selector, window model.Duration) api.Summary 
 	}
 	sum.Bins = newBins(summaryBins)
 	for it := range s.items(jobs, sum.Range, true) {
-		it.countIn(&sum.Bins, sum.Range)
+		countInSummary(&sum, it)
 	}
 	read := s.forDrawing(jobs, sum.Range)
-	read.eachArchivedItem(jobs, sum.Range, func(it item) { it.countIn(&sum.Bins, sum.Range) })
+	read.eachArchivedItem(jobs, sum.Range, func(it item) { countInSummary(&sum, it) })
+	sum.FailedRuns = read.countFailed(jobs, sum.Range)
 	sum.Incomplete = s.explainOmission(read, read.missingItems(jobs, sum.Range))
 	return sum
+}
+
+// countInSummary adds an item to the bins of a summary, and a fire also to its counts of the ledger.
+func countInSummary(sum *api.Summary, it item) {
+	times := it.countIn(&sum.Bins, sum.Range)
+	if it.run != nil || it.archived != nil && it.archived.RunID != "" {
+		return
+	}
+	sum.Due.Times += times
+	sum.Due.Rows++
+	if it.skipped {
+		sum.Skipped.Times += times
+		sum.Skipped.Rows++
+	}
 }
 
 // CountRuns counts the runs of some jobs that are in one of the states. Delayed runs do not count.

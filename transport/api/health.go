@@ -154,6 +154,8 @@ type Problem struct {
 	Severity string `json:"severity,omitempty"`
 	// Fix suggests what to do.
 	Fix string `json:"fix,omitempty"`
+	// Question is the message of a task that waits for approval.
+	Question string `json:"question,omitempty"`
 	// Affected lists the jobs that depend on the subject, if any. The field job is then the first of them.
 	Affected *model.AffectedJobs `json:"affected,omitempty"`
 	// OverdueAt is the time at which an intended or temporary state becomes overdue. Receivers get no alert before then.

@@ -51,12 +51,26 @@ type Summary struct {
 	NodesReady int `json:"nodes_ready"`
 	// Bins counts the fires and runs of the window in 60 equal intervals.
 	Bins Bins `json:"bins"`
+	// Due counts the scheduled times of the window.
+	Due LedgerCount `json:"due"`
+	// Skipped counts the scheduled times of the window that were skipped.
+	Skipped LedgerCount `json:"skipped"`
+	// FailedRuns is the number of failed runs that ended in the window, however they were started.
+	FailedRuns int `json:"failed_runs"`
 	// Attention holds explanations for the ten jobs that have most recently failed or missed a scheduled time.
 	Attention []Why `json:"attention"`
 	// Pauses lists the active bulk pauses.
 	Pauses []model.Pause `json:"pauses"`
 	// Incomplete is set if fires or runs of the window may be missing from bins.
 	Incomplete *Incomplete `json:"incomplete,omitempty"`
+}
+
+// LedgerCount counts scheduled times.
+type LedgerCount struct {
+	// Times is the number of scheduled times.
+	Times int `json:"times"`
+	// Rows is the number of fires that record them. One fire can represent many skipped times.
+	Rows int `json:"rows"`
 }
 
 // Bins counts fires, and runs without a fire, by the time at which they were due. Each list divides the time range into
@@ -129,6 +143,8 @@ type Timezones struct {
 	Zones map[string]string `json:"zones"`
 	// Deleted lists the requested jobs that are being deleted, or that have been deleted and still have a history.
 	Deleted []string `json:"deleted,omitempty"`
+	// Versions maps "namespace/name" to the current version of each requested job that exists.
+	Versions map[string]uint64 `json:"versions,omitempty"`
 }
 
 // Grid shows the state of each task of a job in its latest runs.

@@ -27,6 +27,9 @@ type Job struct {
 	Labels map[string]string `json:"labels,omitempty"`
 	// Schedules describes each schedule by its expression and its time zone.
 	Schedules []string `json:"schedules"`
+	// ScheduleWords describes the times of each schedule in words, or holds an empty string for a schedule without a cron
+	// expression. It is set only if the request has lang.
+	ScheduleWords []string `json:"schedule_words,omitempty"`
 	// After lists the jobs whose successes start a run of this job.
 	After []string `json:"after,omitempty"`
 	// AfterWhen is the condition on the jobs in after: any or same_day. It is omitted if all of them must succeed.
@@ -61,6 +64,10 @@ type Job struct {
 	// LastEnded is the run that ended last. While the job is failing, successes for older times or with other
 	// params are ignored.
 	LastEnded *model.Run `json:"last_ended,omitempty"`
+	// FailureGroup identifies the cause of last_ended if that run has failed, as in GET /v1/failures.
+	FailureGroup string `json:"failure_group,omitempty"`
+	// Recent lists the job's latest ended runs, newest first. It is set only if the request has recent.
+	Recent []RecentRun `json:"recent,omitempty"`
 	// Stats counts the outcomes of the job's fires.
 	Stats *model.JobStats `json:"stats,omitempty"`
 	// Silence is the active silence that suppresses the job's alerts. If there are several, it is the silence that ends
@@ -71,6 +78,16 @@ type Job struct {
 	// CurrentVersion is the job's current version. It is set only if the response shows an older version, which is never
 	// scheduled.
 	CurrentVersion uint64 `json:"current_version,omitempty"`
+}
+
+// RecentRun is the result of one of a job's latest runs.
+type RecentRun struct {
+	// ID is the ID of the run.
+	ID string `json:"id"`
+	// State is the state in which the run has ended.
+	State model.RunState `json:"state"`
+	// EndedAt is the time at which the run ended.
+	EndedAt model.Time `json:"ended_at"`
 }
 
 // Run is a run with its tasks.

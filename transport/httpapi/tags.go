@@ -12,14 +12,14 @@ type tag struct {
 // tags lists the tags in the order in which documentation shows them.
 var tags = []tag{
 	{"jobs", "Apply, inspect, pause and delete jobs, and manage their versions.",
-		"/v1/jobs /v1/pause /v1/resume /v1/dry-run /v1/print /v1/assist /v1/plan /v1/import /v1/defaults"},
+		"/v1/jobs /v1/pause /v1/resume /v1/dry-run /v1/print /v1/assist /v1/plan /v1/import /v1/defaults /v1/inventory"},
 	{"runs", "Start, inspect, cancel and retry runs, and read their output.",
 		"/v1/runs /v1/jobs/{name}/run /v1/jobs/{name}/call"},
 	{"executors", "List the XXL-JOB executors that run handlers inside applications, and manage their apps.", "/v1/executors /v1/executor-apps"},
 	{"schedules", "Preview scheduled times, and manage calendars of working days.",
 		"/v1/upcoming /v1/cron /v1/timezones /v1/calendars /v1/jobs/{name}/times /v1/jobs/{name}/calendar"},
 	{"history", "Review, explain and erase the past of jobs.",
-		"/v1/fires /v1/account /v1/summary /v1/timeline /v1/jobs/{name}/fires /v1/jobs/{name}/why /v1/jobs/{name}/grid /v1/jobs/{name}/trend /v1/erase"},
+		"/v1/fires /v1/account /v1/summary /v1/failures /v1/timeline /v1/jobs/{name}/fires /v1/jobs/{name}/why /v1/jobs/{name}/grid /v1/jobs/{name}/trend /v1/erase"},
 	{"backfills", "Run jobs for scheduled times in the past.", "/v1/heal /v1/jobs/{name}/backfill"},
 	{"alerts", "Manage receivers and silences, and list undelivered notifications.", "/v1/receivers /v1/silences /v1/notifications"},
 	{"nodes", "Inspect, drain and remove servers and workers.", "/v1/nodes /v1/agent"},

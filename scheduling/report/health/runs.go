@@ -154,6 +154,7 @@ func (h *Health) addWait(c *collector, s *model.Shard) bool {
 		p := h.problemOfRun(w.kind, r, w.since)
 		p.OverdueAt, p.Cause, p.Text = overdueAt, h.View.WaitCause(s), h.describeWait(s, w)
 		if w.kind == model.ProblemApproval {
+			p.Question = s.Wait.Message
 			p.Fix = h.text(`run "rota approve %s %s" or "rota reject %[1]s %[2]s"`, r.ID, s.Task)
 		}
 		return p

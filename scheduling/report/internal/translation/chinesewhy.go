@@ -2,6 +2,9 @@ package translation
 
 // chineseWhy has the Simplified Chinese translation of every message of an explanation.
 var chineseWhy = Locale{
+	", only on %s":                   "，仅限 %s 中的日期",
+	", or on the next day in %s":     "，或顺延至 %s 中的下一天",
+	", or on the previous day in %s": "，或提前至 %s 中的前一天",
 	"Task %s waits for the approval %s, which is asked again after an update of the run": "任务 %s 正在等待审批 %s：运行更新后需要重新审批",
 
 	// Tasks that wait.

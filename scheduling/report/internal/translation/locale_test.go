@@ -36,7 +36,7 @@ func messageLiterals(t *testing.T) map[string]bool {
 	})
 	englishOnly := []string{"conditions.go", "nodevotes.go"} // the texts of alerts and of errors
 	health = slices.DeleteFunc(health, func(name string) bool { return slices.Contains(englishOnly, filepath.Base(name)) })
-	for _, name := range slices.Concat(health, why, []string{"../../waits.go", "values.go"}) {
+	for _, name := range slices.Concat(health, why, []string{"../../waits.go", "../../jobrow.go", "values.go"}) {
 		if strings.HasSuffix(name, "_test.go") {
 			continue
 		}

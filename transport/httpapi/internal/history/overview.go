@@ -55,10 +55,8 @@ func GetTimeline(r *http.Request, s *report.State) (any, error) {
 	if err := cmp.Or(badJobs, badRange, badOffset, badLimit, badBins, badFlag); err != nil {
 		return nil, err
 	}
-	times.To = cmp.Or(times.To, max(s.Now, times.From+1))
-	times.From = cmp.Or(times.From, times.To.Add(-model.Day))
 	return s.Timeline(report.TimelineQuery{
-		Jobs: jobs, Range: times, Group: cmp.Or(q.Get("group"), "job"), Offset: int(offset), Limit: int(limit),
+		Jobs: jobs, Range: orLastDay(times, s.Now), Group: cmp.Or(q.Get("group"), "job"), Offset: int(offset), Limit: int(limit),
 		Bins: int(max(bins, 1)), OnlyBins: onlyBins,
 	})
 }
@@ -72,3 +70,6 @@ func GetGrid(r *http.Request, s *report.State) (any, error) {
 	}
 	return s.Grid(job, int(columns)), nil
 }
+
+// GetInventory serves GET /v1/inventory.
+func GetInventory(_ *http.Request, s *report.State) (any, error) { return s.Inventory(), nil }

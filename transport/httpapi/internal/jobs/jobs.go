@@ -7,6 +7,7 @@ import (
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
@@ -18,6 +19,7 @@ func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
 	key, badKey := decode.JobKeyOf(r)
 	version, badVersion := decode.NumberOf(r.URL.Query(), "version", 0, math.MaxInt64)
 	usedBy, badFlag := decode.FlagOf(r.URL.Query(), "used_by")
+	language, badLanguage := languageOf(r.URL.Query())
 	return func(v pipeline.Views) (pipeline.Reply, error) {
 		job := v.Watch.Job(key)
 		v.Watch.Stats(key)
@@ -46,11 +48,14 @@ func (a *API) GetJob(r *http.Request) (pipeline.Reader, error) {
 			showOlder(&row, kept)
 		}
 		row.Spec = kept.Spec().Redacted()
+		if language != "" {
+			row.ScheduleWords = report.ScheduleWords(row.Spec, language)
+		}
 		if d := v.Now.Defaults(key.Namespace); d != nil {
 			row.InheritsNotify = len(d.WithoutInherited(kept.Spec()).Notify) < len(row.Spec.Notify)
 		}
 		return pipeline.Reply{Body: row, Newest: jobNewest(&row)}, nil
-	}, cmp.Or(badKey, badVersion, badFlag)
+	}, cmp.Or(badKey, badVersion, badFlag, badLanguage)
 }
 
 // showOlder makes a row one of an older version of its job.

@@ -17,6 +17,9 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
 
+// maxRecent is the largest number of results in a row.
+const maxRecent = 20
+
 // jobListing is what a list of jobs asks for.
 type jobListing struct {
 	jobs   model.Selector
@@ -26,6 +29,9 @@ type jobListing struct {
 	page   decode.Page
 	offset int
 	brief  bool
+	// recent is the number of results in each row, and language that of its schedule words. Both are optional.
+	recent   int
+	language string
 }
 
 func jobListingOf(q url.Values) (jobListing, error) {
@@ -35,14 +41,36 @@ func jobListingOf(q url.Values) (jobListing, error) {
 	p, badPage := decode.PageOf(q, 2)
 	offset, badOffset := decode.NumberOf(q, "offset", 0, math.MaxInt32)
 	brief, badBrief := decode.FlagOf(q, "brief")
-	l := jobListing{jobs, states, api.JobOrders()[order], p, int(offset), brief}
+	recent, badRecent := decode.NumberOf(q, "recent", 0, maxRecent)
+	language, badLanguage := languageOf(q)
+	l := jobListing{jobs, states, api.JobOrders()[order], p, int(offset), brief, int(recent), language}
 	if p.After != nil && order > 0 {
 		from, err := strconv.ParseUint(p.After[1], 10, 31)
 		if l.offset = int(from); err != nil || p.After[0] != l.order {
 			badPage = decode.BadToken(q.Get("page_token"))
 		}
 	}
-	return l, cmp.Or(badJobs, badState, badOrder, badPage, badOffset, badBrief)
+	return l, cmp.Or(badJobs, badState, badOrder, badPage, badOffset, badBrief, badRecent, badLanguage)
+}
+
+// languageOf reads the parameter lang, which may be empty.
+func languageOf(q url.Values) (string, error) {
+	_, err := decode.ChoiceOf(q, "lang", "en", "zh")
+	return q.Get("lang"), err
+}
+
+// row returns the row of a job, and the index of its latest change.
+func (l *jobListing) row(s *report.State, job *catalog.Job) (row api.Job, newest uint64) {
+	row = lookup.JobOf(s, job.Row)
+	newest = jobNewest(&row)
+	if l.brief {
+		row.LastRun, row.LastEnded = nil, nil
+	}
+	if l.language != "" && job.Version != nil {
+		row.ScheduleWords = report.ScheduleWords(job.Version.Spec(), l.language)
+	}
+	row.Recent = s.RecentRuns(job, l.recent)
+	return row, newest
 }
 
 // find returns the jobs of the page and one more, and for a page without a token how many there are in all.
@@ -91,10 +119,8 @@ func (a *API) ListJobs(r *http.Request) (pipeline.Reader, error) {
 		rows := make([]api.Job, len(jobs))
 		var newest uint64
 		for i, job := range jobs {
-			rows[i] = lookup.JobOf(s, job.Row)
-			if newest = max(newest, jobNewest(&rows[i])); l.brief {
-				rows[i].LastRun, rows[i].LastEnded = nil, nil
-			}
+			row, changed := l.row(s, job)
+			rows[i], newest = row, max(newest, changed)
 		}
 		return pipeline.Reply{Body: api.JobList{List: decode.ListOf(rows, l.page, v.Index(), l.token), Total: total}, Newest: newest}, nil
 	}, nil

@@ -21,6 +21,9 @@ func JobOf(s *report.State, job *model.Job) api.Job {
 		addRun(&row, run, now)
 	}
 	row.LastEnded = cmp.Or(failedRunOfGroup(v, row.Stats), row.LastEnded)
+	if row.LastEnded != nil {
+		row.FailureGroup = catalog.FailureGroup(row.LastEnded)
+	}
 	if version := v.Version(key, job.Version); version != nil {
 		ShowSpec(&row, version.Spec())
 		row.Next, _ = s.NextRun(job, version)

@@ -25,7 +25,7 @@ func (a *API) runQueryOf(q url.Values, p decode.Page) (catalog.RunQuery, error) 
 	states, badState := decode.ChoicesOf(q, "state", model.RunStates()...)
 	triggers, badTrigger := decode.ChoicesOf(q, "trigger", model.Triggers()...)
 	chosen := catalog.RunQuery{Jobs: jobs, Range: times, By: catalog.RunTime(by), States: states, Triggers: triggers, Node: q.Get("node"), Reason: q.Get("reason")}
-	chosen.StartedBy, chosen.Params = q.Get("started_by"), map[string]string{}
+	chosen.FailureGroup, chosen.StartedBy, chosen.Params = q.Get("failure_group"), q.Get("started_by"), map[string]string{}
 	for _, pair := range q["param"] {
 		name, value, ok := strings.Cut(pair, "=")
 		name = input.Name(name)

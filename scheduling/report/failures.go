@@ -1,0 +1,88 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/archive"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// maxFailures is the number of failed runs that are grouped.
+const maxFailures = 10_000
+
+// failedIn selects the runs that have failed in a range.
+func failedIn(jobs model.Selector, r model.Range) catalog.RunQuery {
+	return catalog.RunQuery{Jobs: jobs, Range: r, By: catalog.Ended, States: []model.RunState{model.RunFailed}}
+}
+
+// countFailed counts the runs that have failed in a range, in memory and in the archive.
+func (s *State) countFailed(jobs model.Selector, r model.Range) (n int) {
+	for range s.Catalog().Runs(failedIn(jobs, r)) {
+		n++
+	}
+	if keys := s.archivedJobs(jobs, r.From, runsLeftUntil); len(keys) > 0 {
+		s.archived().ScanRuns(keys, model.Range{}, r, nil, func(e *archive.Entry) bool {
+			if e.Class().Result() == model.RunFailed {
+				n++
+			}
+			return true
+		})
+	}
+	return n
+}
+
+// Failures groups the runs that have failed in a range by their cause.
+func (s *State) Failures(jobs model.Selector, r model.Range) api.Failures {
+	q := failedIn(jobs, r)
+	page := s.RunPage(q, s.Catalog().NewestRuns(q, maxFailures+1), maxFailures)
+	byCause := map[string][]*model.Run{}
+	for _, run := range page.Items {
+		id := catalog.FailureGroup(run)
+		byCause[id] = append(byCause[id], run)
+	}
+	groups := make([]api.FailureGroup, 0, len(byCause))
+	for id, runs := range byCause {
+		groups = append(groups, s.failureGroup(id, runs))
+	}
+	slices.SortFunc(groups, compareFailureGroups)
+	return api.Failures{Range: r, Runs: len(page.Items), Groups: groups, Truncated: page.Next != nil, Incomplete: page.Incomplete}
+}
+
+// failureGroup describes the runs that have one cause. It reorders them.
+func (s *State) failureGroup(id string, runs []*model.Run) api.FailureGroup {
+	slices.SortStableFunc(runs, func(a, b *model.Run) int { return cmp.Compare(b.EndedAt, a.EndedAt) })
+	latest := runs[0]
+	group := api.FailureGroup{
+		ID: id, Runs: len(runs), FirstAt: runs[len(runs)-1].EndedAt, LastAt: latest.EndedAt, ErrorLine: latest.ErrorLine, Failure: latest.Failure,
+	}
+	slices.SortStableFunc(runs, func(a, b *model.Run) int { return catalog.CompareKeys(a.JobKey(), b.JobKey()) })
+	for i, run := range runs {
+		if i == 0 || run.JobKey() != runs[i-1].JobKey() {
+			job := s.Catalog().Job(run.JobKey())
+			group.Jobs = append(group.Jobs, api.FailedJob{
+				Namespace: run.Namespace, Job: run.Job, Failing: job != nil && job.Row != nil && hasState(job, "failing", nil),
+				RunID: run.ID, EndedAt: run.EndedAt, Version: run.Version, Archived: run.Archived,
+			})
+		}
+		group.Jobs[len(group.Jobs)-1].Runs++
+	}
+	return group
+}
+
+// compareFailureGroups does not consider times, so that a list does not change its order with every new failure.
+func compareFailureGroups(a, b api.FailureGroup) int {
+	rank := func(g api.FailureGroup) int {
+		if slices.ContainsFunc(g.Jobs, func(j api.FailedJob) bool { return j.Failing }) {
+			return 0
+		}
+		return 1
+	}
+	return cmp.Or(
+		rank(a)-rank(b), len(b.Jobs)-len(a.Jobs),
+		strings.Compare(a.Jobs[0].Namespace, b.Jobs[0].Namespace), strings.Compare(a.Jobs[0].Job, b.Jobs[0].Job), strings.Compare(a.ID, b.ID),
+	)
+}

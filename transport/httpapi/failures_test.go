@@ -1,0 +1,78 @@
+package httpapi
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/api"
+)
+
+// failWith runs the next scheduled time of a job, which fails with an error line.
+func (w *world) failWith(job, line string) (run string) {
+	w.t.Helper()
+	run = w.fire(job, 1)
+	result := model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}
+	w.report(run, fsm.Report{Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, ExitResult: result, ErrorLine: line})
+	return run
+}
+
+func TestFailuresAreGroupedByCause(t *testing.T) {
+	w := newWorld(t)
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+	w.node(1)
+	for _, name := range []string{"a", "b", "c", "d"} {
+		w.putJob(spec(name), time.Hour)
+	}
+	w.failWith("a", "status 503")
+	w.ended(w.fire("a", 1))
+	w.failWith("b", "tenant is locked")
+	w.failWith("c", "02:10:00 too many clients")
+	w.failWith("c", "02:20:00 too many clients")
+	w.failWith("d", "02:20:00 too many clients")
+
+	const period = "from=-1d&to=%2B1d"
+	var got []string
+	for _, group := range get[api.Failures](w, "/v1/failures?"+period).Groups {
+		text := group.ErrorLine[max(len(group.ErrorLine)-16, 0):]
+		for _, job := range group.Jobs {
+			text += fmt.Sprintf(", %s %d %t", job.Job, job.Runs, job.Failing)
+			if row := get[api.Job](w, "/v1/jobs/"+job.Job); (row.FailureGroup == group.ID) != job.Failing {
+				t.Errorf("job %s is in the group %q, and its failure in %q", job.Job, row.FailureGroup, group.ID)
+			}
+		}
+		got = append(got, text)
+		if runs := get[api.List[model.Run]](w, "/v1/runs?by=ended&failure_group="+group.ID+"&"+period).Items; len(runs) != group.Runs {
+			t.Errorf("%s: %d runs are listed, and %d counted", text, len(runs), group.Runs)
+		}
+	}
+	want := []string{"too many clients, c 2 true, d 1 true", "tenant is locked, b 1 true", "status 503, a 1 false"}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("-want +got:\n%s", diff)
+	}
+}
+
+func TestErrorLineOfARun(t *testing.T) {
+	w := newWorld(t)
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: int(model.FeatureErrorLines) - 1})
+	w.node(1)
+	w.putJob(spec("a"), time.Hour)
+	lineOf := func(run string) string { return get[api.Run](w, "/v1/runs/"+run).ErrorLine }
+	if line := lineOf(w.failWith("a", "refused")); line != "" {
+		t.Errorf("a cluster with an older format has stored %q", line)
+	}
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+	run := w.failWith("a", "re\x1bfused")
+	if line := lineOf(run); line != "re fused" {
+		t.Errorf("the line is %q", line)
+	}
+	answer[api.Run](t, w.call("POST", "/v1/runs/"+run+"/retry", nil), http.StatusOK)
+	if line := lineOf(run); line != "" {
+		t.Errorf("the retried run still has the line %q", line)
+	}
+}
