@@ -258,11 +258,11 @@ func TestTrend(t *testing.T) {
 	zone := time.FixedZone("west", -3600)
 	trend, err := w.state().Trend(t.Context(), TrendQuery{Job: fsmtest.Key("b"), Zone: zone})
 	days := []api.TrendDay{
-		{Day: "2024-10-03", RunCounts: api.RunCounts{Runs: 5, Succeeded: 4, Failed: 1}, Median: 25e9, Longest: 50e9},
-		{Day: "2024-10-05", RunCounts: api.RunCounts{Runs: 1, Failed: 1}, Longest: 5e9},
+		{Day: "2024-10-03", Range: model.Range{From: midnight - 23*hour, To: midnight + hour}, RunCounts: api.RunCounts{Runs: 5, Succeeded: 4, Failed: 1}, Median: 25e9, Longest: 50e9},
+		{Day: "2024-10-05", Range: model.Range{From: midnight + 25*hour, To: midnight + 49*hour}, RunCounts: api.RunCounts{Runs: 1, Failed: 1}, Longest: 5e9},
 	}
 	same(t, "days", trend.Days, days)
-	same(t, "tasks", trend.Tasks, []api.TaskTrend{{Name: "main", Days: days}})
+	same(t, "tasks", trend.Tasks, []api.TaskTrend{{Name: "main", Days: days, Change: api.DurationChange{Usual: 25e9, Before: 25e9}}})
 	if err != nil || trend.Incomplete != nil || trend.To-trend.From != 30*day {
 		t.Errorf("%+v, %v", trend, err)
 	}
@@ -277,7 +277,7 @@ func TestTheDaysOfATrendFollowDaylightSavingTime(t *testing.T) {
 		t.Fatal(err)
 	}
 	from := model.At(time.Date(2026, 9, 5, 15, 0, 0, 0, zone))
-	starts, _ := daysOf(TrendQuery{Range: model.Range{From: from, To: from + day}, Zone: zone}, from+9*day)
+	starts, _ := periodsOf(model.Range{From: from, To: from + day}, zone, "day", from+9*day)
 	var got []string
 	for _, start := range starts {
 		got = append(got, start.Time().In(zone).Format("02 15:04"))

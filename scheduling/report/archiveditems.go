@@ -102,8 +102,8 @@ func (s *State) loadItems(items []placed) []placed {
 	return slices.DeleteFunc(items, func(it placed) bool { return it.archived != nil && it.run == nil && it.loaded == nil })
 }
 
-// withLatest returns a state that has a job's newest n outcomes and runs in memory. Archived runs have only the states of
-// their tasks.
+// withLatest returns a state that has a job's newest n outcomes and runs in memory. Archived runs have only the states and
+// durations of their tasks.
 func (s *State) withLatest(j *catalog.Job, n int) *State {
 	var since model.Time
 	if latest := s.latest(j, n); len(latest) == n && n > 0 {
@@ -129,6 +129,10 @@ func (s *State) withLatest(j *catalog.Job, n int) *State {
 		records[i] = fsm.Record{Run: records[i].Run, Fire: records[i].Fire}
 		for t := range entries[i].Tasks() {
 			task := &model.RunTask{RunID: entries[i].RunID, Name: t.Name, State: cmp.Or(t.State, model.TaskCancelled)}
+			if t.Started {
+				task.StartedAt = entries[i].Times[catalog.Started]
+				task.EndedAt = task.StartedAt.Add(t.Took)
+			}
 			records[i].Tasks = append(records[i].Tasks, task)
 		}
 	}

@@ -37,7 +37,7 @@ func (s *State) latest(j *catalog.Job, n int) (items []record) {
 	return items[:min(n, len(items))]
 }
 
-// Grid returns the states of a job's tasks in its latest n due times and runs.
+// Grid returns the states and durations of a job's tasks in its latest n due times and runs.
 func (s *State) Grid(j *catalog.Job, n int) api.Grid {
 	s = s.withLatest(j, n)
 	grid, places := api.Grid{Tasks: []string{}, Columns: []api.GridColumn{}}, map[string]int{}
@@ -56,10 +56,15 @@ func (s *State) Grid(j *catalog.Job, n int) api.Grid {
 	records := s.latest(j, n)
 	for _, it := range records {
 		column := s.describe(it)
+		if r := s.Run(column.RunID); r != nil {
+			column.For, column.RetryWait = r.For, r.RetryWait
+		}
 		for t := range s.Tasks(column.RunID) {
 			place := placeOf(t.Name)
 			column.Cells = append(column.Cells, make([]string, len(grid.Tasks)-len(column.Cells))...)
+			column.Durations = append(column.Durations, make([]model.Duration, len(grid.Tasks)-len(column.Durations))...)
 			column.Cells[place] = string(t.State)
+			column.Durations[place], _ = t.Took()
 		}
 		grid.Columns = append(grid.Columns, column)
 		if cells += len(column.Cells); cells >= maxCells {

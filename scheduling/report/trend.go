@@ -1,25 +1,17 @@
 package report
 
 import (
-	"cmp"
 	"context"
-	"fmt"
-	"iter"
 	"maps"
 	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/archive"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-const (
-	defaultTrendDays = 30
-	maxTrendDays     = 4000
-	maxTrendTasks    = 200
-)
+const maxTrendTasks = 200
 
 // TrendQuery asks for the trend of a job.
 type TrendQuery struct {
@@ -28,9 +20,11 @@ type TrendQuery struct {
 	Zone *time.Location
 	// Task is the only task to describe, or empty for all.
 	Task string
+	// Step is the length of a period: "hour", "day" or "week". Empty means a day.
+	Step string
 }
 
-// dayTally collects the runs of a job or a task on one day.
+// dayTally collects the runs of a job or a task in one period.
 type dayTally struct {
 	api.TrendDay
 	successes []model.Duration
@@ -44,23 +38,20 @@ func (t *dayTally) add(state model.RunState, took model.Duration, started bool) 
 	}
 }
 
-// finish appends the day to days, unless it has no runs, and empties the tally.
-func (t *dayTally) finish(days []api.TrendDay, day string) []api.TrendDay {
+// finish appends the period to days, unless it has no runs, and empties the tally.
+func (t *dayTally) finish(days []api.TrendDay, period model.Range, day string) []api.TrendDay {
 	if t.Runs == 0 {
 		return days
 	}
-	if n := len(t.successes); n > 0 {
-		slices.Sort(t.successes)
-		t.Median = (t.successes[(n-1)/2] + t.successes[n/2]) / 2
-	}
-	t.Day = day
+	slices.Sort(t.successes)
+	t.Day, t.Range, t.Median = day, period, medianOf(t.successes)
 	days = append(days, t.TrendDay)
 	*t = dayTally{successes: t.successes[:0]}
 	return days
 }
 
-// trend is a response that is being made. It goes from the newest day to the oldest, so that the job's current tasks are
-// within maxTrendTasks, and holds the durations of only one day.
+// trend is a response that is being made. It goes from the newest period to the oldest, so that the job's current tasks are
+// within maxTrendTasks, and holds the durations of only one period.
 type trend struct {
 	api.Trend
 	only  string
@@ -73,73 +64,42 @@ type taskTally struct {
 	days []api.TrendDay
 }
 
-// Trend returns the results and durations of a job's ended runs by day. The error wraps model.ErrInvalid, or is that of ctx.
+// Trend returns the results and durations of a job's ended runs by period. The error wraps model.ErrInvalid, or is that of ctx.
 func (s *State) Trend(ctx context.Context, q TrendQuery) (api.Trend, error) {
-	starts, err := daysOf(q, s.Now)
+	starts, err := periodsOf(q.Range, q.Zone, q.Step, s.Now)
 	if err != nil {
 		return api.Trend{}, err
 	}
 	whole := model.Range{From: starts[0], To: starts[len(starts)-1]}
 	t := &trend{Trend: api.Trend{Job: q.Job, Range: whole, Timezone: q.Zone.String(), Days: []api.TrendDay{}, Tasks: []api.TaskTrend{}}, only: q.Task, tasks: map[string]*taskTally{}}
-	memory := slices.DeleteFunc(slices.Collect(s.Runs(q.Job)), func(r *model.Run) bool { return !r.State.Ended() || !whole.Has(r.DueAt()) })
-	slices.SortFunc(memory, func(a, b *model.Run) int { return cmp.Compare(b.DueAt(), a.DueAt()) })
+	runs := s.endedRunsOf(q.Job, true)
+	sample := runs.sample(whole)
+	// A task that has become slower must not be among those that exceed maxTrendTasks.
+	for _, task := range largestSlowdowns(sample.slowerTasks(q.Job), maxTrendTasks) {
+		if t.only == "" {
+			t.tasks[task.Task] = &taskTally{}
+		}
+	}
 	for i := len(starts) - 2; i >= 0 && ctx.Err() == nil; i-- {
-		for ; len(memory) > 0 && memory[0].DueAt() >= starts[i]; memory = memory[1:] {
-			took, started := memory[0].Took()
-			t.add(memory[0].State, took, started, s.tasksOf(memory[0].ID))
+		period := model.Range{From: starts[i], To: starts[i+1]}
+		for run := range runs.dueIn(period) {
+			t.add(run)
 		}
-		if reader := s.archived(); reader != nil {
-			reader.ScanRuns([]model.JobKey{q.Job}, model.Range{From: starts[i], To: starts[i+1]}, model.Range{}, nil, func(e *archive.Entry) bool {
-				took, started := e.Took()
-				t.add(e.Class().Result(), took, started, e.Tasks())
-				return true
-			})
-		}
-		t.finishDay(starts[i].Time().In(q.Zone).Format(time.DateOnly))
+		t.finishPeriod(period, q.Zone)
 	}
 	slices.Reverse(t.Days)
+	t.Change = changeOf(sample.runs)
 	for _, name := range slices.Sorted(maps.Keys(t.tasks)) {
 		slices.Reverse(t.tasks[name].days)
-		t.Tasks = append(t.Tasks, api.TaskTrend{Name: name, Days: t.tasks[name].days})
+		t.Tasks = append(t.Tasks, api.TaskTrend{Name: name, Days: t.tasks[name].days, Change: changeOf(sample.tasks[name])})
 	}
 	t.Incomplete = s.MissingRuns(catalog.RunQuery{Jobs: selectorOf(q.Job), Range: whole})
 	return t.Trend, ctx.Err()
 }
 
-// daysOf returns the start of each day that a query touches, followed by the end of the last one.
-func daysOf(q TrendQuery, now model.Time) (starts []model.Time, err error) {
-	to := min(q.End(), now+1)
-	first := q.From.Time().In(q.Zone)
-	if q.From == 0 {
-		first = (to - 1).Time().In(q.Zone).AddDate(0, 0, 1-defaultTrendDays)
-	}
-	for i := 0; len(starts) < 2 || starts[len(starts)-1] < to; i++ {
-		if i > maxTrendDays {
-			return nil, fmt.Errorf("%w: a trend covers at most %d days: choose a later start", model.ErrInvalid, maxTrendDays)
-		}
-		noon := time.Date(first.Year(), first.Month(), first.Day()+i, 12, 0, 0, 0, q.Zone)
-		start := time.Date(noon.Year(), noon.Month(), noon.Day(), 0, 0, 0, 0, q.Zone)
-		if start.Day() != noon.Day() { // daylight saving time has skipped midnight
-			_, start = start.ZoneBounds()
-		}
-		starts = append(starts, model.At(start))
-	}
-	return starts, nil
-}
-
-func (s *State) tasksOf(run string) iter.Seq[archive.Task] {
-	return func(yield func(archive.Task) bool) {
-		for t := range s.Tasks(run) {
-			if !yield(archive.TaskOf(t)) {
-				return
-			}
-		}
-	}
-}
-
-func (t *trend) add(state model.RunState, took model.Duration, started bool, tasks iter.Seq[archive.Task]) {
-	t.runs.add(state, took, started)
-	for task := range tasks {
+func (t *trend) add(run endedRun) {
+	t.runs.add(run.state, run.took, run.started)
+	for task := range run.tasks {
 		result := resultOfTask(task.State)
 		if result == "" || t.only != "" && task.Name != t.only {
 			continue
@@ -170,9 +130,10 @@ func resultOfTask(state model.TaskState) model.RunState {
 	return ""
 }
 
-func (t *trend) finishDay(day string) {
-	t.Days = t.runs.finish(t.Days, day)
+func (t *trend) finishPeriod(period model.Range, zone *time.Location) {
+	day := period.From.Time().In(zone).Format(time.DateOnly)
+	t.Days = t.runs.finish(t.Days, period, day)
 	for _, task := range t.tasks {
-		task.days = task.finish(task.days, day)
+		task.days = task.finish(task.days, period, day)
 	}
 }

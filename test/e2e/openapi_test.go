@@ -135,6 +135,7 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 	d.call("GET", "/v1/upcoming?from=-1h&to=2h&step=10m&group=ns", "", "")
 	d.call("GET", "/v1/upcoming?from=-1h&to=2h&first=default/greet&last=default/later", "", "")
 	d.call("GET", "/v1/timeline?group=all&bins", "", "")
+	d.call("GET", "/v1/slowdowns?namespace=*&step=hour&from=-24h", "", "")
 	d.call("PUT", "/v1/jobs", `{"jobs": [{"name": "night", "schedules": [{"cron": "30 2 * * *", "timezone": "Europe/Berlin"}], "tasks": [{"name": "main", "driver": "noop"}]}]}`, asJSON)
 	awaitFormat(t, node)
 	d.call("POST", "/v1/jobs/greet/dismiss", `{"dry_run": true}`, asJSON)

@@ -159,12 +159,17 @@ type Grid struct {
 
 // GridColumn is one column of a grid: a fire, or a run without a fire.
 type GridColumn struct {
-	// Due is the time at which the fire or the run was due.
+	// Due is the time at which the fire or the run was due. For a run of a heal or a backfill, it is the time of the request.
 	Due model.Time `json:"due"`
+	// For is the past scheduled time that the run does its work for. It is set if a heal, a backfill or a retry with
+	// latest started the run.
+	For model.Time `json:"for,omitzero"`
 	// StartedAt is the time at which the run started, or null if it has not started.
 	StartedAt model.Time `json:"started_at"`
 	// EndedAt is the time at which the run ended, or null if it has not ended.
 	EndedAt model.Time `json:"ended_at"`
+	// RetryWait is the total time between the ends of the run and its retries. The run's duration excludes it.
+	RetryWait model.Duration `json:"retry_wait,omitempty"`
 	// State is the state of the run, skipped, or ran if the run's result was not kept. It is empty for an undecided fire
 	// without a run.
 	State string `json:"state"`
@@ -179,4 +184,7 @@ type GridColumn struct {
 	// Cells holds the state of each task, in the order of the grid's tasks. An empty string means that the run had no
 	// such task. The list can be shorter than the list of tasks.
 	Cells []string `json:"cells,omitempty"`
+	// Durations holds the duration of each task, in the order of cells. It is 0s for a task that has not started or not
+	// ended, and excludes the time between a failure and a retry.
+	Durations []model.Duration `json:"durations,omitempty"`
 }

@@ -138,6 +138,7 @@ var parameters = map[string]parameter{
 	"stderr_offset":   {int64(0), "The byte offset at which to continue reading stderr."},
 	"stdout_offset":   {int64(0), "The byte offset at which to continue reading stdout."},
 	"step":            {model.Duration(0), "Also count the future times in intervals of this length. The range may have at most 10,000 intervals."},
+	"step:trend":      {oneOf{"day", "hour", "week"}, "The length of a period. A week begins on Monday. Defaults to day."},
 	"stream":          {oneOf(logStreams), "The output stream to return. Defaults to both."},
 	"subject":         {"", "Select only changes whose subject, such as the name of a job, contains this string."},
 	"tail":            {int64(0), "Begin this many bytes before the end of the output."},

@@ -19,7 +19,7 @@ var tags = []tag{
 	{"schedules", "Preview scheduled times, and manage calendars of working days.",
 		"/v1/upcoming /v1/cron /v1/timezones /v1/calendars /v1/jobs/{name}/times /v1/jobs/{name}/calendar"},
 	{"history", "Review, explain and erase the past of jobs.",
-		"/v1/fires /v1/account /v1/summary /v1/failures /v1/timeline /v1/jobs/{name}/fires /v1/jobs/{name}/why /v1/jobs/{name}/grid /v1/jobs/{name}/trend /v1/erase"},
+		"/v1/fires /v1/account /v1/summary /v1/failures /v1/timeline /v1/jobs/{name}/fires /v1/jobs/{name}/why /v1/jobs/{name}/grid /v1/jobs/{name}/trend /v1/slowdowns /v1/erase"},
 	{"backfills", "Run jobs for scheduled times in the past.", "/v1/heal /v1/jobs/{name}/backfill"},
 	{"alerts", "Manage receivers and silences, and list undelivered notifications.", "/v1/receivers /v1/silences /v1/notifications"},
 	{"nodes", "Inspect, drain and remove servers and workers.", "/v1/nodes /v1/agent"},

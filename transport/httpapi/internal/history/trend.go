@@ -2,33 +2,58 @@ package history
 
 import (
 	"cmp"
+	"context"
 	"net/http"
+	"net/url"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
+// slowdownsTimeLimit is how long a request may examine jobs before it responds with a partial result.
+const slowdownsTimeLimit = 5 * time.Second
+
 // GetTrend serves GET /v1/jobs/{name}/trend.
 func GetTrend(r *http.Request, s *report.State) (any, error) {
 	q := r.URL.Query()
 	key, badKey := decode.JobKeyOf(r)
-	times, badRange := decode.RangeOf(q, s.Now, input.Past)
-	if err := cmp.Or(badKey, badRange, s.CheckHistory(key)); err != nil {
+	trend, badPeriods := periodsOf(q, s.Now, cmp.Or(report.ZoneOf(s.Catalog().Job(key)), time.UTC))
+	if err := cmp.Or(badKey, badPeriods, s.CheckHistory(key)); err != nil {
 		return nil, err
 	}
-	if times.From > s.Now {
-		return nil, respond.BadRequest("from %s is in the future: cluster time is %s", times.From.Seconds(), s.Now.Seconds())
+	trend.Job, trend.Task = key, input.Name(q.Get("task"))
+	return s.Trend(r.Context(), trend)
+}
+
+// GetSlowdowns serves GET /v1/slowdowns.
+func GetSlowdowns(r *http.Request, s *report.State) (any, error) {
+	q := r.URL.Query()
+	jobs, badJobs := decode.SelectorOf(q)
+	periods, badPeriods := periodsOf(q, s.Now, time.UTC)
+	if err := cmp.Or(badJobs, badPeriods); err != nil {
+		return nil, err
 	}
-	zone := cmp.Or(report.ZoneOf(s.Catalog().Job(key)), time.UTC)
-	if q.Get("tz") != "" {
-		var err error
-		zone, err = decode.AskerZone(q.Get("tz"))
-		if err != nil {
-			return nil, err
-		}
+	ctx, cancel := context.WithTimeout(r.Context(), slowdownsTimeLimit)
+	defer cancel()
+	return s.Slowdowns(ctx, report.SlowdownQuery{Jobs: jobs, Range: periods.Range, Zone: periods.Zone, Step: periods.Step})
+}
+
+// periodsOf reads the range, the time zone and the step of a trend.
+func periodsOf(q url.Values, now model.Time, defaultZone *time.Location) (report.TrendQuery, error) {
+	times, badRange := decode.RangeOf(q, now, input.Past)
+	_, badStep := decode.ChoiceOf(q, "step", "day", "hour", "week")
+	periods := report.TrendQuery{Range: times, Zone: defaultZone, Step: q.Get("step")}
+	err := cmp.Or(badRange, badStep)
+	switch {
+	case err != nil:
+	case times.From > now:
+		err = respond.BadRequest("from %s is in the future: cluster time is %s", times.From.Seconds(), now.Seconds())
+	case q.Get("tz") != "":
+		periods.Zone, err = decode.AskerZone(q.Get("tz"))
 	}
-	return s.Trend(r.Context(), report.TrendQuery{Job: key, Range: times, Zone: zone, Task: input.Name(q.Get("task"))})
+	return periods, err
 }
