@@ -9,16 +9,17 @@ import { Explanation } from "../../components/Explanation";
 import { Icon } from "../../components/Icon";
 import { Incomplete } from "../../components/Incomplete";
 import { Await, Card, Empty } from "../../components/Page";
+import { RunDuration, runDuration } from "../../components/RunDuration";
 import { lookOf, outcomeOf } from "../../components/states";
 import { Table, timeWidth, type Column } from "../../components/Table";
-import { Elapsed, millis, None, Time } from "../../components/Time";
+import { millis, None, Time } from "../../components/Time";
 import { causeText, OutcomeCause } from "../../components/Words";
 import { useRows } from "../../components/viewport";
 import { count, language, t, word } from "../../i18n/i18n";
 import { navigate, numberParam, withParams } from "../../router";
 import { clusterTime } from "../../time/clock";
 import { durationText, timeText } from "../../time/format";
-import { wallText } from "../../time/wallclock";
+import { parseDuration, wallText } from "../../time/wallclock";
 import { zoneFor } from "../../time/zone";
 import { jobApi, runPage, type JobId } from "../../urls";
 import { FireDialog, fireKey } from "../ledger/FireDialog";
@@ -35,9 +36,14 @@ const keyOf = (column: GridColumn) => `${column.due ?? ""} ${column.run_id ?? ""
 const linkOf = (id: JobId, column: GridColumn, task?: string) =>
   column.run_id && column.cells ? runPage(column.run_id, { task }) : withParams({ open: fireKey(id, column.due) });
 
-function durationOf({ started_at: start, ended_at: end, state }: GridColumn): number {
-  return start && (end ?? state === "running") ? (millis(end) || clusterTime()) - millis(start) : 0;
-}
+/** A healed or backfilled run is shown with the time that it is for. */
+const shownDue = (column: GridColumn) => millis(column.for ?? column.due);
+
+const durationOf = (column: GridColumn) =>
+  (column.ended_at ?? column.state === "running") ? runDuration(column, clusterTime()) : 0;
+
+/** The duration of the task in a row of the grid, or 0 if it has not ended. */
+const taskDuration = (column: GridColumn, row: number) => parseDuration(column.durations?.[row] ?? "") || 0;
 
 /** The median duration of the runs that succeeded. */
 function usualOf(columns: GridColumn[]): number {
@@ -46,9 +52,9 @@ function usualOf(columns: GridColumn[]): number {
 }
 
 function summaryOf(id: JobId, column: GridColumn): string {
-  const { due, state, reason, cause, count: times } = column;
+  const { state, reason, cause, count: times } = column;
   const parts = [
-    timeText(millis(due), zoneFor(id)),
+    timeText(shownDue(column), zoneFor(id)),
     word(state || "undecided"),
     reason && reasonText(reason),
     times > 1 && `×${times}`,
@@ -58,12 +64,51 @@ function summaryOf(id: JobId, column: GridColumn): string {
     .join(" · ");
 }
 
-function Cell({ state, to, label, stop }: { state: string; to: string; label: string; stop?: boolean }) {
+function taskSummaryOf(id: JobId, column: GridColumn, row: number): string {
+  if (column.state === "skipped") return summaryOf(id, column);
+  const duration = taskDuration(column, row);
+  return [timeText(shownDue(column), zoneFor(id)), word(column.cells?.[row] ?? ""), duration > 0 && durationText(duration)]
+    .filter(Boolean)
+    .join(" · ");
+}
+
+interface CellProps {
+  state: string;
+  to: string;
+  label: string;
+  stop?: boolean;
+  /** The duration as a share of the longest one in the row, from 0 to 1. */
+  share?: number;
+}
+
+function Cell({ state, to, label, stop, share = 0 }: CellProps) {
   const { tone, icon } = lookOf(state);
   return (
     <a class={`cell ${tone}`} href={to} title={label} aria-label={label} tabIndex={stop ? 0 : -1} data-state={state}>
       <Icon name={icon} />
+      {share > 0 && <span class="took" style={{ width: `${share * 100}%` }} />}
     </a>
+  );
+}
+
+function TaskRow({ id, columns, task, row }: { id: JobId; columns: GridColumn[]; task: string; row: number }) {
+  const longest = Math.max(1, ...columns.map((column) => taskDuration(column, row)));
+  const cellOf = (column: GridColumn) => {
+    const state = column.state === "skipped" ? outcomeOf(column.state, column.reason) : column.cells?.[row];
+    const label = `${task}: ${taskSummaryOf(id, column, row)}`;
+    return (
+      state && <Cell state={state} to={linkOf(id, column, task)} label={label} share={taskDuration(column, row) / longest} />
+    );
+  };
+  return (
+    <tr>
+      <th scope="row" title={task}>
+        {task}
+      </th>
+      {columns.map((column) => (
+        <td key={keyOf(column)}>{cellOf(column)}</td>
+      ))}
+    </tr>
   );
 }
 
@@ -76,16 +121,10 @@ function Cells({ id, grid: { tasks, columns: newestFirst } }: { id: JobId; grid:
   const longest = Math.max(1, ...columns.map(durationOf));
   const zone = zoneFor(id);
   const spacer = (n: number) => n > 0 && <tr aria-hidden style={{ height: `${n * rowHeight}px` }} />;
-  const spread = millis(columns.at(-1)?.due) - millis(columns[0]?.due);
-  const step = spread / columns.length;
+  const dues = columns.map(shownDue);
+  const step = (Math.max(...dues) - Math.min(...dues)) / columns.length;
   // Labels are as fine as the columns are apart: days, minutes or seconds.
   const [begin, end] = step > 5 * 3600_000 ? [5, 10] : step > 15_000 ? [11, 16] : [11, 19];
-  const cellOf = (column: GridColumn, row: number, task: string) => {
-    const skipped = column.state === "skipped";
-    const state = skipped ? outcomeOf(column.state, column.reason) : column.cells?.[row];
-    const label = `${task}: ${skipped ? summaryOf(id, column) : `${timeText(millis(column.due), zone)} · ${word(state ?? "")}`}`;
-    return <td key={keyOf(column)}>{state && <Cell state={state} to={linkOf(id, column, task)} label={label} />}</td>;
-  };
   return (
     <div class="grid" ref={scroller} tabIndex={0} role="group" aria-label={t("History")}>
       <table>
@@ -101,7 +140,7 @@ function Cells({ id, grid: { tasks, columns: newestFirst } }: { id: JobId; grid:
           <tr class="dues">
             <th scope="row">{t("Due")}</th>
             {columns.map((column, i) => (
-              <td key={i}>{i % labelEvery === 0 && <span>{wallText(millis(column.due), zone).slice(begin, end)}</span>}</td>
+              <td key={i}>{i % labelEvery === 0 && <span>{wallText(shownDue(column), zone).slice(begin, end)}</span>}</td>
             ))}
           </tr>
           <tr class="outcomes">
@@ -121,12 +160,7 @@ function Cells({ id, grid: { tasks, columns: newestFirst } }: { id: JobId; grid:
         <tbody>
           {spacer(first)}
           {tasks.slice(first, last).map((task, i) => (
-            <tr key={task}>
-              <th scope="row" title={task}>
-                {task}
-              </th>
-              {columns.map((column) => cellOf(column, first + i, task))}
-            </tr>
+            <TaskRow key={task} id={id} columns={columns} task={task} row={first + i} />
           ))}
           {spacer(tasks.length - last)}
         </tbody>
@@ -144,7 +178,7 @@ function listColumns(id: JobId, usual: number): Column<GridColumn>[] {
     if (!duration) return <None />;
     return (
       <span class="spaced">
-        <Elapsed from={column.started_at} to={column.ended_at} />
+        <RunDuration run={column} />
         {usual > 0 && duration > usual * slow.factor && duration > usual + slow.by && (
           <small class="warn-text">{t("{n}× usual", { n: Math.round((duration / usual) * 10) / 10 })}</small>
         )}
@@ -157,7 +191,7 @@ function listColumns(id: JobId, usual: number): Column<GridColumn>[] {
       width: timeWidth,
       cell: (column) => (
         <a href={linkOf(id, column)}>
-          <Time at={column.due} job={id} />
+          <Time at={shownDue(column)} job={id} />
         </a>
       ),
     },

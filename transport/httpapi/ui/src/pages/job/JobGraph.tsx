@@ -2,6 +2,7 @@ import { useQuery } from "../../api/query";
 import type { Run, RunRecordList, Task } from "../../api/schema";
 import { RunLink } from "../../components/Links";
 import { Card, Empty, Failure } from "../../components/Page";
+import { dueOf } from "../../components/RunDuration";
 import { millis } from "../../components/Time";
 import { Graph, type GraphTask } from "../../graph/Graph";
 import { causeSentence } from "../../components/Words";
@@ -68,7 +69,7 @@ export function JobGraph({ id, job }: TabProps) {
         <option value="">{t("Latest run")}</option>
         {runs.map((each) => (
           <option key={each.id} value={each.id}>
-            {timeText(millis(each.scheduled_at ?? each.created_at), zoneFor(id))} · {word(each.state)}
+            {timeText(millis(dueOf(each)), zoneFor(id))} · {word(each.state)}
           </option>
         ))}
       </select>
