@@ -185,6 +185,8 @@ func (s *scene) views() []view {
 		{"timeline-groups", "/ui/timeline?group=label:team&open=ops&at=1&table=1&" + s.period(), "backup"},
 		{"jobs", "/ui/jobs?sort=-last_end", "账单汇总"},
 		{"history", "/ui/jobs/default/reindex/history?runs=25", "blocked by run"},
+		{"job-trends", "/ui/jobs/data/daily-report/trends?range=1d", "customers"},
+		{"trends", "/ui/trends?range=7d", "25%"},
 		{"graph", "/ui/jobs/data/daily-report/graph", "customers"},
 		{"schedule", "/ui/jobs/default/backup/schedule?year=2027&day=2027-03-28", "0 0 * * SUN"},
 		{"backfills", "/ui/jobs/default/backup/backfills", "team=ops"},

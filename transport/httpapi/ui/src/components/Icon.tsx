@@ -6,6 +6,7 @@ const outlines = {
   timeline: "M2 4h5M4 8h4M2 12h3M10.5 2v12M13.5 5v0M13.5 10v0",
   jobs: "M5.5 4h8M5.5 8h8M5.5 12h8M2.5 4v0M2.5 8v0M2.5 12v0",
   ledger: "M3.5 2h9v12h-9zM6 5.5h4M6 8h4M6 10.5h2",
+  trends: "M2 13.5h12M4 11V8.5M8 11V6M12 11V2.5",
   nodes: "M2.5 2.5h11v4.5h-11zM2.5 9h11v4.5h-11zM5 4.75v0M5 11.25v0",
   plug: "M6 2v3M10 2v3M4 5h8v2a4 4 0 0 1-8 0zM8 11v3",
   pools: "M8 2l6 3-6 3-6-3zM2 8l6 3 6-3M2 11l6 3 6-3",

@@ -12,6 +12,7 @@ import type jobs from "./zh/jobs.json";
 import type overview from "./zh/overview.json";
 import type runs from "./zh/runs.json";
 import type timeline from "./zh/timeline.json";
+import type trends from "./zh/trends.json";
 
 export type Text =
   | keyof typeof access
@@ -25,4 +26,5 @@ export type Text =
   | keyof typeof jobs
   | keyof typeof overview
   | keyof typeof runs
-  | keyof typeof timeline;
+  | keyof typeof timeline
+  | keyof typeof trends;

@@ -25,6 +25,7 @@ const pages = new Map<string, () => JSX.Element>([
   ["jobs", () => <Jobs />],
   ["runs", () => whenLoaded(({ Runs }) => <Runs />)],
   ["ledger", () => whenLoaded(({ Ledger }) => <Ledger />)],
+  ["trends", () => whenLoaded(({ Slowdowns }) => <Slowdowns />)],
   ["nodes", () => whenLoaded(({ Nodes }) => <Nodes />)],
   ["executors", () => whenLoaded(({ Executors }) => <Executors />)],
   ["pools", () => whenLoaded(({ Pools }) => <Pools />)],

@@ -18,3 +18,4 @@ export { Nodes } from "../pages/nodes/Nodes";
 export { Pools } from "../pages/Pools";
 export { Run } from "../pages/run/Run";
 export { Runs } from "../pages/Runs";
+export { Slowdowns } from "../pages/trends/Slowdowns";

@@ -20,6 +20,7 @@ export const sections: readonly Section[] = [
   { path: "/ui/jobs", title: "Jobs", icon: "jobs", key: "j" },
   { path: "/ui/runs", title: "Runs", icon: "play", key: "r" },
   { path: "/ui/ledger", title: "Ledger", icon: "ledger", key: "l" },
+  { path: "/ui/trends", title: "Trends", icon: "trends", key: "d" },
   { path: "/ui/nodes", title: "Nodes", icon: "nodes", key: "n", group: "Cluster" },
   { path: "/ui/executors", title: "Executors", icon: "plug", key: "w" },
   { path: "/ui/pools", title: "Pools", icon: "pools", key: "p" },

@@ -21,6 +21,7 @@ import { History } from "./History";
 import { JobGraph } from "./JobGraph";
 import { Schedule } from "./Schedule";
 import { Source } from "./Source";
+import { Trends } from "./Trends";
 import { Versions } from "./Versions";
 
 export interface TabProps {
@@ -37,6 +38,7 @@ interface Tab {
 
 const jobTabs: readonly Tab[] = [
   { name: "history", title: "History", View: History },
+  { name: "trends", title: "Trends", View: Trends },
   { name: "graph", title: "Graph", View: JobGraph },
   { name: "schedule", title: "Schedule", View: Schedule },
   { name: "backfills", title: "Backfills", View: Backfills },
