@@ -345,6 +345,9 @@ func keepResult(c *change, r *model.Run) {
 		if r.RetryOf == "" || f.StartedAt == 0 { // a retry does not make the fire a late one
 			f.StartedAt = r.StartedAt
 		}
+		if r.StartedAt != 0 && c.supports(model.FeatureRunStarters) {
+			f.RetryWait = r.RetryWait + model.Duration(r.StartedAt-f.StartedAt)
+		}
 		c.putFire(&f)
 	}
 }

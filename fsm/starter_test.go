@@ -85,6 +85,9 @@ func TestADurationExcludesTheWaitForARetry(t *testing.T) {
 			if run.State != model.RunSucceeded || runTook != model.Duration(9*second) || taskTook != runTook {
 				t.Errorf("the run is %s after %s, and its task has taken %s", run.State, runTook, taskTook)
 			}
+			if from := run.EndedAt.Add(-runTook); run.ActiveFrom() != from || task.ActiveFrom() != from {
+				t.Errorf("the run is active from %s, and its task from %s; want %s", run.ActiveFrom(), task.ActiveFrom(), from)
+			}
 		})
 	}
 }

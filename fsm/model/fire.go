@@ -68,6 +68,8 @@ type Fire struct {
 	HealedBy string `codec:"hb,omitempty" json:"healed_by,omitempty"`
 	// HealResult is the final state of the run in healed_by.
 	HealResult RunState `codec:"hr,omitempty" json:"heal_result,omitempty"`
+	// RetryWait is the time between started_at and ended_at for which the run stood failed before it was retried.
+	RetryWait Duration `codec:"rw,omitempty" json:"retry_wait,omitempty"`
 	// Archived is true if the outcome was read from the archive. Such a time cannot be healed, but it can be backfilled.
 	Archived bool `codec:"-" json:"archived,omitempty"`
 }

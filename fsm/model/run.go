@@ -247,11 +247,22 @@ const MaxRunApprovers = 16
 // Took returns the duration of an ended run without its RetryWait. ok is false if it never started.
 func (r *Run) Took() (took Duration, ok bool) { return activeTime(r.StartedAt, r.EndedAt, r.RetryWait) }
 
+// ActiveFrom returns StartedAt plus RetryWait, which is the time from which the run's duration counts. It returns 0 if the
+// run has not started.
+func (r *Run) ActiveFrom() Time { return activeFrom(r.StartedAt, r.EndedAt, r.RetryWait) }
+
+func activeFrom(started, ended Time, retryWait Duration) Time {
+	if started == 0 {
+		return 0
+	}
+	return Earliest(started.Add(retryWait), ended)
+}
+
 func activeTime(started, ended Time, retryWait Duration) (took Duration, ok bool) {
 	if started == 0 || ended == 0 {
 		return 0, false
 	}
-	return max(Duration(ended-started)-retryWait, 0), true
+	return Duration(ended - activeFrom(started, ended, retryWait)), true
 }
 
 // Delayed reports whether the run was requested for a later time that has not come yet.

@@ -119,6 +119,9 @@ func (t *RunTask) Took() (took Duration, ok bool) {
 	return activeTime(t.StartedAt, t.EndedAt, -t.TookOffset)
 }
 
+// ActiveFrom is like [Run.ActiveFrom] for a task.
+func (t *RunTask) ActiveFrom() Time { return activeFrom(t.StartedAt, t.EndedAt, -t.TookOffset) }
+
 // Throttled reports whether the task waits for the shard budget of its namespace before it creates further shards.
 func (t *RunTask) Throttled() bool { return t.ThrottledIn != "" && t.Live > 0 && t.Made < t.Shards }
 

@@ -67,7 +67,7 @@ func TestWhyExplainsARetriedRunThatARestoreCancelled(t *testing.T) {
 	run := *w.Store.Read().Run(id)
 	run.Failure = &model.Cause{Kind: model.CauseRestored, Text: "restored"}
 	got := strings.Join(w.state().WhyRun(&run, time.UTC).Lines, " ")
-	for _, want := range []string{"after 30m", "measured from its first start", "would repeat that work", "To retry it: rota retry " + id} {
+	for _, want := range []string{"after 1s", "excludes the time before each retry", "would repeat that work", "To retry it: rota retry " + id} {
 		if !strings.Contains(got, want) {
 			t.Errorf("the explanation lacks %q: %s", want, got)
 		}

@@ -59,14 +59,14 @@ func (e *explanation) explainRun(r *model.Run) {
 			e.addTroubles(e.troubles(r.DueAt(), e.Now, nil), nil)
 		}
 	case r.State == model.RunRunning:
-		e.verdict(state, "has been running for %s: %s", translation.Lasted(r.StartedAt, e.Now), name)
+		e.verdict(state, "has been running for %s: %s", translation.Lasted(r.ActiveFrom(), e.Now), name)
 		e.progressOfRun(r)
 	case r.StartedAt == 0:
 		e.verdict(state, "%s before any start was reported: %s", e.pastOf(state), name)
 		e.failure(r)
 		e.causeLine(e.text("Before that, it was waiting"), r.Cause)
 	default:
-		e.verdict(state, "%s after %s: %s", e.pastOf(state), translation.Lasted(r.StartedAt, r.EndedAt), name)
+		e.verdict(state, "%s after %s: %s", e.pastOf(state), translation.Lasted(r.ActiveFrom(), r.EndedAt), name)
 		e.failure(r)
 	}
 	if r.LateResult != nil {
@@ -79,7 +79,7 @@ func (e *explanation) explainRun(r *model.Run) {
 	e.lateStart(r.DueAt(), r.StartedAt, r.Cause, r.Nodes)
 	e.places(r)
 	if r.StartedAt != 0 && r.StartedAt < r.EndedBefore && r.Retries > 0 {
-		e.detail("The run was retried, and its duration is measured from its first start.")
+		e.detail("The run was retried, and its duration excludes the time before each retry.")
 	}
 }
 

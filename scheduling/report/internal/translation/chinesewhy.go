@@ -130,7 +130,7 @@ var chineseWhy = Locale{
 	"%sAfter you have corrected the call or the called job: rota retry %s --update":              "%s修正调用或被调用的作业之后：rota retry %s --update",
 	"It may have done more work after the backup was saved, and a retry would repeat that work":  "保存备份之后它可能还执行了更多工作，重试会再次执行这部分工作",
 	"Tasks that were marked as done: %s.":                                                        "已被标记为完成的任务：%s。",
-	"The run was retried, and its duration is measured from its first start.":                    "该运行曾被重试，其耗时从首次启动算起。",
+	"The run was retried, and its duration excludes the time before each retry.":                 "该运行曾被重试，其耗时不含每次重试前的等待时间。",
 
 	"The job has changed since: the run has version %d, and the current version is %d": "作业此后已变更：该运行使用版本 %d，当前版本为 %d",
 	"%sTo retry it with the current version: rota retry %s --update":                   "%s使用当前版本重试：rota retry %s --update",

@@ -33,7 +33,7 @@ func (o *nodesOptions) addTo(cmd *cobra.Command) {
 	f.StringArrayVar(&o.filter.Labels, "label", nil, "only nodes with this label, as `KEY=VALUE` or KEY; may be repeated")
 	f.StringSliceVar(&o.filter.Statuses, "status", nil, "only nodes with this `STATUS`, such as ready or down; separate several with commas")
 	f.StringSliceVar(&o.filter.Health, "health", nil, "only nodes with this `HEALTH`: ok, suspect or down; separate several with commas")
-	f.StringVar(&o.filter.Text, "search", "", "only nodes whose name contains `TEXT`")
+	f.StringVar(&o.filter.Text, "search", "", "only nodes whose name contains every word of `TEXT`")
 	f.BoolVar(&o.filter.Attention, "attention", false, "only nodes that are unreachable, cannot start work, or have quarantined tasks, a nearly full disk or a wrong clock")
 }
 

@@ -268,7 +268,7 @@ func untilEnd(a *app.App, cmd *cobra.Command, client *api.Client, id string, o r
 func endSentence(run *model.Run) string {
 	text := fmt.Sprintf("Run %s of %s: %s", run.ID, run.JobKey(), run.State)
 	if run.StartedAt != 0 && run.EndedAt != 0 && run.Retries == 0 {
-		text += " in " + render.Took(run.StartedAt, run.EndedAt, time.Time{})
+		text += " in " + render.Took(run.ActiveFrom(), run.EndedAt, time.Time{})
 	}
 	if run.Reason != "" {
 		text += ": " + render.Clean(run.Reason)

@@ -36,8 +36,8 @@ for all namespaces. -o wide adds who started each run, its nodes and its job's v
 
 The list includes the archive of past runs. Only "--limit 0" without a time range omits it.
 
-TASKS shows how many of the run's tasks have ended, whether or not they succeeded. TOOK counts
-from the run's first start, so it includes any wait for "rota retry".`,
+TASKS shows how many of the run's tasks have ended, whether or not they succeeded. TOOK
+excludes the time between a failure and "rota retry".`,
 		Example: `  rota runs backup
   rota runs -A --failed --since 24h
   rota runs --node n2 --state running
@@ -116,7 +116,7 @@ func runsTable(runs []model.Run, now time.Time) *render.Table {
 		r := &runs[i]
 		t.Add(render.RunID(r.ID), render.Text(r.JobKey().String()), render.State(r.State), render.Text(r.Trigger),
 			render.TimeCell(r.DueAt(), now), render.Text(render.Late(r.ScheduledAt, r.StartedAt)),
-			render.Text(render.Took(r.StartedAt, r.EndedAt, now)),
+			render.Text(render.Took(r.ActiveFrom(), r.EndedAt, now)),
 			render.Text(fmt.Sprintf("%d/%d", r.TasksDone, r.TasksTotal)), render.Text(fmt.Sprint(r.Version)), render.Text(r.StartedBy),
 			render.Text(strings.Join(r.Nodes, ",")), render.Text(runReason(r, now.Location())))
 	}
@@ -127,6 +127,9 @@ func runsTable(runs []model.Run, now time.Time) *render.Table {
 // the runs of a backfill do, the explanation begins with that time.
 func runReason(r *model.Run, zone *time.Location) string {
 	reason := cmp.Or(describe.Cause(r.Failure, r.Cause, r.StartedAt), r.Reason)
+	if r.ErrorLine != "" {
+		reason += ": " + r.ErrorLine
+	}
 	if r.For == 0 {
 		return reason
 	}

@@ -131,7 +131,7 @@ func (s *runStatus) writeHead(out *app.Output) {
 	line("Started", started)
 	ended := render.TimeWithAge(r.EndedAt, s.now)
 	if r.EndedAt != 0 && r.StartedAt != 0 {
-		ended += ", took " + render.Took(r.StartedAt, r.EndedAt, s.now)
+		ended += ", took " + render.Took(r.ActiveFrom(), r.EndedAt, s.now)
 	}
 	line("Ended", ended)
 	if r.Deadline != 0 && !r.State.Ended() {
@@ -293,7 +293,7 @@ func isLarge(task *api.Task) bool {
 func (s *runStatus) addProgress(t *render.Table, task *api.Task) {
 	t.Add(render.Text(task.Name), render.Text(fmt.Sprintf("of %d", task.Shards)), render.Text(""), render.State(task.State),
 		render.Text(""), render.TimeCell(task.StartedAt, s.now),
-		render.Text(render.Took(task.StartedAt, task.EndedAt, s.now)), render.Text(""), render.Text(shardProgress(task)))
+		render.Text(render.Took(task.ActiveFrom(), task.EndedAt, s.now)), render.Text(""), render.Text(shardProgress(task)))
 	listed := 0
 	for _, state := range []model.ShardState{model.ShardFailed, model.ShardRunning, model.ShardRetracting} {
 		for j := range task.Items {
