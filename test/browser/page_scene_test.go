@@ -181,6 +181,8 @@ func (s *scene) views() []view {
 	fire := decoded[api.List[fsm.Fire]](s.t, s.rota("fires", "train", "--reason", "missed", "-o", "json")).Items[0]
 	return []view{
 		{"overview", "/ui/?window=12h", "exit code 3"},
+		{"failures", "/ui/failures?from=-12h", `column "price" is missing`},
+		{"tasks", "/ui/tasks?state=running", "default"},
 		{"timeline", "/ui/timeline?" + s.period(), "heartbeat"},
 		{"timeline-groups", "/ui/timeline?group=label:team&open=ops&at=1&table=1&" + s.period(), "backup"},
 		{"jobs", "/ui/jobs?sort=-last_end", "账单汇总"},

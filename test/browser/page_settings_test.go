@@ -50,12 +50,13 @@ func TestSettings(t *testing.T) {
 	goTo(tab, "Secrets")
 	openAction(tab, "Set a secret", "name", "own", "value", "x")
 	submit(tab)
-	tab.WaitText("tbody", "web/own")
+	tab.WaitText(`tbody [title="web/own"]`, "own")
 }
 
 // goTo opens a page from the navigation, which is faster than loading it.
 func goTo(tab *Tab, page string) {
 	tab.t.Helper()
+	tab.Run(`document.querySelector('nav .more[aria-expanded="false"]')?.click()`)
 	tab.ClickText("nav a", page)
 	tab.WaitText("h1", page)
 }

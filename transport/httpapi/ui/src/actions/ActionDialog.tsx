@@ -2,12 +2,13 @@
 
 import { signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { asApiError } from "../api/client";
 import { denial, type Right } from "../api/identity";
 import { Dialog } from "../components/Dialog";
 import { Icon, type IconName } from "../components/Icon";
 import { Notice } from "../components/Page";
+import type { Selection } from "../components/selection";
 import { toast } from "../components/Toasts";
 import { t } from "../i18n/i18n";
 import { refresh, writesBlocked } from "../live/live";
@@ -29,18 +30,32 @@ export interface Action {
   /** What will happen, and fields to fill in. */
   body?: ComponentChildren;
   targets: Target[];
+  /** Describes the effect, if each target resolves to the number of objects that it has changed. `n` is their sum. */
+  effect?: (n: number) => string;
   /** Called when it has been done to any of them: a second press must not do it to those again. */
   onDone?: () => void;
 }
 
-/** The action in the dialog. `denied` counts the targets that were left out because the caller may not change them. */
-const asked = signal<(Action & { denied: number }) | null>(null);
+/** The rows of a list to which an action is applied. */
+type Selected = Pick<Selection<unknown>, "rows" | "status" | "clear">;
+
+interface Request extends Action {
+  /** The number of targets that were left out because the caller may not change them. */
+  denied: number;
+  /** The number of selected rows, including those to which the action does not apply. */
+  selected?: number;
+  /** More rows match the filter than could be selected. */
+  truncated?: boolean;
+}
+
+/** The action in the dialog. */
+const asked = signal<Request | null>(null);
 
 interface ButtonProps {
   action: Action;
   primary?: boolean;
   shortcut?: string;
-  onDone?: () => void;
+  selection?: Selected;
 }
 
 interface WriteProps {
@@ -76,14 +91,19 @@ export function WriteButton({ onClick, class: kind, shortcut, off = false, denie
 }
 
 /** Opens the dialog for an action. There is no button unless the caller may change at least one of its targets. */
-export function ActionButton({ action, primary, shortcut, onDone = action.onDone }: ButtonProps) {
+export function ActionButton({ action, primary, shortcut, selection }: ButtonProps) {
   const targets = action.targets.filter((target) => !denial(target.requires));
   if (targets.length === 0) return null;
+  const bulk = selection && {
+    selected: selection.rows.length,
+    truncated: selection.status === "truncated",
+    onDone: selection.clear,
+  };
   return (
     <WriteButton
       class={primary ? "primary" : undefined}
       shortcut={shortcut}
-      onClick={() => (asked.value = { ...action, targets, denied: action.targets.length - targets.length, onDone })}
+      onClick={() => (asked.value = { ...action, ...bulk, targets, denied: action.targets.length - targets.length })}
     >
       {action.icon && <Icon name={action.icon} />}
       {action.verb}
@@ -104,14 +124,14 @@ async function performAll(
   action: Action,
   targets: Target[],
   form: FormData,
-  onProgress: (left: number) => void,
+  onProgress: (left: number, result: unknown) => void,
 ): Promise<Failures> {
   const failures: Failures = new Map();
   const queue = [...targets];
   const work = async () => {
     for (let target; asked.value === action && (target = queue.shift());) {
-      await target.perform(form).catch((error: unknown) => failures.set(target, asApiError(error).message));
-      onProgress(queue.length);
+      const result = await target.perform(form).catch((error: unknown) => failures.set(target, asApiError(error).message));
+      onProgress(queue.length, result);
     }
   };
   await Promise.all(Array.from({ length: atOnce }, work));
@@ -119,14 +139,45 @@ async function performAll(
   return failures;
 }
 
-function Form({ action }: { action: Action & { denied: number } }) {
+const truncatedText = (n: number) =>
+  t("Only the first {n} matching rows were selected. Narrow the filter for the others.", { n });
+
+/** Reports an action that has succeeded for all of its targets. `changed` is the sum of their results. */
+function doneText({ verb, targets, denied, selected, truncated, effect }: Request, changed: number): string {
+  const total = selected ?? targets.length + denied;
+  const done =
+    selected === undefined && total === 1
+      ? t("{action}: done.", { action: verb })
+      : t("{action}: done for {n} of {total}.", { action: verb, n: targets.length, total });
+  return [done, effect?.(changed), truncated && truncatedText(total)].filter(Boolean).join(" ");
+}
+
+/** Explains why the action has fewer targets than the person may expect. */
+function LeftOut({ action: { targets, denied, selected = 0, truncated } }: { action: Request }) {
+  const unaffected = selected - targets.length - denied;
+  return (
+    <>
+      {truncated && <Notice tone="warn">{truncatedText(selected)}</Notice>}
+      {unaffected > 0 && (
+        <Notice tone="info">{t("Selected rows to which this does not apply are left out: {n}.", { n: unaffected })}</Notice>
+      )}
+      {denied > 0 && <Notice tone="info">{t("Selected rows that you may not change are left out: {n}.", { n: denied })}</Notice>}
+    </>
+  );
+}
+
+function Form({ action }: { action: Request }) {
+  const changed = useRef(0);
   const [failures, setFailures] = useState<Failures>(new Map());
   const [left, setLeft] = useState<number>();
   const targets = failures.size > 0 ? [...failures.keys()] : action.targets;
   const close = () => (asked.value = null);
   const submit = async (form: FormData) => {
     setLeft(targets.length);
-    const failed = await performAll(action, targets, form, setLeft);
+    const failed = await performAll(action, targets, form, (remaining, result) => {
+      if (typeof result === "number") changed.current += result;
+      setLeft(remaining);
+    });
     const [firstFailure] = failed.values();
     refresh();
     setLeft(undefined);
@@ -134,7 +185,7 @@ function Form({ action }: { action: Action & { denied: number } }) {
     if (failed.size < targets.length) action.onDone?.();
     if (firstFailure === undefined) {
       if (asked.value === action) close();
-      toast(t("{action}: done.", { action: action.verb }));
+      toast(doneText(action, changed.current));
     } else if (asked.value !== action) {
       toast(
         `${t("{action}: {n} of {total} not done.", { action: action.verb, n: failed.size, total: targets.length })} ${firstFailure}`,
@@ -166,9 +217,7 @@ function Form({ action }: { action: Action & { denied: number } }) {
           ))}
           {targets.length > maxNamed && t("and {n} more", { n: targets.length - maxNamed })}
         </p>
-        {action.denied > 0 && (
-          <Notice tone="info">{t("Selected rows that you may not change are left out: {n}.", { n: action.denied })}</Notice>
-        )}
+        <LeftOut action={action} />
         {action.body}
         {[...failures].slice(0, maxFailures).map(([{ name }, message], i) => (
           <Notice key={i} tone="bad">
@@ -196,13 +245,24 @@ export function ActionDialog() {
 }
 
 /** What can be done with the rows that are selected. */
-export function BulkActions({ selection, actions }: { selection: { rows: unknown[]; clear: () => void }; actions: Action[] }) {
+export function BulkActions({ selection, actions }: { selection: Selected; actions: Action[] }) {
+  if (selection.status === "loading") {
+    return (
+      <span class="muted" aria-busy>
+        {t("Loading…")}
+      </span>
+    );
+  }
   if (selection.rows.length === 0) return null;
   return (
     <>
-      <span class="muted">{t("{n} selected", { n: selection.rows.length })}</span>
+      <span class="muted" role="status">
+        {selection.status === "truncated"
+          ? t("The first {n} selected", { n: selection.rows.length })
+          : t("{n} selected", { n: selection.rows.length })}
+      </span>
       {actions.map((action) => (
-        <ActionButton key={action.verb} action={action} onDone={selection.clear} />
+        <ActionButton key={action.verb} action={action} selection={selection} />
       ))}
     </>
   );

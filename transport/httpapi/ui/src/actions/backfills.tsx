@@ -2,7 +2,7 @@
 
 import { ApiError, send } from "../api/client";
 import { ownNamespace } from "../api/identity";
-import type { Backfilled, BackfilledJob, Fire, Job } from "../api/schema";
+import type { Backfilled, BackfilledJob, Fire, Job, Unqueued } from "../api/schema";
 import { reasonText } from "../components/Badge";
 import { millis, Time } from "../components/Time";
 import { localised } from "../components/Words";
@@ -49,8 +49,11 @@ function summaryOf(responses: Backfilled[]) {
   );
 }
 
-function requireQueued({ queued, jobs }: Backfilled): void {
+const queuedText = (n: number) => t("{n} run was queued.|{n} runs were queued.", { n });
+
+function requireQueued({ queued, jobs }: Backfilled): number {
   if (queued === 0) throw new ApiError(jobs[0]?.note ?? t("Nothing was queued: no time in this period needs a run."));
+  return queued;
 }
 
 const RangeFields = ({ zone }: { zone: string }) => (
@@ -88,6 +91,7 @@ export function backfill(job: Job): Action {
   const perform = (form: FormData) => request(form, false).then(requireQueued);
   return {
     verb: t("Backfill"),
+    effect: queuedText,
     icon: "play",
     body: (
       <>
@@ -115,7 +119,14 @@ export const cancelBackfills = (id: string): Action => ({
   icon: "cross",
   dangerous: true,
   body: <p>{t("All queued times of this job are removed from the queue. Runs that have started continue.")}</p>,
-  targets: [{ name: jobLabel(id), requires: inNamespaceOf(id), perform: () => send("DELETE", jobApi(id, "/backfill")) }],
+  effect: (n) => t("{n} time was removed from the queue.|{n} times were removed from the queue.", { n }),
+  targets: [
+    {
+      name: jobLabel(id),
+      requires: inNamespaceOf(id),
+      perform: async () => (await send<Unqueued>("DELETE", jobApi(id, "/backfill"))).times,
+    },
+  ],
 });
 
 /** Heals a period for the jobs that a filter selects. The dialog asks for the namespace if the filter has all of them. */
@@ -128,6 +139,7 @@ export function healPeriod(filter: Params & { namespace: string; job: string }, 
   };
   return {
     verb: t("Run skipped times"),
+    effect: queuedText,
     icon: "play",
     body: (
       <>
@@ -168,6 +180,7 @@ export function heal(fires: Fire[]): Action {
   const n = skipped.reduce((sum, fire) => sum + (fire.count ?? 1) - (fire.healed ?? 0), 0);
   return {
     verb: t("Run skipped times"),
+    effect: queuedText,
     icon: "play",
     body: (
       <>

@@ -1,6 +1,7 @@
 // Controls whose value is a parameter of the address.
 
 import type { ComponentChildren } from "preact";
+import { inventory, rememberNamespace } from "../api/inventory";
 import { t, word } from "../i18n/i18n";
 import { navigate, param, params, replaceParams, withParams } from "../router";
 import type { Params } from "../urls";
@@ -58,13 +59,51 @@ export function WordFilter({ name, label, all, words }: { name: string; label: s
 }
 
 /** A filter that a link has set, and that can only be taken away. */
-export function FixedFilter({ name, label }: { name: string; label: string }) {
+export function FixedFilter({ name, label, text = param(name) }: { name: string; label: string; text?: string }) {
   if (!param(name)) return null;
   return (
     <a class="tag removable" href={filtered({ [name]: null })} title={t("Remove this filter")}>
-      {label}: {param(name)}
+      {label}: {text}
       <Icon name="cross" />
     </a>
+  );
+}
+
+/** The namespace of the address, or "" for all namespaces. */
+export const chosenNamespace = () => param("ns").trim().replace(/^\*$/, "");
+
+/** Sets the parameter `ns`. The navigation keeps the choice for the other lists. */
+export function NamespacePicker() {
+  const chosen = chosenNamespace();
+  const { namespaces = [], more_namespaces: tooMany } = inventory.value ?? {};
+  const choose = (ns: string) => {
+    rememberNamespace(ns);
+    navigate(filtered({ ns }));
+  };
+  if (tooMany) {
+    const label = t("Namespace");
+    const onChange = ({ currentTarget }: { currentTarget: HTMLInputElement }) => choose(currentTarget.value.trim());
+    return (
+      <input
+        key={chosen}
+        type="search"
+        name="ns"
+        aria-label={label}
+        placeholder={label}
+        defaultValue={chosen}
+        onChange={onChange}
+      />
+    );
+  }
+  return (
+    <select name="ns" aria-label={t("Namespace")} value={chosen} onChange={(event) => choose(event.currentTarget.value)}>
+      <option value="">{t("All namespaces")}</option>
+      {[...new Set([...namespaces, chosen])].filter(Boolean).map((namespace) => (
+        <option key={namespace} value={namespace}>
+          {namespace}
+        </option>
+      ))}
+    </select>
   );
 }
 
@@ -72,7 +111,7 @@ export function JobFilters() {
   return (
     <>
       <TextFilter name="q" label={t("Filter by name")} main />
-      <TextFilter name="ns" label={t("Namespace")} />
+      <NamespacePicker />
       <TextFilter name="label" label={t("Label: key=value")} />
       <FixedFilter name="job" label={t("Job")} />
     </>
@@ -82,7 +121,7 @@ export function JobFilters() {
 /** What JobFilters choose, as parameters of the API. Labels are separated by blanks in front of a key. */
 export function jobFilter() {
   return {
-    namespace: param("ns").trim() || "*",
+    namespace: chosenNamespace() || "*",
     job: param("job"),
     q: param("q").trim(),
     label: params("label").flatMap((labels) => labels.trim().split(/\s+(?=[^\s=]+=)/)),

@@ -1,10 +1,18 @@
 import { jobInfo } from "../api/jobInfo";
-import { word } from "../i18n/i18n";
-import { jobPage, nodePage, runPage, splitJob, type JobId } from "../urls";
+import { t, word } from "../i18n/i18n";
+import { jobId, jobLabel, jobPage, nodePage, runPage, splitJob, type JobId } from "../urls";
+import type { Column } from "./Table";
 import { None } from "./Time";
+
+/** Splits a long name before its last words, which stay visible when the name is cut. Similar names often differ there. */
+function splitName(name: string): [start: string, end: string] {
+  const [, start = name, end = ""] = /^(.{12,}?)([-_.].{1,11}|.{6})$/u.exec(name.length > 24 ? name : "") ?? [];
+  return [start, end];
+}
 
 export function JobName({ id }: { id: JobId }) {
   const { namespace, name } = splitJob(id);
+  const [start, end] = splitName(name);
   return (
     <>
       {namespace !== "default" && (
@@ -13,14 +21,15 @@ export function JobName({ id }: { id: JobId }) {
           <span class="slash">/</span>
         </>
       )}
-      <span>{name}</span>
+      <span>{start}</span>
+      {end && <span class="name-end">{end}</span>}
     </>
   );
 }
 
 export function JobLink({ id }: { id: JobId }) {
   return (
-    <a class="name" href={jobPage(id)} title={id}>
+    <a class="name" href={jobPage(id)} title={id} aria-label={jobLabel(id)}>
       <JobName id={id} />
     </a>
   );
@@ -35,6 +44,14 @@ export function PastJobLink({ id }: { id: JobId }) {
     </a>
   );
 }
+
+/** The column of a table whose rows are past records of jobs. */
+export const pastJobColumn = <T extends { namespace: string; job: string }>(): Column<T> => ({
+  title: t("Job"),
+  least: 180,
+  text: (row) => jobLabel(jobId(row)),
+  cell: (row) => <PastJobLink id={jobId(row)} />,
+});
 
 /** The first ten characters of an ID are a time, which the runs of one second share. */
 export const shortRun = (id: string) => id.slice(0, 14);

@@ -29,9 +29,9 @@ function TimeFilter({ name, label }: { name: string; label: string }) {
 
 const periods = ["-1h", "-12h", "-24h", "-7d", "-30d"];
 
-/** Sets `from` and `to`: a time up to now, or any two in the chosen zone. */
-export function RangeFilter() {
-  const from = param("from");
+/** Sets `from` and `to`: a time up to now, or any two in the chosen zone. With a `usual` period, one is always chosen. */
+export function RangeFilter({ usual = "" }: { usual?: string }) {
+  const from = param("from") || usual;
   const custom = param("to") !== "" || (from !== "" && !periods.includes(from));
   const choose = (value: string) => {
     const begin = parseTime(from, clusterTime()) || parseTime("-24h", clusterTime());
@@ -46,7 +46,7 @@ export function RangeFilter() {
         value={custom ? "custom" : from}
         onChange={(event) => choose(event.currentTarget.value)}
       >
-        <option value="">{t("Any time")}</option>
+        {!usual && <option value="">{t("Any time")}</option>}
         {periods.map((period) => (
           <option key={period} value={period}>
             {t("Last {duration}", { duration: durationText(parseDuration(period)) })}

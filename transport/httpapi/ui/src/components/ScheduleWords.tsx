@@ -1,10 +1,8 @@
-import { useQuery } from "../api/query";
-import type { CronTimes, Job } from "../api/schema";
-import { language, t } from "../i18n/i18n";
+import type { Job } from "../api/schema";
+import { t } from "../i18n/i18n";
 import { settingText } from "../time/format";
-import { hour, zoneLabel } from "../time/wallclock";
-import { jobId, url } from "../urls";
-import { Words } from "./Words";
+import { jobId } from "../urls";
+import { localised } from "./Words";
 
 /** A trigger of the API, which is its kind and then its path or delay, in words. */
 export function triggerText(trigger: string): string {
@@ -20,25 +18,19 @@ function splitParams(text: string): [times: string, params: string] {
   return [times, params ? ` [${params}]` : ""];
 }
 
-/** What starts a job, with cron expressions as they are written. */
-export function scheduleText({ schedules, after = [], triggers = [] }: Pick<Job, "schedules" | "after" | "triggers">): string {
+type Starts = Pick<Job, "schedules" | "schedule_words" | "after" | "triggers">;
+
+/** What starts a job. Cron expressions are in words if the job was read with the parameter `lang`. */
+export function scheduleText({ schedules, schedule_words: words, after = [], triggers = [] }: Starts): string {
   const every = (_: string, period: string) => t("every {duration}", { duration: settingText(period) });
-  const own = schedules.map(splitParams).map(([times, params]) => times.replace(/^every (\S+)/, every) + params);
+  const own = schedules
+    .map(splitParams)
+    .map(([times, params], i) => (words?.[i] || times.replace(/^every (\S+)/, every)) + params);
   return [...own, ...triggers.map(triggerText), ...after.map((job) => t("after {job}", { job }))].join(" · ") || t("manual");
 }
 
-/** The same, with a single cron expression put into words by the node. */
+/** The same as an element. Its tooltip adds the expressions as they are written. */
 export function ScheduleWords({ job }: { job: Job }) {
-  const [only = "", second] = job.schedules;
-  const [times, params] = splitParams(only);
-  const triggers = only ? [] : job.triggers; // a job that only repeats is also due at a time
-  const [, expr, zone = "UTC"] = /^(?!every |at )(.+?)(?: ([A-Z][A-Za-z]+\/[A-Z]\S+|UTC))?$/.exec(times) ?? [];
-  const address = expr && !second ? url("/v1/cron", { expr, n: 1, lang: language.value }) : null;
-  const words = useQuery<CronTimes>(address, { every: hour }).data?.words;
-  return (
-    <Words
-      text={words ? `${words} (${zoneLabel(zone)})${params}` : scheduleText({ schedules: job.schedules, triggers })}
-      job={jobId(job)}
-    />
-  );
+  const text = localised(scheduleText(job), jobId(job));
+  return <span title={[text, ...job.schedules].join("\n")}>{text}</span>;
 }

@@ -2,6 +2,8 @@ import { signal } from "@preact/signals";
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { t } from "../i18n/i18n";
+import { zoneChoice } from "../time/zone";
+import { useNameWidth } from "./nameWidth";
 import { Empty, Loading } from "./Page";
 import type { Selection } from "./selection";
 import { maxRows, useRange, useRowInAddress, useRows } from "./viewport";
@@ -13,6 +15,10 @@ export interface Column<T> {
   width?: number;
   /** In place of a width: this share of the table, in percent, so that the others without one get more. */
   share?: number;
+  /** For a column without a width: the least that it needs, in pixels. */
+  least?: number;
+  /** The name in a cell. One column may have this, and then gets the spare width until its longest name fits. */
+  text?: (row: T) => string;
   /** `minor` is left out on a telephone, which has room for four columns; `wide` on all but wide screens. */
   show?: "minor" | "wide";
   /** A heading other than the title: something to press, or an axis. */
@@ -49,18 +55,31 @@ telephone.addEventListener("change", () => (tableRowHeight.value = telephone.mat
 
 /** The width of a column of times. */
 export const timeWidth = 208;
+/** A narrower width for crowded tables. Times name their zone only if each is shown in the zone of its job. */
+export const tightTimeWidth = () => (zoneChoice.value === "job" ? timeWidth : 164);
 const leastShared = 120;
 const maxTallRows = 24;
 
 /** The width below which the table scrolls sideways: on a usual screen, and on a wide one. */
-function leastWidths(columns: Pick<Column<never>, "width" | "show">[], more: number): Record<string, string> {
+function leastWidths(columns: Pick<Column<never>, "width" | "least" | "show">[], more: number): Record<string, string> {
   const sum = (...hidden: unknown[]) =>
-    `${columns.reduce((all, column) => all + (hidden.includes(column.show) ? 0 : (column.width ?? leastShared)), more)}px`;
+    `${columns.reduce((all, column) => all + (hidden.includes(column.show) ? 0 : (column.width ?? column.least ?? leastShared)), more)}px`;
   return { "--usual": sum("wide"), "--wide": sum() };
 }
 
+/** A column of names takes what the other columns can spare; see table.css. */
+function widthOf<T>({ width, share, text, least = leastShared }: Column<T>, nameWidth: number): Record<string, string> {
+  if (text) return { "--width": `clamp(${least}px, ${nameWidth}px, max(var(--spare), 0px) + ${least}px)` };
+  return width ? { "--width": `${width}px` } : share ? { "--width": `${share}%` } : {};
+}
+
+/** The classes of the four cells of a row on a telephone. If the first is a name, it only leaves room for the second. */
+const phoneClasses = [undefined, "end", undefined, "end"];
+const phoneClassesWithName = ["long", "end", undefined, "end long"];
+
 function classOf<T>(column: Column<T>, columns: Column<T>[]): string | undefined {
-  return column.show ?? (columns.filter(({ show }) => !show).indexOf(column) % 2 ? "end" : undefined);
+  const always = columns.filter(({ show }) => !show);
+  return column.show ?? (always[0]?.text ? phoneClassesWithName : phoneClasses)[always.indexOf(column) % 4];
 }
 
 /** A row that is not loaded is missing. */
@@ -121,6 +140,7 @@ export function Table<T>(props: Props<T>) {
   const inSight = useRows(scroller, count, rowHeight);
   const { top, first, last } = inSight;
   const body = useBody(props, first, last);
+  const nameWidth = useNameWidth(rows, columns.find(({ text }) => text)?.text);
   useRowInAddress(inSight, count, main, outdated);
   useRange(inSight, onRange);
 
@@ -163,9 +183,9 @@ export function Table<T>(props: Props<T>) {
               <th class="select">
                 <input
                   type="checkbox"
-                  aria-label={t("Select all rows that are loaded")}
-                  checked={!!rows?.length && rows.every(selection.has)}
-                  onChange={(event) => selection.set(rows ?? [], event.currentTarget.checked)}
+                  aria-label={t("Select all rows that match the filter")}
+                  checked={selection.hasAll}
+                  onChange={selection.hasAll ? selection.clear : selection.selectAll}
                 />
               </th>
             )}
@@ -174,7 +194,7 @@ export function Table<T>(props: Props<T>) {
                 key={i}
                 scope="col"
                 class={classOf(column, columns)}
-                style={{ "--width": column.width && `${column.width}px`, "--share": column.share && `${column.share}%` }}
+                style={widthOf(column, nameWidth)}
                 aria-sort={column.sorted}
               >
                 {column.head ?? column.title}

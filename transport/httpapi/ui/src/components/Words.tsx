@@ -21,6 +21,13 @@ export function localised(text: string, job?: JobId): string {
 /** The name of the author of a change, with the API's mark for an unverified name in the chosen language. */
 export const actorText = (name = "") => name.replace(/\(unverified\)$/, t("(unverified)"));
 
+/** Who or what has started a run. The job's own schedule and its repeat trigger are named by the trigger. */
+export function starterText({ started_by: by = "", trigger }: { started_by?: string; trigger: string }): string {
+  const [, kind, name = ""] = /^(job|node) (\S+)$/.exec(by) ?? [];
+  if (kind) return kind === "job" ? t("job {job}", { job: name }) : t("node {node}", { node: name });
+  return actorText(by) || word(trigger);
+}
+
 /** The sentence for a cause in the chosen language, with its times and run IDs as the API writes them. */
 export const causeSentence = (cause: Cause) => chineseData()?.describeCause(cause, word) ?? cause.text;
 
@@ -57,10 +64,24 @@ interface Outcome {
   cause?: Cause;
   started_at?: string | null;
   reason?: string;
+  error_line?: string;
+  tasks_total?: number;
+}
+
+/** A line of a task's output, which is never translated. Its tooltip adds the cause of the failure. */
+function ErrorLine({ of: { failure, error_line: line, tasks_total: tasks = 0 }, job }: { of: Outcome; job: JobId }) {
+  return (
+    <span title={[line, failure && causeText(failure, job)].filter(Boolean).join("\n")}>
+      {tasks > 1 && failure?.task && <span class="muted">{failure.task}: </span>}
+      <span class="error-line">{line}</span>
+    </span>
+  );
 }
 
 /** Why a run failed, was skipped or waits. The cause of one that has started is why it was late, and says so. */
-export function OutcomeCause({ of: { failure, cause, started_at: started, reason }, job }: { of: Outcome; job: JobId }) {
+export function OutcomeCause({ of, job }: { of: Outcome; job: JobId }) {
+  const { failure, cause, started_at: started, reason } = of;
+  if (of.error_line && failure?.kind === "exit") return <ErrorLine of={of} job={job} />;
   if (!failure && cause && started) return <Words cause={cause} job={job} frame={startedLate} />;
   return <Words cause={failure ?? cause} text={reason} job={job} />;
 }

@@ -1,44 +1,96 @@
 import { useState } from "preact/hooks";
-import { listOf } from "../api/query";
+import { asApiError } from "../api/client";
+import { listOf, paramOf, type Answer } from "../api/query";
+import { readAll, type ListPage } from "../api/readAll";
+import { toast } from "./Toasts";
+
+/** "Select all" selects at most this many rows. */
+const maxSelected = 10_000;
 
 export interface Selection<T> {
   rows: T[];
   has: (row: T) => boolean;
   set: (rows: readonly T[], selected: boolean) => void;
+  /** Selects every row that matches the filter, including the rows that have not been loaded. */
+  selectAll: () => void;
   clear: () => void;
+  hasAll: boolean;
+  /** `loading` while selectAll reads the list, and `truncated` if the list was too long for it. */
+  status?: "loading" | "complete" | "truncated";
 }
 
-interface Tick<T> {
+interface Selected<T> {
   row: T;
-  /** The address of the last answer that had the row. */
+  /** The address of the last response that had the row. It is missing for a row that selectAll has read. */
   seenIn?: string;
 }
 
-/**
- * The rows of an answer that are ticked, as it has them now. Nothing is done to rows that the list no longer has: ticks
- * go with their row, and when the answer is to another filter. Only in a window of a longer list do they stay with rows
- * that have been scrolled out.
- */
-export function useSelection<T>(
-  { data, of }: { data?: { items: T[]; total?: number }; of?: string },
-  keyOf: (row: T) => string,
-): Selection<T> {
-  const [state] = useState({ list: "", ticked: new Map<string, Tick<T>>() });
-  const [, render] = useState(0);
-  const { items = [], total = 0 } = data ?? {};
-  const before = state.list === listOf(of) ? state.ticked : new Map<string, Tick<T>>();
-  const ticked = new Map(total > items.length ? [...before].filter(([, { seenIn }]) => seenIn !== of) : []);
-  for (const row of before.size > 0 ? items : []) if (before.has(keyOf(row))) ticked.set(keyOf(row), { row, seenIn: of });
-  Object.assign(state, { list: listOf(of), ticked });
-  const change = (how: (rows: Map<string, Tick<T>>) => void) => {
-    how(state.ticked);
-    render((n) => n + 1);
+interface State<T> {
+  list: string;
+  selected: Map<string, Selected<T>>;
+  status?: Selection<T>["status"];
+}
+
+type List<T> = Answer<ListPage<T> & { total?: number }>;
+
+/** Whether a response is only a window or a page of its list. */
+const isPart = <T>(list: List<T>) =>
+  (list.data?.total ?? 0) > (list.data?.items.length ?? 0) || !!list.data?.next_page_token || !!paramOf(list, "page_token");
+
+/** Updates the selected rows from a response, and deselects those that have left the list. */
+function refresh<T>({ selected }: State<T>, list: List<T>, keyOf: (row: T) => string): void {
+  const present = new Map(selected.size > 0 ? list.data?.items.map((row) => [keyOf(row), row]) : []);
+  const mayBeElsewhere = isPart(list);
+  for (const [key, { seenIn }] of selected) {
+    const row = present.get(key);
+    if (row !== undefined) selected.set(key, { row, seenIn: seenIn && list.of });
+    else if (!mayBeElsewhere || seenIn === list.of) selected.delete(key);
+  }
+}
+
+/** The selected rows of a list. Another filter starts with an empty selection. */
+export function useSelection<T>(list: List<T>, keyOf: (row: T) => string): Selection<T> {
+  const empty = (): State<T> => ({ list: listOf(list.of), selected: new Map() });
+  const [current] = useState(() => ({ state: empty() }));
+  const [, setRevision] = useState(0);
+  const render = () => setRevision((n) => n + 1);
+  if (current.state.list !== listOf(list.of)) current.state = empty();
+  const { state } = current;
+  refresh(state, list, keyOf);
+
+  const items = list.data?.items ?? [];
+  const has = (row: T) => state.selected.has(keyOf(row));
+  const set = (rows: readonly T[], selected: boolean) => {
+    for (const row of rows) {
+      if (selected) state.selected.set(keyOf(row), { row, seenIn: list.of });
+      else state.selected.delete(keyOf(row));
+    }
+    if (!selected && state.status === "complete") state.status = undefined;
+    render();
+  };
+  const selectRest = async (address: string) => {
+    state.status = "loading";
+    render();
+    try {
+      const all = await readAll<T>(address, maxSelected);
+      state.selected = new Map(all.items.map((row) => [keyOf(row), { row }]));
+      state.status = all.next_page_token ? "truncated" : "complete";
+    } catch (error) {
+      state.status = undefined;
+      toast(asApiError(error).message);
+    }
+    render();
   };
   return {
-    rows: [...ticked.values()].map(({ row }) => row),
-    has: (row) => ticked.has(keyOf(row)),
-    set: (rows, selected) =>
-      change((all) => rows.forEach((row) => (selected ? all.set(keyOf(row), { row, seenIn: of }) : all.delete(keyOf(row))))),
-    clear: () => change((all) => all.clear()),
+    rows: [...state.selected.values()].map(({ row }) => row),
+    has,
+    set,
+    selectAll: () => (list.of && isPart(list) ? void selectRest(list.of) : set(items, true)),
+    clear: () => {
+      current.state = empty();
+      render();
+    },
+    hasAll: state.status !== undefined || (items.length > 0 && !isPart(list) && items.every(has)),
+    status: state.status,
   };
 }

@@ -9,6 +9,7 @@ import type common from "./zh/common.json";
 import type executors from "./zh/executors.json";
 import type form from "./zh/form.json";
 import type jobs from "./zh/jobs.json";
+import type lists from "./zh/lists.json";
 import type overview from "./zh/overview.json";
 import type runs from "./zh/runs.json";
 import type timeline from "./zh/timeline.json";
@@ -24,6 +25,7 @@ export type Text =
   | keyof typeof executors
   | keyof typeof form
   | keyof typeof jobs
+  | keyof typeof lists
   | keyof typeof overview
   | keyof typeof runs
   | keyof typeof timeline

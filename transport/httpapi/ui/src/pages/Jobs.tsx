@@ -9,16 +9,18 @@ import { filtered, Filters, jobFilter, JobFilters, WordFilter } from "../compone
 import { Icon } from "../components/Icon";
 import { JobLink } from "../components/Links";
 import { Failure, Labels, Page } from "../components/Page";
-import { scheduleText } from "../components/ScheduleWords";
+import { ResultStrip, stripLength } from "../components/ResultStrip";
+import { RunDuration } from "../components/RunDuration";
+import { ScheduleWords } from "../components/ScheduleWords";
 import { useSelection } from "../components/selection";
-import { Table, timeWidth, type Column } from "../components/Table";
-import { Elapsed, None, Relative, Time } from "../components/Time";
-import { actorText, Words } from "../components/Words";
-import { count, t, word } from "../i18n/i18n";
+import { Table, tightTimeWidth, timeWidth, type Column } from "../components/Table";
+import { None, Relative, Time } from "../components/Time";
+import { actorText, OutcomeCause } from "../components/Words";
+import { count, language, t, word } from "../i18n/i18n";
 import { numberParam, param } from "../router";
 import { timeText } from "../time/format";
 import { zoneFor } from "../time/zone";
-import { jobId, runPage, url } from "../urls";
+import { jobId, jobLabel, runPage, url } from "../urls";
 
 export const silenceText = ({ ends_at, by, reason }: Silence) =>
   [t("Muted until {time}", { time: timeText(Date.parse(ends_at ?? ""), zoneFor()) }), by, reason].filter(Boolean).join(" · ");
@@ -82,13 +84,16 @@ export function NoJobs() {
 }
 
 function LastRun({ job }: { job: Job }) {
-  const run = job.last_ended;
+  const run = job.last_ended ?? job.recent?.[0];
   if (!run) return <None />;
   return (
-    <a class="quiet spaced" href={runPage(run.id)}>
-      <Badge state={run.state} />
-      <Relative at={run.ended_at} job={jobId(job)} />
-    </a>
+    <span class="spaced">
+      <ResultStrip job={jobId(job)} runs={job.recent} />
+      <a class="quiet" href={runPage(run.id)}>
+        <span class="unseen">{word(run.state)} </span>
+        <Relative at={run.ended_at} job={jobId(job)} />
+      </a>
+    </span>
   );
 }
 
@@ -103,9 +108,13 @@ function sortable(title: string, order: string): Pick<Column<Job>, "title" | "he
   return { title, head, sorted: !chosen ? undefined : order.startsWith("-") ? "descending" : "ascending" };
 }
 
+/** The width of the badge of a muted job, in spaces. */
+const mutedBadgeSpaces = 22;
+
 const nameColumns = (): Column<Job>[] => [
   {
     ...sortable(t("Job"), "name"),
+    text: (job) => jobLabel(jobId(job)) + " ".repeat(job.silence ? mutedBadgeSpaces : 0),
     cell: (job) => (
       <>
         <JobLink id={jobId(job)} />
@@ -124,11 +133,26 @@ const pauseColumns = (): Column<Job>[] => [
   { title: t("Paused until"), width: timeWidth, cell: (job) => <Time at={job.resumes_at} job={jobId(job)} /> },
 ];
 
-const activityColumns = (): Column<Job>[] => [
-  { title: t("Schedule"), show: "minor", cell: (job) => <Words text={scheduleText(job)} job={jobId(job)} /> },
+const scheduleColumn = (): Column<Job> => ({
+  title: t("Schedule"),
+  least: 200,
+  show: "minor",
+  cell: (job) => <ScheduleWords job={job} />,
+});
+
+/** Replaces scheduleColumn in a list of failing jobs. */
+const causeColumn = (): Column<Job> => ({
+  title: t("Cause"),
+  least: 240,
+  show: "minor",
+  cell: (job) => <OutcomeCause of={job.last_ended?.failure ? job.last_ended : { cause: job.stats?.stall }} job={jobId(job)} />,
+});
+
+const activityColumns = (state: string): Column<Job>[] => [
+  state.includes("failing") ? causeColumn() : scheduleColumn(),
   {
     ...sortable(t("Next"), "next"),
-    width: timeWidth,
+    width: tightTimeWidth(),
     cell: (job) =>
       job.paused ? (
         <span title={pauseText(job)}>{pauseText(job)}</span>
@@ -136,22 +160,24 @@ const activityColumns = (): Column<Job>[] => [
         <Time at={job.shadow ? null : job.next} job={jobId(job)} />
       ),
   },
-  { ...sortable(t("Last run"), "-last_end"), width: 226, cell: (job) => <LastRun job={job} /> },
-  {
-    title: t("Duration"),
-    width: 90,
-    show: "minor",
-    cell: ({ last_ended: run }) => <Elapsed from={run?.started_at} to={run?.ended_at} />,
-  },
-  { title: t("Labels"), show: "wide", cell: (job) => <Labels of={job.labels} to={(label) => filtered({ label })} /> },
-  { title: t("Description"), show: "wide", cell: (job) => <span title={job.description}>{job.description}</span> },
+  { ...sortable(t("Last run"), "-last_end"), width: 212, cell: (job) => <LastRun job={job} /> },
+  { title: t("Duration"), width: 90, show: "wide", cell: (job) => <RunDuration run={job.last_ended} /> },
+  { title: t("Labels"), width: 150, show: "wide", cell: (job) => <Labels of={job.labels} to={(label) => filtered({ label })} /> },
+  { title: t("Description"), width: 130, show: "wide", cell: (job) => <span title={job.description}>{job.description}</span> },
 ];
 
 export function Jobs() {
   const [range, setRange] = useState(windowOf(numberParam("row"), numberParam("row") + 30));
   const onRange = useCallback((first: number, last: number) => setRange(windowOf(first, last)), []);
   const filter = { ...jobFilter(), state: param("state") };
-  const address = url("/v1/jobs", { ...filter, sort: param("sort"), offset: range.offset, per_page: range.limit });
+  const address = url("/v1/jobs", {
+    ...filter,
+    sort: param("sort"),
+    recent: stripLength,
+    lang: language.value,
+    offset: range.offset,
+    per_page: range.limit,
+  });
   const jobs = useQuery<JobList>(address, { on: ["job", "run", "fire"] });
   const selection = useSelection(jobs, jobId);
   const total = jobs.data?.total;
@@ -186,7 +212,7 @@ export function Jobs() {
       <Table
         main
         label={t("Jobs")}
-        columns={[...nameColumns(), ...(filter.state === "paused" ? pauseColumns() : activityColumns())]}
+        columns={[...nameColumns(), ...(filter.state === "paused" ? pauseColumns() : activityColumns(filter.state))]}
         rows={jobs.data?.items ?? (jobs.error && [])}
         outdated={listOf(jobs.of) !== listOf(address)}
         keyOf={jobId}

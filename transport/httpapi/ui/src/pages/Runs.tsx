@@ -3,18 +3,19 @@ import { cancel, retry } from "../actions/runs";
 import type { RunRecord } from "../api/schema";
 import { Badge } from "../components/Badge";
 import { Filters, FixedFilter, jobFilter, JobFilters, WordFilter } from "../components/Filters";
-import { PastJobLink, NodeLinks, RunLink } from "../components/Links";
+import { NodeLinks, pastJobColumn, RunLink } from "../components/Links";
 import { Page } from "../components/Page";
 import { HistoryTable, usePagedList } from "../components/paging";
 import { useSelection } from "../components/selection";
 import { RangeFilter } from "../components/RangeFilter";
-import { timeWidth, type Column } from "../components/Table";
-import { Elapsed, millis, Time } from "../components/Time";
-import { OutcomeCause } from "../components/Words";
+import { dueOf, RunDuration } from "../components/RunDuration";
+import { tightTimeWidth, type Column } from "../components/Table";
+import { millis, Time } from "../components/Time";
+import { OutcomeCause, starterText } from "../components/Words";
 import { t, word } from "../i18n/i18n";
 import { param } from "../router";
 import { clusterTime } from "../time/clock";
-import { jobId } from "../urls";
+import { jobId, runPage } from "../urls";
 
 /** A run that is given to a node ahead of its time does not wait: it is committed. */
 export function RunState({ run }: { run: RunRecord }) {
@@ -23,30 +24,41 @@ export function RunState({ run }: { run: RunRecord }) {
 }
 
 export const runColumns = (): Column<RunRecord>[] => [
-  { title: t("Run"), width: 134, cell: (run) => <RunLink id={run.id} /> },
-  { title: t("Job"), share: 20, cell: (run) => <PastJobLink id={jobId(run)} /> },
-  { title: t("State"), width: 124, cell: (run) => <RunState run={run} /> },
+  { title: t("Run"), width: 134, show: "minor", cell: (run) => <RunLink id={run.id} /> },
+  pastJobColumn(),
+  { title: t("State"), width: 116, cell: (run) => <RunState run={run} /> },
   {
     title: t("Due"),
-    width: timeWidth,
+    width: tightTimeWidth(),
     cell: (run) => (
-      <Time at={run.for ?? run.scheduled_at ?? (beginsDelayed(run) ? run.not_before : run.created_at)} job={jobId(run)} />
+      <a class="quiet" href={runPage(run.id)} tabIndex={-1}>
+        <Time at={dueOf(run)} job={jobId(run)} />
+      </a>
     ),
   },
-  { title: t("Duration"), width: 90, show: "minor", cell: (run) => <Elapsed from={run.started_at} to={run.ended_at} /> },
-  { title: t("Trigger"), width: 100, show: "wide", cell: (run) => word(run.trigger) },
-  { title: t("Nodes"), width: 140, show: "wide", cell: (run) => <NodeLinks names={run.nodes} /> },
+  { title: t("Duration"), width: 80, show: "minor", cell: (run) => <RunDuration run={run} /> },
   {
-    title: t("Cause"),
+    title: t("Started by"),
+    width: 110,
     show: "minor",
-    cell: (run) => <OutcomeCause of={run} job={jobId(run)} />,
+    cell: (run) => <span title={`${starterText(run)}\n${t("Trigger")}: ${word(run.trigger)}`}>{starterText(run)}</span>,
   },
+  { title: t("Nodes"), width: 120, show: "wide", cell: (run) => <NodeLinks names={run.nodes} /> },
+  { title: t("Cause"), least: 220, cell: (run) => <OutcomeCause of={run} job={jobId(run)} /> },
 ];
+
+/** In a list of only failed runs, the cause gets the room of the state. */
+const failedRunColumns = () =>
+  runColumns()
+    .filter(({ title }) => title !== t("State"))
+    .map((column) => (column.title === t("Cause") ? { ...column, least: 300 } : column));
+
+const filterParams = ["state", "trigger", "node", "from", "to", "by", "failure_group"];
 
 export function Runs() {
   const filter = {
     ...jobFilter(),
-    ...Object.fromEntries(["state", "trigger", "node", "from", "to"].map((name) => [name, param(name)])),
+    ...Object.fromEntries(filterParams.map((name) => [name, param(name)])),
   };
   const runs = usePagedList<RunRecord>("/v1/runs", filter, { on: ["run"] });
   const selection = useSelection(runs, (run) => run.id);
@@ -85,11 +97,13 @@ export function Runs() {
           ]}
         />
         <RangeFilter />
+        <FixedFilter name="by" label={t("Period applies to")} text={param("by") === "ended" ? t("End of the run") : undefined} />
+        <FixedFilter name="failure_group" label={t("Cause")} text={t("One group of failures")} />
       </Filters>
       <HistoryTable
         list={runs}
         label={t("Runs")}
-        columns={runColumns()}
+        columns={param("state") === "failed" ? failedRunColumns() : runColumns()}
         keyOf={(run) => run.id}
         selection={selection}
         empty={t("No run matches the filter.")}

@@ -3,30 +3,29 @@
 import { ActionButton, type Action } from "../actions/ActionDialog";
 import { Field } from "../actions/fields";
 import { ownNamespace } from "../api/identity";
-import { Filters, TextFilter } from "../components/Filters";
+import { chosenNamespace, Filters, NamespacePicker } from "../components/Filters";
 import { JobName } from "../components/Links";
 import { Unseen, type Column } from "../components/Table";
 import { t } from "../i18n/i18n";
-import { param } from "../router";
 import type { ComponentChildren } from "preact";
 
 export const NamespaceFilter = ({ children }: { children?: ComponentChildren }) => (
   <Filters>
-    <TextFilter name="ns" label={t("Namespace")} main />
+    <NamespacePicker />
     {children}
   </Filters>
 );
 
 /** The choice of NamespaceFilter, as a parameter of the API. */
-export const namespaceFilter = () => ({ namespace: param("ns").trim() || "*" });
+export const namespaceFilter = () => ({ namespace: chosenNamespace() || "*" });
 
 export const NamespaceField = () => (
-  <Field name="namespace" label={t("Namespace")} defaultValue={param("ns").trim() || ownNamespace()} required />
+  <Field name="namespace" label={t("Namespace")} defaultValue={chosenNamespace() || ownNamespace()} required />
 );
 
 /** A name, which may be preceded by its namespace and a slash. */
 export const Name = ({ id }: { id: string }) => (
-  <strong title={id}>
+  <strong class="name" title={id}>
     <JobName id={id} />
   </strong>
 );

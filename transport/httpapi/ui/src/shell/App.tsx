@@ -21,6 +21,8 @@ import { overlay } from "./shortcuts";
 /** The pages whose path is one word. */
 const pages = new Map<string, () => JSX.Element>([
   ["", () => <Overview />],
+  ["failures", () => whenLoaded(({ Failures }) => <Failures />)],
+  ["tasks", () => whenLoaded(({ Tasks }) => <Tasks />)],
   ["timeline", () => <Timeline />],
   ["jobs", () => <Jobs />],
   ["runs", () => whenLoaded(({ Runs }) => <Runs />)],

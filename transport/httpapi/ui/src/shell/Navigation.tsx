@@ -1,17 +1,24 @@
 import { Fragment } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { denial } from "../api/identity";
+import { inventory, useInventoryUpdates } from "../api/inventory";
 import { asset } from "../base";
 import { Icon } from "../components/Icon";
 import { t } from "../i18n/i18n";
 import icon from "../icon.svg";
 import { path } from "../router";
-import { sections } from "./sections";
+import { linkOf, sections, type Section } from "./sections";
 import { overlay } from "./shortcuts";
 
+/** The sections of the pages that have no entry of their own. */
+const parents: Partial<Record<string, string>> = { "/ui/edit": "/ui/jobs", "/ui/tasks": "/ui/runs" };
+
+const isUnused = ({ feature }: Section) => !!feature && !inventory.value?.features.includes(feature);
+
 export function Navigation() {
-  // The form for a job has no entry of its own.
-  const shown = path.value === "/ui/edit" ? "/ui/jobs" : path.value;
+  useInventoryUpdates();
+  const [showUnused, setShowUnused] = useState(false);
+  const shown = parents[path.value] ?? path.value;
   const current = sections.findLast((section) => shown.startsWith(section.path));
   const nav = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -27,15 +34,21 @@ export function Navigation() {
       </div>
       {sections
         .filter(({ admin }) => !admin || !denial({ to: "administer" }))
+        .filter((section) => showUnused || section === current || !isUnused(section))
         .map((section) => (
           <Fragment key={section.path}>
             {section.group && <div class="group">{t(section.group)}</div>}
-            <a href={section.path} aria-current={section === current ? "page" : undefined}>
+            <a href={linkOf(section)} aria-current={section === current ? "page" : undefined}>
               <Icon name={section.icon} />
               {t(section.title)}
             </a>
           </Fragment>
         ))}
+      {sections.some(isUnused) && (
+        <button class="plain more" aria-expanded={showUnused} onClick={() => setShowUnused(!showUnused)}>
+          {showUnused ? t("Fewer pages") : t("More pages")}
+        </button>
+      )}
       <button class="plain" onClick={() => (overlay.value = "help")}>
         {t("Shortcuts")} <kbd>?</kbd>
       </button>

@@ -6,7 +6,7 @@ import { Icon, type IconName } from "../components/Icon";
 import { t } from "../i18n/i18n";
 import { navigate } from "../router";
 import { jobId, jobLabel, jobPage, nodePage, runPage, url } from "../urls";
-import { sections } from "./sections";
+import { linkOf, sections } from "./sections";
 import { overlay } from "./shortcuts";
 
 interface Entry {
@@ -20,13 +20,14 @@ const runIdStart = /^[0-7][0-9A-HJKMNP-TV-Z]{5,25}$/i;
 function useEntries(text: string): Entry[] {
   const jobs = useQuery<JobList>(text ? url("/v1/jobs", { namespace: "*", q: text, per_page: 8, brief: true }) : null);
   const nodes = useQuery<NodeList>(text ? url("/v1/nodes", { q: text, per_page: 5 }) : null);
-  const fits = (label: string) => label.toLowerCase().includes(text.toLowerCase());
+  const words = text.toLowerCase().split(/\s+/);
+  const fits = (label: string) => words.every((word) => label.toLowerCase().includes(word));
   const jobIds = (jobs.data?.items ?? []).map(jobId).filter((id) => paramOf(jobs, "q") === text || fits(id));
   const names = (nodes.data?.items ?? []).map(({ name }) => name).filter(fits);
   return [
     ...sections
       .filter(({ title }) => fits(title) || fits(t(title)))
-      .map(({ icon, title, path }) => ({ icon, label: t(title), to: path })),
+      .map((section) => ({ icon: section.icon, label: t(section.title), to: linkOf(section) })),
     ...jobIds.map((id): Entry => ({ icon: "jobs", label: jobLabel(id), to: jobPage(id) })),
     ...names.map((name): Entry => ({ icon: "nodes", label: name, to: nodePage(name) })),
     ...(runIdStart.test(text)

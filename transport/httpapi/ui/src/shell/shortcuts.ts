@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { navigate } from "../router";
-import { sections } from "./sections";
+import { linkOf, sections } from "./sections";
 
 export const overlay = signal<"palette" | "help" | null>(null);
 
@@ -44,7 +44,7 @@ function press(key: string): boolean {
 function handle(key: string, at: number): boolean {
   const section = at - goPressedAt < sequenceWithin ? sections.find((candidate) => candidate.key === key) : undefined;
   goPressedAt = key === "g" ? at : -Infinity;
-  if (section) navigate(section.path);
+  if (section) navigate(linkOf(section));
   else if (key === "j" || key === "k") moveRow(key === "j" ? 1 : -1);
   else if (key === "?") overlay.value = "help";
   else if (press(key === "=" ? "+" : key)) return true;

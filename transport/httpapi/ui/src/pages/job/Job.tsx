@@ -11,7 +11,7 @@ import { Facts, Failure, Labels, Loading, NotFound, Notice, Page } from "../../c
 import { ScheduleWords, triggerText } from "../../components/ScheduleWords";
 import { Relative, Time } from "../../components/Time";
 import { actorText } from "../../components/Words";
-import { t, type Text } from "../../i18n/i18n";
+import { language, t, type Text } from "../../i18n/i18n";
 import { zoneFor } from "../../time/zone";
 import { jobApi, jobLabel, jobPage, ledgerPage, runPage, splitJob, url, type JobId } from "../../urls";
 import { JobState } from "../Jobs";
@@ -71,7 +71,12 @@ function JobFacts({ id, job }: Required<TabProps>) {
   return (
     <Facts
       rows={[
-        [t("Schedule"), (job.schedules.length > 0 || !(job.after ?? job.triggers)) && <ScheduleWords job={job} />],
+        [
+          t("Schedule"),
+          (job.schedules.length > 0 || !(job.after ?? job.triggers)) && (
+            <ScheduleWords job={{ ...job, after: [], triggers: [] }} />
+          ),
+        ],
         [t("Triggers"), job.triggers?.map(triggerText).join(" · ")],
         [t("Overlap applies per"), job.spec?.overlap_by?.join(", ")],
         [t("Limit of failed shards"), failureLimits?.slice(0, 10).join(", ")],
@@ -99,7 +104,7 @@ function JobFacts({ id, job }: Required<TabProps>) {
 }
 
 export function Job({ id, tab: tabName }: { id: JobId; tab: string }) {
-  const answer = useQuery<ApiJob>(jobApi(id), { on: ["job", "run", "fire"], job: id });
+  const answer = useQuery<ApiJob>(jobApi(id, "", { lang: language.value }), { on: ["job", "run", "fire"], job: id });
   // A job that is gone may still have its versions and its ledger.
   const deleted = useQuery<JobVersionList>(answer.error?.status === 404 ? jobApi(id, "/versions") : null).data;
   const tab = jobTabs.find(({ name }) => name === tabName);

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
-import { asApiError, get } from "../../api/client";
-import type { Fire, FireList } from "../../api/schema";
+import { asApiError } from "../../api/client";
+import { readAll } from "../../api/readAll";
+import type { Fire } from "../../api/schema";
 import { Icon } from "../../components/Icon";
 import { incompleteText } from "../../components/Incomplete";
 import { toast } from "../../components/Toasts";
@@ -9,8 +10,6 @@ import { url, type Params } from "../../urls";
 import { csvOf } from "./csv";
 
 const maxExported = 100_000;
-/** A larger page would omit the archive unless the filter has a time range. */
-const pageSize = 999;
 const fields = [
   "scheduled_at",
   "until",
@@ -29,15 +28,8 @@ const fields = [
 const rowOf = (fire: Fire) => [...fields.map((name) => ({ count: 1, ...fire })[name]), (fire.failure ?? fire.cause)?.text];
 
 async function download(filter: Params): Promise<void> {
-  const rows: ReturnType<typeof rowOf>[] = [];
-  let token: string | undefined;
-  let missing: FireList["incomplete"];
-  do {
-    const page: FireList = await get(url("/v1/fires", { ...filter, per_page: pageSize, page_token: token }));
-    rows.push(...page.items.map(rowOf));
-    token = page.next_page_token;
-    missing = page.incomplete ?? missing;
-  } while (token && rows.length < maxExported);
+  const { items, next_page_token: token, incomplete: missing } = await readAll<Fire>(url("/v1/fires", filter), maxExported);
+  const rows = items.map(rowOf);
   const link = document.createElement("a");
   link.href = URL.createObjectURL(new Blob([csvOf([[...fields, "cause"], ...rows])], { type: "text/csv" }));
   link.download = token ? `ledger-newest-${rows.length}.csv` : "ledger.csv";

@@ -2,14 +2,15 @@ import { ActionButton, BulkActions } from "../../actions/ActionDialog";
 import { heal, healPeriod, skipReasons } from "../../actions/backfills";
 import type { Fire } from "../../api/schema";
 import { Badge, Outcome } from "../../components/Badge";
-import { Filters, jobFilter, JobFilters, WordFilter } from "../../components/Filters";
-import { PastJobLink, RunLink } from "../../components/Links";
+import { chosenNamespace, Filters, jobFilter, JobFilters, WordFilter } from "../../components/Filters";
+import { pastJobColumn, RunLink } from "../../components/Links";
 import { Page } from "../../components/Page";
 import { HistoryTable, usePagedList } from "../../components/paging";
 import { useSelection } from "../../components/selection";
 import { RangeFilter } from "../../components/RangeFilter";
-import { timeWidth, type Column } from "../../components/Table";
-import { Elapsed, millis, Time } from "../../components/Time";
+import { RunDuration } from "../../components/RunDuration";
+import { tightTimeWidth, type Column } from "../../components/Table";
+import { millis, Time } from "../../components/Time";
 import { OutcomeCause } from "../../components/Words";
 import { count, t } from "../../i18n/i18n";
 import { param, withParams } from "../../router";
@@ -40,21 +41,21 @@ function FireOutcome({ fire }: { fire: Fire }) {
 const columns = (): Column<Fire>[] => [
   {
     title: t("Due"),
-    width: timeWidth,
+    width: tightTimeWidth(),
     cell: (fire) => (
       <a href={withParams({ open: keyOf(fire) })}>
         <Time at={fire.scheduled_at} job={jobId(fire)} />
       </a>
     ),
   },
-  { title: t("Job"), share: 20, cell: (fire) => <PastJobLink id={jobId(fire)} /> },
-  { title: t("Outcome"), width: 250, cell: (fire) => <FireOutcome fire={fire} /> },
-  { title: t("Cause"), cell: (fire) => <OutcomeCause of={fire} job={jobId(fire)} /> },
+  pastJobColumn(),
+  { title: t("Outcome"), width: 220, cell: (fire) => <FireOutcome fire={fire} /> },
+  { title: t("Cause"), least: 200, cell: (fire) => <OutcomeCause of={fire} job={jobId(fire)} /> },
   {
     title: t("Duration"),
     width: 90,
     show: "wide",
-    cell: (fire) => <Elapsed from={fire.started_at} to={fire.ended_at} />,
+    cell: (fire) => <RunDuration run={fire} />,
   },
   { title: t("Run"), width: 134, show: "minor", cell: (fire) => <RunLink id={fire.run_id ?? fire.healed_by} /> },
 ];
@@ -65,7 +66,7 @@ const reasons = [...skipReasons, "lost"];
 /** Describes the jobs that the filter selects. */
 function filterText(): string {
   const { job, q, label } = jobFilter();
-  return [param("ns").trim(), job, q && `*${q}*`, ...label].filter(Boolean).join(" ") || t("All jobs");
+  return [chosenNamespace(), job, q && `*${q}*`, ...label].filter(Boolean).join(" ") || t("All jobs");
 }
 
 /** The outcome of every due time. */

@@ -1,6 +1,7 @@
 import { useQuery } from "../../api/query";
-import type { Forecast, Summary } from "../../api/schema";
+import type { Forecast, LedgerCount, Summary } from "../../api/schema";
 import { Badge } from "../../components/Badge";
+import { chosenNamespace } from "../../components/Filters";
 import { Icon } from "../../components/Icon";
 import { Incomplete } from "../../components/Incomplete";
 import { JobLink } from "../../components/Links";
@@ -20,9 +21,33 @@ import { MarkTable, markTarget } from "../timeline/MarkTable";
 import { Legend, Plot } from "../timeline/Plot";
 import type { Span } from "../timeline/span";
 
-const zoomTo = ({ from, to }: Span) => url("/ui/timeline", { from: utcText(from), to: utcText(to) });
+const zoomTo = ({ from, to }: Span) => url("/ui/timeline", { ns: chosenNamespace(), from: utcText(from), to: utcText(to) });
 
-const sum = (counts: number[] = []) => counts.reduce((all, n) => all + n, 0);
+/** A number of scheduled times. One row of the ledger can stand for many times, and the link then counts the rows. */
+function LedgerLink({ to, rows, times, text }: LedgerCount & { to: string; text: string }) {
+  if (rows === times) return <a href={to}>{text}</a>;
+  return (
+    <span>
+      {text} (<a href={to}>{t("{n} row|{n} rows", { n: rows })}</a>)
+    </span>
+  );
+}
+
+/** Each number links to the rows that it has counted, so the links have the exact range of the summary. */
+function Counts({ summary: { from, to, due, skipped, failed_runs: failed } }: { summary: Summary }) {
+  const period = { ns: chosenNamespace(), from, to };
+  return (
+    <>
+      <LedgerLink {...due} to={url("/ui/ledger", period)} text={t("{n} were due", { n: due.times })} />
+      <a href={url("/ui/runs", { state: "failed", by: "ended", ...period })}>{t("{n} failed", { n: failed })}</a>
+      <LedgerLink
+        {...skipped}
+        to={url("/ui/ledger", { outcome: "skipped", ...period })}
+        text={t("{n} skipped", { n: skipped.times })}
+      />
+    </>
+  );
+}
 
 /** Times to come that would wait or be skipped although that is not intended. */
 function Foreseen({ forecast }: { forecast?: Forecast }) {
@@ -50,13 +75,17 @@ function Foreseen({ forecast }: { forecast?: Forecast }) {
 /** How a window up to now went, and what is due in as long again. */
 export function Activity({ summary, window }: { summary?: Summary; window: string }) {
   const length = parseDuration(window);
-  const address = url("/v1/upcoming", { namespace: "*", within: window, step: `${length / 60}ms`, limit: 3 });
+  const address = url("/v1/upcoming", {
+    namespace: chosenNamespace() || "*",
+    within: window,
+    step: `${length / 60}ms`,
+    limit: 3,
+  });
   const future = useQuery<Forecast>(address, { on: ["job", "node", "pool"], every: 20_000 });
   const bins = future.data?.bins;
   const marks = [...(summary ? pastBins(summary.bins, spanOf(summary)) : []), ...(bins ? futureBins(bins, bins.counts) : [])];
   const lanes: Lane[] = [{ key: t("All jobs"), kind: "group", keptFrom: 0, marks }];
   const span = { from: now.value - length, to: now.value + length };
-  const ledger = (outcome?: string) => url("/ui/ledger", { outcome, from: `-${window}` });
   const table = (
     <button aria-pressed={param("table") !== ""} onClick={() => navigate(withParams({ table: param("table") ? null : 1 }))}>
       <Icon name="jobs" />
@@ -77,12 +106,9 @@ export function Activity({ summary, window }: { summary?: Summary; window: strin
         onOpen={(mark) => navigate(markTarget(mark, zoomTo))}
       />
       <div class="card-foot">
-        <a href={ledger()}>{t("{n} were due", { n: sum(summary?.bins.all) })}</a>
-        <a href={ledger("failed")}>{t("{n} failed", { n: sum(summary?.bins.failed) })}</a>
-        <a href={ledger("skipped")}>{t("{n} skipped", { n: sum(summary?.bins.skipped) })}</a>
-        <a href={url("/ui/timeline", { from: `-${window}`, to: window })}>
-          {t("{n} upcoming", { n: future.data?.future?.times ?? 0 })}
-        </a>
+        {summary && <Counts summary={summary} />}
+        <span class="muted">{t("{n} upcoming", { n: future.data?.future?.times ?? 0 })}</span>
+        <a href={url("/ui/timeline", { ns: chosenNamespace(), from: `-${window}`, to: window })}>{t("Timeline")}</a>
         <Legend bars states={["ran", "in_progress", "failed", "skipped", "skipped_as_planned", "due"]} />
       </div>
       {param("table") && <MarkTable lanes={lanes} span={span} zoomTo={zoomTo} />}

@@ -1,18 +1,21 @@
 import { useQuery } from "../../api/query";
 import type { JobList } from "../../api/schema";
+import { chosenNamespace } from "../../components/Filters";
 import { JobLink } from "../../components/Links";
 import { Await, Card, Empty } from "../../components/Page";
 import { ScheduleWords } from "../../components/ScheduleWords";
 import { Relative, Time } from "../../components/Time";
-import { t } from "../../i18n/i18n";
-import { jobId } from "../../urls";
+import { language, t } from "../../i18n/i18n";
+import { jobId, url } from "../../urls";
 
 /** One row for each job, however often it is due. */
 export function Next() {
-  const answer = useQuery<JobList>("/v1/jobs?namespace=*&sort=next&per_page=7&brief", { on: ["run", "fire", "job"] });
+  const ns = chosenNamespace();
+  const address = url("/v1/jobs", { namespace: ns || "*", sort: "next", per_page: 7, brief: true, lang: language.value });
+  const answer = useQuery<JobList>(address, { on: ["run", "fire", "job"] });
   const jobs = answer.data?.items.filter((job) => job.next && !job.paused && !job.shadow) ?? [];
   return (
-    <Card title={t("Due next")} actions={<a href="/ui/jobs?sort=next">{t("All")}</a>}>
+    <Card title={t("Due next")} actions={<a href={url("/ui/jobs", { ns, sort: "next" })}>{t("All")}</a>}>
       <Await of={answer}>
         {() =>
           jobs.length === 0 ? (

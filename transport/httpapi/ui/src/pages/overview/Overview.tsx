@@ -1,6 +1,7 @@
 import { useQuery } from "../../api/query";
 import type { ClusterHealth, Summary, Top } from "../../api/schema";
 import { Choice } from "../../components/Choice";
+import { chosenNamespace, NamespacePicker } from "../../components/Filters";
 import { Failure, Notice, Page } from "../../components/Page";
 import type { Tone } from "../../components/states";
 import { Time } from "../../components/Time";
@@ -20,13 +21,19 @@ import { CurrentTasks, useTop } from "./Work";
 const windows = ["1h", "12h", "24h"];
 
 function Tiles({ summary: s, top }: { summary?: Summary; top?: Top }) {
-  const jobs = (state: string, title: string, tone: Tone) => ({ title, to: url("/ui/jobs", { state }), n: s?.jobs[state], tone });
+  const ns = chosenNamespace();
+  const jobs = (state: string, title: string, tone: Tone) => ({
+    title,
+    to: url("/ui/jobs", { ns, state }),
+    n: s?.jobs[state],
+    tone,
+  });
   const tiles: { title: string; to: string; n?: number; tone: Tone; text?: string }[] = [
-    { title: t("Running tasks"), to: "/ui/runs?state=running", n: top?.running_total, tone: "busy" },
+    { title: t("Running tasks"), to: url("/ui/tasks", { ns, state: "running" }), n: top?.running_total, tone: "busy" },
     jobs("failing", t("Failing"), "bad"),
     jobs("missed", t("Missed"), "bad"),
     jobs("late", t("Late"), "warn"),
-    { title: t("Waiting tasks"), to: "/ui/runs?state=pending,running&to=-1s", n: top?.waiting_total, tone: "warn" },
+    { title: t("Waiting tasks"), to: url("/ui/tasks", { ns, state: "waiting" }), n: top?.waiting_total, tone: "warn" },
     {
       title: t("Nodes ready"),
       to: "/ui/nodes",
@@ -49,15 +56,18 @@ function Tiles({ summary: s, top }: { summary?: Summary; top?: Top }) {
 
 export function Overview() {
   const window = windows.find((length) => length === param("window")) ?? "1h";
-  const summary = useQuery<Summary>(url("/v1/summary", { namespace: "*", window }), {
+  const summary = useQuery<Summary>(url("/v1/summary", { namespace: chosenNamespace() || "*", window }), {
     on: ["run", "fire", "job", "node"],
     every: 5000,
   });
-  const health = useQuery<ClusterHealth>(url("/v1/health", { limit: maxProblems, lang: language.value }), {
-    on: ["run", "fire", "job", "audit", "node", "leader", "notification"],
-    every: 5000,
-  });
-  const top = useTop();
+  const health = useQuery<ClusterHealth>(
+    url("/v1/health", { namespace: chosenNamespace(), limit: maxProblems, lang: language.value }),
+    {
+      on: ["run", "fire", "job", "audit", "node", "leader", "notification"],
+      every: 5000,
+    },
+  );
+  const top = useTop({ namespace: chosenNamespace() });
   const jobs = summary.data?.jobs;
   const choice = (
     <Choice
@@ -68,7 +78,15 @@ export function Overview() {
     />
   );
   return (
-    <Page title={t("Overview")} actions={choice}>
+    <Page
+      title={t("Overview")}
+      actions={
+        <>
+          <NamespacePicker />
+          {choice}
+        </>
+      }
+    >
       <Failure of={summary} />
       {jobs && !jobs.active && !jobs.paused && !jobs.shadow && (
         <Notice tone="info">

@@ -40,6 +40,7 @@ export function ProblemCase({ problem }: { problem: Problem }) {
           </div>
         )}
       </div>
+      {problem.question && <p class="question">{problem.question}</p>}
       <p class="cause">
         <ProblemText text={problem.text} problem={problem} />
       </p>

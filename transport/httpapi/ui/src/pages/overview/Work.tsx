@@ -2,22 +2,25 @@ import { useQuery, type Answer } from "../../api/query";
 import type { Top, TopShard } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { JobName, NodeLinks } from "../../components/Links";
-import { Card, Failure } from "../../components/Page";
+import { Card, Failure, Notice } from "../../components/Page";
 import { Table, type Column } from "../../components/Table";
 import { Elapsed } from "../../components/Time";
 import { Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
-import { jobId, runPage, url } from "../../urls";
+import { jobId, jobLabel, runPage, url, type Params } from "../../urls";
 
 type Row = TopShard & { state: string };
+
+const taskOf = ({ task, shard, shards }: Row) => `\u00a0· ${task}${shards > 1 ? `/${shard}` : ""}`;
 
 const columns = (): Column<Row>[] => [
   {
     title: t("Task"),
+    text: (row) => jobLabel(jobId(row)) + taskOf(row),
     cell: (row) => (
-      <a href={runPage(row.run_id, { task: row.task, shard: row.shard })} title={`${jobId(row)} ${row.task}`}>
-        <JobName id={jobId(row)} /> · {row.task}
-        {row.shards > 1 && `/${row.shard}`}
+      <a class="name" href={runPage(row.run_id, { task: row.task, shard: row.shard })} title={jobId(row) + taskOf(row)}>
+        <JobName id={jobId(row)} />
+        <span class="task">{taskOf(row)}</span>
       </a>
     ),
   },
@@ -25,34 +28,54 @@ const columns = (): Column<Row>[] => [
   { title: t("Duration"), width: 90, cell: (row) => <Elapsed from={row.since} /> },
   {
     title: t("Node, or reason for waiting"),
+    least: 180,
     cell: (row) =>
       row.waiting ? <Words cause={row.waiting_cause} text={row.waiting} job={jobId(row)} /> : <NodeLinks names={[row.node]} />,
   },
 ];
 
-/** Reads the tasks that wait and run, in the cluster or on one node. */
-export const useTop = (node?: string) =>
-  useQuery<Top>(url("/v1/top", { node, limit: node ? 1000 : 100 }), { on: ["run"], every: 2000 });
+/** Reads the tasks that wait and run. */
+export const useTop = (filter: Params) => useQuery<Top>(url("/v1/top", filter), { on: ["run"], every: 2000 });
 
-export const Work = ({ node }: { node: string }) => <CurrentTasks answer={useTop(node)} />;
+/** The largest limit that the API allows. */
+export const maxTasks = 1000;
 
-export function CurrentTasks({ answer }: { answer: Answer<Top> }) {
+export const Work = ({ node }: { node: string }) => <CurrentTasks answer={useTop({ node, limit: maxTasks })} />;
+
+interface TableProps {
+  answer: Answer<Top>;
+  states: readonly ("waiting" | "running")[];
+  main?: boolean;
+}
+
+export function TaskTable({ answer, states, main }: TableProps) {
   const top = answer.data;
-  const rows = top && [
-    ...top.waiting.map((row) => ({ ...row, state: "waiting" })),
-    ...top.running.map((row) => ({ ...row, state: "running" })),
-  ];
-  const totals = top && t("{running} running · {waiting} waiting", { running: top.running_total, waiting: top.waiting_total });
+  const rows = top && states.flatMap((state) => top[state].map((row) => ({ ...row, state })));
+  const isPartial = top?.truncated === true || states.some((state) => top && top[`${state}_total`] > top[state].length);
   return (
-    <Card title={t("Current tasks")} actions={<span class="muted">{totals}</span>} class="work">
+    <>
       <Failure of={answer} />
       <Table
+        main={main}
         label={t("Current tasks")}
         columns={columns()}
         rows={rows ?? (answer.error && [])}
         keyOf={(row) => `${row.run_id} ${row.task} ${row.shard}`}
-        empty={t("No task is running or waiting.")}
+        empty={states.length > 1 ? t("No task is running or waiting.") : t("Nothing matches.")}
       />
+      {rows && isPartial && (
+        <Notice tone="info">{t("These are the first {n} rows. Filter to see the others.", { n: rows.length })}</Notice>
+      )}
+    </>
+  );
+}
+
+export function CurrentTasks({ answer }: { answer: Answer<Top> }) {
+  const top = answer.data;
+  const totals = top && t("{running} running · {waiting} waiting", { running: top.running_total, waiting: top.waiting_total });
+  return (
+    <Card title={t("Current tasks")} actions={<span class="muted">{totals}</span>} class="work">
+      <TaskTable answer={answer} states={["waiting", "running"]} />
     </Card>
   );
 }

@@ -3,7 +3,7 @@
 import { field, type Action, type Target } from "../../actions/ActionDialog";
 import { Check, Field, listField, Select } from "../../actions/fields";
 import { Preview } from "../../actions/Preview";
-import { isActive, retry, runTarget } from "../../actions/runs";
+import { canRetry, isActive, RetryEffect, runTarget } from "../../actions/runs";
 import { ApiError, asApiError, send } from "../../api/client";
 import type { RetryPlan, RetryRun, Run, UnstartedStep } from "../../api/schema";
 import { Facts, Notice } from "../../components/Page";
@@ -105,9 +105,21 @@ const versionChange = (run: Run) => (
   <p>{t("The run continues with version {to} instead of {from}.", { to: run.current_version ?? 0, from: run.version })}</p>
 );
 
+/** Warns that a retry does not use the job's current version. */
+function OldVersion({ run }: { run: Run }) {
+  if (!run.current_version) return null;
+  const action = isActive(run) ? t("Continue with the current version") : t("Retry with the current version");
+  const values = { from: String(run.version), to: String(run.current_version), action };
+  return (
+    <Notice tone="warn">
+      {t("This uses version {from} of the job. To use version {to}, choose “{action}” instead.", values)}
+    </Notice>
+  );
+}
+
 /** Retries a run that has ended. With `update` it continues with the current version of its job. */
 export function retryRun(run: Run, update: boolean): Action {
-  const plain = retry(update && !run.current_version ? [] : [run]);
+  const offered = canRetry(run) && (!update || !!run.current_version);
   const succeeded = run.tasks?.filter(({ state }) => state === "succeeded") ?? [];
   const optionsOf = (form: FormData) => ({
     update,
@@ -118,11 +130,12 @@ export function retryRun(run: Run, update: boolean): Action {
   const dryRun = (form: FormData) => preview(run, optionsOf(form));
   const perform = (form: FormData) => send("POST", runApi(run.id, "/retry"), optionsOf(form));
   return {
-    ...plain,
-    verb: update ? t("Retry with the current version") : plain.verb,
+    verb: update ? t("Retry with the current version") : t("Retry"),
+    icon: "retry",
     body: (
       <>
-        {update ? versionChange(run) : plain.body}
+        {update ? versionChange(run) : <RetryEffect />}
+        {!update && <OldVersion run={run} />}
         {succeeded.length > 0 && (
           <Select
             name="from"
@@ -134,7 +147,7 @@ export function retryRun(run: Run, update: boolean): Action {
         <Preview dryRun={dryRun} />
       </>
     ),
-    targets: plain.targets.map((target) => ({ ...target, perform })),
+    targets: offered ? [{ ...runTarget(run, ""), perform }] : [],
   };
 }
 
@@ -166,6 +179,7 @@ export function retryTask(run: Run): Action {
     body: (
       <>
         <p>{t("The failed shards of the task run again, followed by the tasks that depend on it.")}</p>
+        <OldVersion run={run} />
         <Select name="task" label={t("Task")} options={failed.map(({ name }) => [name, name])} />
         {sharded && (
           <Field

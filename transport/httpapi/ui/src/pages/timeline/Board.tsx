@@ -2,12 +2,13 @@ import { useCallback, useEffect, useMemo, useRef, useState } from "preact/hooks"
 import { jobFilter } from "../../components/Filters";
 import { Icon } from "../../components/Icon";
 import { PastJobLink } from "../../components/Links";
+import { useNameWidth } from "../../components/nameWidth";
 import { Empty, Failure, Loading } from "../../components/Page";
 import { maxRows, useRange, useRowInAddress, useRows } from "../../components/viewport";
 import { t } from "../../i18n/i18n";
 import { navigate, numberParam, param, replaceParams, withParams } from "../../router";
 import { zoneFor, zoneSuffix } from "../../time/zone";
-import { nodePage } from "../../urls";
+import { jobLabel, nodePage } from "../../urls";
 import { NoJobs } from "../Jobs";
 import { useLanes, type Lanes, type Period } from "./lanes";
 import type { Lane, Mark } from "./marks";
@@ -94,6 +95,7 @@ export function Board({ period, span, onSpan, zoomTo }: Props) {
   useRange(inSight, onRange);
 
   const lanes = Array.from({ length: last - first }, (_, i) => tree.at(first + i));
+  const nameWidth = useNameWidth(lanes, (lane) => jobLabel(lane?.key ?? ""));
   const summary = all.at(0);
   const summaryLanes = useMemo(() => [summary], [summary]); // scrolling does not draw the axis again
   const zone = zoneFor(count === 1 && lanes[0]?.kind === "job" ? lanes[0].key : undefined);
@@ -103,7 +105,7 @@ export function Board({ period, span, onSpan, zoomTo }: Props) {
     <>
       <Failure of={[...tree.answers, ...all.answers].find((answer) => answer.error) ?? {}} />
       <div class="board">
-        <div class="timeline">
+        <div class="timeline" style={{ "--names": `${nameWidth}px` }}>
           <div class="axis">
             <div class="labels">
               <small>{zoneSuffix(zone)}</small>
