@@ -14,6 +14,7 @@ import { actorText, Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
 import { jobId, jobLabel, url } from "../../urls";
 import { actionColumn, Name, namespaceFilter, NamespaceFilter, NamespaceField } from "../lists";
+import { secretValue } from "./secretValue";
 
 const secretApi = (namespace: string, name: string, force = false) =>
   url(`/v1/secrets/${encodeURIComponent(name)}`, { namespace, force });
@@ -34,6 +35,7 @@ const setSecret = (old?: Secret): Action => ({
         {t("Value")}
         {/* A password field would take only one line, and the browser would offer to save it. */}
         <textarea class="masked" name="value" required autofocus autocomplete="off" autocapitalize="off" spellcheck={false} />
+        <small>{t("The value may have several lines. One line break at its end is removed.")}</small>
       </label>
     </>
   ),
@@ -43,7 +45,7 @@ const setSecret = (old?: Secret): Action => ({
       requires: { to: "change secrets", namespace: old?.namespace },
       perform: (form) =>
         send("PUT", secretApi(old?.namespace ?? field(form, "namespace").trim(), old?.name ?? field(form, "name").trim()), {
-          value: field(form, "value"),
+          value: secretValue(field(form, "value")),
         }),
     },
   ],

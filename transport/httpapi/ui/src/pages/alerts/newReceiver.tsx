@@ -6,6 +6,7 @@ import { Field, listField, optionalField, Select } from "../../actions/fields";
 import { ApiError, send } from "../../api/client";
 import type { PutAnswer } from "../../api/schema";
 import { t } from "../../i18n/i18n";
+import { secretValue } from "../access/secretValue";
 import { NamespaceField } from "../lists";
 
 function Destination() {
@@ -45,9 +46,10 @@ function Destination() {
 }
 
 async function create(form: FormData, namespace = field(form, "namespace").trim()): Promise<void> {
-  const names = ["name", "kind", "url", "secret", "routing_key", "server", "from", "username", "password"];
+  const names = ["name", "kind", "url", "routing_key", "server", "from", "username"];
+  const secrets = Object.fromEntries(["secret", "password"].map((name) => [name, secretValue(field(form, name))]));
   const fields = Object.fromEntries(names.map((name) => [name, optionalField(form, name)]));
-  const body = { jobs: [], receivers: [{ ...fields, namespace, to: listField(form, "to") }] };
+  const body = { jobs: [], receivers: [{ ...fields, ...secrets, namespace, to: listField(form, "to") }] };
   const tried = await send<PutAnswer>("POST", "/v1/dry-run", body);
   if (!tried.receivers?.[0]?.created) throw new ApiError(t("A receiver with this name already exists. Choose another name."));
   await send("PUT", "/v1/jobs", body);
