@@ -13,6 +13,7 @@ import { refresh, writesBlocked } from "../../live/live";
 import { param, replaceParams, withParams } from "../../router";
 import { load, store } from "../../stored";
 import { jobApi, jobId, splitJob, url } from "../../urls";
+import { formDraftName, takeFromForm } from "./drafts";
 import { Editor } from "./Editor";
 import { ImportDialog } from "./ImportDialog";
 import { usePlan, type Draft } from "./plan";
@@ -34,7 +35,7 @@ const example = `job "hello" {
 `;
 
 /** What was typed, the version of the job that the text began as, and the notes if it was imported. */
-type Edits = Partial<Draft> & { base?: number; notes?: ImportNote[] };
+type Edits = Partial<Draft> & { base?: number; notes?: ImportNote[]; fromForm?: boolean };
 
 /** How the last Save went. A failure shows until the next one, a success while the editor has what was saved. */
 interface Outcome {
@@ -43,11 +44,16 @@ interface Outcome {
   error?: string;
 }
 
+function initialEdits(draftName: string): Edits {
+  const passed = takeFromForm();
+  return passed ? { ...passed, fromForm: true } : { ...(load("sessionStorage", draftName) as Edits | undefined) };
+}
+
 /** `version` is that of the job whose source `original` is. Until something is typed the editor follows it. */
 function Workbench({ original, version, namespace }: { original: Draft; version?: number; namespace: string }) {
   // What was typed survives a reload of this tab and the end of a session, until it is saved or discarded.
   const draftName = `draft ${param("job")}`;
-  const [edits, setEdits] = useState<Edits>(() => ({ ...(load("sessionStorage", draftName) as Edits | undefined) }));
+  const [edits, setEdits] = useState(() => initialEdits(draftName));
   const [outcome, setOutcome] = useState<Outcome>({});
   const [fileError, setFileError] = useState<string>();
   const [reveal, setReveal] = useState<{ line: number; column: number }>();
@@ -77,6 +83,7 @@ function Workbench({ original, version, namespace }: { original: Draft; version?
       edited.map(({ job, action }) => ({ job, version: action === "create" ? 0 : (version ?? 0) })),
     );
     setOutcome({ saved: { request, answer } });
+    if (edits.fromForm) store("sessionStorage", formDraftName(param("job")), undefined);
     setEdits((old) => ({ ...old, base: answer.items.find(({ job }) => jobId(job) === param("job"))?.version ?? old.base }));
     refresh();
   };

@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { useEffect, useImperativeHandle, useLayoutEffect, useRef, useState, type MutableRef } from "preact/hooks";
 import { asApiError } from "../../api/client";
 import { homeNamespace } from "../../api/identity";
 import { owner } from "../../api/owner";
@@ -9,7 +9,8 @@ import { t } from "../../i18n/i18n";
 import { navigate, param } from "../../router";
 import { load, store } from "../../stored";
 import { jobId, jobLabel, jobPage, url } from "../../urls";
-import { OriginNotice, readJob, useVersions } from "../apply/source";
+import { formDraftName, passToEditor } from "../apply/drafts";
+import { OriginNotice, printJob, readJob, useVersions } from "../apply/source";
 import type { JobSpec } from "./draft";
 import { Alerts } from "./Alerts";
 import { Duration, Input, invalidInputs, Item, Select, type SectionProps } from "./fields";
@@ -19,8 +20,9 @@ import { Review, useReview } from "./Review";
 import { browserZone, newSchedule, Schedules, useInheritedZone } from "./Schedules";
 import { blockAt, isBlank, withWholeLines, withZones } from "./spec";
 import { newTask, Tasks } from "./Tasks";
+import { asStored, asTyped } from "./templates";
 
-/** A spec, and the version of the job that it is based on; 0 for a new job. */
+/** A spec with its strings as they are typed, and the version of the job that it is based on; 0 for a new job. */
 interface Draft {
   spec: JobSpec;
   base: number;
@@ -78,15 +80,24 @@ function General({ spec, change, problemsOf, isNew }: SectionProps & { isNew: bo
   );
 }
 
-function Fields({ job, original, reload }: { job: string; original: Draft; reload: () => void }) {
+interface Props {
+  job: string;
+  reload: () => void;
+  /** Receives the job that the form would save, while the form has changes. */
+  changed: MutableRef<Draft | undefined>;
+}
+
+function Fields({ job, original, reload, changed }: Props & { original: Draft }) {
   // The draft survives a reload of this tab and the end of a session, until it is saved or discarded.
-  const draftName = `form ${job}`;
+  const draftName = formDraftName(job);
   const [edited, setEdited] = useState(() => load("sessionStorage", draftName) as Draft | undefined);
   const [removals, setRemovals] = useState(0);
   useLayoutEffect(() => store("sessionStorage", draftName, edited), [draftName, edited]);
   const { spec, base } = edited ?? original;
   const { zone: inherited, unknown } = useInheritedZone(spec);
-  const reviewed = useReview(withZones(withWholeLines(spec, original.spec), inherited, browserZone));
+  const stored = asStored(withZones(withWholeLines(spec, original.spec), inherited, browserZone));
+  useImperativeHandle(changed, () => edited && { spec: stored, base });
+  const reviewed = useReview(stored);
   const versions = useVersions(job);
   const [newest] = versions;
   const outdated = newest !== undefined && (newest.version > base || !!newest.deleted_at);
@@ -149,7 +160,8 @@ function Fields({ job, original, reload }: { job: string; original: Draft; reloa
   );
 }
 
-function Loaded({ job, reload }: { job: string; reload: () => void }) {
+function Loaded(props: Props) {
+  const { job } = props;
   const [answer, setAnswer] = useState<Answer<Draft>>({});
   useEffect(() => {
     if (!job) {
@@ -159,7 +171,7 @@ function Loaded({ job, reload }: { job: string; reload: () => void }) {
       return;
     }
     readJob(job).then(
-      ({ spec = {}, version }) => setAnswer({ data: { spec, base: version } }),
+      ({ spec = {}, version }) => setAnswer({ data: { spec: asTyped(spec), base: version } }),
       (failure: unknown) => setAnswer({ error: asApiError(failure) }),
     );
   }, [job]);
@@ -167,7 +179,7 @@ function Loaded({ job, reload }: { job: string; reload: () => void }) {
     <Await of={answer}>
       {(original) =>
         fitsForm(original.spec) ? (
-          <Fields job={job} original={original} reload={reload} />
+          <Fields {...props} original={original} />
         ) : (
           <Notice tone="info">{t("This job is too large for the form. Edit it as HCL.")}</Notice>
         )
@@ -176,18 +188,48 @@ function Loaded({ job, reload }: { job: string; reload: () => void }) {
   );
 }
 
+/** Opens the editor with the changes of the form. Without changes it opens the job's source, which has its comments. */
+function EditAsHcl({ job, changed }: Omit<Props, "reload">) {
+  const editor = url("/ui/apply", { job });
+  const open = (event: MouseEvent) => {
+    if (!changed.current) return;
+    event.preventDefault();
+    if (invalidInputs.value > 0) {
+      toast(t("Correct the marked fields."));
+      return;
+    }
+    const { spec, base } = changed.current;
+    printJob(spec).then(
+      (text) => {
+        if (!changed.current) return; // the person has left the form
+        passToEditor({ text, base: base || undefined });
+        navigate(editor);
+      },
+      (failure: unknown) => toast(asApiError(failure).message),
+    );
+  };
+  return (
+    <a class="button" href={editor} onClick={open}>
+      {t("Edit as HCL")}
+    </a>
+  );
+}
+
 /** Creates a job, or edits the job that `job` in the address names. */
 export function Form() {
   const job = param("job");
   const [loads, setLoads] = useState(0);
-  const hcl = (
-    <a class="button" href={url("/ui/apply", { job })}>
-      {t("Edit as HCL")}
-    </a>
-  );
+  const changed = useRef<Draft>();
   return (
-    <Page title={job ? t("Edit {job}", { job: jobLabel(job) }) : t("New job")} actions={hcl}>
-      {owner.value ? <Loaded key={[owner.value, job, loads].join()} job={job} reload={() => setLoads(loads + 1)} /> : <Loading />}
+    <Page
+      title={job ? t("Edit {job}", { job: jobLabel(job) }) : t("New job")}
+      actions={<EditAsHcl job={job} changed={changed} />}
+    >
+      {owner.value ? (
+        <Loaded key={[owner.value, job, loads].join()} job={job} changed={changed} reload={() => setLoads(loads + 1)} />
+      ) : (
+        <Loading />
+      )}
     </Page>
   );
 }

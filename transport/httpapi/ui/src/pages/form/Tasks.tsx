@@ -5,7 +5,7 @@ import { t } from "../../i18n/i18n";
 import { routingNames } from "../job/Handlers";
 import type { TaskSpec } from "./draft";
 import { Environment } from "./Environment";
-import { Check, Checks, Duration, Expressions, Input, Item, Select, TaskText, type SectionProps } from "./fields";
+import { Check, Checks, Duration, Input, Item, Select, TaskText, type SectionProps } from "./fields";
 import {
   capabilities,
   driverChange,
@@ -113,7 +113,7 @@ function Work({ task, change }: TaskProps) {
     );
   }
   if (task.handler) return <HandlerFields task={task} change={change} />;
-  if (capabilities(task.driver).script) return <TaskText {...command} label={t("Script")} rows={3} />;
+  if (capabilities(task.driver).script) return <TaskText {...command} script label={t("Script")} rows={3} />;
   if (!runsProcess(task)) return <p class="wide muted">{t("The settings of this type of task can only be edited as HCL.")}</p>;
   return (
     <>
@@ -171,6 +171,16 @@ function Name({ spec, change, at }: Omit<SectionProps, "problemsOf"> & { at: num
   return <Input label={t("Task name")} name="task" value={typed} readOnly={read} hint={hint} error={error} onChange={rename} />;
 }
 
+const examples = ["${params.NAME}", "${run.id}", "${shard.index}", "${tasks.NAME.output}", '${secret("NAME")}'];
+
+const ReferenceHelp = () => (
+  <p class="references muted">
+    {t("Commands, arguments, URLs and values can contain references, as in HCL:")} <code>{examples.join(" ")}</code>
+    <br />
+    {t("Write $${ for a literal ${. In a script, shell variables such as $HOME need no escape, even with braces.")}
+  </p>
+);
+
 export function Tasks({ spec, change, problemsOf }: SectionProps) {
   const { tasks = [] } = spec;
   const add = () => {
@@ -186,6 +196,7 @@ export function Tasks({ spec, change, problemsOf }: SectionProps) {
   };
   return (
     <Card title={t("Tasks")} actions={<button onClick={add}>{t("Add a task")}</button>}>
+      <ReferenceHelp />
       {tasks.map((task, i) => {
         const edit = (edit: TaskSpec, removed?: boolean) => change({ tasks: replaceAt(tasks, i, edit) }, removed);
         const remove = tasks.length > 1 ? () => change(renameTask(spec, i), true) : undefined;
@@ -203,10 +214,10 @@ export function Tasks({ spec, change, problemsOf }: SectionProps) {
             {runsProcess(task) && (
               <Input label={t("Run as user")} name="user" value={task.user} onChange={(user) => edit({ user })} />
             )}
-            <Expressions.Provider value={task.exprs ?? []}>
-              <Work key={driver} task={task} change={edit} />
-              {runsProcess(task) && <Environment task={task} change={edit} />}
-            </Expressions.Provider>
+
+            <Work key={driver} task={task} change={edit} />
+            {runsProcess(task) && <Environment task={task} change={edit} />}
+
             {tasks.length > 1 && (
               <Checks label={t("Starts after")}>
                 {tasks.map(

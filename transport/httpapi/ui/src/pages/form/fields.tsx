@@ -1,15 +1,15 @@
 // The inputs that the sections of the form are made of.
 
 import { signal } from "@preact/signals";
-import { createContext, type ComponentChildren } from "preact";
-import { useContext, useId, useLayoutEffect, useState } from "preact/hooks";
+import type { ComponentChildren } from "preact";
+import { useId, useLayoutEffect, useState } from "preact/hooks";
 import { Check as PlainCheck, Select as PlainSelect } from "../../actions/fields";
 import type { Diagnostic } from "../../api/schema";
 import { Notice } from "../../components/Page";
 import { t } from "../../i18n/i18n";
 import { parseDuration } from "../../time/wallclock";
 import type { JobSpec } from "./draft";
-import { escapeText, hasExpressions, hasReferences, unescapeText } from "./spec";
+import { storedText } from "./templates";
 
 export interface SectionProps {
   spec: JobSpec;
@@ -38,9 +38,6 @@ interface InputProps {
 
 /** The number of inputs that show an error. */
 export const invalidInputs = signal(0);
-
-/** The sources of the expressions of the task whose fields are being shown. */
-export const Expressions = createContext<{ source?: string }[]>([]);
 
 export function Input({ label, value, onChange, error, hint = error, rows, wide, type = "text", ...rest }: InputProps) {
   const id = useId();
@@ -76,26 +73,18 @@ export function Input({ label, value, onChange, error, hint = error, rows, wide,
   );
 }
 
-/** Edits a string of a task. Typed text is never a reference, unless the string already had references. */
-export function TaskText({ value, onChange, hint, ...rest }: InputProps) {
-  const stored = value ?? "";
-  const [template] = useState(hasReferences(stored));
-  const [computed] = useState(hasExpressions(stored));
-  const expressions = useContext(Expressions);
-  // An input element would drop line breaks.
-  const rows = rest.rows ?? (stored.includes("\n") ? 1 : undefined);
-  if (!template) {
-    return (
-      <Input {...rest} rows={rows} hint={hint} value={unescapeText(stored)} onChange={(typed) => onChange(escapeText(typed))} />
-    );
-  }
-  const explanation = computed
-    ? t("This value contains an expression. Edit it as HCL.")
-    : t("In this value, ${…} is replaced when the task starts. Write $${ for the characters themselves.");
-  const shown = computed
-    ? stored.replace(/(?<!\$)\$\{expr\.(\d+)\}/g, (_, n: string) => `\${${expressions[Number(n)]?.source ?? ""}}`)
-    : stored;
-  return <Input {...rest} rows={rows} hint={explanation} readOnly={computed} value={shown} onChange={onChange} />;
+/** Edits a string of a task that accepts references. */
+export function TaskText({ script = false, rows, error, ...input }: InputProps & { script?: boolean }) {
+  const typed = input.value ?? "";
+  const unclosed = storedText(typed, script) === undefined;
+  return (
+    <Input
+      {...input}
+      // An input element would drop line breaks.
+      rows={rows ?? (typed.includes("\n") ? 1 : undefined)}
+      error={unclosed ? t("Close the reference with }, or write $${ for the characters themselves.") : error}
+    />
+  );
 }
 
 interface SelectProps {

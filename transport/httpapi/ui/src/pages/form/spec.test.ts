@@ -1,28 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cronOf, parseSchedule } from "./repeat";
-import {
-  acceptedValues,
-  accepting,
-  blockAt,
-  escapeText,
-  hasReferences,
-  isRead,
-  receives,
-  renameTask,
-  subscribe,
-  unescapeText,
-  withWholeLines,
-  withZones,
-} from "./spec";
-
-void test("typed text stays text", () => {
-  for (const typed of ["${HOME}", "$${x}", "$$${run.id} ${expr.0}", "$& $' $1", "${", "$"]) {
-    assert.equal(hasReferences(escapeText(typed)), false);
-    assert.equal(unescapeText(escapeText(typed)), typed);
-  }
-  assert.equal(hasReferences("a ${run.id}"), true);
-});
+import { acceptedValues, accepting, blockAt, isRead, receives, renameTask, subscribe, withWholeLines, withZones } from "./spec";
 
 void test("a simple choice shows only the schedules that it can reproduce", () => {
   for (const [cron, repeat] of Object.entries({

@@ -3,16 +3,6 @@
 
 import type { Constraint, JobSpec, Subscription, TaskSpec } from "./draft";
 
-/** Whether a string of a task refers to its run, a secret or an expression. In such strings "$${" is a plain "${". */
-export const hasReferences = (stored: string) => /(?<!\$)\$\{/.test(stored);
-
-export const hasExpressions = (stored: string) => /(?<!\$)\$\{expr\./.test(stored);
-
-/** Converts typed text to a string of a task that stands for exactly that text. */
-export const escapeText = (typed: string) => typed.split("${").join("$${");
-
-export const unescapeText = (stored: string) => stored.split("$${").join("${");
-
 export const replaceAt = <T>(list: T[] = [], at: number, change: Partial<T>) =>
   list.map((item, i) => (i === at ? { ...item, ...change } : item));
 
@@ -33,7 +23,7 @@ export function freeName(prefix: string, items: { name?: string }[] = []): strin
 /** Whether the strings or expressions of a job read the output of a task. The form cannot rename such references. */
 export function isRead({ tasks = [], notify = [] }: JobSpec, name = ""): boolean {
   const text = JSON.stringify([tasks, notify]);
-  return text.includes(`{tasks.${name}.`) || text.includes(`"tasks.${name}.`);
+  return text.includes(`tasks.${name}.output`) || text.includes(`tasks.${name}.body`);
 }
 
 /** Gives the browser's zone to each schedule whose zone is empty, unless it gets a zone from its job or its namespace. */
