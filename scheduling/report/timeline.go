@@ -278,6 +278,12 @@ func (t *timeline) listItems() {
 		out.Row[i], out.Job[i], out.Count[i] = p.row, fullName(p.jobKey()), c.Count
 		out.Due[i], out.Start[i], out.End[i] = int64(c.Due/1e6), int64(c.StartedAt/1e6), int64(c.EndedAt/1e6)
 		out.State[i], out.Reason[i], out.Run[i] = c.State, c.Reason, c.RunID
+		if run := cmp.Or(p.record().run, t.Run(c.RunID)); run != nil && run.For != 0 {
+			if out.For == nil {
+				out.For = make([]int64, n)
+			}
+			out.For[i] = int64(run.For / 1e6)
+		}
 	}
 	t.answer.Items = out
 }

@@ -120,6 +120,9 @@ type TimelineItems struct {
 	Job []string `json:"job"`
 	// Due holds the time at which each item was due, in Unix milliseconds.
 	Due []int64 `json:"due"`
+	// For holds the scheduled time that each healed or backfilled run is for, in Unix milliseconds, and 0 for other items.
+	// It is omitted if there is no such run.
+	For []int64 `json:"for,omitempty"`
 	// Start holds the start time of each item in Unix milliseconds, or 0 if it has not started.
 	Start []int64 `json:"start"`
 	// End holds the end time of each item in Unix milliseconds, or 0 if it has not ended. For an item that represents
