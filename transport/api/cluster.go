@@ -14,6 +14,19 @@ func (c *Client) Pools(ctx context.Context, page Page, opt Read) (List[model.Poo
 	return readList[model.Pool](ctx, c, "/v1/pools", url.Values{}, page, opt)
 }
 
+// PoolDetails is a pool with its definition.
+type PoolDetails struct {
+	// Pool is the pool as it is listed.
+	Pool model.Pool `json:"pool"`
+	// File is a job file that defines the pool.
+	File JobFile `json:"file"`
+}
+
+// PoolDetails returns a pool with its definition.
+func (c *Client) PoolDetails(ctx context.Context, name string, opt Read) (PoolDetails, error) {
+	return readOne[PoolDetails](ctx, c, "/v1/pools/"+url.PathEscape(name), url.Values{}, opt)
+}
+
 // DeletePool removes a pool that no job uses.
 func (c *Client) DeletePool(ctx context.Context, name string) error {
 	return c.exec(ctx, request{method: http.MethodDelete, path: "/v1/pools/" + url.PathEscape(name)})

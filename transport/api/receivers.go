@@ -36,6 +36,15 @@ type ReceiverTest struct {
 	Error string `json:"error,omitempty"`
 }
 
+// ReceiverRevision is the definition of a receiver while it is being edited.
+type ReceiverRevision struct {
+	// Spec is the whole definition of the receiver. "(redacted)" stands for the stored value of a secret.
+	Spec model.ReceiverSpec `json:"spec"`
+	// Revision identifies the stored definition on which the edit is based. The edit fails with a conflict if that
+	// definition or the cluster's leader has changed since.
+	Revision string `json:"revision"`
+}
+
 func receiverPath(name string) string { return "/v1/receivers/" + url.PathEscape(name) }
 
 // Receivers lists the receivers of a namespace, or of [AllNamespaces]. The heartbeat is listed as a receiver of the
@@ -56,4 +65,15 @@ func (c *Client) TestReceiver(ctx context.Context, namespace, name string) (Rece
 	return writeJSON[ReceiverTest](ctx, c, request{
 		method: http.MethodPost, path: receiverPath(name) + "/test", query: queryOf("namespace", namespace), wait: time.Duration(model.MaxNotifyTimeout),
 	}, Empty{})
+}
+
+// ReceiverRevision returns the definition of a receiver, for [Client.EditReceiver].
+func (c *Client) ReceiverRevision(ctx context.Context, key model.JobKey) (ReceiverRevision, error) {
+	return readOne[ReceiverRevision](ctx, c, receiverPath(key.Name), jobQuery(key), Read{})
+}
+
+// EditReceiver changes a receiver and keeps the secrets that are masked in the edit. It fails with CodeConflict if the
+// revision is outdated.
+func (c *Client) EditReceiver(ctx context.Context, edit ReceiverRevision) (model.ReceiverResult, error) {
+	return writeJSON[model.ReceiverResult](ctx, c, request{method: http.MethodPut, path: receiverPath(edit.Spec.Name), query: jobQuery(edit.Spec.Key())}, edit)
 }

@@ -149,12 +149,14 @@ func TestEveryRouteIsAsDescribed(t *testing.T) {
 		succeed(c.method, c.path, c.body)
 	}
 	changeAndRollBack(succeed)
+	succeed("PUT", "/v1/receivers/ops", answer[api.ReceiverRevision](t, w.call("GET", "/v1/receivers/ops", nil), 200))
 	w.changeShards(succeed)
 	w.decideAndPlan(succeed)
 	w.registerExecutor(model.DefaultNamespace, "billing")
 	for _, r := range w.api.table() {
 		if r.method == "GET" && r.needs != auth.Nodes && r.path != api.BackupPath {
-			path := strings.NewReplacer("nodes/{name}", "nodes/n2", "{name}", "told", "{id}", run, "{$}", "", "events", "events?index=0", "cron", "cron?expr=@daily").Replace(r.path)
+			path := strings.NewReplacer("nodes/{name}", "nodes/n2", "pools/{name}", "pools/db", "calendars/{name}", "calendars/cn", "receivers/{name}", "receivers/ops",
+				"{name}", "told", "{id}", run, "{$}", "", "events", "events?index=0", "cron", "cron?expr=@daily").Replace(r.path)
 			succeed("GET", path, nil)
 		}
 	}

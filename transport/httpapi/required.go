@@ -4,14 +4,15 @@ package httpapi
 // fieldtexts.json. A field that is required only in some cases says so in its description instead. Many of these
 // types also appear in responses, so a listed field must not be omitted when it is empty.
 var requiredInRequests = map[string][]string{
-	"api.CreateSilence":   {"for"},
-	"api.CreateToken":     {"name", "role", "digest"},
-	"api.ExpectedVersion": {"job"},
-	"api.ImportRequest":   {"format", "files"},
-	"api.NodeStatus":      {"status"},
-	"api.PlanRequest":     {"files"},
-	"api.PutSecret":       {"value"},
-	"api.SetParallel":     {"max_parallel"},
+	"api.CreateSilence":    {"for"},
+	"api.CreateToken":      {"name", "role", "digest"},
+	"api.ExpectedVersion":  {"job"},
+	"api.ImportRequest":    {"format", "files"},
+	"api.NodeStatus":       {"status"},
+	"api.PlanRequest":      {"files"},
+	"api.PutSecret":        {"value"},
+	"api.ReceiverRevision": {"spec", "revision"},
+	"api.SetParallel":      {"max_parallel"},
 
 	"model.Constraint":    {"attribute"},
 	"model.Container":     {"image"},

@@ -25,7 +25,7 @@ var tags = []tag{
 	{"nodes", "Inspect, drain and remove servers and workers.", "/v1/nodes /v1/agent"},
 	{"cluster", "Manage the cluster's leader, settings, clock and backups.", "/v1/leader /v1/outages /v1/settings /v1/clock /v1/backup"},
 	{"autoscaling", "Inspect and resume the autoscaler. Its settings are part of the cluster's settings.", "/v1/autoscale"},
-	{"pools", "List and delete pools, which limit how many tasks run at once.", "/v1/pools"},
+	{"pools", "Inspect and delete pools, which limit how many tasks run at once.", "/v1/pools"},
 	{"quotas", "Limit the resources that the jobs of a namespace may use.", "/v1/quotas"},
 	{"secrets", "Store encrypted values for jobs.", "/v1/secrets"},
 	{"access", "Secure the cluster, manage tokens and sessions, and read the audit log.", "/v1/secure /v1/tokens /v1/whoami /v1/sessions /v1/audit"},

@@ -19,9 +19,11 @@ type ReceiverTester func(ctx context.Context, r *model.ReceiverSpec) error
 
 // ListReceivers serves GET /v1/receivers, by namespace and name.
 func (a *API) ListReceivers(r *http.Request) (pipeline.Reader, error) {
+	named := decode.Exact(r, "name")
 	return pipeline.Listing[model.Receiver, api.Receiver]{
 		Rows:       (*fsm.View).Receivers,
 		Key:        func(r *model.Receiver) []string { return []string{r.Spec.Namespace, r.Spec.Name} },
+		Keep:       func(r *model.Receiver) bool { return named(r.Spec.Name) },
 		Namespaced: true,
 		Item: func(_ *fsm.View, r *model.Receiver) (api.Receiver, uint64) {
 			return api.Receiver{Spec: *r.Spec.Redacted(), To: r.Spec.Destination(), ReceiverStatus: r.ReceiverStatus}, r.ModifyIndex

@@ -25,13 +25,14 @@ func (a *API) ListSilences(r *http.Request) (pipeline.Reader, error) {
 	q := r.URL.Query()
 	namespace, badNamespace := decode.NamespaceFilter(q)
 	ended, badFlag := decode.FlagOf(q, "ended")
+	hasID := decode.Exact(r, "id")
 	read, badPage := pipeline.Listing[model.Silence, model.Silence]{
 		Rows:     (*fsm.View).Silences,
 		Unsorted: true,
 		Key:      func(s *model.Silence) []string { return []string{s.Node, s.Namespace, s.Job, s.ID} },
 		Keep: func(s *model.Silence) bool {
 			applies := namespace == decode.EveryNamespace || s.Namespace == namespace || s.Namespace == model.AllNamespaces || s.Node != ""
-			return applies && (ended || !s.Ended)
+			return applies && hasID(s.ID) && (ended || !s.Ended)
 		},
 		Item: func(_ *fsm.View, s *model.Silence) (model.Silence, uint64) { return *s, s.ModifyIndex },
 	}.Read(r)

@@ -14,6 +14,8 @@ type API struct {
 	*pipeline.Pipeline
 	// Review returns the consequences of an edit, given the state before it.
 	Review func(before *fsm.View, edit *model.Edit) ([]model.TimeChange, []string)
+
+	edits receiverEdits
 }
 
 // review returns the consequences of a command that has been applied or tried.

@@ -49,6 +49,10 @@ func (a *API) put(w http.ResponseWriter, r *http.Request, dry bool) error {
 	}
 	put.Shadow = put.Shadow || shadow
 	a.dropUnchanged(r, &put.PutJobs)
+	if len(put.Receivers) > 0 && !dry {
+		a.edits.writing.Lock()
+		defer a.edits.writing.Unlock()
+	}
 	return withFreshPins(func() error {
 		_, answer, err := a.applyPut(w, r, &put.PutJobs, authorOf(r), dry)
 		if err != nil {

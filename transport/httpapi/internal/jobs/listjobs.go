@@ -32,6 +32,8 @@ type jobListing struct {
 	// recent is the number of results in each row, and language that of its schedule words. Both are optional.
 	recent   int
 	language string
+	// pool and calendar, if set, select the jobs that use them.
+	pool, calendar string
 }
 
 func jobListingOf(q url.Values) (jobListing, error) {
@@ -43,7 +45,7 @@ func jobListingOf(q url.Values) (jobListing, error) {
 	brief, badBrief := decode.FlagOf(q, "brief")
 	recent, badRecent := decode.NumberOf(q, "recent", 0, maxRecent)
 	language, badLanguage := languageOf(q)
-	l := jobListing{jobs, states, api.JobOrders()[order], p, int(offset), brief, int(recent), language}
+	l := jobListing{jobs, states, api.JobOrders()[order], p, int(offset), brief, int(recent), language, q.Get("pool"), q.Get("calendar")}
 	if p.After != nil && order > 0 {
 		from, err := strconv.ParseUint(p.After[1], 10, 31)
 		if l.offset = int(from); err != nil || p.After[0] != l.order {
@@ -76,14 +78,14 @@ func (l *jobListing) row(s *report.State, job *catalog.Job) (row api.Job, newest
 // find returns the jobs of the page and one more, and for a page without a token how many there are in all.
 func (l *jobListing) find(s *report.State) (jobs []*catalog.Job, total *int) {
 	if l.order == "name" && l.page.After != nil {
-		for j := range s.JobsIn(l.jobs, l.states, l.page.AfterJob()) {
+		for j := range l.selected(s, l.page.AfterJob()) {
 			if jobs = append(jobs, j); len(jobs) > l.page.Size {
 				break
 			}
 		}
 		return jobs, nil
 	}
-	jobs = slices.Collect(s.JobsIn(l.jobs, l.states, model.JobKey{}))
+	jobs = slices.Collect(l.selected(s, model.JobKey{}))
 	if l.page.After == nil {
 		total = new(len(jobs))
 	}

@@ -16,9 +16,11 @@ import (
 
 // ListSecrets serves GET /v1/secrets: names alone, never values.
 func (a *API) ListSecrets(r *http.Request) (pipeline.Reader, error) {
+	named := decode.Exact(r, "name")
 	return pipeline.Listing[model.StoredSecret, api.Secret]{
 		Rows:       (*fsm.View).Secrets,
 		Key:        func(s *model.StoredSecret) []string { return []string{s.Namespace, s.Name} },
+		Keep:       func(s *model.StoredSecret) bool { return named(s.Name) },
 		Namespaced: true,
 		Item:       func(_ *fsm.View, s *model.StoredSecret) (api.Secret, uint64) { return secretOf(s), s.ModifyIndex },
 	}.Read(r)

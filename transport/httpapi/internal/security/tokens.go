@@ -92,8 +92,10 @@ func (a *API) RevokeToken(w http.ResponseWriter, r *http.Request) error {
 
 // ListTokens serves GET /v1/tokens, in the order of their names.
 func (a *API) ListTokens(r *http.Request) (pipeline.Reader, error) {
+	named := decode.Exact(r, "name")
 	return pipeline.Listing[model.Token, model.Token]{
 		Rows:     (*fsm.View).Tokens,
+		Keep:     func(t *model.Token) bool { return named(t.Name) },
 		Unsorted: true,
 		Key:      func(t *model.Token) []string { return []string{t.Name, t.ID} },
 		Item:     func(_ *fsm.View, t *model.Token) (model.Token, uint64) { return *t, t.ModifyIndex },
