@@ -96,6 +96,8 @@ func TestDemo(t *testing.T) {
 	tab := browser.NewTab(t)
 	tab.SetDark(false)
 	tab.SetViewport(1280, 720, false)
+	tab.Open(d.addr + "/ui/timeline")
+	tab.WaitFor("the timeline opens on the short history", `(plot => plot && plot.to - plot.from < 2*3600e3)(document.querySelector(".plot canvas")?.dataset)`)
 	for _, v := range []view{
 		{"timeline", "/ui/timeline?" + period, "sales-report"},
 		// "Due next" lists seven of the eight scheduled jobs, so it always has this job, but rarely the nightly one.

@@ -10,7 +10,7 @@ import { jobPage, ledgerPage, runPage } from "../../urls";
 import { endOf, isWithin, type Lane, type Mark } from "./marks";
 import { zoomed, type Span } from "./span";
 
-export const MarkTime = ({ mark }: { mark: Mark }) => <Time at={mark.at} job={mark.job} />;
+export const MarkTime = ({ mark }: { mark: Mark }) => <Time at={mark.for ?? mark.at} job={mark.job} />;
 
 export function MarkState({ mark: { state, reason, bin } }: { mark: Mark }) {
   if (state === "will_skip") return <Badge state={state}>{word(state) + (reason ? `: ${word(reason)}` : "")}</Badge>;

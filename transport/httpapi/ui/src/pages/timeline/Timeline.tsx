@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import { Choice } from "../../components/Choice";
 import { filtered, Filters, JobFilters } from "../../components/Filters";
 import { Icon, type IconName } from "../../components/Icon";
-import { Notice, Page } from "../../components/Page";
+import { Loading, Notice, Page } from "../../components/Page";
 import { Time } from "../../components/Time";
 import { t } from "../../i18n/i18n";
 import { navigate, param, replaceParams, withParams } from "../../router";
@@ -12,11 +12,8 @@ import { day, hour, parseDuration, utcText } from "../../time/wallclock";
 import { Board } from "./Board";
 import type { Period } from "./lanes";
 import { Legend } from "./Plot";
+import { presets, useOpeningPreset, usualPreset, type Preset } from "./presets";
 import { moved, parseSpan, shareOf, zoomed, type Span } from "./span";
-
-/** Periods that follow the clock: how far back, and how far ahead. */
-const presets = { "-2m": "30s", "-1h": "15m", "-24h": "6h", "-7d": "2d", "-30d": "7d", "-365d": "30d" };
-const usual = { from: "-24h", to: presets["-24h"] };
 
 const asParams = ({ from, to }: Span) => ({ from: utcText(from), to: utcText(to) });
 
@@ -90,7 +87,7 @@ function Controls({ span, change, from }: { span: Span; change: (to: (span: Span
       <Choice
         label={t("Period")}
         value={from}
-        options={(Object.keys(presets) as (keyof typeof presets)[]).map((back) => [back, durationText(parseDuration(back))])}
+        options={(Object.keys(presets) as Preset[]).map((back) => [back, durationText(parseDuration(back))])}
         onChange={(back) => navigate(withParams({ from: back, to: presets[back] }))}
       />
       <div class="choice">
@@ -108,15 +105,18 @@ function Controls({ span, change, from }: { span: Span; change: (to: (span: Span
   );
 }
 
-function periodOf(time: number): Period & { valid: boolean } {
-  const [from, to] = [param("from") || usual.from, param("to") || usual.to];
+function periodOf(time: number, preset: Preset): Period & { valid: boolean } {
+  const [from, to] = [param("from") || preset, param("to") || presets[preset]];
   const span = parseSpan(from, to, time);
+  const usual = { from: usualPreset, to: presets[usualPreset] };
   return span ? { from, to, span, valid: true } : { ...usual, span: { from: time - day, to: time + 6 * hour }, valid: false };
 }
 
 /** Past and future of all jobs on one axis. */
 export function Timeline() {
-  const period = periodOf(now.value);
+  const hasPeriod = param("from") !== "" || param("to") !== "";
+  const opening = useOpeningPreset(!hasPeriod);
+  const period = periodOf(now.value, hasPeriod ? usualPreset : (opening ?? usualPreset));
   const [span, change] = useGestures(period.span);
   return (
     <Page title={t("Timeline")} fill actions={<Controls span={span} change={change} from={period.from} />}>
@@ -132,7 +132,7 @@ export function Timeline() {
           {t("The period in the URL must be between 1 second and 400 days. The last 24 hours are shown instead.")}
         </Notice>
       )}
-      <Board period={period} span={span} onSpan={change} zoomTo={(to) => withParams(asParams(to))} />
+      {opening ? <Board period={period} span={span} onSpan={change} zoomTo={(to) => withParams(asParams(to))} /> : <Loading />}
       <Legend
         states={[
           "succeeded",

@@ -9,6 +9,8 @@ import type { Span } from "./span";
 export interface Mark {
   /** When it is due; of a bin, where that begins. */
   at: number;
+  /** The scheduled time that a healed or backfilled run is for. Such a run is drawn where it was requested. */
+  for?: number;
   /** When its run started, and when that, the last of its times or its bin ended. 0 where there is none. */
   start: number;
   end: number;
@@ -89,6 +91,7 @@ export function lanesOf(answer: Timeline, kind: Lane["kind"], now: number): Lane
     const committed = state === "pending" && at > now;
     lanes[row]?.marks.push({
       at,
+      for: items.for?.[i] || undefined,
       start,
       end,
       state: committed ? "committed" : outcomeOf(state, reason),
