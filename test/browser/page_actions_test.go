@@ -244,7 +244,7 @@ func testDrain(t *testing.T, s *site) {
 	tab.ClickText("nav a", "Events")
 	tab.WaitText("tbody", "draining")
 	tab.ClickText("nav a", "Audit")
-	tab.WaitText("tbody", "drain node")
+	tab.WaitText("tbody", "drained")
 }
 
 const nightly = `job "%s" {

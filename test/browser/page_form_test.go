@@ -60,7 +60,7 @@ func (s *site) createByForm(tab *Tab) {
 	fillIn(tab, "[name=timezone]", "Asia/Shanghai")
 	tab.WaitText(".upcoming", "Asia/Shanghai")
 	tab.WaitText(".review pre", `"0 9 * * MON,TUE,WED,THU"`)
-	fillIn(tab, "[name=command]", "echo '"+awkward+"'\necho \"for ${ROTA_PARAM_WHO}\"")
+	fillIn(tab, "[name=command]", "echo '$"+awkward+"'\necho \"for ${ROTA_PARAM_WHO}\"")
 	tab.ClickText("button", "Add an environment variable")
 	fillIn(tab, "[name=env]", "TOKEN")
 	tab.ClickText("label", "From a secret")

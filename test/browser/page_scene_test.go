@@ -136,6 +136,7 @@ func startScene(t *testing.T) *scene {
 	s.await(`"format": (8|9|\d\d)`, "settings", "-o", "json")
 	s.apply("receiver \"command\" \"chat\" {\nnamespace = \"web\"\ncommand = \"/bin/true\"\n}")
 	s.apply(executorApps)
+	s.apply("calendar \"de\" {\nnamespace = \"web\"\ncountry = \"DE\"\n}")
 	s.rota("silence", "web/newsletter", "--for", "1d", "--reason", "moving to a new provider")
 	s.failed = s.start("data/daily-report")
 	s.awaitRun(s.failed, fsm.RunFailed)
@@ -202,6 +203,9 @@ func (s *scene) views() []view {
 		{"node", "/ui/nodes/n1", "disk=ssd"},
 		{"executors", "/ui/executors?ns=default&app=billing", "xxl-billing"},
 		{"pools", "/ui/pools", "warehouse"},
+		{"pool", "/ui/pools/warehouse", "reindex"},
+		{"calendars", "/ui/calendars?ns=web", "DE"},
+		{"calendar", "/ui/calendars/web/de", "web/de"},
 		{"autoscale", "/ui/autoscale", "80%"},
 		{"events", "/ui/events?kind=leader", "–"}, // the empty cell of a row is the same in both languages
 		{"audit", "/ui/audit?subject=newsletter", "newsletter"},

@@ -46,6 +46,12 @@ export const runApi = (id: string, below = "", params: Params = {}) => url(`/v1/
 export const runPage = (id: string, params: Params = {}) => url(`/ui/runs/${part(id)}`, params);
 export const nodeApi = (name: string, below: string) => `/v1/nodes/${part(name)}${below}`;
 export const nodePage = (name: string) => `/ui/nodes/${part(name)}`;
+export const poolApi = (name: string) => `/v1/pools/${part(name)}`;
+export const poolPage = (name: string) => `/ui/pools/${part(name)}`;
+
+/** A calendar is identified as a job is. */
+export const calendarApi = (id: string) => url(`/v1/calendars/${part(splitJob(id).name)}`, { namespace: splitJob(id).namespace });
+export const calendarPage = (id: string) => `/ui/calendars/${part(splitJob(id).namespace)}/${part(splitJob(id).name)}`;
 
 /** The ledger of one job. */
 export function ledgerPage(id: JobId, params: Params = {}): string {

@@ -14,6 +14,7 @@ const outlines = {
   events: "M1.5 8h3l2-5 3 10 2-5h3",
   audit: "M8 2l5 2v4c0 3-2 5-5 6-3-1-5-3-5-6V4zM6 8l1.5 1.5L10 6.5",
   edit: "M10.5 2.5l3 3-8 8h-3v-3zM9 4l3 3",
+  calendar: "M2.5 3.5h11v10h-11zM2.5 6.5h11M5.5 2v3M10.5 2v3",
   clock: `${circle}M8 5v3l2 1.5`,
   search: "M7 2.5a4.5 4.5 0 1 0 0 9 4.5 4.5 0 0 0 0-9zM10.5 10.5l3 3",
   contrast: `${circle}M8 2v12M8 5h5M8 8h6M8 11h5`,

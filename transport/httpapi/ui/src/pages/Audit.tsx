@@ -2,11 +2,12 @@ import type { Actor as ApiActor, AuditRow } from "../api/schema";
 import { Filters, TextFilter } from "../components/Filters";
 import { Page } from "../components/Page";
 import { HistoryTable, usePagedList } from "../components/paging";
-import { timeWidth, type Column } from "../components/Table";
+import { tightTimeWidth, type Column } from "../components/Table";
 import { Time } from "../components/Time";
-import { Words } from "../components/Words";
 import { t, word } from "../i18n/i18n";
 import { param } from "../router";
+import { rowPerObject, verbOf } from "./audit/rows";
+import { Subject } from "./audit/Subject";
 
 /** Who made a change. A name that the caller gave itself is marked: nothing proves it. */
 export function Actor({ of: { principal, kind, claimed, address } }: { of: ApiActor }) {
@@ -19,16 +20,17 @@ export function Actor({ of: { principal, kind, claimed, address } }: { of: ApiAc
 }
 
 const columns = (): Column<AuditRow>[] => [
-  { title: t("Time"), width: timeWidth, cell: (row) => <Time at={row.time} /> },
-  { title: t("Change"), width: 160, cell: (row) => word(row.command) },
-  { title: t("Subject"), cell: ({ subject }) => <Words text={subject} /> },
-  { title: t("By"), cell: (row) => <Actor of={row} /> },
+  { title: t("Time"), width: tightTimeWidth(), cell: (row) => <Time at={row.time} /> },
+  { title: t("Change"), width: 130, cell: (row) => <span title={row.command}>{word(verbOf(row))}</span> },
+  { title: t("Subject"), cell: (row) => <Subject row={row} /> },
+  { title: t("By"), share: 18, cell: (row) => <Actor of={row} /> },
 ];
 
 /** What people have changed. */
 export function Audit() {
   const filter = { subject: param("subject").trim(), principal: param("principal").trim() };
-  const rows = usePagedList<AuditRow>("/v1/audit", filter, { on: ["audit"] });
+  const list = usePagedList<AuditRow>("/v1/audit", filter, { on: ["audit"] });
+  const rows = list.rows?.flatMap((row) => rowPerObject(row, filter.subject));
   return (
     <Page title={t("Audit")} fill>
       <Filters>
@@ -36,10 +38,10 @@ export function Audit() {
         <TextFilter name="principal" label={t("Exact user")} />
       </Filters>
       <HistoryTable
-        list={rows}
+        list={{ ...list, rows, data: list.data && { ...list.data, items: rows ?? [] } }}
         label={t("Audit")}
         columns={columns()}
-        keyOf={({ seq }) => String(seq)}
+        keyOf={({ seq, subject = "" }) => `${seq} ${subject}`}
         empty={t("No change matches the filter.")}
       />
     </Page>

@@ -5,7 +5,7 @@ import { pause, release, resume, start } from "../actions/jobs";
 import { listOf, paramOf, useQuery, windowOf } from "../api/query";
 import type { Job, JobList, Silence } from "../api/schema";
 import { Badge } from "../components/Badge";
-import { filtered, Filters, jobFilter, JobFilters, WordFilter } from "../components/Filters";
+import { filtered, Filters, FixedFilter, jobFilter, JobFilters, WordFilter } from "../components/Filters";
 import { Icon } from "../components/Icon";
 import { JobLink } from "../components/Links";
 import { Failure, Labels, Page } from "../components/Page";
@@ -74,7 +74,8 @@ function MainState({ job }: { job: Job }) {
 }
 
 export function NoJobs() {
-  if (["q", "ns", "label", "job", "state"].some((name) => param(name))) return <>{t("No job matches the filter.")}</>;
+  if (["q", "ns", "label", "job", "state", "pool", "calendar"].some((name) => param(name)))
+    return <>{t("No job matches the filter.")}</>;
   return (
     <>
       <p>{t("There are no jobs yet.")}</p>
@@ -169,7 +170,7 @@ const activityColumns = (state: string): Column<Job>[] => [
 export function Jobs() {
   const [range, setRange] = useState(windowOf(numberParam("row"), numberParam("row") + 30));
   const onRange = useCallback((first: number, last: number) => setRange(windowOf(first, last)), []);
-  const filter = { ...jobFilter(), state: param("state") };
+  const filter = { ...jobFilter(), state: param("state"), pool: param("pool"), calendar: param("calendar") };
   const address = url("/v1/jobs", {
     ...filter,
     sort: param("sort"),
@@ -201,6 +202,8 @@ export function Jobs() {
     >
       <Filters>
         <JobFilters />
+        <FixedFilter name="pool" label={t("Pool")} />
+        <FixedFilter name="calendar" label={t("Calendar")} />
         <WordFilter
           name="state"
           label={t("State")}

@@ -31,6 +31,7 @@ const pages = new Map<string, () => JSX.Element>([
   ["nodes", () => whenLoaded(({ Nodes }) => <Nodes />)],
   ["executors", () => whenLoaded(({ Executors }) => <Executors />)],
   ["pools", () => whenLoaded(({ Pools }) => <Pools />)],
+  ["calendars", () => whenLoaded(({ Calendars }) => <Calendars />)],
   ["autoscale", () => whenLoaded(({ Autoscale }) => <Autoscale />)],
   ["events", () => whenLoaded(({ Events }) => <Events />)],
   ["audit", () => whenLoaded(({ Audit }) => <Audit />)],
@@ -68,8 +69,11 @@ function viewOf(address: string): JSX.Element {
   if (!first) return pages.get(section)?.() ?? <NotFound />;
   if (section === "runs" && !second) return whenLoaded(({ Run }) => <Run key={first} id={first} />);
   if (section === "nodes" && !second) return whenLoaded(({ Node }) => <Node key={first} name={first} />);
-  if (section !== "jobs" || !second || rest.length > 0) return <NotFound />;
+  if (section === "pools" && !second) return whenLoaded(({ Pool }) => <Pool key={first} name={first} />);
+  if (!second || rest.length > 0) return <NotFound />;
   const id = `${first}/${second}`;
+  if (section === "calendars") return whenLoaded(({ Calendar }) => <Calendar key={id} id={id} />);
+  if (section !== "jobs") return <NotFound />;
   return whenLoaded(({ Job }) => <Job key={id} id={id} tab={tab} />);
 }
 

@@ -32,6 +32,7 @@ export const sections: readonly Section[] = [
   { path: "/ui/nodes", title: "Nodes", icon: "nodes", key: "n", group: "Cluster" },
   { path: "/ui/executors", title: "Executors", icon: "plug", key: "w", namespaced: true, feature: "executors" },
   { path: "/ui/pools", title: "Pools", icon: "pools", key: "p", feature: "pools" },
+  { path: "/ui/calendars", title: "Calendars", icon: "calendar", key: "y", namespaced: true, feature: "calendars" },
   { path: "/ui/autoscale", title: "Autoscaling", icon: "scale", key: "s", feature: "autoscale" },
   { path: "/ui/events", title: "Events", icon: "events", key: "e" },
   { path: "/ui/audit", title: "Audit", icon: "audit", key: "u" },

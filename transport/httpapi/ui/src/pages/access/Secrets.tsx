@@ -6,12 +6,14 @@ import { send } from "../../api/client";
 import { denial } from "../../api/identity";
 import { useQuery } from "../../api/query";
 import type { Secret, Security } from "../../api/schema";
+import { FixedFilter } from "../../components/Filters";
 import { Notice, Page } from "../../components/Page";
 import { PagedTable, usePagedList } from "../../components/paging";
 import { timeWidth } from "../../components/Table";
 import { Time } from "../../components/Time";
 import { actorText, Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
+import { param } from "../../router";
 import { jobId, jobLabel, url } from "../../urls";
 import { actionColumn, Name, namespaceFilter, NamespaceFilter, NamespaceField } from "../lists";
 import { secretValue } from "./secretValue";
@@ -65,7 +67,7 @@ const deleteSecret = (secret: Secret): Action => ({
 });
 
 export function Secrets() {
-  const list = usePagedList<Secret>("/v1/secrets", namespaceFilter(), { on: ["audit"] });
+  const list = usePagedList<Secret>("/v1/secrets", { ...namespaceFilter(), name: param("name") }, { on: ["audit"] });
   // The node would refuse a value over plain HTTP, but only after the value has crossed the network.
   const encrypted = location.protocol === "https:";
   const security = useQuery<Security>(encrypted ? null : "/v1/secure").data;
@@ -82,7 +84,9 @@ export function Secrets() {
           <code>rota secret put NAME</code>
         </Notice>
       )}
-      <NamespaceFilter />
+      <NamespaceFilter>
+        <FixedFilter name="name" label={t("Name")} />
+      </NamespaceFilter>
       <PagedTable
         label={t("Secrets")}
         list={list}
@@ -93,7 +97,7 @@ export function Secrets() {
           actionColumn<Secret>((secret) => [...(canSend ? [setSecret(secret)] : []), deleteSecret(secret)]),
         ]}
         keyOf={jobId}
-        empty={t("There are no secrets.")}
+        empty={param("name") ? t("This secret does not exist. It may have been deleted.") : t("There are no secrets.")}
       />
     </Page>
   );

@@ -5,6 +5,7 @@ import { denial, identity } from "../../api/identity";
 import { useQuery } from "../../api/query";
 import type { NewToken, Security, Token } from "../../api/schema";
 import { Badge } from "../../components/Badge";
+import { Filters, FixedFilter } from "../../components/Filters";
 import { Loading, Notice, Page } from "../../components/Page";
 import { PagedTable, usePagedList } from "../../components/paging";
 import type { Column } from "../../components/Table";
@@ -12,6 +13,7 @@ import { millis, Time } from "../../components/Time";
 import { toast } from "../../components/Toasts";
 import { actorText, Words } from "../../components/Words";
 import { t, word } from "../../i18n/i18n";
+import { param } from "../../router";
 import { clusterTime } from "../../time/clock";
 import { jobId, jobLabel } from "../../urls";
 import { actionColumn, Name } from "../lists";
@@ -82,7 +84,7 @@ function Created({ token: { name, token = "" }, onHide }: { token: NewToken; onH
 }
 
 function TokenList() {
-  const list = usePagedList<Token>("/v1/tokens", {}, { on: ["audit"] });
+  const list = usePagedList<Token>("/v1/tokens", { name: param("name") }, { on: ["audit"] });
   const security = useQuery<Security>("/v1/secure").data;
   const [created, setCreated] = useState<NewToken>();
   // Browsers compute hashes only in a secure context, and a token needs the pin of the cluster's key.
@@ -99,7 +101,18 @@ function TokenList() {
         <Notice tone="info">{t("Creating a token requires a key file on the nodes and an HTTPS connection.")}</Notice>
       )}
       {created && <Created token={created} onHide={() => setCreated(undefined)} />}
-      <PagedTable label={t("Tokens")} list={list} columns={columns()} keyOf={({ id }) => id} empty={t("There are no tokens.")} />
+      {param("name") && (
+        <Filters>
+          <FixedFilter name="name" label={t("Name")} />
+        </Filters>
+      )}
+      <PagedTable
+        label={t("Tokens")}
+        list={list}
+        columns={columns()}
+        keyOf={({ id }) => id}
+        empty={param("name") ? t("This token no longer exists.") : t("There are no tokens.")}
+      />
     </Page>
   );
 }

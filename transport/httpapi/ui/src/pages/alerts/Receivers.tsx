@@ -2,6 +2,7 @@ import { ActionButton, type Action } from "../../actions/ActionDialog";
 import { ApiError, send } from "../../api/client";
 import type { Notification, Receiver, ReceiverTest } from "../../api/schema";
 import { Badge } from "../../components/Badge";
+import { FixedFilter } from "../../components/Filters";
 import { PastJobLink } from "../../components/Links";
 import { Card, Page } from "../../components/Page";
 import { PagedTable, usePagedList } from "../../components/paging";
@@ -9,8 +10,10 @@ import type { Column } from "../../components/Table";
 import { Time } from "../../components/Time";
 import { Words } from "../../components/Words";
 import { count, t, word } from "../../i18n/i18n";
+import { param } from "../../router";
 import { jobId, jobLabel, url } from "../../urls";
 import { actionColumn, Name, namespaceFilter, NamespaceFilter } from "../lists";
+import { editReceiver } from "./editReceiver";
 import { newReceiver } from "./newReceiver";
 
 const idOf = ({ spec: { namespace = "default", name } }: Receiver) => jobId({ namespace, name });
@@ -24,6 +27,7 @@ function actionsOf(receiver: Receiver): Action[] {
     if (!delivered) throw new ApiError(t("The test message was not delivered: {error}", { error }));
   };
   return [
+    editReceiver(label, path(), receiver.spec.every ? { to: "administer" } : { to: "apply", namespace }),
     {
       verb: t("Test"),
       body: <p>{t("Sends a test message to {to}.", { to: receiver.to })}</p>,
@@ -53,7 +57,7 @@ const receiverColumns = (): Column<Receiver>[] => [
   { title: t("Waiting"), width: 80, show: "minor", cell: ({ pending }) => count(pending) },
   { title: t("Last delivery"), width: 180, show: "minor", cell: (receiver) => <Time at={receiver.sent_at} /> },
   { title: t("Jobs"), width: 80, show: "wide", cell: ({ jobs }) => count(jobs) },
-  { ...actionColumn(actionsOf), width: 150 },
+  { ...actionColumn(actionsOf), width: 210 },
 ];
 
 const notificationColumns = (): Column<Notification>[] => [
@@ -73,20 +77,22 @@ const notificationColumns = (): Column<Notification>[] => [
 
 export function Receivers() {
   const fresh = { on: ["notification", "audit"] };
-  const receivers = usePagedList<Receiver>("/v1/receivers", namespaceFilter(), fresh);
+  const receivers = usePagedList<Receiver>("/v1/receivers", { ...namespaceFilter(), name: param("name") }, fresh);
   const notifications = usePagedList<Notification>("/v1/notifications", namespaceFilter(), fresh, "notifications");
   return (
     <Page title={t("Receivers")} actions={<ActionButton primary action={newReceiver()} />}>
       <p class="description">
         {t("Receivers get alerts about jobs and the cluster. A receiver block in a job file defines one.")}
       </p>
-      <NamespaceFilter />
+      <NamespaceFilter>
+        <FixedFilter name="name" label={t("Name")} />
+      </NamespaceFilter>
       <PagedTable
         label={t("Receivers")}
         list={receivers}
         columns={receiverColumns()}
         keyOf={idOf}
-        empty={t("There are no receivers.")}
+        empty={param("name") ? t("This receiver does not exist. It may have been deleted.") : t("There are no receivers.")}
       />
       <Card title={t("Undelivered notifications")}>
         <PagedTable

@@ -6,7 +6,7 @@ import { send } from "../../api/client";
 import { denial } from "../../api/identity";
 import type { CreateSilence, Silence } from "../../api/schema";
 import { Badge } from "../../components/Badge";
-import { filtered } from "../../components/Filters";
+import { filtered, FixedFilter } from "../../components/Filters";
 import { Page } from "../../components/Page";
 import { PagedTable, usePagedList } from "../../components/paging";
 import type { Column } from "../../components/Table";
@@ -87,7 +87,7 @@ export function Silences() {
   const ended = param("ended") !== "";
   const list = usePagedList<Silence>(
     "/v1/silences",
-    { ...namespaceFilter(), ended },
+    { ...namespaceFilter(), ended, id: param("id") },
     { on: ["audit", "notification"], every: 10_000 },
   );
   return (
@@ -101,13 +101,14 @@ export function Silences() {
           checked={ended}
           onChange={() => navigate(filtered({ ended: ended ? null : 1 }))}
         />
+        <FixedFilter name="id" label="ID" />
       </NamespaceFilter>
       <PagedTable
         label={t("Silences")}
         list={list}
         columns={columns()}
         keyOf={({ id }) => id}
-        empty={t("There are no silences.")}
+        empty={param("id") ? t("This silence has ended.") : t("There are no silences.")}
       />
     </Page>
   );

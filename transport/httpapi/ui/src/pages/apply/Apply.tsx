@@ -6,13 +6,13 @@ import { asApiError } from "../../api/client";
 import { denial, homeNamespace } from "../../api/identity";
 import { owner } from "../../api/owner";
 import { useQuery } from "../../api/query";
-import type { ImportNote, PutAnswer, VersionSource } from "../../api/schema";
+import type { CalendarDetails, ImportNote, PoolDetails, PutAnswer, VersionSource } from "../../api/schema";
 import { Await, Card, Loading, Notice, Page } from "../../components/Page";
 import { t } from "../../i18n/i18n";
 import { refresh, writesBlocked } from "../../live/live";
 import { param, replaceParams, withParams } from "../../router";
 import { load, store } from "../../stored";
-import { jobApi, jobId, splitJob, url } from "../../urls";
+import { calendarApi, jobApi, jobId, poolApi, splitJob, url } from "../../urls";
 import { formDraftName, takeFromForm } from "./drafts";
 import { Editor } from "./Editor";
 import { ImportDialog } from "./ImportDialog";
@@ -44,6 +44,9 @@ interface Outcome {
   error?: string;
 }
 
+/** The API's address of the calendar or the pool that is being edited; empty if it is neither. */
+const definitionApi = () => (param("calendar") ? calendarApi(param("calendar")) : param("pool") && poolApi(param("pool")));
+
 function initialEdits(draftName: string): Edits {
   const passed = takeFromForm();
   return passed ? { ...passed, fromForm: true } : { ...(load("sessionStorage", draftName) as Edits | undefined) };
@@ -52,7 +55,7 @@ function initialEdits(draftName: string): Edits {
 /** `version` is that of the job whose source `original` is. Until something is typed the editor follows it. */
 function Workbench({ original, version, namespace }: { original: Draft; version?: number; namespace: string }) {
   // What was typed survives a reload of this tab and the end of a session, until it is saved or discarded.
-  const draftName = `draft ${param("job")}`;
+  const draftName = `draft ${definitionApi() || param("job")}`;
   const [edits, setEdits] = useState(() => initialEdits(draftName));
   const [outcome, setOutcome] = useState<Outcome>({});
   const [fileError, setFileError] = useState<string>();
@@ -205,14 +208,25 @@ function EditJob({ job, source, namespace }: { job: string; source: VersionSourc
   );
 }
 
-/** Edits a job file: a new one, or the job that `job` in the address names. */
+function EditDefinition({ address, namespace }: { address: string; namespace: string }) {
+  const answer = useQuery<CalendarDetails | PoolDetails>(address, { on: ["audit"] });
+  return (
+    <Await of={answer}>
+      {({ file: { name = "", text = "" } }) => <Workbench original={{ name, text, variables: "" }} namespace={namespace} />}
+    </Await>
+  );
+}
+
+/** Edits a job file: a new one, or that of the `job`, `calendar` or `pool` in the address. */
 export function Apply() {
   const job = param("job");
   const address = job ? jobApi(job, "/source") : null;
   const source = useQuery<VersionSource>(address, { on: ["job"], job });
   const versions = useVersions(job);
-  const chosen = param("ns").trim() || (job ? splitJob(job).namespace : homeNamespace());
-  const form = (
+  const edited = job || param("calendar");
+  const chosen = param("ns").trim() || (edited ? splitJob(edited).namespace : homeNamespace());
+  const definition = definitionApi();
+  const form = !definition && (
     <a class="button" href={url("/ui/edit", { job })}>
       {t("Use the form")}
     </a>
@@ -222,6 +236,8 @@ export function Apply() {
       <OriginNotice versions={versions} />
       {!owner.value ? (
         <Loading />
+      ) : definition ? (
+        <EditDefinition key={[owner.value, definition].join()} address={definition} namespace={chosen} />
       ) : job ? (
         <Await of={source.error || source.of === address ? source : {}}>
           {(data) => <EditJob key={[owner.value, job].join()} job={job} source={data} namespace={chosen} />}

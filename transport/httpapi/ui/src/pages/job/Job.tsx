@@ -14,6 +14,7 @@ import { actorText } from "../../components/Words";
 import { language, t, type Text } from "../../i18n/i18n";
 import { zoneFor } from "../../time/zone";
 import { jobApi, jobLabel, jobPage, ledgerPage, runPage, splitJob, url, type JobId } from "../../urls";
+import { definitionFacts } from "../definitions/links";
 import { JobState } from "../Jobs";
 import { Backfills } from "./Backfills";
 import { Handlers } from "./Handlers";
@@ -97,6 +98,7 @@ function JobFacts({ id, job }: Required<TabProps>) {
         [t("Version"), job.version],
         [afterTitle(job.after_when), links(job.after)],
         [t("Followed by"), links(job.followed_by)],
+        ...definitionFacts(job),
         [t("Labels"), job.labels && <Labels of={job.labels} to={(label) => url("/ui/jobs", { label })} />],
       ]}
     />
