@@ -85,6 +85,7 @@ func (d *described) decideAndRetry(client *api.Client) {
 			return err
 		})
 		d.call("GET", "/v1/runs/"+id, "", "")
+		d.call("GET", "/v1/runs/"+id+"/tasks/main/values", "", "")
 		d.call("POST", "/v1/runs/"+id+"/tasks/main/"+verdict, `{"comment": "seen"}`, asJSON)
 	}
 	decide("reject")

@@ -181,6 +181,8 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 			about{"List runs, newest first", listParameters + selectParameters + "from to by state trigger node:run reason:run failure_group started_by param", none(), jsonBody[api.List[model.Run]]()}},
 		{"GET", "/v1/runs/{id}", auth.Viewers, p.Read(a.runs.GetRun),
 			about{"Get a run with its tasks and attempts", readParameters + "brief no_output", none(), jsonBody[api.Run]()}},
+		{"GET", "/v1/runs/{id}/tasks/{task}/values", auth.Viewers, p.Read(a.runs.GetTaskValues),
+			about{"Get what a task was given and what it has passed on", readParameters + "shard", none(), jsonBody[api.TaskValues]()}},
 		{"GET", "/v1/runs/{id}/logs", auth.Viewers, a.logs.RunLogs,
 			about{"Get the output of an attempt", "task shard attempt stream tail follow stdout_offset stderr_offset offset:log limit:log format:log lines since:log grep ignore_case", none(),
 				raw("text/plain").or(stream[api.LogChunk](api.ChunkType)).or(jsonBody[api.LogLines]()).
