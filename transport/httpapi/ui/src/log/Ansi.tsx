@@ -4,7 +4,7 @@ import Anser from "anser";
 const controls = /[\x00-\x08\x0a-\x1f]/g;
 
 /** Control characters become their pictures, such as ␀. */
-const visible = (text: string) => text.replace(controls, (c) => String.fromCharCode(0x2400 + c.charCodeAt(0)));
+export const visible = (text: string) => text.replace(controls, (c) => String.fromCharCode(0x2400 + c.charCodeAt(0)));
 
 const colourOf = (name: string | null) => /^ansi-(?:bright-)?(red|green|yellow|blue|magenta|cyan)$/.exec(name ?? "")?.[1];
 

@@ -1,8 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { asApiError } from "../api/client";
-import { retryAfter } from "../api/query";
-import type { LogLine } from "../api/schema";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { absolute } from "../base";
 import { Icon } from "../components/Icon";
 import { bytesText } from "../components/Meter";
@@ -11,79 +8,36 @@ import { useRows } from "../components/viewport";
 import { t } from "../i18n/i18n";
 import { wallText } from "../time/wallclock";
 import { zoneFor } from "../time/zone";
-import type { JobId } from "../urls";
+import { jobPage, type JobId } from "../urls";
 import { Ansi } from "./Ansi";
 import type { Row } from "./buffer";
 import { Matches } from "./Matches";
+import { indexOfPosition, indexOfRow, isSameLine, parsePosition, type LinePosition } from "./position";
 import { logAddress, LogReader, type AttemptRef } from "./reader";
+import { useReading, type Wish } from "./reading";
+import { quoted } from "./search";
+import { useWrapped, wrapping } from "./wrapping";
 
 /** As in run.css. */
 const rowHeight = 18;
 /** More is read when so few rows are left to scroll through. */
 const nearEdge = 100;
-/** Milliseconds between reads of a log that grows. */
-const pollEvery = 400;
 
-interface Reading {
-  /** Counts the reads that have ended. */
-  reads: number;
-  loaded: boolean;
-  /** The end was read after the attempt had ended. */
-  complete: boolean;
-  error?: string;
+/** A row that continues in the next one ends without a line break, so that a wrapped line is copied as one line. */
+function Line({ row, next, zone, chosen }: { row: Row; next?: Row; zone: string; chosen: boolean }) {
+  const { stream, piece, start, time, text } = row;
+  return (
+    <>
+      <div class={stream} aria-current={chosen || undefined}>
+        <span class="stamp">{time > 0 && piece === 0 && !start && wallText(time, zone).slice(11, 19)}</span>
+        <bdi>
+          <Ansi text={text} />
+        </bdi>
+      </div>
+      {wrapping.value === "on" && !next?.start && <br />}
+    </>
+  );
 }
-
-interface Wish {
-  running: boolean;
-  following: boolean;
-  nearTop: boolean;
-  nearBottom: boolean;
-  /** A leap that the person has asked for. */
-  leap?: "start" | "end" | LogLine;
-}
-
-type Step = "start" | "end" | "older" | "newer" | LogLine;
-
-function nextStep({ buffer }: LogReader, { loaded, complete }: Reading, wish: Wish): Step | undefined {
-  const { behind } = buffer.extent;
-  if (wish.leap ?? !loaded) return wish.leap ?? "end";
-  if (wish.nearTop && buffer.endsFirst.above) return "older";
-  return (wish.following || wish.nearBottom) && (behind > 0 || !complete) ? "newer" : undefined;
-}
-
-/** Reads what the wish calls for, one step after the other. */
-function useReading(reader: LogReader, wish: Wish, onLeapt: () => void): Reading {
-  const [reading, setReading] = useState<Reading>({ reads: 0, loaded: false, complete: false });
-  const busy = useRef(false);
-  const step = nextStep(reader, reading, wish);
-  const { running, following } = wish;
-  useEffect(() => {
-    if (!step || busy.current) return;
-    const read = async () => {
-      busy.current = true;
-      let result: Partial<Reading> = { loaded: true, error: undefined, ...(step !== "older" && { complete: !running }) };
-      try {
-        if (typeof step === "object") await reader.toLine(step);
-        else if (step === "newer") await reader.newer(following);
-        else await reader[({ start: "toStart", end: "toEnd", older: "older" } as const)[step]]();
-        if (step !== "older" && step !== "newer") onLeapt();
-      } catch (error) {
-        result = { error: asApiError(error).message };
-      }
-      busy.current = false;
-      setReading((old) => ({ ...old, ...result, reads: old.reads + 1 }));
-    };
-    const polls = step === "newer" && running && (following || reader.buffer.extent.behind === 0);
-    const timer = setTimeout(() => void read(), reading.error ? retryAfter : polls ? pollEvery : 0);
-    return () => clearTimeout(timer);
-  }, [reader, step, running, following, reading, onLeapt]);
-  return reading;
-}
-
-const isSame = (a: Row, b: Row) => a.stream === b.stream && a.offset === b.offset && a.piece === b.piece;
-
-const isChosen = (row: Pick<Row, "stream" | "offset">, line?: LogLine) =>
-  row.stream === line?.stream && row.offset === line.offset;
 
 interface Props {
   attempt: AttemptRef;
@@ -91,24 +45,30 @@ interface Props {
   running: boolean;
   title: ComponentChildren;
   actions: ComponentChildren;
+  /** The line to open at instead of the end, as positionText writes it. */
+  line?: string;
+  /** What to show between the heading and the lines. */
+  children?: ComponentChildren;
 }
 
 /** The output of one attempt. It opens at the end, follows until it is scrolled up, and holds a megabyte or two at a time. */
-export function Log({ attempt, job, running, title, actions }: Props) {
+export function Log({ attempt, job, running, title, actions, line = "", children }: Props) {
   const [reader] = useState(() => new LogReader(attempt));
-  const [following, setFollowing] = useState(true);
-  const [leap, setLeap] = useState<Wish["leap"]>();
-  const [wanted, setWanted] = useState("");
   /** The match that was last chosen. */
-  const [chosen, setChosen] = useState<LogLine>();
+  const [chosen, setChosen] = useState<LinePosition | undefined>(() => parsePosition(line));
+  const [following, setFollowing] = useState(!chosen);
+  const [leap, setLeap] = useState<Wish["leap"]>(chosen);
+  const [wanted, setWanted] = useState("");
   const scroller = useRef<HTMLDivElement>(null);
-  /** What was shown last: the rows, and how far down. */
-  const shown = useRef<{ rows: Row[]; scrolled: number }>({ rows: [], scrolled: 0 });
+  /** What was shown last: the rows, those from which they were wrapped, and how far down. */
+  const shown = useRef({ rows: [] as Row[], unwrapped: [] as Row[], scrolled: 0 });
   const [onLeapt] = useState(() => () => {
     shown.current.rows = [];
     setLeap(undefined);
   });
-  const { rows, extent } = reader.buffer;
+  const { rows: unwrapped, extent } = reader.buffer;
+  const rows = useWrapped(scroller, unwrapped);
+  const chosenAt = useMemo(() => (chosen && !leap ? indexOfPosition(rows, chosen, wanted) : -1), [rows, chosen, leap, wanted]);
   const { top, bottom, first, last } = useRows(scroller, rows.length, rowHeight);
   const nearTop = following ? rows.length < nearEdge : top < nearEdge;
   const reading = useReading(reader, { running, following, nearTop, nearBottom: bottom > rows.length - nearEdge, leap }, onLeapt);
@@ -119,14 +79,15 @@ export function Log({ attempt, job, running, title, actions }: Props) {
     const [element, was] = [scroller.current, shown.current];
     if (!element || (was.rows === rows && !following)) return;
     // The row at the top stays there. It is not the first, which may be the rest of a line whose beginning has now come.
-    const index = Math.max(Math.floor(was.scrolled / rowHeight), Math.min(2, was.rows.length - 1));
+    const firstAnchor = was.unwrapped === unwrapped ? 0 : Math.min(2, was.rows.length - 1);
+    const index = Math.max(Math.floor(was.scrolled / rowHeight), firstAnchor);
     const anchor = was.rows[index];
-    const now = anchor ? rows.findIndex((row) => isSame(row, anchor)) : -1;
-    const afterLeap = Math.max(rows.findIndex((row) => isChosen(row, chosen)) - 3, 0) * rowHeight;
+    const now = anchor ? indexOfRow(rows, anchor) : -1;
+    const afterLeap = Math.max(chosenAt - 3, 0) * rowHeight;
     element.scrollTop = following ? element.scrollHeight : now < 0 ? afterLeap : was.scrolled + (now - index) * rowHeight;
-    shown.current = { rows, scrolled: element.scrollTop };
+    shown.current = { rows, unwrapped, scrolled: element.scrollTop };
     element.dispatchEvent(new Event("scroll")); // now, so that no frame is painted with the rows of before
-  }, [rows, following, chosen]);
+  }, [rows, unwrapped, following, chosenAt]);
 
   const onScroll = ({ currentTarget: element }: { currentTarget: HTMLElement }) => {
     const atEnd = element.scrollHeight - element.scrollTop - element.clientHeight < rowHeight / 2;
@@ -140,6 +101,7 @@ export function Log({ attempt, job, running, title, actions }: Props) {
     setLeap(to);
   };
   const zone = zoneFor(job);
+  const wraps = wrapping.value === "on";
   const name = `${attempt.task}/${attempt.shard} #${attempt.attempt}`;
   const dropped = extent.before === 0 && reader.buffer.ranges.some((range) => range.first > 0);
   return (
@@ -158,6 +120,9 @@ export function Log({ attempt, job, running, title, actions }: Props) {
             value={wanted}
             onInput={(event) => setWanted(event.currentTarget.value)}
           />
+          <button aria-pressed={wraps} title={t("Wrap long lines")} onClick={() => (wrapping.value = wraps ? "off" : "on")}>
+            {t("Wrap")}
+          </button>
           <button onClick={() => leapTo("start")}>{t("Start")}</button>
           <button aria-pressed={following} onClick={() => leapTo("end")}>
             {running ? t("Follow") : t("End")}
@@ -174,25 +139,35 @@ export function Log({ attempt, job, running, title, actions }: Props) {
           {actions}
         </div>
       </div>
+      {children}
       {reading.error && <Notice tone="bad">{reading.error}</Notice>}
       {reader.missing && <Notice tone="warn">{t("Some of the output is missing: {why}", { why: reader.missing })}</Notice>}
       {dropped && top === 0 && (
         <Notice tone="info">{t("The beginning was dropped: the task printed more than its output_limit.")}</Notice>
       )}
+      {wanted && (
+        <a class="search-all" href={jobPage(job, "logs", { grep: quoted(wanted), ignore_case: true })}>
+          {t("Search all runs of this job")}
+        </a>
+      )}
       {wanted && <Matches attempt={attempt} text={wanted} running={running} zone={zone} onChoose={leapTo} />}
-      <div class="lines" ref={scroller} tabIndex={0} role="group" aria-label={name} onScroll={onScroll}>
+      <div
+        class={wraps ? "lines wrapped" : "lines"}
+        ref={scroller}
+        tabIndex={0}
+        role="group"
+        aria-label={name}
+        onScroll={onScroll}
+      >
         <div style={{ height: `${rows.length * rowHeight}px`, paddingTop: `${first * rowHeight}px` }}>
-          {rows.slice(first, last).map(({ stream, offset, piece, time, text }) => (
-            <div
-              key={`${stream} ${offset} ${piece}`}
-              class={stream}
-              aria-current={isChosen({ stream, offset }, chosen) || undefined}
-            >
-              <span class="stamp">{time > 0 && piece === 0 && wallText(time, zone).slice(11, 19)}</span>
-              <bdi>
-                <Ansi text={text} />
-              </bdi>
-            </div>
+          {rows.slice(first, last).map((row, i) => (
+            <Line
+              key={`${row.stream} ${row.offset} ${row.piece} ${row.start ?? 0}`}
+              row={row}
+              next={rows[first + i + 1]}
+              zone={zone}
+              chosen={isSameLine(row, rows[chosenAt])}
+            />
           ))}
         </div>
         {!reading.loaded && !reading.error && <Loading />}

@@ -4,12 +4,14 @@ import type { LogLine } from "../api/schema";
 import { Loading, Notice } from "../components/Page";
 import { t } from "../i18n/i18n";
 import { wallText } from "../time/wallclock";
-import { Ansi } from "./Ansi";
+import { MatchText } from "./MatchText";
 import type { AttemptRef } from "./reader";
-import { around, maxMatches, search, type Matches as Found } from "./search";
+import { quoted, search, type Matches as Found } from "./search";
 
 /** Milliseconds without typing after which the search begins. */
 const typingPause = 250;
+/** The search ends when it has found this many lines. */
+const maxMatches = 500;
 
 interface Props {
   attempt: AttemptRef;
@@ -26,7 +28,7 @@ export function Matches({ attempt: { run, task, shard, attempt }, text, running,
   useEffect(() => {
     const abort = new AbortController();
     const timer = setTimeout(() => {
-      search({ run, task, shard, attempt }, text, abort.signal).then(
+      search({ run, task, shard, attempt }, { grep: quoted(text), ignore_case: true }, maxMatches, abort.signal).then(
         (found) => abort.signal.aborted || setResult({ text, found }),
         (error: unknown) => abort.signal.aborted || setResult({ text, error: asApiError(error).message }),
       );
@@ -39,6 +41,7 @@ export function Matches({ attempt: { run, task, shard, attempt }, text, running,
   if (result?.text !== text) return <Loading />;
   if (!result.found) return <Notice tone="bad">{result.error}</Notice>;
   const { lines, limited } = result.found;
+  const pattern = new RegExp(quoted(text), "iu");
   return (
     <div class="matches">
       <small role="status">
@@ -46,21 +49,12 @@ export function Matches({ attempt: { run, task, shard, attempt }, text, running,
           ? t("The first {count} matching lines", { count: maxMatches })
           : t("Matching lines: {count}", { count: lines.length })}
       </small>
-      {lines.map((line) => {
-        const [before, match, after] = around(line.text, text);
-        return (
-          <button key={`${line.stream} ${line.offset}`} class={line.stream} onClick={() => onChoose(line)}>
-            <span class="stamp">{line.time && wallText(Date.parse(line.time), zone).slice(11, 19)}</span>
-            <bdi>
-              <Ansi text={before} />
-              <mark>
-                <Ansi text={match} />
-              </mark>
-              <Ansi text={after} />
-            </bdi>
-          </button>
-        );
-      })}
+      {lines.map((line) => (
+        <button key={`${line.stream} ${line.offset}`} class={line.stream} onClick={() => onChoose(line)}>
+          <span class="stamp">{line.time && wallText(Date.parse(line.time), zone).slice(11, 19)}</span>
+          <MatchText line={line.text} pattern={pattern} />
+        </button>
+      ))}
     </div>
   );
 }

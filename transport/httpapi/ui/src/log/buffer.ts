@@ -8,6 +8,8 @@ export interface Row {
   /** Where its line begins in the stream, and which piece of that it is. */
   offset: number;
   piece: number;
+  /** Where the row begins in its piece, if that is wrapped. */
+  start?: number;
   time: number;
   text: string;
 }
@@ -20,7 +22,7 @@ interface Chunk extends LogRange {
 const maxBytes = 1 << 20;
 const maxLines = 20_000;
 /** In characters, as in the pattern. */
-const longestPiece = 1000;
+export const longestPiece = 1000;
 const pieces = /[^\r]{1,1000}/gu;
 
 function chunksOf(answer: LogLines): Chunk[] {

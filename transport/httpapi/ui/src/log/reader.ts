@@ -1,7 +1,8 @@
 import { request } from "../api/client";
-import type { LogLine, LogLines } from "../api/schema";
+import type { LogLines } from "../api/schema";
 import { runApi, type Params } from "../urls";
 import { LogBuffer } from "./buffer";
+import type { LinePosition } from "./position";
 
 export interface AttemptRef {
   run: string;
@@ -50,7 +51,7 @@ export class LogReader {
   }
 
   /** Reads from shortly before a line on, and the other stream from the same time on. */
-  async toLine({ stream, offset, time }: LogLine): Promise<void> {
+  async toLine({ stream, offset, time }: LinePosition): Promise<void> {
     const start =
       stream === "both" ? { offset: 0 } : { [`${stream}_offset`]: Math.max(offset - context, 0), since: time ?? undefined };
     this.buffer.reset(await this.read(start));
