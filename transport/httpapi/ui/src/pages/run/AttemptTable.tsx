@@ -4,17 +4,21 @@ import type { NodeList, Run } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Icon } from "../../components/Icon";
 import { NodeLinks, RunLink } from "../../components/Links";
+import { RunDuration } from "../../components/RunDuration";
 import { lookOf } from "../../components/states";
 import { Table, Unseen, type Column } from "../../components/Table";
-import { Elapsed, millis, None } from "../../components/Time";
+import { millis, None } from "../../components/Time";
 import { Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
+import { withParams } from "../../router";
 import { now } from "../../time/clock";
 import { durationText } from "../../time/format";
 import { jobId, url } from "../../urls";
 import { shareOf, type Span } from "../timeline/span";
+import { AttemptName } from "./AttemptName";
 import { hasLog, type Try } from "./attempts";
-import { maxLogs, showing } from "./Logs";
+import type { Order } from "./choose";
+import { maxLogs, revealLogs, showing } from "./Logs";
 import { TaskProgress } from "./TaskProgress";
 
 function Bar({ one: { attempt, state }, span }: { one: Try; span: Span }) {
@@ -33,8 +37,10 @@ function whyOf({ task, why }: Try): string {
   return why || (unmet?.length ? t("after {job}", { job: unmet.slice(0, 5).join(", ") + (unmet.length > 5 ? ", …" : "") }) : "");
 }
 
-/** A long table pushes the logs below the edge of the window. */
-const revealLogs = () => document.querySelector(".logs")?.scrollIntoView({ block: "nearest" });
+const labelOf = ({ name, attempt }: Try) => (attempt ? `${name} #${attempt.number}` : name);
+
+/** A run with more rows scrolls its table, so that the log stays in sight. */
+const maxUnscrolled = 24;
 
 /** The API takes this many IDs in one request. */
 const maxIds = 100;
@@ -48,11 +54,32 @@ function useNodeNames(tries: Try[], first: number, last: number): Map<string, st
   return new Map(nodes.data?.items.map(({ id, name }) => [id, name]));
 }
 
-/** Every attempt of a run on one axis, with its node and the reason for where it stands. */
-export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; shown: Try[] }) {
+/** The heading of a column that sorts the rows by `by`. It is plain if the table has no `order`. */
+function sorting(title: string, by: Order, order?: Order): Pick<Column<Try>, "title" | "head" | "sorted"> {
+  const head = order && (
+    <a class="sort" href={withParams({ sort: by })}>
+      {title}
+      <Icon name="down" />
+    </a>
+  );
+  return { title, head, sorted: order !== by ? undefined : by === "duration" ? "descending" : "ascending" };
+}
+
+interface Props {
+  run: Run;
+  /** All rows of the run, which determine the axis, and those to list. */
+  tries: Try[];
+  rows: Try[];
+  order?: Order;
+  /** The attempts whose logs are shown. */
+  shown: Try[];
+}
+
+/** Attempts of a run on one axis, with their nodes and the reasons for their states. */
+export function AttemptTable({ run, tries, rows, order, shown }: Props) {
   const [[first, last], setRange] = useState([0, maxIds]);
   const onRange = useCallback((first: number, last: number) => setRange([first, last]), []);
-  const names = useNodeNames(tries, first, last);
+  const names = useNodeNames(rows, first, last);
   const from = useMemo(
     () => tries.reduce((least, one) => Math.min(least, millis(one.attempt?.started_at) || Infinity), Infinity),
     [tries],
@@ -67,17 +94,18 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
   const hasCalls = useMemo(() => tries.some(({ attempt }) => attempt?.call), [tries]);
   const columns: Column<Try>[] = [
     {
-      title: t("Task"),
-      share: 22,
+      ...sorting(t("Task"), "shard", order),
+      least: 200,
+      text: labelOf,
       cell: (one) => (
-        <a href={showing([one])} onClick={revealLogs} title={one.name} aria-current={shown.includes(one) || undefined}>
-          {one.name} {one.attempt && <span class="muted">#{one.attempt.number}</span>}
+        <a href={showing([one])} onClick={revealLogs} aria-label={labelOf(one)} aria-current={shown.includes(one) || undefined}>
+          <AttemptName name={one.name} number={one.attempt?.number} />
         </a>
       ),
     },
-    { title: t("State"), width: 164, cell: ({ state }) => <Badge state={state} /> },
+    { ...sorting(t("State"), "state", order), width: 164, cell: ({ state }) => <Badge state={state} /> },
     {
-      title: hasCalls ? t("Executor or node") : t("Node"),
+      ...sorting(hasCalls ? t("Executor or node") : t("Node"), "node", order),
       width: hasCalls ? 190 : 100,
       show: "minor",
       cell: ({ attempt }) =>
@@ -91,14 +119,14 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
     },
     { title: t("Timeline"), show: "minor", head: axis || undefined, cell: (one) => <Bar one={one} span={span} /> },
     {
-      title: t("Duration"),
-      width: 84,
+      ...sorting(t("Duration"), "duration", order),
+      width: 96,
       show: "minor",
-      cell: ({ attempt }) =>
-        attempt?.outcome && !attempt.ended_at ? <None /> : <Elapsed from={attempt?.started_at} to={attempt?.ended_at} />,
+      cell: ({ attempt }) => (attempt?.outcome && !attempt.ended_at ? <None /> : <RunDuration run={attempt} />),
     },
     {
       title: t("Details"),
+      least: 240,
       cell: (one) => {
         const progress = one.attempt === one.shard?.attempt && !one.shard?.waiting && one.shard?.progress;
         if (progress) return <TaskProgress progress={progress} />;
@@ -133,13 +161,13 @@ export function AttemptTable({ run, tries, shown }: { run: Run; tries: Try[]; sh
   return (
     <Table
       label={t("Attempts")}
-      tall
+      tall={tries.length <= maxUnscrolled}
       columns={columns}
-      rows={tries}
+      rows={rows}
       onRange={onRange}
       keyOf={({ key }) => key}
       isCurrent={(one) => shown.includes(one)}
-      empty=""
+      empty={t("No task or shard matches the filter.")}
     />
   );
 }

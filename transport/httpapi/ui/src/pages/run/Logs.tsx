@@ -1,5 +1,6 @@
 // The logs of a run that stand side by side. Each is a `task`, `shard` and `attempt` of the address.
 
+import { useEffect } from "preact/hooks";
 import type { Run } from "../../api/schema";
 import { Badge } from "../../components/Badge";
 import { Icon } from "../../components/Icon";
@@ -8,11 +9,16 @@ import { Card, Empty, Facts } from "../../components/Page";
 import { Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
 import { Log } from "../../log/Log";
-import { params, withParams } from "../../router";
+import { param, params, withParams } from "../../router";
 import { jobId } from "../../urls";
+import { AttemptName } from "./AttemptName";
 import { findTry, hasLog, mostTelling, type Try } from "./attempts";
+import { Values } from "./Values";
 
 export const maxLogs = 4;
+
+/** A long table pushes the logs below the edge of the window. */
+export const revealLogs = () => document.querySelector(".logs")?.scrollIntoView({ block: "nearest" });
 
 export function shownTries(tries: Try[]): Try[] {
   const named = params("task")
@@ -28,6 +34,7 @@ export function showing(tries: Try[]): string {
     task: all.map(({ task }) => task.name),
     shard: all.flatMap(({ shard }) => (shard ? String(shard.shard) : [])),
     attempt: all.flatMap(({ attempt }) => (attempt ? String(attempt.number) : [])),
+    line: null,
   });
 }
 
@@ -35,9 +42,7 @@ function Pane({ run, one, others }: { run: Run; one: Try; others: Try[] }) {
   const { task, shard, attempt, name, state } = one;
   const title = (
     <>
-      <span class="clip">
-        {name} {attempt && `#${attempt.number}`}
-      </span>
+      <AttemptName name={name} number={attempt?.number} />
       <Badge state={state} />
     </>
   );
@@ -46,18 +51,22 @@ function Pane({ run, one, others }: { run: Run; one: Try; others: Try[] }) {
       <Icon name="cross" />
     </a>
   );
+  const called = shard?.child_run_id ?? task.child_run_id;
+  // The values change only together with these, so they need no polling.
+  const values = <Values key={`${task.state} ${called ?? ""}`} run={run} one={one} />;
   if (!shard || !attempt || !hasLog(one)) {
     return (
       <Card title={title} actions={close}>
+        {values}
         <Empty>
           <p>
             {task.wait_driver
               ? t("This task starts no process, so it has no log.")
               : t("The task has not started, so there is no log.")}
           </p>
-          {task.child_run_id && (
+          {called && (
             <p>
-              {t("Called run")} <RunLink id={task.child_run_id} />
+              {t("Called run")} <RunLink id={called} />
             </p>
           )}
           {one.why && <Words cause={one.cause} text={one.why} job={jobId(run)} />}
@@ -66,7 +75,12 @@ function Pane({ run, one, others }: { run: Run; one: Try; others: Try[] }) {
     );
   }
   const ref = { run: run.id, task: task.name, shard: shard.shard, attempt: attempt.number };
-  return <Log attempt={ref} job={jobId(run)} running={!attempt.outcome} title={title} actions={close} />;
+  const line = others.length === 0 ? param("line") : "";
+  return (
+    <Log key={line} attempt={ref} job={jobId(run)} running={!attempt.outcome} title={title} actions={close} line={line}>
+      {values}
+    </Log>
+  );
 }
 
 /** The executor of a handler's attempt, and the ID under which the executor keeps its own copy of the log. */
@@ -84,6 +98,10 @@ function Call({ one: { name, attempt } }: { one: Try }) {
 }
 
 export function Logs({ run, shown }: { run: Run; shown: Try[] }) {
+  const line = param("line");
+  useEffect(() => {
+    if (line) revealLogs();
+  }, [line]);
   return (
     <>
       {shown.map((one) => (

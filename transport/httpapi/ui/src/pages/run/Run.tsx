@@ -7,8 +7,9 @@ import { Choice } from "../../components/Choice";
 import { Explanation } from "../../components/Explanation";
 import { PastJobLink, NodeLinks, RunLink } from "../../components/Links";
 import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page";
+import { dueOf, RunDuration } from "../../components/RunDuration";
 import { lookOf } from "../../components/states";
-import { Elapsed, Time } from "../../components/Time";
+import { Time } from "../../components/Time";
 import { actorText, startedLate, Words } from "../../components/Words";
 import { Graph } from "../../graph/Graph";
 import { count, language, t, word } from "../../i18n/i18n";
@@ -16,11 +17,13 @@ import { navigate, param, withParams } from "../../router";
 import { zoneFor } from "../../time/zone";
 import { jobId, jobLabel, jobPage, runApi } from "../../urls";
 import { graphTaskOf } from "../job/JobGraph";
-import { beginsDelayed, RunState } from "../Runs";
+import { RunState } from "../Runs";
 import { triesOf } from "./attempts";
-import { AttemptTable } from "./AttemptTable";
+import { AttemptList } from "./AttemptList";
+import { isLarge } from "./choose";
 import { Logs, shownTries } from "./Logs";
 import { retryRun, retryTask, updateRun } from "./retries";
+import { Summary } from "./Summary";
 import { waitingShard, Waits } from "./Waits";
 
 /** The page shows the previous success of at most this many tasks. */
@@ -42,7 +45,6 @@ function TaskSuccesses({ run }: { run: ApiRun }) {
 
 function RunFacts({ run }: { run: ApiRun }) {
   const job = jobId(run);
-  const due = run.for ?? run.scheduled_at ?? (beginsDelayed(run) && run.not_before);
   return (
     <Facts
       rows={[
@@ -52,12 +54,12 @@ function RunFacts({ run }: { run: ApiRun }) {
         [t("Started by"), run.started_by],
         [t("Approved by"), run.approved_by?.join(", ")],
         [run.caller ? t("Called by") : t("Upstream run"), run.upstream_run_id && <RunLink id={run.upstream_run_id} />],
-        [t("Due"), due && <Time at={due} job={job} />],
+        [t("Due"), <Time at={dueOf(run)} job={job} />],
         [t("Time (run.time)"), run.run_time && <Time at={run.run_time} job={job} />],
         [t("Previous success (run.last_success)"), run.last_success && <Time at={run.last_success} job={job} />],
         [t("Previous success of each task (run.task_last_success)"), run.task_last_success && <TaskSuccesses run={run} />],
         [t("Started"), <Time at={run.started_at} job={job} />],
-        [t("Duration"), <Elapsed from={run.started_at} to={run.ended_at} />],
+        [t("Duration"), <RunDuration run={run} />],
         [t("Tasks finished"), run.tasks_total > 1 && `${count(run.tasks_done)} / ${count(run.tasks_total)}`],
         [t("Workspace"), run.workspace_node && <NodeLinks names={[run.workspace_node]} />],
         [t("Parameters"), run.params && <Labels of={run.params} />],
@@ -85,6 +87,7 @@ function Trouble({ run }: { run: ApiRun }) {
             job={jobId(run)}
             frame={wasLate ? startedLate : undefined}
           />
+          {run.error_line && <code class="error-line">{run.error_line}</code>}
         </summary>
         <Explanation why={why} job={jobId(run)} />
       </details>
@@ -132,14 +135,16 @@ function Details({ run }: { run: ApiRun }) {
       <Trouble run={run} />
       <Waits run={run} />
       <Card title={t("Tasks")} actions={choice} class="attempts">
+        {isLarge(tries) && <Summary tries={tries} />}
         {view === "graph" ? (
           <Graph
             tasks={run.tasks?.map(graphTaskOf) ?? []}
             shape={`${run.id} ${run.version}`}
-            linkOf={({ name }) => withParams({ task: name, shard: null, attempt: null })}
+            linkOf={({ name }) => withParams({ task: name, shard: null, attempt: null, line: null })}
+            current={shown[0]?.task.name}
           />
         ) : (
-          <AttemptTable run={run} tries={tries} shown={shown} />
+          <AttemptList run={run} tries={tries} shown={shown} />
         )}
       </Card>
       <Logs run={run} shown={shown} />

@@ -13,14 +13,19 @@ export interface Try {
   why: string;
   /** The cause that `why` describes, if the shard is waiting. */
   cause?: Cause;
+  /** The present state of the row's shard, or of its task if it has no shard. All attempts of a shard have the same. */
+  result: string;
+  /** True for the one row that stands for its shard or task in the summary. */
+  counts?: boolean;
 }
 
-/** The same words as in `rota status`. */
+/** The last line of error output, and the same words as in `rota status`. */
 function whyEnded({
   outcome,
   signal,
   exit_code: code,
   error = "",
+  error_line: errorLine,
   note,
   late_result: late,
   idle_timeout: idle,
@@ -29,13 +34,15 @@ function whyEnded({
   const exited = outcome === "failed" || outcome === "not_yet" || outcome === "skipped";
   const how =
     exited && !error ? (signal ? t("killed by {signal}", { signal }) : t("exit code {code}", { code: String(code) })) : error;
+  const cause = errorLine && !how.includes(errorLine) ? `${errorLine} (${how || word(outcome ?? "")})` : how;
   const later = late && !late.counted ? t("its node reported later: {outcome}", { outcome: word(late.outcome ?? "") }) : "";
-  return [silent, how, later, note].filter(Boolean).join("; ");
+  return [silent, cause, later, note].filter(Boolean).join("; ");
 }
 
 /** An attempt is made when it is placed on a node, or begins to wait without one. */
 const wasMade = (attempt: Attempt) => !!(attempt.node || attempt.started_at);
 
+/** The rows of a shard, of which the last shows its present state. */
 function triesOfShard(task: Task, shard: Shard): Try[] {
   const name = task.shards > 1 || shard.name ? `${task.name}/${shard.name ?? shard.shard}` : task.name;
   const state = shard.wait ? "waiting" : shard.state;
@@ -51,6 +58,7 @@ function triesOfShard(task: Task, shard: Shard): Try[] {
       shard,
       attempt,
       state: attempt.outcome ?? state,
+      result: state,
       why: why?.length ? why : (attempt.placed ?? ""),
       cause: attempt.outcome ? undefined : shard.waiting_cause,
     };
@@ -60,7 +68,10 @@ function triesOfShard(task: Task, shard: Shard): Try[] {
   const needsOwnRow = tries.length === 0 || ["pending", "skipped", "succeeded"].includes(shard.state);
   if (lastRowSaysIt || !needsOwnRow) return tries;
   const why = shard.waiting ?? shard.reason ?? "";
-  return [...tries, { key: `${task.name} ${shard.shard}`, name, task, shard, state, why, cause: shard.waiting_cause }];
+  return [
+    ...tries,
+    { key: `${task.name} ${shard.shard}`, name, task, shard, state, result: state, why, cause: shard.waiting_cause },
+  ];
 }
 
 export function triesOf({ tasks = [] }: Run): Try[] {
@@ -75,22 +86,26 @@ export function triesOf({ tasks = [] }: Run): Try[] {
         name,
         task,
         state: "skipped",
+        result: "skipped",
+        counts: true,
         why: t("no shard: the node was unreachable, faulty or outdated when the task started"),
       };
     });
     const why = task.marked_done ? t("Marked as done") : (task.reason ?? "");
-    const whole: Try = { key: task.name, name: task.name, task, state: task.state, why };
+    const whole: Try = { key: task.name, name: task.name, task, state: task.state, result: task.state, counts: true, why };
     if (!task.items?.length) return [whole];
     // The shards of a task that was skipped as a whole are from before a retry.
     const skippedSince = task.state === "skipped" && !task.skipped;
     // Shards that max_failures has kept from starting have no rows of their own.
     const unmade = task.state === "failed" ? task.shards - task.items.length : 0;
-    const rest: Try[] = unmade > 0 ? [{ ...whole, why: t("Shards that were not started: {n}", { n: unmade }) }] : [];
-    return [
-      ...task.items.flatMap((shard) => triesOfShard(task, shard)),
-      ...leftOut,
-      ...(skippedSince || task.marked_done ? [whole] : rest),
-    ];
+    const rest: Try[] =
+      unmade > 0 ? [{ ...whole, counts: false, why: t("Shards that were not started: {n}", { n: unmade }) }] : [];
+    const ofShards = task.items.map((shard) => triesOfShard(task, shard));
+    if (skippedSince || task.marked_done) {
+      return [...[...ofShards.flat(), ...leftOut].map((one) => ({ ...one, result: task.state, counts: false })), whole];
+    }
+    const counted = ofShards.flatMap((tries) => tries.map((one) => (one === tries.at(-1) ? { ...one, counts: true } : one)));
+    return [...counted, ...leftOut, ...rest];
   });
 }
 
@@ -100,7 +115,9 @@ export const hasLog = ({ attempt }: Try) => !!(attempt?.started_at && attempt.no
 export function mostTelling(tries: Try[]): Try | undefined {
   const logged = tries.filter(hasLog);
   const failed = logged.find(({ shard, task }) => shard?.state === "failed" && !task.marked_done)?.shard;
-  return logged.findLast(({ shard }) => shard === failed) ?? logged.find(({ state }) => state === "running") ?? logged.at(-1);
+  // A shard that has failed without a log, such as the call of another job, still shows why.
+  const failure = logged.findLast(({ shard }) => shard === failed) ?? tries.find((one) => one.counts && one.result === "failed");
+  return failure ?? logged.find(({ state }) => state === "running") ?? logged.at(-1);
 }
 
 /** The attempt that an address names. Without a shard it is the most telling of the task, without a number the latest. */

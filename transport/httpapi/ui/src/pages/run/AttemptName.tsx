@@ -1,0 +1,17 @@
+/** This many characters at the end of a long name stay visible when it is cut. Similar names usually differ there. */
+const keptEnd = 14;
+
+/** The name of a task or shard, with the number of the attempt. If it does not fit, its middle is left out. */
+export function AttemptName({ name, number }: { name: string; number?: number }) {
+  const characters = Array.from(name);
+  const split = characters.length > keptEnd + 6 ? -keptEnd : 0;
+  return (
+    <span class="attempt-name" title={name}>
+      <span>{characters.slice(0, split).join("")}</span>
+      <span>
+        {characters.slice(split).join("")}
+        {number !== undefined && <span class="muted"> #{number}</span>}
+      </span>
+    </span>
+  );
+}
