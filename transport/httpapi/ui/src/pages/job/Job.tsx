@@ -16,6 +16,7 @@ import { zoneFor } from "../../time/zone";
 import { jobApi, jobLabel, jobPage, ledgerPage, runPage, splitJob, url, type JobId } from "../../urls";
 import { definitionFacts } from "../definitions/links";
 import { JobState } from "../Jobs";
+import { LogSearch } from "../logsearch/LogSearch";
 import { Backfills } from "./Backfills";
 import { Handlers } from "./Handlers";
 import { History } from "./History";
@@ -41,6 +42,7 @@ const jobTabs: readonly Tab[] = [
   { name: "history", title: "History", View: History },
   { name: "trends", title: "Trends", View: Trends },
   { name: "graph", title: "Graph", View: JobGraph },
+  { name: "logs", title: "Logs", View: LogSearch },
   { name: "schedule", title: "Schedule", View: Schedule },
   { name: "backfills", title: "Backfills", View: Backfills },
   { name: "versions", title: "Versions", View: Versions },
