@@ -24,7 +24,8 @@ func (s *State) RecentRuns(j *catalog.Job, n int) (runs []api.RecentRun) {
 			runs = append(runs, api.RecentRun{ID: r.ID, State: r.State, EndedAt: r.EndedAt})
 		}
 	}
-	if len(runs) < n && runsLeftUntil(j) != 0 && s.archived() != nil {
+	mayBeArchived := runsLeftUntil(j) != 0 || s.losses().RestoredAt != 0
+	if len(runs) < n && mayBeArchived && s.archived() != nil {
 		s.archived().ScanRuns([]model.JobKey{j.Key}, model.Range{}, model.Range{}, nil, func(e *archive.Entry) bool {
 			runs = append(runs, api.RecentRun{ID: e.RunID, State: e.Class().Result(), EndedAt: e.Times[catalog.Ended]})
 			return len(runs) < n
