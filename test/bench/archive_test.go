@@ -159,6 +159,10 @@ func (p *past) questions(t *testing.T, client *api.Client) map[string]func() (in
 		"a job's failures of 30 days":       list(api.RunQuery{Selection: api.Selection{Namespace: job.Namespace, Job: job.Name}, States: failed, Period: month}),
 		"the newest failures of all jobs":   list(api.RunQuery{States: failed}),
 		"the runs of a day half a year ago": list(api.RunQuery{Period: api.Period{From: "-181d", To: "-180d"}}),
+		"the failures of all jobs by cause": func() (int, error) {
+			failures, err := client.Failures(ctx, api.Selection{}, api.Period{From: fmt.Sprintf("-%dd", size(1, 30))})
+			return failures.Runs, err
+		},
 		"a job's trend over a year": func() (int, error) {
 			trend, err := client.Trend(ctx, job, api.TrendQuery{Period: api.Period{From: "-365d"}})
 			return len(trend.Days), err

@@ -95,7 +95,7 @@ func TestScale(t *testing.T) {
 		name string
 		run  func(*testing.T, *site, *Tab, int)
 	}{
-		{"timeline", testLargeTimeline}, {"lists", testLargeLists}, {"filter", testFilterStartsOver},
+		{"timeline", testLargeTimeline}, {"lists", testLargeLists}, {"opening", testOpeningLists}, {"filter", testFilterStartsOver},
 		{"back", testBackToALongerList}, {"delay", testDelay}, {"heap", testHeap},
 	} {
 		t.Run(test.name, func(t *testing.T) { test.run(t, s, s.tab(t, "/ui/pools"), jobs) })

@@ -55,6 +55,7 @@ func checkHistoryQueries(t *testing.T, c *cluster.Cluster, n *cluster.Node) {
 	}
 	for _, path := range []string{
 		"/v1/summary", "/v1/timeline", "/v1/timeline?group=label:team", "/v1/timeline?group=node", "/v1/upcoming?to=24h&step=60s", "/v1/jobs/job-0000049/grid",
+		"/v1/failures?from=-30d", "/v1/jobs?recent=10&lang=zh",
 	} {
 		if code, body := request(t, http.MethodGet, n.Addr(c)+path, ""); code != http.StatusOK {
 			t.Errorf("%s: status %d: %s", path, code, body)

@@ -85,11 +85,16 @@ export function Attention({ health }: { health: Answer<ClusterHealth> }) {
       <a href={url("/ui/failures", { ns })}>{t("Failures of the last day")}</a>
     </>
   );
+  const explained = [...loud.slice(0, maxCases), ...muted.slice(0, maxCases)];
   const row = (entry: Case) => {
     const { problem, jobs } = entry;
     const key = caseKey(entry);
     if (jobs.length > 1) return <SharedCase key={key} jobs={jobs} isPartial={!!details?.next_page_token} />;
-    return jobs[0] ? <JobCase key={key} job={jobs[0]} /> : <ProblemCase key={key} problem={problem} />;
+    return jobs[0] ? (
+      <JobCase key={key} job={jobs[0]} explain={explained.includes(entry)} />
+    ) : (
+      <ProblemCase key={key} problem={problem} />
+    );
   };
   const empty = muted.length > 0 ? t("All current problems are muted.") : t("Nothing needs attention.");
   return (

@@ -66,15 +66,15 @@ function Failing({ job, run }: { job: Job; run: RunRecord }) {
   );
 }
 
-function Missed({ job }: { job: Job }) {
+function Missed({ job, explain }: { job: Job; explain: boolean }) {
   const id = jobId(job);
   const from = job.stats?.missed_at ?? "";
   const to = new Date(Date.parse(from) + 1).toISOString();
-  const fires = useQuery<FireList>(jobApi(id, "/fires", { from, to, per_page: 1 }), { on: ["fire"], job: id });
+  const fires = useQuery<FireList>(explain ? jobApi(id, "/fires", { from, to, per_page: 1 }) : null, { on: ["fire"], job: id });
   const fire = fires.data?.items[0];
   return (
     <p class="cause">
-      <Time at={from} job={id} /> <Words cause={fire?.failure ?? fire?.cause} job={id} />
+      <Time at={from} job={id} /> {explain && <Words cause={fire?.failure ?? fire?.cause} job={id} />}
     </p>
   );
 }
@@ -83,7 +83,8 @@ function Missed({ job }: { job: Job }) {
 export const failedRunOf = (job: Job) =>
   job.stats?.failed_in_row && job.last_ended?.state !== "succeeded" ? job.last_ended : undefined;
 
-export function JobCase({ job }: { job: Job }) {
+/** `explain` shows the cause of a missed time, which takes a request. */
+export function JobCase({ job, explain }: { job: Job; explain: boolean }) {
   const id = jobId(job);
   const run = failedRunOf(job);
   return (
@@ -115,7 +116,7 @@ export function JobCase({ job }: { job: Job }) {
           <Words cause={job.stats.stall} job={id} />
         </p>
       )}
-      {job.stats?.missed_at && <Missed job={job} />}
+      {job.stats?.missed_at && <Missed job={job} explain={explain} />}
     </li>
   );
 }
