@@ -54,7 +54,7 @@ func (c *company) jobFile() string {
 		}
 	}
 	return file.String() + c.loadJob("old", "echo no such table >&2; exit 1") +
-		shellJob("data", "orders", "", "true", "") +
+		shellJob("data", "orders", "", "true", `pool = "warehouse"`) + "pool \"warehouse\" { limit = 2 }\n" +
 		shellJob("data", "balance", `after = ["orders"]`, "echo does not add up >&2; exit 1", "") +
 		shellJob("data", "reindex", "", "case $ROTA_SHARD_INDEX in 17|230|488) echo tenant $ROTA_SHARD_INDEX is locked >&2; exit 1;; esac", "shards { count = 500 }") +
 		shellJob("data", "stream", "", "sleep 600", "shards { count = 2 }") + `
@@ -159,6 +159,7 @@ func testNumberLinks(t *testing.T, c *company) {
 		least int
 	}{
 		{"/ui/", 7}, {"/ui/?ns=customer-support&window=12h", 3}, {"/ui/failures", 11}, {"/ui/failures?ns=data&q=load", 3},
+		{"/ui/pools", 1},
 	} {
 		c.show(tab, page.path)
 		links, aboveZero := Eval[[][2]string](tab, numberLinks), 0
@@ -204,10 +205,10 @@ func testNamespacePicker(t *testing.T, c *company) {
 	tab.WaitText(".total", "7")
 	tab.Run(fill("[name=ns]", ""))
 
-	const hasPools = `[...document.querySelectorAll("nav a")].some(link => link.textContent == "Pools")`
-	expectEval(t, tab, hasPools, false)
-	c.apply(`pool "warehouse" { limit = 2 }`)
-	tab.WaitFor("the navigation has the pools", hasPools)
+	const optionalPages = `[...document.querySelectorAll("nav a")].map(link => link.textContent).filter(page => /Pools|Calendars|Executors/.test(page)).join()`
+	tab.WaitFor("the navigation has only the features in use", optionalPages+` == "Pools"`)
+	c.apply("calendar \"office\" {\nnamespace = \"data\"\ncountry = \"DE\"\n}")
+	tab.WaitFor("the navigation has the calendars", optionalPages+`.includes("Calendars")`)
 }
 
 func testRetryOfACorrectedJob(t *testing.T, c *company) {
