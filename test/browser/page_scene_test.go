@@ -191,6 +191,7 @@ func (s *scene) views() []view {
 		{"job-trends", "/ui/jobs/data/daily-report/trends?range=1d", "customers"},
 		{"trends", "/ui/trends?range=7d", "25%"},
 		{"graph", "/ui/jobs/data/daily-report/graph", "customers"},
+		{"logs", "/ui/jobs/data/daily-report/logs?grep=price", `column "price" is missing`},
 		{"schedule", "/ui/jobs/default/backup/schedule?year=2027&day=2027-03-28", "0 0 * * SUN"},
 		{"backfills", "/ui/jobs/default/backup/backfills", "team=ops"},
 		{"versions", "/ui/jobs/default/backup/versions?from=1&to=2", `"0 4 * * *"`},

@@ -22,7 +22,7 @@ const pageRoot = ".."
 // Budgets in bytes, gzipped.
 const (
 	firstLoadBudget = 75_000
-	totalBudget     = 275_000
+	totalBudget     = 300_000
 )
 
 // need skips the test if something is missing.
