@@ -124,6 +124,8 @@ type Task struct {
 	// AskedAgain is true for an approval that has to be given again, because an update of the run has changed its
 	// question or a task after it.
 	AskedAgain bool `json:"asked_again,omitempty"`
+	// Duration is how long an ended task took, without the time for which it stood failed before a retry.
+	Duration model.Duration `json:"duration,omitempty"`
 	// Running is the number of shards that are running now.
 	Running int `json:"running"`
 	// Omitted lists the nodes that have no shard of a per_node task although one would be expected, grouped by reason. The

@@ -9,6 +9,7 @@ import { causeSentence } from "../../components/Words";
 import { count, t, word } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
 import { durationText, timeText } from "../../time/format";
+import { parseDuration } from "../../time/wallclock";
 import { zoneFor } from "../../time/zone";
 import { jobPage, runApi, runPage, splitJob, url } from "../../urls";
 import type { TabProps } from "./Job";
@@ -21,13 +22,13 @@ function waitOf({ items, state, running, wait_driver: driver }: Task): string | 
 }
 
 export function graphTaskOf(task: Task): GraphTask {
-  const { name, depends_on, state, reason, shards, done, started_at: start, ended_at: end } = task;
+  const { name, depends_on, state, reason, shards, done, duration } = task;
   const wait = waitOf(task);
   const cause = task.items?.find((shard) => shard.wait)?.waiting_cause;
   if (wait) return { name, depends_on, state: "waiting", detail: word(wait), note: cause && causeSentence(cause) };
   if (state === "skipped") return { name, depends_on, state, detail: reason, note: reason };
   if (task.marked_done) return { name, depends_on, state, detail: t("Marked as done") };
-  const took = start && end ? durationText(millis(end) - millis(start)) : undefined;
+  const took = duration && durationText(parseDuration(duration));
   return { name, depends_on, state, detail: shards > 1 ? `${count(done)} / ${count(shards)}` : took };
 }
 

@@ -177,8 +177,8 @@ export function Run({ id }: { id: string }) {
         run &&
         !run.archived && (
           <>
-            <ActionButton primary action={retryRun(run, false)} shortcut="r" />
-            <ActionButton action={retryRun(run, true)} />
+            <ActionButton primary action={retryRun(run, !!run.current_version)} shortcut="r" />
+            {!!run.current_version && <ActionButton action={retryRun(run, false)} />}
             <ActionButton action={retryTask(run)} />
             <ActionButton action={updateRun(run)} />
             <ActionButton action={cancel([run])} />
