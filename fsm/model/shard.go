@@ -89,8 +89,8 @@ type Attempt struct {
 	Tail []byte `codec:"t,omitempty" json:"tail,omitempty"`
 	// Truncated is true if the attempt printed more output than tail contains.
 	Truncated bool `codec:"tr,omitempty" json:"truncated,omitempty"`
-	// ErrorLine is the last line of the standard error of an attempt that did not succeed, or of its standard output if it
-	// wrote no errors. It has at most 200 bytes.
+	// ErrorLine is the line of output that is most likely to explain why the attempt did not succeed, which is usually the
+	// last line of its standard error. It has at most 200 bytes.
 	ErrorLine string `codec:"erl,omitempty" json:"error_line,omitempty"`
 	// WasIdle is true once the attempt has reached the idle_timeout of a task whose on_idle is alert.
 	WasIdle bool `codec:"wi,omitempty" json:"was_idle,omitempty"`

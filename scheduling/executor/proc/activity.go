@@ -177,23 +177,6 @@ func lastLine(tail []byte) string {
 	return string(lines[len(lines)-1])
 }
 
-// ErrorLine returns the line of output that is most likely to explain a failure: the last line of stderr, or of the
-// whole output if stderr has none. It skips indented lines, which are usually the frames of a stack trace. The line must
-// be masked again, because removing a terminal sequence may join the two parts of a secret.
-func (r *Result) ErrorLine() string {
-	for _, tail := range [][]byte{r.ErrorTail, r.Tail} {
-		for _, line := range slices.Backward(textLines(tail)) {
-			if line[0] != ' ' && line[0] != '\t' {
-				return string(line)
-			}
-		}
-		if line := lastLine(tail); line != "" {
-			return line
-		}
-	}
-	return ""
-}
-
 // terminalSequence matches the escape sequences that set colors and move the cursor.
 var terminalSequence = regexp.MustCompile(`\x1b\[[0-?]*[ -/]*[@-~]`)
 
