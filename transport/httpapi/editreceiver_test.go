@@ -39,6 +39,7 @@ func TestEditOfAReceiverKeepsItsSecrets(t *testing.T) {
 		"url":            {hook, func(s *model.ReceiverSpec) { s.URL = "https://other/" }, true},
 		"default url":    {pager, func(s *model.ReceiverSpec) { s.URL = "https://other/" }, true},
 		"mail server":    {mail, func(s *model.ReceiverSpec) { s.Server = "other:587" }, true},
+		"recipients":     {mail, func(s *model.ReceiverSpec) { s.To = []string{"other@example.com"} }, true},
 		"encryption":     {mail, func(s *model.ReceiverSpec) { s.TLS = "implicit" }, true},
 		"arguments":      {command, func(s *model.ReceiverSpec) { s.Args = []string{"--to=other"} }, true},
 		"environment":    {command, func(s *model.ReceiverSpec) { s.Env = map[string]string{"TOKEN": s.Env["TOKEN"], "PROXY": "other"} }, true},

@@ -105,18 +105,18 @@ func (a *API) editedReceiver(r *http.Request, edit *api.ReceiverRevision) (model
 	kept := spec.ChangesFrom(&edit.Spec)
 	redirected := slices.DeleteFunc(spec.ChangesFrom(stored), keepsDestination)
 	if len(kept) > 0 && len(redirected) > 0 && !caller.IsAdmin() {
-		return model.ReceiverSpec{}, respond.Forbidden("%s is an operator, and only an admin may keep the stored secrets of a receiver while changing %s: enter %s again",
+		return model.ReceiverSpec{}, respond.Forbidden("%s is an operator, and only an admin may keep the stored secrets of a receiver while changing %s: enter %s again, or apply the receiver from a job file",
 			caller.Subject(), respond.Few(redirected), respond.Few(kept))
 	}
 	return spec, nil
 }
 
-// keepsDestination reports whether an attribute has no effect on who gets the secrets of a receiver. An attribute that
-// is added later is assumed to have one.
+// keepsDestination reports whether an attribute has no effect on who gets the secrets, the links or the output that a
+// receiver sends. An attribute that is added later is assumed to have one.
 func keepsDestination(attribute string) bool {
 	return slices.Contains([]string{
-		"on", "after_failures", "group_for", "quiet", "timeout", "link", "no_output", "repeat_interval", "language", "timezone",
-		"mention", "plain", "labels", "to", "secret", "routing_key", "password",
+		"on", "after_failures", "group_for", "quiet", "timeout", "repeat_interval", "language", "timezone",
+		"mention", "plain", "labels", "secret", "routing_key", "password",
 	}, attribute)
 }
 
