@@ -14,22 +14,33 @@ import { withParams } from "../../router";
 import { now } from "../../time/clock";
 import { durationText } from "../../time/format";
 import { jobId, url } from "../../urls";
-import { shareOf, type Span } from "../timeline/span";
 import { AttemptName } from "./AttemptName";
 import { hasLog, type Try } from "./attempts";
+import { axisOf, type Period } from "./axis";
 import type { Order } from "./choose";
 import { maxLogs, revealLogs, showing } from "./Logs";
 import { TaskProgress } from "./TaskProgress";
 
-function Bar({ one: { attempt, state }, span }: { one: Try; span: Span }) {
+interface Axis {
+  offsetOf: (time: number) => number;
+  length: number;
+}
+
+function Bar({ one: { attempt, state }, axis }: { one: Try; axis: Axis }) {
   if (!attempt?.started_at) return null;
-  const percent = (time: number) => Math.min(Math.max(shareOf(time, span), 0), 1) * 100;
-  const [left, right] = [percent(millis(attempt.started_at)), percent(millis(attempt.ended_at) || span.to)];
+  const percent = (time: number) => Math.min(Math.max(axis.offsetOf(time) / axis.length, 0), 1) * 100;
+  const [left, right] = [percent(millis(attempt.started_at)), percent(millis(attempt.ended_at) || Infinity)];
   return (
     <div class="gantt">
       <span class={lookOf(state).tone} style={{ left: `${left}%`, width: `${right - left}%` }} />
     </div>
   );
+}
+
+function periodOf({ attempt }: Try): Period[] {
+  if (!attempt?.started_at) return [];
+  const from = millis(attempt.started_at);
+  return [{ from, to: millis(attempt.ended_at) || (attempt.outcome ? from : Infinity) }];
 }
 
 function whyOf({ task, why }: Try): string {
@@ -80,15 +91,13 @@ export function AttemptTable({ run, tries, rows, order, shown }: Props) {
   const [[first, last], setRange] = useState([0, maxIds]);
   const onRange = useCallback((first: number, last: number) => setRange([first, last]), []);
   const names = useNodeNames(rows, first, last);
-  const from = useMemo(
-    () => tries.reduce((least, one) => Math.min(least, millis(one.attempt?.started_at) || Infinity), Infinity),
-    [tries],
-  );
-  const span = { from, to: Math.max(millis(run.ended_at) || now.value, from + 1) };
-  const axis = from < Infinity && (
+  const periods = useMemo(() => tries.flatMap(periodOf), [tries]);
+  const offsetOf = useMemo(() => axisOf(periods, run.retries ?? 0), [periods, run.retries]);
+  const axis = { offsetOf, length: Math.max(offsetOf(millis(run.ended_at) || now.value), 1) };
+  const axisLabels = periods.length > 0 && (
     <span class="gantt-axis">
       <span>0</span>
-      <span>{durationText(span.to - from)}</span>
+      <span>{durationText(axis.length)}</span>
     </span>
   );
   const hasCalls = useMemo(() => tries.some(({ attempt }) => attempt?.call), [tries]);
@@ -117,7 +126,7 @@ export function AttemptTable({ run, tries, rows, order, shown }: Props) {
           <NodeLinks names={[names.get(attempt?.node ?? "")]} />
         ),
     },
-    { title: t("Timeline"), show: "minor", head: axis || undefined, cell: (one) => <Bar one={one} span={span} /> },
+    { title: t("Timeline"), show: "minor", head: axisLabels || undefined, cell: (one) => <Bar one={one} axis={axis} /> },
     {
       ...sorting(t("Duration"), "duration", order),
       width: 96,

@@ -5,6 +5,8 @@ import { lookOf } from "../../components/states";
 import { gravityOf } from "../../graph/states";
 import { count, language, t, word } from "../../i18n/i18n";
 import { param, withParams } from "../../router";
+import { durationText } from "../../time/format";
+import { parseDuration } from "../../time/wallclock";
 import type { Try } from "./attempts";
 import { isSharded, tally } from "./choose";
 
@@ -51,7 +53,9 @@ export function Summary({ tries }: { tries: Try[] }) {
         <li key={task.name}>
           <span class="muted">{task.name}</span>
           <Counts tries={tries.filter((one) => one.task === task)} task={task} />
-          <small>{task.started_at && <RunDuration run={task} />}</small>
+          <small>
+            {task.duration ? durationText(parseDuration(task.duration)) : task.started_at && <RunDuration run={task} />}
+          </small>
         </li>
       ))}
       {sharded.length > maxTasks && <li class="muted">{t("and {n} more", { n: sharded.length - maxTasks })}</li>}
