@@ -62,15 +62,28 @@ func (s *State) failureGroup(id string, runs []*model.Run) api.FailureGroup {
 	slices.SortStableFunc(runs, func(a, b *model.Run) int { return catalog.CompareKeys(a.JobKey(), b.JobKey()) })
 	for i, run := range runs {
 		if i == 0 || run.JobKey() != runs[i-1].JobKey() {
-			job := s.Catalog().Job(run.JobKey())
-			group.Jobs = append(group.Jobs, api.FailedJob{
-				Namespace: run.Namespace, Job: run.Job, Failing: job != nil && job.Row != nil && hasState(job, "failing", nil),
-				RunID: run.ID, EndedAt: run.EndedAt, Version: run.Version, Archived: run.Archived,
-			})
+			group.Jobs = append(group.Jobs, api.FailedJob{Namespace: run.Namespace, Job: run.Job})
 		}
-		group.Jobs[len(group.Jobs)-1].Runs++
+		job := &group.Jobs[len(group.Jobs)-1]
+		job.Runs++
+		isCurrent := !job.Failing && s.isCurrentFailure(run)
+		if isCurrent || job.RunID == "" {
+			job.Failing, job.RunID, job.EndedAt, job.Archived = isCurrent, run.ID, run.EndedAt, run.Archived
+		}
 	}
 	return group
+}
+
+// isCurrentFailure reports whether a run is one of the failures by which its job is failing now. A retry of any other
+// failed run could undo the work of a later success.
+func (s *State) isCurrentFailure(run *model.Run) bool {
+	job := s.Catalog().Job(run.JobKey())
+	if job == nil || job.Row == nil || job.Version == nil {
+		return false
+	}
+	return slices.ContainsFunc(job.Stats.Troubles(), func(t *model.Trouble) bool {
+		return t.FailedInRow > 0 && t.FailingSince <= run.EndedAt && (t.Group.ID == "" || t.Group.ID == job.Version.Spec().GroupOfRun(run).ID)
+	})
 }
 
 // compareFailureGroups does not consider times, so that a list does not change its order with every new failure.

@@ -224,14 +224,31 @@ func testRetryOfACorrectedJob(t *testing.T, c *company) {
 	tab := c.tab(t, "/ui/runs?ns=data&job=load")
 	tab.Click("th.select input")
 	tab.ClickText("main button", "Retry")
-	tab.ClickText("dialog label", "Use the version of the run (1)")
+	tab.ClickText("dialog label", "Use the version that the run has used")
 	retryAndExpect(tab, "failed", "old old")
 
 	c.show(tab, "/ui/")
 	tab.ClickText(`.case:has(a[title="data/load"]) button`, "Retry")
-	tab.WaitText("dialog", "Use the current version (2)")
+	tab.WaitText("dialog", "Job load has changed from version 1 to 2.")
 	expectAccessible(t, tab, "the dialog")
 	retryAndExpect(tab, "succeeded", "old old corrected")
+
+	// The same holds if only a called job was corrected.
+	const caller = "job \"caller\" {\nnamespace = \"data\"\ntask \"call\" {\ndriver = \"job\"\njob = \"called\"\n}\n}\n"
+	c.apply(caller + shellJob("data", "called", "", "false", ""))
+	run := c.start("data/caller")
+	c.awaitRun(run, fsm.RunFailed)
+	c.apply(shellJob("data", "called", "", "true", ""))
+	if note := c.CLI(c.node, "retry", run, "--wait").Stderr; !strings.Contains(note, "The called job called continues with version 1") {
+		t.Errorf("a retry without --update says %q", note)
+	}
+	c.show(tab, "/ui/runs/"+run)
+	tab.WaitText(".heading button.primary", "Retry with the current version")
+	c.show(tab, "/ui/failures?q=caller")
+	tab.ClickText("main button", "Retry")
+	tab.WaitText("dialog", "Job called has changed from version 1 to 2.")
+	submit(tab)
+	c.awaitRun(run, fsm.RunSucceeded)
 }
 
 // testBulkActionsReportCounts selects all rows of each list, and compares the report of each action with the cluster.

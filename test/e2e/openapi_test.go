@@ -152,6 +152,7 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 	d.call("PUT", "/v1/quotas/web", `{"max_weight": 5, "max_priority": 0}`, asJSON)
 	d.call("POST", "/v1/silences", `{"job": "greet", "for": "2h", "reason": "known problem"}`, asJSON)
 	d.call("GET", "/v1/failures?namespace=*", "", "")
+	d.call("GET", "/v1/outdated-runs?id=01JN0000000000000000000999", "", "")
 	d.call("GET", "/v1/inventory", "", "")
 	d.call("GET", "/v1/timezones?jobs=default/night,default/greet", "", "")
 	if year := d.call("GET", "/v1/jobs/night/calendar?year=2026", "", ""); !bytes.Contains(year, []byte(`"times":["2026-03-29T01:00:00Z"]`)) {

@@ -46,14 +46,12 @@ type FailedJob struct {
 	Job string `json:"job"`
 	// Runs is the number of the job's runs in the group.
 	Runs int `json:"runs"`
-	// Failing is true if the job is still failing.
+	// Failing is true if no run with the same params has succeeded since one of these runs failed.
 	Failing bool `json:"failing,omitempty"`
-	// RunID is the ID of the latest of these runs.
+	// RunID is the ID of the latest such run, or else of the latest of all these runs.
 	RunID string `json:"run_id"`
 	// EndedAt is the time at which that run ended.
 	EndedAt model.Time `json:"ended_at"`
-	// Version is the version of the job that this run has used.
-	Version uint64 `json:"version"`
 	// Archived is true if that run is archived, and so cannot be retried.
 	Archived bool `json:"archived,omitempty"`
 }

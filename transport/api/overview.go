@@ -146,8 +146,6 @@ type Timezones struct {
 	Zones map[string]string `json:"zones"`
 	// Deleted lists the requested jobs that are being deleted, or that have been deleted and still have a history.
 	Deleted []string `json:"deleted,omitempty"`
-	// Versions maps "namespace/name" to the current version of each requested job that exists.
-	Versions map[string]uint64 `json:"versions,omitempty"`
 }
 
 // Grid shows the state of each task of a job in its latest runs.

@@ -109,6 +109,9 @@ type Run struct {
 	WorkspaceNode string `json:"workspace_node,omitempty"`
 	// CurrentVersion is the job's current version. It is set only if the run uses a different version.
 	CurrentVersion uint64 `json:"current_version,omitempty"`
+	// ChangedJobs lists the jobs of which a retry without update would use an old version: the run's own job, and the
+	// jobs of the called runs that have not succeeded. It is set only if the run has failed or was cancelled.
+	ChangedJobs []ChangedJob `json:"changed_jobs,omitempty"`
 }
 
 // Task is a task of a run, with its shards.

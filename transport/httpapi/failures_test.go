@@ -17,8 +17,9 @@ import (
 func (w *world) failWith(job, line string) (run string) {
 	w.t.Helper()
 	run = w.fire(job, 1)
+	at := w.store.Read().Run(run).ScheduledAt
 	result := model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}
-	w.report(run, fsm.Report{Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, ExitResult: result, ErrorLine: line})
+	w.report(run, fsm.Report{Kind: fsm.ReportEnded, StartedAt: at, EndedAt: at + 1, ExitResult: result, ErrorLine: line})
 	return run
 }
 
@@ -31,6 +32,8 @@ func TestFailuresAreGroupedByCause(t *testing.T) {
 	}
 	w.failWith("a", "status 503")
 	w.ended(w.fire("a", 1))
+	w.failWith("b", "status 503")
+	w.ended(w.fire("b", 1))
 	w.failWith("b", "tenant is locked")
 	w.failWith("c", "02:10:00 too many clients")
 	w.failWith("c", "02:20:00 too many clients")
@@ -51,7 +54,7 @@ func TestFailuresAreGroupedByCause(t *testing.T) {
 			t.Errorf("%s: %d runs are listed, and %d counted", text, len(runs), group.Runs)
 		}
 	}
-	want := []string{"too many clients, c 2 true, d 1 true", "tenant is locked, b 1 true", "status 503, a 1 false"}
+	want := []string{"too many clients, c 2 true, d 1 true", "tenant is locked, b 1 true", "status 503, a 1 false, b 1 false"}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("-want +got:\n%s", diff)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/runs"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/schedule"
 	"github.com/rota-scheduler/rota/transport/httpapi/ui"
 )
@@ -134,7 +135,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", "/v1/jobs/{name}/calendar", auth.Viewers, p.Question(schedule.GetCalendar),
 			about{"Get a year of a job's scheduled times by day, with daylight saving changes", "consistent namespace year tz:days", none(), jsonBody[model.Calendar]()}},
 		{"GET", "/v1/timezones", auth.Viewers, p.Question(schedule.GetTimezones),
-			about{"Get the time zones and the current versions of the given jobs", "consistent jobs", none(), jsonBody[api.Timezones]()}},
+			about{"Get the time zones of the given jobs", "consistent jobs", none(), jsonBody[api.Timezones]()}},
 		{"GET", "/v1/cron", auth.Viewers, a.schedule.GetCron,
 			about{"Describe a cron expression in words, and list its next times", "expr tz after n lang job:cron namespace", none(), jsonBody[api.CronTimes]()}},
 
@@ -179,6 +180,8 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 
 		{"GET", "/v1/runs", auth.Viewers, p.Read(a.runs.ListRuns),
 			about{"List runs, newest first", listParameters + selectParameters + "from to by state trigger node:run reason:run failure_group started_by param", none(), jsonBody[api.List[model.Run]]()}},
+		{"GET", "/v1/outdated-runs", auth.Viewers, p.Question(runs.GetOutdated),
+			about{"Find the runs whose retry would use an old version of a job, unless it has update", "consistent id:runs", none(), jsonBody[api.OutdatedRuns]()}},
 		{"GET", "/v1/runs/{id}", auth.Viewers, p.Read(a.runs.GetRun),
 			about{"Get a run with its tasks and attempts", readParameters + "brief no_output", none(), jsonBody[api.Run]()}},
 		{"GET", "/v1/runs/{id}/tasks/{task}/values", auth.Viewers, p.Read(a.runs.GetTaskValues),

@@ -127,6 +127,7 @@ func headOf(v *fsm.View, run *model.Run) api.Run {
 	if job := v.Job(run.JobKey()); job != nil && job.Version != run.Version {
 		row.CurrentVersion = job.Version
 	}
+	row.ChangedJobs = changedJobs(v, run.ID)
 	return row
 }
 

@@ -30,7 +30,7 @@ func GetTimezones(r *http.Request, s *report.State) (any, error) {
 	if len(names) > maxZoneJobs {
 		return nil, respond.BadRequest("jobs: %d were given, at most %d are allowed", len(names), maxZoneJobs)
 	}
-	answer := api.Timezones{Zones: make(map[string]string, len(names)), Versions: map[string]uint64{}}
+	answer := api.Timezones{Zones: make(map[string]string, len(names))}
 	for _, name := range names {
 		key, err := decode.FullKeyOf("jobs", name)
 		if err != nil {
@@ -40,8 +40,6 @@ func GetTimezones(r *http.Request, s *report.State) (any, error) {
 		answer.Zones[name] = cmp.Or(report.ZoneOf(job), time.UTC).String()
 		if job != nil && (job.Row == nil || job.Row.Deleting) {
 			answer.Deleted = append(answer.Deleted, name)
-		} else if job != nil {
-			answer.Versions[name] = job.Row.Version
 		}
 	}
 	return answer, nil

@@ -14,7 +14,7 @@ import (
 func Selection(a *app.App, cmd *cobra.Command) func(args []string) api.Selection {
 	var s api.Selection
 	cmd.Flags().StringArrayVarP(&s.Labels, "label", "l", nil, "only jobs with this label: `KEY=VALUE`, or KEY; may be repeated")
-	cmd.Flags().StringVar(&s.Text, "match", "", "only jobs whose \"namespace/name\" contains each of these `WORDS`, separated by spaces")
+	cmd.Flags().StringVar(&s.Text, "match", "", "only jobs whose name contains each of these `WORDS`; a word with a slash also matches the namespace")
 	return func(args []string) api.Selection {
 		s.Namespace = a.Namespace
 		if len(args) > 0 {

@@ -152,7 +152,7 @@ func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.W
 	case o.plansTasks():
 		run, err = o.retryTasks(ctx, client, notes, id)
 	default:
-		run, err = client.RetryRun(ctx, id)
+		run, err = retryUnchanged(ctx, client, notes, id)
 	}
 	if len(o.MarkDone) > 0 && run.State == model.RunSucceeded {
 		return run, "resumed and has succeeded", err
@@ -164,6 +164,19 @@ func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.W
 		fmt.Fprintln(notes, note)
 	}
 	return run, "resumed", nil
+}
+
+// retryUnchanged retries a run without options, and names the called jobs of which it uses an old version.
+func retryUnchanged(ctx context.Context, client *api.Client, notes io.Writer, id string) (api.Run, error) {
+	failed, _, _ := client.Run(ctx, id, api.Read{Brief: true}) // the retry itself reports any error
+	run, err := client.RetryRun(ctx, id)
+	for _, called := range failed.ChangedJobs {
+		if err == nil && called.Job != run.Job {
+			fmt.Fprintf(notes, "The called job %s continues with version %d, but its current version is %d. If the run fails again, add --update.\n",
+				render.Clean(called.Job), called.Version, called.CurrentVersion)
+		}
+	}
+	return run, err
 }
 
 // retryTasks retries a run with options for its tasks, and warns if the run loses the files of its earlier tasks.

@@ -1,17 +1,16 @@
 import { useEffect, useState } from "preact/hooks";
-import { ApiError, asApiError, send } from "../api/client";
-import { currentVersions } from "../api/jobInfo";
+import { ApiError, asApiError, get, send } from "../api/client";
 import type { Answer } from "../api/query";
-import type { RunRecord } from "../api/schema";
+import type { ChangedJob, OutdatedRuns, RunRecord } from "../api/schema";
 import { shortRun } from "../components/Links";
 import { Notice } from "../components/Page";
 import { t } from "../i18n/i18n";
-import { jobId, jobLabel, runApi } from "../urls";
+import { jobId, jobLabel, runApi, url } from "../urls";
 import { field, type Action, type Target } from "./ActionDialog";
 import { Check } from "./fields";
 
 /** What the actions need to know about a run. */
-export type RunRef = Pick<RunRecord, "id" | "namespace" | "job" | "version" | "state" | "archived">;
+export type RunRef = Pick<RunRecord, "id" | "namespace" | "job" | "state" | "archived">;
 
 export const isActive = (run: RunRef) => run.state === "pending" || run.state === "running";
 
@@ -26,17 +25,41 @@ export const runTarget = (run: RunRef, below: string): Target => ({
 
 export const RetryEffect = () => <p>{t("Tasks that did not succeed run again, followed by the tasks that depend on them.")}</p>;
 
-/** Maps the runs whose job has changed to the job's current version. */
-type Outdated = Map<RunRef, number>;
+type Outdated = OutdatedRuns["runs"];
+
+const idsPerRequest = 100;
+/** The dialog names this many changed jobs. */
+const maxChanged = 5;
 
 async function findOutdated(runs: RunRef[]): Promise<Outdated> {
-  const versions = await currentVersions(runs.map(jobId));
-  const withVersions = runs.map((run) => [run, versions[jobId(run)] ?? run.version] as const);
-  return new Map(withVersions.filter(([run, current]) => current !== run.version));
+  const left = runs.map(({ id }) => id);
+  const outdated: Outdated = {};
+  while (left.length > 0) {
+    Object.assign(
+      outdated,
+      (await get<OutdatedRuns>(url("/v1/outdated-runs", { id: left.splice(0, idsPerRequest).join() }))).runs,
+    );
+  }
+  return outdated;
 }
 
-/** Asks for the version with which to retry, if any job has changed since its run. */
-function VersionChoice({ total, find }: { total: number; find: () => Promise<Outdated> }) {
+/** Names the jobs that have changed, with their versions. */
+export function ChangedJobs({ jobs }: { jobs: ChangedJob[] }) {
+  const textOf = ({ job, version, current_version: current }: ChangedJob) =>
+    t("Job {job} has changed from version {from} to {to}.", { job, from: String(version), to: String(current) });
+  const texts = [...new Set(jobs.map(textOf))];
+  return (
+    <>
+      {texts.slice(0, maxChanged).map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+      {texts.length > maxChanged && t("and {n} more", { n: texts.length - maxChanged })}
+    </>
+  );
+}
+
+/** Asks for the version with which to retry, if the job of a run, or a job that it has called, has changed. */
+function VersionChoice({ find }: { find: () => Promise<Outdated> }) {
   const [{ data: outdated, error }, setAnswer] = useState<Answer<Outdated>>({});
   useEffect(() => {
     find().then(
@@ -44,28 +67,19 @@ function VersionChoice({ total, find }: { total: number; find: () => Promise<Out
       (failure: unknown) => setAnswer({ error: asApiError(failure) }),
     );
   }, [find]);
-  const [first] = outdated ?? [];
+  const jobs = Object.values(outdated ?? {}).flat();
   if (error) return <Notice tone="bad">{error.message}</Notice>;
-  if (!outdated || !first) return <span hidden aria-busy={!outdated} />;
-  const [{ version: own }, current] = first;
-  const [question, update, keep] =
-    total === 1
-      ? [
-          t("The job has changed since this run."),
-          t("Use the current version ({version})", { version: String(current) }),
-          t("Use the version of the run ({version})", { version: String(own) }),
-        ]
-      : [
-          t("The job has changed for {n} of these runs.", { n: outdated.size }),
-          t("Use the current versions"),
-          t("Use the versions of the runs"),
-        ];
+  if (jobs.length === 0) return <span hidden aria-busy={!outdated} />;
   return (
-    <div class="field" role="radiogroup" aria-label={question}>
-      <Notice tone="info">{question}</Notice>
-      <Check type="radio" name="version" value="current" label={update} defaultChecked />
-      <Check type="radio" name="version" value="own" label={keep} />
-    </div>
+    <>
+      <Notice tone="info">
+        <ChangedJobs jobs={jobs} />
+      </Notice>
+      <div class="field" role="radiogroup" aria-label={t("Version")}>
+        <Check type="radio" name="version" value="current" label={t("Use the current version")} defaultChecked />
+        <Check type="radio" name="version" value="own" label={t("Use the version that the run has used")} />
+      </div>
+    </>
   );
 }
 
@@ -77,7 +91,7 @@ export function retry(selected: RunRef[]): Action {
   const targetOf = (run: RunRef): Target => ({
     ...runTarget(run, ""),
     perform: async (form) => {
-      const changed = (await (found ?? find())).has(run);
+      const changed = run.id in (await (found ?? find()));
       const choice = field(form, "version");
       if (changed && !choice) throw new ApiError(t("The job has changed since this run. Choose a version, and try again."));
       await send("POST", runApi(run.id, "/retry"), changed && choice === "current" ? { update: true } : undefined);
@@ -89,7 +103,7 @@ export function retry(selected: RunRef[]): Action {
     body: (
       <>
         <RetryEffect />
-        <VersionChoice total={runs.length} find={find} />
+        <VersionChoice find={find} />
       </>
     ),
     targets: runs.map(targetOf),

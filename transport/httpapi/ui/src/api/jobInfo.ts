@@ -29,20 +29,10 @@ function askAgain(): void {
 
 onChange(() => ({ on: ["job"] }), askAgain);
 
-const describe = (jobs: JobId[]) => get<Timezones>(url("/v1/timezones", { jobs: jobs.join() }));
-
-/** Reads the current versions of some jobs. Deleted jobs are missing from the result. */
-export async function currentVersions(jobs: JobId[]): Promise<Record<JobId, number | undefined>> {
-  const left = [...new Set(jobs)];
-  const versions = {};
-  while (left.length > 0) Object.assign(versions, (await describe(left.splice(0, perRequest))).versions);
-  return versions;
-}
-
 async function fetchWaiting(): Promise<void> {
   while (waiting.length > 0) {
     const jobs = waiting.splice(0, perRequest);
-    const response = await describe(jobs).catch(() => undefined);
+    const response = await get<Timezones>(url("/v1/timezones", { jobs: jobs.join() })).catch(() => undefined);
     if (!response) setTimeout(askAgain, retryAfter);
     if (known.size > maxKnown) [known, asked].forEach((all) => all.clear());
     for (const [job, zone] of Object.entries(response?.zones ?? {})) {

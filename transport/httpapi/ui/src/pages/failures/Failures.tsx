@@ -35,8 +35,8 @@ const runsText = (n: number) => t("{n} failed run|{n} failed runs", { n });
 const jobColumns = (report: Report, group: FailureGroup): Column<FailedJob>[] => [
   {
     title: t("State"),
-    width: 124,
-    cell: (job) => (job.failing ? <Badge state="failing" /> : <Badge state="ok">{t("not failing")}</Badge>),
+    width: 136,
+    cell: (job) => (job.failing ? <Badge state="failing" /> : <Badge state="none">{t("past failure")}</Badge>),
   },
   {
     title: t("Failed runs"),

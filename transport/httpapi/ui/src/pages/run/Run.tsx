@@ -10,7 +10,7 @@ import { Await, Card, Facts, Labels, Notice, Page } from "../../components/Page"
 import { dueOf, RunDuration } from "../../components/RunDuration";
 import { lookOf } from "../../components/states";
 import { Time } from "../../components/Time";
-import { actorText, startedLate, Words } from "../../components/Words";
+import { actorText, startedLate, starterText, Words } from "../../components/Words";
 import { Graph } from "../../graph/Graph";
 import { count, language, t, word } from "../../i18n/i18n";
 import { navigate, param, withParams } from "../../router";
@@ -51,7 +51,7 @@ function RunFacts({ run }: { run: ApiRun }) {
         [t("Run"), <span class="mono">{run.id}</span>],
         [t("Version"), <a href={jobPage(job, "source", { version: run.version })}>{run.version}</a>],
         [t("Trigger"), word(run.trigger)],
-        [t("Started by"), run.started_by],
+        [t("Started by"), run.started_by && starterText(run)],
         [t("Approved by"), run.approved_by?.join(", ")],
         [run.caller ? t("Called by") : t("Upstream run"), run.upstream_run_id && <RunLink id={run.upstream_run_id} />],
         [t("Due"), <Time at={dueOf(run)} job={job} />],
@@ -177,8 +177,8 @@ export function Run({ id }: { id: string }) {
         run &&
         !run.archived && (
           <>
-            <ActionButton primary action={retryRun(run, !!run.current_version)} shortcut="r" />
-            {!!run.current_version && <ActionButton action={retryRun(run, false)} />}
+            <ActionButton primary action={retryRun(run, !!run.changed_jobs)} shortcut="r" />
+            {run.changed_jobs && <ActionButton action={retryRun(run, false)} />}
             <ActionButton action={retryTask(run)} />
             <ActionButton action={updateRun(run)} />
             <ActionButton action={cancel([run])} />

@@ -3,7 +3,7 @@
 import { field, type Action, type Target } from "../../actions/ActionDialog";
 import { Check, Field, listField, Select } from "../../actions/fields";
 import { Preview } from "../../actions/Preview";
-import { canRetry, isActive, RetryEffect, runTarget } from "../../actions/runs";
+import { canRetry, ChangedJobs, isActive, RetryEffect, runTarget } from "../../actions/runs";
 import { ApiError, asApiError, send } from "../../api/client";
 import type { RetryPlan, RetryRun, Run, UnstartedStep } from "../../api/schema";
 import { Facts, Notice } from "../../components/Page";
@@ -105,21 +105,23 @@ const versionChange = (run: Run) => (
   <p>{t("The run continues with version {to} instead of {from}.", { to: run.current_version ?? 0, from: run.version })}</p>
 );
 
-/** Warns that a retry does not use the job's current version. */
+/** Warns that a retry does not use the current version of the job, or of a job that it calls. */
 function OldVersion({ run }: { run: Run }) {
-  if (!run.current_version) return null;
+  const { job, version, current_version: current } = run;
+  const jobs = run.changed_jobs ?? (current ? [{ job, version, current_version: current }] : []);
+  if (jobs.length === 0) return null;
   const action = isActive(run) ? t("Continue with the current version") : t("Retry with the current version");
-  const values = { from: String(run.version), to: String(run.current_version), action };
   return (
     <Notice tone="warn">
-      {t("This uses version {from} of the job. To use version {to}, choose “{action}” instead.", values)}
+      <ChangedJobs jobs={jobs} />
+      <p>{t("This uses the old version. To use the current one, choose “{action}” instead.", { action })}</p>
     </Notice>
   );
 }
 
 /** Retries a run that has ended. With `update` it continues with the current version of its job. */
 export function retryRun(run: Run, update: boolean): Action {
-  const offered = canRetry(run) && (!update || !!run.current_version);
+  const offered = canRetry(run) && (!update || !!run.changed_jobs);
   const succeeded = run.tasks?.filter(({ state }) => state === "succeeded") ?? [];
   const optionsOf = (form: FormData) => ({
     update,
@@ -134,8 +136,8 @@ export function retryRun(run: Run, update: boolean): Action {
     icon: "retry",
     body: (
       <>
-        {update ? versionChange(run) : <RetryEffect />}
-        {!update && <OldVersion run={run} />}
+        <RetryEffect />
+        {update ? <ChangedJobs jobs={run.changed_jobs ?? []} /> : <OldVersion run={run} />}
         {succeeded.length > 0 && (
           <Select
             name="from"
