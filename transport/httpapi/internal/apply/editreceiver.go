@@ -105,7 +105,8 @@ func (a *API) editedReceiver(r *http.Request, edit *api.ReceiverRevision) (model
 	kept := spec.ChangesFrom(&edit.Spec)
 	redirected := slices.DeleteFunc(spec.ChangesFrom(stored), keepsDestination)
 	if len(kept) > 0 && len(redirected) > 0 && !caller.IsAdmin() {
-		return model.ReceiverSpec{}, respond.Forbidden("%s is an operator, and only an admin may keep the stored secrets of a receiver while changing %s: enter %s again, or apply the receiver from a job file",
+		return model.ReceiverSpec{}, respond.Forbidden("%s is an operator, and only an admin may keep the stored secrets of a receiver while changing %s: "+
+			"enter %s again, or apply the receiver from a job file",
 			caller.Subject(), respond.Few(redirected), respond.Few(kept))
 	}
 	return spec, nil
