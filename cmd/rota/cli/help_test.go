@@ -19,7 +19,8 @@ func TestHelpFitsTheTerminal(t *testing.T) {
 				t.Errorf("%s at %d columns has other words or examples:\n%s", args, width, got)
 			}
 			for line := range strings.Lines(strings.Replace(got, cmd.Example, "", 1)) {
-				if line = strings.TrimSuffix(line, "\n"); render.Width(line) > width && !strings.HasPrefix(line, "  rota ") {
+				line = strings.TrimSuffix(line, "\n")
+				if render.Width(line) > width && !strings.HasPrefix(line, "  rota ") {
 					t.Errorf("%s at %d columns: %s", args, width, line)
 				}
 			}

@@ -70,7 +70,8 @@ func TestWatchOnATerminal(t *testing.T) {
 	rest := got
 	for _, want := range []string{"\x1b[?1049h", "first", "Out of date: broken", "second", "and 79 more lines", "\x1b[?1049l"} {
 		var found bool
-		if _, rest, found = strings.Cut(rest, want); !found {
+		_, rest, found = strings.Cut(rest, want)
+		if !found {
 			t.Fatalf("%q is missing or out of order in %q", want, got)
 		}
 	}
