@@ -137,6 +137,7 @@ func testMorningCheck(t *testing.T, c *company) {
 	c.show(tab, "/ui/runs?job=balance&ns=data")
 	tab.WaitText("tr[data-row]", "job orders")
 	tab.WaitText("tr[data-row]", "does not add up")
+	expectEval(t, tab, `getComputedStyle(document.querySelector("td .error-line")).display`, "inline") // a block would leave its row
 	c.show(tab, "/ui/jobs?ns=marketing-analytics&q=000+settlement")
 	tab.WaitText("tr[data-row]", "at 03:00, on day 29 of the month, in February (UTC)")
 	expectEval(t, tab, `[document.querySelectorAll("tr[data-row]").length, document.querySelectorAll(".strip a.bad").length]`, []int{1, 2})
