@@ -95,6 +95,11 @@ func RangeOf(q url.Values, now model.Time, dir input.Direction) (r model.Range, 
 	return r, err
 }
 
+// ValuesOf reads a parameter whose values are separated by commas, or given by repeating it. It omits empty values.
+func ValuesOf(q url.Values, name string) []string {
+	return strings.FieldsFunc(strings.Join(q[name], ","), func(r rune) bool { return r == ',' })
+}
+
 // ChoicesOf reads a parameter that has some of the known values, separated by commas.
 func ChoicesOf[T ~string](q url.Values, name string, known ...T) ([]T, error) {
 	var chosen []T

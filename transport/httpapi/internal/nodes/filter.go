@@ -35,7 +35,7 @@ func filterOf(q url.Values) (*filter, error) {
 	f.statuses, badStatus = decode.ChoicesOf(q, "state", model.NodeStatuses()...)
 	f.health, badHealth = decode.ChoicesOf(q, "health", model.HealthOK, model.HealthSuspect, model.HealthDown)
 	f.attention, badFlag = decode.FlagOf(q, "attention")
-	f.ids = strings.FieldsFunc(strings.Join(q["id"], ","), func(r rune) bool { return r == ',' })
+	f.ids = decode.ValuesOf(q, "id")
 	if len(f.ids) > api.MaxNodeIDs {
 		return nil, respond.BadRequest("id: %d IDs were given, at most %d are allowed", len(f.ids), api.MaxNodeIDs)
 	}

@@ -3,12 +3,12 @@ package runs
 import (
 	"net/http"
 	"slices"
-	"strings"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -16,7 +16,7 @@ const maxOutdatedIDs = 100
 
 // GetOutdated serves GET /v1/outdated-runs.
 func GetOutdated(r *http.Request, s *report.State) (any, error) {
-	ids := strings.FieldsFunc(strings.Join(r.URL.Query()["id"], ","), func(c rune) bool { return c == ',' })
+	ids := decode.ValuesOf(r.URL.Query(), "id")
 	if len(ids) > maxOutdatedIDs {
 		return nil, respond.BadRequest("id: %d were given, at most %d are allowed", len(ids), maxOutdatedIDs)
 	}

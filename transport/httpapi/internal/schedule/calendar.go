@@ -6,7 +6,6 @@ import (
 	"math"
 	"net/http"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/input"
@@ -26,7 +25,7 @@ const maxZoneJobs = 200
 
 // GetTimezones serves GET /v1/timezones.
 func GetTimezones(r *http.Request, s *report.State) (any, error) {
-	names := strings.FieldsFunc(strings.Join(r.URL.Query()["jobs"], ","), func(c rune) bool { return c == ',' })
+	names := decode.ValuesOf(r.URL.Query(), "jobs")
 	if len(names) > maxZoneJobs {
 		return nil, respond.BadRequest("jobs: %d were given, at most %d are allowed", len(names), maxZoneJobs)
 	}

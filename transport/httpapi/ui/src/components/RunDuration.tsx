@@ -27,7 +27,7 @@ export function RunDuration({ run }: { run?: Timed }) {
 }
 
 /** Whether a run is due at `not_before` instead of at its creation. */
-export const beginsDelayed = ({ trigger }: { trigger: string }) => trigger === "delayed" || trigger === "repeat";
+const beginsDelayed = ({ trigger }: { trigger: string }) => trigger === "delayed" || trigger === "repeat";
 
 /** The time to show as "Due". For a healed or backfilled run, it is the scheduled time that the run is for. */
 export function dueOf(run: RunRecord): string | null {

@@ -21,7 +21,7 @@ function splitParams(text: string): [times: string, params: string] {
 type Starts = Pick<Job, "schedules" | "schedule_words" | "after" | "triggers">;
 
 /** What starts a job. Cron expressions are in words if the job was read with the parameter `lang`. */
-export function scheduleText({ schedules, schedule_words: words, after = [], triggers = [] }: Starts): string {
+function scheduleText({ schedules, schedule_words: words, after = [], triggers = [] }: Starts): string {
   const every = (_: string, period: string) => t("every {duration}", { duration: settingText(period) });
   const own = schedules
     .map(splitParams)

@@ -3,6 +3,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { t } from "../i18n/i18n";
 import { zoneChoice } from "../time/zone";
+import { Icon } from "./Icon";
 import { useNameWidth } from "./nameWidth";
 import { Empty, Loading } from "./Page";
 import type { Selection } from "./selection";
@@ -216,3 +217,11 @@ export function Table<T>(props: Props<T>) {
 
 /** The heading of a column that shows none. */
 export const Unseen = ({ children }: { children: string }) => <span class="unseen">{children}</span>;
+
+/** The heading of a column that sorts its table. */
+export const SortLink = ({ href, children }: { href: string; children: string }) => (
+  <a class="sort" href={href}>
+    {children}
+    <Icon name="down" />
+  </a>
+);

@@ -13,7 +13,7 @@ import { ResultStrip, stripLength } from "../components/ResultStrip";
 import { RunDuration } from "../components/RunDuration";
 import { ScheduleWords } from "../components/ScheduleWords";
 import { useSelection } from "../components/selection";
-import { Table, tightTimeWidth, timeWidth, type Column } from "../components/Table";
+import { SortLink, Table, tightTimeWidth, timeWidth, type Column } from "../components/Table";
 import { None, Relative, Time } from "../components/Time";
 import { actorText, OutcomeCause } from "../components/Words";
 import { count, language, t, word } from "../i18n/i18n";
@@ -100,12 +100,7 @@ function LastRun({ job }: { job: Job }) {
 
 function sortable(title: string, order: string): Pick<Column<Job>, "title" | "head" | "sorted"> {
   const chosen = (param("sort") || "name") === order;
-  const head = (
-    <a class="sort" href={filtered({ sort: order })}>
-      {title}
-      <Icon name="down" />
-    </a>
-  );
+  const head = <SortLink href={filtered({ sort: order })}>{title}</SortLink>;
   return { title, head, sorted: !chosen ? undefined : order.startsWith("-") ? "descending" : "ascending" };
 }
 

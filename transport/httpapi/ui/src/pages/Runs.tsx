@@ -111,6 +111,3 @@ export function Runs() {
     </Page>
   );
 }
-
-/** Whether a run is due at `not_before` instead of at its creation. */
-export const beginsDelayed = ({ trigger }: { trigger: string }) => trigger === "delayed" || trigger === "repeat";

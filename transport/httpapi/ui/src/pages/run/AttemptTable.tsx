@@ -6,7 +6,7 @@ import { Icon } from "../../components/Icon";
 import { NodeLinks, RunLink } from "../../components/Links";
 import { RunDuration } from "../../components/RunDuration";
 import { lookOf } from "../../components/states";
-import { Table, Unseen, type Column } from "../../components/Table";
+import { SortLink, Table, Unseen, type Column } from "../../components/Table";
 import { millis, None } from "../../components/Time";
 import { Words } from "../../components/Words";
 import { t } from "../../i18n/i18n";
@@ -67,12 +67,7 @@ function useNodeNames(tries: Try[], first: number, last: number): Map<string, st
 
 /** The heading of a column that sorts the rows by `by`. It is plain if the table has no `order`. */
 function sorting(title: string, by: Order, order?: Order): Pick<Column<Try>, "title" | "head" | "sorted"> {
-  const head = order && (
-    <a class="sort" href={withParams({ sort: by })}>
-      {title}
-      <Icon name="down" />
-    </a>
-  );
+  const head = order && <SortLink href={withParams({ sort: by })}>{title}</SortLink>;
   return { title, head, sorted: order !== by ? undefined : by === "duration" ? "descending" : "ascending" };
 }
 
