@@ -11,7 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/archive"
 )
 
-// endedRun is what a trend needs of a run, from memory or from the archive.
+// endedRun holds the fields of a run that a trend uses. It is filled from memory or from the archive.
 type endedRun struct {
 	due     model.Time
 	state   model.RunState

@@ -31,7 +31,7 @@ type ItemList struct {
 	Dropped bool `json:"dropped,omitempty"`
 }
 
-// TaskValues returns what a shard of a task was given, and what the task has passed on.
+// TaskValues returns the inputs of one shard of a task, and the output that later tasks read.
 func (c *Client) TaskValues(ctx context.Context, runID, task string, shard int) (TaskValues, error) {
 	return readOne[TaskValues](ctx, c, taskPath(runID, task)+"/values", url.Values{"shard": {strconv.Itoa(shard)}}, Read{})
 }

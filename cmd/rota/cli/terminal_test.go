@@ -64,7 +64,7 @@ func shownWithNotes(t *testing.T, width uint16, args ...string) string {
 	})
 }
 
-// onTerminal returns what a function writes to a terminal.
+// onTerminal calls write with a terminal of the given width, and returns its output.
 func onTerminal(t *testing.T, width uint16, write func(terminal io.Writer)) string {
 	t.Helper()
 	ours, commands := openTerminal(t, width)

@@ -25,7 +25,7 @@ const (
 	watchTimeout = 15 * time.Second
 )
 
-// reading is what one execution of a watched command has printed.
+// reading holds the output of one execution of a watched command.
 type reading struct {
 	out, notes string
 	at         time.Time

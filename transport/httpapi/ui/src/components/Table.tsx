@@ -68,7 +68,7 @@ function leastWidths(columns: Pick<Column<never>, "width" | "least" | "show">[],
   return { "--usual": sum("wide"), "--wide": sum() };
 }
 
-/** A column of names takes what the other columns can spare; see table.css. */
+/** A column of names grows into the width that the other columns do not need; see table.css. */
 function widthOf<T>({ width, share, text, least = leastShared }: Column<T>, nameWidth: number): Record<string, string> {
   if (text) return { "--width": `clamp(${least}px, ${nameWidth}px, max(var(--spare), 0px) + ${least}px)` };
   return width ? { "--width": `${width}px` } : share ? { "--width": `${share}%` } : {};

@@ -66,7 +66,7 @@ interface Props {
   current?: number;
 }
 
-/** A drawing with its controls. It opens on the vertex that needs attention, and moves to the one that is found. */
+/** The graph with its zoom controls. It first shows the vertex that needs attention, and scrolls to each search result. */
 export function Explorer({ layout, boxes, linkAt, found, current }: Props) {
   const frame = useRef<HTMLDivElement>(null);
   const scroller = useRef<HTMLDivElement>(null);

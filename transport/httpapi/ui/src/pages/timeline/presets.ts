@@ -1,4 +1,4 @@
-// The periods that follow the clock, and the one that the timeline opens on.
+// The timeline's preset periods, which are relative to the current time, and the choice of the default period.
 
 import { useRef } from "preact/hooks";
 import { useQuery } from "../../api/query";
