@@ -57,6 +57,12 @@ var releasedFeatures = map[int][]string{
 		"CauseJobs", "Problems", "ExpectedBody", "MarkDone", "MaxFailures", "ShardedCalls", "Repeat", "ScheduleParams",
 		"LastSuccess", "OverlapBy",
 	},
+	10: {
+		"GrowingStopAfter", "DefaultStopAfter", "Claims", "LateAbsence", "ShardBudget", "RestoreKeepsPauses",
+		"RestoredMayHaveRun", "AuditedObjects", "RemovedHistory", "PackedOutput", "Archive", "RunStarters", "Troubles",
+		"RarerRepeats", "ClosedAlerts", "DeletedEvent", "HealUndone", "MarkUnstarted", "SuccessOrSkipped",
+		"TaskLastSuccess", "StepsElsewhere", "ErrorLines",
+	},
 }
 
 // declaredFeatures returns the format of each constant in feature.go, by its name without the prefix "Feature".

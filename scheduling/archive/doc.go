@@ -24,5 +24,5 @@
 //	versions  job, number and creation time of a version: its task graph
 //
 // Every value ends with a checksum of itself and its key. The layout is released data: change it only together with
-// fileFormat, and keep reading the earlier formats.
+// fileFormat, and keep reading the earlier formats. TestOldFiles opens a recorded file of each format.
 package archive
