@@ -25,6 +25,10 @@ License 2.0 (https://mozilla.org/MPL/2.0/). Their source is the file
 lib/ckfw/builtins/certdata.txt of NSS (https://hg.mozilla.org/projects/nss/).
 `
 
+const goSource = "https://go.dev/dl/"
+
+var errNoLicense = errors.New("no file LICENSE or COPYING, and its code cannot be released without a license")
+
 var (
 	licenseName = regexp.MustCompile(`(?i)^(licen[cs]e|copying)\b`)
 	noticeName  = regexp.MustCompile(`(?i)^(notice|patents)\b`)
@@ -54,6 +58,9 @@ func writeLicenses(w io.Writer, list io.Reader) error {
 	byTitle := func(a, b component) int { return strings.Compare(a.title, b.title) }
 	for _, c := range slices.SortedFunc(maps.Keys(components), byTitle) {
 		files, err := readLicenses(c.root, components[c])
+		if errors.Is(err, errNoLicense) && c.source == goSource {
+			files, err = readGoLicense(components)
+		}
 		if err != nil {
 			return fmt.Errorf("the license of %s: %w", c.title, err)
 		}
@@ -77,7 +84,7 @@ func readComponents(list io.Reader) (map[component][]string, error) {
 		}
 		switch m := p.Module; {
 		case p.ImportPath == "runtime":
-			components[component{"Go standard library " + runtime.Version(), "https://go.dev/dl/", p.Root}] = []string{"."}
+			components[component{"Go standard library " + runtime.Version(), goSource, p.Root}] = []string{"."}
 		case p.Standard:
 			// Every program has the runtime, whose Root is GOROOT. Vendored packages may report another Root.
 		case m == nil:
@@ -94,6 +101,17 @@ func readComponents(list io.Reader) (map[component][]string, error) {
 			components[c] = append(components[c], ".")
 		}
 	}
+}
+
+// readGoLicense returns the license of the standard library for an installation of Go that lacks it, as the packages of
+// some distributions do. The Go project publishes golang.org/x/sys under the same texts.
+func readGoLicense(components map[component][]string) ([]byte, error) {
+	for c := range components {
+		if strings.HasPrefix(c.title, "golang.org/x/sys ") {
+			return readLicenses(c.root, []string{"."})
+		}
+	}
+	return nil, fmt.Errorf("this installation of Go has %w: use Go from go.dev", errNoLicense)
 }
 
 // readLicenses returns the names and texts of the licenses and notices in the given directories of root.
@@ -120,7 +138,7 @@ func readLicenses(root string, dirs []string) ([]byte, error) {
 		}
 	}
 	if !licensed {
-		return nil, fmt.Errorf("%s has no file LICENSE or COPYING, and its code cannot be released without a license", root)
+		return nil, fmt.Errorf("%s has %w", root, errNoLicense)
 	}
 	return text, nil
 }

@@ -91,3 +91,14 @@ func TestModuleWithoutLicenseIsRefused(t *testing.T) {
 		t.Errorf("got the error %v, want an error that names the module and the missing file", err)
 	}
 }
+
+func TestGoWithoutItsLicenseFile(t *testing.T) {
+	dir := sources(t)
+	list := fmt.Sprintf(`{"ImportPath": "runtime", "Standard": true, "Root": %q}`, dir+"/unlicensed") +
+		fmt.Sprintf(`{"Dir": %q, "Module": {"Path": "golang.org/x/sys", "Version": "v1.2.3", "Dir": %[1]q}}`, dir+"/go")
+	var got strings.Builder
+	err := writeLicenses(&got, strings.NewReader(list))
+	if want := "Source: " + goSource + "\n\n---- LICENSE ----\n\nText of go/LICENSE\n"; err != nil || !strings.Contains(got.String(), want) {
+		t.Errorf("got the error %v and this text, which must contain %q:\n%s", err, want, got.String())
+	}
+}
