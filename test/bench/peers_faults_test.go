@@ -2,6 +2,7 @@ package bench
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"syscall"
 	"testing"
 	"time"
@@ -17,6 +18,8 @@ const (
 	outage = 50 * time.Second
 	// lateAfter is the delay from which a start counts as late.
 	lateAfter = 5 * time.Second
+	// faultSeed determines the moments of the faults.
+	faultSeed = 1
 )
 
 func tickName(job int) string { return fmt.Sprint("tick-", job) }
@@ -41,8 +44,9 @@ func (tr *trial) loseLeader(name string, signal syscall.Signal, bringBack func(s
 	}
 	from := nextSecond().Add(time.Second)
 	to := from.Add(tickPeriod + outage + tickPeriod)
-	// The faults of the rounds are spread evenly over the second between two starts.
-	fault := from.Add(tickPeriod + time.Duration(2*tr.round+1)*time.Second/(2*peerRounds))
+	// Jobs are due in every second, so the moment within a second decides. Both peers get the same one in each round.
+	rng := rand.New(rand.NewPCG(faultSeed, uint64(tr.round)))
+	fault := from.Add(tickPeriod + time.Duration(rng.Int64N(int64(time.Second))))
 	cluster.Until(tr.t, fault)
 	leader := tr.leader()
 	signalTree(tr.pid(leader), signal)
@@ -116,11 +120,11 @@ func (t *tally) add(delays []time.Duration) {
 func TestTallyTicks(t *testing.T) {
 	var starts []start
 	for _, line := range []string{
-		"1000.010000 tick-0/1970-01-01T00:16:40Z", // before the counted time
-		"1001.010000 tick-1/1970-01-01T00:16:41Z",
-		"1002.200000 tick-2/periodic-1002",
-		"1008.000000 tick-12/periodic-1007", // makes up for 1002
-		"1040.000000 tick-2/periodic-1002",
+		"1000.010000 7 tick-0/1970-01-01T00:16:40Z", // before the counted time
+		"1001.010000 7 tick-1/1970-01-01T00:16:41Z",
+		"1002.200000 7 tick-2/periodic-1002",
+		"1008.000000 7 tick-12/periodic-1007", // makes up for 1002
+		"1040.000000 7 tick-2/periodic-1002",
 	} {
 		s, err := parseStart(line)
 		if err != nil {

@@ -14,10 +14,12 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
-// startScript appends the time and the identity of its run to a file. Nomad's ID is JOB/periodic-SECONDS or
-// JOB/dispatch-SUFFIX.
+// startScript appends the time, its PID and the identity of its run to a file. Nomad's ID is JOB/periodic-SECONDS or
+// JOB/dispatch-SUFFIX. If the job's name begins with "long-", the script then keeps running.
 const startScript = `#!/bin/bash
-echo "${EPOCHREALTIME/,/.} ${NOMAD_JOB_ID:-$ROTA_JOB/$ROTA_SCHEDULED_AT}" >> "$0.log"
+id=${NOMAD_JOB_ID:-$ROTA_JOB/$ROTA_SCHEDULED_AT}
+echo "${EPOCHREALTIME/,/.} $$ $id" >> "$0.log"
+[[ $id != long-* ]] || exec sleep 600
 `
 
 // A startLog is the evidence by which peers are compared. Their jobs write it, so that no figure depends on what a
@@ -30,6 +32,7 @@ type startLog struct {
 // A start is one line of a startLog.
 type start struct {
 	job string
+	pid int
 	at  time.Time
 	due time.Time // zero for a triggered run
 }
@@ -82,13 +85,14 @@ func (l *startLog) await(prefix string, n int) (starts []start) {
 
 func parseStart(line string) (start, error) {
 	var seconds, microseconds int64
+	var pid int
 	var id string
-	_, err := fmt.Sscanf(line, "%d.%d %s", &seconds, &microseconds, &id)
+	_, err := fmt.Sscanf(line, "%d.%d %d %s", &seconds, &microseconds, &pid, &id)
 	if err != nil {
 		return start{}, err
 	}
 	job, run, _ := strings.Cut(id, "/")
-	s := start{job: job, at: time.Unix(seconds, 1000*microseconds)}
+	s := start{job: job, pid: pid, at: time.Unix(seconds, 1000*microseconds)}
 	if due, ok := strings.CutPrefix(run, "periodic-"); ok {
 		seconds, err = strconv.ParseInt(due, 10, 64)
 		s.due = time.Unix(seconds, 0)

@@ -13,8 +13,12 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
-// peerRounds is how often each measurement is repeated, each time on new clusters.
-const peerRounds = 3
+const (
+	// peerRounds is how often a measurement is repeated, each time on new clusters.
+	peerRounds = 3
+	// faultRounds replaces peerRounds if the result depends on the moment of a fault.
+	faultRounds = 10
+)
 
 // A scheduler is a running cluster of three servers that also run jobs. All its jobs run the program of a startLog.
 type scheduler interface {
@@ -60,8 +64,9 @@ var peerMeasurements = []peerMeasurement{
 	{name: "latency", measure: (*trial).triggerLatency, rounds: peerRounds},
 	{name: "throughput", measure: (*trial).throughput, rounds: peerRounds},
 	{name: "burst", measure: (*trial).dueAtOnce, rounds: peerRounds},
-	{name: "killed", measure: (*trial).leaderKilled, rounds: peerRounds, light: true, faults: true},
-	{name: "frozen", measure: (*trial).leaderFrozen, rounds: peerRounds, light: true, faults: true},
+	{name: "killed", measure: (*trial).leaderKilled, rounds: faultRounds, light: true, faults: true},
+	{name: "frozen", measure: (*trial).leaderFrozen, rounds: faultRounds, light: true, faults: true},
+	{name: "quorum", measure: (*trial).quorumLost, rounds: 1, faults: true},
 	{name: "idle", measure: (*trial).idle, rounds: 1, light: true},
 }
 
@@ -121,8 +126,15 @@ func useOnlyLoopback(t *testing.T) {
 			t.Fatalf("interface %s is up, but this test needs a new network namespace; run make bench-peers", i.Name)
 		}
 	}
-	if out, err := exec.Command("ip", "link", "set", "lo", "up").CombinedOutput(); err != nil {
-		t.Fatalf("bringing up the loopback interface: %v\n%s", err, out)
+	setLoopback(t, "up")
+}
+
+// setLoopback sets the state of the loopback interface to "up" or "down".
+func setLoopback(t *testing.T, state string) {
+	t.Helper()
+	out, err := exec.Command("ip", "link", "set", "lo", state).CombinedOutput()
+	if err != nil {
+		t.Fatalf("setting the loopback interface %s: %v\n%s", state, err, out)
 	}
 }
 
