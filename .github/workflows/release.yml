@@ -34,9 +34,7 @@ jobs:
       - name: Take the release notes from the changelog
         run: |
           section=${TAG#v}
-          if [[ $TAG == *-* ]]; then # a pre-release
-            section=Unreleased
-          fi
+          section=${section%%-*} # a pre-release uses the section of its version
           awk -v heading="## [$section]" '/^## / { found = index($0, heading) == 1; next } found' CHANGELOG.md >"$RUNNER_TEMP/notes.md"
           if ! grep -q '[^[:space:]]' "$RUNNER_TEMP/notes.md"; then
             echo "CHANGELOG.md has no text under \"## [$section]\": add it, and move the tag" >&2

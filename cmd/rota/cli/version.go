@@ -3,10 +3,12 @@ package cli
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"runtime"
 	"runtime/debug"
 
 	"github.com/spf13/cobra"
+	"golang.org/x/mod/semver"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -69,13 +71,35 @@ func versionLine(v api.Version) string {
 	return line
 }
 
-// BuildVersion returns the version that was given, else the one that the build has recorded.
+// sourceVersion is the version that these sources have, or will have when they are tagged.
+const sourceVersion = "v0.5.0"
+
+// pseudoVersion matches the version that the go command gives to a commit without a tag. The submatch is the commit's
+// time and hash.
+var pseudoVersion = regexp.MustCompile(`[-.](\d{14}-[0-9a-f]{12}(?:\+dirty)?)$`)
+
+// asPreRelease turns the version of a commit without a tag into a pre-release of sourceVersion, unless it is already
+// higher. The go command derives it from the clone's tags, and would call a clone without tags v0.0.0, which package
+// managers take for a downgrade. Other versions are returned unchanged.
+func asPreRelease(recorded string) string {
+	match := pseudoVersion.FindStringSubmatch(recorded)
+	if match == nil {
+		return recorded
+	}
+	preRelease := sourceVersion + "-0." + match[1]
+	if semver.Compare(recorded, preRelease) > 0 {
+		return recorded
+	}
+	return preRelease
+}
+
+// BuildVersion returns the given version or, if that is empty, the one that the build has recorded.
 func BuildVersion(given string) api.Version {
 	v := api.Version{Version: "devel", Go: runtime.Version(), LogFormat: model.Format}
 	info, ok := debug.ReadBuildInfo()
 	if ok {
 		if info.Main.Version != "" && info.Main.Version != "(devel)" {
-			v.Version = info.Main.Version
+			v.Version = asPreRelease(info.Main.Version)
 		}
 		for _, s := range info.Settings {
 			if s.Key == "vcs.revision" {
