@@ -102,8 +102,15 @@ ui: $(NPM_STAMP) ## bundle the web UI into transport/httpapi/ui/dist; commit the
 	@command -v npm >/dev/null || { echo "the packages in $* need npm: install it, or run make deps as root" >&2; exit 1; }
 	cd $* && npm ci --ignore-scripts --no-audit --no-fund
 
+.PHONY: packages
+packages: ## build the deb and rpm packages for this machine in dist/; FORMATS=tar or FORMATS=image builds that instead
+packages: ARCHS := $(shell $(GO) env GOARCH)
+packages: FORMATS := deb rpm
+packages: CLIENTS :=
+packages: dist
+
 .PHONY: dist
-dist: ## build the files of a release in dist/: packages, images, clients, compose.yaml and checksums
+dist: ## build all files of a release in dist/: packages, images, clients, compose.yaml and checksums
 	GO='$(GO)' NFPM='$(NFPM)' VERSION='$(VERSION)' ARCHS='$(ARCHS)' FORMATS='$(FORMATS)' CLIENTS='$(CLIENTS)' \
 	  IMAGE='$(IMAGE)' DIST='$(DIST)' TZDATA='$(TZDATA)' cmd/rota/dist/build.sh
 

@@ -45,7 +45,7 @@ func TestQuickStart(t *testing.T) {
 
 func createCluster(t *testing.T, deb string, nodes []*guest.Guest) *site {
 	t.Helper()
-	steps := manual(t, "start.md", "2. Create a cluster", 3)
+	steps := manual(t, "start.md", "2. Create a cluster", 4)[1:] // TestPackagesFromAClone covers the build
 	for _, g := range nodes {
 		g.Copy(t, deb, filepath.Base(deb))
 		g.Run(t, steps[0])

@@ -1,9 +1,9 @@
 ---
-# Required: the version to install, as in the names of the packages. Raise it to upgrade; jobs keep running.
-# rota_version: 1.1.0
+# Required: the version to install, as it appears in the name of the deb package. Raise it to upgrade; jobs keep running.
+# rota_version: 0.5.0
 
 # The directory on the controller that has the packages: rota_VERSION_amd64.deb, rota-VERSION-1.x86_64.rpm,
-# or those of arm64 and aarch64. "make dist" builds them.
+# or those of arm64 and aarch64. "make packages" builds them.
 rota_packages: "{{ playbook_dir }}/packages"
 
 # The group of the inventory whose machines are the cluster.

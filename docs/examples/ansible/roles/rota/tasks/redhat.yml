@@ -1,7 +1,7 @@
 ---
 - name: Copy the package
   ansible.builtin.copy:
-    src: "{{ rota_packages }}/rota-{{ rota_version }}-1.{{ ansible_facts.architecture }}.rpm"
+    src: "{{ rota_packages }}/rota-{{ rota_version | replace('-', '_') }}-1.{{ ansible_facts.architecture }}.rpm"
     dest: /var/cache/rota.rpm
     mode: "0644"
   register: rota_copy
