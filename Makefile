@@ -111,7 +111,7 @@ packages: dist
 
 .PHONY: dist
 dist: ## build all files of a release in dist/: packages, images, clients, compose.yaml and checksums
-	GO='$(GO)' NFPM='$(NFPM)' VERSION='$(VERSION)' ARCHS='$(ARCHS)' FORMATS='$(FORMATS)' CLIENTS='$(CLIENTS)' \
+	@GO='$(GO)' NFPM='$(NFPM)' VERSION='$(VERSION)' ARCHS='$(ARCHS)' FORMATS='$(FORMATS)' CLIENTS='$(CLIENTS)' \
 	  IMAGE='$(IMAGE)' DIST='$(DIST)' TZDATA='$(TZDATA)' cmd/rota/dist/build.sh
 
 .PHONY: screenshots

@@ -12,8 +12,9 @@ cd "$(dirname "$0")/../../.."
 out=$(realpath -m "$DIST")
 tree=$(mktemp -d)
 trap 'rm -rf "$tree"' EXIT
-if [[ -z ${SOURCE_DATE_EPOCH:-} ]] && ! SOURCE_DATE_EPOCH=$(git log -1 --format=%ct 2>/dev/null); then
-  echo "make dist: this tree has no git history to date its files: set SOURCE_DATE_EPOCH, in seconds since 1970" >&2
+if [[ -z ${SOURCE_DATE_EPOCH:-} ]] && ! SOURCE_DATE_EPOCH=$(git log -1 --format=%ct); then
+  echo "make dist: git cannot read the date of this tree: build in a clone that belongs to you," \
+    "or set VERSION=v1.2.3 and SOURCE_DATE_EPOCH, in seconds since 1970" >&2
   exit 1
 fi
 export SOURCE_DATE_EPOCH
@@ -87,7 +88,7 @@ if [[ -z $VERSION ]]; then
   VERSION=$("$tree/host" version -o json | sed -n 's/^ *"version": "\(.*\)",*$/\1/p')
 fi
 if [[ $VERSION != v[0-9]* ]]; then
-  echo "make dist: \"$VERSION\" is not a version: build in a clone with its history, or set VERSION=v1.2.3" >&2
+  echo "make dist: \"$VERSION\" is not a version: set VERSION=v1.2.3, or build in a clone instead of a worktree or an archive" >&2
   exit 1
 fi
 export VERSION TREE=$tree ARCH
