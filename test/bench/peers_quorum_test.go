@@ -11,15 +11,20 @@ import (
 const (
 	// quorumOutage is how long no server can reach another one.
 	quorumOutage = time.Minute
+	// setupTime is how long the clusters may take to start.
+	setupTime = 45 * time.Second
 	// longTasks is the number of running tasks of each age.
 	longTasks = 9
 )
 
 // quorumLost counts the running tasks that survive while all links are down. It uses tasks of two ages, because rota lets
-// a task continue only for as long as it has been running. The links of all clusters go down, so only one peer may run.
+// a task continue only for as long as it has been running. The peers share the loopback interface, and so the outage.
 func (tr *trial) quorumLost() {
 	ages := []time.Duration{2 * time.Minute, 10 * time.Second}
-	fault := time.Now().Add(ages[0])
+	fault := tr.began.Add(setupTime + ages[0])
+	if time.Since(tr.began) > setupTime {
+		tr.t.Fatal("starting the cluster took too long; run the test on an idle machine")
+	}
 	for _, age := range ages {
 		tr.addJob(longName(age), "")
 		cluster.Until(tr.t, fault.Add(-age))
@@ -37,6 +42,9 @@ func (tr *trial) quorumLost() {
 	for _, age := range ages {
 		starts := tr.starts.read(longName(age))
 		name := fmt.Sprintf("no quorum for %s, of %d tasks that had run for %s: ", quorumOutage, longTasks, age)
+		if tr.tuned {
+			name = "tuned: " + name
+		}
 		tr.record(name+"survived", float64(countRunning(starts[:longTasks])), whole)
 		tr.record(name+"started again", float64(len(starts)-longTasks), whole)
 	}

@@ -49,6 +49,8 @@ type trial struct {
 	t      *testing.T
 	starts *startLog
 	round  int
+	began  time.Time // when the round began, which is the same for all peers
+	tuned  bool      // the peer may be tuned for faults
 	record func(name string, value float64, u unit)
 }
 
@@ -66,7 +68,8 @@ var peerMeasurements = []peerMeasurement{
 	{name: "burst", measure: (*trial).dueAtOnce, rounds: peerRounds},
 	{name: "killed", measure: (*trial).leaderKilled, rounds: faultRounds, light: true, faults: true},
 	{name: "frozen", measure: (*trial).leaderFrozen, rounds: faultRounds, light: true, faults: true},
-	{name: "quorum", measure: (*trial).quorumLost, rounds: 1, faults: true},
+	{name: "quorum", measure: (*trial).quorumLost, rounds: 1, light: true},
+	{name: "quorum-tuned", measure: (*trial).quorumLost, rounds: 1, light: true, faults: true},
 	{name: "idle", measure: (*trial).idle, rounds: 1, light: true},
 }
 
@@ -81,12 +84,13 @@ func TestPeers(t *testing.T) {
 	var figures table
 	for _, m := range peerMeasurements {
 		for round := range m.rounds {
+			began := time.Now()
 			var running sync.WaitGroup
 			for turn := range peers {
 				column := (round + turn) % len(peers) // the order alternates
 				running.Go(func() {
 					t.Run(fmt.Sprintf("%s-%s-%d", m.name, peers[column].name, round+1), func(t *testing.T) {
-						m.run(t, &figures, column, round)
+						m.run(t, &figures, column, round, began)
 					})
 				})
 				if !m.light {
@@ -102,10 +106,10 @@ func TestPeers(t *testing.T) {
 }
 
 // run measures the peer with the given index, which is also its column in the table.
-func (m peerMeasurement) run(t *testing.T, figures *table, column, round int) {
+func (m peerMeasurement) run(t *testing.T, figures *table, column, round int, began time.Time) {
 	starts := newStartLog(t)
 	m.measure(&trial{
-		scheduler: peers[column].start(t, starts, m.faults), t: t, starts: starts, round: round,
+		scheduler: peers[column].start(t, starts, m.faults), t: t, starts: starts, round: round, began: began, tuned: m.faults,
 		record: func(name string, value float64, u unit) {
 			t.Logf("%s: %s", name, u.format(value))
 			figures.add(column, name, value, u)
