@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// choices lists the values of the attributes of a job that accept one of a few words.
+// choices lists the values of the attributes of jobs and receivers that accept one of a few words.
 var choices = map[string][]string{
 	"absent_nodes":  {AbsentSkip, AbsentFail, AbsentWait},
 	"after_when":    {AfterAll, AfterAny, AfterSameDay},
@@ -13,6 +13,7 @@ var choices = map[string][]string{
 	"driver":        Drivers(),
 	"isolation":     {IsolationPidns},
 	"items_format":  {ItemsJSON, ItemsLines, ItemsAuto},
+	"language":      {LanguageEnglish, LanguageChinese},
 	"misfire":       {MisfireSkip, MisfireLast, MisfireAll},
 	"on_idle":       {OnIdleStop, OnIdleAlert},
 	"on_node_loss":  {OnLossRestart, OnLossFail, OnLossSkip, OnLossWait},
@@ -24,10 +25,11 @@ var choices = map[string][]string{
 	"region_policy": {RegionPrefer, RegionRequire},
 	"routing":       Routings(),
 	"run_if":        {RunIfAllSuccess, RunIfAllDone, RunIfAnyFailed, RunIfNoneFailed, RunIfSuccessOrSkipped},
+	"tls":           {MailStartTLS, MailImplicit, MailNoTLS},
 	"type":          {ParamString, ParamNumber, ParamBool},
 }
 
-// Choices returns the words that an attribute of a job accepts, or nil if it has no such list.
+// Choices returns the words that an attribute of a job or a receiver accepts, or nil if it has no such list.
 func Choices(attribute string) []string { return slices.Clone(choices[attribute]) }
 
 // choice checks the value of the attribute that ends the path.
@@ -36,5 +38,8 @@ func (v *validator) choice(path, value string) {
 		return
 	}
 	attribute := path[strings.LastIndexByte(path, ' ')+1:]
-	v.oneOf(path, value, choices[attribute]...)
+	accepted := choices[attribute]
+	if !slices.Contains(accepted, value) {
+		v.add(path, "%q: use one of %s", value, strings.Join(accepted, ", "))
+	}
 }

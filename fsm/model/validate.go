@@ -167,18 +167,6 @@ func (v *validator) duration(path string, d Duration) {
 	}
 }
 
-func (v *validator) oneOf(path, s string, accepted ...string) {
-	if s == "" {
-		return
-	}
-	for _, a := range accepted {
-		if s == a {
-			return
-		}
-	}
-	v.add(path, "%q: use one of %s", s, strings.Join(accepted, ", "))
-}
-
 func (v *validator) schedule(path string, s *Schedule) {
 	forms := 0
 	for _, set := range []bool{s.Cron != "", s.Every != 0, len(s.At) > 0} {

@@ -122,7 +122,7 @@ func (v *validator) receiverAttributes(r *ReceiverSpec) {
 		events = slices.Concat(JobEvents(), ClusterEvents())
 	}
 	v.someOf("on", r.On, events)
-	v.oneOf("language", r.Language, LanguageEnglish, LanguageChinese)
+	v.choice("language", r.Language)
 	v.between("after_failures", int64(r.AfterFailures), 0, MaxAfterFailures)
 	v.between("to", int64(len(r.To)), 0, maxRecipients)
 }
@@ -143,7 +143,7 @@ func (v *validator) receiverTarget(r *ReceiverSpec) {
 	if r.Link != "" && (!v.webURL(r.Link) || strings.ContainsAny(r.Link, "@?# ")) {
 		v.add("link", "use the address of the web UI, such as https://rota.example.com:7700")
 	}
-	v.oneOf("tls", r.TLS, MailStartTLS, MailImplicit, MailNoTLS)
+	v.choice("tls", r.TLS)
 	if (r.Username == "") != (r.Password == "") {
 		v.add("password", "username and password must be set together")
 	}

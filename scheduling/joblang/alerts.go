@@ -75,7 +75,7 @@ func receiverKindAttributes() []*Entry {
 		attr("server", String, `"smtp.example.com:587"`, "The mail server and its port.").required().elsewhere("smarthost host smtp_host"),
 		attr("from", String, `"rota@example.com"`, "The sender of the mail.").required(),
 		attr("to", OneOrList, `["data@example.com"]`, "The recipients of the mail.").required().elsewhere("recipients"),
-		attr("tls", String, `"implicit"`, "How the connection to the mail server is encrypted.").oneOf("starttls", "implicit", "none").
+		attr("tls", String, `"implicit"`, "How the connection to the mail server is encrypted.").
 			byDefault(`"implicit" on port 465, and otherwise "starttls"`),
 		attr("username", String, `"rota"`, "The user for the mail server."),
 		attr("password", String, `secret("smtp-password")`, "The password for the mail server."),
