@@ -11,6 +11,9 @@ import (
 	"golang.org/x/net/http/httpproxy"
 )
 
+// proxySchemes returns the schemes that the URL of a proxy can have.
+func proxySchemes() []string { return []string{"http", "https", "socks5"} }
+
 // checkProxy validates the proxy settings. Its errors do not repeat the URL, which may contain a password.
 func (c *Config) checkProxy() error {
 	for _, entry := range c.NoProxy {
@@ -25,7 +28,7 @@ func (c *Config) checkProxy() error {
 		return nil
 	}
 	u, err := url.Parse(c.Proxy)
-	if err != nil || !slices.Contains([]string{"http", "https", "socks5"}, u.Scheme) || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" {
+	if err != nil || !slices.Contains(proxySchemes(), u.Scheme) || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" {
 		return fmt.Errorf("%w: --proxy is not a valid proxy URL: use the form http://[USER:PASSWORD@]HOST:PORT, with the scheme http, https or socks5, "+
 			"and percent-encode special characters in the password", ErrBadConfig)
 	}
