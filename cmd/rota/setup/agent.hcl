@@ -40,9 +40,10 @@ data_dir = "/var/lib/rota"
 # gossip_port = 7702
 
 # The proxy through which this machine reaches other services: receivers of alerts (except email),
-# webhooks of notify blocks, and registries of images. The scheme is http, https or socks5, and the
-# URL may contain USER:PASSWORD@. Jobs and traffic between nodes do not use this proxy. Without the
-# setting, alerts are sent directly, even if HTTPS_PROXY is set.
+# the heartbeat, webhooks of notify blocks, registries of images, the output store, and the OpenID
+# Connect provider. The scheme is http, https or socks5, and the URL may contain USER:PASSWORD@.
+# Jobs and traffic between nodes do not use this proxy. Without the setting, only requests to the
+# OpenID Connect provider follow HTTP_PROXY and HTTPS_PROXY.
 # proxy = "http://proxy.example.com:3128"
 
 # Hosts, domains and networks to reach without the proxy. Loopback addresses never use it.
