@@ -84,7 +84,7 @@ rota:   ln -sf /usr/bin/rota $program && $reload" >&2
       if [ "$before" != "$now" ]; then
         echo "rota: the supervisor, the parent of the jobs, is of an older version. Its new features work after a restart
 rota: of the service, which stops the jobs on this node. At a convenient time, run:
-rota:   rota node drain $(hostname) --wait && systemctl restart rota && rota node ready $(hostname)"
+rota:   rota node maintenance $(hostname) --wait && systemctl restart rota && rota node ready $(hostname)"
       fi
       return
     fi

@@ -62,7 +62,7 @@ func checkAgent(ctx context.Context, m *machine) []Finding {
 	}
 	found := []Finding{memberFinding(m, render.ZoneOf(ctx))}
 	if protocol := c.version.SupervisorProtocol; protocol > 0 && protocol < agent.SupervisorProtocol {
-		found = append(found, warn("rota node drain "+m.cfg.Name+" --wait && systemctl restart rota",
+		found = append(found, warn("rota node maintenance "+m.cfg.Name+" --wait && systemctl restart rota && rota node ready "+m.cfg.Name,
 			"its supervisor is from an earlier version: to complete the upgrade, restart the service, which stops the jobs on this node"))
 	}
 	return found
