@@ -22,10 +22,13 @@ var (
 	// mostlySequential are packages that count as sequential although their sources mention goroutines. For fsm, see
 	// concurrentStateTests.
 	mostlySequential = []string{"./fsm", "./test/arch", "./test/suite"}
-	// computing are the packages of longComputations.
+	// computing are the packages of longComputations and manyAlerts.
 	computing = []string{
 		"./cmd/rota/cli", "./scheduling/cron", "./scheduling", "./transport/httpapi", "./cmd/rota/agent/raftnode", "./membership", "./scheduling/executor",
+		"./scheduling/notifier",
 	}
+	// stateMachine is the sequential package whose full size takes minutes.
+	stateMachine = []string{"./fsm"}
 	// notUnit are all packages whose tests are not unit tests.
 	notUnit = slices.Concat(system, virtual, cross)
 )
@@ -35,10 +38,18 @@ var (
 	concurrentStateTests = []string{
 		"TestConcurrentReadersSeeWholeEntries", "TestDifferential", "TestHashWhileApplying", "TestSnapshotIsOfItsMoment", "TestSpecsArePacked",
 	}
-	// manySeeds are tests that check more random states without -short.
-	manySeeds = []string{
-		"TestFeaturesInCombination", "TestLateResultsInChangingGraphs", "TestRandomLogsWithBacklog", "TestFaultsAtRandom",
-		"TestTriggersAtRandom", "TestGraphsMatchTheManualInEveryOrder", "TestASliceDecidesLikeTheFullStore",
+	// largeOnly are tests that have no small size, because they reach a limit of the product, put it under load, or simulate
+	// a long wait. The quick suite leaves them to the other suites. If a test can be smaller, use testing.Short instead.
+	largeOnly = struct{ concurrent, sequential, virtual []string }{
+		concurrent: []string{"TestFilesTooLargeForOneApply", "TestLargeResponseTakesConstantMemory", "TestChattyNeighbours", "TestStartStorm"},
+		sequential: []string{
+			"TestRoomOfHistory", "TestFullQueuesSilenceNoOtherReceiver", "TestAuditClassesHaveTheirOwnLimits", "TestTheWorkOfCallsIsLinear",
+			"TestDynamicJobs", "TestLongCrontabs", "TestServerAcceptsAJobWithTheMostTasks",
+		},
+		virtual: []string{
+			"TestTheArchiveSurvivesTheFaultsOfOneServer", "TestJoinStorm", "TestALeaseCountsFromTheSending", "TestReportsAgreeOnUndoneWork",
+			"TestAnUpdateKeepsTheWaitOfAPinnedTask", "TestHeartbeatStopsWhileAlertsReachNobody", "TestACrashLoopIsReported",
+		},
 	}
 	// manyAlerts are tests of the notifier whose full size is too slow for the race detector.
 	manyAlerts = []string{
@@ -75,14 +86,13 @@ var suites = map[string][]lane{
 		{
 			{
 				name: "concurrent", packages: allPackages, except: notUnit, kind: concurrent,
-				skip: slices.Concat(longComputations, podmanTests), flags: []string{"-short", busyProcessors}, lessGC: true,
+				skip: slices.Concat(largeOnly.concurrent, podmanTests), flags: []string{"-short", busyProcessors}, lessGC: true,
 			},
-			{name: "computations", packages: computing, run: longComputations, flags: []string{"-short"}, lessGC: true},
-			{name: "sequential", packages: allPackages, except: notUnit, kind: sequential, flags: []string{"-short"}, lessGC: true},
+			{name: "sequential", packages: allPackages, except: notUnit, kind: sequential, skip: largeOnly.sequential, flags: []string{"-short"}, lessGC: true},
 			{name: "cluster", packages: []string{"./test/e2e"}, run: leaderKill, flags: []string{"-count=1"}},
 		},
 		{
-			{name: "virtual-short", packages: virtual, flags: []string{"-short"}, background: true, lessGC: true},
+			{name: "virtual-short", packages: virtual, skip: largeOnly.virtual, flags: []string{"-short"}, background: true, lessGC: true},
 		},
 	},
 	// This suite has one lane, because concurrent go commands would each compile the packages that they share.
@@ -109,13 +119,13 @@ var suites = map[string][]lane{
 			{name: "e2e", packages: []string{"./test/e2e"}, skip: leaderKill, flags: []string{"-count=1", "-short", "-parallel=6"}},
 			// The packages start in the order of the list, so test/browser runs beside each of the others in turn.
 			{name: "scenarios", packages: system, except: []string{"./test/e2e"}, flags: []string{"-count=1", "-short", "-p=2", "-parallel=4"}},
+			// With "race" and "full-state", these stages run every unit test without -short. Some of them have time limits.
+			{name: "full-size", packages: allPackages, except: slices.Concat(notUnit, stateMachine), kind: sequential, lessGC: true},
+			{name: "computations", packages: computing, run: slices.Concat(longComputations, manyAlerts), lessGC: true},
 		},
 		{
 			{name: "virtual", packages: virtual, background: true, lessGC: true},
-			{
-				name: "full-size", packages: []string{"./fsm", "./scheduling/executor", "./scheduling/notifier"},
-				run: slices.Concat(manySeeds, manyAlerts), background: true, lessGC: true,
-			},
+			{name: "full-state", packages: stateMachine, background: true, lessGC: true},
 		},
 	},
 	// The long suites of the Makefile name their own packages and flags.

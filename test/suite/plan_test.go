@@ -11,9 +11,14 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// plannedStages returns the stages of all suites that have a plan, with directories in place of package patterns.
-// It omits the stages that .ci/run omits, so that CI still runs every test.
-func plannedStages(t *testing.T) (stages []stage) {
+// A plannedStage is a stage with directories in place of package patterns.
+type plannedStage struct {
+	stage
+	inCI bool // .ci/run does not omit it
+}
+
+// plannedStages returns the stages of all suites.
+func plannedStages(t *testing.T) (stages []plannedStage) {
 	t.Helper()
 	t.Chdir("../..")
 	script, err := os.ReadFile(".ci/run")
@@ -22,21 +27,28 @@ func plannedStages(t *testing.T) (stages []stage) {
 		t.Fatalf("found no -except in .ci/run: %v", err)
 	}
 	lanes := slices.Concat(slices.Collect(maps.Values(suites))...)
-	for _, s := range slices.Concat(withoutStages(lanes, strings.Split(string(omitted[1]), ","))...) {
+	for _, s := range slices.Concat(lanes...) {
 		if s.packages, err = s.resolve(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		stages = append(stages, s)
+		stages = append(stages, plannedStage{s, !slices.Contains(strings.Split(string(omitted[1]), ","), s.name)})
 	}
 	return stages
 }
 
-// TestEveryPackageIsInASuite guards against a package that is excluded from one stage and never
-// added to another.
-func TestEveryPackageIsInASuite(t *testing.T) {
+// TestPlan resolves the stages once for all checks, because that takes many go commands.
+func TestPlan(t *testing.T) {
+	stages := plannedStages(t)
+	t.Run("every package is in a suite", func(t *testing.T) { checkPackages(t, stages) })
+	t.Run("named tests exist", func(t *testing.T) { checkNamedTests(t, stages) })
+	t.Run("tests run at full size", func(t *testing.T) { checkFullSize(t, stages) })
+}
+
+// checkPackages guards against a package that is excluded from one stage and never added to another.
+func checkPackages(t *testing.T, stages []plannedStage) {
 	var got []string
-	for _, s := range plannedStages(t) {
-		if len(s.run) == 0 {
+	for _, s := range stages {
+		if s.inCI && len(s.run) == 0 {
 			got = append(got, s.packages...)
 		}
 	}
@@ -51,11 +63,13 @@ func TestEveryPackageIsInASuite(t *testing.T) {
 	}
 }
 
-// TestNamedTestsRun guards against a test that is renamed or moved while plan.go names it. A stage
+// checkNamedTests guards against a test that is renamed or moved while plan.go names it. A stage
 // would then run nothing, or skip a test that no other stage runs.
-func TestNamedTestsRun(t *testing.T) {
-	stages := plannedStages(t)
+func checkNamedTests(t *testing.T, stages []plannedStage) {
 	for _, s := range stages {
+		if len(s.run)+len(s.skip) == 0 {
+			continue
+		}
 		declared := map[string][]string{} // directories by test name
 		for _, dir := range s.packages {
 			for name := range testsOf(t, dir) {
@@ -68,9 +82,25 @@ func TestNamedTestsRun(t *testing.T) {
 				t.Errorf("stage %s names %s, which none of its packages has", s.name, name)
 			}
 			for _, dir := range dirs {
-				if !slices.ContainsFunc(stages, func(other stage) bool { return other.runs(dir, name) }) {
+				if !slices.ContainsFunc(stages, func(other plannedStage) bool { return other.inCI && other.runs(dir, name) }) {
 					t.Errorf("stage %s skips %s in %s, which no other stage runs", s.name, name, dir)
 				}
+			}
+		}
+	}
+}
+
+// checkFullSize lets any test outside the system packages use a smaller size with -short: CI also runs it without.
+func checkFullSize(t *testing.T, stages []plannedStage) {
+	dirs, err := stage{packages: allPackages, except: system}.resolve(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, dir := range dirs {
+		for name := range testsOf(t, dir) {
+			runsFullSize := func(s plannedStage) bool { return s.inCI && !slices.Contains(s.flags, "-short") && s.runs(dir, name) }
+			if !slices.ContainsFunc(stages, runsFullSize) {
+				t.Errorf("no stage of CI runs %s in %s without -short", name, dir)
 			}
 		}
 	}
