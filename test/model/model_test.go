@@ -10,7 +10,7 @@ import (
 func scale() (states, schedules int) {
 	switch {
 	case testing.Short():
-		return 50_000, 20
+		return 20_000, 8
 	case raceEnabled:
 		return 60_000, 40
 	}

@@ -46,7 +46,7 @@ func TestClusterFires(t *testing.T) {
 // nodes start on time during the election, those of the dead node soon.
 func TestLeaderCrashes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		const jobs = 50
+		jobs := sized(10, 50)
 		c := NewCluster(t, Options{})
 		for i := range jobs {
 			c.Apply(everySecond(fmt.Sprintf("job-%d", i)))
@@ -54,7 +54,7 @@ func TestLeaderCrashes(t *testing.T) {
 		c.Run(10 * time.Second)
 		from := time.Now()
 		var crashes []time.Time
-		for range 5 {
+		for range sized(2, 5) {
 			c.Run(300 * time.Millisecond)
 			dead := c.Leader()
 			crashes = append(crashes, time.Now())

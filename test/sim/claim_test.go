@@ -34,7 +34,7 @@ func (c *Cluster) armOnce(change func(*model.Task)) (*Node, time.Time) {
 // TestDueWorkLeavesAFailedNode checks P5 for a node that fails a second before a run is due on it.
 func TestDueWorkLeavesAFailedNode(t *testing.T) {
 	cutOff, powerOff := (*Cluster).isolate, func(_ *Cluster, n *Node) { n.LosePower(0) }
-	for name, tt := range map[string]struct {
+	cases := map[string]struct {
 		opts   Options
 		fault  func(*Cluster, *Node)
 		starts int
@@ -46,7 +46,8 @@ func TestDueWorkLeavesAFailedNode(t *testing.T) {
 		"a worker loses power":       {Options{Workers: 2}, powerOff, 1, 3 * time.Second},
 		"an old supervisor":          {Options{Workers: 2, OldSupervisors: true}, cutOff, 1, 3 * time.Second},
 		"an older worker is cut off": {Options{Workers: 2, Formats: map[string]int{"w1": 9, "w2": 9}}, cutOff, 2, 41 * time.Second},
-	} {
+	}
+	for name, tt := range sampled(t, cases, "a server is cut off", "a worker loses power") {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c := NewCluster(t, tt.opts)
@@ -96,7 +97,7 @@ func (c *Cluster) worstStart(keep func(Start, *model.Shard) bool) (late time.Dur
 // TestASilentLeaderDelaysOnlyClaimedRuns cuts the leader off at moments at which no run is between its claim and its end.
 func TestASilentLeaderDelaysOnlyClaimedRuns(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
-	for range 6 {
+	for range sized(1, 6) {
 		synctest.Test(t, func(t *testing.T) {
 			c := NewCluster(t, Options{})
 			c.applySpreadJobs()

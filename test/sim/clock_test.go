@@ -9,10 +9,11 @@ import (
 // TestWallClockSteps: P4. A wall clock that is stepped, the leader's included,
 // moves no fire, and none happens twice.
 func TestWallClockSteps(t *testing.T) {
-	for name, step := range map[string]time.Duration{
+	cases := map[string]time.Duration{
 		"forward an hour": time.Hour, "back an hour": -time.Hour,
 		"forward 300 ms": 300 * time.Millisecond, "back 300 ms": -300 * time.Millisecond,
-	} {
+	}
+	for name, step := range sampled(t, cases, "back an hour") {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c := NewCluster(t, Options{})

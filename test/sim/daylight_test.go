@@ -39,7 +39,7 @@ func transitions(t *testing.T, zone string, start time.Time) []time.Time {
 // TestDaylightSaving: P2 around the changes of the clocks, for fixed and wildcard
 // schedules in six zones at once, with leaders killed at random. ROTA_SIM=long
 // takes 36 hours around every change of two years. Otherwise it takes one change of each zone, with
-// 36 hours for the first and six for the others. With -short, it takes six hours around one change.
+// 36 hours for the first and six for the others. With -short, it takes 150 minutes around one change.
 func TestDaylightSaving(t *testing.T) {
 	long := os.Getenv("ROTA_SIM") == "long"
 	start := time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC) // where a bubble's time begins
@@ -58,7 +58,7 @@ func TestDaylightSaving(t *testing.T) {
 		t.Fatalf("only %d changes of the clocks in two years", len(windows))
 	}
 	for i, at := range windows {
-		before, after := 2*time.Hour, 4*time.Hour
+		before, after := sized(time.Hour, 2*time.Hour), sized(90*time.Minute, 4*time.Hour)
 		if long || i == 0 && !testing.Short() {
 			before, after = 14*time.Hour, 22*time.Hour
 		}

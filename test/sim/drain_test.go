@@ -81,7 +81,8 @@ func (c *Cluster) drain(n *Node, evictAfter time.Duration) {
 // there and starts elsewhere, once, also when leaders die meanwhile and the node
 // restarts.
 func TestDrain(t *testing.T) {
-	for name, deadline := range map[string]time.Duration{"to its end": 0, "with a deadline": 40 * time.Second} {
+	deadlines := map[string]time.Duration{"to its end": 0, "with a deadline": 40 * time.Second}
+	for name, deadline := range sampled(t, deadlines, "with a deadline") {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: 3 * time.Minute} }})

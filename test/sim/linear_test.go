@@ -14,7 +14,7 @@ import (
 // TestLinearizable: five clients change and read the same jobs through any node,
 // while leaders crash, freeze and are cut off.
 func TestLinearizable(t *testing.T) {
-	seeds := number(t, "ROTA_SIM_LINEAR", 12)
+	seeds := number(t, "ROTA_SIM_LINEAR", sized(2, 12))
 	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()

@@ -30,14 +30,15 @@ func manualJob(name string, change func(*fsm.Task)) fsm.JobSpec {
 // TestLostNode: P3. The node that runs a job is cut off. Its supervisor ends the
 // process by itself; only then does another begin, and once.
 func TestLostNode(t *testing.T) {
-	for name, tc := range map[string]struct {
+	cases := map[string]struct {
 		idempotent bool
 		stopAfter  time.Duration
 		min, max   time.Duration // from the cut to the second start
 	}{
 		"default":    {min: 40 * time.Second, max: 43 * time.Second},
 		"idempotent": {idempotent: true, min: time.Second, max: 3 * time.Second},
-	} {
+	}
+	for name, tc := range sampled(t, cases, "default") {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: 5 * time.Minute} }})

@@ -92,15 +92,13 @@ func TestOldTasksSurviveAnOutage(t *testing.T) {
 		},
 		"one node cut off": func(c *Cluster) { c.isolate(c.node(c.Record.Starts()[0].Node)) },
 	}
-	for name, fault := range faults {
-		for _, tt := range []struct {
-			workers int
-			outage  time.Duration
-		}{{0, time.Minute}, {2, time.Minute}, {0, 5*time.Minute + 5*time.Second}, {2, 5*time.Minute + 5*time.Second}} {
+	cases := []struct {
+		workers int
+		outage  time.Duration
+	}{{0, time.Minute}, {2, time.Minute}, {0, 5*time.Minute + 5*time.Second}, {2, 5*time.Minute + 5*time.Second}}
+	for name, fault := range sampled(t, faults, "all links down") {
+		for _, tt := range sized(cases[:2], cases) {
 			t.Run(fmt.Sprintf("%s for %s with %d workers", name, tt.outage, tt.workers), func(t *testing.T) {
-				if tt.outage > time.Minute && testing.Short() {
-					t.Skip("too slow for -short; make test-system runs it")
-				}
 				synctest.Test(t, func(t *testing.T) {
 					c := NewCluster(t, Options{Workers: tt.workers, Work: endlessWork})
 					c.startEndless(plainJob("plain"))
@@ -121,7 +119,7 @@ func TestOldTasksSurviveAnOutage(t *testing.T) {
 func TestTheWaitFollowsTheAge(t *testing.T) {
 	const grace = proc.DefaultGrace
 	olderWorkers := map[string]int{"w1": 9, "w2": 9}
-	for name, tt := range map[string]struct {
+	cases := map[string]struct {
 		opts            Options
 		own             time.Duration
 		age, stopsAfter time.Duration
@@ -132,11 +130,9 @@ func TestTheWaitFollowsTheAge(t *testing.T) {
 		"own stop_after":   {own: 30 * time.Second, age: 90 * time.Second, stopsAfter: 30 * time.Second},
 		"older worker":     {opts: Options{Formats: olderWorkers}, age: 90 * time.Second, stopsAfter: 30 * time.Second},
 		"older supervisor": {opts: Options{OldSupervisors: true}, age: 90 * time.Second, stopsAfter: 30 * time.Second},
-	} {
+	}
+	for name, tt := range sampled(t, cases, "young", "old") {
 		t.Run(name, func(t *testing.T) {
-			if tt.age > 5*time.Minute && testing.Short() {
-				t.Skip("too slow for -short; make test-system runs it")
-			}
 			synctest.Test(t, func(t *testing.T) {
 				tt.opts.Workers, tt.opts.Work = 2, endlessWork
 				c := NewCluster(t, tt.opts)
@@ -172,7 +168,7 @@ func TestAReplacementWaitsThroughChanges(t *testing.T) {
 		}
 	}
 	const age = 90 * time.Second
-	for name, tt := range map[string]struct {
+	cases := map[string]struct {
 		change func(*Cluster)
 		wait   time.Duration
 	}{
@@ -190,7 +186,8 @@ func TestAReplacementWaitsThroughChanges(t *testing.T) {
 				n.StepClock(-2 * age)
 			}
 		}, time.Duration(model.LongestDefaultStopAfter)},
-	} {
+	}
+	for name, tt := range sampled(t, cases, "a new leader") {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c := NewCluster(t, Options{Workers: 2, Work: endlessWork})
@@ -243,7 +240,8 @@ func TestAWorkerThatWasUpgradedFirstLetsStopAfterGrow(t *testing.T) {
 
 // TestTheAlertSaysWhenWorkIsReplaced covers the alert of one worker, and that of a group of workers.
 func TestTheAlertSaysWhenWorkIsReplaced(t *testing.T) {
-	for workers, command := range map[int]string{1: "rota node confirm-dead w1", 6: "rota node confirm-dead NODE"} {
+	commands := map[int]string{1: "rota node confirm-dead w1", 6: "rota node confirm-dead NODE"}
+	for workers, command := range sampled(t, commands, 1) {
 		synctest.Test(t, func(t *testing.T) {
 			a := newAlerted(t, Options{Workers: workers, Work: endlessWork})
 			a.startEndless(manualJob("each", func(task *model.Task) { task.Shards = &model.Shards{PerNode: true} }))

@@ -18,9 +18,10 @@ import (
 // not synced. The others hear nothing of it; no instant is lost or doubled, and
 // what ran there is not forgotten.
 func TestPowerFails(t *testing.T) {
-	for _, tc := range []struct{ lost, away time.Duration }{
+	cases := []struct{ lost, away time.Duration }{
 		{0, time.Second}, {2 * time.Second, 15 * time.Second}, {time.Hour, time.Second},
-	} {
+	}
+	for _, tc := range sized(cases[1:2], cases) {
 		t.Run(fmt.Sprintf("%s lost, %s away", tc.lost, tc.away), func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) { powerFails(t, tc.lost, tc.away) })

@@ -100,11 +100,7 @@ type predictionScene struct {
 }
 
 func forSeeds(t *testing.T, play func(*predictionScene)) {
-	seeds := uint64(12)
-	if testing.Short() {
-		seeds = 3
-	}
-	for seed := range seeds {
+	for seed := range sized[uint64](1, 12) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				<-time.After(time.Until(windowStart.Add(-2 * time.Minute)))

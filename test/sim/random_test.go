@@ -45,7 +45,7 @@ func playSeeds(t *testing.T, generate func(seed uint64) Schedule, fewer int) {
 
 // forEachSeed runs a parallel subtest for each seed that the environment selects. fewer divides their number.
 func forEachSeed(t *testing.T, fewer int, test func(t *testing.T, seed uint64)) {
-	first, count := number(t, "ROTA_SIM_FIRST", 1), max(number(t, "ROTA_SIM_SEEDS", defaultSeeds())/fewer, 1)
+	first, count := number(t, "ROTA_SIM_FIRST", 1), max(number(t, "ROTA_SIM_SEEDS", sized(2, 10))/fewer, 1)
 	if one := number(t, "ROTA_SIM_SEED", 0); one != 0 {
 		first, count = one, 1
 	}
@@ -58,20 +58,14 @@ func forEachSeed(t *testing.T, fewer int, test func(t *testing.T, seed uint64)) 
 	}
 }
 
-func defaultSeeds() int {
-	if testing.Short() {
-		return 2
-	}
-	return 10
-}
-
 // TestKeptSchedules: the schedules that have once failed, by their steps.
-// ROTA_SIM_FILE names another one to run instead.
+// With -short, it plays only the first. ROTA_SIM_FILE names another one to run instead.
 func TestKeptSchedules(t *testing.T) {
 	files, err := filepath.Glob("testdata/schedules/*.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
+	files = sized(files[:1], files)
 	if one := os.Getenv("ROTA_SIM_FILE"); one != "" {
 		files = []string{one}
 	}

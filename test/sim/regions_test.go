@@ -46,7 +46,7 @@ func (c *Cluster) finding(n *Node, check string) api.Finding {
 }
 
 func TestALostRegionLeavesAStableLeader(t *testing.T) {
-	for region := range 3 {
+	for region := range sized(1, 3) {
 		t.Run(fmt.Sprint("region ", region+1), func(t *testing.T) {
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) {

@@ -22,19 +22,14 @@ const tenYears = 87_660 * time.Hour
 // goes on, and from then on everything starts by the right time.
 func TestClockIsPutRight(t *testing.T) {
 	const late = 3500*time.Millisecond + time.Microsecond // the change is on its way to the log
-	for name, tt := range map[string]struct {
-		off, dies time.Duration
-		long      bool
-	}{
-		"an hour ahead":    {time.Hour, 2 * time.Second, true},
-		"an hour behind":   {-time.Hour, late, false},
-		"ten years ahead":  {tenYears, 2 * time.Second, false},
-		"ten years behind": {-tenYears, late, true},
-	} {
+	cases := map[string]struct{ off, dies time.Duration }{
+		"an hour ahead":    {time.Hour, 2 * time.Second},
+		"an hour behind":   {-time.Hour, late},
+		"ten years ahead":  {tenYears, 2 * time.Second},
+		"ten years behind": {-tenYears, late},
+	}
+	for name, tt := range sampled(t, cases, "ten years ahead") {
 		t.Run(name, func(t *testing.T) {
-			if tt.long && testing.Short() {
-				t.Skip("too slow for -short; make test-system runs it")
-			}
 			synctest.Test(t, func(t *testing.T) {
 				c := NewCluster(t, Options{ClocksOff: tt.off, Work: func(r proc.StartRequest) Outcome {
 					if r.Timeout == longWork {

@@ -17,10 +17,11 @@ import (
 // the leader stays.
 func TestSlowApplyCostsNoLease(t *testing.T) {
 	const stall = 2 * time.Minute // longer than stop_after, and than the wait for a lost node
-	for name, slow := range map[string]func(*Cluster) []*Node{
+	cases := map[string]func(*Cluster) []*Node{
 		"every node": (*Cluster).Nodes,
 		"followers":  (*Cluster).followers,
-	} {
+	}
+	for name, slow := range sampled(t, cases, "followers") {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: time.Hour} }})

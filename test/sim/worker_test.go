@@ -51,7 +51,7 @@ func (c *Cluster) longStarts() []Start { return c.startsOf("long")[""] }
 // TestAWorkerOutlastsItsRelay checks rule W6: the running job is not killed, and no fire is late except while its claim
 // waits for the switch to the standby.
 func TestAWorkerOutlastsItsRelay(t *testing.T) {
-	for name, tt := range map[string]struct {
+	cases := map[string]struct {
 		fault    func(c *Cluster, w, relay *Node)
 		switches time.Duration
 	}{
@@ -62,7 +62,8 @@ func TestAWorkerOutlastsItsRelay(t *testing.T) {
 			c.Net.Mend(w.IP, relay.IP)
 		}, 3 * time.Second},
 		"with a hung disk": {func(_ *Cluster, _, relay *Node) { relay.hung.Shut() }, 6 * time.Second},
-	} {
+	}
+	for name, tt := range sampled(t, cases, "without power") {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c, w := busyWorker(t, "")
