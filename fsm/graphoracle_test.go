@@ -299,7 +299,7 @@ func progressOfRun(v *View) string {
 func TestGraphsMatchTheManualInEveryOrder(t *testing.T) {
 	seeds, states, ends := uint64(400), 0, 0
 	if testing.Short() {
-		seeds = 40
+		seeds = 15
 	}
 	for seed := range seeds {
 		rng := rand.New(rand.NewPCG(seed, 0))

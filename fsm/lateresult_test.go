@@ -487,7 +487,7 @@ func (a *author) lateResult(v *View) (ReportAttempts, bool) {
 func TestLateResultsInChangingGraphs(t *testing.T) {
 	seeds, counted, resumed := 300, 0, 0
 	if testing.Short() || slow {
-		seeds = 60
+		seeds = 20
 	}
 	for seed := range seeds {
 		a := newAuthor(newLab(t), uint64(seed))

@@ -92,7 +92,7 @@ func changedGraph(rng *rand.Rand, old model.JobSpec) model.JobSpec {
 func TestGraphsThatChange(t *testing.T) {
 	seeds, taken := 400, map[model.Opcode]int{}
 	if testing.Short() || slow {
-		seeds = 40
+		seeds = 20
 	}
 	for seed := range seeds {
 		a := newAuthor(newLab(t), uint64(seed))

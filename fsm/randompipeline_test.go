@@ -127,7 +127,7 @@ func (a *author) finishPipelines() bool {
 func TestPipelinesThatChange(t *testing.T) {
 	seeds, taken := 200, map[model.Opcode]int{}
 	if testing.Short() || slow {
-		seeds = 40
+		seeds = 20
 	}
 	for seed := range seeds {
 		a := newAuthor(newLab(t), uint64(seed))

@@ -31,12 +31,15 @@ func (l *lab) coversRun(r *model.Run) bool {
 
 // The test keeps its own list of ended runs, so it finds any command that removes one without a record.
 func TestEveryRemovedRunIsRecorded(t *testing.T) {
-	removed := 0
+	steps, removed := 1500, 0
+	if testing.Short() {
+		steps = 700
+	}
 	for seed, budget := range []int{5000, 4} {
 		a := newAuthor(newLab(t), uint64(seed))
 		a.setBudget(budget)
 		var ended []*model.Run
-		for step := range 1500 {
+		for step := range steps {
 			op, command := a.step()
 			a.apply(op, command)
 			a.apply(model.OpContinueBacklog, ContinueBacklog{At: a.now})

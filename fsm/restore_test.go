@@ -59,7 +59,11 @@ func founded(t testing.TB) *lab {
 // TestRestoreOldFormats: what every released program has written comes back, on all
 // nodes alike.
 func TestRestoreOldFormats(t *testing.T) {
-	for format := 1; format <= lastRecordedFormat; format++ {
+	oldest := 1
+	if testing.Short() {
+		oldest = lastRecordedFormat - 1
+	}
+	for format := oldest; format <= lastRecordedFormat; format++ {
 		t.Run(fmt.Sprintf("format %d", format), func(t *testing.T) {
 			_, _, entries := readOldLog(t, format)
 			old := emptyLab(t)

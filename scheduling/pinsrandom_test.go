@@ -17,7 +17,11 @@ import (
 // The job is due on Wednesdays, and only Tuesdays to Thursdays become holidays. Whatever happens, a time therefore stays
 // within its own week, and the test can count outcomes by week without knowing how times are moved.
 func TestCalendarEditsAtRandom(t *testing.T) {
-	for seed := range uint64(40) {
+	seeds := uint64(40)
+	if testing.Short() {
+		seeds = 8
+	}
+	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			bubble(t, func(w *world) {
 				e := &editor{office: newOffice(w), rand: rand.New(rand.NewPCG(seed, 0)), jitter: model.Duration(seed%2) * model.Duration(time.Hour)}

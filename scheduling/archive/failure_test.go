@@ -151,8 +151,12 @@ func TestADamagedFileIsSetAsideAndFetchedAgain(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	files := 120
+	if testing.Short() {
+		files = 24
+	}
 	rng, noticed := newRNG(4), 0
-	for i := range 120 {
+	for i := range files {
 		s := newServer(t, nil)
 		s.skipTo(other.cfg.Store.Index())
 		s.crash()
@@ -170,8 +174,8 @@ func TestADamagedFileIsSetAsideAndFetchedAgain(t *testing.T) {
 		s.fillFrom(other.peer("other"))
 		s.wantRuns(records)
 	}
-	if noticed < 60 {
-		t.Errorf("only %d of 120 files were found to be damaged", noticed)
+	if noticed < files/2 {
+		t.Errorf("only %d of %d files were found to be damaged", noticed, files)
 	}
 }
 

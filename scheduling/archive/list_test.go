@@ -41,7 +41,11 @@ func spreadServer(t *testing.T) (*server, []fsm.Record) {
 func TestListsAgreeWithAScanOfAllRecords(t *testing.T) {
 	s, records := spreadServer(t)
 	rng := newRNG(2)
-	for range 150 {
+	queries := 150
+	if testing.Short() {
+		queries = 30
+	}
+	for range queries {
 		chosen, size := jobs[rng.IntN(len(jobs)):], 1+rng.IntN(300)
 		var times model.Range
 		if rng.IntN(3) > 0 {

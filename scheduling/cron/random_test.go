@@ -127,11 +127,14 @@ func fill(set *[60]bool, low, high, step int) {
 	}
 }
 
-// scaled multiplies the size of a random test by ROTA_CRON_SCALE.
+// scaled multiplies the size of a random test by ROTA_CRON_SCALE. If that is not set, -short selects a quarter of the size.
 func scaled(t *testing.T, n int) int {
 	t.Helper()
 	value := os.Getenv("ROTA_CRON_SCALE")
-	if value == "" {
+	switch {
+	case value == "" && testing.Short():
+		return (n + 3) / 4
+	case value == "":
 		return n
 	}
 	factor, err := strconv.Atoi(value)

@@ -132,6 +132,9 @@ func TestCheckingTypesComputesNothing(t *testing.T) {
 // TestNoArgumentMakesAFunctionPanic gives each function and operator every pair of some awkward values.
 func TestNoArgumentMakesAFunctionPanic(t *testing.T) {
 	values := []string{"null", "[null]", `{"a": null}`, "[]", `""`, "-1.5", "true", `[[1], "a"]`}
+	if testing.Short() {
+		values = values[:4]
+	}
 	forms := []string{"A == B", "A < B", "A % B", "A && B", "!A", "-A", "A ? B : B", "A[B]", `"x${A}"`, "[A, B]"}
 	for _, name := range FunctionNames() {
 		forms = append(forms, name+"(A)", name+"(A, B)", name+"(A, B, B)")

@@ -177,7 +177,11 @@ func BenchmarkTenThousandLines(b *testing.B) {
 func FuzzConvert(f *testing.F) {
 	all := samples(f)
 	pieces := []string{"${", "%{", "$${", "$%{", `\"`, `\`, "\n", "'", "é", "e\u0301", "\x1b", "\xff", "-", "99999999999", "EOT", " ", "\u2028", ","}
-	for i := range 400 {
+	seeds := 400
+	if testing.Short() {
+		seeds = 80
+	}
+	for i := range seeds {
 		f.Add(uint8(i), uint16(i*7919), uint8(i%3), pieces[i/len(all)%len(pieces)])
 	}
 	f.Fuzz(func(t *testing.T, which uint8, at uint16, cut uint8, piece string) {

@@ -71,6 +71,9 @@ func TestHCLAndJSONAgree(t *testing.T) {
 		texts = append(texts, f.JSON())
 	}
 	slices.SortFunc(texts, func(a, b string) int { return cmp.Or(len(a)-len(b), strings.Compare(a, b)) })
+	if testing.Short() {
+		texts = texts[:len(texts)/2] // the smaller files
+	}
 	for _, text := range texts {
 		var f File
 		if err := json.Unmarshal([]byte(text), &f); err != nil {

@@ -38,7 +38,11 @@ func TestLongStringsMeanTheSame(t *testing.T) {
 		return fmt.Sprintf("%#v up to %v", v, a.SrcRange.End)
 	}
 	r := rand.New(rand.NewPCG(1, 2))
-	for i := range 10_000 {
+	texts := 10_000
+	if testing.Short() {
+		texts = 1000
+	}
+	for i := range texts {
 		text := fmt.Appendf(nil, []string{"a = \"%s\"\n", "a = <<E\n%s\nE\n", "a = <<-E\n  %s\n  E\n"}[i%3], randomTemplate(r, 2))
 		want := describe(hclsyntax.ParseConfig(text, "", hcl.InitialPos))
 		if got := describe(wholeOf(Source{Bytes: text}).parseSyntax(1)); got != want {

@@ -39,7 +39,9 @@ func FuzzSections(f *testing.F) {
 	}
 	for _, seed := range seeds {
 		f.Add([]byte(seed), uint8(0))
-		f.Add([]byte(seed), uint8(24))
+		if !testing.Short() {
+			f.Add([]byte(seed), uint8(24))
+		}
 	}
 	f.Fuzz(func(t *testing.T, text []byte, size uint8) {
 		src := Source{Name: "fuzz.hcl", Bytes: text}

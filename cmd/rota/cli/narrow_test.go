@@ -16,6 +16,10 @@ func TestTablesOnANarrowTerminal(t *testing.T) {
 	shadowJobs := someJobs()
 	shadowJobs[0].Shadow = true
 	partialTime := regexp.MustCompile(`2026[-\dT:+]{0,20}…`)
+	step := uint16(1)
+	if testing.Short() {
+		step = 7
+	}
 	for _, tt := range []struct {
 		command, path string
 		list          any
@@ -35,7 +39,7 @@ func TestTablesOnANarrowTerminal(t *testing.T) {
 					t.Errorf("%q is missing:\n%s", want, got)
 				}
 			}
-			for width := uint16(1); width < 200; width++ {
+			for width := uint16(1); width < 200; width += step {
 				if got := shown(t, width, args...); partialTime.MatchString(got) {
 					t.Fatalf("a time is cut at %d columns:\n%s", width, got)
 				}

@@ -131,7 +131,11 @@ func TestReadersSurviveAChangeOfForm(t *testing.T) {
 		fmt.Fprintln(&numbers, i)
 	}
 	root, text := t.TempDir(), numbers.String()
-	for i := 0; i < 200 && !t.Failed(); i++ {
+	rounds := 200
+	if testing.Short() {
+		rounds = 20
+	}
+	for i := 0; i < rounds && !t.Failed(); i++ {
 		growing := newOutput(filepath.Join(root, fmt.Sprint("growing", i)), 64<<10, &room{})
 		growing.beginPack()
 		growing.write(&growing.out, []byte(text[:30_000]))

@@ -14,8 +14,12 @@ trap 'sleep 0.3; echo "cleanup $?"; exit 1' TERM
 echo up; wait`
 
 func TestTermSparesTheCommandsOfItsHandler(t *testing.T) {
+	ids := []string{"a", "b", "c"}
+	if testing.Short() {
+		ids = ids[:1]
+	}
 	bothWays(t, func(t *testing.T, h *harness) {
-		for _, id := range []string{"a", "b", "c"} {
+		for _, id := range ids {
 			checkCleanup(t, h, shell(id, cleansUp))
 		}
 	})
