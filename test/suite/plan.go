@@ -29,6 +29,8 @@ var (
 	}
 	// stateMachine is the sequential package whose full size takes minutes.
 	stateMachine = []string{"./fsm"}
+	// bundler builds the web UI. The quick suite leaves it to the system suite, because only its tests need esbuild to be compiled.
+	bundler = []string{"./transport/httpapi/ui/build"}
 	// notUnit are all packages whose tests are not unit tests.
 	notUnit = slices.Concat(system, virtual, cross)
 )
@@ -41,14 +43,18 @@ var (
 	// largeOnly are tests that have no small size, because they reach a limit of the product, put it under load, or simulate
 	// a long wait. The quick suite leaves them to the other suites. If a test can be smaller, use testing.Short instead.
 	largeOnly = struct{ concurrent, sequential, virtual []string }{
-		concurrent: []string{"TestFilesTooLargeForOneApply", "TestLargeResponseTakesConstantMemory", "TestChattyNeighbours", "TestStartStorm"},
+		concurrent: []string{
+			"TestFilesTooLargeForOneApply", "TestLargeResponseTakesConstantMemory", "TestChattyNeighbours", "TestStartStorm",
+			"TestReceiverIsLeftAloneAsItAsks",
+		},
 		sequential: []string{
 			"TestRoomOfHistory", "TestFullQueuesSilenceNoOtherReceiver", "TestAuditClassesHaveTheirOwnLimits", "TestTheWorkOfCallsIsLinear",
 			"TestDynamicJobs", "TestLongCrontabs", "TestServerAcceptsAJobWithTheMostTasks",
 		},
 		virtual: []string{
 			"TestTheArchiveSurvivesTheFaultsOfOneServer", "TestJoinStorm", "TestALeaseCountsFromTheSending", "TestReportsAgreeOnUndoneWork",
-			"TestAnUpdateKeepsTheWaitOfAPinnedTask", "TestHeartbeatStopsWhileAlertsReachNobody", "TestACrashLoopIsReported",
+			"TestAnUpdateKeepsTheWaitOfAPinnedTask", "TestHeartbeatStopsWhileAlertsReachNobody", "TestACrashLoopIsReported", "TestNoFalseAlarms",
+			"TestAwayWhileOthersWereReplaced", "TestAFaultyNodeThatIsLostIsDown", "TestANodeBreaksLateInALargeRun", "TestRewritesDoNotChangeWhatAJobDoes",
 		},
 	}
 	// manyAlerts are tests of the notifier whose full size is too slow for the race detector.
@@ -88,11 +94,15 @@ var suites = map[string][]lane{
 				name: "concurrent", packages: allPackages, except: notUnit, kind: concurrent,
 				skip: slices.Concat(largeOnly.concurrent, podmanTests), flags: []string{"-short", busyProcessors}, lessGC: true,
 			},
-			{name: "sequential", packages: allPackages, except: notUnit, kind: sequential, skip: largeOnly.sequential, flags: []string{"-short"}, lessGC: true},
+			{
+				name: "sequential", packages: allPackages, except: slices.Concat(notUnit, bundler), kind: sequential,
+				skip: largeOnly.sequential, flags: []string{"-short"}, lessGC: true,
+			},
 			{name: "cluster", packages: []string{"./test/e2e"}, run: leaderKill, flags: []string{"-count=1"}},
 		},
 		{
-			{name: "virtual-short", packages: virtual, skip: largeOnly.virtual, flags: []string{"-short"}, background: true, lessGC: true},
+			// Simulated agents mostly wake each other, which costs less on one processor.
+			{name: "virtual-short", packages: virtual, skip: largeOnly.virtual, flags: []string{"-short", "-cpu=1"}, background: true, lessGC: true},
 		},
 	},
 	// This suite has one lane, because concurrent go commands would each compile the packages that they share.
