@@ -92,7 +92,11 @@ func (w *world) checkAhead(spec *model.JobSpec, began model.Time) {
 }
 
 func TestFiringThroughFailuresAndNewLeaders(t *testing.T) {
-	for seed := range uint64(4) {
+	seeds := uint64(4)
+	if testing.Short() {
+		seeds = 1
+	}
+	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			bubble(t, func(w *world) {
 				defer w.nodes()()

@@ -113,7 +113,7 @@ func TestASilentLeaderDelaysOnlyClaimedRuns(t *testing.T) {
 }
 
 func TestKillingTheLeaderBarelyDelaysOtherNodes(t *testing.T) {
-	for _, workers := range []int{0, 2} {
+	for _, workers := range sized([]int{2}, []int{0, 2}) {
 		synctest.Test(t, func(t *testing.T) {
 			c := NewCluster(t, Options{Workers: workers})
 			c.applySpreadJobs()
