@@ -72,7 +72,7 @@ compile: OUTPUT := /dev/null
 # The compiler is a quarter faster if it collects its garbage less often. "go build -v" names each
 # package that it compiles; the loop prints a dot for every tenth name, and all other lines unchanged.
 build compile:
-	@echo "Compiling rota. With an empty build cache, this step takes two to three minutes on two cores."
+	@echo "Compiling rota. With an empty build cache, this step takes one to three minutes on two cores."
 	vcs=auto
 	git rev-parse HEAD >/dev/null 2>&1 || vcs=false # git refuses a clone that belongs to another user
 	CGO_ENABLED=0 GOGC=400 GOMEMLIMIT=600MiB $(GO) build -v -buildvcs=$$vcs \
