@@ -27,6 +27,14 @@ func tickName(job int) string { return fmt.Sprint("tick-", job) }
 // tickOffset returns the time within each period at which a job is due.
 func tickOffset(job int) time.Duration { return time.Duration(job) * time.Second % tickPeriod }
 
+// faultOffset returns the moment of a round's fault within a second, which is the same for all peers. Jobs are due in every
+// second, so that moment decides the result. Each round draws from its own part of the second, so that they cover it evenly.
+func faultOffset(round int) time.Duration {
+	const part = time.Second / faultRounds
+	rng := rand.New(rand.NewPCG(faultSeed, uint64(round)))
+	return time.Duration(round)*part + time.Duration(rng.Int64N(int64(part)))
+}
+
 // leaderKilled kills all processes of the leader. Its kernel closes their connections, so the other servers notice at once.
 func (tr *trial) leaderKilled() {
 	tr.loseLeader("leader killed", syscall.SIGKILL, tr.restart)
@@ -44,11 +52,10 @@ func (tr *trial) loseLeader(name string, signal syscall.Signal, bringBack func(s
 	}
 	from := nextSecond().Add(time.Second)
 	to := from.Add(tickPeriod + outage + tickPeriod)
-	// Jobs are due in every second, so the moment within a second decides. Both peers get the same one in each round.
-	rng := rand.New(rand.NewPCG(faultSeed, uint64(tr.round)))
-	fault := from.Add(tickPeriod + time.Duration(rng.Int64N(int64(time.Second))))
-	cluster.Until(tr.t, fault)
+	fault := from.Add(tickPeriod + faultOffset(tr.round))
+	cluster.Until(tr.t, fault.Add(-time.Second))
 	leader := tr.leader()
+	cluster.Until(tr.t, fault)
 	signalTree(tr.pid(leader), signal)
 	cluster.Until(tr.t, fault.Add(outage))
 	bringBack(leader)

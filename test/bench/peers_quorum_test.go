@@ -2,7 +2,7 @@ package bench
 
 import (
 	"fmt"
-	"syscall"
+	"os"
 	"time"
 
 	"github.com/rota-scheduler/rota/test/cluster"
@@ -52,10 +52,12 @@ func (tr *trial) quorumLost() {
 
 func longName(age time.Duration) string { return fmt.Sprintf("long-%ds", age/time.Second) }
 
-// countRunning returns the number of starts whose process still exists.
+// countRunning returns the number of starts whose process still runs. A process that has ended has no executable, even if
+// nothing has reaped it.
 func countRunning(starts []start) (n int) {
 	for _, s := range starts {
-		if syscall.Kill(s.pid, 0) == nil {
+		_, err := os.Readlink(fmt.Sprintf("/proc/%d/exe", s.pid))
+		if err == nil {
 			n++
 		}
 	}
