@@ -1,6 +1,6 @@
 // Command suite runs the tests behind "make test", "make test-race", "make test-cross" and "make test-system".
 //
-//	go run ./test/suite [-strict] [-v] [-only REGEXP] [-except STAGES] quick|race|cross|system|custom [arguments of go test]
+//	go run ./test/suite [-strict] [-v] [-only REGEXP] quick|race|cross|system|custom [arguments of go test]
 //
 // A suite consists of stages, each of which is one "go test" command; plan.go lists them. The
 // command prints the result of each package and the output of failed tests. It ends with the
@@ -51,7 +51,6 @@ func run(ctx context.Context) error {
 	strict := flag.Bool("strict", false, "fail if a test is skipped that skips.go does not allow")
 	verbose := flag.Bool("v", false, "print the output of all tests, and list the skipped tests")
 	only := flag.String("only", "", "run only the stages whose names match this regular expression")
-	except := flag.String("except", "", "do not run the stages in this comma-separated list")
 	flag.Parse()
 	lanes, ok := suites[flag.Arg(0)]
 	if !ok {
@@ -73,7 +72,7 @@ func run(ctx context.Context) error {
 		r.flags = append([]string{"-count=1"}, r.flags...)
 	}
 	began := time.Now()
-	outcomes := r.runLanes(ctx, withoutStages(lanes, strings.Split(*except, ",")), selected)
+	outcomes := r.runLanes(ctx, lanes, selected)
 	if len(outcomes) == 0 {
 		return fmt.Errorf("-only: no stage of this suite matches %q", *only)
 	}

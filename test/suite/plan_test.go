@@ -2,7 +2,6 @@ package main
 
 import (
 	"maps"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,27 +10,18 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// A plannedStage is a stage with directories in place of package patterns.
-type plannedStage struct {
-	stage
-	inCI bool // .ci/run does not omit it
-}
-
-// plannedStages returns the stages of all suites.
-func plannedStages(t *testing.T) (stages []plannedStage) {
+// plannedStages returns the stages of all suites, with directories in place of package patterns.
+func plannedStages(t *testing.T) (stages []stage) {
 	t.Helper()
 	t.Chdir("../..")
-	script, err := os.ReadFile(".ci/run")
-	omitted := regexp.MustCompile(`-except ([\w,-]+)`).FindSubmatch(script)
-	if omitted == nil {
-		t.Fatalf("found no -except in .ci/run: %v", err)
-	}
 	lanes := slices.Concat(slices.Collect(maps.Values(suites))...)
 	for _, s := range slices.Concat(lanes...) {
-		if s.packages, err = s.resolve(t.Context()); err != nil {
+		dirs, err := s.resolve(t.Context())
+		if err != nil {
 			t.Fatal(err)
 		}
-		stages = append(stages, plannedStage{s, !slices.Contains(strings.Split(string(omitted[1]), ","), s.name)})
+		s.packages = dirs
+		stages = append(stages, s)
 	}
 	return stages
 }
@@ -45,10 +35,10 @@ func TestPlan(t *testing.T) {
 }
 
 // checkPackages guards against a package that is excluded from one stage and never added to another.
-func checkPackages(t *testing.T, stages []plannedStage) {
+func checkPackages(t *testing.T, stages []stage) {
 	var got []string
 	for _, s := range stages {
-		if s.inCI && len(s.run) == 0 {
+		if len(s.run) == 0 {
 			got = append(got, s.packages...)
 		}
 	}
@@ -65,7 +55,7 @@ func checkPackages(t *testing.T, stages []plannedStage) {
 
 // checkNamedTests guards against a test that is renamed or moved while plan.go names it. A stage
 // would then run nothing, or skip a test that no other stage runs.
-func checkNamedTests(t *testing.T, stages []plannedStage) {
+func checkNamedTests(t *testing.T, stages []stage) {
 	for _, s := range stages {
 		if len(s.run)+len(s.skip) == 0 {
 			continue
@@ -82,7 +72,7 @@ func checkNamedTests(t *testing.T, stages []plannedStage) {
 				t.Errorf("stage %s names %s, which none of its packages has", s.name, name)
 			}
 			for _, dir := range dirs {
-				if !slices.ContainsFunc(stages, func(other plannedStage) bool { return other.inCI && other.runs(dir, name) }) {
+				if !slices.ContainsFunc(stages, func(other stage) bool { return other.runs(dir, name) }) {
 					t.Errorf("stage %s skips %s in %s, which no other stage runs", s.name, name, dir)
 				}
 			}
@@ -91,14 +81,14 @@ func checkNamedTests(t *testing.T, stages []plannedStage) {
 }
 
 // checkFullSize lets any test outside the system packages use a smaller size with -short: CI also runs it without.
-func checkFullSize(t *testing.T, stages []plannedStage) {
+func checkFullSize(t *testing.T, stages []stage) {
 	dirs, err := stage{packages: allPackages, except: system}.resolve(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, dir := range dirs {
 		for name := range testsOf(t, dir) {
-			runsFullSize := func(s plannedStage) bool { return s.inCI && !slices.Contains(s.flags, "-short") && s.runs(dir, name) }
+			runsFullSize := func(s stage) bool { return !slices.Contains(s.flags, "-short") && s.runs(dir, name) }
 			if !slices.ContainsFunc(stages, runsFullSize) {
 				t.Errorf("no stage of CI runs %s in %s without -short", name, dir)
 			}

@@ -39,14 +39,6 @@ type stage struct {
 // A lane is a sequence of stages. The lanes of a suite run concurrently.
 type lane []stage
 
-// withoutStages returns a copy of the lanes that lacks the named stages.
-func withoutStages(lanes []lane, names []string) (kept []lane) {
-	for _, stages := range lanes {
-		kept = append(kept, slices.DeleteFunc(slices.Clone(stages), func(s stage) bool { return slices.Contains(names, s.name) }))
-	}
-	return kept
-}
-
 // outcome describes a stage that has ended.
 type outcome struct {
 	stage        string
