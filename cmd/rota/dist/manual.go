@@ -7,10 +7,9 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
-)
 
-// pseudoVersion matches the end of the version that the go command gives to a commit without a tag.
-var pseudoVersion = regexp.MustCompile(`[-.]\d{14}-([0-9a-f]{12})$`)
+	"golang.org/x/mod/module"
+)
 
 // upwardLink matches the target of a Markdown link that begins in a parent directory.
 var upwardLink = regexp.MustCompile(`\]\(\.\./[^)\s]*`)
@@ -19,8 +18,9 @@ var upwardLink = regexp.MustCompile(`\]\(\.\./[^)\s]*`)
 // or its commit if it has no tag.
 func sourceURL(version string) string {
 	revision := strings.TrimSuffix(version, "+dirty")
-	if found := pseudoVersion.FindStringSubmatch(revision); found != nil {
-		revision = found[1]
+	commit, err := module.PseudoVersionRev(revision)
+	if err == nil {
+		revision = commit
 	}
 	return "https://github.com/rota-scheduler/rota/blob/" + revision + "/"
 }
