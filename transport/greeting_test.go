@@ -1,6 +1,7 @@
 package transport
 
 import (
+	"context"
 	"errors"
 	"io"
 	"net"
@@ -157,6 +158,26 @@ func TestGreetingDuringAnUpgrade(t *testing.T) {
 		} else {
 			ended(t, call)
 		}
+	}
+}
+
+// A node that stops may close a connection during the greeting, as the first release does. The machine that takes over its
+// address has no state yet, so it would accept a caller that does not greet, and vote in the name of the stopped node.
+func TestAReplacedNodeIsNotTakenForTheFirstRelease(t *testing.T) {
+	closesAtGreeting := newLayer(t, nil)
+	replacement, _ := named(t, "replacement", true, nil)
+	caller, _ := named(t, "caller", true, nil)
+	addr := closesAtGreeting.Addr().String()
+	caller.cfg.Dial = func(ctx context.Context, network, _ string) (net.Conn, error) {
+		defer func() { addr = replacement.Addr().String() }()
+		return new(net.Dialer).DialContext(ctx, network, addr)
+	}
+	conn, err := caller.Dial(identified("stopped", closesAtGreeting), testTimeout)
+	if err == nil {
+		conn.Close()
+	}
+	if !errors.Is(err, ErrRefused) {
+		t.Errorf("got the error %v, want a refusal by the replacement", err)
 	}
 }
 

@@ -268,18 +268,35 @@ func (s *StreamLayer) dialSelf(ctx context.Context) (net.Conn, error) {
 	}
 }
 
-// open connects and says who calls. A node of the first release hangs up at that, and is
-// called again in its own way.
+// open connects and sends the greeting. A node of the first release closes the connection at that, and is called again
+// without a greeting.
 func (s *StreamLayer) open(ctx context.Context, node, addr string) (net.Conn, error) {
 	if s.cfg.Greet == nil {
 		return s.introduce(ctx, addr, sayPlain)
 	}
+	conn, err := s.openGreeted(ctx, node, addr)
+	if !hungUp(err) || !s.cfg.Plain() {
+		return conn, err
+	}
+	// A node that stops also closes the connection, and another node may have its address by now. So the plain connection
+	// is made first, and is used only if a later greeting is closed too. If that greeting reaches yet another process, the
+	// one that accepted the plain connection has ended.
+	plain, err := s.dial(ctx, addr)
+	if err != nil {
+		return nil, err
+	}
+	conn, err = s.openGreeted(ctx, node, addr)
+	if !hungUp(err) {
+		plain.Close()
+		return conn, err
+	}
+	return begin(ctx, plain, sayPlain)
+}
+
+func (s *StreamLayer) openGreeted(ctx context.Context, node, addr string) (net.Conn, error) {
 	conn, err := s.introduce(ctx, addr, func(conn net.Conn) error { return greet(conn, s.cfg.Greet(node)) })
 	if errors.Is(err, ErrRefused) && s.cfg.Refused != nil {
 		s.cfg.Refused(err)
-	}
-	if hungUp(err) && s.cfg.Plain() {
-		return s.introduce(ctx, addr, sayPlain)
 	}
 	return conn, err
 }
@@ -300,6 +317,11 @@ func (s *StreamLayer) introduce(ctx context.Context, addr string, say func(net.C
 	if err != nil {
 		return nil, err
 	}
+	return begin(ctx, conn, say)
+}
+
+// begin has say send the first words on conn, within ctx's deadline. It closes conn if that fails.
+func begin(ctx context.Context, conn net.Conn, say func(net.Conn) error) (net.Conn, error) {
 	deadline, _ := ctx.Deadline()
 	if err := errors.Join(conn.SetDeadline(deadline), say(conn)); err != nil {
 		conn.Close()

@@ -25,4 +25,10 @@ var storeMutants = []mutant{
 		edits:   []edit{{"cmd/rota/agent/raftnode/logcache.go", "\tc.entries, c.bytes = nil, 0\n\tc.mu.Unlock()", "\tc.mu.Unlock()"}},
 		test:    "^TestLogCache$", in: "./cmd/rota/agent/raftnode",
 	},
+	{
+		name: "plain-to-a-successor", breaks: "after one closed greeting, a server calls whoever has the address without a greeting.",
+		promise: "a wiped server does not vote under its old identity (P6).",
+		edits:   []edit{{"transport/stream.go", "\tif !hungUp(err) {\n\t\tplain.Close()", "\tif err == nil {\n\t\tplain.Close()"}},
+		test:    "^TestAReplacedNodeIsNotTakenForTheFirstRelease$", in: "./transport",
+	},
 }
