@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/netip"
+	"slices"
 	"strconv"
 	"time"
 )
@@ -76,6 +77,13 @@ func (n *Network) endLoss() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.distances.Loss = 0
+}
+
+// longestRoundTrip returns the longest round trip between two regions, or 0 if there is only one region.
+func (n *Network) longestRoundTrip() time.Duration {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return slices.Max(n.distances.RoundTrips[:])
 }
 
 // parseDistances reads three round trips and the loss in percent.

@@ -212,7 +212,9 @@ func (p *player) finish() check.Evidence {
 	p.tend()
 	p.heal()
 	r := &check.Recovery{
-		Healed: time.Now(), Within: recoverWithin, Probe: jobNamed(probe), Late: probeLate, Indexes: map[string]uint64{},
+		Healed: time.Now(), Within: recoverWithin, Probe: jobNamed(probe), Indexes: map[string]uint64{},
+		// A node that has just started has not measured a claim yet, so its first one may be too late for a distant leader.
+		Late: probeLate + 2*p.c.Net.longestRoundTrip(),
 	}
 	p.until(r.Healed.Add(recoverWithin - 2*time.Second))
 	early := p.ghosts()
