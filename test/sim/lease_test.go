@@ -31,6 +31,8 @@ func TestALeaseCountsFromTheSending(t *testing.T) {
 		for i := range jobs {
 			spec := everySecond(fmt.Sprintf("job-%d", i))
 			spec.Schedules[0].Jitter = fsm.Duration(time.Second) // some are due whenever it is
+			// With so short a deadline, a start needs no claim (rule 40), and only the lease prevents a second one.
+			spec.Schedules[0].StartDeadline = fsm.Duration(5 * time.Second)
 			c.Apply(spec)
 		}
 		c.Run(10 * time.Second)

@@ -61,7 +61,9 @@ func TestAnOldFileDoesNotOutweighASlowSample(t *testing.T) {
 		k.Restore()
 		return k
 	}
-	start().Save()
+	first := start()
+	first.clock.Sample(model.Time(wall), mono, mono) // only a sampled clock is saved
+	first.Save()
 	wall, mono = wall+int64(10*time.Minute), mono+int64(10*time.Minute)
 	leader := model.Time(wall - int64(300*time.Millisecond))
 	clock := start().clock
