@@ -74,7 +74,7 @@ linters:
       # may use raft and hcl.
       rules:
         gronx:
-          files: ["!**/scheduling/cron/*_test.go", "!**/scheduling/cron/special.go"]
+          files: ["!**/scheduling/timetable/cron/*_test.go", "!**/scheduling/timetable/cron/special.go"]
           deny:
             - pkg: github.com/adhocore/gronx
               desc: gronx is asked about L, W and # alone; see docs/adr/0032
@@ -131,7 +131,7 @@ linters:
       - path: _test\.go$
         linters: [errcheck, errorlint, sloglint, usestdlibvars]
       # Inside a testing/synctest bubble a sleep is virtual time, and exact.
-      - path: (membership|cmd/rota/agent/raftnode|test/sim)/.*\.go$
+      - path: (membership|membership/raftnode|test/sim)/.*\.go$
         linters: [forbidigo]
       - path: (agent/internal/proposer/proposer|executor/sweep|proc/processscan|tick/tick|trigger/path)_test\.go$
         linters: [forbidigo]
@@ -140,7 +140,7 @@ linters:
         linters: [depguard]
         text: "'log'"
       # Retries of a system call that has no wakeup, milliseconds long and bounded.
-      - path: (scheduling/executor/proc/(exit|journal|orphans|processscan|cgroup/kill)|cmd/rota/cli/dev/cluster)\.go
+      - path: (scheduling/executor/proc/(exit|journal|orphans|processscan|cgroup/kill)|cmd/rota/cli/internal/dev/cluster)\.go
         linters: [forbidigo]
       # Findings in code from commit f4a0ae80. They are reported again if the complexity grows.
       - text: complexity 23 of func `\(\*Autoscale\)\.validate`

@@ -256,7 +256,7 @@ bench-peers: build ## compare rota with Nomad; needs root and nomad; BENCH=REGEX
 
 .PHONY: microbench
 microbench: ## run the Go benchmarks COUNT times (default 6), for benchstat; ROTA_BENCH=million adds the largest sizes
-	$(GO) test -run '^$$' -bench '$(BENCH)' -count $(COUNT) -benchtime $(BENCHTIME) -timeout 6h ./fsm ./scheduling ./scheduling/placement ./scheduling/cron ./scheduling/jobspec
+	$(GO) test -run '^$$' -bench '$(BENCH)' -count $(COUNT) -benchtime $(BENCHTIME) -timeout 6h ./fsm ./scheduling/leader ./scheduling/leader/placement ./scheduling/timetable/cron ./scheduling/language/jobspec
 
 .PHONY: deps
 deps: ## download Go modules and npm packages; as root, also install the programs that the tests need

@@ -12,7 +12,7 @@ import (
 
 	"github.com/google/uuid"
 
-	"github.com/rota-scheduler/rota/transport/atomicfile"
+	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
 )
 
 const (

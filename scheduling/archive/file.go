@@ -17,9 +17,9 @@ import (
 	"go.etcd.io/bbolt"
 	bolterrors "go.etcd.io/bbolt/errors"
 
+	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
+	"github.com/rota-scheduler/rota/fsm/disk/boltfile"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/atomicfile"
-	"github.com/rota-scheduler/rota/transport/boltfile"
 )
 
 const (

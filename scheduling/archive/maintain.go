@@ -14,9 +14,9 @@ import (
 
 	"go.etcd.io/bbolt"
 
+	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
+	"github.com/rota-scheduler/rota/fsm/disk/boltfile"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/atomicfile"
-	"github.com/rota-scheduler/rota/transport/boltfile"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
-	"github.com/rota-scheduler/rota/scheduling/expr"
+	"github.com/rota-scheduler/rota/scheduling/language/expr"
 )
 
 // defaultCallTimeout bounds a call whose task names no timeout.

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
@@ -20,7 +21,6 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/internal/workdir"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/xxljob"
-	"github.com/rota-scheduler/rota/transport/dirtree"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
-	"github.com/rota-scheduler/rota/scheduling/expr"
+	"github.com/rota-scheduler/rota/scheduling/language/expr"
 )
 
 // maxExecString is the longest argument or variable that the kernel accepts.

@@ -8,7 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
-	"github.com/rota-scheduler/rota/scheduling/expr"
+	"github.com/rota-scheduler/rota/scheduling/language/expr"
 )
 
 // output is what a program has printed, or a server has answered, as later tasks read it:

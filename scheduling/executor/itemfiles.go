@@ -11,8 +11,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
-	"github.com/rota-scheduler/rota/transport/dirtree"
 )
 
 const (

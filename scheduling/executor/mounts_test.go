@@ -8,10 +8,10 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/rota-scheduler/rota/fsm/disk/dirtree/mounttest"
 	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/internal/workdir"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
-	"github.com/rota-scheduler/rota/transport/dirtree/mounttest"
 )
 
 func TestAMountedShareOutlivesItsDirectory(t *testing.T) {

@@ -12,13 +12,13 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/importer/cronicle"
 	"github.com/rota-scheduler/rota/scheduling/importer/crontab"
 	"github.com/rota-scheduler/rota/scheduling/importer/dkron"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 	"github.com/rota-scheduler/rota/scheduling/importer/systemd"
 	"github.com/rota-scheduler/rota/scheduling/importer/xxljob"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 )
 
 // The formats whose entries belong to one machine.

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
 // pastSchedules finds the schedules of a job's current version whose parameters apply to past times.

@@ -8,9 +8,9 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/waits"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 

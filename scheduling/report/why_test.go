@@ -10,8 +10,8 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cronspec"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
 func (w *world) why(job, at, want string) {

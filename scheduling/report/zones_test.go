@@ -7,7 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cron/zonetest"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron/zonetest"
 )
 
 func TestAMovedTimeIsMadeUpForOnce(t *testing.T) {

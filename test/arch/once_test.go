@@ -22,7 +22,7 @@ func onlyIn(t *testing.T, pattern, advice string, allowed ...string) {
 }
 
 func TestZonesAreLoadedInOnePlace(t *testing.T) {
-	onlyIn(t, `time\.LoadLocation`, "use cron.LoadZone", "scheduling/cron/")
+	onlyIn(t, `time\.LoadLocation`, "use cron.LoadZone", "scheduling/timetable/cron/")
 }
 
 func TestDriversAreNotComparedByName(t *testing.T) {

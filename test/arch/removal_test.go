@@ -21,7 +21,7 @@ func TestNoRemoveAll(t *testing.T) {
 		}
 		for node := range ast.Preorder(file) {
 			if selector, ok := node.(*ast.SelectorExpr); ok && selector.Sel.Name == "RemoveAll" {
-				t.Errorf("%s: RemoveAll deletes the data of mounted file systems; use transport/dirtree", fset.Position(node.Pos()))
+				t.Errorf("%s: RemoveAll deletes the data of mounted file systems; use fsm/disk/dirtree", fset.Position(node.Pos()))
 			}
 		}
 	}

@@ -12,11 +12,11 @@ import (
 // microbenchmarks are the Go benchmarks that are compared with the previous release.
 var microbenchmarks = []struct{ pkg, pattern string }{
 	{"fsm", "^BenchmarkLife$"},
-	{"scheduling/cron", "^BenchmarkNext$"},
-	{"scheduling/cronspec", "^BenchmarkNextWithCalendar$"},
+	{"scheduling/timetable/cron", "^BenchmarkNext$"},
+	{"scheduling/timetable/cronspec", "^BenchmarkNextWithCalendar$"},
 	{"scheduling/importer", "^BenchmarkTenThousandLines$"},
-	{"scheduling/placement", "^BenchmarkPlace$"},
-	{"scheduling/trigger", "^BenchmarkLook$"},
+	{"scheduling/leader/placement", "^BenchmarkPlace$"},
+	{"scheduling/executor/trigger", "^BenchmarkLook$"},
 	{"cmd/rota/agent/metrics", "^BenchmarkScrape$"},
 }
 

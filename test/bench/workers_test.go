@@ -11,8 +11,8 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -124,7 +124,7 @@ func (f *fleet) checkNoLoss() (longestGap time.Duration) {
 			f.t.Errorf("%s has killed its job", w.name)
 		}
 	}
-	if longestGap >= scheduling.DefaultTiming().StopAfter {
+	if longestGap >= leader.DefaultTiming().StopAfter {
 		f.t.Errorf("a worker was without contact for %s", longestGap)
 	}
 	return longestGap.Round(time.Millisecond)
@@ -148,7 +148,7 @@ func (f *fleet) measureRestart() {
 	f.awaitContact(f.workers, began)
 	took, late := time.Duration(proc.Mono()-began).Round(time.Millisecond), 0
 	for _, w := range f.workers {
-		if time.Duration(w.processes.longestGap.Load()) >= scheduling.DefaultTiming().StopAfter {
+		if time.Duration(w.processes.longestGap.Load()) >= leader.DefaultTiming().StopAfter {
 			late++
 		}
 	}

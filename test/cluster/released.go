@@ -114,7 +114,10 @@ var snapshotterEdits = map[string]string{
 
 // buildSnapshotter builds the sources in dir with one file replaced.
 func buildSnapshotter(dir, program string) error {
-	path := filepath.Join(dir, "cmd", "rota", "agent", "raftnode", "config.go")
+	path := filepath.Join(dir, "membership", "raftnode", "config.go")
+	if _, err := os.Stat(path); err != nil { // releases up to 0.5.0
+		path = filepath.Join(dir, "cmd", "rota", "agent", "raftnode", "config.go")
+	}
 	text, err := os.ReadFile(path)
 	if err != nil {
 		return fmt.Errorf("reading when the released program takes snapshots: %w", err)

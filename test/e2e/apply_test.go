@@ -24,7 +24,7 @@ job "good" {
 `
 
 // badFiles has one file for each kind of mistake.
-const badFiles = "../../scheduling/jobspec/testdata/bad/*.hcl"
+const badFiles = "../../scheduling/language/jobspec/testdata/bad/*.hcl"
 
 // TestApplyBadFiles applies each bad file together with a good one. The command
 // line and the API both refuse them, and say where the mistake is; nothing is

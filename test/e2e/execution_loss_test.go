@@ -17,7 +17,7 @@ const (
 	lossStopAfter   = 5 * time.Second
 	lossGrace       = time.Second
 	// lossMargin is how much longer than stop_after and grace a leader waits before it assumes that
-	// a process is dead: the default of scheduling.Timing.Margin.
+	// a process is dead: the default of leader.Timing.Margin.
 	lossMargin = 500 * time.Millisecond
 )
 

@@ -25,7 +25,7 @@ import (
 )
 
 // These tests run examples of the manual. That all of its job files can be applied is tested in
-// scheduling/jobspec, that its command lines and settings are accepted in cmd/rota/dist.
+// scheduling/language/jobspec, that its command lines and settings are accepted in cmd/rota/dist.
 
 // TestManualWebhook: a real request has the fields of the manual's message, and passes both of its checks of the
 // signature.

@@ -265,7 +265,7 @@ func TestReleasedFiles(t *testing.T) {
 func testFiles(t *testing.T, r release) {
 	released, sources := r.Program(t), r.Sources(t)
 	var files []string
-	for _, pattern := range []string{"scheduling/jobspec/testdata/good/*.hcl", "docs/examples/*.hcl"} {
+	for _, pattern := range []string{"scheduling/language/jobspec/testdata/good/*.hcl", "docs/examples/*.hcl"} {
 		found, err := filepath.Glob(filepath.Join(sources, pattern))
 		if err != nil || len(found) == 0 {
 			t.Fatalf("%s: %d files, %v", pattern, len(found), err)

@@ -24,9 +24,6 @@ type release struct {
 	configSource string
 	// configBlocks uses every block of the release's agent configuration file.
 	configBlocks string
-	// packages maps each released Go package to the package that now declares its names. If it
-	// is nil, every package outside test/ is released.
-	packages map[string]string
 	// extended is set if the release has key files, tokens, secrets, receivers, calendars, bulk
 	// pauses and backups. Its cluster is then secured and stores those too.
 	extended bool
@@ -36,9 +33,6 @@ type release struct {
 var releases = []release{
 	{
 		Release: cluster.FirstRelease, format: 2, routes: routesInSources, configSource: "cmd/rota/agent/configfile.go",
-		packages: map[string]string{
-			"transport/api": "transport/api", "scheduling/cron": "scheduling/cron", "scheduling/jobspec": "scheduling/jobspec", "fsm": "fsm/model",
-		},
 	},
 	{
 		Release: "f4a0ae80889e15c0fabda215c8654e617f56c3c0", format: 7, routes: routesInOpenAPI, extended: true,

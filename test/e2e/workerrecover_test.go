@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -82,7 +82,7 @@ func TestRecoverKeepsTheWorkOfAWorker(t *testing.T) {
 
 	survivor := c.Leader()
 	killServers(c)
-	leaseEnd := time.Now().Add(scheduling.DefaultTiming().Lease)
+	leaseEnd := time.Now().Add(leader.DefaultTiming().Lease)
 	running.open()
 	awaitFile(t, running.path, "begin\nend\n")
 	cluster.Until(t, leaseEnd) // the worker starts scheduled runs until then, and --others-are-off requires it to be idle

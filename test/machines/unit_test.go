@@ -15,7 +15,7 @@ import (
 
 // kernelPackages are the packages whose tests depend most on the kernel and its cgroups.
 var kernelPackages = []string{
-	"scheduling/executor/proc/cgroup", "scheduling/executor/proc", "scheduling/executor/supervisor", "transport/dirtree",
+	"scheduling/executor/proc/cgroup", "scheduling/executor/proc", "scheduling/executor/supervisor", "fsm/disk/dirtree",
 }
 
 var skippedTest = regexp.MustCompile(`--- SKIP: (\S+)`)

@@ -4,18 +4,18 @@ package main
 var answerMutants = []mutant{
 	{
 		name: "first-schedule-decides", promise: "P10", breaks: "a shared time is predicted by the first schedule that has it",
-		edits: []edit{{"scheduling/cronspec/timetable.go", "case due.Time == best.Time &&", "case false &&"}},
+		edits: []edit{{"scheduling/timetable/cronspec/timetable.go", "case due.Time == best.Time &&", "case false &&"}},
 		test:  "TestPredictionsComeTrue", in: "./test/sim",
 	},
 	{
 		name: "jitter-moves-the-period", promise: "P10", breaks: "plan assigns a run to the day of its time after jitter",
-		edits: []edit{{"scheduling/internal/warn/period.go", "b.Zone()).Add(b.Offset()))", "b.Zone()))"}},
-		test:  "TestWarningsAboutEditsComeTrue", in: "./scheduling",
+		edits: []edit{{"scheduling/report/warn/period.go", "b.Zone()).Add(b.Offset()))", "b.Zone()))"}},
+		test:  "TestWarningsAboutEditsComeTrue", in: "./scheduling/leader",
 	},
 	{
 		name: "stored-links-unchecked", promise: "P10", breaks: "plan ignores the stored jobs that use an edited job",
-		edits: []edit{{"scheduling/internal/warn/links.go", " || affected[link.To]", ""}},
-		test:  "TestAnEditWarnsOfTheStoredJobsThatItBreaks", in: "./scheduling",
+		edits: []edit{{"scheduling/report/warn/links.go", " || affected[link.To]", ""}},
+		test:  "TestAnEditWarnsOfTheStoredJobsThatItBreaks", in: "./scheduling/leader",
 	},
 	{
 		name: "foreign-deletion-reviewed", promise: "P9", breaks: "a dry run describes the jobs of a hidden namespace",
@@ -44,7 +44,7 @@ var answerMutants = []mutant{
 	},
 	{
 		name: "wait-unexplained", promise: "P10", breaks: "the leader keeps to itself what a run waits for",
-		edits: []edit{{"scheduling/waits.go", "len(note.Waits) > 0", "false"}},
+		edits: []edit{{"scheduling/leader/waits.go", "len(note.Waits) > 0", "false"}},
 		test:  "TestWhyOfAClock", in: "./test/sim",
 	},
 }

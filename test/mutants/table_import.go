@@ -29,8 +29,8 @@ var importMutants = []mutant{
 	},
 	{
 		name: "calendar-moves-decided-time", promise: "P2", breaks: "a change of a calendar repeats or loses a time that otherwise moves",
-		edits: []edit{{"scheduling/pins.go", "cronspec.StoredPins(result.Pins)", "cronspec.StoredPins(nil)"}},
-		test:  "TestCalendarEditsAtRandom", in: "./scheduling",
+		edits: []edit{{"scheduling/leader/pins.go", "cronspec.StoredPins(result.Pins)", "cronspec.StoredPins(nil)"}},
+		test:  "TestCalendarEditsAtRandom", in: "./scheduling/leader",
 	},
 	{
 		name: "caller-calls-all", promise: "P9", breaks: "the token of one job starts any other that takes calls",

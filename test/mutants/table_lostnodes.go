@@ -5,14 +5,14 @@ var lostNodeMutants = []mutant{
 	{
 		name: "wait-restarts", breaks: "a new leader counts the silence of a lost node from its election.",
 		promise: "lost work restarts although the leader changes (P7, rule 32).",
-		edits:   []edit{{"scheduling/leader.go", `l.Leases.resumeWaits(nodes)`, ``}},
-		test:    "^TestTheWaitForALostNodeSurvivesElections$", in: "./scheduling",
+		edits:   []edit{{"scheduling/leader/leader.go", `l.Leases.resumeWaits(nodes)`, ``}},
+		test:    "^TestTheWaitForALostNodeSurvivesElections$", in: "./scheduling/leader",
 	},
 	{
 		name: "revoked-granted", breaks: "a heartbeat that raced with a revocation gets a lease.",
 		promise: "one attempt at a time (P3, rule 32).",
-		edits:   []edit{{"scheduling/leases.go", ` || registered < n.revoked`, ``}},
-		test:    "^TestARevokedNodeGetsNoLeaseBeforeItRegisters$", in: "./scheduling",
+		edits:   []edit{{"scheduling/leader/leases.go", ` || registered < n.revoked`, ``}},
+		test:    "^TestARevokedNodeGetsNoLeaseBeforeItRegisters$", in: "./scheduling/leader",
 	},
 	{
 		name: "late-ignored", breaks: "the result of an attempt that was marked as lost is ignored.",
@@ -41,8 +41,8 @@ var lostNodeMutants = []mutant{
 	{
 		name: "wait-replaced", breaks: "a task that lost contact never kills is replaced after a timeout.",
 		promise: "one attempt at a time (P3, rule 34).",
-		edits:   []edit{{"scheduling/losswait.go", `case task.WaitsForNode():`, `case false:`}},
-		test:    "^TestATaskThatWaitsForItsNode$", in: "./scheduling",
+		edits:   []edit{{"scheduling/leader/losswait.go", `case task.WaitsForNode():`, `case false:`}},
+		test:    "^TestATaskThatWaitsForItsNode$", in: "./scheduling/leader",
 	},
 	{
 		name: "wait-fenced", breaks: "a task that waits for its node is killed when contact lapses.",

@@ -1,7 +1,7 @@
 package main
 
 const (
-	handoverDir  = "cmd/rota/agent/internal/handover"
+	handoverDir  = "membership/raftnode/handover"
 	logformatDir = "cmd/rota/agent/internal/logformat"
 )
 
@@ -46,8 +46,8 @@ var operationsMutants = []mutant{
 	{
 		name: "stale-greeting-is-a-copy", breaks: "a delayed greeting is taken for that of an older copy of a data directory.",
 		promise: "advice is truthful (P10).",
-		edits:   []edit{{"cmd/rota/agent/internal/peers/incarnations.go", "s.appliedBy = ev.Process", `s.appliedBy = ""`}},
-		test:    "^TestDelayedGreetingsAreToldFromOldCopies$", in: "./cmd/rota/agent/internal/peers",
+		edits:   []edit{{"membership/peers/incarnations.go", "s.appliedBy = ev.Process", `s.appliedBy = ""`}},
+		test:    "^TestDelayedGreetingsAreToldFromOldCopies$", in: "./membership/peers",
 	},
 	{
 		name: "frozen-node-awaited", breaks: "a request that is passed to a frozen node waits for it.",

@@ -11,14 +11,14 @@ var outageMutants = []mutant{
 	{
 		name: "age-ignored-by-leader", breaks: "the leader replaces an old task as early as a young one.",
 		promise: "one attempt at a time (P3, rule 19).",
-		edits:   []edit{{"scheduling/losswait.go", `bounds.ForAge(age)`, `bounds.ForAge(age*0)`}},
+		edits:   []edit{{"scheduling/leader/losswait.go", `bounds.ForAge(age)`, `bounds.ForAge(age*0)`}},
 		test:    "^TestTheWaitFollowsTheAge$/^old$", in: "./test/sim",
 	},
 	{
 		name: "bounds-not-stored", breaks: "the leader derives the bounds of stop_after from the run's current version.",
 		promise: "one attempt at a time (P3, rule 19).",
 		edits: []edit{{
-			"scheduling/losswait.go", `	age := `,
+			"scheduling/leader/losswait.go", `	age := `,
 			`	if v.Spec(run).PinnedNode(task) == "" {
 		bounds.Lower = model.Duration(t.StopAfter)
 	}
@@ -50,7 +50,7 @@ var outageMutants = []mutant{
 	{
 		name: "clock-restart-moves", breaks: "an attempt that has started is moved because cluster time has gone back.",
 		promise: "one attempt at a time (P3, rule 16).",
-		edits:   []edit{{"scheduling/reassign.go", `l.Timing.earliestStart(v, run, s)`, `max(s.Current.ArmedAt, run.StartFrom(s))`}},
+		edits:   []edit{{"scheduling/leader/reassign.go", `l.Timing.earliestStart(v, run, s)`, `max(s.Current.ArmedAt, run.StartFrom(s))`}},
 		test:    "^TestAStartedAttemptIsNotMovedAfterTimeWentBack$", in: "./test/sim",
 	},
 	{
@@ -98,7 +98,7 @@ var outageMutants = []mutant{
 	{
 		name: "unclaimed-waits", breaks: "the leader waits for an unclaimed attempt as if it may have started.",
 		promise: "due work leaves a dead machine within seconds (P5, rule 40).",
-		edits:   []edit{{"scheduling/reassign.go", `unstarted && s.Current.Unclaimed &&`, `false &&`}},
+		edits:   []edit{{"scheduling/leader/reassign.go", `unstarted && s.Current.Unclaimed &&`, `false &&`}},
 		test:    "^TestDueWorkLeavesAFailedNode$/^a_worker", in: "./test/sim",
 	},
 	{

@@ -29,20 +29,20 @@ var pipelineMutants = []mutant{
 	{
 		name: "removal-crosses-mounts", breaks: "a removal enters a mounted file system. The test requires root.",
 		promise: "rota never deletes data that is not its own (P13).",
-		edits:   []edit{{"transport/dirtree/mountpoint.go", `unix.RESOLVE_NO_XDEV`, `0`}},
-		test:    "^TestRemovalStopsAtMountPoints$", in: "./transport/dirtree",
+		edits:   []edit{{"fsm/disk/dirtree/mountpoint.go", `unix.RESOLVE_NO_XDEV`, `0`}},
+		test:    "^TestRemovalStopsAtMountPoints$", in: "./fsm/disk/dirtree",
 	},
 	{
 		name: "computed-code", breaks: "a string that is computed from an operator's parameter can become code.",
 		promise: "an operator's values stay data.",
 		edits:   []edit{{"fsm/model/computedvalues.go", `checkParams && !in.Run.ParamsTrusted`, `checkParams && false`}},
-		test:    "^TestComputedValuesOfAnOperatorStayData$", in: "./scheduling/jobspec",
+		test:    "^TestComputedValuesOfAnOperatorStayData$", in: "./scheduling/language/jobspec",
 	},
 	{
 		name: "secret-operand", breaks: "an expression can compute with a secret.",
 		promise: "a secret is a result, never an operand.",
-		edits:   []edit{{"scheduling/expr/compile.go", `if !at.secrets {`, `if false {`}},
-		test:    "^TestCompileRefuses$", in: "./scheduling/expr",
+		edits:   []edit{{"scheduling/language/expr/compile.go", `if !at.secrets {`, `if false {`}},
+		test:    "^TestCompileRefuses$", in: "./scheduling/language/expr",
 	},
 	{
 		name: "early-verdict", breaks: "the first skipped or failed dependency ends a task.",
@@ -89,7 +89,7 @@ var pipelineMutants = []mutant{
 	{
 		name: "field-unmasked", breaks: "a field that an expression takes from a secret is shown.",
 		promise: "no secret in clear outside its job (P9).",
-		edits:   []edit{{"scheduling/expr/derived.go", `if len(secrets) == 0 ||`, `if true ||`}},
+		edits:   []edit{{"scheduling/language/expr/derived.go", `if len(secrets) == 0 ||`, `if true ||`}},
 		test:    "^TestValuesOfARun$", in: "./test/e2e",
 	},
 	{
@@ -125,26 +125,26 @@ var pipelineMutants = []mutant{
 	{
 		name: "absent-node-fails", breaks: "a node that becomes absent after the cut fails its task.",
 		promise: "a per_node shard that never started follows absent_nodes.",
-		edits:   []edit{{"scheduling/placement/plan.go", `absence := cluster.whyLeftOut(s)`, `absence := ""`}},
-		test:    "^TestANodeThatBecomesAbsentAfterTheCutIsLeftOut$", in: "./scheduling",
+		edits:   []edit{{"scheduling/leader/placement/plan.go", `absence := cluster.whyLeftOut(s)`, `absence := ""`}},
+		test:    "^TestANodeThatBecomesAbsentAfterTheCutIsLeftOut$", in: "./scheduling/leader",
 	},
 	{
 		name: "per-node-unclaimed", breaks: "a shard on a node that has just failed counts as started.",
 		promise: "a per_node shard that never started follows absent_nodes.",
 		edits:   []edit{{"fsm/claim.go", `own := c.shardToLeaveOut(s)`, `var own *model.Shard`}},
-		test:    "^TestANodeThatBecomesAbsentAfterTheCutIsLeftOut$", in: "./scheduling",
+		test:    "^TestANodeThatBecomesAbsentAfterTheCutIsLeftOut$", in: "./scheduling/leader",
 	},
 	{
 		name: "restart-left-out", breaks: "a short restart of an agent loses its shard.",
 		promise: "a per_node shard that never started follows absent_nodes.",
-		edits:   []edit{{"scheduling/placement/pernode.go", `c.awayFor(n, restartTime)`, `c.awayFor(n, 0)`}},
-		test:    "^TestAShortRestartKeepsTheShard$", in: "./scheduling",
+		edits:   []edit{{"scheduling/leader/placement/pernode.go", `c.awayFor(n, restartTime)`, `c.awayFor(n, 0)`}},
+		test:    "^TestAShortRestartKeepsTheShard$", in: "./scheduling/leader",
 	},
 	{
 		name: "gate-keeps-its-cut", breaks: "a run waits for the drained nodes of its cut.",
 		promise: "a per_node shard that never started follows absent_nodes.",
-		edits:   []edit{{"scheduling/placement/plan.go", `s.Uncut || cluster.mustCutAgain(s, rules)`, `s.Uncut`}},
-		test:    "^TestAGateWithoutNodesIsCutAgain$", in: "./scheduling",
+		edits:   []edit{{"scheduling/leader/placement/plan.go", `s.Uncut || cluster.mustCutAgain(s, rules)`, `s.Uncut`}},
+		test:    "^TestAGateWithoutNodesIsCutAgain$", in: "./scheduling/leader",
 	},
 	{
 		name: "retried-shard-left-out", breaks: "a retry leaves out a node on which the shard has failed.",

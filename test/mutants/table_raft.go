@@ -1,6 +1,6 @@
 package main
 
-const raftnodeDir = "cmd/rota/agent/raftnode"
+const raftnodeDir = "membership/raftnode"
 
 var raftMutants = []mutant{
 	{

@@ -17,7 +17,7 @@ var stateMutants = []mutant{
 	{
 		name: "backlog-abandoned", breaks: "no leader continues the work that an entry has postponed.",
 		promise: "nothing acknowledged is lost (P1).",
-		edits:   []edit{{"scheduling/backlog.go", `; hasBacklog(v) {`, `; hasBacklog(v) && false {`}},
+		edits:   []edit{{"scheduling/leader/backlog.go", `; hasBacklog(v) {`, `; hasBacklog(v) && false {`}},
 		test:    "^TestNewLeaderContinuesTheBacklog$", in: "./test/sim",
 	},
 	{
@@ -48,9 +48,9 @@ var stateMutants = []mutant{
 		promise: "one outcome a fire, skipped means not started (rule 20).",
 		edits: []edit{
 			{"fsm/displace.go", ` || s.Maybe`, ``},
-			{"scheduling/placement/ready.go", ` || s.Maybe`, ``},
+			{"scheduling/leader/placement/ready.go", ` || s.Maybe`, ``},
 		},
-		test: "^TestWhatMayHaveStartedIsNotSkipped$", in: "./scheduling",
+		test: "^TestWhatMayHaveStartedIsNotSkipped$", in: "./scheduling/leader",
 	},
 	{
 		name: "one-decider", breaks: "the leader decides on a fire that a node holds.",
@@ -90,7 +90,7 @@ var stateMutants = []mutant{
 	{
 		name: "wrong-node", breaks: "a node answers for the one that was at its address before.",
 		promise: "nothing acknowledged is lost.",
-		edits:   []edit{{"cmd/rota/agent/internal/identity/identity.go", `g.To.Node != i.node`, `false`}},
+		edits:   []edit{{"membership/raftnode/identity/identity.go", `g.To.Node != i.node`, `false`}},
 		test:    "^TestWipedVoterIsNobody$", in: "./test/sim",
 	},
 	{

@@ -22,8 +22,8 @@ var storeMutants = []mutant{
 	{
 		name: "cache-keeps-deleted", breaks: "entries that were cut off the log are still read from its cache.",
 		promise: "replicas are identical (P6).",
-		edits:   []edit{{"cmd/rota/agent/raftnode/logcache.go", "\tc.entries, c.bytes = nil, 0\n\tc.mu.Unlock()", "\tc.mu.Unlock()"}},
-		test:    "^TestLogCache$", in: "./cmd/rota/agent/raftnode",
+		edits:   []edit{{"membership/raftnode/logcache.go", "\tc.entries, c.bytes = nil, 0\n\tc.mu.Unlock()", "\tc.mu.Unlock()"}},
+		test:    "^TestLogCache$", in: "./membership/raftnode",
 	},
 	{
 		name: "plain-to-a-successor", breaks: "after one closed greeting, a server calls whoever has the address without a greeting.",

@@ -1,8 +1,8 @@
 package main
 
 const (
-	relayDir  = "cmd/rota/agent/internal/relay"
-	uplinkDir = "cmd/rota/agent/internal/uplink"
+	relayDir  = "membership/worker/relay"
+	uplinkDir = "membership/worker/uplink"
 )
 
 // workerMutants break the rules W1 to W8, and the limits on what a worker receives.
@@ -74,7 +74,7 @@ var workerMutants = []mutant{
 	{
 		name: "worker-clone-beside-original", breaks: "a clone is registered while the original has a lease.",
 		promise: "one attempt at a time (rule W8).",
-		edits:   []edit{{"scheduling/workerhost.go", `!l.isSilent(node) || `, ``}},
+		edits:   []edit{{"scheduling/leader/workerhost.go", `!l.isSilent(node) || `, ``}},
 		test:    "^TestACloneOfAnIdleWorkerIsRefused$", in: "./test/sim",
 	},
 	{

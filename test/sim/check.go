@@ -6,8 +6,8 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
-	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/leader"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 	"github.com/rota-scheduler/rota/test/check"
 )
 
@@ -124,7 +124,7 @@ func (c *Cluster) wanted(key fsm.JobKey, spec *fsm.JobSpec, after, until time.Ti
 func (c *Cluster) instantsThat(key fsm.JobKey, spec *fsm.JobSpec, after, until time.Time, fits func(*cron.Schedule, time.Time) bool) []fsm.Time {
 	var all []fsm.Time
 	for i := range spec.Schedules {
-		s, err := scheduling.CompileSchedule(key, &spec.Schedules[i])
+		s, err := leader.CompileSchedule(key, &spec.Schedules[i])
 		if err != nil {
 			c.t.Fatal(err)
 		}

@@ -11,8 +11,8 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/fsm"
-	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
@@ -62,7 +62,7 @@ type Cluster struct {
 	Net    *Network
 	Record *Recorder
 	Trace  *Trace
-	Timing scheduling.Timing
+	Timing leader.Timing
 	t      *testing.T
 	opts   Options
 	start  time.Time
@@ -122,10 +122,10 @@ func orDefault(n, d int) int {
 	return n
 }
 
-func stretched(factor int) scheduling.Timing {
-	t := scheduling.DefaultTiming()
+func stretched(factor int) leader.Timing {
+	t := leader.DefaultTiming()
 	f := time.Duration(factor)
-	return scheduling.Timing{
+	return leader.Timing{
 		Horizon: t.Horizon * f, Lease: t.Lease * f, Heartbeat: t.Heartbeat * f, Margin: t.Margin * f,
 		Skew: t.Skew, StopAfter: t.StopAfter * f, Misfire: t.Misfire * f,
 	}
@@ -207,7 +207,7 @@ func (c *Cluster) Apply(specs ...fsm.JobSpec) {
 			if spec.Namespace == "" {
 				spec.Namespace = fsm.DefaultNamespace
 			}
-			next, err := scheduling.FirstInstants(&spec, now)
+			next, err := leader.FirstInstants(&spec, now)
 			if err != nil {
 				c.t.Fatal(err)
 			}

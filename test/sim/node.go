@@ -17,9 +17,9 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/api"
 )

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 )
 
 // TestSlowApplyCostsNoLease makes one large entry take minutes to apply, half of it before the commit and half during
@@ -73,18 +73,18 @@ func TestSlowApplyCostsNoLease(t *testing.T) {
 
 // applyOnce proposes jobs once, and does not wait until they are applied.
 func (c *Cluster) applyOnce(specs ...model.JobSpec) {
-	leader := c.Leader().agent
-	cmd := model.PutJobs{At: leader.Now()}
+	agent := c.Leader().agent
+	cmd := model.PutJobs{At: agent.Now()}
 	for _, spec := range specs {
 		spec.Namespace = model.DefaultNamespace
-		next, err := scheduling.FirstInstants(&spec, cmd.At)
+		next, err := leader.FirstInstants(&spec, cmd.At)
 		if err != nil {
 			c.t.Fatal(err)
 		}
 		cmd.Jobs = append(cmd.Jobs, model.PutJob{Spec: spec, Next: next})
 	}
 	go func() {
-		if _, _, err := leader.Propose(c.t.Context(), model.OpPutJobs, cmd); err != nil {
+		if _, _, err := agent.Propose(c.t.Context(), model.OpPutJobs, cmd); err != nil {
 			c.t.Errorf("applying %d jobs: %v", len(specs), err)
 		}
 	}()

@@ -8,7 +8,7 @@ import (
 
 var (
 	// allPackages begins with the slowest packages, because packages start in this order.
-	allPackages = []string{"./scheduling/executor/proc", "./fsm", "./scheduling", "./transport/httpapi", "./..."}
+	allPackages = []string{"./scheduling/executor/proc", "./fsm", "./scheduling/leader", "./transport/httpapi", "./..."}
 	// system are the packages of the system suite. They build the program themselves, which
 	// the cache of test results cannot see, so their stages use -count=1.
 	system = []string{
@@ -24,7 +24,7 @@ var (
 	mostlySequential = []string{"./fsm", "./test/arch", "./test/suite"}
 	// computing are the packages of longComputations and manyAlerts.
 	computing = []string{
-		"./cmd/rota/cli", "./scheduling/cron", "./scheduling", "./transport/httpapi", "./cmd/rota/agent/raftnode", "./membership", "./scheduling/executor",
+		"./cmd/rota/cli", "./scheduling/timetable/cron", "./scheduling/leader", "./transport/httpapi", "./membership/raftnode", "./membership", "./scheduling/executor",
 		"./scheduling/notifier",
 	}
 	// stateMachine is the sequential package whose full size takes minutes.

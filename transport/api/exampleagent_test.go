@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
+	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 

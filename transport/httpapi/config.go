@@ -24,7 +24,7 @@ type Config struct {
 	Proposer Proposer
 	// Deprecated: Jobs is ignored. The API parses and checks job files itself.
 	Jobs JobCompiler
-	// Review returns the consequences of an edit, given the state before it. The default is scheduling.Review.
+	// Review returns the consequences of an edit, given the state before it. The default is warn.Review.
 	Review func(before *fsm.View, edit *model.Edit) ([]model.TimeChange, []string)
 	// Deprecated: Schedule is ignored. The API compiles schedules itself.
 	Schedule report.Compiler

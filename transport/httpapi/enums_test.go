@@ -12,10 +12,10 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/importer"
 	"github.com/rota-scheduler/rota/scheduling/importer/crontab"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 

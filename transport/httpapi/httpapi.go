@@ -6,8 +6,8 @@ import (
 	"sync"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/report/health"
+	"github.com/rota-scheduler/rota/scheduling/report/warn"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/alerts"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/apply"
@@ -57,7 +57,7 @@ type API struct {
 // New returns the API of a node.
 func New(cfg Config) *API {
 	if cfg.Review == nil {
-		cfg.Review = scheduling.Review
+		cfg.Review = warn.Review
 	}
 	a := &API{cfg: cfg, limits: limits.Default()}
 	a.openAPI = sync.OnceValues(func() ([]byte, error) { return newDocument(cfg.Version.Version, a.table()) })

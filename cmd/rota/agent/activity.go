@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership/worker/wire"
 )
 
 const (

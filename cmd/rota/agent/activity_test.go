@@ -7,7 +7,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/clustertime"
 )
 
 func TestANodeReportsProgressOnlyForItsOwnAttempts(t *testing.T) {
@@ -18,7 +18,7 @@ func TestANodeReportsProgressOnlyForItsOwnAttempts(t *testing.T) {
 	state.Do(model.OpStartRun, fsm.StartRun{At: now, ID: "r", Job: fsmtest.Key("j")})
 	shard := func() model.AttemptRef { return state.Store.Read().Shard("r", "main", 0).Ref() }
 	state.Do(model.OpArmShards, fsm.ArmShards{At: now, Placements: []fsm.Placement{{AttemptRef: shard(), Node: "n1", Incarnation: 1}}})
-	c := &cluster{clock: scheduling.NewClock(time.Now, func() int64 { return 1 })}
+	c := &cluster{clock: clustertime.NewClock(time.Now, func() int64 { return 1 })}
 	for _, node := range []string{"n2", "n1"} {
 		c.noteProgress(state.Store.Read(), node, []model.AttemptProgress{{Attempt: shard()}})
 		if c.progress.InUse(1) != (node == "n1") {

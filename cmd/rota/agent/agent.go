@@ -18,20 +18,21 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/leadercall"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/relay"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/roster"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/membership/nodeerrors"
+	"github.com/rota-scheduler/rota/membership/peers"
+	"github.com/rota-scheduler/rota/membership/raftnode"
+	"github.com/rota-scheduler/rota/membership/roster"
+	"github.com/rota-scheduler/rota/membership/worker/relay"
+	"github.com/rota-scheduler/rota/scheduling/clustertime"
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
-	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
+	"github.com/rota-scheduler/rota/scheduling/leader"
+	"github.com/rota-scheduler/rota/scheduling/leader/registrar"
 	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -66,7 +67,7 @@ type Seams struct {
 	// Boot returns the ID of the machine's boot, and how long ago that was.
 	Boot func() (id string, uptime time.Duration, err error)
 	// Timing holds the protocol's durations; every node must have the same.
-	Timing *scheduling.Timing
+	Timing *leader.Timing
 	// Listen and Dial replace TCP, Gossip replaces its TCP and UDP.
 	Listen       func(addr string) (net.Listener, error)
 	Dial         transport.DialFunc
@@ -124,7 +125,7 @@ func (s *Seams) complete() {
 		s.Boot = machineBoot
 	}
 	if s.Timing == nil {
-		timing := scheduling.DefaultTiming()
+		timing := leader.DefaultTiming()
 		s.Timing = &timing
 	}
 	if s.Load == nil {
@@ -203,8 +204,8 @@ func start(ctx context.Context, cfg config.Config, seams Seams) (*Agent, error) 
 	a.web.signIn, seams = signIn, a.seams
 	a.cluster = &cluster{
 		timing: *seams.Timing, pace: seams.Pace, logger: a.log.Slog(), started: time.Now(), store: fsm.NewStore(a.fail),
-		clock: scheduling.NewClock(seams.Wall, seams.Mono), lease: executor.NewLease(seams.Timing.Lease),
-		leases: scheduling.NewLeases(seams.Mono, *seams.Timing), leaders: leadercall.NewTracker(),
+		clock: clustertime.NewClock(seams.Wall, seams.Mono), lease: executor.NewLease(seams.Timing.Lease),
+		leases: leader.NewLeases(seams.Mono, *seams.Timing), leaders: leadercall.NewTracker(),
 	}
 	a.clock.CorrectBy(func() model.Duration { return a.store.Clock().Correction })
 	a.nodeErrors, a.certificates = nodeerrors.NewBoard(a.clock.Uncorrected().Now), cfg.Certificates()

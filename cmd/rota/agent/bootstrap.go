@@ -11,11 +11,11 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/bootstrapclock"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/clustermark"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/membership/raftnode/identity"
 )
 
 // nameRetry is the longest pause between attempts to name the cluster.

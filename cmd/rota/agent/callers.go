@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
 	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/membership/fanout"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 

@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership/worker/wire"
 	"github.com/rota-scheduler/rota/transport"
 )
 

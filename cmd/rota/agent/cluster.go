@@ -13,20 +13,21 @@ import (
 	autopilot "github.com/hashicorp/raft-autopilot"
 	"golang.org/x/sync/singleflight"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/handover"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/leadercall"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/membership/fanout"
+	"github.com/rota-scheduler/rota/membership/peers"
+	"github.com/rota-scheduler/rota/membership/raftnode"
+	"github.com/rota-scheduler/rota/membership/raftnode/handover"
+	"github.com/rota-scheduler/rota/membership/raftnode/identity"
+	"github.com/rota-scheduler/rota/scheduling/clustertime"
 	"github.com/rota-scheduler/rota/scheduling/executor"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -38,7 +39,7 @@ import (
 // as the node is open.
 type cluster struct {
 	self   model.Node
-	timing scheduling.Timing
+	timing leader.Timing
 	pace   time.Duration // see Seams
 	logger *slog.Logger
 
@@ -48,9 +49,9 @@ type cluster struct {
 	caller   *transport.Caller
 	leaders  *leadercall.Tracker
 	proposer *proposer.Proposer
-	clock    *scheduling.Clock
-	lease    *executor.Lease    // of this node
-	leases   *scheduling.Leases // of all nodes, while this one leads
+	clock    *clustertime.Clock
+	lease    *executor.Lease // of this node
+	leases   *leader.Leases  // of all nodes, while this one leads
 	identity *identity.Identity
 	handover *handover.Mover
 	hold     *logformat.Hold
@@ -72,7 +73,7 @@ type cluster struct {
 	// replayed: the store has caught up since the process started.
 	replayed atomic.Bool
 	// term is the one that this node serves.
-	term atomic.Pointer[scheduling.Leader]
+	term atomic.Pointer[leader.Leader]
 	// leading is the epoch of the term that this node serves; 0: none.
 	leading atomic.Uint64
 	// founding is set while this node leads a cluster that is being set up.

@@ -24,7 +24,7 @@
 //
 // A node leads in terms. A term begins with a barrier, which ensures that this
 // node has applied everything that earlier leaders committed. The node then
-// accepts writes, and runs the loops of package scheduling and the reconciler of
+// accepts writes, and runs the loops of package leader and the reconciler of
 // package membership until Raft ends the term. A single goroutine runs all terms,
 // so each term has stopped completely before the next one begins.
 //

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/membership/datadir"
+	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 )
 

@@ -6,7 +6,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
-	"github.com/rota-scheduler/rota/scheduling/placement"
+	"github.com/rota-scheduler/rota/scheduling/leader/placement"
 )
 
 // waiting returns what says what a shard of a snapshot that does not get on waits

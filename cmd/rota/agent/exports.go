@@ -8,13 +8,13 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/bootstrapclock"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/identity"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
+	"github.com/rota-scheduler/rota/membership/datadir"
+	"github.com/rota-scheduler/rota/membership/raftnode/identity"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 

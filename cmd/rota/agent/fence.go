@@ -8,11 +8,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
-	"github.com/rota-scheduler/rota/scheduling/provider"
+	"github.com/rota-scheduler/rota/membership/fanout"
+	"github.com/rota-scheduler/rota/scheduling/leader/provider"
 )
 
 // fencer returns what the leader's loops fence nodes with; nil if nothing is set.

@@ -11,10 +11,10 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/registrar"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor"
+	"github.com/rota-scheduler/rota/scheduling/leader/registrar"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/tick"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership/worker/wire"
 )
 
 // keptRunsTimeout limits one request of a worker for the runs that keep their output.

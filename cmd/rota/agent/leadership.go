@@ -9,12 +9,12 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/rafttuner"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/restore"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
-	"github.com/rota-scheduler/rota/scheduling/provider"
+	"github.com/rota-scheduler/rota/membership/raftnode"
+	"github.com/rota-scheduler/rota/membership/raftnode/rafttuner"
+	"github.com/rota-scheduler/rota/scheduling/leader"
+	"github.com/rota-scheduler/rota/scheduling/leader/provider"
 )
 
 // lead runs one term after another. A term has stopped entirely before the next
@@ -92,9 +92,13 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	g.Go(func() error { return restore.Watch(gctx, replaced) })
 	g.Go(func() error { a.backups.DropStaged(gctx); return nil })
 	g.Go(func() error { a.web.metrics.Count(gctx, barrier); return nil })
-	leader := scheduling.NewLeader(scheduling.Config{
+	leader := leader.NewLeader(leader.Config{
 		Store: a.store, Proposer: a.proposer, Clock: a.clock, Leases: a.leases, Timing: a.timing,
-		Self: a.self.ID, StepDown: a.raft.TransferLeadership, Verify: a.raft.VerifyLeader, Refusals: a.peers.Refusal,
+		Self: a.self.ID, StepDown: a.raft.TransferLeadership, Verify: a.raft.VerifyLeader,
+		Refusals: func(node string) (leader.Refusal, bool) {
+			refusal, ok := a.peers.Refusal(node)
+			return leader.Refusal(refusal), ok
+		},
 		Gossip: a.gossipOf, Regions: a.regions, Voters: a.Voters, Provider: nodeProvider, Logger: log,
 		Fence: a.fencer(), Heard: func(ctx context.Context, node string) string { return strings.Join(a.heardBy(ctx, node), ", ") },
 		Load: a.loads.Of, Errors: a.nodeErrors,
@@ -125,4 +129,4 @@ func (a *Agent) tuneRaft(ctx context.Context, barrier uint64, log *slog.Logger) 
 }
 
 // nodeProvider makes what the autoscaler asks for machines.
-func nodeProvider(s *model.Autoscale) (scheduling.NodeProvider, error) { return provider.New(s) }
+func nodeProvider(s *model.Autoscale) (leader.NodeProvider, error) { return provider.New(s) }

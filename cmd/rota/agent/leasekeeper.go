@@ -8,8 +8,9 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/clustertime"
 	"github.com/rota-scheduler/rota/scheduling/executor"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 )
 
 // supervisorTimeout is how long the process manager may take to answer.
@@ -18,7 +19,7 @@ const supervisorTimeout = time.Second
 // leaseKeeper has the steps of a heartbeat that are the same on a server and on a worker.
 type leaseKeeper struct {
 	lease     *executor.Lease
-	clock     *scheduling.Clock
+	clock     *clustertime.Clock
 	processes Processes
 	logger    *slog.Logger
 	// silent is true while the process manager does not answer, and clockOff while the wall clock is far from cluster
@@ -75,7 +76,7 @@ func (k *leaseKeeper) askProcesses(ctx context.Context, base int64) error {
 // node's state shows the correction of the clock.
 func (k *leaseKeeper) warnOfClock() {
 	offset := k.clock.WallOffset()
-	off := offset.Abs() > scheduling.ClockWarn
+	off := offset.Abs() > leader.ClockWarn
 	if k.clockOff.Swap(off) == off {
 		return
 	}

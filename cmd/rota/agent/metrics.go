@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
+	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/httpapi"
 )

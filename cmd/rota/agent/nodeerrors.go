@@ -13,7 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/tokenuse"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
+	"github.com/rota-scheduler/rota/membership/nodeerrors"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 

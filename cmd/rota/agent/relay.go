@@ -4,12 +4,12 @@ import (
 	"context"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/relay"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
-	"github.com/rota-scheduler/rota/scheduling"
-	"github.com/rota-scheduler/rota/scheduling/trigger"
+	"github.com/rota-scheduler/rota/membership/worker/relay"
+	"github.com/rota-scheduler/rota/scheduling/clustertime"
+	"github.com/rota-scheduler/rota/scheduling/executor/trigger"
 	"github.com/rota-scheduler/rota/transport"
 )
 
@@ -83,6 +83,6 @@ func (c *relayCalls) Leave(ctx context.Context, node string, incarnation uint64)
 	}})
 }
 
-func timeSince(clock *scheduling.Clock, mono int64) time.Duration {
+func timeSince(clock *clustertime.Clock, mono int64) time.Duration {
 	return time.Duration(clock.Mono() - mono)
 }

@@ -13,15 +13,15 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/outputcopy"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
+	"github.com/rota-scheduler/rota/membership/datadir"
+	"github.com/rota-scheduler/rota/membership/nodeerrors"
 	"github.com/rota-scheduler/rota/scheduling/executor"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputcopy"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
-	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
 )
 
 // runner is what a server and a worker have in common: the data directory, the executor with its processes, and the

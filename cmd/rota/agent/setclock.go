@@ -6,7 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -31,7 +31,7 @@ func (c *cluster) SetClock(ctx context.Context, s api.SetClock) (api.ClockChange
 			return api.ClockChange{}, 0, err
 		}
 	}
-	change := clockChange(scheduling.PlanClock(v, now, now.Add(by), s.Skip, s.Repeat))
+	change := clockChange(leader.PlanClock(v, now, now.Add(by), s.Skip, s.Repeat))
 	change.From, change.To, change.DryRun = now, now.Add(by), s.DryRun
 	if s.DryRun {
 		return change, 0, nil
@@ -49,7 +49,7 @@ func (c *cluster) SetClock(ctx context.Context, s api.SetClock) (api.ClockChange
 		return api.ClockChange{}, 0, err
 	}
 	if exact != 0 { // the wait has changed the length of the interval
-		change = clockChange(scheduling.PlanClock(v, clock.From, clock.To, s.Skip, s.Repeat))
+		change = clockChange(leader.PlanClock(v, clock.From, clock.To, s.Skip, s.Repeat))
 	}
 	change.From, change.To = clock.From, clock.To
 	return change, index, nil
@@ -57,7 +57,7 @@ func (c *cluster) SetClock(ctx context.Context, s api.SetClock) (api.ClockChange
 
 // clockShift is how far cluster time has to move to be the one that was asked for, or that of
 // most wall clocks.
-func clockShift(term *scheduling.Leader, now, to model.Time) (model.Duration, error) {
+func clockShift(term *leader.Leader, now, to model.Time) (model.Duration, error) {
 	if to != 0 {
 		return model.Duration(to - now), nil
 	}
@@ -68,7 +68,7 @@ func clockShift(term *scheduling.Leader, now, to model.Time) (model.Duration, er
 	return model.Duration(offset), fsm.CheckClock(now.Add(model.Duration(offset)))
 }
 
-func clockChange(p scheduling.ClockPlan) api.ClockChange {
+func clockChange(p leader.ClockPlan) api.ClockChange {
 	c := api.ClockChange{DueTimes: p.DueTimes, Runs: p.Runs, MoreJobs: p.MoreJobs, Unchecked: p.Unchecked, Jobs: []api.ClockJob{}}
 	for _, j := range p.Jobs {
 		c.Jobs = append(c.Jobs, api.ClockJob{Namespace: j.Key.Namespace, Job: j.Key.Name, First: j.First, DueTimes: j.DueTimes, Runs: j.Runs})

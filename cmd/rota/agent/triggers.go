@@ -8,7 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
-	"github.com/rota-scheduler/rota/scheduling/trigger"
+	"github.com/rota-scheduler/rota/scheduling/executor/trigger"
 	"github.com/rota-scheduler/rota/transport"
 )
 

@@ -6,10 +6,10 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/peers"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/tokenuse"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/membership/peers"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/httpapi"
 )

@@ -11,16 +11,16 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/uplink"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/membership/datadir"
+	"github.com/rota-scheduler/rota/membership/nodeerrors"
+	"github.com/rota-scheduler/rota/membership/worker/uplink"
+	"github.com/rota-scheduler/rota/membership/worker/wire"
+	"github.com/rota-scheduler/rota/scheduling/clustertime"
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
-	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
 	"github.com/rota-scheduler/rota/transport/dnsname"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -31,7 +31,7 @@ type Worker struct {
 	runner
 	self   model.Node
 	logger *slog.Logger
-	clock  *scheduling.Clock
+	clock  *clustertime.Clock
 	lease  *executor.Lease
 
 	identity   *uplink.Identity
@@ -56,7 +56,7 @@ func startWorker(ctx context.Context, cfg config.Config, seams Seams) (*Worker, 
 	}
 	w := &Worker{triggerCalls: make(chan struct{}, 2)}
 	w.init(w, cfg, seams)
-	w.logger, w.clock, w.lease = w.log.Slog(), scheduling.NewClock(w.seams.Wall, w.seams.Mono), executor.NewLease(w.seams.Timing.Lease)
+	w.logger, w.clock, w.lease = w.log.Slog(), clustertime.NewClock(w.seams.Wall, w.seams.Mono), executor.NewLease(w.seams.Timing.Lease)
 	w.nodeErrors = nodeerrors.NewBoard(w.clock.Uncorrected().Now)
 	if err := w.open(ctx); err != nil {
 		return nil, errors.Join(err, w.Stop(context.WithoutCancel(ctx)))

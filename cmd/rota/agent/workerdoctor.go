@@ -2,10 +2,10 @@ package agent
 
 import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/uplink"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/membership/datadir"
+	"github.com/rota-scheduler/rota/membership/worker/uplink"
 )
 
 // WorkerIdentityFile is the name of the file in a worker's data directory that holds its private key.

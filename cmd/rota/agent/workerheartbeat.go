@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/uplink"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
+	"github.com/rota-scheduler/rota/membership/nodeerrors"
+	"github.com/rota-scheduler/rota/membership/worker/uplink"
+	"github.com/rota-scheduler/rota/membership/worker/wire"
 )
 
 // loadEvery is how often a heartbeat carries the worker's load. The load is most of a heartbeat's size.

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/relay"
+	"github.com/rota-scheduler/rota/membership/worker/relay"
 	"github.com/rota-scheduler/rota/transport/httpapi"
 )
 

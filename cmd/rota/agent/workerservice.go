@@ -7,12 +7,13 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/relay"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
-	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
+	"github.com/rota-scheduler/rota/membership/nodeerrors"
+	"github.com/rota-scheduler/rota/membership/worker/relay"
+	"github.com/rota-scheduler/rota/membership/worker/wire"
+	"github.com/rota-scheduler/rota/scheduling/clustertime"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 	"github.com/rota-scheduler/rota/transport"
 )
 
@@ -45,10 +46,10 @@ func (s *nodeService) registerWorker(ctx context.Context, r relay.Registration) 
 	case err == nil:
 		s.logger.Info("worker registered", "peer", r.Worker.Name, "id", r.ID, "incarnation", r.Worker.Incarnation)
 		return relay.Registered{Index: index}, nil
-	case errors.Is(err, scheduling.ErrHostInUse):
+	case errors.Is(err, leader.ErrHostInUse):
 		refusal = &wire.Refusal{Final: true, Reason: "the data directory of this worker is a copy of the directory of worker " + name +
 			", which is running: empty the directory, so that this worker joins with an identity of its own"}
-	case errors.Is(err, scheduling.ErrHostMayRun):
+	case errors.Is(err, leader.ErrHostMayRun):
 		refusal = &wire.Refusal{Reason: "worker " + name + " was rebooted or its data directory was copied: waiting until its earlier work has certainly stopped. " +
 			`If that takes more than a few minutes and the earlier machine is off, run "rota node confirm-dead ` + name + `"`}
 	case errors.Is(err, model.ErrConflict), errors.Is(err, model.ErrInvalid):
@@ -139,7 +140,7 @@ func (s *nodeService) grantWorkers(batch []relay.Heartbeat) (relay.Grants, error
 // readClocks returns the uncorrected cluster time, and a monotonic time that is not earlier. A worker subtracts the
 // time since then from its round trip (rule W5). If the monotonic time came first, any delay between the two readings
 // would set the worker's clock ahead, and its jobs would start early.
-func readClocks(clock *scheduling.Clock) (now model.Time, mono int64) {
+func readClocks(clock *clustertime.Clock) (now model.Time, mono int64) {
 	now = clock.Uncorrected().Now()
 	return now, clock.Mono()
 }

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/clustertime"
 )
 
 // TestSlowLeaderSetsNoWorkerAhead gives the leader a delay before every reading of its clock, as on an overloaded
@@ -13,7 +13,7 @@ import (
 func TestSlowLeaderSetsNoWorkerAhead(t *testing.T) {
 	var mono int64
 	wall := func() time.Time { return time.Unix(0, mono) }
-	leader := scheduling.NewClock(wall, func() int64 {
+	leader := clustertime.NewClock(wall, func() int64 {
 		mono += int64(time.Second)
 		return mono
 	})
@@ -23,7 +23,7 @@ func TestSlowLeaderSetsNoWorkerAhead(t *testing.T) {
 	now, began := readClocks(leader)
 	took := timeSince(leader, began)
 
-	worker := scheduling.NewClock(wall, func() int64 { return mono })
+	worker := clustertime.NewClock(wall, func() int64 { return mono })
 	worker.Sample(now, sent, mono-int64(took))
 	if ahead := worker.Now().Sub(model.Time(mono)); ahead > 50*time.Millisecond {
 		t.Errorf("the worker's clock is %s ahead of the leader's", ahead)

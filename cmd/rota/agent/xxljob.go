@@ -3,7 +3,7 @@ package agent
 import (
 	"context"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/xxladmin"
+	"github.com/rota-scheduler/rota/scheduling/executor/xxladmin"
 	"github.com/rota-scheduler/rota/transport"
 )
 

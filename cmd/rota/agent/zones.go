@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 

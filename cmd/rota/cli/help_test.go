@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 )
 
 func TestHelpFitsTheTerminal(t *testing.T) {

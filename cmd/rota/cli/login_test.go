@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/cmd/rota/cli/contexts"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/contexts"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )

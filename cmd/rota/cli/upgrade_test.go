@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/formathold"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/formathold"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/joblang"
+	"github.com/rota-scheduler/rota/scheduling/language/joblang"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -41,10 +41,10 @@ func acceptedValues(t *testing.T) map[string][]string {
 	accepted := map[string][]string{
 		// Package joblang has no lists for these attributes of job files. Most of them also accept other values.
 		"attribute": model.NodeAttributes,
-		"country":   declaredList(t, "scheduling/workdays", "countries"),
-		"cron":      declaredList(t, "scheduling/cron", "macros"),
+		"country":   declaredList(t, "scheduling/timetable/workdays", "countries"),
+		"cron":      declaredList(t, "scheduling/timetable/cron", "macros"),
 		"days":      model.Weekdays(),
-		"value":     declaredList(t, "scheduling/match", "operators"),
+		"value":     declaredList(t, "scheduling/language/match", "operators"),
 		"weekend":   model.Weekdays(),
 
 		// These are settings of the agent.

@@ -5,10 +5,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
-	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/leader"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 )
 
 func checkClock(_ context.Context, m *machine) []Finding {
@@ -33,7 +33,7 @@ func checkClock(_ context.Context, m *machine) []Finding {
 	case off > time.Duration(model.ClocksAgree):
 		return []Finding{fail(cure, "it is %s %s the clocks of the other nodes: a node gets no work if the difference is %s or more",
 			render.Span(ahead.Abs()), way, render.Span(time.Duration(model.ClocksAgree)))}
-	case off > scheduling.ClockWarn:
+	case off > leader.ClockWarn:
 		return []Finding{warn(cure, "it is %s %s the clocks of the other nodes", render.Span(ahead.Abs()), way)}
 	case !synchronised:
 		unsynchronised.Text += ", but it matches the clocks of the other nodes"

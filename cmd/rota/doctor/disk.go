@@ -8,9 +8,9 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/cmd/rota/setup"
+	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 

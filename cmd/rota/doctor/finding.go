@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 )
 
 // Result is what a check has come to.

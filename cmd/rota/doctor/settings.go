@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/clustermark"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"

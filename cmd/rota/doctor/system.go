@@ -12,11 +12,11 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
-	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/pidns"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 )
 
 // system is what the machine says of itself.

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"io/fs"
 
-	"github.com/rota-scheduler/rota/cmd/rota/formathold"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/formathold"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 

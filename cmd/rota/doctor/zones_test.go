@@ -4,7 +4,7 @@ import (
 	"io/fs"
 	"testing"
 
-	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 )
 
 func TestBuiltInZonesGetAWarning(t *testing.T) {

@@ -11,10 +11,10 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
-	"github.com/rota-scheduler/rota/transport/atomicfile"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 

@@ -14,7 +14,7 @@ import (
 	"syscall"
 
 	"github.com/rota-scheduler/rota/cmd/rota/internal/clustermark"
-	"github.com/rota-scheduler/rota/transport/atomicfile"
+	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 

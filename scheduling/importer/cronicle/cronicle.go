@@ -13,7 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/importer/dialect"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 	"github.com/rota-scheduler/rota/scheduling/importer/tree"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
 // export has the events, and the plugins, categories and server groups by "LIST/ID".

@@ -10,7 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/dialect"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
 // entryBytes is about what is written for an entry, without its variables.

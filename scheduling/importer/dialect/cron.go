@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 )
 
 // maxExpression bounds what is read, in bytes.

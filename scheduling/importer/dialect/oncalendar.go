@@ -8,8 +8,8 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 )
 
 var shorthands = map[string]string{

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/rota-scheduler/rota/scheduling/internal/hclwriter"
+	"github.com/rota-scheduler/rota/scheduling/language/hclwriter"
 )
 
 // writer writes the blocks of imported jobs.

@@ -12,8 +12,8 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cron"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 )
 
 // maxArgumentBytes is the most that Linux passes to a program as one argument or variable.

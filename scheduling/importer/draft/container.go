@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/internal/hclwriter"
+	"github.com/rota-scheduler/rota/scheduling/language/hclwriter"
 )
 
 // Container is what a task of the podman driver runs.

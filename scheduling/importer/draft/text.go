@@ -8,7 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/internal/hclwriter"
+	"github.com/rota-scheduler/rota/scheduling/language/hclwriter"
 )
 
 // Text is plain text at even indexes and expressions of the job file at odd ones.

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/internal/hclwriter"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/hclwriter"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
 // Bounds of what is written, in bytes.

@@ -14,7 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/importer"
 	"github.com/rota-scheduler/rota/scheduling/importer/crontab"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
 // Files reads the files of a format that a user names. A folder stands for the files in it, and "-" for stdin.

@@ -13,9 +13,9 @@ import (
 	"runtime"
 	"strings"
 
-	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/importer/crontab"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 )
 
 // Bounds of what one Machine reads.

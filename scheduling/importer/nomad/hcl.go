@@ -13,7 +13,7 @@ import (
 
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 	"github.com/rota-scheduler/rota/scheduling/importer/tree"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
 // Bounds of what the variables of a file may make.

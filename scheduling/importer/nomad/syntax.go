@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
 // hcl1Forms are the lines that HCL1 accepted and HCL2 does not, with the way to rewrite each.

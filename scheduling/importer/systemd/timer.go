@@ -10,7 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/dialect"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
 // Read returns a job for each timer and path unit of the files. A service or a template that none of

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 )
 
 // locale words messages in a receiver's language and time zone. The zero value uses English and UTC.

@@ -8,7 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
 // TestTwoPeriods: a job is applied on Monday, 2 March, at 00:30. Its success is overdue after a time, and not before.

@@ -18,9 +18,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
-	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 	"github.com/rota-scheduler/rota/scheduling/report/health"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -52,7 +52,7 @@ func (l *lab) put(specs ...model.JobSpec) {
 	l.t.Helper()
 	put := model.PutJobs{At: l.now}
 	for _, spec := range specs {
-		next, err := scheduling.FirstInstants(&spec, l.now)
+		next, err := leader.FirstInstants(&spec, l.now)
 		if err != nil {
 			l.t.Fatal(err)
 		}

@@ -12,7 +12,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/rota-scheduler/rota/transport/atomicfile"
+	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
 )
 
 // Path returns the path of the mark that belongs to a configuration file.

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/transport/dirtree"
+	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
 )
 
 const (

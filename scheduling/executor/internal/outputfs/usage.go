@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/rota-scheduler/rota/transport/dirtree"
+	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
 )
 
 // usage is the disk usage of a set of files.

@@ -19,8 +19,8 @@ import (
 	"sync"
 	"syscall"
 
+	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/dirtree"
 )
 
 // Names in the workspace directory.

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/match"
-	"github.com/rota-scheduler/rota/scheduling/placement"
-	"github.com/rota-scheduler/rota/scheduling/trigger"
+	"github.com/rota-scheduler/rota/scheduling/executor/trigger"
+	"github.com/rota-scheduler/rota/scheduling/language/match"
+	"github.com/rota-scheduler/rota/scheduling/leader/placement"
 )
 
 // checkPlacement checks that each task of some jobs would fit on a node, in its pools and in its quota if nothing else

@@ -7,7 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/placement"
+	"github.com/rota-scheduler/rota/scheduling/leader/placement"
 )
 
 // The search of a job's earlier runs ends after maxEarlierRuns runs, or after maxEarlierShards shards in lists of nodes

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/placement"
+	"github.com/rota-scheduler/rota/scheduling/leader/placement"
 )
 
 // PerNodeJobs lists the active jobs of a namespace that have a per_node task with the same requirements.

@@ -8,8 +8,8 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cronspec"
-	"github.com/rota-scheduler/rota/scheduling/forecast"
+	"github.com/rota-scheduler/rota/scheduling/report/forecast"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
 const (

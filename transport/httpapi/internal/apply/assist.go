@@ -3,8 +3,8 @@ package apply
 import (
 	"net/http"
 
-	"github.com/rota-scheduler/rota/scheduling/jobedit"
-	"github.com/rota-scheduler/rota/scheduling/joblang"
+	"github.com/rota-scheduler/rota/scheduling/language/jobedit"
+	"github.com/rota-scheduler/rota/scheduling/language/joblang"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
-	"github.com/rota-scheduler/rota/scheduling/lint"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/lint"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 

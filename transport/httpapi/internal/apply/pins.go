@@ -6,8 +6,8 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -37,7 +37,7 @@ func pinMovedTimes(command *prepared) (added int, err error) {
 	const framing = 8 // of one more field in an entry
 	for i := range command.Jobs {
 		job := &command.Jobs[i]
-		warnings, err := scheduling.PinMovedTimes(command.before, job, command.At)
+		warnings, err := leader.PinMovedTimes(command.before, job, command.At)
 		if err != nil {
 			return 0, err
 		}

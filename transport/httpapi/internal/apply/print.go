@@ -6,7 +6,7 @@ import (
 	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/jobprint"
+	"github.com/rota-scheduler/rota/scheduling/language/jobprint"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"

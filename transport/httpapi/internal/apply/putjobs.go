@@ -13,10 +13,10 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
-	"github.com/rota-scheduler/rota/scheduling/cronspec"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
-	"github.com/rota-scheduler/rota/scheduling/lint"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/lint"
+	"github.com/rota-scheduler/rota/scheduling/leader"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
@@ -330,7 +330,7 @@ func (a *API) compile(r *http.Request, specs []model.JobSpec, logBytes int) (*mo
 		if len(errs) > 0 {
 			continue
 		}
-		next, err := scheduling.FirstInstants(spec, command.At)
+		next, err := leader.FirstInstants(spec, command.At)
 		if err != nil {
 			wrong = append(wrong, api.Diagnostic{Summary: err.Error()}) // it names the job
 			continue

@@ -9,8 +9,8 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cron"
 	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"

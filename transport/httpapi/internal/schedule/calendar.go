@@ -10,10 +10,10 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cron"
-	"github.com/rota-scheduler/rota/scheduling/cronspec"
-	"github.com/rota-scheduler/rota/scheduling/forecast"
 	"github.com/rota-scheduler/rota/scheduling/report"
+	"github.com/rota-scheduler/rota/scheduling/report/forecast"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"

@@ -15,8 +15,8 @@ import (
 	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/atomicfile"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 

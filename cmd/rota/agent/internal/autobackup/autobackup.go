@@ -12,7 +12,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
-	"github.com/rota-scheduler/rota/cmd/rota/backupfile"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/backupfile"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report/health"

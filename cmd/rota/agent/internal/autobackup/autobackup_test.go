@@ -16,7 +16,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/metricstest"
-	"github.com/rota-scheduler/rota/cmd/rota/backupfile"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/backupfile"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )

@@ -10,10 +10,10 @@ import (
 	"github.com/hashicorp/raft"
 	"golang.org/x/sys/unix"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/membership/fanout"
+	"github.com/rota-scheduler/rota/scheduling/clustertime"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
@@ -45,7 +45,7 @@ func KernelSynchronised() bool {
 type Config struct {
 	NodeID string
 	// Clock is the cluster clock whose initial time is chosen.
-	Clock *scheduling.Clock
+	Clock *clustertime.Clock
 	// Wall reads this machine's wall clock.
 	Wall func() time.Time
 	// Synchronised reports whether the wall clock is synchronised. If it is nil, Choose does nothing.

@@ -12,7 +12,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/clustertime"
 )
 
 func TestTimeToResumeWith(t *testing.T) {
@@ -55,9 +55,9 @@ var twoVoters = []raft.Server{{ID: "n1"}, {ID: "n2"}}
 
 // newResumer returns the chooser of n1. The other voter has a correct wall clock, and a cluster time that is an hour
 // behind it and follows the given number of restarts.
-func newResumer(peerRestarts uint32) (*Chooser, *scheduling.Clock) {
+func newResumer(peerRestarts uint32) (*Chooser, *clustertime.Clock) {
 	began := time.Now()
-	clock := scheduling.NewClock(time.Now, func() int64 { return int64(time.Since(began)) + 1 })
+	clock := clustertime.NewClock(time.Now, func() int64 { return int64(time.Since(began)) + 1 })
 	return NewChooser(Config{
 		NodeID: "n1", Clock: clock, Wall: time.Now, LeaseExpiry: leaseExpiry, Logger: slog.New(slog.DiscardHandler),
 		Member: func(id string) (m membership.Member, ok bool) {

@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
+	"github.com/rota-scheduler/rota/scheduling/clustertime"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
-	"github.com/rota-scheduler/rota/transport/atomicfile"
 )
 
 // fileName keeps cluster time over a restart of the agent (rule 0). An agent that
@@ -54,14 +54,14 @@ func (s savedClock) needsUpdate(next savedClock) bool {
 
 // Keeper keeps cluster time in the data dir.
 type Keeper struct {
-	clock  *scheduling.Clock
+	clock  *clustertime.Clock
 	path   string
 	logger *slog.Logger
 	saved  savedClock
 }
 
 // NewKeeper returns a Keeper that stores the offset of clock in dataDir.
-func NewKeeper(clock *scheduling.Clock, dataDir string, logger *slog.Logger) *Keeper {
+func NewKeeper(clock *clustertime.Clock, dataDir string, logger *slog.Logger) *Keeper {
 	return &Keeper{clock: clock, path: filepath.Join(dataDir, fileName), logger: logger}
 }
 

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/clustertime"
 )
 
 // TestAFarNodeKeepsItsTimeOverARestart: a node heard one quick answer, and slow ones
@@ -19,7 +19,7 @@ func TestAFarNodeKeepsItsTimeOverARestart(t *testing.T) {
 	wall, mono, ahead := int64(1_700_000_000e9), int64(1e12), int64(0) // ahead: the leader's time
 	dir := t.TempDir()
 	start := func() *Keeper {
-		clock := scheduling.NewClock(func() time.Time { return time.Unix(0, wall) }, func() int64 { return mono })
+		clock := clustertime.NewClock(func() time.Time { return time.Unix(0, wall) }, func() int64 { return mono })
 		k := NewKeeper(clock, dir, slog.New(slog.DiscardHandler))
 		k.Restore()
 		return k
@@ -56,7 +56,7 @@ func TestAFarNodeKeepsItsTimeOverARestart(t *testing.T) {
 func TestAnOldFileDoesNotOutweighASlowSample(t *testing.T) {
 	wall, mono, dir := int64(1_700_000_000e9), int64(1e12), t.TempDir()
 	start := func() *Keeper {
-		clock := scheduling.NewClock(func() time.Time { return time.Unix(0, wall) }, func() int64 { return mono })
+		clock := clustertime.NewClock(func() time.Time { return time.Unix(0, wall) }, func() int64 { return mono })
 		k := NewKeeper(clock, dir, slog.New(slog.DiscardHandler))
 		k.Restore()
 		return k
@@ -88,7 +88,7 @@ func TestTheFileIsWrittenRarelyAndStaysAccurate(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			mono, offset, dir := int64(1e12), int64(1_700_000_000e9), t.TempDir()
 			start := func() *Keeper {
-				k := NewKeeper(scheduling.NewClock(time.Now, func() int64 { return mono }), dir, slog.New(slog.DiscardHandler))
+				k := NewKeeper(clustertime.NewClock(time.Now, func() int64 { return mono }), dir, slog.New(slog.DiscardHandler))
 				k.Restore()
 				return k
 			}

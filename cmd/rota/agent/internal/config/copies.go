@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/objectstore"
 	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/scheduling/executor/objectstore"
 )
 
 // Defaults and limits of the copies of output that a server holds.

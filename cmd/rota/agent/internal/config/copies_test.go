@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/objectstore"
+	"github.com/rota-scheduler/rota/scheduling/executor/objectstore"
 )
 
 func writeCredentials(t *testing.T, text string) string {

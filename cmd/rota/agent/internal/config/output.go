@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/input"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
 // How much output a node keeps by default, and the least that can be

@@ -3,7 +3,7 @@ package config
 import (
 	"errors"
 
-	"github.com/rota-scheduler/rota/transport/atomicfile"
+	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 

@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
-	"github.com/rota-scheduler/rota/transport/dirtree"
 )
 
 // An agent whose disk is full ends, as the content of the store of Raft is uncertain then, and

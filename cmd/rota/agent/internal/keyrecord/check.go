@@ -12,8 +12,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/roster"
+	"github.com/rota-scheduler/rota/membership/datadir"
+	"github.com/rota-scheduler/rota/membership/roster"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
+	"github.com/rota-scheduler/rota/membership/datadir"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 

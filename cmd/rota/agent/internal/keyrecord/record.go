@@ -16,8 +16,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
-	"github.com/rota-scheduler/rota/transport/atomicfile"
+	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
+	"github.com/rota-scheduler/rota/membership/datadir"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/meminfo"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 )
 
 const (

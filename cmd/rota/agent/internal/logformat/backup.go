@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/backupfile"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/backupfile"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )

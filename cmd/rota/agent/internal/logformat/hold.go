@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/formathold"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/formathold"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/transport/tick"
 )

@@ -13,13 +13,13 @@ import (
 	"github.com/prometheus/procfs"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/keyrecord"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/roster"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
-	"github.com/rota-scheduler/rota/cmd/rota/formathold"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/formathold"
+	"github.com/rota-scheduler/rota/membership/datadir"
+	"github.com/rota-scheduler/rota/membership/roster"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 

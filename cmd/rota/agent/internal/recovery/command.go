@@ -14,9 +14,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm"
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
@@ -151,11 +151,11 @@ func (r *recovery) decide(ctx context.Context, n *stoppedNode, began time.Time) 
 // cut off may hold work of which this node's log knows nothing, so that the new cluster could not
 // wait for it as rule 19 has it do for work that it knows of.
 func (r *recovery) awaitFence(ctx context.Context, n *stoppedNode, began time.Time) error {
-	if job := scheduling.UnfencedJob(n.store.Read()); job != "" && !r.othersOff {
+	if job := leader.UnfencedJob(n.store.Read()); job != "" && !r.othersOff {
 		return fmt.Errorf("%w: job %s has on_node_loss = \"wait\", so a node that is only cut off may run it for any length of time: "+
 			"make sure that no other machine runs a job, then add --others-are-off", ErrNotRecovered, job)
 	}
-	fence, job := scheduling.DefaultTiming().Fence(n.store.Read())
+	fence, job := leader.DefaultTiming().Fence(n.store.Read())
 	wait := time.Until(began.Add(fence))
 	if r.othersOff || wait <= 0 {
 		return nil

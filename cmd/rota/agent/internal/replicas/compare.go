@@ -12,11 +12,11 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/fanout"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/membership/fanout"
 )
 
 const (

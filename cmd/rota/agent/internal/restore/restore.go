@@ -13,7 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/httpapi"
 	"github.com/rota-scheduler/rota/transport/tick"
@@ -44,7 +44,7 @@ type Config struct {
 	// IsLeader reports whether Raft considers this node the leader.
 	IsLeader func() bool
 	// Term returns the running leader loops, or nil. A restore restarts them, which changes the result.
-	Term   func() *scheduling.Leader
+	Term   func() *leader.Leader
 	Logger *slog.Logger
 }
 

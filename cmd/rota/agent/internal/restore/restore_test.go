@@ -14,18 +14,19 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/raftnode"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/membership/raftnode"
+	"github.com/rota-scheduler/rota/scheduling/clustertime"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 )
 
 // restoring is a leader, as far as a restore needs one. before sees each entry.
 func restoring(t *testing.T, before func(entry []byte)) *Restorer {
 	a := New(Config{
-		Store: fsm.NewStore(func(err error) { t.Error(err) }), Now: scheduling.NewClock(time.Now, func() int64 { return 0 }).Now,
+		Store: fsm.NewStore(func(err error) { t.Error(err) }), Now: clustertime.NewClock(time.Now, func() int64 { return 0 }).Now,
 		MayWrite: func(model.Opcode) error { return nil }, OpensPin: func(*model.Security) string { return "" },
-		Term: func() *scheduling.Leader { return nil }, Logger: slog.New(slog.DiscardHandler),
+		Term: func() *leader.Leader { return nil }, Logger: slog.New(slog.DiscardHandler),
 	})
 	index := uint64(0)
 	a.cfg.Proposer = proposer.New(a.cfg.Store, func() bool { return true }, func(model.Opcode) error { return nil }, func(_ context.Context, entry []byte) (raftnode.Applied, error) {

@@ -6,8 +6,8 @@ import (
 	"log/slog"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 )
 
 // ErrOtherSupervisor means that the supervisor was started with different settings.
@@ -18,7 +18,7 @@ func CheckHost(h supervisor.Host, cfg *config.Config) error {
 	if h.DataDir != cfg.DataDir {
 		return fmt.Errorf("%w: its data directory is %s, but this agent's is %s", ErrOtherSupervisor, h.DataDir, cfg.DataDir)
 	}
-	if want := scheduling.DefaultTiming().StopAfter; h.StopAfter > want {
+	if want := leader.DefaultTiming().StopAfter; h.StopAfter > want {
 		return fmt.Errorf("%w: it stops processes %s after the last contact, but the cluster expects %s", ErrOtherSupervisor, h.StopAfter, want)
 	}
 	return nil

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/scheduling"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 )
 
 // TestWarnOfHost: an older supervisor lacks something.
@@ -26,7 +26,7 @@ func TestWarnOfHost(t *testing.T) {
 // TestCheckHost: a supervisor that ends processes later than the cluster counts
 // on, or that holds another node's, is refused.
 func TestCheckHost(t *testing.T) {
-	stopAfter := scheduling.DefaultTiming().StopAfter
+	stopAfter := leader.DefaultTiming().StopAfter
 	cfg := &config.Config{DataDir: "/var/lib/rota"}
 	for name, c := range map[string]struct {
 		host supervisor.Host

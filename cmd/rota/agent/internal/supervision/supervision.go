@@ -9,13 +9,13 @@ import (
 	"syscall"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/datadir"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/systemd"
-	"github.com/rota-scheduler/rota/scheduling"
+	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
+	"github.com/rota-scheduler/rota/membership/datadir"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
-	"github.com/rota-scheduler/rota/transport/dirtree"
+	"github.com/rota-scheduler/rota/scheduling/leader"
 )
 
 // Run is the process that a person starts: the parent of the jobs, which
@@ -56,7 +56,7 @@ func Run(ctx context.Context, cfg config.Config, stderr *logging.Writer) error {
 	manager := systemd.NewNotifier(logger)
 	defer manager.Close()
 	err = supervisor.Run(ctx, supervisor.Config{
-		DataDir: cfg.DataDir, StopAfter: scheduling.DefaultTiming().StopAfter,
+		DataDir: cfg.DataDir, StopAfter: leader.DefaultTiming().StopAfter,
 		Args: os.Args[1:], Env: systemd.AgentEnviron(), Stdout: os.Stdout, Stderr: os.Stderr,
 		StopLimit: supervisor.DefaultStopLimit + cfg.Drain,
 		Signals:   signals, HasInit: true, Preflight: true, OnState: manager.Report, Logger: logger.With("component", "supervisor"),

@@ -7,10 +7,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
+	"github.com/rota-scheduler/rota/membership/nodeerrors"
+	"github.com/rota-scheduler/rota/membership/worker/wire"
 )
 
 const (

@@ -6,11 +6,11 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/wire"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/nodeerrors"
+	"github.com/rota-scheduler/rota/membership/nodeerrors"
+	"github.com/rota-scheduler/rota/membership/worker/wire"
 )
 
 func TestRefusals(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/rota-scheduler/rota/cmd/rota/cli/dev"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/dev"
 )
 
 // DevCommand returns "rota dev". When interrupted, it needs time to stop its agents.

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/jobprint"
+	"github.com/rota-scheduler/rota/scheduling/language/jobprint"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 

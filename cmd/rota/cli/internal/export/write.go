@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
 // packedBytes is the size up to which a file is filled when objects have to share files.

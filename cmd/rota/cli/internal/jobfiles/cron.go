@@ -8,9 +8,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
-	"github.com/rota-scheduler/rota/scheduling/cron"
-	"github.com/rota-scheduler/rota/scheduling/cronspec"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
 // maxInstants bounds what one command prints.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/fsm/input"
-	"github.com/rota-scheduler/rota/scheduling/joblang"
+	"github.com/rota-scheduler/rota/scheduling/language/joblang"
 )
 
 func explainCommand(a *app.App) *cobra.Command {

@@ -11,10 +11,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
-	"github.com/rota-scheduler/rota/transport/atomicfile"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
+	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
 func fmtCommand(a *app.App) *cobra.Command {

@@ -16,13 +16,13 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/cliflag"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
 	"github.com/rota-scheduler/rota/scheduling/importer/machine"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 

@@ -7,8 +7,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/lsp"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
 )
 
 func lspCommand(a *app.App) *cobra.Command {

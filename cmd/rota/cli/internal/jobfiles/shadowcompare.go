@@ -16,10 +16,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/shadow"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/shadow"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/cron"
+	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 

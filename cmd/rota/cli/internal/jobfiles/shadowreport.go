@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/shadow"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/shadow"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 

@@ -7,9 +7,9 @@ import (
 	"github.com/tliron/glsp"
 	protocol "github.com/tliron/glsp/protocol_3_16"
 
-	"github.com/rota-scheduler/rota/scheduling/jobedit"
-	"github.com/rota-scheduler/rota/scheduling/joblang"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/jobedit"
+	"github.com/rota-scheduler/rota/scheduling/language/joblang"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
 var itemKinds = map[jobedit.Kind]protocol.CompletionItemKind{

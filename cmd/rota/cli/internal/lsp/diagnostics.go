@@ -10,9 +10,9 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	protocol "github.com/tliron/glsp/protocol_3_16"
 
-	"github.com/rota-scheduler/rota/cmd/rota/cli/jobfile"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
-	"github.com/rota-scheduler/rota/scheduling/lint"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/jobfile"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/lint"
 )
 
 // maxWarnings bounds the warnings of one document.

@@ -13,8 +13,8 @@ import (
 
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
-	"github.com/rota-scheduler/rota/scheduling/jobedit"
-	"github.com/rota-scheduler/rota/scheduling/jobspec"
+	"github.com/rota-scheduler/rota/scheduling/language/jobedit"
+	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
 // maxEntries bounds the files and directories that one search of the workspace visits.

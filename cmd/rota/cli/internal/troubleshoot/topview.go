@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/render"
+	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 

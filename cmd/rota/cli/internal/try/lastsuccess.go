@@ -11,7 +11,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/expr"
+	"github.com/rota-scheduler/rota/scheduling/language/expr"
 )
 
 // setLastSuccess replaces run.last_success and run.task_last_success in all tasks by a time, because the temporary node

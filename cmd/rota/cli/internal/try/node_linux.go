@@ -3,7 +3,7 @@ package try
 import (
 	"context"
 
-	"github.com/rota-scheduler/rota/cmd/rota/cli/dev"
+	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/dev"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )

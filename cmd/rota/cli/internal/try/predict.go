@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/expr"
+	"github.com/rota-scheduler/rota/scheduling/language/expr"
 )
 
 // Limits of a prediction.

@@ -14,7 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/expr"
+	"github.com/rota-scheduler/rota/scheduling/language/expr"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 

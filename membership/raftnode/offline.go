@@ -1,0 +1,183 @@
+package raftnode
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/hashicorp/go-hclog"
+	"github.com/hashicorp/raft"
+
+	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
+	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
+)
+
+// Offline is the raft state of a node that does not run. One goroutine may use it; the folder
+// is locked until Close.
+type Offline struct {
+	dir    string
+	stores *Stores
+	log    *guardedLog
+	stable *guardedStable
+	guard  *guard
+	close  func() error
+	newest *raft.SnapshotMeta // nil: there is none
+}
+
+// Position is how far a node's log goes.
+type Position struct {
+	// Index and Term are those of the last entry, Snapshot is the index of the newest snapshot.
+	Index, Term, Snapshot uint64
+	// Written is when the leader wrote the last entry that holds a command; zero if that is not known.
+	Written time.Time
+	// Servers are those of the last configuration.
+	Servers []raft.Server
+}
+
+// offlineStall is how long one write of an Offline may take.
+const offlineStall = time.Minute
+
+// OpenOffline opens the state in dir and checks it as Open does. Its errors wrap ErrCorrupt,
+// ErrLocked or ErrNoSpace where that is the cause, and os.ErrNotExist where there is no state.
+func OpenOffline(dir string, logger *slog.Logger, library hclog.Logger) (*Offline, error) {
+	if _, err := os.Stat(filepath.Join(dir, boltName)); err != nil {
+		return nil, fmt.Errorf("raft log: %w", err)
+	}
+	return openOrCreateOffline(dir, logger, library)
+}
+
+// openOrCreateOffline is like OpenOffline, but creates the state if there is none.
+func openOrCreateOffline(dir string, logger *slog.Logger, library hclog.Logger) (*Offline, error) {
+	closeStores, stores, err := openStores(dir, &Config{Library: library})
+	if err != nil {
+		return nil, err
+	}
+	o := &Offline{dir: dir, stores: stores, close: closeStores, guard: newGuard(offlineStall, logger, func(error) {})}
+	o.log, o.stable = &guardedLog{store: stores.Log, guard: o.guard}, &guardedStable{store: stores.Stable, guard: o.guard}
+	go o.guard.run()
+	if err := o.settle(); err != nil {
+		return nil, errors.Join(err, o.Close())
+	}
+	return o, nil
+}
+
+// settle checks everything that is there, and finds the newest snapshot.
+func (o *Offline) settle() error {
+	err := repair(o.log, o.stable, o.stores.Snapshots)
+	if err != nil && !errors.Is(err, ErrNoSpace) {
+		return corruptError(o.dir, err)
+	}
+	if err != nil {
+		return err
+	}
+	list, err := o.stores.Snapshots.List()
+	if err != nil {
+		return fmt.Errorf("list snapshots: %w", err)
+	}
+	o.newest = nil
+	if len(list) > 0 {
+		o.newest = list[0]
+	}
+	return nil
+}
+
+// Replay brings the state machine to the end of the log, whatever of it was committed: nobody
+// is left who knows.
+func (o *Offline) Replay(machine raft.FSM) (Position, error) {
+	var p Position
+	if o.newest != nil {
+		_, source, err := o.stores.Snapshots.Open(o.newest.ID)
+		if err != nil {
+			return p, corruptError(o.dir, err)
+		}
+		if err := machine.Restore(source); err != nil {
+			return p, fmt.Errorf("snapshot %s in %s: %w", o.newest.ID, o.dir, err)
+		}
+		p = Position{Index: o.newest.Index, Term: o.newest.Term, Snapshot: o.newest.Index, Servers: o.newest.Configuration.Servers}
+	}
+	last, err := o.log.LastIndex()
+	if err != nil {
+		return p, corruptError(o.dir, err)
+	}
+	for i := p.Index + 1; i <= last; i++ {
+		var entry raft.Log
+		if err := o.log.read(i, &entry); err != nil {
+			return p, corruptError(o.dir, err)
+		}
+		switch entry.Type {
+		case raft.LogCommand:
+			machine.Apply(&entry)
+			p.Written = entry.AppendedAt
+		case raft.LogConfiguration:
+			p.Servers = raft.DecodeConfiguration(entry.Data).Servers
+		}
+		p.Index, p.Term = i, entry.Term
+	}
+	return p, nil
+}
+
+// BeginAnew makes the node a cluster of its own, with the state of the machine at this position.
+// The snapshot that it writes takes its name at one moment: before that everything is as it was,
+// and after it the next start completes what is left to do.
+func (o *Offline) BeginAnew(machine raft.FSM, at Position, self raft.Server) error {
+	term, err := o.stable.GetUint64([]byte("CurrentTerm"))
+	if err != nil {
+		return corruptError(o.dir, err)
+	}
+	// A term that nobody has seen puts the snapshot before all others and contradicts the log,
+	// which is dropped for that. A node may raise its term at any time.
+	term = max(term, at.Term) + 1
+	if err := o.stores.Stable.Set([]byte("CurrentTerm"), sealValue([]byte("CurrentTerm"), binary.BigEndian.AppendUint64(nil, term))); err != nil {
+		return writeError("store the term", err)
+	}
+	if err := o.writeSnapshot(machine, at.Index, term, self); err != nil {
+		return fmt.Errorf("nothing was changed: %w", writeError("write the new snapshot", err))
+	}
+	return o.completeAnew()
+}
+
+func (o *Offline) writeSnapshot(machine raft.FSM, index, term uint64, self raft.Server) error {
+	snapshot, err := machine.Snapshot()
+	if err != nil {
+		return err
+	}
+	defer snapshot.Release()
+	_, unused := raft.NewInmemTransport(self.Address) // it only encodes the address
+	defer unused.Close()
+	sink, err := o.stores.Snapshots.Create(1, index, term, raft.Configuration{Servers: []raft.Server{self}}, 1, unused)
+	if err != nil {
+		return err
+	}
+	return snapshot.Persist(sink)
+}
+
+// completeAnew drops what belongs to the cluster of before: the log, and older snapshots.
+func (o *Offline) completeAnew() error {
+	if err := o.settle(); err != nil {
+		return err
+	}
+	dir := filepath.Join(o.dir, snapshotDir)
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return fmt.Errorf("list snapshots: %w", err)
+	}
+	for _, e := range entries {
+		if e.Name() != o.newest.ID {
+			if err := dirtree.Remove(filepath.Join(dir, e.Name())); err != nil {
+				return fmt.Errorf("remove an old snapshot: %w", err)
+			}
+		}
+	}
+	return atomicfile.SyncDir(dir)
+}
+
+// Close lets go of the folder.
+func (o *Offline) Close() error {
+	o.guard.close()
+	<-o.guard.done
+	return o.close()
+}

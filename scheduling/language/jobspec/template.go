@@ -1,0 +1,184 @@
+package jobspec
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+
+	"github.com/rota-scheduler/rota/fsm/input"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/language/joblang"
+	"github.com/rota-scheduler/rota/scheduling/language/lint"
+)
+
+const (
+	templateBlock = "task_template"
+	// usedBy begins the sentence that names the task for which an error in a template was found.
+	usedBy = " The template is used by the task at "
+)
+
+// taskTemplate is the syntax of a task_template block. It is evaluated for each use, as if it were a part of that task.
+type taskTemplate struct {
+	block *hclsyntax.Block
+	src   []byte
+	// shared is true for a template outside any job.
+	shared bool
+}
+
+// declareTemplates adds the templates in the body of a file or a job, and returns their names. It checks the names of
+// their attributes and blocks, which is all that can be checked without a task.
+func (e *env) declareTemplates(src []byte, body *hclsyntax.Body, shared bool) (names []string) {
+	for _, block := range blocksOf(body, templateBlock) {
+		if len(block.Labels) != 1 {
+			continue // the schema of the body reports it
+		}
+		name := block.Labels[0]
+		if first := e.templates[name]; first != nil {
+			e.report.errorf(block.DefRange(), "Duplicate task template", "There is already a task template %q, at %s. Rename one of them.", name, place(first.block.DefRange()))
+			continue
+		}
+		if len(e.templates) >= maxDeclared {
+			e.report.errorf(block.DefRange(), "Too many task templates", "Use at most %d task templates in one call.", maxDeclared)
+			break
+		}
+		e.templates[name], names = &taskTemplate{block, src, shared}, append(names, name)
+		e.report.distinct = true
+		static := *block.Body
+		static.Blocks = slices.DeleteFunc(slices.Clone(static.Blocks), func(b *hclsyntax.Block) bool { return b.Type == dynamicType })
+		if f := openBody(e, e.root, src, joblang.Find("job.task"), &static, block.DefRange()); f.has("use") {
+			f.errorf("use", "Nested task template", "A template cannot use another template. Put the values that they share into a locals block.")
+		}
+	}
+	return names
+}
+
+// useTemplate adds the content of the template that a task names to the task's own content.
+func (j *jobBlock) useTemplate(f *fields) {
+	name, given := f.givenText("use")
+	t := f.env.templates[name]
+	if given && t == nil {
+		f.errorf("use", "Unknown task template", "There is no task template named %q. Declare it with: task_template %[1]q { … }.%s", name, input.Suggest(name, sortedKeys(f.env.templates)))
+	} else if given && !t.afford(f) {
+		f.fail("use")
+	}
+	if f.failed["use"] {
+		f.fail("driver") // the attributes that the task needs are unknown
+	}
+	if !given || f.failed["use"] {
+		return
+	}
+	if t.shared && !slices.Contains(j.templates, t) {
+		j.templates = append(j.templates, t)
+	}
+	f.template = openBody(f.env, f.scope, t.src, f.lang, t.block.Body, t.block.Range())
+	f.template.refs = f.refs
+	f.fail(sortedKeys(f.template.failed)...)
+	f.inheritAttributes()
+	f.inheritBlocks()
+}
+
+// afford charges one use of the template like one turn of a dynamic block, and reports whether the limits allow it.
+func (t *taskTemplate) afford(task *fields) bool {
+	text := t.block.Range()
+	return task.env.charge(turnCost+text.End.Byte-text.Start.Byte, task.at("use")) && task.env.countGenerated(staticBlocks(t.block.Body), task.at("use"))
+}
+
+func (f *fields) inheritAttributes() {
+	hasPool := f.has("pool") || f.has("pools")
+	for name, attr := range f.template.attrs {
+		switch own := f.attrs[name]; {
+		case own != nil && hcl.ExprAsKeyword(own.Expr) == "null":
+			delete(f.attrs, name)
+		case own != nil, hasPool && (name == "pool" || name == "pools"):
+		default:
+			f.attrs[name] = attr
+		}
+	}
+}
+
+// inheritBlocks puts the template's blocks before the task's, except for those that the task replaces.
+func (f *fields) inheritBlocks() {
+	key := func(b *hcl.Block) string { return b.Type + " " + strings.Join(b.Labels, " ") }
+	replaced := map[string]bool{}
+	for _, own := range f.blocks {
+		replaced[key(own)] = !slices.Contains([]string{"constraint", "affinity", "spread", "notify"}, own.Type)
+	}
+	f.blocks = append(slices.DeleteFunc(f.template.blocks, func(b *hcl.Block) bool { return replaced[key(b)] }), f.blocks...)
+}
+
+// mergedEnv reads the env of a task, which adds to that of its template.
+func (f *fields) mergedEnv() map[string]string {
+	own := f.table("env")
+	if f.template == nil || !f.has("env") || f.inTemplate(f.at("env")) {
+		return own
+	}
+	merged := f.template.table("env")
+	if merged == nil {
+		return own
+	}
+	maps.Copy(merged, own)
+	return merged
+}
+
+// noteDroppedKeys warns about the keys that a task loses because it replaces a map of its template.
+func (j *jobBlock) noteDroppedKeys(f *fields, task string) {
+	for _, name := range [...]string{"headers", "query", "params"} {
+		if f.template == nil || !f.template.has(name) || !f.has(name) || f.inTemplate(f.at(name)) || !f.ok() {
+			continue
+		}
+		own := f.keys(name)
+		dropped := slices.DeleteFunc(f.template.keys(name), func(key string) bool {
+			return slices.ContainsFunc(own, func(kept string) bool { return kept == key || name == "headers" && strings.EqualFold(kept, key) })
+		})
+		if len(dropped) > 0 {
+			j.findings = append(j.findings, lint.Finding{Job: j.spec.Key(), Task: task, Attribute: name, Text: fmt.Sprintf(
+				"%s replaces the whole map of the template, which drops %s: repeat each key in the task, or set it to null if it should be dropped",
+				name, model.Clip(strings.Join(dropped, ", "), 200))})
+		}
+	}
+}
+
+// keys returns the sorted keys of an attribute that is a map. It reports no problems, because the attribute is either
+// read elsewhere or unused.
+func (f *fields) keys(name string) []string {
+	report, refs, failed := *f.report, *f.refs, maps.Clone(f.failed)
+	defer func() {
+		if !f.env.meter.exhausted {
+			*f.report, *f.refs, f.failed = report, refs, failed
+		}
+	}()
+	if v, ok := f.value(name); ok && (v.Type().IsObjectType() || v.Type().IsMapType()) {
+		return sortedKeys(v.AsValueMap())
+	}
+	return nil
+}
+
+// inTemplate reports whether a place is inside the template that the task uses.
+func (f *fields) inTemplate(at hcl.Range) bool {
+	return f.template != nil && f.template.header.Overlaps(at)
+}
+
+// nameTask names the task in those diagnostics, from the given index on, that point into its template.
+func (f *fields) nameTask(from int) {
+	for _, d := range f.report.diags[from:] {
+		if f.inTemplate(subject(d)) && !strings.Contains(d.Detail, usedBy) {
+			d.Detail += usedBy + place(f.header) + "."
+		}
+	}
+}
+
+// withTemplates returns the source of the job after the shared templates that it uses, or "" if that is too large.
+func (j *jobBlock) withTemplates(source string) string {
+	for _, t := range slices.Backward(j.templates) {
+		text := sourceOf(t.src, t.block.AsHCLBlock()).Text
+		if source == "" || text == "" || len(text)+len(source) >= model.MaxSourceText {
+			return ""
+		}
+		source = text + "\n" + source
+	}
+	return source
+}

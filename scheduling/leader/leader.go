@@ -1,0 +1,172 @@
+package leader
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership/nodeerrors"
+	"github.com/rota-scheduler/rota/scheduling/clustertime"
+	"github.com/rota-scheduler/rota/scheduling/leader/placement"
+	"github.com/rota-scheduler/rota/transport/tick"
+)
+
+// Proposer puts a command into the log and returns what applying it answered.
+// An error that is neither a refusal of fsm nor model.ErrUnknownFate means that the
+// command is surely not in the log.
+type Proposer interface {
+	Propose(ctx context.Context, op model.Opcode, command any) (value any, index uint64, err error)
+}
+
+// Refusal is what is known of a node whose connection was lost and whose host,
+// alive, refused a new one (rule 17).
+type Refusal struct {
+	// Incarnation that the connection belonged to.
+	Incarnation uint64
+	// At is the mono instant at which the refusal came back.
+	At int64
+}
+
+// Config is what a term needs.
+type Config struct {
+	Store    *fsm.Store
+	Proposer Proposer
+	Clock    *clustertime.Clock
+	Leases   *Leases
+	Timing   Timing
+	// Self is this node's ID.
+	Self string
+	// StepDown hands the leadership on.
+	StepDown func(ctx context.Context) error
+	// Verify proves to a quorum that this node leads.
+	Verify func(ctx context.Context) error
+	// Refusals returns what this node noted about a peer, if anything.
+	Refusals func(node string) (Refusal, bool)
+	// Voters returns the IDs of the nodes that vote. It may be nil.
+	Voters func() map[string]bool
+	// Provider makes the provider of nodes that settings name, other than standby.
+	// It may be nil.
+	Provider func(*model.Autoscale) (NodeProvider, error)
+	// Regions makes the table of round trips between regions. It may be nil.
+	Regions func() *placement.Regions
+	// Fence ends a node's machine, and returns nil only if that is surely off. nil: none is set.
+	Fence func(ctx context.Context, n *model.Node) error
+	// Heard returns the name of a node that is still in touch with another; "" if none is.
+	// Required with Fence.
+	Heard func(ctx context.Context, node string) string
+	// Gossip returns what this node's gossip believes of another. It may be nil.
+	Gossip func(node string) model.Gossip
+	// Load returns what a node said of its machine lately, if anything.
+	Load   func(node string) (model.NodeLoad, bool)
+	Logger *slog.Logger
+	// Errors receives the lasting errors of the term. It may be nil.
+	Errors *nodeerrors.Board
+}
+
+// Leader runs the loops of one term.
+type Leader struct {
+	Config
+	schedules *schedules
+	rules     *placement.RuleBook
+	loads     *placement.NodeLoads
+	// fullDisks has the IDs of the nodes whose disk was full when they last reported.
+	fullDisks  sync.Map
+	healthLook atomic.Pointer[healthLook]
+}
+
+// NewLeader returns the loops of a term that has not begun.
+func NewLeader(cfg Config) *Leader {
+	return &Leader{Config: cfg, schedules: newSchedules(), rules: placement.NewRuleBook(), loads: placement.NewNodeLoads(cfg.Store)}
+}
+
+// Run leads until ctx ends, and returns when every loop has. barrier is the log
+// index up to which the store had applied when the term's barrier passed. Only
+// one Run may be active at a time.
+func (l *Leader) Run(ctx context.Context, barrier uint64) error {
+	l.Clock.Lead()
+	defer l.Clock.Follow()
+	nodes := slices.Collect(l.Store.Read().Nodes())
+	ids := make([]string, len(nodes))
+	for i, n := range nodes {
+		ids[i] = n.ID
+	}
+	l.Leases.Open(barrier, ids)
+	l.Leases.resumeWaits(nodes)
+	for _, n := range nodes {
+		if n.Worker {
+			l.Leases.ObserveWorker(n.ID)
+		}
+	}
+	defer l.Leases.Close()
+	defer l.Errors.ClearKind(model.NodeErrorSchedule) // the next leader may not have them
+	defer l.Errors.ClearKind(model.NodeErrorFence)
+	g, ctx := errgroup.WithContext(ctx)
+	for _, loop := range []func(context.Context) error{
+		l.verify, l.fire, l.place, l.replace, l.reassign, l.timeout, l.noteSlow, l.explainWaits,
+		l.prune, l.watchClock, l.autoscale, l.fence, l.watchFaults, l.dateSuccesses, l.continueBacklog,
+		l.expireWaits, l.endPauses, l.evaluateWaits, l.followJobs, l.followZones,
+	} {
+		g.Go(func() error { return loop(ctx) })
+	}
+	return g.Wait()
+}
+
+// verify renews the proof of a quorum that every lease is measured from.
+func (l *Leader) verify(ctx context.Context) error {
+	for {
+		next, before := tick.After(l.Timing.Heartbeat), l.Clock.Mono()
+		if err := l.Verify(ctx); err == nil {
+			l.Leases.Verified(before)
+		} else if ctx.Err() == nil {
+			l.Logger.Warn("quorum check failed: the leader cannot reach a majority of the servers; if this continues, nodes start no new work; check the other servers", "error", err)
+		}
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-next:
+		}
+	}
+}
+
+// commit puts a command into the log, and returns its answer. If that fails it warns in the
+// words of failure, pauses, so that no loop spins on it, and returns false: the caller's next
+// look at the state tries again.
+func (l *Leader) commit(ctx context.Context, op model.Opcode, command any, failure string, args ...any) (value any, ok bool) {
+	value, _, err := l.Proposer.Propose(ctx, op, command)
+	if err == nil {
+		return value, true
+	}
+	if ctx.Err() == nil {
+		l.Logger.Warn(failure, append(args, "error", err)...)
+		tick.Sleep(ctx, retryPause)
+	}
+	return nil, false
+}
+
+// retryPause is how long a loop waits after a proposal that failed.
+const retryPause = 50 * time.Millisecond
+
+// wait returns when the view's data changes, at the given cluster time (unset:
+// never), when one of the channels closes, or when ctx ends.
+func (l *Leader) wait(ctx context.Context, v *fsm.View, until model.Time, also ...<-chan struct{}) {
+	v.Settings() // they hold the clock that until is counted by
+	if until != 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, max(until.Sub(l.Clock.Now()), 0))
+		defer cancel()
+	}
+	_ = v.Wait(ctx, also...) // its error only says which of them it was
+}
+
+// itemErrors takes the answer of a command that decides many things at once.
+func itemErrors(value any) []error {
+	errs, _ := value.([]error)
+	return errs
+}
