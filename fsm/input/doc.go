@@ -1,4 +1,4 @@
-// Package input parses user input: text in various encodings, JSON, sizes and durations. All request bodies and files
+// Package input parses user input: Unicode text, JSON, sizes and durations. All request bodies and files
 // pass through it, so they are rejected for the same reasons and with the same messages.
 //
 // An error gives the position of the problem and says what to write instead. The package never guesses or substitutes;

@@ -3,6 +3,7 @@ package input
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"math"
 	"strings"
 	"testing"
@@ -14,6 +15,10 @@ import (
 )
 
 func TestText(t *testing.T) {
+	refused := func(offset, line, column int, value string) *Error {
+		problem := fmt.Sprintf("the text is not UTF-8: byte %s at offset %d: save it as UTF-8, or convert it with iconv", value, offset)
+		return &Error{Offset: offset, Line: line, Column: column, Problem: problem}
+	}
 	for name, c := range map[string]struct {
 		text, want string
 		fault      *Error
@@ -21,13 +26,13 @@ func TestText(t *testing.T) {
 		"plain":               {"Köln\r\n", "Köln\r\n", nil},
 		"empty":               {"", "", nil},
 		"byte-order mark":     {"\uFEFFa", "a", nil},
-		"Latin-1":             {"a\nb K\xF6ln", "", &Error{Offset: 5, Line: 2, Column: 4, Problem: "the text is not UTF-8: byte 0xF6 at offset 5: save it as UTF-8"}},
-		"Latin-1 with a mark": {"\uFEFF\xF6", "", &Error{Offset: 3, Line: 1, Column: 2, Problem: "the text is not UTF-8: byte 0xF6 at offset 3: save it as UTF-8"}},
-		"cut letter":          {"a\xC3", "", &Error{Offset: 1, Line: 1, Column: 2, Problem: "the text is not UTF-8: byte 0xC3 at offset 1: save it as UTF-8"}},
-		"UTF-16":              {"\xFF\xFEj\x00o\x00", "", &Error{Offset: 0, Line: 1, Column: 1, Problem: "the text is in UTF-16: save it as UTF-8"}},
-		"UTF-16, big-endian":  {"\xFE\xFF\x00j", "", &Error{Offset: 0, Line: 1, Column: 1, Problem: "the text is in UTF-16: save it as UTF-8"}},
-		"UTF-16 without mark": {"j\x00o\x00", "", &Error{Offset: 0, Line: 1, Column: 1, Problem: "the text is in UTF-16: save it as UTF-8"}},
-		"UTF-32":              {"\xFF\xFE\x00\x00j\x00\x00\x00", "", &Error{Offset: 0, Line: 1, Column: 1, Problem: "the text is in UTF-32: save it as UTF-8"}},
+		"UTF-16":              {"\xFF\xFEj\x00\xF6\x00", "jö", nil},
+		"UTF-16, big-endian":  {"\xFE\xFF\x00j", "j", nil},
+		"Latin-1":             {"a\nb K\xF6ln", "", refused(5, 2, 4, "0xF6")},
+		"Latin-1 with a mark": {"\uFEFF\xF6", "", refused(0, 1, 1, "0xF6")},
+		"cut letter":          {"a\xC3", "", refused(1, 1, 2, "0xC3")},
+		"UTF-16 without mark": {"j\x00\xF6\x00", "", refused(1, 1, 2, "0x00")},
+		"UTF-32":              {"\xFF\xFE\x00\x00j\x00\x00\x00", "", refused(0, 1, 1, "0x00")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := Text([]byte(c.text))
@@ -36,6 +41,12 @@ func TestText(t *testing.T) {
 				t.Errorf("got %q, %+v", got, fault)
 			}
 		})
+	}
+}
+
+func TestPEMRemovesTheMarkOfEachFile(t *testing.T) {
+	if got := string(PEM([]byte("\uFEFFa\n\uFEFFb\n"))); got != "a\nb\n" {
+		t.Errorf("got %q", got)
 	}
 }
 
@@ -79,8 +90,8 @@ func TestJSONNamesThePlace(t *testing.T) {
 		`{"items":[`:                                        "line 1: invalid JSON: the input ends in the middle of a value",
 		``:                                                  "line 1: the input is empty: send one JSON value",
 		"{}\n{}":                                            "line 2: unexpected data after the JSON value: send exactly one value",
-		"{\"name\":\n\"K\xF6ln\"}":                          "line 2: the text is not UTF-8: byte 0xF6 at offset 11: save it as UTF-8",
-		"\xFF\xFE{\x00}\x00":                                "line 1: the text is in UTF-16: save it as UTF-8",
+		"{\"name\":\n\"K\xF6ln\"}":                          "line 2: the text is not UTF-8: byte 0xF6 at offset 11: save it as UTF-8, or convert it with iconv",
+		"\xFF\xFE[\x00]\x00":                                "line 1: expected an object, but this is an array",
 		`{"NAME":"x","raw":{"a":1},"more":[{"naem":"x"}]}`: `line 1: more[0]: unknown field "naem"`,
 
 		`{"items":[{"name":"K\ud800ln"}]}`:                `line 1: items[0].name: \ud800 is half of a surrogate pair: write both halves, as in \ud83d\ude00, or the character itself`,
@@ -172,6 +183,7 @@ func FuzzJSON(f *testing.F) {
 		var into body
 		err := JSON(text, &into)
 		if err == nil {
+			text = Decode(text)
 			if !utf8.Valid(text) {
 				t.Errorf("%q was accepted", text)
 			}

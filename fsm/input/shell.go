@@ -26,7 +26,7 @@ func ShellWords(words ...string) string {
 // script has no such line. White space may precede the line. For "#!/usr/bin/env bash" and "#!/usr/bin/env -S bash -e",
 // the interpreter is bash.
 func Shebang(script string) []string {
-	rest, found := strings.CutPrefix(strings.TrimLeft(script, " \t\r\n\uFEFF"), "#!")
+	rest, found := strings.CutPrefix(strings.TrimLeft(Decode(script), " \t\r\n"), "#!")
 	line, _, _ := strings.Cut(rest, "\n")
 	line, _, _ = strings.Cut(line, " #")
 	words := slices.DeleteFunc(strings.Fields(line), func(word string) bool { return word == "-" || word == "--" })

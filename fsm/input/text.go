@@ -3,7 +3,11 @@ package input
 import (
 	"bytes"
 	"fmt"
+	"io"
 	"unicode/utf8"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // Error is what is wrong with a text, and where.
@@ -38,37 +42,49 @@ func errorAt(text []byte, offset int, format string, args ...any) *Error {
 	}
 }
 
-const byteOrderMark = "\xEF\xBB\xBF"
+// toUTF8 returns a transformer that removes a byte order mark, and converts the text if the mark is that of UTF-16.
+// It leaves all other bytes unchanged.
+func toUTF8() transform.Transformer { return unicode.BOMOverride(transform.Nop) }
 
-// Text returns a text without its byte-order mark. Its error is an *Error, for the
-// first place where the text is not UTF-8.
-func Text(text []byte) ([]byte, error) {
-	if kind := wideEncoding(text); kind != "" {
-		return nil, errorAt(text, 0, "the text is in %s: save it as UTF-8", kind)
-	}
-	if !utf8.Valid(text) {
-		at := InvalidFrom(text)
-		return nil, errorAt(text, at, "the text is not UTF-8: byte 0x%X at offset %d: save it as UTF-8", text[at], at)
-	}
-	return bytes.TrimPrefix(text, []byte(byteOrderMark)), nil
+// NewReader is like [Decode] for a stream.
+func NewReader(r io.Reader) io.Reader { return transform.NewReader(r, toUTF8()) }
+
+// Decode removes a byte order mark, and converts UTF-16 that has such a mark to UTF-8. It does not validate the result.
+// Use [Text], unless parts of the input may have another encoding.
+func Decode[T string | []byte](content T) T {
+	text, _, _ := transform.Bytes(toUTF8(), []byte(content)) // The transformer cannot fail on a complete input.
+	return T(text)
 }
 
-// wideEncoding names an encoding with several bytes for each letter; "" for others.
-// Without a byte-order mark its zero bytes tell it: no text that people write begins
-// with a zero byte among its first two.
-func wideEncoding(text []byte) string {
-	switch {
-	case bytes.HasPrefix(text, []byte("\xFF\xFE\x00\x00")), bytes.HasPrefix(text, []byte("\x00\x00\xFE\xFF")):
-		return "UTF-32"
-	case bytes.HasPrefix(text, []byte("\xFF\xFE")), bytes.HasPrefix(text, []byte("\xFE\xFF")):
-		return "UTF-16"
-	case len(text) >= 2 && (text[0] == 0) != (text[1] == 0):
-		return "UTF-16"
+// Text returns the content of a file or request as UTF-8. It combines [Decode] and [CheckText].
+func Text(content []byte) ([]byte, error) {
+	text := Decode(content)
+	if err := CheckText(text); err != nil {
+		return nil, err
 	}
-	return ""
+	return text, nil
 }
 
-// InvalidFrom returns where a text stops to be UTF-8.
+// CheckText returns an [*Error] for the first byte that is zero or not valid UTF-8.
+func CheckText(text []byte) error {
+	at := bytes.IndexByte(text, 0)
+	if at < 0 {
+		at = len(text)
+	}
+	if !utf8.Valid(text[:at]) {
+		at = InvalidFrom(text)
+	}
+	if at == len(text) {
+		return nil
+	}
+	return errorAt(text, at, "the text is not UTF-8: byte 0x%02X at offset %d: save it as UTF-8, or convert it with iconv", text[at], at)
+}
+
+// PEM is like [Decode] for a bundle of certificates. A bundle is often a concatenation of files, and the byte order
+// mark of each would hide its first certificate.
+func PEM(content []byte) []byte { return bytes.ReplaceAll(Decode(content), []byte("\uFEFF"), nil) }
+
+// InvalidFrom returns the offset of the first byte that is not valid UTF-8, or the length of the text.
 func InvalidFrom(text []byte) int {
 	for i := 0; i < len(text); {
 		r, size := utf8.DecodeRune(text[i:])

@@ -10,13 +10,15 @@ import (
 	"strings"
 	"unicode/utf16"
 	"unicode/utf8"
+
+	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 // Forms returns the distinct forms in which a program may print a secret: the secret itself, each of its lines, and
 // its URL, JSON, HTML, shell and base64 encodings. Encodings are not combined, so their number does not depend on the
 // secret. Forms returns nil for a secret shorter than [MinLength].
 func Forms(secret string) []string {
-	trimmed := strings.TrimSpace(strings.TrimPrefix(secret, "\uFEFF"))
+	trimmed := strings.TrimSpace(input.Decode(secret))
 	if len(trimmed) < MinLength {
 		return nil
 	}

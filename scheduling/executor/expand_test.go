@@ -176,7 +176,7 @@ func TestParseList(t *testing.T) {
 		{model.ItemsAuto, " \n", `[]`},
 		{model.ItemsAuto, "[::1]\n", `items_format = "lines"`},
 		{model.ItemsLines, "[::1]\n", `["[::1]"]`},
-		{model.ItemsLines, "\xff\xfea\x00", "UTF-16"},
+		{model.ItemsLines, "\xff\xfea\x00", `["a"]`},
 		{model.ItemsLines, "caf\xe9", "not UTF-8"},
 		{model.ItemsLines, strings.Repeat("x\n", model.MaxItems+1), "10001 items, at most 10000"},
 		{model.ItemsJSON, "a\nb", "expected one JSON array"},

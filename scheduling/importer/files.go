@@ -58,7 +58,7 @@ func skipUnreadable(files []draft.File, keyword string, read func(draft.File) er
 		text, err := decode(file.Text)
 		if err == nil {
 			file.Text = text
-			_, err = input.Text([]byte(text))
+			err = input.CheckText([]byte(text))
 		}
 		if err == nil {
 			err = read(file)

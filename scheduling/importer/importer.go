@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/text/encoding/unicode"
-
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/cronicle"
@@ -54,7 +52,7 @@ func eachFile(read func(draft.File, draft.Options) ([]*draft.Job, error)) reader
 	return func(files []draft.File, opt draft.Options) (all []*draft.Job, err error) {
 		for _, file := range files {
 			var jobs []*draft.Job
-			if _, err = input.Text([]byte(file.Text)); err == nil {
+			if err = input.CheckText([]byte(file.Text)); err == nil {
 				jobs, err = read(file, opt)
 			}
 			if err != nil {
@@ -124,20 +122,17 @@ func read(in Input, opt draft.Options) (_ []*draft.Job, err error) {
 	return formats[in.Format].read(files, opt)
 }
 
-// decode returns a text as editors save it with plain line ends, without a byte-order mark, and not in UTF-16.
-func decode(text string) (_ string, err error) {
-	if strings.HasPrefix(text, "\xff\xfe") || strings.HasPrefix(text, "\xfe\xff") {
-		if text, err = unicode.UTF16(unicode.LittleEndian, unicode.ExpectBOM).NewDecoder().String(text); err != nil {
-			return "", fmt.Errorf("the file has a UTF-16 byte order mark, but cannot be decoded: %w", err)
-		}
-	}
+// decode returns the text of a file with LF line endings. It does not reject invalid UTF-8, because a dump may declare
+// another character set, and the comments of a crontab may have any.
+func decode(content string) (string, error) {
+	text := input.Decode(content)
 	if strings.Contains(text, "\x00") {
-		return "", errors.New("the file contains NUL bytes, so it is not UTF-8 text: unpack or convert it")
+		return "", errors.New("the file contains NUL bytes, so it is not UTF-8 text: unpack it, or convert it with iconv")
 	}
 	if !strings.Contains(text, "\n") {
 		text = strings.ReplaceAll(text, "\r", "\n")
 	}
-	return strings.ReplaceAll(strings.TrimPrefix(text, "\uFEFF"), "\r\n", "\n"), nil
+	return strings.ReplaceAll(text, "\r\n", "\n"), nil
 }
 
 func checkOptions(opt draft.Options) error {

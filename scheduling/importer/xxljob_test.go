@@ -19,7 +19,8 @@ func xxlHandler(handler, param string) string {
 func TestXXLJobFiles(t *testing.T) {
 	const insert = "INSERT INTO xxl_job_info (job_desc, glue_type, glue_source) VALUES "
 	checkExpectations(t, "xxl-job",
-		expect(insert+"('\xc7\xe5\xc0\xed', 'GLUE_SHELL', 'x');", `job "清理"`, "was read as GBK"),
+		expect("SET NAMES gbk;\n"+insert+"('\xc7\xe5\xc0\xed', 'GLUE_SHELL', 'x');", `job "清理"`),
+		expect(insert+"('\xc7\xe5\xc0\xed', 'GLUE_SHELL', 'x');", "f0: line 1: the text is not UTF-8", "iconv"),
 		expect("name,glue_type,glue_source\nclean,GLUE_SHELL,x", `job "clean"`, "!name,"),
 		expect(insert+`('a', 'GLUE_SHELL', 'grep \.');`, "paused: the file does not show how it escapes"),
 		expect(insert+`('a', 'GLUE_SHELL', 'echo \');`, `content = "echo \\"`, "!paused"),

@@ -32,3 +32,16 @@ func TestDriversAreNotComparedByName(t *testing.T) {
 		"fsm/model/format.go",  // a new driver needs a feature
 	)
 }
+
+func TestTextIsDecodedInOnePlace(t *testing.T) {
+	onlyIn(t, `(?i)\\ufeff|0xfeff|\\xef\\xbb|\\xff\\xfe|\\xfe\\xff`, "use input.Text or input.Decode where the bytes enter",
+		"fsm/input/",
+		"scheduling/executor/proc/explain.go",    // explains why the kernel refuses a script
+		"scheduling/language/expr/source.go",     // the HCL scanner would drop a leading mark
+		"scheduling/language/jobspec/section.go", // likewise
+	)
+	onlyIn(t, `"golang\.org/x/text/encoding`, "use input.Text, and do not guess encodings",
+		"fsm/input/text.go",
+		"scheduling/importer/xxljob/encoding.go", // a dump declares its character set
+	)
+}

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"bytes"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
@@ -28,7 +27,7 @@ func LoadRoots(path string) (*x509.CertPool, error) {
 		return nil, err
 	}
 	roots := x509.NewCertPool()
-	if !roots.AppendCertsFromPEM(bytes.ReplaceAll(content, []byte("\uFEFF"), nil)) { // a byte-order mark would hide the next certificate
+	if !roots.AppendCertsFromPEM(input.PEM(content)) {
 		return nil, fmt.Errorf("%s contains no certificate: use a PEM file that begins with -----BEGIN CERTIFICATE-----", path)
 	}
 	return roots, nil

@@ -43,7 +43,7 @@ func TestFileAsPeopleSaveIt(t *testing.T) {
 		"# one\n\nsecret\n":                  "line 3",
 		line[:len(line)-1]:                   "is incomplete",
 		line + "a":                           "is incomplete",
-		"\xFF\xFE" + line:                    "UTF-16",
+		"\xE9" + line:                        "iconv",
 		strings.Repeat(NewLine(), maxKeys+1): "delete",
 	} {
 		_, err := Parse([]byte(text))

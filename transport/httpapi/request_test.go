@@ -17,7 +17,7 @@ func TestBodiesAsPeopleSendThem(t *testing.T) {
 		{"PUT", "/v1/nodes/n1/status"}, {"PUT", "/v1/settings"}, {"PUT", "/v1/clock"}, {"POST", "/v1/autoscale/plan"},
 	} {
 		wantError(t, w.call(route[0], route[1], "{\n\"a\":\"K\xF6ln\"}", json...), 400, api.CodeBadRequest, "line 2", "not UTF-8", "0xF6 at offset 8", "save it as UTF-8")
-		wantError(t, w.call(route[0], route[1], "\xFF\xFE{\x00}\x00", json...), 400, api.CodeBadRequest, "UTF-16", "save it as UTF-8")
+		wantError(t, w.call(route[0], route[1], "\xFF\xFE[\x00]\x00", json...), 400, api.CodeBadRequest, "this is an array")
 		wantError(t, w.call(route[0], route[1], "\uFEFF{\"nosuch\":1}", json...), 400, api.CodeBadRequest, "line 1", `unknown field "nosuch"`)
 	}
 	for _, c := range [][4]string{

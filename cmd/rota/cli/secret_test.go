@@ -53,6 +53,7 @@ func TestPutSecret(t *testing.T) {
 	values := keyedAgent(t)
 	for stdin, want := range map[string]string{
 		"\uFEFFs3cret\r\n": "s3cret", "\uFEFF" + strings.Repeat("x", model.MaxSecretBytes) + "\r\n": strings.Repeat("x", model.MaxSecretBytes),
+		"\xff\xfes\x003\x00c\x00r\x00e\x00t\x00\n\x00": "s3cret",
 		"s3cret": "s3cret", "s3cret\n": "s3cret", "s3cret\r\n": "s3cret", "a\nb\n\n": "a\nb\n", strings.Repeat("x", model.MaxSecretBytes) + "\n": strings.Repeat("x", model.MaxSecretBytes),
 	} {
 		r := execute(t.Context(), stdin, "secret", "put", "db", "--namespace", "ops")
@@ -64,7 +65,7 @@ func TestPutSecret(t *testing.T) {
 		}
 	}
 	for stdin, says := range map[string]string{
-		"\xff\xfes\x00": "UTF-16", "\uFEFF": "is empty",
+		"s\x003\x00": "iconv", "\xff\xfe" + strings.Repeat("x\x00", model.MaxSecretBytes) + "\r\x00\n\x00x\x00": "more than 65536 bytes", "\uFEFF": "is empty",
 		"": "is empty", "\n": "is empty", "s3cret\xff": "base64", strings.Repeat("x", model.MaxSecretBytes+1): "more than 65536 bytes",
 	} {
 		if r := execute(t.Context(), stdin, "secret", "put", "db"); r.code == app.ExitDone || !strings.Contains(r.stderr, says) || strings.Contains(r.stderr, "s3c") {

@@ -24,7 +24,7 @@ type document struct {
 
 // parseDocument returns the document of a file, and false if the file is not valid HCL. The document is then empty.
 func parseDocument(text []byte) (document, bool) {
-	file, diags := jobspec.Parse(jobspec.Source{Name: "agent.hcl", Bytes: text})
+	file, diags := jobspec.Parse(jobspec.NewSource("agent.hcl", text))
 	if !diags.HasErrors() {
 		if body, ok := file.Body.(*hclsyntax.Body); ok {
 			return document{file.Bytes, body}, true

@@ -46,18 +46,29 @@ func TestEachExportKeepsItsValues(t *testing.T) {
 	}
 }
 
-func TestEncodings(t *testing.T) {
-	for text, want := range map[string]string{
-		"\xc7\xe5\xc0\xed\xc8\xd5\xd6\xbe": "清理日志 GBK",
-		"\xa6\xa8\xa5\x5c\xb4\xfa\xb8\xd5": "成功測試 Big5",
-		"SET NAMES gbk; \xd5\x5c":          "SET NAMES gbk; 誠 ",
-		"SET NAMES latin1; caf\xe9":        "SET NAMES latin1; café ",
-		"SET NAMES utf8;\n\xc7\xe5":        "SET NAMES utf8;\n清 GBK",
-		"SET NAMES utf8;\n清\n\xac\xed":     "SET NAMES utf8;\n清\n\xac\xed ",
-		"r\xe9sum\xe9s":                    " ",
+func TestCharacterSets(t *testing.T) {
+	job := func(name string) string {
+		return "\nINSERT INTO xxl_job_info (job_desc, glue_type) VALUES ('" + name + "', 'BEAN');"
+	}
+	const binary = "\nINSERT INTO other VALUES ('\xac\xed');"
+	for _, c := range []struct{ text, want string }{
+		{job("清理"), "清理"},
+		{"SET NAMES gbk;" + job("\xd5\x5c"), "誠"},
+		{"SET NAMES gbk;" + job("清理"), "清理"},
+		{"SET NAMES big5;" + job("\xa6\xa8\xa5\x5c"), "成功"},
+		{"SET NAMES latin1;" + job("caf\xe9"), "café"},
+		{"SET client_encoding = 'EUC_CN';" + job("\xc7\xe5"), "清"},
+		{"SET NAMES utf8mb4;" + binary + job("清"), "清"},
+		{"SET NAMES utf8mb4;" + job("\xc7\xe5"), "line 2: the row is not in the character set utf8mb4, which the file declares: convert the file to UTF-8 with iconv"},
+		{"SET NAMES unknown;" + job("\xc7\xe5"), "convert it with iconv"},
+		{job("\xc7\xe5\xc0\xed"), "convert it with iconv"},
 	} {
-		if got, guessed, err := toUTF8(text); got+" "+guessed != want || (err != nil) != (want == " ") {
-			t.Errorf("%q: got %q, %q, %v, want %q", text, got, guessed, err, want)
+		var got string
+		if err := readFile(c.text, func(r *row) { got += r.String("job_desc") }); err != nil {
+			got = err.Error()
+		}
+		if !strings.HasSuffix(got, c.want) {
+			t.Errorf("%q: got %q, want %q", c.text, got, c.want)
 		}
 	}
 }

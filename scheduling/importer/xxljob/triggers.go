@@ -26,10 +26,7 @@ var unscheduled = lazyregexp.New(`(?i)^[^<]{0,60}(手[动動]|父任|重[试試]
 
 // ReadTriggers visits the rows of xxl_job_log in an SQL dump, a CSV file or JSON. It reads times without a zone in zone.
 func ReadTriggers(text string, zone *time.Location, visit func(Trigger)) error {
-	if converted, _, err := toUTF8(text); err == nil { // otherwise only messages are affected
-		text = converted
-	}
-	return readRows(text, func(r *row) {
+	return readFile(text, func(r *row) {
 		if r.table != logTable {
 			return
 		}

@@ -104,15 +104,8 @@ func (x index) find(id, file string) *row {
 }
 
 func (db *database) load(file draft.File) error {
-	text, guessed, err := toUTF8(file.Text)
-	if err != nil {
-		return err
-	}
-	if guessed != "" {
-		db.notice(file.Name, 0).Notef(draft.Warning, "the file is not in UTF-8 and was read as %s: if the names look wrong, convert it to UTF-8 and import it again", guessed)
-	}
 	before := len(db.rows)
-	return readRows(text, func(r *row) {
+	return readFile(file.Text, func(r *row) {
 		switch r.file = file.Name; {
 		case r.table == jobTable:
 			db.rows = append(db.rows, r)

@@ -11,6 +11,8 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/function"
 	"github.com/zclconf/go-cty/cty/function/stdlib"
+
+	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 // A builtin is a function of the language. None reads the clock, files or the environment.
@@ -66,8 +68,8 @@ var jsonDecodeFunc = function.New(&function.Spec{
 })
 
 func withoutMark(text cty.Value) []cty.Value {
-	if text.IsKnown() && strings.HasPrefix(text.AsString(), "\uFEFF") {
-		text = cty.StringVal(strings.TrimPrefix(text.AsString(), "\uFEFF"))
+	if text.IsKnown() {
+		text = cty.StringVal(input.Decode(text.AsString()))
 	}
 	return []cty.Value{text}
 }

@@ -14,7 +14,7 @@ import (
 // ParseList returns the items in a task's output, which has the given items_format. An empty format means JSON.
 func ParseList(b []byte, format string) ([]string, error) {
 	if format != model.ItemsLines && format != model.ItemsAuto {
-		return parseItems(bytes.TrimPrefix(b, []byte("\uFEFF")))
+		return parseItems(input.Decode(b))
 	}
 	b, err := input.Text(b)
 	if err != nil {
@@ -51,7 +51,7 @@ func tooManyItems(n int) error {
 // parseItems takes strings as they are and everything else as its JSON.
 func parseItems(b []byte) ([]string, error) {
 	if at := input.InvalidFrom(b); at < len(b) { // the parser would replace it
-		return nil, fmt.Errorf("its output is not a valid list of items: it is not UTF-8, byte %d is 0x%02x", at+1, b[at])
+		return nil, fmt.Errorf("its output is not a valid list of items: it is not UTF-8, byte %d is 0x%02x: convert it with iconv", at+1, b[at])
 	}
 	var list []json.RawMessage
 	if err := json.Unmarshal(b, &list); err != nil {

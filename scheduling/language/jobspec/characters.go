@@ -101,8 +101,7 @@ func checkEncoding(src Source, tokens hclsyntax.Tokens) *hcl.Diagnostic {
 			}
 		}
 	}
-	_, err := input.Text(text)
-	bad, ok := errors.AsType[*input.Error](err)
+	bad, ok := errors.AsType[*input.Error](input.CheckText(text))
 	if !ok {
 		return nil
 	}

@@ -17,10 +17,10 @@ func TestCharacters(t *testing.T) {
 	for name, c := range map[string]struct{ text, want string }{
 		"byte-order mark":     {"\uFEFF" + good, ""},
 		"Windows":             {strings.ReplaceAll(good, "\n", "\r\n"), ""},
-		"Latin-1":             {strings.Replace(good, "ö", "\xF6", 1), `j:2,19-19: Invalid character encoding; The text is not UTF-8: byte 0xF6 at offset 28: save it as UTF-8.`},
-		"Latin-1, heredoc":    {"job \"a\" {\n  description = <<E\nK\xF6\nE\n}", `j:3,2-2: Invalid character encoding; The text is not UTF-8: byte 0xF6 at offset 31: save it as UTF-8.`},
+		"Latin-1":             {strings.Replace(good, "ö", "\xF6", 1), `j:2,19-19: Invalid character encoding; The text is not UTF-8: byte 0xF6 at offset 28: save it as UTF-8, or convert it with iconv.`},
+		"Latin-1, heredoc":    {"job \"a\" {\n  description = <<E\nK\xF6\nE\n}", `j:3,2-2: Invalid character encoding; The text is not UTF-8: byte 0xF6 at offset 31: save it as UTF-8, or convert it with iconv.`},
 		"Latin-1 in comments": {"# K\xF6ln\n" + good + "/* \xF6 */ // \xF6", ""},
-		"UTF-16":              {wide(strings.Replace(good, "ö", "o", 1)), `j:1,1-1: Invalid character encoding; The text is in UTF-16: save it as UTF-8.`},
+		"UTF-16":              {wide(strings.Replace(good, "ö", "o", 1)), ""},
 		"no-break spaces": {strings.ReplaceAll(good, "  ", " \u00A0"),
 			`j:2,2-3: Invisible character; "\u00a0" is U+00A0 no-break space, which looks like a space or is invisible: replace it with a plain space, or remove it. There are 2 such places in the file.`},
 		"curly quotes": {strings.Replace(good, `"noop"`, "“noop”", 1),
@@ -38,7 +38,7 @@ func TestCharacters(t *testing.T) {
 		"no half": {strings.Replace(good, "ö", `\\ud83d \u00f6 \U0001F600`, 1), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			src := Source{Name: "j", Bytes: []byte(c.text)}
+			src := NewSource("j", []byte(c.text))
 			_, decoded := Decode([]Source{src}, Options{})
 			_, formatted := Format(src)
 			for _, diags := range [][]error{decoded.Errs(), formatted.Errs()} {
@@ -61,7 +61,7 @@ func TestCharactersOfVariables(t *testing.T) {
 	if diags.HasErrors() || content.Jobs[0].Description != "Köln" {
 		t.Errorf("got %+v, %v", content.Jobs, diags)
 	}
-	for text, want := range map[string]string{"city = \"K\xF6ln\"": "offset 9", wide("city = 1"): "UTF-16", "\u00A0city = 1": "U+00A0"} {
+	for text, want := range map[string]string{"city = \"K\xF6ln\"": "offset 9", "\u00A0city = 1": "U+00A0"} {
 		_, diags := Decode([]Source{src}, Options{Inputs: []Input{{Source: Source{Name: "v", Bytes: []byte(text)}}}})
 		if len(diags) != 1 || !strings.Contains(diags.Error(), want) {
 			t.Errorf("%q: %v, want %s", text, diags, want)

@@ -29,7 +29,7 @@ func sourceOf(src []byte, block *hcl.Block) model.JobSource {
 	}
 	for {
 		above, found := bytes.CutSuffix(bytes.TrimRight(src[:start], " \t"), []byte("\n"))
-		line := bytes.TrimLeft(above[bytes.LastIndexByte(above, '\n')+1:], " \t\uFEFF")
+		line := bytes.TrimLeft(above[bytes.LastIndexByte(above, '\n')+1:], " \t")
 		if !found || !bytes.HasPrefix(line, []byte("#")) && !bytes.HasPrefix(line, []byte("//")) {
 			break
 		}

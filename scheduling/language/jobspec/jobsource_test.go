@@ -24,7 +24,7 @@ func jobAround(inner string) string {
 func TestSourceIsTheBlock(t *testing.T) {
 	block := jobAround("")
 	for _, file := range []string{block, "\uFEFF" + strings.ReplaceAll(block, "\n", "\r\n"), "# head\n\n" + block + "# foot", "locals { a = 1 }\n" + block} {
-		if text, _ := decodeSource(t, file); text != block {
+		if text, _ := decodeSource(t, string(NewSource("", []byte(file)).Bytes)); text != block {
 			t.Errorf("of %q: %q", file, text)
 		}
 	}

@@ -31,7 +31,7 @@ const jsonForm = ` A job file in JSON has the form {"jobs": […], "pools": […
 
 // isJSON tells JSON from HCL, which never begins with a bracket.
 func isJSON(src Source) bool {
-	text := bytes.TrimLeft(bytes.TrimPrefix(src.Bytes, []byte("\uFEFF")), " \t\r\n")
+	text := bytes.TrimLeft(src.Bytes, " \t\r\n")
 	return strings.HasSuffix(src.Name, ".json") || len(text) > 0 && (text[0] == '{' || text[0] == '[')
 }
 
@@ -144,7 +144,7 @@ func (p *jsonPlaces) of(list string, i int) hcl.Range {
 // placesOf finds where the elements of the lists at the top of a source begin. Its
 // syntax is right.
 func placesOf(src Source) *jsonPlaces {
-	text := bytes.TrimPrefix(src.Bytes, []byte("\uFEFF"))
+	text := src.Bytes
 	places := &jsonPlaces{src: src, lists: map[string][]hcl.Range{}}
 	tokens := json.NewDecoder(bytes.NewReader(text))
 	pos, list := hcl.InitialPos, ""

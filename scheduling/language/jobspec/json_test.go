@@ -46,7 +46,7 @@ func TestJSONErrors(t *testing.T) {
 		"unknown field":    {`{"jobs":[{"namee":"a"}]}`, `j:1,11-11: Invalid JSON; In jobs[0]: unknown field "namee".`},
 		"one job alone":    {`{"name":"a"}`, `j:1,2-2: Invalid JSON; Unknown field "name".` + jsonForm},
 		"a list":           {`[{"name":"a"}]`, `j:1,1-1: Invalid JSON; Expected an object, but this is an array.` + jsonForm},
-		"Latin-1":          {"{\"jobs\":[{\"name\":\"\xF6\"}]}", `j:1,19-19: Invalid JSON; The text is not UTF-8: byte 0xF6 at offset 18: save it as UTF-8.`},
+		"Latin-1":          {"{\"jobs\":[{\"name\":\"\xF6\"}]}", `j:1,19-19: Invalid JSON; The text is not UTF-8: byte 0xF6 at offset 18: save it as UTF-8, or convert it with iconv.`},
 		"no job":           {`{"jobs":[]}`, `j:1,1-1: No jobs; There is no job in this file, so there is nothing to apply.` + jsonForm},
 		"wrong job":        {"\uFEFF{\"jobs\":[\n  {\"name\":\"a\"," + task + "},\n  {\"name\":\"b\"}]}", `j:3,3-3: Invalid value; Job b: task: a job needs at least one task block.`},
 		"cron":             {`{"jobs":[{"name":"a","schedules":[{"cron":"never"}],` + task + `}]}`, `j:1,10-10: Invalid schedule; Job a: `},
@@ -55,7 +55,7 @@ func TestJSONErrors(t *testing.T) {
 		"null job":         {`{"jobs":[null]}`, `j:1,1-1: Invalid value; Job : name: `},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, diags := Decode([]Source{{Name: "j", Bytes: []byte(c.text)}}, Options{})
+			_, diags := Decode([]Source{NewSource("j", []byte(c.text))}, Options{})
 			if len(diags) == 0 || !strings.Contains(diags[0].Error(), c.want) {
 				t.Errorf("got  %v\nwant %s", diags, c.want)
 			}

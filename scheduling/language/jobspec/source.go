@@ -7,6 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 // Limits of the input to one call.
@@ -32,6 +34,11 @@ const fileSuffix = ".hcl"
 type Source struct {
 	Name  string
 	Bytes []byte
+}
+
+// NewSource returns the source for the content of a file, which may be UTF-16 or begin with a byte order mark.
+func NewSource(name string, content []byte) Source {
+	return Source{Name: name, Bytes: input.Decode(content)}
 }
 
 // ReadFiles reads job files in the order of paths. A path is a file, a directory, or "-" for standard input, which may
@@ -132,5 +139,5 @@ func readBounded(name string, r io.Reader, limit int) (Source, error) {
 	if len(text) > limit {
 		return Source{}, fmt.Errorf("job file %s is %w: use at most %d bytes, or several files", name, ErrTooLarge, limit)
 	}
-	return Source{Name: name, Bytes: text}, nil
+	return NewSource(name, text), nil
 }

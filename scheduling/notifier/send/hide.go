@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -16,7 +17,7 @@ import (
 func (t *try) open() error {
 	spec, err := t.Receiver.ExpandSecrets(func(name string) (string, error) {
 		value, err := t.sender.cfg.Secret(t.Receiver.Namespace, name)
-		value = strings.TrimPrefix(value, "\uFEFF") // of a file that an editor has saved
+		value = input.Decode(value) // The API stores a secret as it was sent.
 		t.conceal(value)
 		return value, err
 	})

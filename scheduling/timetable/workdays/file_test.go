@@ -97,7 +97,7 @@ func TestReadRefuses(t *testing.T) {
 		"DTEND is before":           ical("DTSTART:20270102|DTEND:20270101"),
 		"ends before END:VCALENDAR": strings.TrimSuffix(ical("DTSTART:20270102"), "END:VCALENDAR\r\n"),
 		"has no BEGIN":              ical("END:VALARM"),
-		"UTF-16":                    "\xff\xfeB\x00E\x00",
+		"iconv":                     "B\x00E\x00",
 		"a web page":                "<!DOCTYPE html>",
 		"neither iCalendar":         "",
 		"line 2: ":                  "{\n,}",

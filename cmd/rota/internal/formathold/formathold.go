@@ -41,7 +41,7 @@ func Read(dataDir string) (int, error) {
 	if err != nil {
 		return 0, fmt.Errorf("%w: %w", ErrUnusable, err)
 	}
-	text := strings.TrimSpace(strings.TrimPrefix(string(content), "\ufeff"))
+	text := strings.TrimSpace(string(input.Decode(content)))
 	format, err := strconv.Atoi(text)
 	if err != nil || format <= 0 {
 		return 0, fmt.Errorf("%w: %s contains %q: write the log format that \"rota settings\" shows into it, "+

@@ -49,7 +49,7 @@ func convert(of *api.ImportRequest) (*model.Imported, error) {
 	in := importer.Input{Format: of.Format}
 	tokens := 0
 	for _, f := range of.Files {
-		src := jobspec.Source{Name: f.Name, Bytes: []byte(f.Text)}
+		src := jobspec.NewSource(f.Name, []byte(f.Text))
 		tokens += 1 + jobspec.CountTokens(src)
 		if tokens > maxImportTokens {
 			return nil, fmt.Errorf(`the files have more than %d words and symbols: send fewer at once, or use "rota import", which converts them on your machine`, maxImportTokens)

@@ -24,14 +24,14 @@ type submission struct {
 // parseFile reads one job file. Jobs without a namespace belong to the given one, and pools that the file does not
 // declare are looked up in v. If there are diagnostics, the file is refused.
 func parseFile(v *fsm.View, name string, body []byte, namespace string) (submission, []api.Diagnostic) {
-	return parseJobs(v, []jobspec.Source{{Name: name, Bytes: body}}, jobspec.Options{Namespace: namespace, NoInputs: true})
+	return parseJobs(v, []jobspec.Source{jobspec.NewSource(name, body)}, jobspec.Options{Namespace: namespace, NoInputs: true})
 }
 
 // parseFiles is like parseFile, but reads several files and the values of their variables.
 func parseFiles(v *fsm.View, files *api.PlanRequest, namespace string) (submission, []api.Diagnostic) {
 	var sources []jobspec.Source
 	for _, f := range files.Files {
-		sources = append(sources, jobspec.Source{Name: f.Name, Bytes: []byte(f.Text)})
+		sources = append(sources, jobspec.NewSource(f.Name, []byte(f.Text)))
 	}
 	opt := jobspec.Options{Namespace: namespace}
 	for _, name := range slices.Sorted(maps.Keys(files.Variables)) {

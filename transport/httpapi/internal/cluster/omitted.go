@@ -29,7 +29,7 @@ type jsonFields map[string]json.RawMessage
 // fieldsOf returns no fields for a text that is not an object.
 func fieldsOf(text []byte) jsonFields {
 	var members jsonFields
-	_ = json.Unmarshal(bytes.TrimPrefix(text, []byte("\uFEFF")), &members) // the request has already been decoded
+	_ = json.Unmarshal(text, &members) // the request has already been decoded
 	fields := jsonFields{}
 	for name, value := range members {
 		fields[strings.ToLower(name)] = value

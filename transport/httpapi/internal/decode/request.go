@@ -132,6 +132,7 @@ func BodyText(r *http.Request, v any) ([]byte, error) {
 	if len(bytes.TrimSpace(body)) == 0 {
 		return nil, nil
 	}
+	body = input.Decode(body)
 	return body, JSON(body, v)
 }
 

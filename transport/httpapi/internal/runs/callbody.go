@@ -39,7 +39,7 @@ type callBody struct {
 
 // parseCallBody recognizes the format by the content, because curl -d declares JSON as a form.
 func parseCallBody(data []byte) *callBody {
-	data = bytes.TrimSpace(bytes.TrimPrefix(data, []byte("\uFEFF")))
+	data = bytes.TrimSpace(input.Decode(data))
 	if bytes.HasPrefix(data, []byte("{")) || bytes.HasPrefix(data, []byte("[")) {
 		fields, err := parseObject(data)
 		return &callBody{fields: fields, event: fields, err: err}

@@ -1,13 +1,13 @@
 package config
 
 import (
-	"bytes"
 	"crypto/x509"
 	"encoding/pem"
 	"os"
 	"slices"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -44,7 +44,7 @@ func readCertificates(file string) []*x509.Certificate {
 		return nil
 	}
 	var found []*x509.Certificate
-	for block, rest := pem.Decode(bytes.ReplaceAll(content, []byte("\uFEFF"), nil)); block != nil; block, rest = pem.Decode(rest) {
+	for block, rest := pem.Decode(input.PEM(content)); block != nil; block, rest = pem.Decode(rest) {
 		if certificate, err := x509.ParseCertificate(block.Bytes); err == nil {
 			found = append(found, certificate)
 		}

@@ -7,7 +7,7 @@ import (
 )
 
 func TestClientSecretAsWindowsSavesIt(t *testing.T) {
-	for content, want := range map[string]string{"\uFEFFs3cret\r\n": "s3cret", "\xff\xfes\x00": ""} {
+	for content, want := range map[string]string{"\uFEFFs3cret\r\n": "s3cret", "\xff\xfes\x00": "s", "s\xe9": ""} {
 		path := filepath.Join(t.TempDir(), "secret")
 		if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
 			t.Fatal(err)

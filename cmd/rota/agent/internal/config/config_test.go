@@ -211,7 +211,7 @@ func TestConfigFileErrors(t *testing.T) {
 		"no span to drain":  {"drain = \"long\"\n", "drain"},
 		"syntax":            {"name = \n", "agent.conf:1"},
 		"Latin-1":           {"# K\xF6ln\nname = \"K\xF6ln\"\n", "agent.conf:2,10-10: Invalid character encoding; The text is not UTF-8: byte 0xF6 at offset 16"},
-		"UTF-16":            {"\xFF\xFEn\x00", "in UTF-16: save it as UTF-8"},
+		"UTF-16":            {"\xFF\xFEn\x00=\x001\x00", `"n" is not expected`},
 		"backup, too often": {"backup {\n  every = \"1s\"\n  dir = \"/b\"\n}\n", "backup: every = 1s is out of range: use 1m0s to"},
 		"backup, none kept": {"backup {\n  keep = 0\n  dir = \"/b\"\n}\n", "backup: keep = 0 is out of range: use 1 to"},
 		"backup, somewhere": {"backup {\n  dir = \"b\"\n}\n", "backup: dir = \"b\": use the absolute path"},

@@ -196,7 +196,7 @@ func readConfigFile(path string) (*configFile, error) {
 
 // decodeHCL reads src as HCL, regardless of the file's extension.
 func decodeHCL(path string, src []byte, into any) hcl.Diagnostics {
-	file, diags := jobspec.Parse(jobspec.Source{Name: path, Bytes: src})
+	file, diags := jobspec.Parse(jobspec.NewSource(path, src))
 	if diags.HasErrors() {
 		return diags
 	}

@@ -55,7 +55,7 @@ func (v *Variables) inputs(environment []string) ([]jobspec.Input, error) {
 		if err != nil {
 			return nil, err
 		}
-		inputs = append(inputs, jobspec.Input{Source: jobspec.Source{Name: path, Bytes: text}})
+		inputs = append(inputs, jobspec.Input{Source: jobspec.NewSource(path, text)})
 	}
 	for _, entry := range v.values {
 		name, value, found := strings.Cut(entry, "=")

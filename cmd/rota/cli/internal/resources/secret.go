@@ -1,16 +1,15 @@
 package resources
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -59,21 +58,20 @@ new value. The cluster encrypts the value with the key file and never displays i
 
 // readSecret reads the value of a secret. No error shows any of it.
 func readSecret(cmd *cobra.Command, name string) (string, error) {
-	text, err := app.ReadHidden(cmd, "Value of secret "+name, model.MaxSecretBytes+6) // a byte-order mark, a newline, and one byte too many
+	const limit = 2*model.MaxSecretBytes + 7 // UTF-16 with a byte order mark and a line ending, and one byte too many
+	content, err := app.ReadHidden(cmd, "Value of secret "+name, limit)
 	if err != nil {
 		return "", fmt.Errorf("reading the value: %w", err)
 	}
-	value, _ := strings.CutSuffix(strings.TrimPrefix(string(text), "\uFEFF"), "\n")
-	value, _ = strings.CutSuffix(value, "\r")
+	text := input.Decode(content)
+	value := strings.TrimSuffix(strings.TrimSuffix(string(text), "\n"), "\r")
 	switch {
 	case value == "":
 		return "", fmt.Errorf("the value is empty: pass it on standard input, as in \"rota secret put %s < FILE\"", name)
 	case len(value) > model.MaxSecretBytes:
 		return "", fmt.Errorf("the value has more than %d bytes", model.MaxSecretBytes)
-	case strings.HasPrefix(value, "\xff\xfe") || strings.HasPrefix(value, "\xfe\xff"):
-		return "", errors.New("the value is in UTF-16, as Windows PowerShell writes files: save it as UTF-8")
-	case !utf8.ValidString(value):
-		return "", fmt.Errorf("the value is not valid UTF-8: store it as base64, as in \"base64 -w0 FILE | rota secret put %s\", and have the job decode it", name)
+	case input.CheckText(text) != nil: // The error would show a byte of the value.
+		return "", fmt.Errorf("the value is not valid UTF-8: convert text with iconv, or store it as base64, as in \"base64 -w0 FILE | rota secret put %s\", and have the job decode it", name)
 	}
 	return value, nil
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
@@ -40,8 +41,8 @@ func (l *Log) parse(text string) (line, bool) {
 	if rfc5424 {
 		ln.program = tag
 		ln.pid, text = word(text)
-		_, text = word(text) // the ID of the message
-		ln.message = strings.TrimPrefix(text[len(structuredData().FindString(text)):], "\uFEFF")
+		_, text = word(text)                                                     // the ID of the message
+		ln.message = input.Decode(text[len(structuredData().FindString(text)):]) // RFC 5424 allows a byte order mark here.
 		return ln, ln.host != ""
 	}
 	if !strings.HasSuffix(tag, ":") { // busybox writes facility.level first

@@ -11,9 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
+	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 const (
@@ -101,7 +99,7 @@ func (l *Log) Read(file io.Reader) error {
 	return nil
 }
 
-// unpacked undoes gzip and UTF-16, and drops a byte-order mark.
+// unpacked returns the text of a file that may be compressed with gzip.
 func unpacked(file io.Reader) (*bufio.Reader, error) {
 	buffered := bufio.NewReader(file)
 	file = buffered
@@ -111,7 +109,7 @@ func unpacked(file io.Reader) (*bufio.Reader, error) {
 			return nil, fmt.Errorf("reading it as gzip: %w", err)
 		}
 	}
-	return bufio.NewReaderSize(transform.NewReader(file, unicode.BOMOverride(encoding.Nop.NewDecoder())), maxLine), nil
+	return bufio.NewReaderSize(input.NewReader(file), maxLine), nil
 }
 
 // readLine returns the beginning of the next line. A crash leaves NUL bytes before one.
