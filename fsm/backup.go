@@ -22,7 +22,7 @@ import (
 //	the SHA-256 of everything before it
 //
 // The first block is the header as JSON; the others, put together, are a snapshot
-// (snapshot.go) in the form of gzip. So a file that was cut short, a byte that was
+// (store_snapshot.go) in the form of gzip. So a file that was cut short, a byte that was
 // changed and a file of another kind are told from each other, also in a stream.
 //
 // The magic, the blocks, the JSON header and the checksum must never change, because older clients verify them when

@@ -3,20 +3,26 @@
 //
 // # Files by subject
 //
-// The files refer to each other too closely to be separate packages. Start with the first file of a subject.
+// The files refer to each other too closely to be separate packages, so each name begins with its subject. If a file is
+// named after the subject alone, such as run.go, start there.
 //
-//   - The machine: store.go, command.go, change.go, view.go, schema.go, snapshot.go, budget.go and backlog.go.
-//   - Jobs: putjobs.go, startcheck.go, deletejob.go, pause.go, shadow.go and calendarsdefaults.go.
-//   - Starting runs: fire.go, startrun.go, after.go, trigger.go, backfill.go, delayed.go, repeat.go and overlap.go.
-//   - Inside a run: run.go, graph.go, runtask.go, shard.go, report.go, retry.go, halt.go, timeouts.go and cause.go.
-//   - Pipelines: wait.go, childrun.go, shardedcall.go, stepnode.go, shardbudget.go, approval.go, poll.go,
-//     lastsuccess.go, tasksuccess.go and workspace.go.
-//   - Repeating a run: retryrun.go, retryplan.go, callplan.go, markdone.go, markcalls.go and updaterun.go.
-//   - Nodes and capacity: node.go, worker.go, revoke.go, pool.go, quota.go and autoscale.go.
-//   - Alerts: event.go, alert.go, notification.go, receiver.go and silence.go.
-//   - Access: token.go, scope.go, secret.go and audit.go.
-//   - The past: prune.go, removed.go, archive.go, archivedview.go, erase.go and starter.go.
-//   - The cluster: settings.go, format.go, clock.go, backup.go and restore.go.
+//	store     the store, the dispatch of commands, the tables, and snapshots
+//	job       applying, deleting and pausing jobs
+//	fire      what starts a run: schedules, backfills, triggers, and other jobs
+//	run       the life of a run
+//	task      the graph of a run's tasks, with conditions, waits and approvals
+//	shard     placing, claiming, reporting and moving the attempts of a task
+//	call      tasks that run another job
+//	retry     repeating or updating a run that has ended
+//	node      servers and workers, their faults, and autoscaling
+//	capacity  pools and quotas
+//	alert     events, alerts, and the messages that receivers get
+//	access    tokens, secrets, and views that are limited to some namespaces
+//	audit     the audit log
+//	history   removing old runs, and passing them to the archive
+//	cluster   the cluster's settings, log format and clock
+//	backup    writing, reading and restoring backups
+//	xxljob    the executors and handlers of XXL-JOB
 //
 // # Guarantees
 //

@@ -7,7 +7,7 @@ import (
 )
 
 // To add a cause, declare its kind, and record it in scheduling/leader/placement/cause.go or scheduling/leader/waits.go. If it
-// follows from the log, record it in fsm/cause.go, behind a Feature. Set its fields as well as its text, because the
+// follows from the log, record it in fsm/run_cause.go, behind a Feature. Set its fields as well as its text, because the
 // web UI builds the Chinese sentence from them (i18n/zh-causes.ts). Add an incident to test/e2e/incidents_test.go.
 
 // Kinds of causes that explain why a scheduled time was skipped or a run waited.

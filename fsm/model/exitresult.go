@@ -26,7 +26,7 @@ type attemptOutcome struct {
 	own bool
 }
 
-// To add an outcome, add a row, list it in transport/httpapi/enums.go, and map a failure to its cause in fsm/cause.go.
+// To add an outcome, add a row, list it in transport/httpapi/enums.go, and map a failure to its cause in fsm/run_cause.go.
 // Apply stores the message of [Attempt.Failure], so a new message needs a [Feature]. The web UI needs a color in
 // components/states.ts and a translation in transport/api/glossary/zh.json.
 var attemptOutcomes = [...]attemptOutcome{

@@ -40,7 +40,7 @@ type ReceiverKind struct {
 	ForPeople bool
 }
 
-// To add a kind of receiver, add a row, and refuse it in fsm/receiver.go until the cluster supports its [Feature]. List
+// To add a kind of receiver, add a row, and refuse it in fsm/alert_receiver.go until the cluster supports its [Feature]. List
 // its secret attributes in mapTexts and ReceiverSecretAttributes. Implement it in scheduling/notifier/send, with a fake
 // server in sendtest. Return a RefusedError only if the service rejects the content of a message, because that message
 // is finally dropped. The web UI offers the kinds in pages/alerts/newReceiver.tsx.

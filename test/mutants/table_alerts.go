@@ -4,7 +4,7 @@ package main
 var alertMutants = []mutant{
 	{
 		name: "burst-ungrouped", promise: "P10", breaks: "every failure of a burst is a message",
-		edits: []edit{{"fsm/message.go", "r.WindowFrom = at", "r.WindowFrom = 0"}},
+		edits: []edit{{"fsm/alert_message.go", "r.WindowFrom = at", "r.WindowFrom = 0"}},
 		test:  "TestBurstIsAHandfulOfMessages", in: "./scheduling/notifier",
 	},
 	{
@@ -14,7 +14,7 @@ var alertMutants = []mutant{
 	},
 	{
 		name: "problem-unrecorded", promise: "P10", breaks: "the members of a group are forgotten, so one cause alerts repeatedly",
-		edits: []edit{{"fsm/problem.go", "	c.put(tableProblems, &cond)\n	recordProblemEvent", "	recordProblemEvent"}},
+		edits: []edit{{"fsm/alert_problem.go", "	c.put(tableProblems, &cond)\n	recordProblemEvent", "	recordProblemEvent"}},
 		test:  "TestManyProblemsShareOneAlert", in: "./scheduling/notifier",
 	},
 	{

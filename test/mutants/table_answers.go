@@ -29,17 +29,17 @@ var answerMutants = []mutant{
 	},
 	{
 		name: "dropped-uncounted", promise: "P2", breaks: "a row that leaves the ledger is in no sum",
-		edits: []edit{{"fsm/prune.go", "stats.Sums = stats", "_ = stats"}},
+		edits: []edit{{"fsm/history_prune.go", "stats.Sums = stats", "_ = stats"}},
 		test:  "TestAccountBalances", in: "./scheduling/report",
 	},
 	{
 		name: "healed-twice", promise: "P2", breaks: "a second heal runs a time again",
-		edits: []edit{{"fsm/backfill.go", "case !cmd.Again || old", "case old"}},
+		edits: []edit{{"fsm/fire_backfill.go", "case !cmd.Again || old", "case old"}},
 		test:  "TestHealRunsOnce", in: "./fsm",
 	},
 	{
 		name: "resumes-too-much", promise: "P1", breaks: "the end of a pause of many resumes a job that was paused by its name",
-		edits: []edit{{"fsm/pausemany.go", "case own:", "case pause.Ending:"}},
+		edits: []edit{{"fsm/job_pausemany.go", "case own:", "case pause.Ending:"}},
 		test:  "TestResumeRestoresWhatWasPaused", in: "./fsm",
 	},
 	{

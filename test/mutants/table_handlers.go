@@ -9,12 +9,12 @@ var handlerMutants = []mutant{
 	},
 	{
 		name: "unsent-call-handed-over", promise: "P3", breaks: "a call that its node may still send moves to another server",
-		edits: []edit{{"fsm/handlercall.go", " || !old.Current.Call.WasSent():", ":"}},
+		edits: []edit{{"fsm/xxljob_call.go", " || !old.Current.Call.WasSent():", ":"}},
 		test:  "TestOnlySentCallsAreHandedOver", in: "./fsm",
 	},
 	{
 		name: "callback-lost-with-node", promise: "P1", breaks: "an acknowledged result is lost with the node that follows the call",
-		edits: []edit{{"fsm/displace.go", "case old.Current.Call.HasResult():", "case false:"}},
+		edits: []edit{{"fsm/shard_displace.go", "case old.Current.Call.HasResult():", "case false:"}},
 		test:  "TestAcknowledgedResultSurvivesItsNode", in: "./fsm",
 	},
 	{
@@ -24,7 +24,7 @@ var handlerMutants = []mutant{
 	},
 	{
 		name: "job-id-reused", promise: "P1", breaks: "an attempt gets the result of a handler that was killed before it",
-		edits: []edit{{"fsm/handlerjobid.go", "Generation: call.Generation + 1})", "Generation: call.Generation})"}},
+		edits: []edit{{"fsm/xxljob_jobid.go", "Generation: call.Generation + 1})", "Generation: call.Generation})"}},
 		test:  "TestCallAfterAKillHasANewJobID", in: "./scheduling/executor",
 	},
 	{

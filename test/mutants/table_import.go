@@ -9,7 +9,7 @@ var importMutants = []mutant{
 	},
 	{
 		name: "trigger-twice", promise: "P3", breaks: "a report on a path that is repeated starts a second run",
-		edits: []edit{{"fsm/trigger.go", " || old.Seen(cmd.Node, cmd.Trigger) != cmd.Was", ""}},
+		edits: []edit{{"fsm/fire_trigger.go", " || old.Seen(cmd.Node, cmd.Trigger) != cmd.Was", ""}},
 		test:  "TestAReportCountsOnce", in: "./fsm",
 	},
 	{
@@ -19,12 +19,12 @@ var importMutants = []mutant{
 	},
 	{
 		name: "boot-at-apply", promise: "P4", breaks: "applying a job runs it for the boot before",
-		edits: []edit{{"fsm/trigger.go", "old.Since.Add(cmd.Age) < cmd.At", "true"}},
+		edits: []edit{{"fsm/fire_trigger.go", "old.Since.Add(cmd.Age) < cmd.At", "true"}},
 		test:  "TestBootTrigger", in: "./test/sim",
 	},
 	{
 		name: "calendar-left-behind", promise: "P8", breaks: "jobs that are not applied with a calendar keep its old days",
-		edits: []edit{{"fsm/calendarsdefaults.go", "if r.Changed && !r.Created {", "if !r.Changed {"}},
+		edits: []edit{{"fsm/job_declared.go", "if r.Changed && !r.Created {", "if !r.Changed {"}},
 		test:  "TestCopiesOfACalendarStayEqual", in: "./fsm",
 	},
 	{

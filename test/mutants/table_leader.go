@@ -93,7 +93,7 @@ var leaderMutants = []mutant{
 	{
 		name: "late-release", breaks: "a release of spent times that is delivered late discards newer outcomes.",
 		promise: "one outcome a fire (P2).",
-		edits:   []edit{{"fsm/releasetimes.go", " || spent.End() != item.End", ""}},
+		edits:   []edit{{"fsm/fire_releasetimes.go", " || spent.End() != item.End", ""}},
 		test:    "^TestSpentTimesRunOnceAfterTheirRelease$", in: "./fsm",
 	},
 	{

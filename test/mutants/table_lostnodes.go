@@ -17,13 +17,13 @@ var lostNodeMutants = []mutant{
 	{
 		name: "late-ignored", breaks: "the result of an attempt that was marked as lost is ignored.",
 		promise: "a known success is not repeated (P11, rule 33).",
-		edits:   []edit{{"fsm/displace.go", `outcome == model.AttemptLost && c.supports`, `false && c.supports`}},
+		edits:   []edit{{"fsm/shard_displace.go", `outcome == model.AttemptLost && c.supports`, `false && c.supports`}},
 		test:    "^TestASuccessDuringACutIsNotRepeated$", in: "./test/sim",
 	},
 	{
 		name: "late-unasked", breaks: "a late result ends a shard whose replacement is armed.",
 		promise: "a run that has ended has no process (rule 33).",
-		edits:   []edit{{"fsm/lateresult.go", `offerResult(c, s, r)`, `countUnreplaced(c, s, r, at)`}},
+		edits:   []edit{{"fsm/shard_lateresult.go", `offerResult(c, s, r)`, `countUnreplaced(c, s, r, at)`}},
 		test:    "^TestALateResultAndItsReplacement$", in: "./fsm",
 	},
 	{

@@ -4,12 +4,12 @@ package main
 var nodeMutants = []mutant{
 	{
 		name: "faulty-majority", promise: "P7", breaks: "most nodes can be faulty at once",
-		edits: []edit{{"fsm/nodefault.go", "case !c.MayBeFaulty(1):", "case false:"}},
+		edits: []edit{{"fsm/node_fault.go", "case !c.MayBeFaulty(1):", "case false:"}},
 		test:  "TestNeverAMajorityIsFaulty", in: "./fsm",
 	},
 	{
 		name: "failed-start-counts", promise: "P2", breaks: "a fire fails because its node is broken",
-		edits: []edit{{"fsm/failedstart.go", "moves := r.Fault == model.FaultOfNode || ", "moves := "}},
+		edits: []edit{{"fsm/shard_failedstart.go", "moves := r.Fault == model.FaultOfNode || ", "moves := "}},
 		test:  "TestAStartThatFailsByItsNodeCostsNeitherFireNorTry", in: "./fsm",
 	},
 	{

@@ -29,13 +29,13 @@ var outageMutants = []mutant{
 	{
 		name: "bounds-for-old-node", breaks: "an attempt gets a growing stop_after on a node that does not support it.",
 		promise: "an older supervisor keeps working (rule 27).",
-		edits:   []edit{{"fsm/stopafter.go", `!node.StopAfterGrows`, `node == nil`}},
+		edits:   []edit{{"fsm/shard_stopafter.go", `!node.StopAfterGrows`, `node == nil`}},
 		test:    "^TestTheWaitFollowsTheAge$/^older_supervisor$", in: "./test/sim",
 	},
 	{
 		name: "clock-restart-ignored", breaks: "the leader trusts the age of an attempt after cluster time has gone back.",
 		promise: "one attempt at a time (P3, rule 19).",
-		edits:   []edit{{"fsm/stopafter.go", `settings.ClockRestarts++`, ``}},
+		edits:   []edit{{"fsm/shard_stopafter.go", `settings.ClockRestarts++`, ``}},
 		test:    "^TestAReplacementWaitsThroughChanges$/^all_servers", in: "./test/sim",
 	},
 	{
@@ -80,19 +80,19 @@ var outageMutants = []mutant{
 	{
 		name: "claim-not-rechecked", breaks: "the leader moves an attempt whose claim has overtaken its decision.",
 		promise: "one attempt at a time (P3, rule 40).",
-		edits:   []edit{{"fsm/displace.go", ` || cmd.Kind == DisplaceUnclaimed && !s.Current.Unclaimed`, ``}},
+		edits:   []edit{{"fsm/shard_displace.go", ` || cmd.Kind == DisplaceUnclaimed && !s.Current.Unclaimed`, ``}},
 		test:    "^TestTheLogOrdersAClaimAndAMove$", in: "./fsm",
 	},
 	{
 		name: "claim-by-anyone", breaks: "a claim counts for the attempt of another node.",
 		promise: "a worker speaks only for itself (rules 40 and W7).",
-		edits:   []edit{{"fsm/claim.go", ` && s.Current.Node == c.Node`, ``}},
+		edits:   []edit{{"fsm/shard_claim.go", ` && s.Current.Node == c.Node`, ``}},
 		test:    "^TestTheLogOrdersAClaimAndAMove$", in: "./fsm",
 	},
 	{
 		name: "claim-of-old-node", breaks: "an attempt is marked as unclaimed on a node that starts it without a claim.",
 		promise: "one attempt at a time (P3, rule 40).",
-		edits:   []edit{{"fsm/claim.go", `InFormat(node.Format)`, `InFormat(max(node.Format, model.Format))`}},
+		edits:   []edit{{"fsm/shard_claim.go", `InFormat(node.Format)`, `InFormat(max(node.Format, model.Format))`}},
 		test:    "^TestWhichAttemptsNeedAClaim$", in: "./fsm",
 	},
 	{
@@ -116,7 +116,7 @@ var outageMutants = []mutant{
 	{
 		name: "recovery-trusts-mark", breaks: "a recovered cluster treats an unclaimed attempt as never started.",
 		promise: "work that may have started is never skipped (rules 20 and 40).",
-		edits:   []edit{{"fsm/begincluster.go", `Kind: DisplaceLose`, `Kind: DisplaceUnclaimed`}},
+		edits:   []edit{{"fsm/cluster_begin.go", `Kind: DisplaceLose`, `Kind: DisplaceUnclaimed`}},
 		test:    "^TestARecoveredClusterTrustsNoMark$", in: "./fsm",
 	},
 }

@@ -5,25 +5,25 @@ var pipelineMutants = []mutant{
 	{
 		name: "stale-condition", breaks: "the answer to a condition counts after a retry.",
 		promise: "a decision counts at most once (rule 36).",
-		edits:   []edit{{"fsm/wait.go", ` || s.ModifyIndex != d.Seen`, ``}},
+		edits:   []edit{{"fsm/task_wait.go", ` || s.ModifyIndex != d.Seen`, ``}},
 		test:    "^TestARetryKeepsAConditionUnlessADependencyRunsAgain$", in: "./fsm",
 	},
 	{
 		name: "no-opener", breaks: "a run that begins with a waiting task starts without a node.",
 		promise: "only a node decides overlap (rule 35).",
-		edits:   []edit{{"fsm/placeholder.go", `case run.State != model.RunPending:`, `case true:`}},
+		edits:   []edit{{"fsm/task_placeholder.go", `case run.State != model.RunPending:`, `case true:`}},
 		test:    "^TestAWaitingFirstTaskLeavesOverlapToANode$", in: "./fsm",
 	},
 	{
 		name: "workspace-anywhere", breaks: "a task is armed on another node than its workspace.",
 		promise: "the tasks of a run share their files (rule 37).",
-		edits:   []edit{{"fsm/workspace.go", `bound != "" && bound != n.ID`, `bound == "none"`}},
+		edits:   []edit{{"fsm/run_workspace.go", `bound != "" && bound != n.ID`, `bound == "none"`}},
 		test:    "^TestAWorkspaceKeepsARunOnOneNode$", in: "./fsm",
 	},
 	{
 		name: "workspace-of-late-success", breaks: "a run that a late success resumes gets an empty workspace on another node.",
 		promise: "the tasks of a run share their files (rule 37).",
-		edits:   []edit{{"fsm/resume.go", `if s.InWorkspace {`, `if false {`}},
+		edits:   []edit{{"fsm/retry_resume.go", `if s.InWorkspace {`, `if false {`}},
 		test:    "^TestALateSuccessKeepsTheRunAtItsWorkspace$", in: "./fsm",
 	},
 	{
@@ -47,43 +47,43 @@ var pipelineMutants = []mutant{
 	{
 		name: "early-verdict", breaks: "the first skipped or failed dependency ends a task.",
 		promise: "no task starts before its ancestors have ended (P14).",
-		edits:   []edit{{"fsm/graph.go", `if c.supports(model.FeatureAncestorsFirst) {`, `if false {`}},
+		edits:   []edit{{"fsm/task_graph.go", `if c.supports(model.FeatureAncestorsFirst) {`, `if false {`}},
 		test:    "^TestGraphsMatchTheManualInEveryOrder$", in: "./fsm",
 	},
 	{
 		name: "cleanups-unordered", breaks: "a cancelled task between two cleanup tasks lets both start.",
 		promise: "no task starts before its ancestors have ended (P14).",
-		edits:   []edit{{"fsm/cleanup.go", `if deps.unmet > 0 && v`, `if false && v`}},
+		edits:   []edit{{"fsm/run_cleanup.go", `if deps.unmet > 0 && v`, `if false && v`}},
 		test:    "^TestSmallestGraphsThatRanOutOfOrder$", in: "./fsm",
 	},
 	{
 		name: "condition-opens-run", breaks: "a run starts in order to evaluate its first condition.",
 		promise: "nothing starts after its start deadline (P4).",
-		edits:   []edit{{"fsm/placeholder.go", `(isUndecided(t, rt) || c.lacksWorkspace(run, t))`, `false`}},
+		edits:   []edit{{"fsm/task_placeholder.go", `(isUndecided(t, rt) || c.lacksWorkspace(run, t))`, `false`}},
 		test:    "^TestOpeningARunUsesNoAttempt$", in: "./fsm",
 	},
 	{
 		name: "poll-without-clock", breaks: "the timeout of a poll does not count while the first check runs.",
 		promise: "every timeout holds in every state.",
-		edits:   []edit{{"fsm/report.go", `startPollClock(c, &s, at)`, ``}},
+		edits:   []edit{{"fsm/shard_report.go", `startPollClock(c, &s, at)`, ``}},
 		test:    "^TestAPollTimesOutInEveryState$", in: "./fsm",
 	},
 	{
 		name: "approval-bypassed", breaks: "a changed task does not wait for its renewed approval.",
 		promise: "an approval covers the tasks after it.",
-		edits:   []edit{{"fsm/runtask.go", ` || c.renewedBefore(run, t).unmet > 0`, ``}},
+		edits:   []edit{{"fsm/task.go", ` || c.renewedBefore(run, t).unmet > 0`, ``}},
 		test:    "^TestAnApprovalCoversItsQuestionAndItsDescendants$", in: "./fsm",
 	},
 	{
 		name: "call-within-quota", breaks: "the runs behind a caller keep it from calling a job.",
 		promise: "no limit makes a run wait for the runs that wait for it.",
-		edits:   []edit{{"fsm/quota.go", `return r.Caller != nil &&`, `return false &&`}},
+		edits:   []edit{{"fsm/capacity_quota.go", `return r.Caller != nil &&`, `return false &&`}},
 		test:    "^TestACallIsNotHeldUpByTheRunsBehindItsCaller$", in: "./fsm",
 	},
 	{
 		name: "relay-forgotten", breaks: "a task passes on the output of a less trusted job unmarked.",
 		promise: "an operator's values stay data.",
-		edits:   []edit{{"fsm/runif.go", `d.relays = max(d.relays, rt.Relays)`, ``}},
+		edits:   []edit{{"fsm/task_runif.go", `d.relays = max(d.relays, rt.Relays)`, ``}},
 		test:    "^TestAResultIsRelayedOnlyIfTheJobReadsIt$", in: "./fsm",
 	},
 	{
@@ -101,19 +101,19 @@ var pipelineMutants = []mutant{
 	{
 		name: "halt-ignored", breaks: "a task creates further shards after too many have failed.",
 		promise: "max_failures stops a rolling change.",
-		edits:   []edit{{"fsm/runtask.go", `if t.Shards.HaltsAt(rt.Failed) {`, `if false {`}},
+		edits:   []edit{{"fsm/task.go", `if t.Shards.HaltsAt(rt.Failed) {`, `if false {`}},
 		test:    "^TestAHaltRetractsArmedShardsAndLetsRunningShardsEnd$", in: "./fsm",
 	},
 	{
 		name: "outdated-call-counts", breaks: "a repeated task takes the result of a call from before the retry.",
 		promise: "a success means that the work was done (P14).",
-		edits:   []edit{{"fsm/retryrun.go", `s.State, s.Child = model.ShardCancelled, ""`, `s.State = model.ShardCancelled`}},
+		edits:   []edit{{"fsm/retry.go", `s.State, s.Child = model.ShardCancelled, ""`, `s.State = model.ShardCancelled`}},
 		test:    "^TestARepeatedTaskDoesNotTakeTheResultsOfItsEarlierCalls$", in: "./fsm",
 	},
 	{
 		name: "repeat-lost", breaks: "a job no longer repeats after a restore.",
 		promise: "a repeating job always has a next run.",
-		edits:   []edit{{"fsm/restorerows.go", `syncAllRepeats(s.change, s.cmd.At)`, ``}},
+		edits:   []edit{{"fsm/store_restore.go", `syncAllRepeats(s.change, s.cmd.At)`, ``}},
 		test:    "^TestTheNextRepeat$", in: "./fsm",
 	},
 	{
@@ -131,7 +131,7 @@ var pipelineMutants = []mutant{
 	{
 		name: "per-node-unclaimed", breaks: "a shard on a node that has just failed counts as started.",
 		promise: "a per_node shard that never started follows absent_nodes.",
-		edits:   []edit{{"fsm/claim.go", `own := c.shardToLeaveOut(s)`, `var own *model.Shard`}},
+		edits:   []edit{{"fsm/shard_claim.go", `own := c.shardToLeaveOut(s)`, `var own *model.Shard`}},
 		test:    "^TestANodeThatBecomesAbsentAfterTheCutIsLeftOut$", in: "./scheduling/leader",
 	},
 	{
@@ -149,19 +149,19 @@ var pipelineMutants = []mutant{
 	{
 		name: "retried-shard-left-out", breaks: "a retry leaves out a node on which the shard has failed.",
 		promise: "a success means that the work was done (P14).",
-		edits:   []edit{{"fsm/leaveout.go", ` || v.ranEarlier(run, rt, s)`, ``}},
+		edits:   []edit{{"fsm/task_leaveout.go", ` || v.ranEarlier(run, rt, s)`, ``}},
 		test:    "^TestAShardThatMayHaveStartedIsNotLeftOut$", in: "./fsm",
 	},
 	{
 		name: "started-call-left-out", breaks: "a called run that may have started is left out.",
 		promise: "a success means that the work was done (P14).",
-		edits:   []edit{{"fsm/leaveout.go", `(own.RunID == s.RunID || v.isGateOfUntouchedRun(s))`, `true`}},
+		edits:   []edit{{"fsm/task_leaveout.go", `(own.RunID == s.RunID || v.isGateOfUntouchedRun(s))`, `true`}},
 		test:    "^TestAShardThatMayHaveStartedIsNotLeftOut$", in: "./fsm",
 	},
 	{
 		name: "all-nodes-left-out", breaks: "a task succeeds although it ran on no node.",
 		promise: "a success means that the work was done (P14).",
-		edits:   []edit{{"fsm/leaveout.go", `rt.Skipped < rt.Shards-1`, `true`}},
+		edits:   []edit{{"fsm/task_leaveout.go", `rt.Skipped < rt.Shards-1`, `true`}},
 		test:    "^TestATaskThatRanNowhereFails$", in: "./fsm",
 	},
 }

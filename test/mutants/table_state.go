@@ -11,7 +11,7 @@ var stateMutants = []mutant{
 	{
 		name: "unbounded-entry", breaks: "a command does all its work in one entry, whatever its budget.",
 		promise: "no entry stalls a node (P12).",
-		edits:   []edit{{"fsm/budget.go", `return !c.atomic && c.exhausted()`, `return false && c.exhausted()`}},
+		edits:   []edit{{"fsm/store_budget.go", `return !c.atomic && c.exhausted()`, `return false && c.exhausted()`}},
 		test:    "^TestApplyIsBounded$", in: "./fsm",
 	},
 	{
@@ -39,7 +39,7 @@ var stateMutants = []mutant{
 		name: "stale-report", breaks: "a report of an attempt that is not the current one any more is taken.",
 		promise: "one outcome a fire; no run ends by what another attempt did (rule 14).",
 		edits: []edit{
-			{"fsm/report.go", `s.Current.Number != r.Attempt || s.Current.Node != cmd.Node || cmd.Incarnation < s.Current.Incarnation`, `s.Current.Node != cmd.Node`},
+			{"fsm/shard_report.go", `s.Current.Number != r.Attempt || s.Current.Node != cmd.Node || cmd.Incarnation < s.Current.Incarnation`, `s.Current.Node != cmd.Node`},
 		},
 		test: "^TestStaleReports$", in: "./fsm",
 	},
@@ -47,7 +47,7 @@ var stateMutants = []mutant{
 		name: "maybe-started", breaks: "a fire that may have started on a lost node is skipped or missed like any other.",
 		promise: "one outcome a fire, skipped means not started (rule 20).",
 		edits: []edit{
-			{"fsm/displace.go", ` || s.Maybe`, ``},
+			{"fsm/shard_displace.go", ` || s.Maybe`, ``},
 			{"scheduling/leader/placement/ready.go", ` || s.Maybe`, ``},
 		},
 		test: "^TestWhatMayHaveStartedIsNotSkipped$", in: "./scheduling/leader",
@@ -55,17 +55,17 @@ var stateMutants = []mutant{
 	{
 		name: "one-decider", breaks: "the leader decides on a fire that a node holds.",
 		promise: "one outcome a fire, skipped means not started (rule 25).",
-		edits:   []edit{{"fsm/displace.go", `s.State != model.ShardPending || run.Opened`, `run.Opened`}},
+		edits:   []edit{{"fsm/shard_displace.go", `s.State != model.ShardPending || run.Opened`, `run.Opened`}},
 		test:    "^TestTransitions$", in: "./fsm",
 	},
 	{
 		name: "live-snapshot", breaks: "a snapshot is written from the live store, not from the state at its index.",
 		promise: "replicas are identical (P6).",
 		edits: []edit{
-			{"fsm/snapshot.go", `	view *View
+			{"fsm/store_snapshot.go", `	view *View
 	base`, `	st   *state
 	base`},
-			{"fsm/snapshot.go", `	err := writeState(w, s.view, snapshotHeader{snapshotVersion, s.view.index`, `	view := s.st.view()
+			{"fsm/store_snapshot.go", `	err := writeState(w, s.view, snapshotHeader{snapshotVersion, s.view.index`, `	view := s.st.view()
 	err := writeState(w, view, snapshotHeader{snapshotVersion, view.index`},
 			{"fsm/store.go", `&snapshot{st.view()`, `&snapshot{st`},
 		},
@@ -102,7 +102,7 @@ var stateMutants = []mutant{
 	{
 		name: "update-one-shard", breaks: "a run of one shard gets more tasks while a node holds it.",
 		promise: "runs of a job do not overlap (rule 23).",
-		edits:   []edit{{"fsm/updaterun.go", `run.TasksTotal == 1 && `, `false && `}},
+		edits:   []edit{{"fsm/retry_update.go", `run.TasksTotal == 1 && `, `false && `}},
 		test:    "^TestARunOfOneHeldShardGetsNoMoreTasks$", in: "./fsm",
 	},
 	{

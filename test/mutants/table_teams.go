@@ -4,7 +4,7 @@ package main
 var teamMutants = []mutant{
 	{
 		name: "scope-shows-all-rows", promise: "P9", breaks: "an isolated token reads the rows of other namespaces",
-		edits: []edit{{"fsm/scope.go", "if !v.Scope().Has(namespace) {", `if namespace == "" {`}},
+		edits: []edit{{"fsm/access_scope.go", "if !v.Scope().Has(namespace) {", `if namespace == "" {`}},
 		test:  "TestIsolatedTokensReadOnlyTheirNamespaces", in: "./transport/httpapi",
 	},
 	{
@@ -24,7 +24,7 @@ var teamMutants = []mutant{
 	},
 	{
 		name: "calls-push-out-changes", promise: "P9", breaks: "requests for runs push changes out of the audit",
-		edits: []edit{{"fsm/auditscope.go", "return auditRuns", "return auditJobs"}},
+		edits: []edit{{"fsm/audit_scope.go", "return auditRuns", "return auditJobs"}},
 		test:  "TestAuditClassesHaveTheirOwnLimits", in: "./fsm",
 	},
 	{

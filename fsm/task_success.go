@@ -11,7 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// This file records the successes of the tasks that read run.task_last_success. lastsuccess.go decides when a run gets the
+// This file records the successes of the tasks that read run.task_last_success. run_lastsuccess.go decides when a run gets the
 // value. Only a job of model.FeatureTaskLastSuccess can read it, so no other job has such records.
 
 // maxHistorySearch bounds the runs and tasks that the search for the successes before one run visits.

@@ -11,7 +11,7 @@ import (
 // therefore measures a command by its writes. Once a command has used its budget:
 //
 //   - a command with many items refuses the remaining items with ErrEntryFull, and its proposer sends them again;
-//   - other work that can wait goes into the backlog (backlog.go);
+//   - other work that can wait goes into the backlog (store_backlog.go);
 //   - a batch refuses its remaining commands with ErrEntryFull, and the proposer puts them into the next entry.
 //
 // The budget and the charges decide what Apply does, so changing them requires a new feature.

@@ -227,7 +227,7 @@ func defaulted(spec *model.JobSpec, given map[string]string) (names []string) {
 // has a default for all of them.
 //
 // To add a way to start a run, add a row to originTable in fsm/model/origin.go, and call newRun behind a feature. Cover
-// it in origin_test.go and combination_test.go, and translate its trigger in transport/api/glossary/zh.json.
+// it in run_origin_test.go and combination_test.go, and translate its trigger in transport/api/glossary/zh.json.
 func (v *View) newRun(job *model.Job, spec *model.JobSpec, origin model.Origin, id string, at model.Time) *model.Run {
 	run := &model.Run{ID: id, Namespace: job.Namespace, Job: job.Name, Version: job.Version, CreatedAt: at, Overlap: spec.OverlapIn(v.Settings().Format)}
 	run.SetOrigin(origin)

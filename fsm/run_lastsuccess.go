@@ -8,7 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// This file implements run.last_success and, with tasksuccess.go, run.task_last_success (rule 39). A node reads these values
+// This file implements run.last_success and, with task_success.go, run.task_last_success (rule 39). A node reads these values
 // from the run, so Apply must have fixed them before it arms the run's first attempt. If the exact value is no longer known,
 // an earlier one is used: an incremental load then repeats data instead of missing it.
 
