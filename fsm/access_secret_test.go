@@ -193,19 +193,3 @@ func TestOldFormatsKnowNoSecrets(t *testing.T) {
 		t.Error(err)
 	}
 }
-
-func TestHideValues(t *testing.T) {
-	for _, c := range []struct {
-		text   string
-		values []string
-		want   string
-	}{
-		{"lookup s3cret.example: no such host", []string{"s3cret", "no"}, "lookup (redacted).example: no such host"},
-		{"no such user hunter22-prod", []string{"hunter22", "hunter22-prod"}, "no such user (redacted)"},
-		{"no such user my-hunter22", []string{"hunter22", "my-hunter22", "hunter"}, "no such user (redacted)"},
-	} {
-		if got := model.HideValues(c.text, c.values); got != c.want {
-			t.Errorf("%q, want %q", got, c.want)
-		}
-	}
-}

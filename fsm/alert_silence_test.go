@@ -215,7 +215,7 @@ func TestRepeatInterval(t *testing.T) {
 	l.runTo("a", succeeded, failed)
 	l.wantEvents("chat", "recovered a", "failure a")
 
-	if err := (&model.Settings{Format: model.FleetFormat}).CheckReceiver(&chat); !errors.Is(err, model.ErrFormat) {
+	if err := (&model.Settings{Format: model.FeatureNodeFaults.Format()}).CheckReceiver(&chat); !errors.Is(err, model.ErrFormat) {
 		t.Errorf("an older cluster accepts repeat_interval: %v", err)
 	}
 }

@@ -198,10 +198,8 @@ func applyQueueBackfills(c *change, cmd *QueueBackfills) (any, error) {
 }
 
 // CheckBackfill refuses a job that cannot run for a past time: it is gone, or a param has no default.
-func (v *View) CheckBackfill(key model.JobKey) error { return v.CheckBackfillWith(key, nil) }
-
-// CheckBackfillWith is like CheckBackfill for a request that gives parameters. It does not check their patterns.
-func (v *View) CheckBackfillWith(key model.JobKey, params map[string]string) error {
+// params are the parameters that the request gives; their patterns are not checked.
+func (v *View) CheckBackfill(key model.JobKey, params map[string]string) error {
 	job, err := v.liveJob(key)
 	if err != nil {
 		return err
@@ -217,9 +215,9 @@ func (v *View) CheckBackfillWith(key model.JobKey, params map[string]string) err
 
 func (v *View) checkBackfillJob(j BackfillJob, given *model.BackfillParams) error {
 	if given == nil {
-		return v.CheckBackfill(j.Job)
+		return v.CheckBackfill(j.Job, nil)
 	}
-	if err := cmp.Or(v.Settings().CheckFeature(model.FeaturePipelines), v.CheckBackfillWith(j.Job, given.Params)); err != nil {
+	if err := cmp.Or(v.Settings().CheckFeature(model.FeaturePipelines), v.CheckBackfill(j.Job, given.Params)); err != nil {
 		return err
 	}
 	if v.Job(j.Job).Version != given.Version {

@@ -32,7 +32,7 @@ func TestShadowModeRecordsAndStartsNothing(t *testing.T) {
 	}
 	l.took(l.report(l.gate(l.fired("first", on("n1"))), ReportEnded, model.AttemptSucceeded))
 	l.happens("j", "n1", inbox)
-	if err := l.view().CheckBackfill(key("j")); !errors.Is(err, model.ErrConflict) {
+	if err := l.view().CheckBackfill(key("j"), nil); !errors.Is(err, model.ErrConflict) {
 		t.Errorf("a backfill: %v", err)
 	}
 	if s.Description = "changed"; !l.put(s).Shadow {

@@ -10,10 +10,10 @@ import (
 )
 
 func TestSourcesNeedTheirFormat(t *testing.T) {
-	for _, format := range []int{model.LedgerFormat - 1, model.LedgerFormat} {
+	for _, format := range []int{model.FeatureCauses.Format() - 1, model.FeatureCauses.Format()} {
 		s := fsmtest.NewOf(t, format)
 		s.Do(model.OpPutJobs, model.PutJobs{At: 1, Jobs: []model.PutJob{{Spec: fsmtest.Spec("a"), Source: &model.JobSource{File: "a.hcl"}}}})
-		if source := s.Store.Read().Version(fsmtest.Key("a"), 1).Source; (source != nil) != (format == model.LedgerFormat) {
+		if source := s.Store.Read().Version(fsmtest.Key("a"), 1).Source; (source != nil) != (format == model.FeatureCauses.Format()) {
 			t.Errorf("format %d keeps %v", format, source)
 		}
 	}

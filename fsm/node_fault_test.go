@@ -140,7 +140,7 @@ func TestAQuarantineEnds(t *testing.T) {
 
 func TestFaultsAreIgnoredBeforeTheirFormat(t *testing.T) {
 	l := emptyLab(t)
-	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.ImportFormat})
+	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.FeatureTriggers.Format()})
 	l.node("n1", 1)
 	l.put(spec("j", 1))
 	run := l.fired("j", on("n1"))

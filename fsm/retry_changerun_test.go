@@ -297,7 +297,7 @@ func TestARetriedShardHasAllItsStartsAgain(t *testing.T) {
 // Programs of that format do not read the field.
 func TestTheVersionOfAPlacementDoesNotCountBeforeItsFormat(t *testing.T) {
 	l := emptyLab(t)
-	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.ImportFormat})
+	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.FeatureTriggers.Format()})
 	l.node("n1", 1)
 	l.put(spec("j", 0, task("a")))
 	l.took(l.start("j", "m1"))

@@ -139,11 +139,6 @@ func (v *View) activeAt(ids []string, t model.Time) *model.Run {
 // the current wording, so Apply must not call it.
 func (v *View) InTheWay(r *model.Run) *model.Cause { return v.blockedBy(r, true) }
 
-// InTheWay is like [View.InTheWay], but does not know whether the node of r is reachable.
-//
-// Deprecated: Use [View.InTheWay].
-func InTheWay(r *model.Run) *model.Cause { return blockedBy(r, true) }
-
 func (v *View) blockedBy(r *model.Run, currentWording bool) *model.Cause {
 	cause := blockedBy(r, currentWording)
 	if n := v.nodeThatMayHaveStarted(r); n != nil && v.supports(model.FeatureClaims) {

@@ -18,10 +18,10 @@ type StartRun struct {
 	// another version by now.
 	Params  map[string]string `codec:"p,omitempty"`
 	Version uint64            `codec:"v,omitempty"`
-	// Call: it is the job's call trigger that starts the run, not a person. It needs ImportFormat.
+	// Call: it is the job's call trigger that starts the run, not a person. It needs FeatureTriggers.Format().
 	Call bool `codec:"c,omitempty"`
 	// Notified: a notify block starts it. Upstream is the run of the event, if it has one, and UpstreamAt its WorkTime.
-	// They need FleetFormat.
+	// They need FeatureNodeFaults.Format().
 	Notified   bool       `codec:"n,omitempty"`
 	Upstream   string     `codec:"u,omitempty"`
 	UpstreamAt model.Time `codec:"ua,omitempty"`

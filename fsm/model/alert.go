@@ -59,7 +59,7 @@ func JobEvents() []string {
 // ClusterEvents returns the events of the cluster.
 func ClusterEvents() []string { return append(defaultClusterEvents(), fleetEvents()...) }
 
-// fleetEvents returns those that FleetFormat brings.
+// fleetEvents returns those that FeatureNodeFaults.Format() brings.
 func fleetEvents() []string { return []string{EventNodeFaulty, EventScalingStuck} }
 
 // defaultClusterEvents returns those that the default of a receiver's on names. It cannot grow: it is stored, and older

@@ -24,7 +24,7 @@ type JobStart struct {
 // MaxStartBytes is the maximum total size of the values of a JobStart without [FeatureLongParams].
 const MaxStartBytes = 16 << 10
 
-// isCallback reports whether the block is of a task, or starts a job: FleetFormat brings those.
+// isCallback reports whether the block is of a task, or starts a job: FeatureNodeFaults.Format() brings those.
 func (n Notify) isCallback() bool { return n.Task != "" || n.Kind == NotifyJob || n.startsJob() }
 
 func (n *Notify) startsJob() bool { return n.Job != "" || len(n.Params) > 0 || n.ParamsFrom != "" }

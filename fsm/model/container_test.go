@@ -25,7 +25,7 @@ func TestCheckContainer(t *testing.T) {
 		if err := task.CheckContainer(); (err == nil) != c.ok {
 			t.Errorf("%q, %q: %v", c.image, c.volume, err)
 		}
-		if format := (&JobSpec{Tasks: []Task{task}}).Format(); format != FleetFormat {
+		if format := (&JobSpec{Tasks: []Task{task}}).Format(); format != FeatureNodeFaults.Format() {
 			t.Errorf("format %d", format)
 		}
 	}

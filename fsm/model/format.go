@@ -14,20 +14,11 @@ const (
 	BaseFormat = 1
 	// Format is the newest format that this program knows.
 	Format = 10
-)
-
-// Names of whole formats, for tests and outside callers. To gate a behavior, use a [Feature].
-const (
-	// LedgerFormat adds causes, the results and sums of outcomes, and the history of deleted jobs.
-	LedgerFormat = 4
-	// AlertFormat adds receivers and their alerts.
-	AlertFormat = 5
-	// ImportFormat adds the features that imported jobs need: more kinds of schedules, calendars, triggers, defaults
-	// and shadow mode.
-	ImportFormat = 6
-	// FleetFormat adds faulty nodes, limits for autoscaling, containers, and more ways to shard tasks and to follow
-	// other jobs.
-	FleetFormat = 7
+	// MinFormat is the oldest format in which this program works together with others. It still applies a log of any
+	// older format, but raises the format before it writes anything else.
+	MinFormat = 10
+	// MinVersion is the release that introduced MinFormat.
+	MinVersion = "0.5.0"
 )
 
 // lastOpcodes holds the newest opcode of each format, from BaseFormat on.

@@ -15,9 +15,6 @@ import (
 // MaxNameLength is the maximum length of a name, in bytes of UTF-8.
 const MaxNameLength = 128
 
-// NameFormat is the first log format in which names can contain letters of any script.
-const NameFormat = 3
-
 var loggedForm = lazyregexp.New(`^[A-Za-z0-9\x{80}-\x{10FFFF}][A-Za-z0-9._\x{80}-\x{10FFFF}-]*$`)
 
 // CheckName checks that s is a valid name for a new job, task, pool, node or namespace. Apply must not call it.

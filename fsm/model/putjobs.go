@@ -15,9 +15,9 @@ type PutJob struct {
 	Next []Time `codec:"n,omitempty"`
 	// Version, if not zero, must equal the job's current version.
 	Version uint64 `codec:"v,omitempty"`
-	// Source is stored if the spec creates a new version. It requires LedgerFormat.
+	// Source is stored if the spec creates a new version. It requires FeatureCauses.Format().
 	Source *JobSource `codec:"so,omitempty"`
-	// Shadow makes a new job begin in shadow mode. It requires ImportFormat.
+	// Shadow makes a new job begin in shadow mode. It requires FeatureTriggers.Format().
 	Shadow bool `codec:"sh,omitempty"`
 	// KeepPause means that a job which was deleted while it was paused comes back paused. It needs [FeatureRevivePaused].
 	KeepPause bool `codec:"kp,omitempty"`

@@ -143,17 +143,3 @@ func (s *JobSpec) Secrets() []string {
 	slices.Sort(found)
 	return slices.Compact(found)
 }
-
-// HideValues masks all occurrences of the values in a string, except for values of only a few characters. It finds only
-// exact matches; rota itself uses package mask.
-func HideValues(text string, values []string) string {
-	const few = 3
-	// A shorter one may be a part of a longer one, whose rest would stay.
-	longest := slices.SortedFunc(slices.Values(values), func(a, b string) int { return len(b) - len(a) })
-	for _, value := range longest {
-		if len(value) > few {
-			text = strings.ReplaceAll(text, value, RedactedSecret)
-		}
-	}
-	return text
-}

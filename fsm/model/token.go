@@ -55,7 +55,7 @@ const (
 	RoleViewer   = "viewer"
 	RoleOperator = "operator"
 	RoleAdmin    = "admin"
-	// RoleCaller can start one job through its call trigger, and cannot read anything. It requires ImportFormat.
+	// RoleCaller can start one job through its call trigger, and cannot read anything. It requires FeatureTriggers.Format().
 	RoleCaller = "caller"
 )
 

@@ -171,7 +171,7 @@ func (s Schedule) isExtended() bool {
 }
 
 // isExtendedCron reports whether an expression has a year, ?, L, W, #, H or ~, which programs before
-// ImportFormat refuse. Logs are replayed with it: its answer for an expression that was ever taken is permanent.
+// FeatureTriggers.Format() refuse. Logs are replayed with it: its answer for an expression that was ever taken is permanent.
 func isExtendedCron(expr string) bool {
 	if strings.Contains(expr, "@") {
 		return false

@@ -50,7 +50,7 @@ func TestPickRemovals(t *testing.T) {
 			w.open("n1", "v2", "v3", "m4", "m5")
 			defer w.lead(loops...)()
 			w.after(time.Minute)
-			l, p := w.leader(), &ScalePlan{}
+			l, p := w.leader(), &autoscale.ScalePlan{}
 			l.Voters = func() map[string]bool { return map[string]bool{"n1": true, "v2": true, "v3": true} }
 			l.scaler().PlanRemovals(p, w.store.Read(), &model.Autoscale{Provider: tt.provider}, tt.n)
 			var got []string
@@ -101,7 +101,7 @@ func (p *fakeProvider) Remove(_ context.Context, request string, n *model.Node) 
 func scaled(w *world, s model.Autoscale, p *fakeProvider) *Leader {
 	w.apply(model.OpPutSettings, fsm.PutSettings{At: w.now(), Settings: model.ClusterSettings{Autoscale: s}})
 	l := w.leader()
-	l.Provider = func(*model.Autoscale) (NodeProvider, error) { return p, nil }
+	l.Provider = func(*model.Autoscale) (autoscale.NodeProvider, error) { return p, nil }
 	return l
 }
 
@@ -148,7 +148,7 @@ func TestScaleUpSurvivesFailover(t *testing.T) {
 // scaled2 is another leader of a world that has its settings.
 func scaled2(w *world, p *fakeProvider) *Leader {
 	l := w.leader()
-	l.Provider = func(*model.Autoscale) (NodeProvider, error) { return p, nil }
+	l.Provider = func(*model.Autoscale) (autoscale.NodeProvider, error) { return p, nil }
 	return l
 }
 

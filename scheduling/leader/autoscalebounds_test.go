@@ -9,6 +9,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/leader/autoscale"
 )
 
 // bought counts the requests that a provider has had.
@@ -86,7 +87,7 @@ func TestBoundsByHours(t *testing.T) {
 	for text, want := range map[string]bool{"2026-03-06T13:59:00Z": false, "2026-03-06T14:00:00Z": true, "2026-03-06T21:59:00Z": true, "2026-03-07T14:00:00Z": false} {
 		at, _ := time.Parse(time.RFC3339, text)
 		bubble(t, func(w *world) {
-			p := w.leader().scaler().PlanScaling(w.store.Read(), s, []LoadSample{{At: model.At(at), Nodes: 2, Capacity: 200}}, 0)
+			p := w.leader().scaler().PlanScaling(w.store.Read(), s, []autoscale.LoadSample{{At: model.At(at), Nodes: 2, Capacity: 200}}, 0)
 			if (p.Want == 4) != want {
 				t.Errorf("at %s: %q", text, p.Explanation)
 			}
@@ -150,7 +151,7 @@ func TestScaleDownIsCheckedAgain(t *testing.T) {
 
 func TestALargeClusterGrowsInBoundedChanges(t *testing.T) {
 	bubble(t, func(w *world) {
-		p := w.leader().scaler().PlanScaling(w.store.Read(), scaling(3000, 5000), []LoadSample{{At: w.now(), Nodes: 3, Capacity: 300}}, 0)
+		p := w.leader().scaler().PlanScaling(w.store.Read(), scaling(3000, 5000), []autoscale.LoadSample{{At: w.now(), Nodes: 3, Capacity: 300}}, 0)
 		if len(p.Steps) != model.MaxNodes {
 			t.Errorf("%d steps, want %d: %q", len(p.Steps), model.MaxNodes, p.Explanation)
 		}

@@ -62,7 +62,7 @@ func TestAnyCallWithoutAnAnswerMayHaveBought(t *testing.T) {
 		w.register("n1", 1, 100)
 		w.open("n1")
 		l, p := scaled(w, scaling(2, 50), nil), &hangsOnce{}
-		l.Provider = func(*model.Autoscale) (NodeProvider, error) { return p, nil }
+		l.Provider = func(*model.Autoscale) (autoscale.NodeProvider, error) { return p, nil }
 		defer w.lead(l.autoscale, w.beating("n1"))()
 		if w.after(time.Hour); p.bought() != 1 || w.lastScale().Steps[0].State != model.ScaleMissing {
 			t.Errorf("%d were asked for: %+v", p.bought(), w.lastScale())

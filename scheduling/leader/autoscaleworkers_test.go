@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/leader/autoscale"
 )
 
 // scalingWorkers manages the workers w1 to w3. Each has a join token with its own name.
@@ -35,7 +36,7 @@ func TestWorkersAreRemovedBeforeServers(t *testing.T) {
 				w.state.Enroll(w.now(), id, model.Format, namespace)
 			}
 			w.open("n1", "n2", "w1", "w2", "w3")
-			p, s := &ScalePlan{}, scalingWorkers(1, 9)
+			p, s := &autoscale.ScalePlan{}, scalingWorkers(1, 9)
 			w.leader().scaler().PlanRemovals(p, w.store.Read(), &s, tt.n)
 			var got []string
 			for _, step := range p.Steps {
@@ -108,7 +109,7 @@ func TestWorkersOfOtherTokensAreIgnored(t *testing.T) {
 		if got := scaler.Sample(v, &s, w.now()); got.Nodes != 2 || got.Capacity != 200 {
 			t.Errorf("got %+v, want only n1 and w1", got)
 		}
-		p := &ScalePlan{}
+		p := &autoscale.ScalePlan{}
 		if scaler.PlanRemovals(p, v, &s, 9); !slices.Equal(p.Names(), []string{"w1"}) {
 			t.Errorf("%q would be removed, want only w1", p.Names())
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/leader/autoscale"
 )
 
 // leaveWorkspace starts the run "files" and ends its first task on a node. After a success the run stays active, and
@@ -38,7 +39,7 @@ func TestNodesWithoutAnActiveWorkspaceAreRemovedFirst(t *testing.T) {
 			w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate("work").Ref(), Node: "n3", Incarnation: 1}}})
 			defer w.lead(w.beating("n1"), w.beating("n2"), w.beating("n3"))()
 			w.after(time.Minute)
-			p := &ScalePlan{}
+			p := &autoscale.ScalePlan{}
 			w.leader().scaler().PlanRemovals(p, w.store.Read(), &model.Autoscale{Provider: model.ProviderExec}, 1)
 			if len(p.Steps) != 1 || p.Steps[0].Name != want {
 				t.Errorf("the first task has %s on n2: steps %+v, want only %s", outcome, p.Steps, want)

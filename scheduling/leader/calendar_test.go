@@ -49,7 +49,7 @@ func TestSummaryOfExcludedDays(t *testing.T) {
 }
 
 func TestReasonCalendarWaitsForItsFormat(t *testing.T) {
-	for format, want := range map[int]error{model.AlertFormat: model.ErrInvalid, model.ImportFormat: nil} {
+	for format, want := range map[int]error{model.FeatureReceivers.Format(): model.ErrInvalid, model.FeatureTriggers.Format(): nil} {
 		s := fsmtest.NewOf(t, format)
 		s.Put(epoch, fsmtest.Spec("a", model.Schedule{Every: model.Day}))
 		due := epoch.Add(model.Day)

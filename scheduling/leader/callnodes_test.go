@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/warn"
 )
 
 func onNode(name string) []model.Constraint {
@@ -149,7 +150,7 @@ func TestWarningsAboutTheNodesOfCalledSteps(t *testing.T) {
 				for changed, want := range map[bool]string{true: c.want, false: ""} {
 					edit := &model.Edit{PutJobs: model.PutJobs{At: w.now(), Jobs: []model.PutJob{{Spec: spec}}}}
 					edit.Result.Jobs = []model.PutResult{{Job: spec.Key(), Changed: changed}}
-					_, found := Review(w.store.Read(), edit)
+					_, found := warn.Review(w.store.Read(), edit)
 					if len(found) != min(len(want), 1) || !strings.Contains(strings.Join(found, ""), want) {
 						t.Errorf("changed %t: got %q, want %q", changed, found, want)
 					}

@@ -14,6 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership/nodeerrors"
 	"github.com/rota-scheduler/rota/scheduling/clustertime"
+	"github.com/rota-scheduler/rota/scheduling/leader/autoscale"
 	"github.com/rota-scheduler/rota/scheduling/leader/placement"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -53,7 +54,7 @@ type Config struct {
 	Voters func() map[string]bool
 	// Provider makes the provider of nodes that settings name, other than standby.
 	// It may be nil.
-	Provider func(*model.Autoscale) (NodeProvider, error)
+	Provider func(*model.Autoscale) (autoscale.NodeProvider, error)
 	// Regions makes the table of round trips between regions. It may be nil.
 	Regions func() *placement.Regions
 	// Fence ends a node's machine, and returns nil only if that is surely off. nil: none is set.

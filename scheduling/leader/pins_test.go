@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/warn"
 )
 
 // office drives the firing loop, the placing loop and one node step by step, so that weeks pass in milliseconds.
@@ -97,7 +98,7 @@ func (o *office) prepare(spec model.JobSpec) (*model.ApplyDeclared, []string) {
 	}
 	cmd := &model.ApplyDeclared{}
 	cmd.Rest.File.PutJobs = model.PutJobs{At: o.now(), Jobs: []model.PutJob{job}}
-	_, reviewed := Review(o.store.Read(), &model.Edit{PutJobs: cmd.Rest.File.PutJobs})
+	_, reviewed := warn.Review(o.store.Read(), &model.Edit{PutJobs: cmd.Rest.File.PutJobs})
 	warnings = append(warnings, reviewed...)
 	if c := spec.Schedules[0].Calendar; c != nil {
 		cmd.Calendars = []model.WorkCalendar{*c}
@@ -280,7 +281,7 @@ func TestCalendarEditsAndTheStateOfTheJob(t *testing.T) {
 			}())
 		}, "04 09:00:00 ran"},
 		"the time ran under the previous log format": {func(o *office) {
-			o.state = fsmtest.NewOf(o.t, model.FleetFormat)
+			o.state = fsmtest.NewOf(o.t, model.FeatureNodeFaults.Format())
 			o.store = o.state.Store
 			*o = *newOffice(o.world)
 			o.edit(early)

@@ -130,7 +130,7 @@ func (e *editor) put(s model.Schedule) {
 
 func (e *editor) backfill() {
 	state := &report.State{View: e.store.Read(), Now: e.now()}
-	past, err := state.ToBackfill(key("pay"), model.Range{From: epoch, To: e.now()}, 1, false)
+	past, err := state.ToBackfill(key("pay"), model.Range{From: epoch, To: e.now()}, 1, false, nil)
 	if err != nil {
 		e.t.Fatal(err)
 	}

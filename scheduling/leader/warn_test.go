@@ -33,7 +33,7 @@ func TestWarningsOfPools(t *testing.T) {
 		w.after(time.Second)
 		changed := specOf("c")
 		warnings := func(limit int, changes bool) []string {
-			return Warnings(w.store.Read(), []model.PutJob{{Spec: changed}}, []model.PoolResult{{Name: "db", Limit: limit, Changed: changes}})
+			return warningsOf(w.store.Read(), []model.PutJob{{Spec: changed}}, []model.PoolResult{{Name: "db", Limit: limit, Changed: changes}})
 		}
 		if got := warnings(5, true); got != nil {
 			t.Errorf("of a limit that is enough: %q", got)
@@ -61,7 +61,7 @@ func TestWarningsOfNodes(t *testing.T) {
 			s.Tasks[0].Weight = 101
 			jobs = append(jobs, model.PutJob{Spec: s})
 		}
-		got := Warnings(w.store.Read(), jobs, nil)
+		got := warningsOf(w.store.Read(), jobs, nil)
 		if len(got) != warn.MaxWarnings+1 || got[warn.MaxWarnings] != "and 3 more" || !strings.Contains(got[0], "capacity of 100") {
 			t.Errorf("%d warnings: %q", len(got), got)
 		}
@@ -79,7 +79,7 @@ func TestWarningsOfJobs(t *testing.T) {
 		}
 		odd := specOf("odd")
 		odd.Schedules = []model.Schedule{{Cron: "* */15 * * * *"}}
-		got := Warnings(w.store.Read(), []model.PutJob{{Spec: odd, Next: []model.Time{2}}, {Spec: past, Next: next}, {Spec: specOf("by-hand")}}, nil)
+		got := warningsOf(w.store.Read(), []model.PutJob{{Spec: odd, Next: []model.Time{2}}, {Spec: past, Next: next}, {Spec: specOf("by-hand")}}, nil)
 		if len(got) != 2 || !strings.Contains(got[0], "job odd: cron") || !strings.Contains(got[1], "job past: no time") {
 			t.Errorf("%q", got)
 		}
@@ -99,7 +99,7 @@ func TestWarningsOfSecrets(t *testing.T) {
 			`job ops/a: it needs a secret that is missing: secret api: not found in the namespace ops: create it with "rota secret put --namespace ops api"`,
 			`job ops/a: it needs a secret that is missing: secret db: not found in the namespace ops: create it with "rota secret put --namespace ops db"`,
 		}
-		if diff := cmp.Diff(want, Warnings(w.store.Read(), []model.PutJob{{Spec: ours}, {Spec: theirs}}, nil)); diff != "" {
+		if diff := cmp.Diff(want, warningsOf(w.store.Read(), []model.PutJob{{Spec: ours}, {Spec: theirs}}, nil)); diff != "" {
 			t.Errorf("(-want +got):\n%s", diff)
 		}
 	})
@@ -111,7 +111,7 @@ func TestWarningsOfTriggers(t *testing.T) {
 		here, nowhere := specOf("here"), specOf("nowhere")
 		here.Triggers = []model.Trigger{{Kind: model.TriggerBoot}}
 		nowhere.Triggers, nowhere.Region = here.Triggers, "mars"
-		got := strings.Join(Warnings(w.store.Read(), []model.PutJob{{Spec: here}, {Spec: nowhere}}, nil), "\n")
+		got := strings.Join(warningsOf(w.store.Read(), []model.PutJob{{Spec: here}, {Spec: nowhere}}, nil), "\n")
 		if !strings.Contains(got, "job nowhere: no node watches") || strings.Contains(got, "job here") {
 			t.Error(got)
 		}

@@ -16,7 +16,7 @@ func wantWarning(t *testing.T, spec, other model.JobSpec, want string) {
 	t.Helper()
 	bubble(t, func(w *world) {
 		w.put(other)
-		found := Warnings(w.store.Read(), []model.PutJob{{Spec: spec}}, nil)
+		found := warningsOf(w.store.Read(), []model.PutJob{{Spec: spec}}, nil)
 		if got := strings.Join(found, "\n"); !strings.Contains(got, want) || want == "" && got != "" {
 			t.Errorf("got %q, want %q", got, want)
 		}
@@ -131,7 +131,7 @@ func reviewOf(t *testing.T, stored, edited string, deleted ...model.JobKey) (war
 		w.after(12 * time.Hour)
 		w.put(before...)
 		edit.At = w.now()
-		_, found := Review(w.store.Read(), edit)
+		_, found := warn.Review(w.store.Read(), edit)
 		warnings = strings.Join(found, "\n")
 	})
 	return warnings
@@ -247,7 +247,7 @@ func TestAnEditWarnsOfPendingWork(t *testing.T) {
 		w.after(time.Minute)
 		moved := model.PutJobs{At: w.now(), Jobs: []model.PutJob{{Spec: specOf("b", model.Schedule{Cron: "0 1 * * *"})}}}
 		for _, deleted := range []string{"a", "f"} {
-			_, found := Review(w.store.Read(), &model.Edit{PutJobs: moved, Deleted: []model.JobKey{key(deleted)}})
+			_, found := warn.Review(w.store.Read(), &model.Edit{PutJobs: moved, Deleted: []model.JobKey{key(deleted)}})
 			if got := strings.Join(found, "\n"); !strings.Contains(got, "trigger of job f by a success of job a") || !strings.Contains(got, "active run r will fail") {
 				t.Errorf("deleting %s: got %q", deleted, got)
 			}

@@ -32,7 +32,7 @@ func TestWarningOfDaysThatArePairedWrongly(t *testing.T) {
 				w.put(a, specOf("b", tt.b), between, follower)
 				for _, applied := range []model.JobSpec{follower, a} {
 					next, _ := FirstInstants(&applied, w.now())
-					found := Warnings(w.store.Read(), []model.PutJob{{Spec: applied, Next: next}}, nil)
+					found := warningsOf(w.store.Read(), []model.PutJob{{Spec: applied, Next: next}}, nil)
 					if got := strings.Join(found, "\n"); !strings.Contains(got, tt.want) || tt.want == "" && got != "" {
 						t.Errorf("applying %s warns %q, want %q", applied.Name, got, tt.want)
 					}

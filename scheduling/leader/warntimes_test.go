@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/warn"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
@@ -191,7 +192,7 @@ func TestWarningsAboutEditsComeTrue(t *testing.T) {
 			o.edit(schedules[0])
 			o.until(january("04 00:00:30").Add(model.Duration(rng.IntN(1440)) * model.Duration(time.Minute)))
 			cmd, warnings := o.prepare(specOf("pay", schedules[1]))
-			changes, _ := Review(w.store.Read(), &model.Edit{PutJobs: cmd.Rest.File.PutJobs})
+			changes, _ := warn.Review(w.store.Read(), &model.Edit{PutJobs: cmd.Rest.File.PutJobs})
 			o.apply(model.OpApplyDeclared, cmd)
 			o.until(january("09 00:00:00"))
 			perDay, times := map[int]int{}, [2][]model.Time{}
@@ -229,7 +230,7 @@ func TestARenameWarnsOfAMovedTime(t *testing.T) {
 			paused.Paused, renamed.Paused, renamed.Tasks[0].Name = true, true, to
 			w.put(paused)
 			put := model.PutJobs{At: w.now(), Jobs: []model.PutJob{{Spec: renamed}}}
-			if _, got := Review(w.store.Read(), &model.Edit{PutJobs: put, Deleted: []model.JobKey{key(from)}}); len(got) != 1 || !strings.Contains(got[0], want) {
+			if _, got := warn.Review(w.store.Read(), &model.Edit{PutJobs: put, Deleted: []model.JobKey{key(from)}}); len(got) != 1 || !strings.Contains(got[0], want) {
 				t.Errorf("%s to %s: got %q, want %q", from, to, got, want)
 			}
 		})

@@ -128,7 +128,7 @@ func (s *State) finish(p *PastTimes, params map[string]string) {
 	if len(p.Times) > 0 {
 		p.First, p.Last = p.Times[0].Time, p.Times[len(p.Times)-1].Time
 	}
-	switch err := s.CheckBackfillWith(p.JobKey, params); {
+	switch err := s.CheckBackfill(p.JobKey, params); {
 	case s.Job(p.JobKey) == nil:
 		p.LeftOut, p.Times, p.Note = p.LeftOut+len(p.Times), nil, "the job is deleted"
 	case err != nil:
@@ -170,13 +170,9 @@ func (s *State) noteMoves(p *PastTimes) {
 // ToBackfill returns the times that a job's schedules, as they are now, have in a past range. That includes times from
 // before the job existed, but none that not_before, not_after, a blackout or only_on excludes. Without again it also
 // leaves out the times of which it is not known whether they ran.
-func (s *State) ToBackfill(key model.JobKey, r model.Range, parallel int, again bool) (*PastTimes, error) {
-	return s.ToBackfillWith(key, r, parallel, again, nil)
-}
-
-// ToBackfillWith is like ToBackfill for a request that gives parameters to the runs.
-func (s *State) ToBackfillWith(key model.JobKey, r model.Range, parallel int, again bool, params map[string]string) (*PastTimes, error) {
-	if err := s.CheckBackfillWith(key, params); err != nil {
+// params are the parameters that the request gives to the runs.
+func (s *State) ToBackfill(key model.JobKey, r model.Range, parallel int, again bool, params map[string]string) (*PastTimes, error) {
+	if err := s.CheckBackfill(key, params); err != nil {
 		return nil, err
 	}
 	j := s.Catalog().Job(key)
@@ -232,13 +228,8 @@ func checkParallel(spec *model.JobSpec, parallel int) error {
 
 // ToRepeat returns the times of a job in a range whose latest run has failed. It reads the ledger and the earlier
 // requests, which outlive the runs, and it does not consult the schedules.
-func (s *State) ToRepeat(key model.JobKey, r model.Range, parallel int) (*PastTimes, error) {
-	return s.ToRepeatWith(key, r, parallel, nil)
-}
-
-// ToRepeatWith is like ToRepeat for a request that gives parameters to the runs.
-func (s *State) ToRepeatWith(key model.JobKey, r model.Range, parallel int, params map[string]string) (*PastTimes, error) {
-	if err := s.CheckBackfillWith(key, params); err != nil {
+func (s *State) ToRepeat(key model.JobKey, r model.Range, parallel int, params map[string]string) (*PastTimes, error) {
+	if err := s.CheckBackfill(key, params); err != nil {
 		return nil, err
 	}
 	j := s.Catalog().Job(key)

@@ -39,7 +39,7 @@ func TestWhichTimesAreMadeUpFor(t *testing.T) {
 	}
 	same(t, "a part of a row", heal(4, model.ReasonMissed), []int{4, 5})
 	same(t, "any reason", heal(3), []int{3, 4, 5, 6})
-	p, err := w.state().ToBackfill(fsmtest.Key("a"), model.Range{From: midnight - hour, To: w.now + 1}, 1, false)
+	p, err := w.state().ToBackfill(fsmtest.Key("a"), model.Range{From: midnight - hour, To: w.now + 1}, 1, false, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -56,7 +56,7 @@ func TestPastTimesOfOverlappingRanges(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	filled, err := w.state().ToBackfill(fsmtest.Key("a"), r, 1, false)
+	filled, err := w.state().ToBackfill(fsmtest.Key("a"), r, 1, false, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -79,7 +79,7 @@ func TestBackfillOfForgottenTimes(t *testing.T) {
 	w.now += 8 * day
 	w.prune("a")
 	for again, want := range map[bool]int{false: 0, true: 2} {
-		if p, err := w.state().ToBackfill(fsmtest.Key("a"), r, 1, again); err != nil || len(p.Times) != want || p.LeftOut != 2-want {
+		if p, err := w.state().ToBackfill(fsmtest.Key("a"), r, 1, again, nil); err != nil || len(p.Times) != want || p.LeftOut != 2-want {
 			t.Errorf("again %v: %+v, %v", again, p, err)
 		}
 	}
@@ -94,7 +94,7 @@ func TestBackfillIsRefused(t *testing.T) {
 		job      string
 		parallel int
 	}{"no schedule": {"manual", 1}, "one at a time": {"a", 2}, "more than 100000": {"a", 1}, "not found": {"b", 1}} {
-		if _, err := w.state().ToBackfill(fsmtest.Key(c.job), model.Range{From: 1, To: midnight}, c.parallel, false); !strings.Contains(fmt.Sprint(err), want) {
+		if _, err := w.state().ToBackfill(fsmtest.Key(c.job), model.Range{From: 1, To: midnight}, c.parallel, false, nil); !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%v, want %s", err, want)
 		}
 	}
@@ -107,7 +107,7 @@ func TestBackfillAfterAChangeOfJitter(t *testing.T) {
 	w.now += hour / 2
 	spec.Schedules[0].Jitter = model.Duration(hour / 12)
 	w.Put(w.now, spec)
-	if p, err := w.state().ToBackfill(spec.Key(), model.Range{From: midnight + hour, To: w.now}, 1, false); err != nil || len(p.Times) != 0 || p.LeftOut != 1 {
+	if p, err := w.state().ToBackfill(spec.Key(), model.Range{From: midnight + hour, To: w.now}, 1, false, nil); err != nil || len(p.Times) != 0 || p.LeftOut != 1 {
 		t.Errorf("%+v, %v", p, err)
 	}
 }
@@ -139,7 +139,7 @@ func TestExcludedDaysAreNotMadeUpFor(t *testing.T) {
 			t.Errorf("heal for %v: %+v, %v", reasons, jobs, err)
 		}
 	}
-	if p, err := w.state().ToBackfill(spec.Key(), r, 1, false); err != nil || len(p.Times) != 2 {
+	if p, err := w.state().ToBackfill(spec.Key(), r, 1, false, nil); err != nil || len(p.Times) != 2 {
 		t.Errorf("backfill: %+v, %v", p, err)
 	}
 }
@@ -153,7 +153,7 @@ func TestBackfillRespectsBoundsAndBlackouts(t *testing.T) {
 	)
 	w.Do(model.OpPutJobs, model.PutJobs{At: w.now, Jobs: []model.PutJob{{Spec: spec, Next: make([]model.Time, 3)}}})
 	for _, again := range []bool{false, true} {
-		p, err := w.state().ToBackfill(fsmtest.Key("a"), model.Range{From: midnight - 8*hour, To: midnight}, 1, again)
+		p, err := w.state().ToBackfill(fsmtest.Key("a"), model.Range{From: midnight - 8*hour, To: midnight}, 1, again, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -173,7 +173,7 @@ func TestPastTimesKnowTheirJitter(t *testing.T) {
 		t.Fatal(err)
 	}
 	same(t, "jitter of a healed time", healed[0].Times[0].Jitter, want)
-	p, err := w.state().ToBackfill(spec.Key(), model.Range{From: midnight - hour, To: midnight}, 1, false)
+	p, err := w.state().ToBackfill(spec.Key(), model.Range{From: midnight - hour, To: midnight}, 1, false, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -193,7 +193,7 @@ func TestFailedTimesAreRepeatedWithoutTheirRuns(t *testing.T) {
 		}}})
 	}
 	failed := func() (p *PastTimes, hours []int) {
-		p, err := w.state().ToRepeat(spec.Key(), model.Range{To: w.now + 1}, 1)
+		p, err := w.state().ToRepeat(spec.Key(), model.Range{To: w.now + 1}, 1, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

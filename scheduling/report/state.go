@@ -17,8 +17,6 @@ type State struct {
 	// View is from Store.Read.
 	*fsm.View
 	Now model.Time
-	// Deprecated: Compile is ignored. Package cronspec compiles all schedules.
-	Compile Compiler
 	// Waiting returns what a shard that does not get on waits for, or "". It may be nil.
 	Waiting func(*model.Shard) string
 	// Observe asks the nodes about running shards, and returns each result at the index of its shard. It may be nil.

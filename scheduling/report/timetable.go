@@ -2,8 +2,6 @@ package report
 
 import (
 	"cmp"
-	"slices"
-	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
@@ -11,17 +9,6 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 )
-
-// Schedule is the times of a schedule block. The methods are those of cron.Schedule.
-type Schedule interface {
-	fsm.Times
-	Latest(after, until time.Time) (last time.Time, ok bool, err error)
-	NextRun(after time.Time) (next time.Time, ok bool, err error)
-	Excluded(t time.Time) (day time.Time, excluded bool)
-}
-
-// Compiler is the type of [State.Compile]. It and [Schedule] exist only for compatibility.
-type Compiler func(model.JobKey, *model.Schedule) (Schedule, error)
 
 // timetable returns the times that a version would have after the changes to each of its schedules.
 func timetable(v *model.JobVersion, changes ...func(*model.Schedule)) cronspec.Timetable {
@@ -117,17 +104,6 @@ func jitterOf(v *model.JobVersion) (jitter model.Duration) {
 		}
 	}
 	return jitter
-}
-
-// NextOnAllowedDay returns the next time that the schedules of a job do not skip, unset if there is none, and reports
-// whether one of them has a calendar.
-//
-// Deprecated: Use [State.NextRun].
-func (s *State) NextOnAllowedDay(spec *model.JobSpec) (next model.Time, hasCalendar bool) {
-	if !slices.ContainsFunc(spec.Schedules, func(s model.Schedule) bool { return s.OnlyOn != "" }) {
-		return 0, false
-	}
-	return cronspec.Of(spec).NextRun(s.Now).Time, true
 }
 
 // NextRun returns the next time at which a schedule or a repeat trigger starts a job unless it is paused or in shadow

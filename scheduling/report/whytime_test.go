@@ -39,7 +39,7 @@ func TestTimesThatARestoreSkippedMayHaveRun(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	again, err := w.state().ToBackfill(healed[0].JobKey, model.Range{From: midnight + hour, To: w.now}, 1, true)
+	again, err := w.state().ToBackfill(healed[0].JobKey, model.Range{From: midnight + hour, To: w.now}, 1, true, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

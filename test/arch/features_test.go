@@ -13,8 +13,6 @@ import (
 var (
 	// formatValues are the names of the fields, variables and functions that hold or return a log format.
 	formatValues = []string{"Format", "FormatOf", "FormatVersion", "LogFormat", "MinFormat", "minFormat"}
-	// wholeFormats are the constants that name a whole format instead of one behavior.
-	wholeFormats = []string{"NameFormat", "LedgerFormat", "AlertFormat", "ImportFormat", "FleetFormat"}
 	// featureCalls take a model.Feature, for which the compiler would also accept a number.
 	featureCalls = []string{"Feature", "Supports", "supports", "CheckFeature"}
 	comparisons  = []token.Token{token.LSS, token.LEQ, token.GTR, token.GEQ, token.EQL, token.NEQ}
@@ -44,7 +42,7 @@ func isUnnamedFormatCheck(node ast.Node) bool {
 	switch n := node.(type) {
 	case *ast.BinaryExpr:
 		compares := func(a, b ast.Expr) bool {
-			return slices.Contains(wholeFormats, finalName(a)) || slices.Contains(formatValues, finalName(a)) && isFormatNumber(b)
+			return slices.Contains(formatValues, finalName(a)) && isFormatNumber(b)
 		}
 		if finalName(n.X) == "format" && isFormatNumber(n.Y) {
 			// Other kinds of formats use this name too, but only log formats are ordered.
@@ -56,7 +54,7 @@ func isUnnamedFormatCheck(node ast.Node) bool {
 			return false
 		}
 		callee, arg := finalName(n.Fun), finalName(n.Args[0])
-		return slices.Contains(featureCalls, callee) && (isFormatNumber(n.Args[0]) || slices.Contains(wholeFormats, arg)) ||
+		return slices.Contains(featureCalls, callee) && isFormatNumber(n.Args[0]) ||
 			callee == "FormatOf" && strings.HasPrefix(arg, "Op")
 	}
 	return false
@@ -95,10 +93,8 @@ func TestUnnamedFormatChecksAreFound(t *testing.T) {
 		"format == 1":                           0,
 		"8 <= node.Format":                      1,
 		"member.FormatVersion == 7":             1,
-		"written >= model.FleetFormat":          1,
 		"c.supports(3)":                         1,
 		"s.Supports(model.Feature(8))":          1,
-		"s.CheckFeature(model.LedgerFormat)":    1,
 		"s.Format >= model.FormatOf(OpCutTask)": 1,
 		"s.Supports(model.FeatureCauses)":       0,
 		"backup.Format > s.Format":              0,

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -36,7 +36,7 @@ func TestAnswers(t *testing.T) {
 	for _, b := range schedule(1)[0] {
 		c := b.start(t, cluster.Options{Nodes: 1})
 		cluster.Eventually(t, time.Minute, "the restore", func() error {
-			_, err := c.Client(0).Restore(t.Context(), bytes.NewReader(backup), fsm.RestoreOptions{})
+			_, err := c.Client(0).Restore(t.Context(), bytes.NewReader(backup), model.RestoreOptions{})
 			return err
 		})
 		c.WaitReady()

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -61,7 +61,7 @@ func TestApplyOneByOne(t *testing.T) {
 func applyOneByOne(t *testing.T, b build, c *cluster.Cluster, prefix string) {
 	const clients = 16
 	jobs := size(3200, 160)
-	list := specs(jobs, prefix, fsm.Schedule{Cron: "0 3 * * *"}, fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"})
+	list := specs(jobs, prefix, model.Schedule{Cron: "0 3 * * *"}, model.Task{Name: "t", Driver: model.DriverExec, Command: "/bin/true"})
 	leader, before := c.Leader().Client(), used(t, c)
 	var wg sync.WaitGroup
 	start := time.Now()
@@ -81,7 +81,7 @@ func applyOneByOne(t *testing.T, b build, c *cluster.Cluster, prefix string) {
 }
 
 // applyOne applies a job. If the leader changes it asks again, which changes nothing.
-func applyOne(ctx context.Context, client *api.Client, job []fsm.JobSpec) error {
+func applyOne(ctx context.Context, client *api.Client, job []model.JobSpec) error {
 	if _, err := client.PutJobs(ctx, job, false); err == nil {
 		return nil
 	}

@@ -61,7 +61,7 @@ func TestArchive(t *testing.T) {
 // past makes up the records of a year.
 type past struct {
 	cluster string
-	jobs    []fsm.JobSpec
+	jobs    []model.JobSpec
 	example api.Run
 	rng     *rand.Rand
 	// sample has some IDs from all parts of the year.
@@ -70,7 +70,7 @@ type past struct {
 
 func newPast(t *testing.T, client *api.Client, jobs int) *past {
 	p := &past{rng: rand.New(rand.NewPCG(1, 1))}
-	p.jobs = specs(jobs, "archived", fsm.Schedule{Cron: "0 0 29 2 *"}, fsm.Task{Name: "main", Driver: fsm.DriverExec, Command: "/bin/true"})
+	p.jobs = specs(jobs, "archived", model.Schedule{Cron: "0 0 29 2 *"}, model.Task{Name: "main", Driver: model.DriverExec, Command: "/bin/true"})
 	put(t, client, p.jobs)
 	run, err := client.RunJob(t.Context(), p.jobs[0].Key(), "")
 	if err != nil {

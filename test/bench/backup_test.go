@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/test/cluster/record"
 )
@@ -36,9 +36,9 @@ func TestBackup(t *testing.T) {
 func prepareBackups(t *testing.T, b build, jobs int, file string) (turn func(int)) {
 	const ticks = 20
 	c := b.start(t, cluster.Options{})
-	put(t, c.Client(0), specs(jobs, "idle", fsm.Schedule{Cron: "0 3 * * *"}, fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"}))
+	put(t, c.Client(0), specs(jobs, "idle", model.Schedule{Cron: "0 3 * * *"}, model.Task{Name: "t", Driver: model.DriverExec, Command: "/bin/true"}))
 	records := cluster.NewRecords(t).Unsynced()
-	sched := fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Jitter: fsm.Duration(time.Second)}
+	sched := model.Schedule{Cron: "* * * * * *", Overlap: model.OverlapAllow, Jitter: model.Duration(time.Second)}
 	put(t, c.Client(0), specs(ticks, "tick", sched, records.Task("t", 0, 0)))
 	lateness(t, records, ticks, time.Minute)
 	return func(int) {

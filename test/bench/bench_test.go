@@ -11,7 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/test/cluster/record"
@@ -52,7 +51,7 @@ var roomy = cluster.Options{Args: []string{"--capacity", "10000"}}
 const perCall = 1000
 
 // put applies specs in calls of a thousand, and returns how long that took.
-func put(t *testing.T, client *api.Client, specs []fsm.JobSpec) time.Duration {
+func put(t *testing.T, client *api.Client, specs []model.JobSpec) time.Duration {
 	t.Helper()
 	start := time.Now()
 	for batch := range slices.Chunk(specs, perCall) {
@@ -65,12 +64,12 @@ func put(t *testing.T, client *api.Client, specs []fsm.JobSpec) time.Duration {
 	return time.Since(start)
 }
 
-func specs(n int, name string, sched fsm.Schedule, task fsm.Task) []fsm.JobSpec {
-	list := make([]fsm.JobSpec, n)
+func specs(n int, name string, sched model.Schedule, task model.Task) []model.JobSpec {
+	list := make([]model.JobSpec, n)
 	for i := range list {
-		list[i] = fsm.JobSpec{
-			Namespace: fsm.DefaultNamespace, Name: fmt.Sprintf("%s-%06d", name, i),
-			Schedules: []fsm.Schedule{sched}, Tasks: []fsm.Task{task},
+		list[i] = model.JobSpec{
+			Namespace: model.DefaultNamespace, Name: fmt.Sprintf("%s-%06d", name, i),
+			Schedules: []model.Schedule{sched}, Tasks: []model.Task{task},
 		}
 	}
 	return list
@@ -107,7 +106,7 @@ func TestEverySecond(t *testing.T) {
 	name := fmt.Sprintf("%d jobs every second", jobs)
 	t.Run("spread", func(t *testing.T) {
 		inTurns(t, 3, func(t *testing.T, b build) {
-			b.recordSpread(t, name+", spread: delay", everySecond(t, b, jobs, fsm.Duration(time.Second)))
+			b.recordSpread(t, name+", spread: delay", everySecond(t, b, jobs, model.Duration(time.Second)))
 		})
 	})
 	t.Run("at once", func(t *testing.T) {
@@ -125,11 +124,11 @@ func TestEverySecond(t *testing.T) {
 }
 
 // everySecond returns how late so many jobs start that are due every second.
-func everySecond(t *testing.T, b build, jobs int, jitter fsm.Duration) []time.Duration {
+func everySecond(t *testing.T, b build, jobs int, jitter model.Duration) []time.Duration {
 	seconds := size(15, 2)
 	c := b.start(t, roomy)
 	records := cluster.NewRecords(t).Unsynced() // what is measured is the program's own
-	sched := fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Jitter: jitter}
+	sched := model.Schedule{Cron: "* * * * * *", Overlap: model.OverlapAllow, Jitter: jitter}
 	put(t, c.Client(0), specs(jobs, "tick", sched, records.Task("t", 0, 0)))
 	// To read the records meanwhile would take the processors from the starts.
 	cluster.Until(t, time.Now().Truncate(time.Second).Add(time.Duration(seconds)*time.Second+time.Second/2))
@@ -159,8 +158,8 @@ func burst(t *testing.T, b build, c *cluster.Cluster, p program, prefix string) 
 	jobs := size(1000, 50)
 	floor := floorOf(t, p)
 	at := time.Now().Add(time.Duration(size(5, 4)) * time.Second).Truncate(time.Second)
-	task := fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: p.path}
-	put(t, c.Client(0), specs(jobs, prefix, fsm.Schedule{At: []fsm.Time{model.At(at)}}, task))
+	task := model.Task{Name: "t", Driver: model.DriverExec, Command: p.path}
+	put(t, c.Client(0), specs(jobs, prefix, model.Schedule{At: []model.Time{model.At(at)}}, task))
 	before := used(t, c)
 	cluster.Until(t, at.Add(2*perSecond(floor, jobs))) // a long list would take the processors from the starts
 	var late []time.Duration
@@ -177,7 +176,7 @@ func burst(t *testing.T, b build, c *cluster.Cluster, p program, prefix string) 
 
 // startedLate returns how late the runs of a scheduled time started, once all have succeeded.
 func startedLate(ctx context.Context, client *api.Client, at model.Time, want int) (late []time.Duration, err error) {
-	list, err := client.Runs(ctx, api.RunFilter{State: fsm.RunSucceeded}, api.Page{PerPage: want}, api.Read{})
+	list, err := client.Runs(ctx, api.RunFilter{State: model.RunSucceeded}, api.Page{PerPage: want}, api.Read{})
 	if err != nil {
 		return nil, err
 	}
@@ -220,12 +219,12 @@ func TestSecuredTriggers(t *testing.T) {
 
 func triggers(t *testing.T, b build, c *cluster.Cluster, at *cluster.Node, where string, p program, jobName string) {
 	runs, clients := size(2000, 60), 16
-	job := fsm.JobSpec{
-		Namespace: fsm.DefaultNamespace, Name: jobName,
-		Tasks:   []fsm.Task{{Name: "t", Driver: fsm.DriverExec, Command: p.path}},
-		History: fsm.History{Runs: 10_000},
+	job := model.JobSpec{
+		Namespace: model.DefaultNamespace, Name: jobName,
+		Tasks:   []model.Task{{Name: "t", Driver: model.DriverExec, Command: p.path}},
+		History: model.History{Runs: 10_000},
 	}
-	put(t, c.Client(0), []fsm.JobSpec{job})
+	put(t, c.Client(0), []model.JobSpec{job})
 	leader := c.Leader().Client()
 	floor := floorOf(t, p)
 	before := used(t, c)
@@ -244,7 +243,7 @@ func triggers(t *testing.T, b build, c *cluster.Cluster, at *cluster.Node, where
 }
 
 // trigger starts runs of a job, one by one from each of the clients.
-func trigger(t *testing.T, client *api.Client, job fsm.JobKey, runs, clients int) {
+func trigger(t *testing.T, client *api.Client, job model.JobKey, runs, clients int) {
 	t.Helper()
 	work := make(chan struct{}, runs)
 	for range runs {
@@ -267,7 +266,7 @@ func trigger(t *testing.T, client *api.Client, job fsm.JobKey, runs, clients int
 
 // runNow triggers a run. On a machine that does other things the leader may change:
 // then it asks again, and one run too many does no harm here.
-func runNow(ctx context.Context, client *api.Client, job fsm.JobKey) error {
+func runNow(ctx context.Context, client *api.Client, job model.JobKey) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	return cluster.Poll(ctx, func() error {
@@ -278,7 +277,7 @@ func runNow(ctx context.Context, client *api.Client, job fsm.JobKey) error {
 
 // idle returns nil when no run of a job is active: a question that costs next to nothing of what is measured.
 func idle(ctx context.Context, client *api.Client, job string) error {
-	for _, state := range []fsm.RunState{fsm.RunPending, fsm.RunRunning} {
+	for _, state := range []model.RunState{model.RunPending, model.RunRunning} {
 		list, err := client.Runs(ctx, api.RunFilter{Job: job, State: state}, api.Page{PerPage: 1}, api.Read{})
 		if err != nil {
 			return err
@@ -293,7 +292,7 @@ func idle(ctx context.Context, client *api.Client, job string) error {
 // lastEnd returns when the last run of a job ended, of which so many must have succeeded.
 func lastEnd(t *testing.T, client *api.Client, job string, want int) (last time.Time) {
 	t.Helper()
-	list, err := client.Runs(t.Context(), api.RunFilter{Job: job, State: fsm.RunSucceeded}, api.Page{PerPage: 10_000}, api.Read{})
+	list, err := client.Runs(t.Context(), api.RunFilter{Job: job, State: model.RunSucceeded}, api.Page{PerPage: 10_000}, api.Read{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -122,7 +122,7 @@ func TestCosts(t *testing.T) {
 func costsAt(t *testing.T, b build, jobs int, seconds time.Duration) {
 	c := b.start(t, roomy)
 	records := cluster.NewRecords(t).Unsynced() // what is measured is the program's own
-	list := specs(jobs, "tick", fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow}, records.Task("t", 0, 0))
+	list := specs(jobs, "tick", model.Schedule{Cron: "* * * * * *", Overlap: model.OverlapAllow}, records.Task("t", 0, 0))
 	put(t, c.Client(0), list)
 	lateness(t, records, 2*jobs, time.Minute) // it is under way
 	before, ran := used(t, c), len(records.Read())

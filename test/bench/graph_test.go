@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -33,15 +33,15 @@ func graphRun(t *testing.T, b build, c *cluster.Cluster, p program, round int) {
 	latest := floorOf(t, p)
 	for _, shape := range []struct {
 		name string
-		spec fsm.JobSpec
+		spec model.JobSpec
 	}{
 		{"side by side", wide(n)}, {"in fans of 100", fans(n, 100)}, {"as shards of one task", sharded(n)},
 	} {
 		for i := range shape.spec.Tasks {
 			shape.spec.Tasks[i].Command = p.path
 		}
-		shape.spec.Namespace, shape.spec.Name = fsm.DefaultNamespace, fmt.Sprintf("graph-%d-%d", round, len(shape.name))
-		put(t, c.Client(0), []fsm.JobSpec{shape.spec})
+		shape.spec.Namespace, shape.spec.Name = model.DefaultNamespace, fmt.Sprintf("graph-%d-%d", round, len(shape.name))
+		put(t, c.Client(0), []model.JobSpec{shape.spec})
 		leader := c.Leader()
 		before := used(t, c)
 		took := timeOfRun(t, leader.Client(), shape.spec.Key())
@@ -58,14 +58,14 @@ func graphRun(t *testing.T, b build, c *cluster.Cluster, p program, round int) {
 }
 
 // timeOfRun runs a job and returns how long that took, from the trigger to the end.
-func timeOfRun(t *testing.T, client *api.Client, job fsm.JobKey) (took time.Duration) {
+func timeOfRun(t *testing.T, client *api.Client, job model.JobKey) (took time.Duration) {
 	t.Helper()
 	start := time.Now()
 	if err := runNow(t.Context(), client, job); err != nil {
 		t.Fatal(err)
 	}
 	gently(t, "the end of the run", func() error {
-		list, err := client.Runs(t.Context(), api.RunFilter{Job: job.Name, State: fsm.RunSucceeded}, api.Page{}, api.Read{})
+		list, err := client.Runs(t.Context(), api.RunFilter{Job: job.Name, State: model.RunSucceeded}, api.Page{}, api.Read{})
 		if err == nil && len(list.Items) == 0 {
 			err = errors.New("it has not succeeded")
 		}
@@ -77,12 +77,12 @@ func timeOfRun(t *testing.T, client *api.Client, job fsm.JobKey) (took time.Dura
 	return took
 }
 
-func trivial(i int, after ...string) fsm.Task {
-	return fsm.Task{Name: fmt.Sprintf("t%04d", i), Driver: fsm.DriverExec, Command: "/bin/true", DependsOn: after}
+func trivial(i int, after ...string) model.Task {
+	return model.Task{Name: fmt.Sprintf("t%04d", i), Driver: model.DriverExec, Command: "/bin/true", DependsOn: after}
 }
 
 // wide is n tasks that wait for nothing.
-func wide(n int) (s fsm.JobSpec) {
+func wide(n int) (s model.JobSpec) {
 	for i := range n {
 		s.Tasks = append(s.Tasks, trivial(i))
 	}
@@ -91,7 +91,7 @@ func wide(n int) (s fsm.JobSpec) {
 
 // fans is n tasks in a line of fans: one task, then width that wait for it, then
 // one that waits for those, and so on.
-func fans(n, width int) (s fsm.JobSpec) {
+func fans(n, width int) (s model.JobSpec) {
 	var open []string
 	last := ""
 	for i := range n {
@@ -108,9 +108,9 @@ func fans(n, width int) (s fsm.JobSpec) {
 }
 
 // sharded is one task of n shards.
-func sharded(n int) (s fsm.JobSpec) {
-	s.Tasks = []fsm.Task{trivial(0)}
-	s.Tasks[0].Shards = &fsm.Shards{Count: n}
+func sharded(n int) (s model.JobSpec) {
+	s.Tasks = []model.Task{trivial(0)}
+	s.Tasks[0].Shards = &model.Shards{Count: n}
 	return s
 }
 
@@ -125,10 +125,10 @@ func TestManyShards(t *testing.T) {
 }
 
 func manyShards(t *testing.T, b build, c *cluster.Cluster, name string) {
-	n := size(fsm.MaxShards, 400)
+	n := size(model.MaxShards, 400)
 	spec := sharded(n)
-	spec.Namespace, spec.Name, spec.Tasks[0].Driver, spec.Tasks[0].Command = fsm.DefaultNamespace, name, fsm.DriverNoop, ""
-	put(t, c.Client(0), []fsm.JobSpec{spec})
+	spec.Namespace, spec.Name, spec.Tasks[0].Driver, spec.Tasks[0].Command = model.DefaultNamespace, name, model.DriverNoop, ""
+	put(t, c.Client(0), []model.JobSpec{spec})
 	before := used(t, c)
 	took := timeOfRun(t, c.Leader().Client(), spec.Key())
 	b.recordTime(t, fmt.Sprintf("%d shards without a process: whole run", n), took)

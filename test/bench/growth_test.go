@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -28,8 +28,8 @@ const founders = 3
 
 func measureLeader(t *testing.T, b build, servers int) {
 	c := b.start(t, cluster.Options{Nodes: servers, Found: founders})
-	task := fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"}
-	put(t, c.Client(0), specs(10, "tick", fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Jitter: fsm.Duration(time.Second)}, task))
+	task := model.Task{Name: "t", Driver: model.DriverExec, Command: "/bin/true"}
+	put(t, c.Client(0), specs(10, "tick", model.Schedule{Cron: "* * * * * *", Overlap: model.OverlapAllow, Jitter: model.Duration(time.Second)}, task))
 	for _, n := range c.Nodes[founders:] {
 		n.Start()
 	}

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -34,7 +34,7 @@ func idleJobs(t *testing.T, b build) {
 	}
 	name := fmt.Sprintf("%d idle jobs: ", jobs)
 	c := b.start(t, cluster.Options{})
-	list := specs(jobs, "idle", fsm.Schedule{Cron: "0 3 * * *"}, fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"})
+	list := specs(jobs, "idle", model.Schedule{Cron: "0 3 * * *"}, model.Task{Name: "t", Driver: model.DriverExec, Command: "/bin/true"})
 	b.recordTime(t, name+fmt.Sprintf("applied in requests of %d", perCall), put(t, c.Client(0), list))
 	b.record(t, name+"private memory of a server", privateAtRest(t, c.Nodes), mebibytes)
 	b.recordTime(t, name+"restart", restart(t, c, killLeader(t, c, list[:1])))
@@ -47,7 +47,7 @@ func idleJobs(t *testing.T, b build) {
 }
 
 // killLeader kills the leader, and returns it when another node accepts a write.
-func killLeader(t *testing.T, c *cluster.Cluster, list []fsm.JobSpec) (old *cluster.Node) {
+func killLeader(t *testing.T, c *cluster.Cluster, list []model.JobSpec) (old *cluster.Node) {
 	t.Helper()
 	old = c.Leader()
 	killed := time.Now()
@@ -83,7 +83,7 @@ const snapshotAfter = 8192
 
 // makeSnapshots writes small entries until every node has made a snapshot, and says
 // how large they are and how long they took.
-func makeSnapshots(t *testing.T, c *cluster.Cluster, spec fsm.JobSpec) {
+func makeSnapshots(t *testing.T, c *cluster.Cluster, spec model.JobSpec) {
 	t.Helper()
 	client := c.Client(0)
 	for range snapshotAfter / 2 {

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/test/cluster/record"
 )
@@ -22,7 +22,7 @@ func leaderKilled(t *testing.T, b build) {
 	const jobs, kills = 50, 5
 	c := b.start(t, cluster.Options{})
 	records := cluster.NewRecords(t).Unsynced()
-	sched := fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Jitter: fsm.Duration(300 * time.Millisecond)}
+	sched := model.Schedule{Cron: "* * * * * *", Overlap: model.OverlapAllow, Jitter: model.Duration(300 * time.Millisecond)}
 	put(t, c.Client(0), specs(jobs, "tick", sched, records.Task("t", 0, 0)))
 	lateness(t, records, 2*jobs, time.Minute)
 	begin := nextSecond()

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -29,8 +29,8 @@ func TestCopyCosts(t *testing.T) {
 				clusters[i] = cluster.Start(t, cluster.Options{Nodes: size(3, 2), Args: []string{"--capacity", "10000"}})
 			}
 			for i, c := range clusters {
-				task := fsm.Task{Name: "t", Driver: fsm.DriverShell, Command: script, NoOutputCopy: i == 1}
-				put(t, c.Client(0), specs(jobs, "print", fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow}, task))
+				task := model.Task{Name: "t", Driver: model.DriverShell, Command: script, NoOutputCopy: i == 1}
+				put(t, c.Client(0), specs(jobs, "print", model.Schedule{Cron: "* * * * * *", Overlap: model.OverlapAllow}, task))
 			}
 			cluster.Until(t, time.Now().Add(period/4))
 			before := [2]usage{used(t, clusters[0]), used(t, clusters[1])}
@@ -71,7 +71,7 @@ func TestSearchSpeed(t *testing.T) {
 	if err := os.WriteFile(sample, logLines(), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	put(t, c.Client(0), []fsm.JobSpec{{Namespace: fsm.DefaultNamespace, Name: "log", Tasks: []fsm.Task{
+	put(t, c.Client(0), []model.JobSpec{{Namespace: model.DefaultNamespace, Name: "log", Tasks: []model.Task{
 		{Name: "t", Command: "cat", Args: slices.Repeat([]string{sample}, repeats), OutputLimit: 1 << 30},
 	}}})
 	if r := c.CLI(node, "run", "--wait", "log"); r.Code != 0 {

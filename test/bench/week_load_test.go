@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	weekSecond  = fsm.Time(time.Second)
-	weekHorizon = 5500 * fsm.Time(time.Millisecond)
+	weekSecond  = model.Time(time.Second)
+	weekHorizon = 5500 * model.Time(time.Millisecond)
 	weekNodes   = 3
 	// perEntry is how many decisions or reports share an entry of the log.
 	perEntry = 25
@@ -31,11 +31,11 @@ type week struct {
 	node      *raftnode.Node
 	store     *fsm.Store
 	random    *rand.Rand
-	specs     []fsm.JobSpec
-	period    map[fsm.JobKey]fsm.Time
-	begin     fsm.Time
-	now       fsm.Time
-	paused    fsm.JobKey
+	specs     []model.JobSpec
+	period    map[model.JobKey]model.Time
+	begin     model.Time
+	now       model.Time
+	paused    model.JobKey
 	decided   int
 	ended     int
 	answers   int
@@ -47,7 +47,7 @@ type week struct {
 // newWeek holds jobs that run every second or every minute, a hundred runs a
 // second together. The short form has fewer, and keeps little of each.
 func newWeek(t *testing.T, short bool) *week {
-	w := &week{t: t, dir: t.TempDir(), random: rand.New(rand.NewPCG(1, 2)), period: map[fsm.JobKey]fsm.Time{}}
+	w := &week{t: t, dir: t.TempDir(), random: rand.New(rand.NewPCG(1, 2)), period: map[model.JobKey]model.Time{}}
 	w.begin = model.At(time.Date(2026, 1, 5, 0, 0, 0, 0, time.UTC))
 	w.now = w.begin
 	w.store = fsm.NewStore(func(err error) { t.Error(err) })
@@ -75,7 +75,7 @@ func newWeek(t *testing.T, short bool) *week {
 	}
 	<-node.Terms()
 	for i := range weekNodes {
-		w.apply(fsm.OpRegisterNode, fsm.RegisterNode{At: w.now, Node: fsm.Node{ID: nodeID(i), Name: nodeID(i), Incarnation: 1, Capacity: 100_000}})
+		w.apply(model.OpRegisterNode, fsm.RegisterNode{At: w.now, Node: model.Node{ID: nodeID(i), Name: nodeID(i), Incarnation: 1, Capacity: 100_000}})
 	}
 	w.putJobs(short)
 	return w
@@ -84,8 +84,8 @@ func newWeek(t *testing.T, short bool) *week {
 func nodeID(i int) string { return fmt.Sprint("n", i) }
 
 func (w *week) putJobs(short bool) {
-	task := fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/usr/bin/report", Args: []string{"--all"}, Retry: fsm.Retry{Attempts: 2, Backoff: fsm.Duration(2 * time.Second)}}
-	second := fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow}
+	task := model.Task{Name: "t", Driver: model.DriverExec, Command: "/usr/bin/report", Args: []string{"--all"}, Retry: model.Retry{Attempts: 2, Backoff: model.Duration(2 * time.Second)}}
+	second := model.Schedule{Cron: "* * * * * *", Overlap: model.OverlapAllow}
 	everySecond, everyMinute, minutes := 94, 360, 60*weekSecond
 	w.prune = 60
 	if short {
@@ -97,7 +97,7 @@ func (w *week) putJobs(short bool) {
 		after.Name, after.DependsOn = "u", []string{"t"}
 		w.specs[i].Tasks = append(w.specs[i].Tasks, after)
 	}
-	minute := specs(everyMinute, "minute", fsm.Schedule{Cron: "* * * * *", Jitter: fsm.Duration(time.Minute)}, task)
+	minute := specs(everyMinute, "minute", model.Schedule{Cron: "* * * * *", Jitter: model.Duration(time.Minute)}, task)
 	w.specs = append(w.specs, minute...)
 	for i := range w.specs {
 		spec := &w.specs[i]
@@ -110,25 +110,25 @@ func (w *week) putJobs(short bool) {
 				spec.History.Runs = 2
 			}
 		case short:
-			spec.History.Age = fsm.Duration(25 * time.Second)
+			spec.History.Age = model.Duration(25 * time.Second)
 		default:
-			spec.History.Age = fsm.Duration(30 * time.Minute)
+			spec.History.Age = model.Duration(30 * time.Minute)
 		}
 		w.put(spec)
 	}
 }
 
 // put applies a job, due first within its period.
-func (w *week) put(spec *fsm.JobSpec) {
+func (w *week) put(spec *model.JobSpec) {
 	period := w.period[spec.Key()]
 	next := w.now + weekSecond
 	if period > weekSecond {
-		next += fsm.Time(w.random.Int64N(int64(period)))
+		next += model.Time(w.random.Int64N(int64(period)))
 	}
-	w.apply(fsm.OpPutJobs, fsm.PutJobs{At: w.now, Jobs: []fsm.PutJob{{Spec: *spec, Next: []fsm.Time{next}}}})
+	w.apply(model.OpPutJobs, model.PutJobs{At: w.now, Jobs: []model.PutJob{{Spec: *spec, Next: []model.Time{next}}}})
 }
 
-func (w *week) keys() (keys []fsm.JobKey) {
+func (w *week) keys() (keys []model.JobKey) {
 	for i := range w.specs {
 		keys = append(keys, w.specs[i].Key())
 	}
@@ -138,7 +138,7 @@ func (w *week) keys() (keys []fsm.JobKey) {
 func (w *week) elapsed() time.Duration { return time.Duration(w.now - w.begin) }
 
 // apply has a command committed and applied, and returns what it answers.
-func (w *week) apply(op fsm.Opcode, command any) any {
+func (w *week) apply(op model.Opcode, command any) any {
 	w.t.Helper()
 	applied, err := w.node.Apply(w.t.Context(), fsm.Encode(op, command))
 	if err != nil {
@@ -161,7 +161,7 @@ func (w *week) apply(op fsm.Opcode, command any) any {
 
 // pass lets some time go by.
 func (w *week) pass(d time.Duration) {
-	for end := w.now + fsm.Time(d); w.now < end; w.now += weekSecond {
+	for end := w.now + model.Time(d); w.now < end; w.now += weekSecond {
 		w.decide()
 		w.place()
 		for i := range weekNodes {
@@ -176,7 +176,7 @@ func (w *week) decide() {
 	var list []fsm.FireDecision
 	flush := func() {
 		if len(list) > 0 {
-			w.apply(fsm.OpDecideFires, fsm.DecideFires{At: w.now, Decisions: list})
+			w.apply(model.OpDecideFires, fsm.DecideFires{At: w.now, Decisions: list})
 			w.decided += len(list)
 			list = nil
 		}
@@ -205,7 +205,7 @@ func (w *week) place() {
 		}
 	}
 	if len(list) > 0 {
-		w.apply(fsm.OpArmShards, fsm.ArmShards{At: w.now, Placements: list})
+		w.apply(model.OpArmShards, fsm.ArmShards{At: w.now, Placements: list})
 	}
 }
 
@@ -216,7 +216,7 @@ func (w *week) report(node string) {
 	var list []fsm.Report
 	flush := func() {
 		if len(list) > 0 {
-			w.apply(fsm.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: node, Incarnation: 1, Reports: list})
+			w.apply(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: node, Incarnation: 1, Reports: list})
 			list = nil
 		}
 	}
@@ -234,22 +234,22 @@ func (w *week) report(node string) {
 
 // outcome: of ten attempts nine end within a second; of fifty one fails; of a
 // hundred one says much.
-func (w *week) outcome(s *fsm.Shard) fsm.Report {
-	r := fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportEnded, ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}, StartedAt: w.now, EndedAt: w.now + weekSecond/2}
+func (w *week) outcome(s *model.Shard) fsm.Report {
+	r := fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, StartedAt: w.now, EndedAt: w.now + weekSecond/2}
 	switch {
-	case s.State == fsm.ShardRetracting:
+	case s.State == model.ShardRetracting:
 		return fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportNever}
-	case s.State == fsm.ShardRunning:
+	case s.State == model.ShardRunning:
 		r.StartedAt = s.Current.StartedAt
 	case w.random.IntN(10) == 0:
 		return fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportStarted, StartedAt: w.now}
 	}
 	if w.random.IntN(50) == 0 {
-		r.Outcome, r.ExitCode = fsm.AttemptFailed, 1
+		r.Outcome, r.ExitCode = model.AttemptFailed, 1
 	}
 	r.Tail = make([]byte, w.random.IntN(400))
 	if w.random.IntN(100) == 0 {
-		r.Tail = make([]byte, fsm.MaxTail)
+		r.Tail = make([]byte, model.MaxTail)
 	}
 	w.ended++
 	return r
@@ -262,17 +262,17 @@ func (w *week) operate(second int64) {
 	restless.Description = fmt.Sprint("revision ", w.revisions)
 	w.put(restless)
 	if second%w.prune == w.prune-1 {
-		w.apply(fsm.OpPruneHistory, fsm.PruneHistory{At: w.now, Jobs: w.keys()})
+		w.apply(model.OpPruneHistory, fsm.PruneHistory{At: w.now, Jobs: w.keys()})
 	}
 	if second%97 == 96 {
-		w.apply(fsm.OpStartRun, fsm.StartRun{At: w.now, ID: fmt.Sprint("manual-", second), Job: w.specs[0].Key()})
+		w.apply(model.OpStartRun, fsm.StartRun{At: w.now, ID: fmt.Sprint("manual-", second), Job: w.specs[0].Key()})
 	}
 	switch second % 300 {
 	case 20:
 		w.paused = w.specs[w.random.IntN(len(w.specs))].Key()
-		w.apply(fsm.OpSetPaused, fsm.SetPaused{At: w.now, Job: w.paused, Paused: true})
+		w.apply(model.OpSetPaused, fsm.SetPaused{At: w.now, Job: w.paused, Paused: true})
 	case 50:
-		w.apply(fsm.OpSetPaused, fsm.SetPaused{At: w.now, Job: w.paused})
+		w.apply(model.OpSetPaused, fsm.SetPaused{At: w.now, Job: w.paused})
 	}
 }
 
@@ -281,7 +281,7 @@ func (w *week) operate(second int64) {
 func (w *week) audit() {
 	w.t.Helper()
 	for _, key := range w.keys() {
-		w.apply(fsm.OpSetPaused, fsm.SetPaused{At: w.now, Job: key, Paused: true})
+		w.apply(model.OpSetPaused, fsm.SetPaused{At: w.now, Job: key, Paused: true})
 	}
 	for range 30 {
 		w.now += weekSecond

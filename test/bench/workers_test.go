@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/leader"
@@ -71,8 +70,8 @@ func (f *fleet) measureIdle() {
 	current.record(f.t, f.label("private memory of a server"), mostPrivate(f.t, f.cluster.Nodes), mebibytes)
 }
 
-func simTask(runsFor time.Duration) fsm.Task {
-	return fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/simulated", Args: []string{strconv.FormatInt(runsFor.Milliseconds(), 10)}}
+func simTask(runsFor time.Duration) model.Task {
+	return model.Task{Name: "t", Driver: model.DriverExec, Command: "/simulated", Args: []string{strconv.FormatInt(runsFor.Milliseconds(), 10)}}
 }
 
 // measurePerNode runs a task on every worker several times. The last run continues, and its ID is returned.
@@ -92,8 +91,8 @@ func (f *fleet) runPerNode(name string, runsFor time.Duration) (string, time.Dur
 	t, client := f.t, f.cluster.Leader().Client()
 	task := simTask(runsFor)
 	task.Shards = &model.Shards{PerNode: true, AbsentNodes: model.AbsentWait}
-	spec := fsm.JobSpec{Namespace: fsm.DefaultNamespace, Name: name, Tasks: []fsm.Task{task}}
-	put(t, client, []fsm.JobSpec{spec})
+	spec := model.JobSpec{Namespace: model.DefaultNamespace, Name: name, Tasks: []model.Task{task}}
+	put(t, client, []model.JobSpec{spec})
 	began := time.Now()
 	run, err := client.RunJob(t.Context(), spec.Key(), "")
 	if err != nil {
@@ -161,14 +160,14 @@ func (f *fleet) measureRestart() {
 func (f *fleet) measureCut() {
 	t, client := f.t, f.cluster.Leader().Client()
 	jobs, span := size(50, 2), time.Duration(size(50, 2))*time.Second
-	everySecond := fsm.Schedule{Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Jitter: fsm.Duration(time.Second)}
-	site := func(list []fsm.JobSpec, name string) []fsm.JobSpec {
+	everySecond := model.Schedule{Cron: "* * * * * *", Overlap: model.OverlapAllow, Jitter: model.Duration(time.Second)}
+	site := func(list []model.JobSpec, name string) []model.JobSpec {
 		for i := range list {
 			list[i].Constraints = []model.Constraint{{Attribute: "label.site", Value: name}}
 		}
 		return list
 	}
-	busy := site(specs(1, "busy", fsm.Schedule{At: []fsm.Time{model.At(time.Now().Add(time.Second))}}, simTask(time.Hour)), "far")
+	busy := site(specs(1, "busy", model.Schedule{At: []model.Time{model.At(time.Now().Add(time.Second))}}, simTask(time.Hour)), "far")
 	busy[0].Tasks[0].Shards = &model.Shards{PerNode: true}
 	put(t, client, slices.Concat(busy, site(specs(jobs, "near", everySecond, simTask(0)), "near"), site(specs(jobs/2, "far", everySecond, simTask(0)), "far")))
 	start := time.Now().Add(span / 5)
@@ -210,7 +209,7 @@ func TestIdleWorker(t *testing.T) {
 	w := c.StartWorker("w1", c.JoinToken("all", "--namespace", "*"))
 	span := time.Duration(size(30_000, 200)) * time.Millisecond
 	for _, jobs := range []int{0, size(50_000, 10)} {
-		put(t, c.Client(0), specs(jobs, "idle", fsm.Schedule{Cron: "0 3 1 1 *"}, fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"}))
+		put(t, c.Client(0), specs(jobs, "idle", model.Schedule{Cron: "0 3 1 1 *"}, model.Task{Name: "t", Driver: model.DriverExec, Command: "/bin/true"}))
 		cluster.Until(t, time.Now().Add(span/2)) // it has settled
 		var worker share
 		measured := make(chan struct{})

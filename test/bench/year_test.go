@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -19,7 +19,7 @@ func TestYear(t *testing.T) {
 	backup := largeBackup(t, year)
 	interleaved(t, 5, func(t *testing.T, b build) func(int) {
 		c := b.start(t, cluster.Options{Nodes: 1})
-		if _, err := c.Client(0).Restore(t.Context(), bytes.NewReader(backup), fsm.RestoreOptions{}); err != nil {
+		if _, err := c.Client(0).Restore(t.Context(), bytes.NewReader(backup), model.RestoreOptions{}); err != nil {
 			t.Fatal(err)
 		}
 		if full() {

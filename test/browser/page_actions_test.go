@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -130,7 +130,7 @@ func testSlow(t *testing.T, s *site) {
 		}
 	}`)
 	run := s.start("slow")
-	s.awaitRun(run, fsm.RunSucceeded)
+	s.awaitRun(run, model.RunSucceeded)
 	if said := s.tab(t, "/ui/runs/"+run).Text(".notice summary"); !strings.HasPrefix(said, "its expected_duration is 1s") {
 		t.Errorf("the page says %q", said)
 	}
@@ -382,7 +382,7 @@ func testTextStaysText(t *testing.T, s *site) {
 	s.apply(file("plain"))
 	s.await("failed", "fires", "markup")
 	s.apply(strings.Replace(file(markup), "schedule {", "# schedule {", 1))
-	run := decoded[api.List[fsm.Run]](t, s.rota("runs", "markup", "--failed", "-o", "json")).Items[0].ID
+	run := decoded[api.List[model.Run]](t, s.rota("runs", "markup", "--failed", "-o", "json")).Items[0].ID
 	s.rota("pause", "markup")
 	req, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, s.base+"/v1/jobs/markup/resume", nil)
 	req.Header.Set(api.HeaderUser, url.PathEscape(markup[:26]))

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -79,7 +79,7 @@ func startCompany(t *testing.T) *company {
 	}
 	for _, job := range append(failing, failing[2]) {
 		id := c.start(job)
-		c.awaitRun(id, fsm.RunFailed)
+		c.awaitRun(id, model.RunFailed)
 		if job == "data/reindex" {
 			c.sharded = id
 		}
@@ -238,7 +238,7 @@ func testRetryOfACorrectedJob(t *testing.T, c *company) {
 	const caller = "job \"caller\" {\nnamespace = \"data\"\ntask \"call\" {\ndriver = \"job\"\njob = \"called\"\n}\n}\n"
 	c.apply(caller + shellJob("data", "called", "", "false", ""))
 	run := c.start("data/caller")
-	c.awaitRun(run, fsm.RunFailed)
+	c.awaitRun(run, model.RunFailed)
 	c.apply(shellJob("data", "called", "", "true", ""))
 	if note := c.CLI(c.node, "retry", run, "--wait").Stderr; !strings.Contains(note, "The called job called continues with version 1") {
 		t.Errorf("a retry without --update says %q", note)
@@ -249,14 +249,14 @@ func testRetryOfACorrectedJob(t *testing.T, c *company) {
 	tab.ClickText("main button", "Retry")
 	tab.WaitText("dialog", "Job called has changed from version 1 to 2.")
 	submit(tab)
-	c.awaitRun(run, fsm.RunSucceeded)
+	c.awaitRun(run, model.RunSucceeded)
 }
 
 // testBulkActionsReportCounts selects all rows of each list, and compares the report of each action with the cluster.
 func testBulkActionsReportCounts(t *testing.T, c *company) {
 	const all = 2 * jobsPerNamespace
 	c.rota("pause", "customer-support/"+longName(jobsPerNamespace-1))
-	skipped := len(decoded[api.List[fsm.Fire]](t, c.rota("fires", "data/tick", "--outcome", "skipped", "-o", "json")).Items)
+	skipped := len(decoded[api.List[model.Fire]](t, c.rota("fires", "data/tick", "--outcome", "skipped", "-o", "json")).Items)
 	tab := c.tab(t, "/ui/")
 	for _, test := range []struct {
 		path, button      string

@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
@@ -76,12 +75,12 @@ func TestScale(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: size(3, 1)})
 	var backup bytes.Buffer
 	now := model.At(time.Now())
-	if err := fsmtest.Large(t, fsmtest.Size{Jobs: jobs, Days: 10, Runs: 1}, now).Read().WriteBackup(&backup, fsm.BackupHeader{CreatedAt: now}); err != nil {
+	if err := fsmtest.Large(t, fsmtest.Size{Jobs: jobs, Days: 10, Runs: 1}, now).Read().WriteBackup(&backup, model.BackupHeader{CreatedAt: now}); err != nil {
 		t.Fatal(err)
 	}
 	debug.FreeOSMemory()
 	cluster.Eventually(t, 10*time.Minute, "the restore", func() error {
-		_, err := s.Leader().Client().Restore(t.Context(), bytes.NewReader(backup.Bytes()), fsm.RestoreOptions{Force: true})
+		_, err := s.Leader().Client().Restore(t.Context(), bytes.NewReader(backup.Bytes()), model.RestoreOptions{Force: true})
 		return err
 	})
 	s.WaitReady()
@@ -231,7 +230,7 @@ func testDelay(t *testing.T, s *site, tab *Tab, _ int) {
 		}).observe(document.querySelector("tbody"), {childList: true, subtree: true, attributes: true});
 	})`, runs))
 	var delays []time.Duration
-	for _, run := range decoded[api.List[fsm.Run]](t, s.rota("runs", "-n", "200", "-o", "json")).Items {
+	for _, run := range decoded[api.List[model.Run]](t, s.rota("runs", "-n", "200", "-o", "json")).Items {
 		if at, seen := shown[run.ID]; seen {
 			delays = append(delays, time.UnixMilli(at).Sub(run.EndedAt.Time()))
 		}
@@ -264,15 +263,15 @@ func testHeap(t *testing.T, s *site, tab *Tab, _ int) {
 
 func TestLargeGraph(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1})
-	spec := fsm.JobSpec{Namespace: fsm.DefaultNamespace, Name: "large"}
+	spec := model.JobSpec{Namespace: model.DefaultNamespace, Name: "large"}
 	for i := range 10_000 {
-		task := fsm.Task{Name: fmt.Sprint("part", i), Driver: fsm.DriverNoop}
+		task := model.Task{Name: fmt.Sprint("part", i), Driver: model.DriverNoop}
 		if i >= 500 {
 			task.DependsOn = []string{fmt.Sprint("part", i-500), fmt.Sprint("part", i-i%500-500+(i*7+1)%500)}
 		}
 		spec.Tasks = append(spec.Tasks, task)
 	}
-	if _, err := s.Client(0).PutJobs(t.Context(), []fsm.JobSpec{spec}, false); err != nil {
+	if _, err := s.Client(0).PutJobs(t.Context(), []model.JobSpec{spec}, false); err != nil {
 		t.Fatal(err)
 	}
 	tab := s.tab(t, "/ui/jobs/default/large/graph")

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -92,7 +92,7 @@ func (s *site) await(pattern string, args ...string) {
 	})
 }
 
-func (s *site) awaitRun(id string, state fsm.RunState) {
+func (s *site) awaitRun(id string, state model.RunState) {
 	s.t.Helper()
 	s.await(`State\s+`+string(state), "status", id)
 }
@@ -139,7 +139,7 @@ func startScene(t *testing.T) *scene {
 	s.apply("calendar \"de\" {\nnamespace = \"web\"\ncountry = \"DE\"\n}")
 	s.rota("silence", "web/newsletter", "--for", "1d", "--reason", "moving to a new provider")
 	s.failed = s.start("data/daily-report")
-	s.awaitRun(s.failed, fsm.RunFailed)
+	s.awaitRun(s.failed, model.RunFailed)
 	s.await("overlap", "fires", "reindex")
 	s.await("missed", "fires", "train")
 	s.await("succeeded", "runs", "reindex")
@@ -159,15 +159,15 @@ func (s *scene) period() string {
 // delays is JSON: by job and due time, the milliseconds that a run waited, or that a row of skipped times covers.
 func (s *scene) delays() string {
 	delays := map[string]int64{}
-	add := func(job string, due, until fsm.Time) {
+	add := func(job string, due, until model.Time) {
 		if until > due {
 			delays[fmt.Sprint(job, " ", due.Time().UnixMilli())] = until.Sub(due).Milliseconds()
 		}
 	}
-	for _, run := range decoded[api.List[fsm.Run]](s.t, s.rota("runs", "-n", "1000", "-o", "json")).Items {
+	for _, run := range decoded[api.List[model.Run]](s.t, s.rota("runs", "-n", "1000", "-o", "json")).Items {
 		add(run.Job, run.FireTime(), run.StartedAt)
 	}
-	for _, fire := range decoded[api.List[fsm.Fire]](s.t, s.rota("fires", "-n", "1000", "-o", "json")).Items {
+	for _, fire := range decoded[api.List[model.Fire]](s.t, s.rota("fires", "-n", "1000", "-o", "json")).Items {
 		add(fire.Job, fire.ScheduledAt, fire.Until)
 	}
 	literal, _ := json.Marshal(delays)
@@ -179,7 +179,7 @@ type view struct{ name, path, shows string }
 
 // views has every route, with some state in its query.
 func (s *scene) views() []view {
-	fire := decoded[api.List[fsm.Fire]](s.t, s.rota("fires", "train", "--reason", "missed", "-o", "json")).Items[0]
+	fire := decoded[api.List[model.Fire]](s.t, s.rota("fires", "train", "--reason", "missed", "-o", "json")).Items[0]
 	return []view{
 		{"overview", "/ui/?window=12h", "exit code 3"},
 		{"failures", "/ui/failures?from=-12h", `column "price" is missing`},

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -29,7 +29,7 @@ func TestPageFindsTheTaskThatBecameSlower(t *testing.T) {
 	s := startSite(t, cluster.Options{Nodes: 1})
 	s.apply(slowingJob())
 	for _, seconds := range []string{"0", "0", "3", "3"} {
-		s.awaitRun(decoded[api.Run](t, s.rota("run", "data/nightly", "--param", "seconds="+seconds, "-o", "json")).ID, fsm.RunSucceeded)
+		s.awaitRun(decoded[api.Run](t, s.rota("run", "data/nightly", "--param", "seconds="+seconds, "-o", "json")).ID, model.RunSucceeded)
 	}
 	tab := s.tab(t, "/ui/")
 	tab.Click(`nav a[href^="/ui/trends"]`)
@@ -61,7 +61,7 @@ func TestPageHistoryOfABackfilledAndRetriedRun(t *testing.T) {
 	s.apply("job \"yearly\" {\nschedule { cron = \"0 0 29 2 *\" }\ntask \"t\" { command = \"false\" }\n}")
 	s.rota("backfill", "yearly", "--from", "2024-02-28", "--to", "2024-03-01")
 	s.await("failed", "runs", "yearly")
-	run := decoded[api.List[fsm.Run]](t, s.rota("runs", "yearly", "-o", "json")).Items[0]
+	run := decoded[api.List[model.Run]](t, s.rota("runs", "yearly", "-o", "json")).Items[0]
 	cluster.Eventually(t, time.Minute, "the run has been failed for three seconds", func() error {
 		if since := time.Since(run.EndedAt.Time()); since < 3*time.Second {
 			return fmt.Errorf("only for %s", since)
@@ -69,7 +69,7 @@ func TestPageHistoryOfABackfilledAndRetriedRun(t *testing.T) {
 		return nil
 	})
 	s.rota("retry", run.ID)
-	s.awaitRun(run.ID, fsm.RunFailed)
+	s.awaitRun(run.ID, model.RunFailed)
 
 	tab := s.browser.NewTab(t)
 	tab.SetTimezone("UTC")

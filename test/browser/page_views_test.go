@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -246,10 +246,10 @@ func testTwin(t *testing.T, s *scene, _ []view) {
 	}
 	for _, job := range []string{"reindex", "train"} {
 		var want []string
-		for _, fire := range slices.Backward(decoded[api.List[fsm.Fire]](t, s.rota("fires", job, "-o", "json")).Items) {
+		for _, fire := range slices.Backward(decoded[api.List[model.Fire]](t, s.rota("fires", job, "-o", "json")).Items) {
 			state := string(fire.Result)
-			if fire.Outcome == fsm.OutcomeSkipped {
-				state = map[bool]string{true: "missed", false: "skipped"}[fire.Reason == fsm.ReasonMissed]
+			if fire.Outcome == model.OutcomeSkipped {
+				state = map[bool]string{true: "missed", false: "skipped"}[fire.Reason == model.ReasonMissed]
 			}
 			if fire.ScheduledAt.Time().Before(s.to.Add(2 * time.Second).Truncate(time.Second)) {
 				want = append(want, fire.ScheduledAt.Seconds()+" "+state)

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/check"
 	"github.com/rota-scheduler/rota/test/cluster"
@@ -15,9 +14,9 @@ import (
 )
 
 // briefJob returns a job of the load whose runs leave memory at once, so that its past is in the archive.
-func briefJob(records *cluster.Records) fsm.JobSpec {
+func briefJob(records *cluster.Records) model.JobSpec {
 	spec := everySecond("brief", records)
-	spec.History = fsm.History{Runs: 1}
+	spec.History = model.History{Runs: 1}
 	return spec
 }
 
@@ -25,7 +24,7 @@ func briefJob(records *cluster.Records) fsm.JobSpec {
 // memory before the cluster had an archive, and must say so.
 func (w *world) judgeArchives() {
 	w.t.Helper()
-	key, started := fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: "brief"}, map[string]model.Time{}
+	key, started := model.JobKey{Namespace: model.DefaultNamespace, Name: "brief"}, map[string]model.Time{}
 	for _, r := range w.load.brief.Read() {
 		if r.Event == record.Begin {
 			started[r.Run] = model.At(r.At)

@@ -15,7 +15,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -103,14 +103,14 @@ func fullDiskMajority(t *testing.T, r *rand.Rand) {
 // and the job too; what is missing of its output is said.
 func fullDiskOutput(t *testing.T, r *rand.Rand) {
 	w := newWorld(t, r, cluster.Options{Dirs: smallDisks(t, 3)})
-	job := fsm.JobSpec{Namespace: fsm.DefaultNamespace, Name: "chatty", Tasks: []fsm.Task{{
-		Name: "main", Driver: fsm.DriverShell, Command: "head -c 60000000 /dev/zero", OutputLimit: fsm.MaxOutputLimit,
-		Shards: &fsm.Shards{PerNode: true},
+	job := model.JobSpec{Namespace: model.DefaultNamespace, Name: "chatty", Tasks: []model.Task{{
+		Name: "main", Driver: model.DriverShell, Command: "head -c 60000000 /dev/zero", OutputLimit: model.MaxOutputLimit,
+		Shards: &model.Shards{PerNode: true},
 	}}}
 	var id string
 	w.trouble("a job prints 60 MB on disks of 16 MiB", fullFor, func() {
 		client := w.c.Leader().Client()
-		if _, err := client.PutJobs(t.Context(), []fsm.JobSpec{job}, false); err != nil {
+		if _, err := client.PutJobs(t.Context(), []model.JobSpec{job}, false); err != nil {
 			t.Fatal(err)
 		}
 		run, err := client.RunJob(t.Context(), job.Key(), "")
@@ -120,7 +120,7 @@ func fullDiskOutput(t *testing.T, r *rand.Rand) {
 		id = run.ID
 	}, func() {})
 	run, _, err := w.c.Leader().Client().Run(t.Context(), id, api.Read{})
-	if err != nil || run.State != fsm.RunSucceeded || len(run.Tasks[0].Items) != len(w.c.Nodes) {
+	if err != nil || run.State != model.RunSucceeded || len(run.Tasks[0].Items) != len(w.c.Nodes) {
 		t.Fatalf("the run is %s %s: %v", run.State, run.Reason, err)
 	}
 	for _, shard := range run.Tasks[0].Items {

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/check"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -40,7 +40,7 @@ type editors struct {
 type editor struct {
 	*editors
 	r     *rand.Rand
-	job   fsm.JobKey
+	job   model.JobKey
 	calls []check.Call
 }
 
@@ -48,7 +48,7 @@ func startEditors(w *world) *editors {
 	ctx, cancel := context.WithCancel(w.t.Context())
 	e := &editors{t: w.t, c: w.c, records: w.load.records, cancel: cancel}
 	for i := range editorCount {
-		key := fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: fmt.Sprintf("edit-%d", i)}
+		key := model.JobKey{Namespace: model.DefaultNamespace, Name: fmt.Sprintf("edit-%d", i)}
 		one := &editor{editors: e, r: fork(w.r), job: key}
 		e.all = append(e.all, one)
 		e.group.Go(func() { one.edit(ctx) })
@@ -131,9 +131,9 @@ func (e *editors) tell(evidence *cluster.Evidence) {
 
 // look reads the clients' jobs and their runs.
 func (e *editors) look(ctx context.Context, evidence *cluster.Evidence) error {
-	evidence.Jobs, evidence.Runs = nil, []fsm.Run{}
+	evidence.Jobs, evidence.Runs = nil, []model.Run{}
 	client := e.c.Leader().Client()
-	list, err := client.Jobs(ctx, fsm.DefaultNamespace, all, api.Read{Consistent: true})
+	list, err := client.Jobs(ctx, model.DefaultNamespace, all, api.Read{Consistent: true})
 	if err != nil {
 		return err
 	}

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -53,7 +53,7 @@ func (w *world) joined(want int) {
 		}
 		ready, voters := 0, 0
 		for _, n := range list.Items {
-			if n.Status == fsm.NodeReady {
+			if n.Status == model.NodeReady {
 				ready++
 			}
 			if n.Voter {

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/check"
 	"github.com/rota-scheduler/rota/test/cluster"
@@ -60,19 +59,19 @@ func (w *world) judge() {
 	w.judgeArchives()
 }
 
-func compareKeys(a, b fsm.JobKey) int { return strings.Compare(a.Name, b.Name) }
+func compareKeys(a, b model.JobKey) int { return strings.Compare(a.Name, b.Name) }
 
 // settled returns the fires once every instant up to an instant has an outcome
 // and its run has ended; or, when that takes too long, as they are: the checker
 // then finds what is missing.
-func (w *world) settled(to fsm.Time) cluster.Evidence {
+func (w *world) settled(to model.Time) cluster.Evidence {
 	w.t.Helper()
 	ctx, cancel := context.WithTimeout(w.t.Context(), patience)
 	defer cancel()
 	e := cluster.Evidence{Describe: w.c.DescribeRun}
 	for _, key := range slices.SortedFunc(maps.Keys(w.load.kinds), compareKeys) {
-		var fires []fsm.Fire
-		var runs []fsm.Run
+		var fires []model.Fire
+		var runs []model.Run
 		due := w.load.due(key, to).Instants
 		err := pollSlowly(ctx, func() error {
 			found, of, err := w.c.Settled(ctx, key, due, to)
@@ -106,19 +105,19 @@ func pollSlowly(ctx context.Context, cond func() error) error {
 }
 
 // judgeRuns: each run of a job that was due by then has ended as its kind should.
-func (w *world) judgeRuns(key fsm.JobKey, runs []fsm.Run, to fsm.Time) {
+func (w *world) judgeRuns(key model.JobKey, runs []model.Run, to model.Time) {
 	for _, r := range runs {
-		if r.ScheduledAt <= to && r.State != fsm.RunSucceeded && !w.load.kinds[key].terms.Cut {
+		if r.ScheduledAt <= to && r.State != model.RunSucceeded && !w.load.kinds[key].terms.Cut {
 			w.t.Errorf("run %s of %s, due at %s, ended as %s %s:\n%s", r.ID, key, r.ScheduledAt, r.State, r.Reason, w.c.DescribeRun(r.ID))
 		}
 	}
 }
 
 // judgeSkips: only what a job's file allows is a reason.
-func (w *world) judgeSkips(fires []fsm.Fire) {
+func (w *world) judgeSkips(fires []model.Fire) {
 	for _, f := range fires {
-		key := fsm.JobKey{Namespace: f.Namespace, Name: f.Job}
-		if f.Outcome == fsm.OutcomeSkipped && !w.load.allows(key, f.Reason) {
+		key := model.JobKey{Namespace: f.Namespace, Name: f.Job}
+		if f.Outcome == model.OutcomeSkipped && !w.load.allows(key, f.Reason) {
 			w.t.Errorf("the fire of %s at %s is skipped: %s", key, f.ScheduledAt, f.Reason)
 		}
 	}
@@ -128,7 +127,7 @@ func (w *world) judgeSkips(fires []fsm.Fire) {
 func (w *world) lateness(records []record.Record) {
 	late := map[string][]time.Duration{}
 	for _, r := range records {
-		kind, ok := w.load.kinds[fsm.JobKey{Namespace: r.Namespace, Name: r.Job}]
+		kind, ok := w.load.kinds[model.JobKey{Namespace: r.Namespace, Name: r.Job}]
 		if ok && r.Event == record.Begin && r.Attempt == 1 {
 			late[kind.name] = append(late[kind.name], r.At.Sub(r.ScheduledAt))
 		}
@@ -151,7 +150,7 @@ func (w *world) attempts(records []record.Record) []check.Attempt {
 	w.t.Helper()
 	list := []check.Attempt{}
 	mine := slices.DeleteFunc(slices.Clone(records), func(r record.Record) bool {
-		_, ok := w.load.kinds[fsm.JobKey{Namespace: r.Namespace, Name: r.Job}]
+		_, ok := w.load.kinds[model.JobKey{Namespace: r.Namespace, Name: r.Job}]
 		return !ok
 	})
 	repeated := cluster.Repeated(mine) // a long scenario has thousands

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -27,47 +27,47 @@ type kind struct {
 	// skips are the reasons for which an instant may be skipped.
 	skips []string
 	// spec is what differs from an ordinary job.
-	spec func(s *fsm.JobSpec, records *cluster.Records)
+	spec func(s *model.JobSpec, records *cluster.Records)
 }
 
 // kinds are the load. After an outage "tick" makes up for everything, the others
 // for what their misfire policy says.
 func kinds() []kind {
 	again := cluster.Terms{Again: true}
-	late := []string{fsm.ReasonSuperseded, fsm.ReasonMissed}
+	late := []string{model.ReasonSuperseded, model.ReasonMissed}
 	// Slow jobs live for longer than what is lost with a node waits.
 	step, live := 20*time.Second, 15*time.Second
 	if hurried() {
 		step, live = 10*time.Second, 9*time.Second
 	}
 	return []kind{
-		{"tick", 8, time.Second, again, nil, func(*fsm.JobSpec, *cluster.Records) {}},
-		{"crunch", 2, time.Second, again, nil, func(s *fsm.JobSpec, _ *cluster.Records) {
-			s.Tasks[0].Shards = &fsm.Shards{Count: 3}
+		{"tick", 8, time.Second, again, nil, func(*model.JobSpec, *cluster.Records) {}},
+		{"crunch", 2, time.Second, again, nil, func(s *model.JobSpec, _ *cluster.Records) {
+			s.Tasks[0].Shards = &model.Shards{Count: 3}
 		}},
-		{"flaky", 2, time.Second, again, nil, func(s *fsm.JobSpec, r *cluster.Records) {
+		{"flaky", 2, time.Second, again, nil, func(s *model.JobSpec, r *cluster.Records) {
 			s.Tasks[0].Args = r.Watched("main", 0, 1).Args
-			s.Tasks[0].Retry = fsm.Retry{Attempts: 3, Backoff: fsm.Duration(200 * time.Millisecond)}
+			s.Tasks[0].Retry = model.Retry{Attempts: 3, Backoff: model.Duration(200 * time.Millisecond)}
 		}},
-		{"twice", 2, time.Second, cluster.Terms{Again: true, Beside: true}, nil, func(s *fsm.JobSpec, r *cluster.Records) {
+		{"twice", 2, time.Second, cluster.Terms{Again: true, Beside: true}, nil, func(s *model.JobSpec, r *cluster.Records) {
 			s.Tasks[0].Args, s.Tasks[0].Idempotent = r.Watched("main", 300*time.Millisecond, 0).Args, true
 		}},
-		{"forbid", 2, time.Second, cluster.Terms{Again: true, Alone: true}, append(late, fsm.ReasonOverlap), func(s *fsm.JobSpec, r *cluster.Records) {
+		{"forbid", 2, time.Second, cluster.Terms{Again: true, Alone: true}, append(late, model.ReasonOverlap), func(s *model.JobSpec, r *cluster.Records) {
 			s.Tasks[0].Args = r.Watched("main", 1400*time.Millisecond, 0).Args
-			s.Schedules[0].Overlap, s.Schedules[0].Misfire = fsm.OverlapForbid, fsm.MisfireLast
+			s.Schedules[0].Overlap, s.Schedules[0].Misfire = model.OverlapForbid, model.MisfireLast
 		}},
-		{"queue", 1, time.Second, cluster.Terms{Again: true, Alone: true}, append(late, fsm.ReasonOverlap), func(s *fsm.JobSpec, r *cluster.Records) {
+		{"queue", 1, time.Second, cluster.Terms{Again: true, Alone: true}, append(late, model.ReasonOverlap), func(s *model.JobSpec, r *cluster.Records) {
 			s.Tasks[0].Args = r.Watched("main", 200*time.Millisecond, 0).Args
-			s.Schedules[0].Overlap, s.Schedules[0].Misfire = fsm.OverlapQueue, fsm.MisfireLast
+			s.Schedules[0].Overlap, s.Schedules[0].Misfire = model.OverlapQueue, model.MisfireLast
 		}},
-		{"replace", 1, time.Second, cluster.Terms{Again: true, Alone: true, Cut: true}, append(late, fsm.ReasonOverlap), func(s *fsm.JobSpec, r *cluster.Records) {
+		{"replace", 1, time.Second, cluster.Terms{Again: true, Alone: true, Cut: true}, append(late, model.ReasonOverlap), func(s *model.JobSpec, r *cluster.Records) {
 			s.Tasks[0].Args = r.Watched("main", 2500*time.Millisecond, 0).Args
-			s.Schedules[0].Overlap, s.Schedules[0].Misfire = fsm.OverlapReplace, fsm.MisfireLast
+			s.Schedules[0].Overlap, s.Schedules[0].Misfire = model.OverlapReplace, model.MisfireLast
 		}},
-		{"by", 2, time.Second, cluster.Terms{Again: true, Within: startBy}, late, func(s *fsm.JobSpec, _ *cluster.Records) {
-			s.Schedules[0].StartDeadline = fsm.Duration(startBy)
+		{"by", 2, time.Second, cluster.Terms{Again: true, Within: startBy}, late, func(s *model.JobSpec, _ *cluster.Records) {
+			s.Schedules[0].StartDeadline = model.Duration(startBy)
 		}},
-		{"slow", 3, step, again, nil, func(s *fsm.JobSpec, r *cluster.Records) {
+		{"slow", 3, step, again, nil, func(s *model.JobSpec, r *cluster.Records) {
 			s.Tasks[0].Args = r.Watched("main", live, 0).Args
 		}},
 	}
@@ -76,8 +76,8 @@ func kinds() []kind {
 // load are the jobs that are due all the time.
 type load struct {
 	records *cluster.Records
-	kinds   map[fsm.JobKey]kind
-	since   map[fsm.JobKey]fsm.Time
+	kinds   map[model.JobKey]kind
+	since   map[model.JobKey]model.Time
 	// brief has the records of briefJob, which is not among the kinds.
 	brief *cluster.Records
 }
@@ -85,10 +85,10 @@ type load struct {
 // startLoad applies the jobs.
 func startLoad(t *testing.T, c *cluster.Cluster) *load {
 	t.Helper()
-	l := &load{records: cluster.NewRecords(t), kinds: map[fsm.JobKey]kind{}, since: map[fsm.JobKey]fsm.Time{}}
+	l := &load{records: cluster.NewRecords(t), kinds: map[model.JobKey]kind{}, since: map[model.JobKey]model.Time{}}
 	l.records.StandApart(c)
 	l.brief = cluster.NewRecords(t)
-	specs := []fsm.JobSpec{briefJob(l.brief)}
+	specs := []model.JobSpec{briefJob(l.brief)}
 	for _, k := range kinds() {
 		for i := range k.count {
 			spec := everySecond(fmt.Sprintf("%s-%d", k.name, i), l.records)
@@ -117,25 +117,25 @@ func startLoad(t *testing.T, c *cluster.Cluster) *load {
 }
 
 // everySecond is a job whose instants may overlap and are all made up for.
-func everySecond(name string, records *cluster.Records) fsm.JobSpec {
+func everySecond(name string, records *cluster.Records) model.JobSpec {
 	task := records.Watched("main", 0, 0)
-	task.StopAfter, task.Grace = fsm.Duration(stopAfter), fsm.Duration(grace)
-	return fsm.JobSpec{
-		Namespace: fsm.DefaultNamespace, Name: name, Tasks: []fsm.Task{task}, History: fsm.History{Runs: 1000},
-		Schedules: []fsm.Schedule{{
-			Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Misfire: fsm.MisfireAll, MisfireLimit: 1000,
+	task.StopAfter, task.Grace = model.Duration(stopAfter), model.Duration(grace)
+	return model.JobSpec{
+		Namespace: model.DefaultNamespace, Name: name, Tasks: []model.Task{task}, History: model.History{Runs: 1000},
+		Schedules: []model.Schedule{{
+			Cron: "* * * * * *", Overlap: model.OverlapAllow, Misfire: model.MisfireAll, MisfireLimit: 1000,
 		}},
 	}
 }
 
 // due returns what a job owes up to an instant.
-func (l *load) due(key fsm.JobKey, to fsm.Time) cluster.Due {
+func (l *load) due(key model.JobKey, to model.Time) cluster.Due {
 	due := cluster.Every(key, l.kinds[key].step, 0, l.since[key], to)
 	due.Terms = l.kinds[key].terms
 	return due
 }
 
 // allows reports whether a job's file allows an instant to be skipped for a reason.
-func (l *load) allows(key fsm.JobKey, reason string) bool {
+func (l *load) allows(key model.JobKey, reason string) bool {
 	return slices.Contains(l.kinds[key].skips, reason)
 }

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -49,7 +48,7 @@ func upgradeFrom(t *testing.T, r *rand.Rand, old string) {
 	}
 	cluster.Eventually(t, patience, "the newest log format", func() error {
 		settings, err := w.c.Leader().Client().Settings(t.Context(), api.Read{})
-		if err == nil && settings.Format < fsm.Format {
+		if err == nil && settings.Format < model.Format {
 			return fmt.Errorf("it is %d", settings.Format)
 		}
 		return err

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/test/cluster/record"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -43,7 +43,7 @@ type world struct {
 	states  map[uint64]seenState
 	stood   []standstill
 	// archivedFrom is a time by which an upgraded cluster had an archive, or 0.
-	archivedFrom fsm.Time
+	archivedFrom model.Time
 }
 
 // seenState is the first state that was seen at an index, and whose it was.
@@ -94,7 +94,7 @@ func (w *world) longWork() []*cluster.Node {
 	busy := map[string]bool{}
 	cluster.Eventually(w.t, patience, "the start of what lives for long", func() error {
 		for _, r := range w.load.records.Read() {
-			key := fsm.JobKey{Namespace: r.Namespace, Name: r.Job}
+			key := model.JobKey{Namespace: r.Namespace, Name: r.Job}
 			if r.Event == record.Begin && w.load.kinds[key].name == "slow" && time.Since(r.At) < time.Second {
 				busy[r.Node] = true
 			}
@@ -290,7 +290,7 @@ func (w *world) fireOnTime(healed time.Time) error {
 		if b.Event != record.Begin || !b.ScheduledAt.After(healed) || b.At.Sub(b.ScheduledAt) > onTime {
 			continue
 		}
-		if w.load.kinds[fsm.JobKey{Namespace: b.Namespace, Name: b.Job}].name != "tick" {
+		if w.load.kinds[model.JobKey{Namespace: b.Namespace, Name: b.Job}].name != "tick" {
 			continue
 		}
 		if started[b.ScheduledAt] == nil {

@@ -6,7 +6,6 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -72,7 +71,7 @@ func (c Callers) call(ctx context.Context, h *CallHistory, caller int, node *api
 	ctx, cancel := context.WithTimeout(ctx, c.Timeout)
 	defer cancel()
 	if asked.Op == Delete { // an older format of the log would begin its versions anew
-		if settings, err := node.Settings(ctx, api.Read{}); err != nil || settings.Format < model.LedgerFormat {
+		if settings, err := node.Settings(ctx, api.Read{}); err != nil || settings.Format < model.FeatureCauses.Format() {
 			return
 		}
 	}
@@ -94,7 +93,7 @@ func (c Callers) call(ctx context.Context, h *CallHistory, caller int, node *api
 // a read of one job. It has no schedule, so that it is gone as soon as it is
 // deleted.
 func ask(ctx context.Context, node *api.Client, asked jobRequest) (jobAnswer, error) {
-	key := fsm.JobKey{Namespace: asked.Job, Name: asked.Job}
+	key := model.JobKey{Namespace: asked.Job, Name: asked.Job}
 	if asked.Op == read {
 		list, err := node.Jobs(ctx, key.Namespace, api.Page{}, api.Read{Consistent: true})
 		if err != nil || len(list.Items) == 0 {
@@ -103,9 +102,9 @@ func ask(ctx context.Context, node *api.Client, asked jobRequest) (jobAnswer, er
 		job := list.Items[0]
 		return jobAnswer{Found: true, Version: job.Version, Mark: job.Description, Paused: job.Paused}, nil
 	}
-	call := Call{Op: asked.Op, Job: key, Spec: &fsm.JobSpec{
+	call := Call{Op: asked.Op, Job: key, Spec: &model.JobSpec{
 		Namespace: key.Namespace, Name: key.Name, Description: asked.Mark,
-		Tasks: []fsm.Task{{Name: "t", Driver: fsm.DriverNoop}},
+		Tasks: []model.Task{{Name: "t", Driver: model.DriverNoop}},
 	}}
 	err := call.Make(ctx, node)
 	return jobAnswer{Found: true, Version: call.Version}, err

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi"
 )
@@ -28,7 +28,7 @@ func (c *Call) send(ctx context.Context, client *api.Client) error {
 	switch c.Op {
 	case Apply:
 		var list api.PutAnswer
-		if list, err = client.PutJobs(ctx, []fsm.JobSpec{*c.Spec}, false); err == nil {
+		if list, err = client.PutJobs(ctx, []model.JobSpec{*c.Spec}, false); err == nil {
 			c.Version = list.Items[0].Version
 		}
 	case Delete:
@@ -46,9 +46,9 @@ func (c *Call) send(ctx context.Context, client *api.Client) error {
 	case Retry:
 		_, err = client.RetryRun(ctx, c.RunID)
 	case Drain:
-		_, err = client.SetNodeStatus(ctx, c.Subject, api.NodeStatus{Status: fsm.NodeDraining})
+		_, err = client.SetNodeStatus(ctx, c.Subject, api.NodeStatus{Status: model.NodeDraining})
 	case Ready:
-		_, err = client.SetNodeStatus(ctx, c.Subject, api.NodeStatus{Status: fsm.NodeReady})
+		_, err = client.SetNodeStatus(ctx, c.Subject, api.NodeStatus{Status: model.NodeReady})
 	case Transfer:
 		_, err = client.TransferLeader(ctx)
 	default:

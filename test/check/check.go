@@ -4,16 +4,16 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // Check judges the evidence. It changes nothing of it, and may be called from
 // many goroutines.
 func Check(e Evidence) *Verdict {
 	c := &checker{
-		Evidence: e, due: map[fireKey]bool{}, wanted: map[fireKey]uint64{}, fires: map[fireKey][]fsm.Fire{},
+		Evidence: e, due: map[fireKey]bool{}, wanted: map[fireKey]uint64{}, fires: map[fireKey][]model.Fire{},
 		begun: map[fireKey][]Process{}, shards: map[string][]Process{},
-		attempts: map[string]Attempt{}, terms: map[fsm.JobKey]Terms{}, runs: map[string]fsm.Run{},
+		attempts: map[string]Attempt{}, terms: map[model.JobKey]Terms{}, runs: map[string]model.Run{},
 		found: Verdict{Skipped: map[string]int{}},
 	}
 	c.index()
@@ -37,8 +37,8 @@ func Check(e Evidence) *Verdict {
 
 // fireKey is the key of a fire.
 type fireKey struct {
-	job fsm.JobKey
-	at  fsm.Time
+	job model.JobKey
+	at  model.Time
 }
 
 // checker holds the evidence by key.
@@ -48,13 +48,13 @@ type checker struct {
 	// wanted are those of due at which a schedule is in no blackout, with the version of
 	// their job.
 	wanted map[fireKey]uint64
-	fires  map[fireKey][]fsm.Fire
+	fires  map[fireKey][]model.Fire
 	// begun and shards hold the processes in the order of their begins.
 	begun    map[fireKey][]Process
 	shards   map[string][]Process
 	attempts map[string]Attempt
-	terms    map[fsm.JobKey]Terms
-	runs     map[string]fsm.Run
+	terms    map[model.JobKey]Terms
+	runs     map[string]model.Run
 	found    Verdict
 }
 
@@ -71,12 +71,12 @@ func (c *checker) index() {
 	own := map[fireKey]bool{}
 	for _, f := range c.Fires {
 		if f.Until == 0 {
-			own[fireKey{fsm.JobKey{Namespace: f.Namespace, Name: f.Job}, f.ScheduledAt}] = true
+			own[fireKey{model.JobKey{Namespace: f.Namespace, Name: f.Job}, f.ScheduledAt}] = true
 		}
 	}
 	for _, f := range c.Fires {
 		for _, at := range c.covered(f, own) {
-			key := fireKey{fsm.JobKey{Namespace: f.Namespace, Name: f.Job}, at}
+			key := fireKey{model.JobKey{Namespace: f.Namespace, Name: f.Job}, at}
 			c.fires[key] = append(c.fires[key], f)
 		}
 	}
@@ -99,11 +99,11 @@ func (c *checker) index() {
 
 // covered returns the instants that a row of the ledger stands for. One that does
 // not know how many those are stands for what has no row of its own.
-func (c *checker) covered(f fsm.Fire, own map[fireKey]bool) []fsm.Time {
+func (c *checker) covered(f model.Fire, own map[fireKey]bool) []model.Time {
 	if f.Until == 0 {
-		return []fsm.Time{f.ScheduledAt}
+		return []model.Time{f.ScheduledAt}
 	}
-	var all []fsm.Time
+	var all []model.Time
 	for _, d := range c.Due {
 		if d.Job.Name != f.Job || d.Job.Namespace != f.Namespace {
 			continue

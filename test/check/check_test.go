@@ -8,21 +8,21 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 const (
-	second = fsm.Time(time.Second)
+	second = model.Time(time.Second)
 	ms     = time.Millisecond
 )
 
 var (
-	tick = fsm.JobKey{Namespace: "default", Name: "tick"}
-	hand = fsm.JobKey{Namespace: "default", Name: "by-hand"}
+	tick = model.JobKey{Namespace: "default", Name: "tick"}
+	hand = model.JobKey{Namespace: "default", Name: "by-hand"}
 )
 
 // at is an instant n seconds after a fixed one, and when the same as a time.
-func at(n int) fsm.Time    { return 1_700_000_000*second + fsm.Time(n)*second }
+func at(n int) model.Time  { return 1_700_000_000*second + model.Time(n)*second }
 func when(n int) time.Time { return at(n).Time() }
 
 // good is evidence of everything that the checker looks at, with nothing wrong:
@@ -32,15 +32,15 @@ func good() Evidence {
 	e := Evidence{
 		Skew: 50 * ms,
 		Due:  []Due{Every(tick, time.Second, 0, at(0), at(3))},
-		Fires: []fsm.Fire{
-			{Namespace: "default", Job: "tick", ScheduledAt: at(1), Outcome: fsm.OutcomeRan, RunID: "A"},
-			{Namespace: "default", Job: "tick", ScheduledAt: at(2), Outcome: fsm.OutcomeRan, RunID: "B"},
-			{Namespace: "default", Job: "tick", ScheduledAt: at(3), Outcome: fsm.OutcomeSkipped, Reason: fsm.ReasonOverlap},
+		Fires: []model.Fire{
+			{Namespace: "default", Job: "tick", ScheduledAt: at(1), Outcome: model.OutcomeRan, RunID: "A"},
+			{Namespace: "default", Job: "tick", ScheduledAt: at(2), Outcome: model.OutcomeRan, RunID: "B"},
+			{Namespace: "default", Job: "tick", ScheduledAt: at(3), Outcome: model.OutcomeSkipped, Reason: model.ReasonOverlap},
 		},
-		Runs: []fsm.Run{{ID: "A", State: fsm.RunSucceeded}, {ID: "B", State: fsm.RunSucceeded}, {ID: "H", State: fsm.RunSucceeded}},
+		Runs: []model.Run{{ID: "A", State: model.RunSucceeded}, {ID: "B", State: model.RunSucceeded}, {ID: "H", State: model.RunSucceeded}},
 		Attempts: []Attempt{
-			{Run: "A", Task: "t", Number: 1, Outcome: fsm.AttemptSucceeded}, {Run: "B", Task: "t", Number: 1, Outcome: fsm.AttemptSucceeded},
-			{Run: "H", Task: "t", Number: 1, Outcome: fsm.AttemptKilled}, {Run: "H", Task: "t", Number: 2, Outcome: fsm.AttemptSucceeded},
+			{Run: "A", Task: "t", Number: 1, Outcome: model.AttemptSucceeded}, {Run: "B", Task: "t", Number: 1, Outcome: model.AttemptSucceeded},
+			{Run: "H", Task: "t", Number: 1, Outcome: model.AttemptKilled}, {Run: "H", Task: "t", Number: 2, Outcome: model.AttemptSucceeded},
 		},
 		Processes: []Process{
 			process(tick, "A", at(1), 1, when(1), 10*ms), process(tick, "B", at(2), 1, when(2), 10*ms),
@@ -64,7 +64,7 @@ func good() Evidence {
 	return e
 }
 
-func process(job fsm.JobKey, run string, due fsm.Time, attempt int, begin time.Time, lives time.Duration) Process {
+func process(job model.JobKey, run string, due model.Time, attempt int, begin time.Time, lives time.Duration) Process {
 	return Process{
 		Job: job, ScheduledAt: due, Run: run, Task: "t", Attempt: attempt, Fence: uint64(10 * attempt), Node: "n1",
 		Begin: begin, End: begin.Add(lives), Succeeded: true,
@@ -75,9 +75,9 @@ func process(job fsm.JobKey, run string, due fsm.Time, attempt int, begin time.T
 // follows adds a job that follows tick, whose run A made it run, and then changes it.
 func follows(change func(e *Evidence)) func(e *Evidence) {
 	return func(e *Evidence) {
-		key := fsm.JobKey{Namespace: "default", Name: "then"}
+		key := model.JobKey{Namespace: "default", Name: "then"}
 		e.Runs[0].Namespace, e.Runs[0].Job, e.Runs[0].ModifyIndex, e.Runs[0].EndedAt = "default", "tick", 4, at(1)
-		e.Runs = append(e.Runs, fsm.Run{ID: "F", Namespace: "default", Job: "then", State: fsm.RunSucceeded, Trigger: fsm.TriggerAfter, CreateIndex: 4})
+		e.Runs = append(e.Runs, model.Run{ID: "F", Namespace: "default", Job: "then", State: model.RunSucceeded, Trigger: model.TriggerAfter, CreateIndex: 4})
 		e.Followers = []Follower{{Job: key, After: []string{"tick"}, Index: 7}}
 		change(e)
 	}
@@ -95,7 +95,7 @@ func TestFollowedRunModifiedAfterItsEnd(t *testing.T) {
 }
 
 func TestGood(t *testing.T) {
-	want := &Verdict{Due: 3, Ran: 2, Skipped: map[string]int{fsm.ReasonOverlap: 1}, Late: []time.Duration{0, 0}}
+	want := &Verdict{Due: 3, Ran: 2, Skipped: map[string]int{model.ReasonOverlap: 1}, Late: []time.Duration{0, 0}}
 	if diff := cmp.Diff(want, Check(good())); diff != "" {
 		t.Error(diff)
 	}
@@ -131,13 +131,13 @@ func TestFinds(t *testing.T) {
 			e.Processes = append(e.Processes, process(tick, "C", at(3), 1, when(3), ms))
 		}, SkippedStarted, "listed: skipped overlap"},
 		"not due": {func(e *Evidence) {
-			e.Fires = append(e.Fires, fsm.Fire{Namespace: "default", Job: "tick", ScheduledAt: at(1) + second/2, Outcome: fsm.OutcomeSkipped, Reason: fsm.ReasonMissed})
+			e.Fires = append(e.Fires, model.Fire{Namespace: "default", Job: "tick", ScheduledAt: at(1) + second/2, Outcome: model.OutcomeSkipped, Reason: model.ReasonMissed})
 		}, NotDue, ".5Z"},
 		"a start without a fire": {func(e *Evidence) {
 			e.Processes = append(e.Processes, process(tick, "C", at(1)+second/2, 1, when(1).Add(500*ms), ms))
 		}, UnknownStart, "run C"},
 		"a blackout of one schedule": {func(e *Evidence) {
-			e.Due[0].Wanted, e.Fires[2].Reason = []fsm.Time{at(3)}, fsm.ReasonBlackout
+			e.Due[0].Wanted, e.Fires[2].Reason = []model.Time{at(3)}, model.ReasonBlackout
 		}, SkippedWanted, "listed: skipped blackout"},
 		"a success that nothing came of": {follows(func(e *Evidence) { e.Runs = e.Runs[:len(e.Runs)-1] }), SuccessLost, "runs [A]"},
 		"a success after the last run":   {follows(func(e *Evidence) { e.Runs[0].ModifyIndex = 6 }), SuccessLost, "runs [A]"},
@@ -147,7 +147,7 @@ func TestFinds(t *testing.T) {
 		}), SuccessLost, "runs [A]"},
 		"a run that was given back": {follows(func(e *Evidence) {
 			last := &e.Runs[len(e.Runs)-1]
-			last.State, last.Reason = fsm.RunCancelled, fsm.ReasonPaused
+			last.State, last.Reason = model.RunCancelled, model.ReasonPaused
 		}), SuccessLost, "runs [A]"},
 		"early": {func(e *Evidence) { e.Processes[0].Begin = when(1).Add(-51 * ms) }, Early, "by 51ms"},
 		"early, taken up by a person": {func(e *Evidence) {
@@ -158,12 +158,12 @@ func TestFinds(t *testing.T) {
 		"past its deadline, after it was given back": {func(e *Evidence) {
 			shift(&e.Processes[0], 551*ms)
 			e.Processes[0].Attempt = 2
-			e.Attempts[0].Outcome = fsm.AttemptNever
+			e.Attempts[0].Outcome = model.AttemptNever
 		}, PastDeadline, "not_started"},
 		"two attempts at a time": {func(e *Evidence) { e.Processes[2].End = when(2).Add(ms) }, TwoAtATime, "H/t/0 attempt 1 on n1 and attempt 2 on n1, 1ms together"},
 		"two runs at a time":     {func(e *Evidence) { e.Processes[0].End = when(2).Add(ms) }, RunsOverlap, "run A on n1 and run B on n1"},
 		"the fence falls":        {func(e *Evidence) { e.Processes[3].Fence = 10 }, FenceBack, "attempt 2 has 10"},
-		"never started":          {func(e *Evidence) { e.Attempts[2].Outcome = fsm.AttemptNever }, NeverStarted, "H/t/0 attempt 1 on n1"},
+		"never started":          {func(e *Evidence) { e.Attempts[2].Outcome = model.AttemptNever }, NeverStarted, "H/t/0 attempt 1 on n1"},
 		"a lost apply":           {func(e *Evidence) { e.Jobs[0].Mark = "v0" }, Lost, `it is "v0"`},
 		"an applied job is gone": {func(e *Evidence) { e.Jobs = nil }, Lost, "it does not exist"},
 		"a deleted job is there": {func(e *Evidence) { e.Jobs = append(e.Jobs, Job{Key: hand}) }, Lost, "delete"},
@@ -205,7 +205,7 @@ func again(attempt int, also func(e *Evidence)) func(e *Evidence) {
 	return func(e *Evidence) {
 		p := process(tick, "A", at(1), attempt, when(1).Add(100*ms), 10*ms)
 		e.Processes = append(e.Processes, p)
-		e.Attempts = append(e.Attempts, Attempt{Run: "A", Task: "t", Number: 2, Outcome: fsm.AttemptSucceeded})
+		e.Attempts = append(e.Attempts, Attempt{Run: "A", Task: "t", Number: 2, Outcome: model.AttemptSucceeded})
 		also(e)
 	}
 }
@@ -219,15 +219,15 @@ func TestAllows(t *testing.T) {
 		"a success came once it was at work":   follows(func(e *Evidence) { e.Runs[0].ModifyIndex = 8 }),
 		"a follower is newer than the success": follows(func(e *Evidence) { e.Followers[0].Since = at(2); e.Runs = e.Runs[:len(e.Runs)-1] }),
 		"a blackout of an older version": func(e *Evidence) {
-			e.Due[0].Wanted, e.Due[0].Version = []fsm.Time{at(3)}, 2
+			e.Due[0].Wanted, e.Due[0].Version = []model.Time{at(3)}, 2
 			e.Fires[0].Version, e.Fires[1].Version = 2, 2
-			e.Fires[2].Reason, e.Fires[2].Version = fsm.ReasonBlackout, 1
+			e.Fires[2].Reason, e.Fires[2].Version = model.ReasonBlackout, 1
 		},
-		"a lost success is repeated": again(2, func(e *Evidence) { e.Attempts[0].Outcome = fsm.AttemptLost }),
+		"a lost success is repeated": again(2, func(e *Evidence) { e.Attempts[0].Outcome = model.AttemptLost }),
 		"late after what may have started": func(e *Evidence) {
 			shift(&e.Processes[0], 700*ms)
 			e.Processes[0].Attempt = 2
-			e.Attempts[0].Outcome = fsm.AttemptLost
+			e.Attempts[0].Outcome = model.AttemptLost
 		},
 		"late after an attempt that nobody lists": func(e *Evidence) {
 			shift(&e.Processes[0], 700*ms)
@@ -245,7 +245,7 @@ func TestAllows(t *testing.T) {
 		},
 		"cancelled before it began": func(e *Evidence) {
 			e.Processes = e.Processes[1:]
-			e.Runs[0].State = fsm.RunCancelled
+			e.Runs[0].State = model.RunCancelled
 		},
 		"a person took it up again": func(e *Evidence) {
 			shift(&e.Processes[0], 700*ms)
@@ -253,11 +253,11 @@ func TestAllows(t *testing.T) {
 		},
 		"a retry while it is paused": func(e *Evidence) {
 			e.Processes = append(e.Processes, process(tick, "B", at(2), 2, when(6), ms))
-			e.Attempts[1].Outcome = fsm.AttemptLost
+			e.Attempts[1].Outcome = model.AttemptLost
 		},
 		"taken up by a person while it is paused": func(e *Evidence) {
 			e.Processes = append(e.Processes, process(tick, "P", at(6), 1, when(6), ms))
-			e.Runs = append(e.Runs, fsm.Run{ID: "P", State: fsm.RunSucceeded, Retries: 1})
+			e.Runs = append(e.Runs, model.Run{ID: "P", State: model.RunSucceeded, Retries: 1})
 		},
 		"an unknown apply came through": func(e *Evidence) {
 			e.Calls = append(e.Calls, Call{Op: Apply, Job: tick, Mark: "v2", Begin: when(1), Fate: Unknown})
@@ -273,11 +273,11 @@ func TestAllows(t *testing.T) {
 		},
 		"of another version, which named it": func(e *Evidence) {
 			e.Due[0].Version = 2
-			e.Fires = append(e.Fires, fsm.Fire{Namespace: "default", Job: "tick", ScheduledAt: at(1) + second/2, Version: 1, Outcome: fsm.OutcomeSkipped, Reason: fsm.ReasonPaused})
+			e.Fires = append(e.Fires, model.Fire{Namespace: "default", Job: "tick", ScheduledAt: at(1) + second/2, Version: 1, Outcome: model.OutcomeSkipped, Reason: model.ReasonPaused})
 		},
 		"one row for many": func(e *Evidence) {
-			e.Fires = append(slices.Clone(e.Fires[:2]), fsm.Fire{
-				Namespace: "default", Job: "tick", ScheduledAt: at(3) - second/2, Until: at(4), Count: 9, Outcome: fsm.OutcomeSkipped, Reason: fsm.ReasonMissed,
+			e.Fires = append(slices.Clone(e.Fires[:2]), model.Fire{
+				Namespace: "default", Job: "tick", ScheduledAt: at(3) - second/2, Until: at(4), Count: 9, Outcome: model.OutcomeSkipped, Reason: model.ReasonMissed,
 			})
 		},
 	} {
@@ -294,7 +294,7 @@ func TestAllows(t *testing.T) {
 func TestOnlyRangesOfDifferentSchedulesMayOverlap(t *testing.T) {
 	for schedule, allowed := range []bool{false, false, true} {
 		e := good()
-		row := fsm.Fire{Namespace: "default", Job: "tick", ScheduledAt: at(3) - second/2, Until: at(4), Outcome: fsm.OutcomeSkipped, Reason: fsm.ReasonSuperseded}
+		row := model.Fire{Namespace: "default", Job: "tick", ScheduledAt: at(3) - second/2, Until: at(4), Outcome: model.OutcomeSkipped, Reason: model.ReasonSuperseded}
 		e.Fires = slices.Clone(e.Fires[:2])
 		for _, row.Schedule = range []int{0, 1, schedule} {
 			row.ScheduledAt++
@@ -308,9 +308,9 @@ func TestOnlyRangesOfDifferentSchedulesMayOverlap(t *testing.T) {
 
 func TestRangesMayOverlapUnlessBothAreCounted(t *testing.T) {
 	for counts, want := range map[[2]int]bool{{0, 0}: false, {3, 0}: false, {0, 3}: false, {3, 3}: true} {
-		var rows []fsm.Fire
+		var rows []model.Fire
 		for schedule, count := range counts {
-			rows = append(rows, fsm.Fire{ScheduledAt: at(1), Until: at(4), Outcome: fsm.OutcomeSkipped, Schedule: schedule, Count: count})
+			rows = append(rows, model.Fire{ScheduledAt: at(1), Until: at(4), Outcome: model.OutcomeSkipped, Schedule: schedule, Count: count})
 		}
 		if got := conflicting(rows); got != want {
 			t.Errorf("counts %v: conflicting = %v, want %v", counts, got, want)

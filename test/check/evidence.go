@@ -3,7 +3,6 @@ package check
 import (
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -18,9 +17,9 @@ type Evidence struct {
 
 	Due []Due
 	// Fires is the ledger of the jobs in Due, or of more.
-	Fires []fsm.Fire
+	Fires []model.Fire
 	// Runs and Attempts are what the replicated state says of them.
-	Runs     []fsm.Run
+	Runs     []model.Run
 	Attempts []Attempt
 	// Processes are what the jobs' processes wrote.
 	Processes []Process
@@ -43,10 +42,10 @@ type Evidence struct {
 // Due are the instants that a job's schedule names, within the time that is
 // checked.
 type Due struct {
-	Job      fsm.JobKey
-	Instants []fsm.Time
+	Job      model.JobKey
+	Instants []model.Time
 	// Wanted are those of them at which one of the job's schedules is in no blackout.
-	Wanted []fsm.Time
+	Wanted []model.Time
 	// Version of the job that names them, if it is known: what an older one had
 	// committed ahead of its time may stand beside them.
 	Version uint64
@@ -72,9 +71,9 @@ type Terms struct {
 
 // Every returns the instants of a schedule that is due phase after each multiple
 // of step: those after from, and up to to.
-func Every(job fsm.JobKey, step time.Duration, phase, from, to fsm.Time) Due {
+func Every(job model.JobKey, step time.Duration, phase, from, to model.Time) Due {
 	d := Due{Job: job}
-	s := fsm.Time(step)
+	s := model.Time(step)
 	for t := ((from-phase)/s+1)*s + phase; t <= to; t += s {
 		d.Instants = append(d.Instants, t)
 	}
@@ -83,9 +82,9 @@ func Every(job fsm.JobKey, step time.Duration, phase, from, to fsm.Time) Due {
 
 // Process is one process of a job, as it wrote of itself.
 type Process struct {
-	Job fsm.JobKey
+	Job model.JobKey
 	// ScheduledAt is the instant of the fire; 0 for a run without one.
-	ScheduledAt fsm.Time
+	ScheduledAt model.Time
 	Run, Task   string
 	Shard       int
 	Attempt     int
@@ -156,11 +155,11 @@ const (
 // Call is one change that was asked of the API.
 type Call struct {
 	Op  Op
-	Job fsm.JobKey
+	Job model.JobKey
 	// Node is the node that was asked, Subject the one that a Drain or a Ready concerns.
 	Node, Subject string
 	// Spec is what an Apply applies.
-	Spec *fsm.JobSpec
+	Spec *model.JobSpec
 	// Mark tells the content of an Apply from every other's. It is the idempotency key of
 	// a Run.
 	Mark string
@@ -178,7 +177,7 @@ type Call struct {
 
 // Job is a job as it is listed in the end.
 type Job struct {
-	Key    fsm.JobKey
+	Key    model.JobKey
 	Mark   string
 	Paused bool
 }
@@ -206,7 +205,7 @@ type Recovery struct {
 	Ghosts []string
 	// Probe is a job that is due often, and Late how late it may be from
 	// Healed+Within on.
-	Probe fsm.JobKey
+	Probe model.JobKey
 	Late  time.Duration
 	// Stuck are runs that did not end in the time that they had.
 	Stuck []string
@@ -214,11 +213,11 @@ type Recovery struct {
 
 // Follower is a job that follows others and was free to run: neither paused nor at work.
 type Follower struct {
-	Job   fsm.JobKey
+	Job   model.JobKey
 	After []string
 	// Since is when its current version was applied, Index the log index at which it was
 	// free.
-	Since fsm.Time
+	Since model.Time
 	Index uint64
 }
 
@@ -229,6 +228,6 @@ type Event struct {
 	Node string
 	// Runs and Job say whom it concerns; neither means everybody.
 	Runs []string
-	Job  fsm.JobKey
+	Job  model.JobKey
 	Text string
 }

@@ -4,24 +4,24 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // followers finds jobs that were free to run, and whose every upstream job had succeeded
 // since their last run of that kind.
 func (c *checker) followers() {
 	for _, f := range c.Followers {
-		var last fsm.Run // the last run that took the successes before it
+		var last model.Run // the last run that took the successes before it
 		for _, r := range c.Runs {
-			if r.JobKey() == f.Job && r.Trigger == fsm.TriggerAfter && r.CreateIndex <= f.Index && r.CreateIndex > last.CreateIndex && !givenBack(r) {
+			if r.JobKey() == f.Job && r.Trigger == model.TriggerAfter && r.CreateIndex <= f.Index && r.CreateIndex > last.CreateIndex && !givenBack(r) {
 				last = r
 			}
 		}
 		var owed []string
 		for _, name := range f.After {
-			upstream := fsm.JobKey{Namespace: f.Job.Namespace, Name: name}
-			i := slices.IndexFunc(c.Runs, func(r fsm.Run) bool {
-				return r.JobKey() == upstream && r.State == fsm.RunSucceeded && r.EndedAt > f.Since && !tookSuccess(last, r) && r.ModifyIndex <= f.Index
+			upstream := model.JobKey{Namespace: f.Job.Namespace, Name: name}
+			i := slices.IndexFunc(c.Runs, func(r model.Run) bool {
+				return r.JobKey() == upstream && r.State == model.RunSucceeded && r.EndedAt > f.Since && !tookSuccess(last, r) && r.ModifyIndex <= f.Index
 			})
 			if i < 0 {
 				owed = nil
@@ -39,12 +39,12 @@ func (c *checker) followers() {
 
 // tookSuccess reports whether a follower's run was created after the success of an upstream run. The indexes alone do
 // not decide this, because the upstream run can be modified after it has ended.
-func tookSuccess(follower, upstream fsm.Run) bool {
+func tookSuccess(follower, upstream model.Run) bool {
 	return upstream.ModifyIndex <= follower.CreateIndex || follower.UpstreamRunID == upstream.ID && upstream.EndedAt <= follower.CreatedAt
 }
 
 // givenBack reports whether a run could not start, and left what it was made for to the
 // next.
-func givenBack(r fsm.Run) bool {
-	return r.State == fsm.RunCancelled && (r.Reason == fsm.ReasonPaused || r.Reason == fsm.ReasonOverlap)
+func givenBack(r model.Run) bool {
+	return r.State == model.RunCancelled && (r.Reason == model.ReasonPaused || r.Reason == model.ReasonOverlap)
 }

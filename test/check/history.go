@@ -5,14 +5,14 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // history checks that what was acknowledged is there in the end, and that nothing
 // starts which the API said would not.
 func (c *checker) history() {
-	jobs := map[fsm.JobKey][]Call{}
-	var order []fsm.JobKey
+	jobs := map[model.JobKey][]Call{}
+	var order []model.JobKey
 	for _, call := range c.Calls {
 		if call.Fate == NotDone {
 			continue
@@ -50,7 +50,7 @@ func last(calls []Call, ops ...Op) []Call {
 }
 
 // content checks that the job is what some last change made it.
-func (c *checker) content(key fsm.JobKey, calls []Call) {
+func (c *checker) content(key model.JobKey, calls []Call) {
 	candidates := last(calls, Apply, Delete)
 	if len(candidates) == 0 || !slices.ContainsFunc(candidates, func(a Call) bool { return a.Fate == Done }) {
 		return
@@ -70,7 +70,7 @@ func (c *checker) content(key fsm.JobKey, calls []Call) {
 }
 
 // paused checks that the last acknowledged pause or resume holds.
-func (c *checker) paused(key fsm.JobKey, calls []Call) {
+func (c *checker) paused(key model.JobKey, calls []Call) {
 	candidates := last(calls, Pause, Resume, Delete)
 	job := c.jobOf(key)
 	if job == nil || len(candidates) == 0 || !slices.ContainsFunc(candidates, func(a Call) bool { return a.Fate == Done }) {
@@ -101,7 +101,7 @@ func (c *checker) runsKept(calls []Call) {
 	}
 }
 
-func (c *checker) jobOf(key fsm.JobKey) *Job {
+func (c *checker) jobOf(key model.JobKey) *Job {
 	for i := range c.Jobs {
 		if c.Jobs[i].Key == key {
 			return &c.Jobs[i]

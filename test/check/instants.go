@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -20,13 +19,13 @@ func (c *checker) instant(key fireKey) {
 		if len(begun) > 1 {
 			c.add(StartedTwice, key, "")
 		}
-	case fires[0].Outcome == fsm.OutcomeSkipped:
+	case fires[0].Outcome == model.OutcomeSkipped:
 		c.found.Skipped[fires[0].Reason]++
 		if len(begun) > 0 {
 			c.add(SkippedStarted, key, "")
 		}
 		// A version before may have decided it, some seconds ahead.
-		if version, wanted := c.wanted[key]; wanted && (fires[0].Reason == fsm.ReasonBlackout || fires[0].Reason == model.ReasonCalendar) && fires[0].Version == version {
+		if version, wanted := c.wanted[key]; wanted && (fires[0].Reason == model.ReasonBlackout || fires[0].Reason == model.ReasonCalendar) && fires[0].Version == version {
 			c.add(SkippedWanted, key, "")
 		}
 	default:
@@ -36,9 +35,9 @@ func (c *checker) instant(key fireKey) {
 }
 
 // conflicting reports whether any two rows that cover one time must not overlap.
-func conflicting(fires []fsm.Fire) bool {
+func conflicting(fires []model.Fire) bool {
 	for i, f := range fires {
-		if slices.ContainsFunc(fires[:i], func(other fsm.Fire) bool { return !mayOverlap(f, other) }) {
+		if slices.ContainsFunc(fires[:i], func(other model.Fire) bool { return !mayOverlap(f, other) }) {
 			return true
 		}
 	}
@@ -47,16 +46,16 @@ func conflicting(fires []fsm.Fire) bool {
 
 // mayOverlap reports whether two rows are skipped ranges of different schedules, of which one has no count. Each covers
 // only the times of its schedule, and fsm.View.OwnTimes counts a time that they share once.
-func mayOverlap(a, b fsm.Fire) bool {
-	isRange := func(f fsm.Fire) bool { return f.Until != 0 && f.Outcome == fsm.OutcomeSkipped }
+func mayOverlap(a, b model.Fire) bool {
+	isRange := func(f model.Fire) bool { return f.Until != 0 && f.Outcome == model.OutcomeSkipped }
 	return isRange(a) && isRange(b) && min(a.Count, b.Count) == 0 && a.Version == b.Version && a.Schedule != b.Schedule
 }
 
 // ran checks a fire that ran by the ledger. One whose run was cancelled, or that
 // was lost with its node, need not have begun.
-func (c *checker) ran(key fireKey, fire fsm.Fire, begun []Process) {
+func (c *checker) ran(key fireKey, fire model.Fire, begun []Process) {
 	if len(begun) == 0 {
-		if fire.Reason != fsm.ReasonLost && !c.terms[key.job].Cut && c.runs[fire.RunID].State != fsm.RunCancelled {
+		if fire.Reason != model.ReasonLost && !c.terms[key.job].Cut && c.runs[fire.RunID].State != model.RunCancelled {
 			c.add(RanNotStarted, key, "")
 		}
 		return
@@ -99,9 +98,9 @@ func (c *checker) knownToNode(b, p Process) bool {
 // not given the attempt up without its result, because its node was lost.
 func (c *checker) succeeded(p Process) bool {
 	switch c.attempts[attemptKey(p.Run, p.Task, p.Shard, p.Attempt)].Outcome {
-	case fsm.AttemptSucceeded:
+	case model.AttemptSucceeded:
 		return true
-	case fsm.AttemptLost, fsm.AttemptKilled:
+	case model.AttemptLost, model.AttemptKilled:
 		return false
 	}
 	return p.Succeeded
@@ -152,7 +151,7 @@ func (c *checker) times() {
 func (c *checker) maybeBefore(p Process) bool {
 	for n := 1; n < p.Attempt; n++ {
 		a, listed := c.attempts[attemptKey(p.Run, p.Task, p.Shard, n)]
-		if !listed || a.Outcome != "" && a.Outcome != fsm.AttemptNever {
+		if !listed || a.Outcome != "" && a.Outcome != model.AttemptNever {
 			return true
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // together checks the attempts of each shard against each other and against the
@@ -16,7 +16,7 @@ func (c *checker) together() {
 	for _, shard := range slices.Sorted(maps.Keys(c.shards)) {
 		list := c.shards[shard]
 		for i, p := range list {
-			if c.attempts[attemptKey(p.Run, p.Task, p.Shard, p.Attempt)].Outcome == fsm.AttemptNever {
+			if c.attempts[attemptKey(p.Run, p.Task, p.Shard, p.Attempt)].Outcome == model.AttemptNever {
 				c.addOf(NeverStarted, fmt.Sprintf("%s attempt %d on %s", shard, p.Attempt, p.Node), p)
 			}
 			for _, before := range list[:i] {
@@ -45,7 +45,7 @@ func (c *checker) pair(shard string, a, b Process) {
 // exclusive finds runs of a job that lived at the same time although the job runs
 // one at a time. What may run twice may outlive its run, so it proves nothing.
 func (c *checker) exclusive() {
-	latest := map[fsm.JobKey][]Process{}
+	latest := map[model.JobKey][]Process{}
 	for _, p := range c.Processes {
 		if terms := c.termsOf(p); !terms.Alone || terms.Beside {
 			continue

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // maxShown bounds the violations that a failed test shows in full.
@@ -42,9 +42,9 @@ const (
 // Violation is one broken promise.
 type Violation struct {
 	Kind string
-	Job  fsm.JobKey
+	Job  model.JobKey
 	// At is the instant, 0 where none is concerned.
-	At fsm.Time
+	At model.Time
 	// Detail says in a line what is wrong, where the kind does not.
 	Detail string
 	// Story is everything known of it, in order.

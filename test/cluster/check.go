@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/check"
 	"github.com/rota-scheduler/rota/test/cluster/record"
@@ -40,7 +39,7 @@ const ExecSlack = 2 * time.Second
 
 // Every returns the instants of a schedule that is due phase after each multiple
 // of step: those after from, and up to to.
-func Every(job fsm.JobKey, step time.Duration, phase, from, to fsm.Time) Due {
+func Every(job model.JobKey, step time.Duration, phase, from, to model.Time) Due {
 	return check.Every(job, step, phase, from, to)
 }
 
@@ -48,14 +47,14 @@ func Every(job fsm.JobKey, step time.Duration, phase, from, to fsm.Time) Due {
 type Evidence struct {
 	Due []Due
 	// Fires are what the API lists, of the jobs in Due.
-	Fires []fsm.Fire
+	Fires []model.Fire
 	// Records are what the processes wrote.
 	Records []record.Record
 	// Calls are the changes that were asked of the API; Jobs and Runs are what it
 	// lists of the jobs that they concern. None means that this is not judged.
 	Calls []check.Call
 	Jobs  []check.Job
-	Runs  []fsm.Run
+	Runs  []model.Run
 	// Attempts are what the API says of runs that [Repeated] names; none means
 	// that this is not judged.
 	Attempts []check.Attempt
@@ -131,7 +130,7 @@ func Processes(records []record.Record) []check.Process {
 		}
 		open[l] = len(list)
 		p := check.Process{
-			Job: fsm.JobKey{Namespace: r.Namespace, Name: r.Job}, Run: r.Run, Task: r.Task, Shard: r.Shard,
+			Job: model.JobKey{Namespace: r.Namespace, Name: r.Job}, Run: r.Run, Task: r.Task, Shard: r.Shard,
 			Attempt: r.Attempt, Fence: r.Fence, Node: r.Node, PID: r.PID, Begin: r.At,
 		}
 		if !r.ScheduledAt.IsZero() {

@@ -8,20 +8,20 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster/record"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-const second = fsm.Time(time.Second)
+const second = model.Time(time.Second)
 
-var tick = fsm.JobKey{Namespace: "default", Name: "tick"}
+var tick = model.JobKey{Namespace: "default", Name: "tick"}
 
 // at is an instant n seconds after a fixed one.
-func at(n int) fsm.Time { return 1_700_000_000*second + fsm.Time(n)*second }
+func at(n int) model.Time { return 1_700_000_000*second + model.Time(n)*second }
 
 // process is the record of one process, by its begin and end after the instant.
-func process(run string, due fsm.Time, attempt int, begin, end time.Duration) []record.Record {
+func process(run string, due model.Time, attempt int, begin, end time.Duration) []record.Record {
 	r := record.Record{
 		Event: record.Begin, Namespace: "default", Job: "tick", ScheduledAt: due.Time(), Run: run, Task: "main",
 		Attempt: attempt, Fence: uint64(attempt), Node: "n1", PID: 100 + attempt, At: due.Time().Add(begin),
@@ -36,13 +36,13 @@ func TestCheck(t *testing.T) {
 	ms := time.Millisecond
 	e := Evidence{
 		Due: []Due{Every(tick, time.Second, 0, at(0), at(2))},
-		Fires: []fsm.Fire{
-			{Namespace: "default", Job: "tick", ScheduledAt: at(1), Outcome: fsm.OutcomeRan, RunID: "A"},
-			{Namespace: "default", Job: "tick", ScheduledAt: at(2), Outcome: fsm.OutcomeSkipped, Reason: fsm.ReasonOverlap},
+		Fires: []model.Fire{
+			{Namespace: "default", Job: "tick", ScheduledAt: at(1), Outcome: model.OutcomeRan, RunID: "A"},
+			{Namespace: "default", Job: "tick", ScheduledAt: at(2), Outcome: model.OutcomeSkipped, Reason: model.ReasonOverlap},
 		},
 		Records: process("A", at(1), 1, 2*ms, 10*ms),
 	}
-	want := Verdict{Due: 2, Ran: 1, Skipped: map[string]int{fsm.ReasonOverlap: 1}, Late: []time.Duration{2 * ms}}
+	want := Verdict{Due: 2, Ran: 1, Skipped: map[string]int{model.ReasonOverlap: 1}, Late: []time.Duration{2 * ms}}
 	if diff := cmp.Diff(&want, Check(e)); diff != "" {
 		t.Error(diff)
 	}
@@ -65,18 +65,18 @@ func TestAttempts(t *testing.T) {
 		t.Error(diff)
 	}
 	for outcome, want := range map[string][]string{
-		fsm.AttemptKilled: nil, fsm.AttemptLost: nil, fsm.AttemptFailed: nil,
-		fsm.AttemptNever: {NeverStarted}, fsm.AttemptSucceeded: {StartedTwice},
+		model.AttemptKilled: nil, model.AttemptLost: nil, model.AttemptFailed: nil,
+		model.AttemptNever: {NeverStarted}, model.AttemptSucceeded: {StartedTwice},
 	} {
-		s := fsm.Shard{
-			RunID: "A", Task: "main", Past: []fsm.Attempt{{Number: 1, ExitResult: fsm.ExitResult{Outcome: outcome}}},
-			Current: fsm.Attempt{Number: 2, ExitResult: fsm.ExitResult{Outcome: fsm.AttemptSucceeded}},
+		s := model.Shard{
+			RunID: "A", Task: "main", Past: []model.Attempt{{Number: 1, ExitResult: model.ExitResult{Outcome: outcome}}},
+			Current: model.Attempt{Number: 2, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}},
 		}
 		e := Evidence{
 			Due: []Due{Every(tick, time.Second, 0, at(0), at(2))},
-			Fires: []fsm.Fire{
-				{Namespace: "default", Job: "tick", ScheduledAt: at(1), Outcome: fsm.OutcomeRan, RunID: "A"},
-				{Namespace: "default", Job: "tick", ScheduledAt: at(2), Outcome: fsm.OutcomeRan, RunID: "B"},
+			Fires: []model.Fire{
+				{Namespace: "default", Job: "tick", ScheduledAt: at(1), Outcome: model.OutcomeRan, RunID: "A"},
+				{Namespace: "default", Job: "tick", ScheduledAt: at(2), Outcome: model.OutcomeRan, RunID: "B"},
 			},
 			Records:  records,
 			Attempts: AttemptsOf(&api.Run{Tasks: []api.Task{{Items: []api.Shard{{Shard: s}}}}}),

@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster/record"
 )
 
@@ -41,10 +41,10 @@ func (r *Records) Command(stay time.Duration, code int) []string {
 }
 
 // Task returns a task that runs such a process.
-func (r *Records) Task(name string, stay time.Duration, code int) fsm.Task {
+func (r *Records) Task(name string, stay time.Duration, code int) model.Task {
 	r.t.Helper()
 	argv := r.Command(stay, code)
-	task := fsm.Task{Name: name, Driver: fsm.DriverExec, Command: argv[0], Args: argv[1:]}
+	task := model.Task{Name: name, Driver: model.DriverExec, Command: argv[0], Args: argv[1:]}
 	if r.unsynced {
 		task.Env = map[string]string{record.UnsyncedVariable: "1"}
 	}
@@ -95,7 +95,7 @@ func apartFrom(file, dir, temp string) error {
 // Watched returns a task whose process gives signs of life, so that the record
 // tells how long one that was killed has lived. It fails in its first attempts, as
 // many as fails says.
-func (r *Records) Watched(name string, stay time.Duration, fails int) fsm.Task {
+func (r *Records) Watched(name string, stay time.Duration, fails int) model.Task {
 	r.t.Helper()
 	task := r.Task(name, stay, 0)
 	if task.Env == nil {

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -15,12 +15,12 @@ var everything = api.Page{PerPage: 10_000}
 // Settled returns the fires and the runs of a job. The error names a time of due that has
 // no outcome, or a run that was due by then and has not ended. Both are nil if the API did
 // not answer.
-func (c *Cluster) Settled(ctx context.Context, job fsm.JobKey, due []fsm.Time, by fsm.Time) ([]fsm.Fire, []fsm.Run, error) {
+func (c *Cluster) Settled(ctx context.Context, job model.JobKey, due []model.Time, by model.Time) ([]model.Fire, []model.Run, error) {
 	return Settled(ctx, c.Up()[0].Client(), job, due, by)
 }
 
 // Settled is like [Cluster.Settled], for any cluster that a client can reach.
-func Settled(ctx context.Context, client *api.Client, job fsm.JobKey, due []fsm.Time, by fsm.Time) ([]fsm.Fire, []fsm.Run, error) {
+func Settled(ctx context.Context, client *api.Client, job model.JobKey, due []model.Time, by model.Time) ([]model.Fire, []model.Run, error) {
 	fires, err := client.Fires(ctx, job, everything, api.Read{Consistent: true})
 	if err != nil {
 		return nil, nil, err
@@ -40,8 +40,8 @@ func Settled(ctx context.Context, client *api.Client, job fsm.JobKey, due []fsm.
 	return fires.Items, runs.Items, nil
 }
 
-func decided(fires []fsm.Fire, due []fsm.Time) error {
-	outcomes := map[fsm.Time]string{}
+func decided(fires []model.Fire, due []model.Time) error {
+	outcomes := map[model.Time]string{}
 	for _, f := range fires {
 		outcomes[f.ScheduledAt] = f.Outcome
 		if f.Until == 0 {

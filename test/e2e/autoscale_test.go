@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -119,7 +119,7 @@ func TestAutoscale(t *testing.T) {
 	}
 	records := cluster.NewRecords(t)
 	work := oneTask("work", records.Watched("main", 8*time.Second, 0))
-	work.History = fsm.History{Runs: 1000}
+	work.History = model.History{Runs: 1000}
 	put(t, c.Leader().Client(), work)
 	w := &crowd{t: t, c: c, records: records, job: "work"}
 	for range each * most {
@@ -157,7 +157,7 @@ func TestAutoscale(t *testing.T) {
 			turns++
 		}
 		for _, step := range e.Steps {
-			if steps++; step.State != fsm.ScaleDone {
+			if steps++; step.State != model.ScaleDone {
 				t.Errorf("step %+v", step)
 			}
 		}
@@ -185,7 +185,7 @@ func ready(t *testing.T, c *cluster.Cluster) int {
 	t.Helper()
 	n := 0
 	for _, node := range listNodes(t, c) {
-		if node.Status == fsm.NodeReady {
+		if node.Status == model.NodeReady {
 			n++
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -49,7 +49,7 @@ func TestBackupRestore(t *testing.T) {
 	ask(t, old, follower, "pause", "quiet")
 	once := ask(t, old, follower, "run", "-q", "--wait", "--idempotency-key", "k1", "once").Stdout
 	long := strings.TrimSpace(ask(t, old, follower, "run", "-q", "long").Stdout)
-	awaitState(t, old, long, fsm.RunRunning)
+	awaitState(t, old, long, model.RunRunning)
 	file := filepath.Join(dir, "saved")
 	saveWhileTicking(t, old, file)
 	cluster.Eventually(t, settleWithin, "a backup of each node's own", func() error {
@@ -81,7 +81,7 @@ func TestBackupRestore(t *testing.T) {
 	if got := ask(t, c, follower, "run", "-q", "--idempotency-key", "k1", "once").Stdout; got != once {
 		t.Errorf("the run of a known idempotency key is %s, was %s", got, once)
 	}
-	awaitState(t, c, long, fsm.RunCancelled)
+	awaitState(t, c, long, model.RunCancelled)
 	checkTicks(t, follower)
 	checkIndex(t, follower)
 	checkMembers(t, follower)
@@ -103,7 +103,7 @@ func saveWhileTicking(t *testing.T, c *cluster.Cluster, file string) {
 	ask(t, c, c.Leader(), "backup", "save", file)
 	ask(t, c, c.Followers()[0], "backup", "save", file)
 	saved := time.Now()
-	awaitSucceededRuns(t, c, "a run after the backups", 1, func(r fsm.Run) bool { return r.Job == "tick" && r.ScheduledAt.Time().After(saved) })
+	awaitSucceededRuns(t, c, "a run after the backups", 1, func(r model.Run) bool { return r.Job == "tick" && r.ScheduledAt.Time().After(saved) })
 }
 
 // restoreByForce goes back to the backup in a cluster that is at work, as the manual says.
@@ -124,7 +124,7 @@ func restoreByForce(t *testing.T, c *cluster.Cluster, n *cluster.Node, file stri
 	sameHash(t, c)
 }
 
-func awaitState(t *testing.T, c *cluster.Cluster, id string, state fsm.RunState) {
+func awaitState(t *testing.T, c *cluster.Cluster, id string, state model.RunState) {
 	t.Helper()
 	cluster.Eventually(t, settleWithin, "run "+id, func() error {
 		run, _, err := c.Leader().Client().Run(t.Context(), id, api.Read{})
@@ -160,20 +160,20 @@ func refuseHalf(t *testing.T, c *cluster.Cluster, n *cluster.Node, file string) 
 func checkTicks(t *testing.T, n *cluster.Node) {
 	t.Helper()
 	cluster.Eventually(t, settleWithin, "fires after the restore", func() error {
-		job, err := n.Client().Job(t.Context(), fsm.JobKey{Name: "tick"}, 0)
+		job, err := n.Client().Job(t.Context(), model.JobKey{Name: "tick"}, 0)
 		if err != nil {
 			return err
 		}
-		fires, err := n.Client().Fires(t.Context(), fsm.JobKey{Name: "tick"}, api.Page{PerPage: 1000}, api.Read{})
+		fires, err := n.Client().Fires(t.Context(), model.JobKey{Name: "tick"}, api.Page{PerPage: 1000}, api.Read{})
 		if err != nil {
 			return err
 		}
 		ran, gaps := 0, 0
 		for _, f := range fires.Items {
-			if f.Outcome == fsm.OutcomeRan && f.ScheduledAt > job.RestoredAt {
+			if f.Outcome == model.OutcomeRan && f.ScheduledAt > job.RestoredAt {
 				ran++
 			}
-			if f.Reason == fsm.ReasonRestored {
+			if f.Reason == model.ReasonRestored {
 				gaps++
 			}
 		}
@@ -182,7 +182,7 @@ func checkTicks(t *testing.T, n *cluster.Node) {
 		}
 		return nil
 	})
-	if job, err := n.Client().Job(t.Context(), fsm.JobKey{Name: "quiet"}, 0); err != nil || !job.Paused {
+	if job, err := n.Client().Job(t.Context(), model.JobKey{Name: "quiet"}, 0); err != nil || !job.Paused {
 		t.Errorf("the paused job: %+v, %v", job.Job, err)
 	}
 }
@@ -190,8 +190,8 @@ func checkTicks(t *testing.T, n *cluster.Node) {
 // checkIndex: a write is as new as what reads show after it.
 func checkIndex(t *testing.T, n *cluster.Node) {
 	t.Helper()
-	spec := fsm.JobSpec{Namespace: fsm.DefaultNamespace, Name: "once", Description: "new", Tasks: []fsm.Task{{Name: "main", Driver: fsm.DriverNoop}}}
-	put, err := n.Client().PutJobs(t.Context(), []fsm.JobSpec{spec}, false)
+	spec := model.JobSpec{Namespace: model.DefaultNamespace, Name: "once", Description: "new", Tasks: []model.Task{{Name: "main", Driver: model.DriverNoop}}}
+	put, err := n.Client().PutJobs(t.Context(), []model.JobSpec{spec}, false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -211,9 +211,9 @@ func checkMembers(t *testing.T, n *cluster.Node) {
 	ready, left := 0, 0
 	for _, n := range nodes.Items {
 		switch n.Status {
-		case fsm.NodeReady:
+		case model.NodeReady:
 			ready++
-		case fsm.NodeLeft:
+		case model.NodeLeft:
 			left++
 		default:
 			t.Errorf("node %s is %s", n.Name, n.Status)

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/test/cluster/record"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -23,7 +23,7 @@ func TestAgentCrash(t *testing.T) {
 	records := cluster.NewRecords(t)
 	var ids []string
 	for name, stay := range map[string]time.Duration{"short": 1200 * time.Millisecond, "long": 6 * time.Second} {
-		spec := fsm.JobSpec{Namespace: fsm.DefaultNamespace, Name: name, Tasks: []fsm.Task{records.Task("main", stay, 0)}}
+		spec := model.JobSpec{Namespace: model.DefaultNamespace, Name: name, Tasks: []model.Task{records.Task("main", stay, 0)}}
 		put(t, n.Client(), spec)
 		run, err := n.Client().RunJob(t.Context(), spec.Key(), "")
 		if err != nil {
@@ -47,7 +47,7 @@ func TestAgentCrash(t *testing.T) {
 		return err
 	})
 	for _, id := range ids {
-		if run := waitRun(t, n.Client(), id); run.State != fsm.RunSucceeded || run.Tasks[0].Items[0].Current.Number != 1 {
+		if run := waitRun(t, n.Client(), id); run.State != model.RunSucceeded || run.Tasks[0].Items[0].Current.Number != 1 {
 			t.Errorf("run of %s: %s %s, want success of the first attempt: %+v", run.Job, run.State, run.Reason, run.Tasks)
 		}
 	}

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -26,8 +26,8 @@ func TestOutputSparesTheDisk(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{Nodes: 1, Dirs: []string{cluster.SmallDisk(t, "size=16m")}})
 	n, gate := c.Nodes[0], filepath.Join(t.TempDir(), "gate")
-	job := oneTask("chatty", fsm.Task{
-		Name: "main", Driver: fsm.DriverShell, OutputLimit: 1 << 30,
+	job := oneTask("chatty", model.Task{
+		Name: "main", Driver: model.DriverShell, OutputLimit: 1 << 30,
 		Command: "head -c 60000000 /dev/zero; until [ -e " + gate + " ]; do sleep 0.05; done",
 	})
 	put(t, n.Client(), job)
@@ -47,10 +47,10 @@ func TestOutputSparesTheDisk(t *testing.T) {
 		t.Fatal(err)
 	}
 	run := waitRun(t, n.Client(), id)
-	if why := run.Tasks[0].Items[0].Current.OutputError; run.State != fsm.RunSucceeded || !strings.Contains(why, "bytes are missing") {
+	if why := run.Tasks[0].Items[0].Current.OutputError; run.State != model.RunSucceeded || !strings.Contains(why, "bytes are missing") {
 		t.Errorf("the run is %s %s, and its output is missing because of %q", run.State, run.Reason, why)
 	}
-	put(t, n.Client(), oneTask("after", fsm.Task{Name: "main", Driver: fsm.DriverShell, Command: "echo stored"}))
+	put(t, n.Client(), oneTask("after", model.Task{Name: "main", Driver: model.DriverShell, Command: "echo stored"}))
 	cluster.Eventually(t, settleWithin, "room for the output of others", func() error {
 		id := runJob(t, n.Client(), "after")
 		if why := waitRun(t, n.Client(), id).Tasks[0].Items[0].Current.OutputError; why != "" {
@@ -74,10 +74,10 @@ func TestFullDiskHeals(t *testing.T) {
 		end func(t *testing.T, n *cluster.Node)
 	}{
 		"bytes": {fillBytes, func(t *testing.T, n *cluster.Node) {
-			spec := oneTask("large", fsm.Task{Name: "main", Driver: fsm.DriverNoop})
+			spec := oneTask("large", model.Task{Name: "main", Driver: model.DriverNoop})
 			cluster.Eventually(t, settleWithin, "the log to have no room", func() error {
 				spec.Description = strings.Repeat("x", 1000) + time.Now().String()
-				if _, err := n.Client().PutJobs(t.Context(), []fsm.JobSpec{spec}, false); err == nil {
+				if _, err := n.Client().PutJobs(t.Context(), []model.JobSpec{spec}, false); err == nil {
 					return errors.New("it still has some")
 				}
 				return nil
@@ -129,7 +129,7 @@ func fullDiskHeals(t *testing.T, fill func(*testing.T, string), end func(*testin
 		_, err := n.Client().Nodes(t.Context(), api.Page{}, api.Read{Consistent: true})
 		return err
 	})
-	if run := waitRun(t, n.Client(), id); run.State != fsm.RunSucceeded || run.Tasks[0].Items[0].Current.Number != 1 {
+	if run := waitRun(t, n.Client(), id); run.State != model.RunSucceeded || run.Tasks[0].Items[0].Current.Number != 1 {
 		t.Errorf("the job that ran is %s %s, want success of the first attempt", run.State, run.Reason)
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -25,7 +25,7 @@ func TestDrainAddedByReload(t *testing.T) {
 
 	notes := newNotes(t)
 	job := oneTask("slow", notes.task("main", "sleep 45; echo done >> "+notes.path)) // a stop without a drain takes 40 s at most
-	if _, err := client.PutJobs(t.Context(), []fsm.JobSpec{job}, false); err != nil {
+	if _, err := client.PutJobs(t.Context(), []model.JobSpec{job}, false); err != nil {
 		t.Fatal(err)
 	}
 	id := runJob(t, client, "slow")
@@ -43,7 +43,7 @@ func TestDrainAddedByReload(t *testing.T) {
 	n.Start()
 	c.WaitReady()
 	run, _, err := client.Run(t.Context(), id, api.Read{})
-	if err != nil || run.State != fsm.RunSucceeded {
+	if err != nil || run.State != model.RunSucceeded {
 		t.Errorf("the run is %s, %v", run.State, err)
 	}
 }

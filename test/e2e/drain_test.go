@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/test/cluster/record"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -45,7 +45,7 @@ func startCrowd(t *testing.T, c *cluster.Cluster, job string, n int, stay time.D
 func (w *crowd) judge() (again int) {
 	w.t.Helper()
 	for _, id := range w.runs {
-		if run := waitRun(w.t, w.c.Leader().Client(), id); run.State != fsm.RunSucceeded {
+		if run := waitRun(w.t, w.c.Leader().Client(), id); run.State != model.RunSucceeded {
 			w.t.Errorf("run %s is %s: %s", id, run.State, run.Reason)
 		}
 	}
@@ -107,7 +107,7 @@ func TestDrain(t *testing.T) {
 		t.Fatalf("node drain: exit code %d\n%s%s", r.Code, r.Stdout, r.Stderr)
 	}
 	drained := nodeNamed(t, c, victim.Name)
-	if drained.Status != fsm.NodeDraining || !strings.Contains(drained.StatusSetBy, "@") || drained.StatusSetAt == 0 || drained.Running+drained.Armed != 0 {
+	if drained.Status != model.NodeDraining || !strings.Contains(drained.StatusSetBy, "@") || drained.StatusSetAt == 0 || drained.Running+drained.Armed != 0 {
 		t.Errorf("after the drain: %+v", drained)
 	}
 	again := w.judge()
@@ -134,7 +134,7 @@ func TestDrain(t *testing.T) {
 	victim.Start()
 	c.WaitReady()
 	cluster.Eventually(t, settleWithin, "the node to be in use again", func() error {
-		if n := nodeNamed(t, c, victim.Name); n.Status != fsm.NodeReady {
+		if n := nodeNamed(t, c, victim.Name); n.Status != model.NodeReady {
 			return fmt.Errorf("it is %s, set to %s", n.Status, n.SetStatus)
 		}
 		return nil

@@ -14,7 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -60,7 +60,7 @@ func TestJobOutlivesAgents(t *testing.T) {
 
 	run := waitRun(t, c.Client(0), id)
 	attempts := attemptsOf(onlyShard(t, run))
-	if run.State != fsm.RunSucceeded || len(attempts) != 1 {
+	if run.State != model.RunSucceeded || len(attempts) != 1 {
 		t.Errorf("the run is %s after %d attempts, want succeeded after one: %+v", run.State, len(attempts), attempts)
 	}
 	got := n.lines()
@@ -140,7 +140,7 @@ func TestFrozenNode(t *testing.T) {
 	}
 	c := cluster.Start(t, cluster.Options{})
 	schedule := everySecond
-	schedule.StartDeadline = fsm.Duration(startBy)
+	schedule.StartDeadline = model.Duration(startBy)
 	l := startLoadOf(t, c, 3, schedule)
 	for _, tc := range []struct {
 		name        string
@@ -162,7 +162,7 @@ func TestFrozenNode(t *testing.T) {
 		c.WaitReady()
 	}
 	v := l.verify()
-	if v.Ran+v.Skipped[fsm.ReasonMissed] != v.Due {
+	if v.Ran+v.Skipped[model.ReasonMissed] != v.Due {
 		t.Errorf("want only fires that ran or were missed: %s", v)
 	}
 	if most := v.Percentile(1); most > startBy+startSlack {
@@ -177,12 +177,12 @@ func TestRetryElsewhere(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{})
 	n := newNotes(t)
 	task := n.task("main", `echo $ROTA_ATTEMPT $ROTA_NODE >> "$NOTES"; [ $ROTA_ATTEMPT -ge 3 ]`)
-	task.Retry = fsm.Retry{Attempts: 3, Backoff: fsm.Duration(200 * time.Millisecond)}
+	task.Retry = model.Retry{Attempts: 3, Backoff: model.Duration(200 * time.Millisecond)}
 	put(t, c.Client(0), oneTask("retried", task))
 	id := runJob(t, c.Client(0), "retried")
 	waitRun(t, c.Client(1), id)
 	run := status(t, c, c.Nodes[1], id)
-	if run.State != fsm.RunSucceeded {
+	if run.State != model.RunSucceeded {
 		t.Errorf("the run is %s", run.State)
 	}
 	type attempt struct {
@@ -193,7 +193,7 @@ func TestRetryElsewhere(t *testing.T) {
 	for _, a := range attemptsOf(onlyShard(t, run)) {
 		got = append(got, attempt{a.Number, a.ExitCode, a.Outcome})
 	}
-	want := []attempt{{1, 1, fsm.AttemptFailed}, {2, 1, fsm.AttemptFailed}, {3, 0, fsm.AttemptSucceeded}}
+	want := []attempt{{1, 1, model.AttemptFailed}, {2, 1, model.AttemptFailed}, {3, 0, model.AttemptSucceeded}}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("attempts (-want +got):\n%s", diff)
 	}

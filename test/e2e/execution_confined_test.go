@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -49,19 +49,19 @@ func TestWhatAJobIsGiven(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{Nodes: 1, Program: shell, Args: []string{"--job-user", "nobody"}})
 	tasks := []struct {
 		name, want string
-		task       fsm.Task
+		task       model.Task
 	}{
-		{"files", "0\n1\n2\n", fsm.Task{Command: `ls /proc/$$/fd`}},
-		{"user", "nobody\n", fsm.Task{Command: `id -un`}},
-		{"own-user", "root\n", fsm.Task{Command: `id -un`, User: "root"}},
-		{"privileges", "NoNewPrivs:\t1\n", fsm.Task{Command: `grep NoNewPrivs /proc/self/status`, NoNewPrivs: true}},
-		{"tmp", "mine\n", fsm.Task{Command: `touch /tmp/mine && ls -A /tmp`, PrivateTmp: true}},
+		{"files", "0\n1\n2\n", model.Task{Command: `ls /proc/$$/fd`}},
+		{"user", "nobody\n", model.Task{Command: `id -un`}},
+		{"own-user", "root\n", model.Task{Command: `id -un`, User: "root"}},
+		{"privileges", "NoNewPrivs:\t1\n", model.Task{Command: `grep NoNewPrivs /proc/self/status`, NoNewPrivs: true}},
+		{"tmp", "mine\n", model.Task{Command: `touch /tmp/mine && ls -A /tmp`, PrivateTmp: true}},
 	}
 	check := func() {
 		t.Helper()
 		for _, tt := range tasks {
-			tt.task.Name, tt.task.Driver = "main", fsm.DriverShell
-			for _, task := range []fsm.Task{tt.task, isolated(tt.task)} {
+			tt.task.Name, tt.task.Driver = "main", model.DriverShell
+			for _, task := range []model.Task{tt.task, isolated(tt.task)} {
 				put(t, c.Client(0), oneTask(tt.name, task))
 				if got := output(t, c, runJob(t, c.Client(0), tt.name)); got != tt.want {
 					t.Errorf("%s, isolation %q: printed %q, want %q", tt.name, task.Isolation, got, tt.want)

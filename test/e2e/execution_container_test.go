@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/podman/podmantest"
 	"github.com/rota-scheduler/rota/test/cluster"
@@ -22,7 +21,7 @@ func TestContainerJobs(t *testing.T) {
 	store, shared := podmantest.New(t, 0), t.TempDir()
 	c := cluster.Start(t, cluster.Options{Nodes: 1, Env: append(store.Env, "TZ=UTC")})
 	node, client := c.Nodes[0], c.Client(0)
-	task := fsm.Task{
+	task := model.Task{
 		Name: "main", Driver: model.DriverPodman, Command: "sh", Dir: "/shared", Env: map[string]string{"OWN": "${run.job}"},
 		Args:      []string{"-c", `echo "$OWN|$ROTA_TASK|$TZ" > began; for i in $(busybox seq 600); do [ -e gate ] && exit 7; sleep 0.1; done`},
 		Container: &model.Container{Image: podmantest.Image, Pull: model.PullNever, Network: "none", Volumes: []string{shared + ":/shared"}},
@@ -49,7 +48,7 @@ func TestContainerJobs(t *testing.T) {
 	put(t, client, oneTask("privileged", task))
 	id = runJob(t, client, "privileged")
 	waitRun(t, client, id)
-	if a := attemptsOf(onlyShard(t, status(t, c, node, id)))[0]; a.Outcome != fsm.AttemptStartFailed || !strings.Contains(a.Error, `image "--privileged": want`) {
+	if a := attemptsOf(onlyShard(t, status(t, c, node, id)))[0]; a.Outcome != model.AttemptStartFailed || !strings.Contains(a.Error, `image "--privileged": want`) {
 		t.Errorf("%+v", a)
 	}
 	if left := store.Left(); left != "" {

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -46,8 +46,8 @@ func (n *notes) open() {
 }
 
 // task returns a shell task; $NOTES is the file, $GATE the gate.
-func (n *notes) task(name, script string) fsm.Task {
-	return fsm.Task{Name: name, Driver: fsm.DriverShell, Command: script, Env: map[string]string{"NOTES": n.path, "GATE": n.gate()}}
+func (n *notes) task(name, script string) model.Task {
+	return model.Task{Name: name, Driver: model.DriverShell, Command: script, Env: map[string]string{"NOTES": n.path, "GATE": n.gate()}}
 }
 
 // lines returns the fields of what has been written so far.
@@ -67,8 +67,8 @@ func (n *notes) lines() [][]string {
 }
 
 // oneTask is a job without a schedule.
-func oneTask(name string, task fsm.Task) fsm.JobSpec {
-	return fsm.JobSpec{Namespace: fsm.DefaultNamespace, Name: name, Tasks: []fsm.Task{task}}
+func oneTask(name string, task model.Task) model.JobSpec {
+	return model.JobSpec{Namespace: model.DefaultNamespace, Name: name, Tasks: []model.Task{task}}
 }
 
 // withLeader repeats a request while it is refused for lack of a leader, which means that it has changed nothing. A stall
@@ -98,7 +98,7 @@ func transferLeader(t *testing.T, client *api.Client) {
 func runJob(t *testing.T, client *api.Client, job string) string {
 	t.Helper()
 	run, err := withLeader(t, func() (api.Run, error) {
-		return client.RunJob(t.Context(), fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: job}, "")
+		return client.RunJob(t.Context(), model.JobKey{Namespace: model.DefaultNamespace, Name: job}, "")
 	})
 	if err != nil {
 		t.Fatalf("starting %s: %v", job, err)
@@ -127,8 +127,8 @@ func onlyShard(t *testing.T, run api.Run) api.Shard {
 }
 
 // attemptsOf returns a shard's attempts, in order.
-func attemptsOf(s api.Shard) []fsm.Attempt {
-	all := append([]fsm.Attempt(nil), s.Past...)
+func attemptsOf(s api.Shard) []model.Attempt {
+	all := append([]model.Attempt(nil), s.Past...)
 	if s.Current.ArmedAt != 0 {
 		all = append(all, s.Current)
 	}
@@ -147,7 +147,7 @@ func waitRunning(t *testing.T, client *api.Client, id string) api.Shard {
 		if len(run.Tasks) == 1 && len(run.Tasks[0].Items) == 1 {
 			shard = run.Tasks[0].Items[0]
 		}
-		if shard.State != fsm.ShardRunning {
+		if shard.State != model.ShardRunning {
 			return fmt.Errorf("its shard is %q", shard.State)
 		}
 		return nil

@@ -11,14 +11,14 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // isolated returns the task in a namespace of pids of its own.
-func isolated(task fsm.Task) fsm.Task {
-	task.Isolation = fsm.IsolationPidns
+func isolated(task model.Task) model.Task {
+	task.Isolation = model.IsolationPidns
 	return task
 }
 
@@ -32,7 +32,7 @@ func startIsolating(t *testing.T) (c *cluster.Cluster, program string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if nodes.Items[0].Isolation != fsm.IsolationPidns {
+	if nodes.Items[0].Isolation != model.IsolationPidns {
 		t.Skip("this machine cannot isolate tasks")
 	}
 	return c, program
@@ -52,11 +52,11 @@ func TestIsolatedJobs(t *testing.T) {
 
 func isolatedEndings(t *testing.T, c *cluster.Cluster) {
 	t.Helper()
-	tasks := append(hogs(), fsm.Task{
-		Name: "slow", Driver: fsm.DriverShell, Timeout: fsm.Duration(100 * time.Millisecond), Command: `trap 'exit 9' TERM; sleep 1000 & wait`,
-	}, fsm.Task{Name: "first", Driver: fsm.DriverShell, Command: `[ $(cat /proc/1/comm) = rota-init ] && [ $$ -lt 100 ]`})
+	tasks := append(hogs(), model.Task{
+		Name: "slow", Driver: model.DriverShell, Timeout: model.Duration(100 * time.Millisecond), Command: `trap 'exit 9' TERM; sleep 1000 & wait`,
+	}, model.Task{Name: "first", Driver: model.DriverShell, Command: `[ $(cat /proc/1/comm) = rota-init ] && [ $$ -lt 100 ]`})
 	wants := map[string]ending{
-		"slow": {Outcome: fsm.AttemptTimeout, Code: 9}, "first": {Outcome: fsm.AttemptSucceeded},
+		"slow": {Outcome: model.AttemptTimeout, Code: 9}, "first": {Outcome: model.AttemptSucceeded},
 	}
 	for _, name := range []string{"exit", "killed", "missing", "memory"} {
 		wants[name] = hogEndings[name]
@@ -94,7 +94,7 @@ func isolatedOutlivesAgents(t *testing.T, c *cluster.Cluster, program string) {
 	n.open()
 	run := waitRun(t, c.Client(0), id)
 	got := n.lines()
-	if attempts := attemptsOf(onlyShard(t, run)); run.State != fsm.RunSucceeded || len(attempts) != 1 || len(got) != 2 || got[0][1] != got[1][1] {
+	if attempts := attemptsOf(onlyShard(t, run)); run.State != model.RunSucceeded || len(attempts) != 1 || len(got) != 2 || got[0][1] != got[1][1] {
 		t.Fatalf("the run is %s after %d attempts: %q", run.State, len(attempts), got)
 	}
 	lines, err := strconv.Atoi(got[1][3])
@@ -109,8 +109,8 @@ func isolatedOutlivesAgents(t *testing.T, c *cluster.Cluster, program string) {
 func startBrood(t *testing.T, c *cluster.Cluster, grace time.Duration) (run, mark string) {
 	t.Helper()
 	mark = fmt.Sprintf("brood-%d", rand.Int64())
-	put(t, c.Client(0), oneTask("brood", isolated(fsm.Task{
-		Name: "main", Driver: fsm.DriverShell, Command: broodScript, Env: map[string]string{"MARK": mark}, Grace: fsm.Duration(grace),
+	put(t, c.Client(0), oneTask("brood", isolated(model.Task{
+		Name: "main", Driver: model.DriverShell, Command: broodScript, Env: map[string]string{"MARK": mark}, Grace: model.Duration(grace),
 	})))
 	run = runJob(t, c.Client(0), "brood")
 	cluster.Eventually(t, settleWithin, "fifty children", func() error {
@@ -145,7 +145,7 @@ func isolatedIsCancelled(t *testing.T, c *cluster.Cluster) {
 	if gone < grace || gone > grace+time.Second {
 		t.Errorf("the last child was gone after %s, want %s to %s", gone, grace, grace+time.Second)
 	}
-	if run := waitRun(t, c.Client(0), id); run.State != fsm.RunCancelled {
+	if run := waitRun(t, c.Client(0), id); run.State != model.RunCancelled {
 		t.Errorf("the run is %s", run.State)
 	}
 }

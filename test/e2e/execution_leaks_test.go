@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -67,27 +67,27 @@ func TestAttemptsLeaveNothing(t *testing.T) {
 
 // leakySpecs applies a job for each kind of attempt, and returns in which order
 // they are run. What the machine cannot limit has no limits.
-func leakySpecs(t *testing.T, c *cluster.Cluster, mark string) []fsm.JobSpec {
+func leakySpecs(t *testing.T, c *cluster.Cluster, mark string) []model.JobSpec {
 	t.Helper()
 	nodes, err := c.Client(0).Nodes(t.Context(), api.Page{}, api.Read{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	limited := fsm.Task{Name: "main", Driver: fsm.DriverShell, Command: "echo limited"}
+	limited := model.Task{Name: "main", Driver: model.DriverShell, Command: "echo limited"}
 	if limits := nodes.Items[0].Limits; strings.Contains(limits, "memory") && strings.Contains(limits, "pids") {
 		limited.Memory, limited.Pids = 64<<20, 32
 	}
-	specs := []fsm.JobSpec{
-		oneTask("quick", fsm.Task{Name: "main", Driver: fsm.DriverExec, Command: "true"}),
+	specs := []model.JobSpec{
+		oneTask("quick", model.Task{Name: "main", Driver: model.DriverExec, Command: "true"}),
 		oneTask("limited", limited),
-		oneTask("stray", fsm.Task{
-			Name: "main", Driver: fsm.DriverShell, Env: map[string]string{"MARK": mark}, Grace: fsm.Duration(100 * time.Millisecond),
+		oneTask("stray", model.Task{
+			Name: "main", Driver: model.DriverShell, Env: map[string]string{"MARK": mark}, Grace: model.Duration(100 * time.Millisecond),
 			Command: `(setsid sh -c 'sleep 1000; :' "$MARK" &) ; (sh -c 'sleep 1000; :' "$MARK" &) ; echo stray`,
 		}),
 	}
 	put(t, c.Client(0), specs...)
 	quick, small, stray := specs[0], specs[1], specs[2]
-	return []fsm.JobSpec{quick, small, quick, small, stray, quick, small, quick}
+	return []model.JobSpec{quick, small, quick, small, stray, quick, small, quick}
 }
 
 // trace is what a node holds.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -38,8 +38,8 @@ func TestCancelBrood(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
 	mark := fmt.Sprintf("brood-%d", rand.Int64())
 	grace := time.Second
-	task := fsm.Task{
-		Name: "main", Driver: fsm.DriverShell, Command: broodScript, Env: map[string]string{"MARK": mark}, Grace: fsm.Duration(grace),
+	task := model.Task{
+		Name: "main", Driver: model.DriverShell, Command: broodScript, Env: map[string]string{"MARK": mark}, Grace: model.Duration(grace),
 	}
 	put(t, c.Client(0), oneTask("brood", task))
 	id := runJob(t, c.Client(0), "brood")
@@ -64,7 +64,7 @@ func TestCancelBrood(t *testing.T) {
 	if gone > grace+time.Second {
 		t.Errorf("the last child was gone after %s, want at most %s", gone, grace+time.Second)
 	}
-	if run := waitRun(t, c.Client(0), id); run.State != fsm.RunCancelled {
+	if run := waitRun(t, c.Client(0), id); run.State != model.RunCancelled {
 		t.Errorf("the run is %s", run.State)
 	}
 }
@@ -78,19 +78,19 @@ type ending struct {
 
 // hogs are tasks that take what they can get, and some that just fail, to be told
 // apart from them.
-func hogs() []fsm.Task {
-	timeout := fsm.Duration(3 * time.Second)
-	list := []fsm.Task{
-		{Name: "forks", Driver: fsm.DriverShell, Pids: 64, Grace: fsm.Duration(time.Second), Command: `while :; do sleep 1000 & done`},
-		{Name: "bomb", Driver: fsm.DriverShell, Pids: 64, Grace: fsm.Duration(time.Second), Timeout: timeout, Command: `trap '' TERM; bomb() { bomb | bomb & }; bomb; while :; do :; done`},
-		{Name: "memory", Driver: fsm.DriverExec, Memory: 64 << 20, Command: "tail", Args: []string{"/dev/zero"}},
-		{Name: "cpu", Driver: fsm.DriverShell, CPU: 0.2, Timeout: timeout, Command: `while :; do :; done`},
-		{Name: "exit", Driver: fsm.DriverShell, Command: `exit 7`},
-		{Name: "killed", Driver: fsm.DriverShell, Command: `kill -9 $$`},
-		{Name: "missing", Driver: fsm.DriverExec, Command: "/no/such/program"},
+func hogs() []model.Task {
+	timeout := model.Duration(3 * time.Second)
+	list := []model.Task{
+		{Name: "forks", Driver: model.DriverShell, Pids: 64, Grace: model.Duration(time.Second), Command: `while :; do sleep 1000 & done`},
+		{Name: "bomb", Driver: model.DriverShell, Pids: 64, Grace: model.Duration(time.Second), Timeout: timeout, Command: `trap '' TERM; bomb() { bomb | bomb & }; bomb; while :; do :; done`},
+		{Name: "memory", Driver: model.DriverExec, Memory: 64 << 20, Command: "tail", Args: []string{"/dev/zero"}},
+		{Name: "cpu", Driver: model.DriverShell, CPU: 0.2, Timeout: timeout, Command: `while :; do :; done`},
+		{Name: "exit", Driver: model.DriverShell, Command: `exit 7`},
+		{Name: "killed", Driver: model.DriverShell, Command: `kill -9 $$`},
+		{Name: "missing", Driver: model.DriverExec, Command: "/no/such/program"},
 	}
 	for i := range 4 {
-		list = append(list, fsm.Task{Name: fmt.Sprintf("writer-%d", i), Driver: fsm.DriverExec, Command: "yes", Timeout: timeout})
+		list = append(list, model.Task{Name: fmt.Sprintf("writer-%d", i), Driver: model.DriverExec, Command: "yes", Timeout: timeout})
 	}
 	return list
 }
@@ -98,14 +98,14 @@ func hogs() []fsm.Task {
 // hogEndings is how each must be seen to have ended. The number of writers does
 // not matter.
 var hogEndings = map[string]ending{
-	"forks":   {Outcome: fsm.AttemptFailed, Code: 1},
-	"bomb":    {Outcome: fsm.AttemptTimeout, Code: -1, Signal: "SIGKILL"},
-	"memory":  {Outcome: fsm.AttemptFailed, Code: -1, Signal: "SIGKILL", OOM: true},
-	"cpu":     {Outcome: fsm.AttemptTimeout, Code: -1, Signal: "SIGTERM"},
-	"writer":  {Outcome: fsm.AttemptTimeout, Code: -1, Signal: "SIGTERM"},
-	"exit":    {Outcome: fsm.AttemptFailed, Code: 7},
-	"killed":  {Outcome: fsm.AttemptFailed, Code: -1, Signal: "SIGKILL"},
-	"missing": {Outcome: fsm.AttemptStartFailed, Code: -1},
+	"forks":   {Outcome: model.AttemptFailed, Code: 1},
+	"bomb":    {Outcome: model.AttemptTimeout, Code: -1, Signal: "SIGKILL"},
+	"memory":  {Outcome: model.AttemptFailed, Code: -1, Signal: "SIGKILL", OOM: true},
+	"cpu":     {Outcome: model.AttemptTimeout, Code: -1, Signal: "SIGTERM"},
+	"writer":  {Outcome: model.AttemptTimeout, Code: -1, Signal: "SIGTERM"},
+	"exit":    {Outcome: model.AttemptFailed, Code: 7},
+	"killed":  {Outcome: model.AttemptFailed, Code: -1, Signal: "SIGKILL"},
+	"missing": {Outcome: model.AttemptStartFailed, Code: -1},
 }
 
 // TestHogsAreContained: tasks that take what they can get end as their limits
@@ -152,7 +152,7 @@ func checkEnding(t *testing.T, name string, shard api.Shard, limits string) {
 	controller := map[string]string{"forks": "pids", "bomb": "pids", "memory": "memory", "cpu": "cpu"}[kind]
 	if controller != "" && !strings.Contains(limits, controller) {
 		t.Logf("this machine cannot limit %s: %s must not run at all", controller, name)
-		want = ending{Outcome: fsm.AttemptStartFailed, Code: -1}
+		want = ending{Outcome: model.AttemptStartFailed, Code: -1}
 	}
 	if kind == "forks" && a.ExitCode > 0 {
 		want.Code = a.ExitCode // the shell's own choice
@@ -193,24 +193,24 @@ func TestHTTPTask(t *testing.T) {
 	})
 	server := httptest.NewServer(mux)
 	t.Cleanup(server.Close)
-	call := func(name, method, path string) fsm.Task {
-		return fsm.Task{Name: name, Driver: fsm.DriverHTTP, HTTP: &fsm.HTTPCall{Method: method, URL: server.URL + path}}
+	call := func(name, method, path string) model.Task {
+		return model.Task{Name: name, Driver: model.DriverHTTP, HTTP: &model.HTTPCall{Method: method, URL: server.URL + path}}
 	}
 	flakyCall := call("main", "", "/flaky")
-	flakyCall.Retry = fsm.Retry{Attempts: 3, Backoff: fsm.Duration(200 * time.Millisecond)}
+	flakyCall.Retry = model.Retry{Attempts: 3, Backoff: model.Duration(200 * time.Millisecond)}
 	put(t, c.Client(0), oneTask("good", call("main", "POST", "/good?run=${run.id}")), oneTask("busy", call("main", "", "/busy")),
 		oneTask("flaky", flakyCall), oneTask("hang", call("main", "", "/hang")),
-		oneTask("nobody", fsm.Task{Name: "main", Driver: fsm.DriverHTTP, HTTP: &fsm.HTTPCall{URL: "http://" + closedPort(t)}}))
+		oneTask("nobody", model.Task{Name: "main", Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: "http://" + closedPort(t)}}))
 	for _, tc := range []struct {
 		job      string
-		state    fsm.RunState
+		state    model.RunState
 		outcomes []string
 		says     string
 	}{
-		{"good", fsm.RunSucceeded, []string{fsm.AttemptSucceeded}, "hello 0"},
-		{"busy", fsm.RunFailed, []string{fsm.AttemptFailed}, "503"},
-		{"flaky", fsm.RunSucceeded, []string{fsm.AttemptFailed, fsm.AttemptFailed, fsm.AttemptSucceeded}, "503"},
-		{"nobody", fsm.RunFailed, nil, "refused"},
+		{"good", model.RunSucceeded, []string{model.AttemptSucceeded}, "hello 0"},
+		{"busy", model.RunFailed, []string{model.AttemptFailed}, "503"},
+		{"flaky", model.RunSucceeded, []string{model.AttemptFailed, model.AttemptFailed, model.AttemptSucceeded}, "503"},
+		{"nobody", model.RunFailed, nil, "refused"},
 	} {
 		id := runJob(t, c.Client(1), tc.job)
 		waitRun(t, c.Client(1), id)
@@ -232,7 +232,7 @@ func TestHTTPTask(t *testing.T) {
 		t.Errorf("cancel: exit code %d\n%s%s", r.Code, r.Stdout, r.Stderr)
 	}
 	received(t, cutOff, "the end of the call that hangs")
-	if run := waitRun(t, c.Client(2), id); run.State != fsm.RunCancelled {
+	if run := waitRun(t, c.Client(2), id); run.State != model.RunCancelled {
 		t.Errorf("the cancelled call's run is %s", run.State)
 	}
 }

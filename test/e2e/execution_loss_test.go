@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -73,7 +73,7 @@ func loseNode(t *testing.T, c *cluster.Cluster, victim *cluster.Node, lose func(
 	t.Helper()
 	n := newNotes(t)
 	task := n.task("main", beatScript)
-	task.StopAfter, task.Grace = fsm.Duration(lossStopAfter), fsm.Duration(lossGrace)
+	task.StopAfter, task.Grace = model.Duration(lossStopAfter), model.Duration(lossGrace)
 	idempotent := task
 	idempotent.Idempotent = true
 	put(t, c.Client(0), oneTask("plain", task), oneTask("idempotent", idempotent))
@@ -88,7 +88,7 @@ func loseNode(t *testing.T, c *cluster.Cluster, victim *cluster.Node, lose func(
 	lost := time.Now()
 	lose(victim)
 	for _, id := range []string{plain, twice} {
-		if run := waitRun(t, other.Client(), id); run.State != fsm.RunSucceeded {
+		if run := waitRun(t, other.Client(), id); run.State != model.RunSucceeded {
 			t.Errorf("run %s is %s: %s", id, run.State, run.Reason)
 		}
 	}

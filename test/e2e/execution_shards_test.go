@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/test/cluster/record"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -35,13 +35,13 @@ func TestSlicesOfLostNode(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{})
 	n := newNotes(t)
 	task := n.task("crunch", sliceScript)
-	task.Shards = &fsm.Shards{Count: sliceCount, Range: &[2]int64{0, int64(elements)}}
-	task.StopAfter, task.Grace = fsm.Duration(5*time.Second), fsm.Duration(time.Second)
-	warm := fsm.Task{Name: "warm", Driver: fsm.DriverNoop, Shards: &fsm.Shards{PerNode: true}}
+	task.Shards = &model.Shards{Count: sliceCount, Range: &[2]int64{0, int64(elements)}}
+	task.StopAfter, task.Grace = model.Duration(5*time.Second), model.Duration(time.Second)
+	warm := model.Task{Name: "warm", Driver: model.DriverNoop, Shards: &model.Shards{PerNode: true}}
 	put(t, c.Client(0), oneTask("crunch", task), oneTask("warm", warm))
 	leader := c.Leader()
 	// Every node must be ready for work, or the shards go to the others alone.
-	if run := waitRun(t, leader.Client(), runJob(t, leader.Client(), "warm")); run.State != fsm.RunSucceeded {
+	if run := waitRun(t, leader.Client(), runJob(t, leader.Client(), "warm")); run.State != model.RunSucceeded {
 		t.Fatalf("the nodes did not get ready: %s", run.Reason)
 	}
 	victim := c.Followers()[0]
@@ -55,7 +55,7 @@ func TestSlicesOfLostNode(t *testing.T) {
 		running, other := 0, ""
 		held = 0
 		for _, s := range run.Tasks[0].Items {
-			if s.State == fsm.ShardRunning {
+			if s.State == model.ShardRunning {
 				running++
 				if s.NodeName == victim.Name {
 					held++
@@ -74,7 +74,7 @@ func TestSlicesOfLostNode(t *testing.T) {
 	}
 	victim.Kill()
 	n.open()
-	if run := waitRun(t, leader.Client(), id); run.State != fsm.RunSucceeded {
+	if run := waitRun(t, leader.Client(), id); run.State != model.RunSucceeded {
 		t.Errorf("the run is %s: %s", run.State, run.Reason)
 	}
 	done := map[int64]int{}
@@ -122,12 +122,12 @@ func graphWidths() []int {
 // graphTasks returns a graph: one task, then as many as the first width that
 // depend on it, then one that depends on those, and so on; each twelfth of a fan
 // depends on its neighbour too.
-func graphTasks(records *cluster.Records) []fsm.Task {
-	var tasks []fsm.Task
+func graphTasks(records *cluster.Records) []model.Task {
+	var tasks []model.Task
 	add := func(after ...string) string {
 		task := records.Task(fmt.Sprintf("t%04d", len(tasks)), 250*time.Millisecond, 0)
 		task.DependsOn = after
-		task.StopAfter, task.Grace = fsm.Duration(5*time.Second), fsm.Duration(time.Second)
+		task.StopAfter, task.Grace = model.Duration(5*time.Second), model.Duration(time.Second)
 		tasks = append(tasks, task)
 		return task.Name
 	}
@@ -166,7 +166,7 @@ func TestGraphAcrossLeaders(t *testing.T) {
 		{"machine", (*cluster.Node).Kill, 1, true},
 	} {
 		records := cluster.NewRecords(t)
-		spec := fsm.JobSpec{Namespace: fsm.DefaultNamespace, Name: "graph-" + tc.name, Tasks: graphTasks(records)}
+		spec := model.JobSpec{Namespace: model.DefaultNamespace, Name: "graph-" + tc.name, Tasks: graphTasks(records)}
 		if n := len(spec.Tasks); n != 60 && n != 2000 {
 			t.Fatalf("the graph has %d tasks", n)
 		}
@@ -194,7 +194,7 @@ func TestGraphAcrossLeaders(t *testing.T) {
 		other := c.Up()[0]
 		run := waitLargeRun(t, other.Client(), spec.Name, id)
 		t.Logf("the run is %s, %s after the last kill", run.State, time.Since(killed))
-		if run.State != fsm.RunSucceeded {
+		if run.State != model.RunSucceeded {
 			t.Errorf("the run is %s: %s\n%s", run.State, run.Reason, c.CLI(other, "status", id).Stdout)
 		}
 		judgeGraph(t, spec.Tasks, records.Read(), lostNode, killed)
@@ -203,9 +203,9 @@ func TestGraphAcrossLeaders(t *testing.T) {
 
 // waitLargeRun returns a job's only run once it has ended, without asking for its
 // thousands of shards all the time.
-func waitLargeRun(t *testing.T, client *api.Client, job, id string) fsm.Run {
+func waitLargeRun(t *testing.T, client *api.Client, job, id string) model.Run {
 	t.Helper()
-	var run fsm.Run
+	var run model.Run
 	cluster.Eventually(t, graphWithin, "the end of run "+id, func() error {
 		list, err := client.Runs(t.Context(), api.RunFilter{Job: job}, api.Page{}, api.Read{})
 		if err != nil {
@@ -223,7 +223,7 @@ func waitLargeRun(t *testing.T, client *api.Client, job, id string) fsm.Run {
 }
 
 // judgeGraph compares what the processes wrote with the graph.
-func judgeGraph(t *testing.T, tasks []fsm.Task, lines []record.Record, lostNode string, killed time.Time) {
+func judgeGraph(t *testing.T, tasks []model.Task, lines []record.Record, lostNode string, killed time.Time) {
 	t.Helper()
 	begins, ends := map[string][]record.Record{}, map[string]time.Time{}
 	for _, r := range lines {

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -22,7 +22,7 @@ func TestFiveLeadersUnderLoad(t *testing.T) {
 	}
 	c := cluster.Start(t, cluster.Options{})
 	schedule := everySecond
-	schedule.Jitter = fsm.Duration(300 * time.Millisecond) // and a pause in which to kill
+	schedule.Jitter = model.Duration(300 * time.Millisecond) // and a pause in which to kill
 	l := startLoadOf(t, c, jobs, schedule)
 	var outages []cluster.Outage
 	for range kills {

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/failpoint"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/test/cluster/record"
@@ -62,10 +62,10 @@ func killAtEachPoint(t *testing.T, program string, nodes, trials int) {
 	file := filepath.Join(t.TempDir(), "point")
 	c := cluster.Start(t, cluster.Options{Nodes: nodes, Program: program, Env: []string{"ROTA_FAILPOINT=" + file}})
 	made := 0
-	l := startLoadWith(t, c, shortJobs+longJobs, everySecond, func(s *fsm.JobSpec, records *cluster.Records) {
+	l := startLoadWith(t, c, shortJobs+longJobs, everySecond, func(s *model.JobSpec, records *cluster.Records) {
 		if made++; made > shortJobs {
-			s.Schedules[0].Overlap = fsm.OverlapForbid
-			s.Tasks = []fsm.Task{records.Task("main", 1300*time.Millisecond, 0)}
+			s.Schedules[0].Overlap = model.OverlapForbid
+			s.Tasks = []model.Task{records.Task("main", 1300*time.Millisecond, 0)}
 		}
 	})
 	l.records.StandApart(c)
@@ -116,7 +116,7 @@ func (l *load) judgeKills() {
 	for _, v := range verdict.Violations {
 		l.t.Errorf("%s", v)
 	}
-	if verdict.Skipped[fsm.ReasonOverlap] == 0 || verdict.Ran == 0 {
+	if verdict.Skipped[model.ReasonOverlap] == 0 || verdict.Ran == 0 {
 		l.t.Errorf("the load does not test what it should: %s", verdict)
 	}
 }

@@ -10,7 +10,6 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
@@ -55,7 +54,7 @@ job "wide" {
     shards { count = 60 }
   }
 }`)
-	if run := waitRun(t, c.Client(0), runJob(t, c.Client(0), "wide")); run.State != fsm.RunSucceeded {
+	if run := waitRun(t, c.Client(0), runJob(t, c.Client(0), "wide")); run.State != model.RunSucceeded {
 		t.Fatal(c.DescribeRun(run.ID))
 	}
 	details := awaitOutput(t, c, string(model.NodeFaulty), "nodes", broken.Name)
@@ -94,12 +93,12 @@ job "nowhere" {
   task "t" { command = "/no/such/program" }
 }`, lacking, dir))
 	run := waitRun(t, c.Client(0), runJob(t, c.Client(0), "report"))
-	if run.State != fsm.RunSucceeded {
+	if run.State != model.RunSucceeded {
 		t.Fatal(c.DescribeRun(run.ID))
 	}
 	awaitOutput(t, c, "quarantined on 1 node", "status", run.ID)
 	awaitOutput(t, c, "no such file or directory", "nodes", lacking)
-	if job, err := c.Client(0).Job(t.Context(), fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: "report"}, 0); err != nil || len(job.Stats.Use) != 1 || job.Stats.Use[0].Memory < 1<<20 {
+	if job, err := c.Client(0).Job(t.Context(), model.JobKey{Namespace: model.DefaultNamespace, Name: "report"}, 0); err != nil || len(job.Stats.Use) != 1 || job.Stats.Use[0].Memory < 1<<20 {
 		t.Errorf("its use was not measured: %+v, %v", job.Stats, err)
 	}
 	if run := waitRun(t, c.Client(0), runJob(t, c.Client(0), "nowhere")); !run.Failure.Is(model.CauseStartFailed) {

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -132,7 +132,7 @@ func attemptOn(t *testing.T, asked *cluster.Node, id string, wanted func(node st
 		return err
 	}
 	s := run.Tasks[0].Items[0]
-	if s.State != fsm.ShardRunning || !wanted(s.NodeName) {
+	if s.State != model.ShardRunning || !wanted(s.NodeName) {
 		return fmt.Errorf("it is %s on %s", s.State, s.NodeName)
 	}
 	return nil

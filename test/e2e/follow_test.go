@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -41,7 +41,7 @@ func TestFollowOutlastsReloads(t *testing.T) {
 	job := oneTask("talker", notes.task("main", fmt.Sprintf(
 		"i=0; while [ $i -lt %d ]; do i=$((i+1)); echo out $i; echo err $i >&2; sleep 0.01; done", lines)))
 	asked := c.Followers()[0]
-	if _, err := asked.Client().PutJobs(t.Context(), []fsm.JobSpec{job}, false); err != nil {
+	if _, err := asked.Client().PutJobs(t.Context(), []model.JobSpec{job}, false); err != nil {
 		t.Fatal(err)
 	}
 	id := runJob(t, asked.Client(), "talker")
@@ -78,7 +78,7 @@ func TestLogsOfASlowReader(t *testing.T) {
 	notes := newNotes(t)
 	const lines = 400_000 // more than sockets and pipes hold
 	job := oneTask("big", notes.task("main", fmt.Sprintf("seq -f 'out %%.0f' %[1]d; seq -f 'err %%.0f' %[1]d >&2", lines)))
-	if _, err := c.Client(0).PutJobs(t.Context(), []fsm.JobSpec{job}, false); err != nil {
+	if _, err := c.Client(0).PutJobs(t.Context(), []model.JobSpec{job}, false); err != nil {
 		t.Fatal(err)
 	}
 	if r := c.CLI(c.Nodes[0], "run", "--wait", "-q", "big"); r.Code != 0 {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -32,13 +32,13 @@ func TestGraph(t *testing.T) {
 		t.Fatalf("got %d runs, %v", len(list.Items), err)
 	}
 	run := waitRun(t, n.Client(), list.Items[0].ID)
-	got := map[string]fsm.TaskState{"run": fsm.TaskState(run.State)}
+	got := map[string]model.TaskState{"run": model.TaskState(run.State)}
 	for _, task := range run.Tasks {
 		got[task.Name] = task.State
 	}
-	want := map[string]fsm.TaskState{
-		"extract": fsm.TaskSucceeded, "crunch": fsm.TaskFailed, "audit": fsm.TaskSucceeded,
-		"publish": fsm.TaskUpstreamFailed, "announce": fsm.TaskUpstreamFailed, "run": fsm.TaskState(fsm.RunFailed),
+	want := map[string]model.TaskState{
+		"extract": model.TaskSucceeded, "crunch": model.TaskFailed, "audit": model.TaskSucceeded,
+		"publish": model.TaskUpstreamFailed, "announce": model.TaskUpstreamFailed, "run": model.TaskState(model.RunFailed),
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("states (-want +got):\n%s", diff)

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -29,9 +29,9 @@ const (
 // TestNoGrowth checks that 2,000 runs leave no open files or goroutines behind, on the leader or on a follower.
 func TestNoGrowth(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{})
-	specs := []fsm.JobSpec{
-		{Namespace: fsm.DefaultNamespace, Name: "nothing", Tasks: []fsm.Task{{Name: "main", Driver: fsm.DriverNoop}}},
-		{Namespace: fsm.DefaultNamespace, Name: "short", Tasks: []fsm.Task{{Name: "main", Driver: fsm.DriverExec, Command: "/bin/true"}}},
+	specs := []model.JobSpec{
+		{Namespace: model.DefaultNamespace, Name: "nothing", Tasks: []model.Task{{Name: "main", Driver: model.DriverNoop}}},
+		{Namespace: model.DefaultNamespace, Name: "short", Tasks: []model.Task{{Name: "main", Driver: model.DriverExec, Command: "/bin/true"}}},
 	}
 	put(t, c.Client(0), specs...)
 	trigger(t, c, specs, warmUpRuns)
@@ -77,7 +77,7 @@ func goroutinesByRole(t *testing.T, c *cluster.Cluster) map[string]int {
 
 // trigger starts n runs, from several callers on every node, and waits for
 // their ends.
-func trigger(t *testing.T, c *cluster.Cluster, specs []fsm.JobSpec, n int) {
+func trigger(t *testing.T, c *cluster.Cluster, specs []model.JobSpec, n int) {
 	t.Helper()
 	var wg sync.WaitGroup
 	for caller := range callers {
@@ -95,7 +95,7 @@ func trigger(t *testing.T, c *cluster.Cluster, specs []fsm.JobSpec, n int) {
 	cluster.Eventually(t, settleWithin, "the end of all runs", func() error {
 		return noneActive(t.Context(), c.Client(0))
 	})
-	list, err := c.Client(0).Runs(t.Context(), api.RunFilter{State: fsm.RunFailed}, api.Page{}, api.Read{})
+	list, err := c.Client(0).Runs(t.Context(), api.RunFilter{State: model.RunFailed}, api.Page{}, api.Read{})
 	if err != nil || len(list.Items) > 0 {
 		t.Errorf("%d runs failed, %v", len(list.Items), err)
 	}

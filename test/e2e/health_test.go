@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -79,8 +79,8 @@ func TestHealthOfJobs(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{Nodes: 1})
 	n, hook := c.Nodes[0], newHookServer(t, 0)
 	hook.broken.Store(true)
-	broken := oneTask("broken", fsm.Task{Name: "main", Driver: fsm.DriverShell, Command: "echo no database; exit 3"})
-	broken.Notify = hook.hook("x", fsm.EventFailure)
+	broken := oneTask("broken", model.Task{Name: "main", Driver: model.DriverShell, Command: "echo no database; exit 3"})
+	broken.Notify = hook.hook("x", model.EventFailure)
 	put(t, n.Client(), broken)
 	awaitHealth(t, c, n, "", 0)
 	runJob(t, n.Client(), "broken")
@@ -91,10 +91,10 @@ func TestHealthOfJobs(t *testing.T) {
 	awaitHealth(t, c, n, "--skip failing", 1, "notifications of job broken", "500")
 	awaitHealth(t, c, n, "--namespace other", 0)
 
-	heavy := oneTask("heavy", fsm.Task{Name: "main", Driver: fsm.DriverShell, Command: "sleep 600", Weight: 80})
+	heavy := oneTask("heavy", model.Task{Name: "main", Driver: model.DriverShell, Command: "sleep 600", Weight: 80})
 	put(t, n.Client(), heavy)
 	running := runJob(t, n.Client(), "heavy")
-	awaitState(t, c, running, fsm.RunRunning)
+	awaitState(t, c, running, model.RunRunning)
 	waiting := runJob(t, n.Client(), "heavy")
 	awaitHealth(t, c, n, "--skip failing,receivers --overdue 1s", 1, "job heavy has been waiting", "needs weight 80")
 	var top api.Top
@@ -103,7 +103,7 @@ func TestHealthOfJobs(t *testing.T) {
 		t.Errorf("rota top: %+v, %v", top, err)
 	}
 
-	heavy.Name, heavy.Schedules = "nightly", []fsm.Schedule{{Every: fsm.Duration(3 * time.Second), StartDeadline: fsm.Duration(2 * time.Second)}}
+	heavy.Name, heavy.Schedules = "nightly", []model.Schedule{{Every: model.Duration(3 * time.Second), StartDeadline: model.Duration(2 * time.Second)}}
 	put(t, n.Client(), heavy)
 	awaitHealth(t, c, n, "--skip failing,receivers", 1, "job nightly missed", "weight 80")
 }

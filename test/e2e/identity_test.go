@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -39,7 +39,7 @@ func logged(t *testing.T, n *cluster.Node, texts ...string) {
 func hasJob(t *testing.T, n *cluster.Node, name string) {
 	t.Helper()
 	cluster.Eventually(t, rejoinWithin, n.Name+" to have job "+name, func() error {
-		_, err := n.Client().Job(t.Context(), fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: name}, 0)
+		_, err := n.Client().Job(t.Context(), model.JobKey{Namespace: model.DefaultNamespace, Name: name}, 0)
 		return err
 	})
 }

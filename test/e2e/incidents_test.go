@@ -11,7 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -48,7 +47,7 @@ func (n *night) answers(incident, command, cause string) {
 	}
 }
 
-func soon(in time.Duration) fsm.Time { return model.At(time.Now().Add(in).Truncate(time.Second)) }
+func soon(in time.Duration) model.Time { return model.At(time.Now().Add(in).Truncate(time.Second)) }
 
 // TestIncidentsOfJobs: P10. The cluster is well, and its jobs are not.
 func TestIncidentsOfJobs(t *testing.T) {
@@ -83,7 +82,7 @@ func TestIncidentsOfJobs(t *testing.T) {
 	n.answers("cancelled", "why hog", "was cancelled.*on request by ")
 	n.answers("late", "why waits", "succeeded.*late: waiting for pool db.*held by hog")
 	n.answers("a cause that is over", "why no-pool", "missed.*waiting for pool db.*held by hog")
-	put(t, n.node.Client(), oneTask("waits", fsm.Task{Name: "main", Driver: fsm.DriverExec, Command: "false"}))
+	put(t, n.node.Client(), oneTask("waits", model.Task{Name: "main", Driver: model.DriverExec, Command: "false"}))
 	n.do("run waits")
 	n.answers("broken by a change", "why waits", "exit code 1.*version 3 was applied by .*after the last success")
 	n.answers("schedule changed", "why dark --at 2099-01-01T00:00:00Z", "not due.*version 2 was applied by .*the schedule changed from at 2099")
@@ -133,22 +132,22 @@ func awaitFormat(t *testing.T, n *cluster.Node) {
 	t.Helper()
 	cluster.Eventually(t, settleWithin, "the newest format", func() error {
 		s, err := n.Client().Settings(t.Context(), api.Read{})
-		if err == nil && s.Format != fsm.Format {
-			err = errCount{s.Format, fsm.Format}
+		if err == nil && s.Format != model.Format {
+			err = errCount{s.Format, model.Format}
 		}
 		return err
 	})
 }
 
 // punctual returns a job for each second that starts at once or not at all.
-func punctual(name string, task fsm.Task) fsm.JobSpec {
+func punctual(name string, task model.Task) model.JobSpec {
 	spec := oneTask(name, task)
-	spec.Schedules = []fsm.Schedule{{Every: fsm.Duration(time.Second), StartDeadline: fsm.Duration(time.Second), Overlap: fsm.OverlapAllow}}
+	spec.Schedules = []model.Schedule{{Every: model.Duration(time.Second), StartDeadline: model.Duration(time.Second), Overlap: model.OverlapAllow}}
 	return spec
 }
 
-func pinned(spec fsm.JobSpec, node string) fsm.JobSpec {
-	spec.Constraints = []fsm.Constraint{{Attribute: "name", Value: node}}
+func pinned(spec model.JobSpec, node string) model.JobSpec {
+	spec.Constraints = []model.Constraint{{Attribute: "name", Value: node}}
 	return spec
 }
 
@@ -160,8 +159,8 @@ func TestIncidentsOfNodes(t *testing.T) {
 	n := &night{t, c, c.Followers()[0]}
 	awaitFormat(t, n.node)
 	put(t, n.node.Client(), pinned(punctual("tick", records.Task("main", 0, 0)), n.node.Name))
-	put(t, n.node.Client(), pinned(punctual("there", fsm.Task{Name: "main", Driver: fsm.DriverNoop}), lost.Name))
-	put(t, n.node.Client(), pinned(oneTask("long", fsm.Task{Name: "main", Driver: fsm.DriverExec, Command: "sleep", Args: []string{"300"}}), lost.Name))
+	put(t, n.node.Client(), pinned(punctual("there", model.Task{Name: "main", Driver: model.DriverNoop}), lost.Name))
+	put(t, n.node.Client(), pinned(oneTask("long", model.Task{Name: "main", Driver: model.DriverExec, Command: "sleep", Args: []string{"300"}}), lost.Name))
 	n.do("run long")
 	n.answers("all is well", "why long", "has been running")
 
@@ -170,11 +169,11 @@ func TestIncidentsOfNodes(t *testing.T) {
 	n.answers("node lost", "why there --at "+soon(3*time.Second).String(), "missed.*node "+lost.Name+" could run it, but is unreachable")
 
 	leader.Kill()
-	from, to := soon(5*time.Second), soon(5*time.Second).Add(fsm.Duration(3*time.Second)) // past the lease, and past the horizon
+	from, to := soon(5*time.Second), soon(5*time.Second).Add(model.Duration(3*time.Second)) // past the lease, and past the horizon
 	n.answers("quorum lost", "why tick", "has had no leader since")
 	cluster.Until(t, to.Time().Add(time.Second))
 	leader.Start()
-	for at := from; at < to; at = at.Add(fsm.Duration(time.Second)) {
+	for at := from; at < to; at = at.Add(model.Duration(time.Second)) {
 		n.answers("quorum was lost", "why tick --at "+at.String(), `missed.*no leader from \S+ to \S+ \(`)
 	}
 	healsOnce(n, records, model.Range{From: from, To: to})
@@ -227,7 +226,7 @@ func TestIncidentOfADisk(t *testing.T) {
 	n.answers("disk nearly full", "nodes", "(9.|100)% of inodes, OUTPUT NOT STORED")
 	full.KillAgent() // it makes no files while it runs
 	n.answers("agent gone", "nodes", "n1 .*(suspect|down)")
-	put(t, n.node.Client(), pinned(punctual("there", fsm.Task{Name: "main", Driver: fsm.DriverNoop}), full.Name))
+	put(t, n.node.Client(), pinned(punctual("there", model.Task{Name: "main", Driver: model.DriverNoop}), full.Name))
 	n.answers("disk full", "why there --at "+soon(2*time.Second).String(), "missed.*node n1.*reporting a full disk")
 }
 
@@ -238,12 +237,12 @@ func TestIncidentsOfTime(t *testing.T) {
 	n := &night{t, c, c.Nodes[0]}
 	awaitFormat(t, n.node)
 	n.do("clock set --yes 2040-03-24T12:00:00Z")
-	for name, s := range map[string]fsm.Schedule{
+	for name, s := range map[string]model.Schedule{
 		"gap":    {Cron: "30 2 * * *", Timezone: "Europe/Berlin", DSTGap: "skip"},
-		"passed": {Cron: "0 22 * * *", Misfire: fsm.MisfireSkip},
+		"passed": {Cron: "0 22 * * *", Misfire: model.MisfireSkip},
 	} {
-		spec := oneTask(name, fsm.Task{Name: "main", Driver: fsm.DriverNoop})
-		spec.Schedules = []fsm.Schedule{s}
+		spec := oneTask(name, model.Task{Name: "main", Driver: model.DriverNoop})
+		spec.Schedules = []model.Schedule{s}
 		put(t, n.node.Client(), spec)
 	}
 	n.do("clock set --yes 2040-03-25T05:00:00Z")

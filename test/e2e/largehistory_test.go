@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
@@ -19,7 +18,7 @@ func TestLargeHistory(t *testing.T) {
 	t.Parallel()
 	size, now := fsmtest.Size{Jobs: 110, Days: 365, Runs: 7}, model.At(time.Now())
 	var backup strings.Builder
-	if err := fsmtest.Large(t, size, now).Read().WriteBackup(&backup, fsm.BackupHeader{CreatedAt: now}); err != nil {
+	if err := fsmtest.Large(t, size, now).Read().WriteBackup(&backup, model.BackupHeader{CreatedAt: now}); err != nil {
 		t.Fatal(err)
 	}
 	c := cluster.Start(t, cluster.Options{Nodes: 1})

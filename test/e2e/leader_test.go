@@ -10,7 +10,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -116,9 +115,9 @@ func nextWrite(t *testing.T, c *cluster.Cluster, since time.Time) time.Duration 
 
 // writeOnce changes a job. Doing so twice is harmless.
 func writeOnce(ctx context.Context, n *cluster.Node, since time.Time) error {
-	_, err := n.Client().PutJobs(ctx, []fsm.JobSpec{{
-		Namespace: fsm.DefaultNamespace, Name: "probe-" + n.Name, Description: fmt.Sprint(since.UnixNano()),
-		Tasks: []fsm.Task{{Name: "main", Driver: fsm.DriverNoop}},
+	_, err := n.Client().PutJobs(ctx, []model.JobSpec{{
+		Namespace: model.DefaultNamespace, Name: "probe-" + n.Name, Description: fmt.Sprint(since.UnixNano()),
+		Tasks: []model.Task{{Name: "main", Driver: model.DriverNoop}},
 	}}, false)
 	return err
 }
@@ -136,7 +135,7 @@ func pauseAll(t *testing.T, c *cluster.Cluster, l *load) {
 }
 
 func noneActive(ctx context.Context, client *api.Client) error {
-	for _, state := range []fsm.RunState{fsm.RunPending, fsm.RunRunning} {
+	for _, state := range []model.RunState{model.RunPending, model.RunRunning} {
 		list, err := client.Runs(ctx, api.RunFilter{Namespace: api.AllNamespaces, State: state}, api.Page{}, api.Read{Consistent: true})
 		if err != nil {
 			return err
@@ -151,14 +150,14 @@ func noneActive(ctx context.Context, client *api.Client) error {
 // state is what one node's replica says, apart from its index.
 type state struct {
 	Jobs  []api.Job
-	Specs []*fsm.JobSpec
-	Fires [][]fsm.Fire
-	Runs  []fsm.Run
+	Specs []*model.JobSpec
+	Fires [][]model.Fire
+	Runs  []model.Run
 }
 
 // stateOf reads a node's own replica. Fires later than until are left out: a
 // paused job goes on counting instants.
-func stateOf(ctx context.Context, client *api.Client, until fsm.Time) (state, error) {
+func stateOf(ctx context.Context, client *api.Client, until model.Time) (state, error) {
 	page := api.Page{PerPage: 10_000}
 	jobs, err := client.Jobs(ctx, api.AllNamespaces, page, api.Read{})
 	if err != nil {
@@ -183,8 +182,8 @@ func stateOf(ctx context.Context, client *api.Client, until fsm.Time) (state, er
 	return s, err
 }
 
-func before(fires []fsm.Fire, until fsm.Time) []fsm.Fire {
-	var kept []fsm.Fire
+func before(fires []model.Fire, until model.Time) []model.Fire {
+	var kept []model.Fire
 	for _, f := range fires {
 		if f.ScheduledAt <= until {
 			kept = append(kept, f)

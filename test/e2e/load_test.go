@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/test/cluster/record"
@@ -17,8 +16,8 @@ import (
 
 // everySecond is the schedule of the load: each instant may run beside the one
 // before, and what a long outage misses is made up for.
-var everySecond = fsm.Schedule{
-	Cron: "* * * * * *", Overlap: fsm.OverlapAllow, Misfire: fsm.MisfireAll, MisfireLimit: 1000,
+var everySecond = model.Schedule{
+	Cron: "* * * * * *", Overlap: model.OverlapAllow, Misfire: model.MisfireAll, MisfireLimit: 1000,
 }
 
 // settleWithin bounds what the cluster does by itself, on a busy machine.
@@ -30,9 +29,9 @@ type load struct {
 	c       *cluster.Cluster
 	records *cluster.Records
 	// since is when each job came to be: its instants after that are due.
-	since map[fsm.JobKey]fsm.Time
+	since map[model.JobKey]model.Time
 	// phase is how far from whole seconds a job's instants are.
-	phase map[fsm.JobKey]fsm.Time
+	phase map[model.JobKey]model.Time
 	// spread is the part of each second over which the jobs are due.
 	spread time.Duration
 	// undisturbed: the test breaks nothing, so no lease may end under a start.
@@ -46,25 +45,25 @@ func startLoad(t *testing.T, c *cluster.Cluster, n int) *load {
 }
 
 // startLoadOf applies n jobs of a schedule that is due once a second.
-func startLoadOf(t *testing.T, c *cluster.Cluster, n int, schedule fsm.Schedule) *load {
+func startLoadOf(t *testing.T, c *cluster.Cluster, n int, schedule model.Schedule) *load {
 	t.Helper()
-	return startLoadWith(t, c, n, schedule, func(*fsm.JobSpec, *cluster.Records) {})
+	return startLoadWith(t, c, n, schedule, func(*model.JobSpec, *cluster.Records) {})
 }
 
 // startLoadWith is startLoadOf for jobs that are changed before they are applied.
-func startLoadWith(t *testing.T, c *cluster.Cluster, n int, schedule fsm.Schedule, change func(*fsm.JobSpec, *cluster.Records)) *load {
+func startLoadWith(t *testing.T, c *cluster.Cluster, n int, schedule model.Schedule, change func(*model.JobSpec, *cluster.Records)) *load {
 	t.Helper()
 	l := &load{
 		t: t, c: c, records: cluster.NewRecords(t), spread: time.Duration(schedule.Jitter),
-		since: map[fsm.JobKey]fsm.Time{}, phase: map[fsm.JobKey]fsm.Time{},
+		since: map[model.JobKey]model.Time{}, phase: map[model.JobKey]model.Time{},
 	}
-	var specs []fsm.JobSpec
+	var specs []model.JobSpec
 	for i := range n {
-		specs = append(specs, fsm.JobSpec{
-			Namespace: fsm.DefaultNamespace, Name: fmt.Sprintf("tick-%02d", i),
-			Schedules: []fsm.Schedule{schedule},
-			Tasks:     []fsm.Task{l.records.Task("main", 0, 0)},
-			History:   fsm.History{Runs: 1000},
+		specs = append(specs, model.JobSpec{
+			Namespace: model.DefaultNamespace, Name: fmt.Sprintf("tick-%02d", i),
+			Schedules: []model.Schedule{schedule},
+			Tasks:     []model.Task{l.records.Task("main", 0, 0)},
+			History:   model.History{Runs: 1000},
 		})
 		change(&specs[i], l.records)
 	}
@@ -75,13 +74,13 @@ func startLoadWith(t *testing.T, c *cluster.Cluster, n int, schedule fsm.Schedul
 			t.Fatal(err)
 		}
 		l.since[job.Key()] = job.CreatedAt
-		l.phase[job.Key()] = job.Next % fsm.Time(time.Second)
+		l.phase[job.Key()] = job.Next % model.Time(time.Second)
 	}
 	return l
 }
 
 // put applies jobs and fails the test if they are refused.
-func put(t *testing.T, client *api.Client, specs ...fsm.JobSpec) {
+func put(t *testing.T, client *api.Client, specs ...model.JobSpec) {
 	t.Helper()
 	if _, err := withLeader(t, func() (any, error) { return client.PutJobs(t.Context(), specs, false) }); err != nil {
 		t.Fatalf("applying %d jobs: %v", len(specs), err)
@@ -135,7 +134,7 @@ func (l *load) verifyAllRan() *cluster.Verdict {
 
 // settled returns a job's fires once each of the instants has an outcome and
 // its run has ended; or, when that takes too long, as they are, and an error.
-func (l *load) settled(job fsm.JobKey, instants []fsm.Time) (fires []fsm.Fire, err error) {
+func (l *load) settled(job model.JobKey, instants []model.Time) (fires []model.Fire, err error) {
 	ctx, cancel := context.WithTimeout(l.t.Context(), settleWithin)
 	defer cancel()
 	err = cluster.Poll(ctx, func() error {
@@ -192,7 +191,7 @@ func (l *load) recorded(instant time.Time) error {
 // logged reports whether the log has the end of every run of the load up to the instant.
 // A node that dies for good takes with it what it has not reported yet.
 func (l *load) logged(instant time.Time) error {
-	for _, state := range []fsm.RunState{fsm.RunPending, fsm.RunRunning} {
+	for _, state := range []model.RunState{model.RunPending, model.RunRunning} {
 		list, err := l.c.Leader().Client().Runs(l.t.Context(), api.RunFilter{State: state}, api.Page{PerPage: 10_000}, api.Read{})
 		if err != nil {
 			return err

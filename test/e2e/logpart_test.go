@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -17,7 +17,7 @@ import (
 func TestLogParts(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
-	put(t, c.Client(0), oneTask("talk", fsm.Task{Name: "main", Driver: fsm.DriverShell, Command: "echo one; sleep 0.7; echo two >&2; sleep 0.7; seq 100 199"}))
+	put(t, c.Client(0), oneTask("talk", model.Task{Name: "main", Driver: model.DriverShell, Command: "echo one; sleep 0.7; echo two >&2; sleep 0.7; seq 100 199"}))
 	id := runJob(t, c.Client(0), "talk")
 	for _, n := range c.Nodes {
 		waitRun(t, n.Client(), id)

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -14,9 +14,9 @@ func TestMetricsCount(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
 	before := metricsOf(t, c)
-	job := fsm.JobSpec{
-		Namespace: fsm.DefaultNamespace, Name: "count",
-		Tasks: []fsm.Task{{Name: "t", Driver: fsm.DriverExec, Command: "/bin/true"}},
+	job := model.JobSpec{
+		Namespace: model.DefaultNamespace, Name: "count",
+		Tasks: []model.Task{{Name: "t", Driver: model.DriverExec, Command: "/bin/true"}},
 	}
 	put(t, c.Client(0), job)
 	const runs = 6

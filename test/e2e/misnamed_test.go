@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -42,7 +42,7 @@ func TestMisnamedNewcomer(t *testing.T) {
 	restartAgents(t, c.Nodes[0], c.Nodes[2])
 	owner.Kill()
 	cluster.Eventually(t, rejoinWithin, "the owner's absence to be noticed", func() error {
-		if n := nodesNamed(t, asked, name); len(n) != 1 || n[0].ID != id || n[0].Status != fsm.NodeDown {
+		if n := nodesNamed(t, asked, name); len(n) != 1 || n[0].ID != id || n[0].Status != model.NodeDown {
 			return fmt.Errorf("%+v", n)
 		}
 		return nil
@@ -55,7 +55,7 @@ func TestMisnamedNewcomer(t *testing.T) {
 			return err
 		}
 		i := slices.IndexFunc(list.Items, func(n api.Node) bool { return n.ID == id })
-		if len(list.Items) != 3 || i < 0 || list.Items[i].Name != name || list.Items[i].Status != fsm.NodeReady || !list.Items[i].Voter {
+		if len(list.Items) != 3 || i < 0 || list.Items[i].Name != name || list.Items[i].Status != model.NodeReady || !list.Items[i].Voter {
 			return fmt.Errorf("%+v", list.Items)
 		}
 		return nil
@@ -80,7 +80,7 @@ func TestReplacedElsewhere(t *testing.T) {
 			c.Nodes[3].Start()
 			waitNew(t, c.Nodes[0], name, old)
 			cluster.Eventually(t, rejoinWithin, "the new node to vote", func() error {
-				if n := nodesNamed(t, c.Nodes[0], name); len(n) != 1 || n[0].ID == old || !n[0].Voter || n[0].Status != fsm.NodeReady {
+				if n := nodesNamed(t, c.Nodes[0], name); len(n) != 1 || n[0].ID == old || !n[0].Voter || n[0].Status != model.NodeReady {
 					return fmt.Errorf("%+v", n)
 				}
 				return nil

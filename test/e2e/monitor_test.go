@@ -6,7 +6,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -17,8 +17,8 @@ func TestMonitor(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{})
 	asked, watched := c.Followers()[0], c.Followers()[1]
 	monitor := c.StartCLI(asked, "", "monitor", "--node", watched.Name, "--log-level", "debug")
-	job := oneTask("everywhere", fsm.Task{Name: "main", Driver: fsm.DriverShell, Command: "true", Shards: &fsm.Shards{PerNode: true}})
-	if _, err := asked.Client().PutJobs(t.Context(), []fsm.JobSpec{job}, false); err != nil {
+	job := oneTask("everywhere", model.Task{Name: "main", Driver: model.DriverShell, Command: "true", Shards: &model.Shards{PerNode: true}})
+	if _, err := asked.Client().PutJobs(t.Context(), []model.JobSpec{job}, false); err != nil {
 		t.Fatal(err)
 	}
 	cluster.Eventually(t, settleWithin, "a run that the monitor shows", func() error {

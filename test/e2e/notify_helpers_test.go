@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/notifier/send"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -86,16 +86,16 @@ func (h *hookServer) requests() map[string][]send.Message {
 }
 
 // hook is a block that tells of the events by a path of its own.
-func (h *hookServer) hook(path string, on ...string) []fsm.Notify {
-	return []fsm.Notify{{
-		Kind: fsm.NotifyWebhook, On: on, URL: h.URL + "/" + path, Secret: hookSecret,
-		Timeout: fsm.Duration(2 * time.Second),
+func (h *hookServer) hook(path string, on ...string) []model.Notify {
+	return []model.Notify{{
+		Kind: model.NotifyWebhook, On: on, URL: h.URL + "/" + path, Secret: hookSecret,
+		Timeout: model.Duration(2 * time.Second),
 	}}
 }
 
 // told names what a message tells, apart from its ID.
 func told(m send.Message) string {
-	if m.EventAttempt != nil && m.Name != fsm.EventFailure {
+	if m.EventAttempt != nil && m.Name != model.EventFailure {
 		return fmt.Sprintf("%s %s %s/%d/%d", m.Name, m.RunID, m.Task, m.Shard, m.Attempt)
 	}
 	return m.Name + " " + m.RunID
@@ -113,7 +113,7 @@ func waitDelivered(t *testing.T, c *cluster.Cluster, job string) {
 	})
 }
 
-func notificationsOf(ctx context.Context, c *cluster.Cluster, job string) ([]fsm.Notification, error) {
+func notificationsOf(ctx context.Context, c *cluster.Cluster, job string) ([]model.Notification, error) {
 	list, err := c.Up()[0].Client().Notifications(ctx, api.NotificationFilter{Job: job}, api.Page{PerPage: 10_000}, api.Read{Consistent: true})
 	return list.Items, err
 }

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -28,21 +28,21 @@ func TestWebhooksAcrossLeaders(t *testing.T) {
 	flaky.broken.Store(true)
 	down := newHookServer(t, 0)
 	down.Close()
-	l := startLoadWith(t, c, jobs, everySecond, func(s *fsm.JobSpec, _ *cluster.Records) {
-		s.Notify = good.hook(s.Name, fsm.EventSuccess, fsm.EventFailure)
+	l := startLoadWith(t, c, jobs, everySecond, func(s *model.JobSpec, _ *cluster.Records) {
+		s.Notify = good.hook(s.Name, model.EventSuccess, model.EventFailure)
 	})
-	tell := func(name string, hook []fsm.Notify, task fsm.Task) {
+	tell := func(name string, hook []model.Notify, task model.Task) {
 		s := oneTask(name, task)
-		s.Schedules, s.History, s.Notify = []fsm.Schedule{everySecond}, fsm.History{Runs: 1000}, hook
+		s.Schedules, s.History, s.Notify = []model.Schedule{everySecond}, model.History{Runs: 1000}, hook
 		put(t, c.Client(0), s)
 	}
-	noop := fsm.Task{Name: "main", Driver: fsm.DriverNoop}
+	noop := model.Task{Name: "main", Driver: model.DriverNoop}
 	failing := cluster.NewRecords(t).Task("main", 0, 3)
-	failing.Retry = fsm.Retry{Attempts: 2, Backoff: fsm.Duration(time.Millisecond)}
-	tell("failing", good.hook("failing", fsm.EventRetry, fsm.EventFailure), failing)
-	tell("flaky", flaky.hook("x", fsm.EventSuccess), noop)
-	tell("hanging", hanging.hook("x", fsm.EventSuccess), noop)
-	tell("down", down.hook("x", fsm.EventSuccess), noop)
+	failing.Retry = model.Retry{Attempts: 2, Backoff: model.Duration(time.Millisecond)}
+	tell("failing", good.hook("failing", model.EventRetry, model.EventFailure), failing)
+	tell("flaky", flaky.hook("x", model.EventSuccess), noop)
+	tell("hanging", hanging.hook("x", model.EventSuccess), noop)
+	tell("down", down.hook("x", model.EventSuccess), noop)
 	for i := range kills {
 		begun := len(good.requests())
 		cluster.Eventually(t, settleWithin, "more events", func() error {
@@ -89,7 +89,7 @@ func TestWebhooksAcrossLeaders(t *testing.T) {
 func pauseJobs(t *testing.T, c *cluster.Cluster, names ...string) {
 	t.Helper()
 	for _, name := range names {
-		if _, err := c.Leader().Client().PauseJob(t.Context(), fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: name}, settleWithin); err != nil {
+		if _, err := c.Leader().Client().PauseJob(t.Context(), model.JobKey{Namespace: model.DefaultNamespace, Name: name}, settleWithin); err != nil {
 			t.Fatalf("pausing %s: %v", name, err)
 		}
 	}
@@ -106,9 +106,9 @@ func checkTold(t *testing.T, c *cluster.Cluster, h *hookServer, job string) {
 	want := map[string]bool{}
 	for _, run := range list.Items {
 		switch run.State {
-		case fsm.RunSucceeded:
+		case model.RunSucceeded:
 			want["success "+run.ID] = true
-		case fsm.RunFailed:
+		case model.RunFailed:
 			want["failure "+run.ID] = true
 		}
 	}
@@ -118,7 +118,7 @@ func checkTold(t *testing.T, c *cluster.Cluster, h *hookServer, job string) {
 		m := messages[0]
 		switch {
 		case m.Job != job:
-		case m.Name == fsm.EventRetry:
+		case m.Name == model.EventRetry:
 			retried[m.RunID] = true
 		case !want[told(m)]:
 			t.Errorf("%s was told, and did not happen", told(m))
@@ -167,15 +167,15 @@ func TestExecNotification(t *testing.T) {
 	c := cluster.Start(t, cluster.Options{})
 	n := newNotes(t)
 	endless := "sleep 86399.125"
-	s := oneTask("broken", fsm.Task{Name: "main", Driver: fsm.DriverShell, Command: "echo about to fail; exit 3"})
-	s.Notify = []fsm.Notify{
-		{Kind: fsm.NotifyExec, On: []string{fsm.EventFailure}, Command: "/bin/sh", Args: []string{"-c", `echo told $ROTA_EVENT $ROTA_EVENT_ID $ROTA_RUN_ID $ROTA_EXIT_CODE >> "$NOTES"`}, Env: map[string]string{"NOTES": n.path}},
-		{Kind: fsm.NotifyWebhook, On: []string{fsm.EventFailure}, URL: "http://" + closedPort(t) + "/" + hookSecret, Secret: hookSecret},
+	s := oneTask("broken", model.Task{Name: "main", Driver: model.DriverShell, Command: "echo about to fail; exit 3"})
+	s.Notify = []model.Notify{
+		{Kind: model.NotifyExec, On: []string{model.EventFailure}, Command: "/bin/sh", Args: []string{"-c", `echo told $ROTA_EVENT $ROTA_EVENT_ID $ROTA_RUN_ID $ROTA_EXIT_CODE >> "$NOTES"`}, Env: map[string]string{"NOTES": n.path}},
+		{Kind: model.NotifyWebhook, On: []string{model.EventFailure}, URL: "http://" + closedPort(t) + "/" + hookSecret, Secret: hookSecret},
 	}
-	slow := oneTask("slow-to-tell", fsm.Task{Name: "main", Driver: fsm.DriverShell, Command: "exit 1"})
-	slow.Notify = []fsm.Notify{{
-		Kind: fsm.NotifyExec, On: []string{fsm.EventFailure}, Command: "/bin/sh", Args: []string{"-c", `echo began >> "$NOTES"; ` + endless + ` & wait`},
-		Env: map[string]string{"NOTES": n.path}, Timeout: fsm.Duration(time.Second),
+	slow := oneTask("slow-to-tell", model.Task{Name: "main", Driver: model.DriverShell, Command: "exit 1"})
+	slow.Notify = []model.Notify{{
+		Kind: model.NotifyExec, On: []string{model.EventFailure}, Command: "/bin/sh", Args: []string{"-c", `echo began >> "$NOTES"; ` + endless + ` & wait`},
+		Env: map[string]string{"NOTES": n.path}, Timeout: model.Duration(time.Second),
 	}}
 	follower := c.Followers()[0]
 	put(t, follower.Client(), s, slow)
@@ -196,7 +196,7 @@ func TestExecNotification(t *testing.T) {
 		}
 		return nil
 	})
-	if len(event) != 5 || event[1] != fsm.EventFailure || event[3] != id || event[4] != "3" {
+	if len(event) != 5 || event[1] != model.EventFailure || event[3] != id || event[4] != "3" {
 		t.Errorf("told %q of run %s", event, id)
 	}
 	waiting, err := notificationsOf(t.Context(), c, "slow-to-tell")
@@ -211,7 +211,7 @@ func TestExecNotification(t *testing.T) {
 	}
 	seen := c.CLI(follower, "notifications", "-o", "json").Stdout + c.CLI(follower, "runs", "-o", "json").Stdout
 	job := c.CLI(follower, "job", "broken", "-o", "json").Stdout
-	if !strings.Contains(job, fsm.RedactedSecret) {
+	if !strings.Contains(job, model.RedactedSecret) {
 		t.Errorf("the job does not say that there is a secret:\n%s", job)
 	}
 	for _, node := range c.Nodes {
@@ -236,10 +236,10 @@ func TestSlowAndLostAreTold(t *testing.T) {
 	hooks := newHookServer(t, 0)
 	n := newNotes(t)
 	task := n.task("main", `while [ ! -e "$GATE" ]; do sleep 0.2; done`)
-	task.StopAfter, task.Grace = fsm.Duration(5*time.Second), fsm.Duration(time.Second)
+	task.StopAfter, task.Grace = model.Duration(5*time.Second), model.Duration(time.Second)
 	s := oneTask("long", task)
-	s.ExpectedDuration = fsm.Duration(time.Second)
-	s.Notify = hooks.hook("x", fsm.EventSlow, fsm.EventLost, fsm.EventSuccess, fsm.EventFailure, fsm.EventRetry)
+	s.ExpectedDuration = model.Duration(time.Second)
+	s.Notify = hooks.hook("x", model.EventSlow, model.EventLost, model.EventSuccess, model.EventFailure, model.EventRetry)
 	put(t, c.Client(0), s)
 	id := runJob(t, c.Client(0), "long")
 	events := func() string {
@@ -268,7 +268,7 @@ func TestSlowAndLostAreTold(t *testing.T) {
 	n.open()
 	await("lost slow success")
 	for _, messages := range hooks.requests() {
-		if m := messages[0]; m.Name == fsm.EventLost && (m.EventAttempt == nil || m.Node != victim.Name || m.Attempt != 1) {
+		if m := messages[0]; m.Name == model.EventLost && (m.EventAttempt == nil || m.Node != victim.Name || m.Attempt != 1) {
 			t.Errorf("what was lost is %+v, want attempt 1 on %s", m.EventAttempt, victim.Name)
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/test/cluster/record"
 )
@@ -20,11 +20,11 @@ func (e errCount) Error() string { return fmt.Sprintf("%d so far, want %d", e.go
 // startExclusive applies a job that runs every second, one at a time.
 func startExclusive(t *testing.T, c *cluster.Cluster, stay time.Duration) *load {
 	t.Helper()
-	l := &load{t: t, c: c, records: cluster.NewRecords(t), since: map[fsm.JobKey]fsm.Time{}, undisturbed: true}
-	spec := fsm.JobSpec{
-		Namespace: fsm.DefaultNamespace, Name: "alone",
-		Schedules: []fsm.Schedule{{Every: fsm.Duration(time.Second), Overlap: fsm.OverlapForbid}},
-		Tasks:     []fsm.Task{l.records.Task("main", stay, 0)},
+	l := &load{t: t, c: c, records: cluster.NewRecords(t), since: map[model.JobKey]model.Time{}, undisturbed: true}
+	spec := model.JobSpec{
+		Namespace: model.DefaultNamespace, Name: "alone",
+		Schedules: []model.Schedule{{Every: model.Duration(time.Second), Overlap: model.OverlapForbid}},
+		Tasks:     []model.Task{l.records.Task("main", stay, 0)},
 	}
 	put(t, c.Client(0), spec)
 	job, err := c.Client(0).Job(t.Context(), spec.Key(), 0)
@@ -42,7 +42,7 @@ func TestOverlapForbid(t *testing.T) {
 	l := startExclusive(t, c, 2500*time.Millisecond)
 	begun(t, l, "alone", 4)
 	v := l.verify()
-	if v.Ran+v.Skipped[fsm.ReasonOverlap] != v.Due || v.Skipped[fsm.ReasonOverlap] < v.Ran {
+	if v.Ran+v.Skipped[model.ReasonOverlap] != v.Due || v.Skipped[model.ReasonOverlap] < v.Ran {
 		t.Errorf("want runs of which each skips at least one fire for overlap: %s", v)
 	}
 	oneAtATime(t, l)
@@ -78,7 +78,7 @@ func TestManualRunAmongArmedFires(t *testing.T) {
 		t.Errorf("%d manual runs started, want %d", manual, len(c.Nodes))
 	}
 	begun(t, l, "alone", len(l.records.Begins("alone"))+2)
-	if v := l.verify(); v.Ran+v.Skipped[fsm.ReasonOverlap] != v.Due {
+	if v := l.verify(); v.Ran+v.Skipped[model.ReasonOverlap] != v.Due {
 		t.Errorf("want only fires that ran or were skipped for overlap: %s", v)
 	}
 	oneAtATime(t, l)

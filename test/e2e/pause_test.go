@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -28,7 +28,7 @@ func TestPauseResumeDelete(t *testing.T) {
 	pausedAt := time.Now()
 	ask(t, c, follower, "delete", deleted)
 	deletedAt := time.Now()
-	delete(l.since, fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: deleted})
+	delete(l.since, model.JobKey{Namespace: model.DefaultNamespace, Name: deleted})
 	cluster.Until(t, deletedAt.Add(pastHorizon))
 	noneAfter(t, l, paused, pausedAt)
 	noneAfter(t, l, deleted, deletedAt)
@@ -37,10 +37,10 @@ func TestPauseResumeDelete(t *testing.T) {
 	ask(t, c, follower, "resume", paused)
 	begun(t, l, paused, before+2)
 	v := l.verify()
-	if v.Ran+v.Skipped[fsm.ReasonPaused] != v.Due || v.Skipped[fsm.ReasonPaused] < int(pastHorizon/time.Second)-1 {
+	if v.Ran+v.Skipped[model.ReasonPaused] != v.Due || v.Skipped[model.ReasonPaused] < int(pastHorizon/time.Second)-1 {
 		t.Errorf("want only fires that ran and at least %d skipped for the pause: %s", int(pastHorizon/time.Second)-1, v)
 	}
-	if _, err := follower.Client().Job(t.Context(), fsm.JobKey{Name: deleted}, 0); api.ErrorCode(err) != api.CodeNotFound {
+	if _, err := follower.Client().Job(t.Context(), model.JobKey{Name: deleted}, 0); api.ErrorCode(err) != api.CodeNotFound {
 		t.Errorf("the deleted job: %v, want %s", err, api.CodeNotFound)
 	}
 	noneAfter(t, l, deleted, deletedAt)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/test/cluster/record"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -29,14 +29,14 @@ func TestPlacement(t *testing.T) {
 	}})
 	records := cluster.NewRecords(t)
 	n := c.Followers()[0]
-	put := api.PutJobs{Pools: []fsm.PutPool{{Name: "db", Limit: 2}}}
+	put := api.PutJobs{Pools: []model.PutPool{{Name: "db", Limit: 2}}}
 	for _, job := range []struct {
 		name     string
 		priority int
 	}{{"holder", 100}, {"low", 10}, {"high", 90}} {
 		task := records.Task("main", placementStay, 0)
-		task.Shards, task.Pools, task.MaxPerNode = &fsm.Shards{Count: 6}, []fsm.PoolUse{{Name: "db", Weight: 1}}, 1
-		task.Constraints = []fsm.Constraint{{Attribute: "label.disk", Operator: fsm.OpIn, Values: []string{"ssd", "nvme"}}}
+		task.Shards, task.Pools, task.MaxPerNode = &model.Shards{Count: 6}, []model.PoolUse{{Name: "db", Weight: 1}}, 1
+		task.Constraints = []model.Constraint{{Attribute: "label.disk", Operator: model.OpIn, Values: []string{"ssd", "nvme"}}}
 		spec := oneTask(job.name, task)
 		spec.Priority = &job.priority
 		put.Jobs = append(put.Jobs, spec)
@@ -54,7 +54,7 @@ func TestPlacement(t *testing.T) {
 		t.Errorf("status of what waits:\n%s", waiting)
 	}
 	for _, id := range []string{holder, low, high} {
-		if run := waitRun(t, n.Client(), id); run.State != fsm.RunSucceeded {
+		if run := waitRun(t, n.Client(), id); run.State != model.RunSucceeded {
 			t.Errorf("run %s is %s: %s", id, run.State, run.Reason)
 		}
 	}

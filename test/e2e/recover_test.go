@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -81,7 +81,7 @@ job "tick" {
 		list, err := n.Client().Nodes(t.Context(), api.Page{}, api.Read{})
 		ready := 0
 		for _, node := range list.Items {
-			if node.Status == fsm.NodeReady && node.Health == "ok" {
+			if node.Status == model.NodeReady && node.Health == "ok" {
 				ready++
 			}
 		}
@@ -127,7 +127,7 @@ func clusterOf(t *testing.T, c *cluster.Cluster) (name string) {
 // firesAgain returns when a job that the old cluster had has run in the new one.
 func firesAgain(t *testing.T, n *cluster.Node, old string) {
 	t.Helper()
-	var before fsm.Time
+	var before model.Time
 	cluster.Eventually(t, settleWithin, "jobs to fire in the new cluster", func() error {
 		s, err := n.Client().Settings(t.Context(), api.Read{Consistent: true})
 		if err != nil {
@@ -136,12 +136,12 @@ func firesAgain(t *testing.T, n *cluster.Node, old string) {
 		if s.Cluster == old || s.RecoveredFrom != old {
 			t.Fatalf("the old cluster was %s, the new one is %s, made of %s", old, s.Cluster, s.RecoveredFrom)
 		}
-		fires, err := n.Client().Fires(t.Context(), fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: "tick"}, api.Page{}, api.Read{})
+		fires, err := n.Client().Fires(t.Context(), model.JobKey{Namespace: model.DefaultNamespace, Name: "tick"}, api.Page{}, api.Read{})
 		if err != nil {
 			return err
 		}
 		for _, f := range fires.Items {
-			if f.Outcome != fsm.OutcomeRan {
+			if f.Outcome != model.OutcomeRan {
 				continue
 			}
 			if before == 0 {

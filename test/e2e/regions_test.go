@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/test/cluster/netswitch"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -43,8 +43,8 @@ func TestRegions(t *testing.T) {
 	t.Logf("every node knew the order of the regions %s after the start\n%s", time.Since(began).Round(time.Second), c.CLI(c.Nodes[0], "nodes", "--rtt").Stdout)
 
 	for _, region := range names {
-		for _, policy := range []string{fsm.RegionPrefer, fsm.RegionRequire} {
-			job := oneTask(policy+"-"+region, fsm.Task{Name: "main", Driver: fsm.DriverNoop})
+		for _, policy := range []string{model.RegionPrefer, model.RegionRequire} {
+			job := oneTask(policy+"-"+region, model.Task{Name: "main", Driver: model.DriverNoop})
 			job.Region, job.RegionPolicy = region, policy
 			put(t, c.Leader().Client(), job)
 		}
@@ -56,7 +56,7 @@ func TestRegions(t *testing.T) {
 		t.Helper()
 		n.Kill()
 		cluster.Eventually(t, settleWithin, n.Name+" to be shown as down", func() error {
-			if got := nodeNamed(t, c, n.Name); got.Status != fsm.NodeDown {
+			if got := nodeNamed(t, c, n.Name); got.Status != model.NodeDown {
 				return fmt.Errorf("it is %s", got.Status)
 			}
 			return nil
@@ -75,7 +75,7 @@ func TestRegions(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		if s := onlyShard(t, run); s.State != fsm.ShardPending || !strings.Contains(s.Waiting, "not in region far") {
+		if s := onlyShard(t, run); s.State != model.ShardPending || !strings.Contains(s.Waiting, "not in region far") {
 			return fmt.Errorf("it is %s: %q", s.State, s.Waiting)
 		}
 		return nil
@@ -125,7 +125,7 @@ func inOrder(t *testing.T, client *api.Client) error {
 func startNoop(t *testing.T, client *api.Client, job string) (id string) {
 	t.Helper()
 	cluster.Eventually(t, settleWithin, "a run of "+job, func() error {
-		run, err := client.RunJob(t.Context(), fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: job}, "")
+		run, err := client.RunJob(t.Context(), model.JobKey{Namespace: model.DefaultNamespace, Name: job}, "")
 		id = run.ID
 		return err
 	})
@@ -139,7 +139,7 @@ func awaitUsable(t *testing.T, c *cluster.Cluster, node string) {
 	client := c.Leader().Client()
 	waitRun(t, client, startNoop(t, client, "require-"+nodeNamed(t, c, node).Region))
 	cluster.Eventually(t, settleWithin, node+" to be healthy", func() error {
-		if got := nodeNamed(t, c, node); got.Status != fsm.NodeReady {
+		if got := nodeNamed(t, c, node); got.Status != model.NodeReady {
 			return fmt.Errorf("it is %s", got.Status)
 		}
 		return nil

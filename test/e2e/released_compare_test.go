@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -63,7 +63,7 @@ func (e *estate) questions() []question {
 }
 
 // ofLoad reports whether a job is one of those that are due all the time.
-func (e *estate) ofLoad(key fsm.JobKey) bool { _, ok := e.load.since[key]; return ok }
+func (e *estate) ofLoad(key model.JobKey) bool { _, ok := e.load.since[key]; return ok }
 
 // jobProgress are the fields of a job that change with each of its runs.
 var jobProgress = []string{"next", "last_run", "last_ended", "running", "waiting", "stats"}
@@ -256,5 +256,5 @@ func allKept(q question, before []any, after any) error {
 // counts as settled.
 func settled(element any) bool {
 	m, _ := element.(map[string]any)
-	return m["outcome"] != "" && m["state"] != string(fsm.RunPending) && m["state"] != string(fsm.RunRunning)
+	return m["outcome"] != "" && m["state"] != string(model.RunPending) && m["state"] != string(model.RunRunning)
 }

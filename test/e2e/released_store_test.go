@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -138,11 +138,11 @@ func (e *estate) applyFile(program string, args ...string) api.PutAnswer {
 func (e *estate) storeRuns() {
 	e.t.Helper()
 	talk := oneTask("talk", e.notes.task("main", talkScript))
-	talk.Constraints = []fsm.Constraint{{Attribute: "name", Operator: "=", Value: e.holder.Name}}
+	talk.Constraints = []model.Constraint{{Attribute: "name", Operator: "=", Value: e.holder.Name}}
 	put(e.t, e.c.Leader().Client(), talk)
 	e.long = runJob(e.t, e.c.Leader().Client(), "talk")
 	waitRunning(e.t, e.c.Leader().Client(), e.long)
-	talk.Schedules = []fsm.Schedule{{Cron: "* * * * * *", Overlap: fsm.OverlapForbid, Misfire: fsm.MisfireSkip}}
+	talk.Schedules = []model.Schedule{{Cron: "* * * * * *", Overlap: model.OverlapForbid, Misfire: model.MisfireSkip}}
 	put(e.t, e.c.Leader().Client(), talk)
 
 	e.greeted = e.greet(e.released)
@@ -151,7 +151,7 @@ func (e *estate) storeRuns() {
 	e.hook.broken.Store(true) // what the job tells waits for another program
 	e.rota(1, "run", "failing", "--wait")
 	cluster.Eventually(e.t, settleWithin, "the run that follows", func() error {
-		list, err := e.c.Leader().Client().Runs(e.t.Context(), api.RunFilter{Namespace: "team-a", Job: "follower", State: fsm.RunSucceeded}, api.Page{}, api.Read{})
+		list, err := e.c.Leader().Client().Runs(e.t.Context(), api.RunFilter{Namespace: "team-a", Job: "follower", State: model.RunSucceeded}, api.Page{}, api.Read{})
 		if err == nil && len(list.Items) != 1 {
 			err = fmt.Errorf("%d runs of it have succeeded", len(list.Items))
 		}
@@ -159,7 +159,7 @@ func (e *estate) storeRuns() {
 	})
 	cluster.Eventually(e.t, settleWithin, "an instant that is skipped", func() error {
 		list, err := e.c.Leader().Client().Fires(e.t.Context(), talk.Key(), api.Page{}, api.Read{})
-		if err == nil && !slices.ContainsFunc(list.Items, func(f fsm.Fire) bool { return f.Reason == fsm.ReasonOverlap }) {
+		if err == nil && !slices.ContainsFunc(list.Items, func(f model.Fire) bool { return f.Reason == model.ReasonOverlap }) {
 			err = fmt.Errorf("none is: %v", list.Items)
 		}
 		return err
@@ -196,7 +196,7 @@ func (e *estate) finish() {
 		e.checkExtended()
 	}
 	e.notes.open()
-	if run := waitRun(e.t, e.c.Leader().Client(), e.long); run.State != fsm.RunSucceeded {
+	if run := waitRun(e.t, e.c.Leader().Client(), e.long); run.State != model.RunSucceeded {
 		e.t.Errorf("run %s, which was going on, is %s: %s", e.long, run.State, run.Reason)
 	}
 	e.load.verifyAllRan()
@@ -205,7 +205,7 @@ func (e *estate) finish() {
 	for _, messages := range e.hook.requests() {
 		told[messages[0].Name] = true
 	}
-	if !told[fsm.EventFailure] || !told[fsm.EventRetry] {
+	if !told[model.EventFailure] || !told[model.EventRetry] {
 		e.t.Errorf("the receiver was told of %v, want a failure and a retry", told)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -103,7 +103,7 @@ func testUpgrade(t *testing.T, r release) {
 	e.reload(e.holder)
 	e.workMixed()
 	e.reload(e.last)
-	e.waitFormat(fsm.Format)
+	e.waitFormat(model.Format)
 	wantNoNewAlert(t, e.c)
 	if got := e.notes.lines(); len(got) != 1 {
 		t.Errorf("the job did not outlive its agent, or was started again: %q", got)
@@ -137,7 +137,7 @@ func testOpen(t *testing.T, r release) {
 		n.Start()
 	}
 	e.c.WaitReady()
-	e.waitFormat(fsm.Format)
+	e.waitFormat(model.Format)
 	before.check()
 	e.finish()
 }

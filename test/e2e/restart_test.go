@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -17,8 +17,8 @@ func TestKillAll(t *testing.T) {
 	t.Parallel()
 	c := cluster.Start(t, cluster.Options{})
 	l := startLoad(t, c, 5)
-	versioned := fsm.JobSpec{
-		Namespace: fsm.DefaultNamespace, Name: "versioned", Tasks: []fsm.Task{{Name: "main", Driver: fsm.DriverNoop}},
+	versioned := model.JobSpec{
+		Namespace: model.DefaultNamespace, Name: "versioned", Tasks: []model.Task{{Name: "main", Driver: model.DriverNoop}},
 	}
 	for _, text := range []string{"one", "two", "three"} {
 		versioned.Description = text
@@ -53,7 +53,7 @@ func TestKillAll(t *testing.T) {
 func checkFires(t *testing.T, before, after state) {
 	t.Helper()
 	for i, fires := range before.Fires {
-		now := map[fsm.Time]fsm.Fire{}
+		now := map[model.Time]model.Fire{}
 		for _, f := range after.Fires[i] {
 			now[f.ScheduledAt] = f
 		}
@@ -65,7 +65,7 @@ func checkFires(t *testing.T, before, after state) {
 	}
 }
 
-func checkVersions(t *testing.T, c *cluster.Cluster, key fsm.JobKey) {
+func checkVersions(t *testing.T, c *cluster.Cluster, key model.JobKey) {
 	t.Helper()
 	for version, want := range map[uint64]string{1: "one", 2: "two", 3: "three"} {
 		job, err := c.Client(2).Job(t.Context(), key, version)

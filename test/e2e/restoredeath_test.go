@@ -57,7 +57,7 @@ func jobsOf(t *testing.T, n *cluster.Node) func(yield func(api.Job, error) bool)
 	return func(yield func(api.Job, error) bool) {
 		page := api.Page{PerPage: 10_000}
 		for {
-			list, err := n.Client().Jobs(t.Context(), fsm.DefaultNamespace, page, api.Read{})
+			list, err := n.Client().Jobs(t.Context(), model.DefaultNamespace, page, api.Read{})
 			if err != nil {
 				yield(api.Job{}, err)
 				return
@@ -79,30 +79,30 @@ func largeBackup(t *testing.T, jobs int) string {
 	t.Helper()
 	store := fsm.NewStore(func(err error) { t.Error(err) })
 	index, now := uint64(0), model.At(time.Now())
-	apply := func(op fsm.Opcode, command any) {
+	apply := func(op model.Opcode, command any) {
 		index++
 		answer := store.Apply(&raft.Log{Index: index, Type: raft.LogCommand, Data: fsm.Encode(op, command)})
 		if r, _ := answer.(fsm.Result); r.Err != nil {
 			t.Fatal(r.Err)
 		}
 	}
-	apply(fsm.OpRaiseFormat, fsm.RaiseFormat{Format: fsm.Format})
+	apply(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
 	for i := 0; i < jobs; i += 1000 {
-		put := fsm.PutJobs{At: now}
+		put := model.PutJobs{At: now}
 		for n := range 1000 {
-			put.Jobs = append(put.Jobs, fsm.PutJob{Next: []fsm.Time{now.Add(3600e9)}, Spec: fsm.JobSpec{
-				Namespace: fsm.DefaultNamespace, Name: fmt.Sprintf("job-%06d", i+n),
-				Schedules: []fsm.Schedule{{Cron: "0 3 * * *"}}, Tasks: []fsm.Task{{Name: "t", Driver: fsm.DriverNoop}},
+			put.Jobs = append(put.Jobs, model.PutJob{Next: []model.Time{now.Add(3600e9)}, Spec: model.JobSpec{
+				Namespace: model.DefaultNamespace, Name: fmt.Sprintf("job-%06d", i+n),
+				Schedules: []model.Schedule{{Cron: "0 3 * * *"}}, Tasks: []model.Task{{Name: "t", Driver: model.DriverNoop}},
 			}})
 		}
-		apply(fsm.OpPutJobs, put)
+		apply(model.OpPutJobs, put)
 	}
 	file := filepath.Join(t.TempDir(), "backup")
 	f, err := os.Create(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := store.Read().WriteBackup(f, fsm.BackupHeader{CreatedAt: now}); err != nil {
+	if err := store.Read().WriteBackup(f, model.BackupHeader{CreatedAt: now}); err != nil {
 		t.Fatal(err)
 	}
 	if err := f.Close(); err != nil {

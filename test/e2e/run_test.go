@@ -12,7 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -115,7 +115,7 @@ func checkLogs(t *testing.T, c *cluster.Cluster, n *cluster.Node) {
 	if diff := cmp.Diff(want.String(), followed.Stdout); diff != "" || followed.Code != 0 {
 		t.Errorf("logs -f on %s: exit code %d (-want +got):\n%s%s", n.Name, followed.Code, diff, followed.Stderr)
 	}
-	if run := waitRun(t, n.Client(), id); run.State != fsm.RunSucceeded {
+	if run := waitRun(t, n.Client(), id); run.State != model.RunSucceeded {
 		t.Errorf("run %s: %s", id, run.State)
 	}
 	later := c.CLI(n, "logs", id)
@@ -160,7 +160,7 @@ func checkCancel(t *testing.T, c *cluster.Cluster) {
 	}
 	run := waitRun(t, n.Client(), id)
 	t.Logf("cancelled in %s, of which 1s is the grace", time.Since(began))
-	if run.State != fsm.RunCancelled {
+	if run.State != model.RunCancelled {
 		t.Errorf("the run is %s", run.State)
 	}
 	for _, pid := range pids {
@@ -215,9 +215,9 @@ func TestBrokenOutputFolder(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(c.Nodes[0].Dir, "output"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	put(t, c.Client(0), oneTask("big", fsm.Task{Name: "main", Driver: fsm.DriverShell, Command: "seq 1 3000"}))
+	put(t, c.Client(0), oneTask("big", model.Task{Name: "main", Driver: model.DriverShell, Command: "seq 1 3000"}))
 	id := runJob(t, c.Client(0), "big")
-	if run := waitRun(t, c.Client(0), id); run.State != fsm.RunSucceeded {
+	if run := waitRun(t, c.Client(0), id); run.State != model.RunSucceeded {
 		t.Fatalf("the run is %s", run.State)
 	}
 	for command, want := range map[string]struct {

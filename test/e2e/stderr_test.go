@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -54,7 +54,7 @@ func TestLogReaderGoes(t *testing.T) {
 	notes := newNotes(t)
 	job := oneTask("long", notes.task("main", fmt.Sprintf(
 		`grep -E '^Sig(Ign|Blk)' /proc/self/status >> %s; exec sleep 300`, notes.path)))
-	if _, err := client.PutJobs(t.Context(), []fsm.JobSpec{job}, false); err != nil {
+	if _, err := client.PutJobs(t.Context(), []model.JobSpec{job}, false); err != nil {
 		t.Fatal(err)
 	}
 	n.CloseLog()
@@ -67,7 +67,7 @@ func TestLogReaderGoes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if s := onlyShard(t, run); s.State != fsm.ShardRunning || s.Current.Number != 1 {
+	if s := onlyShard(t, run); s.State != model.ShardRunning || s.Current.Number != 1 {
 		t.Errorf("the job is %s, attempt %d", s.State, s.Current.Number)
 	}
 	checkSIGPIPE(t, notes)

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -46,7 +46,7 @@ func TestJoinStorm(t *testing.T) {
 		return func() error {
 			ready, voters := 0, 0
 			for _, n := range listNodes(t, c) {
-				if n.Status == fsm.NodeReady {
+				if n.Status == model.NodeReady {
 					ready++
 				}
 				if n.Voter {
@@ -105,10 +105,10 @@ func voterNode(t *testing.T, c *cluster.Cluster) *cluster.Node {
 // waitRunOf runs one task on every node.
 func waitRunOf(t *testing.T, c *cluster.Cluster) api.Run {
 	t.Helper()
-	task := fsm.Task{Name: "each", Driver: fsm.DriverNoop, Shards: &fsm.Shards{PerNode: true}}
+	task := model.Task{Name: "each", Driver: model.DriverNoop, Shards: &model.Shards{PerNode: true}}
 	put(t, c.Leader().Client(), oneTask("everywhere", task))
 	run := waitRun(t, c.Leader().Client(), runJob(t, c.Leader().Client(), "everywhere"))
-	if n := len(run.Tasks[0].Items); run.State != fsm.RunSucceeded || n != stormNodes {
+	if n := len(run.Tasks[0].Items); run.State != model.RunSucceeded || n != stormNodes {
 		t.Errorf("the run is %s with %d shards", run.State, n)
 	}
 	return run

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -32,7 +32,7 @@ func (s systems) says(command string, texts ...string) string {
 	return out
 }
 
-func (s systems) run(job string, want fsm.RunState) api.Run {
+func (s systems) run(job string, want model.RunState) api.Run {
 	s.t.Helper()
 	run := waitRun(s.t, s.c.Client(0), runJob(s.t, s.c.Client(0), job))
 	if run.State != want {
@@ -61,9 +61,9 @@ func TestTheUsualWorkWithADeadNode(t *testing.T) {
 
 	s.says("job backup", "T02:00:00Z")
 	s.says("job report", "0 6 * * SUN")
-	s.says("status "+s.run("least-loaded", fsm.RunSucceeded).ID, "load")
-	s.says("logs "+s.run("near-data", fsm.RunSucceeded).ID, "n4")
-	s.run("near-lost-data", fsm.RunSucceeded)
+	s.says("status "+s.run("least-loaded", model.RunSucceeded).ID, "load")
+	s.says("logs "+s.run("near-data", model.RunSucceeded).ID, "n4")
+	s.run("near-lost-data", model.RunSucceeded)
 	s.says("autoscale set --provider standby --min 3 --max 9 --dry-run", "Would remove 1", "at most 0.30")
 	s.says("autoscale set --provider standby --min 1 --max 1 --dry-run", "n4 stays: it ")
 
@@ -72,15 +72,15 @@ func TestTheUsualWorkWithADeadNode(t *testing.T) {
 }
 
 func (s systems) shards(flag string) {
-	five := s.run("five", fsm.RunSucceeded)
+	five := s.run("five", model.RunSucceeded)
 	if out := s.says("logs " + five.ID + " crunch"); strings.Count(out, "\n2000\n") != 5 {
 		s.t.Errorf("the shards have counted:\n%s", out)
 	}
-	s.says("status "+s.run("nothing", fsm.RunSucceeded).ID, "its list is empty")
-	if each := s.run("each", fsm.RunSucceeded).Tasks[0]; each.Done != 4 || !slices.Equal(each.LeftOut, []string{"n5"}) {
+	s.says("status "+s.run("nothing", model.RunSucceeded).ID, "its list is empty")
+	if each := s.run("each", model.RunSucceeded).Tasks[0]; each.Done != 4 || !slices.Equal(each.LeftOut, []string{"n5"}) {
 		s.t.Errorf("for each node: %+v", each.RunTask)
 	}
-	some := s.run("some-fail", fsm.RunFailed)
+	some := s.run("some-fail", model.RunFailed)
 	s.says("status "+some.ID, "27 of 30 done, 3 failed", "3 with exit code 3: 6 (c7), 16 (c17), 26 (c27)")
 	if err := os.WriteFile(flag, nil, 0o600); err != nil {
 		s.t.Fatal(err)
@@ -92,17 +92,17 @@ func (s systems) shards(flag string) {
 }
 
 func (s systems) dependencies() {
-	s.run("diamond", fsm.RunSucceeded)
+	s.run("diamond", model.RunSucceeded)
 	awaitOutput(s.t, s.c, "got from-d", "logs", "called")
 	s.says("ready daily", "waiting for a successful run of")
-	s.run("backup", fsm.RunSucceeded)
+	s.run("backup", model.RunSucceeded)
 	awaitOutput(s.t, s.c, "day 20", "logs", "daily")
 
 	stuck := runJob(s.t, s.c.Client(0), "stuck")
 	s.says("ready stuck", "place", "label gpu=yes", "waiting for first")
 	apply(s.t, s.c, "job \"stuck\" {\n task \"first\" { driver = \"noop\" }\n}")
 	s.says("update "+stuck+" --latest", "continues with version 2")
-	if run := waitRun(s.t, s.c.Client(0), stuck); run.State != fsm.RunSucceeded || len(run.Tasks) != 1 {
+	if run := waitRun(s.t, s.c.Client(0), stuck); run.State != model.RunSucceeded || len(run.Tasks) != 1 {
 		s.t.Error(s.c.DescribeRun(stuck))
 	}
 }

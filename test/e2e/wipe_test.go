@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -39,9 +39,9 @@ func TestWipedNode(t *testing.T) {
 		i := slices.IndexFunc(nodes, func(a api.Node) bool { return a.ID != old.ID })
 		j := slices.IndexFunc(nodes, func(a api.Node) bool { return a.ID == old.ID })
 		switch {
-		case i < 0 || !nodes[i].Voter || nodes[i].Status != fsm.NodeReady:
+		case i < 0 || !nodes[i].Voter || nodes[i].Status != model.NodeReady:
 			return fmt.Errorf("no ready voter: %+v", nodes)
-		case j >= 0 && (nodes[j].Voter || nodes[j].Status == fsm.NodeReady):
+		case j >= 0 && (nodes[j].Voter || nodes[j].Status == model.NodeReady):
 			return fmt.Errorf("the old identity is still there: %+v", nodes[j])
 		}
 		return nil

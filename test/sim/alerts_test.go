@@ -11,7 +11,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/notifier/send/sendtest"
 )
@@ -25,12 +24,12 @@ type alerted struct {
 
 func newAlerted(t *testing.T, opts Options) *alerted {
 	a := &alerted{Cluster: NewCluster(t, opts)}
-	format := cmp.Or(opts.Formats["n1"], fsm.Format)
+	format := cmp.Or(opts.Formats["n1"], model.Format)
 	a.Wait("the newest format", time.Minute, func() bool { return a.settings().Format == format })
 	specs := []model.ReceiverSpec{
-		{Name: "chat", Kind: model.ReceiverSlack, GroupFor: fsm.Duration(time.Second)},
-		{Name: "pager", Kind: model.ReceiverPagerDuty, GroupFor: fsm.Duration(5 * time.Second), RoutingKey: sendtest.Token},
-		{Name: model.HeartbeatName, Kind: model.ReceiverHealthchecks, Every: fsm.Duration(10 * time.Second)},
+		{Name: "chat", Kind: model.ReceiverSlack, GroupFor: model.Duration(time.Second)},
+		{Name: "pager", Kind: model.ReceiverPagerDuty, GroupFor: model.Duration(5 * time.Second), RoutingKey: sendtest.Token},
+		{Name: model.HeartbeatName, Kind: model.ReceiverHealthchecks, Every: model.Duration(10 * time.Second)},
 	}
 	services := a.addReceivers(specs...)
 	a.chat, a.pager, a.beat = services[0], services[1], services[2]
@@ -49,10 +48,10 @@ func (c *Cluster) addReceivers(specs ...model.ReceiverSpec) (services []*sendtes
 		go func() { _ = server.Serve(l) }() // it ends by Shutdown
 		c.t.Cleanup(func() { _ = server.Shutdown(context.Background()) })
 		specs[i].URL = model.Secret("http://" + addr + service.Path())
-		specs[i].Complete(fsm.DefaultNamespace)
+		specs[i].Complete(model.DefaultNamespace)
 		services = append(services, service)
 	}
-	c.Propose(model.OpApplyReceivers, func(now fsm.Time) any {
+	c.Propose(model.OpApplyReceivers, func(now model.Time) any {
 		return model.ApplyReceivers{Receivers: specs, File: model.ApplyFile{PutJobs: model.PutJobs{At: now}}}
 	})
 	c.Wait("every node has the receivers", time.Minute, func() bool {

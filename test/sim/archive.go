@@ -4,7 +4,6 @@ import (
 	"context"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/check"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -13,9 +12,9 @@ import (
 // brief is a job that every schedule has. Its runs leave memory at once, so its past is in the archive.
 const brief = "brief"
 
-func briefJob() fsm.JobSpec {
+func briefJob() model.JobSpec {
 	spec, _ := jobOf([]string{brief, "every=2s", "overlap=allow", "misfire=skip", "work=10ms", "stop_after=5s", "grace=1s"}) // the words are valid
-	spec.History = fsm.History{Runs: 1}
+	spec.History = model.History{Runs: 1}
 	return spec
 }
 

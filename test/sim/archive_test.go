@@ -24,7 +24,7 @@ func clusterWithPast(t *testing.T) *Cluster {
 	c.Run(time.Minute)
 	first, _ := c.Leader().logs.LastIndex()
 	for range 10_400 { // Raft keeps 10,240 entries after a snapshot
-		c.Propose(fsm.OpNameCluster, func(fsm.Time) any { return fsm.NameCluster{} })
+		c.Propose(model.OpNameCluster, func(model.Time) any { return fsm.NameCluster{} })
 	}
 	c.Wait("the logs are truncated", 2*time.Minute, func() bool {
 		return !slices.ContainsFunc(c.nodes, func(n *Node) bool {

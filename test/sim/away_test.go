@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestAwayWhileOthersWereReplaced: a node comes back to a cluster of which it knows nobody any more.
@@ -28,8 +29,8 @@ func TestAwayWhileOthersWereReplaced(t *testing.T) {
 		leave := func(n *Node) {
 			c.Wait("a leader", time.Minute, func() bool { return c.Leader() != nil })
 			id := c.Leader().Store().Read().NodeByName(n.Name).ID
-			c.Propose(fsm.OpSetNodeStatus, func(now fsm.Time) any {
-				return fsm.SetNodeStatus{At: now, ID: id, Status: fsm.NodeLeft, By: "ann"}
+			c.Propose(model.OpSetNodeStatus, func(now model.Time) any {
+				return fsm.SetNodeStatus{At: now, ID: id, Status: model.NodeLeft, By: "ann"}
 			})
 			c.Run(30 * time.Second)
 		}

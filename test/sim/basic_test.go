@@ -6,16 +6,16 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // everySecond is a job that is due every second and may overlap with itself.
-func everySecond(name string) fsm.JobSpec {
-	return fsm.JobSpec{
+func everySecond(name string) model.JobSpec {
+	return model.JobSpec{
 		Name:      name,
-		Schedules: []fsm.Schedule{{Every: fsm.Duration(time.Second), Overlap: fsm.OverlapAllow}},
-		Tasks:     []fsm.Task{{Name: "t", Driver: fsm.DriverExec, Command: "/bin/work"}},
-		History:   fsm.History{Runs: 10_000},
+		Schedules: []model.Schedule{{Every: model.Duration(time.Second), Overlap: model.OverlapAllow}},
+		Tasks:     []model.Task{{Name: "t", Driver: model.DriverExec, Command: "/bin/work"}},
+		History:   model.History{Runs: 10_000},
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -15,19 +14,19 @@ func TestBootTrigger(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{})
-		c.Wait("the newest format", time.Minute, func() bool { return c.Leader().Store().Read().Settings().Format == fsm.Format })
+		c.Wait("the newest format", time.Minute, func() bool { return c.Leader().Store().Read().Settings().Format == model.Format })
 		first, second, excluded := c.Leader(), c.followers()[0], c.followers()[1]
 		job := everySecond("at-boot")
-		job.Schedules, job.Triggers = nil, []model.Trigger{{Kind: model.TriggerBoot, Delay: fsm.Duration(20 * time.Second)}}
-		job.Constraints = []fsm.Constraint{{Attribute: "name", Operator: model.OpNotEqual, Value: excluded.Name}}
+		job.Schedules, job.Triggers = nil, []model.Trigger{{Kind: model.TriggerBoot, Delay: model.Duration(20 * time.Second)}}
+		job.Constraints = []model.Constraint{{Attribute: "name", Operator: model.OpNotEqual, Value: excluded.Name}}
 		c.Apply(job)
 		want := func(after string, runs map[string]int) {
 			t.Helper()
 			c.Wait("all nodes", time.Minute, c.settled)
 			c.Run(25 * time.Second)
 			v, got := c.Leader().Store().Read(), map[string]int{}
-			for r := range v.Runs(fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: job.Name}) {
-				if got[v.NodeName(r.Origin)]++; r.State != fsm.RunSucceeded || r.Nodes[0] != v.NodeName(r.Origin) {
+			for r := range v.Runs(model.JobKey{Namespace: model.DefaultNamespace, Name: job.Name}) {
+				if got[v.NodeName(r.Origin)]++; r.State != model.RunSucceeded || r.Nodes[0] != v.NodeName(r.Origin) {
 					t.Errorf("after %s: %+v", after, r)
 				}
 			}

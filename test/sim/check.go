@@ -16,7 +16,7 @@ import (
 type Verdict struct {
 	check.Verdict
 	// Late holds, for each instant that ran, how late its first start was.
-	Late map[fsm.Time]time.Duration
+	Late map[model.Time]time.Duration
 }
 
 // CheckOptions says what a check may tolerate.
@@ -39,12 +39,12 @@ func (c *Cluster) Check(name string, after, until time.Time, opts CheckOptions) 
 	e := check.Evidence{
 		Skew: c.Timing.Skew, Due: []check.Due{{Job: key, Instants: instants, Terms: check.Terms{Again: opts.Restarts}}},
 	}
-	c.gatherState(&e, func(job fsm.JobKey) bool { return job == key })
+	c.gatherState(&e, func(job model.JobKey) bool { return job == key })
 	for i := range e.Processes {
 		e.Processes[i].Terms = nil // as Due says
 	}
-	verdict := Verdict{Verdict: *check.Check(e), Late: map[fsm.Time]time.Duration{}}
-	due := map[fsm.Time]bool{}
+	verdict := Verdict{Verdict: *check.Check(e), Late: map[model.Time]time.Duration{}}
+	due := map[model.Time]bool{}
 	for _, at := range instants {
 		due[at] = true
 	}
@@ -57,9 +57,9 @@ func (c *Cluster) Check(name string, after, until time.Time, opts CheckOptions) 
 }
 
 // gatherState adds what the freshest replica and the processes say of some jobs.
-func (c *Cluster) gatherState(e *check.Evidence, wanted func(fsm.JobKey) bool) {
+func (c *Cluster) gatherState(e *check.Evidence, wanted func(model.JobKey) bool) {
 	v := c.freshest().Read()
-	for job := range v.Jobs(fsm.JobKey{}) {
+	for job := range v.Jobs(model.JobKey{}) {
 		if job.Deleting || !wanted(job.Key()) {
 			continue
 		}
@@ -110,19 +110,19 @@ func (c *Cluster) startsOf(job string) map[string][]Start {
 }
 
 // instants lists what is due by the time rules alone.
-func (c *Cluster) instants(key fsm.JobKey, spec *fsm.JobSpec, after, until time.Time) []fsm.Time {
+func (c *Cluster) instants(key model.JobKey, spec *model.JobSpec, after, until time.Time) []model.Time {
 	return c.instantsThat(key, spec, after, until, func(*cron.Schedule, time.Time) bool { return true })
 }
 
 // wanted lists what is due by a schedule that does not skip it.
-func (c *Cluster) wanted(key fsm.JobKey, spec *fsm.JobSpec, after, until time.Time) []fsm.Time {
+func (c *Cluster) wanted(key model.JobKey, spec *model.JobSpec, after, until time.Time) []model.Time {
 	return c.instantsThat(key, spec, after, until, func(s *cron.Schedule, t time.Time) bool {
 		return !s.Skipped(t)
 	})
 }
 
-func (c *Cluster) instantsThat(key fsm.JobKey, spec *fsm.JobSpec, after, until time.Time, fits func(*cron.Schedule, time.Time) bool) []fsm.Time {
-	var all []fsm.Time
+func (c *Cluster) instantsThat(key model.JobKey, spec *model.JobSpec, after, until time.Time, fits func(*cron.Schedule, time.Time) bool) []model.Time {
+	var all []model.Time
 	for i := range spec.Schedules {
 		s, err := leader.CompileSchedule(key, &spec.Schedules[i])
 		if err != nil {

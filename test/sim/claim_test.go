@@ -7,7 +7,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -133,7 +132,7 @@ func TestKillingTheLeaderBarelyDelaysOtherNodes(t *testing.T) {
 func TestAStartedAttemptIsNotMovedAfterTimeWentBack(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{Workers: 2, Work: endlessWork})
-		holder, due := c.armOnce(func(task *model.Task) { task.StopAfter = fsm.Duration(2 * time.Minute) })
+		holder, due := c.armOnce(func(task *model.Task) { task.StopAfter = model.Duration(2 * time.Minute) })
 		c.Run(time.Until(due) - 10*time.Millisecond)
 		c.isolate(holder)
 		c.Run(time.Second)

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/check"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -85,6 +85,6 @@ func (l *clients) history() []check.Call {
 	return append([]check.Call(nil), l.calls...)
 }
 
-func jobNamed(name string) fsm.JobKey {
-	return fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: name}
+func jobNamed(name string) model.JobKey {
+	return model.JobKey{Namespace: model.DefaultNamespace, Name: name}
 }

@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/leader"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -181,7 +181,7 @@ func (c *Cluster) settled() bool {
 }
 
 // Propose commits a command through whoever leads, waiting for a leader.
-func (c *Cluster) Propose(op fsm.Opcode, command func(now fsm.Time) any) any {
+func (c *Cluster) Propose(op model.Opcode, command func(now model.Time) any) any {
 	c.t.Helper()
 	var value any
 	c.Wait("a command is committed", c.scale(30*time.Second), func() bool {
@@ -199,19 +199,19 @@ func (c *Cluster) Propose(op fsm.Opcode, command func(now fsm.Time) any) any {
 }
 
 // Apply applies jobs as the API does.
-func (c *Cluster) Apply(specs ...fsm.JobSpec) {
+func (c *Cluster) Apply(specs ...model.JobSpec) {
 	c.t.Helper()
-	c.Propose(fsm.OpPutJobs, func(now fsm.Time) any {
-		cmd := fsm.PutJobs{At: now}
+	c.Propose(model.OpPutJobs, func(now model.Time) any {
+		cmd := model.PutJobs{At: now}
 		for _, spec := range specs {
 			if spec.Namespace == "" {
-				spec.Namespace = fsm.DefaultNamespace
+				spec.Namespace = model.DefaultNamespace
 			}
 			next, err := leader.FirstInstants(&spec, now)
 			if err != nil {
 				c.t.Fatal(err)
 			}
-			cmd.Jobs = append(cmd.Jobs, fsm.PutJob{Spec: spec, Next: next})
+			cmd.Jobs = append(cmd.Jobs, model.PutJob{Spec: spec, Next: next})
 		}
 		return cmd
 	})

@@ -10,12 +10,13 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // alter has the replica of one node do what the log does not say.
 func (n *Node) alter(job string) {
-	n.store.Apply(&raft.Log{Index: n.store.Index(), Type: raft.LogCommand, Data: fsm.Encode(fsm.OpSetPaused, fsm.SetPaused{
-		At: n.agent.Now(), Job: fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: job}, Paused: true,
+	n.store.Apply(&raft.Log{Index: n.store.Index(), Type: raft.LogCommand, Data: fsm.Encode(model.OpSetPaused, fsm.SetPaused{
+		At: n.agent.Now(), Job: model.JobKey{Namespace: model.DefaultNamespace, Name: job}, Paused: true,
 	})})
 }
 

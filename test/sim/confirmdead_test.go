@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -24,7 +25,7 @@ func TestDeadNodeComesBack(t *testing.T) {
 		c.isolate(victim)
 		c.Run(8 * time.Second)
 		row := c.freshest().Read().NodeByName(victim.Name)
-		c.Propose(fsm.OpConfirmDead, func(now fsm.Time) any {
+		c.Propose(model.OpConfirmDead, func(now model.Time) any {
 			return fsm.ConfirmDead{At: now, ID: row.ID, Life: row.Incarnation, By: "ann"}
 		})
 		c.Net.Heal()
@@ -38,15 +39,15 @@ func TestDeadNodeComesBack(t *testing.T) {
 		c.Wait("all work again", time.Minute, c.settled)
 		for n := range c.freshest().Read().Nodes() {
 			if n.Name != victim.Name {
-				c.Propose(fsm.OpSetNodeStatus, func(now fsm.Time) any {
-					return fsm.SetNodeStatus{At: now, ID: n.ID, Status: fsm.NodeMaintenance, By: "ann"}
+				c.Propose(model.OpSetNodeStatus, func(now model.Time) any {
+					return fsm.SetNodeStatus{At: now, ID: n.ID, Status: model.NodeMaintenance, By: "ann"}
 				})
 			}
 		}
-		c.Apply(manualJob("j", func(*fsm.Task) {}))
+		c.Apply(manualJob("j", func(*model.Task) {}))
 		c.startManual("j", "run-1")
 		c.Run(20 * time.Second)
-		if starts := c.Record.Starts(); len(starts) != 1 || c.runOf("run-1").State != fsm.RunSucceeded {
+		if starts := c.Record.Starts(); len(starts) != 1 || c.runOf("run-1").State != model.RunSucceeded {
 			t.Errorf("its work was started %d times, the run is %s", len(starts), c.runOf("run-1").State)
 		}
 	})
@@ -57,7 +58,7 @@ func TestWhoAnswersIsNotDead(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{Nodes: 1})
 		n := c.Leader()
-		if _, err := n.agent.ConfirmDead(t.Context(), n.store.Read().NodeByName(n.Name), "ann"); !errors.Is(err, fsm.ErrConflict) {
+		if _, err := n.agent.ConfirmDead(t.Context(), n.store.Read().NodeByName(n.Name), "ann"); !errors.Is(err, model.ErrConflict) {
 			t.Errorf("it is confirmed as dead: %v", err)
 		}
 	})

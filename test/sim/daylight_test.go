@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -74,16 +74,16 @@ func runDaylight(t *testing.T, start time.Time, length time.Duration, seed uint6
 	c := NewCluster(t, Options{Stretch: 120, Work: func(proc.StartRequest) Outcome {
 		return Outcome{After: time.Second}
 	}})
-	var specs []fsm.JobSpec
+	var specs []model.JobSpec
 	for _, zone := range daylightZones {
 		for name, expr := range map[string]string{
 			"fixed": "30 2 * * *", "midnight": "0 0 * * *", "list": "15,45 1,2,3 * * *", "wild": "*/20 * * * *", "hourly": "5 * * * *",
 		} {
-			specs = append(specs, fsm.JobSpec{
+			specs = append(specs, model.JobSpec{
 				Name:      name + "-" + zone[len(zone)-4:],
-				Schedules: []fsm.Schedule{{Cron: expr, Timezone: zone}},
-				Tasks:     []fsm.Task{{Name: "t", Driver: fsm.DriverExec, Command: "/bin/work"}},
-				History:   fsm.History{Runs: 1000},
+				Schedules: []model.Schedule{{Cron: expr, Timezone: zone}},
+				Tasks:     []model.Task{{Name: "t", Driver: model.DriverExec, Command: "/bin/work"}},
+				History:   model.History{Runs: 1000},
 			})
 		}
 	}

@@ -5,13 +5,13 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestDowntime: P2. The whole cluster is off for ninety seconds; each misfire
 // policy does what it says, and the ledger accounts for every instant.
 func TestDowntime(t *testing.T) {
-	every := func(name string, change func(*fsm.Schedule)) fsm.JobSpec {
+	every := func(name string, change func(*model.Schedule)) model.JobSpec {
 		spec := everySecond(name)
 		change(&spec.Schedules[0])
 		return spec
@@ -19,14 +19,14 @@ func TestDowntime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{})
 		c.Apply(
-			every("skip", func(s *fsm.Schedule) { s.Misfire = fsm.MisfireSkip }),
-			every("last", func(s *fsm.Schedule) {}),
-			every("all", func(s *fsm.Schedule) { s.Misfire, s.MisfireLimit = fsm.MisfireAll, 20 }),
-			every("all-forbid", func(s *fsm.Schedule) {
-				s.Misfire, s.Every, s.Overlap = fsm.MisfireAll, fsm.Duration(10*time.Second), fsm.OverlapForbid
+			every("skip", func(s *model.Schedule) { s.Misfire = model.MisfireSkip }),
+			every("last", func(s *model.Schedule) {}),
+			every("all", func(s *model.Schedule) { s.Misfire, s.MisfireLimit = model.MisfireAll, 20 }),
+			every("all-forbid", func(s *model.Schedule) {
+				s.Misfire, s.Every, s.Overlap = model.MisfireAll, model.Duration(10*time.Second), model.OverlapForbid
 			}),
-			every("deadline", func(s *fsm.Schedule) {
-				s.Misfire, s.StartDeadline = fsm.MisfireAll, fsm.Duration(5*time.Second)
+			every("deadline", func(s *model.Schedule) {
+				s.Misfire, s.StartDeadline = model.MisfireAll, model.Duration(5*time.Second)
 			}),
 		)
 		from := time.Now()
@@ -63,7 +63,7 @@ func TestDowntime(t *testing.T) {
 		if n := len(c.madeUp("skip", off.Add(c.Timing.Horizon+time.Second), on.Add(-c.Timing.Misfire-time.Second))); n != 0 {
 			t.Errorf("skip: %d instants of the downtime were made up for", n)
 		}
-		if verdicts["deadline"].Skipped[fsm.ReasonMissed] < 70 {
+		if verdicts["deadline"].Skipped[model.ReasonMissed] < 70 {
 			t.Errorf("deadline: %v skipped", verdicts["deadline"].Skipped)
 		}
 		for at, late := range verdicts["deadline"].Late {

@@ -21,11 +21,11 @@ func (c *Cluster) fill(job, prefix string, runs int) []string {
 		ids = append(ids, fmt.Sprintf("%s-%02d", prefix, i))
 		c.startManual(job, ids[i])
 	}
-	c.Wait("all run", 30*time.Second, func() bool { return c.inState(ids, fsm.RunRunning) == runs })
+	c.Wait("all run", 30*time.Second, func() bool { return c.inState(ids, model.RunRunning) == runs })
 	return ids
 }
 
-func (c *Cluster) inState(ids []string, state fsm.RunState) int {
+func (c *Cluster) inState(ids []string, state model.RunState) int {
 	n := 0
 	for _, id := range ids {
 		if r := c.runOf(id); r != nil && r.State == state {
@@ -49,7 +49,7 @@ func (c *Cluster) running(node string) int {
 // checkOnce: every run succeeded, and no two attempts of one lived at a time.
 func (c *Cluster) checkOnce(job string, ids []string) {
 	c.t.Helper()
-	if n := c.inState(ids, fsm.RunSucceeded); n != len(ids) {
+	if n := c.inState(ids, model.RunSucceeded); n != len(ids) {
 		c.t.Errorf("%d of %d runs succeeded", n, len(ids))
 	}
 	succeeded := map[string]int{}
@@ -68,10 +68,10 @@ func (c *Cluster) checkOnce(job string, ids []string) {
 
 func (c *Cluster) drain(n *Node, evictAfter time.Duration) {
 	c.t.Helper()
-	c.Propose(fsm.OpDrainNode, func(now fsm.Time) any {
-		cmd := fsm.DrainNode{At: now, ID: n.agent.ID(), Status: fsm.NodeDraining, By: "ann@ops"}
+	c.Propose(model.OpDrainNode, func(now model.Time) any {
+		cmd := fsm.DrainNode{At: now, ID: n.agent.ID(), Status: model.NodeDraining, By: "ann@ops"}
 		if evictAfter > 0 {
-			cmd.EvictAt = now.Add(fsm.Duration(evictAfter))
+			cmd.EvictAt = now.Add(model.Duration(evictAfter))
 		}
 		return cmd
 	})
@@ -86,7 +86,7 @@ func TestDrain(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: 3 * time.Minute} }})
-				c.Apply(manualJob("long", func(*fsm.Task) {}))
+				c.Apply(manualJob("long", func(*model.Task) {}))
 				ids := c.fill("long", "run", 30)
 				victim := c.node("n2")
 				if c.Leader() == victim {
@@ -112,7 +112,7 @@ func TestDrain(t *testing.T) {
 					}
 				}
 				n := c.Leader().Store().Read().Node(victim.agent.ID())
-				if n.Status != fsm.NodeDraining || n.StatusSetBy != "ann@ops" || n.StatusSetAt == 0 {
+				if n.Status != model.NodeDraining || n.StatusSetBy != "ann@ops" || n.StatusSetAt == 0 {
 					t.Errorf("after a restart and a failover the node is %s, set by %q at %s", n.Status, n.StatusSetBy, n.StatusSetAt)
 				}
 				if deadline > 0 {
@@ -120,7 +120,7 @@ func TestDrain(t *testing.T) {
 				}
 				before := len(c.Record.Starts())
 				c.Run(150 * time.Second)
-				c.Wait("all end", 5*time.Minute, func() bool { return c.inState(ids, fsm.RunRunning)+c.inState(ids, fsm.RunPending) == 0 })
+				c.Wait("all end", 5*time.Minute, func() bool { return c.inState(ids, model.RunRunning)+c.inState(ids, model.RunPending) == 0 })
 				for _, s := range c.Record.Starts()[before:] {
 					if s.Node == victim.Name {
 						t.Errorf("started on a draining node: %s", s)
@@ -141,7 +141,7 @@ func TestDrain(t *testing.T) {
 func TestStopDrains(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: time.Minute} }})
-		c.Apply(manualJob("long", func(*fsm.Task) {}))
+		c.Apply(manualJob("long", func(*model.Task) {}))
 		ids := c.fill("long", "first", 12)
 		leaving := c.Leader()
 		began := time.Now()
@@ -156,7 +156,7 @@ func TestStopDrains(t *testing.T) {
 		}
 		leaving.Stop()
 		c.Run(45 * time.Second)
-		c.Wait("all end", 5*time.Minute, func() bool { return c.inState(ids, fsm.RunSucceeded) == len(ids) })
+		c.Wait("all end", 5*time.Minute, func() bool { return c.inState(ids, model.RunSucceeded) == len(ids) })
 		if n := len(c.Record.Starts()); n != len(ids) {
 			t.Errorf("%d starts of %d runs", n, len(ids))
 		}
@@ -173,7 +173,7 @@ func TestStopDrains(t *testing.T) {
 		}
 		leaving.Stop()
 		c.Run(45 * time.Second)
-		c.Wait("all end", 5*time.Minute, func() bool { return c.inState(ids, fsm.RunSucceeded) == len(ids) })
+		c.Wait("all end", 5*time.Minute, func() bool { return c.inState(ids, model.RunSucceeded) == len(ids) })
 		c.Report(c.Check("long", time.Now(), time.Now(), CheckOptions{Restarts: true}))
 	})
 }
@@ -183,7 +183,7 @@ func TestStopDrains(t *testing.T) {
 func TestDrainEndsWithTheDisk(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: time.Hour} }})
-		c.Apply(manualJob("long", func(*fsm.Task) {}), everySecond("tick"))
+		c.Apply(manualJob("long", func(*model.Task) {}), everySecond("tick"))
 		c.fill("long", "run", 12)
 		leaving := c.Leader()
 		hang := time.AfterFunc(5*time.Second, leaving.hung.Shut)
@@ -208,7 +208,7 @@ func TestDrainTheLastNode(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: 20 * time.Second} }})
-				c.Apply(manualJob("long", func(*fsm.Task) {}))
+				c.Apply(manualJob("long", func(*model.Task) {}))
 				c.fill("long", "run", 12)
 				last := c.node("n1")
 				goAway := func() {

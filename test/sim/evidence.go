@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/check"
 )
@@ -25,7 +24,7 @@ func (p *player) evidence(r *check.Recovery, quiet time.Time) check.Evidence {
 		Skew:  p.c.Timing.Skew + time.Duration(time.Since(p.began).Seconds()*float64(drift)),
 		Calls: p.clients.history(), Hashes: p.hashes, Recovery: r, Timeline: p.c.Trace.timeline(p.c),
 	}
-	p.c.gatherState(&e, func(job fsm.JobKey) bool { return job.Name != brief })
+	p.c.gatherState(&e, func(job model.JobKey) bool { return job.Name != brief })
 	for _, job := range e.Jobs {
 		e.Due = append(e.Due, p.due(job.Key, e.Calls, quiet)...)
 	}
@@ -60,7 +59,7 @@ func (s Start) process() check.Process {
 
 // due returns the instants at which one version of a job was surely the current
 // one, and whose ledger was not deleted with the job since.
-func (p *player) due(key fsm.JobKey, calls []check.Call, quiet time.Time) []check.Due {
+func (p *player) due(key model.JobKey, calls []check.Call, quiet time.Time) []check.Due {
 	var changes []check.Call
 	for _, call := range calls {
 		if call.Job == key && call.Fate != check.NotDone && (call.Op == check.Apply || call.Op == check.Delete) {

@@ -13,9 +13,9 @@ import (
 
 var errFullJournal = fmt.Errorf("%w: no space left on device", proc.ErrJournal)
 
-func (c *Cluster) rowOf(n *Node) *fsm.Node { return c.freshest().Read().NodeByName(n.Name) }
+func (c *Cluster) rowOf(n *Node) *model.Node { return c.freshest().Read().NodeByName(n.Name) }
 
-func (c *Cluster) awaitStatus(n *Node, want fsm.NodeStatus, within time.Duration) {
+func (c *Cluster) awaitStatus(n *Node, want model.NodeStatus, within time.Duration) {
 	c.t.Helper()
 	c.Wait(n.Name+" is "+string(want), within, func() bool { return c.rowOf(n).Status == want })
 }
@@ -23,9 +23,9 @@ func (c *Cluster) awaitStatus(n *Node, want fsm.NodeStatus, within time.Duration
 // ticking applies jobs that fire every second, and returns the check that each fire has run once, within a second.
 func (c *Cluster) ticking(jobs int) (check func()) {
 	for i := range jobs {
-		spec := manualJob(fmt.Sprint("tick-", i), func(*fsm.Task) {})
-		spec.Schedules = []fsm.Schedule{{Every: fsm.Duration(time.Second), Overlap: fsm.OverlapAllow}}
-		spec.History = fsm.History{Runs: 1000}
+		spec := manualJob(fmt.Sprint("tick-", i), func(*model.Task) {})
+		spec.Schedules = []model.Schedule{{Every: model.Duration(time.Second), Overlap: model.OverlapAllow}}
+		spec.History = model.History{Runs: 1000}
 		c.Apply(spec)
 	}
 	c.Run(7 * time.Second)
@@ -71,7 +71,7 @@ func TestABrokenNodeCostsNoFire(t *testing.T) {
 		a.awaitStatus(broken, model.NodeFaulty, 0)
 
 		broken.super.Break(nil)
-		a.awaitStatus(broken, fsm.NodeReady, 32*time.Second)
+		a.awaitStatus(broken, model.NodeReady, 32*time.Second)
 		a.expect(40*time.Second, 0, "node "+broken.Name+" starts work again")
 		a.CheckHashes()
 	})
@@ -101,12 +101,12 @@ func TestTheLastNodeInUseIsNotFaulty(t *testing.T) {
 		c.awaitStatus(broken, model.NodeFaulty, 10*time.Second)
 		for _, n := range c.Nodes() {
 			if id := c.rowOf(n).ID; n != broken {
-				c.Propose(fsm.OpDrainNode, func(now fsm.Time) any { return fsm.DrainNode{At: now, ID: id, Status: fsm.NodeDraining} })
+				c.Propose(model.OpDrainNode, func(now model.Time) any { return fsm.DrainNode{At: now, ID: id, Status: model.NodeDraining} })
 			}
 		}
-		c.awaitStatus(broken, fsm.NodeReady, 5*time.Second)
+		c.awaitStatus(broken, model.NodeReady, 5*time.Second)
 		c.Run(20 * time.Second)
-		c.awaitStatus(broken, fsm.NodeReady, 0)
+		c.awaitStatus(broken, model.NodeReady, 0)
 	})
 }
 
@@ -117,9 +117,9 @@ func TestAFaultyNodeThatIsLostIsDown(t *testing.T) {
 		n := c.node(c.Record.Starts()[0].Node)
 		n.super.Break(errFullJournal)
 		c.awaitStatus(n, model.NodeFaulty, 10*time.Second)
-		c.Propose(fsm.OpSetPaused, func(now fsm.Time) any { return fsm.SetPaused{At: now, Job: jobNamed("tick-0"), Paused: true} })
+		c.Propose(model.OpSetPaused, func(now model.Time) any { return fsm.SetPaused{At: now, Job: jobNamed("tick-0"), Paused: true} })
 		n.Crash()
-		c.awaitStatus(n, fsm.NodeDown, 6*time.Minute)
+		c.awaitStatus(n, model.NodeDown, 6*time.Minute)
 		n.Start()
 		c.awaitStatus(n, model.NodeFaulty, 10*time.Second)
 	})
@@ -135,12 +135,12 @@ func TestAJobThatNoNodeCanFork(t *testing.T) {
 			return Outcome{}
 		}}).Cluster
 		check := c.ticking(1)
-		c.Apply(manualJob("bad", func(*fsm.Task) {}))
+		c.Apply(manualJob("bad", func(*model.Task) {}))
 		c.startManual("bad", "run")
-		c.Wait("the run has failed", 4*time.Minute, func() bool { return c.runOf("run").State == fsm.RunFailed })
+		c.Wait("the run has failed", 4*time.Minute, func() bool { return c.runOf("run").State == model.RunFailed })
 		check()
 		for _, n := range c.Nodes() {
-			if row := c.rowOf(n); row.Status != fsm.NodeReady || row.RecoveredAt != 0 || row.Fault != nil {
+			if row := c.rowOf(n); row.Status != model.NodeReady || row.RecoveredAt != 0 || row.Fault != nil {
 				t.Errorf("%+v", row)
 			}
 		}
@@ -151,7 +151,7 @@ func TestAJobThatNoNodeCanFork(t *testing.T) {
 func TestANodeBreaksLateInALargeRun(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: 10 * time.Second} }})
-		c.Apply(manualJob("big", func(task *fsm.Task) { task.Shards = &fsm.Shards{Count: 3000, MaxParallel: 150} }))
+		c.Apply(manualJob("big", func(task *model.Task) { task.Shards = &model.Shards{Count: 3000, MaxParallel: 150} }))
 		c.startManual("big", "run-1")
 		c.Run(145 * time.Second)
 		broken := c.node("n2")

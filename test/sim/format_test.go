@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // TestMixedVersions: a cluster with a node of an older version writes nothing
@@ -16,15 +16,15 @@ import (
 // written; and then no older version comes back in.
 func TestMixedVersions(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		formats := map[string]int{"n2": fsm.BaseFormat}
+		formats := map[string]int{"n2": model.BaseFormat}
 		c := NewCluster(t, Options{Formats: formats})
 		written := func() int { return c.Nodes()[0].Store().Read().Settings().Format }
 		newer := func() error {
-			_, _, err := c.Leader().agent.Propose(context.Background(), fsm.OpRetryRun+1, struct{}{})
+			_, _, err := c.Leader().agent.Propose(context.Background(), model.OpRetryRun+1, struct{}{})
 			return err
 		}
 		c.Run(30 * time.Second)
-		if err := newer(); !errors.Is(err, fsm.ErrFormat) || !strings.Contains(err.Error(), "n2") {
+		if err := newer(); !errors.Is(err, model.ErrFormat) || !strings.Contains(err.Error(), "n2") {
 			t.Fatalf("a newer command in a mixed cluster: %v", err)
 		}
 		leader := c.Leader()
@@ -35,18 +35,18 @@ func TestMixedVersions(t *testing.T) {
 		c.Wait("another leader", 30*time.Second, func() bool { return c.Leader() != nil })
 		leader.Start()
 		c.Wait("all are back", 60*time.Second, c.settled)
-		if got := written(); got != fsm.BaseFormat {
-			t.Fatalf("format %d is written while n2 knows %d", got, fsm.BaseFormat)
+		if got := written(); got != model.BaseFormat {
+			t.Fatalf("format %d is written while n2 knows %d", got, model.BaseFormat)
 		}
 
 		delete(formats, "n2")
 		c.Nodes()[1].Kill()
 		c.Run(5 * time.Second)
 		c.Nodes()[1].Start()
-		c.Wait("the newest format", 60*time.Second, func() bool { return written() == fsm.Format })
+		c.Wait("the newest format", 60*time.Second, func() bool { return written() == model.Format })
 		c.Wait("all are back", 60*time.Second, c.settled)
 
-		formats["n3"] = fsm.BaseFormat
+		formats["n3"] = model.BaseFormat
 		c.Nodes()[2].Kill()
 		c.Run(5 * time.Second)
 		c.Nodes()[2].Start()
@@ -55,7 +55,7 @@ func TestMixedVersions(t *testing.T) {
 		if c.Leader().agent.Ready(c.Nodes()[2].agent.ID()) {
 			t.Error("a node that does not know the log may be given work")
 		}
-		if got := written(); got != fsm.Format {
+		if got := written(); got != model.Format {
 			t.Errorf("format %d: it went back", got)
 		}
 	})

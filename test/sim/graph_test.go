@@ -16,14 +16,14 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
-func work(name string, deps ...string) fsm.Task {
-	return fsm.Task{Name: name, Driver: fsm.DriverExec, Command: "/bin/work", DependsOn: deps}
+func work(name string, deps ...string) model.Task {
+	return model.Task{Name: name, Driver: model.DriverExec, Command: "/bin/work", DependsOn: deps}
 }
 
 // fan is a graph of width tasks in each layer, where every task waits for the
 // whole layer before it, and one task gathers each.
-func fan(layers, width int) []fsm.Task {
-	tasks := []fsm.Task{work("start")}
+func fan(layers, width int) []model.Task {
+	tasks := []model.Task{work("start")}
 	last := "start"
 	for l := range layers {
 		var names []string
@@ -46,7 +46,7 @@ func TestGraphSurvivesItsLeaders(t *testing.T) {
 			return Outcome{After: time.Duration(600+len(req.ID)*7%300) * time.Millisecond}
 		}})
 		tasks := fan(9, 21)
-		c.Apply(fsm.JobSpec{Name: "graph", Tasks: tasks})
+		c.Apply(model.JobSpec{Name: "graph", Tasks: tasks})
 		c.startManual("graph", "run-1")
 		for range 2 {
 			c.Run(time.Second)
@@ -61,7 +61,7 @@ func TestGraphSurvivesItsLeaders(t *testing.T) {
 			t.Fatal("the run ended before its leaders died: this test shows nothing")
 		}
 		c.Wait("the run ends", 3*time.Minute, func() bool { return c.runOf("run-1").State.Ended() })
-		if run := c.runOf("run-1"); run.State != fsm.RunSucceeded {
+		if run := c.runOf("run-1"); run.State != model.RunSucceeded {
 			t.Errorf("the run is %s: %s", run.State, run.Reason)
 		}
 		starts := map[string]Start{}
@@ -125,8 +125,8 @@ func TestShardsCoverTheirRange(t *testing.T) {
 			return Outcome{After: 3 * time.Second}
 		}})
 		task := work("crunch")
-		task.Shards = &fsm.Shards{Count: 200, Range: &[2]int64{0, n}}
-		c.Apply(fsm.JobSpec{Name: "shards", Tasks: []fsm.Task{task}})
+		task.Shards = &model.Shards{Count: 200, Range: &[2]int64{0, n}}
+		c.Apply(model.JobSpec{Name: "shards", Tasks: []model.Task{task}})
 		c.startManual("shards", "run-1")
 		c.Run(4 * time.Second)
 		victim := c.nodes[0]
@@ -135,7 +135,7 @@ func TestShardsCoverTheirRange(t *testing.T) {
 		}
 		victim.Kill()
 		c.Wait("the run ends", 10*time.Minute, func() bool { return c.runOf("run-1").State.Ended() })
-		if run := c.runOf("run-1"); run.State != fsm.RunSucceeded {
+		if run := c.runOf("run-1"); run.State != model.RunSucceeded {
 			t.Errorf("the run is %s: %s", run.State, run.Reason)
 		}
 		killed := 0
@@ -164,8 +164,8 @@ func TestMaxParallel(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: time.Second} }})
 		task := work("few")
-		task.Shards = &fsm.Shards{Count: 40, MaxParallel: 4}
-		c.Apply(fsm.JobSpec{Name: "few", Tasks: []fsm.Task{task}})
+		task.Shards = &model.Shards{Count: 40, MaxParallel: 4}
+		c.Apply(model.JobSpec{Name: "few", Tasks: []model.Task{task}})
 		c.startManual("few", "run-1")
 		c.Wait("the run ends", 2*time.Minute, func() bool { return c.runOf("run-1").State.Ended() })
 		starts := c.Record.Starts()
@@ -190,10 +190,10 @@ func TestPerNode(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{})
 		task := work("each")
-		task.Shards = &fsm.Shards{PerNode: true}
-		c.Apply(fsm.JobSpec{
-			Name: "each", Tasks: []fsm.Task{task, work("then", "each")},
-			Schedules: []fsm.Schedule{{Every: fsm.Duration(10 * time.Second)}},
+		task.Shards = &model.Shards{PerNode: true}
+		c.Apply(model.JobSpec{
+			Name: "each", Tasks: []model.Task{task, work("then", "each")},
+			Schedules: []model.Schedule{{Every: model.Duration(10 * time.Second)}},
 		})
 		c.Run(35 * time.Second)
 		runs := map[string]map[string]int{}
@@ -236,10 +236,10 @@ func TestItemsOfAnotherTask(t *testing.T) {
 		}})
 		each := work("each", "list")
 		each.Args = []string{"${shard.index}/${shard.count}", "$${x}", "${params.what}"}
-		each.Shards = &fsm.Shards{ItemsFrom: "list", MaxParallel: 1}
+		each.Shards = &model.Shards{ItemsFrom: "list", MaxParallel: 1}
 		last := work("last", "each", "list")
 		last.Args = []string{"${tasks.list.output}"}
-		c.Apply(fsm.JobSpec{Name: "list", Tasks: []fsm.Task{work("list"), each, last}, Params: []fsm.Param{{Name: "what", Default: new("w")}}})
+		c.Apply(model.JobSpec{Name: "list", Tasks: []model.Task{work("list"), each, last}, Params: []model.Param{{Name: "what", Default: new("w")}}})
 		c.startManual("list", "run-1")
 		c.Wait("the run ends", time.Minute, func() bool { return c.runOf("run-1").State.Ended() })
 		want := `0/4 ${x} w ["a"]|1/4 ${x} w ["b c"]|2/4 ${x} w ["3"]|3/4 ${x} w ["{\"d\":true}"]|{"d": true}] `
@@ -275,22 +275,22 @@ func TestRetryRun(t *testing.T) {
 			return Outcome{After: 10 * time.Millisecond}
 		}})
 		mid := work("mid", "first")
-		mid.Shards = &fsm.Shards{Count: 5}
+		mid.Shards = &model.Shards{Count: 5}
 		clean := work("clean", "mid")
-		clean.RunIf = fsm.RunIfAllDone
-		c.Apply(fsm.JobSpec{Name: "retry", Tasks: []fsm.Task{work("first"), mid, work("last", "mid"), clean}})
+		clean.RunIf = model.RunIfAllDone
+		c.Apply(model.JobSpec{Name: "retry", Tasks: []model.Task{work("first"), mid, work("last", "mid"), clean}})
 		c.startManual("retry", "run-1")
 		c.Wait("the run ends", time.Minute, func() bool { return c.runOf("run-1").State.Ended() })
-		if run := c.runOf("run-1"); run.State != fsm.RunFailed {
+		if run := c.runOf("run-1"); run.State != model.RunFailed {
 			t.Fatalf("the run is %s", run.State)
 		}
 		before := len(c.Record.Starts())
 		mu.Lock()
 		broken = false
 		mu.Unlock()
-		c.Propose(fsm.OpRetryRun, func(now fsm.Time) any { return fsm.RetryRun{At: now, ID: "run-1", Number: 1} })
+		c.Propose(model.OpRetryRun, func(now model.Time) any { return fsm.RetryRun{At: now, ID: "run-1", Number: 1} })
 		c.Wait("the run ends again", time.Minute, func() bool { return c.runOf("run-1").State.Ended() })
-		if run := c.runOf("run-1"); run.State != fsm.RunSucceeded || run.Retries != 1 {
+		if run := c.runOf("run-1"); run.State != model.RunSucceeded || run.Retries != 1 {
 			t.Errorf("the run is %s: %s", run.State, run.Reason)
 		}
 		again := map[string]int{}
@@ -310,7 +310,7 @@ func TestRetryRun(t *testing.T) {
 func TestTimeout(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: time.Hour} }})
-		c.Apply(fsm.JobSpec{Name: "slow", Timeout: fsm.Duration(20 * time.Second), Tasks: []fsm.Task{work("a"), work("b", "a")}})
+		c.Apply(model.JobSpec{Name: "slow", Timeout: model.Duration(20 * time.Second), Tasks: []model.Task{work("a"), work("b", "a")}})
 		c.startManual("slow", "run-1")
 		c.Run(19500 * time.Millisecond)
 		dead := c.Leader()
@@ -319,7 +319,7 @@ func TestTimeout(t *testing.T) {
 		dead.Start()
 		c.Wait("the run ends", 30*time.Second, func() bool { r := c.runOf("run-1"); return r != nil && r.State.Ended() })
 		run := c.runOf("run-1")
-		if took := run.EndedAt.Sub(run.StartedAt); run.State != fsm.RunFailed || run.Reason != fsm.ReasonTimedOut || took < 20*time.Second {
+		if took := run.EndedAt.Sub(run.StartedAt); run.State != model.RunFailed || run.Reason != fsm.ReasonTimedOut || took < 20*time.Second {
 			t.Errorf("the run is %s after %s: %s", run.State, took, run.Reason)
 		}
 		for _, s := range c.Record.Starts() {
@@ -343,11 +343,11 @@ func TestAfter(t *testing.T) {
 			}
 			return Outcome{After: 10 * time.Millisecond}
 		}})
-		c.Apply(manualJob("a", func(*fsm.Task) {}), manualJob("b", func(*fsm.Task) {}),
-			fsm.JobSpec{Name: "both", After: []string{"a", "b"}, Tasks: []fsm.Task{work("t")}})
+		c.Apply(manualJob("a", func(*model.Task) {}), manualJob("b", func(*model.Task) {}),
+			model.JobSpec{Name: "both", After: []string{"a", "b"}, Tasks: []model.Task{work("t")}})
 		runs := func() int {
 			n := 0
-			for range c.freshest().Read().Runs(fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: "both"}) {
+			for range c.freshest().Read().Runs(model.JobKey{Namespace: model.DefaultNamespace, Name: "both"}) {
 				n++
 			}
 			return n

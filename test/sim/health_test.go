@@ -55,7 +55,7 @@ func TestSplitGossipIsAProblemAndRemovesNoServer(t *testing.T) {
 			return fmt.Sprint(h.Findings)
 		}
 		c.Net.gossip.Isolate(lost.IP)
-		c.Propose(model.OpPutSettings, func(now fsm.Time) any {
+		c.Propose(model.OpPutSettings, func(now model.Time) any {
 			return fsm.PutSettings{At: now, Settings: model.ClusterSettings{RemoveDeadAfter: model.Duration(20 * time.Second)}}
 		})
 		c.Run(time.Minute)

@@ -6,7 +6,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -15,10 +14,10 @@ func TestHeartbeatStopsWhileAlertsReachNobody(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a := newAlerted(t, Options{})
 		receiver := func(name string) *model.Receiver {
-			return a.Leader().Store().Read().Receiver(model.JobKey{Namespace: fsm.DefaultNamespace, Name: name})
+			return a.Leader().Store().Read().Receiver(model.JobKey{Namespace: model.DefaultNamespace, Name: name})
 		}
 		put := func(specs ...model.ReceiverSpec) {
-			a.Propose(model.OpApplyReceivers, func(now fsm.Time) any {
+			a.Propose(model.OpApplyReceivers, func(now model.Time) any {
 				return model.ApplyReceivers{Receivers: specs, File: model.ApplyFile{PutJobs: model.PutJobs{At: now}}}
 			})
 		}

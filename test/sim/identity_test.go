@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"
 )
 
@@ -25,7 +25,7 @@ func TestWipedVoterIsNobody(t *testing.T) {
 		}
 		behind, wiped := others[0], others[1]
 		behind.Kill()
-		c.Apply(manualJob("kept", func(*fsm.Task) {}))
+		c.Apply(manualJob("kept", func(*model.Task) {}))
 		holder.Kill()
 		wiped.Kill()
 		wiped.Wipe()
@@ -37,7 +37,7 @@ func TestWipedVoterIsNobody(t *testing.T) {
 		}
 		holder.Start()
 		c.Wait("all work again", time.Minute, c.settled)
-		if c.freshest().Read().Job(fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: "kept"}) == nil {
+		if c.freshest().Read().Job(model.JobKey{Namespace: model.DefaultNamespace, Name: "kept"}) == nil {
 			t.Error("what was acknowledged is gone")
 		}
 		c.CheckHashes()

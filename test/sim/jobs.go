@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -21,30 +21,30 @@ import (
 var told = []string{"work", "linger", "delay", "fail", "idempotent", "exclusive", "deadline"}
 
 // jobOf reads the words of a job; the first is its name.
-func jobOf(words []string) (fsm.JobSpec, error) {
+func jobOf(words []string) (model.JobSpec, error) {
 	opt := map[string]string{}
 	for _, w := range words[1:] {
 		k, v, _ := strings.Cut(w, "=")
 		opt[k] = v
 	}
 	r := reader{opt: opt}
-	spec := fsm.JobSpec{
-		Namespace: fsm.DefaultNamespace, Name: words[0], Description: strings.Join(words, " "),
-		History: fsm.History{Runs: 5000}, Timeout: r.duration("timeout"),
+	spec := model.JobSpec{
+		Namespace: model.DefaultNamespace, Name: words[0], Description: strings.Join(words, " "),
+		History: model.History{Runs: 5000}, Timeout: r.duration("timeout"),
 	}
 	if every := r.duration("every"); every > 0 {
-		s := fsm.Schedule{
+		s := model.Schedule{
 			Every: every, Overlap: opt["overlap"], Misfire: opt["misfire"], StartDeadline: r.duration("deadline"), Jitter: r.duration("jitter"),
 		}
 		if dark := r.duration("dark"); dark > 0 { // of each ten seconds
-			s.Blackout = []fsm.Blackout{{Cron: "*/10 * * * * *", Duration: dark}}
+			s.Blackout = []model.Blackout{{Cron: "*/10 * * * * *", Duration: dark}}
 		}
-		spec.Schedules = []fsm.Schedule{s}
+		spec.Schedules = []model.Schedule{s}
 		if also := r.duration("also"); also > 0 {
-			second := fsm.Schedule{Every: also, Overlap: s.Overlap, Misfire: s.Misfire, StartDeadline: s.StartDeadline}
+			second := model.Schedule{Every: also, Overlap: s.Overlap, Misfire: s.Misfire, StartDeadline: s.StartDeadline}
 			spec.Schedules = append(spec.Schedules, second)
 		}
-		if s.Overlap != fsm.OverlapAllow {
+		if s.Overlap != model.OverlapAllow {
 			opt["exclusive"] = "yes"
 		}
 	}
@@ -52,12 +52,12 @@ func jobOf(words []string) (fsm.JobSpec, error) {
 		spec.After = strings.Split(after, ",")
 	}
 	if only := opt["only"]; only != "" {
-		spec.Constraints = []fsm.Constraint{{Attribute: "name", Operator: fsm.OpRegexp, Value: "^(" + only + ")$"}}
+		spec.Constraints = []model.Constraint{{Attribute: "name", Operator: model.OpRegexp, Value: "^(" + only + ")$"}}
 	}
-	task := fsm.Task{
-		Driver: fsm.DriverExec, Command: "/bin/work", StopAfter: r.duration("stop_after"), Grace: r.duration("grace"),
+	task := model.Task{
+		Driver: model.DriverExec, Command: "/bin/work", StopAfter: r.duration("stop_after"), Grace: r.duration("grace"),
 		Idempotent: opt["idempotent"] != "", OnNodeLoss: opt["loss"], Weight: r.number("weight"),
-		Retry: fsm.Retry{Attempts: r.number("tries"), Backoff: r.duration("backoff"), MaxBackoff: r.duration("backoff")},
+		Retry: model.Retry{Attempts: r.number("tries"), Backoff: r.duration("backoff"), MaxBackoff: r.duration("backoff")},
 	}
 	for _, k := range told {
 		if v, ok := opt[k]; ok {
@@ -71,10 +71,10 @@ func jobOf(words []string) (fsm.JobSpec, error) {
 			t.DependsOn = []string{fmt.Sprintf("t%d", i-1)}
 		}
 		if n := r.number("shards"); n > 0 && i == 0 {
-			t.Shards = &fsm.Shards{Count: n, MaxParallel: r.number("parallel")}
+			t.Shards = &model.Shards{Count: n, MaxParallel: r.number("parallel")}
 		}
 		if _, each := opt["pernode"]; each && i == 0 {
-			t.Shards = &fsm.Shards{PerNode: true}
+			t.Shards = &model.Shards{PerNode: true}
 		}
 		spec.Tasks = append(spec.Tasks, t)
 	}
@@ -87,7 +87,7 @@ type reader struct {
 	err error
 }
 
-func (r *reader) duration(name string) fsm.Duration {
+func (r *reader) duration(name string) model.Duration {
 	text, ok := r.opt[name]
 	if !ok {
 		return 0
@@ -96,7 +96,7 @@ func (r *reader) duration(name string) fsm.Duration {
 	if err != nil && r.err == nil {
 		r.err = fmt.Errorf("%w: %s=%s: %w", ErrMalformed, name, text, err)
 	}
-	return fsm.Duration(d)
+	return model.Duration(d)
 }
 
 func (r *reader) number(name string) int {

@@ -6,7 +6,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // contactBase is the supervisor's last contact, in its host's monotonic time.
@@ -30,9 +30,9 @@ func TestALeaseCountsFromTheSending(t *testing.T) {
 		c := NewCluster(t, Options{})
 		for i := range jobs {
 			spec := everySecond(fmt.Sprintf("job-%d", i))
-			spec.Schedules[0].Jitter = fsm.Duration(time.Second) // some are due whenever it is
+			spec.Schedules[0].Jitter = model.Duration(time.Second) // some are due whenever it is
 			// With so short a deadline, a start needs no claim (rule 40), and only the lease prevents a second one.
-			spec.Schedules[0].StartDeadline = fsm.Duration(5 * time.Second)
+			spec.Schedules[0].StartDeadline = model.Duration(5 * time.Second)
 			c.Apply(spec)
 		}
 		c.Run(10 * time.Second)

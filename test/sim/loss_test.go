@@ -7,24 +7,25 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
 // startManual makes a run of a job and returns its ID.
 func (c *Cluster) startManual(job, id string) {
 	c.t.Helper()
-	c.Propose(fsm.OpStartRun, func(now fsm.Time) any {
-		return fsm.StartRun{At: now, ID: id, Job: fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: job}}
+	c.Propose(model.OpStartRun, func(now model.Time) any {
+		return fsm.StartRun{At: now, ID: id, Job: model.JobKey{Namespace: model.DefaultNamespace, Name: job}}
 	})
 }
 
 // runOf returns a run as the freshest replica has it.
-func (c *Cluster) runOf(id string) *fsm.Run { return c.freshest().Read().Run(id) }
+func (c *Cluster) runOf(id string) *model.Run { return c.freshest().Read().Run(id) }
 
-func manualJob(name string, change func(*fsm.Task)) fsm.JobSpec {
-	task := fsm.Task{Name: "t", Driver: fsm.DriverExec, Command: "/bin/work"}
+func manualJob(name string, change func(*model.Task)) model.JobSpec {
+	task := model.Task{Name: "t", Driver: model.DriverExec, Command: "/bin/work"}
 	change(&task)
-	return fsm.JobSpec{Name: name, Tasks: []fsm.Task{task}}
+	return model.JobSpec{Name: name, Tasks: []model.Task{task}}
 }
 
 // TestLostNode: P3. The node that runs a job is cut off. Its supervisor ends the
@@ -42,12 +43,12 @@ func TestLostNode(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: 5 * time.Minute} }})
-				c.Apply(manualJob("long", func(task *fsm.Task) { task.Idempotent = tc.idempotent }))
+				c.Apply(manualJob("long", func(task *model.Task) { task.Idempotent = tc.idempotent }))
 				// Each start goes to the freest node: keep the leader from being it.
 				var victim *Node
 				for _, id := range []string{"run-1", "run-2", "run-3"} {
 					c.startManual("long", id)
-					c.Wait("it runs", 5*time.Second, func() bool { return c.runOf(id).State == fsm.RunRunning })
+					c.Wait("it runs", 5*time.Second, func() bool { return c.runOf(id).State == model.RunRunning })
 				}
 				var first Start
 				for _, s := range c.Record.Starts() {
@@ -71,7 +72,7 @@ func TestLostNode(t *testing.T) {
 				if !tc.idempotent && attempts[0].End.After(attempts[1].Begin) {
 					t.Errorf("two lived at once: %s and %s", attempts[0], attempts[1])
 				}
-				if state := c.runOf(first.Ref.RunID).State; state != fsm.RunSucceeded {
+				if state := c.runOf(first.Ref.RunID).State; state != model.RunSucceeded {
 					t.Errorf("the run is %s", state)
 				}
 				c.CheckHashes()
@@ -94,8 +95,8 @@ func TestRetry(t *testing.T) {
 		c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome {
 			return Outcome{After: time.Second, ExitCode: 3}
 		}})
-		c.Apply(manualJob("flaky", func(task *fsm.Task) {
-			task.Retry = fsm.Retry{Attempts: 4, Backoff: fsm.Duration(10 * time.Second), MaxBackoff: fsm.Duration(30 * time.Second)}
+		c.Apply(manualJob("flaky", func(task *model.Task) {
+			task.Retry = model.Retry{Attempts: 4, Backoff: model.Duration(10 * time.Second), MaxBackoff: model.Duration(30 * time.Second)}
 		}))
 		c.startManual("flaky", "run-1")
 		c.Run(5 * time.Second)
@@ -110,7 +111,7 @@ func TestRetry(t *testing.T) {
 				t.Errorf("pause %d is %s, want about %s", i+1, pause, backoff)
 			}
 		}
-		if r := c.runOf("run-1"); r.State != fsm.RunFailed {
+		if r := c.runOf("run-1"); r.State != model.RunFailed {
 			t.Errorf("the run is %s", r.State)
 		}
 	})
@@ -121,9 +122,9 @@ func TestRetry(t *testing.T) {
 func TestAgentCrashKeepsProcesses(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: time.Minute} }})
-		c.Apply(manualJob("long", func(*fsm.Task) {}))
+		c.Apply(manualJob("long", func(*model.Task) {}))
 		c.startManual("long", "run-1")
-		c.Wait("it runs", 5*time.Second, func() bool { return c.runOf("run-1").State == fsm.RunRunning })
+		c.Wait("it runs", 5*time.Second, func() bool { return c.runOf("run-1").State == model.RunRunning })
 		host := c.node(c.Record.Starts()[0].Node)
 		for range 3 {
 			host.Crash()
@@ -133,7 +134,7 @@ func TestAgentCrashKeepsProcesses(t *testing.T) {
 			c.Run(5 * time.Second)
 		}
 		c.Wait("the run ends", 2*time.Minute, func() bool { return c.runOf("run-1").State.Ended() })
-		if starts := c.Record.Starts(); len(starts) != 1 || c.runOf("run-1").State != fsm.RunSucceeded {
+		if starts := c.Record.Starts(); len(starts) != 1 || c.runOf("run-1").State != model.RunSucceeded {
 			for s := range c.freshest().Read().Shards("run-1") {
 				t.Errorf("%d starts, run %s: %+v", len(starts), c.runOf("run-1").State, *s)
 			}

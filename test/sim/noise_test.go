@@ -7,7 +7,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -35,7 +34,7 @@ func TestOneLostMachineSendsFewMessages(t *testing.T) {
 				chat, victim := c.addReceivers(model.ReceiverSpec{Name: "chat", Kind: model.ReceiverSlack})[0], c.followers()[0]
 				onVictim := model.Constraint{Attribute: "name", Value: victim.Name}
 				for i := range 30 {
-					job := manualJob(fmt.Sprint("job", i), func(*fsm.Task) {})
+					job := manualJob(fmt.Sprint("job", i), func(*model.Task) {})
 					job.Affinities = []model.Affinity{{Constraint: onVictim, Weight: 100}}
 					if scene.pinned {
 						job.Constraints = []model.Constraint{onVictim}

@@ -213,7 +213,7 @@ func TestAnUpdateKeepsTheWaitOfAPinnedTask(t *testing.T) {
 		c := NewCluster(t, Options{Workers: 2, Work: endlessWork})
 		first := c.startEndless(pinnedJob("backup", "w1"))
 		c.Apply(plainJob("backup"))
-		c.Propose(model.OpUpdateRun, func(now fsm.Time) any { return fsm.UpdateRun{At: now, ID: "backup", Version: 2} })
+		c.Propose(model.OpUpdateRun, func(now model.Time) any { return fsm.UpdateRun{At: now, ID: "backup", Version: 2} })
 		c.isolate(c.node("w1"))
 		cut := time.Now()
 		ended, _ := c.awaitReplacement(first, cut)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/check"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -35,7 +36,7 @@ type player struct {
 	// leaders are the nodes that L1, L2, … stand for.
 	leaders map[string]*Node
 	// specs are the jobs that were applied, by their marks.
-	specs  map[string]fsm.JobSpec
+	specs  map[string]model.JobSpec
 	hashes []check.Hash
 	// failed are agents that gave up, and when.
 	failed map[*Node]time.Time
@@ -45,7 +46,7 @@ type player struct {
 // returns what the checker makes of it.
 func Play(t *testing.T, s Schedule) *check.Verdict {
 	t.Helper()
-	p := &player{leaders: map[string]*Node{}, specs: map[string]fsm.JobSpec{}, failed: map[*Node]time.Time{}}
+	p := &player{leaders: map[string]*Node{}, specs: map[string]model.JobSpec{}, failed: map[*Node]time.Time{}}
 	opts := Options{Capacity: 100, Work: scripted, StallTimeout: 2 * time.Second}
 	if err := layOut(&opts, s); err != nil {
 		t.Fatalf("%s: %v", s.Name, err)
@@ -57,7 +58,7 @@ func Play(t *testing.T, s Schedule) *check.Verdict {
 	p.c.Wait("the nodes that join are ready for work", time.Minute, p.c.settled)
 	p.clients = newClients(p.c)
 	defer p.clients.close()
-	p.c.Wait("the newest log format", 30*time.Second, func() bool { return p.c.freshest().Read().Settings().Format == fsm.Format })
+	p.c.Wait("the newest log format", 30*time.Second, func() bool { return p.c.freshest().Read().Settings().Format == model.Format })
 	p.c.Apply(briefJob())
 	p.c.nextSecond(0) // so that steps can aim at instants
 	p.began = time.Now()
@@ -88,7 +89,7 @@ func (p *player) applyProbe() {
 func (p *player) checkLedger() {
 	v := p.c.freshest().Read()
 	for f := range v.Catalog().Fires(catalog.FireQuery{}) {
-		if row := f.Row(); row.Outcome == fsm.OutcomeSkipped && row.Cause.String() == "" {
+		if row := f.Row(); row.Outcome == model.OutcomeSkipped && row.Cause.String() == "" {
 			p.c.t.Errorf("a skip without a cause: %+v", row)
 		}
 	}
@@ -100,7 +101,7 @@ func (p *player) checkLedger() {
 			p.c.t.Errorf("the account: %+v, %v", account, err)
 		}
 		account, err = now.apis[leader.Name].Account(context.Background(), api.Selection{Job: probe}, api.Period{})
-		created := v.Job(fsm.JobKey{Namespace: fsm.DefaultNamespace, Name: probe}).CreatedAt
+		created := v.Job(model.JobKey{Namespace: model.DefaultNamespace, Name: probe}).CreatedAt
 		if seconds := int((account.To-1)/1e9 - created/1e9); err != nil || account.Due != seconds {
 			p.c.t.Errorf("the account of the probe's %d seconds: %+v, %v", seconds, account, err)
 		}
@@ -150,8 +151,8 @@ func (p *player) via(args []string, call func(node, what string)) error {
 }
 
 // newest returns the newest run of a job that fits, as the freshest replica has it.
-func (p *player) newest(job string, fits func(*fsm.Run) bool) *fsm.Run {
-	var found *fsm.Run
+func (p *player) newest(job string, fits func(*model.Run) bool) *model.Run {
+	var found *model.Run
 	for r := range p.c.freshest().Read().Runs(jobNamed(job)) {
 		if fits(r) {
 			found = r
@@ -228,9 +229,9 @@ func (p *player) finish() check.Evidence {
 	p.until(r.Healed.Add(recoverWithin + probedFor))
 	quiet := time.Now()
 	// What jobs follow stops first, so that nothing makes up for a success that was lost.
-	p.pauseAll(func(spec *fsm.JobSpec) bool { return len(spec.After) == 0 })
+	p.pauseAll(func(spec *model.JobSpec) bool { return len(spec.After) == 0 })
 	followers := p.awaitFollowers()
-	p.pauseAll(func(*fsm.JobSpec) bool { return true })
+	p.pauseAll(func(*model.JobSpec) bool { return true })
 	r.Stuck = p.awaitEnds()
 	p.sample()
 	e := p.evidence(r, quiet)
@@ -307,7 +308,7 @@ func (p *player) ghosts() map[string]bool {
 	found := map[string]bool{}
 	v := p.c.freshest().Read()
 	for s := range v.Held() {
-		if s.State != fsm.ShardRunning {
+		if s.State != model.ShardRunning {
 			continue
 		}
 		node := v.Node(s.Current.Node)
@@ -326,11 +327,11 @@ func (p *player) ghosts() map[string]bool {
 // awaitFollowers watches the jobs that follow others once what they follow is paused, and
 // returns each as it was when it was free to run, the last time that it was.
 func (p *player) awaitFollowers() []check.Follower {
-	free := map[fsm.JobKey]check.Follower{}
+	free := map[model.JobKey]check.Follower{}
 	for range 45 {
 		p.until(time.Now().Add(230 * time.Millisecond)) // at another time of each second
 		v := p.c.freshest().Read()
-		for job := range v.Jobs(fsm.JobKey{}) {
+		for job := range v.Jobs(model.JobKey{}) {
 			version := v.Version(job.Key(), job.Version)
 			if after := version.Spec().After; len(after) > 0 && !job.Paused && !job.Deleting && !busy(v, job.Key()) {
 				free[job.Key()] = check.Follower{Job: job.Key(), After: after, Since: version.CreatedAt, Index: v.Index()}
@@ -342,10 +343,10 @@ func (p *player) awaitFollowers() []check.Follower {
 
 // busy reports whether a run of a job has started, or may have. Fires that are only
 // committed make way.
-func busy(v *fsm.View, job fsm.JobKey) bool {
+func busy(v *fsm.View, job model.JobKey) bool {
 	for r := range v.ActiveRuns(job) {
 		gate := v.Shard(r.ID, r.Gate, 0)
-		if r.Opened || r.ScheduledAt == 0 || gate == nil || gate.Maybe || gate.State == fsm.ShardRetracting {
+		if r.Opened || r.ScheduledAt == 0 || gate == nil || gate.Maybe || gate.State == model.ShardRetracting {
 			return true
 		}
 	}
@@ -353,9 +354,9 @@ func busy(v *fsm.View, job fsm.JobKey) bool {
 }
 
 // pauseAll pauses every job but the probe and the brief job that fits, so that its runs come to their ends.
-func (p *player) pauseAll(fits func(*fsm.JobSpec) bool) {
+func (p *player) pauseAll(fits func(*model.JobSpec) bool) {
 	v := p.c.freshest().Read()
-	for job := range v.Jobs(fsm.JobKey{}) {
+	for job := range v.Jobs(model.JobKey{}) {
 		if job.Name == probe || job.Name == brief || job.Deleting || !fits(v.Version(job.Key(), job.Version).Spec()) {
 			continue
 		}
@@ -375,7 +376,7 @@ func (p *player) awaitEnds() []string {
 	// A drain that was asked for before the last fault ended may have come after the word
 	// that ended it. A task with a shard for each node waits for that node.
 	for n := range p.c.freshest().Read().Nodes() {
-		if n.Status == fsm.NodeDraining {
+		if n.Status == model.NodeDraining {
 			p.clients.wg.Go(func() { p.makeReady(n.Name) })
 		}
 	}

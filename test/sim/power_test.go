@@ -9,7 +9,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -97,11 +96,11 @@ func TestNobodyIsToldOfAPowerFailure(t *testing.T) {
 func TestFrozenSupervisor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: time.Hour} }})
-		c.Apply(manualJob("long", func(task *fsm.Task) {
-			task.StopAfter, task.Grace = fsm.Duration(5*time.Second), fsm.Duration(time.Second)
+		c.Apply(manualJob("long", func(task *model.Task) {
+			task.StopAfter, task.Grace = model.Duration(5*time.Second), model.Duration(time.Second)
 		}))
 		c.startManual("long", "run-1")
-		c.Wait("it runs", 5*time.Second, func() bool { return c.runOf("run-1").State == fsm.RunRunning })
+		c.Wait("it runs", 5*time.Second, func() bool { return c.runOf("run-1").State == model.RunRunning })
 		host := c.node(c.Record.Starts()[0].Node)
 		host.super.Freeze()
 		c.Run(20 * time.Second)

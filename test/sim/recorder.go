@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -17,7 +18,7 @@ type Start struct {
 	Node        string
 	Job         string
 	ScheduledAt string // RFC 3339; empty for a manual run
-	Ref         fsm.AttemptRef
+	Ref         model.AttemptRef
 	Fence       uint64
 	Argv        []string
 	Workspace   string    // its path; empty without one

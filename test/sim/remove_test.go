@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -14,10 +15,10 @@ import (
 func TestRemovedNode(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := NewCluster(t, Options{Work: func(proc.StartRequest) Outcome { return Outcome{After: 5 * time.Minute} }})
-		c.Apply(manualJob("long", func(*fsm.Task) {}))
+		c.Apply(manualJob("long", func(*model.Task) {}))
 		for _, id := range []string{"run-1", "run-2", "run-3"} {
 			c.startManual("long", id)
-			c.Wait("it runs", 5*time.Second, func() bool { return c.runOf(id).State == fsm.RunRunning })
+			c.Wait("it runs", 5*time.Second, func() bool { return c.runOf(id).State == model.RunRunning })
 		}
 		var gone *Node
 		var first Start
@@ -29,8 +30,8 @@ func TestRemovedNode(t *testing.T) {
 		id, cut := gone.agent.ID(), time.Now()
 		c.isolate(gone) // to the others that is the same as a loss, and its processes live on
 		c.Run(10 * time.Second)
-		c.Propose(fsm.OpSetNodeStatus, func(now fsm.Time) any {
-			return fsm.SetNodeStatus{At: now, ID: id, Status: fsm.NodeLeft, By: "test"}
+		c.Propose(model.OpSetNodeStatus, func(now model.Time) any {
+			return fsm.SetNodeStatus{At: now, ID: id, Status: model.NodeLeft, By: "test"}
 		})
 		c.Wait("it is no server any more", 10*time.Second, func() bool { return len(c.Leader().agent.Servers()) == 2 })
 		c.Wait("its work starts elsewhere", time.Minute, func() bool { return len(c.attemptsOf(first)) == 2 })

@@ -122,14 +122,14 @@ func startLong(c *Cluster) (run string) {
 	if node == c.Leader() {
 		node = c.Nodes()[1]
 	}
-	spec := fsm.JobSpec{
-		Name: "long", Timeout: fsm.Duration(2 * longWork),
-		Tasks: []fsm.Task{{Name: "t", Driver: fsm.DriverExec, Command: "/bin/work", Timeout: fsm.Duration(longWork), Idempotent: true}},
+	spec := model.JobSpec{
+		Name: "long", Timeout: model.Duration(2 * longWork),
+		Tasks: []model.Task{{Name: "t", Driver: model.DriverExec, Command: "/bin/work", Timeout: model.Duration(longWork), Idempotent: true}},
 	}
-	spec.Constraints = []fsm.Constraint{{Attribute: "name", Operator: fsm.OpRegexp, Value: "^" + node.Name + "$"}}
+	spec.Constraints = []model.Constraint{{Attribute: "name", Operator: model.OpRegexp, Value: "^" + node.Name + "$"}}
 	c.Apply(spec)
 	run = "01KJM0RUNNING000000000000C"
-	c.Propose(fsm.OpStartRun, func(now fsm.Time) any { return fsm.StartRun{At: now, ID: run, Job: jobNamed("long")} })
+	c.Propose(model.OpStartRun, func(now model.Time) any { return fsm.StartRun{At: now, ID: run, Job: jobNamed("long")} })
 	return run
 }
 
@@ -178,7 +178,7 @@ func checkRight(c *Cluster, long string) {
 	if starts := c.startsOf("long")[""]; len(starts) != 1 || starts[0].Outcome != model.AttemptSucceeded {
 		t.Errorf("the work that went on all the time: %v", starts)
 	}
-	if r := c.freshest().Read().Run(long); r == nil || r.State != fsm.RunSucceeded || r.EndedAt.Sub(r.StartedAt) > longWork {
+	if r := c.freshest().Read().Run(long); r == nil || r.State != model.RunSucceeded || r.EndedAt.Sub(r.StartedAt) > longWork {
 		t.Errorf("its run: %+v", r)
 	}
 	c.CheckHashes()

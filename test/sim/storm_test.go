@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 // servers returns how many vote and how many are in Raft's configuration, and
@@ -41,8 +42,8 @@ func TestJoinStorm(t *testing.T) {
 			voters, all, _ := c.servers("")
 			return voters == wanted && all == nodes && c.settled()
 		})
-		c.Propose(fsm.OpPutSettings, func(now fsm.Time) any {
-			return fsm.PutSettings{At: now, Settings: fsm.ClusterSettings{RemoveDeadAfter: fsm.Duration(2 * time.Minute)}}
+		c.Propose(model.OpPutSettings, func(now model.Time) any {
+			return fsm.PutSettings{At: now, Settings: model.ClusterSettings{RemoveDeadAfter: model.Duration(2 * time.Minute)}}
 		})
 		var victim *Node
 		for _, n := range c.Nodes() {

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/check"
 )
 
@@ -91,15 +92,15 @@ func commandsOf(data []byte) []check.Event {
 	if len(data) < envelope {
 		return nil
 	}
-	op, body := fsm.Opcode(binary.BigEndian.Uint16(data[envelope-2:])), data[envelope:]
+	op, body := model.Opcode(binary.BigEndian.Uint16(data[envelope-2:])), data[envelope:]
 	switch op {
-	case fsm.OpBatch:
+	case model.OpBatch:
 		var list []check.Event
 		for _, one := range decoded[fsm.Batch](body).Commands {
 			list = append(list, commandsOf(one)...)
 		}
 		return list
-	case fsm.OpDecideFires:
+	case model.OpDecideFires:
 		var list []check.Event
 		for _, d := range decoded[fsm.DecideFires](body).Decisions {
 			text := fmt.Sprintf("decide %s at %s skip=%q version %d next %s", d.Job, d.Instant, d.Skip, d.Version, d.Next)
@@ -109,20 +110,20 @@ func commandsOf(data []byte) []check.Event {
 			list = append(list, check.Event{Job: d.Job, Text: text})
 		}
 		return list
-	case fsm.OpArmShards:
+	case model.OpArmShards:
 		var list []check.Event
 		for _, a := range decoded[fsm.ArmShards](body).Placements {
 			list = append(list, check.Event{Runs: []string{a.RunID}, Text: fmt.Sprintf("arm %s on %.8s/%d", a.AttemptRef, a.Node, a.Incarnation)})
 		}
 		return list
-	case fsm.OpReportAttempts:
+	case model.OpReportAttempts:
 		cmd := decoded[fsm.ReportAttempts](body)
 		var list []check.Event
 		for _, r := range cmd.Reports {
 			list = append(list, check.Event{Runs: []string{r.RunID}, Text: fmt.Sprintf("report of %.8s/%d: %s %s %s", cmd.Node, cmd.Incarnation, r.AttemptRef, r.Kind, r.Outcome)})
 		}
 		return list
-	case fsm.OpDisplaceShards:
+	case model.OpDisplaceShards:
 		cmd := decoded[fsm.DisplaceShards](body)
 		var list []check.Event
 		for _, ref := range cmd.Items {
@@ -134,33 +135,33 @@ func commandsOf(data []byte) []check.Event {
 }
 
 // other describes the commands that concern one thing.
-func other(op fsm.Opcode, body []byte) []check.Event {
+func other(op model.Opcode, body []byte) []check.Event {
 	switch op {
-	case fsm.OpPutJobs:
+	case model.OpPutJobs:
 		var list []check.Event
-		for _, j := range decoded[fsm.PutJobs](body).Jobs {
+		for _, j := range decoded[model.PutJobs](body).Jobs {
 			list = append(list, check.Event{Job: j.Spec.Key(), Text: "put " + j.Spec.Description})
 		}
 		return list
-	case fsm.OpDeleteJob:
+	case model.OpDeleteJob:
 		cmd := decoded[fsm.DeleteJob](body)
 		return []check.Event{{Job: cmd.Job, Text: "delete " + cmd.Job.Name}}
-	case fsm.OpSetPaused:
+	case model.OpSetPaused:
 		cmd := decoded[fsm.SetPaused](body)
 		return []check.Event{{Job: cmd.Job, Text: fmt.Sprintf("paused %v", cmd.Paused)}}
-	case fsm.OpStartRun:
+	case model.OpStartRun:
 		cmd := decoded[fsm.StartRun](body)
 		return []check.Event{{Job: cmd.Job, Text: "start run " + cmd.ID}}
-	case fsm.OpCancelRun:
+	case model.OpCancelRun:
 		cmd := decoded[fsm.CancelRun](body)
 		return []check.Event{{Runs: []string{cmd.ID}, Text: "cancel run"}}
-	case fsm.OpRetryRun:
+	case model.OpRetryRun:
 		cmd := decoded[fsm.RetryRun](body)
 		return []check.Event{{Runs: []string{cmd.ID}, Text: "retry run"}}
-	case fsm.OpRegisterNode:
+	case model.OpRegisterNode:
 		cmd := decoded[fsm.RegisterNode](body)
 		return []check.Event{{Text: fmt.Sprintf("register %s = %.8s/%d", cmd.Node.Name, cmd.Node.ID, cmd.Node.Incarnation)}}
-	case fsm.OpSetNodeStatus:
+	case model.OpSetNodeStatus:
 		cmd := decoded[fsm.SetNodeStatus](body)
 		return []check.Event{{Text: fmt.Sprintf("node %.8s is %s, says %s", cmd.ID, cmd.Status, cmd.By)}}
 	}

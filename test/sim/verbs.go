@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/check"
 )
 
@@ -101,8 +101,8 @@ var verbs = map[string]func(p *player, args []string) error{
 	"resume":  onJob(check.Resume),
 	"delete":  onJob(check.Delete),
 	"run":     onJob(check.Run),
-	"cancel":  onRun(check.Cancel, func(r *fsm.Run) bool { return !r.State.Ended() }),
-	"retry":   onRun(check.Retry, func(r *fsm.Run) bool { return r.State.Ended() && r.State != fsm.RunSucceeded }),
+	"cancel":  onRun(check.Cancel, func(r *model.Run) bool { return !r.State.Ended() }),
+	"retry":   onRun(check.Retry, func(r *model.Run) bool { return r.State.Ended() && r.State != model.RunSucceeded }),
 	"later":   runLater,
 	"approve": decideApproval(true),
 	"reject":  decideApproval(false),
@@ -121,7 +121,7 @@ func onJob(op check.Op) func(p *player, args []string) error {
 }
 
 // onRun makes a verb of a call that changes the newest run of a job that fits.
-func onRun(op check.Op, fits func(*fsm.Run) bool) func(p *player, args []string) error {
+func onRun(op check.Op, fits func(*model.Run) bool) func(p *player, args []string) error {
 	return func(p *player, args []string) error {
 		return p.via(args, func(node, job string) {
 			if r := p.newest(job, fits); r != nil {

@@ -53,7 +53,7 @@ func (c *Cluster) enrollWorkers() {
 		return model.TokenPart(b)
 	}
 	text := model.TokenText{Pin: c.freshest().Settings().Pin, ID: random(model.TokenIDBytes), Secret: random(model.TokenSecretBytes)}
-	c.Propose(model.OpPutToken, func(now fsm.Time) any {
+	c.Propose(model.OpPutToken, func(now model.Time) any {
 		return fsm.PutToken{At: now, Token: model.Token{
 			ID: text.ID, Name: "workers", Role: model.RoleWorker, Namespaces: []string{model.AllNamespaces}, Digest: model.TokenDigest(text.Secret),
 		}}

@@ -27,7 +27,7 @@ func busyWorker(t *testing.T, onNodeLoss string) (*Cluster, *Node) {
 	long := everySecond("long")
 	long.Schedules, long.Tasks[0].OnNodeLoss = nil, onNodeLoss
 	c.Apply(everySecond("tick"), long)
-	c.Propose(model.OpStartRun, func(now fsm.Time) any { return fsm.StartRun{At: now, ID: "long", Job: jobNamed("long")} })
+	c.Propose(model.OpStartRun, func(now model.Time) any { return fsm.StartRun{At: now, ID: "long", Job: jobNamed("long")} })
 	c.Run(10 * time.Second)
 	return c, c.workers[0]
 }
@@ -161,7 +161,7 @@ func TestARebootedWorkerNeedsNoConfirmation(t *testing.T) {
 func TestARemovedWorkerKillsItsJobs(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c, w := busyWorker(t, model.OnLossWait)
-		c.Propose(model.OpSetNodeStatus, func(now fsm.Time) any {
+		c.Propose(model.OpSetNodeStatus, func(now model.Time) any {
 			return fsm.SetNodeStatus{At: now, ID: w.worker.ID(), Status: model.NodeLeft}
 		})
 		c.Wait("the job is killed", 15*time.Second, func() bool { return !c.longStarts()[0].End.IsZero() })
@@ -185,7 +185,7 @@ func TestAStoppedWorkerIsDownSoon(t *testing.T) {
 func TestARefusedWorkerStopsAtOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c, w := busyWorker(t, "")
-		c.Propose(model.OpSetNodeStatus, func(now fsm.Time) any {
+		c.Propose(model.OpSetNodeStatus, func(now model.Time) any {
 			return fsm.SetNodeStatus{At: now, ID: w.worker.ID(), Status: model.NodeLeft}
 		})
 		c.Wait("the worker is refused", 5*time.Second, func() bool { return len(w.worker.Fatal()) > 0 })
@@ -209,7 +209,7 @@ func TestAStoppedWorkerGetsNoWork(t *testing.T) {
 			c.Run(time.Second + time.Duration(i)*c.Timing.Heartbeat/25)
 			w.Stop()
 			id := fmt.Sprint("run", i)
-			c.Propose(model.OpStartRun, func(now fsm.Time) any { return fsm.StartRun{At: now, ID: id, Job: jobNamed("manual")} })
+			c.Propose(model.OpStartRun, func(now model.Time) any { return fsm.StartRun{At: now, ID: id, Job: jobNamed("manual")} })
 			c.Run(time.Second)
 			for s := range c.freshest().Read().Held() {
 				t.Fatalf("%s was assigned to the stopped worker", s.RunID)

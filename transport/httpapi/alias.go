@@ -98,9 +98,6 @@ const (
 // ActorOf returns the caller of the request that ctx belongs to, or nil if there is none.
 func ActorOf(ctx context.Context) *model.Actor { return auth.ActorOf(ctx) }
 
-// CheckOrigin returns an error if origin is not a valid element of Config.Origins.
-func CheckOrigin(origin string) error { return auth.CheckOrigin(origin) }
-
 // WriteError responds with the HTTP status and the error body that correspond to err.
 func WriteError(w http.ResponseWriter, r *http.Request, err error) { respond.WriteError(w, r, err) }
 

@@ -135,7 +135,7 @@ func TestShadowIsForNewJobs(t *testing.T) {
 // TestWhatOlderNodesWouldLeaveOut: they would start a job that is meant to be in shadow mode.
 func TestWhatOlderNodesWouldLeaveOut(t *testing.T) {
 	w := newWorld(t)
-	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.ImportFormat - 1})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FeatureTriggers.Format() - 1})
 	paused, called, home := spec("a"), spec("a"), spec("a")
 	paused.Paused, called.Triggers, home.Tasks[0].Dir = true, []model.Trigger{{Kind: model.TriggerCall}}, "~"
 	for _, body := range []api.PutJobs{

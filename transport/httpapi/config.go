@@ -7,7 +7,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/archive"
-	"github.com/rota-scheduler/rota/scheduling/report"
 	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/cluster"
@@ -22,14 +21,10 @@ type Config struct {
 	Store    *fsm.Store
 	Cluster  Cluster
 	Proposer Proposer
-	// Deprecated: Jobs is ignored. The API parses and checks job files itself.
-	Jobs JobCompiler
 	// Review returns the consequences of an edit, given the state before it. The default is warn.Review.
 	Review func(before *fsm.View, edit *model.Edit) ([]model.TimeChange, []string)
-	// Deprecated: Schedule is ignored. The API compiles schedules itself.
-	Schedule report.Compiler
-	Logs     LogSource
-	Log      AgentLog
+	Logs   LogSource
+	Log    AgentLog
 	// Workers reaches the logs of workers. If it is nil, all workers count as unreachable.
 	Workers Workers
 	// Attempts provides the progress and the activity of running attempts. If it is nil, responses have neither.

@@ -137,7 +137,7 @@ func TestExpectedVersions(t *testing.T) {
 }
 
 func TestCommitOfAVersion(t *testing.T) {
-	for format, want := range map[int]string{model.Format: "abc123", model.FleetFormat: ""} {
+	for format, want := range map[int]string{model.Format: "abc123", model.FeatureNodeFaults.Format(): ""} {
 		w := newWorld(t)
 		w.must(model.OpRaiseFormat, fsm.RaiseFormat{Format: format})
 		put := api.PutJobs{Jobs: []model.JobSpec{spec("a")}, Sources: []model.JobSource{{File: "a.hcl", Commit: "abc123"}}}

@@ -72,7 +72,7 @@ func TestDeletedJobComesBackAsItWas(t *testing.T) {
 
 func TestDeletedJobComesBackPausedDuringAnUpgrade(t *testing.T) {
 	w := newWorld(t)
-	w.must(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.FleetFormat})
+	w.must(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.FeatureNodeFaults.Format()})
 	w.putJob(spec("a"), 0)
 	w.must(model.OpSetPaused, fsm.SetPaused{At: start, Job: key("a"), Paused: true})
 	w.must(model.OpDeleteJob, fsm.DeleteJob{At: start, Job: key("a")})

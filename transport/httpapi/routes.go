@@ -51,7 +51,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 
 		{"GET", "/{$}", auth.Viewers, a.overview.Root,
 			about{"Get the status page without scripts. A request that accepts text/html is redirected to /ui/ with status 302", "", none(), raw("text/html")}},
-		{"GET", "/ui/", auth.Viewers, mounted(ui.HandlerAt(respond.Root)),
+		{"GET", "/ui/", auth.Viewers, mounted(ui.Handler(respond.Root)),
 			about{"Get the web UI. Its pages and files are below this path", "", none(), raw("text/html")}},
 		{"GET", "/ui/tables", auth.Viewers, a.overview.GetTables,
 			about{"Get the status page without scripts, which lists nodes, jobs and runs", "refresh", none(), raw("text/html")}},

@@ -40,7 +40,7 @@ func TestAMissingMachineIsAProblemUntilItIsWrittenOff(t *testing.T) {
 
 func TestNewBoundsOfScalingWaitForTheirFormat(t *testing.T) {
 	w := newWorld(t)
-	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FleetFormat - 1})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FeatureNodeFaults.Format() - 1})
 	put := func(more string) *json.RawMessage {
 		return new(json.RawMessage(`{"autoscale":{"provider":"standby","min":1,"max":5,` + more + `}}`))
 	}
@@ -58,7 +58,7 @@ func TestNewBoundsOfScalingWaitForTheirFormat(t *testing.T) {
 
 func TestADryRunOfScalingChangesNothing(t *testing.T) {
 	w := newWorld(t)
-	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FleetFormat - 1})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FeatureNodeFaults.Format() - 1})
 	answer[model.Settings](t, w.call("PUT", "/v1/settings", json.RawMessage(`{"autoscale":{"provider":"exec","command":["real"],"min":1,"max":5}}`)), 200)
 	for body, want := range map[string]int{
 		`{"command":["tried"]}`:                  200,

@@ -16,7 +16,8 @@
 //     requests from other nodes (nodeservice.go) and the bootstrap.
 //   - Adapters that implement one package's interface with another package, such
 //     as output.go.
-//   - The `rota agent` command, and forwarders for exported names (exports.go).
+//   - The `rota agent` command, and what `rota doctor` and the simulator need
+//     from the internal packages (exports.go).
 //
 // # States of a node
 //

@@ -12,9 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/recovery"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
 	"github.com/rota-scheduler/rota/membership/datadir"
-	"github.com/rota-scheduler/rota/membership/raftnode/identity"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
@@ -24,36 +22,11 @@ import (
 // that the methods that only the agent needs stay internal.
 type Config config.Config
 
-// OutputStoreConfig names an S3-compatible store for the output of jobs.
-type OutputStoreConfig = config.OutputStoreConfig
-
-// BackupConfig configures the backups that a node writes by itself. The zero value disables them.
-type BackupConfig = config.BackupConfig
-
-// FenceConfig configures the command with which the leader shuts down the machine of a lost node.
-type FenceConfig = config.FenceConfig
-
-// Default ports.
-const (
-	DefaultHTTPPort   = config.DefaultHTTPPort
-	DefaultRPCPort    = config.DefaultRPCPort
-	DefaultGossipPort = config.DefaultGossipPort
-)
-
-// AutoCapacity, as Config.Capacity, derives the capacity from the machine's cores and memory.
-const AutoCapacity = config.AutoCapacity
-
 // ErrBadConfig means that the flags or the configuration file are invalid.
 var ErrBadConfig = config.ErrBadConfig
 
-// ErrDataDirInUse means that another agent is running on the same data directory.
-var ErrDataDirInUse = datadir.ErrInUse
-
 // ErrNoKey means that the node belongs to a secured cluster but has no key file.
 var ErrNoKey = datadir.ErrNoKey
-
-// ErrNotRecovered means that `rota recover` left the node's state unchanged.
-var ErrNotRecovered = recovery.ErrNotRecovered
 
 // NearlyFull is the used fraction of a disk at which the agent starts to warn.
 const NearlyFull = disk.NearlyFull
@@ -66,12 +39,6 @@ const (
 
 // Process identifies a process that listens on a port.
 type Process = ports.Process
-
-// ErrOtherSupervisor means that the supervisor was started with different settings.
-var ErrOtherSupervisor = supervision.ErrOtherSupervisor
-
-// ErrOldCopy means that the data directory is an older copy of itself.
-var ErrOldCopy = identity.ErrOldCopy
 
 // ErrStateDiffers means that most nodes have a different state than this one at the same log entry.
 var ErrStateDiffers = replicas.ErrStateDiffers

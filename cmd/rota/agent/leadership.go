@@ -14,6 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/membership/raftnode/rafttuner"
 	"github.com/rota-scheduler/rota/scheduling/leader"
+	"github.com/rota-scheduler/rota/scheduling/leader/autoscale"
 	"github.com/rota-scheduler/rota/scheduling/leader/provider"
 )
 
@@ -129,4 +130,4 @@ func (a *Agent) tuneRaft(ctx context.Context, barrier uint64, log *slog.Logger) 
 }
 
 // nodeProvider makes what the autoscaler asks for machines.
-func nodeProvider(s *model.Autoscale) (leader.NodeProvider, error) { return provider.New(s) }
+func nodeProvider(s *model.Autoscale) (autoscale.NodeProvider, error) { return provider.New(s) }

@@ -21,15 +21,6 @@ const unknownRelease = "unknown"
 // zone from the first that has it.
 var zoneDirs = []string{"/usr/share/zoneinfo", "/usr/share/lib/zoneinfo", "/usr/lib/locale/TZ", "/etc/zoneinfo"}
 
-// ZoneRelease returns the release of this machine's time zone database, such as "2025b". It returns "" if the database
-// does not state its release, or if the machine has none and the embedded copy is used.
-func ZoneRelease() string {
-	if release := databaseRelease(); release != BuiltInZones && release != unknownRelease {
-		return release
-	}
-	return ""
-}
-
 func databaseRelease() string {
 	if sample := readZone("Europe/Berlin", ""); sample != nil {
 		return sample.release

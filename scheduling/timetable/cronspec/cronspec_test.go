@@ -11,7 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 )
 
-// firstGrammar is the shape of the expressions that programs before model.ImportFormat take.
+// firstGrammar is the shape of the expressions that programs before model.FeatureTriggers.Format() take.
 var firstGrammar = func() *regexp.Regexp {
 	const field = `(?:[0-9*,/-]|JAN|FEB|MAR|APR|MAY|JUN|JUL|AUG|SEP|OCT|NOV|DEC|SUN|MON|TUE|WED|THU|FRI|SAT)+`
 	return regexp.MustCompile(`^[ \t]*(?:@[A-Z]+|` + field + `(?:[ \t]+` + field + `){4,5})[ \t]*$`)
@@ -22,7 +22,7 @@ func requireFormat(t *testing.T, expr string) bool {
 	if _, err := cron.Parse(expr); err != nil {
 		return false
 	}
-	want := model.ImportFormat
+	want := model.FeatureTriggers.Format()
 	if firstGrammar.MatchString(strings.ToUpper(expr)) {
 		want = model.BaseFormat
 	}

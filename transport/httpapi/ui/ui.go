@@ -40,11 +40,10 @@ var contentTypes = map[string]string{
 
 // Handler serves GET and HEAD of everything below /ui/. It expects the whole path, with that prefix.
 // It may be used concurrently.
-func Handler() http.Handler { return HandlerAt(nil) }
-
-// HandlerAt is like [Handler] for a server that may be reached under a path prefix. root returns the reference by which
+//
+// The server may be reached under a path prefix. root, if not nil, returns the reference by which
 // the response to a request links to the root of the server; it must end in a slash and be safe in an HTML attribute.
-func HandlerAt(root func(*http.Request) string) http.Handler {
+func Handler(root func(*http.Request) string) http.Handler {
 	files, _ := fs.Sub(dist, "dist") // the name is valid
 	return &handler{files: files, root: root}
 }

@@ -118,7 +118,7 @@ func TestHead(t *testing.T) {
 
 // TestEmbedded: each file of the real page is served, and has a content type.
 func TestEmbedded(t *testing.T) {
-	h := Handler()
+	h := Handler(nil)
 	err := fs.WalkDir(dist, "dist", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err

@@ -115,10 +115,10 @@ func (a *API) Backfill(w http.ResponseWriter, r *http.Request, key model.JobKey)
 	case again && failed:
 		err = respond.BadRequest("again repeats every time, and failed only the failed times: give one of them")
 	case failed:
-		job, err = req.state.ToRepeatWith(key, req.answer.Range, req.command.Parallel, params)
+		job, err = req.state.ToRepeat(key, req.answer.Range, req.command.Parallel, params)
 		req.answer.NotIncluded = req.state.CountUndone(model.Selector{Namespace: key.Namespace, Name: key.Name}, req.answer.Range, model.UndoneCancelled)
 	default:
-		job, err = req.state.ToBackfillWith(key, req.answer.Range, req.command.Parallel, again, params)
+		job, err = req.state.ToBackfill(key, req.answer.Range, req.command.Parallel, again, params)
 	}
 	if err != nil {
 		return err
