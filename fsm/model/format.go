@@ -13,7 +13,7 @@ const (
 	// BaseFormat is the format that a new cluster writes until its leader knows the versions of all members.
 	BaseFormat = 1
 	// Format is the newest format that this program knows.
-	Format = 10
+	Format = 11
 	// MinFormat is the oldest format in which this program works together with others. It still applies a log of any
 	// older format, but raises the format before it writes anything else.
 	MinFormat = 10
@@ -22,7 +22,7 @@ const (
 )
 
 // lastOpcodes holds the newest opcode of each format, from BaseFormat on.
-var lastOpcodes = [...]Opcode{OpRetryRun, 27, 49, 79, 99, 119, 139, 239, 299, 399}
+var lastOpcodes = [...]Opcode{OpRetryRun, 27, 49, 79, 99, 119, 139, 239, 299, 399, 499}
 
 // FormatOf returns the log format that a command belongs to. An opcode that this
 // program does not know belongs to the format after its newest one.

@@ -23,7 +23,7 @@ type Release string
 const FirstRelease Release = "9a86477fbbbf6dc3433be89340a795078458e712"
 
 // LatestRelease is the newest released version.
-const LatestRelease Release = "85ed6209f2c8ecf60f8cbfdd15cadcc3e92ca142"
+const LatestRelease Release = "22dbd48de563a4f2a4cdaf50229f1d34276a944e"
 
 // errNoHistory: the sources are not in a git repository that has the released commit.
 var errNoHistory = errors.New("the released program cannot be built")

@@ -46,6 +46,10 @@ var releases = []release{
 		Release: "85ed6209f2c8ecf60f8cbfdd15cadcc3e92ca142", format: 9, routes: routesInOpenAPI, extended: true,
 		configSource: "cmd/rota/agent/internal/config/file.go", configBlocks: backupAndFenceBlocks + oidcAndOutputStoreBlocks,
 	},
+	{
+		Release: cluster.LatestRelease, format: 10, routes: routesInOpenAPI, extended: true,
+		configSource: "cmd/rota/agent/internal/config/file.go", configBlocks: backupAndFenceBlocks + oidcAndOutputStoreBlocks,
+	},
 }
 
 const backupAndFenceBlocks = `
