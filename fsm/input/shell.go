@@ -7,7 +7,11 @@ import (
 	"unicode"
 )
 
-// ShellWords joins words so that a POSIX shell would split them in the same way. It is for commands that people copy.
+// ShellQuote returns a word in single quotes, for any POSIX shell. syntax.Quote of mvdan.cc/sh is no substitute: for
+// such a shell, it refuses a word that contains a tab or a line break. Apply depends on the result, so it must not change.
+func ShellQuote(word string) string { return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'" }
+
+// ShellWords joins words so that a POSIX shell would split them in the same way. It quotes only those that need it.
 func ShellWords(words ...string) string {
 	isSpecial := func(r rune) bool {
 		return !unicode.IsLetter(r) && !unicode.IsNumber(r) && !strings.ContainsRune("_@%+=:,./-", r)
@@ -16,7 +20,7 @@ func ShellWords(words ...string) string {
 	for i, word := range words {
 		quoted[i] = word
 		if word == "" || strings.ContainsFunc(word, isSpecial) {
-			quoted[i] = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+			quoted[i] = ShellQuote(word)
 		}
 	}
 	return strings.Join(quoted, " ")

@@ -1,6 +1,10 @@
 package model
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/rota-scheduler/rota/fsm/input"
+)
 
 // MaxPauses is the maximum number of active bulk pauses.
 const MaxPauses = 256
@@ -21,7 +25,8 @@ func (s PauseScope) Has(v *JobVersion) bool {
 	return (s.Namespace == "" || s.Namespace == v.Namespace) && v.Labels().Has(s.Labels)
 }
 
-// String returns the flags of "rota pause" that select the scope, quoted for a shell.
+// String returns the flags of "rota pause" that select the scope, quoted for a shell. Apply stores the result,
+// so the characters that cause quoting must not change.
 func (s PauseScope) String() string {
 	flags := "--all"
 	if s.Namespace != "" {
@@ -29,7 +34,7 @@ func (s PauseScope) String() string {
 	}
 	for _, label := range s.Labels {
 		if strings.ContainsAny(label, " \t\n!\"#$&'()*;<>?[\\]^`{|}~") {
-			label = "'" + strings.ReplaceAll(label, "'", `'\''`) + "'"
+			label = input.ShellQuote(label)
 		}
 		flags += " --label " + label
 	}

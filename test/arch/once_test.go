@@ -45,3 +45,10 @@ func TestTextIsDecodedInOnePlace(t *testing.T) {
 		"scheduling/importer/xxljob/encoding.go", // a dump declares its character set
 	)
 }
+
+func TestShellWordsAreQuotedInOnePlace(t *testing.T) {
+	onlyIn(t, `'\\+''|'"'"'|syntax\.Quote`, "use input.ShellWords or input.ShellQuote",
+		"fsm/input/shell.go",
+		"fsm/mask/forms.go", // imitates how other programs print a secret
+	)
+}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/importer/dialect"
 	"github.com/rota-scheduler/rota/scheduling/importer/draft"
@@ -72,7 +73,7 @@ func scriptJobs(scripts []draft.File, entries []*draft.Job, opt draft.Options) (
 			continue
 		}
 		job.Name, job.Overlap, job.Labels = dir+"-"+path.Base(file.Name), model.OverlapAllow, map[string]string{"imported": "crontab"}
-		job.Tasks = []draft.Task{{Name: "main", Driver: model.DriverShell, Command: draft.ShellQuote(file.Name), User: "root"}}
+		job.Tasks = []draft.Task{{Name: "main", Driver: model.DriverShell, Command: input.ShellQuote(file.Name), User: "root"}}
 		job.Tasks[0].SetEnv("PATH", systemPath)
 		dialect.Vixie.Add(job, folderTimes[dir], job.Zone("", opt), model.MisfireSkip)
 		job.NoteAt(path.Dir(file.Name), 0, draft.Warning, "the scripts of this directory run in parallel, at Debian's default time: import /etc/crontab together with them to keep their time and order")

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rota-scheduler/rota/fsm/lazyregexp"
+	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 // Variable returns a text that stands for an environment variable on the node. A job file cannot express that, so such
@@ -59,16 +59,13 @@ func (s *Shell) Line(format string, words ...Text) {
 	s.code.WriteString(fmt.Sprintf(format, quoted...) + "\n")
 }
 
-var safeWord = lazyregexp.New(`^[\w./:=,@+-]+$`)
-
 func (s *Shell) word(t Text) string {
 	var b strings.Builder
 	for i, part := range t {
 		switch {
-		case i%2 == 0 && (part == "" || safeWord().MatchString(part)):
-			b.WriteString(part)
+		case i%2 == 0 && part == "":
 		case i%2 == 0:
-			b.WriteString(ShellQuote(part))
+			b.WriteString(input.ShellWords(part))
 		case strings.HasPrefix(part, "$"):
 			b.WriteString(`"` + part + `"`)
 		default:

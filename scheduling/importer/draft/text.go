@@ -84,9 +84,6 @@ func (t *Task) SetFile(name, content string) {
 	t.Files[name] = content
 }
 
-// ShellQuote returns a word of the shell that stands for s.
-func ShellQuote(s string) string { return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'" }
-
 // Slug makes a name of at most limit bytes from any text. It is empty for a text without letters and digits.
 func Slug(text string, limit int) string {
 	var b strings.Builder
