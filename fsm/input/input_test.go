@@ -150,6 +150,15 @@ func TestDuration(t *testing.T) {
 	}
 }
 
+func TestFormatSize(t *testing.T) {
+	for bytes, want := range map[int64]string{0: "0B", 1025: "1025B", 1536 << 20: "1536MiB", 2 << 40: "2048GiB"} {
+		got := FormatSize(bytes)
+		if read, _ := Size(got); got != want || read != bytes {
+			t.Errorf("FormatSize(%d) = %q, which is read as %d; want %q", bytes, got, read, want)
+		}
+	}
+}
+
 func FuzzDuration(f *testing.F) {
 	for _, text := range []string{"1d", "2w", "1w2d3h4m5s6ms7us8ns", "-1.5d", "1D", "", ".d", "1d5", "9223372036854775807ns", "106751d23h47m16.854775807s"} {
 		f.Add(text)

@@ -3,6 +3,8 @@ package input
 import (
 	"strconv"
 	"strings"
+
+	"github.com/dustin/go-humanize"
 )
 
 // sizeUnits are in the order in which a suffix is looked for: B ends all of them.
@@ -33,3 +35,15 @@ func Size(s string) (bytes int64, ok bool) {
 	}
 	return 0, false
 }
+
+// FormatSize returns a size exactly, in the form that [Size] reads and in the largest binary unit that divides it.
+func FormatSize(bytes int64) string {
+	units := []string{"B", "KiB", "MiB", "GiB"}
+	for len(units) > 1 && bytes != 0 && bytes%1024 == 0 {
+		bytes, units = bytes/1024, units[1:]
+	}
+	return strconv.FormatInt(bytes, 10) + units[0]
+}
+
+// RoundedSize returns a size for a message, such as "1.5 GiB" or "16 MiB".
+func RoundedSize(bytes int64) string { return humanize.IBytes(uint64(max(bytes, 0))) }

@@ -1,9 +1,9 @@
 package report
 
 import (
-	"fmt"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
@@ -115,7 +115,7 @@ func (e *explanation) observation(s *model.Shard, task *model.Task, o *Observati
 		e.line("%s and has printed nothing in %s", where, silent)
 	case isFlood(&o.Activity):
 		e.line("%s and is flooding its output with %s per second; older output is being dropped to keep its output_limit of %s",
-			where, byteSize(o.Rate), byteSize(o.DroppedAt))
+			where, input.RoundedSize(o.Rate), input.RoundedSize(o.DroppedAt))
 	default:
 		e.line("%s and has been silent for %s", where, silent)
 	}
@@ -152,14 +152,4 @@ func (e *explanation) whyEnded(a *model.Attempt) string {
 
 func isFlood(a *model.Activity) bool {
 	return a.DroppedAt > 0 && a.Silent < floodSilence && float64(a.Rate)*floodFills.Seconds() >= float64(a.DroppedAt)
-}
-
-func byteSize(n int64) string {
-	switch {
-	case n >= 1<<20:
-		return fmt.Sprintf("%.0f MiB", float64(n)/(1<<20))
-	case n >= 1<<10:
-		return fmt.Sprintf("%.0f KiB", float64(n)/(1<<10))
-	}
-	return fmt.Sprintf("%d bytes", n)
 }

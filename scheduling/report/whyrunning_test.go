@@ -33,7 +33,7 @@ func TestWhyDescribesTheOutputOfARunningTask(t *testing.T) {
 			Activity: model.Activity{Printed: 1, Silent: 3 * second, LastLine: "row 7", Progress: &model.Progress{Percent: 42.9, Message: "copying"}},
 		},
 		"silent for 2h0m0s, which exceeds its idle_timeout of 1h0m0s.": {Activity: model.Activity{Silent: 7200 * second}},
-		"flooding its output with 5 MiB per second; older output is being dropped to keep its output_limit of 10 MiB.": {
+		"flooding its output with 5.0 MiB per second; older output is being dropped to keep its output_limit of 10 MiB.": {
 			Activity: model.Activity{Printed: 1, Rate: 5 << 20, DroppedAt: 10 << 20},
 		},
 		"silent for 0s.":                             {Activity: model.Activity{Printed: 1, Rate: 100, DroppedAt: 10 << 20}},

@@ -52,3 +52,7 @@ func TestShellWordsAreQuotedInOnePlace(t *testing.T) {
 		"fsm/mask/forms.go", // imitates how other programs print a secret
 	)
 }
+
+func TestSizesAreFormattedInOnePlace(t *testing.T) {
+	onlyIn(t, `"[KMGT]iB"|%[\d.]*[df] KiB"|%[\d.]*f [MG]iB|go-humanize`, "use input.FormatSize or input.RoundedSize", "fsm/input/size.go")
+}

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/rota-scheduler/rota/fsm/input"
 )
 
 // The reserve is what output leaves free on its file system, for the log of the cluster
@@ -198,9 +200,7 @@ func (d Disk) noRoom(path string, bytes bool) error {
 	reservedBytes, reservedInodes := d.Reserve()
 	free, reserved := fmt.Sprintf("%d inodes", d.FreeInodes), fmt.Sprint(reservedInodes)
 	if bytes {
-		free, reserved = mebibytes(d.FreeBytes), mebibytes(reservedBytes)
+		free, reserved = input.RoundedSize(d.FreeBytes), input.RoundedSize(reservedBytes)
 	}
 	return &noRoomError{fmt.Sprintf("the disk of %s has %s free, and the last %s are reserved for the cluster's log: free some space there", path, free, reserved)}
 }
-
-func mebibytes(n int64) string { return fmt.Sprintf("%.1f MiB", float64(n)/(1<<20)) }

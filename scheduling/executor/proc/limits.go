@@ -6,6 +6,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
 )
@@ -77,7 +78,7 @@ func whyOOM(v cgroup.Verdict, l cgroup.Limits) string {
 	if l.Memory == 0 {
 		return "the node, or the service that rota runs in, ran out of memory; the task has no memory limit"
 	}
-	limit := bytesText(l.Memory)
+	limit := input.RoundedSize(l.Memory)
 	if v.AtLimit {
 		return fmt.Sprintf("out of memory (limit %s)", limit)
 	}
@@ -96,15 +97,4 @@ func (r *Result) addError(text string) {
 		r.Error += "; "
 	}
 	r.Error += text
-}
-
-// bytesText writes a size in the largest unit that divides it.
-func bytesText(n int64) string {
-	units := []string{"bytes", "KiB", "MiB", "GiB", "TiB"}
-	i := 0
-	for n != 0 && n%1024 == 0 && i < len(units)-1 {
-		n /= 1024
-		i++
-	}
-	return fmt.Sprintf("%d %s", n, units[i])
 }

@@ -146,7 +146,7 @@ func testOutOfMemory(t *testing.T, h *harness) {
 func TestTheHostRanOutOfMemory(t *testing.T) {
 	r := Result{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, Signal: "SIGKILL"}}
 	r.addVerdict(cgroup.Verdict{OOM: true}, cgroup.Limits{Memory: 1 << 30})
-	if want := "killed: the node, or the service that rota runs in, ran out of memory; the limit of 1 GiB was not reached"; !r.OOM || r.Error != want {
+	if want := "killed: the node, or the service that rota runs in, ran out of memory; the limit of 1.0 GiB was not reached"; !r.OOM || r.Error != want {
 		t.Errorf("%q, want %q", r.Error, want)
 	}
 }

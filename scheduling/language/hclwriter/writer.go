@@ -3,13 +3,13 @@
 package hclwriter
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
@@ -123,14 +123,9 @@ func (w *Writer) Duration(name string, d time.Duration) {
 
 // Size writes a number of bytes in the largest unit that divides it, unless it is zero.
 func (w *Writer) Size(name string, bytes int64) {
-	if bytes == 0 {
-		return
+	if bytes != 0 {
+		w.Text(name, input.FormatSize(bytes))
 	}
-	units := []string{"B", "KiB", "MiB", "GiB"}
-	for len(units) > 1 && bytes%1024 == 0 {
-		bytes, units = bytes/1024, units[1:]
-	}
-	w.Text(name, fmt.Sprint(bytes, units[0]))
 }
 
 // List writes a list of strings, unless it is empty.

@@ -3,7 +3,6 @@ package config
 import (
 	"cmp"
 	"fmt"
-	"strconv"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/input"
@@ -69,18 +68,8 @@ func (s *sizeFlag) Set(text string) error {
 	return err
 }
 
-// String writes the flag, in the largest unit that divides it.
-func (s *sizeFlag) String() string {
-	for _, u := range []struct {
-		suffix string
-		bytes  int64
-	}{{"GiB", 1 << 30}, {"MiB", 1 << 20}, {"KiB", 1 << 10}} {
-		if n := int64(*s); n != 0 && n%u.bytes == 0 {
-			return strconv.FormatInt(n/u.bytes, 10) + u.suffix
-		}
-	}
-	return strconv.FormatInt(int64(*s), 10) + "B"
-}
+// String returns the size in the form that Set reads.
+func (s *sizeFlag) String() string { return input.FormatSize(int64(*s)) }
 
 // Type names what the flag takes.
 func (s *sizeFlag) Type() string { return "size" }

@@ -17,6 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/internal/backupfile"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm"
+	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -83,20 +84,9 @@ state of a surviving node after most nodes have been lost.`,
 func savedLine(to string, info *fsm.BackupInfo) string {
 	if info.Newer {
 		return fmt.Sprintf("Saved the backup to %s: %s, as of log index %d. Its checksum is correct; inspecting or restoring it requires rota %s or later.",
-			to, sizeOf(info.Size), info.Index, render.Clean(info.RotaVersion))
+			to, input.RoundedSize(info.Size), info.Index, render.Clean(info.RotaVersion))
 	}
-	return fmt.Sprintf("Saved %d jobs and %d runs to %s: %s, as of log index %d.", info.Jobs, info.Runs, to, sizeOf(info.Size), info.Index)
-}
-
-// sizeOf writes a number of bytes for people.
-func sizeOf(bytes int64) string {
-	if bytes < 10<<10 {
-		return fmt.Sprintf("%d bytes", bytes)
-	}
-	if bytes < 10<<20 {
-		return fmt.Sprintf("%d KiB", bytes>>10)
-	}
-	return fmt.Sprintf("%d MiB", bytes>>20)
+	return fmt.Sprintf("Saved %d jobs and %d runs to %s: %s, as of log index %d.", info.Jobs, info.Runs, to, input.RoundedSize(info.Size), info.Index)
 }
 
 // badBackup is a file that is no backup to be used: nothing was changed.
@@ -173,7 +163,7 @@ func backupTable(info *fsm.BackupInfo, now time.Time) *render.Table {
 	add("pools", "%d", info.Pools)
 	add("notifications", "%d", info.Notifications)
 	add("log", "index %d, format %d", info.Index, info.Format)
-	add("size", "%s, %s uncompressed", sizeOf(info.Size), sizeOf(info.StateSize))
+	add("size", "%s, %s uncompressed", input.RoundedSize(info.Size), input.RoundedSize(info.StateSize))
 	add("sha256", "%s", info.Checksum)
 	return t
 }
@@ -330,11 +320,11 @@ func (u *uploadProgress) Read(p []byte) (int, error) {
 	u.sent += int64(n)
 	switch {
 	case err != nil:
-		u.progress.Set("Sent %s; waiting for the cluster to restore the backup", sizeOf(u.sent))
+		u.progress.Set("Sent %s; waiting for the cluster to restore the backup", input.RoundedSize(u.sent))
 	case u.size > 0:
-		u.progress.Set("Sending the backup: %s of %s", sizeOf(u.sent), sizeOf(u.size))
+		u.progress.Set("Sending the backup: %s of %s", input.RoundedSize(u.sent), input.RoundedSize(u.size))
 	default:
-		u.progress.Set("Sending the backup: %s", sizeOf(u.sent))
+		u.progress.Set("Sending the backup: %s", input.RoundedSize(u.sent))
 	}
 	return n, err
 }
