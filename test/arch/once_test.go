@@ -56,3 +56,7 @@ func TestShellWordsAreQuotedInOnePlace(t *testing.T) {
 func TestSizesAreFormattedInOnePlace(t *testing.T) {
 	onlyIn(t, `"[KMGT]iB"|%[\d.]*[df] KiB"|%[\d.]*f [MG]iB|go-humanize`, "use input.FormatSize or input.RoundedSize", "fsm/input/size.go")
 }
+
+func TestWidthIsMeasuredInOnePlace(t *testing.T) {
+	onlyIn(t, `rivo/uniseg|x/text/width|go-runewidth`, "use render.Width", "cmd/rota/internal/render/")
+}

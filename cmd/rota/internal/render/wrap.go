@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/mitchellh/go-wordwrap"
+	"github.com/rivo/uniseg"
 )
 
 // Wrap breaks a text at spaces into lines of at most the given width, each of which begins with the indent. A word that
@@ -25,13 +26,11 @@ func Fold(text string, width int) (rows []string) {
 			rows = append(rows, line)
 			continue
 		}
-		var c cellCounter
-		from := 0
-		for i, r := range plain {
-			c.add(r)
-			if c.cells > width && i > from {
-				rows, from, c = append(rows, plain[from:i]), i, cellCounter{}
-				c.add(r)
+		from, cells := 0, 0
+		for clusters := uniseg.NewGraphemes(plain); clusters.Next(); {
+			cells += clusters.Width()
+			if start, _ := clusters.Positions(); cells > width && start > from {
+				rows, from, cells = append(rows, plain[from:start]), start, clusters.Width()
 			}
 		}
 		rows = append(rows, plain[from:])
