@@ -79,7 +79,7 @@ func (in *Inputs) refuses(t *Task, at *place, piece Piece, leads, checkParams bo
 			return "the output of task " + task, "but it comes from a job that does not run as the same users as this job, so it is treated like the value " +
 				"of an operator: pass it in env instead, and have the program read the variable"
 		}
-		if in.Relays != nil && t.isOutput(from) && at.refusesRelayed(in.Relays(from), piece.Text, leads) {
+		if in.Relays != nil && t.IsOutput(from) && at.refusesRelayed(in.Relays(from), piece.Text, leads) {
 			return from, "but it may repeat the output of a called job that does not run as the same users as this job, so it is treated like the value " +
 				"of an operator: pass it in env instead, and have the program read the variable"
 		}
@@ -87,7 +87,7 @@ func (in *Inputs) refuses(t *Task, at *place, piece Piece, leads, checkParams bo
 			p := &in.Params[i]
 			value, direct := in.Run.ExactParams()[p.Name], from == "params."+p.Name
 			// An output may repeat a parameter, and an expression may then cut an option or a path out of it.
-			if direct || t.isOutput(from) && piece.Text != "" && strings.Contains(strings.ToLower(value), strings.ToLower(piece.Text)) {
+			if direct || t.IsOutput(from) && piece.Text != "" && strings.Contains(strings.ToLower(value), strings.ToLower(piece.Text)) {
 				if why := at.refusesComputed(p, value, piece, direct); why != "" {
 					return fmt.Sprintf("a value computed from param %q", p.Name), why + "; an admin may run it as it is"
 				}

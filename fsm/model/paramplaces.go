@@ -139,10 +139,10 @@ func (t *Task) sendsOutputOf(tasks map[string]bool) bool {
 	}
 	fromTasks := func(name string) bool {
 		source, ok := TaskReference(name)
-		return ok && tasks[source] || t.listedVariable(name) != "" && tasks[t.Shards.ItemsFrom]
+		return ok && tasks[source] || t.ListedVariable(name) != "" && tasks[t.Shards.ItemsFrom]
 	}
 	server, _, _ := splitURL(t.HTTP.URL)
-	choosers := t.copiedInto(server)
+	choosers := t.CopiedInto(server)
 	isLink := len(choosers) > 0 && len(slices.DeleteFunc(choosers, fromTasks)) == 0
 	return !isLink && slices.ContainsFunc(t.References(), fromTasks)
 }
@@ -241,3 +241,9 @@ func steers(name string) bool {
 		return name == known || many && strings.HasPrefix(name, start)
 	})
 }
+
+// shells are the programs whose argument after -c is a script.
+var shells = []string{"sh", "bash", "dash", "ash", "zsh", "ksh"}
+
+// IsShell reports whether a program is a POSIX shell.
+func IsShell(program string) bool { return slices.Contains(shells, path.Base(program)) }

@@ -64,7 +64,7 @@ func (s *JobSpec) checkCode(given map[string]string) error {
 func (s *JobSpec) outputsSteer() bool {
 	for i := range s.Tasks {
 		for _, at := range s.Tasks[i].places() {
-			if slices.ContainsFunc(s.Tasks[i].copiedInto(at.text), s.Tasks[i].isOutput) {
+			if slices.ContainsFunc(s.Tasks[i].CopiedInto(at.text), s.Tasks[i].IsOutput) {
 				return true
 			}
 		}
@@ -73,8 +73,8 @@ func (s *JobSpec) outputsSteer() bool {
 }
 
 func (s *JobSpec) checkPlace(t *Task, at *place, given map[string]string) error {
-	refs := t.copiedInto(at.text)
-	byOutput := slices.ContainsFunc(refs, t.isOutput)
+	refs := t.CopiedInto(at.text)
+	byOutput := slices.ContainsFunc(refs, t.IsOutput)
 	for _, name := range slices.Sorted(maps.Keys(given)) {
 		p, direct := s.Param(name), slices.Contains(refs, "params."+name)
 		if p == nil || !direct && !byOutput {
@@ -93,15 +93,15 @@ func (s *JobSpec) checkPlace(t *Task, at *place, given map[string]string) error 
 	return nil
 }
 
-// isOutput reports whether a reference stands for what another task has printed.
-func (t *Task) isOutput(ref string) bool {
+// IsOutput reports whether a reference stands for what another task has printed.
+func (t *Task) IsOutput(ref string) bool {
 	_, ok := TaskReference(ref)
-	return ok || t.listedVariable(ref) != ""
+	return ok || t.ListedVariable(ref) != ""
 }
 
-// listedVariable returns the variable with the value of a reference that stands for items which another task has
+// ListedVariable returns the variable with the value of a reference that stands for items which another task has
 // printed; "" for other references.
-func (t *Task) listedVariable(ref string) string {
+func (t *Task) ListedVariable(ref string) string {
 	if t.Shards == nil || t.Shards.ItemsFrom == "" {
 		return ""
 	}

@@ -35,8 +35,8 @@ func (t *Task) ReferencesIn(text string) []string {
 	return t.resolve(text, func(e *Expr) []string { return e.Reads })
 }
 
-// copiedInto returns the references whose values may become a part of one of the task's texts.
-func (t *Task) copiedInto(text string) []string {
+// CopiedInto returns the references whose values may become a part of one of the task's texts.
+func (t *Task) CopiedInto(text string) []string {
 	return t.resolve(text, func(e *Expr) []string { return e.Copies })
 }
 

@@ -47,7 +47,7 @@ func TestTextIsDecodedInOnePlace(t *testing.T) {
 }
 
 func TestShellWordsAreQuotedInOnePlace(t *testing.T) {
-	onlyIn(t, `'\\+''|'"'"'|syntax\.Quote`, "use input.ShellWords or input.ShellQuote",
+	onlyIn(t, `ReplaceAll\(.*, "'", .*'\\+''|'"'"'|syntax\.Quote`, "use input.ShellWords or input.ShellQuote",
 		"fsm/input/shell.go",
 		"fsm/mask/forms.go", // imitates how other programs print a secret
 	)
@@ -59,4 +59,8 @@ func TestSizesAreFormattedInOnePlace(t *testing.T) {
 
 func TestWidthIsMeasuredInOnePlace(t *testing.T) {
 	onlyIn(t, `rivo/uniseg|x/text/width|go-runewidth`, "use render.Width", "cmd/rota/internal/render/")
+}
+
+func TestScriptsAreParsedInOnePlace(t *testing.T) {
+	onlyIn(t, `"mvdan\.cc/sh/`, "put checks of scripts in package lint", "scheduling/language/lint/")
 }

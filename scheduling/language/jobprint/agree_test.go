@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/language/lint"
 )
 
 // variants returns unusual values for a field, including its zero value.
@@ -105,7 +106,7 @@ func TestOnlyJSONAcceptsARetryWithoutAttempts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := f.Jobs[0].Warnings(); len(got) != 1 || !strings.HasPrefix(got[0], "job r: tasks[0].retry: a retry block must set") {
+	if got := lint.Texts(lint.Warnings(&f.Jobs[0])); len(got) != 1 || !strings.HasPrefix(got[0], "job r: tasks[0].retry: a retry block must set") {
 		t.Errorf("warnings: %q", got)
 	}
 	if Reproduces(f.HCL(), f) || !Reproduces(f.JSON(), f) {

@@ -22,7 +22,7 @@ func (c *taskCheck) checkCommands() {
 	// A command line without a shell has its own warning. These findings are those that apply once it has one.
 	defer func(written *model.Task) { c.task = written }(c.task)
 	c.task = asScriptIfMeant(c.task)
-	if script := c.task.Script(); script != "" {
+	if script := scriptOf(c.task); script != "" {
 		c.checkInlineScript(script)
 	} else if !driver.Script {
 		c.checkArguments()

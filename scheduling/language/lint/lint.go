@@ -2,8 +2,8 @@
 //
 // The checks read only the job, so their result is the same on every machine and at any time. A finding never makes a
 // job invalid. "rota validate" and the editors report all findings. "rota plan" and "rota apply" report them only for
-// jobs that change, so a new check cannot make --fail-on-warning fail for a job that is already applied. That is the
-// difference from [model.JobSpec.Warnings], and the reason why every new check belongs in this package.
+// jobs that change, so a new check cannot make --fail-on-warning fail for a job that is already applied. Every new
+// check therefore belongs in [Check]. Only the older findings of [Warnings] are reported for every job.
 //
 // The package keeps no state, and is safe for concurrent use.
 package lint
@@ -11,7 +11,6 @@ package lint
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -53,7 +52,7 @@ func Check(spec *model.JobSpec) []Finding {
 	return found
 }
 
-// CheckCommand returns the findings about what one task runs, including those of [model.JobSpec.Warnings]. Neither the
+// CheckCommand returns the findings about what one task runs, including those of [Warnings]. Neither the
 // job nor the task need be valid.
 func CheckCommand(spec *model.JobSpec, task *model.Task) []Finding {
 	c := &taskCheck{spec: spec, task: task}
@@ -65,10 +64,9 @@ func CheckCommand(spec *model.JobSpec, task *model.Task) []Finding {
 		}
 	}
 	for _, t := range slices.Compact([]*model.Task{task, asScriptIfMeant(task)}) {
-		alone.Tasks = []model.Task{{Name: "t", Driver: t.Driver, Command: t.Command, Args: t.Args, Env: t.Env, Dir: t.Dir, Exprs: t.Exprs}}
-		for _, warning := range alone.Warnings() {
-			_, text, found := strings.Cut(warning, `task "t": `)
-			if found && !slices.ContainsFunc(c.found, func(f Finding) bool { return f.Text == text }) {
+		bare := model.Task{Driver: t.Driver, Command: t.Command, Args: t.Args, Env: t.Env, Dir: t.Dir, Exprs: t.Exprs}
+		for _, text := range commandWarnings(&alone, &bare) {
+			if !slices.ContainsFunc(c.found, func(f Finding) bool { return f.Text == text }) {
 				c.reportf("command", "%s", text)
 			}
 		}

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"mvdan.cc/sh/v3/syntax"
+
+	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 const (
@@ -68,4 +70,37 @@ func commandOf(node syntax.Node) string {
 		return programName(call.Args[0].Lit())
 	}
 	return ""
+}
+
+// escaped matches a backslash and the character that it quotes.
+var escaped = lazyregexp.New(`(?s)\\.`)
+
+// unquoted returns a script without its quoted text, comments and here-documents. If the script cannot be parsed,
+// perhaps because of the very characters that the caller looks for, it returns the whole script.
+func unquoted(code string) string {
+	if code == "" || len(code) > maxScriptBytes {
+		return ""
+	}
+	file, err := syntax.NewParser(syntax.KeepComments(true)).Parse(newShallowReader(code), "")
+	if err != nil {
+		return code
+	}
+	text := []byte(code)
+	erase := func(node syntax.Node) {
+		start := min(int(node.Pos().Offset()), len(text))
+		clear(text[start : start+len(sourceOf(code, node))])
+	}
+	syntax.Walk(file, func(node syntax.Node) bool {
+		switch node := node.(type) {
+		case *syntax.SglQuoted, *syntax.DblQuoted, *syntax.Comment:
+			erase(node)
+			return false
+		case *syntax.Redirect:
+			if node.Hdoc != nil {
+				erase(node.Hdoc)
+			}
+		}
+		return true
+	})
+	return escaped().ReplaceAllString(strings.ReplaceAll(string(text), "\x00", ""), "")
 }

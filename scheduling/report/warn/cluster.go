@@ -27,8 +27,11 @@ func (w *warnings) ofCluster(s *state) {
 func (w *warnings) ofJobs(s *state) {
 	for i := range s.Jobs {
 		job := &s.Jobs[i]
+		for _, finding := range lint.Warnings(&job.Spec) {
+			w.addf("%s", finding)
+		}
 		for _, text := range cronspec.Warnings(&job.Spec, s.At) {
-			w.addf("%s", text)
+			w.addf("job %s: %s", job.Spec.Key(), text)
 		}
 		if s.changes(job.Spec.Key()) && len(job.Next) > 0 && !slices.ContainsFunc(job.Next, func(t model.Time) bool { return t != 0 }) {
 			w.addf("job %s: no time of its schedule is still to come: it will not run by itself", job.Spec.Key())

@@ -26,11 +26,10 @@ func (t Timetable) SchedulesAt(at model.Time) (set model.ScheduleSet) {
 // conflictSteps bounds the search for the shared times of one job's schedules.
 const conflictSteps = 4000
 
-// Warnings returns the warnings of [model.JobSpec.Warnings], followed by those that depend on the job's times after now.
-func Warnings(spec *model.JobSpec, now model.Time) []string {
-	found := spec.Warnings()
+// Warnings describes each pair of schedules that share a time after now, and give a parameter different values.
+func Warnings(spec *model.JobSpec, now model.Time) (found []string) {
 	if len(spec.Schedules) < 2 || !spec.HasScheduleParams() {
-		return found
+		return nil
 	}
 	table := Of(spec, func(s *model.Schedule) {
 		if s.Calendar == nil { // only the cluster knows the calendar
@@ -46,9 +45,9 @@ func Warnings(spec *model.JobSpec, now model.Time) []string {
 				continue
 			}
 			if at := sharedRun(first, second, now, steps); at != 0 {
-				found = append(found, fmt.Sprintf("job %s: schedules %d and %d are both due at %s and set param %q differently, so their one run gets %.64q "+
+				found = append(found, fmt.Sprintf("schedules %d and %d are both due at %s and set param %q differently, so their one run gets %.64q "+
 					"from the first: put the schedule that should win first, or give them different times",
-					spec.Key(), first.Index+1, second.Index+1, at.Seconds(), name, first.Spec.Params[name]))
+					first.Index+1, second.Index+1, at.Seconds(), name, first.Spec.Params[name]))
 			}
 		}
 	}

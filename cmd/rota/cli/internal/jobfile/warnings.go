@@ -1,10 +1,7 @@
 package jobfile
 
 import (
-	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -27,8 +24,9 @@ func Warnings(content *jobspec.Content, now time.Time) (found []lint.Finding) {
 	}
 	for i := range content.Jobs {
 		job := &content.Jobs[i]
+		found = append(found, lint.Warnings(job)...)
 		for _, text := range cronspec.Warnings(job, model.At(now)) {
-			found = append(found, asFinding(job.Key(), text))
+			found = append(found, lint.Finding{Job: job.Key(), Text: text})
 		}
 		found = append(found, lint.Check(job)...)
 	}
@@ -37,16 +35,3 @@ func Warnings(content *jobspec.Content, now time.Time) (found []lint.Finding) {
 
 // Warnings returns the warnings about the files that need no cluster.
 func (f *File) Warnings(now time.Time) []lint.Finding { return Warnings(&f.content, now) }
-
-// asFinding is the inverse of [lint.Finding.String], for the warnings that package model returns as text.
-func asFinding(job model.JobKey, warning string) lint.Finding {
-	rest, _ := strings.CutPrefix(warning, fmt.Sprintf("job %s", job))
-	if text, found := strings.CutPrefix(rest, ": "); found {
-		return lint.Finding{Job: job, Text: text}
-	}
-	quoted, text, _ := strings.Cut(strings.TrimPrefix(rest, ", task "), ": ")
-	if task, err := strconv.Unquote(quoted); err == nil {
-		return lint.Finding{Job: job, Task: task, Text: text}
-	}
-	return lint.Finding{Text: warning}
-}

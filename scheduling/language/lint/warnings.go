@@ -1,4 +1,4 @@
-package model
+package lint
 
 import (
 	"fmt"
@@ -7,52 +7,61 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Warnings returns the settings of a valid job that are allowed but probably unintended, in the order of the file. An
-// apply reports them, but does not fail because of them.
-func (s *JobSpec) Warnings() []string {
-	found := StrictWarnings("job "+s.Key().String(), s)
-	if len(s.OverlapBy) > 0 && s.ReadsLastSuccess() {
-		found = append(found, fmt.Sprintf("job %s: run.last_success is that of the whole job, not of each %s: "+
-			"use run.task_last_success in a task that does the whole load, or that calls a job for it", s.Key(), strings.Join(s.OverlapBy, " and ")))
+// Warnings returns the findings of a valid job that every apply reports, even if the job does not change.
+func Warnings(s *model.JobSpec) (found []Finding) {
+	add := func(task string, texts ...string) {
+		for _, text := range texts {
+			found = append(found, Finding{Job: s.Key(), Task: task, Text: text})
+		}
 	}
-	if s.RepeatDelay() != 0 && slices.ContainsFunc(s.Schedules, func(sched Schedule) bool { return sched.Overlap == "" && s.RunOverlap == "" }) {
-		found = append(found, fmt.Sprintf(`job %s: a scheduled time is skipped while a run of the repeat trigger is active: `+
-			`set overlap = "queue" to run it afterwards, or "forbid" if that is intended`, s.Key()))
+	title := "job " + s.Key().String()
+	for _, text := range model.StrictWarnings(title, s) {
+		add("", strings.TrimPrefix(text, title+": "))
+	}
+	if len(s.OverlapBy) > 0 && s.ReadsLastSuccess() {
+		add("", fmt.Sprintf("run.last_success is that of the whole job, not of each %s: "+
+			"use run.task_last_success in a task that does the whole load, or that calls a job for it", strings.Join(s.OverlapBy, " and ")))
+	}
+	if s.RepeatDelay() != 0 && slices.ContainsFunc(s.Schedules, func(sched model.Schedule) bool { return sched.Overlap == "" && s.RunOverlap == "" }) {
+		add("", `a scheduled time is skipped while a run of the repeat trigger is active: `+
+			`set overlap = "queue" to run it afterwards, or "forbid" if that is intended`)
 	}
 	for i := range s.Schedules {
-		for _, text := range s.Schedules[i].warnings() {
-			found = append(found, fmt.Sprintf("job %s: %s", s.Key(), text))
-		}
+		add("", scheduleWarnings(&s.Schedules[i])...)
 	}
 	for i := range s.Tasks {
 		t := &s.Tasks[i]
-		for _, text := range slices.Concat(t.programWarnings(), s.scriptWarnings(t), t.loginWarnings(), t.shardWarnings(), t.skippedLoadWarnings()) {
-			found = append(found, fmt.Sprintf("job %s, task %q: %s", s.Key(), t.Name, text))
-		}
+		add(t.Name, slices.Concat(commandWarnings(s, t), shardWarnings(t), skippedLoadWarnings(t))...)
 	}
 	for i := range s.Notify {
-		if n := &s.Notify[i]; n.Kind == NotifyExec {
-			const cure = `give command = "/bin/sh" and args = ["-c", "…"]`
-			if text := programWarning(n.Command, cure); text != "" {
-				found = append(found, fmt.Sprintf("job %s, notify %q: %s", s.Key(), n.Kind, text))
+		if n := &s.Notify[i]; n.Kind == model.NotifyExec {
+			if text := programWarning(n.Command, `give command = "/bin/sh" and args = ["-c", "…"]`); text != "" {
+				found = append(found, Finding{Text: fmt.Sprintf("%s, notify %q: %s", title, n.Kind, text)})
 			}
 		}
 	}
 	return found
 }
 
+// commandWarnings returns the warnings about what a task runs.
+func commandWarnings(s *model.JobSpec, t *model.Task) []string {
+	code := unquoted(withoutReferences(scriptOf(t)))
+	return slices.Concat(programWarnings(t), scriptWarnings(s, t, code), loginWarnings(t, code))
+}
+
 // skippedLoadWarnings warns about an incremental load that its own exit code or another task's output can skip.
-func (t *Task) skippedLoadWarnings() []string {
-	maySkip := t.ExitCodes != nil && len(t.ExitCodes.Skip) > 0 || slices.ContainsFunc(t.ReferencesIn(t.When), t.isOutput)
-	if maySkip && slices.Contains(t.References(), LastSuccessReference) {
+func skippedLoadWarnings(t *model.Task) []string {
+	maySkip := t.ExitCodes != nil && len(t.ExitCodes.Skip) > 0 || slices.ContainsFunc(t.ReferencesIn(t.When), t.IsOutput)
+	if maySkip && slices.Contains(t.References(), model.LastSuccessReference) {
 		return []string{"run.last_success advances even if this task is skipped: skip it only if there is nothing to load, and otherwise let it fail or poll"}
 	}
 	return nil
 }
 
-func (t *Task) shardWarnings() []string {
+func shardWarnings(t *model.Task) []string {
 	s := t.Shards
 	if s.LimitsFailures() && s.MaxParallel == 0 && len(t.Pools) == 0 && (s.PerNode || t.CallsJob()) {
 		return []string{"its shards start together, so max_failures cannot stop them: set max_parallel"}
@@ -60,11 +69,11 @@ func (t *Task) shardWarnings() []string {
 	return nil
 }
 
-// programWarnings warns of what only a shell would understand, where none reads it.
-func (t *Task) programWarnings() []string {
+// programWarnings warns about shell syntax in attributes that no shell reads.
+func programWarnings(t *model.Task) []string {
 	var found []string
 	driver := t.DriverKind()
-	if text := t.commandLineWarning(); text != "" {
+	if text := commandLineWarning(t); text != "" {
 		found = append(found, text)
 	}
 	if driver.Process && !t.DirInHome() && needsShell(t.Dir) {
@@ -79,12 +88,12 @@ func (t *Task) programWarnings() []string {
 }
 
 // commandLineWarning returns a warning if the task's command needs a shell and has none. Otherwise it returns "".
-func (t *Task) commandLineWarning() string {
+func commandLineWarning(t *model.Task) string {
 	driver := t.DriverKind()
 	if !driver.Process || driver.Script {
 		return ""
 	}
-	fix := `use driver = "` + DriverShell + `"`
+	fix := `use driver = "` + model.DriverShell + `"`
 	if driver.Image {
 		fix = `write command = "sh" and args = ["-c", "…"]`
 	}
@@ -94,17 +103,16 @@ func (t *Task) commandLineWarning() string {
 // expressionName matches the reference that stands for a run-time expression, which the author did not write.
 var expressionName = lazyregexp.New(`\$\{expr\.\d+\}`)
 
-// homeOrPath finds paths that people build from variables. Passwords have a $, too, and
-// command lines reach a shell later.
+// homeOrPath matches a path that begins with $HOME or $PATH. Other values with a $ may be passwords.
 var homeOrPath = lazyregexp.New(`(^|:)\$(\$\{)?(HOME|PATH)\b`)
 
-// programWarning is about a command that no shell reads; cure is how to have one.
-func programWarning(command, cure string) string {
+// programWarning returns a warning if a command needs a shell, or "". fix says how to get one.
+func programWarning(command, fix string) string {
 	switch {
 	case hasArguments(command):
-		return fmt.Sprintf("command is the path of one program, and %q looks like a command line: put its arguments into args, or %s", command, cure)
+		return fmt.Sprintf("command is the path of one program, and %q looks like a command line: put its arguments into args, or %s", command, fix)
 	case needsShell(command):
-		return fmt.Sprintf("command is not read by a shell, so %q is not expanded: write the full path, or %s", command, cure)
+		return fmt.Sprintf("command is not read by a shell, so %q is not expanded: write the full path, or %s", command, fix)
 	}
 	return ""
 }

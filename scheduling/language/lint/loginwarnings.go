@@ -1,4 +1,4 @@
-package model
+package lint
 
 import (
 	"fmt"
@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
 const (
@@ -19,17 +20,16 @@ const (
 var leavesCgroup = lazyregexp.New(commandStart + `(?:(su|pkexec|run0|systemd-run|machinectl shell)` +
 	`|(runuser)` + userOptions + `(?: +\w\S*)? +(?:-|-lc?|--login)|(sudo)` + userOptions + ` +(?:-[EHn]*i\w*|--login))(?:\s|$)`)
 
-// loginWarnings warns if the task's command leaves the cgroup of its attempt.
-func (t *Task) loginWarnings() []string {
+// loginWarnings warns if the task's command leaves the cgroup of its attempt. code is the result of [unquoted].
+func loginWarnings(t *model.Task, code string) []string {
 	if driver := t.DriverKind(); !driver.Process || driver.Image {
 		return nil
 	}
-	line, _, _ := strings.Cut(unquoted(t.Script()), "<<") // a here-document may be for another machine
-	if line == "" {
+	if code == "" {
 		words := append([]string{t.Command}, t.Args...)
-		line = strings.Join(slices.DeleteFunc(words, func(word string) bool { return strings.ContainsAny(word, " \n;|&({") }), " ")
+		code = strings.Join(slices.DeleteFunc(words, func(word string) bool { return strings.ContainsAny(word, " \n;|&({") }), " ")
 	}
-	found := leavesCgroup().FindStringSubmatch(line)
+	found := leavesCgroup().FindStringSubmatch(code)
 	if found == nil {
 		return nil
 	}

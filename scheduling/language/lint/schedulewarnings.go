@@ -1,4 +1,4 @@
-package model
+package lint
 
 import (
 	"fmt"
@@ -6,19 +6,20 @@ import (
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/lazyregexp"
+	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// warnings returns what of a schedule is legal, and likely to run on other days than its author thinks.
-func (s *Schedule) warnings() []string {
+// scheduleWarnings warns about a schedule that probably runs at other times than its author expects.
+func scheduleWarnings(s *model.Schedule) []string {
 	found := []string{secondsWarning(s.Cron)}
 	fields := strings.Fields(s.Cron)
 	if len(fields) == 5 {
 		fields = slices.Insert(fields, 0, "0")
 	}
 	if len(fields) > 5 {
-		found = append(found, s.dayWarnings(fields[3], fields[5])...)
+		found = append(found, dayWarnings(s, fields[3], fields[5])...)
 	}
-	if s.Every > Day && s.Every%Day == 0 && s.From == "" && s.Timezone != "" && s.Timezone != "UTC" {
+	if s.Every > model.Day && s.Every%model.Day == 0 && s.From == "" && s.Timezone != "" && s.Timezone != "UTC" {
 		found = append(found, `every without from counts from Thursday, 1970-01-01 00:00 UTC, regardless of the timezone: set its first time, such as from = "2027-01-04T09:00"`)
 	}
 	return slices.DeleteFunc(found, func(text string) bool { return text == "" })
@@ -32,8 +33,8 @@ var (
 	oneDayOfMonth   = lazyregexp.New(`^(?i:\d+W?|L|LW)$`)
 )
 
-// dayWarnings is about the two day fields of the schedule's expression.
-func (s *Schedule) dayWarnings(day, weekday string) (found []string) {
+// dayWarnings checks the two day fields of the schedule's expression.
+func dayWarnings(s *model.Schedule, day, weekday string) (found []string) {
 	if day == "?" && numberedWeekday().MatchString(weekday) {
 		found = append(found, fmt.Sprintf("in cron %q, 1 is Monday and 6 Saturday; in Quartz and XXL-JOB, 1 is Sunday and 6 Friday: write weekdays as names, such as FRI", s.Cron))
 	}
@@ -52,8 +53,7 @@ func (s *Schedule) dayWarnings(day, weekday string) (found []string) {
 	return found
 }
 
-// secondsWarning warns of six fields where five were meant: every second of certain
-// minutes.
+// secondsWarning warns about an expression with six fields where five were probably meant.
 func secondsWarning(cron string) string {
 	fields := strings.Fields(cron)
 	if len(fields) < 6 || fields[0] != "*" || fields[1] == "*" {

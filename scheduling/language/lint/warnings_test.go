@@ -1,0 +1,117 @@
+package lint
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/rota-scheduler/rota/fsm/model"
+)
+
+func TestSpecWarnings(t *testing.T) {
+	for _, c := range []struct{ cron, driver, command, want string }{
+		{cron: "* */15 * * * *", want: `write "*/15 * * * *"`},
+		{cron: "0 */15 * * * *"},
+		{cron: "* * * * * *"},
+		{cron: "*/15 * * * *"},
+		{command: "pg_dump --all", want: "put its arguments into args"},
+		{command: "/usr/bin/pg_dump --all", want: "args"},
+		{command: "/usr/bin/tar czf /backup.tgz", want: "args"},
+		{command: "/bin/echo hello", want: "args"},
+		{command: "/opt/My App/run"},
+		{command: "/opt/My App/run --fast", want: "args"},
+		{command: "backup"},
+		{driver: model.DriverShell, command: "pg_dump --all"},
+		{command: "~/bin/backup", want: `"~/bin/backup" is not expanded: write the full path, or use driver = "shell"`},
+		{command: "$HOME/backup", want: "write the full path"},
+		{command: "$${HOME}/backup", want: "write the full path"},
+		{command: "/opt/${run.job}/backup"},
+		{driver: model.DriverShell, command: "~/backup $HOME"},
+		{driver: model.DriverShell, command: "echo\u00A0hi", want: `"\u00a0" is U+00A0 no-break space`},
+		{driver: model.DriverShell, command: "ls –la", want: `"–" is U+2013`},
+		{driver: model.DriverShell, command: "echo “hi”", want: `"“" is U+201C`},
+		{driver: model.DriverShell, command: "echo 'a\u00A0–b' \"“\u00A0\" it’s 1–2 # ls –la\u00A0\ndate"},
+		{driver: model.DriverShell, command: "ls\u00A0-la", want: "no-break space"},
+		{driver: model.DriverShell, command: "cd /tmp && ls\u3000/", want: "ideographic space"},
+		{driver: model.DriverShell, command: "ls /srv/می\u200Cرود; echo 备份\u3000结束; rm Mein\u00A0Brief.pdf; (# “x”\ndate)"},
+		{driver: model.DriverShell, command: "cat <<E\nIt's\nE\nls –la", want: "U+2013"},
+		{driver: model.DriverShell, command: "echo “a (b)”", want: "U+201C"},
+		{driver: model.DriverShell, command: "mail ops <<EOF\nIt's “Nachtlauf” –so\nEOF"},
+	} {
+		s := model.JobSpec{Namespace: model.DefaultNamespace, Name: "j", Schedules: []model.Schedule{{Cron: c.cron}}, Tasks: []model.Task{{Name: "t", Driver: c.driver, Command: c.command}}}
+		got := strings.Join(Texts(Warnings(&s)), "\n")
+		if (got == "") != (c.want == "") || !strings.Contains(got, c.want) {
+			t.Errorf("%q %q: %q, want %q", c.cron, c.command, got, c.want)
+		}
+	}
+}
+
+func TestFolderAndNotifyWarnings(t *testing.T) {
+	s := model.JobSpec{
+		Namespace: model.DefaultNamespace, Name: "j",
+		Tasks: []model.Task{
+			{Name: "a", Command: "/x", Dir: "~bob/x"}, {Name: "b", Driver: model.DriverShell, Command: "x", Dir: "$HOME"}, {Name: "c", Command: "/x", Dir: "/srv/${run.id}"},
+			{Name: "d", Command: "/x", Env: map[string]string{
+				"PATH": "/opt/bin:$PATH", "PASSWORD": "a$HOMER$b", "GIT_SSH_COMMAND": "ssh -i $HOME/.ssh/deploy",
+			}},
+		},
+		Notify: []model.Notify{{Kind: model.NotifyExec, Command: "page --x"}, {Kind: model.NotifyExec, Command: "~/page"}, {Kind: model.NotifyExec, Command: "/bin/page"}, {Kind: model.NotifyWebhook}},
+	}
+	want := []string{
+		`job j, task "a": dir is not read by a shell, so "~bob/x" is not expanded: write the full path`,
+		`job j, task "b": dir is not read by a shell, so "$HOME" is not expanded: write the full path`,
+		`job j, task "d": env is not read by a shell, so the variable in PATH = "/opt/bin:$PATH" is not expanded: write the full value, or set it in a script`,
+		`job j, notify "exec": command is the path of one program, and "page --x" looks like a command line: put its arguments into args, or give command = "/bin/sh" and args = ["-c", "…"]`,
+		`job j, notify "exec": command is not read by a shell, so "~/page" is not expanded: write the full path, or give command = "/bin/sh" and args = ["-c", "…"]`,
+	}
+	if diff := cmp.Diff(want, Texts(Warnings(&s))); diff != "" {
+		t.Error(diff)
+	}
+}
+
+// TestPastedCode: a value that anybody may choose does not become a part of a script
+// unnoticed.
+func TestPastedCode(t *testing.T) {
+	params := []model.Param{
+		{Name: "any"}, {Name: "größe"}, {Name: "n", Type: model.ParamNumber}, {Name: "b", Type: model.ParamBool}, {Name: "one", OneOf: []string{"a", "b"}},
+		{Name: "day", Pattern: "yesterday|[0-9]{4}-[0-9]{2}"}, {Name: "word", Pattern: `\w+`}, {Name: "solid", Pattern: `\S+`}, {Name: "dot", Pattern: "a.c"}, {Name: "sign", Pattern: "(a;)?"},
+		{Name: "files", Pattern: `[\w/ .-]+|v?\d+=`},
+	}
+	for _, c := range []struct {
+		task model.Task
+		want string
+	}{
+		{model.Task{Driver: model.DriverShell, Command: "echo ${params.any}"}, `write "$ROTA_PARAM_ANY"`},
+		{model.Task{Driver: model.DriverShell, Command: "echo '${params.größe}'"}, `write "$ROTA_PARAM_GRU00F6U00DFE"`},
+		{model.Task{Driver: model.DriverShell, Command: "echo ${params.solid}"}, "ROTA_PARAM_SOLID"},
+		{model.Task{Driver: model.DriverShell, Command: "echo ${params.dot}"}, "ROTA_PARAM_DOT"},
+		{model.Task{Driver: model.DriverShell, Command: "echo ${params.sign}"}, "ROTA_PARAM_SIGN"},
+		{model.Task{Driver: model.DriverShell, Command: "echo ${params.n} ${params.b} ${params.one} ${params.day} ${params.word} ${params.files} ${run.id} $${params.any}"}, ""},
+		{model.Task{Driver: model.DriverShell, Command: "echo ${tasks.a.output}"}, `env = { OUTPUT = "${tasks.a.output}" } and write "$OUTPUT"`},
+		{model.Task{Driver: model.DriverShell, Command: "echo ${shard.items}", Shards: &model.Shards{ItemsFrom: "a"}}, "ROTA_SHARD_ITEMS"},
+		{model.Task{Driver: model.DriverShell, Command: "echo ${shard.items}", Shards: &model.Shards{Items: []string{"a"}}}, ""},
+		{model.Task{Driver: model.DriverShell, Command: `echo "$X"`, Env: map[string]string{"X": "${params.any}"}}, ""},
+		{model.Task{Command: "/bin/bash", Args: []string{"-ec", "echo ${params.any}"}}, "ROTA_PARAM_ANY"},
+		{model.Task{Command: "/bin/bash", Args: []string{"-c", `echo "$1"`, "x", "${params.any}"}}, ""},
+		{model.Task{Command: "/bin/bash", Args: []string{"-o", "pipefail", "-c", "echo ${params.any}"}}, "ROTA_PARAM_ANY"},
+		{model.Task{Command: "/bin/bash", Args: []string{"/opt/backup.sh", "-c", "${params.any}"}}, ""},
+		{model.Task{Command: "/bin/echo", Args: []string{"-c", "${params.any}"}}, ""},
+	} {
+		c.task.Name = "t"
+		s := model.JobSpec{Namespace: model.DefaultNamespace, Name: "j", Params: params, Tasks: []model.Task{c.task}}
+		got := strings.Join(Texts(Warnings(&s)), "\n")
+		if (got == "") != (c.want == "") || !strings.Contains(got, c.want) {
+			t.Errorf("%s %q: %q, want %q", c.task.Command, c.task.Args, got, c.want)
+		}
+	}
+}
+
+func TestWarningOfALoadThatCanBeSkipped(t *testing.T) {
+	for when, want := range map[string]int{"": 0, "${params.incremental}": 0, "${tasks.ready.output}": 1} {
+		s := model.JobSpec{Name: "j", Tasks: []model.Task{{Name: "load", Command: "/load", Args: []string{"${run.last_success}"}, When: when}}}
+		if got := Texts(Warnings(&s)); len(got) != want {
+			t.Errorf("when = %q has the warnings %q", when, got)
+		}
+	}
+}
