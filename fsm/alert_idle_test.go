@@ -68,7 +68,7 @@ func TestAnAttemptThatIsStoppedForSilenceIsRetriedAndExplained(t *testing.T) {
 	}
 	stop := func(s *model.Shard) {
 		result := model.ExitResult{Outcome: model.AttemptTimeout, ExitCode: -1, Signal: "SIGTERM", IdleTimeout: model.Duration(minute)}
-		l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{AttemptRef: s.Ref(), Kind: ReportEnded, ExitResult: result}}}))
+		l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{{AttemptRef: s.Ref(), Kind: ReportEnded, ExitResult: result}}}))
 	}
 	stop(s)
 	l.now += minute

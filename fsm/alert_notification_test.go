@@ -195,7 +195,7 @@ func TestEventSaysWhatHappened(t *testing.T) {
 	b := l.view().Shard(run.ID, "b", 0)
 	l.took(l.arm(b, "n1"))
 	l.now += second
-	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
+	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{{
 		AttemptRef: model.AttemptRef{RunID: run.ID, Task: "b", Shard: 0, Attempt: 1}, Kind: ReportEnded, StartedAt: l.now - second, EndedAt: l.now,
 		ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 3}, Tail: []byte("no such day"),
 	}}}))

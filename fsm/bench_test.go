@@ -29,7 +29,7 @@ func benchStore(b *testing.B, jobs int) *lab {
 func reportAll(l *lab, kind ReportKind) []byte {
 	r := ReportAttempts{At: l.now, Node: "n1", Incarnation: 1}
 	for s := range l.view().HeldBy("n1") {
-		r.Reports = append(r.Reports, Report{AttemptRef: s.Ref(), Kind: kind, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Tail: bytes.Repeat([]byte("x"), 200)})
+		r.Reports = append(r.Reports, AttemptReport{AttemptRef: s.Ref(), Kind: kind, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Tail: bytes.Repeat([]byte("x"), 200)})
 	}
 	return Encode(model.OpReportAttempts, r)
 }

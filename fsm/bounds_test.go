@@ -215,7 +215,7 @@ func TestLossesEnd(t *testing.T) {
 func TestReportsAreBounded(t *testing.T) {
 	s := newScene(t, true)
 	big := strings.Repeat("x", 1<<20)
-	s.took(s.one(model.OpReportAttempts, ReportAttempts{s.now, "n1", 1, []Report{{
+	s.took(s.one(model.OpReportAttempts, ReportAttempts{s.now, "n1", 1, []AttemptReport{{
 		AttemptRef: s.shard().Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, Signal: big}, Error: big,
 		Tail: []byte(big[:model.MaxTail] + "end"),
 	}}}))

@@ -262,7 +262,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[model.Settings]():     {"Outages", "Pauses", "HandoverPause", "MeasuredTimings", "Elections", "SlowDisks", "ClockRestarts", "Losses", "Archive"},
 	reflect.TypeFor[FireDecision]():       {"Cause", "Jitter", "Local", "Move", "Moved", "Schedules"},
 	reflect.TypeFor[model.Cursor]():       {"Local"},
-	reflect.TypeFor[Report]():             {"NoRoom", "Fault", "Elsewhere", "Used", "Masked", "Final", "Executor", "Generation", "ErrorLine"},
+	reflect.TypeFor[AttemptReport]():      {"NoRoom", "Fault", "Elsewhere", "Used", "Masked", "Final", "Executor", "Generation", "ErrorLine"},
 	reflect.TypeFor[model.Placing]():      {"Strategy"},
 	reflect.TypeFor[PruneHistory]():       {"Forget", "Counts"},
 	reflect.TypeFor[model.JobVersion]():   {"By", "DeletedAt", "DeletedBy", "Source", "Precursor"},

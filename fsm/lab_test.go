@@ -207,7 +207,7 @@ func (l *lab) report(s *model.Shard, kind ReportKind, outcome string) error {
 	now := l.now.Add(-l.store.Clock().Correction)
 	return l.one(model.OpReportAttempts, ReportAttempts{
 		At: l.now, Node: s.Current.Node, Incarnation: s.Current.Incarnation,
-		Reports: []Report{{AttemptRef: s.Ref(), Kind: kind, StartedAt: now, EndedAt: now, ExitResult: model.ExitResult{Outcome: outcome}}},
+		Reports: []AttemptReport{{AttemptRef: s.Ref(), Kind: kind, StartedAt: now, EndedAt: now, ExitResult: model.ExitResult{Outcome: outcome}}},
 	})
 }
 
@@ -238,7 +238,7 @@ func (l *lab) reportsOf(node string, n int, outcome string) ReportAttempts {
 		if len(cmd.Reports) == n {
 			break
 		}
-		cmd.Reports = append(cmd.Reports, Report{AttemptRef: s.Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: outcome}})
+		cmd.Reports = append(cmd.Reports, AttemptReport{AttemptRef: s.Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: outcome}})
 	}
 	return cmd
 }

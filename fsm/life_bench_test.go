@@ -53,7 +53,7 @@ func benchLife(b *testing.B, kind life) {
 		for n := range 3 {
 			r := ReportAttempts{At: l.now, Node: lifeNode(n), Incarnation: 1}
 			for i := n; i < len(running); i += 3 {
-				r.Reports = append(r.Reports, Report{
+				r.Reports = append(r.Reports, AttemptReport{
 					AttemptRef: running[i], Kind: ReportEnded, StartedAt: l.now, EndedAt: l.now + 1,
 					ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Tail: []byte("one line of output\nand another\n"),
 				})

@@ -9,7 +9,7 @@ import (
 )
 
 func failedStart(at model.Time, s *model.Shard, fault model.Fault, elsewhere bool) ReportAttempts {
-	return ReportAttempts{At: at, Node: s.Current.Node, Incarnation: s.Current.Incarnation, Reports: []Report{{
+	return ReportAttempts{At: at, Node: s.Current.Node, Incarnation: s.Current.Incarnation, Reports: []AttemptReport{{
 		AttemptRef: s.Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1},
 		Error: "no space left on device", Fault: fault, Elsewhere: elsewhere,
 	}}}
@@ -234,7 +234,7 @@ func TestUseIsKeptOfTasksThatArePlacedByIt(t *testing.T) {
 	for _, job := range []string{"j", "measured"} {
 		for _, used := range []model.Use{{MilliCores: 2000, Memory: 100}, {MilliCores: 400, Memory: 300}} {
 			gate := l.gate(l.fired(job, on("n1")))
-			l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
+			l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{{
 				AttemptRef: gate.Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Used: &used,
 			}}}))
 		}

@@ -52,7 +52,7 @@ func (a *author) nonsense() (model.Opcode, any) {
 	case 1:
 		return model.OpArmShards, ArmShards{at, []Placement{{AttemptRef: ref, Node: text()}, {}}}
 	case 2:
-		return model.OpReportAttempts, ReportAttempts{at, text(), uint64(a.rng.Int()), []Report{{AttemptRef: ref, Kind: ReportEnded}, {}}}
+		return model.OpReportAttempts, ReportAttempts{at, text(), uint64(a.rng.Int()), []AttemptReport{{AttemptRef: ref, Kind: ReportEnded}, {}}}
 	case 3:
 		return model.OpDisplaceShards, DisplaceShards{at, DisplaceKind(text()), []model.AttemptRef{ref, {}}, text()}
 	case 4:

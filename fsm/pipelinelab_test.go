@@ -59,8 +59,8 @@ func (l *lab) exit(run, task, node string, code int) {
 	if code != 0 {
 		result.Outcome = model.AttemptFailed
 	}
-	report := Report{AttemptRef: s.Ref(), Kind: ReportEnded, StartedAt: l.now, EndedAt: l.now, ExitResult: result, Output: "output of " + task}
-	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: node, Incarnation: 1, Reports: []Report{report}}))
+	report := AttemptReport{AttemptRef: s.Ref(), Kind: ReportEnded, StartedAt: l.now, EndedAt: l.now, ExitResult: result, Output: "output of " + task}
+	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: node, Incarnation: 1, Reports: []AttemptReport{report}}))
 }
 
 // decisionOn returns the decision that a leader would propose for a waiting shard.

@@ -585,7 +585,7 @@ func (a *author) command(v *View, s *model.Shard, event string) (model.Opcode, a
 }
 
 func (a *author) reportOf(s *model.Shard, event string) ReportAttempts {
-	r := Report{AttemptRef: s.Ref(), StartedAt: a.now - second, EndedAt: a.now, Tail: []byte("tail"), ExitResult: model.ExitResult{ExitCode: a.rng.IntN(3)}}
+	r := AttemptReport{AttemptRef: s.Ref(), StartedAt: a.now - second, EndedAt: a.now, Tail: []byte("tail"), ExitResult: model.ExitResult{ExitCode: a.rng.IntN(3)}}
 	switch event {
 	case "succeeded", "failed", "cancelled":
 		r.Kind, r.Outcome = ReportEnded, event
@@ -601,7 +601,7 @@ func (a *author) reportOf(s *model.Shard, event string) ReportAttempts {
 	default:
 		r.Kind = ReportKind(event)
 	}
-	c := ReportAttempts{At: a.now, Node: s.Current.Node, Incarnation: s.Current.Incarnation + uint64(a.rng.IntN(2)), Reports: []Report{r}}
+	c := ReportAttempts{At: a.now, Node: s.Current.Node, Incarnation: s.Current.Incarnation + uint64(a.rng.IntN(2)), Reports: []AttemptReport{r}}
 	if a.rng.IntN(4) == 0 {
 		c.Reports = append(c.Reports, r) // sent twice
 	}

@@ -324,7 +324,7 @@ func TestATaskStaysWhoseShardsAreGone(t *testing.T) {
 	for _, items := range [][]string{{"x"}, nil} {
 		l.end("first", 0, model.AttemptFailed)
 		l.took(l.arm(l.view().Shard("m1", "list", 0), "n1"))
-		l.took(l.one(model.OpReportAttempts, ReportAttempts{l.now, "n1", 1, []Report{{
+		l.took(l.one(model.OpReportAttempts, ReportAttempts{l.now, "n1", 1, []AttemptReport{{
 			AttemptRef: l.view().Shard("m1", "list", 0).Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Items: items, Listed: true,
 		}}}))
 		work(l, "m1", nil)

@@ -12,7 +12,7 @@ import (
 // shard, its task and its run are corrected, and the run resumes if it has more work.
 
 // countEnded turns an ended shard into a success. s is an editable copy of old that has the late result.
-func countEnded(c *change, old, s *model.Shard, r *Report, at model.Time) {
+func countEnded(c *change, old, s *model.Shard, r *AttemptReport, at model.Time) {
 	reinstate(c, s, r.Attempt)
 	s.State, s.Reason, s.Known = model.ShardSucceeded, "", true
 	s.Current.StartedAt, s.Current.EndedAt = r.StartedAt, r.EndedAt
@@ -53,7 +53,7 @@ func openLate(c *change, run *model.Run, startedAt model.Time) {
 }
 
 // recount moves a shard that has turned out to be a success between the counts of its task, and returns the task.
-func recount(c *change, old *model.Shard, r *Report) *model.RunTask {
+func recount(c *change, old *model.Shard, r *AttemptReport) *model.RunTask {
 	rt := *c.Task(old.RunID, old.Task)
 	rt.Done++
 	rt.StartedAt = cmp.Or(rt.StartedAt, r.StartedAt)

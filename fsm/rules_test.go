@@ -105,7 +105,7 @@ func TestStaleReports(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := newScene(t, true).then(displaces(DisplaceMove), arms)
-			r := ReportAttempts{At: s.now, Node: "n2", Incarnation: 1, Reports: []Report{
+			r := ReportAttempts{At: s.now, Node: "n2", Incarnation: 1, Reports: []AttemptReport{
 				{AttemptRef: s.shard().Ref(), Kind: ReportStarted, StartedAt: s.now}}}
 			c.change(&r)
 			before := s.hash()

@@ -17,18 +17,18 @@ func TestCauses(t *testing.T) {
 	}
 	for _, c := range []struct {
 		want   string
-		report Report
+		report AttemptReport
 		before func(*lab, *model.Run)
 	}{
-		{model.CauseNodeLate, Report{Kind: ReportMissed}, func(l *lab, r *model.Run) { outage(l, r.ScheduledAt-1) }},
-		{model.CauseCapacity, Report{Kind: ReportMissed, NoRoom: true}, func(*lab, *model.Run) {}},
-		{model.CausePool, Report{Kind: ReportMissed}, pool},
-		{model.CausePool, Report{Kind: ReportStarted}, func(l *lab, r *model.Run) { pool(l, r); outage(l, r.ScheduledAt+second) }},
-		{model.CauseNoLeader, Report{Kind: ReportStarted}, func(l *lab, r *model.Run) { pool(l, r); outage(l, l.now-second) }},
-		{"", Report{Kind: ReportStarted, StartedAt: start + 10*second}, pool},
-		{model.CausePaused, Report{Kind: ReportNever}, func(l *lab, _ *model.Run) { l.pause("a", true) }},
-		{model.CauseReplaced, Report{Kind: ReportNever}, func(l *lab, _ *model.Run) { l.must(model.OpReplaceRuns, ReplaceRuns{l.now, l.fired("a", nil).ID}) }},
-		{model.CauseNodeLost, Report{Kind: ReportStarted}, func(l *lab, r *model.Run) {
+		{model.CauseNodeLate, AttemptReport{Kind: ReportMissed}, func(l *lab, r *model.Run) { outage(l, r.ScheduledAt-1) }},
+		{model.CauseCapacity, AttemptReport{Kind: ReportMissed, NoRoom: true}, func(*lab, *model.Run) {}},
+		{model.CausePool, AttemptReport{Kind: ReportMissed}, pool},
+		{model.CausePool, AttemptReport{Kind: ReportStarted}, func(l *lab, r *model.Run) { pool(l, r); outage(l, r.ScheduledAt+second) }},
+		{model.CauseNoLeader, AttemptReport{Kind: ReportStarted}, func(l *lab, r *model.Run) { pool(l, r); outage(l, l.now-second) }},
+		{"", AttemptReport{Kind: ReportStarted, StartedAt: start + 10*second}, pool},
+		{model.CausePaused, AttemptReport{Kind: ReportNever}, func(l *lab, _ *model.Run) { l.pause("a", true) }},
+		{model.CauseReplaced, AttemptReport{Kind: ReportNever}, func(l *lab, _ *model.Run) { l.must(model.OpReplaceRuns, ReplaceRuns{l.now, l.fired("a", nil).ID}) }},
+		{model.CauseNodeLost, AttemptReport{Kind: ReportStarted}, func(l *lab, r *model.Run) {
 			l.took(l.displace(l.gate(r), DisplaceLose))
 			l.took(l.arm(l.gate(r), "n1"))
 		}},
@@ -41,7 +41,7 @@ func TestCauses(t *testing.T) {
 		l.now += 60 * second
 		c.before(l, run)
 		c.report.AttemptRef = l.gate(run).Ref()
-		l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{c.report}}))
+		l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{c.report}}))
 		if got := cmp.Or(l.view().Fire(key("a"), run.ScheduledAt).Cause, &model.Cause{}); got.Kind != c.want {
 			t.Errorf("%s: %s (%s), want %s", c.report.Kind, got.Kind, got, c.want)
 		}

@@ -43,7 +43,7 @@ func TestEndedInTimeReportedLate(t *testing.T) {
 			l.now = deadline + 2*second
 			l.took(l.one(model.OpTimeoutRuns, TimeoutRuns{At: l.now, IDs: []string{"r1"}}))
 			s := l.view().Shard("r1", "main", 0)
-			l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now + second, Node: "n1", Incarnation: 1, Reports: []Report{{
+			l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now + second, Node: "n1", Incarnation: 1, Reports: []AttemptReport{{
 				AttemptRef: s.Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: c.outcome, ExitCode: 3}, StartedAt: s.Current.StartedAt, EndedAt: deadline + c.after,
 			}}}))
 			r, end := l.view().Run("r1"), deadline+c.after

@@ -319,7 +319,7 @@ func lateResults(s *scaledLab) any {
 	cmd := ReportAttempts{At: s.now, Node: "n1", Incarnation: 1}
 	for shard := range s.store.Read().Shards(numberedName("r", 0)) {
 		if shard.State == model.ShardFailed && len(cmd.Reports) < itemsPerCommand {
-			cmd.Reports = append(cmd.Reports, Report{AttemptRef: shard.Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+			cmd.Reports = append(cmd.Reports, AttemptReport{AttemptRef: shard.Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 		}
 	}
 	return cmd

@@ -130,8 +130,8 @@ func TestASkippedTimeSaysThatItsBlockerMayHaveStarted(t *testing.T) {
 		l.took(l.one(model.OpRevokeLeases, RevokeLeases{At: l.now, Nodes: []SilentNode{{ID: "n1"}}}))
 		next := l.fired("j", on("n2"))
 		l.took(l.claim(l.gate(next)))
-		skipped := Report{AttemptRef: l.gate(next).Ref(), Kind: ReportSkipped}
-		l.took(l.one(model.OpReportAttempts, ReportAttempts{At: next.ScheduledAt, Node: "n2", Incarnation: 1, Reports: []Report{skipped}}))
+		skipped := AttemptReport{AttemptRef: l.gate(next).Ref(), Kind: ReportSkipped}
+		l.took(l.one(model.OpReportAttempts, ReportAttempts{At: next.ScheduledAt, Node: "n2", Incarnation: 1, Reports: []AttemptReport{skipped}}))
 		cause := l.view().Fire(key("j"), next.ScheduledAt).Cause
 		if !cause.Is(model.CauseOverlap) || strings.Contains(cause.Text, "may have started on node n1") != claimed {
 			t.Errorf("claimed = %t: the cause is %q", claimed, cause)

@@ -39,7 +39,7 @@ func TestResultsAreCarriedWhole(t *testing.T) {
 			l.put(s)
 			l.took(l.start("j", "r1"))
 			l.took(l.arm(l.view().Shard("r1", "main", 0), "n1"))
-			l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
+			l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{{
 				AttemptRef: l.view().Shard("r1", "main", 0).Ref(), Kind: c.kind, ExitResult: full, Tail: []byte("the end"),
 			}}}))
 			shard := l.view().Shard("r1", "main", 0)

@@ -13,7 +13,7 @@ const maxFailedStarts = 50
 var failedStartPause = model.Retry{Backoff: model.Duration(250 * time.Millisecond), MaxBackoff: model.Duration(4 * time.Second)}
 
 // noteFault records what the end of an attempt shows about its node, and returns why it failed there.
-func noteFault(c *change, s *model.Shard, r *Report, at model.Time) string {
+func noteFault(c *change, s *model.Shard, r *AttemptReport, at model.Time) string {
 	if r.Fault == "" {
 		if r.Outcome == model.AttemptSucceeded || r.Outcome == model.AttemptFailed { // it could start
 			liftQuarantine(c, c.Quarantine(s.JobKey(), s.Version, s.Task), s.Current.Node, at)
@@ -37,7 +37,7 @@ func noteFault(c *change, s *model.Shard, r *Report, at model.Time) string {
 
 // startAgain returns a shard to pending whose start has failed by its node, and reports whether it did. Nothing of it
 // has run, so this uses up no try, and a gate leaves its run as it was: deadline, pause and overlap still decide.
-func startAgain(c *change, old *model.Shard, r *Report, reason string, at model.Time) bool {
+func startAgain(c *change, old *model.Shard, r *AttemptReport, reason string, at model.Time) bool {
 	moves := r.Fault == model.FaultOfNode || r.Fault == model.FaultOfTask && r.Elsewhere && !old.IsBound()
 	spent := old.FailedStarts >= maxFailedStarts && old.State != model.ShardRetracting // that one was not to start anyway
 	if !moves || spent || r.Outcome != model.AttemptStartFailed || old.Why == model.WhyCancel && old.State == model.ShardRunning {

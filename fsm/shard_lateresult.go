@@ -13,7 +13,7 @@ import (
 // Apply stores the messages of this file, so changing one requires a new log format.
 
 // applyLateResult records the result of a lost attempt, and counts it if nothing has taken the attempt's place.
-func applyLateResult(c *change, old *model.Shard, r *Report, at model.Time) {
+func applyLateResult(c *change, old *model.Shard, r *AttemptReport, at model.Time) {
 	s := editable(old)
 	a := s.Attempt(r.Attempt)
 	a.Awaited = false
@@ -113,7 +113,7 @@ func (c *change) startedByLoss(run *model.Run, s *model.Shard) string {
 
 // offerResult retracts the replacement of a lost attempt, and keeps the attempt's result until the replacement's node
 // has responded (rule 15).
-func offerResult(c *change, s *model.Shard, r *Report) {
+func offerResult(c *change, s *model.Shard, r *AttemptReport) {
 	s.Offered = &model.OfferedResult{Attempt: r.Attempt, Output: c.clip(r.Output, c.MaxOutput()), Unread: c.clip(r.Unread, model.MaxErrorText)}
 	s.Offered.Masked = c.maskedOf(r, nil)
 	if r.Listed && len(r.Items) <= model.MaxItems && model.TotalBytes(r.Items) <= model.MaxItemBytes {
@@ -129,7 +129,7 @@ func offerResult(c *change, s *model.Shard, r *Report) {
 func acceptOffer(c *change, s *model.Shard, at model.Time) {
 	offer, a := s.Offered, s.Attempt(s.Offered.Attempt)
 	s.Offered = nil
-	countUnreplaced(c, s, &Report{
+	countUnreplaced(c, s, &AttemptReport{
 		AttemptRef: model.AttemptRef{RunID: s.RunID, Task: s.Task, Shard: s.Index, Attempt: a.Number}, Kind: ReportEnded,
 		StartedAt: a.Late.StartedAt, EndedAt: a.Late.EndedAt, ExitResult: a.Late.ExitResult, Error: a.Late.Error, Tail: a.Tail, Truncated: a.Truncated,
 		Output: offer.Output, Items: offer.Items, Listed: offer.Listed, Unread: offer.Unread, Masked: offer.Masked, ErrorLine: a.ErrorLine,
@@ -149,7 +149,7 @@ func rejectOffer(c *change, s *model.Shard, started string, at model.Time) {
 }
 
 // countUnreplaced ends a pending shard with a late result, exactly as if the result had arrived in time.
-func countUnreplaced(c *change, s *model.Shard, r *Report, at model.Time) {
+func countUnreplaced(c *change, s *model.Shard, r *AttemptReport, at model.Time) {
 	if s.Deferred {
 		rt := *c.Task(s.RunID, s.Task)
 		rt.Deferred = without(rt.Deferred, s.Index)

@@ -47,7 +47,7 @@ func runIf(condition string, t model.Task) model.Task { t.RunIf = condition; ret
 // returns has the lost node report its result.
 func (l *lossLab) returns(outcome string) error {
 	l.t.Helper()
-	return l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 2, Reports: []Report{{
+	return l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 2, Reports: []AttemptReport{{
 		AttemptRef: l.lost.Ref(), Kind: ReportEnded, StartedAt: l.ended - second, EndedAt: l.ended,
 		ExitResult: model.ExitResult{Outcome: outcome}, Tail: []byte("done\n"), Output: "done",
 	}}})
@@ -352,7 +352,7 @@ func manyLosses(tb testing.TB, roots, shards, chain int) (*lab, ReportAttempts) 
 			arm.Placements = append(arm.Placements, Placement{AttemptRef: ref, Node: "n1", Incarnation: 1})
 			ref.Attempt++
 			lose.Items = append(lose.Items, ref)
-			late.Reports = append(late.Reports, Report{AttemptRef: ref, Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+			late.Reports = append(late.Reports, AttemptReport{AttemptRef: ref, Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 		}
 		l.must(model.OpArmShards, arm)
 		l.must(model.OpDisplaceShards, lose)

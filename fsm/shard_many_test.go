@@ -214,7 +214,7 @@ func TestSurplusOfShards(t *testing.T) {
 	l.finishBacklog()
 	l.took(l.arm(l.view().Shard("m1", "list", 0), "n1"))
 	s := l.view().Shard("m1", "list", 0)
-	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
+	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{{
 		AttemptRef: s.Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, StartedAt: l.now, EndedAt: l.now, Listed: true, Items: many("x", model.MaxItems),
 	}}}))
 	if rt := l.view().Task("m1", "cut"); rt.State != model.TaskFailed || !strings.Contains(rt.Reason, "the run would have 50001, at most 50000") {
@@ -343,14 +343,14 @@ func TestStrand(t *testing.T) {
 func TestItemsFrom(t *testing.T) {
 	for _, c := range []struct {
 		name   string
-		report Report
+		report AttemptReport
 		want   string
 		why    string
 	}{
-		{"three", Report{Listed: true, Items: []string{"a", "b", "c"}}, "end:succeeded read:succeeded write:succeeded", ""},
-		{"none", Report{Listed: true}, "end:succeeded read:succeeded write:succeeded", model.ReasonEmpty},
-		{"no list", Report{Output: "x"}, "end:upstream_failed read:failed write:succeeded", "items_from: task write, which is succeeded, has written no list"},
-		{"too many", Report{Listed: true, Items: make([]string, model.MaxItems+1)}, "end:upstream_failed read:failed write:succeeded", "items_from: task write, which is succeeded, has written no list"},
+		{"three", AttemptReport{Listed: true, Items: []string{"a", "b", "c"}}, "end:succeeded read:succeeded write:succeeded", ""},
+		{"none", AttemptReport{Listed: true}, "end:succeeded read:succeeded write:succeeded", model.ReasonEmpty},
+		{"no list", AttemptReport{Output: "x"}, "end:upstream_failed read:failed write:succeeded", "items_from: task write, which is succeeded, has written no list"},
+		{"too many", AttemptReport{Listed: true, Items: make([]string, model.MaxItems+1)}, "end:upstream_failed read:failed write:succeeded", "items_from: task write, which is succeeded, has written no list"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			l := newLab(t)
@@ -366,7 +366,7 @@ func TestItemsFrom(t *testing.T) {
 			}
 			s := l.armed("m1", "write", "n1")
 			c.report.AttemptRef, c.report.Kind, c.report.Outcome = s.Ref(), ReportEnded, model.AttemptSucceeded
-			l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{c.report}}))
+			l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{c.report}}))
 			ran := work(l, "m1", nil)
 			if got := states(l, "m1"); got != c.want || l.view().Task("m1", "read").Reason != c.why {
 				t.Errorf("%s, because %q", got, l.view().Task("m1", "read").Reason)
@@ -390,7 +390,7 @@ func TestPerNodeOfAnEmptyList(t *testing.T) {
 	l.put(spec("j", 0, tasks...))
 	l.took(l.start("j", "m1"))
 	l.took(l.arm(l.view().Shard("m1", "list", 0), "n1"))
-	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
+	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{{
 		AttemptRef: l.view().Shard("m1", "list", 0).Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Listed: true, Items: []string{},
 	}}}))
 	if r, rt := l.view().Run("m1"), l.view().Task("m1", "each"); r.State != model.RunSucceeded || rt.Shards != 0 {

@@ -32,9 +32,9 @@ const (
 	ReportLost ReportKind = "lost"
 )
 
-// Report is a node's word on one attempt. It is sent again until the log shows
+// AttemptReport is a node's word on one attempt. It is sent again until the log shows
 // it, so that applying it twice must change nothing the second time.
-type Report struct {
+type AttemptReport struct {
 	model.AttemptRef `codec:"r"`
 	Kind             ReportKind `codec:"k" json:"kind"`
 	// StartedAt and EndedAt are cluster time without its correction.
@@ -73,19 +73,19 @@ type Report struct {
 
 // ReportAttempts carries the reports of one incarnation of one node.
 type ReportAttempts struct {
-	At          model.Time `codec:"at"`
-	Node        string     `codec:"n" json:"node"`
-	Incarnation uint64     `codec:"i" json:"incarnation"`
-	Reports     []Report   `codec:"r" json:"reports"`
+	At          model.Time      `codec:"at"`
+	Node        string          `codec:"n" json:"node"`
+	Incarnation uint64          `codec:"i" json:"incarnation"`
+	Reports     []AttemptReport `codec:"r" json:"reports"`
 }
 
 func applyReportAttempts(c *change, cmd *ReportAttempts) (any, error) {
-	results := eachItem(c, cmd.Reports, func(r *Report) error { return applyReport(c, cmd, r) })
+	results := eachItem(c, cmd.Reports, func(r *AttemptReport) error { return applyReport(c, cmd, r) })
 	finishLateResults(c)
 	return results, nil
 }
 
-func applyReport(c *change, cmd *ReportAttempts, r *Report) error {
+func applyReport(c *change, cmd *ReportAttempts, r *AttemptReport) error {
 	s := c.Shard(r.RunID, r.Task, r.Shard)
 	if c.Run(r.RunID) == nil { // its shards may be removed later
 		return model.ErrStale
@@ -113,7 +113,7 @@ func applyReport(c *change, cmd *ReportAttempts, r *Report) error {
 }
 
 // applyCurrentReport applies a report about the current attempt of a shard.
-func applyCurrentReport(c *change, s *model.Shard, r *Report, at model.Time) error {
+func applyCurrentReport(c *change, s *model.Shard, r *AttemptReport, at model.Time) error {
 	switch r.Kind {
 	case ReportStarted:
 		return reportStarted(c, s, r)
@@ -148,7 +148,7 @@ func applyCurrentReport(c *change, s *model.Shard, r *Report, at model.Time) err
 
 // inClusterTime adds the correction to the times of a report. Its node leaves it out: a report
 // may wait while cluster time is set.
-func (c *change) inClusterTime(r *Report) *Report {
+func (c *change) inClusterTime(r *AttemptReport) *AttemptReport {
 	by := c.Correction()
 	if by == 0 {
 		return r
@@ -158,7 +158,7 @@ func (c *change) inClusterTime(r *Report) *Report {
 	return &corrected
 }
 
-func reportStarted(c *change, old *model.Shard, r *Report) error {
+func reportStarted(c *change, old *model.Shard, r *AttemptReport) error {
 	if old.State != model.ShardArmed && old.State != model.ShardRetracting {
 		return model.ErrStale
 	}
@@ -195,7 +195,7 @@ func markStarted(c *change, old *model.Shard, at model.Time) *model.Shard {
 	return c.Shard(s.RunID, s.Task, s.Index)
 }
 
-func reportEnded(c *change, old *model.Shard, r *Report, at model.Time) error {
+func reportEnded(c *change, old *model.Shard, r *AttemptReport, at model.Time) error {
 	if !old.State.Held() {
 		return model.ErrStale
 	}
@@ -227,7 +227,7 @@ func reportEnded(c *change, old *model.Shard, r *Report, at model.Time) error {
 
 // settleAttempt decides the next state of a running shard whose attempt has ended with the given report. It does not
 // change s.
-func settleAttempt(c *change, run *model.Run, s *model.Shard, r *Report, at model.Time) {
+func settleAttempt(c *change, run *model.Run, s *model.Shard, r *AttemptReport, at model.Time) {
 	// The leader may have timed the run out before it heard of an end in time.
 	inTime := c.supports(model.FeatureLateReports) && run.TimedOut && r.EndedAt <= run.Deadline
 	switch {
@@ -245,14 +245,14 @@ func settleAttempt(c *change, run *model.Run, s *model.Shard, r *Report, at mode
 
 // settleFailure is settleAttempt for an attempt that has not succeeded. The run is not being stopped, or has timed out
 // only after the attempt had ended; inTime is set in the second case.
-func settleFailure(c *change, run *model.Run, s model.Shard, r *Report, inTime bool, at model.Time) {
+func settleFailure(c *change, run *model.Run, s model.Shard, r *AttemptReport, inTime bool, at model.Time) {
 	task := c.taskOf(run, s.Task)
 	state, reason := model.ShardFailed, s.Current.Failure()
 	pollOver := whyPollIsOver(c, &s, task.Poll)
 	switch meaning := task.MeaningOf(&s.Current.ExitResult); {
 	case meaning == model.CodeSkips:
 		state, s.Current.Outcome = model.ShardSkipped, model.AttemptSkipped
-		r = &Report{EndedAt: r.EndedAt} // like any skipped task, it has no output
+		r = &AttemptReport{EndedAt: r.EndedAt} // like any skipped task, it has no output
 	case meaning == model.CodeNotYet:
 		s.Current.Outcome = model.AttemptNotYet
 		if run.Cancelling {
@@ -273,7 +273,7 @@ func settleFailure(c *change, run *model.Run, s model.Shard, r *Report, inTime b
 }
 
 // keepOutput keeps what later tasks read of the shard's last attempt.
-func keepOutput(c *change, s *model.Shard, r *Report) {
+func keepOutput(c *change, s *model.Shard, r *AttemptReport) {
 	old := c.Task(s.RunID, s.Task)
 	fullReports := c.supports(model.FeatureFullAttemptReports)
 	stale := (old.Output != "" || old.Unread != "") && fullReports // from an earlier attempt
@@ -293,7 +293,7 @@ func keepOutput(c *change, s *model.Shard, r *Report) {
 
 // maskedOf returns the masked form of the values that a task holds after a report. A report without a list leaves the
 // task's earlier list in place, and therefore also the masked form of that list.
-func (c *change) maskedOf(r *Report, earlier *model.MaskedOutput) *model.MaskedOutput {
+func (c *change) maskedOf(r *AttemptReport, earlier *model.MaskedOutput) *model.MaskedOutput {
 	if !c.supports(model.FeatureMaskedValues) {
 		return nil
 	}
@@ -307,7 +307,7 @@ func (c *change) maskedOf(r *Report, earlier *model.MaskedOutput) *model.MaskedO
 
 // reportUnstarted takes the decision of the node that held the gate: the fire
 // is skipped or missed, and its run never was.
-func reportUnstarted(c *change, s *model.Shard, r *Report, at model.Time) error {
+func reportUnstarted(c *change, s *model.Shard, r *AttemptReport, at model.Time) error {
 	run := c.Run(s.RunID)
 	if (s.State != model.ShardArmed && s.State != model.ShardRetracting) || run.Opened || s.Maybe {
 		return model.ErrStale
@@ -376,7 +376,7 @@ func boundResult(c *change, r model.ExitResult) model.ExitResult {
 func (v *View) MaxOutput() int { return v.Settings().MaxOutput() }
 
 // keepEnd puts into an attempt what its node reports of its end.
-func keepEnd(c *change, a *model.Attempt, r *Report) {
+func keepEnd(c *change, a *model.Attempt, r *AttemptReport) {
 	dropResult(a)
 	a.ExitResult = boundResult(c, r.ExitResult)
 	a.Error = c.clip(r.Error, model.MaxErrorText)
@@ -384,7 +384,7 @@ func keepEnd(c *change, a *model.Attempt, r *Report) {
 }
 
 // keepTail puts the reported end of the output into an attempt.
-func keepTail(c *change, a *model.Attempt, r *Report) {
+func keepTail(c *change, a *model.Attempt, r *AttemptReport) {
 	a.Tail, a.Truncated = tail(r.Tail), r.Truncated
 	if c.supports(model.FeatureErrorLines) {
 		a.ErrorLine = model.ActivityText(r.ErrorLine)

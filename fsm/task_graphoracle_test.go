@@ -200,8 +200,8 @@ func (o *orderSearch) end(l *lab, s *model.Shard) {
 		result = model.ExitResult{Outcome: model.AttemptFailed, ExitCode: code}
 	}
 	l.took(l.arm(s, "n1"))
-	report := Report{AttemptRef: l.view().Shard("r", s.Task, s.Index).Ref(), Kind: ReportEnded, ExitResult: result}
-	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{report}}))
+	report := AttemptReport{AttemptRef: l.view().Shard("r", s.Task, s.Index).Ref(), Kind: ReportEnded, ExitResult: result}
+	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{report}}))
 }
 
 func (o *orderSearch) checkAncestors(v *View, released, task string, steps []model.AttemptRef) {

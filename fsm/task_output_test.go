@@ -16,7 +16,7 @@ func TestOutputOfTheLastAttempt(t *testing.T) {
 	l.took(l.start("j", "m1"))
 	end := func(outcome, output string) {
 		l.took(l.arm(l.view().Shard("m1", "main", 0), "n1"))
-		l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
+		l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{{
 			AttemptRef: l.view().Shard("m1", "main", 0).Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: outcome}, Output: output,
 		}}}))
 		if got := l.view().Task("m1", "main").Output; got != output {
@@ -36,7 +36,7 @@ func TestOutputsCountAsHistory(t *testing.T) {
 	l.took(l.start("j", "m1"))
 	for _, name := range []string{"a", "b"} {
 		l.took(l.arm(l.view().Shard("m1", name, 0), "n1"))
-		l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{
+		l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{{
 			AttemptRef: l.view().Shard("m1", name, 0).Ref(), Kind: ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
 			Output: strings.Repeat("x", model.MaxOutput),
 		}}}))

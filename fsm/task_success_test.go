@@ -94,8 +94,8 @@ func (l *lab) skipShard(id, task string, index int) {
 
 func (l *lab) exitArmed(s *model.Shard, result model.ExitResult) {
 	l.t.Helper()
-	report := Report{AttemptRef: s.Ref(), Kind: ReportEnded, StartedAt: l.now, EndedAt: l.now, ExitResult: result}
-	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{report}}))
+	report := AttemptReport{AttemptRef: s.Ref(), Kind: ReportEnded, StartedAt: l.now, EndedAt: l.now, ExitResult: result}
+	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{report}}))
 }
 
 func TestSkippedWorkIsNoTaskSuccess(t *testing.T) {
@@ -125,9 +125,9 @@ func TestAListOfItemsHasTheLastSuccessOfItsTask(t *testing.T) {
 		if at := l.startLoad(id, ""); i == 0 {
 			first = at
 		}
-		report := Report{AttemptRef: l.armed(id, "main.items", "n1").Ref(), Kind: ReportEnded, StartedAt: l.now, EndedAt: l.now, Items: []string{"x"}, Listed: true}
+		report := AttemptReport{AttemptRef: l.armed(id, "main.items", "n1").Ref(), Kind: ReportEnded, StartedAt: l.now, EndedAt: l.now, Items: []string{"x"}, Listed: true}
 		report.Outcome = model.AttemptSucceeded
-		l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{report}}))
+		l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{report}}))
 		work(l, id, map[string]bool{failing: true})
 	}
 	l.startLoad("next", "")

@@ -194,9 +194,9 @@ func TestAFailureBeforeTheTimeoutOfItsRunIsNotRetriedAfterIt(t *testing.T) {
 	l.open("r")
 	s := l.armed("r", "clean", "n1")
 	l.took(l.report(s, ReportStarted, ""))
-	late := Report{AttemptRef: s.Ref(), Kind: ReportEnded, StartedAt: l.now, EndedAt: l.now, ExitResult: model.ExitResult{Outcome: model.AttemptFailed}}
+	late := AttemptReport{AttemptRef: s.Ref(), Kind: ReportEnded, StartedAt: l.now, EndedAt: l.now, ExitResult: model.ExitResult{Outcome: model.AttemptFailed}}
 	l.timeOutR()
-	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{late}}))
+	l.took(l.one(model.OpReportAttempts, ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{late}}))
 	l.wantStates("r", "failed: clean=failed work=succeeded")
 }
 

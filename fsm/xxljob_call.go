@@ -147,7 +147,7 @@ func newCall(c *change, s *model.Shard) *model.HandlerCall {
 }
 
 // noteExecutor records which executor a node has called, and returns the shard as it is then.
-func noteExecutor(c *change, old *model.Shard, r *Report) *model.Shard {
+func noteExecutor(c *change, old *model.Shard, r *AttemptReport) *model.Shard {
 	if r.Executor == "" || heldCall(old) == nil || old.Current.Call.Executor != "" {
 		return old
 	}
@@ -208,8 +208,8 @@ func recordCallback(c *change, callback *Callback, at model.Time) error {
 
 // reportOfResult ends an attempt by its callback alone, because no node follows it. Only a node can mask secrets, so the
 // message is left out if it might contain one.
-func (c *change) reportOfResult(s *model.Shard, a *model.Attempt, result *model.HandlerResult, at model.Time) *Report {
-	r := &Report{
+func (c *change) reportOfResult(s *model.Shard, a *model.Attempt, result *model.HandlerResult, at model.Time) *AttemptReport {
+	r := &AttemptReport{
 		AttemptRef: model.AttemptRef{RunID: s.RunID, Task: s.Task, Shard: s.Index, Attempt: a.Number}, Kind: ReportEnded,
 		StartedAt: min(max(a.StartedAt, a.ArmedAt), at), EndedAt: at,
 	}
@@ -234,7 +234,7 @@ func (c *change) reportOfResult(s *model.Shard, a *model.Attempt, result *model.
 }
 
 // loseCall applies a node's report that the result of a call is lost.
-func loseCall(c *change, old *model.Shard, r *Report) error {
+func loseCall(c *change, old *model.Shard, r *AttemptReport) error {
 	if !old.State.Held() || old.Current.Call.HasResult() { // the callback has overtaken the report
 		return loseAttempt(c, old, model.AttemptLost, r.Error, r.EndedAt)
 	}

@@ -41,7 +41,7 @@ func (l *lab) declareApp(name string, executors int) {
 func (l *lab) sent(s *model.Shard, executor string) {
 	l.t.Helper()
 	l.took(l.one(model.OpReportAttempts, ReportAttempts{
-		At: l.now, Node: s.Current.Node, Incarnation: 1, Reports: []Report{{AttemptRef: s.Ref(), Kind: ReportStarted, StartedAt: l.now, Executor: executor}},
+		At: l.now, Node: s.Current.Node, Incarnation: 1, Reports: []AttemptReport{{AttemptRef: s.Ref(), Kind: ReportStarted, StartedAt: l.now, Executor: executor}},
 	}))
 }
 
@@ -138,7 +138,7 @@ func TestLostCall(t *testing.T) {
 		id := shard().Current.Call.LogID
 		l.sent(shard(), executorAddress(0))
 		l.took(l.one(model.OpReportAttempts, ReportAttempts{
-			At: l.now, Node: "n1", Incarnation: 1, Reports: []Report{{AttemptRef: shard().Ref(), Kind: ReportLost, Error: "it is idle"}},
+			At: l.now, Node: "n1", Incarnation: 1, Reports: []AttemptReport{{AttemptRef: shard().Ref(), Kind: ReportLost, Error: "it is idle"}},
 		}))
 		if repeated := shard().State == model.ShardPending; repeated != idempotent {
 			t.Errorf("idempotent %v: the shard is %s", idempotent, shard().State)
@@ -372,8 +372,8 @@ func (a *author) handlerCommand(v *View) (model.Opcode, any) {
 		}
 		return model.OpHandOverCalls, HandOverCalls{a.now, s.Current.Node, []Placement{{AttemptRef: s.Ref(), Node: to.ID, Incarnation: to.Incarnation}}}
 	case 1:
-		report := Report{AttemptRef: s.Ref(), Kind: []ReportKind{ReportStarted, ReportLost}[a.rng.IntN(2)], Executor: executorAddress(0)}
-		return model.OpReportAttempts, ReportAttempts{At: a.now, Node: s.Current.Node, Incarnation: s.Current.Incarnation, Reports: []Report{report}}
+		report := AttemptReport{AttemptRef: s.Ref(), Kind: []ReportKind{ReportStarted, ReportLost}[a.rng.IntN(2)], Executor: executorAddress(0)}
+		return model.OpReportAttempts, ReportAttempts{At: a.now, Node: s.Current.Node, Incarnation: s.Current.Incarnation, Reports: []AttemptReport{report}}
 	}
 	id := s.Current.Call.LogID
 	if lost := firstOf(scan[model.Shard](v, tableShards, byLostCall, nil)); lost != nil && a.rng.IntN(2) == 0 {

@@ -30,8 +30,8 @@ func armPending(state *fsmtest.State, nodes ...string) {
 }
 
 func report(state *fsmtest.State, node string, ref model.AttemptRef, kind fsm.ReportKind) {
-	r := fsm.Report{AttemptRef: ref, Kind: kind, StartedAt: now, EndedAt: now, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}}
-	state.Do(model.OpReportAttempts, fsm.ReportAttempts{At: now, Node: node, Incarnation: 1, Reports: []fsm.Report{r}})
+	r := fsm.AttemptReport{AttemptRef: ref, Kind: kind, StartedAt: now, EndedAt: now, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}}
+	state.Do(model.OpReportAttempts, fsm.ReportAttempts{At: now, Node: node, Incarnation: 1, Reports: []fsm.AttemptReport{r}})
 }
 
 // blockedRun returns a state in which the worker holds the run "second", which waits for the run "first" on another node.

@@ -95,7 +95,7 @@ func (e *Executor) takeUpdate(ref model.AttemptRef, u proc.Update) {
 		return
 	}
 	if alert && a.report == nil {
-		a.report, a.sentAt = &fsm.Report{AttemptRef: ref, Kind: fsm.ReportIdle}, 0
+		a.report, a.sentAt = &fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportIdle}, 0
 		tick.Wake(e.send)
 		e.wakeReconcilerLocked() // the log may already show a report of an earlier agent
 	}

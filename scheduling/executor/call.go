@@ -43,7 +43,7 @@ func (e *Executor) startCall(ctx context.Context, ref model.AttemptRef, a *attem
 		}
 		began := e.cfg.Clock.Mono()
 		if expiry != 0 && began >= expiry {
-			e.queueReport(ref, tombstoned, fsm.Report{AttemptRef: ref, Kind: fsm.ReportNever})
+			e.queueReport(ref, tombstoned, fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportNever})
 			return
 		}
 		e.started(ctx, ref, a, nil)

@@ -20,7 +20,7 @@ func (e *Executor) collectEnded() {
 	v := e.cfg.State.Read()
 	caughtUp := e.cfg.Lease.CaughtUp(v.Index())
 	type ended struct {
-		report fsm.Report
+		report fsm.AttemptReport
 		answer *httpcall.Result
 	}
 	e.mu.Lock()
@@ -54,7 +54,7 @@ func (e *Executor) collectEnded() {
 // line, since a task may run because it did. An output that is not what it must be makes
 // the attempt a failure: it may be retried, and nothing runs on half a list.
 // It returns the secrets that the supervisor found in that output.
-func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) (secrets []string) {
+func (e *Executor) collectOutput(r *fsm.AttemptReport, answer *httpcall.Result) (secrets []string) {
 	if r.Kind != fsm.ReportEnded || r.Outcome == model.AttemptCancelled || r.Outcome == model.AttemptStartFailed {
 		return nil
 	}
@@ -92,7 +92,7 @@ func (e *Executor) collectOutput(r *fsm.Report, answer *httpcall.Result) (secret
 }
 
 // checkComplete returns an error if a part of the output that later tasks read is missing.
-func checkComplete(r *fsm.Report, task *model.Task, answer *httpcall.Result) error {
+func checkComplete(r *fsm.AttemptReport, task *model.Task, answer *httpcall.Result) error {
 	switch {
 	case answer != nil && task.Handler != nil && answer.Cut:
 		return fmt.Errorf("the handler's message, which a later task reads, exceeds the limit of %d bytes", model.MaxHandlerMessage)
@@ -104,7 +104,7 @@ func checkComplete(r *fsm.Report, task *model.Task, answer *httpcall.Result) err
 
 // applyExitCodes completes the report of a task that gives some codes a meaning of their own. A success must be decided
 // here, because the node collects the output of a success. Apply acts on the other meanings.
-func applyExitCodes(r *fsm.Report, task *model.Task, answer *httpcall.Result) {
+func applyExitCodes(r *fsm.AttemptReport, task *model.Task, answer *httpcall.Result) {
 	if task.Poll == nil && task.ExitCodes == nil {
 		return
 	}

@@ -110,7 +110,7 @@ type decisions struct {
 	Starts    map[string]proc.StartRequest
 	Kills     map[string]string
 	Forgotten []string
-	Reports   map[model.AttemptRef]fsm.Report
+	Reports   map[model.AttemptRef]fsm.AttemptReport
 	Next      model.Time
 	Load      int
 	// KeptResults counts the reports of attempts that the node no longer holds.
@@ -137,7 +137,7 @@ func decide(t *testing.T, c *randomCluster, state nodestate.State, known map[str
 	e.starts.Wait()
 	e.collectEnded()
 	d := decisions{Starts: procs.requests, Kills: procs.killed, Forgotten: slices.Sorted(slices.Values(procs.forgotten)), Next: rc.next, Load: e.Load()}
-	d.Reports = map[model.AttemptRef]fsm.Report{}
+	d.Reports = map[model.AttemptRef]fsm.AttemptReport{}
 	for ref, a := range e.attempts {
 		if a.report != nil {
 			d.Reports[ref] = *a.report

@@ -75,7 +75,7 @@ type Config struct {
 	OutputEnded func(attempt RunAttempt, ran time.Duration)
 	// Report hands reports to the leader. An error means that they are to be
 	// sent again, and so does a log that does not show them.
-	Report func(ctx context.Context, reports []fsm.Report) error
+	Report func(ctx context.Context, reports []fsm.AttemptReport) error
 	// Claim asks the leader to record that this incarnation is about to start attempts (rule 40). It is repeated like
 	// Report. It may be nil only if the node does not announce model.FeatureClaims.
 	Claim  func(ctx context.Context, attempts []model.AttemptRef) error
@@ -161,7 +161,7 @@ type attempt struct {
 	// packed is true if the attempt was started with its output in a pack.
 	packed bool
 	// report is what the leader must hear, nil if the log shows it already.
-	report *fsm.Report
+	report *fsm.AttemptReport
 	// startedAt is what was reported as the start; 0: nothing was.
 	startedAt model.Time
 	// sentAt is the monotonic time at which report went out last; 0: not yet.
@@ -285,11 +285,11 @@ func (e *Executor) adopted(ref model.AttemptRef, st *proc.Status) *attempt {
 	case st.State == proc.Tombstoned && strings.HasPrefix(string(st.Note), calledNote):
 		return adoptedCall(st)
 	case st.State == proc.Tombstoned:
-		return &attempt{state: tombstoned, report: &fsm.Report{AttemptRef: ref, Kind: fsm.ReportKind(st.Note)}}
+		return &attempt{state: tombstoned, report: &fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportKind(st.Note)}}
 	case st.Result != nil:
 		return &attempt{state: ended, dir: st.OutputDir, report: e.endReport(ref, st.Result), uncollected: true}
 	}
-	return &attempt{state: live, adopted: true, dir: st.OutputDir, report: &fsm.Report{
+	return &attempt{state: live, adopted: true, dir: st.OutputDir, report: &fsm.AttemptReport{
 		AttemptRef: ref, Kind: fsm.ReportStarted, StartedAt: e.clusterTime(st.StartedMono),
 	}}
 }
@@ -309,7 +309,7 @@ func (e *Executor) Ended(r proc.Result) {
 }
 
 // end notes that an attempt is over, and what the leader must hear of it.
-func (e *Executor) end(ref model.AttemptRef, report *fsm.Report) {
+func (e *Executor) end(ref model.AttemptRef, report *fsm.AttemptReport) {
 	e.mu.Lock()
 	a := e.attempts[ref]
 	if a == nil {
@@ -357,12 +357,12 @@ func (e *Executor) clusterTime(mono int64) model.Time {
 }
 
 // endReport returns the report of how a process ended.
-func (e *Executor) endReport(ref model.AttemptRef, r *proc.Result) *fsm.Report {
+func (e *Executor) endReport(ref model.AttemptRef, r *proc.Result) *fsm.AttemptReport {
 	tail := r.Tail
 	if int64(len(tail)) < r.OutputBytes { // it may begin in the middle of a character
 		tail = model.WholeRunes(tail)
 	}
-	rep := &fsm.Report{
+	rep := &fsm.AttemptReport{
 		AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: r.ExitResult,
 		EndedAt: e.clusterTime(r.EndedMono), Error: r.Error, Tail: tail, Truncated: r.Truncated,
 	}

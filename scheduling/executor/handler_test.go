@@ -429,7 +429,7 @@ func TestAdoptedCallIsNotTakenForOlderThanItsRival(t *testing.T) {
 		r.listen(true, false)
 		r.pass(3 * time.Second)
 		// The rival has a later start than the earliest one of this attempt, and has yet to call back.
-		r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: r.clock.Now(), Node: elsewhere, Incarnation: 1, Reports: []fsm.Report{
+		r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: r.clock.Now(), Node: elsewhere, Incarnation: 1, Reports: []fsm.AttemptReport{
 			{AttemptRef: rival, Kind: fsm.ReportStarted, StartedAt: r.clock.Now(), Executor: standInAddress},
 		}})
 		r.restartAgent()
@@ -449,7 +449,7 @@ func TestAdoptedCallDoesNotKillALaterRun(t *testing.T) {
 		r.listen(false, false)
 		r.pass(3 * time.Second)
 		rival := r.arm(handlerJob(model.Task{}), elsewhere, 1)
-		r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: r.clock.Now(), Node: elsewhere, Incarnation: 1, Reports: []fsm.Report{
+		r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: r.clock.Now(), Node: elsewhere, Incarnation: 1, Reports: []fsm.AttemptReport{
 			{AttemptRef: rival, Kind: fsm.ReportStarted, StartedAt: r.clock.Now(), Executor: standInAddress},
 		}})
 		r.cancel(ref)
@@ -613,7 +613,7 @@ func TestRivalWithAnotherJobIDDoesNotPreventAKill(t *testing.T) {
 	withExecutor(t, func(r *handlerRig) {
 		ref := r.call(model.Task{})
 		rival := r.arm(handlerJob(model.Task{}), elsewhere, 1)
-		r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: r.clock.Now(), Node: elsewhere, Incarnation: 1, Reports: []fsm.Report{
+		r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: r.clock.Now(), Node: elsewhere, Incarnation: 1, Reports: []fsm.AttemptReport{
 			{AttemptRef: rival, Kind: fsm.ReportStarted, StartedAt: r.clock.Now(), Executor: standInAddress, Generation: 1},
 		}})
 		r.cancel(ref)

@@ -71,7 +71,7 @@ func newHandlerCall(s *model.Shard, task *model.Task) *handlerCall {
 func (c *handlerCall) jobID() int32 { return model.JobIDOf(c.firstID, c.generation) }
 
 // identifyIn adds to a report what another server needs to follow the call.
-func (c *handlerCall) identifyIn(r *fsm.Report) {
+func (c *handlerCall) identifyIn(r *fsm.AttemptReport) {
 	r.Executor, r.Generation = c.log.Executor, c.generation
 }
 
@@ -100,7 +100,7 @@ func (e *Executor) adoptCall(ctx context.Context, v nodestate.View, s *model.Sha
 		call.log.Executor, call.generation = known.call.log.Executor, known.call.generation
 	}
 	if s.State != model.ShardRunning {
-		a.report = &fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportStarted, StartedAt: startedAt.Add(-rc.correction)}
+		a.report = &fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportStarted, StartedAt: startedAt.Add(-rc.correction)}
 		call.identifyIn(a.report)
 		tick.Wake(e.send)
 	}

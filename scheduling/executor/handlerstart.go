@@ -189,7 +189,7 @@ func (e *Executor) sendCall(ctx context.Context, s *model.Shard, a *attempt, to 
 		return false
 	}
 	if call.began = e.cfg.Clock.Mono(); call.began >= expiry {
-		e.queueReport(ref, tombstoned, fsm.Report{AttemptRef: ref, Kind: fsm.ReportNever})
+		e.queueReport(ref, tombstoned, fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportNever})
 		return false
 	}
 	jobID := model.JobIDOf(call.firstID, to.Generation)
@@ -200,7 +200,7 @@ func (e *Executor) sendCall(ctx context.Context, s *model.Shard, a *attempt, to 
 		if to.saidBusy && !e.mayHaveLostRace(s, executor) {
 			e.failStart(ref, fmt.Errorf("executor %s: %w; an earlier attempt of this task may still be running there", executor, err))
 		} else if state, _ := client.Probe(ctx, executor, jobID); state == xxljob.Busy { // another attempt got there first
-			e.queueReport(ref, tombstoned, fsm.Report{AttemptRef: ref, Kind: fsm.ReportNever})
+			e.queueReport(ref, tombstoned, fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportNever})
 		} else {
 			e.failStart(ref, fmt.Errorf("executor %s: %w", executor, err))
 		}
@@ -240,7 +240,7 @@ func (e *Executor) giveBackCall(ctx context.Context, ref model.AttemptRef, a *at
 		e.started(ctx, ref, a, err)
 		return
 	}
-	e.queueReport(ref, tombstoned, fsm.Report{AttemptRef: ref, Kind: fsm.ReportNever})
+	e.queueReport(ref, tombstoned, fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportNever})
 }
 
 // decideAgain forgets an attempt that has not started, so that the next reconcile treats it as new.

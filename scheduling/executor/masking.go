@@ -70,12 +70,12 @@ func (e *Executor) secretsOf(ref model.AttemptRef) []string {
 }
 
 // hasText reports whether a report has anything for maskReport or maskedOutput to mask.
-func hasText(r *fsm.Report) bool {
+func hasText(r *fsm.AttemptReport) bool {
 	return len(r.Error)+len(r.Unread)+len(r.OutputError)+len(r.Tail)+len(r.Output)+len(r.Items) > 0
 }
 
 // maskReport masks the texts of a report. A current supervisor has already masked the tail, but an older one has not.
-func maskReport(r *fsm.Report, set *mask.Set) {
+func maskReport(r *fsm.AttemptReport, set *mask.Set) {
 	if set == nil {
 		return
 	}
@@ -84,7 +84,7 @@ func maskReport(r *fsm.Report, set *mask.Set) {
 }
 
 // maskedOutput returns how the values that a report passes on are shown, or nil if they contain no secret.
-func maskedOutput(r *fsm.Report, set *mask.Set) *model.MaskedOutput {
+func maskedOutput(r *fsm.AttemptReport, set *mask.Set) *model.MaskedOutput {
 	if set == nil {
 		return nil
 	}
@@ -102,7 +102,7 @@ func maskedOutput(r *fsm.Report, set *mask.Set) *model.MaskedOutput {
 }
 
 // hiddenOutput returns how the values of a sensitive task are shown. secrets are known to occur in its output.
-func hiddenOutput(r *fsm.Report, secrets []string) *model.MaskedOutput {
+func hiddenOutput(r *fsm.AttemptReport, secrets []string) *model.MaskedOutput {
 	m := &model.MaskedOutput{ItemSecrets: r.Items}
 	if r.Output != "" {
 		m.Output, m.OutputSecrets = mask.Marker, slices.Concat([]string{r.Output}, mask.Fields(r.Output), mask.New(secrets).Find(r.Output))

@@ -43,7 +43,7 @@ func (e *Executor) runAttemptOf(dir string) (attempt RunAttempt, ok bool) {
 }
 
 // announceOutput passes an attempt that has ended to Config.OutputEnded, if it has output that may be copied.
-func (e *Executor) announceOutput(r *fsm.Report) {
+func (e *Executor) announceOutput(r *fsm.AttemptReport) {
 	if e.cfg.OutputEnded == nil || len(r.Tail) == 0 {
 		return
 	}

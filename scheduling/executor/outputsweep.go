@@ -102,7 +102,7 @@ func (e *Executor) isOver(a outputfs.Attempt) bool {
 	return s == nil || !s.State.Held() || s.Current.Number != a.Attempt
 }
 
-func (e *Executor) sweepOnce(ctx context.Context, wanted room, now time.Time) outputfs.Report {
+func (e *Executor) sweepOnce(ctx context.Context, wanted room, now time.Time) outputfs.SweepResult {
 	e.settleOutput(ctx)
 	inUse := e.outputInUse()
 	limits := outputfs.Limits{

@@ -49,7 +49,7 @@ func TestExitCodesInReports(t *testing.T) {
 		"ready":          {call(nil, &model.Poll{NotYet: []int{202}}), succeeded, 0, 200, succeeded, 0, false},
 		"skipped status": {call(&model.ExitCodes{Skip: []int{204}}, nil), succeeded, 0, 204, failed, model.CodeSkips, false},
 	} {
-		r := &fsm.Report{ExitResult: model.ExitResult{Outcome: tc.outcome, ExitCode: tc.code}}
+		r := &fsm.AttemptReport{ExitResult: model.ExitResult{Outcome: tc.outcome, ExitCode: tc.code}}
 		if tc.code == model.ExitNotFound {
 			r.Fault = model.FaultOfTask
 		}
@@ -72,8 +72,8 @@ func TestAWholeResponseIsPassedOn(t *testing.T) {
 			{Name: "get", Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: "http://127.0.0.1:1/${secrets.none}"}},
 			{Name: "use", Command: "x", DependsOn: []string{"get"}, Args: []string{"${tasks.get.body}", "${tasks.get.output}"}},
 		}}, nil)
-		collect := func(body string) fsm.Report {
-			report := fsm.Report{AttemptRef: firstAttempt("get"), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}}
+		collect := func(body string) fsm.AttemptReport {
+			report := fsm.AttemptReport{AttemptRef: firstAttempt("get"), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}}
 			r.collectOutput(&report, &httpcall.Result{Status: 200, Body: []byte(body)})
 			return report
 		}
@@ -82,7 +82,7 @@ func TestAWholeResponseIsPassedOn(t *testing.T) {
 				t.Errorf("outcome %s, error %q, want %q", report.Outcome, report.Error, want)
 			}
 		}
-		r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: r.clock.Now(), Node: self, Incarnation: incarnation, Reports: []fsm.Report{collect(body)}})
+		r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: r.clock.Now(), Node: self, Incarnation: incarnation, Reports: []fsm.AttemptReport{collect(body)}})
 		r.armPending()
 		if got := r.request("use", 0).Argv; !slices.Equal(got, []string{"x", body, "}"}) {
 			t.Errorf("argv %q", got)
@@ -142,7 +142,7 @@ func TestTheMeaningOfAnUnexpectedBody(t *testing.T) {
 		model.CodeSkips:  {Poll: &model.Poll{}, ExitCodes: &model.ExitCodes{Skip: []int{204}}},
 		model.CodeFails:  {ExitCodes: &model.ExitCodes{Skip: []int{410}}},
 	} {
-		r := &fsm.Report{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: -1}}
+		r := &fsm.AttemptReport{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: -1}}
 		applyExitCodes(r, &task, &httpcall.Result{Status: 204, BodyMismatch: true})
 		if got := task.MeaningOf(&r.ExitResult); got != want {
 			t.Errorf("the meaning is %d, want %d", got, want)

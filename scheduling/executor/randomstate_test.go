@@ -177,7 +177,7 @@ func (c *randomCluster) armPending(v *fsm.View) {
 }
 
 func (c *randomCluster) report(ref model.AttemptRef, node string, life uint64) {
-	r := fsm.Report{AttemptRef: ref, Kind: oneOf(c.random, fsm.ReportStarted, fsm.ReportEnded, fsm.ReportEnded, fsm.ReportNever), StartedAt: c.now, EndedAt: c.now}
+	r := fsm.AttemptReport{AttemptRef: ref, Kind: oneOf(c.random, fsm.ReportStarted, fsm.ReportEnded, fsm.ReportEnded, fsm.ReportNever), StartedAt: c.now, EndedAt: c.now}
 	r.Outcome = oneOf(c.random, model.AttemptSucceeded, model.AttemptSucceeded, model.AttemptFailed)
 	if node != self {
 		r.Tail = []byte(foreign)
@@ -186,5 +186,5 @@ func (c *randomCluster) report(ref model.AttemptRef, node string, life uint64) {
 		r.Output, r.Items, r.Listed = "in-output", []string{"plain", "in-item"}, true
 		r.Masked = &model.MaskedOutput{Output: "***", OutputSecrets: []string{"in-output"}, Items: []string{"plain", "***"}, ItemSecrets: []string{"in-item"}}
 	}
-	c.Entry(model.OpReportAttempts, fsm.ReportAttempts{At: c.now, Node: node, Incarnation: life, Reports: []fsm.Report{r}})
+	c.Entry(model.OpReportAttempts, fsm.ReportAttempts{At: c.now, Node: node, Incarnation: life, Reports: []fsm.AttemptReport{r}})
 }

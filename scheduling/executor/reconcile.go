@@ -104,11 +104,11 @@ func (e *Executor) reconcileNew(ctx context.Context, snapshot, watch nodestate.V
 	case s.Current.Call.WasSent():
 		e.adoptCall(ctx, snapshot, s, nil, rc)
 	case s.State == model.ShardRunning:
-		e.queueReport(ref, ended, fsm.Report{AttemptRef: ref, Kind: fsm.ReportKilled, EndedAt: e.cfg.Clock.Now(), Error: "its process is gone from its node"})
+		e.queueReport(ref, ended, fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportKilled, EndedAt: e.cfg.Clock.Now(), Error: "its process is gone from its node"})
 	case e.beforeBoot(snapshot, run, s, rc):
-		e.queueReport(ref, ended, fsm.Report{AttemptRef: ref, Kind: fsm.ReportKilled, EndedAt: e.cfg.Clock.Now(), Error: "its machine was restarted; it may have started before"})
+		e.queueReport(ref, ended, fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportKilled, EndedAt: e.cfg.Clock.Now(), Error: "its machine was restarted; it may have started before"})
 	case s.State == model.ShardRetracting, s.Current.Incarnation < e.cfg.Incarnation, e.cfg.Lease.Dropped():
-		e.tombstone(ctx, fsm.Report{AttemptRef: ref, Kind: fsm.ReportNever}, rc)
+		e.tombstone(ctx, fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportNever}, rc)
 	case s.Current.Incarnation > e.cfg.Incarnation:
 		return // armed for a life of this agent that has not begun: impossible here
 	case e.owesResult(s):
@@ -150,11 +150,11 @@ func (e *Executor) reconcileGate(ctx context.Context, snapshot, watch nodestate.
 	switch {
 	case run.StartDeadline != 0 && e.cfg.Clock.Latest().Add(rc.correction) > run.StartDeadline && !s.Maybe:
 		noRoom := !e.hasRoom(s) && snapshot.Settings().Supports(model.FeatureNoRoomReports)
-		e.tombstone(ctx, fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportMissed, NoRoom: noRoom}, rc)
+		e.tombstone(ctx, fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportMissed, NoRoom: noRoom}, rc)
 	case e.conditionMet(snapshot, run):
 		e.tryStart(ctx, snapshot, run, s, rc)
 	case run.OverlapPolicy().Skips && !s.Maybe:
-		e.tombstone(ctx, fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportSkipped}, rc)
+		e.tombstone(ctx, fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportSkipped}, rc)
 	default:
 		watch.WatchCondition(run)
 		if run.StartDeadline != 0 && !s.Maybe {
@@ -234,7 +234,7 @@ func (e *Executor) hasRoom(s *model.Shard) bool {
 
 // tombstone decides not to start an attempt, and has the process manager record that
 // before the leader hears of it.
-func (e *Executor) tombstone(ctx context.Context, report fsm.Report, rc *reconciliation) {
+func (e *Executor) tombstone(ctx context.Context, report fsm.AttemptReport, rc *reconciliation) {
 	ref, kind := report.AttemptRef, report.Kind
 	err := e.cfg.Processes.Tombstone(ctx, ref.String(), []byte(kind))
 	if errors.Is(err, proc.ErrRepeated) { // it knows better how it ended
@@ -258,7 +258,7 @@ func (e *Executor) tombstone(ctx context.Context, report fsm.Report, rc *reconci
 }
 
 // queueReport notes what the leader must hear of an attempt.
-func (e *Executor) queueReport(ref model.AttemptRef, state attemptState, r fsm.Report) {
+func (e *Executor) queueReport(ref model.AttemptRef, state attemptState, r fsm.AttemptReport) {
 	e.mu.Lock()
 	if old := e.attempts[ref]; old != nil && (old.state == starting || old.state == live) {
 		e.busy -= old.weight

@@ -70,7 +70,7 @@ func TestConditionAfterALoss(t *testing.T) {
 		started := fsm.ReportAttempts{Node: elsewhere, Incarnation: 1}
 		lost := fsm.DisplaceShards{Kind: fsm.DisplaceLose}
 		for _, ref := range []model.AttemptRef{first, second} {
-			started.Reports = append(started.Reports, fsm.Report{AttemptRef: ref, Kind: fsm.ReportStarted})
+			started.Reports = append(started.Reports, fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportStarted})
 			lost.Items = append(lost.Items, ref)
 		}
 		r.apply(model.OpReportAttempts, started)
@@ -102,8 +102,8 @@ func TestASkippedRunHereIsNoLongerWaitedFor(t *testing.T) {
 			t.Fatal("the second run was not skipped")
 		}
 		r.grant()
-		ended := fsm.Report{AttemptRef: blocking, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}}
-		r.apply(model.OpReportAttempts, fsm.ReportAttempts{Node: elsewhere, Incarnation: 1, Reports: []fsm.Report{ended}})
+		ended := fsm.AttemptReport{AttemptRef: blocking, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}}
+		r.apply(model.OpReportAttempts, fsm.ReportAttempts{Node: elsewhere, Incarnation: 1, Reports: []fsm.AttemptReport{ended}})
 		r.after(time.Second)
 		r.wantStarted(last, time.Now())
 	})
@@ -211,7 +211,7 @@ func TestReplayDecidesNothing(t *testing.T) {
 		r.run()
 		defer r.end()
 		r.after(step)
-		r.apply(model.OpReportAttempts, fsm.ReportAttempts{Node: self, Incarnation: incarnation, Reports: []fsm.Report{{AttemptRef: ref, Kind: fsm.ReportStarted}}})
+		r.apply(model.OpReportAttempts, fsm.ReportAttempts{Node: self, Incarnation: incarnation, Reports: []fsm.AttemptReport{{AttemptRef: ref, Kind: fsm.ReportStarted}}})
 		r.after(step)
 		r.grant()
 		r.after(step)
@@ -270,7 +270,7 @@ func TestARunningAttemptThatNobodyKnowsOf(t *testing.T) {
 		j := job{name: "a"}
 		r.put(j)
 		ref := r.arm(j, self, incarnation)
-		r.apply(model.OpReportAttempts, fsm.ReportAttempts{Node: self, Incarnation: incarnation, Reports: []fsm.Report{{AttemptRef: ref, Kind: fsm.ReportStarted}}})
+		r.apply(model.OpReportAttempts, fsm.ReportAttempts{Node: self, Incarnation: incarnation, Reports: []fsm.AttemptReport{{AttemptRef: ref, Kind: fsm.ReportStarted}}})
 		r.grant()
 		r.run()
 		defer r.end()

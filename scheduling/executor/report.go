@@ -134,7 +134,7 @@ func (e *Executor) sendReports(ctx context.Context) bool {
 }
 
 // outbox returns the reports that are new or overdue, up to the bound.
-func (e *Executor) outbox() (reports []fsm.Report, more bool) {
+func (e *Executor) outbox() (reports []fsm.AttemptReport, more bool) {
 	now := e.cfg.Clock.Mono()
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -154,7 +154,7 @@ func (e *Executor) outbox() (reports []fsm.Report, more bool) {
 }
 
 // sizeOf returns about how many bytes a report carries.
-func sizeOf(r *fsm.Report) int {
+func sizeOf(r *fsm.AttemptReport) int {
 	size := len(r.Tail) + len(r.ErrorLine) + len(r.Error) + len(r.Output) + len(r.Unread)
 	for _, item := range r.Items {
 		size += len(item)

@@ -93,7 +93,7 @@ func TestReportsGather(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRig(t)
 		var calls atomic.Int32
-		r.cfg.Report = func(ctx context.Context, reports []fsm.Report) error {
+		r.cfg.Report = func(ctx context.Context, reports []fsm.AttemptReport) error {
 			calls.Add(1)
 			if len(reports) > maxReports {
 				t.Errorf("%d reports in one call", len(reports))

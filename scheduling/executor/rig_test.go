@@ -231,7 +231,7 @@ type rig struct {
 	clock clock
 
 	mu   sync.Mutex
-	sent []fsm.Report
+	sent []fsm.AttemptReport
 	// deaf: reports are answered and go no further. failing: they are refused.
 	deaf, failing bool
 	stop          context.CancelFunc
@@ -309,7 +309,7 @@ func (r *rig) grant() {
 	r.lease.Renew(r.clock.Mono(), model.Grant{OK: true, Floor: r.store.Index()})
 }
 
-func (r *rig) report(_ context.Context, reports []fsm.Report) error {
+func (r *rig) report(_ context.Context, reports []fsm.AttemptReport) error {
 	r.mu.Lock()
 	r.sent = append(r.sent, reports...)
 	deaf, failing := r.deaf, r.failing

@@ -168,7 +168,7 @@ func TestOutputOfACall(t *testing.T) {
 			{httpcall.Result{Body: []byte(long), BodyBytes: 1 << 30, Cut: true}, "", "exceeds the 131071 bytes"},
 			{httpcall.Result{Body: []byte(long + "\ndone\n"), BodyBytes: 1 << 30, Cut: true}, "done", ""},
 		} {
-			report := fsm.Report{
+			report := fsm.AttemptReport{
 				AttemptRef: model.AttemptRef{RunID: "run", Task: "ask", Attempt: 1}, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
 			}
 			r.collectOutput(&report, &c.answer)

@@ -160,7 +160,7 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 		if a.state == starting {
 			a.state = live
 			a.startedAt = e.cfg.Clock.Now()
-			a.report = &fsm.Report{AttemptRef: ref, Kind: fsm.ReportStarted, StartedAt: a.startedAt}
+			a.report = &fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportStarted, StartedAt: a.startedAt}
 			if a.call != nil { // only a call that is in the log can be taken over
 				a.call.identifyIn(a.report)
 				a.report.StartedAt = e.clusterTime(a.call.began) // its timeout counts from before the response
@@ -243,9 +243,9 @@ func (e *Executor) endUnstarted(ref model.AttemptRef, why string, fault model.Fa
 	e.end(ref, report)
 }
 
-func (e *Executor) unstartedReport(ref model.AttemptRef, why string) *fsm.Report {
+func (e *Executor) unstartedReport(ref model.AttemptRef, why string) *fsm.AttemptReport {
 	now := e.cfg.Clock.Now()
-	return &fsm.Report{
+	return &fsm.AttemptReport{
 		AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1},
 		Error: why, StartedAt: now, EndedAt: now,
 	}

@@ -165,12 +165,12 @@ func TestScaleDown(t *testing.T) {
 		ref := w.gate("work").Ref()
 		w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: ref, Node: "n2", Incarnation: 1}}})
 		ref.Attempt++
-		w.report("n2", fsm.Report{AttemptRef: ref, Kind: fsm.ReportStarted})
+		w.report("n2", fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportStarted})
 		w.heavy(5, "more") // so that n3 holds more than n2
 		more := w.gate("more").Ref()
 		w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: more, Node: "n3", Incarnation: 1}}})
 		more.Attempt++
-		w.report("n3", fsm.Report{AttemptRef: more, Kind: fsm.ReportStarted})
+		w.report("n3", fsm.AttemptReport{AttemptRef: more, Kind: fsm.ReportStarted})
 		p := &fakeProvider{}
 		s := scaling(1, 3)
 		s.Window = model.Duration(10 * time.Second)
@@ -187,7 +187,7 @@ func TestScaleDown(t *testing.T) {
 		if n := n2(); n.Status != model.NodeDraining || n.StatusSetBy != autoscale.StatusSetter || n.EvictAt == 0 || len(p.requests) != 0 {
 			t.Fatalf("%+v, asked %v", n, p.requests)
 		}
-		w.report("n2", fsm.Report{AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+		w.report("n2", fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 		w.after(10 * time.Second)
 		if n := n2(); n.Status != model.NodeDraining || len(p.requests) != 1 {
 			t.Fatalf("%s while it beats, asked %v", n.Status, p.requests)

@@ -129,7 +129,7 @@ func TestScaleDownIsCheckedAgain(t *testing.T) {
 				w.register(id, 1, 100)
 				w.heavy(1, id)
 				w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate(id).Ref(), Node: id, Incarnation: 1}}})
-				w.report(id, fsm.Report{AttemptRef: w.gate(id).Ref(), Kind: fsm.ReportStarted})
+				w.report(id, fsm.AttemptReport{AttemptRef: w.gate(id).Ref(), Kind: fsm.ReportStarted})
 			}
 			w.open("n1", "n2", "n3")
 			p := &fakeProvider{}

@@ -21,7 +21,7 @@ func (w *world) leaveWorkspace(node, outcome string) {
 	ref := w.gate("files").Ref()
 	w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: ref, Node: node, Incarnation: 1}}})
 	ref.Attempt++
-	w.report(node, fsm.Report{AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: outcome}})
+	w.report(node, fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: outcome}})
 	if v := w.store.Read(); v.HoldsAny(node) || v.WorkspaceNode(v.Run("files")) != node {
 		w.t.Fatalf("node %s holds an attempt, or lacks the workspace %+v", node, v.Run("files").Workspace)
 	}

@@ -218,7 +218,7 @@ func TestWaitsForARetractedFireWithoutProposing(t *testing.T) {
 		for s := range w.store.Read().Held() {
 			gate = s
 		}
-		w.report(gate.Current.Node, fsm.Report{AttemptRef: gate.Ref(), Kind: fsm.ReportNever})
+		w.report(gate.Current.Node, fsm.AttemptReport{AttemptRef: gate.Ref(), Kind: fsm.ReportNever})
 		w.after(2 * time.Minute)
 		for c := range w.store.Read().Cursors(spec.Key()) {
 			if c.Decided == 0 || c.Next < w.now() {
@@ -353,7 +353,7 @@ func TestNewClusterCountsWhatIsHeld(t *testing.T) {
 			t.Errorf("no room now because %q, at the fire time because %q", now, then)
 		}
 		for sh := range w.store.Read().Held() {
-			w.report("n1", fsm.Report{AttemptRef: sh.Ref(), Kind: fsm.ReportStarted})
+			w.report("n1", fsm.AttemptReport{AttemptRef: sh.Ref(), Kind: fsm.ReportStarted})
 		}
 		if now := full(w.now()); now != "needs weight 100, but no eligible node has more than 60 free (1 node checked)" {
 			t.Errorf("no room while it runs because %q", now)

@@ -72,7 +72,7 @@ func TestSharedInstantWhileAScheduleWaits(t *testing.T) {
 		w.put(specOf("j", model.Schedule{At: []model.Time{first, shared}}, dark))
 		w.after(time.Second)
 		for s := range w.store.Read().Held() {
-			w.report("n1", fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportNever})
+			w.report("n1", fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportNever})
 		}
 		w.after(time.Second / 2)
 		if f := w.store.Read().Fire(key("j"), shared); f == nil || f.RunID == "" {

@@ -20,7 +20,7 @@ func (w *world) sendCall() {
 	})
 	w.startJob("a", "r")
 	w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate("r").Ref(), Node: "n1", Incarnation: 1}}})
-	w.report("n1", fsm.Report{AttemptRef: w.gate("r").Ref(), Kind: fsm.ReportStarted, Executor: address})
+	w.report("n1", fsm.AttemptReport{AttemptRef: w.gate("r").Ref(), Kind: fsm.ReportStarted, Executor: address})
 }
 
 func TestForcedDrainEvictsACallOnlyIfNoServerReturns(t *testing.T) {

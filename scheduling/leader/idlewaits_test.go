@@ -26,7 +26,7 @@ func (w *world) addIdleWaits(n int, span model.Duration) {
 		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: ref.RunID, Job: key("polls")})
 		w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
 		ref.Attempt++
-		w.report("n1", fsm.Report{AttemptRef: ref, Kind: fsm.ReportEnded, StartedAt: w.now(), ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}})
+		w.report("n1", fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportEnded, StartedAt: w.now(), ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}})
 	}
 }
 

@@ -38,7 +38,7 @@ func (w *world) running(node string, weight int) {
 	w.put(s)
 	w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "run-" + node, Job: s.Key()})
 	w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate("run-" + node).Ref(), Node: node, Incarnation: 1}}})
-	w.report(node, fsm.Report{AttemptRef: w.gate("run-" + node).Ref(), Kind: fsm.ReportStarted})
+	w.report(node, fsm.AttemptReport{AttemptRef: w.gate("run-" + node).Ref(), Kind: fsm.ReportStarted})
 }
 
 func TestANodeInMaintenanceGetsNothing(t *testing.T) {

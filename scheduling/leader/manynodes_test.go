@@ -36,7 +36,7 @@ func (w *world) addWorkers(count int) (ids []string) {
 		w.apply(model.OpRegisterNode, fsm.RegisterNode{At: w.now(), Node: model.Node{ID: id, Name: id, Incarnation: 1, Capacity: 100, Worker: true, Format: model.Format}})
 		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: id, Job: spec.Key()})
 		w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate(id).Ref(), Node: id, Incarnation: 1}}})
-		w.report(id, fsm.Report{AttemptRef: w.gate(id).Ref(), Kind: fsm.ReportStarted, StartedAt: w.now()})
+		w.report(id, fsm.AttemptReport{AttemptRef: w.gate(id).Ref(), Kind: fsm.ReportStarted, StartedAt: w.now()})
 	}
 	return ids
 }
@@ -88,7 +88,7 @@ func TestFaultsOfManyNodes(t *testing.T) {
 		for _, id := range ids[:failing] {
 			w.heavy(1, "f"+id)
 			w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate("f" + id).Ref(), Node: id, Incarnation: 1}}})
-			w.report(id, fsm.Report{
+			w.report(id, fsm.AttemptReport{
 				AttemptRef: w.gate("f" + id).Ref(), Kind: fsm.ReportEnded, Fault: model.FaultOfNode,
 				ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed},
 			})
@@ -164,10 +164,10 @@ func BenchmarkPerNodeRun(b *testing.B) {
 			spec := specOf("each")
 			spec.Tasks[0].Shards = &model.Shards{PerNode: true}
 			state.Put(now, spec)
-			report := func(r fsm.Report) {
+			report := func(r fsm.AttemptReport) {
 				for s := range state.Store.Read().Held() {
 					r.AttemptRef, r.StartedAt = s.Ref(), now
-					state.Do(model.OpReportAttempts, fsm.ReportAttempts{At: now, Node: s.Current.Node, Incarnation: 1, Reports: []fsm.Report{r}})
+					state.Do(model.OpReportAttempts, fsm.ReportAttempts{At: now, Node: s.Current.Node, Incarnation: 1, Reports: []fsm.AttemptReport{r}})
 				}
 			}
 			for run := 0; b.Loop(); run++ {
@@ -179,9 +179,9 @@ func BenchmarkPerNodeRun(b *testing.B) {
 							state.Do(model.OpContinueBacklog, fsm.ContinueBacklog{At: now})
 						}
 					}
-					report(fsm.Report{Kind: fsm.ReportStarted})
+					report(fsm.AttemptReport{Kind: fsm.ReportStarted})
 				}
-				report(fsm.Report{Kind: fsm.ReportEnded, EndedAt: now, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+				report(fsm.AttemptReport{Kind: fsm.ReportEnded, EndedAt: now, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 				if r := state.Store.Read().Run(fmt.Sprint("R", run)); r.State != model.RunSucceeded {
 					b.Fatalf("the run is %s", r.State)
 				}

@@ -44,7 +44,7 @@ func TestWhatDoesNotFitWaits(t *testing.T) {
 		if n := w.proposed(model.OpArmShards) - before; n != 0 {
 			t.Errorf("%d proposals for what does not fit", n)
 		}
-		w.report("n1", fsm.Report{AttemptRef: w.gate("r1").Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+		w.report("n1", fsm.AttemptReport{AttemptRef: w.gate("r1").Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 		w.after(time.Millisecond)
 		w.wantState("r2", model.ShardArmed)
 	})
@@ -128,7 +128,7 @@ func TestFiresThatSitOnNoNode(t *testing.T) {
 				if tt.overlap == model.OverlapForbid { // the first runs and does not end
 					w.after(10 * time.Second)
 					gate := w.gate(w.store.Read().Fire(s.Key(), at).RunID)
-					w.report("n1", fsm.Report{AttemptRef: gate.Ref(), Kind: fsm.ReportStarted})
+					w.report("n1", fsm.AttemptReport{AttemptRef: gate.Ref(), Kind: fsm.ReportStarted})
 					at = at.Add(model.Duration(10 * time.Second))
 				}
 				w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: model.NodeMaintenance})
@@ -173,7 +173,7 @@ func TestARetryAvoidsTheNodeThatFailed(t *testing.T) {
 		w.heavy(1, "r1")
 		w.after(time.Millisecond)
 		first := w.gate("r1").Current.Node
-		w.report(first, fsm.Report{AttemptRef: w.gate("r1").Ref(), Kind: fsm.ReportKilled})
+		w.report(first, fsm.AttemptReport{AttemptRef: w.gate("r1").Ref(), Kind: fsm.ReportKilled})
 		w.after(time.Millisecond)
 		if second := w.gate("r1").Current.Node; second == first || second == "" {
 			t.Errorf("placed on %q, then on %q", first, second)

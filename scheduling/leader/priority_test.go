@@ -34,9 +34,9 @@ func (m *mill) pass() {
 		run := v.Run(s.RunID)
 		switch {
 		case s.State == model.ShardRetracting:
-			m.report(m.id, fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportNever})
+			m.report(m.id, fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportNever})
 		case s.State == model.ShardRunning && m.now().Sub(s.Current.StartedAt) >= m.takes:
-			m.report(m.id, fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+			m.report(m.id, fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 		case s.State == model.ShardRunning:
 			busy += s.Weight
 		case run.NotBefore <= m.now():
@@ -50,7 +50,7 @@ func (m *mill) pass() {
 		}
 		busy += s.Weight
 		m.order = append(m.order, s.Job)
-		m.report(m.id, fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportStarted, StartedAt: m.now()})
+		m.report(m.id, fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportStarted, StartedAt: m.now()})
 	}
 }
 
@@ -197,7 +197,7 @@ func TestPoolsAreWaitedFor(t *testing.T) {
 					t.Fatalf("%s waits because %q", s.Ref(), why)
 				}
 			}
-			w.report(held[0].Current.Node, fsm.Report{AttemptRef: held[0].Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+			w.report(held[0].Current.Node, fsm.AttemptReport{AttemptRef: held[0].Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 		}
 	})
 }
@@ -256,7 +256,7 @@ func TestIdempotentWorkInAPoolIsFenced(t *testing.T) {
 			w.put(s)
 			w.startJob("a", "r")
 			w.apply(model.OpArmShards, fsm.ArmShards{At: w.now(), Placements: []fsm.Placement{{AttemptRef: w.gate("r").Ref(), Node: "n1", Incarnation: 1}}})
-			w.report("n1", fsm.Report{AttemptRef: w.gate("r").Ref(), Kind: fsm.ReportStarted})
+			w.report("n1", fsm.AttemptReport{AttemptRef: w.gate("r").Ref(), Kind: fsm.ReportStarted})
 			w.after(w.timing.idempotentAfter() + time.Second)
 			l := w.leader()
 			v := w.store.Read()

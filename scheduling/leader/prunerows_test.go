@@ -63,7 +63,7 @@ func TestLeftWorkersAreForgottenNearTheLimit(t *testing.T) {
 	state.Do(model.OpArmShards, fsm.ArmShards{At: 2, Placements: []fsm.Placement{{AttemptRef: ref, Node: "named", Incarnation: 1}}})
 	ref.Attempt = 1
 	recently := model.At(time.Now())
-	state.Do(model.OpReportAttempts, fsm.ReportAttempts{Node: "named", Incarnation: 1, Reports: []fsm.Report{{AttemptRef: ref, Kind: fsm.ReportEnded, StartedAt: 2, EndedAt: recently}}})
+	state.Do(model.OpReportAttempts, fsm.ReportAttempts{Node: "named", Incarnation: 1, Reports: []fsm.AttemptReport{{AttemptRef: ref, Kind: fsm.ReportEnded, StartedAt: 2, EndedAt: recently}}})
 	state.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: 4, ID: "named", Status: model.NodeLeft})
 	state.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: 5, ID: "stopped", Status: model.NodeLeft, By: model.ByAutoscaler})
 	state.Do(model.OpSetNodeStatus, fsm.SetNodeStatus{At: 6, ID: "removed", Status: model.NodeLeft})

@@ -35,7 +35,7 @@ func newEnsemble(w *world) *ensemble {
 		return ref
 	}
 	e.running = arm(w.gate("running").Ref())
-	w.report("n1", fsm.Report{AttemptRef: e.running, Kind: fsm.ReportStarted})
+	w.report("n1", fsm.AttemptReport{AttemptRef: e.running, Kind: fsm.ReportStarted})
 	s := specOf("a", every(time.Second))
 	w.put(s)
 	for i := range ahead {

@@ -26,7 +26,7 @@ func (w *world) end(run, task string) {
 	if s == nil || !s.State.Held() {
 		w.t.Fatalf("run %s, task %s: %+v, want it held", run, task, s)
 	}
-	w.report(s.Current.Node, fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportEnded, StartedAt: w.now(), ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+	w.report(s.Current.Node, fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportEnded, StartedAt: w.now(), ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 }
 
 // What waits for a pool and can never have it keeps nothing of it from others.
@@ -97,7 +97,7 @@ func TestARunInTheQueueHoldsNothingThatItWaitsFor(t *testing.T) {
 				if gate := w.gate(two); gate.State == model.ShardPending && w.why(gate) != "waiting for an earlier run of the same job to end; it uses no pool slots until then" {
 					t.Errorf("the next run %s", w.why(gate))
 				}
-				w.report("n1", fsm.Report{AttemptRef: last.Ref(), Kind: fsm.ReportEnded, StartedAt: w.now(), ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+				w.report("n1", fsm.AttemptReport{AttemptRef: last.Ref(), Kind: fsm.ReportEnded, StartedAt: w.now(), ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 				w.after(time.Second)
 				w.end(one, "then")
 				w.after(time.Second)
@@ -131,7 +131,7 @@ func TestALostRunTakesNoRoomFromTheOneThatItWaitsFor(t *testing.T) {
 		runOf := func(at model.Time) string { return w.store.Read().Fire(s.Key(), at).RunID }
 		one, two := runOf(first), runOf(first.Add(model.Duration(10*time.Second)))
 		for _, run := range []string{one, two} { // the node knows that the first has succeeded
-			w.report("n1", fsm.Report{AttemptRef: w.gate(run).Ref(), Kind: fsm.ReportStarted, StartedAt: w.now()})
+			w.report("n1", fsm.AttemptReport{AttemptRef: w.gate(run).Ref(), Kind: fsm.ReportStarted, StartedAt: w.now()})
 		}
 		status("n2", model.NodeReady)
 		status("n1", model.NodeMaintenance)

@@ -22,7 +22,7 @@ func TestTimeoutLoop(t *testing.T) {
 		for _, id := range []string{"r1", "r2"} {
 			w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: id, Job: s.Key()})
 			w.after(time.Second)
-			w.report("n1", fsm.Report{AttemptRef: w.gate(id).Ref(), Kind: fsm.ReportStarted, StartedAt: w.now()})
+			w.report("n1", fsm.AttemptReport{AttemptRef: w.gate(id).Ref(), Kind: fsm.ReportStarted, StartedAt: w.now()})
 		}
 		w.after(58 * time.Second)
 		if n := w.proposed(model.OpTimeoutRuns); n != 0 {
@@ -64,7 +64,7 @@ func TestTimeoutIsProposedAgain(t *testing.T) {
 			return works
 		}
 		w.mu.Unlock()
-		w.report("n1", fsm.Report{AttemptRef: w.gate("r1").Ref(), Kind: fsm.ReportStarted, StartedAt: w.now()})
+		w.report("n1", fsm.AttemptReport{AttemptRef: w.gate("r1").Ref(), Kind: fsm.ReportStarted, StartedAt: w.now()})
 		w.after(time.Second + 4*retryPause)
 		if !w.store.Read().Run("r1").TimedOut || w.proposed(model.OpTimeoutRuns) != 4 {
 			t.Errorf("%d proposals", w.proposed(model.OpTimeoutRuns))
@@ -87,10 +87,10 @@ func TestSlowLoop(t *testing.T) {
 		for _, id := range []string{"slow", "quick"} {
 			w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: id, Job: s.Key()})
 			w.after(time.Second)
-			w.report("n1", fsm.Report{AttemptRef: w.gate(id).Ref(), Kind: fsm.ReportStarted, StartedAt: w.now()})
+			w.report("n1", fsm.AttemptReport{AttemptRef: w.gate(id).Ref(), Kind: fsm.ReportStarted, StartedAt: w.now()})
 		}
 		w.after(57 * time.Second)
-		w.report("n1", fsm.Report{AttemptRef: w.gate("quick").Ref(), Kind: fsm.ReportEnded, StartedAt: w.now(), ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+		w.report("n1", fsm.AttemptReport{AttemptRef: w.gate("quick").Ref(), Kind: fsm.ReportEnded, StartedAt: w.now(), ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 		if n := w.proposed(model.OpNoteSlowRuns); n != 0 {
 			t.Errorf("%d proposals before the time", n)
 		}

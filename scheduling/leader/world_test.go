@@ -223,10 +223,10 @@ func every(d time.Duration) model.Schedule {
 	return model.Schedule{Every: model.Duration(d), Overlap: model.OverlapAllow}
 }
 
-func (w *world) report(node string, r fsm.Report) {
+func (w *world) report(node string, r fsm.AttemptReport) {
 	n := w.store.Read().Node(node)
 	r.EndedAt = w.now()
-	w.apply(model.OpReportAttempts, fsm.ReportAttempts{At: w.now(), Node: node, Incarnation: n.Incarnation, Reports: []fsm.Report{r}})
+	w.apply(model.OpReportAttempts, fsm.ReportAttempts{At: w.now(), Node: node, Incarnation: n.Incarnation, Reports: []fsm.AttemptReport{r}})
 }
 
 // works runs a node: what it holds succeeds at its instant, in no time.
@@ -254,7 +254,7 @@ func (w *world) nodePass(v *fsm.View, id string) (next model.Time) {
 	}
 	for _, s := range held {
 		run := w.store.Read().Run(s.RunID)
-		r := fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, StartedAt: w.now()}
+		r := fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, StartedAt: w.now()}
 		switch {
 		case run == nil:
 			continue

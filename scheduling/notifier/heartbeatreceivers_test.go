@@ -42,7 +42,7 @@ func (r *rig) failJob(namespace string, blocks ...model.Subscription) {
 	r.apply(model.OpStartRun, fsm.StartRun{At: now, ID: ref.RunID, Job: spec.Key()})
 	r.apply(model.OpArmShards, fsm.ArmShards{At: now, Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
 	ref.Attempt = 1
-	r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{{
+	r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
 		AttemptRef: ref, Kind: fsm.ReportEnded, StartedAt: now, EndedAt: now, ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1},
 	}}})
 }

@@ -192,7 +192,7 @@ func (r *rig) finish(job, outcome string) string {
 	ref := model.AttemptRef{RunID: id, Task: "t"}
 	r.apply(model.OpArmShards, fsm.ArmShards{At: now, Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
 	ref.Attempt = 1
-	r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{{
+	r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
 		AttemptRef: ref, Kind: fsm.ReportEnded, StartedAt: now, EndedAt: now, ExitResult: model.ExitResult{Outcome: outcome, ExitCode: 7}, Tail: []byte("disk\x00 full\xff\n"),
 	}}})
 	return id

@@ -27,7 +27,7 @@ func (r *rig) handOver(block model.Notify, line string) {
 	r.apply(model.OpStartRun, fsm.StartRun{At: r.now(), ID: ref.RunID, Job: first.Key()})
 	r.apply(model.OpArmShards, fsm.ArmShards{At: r.now(), Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
 	ref.Attempt = 1
-	r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: r.now(), Node: "n1", Incarnation: 1, Reports: []fsm.Report{{
+	r.apply(model.OpReportAttempts, fsm.ReportAttempts{At: r.now(), Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
 		AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Output: line,
 	}}})
 }

@@ -56,7 +56,7 @@ func (w *archivingWorld) request(by, customer, outcome string, seconds model.Tim
 	ref := scan.First(w.Store.Read().Shards(id)).Ref()
 	w.Do(model.OpArmShards, fsm.ArmShards{At: w.now, Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
 	ref = scan.First(w.Store.Read().Shards(id)).Ref()
-	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{{
+	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
 		AttemptRef: ref, Kind: fsm.ReportEnded, StartedAt: w.now, EndedAt: w.now + seconds*1e9, ExitResult: model.ExitResult{Outcome: outcome},
 	}}})
 	if run := w.Store.Read().Run(id); !run.State.Ended() {

@@ -32,7 +32,7 @@ func (w *world) runByHand(job, id string) {
 	w.Do(model.OpStartRun, fsm.StartRun{At: w.now, ID: id, Job: fsmtest.Key(job)})
 	ref := scan.First(w.Store.Read().Shards(id)).Ref()
 	w.Do(model.OpArmShards, fsm.ArmShards{At: w.now, Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
-	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{{
+	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
 		AttemptRef: scan.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, StartedAt: w.now, EndedAt: w.now,
 		ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
 	}}})

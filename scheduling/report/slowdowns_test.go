@@ -130,7 +130,7 @@ func TestTheGridHasTheDurationsOfARetriedRun(t *testing.T) {
 	w.Do(model.OpRetryRun, fsm.RetryRun{At: at, ID: id, Number: 1})
 	ref := scan.First(w.Store.Read().Shards(id)).Ref()
 	w.Do(model.OpArmShards, fsm.ArmShards{At: at, Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
-	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: at + 2e9, Node: "n1", Incarnation: 1, Reports: []fsm.Report{{
+	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: at + 2e9, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
 		AttemptRef: scan.First(w.Store.Read().Shards(id)).Ref(), Kind: fsm.ReportEnded, StartedAt: at, EndedAt: at + 2e9,
 		ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
 	}}})

@@ -16,7 +16,7 @@ func TestWhyExplainsCallsThatWaitForTheShardBudget(t *testing.T) {
 	shard := func() *model.Shard { return w.Store.Read().Shard("r", "each", 0) }
 	w.Do(model.OpStartRun, fsm.StartRun{At: w.now, ID: "r", Job: caller.Key()})
 	w.Do(model.OpArmShards, fsm.ArmShards{At: w.now, Placements: []fsm.Placement{{AttemptRef: shard().Ref(), Node: "n1", Incarnation: 1}}})
-	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{{
+	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
 		AttemptRef: shard().Ref(), Kind: fsm.ReportEnded, StartedAt: w.now, EndedAt: w.now, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
 	}}})
 	for _, action := range []fsm.WaitAction{fsm.WaitRelease, fsm.WaitCall} {

@@ -131,7 +131,7 @@ func TestWhyExplainsThatAnOldSuccessDoesNotRecover(t *testing.T) {
 	}})
 	gate := scan.First(w.Store.Read().Pending()).Ref()
 	w.Do(model.OpArmShards, fsm.ArmShards{At: w.now, Placements: []fsm.Placement{{AttemptRef: gate, Node: "n1", Incarnation: 1}}})
-	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{{
+	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
 		AttemptRef: scan.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
 	}}})
 	w.why("a", "", "^a succeeded.*still counts as failing: no run for "+(midnight+hour).String())

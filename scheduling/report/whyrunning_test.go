@@ -20,7 +20,7 @@ func runningWorld(t *testing.T, driver string) (*world, *model.Run) {
 	w := newWorld(t, spec)
 	w.skip("j", "", 1)
 	ref := scan.First(w.Store.Read().Held()).Ref()
-	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{{AttemptRef: ref, Kind: fsm.ReportStarted, StartedAt: w.now}}})
+	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{AttemptRef: ref, Kind: fsm.ReportStarted, StartedAt: w.now}}})
 	return w, w.Store.Read().Run(ref.RunID)
 }
 

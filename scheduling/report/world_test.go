@@ -54,7 +54,7 @@ func (w *world) skip(job, reason string, n int) {
 // run runs the next hour of a job for so many seconds.
 func (w *world) run(job, outcome string, seconds model.Time) {
 	w.skip(job, "", 1)
-	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{{
+	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
 		AttemptRef: scan.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, StartedAt: w.now, EndedAt: w.now + seconds*1e9,
 		ExitResult: model.ExitResult{Outcome: outcome, ExitCode: 7},
 	}}})

@@ -213,7 +213,7 @@ func (w *week) place() {
 // ended, or both.
 func (w *week) report(node string) {
 	v := w.store.Read()
-	var list []fsm.Report
+	var list []fsm.AttemptReport
 	flush := func() {
 		if len(list) > 0 {
 			w.apply(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: node, Incarnation: 1, Reports: list})
@@ -234,15 +234,15 @@ func (w *week) report(node string) {
 
 // outcome: of ten attempts nine end within a second; of fifty one fails; of a
 // hundred one says much.
-func (w *week) outcome(s *model.Shard) fsm.Report {
-	r := fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, StartedAt: w.now, EndedAt: w.now + weekSecond/2}
+func (w *week) outcome(s *model.Shard) fsm.AttemptReport {
+	r := fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, StartedAt: w.now, EndedAt: w.now + weekSecond/2}
 	switch {
 	case s.State == model.ShardRetracting:
-		return fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportNever}
+		return fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportNever}
 	case s.State == model.ShardRunning:
 		r.StartedAt = s.Current.StartedAt
 	case w.random.IntN(10) == 0:
-		return fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportStarted, StartedAt: w.now}
+		return fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportStarted, StartedAt: w.now}
 	}
 	if w.random.IntN(50) == 0 {
 		r.Outcome, r.ExitCode = model.AttemptFailed, 1

@@ -83,7 +83,7 @@ var startMutants = []mutant{
 	{
 		name: "decision-kept", breaks: "a decision not to start is reported before the process manager has recorded it.",
 		promise: "skipped means not started (rule 24).",
-		edits: []edit{{"scheduling/executor/reconcile.go", `	err := e.cfg.Processes.Tombstone(`, `	e.queueReport(ref, tombstoned, fsm.Report{AttemptRef: ref, Kind: kind})
+		edits: []edit{{"scheduling/executor/reconcile.go", `	err := e.cfg.Processes.Tombstone(`, `	e.queueReport(ref, tombstoned, fsm.AttemptReport{AttemptRef: ref, Kind: kind})
 	err := e.cfg.Processes.Tombstone(`}},
 		test: "^TestADecisionIsKeptBeforeItIsTold$", in: "./scheduling/executor",
 	},

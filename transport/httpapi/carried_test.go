@@ -73,7 +73,7 @@ func TestUpdateDoesNotCarryOutputsToAnotherUser(t *testing.T) {
 		w.putJob(pickAndUse("www"), 0)
 		run := w.manual("a", 1)
 		w.arm(run, 1)
-		w.report(run, fsm.Report{Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Output: "x; id"})
+		w.report(run, fsm.AttemptReport{Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Output: "x; id"})
 		w.putJob(pickAndUse("root"), 0)
 		if rec := w.call("POST", "/v1/runs/"+run+"/update", nil); rec.Code != http.StatusConflict || !strings.Contains(rec.Body.String(), "runs as root") {
 			t.Errorf("format %d: %d %s", format, rec.Code, rec.Body)

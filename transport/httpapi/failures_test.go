@@ -19,7 +19,7 @@ func (w *world) failWith(job, line string) (run string) {
 	run = w.fire(job, 1)
 	at := w.store.Read().Run(run).ScheduledAt
 	result := model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}
-	w.report(run, fsm.Report{Kind: fsm.ReportEnded, StartedAt: at, EndedAt: at + 1, ExitResult: result, ErrorLine: line})
+	w.report(run, fsm.AttemptReport{Kind: fsm.ReportEnded, StartedAt: at, EndedAt: at + 1, ExitResult: result, ErrorLine: line})
 	return run
 }
 

@@ -73,7 +73,7 @@ func TestFollowedHandlerLogIsCutOffOnlyIfThereIsMore(t *testing.T) {
 func TestLogOfALostCallMayBeIncomplete(t *testing.T) {
 	for name, source := range map[string]LogSource{"the node": &endingLogs{}, "the replicated end": &fakeLogs{}} {
 		w, run := withRunningHandler(t)
-		w.report(run, fsm.Report{Kind: fsm.ReportLost, Tail: []byte("one\n")})
+		w.report(run, fsm.AttemptReport{Kind: fsm.ReportLost, Tail: []byte("one\n")})
 		w.api.cfg.Logs = source
 		w.api.wire()
 		check := func(when string) {

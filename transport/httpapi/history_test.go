@@ -160,7 +160,7 @@ func TestPauseOfManyWaitsForNodes(t *testing.T) {
 	done := w.background("POST", "/v1/pause?namespace=*")
 	w.blocked(1)
 	for s := range w.store.Read().Held() {
-		w.report(s.RunID, fsm.Report{Kind: fsm.ReportNever})
+		w.report(s.RunID, fsm.AttemptReport{Kind: fsm.ReportNever})
 	}
 	if change := answer[api.PauseChange](t, within(t, "the pause", done), 200); change.Changed != 3 || len(change.Pauses) != 1 {
 		t.Errorf("%+v", change)

@@ -78,7 +78,7 @@ func (w *world) populate(namespace, name string, firstRun int) string {
 	w.arm(runs[1], 1)
 	w.failed(runs[1])
 	w.arm(runs[2], 2)
-	w.report(runs[2], fsm.Report{Kind: fsm.ReportEnded, Fault: model.FaultOfNode, Error: "cannot start " + name, ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed}})
+	w.report(runs[2], fsm.AttemptReport{Kind: fsm.ReportEnded, Fault: model.FaultOfNode, Error: "cannot start " + name, ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed}})
 	// Causes that older versions have stored name the jobs of all namespaces.
 	w.must(model.OpNoteWaits, &fsm.NoteWaits{Waits: []fsm.Wait{{RunID: runs[3], Cause: model.Cause{Kind: model.CauseCapacity, Text: "no room" + model.HeldBy + "zqteam/zqjob (run 1)"}}}})
 	return runs[0]

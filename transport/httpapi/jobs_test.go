@@ -288,7 +288,7 @@ func TestPauseWaitsForRetraction(t *testing.T) {
 		t.Fatalf("the gate is %s", s.State)
 	}
 	wantError(t, w.call("POST", "/v1/jobs/a/pause?wait=1ms", nil), 504, api.CodeTimeout, run, "retracting", "node n1")
-	w.report(run, fsm.Report{Kind: fsm.ReportNever})
+	w.report(run, fsm.AttemptReport{Kind: fsm.ReportNever})
 	job := answer[api.Job](t, within(t, "pause answers", done), 200)
 	if !job.Paused {
 		t.Error("not paused")
@@ -307,7 +307,7 @@ func TestPauseLetsStartedRunsGoOn(t *testing.T) {
 	w.node(1)
 	run := w.fire("a", 1)
 	w.started(run)
-	w.report(run, fsm.Report{Kind: fsm.ReportKilled, EndedAt: start + 1})
+	w.report(run, fsm.AttemptReport{Kind: fsm.ReportKilled, EndedAt: start + 1})
 	w.arm(run, 1) // a retry of a run that has started
 	answer[api.Job](t, w.call("POST", "/v1/jobs/a/pause", nil), 200)
 }
@@ -322,7 +322,7 @@ func TestDeleteWaitsForRetraction(t *testing.T) {
 	w.blocked(1)
 	wantError(t, w.call("PUT", "/v1/jobs", jobFile("a")), 409, api.CodeDeleting, "wait")
 	wantError(t, w.call("PUT", "/v1/jobs?dry_run", jobFile("a")), 409, api.CodeDeleting, "wait")
-	w.report(run, fsm.Report{Kind: fsm.ReportNever})
+	w.report(run, fsm.AttemptReport{Kind: fsm.ReportNever})
 	if rec := within(t, "delete answers", done); rec.Code != 200 || strings.TrimSpace(rec.Body.String()) != "{}" {
 		t.Errorf("%d %s", rec.Code, rec.Body)
 	}

@@ -87,7 +87,7 @@ func TestLogRefuses(t *testing.T) {
 func TestLogOfEachAttempt(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.logs.text = "x"
-	w.report(run, fsm.Report{Kind: fsm.ReportKilled, EndedAt: start + 1})
+	w.report(run, fsm.AttemptReport{Kind: fsm.ReportKilled, EndedAt: start + 1})
 	w.arm(run, 1)
 	attempt := func(query string) int {
 		rec := w.call("GET", "/v1/runs/"+run+"/logs"+query, nil)
@@ -354,7 +354,7 @@ func TestLogThatCouldNotBeStored(t *testing.T) {
 			w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 			w.api.cfg.Logs = c.source
 			w.api.wire()
-			w.report(run, fsm.Report{
+			w.report(run, fsm.AttemptReport{
 				Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, Tail: []byte(c.output),
 				ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded, OutputError: "disk full"},
 			})

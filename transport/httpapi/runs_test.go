@@ -266,7 +266,7 @@ func TestStartRunAsksArmedFiresBack(t *testing.T) {
 			fire := w.fire("a", 1)
 			done := w.background("POST", "/v1/jobs/a/run", IdempotencyHeader, "k")
 			w.blocked(1)
-			w.report(fire, fsm.Report{Kind: said, StartedAt: start})
+			w.report(fire, fsm.AttemptReport{Kind: said, StartedAt: start})
 			rec := within(t, "run answers", done)
 			again := w.call("POST", "/v1/jobs/a/run", nil, IdempotencyHeader, "k")
 			if said == fsm.ReportStarted {
@@ -365,7 +365,7 @@ func TestBriefRun(t *testing.T) {
 
 func TestRunWithoutOutput(t *testing.T) {
 	w, id := withRun(t, 1)
-	w.report(id, fsm.Report{Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}, Tail: []byte("first\n")})
+	w.report(id, fsm.AttemptReport{Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}, Tail: []byte("first\n")})
 	w.must(model.OpRetryRun, &fsm.RetryRun{At: start + 2, ID: id, Number: 1})
 	w.arm(id, 1)
 	w.started(id)

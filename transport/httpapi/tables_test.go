@@ -59,7 +59,7 @@ func TestTables(t *testing.T) {
 		w.putJob(s, time.Hour)
 		w.manual(s.Name, i)
 	}
-	w.report(w.fire("a", 1), fsm.Report{
+	w.report(w.fire("a", 1), fsm.AttemptReport{
 		Kind: fsm.ReportEnded, EndedAt: start, Error: "<script>alert(1)</script>", ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed},
 	})
 	rec := w.call("GET", "/ui/tables", nil)

@@ -20,7 +20,7 @@ func TestTop(t *testing.T) {
 		w.putJob(spec(fmt.Sprint("j", i)), 0)
 		if run := w.manual(fmt.Sprint("j", i), i); second != 0 {
 			w.arm(run, 1+i%2)
-			w.report(run, fsm.Report{Kind: fsm.ReportStarted, StartedAt: start + second*1e9})
+			w.report(run, fsm.AttemptReport{Kind: fsm.ReportStarted, StartedAt: start + second*1e9})
 		}
 	}
 	w.putJob(spec("not-due"), time.Minute)

@@ -190,24 +190,24 @@ func (w *world) arm(run string, node int) {
 }
 
 // report has the node that holds a run's shards say something of all of them.
-func (w *world) report(run string, r fsm.Report) {
+func (w *world) report(run string, r fsm.AttemptReport) {
 	w.t.Helper()
 	for s := range w.store.Read().Shards(run) {
 		r.AttemptRef = s.Ref()
 		w.must(model.OpReportAttempts, &fsm.ReportAttempts{
-			At: start, Node: s.Current.Node, Incarnation: 1, Reports: []fsm.Report{r},
+			At: start, Node: s.Current.Node, Incarnation: 1, Reports: []fsm.AttemptReport{r},
 		})
 	}
 }
 
 func (w *world) started(run string) {
 	w.t.Helper()
-	w.report(run, fsm.Report{Kind: fsm.ReportStarted, StartedAt: start})
+	w.report(run, fsm.AttemptReport{Kind: fsm.ReportStarted, StartedAt: start})
 }
 
 func (w *world) ended(run string) {
 	w.t.Helper()
-	w.report(run, fsm.Report{
+	w.report(run, fsm.AttemptReport{
 		Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1,
 		ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Tail: []byte("the end\n"),
 	})
@@ -215,7 +215,7 @@ func (w *world) ended(run string) {
 
 func (w *world) failed(run string) {
 	w.t.Helper()
-	w.report(run, fsm.Report{Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}})
+	w.report(run, fsm.AttemptReport{Kind: fsm.ReportEnded, StartedAt: start, EndedAt: start + 1, ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}})
 }
 
 // manual makes a run of a job without going through the API.

@@ -212,7 +212,7 @@ func (s *nodeService) checkFormat(n model.Node, hold int) error {
 }
 
 // sendReports hands the executor's reports to the leader.
-func (s *nodeService) sendReports(ctx context.Context, reports []fsm.Report) error {
+func (s *nodeService) sendReports(ctx context.Context, reports []fsm.AttemptReport) error {
 	batch := fsm.ReportAttempts{Node: s.self.ID, Incarnation: s.self.Incarnation, Reports: reports}
 	failpoint.Hit(failpoint.ReportDecided)
 	err := s.callLeader(ctx, leaderRequest{path: pathReports, in: batch, local: func(ctx context.Context) error {

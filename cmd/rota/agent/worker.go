@@ -172,7 +172,7 @@ func (w *Worker) ID() string { return w.self.ID }
 // Servers returns the names of the worker's primary and standby relays. A name is empty if there is no such session.
 func (w *Worker) Servers() (primary, standby string) { return w.uplink.Servers() }
 
-func (w *Worker) sendReports(ctx context.Context, reports []fsm.Report) error {
+func (w *Worker) sendReports(ctx context.Context, reports []fsm.AttemptReport) error {
 	err := w.uplink.Call(ctx, wire.OpReport, reports)
 	if errors.Is(err, uplink.ErrRequestRefused) {
 		w.logger.Warn("a server refused this worker's reports about its attempts; trying again", "error", err)

@@ -258,7 +258,7 @@ func TestAReportOnAnotherNodesAttemptIsRefused(t *testing.T) {
 	play(t, func(s *scene) {
 		a, b := s.connect("a"), s.connect("b")
 		own, foreign := s.arm("own", a), s.arm("foreign", b)
-		response := a.report(fsm.Report{AttemptRef: foreign, Kind: fsm.ReportKilled}, fsm.Report{AttemptRef: own, Kind: fsm.ReportStarted})
+		response := a.report(fsm.AttemptReport{AttemptRef: foreign, Kind: fsm.ReportKilled}, fsm.AttemptReport{AttemptRef: own, Kind: fsm.ReportStarted})
 		if !response.Refused || !strings.Contains(response.Error, foreign.String()) {
 			t.Errorf("response = %+v, want a refusal that names the attempt", response)
 		}
@@ -272,7 +272,7 @@ func TestAReportOnAnotherNodesAttemptIsRefused(t *testing.T) {
 }
 
 // report sends reports, and returns the response.
-func (c *client) report(reports ...fsm.Report) *wire.Response {
+func (c *client) report(reports ...fsm.AttemptReport) *wire.Response {
 	c.SendBulk(wire.KindRequest, wire.Request{Operation: wire.OpReport, Body: must(json.Marshal(reports))}, nil)
 	return take[wire.Response](c, wire.KindResponse)[0]
 }
@@ -281,7 +281,7 @@ func TestReportsAreBoundedBeforeTheyReachTheLog(t *testing.T) {
 	play(t, func(s *scene) {
 		c, huge := s.connect("a"), strings.Repeat("x", 200<<10)
 		own := s.arm("own", c)
-		response := c.report(fsm.Report{AttemptRef: model.AttemptRef{RunID: huge}}, fsm.Report{
+		response := c.report(fsm.AttemptReport{AttemptRef: model.AttemptRef{RunID: huge}}, fsm.AttemptReport{
 			AttemptRef: own, Kind: fsm.ReportEnded, StartedAt: -now, EndedAt: 1000 * now, Error: huge, Tail: []byte(huge), ExitResult: model.ExitResult{Signal: huge, Note: huge},
 			Output: huge, Items: []string{huge}, Listed: true, Masked: &model.MaskedOutput{Output: huge},
 		})
@@ -359,7 +359,7 @@ func TestAWorkerKeepsTryingWhileTheClusterIsFull(t *testing.T) {
 func TestTheTimesOfAnEndedRunMayPrecedeItsArming(t *testing.T) {
 	const armed, ended = now / 2, now / 4
 	for state, want := range map[model.RunState][2]model.Time{model.RunRunning: {armed, armed}, model.RunFailed: {1, ended}} {
-		r := fsm.Report{StartedAt: -1, EndedAt: ended}
+		r := fsm.AttemptReport{StartedAt: -1, EndedAt: ended}
 		if boundTimes(&r, &model.Run{State: state}, armed, now); [2]model.Time{r.StartedAt, r.EndedAt} != want {
 			t.Errorf("%s: from %d to %d, want %d", state, r.StartedAt, r.EndedAt, want)
 		}
@@ -372,7 +372,7 @@ func TestAnImpossibleHTTPStatusIsDropped(t *testing.T) {
 		own := s.arm("own", c)
 		for sent, want := range map[int]int{-1: 0, 200: 200, 999: 999, 1000: 0} {
 			s.locked(func() { s.reports = nil })
-			response := c.report(fsm.Report{AttemptRef: own, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{HTTPStatus: sent}})
+			response := c.report(fsm.AttemptReport{AttemptRef: own, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{HTTPStatus: sent}})
 			if response.Error != "" || len(s.reports) != 1 || s.reports[0].Reports[0].HTTPStatus != want {
 				t.Errorf("status %d: response %+v; the leader has received %+v, want the status %d", sent, response, s.reports, want)
 			}

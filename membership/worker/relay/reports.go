@@ -29,7 +29,7 @@ var errForeignAttempt = errors.New("the attempt was not placed on this worker")
 
 // forwardReports forwards the reports on attempts that the worker holds or owes a result for. Apply would ignore the
 // others as well, but only after they have been written to the log, and without telling anyone.
-func (s *session) forwardReports(ctx context.Context, reports []fsm.Report) (refusal error) {
+func (s *session) forwardReports(ctx context.Context, reports []fsm.AttemptReport) (refusal error) {
 	if len(reports) > maxReports {
 		return fmt.Errorf("%w: %d reports, at most %d are allowed", model.ErrInvalid, len(reports), maxReports)
 	}
@@ -59,7 +59,7 @@ func (s *session) forwardReports(ctx context.Context, reports []fsm.Report) (ref
 
 // checkReport reports whether the log still expects a node's report, and makes that report safe for the log. now is
 // cluster time without its correction, as in reports.
-func checkReport(v *fsm.View, node string, r *fsm.Report, now model.Time) (open bool, err error) {
+func checkReport(v *fsm.View, node string, r *fsm.AttemptReport, now model.Time) (open bool, err error) {
 	shard, run := v.Shard(r.RunID, r.Task, r.Shard), v.Run(r.RunID)
 	if shard == nil || run == nil {
 		return false, nil
@@ -82,7 +82,7 @@ func checkReport(v *fsm.View, node string, r *fsm.Report, now model.Time) (open 
 }
 
 // boundTimes corrects impossible times in a report, because alerts, timeouts and following jobs wait for them.
-func boundTimes(r *fsm.Report, run *model.Run, armed, now model.Time) {
+func boundTimes(r *fsm.AttemptReport, run *model.Run, armed, now model.Time) {
 	earliest := model.Time(1)
 	if !run.State.Ended() { // a correction of the clock moves ArmedAt only in active runs
 		earliest = max(earliest, armed)
@@ -94,7 +94,7 @@ func boundTimes(r *fsm.Report, run *model.Run, armed, now model.Time) {
 	}
 }
 
-func clipTexts(r *fsm.Report) {
+func clipTexts(r *fsm.AttemptReport) {
 	r.Kind, r.Fault = fsm.ReportKind(model.ClipWhole(string(r.Kind), maxWord)), model.Fault(model.ClipWhole(string(r.Fault), maxWord))
 	r.Outcome, r.Signal = model.ClipWhole(r.Outcome, maxWord), model.ClipWhole(r.Signal, maxWord)
 	for _, text := range []*string{&r.Error, &r.Unread, &r.OutputError, &r.Note} {
@@ -106,7 +106,7 @@ func clipTexts(r *fsm.Report) {
 
 // checkOutput drops the values that no later task reads, and refuses values that the executor would not have sent.
 // version may be nil.
-func checkOutput(r *fsm.Report, version *model.JobVersion) error {
+func checkOutput(r *fsm.AttemptReport, version *model.JobVersion) error {
 	var reads model.Reads
 	if version != nil && r.Kind == fsm.ReportEnded {
 		reads = version.Reads

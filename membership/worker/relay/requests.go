@@ -117,7 +117,7 @@ func (s *session) forward(ctx context.Context, request *wire.Request) error {
 	}
 	switch request.Operation {
 	case wire.OpReport:
-		var reports []fsm.Report
+		var reports []fsm.AttemptReport
 		if err := decodeBody(request.Body, &reports); err != nil {
 			return err
 		}

@@ -140,7 +140,7 @@ type Operation string
 
 // The operations, with their bodies.
 const (
-	OpReport  Operation = "report"  // []fsm.Report
+	OpReport  Operation = "report"  // []fsm.AttemptReport
 	OpTrigger Operation = "trigger" // model.NoteTrigger
 	OpDrain   Operation = "drain"   // none
 	OpLeave   Operation = "leave"   // none

@@ -103,7 +103,7 @@ func TestOutputThatEveryServerHasIsNotCopied(t *testing.T) {
 	offer := r.place("small", "eu1", false)
 	offer.Complete = true
 	r.want("before the result is replicated", "eu1", offer, "eu2")
-	r.Do(model.OpReportAttempts, fsm.ReportAttempts{At: 4, Node: "eu1", Incarnation: 1, Reports: []fsm.Report{
+	r.Do(model.OpReportAttempts, fsm.ReportAttempts{At: 4, Node: "eu1", Incarnation: 1, Reports: []fsm.AttemptReport{
 		{AttemptRef: offer.Name.AttemptRef, Kind: fsm.ReportEnded, StartedAt: 3, EndedAt: 4, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Tail: []byte("x")},
 	}})
 	r.want("all of it is replicated", "eu1", offer)

@@ -50,16 +50,16 @@ func (s *site) place() []fsm.Placement {
 	return plan.Placements
 }
 
-func (s *site) end(p fsm.Placement, r fsm.Report) {
+func (s *site) end(p fsm.Placement, r fsm.AttemptReport) {
 	r.AttemptRef, r.Kind = p.AttemptRef, fsm.ReportEnded
 	r.Attempt++
-	batch := fsm.ReportAttempts{At: s.now, Node: p.Node, Incarnation: 1, Reports: []fsm.Report{r}}
+	batch := fsm.ReportAttempts{At: s.now, Node: p.Node, Incarnation: 1, Reports: []fsm.AttemptReport{r}}
 	FindAlternatives(s.Store.Read(), inFirstLife, &batch)
 	s.Do(model.OpReportAttempts, batch)
 }
 
 func (s *site) fail(p fsm.Placement, fault model.Fault) {
-	s.end(p, fsm.Report{ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed}, Error: "no such file", Fault: fault})
+	s.end(p, fsm.AttemptReport{ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed}, Error: "no such file", Fault: fault})
 }
 
 func overlapping(name string) model.JobSpec {
@@ -101,7 +101,7 @@ func TestAQuarantineLeavesItsNodeToTasksWithTheSameRules(t *testing.T) {
 	}
 	for _, gate := range s.place() {
 		s.now++
-		s.end(gate, fsm.Report{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+		s.end(gate, fsm.AttemptReport{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 	}
 	s.fail(s.place()[0], model.FaultOfTask)
 	if placed := s.place(); len(placed) != 1 || placed[0].RunID != "run-02" {
@@ -146,7 +146,7 @@ func TestTheLeastLoadedNode(t *testing.T) {
 			s.loads = map[string]model.NodeLoad{"a": load(7, 15), "b": load(3.2, 15), "c": load(0.5, 8)}
 			if c.past != nil {
 				s.start("j")
-				s.end(s.place()[0], fsm.Report{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Used: c.past})
+				s.end(s.place()[0], fsm.AttemptReport{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, Used: c.past})
 			}
 			got := map[string]int{}
 			for range 6 / batch {
@@ -172,7 +172,7 @@ func TestAQuarantineCostsNoSearchForEachShard(t *testing.T) {
 	spec.Tasks[0].Shards = &model.Shards{Count: 1000}
 	s := newSite(t, 1, spec)
 	s.start("j")
-	s.end(s.place()[0], fsm.Report{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+	s.end(s.place()[0], fsm.AttemptReport{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 	s.fail(s.place()[0], model.FaultOfTask)
 	v, planner := s.Store.Read(), Planner{Rules: NewRuleBook()}
 	if made := testing.AllocsPerRun(1, func() { planner.Plan(v, v, NewCluster(v, s.facts(), s.now)) }); made > 200 {

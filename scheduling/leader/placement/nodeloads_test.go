@@ -36,8 +36,8 @@ func TestTheLedgerIsUpToDate(t *testing.T) {
 			sh := shards[rapid.IntRange(0, len(shards)-1).Draw(rt, "shard")]
 			node := rapid.SampledFrom([]string{"n1", "n2"}).Draw(rt, "node")
 			report := func(kind fsm.ReportKind, outcome string) {
-				r := fsm.Report{AttemptRef: sh.Ref(), Kind: kind, ExitResult: model.ExitResult{Outcome: outcome}, StartedAt: at, EndedAt: at}
-				state.Entry(model.OpReportAttempts, fsm.ReportAttempts{At: at, Node: sh.Current.Node, Incarnation: 1, Reports: []fsm.Report{r}})
+				r := fsm.AttemptReport{AttemptRef: sh.Ref(), Kind: kind, ExitResult: model.ExitResult{Outcome: outcome}, StartedAt: at, EndedAt: at}
+				state.Entry(model.OpReportAttempts, fsm.ReportAttempts{At: at, Node: sh.Current.Node, Incarnation: 1, Reports: []fsm.AttemptReport{r}})
 			}
 			switch rapid.IntRange(0, 8).Draw(rt, "event") {
 			case 0:

@@ -31,7 +31,7 @@ func TestWorkBeyondAQuotaWaits(t *testing.T) {
 	if NewDemand(v, NewRuleBook(), []*model.Node{v.Node("a")}, s.now).Helps(waiting) {
 		t.Error("another machine is said to help")
 	}
-	s.end(placed[0], fsm.Report{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+	s.end(placed[0], fsm.AttemptReport{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 	if n := len(s.place()); n != 1 {
 		t.Errorf("%d shards were placed after one ended", n)
 	}

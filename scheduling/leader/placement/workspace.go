@@ -147,7 +147,7 @@ func whyNever(n *model.Node, rules *Rules, weight int) string {
 }
 
 // mayLeaveWorkspace reports whether a run can move to another node after the given report on one of its shards.
-func mayLeaveWorkspace(v *fsm.View, run *model.Run, node string, report *fsm.Report) bool {
+func mayLeaveWorkspace(v *fsm.View, run *model.Run, node string, report *fsm.AttemptReport) bool {
 	if run.Workspace.InUse() || report.Outcome != model.AttemptStartFailed {
 		return false
 	}

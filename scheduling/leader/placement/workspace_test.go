@@ -26,7 +26,7 @@ func nameIs(name string) []model.Constraint {
 }
 
 func (s *site) succeed(p fsm.Placement) {
-	s.end(p, fsm.Report{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
+	s.end(p, fsm.AttemptReport{ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})
 }
 
 func (s *site) plan(facts Facts) *Plan {
@@ -101,7 +101,7 @@ func TestADrainingNodeFinishesItsWorkspacesInAFullCluster(t *testing.T) {
 	s := newSite(t, 3, pipeline(), filler)
 	s.start("j")
 	first := s.place()[0]
-	s.Do(model.OpReportAttempts, fsm.ReportAttempts{At: s.now, Node: first.Node, Incarnation: 1, Reports: []fsm.Report{
+	s.Do(model.OpReportAttempts, fsm.ReportAttempts{At: s.now, Node: first.Node, Incarnation: 1, Reports: []fsm.AttemptReport{
 		{AttemptRef: model.AttemptRef{RunID: first.RunID, Task: "first", Attempt: 1}, Kind: fsm.ReportStarted},
 	}})
 	s.Do(model.OpDrainNode, fsm.DrainNode{At: s.now, ID: first.Node, Status: model.NodeDraining})

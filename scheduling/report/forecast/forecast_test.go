@@ -71,7 +71,7 @@ func (l *lab) run(jobs string, at model.Time, lasts model.Duration, code int) {
 	l.decide(jobs, fsm.FireDecision{Instant: at, Arm: &fsm.Placement{Node: "n1", Incarnation: 1}})
 	v, reports := l.Store.Read(), fsm.ReportAttempts{At: at.Add(lasts), Node: "n1", Incarnation: 1}
 	for s := range v.Held() {
-		r := fsm.Report{AttemptRef: s.Ref(), Kind: fsm.ReportStarted, StartedAt: at}
+		r := fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportStarted, StartedAt: at}
 		if lasts > 0 {
 			r.Kind, r.EndedAt, r.Outcome, r.ExitCode = fsm.ReportEnded, at.Add(lasts), model.AttemptSucceeded, code
 		}

@@ -106,9 +106,9 @@ func (c *clinic) startOn(node, run, task string, shard int) (end func(outcome, o
 	ref := model.AttemptRef{RunID: run, Task: task, Shard: shard}
 	c.Do(model.OpArmShards, fsm.ArmShards{At: c.now, Placements: []fsm.Placement{{AttemptRef: ref, Node: node, Incarnation: 1}}})
 	ref.Attempt = 1
-	report := fsm.Report{AttemptRef: ref, Kind: fsm.ReportStarted, StartedAt: c.now}
+	report := fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportStarted, StartedAt: c.now}
 	send := func() {
-		c.Do(model.OpReportAttempts, fsm.ReportAttempts{At: c.now, Node: node, Incarnation: 1, Reports: []fsm.Report{report}})
+		c.Do(model.OpReportAttempts, fsm.ReportAttempts{At: c.now, Node: node, Incarnation: 1, Reports: []fsm.AttemptReport{report}})
 	}
 	send()
 	return func(outcome, output string) {

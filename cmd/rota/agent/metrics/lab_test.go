@@ -87,14 +87,14 @@ func attemptOf(run string) model.AttemptRef {
 
 func (l *lab) start(run string) string {
 	l.Do(model.OpArmShards, fsm.ArmShards{At: l.now, Placements: []fsm.Placement{{AttemptRef: model.AttemptRef{RunID: run, Task: "main"}, Node: "n1", Incarnation: 1}}})
-	l.report(fsm.Report{AttemptRef: attemptOf(run), Kind: fsm.ReportStarted, StartedAt: l.now})
+	l.report(fsm.AttemptReport{AttemptRef: attemptOf(run), Kind: fsm.ReportStarted, StartedAt: l.now})
 	return run
 }
 
 // end ends a run after a time, with an outcome.
 func (l *lab) end(run string, after time.Duration, outcome string) {
 	l.t.Helper()
-	r := fsm.Report{AttemptRef: attemptOf(run), Kind: fsm.ReportEnded, StartedAt: l.now, EndedAt: l.now.Add(model.Duration(after))}
+	r := fsm.AttemptReport{AttemptRef: attemptOf(run), Kind: fsm.ReportEnded, StartedAt: l.now, EndedAt: l.now.Add(model.Duration(after))}
 	r.Outcome, l.now = outcome, r.EndedAt
 	l.report(r)
 	if state := l.Store.Read().Run(run).State; !state.Ended() {
@@ -102,8 +102,8 @@ func (l *lab) end(run string, after time.Duration, outcome string) {
 	}
 }
 
-func (l *lab) report(r fsm.Report) {
-	l.Do(model.OpReportAttempts, fsm.ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []fsm.Report{r}})
+func (l *lab) report(r fsm.AttemptReport) {
+	l.Do(model.OpReportAttempts, fsm.ReportAttempts{At: l.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{r}})
 }
 
 // node is the exporter of a voter.

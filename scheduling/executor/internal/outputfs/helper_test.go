@@ -100,7 +100,7 @@ func du(t testing.TB, root string) (bytes, inodes int64) {
 	return bytes, inodes
 }
 
-func sweep(t testing.TB, s *Sweeper, limits Limits) Report {
+func sweep(t testing.TB, s *Sweeper, limits Limits) SweepResult {
 	t.Helper()
 	report, err := s.Sweep(t.Context(), limits)
 	must(t, err)

@@ -33,8 +33,8 @@ type Limits struct {
 	Now  time.Time
 }
 
-// Report is the result of a sweep.
-type Report struct {
+// SweepResult is the result of a sweep.
+type SweepResult struct {
 	// Removed is the number of attempts whose output was removed.
 	Removed                 int
 	RemovedBytes, KeptBytes int64
@@ -56,7 +56,7 @@ type pass struct {
 
 // Sweep removes the output that is too old, and then the oldest output until the rest is within the limits. It continues
 // after an error, and returns the errors joined. They include a [dirtree.MountError] for each mount point below the root.
-func (s *Sweeper) Sweep(ctx context.Context, limits Limits) (Report, error) {
+func (s *Sweeper) Sweep(ctx context.Context, limits Limits) (SweepResult, error) {
 	p := &pass{Sweeper: s, Limits: limits}
 	urgent := p.FreeBytes > 0 || p.FreeInodes > 0
 	if s.stale || s.untracked.Load() || !urgent && p.Now.Sub(s.scannedAt).Abs() >= rescanEvery {
@@ -72,7 +72,7 @@ func (s *Sweeper) Sweep(ctx context.Context, limits Limits) (Report, error) {
 	if len(s.spared) >= maxSpared {
 		p.fail(fmt.Errorf("the output of %d old attempts is exempt or cannot be removed, so newer output may outlive its age limit", len(s.spared)))
 	}
-	report := Report{Removed: p.removed, RemovedBytes: p.freed.bytes, KeptBytes: s.bytes + p.unindexed}
+	report := SweepResult{Removed: p.removed, RemovedBytes: p.freed.bytes, KeptBytes: s.bytes + p.unindexed}
 	return report, errors.Join(append(p.errs, ctx.Err())...)
 }
 

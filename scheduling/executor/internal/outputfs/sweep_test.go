@@ -33,7 +33,7 @@ func wantRemaining(t *testing.T, root string, want []int) {
 }
 
 // wantExactCount compares the sweeper's count with the disk.
-func wantExactCount(t *testing.T, root string, report Report) {
+func wantExactCount(t *testing.T, root string, report SweepResult) {
 	t.Helper()
 	if bytes, _ := du(t, root); bytes != report.KeptBytes {
 		t.Errorf("the sweeper counts %d bytes, but %d are allocated", report.KeptBytes, bytes)

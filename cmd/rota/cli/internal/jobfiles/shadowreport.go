@@ -18,7 +18,7 @@ const shownTimes = 5
 
 // compared writes a comparison for a person.
 type compared struct {
-	*shadow.Report
+	*shadow.Comparison
 	zone *time.Location
 }
 

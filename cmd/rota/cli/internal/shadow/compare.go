@@ -11,12 +11,12 @@ import (
 
 // Compare holds jobs against a log. The results are in the order of the jobs. It fails for a schedule that
 // this machine cannot evaluate.
-func Compare(jobs []Job, log *Log) (*Report, error) {
+func Compare(jobs []Job, log *Log) (*Comparison, error) {
 	groups, subjects, err := groupJobs(jobs)
 	if err != nil {
 		return nil, err
 	}
-	r := &Report{Machines: []Machine{}, Jobs: []Result{}, Others: []Other{}, Unreadable: log.unreadable}
+	r := &Comparison{Machines: []Machine{}, Jobs: []Result{}, Others: []Other{}, Unreadable: log.unreadable}
 	if log.zoneless {
 		r.Timezone = log.Zone.String()
 	}
@@ -59,7 +59,7 @@ func groupJobs(jobs []Job) (groups []*group, subjects []*subject, err error) {
 
 // assign gives the starts of a machine to their groups. A service without a job is not reported: the log does
 // not show that a timer started it.
-func (r *Report) assign(m *machine, groups []*group) {
+func (r *Comparison) assign(m *machine, groups []*group) {
 	if len(m.starts) == 0 {
 		return
 	}
@@ -94,7 +94,7 @@ func (g *group) covered(machines []*machine) (first, last int64) {
 	return first, last
 }
 
-func (r *Report) compare(g *group, machines []*machine) {
+func (r *Comparison) compare(g *group, machines []*machine) {
 	first, last := g.covered(machines)
 	dues := g.commonDues()
 	slices.SortStableFunc(dues, func(a, b due) int { return cmp.Compare(a.at, b.at) })

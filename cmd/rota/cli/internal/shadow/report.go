@@ -14,8 +14,8 @@ const (
 	NotCompared = "not_compared"
 )
 
-// Report is the result of a comparison. Its times are in UTC.
-type Report struct {
+// Comparison is the result of Compare. Its times are in UTC.
+type Comparison struct {
 	// Agree: there are jobs, each agrees, and there are no Others.
 	Agree    bool      `json:"agree"`
 	Machines []Machine `json:"machines"`
@@ -73,12 +73,12 @@ type Other struct {
 }
 
 // Only narrows the report to some jobs, and drops the Others.
-func (r *Report) Only(wanted func(model.JobKey) bool) {
+func (r *Comparison) Only(wanted func(model.JobKey) bool) {
 	r.Jobs, r.Others = slices.DeleteFunc(r.Jobs, func(j Result) bool { return !wanted(j.Job) }), []Other{}
 	r.conclude()
 }
 
-func (r *Report) conclude() {
+func (r *Comparison) conclude() {
 	agrees := func(j Result) bool { return j.Verdict == Agrees }
 	r.Agree = slices.ContainsFunc(r.Jobs, agrees) && len(r.Others) == 0 && !slices.ContainsFunc(r.Jobs, func(j Result) bool { return !agrees(j) && !j.beyondLogs })
 }
