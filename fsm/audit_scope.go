@@ -85,7 +85,7 @@ func namespaceOf(v *View, command any) string {
 		return ofRun(cmd.ID)
 	case *RetryRun:
 		return ofRun(cmd.ID)
-	case *RetryRunWith:
+	case *RetryRunWithOptions:
 		return ofRun(cmd.ID)
 	case *DecideApproval:
 		return ofRun(cmd.ID)

@@ -68,7 +68,7 @@ func subjectOfRunCommand(v *View, command any) string {
 		return v.nameRun(cmd.ID)
 	case *RetryRun:
 		return v.nameRun(cmd.ID)
-	case *RetryRunWith:
+	case *RetryRunWithOptions:
 		return v.nameRun(cmd.ID) + cmd.details()
 	case *DecideApproval:
 		return v.nameRun(cmd.ID) + cmd.details()

@@ -151,7 +151,7 @@ func startChild(c *change, run *model.Run, s *model.Shard, job *model.Job, d *Wa
 
 // resumeChild retries the failed or cancelled child of a task. With an error nothing has changed.
 func resumeChild(c *change, child *model.Run, job *model.Job, rt *model.RunTask, at model.Time) error {
-	cmd := &RetryRunWith{RetryRun: RetryRun{At: at, ID: child.ID, Number: child.Retries + 1}}
+	cmd := &RetryRunWithOptions{RetryRun: RetryRun{At: at, ID: child.ID, Number: child.Retries + 1}}
 	if rt.UpdateChild {
 		cmd.Version = job.Version
 	}

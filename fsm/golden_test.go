@@ -112,10 +112,10 @@ var commandTypes = map[model.Opcode]func() any{
 
 	model.OpRegisterWorker: func() any { return new(RegisterWorker) },
 
-	model.OpDecideWaits:    func() any { return new(DecideWaits) },
-	model.OpDecideApproval: func() any { return new(DecideApproval) },
-	model.OpRetryRunWith:   func() any { return new(RetryRunWith) },
-	model.OpReleaseTimes:   func() any { return new(ReleaseTimes) },
+	model.OpDecideWaits:         func() any { return new(DecideWaits) },
+	model.OpDecideApproval:      func() any { return new(DecideApproval) },
+	model.OpRetryRunWithOptions: func() any { return new(RetryRunWithOptions) },
+	model.OpReleaseTimes:        func() any { return new(ReleaseTimes) },
 
 	model.OpApplyReceivers: func() any { return new(model.ApplyReceivers) },
 	model.OpDeleteReceiver: func() any { return new(DeleteReceiver) },
@@ -289,7 +289,7 @@ var youngerFields = map[reflect.Type][]string{
 	reflect.TypeFor[Message]():            {"Refused", "Split", "Rejoin"},
 	reflect.TypeFor[Follow]():             {"Days"},
 
-	reflect.TypeFor[RetryRunWith]():            {"MarkDone", "MarkUnstarted"},
+	reflect.TypeFor[RetryRunWithOptions]():     {"MarkDone", "MarkUnstarted"},
 	reflect.TypeFor[RegisterNode]():            {"Crashed"},
 	reflect.TypeFor[model.WorkerDescription](): {"Crashed", "StopAfterGrows"},
 	reflect.TypeFor[RevokeLeases]():            {"At"},

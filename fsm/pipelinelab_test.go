@@ -106,11 +106,11 @@ func (l *lab) answer(run, task string, approve bool) error {
 func (l *lab) resumeWith(id string, update bool, from ...string) error {
 	l.t.Helper()
 	run := l.view().Run(id)
-	cmd := RetryRunWith{RetryRun: RetryRun{At: l.now, ID: id, Number: run.Retries + 1}, From: from}
+	cmd := RetryRunWithOptions{RetryRun: RetryRun{At: l.now, ID: id, Number: run.Retries + 1}, From: from}
 	if update {
 		cmd.Version = l.view().Job(run.JobKey()).Version
 	}
-	return l.apply(model.OpRetryRunWith, cmd).Err
+	return l.apply(model.OpRetryRunWithOptions, cmd).Err
 }
 
 // wantStates compares the states of a run and of its tasks with a text such as "running: a=succeeded b=pending".

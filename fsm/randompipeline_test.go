@@ -60,7 +60,7 @@ func (a *author) pipelineCommand(v *View) (model.Opcode, any) {
 		return model.OpDecideApproval, DecideApproval{At: a.now, ID: "none"}
 	}
 	r := runs[a.rng.IntN(len(runs))]
-	cmd := RetryRunWith{RetryRun: RetryRun{a.now, r.ID, r.Retries + 1}, Version: v.Job(r.JobKey()).Version * uint64(min(a.rng.IntN(4), 1))}
+	cmd := RetryRunWithOptions{RetryRun: RetryRun{a.now, r.ID, r.Retries + 1}, Version: v.Job(r.JobKey()).Version * uint64(min(a.rng.IntN(4), 1))}
 	if tasks := slices.Collect(v.Tasks(r.ID)); a.rng.IntN(2) == 0 {
 		cmd.From = []string{tasks[a.rng.IntN(len(tasks))].Name}
 	}
@@ -72,7 +72,7 @@ func (a *author) pipelineCommand(v *View) (model.Opcode, any) {
 		}
 		cmd.MarkUnstarted = r.Retries%2 == 0 && v.Settings().Supports(model.FeatureMarkUnstarted)
 	}
-	return model.OpRetryRunWith, cmd
+	return model.OpRetryRunWithOptions, cmd
 }
 
 // decideAbout draws one of the decisions that a leader or a person could make about a waiting shard.
@@ -157,7 +157,7 @@ func TestPipelinesThatChange(t *testing.T) {
 			t.Fatalf("seed %d: a run never ends: %s", seed, (&audit{v: a.view()}).describe(firstOf(a.view().AllActiveRuns())))
 		}
 	}
-	for _, op := range []model.Opcode{model.OpRetryRunWith, model.OpDecideApproval, model.OpDecideWaits} {
+	for _, op := range []model.Opcode{model.OpRetryRunWithOptions, model.OpDecideApproval, model.OpDecideWaits} {
 		if taken[op] < seeds/2 {
 			t.Errorf("only %d commands of opcode %d were taken", taken[op], op)
 		}

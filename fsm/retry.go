@@ -16,8 +16,8 @@ type RetryRun struct {
 	Number int `codec:"n"`
 }
 
-// RetryRunWith is RetryRun with options.
-type RetryRunWith struct {
+// RetryRunWithOptions is a RetryRun that can also update the job, repeat succeeded tasks, or mark tasks as done.
+type RetryRunWithOptions struct {
 	RetryRun `codec:"r"`
 	// Version, if set, is the job's current version, with which the run continues. The run's params were checked against
 	// it. From names tasks that run again although they have succeeded.
@@ -31,7 +31,7 @@ type RetryRunWith struct {
 }
 
 // details describes the options of a retry for the audit log.
-func (cmd *RetryRunWith) details() (text string) {
+func (cmd *RetryRunWithOptions) details() (text string) {
 	if cmd.Version != 0 {
 		text = fmt.Sprintf(": version %d", cmd.Version)
 	}
@@ -48,10 +48,10 @@ func (cmd *RetryRunWith) details() (text string) {
 }
 
 func applyRetryRun(c *change, cmd *RetryRun) (any, error) {
-	return applyRetryRunWith(c, &RetryRunWith{RetryRun: *cmd})
+	return applyRetryRunWithOptions(c, &RetryRunWithOptions{RetryRun: *cmd})
 }
 
-func applyRetryRunWith(c *change, cmd *RetryRunWith) (any, error) {
+func applyRetryRunWithOptions(c *change, cmd *RetryRunWithOptions) (any, error) {
 	run := c.Run(cmd.ID)
 	if run == nil {
 		return nil, fmt.Errorf("run %s: %w", cmd.ID, model.ErrNotFound)
@@ -66,7 +66,7 @@ func applyRetryRunWith(c *change, cmd *RetryRunWith) (any, error) {
 }
 
 // retryRun makes an ended run active again. With an error nothing has changed.
-func retryRun(c *change, run *model.Run, cmd *RetryRunWith) error {
+func retryRun(c *change, run *model.Run, cmd *RetryRunWithOptions) error {
 	plan, err := c.planRetry(run, cmd)
 	if err != nil {
 		return err

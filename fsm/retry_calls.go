@@ -104,7 +104,7 @@ func isEvaluated(value string) bool { return strings.Contains(value, "${") }
 
 // predictResume describes the retry that resumeChild would make for a task.
 func (v *View) predictResume(rt *model.RunTask, child *model.Run, job *model.Job, at model.Time) string {
-	cmd, text := &RetryRunWith{RetryRun: RetryRun{At: at, ID: child.ID}}, "run "+child.ID+" resumes"
+	cmd, text := &RetryRunWithOptions{RetryRun: RetryRun{At: at, ID: child.ID}}, "run "+child.ID+" resumes"
 	if rt.UpdateChild {
 		cmd.Version = job.Version
 		text += fmt.Sprintf(" with version %d of job %s", job.Version, job.Name)
@@ -120,7 +120,7 @@ func (v *View) predictResume(rt *model.RunTask, child *model.Run, job *model.Job
 }
 
 // planResume plans the retry of a called run, with the checks that the leader adds.
-func (v *View) planResume(child *model.Run, cmd *RetryRunWith) (*retryPlan, error) {
+func (v *View) planResume(child *model.Run, cmd *RetryRunWithOptions) (*retryPlan, error) {
 	plan, err := v.planRetry(child, cmd)
 	if err == nil && plan.now != plan.old {
 		err = v.CheckChildUpdate(child, plan.now.Spec())
@@ -152,7 +152,7 @@ func (v *View) CheckCallUpdate(caller *model.Run, t *model.Task, at model.Time) 
 	if caller.Version != v.Job(caller.JobKey()).Version && !maps.Equal(t.Other.Params, child.GivenParams()) {
 		return false, nil // an expression may have changed
 	}
-	cmd := &RetryRunWith{RetryRun: RetryRun{At: at, ID: child.ID}}
+	cmd := &RetryRunWithOptions{RetryRun: RetryRun{At: at, ID: child.ID}}
 	if _, withOwnVersion := v.planResume(child, cmd); withOwnVersion == nil { // otherwise the new version is not the obstacle
 		cmd.Version = v.Job(child.JobKey()).Version
 		_, err = v.planResume(child, cmd)

@@ -64,7 +64,7 @@ func TestADryRunDescribesTheRepeatedCall(t *testing.T) {
 			if c.byHand {
 				l.took(l.resumeWith(called, false))
 			}
-			cmd := RetryRunWith{RetryRun: RetryRun{At: l.now, ID: "r", Number: 1}, From: c.from}
+			cmd := RetryRunWithOptions{RetryRun: RetryRun{At: l.now, ID: "r", Number: 1}, From: c.from}
 			if c.change != nil {
 				job, child = jobs()
 				c.change(&job, &child)
@@ -97,9 +97,9 @@ func TestARefusedParameterOfACalledRunStaysMasked(t *testing.T) {
 		stricter.Params = []model.Param{param}
 		l.put(stricter)
 
-		plan, err := l.view().PlanRetry(&RetryRunWith{RetryRun: RetryRun{At: l.now, ID: "r", Number: 1}, Version: 1})
+		plan, err := l.view().PlanRetry(&RetryRunWithOptions{RetryRun: RetryRun{At: l.now, ID: "r", Number: 1}, Version: 1})
 		l.took(err)
-		update := &RetryRunWith{RetryRun: RetryRun{At: l.now, ID: called}, Version: 2}
+		update := &RetryRunWithOptions{RetryRun: RetryRun{At: l.now, ID: called}, Version: 2}
 		texts := []string{plan.Tasks[0].Reason, fmt.Sprint(l.view().CheckRetry(l.view().Run(called), update))}
 		if name == "type" { // Apply does not check patterns
 			texts = append(texts, fmt.Sprint(l.resumeWith(called, true)))

@@ -10,7 +10,7 @@ import (
 
 // CheckRetry returns the error with which the retry of a run would be refused now, even for an admin. It returns nil if
 // the retry is possible. Apply must not call it, because it evaluates patterns.
-func (v *View) CheckRetry(run *model.Run, cmd *RetryRunWith) error {
+func (v *View) CheckRetry(run *model.Run, cmd *RetryRunWithOptions) error {
 	_, err := v.planRetry(run, cmd)
 	if old, now := v.SpecsToCheck(run, cmd, err); now != nil {
 		err = cmp.Or(CheckUpdateParams(run, old, now), err)
@@ -24,7 +24,7 @@ func (v *View) CheckRetry(run *model.Run, cmd *RetryRunWith) error {
 
 // SpecsToCheck returns the two versions for [CheckUpdateParams]. It returns nil if a retry keeps the run's version, or if
 // planErr, the error of its plan, cannot concern a parameter. A plan refuses some parameters too, but gives no advice.
-func (v *View) SpecsToCheck(run *model.Run, cmd *RetryRunWith, planErr error) (old, now *model.JobSpec) {
+func (v *View) SpecsToCheck(run *model.Run, cmd *RetryRunWithOptions, planErr error) (old, now *model.JobSpec) {
 	old, version := v.Spec(run), v.Version(run.JobKey(), cmd.Version)
 	if old == nil || version == nil || cmd.Version == run.Version || planErr != nil && !errors.Is(planErr, model.ErrInvalid) {
 		return nil, nil

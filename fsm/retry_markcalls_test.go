@@ -20,7 +20,7 @@ func stoppedRollout(t *testing.T) (l *lab, child string) {
 // unstartedOf lists the steps that the dry run of a mark with MarkUnstarted reports.
 func (l *lab) unstartedOf(run, task string) string {
 	l.t.Helper()
-	plan, err := l.view().PlanRetry(&RetryRunWith{RetryRun: RetryRun{At: l.now, ID: run}, MarkDone: []string{task}, MarkUnstarted: true})
+	plan, err := l.view().PlanRetry(&RetryRunWithOptions{RetryRun: RetryRun{At: l.now, ID: run}, MarkDone: []string{task}, MarkUnstarted: true})
 	l.took(err)
 	var steps []string
 	for _, step := range plan.Unstarted[task] {
@@ -31,7 +31,7 @@ func (l *lab) unstartedOf(run, task string) string {
 
 func (l *lab) markUnstarted(run, task string) error {
 	l.t.Helper()
-	_, err := l.markWith(run, RetryRunWith{MarkDone: []string{task}, MarkUnstarted: true})
+	_, err := l.markWith(run, RetryRunWithOptions{MarkDone: []string{task}, MarkUnstarted: true})
 	return err
 }
 
@@ -63,7 +63,7 @@ func TestUnstartedStepsCannotBePassedByAnUpdateOrDuringAPause(t *testing.T) {
 	l, _ := stoppedRollout(t)
 	l.pause("steps", true)
 	l.put(spec("steps", 0, process("install")))
-	_, err := l.markWith("r", RetryRunWith{MarkDone: []string{"each"}, Version: l.view().Job(key("j")).Version})
+	_, err := l.markWith("r", RetryRunWithOptions{MarkDone: []string{"each"}, Version: l.view().Job(key("j")).Version})
 	l.wantRefusal(err, "never ran: start")
 }
 
@@ -116,10 +116,10 @@ func TestMarkingACallWhoseRunIsGone(t *testing.T) {
 func TestUnstartedStepsBeforeTheFeature(t *testing.T) {
 	l, _ := stoppedRollout(t)
 	l.withoutFeature(model.FeatureMarkUnstarted)
-	cmd := RetryRunWith{RetryRun: RetryRun{l.now, "r", 1}, MarkDone: []string{"each"}}
+	cmd := RetryRunWithOptions{RetryRun: RetryRun{l.now, "r", 1}, MarkDone: []string{"each"}}
 	_, err := l.view().PlanRetry(&cmd)
 	l.wantRefusal(err, "never ran")
-	l.took(l.apply(model.OpRetryRunWith, cmd).Err)
+	l.took(l.apply(model.OpRetryRunWithOptions, cmd).Err)
 }
 
 // withoutFeature lowers the log format to the newest one that lacks a feature.

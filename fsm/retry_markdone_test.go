@@ -11,11 +11,11 @@ import (
 )
 
 // markWith retries a run as the user ada, and checks that the dry run agrees. It returns the planned actions.
-func (l *lab) markWith(id string, cmd RetryRunWith) (string, error) {
+func (l *lab) markWith(id string, cmd RetryRunWithOptions) (string, error) {
 	l.t.Helper()
 	cmd.RetryRun = RetryRun{l.now, id, l.view().Run(id).Retries + 1}
 	plan, planned := l.view().PlanRetry(&cmd)
-	err := l.entry(EncodeBy(&model.Actor{Kind: model.ActorToken, Name: "ada", At: l.now}, model.OpRetryRunWith, cmd)).(Result).Err
+	err := l.entry(EncodeBy(&model.Actor{Kind: model.ActorToken, Name: "ada", At: l.now}, model.OpRetryRunWithOptions, cmd)).(Result).Err
 	if fmt.Sprint(err) != fmt.Sprint(planned) {
 		l.t.Fatalf("the retry returns %v, and its dry run %v", err, planned)
 	}
@@ -32,7 +32,7 @@ func (l *lab) markWith(id string, cmd RetryRunWith) (string, error) {
 
 func (l *lab) markDone(id string, tasks ...string) error {
 	l.t.Helper()
-	_, err := l.markWith(id, RetryRunWith{MarkDone: tasks})
+	_, err := l.markWith(id, RetryRunWithOptions{MarkDone: tasks})
 	return err
 }
 
@@ -67,7 +67,7 @@ func TestMarkDonePlansAndRefusals(t *testing.T) {
 			}
 			l := pipelineLab(t, job, spec("other", 0))
 			work(l, "r", map[string]bool{"b/0": true})
-			plan, err := l.markWith("r", RetryRunWith{MarkDone: strings.Fields(c.marks), From: strings.Fields(c.from)})
+			plan, err := l.markWith("r", RetryRunWithOptions{MarkDone: strings.Fields(c.marks), From: strings.Fields(c.from)})
 			if err != nil {
 				l.wantRefusal(err, c.want)
 			} else if got := fmt.Sprint(plan, " ran ", work(l, "r", nil)); !strings.HasSuffix(got, c.want) || l.view().Run("r").State != model.RunSucceeded {
@@ -108,7 +108,7 @@ func TestMarkDonePassesNoApproval(t *testing.T) {
 	l.took(l.answer("r", "ok", true))
 	work(l, "r", map[string]bool{"c/0": true})
 	job.Tasks[3].Command = "/bin/other"
-	_, err := l.markWith("r", RetryRunWith{MarkDone: []string{"c"}, Version: l.put(job).Version})
+	_, err := l.markWith("r", RetryRunWithOptions{MarkDone: []string{"c"}, Version: l.put(job).Version})
 	l.wantRefusal(err, "needs the approval ok")
 	l.took(l.markDone("r", "c"))
 }

@@ -59,7 +59,7 @@ func (p *retryPlan) hasOptions() bool { return p.updates || len(p.from) > 0 || l
 // PlanRetry returns the plan of a command, or the error with which it would be refused. It does not check the
 // overlap policy, which depends on the moment. It refuses to pass steps that never ran in every log format, whereas
 // Apply does so only with [model.FeatureMarkUnstarted].
-func (v *View) PlanRetry(cmd *RetryRunWith) (*model.RetryPlan, error) {
+func (v *View) PlanRetry(cmd *RetryRunWithOptions) (*model.RetryPlan, error) {
 	run := v.Run(cmd.ID)
 	if run == nil {
 		return nil, fmt.Errorf("run %s: %w", cmd.ID, model.ErrNotFound)
@@ -89,7 +89,7 @@ func (v *View) PlanRetry(cmd *RetryRunWith) (*model.RetryPlan, error) {
 	return out, nil
 }
 
-func (v *View) planRetry(run *model.Run, cmd *RetryRunWith) (*retryPlan, error) {
+func (v *View) planRetry(run *model.Run, cmd *RetryRunWithOptions) (*retryPlan, error) {
 	if err := cmp.Or(v.mayRetry(run, cmd.At), v.checkUnbound(run.JobKey(), "retried")); err != nil {
 		return nil, err
 	}

@@ -178,10 +178,10 @@ func TestADryRunPredictsWhetherACallResumesItsChild(t *testing.T) {
 			l.took(l.decideWait("r", "call", WaitCollect))
 			job, child = jobs(c.after)
 			l.put(child)
-			cmd := RetryRunWith{RetryRun: RetryRun{At: l.now, ID: "r", Number: 1}, Version: l.put(job).Version}
+			cmd := RetryRunWithOptions{RetryRun: RetryRun{At: l.now, ID: "r", Number: 1}, Version: l.put(job).Version}
 			plan, err := l.view().PlanRetry(&cmd)
 			l.took(err)
-			l.must(model.OpRetryRunWith, cmd)
+			l.must(model.OpRetryRunWithOptions, cmd)
 			gained := c.after[0] && !c.before[0]
 			if l.view().Shard("r", "call", 0).Opener {
 				l.exit("r", "call", "n1", 0)

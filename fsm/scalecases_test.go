@@ -405,8 +405,8 @@ func alertCases() []scaleCase {
 		{op: model.OpAdvanceSilence, name: "held alerts", state: silencedJobs, command: fixed(AdvanceSilence{later.Add(model.Day), silenceFailing.ID})},
 		{op: model.OpDeleteExecutorApp, name: "executors", state: registeredExecutors, indivisible: boundedInput, command: fixed(DeleteExecutorApp{later, key("app")})},
 		{op: model.OpChangeExecutors, name: "removals", state: registeredExecutors, command: func(s *scaledLab) any {
-			return ChangeExecutors{At: later, Changes: listOf(s.of(model.MaxAppExecutors), func(i int) ExecutorChange {
-				return ExecutorChange{App: key("app"), Address: executorAddress(i), Remove: true}
+			return ChangeExecutors{At: later, Changes: listOf(s.of(model.MaxAppExecutors), func(i int) ExecutorRegistration {
+				return ExecutorRegistration{App: key("app"), Address: executorAddress(i), Remove: true}
 			})}
 		}},
 		{op: model.OpRecordCallbacks, name: "broadcast", state: runningBroadcast, command: func(s *scaledLab) any {
@@ -543,7 +543,7 @@ func pipelineCases() []scaleCase {
 			shard := firstOf(s.store.Read().TimedWaits())
 			return DecideApproval{At: start, ID: run, Task: shard.Task, Attempt: shard.Current.Number, Approve: true}
 		}},
-		{op: model.OpRetryRunWith, name: "largest run", command: fixed(RetryRunWith{RetryRun: RetryRun{At: later, ID: run, Number: 1}, Version: 2}),
+		{op: model.OpRetryRunWithOptions, name: "largest run", command: fixed(RetryRunWithOptions{RetryRun: RetryRun{At: later, ID: run, Number: 1}, Version: 2}),
 			state: failedRun.then(func(s *scaledLab) {
 				job := s.largestJob()
 				job.Description = "changed"

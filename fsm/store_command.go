@@ -141,7 +141,7 @@ var dispatch = makeDispatch(
 	def(model.OpRegisterWorker, registerWorkerName, applyRegisterWorker),
 	def(model.OpDecideWaits, "decide_waits", applyDecideWaits),
 	def(model.OpDecideApproval, "decide_approval", applyDecideApproval),
-	def(model.OpRetryRunWith, "retry_run_with", applyRetryRunWith),
+	def(model.OpRetryRunWithOptions, "retry_run_with", applyRetryRunWithOptions),
 	def(model.OpReleaseTimes, "release_times", applyReleaseTimes),
 	def(model.OpNoteClockRestart, "note_clock_restart", applyNoteClockRestart),
 	def(model.OpClaimAttempts, "claim_attempts", applyClaimAttempts),

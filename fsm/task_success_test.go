@@ -215,7 +215,7 @@ func TestARunWhoseParamsHaveChangedIsNoTaskSuccess(t *testing.T) {
 			job := loaderJob(main, process("after", "main"))
 			job.Params = append(job.Params, model.Param{Name: "region", Default: new("eu")})
 			retry := RetryRun{At: l.now, ID: "updated", Number: 1}
-			l.must(model.OpRetryRunWith, RetryRunWith{RetryRun: retry, Version: l.put(job).Version, MarkDone: c.marks})
+			l.must(model.OpRetryRunWithOptions, RetryRunWithOptions{RetryRun: retry, Version: l.put(job).Version, MarkDone: c.marks})
 			work(l, "updated", nil)
 			l.wantStates("updated", "succeeded: after=succeeded main=succeeded")
 			l.wantNextLoad(0)

@@ -19,12 +19,12 @@ type DeleteExecutorApp struct {
 
 // ChangeExecutors registers and removes executors. The result has one error for each change, at the same index.
 type ChangeExecutors struct {
-	At      model.Time       `codec:"at"`
-	Changes []ExecutorChange `codec:"c"`
+	At      model.Time             `codec:"at"`
+	Changes []ExecutorRegistration `codec:"c"`
 }
 
-// ExecutorChange registers or removes one executor. Repeating it changes nothing.
-type ExecutorChange struct {
+// ExecutorRegistration registers or removes one executor. Repeating it changes nothing.
+type ExecutorRegistration struct {
 	App     model.JobKey `codec:"a" json:"app"`
 	Address string       `codec:"u" json:"address"`
 	Remove  bool         `codec:"r,omitempty" json:"remove,omitempty"`
@@ -101,10 +101,10 @@ func (v *View) runCalling(app model.JobKey) *model.Run {
 }
 
 func applyChangeExecutors(c *change, cmd *ChangeExecutors) (any, error) {
-	return eachItem(c, cmd.Changes, func(change *ExecutorChange) error { return changeExecutor(c, change, cmd.At) }), nil
+	return eachItem(c, cmd.Changes, func(change *ExecutorRegistration) error { return changeExecutor(c, change, cmd.At) }), nil
 }
 
-func changeExecutor(c *change, change *ExecutorChange, at model.Time) error {
+func changeExecutor(c *change, change *ExecutorRegistration, at model.Time) error {
 	old := c.Executor(change.App, change.Address)
 	switch {
 	case change.Remove && old != nil:

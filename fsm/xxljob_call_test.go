@@ -33,7 +33,7 @@ func (l *lab) declareApp(name string, executors int) {
 	l.t.Helper()
 	l.must(model.OpApplyDeclared, model.ApplyDeclared{Apps: []model.ExecutorApp{executorApp(name)}})
 	for i := range executors {
-		l.took(l.one(model.OpChangeExecutors, ChangeExecutors{At: l.now, Changes: []ExecutorChange{{App: key(name), Address: executorAddress(i)}}}))
+		l.took(l.one(model.OpChangeExecutors, ChangeExecutors{At: l.now, Changes: []ExecutorRegistration{{App: key(name), Address: executorAddress(i)}}}))
 	}
 }
 
@@ -204,7 +204,7 @@ func TestJobIDChangesOnlyIfTheHandlerMayStillRun(t *testing.T) {
 		l, shard := armedCall(t, nil)
 		s := shard()
 		l.sent(s, executorAddress(0))
-		l.took(l.one(model.OpChangeExecutors, ChangeExecutors{At: l.now, Changes: []ExecutorChange{{App: key("app"), Address: executorAddress(0), Remove: true}}}))
+		l.took(l.one(model.OpChangeExecutors, ChangeExecutors{At: l.now, Changes: []ExecutorRegistration{{App: key("app"), Address: executorAddress(0), Remove: true}}}))
 		l.took(l.report(shard(), c.kind, c.outcome))
 		if here, other := l.view().NextGeneration(s, executorAddress(0), l.now), l.view().NextGeneration(s, executorAddress(1), l.now); here != c.want || other != 0 {
 			t.Errorf("%s: the generation is %d on its executor and %d on another, want %d and 0", name, here, other, c.want)
@@ -347,7 +347,7 @@ func (a *author) handlerCommand(v *View) (model.Opcode, any) {
 	case n == 1:
 		return model.OpDeleteExecutorApp, DeleteExecutorApp{a.now, key([]string{"app", "spare"}[a.rng.IntN(2)])}
 	case n < 4:
-		return model.OpChangeExecutors, ChangeExecutors{a.now, []ExecutorChange{{key("app"), executorAddress(a.rng.IntN(3)), a.rng.IntN(4) == 0}}}
+		return model.OpChangeExecutors, ChangeExecutors{a.now, []ExecutorRegistration{{key("app"), executorAddress(a.rng.IntN(3)), a.rng.IntN(4) == 0}}}
 	case n < 6:
 		return a.startRun(key("calling"))
 	case n < 16:

@@ -111,9 +111,9 @@ const (
 
 	OpRegisterWorker Opcode = 210 // the leader, when a worker enrolls or its agent has restarted
 
-	OpDecideWaits    Opcode = 220 // the leader, for shards that wait for a time, a condition or another run
-	OpDecideApproval Opcode = 221 // POST /v1/runs/{id}/tasks/{task}/approve and reject
-	OpRetryRunWith   Opcode = 222 // POST /v1/runs/{id}/retry with update or from_tasks
+	OpDecideWaits         Opcode = 220 // the leader, for shards that wait for a time, a condition or another run
+	OpDecideApproval      Opcode = 221 // POST /v1/runs/{id}/tasks/{task}/approve and reject
+	OpRetryRunWithOptions Opcode = 222 // POST /v1/runs/{id}/retry with update or from_tasks
 
 	OpReleaseTimes Opcode = 240 // POST /v1/clock/release
 

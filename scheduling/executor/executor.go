@@ -304,7 +304,7 @@ func (e *Executor) Ended(r proc.Result) {
 		return
 	}
 	e.cfg.Logger.Debug("attempt ended", "attempt", ref, "outcome", r.Outcome, "exit_code", r.ExitCode)
-	e.warnUnstored(ref, r.OutputError)
+	e.warnMissingOutput(ref, r.OutputError)
 	e.end(ref, e.endReport(ref, &r))
 }
 

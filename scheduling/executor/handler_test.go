@@ -47,7 +47,7 @@ func withExecutor(t *testing.T, test func(r *handlerRig)) {
 }
 
 func (r *handlerRig) setRegistered(registered bool) {
-	r.apply(model.OpChangeExecutors, fsm.ChangeExecutors{At: r.clock.Now(), Changes: []fsm.ExecutorChange{{App: testApp, Address: standInAddress, Remove: !registered}}})
+	r.apply(model.OpChangeExecutors, fsm.ChangeExecutors{At: r.clock.Now(), Changes: []fsm.ExecutorRegistration{{App: testApp, Address: standInAddress, Remove: !registered}}})
 }
 
 // pass lets time go by while the leader renews the lease.
@@ -479,7 +479,7 @@ func TestMissingLogOfARunningHandlerIsExplained(t *testing.T) {
 		wantReason := func(want string) {
 			t.Helper()
 			r.pass(2 * maxLogPoll)
-			if got := r.Unstored(t.Context(), ref); !strings.Contains(got, want) || want == "" && got != "" {
+			if got := r.MissingOutputReason(t.Context(), ref); !strings.Contains(got, want) || want == "" && got != "" {
 				t.Errorf("the reason is %q, want %q", got, want)
 			}
 		}

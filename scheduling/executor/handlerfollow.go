@@ -325,7 +325,7 @@ func (f *follower) finish(ctx context.Context, a *attempt, result *model.Handler
 	if outcome == model.AttemptKilled {
 		r.Reason = "it was drained, and no other server could take over the call"
 	}
-	f.e.warnUnstored(f.ref, r.OutputError)
+	f.e.warnMissingOutput(f.ref, r.OutputError)
 	report := f.e.endReport(f.ref, &r)
 	f.identifyIn(report)
 	report.Fault = ""

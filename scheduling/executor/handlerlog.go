@@ -39,8 +39,8 @@ func (f *follower) copyLog(ctx context.Context) bool {
 	missing := ""
 	if f.fetchErr = err; err != nil {
 		missing = fmt.Sprintf("the log cannot be fetched from executor %s: %v", f.log.Executor, err)
-	} else if f.output != nil && f.output.Unstored() != "" {
-		missing = "the copy of the log could not be stored: " + f.output.Unstored()
+	} else if f.output != nil && f.output.MissingOutputReason() != "" {
+		missing = "the copy of the log could not be stored: " + f.output.MissingOutputReason()
 	}
 	f.e.mu.Lock()
 	f.missing = missing

@@ -142,8 +142,8 @@ func isEmpty(logs proc.Logs) bool {
 // it is that of every attempt.
 const warnEvery = time.Minute
 
-// warnUnstored logs why the output of an attempt could not be stored, if so.
-func (e *Executor) warnUnstored(ref model.AttemptRef, why string) {
+// warnMissingOutput logs why the output of an attempt could not be stored, if so.
+func (e *Executor) warnMissingOutput(ref model.AttemptRef, why string) {
 	if why == "" {
 		return
 	}
@@ -160,12 +160,12 @@ func (e *Executor) warnUnstored(ref model.AttemptRef, why string) {
 	}
 }
 
-// unstoredTimeout bounds the question why output is missing.
-const unstoredTimeout = time.Second
+// missingOutputTimeout bounds the question why output is missing.
+const missingOutputTimeout = time.Second
 
-// Unstored returns why output of an attempt that runs here is missing so far; "" if all is
+// MissingOutputReason returns why output of an attempt that runs here is missing so far; "" if all is
 // there, or the process manager does not say.
-func (e *Executor) Unstored(ctx context.Context, ref model.AttemptRef) string {
+func (e *Executor) MissingOutputReason(ctx context.Context, ref model.AttemptRef) string {
 	if !e.Running(ref) {
 		return ""
 	}
@@ -175,7 +175,7 @@ func (e *Executor) Unstored(ctx context.Context, ref model.AttemptRef) string {
 		return a.call.missing
 	}
 	e.mu.Unlock()
-	ctx, cancel := context.WithTimeout(ctx, unstoredTimeout)
+	ctx, cancel := context.WithTimeout(ctx, missingOutputTimeout)
 	defer cancel()
 	list, err := e.cfg.Processes.List(ctx)
 	if err != nil {

@@ -118,24 +118,24 @@ func TestOutputKeepsItsLayoutUntilTheUpgradeIsFinal(t *testing.T) {
 	})
 }
 
-// TestUnstoredOutputIsExplained while the attempt runs: its result, which says so too, is yet
+// TestMissingOutputIsExplained while the attempt runs: its result, which says so too, is yet
 // to come.
-func TestUnstoredOutputIsExplained(t *testing.T) {
+func TestMissingOutputIsExplained(t *testing.T) {
 	bubble(t, func(r *rig) {
 		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{{Name: "t", Command: "x"}}}, nil)
 		ref := model.AttemptRef{RunID: "run", Task: "t", Attempt: 1}
-		if why := r.Unstored(r.t.Context(), ref); why != "" {
+		if why := r.MissingOutputReason(r.t.Context(), ref); why != "" {
 			t.Errorf("nothing is missing because of %q", why)
 		}
 		r.procs.mu.Lock()
 		r.procs.known[ref.String()].OutputError = "disk full"
 		r.procs.mu.Unlock()
-		if why := r.Unstored(r.t.Context(), ref); why != "disk full" {
+		if why := r.MissingOutputReason(r.t.Context(), ref); why != "disk full" {
 			t.Errorf("it is missing because of %q", why)
 		}
 		r.procs.end(ref, model.AttemptSucceeded)
 		r.after(step)
-		if why := r.Unstored(r.t.Context(), ref); why != "" {
+		if why := r.MissingOutputReason(r.t.Context(), ref); why != "" {
 			t.Errorf("once it has ended: %q", why)
 		}
 	})

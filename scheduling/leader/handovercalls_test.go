@@ -14,7 +14,7 @@ func (w *world) sendCall() {
 	app := model.ExecutorApp{Namespace: model.DefaultNamespace, Name: "app", TokenSecret: "t", Networks: []string{"10.0.0.1"}}
 	w.apply(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
 	w.apply(model.OpApplyDeclared, model.ApplyDeclared{Apps: []model.ExecutorApp{app}})
-	w.apply(model.OpChangeExecutors, fsm.ChangeExecutors{At: w.now(), Changes: []fsm.ExecutorChange{{App: app.Key(), Address: address}}})
+	w.apply(model.OpChangeExecutors, fsm.ChangeExecutors{At: w.now(), Changes: []fsm.ExecutorRegistration{{App: app.Key(), Address: address}}})
 	w.job("a", 0, 1, func(task *model.Task) {
 		task.Driver, task.Command, task.Handler = model.DriverXXLJob, "", &model.Handler{App: app.Name, Name: "h"}
 	})

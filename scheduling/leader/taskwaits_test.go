@@ -115,7 +115,7 @@ func TestACallChecksTheParametersOfAnActiveRunThatItMayUpdate(t *testing.T) {
 		called.Params = []model.Param{{Name: "p", Default: new("x")}}
 		called.Tasks = []model.Task{{Name: "main", Driver: model.DriverShell, Command: "echo ${params.p}"}}
 		w.put(called)
-		w.apply(model.OpRetryRunWith, fsm.RetryRunWith{RetryRun: fsm.RetryRun{At: w.now(), ID: "r", Number: 1}, Version: 1})
+		w.apply(model.OpRetryRunWithOptions, fsm.RetryRunWithOptions{RetryRun: fsm.RetryRun{At: w.now(), ID: "r", Number: 1}, Version: 1})
 		w.after(time.Second)
 		w.wantEnd("r", model.RunFailed, "cannot be resumed with the current version")
 	})

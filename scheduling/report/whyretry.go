@@ -110,7 +110,7 @@ func (e *explanation) hasOnlyWaited(r *model.Run) bool {
 // retryRefusal returns why a retry with the given version of the job would be refused, or "" if it is possible.
 // Version 0 means the run's own version.
 func (e *explanation) retryRefusal(r *model.Run, version uint64) string {
-	return e.refusalText(e.CheckRetry(r, &fsm.RetryRunWith{RetryRun: fsm.RetryRun{At: e.Now, ID: r.ID}, Version: version}))
+	return e.refusalText(e.CheckRetry(r, &fsm.RetryRunWithOptions{RetryRun: fsm.RetryRun{At: e.Now, ID: r.ID}, Version: version}))
 }
 
 // refusalText returns the message of an error without its class, or "" if err is nil.

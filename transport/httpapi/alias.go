@@ -40,8 +40,8 @@ type (
 	ChunkSource = logs.ChunkSource
 	// PartSource is a LogSource that can read a range of a stream.
 	PartSource = logs.PartSource
-	// UnstoredSource is a LogSource that can explain why output is missing.
-	UnstoredSource = logs.UnstoredSource
+	// MissingOutputSource is a LogSource that can explain why output is missing.
+	MissingOutputSource = logs.MissingOutputSource
 	// ChunkCopier copies the output of an attempt chunk by chunk.
 	ChunkCopier = logs.ChunkCopier
 	// StreamStart is the position at which to start reading a stream.

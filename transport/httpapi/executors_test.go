@@ -15,7 +15,7 @@ func billingApp(namespace string) []model.ExecutorApp {
 }
 
 func (w *world) registerExecutor(namespace, app string) {
-	w.must(model.OpChangeExecutors, &fsm.ChangeExecutors{At: start, Changes: []fsm.ExecutorChange{{App: model.JobKey{Namespace: namespace, Name: app}, Address: "http://10.0.0.1"}}})
+	w.must(model.OpChangeExecutors, &fsm.ChangeExecutors{At: start, Changes: []fsm.ExecutorRegistration{{App: model.JobKey{Namespace: namespace, Name: app}, Address: "http://10.0.0.1"}}})
 }
 
 func callingJob(handler string) model.JobSpec {

@@ -30,7 +30,9 @@ func (l *endingLogs) Part(model.AttemptRef, StreamStart, int64) (LogPart, error)
 	return LogPart{LogRange: api.LogRange{Size: l.size}}, nil
 }
 
-func (*endingLogs) Unstored(context.Context, model.AttemptRef) string { return "the executor is down" }
+func (*endingLogs) MissingOutputReason(context.Context, model.AttemptRef) string {
+	return "the executor is down"
+}
 
 func withRunningHandler(t *testing.T) (*world, string) {
 	w := newWorld(t)

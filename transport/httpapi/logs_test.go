@@ -322,7 +322,7 @@ func TestChunksSayWhereStreamsBegin(t *testing.T) {
 // shortLogs are those of an attempt that runs and finds no room.
 type shortLogs struct{ fakeLogs }
 
-func (*shortLogs) Unstored(context.Context, model.AttemptRef) string { return "disk full" }
+func (*shortLogs) MissingOutputReason(context.Context, model.AttemptRef) string { return "disk full" }
 
 // TestLogOfARunThatFindsNoRoom says why some is missing before the end is known.
 func TestLogOfARunThatFindsNoRoom(t *testing.T) {

@@ -46,10 +46,10 @@ func (l logs) stored(ref model.AttemptRef) (proc.Logs, error) {
 }
 
 var (
-	_ httpapi.ChunkSource    = logs{}
-	_ httpapi.PartSource     = logs{}
-	_ httpapi.UnstoredSource = logs{}
-	_ httpapi.StreamSource   = logs{}
+	_ httpapi.ChunkSource         = logs{}
+	_ httpapi.PartSource          = logs{}
+	_ httpapi.MissingOutputSource = logs{}
+	_ httpapi.StreamSource        = logs{}
 )
 
 func (l logs) Open(ctx context.Context, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
@@ -60,12 +60,12 @@ func (l logs) Open(ctx context.Context, ref model.AttemptRef, stream string, fol
 	return l.executor.OutputIn(ctx, files, ref, stream, follow, tail)
 }
 
-// Unstored implements httpapi.UnstoredSource.
-func (l logs) Unstored(ctx context.Context, ref model.AttemptRef) string {
+// MissingOutputReason implements httpapi.MissingOutputSource.
+func (l logs) MissingOutputReason(ctx context.Context, ref model.AttemptRef) string {
 	if l.copied != nil {
 		return ""
 	}
-	return l.executor.Unstored(ctx, ref)
+	return l.executor.MissingOutputReason(ctx, ref)
 }
 
 // unreadable are errors of a folder that do not pass by themselves.

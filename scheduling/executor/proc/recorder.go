@@ -26,14 +26,14 @@ func (r *Recorder) Hide() { r.out.masking = newMasking(&StartRequest{Sensitive: 
 // Pack has the effect of [StartRequest.PackOutput]. Call it before the first write.
 func (r *Recorder) Pack() { r.out.beginPack() }
 
-// Write appends text to standard output. A failure to store it is reported by Unstored and Finish.
+// Write appends text to standard output. A failure to store it is reported by MissingOutputReason and Finish.
 func (r *Recorder) Write(text string) { r.WriteBytes([]byte(text)) }
 
 // WriteBytes is like Write. It does not keep p.
 func (r *Recorder) WriteBytes(p []byte) { r.out.write(&r.out.out, p) }
 
-// Unstored returns why some of the text could not be stored, or "" if all of it was.
-func (r *Recorder) Unstored() string {
+// MissingOutputReason returns why some of the text could not be stored, or "" if all of it was.
+func (r *Recorder) MissingOutputReason() string {
 	if why := r.out.unstored.Load(); why != nil {
 		return *why
 	}

@@ -54,7 +54,7 @@ func (l *Listener) register(ctx context.Context, apps []*model.ExecutorApp, reg 
 			return err
 		}
 	}
-	resp, err := l.submit(ctx, &Request{Change: &fsm.ExecutorChange{App: app.Key(), Address: address, Remove: remove}}, timeout)
+	resp, err := l.submit(ctx, &Request{Change: &fsm.ExecutorRegistration{App: app.Key(), Address: address, Remove: remove}}, timeout)
 	switch {
 	case err != nil && renewal: // nothing expires without a leader, and the next leader starts the time anew
 		return nil

@@ -16,7 +16,7 @@ import (
 
 // Request is a message from a listener to the leader. It holds either a change or callbacks.
 type Request struct {
-	Change *fsm.ExecutorChange `json:"change,omitempty"`
+	Change *fsm.ExecutorRegistration `json:"change,omitempty"`
 	// Apps are those whose token the sender of the callbacks has. The protocol does not name the app of a callback.
 	Apps      []model.JobKey `json:"apps,omitempty"`
 	Callbacks []fsm.Callback `json:"callbacks,omitempty"`
@@ -45,7 +45,7 @@ type Registry struct {
 	cfg RegistryConfig
 
 	mu      sync.Mutex
-	renewed map[fsm.ExecutorChange]time.Time
+	renewed map[fsm.ExecutorRegistration]time.Time
 }
 
 const (
@@ -57,7 +57,7 @@ const (
 
 // NewRegistry returns a registry that expires nothing before Run.
 func NewRegistry(cfg RegistryConfig) *Registry {
-	return &Registry{cfg: cfg, renewed: map[fsm.ExecutorChange]time.Time{}}
+	return &Registry{cfg: cfg, renewed: map[fsm.ExecutorRegistration]time.Time{}}
 }
 
 // Take handles a request on the leader. After an error it is safe to repeat the request.
@@ -68,7 +68,7 @@ func (r *Registry) Take(ctx context.Context, req *Request) (Response, error) {
 	return r.record(ctx, req)
 }
 
-func (r *Registry) change(ctx context.Context, change fsm.ExecutorChange) (Response, error) {
+func (r *Registry) change(ctx context.Context, change fsm.ExecutorRegistration) (Response, error) {
 	v := r.cfg.Store.Read()
 	switch registered := v.Executor(change.App, change.Address) != nil; {
 	case registered && !change.Remove:
@@ -83,7 +83,7 @@ func (r *Registry) change(ctx context.Context, change fsm.ExecutorChange) (Respo
 			return refusalOf(err), nil
 		}
 	}
-	value, _, err := r.cfg.Propose(ctx, model.OpChangeExecutors, fsm.ChangeExecutors{At: r.cfg.Now(), Changes: []fsm.ExecutorChange{change}})
+	value, _, err := r.cfg.Propose(ctx, model.OpChangeExecutors, fsm.ChangeExecutors{At: r.cfg.Now(), Changes: []fsm.ExecutorRegistration{change}})
 	if err != nil {
 		return Response{}, err
 	}
@@ -95,7 +95,7 @@ func (r *Registry) change(ctx context.Context, change fsm.ExecutorChange) (Respo
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	delete(r.renewed, fsm.ExecutorChange{App: change.App, Address: change.Address}) // the time is that of an earlier registration
+	delete(r.renewed, fsm.ExecutorRegistration{App: change.App, Address: change.Address}) // the time is that of an earlier registration
 	return Response{}, nil
 }
 
@@ -173,12 +173,12 @@ func hasExecutors(v *fsm.View) bool {
 }
 
 // expired returns the removals that are due. An executor without a known renewal counts as renewed now.
-func (r *Registry) expired() (removals []fsm.ExecutorChange) {
+func (r *Registry) expired() (removals []fsm.ExecutorRegistration) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	now, kept := time.Now(), make(map[fsm.ExecutorChange]time.Time, len(r.renewed))
+	now, kept := time.Now(), make(map[fsm.ExecutorRegistration]time.Time, len(r.renewed))
 	for e := range r.cfg.Store.Read().Executors() {
-		key := fsm.ExecutorChange{App: e.Key(), Address: e.Address}
+		key := fsm.ExecutorRegistration{App: e.Key(), Address: e.Address}
 		kept[key] = cmp.Or(r.renewed[key], now)
 		if now.Sub(kept[key]) >= model.ExecutorExpiry {
 			key.Remove = true

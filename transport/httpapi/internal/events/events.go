@@ -88,7 +88,7 @@ func (a *API) stream(ctx context.Context, s *eventStream) {
 		poll = time.Tick(leaderPoll)
 	}
 	for {
-		c := a.Store.ChangesFrom(s.next).Through(s.caller.View)
+		c := a.Store.ChangesFrom(s.next).Restrict(s.caller.View)
 		s.advance(c)
 		if poll != nil {
 			s.sendLeader(a.Lookup.Cluster.Leader())

@@ -14,7 +14,7 @@ type localSource struct {
 	LogSource
 	ChunkSource
 	PartSource
-	UnstoredSource
+	MissingOutputSource
 	localScanner
 }
 
@@ -23,11 +23,11 @@ type localSource struct {
 func newLocalSource(output any) localSource {
 	text, _ := output.(LogSource) // a worker is never asked for text
 	return localSource{
-		LogSource:      text,
-		ChunkSource:    implementation[ChunkSource](output, unsupported{}),
-		PartSource:     implementation[PartSource](output, unsupported{}),
-		UnstoredSource: implementation[UnstoredSource](output, unsupported{}),
-		localScanner:   localScanner{implementation[StreamSource](output, unsupported{})},
+		LogSource:           text,
+		ChunkSource:         implementation[ChunkSource](output, unsupported{}),
+		PartSource:          implementation[PartSource](output, unsupported{}),
+		MissingOutputSource: implementation[MissingOutputSource](output, unsupported{}),
+		localScanner:        localScanner{implementation[StreamSource](output, unsupported{})},
 	}
 }
 
@@ -53,7 +53,7 @@ func (unsupported) Part(model.AttemptRef, StreamStart, int64) (LogPart, error) {
 
 func (unsupported) Stream(model.AttemptRef, string) (Stream, error) { return nil, errOnlyText }
 
-func (unsupported) Unstored(context.Context, model.AttemptRef) string { return "" }
+func (unsupported) MissingOutputReason(context.Context, model.AttemptRef) string { return "" }
 
 // errFound ends a search.
 var errFound = errors.New("found")

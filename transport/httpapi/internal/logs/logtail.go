@@ -26,7 +26,7 @@ func (s sender) missing(r *http.Request, ref model.AttemptRef, follow bool) stri
 		attempt = s.endOf(r, ref, attempt)
 	}
 	if attempt.EndedAt == 0 {
-		why := s.source.Unstored(r.Context(), ref)
+		why := s.source.MissingOutputReason(r.Context(), ref)
 		if attempt.Call != nil { // the reason says whether fetching or storing has failed
 			return why
 		}

@@ -53,10 +53,10 @@ type ChunkSource interface {
 	Chunks(ref model.AttemptRef, from []StreamStart, follow bool) (ChunkCopier, error)
 }
 
-// UnstoredSource is a LogSource that can say why output of an attempt that runs here is
+// MissingOutputSource is a LogSource that can say why output of an attempt that runs here is
 // missing so far; "" if none is.
-type UnstoredSource interface {
-	Unstored(ctx context.Context, ref model.AttemptRef) string
+type MissingOutputSource interface {
+	MissingOutputReason(ctx context.Context, ref model.AttemptRef) string
 }
 
 // ChunkCopier calls send with one piece after the other, never with two at a time. It

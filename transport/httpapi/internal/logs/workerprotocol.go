@@ -26,8 +26,8 @@ const (
 	opLocate = "locate"
 	// opSearch has one response, with Range and Lines.
 	opSearch = "search"
-	// opUnstored has one response, with Missing.
-	opUnstored = "unstored"
+	// opMissingOutput has one response, with Missing.
+	opMissingOutput = "unstored"
 	// opChunks has an empty response, then one with Range and Data for each chunk, then one with End.
 	opChunks = "chunks"
 	// opMonitor has an empty response, then responses whose Data has whole lines, until the connection ends.

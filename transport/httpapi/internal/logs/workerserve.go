@@ -17,7 +17,7 @@ import (
 type Output interface {
 	ChunkSource
 	PartSource
-	UnstoredSource
+	MissingOutputSource
 }
 
 // WorkerLogs is a worker's side of the connections over which servers read its logs. It authorizes nothing: the server
@@ -83,8 +83,8 @@ func (s *WorkerLogs) respond(ctx context.Context, r *workerRequest, send func(wo
 	case opSearch:
 		found, err := output.search(ctx, r.Attempt, r.Starts[0], r.Pattern)
 		return workerResponse{Range: found.LogRange, Lines: found.Lines}, err
-	case opUnstored:
-		return workerResponse{Missing: output.Unstored(ctx, r.Attempt)}, nil
+	case opMissingOutput:
+		return workerResponse{Missing: output.MissingOutputReason(ctx, r.Attempt)}, nil
 	case opChunks:
 		copyTo, err := output.Chunks(r.Attempt, r.Starts, r.Follow)
 		if err == nil {
@@ -103,7 +103,7 @@ func (s *WorkerLogs) respond(ctx context.Context, r *workerRequest, send func(wo
 // check validates the values that become parts of a file's path.
 func (r *workerRequest) check() error {
 	unknown := slices.ContainsFunc(r.Starts, func(s StreamStart) bool { return !slices.Contains(logStreams[:], s.Stream) })
-	if unknown || len(r.Starts) == 0 && r.Operation != opUnstored {
+	if unknown || len(r.Starts) == 0 && r.Operation != opMissingOutput {
 		return errors.New("the request names no valid stream")
 	}
 	return errors.Join(model.CheckID(r.Attempt.RunID), model.CheckName(r.Attempt.Task))

@@ -109,9 +109,9 @@ func (s *workerSource) findStart(_ context.Context, ref model.AttemptRef, start 
 	return r.Range.Offset, err
 }
 
-// Unstored implements UnstoredSource.
-func (s *workerSource) Unstored(_ context.Context, ref model.AttemptRef) string {
-	r, _ := s.call(workerRequest{Operation: opUnstored, Attempt: ref}) // the next read reports a failure
+// MissingOutputReason implements MissingOutputSource.
+func (s *workerSource) MissingOutputReason(_ context.Context, ref model.AttemptRef) string {
+	r, _ := s.call(workerRequest{Operation: opMissingOutput, Attempt: ref}) // the next read reports a failure
 	return printable(r.Missing)
 }
 

@@ -65,7 +65,7 @@ func TestOutputOfWorkerIsCompleteOnlyAtItsEnd(t *testing.T) {
 }
 
 func TestTextOfWorkersIsCleaned(t *testing.T) {
-	got := scriptedWorker(t, workerResponse{Missing: "full\r\n\x1b" + strings.Repeat("x", 9000)}).Unstored(t.Context(), model.AttemptRef{})
+	got := scriptedWorker(t, workerResponse{Missing: "full\r\n\x1b" + strings.Repeat("x", 9000)}).MissingOutputReason(t.Context(), model.AttemptRef{})
 	if !strings.HasPrefix(got, "full   x") || len(got) > maxWorkerText+10 {
 		t.Errorf("the explanation has %d bytes: %.20q", len(got), got)
 	}

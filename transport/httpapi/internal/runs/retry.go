@@ -36,7 +36,7 @@ func (a *API) RetryRun(w http.ResponseWriter, r *http.Request) error {
 		if !v.Settings().Supports(model.FeatureMarkUnstarted) { // older servers would drop it, and only checkRetry needs it
 			cmd.MarkUnstarted = false
 		}
-		return model.OpRetryRunWith, cmd, err
+		return model.OpRetryRunWithOptions, cmd, err
 	})
 }
 
@@ -94,8 +94,8 @@ func normalNames(names []string) []string {
 	return slices.Compact(names)
 }
 
-func (a *API) retryCommand(v *fsm.View, run *model.Run, body *api.RetryRun) *fsm.RetryRunWith {
-	cmd := &fsm.RetryRunWith{
+func (a *API) retryCommand(v *fsm.View, run *model.Run, body *api.RetryRun) *fsm.RetryRunWithOptions {
+	cmd := &fsm.RetryRunWithOptions{
 		RetryRun: fsm.RetryRun{At: a.Clock(), ID: run.ID, Number: run.Retries + 1},
 		From:     body.FromTasks, MarkDone: body.MarkDone, MarkUnstarted: body.MarkUnstarted,
 	}
@@ -107,7 +107,7 @@ func (a *API) retryCommand(v *fsm.View, run *model.Run, body *api.RetryRun) *fsm
 
 // checkRetry returns the plan of a retry. It also checks the parameters that the run would carry into another version,
 // which Apply cannot do.
-func checkRetry(c *auth.Caller, v *fsm.View, run *model.Run, cmd *fsm.RetryRunWith) (*model.RetryPlan, error) {
+func checkRetry(c *auth.Caller, v *fsm.View, run *model.Run, cmd *fsm.RetryRunWithOptions) (*model.RetryPlan, error) {
 	if err := v.Settings().CheckFeature(model.FeaturePipelines); err != nil {
 		return nil, err
 	}
