@@ -35,7 +35,7 @@ type trackedProgress struct {
 }
 
 // observeLoop collects progress reports and idle alerts. It sleeps while nothing runs.
-func (e *Executor) observeLoop(ctx context.Context) error {
+func (e *Engine) observeLoop(ctx context.Context) error {
 	observer, ok := e.cfg.Processes.(proc.Observer)
 	if !ok {
 		return nil
@@ -58,7 +58,7 @@ func (e *Executor) observeLoop(ctx context.Context) error {
 }
 
 // pruneProgress forgets the progress of attempts that have ended, and reports whether any attempt still runs.
-func (e *Executor) pruneProgress() (busy bool) {
+func (e *Engine) pruneProgress() (busy bool) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	maps.DeleteFunc(e.progress, func(ref model.AttemptRef, _ *trackedProgress) bool {
@@ -72,7 +72,7 @@ func (e *Executor) pruneProgress() (busy bool) {
 	return false
 }
 
-func (e *Executor) takeUpdates(ctx context.Context, observer proc.Observer) {
+func (e *Engine) takeUpdates(ctx context.Context, observer proc.Observer) {
 	ctx, cancel := context.WithTimeout(ctx, observeTimeout)
 	defer cancel()
 	updates, err := observer.Updates(ctx)
@@ -86,7 +86,7 @@ func (e *Executor) takeUpdates(ctx context.Context, observer proc.Observer) {
 	}
 }
 
-func (e *Executor) takeUpdate(ref model.AttemptRef, u proc.Update) {
+func (e *Engine) takeUpdate(ref model.AttemptRef, u proc.Update) {
 	alert := u.Idle && owesIdleReport(e.cfg.State.Read().Shard(ref.RunID, ref.Task, ref.Shard), ref)
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -116,7 +116,7 @@ func owesIdleReport(s *model.Shard, ref model.AttemptRef) bool {
 
 // TakeProgress returns the progress that the next heartbeat should carry, and counts it as sent. If more is due than a
 // heartbeat may carry, the attempts take turns.
-func (e *Executor) TakeProgress() []model.AttemptProgress {
+func (e *Engine) TakeProgress() []model.AttemptProgress {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if len(e.progress) == 0 {
@@ -142,7 +142,7 @@ func (e *Executor) TakeProgress() []model.AttemptProgress {
 
 // Activity returns what an attempt that runs on this node is printing. Errors: ErrNotRunning, and those of the process
 // manager.
-func (e *Executor) Activity(ctx context.Context, ref model.AttemptRef) (model.Activity, error) {
+func (e *Engine) Activity(ctx context.Context, ref model.AttemptRef) (model.Activity, error) {
 	observer, ok := e.cfg.Processes.(proc.Observer)
 	if !ok {
 		return model.Activity{}, ErrNotRunning

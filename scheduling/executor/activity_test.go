@@ -86,7 +86,7 @@ func TestANewAgentReportsTheIdleAttemptsOfItsPredecessor(t *testing.T) {
 		r.after(2 * time.Second)
 		r.end()
 		o.set(proc.Update{ID: ref.String(), Idle: true, Progress: &model.Progress{Percent: 7}})
-		r.Executor = New(r.cfg)
+		r.Engine = New(r.cfg)
 		r.run()
 		r.after(2 * time.Second)
 		if !r.shard(ref.RunID).Current.WasIdle || len(r.TakeProgress()) != 1 {

@@ -47,9 +47,9 @@ func TestAheadIsNotReleased(t *testing.T) {
 		r.procs.mu.Lock()
 		r.procs.known[ref.String()] = &proc.Status{ID: ref.String(), State: proc.Running}
 		r.procs.mu.Unlock()
-		r.Executor.mu.Lock()
+		r.Engine.mu.Lock()
 		r.attempts[ref] = &attempt{state: live, weight: 1}
-		r.Executor.mu.Unlock()
+		r.Engine.mu.Unlock()
 		r.wakeReconciler()
 		r.after(100 * time.Millisecond)
 		if got := r.procs.killReason(ref); got != "" {

@@ -22,7 +22,7 @@ const defaultCallTimeout = 5 * time.Minute
 // fence it: a call that was begun counts as made. So that a later life of the
 // agent knows that it may have been, the process manager keeps a note before it
 // begins.
-func (e *Executor) startCall(ctx context.Context, ref model.AttemptRef, a *attempt, task *model.Task, shownURL string, confidential bool, expiry int64) {
+func (e *Engine) startCall(ctx context.Context, ref model.AttemptRef, a *attempt, task *model.Task, shownURL string, confidential bool, expiry int64) {
 	call := httpcall.Call{
 		Method: task.HTTP.Method, URL: expr.RequestURL(task.HTTP), ShownURL: shownURL, Headers: task.HTTP.Headers, Body: []byte(task.HTTP.Body), Confidential: confidential,
 		ExpectedStatus: task.HTTP.ExpectedStatus, ExpectedBody: task.HTTP.ExpectedBody, Timeout: time.Duration(task.Timeout), Keep: model.MaxItemBytes,
@@ -103,7 +103,7 @@ func (sc *scope) shownText(task *model.Task, text string, set *mask.Set) (shown 
 
 // endCall takes the answer of a call. One that was cut off because the agent
 // stops is left to the note.
-func (e *Executor) endCall(ctx context.Context, ref model.AttemptRef, began int64, answer httpcall.Result, output *proc.Recorder) {
+func (e *Engine) endCall(ctx context.Context, ref model.AttemptRef, began int64, answer httpcall.Result, output *proc.Recorder) {
 	e.mu.Lock()
 	a := e.attempts[ref]
 	killed := a != nil && a.killed

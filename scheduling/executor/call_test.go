@@ -32,10 +32,10 @@ func TestACallPastItsExpiryGivesItsRoomBack(t *testing.T) {
 	bubble(t, func(r *rig) {
 		ref := model.AttemptRef{RunID: "x", Task: "a", Attempt: 1}
 		a := &attempt{state: starting, weight: 7}
-		r.Executor.mu.Lock()
+		r.Engine.mu.Lock()
 		r.attempts[ref] = a
 		r.busy += 7
-		r.Executor.mu.Unlock()
+		r.Engine.mu.Unlock()
 		task := &model.Task{Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: "http://127.0.0.1:1/"}}
 		r.startCall(context.Background(), ref, a, task, "", false, r.clock.Mono()-1)
 		r.after(5 * time.Second)

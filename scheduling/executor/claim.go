@@ -54,7 +54,7 @@ type claims struct {
 type openClaim struct{ decidedAt, sentAt int64 }
 
 // noteUnclaimed adds a held shard to the reconciliation's list, if this agent is the one to claim its attempt.
-func (e *Executor) noteUnclaimed(v nodestate.View, s *model.Shard, rc *reconciliation) {
+func (e *Engine) noteUnclaimed(v nodestate.View, s *model.Shard, rc *reconciliation) {
 	if !s.AwaitsClaim() || s.Current.Incarnation != e.cfg.Incarnation {
 		return
 	}
@@ -71,7 +71,7 @@ func (e *Executor) noteUnclaimed(v nodestate.View, s *model.Shard, rc *reconcili
 
 // planClaims has the attempts claimed that are nearly due. A node without a lease claims nothing, because it could not
 // start the attempt, and the claim would keep the leader from moving it.
-func (e *Executor) planClaims(rc *reconciliation) {
+func (e *Engine) planClaims(rc *reconciliation) {
 	mono := e.cfg.Clock.Mono()
 	if len(rc.unclaimed) > 0 && !e.cfg.Lease.valid(mono) {
 		rc.unclaimed, rc.leaseless = nil, true
@@ -172,7 +172,7 @@ func (c *claims) markUnsent(refs []model.AttemptRef) {
 }
 
 // claimLoop sends the open claims. It is separate from the loop for reports, so that no claim waits for them.
-func (e *Executor) claimLoop(ctx context.Context) error {
+func (e *Engine) claimLoop(ctx context.Context) error {
 	for ctx.Err() == nil {
 		refs, open := e.claims.take(e.cfg.Clock.Mono())
 		if len(refs) > 0 {
@@ -192,7 +192,7 @@ func (e *Executor) claimLoop(ctx context.Context) error {
 	return nil
 }
 
-func (e *Executor) sendClaims(ctx context.Context, refs []model.AttemptRef) {
+func (e *Engine) sendClaims(ctx context.Context, refs []model.AttemptRef) {
 	call, cancel := context.WithTimeout(ctx, reportTimeout)
 	defer cancel()
 	if err := e.cfg.Claim(call, refs); err != nil && ctx.Err() == nil {

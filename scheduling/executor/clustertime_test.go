@@ -20,7 +20,7 @@ func (c *stallingClock) Latest() model.Time { return c.Now() }
 
 func TestStallDatesNothingEarly(t *testing.T) {
 	clock := &stallingClock{}
-	e := &Executor{cfg: Config{Clock: clock}}
+	e := &Engine{cfg: Config{Clock: clock}}
 	started := clock.Mono()
 	if early := model.Time(started).Sub(e.clusterTime(started)); early > 0 {
 		t.Errorf("the start is dated %s too early", early)

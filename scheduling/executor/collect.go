@@ -16,7 +16,7 @@ import (
 
 // collectEnded completes the reports of attempts that have ended since. It waits
 // for the log to show their runs: an agent that has just started may have less.
-func (e *Executor) collectEnded() {
+func (e *Engine) collectEnded() {
 	v := e.cfg.State.Read()
 	caughtUp := e.cfg.Lease.CaughtUp(v.Index())
 	type ended struct {
@@ -54,7 +54,7 @@ func (e *Executor) collectEnded() {
 // line, since a task may run because it did. An output that is not what it must be makes
 // the attempt a failure: it may be retried, and nothing runs on half a list.
 // It returns the secrets that the supervisor found in that output.
-func (e *Executor) collectOutput(r *fsm.AttemptReport, answer *httpcall.Result) (secrets []string) {
+func (e *Engine) collectOutput(r *fsm.AttemptReport, answer *httpcall.Result) (secrets []string) {
 	if r.Kind != fsm.ReportEnded || r.Outcome == model.AttemptCancelled || r.Outcome == model.AttemptStartFailed {
 		return nil
 	}
@@ -126,7 +126,7 @@ func applyExitCodes(r *fsm.AttemptReport, task *model.Task, answer *httpcall.Res
 }
 
 // exactOutput opens the unmasked output of an attempt, and returns the secrets that the supervisor found in it.
-func (e *Executor) exactOutput(ref model.AttemptRef, answer *httpcall.Result) (out output, secrets []string, err error) {
+func (e *Engine) exactOutput(ref model.AttemptRef, answer *httpcall.Result) (out output, secrets []string, err error) {
 	out.limit = e.cfg.State.Read().Settings().MaxOutput()
 	if answer != nil {
 		out.read = answerOf(answer)
@@ -144,7 +144,7 @@ func (e *Executor) exactOutput(ref model.AttemptRef, answer *httpcall.Result) (o
 
 // definitionOf returns the task of an attempt, or nil if the state no longer has it or the attempt is an opener, which
 // does not run the task.
-func (e *Executor) definitionOf(ref model.AttemptRef) *nodestate.Definition {
+func (e *Engine) definitionOf(ref model.AttemptRef) *nodestate.Definition {
 	v := e.cfg.State.Read()
 	s := v.Shard(ref.RunID, ref.Task, ref.Shard)
 	if s == nil || s.Opener && s.Current.Number == ref.Attempt {

@@ -13,7 +13,7 @@ var podmanSettings = []string{"CONTAINERS_CONF", "CONTAINERS_STORAGE_CONF", "CON
 
 // inContainer makes the request of a task one for podman. The task's variables, folder and command are the
 // container's: none of them steers podman.
-func (e *Executor) inContainer(req *proc.StartRequest, task *model.Task) {
+func (e *Engine) inContainer(req *proc.StartRequest, task *model.Task) {
 	c := task.Container
 	req.Container = &proc.Container{
 		Image: c.Image, User: c.User, Volumes: c.Volumes, Network: c.Network, Pull: c.Pull, PullEnv: e.cfg.PullEnv,

@@ -45,7 +45,7 @@ func keptVariables(task *model.Task) (names []string) {
 
 // environment returns an attempt's complete environment, sorted. The task's own
 // variables win over the agent's, and ours over both.
-func (e *Executor) environment(sc *scope, task *model.Task) []string {
+func (e *Engine) environment(sc *scope, task *model.Task) []string {
 	const usualRotaVariables = 17
 	env := make(map[string]string, len(e.inherited)+len(task.Env)+usualRotaVariables)
 	if task.Container == nil { // an image has its own environment

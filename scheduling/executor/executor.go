@@ -82,8 +82,8 @@ type Config struct {
 	Logger *slog.Logger
 }
 
-// Executor runs the attempts that this node holds.
-type Executor struct {
+// Engine runs the attempts that this node holds.
+type Engine struct {
 	// adoptionDone is the channel of Adopted.
 	adoptionDone chan struct{}
 	adoptionOnce sync.Once
@@ -194,11 +194,11 @@ type attempt struct {
 }
 
 // New returns an executor that does nothing before Run.
-func New(cfg Config) *Executor {
+func New(cfg Config) *Engine {
 	if cfg.State == nil {
 		cfg.State = nodestate.Full{Store: cfg.Store, NodeID: cfg.NodeID, OpenSecret: cfg.Secret}
 	}
-	return &Executor{
+	return &Engine{
 		adoptionDone: make(chan struct{}), claims: claims{added: make(chan struct{}, 1)},
 		cfg: cfg, attempts: map[model.AttemptRef]*attempt{}, calls: httpcall.New(), commands: map[string]chan proc.Result{},
 		unforgotten: unforgotten{ids: map[string]struct{}{}}, inherited: inheritedEnvironment(), homes: proc.NewHomes(),
@@ -213,7 +213,7 @@ func New(cfg Config) *Executor {
 // Run works until ctx ends. Processes that run then go on running: to end them
 // is up to the owner of the process manager. It first takes over what an earlier
 // life of the agent left there.
-func (e *Executor) Run(ctx context.Context) error {
+func (e *Engine) Run(ctx context.Context) error {
 	if err := e.adopt(ctx); err != nil {
 		return err
 	}
@@ -235,7 +235,7 @@ func (e *Executor) Run(ctx context.Context) error {
 }
 
 // adopt takes over what the process manager knows and the executor does not.
-func (e *Executor) adopt(ctx context.Context) error {
+func (e *Engine) adopt(ctx context.Context) error {
 	list, err := e.cfg.Processes.List(ctx)
 	if err != nil {
 		return fmt.Errorf("listing the attempts that the process manager knows: %w", err)
@@ -262,7 +262,7 @@ func (e *Executor) adopt(ctx context.Context) error {
 
 // adoptOne takes over one attempt. Its result may have to be read from a
 // disk, which no lock may wait for.
-func (e *Executor) adoptOne(ref model.AttemptRef, st *proc.Status) {
+func (e *Engine) adoptOne(ref model.AttemptRef, st *proc.Status) {
 	e.mu.Lock()
 	known := e.attempts[ref] != nil // it ended since the list was made, say
 	e.mu.Unlock()
@@ -280,7 +280,7 @@ func (e *Executor) adoptOne(ref model.AttemptRef, st *proc.Status) {
 }
 
 // adopted returns an attempt as the process manager has it.
-func (e *Executor) adopted(ref model.AttemptRef, st *proc.Status) *attempt {
+func (e *Engine) adopted(ref model.AttemptRef, st *proc.Status) *attempt {
 	switch {
 	case st.State == proc.Tombstoned && strings.HasPrefix(string(st.Note), calledNote):
 		return adoptedCall(st)
@@ -295,7 +295,7 @@ func (e *Executor) adopted(ref model.AttemptRef, st *proc.Status) *attempt {
 }
 
 // Ended takes the end of an attempt; it is proc's OnEnd. It does not block.
-func (e *Executor) Ended(r proc.Result) {
+func (e *Engine) Ended(r proc.Result) {
 	if e.commandEnded(r) {
 		return
 	}
@@ -309,7 +309,7 @@ func (e *Executor) Ended(r proc.Result) {
 }
 
 // end notes that an attempt is over, and what the leader must hear of it.
-func (e *Executor) end(ref model.AttemptRef, report *fsm.AttemptReport) {
+func (e *Engine) end(ref model.AttemptRef, report *fsm.AttemptReport) {
 	e.mu.Lock()
 	a := e.attempts[ref]
 	if a == nil {
@@ -328,19 +328,19 @@ func (e *Executor) end(ref model.AttemptRef, report *fsm.AttemptReport) {
 }
 
 // wakeReconciler has everything reconciled once more.
-func (e *Executor) wakeReconciler() {
+func (e *Engine) wakeReconciler() {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.wakeReconcilerLocked()
 }
 
-func (e *Executor) wakeReconcilerLocked() {
+func (e *Engine) wakeReconcilerLocked() {
 	close(e.wake)
 	e.wake = make(chan struct{})
 }
 
 // woken returns a channel that closes with the next wakeReconciler.
-func (e *Executor) woken() <-chan struct{} {
+func (e *Engine) woken() <-chan struct{} {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.wake
@@ -348,7 +348,7 @@ func (e *Executor) woken() <-chan struct{} {
 
 // clusterTime converts a monotonic time. One that lies ahead is of an earlier run of
 // the machine, and counts as now.
-func (e *Executor) clusterTime(mono int64) model.Time {
+func (e *Engine) clusterTime(mono int64) model.Time {
 	if mono == 0 {
 		return 0
 	}
@@ -357,7 +357,7 @@ func (e *Executor) clusterTime(mono int64) model.Time {
 }
 
 // endReport returns the report of how a process ended.
-func (e *Executor) endReport(ref model.AttemptRef, r *proc.Result) *fsm.AttemptReport {
+func (e *Engine) endReport(ref model.AttemptRef, r *proc.Result) *fsm.AttemptReport {
 	tail := r.Tail
 	if int64(len(tail)) < r.OutputBytes { // it may begin in the middle of a character
 		tail = model.WholeRunes(tail)
@@ -405,7 +405,7 @@ func whyKilled(reason string) string {
 }
 
 // reconcileLoop reconciles what the node holds whenever something has changed.
-func (e *Executor) reconcileLoop(ctx context.Context) error {
+func (e *Engine) reconcileLoop(ctx context.Context) error {
 	for ctx.Err() == nil {
 		woken, renewed := e.woken(), e.cfg.Lease.Renewed()
 		began := e.cfg.Clock.Mono()
@@ -437,7 +437,7 @@ func reconcileGap(took time.Duration) time.Duration {
 }
 
 // throttle waits until a gap lies behind the last reconcile, or the next start is due.
-func (e *Executor) throttle(ctx context.Context, since int64, gap time.Duration, next model.Time, due <-chan struct{}) {
+func (e *Engine) throttle(ctx context.Context, since int64, gap time.Duration, next model.Time, due <-chan struct{}) {
 	gap -= time.Duration(e.cfg.Clock.Mono() - since)
 	if next != 0 {
 		gap = min(gap, next.Sub(e.cfg.Clock.Now()))
@@ -453,7 +453,7 @@ func (e *Executor) throttle(ctx context.Context, since int64, gap time.Duration,
 }
 
 // wait returns when the store, the process manager or the clock asks for a reconcile.
-func (e *Executor) wait(ctx context.Context, v nodestate.View, next model.Time, also ...<-chan struct{}) {
+func (e *Engine) wait(ctx context.Context, v nodestate.View, next model.Time, also ...<-chan struct{}) {
 	if next != 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, max(next.Sub(e.cfg.Clock.Now()), 0))

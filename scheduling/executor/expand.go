@@ -39,7 +39,7 @@ type scope struct {
 }
 
 // scopeOf gathers what an attempt on this node knows.
-func (e *Executor) scopeOf(v nodestate.View, run *model.Run, s *model.Shard) *scope {
+func (e *Engine) scopeOf(v nodestate.View, run *model.Run, s *model.Shard) *scope {
 	sc := &scope{view: v, run: run, shard: s, slice: v.Share(s), node: model.Node{ID: e.cfg.NodeID, Name: e.cfg.NodeName}}
 	if n := v.Self(); n != nil {
 		sc.node = *n

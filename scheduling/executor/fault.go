@@ -28,7 +28,7 @@ const (
 const ProbeShell = "/bin/sh"
 
 // knowsFaults reports whether the cluster accepts faults in reports.
-func (e *Executor) knowsFaults() bool {
+func (e *Engine) knowsFaults() bool {
 	return e.cfg.State.Read().Settings().Supports(model.FeatureNodeFaults)
 }
 
@@ -39,7 +39,7 @@ func isNodeRefusal(err error) bool {
 
 // giveBack takes a refusal of that kind. Once they have lasted it ends the attempt, which surely has not started
 // (rule 11), and reports true: the leader places the work anew.
-func (e *Executor) giveBack(ref model.AttemptRef, err error) bool {
+func (e *Engine) giveBack(ref model.AttemptRef, err error) bool {
 	now := e.cfg.Clock.Mono()
 	e.refusedSince.CompareAndSwap(0, now)
 	if since := e.refusedSince.Load(); since == 0 || now-since < int64(refusalTimeout) || !e.knowsFaults() {
@@ -59,7 +59,7 @@ func refusalText(id string, err error) string {
 
 // faultOf classifies a result of the process manager. Whatever keeps that from starting a program may be otherwise on
 // another node.
-func (e *Executor) faultOf(ref model.AttemptRef, r *proc.Result) model.Fault {
+func (e *Engine) faultOf(ref model.AttemptRef, r *proc.Result) model.Fault {
 	switch {
 	case r.LacksGroup():
 		return model.FaultOfNode
@@ -74,13 +74,13 @@ func (e *Executor) faultOf(ref model.AttemptRef, r *proc.Result) model.Fault {
 }
 
 // isShellFault reports whether an exit code means that a shell could not run a program.
-func (e *Executor) isShellFault(code int) bool {
+func (e *Engine) isShellFault(code int) bool {
 	return code == model.ExitNotFound || code == model.ExitNotExecutable && e.cfg.State.Read().Settings().Supports(model.FeatureNotExecutableFaults)
 }
 
 // exitCodeDecides reports whether a task without a memory limit gives the exit code its own meaning, as with
 // no_retry = [137]. Marking the result as an OOM kill would override that meaning.
-func (e *Executor) exitCodeDecides(ref model.AttemptRef, result model.ExitResult) bool {
+func (e *Engine) exitCodeDecides(ref model.AttemptRef, result model.ExitResult) bool {
 	result.OOM = false
 	d := e.definitionOf(ref)
 	return d != nil && d.Task.Memory == 0 && d.Task.MeaningOf(&result) != model.CodeFails
@@ -97,10 +97,10 @@ func useOf(r *proc.Result) *model.Use {
 
 // Probe returns the result of the latest probe; nil while the log shows no fault of this node. Any goroutine may
 // call it.
-func (e *Executor) Probe() *model.Probe { return e.probed.Load() }
+func (e *Engine) Probe() *model.Probe { return e.probed.Load() }
 
 // probeLoop makes trial starts for as long as the log shows a fault of this node.
-func (e *Executor) probeLoop(ctx context.Context) error {
+func (e *Engine) probeLoop(ctx context.Context) error {
 	var pause time.Duration
 	var due int64 // mono
 	for number := 1; ctx.Err() == nil; {
@@ -126,7 +126,7 @@ func (e *Executor) probeLoop(ctx context.Context) error {
 }
 
 // probe makes a trial start, and returns the fault of this node that made it fail, or "".
-func (e *Executor) probe(ctx context.Context, id string, kind model.StartKind) string {
+func (e *Engine) probe(ctx context.Context, id string, kind model.StartKind) string {
 	r, err := e.trial(ctx, id, kind)
 	// A missing shell or user is no fault of the node, because tasks may have their own.
 	if err == nil || r.Outcome == model.AttemptStartFailed && !r.LacksGroup() {
@@ -137,7 +137,7 @@ func (e *Executor) probe(ctx context.Context, id string, kind model.StartKind) s
 
 // TryStart makes a trial start without limits and another with limits, as the user of tasks that name no user. It
 // returns the first failure, and does not change the node's status. It is safe for concurrent use.
-func (e *Executor) TryStart(ctx context.Context) error {
+func (e *Engine) TryStart(ctx context.Context) error {
 	for _, kind := range []model.StartKind{{}, {CPU: true, Memory: true, Pids: true}} {
 		if _, err := e.trial(ctx, commandPrefix+"trial:"+rand.Text(), kind); err != nil {
 			return err
@@ -148,7 +148,7 @@ func (e *Executor) TryStart(ctx context.Context) error {
 
 // trial runs a shell that does nothing, and returns an error unless it succeeds. If this node does not offer the kind
 // of start, trial makes a plain start instead.
-func (e *Executor) trial(ctx context.Context, id string, kind model.StartKind) (proc.Result, error) {
+func (e *Engine) trial(ctx context.Context, id string, kind model.StartKind) (proc.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, 2*probeTimeout)
 	defer cancel()
 	r, err := e.runToEnd(ctx, e.probeRequest(id, kind))
@@ -163,7 +163,7 @@ func (e *Executor) trial(ctx context.Context, id string, kind model.StartKind) (
 	return r, commandError(&r)
 }
 
-func (e *Executor) probeRequest(id string, kind model.StartKind) proc.StartRequest {
+func (e *Engine) probeRequest(id string, kind model.StartKind) proc.StartRequest {
 	req := proc.StartRequest{
 		ID: id, Argv: []string{ProbeShell, "-c", ":"}, User: e.cfg.JobUser, Umask: umask(""), Isolation: kind.Isolation,
 		Timeout: probeTimeout, Grace: commandGrace, Expiry: e.cfg.Clock.Mono() + int64(probeTimeout),

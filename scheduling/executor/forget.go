@@ -22,7 +22,7 @@ type unforgotten struct {
 
 // forget has the process manager drop these attempts, and those that it could not drop
 // before.
-func (e *Executor) forget(ctx context.Context, ended []string, rc *reconciliation) {
+func (e *Engine) forget(ctx context.Context, ended []string, rc *reconciliation) {
 	u := &e.unforgotten
 	for _, id := range ended {
 		u.ids[id] = struct{}{}
@@ -51,7 +51,7 @@ func (e *Executor) forget(ctx context.Context, ended []string, rc *reconciliatio
 }
 
 // toForget reports whether an earlier attempt of this name is still to be forgotten.
-func (e *Executor) toForget(ref model.AttemptRef) bool {
+func (e *Engine) toForget(ref model.AttemptRef) bool {
 	if len(e.unforgotten.ids) == 0 {
 		return false
 	}

@@ -24,12 +24,12 @@ var testApp = model.JobKey{Namespace: model.DefaultNamespace, Name: "app"}
 // handlerRig is a node with one registered executor.
 type handlerRig struct {
 	*rig
-	executor *xxljobtest.Executor
+	executor *xxljobtest.FakeExecutor
 }
 
 func withExecutor(t *testing.T, test func(r *handlerRig)) {
 	synctest.Test(t, func(t *testing.T) {
-		r := &handlerRig{newRig(t), &xxljobtest.Executor{}}
+		r := &handlerRig{newRig(t), &xxljobtest.FakeExecutor{}}
 		r.cfg.Handlers = &Handlers{
 			Store: r.store, transport: xxljobtest.Network{standInAddress: r.executor},
 			Token: func(*fsm.View, *model.ExecutorApp) (string, error) { return xxljobtest.Token, nil },
@@ -114,7 +114,7 @@ func (r *handlerRig) wantOutput(ref model.AttemptRef, want string) {
 // restartAgent replaces the executor, and keeps the process manager.
 func (r *handlerRig) restartAgent() {
 	r.end()
-	r.Executor = New(r.cfg)
+	r.Engine = New(r.cfg)
 	r.procs.ended = r.Ended
 	r.run()
 }

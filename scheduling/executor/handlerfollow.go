@@ -30,7 +30,7 @@ const (
 
 // handlerCall holds a node's state for one attempt of the xxl-job driver.
 //
-// Executor.mu guards followed, result, missing and stopAs. Until followed is set, it also guards log.Executor and
+// Engine.mu guards followed, result, missing and stopAs. Until followed is set, it also guards log.Executor and
 // generation. Only the goroutine that follows the call uses the other fields.
 type handlerCall struct {
 	app model.JobKey
@@ -77,7 +77,7 @@ func (c *handlerCall) identifyIn(r *fsm.AttemptReport) {
 
 // adoptCall follows a call that an earlier agent or another server has sent. known is the attempt that adoptedCall
 // has made, or nil.
-func (e *Executor) adoptCall(ctx context.Context, v nodestate.View, s *model.Shard, known *attempt, rc *reconciliation) {
+func (e *Engine) adoptCall(ctx context.Context, v nodestate.View, s *model.Shard, known *attempt, rc *reconciliation) {
 	run, definition := v.Run(s.RunID), v.Definition(s)
 	if run == nil || definition == nil || s.Current.Call == nil || e.cfg.Handlers == nil {
 		return
@@ -118,7 +118,7 @@ func (a *attempt) awaitsFollower() bool { return a.state == live && a.call != ni
 
 // stopCallLocked asks the handler of a call to stop. If the log has taken the attempt from this node, it only stops
 // following the call, because another server may follow it now.
-func (e *Executor) stopCallLocked(a *attempt, reason string) {
+func (e *Engine) stopCallLocked(a *attempt, reason string) {
 	switch {
 	case a.awaitsFollower():
 		a.state, a.report = tombstoned, nil
@@ -143,7 +143,7 @@ func closeOnce(ch chan struct{}) {
 // follower is the state of the goroutine that follows one call.
 type follower struct {
 	*handlerCall
-	e       *Executor
+	e       *Engine
 	ref     model.AttemptRef
 	dir     string
 	secrets []string
@@ -168,7 +168,7 @@ type follower struct {
 
 // followCall copies the log of a call and enforces its timeout, until the attempt ends or leaves this node. A call that
 // is still running when the agent stops is left to the next agent or to another server.
-func (e *Executor) followCall(ctx context.Context, ref model.AttemptRef, a *attempt, call *handlerCall) {
+func (e *Engine) followCall(ctx context.Context, ref model.AttemptRef, a *attempt, call *handlerCall) {
 	f := &follower{handlerCall: call, e: e, ref: ref, dir: a.dir, secrets: e.secretsOf(ref)}
 	if f.adopted {
 		f.resumeLog()

@@ -64,7 +64,7 @@ var (
 )
 
 // startHandler chooses an executor, notes the call, sends it, and follows it. task has its strings expanded.
-func (e *Executor) startHandler(ctx context.Context, s *model.Shard, a *attempt, task *model.Task, expiry int64) {
+func (e *Engine) startHandler(ctx context.Context, s *model.Shard, a *attempt, task *model.Task, expiry int64) {
 	ref := s.Ref()
 	if e.cfg.Handlers == nil || s.Current.Call == nil {
 		e.failStart(ref, errors.New("this node cannot call executors"))
@@ -90,7 +90,7 @@ func (e *Executor) startHandler(ctx context.Context, s *model.Shard, a *attempt,
 }
 
 // isArmed reports whether the log still wants this agent to start an attempt. Choosing an executor can take seconds.
-func (e *Executor) isArmed(ref model.AttemptRef) bool {
+func (e *Engine) isArmed(ref model.AttemptRef) bool {
 	s := e.cfg.State.Read().Shard(ref.RunID, ref.Task, ref.Shard)
 	return s != nil && s.State == model.ShardArmed && s.Ref() == ref && !e.cfg.Lease.Dropped()
 }
@@ -105,7 +105,7 @@ type target struct {
 }
 
 // chooseExecutor returns the executor for an attempt. It has no effect on any executor.
-func (e *Executor) chooseExecutor(ctx context.Context, s *model.Shard, routing string) (to target, err error) {
+func (e *Engine) chooseExecutor(ctx context.Context, s *model.Shard, routing string) (to target, err error) {
 	app := model.JobKey{Namespace: s.Namespace, Name: s.Current.Call.App}
 	for began := e.cfg.Clock.Mono(); ; {
 		v := e.cfg.Handlers.Store.Read()
@@ -140,7 +140,7 @@ func (e *Executor) chooseExecutor(ctx context.Context, s *model.Shard, routing s
 	}
 }
 
-func (e *Executor) nextGeneration(v *fsm.View, s *model.Shard, executor string) int {
+func (e *Engine) nextGeneration(v *fsm.View, s *model.Shard, executor string) int {
 	return v.NextGeneration(s, executor, e.cfg.Clock.Now().Add(v.Correction()))
 }
 
@@ -165,7 +165,7 @@ func mayStart(v *fsm.View, s *model.Shard) bool {
 
 // awaitCalls waits until the executors should be asked again: soon after a rival call has ended or the attempt was
 // retracted, and otherwise after maxBusyWait.
-func (e *Executor) awaitCalls(ctx context.Context, s *model.Shard) {
+func (e *Engine) awaitCalls(ctx context.Context, s *model.Shard) {
 	rivals := func() int { return len(slices.Collect(e.cfg.Handlers.Store.Read().RivalCalls(s))) }
 	before := rivals()
 	for range maxBusyWait / busyPoll {
@@ -175,14 +175,14 @@ func (e *Executor) awaitCalls(ctx context.Context, s *model.Shard) {
 	}
 }
 
-func (e *Executor) hasLease() bool {
+func (e *Engine) hasLease() bool {
 	_, _, ok := e.cfg.Lease.Check(e.cfg.Clock.Mono(), e.cfg.State.Read().Index())
 	return ok
 }
 
 // sendCall notes a call and sends it once. It reports whether the handler may be running; if not, it has dealt with
 // the attempt.
-func (e *Executor) sendCall(ctx context.Context, s *model.Shard, a *attempt, to target, h *model.Handler, expiry int64) bool {
+func (e *Engine) sendCall(ctx context.Context, s *model.Shard, a *attempt, to target, h *model.Handler, expiry int64) bool {
 	ref, call, client, executor := s.Ref(), a.call, to.client, to.Executor
 	if err := e.cfg.Processes.Tombstone(ctx, ref.String(), noteOf(to.Choice)); err != nil {
 		e.started(ctx, ref, a, err)
@@ -219,7 +219,7 @@ func (e *Executor) sendCall(ctx context.Context, s *model.Shard, a *attempt, to 
 
 // mayHaveLostRace reports whether a busy executor may be running another run's call that is not in the log yet. It is
 // false after a few such refusals, so that two attempts cannot yield to each other forever.
-func (e *Executor) mayHaveLostRace(s *model.Shard, executor string) bool {
+func (e *Engine) mayHaveLostRace(s *model.Shard, executor string) bool {
 	const maxRefusals = 5
 	recent := s.Past[max(len(s.Past)-maxRefusals, 0):]
 	if len(recent) == maxRefusals && !slices.ContainsFunc(recent, func(a model.Attempt) bool { return a.Outcome != model.AttemptNever }) {
@@ -235,7 +235,7 @@ func (e *Executor) mayHaveLostRace(s *model.Shard, executor string) bool {
 }
 
 // giveBackCall returns an attempt of which nothing was sent to the leader.
-func (e *Executor) giveBackCall(ctx context.Context, ref model.AttemptRef, a *attempt) {
+func (e *Engine) giveBackCall(ctx context.Context, ref model.AttemptRef, a *attempt) {
 	if err := e.cfg.Processes.Tombstone(ctx, ref.String(), []byte(fsm.ReportNever)); err != nil {
 		e.started(ctx, ref, a, err)
 		return
@@ -244,7 +244,7 @@ func (e *Executor) giveBackCall(ctx context.Context, ref model.AttemptRef, a *at
 }
 
 // decideAgain forgets an attempt that has not started, so that the next reconcile treats it as new.
-func (e *Executor) decideAgain(ref model.AttemptRef, a *attempt) {
+func (e *Engine) decideAgain(ref model.AttemptRef, a *attempt) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.attempts[ref] == a && a.state == starting {

@@ -132,7 +132,7 @@ func (f *itemFiles) adopt(attempts []string) {
 
 // giveItems hands the items of a shard to its process in a file. Failing to write the file is an error only if the
 // items are not in the environment either.
-func (e *Executor) giveItems(req *proc.StartRequest, items string) error {
+func (e *Engine) giveItems(req *proc.StartRequest, items string) error {
 	err := e.items.give(req, items)
 	if err != nil && !fitsVariable(items) {
 		return fmt.Errorf("the shard's items are too long for %s, and cannot be written to a file: %w", itemsVariable, err)
@@ -145,14 +145,14 @@ func (e *Executor) giveItems(req *proc.StartRequest, items string) error {
 
 func fitsVariable(items string) bool { return len(itemsVariable)+len("=")+len(items) <= maxExecString }
 
-func (e *Executor) sweepItemFiles() {
+func (e *Engine) sweepItemFiles() {
 	if err := e.mounts.Report(e.cfg.Logger, e.items.retryMounted()); err != nil {
 		e.cfg.Logger.Warn("cannot remove the item files of ended shards; trying again later", "dir", e.cfg.ItemsDir, "error", err)
 	}
 }
 
 // adoptItemFiles runs once, after the attempts of an earlier agent have been adopted.
-func (e *Executor) adoptItemFiles() {
+func (e *Engine) adoptItemFiles() {
 	var ids []string
 	e.mu.Lock()
 	for ref := range e.attempts {
@@ -164,7 +164,7 @@ func (e *Executor) adoptItemFiles() {
 
 // removeEndedItemFiles runs when the executor stops. It removes the files that the reconciler has not removed yet, because
 // there may be no next agent to remove them.
-func (e *Executor) removeEndedItemFiles() {
+func (e *Engine) removeEndedItemFiles() {
 	var ids []string
 	e.mu.Lock()
 	for ref, a := range e.attempts {

@@ -13,7 +13,7 @@ func (a *attempt) hasResult() bool {
 
 // owesResult reports whether this node has the result of an earlier attempt of the shard, which the log still shows
 // as lost. Starting the shard's current attempt would repeat that work.
-func (e *Executor) owesResult(s *model.Shard) bool {
+func (e *Engine) owesResult(s *model.Shard) bool {
 	if len(s.Past) == 0 {
 		return false
 	}

@@ -42,7 +42,7 @@ func keepExact(d *nodestate.Definition) int {
 
 // secretsOf returns the secrets that an attempt received. If this agent did not start the attempt, or has forgotten it,
 // it returns those that the attempt would receive now.
-func (e *Executor) secretsOf(ref model.AttemptRef) []string {
+func (e *Engine) secretsOf(ref model.AttemptRef) []string {
 	e.mu.Lock()
 	if a := e.attempts[ref]; a != nil && a.prepared {
 		defer e.mu.Unlock()

@@ -23,7 +23,7 @@ const commandGrace = 2 * time.Second
 // RunCommand runs a command and waits for its end, or for that of ctx. The process
 // manager ends it after its timeout, also if this process is gone. An error means
 // that it did not exit with 0, or that its outcome is unknown. Any goroutine may call it.
-func (e *Executor) RunCommand(ctx context.Context, c model.Program) error {
+func (e *Engine) RunCommand(ctx context.Context, c model.Program) error {
 	id := commandPrefix + c.ID
 	env := maps.Clone(e.inherited)
 	for _, variable := range c.Env {
@@ -47,7 +47,7 @@ func (e *Executor) RunCommand(ctx context.Context, c model.Program) error {
 }
 
 // runToEnd starts a process that is no attempt, and waits for its result. Its ID begins with commandPrefix.
-func (e *Executor) runToEnd(ctx context.Context, req proc.StartRequest) (proc.Result, error) {
+func (e *Engine) runToEnd(ctx context.Context, req proc.StartRequest) (proc.Result, error) {
 	id, ended := req.ID, make(chan proc.Result, 1)
 	e.mu.Lock()
 	if e.commands[id] != nil {
@@ -75,7 +75,7 @@ func (e *Executor) runToEnd(ctx context.Context, req proc.StartRequest) (proc.Re
 }
 
 // findCommand looks for the end of a command that was started before.
-func (e *Executor) findCommand(ctx context.Context, id string, ended chan<- proc.Result) error {
+func (e *Engine) findCommand(ctx context.Context, id string, ended chan<- proc.Result) error {
 	list, err := e.cfg.Processes.List(ctx)
 	if err != nil {
 		return fmt.Errorf("listing what the process manager knows: %w", err)
@@ -91,14 +91,14 @@ func (e *Executor) findCommand(ctx context.Context, id string, ended chan<- proc
 	return nil
 }
 
-func (e *Executor) endCommand(id string) {
+func (e *Engine) endCommand(id string) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	delete(e.commands, id)
 }
 
 // commandEnded takes the end of a command, and reports whether it was one.
-func (e *Executor) commandEnded(r proc.Result) bool {
+func (e *Engine) commandEnded(r proc.Result) bool {
 	if !strings.HasPrefix(r.ID, commandPrefix) {
 		return false
 	}
@@ -117,7 +117,7 @@ func (e *Executor) commandEnded(r proc.Result) bool {
 
 // forgetCommand drops a command that has ended, and those whose RunCommand has
 // returned. Where that fails, the next one does it.
-func (e *Executor) forgetCommand(ctx context.Context, id string) {
+func (e *Engine) forgetCommand(ctx context.Context, id string) {
 	e.mu.Lock()
 	ids := append(e.stale, id)
 	e.stale = nil

@@ -35,7 +35,7 @@ func TestCommandError(t *testing.T) {
 }
 
 // manager is a real process manager whose ends go to an executor.
-func manager(t *testing.T) (*Executor, *proc.Manager) {
+func manager(t *testing.T) (*Engine, *proc.Manager) {
 	t.Helper()
 	e := New(Config{})
 	m, err := proc.New(t.Context(), proc.Options{Dir: t.TempDir(), OnEnd: e.Ended})

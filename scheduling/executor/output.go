@@ -19,7 +19,7 @@ import (
 
 // newOutputDir returns the output directory of an attempt that has not printed anything yet, and whether its output may
 // be packed.
-func (e *Executor) newOutputDir(v nodestate.View, run *model.Run, ref model.AttemptRef) (dir string, packed bool) {
+func (e *Engine) newOutputDir(v nodestate.View, run *model.Run, ref model.AttemptRef) (dir string, packed bool) {
 	a := outputfs.Attempt{AttemptRef: ref, RunIndex: run.CreateIndex}
 	if !v.Settings().Supports(model.FeaturePackedOutput) {
 		return a.NestedDir(e.cfg.OutputDir), false
@@ -28,7 +28,7 @@ func (e *Executor) newOutputDir(v nodestate.View, run *model.Run, ref model.Atte
 }
 
 // runOutputDir returns the output directory of an attempt of a particular run, whichever version has started it.
-func (e *Executor) runOutputDir(a RunAttempt) string {
+func (e *Engine) runOutputDir(a RunAttempt) string {
 	dir := e.knownOutputDir(a.AttemptRef)
 	if known, ok := e.runAttemptOf(dir); ok && known == a {
 		return dir
@@ -37,7 +37,7 @@ func (e *Executor) runOutputDir(a RunAttempt) string {
 }
 
 // knownOutputDir returns the output directory of an attempt that the executor holds, or "".
-func (e *Executor) knownOutputDir(ref model.AttemptRef) string {
+func (e *Engine) knownOutputDir(ref model.AttemptRef) string {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if a := e.attempts[ref]; a != nil {
@@ -47,12 +47,12 @@ func (e *Executor) knownOutputDir(ref model.AttemptRef) string {
 }
 
 // earliestOutputDir returns the directory that the earliest versions used. Its name lacks the index of the run.
-func (e *Executor) earliestOutputDir(ref model.AttemptRef) string {
+func (e *Engine) earliestOutputDir(ref model.AttemptRef) string {
 	return filepath.Join(e.cfg.OutputDir, ref.RunID, ref.Task, strconv.Itoa(ref.Shard), strconv.Itoa(ref.Attempt))
 }
 
 // outputDir returns the directory that holds, or would hold, the output of an attempt.
-func (e *Executor) outputDir(ref model.AttemptRef) string {
+func (e *Engine) outputDir(ref model.AttemptRef) string {
 	if dir := e.knownOutputDir(ref); dir != "" {
 		return dir
 	}
@@ -77,7 +77,7 @@ const clockTolerance = time.Minute
 // or "both"; tail, if not negative, begins that many bytes before the end; follow
 // goes on until the attempt has ended here. The reader must be closed. It is
 // ErrNoLog if this node knows nothing of the attempt.
-func (e *Executor) Output(ctx context.Context, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
+func (e *Engine) Output(ctx context.Context, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
 	files, err := e.Stored(ref)
 	if err != nil {
 		return nil, err
@@ -86,7 +86,7 @@ func (e *Executor) Output(ctx context.Context, ref model.AttemptRef, stream stri
 }
 
 // OutputIn is like Output for the files that Stored or StoredOfRun has returned.
-func (e *Executor) OutputIn(ctx context.Context, files proc.Logs, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
+func (e *Engine) OutputIn(ctx context.Context, files proc.Logs, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
 	streams := []proc.Stream{proc.Stdout, proc.Stderr}
 	switch stream {
 	case "stdout":
@@ -106,21 +106,21 @@ func (e *Executor) OutputIn(ctx context.Context, files proc.Logs, ref model.Atte
 }
 
 // Stored returns what this node holds of an attempt's output. Errors as of Output.
-func (e *Executor) Stored(ref model.AttemptRef) (proc.Logs, error) {
+func (e *Engine) Stored(ref model.AttemptRef) (proc.Logs, error) {
 	return e.storedIn(e.outputDir(ref), ref)
 }
 
 // StoredOfRun is like Stored for a run that the node's state may no longer contain. createIndex is the CreateIndex of
 // that run.
-func (e *Executor) StoredOfRun(ref model.AttemptRef, createIndex uint64) (proc.Logs, error) {
+func (e *Engine) StoredOfRun(ref model.AttemptRef, createIndex uint64) (proc.Logs, error) {
 	return e.storedIn(e.runOutputDir(RunAttempt{ref, createIndex}), ref)
 }
 
 // Adopted returns a channel that is closed once Run has taken over the attempts of an earlier agent. Until then,
 // Running does not know them.
-func (e *Executor) Adopted() <-chan struct{} { return e.adoptionDone }
+func (e *Engine) Adopted() <-chan struct{} { return e.adoptionDone }
 
-func (e *Executor) storedIn(dir string, ref model.AttemptRef) (proc.Logs, error) {
+func (e *Engine) storedIn(dir string, ref model.AttemptRef) (proc.Logs, error) {
 	logs := proc.OpenLogs(dir)
 	if !e.Running(ref) && isEmpty(logs) {
 		return proc.Logs{}, fmt.Errorf("%w: %s", ErrNoLog, ref)
@@ -143,7 +143,7 @@ func isEmpty(logs proc.Logs) bool {
 const warnEvery = time.Minute
 
 // warnMissingOutput logs why the output of an attempt could not be stored, if so.
-func (e *Executor) warnMissingOutput(ref model.AttemptRef, why string) {
+func (e *Engine) warnMissingOutput(ref model.AttemptRef, why string) {
 	if why == "" {
 		return
 	}
@@ -165,7 +165,7 @@ const missingOutputTimeout = time.Second
 
 // MissingOutputReason returns why output of an attempt that runs here is missing so far; "" if all is
 // there, or the process manager does not say.
-func (e *Executor) MissingOutputReason(ctx context.Context, ref model.AttemptRef) string {
+func (e *Engine) MissingOutputReason(ctx context.Context, ref model.AttemptRef) string {
 	if !e.Running(ref) {
 		return ""
 	}
@@ -202,14 +202,14 @@ func (r *outputReader) Close() error {
 }
 
 // Running reports whether a process of the attempt may still write output here.
-func (e *Executor) Running(ref model.AttemptRef) bool {
+func (e *Engine) Running(ref model.AttemptRef) bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	a := e.attempts[ref]
 	return a != nil && (a.state == starting || a.state == live)
 }
 
-func (e *Executor) copyOutput(ctx context.Context, logs proc.Logs, streams []proc.Stream, ref model.AttemptRef, follow bool, tail int64, w io.Writer) error {
+func (e *Engine) copyOutput(ctx context.Context, logs proc.Logs, streams []proc.Stream, ref model.AttemptRef, follow bool, tail int64, w io.Writer) error {
 	g, ctx := errgroup.WithContext(ctx)
 	if !follow {
 		g.SetLimit(1) // one stream after the other

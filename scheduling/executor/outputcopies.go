@@ -37,13 +37,13 @@ func OutputSince(ctx context.Context, root string, since time.Time) iter.Seq[Run
 
 // runAttemptOf returns the attempt whose output directory is dir. ok is false for a directory of an early version,
 // whose name has no index.
-func (e *Executor) runAttemptOf(dir string) (attempt RunAttempt, ok bool) {
+func (e *Engine) runAttemptOf(dir string) (attempt RunAttempt, ok bool) {
 	parsed, ok := outputfs.ParseDir(e.cfg.OutputDir, dir)
 	return RunAttempt(parsed), ok
 }
 
 // announceOutput passes an attempt that has ended to Config.OutputEnded, if it has output that may be copied.
-func (e *Executor) announceOutput(r *fsm.AttemptReport) {
+func (e *Engine) announceOutput(r *fsm.AttemptReport) {
 	if e.cfg.OutputEnded == nil || len(r.Tail) == 0 {
 		return
 	}
@@ -56,7 +56,7 @@ func (e *Executor) announceOutput(r *fsm.AttemptReport) {
 }
 
 // LiveAttempts returns the attempts whose processes are running.
-func (e *Executor) LiveAttempts() (running []RunAttempt) {
+func (e *Engine) LiveAttempts() (running []RunAttempt) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	for _, a := range e.attempts {
@@ -71,10 +71,10 @@ func (e *Executor) LiveAttempts() (running []RunAttempt) {
 }
 
 // MaskedOutput returns the output of an attempt with its secrets masked. The output may be empty.
-func (e *Executor) MaskedOutput(a RunAttempt) proc.Logs {
+func (e *Engine) MaskedOutput(a RunAttempt) proc.Logs {
 	return e.masked(proc.OpenLogs(e.runOutputDir(a)), a.AttemptRef)
 }
 
-func (e *Executor) masked(logs proc.Logs, ref model.AttemptRef) proc.Logs {
+func (e *Engine) masked(logs proc.Logs, ref model.AttemptRef) proc.Logs {
 	return logs.Masked(mask.New(e.secretsOf(ref)), func() bool { return e.Running(ref) })
 }

@@ -24,7 +24,7 @@ type room struct{ bytes, inodes int64 }
 
 // MakeRoom has the oldest output removed soon, until that much space has been freed. It does not block. A request that
 // arrives while output is being removed is ignored, so the caller must repeat it if the disk is still short of space.
-func (e *Executor) MakeRoom(bytes, inodes int64) {
+func (e *Engine) MakeRoom(bytes, inodes int64) {
 	select {
 	case e.wanted <- room{bytes, inodes}:
 	default: // an earlier request is waiting
@@ -33,7 +33,7 @@ func (e *Executor) MakeRoom(bytes, inodes int64) {
 
 // watchOutput has the output of an attempt counted when the attempt has finished. dir may be empty. The attempt must be
 // in e.attempts already.
-func (e *Executor) watchOutput(dir string) {
+func (e *Engine) watchOutput(dir string) {
 	if dir != "" {
 		e.sweeper.Open(dir)
 		tick.Wake(e.opened)
@@ -41,7 +41,7 @@ func (e *Executor) watchOutput(dir string) {
 }
 
 // sweep removes old output and leftover item files.
-func (e *Executor) sweep(ctx context.Context) error {
+func (e *Engine) sweep(ctx context.Context) error {
 	next := time.NewTimer(firstSweep)
 	defer next.Stop()
 	// Exactly one of these channels is not nil.
@@ -71,7 +71,7 @@ func (e *Executor) sweep(ctx context.Context) error {
 }
 
 // settleOutput passes the output of finished attempts to the sweeper. It returns false if some of it still waits.
-func (e *Executor) settleOutput(ctx context.Context) (done bool) {
+func (e *Engine) settleOutput(ctx context.Context) (done bool) {
 	opened := e.sweeper.Opened() // read first, so that inUse has every attempt that has opened one of them
 	count, inUse := len(opened), e.outputInUse()
 	finished := slices.DeleteFunc(opened, func(dir string) bool { return inUse[dir] })
@@ -82,7 +82,7 @@ func (e *Executor) settleOutput(ctx context.Context) (done bool) {
 }
 
 // outputInUse returns the output directories of the attempts that the executor still holds.
-func (e *Executor) outputInUse() map[string]bool {
+func (e *Engine) outputInUse() map[string]bool {
 	dirs := map[string]bool{}
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -97,12 +97,12 @@ func (e *Executor) outputInUse() map[string]bool {
 
 // isOver is false for an attempt that the log still counts as held. A handler call that another server follows now may
 // return to this one, which then continues its output.
-func (e *Executor) isOver(a outputfs.Attempt) bool {
+func (e *Engine) isOver(a outputfs.Attempt) bool {
 	s := e.cfg.State.Read().Shard(a.RunID, a.Task, a.Shard)
 	return s == nil || !s.State.Held() || s.Current.Number != a.Attempt
 }
 
-func (e *Executor) sweepOnce(ctx context.Context, wanted room, now time.Time) outputfs.SweepResult {
+func (e *Engine) sweepOnce(ctx context.Context, wanted room, now time.Time) outputfs.SweepResult {
 	e.settleOutput(ctx)
 	inUse := e.outputInUse()
 	limits := outputfs.Limits{
@@ -127,7 +127,7 @@ func (e *Executor) sweepOnce(ctx context.Context, wanted room, now time.Time) ou
 }
 
 // exemptDirs returns the output directories that stay regardless of their age. ok is false if that cannot be determined.
-func (e *Executor) exemptDirs(ctx context.Context, dirs []string) (exempt []string, ok bool) {
+func (e *Engine) exemptDirs(ctx context.Context, dirs []string) (exempt []string, ok bool) {
 	byRun := map[model.RunRef][]string{}
 	for _, dir := range dirs {
 		if a, ok := e.runAttemptOf(dir); ok {

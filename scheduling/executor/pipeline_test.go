@@ -124,9 +124,9 @@ func TestASecretChosenByAnExpressionIsMasked(t *testing.T) {
 			if req := r.request("t", 0); !slices.Contains(req.Env, "PASSWORD="+secret) || !slices.Contains(req.Secrets, secret) {
 				t.Fatalf("environment %q, secrets %q: %s", req.Env, req.Secrets, r.store.Read().Shard("run", "t", 0).Reason)
 			}
-			r.Executor.mu.Lock()
+			r.Engine.mu.Lock()
 			r.attempts[firstAttempt("t")].prepared = !restarted
-			r.Executor.mu.Unlock()
+			r.Engine.mu.Unlock()
 			r.procs.endWith(firstAttempt("t"), proc.Result{ExitResult: model.ExitResult{Outcome: model.AttemptFailed, ExitCode: 1}, Tail: []byte("bad: " + secret)})
 			r.after(time.Second)
 			if tail := string(r.store.Read().Shard("run", "t", 0).Current.Tail); !strings.HasPrefix(tail, "bad: ") || strings.Contains(tail, secret) {

@@ -39,7 +39,7 @@ func (rc *reconciliation) wakeAt(t model.Time) {
 // that it no longer does. Only the list of held attempts is watched: whatever
 // concerns an attempt changes it. Everything is decided by one later snapshot: a lease
 // may count for that one and not yet for the view that is watched.
-func (e *Executor) reconcile(ctx context.Context, v nodestate.View) reconciliation {
+func (e *Engine) reconcile(ctx context.Context, v nodestate.View) reconciliation {
 	for range v.Held() {
 		break // to read the first is to watch them all
 	}
@@ -84,10 +84,10 @@ func (e *Executor) reconcile(ctx context.Context, v nodestate.View) reconciliati
 func correctionIn(v nodestate.View) model.Duration { return v.Settings().ClockOrZero().Correction }
 
 // now returns cluster time by the correction of the snapshot that decides.
-func (e *Executor) now(rc *reconciliation) model.Time { return e.cfg.Clock.Now().Add(rc.correction) }
+func (e *Engine) now(rc *reconciliation) model.Time { return e.cfg.Clock.Now().Add(rc.correction) }
 
 // reconcileNew decides about an attempt of which this node knows nothing yet.
-func (e *Executor) reconcileNew(ctx context.Context, snapshot, watch nodestate.View, s *model.Shard, rc *reconciliation) {
+func (e *Engine) reconcileNew(ctx context.Context, snapshot, watch nodestate.View, s *model.Shard, rc *reconciliation) {
 	ref := s.Ref()
 	run := snapshot.Run(s.RunID)
 	switch {
@@ -132,7 +132,7 @@ const bootTolerance = model.Duration(time.Second)
 // beforeBoot reports whether an attempt could have started before this machine did.
 // Start records survive the death of processes, not that of the machine: without
 // one, such an attempt may have started all the same, unless it was never claimed.
-func (e *Executor) beforeBoot(v nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) bool {
+func (e *Engine) beforeBoot(v nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) bool {
 	if s.Current.Incarnation >= e.cfg.Incarnation || s.Current.Unclaimed {
 		return false
 	}
@@ -146,7 +146,7 @@ func (e *Executor) beforeBoot(v nodestate.View, run *model.Run, s *model.Shard, 
 }
 
 // reconcileGate decides about the shard by which its run happens or not (rule 8).
-func (e *Executor) reconcileGate(ctx context.Context, snapshot, watch nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) {
+func (e *Engine) reconcileGate(ctx context.Context, snapshot, watch nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) {
 	switch {
 	case run.StartDeadline != 0 && e.cfg.Clock.Latest().Add(rc.correction) > run.StartDeadline && !s.Maybe:
 		noRoom := !e.hasRoom(s) && snapshot.Settings().Supports(model.FeatureNoRoomReports)
@@ -165,7 +165,7 @@ func (e *Executor) reconcileGate(ctx context.Context, snapshot, watch nodestate.
 
 // conditionMet reports whether every run that this one must not overlap with has
 // ended, as far as this node can know (rule 23). Not knowing counts as running.
-func (e *Executor) conditionMet(v nodestate.View, run *model.Run) bool {
+func (e *Engine) conditionMet(v nodestate.View, run *model.Run) bool {
 	for other := range v.Blockers(run) {
 		if !e.endedHere(v, other) {
 			return false
@@ -177,7 +177,7 @@ func (e *Executor) conditionMet(v nodestate.View, run *model.Run) bool {
 // endedHere: the run is one shard, its attempt is this node's, and it ended in
 // a way after which no other can follow. One that failed may be tried again
 // elsewhere, so it does not count.
-func (e *Executor) endedHere(v nodestate.View, run *nodestate.Blocker) bool {
+func (e *Engine) endedHere(v nodestate.View, run *nodestate.Blocker) bool {
 	if run.OnlyTask == "" {
 		return false
 	}
@@ -201,7 +201,7 @@ func (e *Executor) endedHere(v nodestate.View, run *nodestate.Blocker) bool {
 }
 
 // tryStart starts an attempt if the lease and this node's room allow it.
-func (e *Executor) tryStart(ctx context.Context, v nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) {
+func (e *Engine) tryStart(ctx context.Context, v nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) {
 	bounded := run.BoundsStart(s)
 	if bounded {
 		rc.wakeAt(run.StartDeadline + 1)
@@ -226,7 +226,7 @@ func (e *Executor) tryStart(ctx context.Context, v nodestate.View, run *model.Ru
 	e.start(ctx, v, run, s, base, expiry)
 }
 
-func (e *Executor) hasRoom(s *model.Shard) bool {
+func (e *Engine) hasRoom(s *model.Shard) bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.busy+s.Weight <= e.cfg.Capacity || e.busy == 0
@@ -234,7 +234,7 @@ func (e *Executor) hasRoom(s *model.Shard) bool {
 
 // tombstone decides not to start an attempt, and has the process manager record that
 // before the leader hears of it.
-func (e *Executor) tombstone(ctx context.Context, report fsm.AttemptReport, rc *reconciliation) {
+func (e *Engine) tombstone(ctx context.Context, report fsm.AttemptReport, rc *reconciliation) {
 	ref, kind := report.AttemptRef, report.Kind
 	err := e.cfg.Processes.Tombstone(ctx, ref.String(), []byte(kind))
 	if errors.Is(err, proc.ErrRepeated) { // it knows better how it ended
@@ -258,7 +258,7 @@ func (e *Executor) tombstone(ctx context.Context, report fsm.AttemptReport, rc *
 }
 
 // queueReport notes what the leader must hear of an attempt.
-func (e *Executor) queueReport(ref model.AttemptRef, state attemptState, r fsm.AttemptReport) {
+func (e *Engine) queueReport(ref model.AttemptRef, state attemptState, r fsm.AttemptReport) {
 	e.mu.Lock()
 	if old := e.attempts[ref]; old != nil && (old.state == starting || old.state == live) {
 		e.busy -= old.weight
@@ -269,7 +269,7 @@ func (e *Executor) queueReport(ref model.AttemptRef, state attemptState, r fsm.A
 }
 
 // reconcileKnown keeps a known attempt in step with the log.
-func (e *Executor) reconcileKnown(ctx context.Context, s *model.Shard, a *attempt, rc *reconciliation) {
+func (e *Engine) reconcileKnown(ctx context.Context, s *model.Shard, a *attempt, rc *reconciliation) {
 	e.mu.Lock()
 	kill, reason := false, ""
 	if a.state == live && !a.killed {
@@ -309,7 +309,7 @@ func toKill(s *model.Shard, a *attempt) (kill bool, reason string) {
 	return false, ""
 }
 
-func (e *Executor) kill(ctx context.Context, ref model.AttemptRef, reason string, rc *reconciliation) {
+func (e *Engine) kill(ctx context.Context, ref model.AttemptRef, reason string, rc *reconciliation) {
 	e.mu.Lock()
 	a := e.attempts[ref]
 	remote := a != nil && (a.cancel != nil || a.call != nil)
@@ -339,7 +339,7 @@ func (e *Executor) kill(ctx context.Context, ref model.AttemptRef, reason string
 // has ended it returns, to be forgotten; what lives is killed (rule 28). A store that
 // is still catching up has not seen its own attempts yet. The result of an attempt that was marked as lost is kept,
 // and reported, until the log has it (rule 33).
-func (e *Executor) release(ctx context.Context, v, watch nodestate.View, rc *reconciliation) (forget []string) {
+func (e *Engine) release(ctx context.Context, v, watch nodestate.View, rc *reconciliation) (forget []string) {
 	if !e.cfg.Lease.CaughtUp(v.Index()) {
 		rc.leaseless = true // nothing else may wake the reconciler once it has caught up
 		return nil
@@ -381,7 +381,7 @@ const maxStaleAhead = 256
 // stillAhead reports whether an earlier reconcile has found that this very object waits for
 // a time that has not come. An object of the store never changes: to retract an attempt or
 // to arm it again makes another one.
-func (e *Executor) stillAhead(s *model.Shard, rc *reconciliation) bool {
+func (e *Engine) stillAhead(s *model.Shard, rc *reconciliation) bool {
 	due, known := e.ahead[s]
 	if !known {
 		return false
@@ -397,7 +397,7 @@ func (e *Executor) stillAhead(s *model.Shard, rc *reconciliation) bool {
 
 // waits reports whether an attempt that this life of the agent may start, and that
 // is not to be retracted, is armed ahead of its time: a fire, or a retry.
-func (e *Executor) waits(run *model.Run, s *model.Shard, rc *reconciliation) bool {
+func (e *Engine) waits(run *model.Run, s *model.Shard, rc *reconciliation) bool {
 	due := run.StartFrom(s)
 	if s.State != model.ShardArmed || s.Current.Incarnation != e.cfg.Incarnation || e.cfg.Lease.Dropped() {
 		return false
@@ -412,7 +412,7 @@ func (e *Executor) waits(run *model.Run, s *model.Shard, rc *reconciliation) boo
 }
 
 // holds reports whether the log binds an attempt to this node.
-func (e *Executor) holds(v nodestate.View, ref model.AttemptRef) bool {
+func (e *Engine) holds(v nodestate.View, ref model.AttemptRef) bool {
 	s := v.Shard(ref.RunID, ref.Task, ref.Shard)
 	return s != nil && s.State.Held() && s.Current.Node == e.cfg.NodeID && s.Ref() == ref
 }

@@ -39,7 +39,7 @@ const (
 
 // report sends what the leader must hear. While one call is under way the next
 // reports gather, so that a busy node costs few calls and few log entries.
-func (e *Executor) report(ctx context.Context) error {
+func (e *Engine) report(ctx context.Context) error {
 	for {
 		var again <-chan time.Time
 		if pause, ok := e.nextReport(); ok {
@@ -59,7 +59,7 @@ func (e *Executor) report(ctx context.Context) error {
 
 // awaitStarts waits a moment for the starts that are under way: when many are due
 // at once they have the machine to themselves, and their reports go together.
-func (e *Executor) awaitStarts(ctx context.Context) {
+func (e *Engine) awaitStarts(ctx context.Context) {
 	pause := startPoll
 	for waited := time.Duration(0); waited < loneTimeout; waited += pause {
 		starts, urgent := e.underWay()
@@ -77,7 +77,7 @@ func (e *Executor) awaitStarts(ctx context.Context) {
 
 // underWay returns how many starts are under way, and reports whether another task
 // may wait for something that there is to report.
-func (e *Executor) underWay() (starts int, urgent bool) {
+func (e *Engine) underWay() (starts int, urgent bool) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	for _, a := range e.attempts {
@@ -91,7 +91,7 @@ func (e *Executor) underWay() (starts int, urgent bool) {
 
 // nextReport returns how long until a report is due that is not new, if there is
 // one.
-func (e *Executor) nextReport() (time.Duration, bool) {
+func (e *Engine) nextReport() (time.Duration, bool) {
 	now := e.cfg.Clock.Mono()
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -116,7 +116,7 @@ func (e *Executor) nextReport() (time.Duration, bool) {
 }
 
 // sendReports makes one call, and reports whether there may be more to send now.
-func (e *Executor) sendReports(ctx context.Context) bool {
+func (e *Engine) sendReports(ctx context.Context) bool {
 	e.collectEnded()
 	reports, more := e.outbox()
 	if len(reports) == 0 {
@@ -134,7 +134,7 @@ func (e *Executor) sendReports(ctx context.Context) bool {
 }
 
 // outbox returns the reports that are new or overdue, up to the bound.
-func (e *Executor) outbox() (reports []fsm.AttemptReport, more bool) {
+func (e *Engine) outbox() (reports []fsm.AttemptReport, more bool) {
 	now := e.cfg.Clock.Mono()
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -166,14 +166,14 @@ func sizeOf(r *fsm.AttemptReport) int {
 }
 
 // Load returns the weight of what is starting or runs here.
-func (e *Executor) Load() int {
+func (e *Engine) Load() int {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.busy
 }
 
 // Flush waits until every report has been sent and shows in the log, or ctx ends.
-func (e *Executor) Flush(ctx context.Context) {
+func (e *Engine) Flush(ctx context.Context) {
 	e.wakeReconciler()
 	tick.Wake(e.send)
 	for e.hasUnreported() {
@@ -185,7 +185,7 @@ func (e *Executor) Flush(ctx context.Context) {
 
 // Retract gives up what is armed here, and returns when the log shows that, or
 // when ctx ends. The lease must have been dropped before (rule 7).
-func (e *Executor) Retract(ctx context.Context) {
+func (e *Engine) Retract(ctx context.Context) {
 	e.wakeReconciler()
 	for e.holdsUnstarted() {
 		if !tick.Sleep(ctx, flushPoll) {
@@ -194,7 +194,7 @@ func (e *Executor) Retract(ctx context.Context) {
 	}
 }
 
-func (e *Executor) holdsUnstarted() bool {
+func (e *Engine) holdsUnstarted() bool {
 	for s := range e.cfg.State.Read().Held() {
 		if s.State != model.ShardRunning {
 			return true
@@ -205,7 +205,7 @@ func (e *Executor) holdsUnstarted() bool {
 
 const flushPoll = 10 * time.Millisecond
 
-func (e *Executor) hasUnreported() bool {
+func (e *Engine) hasUnreported() bool {
 	v := e.cfg.State.Read()
 	e.mu.Lock()
 	defer e.mu.Unlock()

@@ -18,7 +18,7 @@ func called(t *testing.T, handler http.HandlerFunc) *attempt {
 	t.Helper()
 	server := httptest.NewServer(handler)
 	defer server.Close()
-	e, ref := newRig(t).Executor, model.AttemptRef{RunID: "run", Task: "t", Attempt: 1}
+	e, ref := newRig(t).Engine, model.AttemptRef{RunID: "run", Task: "t", Attempt: 1}
 	a := &attempt{dir: t.TempDir(), secrets: []string{"hunter2"}, prepared: true}
 	e.attempts[ref] = a
 	e.startCall(t.Context(), ref, a, &model.Task{Driver: model.DriverHTTP, HTTP: &model.HTTPCall{URL: server.URL}}, "", false, 0)

@@ -222,7 +222,7 @@ func (p *processes) tries() int {
 
 // rig is a node with a log of its own and no leader: the test is the leader.
 type rig struct {
-	*Executor
+	*Engine
 	t     testing.TB
 	state *fsmtest.State
 	store *fsm.Store
@@ -250,7 +250,7 @@ func newRigOf(t testing.TB, format int) *rig {
 		t: t, clock: r.clock, known: map[string]*proc.Status{}, requests: map[string]proc.StartRequest{},
 		startsAt: map[string]time.Time{}, killed: map[string]string{},
 	}
-	r.Executor = New(Config{
+	r.Engine = New(Config{
 		Store: r.store, Processes: r.procs, Clock: r.clock, Lease: r.lease, NodeID: self, NodeName: self,
 		Secret: func(_ *fsm.View, namespace, name string) (string, error) {
 			if name == "none" {

@@ -94,7 +94,7 @@ func TestPartsOfASecretInAURLAreMasked(t *testing.T) {
 		fmt.Fprintln(w, r.RequestURI, r.URL.Path, r.URL.Query(), password, r.Header.Get("Authorization"))
 	}))
 	defer server.Close()
-	e := newRig(t).Executor
+	e := newRig(t).Engine
 	for _, c := range []struct{ url, secret string }{
 		{server.URL + "/?key=${secrets.tok}", "Zebra#Zulu"},
 		{server.URL + "/?key=${secrets.tok}", "Zebra&Zulu=Zinc+%5Aone"},

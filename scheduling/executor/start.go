@@ -18,7 +18,7 @@ import (
 
 // start hands an attempt to the process manager on a goroutine of its own: a fork
 // must not hold up the decisions about the others.
-func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, s *model.Shard, base, expiry int64) {
+func (e *Engine) start(ctx context.Context, v nodestate.View, run *model.Run, s *model.Shard, base, expiry int64) {
 	definition := v.Definition(s)
 	task := definition.Task
 	ref := s.Ref()
@@ -73,7 +73,7 @@ func (e *Executor) start(ctx context.Context, v nodestate.View, run *model.Run, 
 }
 
 // admit records an attempt that is about to start. work may be nil.
-func (e *Executor) admit(v nodestate.View, run *model.Run, s *model.Shard, work *workDir) *attempt {
+func (e *Engine) admit(v nodestate.View, run *model.Run, s *model.Shard, work *workDir) *attempt {
 	a := &attempt{state: starting, weight: s.Weight, alone: run.TasksTotal == 1 && s.Count <= 1 && !s.Opener}
 	a.dir, a.packed = e.newOutputDir(v, run, s.Ref())
 	if work != nil {
@@ -87,7 +87,7 @@ func (e *Executor) admit(v nodestate.View, run *model.Run, s *model.Shard, work 
 }
 
 // requestOf returns the parts of a request that follow from the expanded task and its attempt.
-func (e *Executor) requestOf(task *model.Task, current *model.Attempt) proc.StartRequest {
+func (e *Engine) requestOf(task *model.Task, current *model.Attempt) proc.StartRequest {
 	return proc.StartRequest{
 		Isolation: task.Isolation, NoNewPrivs: task.NoNewPrivs, PrivateTmp: task.PrivateTmp,
 		User: cmp.Or(task.User, e.cfg.JobUser), Umask: umask(task.Umask), CPU: task.CPU, Memory: task.Memory, Pids: int64(task.Pids),
@@ -99,7 +99,7 @@ func (e *Executor) requestOf(task *model.Task, current *model.Attempt) proc.Star
 }
 
 // completeRequest adds the parts of a request that may have to wait for a directory service or a disk.
-func (e *Executor) completeRequest(req *proc.StartRequest, sc *scope, written *model.Task) error {
+func (e *Engine) completeRequest(req *proc.StartRequest, sc *scope, written *model.Task) error {
 	if written.DirInHome() {
 		home, err := e.homes.Of(req.User)
 		if err != nil {
@@ -120,7 +120,7 @@ func (e *Executor) completeRequest(req *proc.StartRequest, sc *scope, written *m
 }
 
 // prepare replaces what the task's texts refer to, and gathers its environment.
-func (e *Executor) prepare(sc *scope, definition *nodestate.Definition) (*model.Task, []string, error) {
+func (e *Engine) prepare(sc *scope, definition *nodestate.Definition) (*model.Task, []string, error) {
 	sc.useVariables()
 	task, err := sc.expand(definition)
 	if err != nil {
@@ -152,7 +152,7 @@ func (e *Executor) prepare(sc *scope, definition *nodestate.Definition) (*model.
 }
 
 // started takes the answer to a start.
-func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt, err error) {
+func (e *Engine) started(ctx context.Context, ref model.AttemptRef, a *attempt, err error) {
 	if err == nil {
 		e.cfg.Logger.Debug("attempt started", "attempt", ref)
 		e.refusedSince.Store(0)
@@ -215,7 +215,7 @@ func (e *Executor) started(ctx context.Context, ref model.AttemptRef, a *attempt
 // adoptRepeated handles a repeated start. It adopts the process manager's existing attempt, gives it the workspace and
 // files of attempt a, and removes attempt a from e.adopting. It needs no retry, because listing the attempts fails
 // only when the agent is stopping or has lost its supervisor.
-func (e *Executor) adoptRepeated(ctx context.Context, ref model.AttemptRef, a *attempt) {
+func (e *Engine) adoptRepeated(ctx context.Context, ref model.AttemptRef, a *attempt) {
 	if err := e.adopt(ctx); err != nil && ctx.Err() == nil {
 		e.cfg.Logger.Error("cannot get the state of an attempt from the supervisor; its result may stay unknown until this node's agent restarts", "attempt", ref, "error", err)
 	}
@@ -228,14 +228,14 @@ func (e *Executor) adoptRepeated(ctx context.Context, ref model.AttemptRef, a *a
 }
 
 // failStart ends an attempt that can never be started as it is.
-func (e *Executor) failStart(ref model.AttemptRef, err error) {
+func (e *Engine) failStart(ref model.AttemptRef, err error) {
 	report := e.unstartedReport(ref, err.Error())
 	report.Final = isFinal(err)
 	e.end(ref, report)
 }
 
 // endUnstarted ends an attempt of which the process manager has no result.
-func (e *Executor) endUnstarted(ref model.AttemptRef, why string, fault model.Fault) {
+func (e *Engine) endUnstarted(ref model.AttemptRef, why string, fault model.Fault) {
 	report := e.unstartedReport(ref, why)
 	if e.knowsFaults() {
 		report.Fault = fault
@@ -243,7 +243,7 @@ func (e *Executor) endUnstarted(ref model.AttemptRef, why string, fault model.Fa
 	e.end(ref, report)
 }
 
-func (e *Executor) unstartedReport(ref model.AttemptRef, why string) *fsm.AttemptReport {
+func (e *Engine) unstartedReport(ref model.AttemptRef, why string) *fsm.AttemptReport {
 	now := e.cfg.Clock.Now()
 	return &fsm.AttemptReport{
 		AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptStartFailed, ExitCode: -1},
@@ -252,7 +252,7 @@ func (e *Executor) unstartedReport(ref model.AttemptRef, why string) *fsm.Attemp
 }
 
 // endNoop ends an attempt that has no process.
-func (e *Executor) endNoop(ref model.AttemptRef) {
+func (e *Engine) endNoop(ref model.AttemptRef) {
 	now := e.cfg.Clock.Mono()
 	e.Ended(proc.Result{ID: ref.String(), ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, StartedMono: now, EndedMono: now})
 }

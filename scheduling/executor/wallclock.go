@@ -19,7 +19,7 @@ type wallClock interface {
 // that time too. Cluster time is estimated from heartbeats and may be slightly ahead, and a job that starts at midnight
 // must not read yesterday's date. A wall clock that is too far behind is ignored, and the wait never uses more than
 // half of the time until the start deadline.
-func (e *Executor) waitsForWallClock(run *model.Run, due model.Time, rc *reconciliation) bool {
+func (e *Engine) waitsForWallClock(run *model.Run, due model.Time, rc *reconciliation) bool {
 	limit := maxWallWait
 	if run.StartDeadline != 0 && !run.Opened {
 		limit = min(limit, run.StartDeadline.Sub(due)/2)

@@ -42,7 +42,7 @@ type workDir struct {
 }
 
 // workDirOf returns the directory of an attempt, or nil if it needs none. It does not touch the disk.
-func (e *Executor) workDirOf(run *model.Run, s *model.Shard, d *nodestate.Definition) *workDir {
+func (e *Engine) workDirOf(run *model.Run, s *model.Shard, d *nodestate.Definition) *workDir {
 	var name, inContainer string
 	switch {
 	case s.InWorkspace && run.Workspace != nil:
@@ -81,7 +81,7 @@ func (w *workDir) addVariables(env map[string]string) {
 
 // claimFiles refuses to replace a file that a running attempt uses with a different one. The tasks of one job cannot
 // have such files, but jobs that share a workspace can.
-func (e *Executor) claimFiles(own *attempt, w *workDir) error {
+func (e *Engine) claimFiles(own *attempt, w *workDir) error {
 	if !w.isWorkspace || len(w.files) == 0 {
 		return nil
 	}
@@ -102,7 +102,7 @@ func (e *Executor) claimFiles(own *attempt, w *workDir) error {
 }
 
 // provide makes the directory of an attempt, writes its files as the attempt's user, and mounts it in its container.
-func (e *Executor) provide(req *proc.StartRequest, w *workDir) error {
+func (e *Engine) provide(req *proc.StartRequest, w *workDir) error {
 	if req.PrivateTmp && proc.HiddenByPrivateTmp(w.onNode) {
 		return fmt.Errorf("private_tmp would hide %s: set the agent's workspace_dir to a directory outside /tmp and /var/tmp", w.onNode)
 	}
@@ -132,7 +132,7 @@ func (e *Executor) provide(req *proc.StartRequest, w *workDir) error {
 
 // sweepWorkDirs removes the workspaces and files that neither the log nor a local attempt needs. It watches the state
 // only once the workspace directory exists, so it costs nothing on a node that never had a workspace.
-func (e *Executor) sweepWorkDirs(ctx context.Context) error {
+func (e *Engine) sweepWorkDirs(ctx context.Context) error {
 	for ctx.Err() == nil {
 		if _, err := os.Stat(e.workDirs.Path); errors.Is(err, fs.ErrNotExist) {
 			select {
@@ -158,10 +158,10 @@ func (e *Executor) sweepWorkDirs(ctx context.Context) error {
 }
 
 // CheckWorkspaces returns the error with which the workspace directory would be refused. It is safe for concurrent use.
-func (e *Executor) CheckWorkspaces() error { return e.workDirs.Check() }
+func (e *Engine) CheckWorkspaces() error { return e.workDirs.Check() }
 
 // sweepWorkDirsOnce reports whether only workspaces that the log names are left.
-func (e *Executor) sweepWorkDirsOnce(ctx context.Context) (settled bool) {
+func (e *Engine) sweepWorkDirsOnce(ctx context.Context) (settled bool) {
 	settled = true
 	err := e.workDirs.Sweep(ctx, func() func(string) bool {
 		inUse, v := e.workDirsInUse(), e.cfg.State.Read()
@@ -188,7 +188,7 @@ func (e *Executor) sweepWorkDirsOnce(ctx context.Context) (settled bool) {
 
 // workDirsInUse returns the names of the directories in which a process may be running. The workspace of an attempt
 // that an earlier agent started is unknown, so the result has the prefix of its run's workspaces, which ends with a dot.
-func (e *Executor) workDirsInUse() map[string]bool {
+func (e *Engine) workDirsInUse() map[string]bool {
 	names := map[string]bool{}
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -204,7 +204,7 @@ func (e *Executor) workDirsInUse() map[string]bool {
 }
 
 // mayBeRunning yields the attempts that may have a process. The caller holds e.mu.
-func (e *Executor) mayBeRunning(yield func(model.AttemptRef, *attempt) bool) {
+func (e *Engine) mayBeRunning(yield func(model.AttemptRef, *attempt) bool) {
 	for ref, a := range e.attempts {
 		if (a.state == starting || a.state == live) && !yield(ref, a) {
 			return
@@ -219,7 +219,7 @@ func (e *Executor) mayBeRunning(yield func(model.AttemptRef, *attempt) bool) {
 
 // OpenWorkspaces counts the workspaces on this node in which an active run has files. inContact is true if the node has
 // a lease, and can therefore still get the tasks of those runs.
-func (e *Executor) OpenWorkspaces() (count int, inContact bool) {
+func (e *Engine) OpenWorkspaces() (count int, inContact bool) {
 	v := e.cfg.State.Read()
 	for w := range v.Workspaces() {
 		if w.Open {

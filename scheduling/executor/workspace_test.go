@@ -180,9 +180,9 @@ func TestOldWorkspacesAreRemovedOnlyAfterCatchingUp(t *testing.T) {
 func (r *rig) startingAfterItsRun() (a *attempt, dir string) {
 	a = &attempt{state: starting, workDir: workdir.WorkspaceName("caller.7")}
 	dir = filepath.Join(r.workDirs.Path, a.workDir)
-	r.Executor.mu.Lock()
+	r.Engine.mu.Lock()
 	r.attempts[firstAttempt("a")] = a
-	r.Executor.mu.Unlock()
+	r.Engine.mu.Unlock()
 	must(r.t, r.workDirs.Create(a.workDir, -1, -1))
 	tick.Wake(r.workDirsChanged)
 	r.grant()

@@ -120,7 +120,7 @@ func serveRequests(t *testing.T) string {
 // serveHandlers registers an executor whose handler takes a behavior as its parameter.
 func serveHandlers(t *testing.T, admin string) {
 	t.Helper()
-	executor := &xxljobtest.Executor{}
+	executor := &xxljobtest.FakeExecutor{}
 	executor.Behave(xxljobtest.Behavior{IgnoresKill: true})
 	executor.Print(readerOutput)
 	server := httptest.NewServer(executor)

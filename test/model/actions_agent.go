@@ -92,7 +92,7 @@ func (m *Model) leased(s *State, x int) bool {
 }
 
 // expiry is the instant from which a start is refused.
-func (st *step) expiry(e *Executor, i int, v *Shard, x int) uint8 {
+func (st *step) expiry(e *ExecutingNode, i int, v *Shard, x int) uint8 {
 	end := e.LeaseBase + st.Lease
 	if st.bounded(i, v) {
 		end = min(end, st.due(i)+st.Deadline+1-st.Offset[x])
@@ -113,7 +113,7 @@ func (m *Model) conditionHolds(s *State, x int, set uint8) bool {
 
 // endedHere: the run is one attempt, it is this node's as far as the node knows,
 // and it came to an end here after which no other can follow.
-func (m *Model) endedHere(e *Executor, x, run int) bool {
+func (m *Model) endedHere(e *ExecutingNode, x, run int) bool {
 	v, l := &e.View.Shards[run], e.Local[run]
 	if !m.on(ConditionFinal) {
 		return l.State == endedWell || l.State == killed || l.State == skipped || l.State == missed

@@ -97,7 +97,7 @@ func (m *Model) claimedMeanwhile(e Entry, v *Shard) bool {
 func (p Proposal) needsHold() bool { return p.Entry != noEntry && p.Entry != leaderMovesUnclaimed }
 
 // forgetClaims models that a node which has lost its power may replay a log that lacks claims which it had applied.
-func forgetClaims(e *Executor) {
+func forgetClaims(e *ExecutingNode) {
 	for i := range e.View.Shards {
 		if v := &e.View.Shards[i]; v.Mark == claimed {
 			v.Mark, e.Applied = unclaimed, 0

@@ -40,7 +40,7 @@ func (v *Shard) awaits(attempt uint8) bool { return v.Lost == attempt+1 }
 
 // owesResult reports whether an attempt has succeeded on this node, and the log that the node has applied lacks
 // that result.
-func (e *Executor) owesResult(shard int) bool {
+func (e *ExecutingNode) owesResult(shard int) bool {
 	l := e.Local[shard]
 	return l.State == endedWell && e.View.Shards[shard].awaits(l.Attempt)
 }

@@ -41,7 +41,7 @@ func (m *Model) forgetAges(s *State) {
 	clamp(&s.DeposedProof)
 }
 
-func forgetLocals(e *Executor) {
+func forgetLocals(e *ExecutingNode) {
 	for i := range e.Local {
 		l := &e.Local[i]
 		if l.State != decided && l.State != sent && l.State != checked {

@@ -23,7 +23,7 @@ func (m *Model) limit(age int, pinned uint8) uint8 {
 }
 
 // lapse returns the time from which the supervisor kills a process unless contact is renewed (rule 27).
-func (m *Model) lapse(e *Executor, shard int) uint8 {
+func (m *Model) lapse(e *ExecutingNode, shard int) uint8 {
 	l := &e.Local[shard]
 	return e.Contact + m.limit(int(e.Contact)-int(l.StartedAt), l.Pinned)
 }

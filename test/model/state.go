@@ -163,8 +163,8 @@ type Message struct {
 	Attempt, Reporter uint8
 }
 
-// Executor is a node that runs attempts: its host, supervisor and agent.
-type Executor struct {
+// ExecutingNode is a node that runs attempts: its host, supervisor and agent.
+type ExecutingNode struct {
 	AgentUp, SupervisorUp, Frozen uint8
 	Life                          uint8 // incarnation of the agent
 	BootLife                      uint8 // the first since the machine lost its power
@@ -217,7 +217,7 @@ type State struct {
 	// What the log knows of a node's incarnation, and since which index.
 	Registered, RegisteredAt [executors]uint8
 	Proposal                 Proposal
-	Exec                     [executors]Executor
+	Exec                     [executors]ExecutingNode
 	Cut                      Partition
 	CutAt                    uint8
 	Connected                [nodes][executors]uint8 // incarnation

@@ -67,7 +67,7 @@ type heartbeatAnswer struct {
 type heartbeats struct {
 	*cluster
 	keeper   leaseKeeper
-	executor *executor.Executor
+	executor *executor.Engine
 	formats  *logformat.Tracker
 	comparer *replicas.Comparer
 	backups  *autobackup.Writer

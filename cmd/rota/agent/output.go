@@ -21,7 +21,7 @@ import (
 
 // logs is the output on this node, as the API needs it.
 type logs struct {
-	executor *executor.Executor
+	executor *executor.Engine
 	// runIndex is the CreateIndex of the run on a worker, which may have forgotten the run. It is 0 on a server.
 	runIndex uint64
 	// copied replaces the executor for the copy of one attempt's output, which is read only by offset.

@@ -35,7 +35,7 @@ type runner struct {
 	// state is what concerns this node, whether it comes from a replica or from a slice.
 	state     nodestate.State
 	disk      *disk.Watcher
-	executor  *executor.Executor
+	executor  *executor.Engine
 	processes Processes
 	// sender copies this node's output; it is nil in a simulation. holder and archiver are nil on a worker, and archiver
 	// also without an output store.

@@ -71,7 +71,7 @@ func TestResponses(t *testing.T) {
 
 func TestEveryLineOfALogIsReadOnce(t *testing.T) {
 	for name, behavior := range map[string]xxljobtest.Behavior{"2.2 to 3.2": {}, "3.3 to 3.4": {UsesData: true}, "Node.js": {CountsFromZero: true}} {
-		e := &xxljobtest.Executor{}
+		e := &xxljobtest.FakeExecutor{}
 		e.Behave(behavior)
 		client, log := xxljob.NewClient(xxljobtest.Network{"http://a": e}, xxljobtest.Token), &xxljob.Log{Executor: "http://a"}
 		var got string
@@ -90,7 +90,7 @@ func TestEveryLineOfALogIsReadOnce(t *testing.T) {
 
 func TestAHugeLogIsReadFromNearItsEnd(t *testing.T) {
 	for _, behavior := range []xxljobtest.Behavior{{}, {HidesEnd: true}, {HidesEnd: true, HeapLines: 1500}} {
-		e := &xxljobtest.Executor{}
+		e := &xxljobtest.FakeExecutor{}
 		e.Behave(behavior)
 		e.Print(append(slices.Repeat([]string{strings.Repeat("x", 2000)}, 4300), "last")...)
 		client, log := xxljob.NewClient(xxljobtest.Network{"http://a": e}, xxljobtest.Token), &xxljob.Log{Executor: "http://a"}
@@ -106,7 +106,7 @@ func fleet(n int) (xxljobtest.Network, []string) {
 	network, addresses := xxljobtest.Network{}, make([]string, n)
 	for i := range addresses {
 		addresses[i] = fmt.Sprintf("http://e%03d", i)
-		network[addresses[i]] = &xxljobtest.Executor{}
+		network[addresses[i]] = &xxljobtest.FakeExecutor{}
 	}
 	return network, addresses
 }

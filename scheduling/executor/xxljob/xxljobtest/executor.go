@@ -51,8 +51,8 @@ type Request struct {
 	FromLine int    `json:"fromLineNum"`
 }
 
-// Executor is a stand-in whose only handler is named "h". Its zero value is ready to use, and safe for concurrent use.
-type Executor struct {
+// FakeExecutor is a stand-in whose only handler is named "h". Its zero value is ready to use, and safe for concurrent use.
+type FakeExecutor struct {
 	mu        sync.Mutex
 	behavior  Behavior
 	runs      []Request
@@ -63,34 +63,34 @@ type Executor struct {
 }
 
 // Exhausted returns how many requests have exceeded HeapLines.
-func (e *Executor) Exhausted() int {
+func (e *FakeExecutor) Exhausted() int {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.exhausted
 }
 
 // Behave changes the behavior from now on.
-func (e *Executor) Behave(b Behavior) {
+func (e *FakeExecutor) Behave(b Behavior) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.behavior = b
 }
 
 // Runs returns the requests that have started a handler, and the number of kills.
-func (e *Executor) Runs() (runs []Request, kills int) {
+func (e *FakeExecutor) Runs() (runs []Request, kills int) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.runs, e.kills
 }
 
 // SetBusy sets whether a handler is running for a jobId.
-func (e *Executor) SetBusy(jobID int32, busy bool) {
+func (e *FakeExecutor) SetBusy(jobID int32, busy bool) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.setBusy(jobID, busy)
 }
 
-func (e *Executor) setBusy(jobID int32, busy bool) {
+func (e *FakeExecutor) setBusy(jobID int32, busy bool) {
 	if e.running == nil {
 		e.running = map[int32]bool{}
 	}
@@ -98,13 +98,13 @@ func (e *Executor) setBusy(jobID int32, busy bool) {
 }
 
 // Print adds lines to the log, which is the same for every logId.
-func (e *Executor) Print(lines ...string) {
+func (e *FakeExecutor) Print(lines ...string) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.log = append(e.log, lines...)
 }
 
-func (e *Executor) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (e *FakeExecutor) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	var req Request
 	if err := json.NewDecoder(r.Body).Decode(&req); err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
@@ -119,7 +119,7 @@ func (e *Executor) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 // respond returns nil if the executor does not respond.
-func (e *Executor) respond(route, token string, req *Request) map[string]any {
+func (e *FakeExecutor) respond(route, token string, req *Request) map[string]any {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	fail := func(message string) map[string]any { return map[string]any{"code": xxljob.CodeFailure, "msg": message} }
@@ -156,7 +156,7 @@ func (e *Executor) respond(route, token string, req *Request) map[string]any {
 	return ok
 }
 
-func (e *Executor) page(from int) map[string]any {
+func (e *FakeExecutor) page(from int) map[string]any {
 	skip := from
 	if !e.behavior.CountsFromZero {
 		skip--
@@ -175,7 +175,7 @@ func (e *Executor) page(from int) map[string]any {
 
 // Network maps base URLs without a path to executors. It is an http.RoundTripper that uses no sockets, so it works in
 // virtual time.
-type Network map[string]*Executor
+type Network map[string]*FakeExecutor
 
 // RoundTrip implements http.RoundTripper.
 func (n Network) RoundTrip(r *http.Request) (*http.Response, error) {
@@ -190,7 +190,7 @@ func (n Network) RoundTrip(r *http.Request) (*http.Response, error) {
 	return w.Result(), nil
 }
 
-func (e *Executor) isDown() bool {
+func (e *FakeExecutor) isDown() bool {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	return e.behavior.Down
