@@ -30,7 +30,7 @@ type Watcher struct {
 	logger *slog.Logger
 
 	mu    sync.Mutex
-	notes map[string]Refusal
+	notes map[string]RefusedConnection
 }
 
 // Config holds the dependencies of a Watcher.
@@ -51,7 +51,7 @@ func NewWatcher(cfg Config) *Watcher {
 	cfg.Watch.Silence, cfg.Watch.MaxBackoff = 3*Interval*cfg.Pace, peerBackoff*cfg.Pace
 	return &Watcher{
 		self: cfg.Watch.Hello.Node, members: cfg.Members, incarnations: cfg.Incarnations, died: cfg.Died, logger: cfg.Watch.Logger,
-		notes: map[string]Refusal{},
+		notes: map[string]RefusedConnection{},
 		watch: func(ctx context.Context, id, addr string) <-chan transport.PeerEvent {
 			watch := cfg.Watch
 			watch.Peer = id
@@ -60,8 +60,8 @@ func NewWatcher(cfg Config) *Watcher {
 	}
 }
 
-// Refusal returns what is noted of a node.
-func (p *Watcher) Refusal(node string) (Refusal, bool) {
+// RefusedConnection returns what is noted of a node.
+func (p *Watcher) RefusedConnection(node string) (RefusedConnection, bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	r, ok := p.notes[node]
@@ -137,7 +137,7 @@ func (p *Watcher) follow(ctx context.Context, id, addr string) {
 			delete(p.notes, id)
 		case transport.PeerRefused:
 			if ev.Incarnation != 0 {
-				p.notes[id] = Refusal{Incarnation: ev.Incarnation, At: ev.At}
+				p.notes[id] = RefusedConnection{Incarnation: ev.Incarnation, At: ev.At}
 				notified.Go(func() { p.died(ctx, id) })
 			}
 		}

@@ -46,7 +46,7 @@ func TestPeersKeepNotes(t *testing.T) {
 			made <- addr
 			return out
 		}
-		p := &Watcher{self: "self", members: src, watch: watch, incarnations: &Incarnations{pace: 1}, logger: slog.New(slog.DiscardHandler), notes: map[string]Refusal{}}
+		p := &Watcher{self: "self", members: src, watch: watch, incarnations: &Incarnations{pace: 1}, logger: slog.New(slog.DiscardHandler), notes: map[string]RefusedConnection{}}
 		p.died = func(context.Context, string) {}
 		for _, addr := range []string{"a:1", "a:2", "a:3"} {
 			events[addr] = make(chan transport.PeerEvent)
@@ -61,7 +61,7 @@ func TestPeersKeepNotes(t *testing.T) {
 		want := func(incarnation uint64) {
 			t.Helper()
 			synctest.Wait()
-			r, ok := p.Refusal("a")
+			r, ok := p.RefusedConnection("a")
 			if ok != (incarnation != 0) || r.Incarnation != incarnation {
 				t.Errorf("noted %+v (%v), want incarnation %d", r, ok, incarnation)
 			}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership/peers"
 )
 
 // Health classifies a node by this leader's contact with it. It may be called
@@ -20,7 +21,7 @@ func (l *Leader) Health(node string) model.Health {
 	if l.Leases.hasStopped(node) {
 		return model.HealthDown
 	}
-	_, refused := l.refusal(node)
+	_, refused := l.refusedConnection(node)
 	return classifyHealth(time.Duration(l.Clock.Mono()-answered), refused, l.gossip(node), l.Timing)
 }
 
@@ -87,18 +88,18 @@ func classifyHealth(quiet time.Duration, refused bool, gossip model.Gossip, t Ti
 	return model.HealthOK
 }
 
-func (l *Leader) refusal(node string) (Refusal, bool) {
-	if l.Refusals == nil {
-		return Refusal{}, false
+func (l *Leader) refusedConnection(node string) (peers.RefusedConnection, bool) {
+	if l.RefusedConnection == nil {
+		return peers.RefusedConnection{}, false
 	}
-	return l.Refusals(node)
+	return l.RefusedConnection(node)
 }
 
 // ready returns which incarnation of a node work may be armed for. A node whose
 // agent is known to be gone is not, although its lease has not lapsed yet.
 func (l *Leader) ready(node string, now int64) (incarnation uint64, ok bool) {
 	incarnation, ok = l.Leases.readyAt(node, now)
-	if note, refused := l.refusal(node); refused && incarnation <= note.Incarnation {
+	if note, refused := l.refusedConnection(node); refused && incarnation <= note.Incarnation {
 		return 0, false
 	}
 	return incarnation, ok

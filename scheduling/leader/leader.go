@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership/nodeerrors"
+	"github.com/rota-scheduler/rota/membership/peers"
 	"github.com/rota-scheduler/rota/scheduling/clustertime"
 	"github.com/rota-scheduler/rota/scheduling/leader/autoscale"
 	"github.com/rota-scheduler/rota/scheduling/leader/placement"
@@ -24,15 +25,6 @@ import (
 // command is surely not in the log.
 type Proposer interface {
 	Propose(ctx context.Context, op model.Opcode, command any) (value any, index uint64, err error)
-}
-
-// Refusal is what is known of a node whose connection was lost and whose host,
-// alive, refused a new one (rule 17).
-type Refusal struct {
-	// Incarnation that the connection belonged to.
-	Incarnation uint64
-	// At is the mono instant at which the refusal came back.
-	At int64
 }
 
 // Config is what a term needs.
@@ -48,8 +40,8 @@ type Config struct {
 	StepDown func(ctx context.Context) error
 	// Verify proves to a quorum that this node leads.
 	Verify func(ctx context.Context) error
-	// Refusals returns what this node noted about a peer, if anything.
-	Refusals func(node string) (Refusal, bool)
+	// RefusedConnection returns the evidence that a peer's agent is dead, if this node has any.
+	RefusedConnection func(node string) (peers.RefusedConnection, bool)
 	// Voters returns the IDs of the nodes that vote. It may be nil.
 	Voters func() map[string]bool
 	// Provider makes the provider of nodes that settings name, other than standby.

@@ -120,7 +120,7 @@ func (l *Leader) failureOf(v *fsm.View, n *model.Node) (nodeFailure, bool) {
 	mono := l.Clock.Mono()                                       // first: what comes between can only let less be moved
 	latest := l.Clock.Uncorrected().Latest().Add(v.Correction()) // the node's clock may be ahead of this one
 	quiet := time.Duration(mono - answered)
-	note, refused := l.refusal(n.ID)
+	note, refused := l.refusedConnection(n.ID)
 	if quiet < l.Timing.idempotentAfter() && !refused && n.DeadLife == 0 {
 		return nodeFailure{}, false
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership/peers"
 )
 
 // ensemble is two nodes of which the first holds an attempt that runs and armed
@@ -135,7 +136,7 @@ func TestANodeThatIsKnownDead(t *testing.T) {
 				w.beat("n1")
 				offset, _ := w.clock.Offset()
 				w.clock.Restore(offset, int64(tt.doubt))
-				w.refusals["n1"] = Refusal{Incarnation: tt.incarnation, At: w.mono()}
+				w.refusals["n1"] = peers.RefusedConnection{Incarnation: tt.incarnation, At: w.mono()}
 				defer w.lead(w.leader().reassign, w.beating("n2"))()
 				w.after(looks + time.Millisecond)
 				if got := e.moved(); got != tt.want {

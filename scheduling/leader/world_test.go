@@ -15,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership/peers"
 	"github.com/rota-scheduler/rota/scheduling/clustertime"
 )
 
@@ -45,7 +46,7 @@ type world struct {
 	// fault decides the fate of each proposal; it is called under the lock.
 	fault func(op model.Opcode) fault
 	// refusals are this node's notes on its peers.
-	refusals map[string]Refusal
+	refusals map[string]peers.RefusedConnection
 
 	mu    sync.Mutex
 	shift time.Duration
@@ -56,7 +57,7 @@ type world struct {
 
 func newWorld(t *testing.T) *world {
 	w := &world{
-		t: t, began: time.Now(), timing: DefaultTiming(), refusals: map[string]Refusal{},
+		t: t, began: time.Now(), timing: DefaultTiming(), refusals: map[string]peers.RefusedConnection{},
 		calls: map[model.Opcode]int{}, starts: map[string]int{},
 	}
 	w.state = fsmtest.New(t)
@@ -99,8 +100,8 @@ func (w *world) leader() *Leader {
 	return NewLeader(Config{
 		Store: w.store, Proposer: w, Clock: w.clock, Leases: w.leases, Timing: w.timing, Self: "n1",
 		StepDown: func(context.Context) error { return nil }, Verify: func(context.Context) error { return nil },
-		Refusals: func(id string) (Refusal, bool) { r, ok := w.refusals[id]; return r, ok },
-		Logger:   slog.New(slog.DiscardHandler),
+		RefusedConnection: func(id string) (peers.RefusedConnection, bool) { r, ok := w.refusals[id]; return r, ok },
+		Logger:            slog.New(slog.DiscardHandler),
 	})
 }
 

@@ -96,11 +96,8 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	leader := leader.NewLeader(leader.Config{
 		Store: a.store, Proposer: a.proposer, Clock: a.clock, Leases: a.leases, Timing: a.timing,
 		Self: a.self.ID, StepDown: a.raft.TransferLeadership, Verify: a.raft.VerifyLeader,
-		Refusals: func(node string) (leader.Refusal, bool) {
-			refusal, ok := a.peers.Refusal(node)
-			return leader.Refusal(refusal), ok
-		},
-		Gossip: a.gossipOf, Regions: a.regions, Voters: a.Voters, Provider: nodeProvider, Logger: log,
+		RefusedConnection: a.peers.RefusedConnection,
+		Gossip:            a.gossipOf, Regions: a.regions, Voters: a.Voters, Provider: nodeProvider, Logger: log,
 		Fence: a.fencer(), Heard: func(ctx context.Context, node string) string { return strings.Join(a.heardBy(ctx, node), ", ") },
 		Load: a.loads.Of, Errors: a.nodeErrors,
 	})
