@@ -11,8 +11,8 @@ import (
 // It changes nothing and may be called concurrently.
 func (l *Leader) Plan(s model.Autoscale) *autoscale.ScalePlan { return l.scaler().Plan(s) }
 
-// autoscale runs the autoscaler until ctx is done.
-func (l *Leader) autoscale(ctx context.Context) error { return l.scaler().Run(ctx) }
+// runAutoscaler runs the autoscaler until ctx is done.
+func (l *Leader) runAutoscaler(ctx context.Context) error { return l.scaler().Run(ctx) }
 
 func (l *Leader) scaler() *autoscale.Scaler {
 	return &autoscale.Scaler{

@@ -35,7 +35,7 @@ func TestPerNodeWhereItMay(t *testing.T) {
 				ask(&s)
 				w.put(s)
 				l := w.leader()
-				stop := w.lead(l.fire, l.place, w.beating("n1"), w.beating("n2"), w.node("n1"), w.node("n2"))
+				stop := w.lead(l.commitFires, l.placeShards, w.beating("n1"), w.beating("n2"), w.node("n1"), w.node("n2"))
 				w.after(10*time.Minute + time.Second)
 				stop()
 				if st := w.store.Read().Stats(key("pn")); st.Ran != 10 || len(st.Skipped) > 0 {
@@ -57,7 +57,7 @@ func TestPerNodeOfNoNode(t *testing.T) {
 		w.register("n1", 1, 1)
 		w.open("n1")
 		l := w.leader()
-		defer w.lead(l.place, w.beating("n1"), w.beating("n2"), w.node("n1"), w.node("n2"))()
+		defer w.lead(l.placeShards, w.beating("n1"), w.beating("n2"), w.node("n1"), w.node("n2"))()
 		w.sharded("heavy", model.Shards{PerNode: true}, 50)
 		w.after(time.Minute)
 		if r := w.store.Read().Run("heavy-1"); r.State != model.RunRunning && r.State != model.RunPending {
@@ -77,7 +77,7 @@ func TestStrandedByItsLabels(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.register("n1", 1, 100)
 		w.open()
-		defer w.lead(w.leader().place, w.beating("n1"))()
+		defer w.lead(w.leader().placeShards, w.beating("n1"))()
 		w.leases.Close() // it is cut for its node, and cannot be placed there before that is back
 		w.sharded("j", model.Shards{PerNode: true}, 50)
 		w.after(2 * time.Second)
@@ -149,7 +149,7 @@ func TestManyPerNodeTasks(t *testing.T) {
 		}
 		w.put(s)
 		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r1", Job: s.Key()})
-		stop := w.lead(w.leader().place)
+		stop := w.lead(w.leader().placeShards)
 		w.after(time.Second)
 		stop()
 		if n := w.proposed(model.OpCutTasks); n != tasks*nodes/placement.MaxPlacements {
@@ -178,7 +178,7 @@ func TestPerNodeWithoutADeadNode(t *testing.T) {
 			s.Tasks[0].Shards = &model.Shards{PerNode: true, AbsentNodes: rule}
 			w.put(s)
 			l := w.leader()
-			stop := w.lead(l.fire, l.place, l.reassign, w.beating("n1"), w.node("n1"))
+			stop := w.lead(l.commitFires, l.placeShards, l.reassignWork, w.beating("n1"), w.node("n1"))
 			w.after(10*time.Minute + time.Second) // by then the log has n2 as down
 			stop()
 			seen := 0
@@ -203,7 +203,7 @@ func TestPerNodeWhileANodeIsSuspect(t *testing.T) {
 			w.register("n1", 1, 100)
 			w.register("n2", 1, 100)
 			w.open("n1", "n2")
-			defer w.lead(w.leader().place, w.beating("n1"))()
+			defer w.lead(w.leader().placeShards, w.beating("n1"))()
 			w.after(2 * time.Second)
 			w.sharded("each", model.Shards{PerNode: true}, 1)
 			w.after(back)
@@ -225,7 +225,7 @@ func TestAnEmptyTaskNeedsNoNodeOfItsKind(t *testing.T) {
 		s.Tasks[0].Shards, s.Constraints = &model.Shards{NoItems: true}, []model.Constraint{{Attribute: "label.gpu", Value: "yes"}}
 		w.put(s)
 		l := w.leader()
-		defer w.lead(l.fire, l.place, w.beating("n1"), w.node("n1"))()
+		defer w.lead(l.commitFires, l.placeShards, w.beating("n1"), w.node("n1"))()
 		if w.after(2*time.Minute + time.Second); w.store.Read().Stats(key("none")).Ran != 2 {
 			t.Errorf("%+v", w.store.Read().Stats(key("none")))
 		}

@@ -22,9 +22,9 @@ const (
 	maxProofSearches = 64
 )
 
-// watchFaults is the loop that makes nodes faulty, and ready again. Faults are in the log, and each heartbeat brings
+// updateNodeFaults is the loop that makes nodes faulty, and ready again. Faults are in the log, and each heartbeat brings
 // the latest probe.
-func (l *Leader) watchFaults(ctx context.Context) error {
+func (l *Leader) updateNodeFaults(ctx context.Context) error {
 	if l.Load == nil {
 		return nil
 	}

@@ -21,10 +21,10 @@ const (
 // errHeard: another node is still in touch with a lost one.
 var errHeard = errors.New("another node is in touch with it")
 
-// fence ends the machines of nodes that are out of reach and hold work that others wait for, and
+// fenceLostNodes ends the machines of nodes that are out of reach and hold work that others wait for, and
 // proves their end to the log (rule 31). One at a time: a leader that has lost most of the nodes has
 // rather lost the network.
-func (l *Leader) fence(ctx context.Context) error {
+func (l *Leader) fenceLostNodes(ctx context.Context) error {
 	if l.Fence == nil {
 		return nil
 	}

@@ -60,7 +60,7 @@ func TestFence(t *testing.T) {
 				if tc.change != nil {
 					tc.change(w, l)
 				}
-				defer w.lead(l.reassign, l.fence, w.beating("n2"), w.beating("n3"))()
+				defer w.lead(l.reassignWork, l.fenceLostNodes, w.beating("n2"), w.beating("n3"))()
 				w.after(quiet - time.Millisecond)
 				if calls.Load() != 0 {
 					t.Fatal("fenced before its lease has lapsed")
@@ -81,7 +81,7 @@ func TestNobodyFencesTheMajority(t *testing.T) {
 		l := w.leader()
 		l.Heard = func(context.Context, string) string { return "" }
 		l.Fence = func(context.Context, *model.Node) error { t.Error("it did"); return nil }
-		defer w.lead(l.fence, w.beating("n2"))()
+		defer w.lead(l.fenceLostNodes, w.beating("n2"))()
 		w.after(2 * loss)
 	})
 }
@@ -91,7 +91,7 @@ func TestAProofIsOfOneLife(t *testing.T) {
 	bubble(t, func(w *world) {
 		e := newEnsemble(w)
 		w.apply(model.OpConfirmDead, fsm.ConfirmDead{At: w.now(), ID: "n1", Life: 6, By: "ann"})
-		defer w.lead(w.leader().reassign, w.beating("n1"), w.beating("n2"))()
+		defer w.lead(w.leader().reassignWork, w.beating("n1"), w.beating("n2"))()
 		w.after(time.Second)
 		if e.lost(e.running) {
 			t.Error("the proof of a former life condemns this one's work")
@@ -130,7 +130,7 @@ func TestFenceIsTriedOn(t *testing.T) {
 			}
 			return nil
 		}
-		defer w.lead(l.reassign, l.fence, w.beating("n2"), w.beating("n3"))()
+		defer w.lead(l.reassignWork, l.fenceLostNodes, w.beating("n2"), w.beating("n3"))()
 		w.after(l.Timing.goneAfter())
 		failing := l.Errors.Current(0)
 		w.after(2 * l.Timing.goneAfter())

@@ -37,9 +37,9 @@ type firer struct {
 	correction model.Duration
 }
 
-// fire commits due instants a horizon ahead. Its cost follows the number of due
+// commitFires commits due instants a horizon ahead. Its cost follows the number of due
 // instants: the store orders cursors by their next one.
-func (l *Leader) fire(ctx context.Context) error {
+func (l *Leader) commitFires(ctx context.Context) error {
 	f := &firer{Leader: l, broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
 	for ctx.Err() == nil {
 		v := l.Store.Watch()

@@ -41,7 +41,7 @@ func (w *world) firing() (stop func()) {
 	w.open("n1", "n2")
 	w.clock.Lead()
 	l := w.leader()
-	end := w.lead(l.fire, l.place)
+	end := w.lead(l.commitFires, l.placeShards)
 	return func() { end(); w.clock.Follow() }
 }
 
@@ -320,7 +320,7 @@ func TestFiringDoesNotSpinOnFailures(t *testing.T) {
 				w.fault = func(model.Opcode) fault { return refused }
 				l := w.leader()
 				l.Proposer = proposer(w)
-				defer w.lead(l.fire)()
+				defer w.lead(l.commitFires)()
 				w.after(10 * time.Second)
 				if n := w.proposed(model.OpDecideFires); n < 10 || n > 10*int(time.Second/retryPause)+1 {
 					t.Errorf("%d proposals in ten seconds", n)

@@ -25,7 +25,7 @@ func (w *world) outcomes(job string, base model.Time) map[time.Duration]string {
 func (w *world) leadFor(d time.Duration) {
 	l := w.leader()
 	w.open("n1")
-	stop := w.lead(l.fire, l.place, w.beating("n1"), w.node("n1"))
+	stop := w.lead(l.commitFires, l.placeShards, w.beating("n1"), w.node("n1"))
 	w.after(d)
 	stop()
 }
@@ -45,7 +45,7 @@ func TestSharedInstant(t *testing.T) {
 				both := []model.Schedule{frequent, special}
 				w.put(specOf("sync", both[order[0]], both[order[1]]))
 				l := w.leader()
-				stop := w.lead(l.fire, l.place, w.beating("n1"), w.node("n1"))
+				stop := w.lead(l.commitFires, l.placeShards, w.beating("n1"), w.node("n1"))
 				w.after(62 * time.Second)
 				stop()
 				got := w.outcomes("sync", base)

@@ -30,7 +30,7 @@ func TestForcedDrainEvictsACallOnlyIfNoServerReturns(t *testing.T) {
 			w.register("n2", 1, 100)
 			w.open("n1", "n2")
 			w.sendCall()
-			defer w.lead(w.leader().reassign, w.beating("n1"))()
+			defer w.lead(w.leader().reassignWork, w.beating("n1"))()
 			w.after(2 * time.Second) // n2 has become suspect
 			w.apply(model.OpDrainNode, fsm.DrainNode{At: w.now(), ID: "n1", Status: model.NodeDraining, EvictAt: w.now()})
 			if w.after(time.Second); returns {

@@ -43,7 +43,7 @@ func TestEvicts(t *testing.T) {
 			return w.store.Read().Shard(e.running.RunID, e.running.Task, 0).Why
 		}
 		w.apply(model.OpDrainNode, fsm.DrainNode{At: w.now(), ID: "n1", Status: model.NodeDraining, EvictAt: w.now() + 1e9})
-		defer w.lead(w.leader().reassign, w.beating("n1"), w.beating("n2"))()
+		defer w.lead(w.leader().reassignWork, w.beating("n1"), w.beating("n2"))()
 		w.after(time.Second - time.Millisecond)
 		if why() != "" {
 			t.Fatal("evicted before the deadline")
@@ -70,7 +70,7 @@ func TestLeft(t *testing.T) {
 			}
 			return model.GossipAlive
 		}
-		defer w.lead(l.reassign, w.beating("n2"))()
+		defer w.lead(l.reassignWork, w.beating("n2"))()
 		w.after(quiet - time.Millisecond)
 		if s := w.store.Read().Node("n1").Status; s != model.NodeDraining {
 			t.Errorf("%s while it may have a lease", s)

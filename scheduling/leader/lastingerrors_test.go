@@ -15,7 +15,7 @@ func TestBrokenScheduleIsALastingError(t *testing.T) {
 		w.store.Read().Version(key("j"), 1).Spec().Schedules[0].Timezone = "Nowhere/Unknown" // as if the zone had been removed
 		l := w.leader()
 		l.Errors = nodeerrors.NewBoard(w.now)
-		defer w.lead(l.fire)()
+		defer w.lead(l.commitFires)()
 		w.after(3 * time.Minute)
 		if got := l.Errors.Current(0); len(got) != 1 || !strings.Contains(got[0].Text, "Nowhere/Unknown") {
 			t.Errorf("errors: %+v", got)

@@ -102,17 +102,34 @@ func (l *Leader) Run(ctx context.Context, barrier uint64) error {
 	defer l.Errors.ClearKind(model.NodeErrorFence)
 	g, ctx := errgroup.WithContext(ctx)
 	for _, loop := range []func(context.Context) error{
-		l.verify, l.fire, l.place, l.replace, l.reassign, l.timeout, l.noteSlow, l.explainWaits,
-		l.prune, l.watchClock, l.autoscale, l.fence, l.watchFaults, l.dateSuccesses, l.continueBacklog,
-		l.expireWaits, l.endPauses, l.evaluateWaits, l.followJobs, l.followZones,
+		l.verifyQuorum,
+		l.commitFires,
+		l.placeShards,
+		l.replaceOverlappingRuns,
+		l.reassignWork,
+		l.expireRuns,
+		l.markSlowRuns,
+		l.explainWaits,
+		l.pruneHistory,
+		l.watchWallClock,
+		l.runAutoscaler,
+		l.fenceLostNodes,
+		l.updateNodeFaults,
+		l.assignSuccessDates,
+		l.continueBacklog,
+		l.expireWaits,
+		l.endPauses,
+		l.evaluateWaits,
+		l.trackAwaitedRuns,
+		l.applyZoneChanges,
 	} {
 		g.Go(func() error { return loop(ctx) })
 	}
 	return g.Wait()
 }
 
-// verify renews the proof of a quorum that every lease is measured from.
-func (l *Leader) verify(ctx context.Context) error {
+// verifyQuorum renews the proof of a quorum that every lease is measured from.
+func (l *Leader) verifyQuorum(ctx context.Context) error {
 	for {
 		next, before := tick.After(l.Timing.Heartbeat), l.Clock.Mono()
 		if err := l.Verify(ctx); err == nil {

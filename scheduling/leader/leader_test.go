@@ -85,7 +85,7 @@ func TestPruning(t *testing.T) {
 		stop := w.firing()
 		w.after(5 * time.Hour)
 		stop()
-		defer w.lead(w.leader().prune)()
+		defer w.lead(w.leader().pruneHistory)()
 		w.after(2 * pruneEvery)
 		n := 0
 		for r := range w.store.Read().Runs(spec.Key()) {
@@ -114,7 +114,7 @@ func TestTheLeadershipLeavesAClockThatIsOff(t *testing.T) {
 		var handed atomic.Int32
 		l := w.leader()
 		l.StepDown = func(context.Context) error { handed.Add(1); return errors.New("nobody to take it") }
-		defer w.lead(l.watchClock, w.beating("n1"), w.beating("n2"), w.beating("n3"))()
+		defer w.lead(l.watchWallClock, w.beating("n1"), w.beating("n2"), w.beating("n3"))()
 		w.after(time.Minute)
 		if handed.Load() != 0 {
 			t.Fatal("handed on with no reason")

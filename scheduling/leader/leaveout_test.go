@@ -31,7 +31,7 @@ func withPerNodeJob(t *testing.T, change func(*model.JobSpec), test func(*perNod
 		change(&spec)
 		w.put(specOf("steps"), spec)
 		l := w.leader()
-		defer w.lead(l.fire, l.place, l.reassign, l.evaluateWaits, l.followJobs)()
+		defer w.lead(l.commitFires, l.placeShards, l.reassignWork, l.evaluateWaits, l.trackAwaitedRuns)()
 		defer func() {
 			for _, stop := range s.stops {
 				stop()

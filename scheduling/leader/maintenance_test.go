@@ -47,7 +47,7 @@ func TestANodeInMaintenanceGetsNothing(t *testing.T) {
 		w.register("n2", 1, 10)
 		w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: model.NodeMaintenance})
 		w.open("n1", "n2")
-		defer w.lead(w.leader().place, w.beating("n1"), w.beating("n2"))()
+		defer w.lead(w.leader().placeShards, w.beating("n1"), w.beating("n2"))()
 		w.sharded("many", model.Shards{Count: 30}, 1)
 		w.after(5e9)
 		placed := map[string]int{}

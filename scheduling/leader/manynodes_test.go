@@ -47,7 +47,7 @@ func TestDecisionsAboutLostNodesShareCommits(t *testing.T) {
 		w.open(w.addWorkers(nodes)...)
 		l := w.leader()
 		l.Proposer = slowLog{w}
-		defer w.lead(l.reassign)()
+		defer w.lead(l.reassignWork)()
 		w.after(loss + looks + 4*commitTime)
 		if got := w.proposed(model.OpDisplaceShards); got != nodes {
 			t.Errorf("work was taken from %d of %d nodes", got, nodes)
@@ -73,7 +73,7 @@ func TestWorkersAreNeitherFencedNorCounted(t *testing.T) {
 			}
 			return nil
 		}
-		defer w.lead(l.fence, w.beating("n2"), w.beating("n3"))()
+		defer w.lead(l.fenceLostNodes, w.beating("n2"), w.beating("n3"))()
 		w.after(2 * quiet)
 		if fenced.Load() != 1 {
 			t.Errorf("%d nodes were fenced, want the lost server", fenced.Load())
@@ -98,7 +98,7 @@ func TestFaultsOfManyNodes(t *testing.T) {
 		l.Load = func(id string) (model.NodeLoad, bool) {
 			return model.NodeLoad{Probe: &model.Probe{Fault: w.store.Read().Node(id).Fault.Index, Error: "no processes left"}}, true
 		}
-		defer w.lead(l.watchFaults)()
+		defer w.lead(l.updateNodeFaults)()
 		wantFaulty := func(want int) {
 			t.Helper()
 			w.after(3 * w.timing.Heartbeat)

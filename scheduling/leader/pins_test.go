@@ -46,7 +46,7 @@ func (o *office) work() (next model.Time) {
 			if decisions, wake = o.firer.collect(o.store.Read()); len(decisions) > 0 {
 				o.firer.propose(o.t.Context(), decisions)
 			}
-			o.lead(o.firer.place)()
+			o.lead(o.firer.placeShards)()
 		}
 		if next = model.Earliest(wake, o.nodePass(o.store.Read(), "n1")); o.store.Index() == index {
 			return next

@@ -16,8 +16,8 @@ import (
 // when nothing in the store has changed.
 const placePoll = time.Second
 
-// place arms pending shards, and decides the fires that sit on no node.
-func (l *Leader) place(ctx context.Context) error {
+// placeShards arms pending shards, and decides the fires that sit on no node.
+func (l *Leader) placeShards(ctx context.Context) error {
 	for ctx.Err() == nil {
 		began := l.Clock.Mono()
 		ready := l.Leases.Changed()

@@ -33,7 +33,7 @@ func TestWhatDoesNotFitWaits(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.register("n1", 1, 100)
 		w.open("n1")
-		defer w.lead(w.leader().place, w.beating("n1"))()
+		defer w.lead(w.leader().placeShards, w.beating("n1"))()
 		w.heavy(60, "r1")
 		w.heavy(60, "r2")
 		w.after(time.Second)
@@ -62,7 +62,7 @@ func TestANodeThatBecomesReadyIsUsedAtOnce(t *testing.T) {
 				w.register("n1", 1, 100)
 				w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{ID: "n1", Status: model.NodeMaintenance})
 				w.open("n1")
-				defer w.lead(w.leader().place, w.beating("n1"))()
+				defer w.lead(w.leader().placeShards, w.beating("n1"))()
 				w.heavy(1, "r1")
 				w.after(10*time.Second + 300*time.Millisecond)
 				w.wantState("r1", model.ShardPending)
@@ -80,7 +80,7 @@ func TestPlacingDoesNotSpinOnFailures(t *testing.T) {
 		bubble(t, func(w *world) {
 			w.register("n1", 1, 100)
 			w.open("n1")
-			defer w.lead(w.leader().place, w.beating("n1"))()
+			defer w.lead(w.leader().placeShards, w.beating("n1"))()
 			w.mu.Lock()
 			w.fault = func(model.Opcode) fault { return fate }
 			w.mu.Unlock()
@@ -169,7 +169,7 @@ func TestARetryAvoidsTheNodeThatFailed(t *testing.T) {
 		w.register("n1", 1, 100)
 		w.register("n2", 1, 100)
 		w.open("n1", "n2")
-		defer w.lead(w.leader().place, w.beating("n1"), w.beating("n2"))()
+		defer w.lead(w.leader().placeShards, w.beating("n1"), w.beating("n2"))()
 		w.heavy(1, "r1")
 		w.after(time.Millisecond)
 		first := w.gate("r1").Current.Node

@@ -81,7 +81,7 @@ func TestHigherPrioritiesGoFirst(t *testing.T) {
 		w.register("n1", 1, 1)
 		w.open("n1")
 		m := &mill{world: w, id: "n1", capacity: 1, takes: 3 * time.Second}
-		defer w.lead(w.leader().place, w.beating("n1"))()
+		defer w.lead(w.leader().placeShards, w.beating("n1"))()
 		w.job("first", 0, 1)
 		w.startJob("first", "r0")
 		m.turn()
@@ -134,7 +134,7 @@ func TestNothingStarves(t *testing.T) {
 				w.put(fires)
 				m := &mill{world: w, id: "n1", capacity: 10, takes: takes}
 				l := w.leader()
-				defer w.lead(l.place, l.fire, w.beating("n1"))()
+				defer w.lead(l.placeShards, l.commitFires, w.beating("n1"))()
 				feed := func() {
 					for n := count(w.store.Read().Pending()); n < waiting; n++ {
 						w.startJob("load", fmt.Sprintf("load-%d-%d", w.now(), n))
@@ -178,7 +178,7 @@ func TestPoolsAreWaitedFor(t *testing.T) {
 		w.register("n2", 1, 100)
 		w.open("n1", "n2")
 		w.apply(model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "db", Limit: 3}}})
-		defer w.lead(w.leader().place, w.beating("n1"), w.beating("n2"))()
+		defer w.lead(w.leader().placeShards, w.beating("n1"), w.beating("n2"))()
 		for _, name := range []string{"a", "b"} {
 			s := specOf(name)
 			s.Tasks[0].Shards, s.Tasks[0].Pools = &model.Shards{Count: 5}, []model.PoolUse{{Name: "db", Weight: 1}}

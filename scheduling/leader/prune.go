@@ -17,9 +17,9 @@ const (
 	pruneBatch = 1000
 )
 
-// prune drops what is older than each job keeps. The number of runs and fires is
+// pruneHistory drops what is older than each job keeps. The number of runs and fires is
 // bounded when they end; this bounds their age.
-func (l *Leader) prune(ctx context.Context) error {
+func (l *Leader) pruneHistory(ctx context.Context) error {
 	tick := time.NewTicker(pruneEvery)
 	defer tick.Stop()
 	var nodes nodeRows

@@ -27,7 +27,7 @@ func TestMachinesThatComeAndGo(t *testing.T) {
 		s.History = model.History{Age: model.Duration(20 * 24 * time.Hour)}
 		w.put(s)
 		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r1", Job: s.Key()})
-		stop := w.lead(l.place, w.beating("worker"), w.node("worker"))
+		stop := w.lead(l.placeShards, w.beating("worker"), w.node("worker"))
 		w.after(time.Second)
 		stop()
 		left := func(id string) {
@@ -35,7 +35,7 @@ func TestMachinesThatComeAndGo(t *testing.T) {
 		}
 		left("worker")
 		left("voter")
-		defer w.lead(l.prune)()
+		defer w.lead(l.pruneHistory)()
 		nodes := func() (ids []string) {
 			for n := range w.store.Read().Nodes() {
 				ids = append(ids, n.ID)
@@ -67,11 +67,11 @@ func TestTheRunOfARareJobStaysWithoutFurtherWork(t *testing.T) {
 		l, s := w.leader(), specOf("j")
 		w.put(s)
 		w.apply(model.OpStartRun, fsm.StartRun{At: w.now(), ID: "r1", Job: s.Key()})
-		stop := w.lead(l.place, w.beating("worker"), w.node("worker"))
+		stop := w.lead(l.placeShards, w.beating("worker"), w.node("worker"))
 		w.after(time.Second)
 		stop()
 		w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "worker", Status: model.NodeLeft, By: "cluster"})
-		defer w.lead(l.prune)()
+		defer w.lead(l.pruneHistory)()
 		w.after(9*24*time.Hour + 3*time.Hour)
 		v := w.store.Read()
 		if n := w.proposed(model.OpPruneHistory); n > 0 || v.Run("r1") == nil || v.Node("worker") != nil {

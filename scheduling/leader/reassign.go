@@ -15,9 +15,9 @@ import (
 // nodes that fell silent. Looking costs as much as there are nodes.
 const reassignLooks = 2
 
-// reassign is the loop that takes work from nodes: from those that are lost, and from those whose drain
+// reassignWork is the loop that takes work from nodes: from those that are lost, and from those whose drain
 // has reached its deadline.
-func (l *Leader) reassign(ctx context.Context) error {
+func (l *Leader) reassignWork(ctx context.Context) error {
 	for tick.Wait(ctx, l.Timing.Heartbeat/reassignLooks) {
 		l.handOverCalls(ctx)
 		v, decisions, inContact := l.Store.Read(), newFanOut(), l.workersInContact()

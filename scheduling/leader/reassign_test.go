@@ -78,7 +78,7 @@ func (e *ensemble) lost(ref model.AttemptRef) bool {
 func TestASilentNode(t *testing.T) {
 	bubble(t, func(w *world) {
 		e := newEnsemble(w)
-		defer w.lead(w.leader().reassign, w.beating("n2"))()
+		defer w.lead(w.leader().reassignWork, w.beating("n2"))()
 		w.after(quiet - time.Millisecond)
 		if n := e.moved(); n != ahead+1 {
 			t.Fatalf("second %d was taken before the lease has surely lapsed", n)
@@ -107,7 +107,7 @@ func TestASilentNode(t *testing.T) {
 func TestANodeThatAnswersLosesNothing(t *testing.T) {
 	bubble(t, func(w *world) {
 		e := newEnsemble(w)
-		defer w.lead(w.leader().reassign, w.beating("n1"), w.beating("n2"))()
+		defer w.lead(w.leader().reassignWork, w.beating("n1"), w.beating("n2"))()
 		w.after(2 * loss)
 		if e.moved() != ahead+1 || e.lost(e.running) {
 			t.Error("work was taken from a node that is well")
@@ -137,7 +137,7 @@ func TestANodeThatIsKnownDead(t *testing.T) {
 				offset, _ := w.clock.Offset()
 				w.clock.Restore(offset, int64(tt.doubt))
 				w.refusals["n1"] = peers.RefusedConnection{Incarnation: tt.incarnation, At: w.mono()}
-				defer w.lead(w.leader().reassign, w.beating("n2"))()
+				defer w.lead(w.leader().reassignWork, w.beating("n2"))()
 				w.after(looks + time.Millisecond)
 				if got := e.moved(); got != tt.want {
 					t.Errorf("moved from second %d on, want %d", got, tt.want)
@@ -229,7 +229,7 @@ func TestMarkGone(t *testing.T) {
 					w.apply(model.OpDrainNode, *tc.drain)
 				}
 				before := w.status("n2")
-				stop := w.lead(w.leader().reassign, w.beating("n1"))
+				stop := w.lead(w.leader().reassignWork, w.beating("n1"))
 				defer stop()
 				w.after(w.timing.goneAfter() - time.Second)
 				if got := w.status("n2"); got != before {

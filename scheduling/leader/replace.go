@@ -12,10 +12,10 @@ import (
 // look: what it replaces may start between two looks.
 const replacePoll = 200 * time.Millisecond
 
-// replace makes way for runs whose overlap policy is replace, once their instant
+// replaceOverlappingRuns makes way for runs whose overlap policy is replace, once their instant
 // has come. Their own node starts them when what they replace has ended: that is
 // one decider still, and a leader that dies in between delays, never doubles.
-func (l *Leader) replace(ctx context.Context) error {
+func (l *Leader) replaceOverlappingRuns(ctx context.Context) error {
 	for ctx.Err() == nil {
 		v := l.Store.Watch()
 		due, wake := l.replacing(v)

@@ -115,7 +115,7 @@ func TestANodeThatStaysAwayCostsFewEntries(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.register("n1", 1, 100)
 		w.open("n1")
-		defer w.lead(w.leader().reassign)()
+		defer w.lead(w.leader().reassignWork)()
 		w.after(time.Hour)
 		if n := w.proposed(model.OpRevokeLeases); n == 0 || n > 40 {
 			t.Errorf("%d entries in an hour", n)
@@ -138,7 +138,7 @@ func TestATaskThatWaitsForItsNode(t *testing.T) {
 		var fenced atomic.Bool
 		l.Heard = func(context.Context, string) string { return "" }
 		l.Fence = func(context.Context, *model.Node) error { fenced.Store(true); return nil }
-		defer w.lead(l.reassign, l.fence, w.beating("n2"), w.beating("n3"))()
+		defer w.lead(l.reassignWork, l.fenceLostNodes, w.beating("n2"), w.beating("n3"))()
 		w.after(10 * time.Minute)
 		w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "n1", Status: model.NodeLeft})
 		w.after(10 * time.Minute)

@@ -12,9 +12,9 @@ import (
 // maxDates bounds one entry of the log.
 const maxDates = 200
 
-// dateSuccesses finds the days of the successes that followers of the same day wait for. That takes zones, which
+// assignSuccessDates finds the days of the successes that followers of the same day wait for. That takes zones, which
 // Apply must not read.
-func (l *Leader) dateSuccesses(ctx context.Context) error {
+func (l *Leader) assignSuccessDates(ctx context.Context) error {
 	for ctx.Err() == nil {
 		v := l.Store.Watch()
 		if dates := l.datesOf(v); len(dates) > 0 {

@@ -98,7 +98,7 @@ func TestPassedDueTimes(t *testing.T) {
 			w.register("n1", 1, 1000)
 			w.open("n1")
 			l := w.leader()
-			defer w.lead(l.fire, l.place, w.node("n1"), w.beating("n1"))()
+			defer w.lead(l.commitFires, l.placeShards, w.node("n1"), w.beating("n1"))()
 			var specs []model.JobSpec
 			for _, policy := range []string{model.MisfireSkip, model.MisfireAll, ""} {
 				s := every(time.Minute)

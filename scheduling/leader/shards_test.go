@@ -30,7 +30,7 @@ func TestShardsFillTheCluster(t *testing.T) {
 		w.register("n1", 1, 95)
 		w.register("n2", 1, 95)
 		w.open("n1", "n2")
-		defer w.lead(w.leader().place, w.beating("n1"), w.beating("n2"))()
+		defer w.lead(w.leader().placeShards, w.beating("n1"), w.beating("n2"))()
 		w.sharded("big", model.Shards{Count: 500}, 10)
 		w.after(time.Second)
 		if got := w.shards("big-1"); got[model.ShardArmed] != 18 || got[model.ShardPending] != 482 {
@@ -51,7 +51,7 @@ func TestBoundShards(t *testing.T) {
 		w.register("n1", 1, 100)
 		w.register("n2", 1, 100)
 		w.open("n1")
-		defer w.lead(w.leader().place, w.beating("n1"))()
+		defer w.lead(w.leader().placeShards, w.beating("n1"))()
 		w.sharded("each", model.Shards{PerNode: true, AbsentNodes: model.AbsentFail}, 1)
 		w.after(10 * time.Second)
 		for i, want := range []model.ShardState{model.ShardArmed, model.ShardPending} {

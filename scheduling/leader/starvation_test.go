@@ -42,7 +42,7 @@ func TestAPoolIsNotKeptForWhatCannotRun(t *testing.T) {
 			bubble(t, func(w *world) {
 				w.register("n1", 1, 100)
 				w.open("n1")
-				defer w.lead(w.leader().place, w.beating("n1"))()
+				defer w.lead(w.leader().placeShards, w.beating("n1"))()
 				w.pool("db", 3)
 				stuck, other := specOf("stuck"), specOf("other")
 				stuck.Tasks[0].Pools = []model.PoolUse{{Name: "db", Weight: 2}}

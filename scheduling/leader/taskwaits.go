@@ -55,9 +55,9 @@ func (l *Leader) evaluateWaits(ctx context.Context) error {
 	return nil
 }
 
-// followJobs starts the runs that tasks call, and ends the tasks whose awaited run has ended. It looks at all such
+// trackAwaitedRuns starts the runs that tasks call, and ends the tasks whose awaited run has ended. It looks at all such
 // tasks whenever one of those jobs changes, and limits itself to a tenth of a processor for that.
-func (l *Leader) followJobs(ctx context.Context) error {
+func (l *Leader) trackAwaitedRuns(ctx context.Context) error {
 	compiled := newSchedules()
 	for ctx.Err() == nil {
 		v := l.Store.Watch()

@@ -13,7 +13,7 @@ import (
 // pipelines runs two nodes on which everything succeeds, and the loops of a leader that pipelines need.
 func (w *world) pipelines() (stop func()) {
 	stopNodes, stopFiring, l := w.nodes(), w.firing(), w.leader()
-	stopWaits := w.lead(l.expireWaits, l.evaluateWaits, l.followJobs)
+	stopWaits := w.lead(l.expireWaits, l.evaluateWaits, l.trackAwaitedRuns)
 	return func() { stopWaits(); stopFiring(); stopNodes() }
 }
 

@@ -10,16 +10,16 @@ import (
 // maxTimedRuns bounds one entry of the log.
 const maxTimedRuns = 500
 
-// timeout ends the runs whose job bounds them and whose time is up.
-func (l *Leader) timeout(ctx context.Context) error {
+// expireRuns ends the runs whose job bounds them and whose time is up.
+func (l *Leader) expireRuns(ctx context.Context) error {
 	return l.atTheirTime(ctx, l.overdueRuns, func(ids []string) {
 		l.commit(ctx, model.OpTimeoutRuns, fsm.TimeoutRuns{At: l.Clock.Now(), IDs: ids}, "cannot stop runs that have exceeded their timeout; trying again", "runs", len(ids))
 	})
 }
 
-// noteSlow notes runs that still run after the expected duration of their job, for
+// markSlowRuns notes runs that still run after the expected duration of their job, for
 // those who want to be notified.
-func (l *Leader) noteSlow(ctx context.Context) error {
+func (l *Leader) markSlowRuns(ctx context.Context) error {
 	return l.atTheirTime(ctx, l.slowRuns, func(ids []string) {
 		l.commit(ctx, model.OpNoteSlowRuns, fsm.NoteSlowRuns{At: l.Clock.Now(), IDs: ids}, "cannot record that runs have exceeded their expected_duration; trying again", "runs", len(ids))
 	})

@@ -144,9 +144,9 @@ func (l *Leader) warnOfTime(said bool) bool {
 	return off
 }
 
-// watchClock gives the leadership up when this node's own wall clock has been
+// watchWallClock gives the leadership up when this node's own wall clock has been
 // the odd one out for a while: cluster time follows the leader's.
-func (l *Leader) watchClock(ctx context.Context) error {
+func (l *Leader) watchWallClock(ctx context.Context) error {
 	var since int64
 	wrong := false
 	for tick.Wait(ctx, l.Timing.Heartbeat) {

@@ -20,7 +20,7 @@ func TestWarningsOfPools(t *testing.T) {
 		w.register("n1", 1, 100)
 		w.open("n1")
 		w.apply(model.OpApplyFile, model.ApplyFile{Pools: []model.PutPool{{Name: "db", Limit: 5}}})
-		defer w.lead(w.leader().place, w.beating("n1"))()
+		defer w.lead(w.leader().placeShards, w.beating("n1"))()
 		for weight, name := range []string{"", "a", "b", "c"} {
 			if weight > 0 {
 				s := specOf(name)

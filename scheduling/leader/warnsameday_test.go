@@ -48,7 +48,7 @@ func TestDayOfARunIsTakenBeforeJitter(t *testing.T) {
 		follower.After, follower.AfterWhen = []string{"pay", "plain"}, model.AfterSameDay
 		w.put(specOf("pay", model.Schedule{Cron: "59 59 23 1 1 *", Jitter: model.Duration(time.Hour)}), specOf("plain", model.Schedule{Cron: "0 23 1 1 *"}), follower)
 		o.until(january("03 00:00:00"))
-		w.lead(o.firer.dateSuccesses)()
+		w.lead(o.firer.assignSuccessDates)()
 		for run := range w.store.Read().Runs(key("follower")) {
 			if run.UpstreamDay == "2000-01-01" {
 				return

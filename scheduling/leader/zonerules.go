@@ -17,9 +17,9 @@ import (
 // changed. A restore, for example, brings cursors that were computed with other rules.
 const recheckHorizons = 10
 
-// followZones moves the cursors that were computed with other rules for their zones than this leader has. The firing
+// applyZoneChanges moves the cursors that were computed with other rules for their zones than this leader has. The firing
 // loop does the same for a cursor that is due, but that is too late for a time that has become earlier.
-func (l *Leader) followZones(ctx context.Context) error {
+func (l *Leader) applyZoneChanges(ctx context.Context) error {
 	var correct map[*model.Cursor]bool
 	var rules uint64
 	for wait := 0; ctx.Err() == nil; wait-- {

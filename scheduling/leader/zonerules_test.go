@@ -114,7 +114,7 @@ func (w *zoneWorld) act(action string) {
 	case "east":
 		w.setOffset(time.Hour)
 	case "lead":
-		stopFiring, stopZones := w.firing(), w.lead(w.leader().followZones)
+		stopFiring, stopZones := w.firing(), w.lead(w.leader().applyZoneChanges)
 		w.stop = func() { stopZones(); stopFiring() }
 	case "stop":
 		w.stop()
