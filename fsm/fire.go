@@ -13,41 +13,45 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// DecideFires commits due instants. Each decision stands by itself: its answer
-// is one of the sentinels, or nil, at the same place in the result.
+// DecideFires records the leader's decisions about scheduled times that are due or nearly due. The decisions are
+// applied independently. The result is a []error with one element for each decision, which is nil if it was accepted.
 type DecideFires struct {
 	At        model.Time     `codec:"at"`
 	Decisions []FireDecision `codec:"d"`
 }
 
-// FireDecision decides one instant of one schedule, and moves its cursor.
+// FireDecision says whether one scheduled time of one schedule runs or is skipped, and advances that schedule's cursor.
+// The leader computes all times in it, because Apply must not read a clock or the time zone database.
 type FireDecision struct {
 	Job      model.JobKey `codec:"j"`
 	Version  uint64       `codec:"v"`
 	Schedule int          `codec:"s,omitempty"`
-	// Instant must be the cursor's next one.
+	// Instant is the scheduled time. It must equal the cursor's next time, so a repeated or outdated decision is
+	// refused.
 	Instant model.Time `codec:"t"`
-	// Next is the instant that follows, unset if there is none.
+	// Next is the schedule's following time, to which the cursor advances. It is zero if the schedule has ended.
 	Next model.Time `codec:"n"`
-	// Skip is the reason to skip the instant; empty means run it.
+	// Skip is the reason for skipping the scheduled time. If it is empty, the decision creates a run.
 	Skip string `codec:"k,omitempty"`
-	// Until and Count make this one row for many instants.
+	// Until and Count are set if the decision skips a range of times, which is stored as a single fire row. Until is
+	// the last time in the range, and Count is the number of times.
 	Until model.Time `codec:"u,omitempty"`
 	Count int        `codec:"c,omitempty"`
-	// NotBefore is when the run may start, if that is later than Instant (a
-	// missed instant that is made up for). It must never be earlier.
+	// NotBefore delays the start of the run, for example when it catches up on a missed time. It has no effect unless
+	// it is later than Instant.
 	NotBefore model.Time `codec:"nb,omitempty"`
-	// Arm places the gate at once, so that a fire costs one log entry. Its run
-	// and attempt are implied.
+	// Arm, if set, assigns the run's gate to a node in the same command, which saves a second log entry. Apply fills in
+	// the run, the task and the attempt.
 	Arm *Placement `codec:"a,omitempty"`
-	// Cause is that of Skip, where Apply cannot know it.
+	// Cause explains Skip to users. The leader sets it if Apply cannot derive the explanation from the state.
 	Cause *model.Cause `codec:"ca,omitempty"`
 	// Jitter is the amount by which the schedule's jitter has delayed Instant.
 	Jitter model.Duration `codec:"ji,omitempty"`
-	// Local is the [model.Cursor.Local] of Next. It needs [model.FeatureLocalTimes].
+	// Local is Next as a wall-clock time in the schedule's zone; see [model.Cursor.Local]. It requires
+	// [model.FeatureLocalTimes].
 	Local model.Time `codec:"lo,omitempty"`
-	// Move replaces Instant with Next and records no outcome, because the rules of the schedule's zone have changed. It
-	// needs [model.FeatureLocalTimes].
+	// Move makes the decision only move the cursor from Instant to Next, without creating a fire. The leader uses it
+	// when the rules of the schedule's time zone have changed. It requires [model.FeatureLocalTimes].
 	Move bool `codec:"mv,omitempty"`
 	// Moved is the amount by which the schedule's calendar has moved Instant.
 	Moved model.Duration `codec:"md,omitempty"`
@@ -55,11 +59,11 @@ type FireDecision struct {
 	Schedules model.ScheduleSet `codec:"sc,omitempty"`
 }
 
-// FireRunID returns the identity of the run that a fire makes: a function of the
-// fire's key and of the log index that decided it. The index keeps a fire that
-// was taken back and decided again, by a new version or after the job's deletion,
-// apart from its earlier self: a late report on an attempt of the one must never
-// be taken for the other's.
+// FireRunID returns the ID of the run that a fire creates. Every replica derives the same ID from the job, the
+// scheduled time, and the index of the log entry that decided the fire.
+//
+// The index is included because a fire can be withdrawn and decided again, for example by a new version of the job. The
+// second run then has a different ID, so a late report about the first run cannot be mistaken for a report about it.
 func FireRunID(job model.JobKey, index uint64, instant model.Time) string {
 	h := sha256.New()
 	h.Write(rowkey.Job(job))
@@ -68,7 +72,8 @@ func FireRunID(job model.JobKey, index uint64, instant model.Time) string {
 	binary.BigEndian.PutUint64(n[8:], uint64(instant))
 	h.Write(n[:])
 	var id ulid.ULID
-	_ = id.SetTime(uint64(instant / 1e6)) // fails only past the year 10889
+	// SetTime fails only after the year 10889.
+	_ = id.SetTime(uint64(instant / 1e6))
 	copy(id[6:], h.Sum(nil))
 	return id.String()
 }
@@ -77,6 +82,8 @@ func applyDecideFires(c *change, cmd *DecideFires) (any, error) {
 	return eachItem(c, cmd.Decisions, func(d *FireDecision) error { return decideFire(c, d, cmd.At) }), nil
 }
 
+// decideFire applies one decision: it advances the cursor, and either records a skip or creates a run. It returns
+// model.ErrStale if the job or the cursor has changed since the leader made the decision.
 func decideFire(c *change, d *FireDecision, at model.Time) error {
 	job := c.Job(d.Job)
 	cur := c.cursor(d.Job, d.Schedule)
@@ -101,8 +108,8 @@ func decideFire(c *change, d *FireDecision, at model.Time) error {
 	moved.Decided = last
 	old := c.Fire(d.Job, d.Instant)
 	if old != nil && old.Outcome == "" && old.Version != d.Version {
-		// The fire of the version before is still being taken back. Until its
-		// node has answered it may have started: decide it later.
+		// The previous version's fire for this time is still being retracted, and may have started. The leader must
+		// decide this time again after the fire's node has responded.
 		return model.ErrConflict
 	}
 	c.putCursor(&moved)
@@ -132,7 +139,8 @@ func decideFire(c *change, d *FireDecision, at model.Time) error {
 	return fireRun(c, f, spec, d, at)
 }
 
-// reasonToSkip returns the reason why a decision creates no run, or "".
+// reasonToSkip returns the reason why a decision must not create a run, or "" if it may. In addition to the reasons of
+// ReasonToSkip, it checks whether too many runs of the job are already queued.
 func reasonToSkip(c *change, job *model.Job, spec *model.JobSpec, d *FireDecision, at model.Time) string {
 	reason := c.ReasonToSkip(job, d.Instant, d.Skip)
 	if reason == "" && queueFull(c, d.Job, spec.ScheduledGroup(d.Schedules), model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[d.Schedule])), at) {
@@ -159,8 +167,8 @@ func (v *View) ReasonToSkip(job *model.Job, t model.Time, scheduled string) stri
 	return ""
 }
 
-// trimFirstTime removes the first time from the range f, because the row old has already decided that time. It reports
-// whether the rest of the range needs a row.
+// trimFirstTime handles a new fire row f whose first time already has the row old. It removes that time from f, and
+// reports whether f still covers other times and must be stored.
 func (v *View) trimFirstTime(f, old *model.Fire) bool {
 	if old.Until >= f.Until && !v.ofOtherSchedule(old, f) {
 		return false
@@ -169,8 +177,9 @@ func (v *View) trimFirstTime(f, old *model.Fire) bool {
 	return f.Count > 0 && v.supports(model.FeatureSharedFireRanges) && v.moveToFreeKey(f)
 }
 
-// moveToFreeKey moves the start of a range whose key is taken. Rows are keyed by time, so the range starts one
-// nanosecond later, or after the ranges of other schedules that were moved there. It reports whether that key is free.
+// moveToFreeKey finds another key for a range of skipped times whose key is taken. Fire rows are keyed by their first
+// time, so it advances the start of f by one nanosecond, and further past any rows of the job's other schedules. It
+// reports whether it found a free key within the range.
 func (v *View) moveToFreeKey(f *model.Fire) bool {
 	for f.ScheduledAt++; f.ScheduledAt <= f.Until; f.ScheduledAt++ {
 		if taken := v.Fire(f.JobKey(), f.ScheduledAt); taken == nil || !v.ofOtherSchedule(taken, f) {
@@ -180,15 +189,16 @@ func (v *View) moveToFreeKey(f *model.Fire) bool {
 	return false
 }
 
-// ofOtherSchedule reports whether row belongs to another schedule of the same version as f, and therefore does not
-// account for the times of f. Older log formats do not make this distinction.
+// ofOtherSchedule reports whether row and f come from different schedules of the same job version, in which case row
+// does not cover the times of f. It is always false in log formats that do not distinguish schedules.
 func (v *View) ofOtherSchedule(row, f *model.Fire) bool {
 	return v.supports(model.FeatureRangePerSchedule) && row.Version == f.Version && row.Schedule != f.Schedule
 }
 
-// keepNestedRange stores a range whose whole period another schedule has already skipped. Apply cannot tell whether
-// their times differ, so it leaves the count to the leader, and does not add to the job's totals. It sends a second alert
-// only if the schedules may have different params.
+// keepNestedRange stores a range of skipped times that lies within a range which another schedule of the job has
+// already skipped. Apply cannot tell which times the two schedules share, so it stores no count and does not add to the
+// job's total of skipped times. The other range has already raised an alert, so this one raises another only if the
+// schedules may run with different parameters.
 func keepNestedRange(c *change, f *model.Fire, at model.Time) {
 	f.Count = 0
 	if f.Cause == nil {
@@ -204,7 +214,7 @@ func keepNestedRange(c *change, f *model.Fire, at model.Time) {
 	c.putStats(stats)
 }
 
-// knownSkip reports whether a decision may name this reason; none means to run.
+// knownSkip reports whether reason is a valid value of FireDecision.Skip in the current log format.
 func (v *View) knownSkip(reason string) bool {
 	switch reason {
 	case "", model.ReasonOverlap, model.ReasonMissed, model.ReasonPaused, model.ReasonBlackout, model.ReasonSuperseded, model.ReasonRestored:
@@ -215,7 +225,8 @@ func (v *View) knownSkip(reason string) bool {
 	return false
 }
 
-// fireRun makes the run of a fire, and arms its gate where the decision says so.
+// fireRun stores the fire f and creates its run. If the decision includes a placement, it also arms the run's gate. A
+// stale placement is not an error: the gate stays pending, and the leader places it later.
 func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at model.Time) error {
 	sched := &spec.Schedules[d.Schedule]
 	origin := model.Origin{Trigger: model.TriggerSchedule, ScheduledAt: d.Instant}
@@ -229,8 +240,8 @@ func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at 
 	useScheduleParams(run, spec, d.Schedules)
 	run.NotBefore, run.Overlap = max(d.Instant, d.NotBefore), spec.OverlapOf(sched)
 	if run.NotBefore > d.Instant && run.OverlapPolicy().Skips {
-		// Runs that make up for missed fire times are committed together. They run one after
-		// the other: forbid would skip all but the first.
+		// Runs that catch up on missed times are committed together, so the overlap policy "forbid" would skip all but
+		// the first. Queue them instead.
 		run.Overlap = model.OverlapQueue
 	}
 	if sched.StartDeadline > 0 {
@@ -255,16 +266,18 @@ func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at 
 	return nil
 }
 
-// useScheduleParams gives the parameters of some schedules to a new run that has only defaults so far.
+// useScheduleParams overrides the default parameters of a new run with those of the schedules in set.
 func useScheduleParams(run *model.Run, spec *model.JobSpec, set model.ScheduleSet) {
 	if set != 0 {
-		params, _ := spec.ResolveLoggedParams(spec.WithScheduleParams(nil, set)) // they were validated with the job
+		// The error is ignored because these parameters were validated when the job was applied.
+		params, _ := spec.ResolveLoggedParams(spec.WithScheduleParams(nil, set))
 		giveParams(run, spec, params, nil)
 		run.ParamsTrusted = true
 	}
 }
 
-// decideOutcome gives a run's fire its outcome, once.
+// decideOutcome records the outcome of the fire that created run. It does nothing if the run was not scheduled, or if
+// the fire already has an outcome.
 func decideOutcome(c *change, run *model.Run, outcome, reason string, at model.Time) {
 	if run.ScheduledAt == 0 {
 		return
@@ -281,19 +294,22 @@ func decideOutcome(c *change, run *model.Run, outcome, reason string, at model.T
 	settleFire(c, &f, run, at)
 }
 
-// settleFire puts and counts an outcome, drops the oldest ones past the limit, and notifies of a
-// fire that came to nothing. run is the one that it had; nil if it had none.
+// settleFire stores a fire that has received its outcome, and updates the job's statistics. It also raises an alert if
+// the fire was missed, and deletes the job's oldest fires beyond the history limit. run is the fire's run, or nil if it
+// has none.
 func settleFire(c *change, f *model.Fire, run *model.Run, at model.Time) {
 	settleFireOf(c, f, run, 0, at)
 }
 
-// settleFireOf is settleFire for a time at which the given schedules are due. The set is empty if they are unknown.
+// settleFireOf is like settleFire, but also takes the set of schedules that were due at the fire's time, for use in the
+// alert. The set is empty if they are unknown.
 func settleFireOf(c *change, f *model.Fire, run *model.Run, due model.ScheduleSet, at model.Time) {
 	if c.supports(model.FeatureCauses) {
 		describeFire(c, f, run, at)
 	}
 	c.putFire(f)
-	if f.Reason != model.ReasonSuperseded { // an update or a deletion also supersedes times, so decideFire reports those
+	// Times that an update or a deletion supersedes deserve no alert. decideFire reports the other superseded times.
+	if f.Reason != model.ReasonSuperseded {
 		reportMissed(c, f, run, due, at)
 	}
 	job := f.JobKey()
@@ -318,7 +334,8 @@ func settleFireOf(c *change, f *model.Fire, run *model.Run, due model.ScheduleSe
 	c.putStats(stats)
 }
 
-// describeFire adds the cause to an outcome that is being decided.
+// describeFire fills in the explanation of a fire's outcome: when its run started and why it was late, or why it was
+// skipped.
 func describeFire(c *change, f *model.Fire, run *model.Run, at model.Time) {
 	switch {
 	case f.Outcome == model.OutcomeRan:
@@ -328,7 +345,8 @@ func describeFire(c *change, f *model.Fire, run *model.Run, at model.Time) {
 	}
 }
 
-// keepResult copies into the ledger how a run has ended, or that it goes on again.
+// keepResult copies the result of a run into the row of its fire, which usually stays in the history longer than the
+// run. If a retry has made the run active again, it clears the result.
 func keepResult(c *change, r *model.Run) {
 	if r.FireTime() == 0 || !c.supports(model.FeatureFireResults) {
 		return
@@ -342,7 +360,8 @@ func keepResult(c *change, r *model.Run) {
 	} else if old := c.Fire(r.JobKey(), r.FireTime()); old != nil && old.RunID == r.ID {
 		f := *old
 		f.EndedAt, f.Result, f.Failure = r.EndedAt, result, r.Failure
-		if r.RetryOf == "" || f.StartedAt == 0 { // a retry does not make the fire a late one
+		// A retry keeps the original start time, so that the fire does not appear to have started late.
+		if r.RetryOf == "" || f.StartedAt == 0 {
 			f.StartedAt = r.StartedAt
 		}
 		if r.StartedAt != 0 && c.supports(model.FeatureRunStarters) {

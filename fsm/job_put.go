@@ -8,6 +8,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
+// applyPutJobs creates or updates several jobs. If any of them is refused, none is changed.
 func applyPutJobs(c *change, cmd *model.PutJobs) (any, error) {
 	seen := make(map[model.JobKey]*model.JobSpec, len(cmd.Jobs))
 	versions := make([]*model.JobVersion, len(cmd.Jobs))
@@ -48,7 +49,7 @@ func applyPutJobs(c *change, cmd *model.PutJobs) (any, error) {
 	return results, nil
 }
 
-// newVersion returns the version that a valid spec makes, without its number.
+// newVersion validates spec and returns a new job version that contains it. The caller assigns the version number.
 func newVersion(c *change, spec *model.JobSpec, at model.Time) (*model.JobVersion, error) {
 	version := &model.JobVersion{Namespace: spec.Namespace, Name: spec.Name, CreatedAt: at}
 	if errs := version.Content.PackLogged(spec, !c.supports(model.FeatureNoParsersInApply), c.checkName); len(errs) > 0 {
@@ -58,6 +59,8 @@ func newVersion(c *change, spec *model.JobSpec, at model.Time) (*model.JobVersio
 	return version, nil
 }
 
+// checkPut checks one job of a PutJobs command against the current state. Apply cannot evaluate schedules, so it only
+// checks that the proposer has supplied a future first time, or none, for each schedule.
 func checkPut(c *change, p *model.PutJob, at model.Time) error {
 	key := p.Spec.Key()
 	if len(p.Next) != len(p.Spec.Schedules) {
@@ -95,7 +98,9 @@ func (v *View) LatestVersion(key model.JobKey) *model.JobVersion {
 	return nil
 }
 
-// pinsAreStale reports whether the pins of a new version were computed from a state that has changed since.
+// pinsAreStale reports whether the proposer must compute the pins of a new version again. Pins keep a scheduled time
+// from running twice, or not at all, when an update changes the day to which a calendar moves it. They are stale if the
+// job has changed since they were computed, or if a time that they move has been decided.
 func (v *View) pinsAreStale(basis *model.PinBasis, version *model.JobVersion) bool {
 	if basis == nil || !v.supports(model.FeaturePinnedTimes) {
 		return false
@@ -118,6 +123,8 @@ func (v *View) pinsAreStale(basis *model.PinBasis, version *model.JobVersion) bo
 	return false
 }
 
+// putJob stores a new version of a job, unless its spec equals the current one. The new version takes over all
+// scheduled times after at.
 func putJob(c *change, p *model.PutJob, version *model.JobVersion, at model.Time) model.PutResult {
 	key := p.Spec.Key()
 	result := model.PutResult{Job: key, Created: true, Changed: true}
@@ -161,13 +168,16 @@ func putJob(c *change, p *model.PutJob, version *model.JobVersion, at model.Time
 		pauseAsBefore(c, &deleted.Job, at)
 	}
 	if c.supports(model.FeatureBackfillsResume) {
-		startBackfills(c, key, at) // the version before may have had a param without a default
+		// Queued backfills may be able to start now, if the previous version had a parameter without a default.
+		startBackfills(c, key, at)
 	}
 	syncRepeat(c, key, at)
 	return result
 }
 
-// precursorOf returns the Precursor of a new version, whose content is spec.
+// precursorOf returns the value of [model.JobVersion.Precursor] for a new version with the given spec. If the version
+// differs from the previous one only in its calendars, that is the version to which a rollback should return. Otherwise
+// it is 0.
 func (v *View) precursorOf(version, before *model.JobVersion, spec *model.JobSpec) uint64 {
 	hasCalendar := slices.ContainsFunc(spec.Schedules, func(s model.Schedule) bool { return s.OnlyOn != "" })
 	if !hasCalendar || !v.supports(model.FeatureRollbackTargets) || !version.SameButForCalendars(before) {
@@ -176,8 +186,8 @@ func (v *View) precursorOf(version, before *model.JobVersion, spec *model.JobSpe
 	return cmp.Or(before.Precursor, before.Version-1)
 }
 
-// pauseAsBefore pauses a job that has come back, if it was paused when it was deleted. A job that was part of a bulk
-// pause is resumed with that pause if it is still active; any other job gets an individual pause.
+// pauseAsBefore pauses a job that is being created again, if it was paused when it was deleted. If the job belonged to
+// a bulk pause that is still active, it stays in that pause and resumes with it. Otherwise it gets a pause of its own.
 func pauseAsBefore(c *change, deleted *model.Job, at model.Time) {
 	by := cmp.Or(deleted.NamedPauseBy, deleted.PausedBy)
 	switch job := c.Job(deleted.Key()); {
@@ -192,7 +202,8 @@ func pauseAsBefore(c *change, deleted *model.Job, at model.Time) {
 	}
 }
 
-// resetCursors has the schedules of a job's new version begin at their first times.
+// resetCursors replaces the cursors of a job's previous version with first, the cursors of its new version. Times that
+// were overdue under the previous version are recorded as skipped.
 func resetCursors(c *change, job *model.Job, first []*model.Cursor, at model.Time) {
 	key := job.Key()
 	for cur := range c.Cursors(key) {
@@ -204,8 +215,9 @@ func resetCursors(c *change, job *model.Job, first []*model.Cursor, at model.Tim
 	}
 }
 
-// dropOldVersions keeps the newest versions, those of active, delayed and the newest ended runs, and the one
-// that a rollback goes to.
+// dropOldVersions deletes the versions of a job that are no longer needed. It keeps the newest model.KeptVersions
+// versions, the target of a rollback, and every version that is used by an active run, a delayed run or one of the most
+// recently ended runs.
 func dropOldVersions(c *change, job *model.Job) {
 	if job.Version <= model.KeptVersions {
 		return
@@ -237,8 +249,9 @@ func dropOldVersions(c *change, job *model.Job) {
 	}
 }
 
-// supersede records the overdue times of a schedule as skipped, because its job is being updated or deleted. Apply
-// cannot evaluate a schedule, so the range has no count. It covers the times that have no row of their own.
+// supersede records the overdue times of a schedule as skipped, because its job is being updated or deleted. It writes
+// one fire row for the whole range from the cursor's next time to at. The row has no count, because Apply cannot
+// evaluate a schedule.
 func supersede(c *change, cur *model.Cursor, at model.Time) {
 	key := cur.JobKey()
 	if cur.Next == 0 || cur.Next > at || cur.Rewound {
@@ -248,7 +261,8 @@ func supersede(c *change, cur *model.Cursor, at model.Time) {
 		Namespace: cur.Namespace, Job: cur.Job, ScheduledAt: cur.Next, Until: at,
 		Version: cur.Version, Schedule: cur.Schedule, Outcome: model.OutcomeSkipped, Reason: model.ReasonSuperseded,
 	}
-	// The first time may have a row of another schedule, or one of an older version that is being retracted.
+	// Fire rows are keyed by time, and the key of the first time may be taken: by another schedule, or by a fire of an
+	// older version that is still being retracted.
 	if c.Fire(key, f.ScheduledAt) != nil && !c.moveToFreeKey(f) {
 		return
 	}
@@ -260,13 +274,14 @@ func supersede(c *change, cur *model.Cursor, at model.Time) {
 	settleFire(c, f, nil, at)
 }
 
-// withdrawFires takes back what an older version has committed ahead of its
-// time but not started: the new version decides those instants. Fires that are
-// due already stay: the new version decides only what comes after it.
+// withdrawFires withdraws the future fires that an older version of a job has committed in advance, so that the new
+// version can decide those times. If a fire is already armed on a node, it is retracted first, because only that node
+// knows whether it has started. Fires that are already due stay with the old version.
 func withdrawFires(c *change, key model.JobKey, at model.Time) {
 	for run := range c.unopenedRuns(key) {
 		if run.Opened || run.ScheduledAt <= at {
-			continue // a manual run has no instant
+			// This also skips manual runs, whose ScheduledAt is zero.
+			continue
 		}
 		gate := c.Shard(run.ID, run.Gate, 0)
 		switch {
@@ -278,10 +293,9 @@ func withdrawFires(c *change, key model.JobKey, at model.Time) {
 	}
 }
 
-// withdrawRun removes an unstarted run with its fire, as if it had never been
-// decided: the current version decides the instant anew. One that the current
-// version can no longer decide, because a still newer one was applied meanwhile,
-// keeps its fire, as skipped.
+// withdrawRun deletes an unstarted run and its fire, so that the job's current version can decide the scheduled time
+// again. That is impossible if the run may have started, or if the current version was applied after the scheduled
+// time. In those cases the fire is kept, and dropUnstarted gives it an outcome.
 func withdrawRun(c *change, run *model.Run, gate *model.Shard, at model.Time) {
 	if job := c.Job(run.JobKey()); gate.Maybe || run.ScheduledAt <= job.UpdatedAt {
 		dropUnstarted(c, run, gate, model.ReasonSuperseded, at)
@@ -294,8 +308,9 @@ func withdrawRun(c *change, run *model.Run, gate *model.Shard, at model.Time) {
 	dropRun(c, run, at)
 }
 
-// dropUnstarted ends a run whose gate is held by no node: skipped for the given
-// reason, or, where an attempt of it may have started, ran and lost.
+// dropUnstarted ends a run that is not known to have started, and whose gate is no longer assigned to a node. Normally
+// the run is skipped for the given reason. Work that may have started is never recorded as skipped (rule 20), so in
+// that case the fire's outcome is "ran" with the reason "lost", and the run fails.
 func dropUnstarted(c *change, run *model.Run, gate *model.Shard, reason string, at model.Time) {
 	if !gate.Maybe {
 		skipRun(c, run, reason, at)
@@ -305,8 +320,8 @@ func dropUnstarted(c *change, run *model.Run, gate *model.Shard, reason string, 
 	failGate(c, run, gate, "may have started on a node that was lost", at)
 }
 
-// failGate gives up a run before its gate is known to have started: the gate
-// fails, and nothing else of the run ever starts.
+// failGate fails a run whose gate is not known to have started. It cancels all waiting tasks first, so that the failure
+// of the gate starts none of them.
 func failGate(c *change, run *model.Run, gate *model.Shard, reason string, at model.Time) {
 	r := *run
 	cancelWaiting(c, &r, at)

@@ -7,8 +7,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// createRun puts a new run, its tasks, and the shards that may be placed now. last is the
-// attempt that a run of the same ID had before, if there was one: numbers count on from it.
+// createRun stores a new run and its tasks, and creates the shards that can be placed immediately. If an earlier run
+// had the same ID, last is that run's last attempt, and the attempt numbers of its task continue from there. Otherwise
+// last is zero.
 func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.AttemptRef) {
 	run.State = model.RunPending
 	run.TasksTotal, run.Gate = len(spec.Tasks), spec.Gate().Name
@@ -38,8 +39,8 @@ func (v *View) hasSensitive(id string) bool {
 	return run != nil && run.HasSensitive
 }
 
-// inheritTimes gives a new run the run.time and the run.original_time of the run that it follows, where they differ
-// from the inherited WorkTime.
+// inheritTimes makes a run that was started by another job's run see the same run.time and run.original_time as that
+// upstream run. It copies the offsets of those values from the run's WorkTime, which is already inherited.
 func inheritTimes(c *change, run *model.Run) {
 	upstream := c.Run(run.UpstreamRunID)
 	if upstream == nil {
@@ -51,8 +52,8 @@ func inheritTimes(c *change, run *model.Run) {
 	run.Moved = upstream.Moved
 }
 
-// admitRun releases what of a run may be placed: everything that waits for no
-// task once the run is opened, its gate before.
+// admitRun creates the shards of a run that the leader can place now. Until the run is opened, that is only its gate.
+// Afterwards, it is the shards of every task whose dependencies have ended.
 func admitRun(c *change, run *model.Run, at model.Time) {
 	if run.Delayed() {
 		return
@@ -61,10 +62,12 @@ func admitRun(c *change, run *model.Run, at model.Time) {
 		releaseReady(c, run, at)
 		return
 	}
-	releaseTask(c, run, c.taskOf(run, run.Gate), at) // a root, so that it does not end by that
+	// The gate has no dependencies, so releasing it cannot end it, and the result can be ignored.
+	releaseTask(c, run, c.taskOf(run, run.Gate), at)
 }
 
-// openRun notes that the gate has started, and frees the other roots.
+// openRun is called when a shard of a run has started. The first call opens the run: the run becomes running, its fire
+// gets the outcome "ran", and the other tasks without dependencies are released.
 func openRun(c *change, run *model.Run, at model.Time) {
 	if run.Opened && run.State == model.RunRunning {
 		decideOutcome(c, run, model.OutcomeRan, "", at)
@@ -98,8 +101,9 @@ func openRun(c *change, run *model.Run, at model.Time) {
 	releaseReady(c, &r, at)
 }
 
-// noteStart records the start time in r, and the cause if the start is late. run is the stored row, and r its copy. In
-// older log formats, the job no longer counts as having missed its time.
+// noteStart records the start time in r, and the cause of the delay if the start is late. run is the stored row, and r
+// is the copy that replaces it. In log formats before FeatureTroubles, a start also clears the job's record of a missed
+// time.
 func noteStart(c *change, r, run *model.Run, at model.Time) {
 	r.StartedAt, r.Cause = at, nil
 	if at > r.DueAt().Add(model.LateAfter) {
@@ -115,13 +119,14 @@ func noteStart(c *change, r, run *model.Run, at model.Time) {
 	}
 }
 
-// startsBefore reports whether a run is for an earlier time than a missed one, and so does not make up for it. A
-// missed time in the future is from before cluster time was set back.
+// startsBefore reports whether a run is for an earlier time than the job's missed time, in which case its start does
+// not clear the miss. A missed time that lies in the future is ignored, because it was recorded before cluster time was
+// set back.
 func (v *View) startsBefore(run *model.Run, missed, now model.Time) bool {
 	return v.supports(model.FeatureNewerSuccess) && run.Recency() < missed && missed <= now
 }
 
-// addNode notes in a run that something of it has started on a node.
+// addNode adds a node to the list of nodes on which a run has started attempts, unless the list is full.
 func addNode(c *change, run *model.Run, id string) {
 	if !c.supports(model.FeatureRunNodes) || len(run.Nodes) >= model.MaxRunNodes {
 		return
@@ -133,8 +138,8 @@ func addNode(c *change, run *model.Run, id string) {
 	}
 }
 
-// setDeadline bounds the run from the given instant, and says from when on it is
-// slow, if its job says so.
+// setDeadline sets the times at which a run times out and at which it counts as slow. Both count from the time from,
+// and each is zero if the job has no such limit.
 func setDeadline(r *model.Run, spec *model.JobSpec, from model.Time) {
 	r.Deadline, r.SlowAt, r.Slow = 0, 0, false
 	if spec.Timeout > 0 && from > 0 {
@@ -145,7 +150,9 @@ func setDeadline(r *model.Run, spec *model.JobSpec, from model.Time) {
 	}
 }
 
-// endRun gives a run its final state and lets go of what waited for it.
+// endRun gives a run its final state after its last task has ended. It queues the notifications, and starts the runs
+// that were waiting for this one. If the run was stopped and has cleanup tasks, endRun starts those instead, and is
+// called again when they have ended.
 func endRun(c *change, run *model.Run, at model.Time) {
 	r := *run
 	r.EndedAt, r.Held = at, false
@@ -194,8 +201,8 @@ func endRun(c *change, run *model.Run, at model.Time) {
 	}
 }
 
-// endOfStopped returns when a run that was cancelled or timed out has ended. A node that was cut off may report an end
-// from before the run was stopped.
+// endOfStopped returns the end time of a run that was cancelled or has timed out. The result is never before the time
+// at which the run was stopped, although a node that was cut off may report an earlier end.
 func endOfStopped(r *model.Run) model.Time {
 	if r.TimedOut {
 		return max(r.EndedAt, r.Deadline)
@@ -203,8 +210,8 @@ func endOfStopped(r *model.Run) model.Time {
 	return max(r.EndedAt, r.StoppedAt)
 }
 
-// endedInTime reports whether all of a run that the leader has timed out had ended by
-// its deadline, and only the words of its nodes came later.
+// endedInTime reports whether a run that the leader has timed out had in fact finished by its deadline, and only the
+// reports of its nodes arrived late.
 func (v *View) endedInTime(r *model.Run) bool {
 	if !v.supports(model.FeatureLateReports) {
 		return false
@@ -222,20 +229,20 @@ func (v *View) endedInTime(r *model.Run) bool {
 	return true
 }
 
-// dropRun removes a run that never was: its fire was skipped, and keeps outcome and
-// reason. Kept, the run would push real ones out of the history, and be listed among them.
-// A client that saw its ID finds the reason in the fire.
+// dropRun deletes a run that never started. If its fire was skipped, the fire's row keeps the reason. The run itself is
+// not kept, because it would push runs that did start out of the job's limited history.
 func dropRun(c *change, run *model.Run, at model.Time) {
-	for s := range c.Shards(run.ID) { // its gate, which must not be placed any more
+	// The only shard is the gate. Remove it now rather than through the backlog, so that the leader cannot place it.
+	for s := range c.Shards(run.ID) {
 		c.removeShard(s)
 	}
 	dropEndedRun(c, run)
 	afterRun(c, run.JobKey(), nil, at)
 }
 
-// afterRun bounds the job's history and starts what waited for the end of a run. When
-// the job is being deleted, it removes it with its last active run. ended is the run
-// that has ended; nil if it never was.
+// afterRun trims a job's history after one of its runs has ended, and starts the runs that were waiting for that. If
+// the job is being deleted, it instead removes the job once no run is active. ended is nil if the run was deleted
+// without having started.
 func afterRun(c *change, key model.JobKey, ended *model.Run, at model.Time) {
 	job := c.Job(key)
 	if job == nil {
@@ -259,8 +266,8 @@ func afterRun(c *change, key model.JobKey, ended *model.Run, at model.Time) {
 	syncRepeat(c, key, at)
 }
 
-// boundRuns counts a run that has ended, and forgets the oldest ones that are too many
-// or take too much room.
+// boundRuns adds an ended run to its job's statistics, and deletes the job's oldest runs if the history exceeds its
+// limits in number or size.
 func boundRuns(c *change, key model.JobKey, ended *model.Run) {
 	stats := c.statsFor(key)
 	stats.Runs++
@@ -270,12 +277,16 @@ func boundRuns(c *change, key model.JobKey, ended *model.Run) {
 	c.putStats(stats)
 }
 
-// manySpared is the number of runs that are kept for their callers from which trimRuns no longer visits them after every run.
+// manySpared is a threshold for the number of spared runs, which trimRuns keeps because the tasks that called them
+// still need them. From this number on, trimRuns scans the history only occasionally, instead of after every run.
 const manySpared = 200
 
-// trimRuns removes a job's oldest ended runs until the rest is within its limits, and counts that in stats, which the
-// caller puts. It keeps the run that has ended last, which is an old run after a retry. Runs that their
-// callers still need are kept in addition to the limit, as far as dropSpared allows.
+// trimRuns deletes a job's oldest ended runs until its history is within the limits. It updates stats, which the caller
+// must store.
+//
+// The run with the ID keep is never deleted. It is the run that ended last, which after a retry can be one of the
+// oldest. A run that a calling task still needs is spared: it stays, and does not count against the limit. dropSpared
+// limits the number of such runs.
 func trimRuns(c *change, stats *model.JobStats, keep string) {
 	key := stats.JobKey()
 	limit, spared := c.historyOf(key).KeepRuns(), 0
@@ -297,7 +308,9 @@ func trimRuns(c *change, stats *model.JobStats, keep string) {
 		}
 		if c.neededByCaller(old) {
 			spared++
-			if spared < manySpared || !c.supports(model.FeatureShardedCalls) { // or the backlog might never get past them
+			// Charge for only a limited number of spared runs. Otherwise every entry could use up its budget on them,
+			// and never reach the runs after them.
+			if spared < manySpared || !c.supports(model.FeatureShardedCalls) {
 				c.chargeReads(readsPerWrite)
 			}
 		} else if old.ID != keep {
@@ -312,12 +325,15 @@ func trimRuns(c *change, stats *model.JobStats, keep string) {
 	}
 }
 
-// maxSpared is the number of ended runs that a job keeps for their callers. It suffices for all calls of one task.
+// maxSpared is the maximum number of ended runs that a job keeps for the tasks that called them. It is large enough for
+// one call from every shard of a task.
 const maxSpared = model.MaxShards
 
-// dropSpared removes the oldest of the runs that trimRuns has spared while they are too many or too large, and returns
-// how many are left. Nested calls that fail could otherwise keep millions of runs. If the caller of a removed run is
-// retried, it starts a new run. A run that has succeeded therefore stays until its caller has taken the result.
+// dropSpared deletes the oldest spared runs while there are too many or the history is too large, and returns the
+// number that remain. Without this limit, nested calls that fail could keep millions of runs.
+//
+// If the caller of a deleted run is retried, it starts a new run. Succeeded runs are therefore never deleted here,
+// because their work would be repeated.
 func dropSpared(c *change, stats *model.JobStats, spared int, keep string) int {
 	withinLimits := func() bool { return spared == 0 || spared <= maxSpared && stats.Bytes <= model.MaxHistoryBytes }
 	if withinLimits() {
@@ -328,7 +344,8 @@ func dropSpared(c *change, stats *model.JobStats, spared int, keep string) int {
 			break
 		}
 		if c.yieldJob(backlogTrim, stats.JobKey()) {
-			return 0 // so that the backlog does not skip its turn
+			// Report no spared runs, so that trimRuns does not return early when the backlog calls it again.
+			return 0
 		}
 		if old.ID != keep && old.State != model.RunSucceeded && c.neededByCaller(old) {
 			removeFromHistory(c, stats, old, 0)
@@ -338,7 +355,7 @@ func dropSpared(c *change, stats *model.JobStats, spared int, keep string) int {
 	return spared
 }
 
-// continueTrim is trimRuns for the backlog.
+// continueTrim resumes a call of trimRuns that ran out of budget in an earlier entry.
 func continueTrim(c *change, key model.JobKey) {
 	if job := c.Job(key); job == nil || job.Deleting {
 		return
@@ -354,9 +371,10 @@ func continueTrim(c *change, key model.JobKey) {
 	c.chargeReads(stats.Runs)
 }
 
-// bytesOf returns about how much memory a run that has ended takes.
+// bytesOf returns the approximate memory size of an ended run in bytes.
 func (v *View) bytesOf(r *model.Run) int {
-	if r.TasksTotal == 1 { // as most have: a scan costs more than a look
+	// Most runs have a single task, and a lookup is cheaper than a scan.
+	if r.TasksTotal == 1 {
 		return v.Task(r.ID, r.Gate).Bytes
 	}
 	sum := 0

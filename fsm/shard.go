@@ -10,13 +10,14 @@ import (
 )
 
 const (
+	// maxPastAttempts is the number of earlier attempts that a shard keeps.
 	maxPastAttempts = 10
-	// maxLosses ends a shard that has lost its process this often: it is more
-	// likely to be what kills the nodes than their victim.
+	// maxLosses is the number of lost attempts after which a shard is no longer restarted. A shard that loses its node
+	// this often is probably what is crashing the nodes.
 	maxLosses = 10
 )
 
-// ParseAttemptRef reads what String wrote.
+// ParseAttemptRef parses the format of [model.AttemptRef.String], which is run/task/shard/attempt.
 func ParseAttemptRef(s string) (model.AttemptRef, error) {
 	parts := strings.Split(s, "/")
 	if len(parts) != 4 {
@@ -33,19 +34,21 @@ func ParseAttemptRef(s string) (model.AttemptRef, error) {
 	return model.AttemptRef{RunID: parts[0], Task: parts[1], Shard: shard, Attempt: attempt}, nil
 }
 
-// Placement binds a pending shard to a node. Attempt is the number of the
-// attempt that the plan saw: a plan made of an older state is refused.
+// Placement assigns a pending shard to one incarnation of a node. Attempt is the shard's attempt number in the state
+// from which the leader planned. Apply refuses the placement if that number has changed, and otherwise arms the attempt
+// with the next number.
 type Placement struct {
 	model.AttemptRef `codec:"r"`
 	Node             string `codec:"n"`
 	Incarnation      uint64 `codec:"i"`
-	// Reason says why this node, for people.
+	// Reason explains to users why this node was chosen.
 	Reason string `codec:"y,omitempty"`
-	// Version, if set, is that of the job whose rules the node was found by.
+	// Version, if not zero, is the job version whose placement rules selected the node. Apply refuses the placement if
+	// the shard now uses another version.
 	Version uint64 `codec:"v,omitempty"`
 }
 
-// ArmShards places pending shards; each answer stands at its placement's place.
+// ArmShards assigns pending shards to nodes. The result is a []error with one element for each placement.
 type ArmShards struct {
 	At         model.Time  `codec:"at"`
 	Placements []Placement `codec:"p"`
@@ -55,6 +58,8 @@ func applyArmShards(c *change, cmd *ArmShards) (any, error) {
 	return eachItem(c, cmd.Placements, func(p *Placement) error { return arm(c, p, cmd.At) }), nil
 }
 
+// arm creates the next attempt of a pending shard on the node that p names. The leader planned p from an older state,
+// so arm checks the preconditions again, and returns model.ErrStale if one of them no longer holds.
 func arm(c *change, p *Placement, at model.Time) error {
 	old := c.Shard(p.RunID, p.Task, p.Shard)
 	node := c.Node(p.Node)
@@ -66,7 +71,9 @@ func arm(c *change, p *Placement, at model.Time) error {
 		return model.ErrStale
 	}
 	if !hasRoomFor(c, old) {
-		return model.ErrStale // other work took the room since the plan was made, or the last executor has left
+		// Since the leader planned this, other work has filled a pool or the quota, or the app's last XXL-JOB executor
+		// has left.
+		return model.ErrStale
 	}
 	if !takesShard(c, node, p.Incarnation, old, at) {
 		return model.ErrStale
@@ -102,8 +109,9 @@ func (v *View) holdsBack(run *model.Run, s *model.Shard) bool {
 	return run.Cancelling || v.WaitsForResume(run) || len(run.WaitsFor) > 0 || v.awaitsDeletion(run) || v.WaitsBeforePlacement(run, s)
 }
 
-// WaitsBeforePlacement reports whether a pending shard must stay off the nodes until earlier runs of its job have ended.
-// That is the case if it would take room that they may need, or if their results decide its last success.
+// WaitsBeforePlacement reports whether a pending shard must not be armed until earlier runs of its job have ended.
+// Usually a shard can wait for those runs on its node. It cannot if it would occupy pool or quota capacity that they
+// may need, or if it reads the time of the last success, which depends on their results.
 func (v *View) WaitsBeforePlacement(run *model.Run, s *model.Shard) bool {
 	return (readsSuccesses(run) || v.TakesSharedRoom(s.Namespace, s.Pools)) && !v.ConditionMet(run)
 }
@@ -123,13 +131,14 @@ func takesShard(c *change, n *model.Node, incarnation uint64, s *model.Shard, at
 	return n.Status == model.NodeReady
 }
 
-// hasRoomFor reports whether the pools and the quota of a pending shard have room for it, and its app has an executor.
+// hasRoomFor reports whether the pools and the quota of a pending shard have capacity for it. For an XXL-JOB task, it
+// also requires that the app has a registered executor.
 func hasRoomFor(c *change, s *model.Shard) bool {
 	return fitsPools(c, s.Pools) && c.fitsQuota(s) && !c.LacksExecutor(s)
 }
 
-// nextFence returns a number above that of every earlier attempt of the shard.
-// The index alone is not: one entry may hold several commands.
+// nextFence returns the fencing token for a shard's next attempt, which is greater than the tokens of all its earlier
+// attempts. The log index alone would not guarantee that, because one entry can arm the same shard twice.
 func nextFence(c *change, s *model.Shard) uint64 {
 	if n := len(s.Past); n > 0 {
 		return max(c.index, s.Past[n-1].Fence+1)
@@ -137,14 +146,15 @@ func nextFence(c *change, s *model.Shard) uint64 {
 	return c.index
 }
 
-// retract asks an armed attempt back.
+// retract asks a node to give up an armed attempt. The shard stays assigned to the node until the node reports whether
+// the attempt has started, or until the leader moves the attempt or declares it lost (rule 15).
 func retract(c *change, old *model.Shard, why string) {
 	s := *old
 	s.State, s.Why = model.ShardRetracting, why
 	c.putShard(&s)
 }
 
-// shardBytes is about what a shard takes beside the texts of its attempts.
+// shardBytes is the approximate memory size of a shard, excluding the variable-length fields of its attempts.
 const shardBytes = 700
 
 // sizeOfShard returns about how many bytes of memory the shard takes.
@@ -160,8 +170,8 @@ func sizeOfAttempt(a *model.Attempt) int {
 	return len(a.Tail) + len(a.ErrorLine) + len(a.Error) + len(a.Placed) + len(a.OutputError) + len(a.Note)
 }
 
-// endAttempt moves the current attempt into the past, keeping its number, so
-// that the next one counts on from it.
+// endAttempt appends the current attempt of s to its past attempts. It leaves only the attempt number in s.Current, so
+// that the next attempt continues the numbering.
 func endAttempt(s *model.Shard) {
 	s.Past = append(append([]model.Attempt(nil), s.Past...), s.Current)
 	if len(s.Past) > maxPastAttempts {
@@ -171,8 +181,9 @@ func endAttempt(s *model.Shard) {
 	s.Current = model.Attempt{Number: s.HighestAttempt()}
 }
 
-// leastUseful returns the index of the past attempt to forget. That is the oldest, unless its late result may still
-// count: failed starts on other nodes must not push it out.
+// leastUseful returns the index of the past attempt to discard when the list is full. That is normally the oldest one.
+// But if the oldest was lost and a late result from its node could still count, an attempt that never ran is discarded
+// instead, if there is one.
 func leastUseful(past []model.Attempt) int {
 	if oldest := &past[0]; oldest.Awaited || oldest.Late != nil && !oldest.Late.Counted && oldest.Late.Reason == "" {
 		return max(slices.IndexFunc(past, func(a model.Attempt) bool { return !a.MayHaveRun() }), 0)
@@ -180,7 +191,7 @@ func leastUseful(past []model.Attempt) int {
 	return 0
 }
 
-// finishShard gives a shard its final state.
+// finishShard gives a shard its final state, and updates its task and run accordingly.
 func finishShard(c *change, old *model.Shard, state model.ShardState, reason string, at model.Time) {
 	s := *old
 	s.State, s.Reason, s.Why, s.Deferred = state, reason, "", false

@@ -6,17 +6,33 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// This file implements the log's part of rule 40: a node claims an attempt before it decides about it, so the leader can
-// move an unclaimed attempt without knowing anything about its node.
+// This file implements the log's part of rule 40 in docs/design/protocol.md: a node must claim an attempt in the log
+// before it starts or skips it. An unclaimed attempt has therefore certainly not started, and the leader can move it
+// away from an unreachable node without waiting for that node.
+//
+// An attempt goes through these states. The node's part is in scheduling/executor/claim.go.
+//
+//	            arm                     ClaimAttempts               report "started"
+//	pending ---------> armed, unclaimed -------------> armed, claimed ----------------> running
+//	   ^                      |                              |
+//	   |  DisplaceUnclaimed   |                              | DisplaceMove, if it provably has not started;
+//	   +----------------------+                              | otherwise DisplaceLose, after the node must
+//	   |                                                     | have killed it
+//	   +-----------------------------------------------------+
+//
+// If a claim races with DisplaceUnclaimed, the command that comes first in the log wins, and Apply refuses the other.
+// No clock is involved. An attempt for which needsClaim is false is armed directly in the claimed state.
 
 const (
 	// MinClaimLead is the shortest time by which a claim precedes the start of its attempt.
 	MinClaimLead = 100 * time.Millisecond
-	// shortStartDeadline is the longest start deadline that a move to another node would miss anyway. An election could
-	// delay a claim past such a deadline.
+	// shortStartDeadline is the start deadline up to which attempts need no claim. Moving an attempt to another node
+	// would take longer than such a deadline, and waiting for a claim during an election could make the attempt miss
+	// it.
 	shortStartDeadline = 5 * time.Second
-	// maxClaimsAtOnce is the largest number of shards of a per_node task that start together and are claimed. Each comes
-	// from another node, so the claims of 2,000 would delay the last start by half.
+	// maxClaimsAtOnce limits the claims of a per_node task. If more of its shards start together, they are not claimed
+	// for the sake of leaving out absent nodes. Each claim comes from a different node, and with 2,000 nodes the claims
+	// would make the task take 50% longer to start.
 	maxClaimsAtOnce = 200
 )
 
@@ -32,8 +48,8 @@ func (c *Claim) Matches(s *model.Shard) bool {
 	return s != nil && s.AwaitsClaim() && s.Current.Number == c.Attempt && s.Current.Node == c.Node && s.Current.Incarnation == c.Incarnation
 }
 
-// ClaimAttempts lets nodes decide about attempts that were armed ahead of their time. The result has one error for each
-// claim, at the same index.
+// ClaimAttempts records that nodes are about to start attempts which were armed in advance. The result is a []error
+// with one element for each claim, which is model.ErrStale if the attempt has been moved or was already claimed.
 type ClaimAttempts struct {
 	Claims []Claim `codec:"c"`
 }
@@ -68,7 +84,9 @@ func needsClaim(c *change, run *model.Run, s *model.Shard, node *model.Node) boo
 	return claimsForLeavingOut(c, s, task) || !immediate && !task.MayRunTwice() && !hasOnlyOneNode(c, run, s, task)
 }
 
-// claimsForLeavingOut reports whether a shard needs a claim so that its node can be left out if it has just failed.
+// claimsForLeavingOut reports whether a shard needs a claim because its task has absent_nodes = "skip". Such a task
+// continues without a failed node, but only if the node's shard certainly has not started (rule 41), and a missing
+// claim proves that.
 func claimsForLeavingOut(c *change, s *model.Shard, task *model.Task) bool {
 	if len(s.Among) > 1 {
 		return skipsAbsentNodes(task) && MayCutAgain(&c.View, s)

@@ -7,25 +7,27 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// DisplaceKind says what the leader concluded about attempts of a node that is
-// out of reach.
+// DisplaceKind says what the leader has decided about shards for which no node can make the decision, because the node
+// is unreachable or because the shard has no node.
 type DisplaceKind string
 
 const (
-	// DisplaceMove: the attempts provably never started there.
+	// DisplaceMove returns attempts to pending that provably never started on their node.
 	DisplaceMove DisplaceKind = "move"
-	// DisplaceUnclaimed moves attempts that their node has not claimed. Apply refuses those that it has claimed since.
+	// DisplaceUnclaimed returns attempts to pending that their node has not claimed. Apply refuses any attempt whose
+	// claim has reached the log first.
 	DisplaceUnclaimed DisplaceKind = "unclaimed"
-	// DisplaceLose: they may have started, and by now must have been fenced.
+	// DisplaceLose declares attempts lost. They may have started, but the leader has waited long enough that their node
+	// must have killed them.
 	DisplaceLose DisplaceKind = "lose"
-	// DisplaceSkip and DisplaceMiss are the leader's decisions on fires that sit
-	// on no node.
+	// DisplaceSkip and DisplaceMiss skip runs whose gate is not assigned to a node. DisplaceSkip is for a run that
+	// overlaps an earlier one, and DisplaceMiss for a run whose start deadline has passed.
 	DisplaceSkip DisplaceKind = "skip"
 	DisplaceMiss DisplaceKind = "miss"
-	// DisplaceStrand: the shards are bound to a node that will not be back.
+	// DisplaceStrand gives up pending shards that can run on only one node, because that node will not return.
 	DisplaceStrand DisplaceKind = "strand"
-	// DisplaceLeaveOut leaves the absent nodes of the shards out of their per_node tasks. Apply refuses the shards for which
-	// [MayLeaveOut] is false.
+	// DisplaceLeaveOut lets per_node tasks continue without the shards of absent nodes. Apply refuses the shards for
+	// which [MayLeaveOut] is false.
 	DisplaceLeaveOut DisplaceKind = "leave_out"
 )
 
@@ -33,13 +35,14 @@ func (k DisplaceKind) takesFromNode() bool {
 	return k == DisplaceMove || k == DisplaceUnclaimed || k == DisplaceLose
 }
 
-// DisplaceShards takes attempts from a node that cannot speak for itself, or
-// decides fires that no node holds.
+// DisplaceShards takes attempts away from an unreachable node, or ends pending shards that cannot be placed. The result
+// is a []error with one element for each item, which is model.ErrStale if the shard has changed since the leader
+// decided.
 type DisplaceShards struct {
 	At    model.Time         `codec:"at"`
 	Kind  DisplaceKind       `codec:"k"`
 	Items []model.AttemptRef `codec:"i"`
-	// Reason is for people: "node n2 silent since ...".
+	// Reason explains the decision to users, for example "node n2 silent since ...".
 	Reason string `codec:"r,omitempty"`
 }
 
@@ -78,8 +81,8 @@ func applyDisplaceShards(c *change, cmd *DisplaceShards) (any, error) {
 	return results, nil
 }
 
-// releaseAttempt handles an attempt that has not started and never will: its
-// shard returns to pending, unless what asked it back wants something else.
+// releaseAttempt ends an armed or retracting attempt that has not started and never will. The shard returns to pending,
+// unless the reason for its retraction, such as a pause or a new job version, ends the run.
 func releaseAttempt(c *change, old *model.Shard, at model.Time) error {
 	if old.State != model.ShardArmed && old.State != model.ShardRetracting {
 		return model.ErrStale
@@ -90,7 +93,9 @@ func releaseAttempt(c *change, old *model.Shard, at model.Time) error {
 	return nil
 }
 
-// unstarted ends the current attempt of a held shard, of which nothing has run. reason is why the shard is pending again.
+// unstarted ends the current attempt of a shard that was assigned to a node but has run nothing, and returns the shard
+// to pending with the given reason. If the attempt was being retracted, unstarted then completes the operation that
+// asked for the retraction.
 func unstarted(c *change, held *model.Shard, reason string, at model.Time) {
 	s := *held
 	why := s.Why
@@ -105,10 +110,12 @@ func unstarted(c *change, held *model.Shard, reason string, at model.Time) {
 	requeue(c, &s)
 	holdChanged(c, run)
 	if why == model.WhyPause && c.outlastsPause(run) {
-		why = "" // the run is held, or the job has been resumed in the meantime
+		// Do not skip the run: it waits for the job to be resumed, or the job has been resumed already.
+		why = ""
 	}
 	if why == model.WhyManual && c.supports(model.FeatureFreedByRetraction) && waitingManual(c, run.JobKey(), run.ID) == nil {
-		why = "" // the run that wanted to go first has been refused or cancelled
+		// The manual run that asked for the retraction has been refused or cancelled since.
+		why = ""
 	}
 	if run.Cancelling {
 		freeManual(c, run.JobKey(), run.ID, at)
@@ -138,8 +145,8 @@ func unstarted(c *change, held *model.Shard, reason string, at model.Time) {
 	}
 }
 
-// loseAttempt handles an attempt that ran or may have run and runs no more. A
-// loss is not the job's fault: the shard is tried again.
+// loseAttempt ends an attempt that may have run and is no longer running, but has no result. A loss is not the job's
+// fault, so by default the shard is tried again without using up one of its retries.
 func loseAttempt(c *change, old *model.Shard, outcome, reason string, at model.Time) error {
 	switch {
 	case !old.State.Held():
@@ -148,13 +155,16 @@ func loseAttempt(c *change, old *model.Shard, outcome, reason string, at model.T
 		s := *old
 		dropResult(&s.Current)
 		old, outcome = &s, model.AttemptKilled
-	case old.Current.Call.HasResult(): // work that is known to have ended is not lost
+	// The XXL-JOB executor has already sent its result, so the attempt ends with that result and is not repeated.
+	case old.Current.Call.HasResult():
 		return reportEnded(c, old, c.reportOfResult(old, &old.Current, old.Current.Call.Result, at), at)
 	}
 	return loseAttemptFor(c, old, outcome, reason, "its node was lost", at)
 }
 
-// loseAttemptFor is loseAttempt for a held shard. gone becomes the reason of the shard if it is not tried again.
+// loseAttemptFor records the loss of a shard's current attempt, which must be assigned to a node, and decides whether
+// the shard is tried again. reason becomes the attempt's error. If the shard ends instead, gone becomes the shard's
+// reason.
 func loseAttemptFor(c *change, old *model.Shard, outcome, reason, gone string, at model.Time) error {
 	s := *old
 	why := s.Why
@@ -162,7 +172,8 @@ func loseAttemptFor(c *change, old *model.Shard, outcome, reason, gone string, a
 		refuseManual(c, s.JobKey(), s.RunID, at)
 	}
 	s.Current.Outcome, s.Current.EndedAt, s.Current.Error = outcome, at, c.clip(reason, model.MaxErrorText)
-	// A killed handler may report a success, so the result of an evicted call is not awaited.
+	// The node of a lost attempt may still deliver its result. An evicted XXL-JOB call is an exception, because a
+	// handler that was told to stop may report success without having finished.
 	s.Current.Awaited = outcome == model.AttemptLost && c.supports(model.FeatureLateResults) && !s.Opener && !isEvictedCall(old)
 	s.Maybe = true
 	retireJobID(c, &s)
@@ -184,7 +195,8 @@ func loseAttemptFor(c *change, old *model.Shard, outcome, reason, gone string, a
 	stop := job == nil || paused || why == model.WhyVersion || why == model.WhyReplace
 	task := c.taskOf(run, s.Task)
 	skips := task.OnNodeLoss == model.OnLossSkip && !s.Opener
-	// The next boot has a run of its own. A gate is needed for the shards of the other nodes.
+	// A run that a node's boot has triggered is not restarted on that node, because the next boot triggers a new run.
+	// Its shards for other nodes, including the gate, are restarted as usual.
 	restarts := (task.RestartOnLoss() || skips || s.Opener) && (run.Trigger != model.TriggerBoot || s.NodeID != run.Origin)
 	switch {
 	case run.Cancelling:
@@ -211,7 +223,8 @@ func loseAttemptFor(c *change, old *model.Shard, outcome, reason, gone string, a
 	return nil
 }
 
-// skipPending is the leader's decision on a gate that sits on no node.
+// skipPending skips a run whose gate is pending. The leader may decide this only while no node holds the gate (rule 25)
+// and no attempt of it may have started (rule 20), so skipPending returns model.ErrStale otherwise.
 func skipPending(c *change, s *model.Shard, reason string, at model.Time) error {
 	run := c.Run(s.RunID)
 	if s.State != model.ShardPending || run.Opened || s.Maybe || s.Task != run.Gate || s.Index != 0 {
@@ -221,7 +234,8 @@ func skipPending(c *change, s *model.Shard, reason string, at model.Time) error 
 	return nil
 }
 
-// strand gives up a shard that waits for a node of its own, or for the node of its workspace, that has gone.
+// strand ends a pending shard that can run on only one node, after that node has gone for good. The shard is either
+// bound to the node itself, or needs the run's workspace there.
 func strand(c *change, s *model.Shard, reason string, at model.Time) error {
 	if s.State != model.ShardPending || s.Deferred || s.Wait != nil {
 		return model.ErrStale
@@ -231,7 +245,8 @@ func strand(c *change, s *model.Shard, reason string, at model.Time) error {
 		return model.ErrStale
 	}
 	if run.State == model.RunPending && !s.Maybe && !c.isReady(run.Origin) {
-		triggerAgain(c, run, "") // if the node comes back
+		// Nothing has run, so let the trigger start another run if the node does return.
+		triggerAgain(c, run, "")
 	}
 	reason = c.clip(reason, model.MaxErrorText)
 	switch t := c.taskOf(run, s.Task); {
@@ -245,13 +260,15 @@ func strand(c *change, s *model.Shard, reason string, at model.Time) error {
 	return nil
 }
 
-// ConfirmDead is the proof that a machine was ended: by a person who has looked, or by a fence that
-// has cut its power (rule 31). What it held need not be waited for.
+// ConfirmDead records proof that a node's machine is off. The proof comes from a person who has checked, or from a
+// fence command that has cut the power. The leader can then replace the node's attempts without waiting for them to be
+// killed (rule 31).
 type ConfirmDead struct {
-	// At is when the machine was surely off, by the latest that cluster time can have been.
+	// At is a cluster time at which the machine was certainly off. It is rounded up by the possible error of the clock.
 	At model.Time `codec:"at"`
 	ID string     `codec:"id"`
-	// Life is the incarnation that the node had before: it may have been started again since.
+	// Life is the node's latest incarnation before the machine went off. The proof does not cover later incarnations,
+	// because the machine may have been started again.
 	Life uint64 `codec:"li"`
 	By   string `codec:"by"`
 }
@@ -262,7 +279,8 @@ func applyConfirmDead(c *change, cmd *ConfirmDead) (any, error) {
 		return nil, fmt.Errorf("node %s: %w", cmd.ID, model.ErrNotFound)
 	}
 	if cmd.Life <= old.DeadLife {
-		return nil, nil // it is known
+		// An earlier proof already covers this incarnation.
+		return nil, nil
 	}
 	n := *old
 	n.DeadLife, n.DeadAt, n.DeadBy = cmd.Life, cmd.At, model.Clip(cmd.By, model.MaxStatusBy)
@@ -270,8 +288,8 @@ func applyConfirmDead(c *change, cmd *ConfirmDead) (any, error) {
 	return nil, nil
 }
 
-// LatestLife returns the latest incarnation that a node is known to have had, by its row or by what
-// it holds.
+// LatestLife returns the highest incarnation of a node that appears in the state, either in the node's row or in an
+// attempt that is assigned to it.
 func (v *View) LatestLife(n *model.Node) uint64 {
 	life := n.Incarnation
 	for s := range v.HeldBy(n.ID) {

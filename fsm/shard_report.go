@@ -8,70 +8,76 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// ReportKind is what a node says of an attempt.
+// ReportKind identifies the event that a node reports about an attempt.
 type ReportKind string
 
 // Kinds of reports.
 const (
-	// ReportStarted: the process runs.
+	// ReportStarted means that the attempt has started.
 	ReportStarted ReportKind = "started"
-	// ReportEnded: it ran and ended; Outcome says how.
+	// ReportEnded means that the attempt has ended. The report's Outcome is its result.
 	ReportEnded ReportKind = "ended"
-	// ReportKilled: it ran, or may have, and its node made sure that it runs no
-	// more: the supervisor died, or fenced it.
+	// ReportKilled means that the attempt may have run, but has no result and is certainly no longer running. For
+	// example, the supervisor has died, or has killed the attempt after losing contact with the leader.
 	ReportKilled ReportKind = "killed"
-	// ReportNever: it has not started here and never will.
+	// ReportNever means that the attempt has not started on this node, and never will.
 	ReportNever ReportKind = "never"
-	// ReportSkipped: its condition did not hold at its instant.
+	// ReportSkipped means that the node did not start the run, because an earlier run of the job was still active at
+	// the scheduled time.
 	ReportSkipped ReportKind = "skipped"
-	// ReportMissed: its start deadline passed.
+	// ReportMissed means that the start deadline passed before the node could start the run.
 	ReportMissed ReportKind = "missed"
-	// ReportIdle means that the attempt still runs, and has printed nothing for its task's idle_timeout.
+	// ReportIdle means that the attempt is still running, but has printed nothing for its task's idle_timeout.
 	ReportIdle ReportKind = "idle"
-	// ReportLost means that an executor no longer runs the attempt's handler, and has reported no result.
+	// ReportLost means that an XXL-JOB executor is no longer running the attempt's handler, and has reported no result.
 	ReportLost ReportKind = "lost"
 )
 
-// AttemptReport is a node's word on one attempt. It is sent again until the log shows
-// it, so that applying it twice must change nothing the second time.
+// AttemptReport describes what has happened to one attempt on a node. The node repeats a report until it sees the
+// effect in the log, so applying the same report again must change nothing.
 type AttemptReport struct {
 	model.AttemptRef `codec:"r"`
 	Kind             ReportKind `codec:"k" json:"kind"`
-	// StartedAt and EndedAt are cluster time without its correction.
+	// StartedAt and EndedAt are in cluster time, but exclude the correction that is stored in the log. Apply adds the
+	// correction; see inClusterTime.
 	StartedAt model.Time `codec:"sa,omitempty" json:"started_at"`
 	EndedAt   model.Time `codec:"ea,omitempty" json:"ended_at"`
 	model.ExitResult
 	Error     string `codec:"e,omitempty" json:"error,omitempty"`
 	Tail      []byte `codec:"t,omitempty" json:"tail,omitempty"`
 	Truncated bool   `codec:"tr,omitempty" json:"truncated,omitempty"`
-	// Output is the last line of the attempt's standard output, and Items the
-	// list that it wrote there, if Listed: each where another task reads it. Unread
-	// says why those cannot be had.
+	// Output is the last line of the attempt's standard output. If Listed is true, Items is the list that the attempt
+	// printed. The node sends these values only if another task reads them. If it could not read them, Unread gives the
+	// reason.
 	Output string   `codec:"ou,omitempty" json:"output,omitempty"`
 	Items  []string `codec:"it,omitempty" json:"items,omitempty"`
 	Listed bool     `codec:"li,omitempty" json:"listed,omitempty"`
 	Unread string   `codec:"ur,omitempty" json:"unread,omitempty"`
-	// NoRoom: the deadline was missed while other work took the node's capacity.
+	// NoRoom is set if the attempt missed its deadline because other work was using the node's capacity.
 	NoRoom bool `codec:"nr,omitempty" json:"no_room,omitempty"`
-	// Fault is set where the attempt has failed by something that may be otherwise on another node. Elsewhere, which
-	// the leader sets, means that there is such a node to try.
+	// Fault is set if the attempt failed for a reason that might not occur on another node. The leader then sets
+	// Elsewhere if there is another node on which the shard could run.
 	Fault     model.Fault `codec:"fa,omitempty" json:"fault,omitempty"`
 	Elsewhere bool        `codec:"el,omitempty" json:"-"`
-	// Used is what its processes took of the machine, if that was measured.
+	// Used is the resource usage of the attempt's processes, or nil if it was not measured.
 	Used *model.Use `codec:"us,omitempty" json:"used,omitempty"`
-	// Masked is set if Output or Items contain secrets. It requires FeatureMaskedValues.
+	// Masked holds copies of Output and Items in which secrets are hidden. It is set only if they contain secrets, and
+	// requires FeatureMaskedValues.
 	Masked *model.MaskedOutput `codec:"ms,omitempty" json:"masked,omitempty"`
-	// Final is set if another try would fail in the same way, because an expression cannot be evaluated.
+	// Final is set if the attempt failed because an expression cannot be evaluated. A retry would fail in the same way,
+	// so the shard is not retried.
 	Final bool `codec:"fi,omitempty" json:"final,omitempty"`
-	// Executor is the address of the executor that an attempt of the xxl-job driver has called.
+	// Executor is the address of the XXL-JOB executor that the attempt has called, if it uses the xxl-job driver.
 	Executor string `codec:"ex,omitempty" json:"executor,omitempty"`
-	// Generation selects the jobId with which the attempt has called Executor.
+	// Generation determines the XXL-JOB jobId that the attempt has used in its call to Executor. A shard gets a new
+	// jobId after one of its attempts was killed or lost.
 	Generation int `codec:"ge,omitempty" json:"generation,omitempty"`
 	// ErrorLine is the last line of error output of an attempt that did not succeed. It requires FeatureErrorLines.
 	ErrorLine string `codec:"erl,omitempty" json:"error_line,omitempty"`
 }
 
-// ReportAttempts carries the reports of one incarnation of one node.
+// ReportAttempts records reports from one incarnation of one node. The result is a []error with one element for each
+// report.
 type ReportAttempts struct {
 	At          model.Time      `codec:"at"`
 	Node        string          `codec:"n" json:"node"`
@@ -85,9 +91,12 @@ func applyReportAttempts(c *change, cmd *ReportAttempts) (any, error) {
 	return results, nil
 }
 
+// applyReport applies one report. It accepts only a report about the shard's current attempt from the node that holds
+// it (rule 14), or the late result of an attempt that was declared lost (rule 33). Any other report is stale.
 func applyReport(c *change, cmd *ReportAttempts, r *AttemptReport) error {
 	s := c.Shard(r.RunID, r.Task, r.Shard)
-	if c.Run(r.RunID) == nil { // its shards may be removed later
+	// The shards of a deleted run can remain for a few entries, so check the run itself.
+	if c.Run(r.RunID) == nil {
 		return model.ErrStale
 	}
 	late := r.Kind == ReportEnded && model.IsResult(r.Outcome) && s.AwaitsResult(r.Attempt, cmd.Node)
@@ -96,7 +105,7 @@ func applyReport(c *change, cmd *ReportAttempts, r *AttemptReport) error {
 	}
 	r = c.inClusterTime(r)
 	if r.EndedAt == 0 || (r.StartedAt == 0 && r.Kind != ReportKilled) {
-		// A node that no longer knows when: now is not later than it should be.
+		// The node does not know one of the times. The time of the command is the best available upper bound for it.
 		timed := *r
 		timed.EndedAt = cmp.Or(r.EndedAt, cmd.At)
 		timed.StartedAt = cmp.Or(r.StartedAt, timed.EndedAt)
@@ -120,13 +129,16 @@ func applyCurrentReport(c *change, s *model.Shard, r *AttemptReport, at model.Ti
 	case ReportEnded:
 		return reportEnded(c, s, r, at)
 	case ReportKilled:
-		evicted := s.Current.Call != nil && r.Outcome == model.AttemptKilled // its node has asked the handler to stop
+		// An XXL-JOB call is evicted if its node has asked the executor to stop the handler.
+		evicted := s.Current.Call != nil && r.Outcome == model.AttemptKilled
 		if c.supports(model.FeatureFullAttemptReports) && (evicted || !s.Current.Call.HasResult()) {
 			killed := *s
 			keepEnd(c, &killed.Current, r)
 			s = &killed
 		}
-		if s.Current.Call != nil && !evicted { // a handler outlives its node, so its callback is still awaited
+		// An XXL-JOB handler runs on another machine and may still be running. Treat the attempt as lost rather than
+		// killed, so that its callback is still accepted.
+		if s.Current.Call != nil && !evicted {
 			return loseAttempt(c, s, model.AttemptLost, r.Error, r.EndedAt)
 		}
 		return loseAttempt(c, s, model.AttemptKilled, r.Error, r.EndedAt)
@@ -146,8 +158,8 @@ func applyCurrentReport(c *change, s *model.Shard, r *AttemptReport, at model.Ti
 	return fmt.Errorf("%w: report kind %q", model.ErrInvalid, r.Kind)
 }
 
-// inClusterTime adds the correction to the times of a report. Its node leaves it out: a report
-// may wait while cluster time is set.
+// inClusterTime returns r with the log's clock correction added to its times. Nodes report times without the
+// correction, because an operator may set cluster time while a report is waiting to be sent.
 func (c *change) inClusterTime(r *AttemptReport) *AttemptReport {
 	by := c.Correction()
 	if by == 0 {
@@ -166,8 +178,8 @@ func reportStarted(c *change, old *model.Shard, r *AttemptReport) error {
 	return nil
 }
 
-// markStarted moves an armed or retracting shard to running, with all that
-// follows for its run. It returns the shard as it is then.
+// markStarted changes an armed or retracting shard to running, and marks its task and its run as started. It returns
+// the updated shard.
 func markStarted(c *change, old *model.Shard, at model.Time) *model.Shard {
 	s := *old
 	if s.State == model.ShardRetracting {
@@ -195,6 +207,8 @@ func markStarted(c *change, old *model.Shard, at model.Time) *model.Shard {
 	return c.Shard(s.RunID, s.Task, s.Index)
 }
 
+// reportEnded records the result of a shard's current attempt. If the start of the attempt has not been recorded, it
+// records that first.
 func reportEnded(c *change, old *model.Shard, r *AttemptReport, at model.Time) error {
 	if !old.State.Held() {
 		return model.ErrStale
@@ -203,7 +217,9 @@ func reportEnded(c *change, old *model.Shard, r *AttemptReport, at model.Time) e
 		return nil
 	}
 	if old.Offered != nil && r.Outcome == model.AttemptStartFailed {
-		return releaseAttempt(c, old, at) // nothing has run, so the late result counts
+		// This attempt replaced a lost one whose result has arrived since. The replacement never ran, so that result is
+		// used.
+		return releaseAttempt(c, old, at)
 	}
 	if old.State != model.ShardRunning {
 		old = markStarted(c, old, r.StartedAt)
@@ -228,7 +244,8 @@ func reportEnded(c *change, old *model.Shard, r *AttemptReport, at model.Time) e
 // settleAttempt decides the next state of a running shard whose attempt has ended with the given report. It does not
 // change s.
 func settleAttempt(c *change, run *model.Run, s *model.Shard, r *AttemptReport, at model.Time) {
-	// The leader may have timed the run out before it heard of an end in time.
+	// The attempt may have ended before the run's deadline, even though the leader timed the run out before this report
+	// arrived.
 	inTime := c.supports(model.FeatureLateReports) && run.TimedOut && r.EndedAt <= run.Deadline
 	switch {
 	case r.Outcome == model.AttemptCancelled, run.Cancelling && (s.Opener || !inTime && r.Outcome != model.AttemptSucceeded):
@@ -243,8 +260,9 @@ func settleAttempt(c *change, run *model.Run, s *model.Shard, r *AttemptReport, 
 	}
 }
 
-// settleFailure is settleAttempt for an attempt that has not succeeded. The run is not being stopped, or has timed out
-// only after the attempt had ended; inTime is set in the second case.
+// settleFailure decides the next state of a shard whose attempt has not succeeded: it polls again, is retried, or ends.
+// inTime is true if the run has timed out but the attempt ended before the deadline. In that case the failure counts,
+// and there is no retry.
 func settleFailure(c *change, run *model.Run, s model.Shard, r *AttemptReport, inTime bool, at model.Time) {
 	task := c.taskOf(run, s.Task)
 	state, reason := model.ShardFailed, s.Current.Failure()
@@ -252,7 +270,8 @@ func settleFailure(c *change, run *model.Run, s model.Shard, r *AttemptReport, i
 	switch meaning := task.MeaningOf(&s.Current.ExitResult); {
 	case meaning == model.CodeSkips:
 		state, s.Current.Outcome = model.ShardSkipped, model.AttemptSkipped
-		r = &AttemptReport{EndedAt: r.EndedAt} // like any skipped task, it has no output
+		// Discard the output, because a skipped task has none.
+		r = &AttemptReport{EndedAt: r.EndedAt}
 	case meaning == model.CodeNotYet:
 		s.Current.Outcome = model.AttemptNotYet
 		if run.Cancelling {
@@ -266,17 +285,19 @@ func settleFailure(c *change, run *model.Run, s model.Shard, r *AttemptReport, i
 	case retry(c, &s, task, at):
 		return
 	}
-	if c.supports(model.FeatureFullAttemptReports) { // a task may run because this one failed
+	// Keep the output of a failed attempt too, because a task that handles the failure may read it.
+	if c.supports(model.FeatureFullAttemptReports) {
 		keepOutput(c, &s, r)
 	}
 	finishShard(c, &s, state, reason, r.EndedAt)
 }
 
-// keepOutput keeps what later tasks read of the shard's last attempt.
+// keepOutput copies the output values of a report into the task's row, where later tasks can read them.
 func keepOutput(c *change, s *model.Shard, r *AttemptReport) {
 	old := c.Task(s.RunID, s.Task)
 	fullReports := c.supports(model.FeatureFullAttemptReports)
-	stale := (old.Output != "" || old.Unread != "") && fullReports // from an earlier attempt
+	// Values that an earlier attempt has left must be overwritten, even if this report has none.
+	stale := (old.Output != "" || old.Unread != "") && fullReports
 	if r.Output == "" && !r.Listed && !stale && (r.Unread == "" || !fullReports) {
 		return
 	}
@@ -291,8 +312,9 @@ func keepOutput(c *change, s *model.Shard, r *AttemptReport) {
 	c.putTask(&rt)
 }
 
-// maskedOf returns the masked form of the values that a task holds after a report. A report without a list leaves the
-// task's earlier list in place, and therefore also the masked form of that list.
+// maskedOf returns the masked output values to store in a task after a report. earlier is the task's current masked
+// output. A report without a list keeps the task's earlier list, so the result then includes the masked copy of that
+// list.
 func (c *change) maskedOf(r *AttemptReport, earlier *model.MaskedOutput) *model.MaskedOutput {
 	if !c.supports(model.FeatureMaskedValues) {
 		return nil
@@ -305,8 +327,8 @@ func (c *change) maskedOf(r *AttemptReport, earlier *model.MaskedOutput) *model.
 	return &masked
 }
 
-// reportUnstarted takes the decision of the node that held the gate: the fire
-// is skipped or missed, and its run never was.
+// reportUnstarted applies a node's decision not to start a run, because it overlapped another run or missed its
+// deadline. The fire is recorded as skipped, and the run is deleted. The report is stale if the run may have started.
 func reportUnstarted(c *change, s *model.Shard, r *AttemptReport, at model.Time) error {
 	run := c.Run(s.RunID)
 	if (s.State != model.ShardArmed && s.State != model.ShardRetracting) || run.Opened || s.Maybe {
@@ -323,8 +345,9 @@ func reportUnstarted(c *change, s *model.Shard, r *AttemptReport, at model.Time)
 	return nil
 }
 
-// skipRun ends a run that never started: its fire is skipped for that reason.
-// A manual run that waited for the fire need wait no longer.
+// skipRun ends a run that never started. A scheduled run is deleted, its fire is recorded as skipped for the given
+// reason, and a manual run that was waiting for it may proceed. Any other run has no fire to record the reason, so it
+// is cancelled instead.
 func skipRun(c *change, run *model.Run, reason string, at model.Time) {
 	if run.ScheduledAt == 0 {
 		cancelUnstarted(c, run, reason, at)
@@ -335,7 +358,7 @@ func skipRun(c *change, run *model.Run, reason string, at model.Time) {
 	dropRun(c, run, at)
 }
 
-// clip bounds a text. From format 3 on it cuts no character in two.
+// clip shortens s to at most n bytes. From log format 3 on, it never cuts within a UTF-8 character.
 func (c *change) clip(s string, n int) string {
 	if c.supports(model.FeatureWholeCharacterClipping) {
 		return model.ClipWhole(s, n)
@@ -343,7 +366,7 @@ func (c *change) clip(s string, n int) string {
 	return model.Clip(s, n)
 }
 
-// tail bounds the end of an output in the same way.
+// tail returns the last model.MaxTail bytes of b.
 func tail(b []byte) []byte {
 	if len(b) > model.MaxTail {
 		return bytes.Clone(b[len(b)-model.MaxTail:])
@@ -351,8 +374,8 @@ func tail(b []byte) []byte {
 	return b
 }
 
-// boundResult returns what the state keeps of a result. Programs that know only older
-// formats keep nothing of the newer fields.
+// boundResult returns the form of a result that is stored in the state. It shortens the texts, and clears the fields
+// that the current log format does not have, so that old logs replay as they did originally.
 func boundResult(c *change, r model.ExitResult) model.ExitResult {
 	r.Outcome, r.Signal = c.clip(r.Outcome, model.MaxErrorText), c.clip(r.Signal, model.MaxErrorText)
 	if !c.supports(model.FeatureFullAttemptReports) {
@@ -371,11 +394,10 @@ func boundResult(c *change, r model.ExitResult) model.ExitResult {
 	return r
 }
 
-// MaxOutput returns the most bytes of a last line that a report may carry. Programs that
-// know only older formats cut it to MaxTail.
+// MaxOutput returns the maximum length of [AttemptReport.Output] in bytes, which depends on the log format.
 func (v *View) MaxOutput() int { return v.Settings().MaxOutput() }
 
-// keepEnd puts into an attempt what its node reports of its end.
+// keepEnd copies the result, the error and the end of the output from a report into an attempt.
 func keepEnd(c *change, a *model.Attempt, r *AttemptReport) {
 	dropResult(a)
 	a.ExitResult = boundResult(c, r.ExitResult)
@@ -383,7 +405,7 @@ func keepEnd(c *change, a *model.Attempt, r *AttemptReport) {
 	keepTail(c, a, r)
 }
 
-// keepTail puts the reported end of the output into an attempt.
+// keepTail copies the last lines of output from a report into an attempt.
 func keepTail(c *change, a *model.Attempt, r *AttemptReport) {
 	a.Tail, a.Truncated = tail(r.Tail), r.Truncated
 	if c.supports(model.FeatureErrorLines) {

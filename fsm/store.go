@@ -14,59 +14,69 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Store is the replicated state of one node. It is a raft.FSM.
+// Store is one server's replica of the cluster's state. It implements [raft.FSM].
+//
+// Raft calls Apply, Snapshot and Restore from a single goroutine. The methods that read the state are safe for
+// concurrent use, and never wait for a slow log entry.
 type Store struct {
+	// state is the current database. It is never nil, and a restore replaces it with a new one.
 	state atomic.Pointer[state]
+	// fatal is called once, when fault is set.
 	fatal func(error)
-	// fault is the first entry that could not be applied. From then on nothing is
-	// applied and no snapshot is made: it would hide the entry for ever. Only
-	// raft's goroutine touches it.
+	// fault is the error of the first entry that could not be applied. Once it is set, the store applies no more
+	// entries. It also writes no snapshot, because Raft would then discard the entry, and a newer program could never
+	// apply it. Only Raft's goroutine uses this field.
 	fault error
-	// checked is the state at the last entry that had it compared.
+	// checked is the state after the latest CheckState command. The servers compare its hash to detect replicas that
+	// differ.
 	checked atomic.Pointer[View]
-	// appended is when a leader took the last entry into its log, by its wall clock.
+	// appended is the wall-clock time at which the leader appended the latest applied entry to its log.
 	appended atomic.Int64
-	// advanced is what Advanced has returned since the last entry; nil: nothing.
+	// advanced holds the channel that the next entry closes; see Advanced. It is nil if nobody is waiting.
 	advanced atomic.Pointer[chan struct{}]
 	// stall is the function that StallApply has set, or nil.
 	stall atomic.Pointer[func()]
-	// archiver may be nil.
+	// archiver receives the rows that Apply moves to the archive. It may be nil.
 	archiver Archiver
 }
 
-// state is one life of the database: a restore replaces it whole.
+// state holds the database and the data derived from it. Apply changes a state in place, whereas restoring a snapshot
+// or a backup builds a new one.
 type state struct {
-	// mu is held while a view is taken, and while a small entry is committed. It is never held for long, because
-	// heartbeats and the executor read the state: a reader that waited for a slow entry would cost its node the lease.
+	// mu is held while a reader takes a view, and while Apply commits a small entry. It must never be held for long:
+	// heartbeats read the state, so a node whose readers waited for a slow entry could lose its lease.
 	mu sync.Mutex
-	// pinned is the state before the large entry that is being committed, and nil at other times. mu guards it.
+	// pinned is the view that readers get while a large entry is being committed. It shows the state before that entry,
+	// and is nil at all other times. It is guarded by mu.
 	pinned *View
-	// index of the last entry applied.
+	// index is the index of the last applied entry, including base. It never decreases.
 	index atomic.Uint64
-	// settings are those after the last entry, for those who ask often; never nil.
+	// settings caches the cluster's settings as of index, so that frequent readers need no view. It is never nil.
 	settings atomic.Pointer[model.Settings]
-	// base is how far index is ahead of raft's own: a restored backup takes its indexes
-	// with it, and what comes after it must have greater ones. It never changes.
+	// base is added to Raft's index of an entry to give the store's index. It is zero unless a backup has been
+	// restored. The rows of a backup contain indexes from the old log, and base keeps all later indexes above them. It
+	// is constant for the lifetime of a state.
 	base uint64
-	// ring has the latest changes; mu guards it.
+	// ring holds the most recent row changes, for clients that follow events. It is guarded by mu.
 	ring changeRing
 	// Only Apply changes db and cataloger, and only while it holds mu or pinned is set.
 	db        *memstore.DB
 	cataloger *catalog.Writer
-	// graphs and draft belong to Apply.
+	// graphs caches task graphs, and draft collects the writes of the current entry. Only Apply uses them.
 	graphs graphs
 	draft  *draft
-	// fires belongs to the goroutine that fills the state from a snapshot.
+	// fires helps to load the fire rows of a snapshot. Only the goroutine that reads the snapshot uses it.
 	fires fireLoader
 	// abandoned is closed when a restore has replaced this state.
 	abandoned chan struct{}
-	// archiver is that of the store. It is nil while a restored backup is built.
+	// archiver is a copy of Store.archiver. It is nil while this state is being built from a backup.
 	archiver Archiver
 }
 
-// NewStore returns an empty store. fatal is called, from Apply and at most once,
-// with the fault after which this replica cannot go on: it should end the
-// process. The store refuses every later entry and snapshot by itself.
+// NewStore returns an empty store.
+//
+// If a log entry cannot be applied, Apply calls fatal once with the error, and fatal should end the process. Even if it
+// returns, the store refuses to apply later entries or to write snapshots.
 func NewStore(fatal func(error)) *Store {
 	s := &Store{fatal: fatal}
 	s.state.Store(newState())
@@ -83,8 +93,8 @@ func newState() *state {
 // Index returns the index of the last applied entry. Any goroutine may call it.
 func (s *Store) Index() uint64 { return s.state.Load().index.Load() }
 
-// Clock returns what was made of cluster time by the last applied entry. Any goroutine may
-// call it; it does not wait.
+// Clock returns the correction of cluster time that the log contains as of the last applied entry. It is safe for
+// concurrent use and does not block.
 func (s *Store) Clock() model.Clock {
 	return s.state.Load().settings.Load().ClockOrZero()
 }
@@ -101,24 +111,23 @@ func (s *Store) RaftTimings() model.RaftTimings {
 	return model.RaftTimingsFor(0, 0)
 }
 
-// Appended returns when a leader took the last entry that this process has applied, by that leader's wall
-// clock; unset if there was none. Any goroutine may call it.
+// Appended returns the time at which the last applied entry was appended to the log, according to the wall clock of the
+// leader that appended it. It is zero if this process has applied no entry. It is safe for concurrent use.
 func (s *Store) Appended() model.Time { return model.Time(s.appended.Load()) }
 
-// IndexOf returns the index under which the store shows an entry that has this index in
-// raft. Both are the same until a backup has been restored.
+// IndexOf converts the index of a Raft entry to the store's index. The two are equal unless a backup has been restored.
 func (s *Store) IndexOf(entry uint64) uint64 { return s.state.Load().base + entry }
 
 // Replaced returns a channel that closes when a restore replaces the whole state.
 func (s *Store) Replaced() <-chan struct{} { return s.state.Load().abandoned }
 
-// Read returns a view of the state as it is now: whole entries, exactly those up
-// to the view's index. Any goroutine may call it. It does not wait for a slow
-// entry, but returns the state before that entry.
+// Read returns an immutable view of the current state. The view contains the effects of all entries up to its index,
+// and nothing of later entries. If an entry is being applied, Read returns the state before it instead of waiting. It
+// is safe for concurrent use.
 func (s *Store) Read() *View { return s.state.Load().view() }
 
-// Watch returns a view that remembers what is read through it, for [View.Wait].
-// A restore counts as a change of everything.
+// Watch is like Read, but the view records which rows are read through it, so that [View.Wait] can block until one of
+// them changes. A restore counts as a change to every row.
 func (s *Store) Watch() *View {
 	v := s.Read()
 	v.watch = v.rows.Watch()
@@ -131,8 +140,10 @@ func (st *state) view() *View {
 	return st.viewLocked()
 }
 
-// viewLocked makes snapshots only when they are asked for: each has the next entry copy what it changes, and most
-// entries have no reader on a follower, or while the log is replayed.
+// viewLocked returns a view of the state. The caller holds st.mu.
+//
+// Views are created on demand rather than after every entry. The database is copy-on-write, so each view forces the
+// next entry to copy the tree nodes that it changes, and on a follower or during a replay most entries have no reader.
 func (st *state) viewLocked() *View {
 	if st.pinned != nil {
 		v := *st.pinned
@@ -141,12 +152,12 @@ func (st *state) viewLocked() *View {
 	return &View{rows: st.db.Snapshot(), index: st.index.Load(), known: st.settings.Load(), catalog: st.cataloger.Publish()}
 }
 
-// change returns the state as a command of the entry with that index sees it.
+// change begins the transaction of one command in the entry with the given index.
 func (st *state) change(index uint64) *change {
 	return &change{View: View{rows: st.db.Draft(), index: index, draft: st.draft, known: st.settings.Load()}, graphs: &st.graphs}
 }
 
-// abandon wakes the readers of a state that another has replaced.
+// abandon wakes all readers that are waiting on st, after a restore has replaced it.
 func (st *state) abandon() {
 	close(st.abandoned)
 	st.db.Abandon()
@@ -156,13 +167,13 @@ func (st *state) abandon() {
 // Larger entries pin a view first. That is not done for every entry, because a view makes the commit copy tree nodes.
 const smallCommit = 256
 
-// commit puts the draft of the entry with that index into the database, and shows it to readers. It returns the records
-// that it has passed to the archiver, if there is one.
+// commit writes the draft of the entry with the given index to the database, and makes it visible to readers. It
+// returns the rows that the entry has moved to the archive.
 func (st *state) commit(index uint64) []Record { return st.commitStalled(index, func() {}) }
 
 // commitStalled is commit, but calls stall before it writes the rows of a large entry.
 func (st *state) commitStalled(index uint64, stall func()) []Record {
-	set := st.draft.written(tableSettings)
+	settingsChanged := st.draft.written(tableSettings)
 	st.mu.Lock()
 	defer st.mu.Unlock()
 	if st.draft.EntryWrites() > smallCommit {
@@ -174,7 +185,7 @@ func (st *state) commitStalled(index uint64, stall func()) []Record {
 		})
 	}
 	st.db.Commit()
-	if set {
+	if settingsChanged {
 		st.readSettings()
 	}
 	records := st.draft.records
@@ -203,22 +214,23 @@ func (st *state) writePinned(index uint64, stall func()) {
 	})
 }
 
-// readSettings has a state know the settings that its database holds by now.
+// readSettings refreshes the cached settings from the database.
 func (st *state) readSettings() {
 	v := View{rows: st.db.Draft()}
 	st.settings.Store(v.Settings())
 }
 
-// Result is what Apply answers for one command.
+// Result is the result of applying one command. If Err is not nil, the command was refused and has changed nothing.
 type Result struct {
 	Value any
 	Err   error
 }
 
-// BatchResult is what Apply answers for a Batch, in the order of its commands.
+// BatchResult is the result of applying a [Batch]. It has one Result for each command, in the same order.
 type BatchResult []Result
 
-// Apply applies one log entry. It is called by raft, from one goroutine.
+// Apply applies one committed log entry. It returns a [Result], or a [BatchResult] if the entry is a [Batch]. Raft
+// calls it from a single goroutine.
 func (s *Store) Apply(entry *raft.Log) any {
 	if entry.Type != raft.LogCommand {
 		return nil
@@ -241,13 +253,15 @@ func (s *Store) Apply(entry *raft.Log) any {
 	return answer
 }
 
-// applyEntry runs the commands of an entry without a lock, since they write only to the draft.
+// applyEntry executes the commands of an entry and commits their writes. The commands run without a lock, because they
+// write only to the draft, which readers cannot see.
 func (s *Store) applyEntry(st *state, entry *raft.Log) any {
 	index := st.base + entry.Index
 	answer := s.applyData(st, index, entry.Data)
 	s.callStall()
 	if s.fault != nil {
-		return answer // the state stays at the entry before
+		// The draft is not committed, so readers keep seeing the state before this entry.
+		return answer
 	}
 	st.commitStalled(index, s.callStall)
 	s.keepMarked(st)
@@ -264,6 +278,7 @@ func (s *Store) callStall() {
 	}
 }
 
+// applyData executes the contents of an entry, which is either a single command or a batch.
 func (s *Store) applyData(st *state, index uint64, data []byte) any {
 	e, err := openEntry(data)
 	if err != nil {
@@ -283,10 +298,12 @@ func (s *Store) applyData(st *state, index uint64, data []byte) any {
 	return results
 }
 
-// applyOne applies one command of the log.
+// applyOne executes one command. A command that cannot be decoded, or that this program does not know, stops the store:
+// skipping it would make this replica differ from the others.
 func (s *Store) applyOne(st *state, index uint64, command []byte) Result {
 	if s.fault != nil {
-		return Result{Err: s.fault} // an earlier command of the same batch
+		// An earlier command of the same batch has stopped the store.
+		return Result{Err: s.fault}
 	}
 	c := st.change(index)
 	if c.entryIsFull() {
@@ -299,7 +316,8 @@ func (s *Store) applyOne(st *state, index uint64, command []byte) Result {
 	return Result{Value: value, Err: err}
 }
 
-// execute writes to a draft what a command does. A refusal leaves nothing of it there.
+// execute decodes a command and writes its effects to the draft. If the command is refused, execute discards its
+// writes, and keeps those of earlier commands in the same entry.
 func execute(c *change, command []byte) (any, error) {
 	e, err := openEntry(command)
 	if err != nil {
@@ -329,21 +347,21 @@ func execute(c *change, command []byte) (any, error) {
 	return value, nil
 }
 
-// Try returns what Apply would answer to a command, which is encoded as an entry of its
-// own, and the index of the state that was asked. It writes to a draft that is thrown
-// away. Any goroutine may call it.
+// Try is a dry run of an encoded command, which must not be a batch. It returns the result that Apply would return now,
+// and the index of the state that it used. The store is not changed. Try is safe for concurrent use.
 func (s *Store) Try(command []byte) (Result, uint64) {
 	v := s.Read()
 	value, err := execute(&change{View: View{rows: v.rows, index: v.index + 1, draft: newDraft(v.rows)}, graphs: new(graphs)}, command)
 	return Result{Value: value, Err: err}, v.index
 }
 
+// fail records that the entry with the given index cannot be applied, which stops the store.
 func (s *Store) fail(index uint64, err error) Result {
 	s.fault = fmt.Errorf("cannot apply log entry %d: %w", index-s.state.Load().base, err)
 	return Result{Err: s.fault}
 }
 
-// Snapshot returns the state as it is now; raft persists it while Apply goes on.
+// Snapshot returns an immutable snapshot of the current state, which Raft can write to disk while Apply continues.
 func (s *Store) Snapshot() (raft.FSMSnapshot, error) {
 	if s.fault != nil {
 		return nil, s.fault
@@ -352,7 +370,8 @@ func (s *Store) Snapshot() (raft.FSMSnapshot, error) {
 	return &snapshot{st.view(), st.base, s.archiver}, nil
 }
 
-// Restore replaces the whole state. Readers of the old one are woken.
+// Restore replaces the whole state with the contents of a snapshot, and wakes the readers that are waiting on the old
+// state. If the snapshot cannot be read, the old state remains.
 func (s *Store) Restore(r io.ReadCloser) error {
 	defer r.Close()
 	st := newState()

@@ -11,17 +11,20 @@ import (
 // draft holds the uncommitted effects of one log entry.
 type draft struct {
 	storage.Draft
-	// marked: the state after the entry is one to be compared, see CheckState.
+	// marked is set by the command CheckState. The store then keeps the state after this entry, so that the servers can
+	// compare it.
 	marked bool
-	// audit has the rows that the entry adds to it.
+	// audit holds the rows that the entry adds to the audit log.
 	audit []classedRow
-	// firstAuditSeq is the lowest sequence number that those rows may get.
+	// firstAuditSeq is the lowest sequence number that the new audit rows may get.
 	firstAuditSeq uint64
 	// records has the rows that the entry moves to the archive.
 	records []Record
-	// budget is that of each command: maxWrites, except in tests.
+	// budget limits the work of one command, counted in written rows, so that Apply stays fast. It is maxWrites, except
+	// in tests.
 	budget int
-	// spent is the cost of the entry's commands so far, and rare counts the commands among them that are not frequent.
+	// spent is the total cost of the entry's commands so far. rare is the number of those commands whose opcode is not
+	// one of the frequent ones. entryIsFull uses both to limit the work of a batch.
 	spent, rare int
 }
 
@@ -32,8 +35,9 @@ func newDraft(base *memstore.Snapshot) *draft {
 // written reports whether the entry has written to the table.
 func (d *draft) written(t table) bool { return d.Written(storage.Table(t)) }
 
-// commit writes the entry's rows and audit rows to the database, calls changed for each, and empties the draft except for
-// its records, to which it adds the audit rows that have left memory.
+// commit writes the entry's rows and audit rows to the database, and calls changed for each of them. Old audit rows
+// that no longer fit in memory are appended to d.records. Afterwards the draft is empty except for d.records, which the
+// caller passes to the archive.
 func (d *draft) commit(db *memstore.DB, index uint64, changed func(before, after any)) {
 	d.Commit(db, changed)
 	for _, row := range commitAudit(db, d.audit, d.firstAuditSeq) {
@@ -45,29 +49,34 @@ func (d *draft) commit(db *memstore.DB, index uint64, changed func(before, after
 	d.audit, d.firstAuditSeq, d.spent, d.rare = nil, 0, 0, 0
 }
 
-// change is one command's transaction: the reads of View, and the writes, which go
-// into the draft of its entry.
-// Objects in the store are never changed in place: every write puts a new one.
+// change is the transaction of one command. It reads through the embedded View, which includes the uncommitted writes
+// of the current entry, and it writes to that entry's draft.
+//
+// Readers share the stored rows, so a row must never be modified in place. To change a row, copy it, modify the copy,
+// and put the copy.
 type change struct {
 	View
 	graphs *graphs
-	// actor is who has asked for it; nil: nobody did.
+	// actor is the user or token that issued the command. It is nil if the cluster issued the command itself.
 	actor *model.Actor
 	late  lateWork
 	usage map[model.JobKey]*usageList
-	// changedHolds holds the jobs whose queues finishHolds must reorder.
+	// changedHolds is the set of jobs in which the command has changed a run that a pause holds back. finishHolds
+	// reorders their waiting runs at the end of the command.
 	changedHolds map[model.JobKey]bool
-	// failures maps each task that failureBehindSkipped has examined to the failure in or behind it, or to nil.
+	// failures caches the results of failureBehindSkipped. It maps a task to the failed task that was found at or
+	// upstream of it, or to nil if there is none.
 	failures map[taskRef]*model.RunTask
-	// charged is the cost of the command beside its writes.
+	// charged is the part of the command's cost that does not come from writing rows, such as the cost of long scans.
+	// It counts against the budget.
 	charged int
-	// atomic is set for work that must be complete at the end of its entry, whatever it costs.
+	// atomic makes the command ignore its budget. It is set for work that must not be split across several entries.
 	atomic bool
 }
 
 func (c *change) put(table table, obj any) { c.draft.Put(storage.Table(table), obj) }
 
-// remove takes the object of the same key out, if there is one.
+// remove deletes the row that has the same key as obj, if there is one.
 func (c *change) remove(table table, obj any) { c.draft.Remove(storage.Table(table), obj) }
 
 func (c *change) putJob(j *model.Job) {
@@ -95,6 +104,8 @@ func (c *change) putRun(r *model.Run) {
 	c.put(tableRuns, r)
 }
 
+// putShard stores a shard. It also updates the usage of the shard's pools, because a shard occupies pool units exactly
+// while its attempt is assigned to a node.
 func (c *change) putShard(s *model.Shard) {
 	s.ModifyIndex = c.index
 	if s.State != model.ShardPending {
@@ -109,13 +120,15 @@ func (c *change) putShard(s *model.Shard) {
 	c.put(tableShards, s)
 }
 
-// removeShard removes a shard, which may be held: its run never was.
+// removeShard deletes a shard and frees its pool units. The shard may still be assigned to a node, as when that node
+// has skipped the run.
 func (c *change) removeShard(s *model.Shard) {
 	c.releasePools(s)
 	c.remove(tableShards, s)
 }
 
-// releasePools gives back what a shard held of its pools before a change.
+// releasePools frees the pool units that a stored shard occupies, before the shard is replaced or deleted. old may be
+// nil.
 func (c *change) releasePools(old *model.Shard) {
 	if old != nil && old.State.Held() {
 		usePools(c, old.Pools, -1)
@@ -156,15 +169,16 @@ func (c *change) deleteRun(id string) {
 	}
 }
 
-// dropEndedRun removes a run that has no pending or held shard. Its tasks and shards may be left to the backlog, since
-// nothing acts on them without the run.
+// dropEndedRun deletes a run none of whose shards is pending or assigned to a node. If the command runs out of budget,
+// later entries delete the remaining tasks and shards. That is safe because nothing acts on them without the run.
 func dropEndedRun(c *change, run *model.Run) {
 	c.remove(tableRuns, run)
 	rememberSuccess(c, run)
 	purgeRun(c, run.ID)
 }
 
-// purgeRun removes the tasks and shards of a run that is gone.
+// purgeRun deletes the tasks and shards of a deleted run. If the command runs out of budget, it adds the rest of the
+// work to the backlog, which later entries process.
 func purgeRun(c *change, id string) {
 	for s := range c.Shards(id) {
 		if c.yieldID(backlogPurge, id) {
@@ -180,7 +194,7 @@ func purgeRun(c *change, id string) {
 	}
 }
 
-// statsFor returns a copy of a job's counts that may be changed and put.
+// statsFor returns a copy of a job's statistics, which the caller may modify and pass to putStats.
 func (c *change) statsFor(k model.JobKey) *model.JobStats {
 	old := c.Stats(k)
 	if old == nil {

@@ -8,13 +8,13 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// An entry is an envelope of six bytes and a msgpack body:
+// A command is encoded as a header of six bytes, the envelope, followed by a msgpack body:
 //
 //	byte 0    magic 0xF5
 //	byte 1    version of the command's encoding
-//	byte 2    flags; bit 0: a program that does not know the opcode may ignore it;
-//	          bit 1: an [Actor] stands before the body, behind its length
-//	byte 3    how often cluster time had been set, modulo 256; see Clock.Stamp
+//	byte 2    flags; bit 0: a program that does not know the opcode may ignore the command;
+//	          bit 1: the body is preceded by the length and the encoding of a [model.Actor]
+//	byte 3    number of times that cluster time had been set, modulo 256; see [Stamp]
 //	byte 4-5  opcode, big endian
 const (
 	envelopeSize   = model.EnvelopeBytes
@@ -26,11 +26,11 @@ const (
 	commandVersion = 1
 )
 
-// ErrMalformed: bytes in the log that are no command.
+// ErrMalformed means that a log entry cannot be decoded as a command.
 var ErrMalformed = errors.New("malformed command")
 
-// Batch is several commands in one entry. Each is applied on its own: one that
-// is refused does not touch the others.
+// Batch holds several encoded commands in one log entry. They are applied in order, and the refusal of one does not
+// affect the others.
 type Batch struct {
 	Commands [][]byte `codec:"c"`
 }
@@ -42,7 +42,8 @@ type opDef struct {
 	apply func(c *change, body []byte) (any, error)
 }
 
-// def makes a row: it decodes the body into C, then applies it.
+// def returns a row of the dispatch table. Its function decodes the body as a C, applies it, and adds the command to
+// the audit log if a user issued it.
 func def[C any](op model.Opcode, name string, apply func(*change, *C) (any, error)) opDef {
 	return opDef{op, name, func(c *change, body []byte) (any, error) {
 		var cmd C
@@ -165,7 +166,7 @@ func Encode(op model.Opcode, command any) []byte {
 	return model.Append(entry, command)
 }
 
-// opened is an entry taken apart.
+// opened is a command whose envelope has been decoded.
 type opened struct {
 	op        model.Opcode
 	version   byte

@@ -6,19 +6,20 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// smallGraph is up to how many tasks an index costs more than going through them.
+// smallGraph is the number of tasks up to which a job's dependency graph is rebuilt on each use instead of being
+// cached.
 const smallGraph = 16
 
-// maxGraphTasks bounds the tasks that are indexed at a time.
+// maxGraphTasks limits the total number of tasks in the cached graphs. The cache is emptied when it would exceed this.
 const maxGraphTasks = 200_000
 
-// graphs remembers the index of each version of a large job that has come up
-// lately. Only Apply's goroutine uses it, and nothing that Apply decides depends
-// on what it holds.
+// graphs caches the dependency graphs of large job versions. Only Apply's goroutine uses it. The cache is not
+// replicated, so its contents must never affect the result of a command.
 type graphs struct {
-	of    map[*model.JobVersion]*model.Graph
+	of map[*model.JobVersion]*model.Graph
+	// tasks is the total number of tasks in the cached graphs.
 	tasks int
-	// approvals has the approvals before each task of the version approvalsFor.
+	// approvals caches which approval tasks precede each task of one job version, approvalsFor.
 	approvals    *model.Endings
 	approvalsFor *model.JobVersion
 }
@@ -51,12 +52,12 @@ func (g *graphs) get(v *model.JobVersion) *model.Graph {
 	return made
 }
 
-// taskOf returns a task of an active run as the job describes it.
+// taskOf returns the definition of the named task in the job version that an active run uses.
 func (c *change) taskOf(run *model.Run, name string) *model.Task {
 	return c.Version(run.JobKey(), run.Version).Task(name)
 }
 
-// dependentsOf lists what depends on a task, in the order of the file.
+// dependentsOf returns the tasks that depend directly on the named task, in the order of the job file.
 func (c *change) dependentsOf(run *model.Run, task string) []*model.Task {
 	v := c.Version(run.JobKey(), run.Version)
 	spec := v.Spec()
@@ -69,15 +70,16 @@ func (c *change) dependentsOf(run *model.Run, task string) []*model.Task {
 	return c.graphs.get(v).Dependents[task]
 }
 
-// releaseReady releases every task that waits for no other, which may end some
-// at once.
+// releaseReady releases every waiting task of a run whose dependencies have all ended. Releasing a task creates its
+// shards, which the leader can then place. A task that has nothing to run ends immediately.
 func releaseReady(c *change, run *model.Run, at model.Time) {
 	releaseIf(c, run, func(task string) bool { return isReleasable(c.Task(run.ID, task)) }, at)
 }
 
 func isReleasable(rt *model.RunTask) bool { return rt.State == model.TaskWaiting && rt.Unmet <= 0 }
 
-// releaseIf releases the tasks for which ready returns true, in the order of the file.
+// releaseIf releases the tasks for which ready returns true, in the order of the job file. If the command runs out of
+// budget, a later entry releases the remaining tasks.
 func releaseIf(c *change, run *model.Run, ready func(task string) bool, at model.Time) {
 	spec := c.Spec(run)
 	var ended []*model.RunTask
@@ -96,8 +98,8 @@ func releaseIf(c *change, run *model.Run, ready func(task string) bool, at model
 	tasksEnded(c, run, ended, at)
 }
 
-// tasksEnded carries the ends of tasks to what depends on them, and ends the run
-// with its last task. It works through a queue: graphs may be deep.
+// tasksEnded propagates the end of the tasks in queue to their dependents, which may end in turn. It ends the run once
+// all tasks have ended. It uses a queue instead of recursion because a graph can be very deep.
 func tasksEnded(c *change, run *model.Run, queue []*model.RunTask, at model.Time) {
 	if len(queue) == 0 {
 		return
@@ -123,22 +125,25 @@ func tasksEnded(c *change, run *model.Run, queue []*model.RunTask, at model.Time
 	}
 }
 
-// settle records in the task dep that its dependency t has ended. It returns the task if that has ended it.
+// settle records that t, a dependency of the task dep, has ended, and releases dep if t was its last dependency. It
+// returns dep's row if dep has ended as a result, and nil otherwise.
 //
-// Even a task that can no longer run waits for all its dependencies. The end of a task thus implies the end of all its
-// ancestors, and its state does not depend on the order in which they ended.
+// A task waits for all its dependencies even if it can no longer run. The end of a task therefore implies the end of
+// all its ancestors, and its final state does not depend on the order in which they ended.
 func settle(c *change, run *model.Run, dep *model.Task, t *model.RunTask, at model.Time) *model.RunTask {
 	rt := *c.Task(run.ID, dep.Name)
 	if rt.State != model.TaskWaiting {
 		return nil
 	}
-	// A task of a timed-out run may have ended in time. The graph then continues until a task would have to start.
+	// The leader may time a run out before it learns that a task finished in time. In that case keep evaluating the
+	// graph, so that the run can still end normally if no further task has to start.
 	late := run.TimedOut && c.supports(model.FeatureLateReports) && t.State != model.TaskCancelled
 	if run.Cancelling && !late {
 		return endUnreleased(c, &rt, model.TaskCancelled, "", at)
 	}
 	if c.supports(model.FeatureAncestorsFirst) {
-		rt.Unmet = max(rt.Unmet-1, 0) // an update of the run settles all ended tasks again
+		// The count stops at zero because an update of the run settles the ended dependencies a second time.
+		rt.Unmet = max(rt.Unmet-1, 0)
 	} else if state, reason := settleEagerly(&rt, dep, t); state != "" {
 		return endUnreleased(c, &rt, state, reason, at)
 	}
@@ -155,7 +160,8 @@ func settle(c *change, run *model.Run, dep *model.Task, t *model.RunTask, at mod
 	return releaseTask(c, run, dep, at)
 }
 
-// endStopped ends a task of a timed-out run whose dependencies have ended. It is cancelled only if it would have run.
+// endStopped ends a task of a timed-out run after its dependencies have ended. The task is cancelled if it would have
+// run. If its run_if rule would have kept it from running anyway, it gets the state that the rule gives it.
 func endStopped(c *change, run *model.Run, t *model.Task, rt model.RunTask, at model.Time) *model.RunTask {
 	state, reason := applyRunIf(c, run, t, &rt)
 	return endUnreleased(c, &rt, cmp.Or(state, model.TaskCancelled), reason, at)
