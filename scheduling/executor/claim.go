@@ -12,8 +12,20 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// This file implements the node's part of rule 40. An early claim keeps the start punctual, and a late one leaves little
-// time in which the failure of this node would strand the attempt.
+// This file implements the node's part of rule 40 in docs/design/protocol.md: the node claims an attempt in the log
+// before it starts or skips it. fsm/shard_claim.go shows the states of the attempt in the log. On the node, a claim
+// goes through these states:
+//
+//	         the attempt is due within the               take                 the log shows the claim,
+//	         lead, and the lease is valid                                     or has moved the attempt
+//	waiting -------------------------------> unsent -------------> sent ------------------------------> closed
+//	                                            ^                    |
+//	                                            +--------------------+
+//	                               the call fails, or resendAfter has passed
+//
+// The lead is the time by which a claim precedes the start. It must be long enough for the claim to be committed before
+// the attempt is due. It should be no longer than that, because if the node fails after the claim, the leader has to
+// assume that the attempt may have started.
 
 const (
 	// maxClaims is the maximum number of attempts in one call of Config.Claim.
@@ -22,11 +34,12 @@ const (
 	maxClaimLead = time.Second
 	// leadPerClaim extends the lead when many attempts are due together, because their entry takes longer to apply.
 	leadPerClaim = 500 * time.Microsecond
-	// claimBatchWindow is how much later than the first attempt of a call the others may be due.
+	// claimBatchWindow lets claims share a call: when one attempt must be claimed, so are those that are due up to this
+	// much later.
 	claimBatchWindow = 200 * time.Millisecond
-	// assumedCommitTime is used until a claim has been measured.
+	// assumedCommitTime is the estimate of how long a claim takes to commit, until this agent has measured one.
 	assumedCommitTime = 125 * time.Millisecond
-	// recentClaims is how many measurements decide the lead.
+	// recentClaims is the number of measured commit times from which the lead is computed.
 	recentClaims = 8
 	// retryClaim is the pause after a call that has failed.
 	retryClaim = 100 * time.Millisecond
@@ -40,20 +53,22 @@ type unclaimedAttempt struct {
 
 // claims holds the claims that the log does not show yet. It is safe for concurrent use.
 type claims struct {
-	// added, of one, wakes claimLoop.
+	// added wakes claimLoop when a claim has been opened. It has a buffer of one.
 	added chan struct{}
 
 	mu sync.Mutex
-	// open is replaced by each call of plan.
+	// open holds the claims that have been decided on but are not in the log yet. Each call of plan replaces the map.
 	open map[model.AttemptRef]*openClaim
-	// commitTimes are the latest times from deciding on a claim to seeing it in the log, the oldest first.
+	// commitTimes holds how long recent claims took from being opened to appearing in the log, oldest first. It has at
+	// most recentClaims elements.
 	commitTimes []time.Duration
 }
 
-// openClaim has the monotonic times at which a claim was decided on and last sent. sentAt is 0 if it is to be sent now.
+// openClaim holds the monotonic times at which a claim was opened and last sent. sentAt is 0 if the claim must be sent
+// now.
 type openClaim struct{ decidedAt, sentAt int64 }
 
-// noteUnclaimed adds a held shard to the reconciliation's list, if this agent is the one to claim its attempt.
+// noteUnclaimed adds the current attempt of s to rc.unclaimed if it needs a claim and was armed for this incarnation.
 func (e *Engine) noteUnclaimed(v nodestate.View, s *model.Shard, rc *reconciliation) {
 	if !s.AwaitsClaim() || s.Current.Incarnation != e.cfg.Incarnation {
 		return
@@ -69,8 +84,8 @@ func (e *Engine) noteUnclaimed(v nodestate.View, s *model.Shard, rc *reconciliat
 	rc.unclaimed = append(rc.unclaimed, unclaimedAttempt{s.Ref(), due})
 }
 
-// planClaims has the attempts claimed that are nearly due. A node without a lease claims nothing, because it could not
-// start the attempt, and the claim would keep the leader from moving it.
+// planClaims opens claims for the attempts in rc.unclaimed that are nearly due. A node without a lease claims nothing:
+// it could not start the attempt, and its claim would keep the leader from moving it.
 func (e *Engine) planClaims(rc *reconciliation) {
 	mono := e.cfg.Clock.Mono()
 	if len(rc.unclaimed) > 0 && !e.cfg.Lease.valid(mono) {
@@ -81,8 +96,9 @@ func (e *Engine) planClaims(rc *reconciliation) {
 	}
 }
 
-// plan opens the claims whose time has come, and closes those that are no longer listed. It returns the cluster time at
-// which it must be called again, or 0 if there is none.
+// plan takes the complete list of attempts that still need a claim. It opens a claim for each one that is due within
+// the lead, and closes the open claims of attempts that are not in the list. It returns the cluster time at which it
+// must be called again, or 0 if no attempt is waiting.
 func (c *claims) plan(unclaimed []unclaimedAttempt, now model.Time, mono int64) (next model.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -97,14 +113,16 @@ func (c *claims) plan(unclaimed []unclaimedAttempt, now model.Time, mono int64) 
 		}
 	}
 	lead = min(lead+time.Duration(soon)*leadPerClaim, maxClaimLead)
-	// Attempts that are due slightly later join the call, which limits the rate of calls.
+	// Once one attempt must be claimed, also claim those that are due slightly later. This reduces the number of calls.
 	isTime := slices.ContainsFunc(waiting, func(a unclaimedAttempt) bool { return a.due.Sub(now) <= lead })
 	for _, a := range waiting {
 		switch left := a.due.Sub(now); {
 		case isTime && left <= min(lead+claimBatchWindow, maxClaimLead):
 			c.open[a.ref] = &openClaim{decidedAt: mono}
 			tick.Wake(c.added)
-		case left > 2*maxClaimLead: // its lead is not known yet
+		// The lead of this attempt depends on how many others are due with it, so compute it at the earliest time that
+		// it could need a claim.
+		case left > 2*maxClaimLead:
 			next = model.Earliest(next, a.due.Add(-model.Duration(maxClaimLead)))
 		default:
 			next = model.Earliest(next, a.due.Add(-model.Duration(lead)))
@@ -113,8 +131,9 @@ func (c *claims) plan(unclaimed []unclaimedAttempt, now model.Time, mono int64) 
 	return next
 }
 
-// closeFinished forgets the open claims that are not listed, and records how long they took. It returns the listed
-// attempts that have no open claim, in the memory of the list. The caller holds the lock.
+// closeFinished closes the open claims whose attempts are no longer in unclaimed, and records how long the slowest of
+// them took. It returns the attempts in unclaimed that have no open claim, reusing that slice's memory. The caller
+// holds c.mu.
 func (c *claims) closeFinished(unclaimed []unclaimedAttempt, mono int64) (waiting []unclaimedAttempt) {
 	finished := c.open
 	c.open, waiting = map[model.AttemptRef]*openClaim{}, unclaimed[:0]
@@ -136,8 +155,8 @@ func (c *claims) closeFinished(unclaimed []unclaimedAttempt, mono int64) (waitin
 	return waiting
 }
 
-// lead returns twice the recent commit time. It ignores the slowest measurement, which may have included an election. The
-// caller holds the lock.
+// lead returns how long before its start an attempt should be claimed, which is twice the recent commit time. It uses
+// the second slowest measurement, because the slowest may have included an election. The caller holds c.mu.
 func (c *claims) lead() time.Duration {
 	commit := assumedCommitTime
 	if n := len(c.commitTimes); n > 0 {
@@ -146,8 +165,8 @@ func (c *claims) lead() time.Duration {
 	return max(2*commit, fsm.MinClaimLead)
 }
 
-// take returns the claims that are new, or that the log should have shown by now, and marks them as sent. open is true if
-// there is any open claim.
+// take returns the claims to send now, and marks them as sent. These are the unsent claims, and those that were sent at
+// least resendAfter ago. open reports whether any claim is still open.
 func (c *claims) take(mono int64) (refs []model.AttemptRef, open bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -160,7 +179,7 @@ func (c *claims) take(mono int64) (refs []model.AttemptRef, open bool) {
 	return refs, len(c.open) > 0
 }
 
-// markUnsent has claims sent again, if they are still open.
+// markUnsent makes the next call of take return the given claims again, if they are still open.
 func (c *claims) markUnsent(refs []model.AttemptRef) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -171,7 +190,8 @@ func (c *claims) markUnsent(refs []model.AttemptRef) {
 	}
 }
 
-// claimLoop sends the open claims. It is separate from the loop for reports, so that no claim waits for them.
+// claimLoop sends the open claims to the leader until ctx is done. It is separate from the loop that sends reports, so
+// that a slow report cannot delay a claim, and with it a start.
 func (e *Engine) claimLoop(ctx context.Context) error {
 	for ctx.Err() == nil {
 		refs, open := e.claims.take(e.cfg.Clock.Mono())

@@ -8,28 +8,48 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Lease is this agent's right to start work. All methods may be called
-// concurrently.
+// Lease is this agent's permission to start attempts. The leader renews it in each response to a heartbeat, and moves
+// the node's work only after it has expired. The leader's side is leader.Leases. The numbered rules are those of
+// docs/design/protocol.md.
+//
+//	         Renew             the node applies the log up to the floor
+//	none ------------> behind ------------------------------------------> valid
+//	                    |  ^  <------------------------------------------   |
+//	                    |  |           Renew with a higher floor            |
+//	  length has passed |  | Renew                                          | length has passed
+//	                    v  |                                                |
+//	                   expired <--------------------------------------------+
+//
+// Attempts start only in the state valid. Renew leads directly to that state if the node has already reached the floor.
+// Drop ends the lease permanently from any state. Expiry does not stop attempts that are already running.
+//
+// All methods are safe for concurrent use.
 type Lease struct {
 	length time.Duration
 
-	mu      sync.Mutex
-	base    int64 // mono; 0: never granted
-	floor   uint64
+	mu sync.Mutex
+	// base is the monotonic time from which the lease counts, so it expires at base + length. It is 0 until the first
+	// grant, and never decreases.
+	base int64
+	// floor is the log index that the node must have applied before it starts anything, so that it has seen every
+	// decision that took work from it (rule 4). It never decreases.
+	floor uint64
+	// dropped is set by Drop, and never cleared.
 	dropped bool
+	// renewed is closed and replaced each time base advances.
 	renewed chan struct{}
 }
 
-// NewLease returns a lease that was never granted. length is how long each grant
-// lasts from its base.
+// NewLease returns a lease that has not been granted yet. length is how long each grant lasts.
 func NewLease(length time.Duration) *Lease {
 	return &Lease{length: length, renewed: make(chan struct{})}
 }
 
-// Renew takes the answer to a heartbeat that was sent at the given monotonic time
-// (rule 3), and returns the base, or 0 if nothing was granted. The age of the
-// leader's proof counts from the sending: an answer that was long on its way
-// proves nothing about the time that it took.
+// Renew extends the lease with the leader's response to a heartbeat that was sent at the monotonic time sent. It
+// returns the time from which the lease now counts, or 0 if the response grants nothing or the lease has been dropped.
+//
+// The lease counts from when the heartbeat was sent, minus the age of the leader's last quorum check (rule 3). It
+// therefore expires here no later than the leader assumes, however long the response was delayed.
 func (l *Lease) Renew(sent int64, g model.Grant) int64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -54,23 +74,25 @@ func (l *Lease) Renewed() <-chan struct{} {
 	return l.renewed
 }
 
-// Drop gives the lease up for good (rule 7).
+// Drop gives up the lease permanently. A stopping agent calls it before it returns its armed attempts, so that it
+// cannot start one that it has returned (rule 7).
 func (l *Lease) Drop() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.dropped = true
 }
 
-// CaughtUp reports whether a store that has applied the log up to applied shows what
-// this life of the agent holds: it has passed the floor of some grant. That a
-// lease has lapsed or was given up does not matter.
+// CaughtUp reports whether this agent has been granted a lease, and the applied log index has reached that lease's
+// floor. Only then does the local state show which attempts the node really holds. The result does not depend on
+// whether the lease has since expired or been dropped.
 func (l *Lease) CaughtUp(applied uint64) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.base != 0 && applied >= l.floor
 }
 
-// Behind reports whether only the floor is missing for work to start at mono now.
+// Behind reports whether the lease is current at the monotonic time now, but cannot be used because the applied log
+// index is below its floor.
 func (l *Lease) Behind(now int64, applied uint64) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -90,8 +112,8 @@ func (l *Lease) Dropped() bool {
 	return l.dropped
 }
 
-// Check reports whether work may start at mono now by a node that has applied the
-// log up to applied. base and end are monotonic times.
+// Check reports whether the node may start an attempt at the monotonic time now, given that it has applied the log up
+// to the index applied. It also returns the monotonic times at which the lease began and at which it ends.
 func (l *Lease) Check(now int64, applied uint64) (base, end int64, ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -12,18 +12,19 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// reconciliation is one run over everything that the node holds, and says when the next is
-// due by itself.
+// reconciliation holds the state of one pass over the attempts of this node.
 type reconciliation struct {
-	// now is when it began: the clock is read once for all attempts. What is due a
-	// moment later is left to the next one.
-	now  model.Time
+	// now is the cluster time at which the pass began. The pass uses it for all attempts, and leaves those that become
+	// due a moment later to the next pass.
+	now model.Time
+	// next is the cluster time at which another pass is needed even if nothing changes, or 0 if there is none.
 	next model.Time
-	// correction is what the snapshot adds to the clock.
+	// correction is the clock correction in the state that this pass reads. Adding it to the node's clock gives cluster
+	// time.
 	correction model.Duration
-	// leaseless: something is due and only the lease is missing.
+	// leaseless is set if some work is waiting for the lease. The next renewal of the lease then starts another pass.
 	leaseless bool
-	// ahead counts what waits for its time.
+	// ahead is the number of armed attempts that are not due yet.
 	ahead int
 	// unclaimed lists the attempts that this agent has yet to claim.
 	unclaimed []unclaimedAttempt
@@ -35,15 +36,19 @@ func (rc *reconciliation) wakeAt(t model.Time) {
 	}
 }
 
-// reconcile looks at every attempt that the log binds to this node, and at every one
-// that it no longer does. Only the list of held attempts is watched: whatever
-// concerns an attempt changes it. Everything is decided by one later snapshot: a lease
-// may count for that one and not yet for the view that is watched.
+// reconcile compares the attempts that the log assigns to this node with those that the node is running, and starts,
+// kills, reports or forgets attempts accordingly. Calls never overlap.
+//
+// v is used only to register what should trigger the next pass. All decisions are made from one snapshot, which is
+// taken afterwards. Mixing the two would be unsafe: the snapshot may have reached the floor of the lease while v still
+// shows an attempt that was taken from this node.
 func (e *Engine) reconcile(ctx context.Context, v nodestate.View) reconciliation {
 	for range v.Held() {
-		break // to read the first is to watch them all
+		// Reading the first shard is enough to watch all shards that are assigned to this node.
+		break
 	}
-	v.Settings() // and the clock
+	// Also watch the settings, which contain the clock correction.
+	v.Settings()
 	snapshot := e.cfg.State.Read()
 	rc := reconciliation{correction: correctionIn(snapshot)}
 	rc.now = e.now(&rc)
@@ -51,14 +56,16 @@ func (e *Engine) reconcile(ctx context.Context, v nodestate.View) reconciliation
 	for s := range snapshot.Held() {
 		e.noteUnclaimed(snapshot, s, &rc)
 		if e.stillAhead(s, &rc) {
-			continue // most of what a node holds
+			// This is the fast path. Most attempts were armed in advance and are not due yet.
+			continue
 		}
 		e.mu.Lock()
 		a := e.attempts[s.Ref()]
 		if a != nil {
 			a.heldRound = e.round
 		}
-		// A call may return to a node that has stopped following it.
+		// The leader may hand an XXL-JOB call back to a node that had stopped following it. The node must then adopt it
+		// again.
 		unfollowed := a != nil && a.call != nil && (a.awaitsFollower() || a.state == tombstoned && a.report == nil)
 		e.mu.Unlock()
 		switch {
@@ -74,33 +81,42 @@ func (e *Engine) reconcile(ctx context.Context, v nodestate.View) reconciliation
 	}
 	e.planClaims(&rc)
 	if len(e.ahead) > rc.ahead+maxStaleAhead {
-		clear(e.ahead) // of objects that the log has replaced
+		// The cache has collected many shard rows that the log has since replaced.
+		clear(e.ahead)
 	}
 	e.forget(ctx, e.release(ctx, snapshot, v, &rc), &rc)
 	return rc
 }
 
-// correctionIn returns what a view adds to the clock.
+// correctionIn returns the clock correction that is stored in v. It is nonzero if an operator has set cluster time.
 func correctionIn(v nodestate.View) model.Duration { return v.Settings().ClockOrZero().Correction }
 
-// now returns cluster time by the correction of the snapshot that decides.
+// now returns the current cluster time, using the clock correction of the given pass.
 func (e *Engine) now(rc *reconciliation) model.Time { return e.cfg.Clock.Now().Add(rc.correction) }
 
-// reconcileNew decides about an attempt of which this node knows nothing yet.
+// reconcileNew decides what to do with an attempt that the log assigns to this node, but of which the node has no
+// record. It starts the attempt, reports why it will not, or leaves it for a later pass. The order of the cases
+// matters, because each relies on the earlier ones not applying.
 func (e *Engine) reconcileNew(ctx context.Context, snapshot, watch nodestate.View, s *model.Shard, rc *reconciliation) {
 	ref := s.Ref()
 	run := snapshot.Run(s.RunID)
 	switch {
 	case run == nil:
-		return // impossible: it is kept for as long as it is active
+		// This cannot happen, because the state keeps a run while it has assigned shards.
+		return
 	case e.toForget(ref):
-		return // the process manager would take it for the one that has ended
+		// The process manager still remembers an ended attempt with this ID, and would refuse the start as a
+		// repetition.
+		return
 	case e.waits(run, s, rc):
 		return
 	case snapshot.Definition(s) == nil:
-		return // impossible: as above
+		// This cannot happen, because the state keeps the job version of an active run.
+		return
 	case s.Current.Incarnation < e.cfg.Incarnation && !e.cfg.Lease.CaughtUp(snapshot.Index()):
-		rc.leaseless = true // a log that is being replayed shows what was, not what is
+		// The agent has restarted and is still catching up, so this attempt may have ended long ago. Wait for the
+		// current state.
+		rc.leaseless = true
 	case s.Current.Call.WasSent():
 		e.adoptCall(ctx, snapshot, s, nil, rc)
 	case s.State == model.ShardRunning:
@@ -110,28 +126,33 @@ func (e *Engine) reconcileNew(ctx context.Context, snapshot, watch nodestate.Vie
 	case s.State == model.ShardRetracting, s.Current.Incarnation < e.cfg.Incarnation, e.cfg.Lease.Dropped():
 		e.tombstone(ctx, fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportNever}, rc)
 	case s.Current.Incarnation > e.cfg.Incarnation:
-		return // armed for a life of this agent that has not begun: impossible here
+		// This cannot happen, because the leader arms attempts only for incarnations that have already started.
+		return
 	case e.owesResult(s):
-		return // the log retracts this replacement once it has the result (rule 33)
+		// This attempt replaces one that was declared lost, but whose result this node still has to report. Once the
+		// result is in the log, the replacement is retracted (rule 33).
+		return
 	case s.Current.Unclaimed:
-		return // another start could rest on any decision, so none is made while the leader may move the attempt (rule 40)
+		// Until the claim is in the log, the leader may move this attempt (rule 40). Do not even skip it, because the
+		// node might then start the next run on the strength of that decision.
+		return
 	case !run.Opened:
 		e.reconcileGate(ctx, snapshot, watch, run, s, rc)
 	case !e.conditionMet(snapshot, run):
-		// It was opened on what its first node knew. That node may have been lost
-		// with the end of an earlier run, which is then run again (rule 20).
+		// The run started because its first node had seen an earlier run end. If that node was lost before it reported
+		// the end, the earlier run is repeated, and the rest of this run must wait for it (rule 20).
 		watch.WatchCondition(run)
 	default:
 		e.tryStart(ctx, snapshot, run, s, rc)
 	}
 }
 
-// bootTolerance is how far the time of this machine's start may be off.
+// bootTolerance is the possible error in the computed boot time of this machine.
 const bootTolerance = model.Duration(time.Second)
 
-// beforeBoot reports whether an attempt could have started before this machine did.
-// Start records survive the death of processes, not that of the machine: without
-// one, such an attempt may have started all the same, unless it was never claimed.
+// beforeBoot reports whether an attempt could have started before this machine last booted. The process manager records
+// each start, but a power failure can lose those records, so a missing record does not prove that such an attempt never
+// started (rule 13). An unclaimed attempt has certainly not started.
 func (e *Engine) beforeBoot(v nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) bool {
 	if s.Current.Incarnation >= e.cfg.Incarnation || s.Current.Unclaimed {
 		return false
@@ -139,13 +160,17 @@ func (e *Engine) beforeBoot(v nodestate.View, run *model.Run, s *model.Shard, rc
 	if s.Current.PredatesClock(v.Settings()) {
 		return true
 	}
-	uptime := e.cfg.Clock.Mono() // first, so that a delay here makes the boot seem later, which is the safe side
+	// Read the uptime first. A delay before the next line then makes the boot seem later, so more attempts count as
+	// possibly started, which is safe.
+	uptime := e.cfg.Clock.Mono()
 	boot := e.now(rc) - model.Time(uptime)
 	due := max(s.Current.ArmedAt, run.StartFrom(s))
 	return s.Current.ArmedAt < boot && due < boot.Add(bootTolerance)
 }
 
-// reconcileGate decides about the shard by which its run happens or not (rule 8).
+// reconcileGate decides about a due gate, the shard that starts its run. The run is missed if its start deadline has
+// passed, and starts if the runs that it must not overlap have ended (rule 8). Otherwise it is skipped or waits,
+// according to its overlap policy. A run that may already have started is never missed or skipped (rule 20).
 func (e *Engine) reconcileGate(ctx context.Context, snapshot, watch nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) {
 	switch {
 	case run.StartDeadline != 0 && e.cfg.Clock.Latest().Add(rc.correction) > run.StartDeadline && !s.Maybe:
@@ -163,8 +188,8 @@ func (e *Engine) reconcileGate(ctx context.Context, snapshot, watch nodestate.Vi
 	}
 }
 
-// conditionMet reports whether every run that this one must not overlap with has
-// ended, as far as this node can know (rule 23). Not knowing counts as running.
+// conditionMet reports whether all runs that run must not overlap have ended, according to the log or to this node's
+// own results. A run whose state is unknown counts as still running (rule 23).
 func (e *Engine) conditionMet(v nodestate.View, run *model.Run) bool {
 	for other := range v.Blockers(run) {
 		if !e.endedHere(v, other) {
@@ -174,9 +199,9 @@ func (e *Engine) conditionMet(v nodestate.View, run *model.Run) bool {
 	return true
 }
 
-// endedHere: the run is one shard, its attempt is this node's, and it ended in
-// a way after which no other can follow. One that failed may be tried again
-// elsewhere, so it does not count.
+// endedHere reports whether this node knows that a run has ended, although the log does not show that yet. That
+// requires the run to consist of a single shard, whose attempt on this node has succeeded or was skipped or missed. A
+// failed attempt does not count, because it may be retried on another node.
 func (e *Engine) endedHere(v nodestate.View, run *nodestate.Blocker) bool {
 	if run.OnlyTask == "" {
 		return false
@@ -200,7 +225,8 @@ func (e *Engine) endedHere(v nodestate.View, run *nodestate.Blocker) bool {
 	return false
 }
 
-// tryStart starts an attempt if the lease and this node's room allow it.
+// tryStart starts an attempt if the lease is valid and the node has enough free capacity. The permission to start
+// expires with the lease or at the run's start deadline, whichever comes first.
 func (e *Engine) tryStart(ctx context.Context, v nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) {
 	bounded := run.BoundsStart(s)
 	if bounded {
@@ -215,11 +241,13 @@ func (e *Engine) tryStart(ctx context.Context, v nodestate.View, run *model.Run,
 		return
 	}
 	if !e.hasRoom(s) {
-		return // an end wakes the reconciler
+		// The next pass tries again. It begins when a running attempt ends and frees capacity.
+		return
 	}
 	expiry := end
 	if bounded {
-		mono := e.cfg.Clock.Mono() // first: what comes between can only shorten it
+		// Read the monotonic clock first. A delay before the next line then makes the expiry earlier, which is safe.
+		mono := e.cfg.Clock.Mono()
 		left := run.StartDeadline.Sub(e.cfg.Clock.Latest().Add(rc.correction))
 		expiry = min(expiry, mono+int64(left)+1)
 	}
@@ -232,19 +260,22 @@ func (e *Engine) hasRoom(s *model.Shard) bool {
 	return e.busy+s.Weight <= e.cfg.Capacity || e.busy == 0
 }
 
-// tombstone decides not to start an attempt, and has the process manager record that
-// before the leader hears of it.
+// tombstone records the decision never to start an attempt, and queues the given report. The process manager stores the
+// decision first, so that a restarted agent cannot start an attempt that was reported as not started (rule 24).
 func (e *Engine) tombstone(ctx context.Context, report fsm.AttemptReport, rc *reconciliation) {
 	ref, kind := report.AttemptRef, report.Kind
 	err := e.cfg.Processes.Tombstone(ctx, ref.String(), []byte(kind))
-	if errors.Is(err, proc.ErrRepeated) { // it knows better how it ended
+	// The process manager already has a record of this attempt. Adopt that record instead of making a new decision.
+	if errors.Is(err, proc.ErrRepeated) {
 		err = e.adopt(ctx)
 		if err == nil {
 			return
 		}
 	}
 	if errors.Is(err, proc.ErrJournal) && e.giveBack(ref, err) {
-		return // nothing is decided here, and so nothing rests on it (rule 24)
+		// The decision could not be stored, so it has not been made. The attempt goes back to the leader instead (rule
+		// 24).
+		return
 	}
 	if err != nil {
 		if ctx.Err() == nil {
@@ -257,7 +288,8 @@ func (e *Engine) tombstone(ctx context.Context, report fsm.AttemptReport, rc *re
 	e.queueReport(ref, tombstoned, report)
 }
 
-// queueReport notes what the leader must hear of an attempt.
+// queueReport sets the local state of an attempt that is not running, frees any capacity that it occupied, and queues r
+// to be sent to the leader.
 func (e *Engine) queueReport(ref model.AttemptRef, state attemptState, r fsm.AttemptReport) {
 	e.mu.Lock()
 	if old := e.attempts[ref]; old != nil && (old.state == starting || old.state == live) {
@@ -268,7 +300,8 @@ func (e *Engine) queueReport(ref model.AttemptRef, state attemptState, r fsm.Att
 	tick.Wake(e.send)
 }
 
-// reconcileKnown keeps a known attempt in step with the log.
+// reconcileKnown applies changes in the log to an attempt of which this node has a record. For example, it kills an
+// attempt that has been cancelled.
 func (e *Engine) reconcileKnown(ctx context.Context, s *model.Shard, a *attempt, rc *reconciliation) {
 	e.mu.Lock()
 	kill, reason := false, ""
@@ -280,12 +313,14 @@ func (e *Engine) reconcileKnown(ctx context.Context, s *model.Shard, a *attempt,
 		a.call.result = s.Current.Call.Result
 		tick.Wake(a.call.changed)
 	}
-	if a.state == live && a.weight == 0 { // adopted: it takes room here as well
+	// The attempt was adopted from the previous agent, and has not been counted against the node's capacity yet.
+	if a.state == live && a.weight == 0 {
 		a.weight = s.Weight
 		e.busy += s.Weight
 	}
 	if a.state == live && s.State == model.ShardRunning && a.report != nil && (a.report.Kind != fsm.ReportIdle || s.Current.WasIdle) {
-		a.report = nil // the log shows it
+		// The report has reached the log, so stop sending it.
+		a.report = nil
 	}
 	e.mu.Unlock()
 	if kill {
@@ -293,12 +328,13 @@ func (e *Engine) reconcileKnown(ctx context.Context, s *model.Shard, a *attempt,
 	}
 }
 
-// reasonDrained is why an attempt is ended whose node is to be empty.
+// reasonDrained is the reason for killing an attempt because its node is being drained.
 const reasonDrained = "drained"
 
-// toKill reports whether the log wants an attempt ended, and why. A call of the http
-// driver is not cut off for a drain: it may have had its effect, and is over soon. The
-// leader evicts the call of a handler only if it cannot hand it over.
+// toKill reports whether the log asks for an attempt to be killed, and why.
+//
+// A drain does not interrupt a request of the http driver, which may already have had its effect and will end soon. It
+// does stop an XXL-JOB call, but the leader asks for that only if no other server can take over the call.
 func toKill(s *model.Shard, a *attempt) (kill bool, reason string) {
 	switch {
 	case s.Why == model.WhyCancel:
@@ -330,24 +366,29 @@ func (e *Engine) kill(ctx context.Context, ref model.AttemptRef, reason string, 
 	rc.wakeAt(e.now(rc).Add(model.Duration(time.Second)))
 	e.mu.Lock()
 	if a := e.attempts[ref]; a != nil {
-		a.killed = false // the next reconcile tries again
+		// Clear the flag so that the next pass tries again.
+		a.killed = false
 	}
 	e.mu.Unlock()
 }
 
-// release deals with attempts that the log no longer binds to this node: what
-// has ended it returns, to be forgotten; what lives is killed (rule 28). A store that
-// is still catching up has not seen its own attempts yet. The result of an attempt that was marked as lost is kept,
-// and reported, until the log has it (rule 33).
+// release handles the local attempts that the log no longer assigns to this node. It kills those that are still running
+// (rule 28), and returns the IDs of those that have ended, which the process manager can forget.
+//
+// If an attempt was declared lost but has a result, release keeps it until that result is in the log (rule 33). It does
+// nothing while the node is catching up with the log, because an old state may not show the node's attempts yet.
 func (e *Engine) release(ctx context.Context, v, watch nodestate.View, rc *reconciliation) (forget []string) {
 	if !e.cfg.Lease.CaughtUp(v.Index()) {
-		rc.leaseless = true // nothing else may wake the reconciler once it has caught up
+		// Ask for a pass at the next renewal of the lease, because catching up may not trigger one.
+		rc.leaseless = true
 		return nil
 	}
 	var kill []model.AttemptRef
 	e.mu.Lock()
 	for ref, a := range e.attempts {
-		if a.heldRound == e.round || e.holds(v, ref) { // one that is ahead or new has an older round
+		// heldRound is only a shortcut. It is not set for attempts that this pass has just started or has passed over
+		// as not due, so check the state as well.
+		if a.heldRound == e.round || e.holds(v, ref) {
 			continue
 		}
 		switch a.state {
@@ -362,7 +403,8 @@ func (e *Engine) release(ctx context.Context, v, watch nodestate.View, rc *recon
 				tick.Wake(e.workDirsChanged)
 			}
 		case live:
-			if !a.killed || a.call != nil { // a cancelled call is followed until its callback arrives
+			// An XXL-JOB call that was cancelled is still waiting for its callback. Kill it again to end that wait.
+			if !a.killed || a.call != nil {
 				a.killed = true
 				kill = append(kill, ref)
 			}
@@ -375,12 +417,12 @@ func (e *Engine) release(ctx context.Context, v, watch nodestate.View, rc *recon
 	return forget
 }
 
-// maxStaleAhead is how many entries of ahead may be of no use any more.
+// maxStaleAhead is the number of outdated entries that Engine.ahead may hold before it is cleared.
 const maxStaleAhead = 256
 
-// stillAhead reports whether an earlier reconcile has found that this very object waits for
-// a time that has not come. An object of the store never changes: to retract an attempt or
-// to arm it again makes another one.
+// stillAhead reports whether an earlier pass has cached the due time of this shard, and that time has not come yet. The
+// cache is keyed by pointer. Stored rows are immutable, so any change to the shard, such as a retraction, produces a
+// new pointer and misses the cache.
 func (e *Engine) stillAhead(s *model.Shard, rc *reconciliation) bool {
 	due, known := e.ahead[s]
 	if !known {
@@ -395,8 +437,8 @@ func (e *Engine) stillAhead(s *model.Shard, rc *reconciliation) bool {
 	return true
 }
 
-// waits reports whether an attempt that this life of the agent may start, and that
-// is not to be retracted, is armed ahead of its time: a fire, or a retry.
+// waits reports whether an attempt is armed for this incarnation but is not due yet, as with a fire that was committed
+// in advance or a delayed retry. If so, it schedules a pass for the due time.
 func (e *Engine) waits(run *model.Run, s *model.Shard, rc *reconciliation) bool {
 	due := run.StartFrom(s)
 	if s.State != model.ShardArmed || s.Current.Incarnation != e.cfg.Incarnation || e.cfg.Lease.Dropped() {
@@ -411,7 +453,7 @@ func (e *Engine) waits(run *model.Run, s *model.Shard, rc *reconciliation) bool 
 	return true
 }
 
-// holds reports whether the log binds an attempt to this node.
+// holds reports whether the log assigns the given attempt to this node.
 func (e *Engine) holds(v nodestate.View, ref model.AttemptRef) bool {
 	s := v.Shard(ref.RunID, ref.Task, ref.Shard)
 	return s != nil && s.State.Held() && s.Current.Node == e.cfg.NodeID && s.Ref() == ref

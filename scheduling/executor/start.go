@@ -16,8 +16,12 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// start hands an attempt to the process manager on a goroutine of its own: a fork
-// must not hold up the decisions about the others.
+// start prepares an attempt and starts it with its task's driver. expiry is the monotonic time after which the attempt
+// must not start. base is the monotonic time of the last contact with the leader, from which the process manager counts
+// stop_after.
+//
+// The call to the process manager runs in its own goroutine, so that a slow fork does not delay the decisions about
+// other attempts.
 func (e *Engine) start(ctx context.Context, v nodestate.View, run *model.Run, s *model.Shard, base, expiry int64) {
 	definition := v.Definition(s)
 	task := definition.Task
@@ -58,7 +62,9 @@ func (e *Engine) start(ctx context.Context, v nodestate.View, run *model.Run, s 
 		req.KeepExact = keepExact(definition)
 	}
 	if task.WaitsForNode() {
-		req.ContactBase = 0 // every released supervisor then ignores a lapse of contact (rule 34)
+		// Without a contact time, the supervisor never kills the attempt for losing contact with the leader. The leader
+		// in turn never replaces it on a timeout (rule 34).
+		req.ContactBase = 0
 	}
 	if task.Container != nil {
 		e.inContainer(&req, task)
@@ -72,7 +78,7 @@ func (e *Engine) start(ctx context.Context, v nodestate.View, run *model.Run, s 
 	})
 }
 
-// admit records an attempt that is about to start. work may be nil.
+// admit records that an attempt is starting, and reserves node capacity for it. work is its workspace, or nil.
 func (e *Engine) admit(v nodestate.View, run *model.Run, s *model.Shard, work *workDir) *attempt {
 	a := &attempt{state: starting, weight: s.Weight, alone: run.TasksTotal == 1 && s.Count <= 1 && !s.Opener}
 	a.dir, a.packed = e.newOutputDir(v, run, s.Ref())
@@ -86,7 +92,8 @@ func (e *Engine) admit(v nodestate.View, run *model.Run, s *model.Shard, work *w
 	return a
 }
 
-// requestOf returns the parts of a request that follow from the expanded task and its attempt.
+// requestOf returns a start request with the fields that depend only on the task and the attempt. The task's references
+// must already have been expanded.
 func (e *Engine) requestOf(task *model.Task, current *model.Attempt) proc.StartRequest {
 	return proc.StartRequest{
 		Isolation: task.Isolation, NoNewPrivs: task.NoNewPrivs, PrivateTmp: task.PrivateTmp,
@@ -98,7 +105,8 @@ func (e *Engine) requestOf(task *model.Task, current *model.Attempt) proc.StartR
 	}
 }
 
-// completeRequest adds the parts of a request that may have to wait for a directory service or a disk.
+// completeRequest fills in the parts of a request that can block, because they look up a user's home directory or write
+// files. written is the task before its references were expanded.
 func (e *Engine) completeRequest(req *proc.StartRequest, sc *scope, written *model.Task) error {
 	if written.DirInHome() {
 		home, err := e.homes.Of(req.User)
@@ -106,7 +114,8 @@ func (e *Engine) completeRequest(req *proc.StartRequest, sc *scope, written *mod
 			return fmt.Errorf("dir %q: %w", req.Dir, err)
 		}
 		req.Dir = home + req.Dir[1:]
-		req.OptionalDir = written.Dir == "~" // Debian's cron also runs the jobs of a user without a home
+		// If the home directory does not exist, run the task anyway, as Debian's cron does.
+		req.OptionalDir = written.Dir == "~"
 	}
 	if sc.work != nil {
 		if err := e.provide(req, sc.work); err != nil {
@@ -119,7 +128,8 @@ func (e *Engine) completeRequest(req *proc.StartRequest, sc *scope, written *mod
 	return e.giveItems(req, sc.slice.ItemsJSON())
 }
 
-// prepare replaces what the task's texts refer to, and gathers its environment.
+// prepare expands the references to parameters, secrets and outputs in a task, and checks the result. It returns the
+// expanded task and its environment variables.
 func (e *Engine) prepare(sc *scope, definition *nodestate.Definition) (*model.Task, []string, error) {
 	sc.useVariables()
 	task, err := sc.expand(definition)
@@ -151,7 +161,9 @@ func (e *Engine) prepare(sc *scope, definition *nodestate.Definition) (*model.Ta
 	return task, env, checkExecStrings("argument", task.Argv())
 }
 
-// started takes the answer to a start.
+// started handles the result err of trying to start attempt a. On success it queues the report of the start. If the
+// task is invalid, the attempt fails. After other errors, the attempt is usually removed from the local records, so
+// that the next pass decides about it again.
 func (e *Engine) started(ctx context.Context, ref model.AttemptRef, a *attempt, err error) {
 	if err == nil {
 		e.cfg.Logger.Debug("attempt started", "attempt", ref)
@@ -161,9 +173,13 @@ func (e *Engine) started(ctx context.Context, ref model.AttemptRef, a *attempt, 
 			a.state = live
 			a.startedAt = e.cfg.Clock.Now()
 			a.report = &fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportStarted, StartedAt: a.startedAt}
-			if a.call != nil { // only a call that is in the log can be taken over
+			// Put the XXL-JOB executor's address in the report. Another server can take over the call only if the log
+			// has it.
+			if a.call != nil {
 				a.call.identifyIn(a.report)
-				a.report.StartedAt = e.clusterTime(a.call.began) // its timeout counts from before the response
+				// Report the time at which the call was sent, not that of the response, because its timeout counts from
+				// then.
+				a.report.StartedAt = e.clusterTime(a.call.began)
 			} else if a.alone {
 				a.holdUntil = e.cfg.Clock.Mono() + int64(startedHold)
 			}
@@ -171,7 +187,8 @@ func (e *Engine) started(ctx context.Context, ref model.AttemptRef, a *attempt, 
 		e.mu.Unlock()
 		tick.Wake(e.send)
 		tick.Wake(e.observe)
-		e.wakeReconciler() // it may have been cancelled meanwhile
+		// The attempt may have been cancelled while it was starting.
+		e.wakeReconciler()
 		return
 	}
 	if ctx.Err() == nil && !errors.Is(err, proc.ErrExpired) {
@@ -188,8 +205,8 @@ func (e *Engine) started(ctx context.Context, ref model.AttemptRef, a *attempt, 
 	if isNodeRefusal(err) && e.giveBack(ref, err) {
 		return
 	}
-	// Surely not started by this call (rule 11): decide again, after a pause
-	// where the refusal was for want of something.
+	// A refusal guarantees that this request started nothing, so it is safe to decide again (rule 11). Pause first if
+	// the cause may persist, such as a lack of resources.
 	repeated := errors.Is(err, proc.ErrRepeated)
 	if !repeated && !errors.Is(err, proc.ErrExpired) && !errors.Is(err, proc.ErrKilled) {
 		tick.Sleep(ctx, retryStart)
@@ -199,22 +216,24 @@ func (e *Engine) started(ctx context.Context, ref model.AttemptRef, a *attempt, 
 		e.busy -= a.weight
 		delete(e.attempts, ref)
 	}
-	if repeated { // the response to an earlier call was lost
+	// An earlier request has reached the process manager, but its response was lost.
+	if repeated {
 		e.adopting[a] = ref
 	}
 	e.mu.Unlock()
 	if repeated {
 		e.adoptRepeated(ctx, ref, a)
 	}
-	if a.workDir != "" { // its run may have been deleted while the start was waiting
+	// The run may have been deleted during the start, in which case its workspace can now be removed.
+	if a.workDir != "" {
 		tick.Wake(e.workDirsChanged)
 	}
 	e.wakeReconciler()
 }
 
-// adoptRepeated handles a repeated start. It adopts the process manager's existing attempt, gives it the workspace and
-// files of attempt a, and removes attempt a from e.adopting. It needs no retry, because listing the attempts fails
-// only when the agent is stopping or has lost its supervisor.
+// adoptRepeated handles a start that the process manager refused because it already knows the attempt. It adopts the
+// existing attempt, gives it the workspace and files of a, and removes a from e.adopting. It does not retry, because
+// listing the attempts fails only if the agent is stopping or has lost its supervisor.
 func (e *Engine) adoptRepeated(ctx context.Context, ref model.AttemptRef, a *attempt) {
 	if err := e.adopt(ctx); err != nil && ctx.Err() == nil {
 		e.cfg.Logger.Error("cannot get the state of an attempt from the supervisor; its result may stay unknown until this node's agent restarts", "attempt", ref, "error", err)
@@ -227,14 +246,15 @@ func (e *Engine) adoptRepeated(ctx context.Context, ref model.AttemptRef, a *att
 	}
 }
 
-// failStart ends an attempt that can never be started as it is.
+// failStart reports a failed start for an attempt whose task is invalid or cannot be expanded.
 func (e *Engine) failStart(ref model.AttemptRef, err error) {
 	report := e.unstartedReport(ref, err.Error())
 	report.Final = isFinal(err)
 	e.end(ref, report)
 }
 
-// endUnstarted ends an attempt of which the process manager has no result.
+// endUnstarted reports a failed start for an attempt of which the process manager has no result. fault says whether the
+// task or the node is the likely cause.
 func (e *Engine) endUnstarted(ref model.AttemptRef, why string, fault model.Fault) {
 	report := e.unstartedReport(ref, why)
 	if e.knowsFaults() {
@@ -251,16 +271,18 @@ func (e *Engine) unstartedReport(ref model.AttemptRef, why string) *fsm.AttemptR
 	}
 }
 
-// endNoop ends an attempt that has no process.
+// endNoop reports success for an attempt that has nothing to run, such as one of the noop driver.
 func (e *Engine) endNoop(ref model.AttemptRef) {
 	now := e.cfg.Clock.Mono()
 	e.Ended(proc.Result{ID: ref.String(), ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, StartedMono: now, EndedMono: now})
 }
 
-// defaultUmask is that of a login on most systems, whatever the agent's own is.
+// defaultUmask is the umask of a task that sets none. It is the usual umask of a login shell; tasks never inherit the
+// agent's.
 const defaultUmask = 0o022
 
-// umask reads a task's umask, which was checked when the job was applied.
+// umask parses a task's octal umask, and returns defaultUmask if it is empty. The value was validated when the job was
+// applied.
 func umask(s string) *int {
 	mask := defaultUmask
 	if n, err := strconv.ParseInt(s, 8, 32); err == nil {

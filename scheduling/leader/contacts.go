@@ -15,7 +15,7 @@ func (l *Leases) ObserveApplied(node string, index uint64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if n := l.nodes[node]; n != nil {
-		n.applied, n.reports = index, true
+		n.applied, n.appliedKnown = index, true
 	}
 }
 
@@ -25,8 +25,8 @@ func (l *Leases) Contacts() map[string]NodeContact {
 	defer l.mu.Unlock()
 	found := map[string]NodeContact{}
 	for id, n := range l.nodes {
-		if l.open && n.said != 0 {
-			found[id] = NodeContact{Heartbeat: n.said, LeaseUntil: n.answered + int64(l.timing.Lease), Applied: n.applied}
+		if l.open && n.lastHeartbeat != 0 {
+			found[id] = NodeContact{Heartbeat: n.lastHeartbeat, LeaseUntil: n.answered + int64(l.timing.Lease), Applied: n.applied}
 		}
 	}
 	return found
@@ -61,5 +61,5 @@ func (l *Leases) hasStopped(node string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	n := l.nodes[node]
-	return n != nil && n.worker && n.exited != 0 && n.exited >= n.saidLife && l.mono()-n.said >= int64(l.timing.Lease)
+	return n != nil && n.worker && n.exited != 0 && n.exited >= n.heartbeatIncarnation && l.mono()-n.lastHeartbeat >= int64(l.timing.Lease)
 }

@@ -121,7 +121,7 @@ func (l *Leader) fenceNode(ctx context.Context, n *model.Node, life uint64) erro
 	if err := l.Fence(ctx, n); err != nil {
 		return err
 	}
-	if at, incarnation := l.Leases.Said(n.ID); at >= began && incarnation <= life {
+	if at, incarnation := l.Leases.LastHeartbeat(n.ID); at >= began && incarnation <= life {
 		return errors.New("the fence says that it has ended it, and it was heard of meanwhile")
 	}
 	at := l.Clock.Latest()

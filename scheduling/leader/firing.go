@@ -14,33 +14,35 @@ import (
 )
 
 const (
-	// maxDecisions bounds one entry of the log.
+	// maxDecisions is the number of decisions at which a pass stops collecting, which limits the size of a log entry.
 	maxDecisions = 512
-	// gather is how much further than the horizon a pass looks, so that fires
-	// close to each other share an entry. It must stay below 500 ms, or fires could be committed on
-	// whole seconds, which Timing.Horizon avoids.
+	// gather is how far beyond the horizon a pass looks, so that fires with nearby times share a log entry. It must
+	// stay below 500 ms. The horizon ends on a half second so that these entries are not written on whole seconds, when
+	// most jobs start.
 	gather = 300 * time.Millisecond
-	// brokenPause is how long a schedule that cannot be evaluated is left alone.
+	// brokenPause is how long the leader waits before it tries again to evaluate a schedule that has failed.
 	brokenPause = time.Minute
-	// maxPostponed is past how many postponed cursors the past ones are dropped.
+	// maxPostponed is the size above which a map of postponed schedules is cleared of its expired entries.
 	maxPostponed = 1000
 )
 
-// firer is the state of one term's firing loop.
+// firer holds the state of the commitFires loop for one term.
 type firer struct {
 	*Leader
-	// broken holds schedules that failed, and when to try them again.
+	// broken maps each schedule that could not be evaluated to the time of the next try.
 	broken map[scheduleKey]model.Time
-	// later holds cursors whose decision was refused for now.
-	later map[scheduleKey]model.Time
-	// correction is that of the clock that both go by.
+	// refused maps each schedule whose decision Apply has refused to the time of the next try.
+	refused map[scheduleKey]model.Time
+	// correction is the clock correction under which the times in both maps were computed. The maps are cleared when it
+	// changes, which means that cluster time has been set.
 	correction model.Duration
 }
 
-// commitFires commits due instants a horizon ahead. Its cost follows the number of due
-// instants: the store orders cursors by their next one.
+// commitFires is the loop that decides scheduled times and commits the decisions to the log. It does so Timing.Horizon
+// before each time, so that a node can start the run punctually even if the leader fails in between. The store orders
+// cursors by their next time, so a pass costs only as much as the number of times that are due.
 func (l *Leader) commitFires(ctx context.Context) error {
-	f := &firer{Leader: l, broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
+	f := &firer{Leader: l, broken: map[scheduleKey]model.Time{}, refused: map[scheduleKey]model.Time{}}
 	for ctx.Err() == nil {
 		v := l.Store.Watch()
 		decisions, wake := f.collect(v)
@@ -53,17 +55,17 @@ func (l *Leader) commitFires(ctx context.Context) error {
 	return nil
 }
 
-// collect decides what is due within the horizon, up to the bound of one entry,
-// and returns when to look again if nothing is.
+// collect returns the decisions for the scheduled times within the horizon, as many as fit in one log entry. It also
+// returns the time at which the next pass is needed, or 0 if only a change of the state can make one necessary.
 func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 	now := f.Clock.NowIn(v)
 	if f.correction != v.Correction() {
 		f.correction = v.Correction()
 		clear(f.broken)
-		clear(f.later)
+		clear(f.refused)
 	}
-	forget(f.broken, now)
-	forget(f.later, now)
+	dropExpired(f.broken, now)
+	dropExpired(f.refused, now)
 	var decisions []fsm.FireDecision
 	var plan *firePlan
 	ahead := now.Add(model.Duration(f.Timing.Horizon))
@@ -75,7 +77,8 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 	}
 	until := ahead.Add(model.Duration(gather))
 	for cur := range v.Due() {
-		// Only a fire within the horizon begins a pass. Otherwise a busy cluster would make a pass for each fire.
+		// A time in the extra gather period can join a log entry, but cannot cause one. Otherwise a busy cluster would
+		// write an entry for every fire.
 		if cur.Next > until || len(decisions) == 0 && cur.Next > ahead {
 			sooner(cur.Next.Add(-model.Duration(f.Timing.Horizon)))
 			break
@@ -85,14 +88,17 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 			continue
 		}
 		if plan == nil {
-			quiet := f.Store.Read() // what a plan reads is nothing to be woken by
-			plan = f.newPlan(quiet, now, until)
+			// Plan from a view that is not watched, so that changes to nodes and shards do not wake this loop.
+			unwatched := f.Store.Read()
+			plan = f.newPlan(unwatched, now, until)
 		}
 		if cur.Next > now {
-			sooner(cur.Next) // in case its skip waits for another schedule
+			// decide may hold back a skip until its scheduled time, so wake up then.
+			sooner(cur.Next)
 		}
 		if plan.decided[cur.JobKey()] {
-			continue // with another schedule of the job
+			// This pass has already decided all of the job's schedules together.
+			continue
 		}
 		plan.decided[cur.JobKey()] = true
 		decisions = append(decisions, f.decide(plan, cur.JobKey())...)
@@ -110,12 +116,13 @@ func keyOf(cur *model.Cursor) scheduleKey {
 	return scheduleKey{cur.JobKey(), cur.Version, cur.Schedule}
 }
 
-// postponed returns when to look at a cursor again, or 0 if it can be decided.
-// The times of a job that is paused or in shadow mode are decided when they come, so that its return does
-// not find the next seconds already skipped.
+// postponed returns the time at which to look at a cursor again, or 0 if its next time can be decided now.
+//
+// The times of a job that is paused or in shadow mode are not decided in advance. Otherwise a job that is resumed would
+// find that its next few seconds had already been skipped.
 func (f *firer) postponed(cur *model.Cursor, v *fsm.View, now model.Time) model.Time {
 	key := keyOf(cur)
-	for _, m := range []map[scheduleKey]model.Time{f.broken, f.later} {
+	for _, m := range []map[scheduleKey]model.Time{f.broken, f.refused} {
 		if t, ok := m[key]; ok {
 			if t > now {
 				return t
@@ -125,61 +132,63 @@ func (f *firer) postponed(cur *model.Cursor, v *fsm.View, now model.Time) model.
 	}
 	job := v.Job(cur.JobKey())
 	if job.Deleting {
-		return now.Add(model.Duration(time.Hour)) // it goes away with its last run
+		// The job fires no more, and its cursors are deleted when its last run ends.
+		return now.Add(model.Duration(time.Hour))
 	}
 	if job.Idle() && cur.Next > now {
 		return cur.Next
 	}
 	if f := v.Fire(cur.JobKey(), cur.Next); f != nil && f.Outcome == "" && f.Version != cur.Version {
-		// The version before has not been taken back there yet. That changes
-		// the fire, which v watches.
+		// The previous version's fire for this time is still being retracted. v watches that fire, so the loop wakes as
+		// soon as the retraction ends, and the returned time is only a fallback.
 		return now.Add(model.Duration(brokenPause))
 	}
 	return 0
 }
 
-// forget drops what is past from a map of postponed cursors: jobs go away, and
-// with them the visits that would drop it one by one.
-func forget(m map[scheduleKey]model.Time, now model.Time) {
+// dropExpired removes the expired entries from a map of postponed schedules, if it has grown large. postponed removes
+// an entry when it visits the schedule, but it never visits the schedules of deleted jobs.
+func dropExpired(m map[scheduleKey]model.Time, now model.Time) {
 	if len(m) > maxPostponed {
 		maps.DeleteFunc(m, func(_ scheduleKey, t model.Time) bool { return t <= now })
 	}
 }
 
-// firePlan is what the decisions of one pass share.
+// firePlan holds the state that all decisions of one pass share.
 type firePlan struct {
 	view    *fsm.View
 	cluster *placement.Cluster
 	rules   *placement.RuleBook
 	now     model.Time
-	// until is up to when instants are decided.
+	// until is the latest scheduled time that this pass decides.
 	until model.Time
-	// decided are the jobs that this pass has looked at.
+	// decided is the set of jobs that this pass has already handled.
 	decided map[model.JobKey]bool
-	// with remembers where this pass has put a job that runs one at a time, and ran
-	// that it has made a run of it.
-	with map[model.JobKey]string
-	ran  map[model.JobKey]bool
+	// nodeOf maps each job whose runs must not overlap to the node that this pass has chosen for it. hasRun is the set
+	// of jobs for which this pass has already tried to place a run.
+	nodeOf map[model.JobKey]string
+	hasRun map[model.JobKey]bool
 }
 
-// newPlan takes a snapshot in which what waits already has the room that it will be
-// given: what is due in some seconds must not take it away.
-func (f *firer) newPlan(quiet *fsm.View, now, until model.Time) *firePlan {
-	cluster := placement.NewCluster(quiet, f.facts(), now)
-	f.planner().Plan(quiet, quiet, cluster)
+// newPlan starts the plan of a pass. It first reserves capacity for the shards that are already pending, so that runs
+// which are due only in a few seconds cannot take that capacity from them.
+func (f *firer) newPlan(unwatched *fsm.View, now, until model.Time) *firePlan {
+	cluster := placement.NewCluster(unwatched, f.facts(), now)
+	f.planner().Plan(unwatched, unwatched, cluster)
 	return &firePlan{
-		view: quiet, cluster: cluster, rules: f.rules, now: now, until: until,
-		decided: map[model.JobKey]bool{}, with: map[model.JobKey]string{}, ran: map[model.JobKey]bool{},
+		view: unwatched, cluster: cluster, rules: f.rules, now: now, until: until,
+		decided: map[model.JobKey]bool{}, nodeOf: map[model.JobKey]string{}, hasRun: map[model.JobKey]bool{},
 	}
 }
 
-// decide says what becomes of the next instants of a job: of all its schedules that are
-// due, since an instant that several of them share has one outcome. Schedules that
-// cannot be evaluated are left alone for a while.
+// decide returns the decisions for the next scheduled times of a job. It considers all of the job's schedules together,
+// because a time that several of them share has only one outcome. A schedule that cannot be evaluated is reported, and
+// tried again after brokenPause.
 func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 	var schedules []decidedSchedule
 	var moves []fsm.FireDecision
-	undecided := model.Time(math.MaxInt64) // the first time of a schedule that has to wait
+	// undecided is the earliest next time among the job's postponed schedules.
+	undecided := model.Time(math.MaxInt64)
 	for cur := range p.view.Cursors(key) {
 		if cur.Next == 0 || cur.Next > p.until {
 			continue
@@ -203,9 +212,11 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 		}
 	}
 	if len(moves) > 0 {
-		return moves // they can change the order of the job's times
+		// Changed time zone rules can reorder the job's times, so commit the moves first, and decide in the next pass.
+		return moves
 	}
-	// A skip waits only until its time, because the later runs of its schedule wait behind it.
+	// A postponed schedule may want to run at a time that another schedule skips, so hold back the skips from undecided
+	// on. Hold them only until their time has come, because they block the later runs of their schedule.
 	shared := withoutSkipsFrom(inOrder(schedules), max(undecided, p.now+1))
 	decisions := make([]fsm.FireDecision, len(shared))
 	for i, d := range shared {
@@ -215,7 +226,9 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 			Skip: d.skip, Until: d.until, Count: d.count, NotBefore: d.notBefore, Cause: d.block.Cause(d.instant, d.skip),
 			Jitter: due.Jitter(), Moved: due.Moved(),
 		}
-		if d.until == 0 { // a skipped time needs them too, to count for the right group
+		// Set this for a single skipped time too, because the schedules' parameters determine the overlap_by group in
+		// which it is counted.
+		if d.until == 0 {
 			decisions[i].Schedules = d.table.SchedulesAt(d.instant)
 		}
 		start := max(d.instant, d.notBefore)
@@ -227,8 +240,8 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 	return decisions
 }
 
-// evaluate decides the next instants of one schedule by itself. It returns nil if a newer
-// version of the job came between two reads.
+// evaluate decides the next times of one schedule, without regard to the job's other schedules. It returns nil if the
+// cursor's job version no longer exists.
 func (f *firer) evaluate(p *firePlan, cur *model.Cursor) (*decidedSchedule, error) {
 	key := cur.JobKey()
 	version := p.view.Version(key, cur.Version)
@@ -248,10 +261,11 @@ func (f *firer) evaluate(p *firePlan, cur *model.Cursor) (*decidedSchedule, erro
 	return decided, decided.followRules(p.view, s.Schedule)
 }
 
-// placeGate finds a node for the gate of a new run. A job that runs one at a
-// time goes where its active run sits: there the condition can be judged even
-// while no leader answers (rule 23). No place is no error: the placing loop
-// tries again.
+// placeGate chooses a node for the gate of a new run. It returns nil if it cannot choose one now; the run is then
+// created with a pending gate, which placeShards places later.
+//
+// If the job's runs must not overlap, placeGate prefers the node of the active run. That node sees the run end, so it
+// can start the next one even while there is no leader (rule 23).
 func (p *firePlan) placeGate(version *model.JobVersion, sched *model.Schedule, start model.Time) *fsm.Placement {
 	spec := version.Spec()
 	job, gate := spec.Key(), spec.Gate()
@@ -259,7 +273,9 @@ func (p *firePlan) placeGate(version *model.JobVersion, sched *model.Schedule, s
 		return nil
 	}
 	if gate.Shards.ForEachNode() || gate.When != "" || gate.OnlyWaits() || len(spec.OverlapBy) > 0 {
-		return nil // the placing loop places these gates, once their nodes, their conditions or their rivals are known
+		// placeShards places these gates, because their eligible nodes, their condition or the runs that they could
+		// overlap are known only once the run exists.
+		return nil
 	}
 	req := &placement.Request{
 		Ref: model.AttemptRef{Task: gate.Name}, Job: job, Version: version.Version, Rules: p.rules.Of(p.view, job, version.Version, gate.Name),
@@ -267,20 +283,22 @@ func (p *firePlan) placeGate(version *model.JobVersion, sched *model.Schedule, s
 		Line: model.PlaceInLine(start, p.view.Priority(spec)), Start: start,
 	}
 	exclusive := model.OverlapPolicyOf(spec.OverlapOf(sched)).Exclusive
-	first := !p.ran[job]
-	p.ran[job] = true
+	first := !p.hasRun[job]
+	p.hasRun[job] = true
 	if exclusive && len(req.Pools) > 0 && (!first || hasActive(p.view, job)) {
-		return nil // it must wait for the other runs, or would hold pools that they need
+		// While the gate waited for the earlier runs, it would occupy pool units that those runs may need in order to
+		// finish.
+		return nil
 	}
 	if exclusive {
-		req.With = p.with[job]
+		req.With = p.nodeOf[job]
 		if req.With == "" {
 			req.With = holderOf(p.view, job)
 		}
 	}
 	found := p.cluster.Place(req)
 	if found != nil && exclusive {
-		p.with[job] = found.Node
+		p.nodeOf[job] = found.Node
 	}
 	return found
 }
@@ -303,7 +321,8 @@ func hasActive(v *fsm.View, job model.JobKey) bool {
 	return false
 }
 
-// propose commits decisions, and remembers those that were refused for now.
+// propose commits decisions to the log. If Apply refuses one, its schedule is postponed briefly, and then decided again
+// from the new state.
 func (f *firer) propose(ctx context.Context, decisions []fsm.FireDecision) {
 	now := f.Clock.Now()
 	value, ok := f.commit(ctx, model.OpDecideFires, fsm.DecideFires{At: now, Decisions: decisions}, "cannot record the runs that are due; trying again", "fires", len(decisions))
@@ -311,11 +330,12 @@ func (f *firer) propose(ctx context.Context, decisions []fsm.FireDecision) {
 		return
 	}
 	for i, err := range itemErrors(value) {
-		if err == nil || errors.Is(err, fsm.ErrEntryFull) { // the next pass decides it again
+		// A decision that did not fit in the entry needs no pause. The next pass makes it again.
+		if err == nil || errors.Is(err, fsm.ErrEntryFull) {
 			continue
 		}
 		d := &decisions[i]
 		f.Logger.Debug("cannot record the outcome of a job's scheduled time; deciding again from the current state", "job", d.Job, "instant", d.Instant, "error", err)
-		f.later[scheduleKey{d.Job, d.Version, d.Schedule}] = now.Add(model.Duration(retryPause))
+		f.refused[scheduleKey{d.Job, d.Version, d.Schedule}] = now.Add(model.Duration(retryPause))
 	}
 }

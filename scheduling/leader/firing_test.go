@@ -237,7 +237,7 @@ func TestFiresThatAreCloseShareAPass(t *testing.T) {
 			w.put(specOf(fmt.Sprint("j", i), schedule))
 		}
 		w.open("n1")
-		f := &firer{Leader: w.leader(), broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
+		f := &firer{Leader: w.leader(), broken: map[scheduleKey]model.Time{}, refused: map[scheduleKey]model.Time{}}
 		passes := 0
 		for step := range 300 { // as if some change woke the loop every 10 ms
 			w.after(10 * time.Millisecond)
@@ -269,7 +269,7 @@ func TestFiringCostFollowsWhatIsDue(t *testing.T) {
 		w.leases = NewLeases(w.mono, w.timing)
 		w.open("n1")
 		l := w.leader()
-		f := &firer{Leader: l, broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
+		f := &firer{Leader: l, broken: map[scheduleKey]model.Time{}, refused: map[scheduleKey]model.Time{}}
 		w.after(6 * time.Second)
 		v := w.store.Watch()
 		decisions, _ := f.collect(v)
@@ -338,7 +338,7 @@ func TestNewClusterCountsWhatIsHeld(t *testing.T) {
 		w.put(s)
 		w.after(6e9)
 		w.open("n1")
-		f := &firer{Leader: w.leader(), broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
+		f := &firer{Leader: w.leader(), broken: map[scheduleKey]model.Time{}, refused: map[scheduleKey]model.Time{}}
 		decisions, _ := f.collect(w.store.Watch())
 		if len(decisions) != 1 || decisions[0].Arm == nil {
 			t.Fatalf("decided %+v", decisions)

@@ -107,7 +107,7 @@ func (w *world) waitingSchedule(others ...model.Schedule) *firer {
 	w.after(58 * time.Second)
 	stop()
 	w.put(specOf("j", append(others, waiting)...))
-	return &firer{Leader: w.leader(), broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
+	return &firer{Leader: w.leader(), broken: map[scheduleKey]model.Time{}, refused: map[scheduleKey]model.Time{}}
 }
 
 // darkAt returns a schedule whose only time is in a blackout.

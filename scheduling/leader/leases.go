@@ -9,68 +9,118 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Leases is the leader's table of what it has granted. Its one lock also orders
-// decisions to take work from a node against answers to that node's heartbeats
-// (rule 5). All methods may be called concurrently.
+// Leases is the leader's record of the leases that it has granted. A lease lets a node start attempts for a short time,
+// and each response to a heartbeat renews it. Once a node's lease has expired, the leader knows that the node starts
+// nothing more, and can move its work. The node's side is executor.Lease. The numbered rules are those of
+// docs/design/protocol.md.
+//
+// Within a term, the lease of one node goes through these states:
+//
+//	  Open
+//	   |
+//	   v       Heartbeat           no response for Timing.Lease             RevokeLeases
+//	assumed -------------> granted ----------------------------> expired ---------------> revoked
+//	                        ^   ^                                   |                        |
+//	                        |   +------------ Heartbeat ------------+                        |
+//	                        +---------------- new registration, then Heartbeat --------------+
+//
+// A new leader assumes that its predecessor has just granted every lease, so an assumed lease expires like a granted
+// one. In any state, the leader can also stop granting:
+//
+//	Hold ---> held ---> Settle, result known ----> grants resume; the node must first apply the decision
+//	               +--> Settle, result unknown --> quarantined: no grants for the rest of the term
+//	Freeze -> frozen -> Thaw --------------------> grants resume; all nodes must first apply the new time
+//
+// One mutex orders the responses to heartbeats and the decisions to take work from a node, so no lease is granted while
+// such a decision is in flight (rule 5). All methods are safe for concurrent use.
 type Leases struct {
+	// mono reads the monotonic clock, in nanoseconds. All times in this table come from it.
 	mono   func() int64
 	timing Timing
 
-	mu       sync.Mutex
-	open     bool
-	freezer  freezer
-	barrier  uint64
-	verified int64 // mono noted before the last successful quorum check; 0: none yet
-	nodes    map[string]*lease
-	servers  map[string]*lease // the rows of nodes that are not known to be workers
-	changed  chan struct{}
-	clocks   mostClocks // zero once the clock or the contact of a server has changed
-	// revocations outlives terms: see WatchRevocations.
+	// mu guards all fields below.
+	mu sync.Mutex
+	// open is true while this node is the leader. Nothing is granted otherwise.
+	open    bool
+	freezer freezer
+	// barrier is the initial floor of every lease: the index of the last command before this term, or of a later
+	// command that set cluster time.
+	barrier uint64
+	// verified is the time at which the latest successful quorum check began, or 0 if none has succeeded in this term.
+	// No newer leader had been elected at that time. It never decreases within a term.
+	verified int64
+	// nodes maps a node's ID to its lease.
+	nodes map[string]*lease
+	// servers is the subset of nodes that are not known to be workers.
+	servers map[string]*lease
+	// changed is closed and replaced when a node may have become ready for work.
+	changed chan struct{}
+	// clocks caches the wall-clock offset on which most servers agree. It is reset when a server's offset or last
+	// contact changes.
+	clocks mostClocks
+	// revocations records when this node applied each revocation in the log. Unlike nodes, it is kept across terms and
+	// while this node is a follower; see WatchRevocations.
 	revocations map[string]revocation
 }
 
+// lease is what the leader knows about one node in the current term. Its times are monotonic.
 type lease struct {
-	// incarnation that this leader has answered itself; 0: none yet.
+	// incarnation is the newest registered incarnation of the node that has sent this leader a heartbeat. It is 0 if
+	// there is none, or if a report has since shown that the agent restarted. Work is armed only for this incarnation.
 	incarnation uint64
-	// answered is the mono instant of the last answer, or of the election. heard is that
-	// of the last heartbeat that was answered without a lease while none were granted.
+	// answered is the time of the latest grant, so the node's lease ends no later than answered + Timing.Lease. Before
+	// the first grant, it is the start of the term, or an earlier time if the log has revoked the lease.
+	//
+	// heard is the time of the latest response that confirmed contact without granting a lease, which happens only
+	// while leases are frozen.
 	answered, heard int64
-	// floor is the index of a command, never Raft's commit index: the store sees neither barriers nor
-	// changes of the configuration, so on an idle cluster it would never reach that.
+	// floor is the log index that the node must have applied before it may use its lease, so that it cannot start an
+	// attempt that was taken from it (rule 4). It never decreases. It is always the index of a command, and not Raft's
+	// commit index: the store does not see Raft's own entries, so in an idle cluster it might never reach that index.
 	floor uint64
+	// holds is the number of decisions about the node that are in flight. No lease is granted unless it is 0.
 	holds int
-	// revoked is the index of the latest entry that revoked its lease.
+	// revoked is the index of the latest entry that revoked the node's lease. No lease is granted for a registration
+	// with a lower index.
 	revoked uint64
-	// retired is the newest incarnation that gave its right to start work up.
+	// retired is the newest incarnation that has announced that it is stopping. No work is armed for it or for older
+	// ones.
 	retired uint64
-	// exited is the newest incarnation of a worker that has stopped without a successor.
+	// exited is the newest incarnation of a worker that has announced that it exits, and that no new agent will take
+	// over its jobs.
 	exited uint64
-	// said is when its latest heartbeat came, of the incarnation saidLife, whatever was answered.
-	said     int64
-	saidLife uint64
-	// quarantined: the fate of a decision about the node is unknown. It gets no
-	// lease in this term.
+	// lastHeartbeat is the time at which the node's latest heartbeat arrived, whether or not it was granted a lease.
+	// heartbeatIncarnation is the incarnation that sent it.
+	lastHeartbeat        int64
+	heartbeatIncarnation uint64
+	// quarantined is set if it is unknown whether a decision about the node was committed. The leader then cannot tell
+	// the node which index it must apply first, so it grants the node no lease for the rest of the term.
 	quarantined bool
-	// offset of its wall clock from cluster time, once observed.
+	// offset is the difference between the node's wall clock and cluster time. It is valid only if observed is true.
 	offset   time.Duration
 	observed bool
-	// applied is the log index of its latest heartbeat.
+	// applied is the log index that the node had applied when it sent its latest heartbeat.
 	applied uint64
-	// reports is true once applied is known. catchingUp is true while it is far behind the node's return or the election.
-	reports, catchingUp bool
-	// worker is true if the node's clock does not count for the median.
+	// appliedKnown is true once applied has been set. catchingUp is true while applied is more than maxBacklog entries
+	// behind the node's floor or its registration. No work is armed on the node during that time.
+	appliedKnown, catchingUp bool
+	// worker is true if the node is a worker. The wall clocks of workers are ignored when the leader checks its own
+	// clock.
 	worker bool
 }
 
-// maxBacklog is how many entries a node may lack when it gets work. One that has more to fetch would start it late.
+// maxBacklog is the number of log entries by which a node may lag and still be given work. A node that is further
+// behind would start the work late.
 const maxBacklog = 100
 
-// NewLeases returns a closed table. mono is the monotonic clock in nanoseconds.
+// NewLeases returns a table that grants nothing until Open is called. mono reads the monotonic clock, in nanoseconds.
 func NewLeases(mono func() int64, timing Timing) *Leases {
 	return &Leases{mono: mono, timing: timing, nodes: map[string]*lease{}, servers: map[string]*lease{}, changed: make(chan struct{})}
 }
 
-// Open begins a term: every node counts as granted at this moment (rule 6).
+// Open starts a term of leadership. barrier is the index of the last command of earlier terms. The previous leader may
+// have granted leases until just now, so Open treats each of the nodes as if it had been granted one at this moment
+// (rule 6).
 func (l *Leases) Open(barrier uint64, nodes []string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -84,14 +134,14 @@ func (l *Leases) Open(barrier uint64, nodes []string) {
 	l.notify()
 }
 
-// Close ends the term: no answer grants anything any more.
+// Close ends the term. No lease is granted until the next call of Open.
 func (l *Leases) Close() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.open = false
 }
 
-// notify wakes who waits for a change. The caller holds the lock.
+// notify wakes the goroutines that are waiting on Changed. The caller holds l.mu.
 func (l *Leases) notify() {
 	close(l.changed)
 	l.changed = make(chan struct{})
@@ -104,18 +154,21 @@ func (l *Leases) Changed() <-chan struct{} {
 	return l.changed
 }
 
-// Verified records a quorum check that succeeded, begun at mono (rule 2).
+// Verified records that a quorum has confirmed this node as the leader, in a check that began at the monotonic time
+// mono. Leases count from that time, so a leader that has been deposed cannot extend them (rule 2).
 func (l *Leases) Verified(mono int64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.verified = max(l.verified, mono)
 }
 
-// Heartbeat answers a node. registered is the index at which the log took note
-// of this incarnation of it, or 0 if it has not yet: then nothing is granted. Nor is
-// anything granted for a registration that a revocation has overtaken (rule 32).
-// That entry was written after the incarnation was heard of, so a node that has
-// applied it knows everything that was decided about its earlier lives (rule 4).
+// Heartbeat handles a node's heartbeat, and returns the grant to send back. The grant is empty if the node must not
+// have a lease now.
+//
+// registered is the log index at which this incarnation of the node was registered, or 0 if it is not registered yet. A
+// node gets no lease until it has registered, and must register again after its lease has been revoked (rule 32). The
+// registration also raises the node's floor, so that a new incarnation sees every decision about its predecessors
+// before it starts anything (rule 4).
 func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Grant {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -125,8 +178,8 @@ func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Gr
 	now := l.mono()
 	n := l.leaseOf(node)
 	l.invalidateClocks(n)
-	n.said, n.saidLife = now, incarnation
-	// A registration with the index of the revocation came after it, in the same entry.
+	n.lastHeartbeat, n.heartbeatIncarnation = now, incarnation
+	// If registered equals n.revoked, both commands were in one entry and the registration came second, so it is valid.
 	if incarnation < n.incarnation || registered == 0 || registered < n.revoked {
 		return model.Grant{}
 	}
@@ -144,14 +197,15 @@ func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Gr
 	}
 	n.answered = now
 	wasCatchingUp := n.catchingUp
-	n.catchingUp = n.reports && n.applied+maxBacklog < max(n.floor, registered)
+	n.catchingUp = n.appliedKnown && n.applied+maxBacklog < max(n.floor, registered)
 	if fresh || wasCatchingUp && !n.catchingUp {
 		l.notify()
 	}
 	return model.Grant{OK: true, Age: time.Duration(now - l.verified), Floor: n.floor}
 }
 
-// leaseOf returns a node's row. One that was never heard of counts as answered now. The caller holds the lock.
+// leaseOf returns the lease of a node. For an unknown node it adds a lease that counts as granted now, which is the
+// safe assumption. The caller holds l.mu.
 func (l *Leases) leaseOf(node string) *lease {
 	n := l.nodes[node]
 	if n == nil {
@@ -175,10 +229,12 @@ func (l *Leases) ObserveWorker(node string) {
 	}
 }
 
+// lapsed reports whether Timing.Lease has passed since the node's latest grant.
 func (l *Leases) lapsed(n *lease, now int64) bool { return now >= n.answered+int64(l.timing.Lease) }
 
-// Ready returns the incarnation to arm work for, or false while this leader has
-// not answered the node lately or the node is still catching up with the log.
+// Ready reports whether the leader may arm work on a node, and returns the incarnation to arm it for. The node must
+// hold a current lease from this leader, must not be stopping, must have nearly caught up with the log, and must have a
+// correct wall clock.
 func (l *Leases) Ready(node string) (incarnation uint64, ok bool) { return l.readyAt(node, l.mono()) }
 
 // readyAt is Ready at a monotonic time that the caller has just read.
@@ -195,20 +251,21 @@ func (l *Leases) readyAt(node string, now int64) (incarnation uint64, ok bool) {
 	return n.incarnation, true
 }
 
-// Retire notes that an incarnation has given up its right to start work for good:
-// it is stopping, and nothing more is armed for it.
+// Retire records that an incarnation of a node is stopping, and has given up its lease permanently. No more work is
+// armed for it.
 func (l *Leases) Retire(node string, incarnation uint64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if n := l.nodes[node]; n != nil {
 		n.retired = max(n.retired, incarnation)
-		n.said, n.saidLife = l.mono(), incarnation
+		n.lastHeartbeat, n.heartbeatIncarnation = l.mono(), incarnation
 	}
 }
 
-// Saw notes that a report of a newer incarnation came in before its heartbeat:
-// nothing more is armed there until the heartbeat (rule 14).
-func (l *Leases) Saw(node string, incarnation uint64) {
+// ObserveReport records that an incarnation of a node has sent a report. If that incarnation is newer than the one in
+// the node's heartbeats, the agent has restarted, and no work is armed on the node until the new agent sends a
+// heartbeat (rule 14).
+func (l *Leases) ObserveReport(node string, incarnation uint64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if n := l.nodes[node]; n != nil && n.incarnation != 0 && incarnation > n.incarnation {
@@ -216,9 +273,9 @@ func (l *Leases) Saw(node string, incarnation uint64) {
 	}
 }
 
-// Contact returns the mono instant of the leader's last answer to a node, from
-// which every wait about it counts, or false outside a term. A node that was
-// never heard of counts from now on.
+// Contact returns the monotonic time at which the leader last confirmed contact to a node. The leader counts all waits
+// for a silent node from this time. For an unknown node, the waits begin now. ok is false if this node is not the
+// leader.
 func (l *Leases) Contact(node string) (answered int64, ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -227,51 +284,59 @@ func (l *Leases) Contact(node string) (answered int64, ok bool) {
 	}
 	n := l.leaseOf(node)
 	if n.heard == 0 {
-		return n.answered, true // it is negative if a silence began before this machine started
+		// Do not compare with an unset n.heard: n.answered is negative if the node fell silent before this machine
+		// booted.
+		return n.answered, true
 	}
 	return max(n.answered, n.heard), true
 }
 
-// Said returns when the latest heartbeat of a node came, and of which incarnation; zeros if none has
-// in this term. It need not have been granted anything.
-func (l *Leases) Said(node string) (at int64, incarnation uint64) {
+// LastHeartbeat returns the monotonic time and the incarnation of a node's latest heartbeat, whether or not it was
+// granted a lease. It returns zeros if the node has sent none in this term.
+func (l *Leases) LastHeartbeat(node string) (at int64, incarnation uint64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if n := l.nodes[node]; n != nil {
-		return n.said, n.saidLife
+		return n.lastHeartbeat, n.heartbeatIncarnation
 	}
 	return 0, 0
 }
 
-// Hold keeps a node without a lease while a decision about it is in flight.
+// Hold stops granting leases to a node. Call it before deciding to take work from the node, and call Settle when the
+// decision has been committed or has failed.
 func (l *Leases) Hold(node string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.leaseOf(node).holds++
 }
 
-// Settle ends a Hold. If the decision is in the log at index, the node must have
-// applied it before its next lease counts; if its fate is unknown, it gets none.
+// Settle ends a Hold. index is the log index of the decision, or 0 if nothing was committed; the node must apply that
+// index before it can use its next lease. If known is false, the decision may or may not have been committed, and the
+// node gets no lease for the rest of the term.
 func (l *Leases) Settle(node string, index uint64, known bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	n := l.nodes[node]
 	if n == nil || n.holds == 0 {
-		return // the table was opened anew for another term
+		// A new term has begun since the Hold, and has reset the table.
+		return
 	}
 	n.holds--
 	n.floor = max(n.floor, index)
 	n.quarantined = n.quarantined || !known
 }
 
-// freezer keeps all leases back while cluster time is set.
+// freezer suspends all grants while an operator sets cluster time, so that no node starts work by the old time.
 type freezer struct {
-	term   int // counts the terms of this node: who froze in one thaws nothing in the next
+	// term counts this node's terms as the leader. It keeps a Thaw from an earlier term from ending a Freeze in this
+	// one.
+	term   int
 	frozen bool
 }
 
-// Freeze has no node get a lease until Thaw, and returns what Thaw wants. What runs goes on:
-// heartbeats still count as contact.
+// Freeze stops granting leases to all nodes, and returns the term to pass to Thaw. Running attempts are not affected,
+// because the responses to heartbeats still confirm contact. Freeze fails if this node is not the leader or leases are
+// already frozen.
 func (l *Leases) Freeze() (term int, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -282,15 +347,15 @@ func (l *Leases) Freeze() (term int, err error) {
 	return l.freezer.term, nil
 }
 
-// isFrozen reports whether the Freeze of a term still holds.
+// isFrozen reports whether the Freeze that returned term is still in effect.
 func (l *Leases) isFrozen(term int) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.open && l.freezer.frozen && l.freezer.term == term
 }
 
-// Thaw ends a Freeze. No node, known or new, has a lease that counts before it has applied
-// the log up to index (rule 4).
+// Thaw ends a Freeze. index is that of the entry which set cluster time. It becomes the floor of every lease, so each
+// node must apply the new time before it starts work again (rule 4).
 func (l *Leases) Thaw(term int, index uint64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

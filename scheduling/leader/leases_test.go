@@ -144,9 +144,9 @@ func TestReady(t *testing.T) {
 	default:
 		t.Error("nobody was told that the node came back")
 	}
-	tb.Saw("n1", 4)
+	tb.ObserveReport("n1", 4)
 	tb.wantReady(4)
-	tb.Saw("n1", 5)
+	tb.ObserveReport("n1", 5)
 	tb.wantReady(0)
 	tb.Heartbeat("n1", 5, 60)
 	tb.wantReady(5)

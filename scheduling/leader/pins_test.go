@@ -33,7 +33,7 @@ func newOffice(w *world) *office {
 
 // elect starts the term of a leader that remembers nothing.
 func (o *office) elect() {
-	o.down, o.firer = false, &firer{Leader: o.leader(), broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
+	o.down, o.firer = false, &firer{Leader: o.leader(), broken: map[scheduleKey]model.Time{}, refused: map[scheduleKey]model.Time{}}
 }
 
 // work does everything that is due now, and returns when more will be.

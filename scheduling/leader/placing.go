@@ -12,17 +12,19 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// placePoll bounds how long a shard that found no place waits for another look
-// when nothing in the store has changed.
+// placePoll is the longest time between two tries to place a pending shard. Placement also depends on facts outside the
+// store, such as the load of the nodes, whose changes do not wake the loop.
 const placePoll = time.Second
 
-// placeShards arms pending shards, and decides the fires that sit on no node.
+// placeShards is the loop that assigns pending shards to nodes. It also skips the runs that overlap another run or miss
+// their deadline while their gate has no node.
 func (l *Leader) placeShards(ctx context.Context) error {
 	for ctx.Err() == nil {
 		began := l.Clock.Mono()
 		ready := l.Leases.Changed()
 		v := l.Store.Watch()
-		v.Settings() // the end of a binding pause changes no shard
+		// Watch the settings, because the end of a binding pause can let shards run without changing their rows.
+		v.Settings()
 		plan := l.planPending(v)
 		planned := l.Clock.Mono()
 		switch {
@@ -39,8 +41,8 @@ func (l *Leader) placeShards(ctx context.Context) error {
 	return nil
 }
 
-// planPending plans for the pending shards of v. If there are none, as after each plan that placed them all, it does
-// not look at the nodes.
+// planPending returns a plan for the pending shards of v. If there are none, which is the usual case, it returns an
+// empty plan without the cost of reading the nodes.
 func (l *Leader) planPending(v *fsm.View) *placement.Plan {
 	for range v.Pending() {
 		snapshot := l.Store.Read()
@@ -49,13 +51,13 @@ func (l *Leader) planPending(v *fsm.View) *placement.Plan {
 	return &placement.Plan{}
 }
 
-// planner plans for what waits for a place.
+// planner returns a Planner with this leader's placement rules and horizon.
 func (l *Leader) planner() *placement.Planner {
 	return &placement.Planner{Rules: l.rules, Horizon: model.Duration(l.Timing.Horizon)}
 }
 
-// facts returns the leader's information about nodes that is not in the log. Use the result for one snapshot only,
-// because it reads the clock once.
+// facts returns what the leader knows about the nodes beyond the log, such as their leases and their load. It reads the
+// clock only once, so use the result for a single plan.
 func (l *Leader) facts() placement.Facts {
 	now, inContact := l.Leases.mono(), l.workersInContact()
 	return placement.Facts{
@@ -74,12 +76,11 @@ func (l *Leader) lastContact(node string) time.Duration {
 	return 0
 }
 
-// planGap is the least time between two plans, after one that took so long. A plan
-// reads all that the nodes hold which have changed: when they hold thousands of
-// attempts and runs come by the hundred, it would be most of what a leader does.
+// planGap returns the minimum pause after a plan that took the given time. A plan reads all attempts of each node that
+// has changed. Without a pause, the leader of a busy cluster would spend most of its time planning.
 func planGap(took time.Duration) time.Duration { return min(4*took, 30*time.Millisecond) }
 
-// throttle returns when the gap since that time (mono) is over, or ctx ends.
+// throttle blocks until gap has passed since the monotonic time since, or until ctx is done.
 func (l *Leader) throttle(ctx context.Context, since int64, gap time.Duration) {
 	gap -= time.Duration(l.Clock.Mono() - since)
 	if gap <= 0 {
@@ -88,8 +89,8 @@ func (l *Leader) throttle(ctx context.Context, since int64, gap time.Duration) {
 	tick.Sleep(ctx, gap)
 }
 
-// watchRoom has the wait see what may make room: the ends of attempts, nodes, executors, quotas
-// and pools. To look at the first of each is enough to watch them all.
+// watchRoom makes v watch everything whose change could make room for a pending shard: pools, XXL-JOB executors,
+// quotas, assigned shards and nodes. Reading the first row of a scan is enough to watch all its rows.
 func watchRoom(v *fsm.View) {
 	for range v.Pools() {
 		break
@@ -108,7 +109,8 @@ func watchRoom(v *fsm.View) {
 	}
 }
 
-// commitPlan puts a plan into the log. What is refused, or not committed, is planned again.
+// commitPlan commits the decisions of a plan to the log. Shards whose decision is refused or not committed stay
+// pending, so the next plan includes them again.
 func (l *Leader) commitPlan(ctx context.Context, p *placement.Plan) {
 	now := l.Clock.Now()
 	refused := false
@@ -124,7 +126,9 @@ func (l *Leader) commitPlan(ctx context.Context, p *placement.Plan) {
 	displace(fsm.DisplaceSkip, p.Skip, "")
 	l.explainMisses(ctx, p.Miss)
 	displace(fsm.DisplaceMiss, p.Miss, "")
-	for why, items := range p.LeftOut { // first, because the other shards of a called run may be in Orphaned
+	// Leave absent nodes out before giving up orphaned shards, because the shards of a run that a left-out shard has
+	// called may be among the orphaned ones.
+	for why, items := range p.LeftOut {
 		displace(fsm.DisplaceLeaveOut, items, why)
 	}
 	for why, items := range p.Orphaned {
@@ -137,6 +141,7 @@ func (l *Leader) commitPlan(ctx context.Context, p *placement.Plan) {
 		commit(model.OpArmShards, fsm.ArmShards{At: now, Placements: p.Placements})
 	}
 	if refused {
-		tick.Sleep(ctx, retryPause) // the state has moved on: do not spin on it
+		// The plan was outdated. Pause, so that repeated refusals cannot become a busy loop.
+		tick.Sleep(ctx, retryPause)
 	}
 }

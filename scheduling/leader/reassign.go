@@ -11,14 +11,15 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// reassignLooks is how often, in each heartbeat interval, the leader looks for
-// nodes that fell silent. Looking costs as much as there are nodes.
-const reassignLooks = 2
+// reassignChecks is the number of times in each heartbeat interval that the leader checks for silent nodes. Each check
+// visits every node.
+const reassignChecks = 2
 
-// reassignWork is the loop that takes work from nodes: from those that are lost, and from those whose drain
-// has reached its deadline.
+// reassignWork is the loop that takes attempts away from nodes that have failed, and from nodes whose drain has reached
+// its deadline. It also revokes the leases of silent nodes. It handles several nodes concurrently, so that their
+// commands can share log entries.
 func (l *Leader) reassignWork(ctx context.Context) error {
-	for tick.Wait(ctx, l.Timing.Heartbeat/reassignLooks) {
+	for tick.Wait(ctx, l.Timing.Heartbeat/reassignChecks) {
 		l.handOverCalls(ctx)
 		v, decisions, inContact := l.Store.Read(), newFanOut(), l.workersInContact()
 		for n := range v.Nodes() {
@@ -29,7 +30,8 @@ func (l *Leader) reassignWork(ctx context.Context) error {
 				continue
 			}
 			decisions.start(func() {
-				v := l.Store.Read() // a view belongs to one goroutine
+				// A View is not safe for concurrent use, so this goroutine takes its own.
+				v := l.Store.Read()
 				l.reassignFrom(ctx, v, n)
 				l.markGone(ctx, n)
 				l.evict(ctx, v, n)
@@ -41,14 +43,15 @@ func (l *Leader) reassignWork(ctx context.Context) error {
 	return nil
 }
 
-// reassignFrom decides, with the node held without a lease, what has surely not
-// started there and what has surely ended there (rules 5, 16, 17, 19, 40).
+// reassignFrom moves the attempts of a failed node that certainly have not started, and declares lost those that can
+// safely be replaced; see classify. The node is granted no lease until the decisions are in the log, so it cannot start
+// an attempt that is being moved (rule 5).
 func (l *Leader) reassignFrom(ctx context.Context, v *fsm.View, n *model.Node) {
 	if l.classify(v, n).empty() {
 		return
 	}
 	l.Leases.Hold(n.ID)
-	// Classify again: an answer that went out before the hold counts.
+	// Classify again, because the node may have been granted a lease between the first check and the hold.
 	out := l.classify(l.Store.Read(), n)
 	index, known := uint64(0), true
 	for _, d := range []struct {
@@ -67,7 +70,7 @@ func (l *Leader) reassignFrom(ctx context.Context, v *fsm.View, n *model.Node) {
 	l.Leases.Settle(n.ID, index, known)
 }
 
-// maxDisplaced bounds the attempts in one command.
+// maxDisplaced is the maximum number of attempts in one DisplaceShards command.
 const maxDisplaced = 1000
 
 // displace commits a decision about attempts, in as many commands as it takes. It returns the index of the last
@@ -83,7 +86,8 @@ func (l *Leader) displace(ctx context.Context, kind fsm.DisplaceKind, items []mo
 	return index, err
 }
 
-// nodeVerdict is what the leader may conclude about a node's attempts.
+// nodeVerdict lists the attempts that the leader can take from a failed node, grouped by the [fsm.DisplaceKind] to use.
+// reason explains the failure to users.
 type nodeVerdict struct {
 	move, unclaimed, lose []model.AttemptRef
 	reason                string
@@ -95,30 +99,36 @@ func (v nodeVerdict) empty() bool { return len(v.move)+len(v.unclaimed)+len(v.lo
 // clock may be ahead of the leader's.
 type nodeFailure struct {
 	node *model.Node
-	// quiet is how long ago the leader last responded to the node, and lastContact is the time of that response.
+	// quiet is the time since the leader last responded to the node, and lastContact is the cluster time of that
+	// response.
 	quiet       time.Duration
 	lastContact model.Time
 	// leaseEnd is when the node's lease expires or expired.
 	leaseEnd     model.Time
 	leaseExpired bool
-	// refused is set if the node's agent is known to have exited. The refusal was observed at refusedAt, and applies
-	// to the incarnations up to refusedIncarnation.
+	// refused is set if the node's machine has refused a connection, which shows that its agent has exited (rule 17).
+	// The refusal was observed at refusedAt, and covers the incarnations up to refusedIncarnation.
 	refused            bool
 	refusedAt          model.Time
 	refusedIncarnation uint64
 }
 
-// failureOf returns the evidence that a node has failed. It returns false if there is too little to act on.
+// failureOf returns the evidence that a node has failed. It returns false if the node was in contact recently, and is
+// not known to be dead.
 func (l *Leader) failureOf(v *fsm.View, n *model.Node) (nodeFailure, bool) {
 	answered, ok := l.Leases.Contact(n.ID)
 	if !ok {
 		return nodeFailure{}, false
 	}
 	if fresh := v.Node(n.ID); fresh != nil {
-		n = fresh // its times are of the clock that v shows
+		// Use the node's row from v, because setting cluster time shifts the times in it.
+		n = fresh
 	}
-	mono := l.Clock.Mono()                                       // first: what comes between can only let less be moved
-	latest := l.Clock.Uncorrected().Latest().Add(v.Correction()) // the node's clock may be ahead of this one
+	// Read the monotonic clock first. A delay before the next line then makes the computed cluster times later, so
+	// fewer attempts are moved, which is safe.
+	mono := l.Clock.Mono()
+	// Use the latest possible cluster time, because the node's clock may be ahead of the leader's.
+	latest := l.Clock.Uncorrected().Latest().Add(v.Correction())
 	quiet := time.Duration(mono - answered)
 	note, refused := l.refusedConnection(n.ID)
 	if quiet < l.Timing.idempotentAfter() && !refused && n.DeadLife == 0 {
@@ -144,8 +154,15 @@ func (f nodeFailure) reason() string {
 	}
 }
 
-// classify decides which attempts of a failed node to move because they never started, and which to mark as lost because
-// they have stopped or may run twice. All other attempts must wait.
+// classify decides what the leader can do now with each attempt of a failed node:
+//
+//   - An unclaimed attempt is moved once the node's lease has expired or its agent is dead (rule 40).
+//   - Any other attempt is moved if it was not due until after the node had lost its lease, its agent or its power,
+//     because it cannot have started (rules 16, 17 and 31).
+//   - An attempt that may have started is declared lost once it must have been killed, or sooner if it is idempotent
+//     (rules 19 and 31).
+//
+// All remaining attempts stay on the node, and are examined again in the next pass.
 func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 	f, failed := l.failureOf(v, n)
 	if !failed {
@@ -155,35 +172,41 @@ func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 	for s := range v.HeldBy(n.ID) {
 		run := v.Run(s.RunID)
 		if run == nil || v.Spec(run) == nil {
-			continue // its run is gone, and it with it by the next look
+			// The run has been deleted, and its shards are about to be deleted too.
+			continue
 		}
 		task := v.Spec(run).Task(s.Task)
-		early := l.Timing.earliestStart(v, run, s)
-		dead := s.Current.Incarnation <= f.node.DeadLife                        // rule 31
-		agentGone := f.refused && s.Current.Incarnation <= f.refusedIncarnation // rule 17
+		earliestStart := l.Timing.earliestStart(v, run, s)
+		// A person or a fence command has confirmed that the attempt's machine was turned off (rule 31).
+		dead := s.Current.Incarnation <= f.node.DeadLife
+		// A refused connection has shown that the agent which held the attempt has exited (rule 17).
+		agentGone := f.refused && s.Current.Incarnation <= f.refusedIncarnation
 		unstarted := s.State != model.ShardRunning
 		switch {
 		case l.awaitsHandOver(task, s, f.quiet):
 		case unstarted && s.Current.Unclaimed && (f.leaseExpired || agentGone || dead):
 			out.unclaimed = append(out.unclaimed, s.Ref())
-		case dead && unstarted && early > f.node.DeadAt:
+		case dead && unstarted && earliestStart > f.node.DeadAt:
 			out.move = append(out.move, s.Ref())
 		case dead, l.mayReplace(v, s, f):
 			out.lose = append(out.lose, s.Ref())
 		case !unstarted:
-		case f.leaseExpired && early >= f.leaseEnd, agentGone && early > f.refusedAt:
+			// A running attempt can only be declared lost, and it is too early for that.
+		case f.leaseExpired && earliestStart >= f.leaseEnd, agentGone && earliestStart > f.refusedAt:
 			out.move = append(out.move, s.Ref())
 		}
 	}
 	return out
 }
 
-// awaitsHandOver reports whether an attempt is a call that another server may still take over (rule 38).
+// awaitsHandOver reports whether an attempt is an XXL-JOB call that should not be declared lost yet. Its handler runs
+// on another machine and survives the node, so another server can take over the call (rule 38).
 func (l *Leader) awaitsHandOver(task *model.Task, s *model.Shard, quiet time.Duration) bool {
 	return s.Current.Call.WasSent() && quiet < l.Timing.fenceAfter(task)
 }
 
-// mayReplace reports whether a node has been silent for so long that an attempt which may run there can be replaced.
+// mayReplace reports whether a node has been silent for long enough that the leader may replace an attempt which could
+// have started there. By then the node has killed the attempt, unless its task is allowed to run twice (rule 19).
 func (l *Leader) mayReplace(v *fsm.View, s *model.Shard, f nodeFailure) bool {
 	wait, limited := l.Timing.LossWait(v, s, f.lastContact)
 	return limited && f.quiet >= wait

@@ -10,9 +10,11 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// This file implements rule 32: the wait for a silent node survives a change of leader.
+// This file implements rule 32 in docs/design/protocol.md: the leader records in the log that a silent node has no
+// lease, and how long it has been silent. A new leader can then continue the wait for that node's attempts instead of
+// starting it again.
 
-// maxRevocations bounds one entry of the log. The remaining nodes follow at the next check.
+// maxRevocations is the maximum number of nodes in one RevokeLeases command. Any others are revoked in the next pass.
 const maxRevocations = 1000
 
 // revokeSilent records in the log which nodes have lost their lease, and for how long they have been silent.
@@ -27,7 +29,8 @@ func (l *Leader) revokeSilent(ctx context.Context, v *fsm.View) {
 			continue
 		}
 		l.Leases.Hold(n.ID)
-		// Measure after the hold: a response that was sent just before it counts.
+		// Measure the silence only after the hold is in place, because the node may have been granted a lease just
+		// before it.
 		silent := model.Duration(l.lastContact(n.ID))
 		wait := model.Duration(l.Timing.longestLossWait(v, n.ID, cmd.At.Add(-silent)))
 		cmd.Nodes = append(cmd.Nodes, fsm.SilentNode{ID: n.ID, Silent: silent, Stopped: l.Leases.hasRetired(n), Wait: wait})
@@ -42,17 +45,19 @@ func (l *Leader) revokeSilent(ctx context.Context, v *fsm.View) {
 	}
 }
 
-// needsRevocation reports whether the log should record that a node is silent, or that it still is.
+// needsRevocation reports whether the leader should record a node's silence in the log, for the first time or again.
 //
-// The record is renewed because a node that restarts can count only from the moment at which it replays the entry.
-// The interval grows with the silence, so a node that stays away for a year costs about a hundred entries.
+// The record is repeated because a server that restarts does not know when an entry was written. It can only add the
+// recorded silence to the time since it replayed the entry. The interval between records grows with the silence, so a
+// node that stays away for a year costs about a hundred entries.
 func (l *Leader) needsRevocation(v *fsm.View, n *model.Node) bool {
 	silent := l.lastContact(n.ID)
 	if silent < l.Timing.leaseExpiry() {
 		return false
 	}
-	if heard, _ := l.Leases.Said(n.ID); heard != 0 && l.Clock.Mono()-heard < int64(l.Timing.leaseExpiry()) {
-		return false // it is back, and gets its lease with one of its next heartbeats
+	if heard, _ := l.Leases.LastHeartbeat(n.ID); heard != 0 && l.Clock.Mono()-heard < int64(l.Timing.leaseExpiry()) {
+		// The node is sending heartbeats again, and will soon be granted a lease.
+		return false
 	}
 	if n.Revoked == nil {
 		return true
@@ -62,25 +67,28 @@ func (l *Leader) needsRevocation(v *fsm.View, n *model.Node) bool {
 	return awaited && silent >= recorded+max(l.Timing.Lease, recorded/8)
 }
 
-// revocation is this node's note of an entry that revoked a lease.
+// revocation records when this server applied the log entry that revoked a node's lease.
 type revocation struct {
 	index uint64
-	// since is the latest monotonic time at which a leader can have granted the node a lease.
+	// since is the monotonic time at which this server applied the entry, minus the silence that the entry records. No
+	// leader has granted the node a lease after this time.
 	since int64
 }
 
-// WatchRevocations notes when this node applies the entries that revoke leases, so that it can count from then if it
-// becomes the leader. Every node runs it until ctx ends.
+// WatchRevocations records when this server applies each entry that revokes a lease, until ctx is done. Every server
+// runs it, because any of them may become the leader and need those times.
 func (l *Leases) WatchRevocations(ctx context.Context, store *fsm.Store) error {
 	for ctx.Err() == nil {
 		v := store.Watch()
 		l.noteRevocations(slices.Collect(v.RevokedNodes()))
-		_ = v.Wait(ctx) // the error only says that ctx has ended
+		// Wait fails only if ctx is done, which the loop checks.
+		_ = v.Wait(ctx)
 	}
 	return nil
 }
 
-// noteRevocations dates the revocations that are new, and forgets those that were cleared.
+// noteRevocations updates l.revocations from the nodes that are currently revoked. It adds the new revocations, and
+// drops those of nodes that have registered again.
 func (l *Leases) noteRevocations(nodes []*model.Node) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -93,8 +101,8 @@ func (l *Leases) noteRevocations(nodes []*model.Node) {
 	l.revocations = notes
 }
 
-// revocationOf returns the note of a node's current revocation. One that is new counts from now, which is later than
-// its proposal. The caller holds the lock.
+// revocationOf returns this server's record of a node's current revocation. If it has none yet, it assumes that the
+// entry was written just now. That underestimates the silence, which is safe. The caller holds l.mu.
 func (l *Leases) revocationOf(n *model.Node) revocation {
 	if known, ok := l.revocations[n.ID]; ok && known.index == n.Revoked.Index {
 		return known
@@ -102,8 +110,8 @@ func (l *Leases) revocationOf(n *model.Node) revocation {
 	return revocation{index: n.Revoked.Index, since: l.mono() - int64(n.Revoked.Silent)}
 }
 
-// resumeWaits has a term that has just been opened count the silence of revoked nodes from their revocation instead
-// of from the election.
+// resumeWaits is called after Open. For each node whose lease the log has revoked, it moves the time of the last grant
+// back from the election to the start of the node's silence.
 func (l *Leases) resumeWaits(nodes []*model.Node) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -115,7 +123,8 @@ func (l *Leases) resumeWaits(nodes []*model.Node) {
 	}
 }
 
-// noteRevoked refuses a node's heartbeats until the log has registered it again, at the given index or later.
+// noteRevoked records that the entry with the given index has revoked a node's lease. The node is granted nothing until
+// it has registered again.
 func (l *Leases) noteRevoked(node string, index uint64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -124,7 +133,7 @@ func (l *Leases) noteRevoked(node string, index uint64) {
 	}
 }
 
-// hasRetired reports whether the registered agent of a node has announced to this leader that it stops.
+// hasRetired reports whether the node's registered incarnation has told this leader that it is stopping.
 func (l *Leases) hasRetired(n *model.Node) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -157,7 +157,7 @@ func TestPlanOfAStepBack(t *testing.T) {
 func TestLoopsForgetTheClockBefore(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.put(specOf("j", every(time.Second)))
-		f := &firer{Leader: w.leader(), broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
+		f := &firer{Leader: w.leader(), broken: map[scheduleKey]model.Time{}, refused: map[scheduleKey]model.Time{}}
 		k := scheduleKey{key("j"), 1, 0}
 		f.broken[k] = w.now().Add(model.Duration(brokenPause))
 		w.apply(model.OpSetClock, fsm.SetClock{At: w.now(), Correction: -model.Duration(10 * 365 * 24 * time.Hour)})

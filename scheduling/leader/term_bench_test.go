@@ -37,7 +37,7 @@ func idleStore(b *testing.B, jobs int, now model.Time) *fsm.Store {
 // decides and places a hundred that are due. What is not due should cost nothing.
 func BenchmarkTerm(b *testing.B) {
 	benchTerm(b, func(l *Leader) int {
-		f := &firer{Leader: l, broken: map[scheduleKey]model.Time{}, later: map[scheduleKey]model.Time{}}
+		f := &firer{Leader: l, broken: map[scheduleKey]model.Time{}, refused: map[scheduleKey]model.Time{}}
 		decisions, _ := f.collect(l.Store.Watch())
 		return len(decisions)
 	}, 100)

@@ -44,7 +44,7 @@ func (l *Leader) RegisterWorker(ctx context.Context, cmd fsm.RegisterWorker, wai
 
 // checkHostGone returns nil if the registered host of a worker has no lease, and no attempts that may still run.
 func (l *Leader) checkHostGone(node string, waited time.Duration, rebooted bool) error {
-	heard, _ := l.Leases.Said(node)
+	heard, _ := l.Leases.LastHeartbeat(node)
 	switch {
 	case heard != 0 && waited > time.Duration(l.Clock.Mono()-heard)+l.Timing.leaseExpiry():
 		return ErrHostInUse

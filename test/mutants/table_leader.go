@@ -27,7 +27,7 @@ var leaderMutants = []mutant{
 	{
 		name: "moved-unproven", breaks: "what was due before a silent node's lease has lapsed is moved as if it had not started.",
 		promise: "one attempt at a time (rule 16).",
-		edits:   []edit{{"scheduling/leader/reassign.go", ` && early >= f.leaseEnd`, ``}},
+		edits:   []edit{{"scheduling/leader/reassign.go", ` && earliestStart >= f.leaseEnd`, ``}},
 		test:    "^TestASilentNode$", in: "./scheduling/leader",
 	},
 	{
@@ -39,7 +39,7 @@ var leaderMutants = []mutant{
 	{
 		name: "refused-at", breaks: "the note of a refused connection covers what was due before the refusal.",
 		promise: "one attempt at a time (rule 17).",
-		edits:   []edit{{"scheduling/leader/reassign.go", ` && early > f.refusedAt`, ``}},
+		edits:   []edit{{"scheduling/leader/reassign.go", ` && earliestStart > f.refusedAt`, ``}},
 		test:    "^TestANodeThatIsKnownDead$", in: "./scheduling/leader",
 	},
 	{

@@ -227,7 +227,7 @@ func (s *nodeService) takeReports(ctx context.Context, batch fsm.ReportAttempts)
 	if !s.IsLeader() {
 		return transport.ErrNoLeader
 	}
-	s.leases.Saw(batch.Node, batch.Incarnation)
+	s.leases.ObserveReport(batch.Node, batch.Incarnation)
 	batch.At = s.clock.Now()
 	placement.FindAlternatives(s.store.Read(), s.leases.Ready, &batch)
 	failpoint.Hit(failpoint.ReportSent)
