@@ -48,9 +48,7 @@ func (e *Engine) startCall(ctx context.Context, ref model.AttemptRef, a *attempt
 		}
 		e.started(ctx, ref, a, nil)
 		output := e.recorders.New(a.dir, task.OutputLimit, a.secrets)
-		if a.packed {
-			output.Pack()
-		}
+		output.Pack()
 		if task.Sensitive {
 			output.Hide()
 		}

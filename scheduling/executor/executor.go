@@ -158,8 +158,6 @@ type attempt struct {
 	weight int
 	// dir is the attempt's output folder; empty if only the log can say it.
 	dir string
-	// packed is true if the attempt was started with its output in a pack.
-	packed bool
 	// report is what the leader must hear, nil if the log shows it already.
 	report *fsm.AttemptReport
 	// startedAt is what was reported as the start; 0: nothing was.

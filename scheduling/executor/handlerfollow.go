@@ -90,10 +90,7 @@ func (e *Engine) adoptCall(ctx context.Context, v nodestate.View, s *model.Shard
 	}
 	call.began, call.adopted, call.followed = e.cfg.Clock.Mono()-int64(rc.now-startedAt), true, true
 	call.mayBeKilled = s.Why == model.WhyCancel || s.Why == model.WhyDrain || call.task.Timeout > 0 && rc.now >= startedAt.Add(call.task.Timeout)
-	dir, packed := e.newOutputDir(v, run, s.Ref())
-	if packed { // the call may have begun before the cluster was upgraded
-		dir = RunAttempt{s.Ref(), run.CreateIndex}.Dir(e.cfg.OutputDir)
-	}
+	dir := RunAttempt{s.Ref(), run.CreateIndex}.Dir(e.cfg.OutputDir) // an earlier version may have begun the call
 	a := &attempt{state: live, call: call, weight: s.Weight, dir: dir, heldRound: e.round}
 	e.mu.Lock()
 	if known != nil && call.log.Executor == "" {

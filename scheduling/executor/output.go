@@ -12,20 +12,8 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/fsm/nodestate"
-	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
-
-// newOutputDir returns the output directory of an attempt that has not printed anything yet, and whether its output may
-// be packed.
-func (e *Engine) newOutputDir(v nodestate.View, run *model.Run, ref model.AttemptRef) (dir string, packed bool) {
-	a := outputfs.Attempt{AttemptRef: ref, RunIndex: run.CreateIndex}
-	if !v.Settings().Supports(model.FeaturePackedOutput) {
-		return a.NestedDir(e.cfg.OutputDir), false
-	}
-	return a.Dir(e.cfg.OutputDir), true
-}
 
 // runOutputDir returns the output directory of an attempt of a particular run, whichever version has started it.
 func (e *Engine) runOutputDir(a RunAttempt) string {

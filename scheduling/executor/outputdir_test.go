@@ -102,22 +102,6 @@ func TestOutputInTheNestedLayoutIsRead(t *testing.T) {
 	})
 }
 
-// While a hold keeps the log format, the previous version may return, and must find all output.
-func TestOutputKeepsItsLayoutUntilTheUpgradeIsFinal(t *testing.T) {
-	bubbleOf(t, model.FeaturePackedOutput.Format()-1, func(r *rig) {
-		r.runHere(model.JobSpec{Name: "j", Tasks: []model.Task{{Name: "t", Command: "x"}}}, nil)
-		ref, request := model.AttemptRef{RunID: "run", Task: "t", Attempt: 1}, r.request("t", 0)
-		index := r.store.Read().Run("run").CreateIndex
-		follower, err := r.StoredOfRun(ref, index)
-		want := filepath.Join(r.cfg.OutputDir, fmt.Sprint("run.", index), "t", "0", "1")
-		if request.PackOutput || request.OutputDir != want || err != nil || follower.Dir != want {
-			t.Errorf("the output is written to %s, packed: %v, and read from %s: %v", request.OutputDir, request.PackOutput, follower.Dir, err)
-		}
-		r.procs.end(ref, model.AttemptSucceeded)
-		r.after(time.Second)
-	})
-}
-
 // TestMissingOutputIsExplained while the attempt runs: its result, which says so too, is yet
 // to come.
 func TestMissingOutputIsExplained(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/mask"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
+	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -27,7 +28,7 @@ func (e *Engine) start(ctx context.Context, v nodestate.View, run *model.Run, s 
 	task := definition.Task
 	ref := s.Ref()
 	work := e.workDirOf(run, s, definition)
-	a := e.admit(v, run, s, work)
+	a := e.admit(run, s, work)
 	if s.Opener || task.DriverKind().Instant || task.Shards.Empty() {
 		e.endNoop(ref)
 		return
@@ -57,7 +58,7 @@ func (e *Engine) start(ctx context.Context, v nodestate.View, run *model.Run, s 
 	}
 	req := e.requestOf(task, &s.Current)
 	req.ID, req.Env, req.Expiry, req.ContactBase, req.Secrets = ref.String(), env, expiry, base, secrets
-	req.OutputDir, req.PackOutput = a.dir, a.packed
+	req.OutputDir, req.PackOutput = a.dir, true
 	if len(secrets) > 0 || task.Sensitive {
 		req.KeepExact = keepExact(definition)
 	}
@@ -79,9 +80,9 @@ func (e *Engine) start(ctx context.Context, v nodestate.View, run *model.Run, s 
 }
 
 // admit records that an attempt is starting, and reserves node capacity for it. work is its workspace, or nil.
-func (e *Engine) admit(v nodestate.View, run *model.Run, s *model.Shard, work *workDir) *attempt {
+func (e *Engine) admit(run *model.Run, s *model.Shard, work *workDir) *attempt {
 	a := &attempt{state: starting, weight: s.Weight, alone: run.TasksTotal == 1 && s.Count <= 1 && !s.Opener}
-	a.dir, a.packed = e.newOutputDir(v, run, s.Ref())
+	a.dir = outputfs.Attempt{AttemptRef: s.Ref(), RunIndex: run.CreateIndex}.Dir(e.cfg.OutputDir)
 	if work != nil {
 		a.workDir = work.name
 	}

@@ -98,7 +98,7 @@ func TestRoomIsNotFreedTwice(t *testing.T) {
 	})
 }
 
-// An older supervisor ignores PackOutput, and writes a directory.
+// The fake supervisor writes a directory, as an XXL-JOB handler does.
 func TestFinishedOutputIsPackedAndCounted(t *testing.T) {
 	bubble(t, func(r *rig) {
 		r.after(firstSweep + step) // later sweeps know only the output that the executor announces

@@ -148,7 +148,7 @@ func (a *Agent) openCopies() (err error) {
 	s.calls = transport.NewCaller(transport.CallerConfig{Link: a.security.Link(), Dial: a.seams.Dial, Cluster: a.identity.ClusterID})
 	s.holder = outputcopy.NewHolder(outputcopy.HolderConfig{
 		Dir: a.cfg.CopiesDir(), MaxAge: a.cfg.OutputMaxAge, MaxBytes: a.cfg.CopiesMaxSize, Rate: a.cfg.CopiesRate, Archived: s.store != nil, Logger: a.logger,
-		Exempt: a.keepsCopies, MayPack: func() bool { return a.store.Read().Settings().Supports(model.FeaturePackedOutput) },
+		Exempt: a.keepsCopies,
 	})
 	s.router = &outputcopy.Router{Self: a.self.ID, Store: a.store, CaughtUp: a.hasReplayed, Reachable: s.reachable, Archives: s.store != nil, Deliver: s.deliver}
 	if s.store != nil {

@@ -163,13 +163,10 @@ func (c *storedCopy) modified() time.Time {
 	return last
 }
 
-// update applies an offer. A small copy that arrives whole never gets a marker, and no directory if mayPack is true.
-func (c *storedCopy) update(o *Offer, mayPack bool) error {
-	if mayPack || c.packed {
-		packed, err := c.pack(o)
-		if packed {
-			return err
-		}
+// update applies an offer. A small copy that arrives whole gets neither a marker nor a directory.
+func (c *storedCopy) update(o *Offer) error {
+	if packed, err := c.pack(o); packed {
+		return err
 	}
 	if err := errors.Join(c.discardPack(), c.ensureDir()); err != nil {
 		return err

@@ -63,8 +63,6 @@ type HolderConfig struct {
 	Rate     int64
 	// Exempt reports whether the copies of a run stay regardless of MaxAge. It may be nil.
 	Exempt func(model.RunRef) bool
-	// MayPack reports whether a small copy may be stored as a pack, which earlier versions cannot read. Nil means true.
-	MayPack func() bool
 	// Archived is true if an archiver moves the copies to an object store.
 	Archived bool
 	// ReadDisk measures the file system. It is proc.ReadDisk if nil.
@@ -253,7 +251,7 @@ func (h *Holder) receive(o *Offer, accept bool) (Receipt, error) {
 	}
 	if accept && (c.exists() || o.carried() > 0) {
 		before := c.bytes
-		err = c.update(o, h.cfg.MayPack == nil || h.cfg.MayPack())
+		err = c.update(o)
 		err = errors.Join(err, c.reload())
 		h.account(o.Name, c.bytes-before, c.modified())
 	}

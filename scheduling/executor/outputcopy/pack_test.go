@@ -51,13 +51,6 @@ func TestSmallCopyTakesOneFile(t *testing.T) {
 	wantUsage(t, h, 0)
 }
 
-func TestCopyIsNotPackedUntilTheUpgradeIsFinal(t *testing.T) {
-	h := newHolder(t, 1<<30)
-	h.cfg.MayPack = func() bool { return false }
-	put(t, h, nameOf(1), true, "text", 0)
-	wantUsage(t, h, 1+2)
-}
-
 func TestDamagedPackIsReplaced(t *testing.T) {
 	h := newHolder(t, 1<<30)
 	put(t, h, nameOf(1), true, "whole\n", 0)

@@ -38,7 +38,7 @@ func (p *Pack) write(dir string, modified time.Time) error {
 }
 
 // repack replaces the directory of a finished attempt with a pack, if the output is short. Such a directory was written
-// by an older supervisor, or for a handler, whose position needs a file.
+// for a handler, whose position needs a file.
 func repack(dir string) error {
 	existing, err := ReadPack(dir)
 	if err != nil {
