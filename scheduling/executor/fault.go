@@ -86,7 +86,7 @@ func (e *Engine) exitCodeDecides(ref model.AttemptRef, result model.ExitResult) 
 	return d != nil && d.Task.Memory == 0 && d.Task.MeaningOf(&result) != model.CodeFails
 }
 
-// useOf returns what a process has used; nil if that was not measured, as by an older supervisor.
+// useOf returns what a process has used, or nil if that was not measured.
 func useOf(r *proc.Result) *model.Use {
 	ran := r.EndedMono - r.StartedMono
 	if r.PeakMemory == 0 || ran <= 0 {

@@ -74,7 +74,8 @@ func hasText(r *fsm.AttemptReport) bool {
 	return len(r.Error)+len(r.Unread)+len(r.OutputError)+len(r.Tail)+len(r.Output)+len(r.Items) > 0
 }
 
-// maskReport masks the texts of a report. A current supervisor has already masked the tail, but an older one has not.
+// maskReport masks the texts of a report. The supervisor has already masked the tail, unless the result is from the
+// journal of a version before 0.3.0.
 func maskReport(r *fsm.AttemptReport, set *mask.Set) {
 	if set == nil {
 		return

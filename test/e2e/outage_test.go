@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
@@ -19,9 +18,6 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
 )
-
-// fixedStopAfterRelease is the last release without claims and without a stop_after that grows.
-const fixedStopAfterRelease cluster.Release = "85ed6209f2c8ecf60f8cbfdd15cadcc3e92ca142"
 
 // callLog is an HTTP handler that records when each path was requested.
 type callLog struct {
@@ -186,69 +182,4 @@ func TestOldContainerSurvivesAnOutage(t *testing.T) {
 	waitRun(t, client, young)
 	waitWritten("old", "start\nend\n")
 	waitWritten("young", "start\nstart\nend\n")
-}
-
-// TestReleasedSupervisorKeepsAFixedStopAfter reloads a server. Its supervisor remains the released one, so the node must
-// not announce that stop_after grows until it is restarted.
-func TestReleasedSupervisorKeepsAFixedStopAfter(t *testing.T) {
-	t.Parallel()
-	program := filepath.Join(t.TempDir(), "rota")
-	cluster.Install(t, fixedStopAfterRelease.Program(t), program)
-	c := cluster.Start(t, cluster.Options{Nodes: 1, Program: program})
-	node := c.Nodes[0]
-	cluster.Install(t, cluster.Binary(t), program)
-	newAgent(t, node, func() { node.Signal(syscall.SIGHUP) })
-	c.WaitReady()
-	checkFixedStopAfterUntilRestart(t, c, node)
-}
-
-// TestReleasedWorkerKeepsAFixedStopAfter joins a released worker, which sends no claims, to a new cluster.
-func TestReleasedWorkerKeepsAFixedStopAfter(t *testing.T) {
-	t.Parallel()
-	program := fixedStopAfterRelease.Program(t)
-	c := cluster.Start(t, cluster.Options{Nodes: 1, KeyFile: cluster.NewKeyFile(t), Args: []string{"--no-jobs"}})
-	worker := c.NewWorker("w1", c.JoinToken("workers", "--namespace", "*"))
-	worker.Use(program)
-	worker.Start()
-	c.WaitWorkers(worker)
-	checkFixedStopAfterUntilRestart(t, c, worker)
-}
-
-// checkFixedStopAfterUntilRestart checks that scheduled runs start on the only node that accepts jobs, and that the node
-// announces stop_after_grows only after it has been restarted with the current program.
-func checkFixedStopAfterUntilRestart(t *testing.T, c *cluster.Cluster, node *cluster.Node) {
-	t.Helper()
-	client, records := c.Client(0), cluster.NewRecords(t)
-	cluster.Eventually(t, settleWithin, "the new log format", func() error {
-		settings, err := client.Settings(t.Context(), api.Read{})
-		if err == nil && !settings.Supports(model.FeatureGrowingStopAfter) {
-			err = fmt.Errorf("the format is %d", settings.Format)
-		}
-		return err
-	})
-	job := oneTask("tick", records.Task("main", 0, 0))
-	job.Schedules = []model.Schedule{{Cron: "* * * * * *", Overlap: model.OverlapAllow}}
-	put(t, client, job)
-	cluster.Eventually(t, settleWithin, "scheduled runs", func() error {
-		if n := len(records.Begins(job.Name)); n < 3 { // the first may be too soon to need a claim
-			return fmt.Errorf("%d have started", n)
-		}
-		return nil
-	})
-	announces := func(want bool) error {
-		nodes, err := client.AllNodes(t.Context())
-		if err != nil {
-			return err
-		}
-		if !slices.ContainsFunc(nodes, func(n api.Node) bool { return n.Name == node.Name && n.StopAfterGrows == want }) {
-			return fmt.Errorf("want %s with stop_after_grows = %v, got %+v", node.Name, want, nodes)
-		}
-		return nil
-	}
-	if err := announces(false); err != nil {
-		t.Error(err)
-	}
-	node.Use(cluster.Binary(t))
-	node.Restart()
-	cluster.Eventually(t, settleWithin, "the announcement after a restart", func() error { return announces(true) })
 }

@@ -50,7 +50,8 @@ type Seams struct {
 	Isolation string
 	// Podman: the process manager can run containers.
 	Podman bool
-	// FixedStopAfter is true if the process manager is too old to let stop_after grow with the age of an attempt.
+	// FixedStopAfter lets a simulation imitate a node of version 0.5.0 under an older supervisor, whose stop_after
+	// does not grow with the age of an attempt.
 	FixedStopAfter bool
 	// ItemsDir is where the items of shards are written for their processes; /dev/shm if empty.
 	ItemsDir string

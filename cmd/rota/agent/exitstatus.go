@@ -31,7 +31,7 @@ func (e *statusError) Unwrap() error   { return e.error }
 // tries in a loop.
 func withStatus(err error) error {
 	for _, lasting := range []error{
-		datadir.ErrInUse, supervision.ErrOtherSupervisor, supervisor.ErrTooOld, proc.ErrLocked, proc.ErrUnsupported,
+		datadir.ErrInUse, supervision.ErrOtherSupervisor, supervision.ErrTooOld, proc.ErrLocked, proc.ErrUnsupported,
 		membership.ErrIdentityLost, membership.ErrIdentityCorrupt, membership.ErrOtherCluster, transport.ErrCopied, identity.ErrOldCopy, datadir.ErrNoKey,
 		raftnode.ErrCorrupt, raftnode.ErrLocked, model.ErrUnknownOpcode, replicas.ErrStateDiffers,
 		datadir.ErrOtherRole, keyrecord.ErrDropped, uplink.ErrRefused, uplink.ErrIdentityCorrupt,

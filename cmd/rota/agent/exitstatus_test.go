@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/membership/datadir"
 	"github.com/rota-scheduler/rota/membership/raftnode"
@@ -22,7 +23,7 @@ func TestExitStatus(t *testing.T) {
 		"lost identity":   {membership.ErrIdentityLost, supervisor.StatusRefused},
 		"corrupt store":   {fmt.Errorf("%w: raft.db", raftnode.ErrCorrupt), supervisor.StatusRefused},
 		"wrong state":     {fmt.Errorf("%w, at log index 7", ErrStateDiffers), supervisor.StatusRefused},
-		"old supervisor":  {supervisor.ErrTooOld, supervisor.StatusRefused},
+		"old supervisor":  {supervision.ErrTooOld, supervisor.StatusRefused},
 		"passing on":      {&supervisor.AgentError{Status: 7}, 7},
 		"disk full":       {raftnode.ErrNoSpace, 0},
 		"bad settings":    {config.ErrBadConfig, 0}, // the command line knows it

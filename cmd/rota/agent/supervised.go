@@ -50,14 +50,13 @@ func runSupervised(cmd *cobra.Command, cfg config.Config, version api.Version, s
 	if cfg.Dev {
 		cfg.DataDir, cfg.BootstrapExpect = client.Host().DataDir, 1
 	}
-	if err := errors.Join(cfg.Complete(), supervision.CheckHost(client.Host(), &cfg)); err != nil {
+	if err := errors.Join(cfg.Complete(), supervision.CheckHost(client.Host(), &cfg, version.Version)); err != nil {
 		return withStatus(err)
 	}
-	supervision.WarnOfHost(client.Host(), logger)
 	version.SupervisorProtocol = client.Host().Version
 	seams := Seams{
 		Build: version, Logger: logger.With("node", cfg.Name), KeepProcesses: true, AuditOutput: stderr, ReloadError: client.ReloadError,
-		Limits: client.Host().Limits, Isolation: client.Host().Isolation, Podman: client.Host().Podman, FixedStopAfter: client.Host().HasFixedStopAfter(),
+		Limits: client.Host().Limits, Isolation: client.Host().Isolation, Podman: client.Host().Podman,
 		Processes: func(onEnd func(proc.Result)) (Processes, error) {
 			client.Deliver(onEnd)
 			return client, nil

@@ -2,30 +2,20 @@ package supervisor
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
-// activityVersion is the first version that has idle timeouts and implements proc.Observer.
-const activityVersion = 8
-
 var _ proc.Observer = (*Client)(nil)
 
-// Activity implements proc.Observer. The error wraps ErrUnsupported if the supervisor is too old.
+// Activity implements proc.Observer.
 func (c *Client) Activity(ctx context.Context, id string) (proc.Activity, error) {
-	if c.host.Version < activityVersion {
-		return proc.Activity{}, fmt.Errorf("%w: the supervisor is older than the agent: restart the service", ErrUnsupported)
-	}
 	r, err := c.call(ctx, request{Op: opActivity, Attempt: id})
 	return r.Activity, err
 }
 
-// Updates implements proc.Observer. A supervisor that is too old has none.
+// Updates implements proc.Observer.
 func (c *Client) Updates(ctx context.Context) ([]proc.Update, error) {
-	if c.host.Version < activityVersion {
-		return nil, nil
-	}
 	r, err := c.call(ctx, request{Op: opUpdates})
 	return r.Updates, err
 }

@@ -2,7 +2,6 @@ package supervisor
 
 import (
 	"errors"
-	"strings"
 	"testing"
 	"time"
 
@@ -41,27 +40,4 @@ func TestTheIdleTimeoutNeedsNoAgent(t *testing.T) {
 		list, _ := p.manager.List(t.Context())
 		return list[0].Result != nil && time.Duration(list[0].Result.IdleTimeout) == req.IdleTimeout
 	})
-}
-
-func TestAnOldSupervisorHasNoIdleTimeoutAndNoActivity(t *testing.T) {
-	conn := fakeSupervisor(t, func(req request) reply {
-		if req.Op != opHello {
-			t.Errorf("it was sent %q", req.Op)
-		}
-		return reply{Host: &Host{Version: activityVersion - 1}}
-	})
-	client, err := NewClient(t.Context(), conn, Options{Logger: testLog(t), OnLost: func(error) {}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer client.Disconnect()
-	_, activityErr := client.Activity(t.Context(), "a")
-	for _, err := range []error{client.Start(t.Context(), proc.StartRequest{IdleTimeout: time.Minute}), activityErr} {
-		if err == nil || !strings.Contains(err.Error(), "restart the service") {
-			t.Errorf("error: %v", err)
-		}
-	}
-	if updates, err := client.Updates(t.Context()); updates != nil || err != nil {
-		t.Errorf("updates: %v, %v", updates, err)
-	}
 }

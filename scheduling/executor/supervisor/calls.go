@@ -3,7 +3,6 @@ package supervisor
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -21,7 +20,7 @@ const endSlack = 3 * time.Second
 // Start implements proc.Processes. When ctx ends the start is cancelled, and
 // the answer reports whether that was in time.
 func (c *Client) Start(ctx context.Context, req proc.StartRequest) error {
-	if err := errors.Join(checkText(req), c.checkKnown(req)); err != nil {
+	if err := checkText(req); err != nil {
 		return err
 	}
 	select {
@@ -63,30 +62,6 @@ func checkText(req proc.StartRequest) error {
 		if !utf8.ValidString(variable) {
 			name, _, _ := strings.Cut(variable, "=")
 			return fmt.Errorf("%w: attempt %q: the variable %q is not UTF-8", proc.ErrInvalid, req.ID, name)
-		}
-	}
-	return nil
-}
-
-// checkKnown refuses a request that has a field which this supervisor would ignore. Secrets are an exception, because
-// refusing them would stop jobs that ran before the upgrade. The agent masks that output when it is read. KeepEnv and
-// OptionalDir are exceptions for the same reason. So is PackOutput: the agent packs that output when the attempt has ended.
-func (c *Client) checkKnown(req proc.StartRequest) error {
-	for _, f := range []struct {
-		name  string
-		asked bool
-		since int // the first version that does not ignore it
-	}{
-		{"isolation", req.Isolation != "", 2},
-		{"no_new_privs", req.NoNewPrivs, 6},
-		{"private_tmp", req.PrivateTmp, 6},
-		{"containers", req.Container != nil, 7},
-		{"idle_timeout", req.IdleTimeout != 0, activityVersion},
-		{"sensitive", req.Sensitive, 9},
-		{"a growing stop_after", req.StopAfterUpper != 0, growingStopAfterVersion},
-	} {
-		if f.asked && c.host.Version < f.since {
-			return fmt.Errorf("%w: attempt %s: the supervisor is older than this agent and does not know %s: restart the service", proc.ErrInvalid, req.ID, f.name)
 		}
 	}
 	return nil
@@ -137,9 +112,6 @@ func (c *Client) Forget(ctx context.Context, ids ...string) error {
 // Ready reports to the supervisor that this agent works.
 func (c *Client) Ready(ctx context.Context) error {
 	_, err := c.call(ctx, request{Op: opReady})
-	if errors.Is(err, ErrUnsupported) {
-		return nil // an older one does not care
-	}
 	return err
 }
 

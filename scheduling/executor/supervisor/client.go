@@ -21,9 +21,6 @@ import (
 // supervisor that is stopped must not fill its agent's memory.
 const maxOthers = 64
 
-// stopLimitVersion is the first that keeps to Options.StopLimit.
-const stopLimitVersion = 4
-
 // Options configure a Client.
 type Options struct {
 	// OnLost is called once when the socket closes and Disconnect was not called:
@@ -31,8 +28,7 @@ type Options struct {
 	// fail after it returns. Required.
 	OnLost func(error)
 	// StopLimit is how long this agent may take to stop once it is ordered to; the
-	// supervisor kills it then. 0 leaves that to the supervisor, and so does one that
-	// is older than protocol 4: Connect then warns of a limit beyond the default.
+	// supervisor kills it then. 0 leaves that to the supervisor.
 	StopLimit time.Duration
 	Logger    *slog.Logger // required
 }
@@ -70,8 +66,8 @@ var _ proc.Processes = (*Client)(nil)
 // Supervised reports whether a supervisor has started this process.
 func Supervised() bool { return os.Getenv(fdVariable) != "" }
 
-// Connect greets the supervisor that has started this process. Errors:
-// ErrTooOld, ErrGone. The caller must call Disconnect.
+// Connect greets the supervisor that has started this process. The caller must check that the version in
+// [Client.Host] is at least [MinVersion], and must call Disconnect.
 func Connect(ctx context.Context, o Options) (*Client, error) {
 	fd, err := strconv.Atoi(os.Getenv(fdVariable))
 	if err != nil {
@@ -113,17 +109,13 @@ func NewClient(ctx context.Context, conn net.Conn, o Options) (*Client, error) {
 
 func (c *Client) greet(ctx context.Context) error {
 	r, err := c.call(ctx, request{Op: opHello, Version: Version, Limit: c.o.StopLimit})
-	if errors.Is(err, ErrUnsupported) || err == nil && (r.Host == nil || r.Host.Version < oldestSupervisor) {
-		return fmt.Errorf("%w: it speaks an earlier protocol than %d", ErrTooOld, oldestSupervisor)
+	if err == nil && r.Host == nil {
+		err = ErrProtocol
 	}
 	if err != nil {
 		return fmt.Errorf("greeting the supervisor: %w", err)
 	}
 	c.host = *r.Host
-	if c.o.StopLimit > DefaultStopLimit && c.host.Version < stopLimitVersion {
-		c.o.Logger.Warn("the supervisor is older than this agent, so a stop may kill jobs before the --drain time has passed; to fix that, restart the service, which ends its jobs",
-			"wanted", c.o.StopLimit)
-	}
 	return nil
 }
 
@@ -133,8 +125,7 @@ func (c *Client) Host() Host { return c.host }
 // Orders is where the supervisor's orders arrive. Stop may follow Handover.
 func (c *Client) Orders() <-chan Order { return c.orders }
 
-// ReloadError returns the reason for which the supervisor last refused to replace this agent, or nil. A supervisor that
-// is older than protocol 9 does not report that.
+// ReloadError returns the reason for which the supervisor last refused to replace this agent, or nil.
 func (c *Client) ReloadError() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()

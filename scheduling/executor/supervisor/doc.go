@@ -28,8 +28,8 @@
 // readable in a trace. It adds little to the cost of a start; compare BenchmarkSocket with BenchmarkDirect.
 //
 // A supervisor outlives its agents, so an agent may be newer than its supervisor. Both sides ignore unknown fields, and
-// an unknown request fails with [ErrUnsupported]. An agent that needs more than the supervisor supports refuses to run,
-// with [ErrTooOld].
+// an unknown request fails with [ErrUnsupported]. An agent refuses to run under a supervisor that is older than
+// [MinVersion].
 //
 // Each agent has its own socket. When an agent exits, its unread requests are discarded. Requests that are in progress
 // are completed before the next agent starts, so that the next agent's list of attempts is complete.

@@ -12,8 +12,6 @@ import (
 var (
 	// ErrUnsupported means that the supervisor does not know this request.
 	ErrUnsupported = errors.New("the supervisor does not know this request")
-	// ErrTooOld means that this agent cannot work under its supervisor.
-	ErrTooOld = errors.New("the supervisor is too old for this agent: restart it, which restarts the jobs too")
 	// ErrGone means that the socket is closed: the supervisor has ended, or has
 	// given this agent up. The outcome of the request is unknown.
 	ErrGone = errors.New("the supervisor is gone")

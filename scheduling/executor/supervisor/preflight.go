@@ -21,8 +21,7 @@ const preflightLimit = 10 * time.Second
 // not run with the settings, the reason last on standard error.
 func Preflight() (dataDir string, ok bool) { return os.LookupEnv(preflightVariable) }
 
-// preflight asks the program on disk for what is wrong with the settings of now; "" is nothing. An
-// older program does not know the question: it finds the data dir in use, which proves nothing.
+// preflight asks the program on disk why it could not replace the running agent. The answer is "" if it could.
 func (s *supervisor) preflight() <-chan string {
 	answer := make(chan string, 1)
 	if !s.Preflight {

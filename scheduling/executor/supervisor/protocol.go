@@ -6,24 +6,13 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
-// Versions of the protocol: 2 knows isolation, 3 what it has used, 4 the limit of a
-// stop that an agent asks for, and notes on what has ended, 5 says why output of what runs
-// is missing, 6 knows no_new_privs and private_tmp, 7 knows containers, and measures what an attempt has used,
-// 8 masks secrets in the output, and has idle timeouts, progress reports and the activity of attempts,
-// 9 knows keep_env, optional_dir and sensitive, names processes that cannot be killed, and reports a refused reload,
-// 10 knows stop_after_upper and pack_output.
-// Raise Version with every addition, and oldestSupervisor only when an agent
-// cannot do without one.
 const (
-	Version          = 10
-	oldestSupervisor = 1
+	// Version is the version of the protocol. Raise it with every addition. An agent must then work without that
+	// addition under the supervisor of the previous release, and tell the operator to restart the service.
+	Version = 10
+	// MinVersion is the oldest version under which an agent runs. It is that of release 0.5.0.
+	MinVersion = 10
 )
-
-// ReserveVersion is the first under which output leaves the disk's reserve free.
-const ReserveVersion = 5
-
-// growingStopAfterVersion is the first version that knows proc.StartRequest.StopAfterUpper.
-const growingStopAfterVersion = 10
 
 // fdVariable holds the number of the inherited socket.
 const fdVariable = "ROTA_SUPERVISOR_FD"
@@ -110,9 +99,6 @@ type Host struct {
 	// Podman: attempts can be containers.
 	Podman bool `json:"podman,omitempty"`
 }
-
-// HasFixedStopAfter reports whether the supervisor is too old to let an attempt's stop_after grow with its age.
-func (h Host) HasFixedStopAfter() bool { return h.Version < growingStopAfterVersion }
 
 // Order is what a supervisor wants of its agent.
 type Order int

@@ -41,7 +41,6 @@ func OwnUsage() (u Usage) {
 }
 
 // Usage returns what the supervisor has used. It reads that only when it is asked.
-// An older one answers ErrUnsupported.
 func (c *Client) Usage(ctx context.Context) (Usage, error) {
 	r, err := c.call(ctx, request{Op: opUsage})
 	if err != nil || r.Usage == nil {

@@ -6,9 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"log/slog"
 	"net"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -126,10 +124,9 @@ func TestVersionSkew(t *testing.T) {
 		hello reply
 		want  error
 	}{
-		"too old":        {reply{Host: &Host{Version: oldestSupervisor - 1}}, ErrTooOld},
-		"knows no hello": {unsupported, ErrTooOld},
-		"old enough":     {reply{Host: &Host{Version: oldestSupervisor}}, nil},
-		"newer":          {reply{Host: &Host{Version: Version + 5}}, nil},
+		"no host":    {reply{}, ErrProtocol},
+		"the oldest": {reply{Host: &Host{Version: MinVersion}}, nil},
+		"newer":      {reply{Host: &Host{Version: Version + 5}}, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			conn := fakeSupervisor(t, func(req request) reply {
@@ -146,9 +143,6 @@ func TestVersionSkew(t *testing.T) {
 				return
 			}
 			defer client.Disconnect()
-			if err := client.Ready(t.Context()); err != nil {
-				t.Errorf("ready: %v", err)
-			}
 			if err := client.Contact(t.Context(), 1); !errors.Is(err, ErrUnsupported) {
 				t.Errorf("contact: %v", err)
 			}
@@ -182,65 +176,5 @@ func TestUnknownRequestAndFields(t *testing.T) {
 	}
 	if list, _ := p.manager.List(t.Context()); len(list) != 1 {
 		t.Errorf("list %+v", list)
-	}
-}
-
-// TestStopLimitUnderAnOldSupervisor: one of protocol 3 cannot be told how long a stop may
-// take. The agent works under it all the same, and warns of what will not hold.
-func TestStopLimitUnderAnOldSupervisor(t *testing.T) {
-	for _, c := range []struct {
-		version int
-		limit   time.Duration
-		warns   bool
-	}{
-		{3, DefaultStopLimit + time.Minute, true}, {3, DefaultStopLimit, false}, {4, DefaultStopLimit + time.Minute, false},
-	} {
-		asked := make(chan time.Duration, 1)
-		conn := fakeSupervisor(t, func(req request) reply {
-			asked <- req.Limit
-			return reply{Host: &Host{Version: c.version}}
-		})
-		var log strings.Builder
-		client, err := NewClient(t.Context(), conn, Options{
-			Logger: slog.New(slog.NewTextHandler(&log, nil)), OnLost: func(error) {}, StopLimit: c.limit,
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		client.Disconnect()
-		if got := <-asked; got != c.limit {
-			t.Errorf("asked for %s, want %s", got, c.limit)
-		}
-		if warned := strings.Contains(log.String(), "restart the service"); warned != c.warns {
-			t.Errorf("protocol %d, %s: %q", c.version, c.limit, log.String())
-		}
-	}
-}
-
-// TestWhatAnOldSupervisorDoesNotKnow: a start is refused whose wishes it would ignore, and
-// the reason names the wish and the cure. Every other start goes to it.
-func TestWhatAnOldSupervisorDoesNotKnow(t *testing.T) {
-	wishes := map[string]proc.StartRequest{
-		"isolation": {Isolation: proc.IsolationPidns}, "no_new_privs": {NoNewPrivs: true}, "private_tmp": {PrivateTmp: true}, "": {},
-	}
-	for version, unknown := range map[int][]string{1: {"isolation", "no_new_privs", "private_tmp"}, 5: {"no_new_privs", "private_tmp"}, 6: nil} {
-		conn := fakeSupervisor(t, func(request) reply { return reply{Host: &Host{Version: version}} })
-		client, err := NewClient(t.Context(), conn, Options{Logger: testLog(t), OnLost: func(error) {}})
-		if err != nil {
-			t.Fatal(err)
-		}
-		for wish, req := range wishes {
-			err := client.checkKnown(req)
-			if !slices.Contains(unknown, wish) {
-				if err != nil {
-					t.Errorf("protocol %d refuses %q: %v", version, wish, err)
-				}
-				continue
-			}
-			if err := client.Start(t.Context(), req); !errors.Is(err, proc.ErrInvalid) || !strings.Contains(err.Error(), "does not know "+wish+": restart the service") {
-				t.Errorf("protocol %d, %s: %v", version, wish, err)
-			}
-		}
-		client.Disconnect()
 	}
 }

@@ -24,8 +24,7 @@ type Container struct {
 	Volumes []string `json:"volumes,omitempty"`
 	Network string   `json:"network,omitempty"`
 	Pull    string   `json:"pull,omitempty"`
-	// PullEnv holds the proxy variables for the pull, as K=V. The container does not get them. An older supervisor
-	// ignores this field and pulls directly, as it did before.
+	// PullEnv holds the proxy variables for the pull, as K=V. The container does not get them.
 	PullEnv []string `json:"pull_env,omitempty"`
 }
 

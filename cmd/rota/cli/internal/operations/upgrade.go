@@ -15,7 +15,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/describe"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/formathold"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -28,8 +27,6 @@ type upgradeStatus struct {
 	Nodes  []upgradeNode `json:"nodes"`
 	// Workers counts the workers by version, most common first.
 	Workers []workerVersion `json:"workers,omitempty"`
-	// FixedStopAfter names the nodes whose agent or supervisor is too old to let tasks outlast an outage.
-	FixedStopAfter []string `json:"fixed_stop_after,omitempty"`
 }
 
 type workerVersion struct {
@@ -63,10 +60,7 @@ From then on the previous version no longer starts. To try a version first, run
 "rota upgrade hold" on every node before you install it.
 
 Workers are only counted by version, because the log format does not wait for them. A worker
-gets no job that uses a feature which its version lacks.
-
-The command also names the nodes whose agent or supervisor is too old to let long tasks
-survive an outage.`,
+gets no job that uses a feature which its version lacks.`,
 		Example: `  rota upgrade`,
 		Args:    cobra.NoArgs,
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
@@ -92,9 +86,6 @@ func upgradeStatusOf(format int, nodes []api.Node) *upgradeStatus {
 	for _, n := range nodes {
 		if n.Status == model.NodeLeft {
 			continue
-		}
-		if model.FeatureGrowingStopAfter.InFormat(format) && !n.StopAfterGrows && !n.NoJobs {
-			status.FixedStopAfter = append(status.FixedStopAfter, n.Name)
 		}
 		if n.Worker {
 			versions[n.Version]++
@@ -128,10 +119,6 @@ func (s *upgradeStatus) write(w *app.Output) {
 	w.Table(t)
 	if len(s.Workers) > 0 {
 		s.writeWorkers(w)
-	}
-	if len(s.FixedStopAfter) > 0 {
-		fmt.Fprintf(w, "\nTasks still stop after 30 s without contact on: %s.\n", render.Clean(describe.Few(s.FixedStopAfter)))
-		fmt.Fprintln(w, "Upgrade each of these nodes, let its jobs finish, and restart its service to replace the supervisor.")
 	}
 }
 
