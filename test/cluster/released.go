@@ -22,6 +22,9 @@ type Release string
 // FirstRelease is the oldest released version.
 const FirstRelease Release = "9a86477fbbbf6dc3433be89340a795078458e712"
 
+// Release040 is version 0.4.0, the newest release from which a running node cannot be upgraded directly.
+const Release040 Release = "85ed6209f2c8ecf60f8cbfdd15cadcc3e92ca142"
+
 // LatestRelease is the newest released version.
 const LatestRelease Release = "22dbd48de563a4f2a4cdaf50229f1d34276a944e"
 

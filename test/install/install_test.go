@@ -163,13 +163,16 @@ func running(t *testing.T, machines []*machine.Machine) (pids []string) {
 }
 
 // install installs a release: by rpm on the machine n3, by dpkg on the others.
-func install(m *machine.Machine, r release) (said string) {
+func install(m *machine.Machine, r release) (said string) { return m.Run(installCommand(m, r)) }
+
+// installCommand copies the package to the machine, and returns the command that installs it.
+func installCommand(m *machine.Machine, r release) string {
 	if byRPM(m) {
 		m.Copy(r.rpm, "/root/rota.rpm")
-		return m.Run("rpm --upgrade --nodeps /root/rota.rpm")
+		return "rpm --upgrade --nodeps /root/rota.rpm"
 	}
 	m.Copy(r.deb, "/root/rota.deb")
-	return m.Run("dpkg --install /root/rota.deb")
+	return "dpkg --install /root/rota.deb"
 }
 
 func byRPM(m *machine.Machine) bool { return m.Name == "n3" }

@@ -5,19 +5,22 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/test/guest"
 )
+
+// homelessRelease is version 0.3.0, the last one whose package creates the job user without a home.
+const homelessRelease cluster.Release = "6d4aea95bd4defc32e2854ce5461f969636149f0"
 
 // TestTasksAndTheirHost checks tasks that depend on the machine's accounts, PAM, memory and disks. The machine is
 // upgraded from a release whose job user has no home, while a process of that user runs.
 func TestTasksAndTheirHost(t *testing.T) {
 	long(t)
-	old, current := releasedPackage(t, brokenRelease), currentPackage(t)
+	old, current := releasedPackage(t, homelessRelease), currentPackage(t)
 	onEach(t, []guest.Image{guest.Debian12, guest.Debian13}, func(t *testing.T, g *guest.Guest) {
-		s := setUp(t, old, g)
+		install(t, g, old)
 		g.Run(t, "systemd-run --uid rota --service-type exec sleep infinity")
-		install(t, g, current)
-		s.waitReady(t)
+		s := setUp(t, current, g)
 		s.rota(t, "apply", jobsFile)
 		wantText(t, "the output of rota validate", s.rota(t, "validate", "testdata/host.hcl"), "su runs its command outside")
 		s.rota(t, "apply", "testdata/host.hcl")

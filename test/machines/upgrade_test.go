@@ -1,53 +1,58 @@
 package machines
 
 import (
+	"fmt"
 	"testing"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/test/guest"
 )
-
-// brokenRelease is the last release that makes the cgroup of its service unusable on a stock machine.
-const brokenRelease cluster.Release = "6d4aea95bd4defc32e2854ce5461f969636149f0"
 
 func releasedPackage(t *testing.T, release cluster.Release) string {
 	t.Helper()
 	return cluster.OnlyFile(t, cluster.Dist(t, release.Sources(t), "v0.9.0", "FORMATS=deb", "SOURCE_DATE_EPOCH=1767222000"), "*.deb")
 }
 
-// TestUpgradeOfBrokenNode checks that installing the package is enough to repair a node that cannot start processes.
-func TestUpgradeOfBrokenNode(t *testing.T) {
+// TestUpgradeIsRefusedUntilEveryStepIsTaken follows the package's messages from version 0.4.0 to the current one. A job
+// must keep running through each refusal.
+func TestUpgradeIsRefusedUntilEveryStepIsTaken(t *testing.T) {
 	long(t)
-	old, current := releasedPackage(t, brokenRelease), currentPackage(t)
-	onEach(t, []guest.Image{guest.Debian12, guest.Debian13}, func(t *testing.T, g *guest.Guest) {
-		s := setUp(t, old, g)
-		s.rota(t, "apply", jobsFile)
-		s.fails(t, "plain", "operation not supported")
-		wantText(t, "the output of dpkg", install(t, g, current), "restarting the service")
-		s.waitReady(t)
-		checkBasics(t, s, g)
-	})
-}
-
-// TestUpgradeFromFirstRelease checks that the package does not restart version 0.1.0. That version also makes the cgroup
-// of its service unusable, but runs its jobs elsewhere.
-func TestUpgradeFromFirstRelease(t *testing.T) {
-	long(t)
-	old, current := cluster.Released(t), currentPackage(t)
+	old, next, current := releasedPackage(t, cluster.Release040), releasedPackage(t, cluster.LatestRelease), currentPackage(t)
 	onEach(t, []guest.Image{guest.Debian13}, func(t *testing.T, g *guest.Guest) {
-		g.Copy(t, old, "/usr/bin/rota")
-		g.Write(t, "/etc/systemd/system/rota.service", `[Service]
-ExecStart=/usr/bin/rota agent --name n1 --data-dir /var/lib/rota --bind 127.0.0.1 --bootstrap-expect 1
-ExecReload=/bin/kill -HUP $MAINPID
-Delegate=yes
-`)
+		install(t, g, old)
+		g.Copy(t, current, "current.deb")
 		g.Copy(t, jobsFile, "jobs.hcl")
-		g.Run(t, `sed -n '/^job "long"/,/^}/p' jobs.hcl >long.hcl; systemctl start rota`)
+		g.Run(t, `sed -n '/^job "long"/,/^}/p' jobs.hcl >long.hcl; rota init --machines `+addresses([]*guest.Guest{g})+"; systemctl enable --now rota")
 		waitFor(t, g, "rota apply long.hcl")
-		g.Run(t, "rota run long; grep threaded "+serviceGroup+"/cgroup.type")
-		before := waitFor(t, g, findLongJob)
-		wantText(t, "the output of dpkg", install(t, g, current), "jobs go on")
-		g.Run(t, "test $("+findLongJob+") = "+before)
+		g.Run(t, "rota run long")
+		job := waitFor(t, g, findLongJob)
+		wantRefusal := func(reason string) {
+			t.Helper()
+			const state = "sha256sum /usr/bin/rota; dpkg --status rota; echo " + supervisorPID
+			before := g.Run(t, state)
+			out := g.Run(t, "if dpkg -i current.deb 2>&1; then exit 1; fi")
+			t.Log(out)
+			wantText(t, "the output of dpkg", out, reason, "rota "+version+" needs")
+			if after := g.Run(t, state); after != before {
+				t.Errorf("the installation was\n%s\nand is\n%s", before, after)
+			}
+			g.Run(t, "test $("+findLongJob+") = "+job)
+		}
+		wantRefusal("the running agent is version 0.4.0")
+
+		waitFor(t, g, "rota upgrade hold")
+		install(t, g, next)
+		waitFor(t, g, "rota upgrade | grep 'log format 9'")
+		wantRefusal("its cluster still writes log format 9")
+
+		g.Run(t, "rota upgrade release")
+		waitFor(t, g, "rota upgrade | grep 'log format 10'")
+		wantRefusal("the running supervisor is version 0.4.0")
+
+		g.Run(t, "systemctl restart rota")
+		wantText(t, "the output of dpkg", g.Run(t, "dpkg -i current.deb"), "jobs go on")
+		waitFor(t, g, fmt.Sprintf("rota upgrade | grep 'log format %d'", model.Format))
 	})
 }
 
@@ -61,11 +66,6 @@ func TestRollingUpgrade(t *testing.T) {
 	}
 	servers := []*guest.Guest{network.Add(guest.Debian13, 11), network.Add(guest.Debian13, 12), network.Add(guest.Debian13, 13)}
 	guest.Boot(t, servers...)
-	for _, g := range servers {
-		// brokenRelease runs jobs only with this override.
-		g.Run(t, "mkdir /etc/systemd/system/rota.service.d")
-		g.Write(t, "/etc/systemd/system/rota.service.d/override.conf", "[Service]\nDelegateSubgroup=rota-supervisor\n")
-	}
 	s := setUp(t, old, servers...)
 	s.startLoad(t, recorder)
 	for _, g := range servers {

@@ -62,7 +62,7 @@ the worker. A service manager should not restart the agent after exit code 2 or 
 				return err
 			}
 			if dataDir, ok := supervisor.Preflight(); ok {
-				return withUsageStatus(preflight.Check(cmd.Context(), cfg, dataDir, stderr))
+				return withUsageStatus(preflight.Check(cmd.Context(), cfg, dataDir, version.Version, stderr))
 			}
 			if supervisor.Supervised() {
 				return runSupervised(cmd, cfg, version, stderr)

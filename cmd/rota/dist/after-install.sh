@@ -1,6 +1,8 @@
 #!/bin/sh
 # Runs after the package's files are installed, on a first installation and on an upgrade.
 set -e
+# dpkg also runs this script when another version has refused to be installed, which changes nothing.
+[ "$1" != abort-upgrade ] || exit 0
 
 settings=/etc/rota/agent.hcl
 first=
@@ -29,11 +31,6 @@ case $(current_home) in
 / | "$home") [ -e "$home" ] || install -d -m 700 -o rota -g "$(id -g rota)" "$home" ;;
 esac
 
-# Prints the supervisor protocol version of a program, or nothing if the program does not report it.
-protocol() {
-  "$1" version -o json 2>/dev/null | sed -n 's/.*"supervisor_protocol": *\([0-9]*\).*/\1/p'
-}
-
 # Prints the version of this machine's agent, ignoring root's context and environment.
 running() { env -u ROTA_ADDR -u ROTA_TOKEN rota --context none version --agent -o json 2>/dev/null; }
 
@@ -53,39 +50,18 @@ replaced() { # PID of the supervisor, new version
 
 # Replaces the running agent with the new program, without stopping jobs.
 upgrade() { # PID of the supervisor
-  # Earlier versions turn the service's cgroup into a threaded one, in which systemd cannot run the reload command.
-  group=/sys/fs/cgroup$(systemctl show --property ControlGroup --value rota.service)
   reload="systemctl reload rota"
-  broken=
-  # If the cgroups for jobs are below that group, no job can be running. Version 0.1.0 creates them elsewhere.
-  if grep -qs invalid "$group"/rota-*/plain/cgroup.type; then
-    broken=yes reload="systemctl restart rota"
-  elif grep -qs threaded "$group/cgroup.type"; then
-    reload="systemctl kill --kill-who=main --signal=HUP rota"
-  fi
   program=$(tr '\0' '\n' <"/proc/$1/cmdline" | head -n 1)
   if ! [ "$program" -ef /usr/bin/rota ]; then
     echo "rota: the service runs $program, which this package does not replace. To switch to this version without stopping jobs:
 rota:   ln -sf /usr/bin/rota $program && $reload" >&2
     return
   fi
-  if [ -n "$broken" ]; then
-    echo "rota: restarting the service, because the previous version cannot start any process on this machine."
-    $reload || echo "rota: the restart failed. See journalctl -u rota, fix the cause, and then run: $reload" >&2
-    return
-  fi
-  before=$(protocol "/proc/$1/exe")
   new=$(rota version -o json | grep '"version"')
   $reload --no-block || true
   for _ in $(seq 30); do
     if replaced "$1" "$new"; then
       echo "rota: the agent was replaced; jobs go on."
-      now=$(protocol /usr/bin/rota)
-      if [ "$before" != "$now" ]; then
-        echo "rota: the supervisor, the parent of the jobs, is of an older version. Its new features work after a restart
-rota: of the service, which stops the jobs on this node. At a convenient time, run:
-rota:   rota node maintenance $(hostname) --wait && systemctl restart rota && rota node ready $(hostname)"
-      fi
       return
     fi
     sleep 1

@@ -46,7 +46,7 @@ linux_file() { # FORMAT
   local name=rota-${VERSION#v}-linux-$ARCH
   case $1 in
   deb | rpm)
-    "$GO" run "$NFPM" package --config cmd/rota/dist/nfpm.yaml --packager "$1" --target "$out/" >/dev/null
+    "$GO" run "$NFPM" package --config "$tree/nfpm.yaml" --packager "$1" --target "$out/" >/dev/null
     ;;
   tar)
     mkdir "$tree/$name"
@@ -98,6 +98,8 @@ gzip -9n "$tree"/man/*.1
 gzip -9nc CHANGELOG.md >"$tree/changelog.gz"
 cp transport/httpapi/ui/dist/licenses.txt "$tree/web-licenses.txt"
 cp cmd/rota/setup/agent.hcl cmd/rota/dist/{rota.service,*.conf,copyright} LICENSE CHANGELOG.md "$tree"
+sed "s|@VERSION@|$VERSION|" cmd/rota/dist/before-install.sh >"$tree/before-install.sh"
+sed "/preinstall:/s|\$TREE|$tree|" cmd/rota/dist/nfpm.yaml >"$tree/nfpm.yaml" # nfpm expands no variables in the paths of scripts
 
 mkdir -p "$out"
 rm -f "$out"/rota[-_]* "$out"/{compose.yaml,SHA256SUMS}

@@ -16,6 +16,7 @@ recommends:
   - ca-certificates
   - tzdata
 scripts:
+  preinstall: $TREE/before-install.sh
   postinstall: cmd/rota/dist/after-install.sh
   preremove: cmd/rota/dist/before-remove.sh
   postremove: cmd/rota/dist/after-remove.sh

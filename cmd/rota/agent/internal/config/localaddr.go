@@ -10,19 +10,24 @@ import (
 // key file that it names. Both are empty if the file cannot be used.
 func Local(file string) (addr, keyFile string) {
 	cfg, err := readFile(file)
-	if err != nil {
+	if err != nil || cfg.LocalURL() == "" {
 		return "", ""
 	}
-	ip := net.ParseIP(cfg.Bind)
+	return cfg.LocalURL(), cfg.KeyFile
+}
+
+// LocalURL returns the address at which this machine reaches the agent's API, or "" if there is none.
+func (c *Config) LocalURL() string {
+	ip := net.ParseIP(c.Bind)
 	switch {
-	case ip == nil || cfg.Worker:
-		return "", ""
+	case ip == nil || c.Worker:
+		return ""
 	case ip.IsUnspecified() && ip.To4() != nil:
 		ip = net.IPv4(127, 0, 0, 1)
 	case ip.IsUnspecified():
 		ip = net.IPv6loopback
 	}
-	return "http://" + cfg.Address(ip.String(), cfg.HTTPPort), cfg.KeyFile
+	return "http://" + c.Address(ip.String(), c.HTTPPort)
 }
 
 // LocalDataDir returns the data directory that a configuration file names, or "" if the file cannot be used.

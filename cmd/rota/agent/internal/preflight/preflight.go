@@ -24,8 +24,8 @@ import (
 )
 
 // Check verifies, before an agent makes room for this program, that it can run with the settings: once
-// that agent is gone, a new one that fails takes the jobs with it.
-func Check(ctx context.Context, cfg config.Config, dataDir string, stderr *logging.Writer) error {
+// that agent is gone, a new one that fails takes the jobs with it. version is that of this program.
+func Check(ctx context.Context, cfg config.Config, dataDir, version string, stderr *logging.Writer) error {
 	if cfg.Dev {
 		return nil
 	}
@@ -38,6 +38,9 @@ func Check(ctx context.Context, cfg config.Config, dataDir string, stderr *loggi
 	}
 	if err == nil {
 		err = datadir.CheckRole(dataDir, cfg.Worker)
+	}
+	if err == nil {
+		err = checkUpgrade(ctx, &cfg, version)
 	}
 	if err == nil && cfg.Worker {
 		_, err = cfg.JoinToken(true)

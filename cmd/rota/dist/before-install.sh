@@ -1,0 +1,72 @@
+#!/bin/sh
+# Runs before any file is replaced, and refuses an upgrade that the running node cannot follow. Package preflight makes
+# the same decision for a reload. This script cannot use it, because the new program is not unpacked yet.
+set -e
+[ "$1" != abort-upgrade ] && [ -d /run/systemd/system ] || exit 0
+supervisor=$(systemctl show --property MainPID --value rota.service 2>/dev/null) || exit 0
+[ "${supervisor:-0}" != 0 ] || exit 0
+
+# These are model.MinVersion and model.MinFormat.
+min_version=0.5.0
+min_format=10
+# build.sh fills this in.
+version=@VERSION@
+settings=/etc/rota/agent.hcl
+
+# Runs a program of rota, ignoring root's context and environment, and prints a number from its JSON output.
+number() { # FIELD PROGRAM ARGUMENT...
+  field=$1
+  shift
+  env -u ROTA_ADDR -u ROTA_TOKEN timeout 10 "$@" -o json 2>/dev/null | sed -n "s/^  \"$field\": *\([0-9]*\).*/\1/p"
+}
+
+# Prints the newest log format of a program, or nothing if the program does not run. Version 0.1.0 prints no format.
+format_of() { # PROGRAM
+  if "$1" version >/dev/null 2>&1; then number log_format "$1" version | grep . || echo 2; fi
+}
+
+is_old() { [ "${1:-$min_format}" -lt "$min_format" ]; }
+
+refuse() { # REASON
+  echo "rota: this upgrade is not supported: $1
+rota: Nothing was installed, and the service keeps running its current version." >&2
+  exit 1
+}
+
+refuse_old() { # PROCESS FORMAT STEP
+  case $2 in
+  7) release=0.2.0 ;;
+  8) release=0.3.0 ;;
+  9) release=0.4.0 ;;
+  *) release=0.1.0 ;;
+  esac
+  refuse "the running $1 is version $release, but rota $version needs $min_version or later.
+rota: $3"
+}
+
+# The agent runs the program on disk, because each package reloads the service.
+program=$(tr '\0' '\n' <"/proc/$supervisor/cmdline" | head -n 1)
+supervisor_format=$(format_of "/proc/$supervisor/exe")
+agent_format=$(format_of "$program")
+if is_old "$agent_format"; then
+  refuse_old agent "$agent_format" \
+    "Upgrade to $min_version and restart the service first. Or stop all servers, install this package on each, and start them."
+fi
+
+# A newer agent raises an old format by itself. A worker has no API to ask.
+if [ "$agent_format" = "$min_format" ] && ! grep -Eqs '^[[:space:]]*worker[[:space:]]*=[[:space:]]*true' "$settings"; then
+  format=$(number format "$program" --context none settings)
+  if [ -z "$format" ]; then # The agent does not respond, so only its hold is known.
+    data_dir=$(sed -n 's/^[[:space:]]*data_dir[[:space:]]*=[[:space:]]*"\([^"]*\)".*/\1/p' "$settings" 2>/dev/null || true)
+    format=$(grep -Eos '[0-9]+' "${data_dir:-/var/lib/rota}/format-hold" || true)
+  fi
+  if is_old "$format"; then
+    refuse "the running agent is version $min_version, but its cluster still writes log format $format, and rota $version needs format $min_format.
+rota: Upgrade every server to $min_version, run \"rota upgrade release\" on each, and wait until \"rota upgrade\" shows format $min_format."
+  fi
+fi
+
+if is_old "$supervisor_format"; then
+  refuse_old supervisor "$supervisor_format" "Restart the service first, which stops the jobs on this node:
+rota:   rota node maintenance $(uname -n) --wait && systemctl restart rota && rota node ready $(uname -n)"
+fi
