@@ -55,4 +55,10 @@ var operationsMutants = []mutant{
 		edits:   []edit{{"cmd/rota/agent/web.go", "Gone: a.isSilent, ", ""}},
 		test:    "^TestRequestsForAFrozenNodeEnd$", in: "./test/sim",
 	},
+	{
+		name: "old-agent-replaced", breaks: "a reload replaces an agent that is too old for the new program to take over.",
+		promise: "the manual's procedures work (P13).",
+		edits:   []edit{{"cmd/rota/agent/internal/preflight/upgrade.go", "format != 0 && format < model.MinFormat", "format < 0"}},
+		test:    "^TestReloadRefusesOldAgent$/^0.4.0$", in: "./test/e2e",
+	},
 }
