@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -64,7 +65,7 @@ func greet(conn net.Conn, g Greeting) error {
 	if err != nil {
 		return err
 	}
-	if err := writeText(conn, greetedPreface, text); err != nil {
+	if err := writeText(conn, preface, text); err != nil {
 		return err
 	}
 	text, err = readText(conn)
@@ -139,4 +140,9 @@ func readText(conn net.Conn) ([]byte, error) {
 	text := make([]byte, n)
 	_, err := io.ReadFull(conn, text)
 	return text, err
+}
+
+// hungUp reports whether the other side has closed a connection without a response.
+func hungUp(err error) bool {
+	return errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE)
 }

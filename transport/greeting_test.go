@@ -13,14 +13,13 @@ import (
 )
 
 // named returns a layer of a node of cluster "c", which admits whoever wants it.
-func named(t *testing.T, node string, plain bool, logs io.Writer) (s *StreamLayer, greetings chan Greeting) {
+func named(t *testing.T, node string, logs io.Writer) (s *StreamLayer, greetings chan Greeting) {
 	t.Helper()
 	greetings = make(chan Greeting, 4)
 	return newLayer(t, func(c *StreamConfig) {
 		if logs != nil {
 			c.Logger = slogTo(logs)
 		}
-		c.Plain = func() bool { return plain }
 		c.Greet = func(to string) Greeting {
 			return Greeting{Cluster: "c", From: Life{Node: node, Incarnation: 3, Applied: 70}, To: Life{Node: to, Incarnation: 2, Applied: 50}}
 		}
@@ -40,8 +39,8 @@ func identified(node string, s *StreamLayer) raft.ServerAddress {
 
 func TestGreetingNamesBothSides(t *testing.T) {
 	logs := &logBuffer{}
-	a, _ := named(t, "a", false, nil)
-	b, greetings := named(t, "b", false, logs)
+	a, _ := named(t, "a", nil)
+	b, greetings := named(t, "b", logs)
 	out, err := a.Dial(identified("b", b), testTimeout)
 	if err != nil {
 		t.Fatal(err)
@@ -128,61 +127,40 @@ func shutdownLayer(t *testing.T, s *StreamLayer) {
 	}
 }
 
-// TestGreetingDuringAnUpgrade: a node of the first release neither greets nor understands it,
-// and is served until there are none left.
-func TestGreetingDuringAnUpgrade(t *testing.T) {
-	old := newLayer(t, nil)
-	for _, plain := range []bool{true, false} {
-		upgraded, _ := named(t, "a", plain, nil)
-		out, err := upgraded.Dial(identified("old", old), testTimeout)
-		if (err == nil) != plain {
-			t.Errorf("plain %t: calling an old node: %v", plain, err)
-		}
-		if err == nil {
-			in, err := old.Accept()
-			if err != nil {
-				t.Fatal(err)
-			}
-			exchange(t, out, in)
-			in.Close()
-			out.Close()
-		}
-		call := dialLayer(t, old, upgraded)
-		if plain {
-			in, err := upgraded.Accept()
-			if err != nil {
-				t.Fatal(err)
-			}
-			exchange(t, call, in)
-			in.Close()
-		} else {
-			ended(t, call)
-		}
+// A machine that takes over the address of a stopped server has no state yet. If it served a caller that does not say
+// whom it wants, it would vote in the name of the stopped server.
+func TestNoConnectionWithoutAGreeting(t *testing.T) {
+	logs := &logBuffer{}
+	server, _ := named(t, "replacement", logs)
+	conn, err := net.Dial("tcp", server.Addr().String())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+	if _, err := io.WriteString(conn, ungreetedPreface); err != nil {
+		t.Fatal(err)
+	}
+	ended(t, conn)
+	if got := logs.String(); !strings.Contains(got, "version 0.1.0") {
+		t.Errorf("the log does not name the caller's version:\n%s", got)
 	}
 }
 
-// A node that stops may close a connection during the greeting, as the first release does. The machine that takes over its
-// address has no state yet, so it would accept a caller that does not greet, and vote in the name of the stopped node.
-func TestAReplacedNodeIsNotTakenForTheFirstRelease(t *testing.T) {
-	closesAtGreeting := newLayer(t, nil)
-	replacement, _ := named(t, "replacement", true, nil)
-	caller, _ := named(t, "caller", true, nil)
-	addr := closesAtGreeting.Addr().String()
-	caller.cfg.Dial = func(ctx context.Context, network, _ string) (net.Conn, error) {
-		defer func() { addr = replacement.Addr().String() }()
-		return new(net.Dialer).DialContext(ctx, network, addr)
+func TestAClosedGreetingIsNotRepeated(t *testing.T) {
+	caller, _ := named(t, "caller", nil)
+	calls := 0
+	caller.cfg.Dial = func(context.Context, string, string) (net.Conn, error) {
+		calls++
+		conn, stopped := net.Pipe()
+		return conn, stopped.Close()
 	}
-	conn, err := caller.Dial(identified("stopped", closesAtGreeting), testTimeout)
-	if err == nil {
-		conn.Close()
-	}
-	if !errors.Is(err, ErrRefused) {
-		t.Errorf("got the error %v, want a refusal by the replacement", err)
+	if _, err := caller.Dial(raft.ServerAddress(IdentifiedAddr("stopped", "127.0.0.1:1")), testTimeout); err == nil || calls != 1 {
+		t.Errorf("got the error %v after %d connections, want an error after one", err, calls)
 	}
 }
 
 func TestGreetingIsBounded(t *testing.T) {
-	s, _ := named(t, "a", false, nil)
+	s, _ := named(t, "a", nil)
 	for name, sent := range map[string]string{
 		"long":     "\xff\xff" + strings.Repeat("x", 70_000),
 		"no JSON":  "\x00\x03abc",
@@ -193,7 +171,7 @@ func TestGreetingIsBounded(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer c.Close()
-		_, _ = io.WriteString(c, greetedPreface+sent) // it may hang up before the end
+		_, _ = io.WriteString(c, preface+sent) // it may hang up before the end
 		if err := c.(*net.TCPConn).CloseWrite(); err != nil && name != "long" {
 			t.Fatal(err)
 		}

@@ -114,7 +114,7 @@ func TestStreamOfASecuredCluster(t *testing.T) {
 	if _, err := secured.Dial(raft.ServerAddress(layer(nil).Addr().String()), testTimeout); err == nil || !strings.Contains(err.Error(), "or no key file: copy the key file there") {
 		t.Errorf("a node without a key: %v", err)
 	}
-	ended(t, dialLayer(t, layer(nil), secured))
+	wantRefused(t, layer(nil), secured)
 	if !strings.Contains(logs.String(), "copy the key file there and reload its agent") {
 		t.Error("the log does not say what to do about a plain caller")
 	}

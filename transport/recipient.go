@@ -9,8 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
-// What a request from node to node says of whom it is for. Nodes of the first release say
-// neither, and read neither.
+// These headers name the node and the cluster that a request from another node is meant for.
 const (
 	recipientHeader = "X-Rota-To"
 	clusterHeader   = "X-Rota-Cluster"

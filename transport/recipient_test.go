@@ -26,7 +26,7 @@ func TestRequestsReachWhoWasMeant(t *testing.T) {
 		served            bool
 	}{
 		{"a person", "", addr, true},
-		{"a node of the first release", "", addr, true},
+		{"a caller that names no recipient", "", addr, true},
 		{"the right one", "c", IdentifiedAddr("b", addr), true},
 		{"a caller without a cluster", "", IdentifiedAddr("b", addr), true},
 		{"the node that was there", "c", IdentifiedAddr("a", addr), false},

@@ -10,17 +10,15 @@ import (
 	"net"
 	"net/netip"
 	"sync"
-	"syscall"
 	"time"
 
 	"github.com/hashicorp/raft"
 )
 
-// A preface opens every raft connection: whoever does not send one has the wrong
-// port. The first release sends the plain one, and no greeting behind it.
+// preface opens every Raft connection, and a greeting follows it. Version 0.1.0 sends ungreetedPreface and no greeting.
 const (
-	plainPreface   = "rota-raft/1\n"
-	greetedPreface = "rota-raft/2\n"
+	preface          = "rota-raft/2\n"
+	ungreetedPreface = "rota-raft/1\n"
 )
 
 const (
@@ -31,7 +29,7 @@ const (
 	maxAcceptDelay = time.Second
 )
 
-// StreamConfig describes a StreamLayer. Listener and Logger are required.
+// StreamConfig describes a StreamLayer. Listener, Greet, Admit and Logger are required.
 type StreamConfig struct {
 	// Listener is closed by the layer.
 	Listener net.Listener
@@ -42,13 +40,10 @@ type StreamConfig struct {
 	Link *Link
 	// Dial replaces TCP.
 	Dial DialFunc
-	// Greet returns what is said to a node before anything else; nil: nothing is.
+	// Greet returns the greeting that opens a connection to a node.
 	Greet func(node string) Greeting
-	// Admit returns why a caller is not served. Required with Greet.
+	// Admit returns an error if a caller must not be served.
 	Admit func(Greeting) error
-	// Plain reports whether there may be nodes of the first release, which neither greet
-	// nor understand it. Required with Greet.
-	Plain func() bool
 	// Refused hears of each call that ends with ErrRefused; nil: nobody does.
 	Refused func(error)
 	// MaxConns bounds accepted connections, those that have not yet sent the
@@ -84,8 +79,8 @@ var _ raft.StreamLayer = (*StreamLayer)(nil)
 
 // NewStreamLayer starts accepting connections.
 func NewStreamLayer(cfg StreamConfig) (*StreamLayer, error) {
-	if cfg.Listener == nil || cfg.Logger == nil {
-		return nil, errors.New("raft stream layer: Listener and Logger are required")
+	if cfg.Listener == nil || cfg.Greet == nil || cfg.Admit == nil || cfg.Logger == nil {
+		return nil, errors.New("raft stream layer: Listener, Greet, Admit and Logger are required")
 	}
 	if cfg.Advertise == nil {
 		cfg.Advertise = cfg.Listener.Addr()
@@ -180,7 +175,7 @@ func (s *StreamLayer) readPreface(conn net.Conn) (net.Conn, error) {
 	}
 	// One byte at a time would be kinder to no one: whatever is wrong is wrong
 	// within these few.
-	buf := make([]byte, len(plainPreface))
+	buf := make([]byte, len(preface))
 	if _, err := io.ReadFull(conn, buf); err != nil {
 		return conn, fmt.Errorf("no preface: %w", err)
 	}
@@ -206,15 +201,13 @@ func (s *StreamLayer) secure(conn net.Conn) (net.Conn, error) {
 }
 
 func (s *StreamLayer) checkPreface(conn net.Conn, sent string) error {
-	switch {
-	case sent == greetedPreface && s.cfg.Greet != nil:
+	switch sent {
+	case preface:
 		return answerGreeting(conn, s.cfg.Admit)
-	case sent != plainPreface:
-		return fmt.Errorf("this is the raft port, and it does not begin with %q but with %q", greetedPreface, sent)
-	case s.cfg.Greet != nil && !s.cfg.Plain():
-		return errors.New("the caller does not identify itself, because its version is too old for the cluster's log format; install the version of the other nodes there")
+	case ungreetedPreface:
+		return errors.New("the caller runs version 0.1.0, which does not identify itself; stop it, and start it with the version of this server")
 	}
-	return nil
+	return fmt.Errorf("this is the raft port, and it does not begin with %q but with %q", preface, sent)
 }
 
 // Accept implements net.Listener.
@@ -268,63 +261,18 @@ func (s *StreamLayer) dialSelf(ctx context.Context) (net.Conn, error) {
 	}
 }
 
-// open connects and sends the greeting. A node of the first release closes the connection at that, and is called again
-// without a greeting.
+// open connects to a node and greets it, within the deadline of ctx.
 func (s *StreamLayer) open(ctx context.Context, node, addr string) (net.Conn, error) {
-	if s.cfg.Greet == nil {
-		return s.introduce(ctx, addr, sayPlain)
-	}
-	conn, err := s.openGreeted(ctx, node, addr)
-	if !hungUp(err) || !s.cfg.Plain() {
-		return conn, err
-	}
-	// A node that stops also closes the connection, and another node may have its address by now. So the plain connection
-	// is made first, and is used only if a later greeting is closed too. If that greeting reaches yet another process, the
-	// one that accepted the plain connection has ended.
-	plain, err := s.dial(ctx, addr)
-	if err != nil {
-		return nil, err
-	}
-	conn, err = s.openGreeted(ctx, node, addr)
-	if !hungUp(err) {
-		plain.Close()
-		return conn, err
-	}
-	return begin(ctx, plain, sayPlain)
-}
-
-func (s *StreamLayer) openGreeted(ctx context.Context, node, addr string) (net.Conn, error) {
-	conn, err := s.introduce(ctx, addr, func(conn net.Conn) error { return greet(conn, s.cfg.Greet(node)) })
-	if errors.Is(err, ErrRefused) && s.cfg.Refused != nil {
-		s.cfg.Refused(err)
-	}
-	return conn, err
-}
-
-func sayPlain(conn net.Conn) error {
-	_, err := io.WriteString(conn, plainPreface)
-	return err
-}
-
-// hungUp reports whether the other side has ended a connection without a word.
-func hungUp(err error) bool {
-	return errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE)
-}
-
-// introduce connects and has say the first words, within ctx's deadline.
-func (s *StreamLayer) introduce(ctx context.Context, addr string, say func(net.Conn) error) (net.Conn, error) {
 	conn, err := s.dial(ctx, addr)
 	if err != nil {
 		return nil, err
 	}
-	return begin(ctx, conn, say)
-}
-
-// begin has say send the first words on conn, within ctx's deadline. It closes conn if that fails.
-func begin(ctx context.Context, conn net.Conn, say func(net.Conn) error) (net.Conn, error) {
 	deadline, _ := ctx.Deadline()
-	if err := errors.Join(conn.SetDeadline(deadline), say(conn)); err != nil {
+	if err := errors.Join(conn.SetDeadline(deadline), greet(conn, s.cfg.Greet(node))); err != nil {
 		conn.Close()
+		if errors.Is(err, ErrRefused) && s.cfg.Refused != nil {
+			s.cfg.Refused(err)
+		}
 		return nil, err
 	}
 	return conn, nil

@@ -18,7 +18,7 @@ import (
 
 func newLayer(t *testing.T, mod func(*StreamConfig)) *StreamLayer {
 	t.Helper()
-	cfg := StreamConfig{Listener: listen(t), Logger: testLogger()}
+	cfg := StreamConfig{Listener: listen(t), Logger: testLogger(), Greet: func(string) Greeting { return Greeting{} }, Admit: func(Greeting) error { return nil }}
 	if mod != nil {
 		mod(&cfg)
 	}
@@ -38,6 +38,14 @@ func dialLayer(t *testing.T, from, to *StreamLayer) net.Conn {
 	}
 	t.Cleanup(func() { c.Close() })
 	return c
+}
+
+func wantRefused(t *testing.T, from, to *StreamLayer) {
+	t.Helper()
+	if c, err := from.Dial(raft.ServerAddress(to.Addr().String()), testTimeout); err == nil {
+		c.Close()
+		t.Fatal("the connection was accepted")
+	}
 }
 
 // ended waits for the end of a connection and returns what came before it.
@@ -126,7 +134,7 @@ func TestStreamBoundsConnections(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ended(t, dialLayer(t, from, s))
+	wantRefused(t, from, s)
 
 	in.Close() // makes room
 	second.Close()

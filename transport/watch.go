@@ -278,7 +278,7 @@ func (w *watch) listen(ctx context.Context, body io.Reader) error {
 	lines := bufio.NewScanner(body)
 	lines.Buffer(nil, maxPeerLine)
 	for lines.Scan() {
-		if applied, err := strconv.ParseUint(lines.Text(), 10, 64); err == nil { // the first release sends empty lines
+		if applied, err := strconv.ParseUint(lines.Text(), 10, 64); err == nil {
 			w.send(ctx, PeerEvent{Kind: PeerHeard, Applied: applied})
 		}
 	}

@@ -102,11 +102,7 @@ func (l *Incarnations) Superseded(life transport.Life) bool {
 func (l *Incarnations) Silent(node string, extra time.Duration) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	s := l.seen[node]
-	if s.connected && s.Process == "" {
-		return false // the first release sends only empty lines, which are not noted
-	}
-	return time.Since(s.heard) > (aliveFor+extra)*l.pace
+	return time.Since(l.seen[node].heard) > (aliveFor+extra)*l.pace
 }
 
 // LastHeard returns when a node last said something, or the zero time if it never did.

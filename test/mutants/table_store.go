@@ -26,9 +26,9 @@ var storeMutants = []mutant{
 		test:    "^TestLogCache$", in: "./membership/raftnode",
 	},
 	{
-		name: "plain-to-a-successor", breaks: "after one closed greeting, a server calls whoever has the address without a greeting.",
+		name: "served-without-greeting", breaks: "a server accepts a Raft connection that has no greeting.",
 		promise: "a wiped server does not vote under its old identity (P6).",
-		edits:   []edit{{"transport/stream.go", "\tif !hungUp(err) {\n\t\tplain.Close()", "\tif err == nil {\n\t\tplain.Close()"}},
-		test:    "^TestAReplacedNodeIsNotTakenForTheFirstRelease$", in: "./transport",
+		edits:   []edit{{"transport/stream.go", "\tcase ungreetedPreface:\n", "\tcase ungreetedPreface:\n\t\treturn nil\n\tcase \"\":\n"}},
+		test:    "^TestNoConnectionWithoutAGreeting$", in: "./transport",
 	},
 }

@@ -218,7 +218,7 @@ func (a *Agent) openRaft() error {
 	}
 	a.stream, err = transport.NewStreamLayer(transport.StreamConfig{
 		Listener: l, Advertise: advertise, Link: a.security.Link(), Dial: a.seams.Dial, Member: a.isMember, Logger: a.logger,
-		Greet: a.identity.Greet, Admit: a.identity.Admit, Plain: a.identity.Plain, Refused: a.identity.Refused,
+		Greet: a.identity.Greet, Admit: a.identity.Admit, Refused: a.identity.Refused,
 	})
 	if err != nil {
 		return errors.Join(err, l.Close())

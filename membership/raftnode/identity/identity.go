@@ -195,10 +195,6 @@ func (i *Identity) life() transport.Life {
 	return l
 }
 
-// Plain reports whether nodes of the first release, which do not say who they are, may still be
-// members: the cluster gets its name once there are none.
-func (i *Identity) Plain() bool { return i.store.Read().Settings().Cluster == "" }
-
 // Admit returns why a caller on the raft port is not served.
 func (i *Identity) Admit(g transport.Greeting) error {
 	select {
