@@ -21,6 +21,10 @@ const (
 	MinVersion = "0.5.0"
 )
 
+// BelowFloor reports whether the log format is older than [MinFormat]. That is also so on a node that has not replayed its
+// log yet, and in a new cluster until its first leader has raised the format.
+func (s *Settings) BelowFloor() bool { return s.Format < MinFormat }
+
 // lastOpcodes holds the newest opcode of each format, from BaseFormat on.
 var lastOpcodes = [...]Opcode{OpRetryRun, 27, 49, 79, 99, 119, 139, 239, 299, 399, 499}
 

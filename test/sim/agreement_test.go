@@ -46,9 +46,9 @@ func (o *observer) disagree(source string, about duty, format string, args ...an
 func (o *observer) client() *api.Client { return o.clients.apis[o.Leader().Name] }
 
 // playNight plays a night, and compares the reports in each minute. Then it calls morning, which may be nil.
-func playNight(t *testing.T, seed uint64, format int, morning func(*observer)) (o *observer) {
+func playNight(t *testing.T, seed uint64, morning func(*observer)) (o *observer) {
 	synctest.Test(t, func(t *testing.T) {
-		n := newNight(t, seed, format)
+		n := newNight(t, seed)
 		o = &observer{night: n, clients: newClients(n.Cluster), alerts: map[workGroup]map[string]bool{}}
 		defer o.clients.close()
 		outageAfter := 2 + n.rng.IntN(nightMinutes)
@@ -249,7 +249,7 @@ func makeUp(o *observer) {
 // ROTA_SIM_SEED selects one.
 func TestReportsAgreeOnUndoneWork(t *testing.T) {
 	forEachSeed(t, 3, func(t *testing.T, seed uint64) {
-		o := playNight(t, seed, model.Format, makeUp)
+		o := playNight(t, seed, makeUp)
 		for _, d := range o.found {
 			t.Errorf("%s: %s", d.source, d.text)
 		}
@@ -260,33 +260,3 @@ func TestReportsAgreeOnUndoneWork(t *testing.T) {
 		})
 	})
 }
-
-// TestTheComparisonFindsTheFaultsOfFormat9 shows that the comparison can fail. Log format 9 counts failures only for a job
-// as a whole, does not count skipped times as missed, and cannot make up a cancelled time.
-func TestTheComparisonFindsTheFaultsOfFormat9(t *testing.T) {
-	if testing.Short() {
-		t.Skip("make test-system runs it")
-	}
-	t.Parallel()
-	o := playNight(t, oldFormatSeed, 9, nil)
-	for fault, shows := range map[string]func(disagreement) bool{
-		"a success with other params resolves a failure": func(d disagreement) bool {
-			return d.source == "receiver" && d.about.state == workFailed && d.about.params != ""
-		},
-		"health ignores a skipped time":    func(d disagreement) bool { return d.source == "health" && d.about.state == workMissed },
-		"metrics ignore a skipped time":    func(d disagreement) bool { return d.source == "metrics" && d.about.state == workMissed },
-		"nothing repeats a cancelled time": func(d disagreement) bool { return d.source == "why" && d.about.state == workCancelled },
-	} {
-		if i := slices.IndexFunc(o.found, shows); i < 0 {
-			t.Errorf("not found: %s", fault)
-		} else {
-			t.Logf("%s: %s", fault, o.found[i].text)
-		}
-	}
-	if o.scrapes.testRules(t) == "" {
-		t.Error("not found: the rules stay silent")
-	}
-}
-
-// oldFormatSeed gives a night in which the first undone time of a job is a cancelled one.
-const oldFormatSeed = 1

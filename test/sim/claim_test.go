@@ -39,12 +39,11 @@ func TestDueWorkLeavesAFailedNode(t *testing.T) {
 		starts int
 		late   time.Duration
 	}{
-		"a server is cut off":        {Options{}, cutOff, 1, 6 * time.Second},
-		"a server loses power":       {Options{}, powerOff, 1, 6 * time.Second},
-		"a worker is cut off":        {Options{Workers: 2}, cutOff, 1, 3 * time.Second},
-		"a worker loses power":       {Options{Workers: 2}, powerOff, 1, 3 * time.Second},
-		"an old supervisor":          {Options{Workers: 2, OldSupervisors: true}, cutOff, 1, 3 * time.Second},
-		"an older worker is cut off": {Options{Workers: 2, Formats: map[string]int{"w1": 9, "w2": 9}}, cutOff, 2, 41 * time.Second},
+		"a server is cut off":  {Options{}, cutOff, 1, 6 * time.Second},
+		"a server loses power": {Options{}, powerOff, 1, 6 * time.Second},
+		"a worker is cut off":  {Options{Workers: 2}, cutOff, 1, 3 * time.Second},
+		"a worker loses power": {Options{Workers: 2}, powerOff, 1, 3 * time.Second},
+		"an old supervisor":    {Options{Workers: 2, OldSupervisors: true}, cutOff, 1, 3 * time.Second},
 	}
 	for name, tt := range sampled(t, cases, "a server is cut off", "a worker loses power") {
 		t.Run(name, func(t *testing.T) {

@@ -11,16 +11,18 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
+const firstOpcodeOfFormat11 model.Opcode = 400
+
 // TestMixedVersions: a cluster with a node of an older version writes nothing
 // that it does not know, through failovers; once it is upgraded everything may be
 // written; and then no older version comes back in.
 func TestMixedVersions(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		formats := map[string]int{"n2": model.BaseFormat}
+		formats := map[string]int{"n2": model.MinFormat}
 		c := NewCluster(t, Options{Formats: formats})
 		written := func() int { return c.Nodes()[0].Store().Read().Settings().Format }
 		newer := func() error {
-			_, _, err := c.Leader().agent.Propose(context.Background(), model.OpRetryRun+1, struct{}{})
+			_, _, err := c.Leader().agent.Propose(context.Background(), firstOpcodeOfFormat11, struct{}{})
 			return err
 		}
 		c.Run(30 * time.Second)
@@ -35,8 +37,8 @@ func TestMixedVersions(t *testing.T) {
 		c.Wait("another leader", 30*time.Second, func() bool { return c.Leader() != nil })
 		leader.Start()
 		c.Wait("all are back", 60*time.Second, c.settled)
-		if got := written(); got != model.BaseFormat {
-			t.Fatalf("format %d is written while n2 knows %d", got, model.BaseFormat)
+		if got := written(); got != model.MinFormat {
+			t.Fatalf("format %d is written while n2 knows %d", got, model.MinFormat)
 		}
 
 		delete(formats, "n2")
@@ -46,7 +48,7 @@ func TestMixedVersions(t *testing.T) {
 		c.Wait("the newest format", 60*time.Second, func() bool { return written() == model.Format })
 		c.Wait("all are back", 60*time.Second, c.settled)
 
-		formats["n3"] = model.BaseFormat
+		formats["n3"] = model.MinFormat
 		c.Nodes()[2].Kill()
 		c.Run(5 * time.Second)
 		c.Nodes()[2].Start()

@@ -108,10 +108,10 @@ type night struct {
 	repaired atomic.Bool
 }
 
-func newNight(t *testing.T, seed uint64, format int) *night {
+func newNight(t *testing.T, seed uint64) *night {
 	n := &night{seed: seed, rng: rand.New(rand.NewPCG(seed, 0))}
-	n.Cluster = NewCluster(t, Options{Formats: map[string]int{"n1": format, "n2": format, "n3": format}, Work: n.outcomeOf})
-	n.Wait("the format", time.Minute, func() bool { return n.settings().Format == format })
+	n.Cluster = NewCluster(t, Options{Work: n.outcomeOf})
+	n.Wait("the format", time.Minute, func() bool { return n.settings().Format == model.Format })
 	services := n.addReceivers(model.ReceiverSpec{Name: "chat", Kind: model.ReceiverSlack}, model.ReceiverSpec{Name: "hook", Kind: model.ReceiverWebhook})
 	n.chat, n.hook = services[0], services[1]
 	content, diags := jobspec.Decode([]jobspec.Source{{Name: "night.hcl", Bytes: []byte(nightJobs)}}, jobspec.Options{})

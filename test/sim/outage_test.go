@@ -118,7 +118,6 @@ func TestOldTasksSurviveAnOutage(t *testing.T) {
 // TestTheWaitFollowsTheAge checks when a worker that is cut off kills a task, and when the leader replaces it.
 func TestTheWaitFollowsTheAge(t *testing.T) {
 	const grace = proc.DefaultGrace
-	olderWorkers := map[string]int{"w1": 9, "w2": 9}
 	cases := map[string]struct {
 		opts            Options
 		own             time.Duration
@@ -128,7 +127,6 @@ func TestTheWaitFollowsTheAge(t *testing.T) {
 		"old":              {age: 90 * time.Second, stopsAfter: 90 * time.Second},
 		"very old":         {age: 11 * time.Minute, stopsAfter: 10 * time.Minute},
 		"own stop_after":   {own: 30 * time.Second, age: 90 * time.Second, stopsAfter: 30 * time.Second},
-		"older worker":     {opts: Options{Formats: olderWorkers}, age: 90 * time.Second, stopsAfter: 30 * time.Second},
 		"older supervisor": {opts: Options{OldSupervisors: true}, age: 90 * time.Second, stopsAfter: 30 * time.Second},
 	}
 	for name, tt := range sampled(t, cases, "young", "old") {
@@ -218,23 +216,6 @@ func TestAnUpdateKeepsTheWaitOfAPinnedTask(t *testing.T) {
 		cut := time.Now()
 		ended, _ := c.awaitReplacement(first, cut)
 		wantAbout(t, "the task ended", ended, time.Duration(model.LongestDefaultStopAfter)+proc.DefaultGrace)
-	})
-}
-
-// TestAWorkerThatWasUpgradedFirstLetsStopAfterGrow upgrades the last server while a newer worker stays connected.
-func TestAWorkerThatWasUpgradedFirstLetsStopAfterGrow(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		formats := map[string]int{"n3": 9}
-		c := NewCluster(t, Options{Workers: 1, Formats: formats})
-		worker := c.node("w1")
-		if c.rowOf(worker).StopAfterGrows {
-			t.Fatal("the log has a field that an older server would drop")
-		}
-		delete(formats, "n3")
-		c.node("n3").Crash()
-		c.node("n3").Start()
-		c.Wait("the log shows what the worker supports", time.Minute, func() bool { return c.rowOf(worker).StopAfterGrows })
-		c.CheckHashes()
 	})
 }
 

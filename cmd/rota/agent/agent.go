@@ -17,7 +17,6 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/leadercall"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
 	"github.com/rota-scheduler/rota/fsm"
@@ -109,11 +108,6 @@ type Seams struct {
 	ReloadError func() error
 }
 
-// stopAfterGrows returns what the node announces as model.Node.StopAfterGrows.
-func (s *Seams) stopAfterGrows() bool {
-	return !s.FixedStopAfter && model.FeatureGrowingStopAfter.InFormat(s.Format)
-}
-
 // complete fills in the real things.
 func (s *Seams) complete() {
 	if s.Wall == nil {
@@ -154,7 +148,6 @@ type Agent struct {
 	runner
 
 	security     *security.Manager
-	formats      *logformat.Tracker
 	bootstrapper *bootstrapper
 	heartbeats   *heartbeats
 	nodes        *nodeService

@@ -2,23 +2,16 @@ package agent
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/restore"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// Reads that only the leader answers, and only once it has made sure that it leads.
-const (
-	// pathIndex answers with an index.
-	pathIndex = "/v1/internal/index"
-	// pathFresh is for clusters of log format 2: their leader may be of a version that has only this.
-	pathFresh = "/v1/nodes?consistent&per_page=1"
-)
+// pathIndex is where the leader responds with its log index, once it has made sure that it still leads.
+const pathIndex = "/v1/internal/index"
 
 // backups implements httpapi.Backups. It reads the state for a backup, and leaves restoring to the Restorer.
 type backups struct {
@@ -53,16 +46,12 @@ func (b *backups) freshIndex(ctx context.Context) (uint64, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, freshIndexTimeout*b.pace)
 	defer cancel()
-	var result api.List[json.RawMessage]
-	request := leaderRequest{path: pathIndex, out: &result.Index, local: func(ctx context.Context) (err error) {
-		result.Index, err = b.ReadIndex(ctx)
+	var index uint64
+	err := b.callLeader(ctx, leaderRequest{path: pathIndex, out: &index, local: func(ctx context.Context) (err error) {
+		index, err = b.ReadIndex(ctx)
 		return err
-	}}
-	if !b.store.Read().Settings().Supports(model.FeatureReadIndexRoute) {
-		request.path, request.out = pathFresh, &result
-	}
-	err := b.callLeader(ctx, request)
-	return result.Index, unlessTimedOut(ctx, err)
+	}})
+	return index, unlessTimedOut(ctx, err)
 }
 
 // freshIndexTimeout bounds the wait for the leader's response. A frozen leader keeps its connections open.

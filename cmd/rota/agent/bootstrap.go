@@ -16,9 +16,10 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/membership/raftnode/identity"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// nameRetry is the longest pause between attempts to name the cluster.
+// nameRetry is the pause between attempts to name the cluster.
 const nameRetry = 2 * time.Second
 
 // bootstrapper joins this node to a cluster or bootstraps one, and sees to the cluster's name.
@@ -82,7 +83,8 @@ func (b *bootstrapper) resumeTime(ctx context.Context) error {
 }
 
 // noteClockRestart records in the log that cluster time may go back (rule 19). It bypasses the proposer, which accepts
-// no commands until the leader has a time.
+// no commands until the leader has a time. For the same reason it precedes the raise of the log format, so an older
+// format goes without the record.
 func (b *bootstrapper) noteClockRestart(ctx context.Context) error {
 	if !b.store.Read().Settings().Supports(model.FeatureGrowingStopAfter) {
 		return nil
@@ -96,23 +98,15 @@ func (b *bootstrapper) noteClockRestart(ctx context.Context) error {
 	return nil
 }
 
-// nameCluster, on the leader, puts the cluster's name into the log once every member knows that
-// command.
+// nameCluster runs on the leader, and puts the cluster's name into the log if it has none.
 func (b *bootstrapper) nameCluster(ctx context.Context) error {
-	for ctx.Err() == nil {
-		v := b.store.Watch()
-		settings := v.Settings()
-		if settings.Cluster != "" {
-			return nil
+	for b.store.Read().Settings().Cluster == "" {
+		if err := b.proposeName(ctx); err != nil && ctx.Err() == nil {
+			b.logger.Warn("cannot record the name of the new cluster; trying again", "error", err)
 		}
-		if settings.CheckFormat(model.OpNameCluster) == nil {
-			if err := b.proposeName(ctx); err != nil && ctx.Err() == nil {
-				b.logger.Warn("cannot record the name of the new cluster; trying again", "error", err)
-			}
+		if !tick.Sleep(ctx, nameRetry*b.pace) {
+			break
 		}
-		wait, cancel := context.WithTimeout(ctx, nameRetry*b.pace)
-		_ = v.Wait(wait) // the loop looks itself
-		cancel()
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
@@ -55,6 +56,7 @@ type cluster struct {
 	identity *identity.Identity
 	handover *handover.Mover
 	hold     *logformat.Hold
+	formats  *logformat.Tracker
 	loads    load.Table
 	// loadsCache and contactsCache hold what this node, as a follower, last fetched from the leader.
 	loadsCache    tableCache[model.NodeLoad]
@@ -78,6 +80,8 @@ type cluster struct {
 	leading atomic.Uint64
 	// founding is set while this node leads a cluster that is being set up.
 	founding atomic.Pointer[founding]
+	// blockage is from the leader's latest response to a heartbeat. It is nil unless the leader is below the floor.
+	blockage atomic.Pointer[blockage]
 	// unhealthy is the leader's latest account of the nodes' health.
 	unhealthy atomic.Pointer[unhealthy]
 }
@@ -92,16 +96,17 @@ func (c *cluster) Leader() (api.Leader, bool) {
 	return c.describeLeader(id)
 }
 
-// describeLeader returns the name and the address of the leader with the given ID, if they are known.
+// describeLeader returns the name and the address of the leader with the given ID, if they are known and
+// this server may follow it.
 func (c *cluster) describeLeader(id string) (api.Leader, bool) {
 	if id == "" {
 		return api.Leader{}, false
 	}
 	if m, ok := c.gossip.Member(id); ok {
-		return api.Leader{ID: id, Name: m.Name, HTTP: m.HTTPAddr}, true
+		return api.Leader{ID: id, Name: m.Name, HTTP: m.HTTPAddr}, id == c.self.ID || c.mayFollow(m.FormatVersion)
 	}
 	if n := c.store.Read().Node(id); n != nil {
-		return api.Leader{ID: id, Name: n.Name, HTTP: n.HTTPAddr}, true
+		return api.Leader{ID: id, Name: n.Name, HTTP: n.HTTPAddr}, c.mayFollow(n.Format)
 	}
 	return api.Leader{}, false
 }
@@ -138,14 +143,15 @@ func hasStopped(m membership.Member) bool {
 
 // NoLeader returns since when this node has known no leader, and why if it is in no cluster.
 func (c *cluster) NoLeader() health.NoLeader {
-	if id, _ := c.raft.Leader(); id != "" {
+	problem := c.floorProblem()
+	if id, _ := c.raft.Leader(); id != "" && (problem == "" || c.isBlocked()) {
 		return health.NoLeader{}
 	}
 	since := c.raft.Raft().LastContact()
 	if since.IsZero() {
 		since = c.started
 	}
-	return health.NoLeader{Since: since, Outside: c.gossip.Outside()}
+	return health.NoLeader{Since: since, Outside: cmp.Or(problem, c.gossip.Outside())}
 }
 
 // ReadIndex returns an index from which a read sees every acknowledged write.
@@ -202,9 +208,9 @@ func (c *cluster) hasReplayed() bool {
 	return c.replayed.Load()
 }
 
-// Replayed returns nil once hasReplayed.
+// Replayed returns nil once this node's store is current enough for reads.
 func (c *cluster) Replayed(ctx context.Context) error {
-	for !c.hasReplayed() {
+	for !c.hasReplayed() && !c.isBlocked() {
 		if !tick.Sleep(ctx, replayPoll) {
 			return fmt.Errorf("%w: this node has not caught up with the cluster since it started; ask another node, or wait", transport.ErrNoLeader)
 		}

@@ -10,16 +10,11 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// noteLeader adds this leader's term to the history of the cluster, as soon as the log format allows that.
+// noteLeader adds this leader's term to the history of the cluster.
 func (a *Agent) noteLeader(ctx context.Context) {
 	note := fsm.NoteLeader{At: a.clock.Now(), Term: a.raft.Raft().CurrentTerm(), Name: a.self.Name}
 	note.Planned = a.raft.UnplannedTerm() == 0 && len(a.Voters()) > 1 // a single voter asks nobody for a vote
 	for ctx.Err() == nil {
-		v := a.store.Watch()
-		if !v.Settings().Supports(model.FeatureClusterEvents) {
-			_ = v.Wait(ctx) // the error only says that ctx has ended
-			continue
-		}
 		if _, _, err := a.propose(ctx, model.OpNoteLeader, note); err == nil {
 			return
 		}

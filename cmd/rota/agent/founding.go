@@ -25,7 +25,7 @@ func (f *founding) isComplete(settings *model.Settings) bool {
 // noteFounding makes writes wait if this node has become the leader of a new cluster.
 func (a *Agent) noteFounding() {
 	f := &founding{until: time.Now().Add(foundingWait * a.pace), withKey: a.security.Link().RefusesPlain()}
-	if a.startedEmpty && a.hold.Announced() == model.Format && !f.isComplete(a.store.Settings()) {
+	if a.startedEmpty && a.hold.Announced() >= model.MinFormat && !f.isComplete(a.store.Settings()) {
 		a.founding.Store(f)
 	}
 }

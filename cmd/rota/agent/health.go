@@ -21,6 +21,8 @@ func (c *cluster) Health() map[string]model.Health {
 	found := map[string]model.Health{}
 	last, term := c.unhealthy.Load(), c.term.Load()
 	switch {
+	case c.isBlocked():
+		return c.healthByGossip()
 	case c.IsLeader():
 		if term != nil {
 			maps.Copy(found, term.Unhealthy())

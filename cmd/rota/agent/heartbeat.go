@@ -10,11 +10,9 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor"
-	"github.com/rota-scheduler/rota/scheduling/leader/registrar"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -49,7 +47,7 @@ type heartbeat struct {
 type heartbeatAnswer struct {
 	// Now is cluster time without its correction.
 	Now model.Time `json:"now"`
-	// Source identifies the clock that Now was read from. It is 0 if the leader is an older version.
+	// Source identifies the clock that Now was read from.
 	Source int64 `json:"source,omitempty"`
 	// Restarts is the result of Clock.Restarts on the leader.
 	Restarts uint32 `json:"restarts,omitempty"`
@@ -60,6 +58,8 @@ type heartbeatAnswer struct {
 	Unhealthy map[string]model.Health `json:"ailing,omitempty"`
 	// HasProgress is true if the leader has the progress of any attempt. Otherwise followers need not ask for it.
 	HasProgress bool `json:"has_progress,omitempty"`
+	// Blockage is set if the leader grants no leases, because it is below the floor.
+	Blockage *blockage `json:"blockage,omitempty"`
 }
 
 // heartbeats keep this node's lease alive: each brings the leader this node's load, and the node what the
@@ -68,7 +68,6 @@ type heartbeats struct {
 	*cluster
 	keeper   leaseKeeper
 	executor *executor.Engine
-	formats  *logformat.Tracker
 	comparer *replicas.Comparer
 	backups  *autobackup.Writer
 	disk     *disk.Watcher
@@ -79,8 +78,6 @@ type heartbeats struct {
 	reportCopies func(*model.NodeLoad)
 	findings     func() *model.NodeFindings
 	crashed      bool // see heartbeat.Crashed
-
-	noJobs registrar.NoJobsWarning
 }
 
 // run sends heartbeats until ctx ends.
@@ -93,10 +90,7 @@ func (h *heartbeats) run(ctx context.Context) error {
 			return err
 		}
 		pause := h.timing.Heartbeat
-		err := h.formats.CheckOwnName()
-		if err == nil {
-			err = h.send(ctx)
-		}
+		err := h.send(ctx)
 		switch reason := refusalOf(err); {
 		case err == nil:
 			refused = ""
@@ -123,9 +117,6 @@ func (h *heartbeats) run(ctx context.Context) error {
 func refusalOf(err error) string {
 	if answer, ok := errors.AsType[*transport.APIError](err); ok && (answer.Status == http.StatusConflict || answer.Status == http.StatusMisdirectedRequest) {
 		return answer.Message
-	}
-	if errors.Is(err, model.ErrFormat) {
-		return err.Error()
 	}
 	return ""
 }
@@ -160,12 +151,15 @@ func (h *heartbeats) send(ctx context.Context) error {
 	received := h.clock.Mono()
 	h.clock.NoteLeaderDoubt(answer.Doubt) // first, because this node may become the leader between the two calls
 	h.clock.SampleAfter(answer.Restarts, answer.Source, answer.Now, sent, received)
+	h.blockage.Store(answer.Blockage)
+	if answer.Blockage != nil {
+		return errBlocked
+	}
 	h.unhealthy.Store(&unhealthy{nodes: answer.Unhealthy, at: received})
 	h.leaderHasProgress.Store(answer.HasProgress)
 	h.kept.Save()
 	if h.hasReplayed() { // before that, the log may still hold a correction
 		h.keeper.warnOfClock()
-		h.noJobs.Check(h.logger, &h.self, h.store.Settings())
 	}
 	return h.keeper.passContact(ctx, h.keeper.renew(sent, answer.Grant))
 }

@@ -71,15 +71,23 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	}
 	a.clock.Lead() // before this clock's time enters the log or the response to a heartbeat
 	defer a.clock.Follow()
-	a.noteOutage(ctx, log)
+	isNew, outage := a.store.Index() == 0, a.outageSoFar() // before this term appends to the log
+	a.noteFounding()
+	defer a.leading.Store(0)
+	if a.store.Settings().BelowFloor() {
+		a.leading.Store(epoch)
+		a.raiseToFloor(ctx, log)
+	}
+	if ctx.Err() != nil || a.store.Settings().BelowFloor() {
+		return
+	}
+	a.noteOutage(ctx, outage, log)
 	// The barrier itself is no command: what the nodes must have applied is the
 	// last command before it. Raft's own index also counts entries that no store
 	// sees: by that, an idle cluster would grant no lease.
 	barrier := a.store.Index()
 	log.Info("this node is now leading the cluster", "barrier", barrier)
-	a.noteFounding()
 	a.leading.Store(epoch)
-	defer a.leading.Store(0)
 	g, gctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return a.reconciler.Run(gctx) })
 	g.Go(func() error { return a.handover.Run(gctx) })
@@ -88,7 +96,7 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	g.Go(func() error { return a.security.Tend(gctx) })
 	g.Go(func() error { return a.comparer.Run(gctx) })
 	g.Go(func() error { return a.nodes.executors.Run(gctx) })
-	g.Go(func() error { a.tuneRaft(gctx, barrier, log); return nil })
+	g.Go(func() error { a.tuneRaft(gctx, isNew, log); return nil })
 	g.Go(func() error { a.noteLeader(gctx); return nil })
 	g.Go(func() error { return restore.Watch(gctx, replaced) })
 	g.Go(func() error { a.backups.DropStaged(gctx); return nil })
@@ -114,11 +122,11 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 }
 
 // tuneRaft adapts Raft's timings, and records elections and slow disks, until ctx ends.
-func (a *Agent) tuneRaft(ctx context.Context, barrier uint64, log *slog.Logger) {
+func (a *Agent) tuneRaft(ctx context.Context, isNew bool, log *slog.Logger) {
 	cfg := rafttuner.Config{Store: a.store, Now: a.clock.Now, Voters: a.Voters, Loads: a.heardLoads, Propose: a.propose, Pace: a.pace, Logger: log}
 	// The first leader of a cluster has replaced no other. A restore restarts serve in the same term.
 	// With fewer than three voters, every reload causes an election, so elections indicate no fault.
-	if term := a.raft.UnplannedTerm(); barrier == 0 {
+	if term := a.raft.UnplannedTerm(); isNew {
 		a.foundingTerm = term
 	} else if term != a.foundingTerm && len(a.Voters()) >= 3 {
 		cfg.UnplannedTerm = term

@@ -136,21 +136,29 @@ func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
 	if err := errors.Join(s.notCopied(hb.Node, hb.Process), s.nameIsFree(hb.Node), s.checkFormat(hb.Node, hb.Load.FormatHold)); err != nil {
 		return heartbeatAnswer{}, err
 	}
-	s.registrar.See(hb.Node, hb.Crashed)
 	hb.Load.ClockOffset = model.Duration(hb.Offset)
 	s.loads.Note(hb.Node.ID, hb.Load, s.clock.Mono())
+	if s.store.Settings().BelowFloor() {
+		return s.withTime(heartbeatAnswer{Blockage: &blockage{Index: s.store.Index(), Reason: s.formats.ExplainFloor()}}), nil
+	}
+	s.registrar.See(hb.Node, hb.Crashed)
 	s.noteProgress(s.store.Read(), hb.Node.ID, hb.Progress)
 	// A change of status moves this index too. That only raises the floor of incarnations that
 	// this leader has not met.
 	registered := s.store.Read().Node(hb.Node.ID).RegisteredAt(hb.Node.Incarnation)
 	grant := s.grant(hb.Node.ID, hb.Node.Incarnation, registered, &wire.Heartbeat{Applied: hb.Applied, Offset: hb.Offset, Stopping: hb.Stopping})
-	answer := heartbeatAnswer{Now: s.clock.Uncorrected().Now(), Grant: grant, HasProgress: s.progress.InUse(s.clock.Mono())}
-	answer.Source, answer.Restarts = s.clock.Source(), s.clock.Restarts()
-	_, answer.Doubt = s.clock.Offset()
+	answer := s.withTime(heartbeatAnswer{Grant: grant, HasProgress: s.progress.InUse(s.clock.Mono())})
 	if term := s.term.Load(); term != nil && !hb.Stopping {
 		answer.Unhealthy = term.RecentlyUnhealthy()
 	}
 	return answer, nil
+}
+
+// withTime adds the leader's time to the response to a heartbeat.
+func (s *nodeService) withTime(answer heartbeatAnswer) heartbeatAnswer {
+	answer.Now, answer.Source, answer.Restarts = s.clock.Uncorrected().Now(), s.clock.Source(), s.clock.Restarts()
+	_, answer.Doubt = s.clock.Offset()
+	return answer
 }
 
 // grant records the heartbeat of a server or a worker, and returns its lease. registered is as for Leases.Heartbeat.
@@ -204,9 +212,9 @@ func (s *nodeService) checkFormat(n model.Node, hold int) error {
 	if n.Format < written && n.Format == hold {
 		return fmt.Errorf(`%w: node %s holds log format %d, but the cluster already writes %d: run "rota upgrade release" there`, model.ErrConflict, n.Name, hold, written)
 	}
-	if n.Format < written {
-		return fmt.Errorf("%w: node %s (version %s) supports log format %d, but the cluster writes %d: install the version of the other nodes there",
-			model.ErrConflict, n.Name, n.Version, n.Format, written)
+	if needed := max(written, model.MinFormat); n.Format < needed && n.Format != hold {
+		return fmt.Errorf("%w: node %s runs version %s with log format %d, but the leader runs version %s and needs format %d: stop rota on that node, and start the leader's version there",
+			model.ErrConflict, n.Name, n.Version, n.Format, s.self.Version, needed)
 	}
 	return nil
 }

@@ -61,7 +61,7 @@ func (a *Agent) open(ctx context.Context) error {
 	clock.Restore()
 	a.self = a.cfg.Node(kept.ID, kept.Incarnation, a.seams.Build.Version)
 	a.self.Limits, a.self.Isolation, a.self.Format = a.seams.Limits, a.seams.Isolation, a.seams.Format
-	a.self.Podman, a.self.StopAfterGrows = a.seams.Podman, a.seams.stopAfterGrows()
+	a.self.Podman, a.self.StopAfterGrows = a.seams.Podman, !a.seams.FixedStopAfter
 	if a.hold, err = logformat.OpenHold(a.cfg.DataDir, a.seams.Format, a.store, a.logger); err != nil {
 		return fmt.Errorf("%w: %w", config.ErrBadConfig, err)
 	}
@@ -81,7 +81,7 @@ func (a *Agent) open(ctx context.Context) error {
 	if err := a.openParts(ctx, clock); err != nil {
 		return errors.Join(err, http.Close())
 	}
-	a.monitor = &health.Monitor{Store: a.store, Cluster: a.cluster, Clock: a.clock.Now, NodeName: a.self.Name, Waiting: a.waiting}
+	a.monitor = &health.Monitor{Store: a.store, Cluster: a.cluster, Clock: a.clock.Now, NodeName: a.self.Name, Waiting: a.waiting, Blocked: a.floorProblem}
 	a.openWeb(http)
 	return nil
 }
@@ -112,7 +112,7 @@ func (a *Agent) openParts(ctx context.Context, clock *clockfile.Keeper) (err err
 	}
 	a.heartbeats = &heartbeats{
 		measure: a.seams.Load, reportCopies: a.reportCopies, findings: a.findings, crashed: datadir.Crashed(a.cfg.DataDir),
-		cluster: a.cluster, nodes: a.nodes, formats: a.formats, comparer: a.comparer, backups: a.autoBackup, disk: a.disk, kept: clock,
+		cluster: a.cluster, nodes: a.nodes, comparer: a.comparer, backups: a.autoBackup, disk: a.disk, kept: clock,
 		executor: a.executor, keeper: leaseKeeper{lease: a.lease, clock: a.clock, processes: a.processes, logger: a.logger},
 	}
 	return a.openGossip()

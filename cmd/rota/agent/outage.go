@@ -9,9 +9,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// outage returns for how long there has been no leader, to a node that is about to lead, and whether leases have
-// lapsed by that. A lease proves a leader with a quorum, and so does an entry of the log.
-func (c *cluster) outage() (o model.Outage, lapsed bool) {
+// outageSoFar returns the period without a leader, on a node that is about to lead. A lease proves a leader with a
+// quorum, and so does an entry of the log.
+func (c *cluster) outageSoFar() (o model.Outage) {
 	o.Until = c.clock.Now()
 	granted, _, _ := c.lease.Check(0, 0)
 	if o.Restarted = granted == 0; !o.Restarted {
@@ -26,13 +26,14 @@ func (c *cluster) outage() (o model.Outage, lapsed bool) {
 			break
 		}
 	}
-	return o, o.From > 0 && o.Until.Sub(o.From) > c.timing.Lease
+	return o
 }
 
-// noteOutage puts an outage into the log, before the term decides anything that it is the cause of.
-func (c *cluster) noteOutage(ctx context.Context, log *slog.Logger) {
-	o, lapsed := c.outage()
-	if !lapsed || c.store.Read().Settings().CheckFormat(model.OpNoteOutage) != nil {
+// noteOutage ends an outage now, and records it if leases have expired during it. It must be called before the term
+// decides anything that the outage has caused.
+func (c *cluster) noteOutage(ctx context.Context, o model.Outage, log *slog.Logger) {
+	o.Until = c.clock.Now()
+	if o.From <= 0 || o.Until.Sub(o.From) <= c.timing.Lease {
 		return
 	}
 	entry := fsm.Encode(model.OpNoteOutage, fsm.NoteOutage{Outage: o})

@@ -41,7 +41,7 @@ func final(format string, args ...any) *wire.Refusal {
 func (r *Relay) admit(node string, hello *wire.Hello) *wire.Refusal {
 	ctx, cancel := context.WithTimeout(r.ctx, admitIntervals*r.cfg.Interval)
 	defer cancel()
-	if refusal := checkVersion(hello); refusal != nil {
+	if refusal := r.checkVersion(hello); refusal != nil {
 		return refusal
 	}
 	if err := cmp.Or(hello.Worker.Validate(), model.CheckName(hello.Worker.Name)); err != nil {
@@ -77,10 +77,12 @@ func (r *Relay) admit(node string, hello *wire.Hello) *wire.Refusal {
 	return nil
 }
 
-func checkVersion(hello *wire.Hello) *wire.Refusal {
+func (r *Relay) checkVersion(hello *wire.Hello) *wire.Refusal {
 	switch {
-	case hello.Version < wire.MinVersion:
-		return final("the worker's version of rota is too old for this cluster: upgrade the worker")
+	case hello.Version < wire.MinVersion || hello.Worker.Format < model.MinFormat:
+		return &wire.Refusal{Lasting: true, Reason: fmt.Sprintf(
+			"the worker runs version %.64s, but server %s runs version %s, which needs workers of version %s or later: stop rota on the worker, and start the server's version there",
+			hello.Worker.Version, r.cfg.Self.Name, r.cfg.Self.Version, model.MinVersion)}
 	case hello.MinVersion > wire.Version:
 		return &wire.Refusal{Reason: "the worker's version of rota is too new for this server: upgrade the servers first", Lasting: true}
 	}
@@ -89,8 +91,6 @@ func checkVersion(hello *wire.Hello) *wire.Refusal {
 
 func checkCluster(settings *model.Settings, hello *wire.Hello) *wire.Refusal {
 	switch {
-	case !settings.Supports(model.FeatureWorkers):
-		return &wire.Refusal{Reason: `the cluster does not support workers yet: upgrade all servers; "rota upgrade" shows which are missing`}
 	case !settings.Secured:
 		return &wire.Refusal{Reason: `workers require a secured cluster: run "rota secure"`}
 	case hello.Cluster != "" && hello.Cluster != settings.Cluster && hello.Cluster != settings.RecoveredFrom:

@@ -311,7 +311,7 @@ func TestAWorkerCannotFloodTheLog(t *testing.T) {
 
 func TestOnlyTheRegisteredProcessHasASession(t *testing.T) {
 	play(t, func(s *scene) {
-		key, d := must(clusterkey.NewWorkerKey()), model.WorkerDescription{Name: "a", Incarnation: 1, Host: "host", Capacity: 1}
+		key, d := must(clusterkey.NewWorkerKey()), model.WorkerDescription{Name: "a", Incarnation: 1, Host: "host", Capacity: 1, Format: model.Format}
 		original := s.connectAs(key, d)
 		original.Send(wire.KindSubscribe, wire.Subscribe{})
 		d.Host = "clone"

@@ -70,11 +70,11 @@ type Welcome struct {
 	Cluster    string `codec:"c"`
 	// Servers are the HTTP addresses of all servers.
 	Servers []string `codec:"s"`
-	// ServersIndex is like Servers.Index. It is 0 if the server is an older version.
+	// ServersIndex is like Servers.Index. It is 0 only if the server is older than model.MinVersion.
 	ServersIndex uint64 `codec:"si,omitempty"`
 }
 
-// Servers reports a change of the servers to a connected worker. Older workers ignore it.
+// Servers reports a change of the servers to a connected worker.
 type Servers struct {
 	// Addresses are the HTTP addresses of all servers.
 	Addresses []string `codec:"a"`

@@ -49,14 +49,7 @@ func New(store *fsm.Store, now func() model.Time, logger *slog.Logger, propose P
 // See queues a registration if the node's description differs from its row. It does not block. crashed is true if
 // the node's previous agent ended without an orderly stop.
 func (r *Registrar) See(n model.Node, crashed bool) {
-	v := r.store.Read()
-	if !v.Settings().Supports(model.FeatureNodeKeys) {
-		n.Key = "" // older programs would drop it
-	}
-	n.Podman = n.Podman && v.Settings().Supports(model.FeatureContainers) // likewise
-	n.NoJobs = n.NoJobs && v.Settings().Supports(model.FeatureWorkers)
-	n.StopAfterGrows = n.StopAfterGrows && v.Settings().Supports(model.FeatureGrowingStopAfter)
-	if known := v.Node(n.ID); known != nil && sameNode(known, &n) || v.Settings().CheckName(n.Name) != nil {
+	if known := r.store.Read().Node(n.ID); known != nil && sameNode(known, &n) {
 		return
 	}
 	r.mu.Lock()

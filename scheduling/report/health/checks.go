@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -34,7 +33,6 @@ func (h *Health) checks() []check {
 	const ofJobs, ofCluster = true, false
 	settings, current := h.View.Settings(), !h.Behind
 	measured := current && len(h.measuredServers()) > 0
-	recorded := settings.Supports(model.FeatureRaftTimings)
 	return slices.DeleteFunc([]check{
 		{api.CheckLeader, true, h.checkLeader, ofCluster, never},
 		{api.CheckNodes, measured || h.forAlerts, h.checkNodes, ofCluster, always},
@@ -45,10 +43,10 @@ func (h *Health) checks() []check {
 		{api.CheckClocks, measured, h.checkClocksAndZones, ofCluster, always},
 		{api.CheckDisks, measured, h.checkDisks, ofCluster, always},
 		{api.CheckAgents, measured, h.checkAgents, ofCluster, often},
-		{api.CheckCopies, measured && settings.Supports(model.FeatureOutputCopies), h.checkCopies, ofCluster, often},
+		{api.CheckCopies, measured, h.checkCopies, ofCluster, often},
 		{api.CheckLogWrite, measured, h.checkLogWrite, ofCluster, often},
-		{api.CheckElections, current && recorded, h.checkElections, ofCluster, often},
-		{api.CheckTimings, measured && recorded, h.checkTimings, ofCluster, never},
+		{api.CheckElections, current, h.checkElections, ofCluster, often},
+		{api.CheckTimings, measured, h.checkTimings, ofCluster, never},
 		{api.CheckBackups, measured, h.checkBackups, ofCluster, often},
 		{api.CheckUpgrade, measured && h.upgradePending(), h.checkUpgrade, ofCluster, often},
 		{api.CheckExpiry, current, h.checkExpiry, ofJobs, often},
@@ -58,7 +56,7 @@ func (h *Health) checks() []check {
 		{api.CheckNeeds, current, h.checkNeeds, ofJobs, often},
 		{api.CheckFailing, current, h.checkFailing, ofJobs, often},
 		{api.CheckMissed, current, h.checkMissed, ofJobs, often},
-		{api.CheckUndone, current && settings.Supports(model.FeatureHealUndone), h.checkUndone, ofCluster, never},
+		{api.CheckUndone, current, h.checkUndone, ofCluster, never},
 		{api.CheckWaiting, current, h.checkWaiting, ofJobs, often},
 		{api.CheckRuns, current, h.checkRuns, ofJobs, often},
 		{api.CheckSchedules, current, h.checkSchedules, ofJobs, often},

@@ -2,7 +2,6 @@ package health
 
 import (
 	"fmt"
-	"slices"
 	"sync"
 	"time"
 
@@ -83,25 +82,12 @@ func (h *Health) Conditions() (found []model.Condition, reporting map[string]boo
 		}
 		problems := all.atMostEvery(c.every, c.name, func() api.Finding { return all.run(c) }).Problems
 		for i := range problems {
-			if p := &problems[i]; h.isCondition(p) {
+			if p := &problems[i]; p.NeedsAlert(h.Now) {
 				found = append(found, conditionOf(p))
 			}
 		}
 	}
 	return found, reporting
-}
-
-// isCondition reports whether a problem is due for an alert, and whether all nodes can apply that alert.
-func (h *Health) isCondition(p *api.Problem) bool {
-	switch settings := h.View.Settings(); {
-	case !p.NeedsAlert(h.Now):
-		return false
-	case settings.Supports(model.FeatureProblems):
-		return true
-	case p.Kind == model.EventScalingStuck:
-		return settings.Supports(model.FeatureFleetEvents)
-	}
-	return slices.Contains(model.ClusterEvents(), p.Kind)
 }
 
 func conditionOf(p *api.Problem) model.Condition {

@@ -26,6 +26,8 @@ type Health struct {
 	// Leaderless is for how long none has been known. Outside is why this node is in no cluster, if so.
 	Leaderless time.Duration
 	Outside    string
+	// Blocked is the reason why an incomplete upgrade keeps jobs from running, if it does.
+	Blocked string
 	// Behind: the view may be of long ago, since this node has just started.
 	Behind bool
 	Nodes  []api.Node

@@ -237,8 +237,6 @@ func (h *Health) describeMissed(j *catalog.Job) api.Problem {
 	case onlyRestored(j.Stats):
 		p.Text, p.Severity = h.text("job %s may have missed %s", name, t.MissedAt.Seconds()), model.SeverityWarning
 		p.Fix = h.text(`check whether it ran before the restore; "rota why %s" names the command that runs it`, job)
-	case !h.View.Settings().Supports(model.FeatureHealUndone):
-		p.Fix = h.text(`see "rota why %s"; to run the missed times, use rota heal`, job)
 	}
 	p.Text += h.countOtherGroups(others)
 	return p

@@ -26,6 +26,8 @@ type Monitor struct {
 	NodeName string
 	// Waiting returns a function that explains why a shard is blocked.
 	Waiting func(v *fsm.View) func(s *model.Shard) string
+	// Blocked returns the reason why an incomplete upgrade keeps jobs from running, or "". It may be nil.
+	Blocked func() string
 
 	cache Cache
 }
@@ -42,6 +44,10 @@ func (m *Monitor) Gather(ctx context.Context, limit func(*fsm.View) *fsm.View, h
 	short, cancel := context.WithTimeout(ctx, replayWait)
 	defer cancel()
 	h.Behind = m.Cluster.Replayed(short) != nil
+	if m.Blocked != nil {
+		h.Blocked = m.Blocked()
+		h.Behind = h.Behind || h.Blocked != "" // the other checks assume that the leader is working
+	}
 	var asking sync.WaitGroup
 	asking.Go(func() { h.Peers = m.Cluster.Survey(ctx) })
 	nodes := m.NodeStates(ctx)

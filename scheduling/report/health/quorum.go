@@ -47,6 +47,8 @@ func (h *Health) describeQuorum(q api.Quorum) string {
 func (h *Health) checkLeader() api.Finding {
 	p := api.Problem{Kind: model.ProblemNodeBehind, Node: h.Self, Fix: h.text("try again in a moment, or query another node with --addr")}
 	switch {
+	case h.Blocked != "":
+		p = api.Problem{Kind: model.ProblemUpgrade, Severity: model.SeverityDown, Text: h.Blocked}
 	case h.Leader == "":
 		p = api.Problem{Kind: model.EventNoLeader, Severity: model.SeverityDown, Since: h.Now.Add(-model.Duration(h.Leaderless))}
 		p.Text, p.Fix = h.whyNoLeader()

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -52,26 +51,40 @@ type Tracker struct {
 // NewTracker returns a Tracker.
 func NewTracker(cfg Config) *Tracker { return &Tracker{cfg: cfg} }
 
-// Raise runs on the leader and has the cluster write the newest log format that
-// every member knows. It says once which members keep it from more.
+// Raise runs on the leader until ctx ends, and raises the log format to the newest one that every member knows. It logs
+// once which members prevent more.
 func (f *Tracker) Raise(ctx context.Context) error {
+	f.raiseUntil(ctx, func() bool { return false })
+	return nil
+}
+
+// RaiseToFloor is like Raise, but also returns when the format has reached [model.MinFormat].
+func (f *Tracker) RaiseToFloor(ctx context.Context) {
+	f.raiseUntil(ctx, func() bool { return !f.cfg.Store.Settings().BelowFloor() })
+}
+
+func (f *Tracker) raiseUntil(ctx context.Context, done func() bool) {
 	defer f.backupProblem.Store(nil)
 	said := ""
 	var backup backupAttempt
 	for ctx.Err() == nil {
 		changed := f.cfg.Changed()
 		written := f.cfg.Store.Read().Settings().Format
+		next := max(written+1, model.MinFormat) // a format below the floor would help nobody, and could not be undone
 		known, older := f.common(f.cfg.Hold.Announced())
-		if known <= written {
+		if known < next {
 			backup = backupAttempt{}
 			f.backupProblem.Store(nil)
 		} else if f.backUp(ctx, &backup) {
 			f.cfg.Hold.refresh() // a hold may have been set while the backup was written
-			if known, _ = f.common(f.cfg.Hold.Announced()); known > written {
+			if known, _ = f.common(f.cfg.Hold.Announced()); known >= next {
 				f.propose(ctx, written, known)
 			}
 		}
-		if names := strings.Join(older, ", "); names != said {
+		if done() {
+			return
+		}
+		if names := namesOf(older); names != said && written >= model.MinFormat {
 			said = names
 			if names != "" {
 				f.cfg.Logger.Info(`some nodes run an older version or hold the log format; new features are refused until you upgrade them, or run "rota upgrade release" on them`,
@@ -84,7 +97,6 @@ func (f *Tracker) Raise(ctx context.Context) error {
 		case <-tick.After(formatEvery * f.cfg.Pace):
 		}
 	}
-	return nil
 }
 
 func (f *Tracker) propose(ctx context.Context, from, to int) {
@@ -103,7 +115,7 @@ func (f *Tracker) propose(ctx context.Context, from, to int) {
 
 // common returns the newest log format that every member knows, at most want,
 // and the members that know less than want.
-func (f *Tracker) common(want int) (known int, older []string) {
+func (f *Tracker) common(want int) (known int, older []server) {
 	return commonFormat(f.cfg.Servers(), f.cfg.Members(), f.cfg.Store.Read().Node, want)
 }
 
@@ -111,13 +123,13 @@ func (f *Tracker) common(want int) (known int, older []string) {
 // without, and every live member that is about to be added. One that is out of
 // reach counts by what it said last: it comes back to the same log. One that
 // the log does not have counts as the oldest.
-func commonFormat(servers []raft.Server, members []membership.Member, node func(id string) *model.Node, want int) (int, []string) {
+func commonFormat(servers []raft.Server, members []membership.Member, node func(id string) *model.Node, want int) (int, []server) {
 	known := want
-	var older []string
-	note := func(name string, format int) {
-		if format < want {
-			older = append(older, name)
-			known = min(known, format)
+	var older []server
+	note := func(s server) {
+		if s.format < want {
+			older = append(older, s)
+			known = min(known, s.format)
 		}
 	}
 	listed := map[string]bool{}
@@ -125,45 +137,34 @@ func commonFormat(servers []raft.Server, members []membership.Member, node func(
 		listed[m.ID] = true
 		isServer := slices.ContainsFunc(servers, func(s raft.Server) bool { return string(s.ID) == m.ID })
 		if m.Status == membership.StatusAlive || (isServer && m.Status == membership.StatusFailed) {
-			note(m.Name, m.FormatVersion)
+			note(server{m.Name, m.Version, m.FormatVersion, m.Status == membership.StatusAlive})
 		}
 	}
 	for _, s := range servers {
 		if id := string(s.ID); !listed[id] {
 			if n := node(id); n != nil {
-				note(n.Name, n.Format)
+				note(server{name: n.Name, version: n.Version, format: n.Format})
 			} else {
-				note(id, 0)
+				note(server{name: id})
 			}
 		}
 	}
 	return known, older
 }
 
-// MayWrite refuses a command that some member could not apply, and names those.
+// MayWrite refuses a command that some member could not apply, and names those members. Below the floor, it allows only
+// the raise of the format, and the removal of a server that blocks it.
 func (f *Tracker) MayWrite(op model.Opcode) error {
-	if model.FormatOf(op) <= model.BaseFormat {
-		return nil // most commands, and every one whose cost counts
+	settings := f.cfg.Store.Settings()
+	if settings.BelowFloor() && op != model.OpRaiseFormat && op != model.OpSetNodeStatus {
+		return floorError(f.ExplainFloor())
 	}
-	err := f.cfg.Store.Read().Settings().CheckFormat(op)
+	err := settings.CheckFormat(op)
 	if err == nil {
 		return nil
 	}
 	if _, older := f.common(model.FormatOf(op)); len(older) > 0 {
-		return fmt.Errorf("%w; these nodes are older, hold the format or have not reported: %s", err, strings.Join(older, ", "))
+		return fmt.Errorf("%w; these nodes are older, hold the format or have not reported: %s", err, namesOf(older))
 	}
 	return err
-}
-
-// CheckOwnName refuses this node's own name for as long as older members could not apply it,
-// and names those. In a cluster without such members the format is about to be raised.
-func (f *Tracker) CheckOwnName() error {
-	err := f.cfg.Store.Read().Settings().CheckName(f.cfg.Self.Name)
-	if err == nil {
-		return nil
-	}
-	if _, older := f.common(f.cfg.Self.Format); len(older) > 0 {
-		return fmt.Errorf("%w; these nodes are older or have not reported: %s: upgrade them, or start this node with a --name in ASCII", err, strings.Join(older, ", "))
-	}
-	return nil
 }

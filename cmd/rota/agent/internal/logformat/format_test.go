@@ -1,7 +1,7 @@
 package logformat
 
 import (
-	"slices"
+	"strings"
 	"testing"
 
 	"github.com/hashicorp/raft"
@@ -43,7 +43,7 @@ func TestCommonFormat(t *testing.T) {
 		"announces none at all": {servers("a", "b"), []membership.Member{member("a", alive, 2), member("b", alive, 0)}, 0, []string{"b"}},
 	} {
 		known, older := commonFormat(tt.servers, tt.members, func(id string) *model.Node { return rows[id] }, 2)
-		if known != tt.known || !slices.Equal(older, tt.older) {
+		if known != tt.known || namesOf(older) != strings.Join(tt.older, ", ") {
 			t.Errorf("%s: format %d, older %v; want %d, %v", name, known, older, tt.known, tt.older)
 		}
 	}

@@ -90,7 +90,7 @@ func (p *Proposer) Try(op model.Opcode, command any) (any, uint64, error) {
 }
 
 func (p *Proposer) propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
-	entry, err := p.encode(p.actorOf(ctx), op, command)
+	entry, err := p.encode(httpapi.ActorOf(ctx), op, command)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -113,16 +113,6 @@ func (p *Proposer) propose(ctx context.Context, op model.Opcode, command any) (a
 	case <-ctx.Done():
 		return nil, 0, UnknownFate(ctx.Err())
 	}
-}
-
-// actorOf returns who has asked for a change, if that may stand in the log: older nodes, which
-// do not know commands of tokens, could not read the entry.
-func (p *Proposer) actorOf(ctx context.Context) *model.Actor {
-	actor := httpapi.ActorOf(ctx)
-	if actor == nil || p.allowed(model.OpPutToken) != nil {
-		return nil
-	}
-	return actor
 }
 
 // encode makes a command an entry of the log, or refuses it. The actor may be nil.

@@ -80,8 +80,8 @@ func (c *Comparer) Run(ctx context.Context) error {
 			return nil
 		case <-tick.C:
 		}
-		if c.cfg.Store.Index() == compared || c.cfg.Store.Read().Settings().CheckFormat(model.OpCheckState) != nil {
-			continue // nothing has changed, or an older node could not take part
+		if c.cfg.Store.Index() == compared {
+			continue // nothing has changed
 		}
 		index, err := c.once(ctx)
 		if err != nil && ctx.Err() == nil {

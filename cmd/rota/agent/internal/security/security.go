@@ -233,16 +233,14 @@ func (s *Manager) Tend(ctx context.Context) error {
 	for ctx.Err() == nil {
 		v := s.cfg.Store.Watch()
 		settings := v.Settings()
-		if settings.Supports(model.FeatureClusterSecurity) {
-			err := s.tendPublicKey(ctx, &settings.Security)
-			if err == nil && s.link.RefusesPlain() && !settings.Secured {
-				err = s.markSecured(ctx, time.Since(began))
-			}
-			var sealing error
-			lost, sealing = s.tendSecrets(ctx, v, lost)
-			if err = errors.Join(err, sealing); err != nil && ctx.Err() == nil {
-				s.cfg.Logger.Warn("cannot finish securing the cluster or replacing its key; trying again; keep all keys in the key file meanwhile", "error", err)
-			}
+		err := s.tendPublicKey(ctx, &settings.Security)
+		if err == nil && s.link.RefusesPlain() && !settings.Secured {
+			err = s.markSecured(ctx, time.Since(began))
+		}
+		var sealing error
+		lost, sealing = s.tendSecrets(ctx, v, lost)
+		if err = errors.Join(err, sealing); err != nil && ctx.Err() == nil {
+			s.cfg.Logger.Warn("cannot finish securing the cluster or replacing its key; trying again; keep all keys in the key file meanwhile", "error", err)
 		}
 		wait, cancel := context.WithTimeout(ctx, tendEvery*s.cfg.Pace)
 		_ = v.Wait(wait) // the loop looks itself

@@ -55,10 +55,10 @@ func (r *Recorder) isRecent(token *model.Token) bool {
 	return token.LastUsedAt != 0 && r.now().Sub(token.LastUsedAt).Abs() < resolution
 }
 
-// isOutdated reports whether the state has the token, and can and should record a newer use.
+// isOutdated reports whether the state has the token, and should record a newer use.
 func (r *Recorder) isOutdated(v *fsm.View, id string) bool {
 	token := v.Token(id)
-	return token != nil && !r.isRecent(token) && v.Settings().CheckFormat(model.OpNoteTokenUse) == nil
+	return token != nil && !r.isRecent(token)
 }
 
 // Run reports the noted tokens until ctx ends, and then returns nil.
