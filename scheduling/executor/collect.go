@@ -40,7 +40,7 @@ func (e *Engine) collectEnded() {
 		set := mask.New(secrets)
 		maskReport(&one.report, set)
 		one.report.ErrorLine = model.ActivityText(one.report.ErrorLine) // shortening it earlier could cut a secret in two
-		if one.report.Masked == nil && v.Settings().Supports(model.FeatureMaskedValues) {
+		if one.report.Masked == nil {
 			one.report.Masked = maskedOutput(&one.report, set)
 		}
 		e.mu.Lock()

@@ -77,7 +77,7 @@ type Config struct {
 	// sent again, and so does a log that does not show them.
 	Report func(ctx context.Context, reports []fsm.AttemptReport) error
 	// Claim asks the leader to record that this incarnation is about to start attempts (rule 40). It is repeated like
-	// Report. It may be nil only if the node does not announce model.FeatureClaims.
+	// Report.
 	Claim  func(ctx context.Context, attempts []model.AttemptRef) error
 	Logger *slog.Logger
 }
@@ -370,13 +370,9 @@ func (e *Engine) endReport(ref model.AttemptRef, r *proc.Result) *fsm.AttemptRep
 		rep.StartedAt -= model.Time(max(r.EndedMono-r.StartedMono, 0))
 	}
 	rep.OOM = r.OOM && !e.exitCodeDecides(ref, r.ExitResult)
-	if e.knowsFaults() {
-		rep.Fault = e.faultOf(ref, r)
-	}
-	if e.cfg.State.Read().Settings().Supports(model.FeatureResourceUsage) {
-		rep.Used = useOf(r)
-	}
-	if r.Outcome != model.AttemptSucceeded && e.cfg.State.Read().Settings().Supports(model.FeatureErrorLines) {
+	rep.Fault = e.faultOf(ref, r)
+	rep.Used = useOf(r)
+	if r.Outcome != model.AttemptSucceeded {
 		rep.ErrorLine = r.ErrorLine()
 	}
 	if r.Outcome == model.AttemptKilled {

@@ -27,11 +27,6 @@ const (
 // ProbeShell is the program that trial starts run.
 const ProbeShell = "/bin/sh"
 
-// knowsFaults reports whether the cluster accepts faults in reports.
-func (e *Engine) knowsFaults() bool {
-	return e.cfg.State.Read().Settings().Supports(model.FeatureNodeFaults)
-}
-
 // isNodeRefusal reports whether a start was refused for want of something that every start needs.
 func isNodeRefusal(err error) bool {
 	return errors.Is(err, proc.ErrJournal) || errors.Is(err, proc.ErrExhausted)
@@ -42,7 +37,7 @@ func isNodeRefusal(err error) bool {
 func (e *Engine) giveBack(ref model.AttemptRef, err error) bool {
 	now := e.cfg.Clock.Mono()
 	e.refusedSince.CompareAndSwap(0, now)
-	if since := e.refusedSince.Load(); since == 0 || now-since < int64(refusalTimeout) || !e.knowsFaults() {
+	if since := e.refusedSince.Load(); since == 0 || now-since < int64(refusalTimeout) {
 		return false
 	}
 	e.endUnstarted(ref, refusalText(ref.String(), err), model.FaultOfNode)
@@ -65,7 +60,7 @@ func (e *Engine) faultOf(ref model.AttemptRef, r *proc.Result) model.Fault {
 		return model.FaultOfNode
 	case r.Outcome == model.AttemptStartFailed:
 		return model.FaultOfTask
-	case r.Outcome == model.AttemptFailed && e.isShellFault(r.ExitCode):
+	case r.Outcome == model.AttemptFailed && isShellFault(r.ExitCode):
 		if d := e.definitionOf(ref); d != nil && d.Task.DriverKind().Shell {
 			return model.FaultOfTask
 		}
@@ -74,8 +69,8 @@ func (e *Engine) faultOf(ref model.AttemptRef, r *proc.Result) model.Fault {
 }
 
 // isShellFault reports whether an exit code means that a shell could not run a program.
-func (e *Engine) isShellFault(code int) bool {
-	return code == model.ExitNotFound || code == model.ExitNotExecutable && e.cfg.State.Read().Settings().Supports(model.FeatureNotExecutableFaults)
+func isShellFault(code int) bool {
+	return code == model.ExitNotFound || code == model.ExitNotExecutable
 }
 
 // exitCodeDecides reports whether a task without a memory limit gives the exit code its own meaning, as with

@@ -174,8 +174,7 @@ func (e *Engine) beforeBoot(v nodestate.View, run *model.Run, s *model.Shard, rc
 func (e *Engine) reconcileGate(ctx context.Context, snapshot, watch nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) {
 	switch {
 	case run.StartDeadline != 0 && e.cfg.Clock.Latest().Add(rc.correction) > run.StartDeadline && !s.Maybe:
-		noRoom := !e.hasRoom(s) && snapshot.Settings().Supports(model.FeatureNoRoomReports)
-		e.tombstone(ctx, fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportMissed, NoRoom: noRoom}, rc)
+		e.tombstone(ctx, fsm.AttemptReport{AttemptRef: s.Ref(), Kind: fsm.ReportMissed, NoRoom: !e.hasRoom(s)}, rc)
 	case e.conditionMet(snapshot, run):
 		e.tryStart(ctx, snapshot, run, s, rc)
 	case run.OverlapPolicy().Skips && !s.Maybe:

@@ -138,7 +138,7 @@ func (e *Engine) prepare(sc *scope, definition *nodestate.Definition) (*model.Ta
 		return nil, nil, err
 	}
 	task = sc.work.resolve(task)
-	if task.Poll != nil && sc.view.Settings().Supports(model.FeaturePollDeadlines) {
+	if task.Poll != nil {
 		if task.HTTP != nil {
 			task.Timeout = cmp.Or(task.Timeout, model.Duration(defaultCallTimeout))
 		}
@@ -258,9 +258,7 @@ func (e *Engine) failStart(ref model.AttemptRef, err error) {
 // task or the node is the likely cause.
 func (e *Engine) endUnstarted(ref model.AttemptRef, why string, fault model.Fault) {
 	report := e.unstartedReport(ref, why)
-	if e.knowsFaults() {
-		report.Fault = fault
-	}
+	report.Fault = fault
 	e.end(ref, report)
 }
 

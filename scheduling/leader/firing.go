@@ -258,7 +258,8 @@ func (f *firer) evaluate(p *firePlan, cur *model.Cursor) (*decidedSchedule, erro
 		return nil, err
 	}
 	decided := &decidedSchedule{cur: cur, version: version, table: table, block: s.Block, instants: instants}
-	return decided, decided.followRules(p.view, s.Schedule)
+	decided.followRules(p.view, s.Schedule)
+	return decided, nil
 }
 
 // placeGate chooses a node for the gate of a new run. It returns nil if it cannot choose one now; the run is then

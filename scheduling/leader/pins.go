@@ -18,7 +18,7 @@ import (
 // The pins follow from the job's latest version and its ledger, so they need nothing that older releases did not store.
 func PinMovedTimes(v *fsm.View, job *model.PutJob, at model.Time) (warnings []string, err error) {
 	warnings, err = setPins(v, job, at)
-	if err == nil && v.Settings().Supports(model.FeatureLocalTimes) {
+	if err == nil {
 		err = setLocalTimes(job)
 	}
 	return warnings, err
@@ -34,7 +34,6 @@ func setPins(v *fsm.View, job *model.PutJob, at model.Time) (warnings []string, 
 	if !slices.ContainsFunc(schedules, model.Schedule.Moves) && !slices.ContainsFunc(before, model.Schedule.Moves) {
 		return nil, nil
 	}
-	supported := v.Settings().Supports(model.FeaturePinnedTimes)
 	pinned := slices.Clone(schedules)
 	for i, j := range predecessors(before, schedules) {
 		if j < 0 {
@@ -52,12 +51,10 @@ func setPins(v *fsm.View, job *model.PutJob, at model.Time) (warnings []string, 
 		if t := model.At(result.Vacated); !result.Vacated.IsZero() && (basis.Vacated == 0 || t < basis.Vacated) {
 			basis.Vacated = t
 		}
-		warnings = append(warnings, pinWarnings(key, &result, supported)...)
+		warnings = append(warnings, pinWarnings(key, &result)...)
 	}
-	if supported {
-		job.Spec.Schedules, job.Basis = pinned, basis
-		job.Next, err = FirstInstants(&job.Spec, at)
-	}
+	job.Spec.Schedules, job.Basis = pinned, basis
+	job.Next, err = FirstInstants(&job.Spec, at)
 	return warnings, err
 }
 
@@ -140,9 +137,8 @@ func historyOf(v *fsm.View, key model.JobKey, schedule int, at model.Time) cron.
 	}
 }
 
-// pinWarnings reports the times that do not follow a changed calendar. supported says whether the cluster can store pins.
-func pinWarnings(key model.JobKey, s *cron.Succession, supported bool) (found []string) {
-	const upgrade = "; rota prevents this once every node is upgraded"
+// pinWarnings reports the times that do not follow a changed calendar.
+func pinWarnings(key model.JobKey, s *cron.Succession) (found []string) {
 	add := func(times []cron.Deviation, format string) {
 		if len(times) == 0 {
 			return
@@ -153,11 +149,6 @@ func pinWarnings(key model.JobKey, s *cron.Succession, supported bool) (found []
 		}
 		found = append(found, fmt.Sprintf("job %s: the time %s%s ", key, d.Original.Format(time.DateTime), more)+
 			fmt.Sprintf(format, d.Instead.Format(time.RFC3339), d.Due.Format(time.RFC3339)))
-	}
-	if !supported {
-		add(s.Held, "was already due at %[2]s, and will be due again at %[1]s"+upgrade)
-		add(s.Late, `moves to %[1]s, which has passed, so it will not run: start it with "rota run"`+upgrade)
-		return found
 	}
 	add(s.Held, "keeps its outcome of %[2]s, so it is not due again at %[1]s")
 	add(s.Late, "moves to %[1]s, which has passed, so it runs at %[2]s")

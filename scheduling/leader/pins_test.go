@@ -286,9 +286,6 @@ func TestCalendarEditsAndTheStateOfTheJob(t *testing.T) {
 			*o = *newOffice(o.world)
 			o.edit(early)
 			o.until(january("04 12:00:00"))
-			if cmd, warnings := o.prepare(specOf("pay", plain)); cmd.Rest.File.Jobs[0].Spec.HasPins() || !strings.Contains(strings.Join(warnings, ""), "once every node is upgraded") {
-				o.t.Errorf("before the upgrade: %+v, %q", cmd, warnings)
-			}
 			o.apply(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
 			o.edit(plain)
 		}, "04 09:00:00 ran"},

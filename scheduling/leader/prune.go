@@ -126,9 +126,6 @@ func (l *Leader) pruneJobs(ctx context.Context, jobs []model.JobKey, forget bool
 // countRows gives the rows that stand for many times their own number, where Apply could not.
 func (l *Leader) countRows(ctx context.Context) {
 	v := l.Store.Read()
-	if !v.Settings().Supports(model.FeatureFireRangeCounts) {
-		return
-	}
 	timesOf := func(f *model.Fire) fsm.Times {
 		if block := v.ScheduleOf(f); block != nil {
 			if s, err := CompileSchedule(f.JobKey(), block); err == nil {
@@ -178,7 +175,7 @@ func (l *Leader) forgetNodes(ctx context.Context, rows *nodeRows) {
 	v := l.Store.Read()
 	now := l.Clock.NowIn(v)
 	gone := l.longGone(v, now)
-	if len(gone) == 0 || (now >= rows.searched && now < rows.searched.Add(model.Duration(searchEvery))) || v.Settings().CheckFormat(model.OpForgetNodes) != nil {
+	if len(gone) == 0 || now >= rows.searched && now < rows.searched.Add(model.Duration(searchEvery)) {
 		return
 	}
 	rows.searched = now

@@ -19,9 +19,6 @@ const maxRevocations = 1000
 
 // revokeSilent records in the log which nodes have lost their lease, and for how long they have been silent.
 func (l *Leader) revokeSilent(ctx context.Context, v *fsm.View) {
-	if !v.Settings().Supports(model.FeatureRevokedLeases) {
-		return
-	}
 	cmd := fsm.RevokeLeases{At: l.Clock.Now()}
 	inContact := l.workersInContact()
 	for n := range v.Nodes() {

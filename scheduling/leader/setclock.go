@@ -26,10 +26,6 @@ func (l *Leader) SetClock(ctx context.Context, cmd fsm.SetClock) (model.Clock, u
 // continues exactly at to. It uses the correction in cmd if to is zero, or if a change forward would otherwise
 // become a change back because to has passed during the wait.
 func (l *Leader) SetClockTo(ctx context.Context, cmd fsm.SetClock, to model.Time) (model.Clock, uint64, error) {
-	settings := l.Store.Read().Settings()
-	if err := settings.CheckFormat(model.OpSetClock); err != nil {
-		return model.Clock{}, 0, err
-	}
 	term, err := l.Leases.Freeze()
 	if err != nil {
 		return model.Clock{}, 0, err

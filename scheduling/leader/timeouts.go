@@ -57,9 +57,6 @@ func (l *Leader) overdueRuns(v *fsm.View) (due []string, wake model.Time) {
 
 // slowRuns returns the runs that are slow by now, and when the next one is.
 func (l *Leader) slowRuns(v *fsm.View) (due []string, wake model.Time) {
-	if v.Settings().CheckFormat(model.OpNoteSlowRuns) != nil {
-		return nil, 0 // the settings are watched
-	}
 	now := l.Clock.NowIn(v)
 	for run := range v.SlowRuns() {
 		if run.SlowAt > now {

@@ -65,7 +65,7 @@ func (l *Leader) explainMisses(ctx context.Context, gates []model.AttemptRef) {
 
 // noteWaits commits the causes of runs that differ from those that the log has.
 func (l *Leader) noteWaits(ctx context.Context, v *fsm.View, runs []*model.Run, differs func(was, is *model.Cause) bool) {
-	if len(runs) == 0 || v.Settings().CheckFormat(model.OpNoteWaits) != nil {
+	if len(runs) == 0 {
 		return
 	}
 	now := l.Clock.NowIn(v)

@@ -28,7 +28,7 @@ func (l *Leader) applyZoneChanges(ctx context.Context) error {
 			rules, correct, wait = current, nil, 0
 		}
 		v := l.Store.Read()
-		if wait > 0 || !v.Settings().Supports(model.FeatureLocalTimes) {
+		if wait > 0 {
 			continue
 		}
 		var moves []fsm.FireDecision
@@ -106,11 +106,8 @@ func moveOf(v *fsm.View, cur *model.Cursor, compiled *cron.Schedule) fsm.FireDec
 }
 
 // followRules adapts the decisions about a schedule if its cursor was computed with other rules for its zone.
-func (s *decidedSchedule) followRules(v *fsm.View, compiled *cron.Schedule) error {
+func (s *decidedSchedule) followRules(v *fsm.View, compiled *cron.Schedule) {
 	cur, first := s.cur, &s.instants[0]
-	if !v.Settings().Supports(model.FeatureLocalTimes) {
-		return s.keepOldTime(compiled)
-	}
 	if !cur.Rewound {
 		if move := moveOf(v, cur, compiled); move.Next != cur.Next {
 			s.move = &move
@@ -123,23 +120,6 @@ func (s *decidedSchedule) followRules(v *fsm.View, compiled *cron.Schedule) erro
 	for i := range s.instants {
 		s.instants[i].local = cronspec.LocalTime(compiled, s.instants[i].next)
 	}
-	return nil
-}
-
-// keepOldTime serves log formats in which a cursor cannot move. The cursor's time stays due, and replaces the later time
-// that the current rules have for it.
-func (s *decidedSchedule) keepOldTime(compiled *cron.Schedule) (err error) {
-	first := &s.instants[0]
-	moved, _ := cronspec.Locate(compiled, s.cur)
-	switch {
-	case s.cur.Rewound || moved != first.next:
-	case len(s.instants) == 1:
-		first.next, err = nextInstant(compiled, moved)
-	default: // both times were missed
-		s.instants = s.instants[1:]
-		s.instants[0].instant = s.cur.Next
-	}
-	return err
 }
 
 // setLocalTimes adds the local times of its first times to a job that is about to be applied.

@@ -53,9 +53,6 @@ var ruleChanges = []ruleChange{
 	{name: "update with east", crons: atNine, steps: "8h30m east update 33h", want: "8h30m1s 32h"},
 	{name: "edited schedule", crons: atNine, steps: "9h10m west edit 11h", want: "9h 10h5m"},
 	{name: "clock set back", crons: atNine, steps: "9h10m west 9h20m back 35h", want: "9h 34h"},
-	{name: "old format west", crons: atNine, format: withoutLocalTimes, steps: "7h west 35h", want: "9h 34h"},
-	{name: "old format east", crons: atNine, format: withoutLocalTimes, steps: "7h east 35h", want: "9h 32h"},
-	{name: "old format outage", crons: atNine, format: withoutLocalTimes, block: model.Schedule{Misfire: model.MisfireAll}, steps: "7h stop west 11h lead 35h", want: "9h 34h"},
 	{name: "cursor of an old format", crons: atNine, format: withoutLocalTimes, steps: "9h10m west upgrade 35h", want: "9h 34h"},
 }
 

@@ -52,9 +52,6 @@ func (n *Notifier) deliver(ctx context.Context) {
 // begin starts the tries that are due and have room, and returns when the next is
 // due; unset if none is.
 func (c *courier) begin(ctx context.Context, v *fsm.View) (wake model.Time) {
-	if v.Settings().CheckFormat(model.OpRecordDeliveries) != nil {
-		return 0 // nothing could be recorded yet; the settings are watched
-	}
 	c.followClock(v.Correction())
 	now, addresses := c.cfg.Now(), newAddresses(v)
 	for n := range v.DueNotifications() {

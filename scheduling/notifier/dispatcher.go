@@ -281,7 +281,7 @@ func (d *dispatcher) outcomeOf(m *message) fsm.Message {
 		}
 	}
 	if m.err == nil {
-		out.Rejoin = d.clearSuspects(m) && d.cfg.Store.Read().Settings().Supports(model.FeatureRefusedMessages)
+		out.Rejoin = d.clearSuspects(m)
 		return out
 	}
 	rest := min(pauseAfter(r.Failures+1, 0), maxRest)
@@ -289,14 +289,14 @@ func (d *dispatcher) outcomeOf(m *message) fsm.Message {
 		rest = max(rest, leastPause(&r.Spec, m.err))
 	}
 	pause := max(pauseAfter(out.Try, rand.Float64()), leastPause(&r.Spec, m.err)) //nolint:gosec // jitter
-	if out.Refused = m.queued && send.IsRefused(m.err) && d.cfg.Store.Read().Settings().Supports(model.FeatureRefusedMessages); out.Refused {
+	out.Refused = m.queued && send.IsRefused(m.err)
+	if out.Refused {
 		rest = max(firstPause, leastPause(&r.Spec, m.err)) // the service works, so there is no reason to back off
 		pause = rest
 	} else if m.queued {
 		d.failedAt[out.Receiver] = d.cfg.Now()
 		d.noteSuspects(m)
-		out.Split = r.Spec.Window() > 0 && out.Try >= suspectAfter && send.MayBlameContent(m.err) &&
-			d.cfg.Store.Read().Settings().Supports(model.FeatureRefusedMessages)
+		out.Split = r.Spec.Window() > 0 && out.Try >= suspectAfter && send.MayBlameContent(m.err)
 		if out.Split && len(m.items) > 1 {
 			pause = rest // the halves are new messages; sharedPause limits the tries
 		}

@@ -364,26 +364,3 @@ func TestCommands(t *testing.T) {
 		}
 	})
 }
-
-// TestWaitsForTheFormat: nothing is sent while older nodes could not apply what
-// must be recorded of it.
-func TestWaitsForTheFormat(t *testing.T) {
-	bubble(t, func(r *rig) {
-		r.store = fsm.NewStore(func(err error) { t.Error(err) })
-		r.index = 0
-		r.apply(model.OpRegisterNode, fsm.RegisterNode{At: r.now(), Node: model.Node{ID: "n1", Name: "n1", Incarnation: 1, Capacity: 1}})
-		w := r.receiver("host", nil)
-		r.job("j", model.Notify{URL: "http://host/"})
-		defer r.lead()()
-		r.end("j")
-		r.after(time.Hour)
-		if n := len(w.requests()); n > 0 {
-			t.Errorf("%d requests", n)
-		}
-		r.apply(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
-		r.after(time.Second)
-		if n := len(w.requests()); n != 1 {
-			t.Errorf("%d requests once it may", n)
-		}
-	})
-}

@@ -23,10 +23,6 @@ func (r *report) raise(cond model.Condition) {
 	if len(r.cmd.Raised) >= maxNoted {
 		return
 	}
-	records := r.Settings().Supports(model.FeatureProblems)
-	if !records {
-		cond.Since = 0
-	}
 	cond.Text = model.ClipWhole(cond.Text, model.MaxErrorText)
 	var jobs []string
 	if cond.Job != "" {
@@ -36,7 +32,7 @@ func (r *report) raise(cond model.Condition) {
 	}
 	switch {
 	case cond.Event != "" && slices.ContainsFunc(r.receivers, func(to *model.Receiver) bool { return r.address(&cond, to, jobs) }):
-	case !records || r.Problem(cond.Key()) != nil:
+	case r.Problem(cond.Key()) != nil:
 		return
 	case cond.Problem != nil: // only record it; an alert that one job's silence holds would hide the jobs that follow
 		cond.Event = ""

@@ -127,7 +127,6 @@ func (w *watcher) clear(r *report, reporting map[string]bool) {
 		if lasts(over, w.over, t, model.ConditionFor) && len(r.cmd.Cleared) < maxNoted {
 			ended := model.Condition{Event: model.EventOfProblem(t.Kind), Subject: cond.Subject, Problem: cond.Problem}
 			ended.Text, ended.Closed = endOf(r, cond, reporting[cond.Subject])
-			ended.Closed = ended.Closed && r.Settings().Supports(model.FeatureClosedAlerts)
 			r.cmd.Cleared = append(r.cmd.Cleared, ended)
 		}
 	}

@@ -216,14 +216,10 @@ func (s *State) missingBesidesRestore(jobs model.Selector, r model.Range, remove
 	return result
 }
 
-// losses returns the cluster's losses of history. Before FeatureRemovedHistory, every removal counts as unrecorded.
+// losses returns the cluster's losses of history.
 func (s *State) losses() model.HistoryLosses {
 	if s.knownLosses == nil {
-		settings := s.Settings()
-		s.knownLosses = cmp.Or(settings.Losses, &model.HistoryLosses{})
-		if !settings.Supports(model.FeatureRemovedHistory) {
-			s.knownLosses = &model.HistoryLosses{Unrecorded: math.MaxInt64}
-		}
+		s.knownLosses = cmp.Or(s.Settings().Losses, &model.HistoryLosses{})
 	}
 	return *s.knownLosses
 }

@@ -72,10 +72,6 @@ func TestRunsRemovedBeforeAnUpgradeAreEstimated(t *testing.T) {
 	w.run("a", model.AttemptFailed, 0)
 	w.run("a", model.AttemptSucceeded, 0)
 	failures := catalog.RunQuery{States: []model.RunState{model.RunFailed}}
-	same(t, "in the old format", w.state().MissingRuns(failures), removedOf("a", midnight+2*hour))
-	w.Put(w.now, hourly("a"))
-	same(t, "with a higher limit", w.state().MissingRuns(failures), removedOf("a", midnight+2*hour))
-	w.Put(w.now, keepingOneRun(hourly("a")))
 	w.Do(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format, At: w.now + oneSecond})
 	w.run("a", model.AttemptSucceeded, 0)
 	w.run("a", model.AttemptSucceeded, 0)

@@ -20,7 +20,7 @@ func (e *explanation) suggestRetry(r *model.Run) {
 		e.suggestNewRun(r)
 		return
 	}
-	changed := job.Version != r.Version && e.Settings().Supports(model.FeaturePipelines)
+	changed := job.Version != r.Version
 	if changed {
 		e.line("The job has changed since: the run has version %d, and the current version is %d", r.Version, job.Version)
 	}

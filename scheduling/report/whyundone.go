@@ -101,11 +101,9 @@ func (e *explanation) notDone(u *model.Undone) {
 
 // suggestMakeUp names a command that makes up work. If the explanation already has a next step, it comes before that.
 func (e *explanation) suggestMakeUp(command string) {
-	switch {
-	case !e.Settings().Supports(model.FeatureHealUndone):
-	case e.suggestion == "":
+	if e.suggestion == "" {
 		e.suggest("To make up the work: %s", command)
-	default:
+	} else {
 		e.answer.Lines = append(e.answer.Lines, e.text("To make up the work: %s", command))
 	}
 }

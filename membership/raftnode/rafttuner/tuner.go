@@ -37,16 +37,13 @@ type Config struct {
 func Run(ctx context.Context, cfg Config) {
 	var timings timingPolicy
 	disks := diskPolicy{}
-	if cfg.UnplannedTerm != 0 && cfg.Store.Read().Settings().Supports(model.FeatureRaftTimings) {
+	if cfg.UnplannedTerm != 0 {
 		election := &fsm.NoteElection{Election: model.Election{Term: cfg.UnplannedTerm, At: cfg.Now()}}
 		for !cfg.propose(ctx, model.OpNoteElection, election) && tick.Wait(ctx, interval*cfg.Pace) {
 		}
 	}
 	for tick.Wait(ctx, interval*cfg.Pace) {
 		s := cfg.Store.Read().Settings()
-		if !s.Supports(model.FeatureRaftTimings) {
-			continue
-		}
 		voters, loads, now := cfg.Voters(), cfg.Loads(), cfg.Now()
 		if next, change := timings.decide(s.AutomaticRaftTimings(), measure(voters, loads)); change {
 			next.Since = now

@@ -133,7 +133,7 @@ func (r *Router) holders(v *fsm.View, origin string, handover bool) []*model.Nod
 	for n := range v.Servers() {
 		leaving := n.Status == model.NodeDraining || n.Status == model.NodeStandby
 		switch {
-		case n.Status == model.NodeLeft || !model.FeatureOutputCopies.InFormat(n.Format):
+		case n.Status == model.NodeLeft:
 			continue
 		case handover && (leaving || n.ID == r.Self):
 			continue

@@ -103,7 +103,7 @@ func errorCode(err error) string {
 func isFinal(err error) bool { return errors.Is(err, errCalledOff) || errors.Is(err, errStillHere) }
 
 func (l *Scaler) recordStep(ctx context.Context, e *model.ScaleEvent, i int, to model.ScaleStep) (ok bool) {
-	if to.Error == "" || !l.Store.Read().Settings().Supports(model.FeatureScaleErrorCodes) {
+	if to.Error == "" {
 		to.ErrorCode = ""
 	}
 	from := &e.Steps[i]
@@ -168,7 +168,7 @@ func (l *Scaler) grow(ctx context.Context, v *fsm.View, step *model.ScaleStep) (
 		return step.State, nil
 	case !s.On():
 		return "", errTurnedOff
-	case s.Buys() && v.Settings().Supports(model.FeatureScalingAwaitsJoin):
+	case s.Buys():
 		return model.ScaleJoining, l.addNode(ctx, v, step)
 	}
 	return model.ScaleDone, l.addNode(ctx, v, step)

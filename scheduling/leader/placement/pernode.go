@@ -52,7 +52,7 @@ func (c *Cluster) cutFor(s *model.Shard, rules *Rules) fsm.Cut {
 	}
 	c.orderForRolling(cut.Nodes, rule)
 	if rule != nil && !rule.Divides() { // the other nodes do all the work of a range or a list
-		cut.OmitsDrained = c.view.Settings().Supports(model.FeatureTaskLastSuccess) && c.hasDrainedNode(anyVersion, s.Weight)
+		cut.OmitsDrained = c.hasDrainedNode(anyVersion, s.Weight)
 	}
 	return cut
 }
@@ -189,7 +189,7 @@ func (c *Cluster) orphaned(run *model.Run, s *model.Shard, rules *Rules) string 
 	}
 	n := c.view.Node(s.NodeID)
 	absent := n != nil && (c.byID[n.ID] == nil || isOutdated(n, rules))
-	if absent && n.Status != model.NodeLeft && c.view.Settings().Supports(model.FeatureAbsentNodes) {
+	if absent && n.Status != model.NodeLeft {
 		rule, _ := c.shardsOf(s)
 		if run != nil && run.BoundByCall() && !rule.ForEachNode() {
 			rule = c.view.BindingRule(run)

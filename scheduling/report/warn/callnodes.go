@@ -115,8 +115,7 @@ func mayBeSkipped(t *model.Task, optional map[string]bool) bool {
 
 // problemOfStep returns why a step would fail or wait, or "". An optional step may be meant for only some of the nodes.
 func (c *callCheck) problemOfStep(spec *model.JobSpec, t *model.Task, whyNot func(*model.Node) string, optional bool) string {
-	named := spec.NodeOfCalledStep(t)
-	if named != "" && c.s.before.Settings().Supports(model.FeatureStepsElsewhere) {
+	if named := spec.NodeOfCalledStep(t); named != "" {
 		return c.problemOfNamedNode(spec, named, whyNot)
 	}
 	var unfit []string
@@ -131,10 +130,7 @@ func (c *callCheck) problemOfStep(spec *model.JobSpec, t *model.Task, whyNot fun
 	}
 	slices.Sort(unfit)
 	fix := `exclude those nodes in the caller, or give the step a constraint with attribute = "name" and one value to run it on that node`
-	switch {
-	case named != "":
-		fix = "it can run on node " + named + " once all servers have been upgraded"
-	case spec.PinnedNode(t) != "":
+	if spec.PinnedNode(t) != "" {
 		fix = "set workspace = false in the step to run it on node " + spec.PinnedNode(t)
 	}
 	return fmt.Sprintf("runs on each node of this task, and would fail on %s (%s): %s", model.Few(unfit, maxNamedNodes), why, fix)
