@@ -48,15 +48,6 @@ type JobSource struct {
 	Commit string `codec:"c,omitempty" json:"commit,omitempty"`
 }
 
-// WithoutCommits returns a copy of the sources for a cluster that lacks [FeatureSourceCommits].
-func WithoutCommits(sources []JobSource) []JobSource {
-	sources = slices.Clone(sources)
-	for i := range sources {
-		sources[i].Commit = ""
-	}
-	return sources
-}
-
 // FitSources returns the sources reduced to their limits and to the given number of bytes in a log entry. File names
 // take precedence over texts. A source that does not fit at all becomes empty.
 func FitSources(sources []JobSource, room int) []JobSource {

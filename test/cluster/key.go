@@ -62,6 +62,7 @@ func (c *Cluster) newClient(n *Node) *api.Client {
 		c.t.Fatal(err)
 	}
 	c.t.Cleanup(client.Close)
+	client.AllowOldAgents() // tests fill clusters of every release with data
 	n.raw = http.DefaultClient
 	if c.keyFile == "" {
 		return client

@@ -13,6 +13,7 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -47,9 +48,11 @@ const (
 	HeaderAdvice = "X-Rota-Advice"
 	// HeaderUser carries the name that the caller claims. The audit log uses it if the credential has no name.
 	HeaderUser = "X-Rota-User"
-	// HeaderClientFormat carries the newest log format that the client knows. A server uses it to decide whether an
-	// omitted setting was removed or is unknown to the client.
+	// HeaderClientFormat carries the newest log format that the client knows. A server refuses a client that is too old,
+	// and uses it to decide whether an omitted attribute was removed or is unknown to the client.
 	HeaderClientFormat = "X-Rota-Client-Format"
+	// HeaderAgentFormat is set on responses, and carries the newest log format that the agent knows.
+	HeaderAgentFormat = "X-Rota-Agent-Format"
 )
 
 // Client calls the HTTP API of an agent. Any server accepts any request. A Client is safe for concurrent use.
@@ -62,6 +65,8 @@ type Client struct {
 	// resolver looks up the names of agents; nil: who opens the connections does.
 	resolver dnsname.Resolver
 	pinned   *pinned
+	// accepted is true once the version of the agent needs no further check.
+	accepted *atomic.Bool
 }
 
 // NewClient returns a client for the agent at addr, which has the form "http://host:port", "host:port" or "host". It
@@ -98,7 +103,7 @@ func NewClientOver(addr string, dial func(ctx context.Context, network, addr str
 	// Agents forward by themselves and never redirect; following one could
 	// send a write twice.
 	stay := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
-	return &Client{agents: agents, pinned: &pinned{}, resumeFor: resumeFor, secrets: &secrets{}, http: &http.Client{Transport: transport, CheckRedirect: stay}}, nil
+	return &Client{agents: agents, pinned: &pinned{}, accepted: &atomic.Bool{}, resumeFor: resumeFor, secrets: &secrets{}, http: &http.Client{Transport: transport, CheckRedirect: stay}}, nil
 }
 
 func parseAddr(addr string) (*url.URL, error) {
@@ -175,9 +180,6 @@ func (r *request) at(agent *url.URL) (*url.URL, error) {
 // call sends r and decodes the answer into out, unless that is nil. It returns
 // the answer's index, 0 if it names none.
 func (c *Client) call(ctx context.Context, r request, out any) (uint64, error) {
-	if err := c.checkOptions(ctx, r); err != nil {
-		return 0, err
-	}
 	ctx, cancel := context.WithTimeout(ctx, r.wait+callTimeout)
 	defer cancel()
 	resp, err := c.send(ctx, r)
@@ -207,6 +209,9 @@ func (c *Client) call(ctx context.Context, r request, out any) (uint64, error) {
 // send returns the answer if it is a 2xx; its body is the caller's to close.
 // A request that exceeds the rate of its token has changed nothing, and is repeated for a few seconds.
 func (c *Client) send(ctx context.Context, r request) (*http.Response, error) {
+	if err := c.checkBeforeWrite(ctx, r); err != nil {
+		return nil, err
+	}
 	for try := 1; ; try++ {
 		resp, err := c.sendToAny(ctx, r)
 		if ErrorCode(err) != CodeRateLimited || r.stream != nil || try == maxRateTries {
@@ -279,6 +284,10 @@ func (c *Client) sendToOne(ctx context.Context, r request) (*http.Response, erro
 			err = fmt.Errorf("%w: %w", errOther, err)
 		}
 		return nil, c.broken(r, err)
+	}
+	if err := c.checkAgent(ctx, r, resp.Header); err != nil {
+		resp.Body.Close()
+		return nil, err
 	}
 	if advice := resp.Header.Get(HeaderAdvice); advice != "" && c.agents.advised != nil {
 		c.agents.advised(advice)

@@ -111,7 +111,7 @@ func (c *Client) Settings(ctx context.Context, opt Read) (model.Settings, error)
 	return readOne[model.Settings](ctx, c, "/v1/settings", url.Values{}, opt)
 }
 
-// PutSettings replaces the cluster's settings, except those of later versions of rota. It fails with CodeConflict if
+// PutSettings replaces the cluster's settings. It fails with CodeConflict if
 // they have changed since IfIndex.
 func (c *Client) PutSettings(ctx context.Context, s PutSettings) (model.Settings, error) {
 	settings, err := writeJSON[model.Settings](ctx, c, request{method: http.MethodPut, path: "/v1/settings"}, s)
@@ -130,7 +130,7 @@ func (c *Client) TransferLeader(ctx context.Context) (Leader, error) {
 
 // Version returns the version of the agent.
 func (c *Client) Version(ctx context.Context) (Version, error) {
-	return readOne[Version](ctx, c, "/v1/version", url.Values{}, Read{})
+	return readOne[Version](ctx, c, versionPath, url.Values{}, Read{})
 }
 
 // Healthy returns nil if the agent is alive.

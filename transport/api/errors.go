@@ -16,7 +16,7 @@ type StatusError struct {
 	Code        string
 	Message     string
 	Diagnostics []Diagnostic
-	// Reason and Subject are those of the response. Use [ErrorReason], which also understands older agents.
+	// Reason and Subject are those of the response.
 	Reason, Subject string
 	// Err is the error that broke the connection, if any, or errors.ErrUnsupported if the agent has no such route.
 	Err error

@@ -121,7 +121,7 @@ type Finding struct {
 
 // Severity returns the severity of the finding's worst problem, or its status if it has no problems.
 func (f *Finding) Severity() string {
-	if len(f.Problems) == 0 || f.Problems[0].Severity == "" { // older agents report no severity
+	if len(f.Problems) == 0 {
 		return f.Status
 	}
 	return f.Problems[0].Severity

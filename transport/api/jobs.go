@@ -89,21 +89,17 @@ func (c *Client) PutJobs(ctx context.Context, jobs []model.JobSpec, dryRun bool)
 }
 
 // Put applies jobs, pools, receivers and the other objects of job files atomically. If dryRun is true, nothing is
-// changed. The source text of jobs is omitted if it is too large or if the leader's version does not support it.
+// changed. The source text of jobs is omitted if it is too large.
 func (c *Client) Put(ctx context.Context, put PutJobs, dryRun bool) (PutAnswer, error) {
 	if put.Jobs == nil {
 		put.Jobs = []model.JobSpec{}
 	}
 	if put.fitSources(); len(put.Sources) > 0 {
 		answer, err := writeJSON[PutAnswer](ctx, c, putJobs("", dryRun), put)
-		if isUnknownField(err, "commit") { // the leader is too old for commits
-			put.Sources = model.WithoutCommits(put.Sources)
-			answer, err = writeJSON[PutAnswer](ctx, c, putJobs("", dryRun), put)
-		}
-		if !isUnknownField(err, "sources") && ErrorCode(err) != CodeTooLarge {
+		if ErrorCode(err) != CodeTooLarge {
 			return answer, ofOlderLeader(err)
 		}
-		put.Sources = nil // both are refusals: nothing was applied
+		put.Sources = nil // nothing was applied
 	}
 	answer, err := writeJSON[PutAnswer](ctx, c, putJobs("", dryRun), put)
 	return answer, ofOlderLeader(err)
@@ -126,16 +122,12 @@ func (p *PutJobs) DeclarationWarnings() (warnings []string) {
 	return warnings
 }
 
-// DryRun returns the response that [Client.Put] would return, and changes nothing. It needs only the right to read,
-// unless the leader is too old for that.
+// DryRun returns the response that [Client.Put] would return, and changes nothing. It needs only the right to read.
 func (c *Client) DryRun(ctx context.Context, put PutJobs) (PutAnswer, error) {
 	if put.Sources = nil; put.Jobs == nil {
 		put.Jobs = []model.JobSpec{}
 	}
 	answer, err := writeJSON[PutAnswer](ctx, c, request{method: http.MethodPost, path: "/v1/dry-run"}, put)
-	if ErrorCode(err) == CodeNotFound { // an older leader has no such route
-		return c.Put(ctx, put, true)
-	}
 	return answer, ofOlderLeader(err)
 }
 

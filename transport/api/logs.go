@@ -42,8 +42,6 @@ const (
 	resumePause   = 250 * time.Millisecond
 	// steadyFor is how long a connection without output must last to count as whole.
 	steadyFor = 10 * time.Second
-	// endsWithin is how long the last byte of a log that has ended may take.
-	endsWithin = 5 * time.Second
 )
 
 // ErrLogCut means that the output that was read is incomplete: the stream broke and could not be resumed, only the tail
@@ -66,8 +64,8 @@ type LogChunk struct {
 
 // logReader reads a log as text. Where its connection breaks, or the server gives it up
 // because nobody has read for long, it goes on at the same byte over another one. Only
-// its first answer may be plain text, which nobody can take up again: that of an older
-// agent, or the end of the output that the cluster keeps of a lost node.
+// its first response may be plain text, which cannot be resumed: the end of the output
+// that the cluster keeps of a lost node.
 type logReader struct {
 	ctx    context.Context
 	client *Client
@@ -81,17 +79,13 @@ type logReader struct {
 	next map[string]int64
 	some bool // something was read
 	gaps map[string]logGap
-	// missing is why the output is not whole, as the server says; "": it is, or the server
-	// is an older one.
+	// missing is why the output is not whole, as the server says. It is empty if nothing is missing.
 	missing string
 	// tail is how many bytes came of an output of which the cluster has only the end;
 	// -1: it has all.
 	tail int
 	// mixed is true if the response has the replicated end of the output.
 	mixed bool
-	// textEnd is what the end of a plain answer of a node turned out to be; nil: it is
-	// not known.
-	textEnd error
 
 	opened time.Time
 	broke  time.Time // the first break since something came
@@ -106,14 +100,7 @@ func (l *logReader) open() error {
 	if err != nil {
 		return err
 	}
-	if err := checkSelected(l.req.query, resp); err != nil {
-		resp.Body.Close()
-		return err
-	}
 	l.body, l.chunks, l.tail, l.opened = resp.Body, nil, -1, time.Now()
-	if l.textEnd = io.EOF; resp.Header.Get(headerLogSource) == "node" {
-		l.textEnd = nil
-	}
 	l.missing, l.mixed = resp.Header.Get(HeaderLogMissing), resp.Header.Get(headerLogSource) == "tail"
 	if attempt := resp.Header.Get(HeaderLogAttempt); attempt != "" {
 		l.req.query.Set("attempt", attempt)
@@ -166,49 +153,15 @@ func (l *logReader) readText(p []byte) (int, error) {
 	case errors.Is(err, io.EOF) && (l.tail > model.MaxTail-utf8.UTFMax || l.tail >= 0 && l.missing != "" && selectsLines(l.req.query)):
 		why := cmp.Or(l.missing, "its node is unreachable")
 		err = l.broken(fmt.Errorf("only the last 4 KiB remain: %s", why))
-	case errors.Is(err, io.EOF) && l.tail >= 0: // the replicated end has all that was stored, which may not be everything
+	case errors.Is(err, io.EOF): // the replicated end has all that was stored, which may not be everything
 		err = l.end()
-	case errors.Is(err, io.EOF) && n > 0:
-		err = nil // what has come need not wait for the check of the end
-	case errors.Is(err, io.EOF):
-		if l.textEnd == nil {
-			l.textEnd = l.checkEnd()
-		}
-		err = l.textEnd
 	case err != nil:
 		err = l.broken(err)
 	}
 	return n, err
 }
 
-// checkEnd returns io.EOF if a plain answer that has ended is whole. An older agent that
-// stops, to be replaced perhaps, ends its answers as if they were. Then it cannot be asked
-// for the last byte now, or a newer one answers, or the attempt still goes on. To go on
-// from there is not possible: nothing says how much of the text is of which stream.
-func (l *logReader) checkEnd() error {
-	ctx, cancel := context.WithTimeout(l.ctx, min(endsWithin, l.client.resumeFor))
-	defer cancel()
-	last := l.req
-	last.query = maps.Clone(l.req.query)
-	last.query.Set("tail", "1")
-	resp, err := l.client.send(ctx, last)
-	same := false
-	if err == nil {
-		defer resp.Body.Close()
-		if same = !inChunks(resp) && resp.Header.Get(headerLogSource) == "node"; same {
-			_, err = io.Copy(io.Discard, resp.Body)
-		}
-	}
-	switch {
-	case err == nil && same, err != nil && !Temporary(err):
-		return io.EOF
-	case ctx.Err() != nil && l.ctx.Err() == nil && !last.query.Has("attempt"):
-		return io.EOF // what goes on may be a newer attempt
-	}
-	return l.broken(errors.New("the agent that sent it has stopped, or was replaced, before the end; read it again"))
-}
-
-// take keeps what is new of a chunk: an agent that does not know offsets sends all.
+// take keeps the part of a chunk that has not been read yet.
 func (l *logReader) take(c LogChunk) {
 	l.missing = cmp.Or(c.Missing, l.missing)
 	next, begun := l.next[c.Stream]

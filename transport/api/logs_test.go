@@ -201,58 +201,6 @@ func TestLogsThatCannotBeResumed(t *testing.T) {
 	}
 }
 
-// TestEndOfPlainLogs: an agent of the released version ends its text properly when it
-// stops. That is not the end of the output.
-func TestEndOfPlainLogs(t *testing.T) {
-	text := func(w http.ResponseWriter, _ *http.Request) {
-		w.Header().Set("X-Rota-Log-Source", "node")
-		fmt.Fprint(w, "one\n")
-		_ = http.NewResponseController(w).Flush()
-	}
-	goesOn := func(w http.ResponseWriter, r *http.Request) {
-		text(w, r)
-		<-r.Context().Done()
-	}
-	named, unnamed := api.LogQuery{Follow: true, Attempt: 1}, api.LogQuery{Follow: true}
-	for name, tt := range map[string]struct {
-		query api.LogQuery
-		again http.HandlerFunc
-		whole bool
-	}{
-		"the attempt has ended":     {named, text, true},
-		"the log was removed since": {named, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNotFound) }, true},
-		"a newer attempt goes on":   {unnamed, goesOn, true},
-		"the attempt goes on":       {named, goesOn, false},
-		"a newer agent answers":     {unnamed, func(w http.ResponseWriter, _ *http.Request) { sendLog(w, true, out(0, "one\ntwo\n")) }, false},
-		"no agent answers":          {unnamed, func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, false},
-		"the node cannot be asked":  {named, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) }, false},
-	} {
-		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
-				var calls atomic.Int64
-				c := newPipeClient(t, func(w http.ResponseWriter, r *http.Request) {
-					if calls.Add(1) == 1 {
-						text(w, r)
-					} else {
-						tt.again(w, r)
-					}
-				})
-				if strings.HasSuffix(name, "goes on") {
-					*field[time.Duration](c, "resumeFor") = 300 * time.Millisecond
-				}
-				log, err := c.Logs(t.Context(), "01A", tt.query)
-				if err != nil {
-					t.Fatal(err)
-				}
-				defer log.Close()
-				if text, err := io.ReadAll(log); string(text) != "one\n" || errors.Is(err, api.ErrLogCut) == tt.whole {
-					t.Errorf("%q, %v", text, err)
-				}
-			})
-		})
-	}
-}
-
 // TestLogsThatWereNotStored: the error behind the output says why it is not whole.
 func TestLogsThatWereNotStored(t *testing.T) {
 	const why = "its node could not store all of it: disk full"

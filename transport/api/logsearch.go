@@ -68,9 +68,6 @@ func (c *Client) searchPart(ctx context.Context, runID string, q url.Values) (pa
 		return part, nil, err
 	}
 	defer resp.Body.Close()
-	if err := checkSelected(q, resp); err != nil {
-		return part, nil, err
-	}
 	body, err := io.ReadAll(io.LimitReader(resp.Body, maxMatchesBody))
 	if err == nil {
 		err = json.Unmarshal(body, &part)
@@ -82,13 +79,3 @@ func (c *Client) searchPart(ctx context.Context, runID string, q url.Values) (pa
 }
 
 func selectsLines(q url.Values) bool { return q.Has("lines") || q.Has("since") || q.Has("grep") }
-
-// checkSelected refuses the response of an agent that has ignored the selection of lines.
-func checkSelected(q url.Values, resp *http.Response) error {
-	if !selectsLines(q) || resp.Header.Get(HeaderLogSelected) != "" {
-		return nil
-	}
-	return &StatusError{
-		Status: http.StatusConflict, Code: CodeUpgrading, Message: "the agent's version cannot search output or select lines: upgrade it, or ask another node",
-	}
-}

@@ -42,6 +42,9 @@ func TestTokenThroughProxy(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var received atomic.Int32
 			proxy := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				if r.URL.Path == "/rota/healthz" {
+					return
+				}
 				if received.Add(1); r.URL.Path != "/rota/v1/sessions/end" || r.Header.Get("Authorization") != "Bearer "+token {
 					t.Errorf("%s with %v", r.URL, r.Header)
 				}

@@ -2,9 +2,6 @@ package api
 
 import (
 	"errors"
-	"strings"
-
-	"github.com/rota-scheduler/rota/fsm/lazyregexp"
 )
 
 // Reasons of errors. A reason distinguishes errors that have the same code.
@@ -25,29 +22,5 @@ func ErrorReason(err error) (reason, subject string) {
 	if !ok {
 		return "", ""
 	}
-	for _, older := range olderMessages {
-		if status.Reason != "" || status.Code != older.code {
-			continue
-		}
-		if match := older.message().FindStringSubmatch(status.Message); match != nil {
-			return older.reason, strings.Join(match[1:], "")
-		}
-	}
 	return status.Reason, status.Subject
-}
-
-// olderMessages recognizes the errors of released agents, which send no reason. A group captures the subject.
-var olderMessages = []struct {
-	code, reason string
-	message      lazyregexp.Regexp
-}{
-	{CodeBadRequest, ReasonUnknownField, lazyregexp.New(`unknown field "([^"]*)"`)},
-	{CodeNotFound, ReasonUnknownRoute, lazyregexp.New(`there is no path /v1/`)},
-	{CodeInvalid, ReasonMissingParam, lazyregexp.New(`param "([^"]+)" of job \S+ has no default and must be given`)},
-	{CodeTLSRequired, ReasonSecured, lazyregexp.New(`cluster is secured`)},
-}
-
-func isUnknownField(err error, name string) bool {
-	reason, subject := ErrorReason(err)
-	return reason == ReasonUnknownField && subject == name
 }

@@ -131,29 +131,3 @@ func TestShadowIsForNewJobs(t *testing.T) {
 		t.Errorf("released: %+v", job)
 	}
 }
-
-// TestWhatOlderNodesWouldLeaveOut: they would start a job that is meant to be in shadow mode.
-func TestWhatOlderNodesWouldLeaveOut(t *testing.T) {
-	w := newWorld(t)
-	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FeatureTriggers.Format() - 1})
-	paused, called, home := spec("a"), spec("a"), spec("a")
-	paused.Paused, called.Triggers, home.Tasks[0].Dir = true, []model.Trigger{{Kind: model.TriggerCall}}, "~"
-	for _, body := range []api.PutJobs{
-		{Jobs: []model.JobSpec{spec("a")}, Shadow: true}, {Calendars: calendarWith("2026-10-01")}, {Defaults: []model.NamespaceDefaults{{}}},
-		{Jobs: []model.JobSpec{paused}}, {Jobs: []model.JobSpec{called}}, {Jobs: []model.JobSpec{home}},
-	} {
-		wantError(t, w.call("PUT", "/v1/jobs", body), 409, api.CodeUpgrading, "log format 6")
-	}
-}
-
-func TestADefaultStopAfterWaitsForTheUpgrade(t *testing.T) {
-	w := newWorld(t)
-	put := api.PutJobs{Jobs: []model.JobSpec{}, Defaults: []model.NamespaceDefaults{{Defaults: model.Defaults{StopAfter: model.MinStopAfter}}}}
-	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FeatureDefaultStopAfter.Format() - 1})
-	wantError(t, w.call("PUT", "/v1/jobs", put), 409, api.CodeUpgrading, "stop_after in the defaults")
-	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
-	answer[api.PutAnswer](t, w.call("PUT", "/v1/jobs", put), 200)
-	if d := w.store.Read().Defaults(model.DefaultNamespace); d == nil || d.StopAfter != model.MinStopAfter {
-		t.Errorf("the stored defaults are %+v", d)
-	}
-}

@@ -137,14 +137,12 @@ func TestExpectedVersions(t *testing.T) {
 }
 
 func TestCommitOfAVersion(t *testing.T) {
-	for format, want := range map[int]string{model.Format: "abc123", model.FeatureNodeFaults.Format(): ""} {
-		w := newWorld(t)
-		w.must(model.OpRaiseFormat, fsm.RaiseFormat{Format: format})
-		put := api.PutJobs{Jobs: []model.JobSpec{spec("a")}, Sources: []model.JobSource{{File: "a.hcl", Commit: "abc123"}}}
-		answer[api.PutAnswer](t, w.call("PUT", "/v1/jobs", put), 200)
-		if got := get[api.List[api.JobVersion]](w, "/v1/jobs/a/versions").Items[0]; got.Commit != want || got.File != "a.hcl" {
-			t.Errorf("format %d: %+v", format, got)
-		}
+	w := newWorld(t)
+	w.must(model.OpRaiseFormat, fsm.RaiseFormat{Format: model.Format})
+	put := api.PutJobs{Jobs: []model.JobSpec{spec("a")}, Sources: []model.JobSource{{File: "a.hcl", Commit: "abc123"}}}
+	answer[api.PutAnswer](t, w.call("PUT", "/v1/jobs", put), 200)
+	if got := get[api.List[api.JobVersion]](w, "/v1/jobs/a/versions").Items[0]; got.Commit != "abc123" || got.File != "a.hcl" {
+		t.Errorf("got %+v", got)
 	}
 }
 

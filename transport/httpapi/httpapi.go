@@ -75,7 +75,7 @@ func (a *API) wire() {
 	}
 	p := pipeline.New(pipeline.Config{
 		Store: cfg.Store, Cluster: cfg.Cluster, Proposer: cfg.Proposer, Clock: cfg.Clock, Logger: cfg.Logger,
-		NodeName: cfg.NodeName, Advice: cfg.Advice, Access: cfg.Access, Origins: cfg.Origins, SignIn: cfg.SignIn.guardConfig(),
+		NodeName: cfg.NodeName, Advice: cfg.Advice, Version: cfg.Version.Version, Access: cfg.Access, Origins: cfg.Origins, SignIn: cfg.SignIn.guardConfig(),
 		Forward: cfg.Forward, ForwardBundled: cfg.ForwardBundled, ForwardNode: cfg.ForwardNode,
 		Limits: a.limits, TokenUsed: cfg.TokenUsed, CallRefused: cfg.CallRefused,
 		Lookup: &lookup.Reader{Monitor: monitor, Attempts: cfg.Attempts, Archive: cfg.Archive},

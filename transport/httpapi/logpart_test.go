@@ -58,9 +58,3 @@ func TestLogPartOfTheTail(t *testing.T) {
 		wantError(t, w.call("GET", path+query, nil), 400, api.CodeBadRequest, want)
 	}
 }
-
-// TestLogPartOfAnOlderNode: it would send the whole.
-func TestLogPartOfAnOlderNode(t *testing.T) {
-	w, run := withRun(t, 2)
-	wantError(t, w.call("GET", "/v1/runs/"+run+"/logs?limit=1", nil), 409, api.CodeUpgrading, "n2")
-}

@@ -10,9 +10,8 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// The API protects steps that never ran during an upgrade too, when Apply does not check them yet.
 func TestMarkDonePassesUnstartedStepsOnlyOnRequest(t *testing.T) {
-	for _, format := range []int{model.FeatureMarkUnstarted.Format() - 1, model.Format} {
+	for _, format := range []int{model.MinFormat, model.Format} {
 		w := newWorld(t)
 		w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: format})
 		w.node(1)
@@ -41,7 +40,7 @@ func TestMarkDonePassesUnstartedStepsOnlyOnRequest(t *testing.T) {
 			t.Errorf("format %d: the run is %s", format, got.State)
 		}
 		audit := w.call("GET", "/v1/audit", nil).Body.String()
-		if logged := strings.Contains(audit, "steps that never ran"); logged != model.FeatureMarkUnstarted.InFormat(format) {
+		if !strings.Contains(audit, "steps that never ran") {
 			t.Errorf("format %d: the audit log is %s", format, audit)
 		}
 	}

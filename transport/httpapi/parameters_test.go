@@ -1,13 +1,11 @@
 package httpapi
 
 import (
-	"net/url"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -69,24 +67,15 @@ func TestOtherParameters(t *testing.T) {
 	}
 }
 
-func TestOptionsAreNotForwardedToALeaderThatIgnoresThem(t *testing.T) {
-	w := newWorld(t)
-	w.leader.Store(false)
-	for path, method := range map[string]string{
-		"/v1/jobs/a/backfill?failed": "POST", "/v1/pause?binding=true": "POST", "/v1/jobs?shadow=true": "PUT",
-		"/v1/jobs/a/pause?for=2h": "POST", "/v1/pause?pause_reason=x": "POST",
-	} {
-		wantError(t, w.call(method, path, nil), 409, api.CodeUpgrading, "needs log format")
-	}
-}
-
-func TestLaterParametersOfWritesHaveAFeature(t *testing.T) {
-	asOldAsTheirRoutes := strings.Fields("namespace wait dry_run job label q from to reason parallel again with_body force no_history catch_up")
+// During a rolling upgrade, the leader may run the previous release. It refuses an unknown field of a body, but ignores
+// an unknown query parameter, and would then do something that the caller did not ask for.
+func TestWritesGetNoNewQueryParameters(t *testing.T) {
+	released := strings.Fields("namespace wait dry_run job label q from to reason parallel again with_body force no_history catch_up " +
+		"shadow failed binding for pause_reason undone node")
 	for _, r := range newWorld(t).api.table() {
 		for _, name := range queryOf(r.about.parameters) {
-			checked := api.CheckOptions(url.Values{name: {"true"}}, &model.Settings{}) != nil
-			if r.method != "GET" && !checked && !slices.Contains(asOldAsTheirRoutes, name) {
-				t.Errorf("%s %s: an older leader would ignore %s: add it to transport/api/options.go", r.method, r.path, name)
+			if r.method != "GET" && !slices.Contains(released, name) {
+				t.Errorf("%s %s: an older leader would ignore %s: put the option in the body", r.method, r.path, name)
 			}
 		}
 	}

@@ -77,33 +77,6 @@ func (w *world) wantWhy(path, kind string, texts ...string) {
 	}
 }
 
-func TestPipelineRequestsNeedTheFormat(t *testing.T) {
-	w := newWorld(t)
-	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FeaturePipelines.Format() - 1})
-	w.node(1)
-	w.putJob(shellJob("", "true", "d"), time.Hour)
-	run := w.manual("a", 1)
-	w.must(model.OpCancelRun, &fsm.CancelRun{At: start, ID: run})
-	for _, c := range []struct{ path, body string }{
-		{"/v1/jobs/a/run", `{"time": "2026-01-01"}`},
-		{"/v1/jobs/a/run", `{"at": "1h"}`},
-		{"/v1/jobs/a/backfill?from=-3h", `{"params": {"p": "x"}}`},
-		{"/v1/runs/" + run + "/retry", `{"update": true}`},
-		{"/v1/runs/" + run + "/retry", `{"from_tasks": ["main"]}`},
-		{"/v1/runs/" + run + "/retry/plan", `{}`},
-		{"/v1/runs/" + run + "/tasks/main/approve", `{}`},
-	} {
-		wantError(t, w.call("POST", c.path, json.RawMessage(c.body)), http.StatusConflict, api.CodeUpgrading)
-	}
-	if n := w.proposed.Load(); n != 0 {
-		t.Errorf("%d commands were proposed", n)
-	}
-	got := answer[api.Run](t, w.call("POST", "/v1/jobs/a/run", json.RawMessage(`{"params": {"p": "x"}}`)), http.StatusCreated)
-	if w.store.Read().Run(got.ID).ParamsTrusted {
-		t.Error("params are marked as trusted in an older format")
-	}
-}
-
 func TestRunAtAGivenTime(t *testing.T) {
 	w := pipelineWorld(t)
 	job := spec("a")

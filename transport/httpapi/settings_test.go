@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"encoding/json"
-	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -43,19 +42,6 @@ func TestSettings(t *testing.T) {
 	}
 }
 
-// An older node would drop the setting, and then differ from the others.
-func TestRaftTimeoutWaitsForItsFormat(t *testing.T) {
-	w := newWorld(t)
-	body := json.RawMessage(`{"raft_timeout":"2s"}`)
-	if rec := w.call("PUT", "/v1/settings", body); rec.Code == 200 || !strings.Contains(rec.Body.String(), "needs log format") {
-		t.Errorf("before the format is raised: %d %s", rec.Code, rec.Body)
-	}
-	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FeatureRaftTimings.Format()})
-	if rec := w.call("PUT", "/v1/settings", body); rec.Code != 200 || w.store.Read().Settings().RaftTimeout != 2e9 {
-		t.Errorf("after the format is raised: %d %s", rec.Code, rec.Body)
-	}
-}
-
 func TestAutoscale(t *testing.T) {
 	w := newWorld(t)
 	if rec := w.call("POST", "/v1/autoscale/plan", nil); rec.Code != 422 {
@@ -85,25 +71,14 @@ func TestAutoscale(t *testing.T) {
 }
 
 func TestOmittedSettings(t *testing.T) {
-	const (
-		newer   = `"token_rate":50,"raft_timeout":"2s"`
-		scaling = `"autoscale":{"provider":"standby","min":1,`
-	)
-	released := []string{"User-Agent", "rota"}
+	const newer = `"token_rate":50,"raft_timeout":"2s"`
 	for name, c := range map[string]struct {
 		header            []string
 		before, put, want string
 	}{
-		"a partial request":         {nil, `"remove_dead_after":"1h",` + newer, `"token_rate":null`, `"remove_dead_after":"1h","raft_timeout":"2s"`},
-		"an empty request":          {nil, `"token_rate":50`, ``, `"token_rate":50`},
-		"an old program changes":    {released, `"token_rate":50`, `"remove_dead_after":"1h"`, `"remove_dead_after":"1h","token_rate":50`},
-		"an old program removes":    {released, scaling + `"max":2,"worker_tokens":["w"]},` + newer, ``, newer},
-		"an old program repeats":    {released, newer, ``, newer},
-		"an old program scales":     {released, scaling + `"max":2,"max_per_hour":1,"worker_tokens":["w"]}`, scaling + `"max":3}`, scaling + `"max":3,"worker_tokens":["w"]}`},
-		"format 8 removes one":      {released, newer, `"token_rate":50`, `"token_rate":50`},
-		"format 8 removes the last": {released, `"token_rate":50`, ``, ``},
-		"a declared older format":   {[]string{api.HeaderClientFormat, "7"}, `"token_rate":50`, ``, `"token_rate":50`},
-		"a declared current format": {[]string{api.HeaderClientFormat, "9"}, newer, ``, ``},
+		"a partial request": {nil, `"remove_dead_after":"1h",` + newer, `"token_rate":null`, `"remove_dead_after":"1h","raft_timeout":"2s"`},
+		"an empty request":  {nil, `"token_rate":50`, ``, `"token_rate":50`},
+		"a request of rota": {[]string{api.HeaderClientFormat, "10"}, newer, `"token_rate":50`, `"token_rate":50`},
 	} {
 		w := newWorld(t)
 		w.lenient = true

@@ -206,9 +206,8 @@ func TestWhoIsAskedToSignIn(t *testing.T) {
 	page := []string{"Sec-Fetch-Site", "none", "Sec-Fetch-Mode", "navigate"}
 	w := withSessions(t, testCluster, SignIn{})
 	w.must(model.OpDeleteToken, &fsm.DeleteToken{At: start, Name: "operator"})
-	upgrading, open := newWorld(t), newWorld(t)
-	upgrading.api.cfg.SignIn.Keys, open.api.cfg.SignIn.Keys = newKeys(t), newKeys(t)
-	upgrading.lock(true)
+	open := newWorld(t)
+	open.api.cfg.SignIn.Keys = newKeys(t)
 	open.lock(false)
 	for name, c := range map[string]struct {
 		rec  *httptest.ResponseRecorder
@@ -221,7 +220,6 @@ func TestWhoIsAskedToSignIn(t *testing.T) {
 		"unsafe prefix":    {w.call("GET", "/", nil, append(page, "X-Forwarded-Prefix", "//other.test")...), "./login?next="},
 		"page with Basic":  {w.as("operator", "GET", "/ui/", nil, page...), `Basic realm="rota"`},
 		"asks for Basic":   {w.call("GET", "/login?basic", nil, page...), `Basic realm="rota"`},
-		"during upgrade":   {upgrading.call("GET", "/ui/", nil, page...), `Basic realm="rota"`},
 		"open cluster":     {open.call("GET", "/ui/", nil, page...), ""},
 		"open, login page": {open.call("GET", "/login", nil, page...), "./ui/"},
 	} {

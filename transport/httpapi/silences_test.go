@@ -55,12 +55,8 @@ func TestSilenceRights(t *testing.T) {
 }
 
 func TestBadSilences(t *testing.T) {
-	w := newWorld(t)
+	w, _ := secured(t)
 	valid := silenceOf(model.SilenceScope{Labels: []string{"team"}})
-	if rec := w.call("POST", "/v1/silences", valid); rec.Code < 400 || !strings.Contains(rec.Body.String(), "format") {
-		t.Errorf("before the upgrade has finished: %d %s", rec.Code, rec.Body)
-	}
-	w, _ = secured(t)
 	valid.Reason = "two\nlines"
 	wantError(t, w.as("admin", "POST", "/v1/silences", valid), 422, api.CodeInvalid, "one line")
 	wantError(t, w.as("admin", "POST", "/v1/silences", silenceOf(model.SilenceScope{})), 422, api.CodeInvalid, "exactly one")

@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/cmd/rota/cli/internal/app"
-	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -20,21 +18,6 @@ func TestHealNamesTheProblem(t *testing.T) {
 	} {
 		if r := execute(t.Context(), "", args...); !strings.Contains(r.stderr, want) {
 			t.Errorf("%q: want %q, got %s", args, want, r)
-		}
-	}
-}
-
-func TestOptionsAreNotSentToALeaderThatIgnoresThem(t *testing.T) {
-	for format, want := range map[int]string{7: "nothing was changed", 8: "has arrived"} {
-		serve(t, map[string]http.HandlerFunc{
-			"GET /v1/settings":  answer(200, model.Settings{Format: format}),
-			"GET /v1/jobs/bill": answer(200, api.Job{}),
-			"POST /":            refuse(409, api.CodeConflict, "the request has arrived"),
-		})
-		for _, args := range [][]string{{"backfill", "bill", "--since", "5d", "--failed"}, {"pause", "--all", "--binding"}} {
-			if r := execute(t.Context(), "", args...); r.code == app.ExitDone || !strings.Contains(r.stderr, want) {
-				t.Errorf("%q in format %d: %s", args, format, r)
-			}
 		}
 	}
 }

@@ -30,10 +30,10 @@ func TestExplainNoRun(t *testing.T) {
 // An agent that lacks a route or a field is older: the run is not what is missing.
 func TestAnOlderAgentIsNamedAsTheCause(t *testing.T) {
 	serve(t, map[string]http.HandlerFunc{
-		"/v1/runs/":        refuse(404, api.CodeNotFound, "there is no path /v1/runs/x; the API begins at /v1/"),
+		"/v1/runs/":        refuseFor(api.ReasonUnknownRoute, "", 404, api.CodeNotFound, "there is no path /v1/runs/x; the API begins at /v1/"),
 		"GET /v1/jobs/":    refuse(404, api.CodeNotFound, "no such job"),
 		"GET /v1/settings": answer(200, model.Settings{}),
-		"PUT /v1/settings": refuse(400, api.CodeBadRequest, `unknown field "max_per_hour"`),
+		"PUT /v1/settings": refuseFor(api.ReasonUnknownField, "max_per_hour", 400, api.CodeBadRequest, `unknown field "max_per_hour"`),
 	})
 	for _, command := range []string{"retry 01KJM0DONE --task main", "autoscale set --max-per-hour 2"} {
 		if got := execute(t.Context(), "", strings.Fields(command)...); !strings.Contains(got.stderr, "upgrade every node") {

@@ -64,7 +64,7 @@ func cluster() map[string]http.HandlerFunc {
 		"DELETE /v1/secrets/old":   answer(204, nil),
 		"GET /v1/nodes/rtt":        answer(200, someRTT()),
 		"GET /v1/autoscale":        answer(200, someScaling()),
-		"POST /v1/autoscale/plan":  answer(200, api.ScalePlan{Nodes: 4, Delta: -1, Load: 0.1, Running: 40, Capacity: 400, Reason: "load 0.10 over 2m0s is at most 0.30", Names: []string{"n4"}}),
+		"POST /v1/autoscale/plan":  answer(200, api.ScalePlan{Nodes: 4, Delta: -1, Load: 0.1, Running: 40, Capacity: 400, Reason: "load 0.10 over 2m0s is at most 0.30", Steps: []string{"load 0.10 over 2m0s is at most 0.30"}, Names: []string{"n4"}}),
 		"GET /v1/clock":            answer(200, someClock()),
 		"PUT /v1/clock":            someClockChange,
 		"POST /v1/clock/release":   answer(200, someRelease()),

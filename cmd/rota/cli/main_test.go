@@ -67,8 +67,11 @@ func serve(t *testing.T, handlers map[string]http.HandlerFunc) *httptest.Server 
 	for pattern, h := range handlers {
 		mux.HandleFunc(pattern, h)
 	}
-	if handlers["POST /v1/dry-run"] == nil { // like an agent of an older version, whose dry runs use PUT /v1/jobs
-		mux.HandleFunc("POST /v1/dry-run", refuse(http.StatusNotFound, api.CodeNotFound, "no such path"))
+	if put := handlers["PUT /v1/jobs"]; put != nil && handlers["POST /v1/dry-run"] == nil {
+		mux.HandleFunc("POST /v1/dry-run", func(w http.ResponseWriter, r *http.Request) {
+			r.URL.RawQuery = "dry_run=true"
+			put(w, r)
+		})
 	}
 	srv := httptest.NewServer(mux)
 	t.Cleanup(srv.Close)
@@ -83,6 +86,10 @@ func answer(status int, v any) http.HandlerFunc {
 		w.WriteHeader(status)
 		_ = json.NewEncoder(w).Encode(v)
 	}
+}
+
+func refuseFor(reason, subject string, status int, code, message string) http.HandlerFunc {
+	return answer(status, api.Error{Error: api.ErrorBody{Code: code, Reason: reason, Subject: subject, Message: message}})
 }
 
 func refuse(status int, code, message string, diagnostics ...api.Diagnostic) http.HandlerFunc {

@@ -13,7 +13,7 @@ import (
 func TestMissingParamNamesTheFlag(t *testing.T) {
 	spec := model.JobSpec{Name: "deploy", Params: []model.Param{{Name: "ref", Required: true}}}
 	_, err := spec.ResolveParams(nil)
-	missing := refuse(http.StatusBadRequest, api.CodeInvalid, err.Error())
+	missing := refuseFor(api.ReasonMissingParam, "ref", http.StatusBadRequest, api.CodeInvalid, err.Error())
 	serve(t, map[string]http.HandlerFunc{"POST /v1/jobs/deploy/run": missing, "POST /v1/jobs/deploy/backfill": missing})
 	for _, command := range []string{"run deploy", "backfill deploy --since 1h"} {
 		if r := execute(t.Context(), "", strings.Fields(command)...); r.code != app.ExitUsage || !strings.Contains(r.stderr, "use --param ref=VALUE") {

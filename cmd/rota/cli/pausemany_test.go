@@ -17,18 +17,11 @@ func TestRepeatingABindingPause(t *testing.T) {
 	}
 }
 
-func TestATimedPauseNeedsAClusterThatEndsIt(t *testing.T) {
+func TestATimedPauseShowsItsTerms(t *testing.T) {
 	change := api.PauseChange{Changed: 1, Pauses: []model.Pause{{Until: at(0), Reason: "a\x1bb"}}}
-	for _, c := range []struct {
-		settings model.Settings
-		want     string
-	}{
-		{model.Settings{Format: 8}, "nothing was changed"},
-		{model.Settings{Format: model.Format}, `ends automatically at 2026-03-01T12:00:00Z. Its reason is "a\x1bb".`},
-	} {
-		serve(t, map[string]http.HandlerFunc{"GET /v1/settings": answer(200, c.settings), "POST /v1/pause": answer(200, change)})
-		if got := execute(t.Context(), "", "pause", "--all", "--for", "2h"); !strings.Contains(got.stdout+got.stderr, c.want) {
-			t.Errorf("format %d: got %v, want %q", c.settings.Format, got, c.want)
-		}
+	serve(t, map[string]http.HandlerFunc{"POST /v1/pause": answer(200, change)})
+	const want = `ends automatically at 2026-03-01T12:00:00Z. Its reason is "a\x1bb".`
+	if got := execute(t.Context(), "", "pause", "--all", "--for", "2h"); !strings.Contains(got.stdout, want) {
+		t.Errorf("got %v, want %q", got, want)
 	}
 }

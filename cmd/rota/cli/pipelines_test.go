@@ -55,7 +55,7 @@ func pipelineJob() api.Job {
 }
 
 // servePipelines starts a fake agent of the given log format, and returns the requests that would change something.
-func servePipelines(t *testing.T, format int) <-chan string {
+func servePipelines(t *testing.T) <-chan string {
 	requests := make(chan string, 10)
 	record := func(response any) http.HandlerFunc {
 		return func(w http.ResponseWriter, r *http.Request) {
@@ -66,7 +66,6 @@ func servePipelines(t *testing.T, format int) <-chan string {
 	}
 	delayed := api.Run{Run: model.Run{ID: waitingID, Namespace: "default", Job: "nightly", State: model.RunPending, WakeAt: at(2 * time.Hour)}}
 	serve(t, map[string]http.HandlerFunc{
-		"GET /v1/version":                        answer(200, api.Version{Version: "1.0.0", LogFormat: format}),
 		"GET /v1/runs/{id}":                      answer(200, pipelineRun()),
 		"GET /v1/jobs/nightly":                   answer(200, pipelineJob()),
 		"DELETE /v1/jobs/nightly":                answer(200, api.Empty{}),
@@ -83,7 +82,7 @@ func servePipelines(t *testing.T, format int) <-chan string {
 }
 
 func TestAPlainRetryPointsToThePlanOfAnUpdate(t *testing.T) {
-	requests := servePipelines(t, model.Format)
+	requests := servePipelines(t)
 	got := execute(t.Context(), "", "retry", waitingID)
 	if !strings.Contains(got.stderr, `--update --dry-run" shows whether`) || len(requests) != 1 {
 		t.Errorf("got %v after %d requests", got, len(requests))
@@ -92,7 +91,7 @@ func TestAPlainRetryPointsToThePlanOfAnUpdate(t *testing.T) {
 
 func TestARetryWarnsOfAnEmptyWorkspace(t *testing.T) {
 	args := []string{"retry", waitingID, "--update", "--from-task", "a", "--from-task", "b"}
-	requests := servePipelines(t, model.Format)
+	requests := servePipelines(t)
 	got := execute(t.Context(), "", args...)
 	if !strings.Contains(got.stdout, "resumed with version 2") || !strings.Contains(got.stderr, "an empty workspace, because its node has left") || len(requests) != 2 {
 		t.Fatalf("got %v", got)
@@ -102,23 +101,12 @@ func TestARetryWarnsOfAnEmptyWorkspace(t *testing.T) {
 			t.Errorf("sent %s, want %s", request, want)
 		}
 	}
-	requests = servePipelines(t, model.FeaturePipelines.Format()-1)
-	if got := execute(t.Context(), "", args...); got.code != app.ExitFailed || !strings.Contains(got.stderr, "upgrade") || len(requests) != 0 {
-		t.Errorf("with an old agent: %v", got)
-	}
-}
-
-func TestMarkDoneNeedsANewAgent(t *testing.T) {
-	requests := servePipelines(t, model.FeatureMarkDone.Format()-1)
-	if got := execute(t.Context(), "", "retry", waitingID, "--mark-done", "a"); !strings.Contains(got.stderr, "does not support --mark-done") || len(requests) != 0 {
-		t.Errorf("got %v", got)
-	}
 }
 
 func TestMarkUnstartedListsTheSteps(t *testing.T) {
 	args := []string{"retry", waitingID, "--mark-done", "hosts", "--mark-unstarted"}
 	const steps = " these steps, which never ran:\n  start in run 01CHILD (job host, for b)\n"
-	requests := servePipelines(t, model.Format)
+	requests := servePipelines(t)
 	if got := execute(t.Context(), "", append(args, "--dry-run")...); !strings.Contains(got.stdout, "would pass"+steps) {
 		t.Fatalf("the dry run: %v", got)
 	}
@@ -127,10 +115,6 @@ func TestMarkUnstartedListsTheSteps(t *testing.T) {
 	}
 	if got := execute(t.Context(), "", args...); !strings.Contains(got.stderr, "has passed"+steps) {
 		t.Errorf("the retry: %v", got)
-	}
-	requests = servePipelines(t, model.FeatureMarkUnstarted.Format()-1)
-	if got := execute(t.Context(), "", args...); !strings.Contains(got.stderr, "does not support --mark-unstarted") || len(requests) != 0 {
-		t.Errorf("with an old agent: %v", got)
 	}
 }
 
@@ -156,21 +140,17 @@ func TestPipelineRequests(t *testing.T) {
 		{"reject " + waitingID + " sign-off", `reject {"attempt":3}`, "Rejected task sign-off"},
 		{"backfill nightly --from 2h --param a=1", `backfill {"params":{"a":"1"}}`, "Queued"},
 	} {
-		requests := servePipelines(t, model.Format)
+		requests := servePipelines(t)
 		if got := execute(t.Context(), "", strings.Fields(c.args)...); got.code != 0 || !strings.Contains(got.stdout, c.output) || len(requests) != 1 {
 			t.Errorf("%s: %v", c.args, got)
 		} else if request := <-requests; request != c.request {
 			t.Errorf("%s: sent %s, want %s", c.args, request, c.request)
 		}
-		requests = servePipelines(t, model.FeaturePipelines.Format()-1)
-		if got := execute(t.Context(), "", strings.Fields(c.args)...); got.code != app.ExitFailed || !strings.Contains(got.stderr, "upgrade") || len(requests) != 0 {
-			t.Errorf("%s with an old agent: %v", c.args, got)
-		}
 	}
 }
 
 func TestPipelineFlagsAreChecked(t *testing.T) {
-	requests := servePipelines(t, model.Format)
+	requests := servePipelines(t)
 	for _, args := range []string{
 		"run nightly --time soon", "run nightly --time=", "run nightly --at 18:00 --in 1h", "run nightly --in 0s", "run nightly --at=",
 		"retry R --update --latest", "retry R --dry-run --task a", "retry R --from-task a --shard 1", "retry R --dry-run --wait", "retry R --from-task=",
@@ -184,7 +164,7 @@ func TestPipelineFlagsAreChecked(t *testing.T) {
 }
 
 func TestGoldenPipelines(t *testing.T) {
-	servePipelines(t, model.Format)
+	servePipelines(t)
 	for name, args := range map[string]string{
 		"status of a pipeline": "status " + waitingID, "job with pipeline settings": "job nightly",
 		"logs of a call": "logs " + waitingID + " qa",

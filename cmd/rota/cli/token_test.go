@@ -73,7 +73,11 @@ func TestSecuredClusterWithoutToken(t *testing.T) {
 		"this cluster is secured, and the request came without TLS": "Error: no token is set, and this cluster is secured: set $ROTA_TOKEN",
 		"a secret is not accepted over an unencrypted connection":   "Error: a secret is not accepted",
 	} {
-		serve(t, map[string]http.HandlerFunc{"GET /v1/jobs": refuse(403, api.CodeTLSRequired, message)})
+		reason := ""
+		if strings.Contains(message, "secured") {
+			reason = api.ReasonSecured
+		}
+		serve(t, map[string]http.HandlerFunc{"GET /v1/jobs": refuseFor(reason, "", 403, api.CodeTLSRequired, message)})
 		if got := execute(t.Context(), "", "jobs"); got.code != app.ExitFailed || !strings.HasPrefix(got.stderr, want) {
 			t.Errorf("want %q, got %v", want, got)
 		}

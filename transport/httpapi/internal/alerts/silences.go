@@ -54,9 +54,6 @@ func (a *API) CreateSilence(w http.ResponseWriter, r *http.Request) error {
 			return respond.BadRequest("namespace: %s", err)
 		}
 	}
-	if err := a.View(r).Settings().CheckFeature(model.FeatureSilences); err != nil {
-		return err
-	}
 	id := strings.ToLower(rand.Text()[:silenceIDLength])
 	return a.changeSilence(w, r, http.StatusCreated, model.OpPutSilence, &fsm.PutSilence{At: a.Clock(), ID: id, Scope: scope, For: body.For, Reason: body.Reason})
 }

@@ -17,9 +17,6 @@ func checkApps(v *fsm.View, apps []model.ExecutorApp) error {
 	if len(apps) == 0 {
 		return nil
 	}
-	if err := v.Settings().CheckFeature(model.FeatureHandlers); err != nil {
-		return fmt.Errorf("executor apps: %w", err)
-	}
 	var wrong []api.Diagnostic
 	for i := 0; i < len(apps) && len(wrong) < maxDiagnostics; i++ {
 		for _, e := range apps[i].Validate() {

@@ -25,10 +25,10 @@ func expectVersions(v *fsm.View, jobs []model.PutJob, expected []api.ExpectedVer
 			continue
 		}
 		delete(versions, key)
-		if version == 0 && v.Job(key) != nil { // the log checks this too, but only once the cluster is upgraded
+		if version == 0 && v.Job(key) != nil { // Apply checks this again
 			return model.JobExists(key)
 		}
-		jobs[i].Version, jobs[i].MustBeNew = version, version == 0 && v.Settings().Supports(model.FeatureNewJobsOnly)
+		jobs[i].Version, jobs[i].MustBeNew = version, version == 0
 	}
 	if at := slices.IndexFunc(expected, func(e api.ExpectedVersion) bool { _, unused := versions[e.Job]; return unused }); at >= 0 {
 		return respond.BadRequest("expect names the job %.200q, which is not in the request: add the job, or remove it from expect", expected[at].Job.String())

@@ -160,13 +160,7 @@ func (a *API) commandFor(r *http.Request, v *fsm.View, put *api.PutJobs) (*prepa
 		return nil, fmt.Errorf("%w: with the times that the change of a calendar moves, the jobs take more than %d bytes: change fewer days or jobs at once",
 			model.ErrTooLarge, model.MaxCommandBytes)
 	}
-	if v.Settings().Supports(model.FeatureVersionSources) {
-		sources := put.Sources
-		if !v.Settings().Supports(model.FeatureSourceCommits) {
-			sources = model.WithoutCommits(sources)
-		}
-		attachSources(command.Jobs, sources, room-actorRoom)
-	}
+	attachSources(command.Jobs, put.Sources, room-actorRoom)
 	return command, nil
 }
 
@@ -345,21 +339,6 @@ func (a *API) compile(r *http.Request, specs []model.JobSpec, logBytes int) (*mo
 
 // checkDeclared checks the calendars and the defaults of a request.
 func checkDeclared(v *fsm.View, put *api.PutJobs) error {
-	if len(put.Calendars)+len(put.Defaults) > 0 || put.Shadow {
-		if err := v.Settings().CheckFeature(model.FeatureDeclarations); err != nil {
-			return fmt.Errorf("calendars, defaults of namespaces and shadow mode: %w", err)
-		}
-	}
-	if slices.ContainsFunc(put.Defaults, func(d model.NamespaceDefaults) bool { return d.StopAfter != 0 }) {
-		if err := v.Settings().CheckFeature(model.FeatureDefaultStopAfter); err != nil {
-			return fmt.Errorf("stop_after in the defaults of a namespace: %w", err)
-		}
-	}
-	if slices.ContainsFunc(put.Defaults, func(d model.NamespaceDefaults) bool { return d.History != model.History{} }) {
-		if err := v.Settings().CheckFeature(model.FeatureArchive); err != nil {
-			return fmt.Errorf("history in the defaults of a namespace: %w", err)
-		}
-	}
 	var wrong []api.Diagnostic
 	note := func(what string, err error) {
 		if err != nil && len(wrong) < maxDiagnostics {

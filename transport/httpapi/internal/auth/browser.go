@@ -84,7 +84,7 @@ func isSafe(method string) bool {
 func (a *Guard) OfferLogin(w http.ResponseWriter, r *http.Request, refusal error) error {
 	status, _, _ := respond.AnswerOf(refusal)
 	fromBrowser := r.Header.Get("Sec-Fetch-Site") != "" && !transport.FromNode(r)
-	if status != http.StatusUnauthorized || !fromBrowser || isOwnCredential(credentialOf(r)) || !a.OffersSessions(r.Context()) {
+	if status != http.StatusUnauthorized || !fromBrowser || isOwnCredential(credentialOf(r)) || !a.OffersSessions() {
 		return refusal
 	}
 	if r.Method != http.MethodGet || r.Header.Get("Sec-Fetch-Mode") != "navigate" {

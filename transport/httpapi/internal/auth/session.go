@@ -37,26 +37,18 @@ type Session struct {
 var ErrNoSessions = respond.NewError(http.StatusConflict, api.CodeConflict,
 	"signing in requires a secured cluster in which every node is upgraded: see \"rota secure\" and \"rota nodes\"")
 
-// OffersSessions reports whether browsers are sent to the login page. While old nodes remain they are not, because an
-// old leader would reject a session. A node that has not replayed its log does not know yet, and assumes so.
-func (a *Guard) OffersSessions(ctx context.Context) bool {
-	if a.SessionKeys == nil || !a.Access.Required() {
-		return false
-	}
-	atOnce, cancel := context.WithTimeout(ctx, 0)
-	defer cancel()
-	return a.Store.Read().Settings().Supports(model.FeatureSessions) || a.Replayed(atOnce) != nil
-}
+// OffersSessions reports whether browsers are sent to the login page.
+func (a *Guard) OffersSessions() bool { return a.SessionKeys != nil && a.Access.Required() }
 
 // AwaitSessions returns nil once this node can issue and check sessions.
 func (a *Guard) AwaitSessions(ctx context.Context) error {
-	if a.SessionKeys == nil || !a.Access.Required() {
+	if !a.OffersSessions() {
 		return ErrNoSessions
 	}
 	if err := a.Replayed(ctx); err != nil { // until then, the store may lack a sign-out
 		return err
 	}
-	if s := a.Store.Read().Settings(); !s.Supports(model.FeatureSessions) || s.Pin == "" || s.Cluster == "" {
+	if s := a.Store.Read().Settings(); s.Pin == "" || s.Cluster == "" {
 		return ErrNoSessions
 	}
 	return nil

@@ -54,26 +54,13 @@ func (a *API) PutSettings(w http.ResponseWriter, r *http.Request) error {
 	}
 }
 
-// checkSettings refuses settings that are invalid, or that the cluster does not support yet.
+// checkSettings refuses settings that are invalid.
 func (a *API) checkSettings(next *model.ClusterSettings) error {
 	current := a.Store.Read().Settings()
 	if err := cmp.Or(next.Validate(), checkZones(&next.Autoscale, &current.Autoscale), current.AdmitAutoscale(&next.Autoscale)); err != nil {
 		return err
 	}
-	if err := checkLeaderRegion(a.Store.Read(), next.LeaderRegion); err != nil {
-		return err
-	}
-	if next.RaftTimeout != 0 {
-		if err := a.Store.Read().Settings().CheckFeature(model.FeatureRaftTimings); err != nil {
-			return fmt.Errorf("raft_timeout: %w", err)
-		}
-	}
-	if next.TokenRate != 0 {
-		if err := a.Store.Settings().CheckFeature(model.FeatureTokenLimits); err != nil {
-			return fmt.Errorf("token_rate: %w", err)
-		}
-	}
-	return nil
+	return checkLeaderRegion(a.Store.Read(), next.LeaderRegion)
 }
 
 // checkLeaderRegion refuses to prefer a region that has no nodes, which is usually a misspelling. A region that is

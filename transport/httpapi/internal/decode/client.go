@@ -8,13 +8,11 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// IsRota reports whether the request is from rota's own client, which has named itself since the second release.
-func IsRota(r *http.Request) bool { return r.UserAgent() == "rota" }
-
-// ClientFormat returns the newest log format that the client knows, if it has declared that.
-func ClientFormat(r *http.Request) (format int, declared bool) {
+// ClientFormat returns the newest log format that the client knows, and whether the client is rota's own. A client older
+// than version 0.4.0 declares no format, and gets 0. Webhooks have the same User-Agent, but send no Accept header.
+func ClientFormat(r *http.Request) (format int, isRota bool) {
 	format, err := strconv.Atoi(r.Header.Get(api.HeaderClientFormat))
-	return format, err == nil
+	return format, err == nil || r.UserAgent() == "rota" && r.Header.Get("Accept") != ""
 }
 
 // IsJSON reports whether the request declares its body to be JSON.

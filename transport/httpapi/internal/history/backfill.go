@@ -37,7 +37,7 @@ func (a *API) backfillRequestOf(r *http.Request, trigger string, needsFrom bool)
 	jobs, past, badRange := a.Lookup.PastOf(r, s)
 	parallel, badParallel := decode.NumberOf(q, "parallel", 1, model.MaxParallel)
 	dry, badDry := decode.FlagOf(q, decode.DryRun)
-	if err := cmp.Or(badRange, badParallel, badDry, s.Settings().CheckFormat(model.OpQueueBackfills)); err != nil {
+	if err := cmp.Or(badRange, badParallel, badDry); err != nil {
 		return nil, err
 	}
 	if needsFrom && past.From == 0 {
@@ -85,9 +85,6 @@ func (a *API) Heal(w http.ResponseWriter, r *http.Request) error {
 // node that has been removed since.
 func (req *backfillRequest) findUndone(node string) (jobs []*report.PastTimes, err error) {
 	s := req.state
-	if err := s.Settings().CheckFeature(model.FeatureHealUndone); err != nil {
-		return nil, err
-	}
 	req.command.Again, req.command.Undone = true, true
 	req.answer.Unscheduled = s.UnscheduledFailures(req.jobs, req.answer.Range, node)
 	jobs, req.answer.Times, err = s.ToMakeUp(req.jobs, req.answer.Range, node)
@@ -142,9 +139,6 @@ func (req *backfillRequest) giveParams(r *http.Request, key model.JobKey) (map[s
 		return nil, err
 	}
 	s, caller := req.state, auth.CallerOf(r)
-	if err := s.Settings().CheckFeature(model.FeaturePipelines); err != nil {
-		return nil, err
-	}
 	job := s.Job(key)
 	if job == nil {
 		return nil, fmt.Errorf("job %s: %w", key, model.ErrNotFound)

@@ -22,9 +22,6 @@ func (a *API) Erase(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	s := a.Lookup.State(a.View(r))
-	if err := s.Settings().CheckFeature(model.FeatureArchive); err != nil {
-		return err
-	}
 	erased, err := targetOf(s, body)
 	if err != nil {
 		return err

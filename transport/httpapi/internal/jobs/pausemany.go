@@ -87,7 +87,7 @@ func bindingOf(r *http.Request, v *fsm.View, paused bool) (bool, error) {
 	case !caller.IsAdmin():
 		return false, respond.Forbidden("%s cannot make a pause binding: that requires an admin", caller.Subject())
 	}
-	return true, v.Settings().CheckFeature(model.FeatureBindingPauses)
+	return true, nil
 }
 
 // proposePause proposes a command until it has come to the last job.

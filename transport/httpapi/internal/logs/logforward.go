@@ -9,7 +9,6 @@ import (
 	"strconv"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -24,16 +23,8 @@ func (a *API) forwardLog(w http.ResponseWriter, r *http.Request, ref model.Attem
 	if node == nil || node.Status == model.NodeDown || node.Status == model.NodeLeft {
 		return pipeline.ErrNodeGone
 	}
-	if l.scans() && !model.FeatureOutputCopies.InFormat(node.Format) {
-		return respond.NewError(http.StatusConflict, api.CodeUpgrading,
-			"node "+node.Name+" holds the output, and its version cannot search it or select lines: read the whole output, or upgrade the node")
-	}
 	if node.Worker {
 		return a.forwardToWorker(w, r, ref, l, node.ID)
-	}
-	if l.part && !model.FeatureLogRanges.InFormat(node.Format) {
-		return respond.NewError(http.StatusConflict, api.CodeUpgrading,
-			"node "+node.Name+" holds the log, and its version does not support offset, limit or format: omit them, or upgrade it")
 	}
 	return a.PassTo(w, r, a.Limits.Logs, node, &url.URL{
 		Path: heldLogPath(ref),
@@ -67,7 +58,6 @@ func (a *API) HeldLogs(w http.ResponseWriter, r *http.Request) error {
 		}
 		*n = int(v)
 	}
-	nameAttempt(w, ref) // an older node that asks does not
 	if r.URL.Query().Has(workerParameter) {
 		return a.relayWorkerLog(w, r, ref, l)
 	}

@@ -59,7 +59,7 @@ func (a *API) RunLogs(w http.ResponseWriter, r *http.Request) error {
 	if hasResult(attempt) && a.Clock() > attempt.EndedAt.Add(model.Duration(endLag)) {
 		l.follow = false // nothing more can arrive, and following would require the node to have caught up
 	}
-	nameAttempt(w, ref) // here, as an older node that holds the log does not
+	nameAttempt(w, ref)
 	if l.scans() {
 		w.Header().Set(api.HeaderLogSelected, "true")
 	}

@@ -53,7 +53,7 @@ func (a *Pipeline) serveWithinLimits(w http.ResponseWriter, r *http.Request, h r
 	if a.Guard.Access.Required() {
 		transport.MarkRequest(r, caller.HasCredential())
 	}
-	if err := caller.MayRead(r); err != nil {
+	if err := cmp.Or(caller.MayRead(r), a.checkClient(r)); err != nil {
 		return err
 	}
 	if a.forwarded(r) { // the first node has applied the limits

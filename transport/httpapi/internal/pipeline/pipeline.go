@@ -49,9 +49,11 @@ type Config struct {
 	Logger   *slog.Logger
 	NodeName string
 	Advice   func() string
-	Access   auth.Access
-	Origins  []string
-	SignIn   auth.SignIn
+	// Version is the version of this program.
+	Version string
+	Access  auth.Access
+	Origins []string
+	SignIn  auth.SignIn
 
 	TokenUsed   func(*model.Token)
 	CallRefused func(token *model.Token, job model.JobKey, status int)

@@ -27,6 +27,7 @@ func (a *Pipeline) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	defer patient.extend() // for what net/http sends behind the handler, before it clears the deadline
 	tracked := &respond.TrackedWriter{ResponseWriter: patient, Request: r, Encoder: &a.encoder}
 	w.Header().Set(transport.NodeHeader, url.PathEscape(a.NodeName))
+	w.Header().Set(api.HeaderAgentFormat, agentFormat)
 	if a.cfg.Advice != nil && r.Header.Get(transport.ForwardedHeader) == "" {
 		if advice := a.cfg.Advice(); advice != "" {
 			w.Header().Set(api.HeaderAdvice, advice)

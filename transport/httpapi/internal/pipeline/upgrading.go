@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -42,14 +44,17 @@ func (a *Pipeline) explainUpgrading(r *http.Request, err error) error {
 	return respond.NewError(http.StatusConflict, api.CodeUpgrading, err.Error()+"; "+strings.Join(causes, "; "))
 }
 
-// checkOptions refuses to forward a write if the leader, which may run an older version, might ignore one of its options.
-func (a *Pipeline) checkOptions(r *http.Request) error {
-	query := r.URL.Query()
-	if api.CheckOptions(query, a.Store.Settings()) == nil {
+// agentFormat is the value of api.HeaderAgentFormat.
+var agentFormat = strconv.Itoa(model.Format)
+
+// checkClient refuses a request of a rota program that is older than model.MinVersion. Such a program drops what it
+// does not know from the jobs and settings that it reads and writes back. It may still ask for the agent's version.
+func (a *Pipeline) checkClient(r *http.Request) error {
+	format, isRota := decode.ClientFormat(r)
+	if !isRota || format >= model.MinFormat || r.URL.Path == "/v1/version" {
 		return nil
 	}
-	if err := a.confirm(r.Context()); err != nil { // this replica may only be behind
-		return err
-	}
-	return api.CheckOptions(query, a.Store.Settings())
+	return respond.NewError(http.StatusConflict, api.CodeUpgrading, fmt.Sprintf(
+		"this rota program is older than version %s, and the cluster runs version %s: install the cluster's version on this machine; nothing was done",
+		model.MinVersion, a.cfg.Version))
 }

@@ -50,9 +50,6 @@ func (a *Pipeline) forward(w http.ResponseWriter, r *http.Request) error {
 }
 
 func (a *Pipeline) forwardBy(forwarder http.Handler, w http.ResponseWriter, r *http.Request) error {
-	if err := a.checkOptions(r); err != nil {
-		return err
-	}
 	forwarder.ServeHTTP(&forwardWriter{ResponseWriter: w, api: a, ctx: r.Context()}, a.Guard.PassedOn(r))
 	return nil
 }

@@ -26,7 +26,7 @@ func (a *API) Decide(approve bool) respond.Handler {
 			if s := v.Shard(run.ID, cmd.Task, 0); s != nil && cmd.Attempt == 0 {
 				cmd.Attempt = s.Current.Number
 			}
-			return model.OpDecideApproval, cmd, v.Settings().CheckFeature(model.FeaturePipelines)
+			return model.OpDecideApproval, cmd, nil
 		})
 	}
 }

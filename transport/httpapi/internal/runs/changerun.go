@@ -72,7 +72,7 @@ func (a *API) CancelRun(w http.ResponseWriter, r *http.Request) error {
 	var body api.CancelRun
 	return a.serveChange(w, r, &body, func(v *fsm.View, run *model.Run) (model.Opcode, any, error) {
 		op := model.OpCancelRun
-		if body.Force && v.Settings().Supports(model.FeatureRunIfStopped) { // without the feature there is nothing more to stop
+		if body.Force {
 			op = model.OpAbortRun
 		}
 		return op, &fsm.CancelRun{At: a.Clock(), ID: run.ID}, nil

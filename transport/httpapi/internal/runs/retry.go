@@ -33,9 +33,6 @@ func (a *API) RetryRun(w http.ResponseWriter, r *http.Request) error {
 			return model.OpRetryRun, &cmd.RetryRun, nil
 		}
 		_, err := checkRetry(auth.CallerOf(r), v, run, cmd)
-		if !v.Settings().Supports(model.FeatureMarkUnstarted) { // older servers would drop it, and only checkRetry needs it
-			cmd.MarkUnstarted = false
-		}
 		return model.OpRetryRunWithOptions, cmd, err
 	})
 }
@@ -108,9 +105,6 @@ func (a *API) retryCommand(v *fsm.View, run *model.Run, body *api.RetryRun) *fsm
 // checkRetry returns the plan of a retry. It also checks the parameters that the run would carry into another version,
 // which Apply cannot do.
 func checkRetry(c *auth.Caller, v *fsm.View, run *model.Run, cmd *fsm.RetryRunWithOptions) (*model.RetryPlan, error) {
-	if err := v.Settings().CheckFeature(model.FeaturePipelines); err != nil {
-		return nil, err
-	}
 	plan, err := v.PlanRetry(cmd)
 	if old, now := v.SpecsToCheck(run, cmd, err); now != nil {
 		err = cmp.Or(refuseParams(c, now, run.ParamsFor(now), fsm.CheckUpdateParams(run, old, now)), err)

@@ -3,7 +3,6 @@ package runs
 import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/input"
-	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/language/expr"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
@@ -13,9 +12,6 @@ import (
 func (req *runRequest) setTimes(v *fsm.View, cmd *fsm.StartRun) (err error) {
 	if req.runTime == "" && req.startAt == "" || cmd.Version == uncheckedVersion {
 		return nil
-	}
-	if err := v.Settings().CheckFeature(model.FeaturePipelines); err != nil {
-		return err
 	}
 	spec := v.Version(cmd.Job, cmd.Version).Spec()
 	if cmd.Time, err = expr.TimeInJob(spec, req.runTime, cmd.At, input.Past); err != nil {

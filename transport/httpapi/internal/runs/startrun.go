@@ -1,7 +1,6 @@
 package runs
 
 import (
-	"cmp"
 	"crypto/rand"
 	"crypto/sha256"
 	"errors"
@@ -60,7 +59,7 @@ type paramSource func(*model.JobSpec) (map[string]string, error)
 func (a *API) retryLatest(w http.ResponseWriter, r *http.Request) error {
 	v := a.Store.Read()
 	id, err := lookup.FindRun(v, r.PathValue("id"))
-	if err = cmp.Or(err, v.Settings().CheckFeature(model.FeatureOriginRules)); err != nil {
+	if err != nil {
 		return err
 	}
 	old := v.Run(id)
@@ -142,7 +141,7 @@ func checkRun(c *auth.Caller, v *fsm.View, cmd *fsm.StartRun, params paramSource
 		return nil
 	}
 	spec := v.Version(cmd.Job, job.Version).Spec()
-	if cmd.Call { // before the log: an older program would take it for a manual run
+	if cmd.Call {
 		if err := spec.CheckCallable(); err != nil {
 			return err
 		}
@@ -154,7 +153,7 @@ func checkRun(c *auth.Caller, v *fsm.View, cmd *fsm.StartRun, params paramSource
 		return err
 	}
 	cmd.Version = job.Version
-	cmd.Trusted = c.IsAdmin() && len(cmd.Params) > 0 && !cmd.Call && cmd.RetryOf == "" && v.Settings().Supports(model.FeaturePipelines)
+	cmd.Trusted = c.IsAdmin() && len(cmd.Params) > 0 && !cmd.Call && cmd.RetryOf == ""
 	return c.MayGive(spec, cmd.Params)
 }
 

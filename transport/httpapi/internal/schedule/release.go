@@ -22,9 +22,6 @@ func (a *API) ReleaseTimes(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	v := a.Store.Read()
-	if err := v.Settings().CheckFeature(model.FeatureReleaseTimes); err != nil {
-		return fmt.Errorf("releasing spent times: %w", err)
-	}
 	if err := checkNotBehind(v, a.Lookup.Cluster.Loads(r.Context())); err != nil {
 		return err
 	}

@@ -44,7 +44,7 @@ func (a *API) CreateToken(w http.ResponseWriter, r *http.Request) error {
 			return err
 		}
 	}
-	if err := cmp.Or(token.Validate(), token.CheckFormat(a.Store.Settings()), checkCalled(a.Store.Read(), token.Job)); err != nil {
+	if err := cmp.Or(token.Validate(), checkCalled(a.Store.Read(), token.Job)); err != nil {
 		return err
 	}
 	pin := a.Store.Read().Settings().Pin

@@ -38,7 +38,7 @@ func (a *API) LoginPage(w http.ResponseWriter, r *http.Request) error {
 		if _, err := a.Guard.Admit(r, auth.Viewers); err != nil {
 			return err
 		}
-	} else if a.Guard.OffersSessions(r.Context()) {
+	} else if a.Guard.OffersSessions() {
 		return a.sendPage(w, r, http.StatusOK, page{Next: next, Notice: textsFor(r).Notices[query.Get("notice")]})
 	}
 	respond.Redirect(w, r, http.StatusSeeOther, next)

@@ -33,7 +33,7 @@ func addListFlag(cmd *cobra.Command, value *bool, name, shorthand, usage string)
 	cmd.Flags().Lookup(name).Annotations = map[string][]string{listFlag: nil}
 }
 
-// IsListFlag reports whether a flag is -A or --watch. Like the global flags, they need no support from the agent.
+// IsListFlag reports whether a flag is -A or --watch. Like the global flags, they select nothing within a list.
 func IsListFlag(flag *pflag.Flag) bool {
 	_, ok := flag.Annotations[listFlag]
 	return ok

@@ -29,11 +29,3 @@ func AnyBesides(cmd *cobra.Command, names ...string) (has bool) {
 	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) { has = has || f.Changed && !app.IsListFlag(f) && !slices.Contains(names, f.Name) })
 	return has
 }
-
-// CheckFilters is app.NeedsLedger for a listing that is given other flags than those that every agent knows.
-func CheckFilters(cmd *cobra.Command, client *api.Client, known ...string) error {
-	if !AnyBesides(cmd, known...) {
-		return nil
-	}
-	return app.NeedsLedger(cmd.Context(), client)
-}

@@ -38,7 +38,7 @@ func New(declarations jobprint.File, jobs []api.Job, defaults []model.NamespaceD
 				c.outdated = append(c.outdated, job.Key().String())
 			}
 			if !slices.ContainsFunc(spec.Notify, func(n model.Notify) bool { return n.Secret == model.RedactedSecret }) {
-				spec = d.WithoutInherited(spec) // an older node does not set InheritsNotify
+				spec = d.WithoutInherited(spec) // a job that was applied before InheritsNotify existed does not have it set
 			}
 		}
 		written := *spec

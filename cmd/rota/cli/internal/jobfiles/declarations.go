@@ -126,12 +126,7 @@ func readDeclarations(ctx context.Context, client *api.Client, wanted func(kind 
 	}
 	if wanted(pruneApps) {
 		readInto(group, &all.Apps, func(app api.ListedApp) model.ExecutorApp { return app.ExecutorApp },
-			func(page api.Page) (list api.List[api.ListedApp], err error) {
-				if list, err = client.ExecutorApps(ctx, api.AllNamespaces, page, read); api.ErrorCode(err) == api.CodeNotFound {
-					return list, nil // an older agent has no apps
-				}
-				return list, err
-			})
+			app.PagesOf(ctx, client.ExecutorApps, api.AllNamespaces, read))
 	}
 	if wanted(pruneDefaults) {
 		readInto(group, &all.Defaults, func(d model.NamespaceDefaults) model.NamespaceDefaults { return d },

@@ -171,16 +171,11 @@ func (s *surplus) send(ctx context.Context, body api.PutJobs, request func(conte
 	}
 	body.Deleting = s.jobs
 	answer, err := request(ctx, body)
-	if reason, field := api.ErrorReason(err); reason == api.ReasonUnknownField && field == "deleting" { // an older leader has applied nothing
-		body.Deleting = nil
-		answer, err = request(ctx, body)
-		answer.Warnings = append(answer.Warnings, "the leader's version cannot report the runs and pauses that the deletions end")
-	}
 	answer.Declared = slices.DeleteFunc(answer.Declared, func(r model.DeclaredResult) bool {
 		return r.Kind == model.DeclaredDefaults && slices.Contains(s.others, declaration{Kind: r.Kind, Namespace: r.Namespace})
 	})
 	answer.Warnings = slices.Concat(answer.Warnings, lint.OfChanged(s.findings, answer.Items), s.warnings)
-	return answer, explainWaitRefusal(err)
+	return answer, err
 }
 
 // delete deletes the jobs first, because the cluster does not delete anything that a job refers to.

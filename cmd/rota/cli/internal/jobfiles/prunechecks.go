@@ -24,7 +24,7 @@ func checkPrunedJobs(ctx context.Context, client *api.Client, file *jobfile.File
 	// The cluster adds the notify blocks of the namespace's defaults, which can start jobs too.
 	tried, err := client.DryRun(ctx, file.Body())
 	if err != nil {
-		return explainWaitRefusal(err)
+		return err
 	}
 	return checkStillNeeded(slices.Concat(file.Jobs, tried.Completed), unwanted)
 }
@@ -146,10 +146,11 @@ func checkMayDelete(ctx context.Context, client *api.Client, unwanted []declarat
 	if at < 0 {
 		return nil
 	}
-	if me, err := client.WhoAmI(ctx); err == nil && me.Role != model.RoleAdmin { // an older agent cannot tell, and refuses later
+	me, err := client.WhoAmI(ctx)
+	if err == nil && me.Role != model.RoleAdmin {
 		return fmt.Errorf("--prune would delete %s, which requires an admin; nothing was changed. Use an admin's token, or omit its kind from --prune-kinds", unwanted[at])
 	}
-	return nil
+	return err
 }
 
 func setOf[T comparable](items []T) map[T]bool {

@@ -34,9 +34,6 @@ func jobsCommand(a *app.App) *cobra.Command {
 	}
 	selection := cliflag.Selection(a, cmd)
 	cmd.RunE = a.WithClient(func(cmd *cobra.Command, client *api.Client, _ []string) error {
-		if err := cliflag.CheckFilters(cmd, client, "limit"); err != nil {
-			return err
-		}
 		filter.Selection = selection(nil)
 		empty := "There are no jobs in " + a.Scope() + `. Add jobs with "rota apply FILE".`
 		if cliflag.AnyBesides(cmd, "limit", "sort") {

@@ -98,8 +98,8 @@ func describePause(job *api.Job, zone *time.Location) string {
 	return text
 }
 
-// pauseOf returns the pause of a job. An older agent reports only who paused the job.
-func pauseOf(job *api.Job) *model.Pause { return cmp.Or(job.Pause, &model.Pause{By: job.PausedBy}) }
+// pauseOf returns the pause of a job, which is empty if the job is not paused.
+func pauseOf(job *api.Job) *model.Pause { return cmp.Or(job.Pause, &model.Pause{}) }
 
 func waitFlag(cmd *cobra.Command, wait *time.Duration) {
 	cmd.Flags().Var((*input.DurationFlag)(wait), "wait", "how long to wait for confirmation that nothing more will start (default 30s)")

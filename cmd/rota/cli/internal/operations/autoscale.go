@@ -305,9 +305,6 @@ func planScale(a *app.App, cmd *cobra.Command, client *api.Client, change func(*
 		noteDroppedTokens(cmd.ErrOrStderr(), earlierTokens, settings.WorkerTokens)
 		noteWorkerTokens(cmd, client, settings.WorkerTokens)
 	}
-	if len(p.Steps) == 0 { // of an older leader
-		p.Steps = []string{p.Reason}
-	}
 	text := planned(&p)
 	for i, step := range p.Steps {
 		text += fmt.Sprintf("\n%2d. %s", i+1, render.Clean(describe.Sentence(step)))

@@ -201,7 +201,7 @@ func settingsTable(a *app.App, s *model.Settings) *render.Table {
 	add("remove-dead-after", render.Span(time.Duration(s.DeadFor())))
 	if timeout := render.Span(time.Duration(s.RaftTimings().Heartbeat)); s.RaftTimeout != 0 {
 		add("raft-timeout", timeout)
-	} else if s.Supports(model.FeatureRaftTimings) {
+	} else {
 		add("raft-timeout", "auto, now "+timeout)
 	}
 	if s.TokenRate != 0 {

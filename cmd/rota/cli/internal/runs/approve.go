@@ -44,9 +44,6 @@ func decisionCommand(a *app.App, approve bool, cmd *cobra.Command) *cobra.Comman
 		if len(args) == 2 && args[1] == "" {
 			return app.Usagef(cmd, "TASK is empty")
 		}
-		if err := app.NeedsPipelines(cmd.Context(), client, "approvals"); err != nil {
-			return err
-		}
 		run, _, err := client.Run(cmd.Context(), args[0], api.Read{})
 		if err != nil {
 			return explainNoRun(cmd.Context(), a, client, args[0], err)

@@ -93,11 +93,6 @@ func backfill(a *app.App, cmd *cobra.Command, client *api.Client, key model.JobK
 	if request.Params, err = paramsOf(pairs); err != nil {
 		return app.Usage(cmd, err)
 	}
-	if len(pairs) > 0 {
-		if err := app.NeedsPipelines(cmd.Context(), client, "backfill --param"); err != nil {
-			return err
-		}
-	}
 	_, stop := app.StartProgress(cmd, "Queueing the times")
 	done, err := client.BackfillWith(cmd.Context(), key, request)
 	stop()

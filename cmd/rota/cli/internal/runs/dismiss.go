@@ -31,9 +31,6 @@ Without --yes, the command only lists the open failures and missed times.`,
 			if err != nil {
 				return app.Usage(cmd, err)
 			}
-			if err := app.NeedsFeature(cmd.Context(), client, model.FeatureTroubles, "dismissing failures"); err != nil {
-				return err
-			}
 			key := a.JobKey(args[0])
 			done, err := client.Dismiss(cmd.Context(), key, api.Dismiss{Params: params, DryRun: !yes})
 			if err != nil {

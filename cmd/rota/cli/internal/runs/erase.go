@@ -43,9 +43,6 @@ they expire, but rota no longer shows them. Backups are not changed.`,
 			if len(args) > 0 {
 				body = api.Erase{Run: args[0], DryRun: !yes}
 			}
-			if err := app.NeedsFeature(cmd.Context(), client, model.FeatureArchive, "erasing"); err != nil {
-				return err
-			}
 			erased, err := client.Erase(cmd.Context(), body)
 			if err != nil {
 				return err

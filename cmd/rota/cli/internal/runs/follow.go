@@ -315,10 +315,6 @@ func (f *follower) open(ctx context.Context, a attempt, q api.LogQuery, noteUnre
 			delete(f.firstStarting, anyNode)
 			return body, nil
 		}
-		if q.Since != "" && f.query.Since == "" && f.query.Lines == 0 && api.ErrorCode(err) == api.CodeUpgrading {
-			since = "" // followStart has replaced --tail with it, but an older agent cannot select by time
-			continue
-		}
 		answered, waited := errors.As(err, new(*api.StatusError)), time.Since(f.firstAsked[a.nodeID])
 		starting := q.Follow && f.waitsForStart(a.nodeID, err)
 		if !api.Temporary(err) || (answered && a.ended && !starting) || waited > app.RetryTimeout || (!q.Follow && waited > restartGrace) {

@@ -74,9 +74,6 @@ func retryCommand(a *app.App) *cobra.Command {
 		Args:    cobra.ExactArgs(1),
 		PreRunE: func(cmd *cobra.Command, _ []string) error { return o.check(cmd) },
 		RunE: a.WithClient(func(cmd *cobra.Command, client *api.Client, args []string) error {
-			if err := o.checkAgent(cmd.Context(), client); err != nil {
-				return err
-			}
 			if o.dryRun {
 				return showRetryPlan(a, cmd, client, args[0], o.RetryRun)
 			}
@@ -103,19 +100,6 @@ func retryCommand(a *app.App) *cobra.Command {
 // plansTasks reports whether one of --update, --from-task, --mark-done and --dry-run is given.
 func (o *retryOptions) plansTasks() bool {
 	return o.Update || len(o.FromTasks) > 0 || len(o.MarkDone) > 0 || o.dryRun
-}
-
-// checkAgent refuses flags that the agent is too old for.
-func (o *retryOptions) checkAgent(ctx context.Context, client *api.Client) error {
-	switch {
-	case o.MarkUnstarted:
-		return app.NeedsFeature(ctx, client, model.FeatureMarkUnstarted, "--mark-unstarted")
-	case len(o.MarkDone) > 0:
-		return app.NeedsFeature(ctx, client, model.FeatureMarkDone, "--mark-done")
-	case o.plansTasks():
-		return app.NeedsPipelines(ctx, client, "--update, --from-task and --dry-run")
-	}
-	return nil
 }
 
 func (o *retryOptions) choosesShards() bool { return o.only.task != "" || len(o.only.shards) > 0 }
@@ -299,8 +283,5 @@ func olderVersion(ctx context.Context, client *api.Client, run *api.Run) string 
 		return ""
 	}
 	note := fmt.Sprintf("The run continues with version %d of the job, but the current version is %d.", run.Version, job.Version)
-	if app.NeedsPipelines(ctx, client, "--update") != nil {
-		return fmt.Sprintf("%s To use the current version: rota cancel %s, then rota retry --latest %s", note, run.ID, run.ID)
-	}
 	return fmt.Sprintf(`%s If the run fails again or is cancelled, "rota retry %s --update --dry-run" shows whether it can use the current version.`, note, run.ID)
 }

@@ -100,10 +100,7 @@ func (t *runTimes) addTo(request *api.RunOptions, cmd *cobra.Command, client *ap
 	} else if given("in") {
 		request.At = t.in.String()
 	}
-	if request.Time == "" && request.At == "" {
-		return nil
-	}
-	return app.NeedsPipelines(cmd.Context(), client, "--time, --at and --in")
+	return nil
 }
 
 // delaySentence says when a delayed run starts.

@@ -62,9 +62,6 @@ excludes the time between a failure and "rota retry".`,
 		if query.Selection, query.States = selection(args), strings.Fields(state); failed {
 			query.States = append(query.States, string(model.RunFailed))
 		}
-		if err := checkRunFilters(cmd, client, &query); err != nil {
-			return err
-		}
 		if asCSV {
 			return exportRuns(a, cmd, limit, app.PagesOf(cmd.Context(), client.FindRuns, query, api.Read{}))
 		}
@@ -96,14 +93,6 @@ func addRunFilters(a *app.App, cmd *cobra.Command, query *api.RunQuery) {
 	cmd.Flags().StringVar(&query.Node, "node", "", "only runs that started an attempt on this `NODE`")
 	cmd.Flags().StringVar(&query.Reason, "reason", "", "only runs whose reason contains `TEXT`, or whose cause is of this kind")
 	cmd.Flags().StringSliceVar(&query.Triggers, "trigger", nil, "only runs with these triggers: "+strings.Join(model.Triggers(), ", "))
-}
-
-// checkRunFilters refuses an agent that would ignore a filter.
-func checkRunFilters(cmd *cobra.Command, client *api.Client, query *api.RunQuery) error {
-	if query.StartedBy != "" || len(query.Params) > 0 {
-		return app.NeedsFeature(cmd.Context(), client, model.FeatureRunStarters, "--started-by and --param")
-	}
-	return cliflag.CheckFilters(cmd, client, "limit", "state", "failed", "csv")
 }
 
 func runsTable(runs []model.Run, now time.Time) *render.Table {

@@ -16,7 +16,7 @@ func (s *runStatus) taskReason(t *api.Task) string {
 	if t.Reason != "" || t.State.Ended() {
 		return t.Reason
 	}
-	if t.Waiting != "" { // an older agent does not report it
+	if t.Waiting != "" {
 		return t.Waiting
 	}
 	var waits []string

@@ -46,7 +46,7 @@ all namespaces.`,
 			Fetch:     app.PagesOf(cmd.Context(), client.FindFires, filter, api.Read{}),
 			Elsewhere: app.ElsewhereOf(client.FindFires, everywhere, func(f *model.Fire) string { return f.Namespace }),
 		}
-		if one && !cliflag.AnyBesides(cmd, "limit") { // which every agent answers
+		if one && !cliflag.AnyBesides(cmd, "limit") {
 			l.Empty = "The job has not been due yet."
 			l.Fetch = app.PagesOf(cmd.Context(), client.Fires, a.JobKey(args[0]), api.Read{})
 		}

@@ -106,8 +106,6 @@ func askHealth(ctx context.Context, client *api.Client, q api.HealthQuery, timeo
 	switch {
 	case errors.Is(err, context.DeadlineExceeded):
 		h.Summary = fmt.Sprintf("%v at %s within %s", api.ErrNoServer, client.Addr(), timeout)
-	case api.ErrorCode(err) == api.CodeNotFound:
-		h.Summary = "the agent at " + client.Addr() + " is too old for this check: upgrade it, or choose another agent with --addr"
 	case api.ErrorCode(err) != "":
 		h.Summary = "the agent at " + client.Addr() + " refused the check: " + h.Summary
 	}

@@ -38,9 +38,6 @@ run. The duration of a retried run excludes the time between its failure and the
 			if cmd.Flags().Changed("tz") {
 				query.Timezone = zoneName(a.Now())
 			}
-			if err := app.NeedsFeature(cmd.Context(), client, model.FeatureArchive, "trends"); err != nil {
-				return err
-			}
 			trend, err := client.Trend(cmd.Context(), a.JobKey(args[0]), query)
 			if err != nil {
 				return err

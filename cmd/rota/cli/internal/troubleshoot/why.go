@@ -48,7 +48,7 @@ func askWhy(ctx context.Context, a *app.App, client *api.Client, name, at, zone 
 	}
 	why, err = client.WhyRun(ctx, name, zone)
 	if app.IsNoRun(name, err) {
-		return why, cmp.Or(app.NeedsLedger(ctx, client), a.NoSuchRun(name, err))
+		return why, a.NoSuchRun(name, err)
 	}
 	return why, err
 }

@@ -1,4 +1,4 @@
-import { ApiError, request } from "../api/client";
+import { request } from "../api/client";
 import type { LogLine, LogLines } from "../api/schema";
 import { t } from "../i18n/i18n";
 import { logAddress, type AttemptRef } from "./reader";
@@ -31,7 +31,6 @@ export async function search(attempt: AttemptRef, query: LineQuery, limit: numbe
   for (let isFirst = true; ; isFirst = false) {
     const response = await request(logAddress(attempt, { ...query, ...offsets }), { signal });
     const { headers } = response;
-    if (!headers.has("X-Rota-Log-Selected")) throw new ApiError(t("The agent's version cannot search output."), 409);
     // The offsets of the replicated tail are not those of the streams.
     if (!isFirst && headers.get("X-Rota-Log-Source") === "tail") {
       return { lines, limited: false, missing: t("The node became unreachable during the search.") };

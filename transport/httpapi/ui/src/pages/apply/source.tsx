@@ -22,18 +22,9 @@ export async function readJob(id: JobId, version?: number): Promise<Job> {
   return job;
 }
 
-/**
- * Applies the body of a plan, unless one of the jobs no longer has the expected version. During an upgrade the leader
- * may be too old to check that; the versions that the page has seen are then the only protection.
- */
-export async function applyPlan({ apply }: Plan, expect: ExpectedVersion[]): Promise<PutAnswer> {
-  try {
-    return await send("PUT", "/v1/jobs", { ...apply, expect: expect.length > 0 ? expect : undefined });
-  } catch (failure) {
-    // Such a leader is also too old to send the error's reason.
-    if (!asApiError(failure).message.includes('unknown field "expect"')) throw failure;
-    return send("PUT", "/v1/jobs", apply);
-  }
+/** Applies the body of a plan, unless one of the jobs no longer has the expected version. */
+export function applyPlan({ apply }: Plan, expect: ExpectedVersion[]): Promise<PutAnswer> {
+  return send("PUT", "/v1/jobs", { ...apply, expect: expect.length > 0 ? expect : undefined });
 }
 
 export const printJob = async (job: JobSpec) => (await send<JobFile>("POST", "/v1/print", { job })).text ?? "";

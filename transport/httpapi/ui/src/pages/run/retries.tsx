@@ -126,7 +126,7 @@ export function retryRun(run: Run, update: boolean): Action {
   const optionsOf = (form: FormData) => ({
     update,
     from_tasks: [field(form, "from")].filter(Boolean),
-    mark_done: form.has("done") ? (form.getAll("done") as string[]) : undefined, // an older leader refuses the field
+    mark_done: form.has("done") ? (form.getAll("done") as string[]) : undefined,
     mark_unstarted: (form.has("done") && form.has("unstarted")) || undefined,
   });
   const dryRun = (form: FormData) => preview(run, optionsOf(form));
