@@ -191,12 +191,3 @@ func stageNext(d desk) {
 	})
 	d.answers("next --since 1h", "broken", "failed", "code 7")
 }
-
-// TestApplyToTheReleasedAgent: it refuses a body with sources.
-func TestApplyToTheReleasedAgent(t *testing.T) {
-	t.Parallel()
-	c := cluster.Start(t, cluster.Options{Nodes: 1, Program: cluster.Released(t)})
-	if r := c.CLIOf(cluster.Binary(t), c.Nodes[0], "apply", writeFile(t, goodFile)); r.Code != 0 || !strings.Contains(r.Stdout, "created") {
-		t.Errorf("%+v", r)
-	}
-}

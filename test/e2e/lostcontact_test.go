@@ -60,48 +60,46 @@ func TestLateResult(t *testing.T) {
 	}
 }
 
-// TestWaitUnderReleasedSupervisors shows that on_node_loss = "wait" needs no restart after an upgrade: each released
+// TestWaitUnderTheReleasedSupervisor shows that on_node_loss = "wait" needs no restart after an upgrade: the released
 // supervisor spares such a task when contact lapses, and kills the other one.
-func TestWaitUnderReleasedSupervisors(t *testing.T) {
+func TestWaitUnderTheReleasedSupervisor(t *testing.T) {
 	t.Parallel()
-	forEachRelease(t, func(t *testing.T, r release) {
-		program := filepath.Join(t.TempDir(), "rota")
-		cluster.Install(t, r.Program(t), program)
-		c := cluster.Start(t, cluster.Options{Nodes: 1, Program: program})
-		node, n := c.Nodes[0], newNotes(t)
-		cluster.Install(t, cluster.Binary(t), program)
-		newAgent(t, node, func() { node.Signal(syscall.SIGHUP) })
-		c.WaitReady()
-		waits := n.task("main", gatedScript)
-		waits.OnNodeLoss = model.OnLossWait
-		jobs := []model.JobSpec{oneTask("waits", waits), oneTask("default", n.task("main", gatedScript))}
-		cluster.Eventually(t, settleWithin, "the new log format", func() error {
-			_, err := node.Client().PutJobs(t.Context(), jobs, false)
-			return err
-		})
-		id := runOn(t, node, "waits", node)
-		runOn(t, node, "default", node)
-		pids := map[string]string{}
-		cluster.Eventually(t, settleWithin, "both processes", func() error {
-			for _, line := range n.lines() {
-				pids[line[0]] = line[1]
-			}
-			if len(pids) < len(jobs) {
-				return fmt.Errorf("there are %v", pids)
-			}
-			return nil
-		})
-		node.PauseAgent()
-		cluster.Eventually(t, time.Minute, "the end of the default task", func() error {
-			if found, _ := filepath.Glob("/proc/" + pids["default"]); len(found) > 0 {
-				return fmt.Errorf("process %s is alive", pids["default"])
-			}
-			return nil
-		})
-		n.open()
-		node.ContinueAgent()
-		if shard := onlyShard(t, waitRun(t, node.Client(), id)); shard.State != model.ShardSucceeded || shard.Current.Number != 1 {
-			t.Errorf("the task that waits is %s in attempt %d", shard.State, shard.Current.Number)
-		}
+	program := filepath.Join(t.TempDir(), "rota")
+	cluster.Install(t, latest.Program(t), program)
+	c := cluster.Start(t, cluster.Options{Nodes: 1, Program: program})
+	node, n := c.Nodes[0], newNotes(t)
+	cluster.Install(t, cluster.Binary(t), program)
+	newAgent(t, node, func() { node.Signal(syscall.SIGHUP) })
+	c.WaitReady()
+	waits := n.task("main", gatedScript)
+	waits.OnNodeLoss = model.OnLossWait
+	jobs := []model.JobSpec{oneTask("waits", waits), oneTask("default", n.task("main", gatedScript))}
+	cluster.Eventually(t, settleWithin, "the new log format", func() error {
+		_, err := node.Client().PutJobs(t.Context(), jobs, false)
+		return err
 	})
+	id := runOn(t, node, "waits", node)
+	runOn(t, node, "default", node)
+	pids := map[string]string{}
+	cluster.Eventually(t, settleWithin, "both processes", func() error {
+		for _, line := range n.lines() {
+			pids[line[0]] = line[1]
+		}
+		if len(pids) < len(jobs) {
+			return fmt.Errorf("there are %v", pids)
+		}
+		return nil
+	})
+	node.PauseAgent()
+	cluster.Eventually(t, time.Minute, "the end of the default task", func() error {
+		if found, _ := filepath.Glob("/proc/" + pids["default"]); len(found) > 0 {
+			return fmt.Errorf("process %s is alive", pids["default"])
+		}
+		return nil
+	})
+	n.open()
+	node.ContinueAgent()
+	if shard := onlyShard(t, waitRun(t, node.Client(), id)); shard.State != model.ShardSucceeded || shard.Current.Number != 1 {
+		t.Errorf("the task that waits is %s in attempt %d", shard.State, shard.Current.Number)
+	}
 }

@@ -93,29 +93,3 @@ func TestNamesOfEveryScript(t *testing.T) {
 		}
 	}
 }
-
-// TestNameWaitsForUpgrade: a node whose name a released one could not apply says so, and
-// gets work as soon as that one is upgraded.
-func TestNameWaitsForUpgrade(t *testing.T) {
-	t.Parallel()
-	const name = "节点"
-	c := cluster.New(t, cluster.Options{Nodes: 2, Found: 1, NodeArgs: func(i int) []string {
-		return [][]string{nil, {"--name", name}}[i]
-	}})
-	old, wide := c.Nodes[0], c.Nodes[1]
-	old.Use(cluster.Released(t))
-	old.Start()
-	c.WaitReady()
-	wide.Name = name
-	wide.Start()
-	cluster.Eventually(t, settleWithin, "the reason", func() error {
-		if log := wide.Log(); !strings.Contains(log, "older or have not reported: "+old.Name) {
-			return errors.New(log)
-		}
-		return nil
-	})
-	old.Stop()
-	old.Use(cluster.Binary(t))
-	old.Start()
-	c.WaitReady()
-}

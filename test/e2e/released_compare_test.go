@@ -42,8 +42,11 @@ func (e *estate) questions() []question {
 			"status", // follows the health; the stored status is set_status
 		}},
 	}
-	if e.release.extended {
+	if e.release.extended() {
 		list = append(list, extendedQuestions...)
+	}
+	if e.archived != "" {
+		list = append(list, e.aboutRun(e.archived)...)
 	}
 	client, page := e.c.Leader().Client(), api.Page{PerPage: 10_000}
 	jobs, err := client.Jobs(e.t.Context(), api.AllNamespaces, page, api.Read{})
@@ -69,7 +72,7 @@ func (e *estate) ofLoad(key model.JobKey) bool { _, ok := e.load.since[key]; ret
 var jobProgress = []string{"next", "last_run", "last_ended", "running", "waiting", "stats"}
 
 // busy jobs have runs meanwhile.
-var busy = []string{"talk", "slices", "placed", "failing", "trial"}
+var busy = []string{"talk", "slices", "placed", "failing", "trial", workerJob}
 
 // aboutJob asks for each version of a job, and for its ledger.
 func (e *estate) aboutJob(job *api.Job) []question {

@@ -1,6 +1,8 @@
 package e2e
 
 import (
+	"errors"
+	"os"
 	"path/filepath"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -67,4 +69,54 @@ func (e *estate) checkExtended() {
 	if !job.Paused {
 		e.t.Error("the bulk pause no longer applies to the job payroll")
 	}
+}
+
+const workerNamespace, workerJob = "edge", "on-worker"
+
+// enrollWorker adds a worker of the release, and has it store output. Its join token is then deleted, so the worker can
+// only come back with the identity in its data directory.
+func (e *estate) enrollWorker() {
+	e.t.Helper()
+	token := writeFile(e.t, e.rota(0, "token", "create", "edge", "--role", "worker", "--namespace", workerNamespace))
+	if err := os.Chmod(token, 0o600); err != nil {
+		e.t.Fatal(err)
+	}
+	e.worker = e.c.NewWorker("w1", token)
+	cluster.Install(e.t, e.released, e.program(e.worker))
+	e.worker.Use(e.program(e.worker))
+	e.worker.Start()
+	e.c.WaitWorkers(e.worker)
+	e.applyFile(e.released, "--namespace", workerNamespace, writeFile(e.t, `job "`+workerJob+`" {
+  constraint {
+    attribute = "name"
+    value     = "w1"
+  }
+  task "main" {
+    command = "/bin/echo"
+    args    = ["from the worker"]
+  }
+}`))
+	e.rota(0, "run", workerJob, "--namespace", workerNamespace, "--wait")
+	e.rota(0, "token", "delete", "edge")
+}
+
+// archiveRun runs a job until its first run has left memory.
+func (e *estate) archiveRun() {
+	e.t.Helper()
+	e.applyFile(e.released, writeFile(e.t, `job "short-history" {
+  history { runs = 1 }
+  task "main" {
+    command = "/bin/echo"
+    args    = ["archived output"]
+  }
+}`))
+	e.archived = e.rota(0, "run", "short-history", "--wait", "-q")
+	e.rota(0, "run", "short-history", "--wait")
+	cluster.Eventually(e.t, settleWithin, "an archived run", func() error {
+		run, _, err := e.c.Leader().Client().Run(e.t.Context(), e.archived, api.Read{})
+		if err == nil && !run.Archived {
+			err = errors.New("the run is still in memory")
+		}
+		return err
+	})
 }

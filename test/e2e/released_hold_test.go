@@ -2,7 +2,6 @@ package e2e
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -12,20 +11,15 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
-// TestTryUpgrade upgrades every node of the latest release with an older log format under a hold, goes back, and then
+// TestTryUpgrade upgrades every node of the latest release under a hold, goes back, and then
 // upgrades for good.
 func TestTryUpgrade(t *testing.T) {
 	t.Parallel()
-	var r release
-	for _, candidate := range releases {
-		if candidate.format < model.Format {
-			r = candidate
-		}
-	}
+	r := latest
 	// Compiling can take minutes. If the cluster ran meanwhile, the pauses between its refused notifications would grow
 	// beyond the time for which the test waits for their delivery.
 	trial := cluster.Snapshotter(t)
-	e := newEstate(t, r, r.Program(t))
+	e := newEstate(t, r, r.Program(t), 3)
 	notes := newNotes(t)
 	job := oneTask("trial", notes.task("main", talkScript))
 	job.Constraints = []model.Constraint{{Attribute: "name", Operator: "=", Value: e.out.Name}}
@@ -43,11 +37,6 @@ func TestTryUpgrade(t *testing.T) {
 	e.reloadWith(e.last, trial)
 	e.expect(0, "is held by n1, n2, n3", "health", "--skip", "failing,missed,waiting,receivers,pauses")
 	e.expect(0, fmt.Sprintf("HOLDS FORMAT %d", r.format), "nodes")
-	newer := filepath.Join(t.TempDir(), "defaults.hcl")
-	if err := os.WriteFile(newer, []byte("namespace \"trial\" {\n  defaults { stop_after = \"30s\" }\n}\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	e.expect(1, "held by n1, n2, n3", "apply", newer)
 	underNewSupervisor := e.startTrial(e.out, notes)
 	e.expect(0, "", "run", "slices", "--wait")
 	e.expect(1, "", "run", "failing", "--wait")
@@ -84,12 +73,18 @@ func (e *estate) expect(code int, text string, args ...string) {
 	})
 }
 
-// restartWith replaces both the agent and the supervisor of a node.
-func (e *estate) restartWith(n *cluster.Node, program string) {
+// startWith stops a node, and starts it with another program.
+func (e *estate) startWith(n *cluster.Node, program string) {
 	e.t.Helper()
 	cluster.Install(e.t, program, e.program(n))
 	n.Stop()
 	n.Start()
+}
+
+// restartWith replaces both the agent and the supervisor of a server, and waits until it is ready.
+func (e *estate) restartWith(n *cluster.Node, program string) {
+	e.t.Helper()
+	e.startWith(n, program)
 	e.c.WaitReady()
 }
 

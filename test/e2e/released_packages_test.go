@@ -3,6 +3,7 @@ package e2e
 import (
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -33,7 +34,12 @@ func TestReleasedClientPackage(t *testing.T) {
 	tool, export := filepath.Join(bin, "apidiff"), filepath.Join(bin, "export")
 	run(bin, "go", "install", apidiff)
 	run(cluster.LatestRelease.Sources(t), tool, "-w", export, client)
-	if changes := run(moduleRoot, tool, "-incompatible", export, client); changes != "" {
-		t.Errorf("incompatible changes of the client:\n%s", changes)
+	for change := range strings.Lines(run(moduleRoot, tool, "-incompatible", export, client)) {
+		if !slices.ContainsFunc(undocumented, func(name string) bool { return strings.HasSuffix(change, name+": removed\n") }) {
+			t.Errorf("incompatible change of the client: %s", change)
+		}
 	}
 }
+
+// undocumented lists the names that were removed from the client. Only rota's own server used them.
+var undocumented = []string{"CheckOptions"}

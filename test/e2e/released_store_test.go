@@ -26,25 +26,28 @@ type estate struct {
 	notes         *notes
 	hook          *hookServer
 	// out is in maintenance; holder runs the run long, whose task waits for the gate
-	// of the notes; last is the one that led when these were chosen.
+	// of the notes; last is the one that led when these were chosen. A single server has no out.
 	out, holder, last *cluster.Node
 	long              string
 	// greeted was started with the idempotency key greetKey.
 	greeted string
 	// token and backup are set if the release is extended: a viewer's token, and the path of a backup.
 	token, backup string
+	// worker is set if the release has workers, and archived is the ID of an archived run if it has an archive.
+	worker   *cluster.Node
+	archived string
 }
 
 const greetKey = "greet-once"
 
-func newEstate(t *testing.T, r release, released string) *estate {
+func newEstate(t *testing.T, r release, released string, servers int) *estate {
 	t.Helper()
 	e := &estate{t: t, release: r, released: released, bin: t.TempDir(), notes: newNotes(t), hook: newHookServer(t, 0)}
 	var keyFile string
-	if r.extended {
+	if r.extended() {
 		keyFile = cluster.NewKeyFile(t)
 	}
-	e.c = cluster.New(t, cluster.Options{KeyFile: keyFile, NodeArgs: func(i int) []string {
+	e.c = cluster.New(t, cluster.Options{Nodes: servers, KeyFile: keyFile, NodeArgs: func(i int) []string {
 		return []string{"--region", "eu", "--zone", fmt.Sprintf("z%d", i), "--label", "disk=ssd", "--label", "cuda=12.4"}
 	}})
 	for _, n := range e.c.Nodes {
@@ -56,11 +59,20 @@ func newEstate(t *testing.T, r release, released string) *estate {
 	e.waitFormat(r.format)
 	e.last = e.c.Leader()
 	others := slices.DeleteFunc(slices.Clone(e.c.Nodes), func(n *cluster.Node) bool { return n == e.last })
-	e.out, e.holder = others[0], others[1]
+	e.holder = e.last
+	if servers > 1 {
+		e.out, e.holder = others[0], others[1]
+	}
 	e.storeJobs()
 	e.storeRuns()
-	if r.extended {
+	if r.extended() {
 		e.storeExtended()
+	}
+	if r.has(model.FeatureWorkers) {
+		e.enrollWorker()
+	}
+	if r.has(model.FeatureArchive) {
+		e.archiveRun()
 	}
 	return e
 }
@@ -101,7 +113,9 @@ func (e *estate) storeJobs() {
 	e.changeSettings("settings", "latency", "eu", "us", "120ms")
 	e.changeSettings("settings", "remove-dead-after", "1h")
 	e.changeSettings("autoscale", "set", "--provider", "standby", "--min", "1", "--max", "3", "--window", "30m")
-	e.rota(0, "node", "maintenance", e.out.Name, "--wait")
+	if e.out != nil {
+		e.rota(0, "node", "maintenance", e.out.Name, "--wait")
+	}
 	e.load = startLoad(e.t, e.c, 3)
 }
 
@@ -192,8 +206,11 @@ func (e *estate) finish() {
 	if r := e.c.CLI(e.c.Leader(), "run", "slices", "--wait"); r.Code != 0 {
 		e.t.Errorf("run slices: exit code %d\n%s%s", r.Code, r.Stdout, r.Stderr)
 	}
-	if e.release.extended {
+	if e.release.extended() {
 		e.checkExtended()
+	}
+	if e.worker != nil {
+		e.expect(0, "succeeded", "run", workerJob, "--namespace", workerNamespace, "--wait")
 	}
 	e.notes.open()
 	if run := waitRun(e.t, e.c.Leader().Client(), e.long); run.State != model.RunSucceeded {

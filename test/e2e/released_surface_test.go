@@ -4,9 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"go/ast"
-	"go/parser"
-	"go/token"
 	"io"
 	"net/http"
 	"os"
@@ -14,7 +11,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -25,10 +21,7 @@ import (
 // same short form and type.
 func TestReleasedCommands(t *testing.T) {
 	t.Parallel()
-	forEachRelease(t, testCommands)
-}
-
-func testCommands(t *testing.T, r release) {
+	r := latest
 	released, now := r.Program(t), cluster.Binary(t)
 	commands := 0
 	var walk func(path ...string)
@@ -106,10 +99,7 @@ func commandsIn(help string) (names []string) {
 // every metric has its name and type.
 func TestReleasedAPI(t *testing.T) {
 	t.Parallel()
-	forEachRelease(t, testAPI)
-}
-
-func testAPI(t *testing.T, r release) {
+	r := latest
 	old := cluster.New(t, cluster.Options{Nodes: 1, Program: r.Program(t)})
 	old.Nodes[0].Start()
 	now := cluster.Start(t, cluster.Options{Nodes: 1})
@@ -133,7 +123,7 @@ func testAPI(t *testing.T, r release) {
 	if unknownRoute(t, http.MethodGet, addr+"/v1/none") == "" || unknownRoute(t, http.MethodPatch, addr+"/v1/jobs") == "" {
 		t.Error("the test does not recognize the response to an unknown path or method")
 	}
-	routes := r.routes(t, r, old.Nodes[0])
+	routes := routesInOpenAPI(t, old.Nodes[0])
 	if len(routes) < 25 {
 		t.Errorf("only %d paths were found in the release", len(routes))
 	}
@@ -150,7 +140,7 @@ func testAPI(t *testing.T, r release) {
 var placeholder = regexp.MustCompile(`\{[a-z]+\}`)
 
 // routesInOpenAPI reads paths and their methods from the OpenAPI description that a node serves.
-func routesInOpenAPI(t *testing.T, _ release, n *cluster.Node) map[string][]string {
+func routesInOpenAPI(t *testing.T, n *cluster.Node) map[string][]string {
 	t.Helper()
 	text, err := n.Get(t.Context(), "/v1/openapi.json")
 	if err != nil {
@@ -166,35 +156,6 @@ func routesInOpenAPI(t *testing.T, _ release, n *cluster.Node) map[string][]stri
 			routes[path] = append(routes[path], strings.ToUpper(method))
 		}
 	}
-	return routes
-}
-
-// routesInSources reads paths and their methods from the table in the released sources.
-func routesInSources(t *testing.T, r release, _ *cluster.Node) map[string][]string {
-	t.Helper()
-	path := filepath.Join(r.Sources(t), "transport", "httpapi", "routes.go")
-	file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	routes := map[string][]string{}
-	ast.Inspect(file, func(n ast.Node) bool {
-		pair, _ := n.(*ast.KeyValueExpr)
-		if pair == nil {
-			return true
-		}
-		name, _ := pair.Key.(*ast.BasicLit)
-		methods, _ := pair.Value.(*ast.CompositeLit)
-		if name == nil || methods == nil {
-			return true
-		}
-		path, _ := strconv.Unquote(name.Value)
-		for _, m := range methods.Elts {
-			method, _ := strconv.Unquote(m.(*ast.KeyValueExpr).Key.(*ast.BasicLit).Value)
-			routes[path] = append(routes[path], method)
-		}
-		return false
-	})
 	return routes
 }
 
@@ -259,13 +220,10 @@ func metricTypes(t *testing.T, c *cluster.Cluster) map[string]string {
 // settings are known.
 func TestReleasedFiles(t *testing.T) {
 	t.Parallel()
-	forEachRelease(t, testFiles)
-}
-
-func testFiles(t *testing.T, r release) {
+	r := latest
 	released, sources := r.Program(t), r.Sources(t)
 	var files []string
-	for _, pattern := range []string{"scheduling/language/jobspec/testdata/good/*.hcl", "docs/examples/*.hcl"} {
+	for _, pattern := range []string{"scheduling/jobspec/testdata/good/*.hcl", "docs/examples/*.hcl"} {
 		found, err := filepath.Glob(filepath.Join(sources, pattern))
 		if err != nil || len(found) == 0 {
 			t.Fatalf("%s: %d files, %v", pattern, len(found), err)
@@ -285,7 +243,7 @@ func testFiles(t *testing.T, r release) {
 			t.Errorf("%s: %v", filepath.Base(file), err)
 		}
 	}
-	config, err := os.ReadFile(filepath.Join(sources, r.configSource))
+	config, err := os.ReadFile(filepath.Join(sources, "cmd/rota/agent/internal/config/file.go"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -294,11 +252,11 @@ func testFiles(t *testing.T, r release) {
 	for _, name := range names {
 		if name[2] == "" {
 			fmt.Fprintf(&text, "%s = null\n", name[1])
-		} else if !strings.Contains(r.configBlocks, name[1]+" {") {
-			t.Errorf("the table of releases has no example of the block %q", name[1])
+		} else if !strings.Contains(configBlocks, name[1]+" {") {
+			t.Errorf("configBlocks has no example of the block %q", name[1])
 		}
 	}
-	text.WriteString(r.configBlocks)
+	text.WriteString(configBlocks)
 	path := filepath.Join(t.TempDir(), "agent.hcl")
 	if err := os.WriteFile(path, []byte(text.String()), 0o600); err != nil {
 		t.Fatal(err)
@@ -309,3 +267,26 @@ func testFiles(t *testing.T, r release) {
 		t.Errorf("%d settings of the released program: %v\n%s", len(names), err, out)
 	}
 }
+
+// configBlocks uses every block of the release's configuration file.
+const configBlocks = `
+backup {
+  every = "1h"
+  keep  = 3
+  dir   = "/var/backups/rota"
+}
+fence {
+  command = ["/bin/true"]
+  timeout = "30s"
+}
+oidc {
+  issuer       = "https://127.0.0.1:1"
+  client_id    = "rota"
+  redirect_url = "https://127.0.0.1:1/login-callback"
+  group "platform" { role = "admin" }
+}
+output_store {
+  url              = "https://127.0.0.1:1/bucket/rota"
+  credentials_file = "/etc/rota/output-store.credentials"
+}
+`

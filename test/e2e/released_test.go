@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -13,101 +14,49 @@ import (
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
-// release is a released version that the current program must stay compatible with.
+// release is a released version, whose data the current program must open.
 type release struct {
 	cluster.Release
 	// format is the newest log format that the release writes.
 	format int
-	// routes returns the methods of each API path, given a running node of the release.
-	routes func(*testing.T, release, *cluster.Node) map[string][]string
-	// configSource is the release's source file that declares the attributes of the agent configuration file.
-	configSource string
-	// configBlocks uses every block of the release's agent configuration file.
-	configBlocks string
-	// extended is set if the release has key files, tokens, secrets, receivers, calendars, bulk
-	// pauses and backups. Its cluster is then secured and stores those too.
-	extended bool
 }
 
-// releases lists every release. Each test of compatibility has one subtest per row.
+// releases lists every release, oldest first.
 var releases = []release{
-	{
-		Release: cluster.FirstRelease, format: 2, routes: routesInSources, configSource: "cmd/rota/agent/configfile.go",
-	},
-	{
-		Release: "f4a0ae80889e15c0fabda215c8654e617f56c3c0", format: 7, routes: routesInOpenAPI, extended: true,
-		configSource: "cmd/rota/agent/configfile.go", configBlocks: backupAndFenceBlocks,
-	},
-	{
-		Release: "6d4aea95bd4defc32e2854ce5461f969636149f0", format: 8, routes: routesInOpenAPI, extended: true,
-		configSource: "cmd/rota/agent/internal/config/file.go", configBlocks: backupAndFenceBlocks + oidcAndOutputStoreBlocks,
-	},
-	{
-		Release: "85ed6209f2c8ecf60f8cbfdd15cadcc3e92ca142", format: 9, routes: routesInOpenAPI, extended: true,
-		configSource: "cmd/rota/agent/internal/config/file.go", configBlocks: backupAndFenceBlocks + oidcAndOutputStoreBlocks,
-	},
-	{
-		Release: cluster.LatestRelease, format: 10, routes: routesInOpenAPI, extended: true,
-		configSource: "cmd/rota/agent/internal/config/file.go", configBlocks: backupAndFenceBlocks + oidcAndOutputStoreBlocks,
-	},
+	{cluster.FirstRelease, 2},
+	{"f4a0ae80889e15c0fabda215c8654e617f56c3c0", 7},
+	{"6d4aea95bd4defc32e2854ce5461f969636149f0", 8},
+	belowFloor,
+	latest,
 }
 
-const backupAndFenceBlocks = `
-backup {
-  every = "1h"
-  keep  = 3
-  dir   = "/var/backups/rota"
-}
-fence {
-  command = ["/bin/true"]
-  timeout = "30s"
-}
-`
+var (
+	// belowFloor is the newest release that is older than model.MinVersion.
+	belowFloor = release{"85ed6209f2c8ecf60f8cbfdd15cadcc3e92ca142", 9}
+	// latest is the only release with which the current program must work together.
+	latest = release{cluster.LatestRelease, 10}
+)
 
-const oidcAndOutputStoreBlocks = `
-oidc {
-  issuer       = "https://127.0.0.1:1"
-  client_id    = "rota"
-  redirect_url = "https://127.0.0.1:1/login-callback"
-  group "platform" { role = "admin" }
-}
-output_store {
-  url              = "https://127.0.0.1:1/bucket/rota"
-  credentials_file = "/etc/rota/output-store.credentials"
-}
-`
+// extended reports whether the release has key files, tokens, secrets, receivers, calendars, bulk pauses and backups. Its
+// cluster is then secured, and stores those too.
+func (r release) extended() bool { return r.Release != cluster.FirstRelease }
 
-// forEachRelease runs a parallel subtest for each release.
-func forEachRelease(t *testing.T, test func(*testing.T, release)) {
-	t.Helper()
-	for _, r := range releases {
-		t.Run(r.String(), func(t *testing.T) {
-			t.Parallel()
-			test(t, r)
-		})
-	}
-}
+func (r release) has(f model.Feature) bool { return f.InFormat(r.format) }
 
-// TestUpgradeFromReleased replaces the released program node by node, in the ways of
-// the manual, while jobs are due all the time. Whatever was stored is there afterwards,
-// and what was going on goes on.
+// TestUpgradeFromReleased replaces the latest release node by node, in the ways of the manual, while jobs are due every
+// second. Every scheduled time runs exactly once, everything that was stored remains, and a running task continues.
 func TestUpgradeFromReleased(t *testing.T) {
 	t.Parallel()
-	forEachRelease(t, testUpgrade)
-}
-
-func testUpgrade(t *testing.T, r release) {
-	e := newEstate(t, r, r.Program(t))
+	e := newEstate(t, latest, latest.Program(t), 3)
 	before := e.remember()
 
-	cluster.Install(t, cluster.Binary(t), e.program(e.out))
-	e.out.Stop() // nothing runs there
-	e.out.Start()
-	e.c.WaitReady()
+	e.restartWith(e.out, cluster.Binary(t)) // nothing runs there
 	e.reload(e.holder)
 	e.workMixed()
 	e.reload(e.last)
 	e.waitFormat(model.Format)
+	e.rota(0, "run", workerJob, "--namespace", workerNamespace, "--wait") // on the worker of the release
+	e.reload(e.worker)
 	wantNoNewAlert(t, e.c)
 	if got := e.notes.lines(); len(got) != 1 {
 		t.Errorf("the job did not outlive its agent, or was started again: %q", got)
@@ -116,31 +65,46 @@ func testUpgrade(t *testing.T, r release) {
 	e.finish()
 }
 
-// TestOpenReleased stops the released program on all nodes at once, and starts the new
-// one on what it has left: snapshots, and what the log has after them.
+// TestOpenReleased stops every node of a release, and starts the current program on the same data. Three servers leave
+// snapshots and the rest of the log. A single server leaves only its log, as a quiet cluster does.
 func TestOpenReleased(t *testing.T) {
 	t.Parallel()
-	forEachRelease(t, testOpen)
+	for _, r := range releases {
+		t.Run(r.String()+"/three servers", func(t *testing.T) {
+			t.Parallel()
+			e := newEstate(t, r, r.Snapshotter(t), 3)
+			before := e.remember()
+			e.waitSnapshots()
+			e.reopen(before)
+		})
+		t.Run(r.String()+"/one server", func(t *testing.T) {
+			t.Parallel()
+			e := newEstate(t, r, r.Program(t), 1)
+			e.reopen(e.remember())
+		})
+	}
 }
 
-func testOpen(t *testing.T, r release) {
-	e := newEstate(t, r, r.Snapshotter(t))
-	before := e.remember()
-	e.waitSnapshots()
+// reopen stops all nodes, starts the current program on their data, and checks that nothing is missing.
+func (e *estate) reopen(before *memory) {
+	e.t.Helper()
+	nodes := slices.Concat(e.c.Nodes, e.c.Workers)
 	e.load.quiet()
-	for _, n := range e.c.Nodes {
+	for _, n := range nodes {
 		n.Signal(syscall.SIGTERM)
 	}
-	for _, n := range e.c.Nodes {
-		if n.Gone(); n.ExitCode() != 0 {
-			t.Errorf("%s ended with %d after SIGTERM", n.Name, n.ExitCode())
+	for _, n := range nodes {
+		n.Gone()
+		if n.ExitCode() != 0 {
+			e.t.Errorf("%s ended with %d after SIGTERM", n.Name, n.ExitCode())
 		}
 	}
-	for _, n := range e.c.Nodes {
-		cluster.Install(t, cluster.Binary(t), e.program(n))
+	for _, n := range nodes {
+		cluster.Install(e.t, cluster.Binary(e.t), e.program(n))
 		n.Start()
 	}
 	e.c.WaitReady()
+	e.c.WaitWorkers(e.c.Workers...)
 	e.waitFormat(model.Format)
 	before.check()
 	e.finish()
