@@ -36,9 +36,10 @@ func TestPackageRefusesOldNode(t *testing.T) {
 	}
 	for i, name := range []string{"n1", "n3"} {
 		m := machine.New(t, network, i, name)
+		install(m, older)
 		m.Copy(program, "/usr/bin/rota")
 		m.Put("/etc/systemd/system/rota.service", strings.NewReader("[Service]\nExecStart=/usr/bin/rota agent --config /etc/rota/agent.hcl\n"))
-		m.Run("chmod 755 /usr/bin/rota; mkdir /etc/rota; systemctl daemon-reload")
+		m.Run("chmod 755 /usr/bin/rota; systemctl daemon-reload")
 		m.Put("/etc/rota/agent.hcl", strings.NewReader(fmt.Sprintf(
 			"name = %q\ndata_dir = \"/var/lib/rota\"\nbind = %q\nbootstrap_expect = 1\n", name, m.IP)))
 		m.Put("/root/jobs.hcl", strings.NewReader("job \"kept\" {\n  task \"main\" { command = \"true\" }\n}\n"))
@@ -51,6 +52,9 @@ func TestPackageRefusesOldNode(t *testing.T) {
 		out, err := m.Try(installCommand(m, newer))
 		if want := "the running agent is version 0.1.0, but rota v1.1.0 needs 0.5.0 or later"; err == nil || !strings.Contains(out, want) {
 			t.Errorf("the installation on %s ends with %v, and lacks %q:\n%s", name, err, want, out)
+		}
+		if !byRPM(m) && !strings.Contains(out, "a reload of that same version") {
+			t.Errorf("the package does not explain what dpkg does next:\n%s", out)
 		}
 		if after := m.Run(state); after != before {
 			t.Errorf("the program and its processes were\n%s\nand are\n%s", before, after)

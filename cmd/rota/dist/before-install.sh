@@ -2,7 +2,8 @@
 # Runs before any file is replaced, and refuses an upgrade that the running node cannot follow. Package preflight makes
 # the same decision for a reload. This script cannot use it, because the new program is not unpacked yet.
 set -e
-[ "$1" != abort-upgrade ] && [ -d /run/systemd/system ] || exit 0
+action=$1 # "install", "upgrade" or "abort-upgrade" from dpkg, or a number from rpm
+[ "$action" != abort-upgrade ] && [ -d /run/systemd/system ] || exit 0
 supervisor=$(systemctl show --property MainPID --value rota.service 2>/dev/null) || exit 0
 [ "${supervisor:-0}" != 0 ] || exit 0
 
@@ -30,6 +31,9 @@ is_old() { [ "${1:-$min_format}" -lt "$min_format" ]; }
 refuse() { # REASON
   echo "rota: this upgrade is not supported: $1
 rota: Nothing was installed, and the service keeps running its current version." >&2
+  if [ "$action" = upgrade ]; then # dpkg now runs the installed package's after-install.sh, which cannot be prevented
+    echo "rota: If the next lines say that the agent was replaced, they mean a reload of that same version." >&2
+  fi
   exit 1
 }
 
