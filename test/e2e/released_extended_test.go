@@ -73,7 +73,7 @@ func (e *estate) checkExtended() {
 
 const workerNamespace, workerJob = "edge", "on-worker"
 
-// enrollWorker adds a worker of the release, and has it store output. Its join token is then deleted, so the worker can
+// enrollWorker adds a worker of the release, and has it store output. Its join token is then revoked, so the worker can
 // only come back with the identity in its data directory.
 func (e *estate) enrollWorker() {
 	e.t.Helper()
@@ -97,7 +97,7 @@ func (e *estate) enrollWorker() {
   }
 }`))
 	e.rota(0, "run", workerJob, "--namespace", workerNamespace, "--wait")
-	e.rota(0, "token", "delete", "edge")
+	e.rota(0, "token", "revoke", "edge")
 }
 
 // archiveRun runs a job until its first run has left memory.
