@@ -2,13 +2,9 @@ package agent
 
 import (
 	"context"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"net/http"
-	"net/url"
 	"path/filepath"
-	"slices"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -20,13 +16,6 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/httpapi"
-)
-
-const (
-	// pathCopies is where a server takes copies of output (POST), and reports whether it has one (GET).
-	pathCopies = "/v1/internal/copies"
-	// findCopyTimeout limits the search for the server that has a copy.
-	findCopyTimeout = 2 * time.Second
 )
 
 // newSender makes the sender of this node's output. It must be called before openExecutor.
@@ -127,172 +116,75 @@ func (w *Worker) sendToRelay(ctx context.Context, request *outputcopy.Request) (
 	return response, err
 }
 
-// copyService is a server's part in copying output. It implements httpapi.Copies.
+// copyService adapts an outputcopy.Server to HTTP. It implements httpapi.Copies.
 type copyService struct {
-	*cluster
-	holder *outputcopy.Holder
-	router *outputcopy.Router
-	// store and archiver are nil without an output store.
-	store    *objectstore.Store
-	archiver *outputcopy.Archiver
-	// calls has connections of its own, so that copies cannot delay a heartbeat.
-	calls *transport.Caller
+	*outputcopy.Server
+	// store is nil without an output store.
+	store *objectstore.Store
 }
 
 // openCopies makes the parts of a server that copy output.
 func (a *Agent) openCopies() (err error) {
-	s := &copyService{cluster: a.cluster}
+	s := &copyService{Server: &outputcopy.Server{
+		Self: a.self.ID, Store: a.store, Call: a.call, Others: a.others, Silent: a.isSilent, Lost: a.isLost,
+		Extend: func(timeout time.Duration) time.Duration { return a.raft.Extend(timeout) }, // Raft is opened later
+	}}
 	if s.store, err = a.cfg.OpenOutputStore(); err != nil {
 		return err
 	}
-	s.calls = transport.NewCaller(transport.CallerConfig{Link: a.security.Link(), Dial: a.seams.Dial, Cluster: a.identity.ClusterID})
-	s.holder = outputcopy.NewHolder(outputcopy.HolderConfig{
+	s.Copies = transport.NewCaller(transport.CallerConfig{Link: a.security.Link(), Dial: a.seams.Dial, Cluster: a.identity.ClusterID})
+	s.Holder = outputcopy.NewHolder(outputcopy.HolderConfig{
 		Dir: a.cfg.CopiesDir(), MaxAge: a.cfg.OutputMaxAge, MaxBytes: a.cfg.CopiesMaxSize, Rate: a.cfg.CopiesRate, Archived: s.store != nil, Logger: a.logger,
 		Exempt: a.keepsCopies,
 	})
-	s.router = &outputcopy.Router{Self: a.self.ID, Store: a.store, CaughtUp: a.hasReplayed, Reachable: s.reachable, Archives: s.store != nil, Deliver: s.deliver}
+	s.Router = &outputcopy.Router{Self: a.self.ID, Store: a.store, CaughtUp: a.hasReplayed, Reachable: a.reachable, Archives: s.store != nil, Deliver: s.Deliver}
 	if s.store != nil {
-		s.archiver = outputcopy.NewArchiver(outputcopy.ArchiverConfig{Holder: s.holder, Store: s.store, Running: s.running, Leads: a.IsLeader, Logger: a.logger})
+		s.Archiver = outputcopy.NewArchiver(outputcopy.ArchiverConfig{Holder: s.Holder, Store: s.store, Running: s.Running, Leads: a.IsLeader, Logger: a.logger})
 	}
-	a.copies, a.holder, a.archiver = s, s.holder, s.archiver
-	a.newSender(s.holder, func(ctx context.Context, r *outputcopy.Request) (outputcopy.Response, error) {
-		return s.router.Route(ctx, a.self.ID, r)
+	a.copies, a.holder, a.archiver = s, s.Holder, s.Archiver
+	a.newSender(s.Holder, func(ctx context.Context, r *outputcopy.Request) (outputcopy.Response, error) {
+		return s.Router.Route(ctx, a.self.ID, r)
 	})
 	return nil
 }
 
 func (s *copyService) close() {
-	s.calls.Close()
+	s.Copies.Close()
 	if s.store != nil {
 		s.store.Close()
 	}
 }
 
-func (s *copyService) reachable(server string) bool {
-	m, known := s.member(server)
-	return known && m.Status == membership.StatusAlive && !s.isLost(server)
-}
-
-func (s *copyService) ranOn(ref model.AttemptRef, node string) bool {
-	shard := s.cluster.store.Read().Shard(ref.RunID, ref.Task, ref.Shard)
-	return shard != nil && shard.Attempt(ref.Attempt) != nil && shard.Attempt(ref.Attempt).Node == node
-}
-
-// running reports whether an attempt may still be running.
-func (s *copyService) running(ref model.AttemptRef) bool {
-	shard := s.cluster.store.Read().Shard(ref.RunID, ref.Task, ref.Shard)
-	return !s.hasReplayed() || shard != nil && shard.State.Held() && shard.Current.Number == ref.Attempt
-}
-
-func (s *copyService) deliver(ctx context.Context, server *model.Node, r *outputcopy.Request) (response outputcopy.Response, err error) {
-	if server.ID == s.self.ID {
-		return s.holder.Receive(ctx, r)
-	}
-	err = s.calls.Call(ctx, transport.IdentifiedAddr(server.ID, server.HTTPAddr), http.MethodPost, pathCopies, r, &response)
-	if refusal, ok := errors.AsType[*transport.APIError](err); ok {
-		err = errors.New(refusal.Message)
-	} else if errors.Is(err, transport.ErrUnreachable) || errors.Is(err, model.ErrUnknownFate) {
-		err = errors.New("it is unreachable or does not respond")
-	}
-	return response, err
-}
-
-// fromWorker handles the request of a worker that has a session with this server.
-func (s *copyService) fromWorker(ctx context.Context, worker string, decode func(into any) error) ([]byte, error) {
-	var request outputcopy.Request
-	if err := decode(&request); err != nil {
-		return nil, err
-	}
-	response, err := s.router.Route(ctx, worker, &request)
-	if err != nil {
-		return nil, err
-	}
-	return json.Marshal(response)
-}
-
-// copyReport is a server's response to the question whether it has a copy.
-type copyReport struct {
-	State outputcopy.State `json:"state"`
-	// HasStore is true if the server can look in the output store.
-	HasStore bool `json:"has_store,omitempty"`
-}
-
-// usefulness orders the servers that a reader could ask. A server with a store may find a complete copy there.
-func (r copyReport) usefulness() int {
-	switch {
-	case r.State == outputcopy.Complete:
-		return 4
-	case r.State == outputcopy.Partial && r.HasStore:
-		return 3
-	case r.State == outputcopy.Partial:
-		return 2
-	case r.HasStore:
-		return 1
-	}
-	return 0
-}
-
-func (s *copyService) report(name outputcopy.Name) copyReport {
-	return copyReport{State: s.holder.State(name), HasStore: s.store != nil}
+// reachable reports whether another server is believed to be up.
+func (c *cluster) reachable(server string) bool {
+	m, known := c.member(server)
+	return known && m.Status == membership.StatusAlive && !c.isLost(server)
 }
 
 func (s *copyService) serve(mux *http.ServeMux) {
-	post(mux, pathCopies, func(ctx context.Context, r outputcopy.Request) (any, error) {
-		response, err := s.holder.Receive(ctx, &r)
+	post(mux, outputcopy.Path, func(ctx context.Context, r outputcopy.Request) (any, error) {
+		response, err := s.Holder.Receive(ctx, &r)
 		if err != nil {
 			err = fmt.Errorf("%w: %w", model.ErrConflict, err) // so that the sender learns the cause
 		}
 		return response, err
 	})
-	get(mux, pathCopies, func(r *http.Request) (any, error) {
+	get(mux, outputcopy.Path, func(r *http.Request) (any, error) {
 		name, _ := outputcopy.ParseName(r.FormValue("name")) // an invalid name has no copy
-		return s.report(name), nil
+		return s.Availability(name), nil
 	})
-}
-
-// Locate implements httpapi.Copies. It asks the other servers concurrently, and returns at the first complete copy.
-func (s *copyService) Locate(ctx context.Context, ref model.AttemptRef, runIndex uint64) string {
-	name := outputcopy.Name{AttemptRef: ref, RunIndex: runIndex}
-	type found struct {
-		server string
-		copyReport
-	}
-	best := found{s.self.ID, s.report(name)}
-	if best.State == outputcopy.Complete {
-		return best.server
-	}
-	// The reader has just waited for the attempt's own node, which rarely has a copy.
-	others := slices.DeleteFunc(s.others(), func(m membership.Member) bool { return s.isLost(m.ID) || s.ranOn(ref, m.ID) && s.isSilent(m.ID) })
-	reports := make(chan found, len(others))
-	for _, m := range others {
-		go func() { // not canceled after the first result, because that would close its connection
-			ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), s.raft.Extend(findCopyTimeout))
-			defer cancel()
-			report, _ := fetch[copyReport](ctx, s.cluster, m, pathCopies+"?name="+url.QueryEscape(name.String()))
-			reports <- found{m.ID, report}
-		}()
-	}
-	for i := 0; i < len(others) && best.State != outputcopy.Complete; i++ {
-		if next := <-reports; next.usefulness() > best.usefulness() {
-			best = next
-		}
-	}
-	if best.usefulness() == 0 {
-		return ""
-	}
-	return best.server
 }
 
 // Open implements httpapi.Copies.
 func (s *copyService) Open(ctx context.Context, ref model.AttemptRef, runIndex uint64) (httpapi.Copy, error) {
 	name := outputcopy.Name{AttemptRef: ref, RunIndex: runIndex}
-	files, state, release, err := s.holder.Open(ctx, name)
+	files, state, release, err := s.Holder.Open(ctx, name)
 	if err != nil {
 		return httpapi.Copy{}, err
 	}
-	if state != outputcopy.Complete && s.archiver != nil {
-		err = s.archiver.Fetch(ctx, name)
-		state = s.holder.State(name)
+	if state != outputcopy.Complete && s.Archiver != nil {
+		err = s.Archiver.Fetch(ctx, name)
+		state = s.Holder.State(name)
 	}
 	if state == outputcopy.Missing {
 		release()
