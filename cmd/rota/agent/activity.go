@@ -72,7 +72,7 @@ func (a attemptObserver) Progress(ctx context.Context, attempts []model.AttemptR
 func (a attemptObserver) Activity(ctx context.Context, node *model.Node, ref model.AttemptRef) (model.Activity, error) {
 	server, query := node.ID, activityQuery{Node: node.ID, Attempt: ref}
 	if node.Worker {
-		server = workerStreams(a).RelayOf(ctx, node.ID)
+		server = a.relay.RelayOf(ctx, node.ID)
 	}
 	result, err := wire.ActivityResult{}, errNoResponse
 	if server == a.self.ID {

@@ -15,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/membership/worker/relay"
 	"github.com/rota-scheduler/rota/membership/worker/wire"
 	"github.com/rota-scheduler/rota/scheduling/executor/failpoint"
 	"github.com/rota-scheduler/rota/scheduling/executor/xxladmin"
@@ -86,7 +87,7 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 		index, hash := s.store.Hash()
 		return replicas.Digest{Index: index, Hash: hash}, nil
 	})
-	get(mux, pathWorkerConnected, func(r *http.Request) (any, error) { return s.hasSession(r.FormValue("node")), nil })
+	get(mux, relay.ConnectedPath, func(r *http.Request) (any, error) { return s.hasSession(r.FormValue("node")), nil })
 	s.serveWorkers(mux)
 	s.copies.serve(mux)
 	s.history.serve(mux)

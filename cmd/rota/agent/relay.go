@@ -21,7 +21,7 @@ func (a *Agent) openRelay() {
 	a.relayCalls = &relayCalls{nodeService: a.nodes, heartbeats: caller(), requests: caller()}
 	a.relay = relay.New(relay.Config{
 		Self: a.self, Store: a.store, Leader: a.relayCalls, Ready: a.Replayed, Now: a.clock.Uncorrected().Now, Mono: a.clock.Mono, Interval: a.timing.Heartbeat, Logger: a.logger,
-		CopyOutput: a.copies.FromWorker, Refused: a.tokenRefusals().Worker,
+		CopyOutput: a.copies.FromWorker, Refused: a.tokenRefusals().Worker, Others: a.others, Call: a.call,
 		Source: nodestate.Source{OpenSecret: a.security.OpenSecret, Watches: func(n *model.Node, w *model.Watch) bool {
 			return n.Accepts(w.Namespace) && trigger.Watches(n, &w.Rules)
 		}},

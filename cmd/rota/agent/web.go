@@ -61,7 +61,7 @@ func (a *Agent) handler() http.Handler {
 		Store: a.store, Cluster: a.cluster, Proposer: a.proposer, Logs: logs{executor: a.executor, archived: a.archivedOutput}, Log: a.log, Backups: a.backups,
 		Forward: toLeader, ForwardBundled: toLeader.Bundled(), ForwardNode: toNode, Clock: a.clock.Now, Monitor: a.monitor, Archive: a.history.Archive,
 		NodeID: a.self.ID, NodeName: a.self.Name, Version: a.seams.Build, TestReceiver: a.newNotifier(a.logger).Test,
-		Metrics: a.web.metrics, TokenUsed: a.web.tokenUse.Used, Workers: workerStreams{a}, Attempts: attemptObserver{a}, Copies: a.copies,
+		Metrics: a.web.metrics, TokenUsed: a.web.tokenUse.Used, Workers: workerStreams{a.relay}, Attempts: attemptObserver{a}, Copies: a.copies,
 		Peers: transport.ServePeerWatch(transport.PeerWatchConfig{
 			Identity: a.self.ID, Incarnation: a.self.Incarnation, Process: a.identity.Process(), Interval: peers.Interval * a.pace, Applied: a.raft.AppliedIndex,
 			Copied: func(h transport.Hello) bool { return a.incarnations.Elsewhere(h.Node, h.Process) },

@@ -14,6 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
+	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/membership/worker/wire"
 	"github.com/rota-scheduler/rota/transport"
 )
@@ -42,6 +43,9 @@ type Config struct {
 	// Refused is called for each worker that is refused for a reason that needs a person. Only the worker's ID has been
 	// verified. It may be nil.
 	Refused func(id string, remote net.Addr, hello *wire.Hello, refusal *wire.Refusal)
+	// Others returns the other servers that are alive, and Call sends a request to one of them. Only RelayOf needs them.
+	Others func() []membership.Member
+	Call   func(ctx context.Context, m membership.Member, method, path string, in, out any) error
 	// Source computes slices from Store.
 	Source nodestate.Source
 	// Ready returns nil once the replica is not older than it was when this agent started. It may wait for that.
