@@ -1,7 +1,9 @@
 package clustertime
 
 import (
+	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -65,6 +67,8 @@ type Clock struct {
 	source, rtt int64
 	// restarts is the value of model.Settings.ClockRestarts to which this clock's time belongs.
 	restarts uint32
+	// wallOff is true while WarnOfWallOffset has warned, and the wall clock has not recovered.
+	wallOff atomic.Bool
 }
 
 // NewClock returns a clock over a wall clock and a monotonic one (nanoseconds).
@@ -284,6 +288,24 @@ func (c *Clock) Follow() {
 // WallOffset returns how far this machine's wall clock is from cluster time.
 func (c *Clock) WallOffset() time.Duration {
 	return c.Uncorrected().WallOffset() - time.Duration(c.correction())
+}
+
+// WallTolerance is how far a wall clock may be from cluster time before rota warns about it.
+const WallTolerance = 100 * time.Millisecond
+
+// WarnOfWallOffset logs when this machine's wall clock starts or stops differing from cluster time. Call it only once the
+// node's state shows the correction of the clock.
+func (c *Clock) WarnOfWallOffset(logger *slog.Logger) {
+	offset := c.WallOffset()
+	off := offset.Abs() > WallTolerance
+	if c.wallOff.Swap(off) == off {
+		return
+	}
+	if off {
+		logger.Warn("this machine's wall clock is not cluster time; jobs still follow cluster time; check the machine's time synchronization", "offset", offset)
+	} else {
+		logger.Info("this machine's wall clock agrees with cluster time again", "offset", offset)
+	}
 }
 
 // Uncorrected is a Clock without the correction of the log: what nodes tell each other, and

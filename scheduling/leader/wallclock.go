@@ -9,8 +9,6 @@ import (
 )
 
 const (
-	// ClockWarn: a wall clock this far from cluster time is worth a warning.
-	ClockWarn = 100 * time.Millisecond
 	// clockLimit: a wall clock this far from most others keeps new work off its
 	// node: jobs read the wall clock, whatever time the cluster keeps.
 	clockLimit = time.Duration(model.ClocksAgree)

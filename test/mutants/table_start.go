@@ -6,7 +6,7 @@ var startMutants = []mutant{
 	{
 		name: "lease-from-receipt", breaks: "a lease counts from when its answer came, not from when it was asked for.",
 		promise: "one attempt at a time (rule 3).",
-		edits:   []edit{{"cmd/rota/agent/heartbeat.go", `h.keeper.renew(sent`, `h.keeper.renew(received`}},
+		edits:   []edit{{"cmd/rota/agent/heartbeat.go", `h.keeper.Renew(sent`, `h.keeper.Renew(received`}},
 		test:    "^TestALeaseCountsFromTheSending$", in: "./test/sim",
 	},
 	{

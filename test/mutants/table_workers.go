@@ -34,7 +34,7 @@ var workerMutants = []mutant{
 	{
 		name: "worker-lease-from-receipt", breaks: "a worker's lease counts from when the response arrived.",
 		promise: "one attempt at a time (rule W4).",
-		edits:   []edit{{"cmd/rota/agent/workerheartbeat.go", `renew(r.Sent,`, `renew(r.NotAfter,`}},
+		edits:   []edit{{"scheduling/executor/heartbeat/worker.go", `Renew(r.Sent,`, `Renew(r.NotAfter,`}},
 		test:    "^TestAWorkersContactCountsFromTheSending$", in: "./test/sim",
 	},
 	{

@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor"
+	"github.com/rota-scheduler/rota/scheduling/executor/heartbeat"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
@@ -27,8 +28,8 @@ const (
 	heartbeatShifts = 4
 )
 
-// heartbeat is what an agent reports to the leader.
-type heartbeat struct {
+// serverHeartbeat is what an agent reports to the leader.
+type serverHeartbeat struct {
 	Node    model.Node     `json:"node"`
 	Process string         `json:"process,omitempty"` // see transport.Life
 	Applied uint64         `json:"applied"`
@@ -66,7 +67,7 @@ type heartbeatAnswer struct {
 // leader grants it.
 type heartbeats struct {
 	*cluster
-	keeper   leaseKeeper
+	keeper   heartbeat.Keeper
 	executor *executor.Engine
 	comparer *replicas.Comparer
 	backups  *autobackup.Writer
@@ -77,7 +78,7 @@ type heartbeats struct {
 	// reportCopies adds the state of the copies of output to a load.
 	reportCopies func(*model.NodeLoad)
 	findings     func() *model.NodeFindings
-	crashed      bool // see heartbeat.Crashed
+	crashed      bool // see serverHeartbeat.Crashed
 }
 
 // run sends heartbeats until ctx ends.
@@ -86,7 +87,7 @@ func (h *heartbeats) run(ctx context.Context) error {
 	// Heartbeats that queue at the leader would be poor samples of its clock.
 	shift := int(crc32.ChecksumIEEE([]byte(h.self.ID)) % heartbeatShifts)
 	for ctx.Err() == nil {
-		if err := confirmedDead(h.store.Read().Node(h.self.ID), h.self.Incarnation); err != nil {
+		if err := heartbeat.ConfirmedDead(h.store.Read().Node(h.self.ID), h.self.Incarnation); err != nil {
 			return err
 		}
 		pause := h.timing.Heartbeat
@@ -124,12 +125,12 @@ func refusalOf(err error) string {
 // send asks the leader for a lease, and passes what it grants on to the
 // executor and to the process manager (rule 3).
 func (h *heartbeats) send(ctx context.Context) error {
-	if err := h.keeper.askProcesses(ctx, 0); err != nil {
+	if err := h.keeper.AskProcesses(ctx, 0); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, heartbeatIntervals*h.timing.Heartbeat)
 	defer cancel()
-	hb := heartbeat{Node: h.self, Process: h.identity.Process(), Applied: h.store.Index(), Load: h.measure(h.clock.Mono()), Stopping: h.lease.Dropped(), Offset: h.clock.Uncorrected().WallOffset()}
+	hb := serverHeartbeat{Node: h.self, Process: h.identity.Process(), Applied: h.store.Index(), Load: h.measure(h.clock.Mono()), Stopping: h.lease.Dropped(), Offset: h.clock.Uncorrected().WallOffset()}
 	hb.Load.Weight, hb.Load.BackupError = h.executor.Load(), h.backups.Problem()
 	hb.Load.StateDiffers, hb.Load.Probe = h.comparer.Differs(), h.executor.Probe()
 	hb.Node.Format, hb.Load.FormatHold, hb.Load.UpgradeError = h.hold.Announced(), h.hold.Format(), h.formats.BackupProblem()
@@ -159,7 +160,7 @@ func (h *heartbeats) send(ctx context.Context) error {
 	h.leaderHasProgress.Store(answer.HasProgress)
 	h.kept.Save()
 	if h.hasReplayed() { // before that, the log may still hold a correction
-		h.keeper.warnOfClock()
+		h.clock.WarnOfWallOffset(h.logger)
 	}
-	return h.keeper.passContact(ctx, h.keeper.renew(sent, answer.Grant))
+	return h.keeper.PassContact(ctx, h.keeper.Renew(sent, answer.Grant))
 }

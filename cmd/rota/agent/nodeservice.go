@@ -56,7 +56,7 @@ const (
 // handler serves the calls between nodes.
 func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 	mux := http.NewServeMux()
-	post(mux, pathHeartbeat, func(_ context.Context, hb heartbeat) (any, error) { return s.answerHeartbeat(hb) })
+	post(mux, pathHeartbeat, func(_ context.Context, hb serverHeartbeat) (any, error) { return s.answerHeartbeat(hb) })
 	post(mux, pathReports, func(ctx context.Context, batch fsm.ReportAttempts) (any, error) {
 		return done, s.takeReports(ctx, batch)
 	})
@@ -130,7 +130,7 @@ func answerJSON(w http.ResponseWriter, r *http.Request, in any, answer func() (a
 }
 
 // answerHeartbeat is the leader's side of a heartbeat.
-func (s *nodeService) answerHeartbeat(hb heartbeat) (heartbeatAnswer, error) {
+func (s *nodeService) answerHeartbeat(hb serverHeartbeat) (heartbeatAnswer, error) {
 	if !s.IsLeader() {
 		return heartbeatAnswer{}, transport.ErrNoLeader
 	}

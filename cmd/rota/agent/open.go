@@ -33,6 +33,7 @@ import (
 	"github.com/rota-scheduler/rota/membership/raftnode/identity"
 	"github.com/rota-scheduler/rota/membership/roster"
 	"github.com/rota-scheduler/rota/scheduling/executor"
+	"github.com/rota-scheduler/rota/scheduling/executor/heartbeat"
 	"github.com/rota-scheduler/rota/scheduling/leader/registrar"
 	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport"
@@ -113,7 +114,7 @@ func (a *Agent) openParts(ctx context.Context, clock *clockfile.Keeper) (err err
 	a.heartbeats = &heartbeats{
 		measure: a.seams.Load, reportCopies: a.reportCopies, findings: a.findings, crashed: datadir.Crashed(a.cfg.DataDir),
 		cluster: a.cluster, nodes: a.nodes, comparer: a.comparer, backups: a.autoBackup, disk: a.disk, kept: clock,
-		executor: a.executor, keeper: leaseKeeper{lease: a.lease, clock: a.clock, processes: a.processes, logger: a.logger},
+		executor: a.executor, keeper: heartbeat.Keeper{Lease: a.lease, Processes: a.processes, Logger: a.logger},
 	}
 	return a.openGossip()
 }

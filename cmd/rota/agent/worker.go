@@ -7,7 +7,6 @@ import (
 	"log/slog"
 	"net"
 	"sync/atomic"
-	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
@@ -20,9 +19,9 @@ import (
 	"github.com/rota-scheduler/rota/membership/worker/wire"
 	"github.com/rota-scheduler/rota/scheduling/clustertime"
 	"github.com/rota-scheduler/rota/scheduling/executor"
+	"github.com/rota-scheduler/rota/scheduling/executor/heartbeat"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport/dnsname"
-	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // Worker is a running node that has no replica. It runs the jobs that the leader places on it, and only makes outgoing
@@ -36,7 +35,7 @@ type Worker struct {
 
 	identity   *uplink.Identity
 	uplink     *uplink.Uplink
-	heartbeats *workerHeartbeats
+	heartbeats *heartbeat.Worker
 	// disconnected is true once the uplink has ended, so that a stop need not wait for the cluster.
 	disconnected atomic.Bool
 	// triggerCalls has a slot for each report on a trigger. Many triggers must not keep out the reports of attempts.
@@ -67,7 +66,7 @@ func startWorker(ctx context.Context, cfg config.Config, seams Seams) (*Worker, 
 	w.startExecutor()
 	run := w.beginLoops()
 	run("connection to the cluster", w.connect)
-	run("heartbeat", w.heartbeats.run)
+	run("heartbeat", w.heartbeats.Run)
 	run("copies of output", w.sendCopies)
 	run("triggers", func(ctx context.Context) error { return w.watchTriggers(ctx, w.self.ID, w.lease, w.sendTrigger) })
 	if !w.seams.NoDiskWatch {
@@ -100,8 +99,22 @@ func (w *Worker) open(ctx context.Context) (err error) {
 	if err := w.openExecutor(ctx, &w.self, cfg); err != nil {
 		return err
 	}
-	w.heartbeats = &workerHeartbeats{Worker: w, kept: kept, keeper: leaseKeeper{lease: w.lease, clock: w.clock, processes: w.processes, logger: w.logger}}
+	w.heartbeats = &heartbeat.Worker{
+		Keeper:      heartbeat.Keeper{Lease: w.lease, Processes: w.processes, Logger: w.logger},
+		Incarnation: w.self.Incarnation, Uplink: w.uplink, State: slice, Executor: w.executor, Measure: w.measure, KeepsJobs: w.keep.Load,
+		Interval: w.seams.Timing.Heartbeat, LeaseLength: w.seams.Timing.Lease,
+		Clock: w.clock, WallOffset: w.clock.Uncorrected().WallOffset, SaveClock: kept.Save,
+	}
 	return nil
+}
+
+func (w *Worker) measure() *model.NodeLoad {
+	measured := w.seams.Load(w.clock.Mono())
+	measured.Weight, measured.Probe = w.executor.Load(), w.executor.Probe()
+	w.disk.Report(&measured)
+	w.reportCopies(&measured)
+	measured.Findings = nodeerrors.OfWorker(w.nodeErrors.Current(w.state.Read().Settings().ClockOrZero().Correction))
+	return &measured
 }
 
 func (w *Worker) openUplink(slice *nodestate.Slice) error {
@@ -206,7 +219,9 @@ func (w *Worker) shutdown(ctx context.Context) error {
 		flush = 0
 	} else if w.endWork != nil {
 		steps.run("returning the armed attempts", 2*retractTimeout, func(ctx context.Context) error {
-			w.announceStop(ctx)
+			announce, cancel := context.WithTimeout(ctx, retractTimeout)
+			defer cancel()
+			w.heartbeats.AnnounceStop(announce)
 			w.executor.Retract(ctx)
 			return nil
 		})
@@ -223,19 +238,6 @@ func (w *Worker) shutdown(ctx context.Context) error {
 		steps.add(w.unlock())
 	}
 	return steps.err
-}
-
-// announceStop notifies the leader that the lease is dropped, and waits a limited time for its response. An idle worker
-// would otherwise exit before the leader knows, and the work that is then assigned to it would wait until it counts as lost.
-func (w *Worker) announceStop(ctx context.Context) {
-	const poll = 5 * time.Millisecond
-	ctx, cancel := context.WithTimeout(ctx, retractTimeout)
-	defer cancel()
-	began := w.seams.Mono()
-	w.heartbeats.send(ctx)
-	for w.heartbeats.keeper.declined.Load() < began && ctx.Err() == nil {
-		tick.Sleep(ctx, poll)
-	}
 }
 
 // leave has the leader remove this worker, and deletes its identity, which the cluster will refuse from then on.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/leader"
+	"github.com/rota-scheduler/rota/scheduling/clustertime"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cron"
 )
 
@@ -33,7 +33,7 @@ func checkClock(_ context.Context, m *machine) []Finding {
 	case off > time.Duration(model.ClocksAgree):
 		return []Finding{fail(cure, "it is %s %s the clocks of the other nodes: a node gets no work if the difference is %s or more",
 			render.Span(ahead.Abs()), way, render.Span(time.Duration(model.ClocksAgree)))}
-	case off > leader.ClockWarn:
+	case off > clustertime.WallTolerance:
 		return []Finding{warn(cure, "it is %s %s the clocks of the other nodes", render.Span(ahead.Abs()), way)}
 	case !synchronised:
 		unsynchronised.Text += ", but it matches the clocks of the other nodes"
