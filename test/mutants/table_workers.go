@@ -47,10 +47,10 @@ var workerMutants = []mutant{
 		name: "worker-clock-ahead", breaks: "the leader counts a delay before it read its clock as time after it.",
 		promise: "no start is early (rule W5).",
 		edits: []edit{{
-			"cmd/rota/agent/workerservice.go", "	now = clock.Uncorrected().Now()\n	return now, clock.Mono()\n",
+			"scheduling/leader/noderequests/workers.go", "	now = clock.Uncorrected().Now()\n	return now, clock.Mono()\n",
 			"	mono = clock.Mono()\n	return clock.Uncorrected().Now(), mono\n",
 		}},
-		test: "^TestSlowLeaderSetsNoWorkerAhead$", in: "./cmd/rota/agent",
+		test: "^TestSlowLeaderSetsNoWorkerAhead$", in: "./scheduling/leader/noderequests",
 	},
 	{
 		name: "worker-no-standby", breaks: "no heartbeat is sent to the standby while the primary does not answer.",

@@ -2,7 +2,6 @@ package agent
 
 import (
 	"context"
-	"slices"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -35,24 +34,6 @@ func (c *relayCalls) Claim(ctx context.Context, claims []fsm.Claim) error {
 
 func (s *nodeService) forwardClaims(ctx context.Context, caller *transport.Caller, claims []fsm.Claim) error {
 	return s.callLeader(ctx, leaderRequest{caller: caller, path: pathClaims, in: claims, local: func(ctx context.Context) error {
-		return s.takeClaims(ctx, claims)
+		return s.asLeader.Claim(ctx, claims)
 	}})
-}
-
-// takeClaims is the leader's side of claims.
-func (s *nodeService) takeClaims(ctx context.Context, claims []fsm.Claim) error {
-	if !s.IsLeader() {
-		return transport.ErrNoLeader
-	}
-	// A node whose replica lags repeats claims that the log already has.
-	v := s.store.Read()
-	claims = slices.DeleteFunc(slices.Clone(claims), func(c fsm.Claim) bool { return !c.Matches(v.Shard(c.RunID, c.Task, c.Shard)) })
-	for len(claims) > 0 {
-		value, _, err := s.proposer.Propose(ctx, model.OpClaimAttempts, fsm.ClaimAttempts{Claims: claims})
-		if err != nil {
-			return err
-		}
-		claims = claims[fsm.ItemsApplied(value, len(claims)):]
-	}
-	return nil
 }

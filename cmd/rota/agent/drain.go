@@ -31,7 +31,7 @@ type drainRequest struct {
 func (a *Agent) askToDrain(ctx context.Context) (final bool, err error) {
 	request := drainRequest{Node: a.self.ID, Incarnation: a.self.Incarnation}
 	err = a.callLeader(ctx, leaderRequest{path: pathDrain, in: request, local: func(ctx context.Context) error {
-		return a.nodes.answerDrain(ctx, request)
+		return a.nodes.asLeader.Drain(ctx, request.Node, request.Incarnation)
 	}})
 	refused, ok := errors.AsType[*transport.APIError](err)
 	return errors.Is(err, model.ErrFormat) || ok && refused.Status == http.StatusConflict, err

@@ -60,7 +60,7 @@ func (c *cluster) ConfirmDead(ctx context.Context, n *model.Node, by string) (in
 		return 0, fmt.Errorf("%w: node %s is not dead, because it is serving this request", model.ErrConflict, n.Name)
 	}
 	life := c.store.Read().LatestLife(n)
-	if heard, _ := c.leases.LastHeartbeat(n.ID); n.Worker && heard != 0 && timeSince(c.clock, heard) < c.timing.Lease {
+	if heard, _ := c.leases.LastHeartbeat(n.ID); n.Worker && heard != 0 && time.Duration(c.clock.Mono()-heard) < c.timing.Lease {
 		return 0, fmt.Errorf("%w: worker %s is not dead, because it sends heartbeats: stop the machine, then try again after 10 s", model.ErrConflict, n.Name)
 	}
 	if names := c.heardBy(ctx, n.ID); len(names) > 0 {

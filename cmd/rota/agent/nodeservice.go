@@ -19,7 +19,7 @@ import (
 	"github.com/rota-scheduler/rota/membership/worker/wire"
 	"github.com/rota-scheduler/rota/scheduling/executor/failpoint"
 	"github.com/rota-scheduler/rota/scheduling/executor/xxladmin"
-	"github.com/rota-scheduler/rota/scheduling/leader/placement"
+	"github.com/rota-scheduler/rota/scheduling/leader/noderequests"
 	"github.com/rota-scheduler/rota/scheduling/leader/registrar"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -38,11 +38,12 @@ type nodeService struct {
 	// hasSession reports whether a worker has a session with this server.
 	hasSession func(worker string) bool
 	// activity handles a query for an attempt of this server or of one of its workers.
-	activity    func(context.Context, activityQuery) (wire.ActivityResult, error)
-	copies      *copyService
-	history     *archiveService
-	executors   *xxladmin.Registry
-	enrollments registrar.EnrollmentLimiter
+	activity  func(context.Context, activityQuery) (wire.ActivityResult, error)
+	copies    *copyService
+	history   *archiveService
+	executors *xxladmin.Registry
+	// asLeader handles the requests that only the leader can.
+	asLeader *noderequests.Handler
 }
 
 // Paths of calls between nodes.
@@ -58,13 +59,17 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 	mux := http.NewServeMux()
 	post(mux, pathHeartbeat, func(_ context.Context, hb serverHeartbeat) (any, error) { return s.answerHeartbeat(hb) })
 	post(mux, pathReports, func(ctx context.Context, batch fsm.ReportAttempts) (any, error) {
-		return done, s.takeReports(ctx, batch)
+		return done, s.asLeader.Report(ctx, batch)
 	})
-	post(mux, pathClaims, func(ctx context.Context, claims []fsm.Claim) (any, error) { return done, s.takeClaims(ctx, claims) })
-	post(mux, pathTrigger, func(ctx context.Context, n model.NoteTrigger) (any, error) { return done, s.takeTrigger(ctx, n) })
+	post(mux, pathClaims, func(ctx context.Context, claims []fsm.Claim) (any, error) { return done, s.asLeader.Claim(ctx, claims) })
+	post(mux, pathTrigger, func(ctx context.Context, n model.NoteTrigger) (any, error) {
+		return done, s.asLeader.NoteTrigger(ctx, n)
+	})
 	post(mux, pathTokenUse, func(ctx context.Context, ids []string) (any, error) { return done, s.takeTokenUse(ctx, ids) })
 	post(mux, pathExecutors, func(ctx context.Context, r xxladmin.Request) (any, error) { return s.takeExecutorRequest(ctx, &r) })
-	post(mux, pathDrain, func(ctx context.Context, r drainRequest) (any, error) { return done, s.answerDrain(ctx, r) })
+	post(mux, pathDrain, func(ctx context.Context, r drainRequest) (any, error) {
+		return done, s.asLeader.Drain(ctx, r.Node, r.Incarnation)
+	})
 	post(mux, replicas.DigestPath, func(ctx context.Context, r replicas.DigestRequest) (any, error) {
 		return s.comparer.DigestAt(ctx, r.Index)
 	})
@@ -147,7 +152,7 @@ func (s *nodeService) answerHeartbeat(hb serverHeartbeat) (heartbeatAnswer, erro
 	// A change of status moves this index too. That only raises the floor of incarnations that
 	// this leader has not met.
 	registered := s.store.Read().Node(hb.Node.ID).RegisteredAt(hb.Node.Incarnation)
-	grant := s.grant(hb.Node.ID, hb.Node.Incarnation, registered, &wire.Heartbeat{Applied: hb.Applied, Offset: hb.Offset, Stopping: hb.Stopping})
+	grant := s.asLeader.Grant(hb.Node.ID, hb.Node.Incarnation, registered, &wire.Heartbeat{Applied: hb.Applied, Offset: hb.Offset, Stopping: hb.Stopping})
 	answer := s.withTime(heartbeatAnswer{Grant: grant, HasProgress: s.progress.InUse(s.clock.Mono())})
 	if term := s.term.Load(); term != nil && !hb.Stopping {
 		answer.Unhealthy = term.RecentlyUnhealthy()
@@ -162,26 +167,6 @@ func (s *nodeService) withTime(answer heartbeatAnswer) heartbeatAnswer {
 	return answer
 }
 
-// grant records the heartbeat of a server or a worker, and returns its lease. registered is as for Leases.Heartbeat.
-func (s *nodeService) grant(node string, incarnation, registered uint64, hb *wire.Heartbeat) model.Grant {
-	s.leases.ObserveClock(node, hb.Offset)
-	s.leases.ObserveApplied(node, hb.Applied)
-	if hb.Exiting {
-		s.leases.ObserveExit(node, incarnation)
-	}
-	if hb.Stopping {
-		s.leases.Retire(node, incarnation)
-		return model.Grant{}
-	}
-	return s.leases.Heartbeat(node, incarnation, registered)
-}
-
-// hasLease reports whether a node may still have a lease. It is true outside a term.
-func (c *cluster) hasLease(node string) bool {
-	answered, ok := c.leases.Contact(node)
-	return !ok || timeSince(c.clock, answered) < c.timing.Lease+c.timing.Margin
-}
-
 // ErrNameTaken: a live node of another identity has the same name.
 var ErrNameTaken = errors.New("node name is taken")
 
@@ -193,7 +178,7 @@ func (s *nodeService) nameIsFree(n model.Node) error {
 	if holder == nil || holder.ID == n.ID {
 		return nil
 	}
-	if s.hasLease(holder.ID) || s.keepsName(holder, &n) {
+	if s.asLeader.HasLease(holder.ID) || s.keepsName(holder, &n) {
 		return fmt.Errorf("%w: %w: %s belongs to the node at %s: start this one with another --name", model.ErrConflict, ErrNameTaken, n.Name, holder.HTTPAddr)
 	}
 	return nil
@@ -225,49 +210,9 @@ func (s *nodeService) sendReports(ctx context.Context, reports []fsm.AttemptRepo
 	batch := fsm.ReportAttempts{Node: s.self.ID, Incarnation: s.self.Incarnation, Reports: reports}
 	failpoint.Hit(failpoint.ReportDecided)
 	err := s.callLeader(ctx, leaderRequest{path: pathReports, in: batch, local: func(ctx context.Context) error {
-		return s.takeReports(ctx, batch)
+		return s.asLeader.Report(ctx, batch)
 	}})
 	failpoint.Hit(failpoint.ReportLogged)
-	return err
-}
-
-// takeReports is the leader's side of reports.
-func (s *nodeService) takeReports(ctx context.Context, batch fsm.ReportAttempts) error {
-	if !s.IsLeader() {
-		return transport.ErrNoLeader
-	}
-	s.leases.ObserveReport(batch.Node, batch.Incarnation)
-	batch.At = s.clock.Now()
-	placement.FindAlternatives(s.store.Read(), s.leases.Ready, &batch)
-	failpoint.Hit(failpoint.ReportSent)
-	for {
-		value, _, err := s.proposer.Propose(ctx, model.OpReportAttempts, batch)
-		// The node would send the reports that did not fit into the entry again, but only after a pause.
-		if batch.Reports = batch.Reports[fsm.ItemsApplied(value, len(batch.Reports)):]; len(batch.Reports) == 0 {
-			return err
-		}
-	}
-}
-
-// answerDrain is the leader's side of it. A node that an operator has taken out of
-// use is left as it is.
-func (s *nodeService) answerDrain(ctx context.Context, r drainRequest) error {
-	if !s.IsLeader() {
-		return transport.ErrNoLeader
-	}
-	n := s.store.Read().Node(r.Node)
-	if n == nil {
-		return fmt.Errorf("node %s: %w", r.Node, model.ErrNotFound)
-	}
-	if n.Incarnation > r.Incarnation {
-		return fmt.Errorf("%w: node %s has restarted since it asked to be drained", model.ErrStale, n.Name)
-	}
-	if n.Status != model.NodeReady {
-		return nil
-	}
-	_, _, err := s.proposer.Propose(ctx, model.OpDrainNode, fsm.DrainNode{
-		At: s.clock.Now(), ID: n.ID, Status: model.NodeDraining, By: n.Name + " itself", Life: r.Incarnation,
-	})
 	return err
 }
 

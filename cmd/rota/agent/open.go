@@ -33,7 +33,9 @@ import (
 	"github.com/rota-scheduler/rota/membership/raftnode/identity"
 	"github.com/rota-scheduler/rota/membership/roster"
 	"github.com/rota-scheduler/rota/scheduling/executor"
+	"github.com/rota-scheduler/rota/scheduling/executor/failpoint"
 	"github.com/rota-scheduler/rota/scheduling/executor/heartbeat"
+	"github.com/rota-scheduler/rota/scheduling/leader/noderequests"
 	"github.com/rota-scheduler/rota/scheduling/leader/registrar"
 	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport"
@@ -163,6 +165,11 @@ func (a *Agent) makeParts() {
 		State: func(ctx context.Context) (*fsm.View, model.BackupHeader, error) { return a.backups.Backup(ctx, false) },
 	})
 	a.nodes = &nodeService{cluster: a.cluster, registrar: a.registrar, comparer: a.comparer, bootstrapper: a.bootstrapper, anonymous: a.anonymous, dial: a.seams.Dial}
+	a.nodes.asLeader = &noderequests.Handler{
+		Store: a.store, Proposer: a.proposer, Clock: a.clock, Leases: a.leases, Timing: a.timing, Registrar: a.registrar, Logger: a.logger,
+		IsLeader: a.IsLeader, Term: a.term.Load, NoteLoad: a.loads.Note, NoteProgress: a.noteProgress,
+		BeforeReport: func() { failpoint.Hit(failpoint.ReportSent) },
+	}
 	a.openRelay()
 	a.nodes.hasSession, a.nodes.activity = a.relay.Connected, attemptObserver{a}.serve
 	a.nodes.copies, a.nodes.history, a.nodes.executors = a.copies, a.history, a.newRegistry()

@@ -2,16 +2,31 @@ package agent
 
 import (
 	"context"
-	"time"
+	"net/http"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/membership/worker/relay"
-	"github.com/rota-scheduler/rota/scheduling/clustertime"
 	"github.com/rota-scheduler/rota/scheduling/executor/trigger"
 	"github.com/rota-scheduler/rota/transport"
 )
+
+// Paths on which relays call the leader.
+const (
+	pathWorkerRegister   = "/v1/internal/worker/register"
+	pathWorkerHeartbeats = "/v1/internal/worker/heartbeats"
+	pathWorkerLeave      = "/v1/internal/worker/leave"
+)
+
+// serveWorkers adds the leader's handlers for the calls of relays.
+func (s *nodeService) serveWorkers(mux *http.ServeMux) {
+	post(mux, pathWorkerRegister, func(ctx context.Context, r relay.Registration) (any, error) { return s.asLeader.Register(ctx, r) })
+	post(mux, pathWorkerHeartbeats, func(_ context.Context, batch []relay.Heartbeat) (any, error) { return s.asLeader.Heartbeats(batch) })
+	post(mux, pathWorkerLeave, func(ctx context.Context, r drainRequest) (any, error) {
+		return done, s.asLeader.Leave(ctx, r.Node, r.Incarnation)
+	})
+}
 
 // openRelay makes the relay of this server.
 func (a *Agent) openRelay() {
@@ -42,7 +57,7 @@ func (c *relayCalls) close() {
 
 func (c *relayCalls) Register(ctx context.Context, r relay.Registration) (result relay.Registered, err error) {
 	err = c.callLeader(ctx, leaderRequest{caller: c.requests, path: pathWorkerRegister, in: r, out: &result, local: func(ctx context.Context) (err error) {
-		result, err = c.registerWorker(ctx, r)
+		result, err = c.asLeader.Register(ctx, r)
 		return err
 	}})
 	return result, err
@@ -51,7 +66,7 @@ func (c *relayCalls) Register(ctx context.Context, r relay.Registration) (result
 // Heartbeats makes a single call. The relay repeats a failed batch itself, with new holding times (rule W5).
 func (c *relayCalls) Heartbeats(ctx context.Context, batch []relay.Heartbeat) (grants relay.Grants, err error) {
 	err = c.callLeaderOnce(ctx, leaderRequest{caller: c.heartbeats, path: pathWorkerHeartbeats, in: batch, out: &grants, local: func(context.Context) (err error) {
-		grants, err = c.grantWorkers(batch)
+		grants, err = c.asLeader.Heartbeats(batch)
 		return err
 	}})
 	return grants, err
@@ -59,30 +74,26 @@ func (c *relayCalls) Heartbeats(ctx context.Context, batch []relay.Heartbeat) (g
 
 func (c *relayCalls) Report(ctx context.Context, batch fsm.ReportAttempts) error {
 	return c.callLeader(ctx, leaderRequest{caller: c.requests, path: pathReports, in: batch, local: func(ctx context.Context) error {
-		return c.takeReports(ctx, batch)
+		return c.asLeader.Report(ctx, batch)
 	}})
 }
 
 func (c *relayCalls) NoteTrigger(ctx context.Context, note model.NoteTrigger) error {
 	return c.callLeader(ctx, leaderRequest{caller: c.requests, path: pathTrigger, in: note, local: func(ctx context.Context) error {
-		return c.takeTrigger(ctx, note)
+		return c.asLeader.NoteTrigger(ctx, note)
 	}})
 }
 
 func (c *relayCalls) Drain(ctx context.Context, node string, incarnation uint64) error {
 	r := drainRequest{Node: node, Incarnation: incarnation}
 	return c.callLeader(ctx, leaderRequest{caller: c.requests, path: pathDrain, in: r, local: func(ctx context.Context) error {
-		return c.answerDrain(ctx, r)
+		return c.asLeader.Drain(ctx, r.Node, r.Incarnation)
 	}})
 }
 
 func (c *relayCalls) Leave(ctx context.Context, node string, incarnation uint64) error {
 	r := drainRequest{Node: node, Incarnation: incarnation}
 	return c.callLeader(ctx, leaderRequest{caller: c.requests, path: pathWorkerLeave, in: r, local: func(ctx context.Context) error {
-		return c.removeWorker(ctx, r)
+		return c.asLeader.Leave(ctx, r.Node, r.Incarnation)
 	}})
-}
-
-func timeSince(clock *clustertime.Clock, mono int64) time.Duration {
-	return time.Duration(clock.Mono() - mono)
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/trigger"
-	"github.com/rota-scheduler/rota/transport"
 )
 
 const pathTrigger = "/v1/internal/trigger"
@@ -35,16 +34,6 @@ func machineBoot() (string, time.Duration, error) {
 
 func (s *nodeService) sendTrigger(ctx context.Context, note model.NoteTrigger) error {
 	return s.callLeader(ctx, leaderRequest{path: pathTrigger, in: note, local: func(ctx context.Context) error {
-		return s.takeTrigger(ctx, note)
+		return s.asLeader.NoteTrigger(ctx, note)
 	}})
-}
-
-// takeTrigger is the leader's side of a report on a trigger.
-func (s *nodeService) takeTrigger(ctx context.Context, note model.NoteTrigger) error {
-	if !s.IsLeader() {
-		return transport.ErrNoLeader
-	}
-	note.At = s.clock.Now()
-	_, _, err := s.proposer.Propose(ctx, model.OpNoteTrigger, note)
-	return err
 }

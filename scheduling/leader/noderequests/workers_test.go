@@ -1,4 +1,4 @@
-package agent
+package noderequests
 
 import (
 	"testing"
@@ -21,10 +21,10 @@ func TestSlowLeaderSetsNoWorkerAhead(t *testing.T) {
 
 	sent := mono
 	now, began := readClocks(leader)
-	took := timeSince(leader, began)
+	took := leader.Mono() - began
 
 	worker := clustertime.NewClock(wall, func() int64 { return mono })
-	worker.Sample(now, sent, mono-int64(took))
+	worker.Sample(now, sent, mono-took)
 	if ahead := worker.Now().Sub(model.Time(mono)); ahead > 50*time.Millisecond {
 		t.Errorf("the worker's clock is %s ahead of the leader's", ahead)
 	}

@@ -1,10 +1,9 @@
-package agent
+package noderequests
 
 import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm"
@@ -17,34 +16,20 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 )
 
-// Paths on which relays call the leader.
-const (
-	pathWorkerRegister   = "/v1/internal/worker/register"
-	pathWorkerHeartbeats = "/v1/internal/worker/heartbeats"
-	pathWorkerLeave      = "/v1/internal/worker/leave"
-)
-
-// serveWorkers adds the leader's handlers for the calls of relays.
-func (s *nodeService) serveWorkers(mux *http.ServeMux) {
-	post(mux, pathWorkerRegister, func(ctx context.Context, r relay.Registration) (any, error) { return s.registerWorker(ctx, r) })
-	post(mux, pathWorkerHeartbeats, func(_ context.Context, batch []relay.Heartbeat) (any, error) { return s.grantWorkers(batch) })
-	post(mux, pathWorkerLeave, func(ctx context.Context, r drainRequest) (any, error) { return done, s.removeWorker(ctx, r) })
-}
-
-// registerWorker enrolls a worker, or registers its new incarnation.
-func (s *nodeService) registerWorker(ctx context.Context, r relay.Registration) (relay.Registered, error) {
-	term := s.term.Load()
-	if term == nil || !s.IsLeader() {
+// Register enrolls a worker, or registers its new incarnation.
+func (h *Handler) Register(ctx context.Context, r relay.Registration) (relay.Registered, error) {
+	term := h.Term()
+	if term == nil || !h.IsLeader() {
 		return relay.Registered{}, transport.ErrNoLeader
 	}
-	if refusal := s.checkRegistration(&r); refusal != nil {
+	if refusal := h.checkRegistration(&r); refusal != nil {
 		return relay.Registered{Refusal: refusal}, nil
 	}
 	index, err := term.RegisterWorker(ctx, fsm.RegisterWorker{ID: r.ID, Worker: r.Worker, Token: r.TokenID}, r.Waited)
 	var refusal *wire.Refusal
-	switch name := s.store.Read().NodeName(r.ID); {
+	switch name := h.Store.Read().NodeName(r.ID); {
 	case err == nil:
-		s.logger.Info("worker registered", "peer", r.Worker.Name, "id", r.ID, "incarnation", r.Worker.Incarnation)
+		h.Logger.Info("worker registered", "peer", r.Worker.Name, "id", r.ID, "incarnation", r.Worker.Incarnation)
 		return relay.Registered{Index: index}, nil
 	case errors.Is(err, leader.ErrHostInUse):
 		refusal = &wire.Refusal{Final: true, Reason: "the data directory of this worker is a copy of the directory of worker " + name +
@@ -61,8 +46,8 @@ func (s *nodeService) registerWorker(ctx context.Context, r relay.Registration) 
 }
 
 // checkRegistration makes the checks that Apply cannot make, and those that spare the log an entry.
-func (s *nodeService) checkRegistration(r *relay.Registration) *wire.Refusal {
-	v := s.store.Read()
+func (h *Handler) checkRegistration(r *relay.Registration) *wire.Refusal {
+	v := h.Store.Read()
 	if row := v.Node(r.ID); row != nil {
 		r.TokenID = "" // its secret is not checked
 		if refusal := relay.CheckReturning(row, &r.Worker); refusal != nil {
@@ -74,15 +59,15 @@ func (s *nodeService) checkRegistration(r *relay.Registration) *wire.Refusal {
 	if token != nil && !token.HasSecret(r.TokenSecret) {
 		token = nil
 	}
-	if err := fsm.CheckJoinToken(token, s.clock.Now()); err != nil {
+	if err := fsm.CheckJoinToken(token, h.Clock.Now()); err != nil {
 		return relay.RefusalOf(err)
 	}
 	// The name passes to a reinstalled machine only after its predecessor has lost its lease and its work.
 	holder := v.NodeByName(r.Worker.Name)
-	if holder != nil && holder.Worker && !holder.Removed() && (s.hasLease(holder.ID) || v.HoldsAny(holder.ID)) {
+	if holder != nil && holder.Worker && !holder.Removed() && (h.HasLease(holder.ID) || v.HoldsAny(holder.ID)) {
 		return &wire.Refusal{
 			Reason:  "the name " + holder.Name + " belongs to another worker that may be running: start this one with another --name, unless it replaces that worker",
-			Lasting: s.hasLease(holder.ID) && r.Waited > s.timing.Lease+s.timing.Margin, // a predecessor's lease would have expired
+			Lasting: h.HasLease(holder.ID) && r.Waited > h.Timing.Lease+h.Timing.Margin, // a predecessor's lease would have expired
 		}
 	}
 	if refusal := checkWorkerName(v, r, token.Name); refusal != nil {
@@ -91,7 +76,7 @@ func (s *nodeService) checkRegistration(r *relay.Registration) *wire.Refusal {
 	if v.CountWorkers() >= model.MaxWorkers {
 		return relay.RefusalOf(model.ErrTooManyWorkers)
 	}
-	if !s.enrollments.Allow(token.ID, time.Now()) {
+	if !h.enrollments.Allow(token.ID, time.Now()) {
 		return &wire.Refusal{Reason: "too many workers have enrolled with join token " + token.Name + " in a short time: wait, or use several tokens"}
 	}
 	return nil
@@ -105,13 +90,13 @@ func checkWorkerName(v *fsm.View, r *relay.Registration, token string) *wire.Ref
 	return nil
 }
 
-// grantWorkers is the leader's side of a batch of heartbeats.
-func (s *nodeService) grantWorkers(batch []relay.Heartbeat) (relay.Grants, error) {
-	if !s.IsLeader() {
+// Heartbeats returns a grant for each of the workers' heartbeats that a relay has forwarded.
+func (h *Handler) Heartbeats(batch []relay.Heartbeat) (relay.Grants, error) {
+	if !h.IsLeader() {
 		return relay.Grants{}, transport.ErrNoLeader
 	}
-	now, began := readClocks(s.clock)
-	v := s.store.Read()
+	now, began := readClocks(h.Clock)
+	v := h.Store.Read()
 	grants := relay.Grants{Now: now, Index: v.Index(), Leases: make([]model.Grant, len(batch))}
 	for i := range batch {
 		hb := &batch[i]
@@ -122,18 +107,18 @@ func (s *nodeService) grantWorkers(batch []relay.Heartbeat) (relay.Grants, error
 		if row.Gone() || row.Revoked != nil || hb.StopAfterGrows && !row.StopAfterGrows {
 			described := *row
 			described.StopAfterGrows = hb.StopAfterGrows
-			s.registrar.See(described, false)
+			h.Registrar.See(described, false)
 		}
 		if hb.Load != nil {
 			hb.Load.ClockOffset = model.Duration(hb.Offset)
 			hb.Load.Findings = nodeerrors.Accepted(v, row, hb.Load.Errors())
-			s.loads.Note(row.ID, *hb.Load, began)
+			h.NoteLoad(row.ID, *hb.Load, began)
 		}
-		s.noteProgress(v, row.ID, hb.Progress)
-		s.leases.ObserveWorker(row.ID)
-		grants.Leases[i] = s.grant(row.ID, hb.Incarnation, row.RegisteredAt(hb.Incarnation), &hb.Heartbeat)
+		h.NoteProgress(v, row.ID, hb.Progress)
+		h.Leases.ObserveWorker(row.ID)
+		grants.Leases[i] = h.Grant(row.ID, hb.Incarnation, row.RegisteredAt(hb.Incarnation), &hb.Heartbeat)
 	}
-	grants.Took = timeSince(s.clock, began)
+	grants.Took = time.Duration(h.Clock.Mono() - began)
 	return grants, nil
 }
 
@@ -145,15 +130,15 @@ func readClocks(clock *clustertime.Clock) (now model.Time, mono int64) {
 	return now, clock.Mono()
 }
 
-// removeWorker is the leader's side of a worker's request to leave the cluster.
-func (s *nodeService) removeWorker(ctx context.Context, r drainRequest) error {
-	if !s.IsLeader() {
+// Leave removes a worker from the cluster at its own request.
+func (h *Handler) Leave(ctx context.Context, node string, incarnation uint64) error {
+	if !h.IsLeader() {
 		return transport.ErrNoLeader
 	}
-	n := s.store.Read().Node(r.Node)
-	if n == nil || !n.Worker || n.Incarnation != r.Incarnation {
-		return fmt.Errorf("%w: node %s is not the worker that asks to leave", model.ErrStale, r.Node)
+	n := h.Store.Read().Node(node)
+	if n == nil || !n.Worker || n.Incarnation != incarnation {
+		return fmt.Errorf("%w: node %s is not the worker that asks to leave", model.ErrStale, node)
 	}
-	_, _, err := s.proposer.Propose(ctx, model.OpSetNodeStatus, fsm.SetNodeStatus{At: s.clock.Now(), ID: n.ID, Status: model.NodeLeft, By: n.Name + " itself"})
+	_, _, err := h.Proposer.Propose(ctx, model.OpSetNodeStatus, fsm.SetNodeStatus{At: h.Clock.Now(), ID: n.ID, Status: model.NodeLeft, By: n.Name + " itself"})
 	return err
 }
