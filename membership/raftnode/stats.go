@@ -2,6 +2,7 @@ package raftnode
 
 import (
 	"slices"
+	"strconv"
 	"time"
 )
 
@@ -96,4 +97,14 @@ func (w *writeTimes) stats() Stats {
 func percentile(sorted []time.Duration, p int) time.Duration {
 	i := (len(sorted)*p + 99) / 100
 	return sorted[max(i, 1)-1]
+}
+
+// LastLogTerm returns the term of the last entry in this node's log or snapshot.
+func (n *Node) LastLogTerm() (term uint64) {
+	stats := n.Raft().Stats()
+	for _, key := range []string{"last_log_term", "last_snapshot_term"} {
+		value, _ := strconv.ParseUint(stats[key], 10, 64) // Raft has formatted the number itself
+		term = max(term, value)
+	}
+	return term
 }

@@ -37,7 +37,7 @@ var raftMutants = []mutant{
 	{
 		name: "calls-outlive-leader", breaks: "a call to the leader continues after another leader has been elected.",
 		promise: "a silent leader delays work only until the election.",
-		edits:   []edit{{"cmd/rota/agent/internal/leadercall/tracker.go", "func() { cancel(ErrReplaced) }", "func() {}"}},
+		edits:   []edit{{"membership/leadercall/tracker.go", "func() { cancel(ErrReplaced) }", "func() {}"}},
 		test:    "^TestReportsDoNotWaitForASilentLeader$", in: "./test/sim",
 	},
 }

@@ -14,7 +14,6 @@ import (
 	autopilot "github.com/hashicorp/raft-autopilot"
 	"golang.org/x/sync/singleflight"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/leadercall"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
@@ -22,6 +21,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/membership/fanout"
+	"github.com/rota-scheduler/rota/membership/leadercall"
 	"github.com/rota-scheduler/rota/membership/peers"
 	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/membership/raftnode/handover"

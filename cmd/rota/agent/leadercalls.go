@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/leadercall"
+	"github.com/rota-scheduler/rota/membership/leadercall"
 	"github.com/rota-scheduler/rota/transport"
 )
 

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"strconv"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/bootstrapclock"
@@ -219,15 +218,9 @@ func (s *nodeService) sendReports(ctx context.Context, reports []fsm.AttemptRepo
 // survivor answers for a node that runs.
 func (c *cluster) survivor() recovery.Survivor {
 	r := c.raft.Raft()
-	stats := r.Stats()
-	term := uint64(0)
-	for _, of := range []string{"last_log_term", "last_snapshot_term"} {
-		n, _ := strconv.ParseUint(stats[of], 10, 64) // raft has written it itself
-		term = max(term, n)
-	}
 	leader, _ := c.raft.Leader()
 	return recovery.Survivor{
-		Node: c.self.ID, Cluster: c.identity.ClusterID(), Term: term, Index: r.LastIndex(), Leader: leader, Heard: r.LastContact(),
+		Node: c.self.ID, Cluster: c.identity.ClusterID(), Term: c.raft.LastLogTerm(), Index: r.LastIndex(), Leader: leader, Heard: r.LastContact(),
 		RecoveredFrom: c.store.Read().Settings().RecoveredFrom,
 	}
 }
