@@ -133,7 +133,7 @@ linters:
       # Inside a testing/synctest bubble a sleep is virtual time, and exact.
       - path: (membership|membership/raftnode|test/sim)/.*\.go$
         linters: [forbidigo]
-      - path: (agent/internal/proposer/proposer|executor/sweep|proc/processscan|tick/tick|trigger/path)_test\.go$
+      - path: (raftnode/proposer/proposer|executor/sweep|proc/processscan|tick/tick|trigger/path)_test\.go$
         linters: [forbidigo]
       # memberlist logs through log.Logger.
       - path: membership/(logging|nettransport)\.go$

@@ -110,8 +110,8 @@ var outageMutants = []mutant{
 	{
 		name: "claim-behind-reports", breaks: "a claim waits for the commands that were queued before it.",
 		promise: "a healthy cluster is punctual (rule 40).",
-		edits:   []edit{{"cmd/rota/agent/internal/proposer/proposer.go", `op == model.OpClaimAttempts`, `false`}},
-		test:    "^TestAClaimOvertakesQueuedCommands$", in: "./cmd/rota/agent/internal/proposer",
+		edits:   []edit{{"membership/raftnode/proposer/proposer.go", `op == model.OpClaimAttempts`, `false`}},
+		test:    "^TestAClaimOvertakesQueuedCommands$", in: "./membership/raftnode/proposer",
 	},
 	{
 		name: "recovery-trusts-mark", breaks: "a recovered cluster treats an unclaimed attempt as never started.",

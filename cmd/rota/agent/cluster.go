@@ -16,7 +16,6 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -26,6 +25,7 @@ import (
 	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/membership/raftnode/handover"
 	"github.com/rota-scheduler/rota/membership/raftnode/identity"
+	"github.com/rota-scheduler/rota/membership/raftnode/proposer"
 	"github.com/rota-scheduler/rota/scheduling/clustertime"
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/leader"

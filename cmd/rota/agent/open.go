@@ -18,7 +18,6 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/ports"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/restore"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
@@ -31,6 +30,7 @@ import (
 	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/membership/raftnode/handover"
 	"github.com/rota-scheduler/rota/membership/raftnode/identity"
+	"github.com/rota-scheduler/rota/membership/raftnode/proposer"
 	"github.com/rota-scheduler/rota/membership/roster"
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/failpoint"
@@ -39,6 +39,7 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/leader/registrar"
 	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport"
+	"github.com/rota-scheduler/rota/transport/httpapi"
 )
 
 // open opens the parts in order. What it opened before it failed is closed by
@@ -143,7 +144,7 @@ func (a *Agent) makeParts() {
 		Self: a.self, Store: a.store, Servers: a.raft.Servers, Members: a.members, Changed: a.membersChanged, Propose: a.propose,
 		Hold: a.hold, BackupDir: a.upgradeBackupDir(), Now: a.clock.Now, Pace: a.pace, Logger: a.logger,
 	})
-	a.proposer = proposer.New(a.store, a.IsLeader, a.formats.MayWrite, a.apply)
+	a.proposer = proposer.New(a.store, a.IsLeader, a.formats.MayWrite, httpapi.ActorOf, a.apply)
 	a.registrar = registrar.New(a.store, a.clock.Now, a.logger, a.proposer.Propose)
 	a.bootstrapper = &bootstrapper{cluster: a.cluster, cfg: &a.cfg, fail: a.fail, initialTime: bootstrapclock.NewChooser(bootstrapclock.Config{
 		NodeID: a.self.ID, Clock: a.clock, Wall: a.seams.Wall, Synchronised: a.seams.Synchronised, Machine: a.seams.Machine,

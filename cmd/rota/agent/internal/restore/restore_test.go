@@ -13,12 +13,13 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/proposer"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership/raftnode"
+	"github.com/rota-scheduler/rota/membership/raftnode/proposer"
 	"github.com/rota-scheduler/rota/scheduling/clustertime"
 	"github.com/rota-scheduler/rota/scheduling/leader"
+	"github.com/rota-scheduler/rota/transport/httpapi"
 )
 
 // restoring is a leader, as far as a restore needs one. before sees each entry.
@@ -29,7 +30,7 @@ func restoring(t *testing.T, before func(entry []byte)) *Restorer {
 		Term: func() *leader.Leader { return nil }, Logger: slog.New(slog.DiscardHandler),
 	})
 	index := uint64(0)
-	a.cfg.Proposer = proposer.New(a.cfg.Store, func() bool { return true }, func(model.Opcode) error { return nil }, func(_ context.Context, entry []byte) (raftnode.Applied, error) {
+	a.cfg.Proposer = proposer.New(a.cfg.Store, func() bool { return true }, func(model.Opcode) error { return nil }, httpapi.ActorOf, func(_ context.Context, entry []byte) (raftnode.Applied, error) {
 		before(entry)
 		index++
 		return raftnode.Applied{Index: index, Response: a.cfg.Store.Apply(&raft.Log{Index: index, Type: raft.LogCommand, Data: entry})}, nil

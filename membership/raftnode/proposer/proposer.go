@@ -10,7 +10,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/transport"
-	"github.com/rota-scheduler/rota/transport/httpapi"
 )
 
 // Bounds of the proposer.
@@ -38,7 +37,9 @@ type Proposer struct {
 	leads func() bool
 	// allowed refuses a command that other nodes could not apply.
 	allowed func(model.Opcode) error
-	store   *fsm.Store
+	// caller returns the API caller on whose behalf a context proposes, or nil.
+	caller func(context.Context) *model.Actor
+	store  *fsm.Store
 	// urgent has the claims, which precede the commands in queue: a start waits for each of them (rule 40).
 	queue, urgent chan *proposal
 }
@@ -59,10 +60,11 @@ type outcome struct {
 // New returns a Proposer that writes entries with apply. It accepts a command only while leads returns true and
 // allowed returns nil for its opcode. The caller must call Run.
 func New(
-	store *fsm.Store, leads func() bool, allowed func(model.Opcode) error, apply func(context.Context, []byte) (raftnode.Applied, error),
+	store *fsm.Store, leads func() bool, allowed func(model.Opcode) error, caller func(context.Context) *model.Actor,
+	apply func(context.Context, []byte) (raftnode.Applied, error),
 ) *Proposer {
 	return &Proposer{
-		store: store, apply: apply, leads: leads, allowed: allowed,
+		store: store, apply: apply, leads: leads, allowed: allowed, caller: caller,
 		queue: make(chan *proposal, maxQueued), urgent: make(chan *proposal, maxQueued),
 	}
 }
@@ -90,11 +92,11 @@ func (p *Proposer) Try(op model.Opcode, command any) (any, uint64, error) {
 }
 
 func (p *Proposer) propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
-	entry, err := p.encode(httpapi.ActorOf(ctx), op, command)
+	entry, err := p.encode(p.caller(ctx), op, command)
 	if err != nil {
 		return nil, 0, err
 	}
-	prop := &proposal{ctx: ctx, entry: entry, client: httpapi.ActorOf(ctx) != nil, done: make(chan outcome, 1)}
+	prop := &proposal{ctx: ctx, entry: entry, client: p.caller(ctx) != nil, done: make(chan outcome, 1)}
 	queue := p.queue
 	if op == model.OpClaimAttempts {
 		queue = p.urgent

@@ -38,7 +38,8 @@ type bench struct {
 func newBench(t *testing.T) *bench {
 	b := &bench{t: t, leads: true, done: make(chan struct{}), release: make(chan error)}
 	b.store = fsm.NewStore(func(err error) { t.Error(err) })
-	b.Proposer = New(b.store, func() bool { return b.leads }, func(op model.Opcode) error { return b.store.Read().Settings().CheckFormat(op) }, b.write)
+	b.Proposer = New(b.store, func() bool { return b.leads }, func(op model.Opcode) error { return b.store.Read().Settings().CheckFormat(op) },
+		func(context.Context) *model.Actor { return nil }, b.write)
 	ctx, cancel := context.WithCancel(context.Background())
 	b.stop = cancel
 	go func() {
