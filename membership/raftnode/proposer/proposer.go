@@ -12,43 +12,49 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 )
 
-// Bounds of the proposer.
+// Limits and delays of the proposer.
 const (
-	// queued commands; more callers wait.
+	// maxQueued is the capacity of each queue. When a queue is full, Propose blocks.
 	maxQueued = 4096
-	// one entry of the log.
+	// A batch is full once it has maxBatch commands or maxBatchBytes bytes.
 	maxBatch      = 512
 	maxBatchBytes = 1 << 20
-	// crowd is how many commands an entry must have had for the next to wait batchDelay
-	// for more: they come faster than entries, each of which costs every node a write,
-	// two syncs and several wakes.
+	// An entry with at least crowd commands shows that the cluster is busy. The proposer then waits batchDelay for more
+	// commands before it writes the next entry, because every entry costs each server a write and two syncs.
 	crowd      = 5
 	batchDelay = 3 * time.Millisecond
-	// clientDelay takes its place where they are callers of the API, whose number is known: the entry leaves once
-	// they are all back. By way of a follower that takes longer than batchDelay, and they would fall into groups
-	// with an entry each.
+	// clientDelay replaces batchDelay when at least crowd API clients are active. Such clients tend to send their next
+	// request as soon as they get a response, so the proposer waits until all of them are back, but at most this long.
+	// It exceeds batchDelay because a request that a follower forwards takes longer to return.
 	clientDelay = 8 * time.Millisecond
 )
 
-// Proposer turns the commands that are in flight into few entries of the log, so
-// that each costs a share of an fsync. Propose may be called concurrently.
+// Proposer writes commands to the Raft log. It combines concurrent commands into one entry, so that they share the cost
+// of an fsync. Propose is safe for concurrent use.
 type Proposer struct {
+	// apply appends an entry to the log, and waits until this node has applied it.
 	apply func(ctx context.Context, entry []byte) (raftnode.Applied, error)
+	// leads reports whether this node is the leader and is ready to accept commands.
 	leads func() bool
-	// allowed refuses a command that other nodes could not apply.
+	// allowed returns an error if the cluster's log format does not permit the opcode.
 	allowed func(model.Opcode) error
 	// caller returns the API caller on whose behalf a context proposes, or nil.
 	caller func(context.Context) *model.Actor
 	store  *fsm.Store
-	// urgent has the claims, which precede the commands in queue: a start waits for each of them (rule 40).
+	// urgent holds claims, and queue holds all other commands. Claims are written first, because a node cannot start an
+	// attempt until its claim is in the log (rule 40).
 	queue, urgent chan *proposal
 }
 
+// proposal is one encoded command whose caller is waiting for the result.
 type proposal struct {
-	ctx    context.Context
-	entry  []byte
-	client bool         // a caller of the API has asked for it
-	done   chan outcome // of one: the answer never blocks
+	ctx   context.Context
+	entry []byte
+	// client is true if the command comes from an API request.
+	client bool
+	// done receives exactly one outcome. It has a buffer of one, so sending never blocks, even if the caller has given
+	// up.
+	done chan outcome
 }
 
 type outcome struct {
@@ -57,8 +63,8 @@ type outcome struct {
 	err    error
 }
 
-// New returns a Proposer that writes entries with apply. It accepts a command only while leads returns true and
-// allowed returns nil for its opcode. The caller must call Run.
+// New returns a Proposer that writes entries with apply. It accepts a command only while leads returns true and allowed
+// returns nil for its opcode. No command is written until Run is called.
 func New(
 	store *fsm.Store, leads func() bool, allowed func(model.Opcode) error, caller func(context.Context) *model.Actor,
 	apply func(context.Context, []byte) (raftnode.Applied, error),
@@ -69,9 +75,12 @@ func New(
 	}
 }
 
-// Propose commits a command, and returns the answer to it and the index from which this node's store
-// shows it. The error is a refusal of fsm (model.ErrFormat: nothing was written), transport.ErrNoLeader (the
-// command is surely not in the log), or model.ErrUnknownFate.
+// Propose commits a command and waits until this node has applied it. It returns the command's result, and the store
+// index at which its effects are visible. The error tells the caller whether the command took effect:
+//
+//   - After transport.ErrNoLeader or model.ErrFormat, the command is certainly not in the log.
+//   - After model.ErrUnknownFate, it may have been committed, or may still be committed later.
+//   - Any other error is a refusal, and the command has changed nothing.
 func (p *Proposer) Propose(ctx context.Context, op model.Opcode, command any) (any, uint64, error) {
 	value, index, err := p.propose(ctx, op, command)
 	if errors.Is(err, context.DeadlineExceeded) {
@@ -80,8 +89,8 @@ func (p *Proposer) Propose(ctx context.Context, op model.Opcode, command any) (a
 	return value, index, err
 }
 
-// Try returns what the answer to a command would be, and the index of the state that it
-// was decided on. Nothing is written.
+// Try is a dry run of Propose. It returns the result that the command would have now, and the index of the state
+// against which it was tried. Nothing is written to the log.
 func (p *Proposer) Try(op model.Opcode, command any) (any, uint64, error) {
 	entry, err := p.encode(nil, op, command)
 	if err != nil {
@@ -117,7 +126,8 @@ func (p *Proposer) propose(ctx context.Context, op model.Opcode, command any) (a
 	}
 }
 
-// encode makes a command an entry of the log, or refuses it. The actor may be nil.
+// encode checks that a command may be proposed now, and returns its encoding. actor is recorded in the audit log, and
+// may be nil.
 func (p *Proposer) encode(actor *model.Actor, op model.Opcode, command any) ([]byte, error) {
 	if !p.leads() {
 		return nil, transport.ErrNoLeader
@@ -138,9 +148,11 @@ func UnknownFate(err error) error {
 	return fmt.Errorf("%w: %w", model.ErrUnknownFate, err)
 }
 
-// Run works until ctx ends, then answers what is still queued. While one entry is under
-// way the next gathers: with two at a time each would be about half as full, and cost
-// every node as much.
+// Run writes the queued commands to the log until ctx is done, and then fails the remaining ones with
+// transport.ErrNoLeader.
+//
+// Only one entry is in flight at a time, and the next batch accumulates meanwhile. With two entries in flight, each
+// would hold about half as many commands but cost the servers just as much.
 func (p *Proposer) Run(ctx context.Context) error {
 	defer p.drain()
 	var last, next batch
@@ -152,7 +164,9 @@ func (p *Proposer) Run(ctx context.Context) error {
 			continue
 		}
 		applied, err := p.commit(ctx, live)
-		p.takeQueued(&next) // before the answers: a client that is back at once would count twice
+		// Count the waiting clients before sending the results. Otherwise a client that sends its next request
+		// immediately would be counted twice.
+		p.takeQueued(&next)
 		clients.Note(last.clients + next.clients)
 		if rest := handOut(live, applied, err); len(rest) > 0 {
 			p.commitRest(ctx, rest, len(live)-len(rest))
@@ -162,9 +176,11 @@ func (p *Proposer) Run(ctx context.Context) error {
 	return nil
 }
 
-// commitRest writes the commands for which an entry had no budget left, in their order and before any newer command
-// except claims.
-// fitted is how many commands that entry applied. It limits the next entry, so that few commands are written many times.
+// commitRest proposes again the commands that Apply did not execute because their entry had used up its budget. They
+// keep their order, and only claims may overtake them.
+//
+// fitted is the number of commands that the previous entry did execute. The next entry takes at most twice that many of
+// the rest, so that a long batch is not written to the log again and again.
 func (p *Proposer) commitRest(ctx context.Context, rest []*proposal, fitted int) {
 	for len(rest) > 0 && ctx.Err() == nil {
 		size := min(len(rest), 2*max(fitted, 1))
@@ -182,6 +198,7 @@ func (p *Proposer) commitRest(ctx context.Context, rest []*proposal, fitted int)
 	handOut(rest, raftnode.Applied{}, transport.ErrNoLeader)
 }
 
+// drain fails all queued commands with transport.ErrNoLeader.
 func (p *Proposer) drain() {
 	for {
 		select {
@@ -195,11 +212,12 @@ func (p *Proposer) drain() {
 	}
 }
 
-// batch is the commands of one entry.
+// batch collects the commands for one log entry.
 type batch struct {
 	proposals []*proposal
 	bytes     int
-	clients   int // proposals of callers of the API
+	// clients is the number of proposals that come from API requests.
+	clients int
 }
 
 func (b *batch) add(prop *proposal) {
@@ -212,7 +230,8 @@ func (b *batch) add(prop *proposal) {
 
 func (b *batch) full() bool { return len(b.proposals) >= maxBatch || b.bytes >= maxBatchBytes }
 
-// live returns the commands whose callers still wait, and refuses the others: a term that ended feeds no newer one.
+// live returns the proposals whose context is not done, and fails the others. The leader's loops propose with a context
+// that ends with their term, so a decision from one term is never written in a later one.
 func (b *batch) live() (live []*proposal) {
 	for _, prop := range b.proposals {
 		if prop.ctx.Err() != nil {
@@ -224,8 +243,9 @@ func (b *batch) live() (live []*proposal) {
 	return live
 }
 
-// gather waits for one command and takes what else is queued by then, or a moment later if they crowd. It returns
-// false once ctx has ended.
+// gather fills the next batch. It blocks until there is at least one command, waits briefly for more if the cluster is
+// busy, and then adds everything that is queued. crowded says whether the previous entry had many commands. gather
+// returns false if ctx is done.
 func (p *Proposer) gather(ctx context.Context, b *batch, crowded bool, clients *transport.Crowd) bool {
 	if len(b.proposals) == 0 {
 		select {
@@ -246,7 +266,7 @@ func (p *Proposer) gather(ctx context.Context, b *batch, crowded bool, clients *
 	return ctx.Err() == nil
 }
 
-// await adds commands until the batch has those of so many clients, or the delay is over.
+// await adds commands to b until it holds the given number of API requests, it is full, or delay has passed.
 func (p *Proposer) await(ctx context.Context, b *batch, clients int, delay time.Duration) {
 	over := time.After(delay)
 	for b.clients < clients && !b.full() {
@@ -261,7 +281,7 @@ func (p *Proposer) await(ctx context.Context, b *batch, clients int, delay time.
 	}
 }
 
-// takeQueued adds what is queued by now.
+// takeQueued adds the commands that are already queued to b, claims first. It does not block.
 func (p *Proposer) takeQueued(b *batch) {
 	b.take(p.urgent)
 	b.take(p.queue)
@@ -279,7 +299,8 @@ func (b *batch) take(queue <-chan *proposal) {
 	}
 }
 
-// commit writes commands as one entry.
+// commit writes the commands as one log entry, and waits until it is applied. Unless the entry's fate is unknown, an
+// error means that it is not in the log, and is reported as transport.ErrNoLeader.
 func (p *Proposer) commit(ctx context.Context, batch []*proposal) (raftnode.Applied, error) {
 	entry := batch[0].entry
 	if len(batch) > 1 {
@@ -296,8 +317,9 @@ func (p *Proposer) commit(ctx context.Context, batch []*proposal) (raftnode.Appl
 	return applied, err
 }
 
-// handOut answers the commands of an entry, except those for which it had no budget left, which it returns. The first
-// command of an entry is never among them.
+// handOut sends each proposal of an entry its result, or err if the entry failed. It returns the proposals that Apply
+// did not execute because the entry had used up its budget. The first proposal is always executed, so repeating the
+// rest makes progress.
 func handOut(batch []*proposal, applied raftnode.Applied, err error) (rest []*proposal) {
 	results, ok := applied.Response.(fsm.BatchResult)
 	for i, prop := range batch {
@@ -318,7 +340,7 @@ func handOut(batch []*proposal, applied raftnode.Applied, err error) (rest []*pr
 	return rest
 }
 
-// Apply writes an encoded entry to the log by itself, bypassing the queue and the checks of Propose.
+// Apply writes an encoded command to the log as an entry of its own, bypassing the queue and the checks of Propose.
 func (p *Proposer) Apply(ctx context.Context, entry []byte) (raftnode.Applied, error) {
 	return p.apply(ctx, entry)
 }
