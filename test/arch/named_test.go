@@ -54,7 +54,11 @@ func designDocuments(t *testing.T) []string {
 func TestNamedPaths(t *testing.T) {
 	for _, file := range designDocuments(t) {
 		for _, path := range missingPaths(read(t, file), func(path string) bool {
-			_, err := os.Stat(filepath.Join(root, path))
+			dir := root
+			if strings.HasPrefix(path, "../") { // the target of a link
+				dir = filepath.Dir(file)
+			}
+			_, err := os.Stat(filepath.Join(dir, path))
 			return err == nil
 		}) {
 			t.Errorf("%s names %s, which does not exist; paths begin at the root of the repository", file, path)
