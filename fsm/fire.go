@@ -154,7 +154,7 @@ func reasonToSkip(c *change, job *model.Job, spec *model.JobSpec, d *FireDecisio
 func (v *View) ReasonToSkip(job *model.Job, t model.Time, scheduled string) string {
 	switch {
 	case job.SkippedByShadow(t) && !job.SkippedByPause(t) && slices.Contains([]string{"", model.ReasonMissed, model.ReasonSuperseded, model.ReasonRestored}, scheduled):
-		return model.ReasonShadow // another scheduler did the work: nothing was missed
+		return model.ReasonShadow // in shadow mode the old scheduler runs the job, so nothing was missed
 	case scheduled != "":
 		return scheduled
 	case job.SkippedByPause(t):

@@ -59,7 +59,7 @@ type state struct {
 	base uint64
 	// ring holds the most recent row changes, for clients that follow events. It is guarded by mu.
 	ring changeRing
-	// Only Apply changes db and cataloger, and only while it holds mu or pinned is set.
+	// db holds the rows, and cataloger the indexes across jobs. Only Apply changes them, with mu held or pinned set.
 	db        *memstore.DB
 	cataloger *catalog.Writer
 	// graphs caches task graphs, and draft collects the writes of the current entry. Only Apply uses them.
@@ -171,7 +171,7 @@ const smallCommit = 256
 // returns the rows that the entry has moved to the archive.
 func (st *state) commit(index uint64) []Record { return st.commitStalled(index, func() {}) }
 
-// commitStalled is commit, but calls stall before it writes the rows of a large entry.
+// commitStalled implements commit. It calls stall, a hook for tests, before it writes the rows of a large entry.
 func (st *state) commitStalled(index uint64, stall func()) []Record {
 	settingsChanged := st.draft.written(tableSettings)
 	st.mu.Lock()
