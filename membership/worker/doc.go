@@ -5,5 +5,6 @@
 //   - uplink is the worker's side of a session.
 //   - relay is the server's side. It sends each worker its part of the state, and passes its requests to the leader.
 //
+// The leader's side is scheduling/leader/noderequests, and scheduling/executor/heartbeat keeps a worker's lease.
 // docs/design/protocol.md has the rules for workers.
 package worker

@@ -12,8 +12,8 @@
 //     leadership.go) and stops them (drain.go, stop.go).
 //   - cluster, the node's view of its cluster: its replica, the connections to the
 //     other nodes, and the current leader.
-//   - Code that connects most of the components: heartbeats, the handlers for
-//     requests from other nodes (nodeservice.go) and the bootstrap.
+//   - Code that connects most of the components: a server's heartbeats, the routes
+//     for requests from other nodes (nodeservice.go) and the bootstrap.
 //   - Adapters that implement one package's interface with another package, such
 //     as output.go.
 //   - The `rota agent` command, and what `rota doctor` and the simulator need

@@ -6,6 +6,7 @@
 // The [Sender] offers the files of an attempt by name and size, and the response says how much of each file the holder
 // has. The sender then sends the missing bytes. Files only grow, so a request is safe to repeat, to lose, and to deliver
 // to another holder than the previous one. No bytes leave a node before the [Router] has checked that the job allows it.
+// The [Server] carries the requests between servers, and finds the copy for a reader.
 //
 // # Guarantees
 //
