@@ -19,7 +19,7 @@ var alertMutants = []mutant{
 	},
 	{
 		name: "intended-state-alerts", promise: "P10", breaks: "planned maintenance alerts before it is overdue",
-		edits: []edit{{"scheduling/report/health/conditions.go", "case !p.NeedsAlert(h.Now):", "case false:"}},
+		edits: []edit{{"scheduling/report/health/conditions.go", "; p.NeedsAlert(h.Now) {", "; true {"}},
 		test:  "TestNoFalseAlarms", in: "./test/sim",
 	},
 	{
