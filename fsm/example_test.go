@@ -3,7 +3,6 @@ package fsm_test
 import (
 	"errors"
 	"fmt"
-	"log"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -15,7 +14,7 @@ import (
 // This example takes one fire through the store, from the applied job to the succeeded run. In a cluster, the leader
 // proposes these commands and Raft passes them to Apply on every server. See docs/design/fire.md.
 func ExampleStore_Apply() {
-	store := fsm.NewStore(func(err error) { log.Fatal(err) })
+	store := fsm.NewStore(func(err error) { panic(err) })
 
 	// apply stands in for Raft: it passes one command to the store as the next log entry.
 	apply := func(op model.Opcode, command any) error {
@@ -27,7 +26,7 @@ func ExampleStore_Apply() {
 	}
 	must := func(err error) {
 		if err != nil {
-			log.Fatal(err)
+			panic(err)
 		}
 	}
 
