@@ -56,7 +56,7 @@ type Driver struct {
 // drivers is the table of drivers. It determines how their attributes are decoded, printed and refused in other tasks.
 //
 // To add a driver, add a row, fields in [Task] for its attributes, and a [Feature] with a row in specFeatures. Follow
-// CONTRIBUTING.md for each attribute. In addition:
+// docs/design/checklists.md for each attribute. In addition:
 //   - If only some nodes can run it, filter for them in scheduling/leader/placement/rules.go, and record it in needsOf.
 //   - If it starts no process, start it in scheduling/executor/start.go, or make it a [Wait] if it needs no node.
 //   - To offer it in the web UI's form, add it to spec.ts and Tasks.tsx in transport/httpapi/ui/src/pages/form.

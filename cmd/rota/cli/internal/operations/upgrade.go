@@ -53,7 +53,7 @@ func upgradeCommand(a *app.App) *cobra.Command {
 		Use:   "upgrade",
 		Short: "Show the progress of an upgrade, or keep it reversible",
 		Long: `Show the cluster's log format, and for each node its version, the format that it announces,
-and its hold. Holds are shown only while the leader runs a version that supports them.
+and its hold.
 
 When every node announces a newer format, the leader writes a backup and raises the format.
 From then on the previous version no longer starts. To try a version first, run
@@ -150,12 +150,11 @@ format, the cluster refuses new features, and the previous version can be instal
 Run this on every node, because a hold does not count after its node has been removed.
 
 The command writes the format to the file format-hold in the data directory. A running agent
-notices the file within a second, and older versions ignore it. If the installed version lacks
-this command, run the new program without installing it, or write the file yourself.
+notices the file within a second.
 
 --format takes the format that the cluster writes now. A value that would have no effect is
 refused: this program's newest format is accepted only if the cluster already writes it.`,
-		Example: "  rota upgrade hold\n  ./rota-new upgrade hold --data-dir /var/lib/rota --format 7",
+		Example: "  rota upgrade hold\n  rota upgrade hold --data-dir /var/lib/rota --format 10",
 		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			dir, err := nodeDataDir(a, cmd, node)
