@@ -56,14 +56,8 @@ const (
 	FeatureConfinedTasks Feature = 3
 	// FeatureSecrets allows a job to refer to secrets.
 	FeatureSecrets Feature = 3
-	// FeatureClusterSecurity lets the leader record the cluster's public key and mark the cluster as secured.
-	FeatureClusterSecurity Feature = 3
 	// FeatureClusterName lets the settings hold the UUID of the cluster.
 	FeatureClusterName Feature = 3
-	// FeatureNodeKeys records which cluster key each node uses.
-	FeatureNodeKeys Feature = 3
-	// FeatureReadIndexRoute lets a follower ask the leader for its read index on a dedicated internal route.
-	FeatureReadIndexRoute Feature = 3
 	// FeatureDeferredFollowers keeps an upstream success while the following job is busy or paused, and starts that
 	// job once it is free.
 	FeatureDeferredFollowers Feature = 3
@@ -133,8 +127,6 @@ const (
 	// FeatureFireRangeRetention keeps a range of skipped fires, and the fires within it, until the last time of the
 	// range has expired.
 	FeatureFireRangeRetention Feature = 4
-	// FeatureFireRangeCounts lets the leader correct the number of fires in a range.
-	FeatureFireRangeCounts Feature = 4
 	// FeatureOutcomeRetention allows a job to set how long its outcomes are kept.
 	FeatureOutcomeRetention Feature = 4
 	// FeatureDeletedJobHistory keeps the history of a deleted job.
@@ -147,12 +139,6 @@ const (
 	FeatureVersionSources Feature = 4
 	// FeatureBoundedWrites makes a command that has written many rows leave the remaining work to later commands.
 	FeatureBoundedWrites Feature = 4
-	// FeatureNoRoomReports lets a node report that a run missed its start deadline because the node was full.
-	FeatureNoRoomReports Feature = 4
-	// FeatureHistoryQueries means that an agent supports the filters and queries on the history of fires and runs.
-	FeatureHistoryQueries Feature = 4
-	// FeatureLogRanges means that a node can serve part of an attempt's output, by offset, limit or lines.
-	FeatureLogRanges Feature = 4
 )
 
 // Features of log format 5.
@@ -175,8 +161,6 @@ const (
 	FeatureExtendedSchedules Feature = 6
 	// FeatureCalendarSkips allows a fire to be skipped because of a calendar.
 	FeatureCalendarSkips Feature = 6
-	// FeatureDeclarations allows an apply request to contain calendars or namespace defaults, or to use shadow mode.
-	FeatureDeclarations Feature = 6
 )
 
 // Features of log format 7.
@@ -225,9 +209,6 @@ const (
 
 // Features of log format 8.
 const (
-	// FeatureRevokedLeases records in the log that a silent node has no lease, so that the wait for the node
-	// survives a change of leader.
-	FeatureRevokedLeases Feature = 8
 	// FeatureLateResults records the result that a returning node reports for an attempt that was marked as lost, and
 	// counts it if nothing has taken the attempt's place.
 	FeatureLateResults Feature = 8
@@ -235,8 +216,6 @@ const (
 	FeatureWaitForNode Feature = 8
 	// FeatureLeaderRegion allows a preferred region for the leader.
 	FeatureLeaderRegion Feature = 8
-	// FeatureRaftTimings replicates Raft's timings, allows an operator to set them, and records elections and slow disks.
-	FeatureRaftTimings Feature = 8
 	// FeatureOriginRules makes a pause hold accepted runs, lets a run replace only runs whose work it does, and lets
 	// start_run repeat a run with its origin.
 	FeatureOriginRules Feature = 8
@@ -270,8 +249,6 @@ const (
 	FeatureBackfillsResume Feature = 8
 	// FeatureRollbackTargets keeps the version that a rollback goes to, however many versions calendars have made since.
 	FeatureRollbackTargets Feature = 8
-	// FeatureSessions records sign-outs, and allows the actor kind "oidc". Nodes issue no sessions without it.
-	FeatureSessions Feature = 8
 	// FeatureRevivePaused lets a rollback bring back a deleted job in the paused state.
 	FeatureRevivePaused Feature = 8
 	// FeatureBacklog bounds the work of a log entry. A command that has used its budget refuses its remaining items, and
@@ -313,8 +290,6 @@ const (
 	FeatureIdleTimeout Feature = 8
 	// FeatureOutputCopies lets a server hold copies of output, and lets a job opt out of them.
 	FeatureOutputCopies Feature = 8
-	// FeatureSourceCommits records the Git commit that a version of a job was applied from.
-	FeatureSourceCommits Feature = 8
 	// FeatureNewJobsOnly lets a request create a job only if no job has its name.
 	FeatureNewJobsOnly Feature = 8
 	// FeatureHandlers allows the xxl-job driver, executor apps, and the registration of executors.
@@ -326,8 +301,6 @@ const (
 
 // Features of log format 9.
 const (
-	// FeatureReleaseTimes lets an operator release the scheduled times that were decided while cluster time was ahead.
-	FeatureReleaseTimes Feature = 9
 	// FeatureLocalTimes stores the local time in a cursor, and lets the leader move the cursor when its zone's rules change.
 	FeatureLocalTimes Feature = 9
 	// FeatureURLEncoding allows the query of an http task, and the function urlencode in expressions.
@@ -367,8 +340,6 @@ const (
 	FeatureResponseItems Feature = 9
 	// FeatureClusterEvents records the history of the cluster, and the crashes of each node's agent.
 	FeatureClusterEvents Feature = 9
-	// FeatureScaleErrorCodes records a code with the error of a step of the autoscaler.
-	FeatureScaleErrorCodes Feature = 9
 	// FeatureCauseJobs records the names of the deleted jobs in a cause of the kind no_upstream.
 	FeatureCauseJobs Feature = 9
 	// FeatureProblems records lasting problems, and sends the event problem for those that have no event of their own.
@@ -396,8 +367,6 @@ const (
 	// FeatureGrowingStopAfter lets a task that sets no stop_after continue without contact for as long as it has been
 	// running. It also records when a silent node was last in contact, and when cluster time was restarted.
 	FeatureGrowingStopAfter Feature = 10
-	// FeatureDefaultStopAfter allows stop_after in the defaults of a namespace.
-	FeatureDefaultStopAfter Feature = 10
 	// FeatureClaims makes a node claim an attempt that was armed ahead of its time, and lets the leader move an attempt
 	// that is unclaimed.
 	FeatureClaims Feature = 10
@@ -416,9 +385,6 @@ const (
 	FeatureAuditedObjects Feature = 10
 	// FeatureRemovedHistory records removals from the history, so that a list can report that it is incomplete.
 	FeatureRemovedHistory Feature = 10
-	// FeaturePackedOutput lets nodes store output in a form that earlier versions can neither read nor remove. Until the
-	// cluster supports it, an upgrade may still be reverted.
-	FeaturePackedOutput Feature = 10
 	// FeatureArchive passes the runs, outcomes and audit rows that leave memory to the archive. It allows archive in a
 	// history block, and a history block in defaults.
 	FeatureArchive Feature = 10

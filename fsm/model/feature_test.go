@@ -17,7 +17,7 @@ var releasedFeatures = map[int][]string{
 		"Notifications", "ExpectedDuration", "Priority", "PlacementRules",
 	},
 	3: {
-		"UnicodeNames", "RunOverlap", "ConfinedTasks", "Secrets", "ClusterSecurity", "ClusterName", "NodeKeys", "ReadIndexRoute",
+		"UnicodeNames", "RunOverlap", "ConfinedTasks", "Secrets", "ClusterName",
 		"DeferredFollowers", "ResumeStartsWaitingRuns", "PauseSparesManualRuns", "SkippedFireEvents",
 		"NoParsersInApply", "WholeCharacterClipping", "SharedFireRanges", "LateReports", "NodeRetirementTime",
 		"FirstDeliveryTime", "BoundedWaitingRuns", "QueueInTimeOrder", "PrunedConditions", "LeaderCutsPerNodeTasks",
@@ -26,14 +26,14 @@ var releasedFeatures = map[int][]string{
 	},
 	4: {
 		"Causes", "DelayCauses", "RunNodes", "FireResults", "LastRunTimes", "OutcomeSums", "FireRangeRetention",
-		"FireRangeCounts", "OutcomeRetention", "DeletedJobHistory", "PauseOrigin", "CancelledBy", "VersionSources",
-		"BoundedWrites", "NoRoomReports", "HistoryQueries", "LogRanges",
+		"OutcomeRetention", "DeletedJobHistory", "PauseOrigin", "CancelledBy", "VersionSources",
+		"BoundedWrites",
 	},
 	5: {
 		"Receivers", "LateAfter",
 	},
 	6: {
-		"Triggers", "PausedInSpec", "HomeDirectory", "ExtendedSchedules", "CalendarSkips", "Declarations",
+		"Triggers", "PausedInSpec", "HomeDirectory", "ExtendedSchedules", "CalendarSkips",
 	},
 	7: {
 		"PlacementStrategies", "ResourceUsage", "AfterRules", "UpstreamTime", "Callbacks", "Containers",
@@ -42,24 +42,24 @@ var releasedFeatures = map[int][]string{
 		"FleetEvents",
 	},
 	8: {
-		"RevokedLeases", "LateResults", "WaitForNode", "LeaderRegion", "RaftTimings", "OriginRules",
+		"LateResults", "WaitForNode", "LeaderRegion", "OriginRules",
 		"FreedByRetraction", "NewerSuccess", "Stalls", "RunIfStopped", "RestoreDropsSuccesses", "ClockMovesJobs",
 		"NotExecutableFaults", "PlainCauses", "UsualDuration", "PinnedTimes", "DayBeforeJitter", "FailedBackfills",
-		"BackfillsResume", "RollbackTargets", "Sessions", "RevivePaused", "Backlog", "ActiveRunLimit", "TokenLimits",
+		"BackfillsResume", "RollbackTargets", "RevivePaused", "Backlog", "ActiveRunLimit", "TokenLimits",
 		"MaskedValues", "TrustedUpdates", "BindingPauses", "CurrentPause", "AuditClasses", "LargeAutoscale",
 		"MarkRows", "Workers", "Pipelines", "Silences", "RefusedMessages", "ReceiverOptions", "RestoreShiftsAlerts",
-		"IdleTimeout", "OutputCopies", "SourceCommits", "NewJobsOnly", "Handlers", "RangePerSchedule",
+		"IdleTimeout", "OutputCopies", "NewJobsOnly", "Handlers", "RangePerSchedule",
 	},
 	9: {
-		"ReleaseTimes", "LocalTimes", "URLEncoding", "AncestorsFirst", "ConditionsFirst", "PollDeadlines",
+		"LocalTimes", "URLEncoding", "AncestorsFirst", "ConditionsFirst", "PollDeadlines",
 		"RenewedApprovals", "StrictestOverlap", "CallsBeyondQuota", "OriginalTime", "RelayedOutputs", "TimedPauses",
-		"FreeText", "LongParams", "NewestRuns", "SensitiveTasks", "ResponseItems", "ClusterEvents", "ScaleErrorCodes",
+		"FreeText", "LongParams", "NewestRuns", "SensitiveTasks", "ResponseItems", "ClusterEvents", 
 		"CauseJobs", "Problems", "ExpectedBody", "MarkDone", "MaxFailures", "ShardedCalls", "Repeat", "ScheduleParams",
 		"LastSuccess", "OverlapBy",
 	},
 	10: {
-		"GrowingStopAfter", "DefaultStopAfter", "Claims", "LateAbsence", "ShardBudget", "RestoreKeepsPauses",
-		"RestoredMayHaveRun", "AuditedObjects", "RemovedHistory", "PackedOutput", "Archive", "RunStarters", "Troubles",
+		"GrowingStopAfter", "Claims", "LateAbsence", "ShardBudget", "RestoreKeepsPauses",
+		"RestoredMayHaveRun", "AuditedObjects", "RemovedHistory", "Archive", "RunStarters", "Troubles",
 		"RarerRepeats", "ClosedAlerts", "DeletedEvent", "HealUndone", "MarkUnstarted", "SuccessOrSkipped",
 		"TaskLastSuccess", "StepsElsewhere", "ErrorLines",
 	},
