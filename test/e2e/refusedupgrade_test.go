@@ -1,9 +1,11 @@
 package e2e
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -102,13 +104,22 @@ func TestReloadIsRefusedUntilEveryStepIsTaken(t *testing.T) {
 	c.CLIOf(next, n.Node, "upgrade", "release", "--data-dir", n.Dir)
 	n.waitFormat(model.MinFormat)
 	n.wantRefusal("the running supervisor is version 0.4.0")
-	worker.reloadTo(next)
-	c.WaitWorkers(worker.Node)
-	worker.wantRefusal("the running supervisor is version 0.4.0")
 
 	cluster.Install(t, next, n.program)
 	n.Restart()
 	c.WaitReady()
+	c.WaitWorkers(worker.Node)
+	n.wantRefusal("first upgrade these workers to 0.5.0: w1")
+
+	worker.reloadTo(next)
+	cluster.Eventually(t, settleWithin, "the upgraded worker", func() error {
+		nodes, err := n.Client().AllNodes(t.Context())
+		if err == nil && slices.ContainsFunc(nodes, func(n api.Node) bool { return n.Format < model.MinFormat }) {
+			err = errors.New("it has not registered again")
+		}
+		return err
+	})
+	worker.wantRefusal("the running supervisor is version 0.4.0")
 	n.reloadTo(cluster.Binary(t))
 	n.waitFormat(model.Format)
 }

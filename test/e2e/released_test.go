@@ -32,7 +32,7 @@ var releases = []release{
 
 var (
 	// belowFloor is the newest release that is older than model.MinVersion.
-	belowFloor = release{"85ed6209f2c8ecf60f8cbfdd15cadcc3e92ca142", 9}
+	belowFloor = release{cluster.Release040, 9}
 	// latest is the only release with which the current program must work together.
 	latest = release{cluster.LatestRelease, 10}
 )

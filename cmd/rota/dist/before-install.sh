@@ -14,11 +14,14 @@ min_format=10
 version=@VERSION@
 settings=/etc/rota/agent.hcl
 
-# Runs a program of rota, ignoring root's context and environment, and prints a number from its JSON output.
+# Runs a program of rota, ignoring root's context and environment, and prints its JSON output.
+query() { env -u ROTA_ADDR -u ROTA_TOKEN timeout 10 "$@" -o json 2>/dev/null; }
+
+# Prints a number from that output.
 number() { # FIELD PROGRAM ARGUMENT...
   field=$1
   shift
-  env -u ROTA_ADDR -u ROTA_TOKEN timeout 10 "$@" -o json 2>/dev/null | sed -n "s/^  \"$field\": *\([0-9]*\).*/\1/p"
+  query "$@" | sed -n "s/^  \"$field\": *\([0-9]*\).*/\1/p"
 }
 
 # Prints the newest log format of a program, or nothing if the program does not run. Version 0.1.0 prints no format.
@@ -67,6 +70,11 @@ if [ "$agent_format" = "$min_format" ] && ! grep -Eqs '^[[:space:]]*worker[[:spa
   if is_old "$format"; then
     refuse "the running agent is version $min_version, but its cluster still writes log format $format, and rota $version needs format $min_format.
 rota: Upgrade every server to $min_version, run \"rota upgrade release\" on each, and wait until \"rota upgrade\" shows format $min_format."
+  fi
+  oldest_worker=$(query "$program" --context none nodes --role worker --health ok | sed -n 's/^ *"format": *\([0-9][0-9]*\).*/\1/p' | sort -n | head -n 1)
+  if is_old "$oldest_worker"; then
+    refuse "the cluster has workers that are older than version $min_version, and rota $version would refuse them.
+rota: Upgrade them to $min_version first. \"rota nodes --role worker\" shows their versions."
   fi
 fi
 

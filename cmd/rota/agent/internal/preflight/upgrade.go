@@ -23,12 +23,17 @@ import (
 // reloads anyway.
 const queryTimeout = 2500 * time.Millisecond
 
+// namedWorkers is the number of workers that a refusal names.
+const namedWorkers = 10
+
 // running describes the node that a reload would upgrade. A value is 0 if it is unknown.
 type running struct {
 	// supervisor and agent are the newest log formats that their programs support.
 	supervisor, agent int
 	// cluster is the log format that the cluster writes.
 	cluster int
+	// oldWorkers are the names of the workers in contact that this program would refuse.
+	oldWorkers []string
 }
 
 // checkUpgrade refuses to replace an agent that this program cannot succeed. own is the version of this program.
@@ -38,7 +43,7 @@ func checkUpgrade(ctx context.Context, cfg *config.Config, own string) error {
 	r.agent = formatOfProgram(ctx, agentPID(cfg.DataDir))
 	// A newer agent raises an old format by itself, and must remain reloadable while something blocks that.
 	if r.agent == model.MinFormat && !cfg.Worker {
-		r.cluster = formatOfCluster(ctx, cfg)
+		r.cluster, r.oldWorkers = inspectCluster(ctx, cfg)
 	}
 	return r.check(own)
 }
@@ -54,6 +59,9 @@ func (r running) check(own string) error {
 			supervision.ErrTooOld, model.MinVersion, r.cluster, own, model.MinFormat)
 	case isOld(r.supervisor):
 		return supervision.TooOld("supervisor", r.supervisor, own)
+	case len(r.oldWorkers) > 0:
+		return fmt.Errorf("%w: the cluster has workers that are older than version %s, and rota %s would refuse them: "+
+			"put the previous program back, and first upgrade these workers to %[2]s: %[4]s", supervision.ErrTooOld, model.MinVersion, own, model.Few(r.oldWorkers, namedWorkers))
 	}
 	return nil
 }
@@ -97,25 +105,31 @@ func formatOfProgram(ctx context.Context, pid int) int {
 	return max(version.LogFormat, model.BaseFormat) // Version 0.1.0 prints no format.
 }
 
-// formatOfCluster asks the running agent for the cluster's log format. If it does not respond, for example because the
-// new settings name another port, the result is this node's hold, or 0.
-func formatOfCluster(ctx context.Context, cfg *config.Config) int {
+// inspectCluster asks the running agent for the cluster's log format and its old workers. If it does not respond, for
+// example because the new settings name another port, the format is this node's hold, or 0.
+func inspectCluster(ctx context.Context, cfg *config.Config) (format int, oldWorkers []string) {
 	held, _ := formathold.Read(cfg.DataDir) // Check reports an error later.
 	keys, _, _ := cfg.Keys()                // likewise
 	client, err := api.NewClient(cfg.LocalURL())
 	if err != nil {
-		return held
+		return held, nil
 	}
 	defer client.Close()
 	client.IgnoreProxy()
 	if client.SetCredential(api.Credential{Keys: keys}) != nil {
-		return held
+		return held, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
 	settings, err := client.Settings(ctx, api.Read{})
 	if err != nil {
-		return held
+		return held, nil
 	}
-	return settings.Format
+	nodes, _ := client.AllNodes(ctx) // The workers are unknown without them.
+	for _, n := range nodes {
+		if n.Worker && n.Health == string(model.HealthOK) && n.Format < model.MinFormat {
+			oldWorkers = append(oldWorkers, n.Name)
+		}
+	}
+	return settings.Format, oldWorkers
 }

@@ -28,7 +28,8 @@ func TestUpgradeOfUnresponsiveAgent(t *testing.T) {
 			}
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
-		err := running{supervisor: 10, agent: 10, cluster: formatOfCluster(ctx, &cfg)}.check("v1.0.0")
+		format, _ := inspectCluster(ctx, &cfg)
+		err := running{supervisor: 10, agent: 10, cluster: format}.check("v1.0.0")
 		cancel()
 		if errors.Is(err, supervision.ErrTooOld) != refused {
 			t.Errorf("with hold %d: got %v, want a refusal: %v", hold, err, refused)
