@@ -26,7 +26,7 @@ func TestTryUpgrade(t *testing.T) {
 	put(t, e.c.Leader().Client(), job)
 	before := e.remember()
 	for i := range before.questions { // the trial takes a node out of maintenance for a moment
-		before.questions[i].moving = append(slices.Clone(before.questions[i].moving), "status_set_at")
+		before.questions[i].moving = append(slices.Clone(before.questions[i].moving), "status_set_at", "omitted")
 	}
 	for _, n := range e.c.Nodes {
 		e.expect(0, fmt.Sprintf("holds log format %d", r.format), "upgrade", "hold", "--data-dir", n.Dir)
