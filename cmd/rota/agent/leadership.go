@@ -54,8 +54,7 @@ func (a *Agent) leadTerm(ctx context.Context, term raftnode.Term) {
 // leading, is retried.
 const termRetry = 200 * time.Millisecond
 
-// serve takes a term up, and returns when the leadership has ended or when it
-// cannot go on.
+// serve prepares a term and runs it. It returns when the leadership has ended, or when the term cannot continue.
 func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 	replaced := a.store.Replaced()
 	_, err := a.raft.Barrier(ctx)
@@ -82,6 +81,12 @@ func (a *Agent) serve(ctx context.Context, epoch uint64, log *slog.Logger) {
 		return
 	}
 	a.noteOutage(ctx, outage, log)
+	a.runTerm(ctx, epoch, isNew, replaced, log)
+}
+
+// runTerm accepts writes and runs the leader's loops, until ctx ends, a loop fails, or a restore closes replaced. isNew is
+// true for the first leader of a cluster.
+func (a *Agent) runTerm(ctx context.Context, epoch uint64, isNew bool, replaced <-chan struct{}, log *slog.Logger) {
 	// The barrier itself is no command: what the nodes must have applied is the
 	// last command before it. Raft's own index also counts entries that no store
 	// sees: by that, an idle cluster would grant no lease.
