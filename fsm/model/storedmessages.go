@@ -12,7 +12,7 @@ const (
 	ScaleTimedOut = "a call was not answered in time"
 )
 
-// HasError reports whether the step's error has a code, even if it was recorded before [FeatureScaleErrorCodes].
+// HasError reports whether the step's error has a code, even if it was recorded before log format 9.
 func (s *ScaleStep) HasError(code string) bool {
 	if s.ErrorCode != "" {
 		return s.ErrorCode == code

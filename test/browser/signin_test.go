@@ -25,7 +25,7 @@ func (s *site) awaitSessions() []byte {
 			if err != nil {
 				return err
 			}
-			if settings := decoded[model.Settings](s.t, string(body)); !settings.Supports(model.FeatureSessions) || settings.Pin == "" || settings.Cluster == "" {
+			if settings := decoded[model.Settings](s.t, string(body)); settings.Pin == "" || settings.Cluster == "" {
 				return errors.New(string(body))
 			}
 			return nil
