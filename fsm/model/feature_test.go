@@ -53,7 +53,7 @@ var releasedFeatures = map[int][]string{
 	9: {
 		"LocalTimes", "URLEncoding", "AncestorsFirst", "ConditionsFirst", "PollDeadlines",
 		"RenewedApprovals", "StrictestOverlap", "CallsBeyondQuota", "OriginalTime", "RelayedOutputs", "TimedPauses",
-		"FreeText", "LongParams", "NewestRuns", "SensitiveTasks", "ResponseItems", "ClusterEvents", 
+		"FreeText", "LongParams", "NewestRuns", "SensitiveTasks", "ResponseItems", "ClusterEvents",
 		"CauseJobs", "Problems", "ExpectedBody", "MarkDone", "MaxFailures", "ShardedCalls", "Repeat", "ScheduleParams",
 		"LastSuccess", "OverlapBy",
 	},
