@@ -37,11 +37,11 @@ type FireDecision struct {
 	// the last time in the range, and Count is the number of times.
 	Until model.Time `codec:"u,omitempty"`
 	Count int        `codec:"c,omitempty"`
-	// NotBefore delays the start of the run, for example when it catches up on a missed time. It has no effect unless
-	// it is later than Instant.
+	// NotBefore is the earliest start of the run, if it is later than Instant. It is set, for example, when a run makes
+	// up for a missed time.
 	NotBefore model.Time `codec:"nb,omitempty"`
 	// Arm, if set, assigns the run's gate to a node in the same command, which saves a second log entry. Apply fills in
-	// the run, the task and the attempt.
+	// the placement's run, task and attempt.
 	Arm *Placement `codec:"a,omitempty"`
 	// Cause explains Skip to users. The leader sets it if Apply cannot derive the explanation from the state.
 	Cause *model.Cause `codec:"ca,omitempty"`
@@ -50,12 +50,12 @@ type FireDecision struct {
 	// Local is Next as a wall-clock time in the schedule's zone; see [model.Cursor.Local]. It requires
 	// [model.FeatureLocalTimes].
 	Local model.Time `codec:"lo,omitempty"`
-	// Move makes the decision only move the cursor from Instant to Next, without creating a fire. The leader uses it
-	// when the rules of the schedule's time zone have changed. It requires [model.FeatureLocalTimes].
+	// Move is true if the decision creates no fire, and only corrects the cursor from Instant to Next. The leader sets
+	// it when the rules of the schedule's time zone have changed. It requires [model.FeatureLocalTimes].
 	Move bool `codec:"mv,omitempty"`
-	// Moved is the amount by which the schedule's calendar has moved Instant.
+	// Moved is how far a calendar has shifted this scheduled time, for example off a holiday. It is unrelated to Move.
 	Moved model.Duration `codec:"md,omitempty"`
-	// Schedules selects the schedules whose parameters the run gets.
+	// Schedules is the set of the job's schedules that are due at Instant. The run gets their parameters.
 	Schedules model.ScheduleSet `codec:"sc,omitempty"`
 }
 
@@ -108,8 +108,8 @@ func decideFire(c *change, d *FireDecision, at model.Time) error {
 	moved.Decided = last
 	old := c.Fire(d.Job, d.Instant)
 	if old != nil && old.Outcome == "" && old.Version != d.Version {
-		// The previous version's fire for this time is still being retracted, and may have started. The leader must
-		// decide this time again after the fire's node has responded.
+		// An older version of the job has a fire for this time, which is being retracted and may have started. The
+		// leader must decide this time again once that fire's node has responded.
 		return model.ErrConflict
 	}
 	c.putCursor(&moved)
@@ -139,8 +139,8 @@ func decideFire(c *change, d *FireDecision, at model.Time) error {
 	return fireRun(c, f, spec, d, at)
 }
 
-// reasonToSkip returns the reason why a decision must not create a run, or "" if it may. In addition to the reasons of
-// ReasonToSkip, it checks whether too many runs of the job are already queued.
+// reasonToSkip returns why a decision must not create a run, or "" if a run may be created. It extends
+// View.ReasonToSkip with one more check: whether too many runs of the job are already queued.
 func reasonToSkip(c *change, job *model.Job, spec *model.JobSpec, d *FireDecision, at model.Time) string {
 	reason := c.ReasonToSkip(job, d.Instant, d.Skip)
 	if reason == "" && queueFull(c, d.Job, spec.ScheduledGroup(d.Schedules), model.OverlapPolicyOf(spec.OverlapOf(&spec.Schedules[d.Schedule])), at) {
@@ -149,8 +149,8 @@ func reasonToSkip(c *change, job *model.Job, spec *model.JobSpec, d *FireDecisio
 	return reason
 }
 
-// ReasonToSkip returns the reason why a scheduled time of a job is skipped regardless of other runs, or "". scheduled is
-// the reason that the job's timetable or its misfire policy gives, if any.
+// ReasonToSkip returns why a job must skip the scheduled time t, or "" if it need not. It does not check for overlap.
+// The parameter scheduled is the reason to skip that the timetable or the misfire policy has given, if any.
 func (v *View) ReasonToSkip(job *model.Job, t model.Time, scheduled string) string {
 	switch {
 	case job.SkippedByShadow(t) && !job.SkippedByPause(t) && slices.Contains([]string{"", model.ReasonMissed, model.ReasonSuperseded, model.ReasonRestored}, scheduled):
@@ -167,8 +167,8 @@ func (v *View) ReasonToSkip(job *model.Job, t model.Time, scheduled string) stri
 	return ""
 }
 
-// trimFirstTime handles a new fire row f whose first time already has the row old. It removes that time from f, and
-// reports whether f still covers other times and must be stored.
+// trimFirstTime is called when the new fire row f starts at the same time as the stored row old. It removes that time
+// from f. It reports whether f is a range with further times, and so must still be stored.
 func (v *View) trimFirstTime(f, old *model.Fire) bool {
 	if old.Until >= f.Until && !v.ofOtherSchedule(old, f) {
 		return false
@@ -177,9 +177,9 @@ func (v *View) trimFirstTime(f, old *model.Fire) bool {
 	return f.Count > 0 && v.supports(model.FeatureSharedFireRanges) && v.moveToFreeKey(f)
 }
 
-// moveToFreeKey finds another key for a range of skipped times whose key is taken. Fire rows are keyed by their first
-// time, so it advances the start of f by one nanosecond, and further past any rows of the job's other schedules. It
-// reports whether it found a free key within the range.
+// moveToFreeKey finds an unused key for f, a range of skipped times. A fire row is keyed by its first time, so the
+// function advances f.ScheduledAt a nanosecond at a time, stepping over the rows of the job's other schedules. It
+// reports whether it found an unused key within the range.
 func (v *View) moveToFreeKey(f *model.Fire) bool {
 	for f.ScheduledAt++; f.ScheduledAt <= f.Until; f.ScheduledAt++ {
 		if taken := v.Fire(f.JobKey(), f.ScheduledAt); taken == nil || !v.ofOtherSchedule(taken, f) {
@@ -189,16 +189,15 @@ func (v *View) moveToFreeKey(f *model.Fire) bool {
 	return false
 }
 
-// ofOtherSchedule reports whether row and f come from different schedules of the same job version, in which case row
-// does not cover the times of f. It is always false in log formats that do not distinguish schedules.
+// ofOtherSchedule reports whether two fire rows come from different schedules of the same job version. It is always
+// false in log formats before FeatureRangePerSchedule.
 func (v *View) ofOtherSchedule(row, f *model.Fire) bool {
 	return v.supports(model.FeatureRangePerSchedule) && row.Version == f.Version && row.Schedule != f.Schedule
 }
 
-// keepNestedRange stores a range of skipped times that lies within a range which another schedule of the job has
-// already skipped. Apply cannot tell which times the two schedules share, so it stores no count and does not add to the
-// job's total of skipped times. The other range has already raised an alert, so this one raises another only if the
-// schedules may run with different parameters.
+// keepNestedRange stores f, a range of skipped times that lies inside a range skipped by another schedule of the job.
+// The two ranges may share times, so f is not added to the job's total of skipped times. The outer range has already
+// raised an alert, so f raises a second alert only if the job's schedules have their own parameters.
 func keepNestedRange(c *change, f *model.Fire, at model.Time) {
 	f.Count = 0
 	if f.Cause == nil {
@@ -266,7 +265,7 @@ func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at 
 	return nil
 }
 
-// useScheduleParams overrides the default parameters of a new run with those of the schedules in set.
+// useScheduleParams overrides the default parameters of a new run with the parameters of the given schedules.
 func useScheduleParams(run *model.Run, spec *model.JobSpec, set model.ScheduleSet) {
 	if set != 0 {
 		// The error is ignored because these parameters were validated when the job was applied.
@@ -308,7 +307,8 @@ func settleFireOf(c *change, f *model.Fire, run *model.Run, due model.ScheduleSe
 		describeFire(c, f, run, at)
 	}
 	c.putFire(f)
-	// Times that an update or a deletion supersedes deserve no alert. decideFire reports the other superseded times.
+	// Raise no alert for times that were skipped because the job was updated or deleted. If a superseded time needs an
+	// alert, decideFire raises it.
 	if f.Reason != model.ReasonSuperseded {
 		reportMissed(c, f, run, due, at)
 	}
@@ -334,8 +334,8 @@ func settleFireOf(c *change, f *model.Fire, run *model.Run, due model.ScheduleSe
 	c.putStats(stats)
 }
 
-// describeFire fills in the explanation of a fire's outcome: when its run started and why it was late, or why it was
-// skipped.
+// describeFire adds details to a fire that has its outcome. A fire that ran gets the run's start time and the cause of
+// any delay. A skipped fire gets the cause of the skip.
 func describeFire(c *change, f *model.Fire, run *model.Run, at model.Time) {
 	switch {
 	case f.Outcome == model.OutcomeRan:
@@ -345,8 +345,8 @@ func describeFire(c *change, f *model.Fire, run *model.Run, at model.Time) {
 	}
 }
 
-// keepResult copies the result of a run into the row of its fire, which usually stays in the history longer than the
-// run. If a retry has made the run active again, it clears the result.
+// keepResult copies a run's result into the row of its fire, because the history usually keeps fires longer than runs.
+// If the run is active again because of a retry, keepResult clears the result in the fire's row.
 func keepResult(c *change, r *model.Run) {
 	if r.FireTime() == 0 || !c.supports(model.FeatureFireResults) {
 		return

@@ -59,8 +59,8 @@ func newVersion(c *change, spec *model.JobSpec, at model.Time) (*model.JobVersio
 	return version, nil
 }
 
-// checkPut checks one job of a PutJobs command against the current state. Apply cannot evaluate schedules, so it only
-// checks that the proposer has supplied a future first time, or none, for each schedule.
+// checkPut checks one job of a PutJobs command against the current state. Apply cannot evaluate schedules, so the
+// command supplies the first time of each schedule. checkPut requires each such time to be zero or in the future.
 func checkPut(c *change, p *model.PutJob, at model.Time) error {
 	key := p.Spec.Key()
 	if len(p.Next) != len(p.Spec.Schedules) {
@@ -98,9 +98,9 @@ func (v *View) LatestVersion(key model.JobKey) *model.JobVersion {
 	return nil
 }
 
-// pinsAreStale reports whether the proposer must compute the pins of a new version again. Pins keep a scheduled time
-// from running twice, or not at all, when an update changes the day to which a calendar moves it. They are stale if the
-// job has changed since they were computed, or if a time that they move has been decided.
+// pinsAreStale reports whether the pins of a new job version must be computed again. A pin keeps a scheduled time from
+// running twice, or never, when an update makes a calendar move that time to a different day. Pins are stale if, since
+// they were computed, the job has changed or the leader has decided one of the affected times.
 func (v *View) pinsAreStale(basis *model.PinBasis, version *model.JobVersion) bool {
 	if basis == nil || !v.supports(model.FeaturePinnedTimes) {
 		return false
@@ -123,8 +123,8 @@ func (v *View) pinsAreStale(basis *model.PinBasis, version *model.JobVersion) bo
 	return false
 }
 
-// putJob stores a new version of a job, unless its spec equals the current one. The new version takes over all
-// scheduled times after at.
+// putJob stores a new version of a job, unless the spec is unchanged. The new version applies to every scheduled time
+// that is later than the parameter at.
 func putJob(c *change, p *model.PutJob, version *model.JobVersion, at model.Time) model.PutResult {
 	key := p.Spec.Key()
 	result := model.PutResult{Job: key, Created: true, Changed: true}
@@ -168,16 +168,15 @@ func putJob(c *change, p *model.PutJob, version *model.JobVersion, at model.Time
 		pauseAsBefore(c, &deleted.Job, at)
 	}
 	if c.supports(model.FeatureBackfillsResume) {
-		// Queued backfills may be able to start now, if the previous version had a parameter without a default.
+		// A queued backfill may have been blocked by a parameter without a default, and the new version may fix that.
 		startBackfills(c, key, at)
 	}
 	syncRepeat(c, key, at)
 	return result
 }
 
-// precursorOf returns the value of [model.JobVersion.Precursor] for a new version with the given spec. If the version
-// differs from the previous one only in its calendars, that is the version to which a rollback should return. Otherwise
-// it is 0.
+// precursorOf returns [model.JobVersion.Precursor] for a new version. If only calendars have changed, the result is the
+// version that a rollback should restore: the latest one that differs in more than calendars. Otherwise it is 0.
 func (v *View) precursorOf(version, before *model.JobVersion, spec *model.JobSpec) uint64 {
 	hasCalendar := slices.ContainsFunc(spec.Schedules, func(s model.Schedule) bool { return s.OnlyOn != "" })
 	if !hasCalendar || !v.supports(model.FeatureRollbackTargets) || !version.SameButForCalendars(before) {
@@ -186,8 +185,8 @@ func (v *View) precursorOf(version, before *model.JobVersion, spec *model.JobSpe
 	return cmp.Or(before.Precursor, before.Version-1)
 }
 
-// pauseAsBefore pauses a job that is being created again, if it was paused when it was deleted. If the job belonged to
-// a bulk pause that is still active, it stays in that pause and resumes with it. Otherwise it gets a pause of its own.
+// pauseAsBefore restores the pause of a job that was deleted while paused and is now created again. If the job was paused
+// together with other jobs and that pause is still active, the job rejoins it. Otherwise it is paused separately.
 func pauseAsBefore(c *change, deleted *model.Job, at model.Time) {
 	by := cmp.Or(deleted.NamedPauseBy, deleted.PausedBy)
 	switch job := c.Job(deleted.Key()); {
@@ -202,8 +201,8 @@ func pauseAsBefore(c *change, deleted *model.Job, at model.Time) {
 	}
 }
 
-// resetCursors replaces the cursors of a job's previous version with first, the cursors of its new version. Times that
-// were overdue under the previous version are recorded as skipped.
+// resetCursors replaces a job's cursors with the list first, which holds the cursors of the job's new version.
+// Scheduled times that were overdue under the previous version are recorded as skipped.
 func resetCursors(c *change, job *model.Job, first []*model.Cursor, at model.Time) {
 	key := job.Key()
 	for cur := range c.Cursors(key) {
@@ -249,9 +248,8 @@ func dropOldVersions(c *change, job *model.Job) {
 	}
 }
 
-// supersede records the overdue times of a schedule as skipped, because its job is being updated or deleted. It writes
-// one fire row for the whole range from the cursor's next time to at. The row has no count, because Apply cannot
-// evaluate a schedule.
+// supersede records a schedule's overdue times as skipped when its job is updated or deleted. One fire row covers the
+// range from the cursor's next time until now. Apply cannot evaluate schedules, so the row does not count the times.
 func supersede(c *change, cur *model.Cursor, at model.Time) {
 	key := cur.JobKey()
 	if cur.Next == 0 || cur.Next > at || cur.Rewound {
@@ -261,8 +259,8 @@ func supersede(c *change, cur *model.Cursor, at model.Time) {
 		Namespace: cur.Namespace, Job: cur.Job, ScheduledAt: cur.Next, Until: at,
 		Version: cur.Version, Schedule: cur.Schedule, Outcome: model.OutcomeSkipped, Reason: model.ReasonSuperseded,
 	}
-	// Fire rows are keyed by time, and the key of the first time may be taken: by another schedule, or by a fire of an
-	// older version that is still being retracted.
+	// Fire rows are keyed by job and time, and a row for this time may exist already. It can belong to another
+	// schedule, or to an older version's fire that is still being retracted.
 	if c.Fire(key, f.ScheduledAt) != nil && !c.moveToFreeKey(f) {
 		return
 	}
@@ -274,9 +272,9 @@ func supersede(c *change, cur *model.Cursor, at model.Time) {
 	settleFire(c, f, nil, at)
 }
 
-// withdrawFires withdraws the future fires that an older version of a job has committed in advance, so that the new
-// version can decide those times. If a fire is already armed on a node, it is retracted first, because only that node
-// knows whether it has started. Fires that are already due stay with the old version.
+// withdrawFires removes the future fires that were committed for an older version of a job, so that the leader can
+// decide those times again from the new version. An armed fire is retracted first, because only its node knows whether
+// it has started. Fires that are already due are kept.
 func withdrawFires(c *change, key model.JobKey, at model.Time) {
 	for run := range c.unopenedRuns(key) {
 		if run.Opened || run.ScheduledAt <= at {
@@ -293,9 +291,9 @@ func withdrawFires(c *change, key model.JobKey, at model.Time) {
 	}
 }
 
-// withdrawRun deletes an unstarted run and its fire, so that the job's current version can decide the scheduled time
-// again. That is impossible if the run may have started, or if the current version was applied after the scheduled
-// time. In those cases the fire is kept, and dropUnstarted gives it an outcome.
+// withdrawRun deletes an unstarted run and its fire, so that the leader can decide the scheduled time again from the
+// job's current version. If the run may have started, or was due before the job's last update, the time cannot be
+// decided again. The fire is then kept, and dropUnstarted gives it an outcome.
 func withdrawRun(c *change, run *model.Run, gate *model.Shard, at model.Time) {
 	if job := c.Job(run.JobKey()); gate.Maybe || run.ScheduledAt <= job.UpdatedAt {
 		dropUnstarted(c, run, gate, model.ReasonSuperseded, at)
@@ -308,9 +306,9 @@ func withdrawRun(c *change, run *model.Run, gate *model.Shard, at model.Time) {
 	dropRun(c, run, at)
 }
 
-// dropUnstarted ends a run that is not known to have started, and whose gate is no longer assigned to a node. Normally
-// the run is skipped for the given reason. Work that may have started is never recorded as skipped (rule 20), so in
-// that case the fire's outcome is "ran" with the reason "lost", and the run fails.
+// dropUnstarted ends a run that no node has reported as started, and whose gate no longer has a node. Normally the run
+// is skipped for the given reason. If the gate may have started on a lost node, the run fails instead, and its fire is
+// recorded as "ran" with the reason "lost" (rule 20).
 func dropUnstarted(c *change, run *model.Run, gate *model.Shard, reason string, at model.Time) {
 	if !gate.Maybe {
 		skipRun(c, run, reason, at)
@@ -320,8 +318,8 @@ func dropUnstarted(c *change, run *model.Run, gate *model.Shard, reason string, 
 	failGate(c, run, gate, "may have started on a node that was lost", at)
 }
 
-// failGate fails a run whose gate is not known to have started. It cancels all waiting tasks first, so that the failure
-// of the gate starts none of them.
+// failGate fails a run whose gate is not known to have started. It first cancels the run's waiting tasks, because the
+// gate's failure would otherwise start the tasks that handle failures.
 func failGate(c *change, run *model.Run, gate *model.Shard, reason string, at model.Time) {
 	r := *run
 	cancelWaiting(c, &r, at)

@@ -7,9 +7,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// createRun stores a new run and its tasks, and creates the shards that can be placed immediately. If an earlier run
-// had the same ID, last is that run's last attempt, and the attempt numbers of its task continue from there. Otherwise
-// last is zero.
+// createRun stores a new run and its tasks, and creates the shards that can be placed immediately. The parameter last
+// is normally zero. If the run reuses the ID of a refused run, last names the refused run's final attempt, and the task
+// last.Task numbers its new attempts after last.Attempt.
 func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.AttemptRef) {
 	run.State = model.RunPending
 	run.TasksTotal, run.Gate = len(spec.Tasks), spec.Gate().Name
@@ -39,8 +39,8 @@ func (v *View) hasSensitive(id string) bool {
 	return run != nil && run.HasSensitive
 }
 
-// inheritTimes makes a run that was started by another job's run see the same run.time and run.original_time as that
-// upstream run. It copies the offsets of those values from the run's WorkTime, which is already inherited.
+// inheritTimes is for a run that was started by a run of another job, the upstream run. It gives the new run the same
+// values of run.time and run.original_time as the upstream run has.
 func inheritTimes(c *change, run *model.Run) {
 	upstream := c.Run(run.UpstreamRunID)
 	if upstream == nil {
@@ -52,8 +52,8 @@ func inheritTimes(c *change, run *model.Run) {
 	run.Moved = upstream.Moved
 }
 
-// admitRun creates the shards of a run that the leader can place now. Until the run is opened, that is only its gate.
-// Afterwards, it is the shards of every task whose dependencies have ended.
+// admitRun creates the shards of a run that the leader can place now. For a run that is not opened yet, it creates only
+// the gate. For an opened run, it creates the shards of every task whose dependencies have ended.
 func admitRun(c *change, run *model.Run, at model.Time) {
 	if run.Delayed() {
 		return
@@ -62,12 +62,12 @@ func admitRun(c *change, run *model.Run, at model.Time) {
 		releaseReady(c, run, at)
 		return
 	}
-	// The gate has no dependencies, so releasing it cannot end it, and the result can be ignored.
+	// releaseTask returns a task only if the task ends at once. The gate's task never does, so ignore the result.
 	releaseTask(c, run, c.taskOf(run, run.Gate), at)
 }
 
-// openRun is called when a shard of a run has started. The first call opens the run: the run becomes running, its fire
-// gets the outcome "ran", and the other tasks without dependencies are released.
+// openRun is called whenever a shard of a run has started. The first call opens the run: the run becomes running, its
+// fire gets the outcome "ran", and the shards of its other tasks without dependencies are created.
 func openRun(c *change, run *model.Run, at model.Time) {
 	if run.Opened && run.State == model.RunRunning {
 		decideOutcome(c, run, model.OutcomeRan, "", at)
@@ -101,9 +101,8 @@ func openRun(c *change, run *model.Run, at model.Time) {
 	releaseReady(c, &r, at)
 }
 
-// noteStart records the start time in r, and the cause of the delay if the start is late. run is the stored row, and r
-// is the copy that replaces it. In log formats before FeatureTroubles, a start also clears the job's record of a missed
-// time.
+// noteStart records a run's start time, and the cause of the delay if the start is late. It writes them to r, which is
+// the caller's copy of the stored row run. In log formats before FeatureTroubles, it also clears JobStats.MissedAt.
 func noteStart(c *change, r, run *model.Run, at model.Time) {
 	r.StartedAt, r.Cause = at, nil
 	if at > r.DueAt().Add(model.LateAfter) {
@@ -119,9 +118,8 @@ func noteStart(c *change, r, run *model.Run, at model.Time) {
 	}
 }
 
-// startsBefore reports whether a run is for an earlier time than the job's missed time, in which case its start does
-// not clear the miss. A missed time that lies in the future is ignored, because it was recorded before cluster time was
-// set back.
+// startsBefore reports whether a run belongs to an earlier time than the one that its job has missed. It returns false
+// if the missed time lies in the future, which happens after cluster time has been set back.
 func (v *View) startsBefore(run *model.Run, missed, now model.Time) bool {
 	return v.supports(model.FeatureNewerSuccess) && run.Recency() < missed && missed <= now
 }
@@ -138,8 +136,8 @@ func addNode(c *change, run *model.Run, id string) {
 	}
 }
 
-// setDeadline sets the times at which a run times out and at which it counts as slow. Both count from the time from,
-// and each is zero if the job has no such limit.
+// setDeadline sets the times at which a run times out and at which it counts as slow. Both are measured from the
+// parameter from. Each is zero if the job has no such limit.
 func setDeadline(r *model.Run, spec *model.JobSpec, from model.Time) {
 	r.Deadline, r.SlowAt, r.Slow = 0, 0, false
 	if spec.Timeout > 0 && from > 0 {
@@ -151,8 +149,8 @@ func setDeadline(r *model.Run, spec *model.JobSpec, from model.Time) {
 }
 
 // endRun gives a run its final state after its last task has ended. It queues the notifications, and starts the runs
-// that were waiting for this one. If the run was stopped and has cleanup tasks, endRun starts those instead, and is
-// called again when they have ended.
+// that were waiting for this run. If the run was cancelled or timed out and has cleanup tasks, endRun only starts the
+// cleanup tasks. It is called again when they have ended.
 func endRun(c *change, run *model.Run, at model.Time) {
 	r := *run
 	r.EndedAt, r.Held = at, false
@@ -201,8 +199,8 @@ func endRun(c *change, run *model.Run, at model.Time) {
 	}
 }
 
-// endOfStopped returns the end time of a run that was cancelled or has timed out. The result is never before the time
-// at which the run was stopped, although a node that was cut off may report an earlier end.
+// endOfStopped returns the end time of a run that was cancelled or has timed out. A node that was cut off may report an
+// earlier end, but the result is never before the cancellation or the deadline.
 func endOfStopped(r *model.Run) model.Time {
 	if r.TimedOut {
 		return max(r.EndedAt, r.Deadline)
@@ -210,8 +208,8 @@ func endOfStopped(r *model.Run) model.Time {
 	return max(r.EndedAt, r.StoppedAt)
 }
 
-// endedInTime reports whether a run that the leader has timed out had in fact finished by its deadline, and only the
-// reports of its nodes arrived late.
+// endedInTime reports whether a run that the leader has timed out had in fact finished by its deadline. That happens
+// when the nodes' reports arrive late.
 func (v *View) endedInTime(r *model.Run) bool {
 	if !v.supports(model.FeatureLateReports) {
 		return false
@@ -229,10 +227,10 @@ func (v *View) endedInTime(r *model.Run) bool {
 	return true
 }
 
-// dropRun deletes a run that never started. If its fire was skipped, the fire's row keeps the reason. The run itself is
-// not kept, because it would push runs that did start out of the job's limited history.
+// dropRun deletes a run that never started. A job's history holds a limited number of runs, so keeping such runs would
+// push out runs that did start.
 func dropRun(c *change, run *model.Run, at model.Time) {
-	// The only shard is the gate. Remove it now rather than through the backlog, so that the leader cannot place it.
+	// The run's only shard is its gate. Remove the gate now, whatever the budget, so that the leader cannot place it.
 	for s := range c.Shards(run.ID) {
 		c.removeShard(s)
 	}
@@ -240,9 +238,9 @@ func dropRun(c *change, run *model.Run, at model.Time) {
 	afterRun(c, run.JobKey(), nil, at)
 }
 
-// afterRun trims a job's history after one of its runs has ended, and starts the runs that were waiting for that. If
-// the job is being deleted, it instead removes the job once no run is active. ended is nil if the run was deleted
-// without having started.
+// afterRun is called when a run of a job has ended. It trims the job's history, and starts the runs that were waiting.
+// If the job is being deleted, afterRun only removes the job, once no run is active. The parameter ended is the run, or
+// nil if the run was deleted without having started.
 func afterRun(c *change, key model.JobKey, ended *model.Run, at model.Time) {
 	job := c.Job(key)
 	if job == nil {
@@ -277,16 +275,15 @@ func boundRuns(c *change, key model.JobKey, ended *model.Run) {
 	c.putStats(stats)
 }
 
-// manySpared is a threshold for the number of spared runs, which trimRuns keeps because the tasks that called them
-// still need them. From this number on, trimRuns scans the history only occasionally, instead of after every run.
+// manySpared is the number of spared runs (see trimRuns) from which a job's history is no longer scanned after every
+// run, but only occasionally. A spared run is an ended run that is kept because the task that called it still needs it.
 const manySpared = 200
 
 // trimRuns deletes a job's oldest ended runs until its history is within the limits. It updates stats, which the caller
 // must store.
 //
-// The run with the ID keep is never deleted. It is the run that ended last, which after a retry can be one of the
-// oldest. A run that a calling task still needs is spared: it stays, and does not count against the limit. dropSpared
-// limits the number of such runs.
+// The parameter keep is the ID of the run that ended last, which is never deleted. A run is also kept if the task that
+// called it still needs it. Such a run is called spared, and does not count against the limit on the number of runs.
 func trimRuns(c *change, stats *model.JobStats, keep string) {
 	key := stats.JobKey()
 	limit, spared := c.historyOf(key).KeepRuns(), 0
@@ -308,8 +305,8 @@ func trimRuns(c *change, stats *model.JobStats, keep string) {
 		}
 		if c.neededByCaller(old) {
 			spared++
-			// Charge for only a limited number of spared runs. Otherwise every entry could use up its budget on them,
-			// and never reach the runs after them.
+			// Count only the first manySpared of these kept runs against the budget. Otherwise every entry could spend
+			// its whole budget on passing over them, and never reach a run that it can delete.
 			if spared < manySpared || !c.supports(model.FeatureShardedCalls) {
 				c.chargeReads(readsPerWrite)
 			}
@@ -325,15 +322,14 @@ func trimRuns(c *change, stats *model.JobStats, keep string) {
 	}
 }
 
-// maxSpared is the maximum number of ended runs that a job keeps for the tasks that called them. It is large enough for
-// one call from every shard of a task.
+// maxSpared is the maximum number of ended runs that a job keeps because the tasks that called them still need them. It
+// is large enough for every shard of one task to call the job once.
 const maxSpared = model.MaxShards
 
-// dropSpared deletes the oldest spared runs while there are too many or the history is too large, and returns the
-// number that remain. Without this limit, nested calls that fail could keep millions of runs.
+// dropSpared limits the spared runs, which are kept for the tasks that called them. It deletes the oldest while there are
+// too many or the history is too large, and returns the number that remain. Nested calls could otherwise keep millions.
 //
-// If the caller of a deleted run is retried, it starts a new run. Succeeded runs are therefore never deleted here,
-// because their work would be repeated.
+// Succeeded runs are never deleted here, because a retry of the calling task would then repeat their work.
 func dropSpared(c *change, stats *model.JobStats, spared int, keep string) int {
 	withinLimits := func() bool { return spared == 0 || spared <= maxSpared && stats.Bytes <= model.MaxHistoryBytes }
 	if withinLimits() {
@@ -344,7 +340,7 @@ func dropSpared(c *change, stats *model.JobStats, spared int, keep string) int {
 			break
 		}
 		if c.yieldJob(backlogTrim, stats.JobKey()) {
-			// Report no spared runs, so that trimRuns does not return early when the backlog calls it again.
+			// Out of budget, so a later entry calls trimRuns again. Return 0, or that call might skip its scan.
 			return 0
 		}
 		if old.ID != keep && old.State != model.RunSucceeded && c.neededByCaller(old) {

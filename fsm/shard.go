@@ -13,7 +13,7 @@ const (
 	// maxPastAttempts is the number of earlier attempts that a shard keeps.
 	maxPastAttempts = 10
 	// maxLosses is the number of lost attempts after which a shard is no longer restarted. A shard that loses its node
-	// this often is probably what is crashing the nodes.
+	// this often is probably causing the crashes itself.
 	maxLosses = 10
 )
 
@@ -34,9 +34,8 @@ func ParseAttemptRef(s string) (model.AttemptRef, error) {
 	return model.AttemptRef{RunID: parts[0], Task: parts[1], Shard: shard, Attempt: attempt}, nil
 }
 
-// Placement assigns a pending shard to one incarnation of a node. Attempt is the shard's attempt number in the state
-// from which the leader planned. Apply refuses the placement if that number has changed, and otherwise arms the attempt
-// with the next number.
+// Placement assigns a pending shard to one incarnation of a node. Attempt is the shard's latest attempt number as the
+// leader saw it. Apply refuses the placement if that number has changed, and otherwise arms attempt number Attempt+1.
 type Placement struct {
 	model.AttemptRef `codec:"r"`
 	Node             string `codec:"n"`
@@ -71,8 +70,8 @@ func arm(c *change, p *Placement, at model.Time) error {
 		return model.ErrStale
 	}
 	if !hasRoomFor(c, old) {
-		// Since the leader planned this, other work has filled a pool or the quota, or the app's last XXL-JOB executor
-		// has left.
+		// Since the leader chose this placement, a pool or the quota has filled up, or the last XXL-JOB executor that
+		// could run the task has left.
 		return model.ErrStale
 	}
 	if !takesShard(c, node, p.Incarnation, old, at) {
@@ -109,9 +108,9 @@ func (v *View) holdsBack(run *model.Run, s *model.Shard) bool {
 	return run.Cancelling || v.WaitsForResume(run) || len(run.WaitsFor) > 0 || v.awaitsDeletion(run) || v.WaitsBeforePlacement(run, s)
 }
 
-// WaitsBeforePlacement reports whether a pending shard must not be armed until earlier runs of its job have ended.
-// Usually a shard can wait for those runs on its node. It cannot if it would occupy pool or quota capacity that they
-// may need, or if it reads the time of the last success, which depends on their results.
+// WaitsBeforePlacement reports whether a pending shard must stay unarmed until earlier runs of its job have ended. Most
+// shards are armed first and wait on their node. There are two exceptions: the shard would occupy a pool or a quota
+// that the earlier runs may need, or its run reads the job's last success, which the earlier runs may change.
 func (v *View) WaitsBeforePlacement(run *model.Run, s *model.Shard) bool {
 	return (readsSuccesses(run) || v.TakesSharedRoom(s.Namespace, s.Pools)) && !v.ConditionMet(run)
 }
@@ -137,8 +136,8 @@ func hasRoomFor(c *change, s *model.Shard) bool {
 	return fitsPools(c, s.Pools) && c.fitsQuota(s) && !c.LacksExecutor(s)
 }
 
-// nextFence returns the fencing token for a shard's next attempt, which is greater than the tokens of all its earlier
-// attempts. The log index alone would not guarantee that, because one entry can arm the same shard twice.
+// nextFence returns the fencing token for a shard's next attempt. The token is normally the log index. It must exceed
+// the tokens of all earlier attempts, so it is raised if one entry arms the same shard twice.
 func nextFence(c *change, s *model.Shard) uint64 {
 	if n := len(s.Past); n > 0 {
 		return max(c.index, s.Past[n-1].Fence+1)
@@ -181,9 +180,9 @@ func endAttempt(s *model.Shard) {
 	s.Current = model.Attempt{Number: s.HighestAttempt()}
 }
 
-// leastUseful returns the index of the past attempt to discard when the list is full. That is normally the oldest one.
-// But if the oldest was lost and a late result from its node could still count, an attempt that never ran is discarded
-// instead, if there is one.
+// leastUseful returns the index of the past attempt to discard when the list is full, normally the oldest. The oldest
+// attempt may have been lost, however, and be needed for a result that arrives late. In that case leastUseful prefers
+// an attempt that never ran.
 func leastUseful(past []model.Attempt) int {
 	if oldest := &past[0]; oldest.Awaited || oldest.Late != nil && !oldest.Late.Counted && oldest.Late.Reason == "" {
 		return max(slices.IndexFunc(past, func(a model.Attempt) bool { return !a.MayHaveRun() }), 0)

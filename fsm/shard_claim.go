@@ -26,13 +26,11 @@ import (
 const (
 	// MinClaimLead is the shortest time by which a claim precedes the start of its attempt.
 	MinClaimLead = 100 * time.Millisecond
-	// shortStartDeadline is the start deadline up to which attempts need no claim. Moving an attempt to another node
-	// would take longer than such a deadline, and waiting for a claim during an election could make the attempt miss
-	// it.
+	// shortStartDeadline is the longest start deadline for which an attempt needs no claim. With so little time, the leader
+	// could not move the attempt to another node anyway, and waiting for a claim could make the attempt too late.
 	shortStartDeadline = 5 * time.Second
-	// maxClaimsAtOnce limits the claims of a per_node task. If more of its shards start together, they are not claimed
-	// for the sake of leaving out absent nodes. Each claim comes from a different node, and with 2,000 nodes the claims
-	// would make the task take 50% longer to start.
+	// maxClaimsAtOnce applies to per_node tasks with absent_nodes = "skip", whose shards normally need claims. If more
+	// shards than this start together, that requirement is dropped: 2,000 claims would make the start 50% slower.
 	maxClaimsAtOnce = 200
 )
 
@@ -67,9 +65,9 @@ func applyClaimAttempts(c *change, cmd *ClaimAttempts) (any, error) {
 	}), nil
 }
 
-// needsClaim reports whether a newly armed attempt must be claimed. A claim costs a log entry and depends on a leader, so
-// it is required only where it lets the attempt start sooner on another node, or lets a per_node task leave out a node
-// that has failed unnoticed.
+// needsClaim reports whether a newly armed attempt must be claimed. A claim costs a log entry and needs a leader, so it
+// is required only if it would help when the node fails. It helps if the attempt could move to another node, or if a
+// per_node task could continue without the failed node.
 func needsClaim(c *change, run *model.Run, s *model.Shard, node *model.Node) bool {
 	if !c.supports(model.FeatureClaims) || !model.FeatureClaims.InFormat(node.Format) {
 		return false
@@ -84,9 +82,9 @@ func needsClaim(c *change, run *model.Run, s *model.Shard, node *model.Node) boo
 	return claimsForLeavingOut(c, s, task) || !immediate && !task.MayRunTwice() && !hasOnlyOneNode(c, run, s, task)
 }
 
-// claimsForLeavingOut reports whether a shard needs a claim because its task has absent_nodes = "skip". Such a task
-// continues without a failed node, but only if the node's shard certainly has not started (rule 41), and a missing
-// claim proves that.
+// claimsForLeavingOut reports whether a shard needs a claim because its task has absent_nodes = "skip". Such a task may
+// continue without a failed node only if that node's shard has not started (rule 41). The absence of a claim is the
+// proof that the shard has not started.
 func claimsForLeavingOut(c *change, s *model.Shard, task *model.Task) bool {
 	if len(s.Among) > 1 {
 		return skipsAbsentNodes(task) && MayCutAgain(&c.View, s)
@@ -99,7 +97,7 @@ func claimsForLeavingOut(c *change, s *model.Shard, task *model.Task) bool {
 	return min(len(rt.Nodes), parallelOf(c.taskOf(c.Run(own.RunID), own.Task), rt)) <= maxClaimsAtOnce
 }
 
-// hasOnlyOneNode reports whether no other node could take a shard.
+// hasOnlyOneNode reports whether a shard can run on only one particular node.
 func hasOnlyOneNode(c *change, run *model.Run, s *model.Shard, task *model.Task) bool {
 	return s.NodeID != "" || len(s.Among) == 1 || s.InWorkspace && run.Workspace.InUse() || c.Spec(run).PinnedNode(task) != ""
 }

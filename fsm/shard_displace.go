@@ -7,15 +7,15 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// DisplaceKind says what the leader has decided about shards for which no node can make the decision, because the node
-// is unreachable or because the shard has no node.
+// DisplaceKind says what a DisplaceShards command does with its shards. The leader makes these decisions when a shard's
+// node is unreachable, or when the shard has no node.
 type DisplaceKind string
 
 const (
-	// DisplaceMove returns attempts to pending that provably never started on their node.
+	// DisplaceMove takes attempts that provably never started away from their node. Their shards become pending again.
 	DisplaceMove DisplaceKind = "move"
-	// DisplaceUnclaimed returns attempts to pending that their node has not claimed. Apply refuses any attempt whose
-	// claim has reached the log first.
+	// DisplaceUnclaimed takes unclaimed attempts away from their node. Their shards become pending again. Apply refuses
+	// this for an attempt whose claim has reached the log first.
 	DisplaceUnclaimed DisplaceKind = "unclaimed"
 	// DisplaceLose declares attempts lost. They may have started, but the leader has waited long enough that their node
 	// must have killed them.
@@ -24,7 +24,7 @@ const (
 	// overlaps an earlier one, and DisplaceMiss for a run whose start deadline has passed.
 	DisplaceSkip DisplaceKind = "skip"
 	DisplaceMiss DisplaceKind = "miss"
-	// DisplaceStrand gives up pending shards that can run on only one node, because that node will not return.
+	// DisplaceStrand ends pending shards whose only possible node is gone for good.
 	DisplaceStrand DisplaceKind = "strand"
 	// DisplaceLeaveOut lets per_node tasks continue without the shards of absent nodes. Apply refuses the shards for
 	// which [MayLeaveOut] is false.
@@ -81,8 +81,8 @@ func applyDisplaceShards(c *change, cmd *DisplaceShards) (any, error) {
 	return results, nil
 }
 
-// releaseAttempt ends an armed or retracting attempt that has not started and never will. The shard returns to pending,
-// unless the reason for its retraction, such as a pause or a new job version, ends the run.
+// releaseAttempt ends an armed or retracting attempt that has not started and never will. The shard normally becomes
+// pending again. If the attempt was retracted, for example by a pause or a new job version, the run may end instead.
 func releaseAttempt(c *change, old *model.Shard, at model.Time) error {
 	if old.State != model.ShardArmed && old.State != model.ShardRetracting {
 		return model.ErrStale
@@ -93,9 +93,9 @@ func releaseAttempt(c *change, old *model.Shard, at model.Time) error {
 	return nil
 }
 
-// unstarted ends the current attempt of a shard that was assigned to a node but has run nothing, and returns the shard
-// to pending with the given reason. If the attempt was being retracted, unstarted then completes the operation that
-// asked for the retraction.
+// unstarted ends a shard's current attempt, which has run nothing, and makes the shard pending with the given reason.
+// If the attempt was being retracted, for example by a pause, this function then does what the retraction was for, such
+// as skipping the run.
 func unstarted(c *change, held *model.Shard, reason string, at model.Time) {
 	s := *held
 	why := s.Why
@@ -110,11 +110,11 @@ func unstarted(c *change, held *model.Shard, reason string, at model.Time) {
 	requeue(c, &s)
 	holdChanged(c, run)
 	if why == model.WhyPause && c.outlastsPause(run) {
-		// Do not skip the run: it waits for the job to be resumed, or the job has been resumed already.
+		// A pause normally skips the run (see below). This kind of run survives a pause, so keep it.
 		why = ""
 	}
 	if why == model.WhyManual && c.supports(model.FeatureFreedByRetraction) && waitingManual(c, run.JobKey(), run.ID) == nil {
-		// The manual run that asked for the retraction has been refused or cancelled since.
+		// The attempt was retracted to let a manual run go first, but that manual run is no longer waiting.
 		why = ""
 	}
 	if run.Cancelling {
@@ -162,9 +162,9 @@ func loseAttempt(c *change, old *model.Shard, outcome, reason string, at model.T
 	return loseAttemptFor(c, old, outcome, reason, "its node was lost", at)
 }
 
-// loseAttemptFor records the loss of a shard's current attempt, which must be assigned to a node, and decides whether
-// the shard is tried again. reason becomes the attempt's error. If the shard ends instead, gone becomes the shard's
-// reason.
+// loseAttemptFor records that a shard's current attempt was lost, and decides whether the shard is tried again. The
+// attempt must be assigned to a node. The parameter reason is stored as the attempt's error. The parameter gone is
+// stored as the shard's reason if the loss makes the shard fail or be skipped.
 func loseAttemptFor(c *change, old *model.Shard, outcome, reason, gone string, at model.Time) error {
 	s := *old
 	why := s.Why
@@ -172,8 +172,8 @@ func loseAttemptFor(c *change, old *model.Shard, outcome, reason, gone string, a
 		refuseManual(c, s.JobKey(), s.RunID, at)
 	}
 	s.Current.Outcome, s.Current.EndedAt, s.Current.Error = outcome, at, c.clip(reason, model.MaxErrorText)
-	// The node of a lost attempt may still deliver its result. An evicted XXL-JOB call is an exception, because a
-	// handler that was told to stop may report success without having finished.
+	// The result of a lost attempt may still arrive, and is then accepted. The exception is an XXL-JOB call that a
+	// drain has stopped, because its handler may report success without having finished.
 	s.Current.Awaited = outcome == model.AttemptLost && c.supports(model.FeatureLateResults) && !s.Opener && !isEvictedCall(old)
 	s.Maybe = true
 	retireJobID(c, &s)
@@ -195,8 +195,8 @@ func loseAttemptFor(c *change, old *model.Shard, outcome, reason, gone string, a
 	stop := job == nil || paused || why == model.WhyVersion || why == model.WhyReplace
 	task := c.taskOf(run, s.Task)
 	skips := task.OnNodeLoss == model.OnLossSkip && !s.Opener
-	// A run that a node's boot has triggered is not restarted on that node, because the next boot triggers a new run.
-	// Its shards for other nodes, including the gate, are restarted as usual.
+	// If a node's boot triggered this run, do not restart the shards on that node: its next boot triggers a new run.
+	// Shards on other nodes are restarted as usual.
 	restarts := (task.RestartOnLoss() || skips || s.Opener) && (run.Trigger != model.TriggerBoot || s.NodeID != run.Origin)
 	switch {
 	case run.Cancelling:
@@ -223,8 +223,8 @@ func loseAttemptFor(c *change, old *model.Shard, outcome, reason, gone string, a
 	return nil
 }
 
-// skipPending skips a run whose gate is pending. The leader may decide this only while no node holds the gate (rule 25)
-// and no attempt of it may have started (rule 20), so skipPending returns model.ErrStale otherwise.
+// skipPending skips a run whose gate is pending. It returns model.ErrStale if the gate is assigned to a node, because
+// then only that node may skip the run (rule 25). It does the same if the run may have started (rule 20).
 func skipPending(c *change, s *model.Shard, reason string, at model.Time) error {
 	run := c.Run(s.RunID)
 	if s.State != model.ShardPending || run.Opened || s.Maybe || s.Task != run.Gate || s.Index != 0 {
@@ -234,8 +234,8 @@ func skipPending(c *change, s *model.Shard, reason string, at model.Time) error 
 	return nil
 }
 
-// strand ends a pending shard that can run on only one node, after that node has gone for good. The shard is either
-// bound to the node itself, or needs the run's workspace there.
+// strand ends a pending shard whose only possible node is gone for good. A shard has only one possible node if it is
+// bound to that node, or if it needs the run's workspace on that node.
 func strand(c *change, s *model.Shard, reason string, at model.Time) error {
 	if s.State != model.ShardPending || s.Deferred || s.Wait != nil {
 		return model.ErrStale
@@ -245,7 +245,7 @@ func strand(c *change, s *model.Shard, reason string, at model.Time) error {
 		return model.ErrStale
 	}
 	if run.State == model.RunPending && !s.Maybe && !c.isReady(run.Origin) {
-		// Nothing has run, so let the trigger start another run if the node does return.
+		// Nothing has run yet, so let the run's trigger fire again if the node comes back after all.
 		triggerAgain(c, run, "")
 	}
 	reason = c.clip(reason, model.MaxErrorText)
@@ -261,8 +261,7 @@ func strand(c *change, s *model.Shard, reason string, at model.Time) error {
 }
 
 // ConfirmDead records proof that a node's machine is off. The proof comes from a person who has checked, or from a
-// fence command that has cut the power. The leader can then replace the node's attempts without waiting for them to be
-// killed (rule 31).
+// configured command that cuts the power. The leader can then replace the node's attempts at once (rule 31).
 type ConfirmDead struct {
 	// At is a cluster time at which the machine was certainly off. It is rounded up by the possible error of the clock.
 	At model.Time `codec:"at"`

@@ -38,25 +38,24 @@ const (
 type AttemptReport struct {
 	model.AttemptRef `codec:"r"`
 	Kind             ReportKind `codec:"k" json:"kind"`
-	// StartedAt and EndedAt are in cluster time, but exclude the correction that is stored in the log. Apply adds the
-	// correction; see inClusterTime.
+	// StartedAt and EndedAt are cluster times without the clock correction, which Apply adds; see inClusterTime.
 	StartedAt model.Time `codec:"sa,omitempty" json:"started_at"`
 	EndedAt   model.Time `codec:"ea,omitempty" json:"ended_at"`
 	model.ExitResult
 	Error     string `codec:"e,omitempty" json:"error,omitempty"`
 	Tail      []byte `codec:"t,omitempty" json:"tail,omitempty"`
 	Truncated bool   `codec:"tr,omitempty" json:"truncated,omitempty"`
-	// Output is the last line of the attempt's standard output. If Listed is true, Items is the list that the attempt
-	// printed. The node sends these values only if another task reads them. If it could not read them, Unread gives the
-	// reason.
+	// Output is the last line of the attempt's standard output. Items is the list that the attempt printed, and is
+	// valid if Listed is true. The node sends Output and Items only if another task uses them. Unread is the error
+	// message if the node could not read the output.
 	Output string   `codec:"ou,omitempty" json:"output,omitempty"`
 	Items  []string `codec:"it,omitempty" json:"items,omitempty"`
 	Listed bool     `codec:"li,omitempty" json:"listed,omitempty"`
 	Unread string   `codec:"ur,omitempty" json:"unread,omitempty"`
 	// NoRoom is set if the attempt missed its deadline because other work was using the node's capacity.
 	NoRoom bool `codec:"nr,omitempty" json:"no_room,omitempty"`
-	// Fault is set if the attempt failed for a reason that might not occur on another node. The leader then sets
-	// Elsewhere if there is another node on which the shard could run.
+	// Fault is set if the attempt failed for a reason that might not occur on another node. Elsewhere is set by the
+	// leader, for a report with a Fault, if another node could run the shard.
 	Fault     model.Fault `codec:"fa,omitempty" json:"fault,omitempty"`
 	Elsewhere bool        `codec:"el,omitempty" json:"-"`
 	// Used is the resource usage of the attempt's processes, or nil if it was not measured.
@@ -69,8 +68,8 @@ type AttemptReport struct {
 	Final bool `codec:"fi,omitempty" json:"final,omitempty"`
 	// Executor is the address of the XXL-JOB executor that the attempt has called, if it uses the xxl-job driver.
 	Executor string `codec:"ex,omitempty" json:"executor,omitempty"`
-	// Generation determines the XXL-JOB jobId that the attempt has used in its call to Executor. A shard gets a new
-	// jobId after one of its attempts was killed or lost.
+	// Generation identifies the XXL-JOB jobId that the attempt sent with its call. A shard's generation increases when
+	// an attempt is killed or lost, so that the next attempt uses a different jobId.
 	Generation int `codec:"ge,omitempty" json:"generation,omitempty"`
 	// ErrorLine is the last line of error output of an attempt that did not succeed. It requires FeatureErrorLines.
 	ErrorLine string `codec:"erl,omitempty" json:"error_line,omitempty"`
@@ -91,8 +90,8 @@ func applyReportAttempts(c *change, cmd *ReportAttempts) (any, error) {
 	return results, nil
 }
 
-// applyReport applies one report. It accepts only a report about the shard's current attempt from the node that holds
-// it (rule 14), or the late result of an attempt that was declared lost (rule 33). Any other report is stale.
+// applyReport applies one report. The report must be about the shard's current attempt and come from that attempt's
+// node (rule 14), or be the late result of an attempt that was declared lost (rule 33). Any other report is stale.
 func applyReport(c *change, cmd *ReportAttempts, r *AttemptReport) error {
 	s := c.Shard(r.RunID, r.Task, r.Shard)
 	// The shards of a deleted run can remain for a few entries, so check the run itself.
@@ -105,7 +104,7 @@ func applyReport(c *change, cmd *ReportAttempts, r *AttemptReport) error {
 	}
 	r = c.inClusterTime(r)
 	if r.EndedAt == 0 || (r.StartedAt == 0 && r.Kind != ReportKilled) {
-		// The node does not know one of the times. The time of the command is the best available upper bound for it.
+		// The report lacks a time. A missing end defaults to the time of the command, and a missing start to the end.
 		timed := *r
 		timed.EndedAt = cmp.Or(r.EndedAt, cmd.At)
 		timed.StartedAt = cmp.Or(r.StartedAt, timed.EndedAt)
@@ -129,15 +128,15 @@ func applyCurrentReport(c *change, s *model.Shard, r *AttemptReport, at model.Ti
 	case ReportEnded:
 		return reportEnded(c, s, r, at)
 	case ReportKilled:
-		// An XXL-JOB call is evicted if its node has asked the executor to stop the handler.
+		// "Evicted" means that the attempt is an XXL-JOB call, and its node has told the XXL-JOB executor to stop it.
 		evicted := s.Current.Call != nil && r.Outcome == model.AttemptKilled
 		if c.supports(model.FeatureFullAttemptReports) && (evicted || !s.Current.Call.HasResult()) {
 			killed := *s
 			keepEnd(c, &killed.Current, r)
 			s = &killed
 		}
-		// An XXL-JOB handler runs on another machine and may still be running. Treat the attempt as lost rather than
-		// killed, so that its callback is still accepted.
+		// The handler of an XXL-JOB call runs on another machine, so it may still be running. Record the attempt as
+		// lost rather than killed, so that the handler's result is still accepted when it arrives.
 		if s.Current.Call != nil && !evicted {
 			return loseAttempt(c, s, model.AttemptLost, r.Error, r.EndedAt)
 		}
@@ -217,8 +216,8 @@ func reportEnded(c *change, old *model.Shard, r *AttemptReport, at model.Time) e
 		return nil
 	}
 	if old.Offered != nil && r.Outcome == model.AttemptStartFailed {
-		// This attempt replaced a lost one whose result has arrived since. The replacement never ran, so that result is
-		// used.
+		// This attempt was to replace a lost attempt, but failed to start. The lost attempt's result has arrived in the
+		// meantime, so use that result.
 		return releaseAttempt(c, old, at)
 	}
 	if old.State != model.ShardRunning {
@@ -241,8 +240,7 @@ func reportEnded(c *change, old *model.Shard, r *AttemptReport, at model.Time) e
 	return nil
 }
 
-// settleAttempt decides the next state of a running shard whose attempt has ended with the given report. It does not
-// change s.
+// settleAttempt decides the next state of a running shard whose attempt has ended with the report r.
 func settleAttempt(c *change, run *model.Run, s *model.Shard, r *AttemptReport, at model.Time) {
 	// The attempt may have ended before the run's deadline, even though the leader timed the run out before this report
 	// arrived.
@@ -260,9 +258,9 @@ func settleAttempt(c *change, run *model.Run, s *model.Shard, r *AttemptReport, 
 	}
 }
 
-// settleFailure decides the next state of a shard whose attempt has not succeeded: it polls again, is retried, or ends.
-// inTime is true if the run has timed out but the attempt ended before the deadline. In that case the failure counts,
-// and there is no retry.
+// settleFailure decides what follows an attempt that has not succeeded: the shard polls again, is retried, or ends. The
+// parameter inTime is true if the run has timed out, but this attempt ended before the run's deadline. Such an attempt
+// is not retried.
 func settleFailure(c *change, run *model.Run, s model.Shard, r *AttemptReport, inTime bool, at model.Time) {
 	task := c.taskOf(run, s.Task)
 	state, reason := model.ShardFailed, s.Current.Failure()
@@ -312,9 +310,8 @@ func keepOutput(c *change, s *model.Shard, r *AttemptReport) {
 	c.putTask(&rt)
 }
 
-// maskedOf returns the masked output values to store in a task after a report. earlier is the task's current masked
-// output. A report without a list keeps the task's earlier list, so the result then includes the masked copy of that
-// list.
+// maskedOf returns the copy of a task's output, with secrets hidden, to store after the report r. The parameter earlier
+// is the copy that is stored now. If r has no list of items, the result keeps the list from that stored copy.
 func (c *change) maskedOf(r *AttemptReport, earlier *model.MaskedOutput) *model.MaskedOutput {
 	if !c.supports(model.FeatureMaskedValues) {
 		return nil
@@ -327,7 +324,7 @@ func (c *change) maskedOf(r *AttemptReport, earlier *model.MaskedOutput) *model.
 	return &masked
 }
 
-// reportUnstarted applies a node's decision not to start a run, because it overlapped another run or missed its
+// reportUnstarted applies a node's decision not to start a run, because the run overlapped another or missed its
 // deadline. The fire is recorded as skipped, and the run is deleted. The report is stale if the run may have started.
 func reportUnstarted(c *change, s *model.Shard, r *AttemptReport, at model.Time) error {
 	run := c.Run(s.RunID)
@@ -345,9 +342,9 @@ func reportUnstarted(c *change, s *model.Shard, r *AttemptReport, at model.Time)
 	return nil
 }
 
-// skipRun ends a run that never started. A scheduled run is deleted, its fire is recorded as skipped for the given
-// reason, and a manual run that was waiting for it may proceed. Any other run has no fire to record the reason, so it
-// is cancelled instead.
+// skipRun ends a run that never started. A scheduled run is deleted, and its fire is recorded as skipped for the given
+// reason. A manual run that was waiting for the deleted run may then proceed. A run that was not scheduled has no fire
+// in which to record the reason, so it is kept and marked as cancelled.
 func skipRun(c *change, run *model.Run, reason string, at model.Time) {
 	if run.ScheduledAt == 0 {
 		cancelUnstarted(c, run, reason, at)
@@ -374,8 +371,8 @@ func tail(b []byte) []byte {
 	return b
 }
 
-// boundResult returns the form of a result that is stored in the state. It shortens the texts, and clears the fields
-// that the current log format does not have, so that old logs replay as they did originally.
+// boundResult returns a copy of a result that is fit to be stored. It shortens long texts. It also clears the fields
+// that the current log format does not have, so that replaying an old log gives the same state as before.
 func boundResult(c *change, r model.ExitResult) model.ExitResult {
 	r.Outcome, r.Signal = c.clip(r.Outcome, model.MaxErrorText), c.clip(r.Signal, model.MaxErrorText)
 	if !c.supports(model.FeatureFullAttemptReports) {

@@ -24,15 +24,14 @@ type Store struct {
 	// fatal is called once, when fault is set.
 	fatal func(error)
 	// fault is the error of the first entry that could not be applied. Once it is set, the store applies no more
-	// entries. It also writes no snapshot, because Raft would then discard the entry, and a newer program could never
-	// apply it. Only Raft's goroutine uses this field.
+	// entries and writes no snapshot. A snapshot would let Raft discard the failed entry, which a newer version of rota
+	// may be able to apply. Only Raft's goroutine uses this field.
 	fault error
-	// checked is the state after the latest CheckState command. The servers compare its hash to detect replicas that
-	// differ.
+	// checked is the state as of the latest CheckState command. Servers compare hashes of it to detect diverged replicas.
 	checked atomic.Pointer[View]
 	// appended is the wall-clock time at which the leader appended the latest applied entry to its log.
 	appended atomic.Int64
-	// advanced holds the channel that the next entry closes; see Advanced. It is nil if nobody is waiting.
+	// advanced holds the channel that is closed when the next entry is applied. It is nil if nobody is waiting.
 	advanced atomic.Pointer[chan struct{}]
 	// stall is the function that StallApply has set, or nil.
 	stall atomic.Pointer[func()]
@@ -43,23 +42,22 @@ type Store struct {
 // state holds the database and the data derived from it. Apply changes a state in place, whereas restoring a snapshot
 // or a backup builds a new one.
 type state struct {
-	// mu is held while a reader takes a view, and while Apply commits a small entry. It must never be held for long:
-	// heartbeats read the state, so a node whose readers waited for a slow entry could lose its lease.
+	// mu is held while a reader takes a view, and while Apply commits a small entry. Never hold it for long: heartbeats
+	// read the state, so blocking them could cost this node its lease.
 	mu sync.Mutex
 	// pinned is the view that readers get while a large entry is being committed. It shows the state before that entry,
 	// and is nil at all other times. It is guarded by mu.
 	pinned *View
-	// index is the index of the last applied entry, including base. It never decreases.
+	// index is the Raft index of the last applied entry, plus the field base. It never decreases.
 	index atomic.Uint64
-	// settings caches the cluster's settings as of index, so that frequent readers need no view. It is never nil.
+	// settings caches the cluster's current settings, so that reading them needs no View. It is never nil.
 	settings atomic.Pointer[model.Settings]
-	// base is added to Raft's index of an entry to give the store's index. It is zero unless a backup has been
-	// restored. The rows of a backup contain indexes from the old log, and base keeps all later indexes above them. It
-	// is constant for the lifetime of a state.
+	// base is added to an entry's Raft index to give the store's index. It is zero unless a backup has been restored.
+	// Restored rows contain indexes of the old log, and adding base makes every new index higher than those.
 	base uint64
 	// ring holds the most recent row changes, for clients that follow events. It is guarded by mu.
 	ring changeRing
-	// db holds the rows, and cataloger the indexes across jobs. Only Apply changes them, with mu held or pinned set.
+	// db holds the rows, and cataloger maintains the search indexes over all jobs. Only Apply changes the two.
 	db        *memstore.DB
 	cataloger *catalog.Writer
 	// graphs caches task graphs, and draft collects the writes of the current entry. Only Apply uses them.
@@ -93,8 +91,7 @@ func newState() *state {
 // Index returns the index of the last applied entry. Any goroutine may call it.
 func (s *Store) Index() uint64 { return s.state.Load().index.Load() }
 
-// Clock returns the correction of cluster time that the log contains as of the last applied entry. It is safe for
-// concurrent use and does not block.
+// Clock returns the clock correction as of the last applied entry. It is safe for concurrent use and does not block.
 func (s *Store) Clock() model.Clock {
 	return s.state.Load().settings.Load().ClockOrZero()
 }
@@ -102,8 +99,7 @@ func (s *Store) Clock() model.Clock {
 // Settings returns the cluster's settings after the last applied entry. Any goroutine may call it; it does not wait.
 func (s *Store) Settings() *model.Settings { return s.state.Load().settings.Load() }
 
-// RaftTimings returns the timings that the cluster has agreed on by the last applied entry. Any goroutine may call it;
-// it does not wait for an entry that is being applied.
+// RaftTimings returns the cluster's Raft timings as of the last applied entry. It is safe for concurrent use.
 func (s *Store) RaftTimings() model.RaftTimings {
 	if settings := s.state.Load().settings.Load(); settings != nil {
 		return settings.RaftTimings()
@@ -142,8 +138,8 @@ func (st *state) view() *View {
 
 // viewLocked returns a view of the state. The caller holds st.mu.
 //
-// Views are created on demand rather than after every entry. The database is copy-on-write, so each view forces the
-// next entry to copy the tree nodes that it changes, and on a follower or during a replay most entries have no reader.
+// Views are created on demand rather than after every entry. The database is copy-on-write, so taking a view makes the
+// next write more expensive.
 func (st *state) viewLocked() *View {
 	if st.pinned != nil {
 		v := *st.pinned
@@ -163,8 +159,8 @@ func (st *state) abandon() {
 	st.db.Abandon()
 }
 
-// smallCommit is the largest number of rows that are committed while readers wait, which takes about a millisecond.
-// Larger entries pin a view first. That is not done for every entry, because a view makes the commit copy tree nodes.
+// smallCommit is the largest number of rows that Apply commits while readers are blocked, which takes about 1 ms.
+// During a larger commit, readers get state.pinned instead. Pinning a view would only slow a small commit down.
 const smallCommit = 256
 
 // commit writes the draft of the entry with the given index to the database, and makes it visible to readers. It
@@ -196,8 +192,8 @@ func (st *state) commitStalled(index uint64, stall func()) []Record {
 	return records
 }
 
-// writePinned writes the draft to the database while readers get the state before it. The caller holds st.mu, which is
-// released in the meantime.
+// writePinned writes the draft to the database without blocking readers, who get the previous state meanwhile. The
+// caller holds st.mu, and writePinned unlocks it during the write.
 func (st *state) writePinned(index uint64, stall func()) {
 	st.pinned = st.viewLocked()
 	st.mu.Unlock()
@@ -316,8 +312,8 @@ func (s *Store) applyOne(st *state, index uint64, command []byte) Result {
 	return Result{Value: value, Err: err}
 }
 
-// execute decodes a command and writes its effects to the draft. If the command is refused, execute discards its
-// writes, and keeps those of earlier commands in the same entry.
+// execute decodes a command and writes its effects to the draft. If the command is refused, its writes are discarded.
+// The writes of earlier commands in the same entry remain.
 func execute(c *change, command []byte) (any, error) {
 	e, err := openEntry(command)
 	if err != nil {

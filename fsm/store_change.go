@@ -11,8 +11,7 @@ import (
 // draft holds the uncommitted effects of one log entry.
 type draft struct {
 	storage.Draft
-	// marked is set by the command CheckState. The store then keeps the state after this entry, so that the servers can
-	// compare it.
+	// marked is true if the entry contains a CheckState command. The store then saves the resulting state in Store.checked.
 	marked bool
 	// audit holds the rows that the entry adds to the audit log.
 	audit []classedRow
@@ -23,8 +22,8 @@ type draft struct {
 	// budget limits the work of one command, counted in written rows, so that Apply stays fast. It is maxWrites, except
 	// in tests.
 	budget int
-	// spent is the total cost of the entry's commands so far. rare is the number of those commands whose opcode is not
-	// one of the frequent ones. entryIsFull uses both to limit the work of a batch.
+	// spent is the budget that the entry's commands have used so far. rare counts the entry's commands that have an
+	// uncommon opcode. entryIsFull checks both, to limit the work of a batch.
 	spent, rare int
 }
 
@@ -35,9 +34,9 @@ func newDraft(base *memstore.Snapshot) *draft {
 // written reports whether the entry has written to the table.
 func (d *draft) written(t table) bool { return d.Written(storage.Table(t)) }
 
-// commit writes the entry's rows and audit rows to the database, and calls changed for each of them. Old audit rows
-// that no longer fit in memory are appended to d.records. Afterwards the draft is empty except for d.records, which the
-// caller passes to the archive.
+// commit writes the entry's rows and audit rows to the database, and calls the function changed for each row. It then
+// resets the draft, except for d.records, which the caller must pass to the archive. Old audit rows that no longer fit
+// in memory are added to d.records.
 func (d *draft) commit(db *memstore.DB, index uint64, changed func(before, after any)) {
 	d.Commit(db, changed)
 	for _, row := range commitAudit(db, d.audit, d.firstAuditSeq) {
@@ -61,14 +60,13 @@ type change struct {
 	actor *model.Actor
 	late  lateWork
 	usage map[model.JobKey]*usageList
-	// changedHolds is the set of jobs in which the command has changed a run that a pause holds back. finishHolds
-	// reorders their waiting runs at the end of the command.
+	// changedHolds is the set of jobs for which the command has changed a run that is waiting for a pause to end. When
+	// the command ends, finishHolds reorders the queue of waiting runs of each such job.
 	changedHolds map[model.JobKey]bool
-	// failures caches the results of failureBehindSkipped. It maps a task to the failed task that was found at or
-	// upstream of it, or to nil if there is none.
+	// failures caches the results of failureBehindSkipped. The key is a task. The value is that task if it has failed,
+	// the failed ancestor that was found for it, or nil.
 	failures map[taskRef]*model.RunTask
-	// charged is the part of the command's cost that does not come from writing rows, such as the cost of long scans.
-	// It counts against the budget.
+	// charged is the budget that the command has used for work other than writing rows, such as long scans.
 	charged int
 	// atomic makes the command ignore its budget. It is set for work that must not be split across several entries.
 	atomic bool
@@ -120,15 +118,13 @@ func (c *change) putShard(s *model.Shard) {
 	c.put(tableShards, s)
 }
 
-// removeShard deletes a shard and frees its pool units. The shard may still be assigned to a node, as when that node
-// has skipped the run.
+// removeShard deletes a shard, and frees its pool units if it is still assigned to a node.
 func (c *change) removeShard(s *model.Shard) {
 	c.releasePools(s)
 	c.remove(tableShards, s)
 }
 
-// releasePools frees the pool units that a stored shard occupies, before the shard is replaced or deleted. old may be
-// nil.
+// releasePools frees the pool units that the stored shard old occupies. It does nothing if old is nil.
 func (c *change) releasePools(old *model.Shard) {
 	if old != nil && old.State.Held() {
 		usePools(c, old.Pools, -1)
@@ -169,8 +165,8 @@ func (c *change) deleteRun(id string) {
 	}
 }
 
-// dropEndedRun deletes a run none of whose shards is pending or assigned to a node. If the command runs out of budget,
-// later entries delete the remaining tasks and shards. That is safe because nothing acts on them without the run.
+// dropEndedRun deletes a run that has no pending or assigned shards left. If the command runs out of budget, later
+// entries delete the remaining tasks and shards. Those rows are harmless meanwhile, because their run no longer exists.
 func dropEndedRun(c *change, run *model.Run) {
 	c.remove(tableRuns, run)
 	rememberSuccess(c, run)

@@ -6,8 +6,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// smallGraph is the number of tasks up to which a job's dependency graph is rebuilt on each use instead of being
-// cached.
+// smallGraph is the largest number of tasks for which a dependency graph is rebuilt on each use instead of being cached.
 const smallGraph = 16
 
 // maxGraphTasks limits the total number of tasks in the cached graphs. The cache is emptied when it would exceed this.
@@ -19,7 +18,7 @@ type graphs struct {
 	of map[*model.JobVersion]*model.Graph
 	// tasks is the total number of tasks in the cached graphs.
 	tasks int
-	// approvals caches which approval tasks precede each task of one job version, approvalsFor.
+	// approvals caches, for each task, the approval tasks that precede it. approvalsFor is the job version it describes.
 	approvals    *model.Endings
 	approvalsFor *model.JobVersion
 }
@@ -78,8 +77,8 @@ func releaseReady(c *change, run *model.Run, at model.Time) {
 
 func isReleasable(rt *model.RunTask) bool { return rt.State == model.TaskWaiting && rt.Unmet <= 0 }
 
-// releaseIf releases the tasks for which ready returns true, in the order of the job file. If the command runs out of
-// budget, a later entry releases the remaining tasks.
+// releaseIf creates the shards of each task for which the function ready returns true, in the order of the job file. If
+// the command runs out of budget, a later entry handles the remaining tasks.
 func releaseIf(c *change, run *model.Run, ready func(task string) bool, at model.Time) {
 	spec := c.Spec(run)
 	var ended []*model.RunTask
@@ -98,8 +97,8 @@ func releaseIf(c *change, run *model.Run, ready func(task string) bool, at model
 	tasksEnded(c, run, ended, at)
 }
 
-// tasksEnded propagates the end of the tasks in queue to their dependents, which may end in turn. It ends the run once
-// all tasks have ended. It uses a queue instead of recursion because a graph can be very deep.
+// tasksEnded takes a list of tasks that have ended, and updates the tasks that depend on them, which may end in turn.
+// Once all tasks have ended, it ends the run. It uses a queue instead of recursion because a graph can be very deep.
 func tasksEnded(c *change, run *model.Run, queue []*model.RunTask, at model.Time) {
 	if len(queue) == 0 {
 		return
@@ -125,24 +124,24 @@ func tasksEnded(c *change, run *model.Run, queue []*model.RunTask, at model.Time
 	}
 }
 
-// settle records that t, a dependency of the task dep, has ended, and releases dep if t was its last dependency. It
-// returns dep's row if dep has ended as a result, and nil otherwise.
+// settle updates the waiting task dep after t, one of its dependencies, has ended. If all its dependencies have now
+// ended, dep is released. settle returns the row of dep if dep itself has ended, and nil otherwise.
 //
-// A task waits for all its dependencies even if it can no longer run. The end of a task therefore implies the end of
-// all its ancestors, and its final state does not depend on the order in which they ended.
+// A task waits for all its dependencies, even once it is clear that the task will not run. Its final state therefore
+// does not depend on the order in which they end, and it never ends before one of its ancestors.
 func settle(c *change, run *model.Run, dep *model.Task, t *model.RunTask, at model.Time) *model.RunTask {
 	rt := *c.Task(run.ID, dep.Name)
 	if rt.State != model.TaskWaiting {
 		return nil
 	}
-	// The leader may time a run out before it learns that a task finished in time. In that case keep evaluating the
-	// graph, so that the run can still end normally if no further task has to start.
+	// The leader may have timed the run out although this task finished in time, because the report arrived late. In
+	// that case do not cancel the dependent task yet: the run can still end normally if nothing else has to start.
 	late := run.TimedOut && c.supports(model.FeatureLateReports) && t.State != model.TaskCancelled
 	if run.Cancelling && !late {
 		return endUnreleased(c, &rt, model.TaskCancelled, "", at)
 	}
 	if c.supports(model.FeatureAncestorsFirst) {
-		// The count stops at zero because an update of the run settles the ended dependencies a second time.
+		// Stop at zero: when a run is updated to a new job version, its ended dependencies are subtracted again.
 		rt.Unmet = max(rt.Unmet-1, 0)
 	} else if state, reason := settleEagerly(&rt, dep, t); state != "" {
 		return endUnreleased(c, &rt, state, reason, at)
@@ -160,8 +159,8 @@ func settle(c *change, run *model.Run, dep *model.Task, t *model.RunTask, at mod
 	return releaseTask(c, run, dep, at)
 }
 
-// endStopped ends a task of a timed-out run after its dependencies have ended. The task is cancelled if it would have
-// run. If its run_if rule would have kept it from running anyway, it gets the state that the rule gives it.
+// endStopped ends a task of a timed-out run, once the task's dependencies have ended. If the task's run_if rule would
+// have kept it from running anyway, the rule determines its state. Otherwise the task is cancelled.
 func endStopped(c *change, run *model.Run, t *model.Task, rt model.RunTask, at model.Time) *model.RunTask {
 	state, reason := applyRunIf(c, run, t, &rt)
 	return endUnreleased(c, &rt, cmp.Or(state, model.TaskCancelled), reason, at)

@@ -23,25 +23,25 @@ import (
 //	                                            +--------------------+
 //	                               the call fails, or resendAfter has passed
 //
-// The lead is the time by which a claim precedes the start. It must be long enough for the claim to be committed before
-// the attempt is due. It should be no longer than that, because if the node fails after the claim, the leader has to
-// assume that the attempt may have started.
+// The lead time is how long before an attempt's start the node claims it. It must be long enough for the claim to be
+// committed before the attempt is due. It should be no longer, because if the node fails after the claim, the leader
+// has to assume that the attempt may have started.
 
 const (
 	// maxClaims is the maximum number of attempts in one call of Config.Claim.
 	maxClaims = 1000
 	// maxClaimLead is the longest time by which a claim precedes the start of its attempt.
 	maxClaimLead = time.Second
-	// leadPerClaim extends the lead when many attempts are due together, because their entry takes longer to apply.
+	// leadPerClaim is how much earlier claims are sent for each attempt that is due soon. Many claims take longer to apply.
 	leadPerClaim = 500 * time.Microsecond
-	// claimBatchWindow lets claims share a call: when one attempt must be claimed, so are those that are due up to this
-	// much later.
+	// claimBatchWindow lets claims share a request to the leader. When an attempt is claimed, the attempts that are due
+	// within this time after it are claimed too.
 	claimBatchWindow = 200 * time.Millisecond
 	// assumedCommitTime is the estimate of how long a claim takes to commit, until this agent has measured one.
 	assumedCommitTime = 125 * time.Millisecond
-	// recentClaims is the number of measured commit times from which the lead is computed.
+	// recentClaims is the number of recent commit times that are kept to estimate how early a claim must be sent.
 	recentClaims = 8
-	// retryClaim is the pause after a call that has failed.
+	// retryClaim is the pause before claims are sent again after a failed request.
 	retryClaim = 100 * time.Millisecond
 )
 
@@ -53,19 +53,19 @@ type unclaimedAttempt struct {
 
 // claims holds the claims that the log does not show yet. It is safe for concurrent use.
 type claims struct {
-	// added wakes claimLoop when a claim has been opened. It has a buffer of one.
+	// added wakes claimLoop when there is a new claim to send. It has a buffer of one.
 	added chan struct{}
 
 	mu sync.Mutex
-	// open holds the claims that have been decided on but are not in the log yet. Each call of plan replaces the map.
+	// open holds the claims that the node has decided to send, or has sent, and that are not in the log yet.
 	open map[model.AttemptRef]*openClaim
-	// commitTimes holds how long recent claims took from being opened to appearing in the log, oldest first. It has at
-	// most recentClaims elements.
+	// commitTimes holds how long recent claims took to appear in the log, oldest first. It has at most recentClaims
+	// elements.
 	commitTimes []time.Duration
 }
 
-// openClaim holds the monotonic times at which a claim was opened and last sent. sentAt is 0 if the claim must be sent
-// now.
+// openClaim is a claim that is not in the log yet. decidedAt is the monotonic time at which the node decided to send
+// it. sentAt is the monotonic time at which it was last sent, or 0 if it must be sent now.
 type openClaim struct{ decidedAt, sentAt int64 }
 
 // noteUnclaimed adds the current attempt of s to rc.unclaimed if it needs a claim and was armed for this incarnation.
@@ -84,8 +84,8 @@ func (e *Engine) noteUnclaimed(v nodestate.View, s *model.Shard, rc *reconciliat
 	rc.unclaimed = append(rc.unclaimed, unclaimedAttempt{s.Ref(), due})
 }
 
-// planClaims opens claims for the attempts in rc.unclaimed that are nearly due. A node without a lease claims nothing:
-// it could not start the attempt, and its claim would keep the leader from moving it.
+// planClaims queues claims for the attempts in rc.unclaimed that are nearly due. A node without a lease claims nothing:
+// the node could not start the attempt, and the claim would keep the leader from moving the attempt elsewhere.
 func (e *Engine) planClaims(rc *reconciliation) {
 	mono := e.cfg.Clock.Mono()
 	if len(rc.unclaimed) > 0 && !e.cfg.Lease.valid(mono) {
@@ -96,9 +96,9 @@ func (e *Engine) planClaims(rc *reconciliation) {
 	}
 }
 
-// plan takes the complete list of attempts that still need a claim. It opens a claim for each one that is due within
-// the lead, and closes the open claims of attempts that are not in the list. It returns the cluster time at which it
-// must be called again, or 0 if no attempt is waiting.
+// plan updates c.open from the list of all attempts that still need a claim. It adds a claim for each attempt that is
+// nearly due, and removes the claims of attempts that are not in the list. It returns the cluster time at which plan
+// must be called again, or 0 if there is nothing left to claim.
 func (c *claims) plan(unclaimed []unclaimedAttempt, now model.Time, mono int64) (next model.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -120,8 +120,8 @@ func (c *claims) plan(unclaimed []unclaimedAttempt, now model.Time, mono int64) 
 		case isTime && left <= min(lead+claimBatchWindow, maxClaimLead):
 			c.open[a.ref] = &openClaim{decidedAt: mono}
 			tick.Wake(c.added)
-		// The lead of this attempt depends on how many others are due with it, so compute it at the earliest time that
-		// it could need a claim.
+		// This attempt is far off, and how early to claim it depends on how many others will be due with it. Look again
+		// at the earliest time at which it could need a claim.
 		case left > 2*maxClaimLead:
 			next = model.Earliest(next, a.due.Add(-model.Duration(maxClaimLead)))
 		default:
@@ -131,9 +131,9 @@ func (c *claims) plan(unclaimed []unclaimedAttempt, now model.Time, mono int64) 
 	return next
 }
 
-// closeFinished closes the open claims whose attempts are no longer in unclaimed, and records how long the slowest of
-// them took. It returns the attempts in unclaimed that have no open claim, reusing that slice's memory. The caller
-// holds c.mu.
+// closeFinished takes the list of all attempts that still need a claim. A claim in c.open whose attempt is not listed
+// is finished: it is removed, and the slowest such claim adds a sample to c.commitTimes. The result is the listed
+// attempts that are not in c.open, and overwrites the list. The caller holds c.mu.
 func (c *claims) closeFinished(unclaimed []unclaimedAttempt, mono int64) (waiting []unclaimedAttempt) {
 	finished := c.open
 	c.open, waiting = map[model.AttemptRef]*openClaim{}, unclaimed[:0]
@@ -155,8 +155,8 @@ func (c *claims) closeFinished(unclaimed []unclaimedAttempt, mono int64) (waitin
 	return waiting
 }
 
-// lead returns how long before its start an attempt should be claimed, which is twice the recent commit time. It uses
-// the second slowest measurement, because the slowest may have included an election. The caller holds c.mu.
+// lead returns how long before its start an attempt should be claimed: twice the time that recent claims took to
+// commit. It uses the second slowest sample, because the slowest may have included an election. The caller holds c.mu.
 func (c *claims) lead() time.Duration {
 	commit := assumedCommitTime
 	if n := len(c.commitTimes); n > 0 {
@@ -165,8 +165,8 @@ func (c *claims) lead() time.Duration {
 	return max(2*commit, fsm.MinClaimLead)
 }
 
-// take returns the claims to send now, and marks them as sent. These are the unsent claims, and those that were sent at
-// least resendAfter ago. open reports whether any claim is still open.
+// take returns the claims to send now, and marks them as sent. These are the unsent claims, and the claims that were
+// sent at least resendAfter ago. The second result is true if any claim is not in the log yet.
 func (c *claims) take(mono int64) (refs []model.AttemptRef, open bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -179,7 +179,7 @@ func (c *claims) take(mono int64) (refs []model.AttemptRef, open bool) {
 	return refs, len(c.open) > 0
 }
 
-// markUnsent makes the next call of take return the given claims again, if they are still open.
+// markUnsent makes the next call of take return the given claims again, unless they have been removed from c.open.
 func (c *claims) markUnsent(refs []model.AttemptRef) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -190,8 +190,8 @@ func (c *claims) markUnsent(refs []model.AttemptRef) {
 	}
 }
 
-// claimLoop sends the open claims to the leader until ctx is done. It is separate from the loop that sends reports, so
-// that a slow report cannot delay a claim, and with it a start.
+// claimLoop sends claims to the leader until ctx is done. It is separate from the loop that sends reports, so that a
+// slow report cannot delay a claim, which would delay the attempt's start.
 func (e *Engine) claimLoop(ctx context.Context) error {
 	for ctx.Err() == nil {
 		refs, open := e.claims.take(e.cfg.Clock.Mono())

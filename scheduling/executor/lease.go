@@ -45,8 +45,9 @@ func NewLease(length time.Duration) *Lease {
 	return &Lease{length: length, renewed: make(chan struct{})}
 }
 
-// Renew extends the lease with the leader's response to a heartbeat that was sent at the monotonic time sent. It
-// returns the time from which the lease now counts, or 0 if the response grants nothing or the lease has been dropped.
+// Renew extends the lease with g, the leader's response to a heartbeat. The parameter sent is the monotonic time at
+// which the heartbeat was sent. Renew returns the time from which the lease now counts, or 0 if nothing was granted or
+// the lease has been dropped.
 //
 // The lease counts from when the heartbeat was sent, minus the age of the leader's last quorum check (rule 3). It
 // therefore expires here no later than the leader assumes, however long the response was delayed.
@@ -74,17 +75,16 @@ func (l *Lease) Renewed() <-chan struct{} {
 	return l.renewed
 }
 
-// Drop gives up the lease permanently. A stopping agent calls it before it returns its armed attempts, so that it
-// cannot start one that it has returned (rule 7).
+// Drop gives up the lease permanently. A stopping agent calls Drop before it hands its armed attempts back to the
+// leader, so that it cannot start an attempt that it has handed back (rule 7).
 func (l *Lease) Drop() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.dropped = true
 }
 
-// CaughtUp reports whether this agent has been granted a lease, and the applied log index has reached that lease's
-// floor. Only then does the local state show which attempts the node really holds. The result does not depend on
-// whether the lease has since expired or been dropped.
+// CaughtUp reports whether this agent has ever been granted a lease, and has applied the log up to the lease's floor. Only
+// then does the local state show which attempts are really assigned to the node. The lease need not still be valid.
 func (l *Lease) CaughtUp(applied uint64) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -112,8 +112,8 @@ func (l *Lease) Dropped() bool {
 	return l.dropped
 }
 
-// Check reports whether the node may start an attempt at the monotonic time now, given that it has applied the log up
-// to the index applied. It also returns the monotonic times at which the lease began and at which it ends.
+// Check reports whether the node may start an attempt at the given monotonic time and applied log index. It also
+// returns the monotonic times at which the lease began and at which it ends.
 func (l *Lease) Check(now int64, applied uint64) (base, end int64, ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -14,8 +14,7 @@ import (
 
 // reconciliation holds the state of one pass over the attempts of this node.
 type reconciliation struct {
-	// now is the cluster time at which the pass began. The pass uses it for all attempts, and leaves those that become
-	// due a moment later to the next pass.
+	// now is the cluster time at which the pass began. An attempt that becomes due during the pass waits for the next pass.
 	now model.Time
 	// next is the cluster time at which another pass is needed even if nothing changes, or 0 if there is none.
 	next model.Time
@@ -39,9 +38,9 @@ func (rc *reconciliation) wakeAt(t model.Time) {
 // reconcile compares the attempts that the log assigns to this node with those that the node is running, and starts,
 // kills, reports or forgets attempts accordingly. Calls never overlap.
 //
-// v is used only to register what should trigger the next pass. All decisions are made from one snapshot, which is
-// taken afterwards. Mixing the two would be unsafe: the snapshot may have reached the floor of the lease while v still
-// shows an attempt that was taken from this node.
+// The view v is only used to watch for the changes that trigger the next pass. All decisions are made from one newer
+// view, the variable snapshot. Deciding from both would be unsafe: the lease could be valid according to the newer
+// view, while v still shows an attempt that has been taken from this node.
 func (e *Engine) reconcile(ctx context.Context, v nodestate.View) reconciliation {
 	for range v.Held() {
 		// Reading the first shard is enough to watch all shards that are assigned to this node.
@@ -64,8 +63,8 @@ func (e *Engine) reconcile(ctx context.Context, v nodestate.View) reconciliation
 		if a != nil {
 			a.heldRound = e.round
 		}
-		// The leader may hand an XXL-JOB call back to a node that had stopped following it. The node must then adopt it
-		// again.
+		// This node may have stopped waiting for the result of an XXL-JOB call, and the leader may then have assigned
+		// the call to it again. The node must then resume waiting, which adoptCall does.
 		unfollowed := a != nil && a.call != nil && (a.awaitsFollower() || a.state == tombstoned && a.report == nil)
 		e.mu.Unlock()
 		switch {
@@ -81,7 +80,7 @@ func (e *Engine) reconcile(ctx context.Context, v nodestate.View) reconciliation
 	}
 	e.planClaims(&rc)
 	if len(e.ahead) > rc.ahead+maxStaleAhead {
-		// The cache has collected many shard rows that the log has since replaced.
+		// Many entries of the cache e.ahead are for outdated shard rows, so empty it.
 		clear(e.ahead)
 	}
 	e.forget(ctx, e.release(ctx, snapshot, v, &rc), &rc)
@@ -94,9 +93,8 @@ func correctionIn(v nodestate.View) model.Duration { return v.Settings().ClockOr
 // now returns the current cluster time, using the clock correction of the given pass.
 func (e *Engine) now(rc *reconciliation) model.Time { return e.cfg.Clock.Now().Add(rc.correction) }
 
-// reconcileNew decides what to do with an attempt that the log assigns to this node, but of which the node has no
-// record. It starts the attempt, reports why it will not, or leaves it for a later pass. The order of the cases
-// matters, because each relies on the earlier ones not applying.
+// reconcileNew handles an attempt that the log assigns to this node, but of which the node has no record. It starts the
+// attempt, reports why the attempt will not start, or leaves it for a later pass. The order of the cases matters.
 func (e *Engine) reconcileNew(ctx context.Context, snapshot, watch nodestate.View, s *model.Shard, rc *reconciliation) {
 	ref := s.Ref()
 	run := snapshot.Run(s.RunID)
@@ -105,8 +103,7 @@ func (e *Engine) reconcileNew(ctx context.Context, snapshot, watch nodestate.Vie
 		// This cannot happen, because the state keeps a run while it has assigned shards.
 		return
 	case e.toForget(ref):
-		// The process manager still remembers an ended attempt with this ID, and would refuse the start as a
-		// repetition.
+		// The process manager still remembers an ended attempt with this ID, and would refuse to start a duplicate.
 		return
 	case e.waits(run, s, rc):
 		return
@@ -114,8 +111,8 @@ func (e *Engine) reconcileNew(ctx context.Context, snapshot, watch nodestate.Vie
 		// This cannot happen, because the state keeps the job version of an active run.
 		return
 	case s.Current.Incarnation < e.cfg.Incarnation && !e.cfg.Lease.CaughtUp(snapshot.Index()):
-		// The agent has restarted and is still catching up, so this attempt may have ended long ago. Wait for the
-		// current state.
+		// The agent has restarted, and its copy of the state may be old. This attempt may have ended long ago, so wait
+		// until the state is current.
 		rc.leaseless = true
 	case s.Current.Call.WasSent():
 		e.adoptCall(ctx, snapshot, s, nil, rc)
@@ -129,18 +126,18 @@ func (e *Engine) reconcileNew(ctx context.Context, snapshot, watch nodestate.Vie
 		// This cannot happen, because the leader arms attempts only for incarnations that have already started.
 		return
 	case e.owesResult(s):
-		// This attempt replaces one that was declared lost, but whose result this node still has to report. Once the
-		// result is in the log, the replacement is retracted (rule 33).
+		// This attempt replaces an attempt that was declared lost, but this node has the lost attempt's result. Do not
+		// start the replacement: it will be retracted once that result is in the log (rule 33).
 		return
 	case s.Current.Unclaimed:
-		// Until the claim is in the log, the leader may move this attempt (rule 40). Do not even skip it, because the
-		// node might then start the next run on the strength of that decision.
+		// Until the claim is in the log, the leader may move this attempt to another node (rule 40). So neither start nor
+		// skip the run: after a skip, this node could start the job's next run while the moved attempt runs elsewhere.
 		return
 	case !run.Opened:
 		e.reconcileGate(ctx, snapshot, watch, run, s, rc)
 	case !e.conditionMet(snapshot, run):
-		// The run started because its first node had seen an earlier run end. If that node was lost before it reported
-		// the end, the earlier run is repeated, and the rest of this run must wait for it (rule 20).
+		// This run started on a node that had seen the job's previous run end. That node was lost before it reported
+		// the end, so the previous run is being repeated. The rest of this run must wait for the repetition (rule 20).
 		watch.WatchCondition(run)
 	default:
 		e.tryStart(ctx, snapshot, run, s, rc)
@@ -168,9 +165,9 @@ func (e *Engine) beforeBoot(v nodestate.View, run *model.Run, s *model.Shard, rc
 	return s.Current.ArmedAt < boot && due < boot.Add(bootTolerance)
 }
 
-// reconcileGate decides about a due gate, the shard that starts its run. The run is missed if its start deadline has
-// passed, and starts if the runs that it must not overlap have ended (rule 8). Otherwise it is skipped or waits,
-// according to its overlap policy. A run that may already have started is never missed or skipped (rule 20).
+// reconcileGate handles a gate that is due. If the start deadline has passed, the run is missed. Otherwise it starts if
+// the earlier runs that it must not overlap have ended (rule 8). If they have not, its overlap policy says whether it
+// is skipped or waits. A run that may already have started is never missed or skipped (rule 20).
 func (e *Engine) reconcileGate(ctx context.Context, snapshot, watch nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) {
 	switch {
 	case run.StartDeadline != 0 && e.cfg.Clock.Latest().Add(rc.correction) > run.StartDeadline && !s.Maybe:
@@ -187,8 +184,8 @@ func (e *Engine) reconcileGate(ctx context.Context, snapshot, watch nodestate.Vi
 	}
 }
 
-// conditionMet reports whether all runs that run must not overlap have ended, according to the log or to this node's
-// own results. A run whose state is unknown counts as still running (rule 23).
+// conditionMet reports whether the given run is free of overlap: every run that it has to wait for has ended, according
+// to the log or to this node's own results. A run whose state is unknown counts as still running (rule 23).
 func (e *Engine) conditionMet(v nodestate.View, run *model.Run) bool {
 	for other := range v.Blockers(run) {
 		if !e.endedHere(v, other) {
@@ -198,9 +195,9 @@ func (e *Engine) conditionMet(v nodestate.View, run *model.Run) bool {
 	return true
 }
 
-// endedHere reports whether this node knows that a run has ended, although the log does not show that yet. That
-// requires the run to consist of a single shard, whose attempt on this node has succeeded or was skipped or missed. A
-// failed attempt does not count, because it may be retried on another node.
+// endedHere reports whether this node knows that a run has ended, although the log does not show that yet. The run must
+// have a single shard, and that shard's attempt must have succeeded, been skipped or been missed on this node. A failed
+// attempt does not count, because it may be retried on another node.
 func (e *Engine) endedHere(v nodestate.View, run *nodestate.Blocker) bool {
 	if run.OnlyTask == "" {
 		return false
@@ -272,8 +269,8 @@ func (e *Engine) tombstone(ctx context.Context, report fsm.AttemptReport, rc *re
 		}
 	}
 	if errors.Is(err, proc.ErrJournal) && e.giveBack(ref, err) {
-		// The decision could not be stored, so it has not been made. The attempt goes back to the leader instead (rule
-		// 24).
+		// The decision not to start could not be saved, so it must not be reported. giveBack has returned the attempt
+		// to the leader instead (rule 24).
 		return
 	}
 	if err != nil {
@@ -312,7 +309,7 @@ func (e *Engine) reconcileKnown(ctx context.Context, s *model.Shard, a *attempt,
 		a.call.result = s.Current.Call.Result
 		tick.Wake(a.call.changed)
 	}
-	// The attempt was adopted from the previous agent, and has not been counted against the node's capacity yet.
+	// A running attempt without a weight was started by this node's previous agent. Count it against the capacity now.
 	if a.state == live && a.weight == 0 {
 		a.weight = s.Weight
 		e.busy += s.Weight
@@ -332,8 +329,8 @@ const reasonDrained = "drained"
 
 // toKill reports whether the log asks for an attempt to be killed, and why.
 //
-// A drain does not interrupt a request of the http driver, which may already have had its effect and will end soon. It
-// does stop an XXL-JOB call, but the leader asks for that only if no other server can take over the call.
+// A drain does not interrupt a request of the http driver, because the request may already have had its effect and will
+// end soon. A drain does stop an XXL-JOB call, if no other server can take the call over.
 func toKill(s *model.Shard, a *attempt) (kill bool, reason string) {
 	switch {
 	case s.Why == model.WhyCancel:
@@ -374,19 +371,20 @@ func (e *Engine) kill(ctx context.Context, ref model.AttemptRef, reason string, 
 // release handles the local attempts that the log no longer assigns to this node. It kills those that are still running
 // (rule 28), and returns the IDs of those that have ended, which the process manager can forget.
 //
-// If an attempt was declared lost but has a result, release keeps it until that result is in the log (rule 33). It does
-// nothing while the node is catching up with the log, because an old state may not show the node's attempts yet.
+// An attempt that was declared lost but has a result is kept until that result is in the log (rule 33). release does
+// nothing until the node has applied the log up to its lease's floor, because an older state may lack current attempts.
 func (e *Engine) release(ctx context.Context, v, watch nodestate.View, rc *reconciliation) (forget []string) {
 	if !e.cfg.Lease.CaughtUp(v.Index()) {
-		// Ask for a pass at the next renewal of the lease, because catching up may not trigger one.
+		// The node's state is still too old. The log entries that it lacks may not trigger a pass, so request a pass at
+		// the next renewal of the lease.
 		rc.leaseless = true
 		return nil
 	}
 	var kill []model.AttemptRef
 	e.mu.Lock()
 	for ref, a := range e.attempts {
-		// heldRound is only a shortcut. It is not set for attempts that this pass has just started or has passed over
-		// as not due, so check the state as well.
+		// Keep the attempts that the log still assigns to this node. a.heldRound is a fast check for that, but it is
+		// not set for every such attempt, so fall back to e.holds.
 		if a.heldRound == e.round || e.holds(v, ref) {
 			continue
 		}
@@ -402,7 +400,7 @@ func (e *Engine) release(ctx context.Context, v, watch nodestate.View, rc *recon
 				tick.Wake(e.workDirsChanged)
 			}
 		case live:
-			// An XXL-JOB call that was cancelled is still waiting for its callback. Kill it again to end that wait.
+			// Kill an XXL-JOB call even if it was killed before: it is still waiting for a result that is no longer needed.
 			if !a.killed || a.call != nil {
 				a.killed = true
 				kill = append(kill, ref)
@@ -420,8 +418,7 @@ func (e *Engine) release(ctx context.Context, v, watch nodestate.View, rc *recon
 const maxStaleAhead = 256
 
 // stillAhead reports whether an earlier pass has cached the due time of this shard, and that time has not come yet. The
-// cache is keyed by pointer. Stored rows are immutable, so any change to the shard, such as a retraction, produces a
-// new pointer and misses the cache.
+// cache is keyed by pointer. Stored rows are immutable, so a changed shard has a new pointer and misses the cache.
 func (e *Engine) stillAhead(s *model.Shard, rc *reconciliation) bool {
 	due, known := e.ahead[s]
 	if !known {

@@ -17,9 +17,9 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// start prepares an attempt and starts it with its task's driver. expiry is the monotonic time after which the attempt
-// must not start. base is the monotonic time of the last contact with the leader, from which the process manager counts
-// stop_after.
+// start prepares an attempt and starts it with its task's driver. The parameters expiry and base are monotonic times.
+// The attempt must not start after expiry. base is the last contact with the leader: the process manager kills the
+// attempt if the contact is not renewed within the attempt's stop_after.
 //
 // The call to the process manager runs in its own goroutine, so that a slow fork does not delay the decisions about
 // other attempts.
@@ -63,8 +63,8 @@ func (e *Engine) start(ctx context.Context, v nodestate.View, run *model.Run, s 
 		req.KeepExact = keepExact(definition)
 	}
 	if task.WaitsForNode() {
-		// Without a contact time, the supervisor never kills the attempt for losing contact with the leader. The leader
-		// in turn never replaces it on a timeout (rule 34).
+		// The task has on_node_loss = "wait", so it must keep running when the node loses contact with the leader
+		// (rule 34). A zero ContactBase tells the process manager not to kill it.
 		req.ContactBase = 0
 	}
 	if task.Container != nil {
@@ -79,7 +79,7 @@ func (e *Engine) start(ctx context.Context, v nodestate.View, run *model.Run, s 
 	})
 }
 
-// admit records that an attempt is starting, and reserves node capacity for it. work is its workspace, or nil.
+// admit records that an attempt is starting, and reserves node capacity for it. The parameter work may be nil.
 func (e *Engine) admit(run *model.Run, s *model.Shard, work *workDir) *attempt {
 	a := &attempt{state: starting, weight: s.Weight, alone: run.TasksTotal == 1 && s.Count <= 1 && !s.Opener}
 	a.dir = outputfs.Attempt{AttemptRef: s.Ref(), RunIndex: run.CreateIndex}.Dir(e.cfg.OutputDir)
@@ -93,8 +93,8 @@ func (e *Engine) admit(run *model.Run, s *model.Shard, work *workDir) *attempt {
 	return a
 }
 
-// requestOf returns a start request with the fields that depend only on the task and the attempt. The task's references
-// must already have been expanded.
+// requestOf returns a start request with the fields that depend only on the task and the attempt. References to
+// parameters and secrets in the task must already have been expanded.
 func (e *Engine) requestOf(task *model.Task, current *model.Attempt) proc.StartRequest {
 	return proc.StartRequest{
 		Isolation: task.Isolation, NoNewPrivs: task.NoNewPrivs, PrivateTmp: task.PrivateTmp,
@@ -106,8 +106,8 @@ func (e *Engine) requestOf(task *model.Task, current *model.Attempt) proc.StartR
 	}
 }
 
-// completeRequest fills in the parts of a request that can block, because they look up a user's home directory or write
-// files. written is the task before its references were expanded.
+// completeRequest does the steps of building a request that can block: looking up a home directory and writing files.
+// The parameter written is the task as the job file has it, before references to parameters and secrets were expanded.
 func (e *Engine) completeRequest(req *proc.StartRequest, sc *scope, written *model.Task) error {
 	if written.DirInHome() {
 		home, err := e.homes.Of(req.User)
@@ -162,9 +162,9 @@ func (e *Engine) prepare(sc *scope, definition *nodestate.Definition) (*model.Ta
 	return task, env, checkExecStrings("argument", task.Argv())
 }
 
-// started handles the result err of trying to start attempt a. On success it queues the report of the start. If the
-// task is invalid, the attempt fails. After other errors, the attempt is usually removed from the local records, so
-// that the next pass decides about it again.
+// started handles the result of trying to start an attempt. If err is nil, it queues the report of the start. If the
+// task is invalid, the attempt fails. After other errors, the node usually forgets the attempt, so that the next pass
+// can try to start it again.
 func (e *Engine) started(ctx context.Context, ref model.AttemptRef, a *attempt, err error) {
 	if err == nil {
 		e.cfg.Logger.Debug("attempt started", "attempt", ref)
@@ -174,12 +174,11 @@ func (e *Engine) started(ctx context.Context, ref model.AttemptRef, a *attempt, 
 			a.state = live
 			a.startedAt = e.cfg.Clock.Now()
 			a.report = &fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportStarted, StartedAt: a.startedAt}
-			// Put the XXL-JOB executor's address in the report. Another server can take over the call only if the log
-			// has it.
+			// Put the XXL-JOB executor's address in the report. If this node fails, another server needs the address
+			// from the log to take over the call.
 			if a.call != nil {
 				a.call.identifyIn(a.report)
-				// Report the time at which the call was sent, not that of the response, because its timeout counts from
-				// then.
+				// The call's timeout counts from when the call was sent, so report that time as the start.
 				a.report.StartedAt = e.clusterTime(a.call.began)
 			} else if a.alone {
 				a.holdUntil = e.cfg.Clock.Mono() + int64(startedHold)
@@ -206,8 +205,8 @@ func (e *Engine) started(ctx context.Context, ref model.AttemptRef, a *attempt, 
 	if isNodeRefusal(err) && e.giveBack(ref, err) {
 		return
 	}
-	// A refusal guarantees that this request started nothing, so it is safe to decide again (rule 11). Pause first if
-	// the cause may persist, such as a lack of resources.
+	// The process manager refused the request and started nothing, so the next pass can safely try again (rule 11).
+	// Pause first if the cause may persist, such as a lack of resources.
 	repeated := errors.Is(err, proc.ErrRepeated)
 	if !repeated && !errors.Is(err, proc.ErrExpired) && !errors.Is(err, proc.ErrKilled) {
 		tick.Sleep(ctx, retryStart)
@@ -217,7 +216,7 @@ func (e *Engine) started(ctx context.Context, ref model.AttemptRef, a *attempt, 
 		e.busy -= a.weight
 		delete(e.attempts, ref)
 	}
-	// An earlier request has reached the process manager, but its response was lost.
+	// The process manager already knows the attempt from an earlier request, whose response was lost.
 	if repeated {
 		e.adopting[a] = ref
 	}
@@ -232,9 +231,9 @@ func (e *Engine) started(ctx context.Context, ref model.AttemptRef, a *attempt, 
 	e.wakeReconciler()
 }
 
-// adoptRepeated handles a start that the process manager refused because it already knows the attempt. It adopts the
-// existing attempt, gives it the workspace and files of a, and removes a from e.adopting. It does not retry, because
-// listing the attempts fails only if the agent is stopping or has lost its supervisor.
+// adoptRepeated handles a start that the process manager refused because it already knows the attempt. It takes over
+// the process manager's record of the attempt, and copies a.workDir and a.files into that record. An error is not
+// retried, because it means that the agent is stopping or has lost its supervisor.
 func (e *Engine) adoptRepeated(ctx context.Context, ref model.AttemptRef, a *attempt) {
 	if err := e.adopt(ctx); err != nil && ctx.Err() == nil {
 		e.cfg.Logger.Error("cannot get the state of an attempt from the supervisor; its result may stay unknown until this node's agent restarts", "attempt", ref, "error", err)
@@ -254,8 +253,8 @@ func (e *Engine) failStart(ref model.AttemptRef, err error) {
 	e.end(ref, report)
 }
 
-// endUnstarted reports a failed start for an attempt of which the process manager has no result. fault says whether the
-// task or the node is the likely cause.
+// endUnstarted reports a failed start that the process manager has not recorded as a result. The parameter fault says
+// whether the task or the node is the likely cause.
 func (e *Engine) endUnstarted(ref model.AttemptRef, why string, fault model.Fault) {
 	report := e.unstartedReport(ref, why)
 	report.Fault = fault
@@ -276,8 +275,7 @@ func (e *Engine) endNoop(ref model.AttemptRef) {
 	e.Ended(proc.Result{ID: ref.String(), ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}, StartedMono: now, EndedMono: now})
 }
 
-// defaultUmask is the umask of a task that sets none. It is the usual umask of a login shell; tasks never inherit the
-// agent's.
+// defaultUmask is the umask of a task that sets none, as in a login shell. Tasks never inherit the agent's umask.
 const defaultUmask = 0o022
 
 // umask parses a task's octal umask, and returns defaultUmask if it is empty. The value was validated when the job was

@@ -16,13 +16,13 @@ import (
 const (
 	// maxDecisions is the number of decisions at which a pass stops collecting, which limits the size of a log entry.
 	maxDecisions = 512
-	// gather is how far beyond the horizon a pass looks, so that fires with nearby times share a log entry. It must
-	// stay below 500 ms. The horizon ends on a half second so that these entries are not written on whole seconds, when
-	// most jobs start.
+	// gather is how far beyond the horizon a pass looks, so that fires with nearby times share a log entry. Keep it
+	// below 500 ms. Most jobs start on a whole second, and with a horizon of 5.5 s their entries are then written
+	// between two whole seconds, when the nodes are not busy starting jobs.
 	gather = 300 * time.Millisecond
 	// brokenPause is how long the leader waits before it tries again to evaluate a schedule that has failed.
 	brokenPause = time.Minute
-	// maxPostponed is the size above which a map of postponed schedules is cleared of its expired entries.
+	// maxPostponed is the size of firer.broken or firer.refused above which the map's expired entries are removed.
 	maxPostponed = 1000
 )
 
@@ -33,8 +33,8 @@ type firer struct {
 	broken map[scheduleKey]model.Time
 	// refused maps each schedule whose decision Apply has refused to the time of the next try.
 	refused map[scheduleKey]model.Time
-	// correction is the clock correction under which the times in both maps were computed. The maps are cleared when it
-	// changes, which means that cluster time has been set.
+	// correction is the clock correction that was in effect when the times in the maps broken and refused were
+	// computed. If an operator sets cluster time, the correction changes, and both maps are cleared.
 	correction model.Duration
 }
 
@@ -77,8 +77,8 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 	}
 	until := ahead.Add(model.Duration(gather))
 	for cur := range v.Due() {
-		// A time in the extra gather period can join a log entry, but cannot cause one. Otherwise a busy cluster would
-		// write an entry for every fire.
+		// Include a time just beyond the horizon only if the entry has other decisions already. Otherwise a busy
+		// cluster would write an entry for every fire.
 		if cur.Next > until || len(decisions) == 0 && cur.Next > ahead {
 			sooner(cur.Next.Add(-model.Duration(f.Timing.Horizon)))
 			break
@@ -93,7 +93,7 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 			plan = f.newPlan(unwatched, now, until)
 		}
 		if cur.Next > now {
-			// decide may hold back a skip until its scheduled time, so wake up then.
+			// f.decide may postpone the decision to skip this time until the time has come, so run another pass then.
 			sooner(cur.Next)
 		}
 		if plan.decided[cur.JobKey()] {
@@ -118,8 +118,8 @@ func keyOf(cur *model.Cursor) scheduleKey {
 
 // postponed returns the time at which to look at a cursor again, or 0 if its next time can be decided now.
 //
-// The times of a job that is paused or in shadow mode are not decided in advance. Otherwise a job that is resumed would
-// find that its next few seconds had already been skipped.
+// While a job is paused or in shadow mode, each of its times is decided only when it has come. If the times were
+// skipped in advance, a job would miss its runs in the first seconds after it is resumed.
 func (f *firer) postponed(cur *model.Cursor, v *fsm.View, now model.Time) model.Time {
 	key := keyOf(cur)
 	for _, m := range []map[scheduleKey]model.Time{f.broken, f.refused} {
@@ -132,22 +132,22 @@ func (f *firer) postponed(cur *model.Cursor, v *fsm.View, now model.Time) model.
 	}
 	job := v.Job(cur.JobKey())
 	if job.Deleting {
-		// The job fires no more, and its cursors are deleted when its last run ends.
+		// A job that is being deleted starts no more runs, so there is nothing to decide. Its cursors will be deleted.
 		return now.Add(model.Duration(time.Hour))
 	}
 	if job.Idle() && cur.Next > now {
 		return cur.Next
 	}
 	if f := v.Fire(cur.JobKey(), cur.Next); f != nil && f.Outcome == "" && f.Version != cur.Version {
-		// The previous version's fire for this time is still being retracted. v watches that fire, so the loop wakes as
-		// soon as the retraction ends, and the returned time is only a fallback.
+		// An older version of the job has a fire for this time, which is still being retracted. The loop wakes when
+		// that fire changes, so the returned time is only a fallback.
 		return now.Add(model.Duration(brokenPause))
 	}
 	return 0
 }
 
-// dropExpired removes the expired entries from a map of postponed schedules, if it has grown large. postponed removes
-// an entry when it visits the schedule, but it never visits the schedules of deleted jobs.
+// dropExpired removes the expired entries from firer.broken or firer.refused, if the map has grown large. Without it,
+// the entries of deleted jobs would stay forever.
 func dropExpired(m map[scheduleKey]model.Time, now model.Time) {
 	if len(m) > maxPostponed {
 		maps.DeleteFunc(m, func(_ scheduleKey, t model.Time) bool { return t <= now })
@@ -170,8 +170,8 @@ type firePlan struct {
 	hasRun map[model.JobKey]bool
 }
 
-// newPlan starts the plan of a pass. It first reserves capacity for the shards that are already pending, so that runs
-// which are due only in a few seconds cannot take that capacity from them.
+// newPlan starts the plan of a pass. It first reserves node capacity for the shards that are already pending, so that
+// the new runs, which are not due for a few seconds, cannot take that capacity.
 func (f *firer) newPlan(unwatched *fsm.View, now, until model.Time) *firePlan {
 	cluster := placement.NewCluster(unwatched, f.facts(), now)
 	f.planner().Plan(unwatched, unwatched, cluster)
@@ -187,7 +187,7 @@ func (f *firer) newPlan(unwatched *fsm.View, now, until model.Time) *firePlan {
 func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 	var schedules []decidedSchedule
 	var moves []fsm.FireDecision
-	// undecided is the earliest next time among the job's postponed schedules.
+	// undecided is the earliest time of this job that the pass cannot decide, because its schedule is postponed.
 	undecided := model.Time(math.MaxInt64)
 	for cur := range p.view.Cursors(key) {
 		if cur.Next == 0 || cur.Next > p.until {
@@ -212,11 +212,12 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 		}
 	}
 	if len(moves) > 0 {
-		// Changed time zone rules can reorder the job's times, so commit the moves first, and decide in the next pass.
+		// The rules of a time zone have changed, so some cursors must be corrected. That can reorder the job's times,
+		// so commit only the corrections now, and decide the times in the next pass.
 		return moves
 	}
-	// A postponed schedule may want to run at a time that another schedule skips, so hold back the skips from undecided
-	// on. Hold them only until their time has come, because they block the later runs of their schedule.
+	// One schedule may skip a time at which a postponed schedule wants to run. So do not record a skip yet if a postponed
+	// schedule could share its time. Once the time has come, record the skip anyway, because it blocks later runs.
 	shared := withoutSkipsFrom(inOrder(schedules), max(undecided, p.now+1))
 	decisions := make([]fsm.FireDecision, len(shared))
 	for i, d := range shared {
@@ -226,8 +227,8 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 			Skip: d.skip, Until: d.until, Count: d.count, NotBefore: d.notBefore, Cause: d.block.Cause(d.instant, d.skip),
 			Jitter: due.Jitter(), Moved: due.Moved(),
 		}
-		// Set this for a single skipped time too, because the schedules' parameters determine the overlap_by group in
-		// which it is counted.
+		// Record which schedules are due even if the time is skipped. For a job with overlap_by, their parameters
+		// determine the group of runs that the skip is counted for.
 		if d.until == 0 {
 			decisions[i].Schedules = d.table.SchedulesAt(d.instant)
 		}
@@ -265,8 +266,8 @@ func (f *firer) evaluate(p *firePlan, cur *model.Cursor) (*decidedSchedule, erro
 // placeGate chooses a node for the gate of a new run. It returns nil if it cannot choose one now; the run is then
 // created with a pending gate, which placeShards places later.
 //
-// If the job's runs must not overlap, placeGate prefers the node of the active run. That node sees the run end, so it
-// can start the next one even while there is no leader (rule 23).
+// If the job's runs must not overlap, placeGate prefers the node of the job's active run. That node sees the active run
+// end, so it can start the new run even while there is no leader (rule 23).
 func (p *firePlan) placeGate(version *model.JobVersion, sched *model.Schedule, start model.Time) *fsm.Placement {
 	spec := version.Spec()
 	job, gate := spec.Key(), spec.Gate()
@@ -274,8 +275,8 @@ func (p *firePlan) placeGate(version *model.JobVersion, sched *model.Schedule, s
 		return nil
 	}
 	if gate.Shards.ForEachNode() || gate.When != "" || gate.OnlyWaits() || len(spec.OverlapBy) > 0 {
-		// placeShards places these gates, because their eligible nodes, their condition or the runs that they could
-		// overlap are known only once the run exists.
+		// Leave this gate to placeShards. Placing it needs facts that are known only once the run exists: its eligible
+		// nodes, the value of its "when" expression, or its overlap_by group.
 		return nil
 	}
 	req := &placement.Request{
@@ -287,8 +288,8 @@ func (p *firePlan) placeGate(version *model.JobVersion, sched *model.Schedule, s
 	first := !p.hasRun[job]
 	p.hasRun[job] = true
 	if exclusive && len(req.Pools) > 0 && (!first || hasActive(p.view, job)) {
-		// While the gate waited for the earlier runs, it would occupy pool units that those runs may need in order to
-		// finish.
+		// Do not arm the gate yet. It would occupy pool units while it waits for the job's earlier runs, and those runs
+		// may need the same units to finish.
 		return nil
 	}
 	if exclusive {
@@ -304,7 +305,7 @@ func (p *firePlan) placeGate(version *model.JobVersion, sched *model.Schedule, s
 	return found
 }
 
-// holderOf returns the node that holds the gate of the job's newest active run.
+// holderOf returns the node of the newest active run of the job whose gate is assigned to a node, or "".
 func holderOf(v *fsm.View, job model.JobKey) string {
 	node := ""
 	for run := range v.ActiveRuns(job) {
@@ -322,8 +323,8 @@ func hasActive(v *fsm.View, job model.JobKey) bool {
 	return false
 }
 
-// propose commits decisions to the log. If Apply refuses one, its schedule is postponed briefly, and then decided again
-// from the new state.
+// propose commits decisions to the log. If Apply refuses a decision, the leader waits for retryPause, and then decides
+// that schedule's time again from the new state.
 func (f *firer) propose(ctx context.Context, decisions []fsm.FireDecision) {
 	now := f.Clock.Now()
 	value, ok := f.commit(ctx, model.OpDecideFires, fsm.DecideFires{At: now, Decisions: decisions}, "cannot record the runs that are due; trying again", "fires", len(decisions))
@@ -331,7 +332,7 @@ func (f *firer) propose(ctx context.Context, decisions []fsm.FireDecision) {
 		return
 	}
 	for i, err := range itemErrors(value) {
-		// A decision that did not fit in the entry needs no pause. The next pass makes it again.
+		// A decision that did not fit in the entry is not postponed. The next pass repeats it at once.
 		if err == nil || errors.Is(err, fsm.ErrEntryFull) {
 			continue
 		}

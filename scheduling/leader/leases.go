@@ -34,7 +34,7 @@ import (
 // One mutex orders the responses to heartbeats and the decisions to take work from a node, so no lease is granted while
 // such a decision is in flight (rule 5). All methods are safe for concurrent use.
 type Leases struct {
-	// mono reads the monotonic clock, in nanoseconds. All times in this table come from it.
+	// mono reads the monotonic clock, in nanoseconds. All times in Leases come from it.
 	mono   func() int64
 	timing Timing
 
@@ -43,23 +43,23 @@ type Leases struct {
 	// open is true while this node is the leader. Nothing is granted otherwise.
 	open    bool
 	freezer freezer
-	// barrier is the initial floor of every lease: the index of the last command before this term, or of a later
-	// command that set cluster time.
+	// barrier is the floor with which every lease starts. It is the index of the last command before this term. If an
+	// operator sets cluster time during the term, it becomes the index of that command.
 	barrier uint64
 	// verified is the time at which the latest successful quorum check began, or 0 if none has succeeded in this term.
 	// No newer leader had been elected at that time. It never decreases within a term.
 	verified int64
 	// nodes maps a node's ID to its lease.
 	nodes map[string]*lease
-	// servers is the subset of nodes that are not known to be workers.
+	// servers holds the entries of the map nodes that are not known to be workers.
 	servers map[string]*lease
 	// changed is closed and replaced when a node may have become ready for work.
 	changed chan struct{}
-	// clocks caches the wall-clock offset on which most servers agree. It is reset when a server's offset or last
-	// contact changes.
+	// clocks caches the offset between wall clock and cluster time on which most servers agree. It is reset when a
+	// server's offset or last contact changes.
 	clocks mostClocks
-	// revocations records when this node applied each revocation in the log. Unlike nodes, it is kept across terms and
-	// while this node is a follower; see WatchRevocations.
+	// revocations records when this server applied each log entry that revoked a lease. The map is kept across terms,
+	// and is also updated while this server is a follower; see WatchRevocations.
 	revocations map[string]revocation
 }
 
@@ -71,38 +71,36 @@ type lease struct {
 	// answered is the time of the latest grant, so the node's lease ends no later than answered + Timing.Lease. Before
 	// the first grant, it is the start of the term, or an earlier time if the log has revoked the lease.
 	//
-	// heard is the time of the latest response that confirmed contact without granting a lease, which happens only
-	// while leases are frozen.
+	// heard is the time of the latest response to a heartbeat during a Freeze. Such a response grants no lease.
 	answered, heard int64
 	// floor is the log index that the node must have applied before it may use its lease, so that it cannot start an
-	// attempt that was taken from it (rule 4). It never decreases. It is always the index of a command, and not Raft's
-	// commit index: the store does not see Raft's own entries, so in an idle cluster it might never reach that index.
+	// attempt that was taken from it (rule 4). It never decreases. It must be the index of a command: the store never
+	// sees Raft's internal entries, so a node could wait forever for the index of such an entry.
 	floor uint64
-	// holds is the number of decisions about the node that are in flight. No lease is granted unless it is 0.
+	// holds counts the uncommitted decisions to take work from the node; see Hold. No lease is granted unless it is 0.
 	holds int
-	// revoked is the index of the latest entry that revoked the node's lease. No lease is granted for a registration
-	// with a lower index.
+	// revoked is the index of the latest entry that revoked the node's lease. The node gets no lease until it has
+	// registered again after that entry.
 	revoked uint64
 	// retired is the newest incarnation that has announced that it is stopping. No work is armed for it or for older
 	// ones.
 	retired uint64
-	// exited is the newest incarnation of a worker that has announced that it exits, and that no new agent will take
-	// over its jobs.
+	// exited is the newest incarnation of a worker that has announced that it is exiting without a successor.
 	exited uint64
 	// lastHeartbeat is the time at which the node's latest heartbeat arrived, whether or not it was granted a lease.
 	// heartbeatIncarnation is the incarnation that sent it.
 	lastHeartbeat        int64
 	heartbeatIncarnation uint64
-	// quarantined is set if it is unknown whether a decision about the node was committed. The leader then cannot tell
-	// the node which index it must apply first, so it grants the node no lease for the rest of the term.
+	// quarantined is set if a decision to take work from the node may or may not have been committed. The leader then
+	// does not know the right floor for the node's lease, so it grants no lease for the rest of the term.
 	quarantined bool
 	// offset is the difference between the node's wall clock and cluster time. It is valid only if observed is true.
 	offset   time.Duration
 	observed bool
 	// applied is the log index that the node had applied when it sent its latest heartbeat.
 	applied uint64
-	// appliedKnown is true once applied has been set. catchingUp is true while applied is more than maxBacklog entries
-	// behind the node's floor or its registration. No work is armed on the node during that time.
+	// appliedKnown is true once the field applied has been set. catchingUp is true while the node's log lags more than
+	// maxBacklog entries behind its lease's floor or its registration. No work is armed on such a node.
 	appliedKnown, catchingUp bool
 	// worker is true if the node is a worker. The wall clocks of workers are ignored when the leader checks its own
 	// clock.
@@ -113,7 +111,7 @@ type lease struct {
 // behind would start the work late.
 const maxBacklog = 100
 
-// NewLeases returns a table that grants nothing until Open is called. mono reads the monotonic clock, in nanoseconds.
+// NewLeases returns a Leases that grants nothing until Open is called. mono reads the monotonic clock, in nanoseconds.
 func NewLeases(mono func() int64, timing Timing) *Leases {
 	return &Leases{mono: mono, timing: timing, nodes: map[string]*lease{}, servers: map[string]*lease{}, changed: make(chan struct{})}
 }
@@ -165,10 +163,9 @@ func (l *Leases) Verified(mono int64) {
 // Heartbeat handles a node's heartbeat, and returns the grant to send back. The grant is empty if the node must not
 // have a lease now.
 //
-// registered is the log index at which this incarnation of the node was registered, or 0 if it is not registered yet. A
-// node gets no lease until it has registered, and must register again after its lease has been revoked (rule 32). The
-// registration also raises the node's floor, so that a new incarnation sees every decision about its predecessors
-// before it starts anything (rule 4).
+// The parameter registered is the log index at which this incarnation of the node was registered, or 0 if it is not
+// registered yet. A node gets no lease until it has registered, and must register again after a revocation (rule 32).
+// The lease's floor is raised to that index, so a restarted agent sees all earlier decisions about its node (rule 4).
 func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Grant {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -179,7 +176,7 @@ func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Gr
 	n := l.leaseOf(node)
 	l.invalidateClocks(n)
 	n.lastHeartbeat, n.heartbeatIncarnation = now, incarnation
-	// If registered equals n.revoked, both commands were in one entry and the registration came second, so it is valid.
+	// A registration with the same index as the revocation is valid: it came after the revocation in the same entry.
 	if incarnation < n.incarnation || registered == 0 || registered < n.revoked {
 		return model.Grant{}
 	}
@@ -204,8 +201,8 @@ func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Gr
 	return model.Grant{OK: true, Age: time.Duration(now - l.verified), Floor: n.floor}
 }
 
-// leaseOf returns the lease of a node. For an unknown node it adds a lease that counts as granted now, which is the
-// safe assumption. The caller holds l.mu.
+// leaseOf returns the lease of a node. An unknown node may hold a lease from an earlier leader, so leaseOf adds a lease
+// that counts as granted now. The caller holds l.mu.
 func (l *Leases) leaseOf(node string) *lease {
 	n := l.nodes[node]
 	if n == nil {
@@ -215,8 +212,8 @@ func (l *Leases) leaseOf(node string) *lease {
 	return n
 }
 
-// ObserveWorker records that a node is a worker. Call it before each Heartbeat of a worker: the table counts every
-// other node as a server.
+// ObserveWorker records that a node is a worker. Call it before each Heartbeat of a worker, because a node counts as a
+// server by default.
 func (l *Leases) ObserveWorker(node string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -273,9 +270,8 @@ func (l *Leases) ObserveReport(node string, incarnation uint64) {
 	}
 }
 
-// Contact returns the monotonic time at which the leader last confirmed contact to a node. The leader counts all waits
-// for a silent node from this time. For an unknown node, the waits begin now. ok is false if this node is not the
-// leader.
+// Contact returns the monotonic time at which the leader last confirmed contact with a node. A node's silence is measured
+// from this time. For an unknown node, it returns the current time. ok is false if this server is not the leader.
 func (l *Leases) Contact(node string) (answered int64, ok bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -284,7 +280,7 @@ func (l *Leases) Contact(node string) (answered int64, ok bool) {
 	}
 	n := l.leaseOf(node)
 	if n.heard == 0 {
-		// Do not compare with an unset n.heard: n.answered is negative if the node fell silent before this machine
+		// Zero means unset, so max must not be used: n.answered is negative if the node fell silent before this machine
 		// booted.
 		return n.answered, true
 	}
@@ -310,15 +306,15 @@ func (l *Leases) Hold(node string) {
 	l.leaseOf(node).holds++
 }
 
-// Settle ends a Hold. index is the log index of the decision, or 0 if nothing was committed; the node must apply that
-// index before it can use its next lease. If known is false, the decision may or may not have been committed, and the
-// node gets no lease for the rest of the term.
+// Settle ends a Hold. The parameter index is the log index of the decision, or 0 if nothing was committed. The node
+// must apply that index before it can use its next lease. Pass known = false if the decision may or may not have been
+// committed. The node then gets no lease for the rest of the term.
 func (l *Leases) Settle(node string, index uint64, known bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	n := l.nodes[node]
 	if n == nil || n.holds == 0 {
-		// A new term has begun since the Hold, and has reset the table.
+		// A new term has begun since the Hold, and Open has reset all leases.
 		return
 	}
 	n.holds--
@@ -354,8 +350,8 @@ func (l *Leases) isFrozen(term int) bool {
 	return l.open && l.freezer.frozen && l.freezer.term == term
 }
 
-// Thaw ends a Freeze. index is that of the entry which set cluster time. It becomes the floor of every lease, so each
-// node must apply the new time before it starts work again (rule 4).
+// Thaw ends a Freeze. The parameter index is the log index of the entry that set cluster time. It becomes the floor of
+// every lease, so each node must apply the new time before it starts work again (rule 4).
 func (l *Leases) Thaw(term int, index uint64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

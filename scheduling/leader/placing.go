@@ -12,18 +12,18 @@ import (
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
-// placePoll is the longest time between two tries to place a pending shard. Placement also depends on facts outside the
-// store, such as the load of the nodes, whose changes do not wake the loop.
+// placePoll is the longest time between two tries to place a pending shard. Polling is needed because placement also
+// depends on facts outside the store, such as the load of the nodes.
 const placePoll = time.Second
 
-// placeShards is the loop that assigns pending shards to nodes. It also skips the runs that overlap another run or miss
-// their deadline while their gate has no node.
+// placeShards is the loop that assigns pending shards to nodes. If a run's gate is still pending, this loop also skips
+// the run when it overlaps another run or misses its deadline.
 func (l *Leader) placeShards(ctx context.Context) error {
 	for ctx.Err() == nil {
 		began := l.Clock.Mono()
 		ready := l.Leases.Changed()
 		v := l.Store.Watch()
-		// Watch the settings, because the end of a binding pause can let shards run without changing their rows.
+		// Watch the settings too. They hold some pauses, and ending such a pause can unblock a shard without changing it.
 		v.Settings()
 		plan := l.planPending(v)
 		planned := l.Clock.Mono()
@@ -76,11 +76,11 @@ func (l *Leader) lastContact(node string) time.Duration {
 	return 0
 }
 
-// planGap returns the minimum pause after a plan that took the given time. A plan reads all attempts of each node that
-// has changed. Without a pause, the leader of a busy cluster would spend most of its time planning.
+// planGap returns how long to pause after a plan that took the given time to compute. Without a pause, the leader of a
+// busy cluster would spend most of its time planning.
 func planGap(took time.Duration) time.Duration { return min(4*took, 30*time.Millisecond) }
 
-// throttle blocks until gap has passed since the monotonic time since, or until ctx is done.
+// throttle blocks until the monotonic clock reaches since + gap, or until ctx is done.
 func (l *Leader) throttle(ctx context.Context, since int64, gap time.Duration) {
 	gap -= time.Duration(l.Clock.Mono() - since)
 	if gap <= 0 {
@@ -126,8 +126,8 @@ func (l *Leader) commitPlan(ctx context.Context, p *placement.Plan) {
 	displace(fsm.DisplaceSkip, p.Skip, "")
 	l.explainMisses(ctx, p.Miss)
 	displace(fsm.DisplaceMiss, p.Miss, "")
-	// Leave absent nodes out before giving up orphaned shards, because the shards of a run that a left-out shard has
-	// called may be among the orphaned ones.
+	// Commit p.LeftOut before p.Orphaned. A shard in p.LeftOut may have called another job, whose shards are then in
+	// p.Orphaned. They should be left out together with their caller, instead of failing.
 	for why, items := range p.LeftOut {
 		displace(fsm.DisplaceLeaveOut, items, why)
 	}

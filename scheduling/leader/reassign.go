@@ -43,15 +43,14 @@ func (l *Leader) reassignWork(ctx context.Context) error {
 	return nil
 }
 
-// reassignFrom moves the attempts of a failed node that certainly have not started, and declares lost those that can
-// safely be replaced; see classify. The node is granted no lease until the decisions are in the log, so it cannot start
-// an attempt that is being moved (rule 5).
+// reassignFrom takes attempts away from a failed node: it moves them or declares them lost, as classify decides. The
+// node gets no lease until the decisions are in the log, so it cannot start an attempt that is being moved (rule 5).
 func (l *Leader) reassignFrom(ctx context.Context, v *fsm.View, n *model.Node) {
 	if l.classify(v, n).empty() {
 		return
 	}
 	l.Leases.Hold(n.ID)
-	// Classify again, because the node may have been granted a lease between the first check and the hold.
+	// Classify again, because the node may have been granted a lease between the first check and the call of Hold.
 	out := l.classify(l.Store.Read(), n)
 	index, known := uint64(0), true
 	for _, d := range []struct {
@@ -73,8 +72,8 @@ func (l *Leader) reassignFrom(ctx context.Context, v *fsm.View, n *model.Node) {
 // maxDisplaced is the maximum number of attempts in one DisplaceShards command.
 const maxDisplaced = 1000
 
-// displace commits a decision about attempts, in as many commands as it takes. It returns the index of the last
-// command that was applied, and the error that stopped it.
+// displace commits DisplaceShards commands for the given attempts, until all are handled or a command fails. It returns
+// the index of the last command that was applied, and the error, if any.
 func (l *Leader) displace(ctx context.Context, kind fsm.DisplaceKind, items []model.AttemptRef, reason string) (index uint64, err error) {
 	for len(items) > 0 && err == nil {
 		cmd := fsm.DisplaceShards{At: l.Clock.Now(), Kind: kind, Items: items[:min(len(items), maxDisplaced)], Reason: reason}
@@ -95,8 +94,8 @@ type nodeVerdict struct {
 
 func (v nodeVerdict) empty() bool { return len(v.move)+len(v.unclaimed)+len(v.lose) == 0 }
 
-// nodeFailure holds the leader's evidence that a node has failed. Its cluster times are upper bounds, because the node's
-// clock may be ahead of the leader's.
+// nodeFailure holds the leader's evidence that a node has failed. The node's clock may be ahead of the leader's, so
+// each model.Time field holds the latest time that the node's clock could have shown.
 type nodeFailure struct {
 	node *model.Node
 	// quiet is the time since the leader last responded to the node, and lastContact is the cluster time of that
@@ -107,7 +106,7 @@ type nodeFailure struct {
 	leaseEnd     model.Time
 	leaseExpired bool
 	// refused is set if the node's machine has refused a connection, which shows that its agent has exited (rule 17).
-	// The refusal was observed at refusedAt, and covers the incarnations up to refusedIncarnation.
+	// refusedAt is the time of the refusal. refusedIncarnation is the newest incarnation that is known to have exited.
 	refused            bool
 	refusedAt          model.Time
 	refusedIncarnation uint64
@@ -121,7 +120,7 @@ func (l *Leader) failureOf(v *fsm.View, n *model.Node) (nodeFailure, bool) {
 		return nodeFailure{}, false
 	}
 	if fresh := v.Node(n.ID); fresh != nil {
-		// Use the node's row from v, because setting cluster time shifts the times in it.
+		// n may come from an older view. If cluster time has been set since then, the times in n are outdated.
 		n = fresh
 	}
 	// Read the monotonic clock first. A delay before the next line then makes the computed cluster times later, so
@@ -191,7 +190,7 @@ func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 		case dead, l.mayReplace(v, s, f):
 			out.lose = append(out.lose, s.Ref())
 		case !unstarted:
-			// A running attempt can only be declared lost, and it is too early for that.
+			// A running attempt cannot be moved, and it is too early to declare it lost.
 		case f.leaseExpired && earliestStart >= f.leaseEnd, agentGone && earliestStart > f.refusedAt:
 			out.move = append(out.move, s.Ref())
 		}
@@ -199,14 +198,14 @@ func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 	return out
 }
 
-// awaitsHandOver reports whether an attempt is an XXL-JOB call that should not be declared lost yet. Its handler runs
-// on another machine and survives the node, so another server can take over the call (rule 38).
+// awaitsHandOver reports whether an attempt is an XXL-JOB call that should not be declared lost yet. The call's handler
+// runs on another machine and outlives the failed node, so another server can wait for its result (rule 38).
 func (l *Leader) awaitsHandOver(task *model.Task, s *model.Shard, quiet time.Duration) bool {
 	return s.Current.Call.WasSent() && quiet < l.Timing.fenceAfter(task)
 }
 
-// mayReplace reports whether a node has been silent for long enough that the leader may replace an attempt which could
-// have started there. By then the node has killed the attempt, unless its task is allowed to run twice (rule 19).
+// mayReplace reports whether a node has been silent for so long that the leader may replace an attempt which may have
+// started there. After that long, the node has killed the attempt itself. An idempotent task is replaced sooner (rule 19).
 func (l *Leader) mayReplace(v *fsm.View, s *model.Shard, f nodeFailure) bool {
 	wait, limited := l.Timing.LossWait(v, s, f.lastContact)
 	return limited && f.quiet >= wait

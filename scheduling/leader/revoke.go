@@ -10,9 +10,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// This file implements rule 32 in docs/design/protocol.md: the leader records in the log that a silent node has no
-// lease, and how long it has been silent. A new leader can then continue the wait for that node's attempts instead of
-// starting it again.
+// This file implements rule 32 in docs/design/protocol.md. The leader waits for some time before it declares the
+// attempts of a silent node lost. It records in the log that the node has no lease, and how long the node has been
+// silent, so that a new leader can continue that wait instead of starting over.
 
 // maxRevocations is the maximum number of nodes in one RevokeLeases command. Any others are revoked in the next pass.
 const maxRevocations = 1000
@@ -26,8 +26,7 @@ func (l *Leader) revokeSilent(ctx context.Context, v *fsm.View) {
 			continue
 		}
 		l.Leases.Hold(n.ID)
-		// Measure the silence only after the hold is in place, because the node may have been granted a lease just
-		// before it.
+		// Call Hold first and measure the silence afterwards, because until Hold the node can still be granted a lease.
 		silent := model.Duration(l.lastContact(n.ID))
 		wait := model.Duration(l.Timing.longestLossWait(v, n.ID, cmd.At.Add(-silent)))
 		cmd.Nodes = append(cmd.Nodes, fsm.SilentNode{ID: n.ID, Silent: silent, Stopped: l.Leases.hasRetired(n), Wait: wait})
@@ -44,9 +43,9 @@ func (l *Leader) revokeSilent(ctx context.Context, v *fsm.View) {
 
 // needsRevocation reports whether the leader should record a node's silence in the log, for the first time or again.
 //
-// The record is repeated because a server that restarts does not know when an entry was written. It can only add the
-// recorded silence to the time since it replayed the entry. The interval between records grows with the silence, so a
-// node that stays away for a year costs about a hundred entries.
+// A restarted server does not know how old a replayed entry is, so it knows only the duration of silence that the entry
+// states. The leader therefore repeats the entry with the longer duration. It does so at growing intervals: a node that
+// stays away for a year costs about a hundred entries.
 func (l *Leader) needsRevocation(v *fsm.View, n *model.Node) bool {
 	silent := l.lastContact(n.ID)
 	if silent < l.Timing.leaseExpiry() {
@@ -67,8 +66,8 @@ func (l *Leader) needsRevocation(v *fsm.View, n *model.Node) bool {
 // revocation records when this server applied the log entry that revoked a node's lease.
 type revocation struct {
 	index uint64
-	// since is the monotonic time at which this server applied the entry, minus the silence that the entry records. No
-	// leader has granted the node a lease after this time.
+	// since is the monotonic time from which the node counts as silent: when this server applied the entry, minus how
+	// long the node had already been silent (Revoked.Silent). No leader has granted the node a lease after this time.
 	since int64
 }
 
@@ -84,8 +83,8 @@ func (l *Leases) WatchRevocations(ctx context.Context, store *fsm.Store) error {
 	return nil
 }
 
-// noteRevocations updates l.revocations from the nodes that are currently revoked. It adds the new revocations, and
-// drops those of nodes that have registered again.
+// noteRevocations updates l.revocations from the list of nodes whose lease is currently revoked. It adds the new
+// revocations, and forgets the nodes that are no longer in the list.
 func (l *Leases) noteRevocations(nodes []*model.Node) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -98,8 +97,8 @@ func (l *Leases) noteRevocations(nodes []*model.Node) {
 	l.revocations = notes
 }
 
-// revocationOf returns this server's record of a node's current revocation. If it has none yet, it assumes that the
-// entry was written just now. That underestimates the silence, which is safe. The caller holds l.mu.
+// revocationOf returns this server's record of a node's current revocation. If there is no record yet, it assumes that
+// the lease was revoked just now. That can only make the leader wait longer, which is safe. The caller holds l.mu.
 func (l *Leases) revocationOf(n *model.Node) revocation {
 	if known, ok := l.revocations[n.ID]; ok && known.index == n.Revoked.Index {
 		return known
@@ -107,8 +106,8 @@ func (l *Leases) revocationOf(n *model.Node) revocation {
 	return revocation{index: n.Revoked.Index, since: l.mono() - int64(n.Revoked.Silent)}
 }
 
-// resumeWaits is called after Open. For each node whose lease the log has revoked, it moves the time of the last grant
-// back from the election to the start of the node's silence.
+// resumeWaits is called after Open, which treats every lease as granted just now. For each node whose lease the log has
+// revoked, resumeWaits sets the time of the last grant back to when the node fell silent.
 func (l *Leases) resumeWaits(nodes []*model.Node) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -19,13 +19,13 @@ const (
 	// A batch is full once it has maxBatch commands or maxBatchBytes bytes.
 	maxBatch      = 512
 	maxBatchBytes = 1 << 20
-	// An entry with at least crowd commands shows that the cluster is busy. The proposer then waits batchDelay for more
-	// commands before it writes the next entry, because every entry costs each server a write and two syncs.
+	// crowd is the number of commands in one entry from which the cluster counts as busy. After such an entry, the
+	// proposer waits batchDelay to collect more commands, because every entry costs each server a write and two syncs.
 	crowd      = 5
 	batchDelay = 3 * time.Millisecond
-	// clientDelay replaces batchDelay when at least crowd API clients are active. Such clients tend to send their next
-	// request as soon as they get a response, so the proposer waits until all of them are back, but at most this long.
-	// It exceeds batchDelay because a request that a follower forwards takes longer to return.
+	// clientDelay is the longest wait for more commands while many API clients (crowd or more) are active. Clients tend
+	// to send a new request right after each response, so the proposer waits for one request from each. The delay is
+	// longer than batchDelay to allow for requests that a follower forwards.
 	clientDelay = 8 * time.Millisecond
 )
 
@@ -38,7 +38,7 @@ type Proposer struct {
 	leads func() bool
 	// allowed returns an error if the cluster's log format does not permit the opcode.
 	allowed func(model.Opcode) error
-	// caller returns the API caller on whose behalf a context proposes, or nil.
+	// caller returns the API user or token that a context belongs to, or nil if there is none.
 	caller func(context.Context) *model.Actor
 	store  *fsm.Store
 	// urgent holds claims, and queue holds all other commands. Claims are written first, because a node cannot start an
@@ -63,8 +63,8 @@ type outcome struct {
 	err    error
 }
 
-// New returns a Proposer that writes entries with apply. It accepts a command only while leads returns true and allowed
-// returns nil for its opcode. No command is written until Run is called.
+// New returns a Proposer. The parameters are described at the fields of the same names. No command is written until Run
+// is called.
 func New(
 	store *fsm.Store, leads func() bool, allowed func(model.Opcode) error, caller func(context.Context) *model.Actor,
 	apply func(context.Context, []byte) (raftnode.Applied, error),
@@ -151,8 +151,8 @@ func UnknownFate(err error) error {
 // Run writes the queued commands to the log until ctx is done, and then fails the remaining ones with
 // transport.ErrNoLeader.
 //
-// Only one entry is in flight at a time, and the next batch accumulates meanwhile. With two entries in flight, each
-// would hold about half as many commands but cost the servers just as much.
+// Only one entry is in flight at a time, and the next batch accumulates meanwhile. Allowing two would halve the size of
+// the batches, and so double the number of syncs.
 func (p *Proposer) Run(ctx context.Context) error {
 	defer p.drain()
 	var last, next batch
@@ -176,11 +176,11 @@ func (p *Proposer) Run(ctx context.Context) error {
 	return nil
 }
 
-// commitRest proposes again the commands that Apply did not execute because their entry had used up its budget. They
-// keep their order, and only claims may overtake them.
+// commitRest proposes again the commands that Apply did not execute because their entry had used up its budget. The
+// commands keep their order, but newly queued claims are written ahead of them.
 //
-// fitted is the number of commands that the previous entry did execute. The next entry takes at most twice that many of
-// the rest, so that a long batch is not written to the log again and again.
+// The parameter fitted is the number of commands that Apply executed in the previous entry. Each new entry repeats at
+// most twice that number, so that the log does not fill up with commands that Apply will not reach.
 func (p *Proposer) commitRest(ctx context.Context, rest []*proposal, fitted int) {
 	for len(rest) > 0 && ctx.Err() == nil {
 		size := min(len(rest), 2*max(fitted, 1))
@@ -230,8 +230,8 @@ func (b *batch) add(prop *proposal) {
 
 func (b *batch) full() bool { return len(b.proposals) >= maxBatch || b.bytes >= maxBatchBytes }
 
-// live returns the proposals whose context is not done, and fails the others. The leader's loops propose with a context
-// that ends with their term, so a decision from one term is never written in a later one.
+// live returns the proposals whose context is not done, and fails the others. The leader cancels the contexts of its
+// own proposals when its term ends, so a decision from one term is never written in a later term.
 func (b *batch) live() (live []*proposal) {
 	for _, prop := range b.proposals {
 		if prop.ctx.Err() != nil {
@@ -244,8 +244,8 @@ func (b *batch) live() (live []*proposal) {
 }
 
 // gather fills the next batch. It blocks until there is at least one command, waits briefly for more if the cluster is
-// busy, and then adds everything that is queued. crowded says whether the previous entry had many commands. gather
-// returns false if ctx is done.
+// busy, and then adds everything that is queued. The parameter crowded is true if the previous entry had many commands.
+// The result is false if ctx is done.
 func (p *Proposer) gather(ctx context.Context, b *batch, crowded bool, clients *transport.Crowd) bool {
 	if len(b.proposals) == 0 {
 		select {
@@ -299,8 +299,8 @@ func (b *batch) take(queue <-chan *proposal) {
 	}
 }
 
-// commit writes the commands as one log entry, and waits until it is applied. Unless the entry's fate is unknown, an
-// error means that it is not in the log, and is reported as transport.ErrNoLeader.
+// commit writes the commands as one log entry, and waits until it is applied. It returns model.ErrUnknownFate if the
+// entry may or may not be committed, and transport.ErrNoLeader if the entry is certainly not in the log.
 func (p *Proposer) commit(ctx context.Context, batch []*proposal) (raftnode.Applied, error) {
 	entry := batch[0].entry
 	if len(batch) > 1 {
