@@ -9,9 +9,8 @@ import (
 	"testing/synctest"
 
 	"github.com/rota-scheduler/rota/fsm/disk/dirtree/mounttest"
-	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/internal/workdir"
-	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
 func TestAMountedShareOutlivesItsDirectory(t *testing.T) {
@@ -81,7 +80,7 @@ func TestAHungMountDoesNotBlockSweeps(t *testing.T) {
 		if err == nil || strings.Count(err.Error(), "is a mount point") != 2 || mounttest.Exists(d.Path+"/run-3") {
 			t.Errorf("sweeping workspaces: %v", err)
 		}
-		if _, err := proc.Sweep(t.Context(), proc.SweepOptions{Root: dir + "/output"}); err == nil {
+		if _, err := outputfs.NewSweeper(dir+"/output").Sweep(t.Context(), outputfs.Limits{}); err == nil {
 			t.Error("the output sweep did not report the mount point")
 		}
 	})

@@ -74,10 +74,10 @@ func mayImport(from, to string) bool {
 var kept = map[string][]string{
 	"github.com/hashicorp/raft":              {"fsm/...", "transport", "membership/...", "cmd/rota/agent/..."},
 	"github.com/adhocore/gronx":              {"scheduling/..."},
-	"github.com/hashicorp/hcl/v2":            {"scheduling/language/jobspec", "scheduling/language/joblang", "scheduling/language/jobedit", "scheduling/language/expr", "scheduling/importer/nomad", "cmd/rota/agent/internal/config", "cmd/rota/cli/...", "cmd/rota/setup"},
+	"github.com/hashicorp/hcl/v2":            {"scheduling/language/jobspec", "scheduling/language/joblang", "scheduling/language/jobedit", "scheduling/language/expr", "scheduling/importer/nomad", "cmd/rota/agent/config", "cmd/rota/cli/...", "cmd/rota/setup"},
 	"github.com/getkin/kin-openapi":          {"transport/openapitest"},
 	"github.com/evanw/esbuild":               {"transport/httpapi/ui/build"},
-	"github.com/prometheus":                  {"cmd/rota/agent/metrics", "cmd/rota/agent/internal/ports", "cmd/rota/agent/internal/preflight"},
+	"github.com/prometheus":                  {"cmd/rota/agent/metrics", "cmd/rota/agent/ports", "cmd/rota/agent/preflight"},
 	"github.com/coreos/go-oidc/v3":           {"transport/httpapi/internal/oidc"},
 	"golang.org/x/oauth2":                    {"transport/httpapi/internal/oidc"},
 	"github.com/minio/minio-go/v7":           {"scheduling/executor/objectstore"},

@@ -19,6 +19,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/test/cluster"
@@ -95,7 +96,7 @@ func (f *fleet) grow(size int, token func(i int) string) {
 }
 
 func (w *simWorker) start() (err error) {
-	cfg := agent.Config{Name: w.name, DataDir: filepath.Join(w.fleet.dir, w.name), TokenFile: w.token, Join: w.fleet.cluster.HTTPAddrs()}
+	cfg := config.Config{Name: w.name, DataDir: filepath.Join(w.fleet.dir, w.name), TokenFile: w.token, Join: w.fleet.cluster.HTTPAddrs()}
 	w.agent, err = agent.StartWorker(context.Background(), cfg, agent.Seams{
 		Build: api.Version{Version: "simulated"}, Logger: slog.New(slog.DiscardHandler), Dial: w.dial, ItemsDir: cfg.DataDir,
 		KeepProcesses: true, NoDiskWatch: true, Processes: w.processes.open, Load: simLoad,

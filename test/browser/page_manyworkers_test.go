@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/test/cluster"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -42,7 +43,7 @@ func (s *site) startIdleWorkers(region string, count int, tokenFlags ...string) 
 	for i := range workers {
 		starting.Go(func() {
 			name := fmt.Sprintf("%s-%03d", region, i)
-			cfg := agent.Config{Name: name, DataDir: filepath.Join(dir, name), TokenFile: token, Join: s.HTTPAddrs()}
+			cfg := config.Config{Name: name, DataDir: filepath.Join(dir, name), TokenFile: token, Join: s.HTTPAddrs()}
 			var err error
 			if workers[i], err = agent.StartWorker(context.Background(), cfg, agent.Seams{
 				Build: api.Version{Version: "simulated"}, Logger: slog.New(slog.DiscardHandler), ItemsDir: cfg.DataDir, NoDiskWatch: true,

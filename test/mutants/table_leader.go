@@ -99,8 +99,8 @@ var leaderMutants = []mutant{
 	{
 		name: "old-clock-file", breaks: "the saved cluster time counts as a new sample, however old it is.",
 		promise: "no job starts early (rule 0).",
-		edits:   []edit{{"cmd/rota/agent/internal/clockfile/clockfile.go", `RestoreAt(saved.Offset, saved.Doubt, saved.At)`, `Restore(saved.Offset, saved.Doubt)`}},
-		test:    "^TestAnOldFileDoesNotOutweighASlowSample$", in: "./cmd/rota/agent/internal/clockfile",
+		edits:   []edit{{"cmd/rota/agent/clockfile/clockfile.go", `RestoreAt(saved.Offset, saved.Doubt, saved.At)`, `Restore(saved.Offset, saved.Doubt)`}},
+		test:    "^TestAnOldFileDoesNotOutweighASlowSample$", in: "./cmd/rota/agent/clockfile",
 	},
 	{
 		name: "former-leader", breaks: "what a node had while it led does not count as a sample of cluster time.",

@@ -2,7 +2,7 @@ package main
 
 const (
 	handoverDir  = "membership/raftnode/handover"
-	logformatDir = "cmd/rota/agent/internal/logformat"
+	logformatDir = "cmd/rota/agent/logformat"
 )
 
 // operationsMutants break the rules for regions, upgrades, and nodes that freeze or share a name.
@@ -58,7 +58,7 @@ var operationsMutants = []mutant{
 	{
 		name: "old-agent-replaced", breaks: "a reload replaces an agent that is too old for the new program to take over.",
 		promise: "the manual's procedures work (P13).",
-		edits:   []edit{{"cmd/rota/agent/internal/preflight/upgrade.go", "format != 0 && format < model.MinFormat", "format < 0"}},
+		edits:   []edit{{"cmd/rota/agent/preflight/upgrade.go", "format != 0 && format < model.MinFormat", "format < 0"}},
 		test:    "^TestReloadRefusesOldAgent$/^0.4.0$", in: "./test/e2e",
 	},
 }

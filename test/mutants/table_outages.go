@@ -42,10 +42,10 @@ var outageMutants = []mutant{
 		name: "clock-restart-late", breaks: "a leader uses a time from wall clocks although the log has not recorded that.",
 		promise: "one attempt at a time (P3, rule 19).",
 		edits: []edit{{
-			"cmd/rota/agent/internal/bootstrapclock/resume.go", `if err := record(ctx); err != nil {`,
+			"cmd/rota/agent/bootstrapclock/resume.go", `if err := record(ctx); err != nil {`,
 			`b.begin(choice); if err := record(ctx); err != nil {`,
 		}},
-		test: "^TestResumeRecordsTheRestartFirst$", in: "./cmd/rota/agent/internal/bootstrapclock",
+		test: "^TestResumeRecordsTheRestartFirst$", in: "./cmd/rota/agent/bootstrapclock",
 	},
 	{
 		name: "clock-restart-moves", breaks: "an attempt that has started is moved because cluster time has gone back.",
@@ -56,14 +56,14 @@ var outageMutants = []mutant{
 	{
 		name: "clock-restart-old-sample", breaks: "a leader continues from a time that a restart has replaced.",
 		promise: "one attempt at a time (P3, rule 0).",
-		edits:   []edit{{"cmd/rota/agent/internal/bootstrapclock/resume.go", ` && r.Restarts == restarts`, ` && restarts > 0`}},
-		test:    "^TestResumeContinuesOnlyTheLatestTime$", in: "./cmd/rota/agent/internal/bootstrapclock",
+		edits:   []edit{{"cmd/rota/agent/bootstrapclock/resume.go", ` && r.Restarts == restarts`, ` && restarts > 0`}},
+		test:    "^TestResumeContinuesOnlyTheLatestTime$", in: "./cmd/rota/agent/bootstrapclock",
 	},
 	{
 		name: "clock-restart-under-lease", breaks: "cluster time is restarted while a node may have a lease.",
 		promise: "one attempt at a time (P3, rule 0).",
-		edits:   []edit{{"cmd/rota/agent/internal/bootstrapclock/resume.go", `max(choice.wait, b.cfg.LeaseExpiry)`, `choice.wait`}},
-		test:    "^TestResumeContinuesOnlyTheLatestTime$", in: "./cmd/rota/agent/internal/bootstrapclock",
+		edits:   []edit{{"cmd/rota/agent/bootstrapclock/resume.go", `max(choice.wait, b.cfg.LeaseExpiry)`, `choice.wait`}},
+		test:    "^TestResumeContinuesOnlyTheLatestTime$", in: "./cmd/rota/agent/bootstrapclock",
 	},
 	{
 		name: "claim-not-awaited", breaks: "a node starts an attempt that the log shows as unclaimed.",

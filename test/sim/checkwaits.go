@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/test/check"
@@ -94,7 +94,7 @@ func wrongResults(v *fsm.View, run *model.Run, starts []Start) (problems []strin
 }
 
 // workspaceDir returns the directory in which the host's agent keeps workspaces.
-func (n *Node) workspaceDir() string { return (&agent.Config{DataDir: n.dir}).Workspaces() }
+func (n *Node) workspaceDir() string { return (&config.Config{DataDir: n.dir}).Workspaces() }
 
 // workspaces returns the names of the workspaces on the host's disk.
 func (n *Node) workspaces() (names []string) {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/replicas"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
@@ -52,7 +52,7 @@ func TestOddReplicaStops(t *testing.T) {
 		odd.alter("tick")
 		var err error
 		c.Wait("the odd node stops", compareWithin, func() bool { err = odd.fault(); return err != nil })
-		if !errors.Is(err, agent.ErrStateDiffers) {
+		if !errors.Is(err, replicas.ErrStateDiffers) {
 			t.Errorf("it ended with %v", err)
 		}
 		odd.Kill()

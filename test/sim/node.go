@@ -16,6 +16,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/membership"
@@ -94,7 +95,7 @@ func (n *Node) Start() {
 	seams.Synchronised, seams.Machine, seams.Pace, seams.CompareEvery = synchronised, n.Name, f, c.opts.CompareEvery
 	seams.Stores, seams.RaftTimings, seams.StallTimeout = &stores, &raftTimings, c.opts.StallTimeout*f
 	seams.ArchiveRoom = n.checkRoom
-	a, err := agent.Start(context.Background(), agent.Config{
+	a, err := agent.Start(context.Background(), config.Config{
 		Name: n.Name, DataDir: n.dir, Bind: n.IP, HTTPPort: 7700, RPCPort: 7701, GossipPort: 7702,
 		Join: join, BootstrapExpect: n.expects(), Capacity: c.opts.Capacity, Region: c.opts.Regions[n.Name], NoJobs: len(c.workers) > 0,
 		Metrics: metrics.Settings{MaxJobs: 100},

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -79,7 +80,7 @@ func (n *Node) startWorker() {
 	n.dead = make(chan struct{})
 	seams := n.seams()
 	seams.NoDiskWatch, seams.Hardware = true, n.Name
-	cfg := agent.Config{Name: strings.TrimSuffix(n.Name, "-clone"), DataDir: n.dir, Join: join, TokenFile: c.tokenFile, Capacity: c.opts.Capacity}
+	cfg := config.Config{Name: strings.TrimSuffix(n.Name, "-clone"), DataDir: n.dir, Join: join, TokenFile: c.tokenFile, Capacity: c.opts.Capacity}
 	var err error
 	if n.worker, err = agent.StartWorker(context.Background(), cfg, seams); err != nil {
 		c.t.Fatalf("starting %s: %v", n.Name, err)

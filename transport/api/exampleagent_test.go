@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -33,7 +34,7 @@ func startAgent() (addr string, stop func()) {
 	dir, err := os.MkdirTemp("", "rota-example-")
 	must(err)
 
-	cfg := agent.Config{Name: "node-1", DataDir: dir, Bind: "127.0.0.1", BootstrapExpect: 1, Capacity: 100}
+	cfg := config.Config{Name: "node-1", DataDir: dir, Bind: "127.0.0.1", BootstrapExpect: 1, Capacity: 100}
 	// A single node has no peer to wait for, so it can elect itself at once.
 	timings := raftnode.FastTimings()
 	timings.Heartbeat, timings.Election, timings.LeaderLease = 30*time.Millisecond, 30*time.Millisecond, 25*time.Millisecond

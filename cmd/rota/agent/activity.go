@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/load"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership/worker/wire"

@@ -13,11 +13,11 @@ import (
 
 	"github.com/hashicorp/memberlist"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/autobackup"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/autobackup"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/load"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/replicas"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/security"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
@@ -177,11 +177,7 @@ type Agent struct {
 
 // Start starts a node and returns when it listens; it may have no leader yet.
 // ctx bounds the start only. The caller must call Wait or Stop.
-func Start(ctx context.Context, cfg Config, seams Seams) (*Agent, error) {
-	return start(ctx, config.Config(cfg), seams)
-}
-
-func start(ctx context.Context, cfg config.Config, seams Seams) (*Agent, error) {
+func Start(ctx context.Context, cfg config.Config, seams Seams) (*Agent, error) {
 	if err := cfg.Complete(); err != nil {
 		return nil, err
 	}

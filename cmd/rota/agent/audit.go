@@ -3,7 +3,7 @@ package agent
 import (
 	"context"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/auditlog"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/auditlog"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport"

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/restore"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/restore"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/security"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/security"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/membership/fanout"
 	"github.com/rota-scheduler/rota/transport/api"

@@ -14,8 +14,8 @@ import (
 	autopilot "github.com/hashicorp/raft-autopilot"
 	"golang.org/x/sync/singleflight"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/load"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/load"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/logformat"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"

@@ -5,16 +5,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/preflight"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/logging"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/preflight"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/supervision"
 	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/api"
 )
-
-// SupervisorProtocol is the newest protocol between agent and supervisor that this program knows.
-const SupervisorProtocol = supervisor.Version
 
 // Command returns `rota agent`. It runs until its context ends.
 func Command(version api.Version) *cobra.Command {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -18,7 +19,7 @@ func TestZerosAreRefused(t *testing.T) {
 		cmd := Command(api.Version{Version: "test"})
 		cmd.SetArgs(append(args, "--data-dir", t.TempDir(), "--bind", "nowhere")) // never to start
 		cmd.SilenceErrors, cmd.SilenceUsage = true, true
-		if err := cmd.ExecuteContext(t.Context()); !errors.Is(err, ErrBadConfig) || !strings.Contains(err.Error(), args[0]) {
+		if err := cmd.ExecuteContext(t.Context()); !errors.Is(err, config.ErrBadConfig) || !strings.Contains(err.Error(), args[0]) {
 			t.Errorf("%v: %v", args, err)
 		}
 	}
@@ -37,7 +38,7 @@ func TestCommandRefusesABadConfiguration(t *testing.T) {
 		cmd.SetArgs(args)
 		cmd.SetOut(&bytes.Buffer{})
 		cmd.SetErr(&bytes.Buffer{})
-		if err := cmd.ExecuteContext(context.Background()); !errors.Is(err, ErrBadConfig) {
+		if err := cmd.ExecuteContext(context.Background()); !errors.Is(err, config.ErrBadConfig) {
 			t.Errorf("%v: error %v", args, err)
 		}
 	}

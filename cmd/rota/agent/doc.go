@@ -4,9 +4,9 @@
 //
 // # Layout
 //
-// Components with logic and state of their own are packages under internal. Each
+// Components with logic and state of their own are packages below this one. Each
 // declares its dependencies as a Config or as constructor arguments, and none
-// imports this package. docs/design/overview.md lists them. This package has:
+// imports this package. This package has:
 //
 //   - Agent, which creates the components (open.go), runs them (agent.go,
 //     leadership.go) and stops them (drain.go, stop.go).
@@ -16,8 +16,7 @@
 //     for requests from other nodes (nodeservice.go) and the bootstrap.
 //   - Adapters that implement one package's interface with another package, such
 //     as output.go.
-//   - The `rota agent` command, and what `rota doctor` and the simulator need
-//     from the internal packages (exports.go).
+//   - The `rota agent` command.
 //
 // # States of a node
 //
@@ -39,7 +38,7 @@
 // # Two processes
 //
 // `rota agent` runs as two processes: a supervisor (package
-// scheduling/executor/supervisor, started by internal/supervision) and its child,
+// scheduling/executor/supervisor, started by package supervision) and its child,
 // the agent that this package implements. The supervisor owns the processes of
 // jobs, and only a stop that the supervisor orders kills them. An agent that
 // fails, is killed or is replaced by a newer program leaves them running for the

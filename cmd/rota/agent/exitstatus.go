@@ -3,9 +3,9 @@ package agent
 import (
 	"errors"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/keyrecord"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/replicas"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/keyrecord"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/replicas"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/supervision"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/membership/datadir"

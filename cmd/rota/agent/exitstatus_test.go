@@ -5,8 +5,9 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/replicas"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/supervision"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/membership/datadir"
 	"github.com/rota-scheduler/rota/membership/raftnode"
@@ -22,7 +23,7 @@ func TestExitStatus(t *testing.T) {
 		"in use":          {fmt.Errorf("opening: %w", datadir.ErrInUse), supervisor.StatusRefused},
 		"lost identity":   {membership.ErrIdentityLost, supervisor.StatusRefused},
 		"corrupt store":   {fmt.Errorf("%w: raft.db", raftnode.ErrCorrupt), supervisor.StatusRefused},
-		"wrong state":     {fmt.Errorf("%w, at log index 7", ErrStateDiffers), supervisor.StatusRefused},
+		"wrong state":     {fmt.Errorf("%w, at log index 7", replicas.ErrStateDiffers), supervisor.StatusRefused},
 		"old supervisor":  {supervision.ErrTooOld, supervisor.StatusRefused},
 		"passing on":      {&supervisor.AgentError{Status: 7}, 7},
 		"disk full":       {raftnode.ErrNoSpace, 0},

@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/restore"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/restore"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/membership/raftnode/rafttuner"

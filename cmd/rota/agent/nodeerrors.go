@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/tokenuse"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/tokenuse"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership/nodeerrors"

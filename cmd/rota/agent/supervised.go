@@ -10,12 +10,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/bootstrapclock"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/disk"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/gctuner"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logging"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/supervision"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/bootstrapclock"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/disk"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/gctuner"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/logging"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/supervision"
 	"github.com/rota-scheduler/rota/membership/datadir"
 	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
@@ -99,13 +99,13 @@ func loadMachine(cfg *config.Config, seams *Seams) (err error) {
 // startNode starts a server or a worker, as the configuration says.
 func startNode(ctx context.Context, cfg config.Config, seams Seams) (*runner, error) {
 	if cfg.Worker {
-		w, err := startWorker(ctx, cfg, seams)
+		w, err := StartWorker(ctx, cfg, seams)
 		if err != nil {
 			return nil, err
 		}
 		return &w.runner, nil
 	}
-	a, err := start(ctx, cfg, seams)
+	a, err := Start(ctx, cfg, seams)
 	if err != nil {
 		return nil, err
 	}

@@ -5,7 +5,7 @@ import (
 	"context"
 	"path/filepath"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/logformat"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/logformat"
 	"github.com/rota-scheduler/rota/membership"
 )
 

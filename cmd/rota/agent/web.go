@@ -6,8 +6,8 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/tokenuse"
 	"github.com/rota-scheduler/rota/cmd/rota/agent/metrics"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/tokenuse"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/membership/peers"
 	"github.com/rota-scheduler/rota/transport"

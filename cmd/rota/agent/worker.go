@@ -8,8 +8,8 @@ import (
 	"net"
 	"sync/atomic"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/clockfile"
-	"github.com/rota-scheduler/rota/cmd/rota/agent/internal/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/clockfile"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
@@ -44,12 +44,8 @@ type Worker struct {
 
 // StartWorker starts a worker. It returns before the worker has reached a server; if the cluster refuses the worker,
 // that is reported on Fatal. ctx limits only the start. The caller must call Wait or Stop.
-func StartWorker(ctx context.Context, cfg Config, seams Seams) (*Worker, error) {
+func StartWorker(ctx context.Context, cfg config.Config, seams Seams) (*Worker, error) {
 	cfg.Worker = true
-	return startWorker(ctx, config.Config(cfg), seams)
-}
-
-func startWorker(ctx context.Context, cfg config.Config, seams Seams) (*Worker, error) {
 	if err := cfg.Complete(); err != nil {
 		return nil, err
 	}

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 	"github.com/rota-scheduler/rota/scheduling/language/jobspec"
 )
 
@@ -58,7 +58,7 @@ func TestDocumentedSettings(t *testing.T) {
 			if err := os.WriteFile(path, []byte(settings), 0o600); err != nil {
 				t.Fatal(err)
 			}
-			if _, err := agent.LoadConfig(path); err != nil {
+			if _, err := config.Load(path); err != nil {
 				t.Errorf("%s: %v", file, err)
 			}
 			if got, _ := jobspec.Format(jobspec.Source{Name: path, Bytes: []byte(block[1])}); string(got) != block[1] {

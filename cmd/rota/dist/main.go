@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra/doc"
 
 	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/recovery"
 	"github.com/rota-scheduler/rota/cmd/rota/cli"
 	"github.com/rota-scheduler/rota/cmd/rota/doctor"
 	"github.com/rota-scheduler/rota/cmd/rota/setup"
@@ -34,7 +35,7 @@ func main() {
 // commands returns the program's commands.
 func commands() *cobra.Command {
 	root := cli.New(agent.Command(api.Version{}), api.Version{}, nil)
-	root.AddCommand(agent.RecoverCommand(), setup.Command(), doctor.Command())
+	root.AddCommand(recovery.Command(), setup.Command(), doctor.Command())
 	cli.Organize(root)
 	return root
 }

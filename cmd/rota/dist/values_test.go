@@ -49,7 +49,7 @@ func acceptedValues(t *testing.T) map[string][]string {
 
 		// These are settings of the agent.
 		"log_level": api.LogLevels(),
-		"proxy":     declaredList(t, "cmd/rota/agent/internal/config", "proxySchemes"),
+		"proxy":     declaredList(t, "cmd/rota/agent/config", "proxySchemes"),
 		"role":      model.Roles, // of an OIDC group
 	}
 	entries := []*joblang.Entry{joblang.File()}

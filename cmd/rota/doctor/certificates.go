@@ -4,7 +4,6 @@ import (
 	"context"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -12,7 +11,7 @@ import (
 // warning, because the agent starts and runs jobs with it.
 func checkCertificates(_ context.Context, m *machine) []Finding {
 	var found []Finding
-	for _, c := range agent.CertificatesOf(&m.cfg) {
+	for _, c := range m.cfg.Certificates() {
 		if err := c.Check(model.At(time.Now())); err != nil {
 			found = append(found, warn("replace "+c.Subject+", then systemctl reload rota", "%s: %v", c.Subject, err))
 		} else {

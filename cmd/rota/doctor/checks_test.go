@@ -10,10 +10,11 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -65,7 +66,7 @@ func TestNames(t *testing.T) {
 		"of one that is gone": {node("b", "n1", "down", model.NodeDown), OK, "replaces the node"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			m := &machine{id: "a", cfg: agent.Config{Name: "n1", Advertise: "192.0.2.11", HTTPPort: 7700}, cluster: cluster{nodes: []api.Node{c.other}}}
+			m := &machine{id: "a", cfg: config.Config{Name: "n1", Advertise: "192.0.2.11", HTTPPort: 7700}, cluster: cluster{nodes: []api.Node{c.other}}}
 			want(t, named("name", checkName(t.Context(), m)), "name", c.r, c.text)
 		})
 	}
@@ -75,7 +76,7 @@ func TestNames(t *testing.T) {
 func TestReplacedNode(t *testing.T) {
 	old := api.Node{Node: model.Node{ID: "old", Name: "n1", HTTPAddr: "192.0.2.11:7700", Status: model.NodeReady}, Health: "ok"}
 	for _, id := range []string{"", "new"} {
-		m := &machine{id: id, cfg: agent.Config{Name: "n1", Advertise: "192.0.2.11", HTTPPort: 7700}, cluster: cluster{nodes: []api.Node{old}}}
+		m := &machine{id: id, cfg: config.Config{Name: "n1", Advertise: "192.0.2.11", HTTPPort: 7700}, cluster: cluster{nodes: []api.Node{old}}}
 		want(t, named("name", checkName(t.Context(), m)), "name", OK, "previous node at this address")
 		if m.learnPeers(); len(m.peers) > 0 {
 			t.Errorf("it is to connect to itself: %+v", m.peers)
@@ -101,7 +102,7 @@ func TestDisk(t *testing.T) {
 		"in container":   {proc.Disk{Bytes: 100 << 30, FreeBytes: 50 << 30}, unix.OVERLAYFS_SUPER_MAGIC, Warn, "overlay"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			m := &machine{system: healthy(), cfg: agent.Config{DataDir: t.TempDir()}}
+			m := &machine{system: healthy(), cfg: config.Config{DataDir: t.TempDir()}}
 			m.disk = func(string) (proc.Disk, error) { return c.disk, nil }
 			m.fileSystem = func(string) (int64, error) { return c.kind, nil }
 			want(t, named("disk", checkDisk(t.Context(), m)), "disk", c.r, c.text)
@@ -118,7 +119,7 @@ func TestPodman(t *testing.T) {
 }
 
 func TestPodmanForTheJobUser(t *testing.T) {
-	m := &machine{system: healthy(), cfg: agent.Config{JobUser: "rota"}}
+	m := &machine{system: healthy(), cfg: config.Config{JobUser: "rota"}}
 	m.lookPath = func(string) (string, error) { return "/usr/bin/podman", nil }
 	m.rootlessProblems = func(user string) []proc.RootlessProblem {
 		return []proc.RootlessProblem{{Text: user + " has no home", Fix: "usermod"}}
@@ -140,7 +141,7 @@ func TestDiskSpeed(t *testing.T) {
 		"read-only": {0, errors.New("read-only file system"), Fail, "read-only"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			m := &machine{system: healthy(), cfg: agent.Config{DataDir: t.TempDir()}}
+			m := &machine{system: healthy(), cfg: config.Config{DataDir: t.TempDir()}}
 			m.sync = func(context.Context, string, int) (time.Duration, error) { return c.took, c.err }
 			want(t, named("disk-speed", checkDiskSpeed(t.Context(), m)), "disk-speed", c.r, c.text)
 		})
@@ -152,7 +153,7 @@ func TestDiskThatHangs(t *testing.T) {
 	dir := t.TempDir()
 	synctest.Test(t, func(t *testing.T) {
 		answers := make(chan struct{})
-		m := &machine{system: healthy(), cfg: agent.Config{DataDir: dir}}
+		m := &machine{system: healthy(), cfg: config.Config{DataDir: dir}}
 		m.sync = func(context.Context, string, int) (time.Duration, error) {
 			<-answers
 			return 0, nil
@@ -234,11 +235,11 @@ func TestAgent(t *testing.T) {
 		"moved":          {cluster{nodes: []api.Node{moved}}, Warn, "192.0.2.99"},
 		"not listed":     {cluster{}, Fail, "does not list"},
 		"no leader":      {cluster{nodes: []api.Node{self}, noLeader: time.Now()}, Fail, "no leader since"},
-		"old supervisor": {cluster{nodes: []api.Node{self}, version: api.Version{SupervisorProtocol: agent.SupervisorProtocol - 1}}, Warn, "systemctl restart rota"},
+		"old supervisor": {cluster{nodes: []api.Node{self}, version: api.Version{SupervisorProtocol: supervisor.Version - 1}}, Warn, "systemctl restart rota"},
 		"in no cluster":  {cluster{agentErr: &api.StatusError{Code: api.CodeNoLeader, Message: "this node is in no cluster yet, wait"}}, Fail, "in no cluster yet"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			m := &machine{system: healthy(), running: true, id: "a", cfg: agent.Config{Name: "n1", Advertise: "192.0.2.11", HTTPPort: 7700}, cluster: c.cluster}
+			m := &machine{system: healthy(), running: true, id: "a", cfg: config.Config{Name: "n1", Advertise: "192.0.2.11", HTTPPort: 7700}, cluster: c.cluster}
 			want(t, named("agent", checkAgent(t.Context(), m)), "agent", c.r, c.text)
 		})
 	}

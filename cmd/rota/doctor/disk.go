@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/disk"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/cmd/rota/setup"
 	"github.com/rota-scheduler/rota/membership/raftnode"
@@ -27,7 +27,7 @@ func unfit(kind int64) string {
 func checkDisk(_ context.Context, m *machine) []Finding {
 	dir := m.cfg.DataDir
 	at := setup.Nearest(dir)
-	disk, err := m.disk(at)
+	space, err := m.disk(at)
 	if err != nil {
 		return []Finding{fail("", "%v", err)}
 	}
@@ -35,11 +35,11 @@ func checkDisk(_ context.Context, m *machine) []Finding {
 	if kind, err := m.fileSystem(at); err == nil && unfit(kind) != "" {
 		found = append(found, warn("put data_dir on a local disk", "%s is %s: a node requires durable local storage", dir, unfit(kind)))
 	}
-	found = slices.Concat(found, room(dir, disk), checkWorkspaceDisk(m, disk))
+	found = slices.Concat(found, room(dir, space), checkWorkspaceDisk(m, space))
 	if len(found) > 0 {
 		return found
 	}
-	bytes, _ := disk.Used()
+	bytes, _ := space.Used()
 	if at != dir {
 		return []Finding{ok("%s will be created at the first start; its disk is %.0f%% full", dir, 100*bytes)}
 	}
@@ -49,31 +49,31 @@ func checkDisk(_ context.Context, m *machine) []Finding {
 // checkWorkspaceDisk warns if the workspaces are on another disk than the data directory, and that disk is nearly full.
 func checkWorkspaceDisk(m *machine, data proc.Disk) []Finding {
 	dir := m.cfg.Workspaces()
-	disk, err := m.disk(setup.Nearest(dir))
-	if err != nil || disk.Bytes == data.Bytes && disk.Inodes == data.Inodes {
+	space, err := m.disk(setup.Nearest(dir))
+	if err != nil || space.Bytes == data.Bytes && space.Inodes == data.Inodes {
 		return nil
 	}
-	bytes, inodes := disk.Used()
-	if used := max(bytes, inodes); used >= agent.NearlyFull {
+	bytes, inodes := space.Used()
+	if used := max(bytes, inodes); used >= disk.NearlyFull {
 		return []Finding{warn("free up space, or set workspace_dir to a directory on a larger disk", "the disk of the workspaces in %s is %.0f%% full", dir, 100*used)}
 	}
 	return nil
 }
 
 // room says what the agent would of the room on a disk; nil: nothing.
-func room(dir string, disk proc.Disk) []Finding {
+func room(dir string, space proc.Disk) []Finding {
 	const advice = "free up space, or move the data directory to a larger disk"
-	bytes, inodes := disk.Used()
+	bytes, inodes := space.Used()
 	switch {
-	case disk.FreeBytes < agent.StartBytes:
+	case space.FreeBytes < disk.StartBytes:
 		return []Finding{fail(advice, "the disk of %s is full: the agent cannot start", dir)}
-	case disk.Inodes > 0 && disk.FreeInodes < agent.StartFiles:
+	case space.Inodes > 0 && space.FreeInodes < disk.StartFiles:
 		return []Finding{fail(advice, "the disk of %s has no free inodes, so no file can be created: the agent cannot start", dir)}
-	case disk.Full():
+	case space.Full():
 		return []Finding{warn(advice, "the disk of %s is nearly full: output of jobs is not stored", dir)}
-	case bytes >= agent.NearlyFull:
+	case bytes >= disk.NearlyFull:
 		return []Finding{warn(advice, "the disk of %s is %.0f%% full", dir, 100*bytes)}
-	case inodes >= agent.NearlyFull:
+	case inodes >= disk.NearlyFull:
 		return []Finding{warn(advice, "%.0f%% of the inodes of the disk of %s are in use", 100*inodes, dir)}
 	}
 	return nil
@@ -91,7 +91,7 @@ func checkDiskSpeed(ctx context.Context, m *machine) []Finding {
 	if unix.Access(at, unix.W_OK) != nil && !m.root {
 		return []Finding{skip("this user cannot write to %s: run this as root", at)}
 	}
-	if disk, err := m.disk(at); err == nil && (disk.FreeBytes < agent.StartBytes || disk.Inodes > 0 && disk.FreeInodes < agent.StartFiles) {
+	if space, err := m.disk(at); err == nil && (space.FreeBytes < disk.StartBytes || space.Inodes > 0 && space.FreeInodes < disk.StartFiles) {
 		return []Finding{skip("there is not enough free space for the test")}
 	}
 	ctx, cancel := context.WithTimeout(ctx, syncLimit)

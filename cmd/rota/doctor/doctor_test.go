@@ -40,8 +40,8 @@ func healthy() system {
 	return s
 }
 
-// ports returns three that are free on an address for TCP and UDP.
-func ports(t *testing.T, ip string) [3]int {
+// freePorts returns three that are free on an address for TCP and UDP.
+func freePorts(t *testing.T, ip string) [3]int {
 	t.Helper()
 	var found [3]int
 	for i := range found {
@@ -110,7 +110,7 @@ func want(t *testing.T, all []Finding, name string, r Result, parts ...string) {
 }
 
 func TestHealthyMachine(t *testing.T) {
-	all := look(t, settings(t, ports(t, "127.0.0.1"), ""), healthy())
+	all := look(t, settings(t, freePorts(t, "127.0.0.1"), ""), healthy())
 	seen := map[string]bool{}
 	for _, f := range all {
 		if f.Result == Warn || f.Result == Fail {
@@ -152,7 +152,7 @@ func TestUnusableSettings(t *testing.T) {
 }
 
 func TestPortOfAnotherProgram(t *testing.T) {
-	p := ports(t, "127.0.0.1")
+	p := freePorts(t, "127.0.0.1")
 	tcp, err := net.Listen("tcp", fmt.Sprint("127.0.0.1:", p[1]))
 	if err != nil {
 		t.Fatal(err)
@@ -173,7 +173,7 @@ func TestPortOfAnotherProgram(t *testing.T) {
 
 // TestPortsAreGivenBack: an agent can start as soon as doctor is done.
 func TestPortsAreGivenBack(t *testing.T) {
-	p := ports(t, "127.0.0.1")
+	p := freePorts(t, "127.0.0.1")
 	file := settings(t, p, "")
 	for range 2 {
 		want(t, look(t, file, healthy()), "ports", OK, "free")
@@ -196,7 +196,7 @@ func serve(t *testing.T, addr string, handle http.HandlerFunc) *httptest.Server 
 
 // TestPortsStayFree: an agent can start while doctor looks, and no node tries to connect.
 func TestPortsStayFree(t *testing.T) {
-	p := ports(t, "127.0.0.1")
+	p := freePorts(t, "127.0.0.1")
 	tried := make(chan struct{})
 	node := serve(t, fmt.Sprint("127.0.0.75:", p[0]), func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == transport.DialBackPath { // it thinks about it
@@ -222,21 +222,21 @@ func TestPortsStayFree(t *testing.T) {
 }
 
 func TestAddressOfAnotherMachine(t *testing.T) {
-	all := look(t, settings(t, ports(t, "127.0.0.1"), `bind = "192.0.2.1"`), healthy())
+	all := look(t, settings(t, freePorts(t, "127.0.0.1"), `bind = "192.0.2.1"`), healthy())
 	want(t, all, "address", Fail, "192.0.2.1", "bind = ")
 	want(t, all, "ports", Skip, "address")
 }
 
 func TestNameOfEveryMachine(t *testing.T) {
-	want(t, look(t, settings(t, ports(t, "127.0.0.1"), `name = "localhost"`), healthy()), "name", Fail, "localhost", "name = ")
+	want(t, look(t, settings(t, freePorts(t, "127.0.0.1"), `name = "localhost"`), healthy()), "name", Fail, "localhost", "name = ")
 }
 
 func TestJobUserWhoIsMissing(t *testing.T) {
-	want(t, look(t, settings(t, ports(t, "127.0.0.1"), `job_user = "nobody-of-that-name"`), healthy()), "job-user", Fail, "does not exist", "useradd")
+	want(t, look(t, settings(t, freePorts(t, "127.0.0.1"), `job_user = "nobody-of-that-name"`), healthy()), "job-user", Fail, "does not exist", "useradd")
 }
 
 func TestPeerWithoutAgent(t *testing.T) {
-	all := look(t, settings(t, ports(t, "127.0.0.1"), `join = ["127.0.0.77"]`), healthy())
+	all := look(t, settings(t, freePorts(t, "127.0.0.1"), `join = ["127.0.0.77"]`), healthy())
 	want(t, all, "other-nodes", Warn, "127.0.0.77 is reachable, but no agent is running", "systemctl start rota")
 	want(t, all, "way-back", Skip, "no other node responds")
 }
@@ -250,7 +250,7 @@ func TestPeerThatHangs(t *testing.T) {
 			go io.Copy(io.Discard, far)
 			return near, nil
 		}
-		all := look(t, settings(t, ports(t, "127.0.0.1"), `join = ["127.0.0.76"]`), sys)
+		all := look(t, settings(t, freePorts(t, "127.0.0.1"), `join = ["127.0.0.76"]`), sys)
 		want(t, all, "other-nodes", Warn, "127.0.0.76 accepts connections but does not respond")
 	})
 }
@@ -305,7 +305,7 @@ func TestKeys(t *testing.T) {
 		"a file that went": {"/nowhere/cluster.key", Fail, []string{"no such file", "scp"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			want(t, look(t, settings(t, ports(t, "127.0.0.1"), join+fmt.Sprintf("key_file = %q", c.file)), healthy()), "key", c.r, c.parts...)
+			want(t, look(t, settings(t, freePorts(t, "127.0.0.1"), join+fmt.Sprintf("key_file = %q", c.file)), healthy()), "key", c.r, c.parts...)
 		})
 	}
 }
@@ -341,7 +341,7 @@ func TestWayBack(t *testing.T) {
 				}
 				_ = json.NewEncoder(w).Encode(answer)
 			}))
-			p := ports(t, "127.0.0.1")
+			p := freePorts(t, "127.0.0.1")
 			l, err := net.Listen("tcp", fmt.Sprint("127.0.0.79:", p[0]))
 			if err != nil {
 				t.Fatal(err)
@@ -358,7 +358,7 @@ func TestWayBack(t *testing.T) {
 }
 
 func TestOutput(t *testing.T) {
-	file := settings(t, ports(t, "127.0.0.1"), `name = "localhost"`)
+	file := settings(t, freePorts(t, "127.0.0.1"), `name = "localhost"`)
 	for _, asJSON := range []bool{false, true} {
 		var out bytes.Buffer
 		if err := run(t.Context(), &out, asJSON, file, healthy()); !errors.Is(err, ErrFailed) {
@@ -375,7 +375,7 @@ func TestOutput(t *testing.T) {
 		}
 	}
 	var out bytes.Buffer
-	if err := run(t.Context(), &out, false, settings(t, ports(t, "127.0.0.1"), ""), healthy()); err != nil || !strings.Contains(out.String(), "No check failed; 0 warnings.") {
+	if err := run(t.Context(), &out, false, settings(t, freePorts(t, "127.0.0.1"), ""), healthy()); err != nil || !strings.Contains(out.String(), "No check failed; 0 warnings.") {
 		t.Errorf("%v:\n%s", err, out.String())
 	}
 }
@@ -383,7 +383,7 @@ func TestOutput(t *testing.T) {
 // TestDataDirOfAnotherCluster: a start would not help.
 func TestDataDirOfAnotherCluster(t *testing.T) {
 	const own, theirs = "11111111-1111-4111-8111-111111111111", "22222222-2222-4222-8222-222222222222"
-	p := ports(t, "127.0.0.1")
+	p := freePorts(t, "127.0.0.1")
 	node := serve(t, fmt.Sprint("127.0.0.74:", p[0]), func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
 		case "/v1/nodes":
@@ -414,7 +414,7 @@ func TestDataDirOfAnotherCluster(t *testing.T) {
 
 // TestAgentThatListensElsewhere: it runs, so nobody is told to start one.
 func TestAgentThatListensElsewhere(t *testing.T) {
-	p := ports(t, "127.0.0.1")
+	p := freePorts(t, "127.0.0.1")
 	m := &machine{system: healthy(), running: true, file: "agent.hcl"}
 	m.cfg.Bind, m.cfg.Advertise, m.cfg.HTTPPort = "127.0.0.1", "127.0.0.1", p[0]
 	m.askCluster(t.Context())

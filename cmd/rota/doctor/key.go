@@ -13,8 +13,8 @@ import (
 	"sync"
 	"syscall"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
 	"github.com/rota-scheduler/rota/cmd/rota/setup"
+	"github.com/rota-scheduler/rota/membership/datadir"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
@@ -26,7 +26,7 @@ func checkKey(ctx context.Context, m *machine) []Finding {
 		return []Finding{skip("%s: this user cannot read it: run this as root", path)}
 	case m.keysErr != nil:
 		return []Finding{fail(keyCure(m, path), "%s", reason(m.keysErr))}
-	case errors.Is(m.linkErr, agent.ErrNoKey):
+	case errors.Is(m.linkErr, datadir.ErrNoKey):
 		return []Finding{fail(m.copyKey(clusterkey.DefaultPath), "this node belongs to a secured cluster, and there is no key file")}
 	case m.linkErr != nil:
 		return []Finding{skip("%v", m.linkErr)}
@@ -55,7 +55,7 @@ func checkKey(ctx context.Context, m *machine) []Finding {
 
 // missingKeys reports the keys that the node's stored data needs, and that its key file lacks.
 func missingKeys(m *machine, path string) []Finding {
-	missing, err := agent.MissingKeys(m.cfg.DataDir, m.keys)
+	missing, err := missingKeysOf(m.cfg.DataDir, m.keys)
 	if err != nil {
 		return []Finding{skip("%v", err)}
 	}

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -23,7 +23,7 @@ var errHangs = errors.New("the settings or the data directory cannot be read, be
 type machine struct {
 	system
 	file        string
-	cfg         agent.Config
+	cfg         config.Config
 	settingsErr error
 
 	// running: an agent with these settings runs here. id is that of its node; empty if there is
@@ -58,7 +58,7 @@ type machine struct {
 func prepare(ctx context.Context, file string, sys system) *machine {
 	m := &machine{system: sys, file: file}
 	m.unit, m.unitErr = sys.service(ctx)
-	if m.cfg, m.settingsErr = agent.LoadConfig(file); m.settingsErr != nil {
+	if m.cfg, m.settingsErr = config.Load(file); m.settingsErr != nil {
 		return m
 	}
 	if m.cfg.Worker {
@@ -69,9 +69,9 @@ func prepare(ctx context.Context, file string, sys system) *machine {
 	clusterID, _ := os.ReadFile(filepath.Join(m.cfg.DataDir, clusterFile))
 	m.clusterID = strings.TrimSpace(string(clusterID))
 	if m.keys, _, m.keysErr = m.cfg.Keys(); m.keysErr == nil {
-		m.link, m.linkErr = agent.LinkOf(m.cfg.DataDir, m.keys)
+		m.link, m.linkErr = linkOf(m.cfg.DataDir, m.keys)
 	}
-	running, err := agent.Runs(m.cfg.DataDir)
+	running, err := agentRuns(m.cfg.DataDir)
 	if errors.Is(err, fs.ErrPermission) {
 		running = answersHealth(ctx, m.own(m.cfg.HTTPPort))
 	}

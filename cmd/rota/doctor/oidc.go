@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io/fs"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
@@ -18,7 +17,8 @@ func checkOIDC(ctx context.Context, m *machine) []Finding {
 	if m.cfg.OIDC == nil {
 		return []Finding{ok("none: this node has no oidc block")}
 	}
-	provider, err := agent.OIDCOf(&m.cfg)
+	signIn, err := m.cfg.SignIn()
+	provider := signIn.OIDC
 	if errors.Is(err, fs.ErrPermission) && !m.root {
 		return []Finding{skip("run this as root: %s", reason(err))}
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 )
 
 func TestOIDCProvider(t *testing.T) {
@@ -24,7 +24,7 @@ func TestOIDCProvider(t *testing.T) {
 		{"/other", "", Warn, "must match it exactly"},
 		{"", `client_secret_file = "/no/such/file"`, Fail, "client_secret_file"},
 	} {
-		cfg, err := agent.LoadConfig(write(t, fmt.Appendf(nil, `data_dir = %q
+		cfg, err := config.Load(write(t, fmt.Appendf(nil, `data_dir = %q
 oidc {
   issuer       = %q
   client_id    = "rota"

@@ -12,7 +12,8 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/ports"
 	"github.com/rota-scheduler/rota/transport"
 )
 
@@ -62,7 +63,7 @@ type claim struct {
 }
 
 // portsOf lists what an agent listens on.
-func portsOf(cfg *agent.Config) []*claim {
+func portsOf(cfg *config.Config) []*claim {
 	return []*claim{
 		{use: "HTTP", flag: "http_port", network: "tcp", port: cfg.HTTPPort},
 		{use: "Raft", flag: "rpc_port", network: "tcp", port: cfg.RPCPort},
@@ -74,7 +75,7 @@ func portsOf(cfg *agent.Config) []*claim {
 func (c *claim) String() string { return fmt.Sprintf("%d/%s (%s)", c.port, c.network, c.use) }
 
 // tryPorts takes each port and gives it back at once: an agent that starts meanwhile would fail.
-func tryPorts(ctx context.Context, cfg *agent.Config) []*claim {
+func tryPorts(ctx context.Context, cfg *config.Config) []*claim {
 	claims := portsOf(cfg)
 	for _, c := range claims {
 		var taken io.Closer
@@ -103,7 +104,7 @@ func checkPorts(ctx context.Context, m *machine) []Finding {
 		switch {
 		case c.err == nil, errors.Is(c.err, syscall.EADDRNOTAVAIL): // the address is to blame
 		case errors.Is(c.err, syscall.EADDRINUSE):
-			who, cure := agent.PortHolder(c.network, net.ParseIP(m.cfg.Bind), c.port).String(), fmt.Sprintf("stop it, or set another %s on all nodes", c.flag)
+			who, cure := ports.Holder(c.network, net.ParseIP(m.cfg.Bind), c.port).String(), fmt.Sprintf("stop it, or set another %s on all nodes", c.flag)
 			if who == "" {
 				who, cure = "another program", fmt.Sprintf("ss -lnp '( sport = :%d )' as root shows it; stop it, or set another %s on all nodes", c.port, c.flag)
 			}
@@ -130,9 +131,9 @@ func portList(m *machine) string {
 // answeredPorts looks whether the agent that runs has all its ports.
 func answeredPorts(ctx context.Context, m *machine) []Finding {
 	var found []Finding
-	owner := agent.PortHolder("tcp", net.ParseIP(m.cfg.Bind), m.cfg.HTTPPort).String()
+	owner := ports.Holder("tcp", net.ParseIP(m.cfg.Bind), m.cfg.HTTPPort).String()
 	for _, c := range portsOf(&m.cfg) {
-		who := agent.PortHolder(c.network, net.ParseIP(m.cfg.Bind), c.port).String()
+		who := ports.Holder(c.network, net.ParseIP(m.cfg.Bind), c.port).String()
 		switch {
 		case c.network == "tcp" && transport.TryPort(ctx, nil, m.own(c.port)) != transport.ReachOpen:
 			found = append(found, fail("journalctl -u rota -n 50", "an agent is running, but is not listening on %s: it is starting, or was started with other settings", c))

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -19,8 +19,8 @@ func checkRaftData(_ context.Context, m *machine) []Finding {
 	if m.running || m.id == "" {
 		return nil
 	}
-	damage, err := agent.RaftDamage(&m.cfg)
-	if started, _ := agent.Runs(m.cfg.DataDir); started {
+	damage, err := raftnode.Damage(m.cfg.RaftDir())
+	if started, _ := agentRuns(m.cfg.DataDir); started {
 		return nil
 	}
 	switch {

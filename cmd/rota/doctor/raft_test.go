@@ -35,7 +35,7 @@ func TestCorruptRaftLog(t *testing.T) {
 	); err != nil {
 		t.Fatal(err)
 	}
-	file := settings(t, ports(t, "127.0.0.1"), fmt.Sprintf("data_dir = %q", dir))
+	file := settings(t, freePorts(t, "127.0.0.1"), fmt.Sprintf("data_dir = %q", dir))
 	want(t, look(t, file, healthy()), "raft-data", OK)
 	if entries, _ := os.ReadDir(filepath.Dir(log)); len(entries) > 0 {
 		t.Errorf("the check has created %v", entries)

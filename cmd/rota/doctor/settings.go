@@ -8,10 +8,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/clustermark"
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/supervisor"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
@@ -20,7 +21,7 @@ func checkSettings(_ context.Context, m *machine) []Finding {
 	err := m.settingsErr
 	switch {
 	case err == nil:
-		if err := agent.CheckOutputStore(&m.cfg); err != nil && (m.root || !errors.Is(err, fs.ErrPermission)) {
+		if _, err := m.cfg.OpenOutputStore(); err != nil && (m.root || !errors.Is(err, fs.ErrPermission)) {
 			return []Finding{fail("correct "+m.file+", or the credentials file", "%s", reason(err))}
 		}
 		return []Finding{ok("%s", m.file)}
@@ -34,7 +35,7 @@ func checkSettings(_ context.Context, m *machine) []Finding {
 
 // reason is the text of an agent's error without what it begins with each time.
 func reason(err error) string {
-	text := strings.TrimPrefix(err.Error(), agent.ErrBadConfig.Error()+": ")
+	text := strings.TrimPrefix(err.Error(), config.ErrBadConfig.Error()+": ")
 	return strings.TrimPrefix(text, clusterkey.ErrBadFile.Error()+": ")
 }
 
@@ -61,7 +62,7 @@ func checkAgent(ctx context.Context, m *machine) []Finding {
 		return []Finding{skip("run this as root: the agent refuses requests from this user")}
 	}
 	found := []Finding{memberFinding(m, render.ZoneOf(ctx))}
-	if protocol := c.version.SupervisorProtocol; protocol > 0 && protocol < agent.SupervisorProtocol {
+	if protocol := c.version.SupervisorProtocol; protocol > 0 && protocol < supervisor.Version {
 		found = append(found, warn("rota node maintenance "+m.cfg.Name+" --wait && systemctl restart rota && rota node ready "+m.cfg.Name,
 			"its supervisor is from an earlier version: to complete the upgrade, restart the service, which stops the jobs on this node"))
 	}

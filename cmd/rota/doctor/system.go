@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/bootstrapclock"
 	"github.com/rota-scheduler/rota/membership/raftnode"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc/cgroup"
@@ -45,9 +45,9 @@ type system struct {
 
 func thisSystem() system {
 	return system{
-		root: os.Geteuid() == 0, now: time.Now, synchronised: agent.KernelSynchronised, zones: cron.ZonesInUse, addresses: net.InterfaceAddrs,
+		root: os.Geteuid() == 0, now: time.Now, synchronised: bootstrapclock.KernelSynchronised, zones: cron.ZonesInUse, addresses: net.InterfaceAddrs,
 		disk: proc.ReadDisk, sync: raftnode.MeasureFsync, controllers: cgroup.Offered, service: showService, lookPath: exec.LookPath,
-		rootlessProblems: rootlessProblems, tryStart: agent.TryStart, connect: (*net.Dialer).DialContext,
+		rootlessProblems: rootlessProblems, tryStart: askToStart, connect: (*net.Dialer).DialContext,
 		fileSystem: func(path string) (int64, error) {
 			var st unix.Statfs_t
 			err := unix.Statfs(path, &st)

@@ -7,14 +7,15 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership/datadir"
+	"github.com/rota-scheduler/rota/membership/worker/uplink"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
 
 // worker holds the facts that the checks need on a machine configured as a worker.
 type worker struct {
-	identity    agent.WorkerIdentity
+	identity    workerIdentity
 	identityErr error
 	token       model.TokenText
 	tokenErr    error
@@ -52,9 +53,9 @@ func workerChecks() []check {
 
 func (m *machine) prepareWorker(ctx context.Context) {
 	w := &m.worker
-	m.running, w.runsErr = agent.Runs(m.cfg.DataDir)
-	w.identity, w.identityErr = agent.ReadWorkerIdentity(m.cfg.DataDir)
-	w.refusal = agent.ReadWorkerRefusal(m.cfg.DataDir)
+	m.running, w.runsErr = agentRuns(m.cfg.DataDir)
+	w.identity, w.identityErr = readWorkerIdentity(m.cfg.DataDir)
+	w.refusal = uplink.ReadRefusal(m.cfg.DataDir)
 	// A worker whose identity cannot be read may have enrolled, so a missing token is not known to be a fault.
 	w.token, w.tokenErr = m.cfg.JoinToken(w.enrolled() || w.identityErr != nil)
 	m.probeServers(ctx)
@@ -80,7 +81,7 @@ func checkWorkerAgent(_ context.Context, m *machine) []Finding {
 }
 
 func checkIdentity(_ context.Context, m *machine) []Finding {
-	w, path := &m.worker, filepath.Join(m.cfg.DataDir, agent.WorkerIdentityFile)
+	w, path := &m.worker, filepath.Join(m.cfg.DataDir, datadir.WorkerFile)
 	switch {
 	case errors.Is(w.identityErr, fs.ErrPermission) && !m.root:
 		return []Finding{skip("run this as root: this user cannot read %s", path)}

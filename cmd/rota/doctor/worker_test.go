@@ -13,8 +13,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/rota-scheduler/rota/cmd/rota/agent"
+	"github.com/rota-scheduler/rota/cmd/rota/agent/config"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/membership/datadir"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
 )
@@ -50,7 +51,7 @@ func TestWorker(t *testing.T) {
 	}
 
 	file, dataDir := workerSettings(t, plain.Listener.Addr().String(), token, 0o644)
-	if err := os.WriteFile(filepath.Join(dataDir, agent.WorkerIdentityFile), []byte("{"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dataDir, datadir.WorkerFile), []byte("{"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	found = look(t, file, healthy())
@@ -71,7 +72,7 @@ func TestRefusedWorker(t *testing.T) {
 	defer server.Close()
 	token := "rota_" + strings.Repeat("a", 26) + "_" + strings.Repeat("a", 16) + "_" + strings.Repeat("a", 52)
 	file, dataDir := workerSettings(t, server.Listener.Addr().String(), token, 0o600)
-	if err := os.WriteFile(filepath.Join(dataDir, agent.WorkerRefusalFile), []byte(reason), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dataDir, datadir.RefusalFile), []byte(reason), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	found := look(t, file, healthy())
@@ -82,7 +83,7 @@ func TestRefusedWorker(t *testing.T) {
 
 func TestServerDoesNotDialWorkers(t *testing.T) {
 	w := api.Node{Node: model.Node{ID: "b", Name: "n1", Worker: true, HTTPAddr: "192.0.2.20:7700", Status: model.NodeReady}, Health: string(model.HealthOK)}
-	m := &machine{id: "a", cfg: agent.Config{Name: "n1"}, cluster: cluster{nodes: []api.Node{w}}}
+	m := &machine{id: "a", cfg: config.Config{Name: "n1"}, cluster: cluster{nodes: []api.Node{w}}}
 	if m.learnPeers(); len(m.peers) > 0 {
 		t.Errorf("the peers are %+v", m.peers)
 	}
@@ -109,7 +110,7 @@ func TestServerFetchesOnlyTheWorkerWithItsName(t *testing.T) {
 		_ = json.NewEncoder(w).Encode(response)
 	})
 	defer node.Close()
-	m := &machine{system: healthy(), cfg: agent.Config{Name: "n1"}}
+	m := &machine{system: healthy(), cfg: config.Config{Name: "n1"}}
 	if err := m.ask(t.Context(), node.Listener.Addr().String(), false); err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 	"syscall"
 
 	"github.com/rota-scheduler/rota/fsm/mask"
-	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
 // markMasked spares readers from masking the output again. They do so if the file cannot be created.

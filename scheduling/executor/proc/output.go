@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
 // Stream names one of the two outputs of a program.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
 // OutputFile is a file of an output directory that may leave the node: a segment of a stream, or the times of a segment.

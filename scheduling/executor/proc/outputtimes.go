@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/rota-scheduler/rota/scheduling/executor/internal/outputfs"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
 // A segment may have a file of marks beside it, a line each: an offset, and when the bytes before it had been

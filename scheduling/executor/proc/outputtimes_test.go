@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
 func TestOutputMarks(t *testing.T) {
@@ -45,7 +47,7 @@ func TestOutputMarks(t *testing.T) {
 		if c, err := OpenLogs(o.dir).Range(Stdout, 0, 10_000); err != nil || c.Offset != o.out.starts[0] || len(c.Data) != 10_000 {
 			t.Errorf("%d bytes at %d, %v", len(c.Data), c.Offset, err)
 		}
-		if _, err := Sweep(t.Context(), SweepOptions{Root: root, MaxBytes: 1}); err != nil {
+		if _, err := outputfs.NewSweeper(root).Sweep(t.Context(), outputfs.Limits{MaxBytes: 1}); err != nil {
 			t.Fatal(err)
 		}
 		wantFiles(root, 0)

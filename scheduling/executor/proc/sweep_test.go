@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
 func TestSweep(t *testing.T) {
@@ -21,16 +23,16 @@ func TestSweep(t *testing.T) {
 	one := dirSize + 2*allocated(t, filepath.Join(sample, "file")) // the space of one attempt
 	tests := []struct {
 		name string
-		opts SweepOptions
+		opts outputfs.Limits
 		kept []string
-		rep  SweepReport
+		rep  outputfs.SweepResult
 	}{
-		{"nothing asked", SweepOptions{}, all, SweepReport{KeptBytes: 4*one + 2*dirSize}},
-		{"by age", SweepOptions{OlderThan: 5 * 24 * time.Hour}, all[2:], SweepReport{2, 2 * one, 2*one + 2*dirSize}},
-		{"by size", SweepOptions{MaxBytes: 2*one + 2*dirSize}, all[2:], SweepReport{2, 2 * one, 2*one + 2*dirSize}},
-		{"for want of room", SweepOptions{FreeBytes: one + 1}, all[2:], SweepReport{2, 2 * one, 2*one + 2*dirSize}},
-		{"for want of inodes", SweepOptions{FreeInodes: 3}, all[1:], SweepReport{1, one, 3*one + 2*dirSize}},
-		{"never the live one", SweepOptions{MaxBytes: 1}, all[3:], SweepReport{3, 3*one + dirSize, one}},
+		{"nothing asked", outputfs.Limits{}, all, outputfs.SweepResult{KeptBytes: 4*one + 2*dirSize}},
+		{"by age", outputfs.Limits{MaxAge: 5 * 24 * time.Hour}, all[2:], outputfs.SweepResult{Removed: 2, RemovedBytes: 2 * one, KeptBytes: 2*one + 2*dirSize}},
+		{"by size", outputfs.Limits{MaxBytes: 2*one + 2*dirSize}, all[2:], outputfs.SweepResult{Removed: 2, RemovedBytes: 2 * one, KeptBytes: 2*one + 2*dirSize}},
+		{"for want of room", outputfs.Limits{FreeBytes: one + 1}, all[2:], outputfs.SweepResult{Removed: 2, RemovedBytes: 2 * one, KeptBytes: 2*one + 2*dirSize}},
+		{"for want of inodes", outputfs.Limits{FreeInodes: 3}, all[1:], outputfs.SweepResult{Removed: 1, RemovedBytes: one, KeptBytes: 3*one + 2*dirSize}},
+		{"never the live one", outputfs.Limits{MaxBytes: 1}, all[3:], outputfs.SweepResult{Removed: 3, RemovedBytes: 3*one + dirSize, KeptBytes: one}},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
@@ -40,8 +42,8 @@ func TestSweep(t *testing.T) {
 				write(t, filepath.Join(root, dir, segmentName(Stderr, 0)), day)
 			}
 			write(t, filepath.Join(root, "elsewhere", "notes"), 1)
-			tt.opts.Root, tt.opts.Now, tt.opts.Live = root, now, live
-			rep, err := Sweep(t.Context(), tt.opts)
+			tt.opts.Now, tt.opts.Live = now, live
+			rep, err := outputfs.NewSweeper(root).Sweep(t.Context(), tt.opts)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -90,10 +92,10 @@ func write(t *testing.T, path string, day int) {
 func TestSweepStops(t *testing.T) {
 	over, cancel := context.WithCancel(ctx)
 	cancel()
-	if _, err := Sweep(over, SweepOptions{Root: t.TempDir()}); !errors.Is(err, context.Canceled) {
+	if _, err := outputfs.NewSweeper(t.TempDir()).Sweep(over, outputfs.Limits{}); !errors.Is(err, context.Canceled) {
 		t.Errorf("Sweep: %v, want canceled", err)
 	}
-	if _, err := Sweep(ctx, SweepOptions{Root: "/does/not/exist"}); err != nil {
+	if _, err := outputfs.NewSweeper("/does/not/exist").Sweep(ctx, outputfs.Limits{}); err != nil {
 		t.Errorf("Sweep of nothing: %v", err)
 	}
 }
