@@ -101,7 +101,7 @@ func (r *handlerRig) wantKills(want int) {
 
 func (r *handlerRig) wantOutput(ref model.AttemptRef, want string) {
 	r.t.Helper()
-	reader, err := r.Output(r.t.Context(), ref, "both", false, -1)
+	reader, err := r.readOutput(ref, proc.Stdout, proc.Stderr)
 	if err != nil {
 		r.t.Fatal(err)
 	}

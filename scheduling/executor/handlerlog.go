@@ -93,8 +93,8 @@ func (f *follower) savePosition() {
 func (f *follower) resumeLog() {
 	var stored strings.Builder
 	logs := proc.OpenLogs(f.dir)
-	start := startOffset(logs, proc.Stdout, -1)
-	_ = copyStdout(logs, &stored) // the readable part is better than nothing
+	start, _, _ := logs.Size(proc.Stdout) // without the size, nothing is readable either
+	_ = copyStdout(logs, &stored)         // the readable part is better than nothing
 	text := stored.String()
 
 	var line int

@@ -9,8 +9,6 @@ import (
 	"strconv"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
@@ -61,39 +59,7 @@ func (e *Engine) outputDir(ref model.AttemptRef) string {
 // folder to be known as that of a run.
 const clockTolerance = time.Minute
 
-// Output opens what an attempt wrote on this node. stream is "stdout", "stderr"
-// or "both"; tail, if not negative, begins that many bytes before the end; follow
-// goes on until the attempt has ended here. The reader must be closed. It is
-// ErrNoLog if this node knows nothing of the attempt.
-func (e *Engine) Output(ctx context.Context, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
-	files, err := e.Stored(ref)
-	if err != nil {
-		return nil, err
-	}
-	return e.OutputIn(ctx, files, ref, stream, follow, tail)
-}
-
-// OutputIn is like Output for the files that Stored or StoredOfRun has returned.
-func (e *Engine) OutputIn(ctx context.Context, files proc.Logs, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
-	streams := []proc.Stream{proc.Stdout, proc.Stderr}
-	switch stream {
-	case "stdout":
-		streams = streams[:1]
-	case "stderr":
-		streams = streams[1:]
-	case "", "both":
-	default:
-		return nil, fmt.Errorf("%w: invalid stream %q: use stdout, stderr or both", model.ErrInvalid, stream)
-	}
-	ctx, cancel := context.WithCancel(ctx)
-	r, w := io.Pipe()
-	go func() {
-		w.CloseWithError(e.copyOutput(ctx, files, streams, ref, follow, tail, w))
-	}()
-	return &outputReader{r, cancel}, nil
-}
-
-// Stored returns what this node holds of an attempt's output. Errors as of Output.
+// Stored returns what this node holds of an attempt's output. It returns ErrNoLog if this node knows nothing of the attempt.
 func (e *Engine) Stored(ref model.AttemptRef) (proc.Logs, error) {
 	return e.storedIn(e.outputDir(ref), ref)
 }
@@ -178,17 +144,6 @@ func (e *Engine) MissingOutputReason(ctx context.Context, ref model.AttemptRef) 
 	return ""
 }
 
-type outputReader struct {
-	*io.PipeReader
-	cancel context.CancelFunc
-}
-
-// Close ends the copying.
-func (r *outputReader) Close() error {
-	r.cancel()
-	return r.PipeReader.Close()
-}
-
 // Running reports whether a process of the attempt may still write output here.
 func (e *Engine) Running(ref model.AttemptRef) bool {
 	e.mu.Lock()
@@ -197,34 +152,10 @@ func (e *Engine) Running(ref model.AttemptRef) bool {
 	return a != nil && (a.state == starting || a.state == live)
 }
 
-func (e *Engine) copyOutput(ctx context.Context, logs proc.Logs, streams []proc.Stream, ref model.AttemptRef, follow bool, tail int64, w io.Writer) error {
-	g, ctx := errgroup.WithContext(ctx)
-	if !follow {
-		g.SetLimit(1) // one stream after the other
-	}
-	ended := func() bool { return !follow || !e.Running(ref) }
-	for _, s := range streams { // a pipe's writes are whole: the streams mix by chunks
-		g.Go(func() error { return logs.Follow(ctx, s, startOffset(logs, s, tail), ended, writeTo(w)) })
-	}
-	return g.Wait()
-}
-
 // copyStdout copies the standard output that is stored so far.
 func copyStdout(logs proc.Logs, w io.Writer) error {
-	return logs.Follow(context.Background(), proc.Stdout, 0, func() bool { return true }, writeTo(w))
-}
-
-func writeTo(w io.Writer) func(proc.Chunk) error {
-	return func(c proc.Chunk) error {
+	return logs.Follow(context.Background(), proc.Stdout, 0, func() bool { return true }, func(c proc.Chunk) error {
 		_, err := w.Write(c.Data)
 		return err
-	}
-}
-
-func startOffset(logs proc.Logs, s proc.Stream, tail int64) int64 {
-	first, end, err := logs.Size(s)
-	if err != nil || tail < 0 {
-		return first
-	}
-	return max(first, end-tail)
+	})
 }

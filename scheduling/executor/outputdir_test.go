@@ -1,6 +1,8 @@
 package executor
 
 import (
+	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -24,7 +26,7 @@ func (r *rig) print(dir, text string) {
 
 func (r *rig) read(ref model.AttemptRef) string {
 	r.t.Helper()
-	out, err := r.Output(r.t.Context(), ref, "stdout", false, -1)
+	out, err := r.readOutput(ref, proc.Stdout)
 	if err != nil {
 		return err.Error()
 	}
@@ -144,4 +146,17 @@ func TestNothingStoredIsNoLog(t *testing.T) {
 			t.Errorf("the log says %q", why)
 		}
 	})
+}
+
+// readOutput returns what is stored of the streams of an attempt, one after the other.
+func (e *Engine) readOutput(ref model.AttemptRef, streams ...proc.Stream) (io.ReadCloser, error) {
+	logs, err := e.Stored(ref)
+	var text bytes.Buffer
+	for i := 0; i < len(streams) && err == nil; i++ {
+		err = logs.Follow(context.Background(), streams[i], 0, func() bool { return true }, func(c proc.Chunk) error {
+			text.Write(c.Data)
+			return nil
+		})
+	}
+	return io.NopCloser(&text), err
 }

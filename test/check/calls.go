@@ -9,7 +9,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
-	"github.com/rota-scheduler/rota/transport/httpapi"
 )
 
 // Make makes the call through client, which is that of its Node, and notes its times, its
@@ -67,7 +66,7 @@ func FateOf(op Op, err error) Fate {
 		return Done
 	case Refused(err), errors.Is(err, api.ErrNoServer), code == api.CodeNoLeader:
 		return NotDone
-	case !settles && (code == api.CodeUnreachable || code == httpapi.CodeBusy):
+	case !settles && (code == api.CodeUnreachable || code == "busy"):
 		return NotDone
 	}
 	return Unknown

@@ -55,7 +55,7 @@ func TestBackupRoutes(t *testing.T) {
 	wantError(t, w.call("GET", api.BackupPath, nil), 503, api.CodeNoLeader, "rota backup save --stale", "rota recover")
 	rec := w.call("GET", api.BackupPath+"?stale", nil)
 	info, err := fsm.InspectBackup(bytes.NewReader(rec.Body.Bytes()))
-	if err != nil || info.Jobs != 1 || rec.Header().Get(IndexHeader) != fmt.Sprint(info.Index) {
+	if err != nil || info.Jobs != 1 || rec.Header().Get(api.HeaderIndex) != fmt.Sprint(info.Index) {
 		t.Fatalf("%+v, %v, %v", info, err, rec.Header())
 	}
 	backup := rec.Body.String()

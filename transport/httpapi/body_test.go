@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // upload starts a request without a length whose body exceeds the size of a small one, and returns once the handler is
@@ -41,7 +42,7 @@ func TestLargeBodiesOfOneCallerLockNobodyOut(t *testing.T) {
 	run := func(who, body string) *httptest.ResponseRecorder { return w.as(who, "POST", "/v1/jobs/a/run", body) }
 
 	first := w.upload("operator")
-	wantError(t, run("operator", large), http.StatusServiceUnavailable, CodeBusy)
+	wantError(t, run("operator", large), http.StatusServiceUnavailable, respond.CodeBusy)
 	answer[api.Run](t, run("operator", "{}"), http.StatusCreated)
 	answer[api.Run](t, run("applier", large), http.StatusCreated)
 

@@ -9,6 +9,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/runs"
 )
 
 // callable is a secured world with the job "deploy", and the token "hook" for it.
@@ -70,9 +71,9 @@ func TestBodiesOfCalls(t *testing.T) {
 func TestARepeatedCallIsOneRun(t *testing.T) {
 	w := callable(t)
 	call := func() string {
-		return answer[api.Called](t, w.as("hook", "POST", "/v1/jobs/deploy/call", nil, IdempotencyHeader, "k"), 201).RunID
+		return answer[api.Called](t, w.as("hook", "POST", "/v1/jobs/deploy/call", nil, runs.IdempotencyHeader, "k"), 201).RunID
 	}
-	byHand := answer[api.Run](t, w.as("admin", "POST", "/v1/jobs/deploy/run", nil, IdempotencyHeader, "k"), 201).ID
+	byHand := answer[api.Run](t, w.as("admin", "POST", "/v1/jobs/deploy/run", nil, runs.IdempotencyHeader, "k"), 201).ID
 	if first, again := call(), call(); first != again || first == byHand {
 		t.Errorf("the runs are %s and %s, that of a person is %s", first, again, byHand)
 	}

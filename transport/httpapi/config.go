@@ -9,7 +9,11 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/archive"
 	"github.com/rota-scheduler/rota/scheduling/report/health"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/alerts"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/cluster"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/nodes"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/security"
@@ -20,17 +24,17 @@ import (
 type Config struct {
 	Store    *fsm.Store
 	Cluster  Cluster
-	Proposer Proposer
+	Proposer pipeline.Proposer
 	// Review returns the consequences of an edit, given the state before it. The default is warn.Review.
 	Review func(before *fsm.View, edit *model.Edit) ([]model.TimeChange, []string)
-	Logs   LogSource
-	Log    AgentLog
+	Logs   logs.Output
+	Log    logs.AgentLog
 	// Workers reaches the logs of workers. If it is nil, all workers count as unreachable.
-	Workers Workers
+	Workers logs.Workers
 	// Attempts provides the progress and the activity of running attempts. If it is nil, responses have neither.
-	Attempts Attempts
+	Attempts lookup.Attempts
 	// Copies finds the output of attempts whose nodes no longer have it. It may be nil.
-	Copies Copies
+	Copies logs.Copies
 	// Archive has the runs, outcomes and audit rows that have left Store. It may be nil.
 	Archive *archive.Archive
 	// Forward passes a request to the leader. Where it is a
@@ -63,7 +67,7 @@ type Config struct {
 	// each other: heartbeats, reports, stats. It sees the whole path.
 	Internal http.Handler
 	// Access is nil in a cluster without a key file: everybody may do everything.
-	Access Access
+	Access auth.Access
 	// Origins are the names, or whole origins such as "https://rota.example.com:8443", by which
 	// browsers reach this node, where that is not an address or localhost. See [CheckOrigin].
 	Origins []string
@@ -75,14 +79,14 @@ type Config struct {
 	// nil if the caller has used none. The field may be nil.
 	CallRefused func(token *model.Token, job model.JobKey, status int)
 	// Security is about the key file; nil: there is none.
-	Security Security
+	Security security.Security
 	// Advice returns what an operator should do about the cluster, for answers to people; empty:
 	// nothing. It may be nil.
 	Advice func() string
 	// TestReceiver serves the tests of receivers.
-	TestReceiver ReceiverTester
+	TestReceiver alerts.ReceiverTester
 	// Backups, if there, serves the paths of backups.
-	Backups Backups
+	Backups cluster.Backups
 	Logger  *slog.Logger
 }
 

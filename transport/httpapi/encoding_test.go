@@ -6,6 +6,8 @@ import (
 	"io"
 	"net/http"
 	"testing"
+
+	"github.com/rota-scheduler/rota/transport/api"
 )
 
 func TestGzipAndETag(t *testing.T) {
@@ -27,7 +29,7 @@ func TestGzipAndETag(t *testing.T) {
 		t.Errorf("unpacked, it is %.100q, %v", body, err)
 	}
 	tags := `"other", ` + packed.Header().Get("ETag")
-	if rec := w.call("GET", "/v1/jobs", nil, "If-None-Match", tags); rec.Code != http.StatusNotModified || rec.Body.Len() > 0 || rec.Header().Get(IndexHeader) != "50" {
+	if rec := w.call("GET", "/v1/jobs", nil, "If-None-Match", tags); rec.Code != http.StatusNotModified || rec.Body.Len() > 0 || rec.Header().Get(api.HeaderIndex) != "50" {
 		t.Errorf("unchanged: %d %v", rec.Code, rec.Header())
 	}
 	answer[any](t, w.call("POST", "/v1/jobs/j1/pause", nil, "If-None-Match", "*"), http.StatusOK)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"strings"
 	"sync/atomic"
@@ -44,7 +43,7 @@ func (c fakeCluster) Replayed(context.Context) error {
 	return nil
 }
 
-func (c fakeCluster) NoLeader() (lost NoLeader) {
+func (c fakeCluster) NoLeader() (lost health.NoLeader) {
 	if c.w.leaderless.Load() {
 		lost.Since = start.Time()
 		lost.Outside, _ = c.w.outside.Load().(string)
@@ -135,38 +134,36 @@ type logOpen struct {
 	Tail   int64
 }
 
-func (f *fakeLogs) Open(ctx context.Context, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
-	f.opened.Store(&logOpen{ref, stream, follow, tail})
+func (f *fakeLogs) Chunks(ref model.AttemptRef, from []StreamStart, follow bool) (ChunkCopier, error) {
+	stream := from[0].Stream
+	opened := &logOpen{ref, stream, follow, from[0].Tail}
+	if len(from) > 1 {
+		opened.Stream = "both"
+	}
+	f.opened.Store(opened)
 	if f.text == "" {
 		return nil, fmt.Errorf("log of %s: %w", ref, model.ErrNotFound)
 	}
-	if !follow {
-		return io.NopCloser(strings.NewReader(f.text)), nil
-	}
-	return &followedLog{ctx: ctx, text: f.text, more: f.more}, nil
-}
-
-type followedLog struct {
-	ctx  context.Context
-	text string
-	more chan string
-}
-
-func (l *followedLog) Read(b []byte) (int, error) {
-	if l.text == "" {
-		select {
-		case text, ok := <-l.more:
-			if !ok {
-				return 0, io.EOF
+	return func(ctx context.Context, send func(api.LogChunk) error) error {
+		for text, offset, more := f.text, int64(0), true; more; {
+			if err := send(api.LogChunk{Stream: stream, Offset: offset, Data: []byte(text)}); err != nil || !follow {
+				return err
 			}
-			l.text = text
-		case <-l.ctx.Done():
-			return 0, l.ctx.Err()
+			offset += int64(len(text))
+			select {
+			case text, more = <-f.more:
+			case <-ctx.Done():
+				return ctx.Err()
+			}
 		}
-	}
-	n := copy(b, l.text)
-	l.text = l.text[n:]
-	return n, nil
+		return nil
+	}, nil
 }
 
-func (l *followedLog) Close() error { return nil }
+func (*fakeLogs) Part(model.AttemptRef, StreamStart, int64) (LogPart, error) {
+	return LogPart{}, model.ErrNotFound
+}
+
+func (*fakeLogs) Stream(model.AttemptRef, string) (Stream, error) { return nil, model.ErrNotFound }
+
+func (*fakeLogs) MissingOutputReason(context.Context, model.AttemptRef) string { return "" }

@@ -10,6 +10,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
 )
 
 // endingLogs sends three bytes of stdout, and then ends the attempt with an output of the given size.
@@ -22,7 +23,7 @@ type endingLogs struct {
 func (l *endingLogs) Chunks(model.AttemptRef, []StreamStart, bool) (ChunkCopier, error) {
 	return func(_ context.Context, send func(api.LogChunk) error) error {
 		defer l.end()
-		return send(api.LogChunk{Stream: StreamStdout, Data: []byte("one")})
+		return send(api.LogChunk{Stream: logs.StreamStdout, Data: []byte("one")})
 	}, nil
 }
 
@@ -73,7 +74,7 @@ func TestFollowedHandlerLogIsCutOffOnlyIfThereIsMore(t *testing.T) {
 }
 
 func TestLogOfALostCallMayBeIncomplete(t *testing.T) {
-	for name, source := range map[string]LogSource{"the node": &endingLogs{}, "the replicated end": &fakeLogs{}} {
+	for name, source := range map[string]logs.Output{"the node": &endingLogs{}, "the replicated end": &fakeLogs{}} {
 		w, run := withRunningHandler(t)
 		w.report(run, fsm.AttemptReport{Kind: fsm.ReportLost, Tail: []byte("one\n")})
 		w.api.cfg.Logs = source

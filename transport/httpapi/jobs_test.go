@@ -29,7 +29,7 @@ func TestPutJobs(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}
-	if got := rec.Header().Get(IndexHeader); got != "1" {
+	if got := rec.Header().Get(api.HeaderIndex); got != "1" {
 		t.Errorf("index header %q", got)
 	}
 	if got := rec.Header().Get(transport.NodeHeader); got != "n1" {
@@ -60,7 +60,7 @@ func TestPutJobFile(t *testing.T) {
 	if w.store.Read().Job(model.JobKey{Namespace: "team", Name: "y"}) == nil {
 		t.Error("the job of the file is not there")
 	}
-	rec := w.call("PUT", "/v1/jobs", jobFile("x")+`jbo "y" {}`, FilenameHeader, "night%20jobs.hcl")
+	rec := w.call("PUT", "/v1/jobs", jobFile("x")+`jbo "y" {}`, api.HeaderFilename, "night%20jobs.hcl")
 	wantError(t, rec, 422, api.CodeInvalid, "night jobs.hcl:4,1", "Unsupported block type", `"job"`)
 	e := answer[api.Error](t, rec, 422)
 	if len(e.Error.Diagnostics) != 1 || e.Error.Diagnostics[0].Line != 4 {

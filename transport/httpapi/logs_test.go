@@ -23,6 +23,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
 // withRun makes a world with a run of one task that node n has started.
@@ -39,8 +40,8 @@ func withRun(t *testing.T, n int) (*world, string) {
 
 func wantLog(t *testing.T, rec *httptest.ResponseRecorder, source, text string) {
 	t.Helper()
-	if rec.Code != 200 || rec.Body.String() != text || rec.Header().Get(LogSourceHeader) != source {
-		t.Errorf("%d, source %q: %q; want %q: %q", rec.Code, rec.Header().Get(LogSourceHeader), rec.Body, source, text)
+	if rec.Code != 200 || rec.Body.String() != text || rec.Header().Get(logs.LogSourceHeader) != source {
+		t.Errorf("%d, source %q: %q; want %q: %q", rec.Code, rec.Header().Get(logs.LogSourceHeader), rec.Body, source, text)
 	}
 }
 
@@ -49,11 +50,11 @@ func TestLogOfThisNode(t *testing.T) {
 	w.logs.text = "hello\n"
 	wantLog(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), logs.LogSourceNode, "hello\n")
 	ref := model.AttemptRef{RunID: run, Task: "main", Attempt: 1}
-	if diff := cmp.Diff(&logOpen{ref, StreamBoth, false, -1}, w.logs.opened.Load()); diff != "" {
+	if diff := cmp.Diff(&logOpen{ref, logs.StreamBoth, false, -1}, w.logs.opened.Load()); diff != "" {
 		t.Error(diff)
 	}
 	w.call("GET", "/v1/runs/"+run+"/logs?task=main&shard=0&attempt=1&stream=stderr&tail=10", nil)
-	if diff := cmp.Diff(&logOpen{ref, StreamStderr, false, 10}, w.logs.opened.Load()); diff != "" {
+	if diff := cmp.Diff(&logOpen{ref, logs.StreamStderr, false, 10}, w.logs.opened.Load()); diff != "" {
 		t.Error(diff)
 	}
 }
@@ -149,7 +150,7 @@ func TestLogsAreBounded(t *testing.T) {
 	w, run := withRun(t, 1)
 	w.logs.text = "x"
 	w.api.limits.Logs = limits.NewSlots(0)
-	wantError(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), 503, CodeBusy)
+	wantError(t, w.call("GET", "/v1/runs/"+run+"/logs", nil), 503, respond.CodeBusy)
 }
 
 func TestLogFallsBackToTheTail(t *testing.T) {
@@ -200,7 +201,7 @@ func TestLogOfAnotherNode(t *testing.T) {
 	if got := rec.Header().Values(transport.NodeHeader); cmp.Diff([]string{"n2"}, got) != "" {
 		t.Errorf("answered by %v", got)
 	}
-	want := &logOpen{model.AttemptRef{RunID: run, Task: "main", Attempt: 1}, StreamStdout, false, 100}
+	want := &logOpen{model.AttemptRef{RunID: run, Task: "main", Attempt: 1}, logs.StreamStdout, false, 100}
 	if diff := cmp.Diff(want, holder.logs.opened.Load()); diff != "" {
 		t.Error(diff)
 	}
@@ -263,15 +264,13 @@ func TestHeldLogPathIsChecked(t *testing.T) {
 }
 
 // brokenLog fails after its first piece.
-type brokenLog struct{}
+type brokenLog struct{ fakeLogs }
 
-func (*brokenLog) Open(context.Context, model.AttemptRef, string, bool, int64) (io.ReadCloser, error) {
-	return io.NopCloser(io.MultiReader(strings.NewReader("half"), brokenReader{})), nil
+func (*brokenLog) Chunks(model.AttemptRef, []StreamStart, bool) (ChunkCopier, error) {
+	return func(_ context.Context, send func(api.LogChunk) error) error {
+		return errors.Join(send(api.LogChunk{Stream: "stdout", Data: []byte("half")}), model.ErrNotFound)
+	}, nil
 }
-
-type brokenReader struct{}
-
-func (brokenReader) Read([]byte) (int, error) { return 0, errors.Join(model.ErrNotFound) }
 
 func TestBrokenLogIsCutOff(t *testing.T) {
 	w, run := withRun(t, 1)
@@ -340,7 +339,7 @@ func TestLogOfARunThatFindsNoRoom(t *testing.T) {
 // whether it comes from what the node did store or from the end that the cluster keeps.
 func TestLogThatCouldNotBeStored(t *testing.T) {
 	for name, c := range map[string]struct {
-		source LogSource
+		source logs.Output
 		output string
 		header string
 		body   string
@@ -393,18 +392,21 @@ func TestOutputThatHasEndedIsNotFollowed(t *testing.T) {
 }
 
 // lateLogs has no output when it is first asked.
-type lateLogs struct{ asked atomic.Bool }
+type lateLogs struct {
+	fakeLogs
+	asked atomic.Bool
+}
 
-func (l *lateLogs) Open(context.Context, model.AttemptRef, string, bool, int64) (io.ReadCloser, error) {
+func (l *lateLogs) Chunks(ref model.AttemptRef, from []StreamStart, follow bool) (ChunkCopier, error) {
 	if !l.asked.Swap(true) {
 		return nil, model.ErrNotFound
 	}
-	return io.NopCloser(strings.NewReader("all of it\n")), nil
+	return l.fakeLogs.Chunks(ref, from, follow)
 }
 
 func TestNodeIsAskedAgainIfTheAttemptEndsMeanwhile(t *testing.T) {
 	w, run := withRun(t, 1)
-	w.api.cfg.Logs = new(lateLogs)
+	w.api.cfg.Logs = &lateLogs{fakeLogs: fakeLogs{text: "all of it\n"}}
 	w.api.wire()
 	done := w.background("GET", "/v1/runs/"+run+"/logs")
 	w.blocked(1)

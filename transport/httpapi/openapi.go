@@ -13,6 +13,7 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/auth"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
 )
 
@@ -31,13 +32,13 @@ func (a *API) getOpenAPI(w http.ResponseWriter, _ *http.Request) error {
 // answerHeaders describes the response headers that are specific to this API.
 var answerHeaders = map[string]parameter{
 	transport.NodeHeader:  {"", "The name of the responding node, percent-encoded."},
-	IndexHeader:           {uint64(0), "A log index. The response includes all changes up to this index."},
+	api.HeaderIndex:       {uint64(0), "A log index. The response includes all changes up to this index."},
 	api.HeaderLogAttempt:  {0, "The number of the attempt whose output is returned."},
 	api.HeaderLogSize:     {int64(0), "The number of bytes that have been written to the requested streams so far."},
 	api.HeaderLogSelected: {"", "Set to true if the node applied the parameter lines, since or grep."},
 	api.HeaderLogOffset:   {int64(0), "The byte offset at which the returned part of a single stream begins."},
 	api.HeaderLogMissing:  {"", "The reason why some of the output is missing from the response."},
-	LogSourceHeader:       {"", "The source of the output: node, copy, or tail if only the replicated last 4 KiB remain."},
+	logs.LogSourceHeader:  {"", "The source of the output: node, copy, or tail if only the replicated last 4 KiB remain."},
 	"Retry-After":         {0, "The number of seconds to wait before repeating the request."},
 }
 
@@ -129,7 +130,7 @@ func (s *schemas) operation(r *route) object {
 func (s *schemas) answer(p payload) object {
 	answer := object{
 		"description": http.StatusText(cmp.Or(p.status, http.StatusOK)),
-		"headers":     headerRefs(append(p.headers, transport.NodeHeader, IndexHeader)...),
+		"headers":     headerRefs(append(p.headers, transport.NodeHeader, api.HeaderIndex)...),
 	}
 	if len(p.contents) > 0 {
 		answer["content"] = s.contents(p)

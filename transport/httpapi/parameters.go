@@ -12,6 +12,7 @@ import (
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/events"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/respond"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/runs"
 )
 
 // parameter describes a query parameter or a header, independently of the routes that use it.
@@ -165,8 +166,8 @@ var parameters = map[string]parameter{
 	"without":         {[]string{}, "The names or IDs of nodes that the forecast assumes to be down."},
 	"year":            {0, "The year, from 1971 to 2198. Defaults to the current year."},
 
-	FilenameHeader:         {"", "The name of the job file to use in diagnostics, percent-encoded."},
-	IdempotencyHeader:      {"", "A key of at most 256 bytes that makes the request safe to repeat. A request with the same key returns the same run."},
+	api.HeaderFilename:     {"", "The name of the job file to use in diagnostics, percent-encoded."},
+	runs.IdempotencyHeader: {"", "A key of at most 256 bytes that makes the request safe to repeat. A request with the same key returns the same run."},
 	events.LastEventHeader: {"", "The id of the last event that the client received. The stream continues from there."},
 }
 

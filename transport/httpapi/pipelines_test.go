@@ -15,6 +15,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/events"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/runs"
 )
 
 // pipelineWorld returns a world with one node and the newest log format.
@@ -108,11 +109,11 @@ func TestDelayedRun(t *testing.T) {
 	w := pipelineWorld(t)
 	w.putJob(spec("a"), 0)
 	before := w.store.Read()
-	run := answer[api.Run](t, w.call("POST", "/v1/jobs/a/run", api.StartRun{At: "2h"}, IdempotencyHeader, "k"), http.StatusCreated)
+	run := answer[api.Run](t, w.call("POST", "/v1/jobs/a/run", api.StartRun{At: "2h"}, runs.IdempotencyHeader, "k"), http.StatusCreated)
 	if due := start.Add(model.Duration(2 * time.Hour)); run.WakeAt != due || run.Time != due || !run.Cause.Is(model.CauseDelayed) {
 		t.Errorf("got %+v", run)
 	}
-	if again := answer[api.Run](t, w.call("POST", "/v1/jobs/a/run", api.StartRun{At: "2026-01-01"}, IdempotencyHeader, "k"), http.StatusCreated); again.ID != run.ID {
+	if again := answer[api.Run](t, w.call("POST", "/v1/jobs/a/run", api.StartRun{At: "2026-01-01"}, runs.IdempotencyHeader, "k"), http.StatusCreated); again.ID != run.ID {
 		t.Errorf("the repeated request has started run %s", again.ID)
 	}
 	if changes := events.Changes(before, w.store.Read()); len(changes) != 1 || changes[0].Run == nil {

@@ -7,10 +7,11 @@ import (
 	"testing"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/lookup"
 )
 
 // fakeAttempts gives each attempt a progress message that names its run.
-type fakeAttempts struct{ Attempts }
+type fakeAttempts struct{ lookup.Attempts }
 
 func (fakeAttempts) Progress(_ context.Context, attempts []model.AttemptRef) (found []*model.Progress) {
 	for _, ref := range attempts {

@@ -48,7 +48,7 @@ func TestBlockingReads(t *testing.T) {
 				path = fmt.Sprintf(path, run)
 			}
 			first := w.call("GET", path, nil)
-			path += map[bool]string{true: "&", false: "?"}[containsQuery(path)] + "index=" + first.Header().Get(IndexHeader)
+			path += map[bool]string{true: "&", false: "?"}[containsQuery(path)] + "index=" + first.Header().Get(api.HeaderIndex)
 			done := w.background("GET", path)
 			w.blocked(1)
 			select {
@@ -120,7 +120,7 @@ func TestBlockedRequestsAreBounded(t *testing.T) {
 	done := w.background("GET", "/v1/jobs?index=1")
 	w.blocked(1)
 	rec := w.call("GET", "/v1/jobs?index=1", nil)
-	wantError(t, rec, 503, CodeBusy, "try again")
+	wantError(t, rec, 503, respond.CodeBusy, "try again")
 	if rec.Header().Get("Retry-After") == "" {
 		t.Error("no Retry-After")
 	}
@@ -139,7 +139,7 @@ func TestBlockingReadOnAReplicaBehind(t *testing.T) {
 	w.putJob(spec("c"), 0)
 	select {
 	case rec := <-done:
-		t.Fatalf("answered at index %s", rec.Header().Get(IndexHeader))
+		t.Fatalf("answered at index %s", rec.Header().Get(api.HeaderIndex))
 	default:
 	}
 	w.putJob(spec("d"), 0)
@@ -183,7 +183,7 @@ func TestIndexHeader(t *testing.T) {
 	w.putJob(spec("b"), 0)
 	rec := w.call("GET", "/v1/jobs", nil)
 	list := answer[api.List[api.Job]](t, rec, 200)
-	if got := rec.Header().Get(IndexHeader); got != "2" || strconv.FormatUint(list.Index, 10) != got {
+	if got := rec.Header().Get(api.HeaderIndex); got != "2" || strconv.FormatUint(list.Index, 10) != got {
 		t.Errorf("header %s, body %d, want 2", got, list.Index)
 	}
 }

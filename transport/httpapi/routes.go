@@ -78,7 +78,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", "/v1/jobs", auth.Viewers, p.Read(a.jobs.ListJobs),
 			about{"List jobs", listParameters + selectParameters + "state:job sort offset:row brief:job recent lang:job pool:job calendar:job", none(), jsonBody[api.JobList]()}},
 		{"PUT", "/v1/jobs", auth.Appliers, p.WriteOften(a.apply.PutJobs),
-			about{"Apply jobs, pools, receivers, calendars and defaults. Either all of them are applied, or none", "namespace shadow " + decode.DryRun + " " + FilenameHeader,
+			about{"Apply jobs, pools, receivers, calendars and defaults. Either all of them are applied, or none", "namespace shadow " + decode.DryRun + " " + api.HeaderFilename,
 				jsonBody[api.PutJobs]().or(raw("application/hcl")), jsonBody[api.PutAnswer]()}},
 		{"GET", "/v1/jobs/{name}", auth.Viewers, p.Read(a.jobs.GetJob),
 			about{"Get a job with its definition", readParameters + "namespace version used_by lang:job", none(), jsonBody[api.Job]()}},
@@ -87,10 +87,10 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", "/v1/jobs/{name}/fires", auth.Viewers, p.Read(a.history.ListJobFires),
 			about{"List the outcomes of a job's scheduled times, newest first", listParameters + "namespace from to outcome reason", none(), jsonBody[api.List[model.Fire]]()}},
 		{"POST", "/v1/jobs/{name}/run", auth.Operators, p.WriteOften(auth.OfJob(a.runs.StartRun)),
-			about{"Start a run, now or at a later time", "namespace " + IdempotencyHeader, optional[api.StartRun](), created[api.Run]()}},
+			about{"Start a run, now or at a later time", "namespace " + runs.IdempotencyHeader, optional[api.StartRun](), created[api.Run]()}},
 		{"POST", "/v1/jobs/{name}/call", auth.Callers, p.WriteOften(a.runs.CallJob),
 			about{"Start a run through the job's call trigger. The fields of the body, which may be JSON or a form, are the run's parameters. " +
-				"A ping of GitHub or a test delivery of Gitea starts no run, and has status 200", "namespace " + IdempotencyHeader,
+				"A ping of GitHub or a test delivery of Gitea starts no run, and has status 200", "namespace " + runs.IdempotencyHeader,
 				optional[map[string]any]().or(raw("*/*")), createdOrIgnored[api.Called]()}},
 		{"POST", "/v1/jobs/{name}/release", auth.Operators, p.Write(auth.OfJob(a.jobs.ReleaseJob)),
 			about{"End a job's shadow mode", "namespace", none(), jsonBody[api.Job]()}},
@@ -114,7 +114,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"POST", "/v1/jobs/{name}/rollback", auth.Appliers, p.Write(auth.OfJob(a.apply.RollbackJob)),
 			about{"Apply an older version of a job again", "namespace " + decode.DryRun, optional[api.Rollback](), jsonBody[api.RolledBack]()}},
 		{"POST", "/v1/dry-run", auth.Viewers, p.Write(a.apply.DryRun),
-			about{"Check a request for PUT /v1/jobs and return its results. Nothing is changed", "namespace shadow " + FilenameHeader,
+			about{"Check a request for PUT /v1/jobs and return its results. Nothing is changed", "namespace shadow " + api.HeaderFilename,
 				jsonBody[api.PutJobs]().or(raw("application/hcl")), jsonBody[api.PutAnswer]()}},
 		{"POST", "/v1/print", auth.Viewers, a.apply.PrintJob,
 			about{"Format a job as a job file in HCL. The job may be incomplete, and may even lack required fields. Nothing is changed", "", jsonBody[api.PrintJob](), jsonBody[api.JobFile]()}},
@@ -189,7 +189,7 @@ func (a *API) table() []route { //nolint:funlen // two lines a route
 		{"GET", "/v1/runs/{id}/logs", auth.Viewers, a.logs.RunLogs,
 			about{"Get the output of an attempt", "task shard attempt stream tail follow stdout_offset stderr_offset offset:log limit:log format:log lines since:log grep ignore_case", none(),
 				raw("text/plain").or(stream[api.LogChunk](api.ChunkType)).or(jsonBody[api.LogLines]()).
-					with(api.HeaderLogAttempt, LogSourceHeader, api.HeaderLogMissing, api.HeaderLogSize, api.HeaderLogOffset, api.HeaderLogSelected)}},
+					with(api.HeaderLogAttempt, logs.LogSourceHeader, api.HeaderLogMissing, api.HeaderLogSize, api.HeaderLogOffset, api.HeaderLogSelected)}},
 		{"POST", "/v1/runs/{id}/cancel", auth.Operators, a.runs.Change(a.runs.CancelRun),
 			about{"Cancel a run", "", optional[api.CancelRun](), jsonBody[api.Run]()}},
 		{"POST", "/v1/runs/{id}/retry", auth.Operators, a.runs.Change(a.runs.RetryRun),
@@ -414,7 +414,7 @@ func (m methods) find(method string) route {
 func (m methods) refuse(w http.ResponseWriter, r *http.Request) error {
 	allowed := strings.Join(slices.Sorted(maps.Keys(m)), ", ")
 	w.Header().Set("Allow", allowed)
-	return respond.NewError(http.StatusMethodNotAllowed, CodeMethod, "this path does not take "+r.Method+"; use "+allowed)
+	return respond.NewError(http.StatusMethodNotAllowed, respond.CodeMethod, "this path does not take "+r.Method+"; use "+allowed)
 }
 
 func withoutFollow(r *http.Request) *http.Request {

@@ -27,7 +27,7 @@ func TestUnknownPathsAndMethods(t *testing.T) {
 		wantError(t, w.call("GET", path, nil), 404, api.CodeNotFound, path)
 	}
 	rec := w.call("POST", "/v1/jobs/a", nil)
-	wantError(t, rec, 405, CodeMethod, "DELETE, GET")
+	wantError(t, rec, 405, respond.CodeMethod, "DELETE, GET")
 	if got := rec.Header().Get("Allow"); got != "DELETE, GET" {
 		t.Errorf("Allow: %q", got)
 	}
@@ -78,7 +78,7 @@ func TestErrorTable(t *testing.T) {
 		{context.Canceled, 504, api.CodeUnknownFate},
 		{fmt.Errorf("%w: %w", transport.ErrNoLeader, context.Canceled), 503, api.CodeNoLeader},
 		{respond.ErrTimeout, 504, api.CodeTimeout},
-		{limits.ErrBusy, 503, CodeBusy},
+		{limits.ErrBusy, 503, respond.CodeBusy},
 		{respond.ErrStopped, 503, api.CodeUnreachable},
 		{errors.New("open /var/lib/secret"), 500, api.CodeInternal},
 	} {

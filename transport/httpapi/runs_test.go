@@ -17,6 +17,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/decode"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/runs"
 )
 
 func TestListRuns(t *testing.T) {
@@ -165,7 +166,7 @@ func TestIdempotencyKey(t *testing.T) {
 	w.putJob(spec("a"), 0)
 	w.putJob(spec("b"), 0)
 	run := func(job, key string) string {
-		return answer[api.Run](t, w.call("POST", "/v1/jobs/"+job+"/run", nil, IdempotencyHeader, key), 201).ID
+		return answer[api.Run](t, w.call("POST", "/v1/jobs/"+job+"/run", nil, runs.IdempotencyHeader, key), 201).ID
 	}
 	first := run("a", "k1")
 	if again := run("a", "k1"); again != first {
@@ -177,7 +178,7 @@ func TestIdempotencyKey(t *testing.T) {
 	if n := len(get[api.List[model.Run]](w, "/v1/runs").Items); n != 3 {
 		t.Errorf("%d runs, want 3", n)
 	}
-	wantError(t, w.call("POST", "/v1/jobs/a/run", nil, IdempotencyHeader, strings.Repeat("k", 257)), 400, api.CodeBadRequest, "256")
+	wantError(t, w.call("POST", "/v1/jobs/a/run", nil, runs.IdempotencyHeader, strings.Repeat("k", 257)), 400, api.CodeBadRequest, "256")
 }
 
 // racing has something happen between the check of a request and the log.
@@ -216,7 +217,7 @@ func TestParamsAreCheckedForWhatRuns(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w, _ := secured(t)
 			run := func(who, key string) *httptest.ResponseRecorder {
-				return w.as("operator", "POST", "/v1/jobs/a/run", map[string]any{"params": map[string]string{"who": who}}, IdempotencyHeader, key)
+				return w.as("operator", "POST", "/v1/jobs/a/run", map[string]any{"params": map[string]string{"who": who}}, runs.IdempotencyHeader, key)
 			}
 			var first, second string
 			used := "new"
@@ -247,7 +248,7 @@ func TestIdempotencyKeyOfNewJob(t *testing.T) {
 	var ids []string
 	for range 2 {
 		w.putJob(spec("a"), 0)
-		ids = append(ids, answer[api.Run](t, w.call("POST", "/v1/jobs/a/run", nil, IdempotencyHeader, "k"), 201).ID)
+		ids = append(ids, answer[api.Run](t, w.call("POST", "/v1/jobs/a/run", nil, runs.IdempotencyHeader, "k"), 201).ID)
 		if rec := w.call("DELETE", "/v1/jobs/a", nil); rec.Code != 200 {
 			t.Fatalf("deleting the job: %d %s", rec.Code, rec.Body)
 		}
@@ -264,11 +265,11 @@ func TestStartRunAsksArmedFiresBack(t *testing.T) {
 			w.node(1)
 			w.putJob(spec("a"), time.Minute)
 			fire := w.fire("a", 1)
-			done := w.background("POST", "/v1/jobs/a/run", IdempotencyHeader, "k")
+			done := w.background("POST", "/v1/jobs/a/run", runs.IdempotencyHeader, "k")
 			w.blocked(1)
 			w.report(fire, fsm.AttemptReport{Kind: said, StartedAt: start})
 			rec := within(t, "run answers", done)
-			again := w.call("POST", "/v1/jobs/a/run", nil, IdempotencyHeader, "k")
+			again := w.call("POST", "/v1/jobs/a/run", nil, runs.IdempotencyHeader, "k")
 			if said == fsm.ReportStarted {
 				wantError(t, rec, 409, api.CodeOverlap, "cancel it", fire)
 				wantError(t, again, 409, api.CodeOverlap)

@@ -18,6 +18,7 @@ import (
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/limits"
+	"github.com/rota-scheduler/rota/transport/httpapi/internal/logs"
 )
 
 // TestIdleConnectionTakesABody: what bounds an answer does not bound the next request of
@@ -192,7 +193,7 @@ func (c *chunkLogs) Chunks(_ model.AttemptRef, from []StreamStart, _ bool) (Chun
 	return func(_ context.Context, send func(api.LogChunk) error) error {
 		const first, text = 7, "text\n"
 		for _, s := range from {
-			if s.Stream != StreamStderr {
+			if s.Stream != logs.StreamStderr {
 				continue
 			}
 			skip := max(0, s.Offset-first)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"sort"
 	"sync"
@@ -45,22 +44,7 @@ func (l logs) stored(ref model.AttemptRef) (proc.Logs, error) {
 	return l.executor.Stored(ref)
 }
 
-var (
-	_ httpapi.ChunkSource         = logs{}
-	_ httpapi.PartSource          = logs{}
-	_ httpapi.MissingOutputSource = logs{}
-	_ httpapi.StreamSource        = logs{}
-)
-
-func (l logs) Open(ctx context.Context, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
-	files, err := l.stored(ref)
-	if err != nil {
-		return nil, noLog(err)
-	}
-	return l.executor.OutputIn(ctx, files, ref, stream, follow, tail)
-}
-
-// MissingOutputReason implements httpapi.MissingOutputSource.
+// MissingOutputReason implements httpapi.Output.
 func (l logs) MissingOutputReason(ctx context.Context, ref model.AttemptRef) string {
 	if l.copied != nil {
 		return ""
@@ -80,7 +64,7 @@ func noLog(err error) error {
 	return err
 }
 
-// Chunks implements httpapi.ChunkSource.
+// Chunks implements httpapi.Output.
 func (l logs) Chunks(ref model.AttemptRef, from []httpapi.StreamStart, follow bool) (httpapi.ChunkCopier, error) {
 	files, err := l.stored(ref)
 	if err != nil {
@@ -122,7 +106,7 @@ func startOf(files proc.Logs, start httpapi.StreamStart) (int64, error) {
 	return max(first, end-start.Tail), err
 }
 
-// Part implements httpapi.PartSource.
+// Part implements httpapi.Output.
 func (l logs) Part(ref model.AttemptRef, from httpapi.StreamStart, limit int64) (p httpapi.LogPart, err error) {
 	files, err := l.stored(ref)
 	p.Stream = from.Stream
@@ -156,7 +140,7 @@ func readPart(files proc.Logs, from httpapi.StreamStart, limit int, p *httpapi.L
 	return err
 }
 
-// Stream implements httpapi.StreamSource.
+// Stream implements httpapi.Output.
 func (l logs) Stream(ref model.AttemptRef, stream string) (httpapi.Stream, error) {
 	files, err := l.stored(ref)
 	return outputStream{files.Reader(proc.Stream(stream)), files, proc.Stream(stream)}, noLog(err)

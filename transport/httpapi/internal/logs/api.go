@@ -11,7 +11,7 @@ type API struct {
 	*pipeline.Pipeline
 	NodeID string
 	// Logs reads the output of attempts, and Log follows the agent's own log.
-	Logs LogSource
+	Logs Output
 	Log  AgentLog
 	// Workers reaches the logs of workers. It may be nil.
 	Workers Workers

@@ -33,7 +33,7 @@ type Copies interface {
 
 // Copy is a copy of an attempt's output that is open for reading.
 type Copy struct {
-	Output LogSource
+	Output Output
 	// Partial is true if the attempt may have printed more.
 	Partial bool
 	// Release must be called when the copy is no longer read.

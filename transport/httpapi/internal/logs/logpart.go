@@ -21,12 +21,6 @@ const (
 	MaxLogLines = 10_000
 )
 
-// PartSource is a LogSource that reads at any offset.
-type PartSource interface {
-	// Part returns at most limit bytes of a stream, up to a gap in it. Its errors are those of Open.
-	Part(ref model.AttemptRef, from StreamStart, limit int64) (LogPart, error)
-}
-
 // LogPart is some bytes of a stream. Next is not set.
 type LogPart struct {
 	api.LogRange

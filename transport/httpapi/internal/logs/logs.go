@@ -206,8 +206,7 @@ func (s sender) sendLog(w http.ResponseWriter, r *http.Request, ref model.Attemp
 	sent := l.starts()
 	if l.chunks {
 		err = s.sendChunks(ctx, w, ref, sent, l.follow, func() string { return s.missing(r, ref, l.follow) })
-	}
-	if !l.chunks || errors.Is(err, errOnlyText) {
+	} else {
 		sent = nil
 		err = s.sendText(ctx, w, ref, l, s.missing(r, ref, false))
 	}
@@ -221,7 +220,7 @@ func (s sender) sendLog(w http.ResponseWriter, r *http.Request, ref model.Attemp
 }
 
 func (s sender) sendText(ctx context.Context, w http.ResponseWriter, ref model.AttemptRef, l logQuery, missing string) error {
-	log, err := s.openText(ctx, ref, &l)
+	log, err := openChunks(ctx, s.source, ref, l.starts(), l.follow)
 	if err != nil {
 		return err
 	}
@@ -231,20 +230,9 @@ func (s sender) sendText(ctx context.Context, w http.ResponseWriter, ref model.A
 	return logFailure(ref, copyLog(ctx, w, log))
 }
 
-// openText opens the output as one text. Only chunks can begin at the offsets that a selection has led to.
-func (s sender) openText(ctx context.Context, ref model.AttemptRef, l *logQuery) (io.ReadCloser, error) {
-	if l.scans() || s.copy != nil {
-		text, err := openChunks(ctx, s.source, ref, l.starts(), l.follow)
-		if !errors.Is(err, errOnlyText) {
-			return text, err
-		}
-	}
-	return s.source.Open(ctx, ref, l.stream, l.follow, l.tail)
-}
-
 // openChunks returns the data of a source's chunks as one text. The copier runs until ctx ends, or the text has been
 // read or closed.
-func openChunks(ctx context.Context, source ChunkSource, ref model.AttemptRef, from []StreamStart, follow bool) (io.ReadCloser, error) {
+func openChunks(ctx context.Context, source reader, ref model.AttemptRef, from []StreamStart, follow bool) (io.ReadCloser, error) {
 	copyTo, err := source.Chunks(ref, from, follow)
 	if err != nil {
 		return nil, err

@@ -135,7 +135,7 @@ func tailPart(attempt *model.Attempt, l *logQuery) LogPart {
 	return LogPart{LogRange: r, Data: attempt.Tail[r.Offset:], TimeOf: func(int64) model.Time { return attempt.EndedAt }}
 }
 
-// tailSource is the replicated end of an attempt's output as a StreamSource with one Stream.
+// tailSource is the replicated end of an attempt's output as a streamSource with one Stream.
 type tailSource struct{ attempt *model.Attempt }
 
 func (s tailSource) Stream(model.AttemptRef, string) (Stream, error) { return s, nil }

@@ -2,7 +2,6 @@ package logs
 
 import (
 	"context"
-	"io"
 	"log/slog"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -28,35 +27,27 @@ type AgentLog interface {
 
 // source is the output of attempts as the handlers read it. localSource and workerSource implement it.
 type source interface {
-	LogSource
-	Output
+	reader
 	scanner
 	// findStart returns the offset at which a start without an offset begins, or 0 if nothing has been written.
 	findStart(ctx context.Context, ref model.AttemptRef, start StreamStart) (int64, error)
 }
 
-// LogSource reads the output of attempts that this node holds or held.
-type LogSource interface {
-	// Open returns the output of a stream from its beginning, or its last tail
-	// bytes if tail is not negative. With follow the reader blocks for more until
-	// the attempt has ended; ctx's end makes a blocked Read return. An error
-	// wraps model.ErrNotFound if there is no output of the attempt here.
-	Open(ctx context.Context, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error)
-}
-
-// ChunkSource is a LogSource that knows where in its stream each piece of output
-// stands, so that a client whose connection broke can go on from there.
-type ChunkSource interface {
-	// Chunks returns what copies the output of an attempt, or an error that wraps
-	// model.ErrNotFound if there is none here. With follow it goes on until the attempt
-	// has ended.
+// reader reads the output of attempts. An error wraps model.ErrNotFound if it has no output of the attempt.
+type reader interface {
+	// Chunks returns a function that copies the output. With follow, that continues until the attempt has ended. Each
+	// chunk has its offset, so that a client can resume after a broken connection.
 	Chunks(ref model.AttemptRef, from []StreamStart, follow bool) (ChunkCopier, error)
+	// Part returns at most limit bytes of a stream, up to a gap in it.
+	Part(ref model.AttemptRef, from StreamStart, limit int64) (LogPart, error)
+	// MissingOutputReason returns why some output of a running attempt is missing so far, or "" if none is.
+	MissingOutputReason(ctx context.Context, ref model.AttemptRef) string
 }
 
-// MissingOutputSource is a LogSource that can say why output of an attempt that runs here is
-// missing so far; "" if none is.
-type MissingOutputSource interface {
-	MissingOutputReason(ctx context.Context, ref model.AttemptRef) string
+// Output reads the output that this process has access to: that of its node, or a copy.
+type Output interface {
+	reader
+	streamSource
 }
 
 // ChunkCopier calls send with one piece after the other, never with two at a time. It

@@ -9,9 +9,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// StreamSource is a LogSource whose streams can be scanned, so that clients can select and search lines.
-type StreamSource interface {
-	// Stream returns a stream of an attempt's output. Its errors are those of Open.
+// streamSource provides streams that can be scanned, so that clients can select and search lines.
+type streamSource interface {
+	// Stream returns a stream of an attempt's output. An error wraps model.ErrNotFound if there is none.
 	Stream(ref model.AttemptRef, stream string) (Stream, error)
 }
 
@@ -51,7 +51,7 @@ type scanner interface {
 }
 
 // localScanner scans the output that this process can read.
-type localScanner struct{ StreamSource }
+type localScanner struct{ streamSource }
 
 // open returns a stream, the offset at which a start begins, and the end.
 func (l localScanner) open(ref model.AttemptRef, start StreamStart) (stream Stream, from, end int64, err error) {

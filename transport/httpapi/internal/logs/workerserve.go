@@ -13,13 +13,6 @@ import (
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
-// Output reads the output of attempts in all the ways that the API needs.
-type Output interface {
-	ChunkSource
-	PartSource
-	MissingOutputSource
-}
-
 // WorkerLogs is a worker's side of the connections over which servers read its logs. It authorizes nothing: the server
 // has checked its client's rights.
 type WorkerLogs struct {

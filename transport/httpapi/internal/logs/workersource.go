@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"slices"
 	"sort"
@@ -86,7 +85,7 @@ func printable(text string) string {
 	}, model.Clip(text, maxWorkerText))
 }
 
-// Part implements PartSource.
+// Part implements reader.
 func (s *workerSource) Part(ref model.AttemptRef, from StreamStart, limit int64) (LogPart, error) {
 	r, err := s.call(workerRequest{Operation: opPart, Attempt: ref, Starts: []StreamStart{from}, Limit: limit})
 	if err != nil {
@@ -109,13 +108,13 @@ func (s *workerSource) findStart(_ context.Context, ref model.AttemptRef, start 
 	return r.Range.Offset, err
 }
 
-// MissingOutputReason implements MissingOutputSource.
+// MissingOutputReason implements reader.
 func (s *workerSource) MissingOutputReason(_ context.Context, ref model.AttemptRef) string {
 	r, _ := s.call(workerRequest{Operation: opMissingOutput, Attempt: ref}) // the next read reports a failure
 	return printable(r.Missing)
 }
 
-// Chunks implements ChunkSource. The copier must be called before any other method.
+// Chunks implements reader. The copier must be called before any other method.
 func (s *workerSource) Chunks(ref model.AttemptRef, from []StreamStart, follow bool) (ChunkCopier, error) {
 	if _, err := s.call(workerRequest{Operation: opChunks, Attempt: ref, Starts: from, Follow: follow}); err != nil {
 		return nil, err
@@ -135,12 +134,6 @@ func (s *workerSource) Chunks(ref model.AttemptRef, from []StreamStart, follow b
 			}
 		}
 	}, nil
-}
-
-// Open implements LogSource. No other method may be called after it.
-func (s *workerSource) Open(ctx context.Context, ref model.AttemptRef, stream string, follow bool, tail int64) (io.ReadCloser, error) {
-	query := logQuery{stream: stream, tail: tail, offsets: [2]int64{-1, -1}}
-	return openChunks(ctx, s, ref, query.starts(), follow)
 }
 
 func (s *workerSource) locate(_ context.Context, ref model.AttemptRef, start StreamStart, selected selection) (int64, error) {

@@ -54,7 +54,7 @@ func TestOutputOfWorkerIsCompleteOnlyAtItsEnd(t *testing.T) {
 		"connection closed": {[]workerResponse{{}, chunk("stdout")}, pipeline.ErrNodeGone},
 		"another stream":    {[]workerResponse{{}, chunk("stdout"), chunk("stderr"), {End: true}}, pipeline.ErrNodeGone},
 	} {
-		log, err := scriptedWorker(t, c.responses...).Open(t.Context(), model.AttemptRef{}, StreamStdout, true, -1)
+		log, err := openChunks(t.Context(), scriptedWorker(t, c.responses...), model.AttemptRef{}, []StreamStart{{StreamStdout, -1, -1}}, true)
 		if err != nil {
 			t.Fatal(err)
 		}
