@@ -21,11 +21,6 @@ func (v *View) Within(scope model.Scope) *View {
 	return &limited
 }
 
-// Within returns the changes as a view with that scope shows them. It reuses c.Rows.
-func (c Changes) Within(scope model.Scope) Changes {
-	return c.Restrict(func(v *View) *View { return v.Within(scope) })
-}
-
 // Restrict returns the changes as they are shown by the view that limit returns for c.View. It reuses c.Rows.
 func (c Changes) Restrict(limit func(*View) *View) Changes {
 	c.View = limit(c.View)

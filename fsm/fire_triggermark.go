@@ -50,20 +50,6 @@ func (v *View) Watch(job model.JobKey) *model.Watch {
 	return v.withMarks(v.watchRow(job), rowkey.Job(job))
 }
 
-// Watches yields the Watch of every job that has one.
-func (v *View) Watches() iter.Seq[*model.Watch] {
-	return func(yield func(*model.Watch) bool) {
-		v.watch.Add(primaryOf(tableMarks), nil) // one prefix instead of one for each job
-		unwatched := *v
-		unwatched.watch = nil
-		for w := range v.WatchedJobs() {
-			if !yield(unwatched.withMarks(w, rowkey.Job(w.JobKey()))) {
-				return
-			}
-		}
-	}
-}
-
 // WatchOn is like Watch, but reads and returns only the marks of one node.
 func (v *View) WatchOn(job model.JobKey, node string) *model.Watch {
 	row := v.watchRow(job)

@@ -186,14 +186,6 @@ func (g *Gossip) Conflicts() []Conflict {
 	return conflicts(g.Members())
 }
 
-// Joined reports whether the node has company: the latest round of joining
-// reached a peer or found one alive, or there is nobody to join.
-func (g *Gossip) Joined() bool {
-	g.joinMu.Lock()
-	defer g.joinMu.Unlock()
-	return g.joined
-}
-
 // UpdateMeta changes what this node announces. change gets a copy of the
 // current attributes. When the result is too large ([ErrMetaTooLarge]) nothing
 // changes. The news is queued for gossip when it returns, not yet delivered.

@@ -3,7 +3,6 @@ package membership
 import (
 	"cmp"
 	"maps"
-	"net"
 	"slices"
 	"time"
 )
@@ -54,15 +53,6 @@ type Member struct {
 	// LastHeard is set for a member that is not alive. It is the last time at which this node knew it to be running,
 	// or the zero time if that is unknown.
 	LastHeard time.Time
-}
-
-// IP returns the address part of Addr, nil if there is none.
-func (m Member) IP() net.IP {
-	host, _, err := net.SplitHostPort(m.Addr)
-	if err != nil {
-		return nil
-	}
-	return net.ParseIP(host)
 }
 
 // samePlace reports whether two identities claim one place in the cluster.

@@ -24,8 +24,6 @@ const (
 	maxBundledBody = 64 << 10
 	// bundleDelay is how long a bundle waits for more requests while they crowd.
 	bundleDelay = 2 * time.Millisecond
-	// unbundledFor is how long requests go one by one to a node that has refused a bundle: an older one, say.
-	unbundledFor = 10 * time.Second
 )
 
 // errUnbundled means that the node has refused a bundle, and has done nothing of what was in it.
@@ -64,9 +62,6 @@ func (f *Forwarder) attemptBundled(w http.ResponseWriter, r *http.Request, t *tr
 	f.redirect(&httputil.ProxyRequest{In: r, Out: &out}, t)
 	request := message{head: []string{r.Method, r.URL.RequestURI(), r.Host}, header: out.Header, body: body}
 	b, answered := f.bundles.add(f, route{target.Scheme, t.addr}, request.encode(nil))
-	if b == nil {
-		return errUnbundled
-	}
 	t.started.Store(true) // even if this request is cancelled, it may go out with the others
 	var answer *message
 	select {
@@ -130,19 +125,13 @@ type bundler struct {
 	open    *bundle // takes requests; nil: none does
 	waiting int     // callers, of all bundles
 	crowd   Crowd
-	// refuser has refused a bundle at refusedAt.
-	refuser   route
-	refusedAt time.Time
 }
 
-// add puts a request into a bundle, and returns the channel of its answer; leave must follow. It returns nil
-// if the node takes no bundles. A bundle leaves when all the callers of late are waiting, so a lone one loses no time.
+// add puts a request into a bundle, and returns the channel of its answer; leave must follow. A bundle
+// leaves when all the callers of late are waiting, so a lone one loses no time.
 func (s *bundler) add(f *Forwarder, to route, request []byte) (*bundle, <-chan *message) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if to == s.refuser && time.Since(s.refusedAt) < unbundledFor {
-		return nil, nil
-	}
 	s.waiting++
 	s.crowd.Note(s.waiting)
 	if s.open != nil && s.open.to != to {
@@ -191,11 +180,7 @@ func (f *Forwarder) deliver(ctx context.Context, b *bundle) {
 	s.mu.Lock()
 	s.sealLocked(b)
 	s.mu.Unlock()
-	if b.err = f.exchange(ctx, b); errors.Is(b.err, errUnbundled) {
-		s.mu.Lock()
-		s.refuser, s.refusedAt = b.to, time.Now()
-		s.mu.Unlock()
-	}
+	b.err = f.exchange(ctx, b)
 	for _, answer := range b.answers {
 		if answer != nil {
 			close(answer)

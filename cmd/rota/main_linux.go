@@ -35,7 +35,7 @@ func configuredNode(file string) (string, cli.LocalNode) {
 func commands(release string) (root *cobra.Command, usageErrors []error) {
 	version := cli.BuildVersion(release)
 	version.SupervisorProtocol = supervisor.Version
-	root = cli.NewWithOptions(cli.Options{
+	root = cli.New(cli.Options{
 		Agent: agent.Command(version), Version: version, Local: localNode, LocalDataDir: localDataDir, ConfiguredNode: configuredNode,
 		IsWorker: func() bool { return config.IsWorker(setup.DefaultFile) },
 	})

@@ -14,7 +14,7 @@ func runIfJobInit() {}
 
 // commands returns the command tree of a client, and the errors of its commands that count as bad usage.
 func commands(release string) (root *cobra.Command, usageErrors []error) {
-	root = cli.NewWithOptions(cli.Options{Version: cli.BuildVersion(release)})
+	root = cli.New(cli.Options{Version: cli.BuildVersion(release)})
 	root.AddCommand(
 		platform.LinuxOnly("agent", "Run a node of the cluster"),
 		platform.LinuxOnly("recover", "Rebuild a cluster from a surviving node"),

@@ -159,9 +159,3 @@ func (s *Snapshot) First(i Index) any {
 	_, row, _ := s.trees[i].Min()
 	return row
 }
-
-// Last returns the row with the highest key, or nil.
-func (s *Snapshot) Last(i Index) any {
-	_, row, _ := s.trees[i].Max()
-	return row
-}

@@ -128,19 +128,14 @@ func (c *Clock) advance(now int64) int64 {
 // but at most half of maxSampleRTT, so that the clock is late rather than early after a slow response.
 // A slow sample does not replace a recent quick one, unless it proves that this clock is ahead of the leader.
 func (c *Clock) Sample(leader model.Time, sent, received int64) {
-	c.SampleOf(0, leader, sent, received)
-}
-
-// SampleOf is like Sample, but also takes the leader's Source, or 0 if that is unknown. It ignores a sample that is less
-// precise than the previous one from the same source, unless the two contradict each other. A busy leader delays requests
-// more than responses, and a new leader continues from its last sample, so such errors would add up over elections.
-func (c *Clock) SampleOf(source int64, leader model.Time, sent, received int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.sample(source, leader, sent, received)
+	c.sample(0, leader, sent, received)
 }
 
-// SampleAfter is like SampleOf, but also takes the leader's Restarts.
+// SampleAfter is like Sample, but also takes the leader's Restarts and Source. It ignores a sample that is less precise
+// than the previous one from the same source, unless the two contradict each other. A busy leader delays requests more
+// than responses, and a new leader continues from its last sample, so such errors would add up over elections.
 func (c *Clock) SampleAfter(restarts uint32, source int64, leader model.Time, sent, received int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -221,11 +216,8 @@ func (c *Clock) Offset() (offset, doubt int64) {
 // Restore takes the offset and doubt that an earlier process on this machine had. It counts
 // as a sample: an agent that comes back and leads at once carries on the time of
 // the leader before it, whatever its wall clock says.
-func (c *Clock) Restore(offset, doubt int64) { c.RestoreAt(offset, doubt, c.mono()) }
-
-// RestoreAt is like Restore, for values that were saved at an earlier reading of Mono. Older values can be replaced by
-// slower samples.
-func (c *Clock) RestoreAt(offset, doubt, saved int64) {
+// saved is the reading of Mono at which the values were saved. Older values can be replaced by slower samples.
+func (c *Clock) Restore(offset, doubt, saved int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.at = c.mono()

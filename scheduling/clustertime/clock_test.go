@@ -146,7 +146,7 @@ func TestALeadingClockNeverGoesBack(t *testing.T) {
 func TestClockRestored(t *testing.T) {
 	before := NewClock(func() time.Time { return time.Unix(1000, 0) }, func() int64 { return 500 })
 	after := NewClock(func() time.Time { return time.Unix(9000, 0) }, func() int64 { return 1500 })
-	after.Restore(before.Offset())
+	restoreFrom(after, before)
 	after.Lead()
 	if got, want := after.Now(), model.At(time.Unix(1000, 1000)); got != want {
 		t.Errorf("it is %s, want %s", got, want)
@@ -194,7 +194,7 @@ func TestLatest(t *testing.T) {
 	c.Sample(model.Time(m.wall-int64(150*time.Millisecond)), m.mono-int64(150*time.Millisecond), m.mono)
 	expect("after a better answer", 50*time.Millisecond)
 	again := m.clock()
-	again.Restore(c.Offset())
+	restoreFrom(again, c)
 	c = again
 	expect("after a restart", 50*time.Millisecond)
 	c.Lead()
@@ -233,7 +233,7 @@ func (m *machine) exchange(follower, leader *Clock, request, response time.Durat
 	_, doubt := leader.Offset()
 	m.pass(response)
 	follower.NoteLeaderDoubt(doubt)
-	follower.SampleOf(leader.Source(), answer, sent, m.mono)
+	follower.SampleAfter(0, leader.Source(), answer, sent, m.mono)
 }
 
 // On an overloaded cluster, cluster time once moved ahead of every wall clock, and jobs started early.
@@ -278,9 +278,9 @@ func TestWhenASlowerSampleReplacesAQuickOne(t *testing.T) {
 	} {
 		m := &machine{someday, 1}
 		c := m.clock()
-		c.SampleOf(tt.first, model.Time(m.wall), m.mono, m.mono)
+		c.SampleAfter(0, tt.first, model.Time(m.wall), m.mono, m.mono)
 		m.pass(tt.age)
-		c.SampleOf(tt.second, model.Time(m.wall-int64(tt.delay)), m.mono-int64(slower), m.mono)
+		c.SampleAfter(0, tt.second, model.Time(m.wall-int64(tt.delay)), m.mono-int64(slower), m.mono)
 		if taken := c.Now() != model.Time(m.wall); taken != tt.taken {
 			t.Errorf("%s: taken is %v", name, taken)
 		}
@@ -320,7 +320,7 @@ func TestDoubtPassesFromLeaderToLeader(t *testing.T) {
 			t.Errorf("a follower has a doubt of %s", doubt)
 		}
 		restarted := m.clock()
-		restarted.Restore(c.Offset())
+		restoreFrom(restarted, c)
 		for _, next := range []*Clock{c, restarted} {
 			next.Lead()
 			next.NoteLeaderDoubt(int64(reported)) // from the response to its own heartbeat
@@ -392,4 +392,10 @@ func TestClockOfAFounder(t *testing.T) {
 			t.Errorf("heard %v: it is %s ahead of the wall clock, want %s", heard, ahead, want)
 		}
 	}
+}
+
+// restoreFrom gives c the time that an earlier clock has now.
+func restoreFrom(c, earlier *Clock) {
+	offset, doubt := earlier.Offset()
+	c.Restore(offset, doubt, c.Mono())
 }

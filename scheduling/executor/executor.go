@@ -36,9 +36,8 @@ type Clock interface {
 
 // Config is what an executor needs. All fields are required unless their comment says otherwise.
 type Config struct {
-	// State is what the executor decides by. If it is nil, the executor reads Store and opens secrets with Secret.
+	// State is what the executor decides by.
 	State       nodestate.State
-	Store       *fsm.Store
 	Processes   proc.Processes
 	Clock       Clock
 	Lease       *Lease
@@ -53,8 +52,6 @@ type Config struct {
 	JobUser string
 	// PullEnv holds the proxy variables for pulling images, as K=V.
 	PullEnv []string
-	// Secret opens a secret with the key file of this node. Its error says what to do.
-	Secret func(v *fsm.View, namespace, name string) (string, error)
 	// Handlers is nil on a worker, which calls no executors.
 	Handlers *Handlers
 	// OutputDir is the root of the attempts' output folders.
@@ -193,9 +190,6 @@ type attempt struct {
 
 // New returns an executor that does nothing before Run.
 func New(cfg Config) *Engine {
-	if cfg.State == nil {
-		cfg.State = nodestate.Full{Store: cfg.Store, NodeID: cfg.NodeID, OpenSecret: cfg.Secret}
-	}
 	return &Engine{
 		adoptionDone: make(chan struct{}), claims: claims{added: make(chan struct{}, 1)},
 		cfg: cfg, attempts: map[model.AttemptRef]*attempt{}, calls: httpcall.New(), commands: map[string]chan proc.Result{},

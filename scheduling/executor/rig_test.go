@@ -16,6 +16,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -251,13 +252,13 @@ func newRigOf(t testing.TB, format int) *rig {
 		startsAt: map[string]time.Time{}, killed: map[string]string{},
 	}
 	r.Engine = New(Config{
-		Store: r.store, Processes: r.procs, Clock: r.clock, Lease: r.lease, NodeID: self, NodeName: self,
-		Secret: func(_ *fsm.View, namespace, name string) (string, error) {
+		Processes: r.procs, Clock: r.clock, Lease: r.lease, NodeID: self, NodeName: self,
+		State: nodestate.Full{Store: r.store, NodeID: self, OpenSecret: func(_ *fsm.View, namespace, name string) (string, error) {
 			if name == "none" {
 				return "", errNoSecret
 			}
 			return "s3cret-" + namespace + "-" + name, nil
-		},
+		}},
 		Incarnation: incarnation, Capacity: 100, OutputDir: t.TempDir(), WorkspaceDir: filepath.Join(t.TempDir(), "work"),
 		Report: r.report, Logger: slog.New(slog.DiscardHandler),
 	})

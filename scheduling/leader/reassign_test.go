@@ -135,7 +135,7 @@ func TestANodeThatIsKnownDead(t *testing.T) {
 				w.after(tt.after)
 				w.beat("n1")
 				offset, _ := w.clock.Offset()
-				w.clock.Restore(offset, int64(tt.doubt))
+				w.clock.Restore(offset, int64(tt.doubt), w.clock.Mono())
 				w.refusals["n1"] = peers.RefusedConnection{Incarnation: tt.incarnation, At: w.mono()}
 				defer w.lead(w.leader().reassignWork, w.beating("n2"))()
 				w.after(looks + time.Millisecond)

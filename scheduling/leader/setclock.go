@@ -18,14 +18,11 @@ var errBusy = fmt.Errorf("%w: try again in some seconds", model.ErrConflict)
 // may start anything by the old time once the change is in the log, or by the new one before:
 // so all leases have lapsed when it is proposed, and the next ones count from its index on.
 // That takes some seconds, in which nothing starts and everything that runs goes on.
-func (l *Leader) SetClock(ctx context.Context, cmd fsm.SetClock) (model.Clock, uint64, error) {
-	return l.SetClockTo(ctx, cmd, 0)
-}
-
-// SetClockTo is like SetClock, but chooses the correction after the wait for the leases, so that cluster time
+//
+// SetClock chooses the correction after the wait for the leases, so that cluster time
 // continues exactly at to. It uses the correction in cmd if to is zero, or if a change forward would otherwise
 // become a change back because to has passed during the wait.
-func (l *Leader) SetClockTo(ctx context.Context, cmd fsm.SetClock, to model.Time) (model.Clock, uint64, error) {
+func (l *Leader) SetClock(ctx context.Context, cmd fsm.SetClock, to model.Time) (model.Clock, uint64, error) {
 	term, err := l.Leases.Freeze()
 	if err != nil {
 		return model.Clock{}, 0, err

@@ -21,7 +21,7 @@ func TestSetClockTakesEveryLeaseFirst(t *testing.T) {
 		l := w.leader()
 		done := make(chan uint64, 1)
 		go func() {
-			_, index, err := l.SetClock(context.Background(), fsm.SetClock{Correction: model.Duration(time.Hour)})
+			_, index, err := l.SetClock(context.Background(), fsm.SetClock{Correction: model.Duration(time.Hour)}, 0)
 			if err != nil {
 				t.Error(err)
 			}
@@ -33,7 +33,7 @@ func TestSetClockTakesEveryLeaseFirst(t *testing.T) {
 		if _, ready := w.leases.Ready("n1"); g.OK || !g.Contact || ready || answered != w.mono() || w.proposed(model.OpSetClock) != 0 {
 			t.Errorf("before the leases have lapsed: grant %+v, ready %v, contact %s ago", g, ready, time.Duration(w.mono()-answered))
 		}
-		if _, _, err := l.SetClock(context.Background(), fsm.SetClock{}); !errors.Is(err, model.ErrConflict) {
+		if _, _, err := l.SetClock(context.Background(), fsm.SetClock{}, 0); !errors.Is(err, model.ErrConflict) {
 			t.Errorf("a second change at the same time: %v", err)
 		}
 		index := <-done
@@ -55,7 +55,7 @@ func TestSetClockEndsWithItsTerm(t *testing.T) {
 		w.register("n1", 1, 100)
 		w.open("n1")
 		time.AfterFunc(w.timing.leaseExpiry()/2, func() { w.open("n1") })
-		_, _, err := w.leader().SetClock(context.Background(), fsm.SetClock{Correction: 1})
+		_, _, err := w.leader().SetClock(context.Background(), fsm.SetClock{Correction: 1}, 0)
 		if !errors.Is(err, model.ErrConflict) || w.proposed(model.OpSetClock) != 0 {
 			t.Errorf("cluster time is set while a node has a lease: %v", err)
 		}
@@ -77,7 +77,7 @@ func TestSetClockOfUnknownFate(t *testing.T) {
 			}
 			return nil
 		}
-		if _, _, err := l.SetClock(context.Background(), fsm.SetClock{Correction: 1}); !errors.Is(err, model.ErrUnknownFate) {
+		if _, _, err := l.SetClock(context.Background(), fsm.SetClock{Correction: 1}, 0); !errors.Is(err, model.ErrUnknownFate) {
 			t.Errorf("answered %v", err)
 		}
 		if g := w.beat("n1"); g.OK || handed != 3 {
@@ -118,7 +118,7 @@ func TestPassedDueTimes(t *testing.T) {
 			}
 			before := ran()
 			plan := PlanClock(w.store.Read(), w.now(), w.now().Add(model.Duration(time.Hour)), skip, false)
-			if _, _, err := l.SetClock(context.Background(), fsm.SetClock{Correction: model.Duration(time.Hour), Skip: skip}); err != nil {
+			if _, _, err := l.SetClock(context.Background(), fsm.SetClock{Correction: model.Duration(time.Hour), Skip: skip}, 0); err != nil {
 				t.Fatal(err)
 			}
 			w.after(15 * time.Second)

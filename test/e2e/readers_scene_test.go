@@ -185,7 +185,7 @@ func (s *readerScene) rota(stdin string, args ...string) cluster.Result {
 
 func (s *readerScene) execute(ctx context.Context, stdin string, stdout, stderr io.Writer, args ...string) int {
 	s.commands.Add(1)
-	root := cli.NewWithOptions(cli.Options{NoCompletion: true})
+	root := cli.New(cli.Options{NoCompletion: true})
 	return cli.Main(ctx, root, append([]string{"--addr", s.addr}, args...), strings.NewReader(stdin), stdout, stderr)
 }
 

@@ -17,7 +17,6 @@ import (
 
 	"github.com/rota-scheduler/rota/cmd/rota/cli"
 	"github.com/rota-scheduler/rota/test/cluster"
-	"github.com/rota-scheduler/rota/transport/api"
 )
 
 // TestReadersInEveryState brings a run of each driver into each of its states, all in one cluster, and runs every command
@@ -183,7 +182,7 @@ const shadowReader = "shadow compare"
 
 func TestReadersAreAllCovered(t *testing.T) {
 	t.Parallel()
-	root, known := cli.New(nil, api.Version{}, nil), map[*cobra.Command]bool{}
+	root, known := cli.New(cli.Options{}), map[*cobra.Command]bool{}
 	commands := append(strings.Split(notReaders, ","), shadowReader)
 	for _, r := range append((&readerCase{driver: &readerDriver{}}).readings(), clusterReadings()...) {
 		commands = append(commands, r.command)

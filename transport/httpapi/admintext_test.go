@@ -35,7 +35,7 @@ func (w *twoTeams) failWithPasswords() {
 	w.must(model.OpAdvanceScaling, &fsm.AdvanceScaling{
 		At: start, Index: w.store.Index(), From: model.ScalePending, To: model.ScaleStep{State: model.ScalePending, Tries: 1, Error: cause},
 	})
-	health := w.api.Health(w.t.Context())
+	health := w.api.pipeline.Lookup.Health(w.t.Context())
 	health.Cache = nil // the leader must not reuse these results
 	conditions, _ := health.Conditions()
 	if n := strings.Count(fmt.Sprint(conditions), password); n != 7 {

@@ -25,10 +25,8 @@ type Config struct {
 	Store    *fsm.Store
 	Cluster  Cluster
 	Proposer pipeline.Proposer
-	// Review returns the consequences of an edit, given the state before it. The default is warn.Review.
-	Review func(before *fsm.View, edit *model.Edit) ([]model.TimeChange, []string)
-	Logs   logs.Output
-	Log    logs.AgentLog
+	Logs     logs.Output
+	Log      logs.AgentLog
 	// Workers reaches the logs of workers. If it is nil, all workers count as unreachable.
 	Workers logs.Workers
 	// Attempts provides the progress and the activity of running attempts. If it is nil, responses have neither.

@@ -1,13 +1,11 @@
 package httpapi
 
 import (
-	"context"
 	"net/http"
 	"sync"
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report/health"
-	"github.com/rota-scheduler/rota/scheduling/report/warn"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/alerts"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/apply"
@@ -56,9 +54,6 @@ type API struct {
 
 // New returns the API of a node.
 func New(cfg Config) *API {
-	if cfg.Review == nil {
-		cfg.Review = warn.Review
-	}
 	a := &API{cfg: cfg, limits: limits.Default()}
 	a.openAPI = sync.OnceValues(func() ([]byte, error) { return newDocument(cfg.Version.Version, a.table()) })
 	a.wire()
@@ -83,7 +78,7 @@ func (a *API) wire() {
 	a.pipeline = p
 	a.alerts = &alerts.API{Pipeline: p, Tester: cfg.TestReceiver}
 	a.executors = &executors.API{Pipeline: p}
-	a.apply = &apply.API{Pipeline: p, Review: cfg.Review}
+	a.apply = &apply.API{Pipeline: p}
 	a.cluster = &cluster.API{Pipeline: p, Cluster: cfg.Cluster, Backups: cfg.Backups}
 	a.events = &events.API{Pipeline: p}
 	a.overview = &overview.API{Pipeline: p}
@@ -117,11 +112,3 @@ func (a *API) Refuse(w http.ResponseWriter, r *http.Request, err error) {
 // Refusals returns how many requests this node has refused for lack of a credential, a right, or room within a limit,
 // by error code.
 func (a *API) Refusals() map[string]uint64 { return a.pipeline.Refusals() }
-
-// Health calls [health.Monitor.Health] of the API's monitor.
-func (a *API) Health(ctx context.Context) *health.Health { return a.pipeline.Lookup.Health(ctx) }
-
-// Conditions calls [health.Monitor.Conditions] of the API's monitor.
-func (a *API) Conditions(ctx context.Context) ([]model.Condition, map[string]bool) {
-	return a.pipeline.Lookup.Conditions(ctx)
-}

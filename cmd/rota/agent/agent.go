@@ -176,7 +176,7 @@ type Agent struct {
 }
 
 // Start starts a node and returns when it listens; it may have no leader yet.
-// ctx bounds the start only. The caller must call Wait or Stop.
+// ctx bounds the start only. The caller must call Stop.
 func Start(ctx context.Context, cfg config.Config, seams Seams) (*Agent, error) {
 	if err := cfg.Complete(); err != nil {
 		return nil, err

@@ -190,17 +190,5 @@ func (r *runner) stopFailed(ctx context.Context, cause error) error {
 	return errors.Join(cause, within(failedTimeout, func() error { return r.Stop(ctx) }))
 }
 
-// Wait returns when ctx ends or the node fails, after it has stopped.
-func (r *runner) Wait(ctx context.Context) error {
-	final := context.WithoutCancel(ctx)
-	select {
-	case <-ctx.Done():
-		r.log.Slog().Info("stopping the agent")
-		return r.Stop(final)
-	case cause := <-r.fatal:
-		return r.stopFailed(final, cause)
-	}
-}
-
 // Fatal returns the channel that receives a fault with which the node cannot continue. The receiver should call Stop.
 func (r *runner) Fatal() <-chan error { return r.fatal }

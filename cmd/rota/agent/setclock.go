@@ -44,7 +44,7 @@ func (c *cluster) SetClock(ctx context.Context, s api.SetClock) (api.ClockChange
 	if s.Repeat && by < 0 || s.Skip && by > 0 {
 		exact = s.Time
 	}
-	clock, index, err := term.SetClockTo(ctx, cmd, exact)
+	clock, index, err := term.SetClock(ctx, cmd, exact)
 	if err != nil {
 		return api.ClockChange{}, 0, err
 	}

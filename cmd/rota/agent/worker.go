@@ -43,7 +43,7 @@ type Worker struct {
 }
 
 // StartWorker starts a worker. It returns before the worker has reached a server; if the cluster refuses the worker,
-// that is reported on Fatal. ctx limits only the start. The caller must call Wait or Stop.
+// that is reported on Fatal. ctx limits only the start. The caller must call Stop.
 func StartWorker(ctx context.Context, cfg config.Config, seams Seams) (*Worker, error) {
 	cfg.Worker = true
 	if err := cfg.Complete(); err != nil {

@@ -66,7 +66,7 @@ func TestLoginWithoutBrowser(t *testing.T) {
 		{"good\n", "--addr 192.0.2.2", "is for another address"},
 	} {
 		var out bytes.Buffer
-		code := Main(t.Context(), New(nil, api.Version{}, nil), strings.Fields("login --no-browser "+c.args), strings.NewReader(c.stdin), &out, &out)
+		code := Main(t.Context(), New(Options{}), strings.Fields("login --no-browser "+c.args), strings.NewReader(c.stdin), &out, &out)
 		text := out.String()
 		if !strings.Contains(text, c.says) || strings.Contains(text, credential) {
 			t.Errorf("rota login %s: want %q, got %s", c.args, c.says, text)
@@ -93,7 +93,7 @@ func TestLogoutWarnsOfAnUnknownPerson(t *testing.T) {
 	defer server.Close()
 	for name, warns := range map[string]bool{"oidc:ann": false, "oidc:anne": true, "ci": false} {
 		var out bytes.Buffer
-		code := Main(t.Context(), New(nil, api.Version{}, nil), []string{"logout", "--addr", server.URL, "--user", name}, nil, &out, &out)
+		code := Main(t.Context(), New(Options{}), []string{"logout", "--addr", server.URL, "--user", name}, nil, &out, &out)
 		if code != 0 || strings.Contains(out.String(), "check the spelling") != warns {
 			t.Errorf("%s: exit code %d: %s", name, code, &out)
 		}

@@ -24,19 +24,14 @@ import (
 // is not the usual one; both are empty if there is none.
 type LocalNode = app.LocalNode
 
-// New makes the command tree. The agent command comes from outside, so that the
-// command line does not link the server. The version is what "rota version"
-// prints. The commands call the local node if nothing names another; it may be nil.
-func New(agentCommand *cobra.Command, version api.Version, local LocalNode) *cobra.Command {
-	return NewWithOptions(Options{Agent: agentCommand, Version: version, Local: local})
-}
-
 // Options holds the parts of the command tree that come from the server's packages.
 type Options struct {
-	// Agent, Version and Local are the arguments of [New].
-	Agent   *cobra.Command
+	// Agent is the agent command. It comes from outside, so that the command line does not link the server.
+	Agent *cobra.Command
+	// Version is what "rota version" prints.
 	Version api.Version
-	Local   LocalNode
+	// Local is the node that commands call if nothing names another. It may be nil.
+	Local LocalNode
 	// LocalDataDir returns the data directory of this machine's node, or "" if it is unknown. It may be nil.
 	LocalDataDir func() string
 	// ConfiguredNode is like LocalDataDir and Local for the agent that uses the given configuration file. It may be nil.
@@ -48,8 +43,8 @@ type Options struct {
 	NoCompletion bool
 }
 
-// NewWithOptions is like [New].
-func NewWithOptions(o Options) *cobra.Command {
+// New returns the command tree.
+func New(o Options) *cobra.Command {
 	a := &app.App{Machine: app.Machine{Node: o.Local, DataDir: o.LocalDataDir, ConfiguredNode: o.ConfiguredNode, IsWorker: o.IsWorker}}
 	return rootCommand(a, o)
 }

@@ -55,7 +55,7 @@ func TestHoldChecksTheFormat(t *testing.T) {
 func TestHoldUsesTheNodeOfTheConfigFile(t *testing.T) {
 	srv := serve(t, map[string]http.HandlerFunc{"GET /v1/settings": answer(200, map[string]int{"format": 7})})
 	dir := usedDataDir(t)
-	root := NewWithOptions(Options{ConfiguredNode: func(file string) (string, app.LocalNode) {
+	root := New(Options{ConfiguredNode: func(file string) (string, app.LocalNode) {
 		return filepath.Dir(file), func() (string, string) { return srv.URL, "" }
 	}})
 	var stderr strings.Builder

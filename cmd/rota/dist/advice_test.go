@@ -151,7 +151,7 @@ func (c *adviceChecker) run(args []string) error {
 	ctx, cancel := context.WithTimeout(c.t.Context(), 10*time.Second)
 	defer cancel()
 	var stderr strings.Builder
-	root := cli.NewWithOptions(cli.Options{NoCompletion: true})
+	root := cli.New(cli.Options{NoCompletion: true})
 	cli.Main(ctx, root, append(args, "--addr", c.server), strings.NewReader("input"), io.Discard, &stderr)
 	if strings.Contains(stderr.String(), `--help" for usage`) {
 		return errors.New(strings.TrimSpace(stderr.String()))

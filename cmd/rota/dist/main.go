@@ -34,7 +34,7 @@ func main() {
 
 // commands returns the program's commands.
 func commands() *cobra.Command {
-	root := cli.New(agent.Command(api.Version{}), api.Version{}, nil)
+	root := cli.New(cli.Options{Agent: agent.Command(api.Version{})})
 	root.AddCommand(recovery.Command(), setup.Command(), doctor.Command())
 	cli.Organize(root)
 	return root

@@ -110,13 +110,6 @@ func (r *Relay) Connected(node string) bool {
 	return len(r.sessions[node]) > 0
 }
 
-// Workers returns how many workers have a session with this server.
-func (r *Relay) Workers() int {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return len(r.sessions)
-}
-
 // maxSessions is how many sessions one worker may have with one server. It needs one, but behind a load balancer its
 // second connection may reach the same server, and it then closes that connection itself.
 const maxSessions = 3

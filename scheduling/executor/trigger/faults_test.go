@@ -15,6 +15,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/membership/nodeerrors"
 )
 
@@ -61,7 +62,7 @@ func TestLastingErrorsOfAPath(t *testing.T) {
 func faultyWatcher(state *fsmtest.State, situation *atomic.Value) (w *Watcher, responds chan struct{}) {
 	responds = make(chan struct{})
 	return &Watcher{
-		Store: state.Store, NodeID: "n1", Logger: slog.New(slog.DiscardHandler), Errors: nodeerrors.NewBoard(func() model.Time { return 1 }),
+		State: nodestate.Full{Store: state.Store, NodeID: "n1"}, NodeID: "n1", Logger: slog.New(slog.DiscardHandler), Errors: nodeerrors.NewBoard(func() model.Time { return 1 }),
 		InContact: func() bool { return situation.Load() != "no leader" },
 		Report: func(context.Context, model.NoteTrigger) error {
 			if s := situation.Load(); s == "no leader" || s == "refused" {

@@ -9,7 +9,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/membership/nodeerrors"
@@ -26,11 +25,9 @@ const (
 	reportTimeout = 5 * time.Second
 )
 
-// Watcher watches the triggers of one node. All fields but State, JobUser, As, Errors and InContact are required.
+// Watcher watches the triggers of one node. All fields but JobUser, As, Errors and InContact are required.
 type Watcher struct {
-	// State replaces Store if it is not nil.
 	State  nodestate.State
-	Store  *fsm.Store
 	NodeID string
 	// Boot returns the ID of the machine's boot, and how long ago that was.
 	Boot func() (id string, uptime time.Duration, err error)
@@ -63,7 +60,7 @@ func (w *Watcher) Run(ctx context.Context) error {
 	defer loops.Wait()
 	running := map[watchKey]context.CancelFunc{}
 	for ctx.Err() == nil {
-		v := w.state().Watch()
+		v := w.State.Watch()
 		wanted := w.wanted(v)
 		for key, stop := range running {
 			if _, still := wanted[key]; !still {
@@ -87,13 +84,6 @@ func (w *Watcher) Run(ctx context.Context) error {
 		_ = v.Wait(ctx)
 	}
 	return nil
-}
-
-func (w *Watcher) state() nodestate.State {
-	if w.State != nil {
-		return w.State
-	}
-	return nodestate.Full{Store: w.Store, NodeID: w.NodeID}
 }
 
 // wanted returns the triggers that this node is to watch.
@@ -146,7 +136,7 @@ func (w *Watcher) watch(ctx context.Context, key watchKey, t model.Trigger) {
 	}
 	problem := ""
 	for ctx.Err() == nil {
-		row, began := w.state().Read().WatchOn(key.job), time.Now()
+		row, began := w.State.Read().WatchOn(key.job), time.Now()
 		if row == nil || row.Epoch != key.epoch {
 			tick.Sleep(ctx, lookEvery) // Run is about to end this
 			continue
@@ -179,7 +169,7 @@ func (w *Watcher) asUserOf(key model.JobKey) asOwner {
 			f()
 			return nil
 		}
-		user, ok := w.state().Read().TriggerUser(key)
+		user, ok := w.State.Read().TriggerUser(key)
 		if !ok {
 			return model.ErrNotFound
 		}

@@ -7,11 +7,12 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/fsm/nodestate"
 )
 
 func TestPathIsReadAsTheUserOfTheCurrentVersion(t *testing.T) {
 	state, asked := fsmtest.New(t), ""
-	w := &Watcher{Store: state.Store, JobUser: "jobs", As: func(user string, _ func()) error {
+	w := &Watcher{State: nodestate.Full{Store: state.Store}, JobUser: "jobs", As: func(user string, _ func()) error {
 		asked = user
 		return fs.ErrPermission
 	}}

@@ -46,13 +46,6 @@ type object struct {
 	unusable string
 }
 
-// Read returns a job for each CronJob of a file.
-func Read(file draft.File, opt draft.Options) ([]*draft.Job, error) {
-	var m Manifests
-	err := m.Add(file)
-	return m.Jobs(opt), err
-}
-
 // Add reads the objects of a file. The error is draft.ErrTooLarge if all files together have too many.
 func (m *Manifests) Add(file draft.File) (err error) {
 	var documents []*tree.Node

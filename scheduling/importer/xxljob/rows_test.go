@@ -99,7 +99,7 @@ func FuzzRead(f *testing.F) {
 		f.Add(text[:len(text)-5])
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		jobs, _ := Read(draft.File{Text: text}, draft.Options{}) // most inputs are invalid
+		jobs, _ := ReadAll([]draft.File{{Text: text}}, draft.Options{}) // most inputs are invalid
 		for _, job := range jobs {
 			if job.Line > 1+strings.Count(text, "\n") {
 				t.Errorf("a job is at line %d", job.Line)

@@ -28,11 +28,6 @@ const (
 
 var overlaps = map[string]string{"DISCARD_LATER": model.OverlapForbid, "COVER_EARLY": model.OverlapReplace}
 
-// Read is ReadAll for one file.
-func Read(file draft.File, opt draft.Options) ([]*draft.Job, error) {
-	return ReadAll([]draft.File{file}, opt)
-}
-
 // ReadAll returns a job for each row of xxl_job_info in the files. A job finds its executor app and its child jobs in
 // its own file, or else in the other files. Entries without tasks carry the notes that concern no single job.
 func ReadAll(files []draft.File, opt draft.Options) ([]*draft.Job, error) {

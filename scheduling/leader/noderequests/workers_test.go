@@ -17,7 +17,7 @@ func TestSlowLeaderSetsNoWorkerAhead(t *testing.T) {
 		mono += int64(time.Second)
 		return mono
 	})
-	leader.Restore(0, 0)
+	leader.Restore(0, 0, leader.Mono())
 
 	sent := mono
 	now, began := readClocks(leader)

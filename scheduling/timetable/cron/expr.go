@@ -45,10 +45,6 @@ func newExpr(source string, sets []fieldSet) Expr {
 // String returns the expression as it was written.
 func (e Expr) String() string { return e.source }
 
-// Hashed reports whether the expression contains H or ~, in which case its times depend on the name that was passed to
-// ParseFor.
-func (e Expr) Hashed() bool { return e.hashed }
-
 // possible reports whether any day can match. A restricted weekday comes every
 // week; a day of the month comes when some month is long enough, and then, over
 // the calendar's cycle of 400 years, on every day of the week.

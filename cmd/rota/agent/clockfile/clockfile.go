@@ -84,7 +84,7 @@ func (k *Keeper) Restore() {
 		k.logger.Warn("cannot read the saved cluster time; this node will get it from the leader", "file", k.path, "error", err)
 	case saved.Boot == boot:
 		k.clock.SetRestarts(saved.Restarts)
-		k.clock.RestoreAt(saved.Offset, saved.Doubt, saved.At)
+		k.clock.Restore(saved.Offset, saved.Doubt, saved.At)
 		k.saved = saved
 	}
 }

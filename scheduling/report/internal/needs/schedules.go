@@ -8,7 +8,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report/forecast"
+	"github.com/rota-scheduler/rota/scheduling/report/warn"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
@@ -60,7 +60,7 @@ func (s *surveyor) checkWait(from *model.JobVersion, task *model.Task, to *catal
 	key := wait{from, to.Version, task.Name}
 	failure, known := s.waits[key]
 	if !known {
-		failure = forecast.UnscheduledWait(s.view, from.Spec(), task, to.Version.Spec(), s.now)
+		failure = warn.UnscheduledWait(s.view, from.Spec(), task, to.Version.Spec(), s.now)
 		s.waits[key] = failure
 	}
 	if failure != "" {

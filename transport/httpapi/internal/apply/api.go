@@ -4,22 +4,20 @@ package apply
 import (
 	"slices"
 
-	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/report/warn"
 	"github.com/rota-scheduler/rota/transport/httpapi/internal/pipeline"
 )
 
 // API holds the handlers of this package and their dependencies.
 type API struct {
 	*pipeline.Pipeline
-	// Review returns the consequences of an edit, given the state before it.
-	Review func(before *fsm.View, edit *model.Edit) ([]model.TimeChange, []string)
 
 	edits receiverEdits
 }
 
 // review returns the consequences of a command that has been applied or tried.
 func (a *API) review(command *prepared, results model.ApplyResult) ([]model.TimeChange, []string) {
-	times, warnings := a.Review(command.before, &model.Edit{PutJobs: *command.PutJobs, Result: results, Deleted: command.deleted})
+	times, warnings := warn.Review(command.before, &model.Edit{PutJobs: *command.PutJobs, Result: results, Deleted: command.deleted})
 	return times, slices.Concat(command.warnings, warnings)
 }

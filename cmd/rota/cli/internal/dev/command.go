@@ -83,7 +83,7 @@ func (o *options) loadJobs(cmd *cobra.Command, files []string, namespace string)
 	case o.demo:
 		file, err = jobfile.Decode([]jobspec.Source{{Name: "demo.hcl", Bytes: []byte(demoJobs)}}, nil, namespace, cmd.ErrOrStderr())
 	case len(files) > 0:
-		file, err = jobfile.Load(cmd.Context(), files, namespace, cmd.InOrStdin(), cmd.ErrOrStderr())
+		file, err = jobfile.Load(cmd.Context(), &jobfile.Variables{}, files, namespace, cmd.InOrStdin(), cmd.ErrOrStderr())
 	default:
 		return api.PutJobs{}, nil
 	}

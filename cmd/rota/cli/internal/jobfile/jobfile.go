@@ -101,7 +101,7 @@ func (f *File) Calendars() []model.WorkCalendar { return f.content.Calendars }
 // UnknownCalendars returns the calendars that schedules name and that stand in none of the files.
 func (f *File) UnknownCalendars() []string { return f.content.UnknownCalendars() }
 
-// CheckPools checks the unknown pools against the pools of the cluster, as LoadWith does what
+// CheckPools checks the unknown pools against the pools of the cluster, as Load does what
 // it can check by itself.
 func (f *File) CheckPools(pools []model.Pool) error {
 	limits := make(map[string]int, len(pools))
@@ -128,16 +128,11 @@ func (f *File) report(diags hcl.Diagnostics) error {
 	return nil
 }
 
-// Load is LoadWith for a command without flags for variables.
-func Load(ctx context.Context, paths []string, namespace string, stdin io.Reader, stderr io.Writer) (*File, error) {
-	return LoadWith(ctx, &Variables{}, paths, namespace, stdin, stderr)
-}
-
-// LoadWith reads the files and returns what they hold. What is wrong with them it
+// Load reads the files and returns what they hold. What is wrong with them it
 // writes to stderr, with the lines in question; its error is then an ErrBad that
 // says how many problems there are. The environment gives values to variables,
 // too.
-func LoadWith(ctx context.Context, vars *Variables, paths []string, namespace string, stdin io.Reader, stderr io.Writer) (*File, error) {
+func Load(ctx context.Context, vars *Variables, paths []string, namespace string, stdin io.Reader, stderr io.Writer) (*File, error) {
 	sources, err := Read(ctx, paths, stdin)
 	if err != nil {
 		return nil, err
@@ -162,7 +157,7 @@ func decodeInParallel(sources []jobspec.Source, options jobspec.Options) (jobspe
 	return jobspec.Decode(sources, options)
 }
 
-// Decode is LoadWith for texts that are at hand.
+// Decode is Load for texts that are at hand.
 func Decode(sources []jobspec.Source, inputs []jobspec.Input, namespace string, stderr io.Writer) (*File, error) {
 	read, options := sources, localOptions(namespace, inputs)
 	content, diags := decodeInParallel(sources, options)

@@ -84,7 +84,7 @@ func withFiles(a *app.App, vars *jobfile.Variables, prune *pruneFlags, run func(
 		if err := a.UseContext(cmd); err != nil { // for the namespace
 			return err
 		}
-		file, err := jobfile.LoadWith(cmd.Context(), vars, args, a.Namespace, cmd.InOrStdin(), cmd.ErrOrStderr())
+		file, err := jobfile.Load(cmd.Context(), vars, args, a.Namespace, cmd.InOrStdin(), cmd.ErrOrStderr())
 		if err != nil {
 			return err
 		}

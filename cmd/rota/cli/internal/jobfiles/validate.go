@@ -26,7 +26,7 @@ including secrets.`,
   rota validate --var bucket=reports backup.hcl`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			file, err := jobfile.LoadWith(cmd.Context(), &vars, args, a.Namespace, cmd.InOrStdin(), cmd.ErrOrStderr())
+			file, err := jobfile.Load(cmd.Context(), &vars, args, a.Namespace, cmd.InOrStdin(), cmd.ErrOrStderr())
 			if err != nil {
 				return err
 			}

@@ -131,7 +131,7 @@ func (o *retryOptions) retry(ctx context.Context, client *api.Client, notes io.W
 		run, err = o.only.retry(ctx, client, notes, id)
 		return run, "retried", err
 	case o.Latest:
-		run, err = runLatest(ctx, client, notes, id)
+		run, err = client.RetryLatest(ctx, id)
 		return run, "started as a retry", err
 	case o.plansTasks():
 		run, err = o.retryTasks(ctx, client, notes, id)
@@ -255,25 +255,6 @@ func (c *shardChoice) retry(ctx context.Context, client *api.Client, notes io.Wr
 		fmt.Fprintf(notes, "Shards of task %s that run again: %d.\n", task.Name, cmp.Or(len(indexes), task.Failed))
 	}
 	return run, err
-}
-
-// runLatest repeats a run with the current version of its job. A cluster with an older log format cannot keep the
-// run's origin, so it gets a plain new run.
-func runLatest(ctx context.Context, client *api.Client, notes io.Writer, id string) (api.Run, error) {
-	run, err := client.RetryLatest(ctx, id)
-	if code := api.ErrorCode(err); code != api.CodeUpgrading && code != api.CodeBadRequest {
-		return run, err
-	}
-	failed, _, err := client.Run(ctx, id, api.Read{Brief: true})
-	switch {
-	case err != nil:
-		return failed, err
-	case failed.State != model.RunFailed && failed.State != model.RunCancelled:
-		return failed, fmt.Errorf("run %s is %s, and only a failed or cancelled run can be retried; \"rota run %s\" starts a new run", failed.ID, failed.State, failed.JobKey())
-	case failed.FireTime() != 0 || failed.UpstreamDay != "":
-		fmt.Fprintf(notes, "Warning: until the cluster is upgraded, the new run does not keep the time or day of run %s. \"rota backfill --again\" runs a job for a past time.\n", failed.ID)
-	}
-	return client.RunJobWith(ctx, failed.JobKey(), failed.GivenParams(), "")
 }
 
 // olderVersion says that a run is not of its job's current version, if that is so.

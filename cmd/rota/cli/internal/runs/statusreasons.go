@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/rota-scheduler/rota/cmd/rota/internal/render"
@@ -16,25 +17,7 @@ func (s *runStatus) taskReason(t *api.Task) string {
 	if t.Reason != "" || t.State.Ended() {
 		return t.Reason
 	}
-	if t.Waiting != "" {
-		return t.Waiting
-	}
-	var waits []string
-	for _, name := range t.DependsOn {
-		for i := range s.run.Tasks {
-			if other := &s.run.Tasks[i]; other.Name == name && !other.State.Ended() {
-				waits = append(waits, name)
-			}
-		}
-	}
-	switch {
-	case len(waits) == 1:
-		return waitingForTask + " " + waits[0]
-	case len(waits) > 1:
-		return waitingForTask + "s " + strings.Join(waits, ", ")
-	default:
-		return "waiting for the run to start"
-	}
+	return cmp.Or(t.Waiting, "waiting for the run to start")
 }
 
 // shardReason says why a shard stands where it stands, or why it waits.

@@ -96,7 +96,7 @@ func (o *tryOptions) run(a *app.App, cmd *cobra.Command, files []string) error {
 	if err != nil {
 		return app.Usage(cmd, err)
 	}
-	file, err := jobfile.LoadWith(cmd.Context(), &o.variables, files, a.Namespace, cmd.InOrStdin(), cmd.ErrOrStderr())
+	file, err := jobfile.Load(cmd.Context(), &o.variables, files, a.Namespace, cmd.InOrStdin(), cmd.ErrOrStderr())
 	if err != nil {
 		return err
 	}
