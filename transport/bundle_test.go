@@ -143,7 +143,7 @@ func TestRequestsOfABundleAreIndependent(t *testing.T) {
 	})
 }
 
-func TestAnOlderLeaderGetsNoBundles(t *testing.T) {
+func TestTheRequestsOfARefusedBundleGoAlone(t *testing.T) {
 	var refused atomic.Int64
 	_, leader := serveHTTP(t, HTTPConfig{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == BundlePath {
@@ -159,8 +159,8 @@ func TestAnOlderLeaderGetsNoBundles(t *testing.T) {
 			t.Errorf("%.10q: status %d, %.10q", body, w.Code, w.Body)
 		}
 	}
-	if n := refused.Load(); n != 1 {
-		t.Errorf("it was sent %d bundles, want one", n)
+	if n := refused.Load(); n != 2 {
+		t.Errorf("it was sent %d bundles, want two", n)
 	}
 }
 
