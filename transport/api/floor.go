@@ -43,8 +43,11 @@ func (c *Client) checkAgent(ctx context.Context, r request, response http.Header
 		return nil
 	}
 	if response.Get(HeaderAgentFormat) == "" {
-		// A token that may only start a job cannot read the version. Every version serves the requests of such a token.
-		if v, err := c.Version(ctx); err == nil && v.LogFormat < model.MinFormat {
+		switch v, err := c.Version(ctx); {
+		case ErrorCode(err) == CodeForbidden: // the token may only start a job, which every version does correctly
+		case err != nil:
+			return nil // the next response is checked again
+		case v.LogFormat < model.MinFormat:
 			return fmt.Errorf("%w: %s runs version %s, but this program works only with version %s or later: "+
 				"use the program of the agent's version until the cluster is upgraded", ErrOldAgent, c.Addr(), v.Version, model.MinVersion)
 		}

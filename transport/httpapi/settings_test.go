@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"encoding/json"
+	"fmt"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -94,6 +95,26 @@ func TestOmittedSettings(t *testing.T) {
 		}
 		if diff := cmp.Diff(want, w.store.Read().Settings().ClusterSettings); diff != "" {
 			t.Errorf("%s: %s", name, diff)
+		}
+	}
+}
+
+// The client of version 0.1.0 does not identify itself, and sends back only the settings that it knows.
+func TestTheFirstClientRemovesNoSettings(t *testing.T) {
+	const scaling = `"autoscale":{"provider":"standby","min":1,"max":2`
+	for body, want := range map[string]int{
+		scaling + `,"max_per_hour":1}`:                     409,
+		`"token_rate":5,` + scaling + `}`:                  409,
+		`"token_rate":5,` + scaling + `,"max_per_hour":2}`: 200,
+		`"token_rate":null,"autoscale":null`:               200,
+	} {
+		w := newWorld(t)
+		w.lenient = true
+		w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
+		answer[model.Settings](t, w.call("PUT", "/v1/settings", json.RawMessage(`{"token_rate":5,`+scaling+`,"max_per_hour":1}}`)), 200)
+		request := fmt.Sprintf(`{"if_index":%d,%s}`, w.store.Read().Settings().ModifyIndex, body)
+		if rec := w.call("PUT", "/v1/settings", json.RawMessage(request), "User-Agent", "Go-http-client/1.1"); rec.Code != want {
+			t.Errorf("%s: %d %s, want %d", body, rec.Code, rec.Body, want)
 		}
 	}
 }

@@ -37,8 +37,9 @@ func (a *API) PutSettings(w http.ResponseWriter, r *http.Request) error {
 	}
 	for try := 1; ; try++ {
 		current := a.Store.Read().Settings()
-		next := withOmitted(r, text, &body, &current.ClusterSettings).Normalise()
-		if err := a.checkSettings(&next); err != nil {
+		next, err := withOmitted(r, text, &body, &current.ClusterSettings)
+		next = next.Normalise()
+		if err := cmp.Or(err, a.checkSettings(&next)); err != nil {
 			return err
 		}
 		_, index, err := a.Propose(r, model.OpPutSettings, &fsm.PutSettings{
