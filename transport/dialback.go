@@ -45,7 +45,7 @@ type DialedBack struct {
 	Busy bool `json:"busy,omitempty"`
 	// Met says what each port has answered.
 	Met map[int]Reach `json:"met,omitempty"`
-	// Zones is the release of the time zone rules that the node uses. Older versions may omit it.
+	// Zones is the release of the time zone rules that the node uses.
 	Zones string `json:"zones,omitempty"`
 }
 

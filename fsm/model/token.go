@@ -156,7 +156,7 @@ func (t *Token) validateRights(checkName func(string) error, invalid func(format
 	return nil
 }
 
-// CheckFormat refuses a token with limits that older nodes of the cluster would drop.
+// CheckFormat refuses a token with limits that the log format lacks.
 func (t *Token) CheckFormat(s *Settings) error {
 	if t.Role == RoleWorker {
 		return s.CheckFeature(FeatureWorkers)

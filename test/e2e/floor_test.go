@@ -58,6 +58,7 @@ func TestNewProgramsInAnOldCluster(t *testing.T) {
 	e.startWith(e.worker, current)
 	wantInLog(t, e.worker, "older than "+model.MinVersion, "upgrade the servers first")
 
+	logged := len(e.out.Log())
 	e.startWith(e.out, current)
 	wantInLog(t, e.out, "with log format 9", "needs log format 10", "Stop all servers")
 	e.wantResult(current, e.out, "health", 2, "with log format 9", "Stop all servers")
@@ -66,10 +67,20 @@ func TestNewProgramsInAnOldCluster(t *testing.T) {
 		t.Errorf("the new server has registered with the old leader: %v, %+v", err, nodes)
 	}
 
+	// The new server cannot schedule, so it must not stay the leader.
+	cluster.Eventually(t, settleWithin, "a term of the new server", func() error {
+		if strings.Contains(e.out.Log()[logged:], "entering leader state") {
+			return nil
+		}
+		e.c.CLIOf(e.released, e.holder, "leader", "transfer")
+		return errors.New("another server was chosen")
+	})
+	e.wantResult(e.released, e.holder, "run slices --wait", 0)
+
 	e.restartWith(e.out, e.released)
 	e.startWith(e.worker, e.released)
 	e.rota(0, "run", workerJob, "--namespace", workerNamespace, "--wait")
-	e.load.verifyAllRan()
+	e.load.verify()
 }
 
 // TestADeadServerBlocksTheFloor starts this version on two of three servers of an old cluster. Nothing is written until
@@ -99,6 +110,7 @@ func TestADeadServerBlocksTheFloor(t *testing.T) {
 	for _, n := range survivors {
 		e.wantResult(current, n, "health", 2, reason...)
 		e.wantResult(current, n, "run slices", 1, reason...)
+		e.wantResult(current, n, "node maintenance "+n.Name, 1, reason...)
 		e.wantResult(current, n, "jobs", 0, "slices")
 		wantInLog(t, n, reason...)
 	}
@@ -119,4 +131,33 @@ func TestADeadServerBlocksTheFloor(t *testing.T) {
 	e.wantResult(releases[2].Program(t), follower, "pause slices", 1, "older than version "+model.MinVersion)
 	e.startWith(e.worker, current)
 	e.wantResult(current, follower, "run "+workerJob+" --namespace "+workerNamespace+" --wait", 0)
+}
+
+// TestTheFirstReleaseReturnsFromBelowTheFloor removes one of two dead servers, so that the format does not rise. The
+// entry of that removal must be readable by version 0.1.0, because no backup has been written yet.
+func TestTheFirstReleaseReturnsFromBelowTheFloor(t *testing.T) {
+	t.Parallel()
+	old, current := cluster.Released(t), cluster.Binary(t)
+	c := cluster.Start(t, cluster.Options{Nodes: 5, Program: old})
+	e, survivors := &estate{t: t, c: c}, c.Nodes[:3]
+	e.wantResult(old, c.Leader(), "apply "+writeFile(t, goodFile), 0)
+	for _, n := range c.Nodes {
+		n.Kill()
+	}
+	restart := func(program string) {
+		for _, n := range survivors {
+			n.Use(program)
+			n.Start()
+		}
+	}
+	restart(current)
+	e.wantResult(current, survivors[0], "node remove n5", 0)
+	e.wantResult(current, survivors[0], "health", 2, "server n4 is unreachable")
+	for _, n := range survivors {
+		n.Stop()
+	}
+	restart(old)
+	for _, n := range survivors {
+		e.wantResult(old, n, "nodes -o json", 0, `"left"`)
+	}
 }

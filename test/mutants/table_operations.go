@@ -26,6 +26,12 @@ var operationsMutants = []mutant{
 		test:    "^TestHoldDelaysTheFormat$", in: "./" + logformatDir,
 	},
 	{
+		name: "writes-below-the-floor", breaks: "a leader accepts changes in a log format that it cannot write.",
+		promise: "an upgrade that cannot work changes no data.",
+		edits:   []edit{{logformatDir + "/format.go", "op != model.OpRaiseFormat && !removes {", "op != model.OpRaiseFormat && !removes && false {"}},
+		test:    "^TestADeadServerBlocksTheFloor$", in: "./test/e2e",
+	},
+	{
 		name: "format-rises-without-backup", breaks: "the log format is raised although the backup failed.",
 		promise: "the previous version can restore the state from before an upgrade.",
 		edits:   []edit{{logformatDir + "/backup.go", "return last.err == nil", "return true"}},

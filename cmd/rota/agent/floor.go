@@ -10,6 +10,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
+	"github.com/rota-scheduler/rota/transport/tick"
 )
 
 // blockage is the response to a heartbeat from a leader that is below the floor.
@@ -29,6 +30,7 @@ var errBlocked = errors.New("the leader has not raised the log format yet")
 func (a *Agent) raiseToFloor(ctx context.Context, log *slog.Logger) {
 	g, ctx := errgroup.WithContext(ctx)
 	g.Go(func() error { return a.reconciler.Run(ctx) })
+	g.Go(func() error { return a.yieldToOlderServers(ctx, log) })
 	g.Go(func() error {
 		a.formats.RaiseToFloor(ctx)
 		return context.Canceled // stops the reconciler
@@ -36,6 +38,18 @@ func (a *Agent) raiseToFloor(ctx context.Context, log *slog.Logger) {
 	if err := g.Wait(); !errors.Is(err, context.Canceled) {
 		log.Error("cannot raise the log format because of an internal error; trying again", "error", err)
 	}
+}
+
+// yieldToOlderServers hands the leadership to a server that can still schedule, whenever there is one. Otherwise a single
+// server that was upgraded too early could stop the whole cluster by winning an election.
+func (a *Agent) yieldToOlderServers(ctx context.Context, log *slog.Logger) error {
+	for tick.Sleep(ctx, a.timing.Heartbeat) {
+		if voter, ok := a.formats.OlderLeader(); ok {
+			err := a.raft.TransferLeadershipTo(ctx, voter)
+			log.Debug("tried to hand the leadership to a server of an older version", "peer", voter.ID, "error", err)
+		}
+	}
+	return nil
 }
 
 // isBlocked reports whether the leader is below the floor, and this server has applied everything that the leader has.

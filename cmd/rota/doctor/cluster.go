@@ -117,7 +117,7 @@ func (m *machine) ask(ctx context.Context, addrs string, own bool) error {
 	}
 	if own {
 		client.OnNoLeader(func(since time.Time) { c.noLeader = since })
-		c.version, _ = client.Version(ctx) // without it nothing is known of the supervisor, as with an older agent
+		c.version, _ = client.Version(ctx) // without it nothing is known of the supervisor
 	}
 	nodes, err := client.FindAllNodes(ctx, api.NodeFilter{Role: api.NodeRoleServer})
 	if err != nil {

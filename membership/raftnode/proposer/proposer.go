@@ -36,8 +36,8 @@ type Proposer struct {
 	apply func(ctx context.Context, entry []byte) (raftnode.Applied, error)
 	// leads reports whether this node is the leader and is ready to accept commands.
 	leads func() bool
-	// allowed returns an error if the cluster's log format does not permit the opcode.
-	allowed func(model.Opcode) error
+	// allowed returns an error if the cluster's log format does not permit the command.
+	allowed func(op model.Opcode, command any) error
 	// caller returns the API user or token that a context belongs to, or nil if there is none.
 	caller func(context.Context) *model.Actor
 	store  *fsm.Store
@@ -66,8 +66,8 @@ type outcome struct {
 // New returns a Proposer. The parameters are described at the fields of the same names. No command is written until Run
 // is called.
 func New(
-	store *fsm.Store, leads func() bool, allowed func(model.Opcode) error, caller func(context.Context) *model.Actor,
-	apply func(context.Context, []byte) (raftnode.Applied, error),
+	store *fsm.Store, leads func() bool, allowed func(op model.Opcode, command any) error,
+	caller func(context.Context) *model.Actor, apply func(context.Context, []byte) (raftnode.Applied, error),
 ) *Proposer {
 	return &Proposer{
 		store: store, apply: apply, leads: leads, allowed: allowed, caller: caller,
@@ -132,8 +132,11 @@ func (p *Proposer) encode(actor *model.Actor, op model.Opcode, command any) ([]b
 	if !p.leads() {
 		return nil, transport.ErrNoLeader
 	}
-	if err := p.allowed(op); err != nil {
+	if err := p.allowed(op, command); err != nil {
 		return nil, err
+	}
+	if p.store.Settings().BelowFloor() {
+		actor = nil // the old version must be able to return, and 0.1.0 cannot read an entry with an actor
 	}
 	entry := fsm.EncodeBy(actor, op, command)
 	fsm.Stamp(entry, p.store.Clock())

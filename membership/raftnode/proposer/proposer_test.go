@@ -38,7 +38,7 @@ type bench struct {
 func newBench(t *testing.T) *bench {
 	b := &bench{t: t, leads: true, done: make(chan struct{}), release: make(chan error)}
 	b.store = fsm.NewStore(func(err error) { t.Error(err) })
-	b.Proposer = New(b.store, func() bool { return b.leads }, func(op model.Opcode) error { return b.store.Read().Settings().CheckFormat(op) },
+	b.Proposer = New(b.store, func() bool { return b.leads }, func(op model.Opcode, _ any) error { return b.store.Read().Settings().CheckFormat(op) },
 		func(context.Context) *model.Actor { return nil }, b.write)
 	ctx, cancel := context.WithCancel(context.Background())
 	b.stop = cancel
@@ -381,10 +381,10 @@ func TestNewerCommandsWaitForTheFormat(t *testing.T) {
 		if a := <-raised; a.err != nil {
 			t.Fatal(a.err)
 		}
-		if err := b.allowed(newer); err != nil {
+		if err := b.allowed(newer, nil); err != nil {
 			t.Error(err)
 		}
-		if err := b.allowed(10_000); !errors.Is(err, model.ErrFormat) {
+		if err := b.allowed(10_000, nil); !errors.Is(err, model.ErrFormat) {
 			t.Errorf("an opcode that nobody knows: %v", err)
 		}
 	})

@@ -164,7 +164,7 @@ type Result struct {
 	EndedMono   int64 `json:"ended_mono"`
 	// Tail is the end of the output, both streams in the order of arrival.
 	Tail []byte `json:"tail,omitempty"`
-	// ErrorTail is the end of the standard error of an attempt that did not succeed. Released supervisors do not set it.
+	// ErrorTail is the end of the standard error of an attempt that did not succeed.
 	ErrorTail []byte `json:"error_tail,omitempty"`
 	// OutputBytes is the size of the whole output after masking, kept or not.
 	OutputBytes int64 `json:"output_bytes,omitempty"`

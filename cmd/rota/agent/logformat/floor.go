@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/hashicorp/raft"
+
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 )
@@ -24,6 +26,24 @@ func (f *Tracker) ExplainFloor() string {
 		return fmt.Sprintf(`%s, but the leader cannot write the backup that precedes that: %s. Fix the cause, or run "rota leader transfer"`, text, problem)
 	}
 	return text + "; try again in a moment"
+}
+
+// OlderLeader returns the ID of a running voter whose older program can still schedule jobs, if the format cannot be
+// raised to the floor. Such a server should lead until the others are upgraded.
+func (f *Tracker) OlderLeader() (voter raft.Server, ok bool) {
+	if known, _ := f.common(model.MinFormat); known >= model.MinFormat {
+		return voter, false
+	}
+	// The newest program is chosen, and its format must be lower than this server's, so that no two servers alternate.
+	newest, limit := 0, min(f.cfg.Hold.Announced()-1, model.MinFormat)
+	for _, m := range f.cfg.Members() {
+		servers := f.cfg.Servers()
+		i := slices.IndexFunc(servers, func(s raft.Server) bool { return string(s.ID) == m.ID && s.Suffrage == raft.Voter })
+		if i >= 0 && m.Status == membership.StatusAlive && m.FormatVersion > newest && m.FormatVersion <= limit {
+			voter, newest = servers[i], m.FormatVersion
+		}
+	}
+	return voter, newest > 0
 }
 
 // CheckMembers returns an error that names the running servers whose programs cannot take part in this cluster.

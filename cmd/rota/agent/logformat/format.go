@@ -154,9 +154,11 @@ func commonFormat(servers []raft.Server, members []membership.Member, node func(
 
 // MayWrite refuses a command that some member could not apply, and names those members. Below the floor, it allows only
 // the raise of the format, and the removal of a server that blocks it.
-func (f *Tracker) MayWrite(op model.Opcode) error {
+func (f *Tracker) MayWrite(op model.Opcode, command any) error {
 	settings := f.cfg.Store.Settings()
-	if settings.BelowFloor() && op != model.OpRaiseFormat && op != model.OpSetNodeStatus {
+	status, _ := command.(*fsm.SetNodeStatus)
+	removes := status != nil && status.Status == model.NodeLeft
+	if settings.BelowFloor() && op != model.OpRaiseFormat && !removes {
 		return floorError(f.ExplainFloor())
 	}
 	err := settings.CheckFormat(op)

@@ -38,7 +38,7 @@ type Config struct {
 	Now      func() model.Time
 	Proposer *proposer.Proposer
 	// MayWrite refuses a command that some member could not apply.
-	MayWrite func(model.Opcode) error
+	MayWrite func(op model.Opcode, command any) error
 	// OpensPin returns the backup's certificate pin if this node's key file opens its key, and "" otherwise.
 	OpensPin func(backup *model.Security) string
 	// IsLeader reports whether Raft considers this node the leader.
@@ -64,7 +64,7 @@ func (b *Restorer) Restore(ctx context.Context, backup io.Reader, opt model.Rest
 		return nil, 0, errRestoring
 	}
 	defer b.restores.Unlock()
-	if err := b.cfg.MayWrite(model.OpRestoreBackup); err != nil {
+	if err := b.cfg.MayWrite(model.OpRestoreBackup, nil); err != nil {
 		return nil, 0, err
 	}
 	pieces, err := piecesOf(backup)

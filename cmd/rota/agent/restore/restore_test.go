@@ -26,11 +26,11 @@ import (
 func restoring(t *testing.T, before func(entry []byte)) *Restorer {
 	a := New(Config{
 		Store: fsm.NewStore(func(err error) { t.Error(err) }), Now: clustertime.NewClock(time.Now, func() int64 { return 0 }).Now,
-		MayWrite: func(model.Opcode) error { return nil }, OpensPin: func(*model.Security) string { return "" },
+		MayWrite: func(model.Opcode, any) error { return nil }, OpensPin: func(*model.Security) string { return "" },
 		Term: func() *leader.Leader { return nil }, Logger: slog.New(slog.DiscardHandler),
 	})
 	index := uint64(0)
-	a.cfg.Proposer = proposer.New(a.cfg.Store, func() bool { return true }, func(model.Opcode) error { return nil }, httpapi.ActorOf, func(_ context.Context, entry []byte) (raftnode.Applied, error) {
+	a.cfg.Proposer = proposer.New(a.cfg.Store, func() bool { return true }, func(model.Opcode, any) error { return nil }, httpapi.ActorOf, func(_ context.Context, entry []byte) (raftnode.Applied, error) {
 		before(entry)
 		index++
 		return raftnode.Applied{Index: index, Response: a.cfg.Store.Apply(&raft.Log{Index: index, Type: raft.LogCommand, Data: entry})}, nil

@@ -21,6 +21,9 @@ func (a *Pipeline) explainUpgrading(r *http.Request, err error) error {
 		return err
 	}
 	v := a.View(r)
+	if v.Settings().BelowFloor() { // the error already has the cause and the fix
+		return respond.NewError(http.StatusConflict, api.CodeUpgrading, err.Error())
+	}
 	var holding, causes []string
 	states := a.Lookup.NodeStates(r.Context())
 	for _, n := range states.Members(v) {
