@@ -19,8 +19,8 @@ const (
 	// A batch is full once it has maxBatch commands or maxBatchBytes bytes.
 	maxBatch      = 512
 	maxBatchBytes = 1 << 20
-	// crowd is the number of commands in one entry from which the cluster counts as busy. After such an entry, the
-	// proposer waits batchDelay to collect more commands, because every entry costs each server a write and two syncs.
+	// An entry with at least crowd commands shows that the cluster is busy. After such an entry, the proposer waits
+	// batchDelay to collect more commands, because every entry costs each server a write and two syncs.
 	crowd      = 5
 	batchDelay = 3 * time.Millisecond
 	// clientDelay is the longest wait for more commands while many API clients (crowd or more) are active. Clients tend
@@ -136,7 +136,8 @@ func (p *Proposer) encode(actor *model.Actor, op model.Opcode, command any) ([]b
 		return nil, err
 	}
 	if p.store.Settings().BelowFloor() {
-		actor = nil // the old version must be able to return, and 0.1.0 cannot read an entry with an actor
+		// The operator may have to downgrade this server to version 0.1.0, which cannot read an entry with an actor.
+		actor = nil
 	}
 	entry := fsm.EncodeBy(actor, op, command)
 	fsm.Stamp(entry, p.store.Clock())
