@@ -63,7 +63,7 @@ type FireDecision struct {
 // scheduled time, and the index of the log entry that decided the fire.
 //
 // The index is included because a fire can be withdrawn and decided again, for example by a new version of the job. The
-// second run then has a different ID, so a late report about the first run cannot be mistaken for a report about it.
+// two decisions then create different run IDs, so a late report about the first run cannot affect the second run.
 func FireRunID(job model.JobKey, index uint64, instant model.Time) string {
 	h := sha256.New()
 	h.Write(rowkey.Job(job))
@@ -108,8 +108,8 @@ func decideFire(c *change, d *FireDecision, at model.Time) error {
 	moved.Decided = last
 	old := c.Fire(d.Job, d.Instant)
 	if old != nil && old.Outcome == "" && old.Version != d.Version {
-		// An older version of the job has a fire for this time, which is being retracted and may have started. The
-		// leader must decide this time again once that fire's node has responded.
+		// An older version of the job has a fire for this time. That fire is being retracted, but may have started. The
+		// leader must decide this time again after the fire's node has reported whether it started.
 		return model.ErrConflict
 	}
 	c.putCursor(&moved)
@@ -150,7 +150,7 @@ func reasonToSkip(c *change, job *model.Job, spec *model.JobSpec, d *FireDecisio
 }
 
 // ReasonToSkip returns why a job must skip the scheduled time t, or "" if it need not. It does not check for overlap.
-// The parameter scheduled is the reason to skip that the timetable or the misfire policy has given, if any.
+// The parameter scheduled is the reason for a skip that the timetable or the misfire policy has already given, or "".
 func (v *View) ReasonToSkip(job *model.Job, t model.Time, scheduled string) string {
 	switch {
 	case job.SkippedByShadow(t) && !job.SkippedByPause(t) && slices.Contains([]string{"", model.ReasonMissed, model.ReasonSuperseded, model.ReasonRestored}, scheduled):
@@ -167,8 +167,8 @@ func (v *View) ReasonToSkip(job *model.Job, t model.Time, scheduled string) stri
 	return ""
 }
 
-// trimFirstTime is called when the new fire row f starts at the same time as the stored row old. It removes that time
-// from f. It reports whether f is a range with further times, and so must still be stored.
+// trimFirstTime handles a new fire row f whose first scheduled time already has a stored row, old. It removes that time
+// from f, and reports whether f still covers other times and must therefore be stored.
 func (v *View) trimFirstTime(f, old *model.Fire) bool {
 	if old.Until >= f.Until && !v.ofOtherSchedule(old, f) {
 		return false
@@ -197,7 +197,7 @@ func (v *View) ofOtherSchedule(row, f *model.Fire) bool {
 
 // keepNestedRange stores f, a range of skipped times that lies inside a range skipped by another schedule of the job.
 // The two ranges may share times, so f is not added to the job's total of skipped times. The outer range has already
-// raised an alert, so f raises a second alert only if the job's schedules have their own parameters.
+// raised an alert, so f raises a second alert only if the job's schedules set their own run parameters.
 func keepNestedRange(c *change, f *model.Fire, at model.Time) {
 	f.Count = 0
 	if f.Cause == nil {
@@ -239,8 +239,8 @@ func fireRun(c *change, f *model.Fire, spec *model.JobSpec, d *FireDecision, at 
 	useScheduleParams(run, spec, d.Schedules)
 	run.NotBefore, run.Overlap = max(d.Instant, d.NotBefore), spec.OverlapOf(sched)
 	if run.NotBefore > d.Instant && run.OverlapPolicy().Skips {
-		// Runs that catch up on missed times are committed together, so the overlap policy "forbid" would skip all but
-		// the first. Queue them instead.
+		// Runs that catch up on missed times are committed together, and so overlap each other. The overlap policy
+		// "forbid" would skip all but the first, so queue them instead.
 		run.Overlap = model.OverlapQueue
 	}
 	if sched.StartDeadline > 0 {
@@ -307,8 +307,8 @@ func settleFireOf(c *change, f *model.Fire, run *model.Run, due model.ScheduleSe
 		describeFire(c, f, run, at)
 	}
 	c.putFire(f)
-	// Raise no alert for times that were skipped because the job was updated or deleted. If a superseded time needs an
-	// alert, decideFire raises it.
+	// Raise no alert here for "superseded" times, which are normally skipped because the job was updated or deleted.
+	// For the superseded times that do need an alert, decideFire raises it.
 	if f.Reason != model.ReasonSuperseded {
 		reportMissed(c, f, run, due, at)
 	}

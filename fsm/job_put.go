@@ -98,9 +98,9 @@ func (v *View) LatestVersion(key model.JobKey) *model.JobVersion {
 	return nil
 }
 
-// pinsAreStale reports whether the pins of a new job version must be computed again. A pin keeps a scheduled time from
-// running twice, or never, when an update makes a calendar move that time to a different day. Pins are stale if, since
-// they were computed, the job has changed or the leader has decided one of the affected times.
+// pinsAreStale reports whether the pins of a new job version must be computed again. A job update can make a calendar
+// move a scheduled time to another day, and a pin ensures that this time still runs exactly once. The pins become stale
+// if the job changes, or the leader decides one of the moved times, after the pins were computed.
 func (v *View) pinsAreStale(basis *model.PinBasis, version *model.JobVersion) bool {
 	if basis == nil || !v.supports(model.FeaturePinnedTimes) {
 		return false
@@ -168,15 +168,15 @@ func putJob(c *change, p *model.PutJob, version *model.JobVersion, at model.Time
 		pauseAsBefore(c, &deleted.Job, at)
 	}
 	if c.supports(model.FeatureBackfillsResume) {
-		// A queued backfill may have been blocked by a parameter without a default, and the new version may fix that.
+		// A queued backfill may be blocked because a parameter has no default. The new version may add the default.
 		startBackfills(c, key, at)
 	}
 	syncRepeat(c, key, at)
 	return result
 }
 
-// precursorOf returns [model.JobVersion.Precursor] for a new version. If only calendars have changed, the result is the
-// version that a rollback should restore: the latest one that differs in more than calendars. Otherwise it is 0.
+// precursorOf returns the version that a rollback from a new version should restore, if the new version changes only
+// calendars. That is the latest version that differs in more than calendars. After any other change, it returns 0.
 func (v *View) precursorOf(version, before *model.JobVersion, spec *model.JobSpec) uint64 {
 	hasCalendar := slices.ContainsFunc(spec.Schedules, func(s model.Schedule) bool { return s.OnlyOn != "" })
 	if !hasCalendar || !v.supports(model.FeatureRollbackTargets) || !version.SameButForCalendars(before) {
@@ -185,8 +185,8 @@ func (v *View) precursorOf(version, before *model.JobVersion, spec *model.JobSpe
 	return cmp.Or(before.Precursor, before.Version-1)
 }
 
-// pauseAsBefore restores the pause of a job that was deleted while paused and is now created again. If the job was paused
-// together with other jobs and that pause is still active, the job rejoins it. Otherwise it is paused separately.
+// pauseAsBefore restores the pause of a job that was deleted while paused and is now created again. If one pause
+// covered this job and others, and is still active, the job rejoins that pause. If not, the job gets its own pause.
 func pauseAsBefore(c *change, deleted *model.Job, at model.Time) {
 	by := cmp.Or(deleted.NamedPauseBy, deleted.PausedBy)
 	switch job := c.Job(deleted.Key()); {
@@ -201,7 +201,7 @@ func pauseAsBefore(c *change, deleted *model.Job, at model.Time) {
 	}
 }
 
-// resetCursors replaces a job's cursors with the list first, which holds the cursors of the job's new version.
+// resetCursors replaces a job's cursors with the cursors of its new version, which are in the parameter first.
 // Scheduled times that were overdue under the previous version are recorded as skipped.
 func resetCursors(c *change, job *model.Job, first []*model.Cursor, at model.Time) {
 	key := job.Key()
@@ -273,8 +273,8 @@ func supersede(c *change, cur *model.Cursor, at model.Time) {
 }
 
 // withdrawFires removes the future fires that were committed for an older version of a job, so that the leader can
-// decide those times again from the new version. An armed fire is retracted first, because only its node knows whether
-// it has started. Fires that are already due are kept.
+// decide those times again from the new version. If a fire's gate is armed, the gate is retracted first, because only
+// its node knows whether it has started. Fires that are already due are kept.
 func withdrawFires(c *change, key model.JobKey, at model.Time) {
 	for run := range c.unopenedRuns(key) {
 		if run.Opened || run.ScheduledAt <= at {
@@ -292,8 +292,8 @@ func withdrawFires(c *change, key model.JobKey, at model.Time) {
 }
 
 // withdrawRun deletes an unstarted run and its fire, so that the leader can decide the scheduled time again from the
-// job's current version. If the run may have started, or was due before the job's last update, the time cannot be
-// decided again. The fire is then kept, and dropUnstarted gives it an outcome.
+// job's current version. The time cannot be decided again if the run may have started, or was due before the job's last
+// update. In those two cases the fire is kept, and dropUnstarted records its outcome.
 func withdrawRun(c *change, run *model.Run, gate *model.Shard, at model.Time) {
 	if job := c.Job(run.JobKey()); gate.Maybe || run.ScheduledAt <= job.UpdatedAt {
 		dropUnstarted(c, run, gate, model.ReasonSuperseded, at)

@@ -8,8 +8,8 @@ import (
 )
 
 // createRun stores a new run and its tasks, and creates the shards that can be placed immediately. The parameter last
-// is normally zero. If the run reuses the ID of a refused run, last names the refused run's final attempt, and the task
-// last.Task numbers its new attempts after last.Attempt.
+// is zero unless the run replaces a refused run that had the same ID. In that case last is the refused run's final
+// attempt, and the attempt numbers of the task last.Task continue after last.Attempt.
 func createRun(c *change, run *model.Run, spec *model.JobSpec, last model.AttemptRef) {
 	run.State = model.RunPending
 	run.TasksTotal, run.Gate = len(spec.Tasks), spec.Gate().Name
@@ -39,8 +39,8 @@ func (v *View) hasSensitive(id string) bool {
 	return run != nil && run.HasSensitive
 }
 
-// inheritTimes is for a run that was started by a run of another job, the upstream run. It gives the new run the same
-// values of run.time and run.original_time as the upstream run has.
+// inheritTimes copies the job file's variables run.time and run.original_time to a new run from its upstream run, which
+// is the run of another job that started it.
 func inheritTimes(c *change, run *model.Run) {
 	upstream := c.Run(run.UpstreamRunID)
 	if upstream == nil {
@@ -62,7 +62,7 @@ func admitRun(c *change, run *model.Run, at model.Time) {
 		releaseReady(c, run, at)
 		return
 	}
-	// releaseTask returns a task only if the task ends at once. The gate's task never does, so ignore the result.
+	// Ignore the result. It is non-nil only for a task that ends immediately, which the gate's task never does.
 	releaseTask(c, run, c.taskOf(run, run.Gate), at)
 }
 
@@ -101,8 +101,8 @@ func openRun(c *change, run *model.Run, at model.Time) {
 	releaseReady(c, &r, at)
 }
 
-// noteStart records a run's start time, and the cause of the delay if the start is late. It writes them to r, which is
-// the caller's copy of the stored row run. In log formats before FeatureTroubles, it also clears JobStats.MissedAt.
+// noteStart records a run's start time, and the cause of the delay if the start is late. run is the stored row, and r
+// is the copy to modify. In log formats before FeatureTroubles, noteStart also clears JobStats.MissedAt.
 func noteStart(c *change, r, run *model.Run, at model.Time) {
 	r.StartedAt, r.Cause = at, nil
 	if at > r.DueAt().Add(model.LateAfter) {
@@ -118,8 +118,8 @@ func noteStart(c *change, r, run *model.Run, at model.Time) {
 	}
 }
 
-// startsBefore reports whether a run belongs to an earlier time than the one that its job has missed. It returns false
-// if the missed time lies in the future, which happens after cluster time has been set back.
+// startsBefore reports whether a run is for a time before missed, a scheduled time that the run's job has missed. It
+// returns false if missed lies in the future, which happens after cluster time has been set back.
 func (v *View) startsBefore(run *model.Run, missed, now model.Time) bool {
 	return v.supports(model.FeatureNewerSuccess) && run.Recency() < missed && missed <= now
 }
@@ -199,8 +199,8 @@ func endRun(c *change, run *model.Run, at model.Time) {
 	}
 }
 
-// endOfStopped returns the end time of a run that was cancelled or has timed out. A node that was cut off may report an
-// earlier end, but the result is never before the cancellation or the deadline.
+// endOfStopped returns the end time of a run that was cancelled or has timed out. The result is never before the
+// cancellation or the deadline, even if a node that was disconnected reports an earlier end.
 func endOfStopped(r *model.Run) model.Time {
 	if r.TimedOut {
 		return max(r.EndedAt, r.Deadline)
@@ -227,8 +227,8 @@ func (v *View) endedInTime(r *model.Run) bool {
 	return true
 }
 
-// dropRun deletes a run that never started. A job's history holds a limited number of runs, so keeping such runs would
-// push out runs that did start.
+// dropRun deletes a run that never started. A job's history holds a limited number of runs, so a run that never started
+// would take the place of one that did.
 func dropRun(c *change, run *model.Run, at model.Time) {
 	// The run's only shard is its gate. Remove the gate now, whatever the budget, so that the leader cannot place it.
 	for s := range c.Shards(run.ID) {
@@ -239,8 +239,8 @@ func dropRun(c *change, run *model.Run, at model.Time) {
 }
 
 // afterRun is called when a run of a job has ended. It trims the job's history, and starts the runs that were waiting.
-// If the job is being deleted, afterRun only removes the job, once no run is active. The parameter ended is the run, or
-// nil if the run was deleted without having started.
+// If the job is being deleted, afterRun instead removes the job, provided that no run is active. The parameter ended is
+// the run that has ended, or nil if that run was deleted without having started.
 func afterRun(c *change, key model.JobKey, ended *model.Run, at model.Time) {
 	job := c.Job(key)
 	if job == nil {
@@ -275,15 +275,16 @@ func boundRuns(c *change, key model.JobKey, ended *model.Run) {
 	c.putStats(stats)
 }
 
-// manySpared is the number of spared runs (see trimRuns) from which a job's history is no longer scanned after every
-// run, but only occasionally. A spared run is an ended run that is kept because the task that called it still needs it.
+// manySpared limits the cost of trimRuns. If a job has at least this many spared runs (defined at trimRuns), its
+// history is scanned only occasionally, instead of after every run.
 const manySpared = 200
 
 // trimRuns deletes a job's oldest ended runs until its history is within the limits. It updates stats, which the caller
 // must store.
 //
-// The parameter keep is the ID of the run that ended last, which is never deleted. A run is also kept if the task that
-// called it still needs it. Such a run is called spared, and does not count against the limit on the number of runs.
+// trimRuns never deletes the run with the ID keep, which is the run that ended last. It also keeps spared runs. A task
+// can start a run of another job and wait for its result. That run is "spared" while the task still needs it, either to
+// read the result or to resume it in a retry. Spared runs do not count against the limit on the number of runs.
 func trimRuns(c *change, stats *model.JobStats, keep string) {
 	key := stats.JobKey()
 	limit, spared := c.historyOf(key).KeepRuns(), 0
@@ -305,8 +306,8 @@ func trimRuns(c *change, stats *model.JobStats, keep string) {
 		}
 		if c.neededByCaller(old) {
 			spared++
-			// Count only the first manySpared of these kept runs against the budget. Otherwise every entry could spend
-			// its whole budget on passing over them, and never reach a run that it can delete.
+			// Charge the budget only for the first manySpared spared runs. If all were charged, every entry could spend
+			// its whole budget on spared runs, and never reach a run that it can delete.
 			if spared < manySpared || !c.supports(model.FeatureShardedCalls) {
 				c.chargeReads(readsPerWrite)
 			}
@@ -322,14 +323,14 @@ func trimRuns(c *change, stats *model.JobStats, keep string) {
 	}
 }
 
-// maxSpared is the maximum number of ended runs that a job keeps because the tasks that called them still need them. It
-// is large enough for every shard of one task to call the job once.
+// maxSpared is the maximum number of spared runs (defined at trimRuns) that a job keeps. It is large enough for every
+// shard of one task to start one run of the job.
 const maxSpared = model.MaxShards
 
-// dropSpared limits the spared runs, which are kept for the tasks that called them. It deletes the oldest while there are
-// too many or the history is too large, and returns the number that remain. Nested calls could otherwise keep millions.
+// dropSpared deletes a job's oldest spared runs (defined at trimRuns) while there are too many or the history is too
+// large. It returns the number that remain. Without it, jobs that start each other's runs could accumulate millions.
 //
-// Succeeded runs are never deleted here, because a retry of the calling task would then repeat their work.
+// A succeeded run is never deleted here, because a retry of the task that started it would then repeat its work.
 func dropSpared(c *change, stats *model.JobStats, spared int, keep string) int {
 	withinLimits := func() bool { return spared == 0 || spared <= maxSpared && stats.Bytes <= model.MaxHistoryBytes }
 	if withinLimits() {
@@ -340,7 +341,8 @@ func dropSpared(c *change, stats *model.JobStats, spared int, keep string) int {
 			break
 		}
 		if c.yieldJob(backlogTrim, stats.JobKey()) {
-			// Out of budget, so a later entry calls trimRuns again. Return 0, or that call might skip its scan.
+			// The budget is used up, so a later entry resumes trimRuns. Return 0, because a high count of spared runs
+			// could make trimRuns skip its scan.
 			return 0
 		}
 		if old.ID != keep && old.State != model.RunSucceeded && c.neededByCaller(old) {

@@ -70,8 +70,8 @@ func arm(c *change, p *Placement, at model.Time) error {
 		return model.ErrStale
 	}
 	if !hasRoomFor(c, old) {
-		// Since the leader chose this placement, a pool or the quota has filled up, or the last XXL-JOB executor that
-		// could run the task has left.
+		// After the leader chose this placement, a pool or the quota filled up, or the last XXL-JOB executor that could
+		// run the task left.
 		return model.ErrStale
 	}
 	if !takesShard(c, node, p.Incarnation, old, at) {
@@ -109,8 +109,8 @@ func (v *View) holdsBack(run *model.Run, s *model.Shard) bool {
 }
 
 // WaitsBeforePlacement reports whether a pending shard must stay unarmed until earlier runs of its job have ended. Most
-// shards are armed first and wait on their node. There are two exceptions: the shard would occupy a pool or a quota
-// that the earlier runs may need, or its run reads the job's last success, which the earlier runs may change.
+// shards are armed first and wait on their node. A shard stays unarmed if it would occupy a pool or a quota that the
+// earlier runs may need, or if its run reads the job's last success, which the earlier runs may change.
 func (v *View) WaitsBeforePlacement(run *model.Run, s *model.Shard) bool {
 	return (readsSuccesses(run) || v.TakesSharedRoom(s.Namespace, s.Pools)) && !v.ConditionMet(run)
 }
@@ -136,8 +136,8 @@ func hasRoomFor(c *change, s *model.Shard) bool {
 	return fitsPools(c, s.Pools) && c.fitsQuota(s) && !c.LacksExecutor(s)
 }
 
-// nextFence returns the fencing token for a shard's next attempt. The token is normally the log index. It must exceed
-// the tokens of all earlier attempts, so it is raised if one entry arms the same shard twice.
+// nextFence returns the fencing token for a shard's next attempt: a number that exceeds the tokens of all its earlier
+// attempts. The token is normally the log index, but is higher if one entry arms the same shard twice.
 func nextFence(c *change, s *model.Shard) uint64 {
 	if n := len(s.Past); n > 0 {
 		return max(c.index, s.Past[n-1].Fence+1)
@@ -156,7 +156,6 @@ func retract(c *change, old *model.Shard, why string) {
 // shardBytes is the approximate memory size of a shard, excluding the variable-length fields of its attempts.
 const shardBytes = 700
 
-// sizeOfShard returns about how many bytes of memory the shard takes.
 func sizeOfShard(s *model.Shard) int {
 	sum := shardBytes + len(s.Label) + sizeOfAttempt(&s.Current)
 	for i := range s.Past {
@@ -180,9 +179,9 @@ func endAttempt(s *model.Shard) {
 	s.Current = model.Attempt{Number: s.HighestAttempt()}
 }
 
-// leastUseful returns the index of the past attempt to discard when the list is full, normally the oldest. The oldest
-// attempt may have been lost, however, and be needed for a result that arrives late. In that case leastUseful prefers
-// an attempt that never ran.
+// leastUseful returns the index of the past attempt to discard when the list is full. That is normally the oldest. But
+// if the oldest was declared lost and is still needed to record a late result, leastUseful picks an attempt that never
+// ran, if there is one.
 func leastUseful(past []model.Attempt) int {
 	if oldest := &past[0]; oldest.Awaited || oldest.Late != nil && !oldest.Late.Counted && oldest.Late.Reason == "" {
 		return max(slices.IndexFunc(past, func(a model.Attempt) bool { return !a.MayHaveRun() }), 0)

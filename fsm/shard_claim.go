@@ -26,11 +26,11 @@ import (
 const (
 	// MinClaimLead is the shortest time by which a claim precedes the start of its attempt.
 	MinClaimLead = 100 * time.Millisecond
-	// shortStartDeadline is the longest start deadline for which an attempt needs no claim. With so little time, the leader
-	// could not move the attempt to another node anyway, and waiting for a claim could make the attempt too late.
+	// shortStartDeadline is the longest start deadline for which an attempt needs no claim. With so little time, the
+	// leader could not move the attempt to another node anyway, and waiting for a claim could miss the deadline.
 	shortStartDeadline = 5 * time.Second
-	// maxClaimsAtOnce applies to per_node tasks with absent_nodes = "skip", whose shards normally need claims. If more
-	// shards than this start together, that requirement is dropped: 2,000 claims would make the start 50% slower.
+	// maxClaimsAtOnce limits the claims of a per_node task with absent_nodes = "skip". If more than this many shards
+	// start together, that setting no longer makes them need claims: 2,000 claims would make the start 50% slower.
 	maxClaimsAtOnce = 200
 )
 
@@ -82,9 +82,9 @@ func needsClaim(c *change, run *model.Run, s *model.Shard, node *model.Node) boo
 	return claimsForLeavingOut(c, s, task) || !immediate && !task.MayRunTwice() && !hasOnlyOneNode(c, run, s, task)
 }
 
-// claimsForLeavingOut reports whether a shard needs a claim because its task has absent_nodes = "skip". Such a task may
-// continue without a failed node only if that node's shard has not started (rule 41). The absence of a claim is the
-// proof that the shard has not started.
+// claimsForLeavingOut reports whether a shard needs a claim because its task has absent_nodes = "skip". The task may
+// continue without a failed node only if that node's shard has not started (rule 41). If claims are required, a missing
+// claim proves that the shard has not started.
 func claimsForLeavingOut(c *change, s *model.Shard, task *model.Task) bool {
 	if len(s.Among) > 1 {
 		return skipsAbsentNodes(task) && MayCutAgain(&c.View, s)

@@ -94,8 +94,8 @@ func releaseAttempt(c *change, old *model.Shard, at model.Time) error {
 }
 
 // unstarted ends a shard's current attempt, which has run nothing, and makes the shard pending with the given reason.
-// If the attempt was being retracted, for example by a pause, this function then does what the retraction was for, such
-// as skipping the run.
+// If the attempt was being retracted, unstarted also completes the action that required the retraction. For example,
+// after a retraction for a pause, it skips the run.
 func unstarted(c *change, held *model.Shard, reason string, at model.Time) {
 	s := *held
 	why := s.Why
@@ -110,7 +110,7 @@ func unstarted(c *change, held *model.Shard, reason string, at model.Time) {
 	requeue(c, &s)
 	holdChanged(c, run)
 	if why == model.WhyPause && c.outlastsPause(run) {
-		// A pause normally skips the run (see below). This kind of run survives a pause, so keep it.
+		// A pause normally skips the run (see below), but this run is of a kind that a pause must not skip.
 		why = ""
 	}
 	if why == model.WhyManual && c.supports(model.FeatureFreedByRetraction) && waitingManual(c, run.JobKey(), run.ID) == nil {
@@ -172,8 +172,8 @@ func loseAttemptFor(c *change, old *model.Shard, outcome, reason, gone string, a
 		refuseManual(c, s.JobKey(), s.RunID, at)
 	}
 	s.Current.Outcome, s.Current.EndedAt, s.Current.Error = outcome, at, c.clip(reason, model.MaxErrorText)
-	// The result of a lost attempt may still arrive, and is then accepted. The exception is an XXL-JOB call that a
-	// drain has stopped, because its handler may report success without having finished.
+	// The result of a lost attempt may still arrive, and is then accepted. The exception is an XXL-JOB call that was
+	// stopped to drain its node, because a stopped handler may report success without having finished.
 	s.Current.Awaited = outcome == model.AttemptLost && c.supports(model.FeatureLateResults) && !s.Opener && !isEvictedCall(old)
 	s.Maybe = true
 	retireJobID(c, &s)
@@ -223,8 +223,8 @@ func loseAttemptFor(c *change, old *model.Shard, outcome, reason, gone string, a
 	return nil
 }
 
-// skipPending skips a run whose gate is pending. It returns model.ErrStale if the gate is assigned to a node, because
-// then only that node may skip the run (rule 25). It does the same if the run may have started (rule 20).
+// skipPending skips a run whose gate is pending. It returns model.ErrStale if the run may have started (rule 20), or if
+// the gate is assigned to a node, in which case only that node may skip the run (rule 25).
 func skipPending(c *change, s *model.Shard, reason string, at model.Time) error {
 	run := c.Run(s.RunID)
 	if s.State != model.ShardPending || run.Opened || s.Maybe || s.Task != run.Gate || s.Index != 0 {
@@ -261,7 +261,7 @@ func strand(c *change, s *model.Shard, reason string, at model.Time) error {
 }
 
 // ConfirmDead records proof that a node's machine is off. The proof comes from a person who has checked, or from a
-// configured command that cuts the power. The leader can then replace the node's attempts at once (rule 31).
+// configured command that cuts the power. The leader can then replace the node's attempts without waiting (rule 31).
 type ConfirmDead struct {
 	// At is a cluster time at which the machine was certainly off. It is rounded up by the possible error of the clock.
 	At model.Time `codec:"at"`

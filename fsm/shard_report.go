@@ -46,16 +46,16 @@ type AttemptReport struct {
 	Tail      []byte `codec:"t,omitempty" json:"tail,omitempty"`
 	Truncated bool   `codec:"tr,omitempty" json:"truncated,omitempty"`
 	// Output is the last line of the attempt's standard output. Items is the list that the attempt printed, and is
-	// valid if Listed is true. The node sends Output and Items only if another task uses them. Unread is the error
-	// message if the node could not read the output.
+	// valid if Listed is true. The node sends Output and Items only if another task uses them. If the node could not
+	// read the output, Unread holds the error message.
 	Output string   `codec:"ou,omitempty" json:"output,omitempty"`
 	Items  []string `codec:"it,omitempty" json:"items,omitempty"`
 	Listed bool     `codec:"li,omitempty" json:"listed,omitempty"`
 	Unread string   `codec:"ur,omitempty" json:"unread,omitempty"`
 	// NoRoom is set if the attempt missed its deadline because other work was using the node's capacity.
 	NoRoom bool `codec:"nr,omitempty" json:"no_room,omitempty"`
-	// Fault is set if the attempt failed for a reason that might not occur on another node. Elsewhere is set by the
-	// leader, for a report with a Fault, if another node could run the shard.
+	// Fault is set if the attempt failed for a reason that might not occur on another node. If Fault is set and another
+	// node could run the shard, the leader sets Elsewhere.
 	Fault     model.Fault `codec:"fa,omitempty" json:"fault,omitempty"`
 	Elsewhere bool        `codec:"el,omitempty" json:"-"`
 	// Used is the resource usage of the attempt's processes, or nil if it was not measured.
@@ -68,8 +68,8 @@ type AttemptReport struct {
 	Final bool `codec:"fi,omitempty" json:"final,omitempty"`
 	// Executor is the address of the XXL-JOB executor that the attempt has called, if it uses the xxl-job driver.
 	Executor string `codec:"ex,omitempty" json:"executor,omitempty"`
-	// Generation identifies the XXL-JOB jobId that the attempt sent with its call. A shard's generation increases when
-	// an attempt is killed or lost, so that the next attempt uses a different jobId.
+	// Generation determines the jobId that the attempt sent to the XXL-JOB executor. A shard's generation increases
+	// when an attempt is killed or lost, so that the next attempt uses a different jobId.
 	Generation int `codec:"ge,omitempty" json:"generation,omitempty"`
 	// ErrorLine is the last line of error output of an attempt that did not succeed. It requires FeatureErrorLines.
 	ErrorLine string `codec:"erl,omitempty" json:"error_line,omitempty"`
@@ -94,7 +94,7 @@ func applyReportAttempts(c *change, cmd *ReportAttempts) (any, error) {
 // node (rule 14), or be the late result of an attempt that was declared lost (rule 33). Any other report is stale.
 func applyReport(c *change, cmd *ReportAttempts, r *AttemptReport) error {
 	s := c.Shard(r.RunID, r.Task, r.Shard)
-	// The shards of a deleted run can remain for a few entries, so check the run itself.
+	// The shards of a deleted run can remain for a few log entries, so check that the run itself still exists.
 	if c.Run(r.RunID) == nil {
 		return model.ErrStale
 	}
@@ -242,7 +242,7 @@ func reportEnded(c *change, old *model.Shard, r *AttemptReport, at model.Time) e
 
 // settleAttempt decides the next state of a running shard whose attempt has ended with the report r.
 func settleAttempt(c *change, run *model.Run, s *model.Shard, r *AttemptReport, at model.Time) {
-	// The attempt may have ended before the run's deadline, even though the leader timed the run out before this report
+	// inTime is true if the attempt ended by the run's deadline, but the leader timed the run out before this report
 	// arrived.
 	inTime := c.supports(model.FeatureLateReports) && run.TimedOut && r.EndedAt <= run.Deadline
 	switch {
@@ -259,8 +259,8 @@ func settleAttempt(c *change, run *model.Run, s *model.Shard, r *AttemptReport, 
 }
 
 // settleFailure decides what follows an attempt that has not succeeded: the shard polls again, is retried, or ends. The
-// parameter inTime is true if the run has timed out, but this attempt ended before the run's deadline. Such an attempt
-// is not retried.
+// parameter inTime is true if the run has timed out, but this attempt ended before the run's deadline. If inTime is
+// true, the shard is not retried.
 func settleFailure(c *change, run *model.Run, s model.Shard, r *AttemptReport, inTime bool, at model.Time) {
 	task := c.taskOf(run, s.Task)
 	state, reason := model.ShardFailed, s.Current.Failure()
@@ -310,8 +310,8 @@ func keepOutput(c *change, s *model.Shard, r *AttemptReport) {
 	c.putTask(&rt)
 }
 
-// maskedOf returns the copy of a task's output, with secrets hidden, to store after the report r. The parameter earlier
-// is the copy that is stored now. If r has no list of items, the result keeps the list from that stored copy.
+// maskedOf returns the value to store in a task's Masked field after the report r: the output with secrets hidden. The
+// parameter earlier is the field's current value. If r has no list of items, the result keeps the items of earlier.
 func (c *change) maskedOf(r *AttemptReport, earlier *model.MaskedOutput) *model.MaskedOutput {
 	if !c.supports(model.FeatureMaskedValues) {
 		return nil
@@ -343,8 +343,8 @@ func reportUnstarted(c *change, s *model.Shard, r *AttemptReport, at model.Time)
 }
 
 // skipRun ends a run that never started. A scheduled run is deleted, and its fire is recorded as skipped for the given
-// reason. A manual run that was waiting for the deleted run may then proceed. A run that was not scheduled has no fire
-// in which to record the reason, so it is kept and marked as cancelled.
+// reason. A manual run that was waiting for the deleted run may then proceed. An unscheduled run has no fire that could
+// record the reason, so skipRun keeps that run and marks it as cancelled.
 func skipRun(c *change, run *model.Run, reason string, at model.Time) {
 	if run.ScheduledAt == 0 {
 		cancelUnstarted(c, run, reason, at)
@@ -355,7 +355,7 @@ func skipRun(c *change, run *model.Run, reason string, at model.Time) {
 	dropRun(c, run, at)
 }
 
-// clip shortens s to at most n bytes. From log format 3 on, it never cuts within a UTF-8 character.
+// clip shortens s to at most n bytes. In log format 3 and later, it never cuts within a UTF-8 character.
 func (c *change) clip(s string, n int) string {
 	if c.supports(model.FeatureWholeCharacterClipping) {
 		return model.ClipWhole(s, n)
@@ -363,7 +363,6 @@ func (c *change) clip(s string, n int) string {
 	return model.Clip(s, n)
 }
 
-// tail returns the last model.MaxTail bytes of b.
 func tail(b []byte) []byte {
 	if len(b) > model.MaxTail {
 		return bytes.Clone(b[len(b)-model.MaxTail:])
@@ -371,8 +370,8 @@ func tail(b []byte) []byte {
 	return b
 }
 
-// boundResult returns a copy of a result that is fit to be stored. It shortens long texts. It also clears the fields
-// that the current log format does not have, so that replaying an old log gives the same state as before.
+// boundResult returns a copy of a result for storing, with long texts shortened. It also clears the fields that the
+// current log format does not have, so that replaying an old log gives the state that the log originally produced.
 func boundResult(c *change, r model.ExitResult) model.ExitResult {
 	r.Outcome, r.Signal = c.clip(r.Outcome, model.MaxErrorText), c.clip(r.Signal, model.MaxErrorText)
 	if !c.supports(model.FeatureFullAttemptReports) {

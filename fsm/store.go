@@ -23,11 +23,11 @@ type Store struct {
 	state atomic.Pointer[state]
 	// fatal is called once, when fault is set.
 	fatal func(error)
-	// fault is the error of the first entry that could not be applied. Once it is set, the store applies no more
+	// fault is the error of the first entry that could not be applied. After fault is set, the store applies no more
 	// entries and writes no snapshot. A snapshot would let Raft discard the failed entry, which a newer version of rota
 	// may be able to apply. Only Raft's goroutine uses this field.
 	fault error
-	// checked is the state as of the latest CheckState command. Servers compare hashes of it to detect diverged replicas.
+	// checked is the state at the latest CheckState command. Servers compare its hash to detect diverged replicas.
 	checked atomic.Pointer[View]
 	// appended is the wall-clock time at which the leader appended the latest applied entry to its log.
 	appended atomic.Int64
@@ -43,7 +43,7 @@ type Store struct {
 // or a backup builds a new one.
 type state struct {
 	// mu is held while a reader takes a view, and while Apply commits a small entry. Never hold it for long: heartbeats
-	// read the state, so blocking them could cost this node its lease.
+	// read the state, and if they are delayed, this node's lease can expire.
 	mu sync.Mutex
 	// pinned is the view that readers get while a large entry is being committed. It shows the state before that entry,
 	// and is nil at all other times. It is guarded by mu.
@@ -73,8 +73,8 @@ type state struct {
 
 // NewStore returns an empty store.
 //
-// If a log entry cannot be applied, Apply calls fatal once with the error, and fatal should end the process. Even if it
-// returns, the store refuses to apply later entries or to write snapshots.
+// If a log entry cannot be applied, Apply calls fatal once with the error, and fatal should end the process. Even if
+// fatal returns, the store refuses to apply later entries or to write snapshots.
 func NewStore(fatal func(error)) *Store {
 	s := &Store{fatal: fatal}
 	s.state.Store(newState())
@@ -91,7 +91,7 @@ func newState() *state {
 // Index returns the index of the last applied entry. Any goroutine may call it.
 func (s *Store) Index() uint64 { return s.state.Load().index.Load() }
 
-// Clock returns the clock correction as of the last applied entry. It is safe for concurrent use and does not block.
+// Clock returns the clock correction after the last applied entry. It is safe for concurrent use and does not block.
 func (s *Store) Clock() model.Clock {
 	return s.state.Load().settings.Load().ClockOrZero()
 }
@@ -118,8 +118,8 @@ func (s *Store) IndexOf(entry uint64) uint64 { return s.state.Load().base + entr
 func (s *Store) Replaced() <-chan struct{} { return s.state.Load().abandoned }
 
 // Read returns an immutable view of the current state. The view contains the effects of all entries up to its index,
-// and nothing of later entries. If an entry is being applied, Read returns the state before it instead of waiting. It
-// is safe for concurrent use.
+// and nothing of later entries. If an entry is being applied, Read does not wait, but returns the state before that
+// entry. Read is safe for concurrent use.
 func (s *Store) Read() *View { return s.state.Load().view() }
 
 // Watch is like Read, but the view records which rows are read through it, so that [View.Wait] can block until one of
@@ -138,8 +138,8 @@ func (st *state) view() *View {
 
 // viewLocked returns a view of the state. The caller holds st.mu.
 //
-// Views are created on demand rather than after every entry. The database is copy-on-write, so taking a view makes the
-// next write more expensive.
+// Views are created on demand rather than after every entry. The database is copy-on-write, so after a view is taken,
+// the next write must copy the data that it shares with the view.
 func (st *state) viewLocked() *View {
 	if st.pinned != nil {
 		v := *st.pinned
@@ -159,8 +159,8 @@ func (st *state) abandon() {
 	st.db.Abandon()
 }
 
-// smallCommit is the largest number of rows that Apply commits while readers are blocked, which takes about 1 ms.
-// During a larger commit, readers get state.pinned instead. Pinning a view would only slow a small commit down.
+// smallCommit is the largest number of rows that Apply commits while readers are blocked, which takes about 1 ms. A
+// larger commit first saves a view in state.pinned for readers to use. For a small commit, that is not worth the cost.
 const smallCommit = 256
 
 // commit writes the draft of the entry with the given index to the database, and makes it visible to readers. It

@@ -11,7 +11,7 @@ import (
 // draft holds the uncommitted effects of one log entry.
 type draft struct {
 	storage.Draft
-	// marked is true if the entry contains a CheckState command. The store then saves the resulting state in Store.checked.
+	// marked is true if the entry has a CheckState command. The state after the entry is then saved in Store.checked.
 	marked bool
 	// audit holds the rows that the entry adds to the audit log.
 	audit []classedRow
@@ -23,7 +23,7 @@ type draft struct {
 	// in tests.
 	budget int
 	// spent is the budget that the entry's commands have used so far. rare counts the entry's commands that have an
-	// uncommon opcode. entryIsFull checks both, to limit the work of a batch.
+	// uncommon opcode. When either reaches its limit, entryIsFull stops the rest of the batch.
 	spent, rare int
 }
 
@@ -60,11 +60,11 @@ type change struct {
 	actor *model.Actor
 	late  lateWork
 	usage map[model.JobKey]*usageList
-	// changedHolds is the set of jobs for which the command has changed a run that is waiting for a pause to end. When
-	// the command ends, finishHolds reorders the queue of waiting runs of each such job.
+	// changedHolds is the set of jobs in which the command has changed a held run: a run that waits for a pause to end.
+	// When the command ends, finishHolds lets the other runs of these jobs go ahead of the held runs.
 	changedHolds map[model.JobKey]bool
-	// failures caches the results of failureBehindSkipped. The key is a task. The value is that task if it has failed,
-	// the failed ancestor that was found for it, or nil.
+	// failures caches the results of failureBehindSkipped. It maps a failed task to itself, a skipped task to the
+	// failed ancestor that was found for it, and any other task that was examined to nil.
 	failures map[taskRef]*model.RunTask
 	// charged is the budget that the command has used for work other than writing rows, such as long scans.
 	charged int
@@ -152,7 +152,6 @@ func (c *change) deleteStats(k model.JobKey) {
 	c.remove(tableStats, &model.JobStats{Namespace: k.Namespace, Job: k.Name})
 }
 
-// deleteRun removes a run with its tasks and shards.
 func (c *change) deleteRun(id string) {
 	for s := range c.Shards(id) {
 		c.removeShard(s)

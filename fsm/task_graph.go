@@ -18,7 +18,7 @@ type graphs struct {
 	of map[*model.JobVersion]*model.Graph
 	// tasks is the total number of tasks in the cached graphs.
 	tasks int
-	// approvals caches, for each task, the approval tasks that precede it. approvalsFor is the job version it describes.
+	// approvals caches, for each task of the job version approvalsFor, the approval tasks that precede that task.
 	approvals    *model.Endings
 	approvalsFor *model.JobVersion
 }
@@ -97,8 +97,8 @@ func releaseIf(c *change, run *model.Run, ready func(task string) bool, at model
 	tasksEnded(c, run, ended, at)
 }
 
-// tasksEnded takes a list of tasks that have ended, and updates the tasks that depend on them, which may end in turn.
-// Once all tasks have ended, it ends the run. It uses a queue instead of recursion because a graph can be very deep.
+// tasksEnded updates the tasks that depend on the ended tasks in queue. Those dependents may end in turn. When all
+// tasks of the run have ended, the run ends. A queue is used instead of recursion because a graph can be very deep.
 func tasksEnded(c *change, run *model.Run, queue []*model.RunTask, at model.Time) {
 	if len(queue) == 0 {
 		return
@@ -127,21 +127,21 @@ func tasksEnded(c *change, run *model.Run, queue []*model.RunTask, at model.Time
 // settle updates the waiting task dep after t, one of its dependencies, has ended. If all its dependencies have now
 // ended, dep is released. settle returns the row of dep if dep itself has ended, and nil otherwise.
 //
-// A task waits for all its dependencies, even once it is clear that the task will not run. Its final state therefore
-// does not depend on the order in which they end, and it never ends before one of its ancestors.
+// A task waits for all its dependencies, even if it is already certain not to run. Its final state therefore does not
+// depend on the order in which the dependencies end, and the task never ends before one of its ancestors.
 func settle(c *change, run *model.Run, dep *model.Task, t *model.RunTask, at model.Time) *model.RunTask {
 	rt := *c.Task(run.ID, dep.Name)
 	if rt.State != model.TaskWaiting {
 		return nil
 	}
-	// The leader may have timed the run out although this task finished in time, because the report arrived late. In
-	// that case do not cancel the dependent task yet: the run can still end normally if nothing else has to start.
+	// Task t may have finished in time, and the leader may have timed the run out only because the report was late. So
+	// do not cancel dep yet: the run can still end normally if no other task has to start.
 	late := run.TimedOut && c.supports(model.FeatureLateReports) && t.State != model.TaskCancelled
 	if run.Cancelling && !late {
 		return endUnreleased(c, &rt, model.TaskCancelled, "", at)
 	}
 	if c.supports(model.FeatureAncestorsFirst) {
-		// Stop at zero: when a run is updated to a new job version, its ended dependencies are subtracted again.
+		// Do not go below zero. Updating a run to a new job version can count an ended dependency a second time.
 		rt.Unmet = max(rt.Unmet-1, 0)
 	} else if state, reason := settleEagerly(&rt, dep, t); state != "" {
 		return endUnreleased(c, &rt, state, reason, at)
@@ -159,8 +159,8 @@ func settle(c *change, run *model.Run, dep *model.Task, t *model.RunTask, at mod
 	return releaseTask(c, run, dep, at)
 }
 
-// endStopped ends a task of a timed-out run, once the task's dependencies have ended. If the task's run_if rule would
-// have kept it from running anyway, the rule determines its state. Otherwise the task is cancelled.
+// endStopped ends a task of a timed-out run, after the task's dependencies have ended. The task is cancelled, unless
+// its run_if rule would have kept it from running anyway. In that case the rule determines its state.
 func endStopped(c *change, run *model.Run, t *model.Task, rt model.RunTask, at model.Time) *model.RunTask {
 	state, reason := applyRunIf(c, run, t, &rt)
 	return endUnreleased(c, &rt, cmp.Or(state, model.TaskCancelled), reason, at)

@@ -23,21 +23,21 @@ import (
 //	                                            +--------------------+
 //	                               the call fails, or resendAfter has passed
 //
-// The lead time is how long before an attempt's start the node claims it. It must be long enough for the claim to be
-// committed before the attempt is due. It should be no longer, because if the node fails after the claim, the leader
-// has to assume that the attempt may have started.
+// The lead is how long before an attempt's start the node claims the attempt. The lead must be long enough for the
+// claim to be committed before the attempt is due. It should be no longer than that: if the node fails after the claim,
+// the leader has to assume that the attempt may have started, and cannot simply move it.
 
 const (
 	// maxClaims is the maximum number of attempts in one call of Config.Claim.
 	maxClaims = 1000
 	// maxClaimLead is the longest time by which a claim precedes the start of its attempt.
 	maxClaimLead = time.Second
-	// leadPerClaim is how much earlier claims are sent for each attempt that is due soon. Many claims take longer to apply.
+	// leadPerClaim is added to the lead for each attempt that is due soon, because more claims take longer to apply.
 	leadPerClaim = 500 * time.Microsecond
 	// claimBatchWindow lets claims share a request to the leader. When an attempt is claimed, the attempts that are due
 	// within this time after it are claimed too.
 	claimBatchWindow = 200 * time.Millisecond
-	// assumedCommitTime is the estimate of how long a claim takes to commit, until this agent has measured one.
+	// assumedCommitTime is the estimated time to commit a claim. It is used until this agent has a measurement.
 	assumedCommitTime = 125 * time.Millisecond
 	// recentClaims is the number of recent commit times that are kept to estimate how early a claim must be sent.
 	recentClaims = 8
@@ -113,15 +113,15 @@ func (c *claims) plan(unclaimed []unclaimedAttempt, now model.Time, mono int64) 
 		}
 	}
 	lead = min(lead+time.Duration(soon)*leadPerClaim, maxClaimLead)
-	// Once one attempt must be claimed, also claim those that are due slightly later. This reduces the number of calls.
+	// If any attempt must be claimed now, also claim those that are due slightly later, to save requests.
 	isTime := slices.ContainsFunc(waiting, func(a unclaimedAttempt) bool { return a.due.Sub(now) <= lead })
 	for _, a := range waiting {
 		switch left := a.due.Sub(now); {
 		case isTime && left <= min(lead+claimBatchWindow, maxClaimLead):
 			c.open[a.ref] = &openClaim{decidedAt: mono}
 			tick.Wake(c.added)
-		// This attempt is far off, and how early to claim it depends on how many others will be due with it. Look again
-		// at the earliest time at which it could need a claim.
+		// This attempt is not due soon, and its lead will depend on how many other attempts are due near it. Check it
+		// again when the longest possible lead begins.
 		case left > 2*maxClaimLead:
 			next = model.Earliest(next, a.due.Add(-model.Duration(maxClaimLead)))
 		default:
@@ -131,9 +131,9 @@ func (c *claims) plan(unclaimed []unclaimedAttempt, now model.Time, mono int64) 
 	return next
 }
 
-// closeFinished takes the list of all attempts that still need a claim. A claim in c.open whose attempt is not listed
-// is finished: it is removed, and the slowest such claim adds a sample to c.commitTimes. The result is the listed
-// attempts that are not in c.open, and overwrites the list. The caller holds c.mu.
+// closeFinished removes from c.open the claims whose attempts are not in unclaimed, the list of all attempts that still
+// need a claim. It adds the age of the oldest removed claim to c.commitTimes. It returns the listed attempts that have
+// no claim in c.open, reusing the memory of unclaimed. The caller holds c.mu.
 func (c *claims) closeFinished(unclaimed []unclaimedAttempt, mono int64) (waiting []unclaimedAttempt) {
 	finished := c.open
 	c.open, waiting = map[model.AttemptRef]*openClaim{}, unclaimed[:0]

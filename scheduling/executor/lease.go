@@ -8,9 +8,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Lease is this agent's permission to start attempts. The leader renews it in each response to a heartbeat, and moves
-// the node's work only after it has expired. The leader's side is leader.Leases. The numbered rules are those of
-// docs/design/protocol.md.
+// Lease is this agent's permission to start attempts. The leader renews the lease in each response to a heartbeat, and
+// moves the node's work only after the lease has expired. The leader's side is leader.Leases. The numbered rules are
+// those of docs/design/protocol.md.
 //
 //	         Renew             the node applies the log up to the floor
 //	none ------------> behind ------------------------------------------> valid
@@ -28,11 +28,11 @@ type Lease struct {
 	length time.Duration
 
 	mu sync.Mutex
-	// base is the monotonic time from which the lease counts, so it expires at base + length. It is 0 until the first
+	// base is the monotonic time at which the lease begins, so it expires at base + length. base is 0 until the first
 	// grant, and never decreases.
 	base int64
-	// floor is the log index that the node must have applied before it starts anything, so that it has seen every
-	// decision that took work from it (rule 4). It never decreases.
+	// floor is the log index that the node must have applied before it starts anything. The node has then seen every
+	// decision to move its attempts elsewhere (rule 4). floor never decreases.
 	floor uint64
 	// dropped is set by Drop, and never cleared.
 	dropped bool
@@ -46,11 +46,11 @@ func NewLease(length time.Duration) *Lease {
 }
 
 // Renew extends the lease with g, the leader's response to a heartbeat. The parameter sent is the monotonic time at
-// which the heartbeat was sent. Renew returns the time from which the lease now counts, or 0 if nothing was granted or
-// the lease has been dropped.
+// which the heartbeat was sent. Renew returns the time at which the renewed lease begins, or 0 if nothing was granted
+// or the lease has been dropped.
 //
-// The lease counts from when the heartbeat was sent, minus the age of the leader's last quorum check (rule 3). It
-// therefore expires here no later than the leader assumes, however long the response was delayed.
+// The lease begins at sent minus the age of the leader's last quorum check (rule 3). The leader counts from its
+// response, which is later. So even after a delayed response, the lease ends no later than the leader assumes.
 func (l *Lease) Renew(sent int64, g model.Grant) int64 {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -38,9 +38,9 @@ func (rc *reconciliation) wakeAt(t model.Time) {
 // reconcile compares the attempts that the log assigns to this node with those that the node is running, and starts,
 // kills, reports or forgets attempts accordingly. Calls never overlap.
 //
-// The view v is only used to watch for the changes that trigger the next pass. All decisions are made from one newer
-// view, the variable snapshot. Deciding from both would be unsafe: the lease could be valid according to the newer
-// view, while v still shows an attempt that has been taken from this node.
+// The view v only watches for the changes that trigger the next pass. All decisions use one newer view, the variable
+// snapshot. Using both views for decisions would be unsafe: snapshot could have reached the lease's floor while v still
+// shows an attempt that was taken from this node, and the node would start that attempt.
 func (e *Engine) reconcile(ctx context.Context, v nodestate.View) reconciliation {
 	for range v.Held() {
 		// Reading the first shard is enough to watch all shards that are assigned to this node.
@@ -130,14 +130,14 @@ func (e *Engine) reconcileNew(ctx context.Context, snapshot, watch nodestate.Vie
 		// start the replacement: it will be retracted once that result is in the log (rule 33).
 		return
 	case s.Current.Unclaimed:
-		// Until the claim is in the log, the leader may move this attempt to another node (rule 40). So neither start nor
-		// skip the run: after a skip, this node could start the job's next run while the moved attempt runs elsewhere.
+		// Until the claim is in the log, the leader may move this attempt to another node (rule 40), so do not start
+		// it. Do not skip the run either: this node could then start the job's next run while the moved attempt runs.
 		return
 	case !run.Opened:
 		e.reconcileGate(ctx, snapshot, watch, run, s, rc)
 	case !e.conditionMet(snapshot, run):
-		// This run started on a node that had seen the job's previous run end. That node was lost before it reported
-		// the end, so the previous run is being repeated. The rest of this run must wait for the repetition (rule 20).
+		// A node started this run after it had seen the job's previous run end. That node was lost before it reported
+		// the end, so the previous run is being repeated. This run's other shards wait until that has ended (rule 20).
 		watch.WatchCondition(run)
 	default:
 		e.tryStart(ctx, snapshot, run, s, rc)
@@ -148,8 +148,8 @@ func (e *Engine) reconcileNew(ctx context.Context, snapshot, watch nodestate.Vie
 const bootTolerance = model.Duration(time.Second)
 
 // beforeBoot reports whether an attempt could have started before this machine last booted. The process manager records
-// each start, but a power failure can lose those records, so a missing record does not prove that such an attempt never
-// started (rule 13). An unclaimed attempt has certainly not started.
+// each start, but a power failure can lose those records. So for the time before the boot, a missing record does not
+// prove that an attempt never started (rule 13). An unclaimed attempt has certainly not started.
 func (e *Engine) beforeBoot(v nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) bool {
 	if s.Current.Incarnation >= e.cfg.Incarnation || s.Current.Unclaimed {
 		return false
@@ -157,17 +157,17 @@ func (e *Engine) beforeBoot(v nodestate.View, run *model.Run, s *model.Shard, rc
 	if s.Current.PredatesClock(v.Settings()) {
 		return true
 	}
-	// Read the uptime first. A delay before the next line then makes the boot seem later, so more attempts count as
-	// possibly started, which is safe.
+	// Read the uptime before the cluster time. A delay between the two reads then makes the computed boot time too late
+	// rather than too early. That is safe, because it only makes more attempts count as possibly started.
 	uptime := e.cfg.Clock.Mono()
 	boot := e.now(rc) - model.Time(uptime)
 	due := max(s.Current.ArmedAt, run.StartFrom(s))
 	return s.Current.ArmedAt < boot && due < boot.Add(bootTolerance)
 }
 
-// reconcileGate handles a gate that is due. If the start deadline has passed, the run is missed. Otherwise it starts if
-// the earlier runs that it must not overlap have ended (rule 8). If they have not, its overlap policy says whether it
-// is skipped or waits. A run that may already have started is never missed or skipped (rule 20).
+// reconcileGate handles a gate that is due. If the start deadline has passed, the run is missed. Before the deadline,
+// the gate starts if the earlier runs that it must not overlap have ended (rule 8). If one is active, the overlap
+// policy says whether to skip or wait. A run that may have started is never missed or skipped (rule 20).
 func (e *Engine) reconcileGate(ctx context.Context, snapshot, watch nodestate.View, run *model.Run, s *model.Shard, rc *reconciliation) {
 	switch {
 	case run.StartDeadline != 0 && e.cfg.Clock.Latest().Add(rc.correction) > run.StartDeadline && !s.Maybe:
@@ -195,9 +195,9 @@ func (e *Engine) conditionMet(v nodestate.View, run *model.Run) bool {
 	return true
 }
 
-// endedHere reports whether this node knows that a run has ended, although the log does not show that yet. The run must
-// have a single shard, and that shard's attempt must have succeeded, been skipped or been missed on this node. A failed
-// attempt does not count, because it may be retried on another node.
+// endedHere reports whether this node knows that a run has ended, although the log does not show that yet. This is true
+// only if the run has a single shard, whose attempt succeeded, was skipped or missed its deadline on this node. A
+// failed attempt does not count, because it may be retried on another node.
 func (e *Engine) endedHere(v nodestate.View, run *nodestate.Blocker) bool {
 	if run.OnlyTask == "" {
 		return false
@@ -242,7 +242,8 @@ func (e *Engine) tryStart(ctx context.Context, v nodestate.View, run *model.Run,
 	}
 	expiry := end
 	if bounded {
-		// Read the monotonic clock first. A delay before the next line then makes the expiry earlier, which is safe.
+		// Read the monotonic clock before the cluster time. A delay between the two reads then makes expiry too early
+		// rather than too late, so the attempt cannot start after its deadline.
 		mono := e.cfg.Clock.Mono()
 		left := run.StartDeadline.Sub(e.cfg.Clock.Latest().Add(rc.correction))
 		expiry = min(expiry, mono+int64(left)+1)
@@ -309,7 +310,7 @@ func (e *Engine) reconcileKnown(ctx context.Context, s *model.Shard, a *attempt,
 		a.call.result = s.Current.Call.Result
 		tick.Wake(a.call.changed)
 	}
-	// A running attempt without a weight was started by this node's previous agent. Count it against the capacity now.
+	// A running attempt has no weight if this node's previous agent started it. Add its weight to the used capacity.
 	if a.state == live && a.weight == 0 {
 		a.weight = s.Weight
 		e.busy += s.Weight
@@ -372,19 +373,19 @@ func (e *Engine) kill(ctx context.Context, ref model.AttemptRef, reason string, 
 // (rule 28), and returns the IDs of those that have ended, which the process manager can forget.
 //
 // An attempt that was declared lost but has a result is kept until that result is in the log (rule 33). release does
-// nothing until the node has applied the log up to its lease's floor, because an older state may lack current attempts.
+// nothing until the node has reached its lease's floor, because an older state may omit attempts that the node owns.
 func (e *Engine) release(ctx context.Context, v, watch nodestate.View, rc *reconciliation) (forget []string) {
 	if !e.cfg.Lease.CaughtUp(v.Index()) {
-		// The node's state is still too old. The log entries that it lacks may not trigger a pass, so request a pass at
-		// the next renewal of the lease.
+		// The node's state is still too old. Applying the missing log entries might not trigger another pass, so
+		// request a pass at the next renewal of the lease.
 		rc.leaseless = true
 		return nil
 	}
 	var kill []model.AttemptRef
 	e.mu.Lock()
 	for ref, a := range e.attempts {
-		// Keep the attempts that the log still assigns to this node. a.heldRound is a fast check for that, but it is
-		// not set for every such attempt, so fall back to e.holds.
+		// Keep the attempts that the log still assigns to this node. Comparing a.heldRound finds most of them quickly,
+		// and e.holds finds the others.
 		if a.heldRound == e.round || e.holds(v, ref) {
 			continue
 		}
@@ -400,7 +401,7 @@ func (e *Engine) release(ctx context.Context, v, watch nodestate.View, rc *recon
 				tick.Wake(e.workDirsChanged)
 			}
 		case live:
-			// Kill an XXL-JOB call even if it was killed before: it is still waiting for a result that is no longer needed.
+			// Kill an XXL-JOB call even if it was killed before, so that the node stops waiting for its result.
 			if !a.killed || a.call != nil {
 				a.killed = true
 				kill = append(kill, ref)
@@ -433,8 +434,8 @@ func (e *Engine) stillAhead(s *model.Shard, rc *reconciliation) bool {
 	return true
 }
 
-// waits reports whether an attempt is armed for this incarnation but is not due yet, as with a fire that was committed
-// in advance or a delayed retry. If so, it schedules a pass for the due time.
+// waits reports whether an attempt is armed for this incarnation but is not due yet. Examples are a fire that was
+// committed in advance, and a delayed retry. If the attempt is not due, waits schedules a pass for the due time.
 func (e *Engine) waits(run *model.Run, s *model.Shard, rc *reconciliation) bool {
 	due := run.StartFrom(s)
 	if s.State != model.ShardArmed || s.Current.Incarnation != e.cfg.Incarnation || e.cfg.Lease.Dropped() {
@@ -449,7 +450,6 @@ func (e *Engine) waits(run *model.Run, s *model.Shard, rc *reconciliation) bool 
 	return true
 }
 
-// holds reports whether the log assigns the given attempt to this node.
 func (e *Engine) holds(v nodestate.View, ref model.AttemptRef) bool {
 	s := v.Shard(ref.RunID, ref.Task, ref.Shard)
 	return s != nil && s.State.Held() && s.Current.Node == e.cfg.NodeID && s.Ref() == ref

@@ -18,8 +18,8 @@ import (
 )
 
 // start prepares an attempt and starts it with its task's driver. The parameters expiry and base are monotonic times.
-// The attempt must not start after expiry. base is the last contact with the leader: the process manager kills the
-// attempt if the contact is not renewed within the attempt's stop_after.
+// The attempt must not start after expiry. base is the time of the last contact with the leader. The process manager
+// kills the attempt if the node goes without contact for longer than the attempt's stop_after setting.
 //
 // The call to the process manager runs in its own goroutine, so that a slow fork does not delay the decisions about
 // other attempts.
@@ -163,8 +163,8 @@ func (e *Engine) prepare(sc *scope, definition *nodestate.Definition) (*model.Ta
 }
 
 // started handles the result of trying to start an attempt. If err is nil, it queues the report of the start. If the
-// task is invalid, the attempt fails. After other errors, the node usually forgets the attempt, so that the next pass
-// can try to start it again.
+// task is invalid, the attempt fails. After any other error, the node usually deletes its record of the attempt, so
+// that the next pass tries to start the attempt again.
 func (e *Engine) started(ctx context.Context, ref model.AttemptRef, a *attempt, err error) {
 	if err == nil {
 		e.cfg.Logger.Debug("attempt started", "attempt", ref)
@@ -178,7 +178,7 @@ func (e *Engine) started(ctx context.Context, ref model.AttemptRef, a *attempt, 
 			// from the log to take over the call.
 			if a.call != nil {
 				a.call.identifyIn(a.report)
-				// The call's timeout counts from when the call was sent, so report that time as the start.
+				// The call's timeout began when the call was sent, so report that time as the start.
 				a.report.StartedAt = e.clusterTime(a.call.began)
 			} else if a.alone {
 				a.holdUntil = e.cfg.Clock.Mono() + int64(startedHold)
@@ -253,7 +253,7 @@ func (e *Engine) failStart(ref model.AttemptRef, err error) {
 	e.end(ref, report)
 }
 
-// endUnstarted reports a failed start that the process manager has not recorded as a result. The parameter fault says
+// endUnstarted reports a failed start for which the process manager has recorded no result. The parameter fault says
 // whether the task or the node is the likely cause.
 func (e *Engine) endUnstarted(ref model.AttemptRef, why string, fault model.Fault) {
 	report := e.unstartedReport(ref, why)

@@ -17,12 +17,12 @@ const (
 	// maxDecisions is the number of decisions at which a pass stops collecting, which limits the size of a log entry.
 	maxDecisions = 512
 	// gather is how far beyond the horizon a pass looks, so that fires with nearby times share a log entry. Keep it
-	// below 500 ms. Most jobs start on a whole second, and with a horizon of 5.5 s their entries are then written
+	// below 500 ms. Most jobs are due on a whole second, so their entries are written 5.5 s to 5.8 s earlier. That is
 	// between two whole seconds, when the nodes are not busy starting jobs.
 	gather = 300 * time.Millisecond
 	// brokenPause is how long the leader waits before it tries again to evaluate a schedule that has failed.
 	brokenPause = time.Minute
-	// maxPostponed is the size of firer.broken or firer.refused above which the map's expired entries are removed.
+	// If firer.broken or firer.refused has more than maxPostponed entries, its expired entries are removed.
 	maxPostponed = 1000
 )
 
@@ -38,9 +38,9 @@ type firer struct {
 	correction model.Duration
 }
 
-// commitFires is the loop that decides scheduled times and commits the decisions to the log. It does so Timing.Horizon
-// before each time, so that a node can start the run punctually even if the leader fails in between. The store orders
-// cursors by their next time, so a pass costs only as much as the number of times that are due.
+// commitFires is the loop that decides whether each scheduled time runs or is skipped. It commits each decision
+// Timing.Horizon in advance, so that a node can start the run punctually even if the leader fails in between. The store
+// orders cursors by their next time, so a pass reads only the cursors that are due.
 func (l *Leader) commitFires(ctx context.Context) error {
 	f := &firer{Leader: l, broken: map[scheduleKey]model.Time{}, refused: map[scheduleKey]model.Time{}}
 	for ctx.Err() == nil {
@@ -56,7 +56,7 @@ func (l *Leader) commitFires(ctx context.Context) error {
 }
 
 // collect returns the decisions for the scheduled times within the horizon, as many as fit in one log entry. It also
-// returns the time at which the next pass is needed, or 0 if only a change of the state can make one necessary.
+// returns the time at which the next pass is needed, or 0 if no pass is needed until the state changes.
 func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 	now := f.Clock.NowIn(v)
 	if f.correction != v.Correction() {
@@ -77,8 +77,8 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 	}
 	until := ahead.Add(model.Duration(gather))
 	for cur := range v.Due() {
-		// Include a time just beyond the horizon only if the entry has other decisions already. Otherwise a busy
-		// cluster would write an entry for every fire.
+		// A scheduled time up to gather beyond the horizon may join an entry that has other decisions, but never starts
+		// an entry. If it could start one, a busy cluster would write a separate entry for every fire.
 		if cur.Next > until || len(decisions) == 0 && cur.Next > ahead {
 			sooner(cur.Next.Add(-model.Duration(f.Timing.Horizon)))
 			break
@@ -93,7 +93,7 @@ func (f *firer) collect(v *fsm.View) ([]fsm.FireDecision, model.Time) {
 			plan = f.newPlan(unwatched, now, until)
 		}
 		if cur.Next > now {
-			// f.decide may postpone the decision to skip this time until the time has come, so run another pass then.
+			// f.decide may leave a skip of cur.Next undecided while cur.Next is in the future. Run another pass then.
 			sooner(cur.Next)
 		}
 		if plan.decided[cur.JobKey()] {
@@ -118,8 +118,8 @@ func keyOf(cur *model.Cursor) scheduleKey {
 
 // postponed returns the time at which to look at a cursor again, or 0 if its next time can be decided now.
 //
-// While a job is paused or in shadow mode, each of its times is decided only when it has come. If the times were
-// skipped in advance, a job would miss its runs in the first seconds after it is resumed.
+// While a job is paused or in shadow mode, each of its scheduled times is decided only when it is due. If the times
+// were skipped in advance, the job would miss its runs in the first seconds after it is resumed.
 func (f *firer) postponed(cur *model.Cursor, v *fsm.View, now model.Time) model.Time {
 	key := keyOf(cur)
 	for _, m := range []map[scheduleKey]model.Time{f.broken, f.refused} {
@@ -146,8 +146,8 @@ func (f *firer) postponed(cur *model.Cursor, v *fsm.View, now model.Time) model.
 	return 0
 }
 
-// dropExpired removes the expired entries from firer.broken or firer.refused, if the map has grown large. Without it,
-// the entries of deleted jobs would stay forever.
+// dropExpired removes the expired entries from firer.broken or firer.refused, if the map has grown large. Nothing else
+// removes the entries of deleted jobs.
 func dropExpired(m map[scheduleKey]model.Time, now model.Time) {
 	if len(m) > maxPostponed {
 		maps.DeleteFunc(m, func(_ scheduleKey, t model.Time) bool { return t <= now })
@@ -182,8 +182,8 @@ func (f *firer) newPlan(unwatched *fsm.View, now, until model.Time) *firePlan {
 }
 
 // decide returns the decisions for the next scheduled times of a job. It considers all of the job's schedules together,
-// because a time that several of them share has only one outcome. A schedule that cannot be evaluated is reported, and
-// tried again after brokenPause.
+// because a scheduled time that several schedules share has only one outcome. A schedule that cannot be evaluated is
+// reported, and tried again after brokenPause.
 func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 	var schedules []decidedSchedule
 	var moves []fsm.FireDecision
@@ -216,8 +216,8 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 		// so commit only the corrections now, and decide the times in the next pass.
 		return moves
 	}
-	// One schedule may skip a time at which a postponed schedule wants to run. So do not record a skip yet if a postponed
-	// schedule could share its time. Once the time has come, record the skip anyway, because it blocks later runs.
+	// A postponed schedule may need a run at a scheduled time that another schedule skips. So leave out the skips at or
+	// after undecided. Keep the skips that are already due, because an undecided skip blocks its schedule's later runs.
 	shared := withoutSkipsFrom(inOrder(schedules), max(undecided, p.now+1))
 	decisions := make([]fsm.FireDecision, len(shared))
 	for i, d := range shared {
@@ -227,8 +227,8 @@ func (f *firer) decide(p *firePlan, key model.JobKey) []fsm.FireDecision {
 			Skip: d.skip, Until: d.until, Count: d.count, NotBefore: d.notBefore, Cause: d.block.Cause(d.instant, d.skip),
 			Jitter: due.Jitter(), Moved: due.Moved(),
 		}
-		// Record which schedules are due even if the time is skipped. For a job with overlap_by, their parameters
-		// determine the group of runs that the skip is counted for.
+		// Record which schedules are due, even for a skip. If the job has overlap_by, its runs are grouped by parameter
+		// values, and the parameters of these schedules determine which group the skip belongs to.
 		if d.until == 0 {
 			decisions[i].Schedules = d.table.SchedulesAt(d.instant)
 		}

@@ -10,8 +10,8 @@ import (
 )
 
 // Leases is the leader's record of the leases that it has granted. A lease lets a node start attempts for a short time,
-// and each response to a heartbeat renews it. Once a node's lease has expired, the leader knows that the node starts
-// nothing more, and can move its work. The node's side is executor.Lease. The numbered rules are those of
+// and each response to a heartbeat renews it. After a node's lease has expired, the node can start no more attempts, so
+// the leader can move its work. The node's side is executor.Lease. The numbered rules are those of
 // docs/design/protocol.md.
 //
 // Within a term, the lease of one node goes through these states:
@@ -31,8 +31,8 @@ import (
 //	               +--> Settle, result unknown --> quarantined: no grants for the rest of the term
 //	Freeze -> frozen -> Thaw --------------------> grants resume; all nodes must first apply the new time
 //
-// One mutex orders the responses to heartbeats and the decisions to take work from a node, so no lease is granted while
-// such a decision is in flight (rule 5). All methods are safe for concurrent use.
+// One mutex orders the responses to heartbeats and the decisions to take work from a node. A node is therefore granted
+// no lease while a decision about it is being committed (rule 5). All methods are safe for concurrent use.
 type Leases struct {
 	// mono reads the monotonic clock, in nanoseconds. All times in Leases come from it.
 	mono   func() int64
@@ -43,8 +43,8 @@ type Leases struct {
 	// open is true while this node is the leader. Nothing is granted otherwise.
 	open    bool
 	freezer freezer
-	// barrier is the floor with which every lease starts. It is the index of the last command before this term. If an
-	// operator sets cluster time during the term, it becomes the index of that command.
+	// barrier is the initial floor of every lease. It is the index of the last command before this term. If an operator
+	// sets cluster time during the term, barrier becomes the index of the command that set the time.
 	barrier uint64
 	// verified is the time at which the latest successful quorum check began, or 0 if none has succeeded in this term.
 	// No newer leader had been elected at that time. It never decreases within a term.
@@ -65,17 +65,17 @@ type Leases struct {
 
 // lease is what the leader knows about one node in the current term. Its times are monotonic.
 type lease struct {
-	// incarnation is the newest registered incarnation of the node that has sent this leader a heartbeat. It is 0 if
-	// there is none, or if a report has since shown that the agent restarted. Work is armed only for this incarnation.
+	// incarnation is the newest registered incarnation of the node that has sent a heartbeat to this leader. It is 0 if
+	// there is none, or if a later report has shown that the agent restarted. Work is armed only for this incarnation.
 	incarnation uint64
 	// answered is the time of the latest grant, so the node's lease ends no later than answered + Timing.Lease. Before
 	// the first grant, it is the start of the term, or an earlier time if the log has revoked the lease.
 	//
-	// heard is the time of the latest response to a heartbeat during a Freeze. Such a response grants no lease.
+	// heard is the time of the latest response to a heartbeat during a Freeze, when responses grant no lease.
 	answered, heard int64
 	// floor is the log index that the node must have applied before it may use its lease, so that it cannot start an
-	// attempt that was taken from it (rule 4). It never decreases. It must be the index of a command: the store never
-	// sees Raft's internal entries, so a node could wait forever for the index of such an entry.
+	// attempt that was taken from it (rule 4). It never decreases. It must be the index of a command. Raft's internal
+	// entries never reach the store, so a node could wait forever to apply the index of an internal entry.
 	floor uint64
 	// holds counts the uncommitted decisions to take work from the node; see Hold. No lease is granted unless it is 0.
 	holds int
@@ -85,7 +85,7 @@ type lease struct {
 	// retired is the newest incarnation that has announced that it is stopping. No work is armed for it or for older
 	// ones.
 	retired uint64
-	// exited is the newest incarnation of a worker that has announced that it is exiting without a successor.
+	// exited is the newest incarnation of a worker that has announced its exit, with no new agent to replace it.
 	exited uint64
 	// lastHeartbeat is the time at which the node's latest heartbeat arrived, whether or not it was granted a lease.
 	// heartbeatIncarnation is the incarnation that sent it.
@@ -99,11 +99,10 @@ type lease struct {
 	observed bool
 	// applied is the log index that the node had applied when it sent its latest heartbeat.
 	applied uint64
-	// appliedKnown is true once the field applied has been set. catchingUp is true while the node's log lags more than
-	// maxBacklog entries behind its lease's floor or its registration. No work is armed on such a node.
+	// appliedKnown is true after the field applied has been set. catchingUp is true while applied is more than
+	// maxBacklog entries behind the lease's floor or the node's registration. No work is armed on the node meanwhile.
 	appliedKnown, catchingUp bool
-	// worker is true if the node is a worker. The wall clocks of workers are ignored when the leader checks its own
-	// clock.
+	// worker is true if the node is a worker. The leader checks its own wall clock against servers only, not workers.
 	worker bool
 }
 
@@ -153,7 +152,7 @@ func (l *Leases) Changed() <-chan struct{} {
 }
 
 // Verified records that a quorum has confirmed this node as the leader, in a check that began at the monotonic time
-// mono. Leases count from that time, so a leader that has been deposed cannot extend them (rule 2).
+// mono. Nodes measure their leases from that time. A deposed leader fails new checks, so cannot extend leases (rule 2).
 func (l *Leases) Verified(mono int64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -176,7 +175,7 @@ func (l *Leases) Heartbeat(node string, incarnation, registered uint64) model.Gr
 	n := l.leaseOf(node)
 	l.invalidateClocks(n)
 	n.lastHeartbeat, n.heartbeatIncarnation = now, incarnation
-	// A registration with the same index as the revocation is valid: it came after the revocation in the same entry.
+	// Accept registered == n.revoked. It means that one entry holds both the revocation and a later registration.
 	if incarnation < n.incarnation || registered == 0 || registered < n.revoked {
 		return model.Grant{}
 	}
@@ -280,8 +279,8 @@ func (l *Leases) Contact(node string) (answered int64, ok bool) {
 	}
 	n := l.leaseOf(node)
 	if n.heard == 0 {
-		// Zero means unset, so max must not be used: n.answered is negative if the node fell silent before this machine
-		// booted.
+		// The node has not been heard during a Freeze. max would wrongly return 0 if n.answered is negative, which it
+		// is if the node fell silent before this machine booted.
 		return n.answered, true
 	}
 	return max(n.answered, n.heard), true
@@ -322,10 +321,9 @@ func (l *Leases) Settle(node string, index uint64, known bool) {
 	n.quarantined = n.quarantined || !known
 }
 
-// freezer suspends all grants while an operator sets cluster time, so that no node starts work by the old time.
+// freezer suspends all grants while an operator sets cluster time, so that no node uses the old time to start work.
 type freezer struct {
-	// term counts this node's terms as the leader. It keeps a Thaw from an earlier term from ending a Freeze in this
-	// one.
+	// term counts this node's terms as the leader, so that a Thaw from an earlier term cannot end the current Freeze.
 	term   int
 	frozen bool
 }

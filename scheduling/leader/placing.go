@@ -23,7 +23,7 @@ func (l *Leader) placeShards(ctx context.Context) error {
 		began := l.Clock.Mono()
 		ready := l.Leases.Changed()
 		v := l.Store.Watch()
-		// Watch the settings too. They hold some pauses, and ending such a pause can unblock a shard without changing it.
+		// Watch the settings too. They store some pauses, whose end can unblock a shard without changing its row.
 		v.Settings()
 		plan := l.planPending(v)
 		planned := l.Clock.Mono()
@@ -56,8 +56,8 @@ func (l *Leader) planner() *placement.Planner {
 	return &placement.Planner{Rules: l.rules, Horizon: model.Duration(l.Timing.Horizon)}
 }
 
-// facts returns what the leader knows about the nodes beyond the log, such as their leases and their load. It reads the
-// clock only once, so use the result for a single plan.
+// facts returns the information about nodes that is not in the log, such as their leases and their load. Leases are
+// checked against the time of this call, so use the result for only one plan.
 func (l *Leader) facts() placement.Facts {
 	now, inContact := l.Leases.mono(), l.workersInContact()
 	return placement.Facts{
@@ -126,8 +126,8 @@ func (l *Leader) commitPlan(ctx context.Context, p *placement.Plan) {
 	displace(fsm.DisplaceSkip, p.Skip, "")
 	l.explainMisses(ctx, p.Miss)
 	displace(fsm.DisplaceMiss, p.Miss, "")
-	// Commit p.LeftOut before p.Orphaned. A shard in p.LeftOut may have called another job, whose shards are then in
-	// p.Orphaned. They should be left out together with their caller, instead of failing.
+	// Commit p.LeftOut before p.Orphaned. A shard in p.LeftOut may have started a run of another job, whose shards are
+	// in p.Orphaned. In this order, those shards are left out together with the first shard, instead of failing.
 	for why, items := range p.LeftOut {
 		displace(fsm.DisplaceLeaveOut, items, why)
 	}

@@ -43,7 +43,7 @@ func (l *Leader) reassignWork(ctx context.Context) error {
 	return nil
 }
 
-// reassignFrom takes attempts away from a failed node: it moves them or declares them lost, as classify decides. The
+// reassignFrom takes attempts away from a failed node: it moves them or declares them lost, according to classify. The
 // node gets no lease until the decisions are in the log, so it cannot start an attempt that is being moved (rule 5).
 func (l *Leader) reassignFrom(ctx context.Context, v *fsm.View, n *model.Node) {
 	if l.classify(v, n).empty() {
@@ -98,8 +98,7 @@ func (v nodeVerdict) empty() bool { return len(v.move)+len(v.unclaimed)+len(v.lo
 // each model.Time field holds the latest time that the node's clock could have shown.
 type nodeFailure struct {
 	node *model.Node
-	// quiet is the time since the leader last responded to the node, and lastContact is the cluster time of that
-	// response.
+	// quiet is how long ago the leader last responded to the node. lastContact is the cluster time of that response.
 	quiet       time.Duration
 	lastContact model.Time
 	// leaseEnd is when the node's lease expires or expired.
@@ -120,11 +119,11 @@ func (l *Leader) failureOf(v *fsm.View, n *model.Node) (nodeFailure, bool) {
 		return nodeFailure{}, false
 	}
 	if fresh := v.Node(n.ID); fresh != nil {
-		// n may come from an older view. If cluster time has been set since then, the times in n are outdated.
+		// n may come from an older view. If an operator set cluster time after that view, the times in n are outdated.
 		n = fresh
 	}
-	// Read the monotonic clock first. A delay before the next line then makes the computed cluster times later, so
-	// fewer attempts are moved, which is safe.
+	// Read mono before latest. A delay between the two reads then makes leaseEnd and refusedAt too late rather than too
+	// early. That is safe: classify uses them to move only attempts due after those times, so it moves fewer.
 	mono := l.Clock.Mono()
 	// Use the latest possible cluster time, because the node's clock may be ahead of the leader's.
 	latest := l.Clock.Uncorrected().Latest().Add(v.Correction())
@@ -176,7 +175,7 @@ func (l *Leader) classify(v *fsm.View, n *model.Node) nodeVerdict {
 		}
 		task := v.Spec(run).Task(s.Task)
 		earliestStart := l.Timing.earliestStart(v, run, s)
-		// A person or a fence command has confirmed that the attempt's machine was turned off (rule 31).
+		// dead is true if a person or a power-off command has confirmed that the attempt's machine is off (rule 31).
 		dead := s.Current.Incarnation <= f.node.DeadLife
 		// A refused connection has shown that the agent which held the attempt has exited (rule 17).
 		agentGone := f.refused && s.Current.Incarnation <= f.refusedIncarnation
@@ -204,8 +203,8 @@ func (l *Leader) awaitsHandOver(task *model.Task, s *model.Shard, quiet time.Dur
 	return s.Current.Call.WasSent() && quiet < l.Timing.fenceAfter(task)
 }
 
-// mayReplace reports whether a node has been silent for so long that the leader may replace an attempt which may have
-// started there. After that long, the node has killed the attempt itself. An idempotent task is replaced sooner (rule 19).
+// mayReplace reports whether the leader may replace an attempt that may have started on a silent node. The silence must
+// be so long that the node has killed the attempt itself. For an idempotent task, a shorter one is enough (rule 19).
 func (l *Leader) mayReplace(v *fsm.View, s *model.Shard, f nodeFailure) bool {
 	wait, limited := l.Timing.LossWait(v, s, f.lastContact)
 	return limited && f.quiet >= wait

@@ -43,9 +43,9 @@ func (l *Leader) revokeSilent(ctx context.Context, v *fsm.View) {
 
 // needsRevocation reports whether the leader should record a node's silence in the log, for the first time or again.
 //
-// A restarted server does not know how old a replayed entry is, so it knows only the duration of silence that the entry
-// states. The leader therefore repeats the entry with the longer duration. It does so at growing intervals: a node that
-// stays away for a year costs about a hundred entries.
+// A server that replays an entry after a restart cannot tell how old the entry is. It can count only the silence that
+// the entry states. The leader therefore writes new entries as the silence grows. The intervals between them grow too,
+// so a node that stays away for a year costs only about a hundred entries.
 func (l *Leader) needsRevocation(v *fsm.View, n *model.Node) bool {
 	silent := l.lastContact(n.ID)
 	if silent < l.Timing.leaseExpiry() {
@@ -66,8 +66,8 @@ func (l *Leader) needsRevocation(v *fsm.View, n *model.Node) bool {
 // revocation records when this server applied the log entry that revoked a node's lease.
 type revocation struct {
 	index uint64
-	// since is the monotonic time from which the node counts as silent: when this server applied the entry, minus how
-	// long the node had already been silent (Revoked.Silent). No leader has granted the node a lease after this time.
+	// since is the monotonic time at which the node's silence began. It is the time at which this server applied the
+	// entry, minus the silence that the entry states (Revoked.Silent). No leader has granted the node a lease after it.
 	since int64
 }
 
@@ -106,8 +106,8 @@ func (l *Leases) revocationOf(n *model.Node) revocation {
 	return revocation{index: n.Revoked.Index, since: l.mono() - int64(n.Revoked.Silent)}
 }
 
-// resumeWaits is called after Open, which treats every lease as granted just now. For each node whose lease the log has
-// revoked, resumeWaits sets the time of the last grant back to when the node fell silent.
+// resumeWaits lets a new leader continue the previous leader's wait for silent nodes. Open treats every lease as
+// granted just now. For each revoked lease, resumeWaits sets that time back to when the node fell silent.
 func (l *Leases) resumeWaits(nodes []*model.Node) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

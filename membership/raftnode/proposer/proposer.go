@@ -19,13 +19,13 @@ const (
 	// A batch is full once it has maxBatch commands or maxBatchBytes bytes.
 	maxBatch      = 512
 	maxBatchBytes = 1 << 20
-	// An entry with at least crowd commands shows that the cluster is busy. After such an entry, the proposer waits
-	// batchDelay to collect more commands, because every entry costs each server a write and two syncs.
+	// The cluster counts as busy after an entry with at least crowd commands. The proposer then waits batchDelay to
+	// collect more commands for the next entry, because every entry costs each server a write and two fsyncs.
 	crowd      = 5
 	batchDelay = 3 * time.Millisecond
-	// clientDelay is the longest wait for more commands while many API clients (crowd or more) are active. Clients tend
-	// to send a new request right after each response, so the proposer waits for one request from each. The delay is
-	// longer than batchDelay to allow for requests that a follower forwards.
+	// clientDelay is the longest wait for more commands while at least crowd API clients are active. Clients tend to
+	// send a new request right after each response, so the proposer waits for one request from each client. The delay
+	// is longer than batchDelay, because a request that a follower forwards takes longer to arrive.
 	clientDelay = 8 * time.Millisecond
 )
 
@@ -63,8 +63,7 @@ type outcome struct {
 	err    error
 }
 
-// New returns a Proposer. The parameters are described at the fields of the same names. No command is written until Run
-// is called.
+// New returns a Proposer, which writes no queued command until Run is called. See Proposer's fields for the parameters.
 func New(
 	store *fsm.Store, leads func() bool, allowed func(op model.Opcode, command any) error,
 	caller func(context.Context) *model.Actor, apply func(context.Context, []byte) (raftnode.Applied, error),
@@ -155,8 +154,8 @@ func UnknownFate(err error) error {
 // Run writes the queued commands to the log until ctx is done, and then fails the remaining ones with
 // transport.ErrNoLeader.
 //
-// Only one entry is in flight at a time, and the next batch accumulates meanwhile. Allowing two would halve the size of
-// the batches, and so double the number of syncs.
+// Only one entry is in flight at a time, and the next batch accumulates meanwhile. With two entries in flight, the
+// batches would be half as large, and the number of fsyncs would double.
 func (p *Proposer) Run(ctx context.Context) error {
 	defer p.drain()
 	var last, next batch
@@ -180,11 +179,11 @@ func (p *Proposer) Run(ctx context.Context) error {
 	return nil
 }
 
-// commitRest proposes again the commands that Apply did not execute because their entry had used up its budget. The
-// commands keep their order, but newly queued claims are written ahead of them.
+// commitRest writes new entries for the commands in rest, which Apply did not execute because their entry had used up
+// its budget. The commands keep their order, but newly queued claims are written ahead of them.
 //
-// The parameter fitted is the number of commands that Apply executed in the previous entry. Each new entry repeats at
-// most twice that number, so that the log does not fill up with commands that Apply will not reach.
+// The parameter fitted is the number of commands that Apply executed in the previous entry. Each new entry takes at
+// most twice that many from rest, so that the log does not fill up with commands that Apply again leaves unexecuted.
 func (p *Proposer) commitRest(ctx context.Context, rest []*proposal, fitted int) {
 	for len(rest) > 0 && ctx.Err() == nil {
 		size := min(len(rest), 2*max(fitted, 1))
@@ -321,9 +320,9 @@ func (p *Proposer) commit(ctx context.Context, batch []*proposal) (raftnode.Appl
 	return applied, err
 }
 
-// handOut sends each proposal of an entry its result, or err if the entry failed. It returns the proposals that Apply
-// did not execute because the entry had used up its budget. The first proposal is always executed, so repeating the
-// rest makes progress.
+// handOut sends the result of each proposal in an entry to the waiting caller, or sends err if the entry failed. It
+// returns the proposals that Apply did not execute because the entry had used up its budget. Apply always executes the
+// first command of an entry, so each time the returned proposals are written again, fewer remain.
 func handOut(batch []*proposal, applied raftnode.Applied, err error) (rest []*proposal) {
 	results, ok := applied.Response.(fsm.BatchResult)
 	for i, prop := range batch {
