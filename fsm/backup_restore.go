@@ -96,9 +96,6 @@ func withResumedJobs(refusal error, v *View, at model.Time, r io.Reader) error {
 	if len(result.KeptPauses) > 0 {
 		advice = "a bulk pause holds back those that it includes, so delete or pause them after the restore, before you end it"
 	}
-	if !v.supports(model.FeatureRestoreKeepsPauses) {
-		advice = "to keep them from running, pause them after the restore, before you make the nodes ready"
-	}
 	const named = 20
 	return fmt.Errorf("%w. These jobs are paused, deleted or in shadow mode now, and would run again: %s; %s", refusal, result.ResumedNames(named), advice)
 }

@@ -357,11 +357,8 @@ func (v *View) labelOf(t *model.Task, s *model.Shard) string {
 	return ""
 }
 
-// Slice is what a shard has to do.
-type Slice = model.Slice
-
 // Slice returns what a shard of an active run has to do.
-func (v *View) Slice(s *model.Shard) Slice {
+func (v *View) Slice(s *model.Shard) model.Slice {
 	var t *model.Task
 	if version := v.Version(s.JobKey(), s.Version); version != nil {
 		t = version.Task(s.Task)

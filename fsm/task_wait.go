@@ -97,9 +97,6 @@ func (v *View) TimedWaits() iter.Seq[*model.Shard] {
 
 // DueShards yields the shards that WaitExpire applies to, in the order of [model.Shard.DueAt].
 func (v *View) DueShards() iter.Seq[*model.Shard] {
-	if !v.Settings().Supports(model.FeaturePollDeadlines) {
-		return v.TimedWaits()
-	}
 	return scan[model.Shard](v, tableShards, byDue, nil)
 }
 

@@ -109,28 +109,6 @@ const maxWorkerTokens = 100
 
 const defaultJoinWithin = Duration(900e9)
 
-// AdmitAutoscale rejects settings that the cluster's log format does not support yet. It removes default values that a
-// client has read and sent back.
-func (s *Settings) AdmitAutoscale(a *Autoscale) error {
-	large := func(h ScaleHours) bool { return h.Max > MaxNodes }
-	if a.On() && (max(a.Max, a.MaxPerHour) > MaxNodes || slices.ContainsFunc(a.Hours, large)) && !s.Supports(FeatureLargeAutoscale) {
-		return fmt.Errorf("%w: more than %d nodes need log format %d, the cluster writes %d", ErrFormat, MaxNodes, FeatureLargeAutoscale.Format(), s.Format)
-	}
-	if len(a.WorkerTokens) > 0 && !s.Supports(FeatureWorkers) {
-		return fmt.Errorf("%w: worker_tokens needs log format %d, the cluster writes %d", ErrFormat, FeatureWorkers.Format(), s.Format)
-	}
-	if s.Supports(FeatureScalingLimits) {
-		return nil
-	}
-	if a.JoinWithin == defaultJoinWithin {
-		a.JoinWithin = 0
-	}
-	if len(a.Hours) > 0 || a.MaxPerHour != 0 || a.JoinWithin != 0 {
-		return fmt.Errorf("%w: hours, max_per_hour and join_within need log format %d, the cluster writes %d", ErrFormat, FeatureScalingLimits.Format(), s.Format)
-	}
-	return nil
-}
-
 // WithDefaults returns the settings with defaults for the fields that are not set.
 func (a Autoscale) WithDefaults() Autoscale {
 	setDefault(&a.UpAt, 0.8)

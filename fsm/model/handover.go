@@ -1,7 +1,5 @@
 package model
 
-import "fmt"
-
 // HandoverPause delays the next move of the leadership to the preferred region.
 //
 // It is replicated so that the delay also binds later leaders.
@@ -12,15 +10,4 @@ type HandoverPause struct {
 	Length Duration `codec:"l" json:"length"`
 	// Manual is true if an operator moved the leadership. Otherwise the pause follows an automatic handover.
 	Manual bool `codec:"m,omitempty" json:"manual,omitempty"`
-}
-
-// AdmitLeaderRegion returns an error that wraps [ErrFormat] if a region is given and the cluster cannot store it yet.
-func (s *Settings) AdmitLeaderRegion(region string) error {
-	if region == "" {
-		return nil
-	}
-	if err := s.CheckFeature(FeatureLeaderRegion); err != nil {
-		return fmt.Errorf("leader_region: %w", err)
-	}
-	return nil
 }

@@ -28,7 +28,7 @@ type OutputCopies struct {
 // AwaitsCopies reports whether the drain of a node still waits for copies of output. load is the node's latest report,
 // or nil if there is none. The caller must not wait for a node that is unreachable.
 func (n *Node) AwaitsCopies(load *NodeLoad) bool {
-	if !n.Status.Drains() || !FeatureOutputCopies.InFormat(n.Format) {
+	if !n.Status.Drains() {
 		return false
 	}
 	return load == nil || load.Copies == nil || !load.Copies.Finished || load.Copies.NodeStatus != n.Status

@@ -48,9 +48,8 @@ type Settings struct {
 }
 
 // To add a setting of the cluster, check its bounds in ValidateLogged. In transport/httpapi/internal/cluster, refuse it
-// until the cluster supports its Feature, and keep its value if a client of the previous release omits it. For a setting
-// of the autoscaler, check the feature in AdmitAutoscale, which both routes call. The command line shows and changes
-// settings in cmd/rota/cli/internal/operations.
+// until the cluster supports its Feature, and keep its value if a client of the previous release omits it. The
+// command line shows and changes settings in cmd/rota/cli/internal/operations.
 
 // ClusterSettings holds the settings that an operator can change for the whole cluster.
 type ClusterSettings struct {

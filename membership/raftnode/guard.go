@@ -231,8 +231,6 @@ func (g *guard) stats() Stats {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	s := g.times.stats()
-	s.SnapshotsWithoutProgress = g.installs
 	s.Entries, s.Bytes = g.entries, g.bytes
-	s.StallTimeout = g.stall
 	return s
 }

@@ -224,7 +224,6 @@ func (n *Node) Raft() *raft.Raft { return n.raft }
 // Stats describes the store and the timings.
 func (n *Node) Stats() Stats {
 	s := n.guard.stats()
-	s.StartupFsyncP99 = n.fsyncP99
 	s.Sent = n.sent.read()
 	s.Timings = n.Timings()
 	return s

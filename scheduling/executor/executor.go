@@ -69,7 +69,7 @@ type Config struct {
 	OutputMaxBytes int64
 	// OutputEnded, which may be nil, is called for an attempt that has printed and has ended after running for the given
 	// time, unless its task opts out of copies. It is called before the result is reported, and must return quickly.
-	OutputEnded func(attempt RunAttempt, ran time.Duration)
+	OutputEnded func(attempt outputfs.Attempt, ran time.Duration)
 	// Report hands reports to the leader. An error means that they are to be
 	// sent again, and so does a log that does not show them.
 	Report func(ctx context.Context, reports []fsm.AttemptReport) error

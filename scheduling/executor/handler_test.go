@@ -13,6 +13,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/xxljob/xxljobtest"
 )
@@ -467,7 +468,7 @@ func TestShortLogOfAHandlerTakesOneFile(t *testing.T) {
 		r.callBack(ref, 200, "done")
 		r.pass(2 * settleEvery)
 		files, _ := filepath.Glob(filepath.Join(r.cfg.OutputDir, "*", "*"))
-		if got := r.read(ref); got != "one\ndone\n" || len(files) != 1 || !strings.HasSuffix(files[0], proc.PackSuffix) {
+		if got := r.read(ref); got != "one\ndone\n" || len(files) != 1 || !strings.HasSuffix(files[0], outputfs.PackSuffix) {
 			t.Errorf("the output is %q, in %q", got, files)
 		}
 	})

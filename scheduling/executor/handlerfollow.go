@@ -11,6 +11,7 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/scheduling/executor/httpcall"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/scheduling/executor/xxljob"
 	"github.com/rota-scheduler/rota/transport/tick"
@@ -90,7 +91,7 @@ func (e *Engine) adoptCall(ctx context.Context, v nodestate.View, s *model.Shard
 	}
 	call.began, call.adopted, call.followed = e.cfg.Clock.Mono()-int64(rc.now-startedAt), true, true
 	call.mayBeKilled = s.Why == model.WhyCancel || s.Why == model.WhyDrain || call.task.Timeout > 0 && rc.now >= startedAt.Add(call.task.Timeout)
-	dir := RunAttempt{s.Ref(), run.CreateIndex}.Dir(e.cfg.OutputDir) // an earlier version may have begun the call
+	dir := outputfs.Attempt{AttemptRef: s.Ref(), RunIndex: run.CreateIndex}.Locate(e.cfg.OutputDir) // an earlier version may have begun the call
 	a := &attempt{state: live, call: call, weight: s.Weight, dir: dir, heldRound: e.round}
 	e.mu.Lock()
 	if known != nil && call.log.Executor == "" {

@@ -10,16 +10,17 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
 // runOutputDir returns the output directory of an attempt of a particular run, whichever version has started it.
-func (e *Engine) runOutputDir(a RunAttempt) string {
+func (e *Engine) runOutputDir(a outputfs.Attempt) string {
 	dir := e.knownOutputDir(a.AttemptRef)
-	if known, ok := e.runAttemptOf(dir); ok && known == a {
+	if known, ok := outputfs.ParseDir(e.cfg.OutputDir, dir); ok && known == a {
 		return dir
 	}
-	return a.Dir(e.cfg.OutputDir)
+	return a.Locate(e.cfg.OutputDir)
 }
 
 // knownOutputDir returns the output directory of an attempt that the executor holds, or "".
@@ -47,7 +48,7 @@ func (e *Engine) outputDir(ref model.AttemptRef) string {
 	if run == nil {
 		return earliest
 	}
-	dir := RunAttempt{ref, run.CreateIndex}.Dir(e.cfg.OutputDir)
+	dir := outputfs.Attempt{AttemptRef: ref, RunIndex: run.CreateIndex}.Locate(e.cfg.OutputDir)
 	info, err := os.Stat(earliest)
 	if err == nil && info.ModTime().After(run.CreatedAt.Time().Add(-clockTolerance)) && isEmpty(proc.OpenLogs(dir)) {
 		return earliest
@@ -67,7 +68,7 @@ func (e *Engine) Stored(ref model.AttemptRef) (proc.Logs, error) {
 // StoredOfRun is like Stored for a run that the node's state may no longer contain. createIndex is the CreateIndex of
 // that run.
 func (e *Engine) StoredOfRun(ref model.AttemptRef, createIndex uint64) (proc.Logs, error) {
-	return e.storedIn(e.runOutputDir(RunAttempt{ref, createIndex}), ref)
+	return e.storedIn(e.runOutputDir(outputfs.Attempt{AttemptRef: ref, RunIndex: createIndex}), ref)
 }
 
 // Adopted returns a channel that is closed once Run has taken over the attempts of an earlier agent. Until then,

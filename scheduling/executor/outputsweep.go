@@ -130,7 +130,7 @@ func (e *Engine) sweepOnce(ctx context.Context, wanted room, now time.Time) outp
 func (e *Engine) exemptDirs(ctx context.Context, dirs []string) (exempt []string, ok bool) {
 	byRun := map[model.RunRef][]string{}
 	for _, dir := range dirs {
-		if a, ok := e.runAttemptOf(dir); ok {
+		if a, ok := outputfs.ParseDir(e.cfg.OutputDir, dir); ok {
 			run := model.RunRef{ID: a.RunID, CreateIndex: a.RunIndex}
 			byRun[run] = append(byRun[run], dir)
 		}

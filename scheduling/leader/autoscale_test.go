@@ -184,7 +184,7 @@ func TestScaleDown(t *testing.T) {
 		defer w.lead(l.runAutoscaler, w.beating("n1"), beatN2, w.beating("n3"))()
 		w.after(30 * time.Second)
 		n2 := func() *model.Node { return w.store.Read().Node("n2") }
-		if n := n2(); n.Status != model.NodeDraining || n.StatusSetBy != autoscale.StatusSetter || n.EvictAt == 0 || len(p.requests) != 0 {
+		if n := n2(); n.Status != model.NodeDraining || n.StatusSetBy != model.ByAutoscaler || n.EvictAt == 0 || len(p.requests) != 0 {
 			t.Fatalf("%+v, asked %v", n, p.requests)
 		}
 		w.report("n2", fsm.AttemptReport{AttemptRef: ref, Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded}})

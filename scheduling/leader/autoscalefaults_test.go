@@ -17,7 +17,7 @@ func TestAMachineThatComesBackHasJoined(t *testing.T) {
 	bubble(t, func(w *world) {
 		w.register("n2", 1, 100)
 		leave := func() {
-			w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "n2", Status: model.NodeLeft, By: autoscale.StatusSetter})
+			w.apply(model.OpSetNodeStatus, fsm.SetNodeStatus{At: w.now(), ID: "n2", Status: model.NodeLeft, By: model.ByAutoscaler})
 		}
 		leave()
 		_, stop := overloaded(w, scaling(1, 2), &fakeProvider{})

@@ -25,9 +25,6 @@ const (
 	maxPause   = 10 * time.Minute
 )
 
-// DialFunc connects to an address; nil means TCP.
-type DialFunc = send.DialFunc
-
 // Config configures a Notifier. All fields except Refresh, Dial and Proxy are required.
 type Config struct {
 	Store *fsm.Store
@@ -49,7 +46,7 @@ type Config struct {
 	// Node is the name of this node, Address the URL of its web page without the path.
 	Node    string
 	Address func() string
-	Dial    DialFunc
+	Dial    send.DialFunc
 	Proxy   send.ProxyFunc
 	Logger  *slog.Logger
 }

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 	"github.com/rota-scheduler/rota/test/cluster"
 )
 
@@ -68,7 +68,7 @@ func holdersOf(run string, nodes ...*cluster.Node) (holders []*cluster.Node) {
 	for _, n := range nodes {
 		copies := filepath.Join(n.Dir, "copies", "*", run+".*")
 		segments, _ := filepath.Glob(filepath.Join(copies, "stdout.*"))
-		packs, _ := filepath.Glob(copies + proc.PackSuffix)
+		packs, _ := filepath.Glob(copies + outputfs.PackSuffix)
 		if len(segments)+len(packs) > 0 {
 			holders = append(holders, n)
 		}

@@ -23,6 +23,8 @@ func (nowhere) ServeHTTP(http.ResponseWriter, *http.Request) { panic("forwarded"
 
 type fakeCluster struct{ w *world }
 
+func (c fakeCluster) AwaitFounded(context.Context) {}
+
 func (c fakeCluster) IsLeader() bool { return c.w.leader.Load() }
 
 func (c fakeCluster) Leader() (api.Leader, bool) {

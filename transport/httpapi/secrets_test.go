@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 	"github.com/rota-scheduler/rota/transport/clusterkey"
@@ -19,6 +20,10 @@ type fakeSecurity struct{ keys *clusterkey.Ring }
 
 func (s fakeSecurity) Key() string         { return s.keys.ID() }
 func (s fakeSecurity) Certificate() []byte { return nil }
+
+func (s fakeSecurity) Dev() bool { return false }
+
+func (s fakeSecurity) KeyUses(*fsm.View) []api.KeyUse { return nil }
 
 func (s fakeSecurity) Callers(context.Context) ([]api.Caller, []string) { return nil, nil }
 

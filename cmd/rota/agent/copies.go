@@ -10,9 +10,9 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/membership/worker/wire"
-	"github.com/rota-scheduler/rota/scheduling/executor"
 	"github.com/rota-scheduler/rota/scheduling/executor/objectstore"
 	"github.com/rota-scheduler/rota/scheduling/executor/outputcopy"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 	"github.com/rota-scheduler/rota/transport"
 	"github.com/rota-scheduler/rota/transport/httpapi"
@@ -42,7 +42,7 @@ func (r *runner) sendCopies(ctx context.Context) error {
 }
 
 // outputEnded is the executor's OutputEnded.
-func (r *runner) outputEnded(o executor.RunAttempt, ran time.Duration) {
+func (r *runner) outputEnded(o outputfs.Attempt, ran time.Duration) {
 	if r.sender != nil {
 		r.sender.Ended(outputcopy.Name(o), ran)
 	}
@@ -98,7 +98,7 @@ func (r *runner) reportCopies(load *model.NodeLoad) {
 type ownOutput struct{ *runner }
 
 func (o ownOutput) Files(n outputcopy.Name) proc.Logs {
-	return o.executor.MaskedOutput(executor.RunAttempt(n))
+	return o.executor.MaskedOutput(outputfs.Attempt(n))
 }
 
 func (o ownOutput) Running(ref model.AttemptRef) bool { return o.executor.Running(ref) }

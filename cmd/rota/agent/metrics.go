@@ -110,8 +110,7 @@ func (m *nodeMetrics) exposeTraffic(p metrics.Page, stats raftnode.Stats) {
 // usageTimeout bounds the question to the supervisor.
 const usageTimeout = time.Second
 
-// supervisorUsage asks the supervisor what it has used; false if there is none, if
-// it is older than the question, or if it does not answer.
+// supervisorUsage asks the supervisor what it has used; false if there is none or if it does not answer.
 func (m *nodeMetrics) supervisorUsage(ctx context.Context) (supervisor.Usage, bool) {
 	p, ok := m.processes.(interface {
 		Usage(ctx context.Context) (supervisor.Usage, error)

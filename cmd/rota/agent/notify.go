@@ -14,6 +14,7 @@ import (
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/membership/fanout"
 	"github.com/rota-scheduler/rota/scheduling/notifier"
+	"github.com/rota-scheduler/rota/scheduling/notifier/send"
 )
 
 // newNotifier makes what sends notifications from this node.
@@ -30,7 +31,7 @@ func (a *Agent) newNotifier(log *slog.Logger) *notifier.Notifier {
 			}
 			return "http://" + a.self.HTTPAddr
 		},
-		Dial: notifier.DialFunc(a.seams.Dial), Proxy: a.cfg.ProxyFunc(), Logger: log,
+		Dial: send.DialFunc(a.seams.Dial), Proxy: a.cfg.ProxyFunc(), Logger: log,
 	})
 }
 

@@ -3,8 +3,6 @@ package agent
 import (
 	"cmp"
 	"context"
-	"errors"
-	"net/http"
 
 	"github.com/hashicorp/raft"
 
@@ -12,7 +10,6 @@ import (
 	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/membership/fanout"
 	"github.com/rota-scheduler/rota/scheduling/report/health"
-	"github.com/rota-scheduler/rota/transport"
 )
 
 // pathBackups is where a node reports on the backups that it writes by itself.
@@ -35,11 +32,9 @@ func (c *cluster) Survey(ctx context.Context) []health.Peer {
 		}
 		return fetch[*health.PeerBackups](ctx, c, m, pathBackups)
 	}) {
-		refusal, refused := errors.AsType[*transport.APIError](a.Err)
-		older := refused && refusal.Status == http.StatusNotFound
 		peers[i] = health.Peer{
 			ID: a.Node.ID, Name: a.Node.Name, Voter: servers[i].Suffrage == raft.Voter,
-			Reachable: a.Value != nil || older || a.Node.ID == c.self.ID, Backups: a.Value,
+			Reachable: a.Value != nil || a.Node.ID == c.self.ID, Backups: a.Value,
 		}
 	}
 	return peers

@@ -156,7 +156,7 @@ func waitingRun() api.Run {
 			shard(3, model.Shard{State: model.ShardPending, Maybe: true, Current: model.Attempt{Number: 1}, Past: []model.Attempt{{Number: 1, Node: "gone", ExitResult: model.ExitResult{Outcome: model.AttemptLost}}}}),
 			shard(4, model.Shard{State: model.ShardPending}),
 		}},
-		{RunTask: model.RunTask{Name: "publish", State: model.TaskWaiting}, DependsOn: []string{"crunch"}},
+		{RunTask: model.RunTask{Name: "publish", State: model.TaskWaiting}, DependsOn: []string{"crunch"}, Waiting: "waiting for task crunch"},
 		{RunTask: model.RunTask{Name: "clean", State: model.TaskWaiting}},
 	}}
 }

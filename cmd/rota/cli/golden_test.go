@@ -36,10 +36,9 @@ func cluster() map[string]http.HandlerFunc {
 		},
 		"POST /v1/runs/" + failedID + "/cancel":  refuse(409, api.CodeEnded, "run "+failedID+": run has already ended; there is nothing left to cancel"),
 		"POST /v1/runs/" + waitingID + "/cancel": answer(200, started),
-		"POST /v1/runs/" + waitingID + "/retry":  refuseLatest,
 		"POST /v1/runs/" + failedID + "/retry": func(w http.ResponseWriter, r *http.Request) {
-			if r.ContentLength > 0 { // an older cluster does not know "latest"
-				refuseLatest(w, r)
+			if r.ContentLength > 0 { // --latest
+				answer(200, started)(w, r)
 				return
 			}
 			old := failedRun()
@@ -175,7 +174,6 @@ func TestGolden(t *testing.T) {
 		{name: "cancel ended", args: "cancel " + failedID},
 		{name: "retry", args: "retry " + failedID},
 		{name: "retry latest", args: "retry --latest " + failedID},
-		{name: "retry latest unfinished", args: "retry --latest " + waitingID},
 		{name: "pause", args: "pause nightly"},
 		{name: "pause for no time", args: "pause nightly --for 0s"},
 		{name: "pause timeout", args: "pause gone"},
@@ -290,5 +288,3 @@ func TestBadFileSendsNothing(t *testing.T) {
 		t.Error(r)
 	}
 }
-
-var refuseLatest = refuse(400, api.CodeBadRequest, "the body is refused: unknown field")

@@ -133,7 +133,7 @@ func (s *scene) connectAs(key *clusterkey.WorkerKey, d model.WorkerDescription) 
 		defer c.Close()
 		for m, err := c.Receive(1 << 20); err == nil; m, err = c.Receive(1 << 20) {
 			into := map[wire.Kind]any{
-				wire.KindUpdate: new(wire.Update), wire.KindGrant: new(wire.Grant), wire.KindResponse: new(wire.Response), wire.KindRefusal: new(wire.Refusal),
+				wire.KindUpdate: new(nodestate.Update), wire.KindGrant: new(wire.Grant), wire.KindResponse: new(wire.Response), wire.KindRefusal: new(wire.Refusal),
 				wire.KindServers: new(wire.Servers),
 			}[m.Kind]
 			if into != nil && m.Decode(into) == nil {
@@ -185,11 +185,11 @@ func TestAWorkerReceivesOnlyItsOwnWork(t *testing.T) {
 		s.arm("mine", a)
 		pass(interval)
 		s.arm("late", b)
-		got := string(model.Marshal(take[wire.Update](a, wire.KindUpdate)))
+		got := string(model.Marshal(take[nodestate.Update](a, wire.KindUpdate)))
 		if !strings.Contains(got, "value-of-mine") || strings.Contains(got, "early") || strings.Contains(got, "late") {
 			t.Errorf("the worker has received %q", got)
 		}
-		if updates := take[wire.Update](b, wire.KindUpdate); len(updates) > 0 {
+		if updates := take[nodestate.Update](b, wire.KindUpdate); len(updates) > 0 {
 			t.Errorf("a session without a subscription has received %d updates", len(updates))
 		}
 	})
@@ -200,11 +200,11 @@ func TestALaggingRelaySendsNoOlderSlice(t *testing.T) {
 		c := s.connect("a")
 		from := s.Store.Index() + 1
 		c.Send(wire.KindSubscribe, wire.Subscribe{From: from})
-		if updates := take[wire.Update](c, wire.KindUpdate); len(updates) > 0 {
+		if updates := take[nodestate.Update](c, wire.KindUpdate); len(updates) > 0 {
 			t.Fatalf("an update for index %d, but the worker has %d", updates[0].Index, from)
 		}
 		s.Put(3, fsmtest.Spec("unrelated"))
-		if updates := take[wire.Update](c, wire.KindUpdate); len(updates) != 1 || !updates[0].Whole || updates[0].Index != from {
+		if updates := take[nodestate.Update](c, wire.KindUpdate); len(updates) != 1 || !updates[0].Whole || updates[0].Index != from {
 			t.Errorf("updates = %+v, want the whole slice at %d", updates, from)
 		}
 	})
@@ -214,12 +214,12 @@ func TestTheSliceReachesTheFloorOnlyWithTheReplica(t *testing.T) {
 	play(t, func(s *scene) {
 		c := s.connect("a")
 		c.Send(wire.KindSubscribe, wire.Subscribe{})
-		take[wire.Update](c, wire.KindUpdate)
+		take[nodestate.Update](c, wire.KindUpdate)
 		floor := s.Store.Index() + 2
 		s.locked(func() { s.floor = floor })
 		for number := range uint64(lagIntervals + 2) {
 			c.Send(wire.KindHeartbeat, wire.Heartbeat{Number: number})
-			if updates := take[wire.Update](c, wire.KindUpdate); len(updates) > 0 {
+			if updates := take[nodestate.Update](c, wire.KindUpdate); len(updates) > 0 {
 				t.Fatalf("unchanged through %d, but the replica has applied %d", updates[0].Index, s.Store.Index())
 			}
 		}
@@ -228,7 +228,7 @@ func TestTheSliceReachesTheFloorOnlyWithTheReplica(t *testing.T) {
 		}
 		s.Put(3, fsmtest.Spec("one"))
 		s.Put(3, fsmtest.Spec("two"))
-		if updates := take[wire.Update](c, wire.KindUpdate); len(updates) != 1 || !updates[0].Empty() || updates[0].Index != floor {
+		if updates := take[nodestate.Update](c, wire.KindUpdate); len(updates) != 1 || !updates[0].Empty() || updates[0].Index != floor {
 			t.Errorf("updates = %+v, want an empty one at %d", updates, floor)
 		}
 	})

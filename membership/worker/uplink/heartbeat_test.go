@@ -63,7 +63,7 @@ func TestThePrimaryStaysAfterAnElection(t *testing.T) {
 func TestUpdatesOfAFormerPrimaryAreIgnored(t *testing.T) {
 	u, former, _ := twoSessions(t, new(int64))
 	u.drop(former, io.EOF)
-	if err := u.install(former, &wire.Update{Index: 9}); err != nil || u.cfg.Slice.Read().Index() != 0 {
+	if err := u.install(former, &nodestate.Update{Index: 9}); err != nil || u.cfg.Slice.Read().Index() != 0 {
 		t.Errorf("error %v, index %d; want the update ignored", err, u.cfg.Slice.Read().Index())
 	}
 }

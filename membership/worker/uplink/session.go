@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"sync/atomic"
 
+	"github.com/rota-scheduler/rota/fsm/nodestate"
 	"github.com/rota-scheduler/rota/membership/worker/wire"
 )
 
@@ -87,7 +88,7 @@ func (u *Uplink) handle(s *session, m wire.Message) error {
 		}
 		u.takeGrant(s, &grant, received)
 	case wire.KindUpdate:
-		var update wire.Update
+		var update nodestate.Update
 		if err := m.Decode(&update); err != nil {
 			return err
 		}
@@ -131,7 +132,7 @@ func (u *Uplink) takeServers(s *session, m wire.Message) error {
 }
 
 // install applies an update of the primary. The updates of a former primary belong to another sequence of changes.
-func (u *Uplink) install(s *session, update *wire.Update) error {
+func (u *Uplink) install(s *session, update *nodestate.Update) error {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	if s != u.primary {

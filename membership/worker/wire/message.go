@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/fsm/nodestate"
 )
 
 // Version is the newest version of the protocol that this program speaks, and MinVersion the oldest.
@@ -131,9 +130,6 @@ type Subscribe struct {
 	// From is the log index of the worker's current slice. The server sends no older one (rule W2).
 	From uint64 `codec:"f"`
 }
-
-// Update is a change of the worker's slice.
-type Update = nodestate.Update
 
 // Operation is what a Request asks the leader to do.
 type Operation string

@@ -133,11 +133,9 @@ type Result struct {
 	Incomplete bool
 	// BodyMismatch means that the call failed only because the body does not match Call.ExpectedBody.
 	BodyMismatch bool
-	// Body and Tail are the end of the body; see Call.Keep and TailBytes. Cut means that Body lacks the beginning.
-	Body, Tail []byte
-	Cut        bool
+	// Body is the end of the body; see Call.Keep. Cut means that Body lacks the beginning.
+	Body []byte
+	Cut  bool
 	// BodyBytes is how much of the body was read.
 	BodyBytes int64
-	// Truncated means that Tail lacks the beginning of the body.
-	Truncated bool
 }

@@ -18,7 +18,6 @@ import (
 // Bounds of every call.
 const (
 	MaxBody      = 256 << 10 // bytes kept in memory, from the end of a response, unless Call.Keep is set
-	TailBytes    = 4 << 10   // bytes of those that form the tail
 	MaxRedirects = 5
 
 	maxHeader    = 64 << 10
@@ -129,7 +128,6 @@ func answered(ctx context.Context, call Call, resp *http.Response, expected stat
 	}
 	r.Status, r.Incomplete = resp.StatusCode, err != nil
 	r.Body, r.BodyBytes, r.Cut = lastBytes(body.end, body.keep), size, size > int64(body.keep)
-	r.Tail, r.Truncated = slices.Clone(lastBytes(r.Body, TailBytes)), size > TailBytes // the tail outlives the body
 	if err == nil && !expected.has(r.Status) {
 		r.Outcome = Failed
 		r.Error = fmt.Sprintf("HTTP %d from %s: expected %s", r.Status, call.name(at), expected.text)

@@ -136,11 +136,9 @@ func TestNoProxyNoCookies(t *testing.T) {
 
 func TestBodyIsBounded(t *testing.T) {
 	for size, want := range map[int]Result{
-		0:             {Outcome: Succeeded, Status: 200},
-		TailBytes:     {Outcome: Succeeded, Status: 200, BodyBytes: TailBytes},
-		TailBytes + 1: {Outcome: Succeeded, Status: 200, BodyBytes: TailBytes + 1, Truncated: true},
-		MaxBody:       {Outcome: Succeeded, Status: 200, BodyBytes: MaxBody, Truncated: true},
-		3 * MaxBody:   {Outcome: Succeeded, Status: 200, BodyBytes: 3 * MaxBody, Truncated: true, Cut: true},
+		0:           {Outcome: Succeeded, Status: 200},
+		MaxBody:     {Outcome: Succeeded, Status: 200, BodyBytes: MaxBody},
+		3 * MaxBody: {Outcome: Succeeded, Status: 200, BodyBytes: 3 * MaxBody, Cut: true},
 	} {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			s, c := serve(t, func(w http.ResponseWriter, _ *http.Request) {
@@ -151,14 +149,10 @@ func TestBodyIsBounded(t *testing.T) {
 				_, _ = io.WriteString(w, body)
 			})
 			r := c.Do(t.Context(), Call{URL: s.URL})
-			tail := string(r.Tail)
-			if len(tail) != min(size, TailBytes) || size > 0 && tail[len(tail)-1] != '!' {
-				t.Errorf("tail of %d bytes ends in %q", len(tail), tail[max(0, len(tail)-3):])
+			if len(r.Body) != min(size, MaxBody) || size > 0 && r.Body[len(r.Body)-1] != '!' {
+				t.Errorf("kept %d bytes, which are not the end of the body", len(r.Body))
 			}
-			if len(r.Body) != min(size, MaxBody) || !strings.HasSuffix(string(r.Body), tail) {
-				t.Errorf("%d bytes, which do not end in the tail", len(r.Body))
-			}
-			r.Body, r.Tail = nil, nil
+			r.Body = nil
 			if diff := cmp.Diff(want, r); diff != "" {
 				t.Error(diff)
 			}

@@ -31,8 +31,8 @@ func TestRedirects(t *testing.T) {
 	for path, want := range map[string]string{
 		"/0/0": "POST b secret", "/5/307": "POST b secret", "/2/308": "POST b secret",
 	} {
-		if r := c.Do(t.Context(), call(path)); r.Outcome != Succeeded || string(r.Tail) != want {
-			t.Errorf("%s: %+v %q, want %q", path, r, r.Tail, want)
+		if r := c.Do(t.Context(), call(path)); r.Outcome != Succeeded || string(r.Body) != want {
+			t.Errorf("%s: %+v %q, want %q", path, r, r.Body, want)
 		}
 	}
 	r := c.Do(t.Context(), call("/6/307"))

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -35,7 +36,7 @@ func readCopy(dir string) (*storedCopy, error) {
 		return c, err
 	}
 	// The pack is read last, because it may replace the directory at any time.
-	if info, err := os.Lstat(dir + proc.PackSuffix); err == nil {
+	if info, err := os.Lstat(dir + outputfs.PackSuffix); err == nil {
 		c.packed, c.partialAt, c.completeMarker = true, time.Time{}, ""
 		c.count(info)
 		files, _ := proc.OpenLogs(dir).Files() // an unreadable copy counts as missing

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"syscall"
 
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -89,7 +90,7 @@ func (c *storedCopy) discardPack() error {
 	if !c.packed {
 		return nil
 	}
-	if err := ignoreMissing(os.Remove(c.dir + proc.PackSuffix)); err != nil {
+	if err := ignoreMissing(os.Remove(c.dir + outputfs.PackSuffix)); err != nil {
 		return err
 	}
 	return c.reload()

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -54,7 +55,7 @@ func TestSmallCopyTakesOneFile(t *testing.T) {
 func TestDamagedPackIsReplaced(t *testing.T) {
 	h := newHolder(t, 1<<30)
 	put(t, h, nameOf(1), true, "whole\n", 0)
-	if err := os.Truncate(h.dirOf(nameOf(1))+proc.PackSuffix, 10); err != nil || h.State(nameOf(1)) != Missing {
+	if err := os.Truncate(h.dirOf(nameOf(1))+outputfs.PackSuffix, 10); err != nil || h.State(nameOf(1)) != Missing {
 		t.Fatalf("the copy is %v: %v", h.State(nameOf(1)), err)
 	}
 	put(t, h, nameOf(1), false, "who", 0)

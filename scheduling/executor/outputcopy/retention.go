@@ -14,7 +14,7 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm/disk/dirtree"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 	"github.com/rota-scheduler/rota/transport/tick"
 )
 
@@ -81,7 +81,7 @@ func (h *Holder) bucketIDs(ctx context.Context) iter.Seq[uint64] {
 func (h *Holder) list(ctx context.Context, id uint64) (copies []*storedCopy) {
 	seen := map[Name]bool{} // a copy may have both a directory and a pack
 	for entry := range entries(ctx, h.bucketDir(id)) {
-		text, isPack := strings.CutSuffix(entry.Name(), proc.PackSuffix)
+		text, isPack := strings.CutSuffix(entry.Name(), outputfs.PackSuffix)
 		name, ok := ParseName(text)
 		if !ok || name.RunIndex>>bucketBits != id || seen[name] || entry.IsDir() == isPack {
 			continue
@@ -125,7 +125,7 @@ func (h *Holder) removeDir(dir string) error {
 	if err != nil {
 		return err
 	}
-	return dirtree.RemoveIn(context.Background(), h.cfg.Dir, relative, relative+proc.PackSuffix)
+	return dirtree.RemoveIn(context.Background(), h.cfg.Dir, relative, relative+outputfs.PackSuffix)
 }
 
 // remove deletes a copy unless it is being read, and reports whether it has. The lock is held.

@@ -8,8 +8,7 @@ import (
 	"time"
 
 	"github.com/rota-scheduler/rota/fsm/disk/atomicfile"
-	"github.com/rota-scheduler/rota/scheduling/executor"
-	"github.com/rota-scheduler/rota/scheduling/executor/proc"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
 // watermarkSlack is how long before the end of an attempt its directory may have been modified.
@@ -65,12 +64,12 @@ func (w *watermark) store() {
 }
 
 // attemptDir returns the directory in which the executor stores an attempt's output.
-func attemptDir(root string, n Name) string { return executor.RunAttempt(n).Dir(root) }
+func attemptDir(root string, n Name) string { return outputfs.Attempt(n).Locate(root) }
 
 // touch sets the modification time of an output directory or its pack, so that a scan finds it. A silent attempt has
 // neither.
 func touch(dir string) {
-	for _, path := range []string{dir + proc.PackSuffix, dir} {
+	for _, path := range []string{dir + outputfs.PackSuffix, dir} {
 		_ = os.Chtimes(path, time.Time{}, time.Now())
 	}
 }
@@ -78,7 +77,7 @@ func touch(dir string) {
 // scanOutput yields a transfer for each attempt whose directory or pack was modified at or after since.
 func scanOutput(ctx context.Context, root string, since time.Time, recheck bool) iter.Seq[*transfer] {
 	return func(yield func(*transfer) bool) {
-		for attempt := range executor.OutputSince(ctx, root, since) {
+		for attempt := range outputfs.ModifiedSince(ctx, root, since) {
 			if !yield(&transfer{name: Name(attempt), recheck: recheck, since: since.Add(watermarkSlack)}) {
 				return
 			}

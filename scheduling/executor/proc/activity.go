@@ -12,9 +12,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/model"
 )
 
-// Activity describes the output of a running attempt.
-type Activity = model.Activity
-
 // Observer reports what running attempts print. Its methods may be called concurrently, and do not wait for a disk.
 type Observer interface {
 	// Activity returns the activity of a running attempt. Errors: ErrUnknown.

@@ -9,10 +9,6 @@ import (
 	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
-// PackSuffix follows the path of an output directory in the path of its pack. A pack is a single file that holds the
-// files of short output in place of the directory. [Logs] reads either form.
-const PackSuffix = outputfs.PackSuffix
-
 // maxMarkLine is more than the length of a line in a file of marks.
 const maxMarkLine = 48
 

@@ -18,6 +18,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/rota-scheduler/rota/fsm/mask"
+	"github.com/rota-scheduler/rota/scheduling/executor/outputfs"
 )
 
 func TestShortAttemptTakesOneFile(t *testing.T) {
@@ -35,7 +36,7 @@ func TestShortAttemptTakesOneFile(t *testing.T) {
 	if out, errs := readAll(t, req.OutputDir, Stdout), readAll(t, req.OutputDir, Stderr); out != "one\n"+mask.Marker+"\n" || errs != "two\n" {
 		t.Errorf("the streams are %q and %q", out, errs)
 	}
-	if entries, _ := os.ReadDir(root); len(entries) != 1 || entries[0].Name() != "a"+PackSuffix || !logs.storedMasked() {
+	if entries, _ := os.ReadDir(root); len(entries) != 1 || entries[0].Name() != "a"+outputfs.PackSuffix || !logs.storedMasked() {
 		t.Errorf("the files are %v, and masked is %v", entries, logs.storedMasked())
 	}
 }
@@ -76,7 +77,7 @@ func TestPackHasTheFilesOfADirectory(t *testing.T) {
 			var want, got Result
 			plain.finish(&want)
 			packed.finish(&got)
-			if _, err := os.Stat(packed.dir + PackSuffix); err == nil || !cmp.Equal(want, got) {
+			if _, err := os.Stat(packed.dir + outputfs.PackSuffix); err == nil || !cmp.Equal(want, got) {
 				t.Errorf("seed %d: the pack remains, or the results differ: %s", seed, cmp.Diff(want, got))
 			}
 		})
@@ -186,7 +187,7 @@ func TestOutputSurvivesTheDeletionOfItsOpenPack(t *testing.T) {
 	o.beginPack()
 	first, rest := "first\n", strings.Repeat("more\n", 10_000)
 	o.write(&o.out, []byte(first))
-	if err := os.Remove(o.dir + PackSuffix); err != nil {
+	if err := os.Remove(o.dir + outputfs.PackSuffix); err != nil {
 		t.Fatal(err)
 	}
 	o.write(&o.out, []byte(rest))

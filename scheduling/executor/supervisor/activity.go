@@ -3,13 +3,14 @@ package supervisor
 import (
 	"context"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
 var _ proc.Observer = (*Client)(nil)
 
 // Activity implements proc.Observer.
-func (c *Client) Activity(ctx context.Context, id string) (proc.Activity, error) {
+func (c *Client) Activity(ctx context.Context, id string) (model.Activity, error) {
 	r, err := c.call(ctx, request{Op: opActivity, Attempt: id})
 	return r.Activity, err
 }

@@ -3,6 +3,7 @@ package supervisor
 import (
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/executor/proc"
 )
 
@@ -80,8 +81,8 @@ type reply struct {
 	Result *proc.Result  `json:"result,omitempty"` // ended
 	Usage  *Usage        `json:"usage,omitempty"`  // usage
 
-	Activity proc.Activity `json:"activity,omitzero"`
-	Updates  []proc.Update `json:"updates,omitempty"`
+	Activity model.Activity `json:"activity,omitzero"`
+	Updates  []proc.Update  `json:"updates,omitempty"`
 }
 
 // Host is what a supervisor says of itself.

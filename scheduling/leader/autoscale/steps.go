@@ -17,8 +17,6 @@ const (
 	// how many of its calls are made at a time.
 	maxScaleTries = 10
 	maxScaleCalls = 4
-	// StatusSetter is who sets the status of nodes.
-	StatusSetter = model.ByAutoscaler
 )
 
 // leaveWithin is how long a node that was given up may still be heard of.
@@ -180,11 +178,11 @@ func (l *Scaler) takeStep(ctx context.Context, v *fsm.View, e *model.ScaleEvent,
 		return l.grow(ctx, v, step)
 	}
 	n := v.Node(step.Node)
-	if n == nil || n.Status == model.NodeLeft || (n.Status == model.NodeStandby && n.StatusSetBy == StatusSetter) {
+	if n == nil || n.Status == model.NodeLeft || (n.Status == model.NodeStandby && n.StatusSetBy == model.ByAutoscaler) {
 		return model.ScaleDone, nil // it has gone by itself, or an earlier leader was as far
 	}
 	untouched := step.State == model.ScalePending && n.Status == model.NodeReady
-	if !untouched && (n.Status != model.NodeDraining || n.StatusSetBy != StatusSetter) {
+	if !untouched && (n.Status != model.NodeDraining || n.StatusSetBy != model.ByAutoscaler) {
 		return "", ErrTakenBack
 	}
 	if settings := &v.Settings().Autoscale; step.State != model.ScaleLeaving { // the provider has not taken it yet
@@ -250,7 +248,7 @@ func (l *Scaler) addNode(ctx context.Context, v *fsm.View, step *model.ScaleStep
 	if s.Provider == model.ProviderStandby {
 		n := v.Node(step.Node)
 		switch {
-		case n != nil && n.Status == model.NodeReady && n.StatusSetBy == StatusSetter:
+		case n != nil && n.Status == model.NodeReady && n.StatusSetBy == model.ByAutoscaler:
 			return nil // an earlier leader was as far
 		case n == nil || n.Status != model.NodeStandby:
 			return fmt.Errorf("%w: %s", errNoStandby, step.Name)
@@ -287,7 +285,7 @@ func (l *Scaler) drainNode(ctx context.Context, v *fsm.View, step *model.ScaleSt
 	s := v.Settings().Autoscale.WithDefaults()
 	now := l.Clock.Now()
 	_, _, err := l.Proposer.Propose(ctx, model.OpDrainNode, fsm.DrainNode{
-		At: now, ID: step.Node, Status: model.NodeDraining, By: StatusSetter, EvictAt: now.Add(s.DrainFor),
+		At: now, ID: step.Node, Status: model.NodeDraining, By: model.ByAutoscaler, EvictAt: now.Add(s.DrainFor),
 	})
 	return err
 }
@@ -304,7 +302,7 @@ func (l *Scaler) removeNode(ctx context.Context, v *fsm.View, n *model.Node, ste
 // giveBack uses a node again that could not be given up, and reports whether nothing is left to undo.
 func (l *Scaler) giveBack(ctx context.Context, v *fsm.View, e *model.ScaleEvent, step *model.ScaleStep) (ok bool) {
 	n := v.Node(step.Node)
-	if e.Kind != model.ScaleDown || n == nil || n.Status != model.NodeDraining || n.StatusSetBy != StatusSetter {
+	if e.Kind != model.ScaleDown || n == nil || n.Status != model.NodeDraining || n.StatusSetBy != model.ByAutoscaler {
 		return true
 	}
 	err := l.setStatus(ctx, n.ID, model.NodeReady)
@@ -315,6 +313,6 @@ func (l *Scaler) giveBack(ctx context.Context, v *fsm.View, e *model.ScaleEvent,
 }
 
 func (l *Scaler) setStatus(ctx context.Context, node string, status model.NodeStatus) error {
-	_, _, err := l.Proposer.Propose(ctx, model.OpSetNodeStatus, fsm.SetNodeStatus{At: l.Clock.Now(), ID: node, Status: status, By: StatusSetter})
+	_, _, err := l.Proposer.Propose(ctx, model.OpSetNodeStatus, fsm.SetNodeStatus{At: l.Clock.Now(), ID: node, Status: status, By: model.ByAutoscaler})
 	return err
 }

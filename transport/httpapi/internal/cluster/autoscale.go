@@ -95,7 +95,7 @@ func (a *API) PlanAutoscale(w http.ResponseWriter, r *http.Request) error {
 	if !settings.Autoscale.On() {
 		return fmt.Errorf("%w: autoscale: no provider is set", model.ErrInvalid)
 	}
-	if err := cmp.Or(settings.Validate(), checkZones(&settings.Autoscale, &stored.Autoscale), stored.AdmitAutoscale(&settings.Autoscale)); err != nil {
+	if err := cmp.Or(settings.Validate(), checkZones(&settings.Autoscale, &stored.Autoscale)); err != nil {
 		return err
 	}
 	plan, err := a.Cluster.PlanScale(settings.Autoscale)

@@ -58,7 +58,7 @@ func (a *API) PutSettings(w http.ResponseWriter, r *http.Request) error {
 // checkSettings refuses settings that are invalid.
 func (a *API) checkSettings(next *model.ClusterSettings) error {
 	current := a.Store.Read().Settings()
-	if err := cmp.Or(next.Validate(), checkZones(&next.Autoscale, &current.Autoscale), current.AdmitAutoscale(&next.Autoscale)); err != nil {
+	if err := cmp.Or(next.Validate(), checkZones(&next.Autoscale, &current.Autoscale)); err != nil {
 		return err
 	}
 	return checkLeaderRegion(a.Store.Read(), next.LeaderRegion)
@@ -69,9 +69,6 @@ func (a *API) checkSettings(next *model.ClusterSettings) error {
 func checkLeaderRegion(v *fsm.View, region string) error {
 	if region == "" || region == v.Settings().LeaderRegion {
 		return nil
-	}
-	if err := v.Settings().AdmitLeaderRegion(region); err != nil {
-		return err
 	}
 	regions := map[string]bool{}
 	for n := range v.Servers() { // a worker cannot lead

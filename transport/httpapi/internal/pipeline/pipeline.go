@@ -24,6 +24,8 @@ type Cluster interface {
 	// IsLeader reports whether this node takes writes: it leads, and has applied
 	// everything that was committed before its term.
 	IsLeader() bool
+	// AwaitFounded waits until the first leader has finished setting up a new cluster.
+	AwaitFounded(ctx context.Context)
 	// NoLeader is described at health.Cluster.
 	NoLeader() health.NoLeader
 	// ReadIndex is called on the leader. It returns an index such that a replica

@@ -19,18 +19,13 @@ import (
 // replica.
 const ownWrites = 2 * time.Second
 
-// founder is a [Cluster] that can wait for the first leader to finish setting up a new cluster.
-type founder interface{ AwaitFounded(ctx context.Context) }
-
 // Write makes the handler of a change: it runs on the leader.
 func (a *Pipeline) Write(h respond.Handler) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		if !a.cfg.Cluster.IsLeader() {
 			return a.forward(w, r)
 		}
-		if c, ok := a.cfg.Cluster.(founder); ok {
-			c.AwaitFounded(r.Context())
-		}
+		a.cfg.Cluster.AwaitFounded(r.Context())
 		return h(w, r)
 	}
 }

@@ -34,7 +34,7 @@ func secretOf(s *model.StoredSecret) api.Secret {
 func (a *API) WriteUnread(h respond.Handler) respond.Handler {
 	return func(w http.ResponseWriter, r *http.Request) error {
 		switch {
-		case a.dev(): // no connection leaves this machine
+		case a.Security != nil && a.Security.Dev(): // no connection leaves this machine
 			return a.Write(h)(w, r)
 		case a.Security == nil || a.Security.Key() == "":
 			return fmt.Errorf("%w: %s has no key file to encrypt a secret with: %s", model.ErrConflict, a.NodeName, needsKey)

@@ -28,23 +28,10 @@ type Security interface {
 	// Callers asks every node who calls it without a credential, and returns the names of those
 	// that do not answer.
 	Callers(ctx context.Context) (callers []api.Caller, unheard []string)
-}
-
-// dev reports whether the node belongs to "rota dev". It then has a throwaway key for secrets, and listens only on
-// loopback. A [Security] reports that with an optional method.
-func (a *API) dev() bool {
-	node, ok := a.Security.(interface{ Dev() bool })
-	return ok && node.Dev()
-}
-
-// keyUses returns the keys that the stored data needs. A [Security] reports them with an optional method.
-func (a *API) keyUses(v *fsm.View) []api.KeyUse {
-	if node, ok := a.Security.(interface {
-		KeyUses(*fsm.View) []api.KeyUse
-	}); ok {
-		return node.KeyUses(v)
-	}
-	return nil
+	// Dev reports whether the node belongs to "rota dev", which has a throwaway key and listens only on loopback.
+	Dev() bool
+	// KeyUses returns the keys that the stored data needs.
+	KeyUses(v *fsm.View) []api.KeyUse
 }
 
 // GetSecurity serves GET /v1/secure.
@@ -69,7 +56,7 @@ func (a *API) security(ctx context.Context) api.Security {
 	if a.Security == nil {
 		return s
 	}
-	s.Certificate, s.Keys, s.Dev = string(a.Security.Certificate()), a.keyUses(v), a.dev()
+	s.Certificate, s.Keys, s.Dev = string(a.Security.Certificate()), a.Security.KeyUses(v), a.Security.Dev()
 	if !s.Secured {
 		callers, unheard := a.Security.Callers(ctx)
 		s.Callers, s.Unheard = append(s.Callers, callers...), unheard

@@ -173,8 +173,8 @@ func expireSilenceCommand(a *app.App) *cobra.Command {
 	}
 }
 
-// noteSilences tells the reader of a table about alerts that they may be missing. It ignores errors, because an older
-// agent has no silences.
+// noteSilences tells the reader of a table about alerts that they may be missing. It ignores errors, because the
+// table is complete without the note.
 func noteSilences(a *app.App, cmd *cobra.Command, client *api.Client) {
 	if a.JSON() {
 		return

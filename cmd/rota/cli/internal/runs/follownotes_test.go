@@ -64,7 +64,7 @@ func TestFollowerExplainsEachLongWaitOnce(t *testing.T) {
 
 func TestFollowerExplainsTheDependenciesOnlyOfANamedTask(t *testing.T) {
 	run := stateOf(model.RunRunning, true)
-	run.Tasks = append(run.Tasks, api.Task{RunTask: model.RunTask{Name: "load", State: model.TaskWaiting}, DependsOn: []string{"main"}})
+	run.Tasks = append(run.Tasks, api.Task{RunTask: model.RunTask{Name: "load", State: model.TaskWaiting}, Waiting: "waiting for task main"})
 	for task, want := range map[string]string{"": "", "load": "Task load cannot start yet: waiting for task main.\n"} {
 		if got := notesAfter(&follower{task: task, explained: map[taskTry][]string{}}, &run, 9); got != want {
 			t.Errorf("task %q: got %q, want %q", task, got, want)
