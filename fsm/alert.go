@@ -91,7 +91,7 @@ func (v *View) hidesProblem(r *model.Receiver, success *model.Event) bool {
 		return false
 	}
 	open := scan[model.Alert](v, tableAlerts, indexID, rowkey.AppendText(rowkey.Job(success.JobKey()), r.Spec.Name))
-	return firstOf(open) != nil || v.isStale(v.Run(success.RunID))
+	return First(open) != nil || v.isStale(v.Run(success.RunID))
 }
 
 // raiseAlert opens or renews the alert of an event, and queues the event unless a silence or the receiver's repeat
@@ -191,7 +191,7 @@ func closeAlert(c *change, a *model.Alert) []model.Resolved {
 		return nil
 	}
 	resolved := model.Resolved{Event: a.Name, Since: a.Since}
-	if a.Incident != "" && firstOf(scan[model.Alert](&c.View, tableAlerts, byIncident, incidentKey(a))) == nil {
+	if a.Incident != "" && First(scan[model.Alert](&c.View, tableAlerts, byIncident, incidentKey(a))) == nil {
 		resolved.Incident = a.Incident
 	}
 	return []model.Resolved{resolved}

@@ -47,7 +47,7 @@ func TestFullQueueOfAReceiver(t *testing.T) {
 	if r.Pending != MaxReceiverNotifications || r.Omitted != 6 || first.Name != model.EventRecovered {
 		t.Errorf("%d wait, %d are omitted, the first is %s: want the end of the incident kept", r.Pending, r.Omitted, first.Name)
 	}
-	if n := firstOf(l.view().DueNotifications()); n == nil || n.FailedInRow != 0 {
+	if n := First(l.view().DueNotifications()); n == nil || n.FailedInRow != 0 {
 		t.Errorf("the notify block has %+v, want its notification as it always was", n)
 	}
 }

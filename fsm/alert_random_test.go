@@ -38,7 +38,7 @@ func (a *author) alerting(v *View) (model.Opcode, any) {
 	case n < 7:
 		condition := func() []model.Condition {
 			cond := model.Condition{Event: model.ClusterEvents()[a.rng.IntN(3)], Subject: authorNodes[a.rng.IntN(2)], Text: "so it is"}
-			if job := firstOf(v.Jobs(model.JobKey{})); job != nil && cond.Event == model.EventNoLeader && v.supports(model.FeatureProblems) {
+			if job := First(v.Jobs(model.JobKey{})); job != nil && cond.Event == model.EventNoLeader && v.supports(model.FeatureProblems) {
 				cond.Event, cond.Namespace, cond.Job = model.EventProblem, job.Namespace, job.Name
 				cond.Problem = &model.ProblemDetails{Kind: model.ProblemNoSecret, Namespace: job.Namespace}
 			}

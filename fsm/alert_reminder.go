@@ -35,7 +35,7 @@ func (v *View) NextReminder(r *model.ReceiverSpec) model.Time {
 	if r.RepeatInterval <= 0 {
 		return 0
 	}
-	if a := firstOf(scan[model.Alert](v, tableAlerts, byDue, rowkey.Job(r.Key()))); a != nil {
+	if a := First(scan[model.Alert](v, tableAlerts, byDue, rowkey.Job(r.Key()))); a != nil {
 		return a.LastNotified().Add(r.RepeatInterval)
 	}
 	return 0

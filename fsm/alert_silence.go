@@ -309,7 +309,7 @@ func (v *View) SilenceOfJob(key model.JobKey, at model.Time) (found *model.Silen
 
 // SilenceOfNode returns the silence that covers the node with a name at the given time, or nil.
 func (v *View) SilenceOfNode(name string, at model.Time) *model.Silence {
-	if s := firstOf(scan[model.Silence](v, tableSilences, byScope, scopeKey(model.SilenceScope{Node: name}))); s != nil && s.ActiveAt(at) {
+	if s := First(scan[model.Silence](v, tableSilences, byScope, scopeKey(model.SilenceScope{Node: name}))); s != nil && s.ActiveAt(at) {
 		return s
 	}
 	return nil
@@ -330,7 +330,7 @@ func (v *View) alertsHeldBy(s *model.Silence) iter.Seq[*model.Alert] {
 	return scan[model.Alert](v, tableAlerts, bySilence, rowkey.Text(s.ID))
 }
 
-func (v *View) holdsAlerts(s *model.Silence) bool { return firstOf(v.alertsHeldBy(s)) != nil }
+func (v *View) holdsAlerts(s *model.Silence) bool { return First(v.alertsHeldBy(s)) != nil }
 
 // scopeKey is the same for all silences by label of one namespace.
 func scopeKey(s model.SilenceScope) []byte {

@@ -71,7 +71,7 @@ func (v *View) Staging() bool { return v.lastStaged() != nil }
 // lastStaged returns the latest piece, or nil.
 func (v *View) lastStaged() *StagedPiece {
 	if v.draft == nil {
-		return firstOf(backFrom[StagedPiece](v, tableStaged, indexID, nil))
+		return First(backFrom[StagedPiece](v, tableStaged, indexID, nil))
 	}
 	var last *StagedPiece
 	for p := range v.staged() {

@@ -90,7 +90,7 @@ func (v *View) FirstOpenCall(run, task string) *model.RunTask {
 	if rt == nil {
 		return nil
 	}
-	return cmp.Or(firstOf(v.openCalls(rt)), rt)
+	return cmp.Or(First(v.openCalls(rt)), rt)
 }
 
 // BindingRule returns the shards block of the per_node task that has bound a run to its node, or nil.

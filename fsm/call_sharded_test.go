@@ -33,9 +33,9 @@ func shardedCallLab(t *testing.T, rule model.Shards, steps ...model.Task) *lab {
 func (l *lab) playCalls(failing string) string {
 	l.t.Helper()
 	var ran []string
-	for s := firstOf(l.view().FollowingWaits()); s != nil; s = firstOf(l.view().FollowingWaits()) {
+	for s := First(l.view().FollowingWaits()); s != nil; s = First(l.view().FollowingWaits()) {
 		s = l.decideShard(s, WaitCall)
-		for step := firstOf(l.view().Pending()); step != nil; step = firstOf(l.view().Pending()) {
+		for step := First(l.view().Pending()); step != nil; step = First(l.view().Pending()) {
 			name := fmt.Sprint(s.Index, step.Task, step.NodeID)
 			ran = append(ran, name)
 			l.exit(s.Child, step.Task, cmp.Or(step.NodeID, "n1"), map[string]int{failing: 1}[name])
@@ -100,7 +100,7 @@ func TestTheWorkOfCallsIsLinear(t *testing.T) {
 		cost := func(calls int) int {
 			l := shardedCallLab(t, model.Shards{Count: calls}, process("a"))
 			for range calls {
-				s := l.decideShard(firstOf(l.store.Read().FollowingWaits()), WaitCall)
+				s := l.decideShard(First(l.store.Read().FollowingWaits()), WaitCall)
 				l.exit(s.Child, "a", "n1", exit)
 				l.decideShard(s, WaitCollect)
 			}

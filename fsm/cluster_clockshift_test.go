@@ -59,8 +59,8 @@ func TestEveryStoredTimeMoves(t *testing.T) {
 	}
 	shiftTimes(c, start, model.Duration(-minute))
 	for _, row := range []any{
-		firstOf(c.Jobs(model.JobKey{})), firstOf(c.AllStats()),
-		firstOf(scan[model.Backfill](&c.View, tableBackfills, indexID, nil)), firstOf(scan[Follow](&c.View, tableFollows, indexID, nil)),
+		First(c.Jobs(model.JobKey{})), First(c.AllStats()),
+		First(scan[model.Backfill](&c.View, tableBackfills, indexID, nil)), First(scan[Follow](&c.View, tableFollows, indexID, nil)),
 	} {
 		walk(row, func(path string, at *model.Time) {
 			if moved := *at == start-minute; moved == (timesThatStay[path] != "") {

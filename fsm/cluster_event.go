@@ -112,7 +112,7 @@ func recordClusterEvent(c *change, e model.ClusterEvent) {
 // dropOldestEvent removes the oldest event with a key if there are more than limit.
 func dropOldestEvent(c *change, index, counter string, key []byte, limit int) {
 	if c.counted(tableClusterEvents, counter, key) > limit {
-		c.remove(tableClusterEvents, firstOf(scan[model.ClusterEvent](&c.View, tableClusterEvents, index, key)))
+		c.remove(tableClusterEvents, First(scan[model.ClusterEvent](&c.View, tableClusterEvents, index, key)))
 	}
 }
 
@@ -122,7 +122,7 @@ func mergeWorkerEvent(c *change, e *model.ClusterEvent) bool {
 	if key == nil {
 		return false
 	}
-	latest := firstOf(scan[model.ClusterEvent](&c.View, tableClusterEvents, byWorkerChange, key))
+	latest := First(scan[model.ClusterEvent](&c.View, tableClusterEvents, byWorkerChange, key))
 	if latest == nil || latest.Names(e.Node) || model.Duration(max(e.At-latest.At, latest.At-e.At)) > workerEventWindow {
 		return false
 	}

@@ -60,7 +60,7 @@ func TestClusterEventsHaveEachTermOnce(t *testing.T) {
 		l.restart()
 	}
 	l.wantHistory("leader_elected n1", "leader_transferred n2")
-	if from := firstOf(l.view().ClusterEvents()).From; from != "n1" {
+	if from := First(l.view().ClusterEvents()).From; from != "n1" {
 		t.Errorf("the previous leader is %q, want n1", from)
 	}
 }
@@ -110,7 +110,7 @@ func TestClusterEventsOfManyWorkersAreMerged(t *testing.T) {
 	for i := range 3000 {
 		l.must(model.OpRegisterWorker, enrollment(l.now, fmt.Sprint("w", i), "edge"))
 	}
-	if e := firstOf(l.view().ClusterEvents()); e.More != 2999 || len(e.MoreNodes) != maxEventNodes {
+	if e := First(l.view().ClusterEvents()); e.More != 2999 || len(e.MoreNodes) != maxEventNodes {
 		t.Errorf("the event is %+v", e)
 	}
 	l.must(model.OpRegisterWorker, enrollment(l.now+61*second, "late", "edge"))

@@ -145,7 +145,7 @@ func (m *mixer) disturb() {
 	case 0:
 		m.setClock(model.Duration(model.Time(m.rng.IntN(61)-30)*second), false)
 	case 1:
-		if firstOf(m.view().Held()) == nil && firstOf(m.view().Backlog()) == nil {
+		if First(m.view().Held()) == nil && First(m.view().Backlog()) == nil {
 			m.mustRestore(m.backedUp(), model.RestoreOptions{Force: true, CatchUp: m.rng.IntN(2) == 0})
 		}
 		return
@@ -214,7 +214,7 @@ func (m *mixer) settle(outcome string) {
 	for range 5000 {
 		m.wakeDue()
 		m.replaceAll()
-		if firstOf(m.view().Backlog()) != nil {
+		if First(m.view().Backlog()) != nil {
 			m.must(model.OpContinueBacklog, ContinueBacklog{m.now})
 			continue
 		}
@@ -238,7 +238,7 @@ func (m *mixer) check(step string) {
 		m.before[run.ID] = run
 		byPerson := (run.Trigger == model.TriggerManual || run.IsRetry()) && len(v.Settings().Pauses) == 0
 		for s := range v.Shards(run.ID) {
-			if s.State == model.ShardArmed && run.State == model.RunPending && !byPerson && v.Job(key("j")).Paused && firstOf(v.Backlog()) == nil {
+			if s.State == model.ShardArmed && run.State == model.RunPending && !byPerson && v.Job(key("j")).Paused && First(v.Backlog()) == nil {
 				m.t.Errorf("the job is paused, and run %s (%s) can start", run.ID, run.Trigger)
 			}
 		}
@@ -359,7 +359,7 @@ func TestFeaturesInCombination(t *testing.T) {
 			step := m.draw()
 			m.now += second / 2
 			step.do(m)
-			if m.check(step.name); i%10 == 0 && firstOf(m.view().Backlog()) == nil {
+			if m.check(step.name); i%10 == 0 && First(m.view().Backlog()) == nil {
 				checkInvariants(t, m.view())
 			}
 			if t.Failed() {

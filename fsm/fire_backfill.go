@@ -71,11 +71,11 @@ func (v *View) QueuedBackfills(k model.JobKey) iter.Seq[*model.Backfill] {
 // not on the length of their queues.
 func (v *View) JobsWithQueuedBackfills() iter.Seq[model.JobKey] {
 	return func(yield func(model.JobKey) bool) {
-		b := firstOf(from[model.Backfill](v, tableBackfills, byPending, nil))
+		b := First(from[model.Backfill](v, tableBackfills, byPending, nil))
 		for b != nil && yield(b.JobKey()) {
 			next := rowkey.Job(b.JobKey())
 			next[len(next)-1]++ // raising the terminator of the name skips the job's other rows
-			b = firstOf(from[model.Backfill](v, tableBackfills, byPending, next))
+			b = First(from[model.Backfill](v, tableBackfills, byPending, next))
 		}
 	}
 }
@@ -107,10 +107,10 @@ func lastResult(f *model.Fire, b *model.Backfill) model.RunState {
 // is queued, or if they only wait for their turn.
 func (v *View) BackfillsBlocked(k model.JobKey) string {
 	job := v.Job(k)
-	if job == nil || firstOf(v.QueuedBackfills(k)) == nil {
+	if job == nil || First(v.QueuedBackfills(k)) == nil {
 		return ""
 	}
-	if why := obstacleFor(firstOf(v.QueuedBackfills(k)), v.Version(k, job.Version)); why != "" {
+	if why := obstacleFor(First(v.QueuedBackfills(k)), v.Version(k, job.Version)); why != "" {
 		return why
 	}
 	switch commands, staysPaused := v.Unbinding(job); {
@@ -380,7 +380,7 @@ func applyCancelBackfills(c *change, cmd *CancelBackfills) (any, error) {
 // unqueueBackfills empties the queue of a job, and reports whether it has finished. If not, it leaves the rest to a
 // backlog item of the given kind.
 func unqueueBackfills(c *change, key model.JobKey, kind string) (done bool) {
-	if firstOf(c.QueuedBackfills(key)) == nil {
+	if First(c.QueuedBackfills(key)) == nil {
 		return true
 	}
 	stats := c.statsFor(key)

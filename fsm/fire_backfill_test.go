@@ -20,7 +20,7 @@ func (l *lab) backfill(cmd QueueBackfills, times ...model.Time) int {
 // endOldest ends the oldest active run of job a.
 func (l *lab) endOldest(outcome string) *model.Run {
 	l.t.Helper()
-	run := firstOf(l.view().ActiveRuns(key("a")))
+	run := First(l.view().ActiveRuns(key("a")))
 	l.took(l.report(l.armed(run.ID, run.Gate, "n1"), ReportEnded, outcome))
 	checkInvariants(l.t, l.view())
 	return run
@@ -78,7 +78,7 @@ func TestQueueOfBackfills(t *testing.T) {
 	want(2, 3)
 	l.endOldest(model.AttemptFailed)
 	want(2, 2)
-	oldest := l.armed(firstOf(l.view().ActiveRuns(key("a"))).ID, "main", "n1")
+	oldest := l.armed(First(l.view().ActiveRuns(key("a"))).ID, "main", "n1")
 	l.pause("a", true)
 	l.took(l.report(oldest, ReportEnded, model.AttemptSucceeded))
 	want(1, 2)
@@ -120,7 +120,7 @@ func TestBackfillQueueResumesWithANewVersion(t *testing.T) {
 		t.Errorf("the queue is blocked because %q", why)
 	}
 	l.put(spec("a", 1))
-	if run := firstOf(l.view().ActiveRuns(key("a"))); run == nil || run.For != 20*second {
+	if run := First(l.view().ActiveRuns(key("a"))); run == nil || run.For != 20*second {
 		t.Errorf("the active run is %+v", run)
 	}
 }

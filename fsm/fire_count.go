@@ -31,7 +31,7 @@ func (v *View) Uncounted(f *model.Fire) bool {
 	if f.Until <= f.ScheduledAt || f.Own != nil {
 		return false
 	}
-	next := firstOf(v.FiresFrom(f.JobKey(), f.ScheduledAt+1))
+	next := First(v.FiresFrom(f.JobKey(), f.ScheduledAt+1))
 	return f.Count == 0 || next != nil && next.ScheduledAt <= f.Until
 }
 

@@ -11,7 +11,7 @@ import (
 
 // NextRepeat returns the delayed run of a job's repeat trigger, or nil.
 func (v *View) NextRepeat(key model.JobKey) *model.Run {
-	return firstOf(scan[model.Run](v, tableRuns, byRepeat, rowkey.Job(key)))
+	return First(scan[model.Run](v, tableRuns, byRepeat, rowkey.Job(key)))
 }
 
 func isNextRepeat(r *model.Run) bool { return r.Delayed() && r.Trigger == model.TriggerRepeat }

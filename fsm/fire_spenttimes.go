@@ -76,7 +76,7 @@ func (v *View) outcomesAhead(job *model.Job, now model.Time) (period model.Range
 	if job.Version == 1 {
 		return period
 	}
-	ahead := firstOf(v.FiresFrom(job.Key(), now.Add(committedAhead)))
+	ahead := First(v.FiresFrom(job.Key(), now.Add(committedAhead)))
 	if ahead == nil || ahead.Version == job.Version {
 		return period
 	}

@@ -50,7 +50,7 @@ func TestMarksSurviveTheUpgradeToRows(t *testing.T) {
 	}
 	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.Format})
 	v := l.view()
-	if diff := cmp.Diff([]*model.Watch{all, all, own}, []*model.Watch{v.Watch(key("j")), firstOf(v.Watches()), v.WatchOn(key("j"), "n1")}); diff != "" {
+	if diff := cmp.Diff([]*model.Watch{all, all, own}, []*model.Watch{v.Watch(key("j")), First(v.Watches()), v.WatchOn(key("j"), "n1")}); diff != "" {
 		t.Errorf("the upgrade changed the marks:\n%s", diff)
 	}
 	if inline := v.watchRow(key("j")).Marks; l.markRows() != 3 || len(inline) != 0 {

@@ -40,7 +40,7 @@ func TestAQueuedTimeWaitsForARetry(t *testing.T) {
 		l := healthLab(t, model.OverlapAllow)
 		first, retried := l.failNow(), l.failNow()
 		l.healUndone("a", first.ScheduledAt, retried.ScheduledAt)
-		heal := firstOf(l.view().ActiveRuns(key("a")))
+		heal := First(l.view().ActiveRuns(key("a")))
 		l.took(l.retry(retried.ID, 1))
 		l.took(l.report(l.armed(heal.ID, heal.Gate, "n1"), ReportEnded, model.AttemptSucceeded))
 		l.wantActiveRuns("a", 1)
@@ -77,7 +77,7 @@ func TestALateSuccessCountsAfterAFailedHeal(t *testing.T) {
 	for _, healAgain := range []bool{false, true} {
 		l := newLossLab(t, onLoss(model.OnLossFail, task("a")), true)
 		l.healUndone("j", l.run.ScheduledAt)
-		heal := firstOf(l.view().ActiveRuns(key("j")))
+		heal := First(l.view().ActiveRuns(key("j")))
 		l.took(l.report(l.armed(heal.ID, "a", "n2"), ReportEnded, model.AttemptFailed))
 		l.pause("j", true)
 		if healAgain {
@@ -93,7 +93,7 @@ func TestALateSuccessCountsAfterAFailedHeal(t *testing.T) {
 func TestALateSuccessOfAHealWithdrawsTheNextOne(t *testing.T) {
 	l := newLossLab(t, onLoss(model.OnLossFail, task("a")), true)
 	l.healUndone("j", l.run.ScheduledAt)
-	heal := firstOf(l.view().ActiveRuns(key("j")))
+	heal := First(l.view().ActiveRuns(key("j")))
 	l.lost = l.armed(heal.ID, "a", "n1")
 	l.took(l.report(l.lost, ReportStarted, ""))
 	l.ended, l.now = l.now+second, l.now+41*second
@@ -110,7 +110,7 @@ func TestACancelledQueueKeepsWhatIsKnownOfATime(t *testing.T) {
 	l := healthLab(t, model.OverlapAllow)
 	run := l.failNow()
 	l.healUndone("a", run.ScheduledAt)
-	l.must(model.OpCancelRun, CancelRun{At: l.now, ID: firstOf(l.view().ActiveRuns(key("a"))).ID})
+	l.must(model.OpCancelRun, CancelRun{At: l.now, ID: First(l.view().ActiveRuns(key("a"))).ID})
 	l.pause("a", true)
 	l.healUndone("a", run.ScheduledAt)
 	l.must(model.OpCancelBackfills, CancelBackfills{At: l.now, Job: key("a")})
@@ -138,6 +138,6 @@ func TestCancellingARepeatOfDoneWorkIsNotMissed(t *testing.T) {
 	l.now += second
 	l.backfill(QueueBackfills{Trigger: model.TriggerBackfill, Again: true}, run.ScheduledAt)
 	l.now += 20 * minute
-	l.must(model.OpCancelRun, CancelRun{At: l.now, ID: firstOf(l.view().ActiveRuns(key("a"))).ID})
+	l.must(model.OpCancelRun, CancelRun{At: l.now, ID: First(l.view().ActiveRuns(key("a"))).ID})
 	l.wantEvents("chat")
 }

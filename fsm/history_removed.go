@@ -139,12 +139,12 @@ func (s *restoration) noteRestore() {
 // AuditRemovedUntil returns the time up to which rows may have been removed from the audit log, or 0.
 func AuditRemovedUntil(v *View) (until model.Time) {
 	for class := range auditClasses {
-		newest := firstOf(backFrom[auditPage](v, tableAudit, indexID, rowkey.Number(class.last())))
+		newest := First(backFrom[auditPage](v, tableAudit, indexID, rowkey.Number(class.last())))
 		if newest == nil || newest.Last < class.first()+MaxAuditRows {
 			continue
 		}
 		// The oldest page holds the oldest row that is kept. It may also hold older ones, which Audit omits.
-		oldest := firstOf(from[auditPage](v, tableAudit, indexID, rowkey.Number(class.first())))
+		oldest := First(from[auditPage](v, tableAudit, indexID, rowkey.Number(class.first())))
 		for _, row := range oldest.Rows {
 			until = max(until, row.At)
 		}
@@ -158,7 +158,7 @@ func ClusterEventsRemovedUntil(v *View, namespace string) (until model.Time) {
 	whole := v.Whole()
 	noteIfFull := func(index, counter string, key []byte, limit int) {
 		if whole.counted(tableClusterEvents, counter, key) >= limit {
-			until = max(until, firstOf(scan[model.ClusterEvent](whole, tableClusterEvents, index, key)).At)
+			until = max(until, First(scan[model.ClusterEvent](whole, tableClusterEvents, index, key)).At)
 		}
 	}
 	noteIfFull(byNamespaced, namespacedCount, namespacedKey, maxNamespaceEvents)
@@ -188,7 +188,7 @@ func NotificationsRemovedUntil(v *View) model.Time {
 	if v.notifyStats().Kept < MaxKeptNotifications {
 		return 0
 	}
-	return firstOf(scan[model.Notification](v.Whole(), tableNotifications, byKept, nil)).OccurredAt
+	return First(scan[model.Notification](v.Whole(), tableNotifications, byKept, nil)).OccurredAt
 }
 
 // ScaleEventsRemovedUntil returns the time up to which decisions of the autoscaler may have been removed, or 0.

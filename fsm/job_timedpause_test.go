@@ -84,7 +84,7 @@ func (c pauseCase) run(t *testing.T) {
 	if job.Paused != c.paused || v.ResumesAt(job) != c.resumes || v.CurrentPause(job).Reason != c.reason {
 		t.Errorf("paused %v until %s for %q, want %v until %s for %q", job.Paused, v.ResumesAt(job), v.CurrentPause(job).Reason, c.paused, c.resumes, c.reason)
 	}
-	if listed := firstOf(v.TimedPauses()) != nil; listed != (job.PausedUntil != 0) {
+	if listed := First(v.TimedPauses()) != nil; listed != (job.PausedUntil != 0) {
 		t.Errorf("listed as a timed pause: %v, but the job is %+v", listed, job)
 	}
 }
@@ -97,7 +97,7 @@ func TestPauseTermsAreCheckedAndAudited(t *testing.T) {
 	l.must(model.OpRaiseFormat, RaiseFormat{Format: model.Format})
 	l.actor = &model.Actor{Kind: model.ActorToken, Name: "ann"}
 	l.must(model.OpPauseMany, cmd)
-	if got, want := firstOf(l.view().Audit()).Subject, "jobs --all: binding pause until "+cmd.Until.Seconds()+", reason: freeze"; got != want {
+	if got, want := First(l.view().Audit()).Subject, "jobs --all: binding pause until "+cmd.Until.Seconds()+", reason: freeze"; got != want {
 		t.Errorf("the audit log has %q, want %q", got, want)
 	}
 	cmd.Binding, cmd.Until = false, l.now

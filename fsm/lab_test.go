@@ -114,9 +114,9 @@ func (l *lab) setBudget(writes int) { l.store.state.Load().draft.budget = writes
 // finishBacklog continues the backlog until it is empty, as a leader does.
 func (l *lab) finishBacklog() {
 	l.t.Helper()
-	for n := 0; firstOf(l.store.Read().Backlog()) != nil; n++ {
+	for n := 0; First(l.store.Read().Backlog()) != nil; n++ {
 		if l.must(model.OpContinueBacklog, ContinueBacklog{At: l.now}); n == 10_000 {
-			l.t.Fatalf("the backlog makes no progress at %+v", firstOf(l.store.Read().Backlog()))
+			l.t.Fatalf("the backlog makes no progress at %+v", First(l.store.Read().Backlog()))
 		}
 	}
 }

@@ -372,7 +372,7 @@ func (a *author) scale(v *View) (model.Opcode, any) {
 	case n == 0:
 		s := model.ClusterSettings{Autoscale: model.Autoscale{Provider: model.ProviderStandby, Min: a.rng.IntN(2), Max: 3}}
 		s.RegionLatency = []model.RegionLatency{{Regions: [2]string{"b", "a"}, RTT: model.Duration(second)}, {Regions: [2]string{"a", "c"}, RTT: model.Duration(1 + a.rng.IntN(9))}}
-		if v.Settings().Supports(model.FeatureLeaderRegion) {
+		if v.Settings().Format >= 8 {
 			s.LeaderRegion = "a"
 		}
 		return model.OpPutSettings, PutSettings{a.now, "author", v.Settings().ModifyIndex * uint64(a.rng.IntN(2)), s}

@@ -99,7 +99,7 @@ func (a *author) decideAbout(v *View, s *model.Shard) (model.Opcode, any) {
 func (a *author) finishPipelines() bool {
 	for range 3000 {
 		v := a.view()
-		if firstOf(v.AllActiveRuns()) == nil {
+		if First(v.AllActiveRuns()) == nil {
 			return true
 		}
 		live := slices.DeleteFunc(slices.Collect(scan[model.Shard](v, tableShards, indexID, nil)), func(s *model.Shard) bool { return s.State.Ended() })
@@ -154,7 +154,7 @@ func TestPipelinesThatChange(t *testing.T) {
 			}
 		}
 		if !a.finishPipelines() {
-			t.Fatalf("seed %d: a run never ends: %s", seed, (&audit{v: a.view()}).describe(firstOf(a.view().AllActiveRuns())))
+			t.Fatalf("seed %d: a run never ends: %s", seed, (&audit{v: a.view()}).describe(First(a.view().AllActiveRuns())))
 		}
 	}
 	for _, op := range []model.Opcode{model.OpRetryRunWithOptions, model.OpDecideApproval, model.OpDecideWaits} {

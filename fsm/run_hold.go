@@ -128,7 +128,7 @@ func putBehind(c *change, run *model.Run, id string) {
 // do that to thousands of attempts, so the job's queue is reordered once, by finishHolds.
 func holdChanged(c *change, run *model.Run) {
 	key := run.JobKey()
-	if !run.Held || !run.OverlapPolicy().Exclusive && firstOf(c.unopenedRuns(key)) == nil { // no run has a condition
+	if !run.Held || !run.OverlapPolicy().Exclusive && First(c.unopenedRuns(key)) == nil { // no run has a condition
 		return
 	}
 	if c.changedHolds[key] {

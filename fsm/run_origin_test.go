@@ -29,7 +29,7 @@ func (l *originLab) newest() (run *model.Run) {
 	for r := range l.view().ActiveRuns(key("j")) {
 		run = r
 	}
-	return cmp.Or(run, firstOf(l.view().DelayedRuns(key("j"))))
+	return cmp.Or(run, First(l.view().DelayedRuns(key("j"))))
 }
 
 func (l *originLab) fireIsDue() *model.Run {

@@ -82,7 +82,7 @@ func (s *scaledLab) measure(c *scaleCase) (total cost) {
 	defer runtime.UnlockOSThread()
 	for command := c.command(s); command != nil; command = c.command(s) {
 		s.measureEntry(&total, c.op, command)
-		for firstOf(s.store.Read().Backlog()) != nil {
+		for First(s.store.Read().Backlog()) != nil {
 			s.measureEntry(&total, model.OpContinueBacklog, ContinueBacklog{At: s.now})
 		}
 		if !c.repeat {

@@ -540,7 +540,7 @@ func pipelineCases() []scaleCase {
 		{op: model.OpDecideWaits, name: "timeouts", state: approvals, repeat: true, command: decideAll(WaitExpire)},
 		{op: model.OpCancelRun, name: "approvals", state: approvals, command: fixed(CancelRun{At: later, ID: run})},
 		{op: model.OpDecideApproval, name: "largest run", state: approvals, command: func(s *scaledLab) any {
-			shard := firstOf(s.store.Read().TimedWaits())
+			shard := First(s.store.Read().TimedWaits())
 			return DecideApproval{At: start, ID: run, Task: shard.Task, Attempt: shard.Current.Number, Approve: true}
 		}},
 		{op: model.OpRetryRunWithOptions, name: "largest run", command: fixed(RetryRunWithOptions{RetryRun: RetryRun{At: later, ID: run, Number: 1}, Version: 2}),

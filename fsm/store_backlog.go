@@ -73,7 +73,7 @@ func (v *View) Backlog() iter.Seq[*BacklogItem] {
 
 // HasBacklog reports whether work on a job as a whole, such as its deletion, is postponed.
 func (v *View) HasBacklog(job model.JobKey) bool {
-	return firstOf(scan[BacklogItem](v, tableBacklog, indexID, rowkey.Job(job))) != nil
+	return First(scan[BacklogItem](v, tableBacklog, indexID, rowkey.Job(job))) != nil
 }
 
 // postponed reports whether the backlog has that item.
@@ -111,7 +111,7 @@ type ContinueBacklog struct {
 // applyContinueBacklog removes each item before it works on it. Most work that yields again thus goes to the end of
 // the backlog, and does not hold up the other items.
 func applyContinueBacklog(c *change, cmd *ContinueBacklog) (any, error) {
-	for item := firstOf(c.Backlog()); item != nil && !c.exhausted(); item = firstOf(c.Backlog()) {
+	for item := First(c.Backlog()); item != nil && !c.exhausted(); item = First(c.Backlog()) {
 		c.remove(tableBacklog, item)
 		if err := continueItem(c, item, cmd.At); err != nil {
 			return nil, err

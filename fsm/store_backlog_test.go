@@ -30,7 +30,7 @@ func (l *lab) restart() {
 func (l *lab) startPostponing(op model.Opcode, command any) {
 	l.t.Helper()
 	l.setBudget(smallBudget)
-	if l.must(op, command); firstOf(l.view().Backlog()) == nil {
+	if l.must(op, command); First(l.view().Backlog()) == nil {
 		l.t.Fatal("the command has postponed nothing")
 	}
 }
@@ -104,7 +104,7 @@ type postponedWork struct {
 }
 
 func jobIsGone(v *View, _ string) bool {
-	return v.Job(key("a")) == nil && firstOf(v.AllRuns("")) == nil
+	return v.Job(key("a")) == nil && First(v.AllRuns("")) == nil
 }
 
 func postponedWorks() []postponedWork {
@@ -155,7 +155,7 @@ func postponedWorks() []postponedWork {
 			l.startPostponing(model.OpCancelBackfills, CancelBackfills{At: l.now, Job: key("a")})
 			l.pause("a", false)
 		}, func(v *View, _ string) bool {
-			return firstOf(v.QueuedBackfills(key("a"))) == nil && firstOf(v.AllRuns("")) == nil
+			return First(v.QueuedBackfills(key("a"))) == nil && First(v.AllRuns("")) == nil
 		}},
 		{"drain", func(l *lab) {
 			manyRuns(l)
@@ -193,7 +193,7 @@ func TestNothingOfADeletedJobIsArmed(t *testing.T) {
 	l := labWithNodes(t)
 	manyRuns(l)
 	l.startPostponing(model.OpDeleteJob, DeleteJob{At: l.now, Job: key("a")})
-	if err := l.arm(firstOf(l.view().Pending()), "n1"); !errors.Is(err, model.ErrStale) {
+	if err := l.arm(First(l.view().Pending()), "n1"); !errors.Is(err, model.ErrStale) {
 		t.Errorf("arming a run that the deletion has not reached: %v", err)
 	}
 }
@@ -365,7 +365,7 @@ func TestRandomLogsWithBacklog(t *testing.T) {
 			if i%100 == 0 {
 				replica.restart()
 			}
-			for n := a.rng.IntN(2) + 1000*(i%8/7); n > 0 && firstOf(a.view().Backlog()) != nil; n-- {
+			for n := a.rng.IntN(2) + 1000*(i%8/7); n > 0 && First(a.view().Backlog()) != nil; n-- {
 				apply(model.OpContinueBacklog, ContinueBacklog{At: a.now})
 			}
 			if i%8 == 7 {

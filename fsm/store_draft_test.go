@@ -307,7 +307,7 @@ func TestQueueIsReadOnce(t *testing.T) {
 	m.commit()
 	m.begin()
 	for range rows {
-		m.c.remove(tableRuns, firstOf(m.c.ActiveRuns(model.JobKey{Namespace: "ns", Name: "j"})))
+		m.c.remove(tableRuns, First(m.c.ActiveRuns(model.JobKey{Namespace: "ns", Name: "j"})))
 	}
 	if reads := m.st.draft.Work().Reads; reads > 4*rows {
 		t.Errorf("%d rows were read to remove %d", reads, rows)

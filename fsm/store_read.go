@@ -138,7 +138,7 @@ func (v *View) ActiveRuns(k model.JobKey) iter.Seq[*model.Run] {
 	return scan[model.Run](v, tableRuns, byActive, rowkey.Job(k))
 }
 
-func (v *View) hasActiveRuns(k model.JobKey) bool { return firstOf(v.ActiveRuns(k)) != nil }
+func (v *View) hasActiveRuns(k model.JobKey) bool { return First(v.ActiveRuns(k)) != nil }
 
 // endedRuns yields a job's kept runs that have ended, oldest first.
 func (v *View) endedRuns(k model.JobKey) iter.Seq[*model.Run] {
@@ -231,7 +231,7 @@ func (v *View) NodeName(id string) string {
 
 // NodeByName returns the node of that name, or nil.
 func (v *View) NodeByName(name string) *model.Node {
-	if n := firstOf(v.nodesNamed(name)); n != nil && n.Name == name { // a name with a zero byte can match another key
+	if n := First(v.nodesNamed(name)); n != nil && n.Name == name { // a name with a zero byte can match another key
 		return n
 	}
 	return nil

@@ -124,8 +124,8 @@ func whileOf[T interface{ JobKey() model.JobKey }](v *View, k model.JobKey, rows
 	}
 }
 
-// firstOf returns the first of some rows, or nil.
-func firstOf[T any](rows iter.Seq[*T]) *T {
+// First returns the first of some rows, or nil.
+func First[T any](rows iter.Seq[*T]) *T {
 	for row := range rows {
 		return row
 	}

@@ -10,7 +10,7 @@ import (
 
 func TestAPollTimesOutInEveryState(t *testing.T) {
 	abandon := func(l *lab) {
-		l.now = firstOf(l.view().DueShards()).DueAt() - 1
+		l.now = First(l.view().DueShards()).DueAt() - 1
 		if err := l.decideWait("r", "a", WaitExpire); !errors.Is(err, model.ErrStale) {
 			l.t.Errorf("before the deadline: %v", err)
 		}

@@ -323,7 +323,7 @@ func TestTheOldestTaskSuccessIsDroppedAtTheLimit(t *testing.T) {
 		t.Errorf("a success was dropped at %s, within the limit", at)
 	}
 	dropped := l.load("exceeds", "invoices", "")
-	if stats := firstOf(l.view().TroubledJobs()); stats == nil || stats.SuccessDroppedAt != dropped {
+	if stats := First(l.view().TroubledJobs()); stats == nil || stats.SuccessDroppedAt != dropped {
 		t.Errorf("the drop is not noted: %+v", stats)
 	}
 	l.wantNextLoad(0)

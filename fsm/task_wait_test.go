@@ -22,7 +22,7 @@ func TestConditionsChooseABranch(t *testing.T) {
 	} {
 		l := pipelineLab(t, spec("j", 0, task("check"), withWhen(task("left", "check")), withWhen(task("right", "check")), task("after", "right"), join))
 		l.open("r")
-		if s := firstOf(l.view().Pending()); s != nil {
+		if s := First(l.view().Pending()); s != nil {
 			t.Errorf("%s can be placed before its condition is decided", s.Ref())
 		}
 		l.took(l.decideWait("r", "left", c.left))
@@ -151,7 +151,7 @@ func TestARestoreCancelsWaits(t *testing.T) {
 	if a := l.view().Shard("r", "b", 0).LastAttempt(); a.Outcome != model.AttemptCancelled {
 		t.Errorf("the attempt of the approval is %+v", a)
 	}
-	if v := l.view(); firstOf(v.TimedWaits()) != nil || firstOf(v.FollowingWaits()) != nil || firstOf(v.AllActiveRuns()) != nil {
+	if v := l.view(); First(v.TimedWaits()) != nil || First(v.FollowingWaits()) != nil || First(v.AllActiveRuns()) != nil {
 		t.Error("something still waits")
 	}
 	l.took(l.resumeWith("r", false))

@@ -116,10 +116,10 @@ func (v *View) AwaitsCallback(app model.JobKey, logID int64) bool {
 
 func (v *View) awaitingCallback(app model.JobKey, logID int64) (*model.Shard, *model.Attempt) {
 	key := callKey(app, logID)
-	if s := firstOf(scan[model.Shard](v, tableShards, byCall, key)); s != nil && s.Current.Call.Result == nil {
+	if s := First(scan[model.Shard](v, tableShards, byCall, key)); s != nil && s.Current.Call.Result == nil {
 		return s, &s.Current
 	}
-	if s := firstOf(scan[model.Shard](v, tableShards, byLostCall, key)); s != nil {
+	if s := First(scan[model.Shard](v, tableShards, byLostCall, key)); s != nil {
 		if run := v.Run(s.RunID); run != nil && !run.Cancelling { // a killed handler may report a success
 			return s, lostCall(s)
 		}

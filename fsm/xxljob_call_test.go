@@ -351,7 +351,7 @@ func (a *author) handlerCommand(v *View) (model.Opcode, any) {
 	case n < 6:
 		return a.startRun(key("calling"))
 	case n < 16:
-		if run := firstOf(v.ActiveRuns(key("calling"))); run != nil {
+		if run := First(v.ActiveRuns(key("calling"))); run != nil {
 			shards, event := slices.Collect(v.Shards(run.ID)), allEvents[a.rng.IntN(len(allEvents))]
 			s := shards[a.rng.IntN(len(shards))]
 			if s.State == model.ShardPending {
@@ -376,7 +376,7 @@ func (a *author) handlerCommand(v *View) (model.Opcode, any) {
 		return model.OpReportAttempts, ReportAttempts{At: a.now, Node: s.Current.Node, Incarnation: s.Current.Incarnation, Reports: []AttemptReport{report}}
 	}
 	id := s.Current.Call.LogID
-	if lost := firstOf(scan[model.Shard](v, tableShards, byLostCall, nil)); lost != nil && a.rng.IntN(2) == 0 {
+	if lost := First(scan[model.Shard](v, tableShards, byLostCall, nil)); lost != nil && a.rng.IntN(2) == 0 {
 		id = lostCall(lost).Call.LogID
 	}
 	return model.OpRecordCallbacks, RecordCallbacks{a.now, []Callback{{App: key("app"), LogID: id, Code: []int{200, 500}[a.rng.IntN(2)]}}}

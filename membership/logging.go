@@ -1,6 +1,7 @@
 package membership
 
 import (
+	"cmp"
 	"log"
 	"log/slog"
 	"strings"
@@ -8,18 +9,10 @@ import (
 	"github.com/hashicorp/go-hclog"
 )
 
-// libraryLog returns what a library logs to; without a logger its lines are dropped.
-func libraryLog(logger hclog.Logger) hclog.Logger {
-	if logger == nil {
-		return hclog.NewNullLogger()
-	}
-	return logger
-}
-
 // memberlistLog returns a logger for memberlist, which prints lines such as
 // "[WARN] memberlist: text".
 func memberlistLog(logger hclog.Logger) *log.Logger {
-	return libraryLog(logger).Named("memberlist").StandardLogger(&hclog.StandardLoggerOptions{InferLevels: true})
+	return cmp.Or(logger, hclog.NewNullLogger()).Named("memberlist").StandardLogger(&hclog.StandardLoggerOptions{InferLevels: true})
 }
 
 // LogLevel returns the level at which a line of memberlist belongs into the log: debug for

@@ -1,6 +1,7 @@
 package membership
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
@@ -271,7 +272,7 @@ func (r *Reconciler) newPromoter(ctx context.Context) (*promoter, guardedRaft) {
 func (r *Reconciler) newAutopilot(ctx context.Context) *autopilot.Autopilot {
 	decider, guarded := r.newPromoter(ctx)
 	return autopilot.New(guarded, pilotDelegate{r},
-		autopilot.WithLogger(libraryLog(r.cfg.Library)),
+		autopilot.WithLogger(cmp.Or(r.cfg.Library, hclog.NewNullLogger())),
 		autopilot.WithPromoter(decider),
 		autopilot.WithUpdateInterval(r.cfg.Interval),
 		autopilot.WithReconcileInterval(r.cfg.Interval),

@@ -23,9 +23,6 @@ type CallerConfig struct {
 	Cluster func() string
 	// MaxBodyBytes bounds both bodies. Default 16 MiB.
 	MaxBodyBytes int64
-	// MaxConnsPerHost bounds the connections to one node; further calls wait.
-	// Default 64.
-	MaxConnsPerHost int
 }
 
 // Caller makes JSON calls to other nodes. Safe for concurrent use.
@@ -39,7 +36,7 @@ type Caller struct {
 // NewCaller returns a Caller; Close frees its idle connections.
 func NewCaller(cfg CallerConfig) *Caller {
 	cfg.MaxBodyBytes = cmp.Or(cfg.MaxBodyBytes, defaultMaxBody)
-	t := newHTTPTransport(cfg.Link, cfg.Dial, cfg.MaxConnsPerHost)
+	t := newHTTPTransport(cfg.Link, cfg.Dial, 0)
 	return &Caller{cfg: cfg, transport: t, client: &http.Client{
 		Transport: t,
 		// A node never redirects another; following one would send a write twice.

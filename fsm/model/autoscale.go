@@ -78,8 +78,7 @@ const (
 
 // Limits of the autoscaler's settings.
 const (
-	// MaxNodes is the maximum number of nodes in one scaling event. Before FeatureLargeAutoscale, it also limits the
-	// settings.
+	// MaxNodes is the maximum number of nodes in one scaling event.
 	MaxNodes = 1000
 	// MaxScaledNodes is the upper limit of max and max_per_hour.
 	MaxScaledNodes = 10_000

@@ -214,8 +214,6 @@ const (
 	FeatureLateResults Feature = 8
 	// FeatureWaitForNode allows on_node_loss = "wait" in a task.
 	FeatureWaitForNode Feature = 8
-	// FeatureLeaderRegion allows a preferred region for the leader.
-	FeatureLeaderRegion Feature = 8
 	// FeatureOriginRules makes a pause hold accepted runs, lets a run replace only runs whose work it does, and lets
 	// start_run repeat a run with its origin.
 	FeatureOriginRules Feature = 8
@@ -269,8 +267,6 @@ const (
 	FeatureCurrentPause Feature = 8
 	// FeatureAuditClasses records the namespaces of audit rows, and keeps each class of rows separately.
 	FeatureAuditClasses Feature = 8
-	// FeatureLargeAutoscale allows bounds of the autoscaler above MaxNodes.
-	FeatureLargeAutoscale Feature = 8
 	// FeatureMarkRows stores each node's marks of triggers in rows of their own, and starts due marks oldest first.
 	FeatureMarkRows Feature = 8
 	// FeatureWorkers allows nodes that run jobs without holding a replica, and the tokens with which they join.

@@ -154,7 +154,7 @@ func (c *Config) raftConfig(notify chan<- bool) *raft.Config {
 	_, hasPreVote := c.Transport.(raft.WithPreVote)
 	rc.PreVoteDisabled = !hasPreVote
 	rc.NotifyCh = notify
-	rc.Logger = libraryLog(c.Library)
+	rc.Logger = cmp.Or(c.Library, hclog.NewNullLogger())
 	rc.NoLegacyTelemetry = true
 	return rc
 }

@@ -2,8 +2,6 @@ package raftnode
 
 import (
 	"log/slog"
-
-	"github.com/hashicorp/go-hclog"
 )
 
 // earlyAnnouncement is how raft warns of an append behind an entry that it does not
@@ -34,12 +32,4 @@ func LogLevel(msg string, own slog.Level) slog.Level {
 		return min(own, slog.LevelWarn)
 	}
 	return own
-}
-
-// libraryLog returns what raft logs to; without a logger its lines are dropped.
-func libraryLog(logger hclog.Logger) hclog.Logger {
-	if logger == nil {
-		return hclog.NewNullLogger()
-	}
-	return logger
 }

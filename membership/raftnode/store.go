@@ -1,6 +1,7 @@
 package raftnode
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -9,6 +10,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 	"go.etcd.io/bbolt"
@@ -46,7 +48,7 @@ func openStores(dir string, cfg *Config) (func() error, *Stores, error) {
 	if err := removeTemporary(filepath.Join(dir, snapshotDir)); err != nil {
 		return nil, nil, errors.Join(err, closeAll())
 	}
-	snaps, err := raft.NewFileSnapshotStoreWithLogger(dir, retainSnapshots, libraryLog(cfg.Library))
+	snaps, err := raft.NewFileSnapshotStoreWithLogger(dir, retainSnapshots, cmp.Or(cfg.Library, hclog.NewNullLogger()))
 	if err != nil {
 		return nil, nil, errors.Join(fmt.Errorf("raft snapshots in %s: %w", dir, err), closeAll())
 	}

@@ -1,6 +1,7 @@
 package raftnode
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
@@ -27,7 +28,7 @@ func NewTransport(stream raft.StreamLayer, addresses raft.ServerAddressProvider,
 		ServerAddressProvider: addresses,
 		MaxPool:               transportPool,
 		Timeout:               timeout,
-		Logger:                libraryLog(library),
+		Logger:                cmp.Or(library, hclog.NewNullLogger()),
 		// One at a time: with pipelining a follower whose store failed once can
 		// stay stuck for good.
 		MaxRPCsInFlight: 1,

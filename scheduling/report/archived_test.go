@@ -19,7 +19,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/archive"
-	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -53,9 +52,9 @@ func (w *archivingWorld) state() *State {
 func (w *archivingWorld) request(by, customer, outcome string, seconds model.Time) {
 	id := fmt.Sprintf("B%06d", w.Store.Index())
 	w.DoBy(by, model.OpStartRun, fsm.StartRun{At: w.now, ID: id, Job: fsmtest.Key("b"), Params: map[string]string{"customer": customer}})
-	ref := scan.First(w.Store.Read().Shards(id)).Ref()
+	ref := fsm.First(w.Store.Read().Shards(id)).Ref()
 	w.Do(model.OpArmShards, fsm.ArmShards{At: w.now, Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
-	ref = scan.First(w.Store.Read().Shards(id)).Ref()
+	ref = fsm.First(w.Store.Read().Shards(id)).Ref()
 	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
 		AttemptRef: ref, Kind: fsm.ReportEnded, StartedAt: w.now, EndedAt: w.now + seconds*1e9, ExitResult: model.ExitResult{Outcome: outcome},
 	}}})

@@ -9,7 +9,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -178,7 +177,7 @@ func TestPastTimesKnowTheirJitter(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.queue(model.TriggerBackfill, p)
-	same(t, "time that the run counts for", scan.First(w.Store.Read().ActiveRuns(spec.Key())).WorkTime(), midnight-hour)
+	same(t, "time that the run counts for", fsm.First(w.Store.Read().ActiveRuns(spec.Key())).WorkTime(), midnight-hour)
 }
 
 func TestFailedTimesAreRepeatedWithoutTheirRuns(t *testing.T) {
@@ -186,10 +185,10 @@ func TestFailedTimesAreRepeatedWithoutTheirRuns(t *testing.T) {
 	spec.History.Runs = 1
 	w := newWorld(t, spec)
 	finish := func(outcome string) {
-		run := scan.First(w.Store.Read().ActiveRuns(spec.Key()))
+		run := fsm.First(w.Store.Read().ActiveRuns(spec.Key()))
 		w.Do(model.OpArmShards, fsm.ArmShards{At: w.now, Placements: []fsm.Placement{{AttemptRef: model.AttemptRef{RunID: run.ID, Task: run.Gate}, Node: "n1", Incarnation: 1}}})
 		w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
-			AttemptRef: scan.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, StartedAt: w.now, EndedAt: w.now, ExitResult: model.ExitResult{Outcome: outcome},
+			AttemptRef: fsm.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, StartedAt: w.now, EndedAt: w.now, ExitResult: model.ExitResult{Outcome: outcome},
 		}}})
 	}
 	failed := func() (p *PastTimes, hours []int) {

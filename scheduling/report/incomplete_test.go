@@ -10,7 +10,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -30,10 +29,10 @@ func removedOf(job string, until model.Time) *api.Incomplete {
 func (w *world) runByHand(job, id string) {
 	w.now += hour
 	w.Do(model.OpStartRun, fsm.StartRun{At: w.now, ID: id, Job: fsmtest.Key(job)})
-	ref := scan.First(w.Store.Read().Shards(id)).Ref()
+	ref := fsm.First(w.Store.Read().Shards(id)).Ref()
 	w.Do(model.OpArmShards, fsm.ArmShards{At: w.now, Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
 	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
-		AttemptRef: scan.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, StartedAt: w.now, EndedAt: w.now,
+		AttemptRef: fsm.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, StartedAt: w.now, EndedAt: w.now,
 		ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
 	}}})
 }

@@ -1,10 +1,10 @@
 package report
 
 import (
-	"iter"
 	"maps"
 	"slices"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/transport/api"
 )
@@ -15,10 +15,10 @@ const maxNamespaces = 1000
 func (s *State) Inventory() api.Inventory {
 	used := map[string]bool{
 		"autoscale": s.Settings().Autoscale.On(),
-		"calendars": !isEmpty(s.Calendars()),
-		"executors": !isEmpty(s.ExecutorApps()),
-		"pools":     !isEmpty(s.Pools()),
-		"silences":  !isEmpty(s.Silences()),
+		"calendars": fsm.First(s.Calendars()) != nil,
+		"executors": fsm.First(s.ExecutorApps()) != nil,
+		"pools":     fsm.First(s.Pools()) != nil,
+		"silences":  fsm.First(s.Silences()) != nil,
 	}
 	maps.DeleteFunc(used, func(_ string, isUsed bool) bool { return !isUsed })
 	namespaces := sortedKeys(s.namespaces())
@@ -50,11 +50,4 @@ func (s *State) namespaces() map[string]bool {
 // sortedKeys returns an empty list for an empty set, because JSON would show nil as null.
 func sortedKeys(set map[string]bool) []string {
 	return append([]string{}, slices.Sorted(maps.Keys(set))...)
-}
-
-func isEmpty[T any](rows iter.Seq[T]) bool {
-	for range rows {
-		return false
-	}
-	return true
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -125,13 +124,13 @@ func TestPeriodsBeginOnTheLocalHourAndOnMonday(t *testing.T) {
 func TestTheGridHasTheDurationsOfARetriedRun(t *testing.T) {
 	w := newArchivingWorld(t, model.History{Runs: 1})
 	w.run("a", model.AttemptFailed, 3)
-	id := scan.First(w.Store.Read().Runs(fsmtest.Key("a"))).ID
+	id := fsm.First(w.Store.Read().Runs(fsmtest.Key("a"))).ID
 	at := w.now + hour/4
 	w.Do(model.OpRetryRun, fsm.RetryRun{At: at, ID: id, Number: 1})
-	ref := scan.First(w.Store.Read().Shards(id)).Ref()
+	ref := fsm.First(w.Store.Read().Shards(id)).Ref()
 	w.Do(model.OpArmShards, fsm.ArmShards{At: at, Placements: []fsm.Placement{{AttemptRef: ref, Node: "n1", Incarnation: 1}}})
 	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: at + 2e9, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
-		AttemptRef: scan.First(w.Store.Read().Shards(id)).Ref(), Kind: fsm.ReportEnded, StartedAt: at, EndedAt: at + 2e9,
+		AttemptRef: fsm.First(w.Store.Read().Shards(id)).Ref(), Kind: fsm.ReportEnded, StartedAt: at, EndedAt: at + 2e9,
 		ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
 	}}})
 	for _, place := range []string{"memory", "archive"} {

@@ -6,7 +6,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -145,7 +144,7 @@ func (e *explanation) delayedRuns() {
 	for range e.DelayedRuns(e.job.Key) {
 		count++
 	}
-	switch next := scan.First(e.DelayedRuns(e.job.Key)); {
+	switch next := fsm.First(e.DelayedRuns(e.job.Key)); {
 	case count == 1 && next.ID != e.answer.RunID:
 		e.detail("Run %s is delayed until %s.", next.ID, e.when(next.WakeAt))
 	case count > 1:

@@ -10,7 +10,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 )
 
@@ -129,10 +128,10 @@ func TestWhyExplainsThatAnOldSuccessDoesNotRecover(t *testing.T) {
 	w.Do(model.OpQueueBackfills, fsm.QueueBackfills{At: w.now, Trigger: model.TriggerBackfill, Jobs: []fsm.BackfillJob{
 		{Job: fsmtest.Key("a"), Times: []fsm.BackfillTime{{Time: midnight - day}}},
 	}})
-	gate := scan.First(w.Store.Read().Pending()).Ref()
+	gate := fsm.First(w.Store.Read().Pending()).Ref()
 	w.Do(model.OpArmShards, fsm.ArmShards{At: w.now, Placements: []fsm.Placement{{AttemptRef: gate, Node: "n1", Incarnation: 1}}})
 	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
-		AttemptRef: scan.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
+		AttemptRef: fsm.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
 	}}})
 	w.why("a", "", "^a succeeded.*still counts as failing: no run for "+(midnight+hour).String())
 }
@@ -140,7 +139,7 @@ func TestWhyExplainsThatAnOldSuccessDoesNotRecover(t *testing.T) {
 func TestWhyDoesNotSuggestARetryOfARepeatedRun(t *testing.T) {
 	w := newWorld(t, hourly("a"))
 	w.run("a", model.AttemptFailed, 1)
-	failed := scan.First(w.Store.Read().RunsBack(fsmtest.Key("a")))
+	failed := fsm.First(w.Store.Read().RunsBack(fsmtest.Key("a")))
 	explain := func() string { return fmt.Sprint(w.state().WhyRun(failed, time.UTC)) }
 	if got := explain(); !strings.Contains(got, "rota retry") {
 		t.Errorf("no retry is suggested for a failed run: %s", got)

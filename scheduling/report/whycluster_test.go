@@ -5,14 +5,13 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 )
 
 // runLate runs the next hour of a job five seconds late.
 func (w *world) runLate(job string) {
 	w.skip(job, "", 1)
 	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
-		AttemptRef: scan.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, StartedAt: w.now + 5e9, EndedAt: w.now + 6e9,
+		AttemptRef: fsm.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, StartedAt: w.now + 5e9, EndedAt: w.now + 6e9,
 		ExitResult: model.ExitResult{Outcome: model.AttemptSucceeded},
 	}}})
 }

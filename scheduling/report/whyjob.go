@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
@@ -66,7 +67,7 @@ func (e *explanation) deleted(job *model.Job) {
 	e.verdict(stateDeleted, "no longer runs")
 	e.because(e.describeCause(model.Cause{Kind: causeDeleted, By: job.DeletedBy, From: job.DeletedAt},
 		"it was deleted%s at %s", e.by(job.DeletedBy), job.DeletedAt.Seconds()))
-	if r := scan.First(e.ActiveRuns(job.Key())); r != nil {
+	if r := fsm.First(e.ActiveRuns(job.Key())); r != nil {
 		e.causeLine(e.text("The deletion is waiting for run %s", r.ID), e.heldUp(r))
 	} else if e.job.Version != nil {
 		e.suggest("To restore the job: rota rollback %s", e.argument())
@@ -151,8 +152,8 @@ func (e *explanation) explainLive() {
 		e.explainRun(latest[0].run)
 	case len(latest) > 0:
 		e.explainFire(e.lastTimeOf(latest[0].fire))
-	case scan.First(e.DelayedRuns(e.job.Key)) != nil:
-		e.explainRun(scan.First(e.DelayedRuns(e.job.Key)))
+	case fsm.First(e.DelayedRuns(e.job.Key)) != nil:
+		e.explainRun(fsm.First(e.DelayedRuns(e.job.Key)))
 	case e.answer.State == "":
 		e.verdict(stateNotDue, "has no runs in its history")
 		missing := e.MissingRuns(catalog.RunQuery{Jobs: selectorOf(e.job.Key), Triggers: unscheduled})
@@ -192,7 +193,7 @@ func (e *explanation) passedBy(since model.Time) {
 	if before := e.Version(e.job.Key, v.Version-1); before != nil && since < v.CreatedAt {
 		expected = cmp.Or(expected, timetable(before).Last(r))
 	}
-	if at := (model.Range{From: expected, To: expected + 1}); expected != 0 && scan.First(e.rows(e.job.Key, at)) == nil {
+	if at := (model.Range{From: expected, To: expected + 1}); expected != 0 && fsm.First(e.rows(e.job.Key, at)) == nil {
 		e.explainNoRow(at, time.UTC)
 	}
 }

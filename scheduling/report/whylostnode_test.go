@@ -7,7 +7,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 )
 
 func TestWhySaysHowLongAnAssignedRunWaitsForItsNode(t *testing.T) {
@@ -24,7 +23,7 @@ func TestWhySaysHowLongAnAssignedRunWaitsForItsNode(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, hourly("j"))
 			w.skip("j", "", 1)
-			id := scan.First(w.Store.Read().Held()).RunID
+			id := fsm.First(w.Store.Read().Held()).RunID
 			w.Do(model.OpNoteWaits, fsm.NoteWaits{Waits: []fsm.Wait{{RunID: id, Cause: model.Cause{Kind: tt.noted, Node: "n1", Text: "the note"}}}})
 			if tt.cancel {
 				w.Do(model.OpCancelRun, fsm.CancelRun{At: w.now, ID: id})

@@ -9,7 +9,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 )
 
 func TestWhyExplainsARetryThatWouldBeRefused(t *testing.T) {
@@ -44,7 +43,7 @@ func TestWhyExplainsARetryThatWouldBeRefused(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			w := newWorld(t, job("x", ""))
 			w.run("a", model.AttemptFailed, 1)
-			failed := scan.First(w.Store.Read().RunsBack(fsmtest.Key("a")))
+			failed := fsm.First(w.Store.Read().RunsBack(fsmtest.Key("a")))
 			c.change(w)
 			for _, scope := range []model.Scope{nil, {model.DefaultNamespace}} {
 				state := w.state()
@@ -61,7 +60,7 @@ func TestWhyExplainsARetryThatWouldBeRefused(t *testing.T) {
 func TestWhyExplainsARetriedRunThatARestoreCancelled(t *testing.T) {
 	w := newWorld(t, hourly("a"))
 	w.run("a", model.AttemptFailed, 1)
-	id := scan.First(w.Store.Read().RunsBack(fsmtest.Key("a"))).ID
+	id := fsm.First(w.Store.Read().RunsBack(fsmtest.Key("a"))).ID
 	w.Do(model.OpRetryRun, fsm.RetryRun{At: w.now + hour/2, ID: id, Number: 1})
 	w.Do(model.OpCancelRun, fsm.CancelRun{At: w.now + hour/2, ID: id})
 	run := *w.Store.Read().Run(id)

@@ -147,7 +147,7 @@ func (e *explanation) causeOfWait(r *model.Run) *model.Cause {
 	if r.NotBefore > e.Now {
 		return e.causef(causeWaiting, "it is catching up on a missed time and will not start before %s; %s", r.NotBefore.Seconds(), r.Cause)
 	}
-	if other := scan.First(e.Blockers(r)); other != nil {
+	if other := fsm.First(e.Blockers(r)); other != nil {
 		return e.InTheWay(other)
 	}
 	if noted := r.Cause; noted == nil || slices.ContainsFunc(noted.Runs, func(id string) bool { return !e.RunActive(id) }) {

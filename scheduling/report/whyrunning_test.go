@@ -8,7 +8,6 @@ import (
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 )
 
 // runningWorld has one running attempt of a task that alerts after an hour of silence.
@@ -19,7 +18,7 @@ func runningWorld(t *testing.T, driver string) (*world, *model.Run) {
 	}
 	w := newWorld(t, spec)
 	w.skip("j", "", 1)
-	ref := scan.First(w.Store.Read().Held()).Ref()
+	ref := fsm.First(w.Store.Read().Held()).Ref()
 	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{AttemptRef: ref, Kind: fsm.ReportStarted, StartedAt: w.now}}})
 	return w, w.Store.Read().Run(ref.RunID)
 }

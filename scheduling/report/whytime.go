@@ -7,10 +7,10 @@ import (
 	"slices"
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/input"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -62,7 +62,7 @@ func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 		e.explainRun(run)
 		return
 	}
-	b := scan.First(e.Backfills(e.job.Key, r.From))
+	b := fsm.First(e.Backfills(e.job.Key, r.From))
 	requested := b != nil && r.Has(b.Time)
 	if requested {
 		e.suggestRepeat(b.Time) // the first suggestion is the one that is shown
@@ -71,7 +71,7 @@ func (e *explanation) explainTime(r model.Range, zone *time.Location) {
 	if requested {
 		e.madeUp(b)
 	}
-	for _, f := range []*model.Fire{scan.First(e.FiresBack(e.job.Key, r.From)), scan.First(e.FiresFrom(e.job.Key, r.From))} {
+	for _, f := range []*model.Fire{fsm.First(e.FiresBack(e.job.Key, r.From)), fsm.First(e.FiresFrom(e.job.Key, r.From))} {
 		if f != nil {
 			e.detail("Due at %s: %s.", e.when(f.ScheduledAt), e.word(e.stateOf(f)))
 		}
@@ -236,7 +236,7 @@ func (e *explanation) explainNoRow(r model.Range, zone *time.Location) {
 		return
 	}
 	e.answer.ScheduledAt = due
-	switch cur := scan.First(e.Cursors(e.job.Key)); {
+	switch cur := fsm.First(e.Cursors(e.job.Key)); {
 	case due == 0:
 		e.explainNotDue(tenures, i, r, zone)
 	case due > e.Now:

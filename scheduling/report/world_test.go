@@ -9,7 +9,6 @@ import (
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/fsmtest"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 )
 
 const (
@@ -43,7 +42,7 @@ func (w *world) state() *State {
 
 // skip skips the next n hours of a job by one row.
 func (w *world) skip(job, reason string, n int) {
-	cur := scan.First(w.Store.Read().Cursors(fsmtest.Key(job)))
+	cur := fsm.First(w.Store.Read().Cursors(fsmtest.Key(job)))
 	d := fsm.FireDecision{Job: cur.JobKey(), Version: cur.Version, Instant: cur.Next, Next: cur.Next + model.Time(n)*hour, Skip: reason, Arm: &fsm.Placement{Node: "n1", Incarnation: 1}}
 	if w.now = d.Next - hour; n > 1 {
 		d.Until, d.Count = w.now, n
@@ -55,7 +54,7 @@ func (w *world) skip(job, reason string, n int) {
 func (w *world) run(job, outcome string, seconds model.Time) {
 	w.skip(job, "", 1)
 	w.Do(model.OpReportAttempts, fsm.ReportAttempts{At: w.now, Node: "n1", Incarnation: 1, Reports: []fsm.AttemptReport{{
-		AttemptRef: scan.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, StartedAt: w.now, EndedAt: w.now + seconds*1e9,
+		AttemptRef: fsm.First(w.Store.Read().Held()).Ref(), Kind: fsm.ReportEnded, StartedAt: w.now, EndedAt: w.now + seconds*1e9,
 		ExitResult: model.ExitResult{Outcome: outcome, ExitCode: 7},
 	}}})
 }

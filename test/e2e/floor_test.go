@@ -83,6 +83,49 @@ func TestNewProgramsInAnOldCluster(t *testing.T) {
 	e.load.verify()
 }
 
+// TestNewServersGetNoVoteInAnOldCluster lets two servers of this version join an old cluster. The cluster does not depend
+// on them, and they do not block its upgrade after they are gone.
+func TestNewServersGetNoVoteInAnOldCluster(t *testing.T) {
+	t.Parallel()
+	current, released := cluster.Binary(t), belowFloor.Program(t)
+	c := cluster.New(t, cluster.Options{Nodes: 5, Found: 1})
+	e := &estate{t: t, c: c}
+	first, strays, later := c.Nodes[0], c.Nodes[1:3], c.Nodes[3:]
+	first.Use(released)
+	first.Start()
+	e.wantResult(released, first, "health", 0, "1 of 1 voters")
+	for _, n := range strays {
+		n.Start()
+		wantInLog(t, n, "needs log format 10")
+	}
+	// The servers that join later get their votes no earlier than the others would.
+	for _, n := range later {
+		n.Use(released)
+		n.Start()
+	}
+	for _, n := range later {
+		cluster.Eventually(t, settleWithin, "the vote of "+n.Name, func() error {
+			nodes, err := first.Client().AllNodes(t.Context())
+			if err == nil && !slices.ContainsFunc(nodes, func(row api.Node) bool { return row.Name == n.Name && row.Voter }) {
+				return errors.New("it has no vote")
+			}
+			return err
+		})
+	}
+	if r := c.CLIOf(released, first, "health"); !strings.Contains(r.Stdout, "3 of 3 voters") {
+		t.Errorf("want three voters, got:\n%s%s", r.Stdout, r.Stderr)
+	}
+
+	for _, n := range c.Nodes {
+		n.Stop()
+	}
+	for _, n := range append([]*cluster.Node{first}, later...) {
+		n.Use(current)
+		n.Start()
+	}
+	e.wantResult(current, first, "node maintenance "+first.Name, 0)
+}
+
 // TestADeadServerBlocksTheFloor starts this version on two of three servers of an old cluster. Nothing is written until
 // the third is removed. The old worker and the old client are refused afterwards.
 func TestADeadServerBlocksTheFloor(t *testing.T) {

@@ -38,16 +38,11 @@ func TestAMissingMachineIsAProblemUntilItIsWrittenOff(t *testing.T) {
 	}
 }
 
-func TestNewBoundsOfScalingWaitForTheirFormat(t *testing.T) {
+func TestScalingHoursNeedAKnownZone(t *testing.T) {
 	w := newWorld(t)
-	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FeatureNodeFaults.Format() - 1})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	put := func(more string) *json.RawMessage {
 		return new(json.RawMessage(`{"autoscale":{"provider":"standby","min":1,"max":5,` + more + `}}`))
-	}
-	wantError(t, w.call("PUT", "/v1/settings", put(`"max_per_hour":2`)), 409, api.CodeUpgrading, "log format 7")
-	wantError(t, w.call("PUT", "/v1/settings", put(`"worker_tokens":["cloud"]`)), 409, api.CodeUpgrading, "log format 8")
-	if s := answer[model.Settings](t, w.call("PUT", "/v1/settings", put(`"join_within":"15m"`)), 200); s.Autoscale.JoinWithin != 0 {
-		t.Errorf("older nodes would leave out %s", s.Autoscale.JoinWithin)
 	}
 	for _, zone := range []string{"Mars", "localtime", "Europe//Berlin"} {
 		if rec := w.call("PUT", "/v1/settings", put(`"hours":[{"from":"08:00","to":"09:00","timezone":"`+zone+`","min":1,"max":2}]`)); rec.Code == 200 || rec.Code == 409 {
@@ -58,12 +53,12 @@ func TestNewBoundsOfScalingWaitForTheirFormat(t *testing.T) {
 
 func TestADryRunOfScalingChangesNothing(t *testing.T) {
 	w := newWorld(t)
-	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FeatureNodeFaults.Format() - 1})
+	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
 	answer[model.Settings](t, w.call("PUT", "/v1/settings", json.RawMessage(`{"autoscale":{"provider":"exec","command":["real"],"min":1,"max":5}}`)), 200)
 	for body, want := range map[string]int{
 		`{"command":["tried"]}`:                  200,
 		`{"provider":"standby","min":1,"max":5}`: 200, // without the command that is stored
-		`{"max_per_hour":2}`:                     409,
+		`{"max_per_hour":-1}`:                    422,
 	} {
 		if rec := w.call("POST", "/v1/autoscale/plan", json.RawMessage(body)); rec.Code != want {
 			t.Errorf("%s: %d %s", body, rec.Code, rec.Body)
@@ -82,15 +77,6 @@ func TestADryRunOfScalingKeepsTheWorkerTokens(t *testing.T) {
 	if names := w.store.Read().Settings().Autoscale.WorkerTokens; names[0] != "real" {
 		t.Errorf("the cluster now manages the workers of %q", names)
 	}
-}
-
-func TestLargeBoundsOfScalingWaitForTheirFormat(t *testing.T) {
-	w := newWorld(t)
-	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.FeatureLargeAutoscale.Format() - 1})
-	body := json.RawMessage(`{"autoscale":{"provider":"standby","min":1,"max":5000}}`)
-	wantError(t, w.call("PUT", "/v1/settings", body), 409, api.CodeUpgrading, "more than 1000 nodes")
-	w.must(model.OpRaiseFormat, &fsm.RaiseFormat{Format: model.Format})
-	answer[model.Settings](t, w.call("PUT", "/v1/settings", body), 200)
 }
 
 func TestAJoinTokenIsNotAcceptedAsItsName(t *testing.T) {

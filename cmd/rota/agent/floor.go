@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 
+	autopilot "github.com/hashicorp/raft-autopilot"
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -62,6 +63,16 @@ func (c *cluster) isBlocked() bool {
 // leader would go on scheduling below the floor, and would write this server's reports for nodes that cannot read them.
 func (c *cluster) mayFollow(format int) bool {
 	return format > model.MinFormat || !c.store.Settings().BelowFloor()
+}
+
+// statsForLeader reports how far this server's log is, unless it cannot follow the leader. The leader gives a vote only to
+// servers that report, so an older cluster does not come to depend on a server that it cannot even list.
+func (c *cluster) statsForLeader() (autopilot.ServerStats, error) {
+	id, _ := c.raft.Leader()
+	if leader, _ := c.gossip.Member(id); !c.mayFollow(leader.FormatVersion) {
+		return autopilot.ServerStats{}, errBlocked
+	}
+	return membership.LocalStats(c.raft.Raft())
 }
 
 // floorProblem returns the reason why this server stays below the floor, or "" if it knows of none.

@@ -13,7 +13,6 @@ import (
 	"github.com/rota-scheduler/rota/cmd/rota/agent/replicas"
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
-	"github.com/rota-scheduler/rota/membership"
 	"github.com/rota-scheduler/rota/membership/worker/relay"
 	"github.com/rota-scheduler/rota/membership/worker/wire"
 	"github.com/rota-scheduler/rota/scheduling/executor/failpoint"
@@ -82,7 +81,7 @@ func (s *nodeService) handler(backups *autobackup.Writer) http.Handler {
 	get(mux, pathBackups, func(*http.Request) (any, error) { return backups.Report(), nil })
 	get(mux, pathLeaderSight, func(*http.Request) (any, error) { return s.leaderSight(), nil })
 	get(mux, bootstrapclock.Path, func(*http.Request) (any, error) { return s.bootstrapper.initialTime.Read(), nil })
-	get(mux, pathStats, func(*http.Request) (any, error) { return membership.LocalStats(s.raft.Raft()) })
+	get(mux, pathStats, func(*http.Request) (any, error) { return s.statsForLeader() })
 	get(mux, recovery.SurvivorPath, func(*http.Request) (any, error) { return s.survivor(), nil })
 	get(mux, pathCallers, func(*http.Request) (any, error) { return s.anonymous(), nil })
 	get(mux, pathIndex, func(r *http.Request) (any, error) { return s.ReadIndex(r.Context()) })

@@ -25,7 +25,6 @@ const (
 
 	boltBranchPage = 0x01
 	boltLeafPage   = 0x02
-	boltMetaPage   = 0x04
 	boltFreelist   = 0x10
 	boltBucketLeaf = 0x01
 

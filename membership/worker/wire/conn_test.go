@@ -8,6 +8,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/rota-scheduler/rota/fsm/nodestate"
 )
 
 func pipe(t *testing.T) (a, b *Conn) {
@@ -79,7 +81,7 @@ func FuzzReceive(f *testing.F) {
 			if len(m.payload) > limit {
 				t.Fatalf("a message has %d bytes", len(m.payload))
 			}
-			for _, into := range []any{new(Hello), new(Heartbeat), new(Request), new(Subscribe), new(Update)} {
+			for _, into := range []any{new(Hello), new(Heartbeat), new(Request), new(Subscribe), new(nodestate.Update)} {
 				_ = m.Decode(into) // it must not panic
 			}
 		}

@@ -32,7 +32,7 @@ type storedCopy struct {
 // readCopy lists a copy, which need not exist.
 func readCopy(dir string) (*storedCopy, error) {
 	c := &storedCopy{dir: dir, files: map[string]proc.OutputFile{}}
-	if err := ignoreMissing(c.readDir()); err != nil {
+	if err := outputfs.IgnoreMissing(c.readDir()); err != nil {
 		return c, err
 	}
 	// The pack is read last, because it may replace the directory at any time.
@@ -129,7 +129,7 @@ func (c *storedCopy) markerOfSize() string {
 func (c *storedCopy) markComplete() error {
 	if want := c.markerOfSize(); want != c.completeMarker {
 		if c.completeMarker != "" {
-			if err := ignoreMissing(os.Remove(filepath.Join(c.dir, c.completeMarker))); err != nil {
+			if err := outputfs.IgnoreMissing(os.Remove(filepath.Join(c.dir, c.completeMarker))); err != nil {
 				return err
 			}
 		}
@@ -221,7 +221,7 @@ func (c *storedCopy) dropRotated(o *Offer) error {
 	}
 	for name, f := range c.files {
 		if f.Start < first[f.Stream] {
-			if err := ignoreMissing(os.Remove(filepath.Join(c.dir, name))); err != nil {
+			if err := outputfs.IgnoreMissing(os.Remove(filepath.Join(c.dir, name))); err != nil {
 				return err
 			}
 			delete(c.files, name)
@@ -268,5 +268,5 @@ func (c *storedCopy) unmark(marker string, at *time.Time) error {
 		return nil
 	}
 	*at = time.Time{}
-	return ignoreMissing(os.Remove(filepath.Join(c.dir, marker)))
+	return outputfs.IgnoreMissing(os.Remove(filepath.Join(c.dir, marker)))
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
 	"log/slog"
 	"math/rand/v2"
 	"os"
@@ -283,14 +282,6 @@ func (h *Holder) account(n Name, bytes int64, modified time.Time) {
 	}
 	b.bytes += bytes
 	h.used += bytes
-}
-
-// ignoreMissing returns nil if err says that a file does not exist.
-func ignoreMissing(err error) error {
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	return err
 }
 
 // makeDir creates a directory, and its parents only if they are missing.

@@ -90,7 +90,7 @@ func (c *storedCopy) discardPack() error {
 	if !c.packed {
 		return nil
 	}
-	if err := ignoreMissing(os.Remove(c.dir + outputfs.PackSuffix)); err != nil {
+	if err := outputfs.IgnoreMissing(os.Remove(c.dir + outputfs.PackSuffix)); err != nil {
 		return err
 	}
 	return c.reload()

@@ -32,7 +32,7 @@ func (p *Pack) write(dir string, modified time.Time) error {
 		err = os.Rename(pending, dir+PackSuffix)
 	}
 	if err != nil {
-		return errors.Join(err, ignoreMissing(os.Remove(pending)))
+		return errors.Join(err, IgnoreMissing(os.Remove(pending)))
 	}
 	return removeDir(dir)
 }

@@ -51,7 +51,7 @@ func (p *pass) enter(ctx context.Context, name string) (hasOutput bool) {
 	if _, mounted := errors.AsType[*dirtree.MountError](err); mounted && len(p.mounts) < maxMounts {
 		p.mounts = append(p.mounts, name)
 	}
-	p.fail(ignoreMissing(err))
+	p.fail(IgnoreMissing(err))
 	return false
 }
 
@@ -62,7 +62,7 @@ func (p *pass) walk(ctx context.Context, name string) (hasOutput bool) {
 	empty := true
 	for entry, err := range entries(ctx, dir) {
 		if err != nil {
-			p.fail(ignoreMissing(err))
+			p.fail(IgnoreMissing(err))
 			return hasOutput
 		}
 		empty = false

@@ -68,7 +68,7 @@ func ownFiles(dir string) (files []fs.FileInfo, err error) {
 			files = append(files, info)
 		}
 	}
-	return files, ignoreMissing(err)
+	return files, IgnoreMissing(err)
 }
 
 // Remove deletes the output of an attempt in both forms.

@@ -78,7 +78,7 @@ func createFile(path string, flags int) (*os.File, error) {
 func (w *Writer) Unpack() error {
 	err := w.writeDir()
 	if err == nil && w.file != nil {
-		err = ignoreMissing(os.Remove(w.file.Name()))
+		err = IgnoreMissing(os.Remove(w.file.Name()))
 	}
 	if err != nil {
 		_ = removeDir(w.Dir) // what remains is hidden by the pack, and is removed with it
@@ -138,7 +138,8 @@ func writeFile(path string, data []byte, modified time.Time, sync bool) error {
 	return errors.Join(err, file.Close(), os.Chtimes(path, time.Time{}, modified))
 }
 
-func ignoreMissing(err error) error {
+// IgnoreMissing returns err, unless it says that a file does not exist.
+func IgnoreMissing(err error) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/transport/api"
 )
 
@@ -51,7 +51,7 @@ func (h *Health) checks() []check {
 		{api.CheckUpgrade, measured && h.upgradePending(), h.checkUpgrade, ofCluster, often},
 		{api.CheckExpiry, current, h.checkExpiry, ofJobs, often},
 		{api.CheckPauses, current, h.checkPauses, ofCluster, often},
-		{api.CheckQuotas, current && scan.First(h.View.Quotas()) != nil, h.checkQuotas, ofCluster, never},
+		{api.CheckQuotas, current && fsm.First(h.View.Quotas()) != nil, h.checkQuotas, ofCluster, never},
 		{api.CheckTriggers, measured, h.checkTriggers, ofJobs, often},
 		{api.CheckNeeds, current, h.checkNeeds, ofJobs, often},
 		{api.CheckFailing, current, h.checkFailing, ofJobs, often},
@@ -61,8 +61,8 @@ func (h *Health) checks() []check {
 		{api.CheckRuns, current, h.checkRuns, ofJobs, often},
 		{api.CheckSchedules, current, h.checkSchedules, ofJobs, often},
 		{api.CheckReceivers, current, h.checkReceivers, ofJobs, always},
-		{api.CheckCalendars, current && h.CalendarWarning != nil && scan.First(h.View.Calendars()) != nil, h.checkCalendars, ofJobs, often},
-		{api.CheckExecutors, current && scan.First(h.View.ExecutorApps()) != nil, h.checkExecutors, ofJobs, often},
+		{api.CheckCalendars, current && h.CalendarWarning != nil && fsm.First(h.View.Calendars()) != nil, h.checkCalendars, ofJobs, often},
+		{api.CheckExecutors, current && fsm.First(h.View.ExecutorApps()) != nil, h.checkExecutors, ofJobs, often},
 		{api.CheckScaling, current && settings.Autoscale.On(), h.checkScaling, ofCluster, always},
 		{api.CheckOutage, measured, h.checkOutage, ofCluster, never},
 	}, func(c check) bool { return !c.possible || slices.Contains(h.Skip, c.name) })

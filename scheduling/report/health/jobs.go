@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/catalog"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
@@ -120,7 +121,7 @@ func (h *Health) checkFailing() api.Finding {
 func (h *Health) describeFailing(j *catalog.Job) api.Problem {
 	if j.Stats.FailedInRow == 0 {
 		p := api.Problem{Text: h.text("job %s is stalled", j.Key), Cause: j.Stats.Stall}
-		if r := scan.First(h.View.ActiveRuns(j.Key)); r != nil {
+		if r := fsm.First(h.View.ActiveRuns(j.Key)); r != nil {
 			p.RunID = r.ID
 		}
 		return p

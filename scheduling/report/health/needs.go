@@ -3,9 +3,9 @@ package health
 import (
 	"time"
 
+	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/needs"
-	"github.com/rota-scheduler/rota/scheduling/report/internal/scan"
 	"github.com/rota-scheduler/rota/scheduling/report/internal/translation"
 	"github.com/rota-scheduler/rota/scheduling/timetable/cronspec"
 	"github.com/rota-scheduler/rota/transport/api"
@@ -86,7 +86,7 @@ func autoscalerMayMeet(a *model.Autoscale, u *needs.Unmet) bool {
 // or the edit is old.
 func (h *Health) runsWithoutSchedule(u *needs.Unmet) bool {
 	j := h.View.Catalog().Job(model.JobKey{Namespace: u.Namespace, Name: u.Subject})
-	latest := scan.First(h.View.RunsBack(j.Key))
+	latest := fsm.First(h.View.RunsBack(j.Key))
 	return h.Now > j.Version.CreatedAt.Add(warnAhead) || latest != nil && latest.Version == j.Row.Version
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"iter"
 	"os"
 	"strings"
 	"time"
@@ -79,13 +78,6 @@ func (f *Tracker) BackupProblem() string {
 
 // isUnused reports whether no user has stored anything yet, as in a new cluster, which starts with the first format.
 func isUnused(v *fsm.View) bool {
-	return v.Settings().SetAt == 0 && isEmpty(v.Jobs(model.JobKey{})) && isEmpty(v.DeletedJobs()) && isEmpty(v.Pools()) &&
-		isEmpty(v.Tokens()) && isEmpty(v.Secrets()) && isEmpty(v.Receivers()) && isEmpty(v.Calendars()) && isEmpty(v.AllDefaults())
-}
-
-func isEmpty[T any](rows iter.Seq[T]) bool {
-	for range rows {
-		return false
-	}
-	return true
+	return v.Settings().SetAt == 0 && fsm.First(v.Jobs(model.JobKey{})) == nil && fsm.First(v.DeletedJobs()) == nil && fsm.First(v.Pools()) == nil &&
+		fsm.First(v.Tokens()) == nil && fsm.First(v.Secrets()) == nil && fsm.First(v.Receivers()) == nil && fsm.First(v.Calendars()) == nil && fsm.First(v.AllDefaults()) == nil
 }

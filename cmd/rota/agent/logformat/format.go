@@ -121,8 +121,8 @@ func (f *Tracker) common(want int) (known int, older []server) {
 
 // commonFormat judges every server of the Raft configuration, with a vote or
 // without, and every live member that is about to be added. One that is out of
-// reach counts by what it said last: it comes back to the same log. One that
-// the log does not have counts as the oldest.
+// reach counts by what it said last: it comes back to the same log. A voter
+// that never registered counts as the oldest, and a non-voter that never did is ignored.
 func commonFormat(servers []raft.Server, members []membership.Member, node func(id string) *model.Node, want int) (int, []server) {
 	known := want
 	var older []server
@@ -144,7 +144,7 @@ func commonFormat(servers []raft.Server, members []membership.Member, node func(
 		if id := string(s.ID); !listed[id] {
 			if n := node(id); n != nil {
 				note(server{name: n.Name, version: n.Version, format: n.Format})
-			} else {
+			} else if s.Suffrage == raft.Voter {
 				note(server{name: id})
 			}
 		}

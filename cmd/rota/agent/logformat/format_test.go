@@ -39,7 +39,8 @@ func TestCommonFormat(t *testing.T) {
 		"one that left":         {servers("a", "b"), []membership.Member{member("a", alive, 2), member("b", left, 1)}, 2, nil},
 		"one that failed, gone": {servers("a"), []membership.Member{member("a", alive, 2), member("b", failed, 1)}, 2, nil},
 		"known by its row":      {servers("a", "row"), []membership.Member{member("a", alive, 2)}, 2, nil},
-		"nobody remembers it":   {servers("a", "ghost"), []membership.Member{member("a", alive, 2)}, 0, []string{"ghost"}},
+		"nobody remembers it":   {servers("ghost", "a"), []membership.Member{member("a", alive, 2)}, 0, []string{"ghost"}},
+		"it never took part":    {servers("a", "stray"), []membership.Member{member("a", alive, 2)}, 2, nil},
 		"announces none at all": {servers("a", "b"), []membership.Member{member("a", alive, 2), member("b", alive, 0)}, 0, []string{"b"}},
 	} {
 		known, older := commonFormat(tt.servers, tt.members, func(id string) *model.Node { return rows[id] }, 2)

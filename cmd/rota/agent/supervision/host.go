@@ -20,7 +20,7 @@ var ErrTooOld = errors.New("this upgrade is not supported")
 // number is its supervisor protocol or its newest log format, and own is the version of this program.
 func TooOld(process string, number int, own string) error {
 	return fmt.Errorf("%w: the running %s is version %s, but rota %s needs %s or later: "+
-		"put the previous program back, upgrade to %[5]s and restart the service first; or stop all servers, and then start them with the new program",
+		"put the previous program back, upgrade to %[5]s and restart the service; or stop every node that is this old, and start it with the new program",
 		ErrTooOld, process, ReleaseOf(number), own, model.MinVersion)
 }
 

@@ -3,7 +3,6 @@ package scan
 
 import (
 	"cmp"
-	"iter"
 
 	"github.com/rota-scheduler/rota/fsm"
 	"github.com/rota-scheduler/rota/fsm/model"
@@ -13,14 +12,6 @@ import (
 // LookBack is how many outcomes of a job are searched for earlier failures and for its usual duration.
 const LookBack = 200
 
-// First returns the first row, or nil if there is none.
-func First[T any](rows iter.Seq[*T]) *T {
-	for row := range rows {
-		return row
-	}
-	return nil
-}
-
 // JobChooser returns the test of whether a selector chooses a job.
 func JobChooser(v *fsm.View, s model.Selector) func(model.JobKey) bool {
 	return func(k model.JobKey) bool {
@@ -29,7 +20,7 @@ func JobChooser(v *fsm.View, s model.Selector) func(model.JobKey) bool {
 		if named := one.Namespace == k.Namespace && one.Name == k.Name; !named || s.Text == "" && len(s.Labels) == 0 {
 			return named
 		}
-		return First(v.Catalog().Jobs(one, model.JobKey{})) != nil
+		return fsm.First(v.Catalog().Jobs(one, model.JobKey{})) != nil
 	}
 }
 

@@ -34,6 +34,13 @@ type Security interface {
 	KeyUses(v *fsm.View) []api.KeyUse
 }
 
+func (a *API) keyUses(v *fsm.View) []api.KeyUse {
+	if a.Security == nil {
+		return nil
+	}
+	return a.Security.KeyUses(v)
+}
+
 // GetSecurity serves GET /v1/secure.
 func (a *API) GetSecurity(w http.ResponseWriter, r *http.Request) error {
 	return respond.JSON(w, http.StatusOK, a.security(r.Context()))

@@ -48,10 +48,10 @@ func (a *API) CreateToken(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	pin := a.Store.Read().Settings().Pin
-	if pin == "" || a.Security == nil {
+	if pin == "" {
 		return errNoPin
 	}
-	for _, use := range a.Security.KeyUses(a.Store.Read()) {
+	for _, use := range a.keyUses(a.Store.Read()) {
 		if use.Certificate && use.Missing {
 			return fmt.Errorf("%w: the token would not work, because the key file of %s lacks key %s: add that key's line to the file, and reload the agent",
 				model.ErrConflict, a.NodeName, use.Key)
